@@ -44,7 +44,8 @@ type handlers struct {
 	page      *sessions.Page
 	errors    *problem.Writer
 	hints     *hints.Logger
-	responses tally.Names // by status class
+	responses tally.Names   // by status class
+	batch     *budget.Batch // for requests that simulate many runs
 	byID      sessions.Finder
 	byView    sessions.Finder
 
@@ -78,6 +79,7 @@ func newCoreHandlers(manager *session.Manager, hub *wsconn.Hub, o Options, log *
 	h.starter = &sessions.Starter{Site: site, Manager: manager}
 	h.page = &sessions.Page{Site: site, Course: h.course}
 	h.errors = &problem.Writer{Site: site, Draining: manager.Draining, Log: log}
+	h.batch = budget.NewBatch(max(1, runtime.GOMAXPROCS(0)/2))
 	drawLimit := drawing.NewLimiter()
 
 	h.pages = &pages.Handlers{
