@@ -1,7 +1,7 @@
 // Does what the page asks of itself: a class of its cluster, large type.
 
 import { isLarge, showKept, showLarge } from "../browser/large-type";
-import { intentEvent } from "../commands/intent";
+import { intentEvent, raise } from "../commands/intent";
 import type { Intent } from "../commands/intent";
 
 /** listen carries out what views ask for, and what was chosen before. */
@@ -16,6 +16,17 @@ export function listen(): void {
     if (kind === "teach") teach();
     if (kind === "systems") document.querySelector<HTMLElement>(".bar [data-systems]")?.click();
   });
+  askLinkedQuestion();
+}
+
+/** Opens Why? if the URL has a question, such as why=ask%3Dleader. The question is removed, so that a reload doesn't repeat it. */
+function askLinkedQuestion(): void {
+  const url = new URL(location.href);
+  const { ask, ...about } = Object.fromEntries(new URLSearchParams(url.searchParams.get("why") ?? ""));
+  if (ask === undefined) return;
+  url.searchParams.delete("why");
+  history.replaceState(history.state, "", url);
+  raise(document, { kind: "dialog", dialog: "why", question: { ...about, ask } });
 }
 
 /** post leaves this page for what the server answers. */
