@@ -1,1 +1,0 @@
-import{F as a,G as b,I as c,J as d}from"./chunk-VGKSDLQN.js";import"./chunk-QAELFMJX.js";import"./chunk-QNMXIWCY.js";import"./chunk-RF7LMNSD.js";export{b as backfill,c as explain,d as open,a as readBy};

@@ -1,1 +1,0 @@
-import"./chunk-PHMLNDIK.js";import"./chunk-RF7LMNSD.js";

@@ -1,0 +1,1 @@
+import"./chunk-ONBQZERQ.js";import"./chunk-NFOKPUEI.js";
