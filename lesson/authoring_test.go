@@ -43,7 +43,11 @@ func draft(edits ...string) (*Lesson, string) {
 	if err != nil {
 		return nil, err.Error()
 	}
-	return l, append(l.Check("draft"), l.CheckControls("draft", label)...).Error()
+	problems, warnings := l.CheckControls("draft", label)
+	for i := range warnings {
+		warnings[i].Reason = "warning: " + warnings[i].Reason
+	}
+	return l, slices.Concat(l.Check("draft"), problems, warnings).Error()
 }
 
 func TestAuthoringMistakes(t *testing.T) {
@@ -60,8 +64,17 @@ func TestAuthoringMistakes(t *testing.T) {
 		{condition, `event.kind == "commit"`, `never "commit"`},
 		{control, "**Partition…**", ""},
 		{control, "**分割网络**", ""}, // a former label
-		{control, "**Split**", "offers no control"},
-		{"[[S3, S4], [S1, S2, S5]]", "[[S3, S1], [S4, S2, S5]]", "such as **Partition…**"},
+		{control, "**Split**", "en.md:5: warning: step split: the solution uses partition"},
+		{control, "the button", "en.md:5: step split: the solution uses partition, but the text offers no control"},
+		{control, "**Play**", "en.md:5: step split: the solution uses partition"},
+		{"      - {wait: 2s}", "      - {do: crash, server: S4}\n      - {wait: 2s}", "warning: step split: the solution uses crash"},
+		{"    solution:", "    solution:\n      - {mark: a}\n      - {do: crash, server: S4}\n      - {back: a}", ""},
+		{"Press", `$\frac{n}{2$`, `en.md:7: formula $\frac{n}{2$: { is never closed; add }`},
+		{"Press", `$n^2}$`, "} has nothing to close"},
+		{"Press", `$\left( n$`, `\left is never closed; add \right`},
+		{"Press", `$$\begin{cases} a \end{matrix}$$`, `close it with \end{cases} first`},
+		{"Press", `$\left\{ a \leftarrow [0, 1) \right. \begin{cases} {b} \\{c} \end{cases}$`, ""},
+		{"[[S3, S4], [S1, S2, S5]]", "[[S3, S1], [S4, S2, S5]]", "en.md:5: step split: the solution uses partition, but the text offers no control for it; name one in bold, such as **Partition…**"},
 		{control, "![Map](missing.png)", "no readable file"},
 		{control, "![Map](../outside/secret.png)", "save the image in the lesson's folder"},
 		{control, "![Map](https://example.com/a.png)", "save the image in the lesson's folder"},

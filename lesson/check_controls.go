@@ -27,8 +27,9 @@ var controls = map[string]string{
 	"partition": "ui.partition ui.next.split ui.links",
 	"healAll":   "ui.healAll ui.next.heal",
 	"network":   "ui.network",
-	"write":     "ui.client ui.next.write ui.menu.write ui.act.request",
-	"cas":       "ui.client", "delete": "ui.client", "read": "ui.client", "workload": "ui.client ui.act.endWorkload",
+	"drop":      "ui.menu.drop", "deliver": "ui.menu.deliver", "duplicate": "ui.menu.duplicate",
+	"write": "ui.client ui.next.write ui.menu.write ui.act.request",
+	"cas":   "ui.client", "delete": "ui.client", "read": "ui.client", "workload": "ui.client ui.act.endWorkload",
 	"to": "ui.menu.to", "transfer": "ui.menu.transfer",
 	"addServer":    "ui.members ui.act.addVoter ui.act.addLearner ui.menu.add",
 	"promote":      "ui.menu.promote ui.members",
@@ -59,35 +60,46 @@ var (
 	placeholder = regexp.MustCompile(`\\\{[^}]*\}`) // in a quoted pattern
 )
 
-// CheckControls reports steps whose text offers no control for what the learner has to do. label returns a catalog text with its
-// placeholders unfilled.
+// CheckControls reports steps that offer no control for their task as problems. label returns a catalog text with its placeholders
+// unfilled.
 //
-// A version 1 step relies on its text for buttons, so the text must name a control for each command of the solution, unless the step
-// is a challenge. A guided step gets its buttons from the solution, but only for commands that lead to a goal or an answer.
-func (l *Lesson) CheckControls(folder string, label func(lang, key string) string) (problems Problems) {
-	for _, s := range l.Steps {
+// A guided step gets its buttons from the solution, but only for commands that lead to a goal or an answer. A version 1 step never
+// shows its solution, so unless it is a challenge, its text must name a control. If the text names some but not all of the solution's
+// controls, the rest are only warnings: the solution is one of many ways to reach the goals.
+func (l *Lesson) CheckControls(folder string, label func(lang, key string) string) (problems, warnings Problems) {
+	for i, s := range l.Steps {
 		script, err := l.record(s, true)
 		if err != nil || l.Trace != nil { // Check reports a solution that fails.
 			continue
 		}
 		acts := slices.ContainsFunc(s.Solution, func(d *Instruction) bool { return d.Action != nil })
+		preparesNext := i+1 < len(l.Steps) && l.Steps[i+1].Start == nil
 		if l.cards && acts && len(script.beats) == 0 {
 			reason := fmt.Sprintf("step %s: the solution's commands lead to no visible goal, so the step has no buttons; add a goal", s.ID)
-			problems = append(problems, Problem{path.Join(folder, "lesson.yaml"), s.line, reason})
+			if p := (Problem{path.Join(folder, "lesson.yaml"), s.line, reason}); preparesNext {
+				warnings = append(warnings, p)
+			} else {
+				problems = append(problems, p)
+			}
 		}
 		if l.cards || s.Stars != nil {
 			continue
 		}
 		for _, lang := range l.Languages() {
 			r := &fileReader{name: path.Join(folder, l.texts[lang].file)}
-			r.missingControls(s, l.texts[lang].Steps[s.ID], script, func(key string) string { return label(lang, key) })
-			problems = append(problems, r.problems...)
+			if r.missingControls(s, l.texts[lang].Steps[s.ID], script, func(key string) string { return label(lang, key) }) {
+				warnings = append(warnings, r.problems...)
+			} else {
+				problems = append(problems, r.problems...)
+			}
 		}
 	}
-	return problems
+	return problems, warnings
 }
 
-func (r *fileReader) missingControls(s *Step, text *StepText, script *script, label func(key string) string) {
+// missingControls reports each command of the solution that has no button in the text. It returns true if the text still leads the
+// learner to a control for at least one command, if only by the first word of its label, as in "open the menu and choose Restart".
+func (r *fileReader) missingControls(s *Step, text *StepText, script *script, label func(key string) string) (offersAny bool) {
 	html := text.Body + strings.Join(text.Hints, "")
 	for _, id := range slices.Sorted(maps.Keys(text.Parts)) {
 		html += text.Parts[id].Body
@@ -97,18 +109,53 @@ func (r *fileReader) missingControls(s *Step, text *StepText, script *script, la
 		named = append(named, plainText(m[1]))
 	}
 	for i, b := range script.beats {
-		if b.action == nil {
+		if b.action == nil || script.isUndone(i) {
 			continue
 		}
 		keys, fill := append(strings.Fields(controls[b.action.Do]), allActionsKey), fillerFor(b.action)
-		offered := slices.ContainsFunc(keys, func(key string) bool {
-			return sends(key, b.action, script.before(i).cluster) && namesAny(named, labelsOf(key, label), fill)
-		})
-		if !offered {
-			r.report(text.line, "step %s: the solution uses %s, but the text offers no control for it; name one in bold, such as **%s**",
-				s.ID, b.action.Do, fill.Replace(label(keys[0])))
+		var labels []string
+		for _, key := range keys {
+			if sends(key, b.action, script.before(i).cluster) {
+				labels = append(labels, labelsOf(key, label)...)
+			}
+		}
+		if namesAny(named, labels, fill) {
+			offersAny = true
+			continue
+		}
+		offersAny = offersAny || namesAny(named, withVerbs(labels), strings.NewReplacer())
+		r.report(text.line, "step %s: the solution uses %s, but the text offers no control for it; name one in bold, such as **%s**",
+			s.ID, b.action.Do, fill.Replace(label(keys[0])))
+	}
+	return offersAny
+}
+
+// isUndone reports whether the solution rewinds past the command of beat i before it reaches anything.
+func (s *script) isUndone(i int) bool {
+	for _, b := range s.beats[i+1:] {
+		if b.goal != nil {
+			break
+		}
+		if b.rewind && b.actions < s.beats[i].actions {
+			return true
 		}
 	}
+	return false
+}
+
+// withVerbs returns the labels and the verb of each: its first word, or in Chinese, which has no spaces, its first two characters.
+func withVerbs(labels []string) []string {
+	all := slices.Clone(labels)
+	for _, label := range labels {
+		verb, _, _ := strings.Cut(label, " ")
+		if letters := []rune(verb); len(letters) > 2 && wide(letters[0]) {
+			verb = string(letters[:2])
+		}
+		if !strings.Contains(verb, "{") {
+			all = append(all, verb)
+		}
+	}
+	return all
 }
 
 // labelsOf returns a control's label, followed by its former ones.

@@ -120,7 +120,7 @@ func (t *textReader) inspect(document ast.Node) {
 		case *ast.Image:
 			t.image(n)
 		case *formula:
-			t.hasFormulas = true
+			t.formula(n)
 		case *ast.CodeSpan, *ast.CodeBlock, *ast.FencedCodeBlock:
 			return ast.WalkSkipChildren, nil
 		case *ast.Text:

@@ -20,9 +20,10 @@ type Text struct {
 	Steps       map[string]*StepText
 	Summary     []string // the takeaways as HTML; may be empty
 
-	file        string
-	opening     []passage
-	summaryLine int
+	file           string
+	opening        []passage
+	summaryLine    int
+	brokenFormulas Problems
 }
 
 // Words is a heading or a paragraph.
@@ -57,13 +58,14 @@ type claimPlace struct{ line int }
 // textReader reads a text such as en.md.
 type textReader struct {
 	fileReader
-	lang        string
-	cards       bool // the lesson is written in CardsVersion
-	term        func(string) bool
-	images      *imageLoader // nil if the text can't have images
-	hasFormulas bool
-	source      []byte
-	found       []mention // claims, in the order of the text
+	lang           string
+	cards          bool // the lesson is written in CardsVersion
+	term           func(string) bool
+	images         *imageLoader // nil if the text can't have images
+	hasFormulas    bool
+	brokenFormulas Problems
+	source         []byte
+	found          []mention // claims, in the order of the text
 }
 
 // mention is a claim in the text.
@@ -91,7 +93,7 @@ func (t *textReader) text(raw []byte) *Text {
 	t.source = raw
 	document := markdown.Parser().Parse(gmtext.NewReader(raw))
 	t.inspect(document)
-	out := &Text{Steps: make(map[string]*StepText)}
+	out := &Text{Steps: make(map[string]*StepText), brokenFormulas: t.brokenFormulas}
 	var step *StepText
 	var stepID string
 	for i, p := range t.parts(document) {

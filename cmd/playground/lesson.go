@@ -206,8 +206,9 @@ func checkLessons(all []*lesson.Lesson, problems lesson.Problems, files fs.FS, s
 			problems = append(problems, lesson.Problem{File: l.Folder, Reason: err.Error()})
 		}
 		problems = append(problems, l.Check(l.Folder)...)
-		// These don't fail the check: the lesson still plays, and older lessons were written before this check existed.
-		for _, w := range l.CheckControls(l.Folder, func(lang, key string) string { return i18n.For(lang).T(key) }) {
+		missing, incomplete := l.CheckControls(l.Folder, func(lang, key string) string { return i18n.For(lang).T(key) })
+		problems = append(problems, missing...)
+		for _, w := range incomplete {
 			w.Reason = "warning: " + w.Reason
 			warnings = append(warnings, w)
 		}

@@ -18,11 +18,8 @@ func TestLessonsAreChecked(t *testing.T) {
 	for _, dir := range []string{lessonsForTests, lessonsForTests + "/01-first"} {
 		r := playground(t, nil, "lesson", "check", dir)
 		r.want(t, exitOK, "")
-		if want := filepath.Join(lessonsForTests, "01-first") + ": 2 steps\n"; !strings.HasSuffix(r.stdout, "\n"+want) {
-			t.Errorf("%s: said is %q, want it to end with %q", dir, r.stdout, want)
-		}
-		if want := "en.md:40: warning: step write: the solution uses write, but the text offers no control"; !strings.Contains(r.stdout, want) {
-			t.Errorf("%s: output %q lacks %q", dir, r.stdout, want)
+		if want := filepath.Join(lessonsForTests, "01-first") + ": 2 steps\n"; r.stdout != want {
+			t.Errorf("%s: output is %q, want %q", dir, r.stdout, want)
 		}
 	}
 	r := playground(t, nil, "lesson", "check", "../../lesson/testdata/unproven", lessonsForTests)
@@ -38,6 +35,31 @@ func TestLessonsAreChecked(t *testing.T) {
 		t.Errorf("said is %q", r.stdout)
 	}
 	playground(t, nil, "serve", "-addr=127.0.0.1:0", "-lessons", "nowhere").want(t, exitUnusable, "nowhere")
+}
+
+func TestLessonCheckFailsAStepWithoutControls(t *testing.T) {
+	// An earlier `lesson new` wrote this lesson. It names only some of its controls.
+	r := playground(t, nil, "lesson", "check", "../../lesson/testdata/version1")
+	r.want(t, exitOK, "")
+	if want := "en.md:39: warning: step alone: the solution uses restart"; !strings.Contains(r.stdout, want) {
+		t.Errorf("output %q lacks %q", r.stdout, want)
+	}
+
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS(lessonsForTests)); err != nil {
+		t.Fatal(err)
+	}
+	text, err := os.ReadFile(filepath.Join(dir, "01-first", "en.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	put(t, dir, map[string]string{"01-first/en.md": strings.Replace(string(text), " with **Client…**", "", 1)})
+	r = playground(t, nil, "lesson", "check", dir)
+	r.want(t, exitFailed, "")
+	if want := "en.md:40: step write: the solution uses write, but the text offers no control for it; name one in bold, such as **Client…**"; !strings.Contains(r.stdout, want) {
+		t.Errorf("output %q lacks %q", r.stdout, want)
+	}
+	playground(t, nil, "lesson", "cards", dir).want(t, exitOK, "") // It still loads.
 }
 
 // What is written passes, and nothing that is there is changed.
