@@ -6,7 +6,7 @@ import (
 )
 
 // timeFields are the fields of scenarios and commands that hold microseconds.
-var timeFields = []string{"until", "at", "by", "latency", "jitter", "write", "diskWrite", "heartbeat", "electionTimeout"}
+var timeFields = []string{"until", "at", "by", "latency", "jitter", "write", "diskWrite", "clientTimeout", "heartbeat", "electionTimeout"}
 
 // withMicros converts durations such as 1s to microseconds in all time fields of a decoded YAML value. field is the value's name.
 func withMicros(field string, value any) any {

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -13,7 +14,7 @@ import (
 const (
 	maxClients = 9
 
-	clientTimeout    raft.Micros = 300_000   // before it retries with another server
+	clientTimeout    raft.Micros = 300_000   // the default of Config.ClientTimeout
 	clientPause      raft.Micros = 50_000    // before it retries when no leader is known
 	operationTimeout raft.Micros = 3_000_000 // from the start of an operation
 )
@@ -163,8 +164,11 @@ func (cl *client) ask(to raft.NodeID) {
 		m.Client.session, m.Client.clientRequest = cl.id, clientRequest{Op: kv.Register}
 	}
 	cl.c.send(m)
-	cl.pause(clientTimeout)
+	cl.pause(cl.timeout())
 }
+
+// timeout returns how long the client waits for a reply before it retries with another server.
+func (cl *client) timeout() raft.Micros { return cmp.Or(cl.c.cfg.ClientTimeout, clientTimeout) }
 
 func (cl *client) pause(span raft.Micros) {
 	cl.waitID++

@@ -59,6 +59,12 @@ type Config struct {
 	// for a single server.
 	DiskWrite raft.Micros `json:"diskWrite"`
 
+	// GroupCommit makes a disk complete all the writes that are waiting for it in a single DiskWrite.
+	GroupCommit bool `json:"groupCommit,omitempty"`
+
+	// ClientTimeout is how long a client waits for a reply before it tries another server; 0 means 300 ms.
+	ClientTimeout raft.Micros `json:"clientTimeout,omitempty"`
+
 	// MaxEntriesPerAppend bounds the entries in one AppendEntries. MaxInFlight bounds the unacknowledged messages to a follower.
 	// 0 means the core's default.
 	MaxEntriesPerAppend int `json:"maxBatch,omitempty"`
@@ -113,6 +119,10 @@ func (c Config) Validate() error {
 		return wrong("heartbeat", "got %d, but must be between 1000 and %d µs", c.Heartbeat, maxSpan)
 	case c.DiskWrite < 0 || c.DiskWrite > maxSpan:
 		return wrong("diskWrite", "got %d, but must be between 0 and %d µs", c.DiskWrite, maxSpan)
+	case c.GroupCommit && !c.Engine.writesInTurn():
+		return wrong("groupCommit", "requires engine 2 or later")
+	case c.ClientTimeout != 0 && (c.ClientTimeout < 1_000 || c.ClientTimeout > operationTimeout):
+		return wrong("clientTimeout", "got %d, but must be 0 (the default) or between 1000 and %d µs", c.ClientTimeout, operationTimeout)
 	case c.SnapshotEvery < 0 || c.SnapshotEvery > 1_000_000:
 		return wrong("snapshotEvery", "got %d, but must be between 0 (no automatic snapshots) and 1000000", c.SnapshotEvery)
 	case c.SnapshotChunk < 0 || c.SnapshotChunk > 1<<20:

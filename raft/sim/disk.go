@@ -16,6 +16,7 @@ type disk struct {
 	writes []raft.Save // pending, in order
 	done   raft.Save   // the last completed write
 	busy   raft.Micros // when the last write that has begun will be complete
+	joined int         // with group commit: how many pending writes after the first complete together with it
 }
 
 func (d *disk) base() raft.Index {
@@ -46,14 +47,21 @@ func (d *disk) begin(s *server, save *raft.Save) {
 
 // schedule determines when a write ends.
 func (d *disk) schedule(s *server, seq raft.Seq) {
-	d.busy = max(d.busy, s.c.now) + d.write
+	if d.joined > 0 {
+		d.joined--
+	} else {
+		d.busy = max(d.busy, s.c.now) + d.write
+		if s.c.cfg.GroupCommit {
+			d.joined = len(d.writes) - 1
+		}
+	}
 	s.c.queue.push(occurrence{at: d.busy, what: writeEnds, who: uint64(s.id), life: s.life, seq: seq})
 }
 
 // reschedule starts the pending writes over at the disk's current speed.
 func (d *disk) reschedule(s *server) {
 	s.c.queue.remove(func(o occurrence) bool { return o.what == writeEnds && o.who == uint64(s.id) })
-	d.busy = 0
+	d.busy, d.joined = 0, 0
 	for i := range d.writes {
 		if i == 0 || !s.c.cfg.Engine.writesInTurn() {
 			d.schedule(s, d.writes[i].Seq)
@@ -62,8 +70,11 @@ func (d *disk) reschedule(s *server) {
 }
 
 // idle returns when the pending writes will be complete, if the disk stays as fast as it is.
-func (d *disk) idle(e Engine) raft.Micros {
-	if waiting := len(d.writes) - 1; waiting > 0 && e.writesInTurn() {
+func (d *disk) idle(cfg *Config) raft.Micros {
+	if waiting := len(d.writes) - 1 - d.joined; waiting > 0 && cfg.Engine.writesInTurn() {
+		if cfg.GroupCommit {
+			waiting = 1
+		}
 		return d.busy + raft.Micros(waiting)*d.write
 	}
 	return d.busy
@@ -106,7 +117,7 @@ func (d *disk) put(es, log []raft.Entry) {
 
 func (d *disk) crash() {
 	d.writes = nil
-	d.busy = 0
+	d.busy, d.joined = 0, 0
 }
 
 func (d *disk) empty() bool { return d.hard == raft.HardState{} && d.lastIndex() == 0 }

@@ -40,6 +40,13 @@ func (c *Cluster) Hash() string {
 		d.text(string(c.cfg.Algorithm))
 		d.uint(uint64(c.cfg.BrokenPaxos))
 	}
+	if c.cfg.GroupCommit || c.cfg.ClientTimeout != 0 { // runs without these options keep their hashes
+		d.bool(c.cfg.GroupCommit)
+		d.time(c.cfg.ClientTimeout)
+		for _, s := range c.servers {
+			d.uint(uint64(s.disk.joined))
+		}
+	}
 	sum.Write(d)
 	return hex.EncodeToString(sum.Sum(nil)[:16])
 }

@@ -68,7 +68,7 @@ func (c *Cluster) ConversationOf(of Party) (with Conversation, ok bool) {
 		return with, false
 	}
 	cl := c.clients[n-1]
-	with = Conversation{Told: cl.noLeader, Waits: clientTimeout, AsksOn: raft.Never, GivesUp: raft.Never, Persists: c.now < cl.op.Invoked+operationTimeout}
+	with = Conversation{Told: cl.noLeader, Waits: cl.timeout(), AsksOn: raft.Never, GivesUp: raft.Never, Persists: c.now < cl.op.Invoked+operationTimeout}
 	s, op := c.server(cl.asked), clientOp{cl.id, cl.serial}
 	for _, m := range c.net.flights {
 		switch {
@@ -120,7 +120,7 @@ func (m *ClientMessage) Serial() uint64 { return m.serial }
 
 // DiskBusyUntil returns when the server's pending writes will be complete. If there are none, it is in the past.
 func (c *Cluster) DiskBusyUntil(id raft.NodeID) raft.Micros {
-	return c.server(id).disk.idle(c.cfg.Engine)
+	return c.server(id).disk.idle(&c.cfg)
 }
 
 // DiskWriteOf returns how long a server's writes take that begin now.
