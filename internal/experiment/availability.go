@@ -1,0 +1,145 @@
+package experiment
+
+import (
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+const (
+	seriesPreVote     = "prevote"
+	seriesCheckQuorum = "checkquorum"
+
+	// faultWindow is how long a fault lasts, and availability is measured.
+	faultWindow = 4 * second
+	// slowWrite is the latency beyond which a write counts as an outage. A healthy cluster needs at most 41 ms.
+	slowWrite = 150 * millisecond
+)
+
+var (
+	availability       = Axis{Name: "availability", Unit: Percent}
+	availabilitySeries = []string{seriesRaft, seriesPreVote, seriesCheckQuorum, seriesBoth, seriesPaxos}
+	timeoutParam       = Param{Name: "timeout", Unit: Milliseconds, Min: 100, Max: 500, Step: 10, Default: 150}
+)
+
+var packetLoss = &Experiment{
+	Name: "packet-loss", Plot: Curve, Runs: 375,
+	Params: []Param{choice("links", "follower", "leader", "all"), timeoutParam},
+	Series: availabilitySeries, labels: "availability",
+	Setting: "loss", Settings: []float64{0, 20, 40, 60, 80},
+	X: Axis{Name: "loss", Unit: Percent}, Y: availability,
+	plan: planPacketLoss,
+	findings: func(r *Result) []Phrase {
+		return availabilityFindings(r, "packet-loss.result."+r.Request.chosen("links"), 60)
+	},
+}
+
+var flappingLink = &Experiment{
+	Name: "flapping-link", Plot: Curve, Runs: 375,
+	Params: []Param{
+		choice("cut", "link", "follower", "leader"),
+		{Name: "up", Unit: Milliseconds, Min: 100, Max: 1000, Step: 100, Default: 500},
+		timeoutParam,
+	},
+	Series: availabilitySeries, labels: "availability",
+	Setting: "down", Settings: []float64{50, 200, 400, 600, 800},
+	X: Axis{Name: "down", Unit: Milliseconds}, Y: availability,
+	plan: planFlappingLink,
+	findings: func(r *Result) []Phrase {
+		return availabilityFindings(r, "flapping-link.result."+r.Request.chosen("cut"), 400)
+	},
+}
+
+func planPacketLoss(t *trial) plan {
+	lossy := map[string]raft.NodeID{"leader": 1, "follower": 2}[t.chosen("links")]
+	return planAvailability(t, func(d *driver) {
+		eachLink(d.cluster.Count(), func(from, to raft.NodeID) { // link by link, so that the client loses nothing
+			if lossy == raft.None || from == lossy || to == lossy {
+				d.do(sim.Action{Do: "network", From: from, To: to, Loss: new(t.setting / 100)})
+			}
+		})
+	})
+}
+
+func planFlappingLink(t *trial) plan {
+	cut := map[string]sim.Action{
+		"link":     {Do: "cut", From: 1, To: 2, Both: true},
+		"follower": {Do: "partition", Groups: [][]raft.NodeID{{2}}},
+		"leader":   {Do: "partition", Groups: [][]raft.NodeID{{1}}},
+	}[t.chosen("cut")]
+	return planAvailability(t, func(d *driver) {
+		for end := d.now() + faultWindow; d.err == nil && d.now() < end; {
+			d.do(cut)
+			d.wait(fromMillis(t.setting))
+			d.do(sim.Action{Do: "healAll"})
+			d.wait(t.duration("up"))
+		}
+	})
+}
+
+// planAvailability lets one client write to a healthy cluster that S1 leads, and starts a fault at the same moment.
+func planAvailability(t *trial, fault func(*driver)) plan {
+	cfg := t.config()
+	timeout := t.duration("timeout")
+	cfg.ElectionTimeout = [2]raft.Micros{timeout, 2 * timeout}
+	cfg.Latency, cfg.Jitter = 5*millisecond, 5*millisecond
+	cfg.PreVote = t.series == seriesPreVote || t.series == seriesBoth
+	cfg.CheckQuorum = t.series == seriesCheckQuorum || t.series == seriesBoth
+	gauge := &outages{}
+	return plan{cfg, func(d *driver) {
+		d.elect(1)
+		d.wait(cfg.Heartbeat + t.within(cfg.Heartbeat))
+		d.do(sim.Action{Do: "to", Server: 1})
+		d.do(sim.Action{Do: "workload", Clients: new(1), Rate: new(10.0)})
+		end := d.now() + faultWindow + slowWrite // only then is it known whether the last write was slow
+		fault(d)
+		d.wait(end - d.now())
+	}, gauge}
+}
+
+func availabilityFindings(r *Result, key string, setting float64) []Phrase {
+	var medians []Phrase
+	for _, s := range r.Series {
+		medians = append(medians, phrase("availability."+s.Name, "value", r.median(s.Name, setting)))
+	}
+	return []Phrase{phrase(key, "setting", setting, "medians", medians)}
+}
+
+// outages measures the share of the fault window in which the client isn't waiting for a slow write.
+type outages struct {
+	end     raft.Micros
+	pending sim.Operation // its ID is 0 between writes
+	down    raft.Micros
+	longest raft.Micros
+	worst   sim.Operation
+}
+
+func (o *outages) observe(e *sim.Event) {
+	switch {
+	case e.Kind == sim.WorkloadSet:
+		o.end = e.At + faultWindow
+	case e.Kind == sim.Invoked && e.At < o.end:
+		o.pending = *e.Operation
+	case e.Kind == sim.Returned:
+		o.finish(min(e.At, o.end+slowWrite))
+	}
+}
+
+func (o *outages) finish(at raft.Micros) {
+	if o.pending.ID == 0 {
+		return
+	}
+	took := at - o.pending.Invoked
+	if took > slowWrite {
+		o.down += min(at, o.end) - o.pending.Invoked
+	}
+	if took > o.longest {
+		o.longest, o.worst = took, o.pending
+	}
+	o.pending.ID = 0
+}
+
+// read points to the middle of the slowest write.
+func (o *outages) read() reading {
+	o.finish(o.end + slowWrite)
+	return reading{value: 100 * float64(faultWindow-o.down) / float64(faultWindow), moment: o.worst.Invoked + o.longest/2, why: about(&o.worst)}
+}

@@ -1,0 +1,97 @@
+package experiment
+
+import (
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+// electionLimit is how long a cluster gets to replace its leader. Without randomness in the timeouts, it may never succeed.
+const electionLimit = 10 * second
+
+var downtimeAxis = Axis{Name: "downtime", Unit: Milliseconds}
+
+var downtime = &Experiment{
+	Name: "downtime", Plot: CDF, Runs: 1000,
+	Params: []Param{
+		{Name: "timeout", Unit: Milliseconds, Min: 50, Max: 500, Step: 10, Default: 150},
+		{Name: "spread", Unit: Milliseconds, Min: 0, Max: 300, Step: 5, Default: 150},
+		{Name: "latency", Unit: Milliseconds, Min: 1, Max: 20, Step: 1, Default: 10},
+	},
+	Series: []string{seriesRaft, seriesPaxos},
+	X:      downtimeAxis, Y: shareOfRuns,
+	plan: planDowntime, findings: downtimeFindings,
+}
+
+func planDowntime(t *trial) plan {
+	cfg := t.config()
+	timeouts := [2]raft.Micros{t.duration("timeout"), t.duration("timeout") + t.duration("spread")}
+	cfg.Heartbeat = timeouts[0] / 3
+	cfg.Latency, cfg.Jitter = t.duration("latency"), t.duration("latency")
+	// The first election isn't measured, and shouldn't fail because of a short timeout.
+	if timeouts[0] >= cfg.ElectionTimeout[0] {
+		cfg.ElectionTimeout = timeouts
+	}
+	gauge := &failover{}
+	return plan{cfg, func(d *driver) {
+		settle := cfg.Heartbeat + cfg.Latency + cfg.Jitter // by then, every follower has received a heartbeat
+		d.elect(1)
+		if cfg.ElectionTimeout != timeouts {
+			d.wait(settle)
+			d.do(sim.Action{Do: "configure", ElectionTimeout: &timeouts})
+		}
+		d.wait(2*settle + t.within(cfg.Heartbeat))
+		d.do(sim.Action{Do: "crash", Server: 1})
+		d.await(electionLimit, gauge.done)
+	}, gauge}
+}
+
+func downtimeFindings(r *Result) []Phrase {
+	low := r.Request.number("timeout")
+	ofRaft, ofPaxos := r.group(seriesRaft, 0), r.group(seriesPaxos, 0)
+	return []Phrase{
+		phrase("downtime.result", "low", low, "high", low+r.Request.number("spread"), "median", ofRaft.Percentile(50), "worst", ofRaft.Percentile(100)),
+		phrase("downtime.result.paxos", "median", ofPaxos.Percentile(50), "worst", ofPaxos.Percentile(100)),
+	}
+}
+
+// failover measures the time from a crash until there is a new leader.
+type failover struct {
+	followers int // how many servers must also have heard from the new leader
+
+	crashed   raft.Micros // 0 until the crash
+	recovered raft.Micros // 0 until the measurement is complete
+	campaigns [sim.MaxServers + 1]raft.Micros
+	leader    raft.NodeID // the latest one since the crash
+	following int
+	latest    raft.Micros // when the latest election began
+}
+
+func (f *failover) done() bool { return f.recovered != 0 }
+
+func (f *failover) observe(e *sim.Event) {
+	switch {
+	case e.Kind == sim.Crashed:
+		f.crashed = e.At
+	case f.crashed == 0 || f.done() || e.At > f.crashed+electionLimit:
+		return
+	case e.Kind == sim.TimerFired && e.Fact.Timer == raft.ElectionTimer:
+		f.campaigns[e.Server], f.latest = e.At, e.At
+	case e.Kind == sim.RoleChanged && e.Fact.Role == raft.Leader:
+		f.leader, f.following = e.Server, 0
+	case e.Kind == sim.Followed && e.Fact.Peer == f.leader:
+		f.following++
+	}
+	if f.leader != raft.None && f.following >= f.followers {
+		f.recovered = e.At
+	}
+}
+
+// read points to the instant before the successful election began, when the earlier ones have all failed.
+func (f *failover) read() reading {
+	r := reading{value: toMillis(f.recovered - f.crashed), moment: f.campaigns[f.leader] - 1, why: question{ask: "leader"}}
+	if !f.done() {
+		r.value, r.censored, r.moment = toMillis(electionLimit), true, f.latest-1
+	}
+	r.moment = max(r.moment, f.crashed)
+	return r
+}

@@ -1,0 +1,157 @@
+// Package report presents experiments and their results: as text in the reader's language, and as CSV, JSON and SVG.
+package report
+
+import (
+	"math"
+	"strconv"
+	"strings"
+
+	"raftplayground/internal/experiment"
+	"raftplayground/web/i18n"
+)
+
+// Description is an experiment with its labels in one language.
+type Description struct {
+	Name     string          `json:"name"`
+	Title    string          `json:"title"`
+	Question string          `json:"question"`
+	Setup    string          `json:"setup"`
+	Plot     experiment.Plot `json:"plot"`
+	Runs     int             `json:"runs"`
+	Paper    bool            `json:"paper"`
+	Source   *Source         `json:"source,omitempty"`
+	X        Axis            `json:"x"`
+	Y        Axis            `json:"y"`
+	Series   []Labeled       `json:"series"`
+	Params   []Param         `json:"params"`
+}
+
+// Source credits published data.
+type Source struct {
+	Label string `json:"label"`
+	URL   string `json:"url"`
+}
+
+// Axis is a labeled experiment.Axis.
+type Axis struct {
+	Label      string   `json:"label"`
+	Unit       string   `json:"unit"`
+	Categories []string `json:"categories,omitempty"`
+}
+
+// Title returns the label with its unit.
+func (a Axis) Title() string {
+	if a.Unit == "" {
+		return a.Label
+	}
+	return a.Label + " (" + a.Unit + ")"
+}
+
+// Labeled is a name that requests and results use, with the label that people see.
+type Labeled struct {
+	Name  string `json:"name"`
+	Label string `json:"label"`
+}
+
+// Param is a labeled experiment.Param.
+type Param struct {
+	Labeled
+	Unit    string    `json:"unit"`
+	Min     float64   `json:"min"`
+	Max     float64   `json:"max"`
+	Step    float64   `json:"step"`
+	Default float64   `json:"default"`
+	Choices []Labeled `json:"choices,omitempty"`
+}
+
+// Describe returns an experiment's texts.
+func Describe(p *i18n.Printer, e *experiment.Experiment) Description {
+	t := func(key ...string) string { return p.T("experiment." + strings.Join(key, ".")) }
+	axis := func(a experiment.Axis) Axis {
+		labeled := Axis{Label: t("axis", a.Name), Unit: a.Unit}
+		for _, name := range a.Categories {
+			labeled.Categories = append(labeled.Categories, t("choice", name))
+		}
+		return labeled
+	}
+	family := e.Name
+	if e.Paper {
+		family = "paper"
+	}
+	d := Description{
+		Name: e.Name, Title: t(e.Name, "title"), Question: t(e.Name, "question"), Setup: t(family, "setup"),
+		Plot: e.Plot, Runs: e.Runs, Paper: e.Paper, X: axis(e.X), Y: axis(e.Y),
+	}
+	if e.Source != "" {
+		d.Source = &Source{Label: t("source", family), URL: e.Source}
+	}
+	for _, name := range e.Series {
+		d.Series = append(d.Series, Labeled{name, say(p, e.SeriesLabel(name))})
+	}
+	for _, param := range e.Params {
+		labeled := Param{Labeled{param.Name, t("param", param.Name)}, param.Unit, param.Min, param.Max, param.Step, param.Default, nil}
+		for _, name := range param.Choices {
+			labeled.Choices = append(labeled.Choices, Labeled{name, t("choice", name)})
+		}
+		d.Params = append(d.Params, labeled)
+	}
+	return d
+}
+
+// Sentence states a result, in one sentence or a few.
+func Sentence(p *i18n.Printer, r experiment.Result) string {
+	if p.Lang() == i18n.Chinese {
+		return strings.Join(sayAll(p, r.Findings), "")
+	}
+	return strings.Join(sayAll(p, r.Findings), " ")
+}
+
+func sayAll(p *i18n.Printer, phrases []experiment.Phrase) []string {
+	texts := make([]string, len(phrases))
+	for i, phrase := range phrases {
+		texts[i] = say(p, phrase)
+	}
+	return texts
+}
+
+func say(p *i18n.Printer, phrase experiment.Phrase) string {
+	var args []i18n.Arg
+	for name, value := range phrase.Args {
+		switch v := value.(type) {
+		case experiment.Phrase:
+			value = say(p, v)
+		case []experiment.Phrase:
+			value = sayAll(p, v)
+		case experiment.Quantity:
+			if value = amount(v); v.Over {
+				value = p.T("experiment.over", i18n.A("value", value))
+			}
+		}
+		args = append(args, i18n.A(name, value))
+	}
+	return p.T(phrase.Key, args...)
+}
+
+// amount formats a quantity with about three digits. Lower bounds and percentages round down, so that "more than" stays true
+// and 100% means no outage at all.
+func amount(q experiment.Quantity) string {
+	value, unit := q.Value, ""
+	switch {
+	case q.Unit == experiment.Percent:
+		unit = q.Unit
+	case q.Unit == experiment.Milliseconds && value >= 1000:
+		value, unit = value/1000, " s"
+	case q.Unit != "":
+		unit = " " + q.Unit
+	}
+	scale, round := 10.0, math.Round
+	if value >= 100 || q.Unit == "" {
+		scale = 1
+	}
+	if q.Over || q.Unit == experiment.Percent {
+		round = math.Floor
+	}
+	return number(round(value*scale)/scale) + unit
+}
+
+func number(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }

@@ -1,0 +1,142 @@
+package report
+
+import (
+	"fmt"
+	"html"
+	"io"
+	"math"
+	"slices"
+	"strings"
+
+	"raftplayground/internal/experiment"
+	"raftplayground/web/i18n"
+)
+
+// The layout of a plot, in pixels.
+const (
+	width, height            = 860, 460
+	left, right, top, bottom = 72, 630, 72, 390
+)
+
+// The Okabe-Ito colors suit color-blind readers. Dashes keep lines apart in print, and where they coincide.
+var (
+	colors = []string{"#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#333333"}
+	dashes = []string{"none", "9 4", "2 3", "12 3 2 3", "5 5", "none"}
+)
+
+// SVG writes the result as a self-contained plot.
+func SVG(w io.Writer, p *i18n.Printer, r experiment.Result) error {
+	e := r.Request.Experiment
+	d := Describe(p, e)
+	c := &canvas{}
+	c.x, c.y = scales(r)
+	c.x.from, c.x.to, c.y.from, c.y.to = left, right, bottom, top
+
+	fmt.Fprintf(c, `<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" viewBox="0 0 %[1]d %[2]d" role="img" lang="%s"`+
+		` font-family="system-ui, sans-serif" font-size="13" fill="#222">`+"\n", width, height, p.HTMLLang())
+	fmt.Fprintf(c, "<title>%s</title>\n<desc>%s</desc>\n", html.EscapeString(d.Title), html.EscapeString(Sentence(p, r)))
+	fmt.Fprintf(c, `<rect width="%d" height="%d" fill="#fff"/>`+"\n", width, height)
+	c.text(left, 28, `font-size="18" font-weight="600"`, d.Title)
+	c.text(left, 50, `fill="#555"`, strings.Join(settings(d, r), " · "))
+	c.axes(d)
+	for row, s := range r.Series {
+		i := slices.Index(e.Series, s.Name)
+		stroke := fmt.Sprintf(`fill="none" stroke="%s" stroke-width="2" stroke-dasharray="%s"`, colors[i], dashes[i])
+		if e.Plot == experiment.CDF {
+			c.cdf(s, stroke)
+		} else {
+			c.curve(s, stroke, colors[i])
+		}
+		y := top + 8 + 24*row
+		fmt.Fprintf(c, `<path d="M%d %dh28" %s/>`+"\n", right+14, y, stroke)
+		c.text(right+48, float64(y+4), `text-anchor="start"`, d.Series[i].Label)
+	}
+	if d.Source != nil {
+		c.text(left, height-8, `font-size="11" fill="#555"`, d.Source.Label)
+	}
+	c.WriteString("</svg>\n")
+	_, err := io.WriteString(w, c.String())
+	return err
+}
+
+func scales(r experiment.Result) (x, y scale) {
+	e := r.Request.Experiment
+	low, high, widest := math.Inf(1), 0.0, 0.0
+	for _, s := range r.Series {
+		for _, g := range s.Groups {
+			low, widest = min(low, g.Min), max(widest, g.X)
+			if e.Plot == experiment.CDF {
+				high = max(high, g.Max)
+			} else {
+				high = max(high, g.P90)
+			}
+		}
+	}
+	switch {
+	case e.Plot == experiment.CDF && low >= 1 && high > 20*low:
+		return logarithmic(low, high), linear(100)
+	case e.Plot == experiment.CDF:
+		return linear(high), linear(100)
+	case measuresX(e):
+		return linear(widest), linear(high)
+	}
+	return discrete(e.Settings), linear(high)
+}
+
+type canvas struct {
+	strings.Builder
+	x, y scale
+}
+
+func (c *canvas) text(x, y float64, attributes, text string) {
+	fmt.Fprintf(c, `<text x="%.1f" y="%.1f" %s>%s</text>`+"\n", x, y, attributes, html.EscapeString(text))
+}
+
+func (c *canvas) axes(d Description) {
+	for _, tick := range c.x.ticks {
+		label := number(tick)
+		if d.X.Categories != nil {
+			label = d.X.Categories[int(tick)]
+		}
+		fmt.Fprintf(c, `<path d="M%.1f %dV%d" stroke="#e3e3e3"/>`+"\n", c.x.at(tick), top, bottom)
+		c.text(c.x.at(tick), bottom+18, `text-anchor="middle"`, label)
+	}
+	for _, tick := range c.y.ticks {
+		fmt.Fprintf(c, `<path d="M%d %.1fH%d" stroke="#e3e3e3"/>`+"\n", left, c.y.at(tick), right)
+		c.text(left-8, c.y.at(tick)+4, `text-anchor="end"`, number(tick))
+	}
+	fmt.Fprintf(c, `<path d="M%d %dV%dH%d" fill="none" stroke="#555"/>`+"\n", left, top, bottom, right)
+	c.text((left+right)/2, bottom+40, `text-anchor="middle"`, d.X.Title())
+	c.text(-(top+bottom)/2, 22, `text-anchor="middle" transform="rotate(-90)"`, d.Y.Title())
+}
+
+// cdf draws a step for each run that finished. With censored runs, the line ends below 100%.
+func (c *canvas) cdf(s experiment.Series, stroke string) {
+	for _, g := range s.Groups {
+		x := math.Round(c.x.at(g.Min))
+		if g.Censored == g.Runs {
+			x = left // the line stays at 0% all the way to the limit
+		}
+		fmt.Fprintf(c, `<path d="M%.0f %d`, x, bottom)
+		for i, p := range g.Sorted() {
+			// One step per pixel keeps the file small, however many runs there are.
+			if next := math.Round(c.x.at(p.Value)); next > x {
+				x = next
+				fmt.Fprintf(c, "V%.1fH%.0f", c.y.at(100*float64(i)/float64(g.Runs)), x)
+			}
+		}
+		fmt.Fprintf(c, `V%.1f" %s/>`+"\n", c.y.at(100*float64(g.Runs-g.Censored)/float64(g.Runs)), stroke)
+	}
+}
+
+// curve connects the medians, and draws a bar from the 10th to the 90th percentile at each.
+func (c *canvas) curve(s experiment.Series, stroke, color string) {
+	var line []string
+	for _, g := range s.Groups {
+		x, y := c.x.at(g.X), c.y.at(g.Median)
+		line = append(line, fmt.Sprintf("%.1f,%.1f", x, y))
+		fmt.Fprintf(c, `<path d="M%.1f %.1fV%.1f" stroke="%s" stroke-width="5" opacity="0.2"/>`+"\n", x, c.y.at(g.P10), c.y.at(g.P90), color)
+		fmt.Fprintf(c, `<circle cx="%.1f" cy="%.1f" r="3" fill="%s"/>`+"\n", x, y, color)
+	}
+	fmt.Fprintf(c, `<polyline points="%s" %s/>`+"\n", strings.Join(line, " "), stroke)
+}

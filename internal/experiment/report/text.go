@@ -1,0 +1,61 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+
+	"raftplayground/internal/experiment"
+	"raftplayground/web/i18n"
+)
+
+// Text writes a summary for a terminal: the question, a table with a row per group, and the sentence.
+func Text(w io.Writer, p *i18n.Printer, r experiment.Result) error {
+	e := r.Request.Experiment
+	d := Describe(p, e)
+	var out strings.Builder
+	fmt.Fprintf(&out, "%s\n\n", d.Question)
+	for _, setting := range settings(d, r) {
+		fmt.Fprintf(&out, "  %s\n", setting)
+	}
+	measured := d.Y
+	if e.Plot == experiment.CDF {
+		measured = d.X
+	}
+	fmt.Fprintf(&out, "\n%s\n", measured.Title())
+
+	table := tabwriter.NewWriter(&out, 0, 0, 2, ' ', tabwriter.AlignRight)
+	row := func(series, setting, x string, statistics ...string) {
+		cells := []string{series}
+		if e.Plot == experiment.Curve {
+			cells = append(cells, setting)
+		}
+		if measuresX(e) {
+			cells = append(cells, x)
+		}
+		fmt.Fprintln(table, strings.Join(append(cells, statistics...), "\t")+"\t")
+	}
+	row("series", column(settingAxis(e)), e.X.Unit, "runs", "min", "median", "mean", "p99", "max", "worst run")
+	for _, s := range r.Series {
+		for _, g := range s.Groups {
+			row(s.Name, settingName(e, g.Setting), fmt.Sprintf("%.0f", g.X), fmt.Sprint(g.Runs), cell(g.Percentile(0)), cell(g.Percentile(50)),
+				cell(g.Average()), cell(g.Percentile(99)), cell(g.Percentile(100)), fmt.Sprint(g.WorstRun))
+		}
+	}
+	_ = table.Flush() // a strings.Builder doesn't fail
+
+	fmt.Fprintf(&out, "\n%s\n", Sentence(p, r))
+	if d.Source != nil {
+		fmt.Fprintf(&out, "\n%s\n%s\n", d.Source.Label, d.Source.URL)
+	}
+	_, err := io.WriteString(w, out.String())
+	return err
+}
+
+func cell(q experiment.Quantity) string {
+	if q.Over {
+		return fmt.Sprintf(">%.1f", q.Value)
+	}
+	return fmt.Sprintf("%.1f", q.Value)
+}

@@ -1,0 +1,106 @@
+package experiment
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+
+	"raftplayground/internal/budget"
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+// Point is the measurement of one run.
+type Point struct {
+	Run     int     `json:"run"`
+	Series  string  `json:"series"`
+	Setting float64 `json:"setting"`
+	// X is the point's position on a curve. It equals Setting unless the experiment measures it.
+	X     float64 `json:"x"`
+	Value float64 `json:"value"`
+	// Censored means that the run reached its time limit first. Value is then a lower bound.
+	Censored bool `json:"censored,omitempty"`
+}
+
+// batchEvents is the size of a batch: about 20 ms of CPU time. Runs differ a hundredfold in cost, so a batch isn't a fixed
+// number of them.
+const batchEvents = 60_000
+
+// Batch simulates a few milliseconds' worth of runs, starting with the index first. It returns at least one point, unless first
+// is past the last run. The same arguments always give the same points.
+//
+// Like all methods that simulate, Batch charges the context's budget. If the budget runs out or the context is canceled, it
+// returns the finished points together with the error.
+func (r Request) Batch(ctx context.Context, first int) ([]Point, error) {
+	return r.simulate(ctx, first, func(_, events int) bool { return events < batchEvents })
+}
+
+// Range simulates count runs, starting with the index first, or fewer if it reaches the last run.
+func (r Request) Range(ctx context.Context, first, count int) ([]Point, error) {
+	return r.simulate(ctx, first, func(runs, _ int) bool { return runs < count })
+}
+
+// Run simulates all runs. After each batch it calls progress, unless that is nil, with all points so far.
+func (r Request) Run(ctx context.Context, progress func(all []Point)) ([]Point, error) {
+	all := make([]Point, 0, r.Runs)
+	for len(all) < r.Runs {
+		batch, err := r.Batch(ctx, len(all))
+		all = append(all, batch...)
+		if err != nil {
+			return all, err
+		}
+		if progress != nil {
+			progress(all)
+		}
+	}
+	return all, nil
+}
+
+func (r Request) simulate(ctx context.Context, first int, more func(runs, events int) bool) ([]Point, error) {
+	if first < 0 {
+		return nil, r.noSuchRun(first)
+	}
+	meter := budget.From(ctx)
+	var points []Point
+	for run, events := first, 0; run < r.Runs && more(len(points), events); run++ {
+		t := r.trial(run)
+		d, reading, err := t.simulate(meter)
+		if err != nil {
+			return points, err
+		}
+		points = append(points, t.point(reading))
+		events += int(d.cluster.Seq())
+	}
+	return points, nil
+}
+
+func (r Request) noSuchRun(run int) error {
+	return &ParamError{Name: "run", Got: fmt.Sprint(run), Want: fmt.Sprintf("a whole number from 0 to %d", r.Runs-1)}
+}
+
+// Replay is one run in a form that the playground can open.
+type Replay struct {
+	Point    Point
+	Scenario sim.Scenario
+	At       raft.Micros // the moment that best explains the measurement
+	Why      url.Values  // the Why? question to ask at that moment, as a query
+}
+
+// epilogue is how long a scenario continues after its measurement, so that a viewer sees how the run turns out.
+const epilogue = 300 * millisecond
+
+// Replay returns the run with this index.
+func (r Request) Replay(ctx context.Context, run int) (Replay, error) {
+	if run < 0 || run >= r.Runs {
+		return Replay{}, r.noSuchRun(run)
+	}
+	t := r.trial(run)
+	d, reading, err := t.simulate(budget.From(ctx))
+	if err != nil {
+		return Replay{}, err
+	}
+	if d.wait(epilogue); d.err != nil {
+		return Replay{}, d.err
+	}
+	return Replay{Point: t.point(reading), Scenario: d.cluster.Scenario(d.actions), At: reading.moment, Why: reading.why.query()}, nil
+}
