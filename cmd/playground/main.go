@@ -40,6 +40,7 @@ func commands() []command {
 		{"serve", "start the web server (the default command)", serve},
 		{"run", "run a simulation and print its events", simulate},
 		{"hunt", "search for a run that violates safety when one rule is turned off", huntHarm},
+		{"experiment", "simulate many runs and report latency, throughput or availability", runExperiment},
 		{"attach", "run your own Raft implementation as a cluster and check it for linearizability", attachProgram},
 		{"trace", "view or check a trace from your own Raft implementation", showTrace},
 		{"load", "load-test a server on this machine", measureLoad},

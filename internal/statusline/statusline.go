@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/mattn/go-isatty"
@@ -40,4 +41,16 @@ func redraw(line func() string, terminal io.Writer) (stop func()) {
 		}
 	}()
 	return func() { close(ended); <-cleared }
+}
+
+// Progress shows a progress bar for a number of runs, like Show. Call set with the number that have finished.
+func Progress(w io.Writer, total int) (set func(done int), stop func()) {
+	var finished atomic.Int64
+	stop = Show(w, func() string { return bar(int(finished.Load()), total) })
+	return func(done int) { finished.Store(int64(done)) }, stop
+}
+
+func bar(done, total int) string {
+	const width = 30
+	return fmt.Sprintf("[%-*s] %d of %d runs", width, strings.Repeat("#", width*done/total), done, total)
 }

@@ -29,3 +29,15 @@ func TestProgressStaysOnOneLine(t *testing.T) {
 		t.Errorf("%q", text)
 	}
 }
+
+func TestBarFillsInProportion(t *testing.T) {
+	for done, want := range map[int]string{
+		0:    "[                              ] 0 of 1000 runs",
+		999:  "[############################# ] 999 of 1000 runs",
+		1000: "[##############################] 1000 of 1000 runs",
+	} {
+		if got := bar(done, 1000); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -132,13 +132,14 @@ func say(p *i18n.Printer, phrase experiment.Phrase) string {
 	return p.T(phrase.Key, args...)
 }
 
-// amount formats a quantity with about three digits. Lower bounds and percentages round down, so that "more than" stays true
-// and 100% means no outage at all.
+// amount formats a quantity with about three digits. A lower bound rounds down, so that "more than" stays true.
 func amount(q experiment.Quantity) string {
 	value, unit := q.Value, ""
 	switch {
 	case q.Unit == experiment.Percent:
-		unit = q.Unit
+		if unit = q.Unit; value < 100 {
+			value = min(value, 99.9) // 100% means no outage at all
+		}
 	case q.Unit == experiment.Milliseconds && value >= 1000:
 		value, unit = value/1000, " s"
 	case q.Unit != "":
@@ -148,7 +149,7 @@ func amount(q experiment.Quantity) string {
 	if value >= 100 || q.Unit == "" {
 		scale = 1
 	}
-	if q.Over || q.Unit == experiment.Percent {
+	if q.Over {
 		round = math.Floor
 	}
 	return number(round(value*scale)/scale) + unit

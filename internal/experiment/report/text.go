@@ -59,3 +59,21 @@ func cell(q experiment.Quantity) string {
 	}
 	return fmt.Sprintf("%.1f", q.Value)
 }
+
+// List writes the names of experiments, each with its question and the flags that it accepts.
+func List(w io.Writer, p *i18n.Printer, experiments ...*experiment.Experiment) error {
+	var out strings.Builder
+	for n, e := range experiments {
+		d := Describe(p, e)
+		if n > 0 {
+			out.WriteString("\n")
+		}
+		fmt.Fprintf(&out, "%-16s %s\n", e.Name, d.Question)
+		for i, param := range e.Params {
+			fmt.Fprintf(&out, "  -%-13s %s: %s; default %s\n", param.Name, d.Params[i].Label, param.Accepts(), param.Format(param.Default))
+		}
+		fmt.Fprintf(&out, "  -%-13s %s\n  -%-13s default %d\n", "series", strings.Join(e.Series, ","), "runs", e.Runs)
+	}
+	_, err := io.WriteString(w, out.String())
+	return err
+}

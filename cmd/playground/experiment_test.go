@@ -1,0 +1,102 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"raftplayground/internal/experiment"
+	"raftplayground/web/moment"
+)
+
+func TestExperimentListNamesEveryExperimentAndParameter(t *testing.T) {
+	r := playground(t, nil, "experiment", "-list")
+	r.want(t, exitOK, "")
+	for _, e := range experiment.All() {
+		help := playground(t, nil, "experiment", e.Name, "-h")
+		help.want(t, exitOK, "\n"+e.Name+" ")
+		for _, p := range e.Params {
+			if !strings.Contains(r.stdout, e.Name+" ") || !strings.Contains(r.stdout, "-"+p.Name+" ") {
+				t.Errorf("the list lacks %s -%s", e.Name, p.Name)
+			}
+			playground(t, nil, "experiment", e.Name, "-runs", "1", "-"+p.Name, p.Format(p.Max)).want(t, exitOK, "")
+		}
+	}
+}
+
+func TestExperimentFormats(t *testing.T) {
+	out := func(args ...string) string {
+		r := playground(t, nil, append([]string{"experiment", "-runs", "10", "downtime"}, args...)...)
+		if r.code != exitOK || r.stderr != "" {
+			t.Fatalf("%v: exit %d, stderr %q", args, r.code, r.stderr)
+		}
+		return r.stdout
+	}
+	csv := out("-format", "csv")
+	if rows := lines(csv); len(rows) != 11 || rows[0] != "run,series,downtime_ms,censored" {
+		t.Errorf("got CSV:\n%s", csv)
+	}
+	if out("-format=csv") != csv || out("-format=csv", "-seed=2") == csv || out("-format=csv", "-timeout=200") == csv {
+		t.Error("the rows should depend on the options and on nothing else")
+	}
+	var result experiment.Result
+	if err := json.Unmarshal([]byte(out("-format", "json")), &result); err != nil || len(result.Points) != 10 {
+		t.Errorf("the JSON has %d points, error %v", len(result.Points), err)
+	}
+	for want, args := range map[string][]string{"150–155 ms": {"-spread", "5"}, "<svg ": {"-format", "svg"}, "选举超时": {"-lang", "zh"}} {
+		if got := out(args...); !strings.Contains(got, want) {
+			t.Errorf("%v: no %q in:\n%s", args, want, got)
+		}
+	}
+}
+
+func TestExperimentRunOpensAsScenarioAndLink(t *testing.T) {
+	file := playground(t, nil, "experiment", "regions", "-scenario", "17")
+	file.want(t, exitOK, "")
+	replayed := playground(t, nil, "run", writeScenario(t, file.stdout))
+	replayed.want(t, exitOK, "")
+
+	link := playground(t, nil, "experiment", "regions", "-link", "17", "-url", "https://example.org/raft")
+	payload, ok := strings.CutPrefix(strings.TrimSpace(link.stdout), "https://example.org/raft/open#")
+	run, err := moment.Unpack(payload)
+	if !ok || err != nil {
+		t.Fatalf("got link %q, error %v", link.stdout, err)
+	}
+	if c, err := run.Run(nil); err != nil || !strings.Contains(replayed.stdout, c.Hash()) {
+		t.Errorf("the link and the file are different runs; error %v", err)
+	}
+}
+
+func TestExperimentExplainsBadArguments(t *testing.T) {
+	for args, want := range map[string]string{
+		"":                             "specify an experiment",
+		"downtim":                      "did you mean downtime?",
+		"downtime regions":             "expected one experiment",
+		"downtime -runs 0":             "from 1 to 100000",
+		"downtime -spread 7":           "from 0 to 300 in steps of 5",
+		"downtime -rtt 10":             "this experiment takes timeout, spread, latency",
+		"regions -client mars":         "one of west-us, east-us",
+		"downtime -format pdf":         "text, csv, json or svg",
+		"downtime -lang de":            "en or zh",
+		"downtime -link 1000":          "from 0 to 999",
+		"downtime -link worst":         "the number of a run",
+		"downtime -link 1 -scenario 1": "either -link or -scenario",
+	} {
+		r := playground(t, nil, strings.Fields("experiment "+args)...)
+		if r.want(t, exitUnusable, want); r.stdout != "" {
+			t.Errorf("%s: printed %q", args, r.stdout)
+		}
+	}
+}
+
+func TestInterruptedExperimentFails(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	for format := range experimentFormats {
+		var stdout, stderr bytes.Buffer
+		code := run(ctx, []string{"experiment", "downtime", "-format", format}, nil, &stdout, &stderr)
+		result{code, stdout.String(), stderr.String()}.want(t, exitFailed, "interrupted after 0 of 1000 runs")
+	}
+}
