@@ -3,6 +3,7 @@
 import { optionsOf } from "../run/options";
 import { reduce } from "../run/reducer";
 import type { Event, EventOf, Message, Micros, ServerName, State } from "../wire/protocol";
+import type { Saved } from "./judge/finding";
 import type { Fall, Told } from "./judge/judge";
 import type { Lines } from "./lines";
 import type { Order } from "./order";
@@ -34,6 +35,7 @@ export class Emitter {
   open = false;
   request: Message | undefined;
   reloaded = false;
+  saved: Saved | undefined;
 
   constructor(
     readonly lines: Lines,
@@ -64,6 +66,7 @@ export class Emitter {
       open: this.open,
       request: this.request,
       reloaded: this.reloaded,
+      saved: this.saved,
     };
     this.told.push(told);
     const falls = this.falls(told);

@@ -15,6 +15,8 @@ export type Head = {
   run: unknown;
   term: number | undefined;
   start: boolean;
+  /** Whether the line says that the server restarts within the same cluster. */
+  restart: boolean;
   /** What the server says of itself: see inference.ts. */
   says: number;
   /** Whether it tells something though it names nobody. */
@@ -28,12 +30,12 @@ export type Head = {
 
 export function newHead(): Head {
   const none = undefined;
-  return { t: none, server: none, client: none, run: none, term: none, start: false, says: 0, ofCluster: false, passage: none, from: none, to: none, id: none, type: none };
+  return { t: none, server: none, client: none, run: none, term: none, start: false, restart: false, says: 0, ofCluster: false, passage: none, from: none, to: none, id: none, type: none };
 }
 
 function clear(head: Head): void {
   head.t = head.server = head.client = head.run = head.term = head.passage = head.from = head.to = head.id = head.type = undefined;
-  head.start = head.ofCluster = false;
+  head.start = head.restart = head.ofCluster = false;
   head.says = 0;
 }
 
@@ -46,6 +48,7 @@ export function readRow(head: Head, row: Row): void {
   head.run = row["run"];
   head.term = row["term"] !== undefined ? number(row["term"]) : undefined;
   head.start = row["start"] === true;
+  head.restart = row["restart"] === true;
   head.says = saysOf(row);
   head.ofCluster = row["note"] !== undefined || row["lost"] !== undefined || row["cuts"] !== undefined || row["network"] !== undefined || row["workload"] !== undefined;
   const passage = row["lost"] !== undefined ? "lost" : row["receive"] !== undefined ? "receive" : "send";
@@ -114,6 +117,7 @@ function field(head: Head, text: string, end: number): boolean {
     case 114: // r
       if (length === 7 && text.startsWith("receive", name)) return passage(head, "receive", text, end);
       if (length === 4 && text.startsWith("role", name)) head.says |= bits.role;
+      if (length === 7 && text.startsWith("restart", name)) return simple(text, end) && ((head.restart = value === true), true);
       if (length === 3 && text.startsWith("run", name)) return simple(text, end) && ((head.run = value), true);
       break;
     case 99: // c

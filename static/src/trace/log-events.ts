@@ -83,6 +83,16 @@ export function emitLog(
   one.printed = { entries, first, log: one.log };
 }
 
+/** emitSnapshot handles a `snapshot` field. Compacting entries that the server already had changes nothing. */
+export function emitSnapshot(out: Emitter, one: Replica, snapshot: Row): void {
+  const index = number(snapshot["index"]) ?? 0;
+  const term = number(snapshot["term"]);
+  if (index <= baseOf(one.log)) return;
+  const own = entryOf(one.log, index)?.term;
+  const isOwn = term === undefined ? own !== undefined && (index <= one.commit || one.reloads) : own === term;
+  if (!isOwn) install(out, one, index, term ?? 0);
+}
+
 /** install replaces the log with a snapshot that a leader has sent. */
 function install(out: Emitter, one: Replica, index: number, term: number): void {
   Object.assign(one, {

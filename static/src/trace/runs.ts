@@ -20,6 +20,8 @@ export type Run = {
   readonly terms: Map<number, number>;
   /** Those that began again since one of the others was heard, and the first line of that. */
   readonly again: Map<number, number>;
+  /** Whether its restarts are marked. Servers that come back empty have then lost their state, and are not a new cluster. */
+  marksRestarts?: boolean;
 };
 
 /** Start is the end of a run so far in which servers only begin: the first line of that, they, and those that the run had not known before. */
@@ -151,7 +153,8 @@ export class Runs {
       const to = this.placeOf(head.to);
       if (!run.servers.has(to) && isRaft(head.type)) run.servers.add(to);
     }
-    if (own === undefined && (head.term !== undefined || head.start) && this.#hasBegun(run, head, place, line)) this.#split(run, line, runs);
+    if (head.restart) run.marksRestarts = true;
+    if (own === undefined && (head.term !== undefined || head.start) && run.marksRestarts !== true && this.#hasBegun(run, head, place, line)) this.#split(run, line, runs);
     return this.#current;
   }
 

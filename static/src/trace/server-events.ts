@@ -2,10 +2,11 @@
 
 import type { Role, ServerName } from "../wire/protocol";
 import type { Emitter } from "./emitter";
-import { applyThrough, emitCommit, emitLog, emitProgress, persist, precedesLog } from "./log-events";
+import type { Saved } from "./judge/finding";
+import { applyThrough, emitCommit, emitLog, emitProgress, emitSnapshot, persist, precedesLog } from "./log-events";
 import type { Replica } from "./replica";
 import type { Row } from "./row";
-import { nameOf, number, roleOf } from "./row";
+import { isRow, nameOf, number, roleOf } from "./row";
 
 /** emitProcess handles the fields about the process and its election timer. */
 export function emitProcess(out: Emitter, one: Replica, { start, crash, freeze, thaw, timer }: Row): void {
@@ -37,6 +38,7 @@ function crashServer(out: Emitter, one: Replica): void {
     timerSet: undefined,
     frozen: undefined,
     requests: [],
+    saved: undefined,
   });
 }
 
@@ -62,6 +64,7 @@ export function emitState(out: Emitter, one: Replica, row: Row): void {
   if (role === "candidate" && one.role !== role) campaign(out, one);
   if ("votedFor" in row) vote(out, one, nameOf(row["votedFor"]));
   if (role !== undefined && role !== one.role) changeRole(out, one, role);
+  if (row["snapshot"] !== undefined && isRow(row["snapshot"])) emitSnapshot(out, one, row["snapshot"]);
   if (Array.isArray(row["log"]))
     emitLog(out, one, row["log"], number(row["first"]), Math.max(one.commit, commit ?? 0, applied ?? 0));
   if (commit !== undefined && commit !== one.commit && (commit > one.commit || !out.inferred)) {
@@ -74,6 +77,17 @@ export function emitState(out: Emitter, one: Replica, row: Row): void {
   if (applied !== undefined && applied > one.applied) applyThrough(out, one, applied, number(row["first"]) ?? 0);
   if (row["nextIndex"] !== undefined || row["matchIndex"] !== undefined)
     emitProgress(out, one, row["nextIndex"], row["matchIndex"]);
+}
+
+/** savedOf reads a `saved` field. Anything but an object means that the persisted state is unknown. */
+export function savedOf(value: unknown): Saved | undefined {
+  if (!isRow(value)) return undefined;
+  return {
+    term: number(value["term"]),
+    votedFor: "votedFor" in value ? (nameOf(value["votedFor"]) ?? null) : undefined,
+    lastIndex: number(value["lastIndex"]),
+    lastTerm: number(value["lastTerm"]),
+  };
 }
 
 function enterTerm(out: Emitter, one: Replica, term: number, role: Role | undefined): void {

@@ -12,7 +12,7 @@ import type { Order } from "./order";
 import { serverOf } from "./replica";
 import type { Row } from "./row";
 import { isRow, nameOf, partOf, shown } from "./row";
-import { emitProcess, emitState, startServer } from "./server-events";
+import { emitProcess, emitState, savedOf, startServer } from "./server-events";
 import { emitCuts, Traffic } from "./traffic";
 
 export class Telling {
@@ -86,6 +86,8 @@ export class Telling {
     const one = out.replicas.get(nameOf(row["server"]) ?? "");
     const { send, receive, lost, apply } = row;
     if (one !== undefined) {
+      if (row["saved"] !== undefined) one.saved = savedOf(row["saved"]);
+      out.saved = one.saved;
       // A server that never logs `start` has restarted by the time it logs anything else.
       if (!one.up && (one.says & begins) === 0 && !("crash" in row || "note" in row))
         out.infer(() => startServer(out, one));

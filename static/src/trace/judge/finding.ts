@@ -17,6 +17,16 @@ export type Told = {
   readonly request?: Message | undefined;
   /** A server logs its log for the first time since it restarted. */
   readonly reloaded?: boolean;
+  /** What the server that logged this line has persisted, if the trace says. */
+  readonly saved?: Saved | undefined;
+};
+
+/** Saved is a server's persisted state. Unknown values are undefined, and a votedFor of null means no vote. */
+export type Saved = {
+  readonly term: number | undefined;
+  readonly votedFor: ServerName | null | undefined;
+  readonly lastIndex: number | undefined;
+  readonly lastTerm: number | undefined;
 };
 
 /** A violation as docs/reference/violations.md has it; who numbers the events puts it after the one by which the property fell. */
@@ -72,6 +82,9 @@ export const sections = {
   staleSnapshot: "§7",
 } as const;
 
+/** The same for state that a server relies on before persisting it. */
+export const unsavedSections = { unsavedTerm: "Figure 2", unsavedVote: "Figure 2", unsavedLog: "Figure 2" } as const;
+
 /** The same for the ways in which a cluster can be stuck. */
 export const stallSections = {
   noElection: "§5.2",
@@ -95,7 +108,7 @@ export const stallSections = {
   noApplySeen: "Figure 2",
 } as const;
 
-export type Mistake = keyof typeof sections | keyof typeof stallSections;
+export type Mistake = keyof typeof sections | keyof typeof unsavedSections | keyof typeof stallSections;
 
 /** Who agrees to what has to be refused changes its log and its commitIndex by it before it answers. */
 const causes: readonly Mistake[] = ["obeyOldLeader", "heartbeatUnchecked", "skipLogCheck"];
@@ -141,7 +154,7 @@ export class Court {
     const once = `${code} ${server}`;
     if (this.told.has(once)) return;
     this.told.add(once);
-    this.found.push({ diagnosis: { code, server, at: event.at, seq: event.seq, line, section: { ...sections, ...stallSections }[code], fields: { server, ...fields } } });
+    this.found.push({ diagnosis: { code, server, at: event.at, seq: event.seq, line, section: { ...sections, ...unsavedSections, ...stallSections }[code], fields: { server, ...fields } } });
   }
 
   /** suspect holds a mistake back until settle: if its cause is found by then, that alone is told. */

@@ -23,6 +23,7 @@ import { applyBeforeSnapshot } from "./snapshots";
 import { applyLocked } from "./standstill";
 import { ignoreTerm, obeyOldLeader } from "./terms";
 import { eagerTimer, sameTimeouts, shortTimeout } from "./timers";
+import { unsavedState } from "./unsaved";
 import { countLateVote, countVotes, voteOlderLog } from "./votes";
 import type { Sees, Watch } from "./watch";
 
@@ -30,7 +31,7 @@ export type { Diagnosis, Fall, Finding, Mistake, Told, Unjudged } from "./findin
 
 const mistakes: readonly Watch[] = [
   ...[voteOlderLog, countVotes, countLateVote, ignoreTerm, obeyOldLeader, skipLogCheck, keepConflict, cutNoConflict, slowBacktrack, countOldTerm, commitUnverified],
-  ...[commitMinority, eagerTimer, sameTimeouts, shortTimeout, applyLocked, applyBeforeSnapshot, settled],
+  ...[commitMinority, eagerTimer, sameTimeouts, shortTimeout, applyLocked, applyBeforeSnapshot, unsavedState, settled],
 ];
 
 const probes = [noLeader, leaderChurn, neverCommitted, neverCatchesUp, stopsReplying, neverApplied];

@@ -1,0 +1,48 @@
+// A server relies on state that it hasn't persisted (Figure 2). durability.ts sees that only if the server happens to
+// crash at the wrong moment. A trace with `saved` lines shows it without a crash.
+
+import type { Message, ServerName } from "../../wire/protocol";
+import type { Saved, Told } from "./finding";
+import type { Watch } from "./watch";
+
+/** A later term on disk supersedes any promise of an earlier one. */
+function isSuperseded(saved: Saved, term: number): boolean {
+  return saved.term === undefined || saved.term > term;
+}
+
+export const unsavedState: Watch = (cluster, court) => {
+  const checkVote = (told: Told, saved: Saved, server: ServerName, candidate: ServerName, term: number): void => {
+    if (isSuperseded(saved, term)) return;
+    if (saved.term === term && (saved.votedFor === undefined || saved.votedFor === candidate)) return;
+    court.mistake("unsavedVote", server, told, { candidate, term });
+  };
+  const checkEntry = (told: Told, saved: Saved, server: ServerName, index: number): void => {
+    const term = cluster.server(server).log.termAt(index);
+    const { lastIndex = Infinity, lastTerm = Infinity } = saved;
+    // An entry that isn't in memory either was not lost for want of a persist().
+    if (term > 0 && (lastIndex < index || lastTerm < term)) court.mistake("unsavedLog", server, told, { index });
+  };
+  const checkAppend = (told: Told, saved: Saved, server: ServerName, { term = 0, entries }: Message): void => {
+    if (isSuperseded(saved, term) || cluster.server(server).term !== term) return;
+    if (saved.term !== term) court.mistake("unsavedTerm", server, told, { term, savedTerm: saved.term ?? 0 });
+    const last = entries?.at(-1);
+    if (last !== undefined) checkEntry(told, saved, server, last.index);
+  };
+  return {
+    sent({ message: { type, from, to, voteGranted, success } }, told) {
+      const { saved, request } = told;
+      if (saved === undefined || request?.term === undefined || told.inferred) return;
+      if (type === "RequestVoteReply" && voteGranted === true) checkVote(told, saved, from, to, request.term);
+      if (type === "AppendEntriesReply" && success === true) checkAppend(told, saved, from, request);
+    },
+    // A server may send requests while it is still persisting. It must be done before it counts itself.
+    role({ server, to, term }, told) {
+      if (to === "leader" && told.saved !== undefined && !told.inferred)
+        checkVote(told, told.saved, server, server, term);
+    },
+    commit({ server, index }, told) {
+      if (told.saved !== undefined && !told.inferred && cluster.server(server).role === "leader")
+        checkEntry(told, told.saved, server, index);
+    },
+  };
+};
