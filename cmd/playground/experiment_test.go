@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"io"
+	"net/http"
 	"strings"
 	"testing"
 
@@ -98,5 +100,29 @@ func TestInterruptedExperimentFails(t *testing.T) {
 		var stdout, stderr bytes.Buffer
 		code := run(ctx, []string{"experiment", "downtime", "-format", format}, nil, &stdout, &stderr)
 		result{code, stdout.String(), stderr.String()}.want(t, exitFailed, "interrupted after 0 of 1000 runs")
+	}
+}
+
+// These are the longest runs that the sliders allow, and those with the most actions.
+func TestServerAcceptsTheCostliestExperimentRuns(t *testing.T) {
+	server, stop := served(t, nil, "-addr", "127.0.0.1:0")
+	defer stop()
+	for _, args := range []string{
+		"downtime -timeout 50 -spread 0 -scenario 0",
+		"figure16-bottom -broadcast 20 -disk-share 90 -scenario 0",
+		"throughput -rtt 50 -disk 20 -scenario 40",
+		"flapping-link -up 100 -scenario 4",
+		"packet-loss -links all -scenario 19",
+		"regions -scenario 2",
+	} {
+		scenario := playground(t, nil, strings.Fields("experiment "+args)...).stdout
+		response, err := http.Post(server+"api/sessions", "application/json", strings.NewReader(`{"scenario":`+scenario+`}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		body, _ := io.ReadAll(response.Body)
+		if response.Body.Close(); response.StatusCode != http.StatusCreated {
+			t.Errorf("%s: status %d: %s", args, response.StatusCode, body)
+		}
 	}
 }

@@ -110,7 +110,9 @@ type outages struct {
 	pending sim.Operation // its ID is 0 between writes
 	down    raft.Micros
 	longest raft.Micros
-	worst   sim.Operation
+	elected raft.Micros // when the latest leader won
+	moment  raft.Micros
+	why     question
 }
 
 func (o *outages) observe(e *sim.Event) {
@@ -119,6 +121,8 @@ func (o *outages) observe(e *sim.Event) {
 		o.end = e.At + faultWindow
 	case e.Kind == sim.Invoked && e.At < o.end:
 		o.pending = *e.Operation
+	case e.Kind == sim.RoleChanged && e.Fact.Role == raft.Leader:
+		o.elected = e.At
 	case e.Kind == sim.Returned:
 		o.finish(min(e.At, o.end+slowWrite))
 	}
@@ -133,13 +137,16 @@ func (o *outages) finish(at raft.Micros) {
 		o.down += min(at, o.end) - o.pending.Invoked
 	}
 	if took > o.longest {
-		o.longest, o.worst = took, o.pending
+		o.longest, o.moment, o.why = took, o.pending.Invoked+took/2, about(&o.pending)
+		if o.elected > o.pending.Invoked {
+			o.moment, o.why = o.elected, question{ask: "change"}
+		}
 	}
 	o.pending.ID = 0
 }
 
-// read points to the middle of the slowest write.
+// read points to the slowest write: to the election that it waited for, or else to its middle.
 func (o *outages) read() reading {
 	o.finish(o.end + slowWrite)
-	return reading{value: 100 * float64(faultWindow-o.down) / float64(faultWindow), moment: o.worst.Invoked + o.longest/2, why: about(&o.worst)}
+	return reading{value: 100 * float64(faultWindow-o.down) / float64(faultWindow), moment: o.moment, why: o.why}
 }

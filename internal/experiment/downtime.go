@@ -60,10 +60,13 @@ type failover struct {
 
 	crashed   raft.Micros // 0 until the crash
 	recovered raft.Micros // 0 until the measurement is complete
-	campaigns [sim.MaxServers + 1]raft.Micros
 	leader    raft.NodeID // the latest one since the crash
 	following int
-	latest    raft.Micros // when the latest election began
+
+	// The first election after the crash.
+	term           raft.Term
+	began, tallied raft.Micros
+	failed         bool // a candidate has moved on to a later term
 }
 
 func (f *failover) done() bool { return f.recovered != 0 }
@@ -74,8 +77,13 @@ func (f *failover) observe(e *sim.Event) {
 		f.crashed = e.At
 	case f.crashed == 0 || f.done() || e.At > f.crashed+electionLimit:
 		return
-	case e.Kind == sim.TimerFired && e.Fact.Timer == raft.ElectionTimer:
-		f.campaigns[e.Server], f.latest = e.At, e.At
+	case e.Kind == sim.RoleChanged && e.Fact.Role == raft.Candidate:
+		if f.began == 0 {
+			f.term, f.began = e.Fact.Term, e.At
+		}
+		f.failed = f.failed || e.Fact.Term > f.term
+	case e.Kind == sim.Tallied && !f.failed:
+		f.tallied = e.At
 	case e.Kind == sim.RoleChanged && e.Fact.Role == raft.Leader:
 		f.leader, f.following = e.Server, 0
 	case e.Kind == sim.Followed && e.Fact.Peer == f.leader:
@@ -86,12 +94,15 @@ func (f *failover) observe(e *sim.Event) {
 	}
 }
 
-// read points to the instant before the successful election began, when the earlier ones have all failed.
+// read points to the last vote of the first election if that election failed. Otherwise the time went into waiting for the
+// first timeout, so it points to the middle of that wait.
 func (f *failover) read() reading {
-	r := reading{value: toMillis(f.recovered - f.crashed), moment: f.campaigns[f.leader] - 1, why: question{ask: "leader"}}
+	r := reading{value: toMillis(f.recovered - f.crashed), moment: (f.crashed + f.began) / 2, why: question{ask: "leader"}}
 	if !f.done() {
-		r.value, r.censored, r.moment = toMillis(electionLimit), true, f.latest-1
+		r.value, r.censored = toMillis(electionLimit), true
 	}
-	r.moment = max(r.moment, f.crashed)
+	if f.failed {
+		r.moment = max(f.began, f.tallied)
+	}
 	return r
 }

@@ -7,7 +7,7 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// The two graphs of Figure 16 in the Raft paper, with the setup of its section 9.3 and of section 9.5 in Ongaro's dissertation.
+// The two graphs of Figure 16 in the Raft paper, with the setup of its section 9.3 and of section 9.4 in Ongaro's dissertation.
 var (
 	figure16Top    = figure16("figure16-top", [][2]int{{150, 150}, {150, 151}, {150, 155}, {150, 175}, {150, 200}, {150, 300}}, figure16TopFindings)
 	figure16Bottom = figure16("figure16-bottom", [][2]int{{12, 24}, {25, 50}, {50, 100}, {100, 200}, {150, 300}}, figure16BottomFindings)

@@ -82,17 +82,13 @@ func (o *operationTimer) observe(e *sim.Event) {
 	}
 }
 
-// read points to the last instant at which the operation is still waiting, when it's plain what it is waiting for.
+// read points to the middle of the measured time.
 func (o *operationTimer) read() reading {
 	end := o.end
 	if !o.done() {
 		end = o.invoked + operationLimit
 	}
-	moment := end - 1
-	if !o.commitOnly {
-		moment = (o.began + end) / 2 // at the end, it would only be waiting for the reply to arrive
-	}
-	return reading{value: toMillis(end - o.began), censored: !o.done(), moment: moment, why: o.why}
+	return reading{value: toMillis(end - o.began), censored: !o.done(), moment: (o.began + end) / 2, why: o.why}
 }
 
 // about returns the question "What happened to this operation?"

@@ -32,6 +32,11 @@ type Source struct {
 	URL   string `json:"url"`
 }
 
+// credit names a source without suggesting that the results are its measurements.
+func credit(p *i18n.Printer, s *Source) string {
+	return p.T("experiment.credit", i18n.A("source", s.Label))
+}
+
 // Axis is a labeled experiment.Axis.
 type Axis struct {
 	Label      string   `json:"label"`

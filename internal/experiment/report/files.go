@@ -70,9 +70,10 @@ func JSON(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 	}{jsonVersion, Sentence(p, r), Describe(p, r.Request.Experiment), r})
 }
 
+type setting struct{ label, value string }
+
 // settings lists a result's parameters as people read them.
-func settings(d Description, r experiment.Result) []string {
-	var all []string
+func settings(d Description, r experiment.Result) (all []setting) {
 	for _, param := range d.Params {
 		value := r.Params[param.Name]
 		for _, choice := range param.Choices {
@@ -83,7 +84,7 @@ func settings(d Description, r experiment.Result) []string {
 		if param.Unit == experiment.Milliseconds {
 			value += " "
 		}
-		all = append(all, param.Label+": "+value+param.Unit)
+		all = append(all, setting{param.Label, value + param.Unit})
 	}
 	return all
 }

@@ -15,7 +15,7 @@ import (
 // The layout of a plot, in pixels.
 const (
 	width, height            = 860, 460
-	left, right, top, bottom = 72, 630, 72, 390
+	left, right, top, bottom = 72, 630, 48, 390
 )
 
 // The Okabe-Ito colors suit color-blind readers. Dashes keep lines apart in print, and where they coincide.
@@ -37,7 +37,12 @@ func SVG(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 	fmt.Fprintf(c, "<title>%s</title>\n<desc>%s</desc>\n", html.EscapeString(d.Title), html.EscapeString(Sentence(p, r)))
 	fmt.Fprintf(c, `<rect width="%d" height="%d" fill="#fff"/>`+"\n", width, height)
 	c.text(left, 28, `font-size="18" font-weight="600"`, d.Title)
-	c.text(left, 50, `fill="#555"`, strings.Join(settings(d, r), " · "))
+	all := settings(d, r)
+	for i, s := range all {
+		y := float64(bottom - 40*(len(all)-1-i))
+		c.text(right+14, y-16, `font-size="11" fill="#555"`, s.label)
+		c.text(right+14, y, `text-anchor="start"`, s.value)
+	}
 	c.axes(d)
 	for row, s := range r.Series {
 		i := slices.Index(e.Series, s.Name)
@@ -52,7 +57,7 @@ func SVG(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 		c.text(right+48, float64(y+4), `text-anchor="start"`, d.Series[i].Label)
 	}
 	if d.Source != nil {
-		c.text(left, height-8, `font-size="11" fill="#555"`, d.Source.Label)
+		c.text(left, height-8, `font-size="11" fill="#555"`, credit(p, d.Source))
 	}
 	c.WriteString("</svg>\n")
 	_, err := io.WriteString(w, c.String())

@@ -16,8 +16,8 @@ func Text(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 	d := Describe(p, e)
 	var out strings.Builder
 	fmt.Fprintf(&out, "%s\n\n", d.Question)
-	for _, setting := range settings(d, r) {
-		fmt.Fprintf(&out, "  %s\n", setting)
+	for _, s := range settings(d, r) {
+		fmt.Fprintf(&out, "  %s: %s\n", s.label, s.value)
 	}
 	measured := d.Y
 	if e.Plot == experiment.CDF {
@@ -47,7 +47,7 @@ func Text(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 
 	fmt.Fprintf(&out, "\n%s\n", Sentence(p, r))
 	if d.Source != nil {
-		fmt.Fprintf(&out, "\n%s\n%s\n", d.Source.Label, d.Source.URL)
+		fmt.Fprintf(&out, "\n%s\n%s\n", credit(p, d.Source), d.Source.URL)
 	}
 	_, err := io.WriteString(w, out.String())
 	return err

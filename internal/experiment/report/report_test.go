@@ -1,0 +1,162 @@
+package report
+
+import (
+	"bytes"
+	"encoding/csv"
+	"encoding/json"
+	"encoding/xml"
+	"fmt"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplayground/internal/experiment"
+	"raftplayground/web/i18n"
+)
+
+var english = i18n.For(i18n.English)
+
+// invented returns a result whose runs have these values, without simulating them. A value of 10,000 is censored.
+func invented(t *testing.T, name, query string, values ...float64) experiment.Result {
+	t.Helper()
+	q, err := url.ParseQuery(query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := experiment.Parse(name, q)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var points []experiment.Point
+	for run, value := range values {
+		p := experiment.Point{Run: run, Series: r.Series[run%len(r.Series)], Value: value, Censored: value == 10_000}
+		if settings := r.Experiment.Settings; settings != nil {
+			p.Setting = settings[run/len(r.Series)%len(settings)]
+			p.X = p.Setting
+		}
+		points = append(points, p)
+	}
+	return r.Summarize(points)
+}
+
+// variety returns results of every experiment: empty, partial, censored, with each choice, and with each series alone.
+func variety(t *testing.T) (all []experiment.Result) {
+	for _, e := range experiment.All() {
+		values := slices.Repeat([]float64{0, 3.3, 42, 99.99, 100, 17, 8}, 7)
+		all = append(all, invented(t, e.Name, ""), invented(t, e.Name, "", 5), invented(t, e.Name, "", slices.Repeat([]float64{10_000}, 45)...))
+		for _, series := range e.Series {
+			all = append(all, invented(t, e.Name, "series="+series, values...))
+		}
+		for _, p := range e.Params {
+			for _, choice := range p.Choices {
+				all = append(all, invented(t, e.Name, p.Name+"="+choice, values...))
+			}
+		}
+	}
+	return all
+}
+
+var unfilled = regexp.MustCompile(`experiment\.\w|\{\w+(:\w+)?\}|NaN|Inf|%!`)
+
+func TestEveryResultCanBeWrittenInEveryFormat(t *testing.T) {
+	for _, r := range variety(t) {
+		for _, p := range []*i18n.Printer{english, i18n.For(i18n.Chinese)} {
+			var text, table, data, plot bytes.Buffer
+			for _, err := range []error{Text(&text, p, r), CSV(&table, r), JSON(&data, p, r), SVG(&plot, p, r)} {
+				if err != nil {
+					t.Fatalf("%s: %v", r.Request.Key(), err)
+				}
+			}
+			if bad := unfilled.FindString(text.String() + data.String() + plot.String()); bad != "" || Sentence(p, r) == "" {
+				t.Errorf("%s in %s: the output contains %q, and the sentence is %q", r.Request.Key(), p.Lang(), bad, Sentence(p, r))
+			}
+			if rows, err := csv.NewReader(&table).ReadAll(); err != nil || len(rows) != r.Done+1 {
+				t.Errorf("%s: %d rows for %d runs, error %v", r.Request.Key(), len(rows), r.Done, err)
+			}
+			var decoded experiment.Result
+			if err := json.Unmarshal(data.Bytes(), &decoded); err != nil || !slices.Equal(decoded.Points, r.Points) {
+				t.Errorf("%s: the JSON has other points, error %v", r.Request.Key(), err)
+			}
+			var svg struct {
+				Text []string `xml:"text"`
+			}
+			d := Describe(p, r.Request.Experiment)
+			if err := xml.Unmarshal(plot.Bytes(), &svg); err != nil || !slices.Contains(svg.Text, d.X.Title()) || !slices.Contains(svg.Text, d.Y.Title()) {
+				t.Errorf("%s: the SVG has the labels %q, error %v", r.Request.Key(), svg.Text, err)
+			}
+		}
+	}
+}
+
+func TestEveryCatalogTextIsUsed(t *testing.T) {
+	used := map[string]bool{"experiment.over": true, "experiment.credit": true}
+	var note func(any)
+	note = func(value any) {
+		switch v := value.(type) {
+		case []experiment.Phrase:
+			for _, phrase := range v {
+				note(phrase)
+			}
+		case experiment.Phrase:
+			used[v.Key] = true
+			for _, arg := range v.Args {
+				note(arg)
+			}
+		}
+	}
+	var labels []byte
+	for _, r := range variety(t) {
+		note(r.Findings)
+		labels = fmt.Appendf(labels, "%v %v", Describe(english, r.Request.Experiment), Describe(english, r.Request.Experiment).Source)
+	}
+	for key := range english.MessagesOf("experiment.") {
+		if !used[key] && !bytes.Contains(labels, []byte(english.T(key))) {
+			t.Errorf("nothing uses %q", key)
+		}
+	}
+}
+
+func TestSentencesQuoteTheData(t *testing.T) {
+	for want, r := range map[string]experiment.Result{
+		"With election timeouts of 100–105 ms, Raft elects a new leader in a median of 6.8 s, and the slowest run takes more than 10 s. " +
+			"Raft: 1 of 3 runs hadn't finished when they reached the limit of 10 s.": invented(t, "downtime", "timeout=100&spread=5&series=raft", 10_000, 200, 6845),
+		"Multi-Paxos takes a median of 42.3 ms, and 204 ms at worst.": invented(t, "downtime", "series=paxos", 42.26, 204.4),
+		"When one follower's links lose 60% of their messages, the median availability is 99.9% for plain Raft and 100% with PreVote.": invented(
+			t, "packet-loss", "series=raft,prevote", 1, 1, 1, 1, 1, 1, 99.99, 100, 1, 1),
+		"For a client in East US, the median write is fastest with the leader in West Europe (1 ms) and slowest with the leader in " +
+			"Southeast Asia (9 ms).": invented(t, "regions", "series=write&client=east-us", 5, 4, 1, 9, 2),
+		"Stale read: the runs range from 1 ms to 9 ms.":        invented(t, "regions", "series=stale", 5, 4, 1, 9, 2),
+		"It takes at least 25 runs to try every setting once.": invented(t, "regions", "", 5, 4),
+	} {
+		if got := Sentence(english, r); got != want {
+			t.Errorf("got  %s\nwant %s", got, want)
+		}
+	}
+}
+
+func TestCSVNamesItsColumns(t *testing.T) {
+	for name, want := range map[string]string{
+		"downtime":    "run,series,downtime_ms,censored\n0,raft,12.5,false\n",
+		"throughput":  "run,series,clients,throughput_per_s,write_ms,censored\n0,neither,1,1,12.5,false\n",
+		"regions":     "run,series,leader,latency_ms,censored\n0,write,west-us,12.5,false\n",
+		"packet-loss": "run,series,loss_percent,availability_percent,censored\n0,raft,0,12.5,false\n",
+	} {
+		var got strings.Builder
+		if err := CSV(&got, invented(t, name, "", 12.5)); err != nil || got.String() != want {
+			t.Errorf("got %q, error %v; want %q", got.String(), err, want)
+		}
+	}
+}
+
+func TestCDFEndsBelowTheTopIfRunsAreCensored(t *testing.T) {
+	var got strings.Builder
+	if err := SVG(&got, english, invented(t, "downtime", "series=raft", 5000, 10_000)); err != nil {
+		t.Fatal(err)
+	}
+	// The line rises to 50% in the middle of the plot, and stays there until the limit.
+	if want := fmt.Sprintf(`d="M%d %dV%d.0H%dV%[3]d.0"`, (left+right)/2, bottom, (top+bottom)/2, right); !strings.Contains(got.String(), want) {
+		t.Errorf("no path %s in:\n%s", want, got.String())
+	}
+}
