@@ -90,7 +90,7 @@ func (c *Cluster) Check(ctx context.Context, length time.Duration, w Workload, f
 	if err := c.Err(); err != nil {
 		return v, err
 	}
-	return v, c.checker.finish(ctx, c.trace, &v, c.config.TraceEndsWithCheck)
+	return v, c.checker.finish(ctx, c, &v)
 }
 
 // Watch judges what clients see, and tells each finding, until the context ends.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"raftplayground/internal/tracecheck"
 )
@@ -41,16 +40,26 @@ func (c *traceChecker) check(ctx context.Context) (report *tracecheck.Report, tr
 }
 
 // finish adds the clients' view of the run to the trace, so that the page reaches the same verdict, and checks all of it.
-func (c *traceChecker) finish(ctx context.Context, t *trace, v *Verdict, last bool) (err error) {
+func (c *traceChecker) finish(ctx context.Context, cluster *Cluster, v *Verdict) (err error) {
+	result := ""
 	switch failure := v.failure(); {
 	case failure != "":
-		t.tell(`"test":{"result":"failed","message":` + quoted(failure) + `}`)
+		result = `"test":{"result":"failed","message":` + quoted(failure) + `}`
 	case v.Good():
-		t.tell(`"test":{"result":"passed"}`)
+		result = `"test":{"result":"passed"}`
 	}
-	end := t.now()
-	time.Sleep(settling) // for the servers' own lines about what happened before the end
-	t.flush(end, last)
+	cluster.catchUp() // a line without a time of its own gets the time at which it is read
+	if result != "" {
+		cluster.trace.tell(result)
+	}
+	end := cluster.trace.now()
+	cluster.catchUp() // lines about what happened up to the end
+	cluster.trace.flush(end, cluster.config.TraceEndsWithCheck)
+	c.mu.Lock()
+	if c.truncated && v.Good() { // without the result, the cut would look like the end of a run that may be stuck
+		c.text = append(c.text, "{"+result+"}\n"...)
+	}
+	c.mu.Unlock()
 	if v.Report, v.Truncated, err = c.check(ctx); err != nil {
 		return err
 	}

@@ -111,6 +111,9 @@ func (c *Client) settled(o Operation, m *message) (outcome, result string, done 
 	_ = json.Unmarshal(m.body, &body)
 	switch {
 	case m.kind == o.Kind+"_ok":
+		c.cluster.mu.Lock()
+		c.cluster.router.checkReply(m)
+		c.cluster.mu.Unlock()
 		if o.Kind != "read" || string(body.Value) == "null" || len(body.Value) == 0 {
 			return OK, "", true
 		}

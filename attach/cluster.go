@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"sync"
@@ -34,6 +35,15 @@ type Config struct {
 	Ended func(why error)
 	// Patience is how long a server may take to answer init; 0: 20 s.
 	Patience time.Duration
+
+	// ZeroBased names the servers n0, n1 and so on, like Maelstrom's --node-count. Otherwise they start at n1, like its default.
+	ZeroBased bool
+	// OmitIDs leaves out the id field that Maelstrom adds to each message, for programs that reject unknown fields.
+	OmitIDs bool
+	// StrongServices makes seq-kv and lww-kv behave like lin-kv.
+	StrongServices bool
+	// Warn, if set, receives warnings about messages that Maelstrom would reject. It must not call the cluster.
+	Warn func(text string)
 }
 
 // Cluster is a program that runs as several servers.
@@ -45,16 +55,15 @@ type Cluster struct {
 	servers  []*server
 	byName   map[string]*server
 	clients  map[string]*Client
-	services map[string]service
 	network  Network
 	cuts     map[link]bool
 	inFlight *delayQueue
 	sent     uint64
-	inits    uint64
 	err      error
 	failed   chan struct{} // closed when err is set
 	closing  bool
 
+	router   router
 	commands dispatcher
 	history  *history
 	checker  *traceChecker
@@ -72,11 +81,10 @@ type server struct {
 	process *process
 	log     *stderrLog
 	frozen  bool
-	ending  bool       // it is being killed
-	inbox   []*message // that have come while it stands still
-	init    uint64     // the msg_id of its init
-	sent    int        // messages to other servers since the last fault
-	ready   chan struct{}
+	ending  bool          // it is being killed
+	inbox   []*message    // that have come while it stands still
+	init    *handshake    // of its latest process
+	sent    int           // messages to other servers since the last fault
 	down    chan struct{} // closed when its process has ended
 }
 
@@ -105,10 +113,11 @@ func Start(ctx context.Context, config Config) (*Cluster, error) {
 	}
 	c := &Cluster{
 		config: config, checker: checker, trace: newTrace(out), network: config.Network, byName: map[string]*server{}, clients: map[string]*Client{},
-		services: services(), cuts: map[link]bool{}, failed: make(chan struct{}),
+		cuts: map[link]bool{}, failed: make(chan struct{}),
 	}
 	c.history = newHistory(c.trace)
 	c.commands.cluster = c
+	c.router = router{cluster: c, services: services(config.StrongServices, rand.IntN), warned: map[string]bool{}}
 	c.inFlight = newDelayQueue(&c.mu, func(f flight) {
 		if f.dies || c.cuts[link{f.from, f.dest}] {
 			c.lose(f.message)
@@ -116,8 +125,12 @@ func Start(ctx context.Context, config Config) (*Cluster, error) {
 			c.arrive(f.message)
 		}
 	})
+	first := 1
+	if config.ZeroBased {
+		first = 0
+	}
 	for i := range config.Servers {
-		s := &server{name: fmt.Sprintf("n%d", i+1), number: i}
+		s := &server{name: fmt.Sprintf("n%d", first+i), number: i}
 		c.servers, c.byName[s.name] = append(c.servers, s), s
 	}
 	c.tellNetwork()
@@ -213,9 +226,9 @@ func (c *Cluster) start(s *server) error {
 	var p *process
 	down := make(chan struct{})
 	p, err := run(c.config.Program, append(os.Environ(), DirVariable+"="+dir), hearer{
-		stdout: func(line []byte) { c.hear(s, line) },
+		stdout: func(line []byte) { c.router.hear(s, line) },
 		stderr: func(line []byte) {
-			if fields, ok := traceLine(s.number, line); ok {
+			if fields, ok := traceLine(s.name, line); ok {
 				c.trace.merge(s.name, fields)
 			} else {
 				notes.print(c.trace, s.name, line)
@@ -227,15 +240,18 @@ func (c *Cluster) start(s *server) error {
 	if err != nil {
 		return fmt.Errorf("can't start %s: %w", c.config.Program[0], err)
 	}
-	c.inits++
-	s.process, s.frozen, s.ending, s.inbox, s.init, s.ready, s.down = p, false, false, nil, c.inits, make(chan struct{}), down
+	init := newHandshake()
+	s.process, s.frozen, s.ending, s.inbox, s.init, s.down = p, false, false, nil, init, down
 	c.trace.tell(fmt.Sprintf(`"server":%q,"start":true`, s.name))
-	p.send(newMessage("c0", s.name, "init", struct {
-		Type    string   `json:"type"`
-		MsgID   uint64   `json:"msg_id"`
-		NodeID  string   `json:"node_id"`
-		NodeIDs []string `json:"node_ids"`
-	}{"init", c.inits, s.name, c.Servers()}).line)
+	c.router.write(s, initMessage(s.name, c.Servers()))
+	// A program may wait for a message from another server before it replies to init. Don't let it wait forever.
+	init.timer = time.AfterFunc(c.config.Patience/2, func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if s.init == init {
+			c.router.release(s)
+		}
+	})
 	return nil
 }
 
@@ -244,7 +260,7 @@ func (c *Cluster) await(ctx context.Context, s *server) error {
 	late := time.NewTimer(c.config.Patience)
 	defer late.Stop()
 	c.mu.Lock()
-	ready, down, p := s.ready, s.down, s.process
+	ready, down, p := s.init.ready, s.down, s.process
 	c.mu.Unlock()
 	select {
 	case <-ready:
@@ -262,9 +278,9 @@ func (c *Cluster) await(ctx context.Context, s *server) error {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.fail(fmt.Errorf(`%s did not reply to init within %v. It must read {"src": "c0", "dest": %q, "body": {"type": "init", "msg_id": %d, …}} from `+
+	c.fail(initFailure{fmt.Errorf(`%s did not reply to init within %v. It must read {"src": "c0", "dest": %q, "body": {"type": "init", "msg_id": %d, …}} from `+
 		`standard input, print {"src": %q, "dest": "c0", "body": {"type": "init_ok", "in_reply_to": %d}} followed by a newline, `+
-		"and flush its output. %s", s.name, c.config.Patience, s.name, s.init, s.name, s.init, p.said()))
+		"and flush its output. %s", s.name, c.config.Patience, s.name, initMsgID, s.name, initMsgID, p.said())})
 	return c.err
 }
 
@@ -274,7 +290,7 @@ func (c *Cluster) ended(s *server, why error, down chan struct{}) {
 	defer c.mu.Unlock()
 	defer close(down)
 	itself, p := !s.ending, s.process
-	for _, m := range s.inbox {
+	for _, m := range append(s.init.release(), s.inbox...) {
 		c.lose(m)
 	}
 	s.process, s.frozen, s.inbox = nil, false, nil
@@ -287,7 +303,7 @@ func (c *Cluster) ended(s *server, why error, down chan struct{}) {
 		how = why.Error()
 	}
 	select {
-	case <-s.ready:
+	case <-s.init.ready:
 		if err := fmt.Errorf("%s exited unexpectedly: %s. %s", s.name, how, p.said()); c.config.Ended != nil {
 			c.trace.note(s.name, []byte(err.Error()))
 			c.config.Ended(err)
@@ -295,56 +311,22 @@ func (c *Cluster) ended(s *server, why error, down chan struct{}) {
 			c.fail(err)
 		}
 	default:
-		c.fail(fmt.Errorf("%s exited before replying to init: %s. %s", s.name, how, p.said()))
+		c.fail(initFailure{fmt.Errorf("%s exited before replying to init: %s. %s", s.name, how, p.said())})
 	}
 }
 
-// hear takes in what a server prints on standard output.
-func (c *Cluster) hear(s *server, line []byte) {
-	m, err := parseMessage(line)
+// catchUp waits until everything that the servers have printed on standard error is in the trace.
+func (c *Cluster) catchUp() {
 	c.mu.Lock()
-	defer c.mu.Unlock()
-	if err != nil {
-		const most = 200
-		c.fail(fmt.Errorf("%s printed an invalid message on standard output: %q; %w", s.name, line[:min(len(line), most)], err))
-		return
+	var pipes []*markedPipe
+	for _, s := range c.servers {
+		if s.process != nil {
+			pipes = append(pipes, s.process.stderr)
+		}
 	}
-	if _, client := c.clients[m.src]; m.src != s.name && !client { // a client's request may be passed on as it is
-		c.fail(fmt.Errorf("%s sent a message with src %q, but src must be the node_id it received in init: %s", s.name, m.src, line))
-		return
-	}
-	m.from = s.name
-	if m.dest == "c0" {
-		c.initialized(s, m)
-		return
-	}
-	if _, ok := c.byName[m.dest]; ok {
-		c.fly(m)
-		return
-	}
-	if client, ok := c.clients[m.dest]; ok {
-		client.hear(m)
-		return
-	}
-	if answer, ok := c.services[m.dest]; ok {
-		c.arrive(answer.reply(m.dest, m))
-		return
-	}
-	c.fail(fmt.Errorf("%s sent a message to unknown destination %q: %s", s.name, m.dest, line))
-}
-
-func (c *Cluster) initialized(s *server, m *message) {
-	if m.replyTo != s.init {
-		return
-	}
-	if m.kind != "init_ok" {
-		c.fail(fmt.Errorf("%s replied to init with %s; the reply's type must be init_ok", s.name, m.line))
-		return
-	}
-	select {
-	case <-s.ready:
-	default:
-		close(s.ready)
+	c.mu.Unlock()
+	for _, pipe := range pipes {
+		pipe.catchUp()
 	}
 }
 

@@ -92,7 +92,8 @@ func (h *history) invoke(c *Client, o Operation) {
 	if o.Expect != "" {
 		more += `,"expect":` + o.Expect
 	}
-	h.trace.tell(fmt.Sprintf(`"client":%d,"invoke":{"id":%d,"op":%q,"key":%s%s,"to":"n%d"}`, c.number, op.id, o.Kind, o.Key, more, c.home+1))
+	h.trace.tell(fmt.Sprintf(`"client":%d,"invoke":{"id":%d,"op":%q,"key":%s%s,"to":%q}`, c.number, op.id, o.Kind, o.Key, more,
+		c.cluster.servers[c.home].name))
 }
 
 func (h *history) returned(c *Client, outcome, result string) {

@@ -5,7 +5,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strconv"
+	"strings"
 )
 
 // message is one that a server, a client or a service has sent.
@@ -15,6 +18,8 @@ type message struct {
 	from      string // the server that has sent it, whatever src says
 	line      []byte // the whole of it as JSON, without the end of the line
 	body      json.RawMessage
+	hasID     bool     // whether the line has an id field already
+	extra     []string // the fields of its envelope that Maelstrom would reject
 	head
 }
 
@@ -31,27 +36,77 @@ var errNoMessage = errors.New(`every line must be a JSON message such as {"src":
 
 // parseMessage reads a line. The message keeps it.
 func parseMessage(line []byte) (*message, error) {
-	var envelope struct {
-		Src  string          `json:"src"`
-		Dest string          `json:"dest"`
-		Body json.RawMessage `json:"body"`
-	}
-	if err := json.Unmarshal(line, &envelope); err != nil || envelope.Src == "" || envelope.Dest == "" || !bytes.HasPrefix(envelope.Body, []byte("{")) {
+	var envelope map[string]json.RawMessage
+	if err := json.Unmarshal(line, &envelope); err != nil {
 		return nil, errNoMessage
 	}
-	m := &message{src: envelope.Src, dest: envelope.Dest, line: line, body: envelope.Body}
+	m := &message{line: bytes.TrimSpace(line)}
+	for _, name := range slices.Sorted(maps.Keys(envelope)) {
+		value := envelope[name]
+		switch strings.ToLower(name) {
+		case "src":
+			_ = json.Unmarshal(value, &m.src)
+		case "dest":
+			_ = json.Unmarshal(value, &m.dest)
+		case "body":
+			m.body = value
+		}
+		if name != "src" && name != "dest" && name != "body" && (name != "id" || !isInteger(value)) {
+			m.extra = append(m.extra, name)
+		}
+	}
+	_, m.hasID = envelope["id"]
+	switch {
+	case !bytes.HasPrefix(m.body, []byte("{")):
+		return nil, fmt.Errorf("its body is not an object; %w", errNoMessage)
+	case m.src == "":
+		return nil, errors.New("its src is missing, empty or not a string. Store the node_id from init before you send anything, and use it as src")
+	case m.dest == "":
+		return nil, errors.New("its dest is missing, empty or not a string. Set dest to the name of a server, a client or a service")
+	}
 	var body struct {
 		Type      json.RawMessage `json:"type"`
 		MsgID     json.RawMessage `json:"msg_id"`
 		InReplyTo json.RawMessage `json:"in_reply_to"`
 	}
-	if err := json.Unmarshal(envelope.Body, &body); err != nil {
+	if err := json.Unmarshal(m.body, &body); err != nil {
 		return nil, errNoMessage
 	}
 	_ = json.Unmarshal(body.Type, &m.kind) // servers may send each other bodies of any form
 	m.msgID = body.MsgID
 	m.replyTo, _ = strconv.ParseUint(string(body.InReplyTo), 10, 64)
 	return m, nil
+}
+
+func isInteger(value json.RawMessage) bool {
+	_, err := strconv.ParseInt(string(value), 10, 64)
+	return err == nil
+}
+
+// withID returns the line to deliver. Like Maelstrom, it replaces an integer id that the sender has set.
+func (m *message) withID(id uint64) []byte {
+	if !m.hasID {
+		return fmt.Appendf(nil, `{"id":%d,%s`, id, m.line[1:])
+	}
+	if slices.Contains(m.extra, "id") { // not an integer, so it is the program's own
+		return m.line
+	}
+	line := fmt.Appendf(nil, `{"id":%d,"src":%q,"dest":%q,"body":%s`, id, m.src, m.dest, m.body)
+	if len(m.extra) > 0 {
+		var envelope map[string]json.RawMessage
+		_ = json.Unmarshal(m.line, &envelope) // parseMessage has read it
+		for _, name := range m.extra {
+			line = fmt.Appendf(line, `,%s:%s`, quoted(name), envelope[name])
+		}
+	}
+	return append(line, '}')
+}
+
+// fields returns the names of the body's fields, sorted.
+func (m *message) fields() []string {
+	var body map[string]json.RawMessage
+	_ = json.Unmarshal(m.body, &body) // parseMessage has read it
+	return slices.Sorted(maps.Keys(body))
 }
 
 // newMessage is one of our own. The body is an object.

@@ -28,9 +28,14 @@ func (c *Cluster) fly(m *message) {
 	m.id = c.sent
 	c.byName[m.from].sent++
 	delay := c.network.delay()
+	fields := paperFields(m.body)
+	if m.src != m.from && c.byName[m.src] != nil {
+		// The message says nothing about the term or role of the server that relays it, so the checker must not read it as Raft's.
+		m.kind, fields = m.kind+" from "+m.src, ""
+	}
 	if c.trace != nil {
 		c.trace.tell(fmt.Sprintf(`"server":%q,"send":{"type":%s,"to":%q,"id":%d,"takes":%d%s}`,
-			m.from, quoted(m.kind), m.dest, m.id, delay.Microseconds(), paperFields(m.body)))
+			m.from, quoted(m.kind), m.dest, m.id, delay.Microseconds(), fields))
 	}
 	if c.cuts[link{m.from, m.dest}] {
 		c.lose(m)
@@ -68,6 +73,7 @@ func (c *Cluster) arrive(m *message) {
 	switch {
 	case s.process == nil || s.ending:
 		c.lose(m)
+	case s.init.hold(m):
 	case s.frozen:
 		s.inbox = append(s.inbox, m)
 	default:
@@ -79,7 +85,7 @@ func (c *Cluster) hand(s *server, m *message) {
 	if c.trace != nil && m.id != 0 {
 		c.trace.tell(fmt.Sprintf(`"server":%q,"receive":{"type":%s,"from":%q,"id":%d}`, m.dest, quoted(m.kind), m.from, m.id))
 	}
-	s.process.send(m.line)
+	c.router.write(s, m)
 }
 
 func (c *Cluster) lose(m *message) {

@@ -24,9 +24,10 @@ const (
 
 // process is one run of the program. Whatever it starts in its process group ends with it.
 type process struct {
-	cmd   *exec.Cmd
-	group group
-	stdin *os.File
+	cmd    *exec.Cmd
+	group  group
+	stdin  *os.File
+	stderr *markedPipe
 
 	mu     sync.Mutex
 	ready  sync.Cond
@@ -70,15 +71,15 @@ func run(program []string, env []string, h hearer) (*process, error) {
 		return nil, err
 	}
 	p.group.started(p.cmd)
-	for _, f := range files {
-		_ = f.its.Close()
-	}
+	_, _ = files[0].its.Close(), files[1].its.Close()
+	p.stderr = newMarkedPipe(files[2].ours, files[2].its)
 	p.stdin = files[0].ours
 	go p.write()
 	var reading sync.WaitGroup
 	reading.Go(func() { read(files[1].ours, func(line []byte) { h.stdout(append([]byte(nil), line...)) }) })
 	reading.Go(func() {
-		read(io.TeeReader(files[2].ours, h.log), func(line []byte) {
+		defer p.stderr.end()
+		read(io.TeeReader(p.stderr, h.log), func(line []byte) {
 			p.remember(line)
 			h.stderr(line)
 		})
@@ -86,6 +87,7 @@ func run(program []string, env []string, h hearer) (*process, error) {
 	go func() {
 		err := p.cmd.Wait()
 		p.group.kill() // its children
+		_ = files[2].its.Close()
 		for _, f := range files[1:] {
 			_ = f.ours.SetReadDeadline(time.Now().Add(lingering)) // a child in a group of its own may hold the other end
 		}

@@ -175,14 +175,15 @@ func (n *notes) print(t *trace, server string, text []byte) {
 // ours are fields of a trace that the network tells by itself, and better: it knows what becomes of a message.
 var ours = []string{"t", "server", "run", "start", "crash", "send", "receive", "lost", "cuts", "test"}
 
-// traceLine reads a line that a server printed on standard error, if it is one of a trace. The server has its number among all, from 0.
-func traceLine(number int, text []byte) (fields map[string]json.RawMessage, ok bool) {
+// traceLine reads a line that a server printed on standard error, if it is one of a trace.
+func traceLine(server string, text []byte) (fields map[string]json.RawMessage, ok bool) {
 	if !bytes.HasPrefix(text, []byte("{")) || json.Unmarshal(text, &fields) != nil || fields["t"] == nil && fields["server"] == nil {
 		return nil, false
 	}
 	if itself, err := strconv.Atoi(string(fields["server"])); err == nil {
 		if vote, err := strconv.Atoi(string(fields["votedFor"])); err == nil && vote >= 0 { // it counts servers from 0, from 1, or as it likes
-			fields["votedFor"] = json.RawMessage(`"n` + strconv.Itoa(number+1+vote-itself) + `"`)
+			number, _ := strconv.Atoi(strings.TrimPrefix(server, "n"))
+			fields["votedFor"] = json.RawMessage(`"n` + strconv.Itoa(number+vote-itself) + `"`)
 		}
 	}
 	return fields, true

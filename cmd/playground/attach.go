@@ -57,6 +57,8 @@ type attachOptions struct {
 	out    string
 	port   int
 	opens  bool
+
+	tempLogs bool // whether Logs is a temporary directory
 }
 
 // attachProgram is `playground attach`.
@@ -67,7 +69,11 @@ func attachProgram(ctx context.Context, args []string, _ environment, stdout, st
 	}
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM, syscall.SIGHUP) // a process that is left behind would run for ever
 	defer stop()
+	defer o.removeEmptyLogs()
 	code, err := o.run(ctx, stdout, stderr)
+	for err != nil && ctx.Err() == nil && o.adapt(ctx, err, stderr) {
+		code, err = o.run(ctx, stdout, stderr)
+	}
 	if ctx.Err() != nil && o.check > 0 {
 		fmt.Fprintln(stderr, "playground: attach: interrupted before the check finished")
 		return exitUnusable
@@ -79,6 +85,22 @@ func attachProgram(ctx context.Context, args []string, _ environment, stdout, st
 	return code
 }
 
+// adapt changes the options to suit a program that has failed, and reports whether to run it again.
+func (o *attachOptions) adapt(ctx context.Context, failure error, stderr io.Writer) bool {
+	config, reason := attach.Adapt(ctx, o.Config, failure)
+	if reason == "" {
+		return false
+	}
+	option := "-message-ids=false"
+	if config.ZeroBased != o.ZeroBased {
+		option = fmt.Sprintf("-node-count %d", o.Servers)
+		_ = os.Remove(attach.LogFile(o.Logs, fmt.Sprintf("n%d", o.Servers))) // the new run has no server with this name
+	}
+	fmt.Fprintf(stderr, "%s Starting again with %s.\n", reason, option)
+	o.Config = config
+	return true
+}
+
 func parseAttach(args []string, stderr io.Writer) (*attachOptions, error) {
 	o := &attachOptions{}
 	flags := flag.NewFlagSet("playground attach", flag.ContinueOnError)
@@ -88,7 +110,10 @@ func parseAttach(args []string, stderr io.Writer) (*attachOptions, error) {
 		flags.PrintDefaults()
 		fmt.Fprint(stderr, attachCodes)
 	}
-	flags.IntVar(&o.Servers, "n", 5, fmt.Sprintf("`number` of servers, from 1 to %d", attach.MaxServers))
+	flags.IntVar(&o.Servers, "n", 5, fmt.Sprintf("`number` of servers, from 1 to %d, named n1, n2 and so on", attach.MaxServers))
+	flags.IntVar(&o.Servers, "node-count", 5, "`number` of servers, named n0, n1 and so on as with Maelstrom's --node-count; use instead of -n")
+	ids := flags.Bool("message-ids", true, "add an id field to each message, as Maelstrom does")
+	flags.BoolVar(&o.StrongServices, "strong-services", false, "make the seq-kv and lww-kv services linearizable, unlike Maelstrom's")
 	flags.DurationVar(&o.Network.Latency, "latency", 10*time.Millisecond, "network `delay` between servers")
 	flags.DurationVar(&o.Network.Jitter, "jitter", 10*time.Millisecond, "maximum random `delay` added to the latency")
 	flags.Float64Var(&o.Network.Loss, "loss", 0, "`fraction` of messages between servers that are lost, from 0 to 1")
@@ -108,7 +133,8 @@ func parseAttach(args []string, stderr io.Writer) (*attachOptions, error) {
 	if err := flags.Parse(args); err != nil {
 		return nil, err
 	}
-	o.Program = flags.Args()
+	o.Program, o.OmitIDs, o.ZeroBased = flags.Args(), !*ids, isSet(flags, "node-count")
+	o.Warn = func(text string) { fmt.Fprintln(stderr, "Warning:", text) }
 	if o.check > 0 {
 		o.work.Clients, o.work.Rate = cmp.Or(o.work.Clients, 5), cmp.Or(o.work.Rate, 50)
 	} else {
@@ -116,6 +142,11 @@ func parseAttach(args []string, stderr io.Writer) (*attachOptions, error) {
 		o.work.Clients, o.work.Rate = cmp.Or(o.work.Clients, 3), cmp.Or(o.work.Rate, 3)
 	}
 	return o, o.complain(flags, stderr)
+}
+
+func isSet(flags *flag.FlagSet, name string) (set bool) {
+	flags.Visit(func(f *flag.Flag) { set = set || f.Name == name })
+	return set
 }
 
 func (o *attachOptions) setFaults(value string) error {
@@ -140,6 +171,10 @@ func (o *attachOptions) complain(flags *flag.FlagSet, stderr io.Writer) error {
 		err := complain(stderr, "attach: specify the program to run, for example: playground attach -n 5 -- ./my-raft\n")
 		flags.Usage()
 		return err
+	case o.ZeroBased && isSet(flags, "n"):
+		return complain(stderr, "attach: use either -n or -node-count, not both")
+	case o.ZeroBased && (o.Servers < 1 || o.Servers > attach.MaxServers):
+		return complain(stderr, "attach: -node-count is %d, but must be between 1 and %d", o.Servers, attach.MaxServers)
 	case o.Servers < 1 || o.Servers > attach.MaxServers:
 		return complain(stderr, "attach: -n is %d, but must be between 1 and %d", o.Servers, attach.MaxServers)
 	case o.Network.Latency < 0 || o.Network.Jitter < 0 || o.check < 0:
@@ -175,7 +210,7 @@ func (o *attachOptions) run(ctx context.Context, stdout, stderr io.Writer) (code
 		if o.Logs, err = os.MkdirTemp("", "playground-logs-"); err != nil {
 			return exitUnusable, err
 		}
-		defer o.removeEmptyLogs()
+		o.tempLogs = true
 	}
 	fmt.Fprintf(stderr, "Each server's standard error is saved in %s\n", attach.LogFile(o.Logs, "n*"))
 	o.TraceEndsWithCheck = true
@@ -192,6 +227,9 @@ func (o *attachOptions) run(ctx context.Context, stdout, stderr io.Writer) (code
 
 // removeEmptyLogs leaves no temporary directory behind for a program that printed nothing.
 func (o *attachOptions) removeEmptyLogs() {
+	if !o.tempLogs {
+		return
+	}
 	files, _ := os.ReadDir(o.Logs)
 	for _, file := range files {
 		if info, err := file.Info(); err != nil || info.Size() > 0 {
@@ -213,6 +251,10 @@ func (o *attachOptions) show(ctx context.Context, cluster *attach.Cluster, trace
 	all.Go(func() {
 		select {
 		case <-cluster.Failed():
+			if attach.ExpectsN0(cluster.Err()) { // the run starts again with other names, on a new page
+				enough()
+				return
+			}
 			fmt.Fprintf(stderr, "playground: attach: %v\nThe run has stopped. You can inspect it in the browser until you press Ctrl+C.\n", cluster.Err())
 			_ = cluster.Close() // once more at the end, for its error
 			trace.End()
@@ -221,8 +263,11 @@ func (o *attachOptions) show(ctx context.Context, cluster *attach.Cluster, trace
 	})
 	cluster.Work(o.work)
 	name := strings.Join(o.Program, " ")
-	if code := serveTrace(ctx, web.Trace{Name: name, Source: socket, Live: true}, o.port, o.opens, nil, stdout, stderr); code != exitOK {
+	if code := serveTrace(watching, web.Trace{Name: name, Source: socket, Live: true}, o.port, o.opens, nil, stdout, stderr); code != exitOK {
 		return code, nil
+	}
+	if attach.ExpectsN0(cluster.Err()) {
+		return exitFailed, cluster.Err()
 	}
 	if cluster.Err() != nil {
 		return exitFailed, nil
@@ -266,7 +311,11 @@ func (o *attachOptions) judge(ctx context.Context, cluster *attach.Cluster, stdo
 	case len(v.Found) > 0 || v.Report.Outcome == tracecheck.Failed && len(v.Unanswered) == 0:
 		return exitFailed, nil
 	case v.Outcomes[attach.OK] == 0 && v.Report.Outcome != tracecheck.Failed:
-		return exitUnusable, errors.New("no operation succeeded, so there is nothing to check. Each server must reply to read, write and cas with read_ok, write_ok and cas_ok, or forward the request to a server that can")
+		hint := ""
+		if !o.ZeroBased {
+			hint = ". If the program expects a server named n0, use -node-count instead of -n"
+		}
+		return exitUnusable, errors.New("no operation succeeded, so there is nothing to check. Each server must reply to read, write and cas with read_ok, write_ok and cas_ok, or forward the request to a server that can" + hint)
 	case len(v.Unanswered) > 0:
 		return exitFailed, fmt.Errorf("the cluster did not recover: reads of %s still failed after all faults were removed", strings.Join(v.Unanswered, ", "))
 	case len(v.Undecided) > 0:

@@ -56,6 +56,8 @@ func TestAttachSaysWhatIsWrong(t *testing.T) {
 	}{
 		{"-check 1s", exitUnusable, "specify the program to run, for example: playground attach -n 5 -- ./my-raft"},
 		{"-check 1s -n 10 -- true", exitUnusable, "-n is 10, but must be between 1 and 9"},
+		{"-check 1s -node-count 0 -- true", exitUnusable, "-node-count is 0, but must be between 1 and 9"},
+		{"-check 1s -n 3 -node-count 3 -- true", exitUnusable, "use either -n or -node-count"},
 		{"-check 1s -loss 2 -- true", exitUnusable, "-loss and -duplicate must be between 0 and 1"},
 		{"-check 1s -rate -1 -- true", exitUnusable, "-rate must be greater than 0"},
 		{"-check 1s -faults fire -- true", exitUnusable, `unknown fault "fire"`},
@@ -64,6 +66,30 @@ func TestAttachSaysWhatIsWrong(t *testing.T) {
 		{"-check 1s -n 1 -- echo ready", exitFailed, `n1 printed an invalid message on standard output: "ready"`},
 	} {
 		playground(t, nil, append([]string{"attach"}, strings.Fields(c.args)...)...).want(t, c.code, c.want)
+	}
+}
+
+func TestAttachAdaptsToTheProgram(t *testing.T) {
+	t.Parallel()
+	n0 := strings.ReplaceAll(store, `"src":"n1"`, `"src":"n0"`)
+	first := func(check string) string { return strings.Replace(store, "do\n", "do\n"+check+"\n", 1) }
+	for name, c := range map[string]struct{ size, program, servers, restart string }{
+		"n1":            {"-n", store, "n1", ""},
+		"n0 as asked":   {"-node-count", n0, "n0", ""},
+		"uses n0":       {"-n", n0, "n0", "-node-count 1"},
+		"exits with n1": {"-n", strings.Replace(n0, "do\n", "do\ncase $line in *'\"n1\"'*) exit 1; esac\n", 1), "n0", "-node-count 1"},
+		"requires id":   {"-n", first(`case $line in *'"id":'*) ;; *) exit 1; esac`), "n1", ""},
+		"rejects id":    {"-n", first(`case $line in *'"id":'*) exit 1; esac`), "n1", "-message-ids=false"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			got := playground(t, nil, "attach", c.size, "1", "-check", "100ms", "-faults", "none", "--", "sh", "-c", c.program, "sh")
+			got.want(t, exitOK, "")
+			_, restart, _ := strings.Cut(got.stderr, "Starting again with ")
+			if restart, _, _ = strings.Cut(restart, ".\n"); restart != c.restart || !strings.Contains(got.stdout, " as "+c.servers+". ") {
+				t.Errorf("want %s and the restart %q, got:\n%s%s", c.servers, c.restart, got.stderr, got.stdout)
+			}
+		})
 	}
 }
 
