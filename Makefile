@@ -11,6 +11,8 @@ endif
 export CGO_ENABLED := 0
 export GOFLAGS += -trimpath
 with-cgo := CGO_ENABLED=1
+# QuickJS is single-threaded C that was translated to Go. Instrumenting it for the race detector would slow it down many times over.
+race := -race -gcflags=modernc.org/...=-race=false
 
 # Many tests build the program or read files in a subprocess, which Go's test cache can't see, so never reuse a result.
 # Vet is a separate step.
@@ -168,7 +170,7 @@ check-generated: node-modules ## regenerate; fail if that changes anything
 .PHONY: test-go
 test-go: ## Go tests; packages that use sync or goroutines run under the race detector (PKG=./raft/...)
 	$(call step,Go tests)
-	@export $(with-integration); go run ./internal/concurrent $(PKG) | $(with-cgo) xargs -rt go test $(test-flags) -race
+	@export $(with-integration); go run ./internal/concurrent $(PKG) | $(with-cgo) xargs -rt go test $(test-flags) $(race)
 	@export $(with-integration); go run ./internal/concurrent -not $(PKG) | xargs -rt go test $(test-flags)
 
 .PHONY: test-quick
@@ -185,7 +187,7 @@ test-etcd: ## compare our Raft core with etcd's
 test-nats: ## test multi-replica mode against real NATS servers
 	$(call step,multi-replica tests)
 	@# -race is in GOFLAGS so that it also applies to the server that these tests build.
-	cd test/nats && $(with-cgo) GOFLAGS="$(GOFLAGS) -tags=integration -race" go test $(test-flags) ./...
+	cd test/nats && $(with-cgo) GOFLAGS="$(GOFLAGS) -tags=integration $(race)" go test $(test-flags) ./...
 
 .PHONY: test-unit
 test-unit: node-modules ## TypeScript's unit tests (ONLY=reducer for one file)
@@ -217,7 +219,7 @@ build: ## build the server as static/.tests/playground
 .PHONY: build-race
 build-race:
 	$(call step,build with the race detector)
-	$(with-cgo) go build -race -o "$(RACED)" ./cmd/playground
+	$(with-cgo) go build $(race) -o "$(RACED)" ./cmd/playground
 
 .PHONY: fmt
 fmt: node-modules ## format Go and TypeScript
