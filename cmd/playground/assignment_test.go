@@ -27,7 +27,10 @@ import (
 // limits, and kills the real program halfway. Every exported grade must be the one that the student's own page shows, and the one
 // that their work has earned.
 func TestAssignmentSurvivesAKill(t *testing.T) {
-	const students = 300
+	students := 300
+	if testing.Short() {
+		students = 30
+	}
 	library, err := lesson.NewLibrary(nil, lesson.Options{}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)

@@ -41,7 +41,7 @@ func TestEveryPartHasATitle(t *testing.T) {
 }
 
 func TestTextVersionHasFiguresAndSummary(t *testing.T) {
-	all, problems := lesson.BuiltIn(lesson.Options{})
+	all, problems := builtInLessons()
 	if problems != nil {
 		t.Fatal(problems)
 	}

@@ -3,13 +3,11 @@ package ui
 import (
 	"strings"
 	"testing"
-
-	"raftplayground/lesson"
 )
 
 // Each lesson of the course has a picture of what it is about: logs, or else roles and messages.
 func TestEachLessonHasAPicture(t *testing.T) {
-	all, problems := lesson.BuiltIn(lesson.Options{})
+	all, problems := builtInLessons()
 	if problems != nil {
 		t.Fatal(problems)
 	}

@@ -9,13 +9,12 @@ import (
 	"testing"
 
 	"raftplayground/internal/golden"
-	"raftplayground/lesson"
 	"raftplayground/web/i18n"
 )
 
 // Teachers learn of each lesson what it teaches and what to discuss, in both languages, and of none that is not there.
 func TestTeachersKnowEachLesson(t *testing.T) {
-	all, problems := lesson.BuiltIn(lesson.Options{})
+	all, problems := builtInLessons()
 	if problems != nil {
 		t.Fatal(problems)
 	}
@@ -47,7 +46,7 @@ var rows = regexp.MustCompile(`(?m)^\|---.*\n(\|.*\n)+`)
 
 // The manual has the same tables of the course, the outages and the challenges. With -update they are written anew.
 func TestManualListsLessons(t *testing.T) {
-	all, problems := lesson.BuiltIn(lesson.Options{})
+	all, problems := builtInLessons()
 	if problems != nil {
 		t.Fatal(problems)
 	}
