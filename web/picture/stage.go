@@ -23,6 +23,7 @@ const (
 	ringMiddleX   = (stageWidth - legendWidth) / 2
 	ringMiddleY   = stageHeight/2 - 16
 	clientInset   = 30 // distance of clients from the edges
+	clientRadius  = 18
 	maxRoleInside = 10 // letters of a role's name; a longer one, such as pre-candidate, is written across the ring
 )
 
@@ -62,14 +63,19 @@ func ring(state *sim.State, o *Options) *stage {
 	if len(state.Servers) > 5 {
 		s.radius = 38
 	}
+	messages := flights(state)
+	clients := parties(state, messages)
+	s.reserve(clients)
 	s.links()
+	for _, m := range messages {
+		s.trail(m)
+	}
 	for i := range state.Servers {
 		s.server(&state.Servers[i])
 	}
-	messages := flights(state)
-	s.clients(messages)
+	s.clients(clients)
 	for _, m := range messages {
-		s.message(m, state.Now)
+		s.message(m)
 	}
 	for i := range state.Servers {
 		s.facts(&state.Servers[i])
@@ -83,6 +89,8 @@ type stage struct {
 	state  *sim.State
 	places []point
 	radius float64
+	// reserved are the circles that the center of a message stays out of.
+	reserved []zone
 }
 
 var stageRing = ringsvg.Ring{Center: ringsvg.Point{X: ringMiddleX, Y: ringMiddleY}, RadiusX: 210, RadiusY: 196}
@@ -248,10 +256,10 @@ func (c *canvas) arc(x, y, r, share float64) {
 }
 
 // clients places the clients that have a message in flight or wait for an answer.
-func (s *stage) clients(messages []*sim.Message) {
-	for _, party := range parties(s.state, messages) {
+func (s *stage) clients(all []sim.Party) {
+	for _, party := range all {
 		at := s.place(party)
-		s.circle(at.x, at.y, 18, s.surface, s.client, 2, "")
+		s.circle(at.x, at.y, clientRadius, s.surface, s.client, 2, "")
 		s.show(signClient)
 		s.canvas.text(at.x, at.y+5, 13, "middle", s.client, true, party.String())
 	}
@@ -268,29 +276,6 @@ func (s *stage) place(p sim.Party) point {
 		at.x = stageWidth - legendWidth - clientInset
 	}
 	return at
-}
-
-// message draws a message in flight. It is shifted to the right of the link, so that the two directions do not overlap.
-func (s *stage) message(m *sim.Message, now raft.Micros) {
-	from, to := s.place(m.From), s.place(m.To)
-	length := math.Hypot(to.x-from.x, to.y-from.y)
-	if length == 0 {
-		return
-	}
-	dx, dy := (to.x-from.x)/length, (to.y-from.y)/length
-	done := 0.34
-	if m.Ends != raft.Never && m.Ends > m.Sent {
-		done = min(max(float64(now-m.Sent)/float64(m.Ends-m.Sent), 0), 1)
-	}
-	begin, way := s.radius, length-2*s.radius
-	x, y := from.x+dx*(begin+way*done)-dy*9, from.y+dy*(begin+way*done)+dx*9
-	g := glyphOf(m)
-	s.line(from.x+dx*begin-dy*9, from.y+dy*begin+dx*9, x, y, s.colour(g.family), 2, "1 5")
-	s.glyph(g, x, y)
-	if m.Dies != "" {
-		s.cross(x+13, y-11, 5)
-		s.show(signDies)
-	}
 }
 
 // described describes the servers in words, for people who can't see the picture.
