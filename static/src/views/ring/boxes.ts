@@ -18,3 +18,12 @@ export function widthOf(text: string, size: number): number {
     4,
   );
 }
+
+/** Shortens a text to a width, as widthOf estimates it. */
+export function clipped(text: string, size: number, width: number): string {
+  if (widthOf(text, size) <= width) return text;
+  const characters = [...text];
+  // In a Chinese font, the ellipsis is square too.
+  while (characters.length > 1 && widthOf(characters.join(""), size) + size > width) characters.pop();
+  return `${characters.join("")}…`;
+}

@@ -28,7 +28,7 @@ import { clientPaths, clientsOf, drawClient, ofClients } from "./clients";
 import type { Pulling } from "./drag";
 import { arc, betweenClients, linkReach, links, middle, serverAt, stage, timerLeft } from "./geometry";
 import type { Box, Seats, Segment, Stage } from "./geometry";
-import { boxAround, kept, widthOf } from "./boxes";
+import { boxAround, clipped, kept, widthOf } from "./boxes";
 import { Flights } from "./messages";
 
 export class Ring extends View {
@@ -173,7 +173,7 @@ export class Ring extends View {
   #server(model: Model, on: Stage, { server, at, condition, stale }: Standing): TemplateResult {
     const { words } = model;
     const inner = on.radius - (on.fitted ? 4.5 : 8);
-    const holds = model.quiet && model.lesson === undefined && !on.fitted ? data(server, words) : "";
+    const holds = model.quiet && model.lesson === undefined && !on.fitted ? data(server, words, inner) : "";
     const scene = on.fitted ? sceneOf(model) : undefined;
     const term = (scene && this.#fitter?.term(server, model, scene, on)) ?? "";
     // For voice control, the name starts with the visible text.
@@ -207,7 +207,7 @@ export class Ring extends View {
           ? svg`<text class="name" y=${term === "" ? 6 : -1}>${server.server}</text> <text class="term" y="12">${term}</text>`
           : svg`
             <text class="name" y=${isCandidate(server) ? -5 : -2}>${server.server}</text>
-            ${holds === "" ? nothing : svg`<text class="data" y="19">${holds}</text>`}
+            ${holds === "" ? nothing : svg`<text class="data" y=${dataBaseline}>${holds}</text>`}
             <text class="term" y=${isCandidate(server) ? 7 : 15}>${server.status === "up" ? termIn(on, server, words) : words.t(`ui.status.${server.status}`)}</text>`}
       </g>
     `;
@@ -290,12 +290,15 @@ function standing(server: Server, config: Configuration, state: State, on: Stage
 }
 
 /** The last write that a server has applied. */
-function data({ status, log, snapshot, lastApplied }: Server, words: Translator): string {
+function data({ status, log, snapshot, lastApplied }: Server, words: Translator, radius: number): string {
   if (status === "crashed") return "";
   const last = log.filter(({ type, index }) => type === "write" && index <= lastApplied).at(-1);
   const text = last !== undefined ? entryText(last, words) : snapshot !== undefined ? words.t("ui.ring.data") : "";
-  return text.length > 7 ? `${text.slice(0, 6)}…` : text;
+  return clipped(text, dataSize, 2 * Math.sqrt(radius ** 2 - dataBaseline ** 2));
 }
+
+/** The text below a server's name. quiet.css sets its size. */
+const [dataBaseline, dataSize] = [19, 13];
 
 /** looksAlike compares all that is drawn and said of a server. */
 function looksAlike(a: Standing, b: Standing): boolean {
