@@ -91,7 +91,7 @@ type recording struct {
 	State  json.RawMessage `json:"state"` // at the start of the range
 	Seq    uint64          `json:"seq"`   // of the last event that State includes
 	End    raft.Micros     `json:"end"`
-	Events *packedEvents   `json:"events"`
+	Events *packer         `json:"events"`
 }
 
 // compressionCost is the cost of compressing the script and the catalog, which every figure has.
@@ -113,7 +113,7 @@ func record(meter *budget.Meter, run sim.Scenario, from, to raft.Micros) (*recor
 	var line []byte
 	var fullAt raft.Micros
 	cluster, err := meter.NewCluster(run.Begin(), func(e *sim.Event) {
-		if rec.Events == nil || rec.Events.count() > MaxEvents {
+		if rec.Events == nil || rec.Events.count > MaxEvents {
 			return
 		}
 		line, fullAt = e.AppendJSON(line[:0]), e.At
@@ -145,14 +145,14 @@ func record(meter *budget.Meter, run sim.Scenario, from, to raft.Micros) (*recor
 	if rec.State, err = json.Marshal(&state); err != nil {
 		return nil, nil, err
 	}
-	rec.Seq, rec.Events = cluster.Seq(), newPackedEvents()
+	rec.Seq, rec.Events = cluster.Seq(), newPacker()
 	// A second at a time, so that a run of hours fails at once.
 	for now := from; now < to; {
 		now = min(now+1_000_000, to)
 		if err := advance(now, now); err != nil {
 			return nil, nil, err
 		}
-		if rec.Events.count() > MaxEvents {
+		if rec.Events.count > MaxEvents {
 			return nil, nil, fmt.Errorf("%w, and from %s this run has that many by %s", ErrTooLong, seconds(from), seconds(fullAt))
 		}
 	}

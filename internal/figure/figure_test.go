@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"regexp"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -31,8 +30,14 @@ func scenario(t *testing.T, fields string) sim.Scenario {
 
 func english() Options { return Options{Words: i18n.For(i18n.English), Theme: "auto"} }
 
-// unpacked returns a figure's run, and its events as JSON.
-func unpacked(t *testing.T, page []byte) (run *recording, events []string) {
+// exportedRun is a recording as the figure's script reads it.
+type exportedRun struct {
+	Seq    uint64
+	End    raft.Micros
+	Events json.RawMessage
+}
+
+func runOf(t *testing.T, page []byte) exportedRun {
 	t.Helper()
 	found := regexp.MustCompile(`type="text/plain">([^<]+)`).FindSubmatch(page)
 	if found == nil {
@@ -42,25 +47,33 @@ func unpacked(t *testing.T, page []byte) (run *recording, events []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var p payload
+	var p struct{ Run exportedRun }
 	if err := json.NewDecoder(zip).Decode(&p); err != nil {
 		t.Fatal(err)
 	}
-	packed := p.Run.Events
-	next, value := make([]int, len(packed.Columns)), make([]int64, len(packed.Columns))
-	for _, index := range packed.Order {
-		s := packed.Shapes[index]
-		text := s.Parts[0]
-		for i, c := range s.Columns {
-			value[c] += packed.Columns[c][next[c]]
-			next[c]++
-			text += strconv.FormatInt(value[c], 10) + s.Parts[i+1]
-		}
-		events = append(events, text)
-	}
-	return p.Run, events
+	return p.Run
 }
 
+// eventsOf returns a run's events after a sequence number and up to a time, as JSON and packed.
+func eventsOf(t *testing.T, run sim.Scenario, after uint64, until raft.Micros) (events []string, packed json.RawMessage) {
+	t.Helper()
+	p := newPacker()
+	_, err := run.Run(func(e *sim.Event) {
+		if e.Seq > after && e.At <= until {
+			events = append(events, string(e.AppendJSON(nil)))
+			p.add(e.AppendJSON(nil))
+		}
+	}, check.All())
+	if err == nil {
+		packed, err = json.Marshal(p)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return events, packed
+}
+
+// static/e2e/offline-figure.test.ts checks that the packed events unpack without loss.
 func TestFigureHoldsExactlyTheEventsOfItsRange(t *testing.T) {
 	run := scenario(t, `"servers":5,"until":1300000,"actions":[
 		{"at":0,"do":"timeout","server":"S2"},
@@ -75,21 +88,14 @@ func TestFigureHoldsExactlyTheEventsOfItsRange(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rec, got := unpacked(t, page)
-		var want []string
-		if _, err := run.Run(func(e *sim.Event) {
-			if e.Seq > rec.Seq && e.At <= rec.End {
-				want = append(want, string(e.AppendJSON(nil)))
-			}
-		}, check.All()); err != nil {
-			t.Fatal(err)
-		}
-		if strings.Join(got, "\n") != strings.Join(want, "\n") {
-			t.Errorf("range %v: %d events differ from the run's %d", part, len(got), len(want))
+		rec := runOf(t, page)
+		events, want := eventsOf(t, run, rec.Seq, rec.End)
+		if !bytes.Equal(rec.Events, want) {
+			t.Errorf("range %v: the figure's events differ from the run's %d", part, len(events))
 		}
 		// An action at the very start of the range is part of it.
-		if first := map[int64]string{0: `"timerFired"`, 500_000: `"invoke"`}[part[0]]; !strings.Contains(got[0], first) {
-			t.Errorf("range %v starts with %s, want %s", part, got[0], first)
+		if first := map[int64]string{0: `"timerFired"`, 500_000: `"invoke"`}[part[0]]; !strings.Contains(events[0], first) {
+			t.Errorf("range %v starts with %s, want %s", part, events[0], first)
 		}
 	}
 }
@@ -98,6 +104,9 @@ func TestTenSecondsTakeAtMost300KB(t *testing.T) {
 	for name, fields := range map[string]string{
 		"idle":                   `"servers":5`,
 		"nine servers with load": `"servers":9,"actions":[{"at":400000,"do":"workload","clients":3,"rate":20}]`,
+		"almost MaxEvents":       `"servers":5,"actions":[{"at":700000,"do":"workload","clients":9,"rate":90}]`,
+		"many retransmissions": `"servers":9,"actions":[{"at":0,"do":"network","latency":30000,"jitter":25000,"loss":0.1,"reorder":0.2},
+			{"at":400000,"do":"workload","clients":9,"rate":90}]`,
 	} {
 		for _, lang := range []string{i18n.English, i18n.Chinese} {
 			page, err := HTML(t.Context(), scenario(t, fields+`,"until":10000000`), Options{Words: i18n.For(lang), Theme: "auto"})
