@@ -1,1 +1,0 @@
-import{F as a,G as b,I as c,J as d}from"./chunk-BKUEHO5S.js";import"./chunk-RGV23XEV.js";import"./chunk-EA7VMCBP.js";import"./chunk-NFOKPUEI.js";export{b as backfill,c as explain,d as open,a as readBy};

@@ -1,0 +1,1 @@
+import"./chunk-PI5VHI7D.js";import"./chunk-4KYPGZOB.js";

@@ -1,1 +1,0 @@
-import"./chunk-ONBQZERQ.js";import"./chunk-NFOKPUEI.js";
