@@ -22,11 +22,13 @@ type Point struct {
 	Censored bool `json:"censored,omitempty"`
 }
 
-// batchEvents is the size of a batch: about 20 ms of CPU time. Runs differ a hundredfold in cost, so a batch isn't a fixed
-// number of them.
-const batchEvents = 60_000
+// Runs differ a hundredfold in cost, so a batch is a number of events, not of runs.
+const (
+	batchEvents = 60_000 // about 20 ms of CPU time
+	setupEvents = 200    // the equivalent of creating a cluster and performing its actions
+)
 
-// Batch simulates a few milliseconds' worth of runs, starting with the index first. It returns at least one point, unless first
+// Batch simulates one batch of runs, starting with the index first. It returns at least one point, unless first
 // is past the last run. The same arguments always give the same points.
 //
 // Like all methods that simulate, Batch charges the context's budget. If the budget runs out or the context is canceled, it
@@ -69,7 +71,7 @@ func (r Request) simulate(ctx context.Context, first int, more func(runs, events
 			return points, err
 		}
 		points = append(points, t.point(reading))
-		events += int(d.cluster.Seq())
+		events += setupEvents + int(d.cluster.Seq())
 	}
 	return points, nil
 }
