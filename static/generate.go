@@ -25,6 +25,9 @@ package static
 //go:generate bundle src/trace-worker.ts --format=iife --outfile=.tests/dist/trace-worker.js
 //go:generate bundle src/trace-check.ts --format=iife --outfile=.tests/dist/trace-check.js
 //go:generate bundle src/math.ts --format=esm --outfile=.tests/dist/math.js
+//go:generate bundle src/experiment.ts --format=esm --outfile=.tests/dist/experiment.js
+//go:generate bundle css/experiment.css --outfile=.tests/dist/experiment.css
+//go:generate bundle css/experiment-pages.css --outfile=.tests/dist/experiment-pages.css
 //go:generate bundle src/open.ts --format=esm --outfile=.tests/dist/open.js
 //go:generate bundle src/cluster.ts --format=esm --outfile=.tests/dist/cluster.js
 //go:generate bundle src/recording.ts --format=iife --outfile=.tests/dist/recording.js

@@ -109,6 +109,7 @@ func TestPageIsSmall(t *testing.T) {
 	larger := map[string]int{
 		"trace-worker.js": 46 << 10, // works beside the page, for whoever opens a file
 		"trace-check.js":  42 << 10, // runs on the command line; no page loads it
+		"experiment.js":   38 << 10, // includes uPlot; only pages that show an experiment load it
 		"math.js":         64 << 10, // the TeX converter, which only a teacher's lesson with formulas loads
 	}
 	later := entries("deferred-")

@@ -16,6 +16,7 @@ import (
 	"raftplayground/internal/web/course"
 	"raftplayground/internal/web/drawing"
 	"raftplayground/internal/web/embeds"
+	"raftplayground/internal/web/experiments"
 	"raftplayground/internal/web/exports"
 	"raftplayground/internal/web/forward"
 	"raftplayground/internal/web/health"
@@ -55,6 +56,7 @@ type handlers struct {
 	streams      *streams.Handlers
 	lessons      *lessons.Handlers
 	embeds       *embeds.Handlers
+	experiments  *experiments.Handlers
 	exports      *exports.Handlers
 	links        *links.Handlers
 	certificates *certificates.Handlers
@@ -91,8 +93,9 @@ func newCoreHandlers(manager *session.Manager, hub *wsconn.Hub, o Options, log *
 	h.lessons = &lessons.Handlers{Site: site, Course: h.course, Starter: h.starter, Drawing: drawLimit, Log: log}
 	h.embeds = &embeds.Handlers{
 		Site: site, Course: h.course, Sessions: manager, Page: h.page, Links: o.Links, Drawing: drawLimit,
-		Classify: h.errors.Classify,
+		Classify: h.errors.Classify, Experiment: experiments.DescribeLink,
 	}
+	h.experiments = experiments.New(site, manager, h.batch)
 	h.exports = &exports.Handlers{Log: log}
 	h.links = &links.Handlers{Site: site, Sessions: manager, Store: o.Links, Limits: links.NewLimits(), Log: log}
 	h.certificates = &certificates.Handlers{

@@ -11,7 +11,7 @@ import (
 // These packages in internal/web must work without a shared server, so they can't depend on hosted code.
 func TestCoreGroupsDoNotImportHostedCode(t *testing.T) {
 	const module = "raftplayground/"
-	core := []string{"api", "certificates", "embeds", "exports", "lessons", "links", "pages", "streams", "traces"}
+	core := []string{"api", "certificates", "embeds", "experiments", "exports", "lessons", "links", "pages", "streams", "traces"}
 	hosted := []string{"classroom", "replicas", "ops", "internal/web/classes", "internal/web/forward"}
 
 	seen := make(map[string]bool)

@@ -104,6 +104,15 @@ func (h *handlers) coreRoutes(r router) {
 	r.Get("/lessons/{name}/trace.ndjson", h.lessons.TraceFile)
 	r.Get("/teaching", h.lessons.Teaching)
 
+	// Experiments
+	runs := metered(problem.CheaperSettings)
+	r.Get("/experiments", h.experiments.List)
+	r.Get("/experiments/{name}", h.experiments.Show)
+	r.Get("/embed/experiments/{name}", h.experiments.Embed)
+	r.With(runs).Get("/experiments/{name}/runs/{run}", h.experiments.OpenRun)
+	r.With(anyOrigin).Get("/api/experiments/{name}", h.experiments.Definition)
+	r.With(anyOrigin, runs).Get("/api/experiments/{name}/results", h.experiments.Results)
+
 	// Certificates
 	r.With(anyOrigin).Get("/s/{id}/taken", load(h.byID, h.certificates.Attempt))
 	r.With(anyOrigin, metered(problem.ShorterRuns)).Post("/api/certificate", h.certificates.Issue)

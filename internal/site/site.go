@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftplayground/internal/experiment"
 	"raftplayground/internal/site/bundle"
 	"raftplayground/internal/site/engine"
 	"raftplayground/internal/typed"
@@ -76,6 +77,10 @@ func (s *Site) unknown(name string) error {
 // Whole returns the files of the whole playground.
 func (s *Site) Whole(ctx context.Context, b *bundle.Bundle) (Files, error) {
 	pages := []string{"/", "/lessons", "/teaching", "/glossary", "/systems", "/trace", "/open", "/embed", "/licences"}
+	pages = append(pages, "/experiments")
+	for _, e := range experiment.All() {
+		pages = append(pages, "/experiments/"+e.Name, "/embed/experiments/"+e.Name)
+	}
 	resources := []string{"/embed.svg"}
 	for _, l := range s.library.All() {
 		pages = append(pages, pagesOf(l)...)

@@ -107,6 +107,20 @@ test("static exports", async (t) => {
     }),
   );
 
+  await t.test("an experiment takes its settings from the URL, reruns, and opens its slowest run", () =>
+    visiting(browser, {}, async (page) => {
+      const finding = page.locator('pg-experiment[data-state="done"] .finding');
+      await page.goto(`${site}/experiments/downtime/?spread=50&runs=40`);
+      await finding.getByText("150–200 ms").waitFor();
+      await page.locator("input[name=spread]").fill("100");
+      await finding.getByText("150–250 ms").waitFor();
+      assert.match(page.url(), /\/raft\/experiments\/downtime\/\?spread=100&/);
+      const [run] = await Promise.all([page.context().waitForEvent("page"), page.locator(".worst a").click()]);
+      await run.locator("dialog[open] .answer .claim").first().waitFor();
+      assert.match(new URL(run.url()).searchParams.get("page") ?? "", /^\/s\/\w+$/);
+    }),
+  );
+
   await t.test("pages can be read before the engine arrives, and say so if it doesn't", () =>
     visiting(
       browser,

@@ -18,6 +18,7 @@ const folders = [
   "replicas", // the playground's own replicas, and what has changed among them
   "commands", // what can be done, whether it is possible now, and by which menu, key or form
   "views", // the elements of the page, a folder for each part of it
+  "experiment", // the element that runs and plots an experiment, and its pages
   "embed", // the playground in other people's pages: the element there, and what the two pages tell each other
   "site", // an exported site, which runs the server in a worker, and SCORM packages
   "page", // the page at work: it hears the server and the views, and draws

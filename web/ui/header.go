@@ -14,6 +14,7 @@ const (
 	inPlayground siteSection = iota + 1
 	inCourse
 	inGlossary
+	inExperiments
 )
 
 // headerData says where a page is in the site.

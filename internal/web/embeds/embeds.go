@@ -7,6 +7,7 @@ package embeds
 
 import (
 	"net/http"
+	"net/url"
 	"strings"
 
 	"raftplayground/internal/web/course"
@@ -16,6 +17,7 @@ import (
 	"raftplayground/internal/web/sessions"
 	"raftplayground/session"
 	"raftplayground/static"
+	"raftplayground/web/i18n"
 	"raftplayground/web/moment"
 	"raftplayground/web/ui"
 )
@@ -32,6 +34,8 @@ type Handlers struct {
 	Links     moment.Links
 	Drawing   *drawing.Limiter
 	ClassLink httpx.ClassLink
+	// Experiment checks a link to an experiment, and returns the experiment's title and the link's settings.
+	Experiment func(p *i18n.Printer, name string, query url.Values) (title string, settings url.Values, err error)
 	// Classify returns the response that an error would get.
 	Classify func(error) *problem.Problem
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"html"
+	"maps"
 	"math"
 	"net/http"
 	"net/url"
@@ -15,6 +16,7 @@ import (
 	"raftplayground/static"
 	"raftplayground/web/i18n"
 	"raftplayground/web/moment"
+	"raftplayground/web/ui"
 )
 
 // oEmbed 1.0 lets other sites turn a pasted link into an embed. That embed never controls an existing session,
@@ -24,8 +26,9 @@ import (
 type size struct{ width, height int }
 
 var (
-	clusterSize = size{640, 480}
-	lessonSize  = size{860, 560}
+	clusterSize    = size{640, 480}
+	lessonSize     = size{860, 560}
+	experimentSize = size{860, ui.ExperimentHeight}
 )
 
 // CardWidth and CardHeight are the size of static/icons/card.png. A test checks that they match.
@@ -111,6 +114,8 @@ func (h *Handlers) frameFor(r *http.Request, text string) (frame, error) {
 		return h.viewFrame(r, name, appearanceParams(u.Query()))
 	case "lessons":
 		return h.lessonFrame(name, appearanceParams(u.Query()))
+	case "experiments":
+		return h.experimentFrame(name, u.Query())
 	case "m":
 		params := appearanceParams(u.Query())
 		params.Set("scenario", name)
@@ -122,6 +127,9 @@ func (h *Handlers) frameFor(r *http.Request, text string) (frame, error) {
 		params := httpx.EmbedParams(u.Query())
 		if view, ok := strings.CutPrefix(name, "v/"); ok {
 			return h.viewFrame(r, view, appearanceParams(params))
+		}
+		if experiment, ok := strings.CutPrefix(name, "experiments/"); ok {
+			return h.experimentFrame(experiment, u.Query())
 		}
 		return h.embedFrame(r, name, params)
 	}
@@ -147,6 +155,16 @@ func (h *Handlers) lessonFrame(name string, params url.Values) (frame, error) {
 		return frame{}, httpx.ErrNotFound
 	}
 	return frame{h.Course.Text(l, printerFor(params)).Title, httpx.WithQuery("/embed/"+name, params), lessonSize}, nil
+}
+
+func (h *Handlers) experimentFrame(name string, query url.Values) (frame, error) {
+	params := appearanceParams(query)
+	title, settings, err := h.Experiment(printerFor(params), name, query)
+	if err != nil {
+		return frame{}, httpx.ErrNotFound
+	}
+	maps.Copy(params, settings)
+	return frame{title, httpx.WithQuery("/embed/experiments/"+name, params), experimentSize}, nil
 }
 
 // embedFrame returns the frame for /embed/{name}, or for /embed if name is empty. It fails if that URL is invalid.

@@ -2,6 +2,7 @@ package httpx
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 
@@ -12,8 +13,14 @@ import (
 // LinkPreview returns the Open Graph and oEmbed metadata for the current page. It also sets the oEmbed discovery link
 // as a header, for clients that don't parse the HTML.
 func (s *Site) LinkPreview(w http.ResponseWriter, r *http.Request) ui.Unfolding {
-	base := s.BaseURL(r)
-	page := WithQuery(r.URL.Path, EmbedParams(r.URL.Query()))
+	return s.LinkPreviewWith(w, r, nil)
+}
+
+// LinkPreviewWith is LinkPreview for a page whose embed takes additional parameters.
+func (s *Site) LinkPreviewWith(w http.ResponseWriter, r *http.Request, additional url.Values) ui.Unfolding {
+	base, params := s.BaseURL(r), EmbedParams(r.URL.Query())
+	maps.Copy(params, additional)
+	page := WithQuery(r.URL.Path, params)
 	oembed := base + "/oembed?" + url.Values{"url": {base + page}, "format": {"json"}}.Encode()
 	w.Header().Add("Link", fmt.Sprintf(`<%s>; rel="alternate"; type="application/json+oembed"`, oembed))
 	return ui.Unfolding{Base: base, Path: r.URL.Path, OEmbed: oembed}

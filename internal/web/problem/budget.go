@@ -18,6 +18,8 @@ const (
 	EarlierMoment Advice = "momentOverBudget"
 	FewerEvents   Advice = "eventsOverBudget"
 	ShorterRuns   Advice = "runsOverBudget"
+
+	CheaperSettings Advice = "experimentOverBudget"
 )
 
 type adviceKey struct{}

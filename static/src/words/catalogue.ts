@@ -9,6 +9,7 @@ import enCluster from "../../../web/i18n/locales/en/cluster.json";
 import enCore from "../../../web/i18n/locales/en/core.json";
 import enErrors from "../../../web/i18n/locales/en/errors.json";
 import enEvents from "../../../web/i18n/locales/en/events.json";
+import enExperimentPage from "../../../web/i18n/locales/en/experiment-page.json";
 import enGlossary from "../../../web/i18n/locales/en/glossary.json";
 import enJoin from "../../../web/i18n/locales/en/join.json";
 import enLessons from "../../../web/i18n/locales/en/lessons.json";
@@ -35,6 +36,7 @@ import zhCluster from "../../../web/i18n/locales/zh/cluster.json";
 import zhCore from "../../../web/i18n/locales/zh/core.json";
 import zhErrors from "../../../web/i18n/locales/zh/errors.json";
 import zhEvents from "../../../web/i18n/locales/zh/events.json";
+import zhExperimentPage from "../../../web/i18n/locales/zh/experiment-page.json";
 import zhGlossary from "../../../web/i18n/locales/zh/glossary.json";
 import zhJoin from "../../../web/i18n/locales/zh/join.json";
 import zhLessons from "../../../web/i18n/locales/zh/lessons.json";
@@ -54,8 +56,8 @@ import zhSystems from "../../../web/i18n/locales/zh/systems.json";
 import zhTrace from "../../../web/i18n/locales/zh/trace.json";
 import zhWhy from "../../../web/i18n/locales/zh/why.json";
 
-export const en = { ...enActs, ...enAttach, ...enBudget, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enProgress, ...enReasons, ...enRecord, ...enRules, ...enShare, ...enSite, ...enStage, ...enSystems, ...enTrace, ...enWhy };
-export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRules, ...zhShare, ...zhSite, ...zhStage, ...zhSystems, ...zhTrace, ...zhWhy };
+export const en = { ...enActs, ...enAttach, ...enBudget, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enProgress, ...enReasons, ...enRecord, ...enRules, ...enShare, ...enSite, ...enStage, ...enSystems, ...enTrace, ...enWhy };
+export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRules, ...zhShare, ...zhSite, ...zhStage, ...zhSystems, ...zhTrace, ...zhWhy };
 
 /** What stands in place of other texts, or beside them, where a cluster runs Multi-Paxos. */
 export const enPaxos = enPaxosOwn;

@@ -1,0 +1,64 @@
+package experiments
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strconv"
+
+	"github.com/go-chi/chi/v5"
+
+	"raftplayground/internal/experiment"
+	"raftplayground/internal/web/httpx"
+	"raftplayground/session"
+	"raftplayground/web/i18n"
+)
+
+// OpenRun creates a session from one run, paused at the moment that explains its measurement, and redirects to it with Why?
+// open. It is a GET, so that sandboxed embeds can link to it. The browser's current playground doesn't change.
+func (h *Handlers) OpenRun(w http.ResponseWriter, r *http.Request) error {
+	request, err := parseLink(chi.URLParam(r, "name"), r.URL.Query())
+	if err != nil {
+		return err
+	}
+	run, err := strconv.Atoi(chi.URLParam(r, "run"))
+	if err != nil || run < 0 || run >= request.Runs {
+		return httpx.BadParam("run", chi.URLParam(r, "run"), fmt.Sprintf("a whole number from 0 to %d", request.Runs-1))
+	}
+	if httpx.IsPrefetch(r) {
+		httpx.RejectPrefetch(w)
+		return nil
+	}
+	replay, err := h.replay(r.Context(), request, run)
+	if err != nil {
+		return err
+	}
+	s, err := h.sessions.Create(session.Request{
+		Scenario: &replay.Scenario, Address: httpx.ClientIP(r), Pace: true, Context: r.Context(),
+	})
+	if err != nil {
+		return err
+	}
+	reply, err := s.Do(r.Context(), fmt.Appendf(nil, `{"id":1,"do":"seek","at":%d}`, int64(replay.At)))
+	if err != nil {
+		return err
+	}
+	if reply.Refusal != nil {
+		return reply.Refusal
+	}
+	query := url.Values{"why": {replay.Why.Encode()}}
+	if lang, ok := i18n.Chosen(r); ok {
+		query.Set("lang", lang)
+	}
+	return h.site.Redirect(w, r, httpx.WithQuery("/s/"+s.ID(), query))
+}
+
+func (h *Handlers) replay(ctx context.Context, request experiment.Request, run int) (experiment.Replay, error) {
+	release, err := h.batch.Acquire(ctx, true)
+	if err != nil {
+		return experiment.Replay{}, err
+	}
+	defer release()
+	return request.Replay(ctx, run)
+}

@@ -1,0 +1,144 @@
+// The experiment pages. Results are deterministic, and few runs are enough to test the page.
+
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
+import { noViolationsInBothThemes } from "./support/axe";
+import { words } from "./support/catalogue";
+import { coursePage } from "./support/course-page";
+import { suite } from "./support/suite";
+
+// A base path catches every URL that bypasses address().
+const test = suite({ flags: ["-base-path", "/raft"] });
+
+const DOWNTIME = "/experiments/downtime?runs=60";
+const DONE = 'pg-experiment[data-state="done"]';
+const RESULTS = "**/api/experiments/*/results?*";
+
+/** Waits until the result is stated for this range of election timeouts. */
+async function resultFor(page: Pick<Page, "locator">, range: string): Promise<void> {
+  await page.locator(`${DONE} .finding`).getByText(range).waitFor();
+}
+
+async function opened(page: Page, action: () => Promise<void>): Promise<Page> {
+  const [tab] = await Promise.all([page.context().waitForEvent("page"), action()]);
+  await tab.locator("dialog[open] .answer .claim").first().waitFor();
+  return tab;
+}
+
+function picture(page: Page): Promise<string> {
+  return page.locator("pg-experiment canvas").evaluate(async (canvas: HTMLCanvasElement) => {
+    await new Promise(requestAnimationFrame);
+    return canvas.toDataURL();
+  });
+}
+
+test("the menu and the course map lead to the experiments", async ({ program, visit }) => {
+  const v = await visit(`${program.url}/lessons`);
+  await v.page.getByRole("link", { name: words("ui.experiments.mapLink") }).click();
+  await v.page.locator(".questions").first().waitFor();
+  await v.page.goto(`${program.url}/glossary`);
+  await (await v.siteMenu()).getByRole("link", { name: words("ui.experiments.title") }).click();
+  await v.page.locator('.questions a[href="/raft/experiments/downtime"]').waitFor();
+});
+
+test("a slider reruns the experiment, keeps the previous curve and updates the link", async ({ program, visit }) => {
+  const { page } = await visit(program.url + DOWNTIME);
+  await resultFor(page, "150–300 ms");
+  await page.locator("input[name=spread]").fill("50");
+  await resultFor(page, "150–200 ms");
+  assert.match(await page.locator(".previous").innerText(), /^Before: 150 ms/);
+  const withPrevious = await picture(page);
+
+  const link = await page.getByRole("textbox", { name: words("ui.experiments.link") }).inputValue();
+  assert.equal(new URL(page.url()).searchParams.get("spread"), "50");
+  await page.goto(link);
+  await resultFor(page, "150–200 ms");
+  assert.equal(await page.locator("input[name=spread]").inputValue(), "50");
+  const alone = await picture(page);
+  assert.notEqual(alone, withPrevious);
+  await page.getByRole("link", { name: "中文" }).click();
+  await page.locator('html[lang="zh-Hans"]').waitFor();
+  await resultFor(page, "150–200 ms");
+});
+
+test("moving a slider cancels the request for its last position, and a failure can be retried", async (stage) => {
+  const { page, watch } = await stage.visit(stage.program.url + DOWNTIME);
+  await resultFor(page, "150–300 ms");
+  const slider = page.locator("input[name=spread]");
+  await page.route(RESULTS, (route) => (route.request().url().includes("spread=20&") ? undefined : route.continue()));
+  const [stale] = await Promise.all([page.waitForRequest(RESULTS), slider.fill("20")]);
+  await Promise.all([page.waitForEvent("requestfailed", (request) => request === stale), slider.fill("100")]);
+  await resultFor(page, "150–250 ms");
+  assert.match(await page.locator(".previous").innerText(), /^Before: 150 ms/);
+
+  watch.expect(/Failed to load resource/);
+  await page.route(RESULTS, (route) => route.abort(), { times: 1 });
+  await slider.fill("200");
+  await page.getByRole("alert").getByText(words("ui.experiments.failed")).waitFor();
+  await page.getByRole("button", { name: words("ui.experiments.retry") }).click();
+  await resultFor(page, "150–350 ms");
+});
+
+test("the slowest run opens by keyboard, paused at its moment, with Why?", async ({ program, visit }) => {
+  const v = await visit(`${program.url}${DOWNTIME}&spread=20`);
+  const { page } = v;
+  await resultFor(page, "150–170 ms");
+  await page.getByText(words("ui.experiments.table"), { exact: true }).click();
+  const worstOfRaft = page.locator(".run-table tbody tr").first().locator("a").last();
+  assert.equal(await page.locator(".worst span").innerText(), `Raft: ${await worstOfRaft.innerText()}`);
+  assert.equal(await page.locator(".worst a").getAttribute("href"), await worstOfRaft.getAttribute("href"));
+  await noViolationsInBothThemes(page, "with the table open");
+
+  await v.tabTo(".worst a");
+  const run = await opened(page, () => v.press("Enter"));
+  const { playing, state } = (await (await fetch(`${run.url()}/state`.replace(/\?.*\//, "/"))).json()) as {
+    playing: boolean;
+    state: { now: number };
+  };
+  assert.equal(playing, false);
+  await run.locator(`pg-transport[data-now="${state.now}"]`).waitFor({ state: "attached" });
+  assert.match(await run.locator("dialog[open] .answer").innerText(), /election|leader/);
+  assert.equal(new URL(run.url()).searchParams.has("why"), false);
+  await run.close();
+});
+
+test("on a phone, the plot and sliders fit, and tapping a point opens its run", async ({ program, visit }) => {
+  const phone = { viewport: { width: 360, height: 640 }, hasTouch: true };
+  const { page } = await visit(`${program.url}/experiments/regions?runs=5&series=write&lang=zh`, phone);
+  await page.locator(DONE).waitFor();
+  const sliders = await page.locator(".sliders").boundingBox();
+  assert.ok(sliders !== null && sliders.y + sliders.height <= 640);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+  assert.equal(await page.locator(".series-key button").count(), 1);
+
+  // The third of five regions is in the middle of the axis. The tooltip tells how high its only run is.
+  const area = await page.locator(".u-over").boundingBox();
+  assert.ok(area !== null);
+  const x = area.x + area.width / 2;
+  let y = area.y;
+  for (; (await page.locator(".run-tip").count()) === 0 && y < area.y + area.height; y += 10)
+    await page.mouse.move(x, y);
+  await page.mouse.move(0, 0);
+  const request = page.context().waitForEvent("request", (one) => one.url().includes("/runs/"));
+  const run = await opened(page, () => page.touchscreen.tap(x, y));
+  assert.match((await request).url(), /\/regions\/runs\/2\?.*series=write/);
+  assert.equal(await run.locator("html").getAttribute("lang"), "zh-Hans");
+  await run.close();
+});
+
+test("the embed code shows the same settings in a sandbox on another site", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}${DOWNTIME}&spread=50`);
+  await resultFor(page, "150–200 ms");
+  const code = await page.getByRole("textbox", { name: words("ui.embed.snippet") }).inputValue();
+  await coursePage(code, async (url) => {
+    const course = await visit(url);
+    course.watch.expect(/request to another host/);
+    const frame = course.page.frameLocator("iframe[sandbox]");
+    await resultFor(frame, "150–200 ms");
+    await frame.locator("input[name=spread]").fill("100");
+    await resultFor(frame, "150–250 ms");
+    assert.match((await frame.locator("a.full-page").getAttribute("href")) ?? "", /^\/raft\/experiments\/.*spread=100/);
+    await (await opened(course.page, () => frame.locator(".worst a").click())).close();
+    await course.page.close();
+  });
+});

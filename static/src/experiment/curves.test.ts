@@ -1,0 +1,47 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import type { Result } from "./api";
+import { curvesOf, type Layout, rangesOf, worstRun } from "./curves";
+
+const series = [
+  { name: "a", label: "A" },
+  { name: "b", label: "B" },
+];
+const cdf: Layout = { experiment: { plot: "cdf", series, x: { label: "", unit: "ms" }, y: { label: "", unit: "%" } } };
+
+/** Runs alternate between the two series. A value of 10,000 is censored. */
+function resultOf(values: readonly number[], worst: readonly number[] = []): Result {
+  const runs = values.map((value, run) => ({ run, series: run % 2, x: 0, value, censored: value === 10_000 }));
+  const groups = worst.map((run) => [{ x: 0, runs: 1, median: 0, medianRun: run, worstRun: run }]);
+  return { query: "", runs, total: runs.length, groups, sentence: "" };
+}
+
+test("unfinished runs keep a distribution below 100%", () => {
+  const curves = curvesOf(cdf, resultOf([300, 10_000, 200, 10_000, 10_000, 10_000, 250, 10_000]));
+  assert.deepEqual(
+    curves.map(({ line }) => line.map(({ x, y, run }) => `${x} ${y}% #${run.run}`)),
+    [
+      ["200 25% #2", "250 50% #6", "300 75% #0", "10000 75% #4"],
+      ["200 0% #1", "10000 0% #1"],
+    ],
+  );
+});
+
+test("an axis is logarithmic only if its values are far apart", () => {
+  const xRange = (...values: number[]) =>
+    rangesOf(
+      cdf,
+      curvesOf(cdf, resultOf(values)).flatMap(({ line }) => line),
+    ).x;
+  assert.deepEqual(xRange(160, 720), { min: 0, max: 800, log: false });
+  assert.deepEqual(xRange(160, 7200), { min: 100, max: 8000, log: true });
+  assert.deepEqual(xRange(0, 7200), { min: 0, max: 8000, log: false });
+});
+
+test("the worst run depends on what is measured and on which series are shown", () => {
+  const result = resultOf([90, 40], [0, 1]);
+  assert.equal(worstRun(result, false, new Set())?.run, 0);
+  assert.equal(worstRun(result, true, new Set())?.run, 1);
+  assert.equal(worstRun(result, true, new Set([1]))?.run, 0);
+  assert.equal(worstRun(result, true, new Set([0, 1])), undefined);
+});

@@ -1,0 +1,115 @@
+// Turns runs into what the plot draws, in the units of its axes.
+
+import type { Definition, Experiment, Group, Result, Run } from "./api";
+import { seriesIn } from "./params";
+
+/** A place in the plot, and the run that it stands for. */
+export type Spot = { readonly x: number; readonly y: number; readonly run: Run };
+
+export type Curve = {
+  readonly line: readonly Spot[];
+  /** Where the series' symbol is drawn. */
+  readonly symbols: readonly Spot[];
+  /** The runs that are drawn as dots. */
+  readonly dots: readonly Spot[];
+  /** All runs that can be clicked. */
+  readonly targets: readonly Spot[];
+};
+
+export const emptyCurve: Curve = { line: [], symbols: [], dots: [], targets: [] };
+
+/** A distribution has dots for this many of its slowest runs. Dots for the others would hide the line's dash pattern. */
+const tailLength = 20;
+
+/** The distance between neighboring series, as a share of the distance between two settings. It keeps equal results visible. */
+const seriesOffset = 0.07;
+
+/** What the shape of the plot depends on. */
+export type Layout = Pick<Definition, "settings"> & {
+  readonly experiment: Pick<Experiment, "plot" | "series" | "x" | "y">;
+};
+
+export function curvesOf({ experiment, settings = [] }: Layout, result: Result): readonly Curve[] {
+  const included = seriesIn(experiment, result.query);
+  const distances = settings.slice(1).map((x, i) => x - (settings[i] ?? 0));
+  const spacing = distances.length === 0 ? 0 : seriesOffset * Math.min(...distances);
+  const fastest = Math.min(...result.runs.map(({ value }) => value));
+  return experiment.series.map((_, index) => {
+    const runs = result.runs.filter((run) => run.series === index);
+    const place = included.indexOf(index);
+    if (experiment.plot === "cdf") return distribution(runs, fastest, (place + 1) / (included.length + 1));
+    return throughMedians(runs, result.groups[index] ?? [], result, (place - (included.length - 1) / 2) * spacing);
+  });
+}
+
+/** The line starts at `left` if no run has finished. `phase`, from 0 to 1, staggers the symbols of different series. */
+function distribution(runs: readonly Run[], left: number, phase: number): Curve {
+  const finished = runs.filter(({ censored }) => !censored).sort((a, b) => a.value - b.value);
+  const line = finished.map((run, rank) => ({ x: run.value, y: (100 * (rank + 1)) / runs.length, run }));
+  // Runs that never finished keep the curve below 100% up to the time limit.
+  const censored = runs.find((run) => run.censored);
+  if (censored !== undefined) line.push({ x: censored.value, y: line[line.length - 1]?.y ?? 0, run: censored });
+  const symbols = [0, 1, 2, 3].flatMap((quarter) => line[Math.floor(((quarter + phase) / 4) * line.length)] ?? []);
+  const start = finished.length === 0 && censored !== undefined ? [{ x: left, y: 0, run: censored }] : [];
+  return { line: [...start, ...line], symbols, dots: line.slice(-tailLength), targets: line };
+}
+
+function throughMedians(runs: readonly Run[], groups: readonly Group[], result: Result, offset: number): Curve {
+  const line = groups.flatMap(({ x, median, medianRun }) => {
+    const run = result.runs[medianRun];
+    return run === undefined ? [] : [{ x: x + offset, y: median, run }];
+  });
+  const dots = runs.map((run) => ({ x: run.x + offset, y: run.value, run }));
+  return { line, symbols: line, dots, targets: [...line, ...dots] };
+}
+
+/** Returns the worst run of the series that aren't hidden. */
+export function worstRun(result: Result, higherIsBetter: boolean, hidden: ReadonlySet<number>): Run | undefined {
+  const candidates = result.groups.flatMap((groups, series) =>
+    hidden.has(series) ? [] : groups.flatMap((group) => result.runs[group.worstRun] ?? []),
+  );
+  return candidates.sort((a, b) => (higherIsBetter ? a.value - b.value : b.value - a.value))[0];
+}
+
+export type Range = { readonly min: number; readonly max: number; readonly log: boolean };
+
+/** The range of an axis that has no values yet, and therefore no ticks. */
+export const unknownRange: Range = { min: 0, max: 1, log: false };
+
+/** An axis is logarithmic if its largest value is more than this many times its smallest. */
+const logRatio = 25;
+
+/** Returns the ranges of both axes, such that all spots fit. */
+export function rangesOf(
+  { experiment: { plot, x, y }, settings = [] }: Layout,
+  spots: readonly Spot[],
+): { readonly x: Range; readonly y: Range } {
+  const [xs, ys] = [spots.map((spot) => spot.x), spots.map((spot) => spot.y)];
+  const percent = { min: 0, max: 100, log: false };
+  if (plot === "cdf") return { x: fromZeroOrLog(xs), y: percent };
+  const categories = x.categories && { min: -0.3, max: x.categories.length - 0.7, log: false };
+  return { x: categories ?? around([...settings, ...xs]), y: y.unit === "%" ? percent : fromZero(ys) };
+}
+
+function fromZero(values: readonly number[]): Range {
+  if (values.length === 0) return unknownRange;
+  return { min: 0, max: roundUp(Math.max(1, ...values)), log: false };
+}
+
+function fromZeroOrLog(values: readonly number[]): Range {
+  const [min, max] = [Math.min(...values), Math.max(...values)];
+  if (!(min > 0 && max / min > logRatio)) return fromZero(values);
+  return { min: 10 ** Math.floor(Math.log10(min)), max: roundUp(max), log: true };
+}
+
+function around(values: readonly number[]): Range {
+  if (values.length === 0) return unknownRange;
+  const [min, max] = [Math.min(...values), Math.max(...values)];
+  return { min, max: max > min ? max : min + 1, log: false };
+}
+
+/** Rounds coarsely, so that an axis rarely changes while results arrive. */
+function roundUp(value: number): number {
+  const power = 10 ** Math.floor(Math.log10(value));
+  return power * ([1, 1.5, 2, 3, 4, 5, 6, 8].find((factor) => factor * power >= value) ?? 10);
+}

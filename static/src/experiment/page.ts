@@ -1,0 +1,56 @@
+// An experiment's own page and its embed: keeps the URL, the links and the embed code in step with the sliders.
+
+import { copy } from "../browser/clipboard";
+import { snippet } from "../views/share/snippets";
+import { address } from "../wire/address";
+import { pageLanguage } from "./api";
+
+/** Call it before pg-experiment is defined, so that the first run has the URL's values. */
+export function connectPage(main: HTMLElement): void {
+  // The pages of an exported site are rendered in advance, so only the script can read the URL.
+  main.querySelector("pg-experiment")?.setAttribute("params", location.search);
+  showLinks(main, new URLSearchParams(location.search));
+  main.addEventListener("experiment-change", (event) => {
+    const url = new URL(location.href);
+    new URLSearchParams((event as CustomEvent<{ params: string }>).detail.params).forEach((value, name) => {
+      url.searchParams.set(name, value);
+    });
+    showLinks(main, url.searchParams);
+    try {
+      history.replaceState(history.state, "", url);
+    } catch {
+      // Safari limits how often a page may do this, and a held arrow key exceeds that.
+    }
+  });
+  for (const button of main.querySelectorAll<HTMLElement>(".copy button")) {
+    button.addEventListener("click", () => void copyField(button));
+  }
+}
+
+function showLinks(main: HTMLElement, query: URLSearchParams): void {
+  const { experiment = "", accepts = "", embedHeight } = main.dataset;
+  const values: Record<string, string> = {};
+  for (const name of accepts.split(" ")) {
+    const value = query.get(name);
+    if (value) values[name] = value;
+  }
+  const withValues = (path: string, more: Record<string, string> = {}): string =>
+    `${path}?${new URLSearchParams({ ...values, ...more })}`.replace(/\?$/, "");
+  const [origin, page, lang] = [location.origin + address(""), `/experiments/${experiment}`, pageLanguage()];
+  for (const link of document.querySelectorAll<HTMLAnchorElement>(".bar a[hreflang]")) {
+    link.setAttribute("href", withValues("", { lang: link.hreflang.slice(0, 2) }));
+  }
+  main.querySelector("a.full-page")?.setAttribute("href", withValues(address(page), { lang }));
+  const title = main.querySelector("h1")?.textContent ?? "";
+  const embedded = { origin, path: `/embed${page}`, options: { ...values, lang }, title, height: Number(embedHeight) };
+  const texts: Record<string, string> = { link: withValues(origin + page), embed: snippet("html", embedded) };
+  for (const field of main.querySelectorAll<HTMLInputElement>(".copy input")) field.value = texts[field.name] ?? "";
+  for (const status of main.querySelectorAll(".copy [role=status]")) status.textContent = "";
+}
+
+async function copyField(button: HTMLElement): Promise<void> {
+  const row = button.closest(".copy");
+  const [field, status] = [row?.querySelector("input"), row?.querySelector<HTMLElement>("[role=status]")];
+  if (!field || !status) return;
+  status.textContent = status.dataset[(await copy(field.value, field)) ? "copied" : "selected"] ?? "";
+}

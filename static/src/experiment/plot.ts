@@ -1,0 +1,201 @@
+// Draws curves with uPlot, and finds the run under the pointer.
+
+import uPlot from "uplot";
+import { type Curve, emptyCurve, type Layout, type Range, rangesOf, type Spot, unknownRange } from "./curves";
+import type { Labels } from "./labels";
+import { styleOf } from "./series-style";
+
+/** One curve for each series. */
+export type Picture = { readonly current: readonly Curve[]; readonly previous: readonly Curve[] };
+
+/** A spot, and its place in the plot's box in CSS pixels. */
+export type Hit = { readonly spot: Spot; readonly left: number; readonly top: number };
+
+/** How far from a run a click or a tap may be, in CSS pixels. */
+const reach = 24;
+
+const dot = "M-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0z";
+
+/** One of uPlot's series. Each of the experiment's series has several. */
+type Layer = { readonly spots: (picture: Picture) => readonly Spot[]; readonly options: uPlot.Series };
+
+export class Plot {
+  readonly #box: HTMLElement;
+  readonly #layout: Layout;
+  readonly #labels: Labels;
+  readonly #layers: readonly Layer[];
+  readonly #resized = new ResizeObserver(() => this.#rebuild());
+  readonly #themeChosen = new MutationObserver(() => this.#rebuild());
+  readonly #systemTheme = matchMedia("(prefers-color-scheme: dark)");
+  #picture: Picture = { current: [], previous: [] };
+  #ranges: { readonly x: Range; readonly y: Range };
+  #chart: uPlot | undefined;
+
+  /** The plot fills the box, whose size must not depend on its content. */
+  constructor(box: HTMLElement, layout: Layout, labels: Labels) {
+    this.#box = box;
+    this.#layout = layout;
+    this.#labels = labels;
+    this.#ranges = rangesOf(layout, []);
+    this.#layers = this.#createLayers();
+    this.#resized.observe(box);
+    this.#themeChosen.observe(document.documentElement, { attributeFilter: ["data-theme"] });
+    this.#systemTheme.onchange = () => this.#rebuild();
+  }
+
+  show(picture: Picture): void {
+    const wasLog = this.#ranges.x.log;
+    this.#picture = picture;
+    this.#ranges = rangesOf(
+      this.#layout,
+      this.#layers.flatMap(({ spots }) => spots(picture)),
+    );
+    if (wasLog !== this.#ranges.x.log) this.#rebuild();
+    else this.#chart?.setData(this.#data());
+  }
+
+  /** Returns the run that is closest to the pointer, if any is within reach. */
+  hit({ clientX, clientY }: MouseEvent): Hit | undefined {
+    const chart = this.#chart;
+    if (chart === undefined) return undefined;
+    const [area, box] = [chart.over.getBoundingClientRect(), this.#box.getBoundingClientRect()];
+    let [best, nearest]: [Hit | undefined, number] = [undefined, reach];
+    for (const spot of this.#picture.current.flatMap(({ targets }) => targets)) {
+      const [x, y] = [area.left + chart.valToPos(spot.x, "x"), area.top + chart.valToPos(spot.y, "y")];
+      const distance = Math.hypot(x - clientX, y - clientY);
+      if (distance < nearest) [best, nearest] = [{ spot, left: x - box.left, top: y - box.top }, distance];
+    }
+    return best;
+  }
+
+  destroy(): void {
+    this.#resized.disconnect();
+    this.#themeChosen.disconnect();
+    this.#systemTheme.onchange = null;
+    this.#chart?.destroy();
+  }
+
+  /** uPlot can't change a scale's kind, and a new chart takes only a few milliseconds. */
+  #rebuild(): void {
+    this.#chart?.destroy();
+    this.#chart = undefined;
+    const { clientWidth: width, clientHeight: height } = this.#box;
+    if (width === 0 || height === 0) return;
+    const scale = (name: "x" | "y"): uPlot.Scale => ({
+      time: false,
+      distr: this.#ranges[name].log ? 3 : 1,
+      range: () => withMargin(this.#ranges[name]),
+    });
+    const options: uPlot.Options = {
+      mode: 2, // each series has its own x values
+      width,
+      height,
+      padding: [6, this.#layout.experiment.plot === "cdf" ? 20 : 10, 0, 0],
+      legend: { show: false },
+      cursor: { show: false },
+      scales: { x: scale("x"), y: scale("y") },
+      axes: [this.#xAxis(width), { ...this.#axis("y"), size: 38, space: 30 }],
+      series: [{}, ...this.#layers.map((layer) => ({ ...layer.options }))],
+    };
+    this.#chart = new uPlot(options, this.#data(), this.#box);
+  }
+
+  #data(): uPlot.AlignedData {
+    const columns = this.#layers.map(({ spots }) => {
+      const all = spots(this.#picture);
+      return [all.map(({ x }) => x), all.map(({ y }) => y)];
+    });
+    return [null, ...columns] as unknown as uPlot.AlignedData; // uPlot's types don't cover mode 2
+  }
+
+  #axis(name: "x" | "y"): uPlot.Axis {
+    return {
+      label: this.#labels.axis(this.#layout.experiment[name], this.#ranges[name].log),
+      labelFont: this.#font(12),
+      labelSize: 18,
+      font: this.#font(12),
+      stroke: this.#color("--muted"),
+      grid: { stroke: this.#color("--line"), width: 1 },
+      ticks: { show: false },
+      gap: 6,
+      values: (_, ticks) => ticks.map((tick) => (this.#ranges[name] === unknownRange ? "" : this.#labels.number(tick))),
+    };
+  }
+
+  #xAxis(width: number): uPlot.Axis {
+    const { x } = this.#layout.experiment;
+    const axis = { ...this.#axis("x"), size: 24, space: 48, incrs: wholeSteps };
+    if (this.#ranges.x.log) {
+      const ticks = (_: uPlot, __: number, min: number, max: number) =>
+        wholeSteps.filter((tick) => tick >= min && tick <= max && (width > 500 || /^1/.test(String(tick))));
+      return { ...axis, splits: ticks, filter: (_, all) => all };
+    }
+    const { settings } = this.#layout;
+    if (settings === undefined) return axis;
+    const splits = () => [...settings];
+    if (x.categories === undefined) return { ...axis, splits };
+    const crowded = width / settings.length < 120;
+    const names = x.categories.map((name) => (crowded ? name.replace(" ", "\n") : name));
+    return { ...axis, splits, values: () => names, ...(crowded ? { font: this.#font(10), size: 34 } : {}) };
+  }
+
+  #createLayers(): readonly Layer[] {
+    const each = (layer: (series: number) => Layer): Layer[] => this.#layout.experiment.series.map((_, i) => layer(i));
+    const of = (which: keyof Picture, series: number, part: keyof Curve) => (picture: Picture) =>
+      (picture[which][series] ?? emptyCurve)[part];
+    const line = (series: number, which: keyof Picture, width: number, alpha: number): Layer => {
+      const { color, dash } = styleOf(series);
+      const spots = of(which, series, "line");
+      const paths = (chart: uPlot) => ({ stroke: linePath(chart, spots(this.#picture)), flags: 0 });
+      const scaled = dash.map((length) => length * devicePixelRatio);
+      return { spots, options: { stroke: () => this.#color(color), width, alpha, dash: scaled, paths } };
+    };
+    const marks = (series: number, part: keyof Curve, shape: string, alpha: number): Layer => {
+      const spots = of("current", series, part);
+      const paths = (chart: uPlot) => ({ fill: marksPath(chart, spots(this.#picture), shape), flags: 0 });
+      return { spots, options: { fill: () => this.#color(styleOf(series).color), alpha, paths } };
+    };
+    return [
+      ...each((i) => line(i, "previous", 1.25, 0.55)),
+      ...each((i) => marks(i, "dots", dot, 0.4)),
+      ...each((i) => line(i, "current", 2.25, 1)),
+      ...each((i) => marks(i, "symbols", styleOf(i).symbol, 1)),
+    ];
+  }
+
+  #font(pixels: number): string {
+    return `${pixels}px ${getComputedStyle(this.#box).fontFamily}`;
+  }
+
+  #color(property: string): string {
+    return getComputedStyle(this.#box).getPropertyValue(property).trim();
+  }
+}
+
+/** 1, 2, 5, 10, 20 and so on. */
+const wholeSteps = [0, 1, 2, 3, 4, 5, 6].flatMap((exponent) => [1, 2, 5].map((factor) => factor * 10 ** exponent));
+
+/** uPlot clips to the range, which would cut a symbol at 0% or 100% in half. */
+function withMargin({ min, max, log }: Range): [number, number] {
+  const share = 0.03;
+  return log ? [min, max * (max / min) ** share] : [min - (max - min) * share, max + (max - min) * share];
+}
+
+function onCanvas(chart: uPlot, { x, y }: Spot): [number, number] {
+  return [chart.valToPos(x, "x", true), chart.valToPos(y, "y", true)];
+}
+
+function linePath(chart: uPlot, spots: readonly Spot[]): Path2D {
+  const path = new Path2D();
+  for (const spot of spots) path.lineTo(...onCanvas(chart, spot));
+  return path;
+}
+
+function marksPath(chart: uPlot, spots: readonly Spot[], shape: string): Path2D {
+  const [path, mark] = [new Path2D(), new Path2D(shape)];
+  for (const spot of spots) {
+    const [e, f] = onCanvas(chart, spot);
+    path.addPath(mark, { a: devicePixelRatio, d: devicePixelRatio, e, f });
+  }
+  return path;
+}

@@ -1,0 +1,249 @@
+// The sliders, plot and result of one experiment.
+
+import { html, nothing, render, type TemplateResult } from "lit-html";
+import { type Definition, fetchResults, type Param, Rejected, type Result, runURL } from "./api";
+import { curvesOf, emptyCurve, worstRun } from "./curves";
+import { Labels } from "./labels";
+import { changedParams, completeQuery, positionOf, seriesIn, withPosition } from "./params";
+import { type Hit, Plot } from "./plot";
+import { Runner } from "./runner";
+import { styleOf } from "./series-style";
+import { resultTable } from "./table";
+
+export type Settings = {
+  readonly query: string;
+  /** The names of the sliders to show. The default is all of them. */
+  readonly sliders: readonly string[] | undefined;
+  readonly paused: boolean;
+};
+
+export class Widget {
+  readonly #host: HTMLElement;
+  readonly #root = document.createElement("div");
+  readonly #definition: Definition;
+  readonly #labels: Labels;
+  readonly #runner: Runner;
+  readonly #hidden = new Set<number>();
+  #plot: Plot | undefined;
+  #settings: Settings | undefined;
+  #query = "";
+  #dragging = false;
+  #tableOpen = false;
+  #hit: Hit | undefined;
+
+  constructor(host: HTMLElement, definition: Definition) {
+    this.#host = host;
+    this.#definition = definition;
+    this.#labels = new Labels(definition, document.documentElement.lang);
+    this.#runner = new Runner(
+      (query, signal) => fetchResults(definition.experiment, query, signal),
+      () => this.#resultChanged(),
+    );
+    this.#root.className = "experiment";
+    host.append(this.#root);
+  }
+
+  configure(settings: Settings): void {
+    const before = this.#settings;
+    this.#settings = settings;
+    const query = settings.query === before?.query ? this.#query : completeQuery(this.#experiment, settings.query);
+    const unchanged = query === this.#query && settings.paused === before?.paused;
+    this.#query = query;
+    if (unchanged) this.#render();
+    else if (settings.paused) this.#runner.reset();
+    else {
+      this.#runner.keep();
+      this.#runner.run(query);
+    }
+  }
+
+  destroy(): void {
+    this.#runner.reset();
+    this.#plot?.destroy();
+    this.#root.remove();
+  }
+
+  get #experiment(): Definition["experiment"] {
+    return this.#definition.experiment;
+  }
+
+  #resultChanged(): void {
+    const { state, current } = this.#runner;
+    this.#redraw();
+    if (state === "done") this.#emit("experiment-result", { params: this.#query, sentence: current?.sentence });
+  }
+
+  #redraw(): void {
+    this.#hit = undefined;
+    this.#render();
+    const curves = (result: Result | undefined) =>
+      (result ? curvesOf(this.#definition, result) : []).map((curve, i) => (this.#hidden.has(i) ? emptyCurve : curve));
+    this.#plot ??= new Plot(this.#part(".canvas"), this.#definition, this.#labels);
+    this.#plot.show({ current: curves(this.#runner.current), previous: curves(this.#runner.previous) });
+  }
+
+  #render(): void {
+    this.#host.dataset["state"] = this.#runner.state;
+    const shown = this.#experiment.params.filter(({ name }) => this.#settings?.sliders?.includes(name) ?? true);
+    const sliders = html`<div class="sliders">${shown.map((param) => this.#slider(param))}</div>`;
+    render([this.#figure(), shown.length > 0 ? sliders : nothing, this.#outcome()], this.#root);
+    if (this.#hit === undefined) return;
+    // The content security policy forbids style attributes, but not this.
+    const { style } = this.#part(".run-tip");
+    style.setProperty("--left", `${this.#hit.left}px`);
+    style.setProperty("--top", `${this.#hit.top}px`);
+    style.setProperty("--share", String(this.#hit.left / this.#part(".canvas").clientWidth));
+  }
+
+  #figure(): TemplateResult {
+    const { x, y } = this.#experiment;
+    const { current, state } = this.#runner;
+    const label = this.#labels.t("ui.experiments.plot", { x: this.#labels.axis(x), y: this.#labels.axis(y) });
+    const done = current?.query === this.#query ? current.runs.length / current.total : 0;
+    return html`
+      <div class="chart">
+        <div class="plot ${this.#hit ? "hit" : ""}" @pointermove=${(event: PointerEvent) => this.#point(event)}
+          @pointerleave=${() => this.#point(undefined)}>
+          <div class="canvas" role="img" aria-label=${label} @click=${(event: MouseEvent) => this.#open(event)}></div>
+          <progress value=${done} ?hidden=${state !== "running"} aria-label=${this.#labels.t("ui.experiments.running")}></progress>
+          ${this.#tooltip()}
+        </div>
+        <div class="series-key" role="group" aria-label=${this.#labels.t("ui.experiments.legend")}>
+          ${seriesIn(this.#experiment, this.#query).map((index) => this.#legendEntry(index))}
+        </div>
+        <p class="previous">${this.#previousEntry()}</p>
+      </div>
+    `;
+  }
+
+  #tooltip(): TemplateResult | typeof nothing {
+    const [run, result] = [this.#hit?.spot.run, this.#runner.current];
+    if (run === undefined || result === undefined) return nothing;
+    return html`
+      <a class="run-tip" tabindex="-1" target="_blank" rel="noopener nofollow"
+        href=${runURL(this.#experiment.name, result.query, run.run)}>
+        <span><b>${this.#labels.run(run)}</b> ${this.#labels.t("ui.experiments.run.open")}</span>
+      </a>
+    `;
+  }
+
+  #point(event: MouseEvent | undefined): void {
+    const hit = event && this.#plot?.hit(event);
+    if (hit?.spot === this.#hit?.spot) return;
+    this.#hit = hit;
+    this.#render();
+  }
+
+  /** A link opens the run, because an exported site knows how to follow links. */
+  #open(event: MouseEvent): void {
+    this.#point(event);
+    this.#root.querySelector<HTMLElement>(".run-tip")?.click();
+  }
+
+  #legendEntry(series: number): TemplateResult {
+    const { color, dash, symbol } = styleOf(series);
+    const toggle = (): void => {
+      if (!this.#hidden.delete(series)) this.#hidden.add(series);
+      this.#redraw();
+    };
+    return html`
+      <button type="button" aria-pressed=${!this.#hidden.has(series)} @click=${toggle}>
+        <svg viewBox="-18 -6 36 12" aria-hidden="true" color="var(${color})">
+          <path class="stroke" d="M-18 0H18" stroke-dasharray=${dash.join(" ") || "none"} /><path d=${symbol} />
+        </svg>${this.#labels.series(series)}
+      </button>
+    `;
+  }
+
+  #previousEntry(): TemplateResult | typeof nothing {
+    const { previous, current } = this.#runner;
+    if (previous === undefined) return nothing;
+    const { t } = this.#labels;
+    const settings = changedParams(this.#experiment.params, previous.query, current?.query ?? this.#query).map(
+      (param) =>
+        t("ui.experiments.setting", { label: param.label, value: this.#labels.setting(param, previous.query) }),
+    );
+    return html`
+      <svg viewBox="-18 -6 36 12" aria-hidden="true"><path class="stroke" d="M-18 0H18" /></svg>
+      <span>${t("ui.experiments.previous", { settings: settings.join(" · ") })}</span>
+    `;
+  }
+
+  #slider(param: Param): TemplateResult {
+    const value = this.#labels.setting(param, this.#query);
+    const move = ({ target }: Event): void => {
+      // One drag passes many values. The comparison is with the one where it began.
+      if (!this.#dragging) this.#runner.keep();
+      this.#dragging = true;
+      this.#query = withPosition(this.#query, param, (target as HTMLInputElement).valueAsNumber);
+      if (this.#settings?.paused) this.#render();
+      else this.#runner.run(this.#query);
+    };
+    const release = (): void => {
+      this.#dragging = false;
+      this.#emit("experiment-change", { params: this.#query });
+    };
+    return html`
+      <label>
+        <span>${param.label}</span> <b aria-hidden="true">${value}</b>
+        <input type="range" name=${param.name} min=${param.min} max=${param.max} step=${param.step}
+          .value=${String(positionOf(param, this.#query))} aria-valuetext=${value} @input=${move} @change=${release} />
+      </label>
+    `;
+  }
+
+  #outcome(): TemplateResult {
+    const { state, current, error } = this.#runner;
+    const { t } = this.#labels;
+    const sentence = current?.sentence || (state === "running" ? t("ui.experiments.running") : "");
+    const failure = html`
+      <p class="failure" role="alert">
+        ${error instanceof Rejected ? t("ui.experiments.rejected", { reason: error.message }) : t("ui.experiments.failed")}
+        <button class="chip" type="button" @click=${() => this.#runner.run(this.#query)}>${t("ui.experiments.retry")}</button>
+      </p>
+    `;
+    return html`
+      <div class="findings">
+        ${state === "failed" ? failure : html`<p class="finding">${sentence}</p>`}
+        <p class="unseen" role="status">${state === "done" ? sentence : ""}</p>
+        ${current === undefined ? nothing : [this.#worstRun(current), this.#table(current)]}
+      </div>
+    `;
+  }
+
+  #worstRun(result: Result): TemplateResult | typeof nothing {
+    const { higherIsBetter } = this.#definition;
+    const run = worstRun(result, higherIsBetter, this.#hidden);
+    if (run === undefined) return nothing;
+    const { t } = this.#labels;
+    return html`
+      <p class="worst">
+        <a class="chip primary" href=${runURL(this.#experiment.name, result.query, run.run)} target="_blank"
+          rel="noopener nofollow">${t(higherIsBetter ? "ui.experiments.openWorst" : "ui.experiments.openSlowest")}</a>
+        <span>${this.#labels.run(run)}</span>
+      </p>
+      <p class="hint">${t("ui.experiments.count", { count: this.#labels.number(result.runs.length) })}</p>
+    `;
+  }
+
+  #table(result: Result): TemplateResult {
+    const toggled = ({ target }: Event): void => {
+      this.#tableOpen = (target as HTMLDetailsElement).open;
+      this.#render();
+    };
+    return html`
+      <details class="run-table" @toggle=${toggled}>
+        <summary>${this.#labels.t("ui.experiments.table")}</summary>
+        <div>${this.#tableOpen ? resultTable(this.#definition, result, this.#labels) : nothing}</div>
+      </details>
+    `;
+  }
+
+  #part(selector: string): HTMLElement {
+    return this.#root.querySelector(selector) as HTMLElement;
+  }
+
+  #emit(type: string, detail: object): void {
+    this.#host.dispatchEvent(new CustomEvent(type, { bubbles: true, detail }));
+  }
+}

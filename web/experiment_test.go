@@ -1,0 +1,142 @@
+package web
+
+import (
+	"encoding/json"
+	"fmt"
+	"html"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"raftplayground/internal/experiment"
+	"raftplayground/raft"
+)
+
+type experimentResults struct {
+	Runs, Done int
+	Points     [][4]float64
+	Sentence   string
+}
+
+func (s *site) getJSON(path string, into any) {
+	s.t.Helper()
+	got := s.ask(nil, "GET", path, "")
+	if err := json.Unmarshal([]byte(got.body), into); err != nil || got.StatusCode != http.StatusOK {
+		s.t.Fatalf("GET %s: status %d, %v: %s", path, got.StatusCode, err, got.body)
+	}
+}
+
+func TestExperimentResultsMatchTheEngine(t *testing.T) {
+	s := newDefaultSite(t)
+	query := url.Values{"spread": {"50"}, "runs": {"120"}, "series": {"paxos"}}
+	request, err := experiment.Parse("downtime", query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want, err := request.Run(t.Context(), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var points [][4]float64
+	var got experimentResults
+	requests := 0
+	for ; len(points) < len(want); requests++ {
+		s.getJSON(fmt.Sprintf("/api/experiments/downtime/results?%s&lang=zh&from=%d", query.Encode(), len(points)), &got)
+		points = append(points, got.Points...)
+	}
+	if requests < 2 || got.Done != 120 || !strings.Contains(got.Sentence, "。") {
+		t.Errorf("after %d requests, %d runs are done: %q", requests, got.Done, got.Sentence)
+	}
+	for i, p := range want {
+		if points[i] != [4]float64{1, p.X, p.Value, 0} {
+			t.Fatalf("run %d is %v, want %+v", i, points[i], p)
+		}
+	}
+}
+
+func TestExperimentRunsOpenAtTheirMoment(t *testing.T) {
+	s := newDefaultSite(t)
+	list := s.ask(nil, "GET", "/experiments", "").body
+	for _, e := range experiment.All() {
+		page := "/experiments/" + e.Name
+		if got := s.ask(nil, "GET", page+"?utm_source=mail", ""); got.StatusCode != http.StatusOK || !strings.Contains(list, page+`"`) {
+			t.Errorf("%s has status %d, or is not listed", page, got.StatusCode)
+		}
+		request, _ := experiment.Parse(e.Name, url.Values{"seed": {"7"}})
+		want, err := request.Replay(t.Context(), 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		opened := s.ask(nil, "GET", page+"/runs/1?seed=7&lang=zh", "")
+		target, err := url.Parse(opened.Header.Get("Location"))
+		if err != nil || opened.StatusCode != http.StatusSeeOther || len(opened.Cookies()) > 0 || target.Query().Get("lang") != "zh" {
+			t.Fatalf("%s: status %d, headers %v: %s", e.Name, opened.StatusCode, opened.Header, opened.body)
+		}
+		var why struct {
+			Question, Text string
+			Moment         raft.Micros
+			Paused         bool
+		}
+		s.getJSON(target.Path+"/why?"+target.Query().Get("why"), &why)
+		if why.Question != want.Why.Get("ask") || why.Moment != want.At || !why.Paused || why.Text == "" {
+			t.Errorf("%s: got %+v, want %v at %d", e.Name, why, want.Why, want.At)
+		}
+	}
+}
+
+func TestExperimentsRejectBadParameters(t *testing.T) {
+	s := newDefaultSite(t)
+	const results = "/api/experiments/downtime/results"
+	for path, want := range map[string]string{
+		results + "?timeout=9999":                "400 from 50 to 500",
+		results + "?timeout=NaN":                 "400 from 50 to 500",
+		results + "?timeuot=150":                 "400 this experiment takes timeout",
+		results + "?runs=2001":                   "400 from 1 to 2000",
+		results + "?runs=0":                      "400 from 1 to 2000",
+		results + "?from=-1":                     "400 the number of runs",
+		results + "?series=zab":                  "400 raft, paxos",
+		results + "?runs=1&from=99999999999":     `200 "points":[]`,
+		"/api/experiments/nothing":               `404 "notFound"`,
+		"/experiments/nothing":                   "404 <html",
+		"/experiments/downtime?spread=<b>":       "400 &lt;b&gt;",
+		"/embed/experiments/downtime?theme=blue": "400 auto, light or dark",
+		"/experiments/downtime/runs/5?runs=5":    "400 from 0 to 4",
+		"/experiments/downtime/runs/first":       "400 a whole number",
+	} {
+		status, text, _ := strings.Cut(want, " ")
+		if got := s.ask(nil, "GET", path, ""); fmt.Sprint(got.StatusCode) != status || !strings.Contains(got.body, text) {
+			t.Errorf("%s: want %s, got %d %s", path, want, got.StatusCode, got.body)
+		}
+	}
+	if got := s.ask(nil, "GET", "/experiments/downtime/runs/0", "", "Sec-Purpose", "prefetch"); got.StatusCode != http.StatusServiceUnavailable {
+		t.Errorf("a prefetch got status %d", got.StatusCode)
+	}
+}
+
+func TestOnlyAnExperimentsEmbedCanBeFramed(t *testing.T) {
+	s := newDefaultSite(t)
+	policy := func(path string) string { return s.ask(nil, "GET", path, "").Header.Get("Content-Security-Policy") }
+	for page, like := range map[string]string{"/experiments/downtime": "/glossary", "/embed/experiments/downtime": "/embed"} {
+		if got, want := policy(page), policy(like); got != want {
+			t.Errorf("%s has the policy %q, want %q", page, got, want)
+		}
+	}
+}
+
+func TestOEmbedKeepsAnExperimentsSettings(t *testing.T) {
+	s := newDefaultSite(t)
+	for _, page := range []string{"/experiments/downtime", "/embed/experiments/downtime"} {
+		discovery := s.ask(nil, "GET", page+"?spread=50&theme=dark&other=1", "").Header.Get("Link")
+		endpoint, _, _ := strings.Cut(strings.TrimPrefix(discovery, "<"), ">")
+		var got struct{ HTML string }
+		s.getJSON(endpoint, &got)
+		if want := s.url + `/embed/experiments/downtime?spread=50&theme=dark"`; !strings.Contains(html.UnescapeString(got.HTML), want) {
+			t.Errorf("%s: got %s, want %s", page, got.HTML, want)
+		}
+	}
+	invalid := url.QueryEscape(s.url + "/experiments/downtime?spread=-1")
+	if got := s.ask(nil, "GET", "/oembed?url="+invalid, ""); got.StatusCode != http.StatusNotFound {
+		t.Errorf("invalid settings got status %d", got.StatusCode)
+	}
+}
