@@ -51,6 +51,12 @@ const cases: readonly (readonly [string, Fields, ...string[]])[] = [
 ];
 for (const [name, saved, ...codes] of cases) test(name, () => assert.deepEqual(codesOf(run(saved)), codes));
 
+test("a leader that clears its vote has not forgotten to persist", () => {
+  const lab = new Lab().start("TestIt").campaign(0, 1);
+  lab.say(0, { role: "leader", votedFor: null, saved: { ...voted, votedFor: null } });
+  assert.deepEqual(codesOf(lab).sort(), ["diskVoteFalls", "forgetVote"]);
+});
+
 test("servers that all restart empty have lost their state", () => {
   const lab = run({});
   for (const server of [0, 1, 2]) lab.say(server, { crash: true });

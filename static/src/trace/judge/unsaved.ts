@@ -12,7 +12,8 @@ function isSuperseded(saved: Saved, term: number): boolean {
 
 export const unsavedState: Watch = (cluster, court) => {
   const checkVote = (told: Told, saved: Saved, server: ServerName, candidate: ServerName, term: number): void => {
-    if (isSuperseded(saved, term)) return;
+    // `disk` mirrors the logged votedFor. If that has changed, too, persisting it would not have helped.
+    if (isSuperseded(saved, term) || cluster.server(server).disk?.votedFor !== candidate) return;
     if (saved.term === term && (saved.votedFor === undefined || saved.votedFor === candidate)) return;
     court.mistake("unsavedVote", server, told, { candidate, term });
   };
