@@ -3,6 +3,7 @@ package snippets
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -40,5 +41,21 @@ func TestDocs(t *testing.T) {
 		if !strings.Contains(string(lab), call[1]+"\n") {
 			t.Errorf("%s is in docs/guides/tracing.md but not in go/raft.go", call[1])
 		}
+	}
+}
+
+// Most labs declare Go 1.15, and the newest have no killed method.
+func TestGoSnippetCompilesInABareLab(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS("go")); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte("module lab\n\ngo 1.15\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	build := exec.CommandContext(t.Context(), "go", "build")
+	build.Dir, build.Env = dir, append(os.Environ(), "GOWORK=off")
+	if output, err := build.CombinedOutput(); err != nil {
+		t.Errorf("%v\n%s", err, output)
 	}
 }

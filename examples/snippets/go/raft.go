@@ -1,19 +1,15 @@
 // Package raft is what the labs of MIT 6.5840 begin with, as far as a trace needs it, with the calls of trace at their places.
 package raft
 
-import (
-	"math/rand"
-	"sync/atomic"
-)
+import "math/rand"
 
 type LogEntry struct {
 	Term    int
-	Command any
+	Command interface{}
 }
 
 type Raft struct {
 	me    int
-	dead  int32
 	peers []*Raft // in the lab: ends of a network
 
 	currentTerm int
@@ -37,7 +33,7 @@ type RequestVoteReply struct {
 
 type ApplyMsg struct {
 	CommandValid bool
-	Command      any
+	Command      interface{}
 	CommandIndex int
 }
 
@@ -51,10 +47,7 @@ func Make(peers []*Raft, me int, persisted Raft) *Raft {
 
 func (rf *Raft) Kill() {
 	rf.trace("crash", true)
-	atomic.StoreInt32(&rf.dead, 1)
 }
-
-func (rf *Raft) killed() bool { return atomic.LoadInt32(&rf.dead) == 1 }
 
 func (rf *Raft) persist() {
 	rf.trace("term", rf.currentTerm, "votedFor", rf.votedFor, "log", rf.log)
@@ -74,21 +67,21 @@ func (rf *Raft) startElection() {
 }
 
 func (rf *Raft) sendRequestVote(server int, args *RequestVoteArgs, reply *RequestVoteReply) bool {
-	rf.trace("send", map[string]any{"type": "RequestVote", "to": server, "id": args.ID, "term": args.Term})
+	rf.trace("send", map[string]interface{}{"type": "RequestVote", "to": server, "id": args.ID, "term": args.Term})
 	rf.peers[server].RequestVote(args, reply) // in the lab: Call
-	rf.trace("receive", map[string]any{"type": "RequestVoteReply", "from": server, "id": args.ID})
+	rf.trace("receive", map[string]interface{}{"type": "RequestVoteReply", "from": server, "id": args.ID})
 	return reply.VoteGranted
 }
 
 func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
-	rf.trace("receive", map[string]any{"type": "RequestVote", "from": args.CandidateId, "id": args.ID})
+	rf.trace("receive", map[string]interface{}{"type": "RequestVote", "from": args.CandidateId, "id": args.ID})
 	rf.currentTerm, rf.votedFor = args.Term, args.CandidateId
 	rf.persist()
 	reply.Term, reply.VoteGranted = rf.currentTerm, true
-	rf.trace("send", map[string]any{"type": "RequestVoteReply", "to": args.CandidateId, "id": args.ID, "voteGranted": reply.VoteGranted})
+	rf.trace("send", map[string]interface{}{"type": "RequestVoteReply", "to": args.CandidateId, "id": args.ID, "voteGranted": reply.VoteGranted})
 }
 
-func (rf *Raft) Start(command any) {
+func (rf *Raft) Start(command interface{}) {
 	rf.log = append(rf.log, LogEntry{rf.currentTerm, command})
 	rf.persist()
 }
@@ -97,6 +90,6 @@ func (rf *Raft) commit(applyCh chan<- ApplyMsg) {
 	rf.commitIndex++
 	rf.trace("commit", rf.commitIndex)
 	msg := ApplyMsg{CommandValid: true, Command: rf.log[rf.commitIndex].Command, CommandIndex: rf.commitIndex}
-	rf.trace("apply", map[string]any{"index": msg.CommandIndex, "command": msg.Command})
+	rf.trace("apply", map[string]interface{}{"index": msg.CommandIndex, "command": msg.Command})
 	applyCh <- msg
 }

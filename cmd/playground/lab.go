@@ -1,0 +1,88 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"path/filepath"
+
+	"raftplayground/internal/lab"
+)
+
+const labUsage = `Usage: playground lab install [DIR]   add tracing to the Raft lab of MIT 6.824 or 6.5840 (2021 and later)
+       playground lab remove [DIR]    take it out again, before you hand in
+
+DIR is your lab repository or any directory in it. The default is the current directory.
+
+install hooks the lab's RPC layer, persister and tester. In your own code, it changes only the type of Raft's lock.
+The tests then print a trace:
+
+  go test -v -run InitialElection | playground trace -
+
+remove restores every line that install touched, and keeps your own edits.
+To run a test without the trace, set RAFT_TRACE=off.
+`
+
+// instrumentLab is `playground lab`.
+func instrumentLab(_ context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
+	if len(args) > 0 && (isHelp(args[0]) || args[0] == "help") {
+		fmt.Fprint(stdout, labUsage)
+		return exitOK
+	}
+	if len(args) == 0 || args[0] != "install" && args[0] != "remove" {
+		fmt.Fprint(stderr, "playground: lab: specify install or remove\n\n", labUsage)
+		return exitUnusable
+	}
+	flags := flag.NewFlagSet("lab", flag.ContinueOnError)
+	flags.SetOutput(stderr)
+	flags.Usage = func() { fmt.Fprint(stderr, labUsage) }
+	if err := flags.Parse(args[1:]); err != nil {
+		return parseFailed(err)
+	}
+	if flags.NArg() > 1 {
+		flags.Usage()
+		return exitUnusable
+	}
+	found, err := lab.Find(cmp.Or(flags.Arg(0), "."))
+	if err != nil {
+		fmt.Fprintln(stderr, "playground: lab:", err)
+		return exitUnusable
+	}
+	action, report := found.Install, reportInstalled
+	if args[0] == "remove" {
+		action, report = found.Remove, reportRemoved
+	}
+	result, err := action()
+	if err != nil {
+		fmt.Fprintln(stderr, "playground: lab:", err)
+		return exitFailed
+	}
+	for _, change := range result.Changes {
+		fmt.Fprintf(stdout, "%-8s%s\n", change.Kind, filepath.FromSlash(change.File))
+	}
+	report(stdout, found, result)
+	return exitOK
+}
+
+func reportInstalled(w io.Writer, found *lab.Lab, result *lab.Result) {
+	for _, note := range result.Notes {
+		fmt.Fprintln(w, "Note:", note)
+	}
+	state := "installed"
+	if len(result.Changes) == 0 {
+		state = "already installed"
+	}
+	dir, command := found.TestCommand()
+	fmt.Fprintf(w, "Tracing is %s. To see a trace, run this in %s:\n\n  %s | playground trace -\n\n", state, dir, command)
+	fmt.Fprintln(w, "Before you hand in, run: playground lab remove")
+}
+
+func reportRemoved(w io.Writer, found *lab.Lab, result *lab.Result) {
+	if len(result.Changes) == 0 {
+		fmt.Fprintf(w, "Tracing is not installed in %s. Nothing was changed.\n", found.Root)
+		return
+	}
+	fmt.Fprintf(w, "Tracing is removed from %s.\n", found.Root)
+}

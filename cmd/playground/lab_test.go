@@ -1,0 +1,46 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestLab(t *testing.T) {
+	dir := t.TempDir()
+	playground(t, nil, "lab").want(t, exitUnusable, "specify install or remove")
+	playground(t, nil, "lab", "install", dir, dir).want(t, exitUnusable, "Usage: playground lab")
+	playground(t, nil, "lab", "install", dir).want(t, exitUnusable, "found no Raft lab")
+
+	write := func(name string, text []byte) {
+		name = filepath.Join(dir, "src", name)
+		if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(name, text, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, name := range []string{"labrpc/labrpc.go", "raft/persister.go", "raft/server.go", "raft/raft.go"} {
+		text, err := os.ReadFile(filepath.Join("../../internal/lab/testdata", filepath.Base(name)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		write(name, text)
+	}
+	playground(t, nil, "lab", "install", dir).want(t, exitFailed, "no valid go.mod")
+
+	write("go.mod", []byte("module course\n"))
+	t.Chdir(filepath.Join(dir, "src", "raft"))
+	for _, step := range [][2]string{
+		{"install", "go test -v -run InitialElection 2>&1 | playground trace -"},
+		{"install", "already installed"},
+		{"remove", "Tracing is removed"},
+		{"remove", "Nothing was changed"},
+	} {
+		if got := playground(t, nil, "lab", step[0]); got.code != exitOK || !strings.Contains(got.stdout, step[1]) {
+			t.Errorf("%s: got %+v, want %q", step[0], got, step[1])
+		}
+	}
+}

@@ -1,0 +1,208 @@
+package lab
+
+import (
+	"fmt"
+	"go/ast"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// instrument adds tracing to files that have none.
+//
+// It only adds lines to the course's files, and the student's code doesn't depend on those lines. So the lab still
+// compiles if a pull or the grader replaces the course's files.
+func instrument(all files, module string, packages []string) (notes []string, err error) {
+	importPath := module + "/" + tracePackage
+	parsed := map[string][]*source{}
+	for _, dir := range append([]string{"labrpc", "tester1"}, packages...) {
+		if parsed[dir], err = parsePackage(all, dir); err != nil {
+			return nil, err
+		}
+	}
+	if err := hookRPC(parsed["labrpc"]); err != nil {
+		return nil, err
+	}
+	hasPersister, hasTester := hookPersister(parsed["tester1"]), false
+	for _, dir := range packages {
+		tester := hookTester(parsed[dir])
+		if tester == nil {
+			continue
+		}
+		hasTester = true
+		if !hookPersister(parsed[dir]) && !hasPersister {
+			return nil, unrecognized("Persister.Save", dir+"/persister.go or tester1/persister.go")
+		}
+		if err := checkNames(all, dir); err != nil {
+			return nil, err
+		}
+		if reason := replaceLock(parsed[dir]); reason != "" {
+			notes = append(notes, reason+", so its state is not traced. The checker infers terms, roles and logs from the messages.")
+		}
+		for name, glue := range map[string]string{"/playground_lab.go": lockGlue, "/playground_lab_test.go": testGlue} {
+			if err := all.generate(dir+name, fmt.Appendf(nil, glue, tester.tree.Name.Name, importPath)); err != nil {
+				return nil, err
+			}
+		}
+	}
+	if !hasTester {
+		return nil, unrecognized("the tester's call of Make", "raft/config.go or raft1/server.go")
+	}
+	for _, sources := range parsed {
+		for _, s := range sources {
+			if s.hooked {
+				s.declareBefore(s.tree.Decls[0], "import "+strconv.Quote(importPath))
+			}
+			if s.err != nil {
+				return nil, s.err
+			}
+			all[s.name] = apply(s.text, s.edits)
+		}
+	}
+	return notes, all.addTracer()
+}
+
+func unrecognized(what, where string) error {
+	return fmt.Errorf("can't find %s in %s; if you have changed the course's code there, restore it and try again", what, where)
+}
+
+func checkNames(all files, dir string) error {
+	for _, name := range all.in(dir) {
+		for _, lock := range lockNames(all[name]) {
+			return fmt.Errorf("%s uses the name %s, which tracing needs; rename it and try again", name, lock)
+		}
+	}
+	return nil
+}
+
+// hookTop adds a line at the top of a method. The format refers to the receiver and parameters by their positions.
+func hookTop(sources []*source, receiver, name, format string) (function, bool) {
+	f, ok := findFunction(sources, receiver, name)
+	count := strings.Count(format, "%s")
+	if !ok || len(f.variables()) < count {
+		return f, false
+	}
+	f.hookInside(f.Body, format, f.variables()[:count]...)
+	return f, true
+}
+
+func hookRPC(sources []*source) error {
+	for _, hook := range []struct{ method, format string }{
+		{"Connect", "labtrace.Connecting(%s, %s, %s)"},
+		{"AddServer", "labtrace.AddingServer(%s, %s)"},
+		{"Enable", "labtrace.Enabling(%s, %s, %s)"},
+		{"Cleanup", "labtrace.CleaningUp(%s)"},
+	} {
+		if _, ok := hookTop(sources, "Network", hook.method, hook.format); !ok {
+			return unrecognized("Network."+hook.method, "labrpc")
+		}
+	}
+	if !hookCall(sources) {
+		return unrecognized("where ClientEnd.Call returns true", "labrpc")
+	}
+	if !hookDispatch(sources) {
+		return unrecognized("where Service.dispatch calls the handler", "labrpc")
+	}
+	return nil
+}
+
+func hookCall(sources []*source) (found bool) {
+	f, ok := hookTop(sources, "ClientEnd", "Call", "labtraceRPC := labtrace.Calling(%s, &%s, %s)")
+	if !ok {
+		return false
+	}
+	for _, statement := range nodesIn[*ast.ReturnStmt](f.Body) {
+		if len(statement.Results) == 1 && f.textOf(statement.Results[0]) == "true" {
+			f.hookBefore(statement, "labtraceRPC.Returning()")
+			found = true
+		}
+	}
+	return found
+}
+
+func hookDispatch(sources []*source) bool {
+	f, ok := hookTop(sources, "Service", "dispatch", "labtraceRPC := labtrace.Dispatching(%s.rcvr, &%s)")
+	if !ok {
+		return false
+	}
+	// The statement is function.Call([]reflect.Value{receiver, args, reply}).
+	for _, statement := range nodesIn[*ast.ExprStmt](f.Body) {
+		call, ok := statement.X.(*ast.CallExpr)
+		if !ok || len(call.Args) != 1 || !strings.HasSuffix(f.textOf(call.Fun), ".Call") {
+			continue
+		}
+		if values, ok := call.Args[0].(*ast.CompositeLit); ok && len(values.Elts) == 3 {
+			f.hookBefore(statement, "labtraceRPC.Handling(%s)", f.textOf(values.Elts[1]))
+			f.hookAfter(statement, "labtraceRPC.Handled(%s)", f.textOf(values.Elts[2]))
+			return true
+		}
+	}
+	return false
+}
+
+// hookPersister reports whether the package has a persister. Its methods have had different names over the years.
+func hookPersister(sources []*source) (found bool) {
+	for _, name := range []string{"Save", "SaveStateAndSnapshot", "SaveRaftState"} {
+		_, ok := hookTop(sources, "Persister", name, "labtrace.Saving(%s, %s, %s)")
+		if !ok {
+			_, ok = hookTop(sources, "Persister", name, "labtrace.Saving(%s, %s, nil)")
+		}
+		found = found || ok
+	}
+	for _, name := range []string{"Copy", "Checkpoint"} {
+		hookTop(sources, "Persister", name, "labtrace.Crashing(%s)")
+	}
+	return found
+}
+
+// hookTester hooks the tester's call of Make and its reads of the apply channel. It returns the tester's file, or nil.
+// Putting a channel of our own in between would be simpler, but its buffering would hide a common deadlock.
+func hookTester(sources []*source) *source {
+	f, ok := findFunction(sources, "config", "start1")
+	if !ok {
+		if f, ok = findFunction(sources, "", "newRfsrv"); !ok {
+			return nil
+		}
+	}
+	assignments := nodesIn[*ast.AssignStmt](f.Body)
+	i := slices.IndexFunc(assignments, func(a *ast.AssignStmt) bool {
+		call, ok := a.Rhs[0].(*ast.CallExpr)
+		return ok && f.textOf(call.Fun) == "Make" && len(call.Args) >= 4
+	})
+	if i < 0 {
+		return nil
+	}
+	var args []any
+	for _, arg := range assignments[i].Rhs[0].(*ast.CallExpr).Args[:4] {
+		args = append(args, f.textOf(arg))
+	}
+	f.hookBefore(assignments[i], "labtraceServer := labtrace.Starting(%s, %s, %s, %s)", args...)
+	f.hookAfter(assignments[i], "labtraceServer.Started(%s)", f.textOf(assignments[i].Lhs[0]))
+	for _, loop := range nodesIn[*ast.RangeStmt](f.tree) {
+		if loop.Key != nil && f.textOf(loop.X) == "applyCh" && f.textOf(loop.Key) != "_" {
+			for _, block := range acceptingBlocks(f.source, loop) {
+				f.hookInside(block, "labtrace.Applied(applyCh, %s)", f.textOf(loop.Key))
+			}
+		}
+	}
+	return f.source
+}
+
+// acceptingBlocks finds where the tester accepts an ApplyMsg. Until 2022, Raft could still turn down its own snapshot
+// in CondInstallSnapshot, and that is not a mistake.
+func acceptingBlocks(s *source, loop *ast.RangeStmt) []*ast.BlockStmt {
+	var blocks []*ast.BlockStmt
+	isConditional := false
+	for _, branch := range nodesIn[*ast.IfStmt](loop.Body) {
+		condition := s.textOf(branch.Cond)
+		isSnapshot := strings.Contains(condition, ".CondInstallSnapshot(") && !strings.HasPrefix(condition, "!")
+		isConditional = isConditional || isSnapshot
+		if isSnapshot || strings.HasPrefix(condition, s.textOf(loop.Key)+".CommandValid") {
+			blocks = append(blocks, branch.Body)
+		}
+	}
+	if !isConditional {
+		return []*ast.BlockStmt{loop.Body}
+	}
+	return blocks
+}

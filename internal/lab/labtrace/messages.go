@@ -1,0 +1,177 @@
+package labtrace
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+)
+
+const (
+	requestVote     = "RequestVote"
+	preVote         = "PreVote"
+	appendEntries   = "AppendEntries"
+	installSnapshot = "InstallSnapshot"
+)
+
+// messageField is one of the fields that Figures 2 and 13 give to a message.
+type messageField struct {
+	key   string
+	names pattern
+	fits  func(reflect.Type) bool
+}
+
+const (
+	previousWord = `(?:prev?|previous)(?:log|entry)?\.?`
+	lastWord     = `(?:candidate)?(?:last|latest)(?:log|entry)*\.?`
+)
+
+var (
+	termField     = messageField{"term", names(`term`, nested+`(?:cur(?:r|rent)?|leader|candidate|follower|reply|my|sender|peer|voter)s?term`, `(?:base|header|common|meta)\w*\.term`), isNumber}
+	prevLogIndex  = messageField{"prevLogIndex", names(nested+previousWord+indexWord, `indexbefore.*|prefixlen(?:gth)?`), isNumber}
+	voteGranted   = messageField{"voteGranted", names(nested+`(?:is)?(?:voted?)?grant(?:ed)?(?:vote)?`, `(?:is)?(?:voted?|agreed?|accept(?:ed)?|success|ok)`), isBool}
+	preVoteFlag   = names(`(?:is)?pre(?:vote)?`)
+	voteArguments = []messageField{
+		termField,
+		{"lastLogIndex", names(nested + lastWord + indexWord), isNumber},
+		{"lastLogTerm", names(nested + lastWord + `term`), isNumber},
+	}
+
+	messageFields = map[string][]messageField{
+		requestVote:           voteArguments,
+		preVote:               voteArguments,
+		requestVote + "Reply": {termField, voteGranted},
+		preVote + "Reply":     {termField, voteGranted},
+		appendEntries: {
+			termField,
+			prevLogIndex,
+			{"prevLogTerm", names(nested+previousWord+`term`, `termbefore.*|prefixterm`), isNumber},
+			{"leaderCommit", names(nested+`leadercommit`, `.*commit.*`), isNumber},
+			{"entries", names(`.*`), isEntries},
+		},
+		appendEntries + "Reply": {
+			termField,
+			{"success", names(nested+`(?:is)?succ(?:ess(?:ful)?|eed(?:ed)?)?`, `(?:is)?(?:ok|accept(?:ed)?)`), isBool},
+		},
+		installSnapshot: {
+			termField,
+			{"lastIncludedIndex", names(nested+snapshotWord+indexWord, lastWord+indexWord), isNumber},
+			{"lastIncludedTerm", names(nested+snapshotWord+`term`, lastWord+`term`), isNumber},
+		},
+	}
+)
+
+// typeOf gives the paper's name for an RPC, or the student's if it is none of the paper's.
+func typeOf(method string, args reflect.Value) string {
+	method = method[strings.LastIndex(method, ".")+1:]
+	name := strings.ToLower(method)
+	if !args.IsValid() {
+		return method
+	}
+	all := fieldsOf(args.Type())
+	switch {
+	case strings.Contains(name, "vote"):
+		if flag := preVoteFlag.find(all, isBool).in(args); strings.Contains(name, "prevote") || flag.IsValid() && flag.Bool() {
+			return preVote
+		}
+		return requestVote
+	case strings.Contains(name, "snap"):
+		return installSnapshot
+	case strings.Contains(name, "append"):
+		return appendEntries
+	case prevLogIndex.names.find(all, isNumber) != nil && voteArguments[1].names.find(all, isNumber) == nil:
+		return appendEntries
+	}
+	return method
+}
+
+type messageType struct {
+	name string
+	args reflect.Type
+}
+
+// messageLayouts caches, for each key of the trace format, the field that holds it.
+var messageLayouts = map[messageType]map[string]*field{}
+
+func messageLayoutOf(t messageType) map[string]*field {
+	found, ok := messageLayouts[t]
+	if ok {
+		return found
+	}
+	wanted, ok := messageFields[t.name]
+	if !ok {
+		wanted = []messageField{termField}
+	}
+	found = map[string]*field{}
+	for _, w := range wanted {
+		if f := w.names.find(fieldsOf(t.args), w.fits); f != nil {
+			found[w.key] = f
+		}
+	}
+	if found["prevLogIndex"] == nil {
+		delete(found, "entries") // their indexes are unknown
+	}
+	messageLayouts[t] = found
+	return found
+}
+
+// describe gives all of a message's content. Fields that the paper doesn't have go in "other", under their own names.
+func (s *Server) describe(name string, v reflect.Value) fields {
+	message, other := fields{"type": name}, fields{}
+	if v = indirect(v); !v.IsValid() {
+		return message
+	}
+	known := map[string]bool{}
+	for key, f := range messageLayoutOf(messageType{name, v.Type()}) {
+		known[f.name] = true
+		value := plain(f.in(v))
+		if number, ok := value.(int); ok && (strings.HasSuffix(key, "Index") || key == "leaderCommit") {
+			message[key] = s.index(number)
+		} else if value != nil {
+			message[key] = value
+		}
+	}
+	for _, f := range fieldsOf(v.Type()) {
+		if value := plain(f.in(v)); value != nil && !known[f.name] {
+			other[f.label] = value
+		}
+	}
+	if len(other) > 0 {
+		message["other"] = other
+	}
+	return message
+}
+
+// plain prepares a field's value for printing. It gives nil for a struct, whose fields are listed separately.
+func plain(v reflect.Value) interface{} {
+	if number, ok := numberOf(v); ok {
+		return number
+	}
+	switch v.Kind() {
+	case reflect.Bool:
+		return v.Bool()
+	case reflect.String:
+		return commandOf(v)
+	case reflect.Float32, reflect.Float64:
+		return fmt.Sprint(v.Float())
+	case reflect.Slice, reflect.Array, reflect.Map:
+		return plainList(v)
+	}
+	return nil
+}
+
+func plainList(v reflect.Value) interface{} {
+	switch {
+	case isEntries(v.Type()):
+		layout := entryLayoutOf(v.Type().Elem())
+		entries := make([]entry, v.Len())
+		for i := range entries {
+			entries[i] = layout.read(v.Index(i))
+		}
+		return listOf(entries)
+	case v.Type().Elem().Kind() == reflect.Uint8:
+		return fmt.Sprintf("%d bytes", v.Len())
+	case isNumbers(v.Type()) && v.Len() <= maxCommand:
+		return fmt.Sprint(v)
+	}
+	return fmt.Sprintf("%d items", v.Len())
+}
