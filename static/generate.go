@@ -46,6 +46,7 @@ package static
 //go:generate bundle css/systems.css --outfile=.tests/dist/systems.css
 //go:generate bundle css/embed.css --outfile=.tests/dist/embed.css
 //go:generate bundle css/share.css --outfile=.tests/dist/share.css
+//go:generate bundle css/repeat.css --outfile=.tests/dist/repeat.css
 //go:generate bundle css/trace.css --outfile=.tests/dist/trace.css
 //go:generate bundle css/footer.css --outfile=.tests/dist/footer.css
 //go:generate bundle css/older.css --outfile=.tests/dist/older.css

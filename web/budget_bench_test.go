@@ -58,7 +58,7 @@ var worstRuns = []worstRun{
 
 var worstPaths = []string{
 	"state", "events", "link", "why?ask=changes", "stage.svg", "spacetime.svg?from=0", "film.svg?from=0",
-	"sequence.mmd?heartbeats=1", "sequence.mmd", "shiviz.log", "porcupine.html", "beside/state",
+	"sequence.mmd?heartbeats=1", "sequence.mmd", "shiviz.log", "porcupine.html", "beside/state", "repeat",
 }
 
 // discard is a response writer that keeps only the status.

@@ -28,6 +28,7 @@ import (
 	"raftplayground/internal/web/problem"
 	"raftplayground/internal/web/progress"
 	"raftplayground/internal/web/ratelimit"
+	"raftplayground/internal/web/repeats"
 	"raftplayground/internal/web/sessions"
 	"raftplayground/internal/web/streams"
 	"raftplayground/internal/web/traces"
@@ -59,6 +60,7 @@ type handlers struct {
 	experiments  *experiments.Handlers
 	exports      *exports.Handlers
 	links        *links.Handlers
+	repeats      *repeats.Handlers
 	certificates *certificates.Handlers
 	traces       *traces.Handlers
 
@@ -98,6 +100,7 @@ func newCoreHandlers(manager *session.Manager, hub *wsconn.Hub, o Options, log *
 	h.experiments = experiments.New(site, manager, h.batch)
 	h.exports = &exports.Handlers{Log: log}
 	h.links = &links.Handlers{Site: site, Sessions: manager, Store: o.Links, Limits: links.NewLimits(), Log: log}
+	h.repeats = &repeats.Handlers{Site: site, Batch: h.batch}
 	h.certificates = &certificates.Handlers{
 		Site: site, Course: h.course, Slots: make(budget.Slots, max(1, runtime.GOMAXPROCS(0)/2)), Hints: h.hints,
 	}

@@ -251,6 +251,7 @@ func (h *handlers) sessionRoutes(r httpx.Router, prefix string, find sessions.Fi
 	r.With(metered(problem.EarlierMoment)).Get(prefix+"/scenario", load(find, h.api.Scenario))
 	r.With(metered(problem.EarlierMoment)).Get(prefix+"/compare", load(find, h.api.Compare))
 	r.With(metered(problem.EarlierMoment)).Get(prefix+"/why", load(find, h.api.Why))
+	r.With(metered(problem.ShorterRepeat)).Get(prefix+"/repeat", load(find, h.repeats.Repeat))
 	r.With(metered(problem.EarlierMoment)).Get(prefix+"/link", load(find, h.links.Inline))
 	r.With(metered(problem.EarlierMoment)).Post(prefix+"/link", load(find, h.links.Shorten))
 	r.With(metered(problem.EarlierMoment)).Get(prefix+"/stage.svg", load(find, h.exports.Stage))

@@ -91,6 +91,12 @@ test("static exports", async (t) => {
       await page.locator('dialog[open] .answer[data-code="blocked"]').waitFor();
       await page.keyboard.press("Escape");
 
+      await page.getByRole("button", { name: words("ui.cluster"), exact: true }).click();
+      await page.getByRole("menuitem", { name: words("ui.repeat") }).click();
+      const example = await page.locator('pg-repeat [data-outcome="leadership.none"] a').getAttribute("href");
+      await page.keyboard.press("Escape");
+      assert.ok(example?.startsWith(`${site}/open#`), example ?? "");
+
       await page.getByRole("button", { name: words("ui.share"), exact: true }).click();
       const link = await page.locator("pg-share input[name=moment]").inputValue();
       assert.equal(await page.locator("pg-share [data-act=shorten]:visible, pg-share input[name=live]").count(), 0);

@@ -13,6 +13,7 @@ const load: Loaders = {
   beside: () => import("./bundles/beside"),
   class: () => import("./bundles/class"),
   share: () => import("./bundles/share"),
+  repeat: () => import("./bundles/repeat"),
   embedded: () => import("./bundles/embedded"),
   late: {
     dialogs: () => import("./bundles/dialogs"),

@@ -57,6 +57,7 @@ function loaders(line: PlaybackLine): Loaders {
     lesson: absent,
     beside: absent,
     class: absent,
+    repeat: absent,
     share: absent,
     embedded: absent,
     late: { dialogs: loaded, figure: loaded, rule: loaded, split: loaded, table: loaded },

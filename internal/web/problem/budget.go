@@ -17,6 +17,7 @@ const (
 	ShorterRange  Advice = "rangeOverBudget"
 	EarlierMoment Advice = "momentOverBudget"
 	FewerEvents   Advice = "eventsOverBudget"
+	ShorterRepeat Advice = "repeatOverBudget"
 	ShorterRuns   Advice = "runsOverBudget"
 
 	CheaperSettings Advice = "experimentOverBudget"

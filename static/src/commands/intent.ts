@@ -7,7 +7,7 @@ import type { Command, Landmark, Micros, ServerName } from "../wire/protocol";
 import type { Question } from "./question";
 import type { Subject } from "./subject";
 
-export type Dialog = "client" | "partition" | "network" | "links" | "members" | "options" | "rules" | "rule" | "compare" | "experiments" | "palette" | "help" | "why" | "share" | "embed" | "class-code" | "class-roster" | "class-ask";
+export type Dialog = "client" | "partition" | "network" | "links" | "members" | "options" | "rules" | "rule" | "compare" | "experiments" | "palette" | "help" | "why" | "repeat" | "share" | "embed" | "class-code" | "class-roster" | "class-ask";
 
 /** A directed link. */
 export type Way = { readonly from: ServerName; readonly to: ServerName };

@@ -53,7 +53,7 @@ export function does(label: string, command: Command, now: Context, more: Partia
 }
 
 /** Dialogs about what only the playground's own clusters have; links with values of their own are such, too. */
-const ofOwnClusters: readonly Dialog[] = ["why", "members", "options", "rules", "compare", "share", "embed"];
+const ofOwnClusters: readonly Dialog[] = ["why", "members", "options", "rules", "compare", "repeat", "share", "embed"];
 
 /** offered leaves out what can never be done: to another program's run, or with Multi-Paxos. */
 export function offered<A extends Action>(all: readonly A[], { only, state, words: { t } }: Context): readonly A[] {

@@ -75,6 +75,7 @@ function clusterActions(now: Context): readonly Action[] {
     opens("options", t("ui.options")),
     opens("rules", t("ui.rules")),
     opens("compare", t("ui.compare")),
+    { ...opens("repeat", t("ui.repeat")), verb: "repeat run 1000 times seeds" },
     opens("share", t("ui.share")),
     opens("embed", t("ui.embed")),
     ...runQuestions.map(({ label, question }) => asks(t(label), question)),

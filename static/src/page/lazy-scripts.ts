@@ -26,6 +26,8 @@ export type Loaders = {
   readonly class: () => Promise<Classroom>;
   /** The dialogs by which a run is given away. */
   readonly share: () => Promise<{ readonly define: (boot: Boot) => boolean }>;
+  /** The dialog that repeats a run with other seeds. */
+  readonly repeat: () => Promise<{ readonly define: (stream: string) => boolean }>;
   /** What an embed's page tells the page around it. */
   readonly embedded: () => Promise<{ readonly Host: new (stream: () => string) => Host }>;
   /** Elements that the page does without until they are asked for. */
@@ -106,6 +108,7 @@ export class LazyScripts {
       const { define } = await this.#load.share();
       if (define(this.#boot)) this.#loop.gather();
     }
+    if (asked.kind === "dialog" && asked.dialog === "repeat" && (await this.#load.repeat()).define(this.#boot.stream)) this.#loop.gather();
     deferred.open(this.#loop.views, asked, deferred.readBy(this.#boot.stream));
   }
 

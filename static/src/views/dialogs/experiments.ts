@@ -14,9 +14,13 @@ export class ExperimentsDialog extends Dialog {
 
   protected override content(model: Model): TemplateResult {
     const all = (): void => this.#take({ kind: "dialog", dialog: "palette" });
+    const repeat = (): void => this.#take({ kind: "dialog", dialog: "repeat" });
     return html`
       <div class="experiments">${experiments(model).map((action) => this.#card(action))}</div>
-      <footer>${chip({ label: model.words.t("ui.try.all"), look: "", press: all })}</footer>
+      <footer>
+        ${chip({ label: model.words.t("ui.repeat"), look: "", press: repeat })}
+        ${chip({ label: model.words.t("ui.try.all"), look: "", press: all })}
+      </footer>
     `;
   }
 

@@ -96,7 +96,11 @@ export class ShareDialog extends Dialog {
       <p class="row"><button class="chip small" type="button" data-act="embed" @click=${() => {
         this.close();
         this.raise({ kind: "dialog", dialog: "embed" });
-      }}>${t("ui.embed.this")}</button></p>
+      }}>${t("ui.embed.this")}</button>
+        <button class="chip small" type="button" data-act="repeat" @click=${() => {
+          this.close();
+          this.raise({ kind: "dialog", dialog: "repeat" });
+        }}>${t("ui.repeat")}</button></p>
       <p class="done" role="status">${this.#done}</p>
     `;
   }

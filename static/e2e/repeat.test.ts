@@ -1,0 +1,69 @@
+import assert from "node:assert/strict";
+
+import { noViolationsInBothThemes } from "./support/axe";
+import { words } from "./support/catalogue";
+import { suite } from "./support/suite";
+import type { Visit } from "./support/visit";
+
+const test = suite({ quiet: true });
+
+async function openRepeat(v: Visit): Promise<void> {
+  await v.page.keyboard.press("Control+K");
+  await v.page.locator("pg-palette input:focus").fill("repeat");
+  await v.press("Enter");
+}
+
+test("a crashed leader is repeated from the front page on a phone, and an example opens", async ({ still }) => {
+  const v = await still({ viewport: { width: 360, height: 640 } }, { seed: 7 });
+  const { server } = await v.elect();
+  await v.act({ do: "crash", server });
+  await v.elect(1);
+  await v.page.getByRole("button", { name: words("ui.next.more"), exact: true }).click();
+  await v.button("ui.repeat").click();
+  await v.dialog
+    .getByRole("status")
+    .getByText(words("ui.repeat.safe", { runs: "1,000" }))
+    .waitFor();
+
+  const repeated = await v.dialog.locator('[data-outcome="actions.repeated"]').innerText();
+  assert.match(repeated, /your run\s+100%\s+1,000/);
+  assert.ok(await v.dialog.evaluate((one) => one.scrollWidth <= one.clientWidth), "nothing scrolls sideways");
+  await noViolationsInBothThemes(v.page, "with the outcomes");
+
+  const [tab] = await Promise.all([
+    v.context.waitForEvent("page"),
+    v.dialog.locator('[data-outcome="elections.2"] a').click(),
+  ]);
+  await tab.locator('pg-ring [data-status="crashed"]').waitFor();
+  await tab.locator('pg-ring [data-role="leader"][data-status="up"]').waitFor();
+  await tab.close();
+});
+
+test("a viewer sees how often a broken rule causes a violation, in Chinese", async ({ still }) => {
+  const v = await still({}, { seed: 7, lang: "zh", readOnly: true });
+  await v.act({ do: "break", rule: "majorityWins" });
+  await v.stream.event("the broken rule", (e) => e.kind === "ruleSet");
+  await v.page.getByRole("button", { name: words("ui.share", {}, "zh"), exact: true }).click();
+  await v.dialog.getByRole("button", { name: words("ui.repeat", {}, "zh") }).click();
+  await v.dialog.locator('.summary[data-state="done"] .failure').waitFor();
+  assert.match(await v.dialog.locator('[data-outcome="safety.electionSafety"]').innerText(), /违反：选举安全性/);
+});
+
+test("closing the dialog cancels the runs, and a failure can be retried", async ({ still }) => {
+  const v = await still({}, { seed: 7 });
+  v.watch.expect(/repeat|Failed to load resource/);
+  const laterParts = /\/repeat\?.*done=/;
+  await v.page.route(laterParts, () => undefined); // never answered
+  const requested = v.page.waitForRequest(laterParts);
+  await openRepeat(v);
+  await requested;
+  await v.dialog.getByRole("progressbar", { name: /^\d+ of 1,000 runs/ }).waitFor();
+  await Promise.all([v.page.waitForEvent("requestfailed", (request) => laterParts.test(request.url())), v.leave()]);
+
+  await v.page.unroute(laterParts);
+  await v.page.route(laterParts, (route) => route.fulfill({ status: 409 }), { times: 1 });
+  await openRepeat(v);
+  await v.dialog.getByText(words("ui.repeat.changed")).waitFor();
+  await v.button("ui.repeat.retry").click();
+  await v.dialog.getByText(words("ui.repeat.safe", { runs: "1,000" })).waitFor();
+});
