@@ -23,6 +23,7 @@ import (
 )
 
 const experimentUsage = `Usage: playground experiment NAME [options]
+       playground experiment repeat SCENARIO.json [options]
        playground experiment -list
 
 Simulates many runs and reports what usually happens. The same options give the same results on every machine.
@@ -51,6 +52,9 @@ type experimentOptions struct {
 
 // runExperiment is `playground experiment`.
 func runExperiment(ctx context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
+	if i := slices.Index(args, "repeat"); i >= 0 {
+		return runRepeat(ctx, slices.Concat(args[:i], args[i+1:]), stdout, stderr)
+	}
 	o, err := parseExperiment(args, stderr)
 	if err != nil {
 		return parseFailed(err)
@@ -59,7 +63,8 @@ func runExperiment(ctx context.Context, args []string, _ environment, stdout, st
 	defer stop()
 	switch {
 	case o.list:
-		err = report.List(stdout, i18n.For(o.lang), experiment.All()...)
+		p := i18n.For(o.lang)
+		err = errors.Join(report.List(stdout, p, experiment.All()...), listRepeat(stdout, p))
 	case o.link != nil:
 		err = o.printLink(ctx, stdout, stderr)
 	case o.scenario != nil:

@@ -1,0 +1,198 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"syscall"
+
+	"raftplayground/internal/experiment"
+	"raftplayground/internal/repeat"
+	"raftplayground/internal/repeat/report"
+	"raftplayground/internal/scenariofile"
+	"raftplayground/internal/statusline"
+	"raftplayground/web/i18n"
+	"raftplayground/web/moment"
+)
+
+const repeatUsage = `Usage: playground experiment repeat SCENARIO.json [options]
+
+Repeats a scenario with other seeds and reports how often each outcome occurred. Each action goes to the server that has
+the same role as in the original run. Press Ctrl+C to stop early and print the runs that have finished.
+The exit code is 3 if any run violated a safety property.
+
+Options:
+`
+
+// repeatFormats are the ways to print a report. CSV has no report, only rows.
+var repeatFormats = map[string]func(io.Writer, *i18n.Printer, *report.Report) error{
+	"text": report.Text, "json": report.JSON, "svg": report.SVG, "csv": nil,
+}
+
+type repeatOptions struct {
+	path, format, lang, url string
+	runs                    int
+	link, scenario          *int // the run to print instead of a report
+}
+
+// listRepeat writes the entry of repeat in the list of experiments.
+func listRepeat(w io.Writer, p *i18n.Printer) error {
+	_, err := fmt.Fprintf(w, "\n%-16s %s\n  SCENARIO.json\n  -%-13s default %d\n", "repeat", p.T("repeat.question"), "runs", repeat.DefaultRuns)
+	return err
+}
+
+// runRepeat is `playground experiment repeat`.
+func runRepeat(ctx context.Context, args []string, stdout, stderr io.Writer) int {
+	o, err := parseRepeat(args, stderr)
+	if err != nil {
+		return parseFailed(err)
+	}
+	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	plan, err := o.plan(ctx)
+	if err != nil {
+		fmt.Fprintf(stderr, "playground: %s: %v\n", o.path, err)
+		return exitUnusable
+	}
+	violated := false
+	if o.link != nil || o.scenario != nil {
+		err = o.printRun(ctx, plan, stdout)
+	} else {
+		violated, err = o.printOutcomes(ctx, plan, stdout, stderr)
+	}
+	switch {
+	case err != nil:
+		fmt.Fprintln(stderr, "playground: experiment:", err)
+		return exitFailed
+	case violated:
+		return exitViolation
+	}
+	return exitOK
+}
+
+func parseRepeat(args []string, stderr io.Writer) (*repeatOptions, error) {
+	o := &repeatOptions{url: defaultURL()}
+	flags := flag.NewFlagSet("playground experiment repeat", flag.ContinueOnError)
+	flags.SetOutput(stderr)
+	flags.IntVar(&o.runs, "runs", repeat.DefaultRuns, "`number` of runs")
+	flags.StringVar(&o.format, "format", "text", "output `format`: text, csv (one row per run), json or svg")
+	flags.StringVar(&o.lang, "lang", i18n.English, "`language` of labels and sentences: en or zh")
+	flags.Func("link", "print a link that opens this `run` in the playground, instead of a report", setRunNumber(&o.link))
+	flags.Func("scenario", "print this `run` as a scenario file, instead of a report", setRunNumber(&o.scenario))
+	flags.Func("url", fmt.Sprintf("base `URL` of the playground to use in links (default %s)", o.url), func(value string) (err error) {
+		o.url, err = playgroundAt(value)
+		return err
+	})
+	flags.Usage = func() {
+		fmt.Fprint(stderr, repeatUsage)
+		flags.PrintDefaults()
+	}
+	var paths []string
+	for rest := args; ; rest = flags.Args()[1:] {
+		if err := flags.Parse(rest); err != nil {
+			return nil, err
+		}
+		if flags.NArg() == 0 {
+			return o, o.check(paths, stderr)
+		}
+		paths = append(paths, flags.Arg(0))
+	}
+}
+
+func (o *repeatOptions) check(paths []string, stderr io.Writer) error {
+	_, isFormat := repeatFormats[o.format]
+	switch {
+	case len(paths) != 1:
+		return complain(stderr, "experiment: repeat needs one scenario file, for example: playground experiment repeat scenario.json")
+	case o.runs < 1 || o.runs > experiment.MaxRuns:
+		return complain(stderr, "experiment: -runs is %d, but must be between 1 and %d", o.runs, experiment.MaxRuns)
+	case o.lang != i18n.English && o.lang != i18n.Chinese:
+		return complain(stderr, "experiment: -lang is %q, but must be en or zh", o.lang)
+	case !isFormat:
+		return complain(stderr, "experiment: -format is %q, but must be text, csv, json or svg", o.format)
+	case o.link != nil && o.scenario != nil:
+		return complain(stderr, "experiment: use either -link or -scenario")
+	case o.link != nil && *o.link < 0, o.scenario != nil && *o.scenario < 0:
+		return complain(stderr, "experiment: runs are numbered from 1, and 0 is the original run")
+	}
+	o.path = paths[0]
+	return nil
+}
+
+func (o *repeatOptions) plan(ctx context.Context) (*repeat.Plan, error) {
+	raw, err := os.ReadFile(o.path)
+	if err != nil {
+		return nil, err
+	}
+	scenario, err := scenariofile.Parse(raw)
+	if err != nil {
+		return nil, err
+	}
+	return repeat.NewPlan(ctx, scenario)
+}
+
+func (o *repeatOptions) printOutcomes(ctx context.Context, plan *repeat.Plan, stdout, stderr io.Writer) (violated bool, err error) {
+	var rows *report.CSV
+	var buffer bytes.Buffer // rows on a terminal would break up the progress bar
+	if o.format == "csv" {
+		rows = report.NewCSV(&buffer)
+	}
+	tally := plan.NewTally()
+	set, stop := statusline.Progress(stderr, o.runs)
+	var stopped error
+	for tally.Runs < o.runs && stopped == nil {
+		var run repeat.Run
+		if run, stopped = plan.Run(ctx, tally.Runs+1); stopped == nil {
+			if tally.Add(run); rows != nil {
+				rows.Add(&run)
+			}
+			set(tally.Runs)
+		}
+	}
+	stop()
+	if stopped != nil {
+		stopped = fmt.Errorf("stopped after %d of %d runs: %w", tally.Runs, o.runs, stopped)
+	}
+
+	p := i18n.For(o.lang)
+	r := report.New(p, plan, tally)
+	switch o.format {
+	case "csv":
+		if err = rows.Flush(); err == nil {
+			_, err = buffer.WriteTo(stdout)
+		}
+		return r.Violations() > 0, cmp.Or(err, stopped)
+	case "json":
+		err = r.AddLinks(context.WithoutCancel(ctx), p, o.url)
+	case "text":
+		r.Notes = append(r.Notes, p.T("repeat.note.watch"))
+	}
+	if err == nil {
+		err = repeatFormats[o.format](stdout, p, r)
+	}
+	return r.Violations() > 0, cmp.Or(err, stopped)
+}
+
+func (o *repeatOptions) printRun(ctx context.Context, plan *repeat.Plan, stdout io.Writer) error {
+	run, err := plan.Run(ctx, *cmp.Or(o.link, o.scenario))
+	if err != nil {
+		return err
+	}
+	scenario := run.Scenario(run.End)
+	if o.scenario != nil {
+		encoder := json.NewEncoder(stdout)
+		encoder.SetIndent("", " ")
+		return encoder.Encode(scenario)
+	}
+	payload, err := moment.Pack(scenario)
+	if err == nil {
+		_, err = fmt.Fprintln(stdout, moment.URL(o.url, payload))
+	}
+	return err
+}
