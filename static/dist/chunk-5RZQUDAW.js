@@ -1,4 +1,4 @@
-import{b as l,cb as y,d as f,db as x,eb as c}from"./chunk-4KYPGZOB.js";function S(i,t,e,n){return p(t,e,n).map(({kind:r,icon:o,text:d,x:s,y:a,width:u})=>l`
+import{b as l,cb as y,d as f,db as x,eb as c}from"./chunk-IMGFJ5RE.js";function S(i,t,e,n){return p(t,e,n).map(({kind:r,icon:o,text:d,x:s,y:a,width:u})=>l`
       <g class="badge" data-badge=${r} data-of=${i} transform="translate(${s} ${a}) scale(${n.grow})">
         <rect x=${-u/2} y="-9" width=${u} height="18" rx="9" />
         ${o===""?f:l`<path transform="translate(${10-u/2} 0)" d=${o} />`}

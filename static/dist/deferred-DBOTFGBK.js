@@ -1,1 +1,0 @@
-import{F as a,G as b,I as c,J as d}from"./chunk-YMUXKS4A.js";import"./chunk-2RQ53AH3.js";import"./chunk-627PAYVM.js";import"./chunk-4KYPGZOB.js";export{b as backfill,c as explain,d as open,a as readBy};

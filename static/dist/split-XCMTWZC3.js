@@ -1,0 +1,1 @@
+import"./chunk-VJUWCPVP.js";import"./chunk-IMGFJ5RE.js";
