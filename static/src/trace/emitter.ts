@@ -9,12 +9,16 @@ import type { Lines } from "./lines";
 import type { Order } from "./order";
 import type { Replica } from "./replica";
 import { fresh } from "./replica";
+import type { Row } from "./row";
 
 /** Falls returns the violations that an event causes. */
 export type Falls = (told: Told) => readonly Fall[];
 
 /** Happened is an event that has no sequence number or time yet. */
 export type Happened = { [K in Event["kind"]]: Omit<EventOf<K>, "seq" | "at"> & { readonly kind: K } }[Event["kind"]];
+
+/** How far ahead `upcoming` looks. */
+const lookahead = { lines: 64, micros: 20_000 };
 
 /** Emitter is the state that the converters for servers, logs, messages and clients share. */
 export class Emitter {
@@ -51,6 +55,19 @@ export class Emitter {
     copy.replicas = new Map([...this.replicas].map(([name, replica]) => [name, { ...replica }]));
     [copy.next, copy.seq, copy.now, copy.rest] = [this.next, this.seq, this.now, this.rest];
     return copy;
+  }
+
+  /** upcoming returns the current server's next line that has one of these fields, if it follows right away. */
+  upcoming(fields: readonly string[]): Row | undefined {
+    const { lines, at } = this.order;
+    const who = this.lines.who[lines[this.next - 1] ?? 0];
+    const end = Math.min(lines.length, this.next + lookahead.lines);
+    for (let i = this.next; i < end && (at[i] ?? 0) <= this.now + lookahead.micros; i++) {
+      if (this.lines.who[lines[i] ?? 0] !== who) continue;
+      const row = this.lines.row(lines[i] ?? 0);
+      if (fields.some((field) => field in row)) return row;
+    }
+    return undefined;
   }
 
   /** happen emits an event, followed by the violations that it causes. */

@@ -9,9 +9,6 @@ import type { Replica } from "./replica";
 import type { Row } from "./row";
 import { commandOf, isRow, number } from "./row";
 
-/** How far ahead to look for a server's next `log` line. */
-const lookahead = { lines: 64, micros: 20_000 };
-
 /** If more entries than this are applied between two lines, only the last ones get events. */
 const mostApplied = 5_000;
 
@@ -124,18 +121,7 @@ export function precedesLog(out: Emitter, one: Replica, commit: number): boolean
     entryOf(one.log, commit)?.term === one.term
   )
     return false;
-  const { lines, at } = out.order;
-  const who = out.lines.who[lines[out.next - 1] ?? 0];
-  for (
-    let i = out.next;
-    i < lines.length && i < out.next + lookahead.lines && (at[i] ?? 0) <= out.now + lookahead.micros;
-    i++
-  ) {
-    const row = out.lines.who[lines[i] ?? 0] === who ? out.lines.row(lines[i] ?? 0) : {};
-    if ("log" in row) return true;
-    if ("crash" in row || "start" in row || "role" in row) break;
-  }
-  return false;
+  return out.upcoming(["log", "crash", "start", "role"])?.["log"] !== undefined;
 }
 
 export function emitCommit(out: Emitter, one: Replica, index: number): void {

@@ -103,7 +103,7 @@ export class Output {
       if (!this.#lines.mayHaveNote(i)) continue;
       const { note, server } = this.#lines.row(i);
       if (note === undefined) continue;
-      const text = shown(note, maxLength);
+      const text = shown(note, maxLength).replace(logTimestamp, "");
       const topic = splitColumns(text)?.topic ?? leadingTopic.exec(text)?.[1] ?? "";
       const said = splitColumns(text)?.text ?? text.slice(topic.length).trim();
       this.#add(at[this.#searched] ?? 0, this.#lines.numberOf(i), nameOf(server), topic, said);

@@ -56,7 +56,8 @@ export function startServer(out: Emitter, one: Replica): void {
 /** emitState emits an event for each state field that the line changes. */
 export function emitState(out: Emitter, one: Replica, row: Row): void {
   const role = row["role"] === undefined ? undefined : roleOf(row["role"]);
-  const term = row["term"] === undefined ? undefined : number(row["term"]);
+  let term = row["term"] === undefined ? undefined : number(row["term"]);
+  if (role === "candidate" && term === undefined) term = campaignTerm(out, one);
   const commit = row["commit"] === undefined ? undefined : number(row["commit"]);
   const applied = row["applied"] === undefined ? undefined : number(row["applied"]);
   if (!one.up && (role ?? term) !== undefined) out.infer(() => startServer(out, one));
@@ -88,6 +89,14 @@ export function savedOf(value: unknown): Saved | undefined {
     lastIndex: number(value["lastIndex"]),
     lastTerm: number(value["lastTerm"]),
   };
+}
+
+/** campaignTerm finds the term of a candidate that logs its role just before it persists its term and vote. */
+function campaignTerm(out: Emitter, one: Replica): number | undefined {
+  if (out.inferred) return undefined;
+  const next = out.upcoming(["term", "role", "send", "receive", "start", "crash"]);
+  const term = one.term + 1;
+  return number(next?.["term"]) === term && nameOf(next?.["votedFor"]) === one.name ? term : undefined;
 }
 
 function enterTerm(out: Emitter, one: Replica, term: number, role: Role | undefined): void {

@@ -32,6 +32,13 @@ test("roles, terms and votes of servers that tell messages alone follow from the
   ]);
 });
 
+test("a candidate that logs its role before its term campaigns in the new term", () => {
+  const campaigns = (...rows: readonly object[]): readonly number[] =>
+    tell({ server: 0, term: 1, votedFor: 1 }, { server: 0, role: "candidate" }, ...rows).flatMap(({ event }) => (event.kind === "role" ? [event.term] : []));
+  assert.deepEqual(campaigns({ server: 1, term: 5 }, { server: 0, term: 2, votedFor: 0 }), [2]);
+  assert.deepEqual(campaigns({ server: 0, term: 2, votedFor: 1 }), [1], "another server's election");
+});
+
 test("what a server says itself is not inferred", () => {
   const told = tell(
     { server: 0, role: "candidate", term: 1, votedFor: 0, log: [], commit: 0 },

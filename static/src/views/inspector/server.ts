@@ -18,7 +18,7 @@ export type Fact = {
   readonly of: readonly string[];
 };
 
-export function serverFacts(server: Server, { words, shown, state }: Model): readonly Fact[] {
+export function serverFacts(server: Server, { words, shown, state, only: commands }: Model): readonly Fact[] {
   const { t } = words;
   const none = t("ui.none");
   const fact = (name: string, value: string, ...of: readonly string[]): Fact => ({ name, value, of: of.length === 0 ? [name] : of });
@@ -26,6 +26,8 @@ export function serverFacts(server: Server, { words, shown, state }: Model): rea
   const { snapshot, transfer, inbox, rate, role, options } = server;
   const config = inForce(server, state);
   const inPaxos = state.algorithm !== undefined;
+  // Only a trace limits the commands. It doesn't show a server's disk or configuration.
+  const simulated = commands === undefined;
   return [
     fact(t("ui.inspector.term"), t("ui.log.number", { term: server.currentTerm }), "currentTerm"),
     ...only(!inPaxos, () => fact("votedFor", server.votedFor ?? none)),
@@ -39,14 +41,14 @@ export function serverFacts(server: Server, { words, shown, state }: Model): rea
       fact(t("ui.inspector.snapshot"), t("ui.inspector.snapshotUpTo", { index: snapshot?.lastIncludedIndex, term: snapshot?.lastIncludedTerm }), "snapshot"),
     ),
     ...timers(server, shown, words),
-    fact(t("ui.inspector.disk"), disk(server, words), "disk"),
-    fact(t("ui.inspector.inFlight"), flying(server, words), "inFlight"),
+    ...only(simulated, () => fact(t("ui.inspector.disk"), disk(server, words), "disk")),
+    ...only(simulated, () => fact(t("ui.inspector.inFlight"), flying(server, words), "inFlight")),
     ...only(server.disk.write !== state.diskWrite, () => fact(t("ui.inspector.write"), words.ms(server.disk.write), "write")),
     ...only(rate !== 1, () => fact(t("ui.inspector.clock"), t("ui.inspector.rate", { rate }), "rate")),
     ...only(options !== undefined, () => fact(t("ui.inspector.options"), Object.keys(options ?? {}).join(", "), "options")),
     ...only(inbox.length > 0, () => fact(t("ui.inspector.inbox"), t("ui.inspector.waiting", { n: inbox.length }), "inbox")),
     ...only(transfer !== undefined, () => fact(t("ui.inspector.transfer"), transfer ?? none, "transfer")),
-    ...only(!inPaxos, () => fact(t("ui.inspector.config"), configuration(config, words), "config")),
+    ...only(simulated && !inPaxos, () => fact(t("ui.inspector.config"), configuration(config, words), "config")),
   ];
 }
 

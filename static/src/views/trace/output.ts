@@ -194,5 +194,10 @@ export class TraceOutput extends View {
     if (row === null) lines.scrollTop = 0;
     else if (top < margin || top + row.offsetHeight > lines.clientHeight)
       lines.scrollTop += top - lines.clientHeight / 2;
+    // On a narrow screen, the row's column may be out of view.
+    const cell = row?.querySelector("td:not(:empty)")?.getBoundingClientRect();
+    const { left, right } = lines.getBoundingClientRect();
+    if (cell === undefined || (cell.left >= left && cell.right <= right)) return;
+    lines.scrollLeft += cell.left < left || cell.width > right - left ? cell.left - left : cell.right - right;
   }
 }
