@@ -13,7 +13,7 @@ import (
 
 // The outcomes of a report.
 const (
-	Clean     = "clean"     // something was checked, nothing was found and no test failed
+	Clean     = "clean"     // something was checked, no test failed, and there are at most warnings
 	Failed    = "failed"    // there is a finding or a failed test
 	Unchecked = "unchecked" // the file holds nothing to check
 )
@@ -38,7 +38,7 @@ type Test struct {
 	Name string `json:"name"`
 	// Result is what the test runner printed: passed, failed, skipped or unknown.
 	Result string `json:"result"`
-	// Check is what checking its trace came to: findings, clean or unchecked.
+	// Check is what checking its trace came to: findings, warnings, clean or unchecked.
 	Check string `json:"check"`
 	// Messages are the last things that a failed test printed.
 	Messages []string  `json:"messages"`

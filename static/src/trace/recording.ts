@@ -4,7 +4,7 @@ import type { Event, Landmark, Micros, ServerName } from "../wire/protocol";
 import { Judge } from "./judge/judge";
 import type { Gap } from "./judge/finding";
 import type { Diagnosis, Fall, Told } from "./judge/judge";
-import { appliesSnapshots, begins, bits, speaks } from "./inference";
+import { applies, appliesSnapshots, begins, bits, speaks } from "./inference";
 import type { Lines } from "./lines";
 import type { Order } from "./order";
 import { Telling } from "./telling";
@@ -68,7 +68,8 @@ export class Recording {
     const mayBeStuck = test?.result !== "passed" && !lines.isFreeText;
     const trial = { says, failure: test?.result === "failed" ? test.messages.join("\n") : undefined, duration: test?.duration ?? 0, firstLine: lines.numberOf(order.lines[0] ?? 0) };
     const coverage = { silent: without(speaks), restarting: without(begins), snapshotsLogged: (says & appliesSnapshots) !== 0, failure: trial.failure };
-    this.#judge = new Judge(servers, coverage, mayBeStuck ? trial : undefined);
+    const mayHaveAborted = test?.result !== "passed" && (says & applies) !== 0;
+    this.#judge = new Judge(servers, { ...coverage, mayHaveAborted }, mayBeStuck ? trial : undefined);
   }
 
   /** The instant up to which the run is known. */

@@ -60,6 +60,27 @@ test("any harness can report a result in the trace", () => {
   assert.deepEqual(summed(lab.text), [" | failed | clean | 3 | no reads"]);
 });
 
+test("a performance finding is only a warning if its test passed", () => {
+  const slow = (): Lab => {
+    const lab = new Lab().start("TestSlow").elect(0, 1);
+    lab.say(0, { log: Array(12).fill(1) });
+    for (let prevLogIndex = 12; prevLogIndex > 2; prevLogIndex--) {
+      lab.call("AppendEntries", 0, 1, { term: 1, prevLogIndex, prevLogTerm: 1, entries: [] }, { success: false });
+    }
+    return lab;
+  };
+  const verdict = ({ text }: Lab): unknown => {
+    const { outcome, entries } = reportOf(text);
+    return [outcome, entries[0]?.check, entries[0]?.findings[0]?.code];
+  };
+  assert.deepEqual(verdict(slow().end("TestSlow")), ["clean", "warnings", "slowBacktrack"]);
+  assert.equal(reportOf(slow().end("TestSlow").text).headline.key, "ui.trace.verdict.warnings");
+  assert.deepEqual(verdict(slow().end("TestSlow", "too slow")), ["failed", "findings", "slowBacktrack"]);
+  assert.deepEqual(verdict(slow()), ["failed", "findings", "slowBacktrack"]);
+  const unsafe = slow().say(1, { role: "leader" }).end("TestSlow");
+  assert.deepEqual(verdict(unsafe), ["failed", "findings", "slowBacktrack"]);
+});
+
 test("a file with nothing to check is not clean", () => {
   for (const text of ["", "ok  \traft\t1.2s\n", "FAIL\traft [build failed]\nFAIL\n", new Lab().start().text]) {
     assert.equal(reportOf(text).outcome, "unchecked", text);

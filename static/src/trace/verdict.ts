@@ -1,11 +1,12 @@
 // The verdict on a whole file. The page, `trace -check` and `attach -check` all show what this module decides.
 
+import { performanceMistakes } from "./judge/finding";
 import type { Part } from "./parts";
 import type { Found } from "./recording";
 import type { Test, TestResult } from "./tests";
 
-/** What checking a test's trace came to. */
-export type Check = "findings" | "clean" | "unchecked" | "checking";
+/** What checking a test's trace came to. A test has `warnings` if it passed and all its findings are about performance. */
+export type Check = "findings" | "warnings" | "clean" | "unchecked" | "checking";
 
 /** Entry is a test, or a cluster that belongs to no test. */
 export type Entry = {
@@ -37,6 +38,7 @@ export function verdictOf(parts: readonly Part[], tests: readonly Test[], live =
   const failing = count(isFailing);
   const checking = count(({ check }) => check === "checking");
   const clean = count(({ check }) => check === "clean");
+  const warned = count(({ check }) => check === "warnings");
   const total = entries.length;
   const verdict = (outcome: Verdict["outcome"], key: string): Verdict => ({
     outcome,
@@ -48,6 +50,9 @@ export function verdictOf(parts: readonly Part[], tests: readonly Test[], live =
   }
   if (failing > 0) return verdict("failed", checking > 0 ? "ui.trace.verdict.someSoFar" : "ui.trace.verdict.some");
   if (checking > 0) return verdict("checking", "ui.trace.verdict.checking");
+  if (warned > 0) {
+    return { outcome: "clean", headline: { key: "ui.trace.verdict.warnings", fields: { n: total, warned } }, entries };
+  }
   if (clean === 0) return verdict("unchecked", live ? "ui.trace.verdict.uncheckedSoFar" : "ui.trace.verdict.unchecked");
   if (live) return verdict("clean", "ui.trace.verdict.cleanSoFar");
   return verdict("clean", clean < total ? "ui.trace.verdict.partly" : "ui.trace.verdict.clean");
@@ -72,8 +77,11 @@ function entriesOf(parts: readonly Part[], tests: readonly Test[], live: boolean
   };
   parts.forEach(({ name, test, recording }, i) => {
     if (test !== undefined) addUntraced(tests.indexOf(test));
-    const settled = recording.checked ? "clean" : "unchecked";
-    const check = recording.found.length > 0 ? "findings" : live || recording.concluded ? settled : "checking";
+    const { found, checked, concluded } = recording;
+    const isWarning = ({ diagnosis }: Found): boolean =>
+      test?.result === "passed" && diagnosis !== undefined && performanceMistakes.includes(diagnosis.code);
+    const settled = found.length > 0 ? "warnings" : checked ? "clean" : "unchecked";
+    const check = !found.every(isWarning) ? "findings" : live || concluded ? settled : "checking";
     entries.push(entry(name, test, check, i));
   });
   addUntraced(tests.length);

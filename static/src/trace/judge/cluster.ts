@@ -13,6 +13,8 @@ export type Untold = { readonly silent?: readonly ServerName[]; readonly restart
   readonly snapshotsLogged?: boolean;
   /** The test's messages, if it failed. */
   readonly failure?: string | undefined;
+  /** Whether the trace logs each applied entry, and the run may have ended at a wrong one. */
+  readonly mayHaveAborted?: boolean;
 };
 
 export type Missing = Extract<Gap, "noTerms" | "noStarts" | "noPrevTerm" | "someArrivals" | "noSnapshotApplies">;
@@ -31,10 +33,12 @@ export class Cluster {
 
   readonly snapshotsLogged: boolean;
   readonly failure: string | undefined;
+  readonly mayHaveAborted: boolean;
   /** Whether a server has applied past a snapshot, and the trace doesn't show if the service got the snapshot first. */
   unseenSnapshots = false;
 
-  constructor(names: readonly ServerName[], { silent = [], restarting = [], snapshotsLogged = false, failure }: Untold) {
+  constructor(names: readonly ServerName[], { silent = [], restarting = [], snapshotsLogged = false, failure, mayHaveAborted = false }: Untold) {
+    this.mayHaveAborted = mayHaveAborted;
     this.snapshotsLogged = snapshotsLogged;
     this.failure = failure;
     for (const name of names) this.server(name);

@@ -79,6 +79,7 @@ export const sections = {
   sameTimeouts: "§5.2",
   shortTimeout: "§5.6",
   applyBeforeSnapshot: "§7",
+  noSnapshotSeen: "§7",
   staleSnapshot: "§7",
 } as const;
 
@@ -109,6 +110,9 @@ export const stallSections = {
 } as const;
 
 export type Mistake = keyof typeof sections | keyof typeof unsavedSections | keyof typeof stallSections;
+
+/** These can slow a cluster down, but they never make it give a wrong answer. */
+export const performanceMistakes: readonly Mistake[] = ["slowBacktrack", "eagerTimer", "sameTimeouts", "shortTimeout"];
 
 /** Who agrees to what has to be refused changes its log and its commitIndex by it before it answers. */
 const causes: readonly Mistake[] = ["obeyOldLeader", "heartbeatUnchecked", "skipLogCheck"];

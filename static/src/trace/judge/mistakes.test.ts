@@ -410,7 +410,14 @@ const installed = [
   ...[passes("InstallSnapshotReply", "S2", "S1"), says("S2", { first: 3, log: [{ term: 1 }, { term: 1, command: 3 }], commit: 4 })],
 ];
 tells("a snapshot, and then the entry after it", [...installed, handsOver(3), applied(4)]);
-tells("the entry after a snapshot, where no line shows snapshots being handed over", [...installed, applied(4)]);
+tells("the entry after a snapshot, where no line shows snapshots being handed over", [...installed, applied(4), at(500, says("S1", { commit: 4 }))]);
+tells("the same at the end of a test that passed", [...installed, applied(4), says("S1", { test: { result: "passed" } })]);
+tells("the same where only lastApplied is logged", [...installed.filter((line) => !JSON.stringify(line).includes('"apply"')), says("S2", { applied: 4 })]);
+tells(
+  "a run that ends at the entry after a snapshot",
+  [...installed, applied(4)],
+  "S2 receives a snapshot, skips from entry 1 to entry 4, and the run ends there. The trace shows no snapshot being handed to the service in between.",
+);
 tells(
   "an entry before its snapshot",
   [...installed, applied(4), handsOver(3)],

@@ -14,7 +14,7 @@ import { place } from "../spacetime/marks";
 import { View } from "../view";
 import { listOf } from "./found";
 
-const marks = { failing: "✕", findings: "✕", clean: "✓", unchecked: "–", checking: "…" } as const;
+const marks = { failing: "✕", findings: "✕", warnings: "!", clean: "✓", unchecked: "–", checking: "…" } as const;
 
 export class TraceBar extends View {
   ask: (asked: Asked) => void = () => undefined;
@@ -88,7 +88,7 @@ export class TraceBar extends View {
       <ul>${limits.map((limit) => html`<li>${limit}</li>`)}</ul>
     </details>`;
     return html`
-      <div class="strip found" ?data-checking=${!done && !live}>
+      <div class="strip found" data-check=${entry?.check ?? nothing} ?data-checking=${!done && !live}>
         ${listOf(ranked(found), words, go)}
         ${entry?.messages.map((message) => html`<p><samp>${message}</samp></p>`)}
         ${isUnexplained ? html`<p>${t("ui.trace.unexplained")}</p>` : nothing}
