@@ -54,7 +54,7 @@ for (const [name, saved, ...codes] of cases) test(name, () => assert.deepEqual(c
 test("a leader that clears its vote has not forgotten to persist", () => {
   const lab = new Lab().start("TestIt").campaign(0, 1);
   lab.say(0, { role: "leader", votedFor: null, saved: { ...voted, votedFor: null } });
-  assert.deepEqual(codesOf(lab).sort(), ["diskVoteFalls", "forgetVote"]);
+  assert.deepEqual([...codesOf(lab)].sort(), ["diskVoteFalls", "forgetVote"]);
 });
 
 test("servers that all restart empty have lost their state", () => {
