@@ -24,6 +24,10 @@ package static
 //go:generate bundle src/embed/still.ts --format=iife --outfile=.tests/dist/still.js
 //go:generate bundle src/trace-worker.ts --format=iife --outfile=.tests/dist/trace-worker.js
 //go:generate bundle src/trace-check.ts --format=iife --outfile=.tests/dist/trace-check.js
+//go:generate bundle src/logs-worker.ts --format=iife --outfile=.tests/dist/logs-worker.js
+//go:generate bundle src/logs-check.ts --format=iife --outfile=.tests/dist/logs-check.js
+//go:generate bundle src/server-logs.ts --format=esm --outfile=.tests/dist/server-logs.js
+//go:generate bundle css/server-logs.css --outfile=.tests/dist/server-logs.css
 //go:generate bundle src/math.ts --format=esm --outfile=.tests/dist/math.js
 //go:generate bundle src/experiment.ts --format=esm --outfile=.tests/dist/experiment.js
 //go:generate bundle css/experiment.css --outfile=.tests/dist/experiment.css

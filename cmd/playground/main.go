@@ -42,7 +42,7 @@ func commands() []command {
 		{"hunt", "search for a run that violates safety when one rule is turned off", huntHarm},
 		{"experiment", "simulate many runs and report latency, throughput or availability", runExperiment},
 		{"attach", "run your own Raft implementation as a cluster and check it for linearizability", attachProgram},
-		{"trace", "view or check a trace from your own Raft implementation", showTrace},
+		{"trace", "view or check a trace of your own Raft, or the logs of etcd and others", showTrace},
 		{"lab", "add tracing to an MIT 6.824/6.5840 Raft lab, or remove it", instrumentLab},
 		{"load", "load-test a server on this machine", measureLoad},
 		{"lesson", "create, check and preview lessons, or verify certificates", lessons},

@@ -1,23 +1,17 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"crypto/rand"
-	"errors"
 	"flag"
 	"fmt"
 	"io"
-	"io/fs"
 	"log/slog"
 	"net"
-	"net/http"
 	"os"
 	"os/signal"
-	"path/filepath"
 	"sync"
 	"syscall"
-	"time"
 
 	"raftplayground/internal/desktop"
 	"raftplayground/internal/listen"
@@ -26,7 +20,7 @@ import (
 	"raftplayground/web"
 )
 
-const traceUsage = `Usage: playground trace [options] FILE
+const traceUsage = `Usage: playground trace [options] FILE...
 
 Replays a run of your own Raft implementation in the browser. FILE is your program's output, with one JSON
 event per line in the format described in docs/guides/tracing.md. Other lines may be mixed in.
@@ -41,6 +35,11 @@ the input ends.
 With -check, the command prints a verdict for every test in FILE and exits. It needs no browser:
 
   go test -v | playground trace -check -
+
+FILE can also be a log of etcd, Consul, Nomad or Vault, or a TLA+ trace of etcd-io/raft. The format is detected.
+Give one file per server to find out why the leader changed (see docs/guides/server-logs.md):
+
+  playground trace -check etcd-1.log etcd-2.log etcd-3.log
 
 Options:
 `
@@ -68,7 +67,7 @@ func showTrace(ctx context.Context, args []string, _ environment, stdout, stderr
 	if err := flags.Parse(args); err != nil {
 		return parseFailed(err)
 	}
-	if flags.NArg() != 1 {
+	if flags.NArg() == 0 {
 		flags.Usage()
 		return exitUnusable
 	}
@@ -77,21 +76,20 @@ func showTrace(ctx context.Context, args []string, _ environment, stdout, stderr
 		return exitUnusable
 	}
 	if *check || *format == "json" {
-		return checkTrace(ctx, flags.Arg(0), *format == "json", os.Stdin, stdout, stderr)
+		return checkTrace(ctx, flags.Args(), *format == "json", os.Stdin, stdout, stderr)
 	}
-	source, piped, err := traceOf(flags.Arg(0), os.Stdin, stdout)
+	input, err := openTraceInput(flags.Args(), os.Stdin, stdout)
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err != nil {
 		fmt.Fprintln(stderr, "playground:", err)
 		return exitUnusable
 	}
-	trace := web.Trace{Name: filepath.Base(flags.Arg(0)), Source: source}
+	trace := web.Trace{Name: input.labels[0], Source: input}
 	var meanwhile func(context.Context)
-	if flags.Arg(0) == "-" {
-		trace.Name = ""
+	if input.isPiped() {
 		meanwhile = func(ctx context.Context) { // whoever watches a test's output also gets its verdict there
-			if report, err := tracecheck.Check(ctx, piped); err == nil {
+			if report, err := input.check(ctx); err == nil {
 				_ = report.WriteText(stdout)
 			}
 		}
@@ -100,15 +98,15 @@ func showTrace(ctx context.Context, args []string, _ environment, stdout, stderr
 }
 
 // checkTrace is `playground trace -check`.
-func checkTrace(ctx context.Context, name string, asJSON bool, stdin io.Reader, stdout, stderr io.Writer) int {
+func checkTrace(ctx context.Context, names []string, asJSON bool, stdin io.Reader, stdout, stderr io.Writer) int {
 	other, write := stdout, (*tracecheck.Report).WriteText
 	if asJSON {
 		other, write = stderr, (*tracecheck.Report).WriteJSON
 	}
 	var report *tracecheck.Report
-	text, err := readTrace(name, stdin, other)
+	input, err := openTraceInput(names, stdin, other)
 	if err == nil {
-		report, err = tracecheck.Check(ctx, text)
+		report, err = input.check(ctx)
 	}
 	if err == nil {
 		err = write(report, stdout)
@@ -118,52 +116,6 @@ func checkTrace(ctx context.Context, name string, asJSON bool, stdin io.Reader, 
 		return exitUnusable
 	}
 	return report.ExitCode
-}
-
-// readTrace reads a file or the standard input, and copies the lines that are not trace data to other.
-func readTrace(name string, stdin io.Reader, other io.Writer) ([]byte, error) {
-	if name == "-" {
-		text, err := tracecheck.Read(stdin, other)
-		if err != nil {
-			return nil, fmt.Errorf("can't read standard input: %w", err)
-		}
-		return text, nil
-	}
-	if err := statTrace(name); err != nil {
-		return nil, err
-	}
-	file, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	return tracecheck.Read(file, other)
-}
-
-func statTrace(name string) error {
-	info, err := os.Stat(name)
-	if errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("file %s does not exist", name)
-	}
-	if err == nil && info.IsDir() {
-		return fmt.Errorf("%s is a directory; specify the trace file inside it", name)
-	}
-	return err
-}
-
-// traceOf serves a file as it is at the time of each request, or all of the standard input, which it also returns.
-func traceOf(name string, stdin io.Reader, stdout io.Writer) (source http.Handler, piped []byte, err error) {
-	if name != "-" {
-		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			w.Header().Set("Content-Type", "text/plain")
-			http.ServeFile(w, r, name)
-		}), nil, statTrace(name)
-	}
-	piped, err = readTrace(name, stdin, stdout)
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		w.Header().Set("Content-Type", "text/plain")
-		http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(piped))
-	}), piped, err
 }
 
 // serveTrace shows a trace on this machine alone, to whoever has its address, until ctx ends. meanwhile, if not nil, runs

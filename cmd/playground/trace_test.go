@@ -16,7 +16,7 @@ func TestTraceFromATest(t *testing.T) {
 	t.Parallel()
 	const output = "=== RUN   TestBasic\n{\"t\":1,\"server\":0}\n012345 VOTE S1 Got vote\n--- FAIL: TestBasic\nFAIL"
 	var said strings.Builder
-	source, _, err := traceOf("-", strings.NewReader(output), &said)
+	source, err := openTraceInput([]string{"-"}, strings.NewReader(output), &said)
 	if err != nil {
 		t.Fatal(err)
 	}

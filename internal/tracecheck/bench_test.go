@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"path/filepath"
+	"regexp"
 	"testing"
+	"time"
 )
 
 // BenchmarkCheck checks 10 MB of traces from a correct implementation, as the output of many tests.
@@ -22,5 +25,34 @@ func BenchmarkCheck(b *testing.B) {
 		if report, err := Check(b.Context(), text); err != nil || report.Outcome != Clean {
 			b.Fatal(report, err)
 		}
+	}
+}
+
+// BenchmarkServerLogs reads 10 MB of each sample's logs, repeated on successive days.
+func BenchmarkServerLogs(b *testing.B) {
+	date := regexp.MustCompile(`2026[-/]12[-/]26`)
+	for _, sample := range []string{"etcd-json", "etcd-text", "consul-text"} {
+		names, _ := filepath.Glob("../../static/src/trace/logs/testdata/" + sample + "/*.log")
+		files := make([]File, len(names))
+		size := 0
+		for day := 0; size < 10e6; day++ {
+			replacement := time.Date(2020, 1, 1+day, 0, 0, 0, 0, time.UTC).Format("2006-01-02")
+			for i, name := range names {
+				text, err := os.ReadFile(name)
+				if err != nil {
+					b.Fatal(err)
+				}
+				files[i].Text = append(files[i].Text, date.ReplaceAll(text, []byte(replacement))...)
+				size += len(text)
+			}
+		}
+		b.Run(sample, func(b *testing.B) {
+			b.SetBytes(int64(size))
+			for b.Loop() {
+				if report, err := CheckFiles(b.Context(), files); err != nil || report.Outcome != Clean {
+					b.Fatal(err)
+				}
+			}
+		})
 	}
 }

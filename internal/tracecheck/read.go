@@ -34,7 +34,11 @@ func Read(r io.Reader, other io.Writer) ([]byte, error) {
 		}
 		text = append(text, line...)
 		for part := range bytes.Lines(line) {
-			if rest := withoutTrace(part); len(rest) > 0 {
+			rest := withoutTrace(part)
+			if echo, ok := other.(*Echo); ok && len(rest) < len(part) {
+				echo.Flush()
+			}
+			if len(rest) > 0 {
 				_, _ = other.Write(rest)
 			}
 		}

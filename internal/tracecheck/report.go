@@ -31,6 +31,8 @@ type Report struct {
 	ExitCode int    `json:"exitCode"`
 	Headline string `json:"headline"`
 	Tests    []Test `json:"tests"`
+	// Clusters is set instead of Tests if the input is server logs.
+	Clusters []Cluster `json:"clusters,omitempty"`
 }
 
 // Test is a test in the file, or a cluster that belongs to no test.
@@ -112,6 +114,13 @@ func sentence(key string, fields map[string]any) string {
 		if number, ok := value.(float64); ok && number == float64(int64(number)) {
 			value = int64(number) // a large float would be printed with an exponent
 		}
+		if list, ok := value.([]any); ok {
+			names := make([]string, len(list))
+			for i, item := range list {
+				names[i] = fmt.Sprint(item)
+			}
+			value = names
+		}
 		args = append(args, i18n.A(name, value))
 	}
 	return i18n.For(i18n.English).T(key, args...)
@@ -133,6 +142,9 @@ func (r *Report) WriteText(w io.Writer) error {
 	isNew := func(text string) bool {
 		defer func() { printed[text] = true }()
 		return text != "" && !printed[text]
+	}
+	for _, cluster := range r.Clusters {
+		cluster.writeText(&b)
 	}
 	for i, test := range r.Tests {
 		indent := ""

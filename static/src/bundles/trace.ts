@@ -4,6 +4,7 @@ import "./deferred"; // all that is there already stays in its files: see static
 
 import { handedOver, handOver, takeDrops } from "../page/handover";
 import type { Loaders } from "../page/lazy-scripts";
+import { filesIn, namesOf, ServerLogs } from "../page/server-logs";
 import { TraceLine } from "../page/trace-line";
 import { heard } from "../trace/source";
 import type { Source } from "../trace/source";
@@ -35,8 +36,9 @@ export function open(begin: (more: Partial<Loaders>, boot: object) => void): voi
   // Debugging needs terms and indexes, so the page shows everything unless its URL asks for less.
   if (!new URLSearchParams(location.search).has("show")) document.documentElement.dataset["depth"] = "everything";
 
-  let file: Blob | undefined;
+  let files: readonly File[] = [];
   let begun = false;
+  let startsReplay = false;
   const say = (text: string | undefined, values: Readonly<Record<string, number>> = {}): void => {
     said.textContent = (text ?? "").replace(/\{(\w+)\}/g, (_, name: string) => values[name]?.toLocaleString(document.documentElement.lang) ?? "");
   };
@@ -47,9 +49,14 @@ export function open(begin: (more: Partial<Loaders>, boot: object) => void): voi
       begin({ line: line.open }, { ...boot, messages: ofTraces(boot.messages), properties: boot.properties.filter((property) => !unseen.includes(property)), only: live === undefined ? [] : liveCommands, keyframe: JSON.parse(keyframe) as unknown });
     },
     summary: (summary) => {
-      bar.tell(summary);
+      bar.tell(logs.replayed(summary));
       output.tell(summary);
       document.body.dataset["unknown"] = summary.unknown.join(" ");
+      if (logs.account !== undefined) {
+        if (summary.done && startsReplay) line.ask({ kind: "choose", cluster: 0 }); // at its end, like any trace
+        startsReplay &&= !summary.done;
+        return;
+      }
       if (begun && summary.servers.length > 0) document.documentElement.dataset["trace"] = "open"; // also after a file that held nothing
       say(form.dataset["reading"], { lines: summary.read });
     },
@@ -63,46 +70,61 @@ export function open(begin: (more: Partial<Loaders>, boot: object) => void): voi
   bar.ask = output.ask = (asked) => line.ask(asked);
   bar.open = (chosen) => take(chosen);
 
-  const take = (chosen: Blob): void => {
-    file = chosen;
+  const logs = new ServerLogs(boot.messages, {
+    open: (chosen) => take(chosen),
+    replay: (trace) => {
+      startsReplay = true;
+      if (begun) document.documentElement.dataset["trace"] = "open";
+      line.ask({ kind: "open", file: new Blob([trace]), untold: true });
+    },
+  });
+  const take = (chosen: readonly File[]): void => {
+    if (chosen.length === 0) return;
+    files = chosen;
+    if (logs.account !== undefined) delete document.documentElement.dataset["trace"];
     say(form.dataset["reading"], { lines: 0 });
-    bar.named = chosen instanceof File ? chosen.name : "";
-    line.ask({ kind: "open", file: chosen });
+    bar.named = namesOf(chosen);
+    const opened = (file: Blob | undefined): void => {
+      document.body.toggleAttribute("data-imported", logs.account !== undefined);
+      bar.back = logs.account && (() => logs.show());
+      if (file !== undefined) line.ask({ kind: "open", file });
+    };
+    logs.open(chosen).then(opened, () => {
+      delete document.documentElement.dataset["trace"];
+      say(String(boot.messages["ui.trace.logs.failed"]));
+    });
   };
   const paste = (text: string): void => {
-    if (text.trim() !== "") take(new Blob([text]));
+    if (text.trim() !== "") take([new File([text], "")]);
   };
 
   takeDrops(take);
   const input = form.querySelector<HTMLInputElement>('input[type="file"]');
-  const choose = (): void => {
-    const [chosen] = input?.files ?? [];
-    if (chosen !== undefined) take(chosen);
-  };
+  const choose = (): void => take([...(input?.files ?? [])]);
   input?.addEventListener("change", choose);
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     paste(form.querySelector("textarea")?.value ?? "");
   });
   document.addEventListener("paste", (event) => {
-    const [pasted] = event.clipboardData?.files ?? [];
+    const pasted = [...(event.clipboardData?.files ?? [])];
     const isTyped = event.target instanceof HTMLInputElement || (event.target instanceof HTMLTextAreaElement && !form.contains(event.target));
     if (isTyped) return;
     event.preventDefault();
-    if (pasted !== undefined) take(pasted);
+    if (pasted.length > 0) take(pasted);
     else paste(event.clipboardData?.getData("text/plain") ?? "");
   });
   // The page in the other language opens the same file.
   for (const link of document.querySelectorAll<HTMLAnchorElement>("a[hreflang]")) {
     link.addEventListener("click", (event) => {
-      if (file === undefined || source !== undefined) return;
+      if (files.length === 0 || source !== undefined) return;
       event.preventDefault();
-      void handOver(file, new URL(link.href).search);
+      void handOver(files, new URL(link.href).search);
     });
   }
 
   if (live !== undefined) line.follow(socketTo(live));
-  else if (source !== undefined) void fetch(address(source)).then(async (answer) => take(new File([await answer.blob()], form.dataset["name"] ?? "")));
+  else if (source !== undefined) void fetch(address(source)).then(async (answer) => take(await filesIn(answer, form.dataset["name"] ?? "")));
   else {
     void handedOver().then((handed) => handed && take(handed));
     choose(); // a file that was chosen before this script was there

@@ -20,23 +20,23 @@ async function done<T>(asked: IDBRequest<T>): Promise<T> {
   });
 }
 
-/** handOver opens a file on the page for traces. Where the browser keeps nothing, that page asks for it once more. */
-export async function handOver(file: Blob, query = ""): Promise<void> {
+/** handOver opens files on the page for traces. Where the browser keeps nothing, that page asks for them once more. */
+export async function handOver(files: readonly File[], query = ""): Promise<void> {
   try {
     const database = await opened();
-    await done(database.transaction(store, "readwrite").objectStore(store).put(file, "trace"));
+    await done(database.transaction(store, "readwrite").objectStore(store).put(files, "trace"));
     database.close();
   } finally {
     location.assign(address("/trace") + query);
   }
 }
 
-/** handedOver is the file that was handed to this page, once. */
-export async function handedOver(): Promise<Blob | undefined> {
+/** handedOver are the files that were handed to this page, once. */
+export async function handedOver(): Promise<readonly File[] | undefined> {
   try {
     const database = await opened();
     const files = database.transaction(store, "readwrite").objectStore(store);
-    const file = await done(files.get("trace") as IDBRequest<Blob | undefined>);
+    const file = await done(files.get("trace") as IDBRequest<readonly File[] | undefined>);
     await done(files.clear());
     database.close();
     return file;
@@ -46,7 +46,7 @@ export async function handedOver(): Promise<Blob | undefined> {
 }
 
 /** takeDrops hears of files that are dropped anywhere on the page. */
-export function takeDrops(take: (file: File) => void): void {
+export function takeDrops(take: (files: readonly File[]) => void): void {
   const carriesFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes("Files") === true;
   addEventListener("dragover", (event) => {
     if (carriesFile(event)) event.preventDefault(); // or the browser would show the file in place of the page
@@ -54,7 +54,6 @@ export function takeDrops(take: (file: File) => void): void {
   addEventListener("drop", (event) => {
     if (!carriesFile(event)) return;
     event.preventDefault();
-    const file = event.dataTransfer?.files[0];
-    if (file !== undefined) take(file);
+    take([...(event.dataTransfer?.files ?? [])]);
   });
 }

@@ -1,6 +1,7 @@
 // Converts a server's state lines to events: starts and crashes, terms, roles, votes and timers.
 
 import type { Role, ServerName } from "../wire/protocol";
+import { baseOf } from "./chain";
 import type { Emitter } from "./emitter";
 import type { Saved } from "./judge/finding";
 import { applyThrough, emitCommit, emitLog, emitProgress, emitSnapshot, persist, precedesLog } from "./log-events";
@@ -26,7 +27,14 @@ export function emitProcess(out: Emitter, one: Replica, { start, crash, freeze, 
 function crashServer(out: Emitter, one: Replica): void {
   if (!one.up) return;
   const hardState = { currentTerm: one.term, ...(one.votedFor === undefined ? {} : { votedFor: one.votedFor }) };
-  out.happen({ kind: "crashed", server: one.name, hardState, lastIndex: one.log.index });
+  // The event says what survives the crash. Without the snapshot, the log would be drawn from index 1.
+  const base = baseOf(one.log);
+  const snapshot = {
+    lastIncludedIndex: base,
+    lastIncludedTerm: one.snapshotTerm,
+    config: { voters: out.rest.founders },
+  };
+  out.happen({ kind: "crashed", server: one.name, hardState, lastIndex: one.log.index, ...(base > 0 && { snapshot }) });
   Object.assign(one, {
     up: false,
     role: "follower",

@@ -23,6 +23,7 @@ import enReasons from "../../../web/i18n/locales/en/reasons.json";
 import enRecord from "../../../web/i18n/locales/en/record.json";
 import enRepeat from "../../../web/i18n/locales/en/repeat.json";
 import enRules from "../../../web/i18n/locales/en/rules.json";
+import enServerLogs from "../../../web/i18n/locales/en/server-logs.json";
 import enShare from "../../../web/i18n/locales/en/share.json";
 import enSite from "../../../web/i18n/locales/en/site.json";
 import enStage from "../../../web/i18n/locales/en/stage.json";
@@ -51,6 +52,7 @@ import zhReasons from "../../../web/i18n/locales/zh/reasons.json";
 import zhRecord from "../../../web/i18n/locales/zh/record.json";
 import zhRepeat from "../../../web/i18n/locales/zh/repeat.json";
 import zhRules from "../../../web/i18n/locales/zh/rules.json";
+import zhServerLogs from "../../../web/i18n/locales/zh/server-logs.json";
 import zhShare from "../../../web/i18n/locales/zh/share.json";
 import zhSite from "../../../web/i18n/locales/zh/site.json";
 import zhStage from "../../../web/i18n/locales/zh/stage.json";
@@ -58,8 +60,8 @@ import zhSystems from "../../../web/i18n/locales/zh/systems.json";
 import zhTrace from "../../../web/i18n/locales/zh/trace.json";
 import zhWhy from "../../../web/i18n/locales/zh/why.json";
 
-export const en = { ...enActs, ...enAttach, ...enBudget, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enProgress, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enShare, ...enSite, ...enStage, ...enSystems, ...enTrace, ...enWhy };
-export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhShare, ...zhSite, ...zhStage, ...zhSystems, ...zhTrace, ...zhWhy };
+export const en = { ...enActs, ...enAttach, ...enBudget, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enProgress, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enSystems, ...enTrace, ...enWhy };
+export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhSystems, ...zhTrace, ...zhWhy };
 
 /** What stands in place of other texts, or beside them, where a cluster runs Multi-Paxos. */
 export const enPaxos = enPaxosOwn;

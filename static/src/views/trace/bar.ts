@@ -18,7 +18,9 @@ const marks = { failing: "✕", findings: "✕", warnings: "!", clean: "✓", un
 
 export class TraceBar extends View {
   ask: (asked: Asked) => void = () => undefined;
-  open: (file: File) => void = () => undefined;
+  open: (files: readonly File[]) => void = () => undefined;
+  /** Returns to the report, if this is a replay of server logs. */
+  back: (() => void) | undefined;
   /** The name of the file. */
   named = "";
   #summary: Summary | undefined;
@@ -46,7 +48,8 @@ export class TraceBar extends View {
           ${this.named === "" ? nothing : html`<b class="file">${this.named}</b>`}
           <p class="verdict" role="status" data-outcome=${outcome}>${words.first([headline.key], headline.fields)}</p>
           ${summary.whole ? html`<span class="gap"></span>` : this.#whole(summary, shown, words)}
-          ${summary.live ? nothing : html`<label class="chip small"><input class="unseen" type="file" @change=${this.#chosen} />${t("ui.trace.another")}</label>`}
+          ${this.back === undefined ? nothing : html`<button class="chip small" type="button" @click=${this.back}>${t("ui.trace.logs.back")}</button>`}
+          ${summary.live ? nothing : html`<label class="chip small"><input class="unseen" type="file" multiple @change=${this.#chosen} />${t("ui.trace.another")}</label>`}
         </div>
         ${entries.length > 1 || entries[0]?.name ? this.#tests(summary, words) : nothing}
         ${this.#findings(summary, words)}
@@ -117,7 +120,6 @@ export class TraceBar extends View {
   }
 
   readonly #chosen = ({ target }: Event): void => {
-    const [file] = (target as HTMLInputElement).files ?? [];
-    if (file !== undefined) this.open(file);
+    this.open([...((target as HTMLInputElement).files ?? [])]);
   };
 }

@@ -1,0 +1,164 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"mime/multipart"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"raftplayground/internal/tracecheck"
+)
+
+// traceInput is the files that `playground trace` was given. It serves them to the page.
+type traceInput struct {
+	names []string
+	// labels are what the report calls the files.
+	labels []string
+	// streams has the contents of standard input and other pipes, which can be read only once. It is nil for regular files.
+	streams [][]byte
+	echoes  []*tracecheck.Echo
+}
+
+// openTraceInput reads the pipes among names to their end. Lines that are not trace data are copied to other.
+func openTraceInput(names []string, stdin io.Reader, other io.Writer) (*traceInput, error) {
+	in := &traceInput{names: names, labels: labelsOf(names), streams: make([][]byte, len(names))}
+	var pipes []int
+	for i, name := range names {
+		isPipe, err := statTrace(name)
+		if err != nil {
+			return nil, err
+		}
+		if isPipe {
+			pipes = append(pipes, i)
+		}
+		in.echoes = append(in.echoes, tracecheck.NewEcho(other, !isPipe))
+	}
+	for _, i := range pipes {
+		text, err := readTrace(names[i], stdin, in.echoes[i])
+		if err != nil {
+			return nil, err
+		}
+		in.streams[i] = append([]byte{}, text...)
+	}
+	return in, nil
+}
+
+// labelsOf uses base names, unless two files have the same one.
+func labelsOf(names []string) []string {
+	labels := make([]string, len(names))
+	for i, name := range names {
+		if name != "-" {
+			labels[i] = filepath.Base(name)
+		}
+	}
+	if len(slices.Compact(slices.Sorted(slices.Values(labels)))) < len(labels) {
+		return names
+	}
+	return labels
+}
+
+func statTrace(name string) (isPipe bool, err error) {
+	if name == "-" {
+		return true, nil
+	}
+	info, err := os.Stat(name)
+	switch {
+	case errors.Is(err, fs.ErrNotExist) && strings.HasPrefix(name, "-"):
+		return false, fmt.Errorf("%s comes after a file name; put options before the files", name)
+	case errors.Is(err, fs.ErrNotExist):
+		return false, fmt.Errorf("file %s does not exist", name)
+	case err != nil:
+		return false, err
+	case info.IsDir():
+		return false, fmt.Errorf("%s is a directory; specify the trace file inside it", name)
+	case slices.Contains([]string{".gz", ".zip", ".xz", ".zst", ".tgz"}, filepath.Ext(name)):
+		return false, fmt.Errorf("%s is compressed; extract it first", name)
+	}
+	return !info.Mode().IsRegular(), nil
+}
+
+func readTrace(name string, stdin io.Reader, other io.Writer) ([]byte, error) {
+	if name == "-" {
+		text, err := tracecheck.Read(stdin, other)
+		if err != nil {
+			return nil, fmt.Errorf("can't read standard input: %w", err)
+		}
+		return text, nil
+	}
+	file, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return tracecheck.Read(file, other)
+}
+
+func (in *traceInput) isPiped() bool {
+	return slices.ContainsFunc(in.streams, func(text []byte) bool { return text != nil })
+}
+
+// check also finishes copying the lines that are not trace data, unless they turn out to be server logs.
+func (in *traceInput) check(ctx context.Context) (*tracecheck.Report, error) {
+	var files []tracecheck.File
+	for i, text := range in.streams {
+		if text == nil {
+			var err error
+			if text, err = readTrace(in.names[i], nil, in.echoes[i]); err != nil {
+				return nil, err
+			}
+		}
+		files = append(files, tracecheck.File{Name: in.labels[i], Text: text})
+	}
+	report, err := tracecheck.CheckFiles(ctx, files)
+	if err != nil || report.Clusters == nil {
+		for _, echo := range in.echoes {
+			echo.Flush()
+		}
+	}
+	return report, err
+}
+
+// ServeHTTP serves the files as they are at the time of the request. Several files are sent as a form.
+func (in *traceInput) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if len(in.names) == 1 {
+		w.Header().Set("Content-Type", "text/plain")
+		if in.isPiped() {
+			http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(in.streams[0]))
+		} else {
+			http.ServeFile(w, r, in.names[0])
+		}
+		return
+	}
+	texts := slices.Clone(in.streams)
+	for i := range texts {
+		if texts[i] != nil {
+			continue
+		}
+		var err error
+		if texts[i], err = os.ReadFile(in.names[i]); err != nil {
+			http.NotFound(w, r)
+			return
+		}
+	}
+	form := multipart.NewWriter(w)
+	w.Header().Set("Content-Type", form.FormDataContentType())
+	for i, text := range texts {
+		label := in.labels[i]
+		if label == "" {
+			label = "-" // a part without a file name isn't a file
+		}
+		if part, err := form.CreateFormFile("file", label); err == nil {
+			_, _ = part.Write(text)
+		}
+	}
+	_ = form.Close()
+}

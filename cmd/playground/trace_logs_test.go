@@ -1,0 +1,85 @@
+package main
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"unicode/utf16"
+
+	"raftplayground/internal/tracecheck"
+)
+
+const sampleLogs = "../../static/src/trace/logs/testdata/"
+
+func TestTraceExplainsServerLogs(t *testing.T) {
+	t.Parallel()
+	files, _ := filepath.Glob(sampleLogs + "etcd-json/*.log")
+	got := playground(t, nil, append([]string{"trace", "-check"}, files...)...)
+	got.want(t, exitOK, "")
+	for _, want := range []string{
+		"infra2 → infra3, term 8\n    A disk sync on infra2 took 3 s",
+		"infra2: slow fdatasync took=3.016180948s",
+		"infra1 and infra3 voted for infra2.",
+		"What these logs can't show:",
+	} {
+		if !strings.Contains(got.stdout, want) {
+			t.Errorf("the report lacks %q:\n%s", want, got.stdout)
+		}
+	}
+	if !strings.HasPrefix(got.stdout, "etcd cluster") || strings.Contains(got.stdout, "ui.trace") {
+		t.Errorf("the report has something other than sentences:\n%s", got.stdout)
+	}
+	playground(t, nil, "trace", files[0], "-check").want(t, exitUnusable, "put options before the files")
+}
+
+func TestTraceReadsServerLogsFromAPipe(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile(sampleLogs + "vault-text/vault3.log")
+	if err != nil {
+		t.Fatal(err)
+	}
+	wide := []byte("\xff\xfe") // as PowerShell saves it
+	for _, unit := range utf16.Encode([]rune(strings.ReplaceAll(string(text), "\n", "\r\n"))) {
+		wide = append(wide, byte(unit), byte(unit>>8))
+	}
+	var stdout, stderr strings.Builder
+	code := checkTrace(t.Context(), []string{"-"}, true, strings.NewReader(string(wide)), &stdout, &stderr)
+	var report tracecheck.Report
+	if err := json.Unmarshal([]byte(stdout.String()), &report); err != nil || code != exitOK || stderr.Len() > 0 {
+		t.Fatal(err, code, stderr.String())
+	}
+	last := report.Clusters[0].Changes[2]
+	if *last.From != "vault3" || last.To != nil || last.Cause.Code != "quorumLost" || last.Evidence[0].Line == 0 {
+		t.Errorf("the last change is %+v", last)
+	}
+}
+
+func TestTraceOfSeveralFiles(t *testing.T) {
+	t.Parallel()
+	check := func(want int, texts ...string) string {
+		args := []string{"trace", "-check"}
+		for _, text := range texts {
+			name := filepath.Join(t.TempDir(), "out.log")
+			if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			args = append(args, name)
+		}
+		got := playground(t, nil, args...)
+		got.want(t, want, "")
+		return got.stdout
+	}
+	const other = "2026-01-01T10:00:00.000Z [INFO]  app: listening\n"
+	got := check(exitFailed, other+`{"t":1,"server":0,"role":"leader","term":1}`, `{"t":2,"server":1,"role":"leader","term":1}`)
+	if !strings.HasPrefix(got, other) {
+		t.Errorf("other output didn't pass through:\n%s", got)
+	}
+	if got := check(exitUnusable, other); !strings.HasPrefix(got, other) {
+		t.Errorf("other output didn't pass through:\n%s", got)
+	}
+	if got := check(exitFailed, "a1 became leader at term 4", "b2 became leader at term 4"); !strings.Contains(got, "a1 and b2 both") {
+		t.Error(got)
+	}
+}

@@ -1,0 +1,236 @@
+package tracecheck
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+)
+
+// sniffLength is how much of a file decides whether it is in our own trace format. The page uses the same amount.
+const sniffLength = 64 << 10
+
+// File is an input of CheckFiles.
+type File struct {
+	// Name is empty for standard input.
+	Name string
+	Text []byte
+}
+
+// CheckFiles explains the leader changes in the logs of etcd, Consul and similar servers. Any other files are checked as
+// one trace.
+func CheckFiles(ctx context.Context, files []File) (*Report, error) {
+	report, err := checkLogs(ctx, files)
+	if report != nil || err != nil {
+		return report, err
+	}
+	var text []byte
+	for _, file := range files {
+		if len(text) > 0 && !bytes.HasSuffix(text, []byte("\n")) {
+			text = append(text, '\n')
+		}
+		text = append(text, file.Text...)
+	}
+	return Check(ctx, text)
+}
+
+// checkLogs returns nil if the files aren't server logs.
+func checkLogs(ctx context.Context, files []File) (*Report, error) {
+	script, err := load("logs-check.js")
+	if err != nil {
+		return nil, err
+	}
+	defer script.close()
+	for _, file := range files {
+		isTrace, err := script.call(ctx, "isOwnTrace", validText(file.Text[:min(len(file.Text), sniffLength)]))
+		if isTrace == true || err != nil {
+			return nil, err
+		}
+	}
+	for _, file := range files {
+		if _, err := script.call(ctx, "open", file.Name); err != nil {
+			return nil, err
+		}
+		if err := script.add(ctx, file.Text); err != nil {
+			return nil, err
+		}
+	}
+	encoded, err := script.call(ctx, "finish")
+	if err != nil {
+		return nil, err
+	}
+	var raw *account
+	if err := json.Unmarshal(fmt.Append(nil, encoded), &raw); err != nil {
+		return nil, fmt.Errorf("the report on the logs is invalid: %w", err)
+	}
+	if raw == nil {
+		return nil, nil
+	}
+	return raw.describe(), nil
+}
+
+// Cluster is what server logs show about one cluster. Its JSON form is documented in docs/guides/server-logs.md.
+type Cluster struct {
+	System  string         `json:"system"`
+	ID      *string        `json:"id"`
+	Servers []Server       `json:"servers"`
+	Changes []LeaderChange `json:"changes"`
+	Rivals  []Rivals       `json:"rivals"`
+	Limits  []Statement    `json:"limits"`
+}
+
+// Server is a server that the logs name, with its last known state.
+type Server struct {
+	ID     string `json:"id"`
+	Name   string `json:"name"`
+	HasLog bool   `json:"hasLog"`
+	State  string `json:"state"`
+	Term   *int64 `json:"term"`
+}
+
+// LeaderChange is one change of leader. What the logs don't show is nil.
+type LeaderChange struct {
+	From *string `json:"from"`
+	To   *string `json:"to"`
+	Term *int64  `json:"term"`
+	Time string  `json:"time"`
+	// Reported is true if Time is when another server named the new leader, rather than when it won.
+	Reported bool        `json:"reported"`
+	Title    Statement   `json:"title"`
+	Cause    Statement   `json:"cause"`
+	Advice   string      `json:"advice,omitempty"`
+	Notes    []Statement `json:"notes"`
+	Evidence []LogLine   `json:"evidence"`
+}
+
+// Rivals are two servers that each logged winning the same term.
+type Rivals struct {
+	Term     int64     `json:"term"`
+	Evidence []LogLine `json:"evidence"`
+}
+
+// Statement is a sentence, with its code and values for programs.
+type Statement struct {
+	Code    string         `json:"code"`
+	Message string         `json:"message"`
+	Fields  map[string]any `json:"fields"`
+}
+
+// LogLine is a line of a server's log.
+type LogLine struct {
+	File   string `json:"file"`
+	Line   int    `json:"line"`
+	Server string `json:"server"`
+	Time   string `json:"time"`
+	Text   string `json:"text"`
+}
+
+// account is Account in static/src/trace/logs/account.ts.
+type account struct {
+	Outcome  string
+	Headline Statement
+	Clusters []Cluster
+}
+
+const logKeys = "ui.trace.logs."
+
+func (s *Statement) describe(group string) {
+	s.Message = sentence(logKeys+group+"."+s.Code, s.Fields)
+}
+
+func (a *account) describe() *Report {
+	a.Headline.describe("headline")
+	for _, cluster := range a.Clusters {
+		for i := range cluster.Limits {
+			cluster.Limits[i].describe("limit")
+		}
+		for i := range cluster.Changes {
+			change := &cluster.Changes[i]
+			change.Title.describe("title")
+			change.Cause.describe("cause")
+			key := logKeys + "advice." + change.Cause.Code
+			if advice := sentence(key, change.Cause.Fields); advice != key {
+				change.Advice = advice
+			}
+			for j := range change.Notes {
+				change.Notes[j].describe("note")
+			}
+		}
+	}
+	return &Report{
+		Version: 1, Outcome: a.Outcome, ExitCode: exitCodes[a.Outcome], Headline: a.Headline.Message,
+		Tests: []Test{}, Clusters: a.Clusters,
+	}
+}
+
+func (c Cluster) writeText(b *strings.Builder) {
+	fmt.Fprint(b, sentence(logKeys+"cluster", map[string]any{"system": c.System}))
+	if c.ID != nil {
+		fmt.Fprint(b, " ", *c.ID)
+	}
+	fmt.Fprintln(b)
+	for _, server := range c.Servers {
+		fmt.Fprintf(b, "    %s\n", server)
+	}
+	advised := map[string]bool{}
+	for _, change := range c.Changes {
+		fmt.Fprintf(b, "\n%s\n    %s\n", change.heading(), change.Cause.Message)
+		if change.Advice != "" && !advised[change.Advice] {
+			advised[change.Advice] = true
+			fmt.Fprintf(b, "    %s\n", change.Advice)
+		}
+		for _, note := range change.Notes {
+			fmt.Fprintf(b, "    %s\n", note.Message)
+		}
+		writeEvidence(b, change.Evidence)
+	}
+	for _, rivals := range c.Rivals {
+		fmt.Fprintf(b, "\nTwo leaders in term %d\n", rivals.Term)
+		writeEvidence(b, rivals.Evidence)
+	}
+	fmt.Fprintf(b, "\n%s:\n", sentence(logKeys+"limits", nil))
+	for _, limit := range c.Limits {
+		fmt.Fprintf(b, "    %s\n", limit.Message)
+	}
+	fmt.Fprintln(b)
+}
+
+func (s Server) String() string {
+	text, state := s.Name, strings.Replace(s.State, "preC", "pre-c", 1)
+	if s.ID != s.Name {
+		text += " (" + s.ID + ")"
+	}
+	if !s.HasLog {
+		text += ", no log"
+	}
+	if s.Term != nil {
+		state += fmt.Sprintf(", term %d", *s.Term)
+	}
+	return text + ". " + sentence(logKeys+"last", map[string]any{"state": state})
+}
+
+func (c LeaderChange) heading() string {
+	text := c.Title.Message
+	if c.Term != nil {
+		text += fmt.Sprintf(", term %d", *c.Term)
+	}
+	switch {
+	case c.Time == "":
+		return text
+	case c.Reported:
+		return sentence(logKeys+"by", map[string]any{"time": c.Time}) + "  " + text
+	}
+	return c.Time + "  " + text
+}
+
+func writeEvidence(b *strings.Builder, lines []LogLine) {
+	for _, line := range lines {
+		where := fmt.Sprintf("%s:%d", line.File, line.Line)
+		if line.File == "" {
+			where = fmt.Sprintf("line %d", line.Line)
+		}
+		_, timeOfDay, _ := strings.Cut(line.Time, " ")
+		fmt.Fprintf(b, "    | %s  %s: %s\n", where, strings.TrimSpace(timeOfDay+" "+line.Server), line.Text)
+	}
+}

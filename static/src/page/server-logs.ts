@@ -1,0 +1,90 @@
+// Sends files that aren't in our own trace format to the log importer, which is loaded on demand.
+
+import { Encoding } from "../trace/encoding";
+import type { Account } from "../trace/logs/account";
+import { isOwnTrace, sniffLength } from "../trace/logs/sniff";
+import type { Summary } from "../trace/summary";
+import type { Actions, LogReport } from "../views/server-logs/report";
+import type { Messages } from "../words/i18n";
+
+/** The exports of src/server-logs.ts. */
+type Module = {
+  readonly LogReport: typeof LogReport;
+  readonly readLogs: (worker: string, files: readonly File[]) => Promise<Account | undefined>;
+};
+
+export class ServerLogs {
+  readonly #host = document.querySelector("#server-logs") as HTMLElement;
+  readonly #messages: Messages;
+  readonly #actions: Actions;
+  #report: LogReport | undefined;
+  #files: readonly File[] = [];
+  /** What the open files show, if they are server logs. */
+  account: Account | undefined;
+
+  constructor(messages: Messages, actions: Actions) {
+    this.#messages = messages;
+    this.#actions = actions;
+  }
+
+  /** open shows the report on server logs. For other files, it returns the text to read as a trace. */
+  async open(files: readonly File[]): Promise<Blob | undefined> {
+    this.#files = files;
+    const heads = await Promise.all(files.map((file) => textOf(file.slice(0, sniffLength))));
+    const account = heads.some(isOwnTrace) ? undefined : await this.#read(files);
+    const trace = account === undefined ? await joined(files) : undefined;
+    if (files !== this.#files) return undefined; // other files were opened meanwhile
+    this.account = account;
+    if (account === undefined) return trace;
+    this.#report?.show(account, namesOf(files));
+    this.show();
+    return undefined;
+  }
+
+  show(): void {
+    document.documentElement.dataset["trace"] = "logs";
+    this.#host.querySelector("h1")?.focus();
+  }
+
+  /** replayed gives a replay the verdict of its logs. The trace checker would take what they omit for mistakes. */
+  replayed(summary: Summary): Summary {
+    if (this.account === undefined) return summary;
+    const { outcome, headline } = this.account;
+    const fields = headline.fields as Readonly<Record<string, number>>;
+    const entries = summary.verdict.entries.map((entry) => ({ ...entry, check: "unchecked" as const }));
+    const verdict = { outcome, headline: { key: `ui.trace.logs.headline.${headline.code}`, fields }, entries };
+    return { ...summary, verdict, found: [], untold: [] };
+  }
+
+  async #read(files: readonly File[]): Promise<Account | undefined> {
+    const { script = "", worker = "", styles = "" } = this.#host.dataset;
+    if (document.getElementById("server-logs-styles") === null) {
+      const link = { id: "server-logs-styles", rel: "stylesheet", href: styles };
+      document.head.append(Object.assign(document.createElement("link"), link));
+    }
+    const module = (await import(script)) as Module;
+    this.#report ??= new module.LogReport(this.#host, this.#messages, this.#actions);
+    return module.readLogs(worker, files);
+  }
+}
+
+export function namesOf(files: readonly File[]): string {
+  return files.map(({ name }) => name).join(", ");
+}
+
+async function textOf(blob: Blob): Promise<string> {
+  return new Encoding().text(new Uint8Array(await blob.arrayBuffer()), true);
+}
+
+/** joined makes one trace of several files, each of which has its own encoding. */
+async function joined(files: readonly File[]): Promise<Blob | undefined> {
+  if (files.length === 1) return files[0];
+  const texts = await Promise.all(files.map(textOf));
+  return new Blob(texts.map((text) => (text === "" || text.endsWith("\n") ? text : `${text}\n`)));
+}
+
+/** filesIn reads the response of `playground trace`: one file, or several as a form. */
+export async function filesIn(response: Response, name: string): Promise<readonly File[]> {
+  const isForm = response.headers.get("Content-Type")?.startsWith("multipart/") === true;
+  return isForm ? ((await response.formData()).getAll("file") as File[]) : [new File([await response.blob()], name)];
+}

@@ -1,0 +1,121 @@
+// What the logs show, as the page and internal/tracecheck/logs.go read it. Keep the two in step.
+
+import type { LoggedRole } from "./fact";
+
+/** Phrase is a sentence of the catalog: the end of its key, and its values. */
+export type Phrase<Code extends string> = {
+  readonly code: Code;
+  readonly fields: Readonly<Record<string, string | number | readonly string[]>>;
+};
+
+export type Cause =
+  | "startup"
+  | "alreadyLeader"
+  | "rebuilt"
+  | "transfer"
+  | "likelyTransfer"
+  | "shutdownTransfer"
+  | "shutdown"
+  | "crash"
+  | "restart"
+  | "removed"
+  | "diskError"
+  | "slowDisk"
+  | "stalled"
+  | "quorumLost"
+  | "higherTerm"
+  | "unaware"
+  | "silent"
+  | "timeout"
+  | "noLeader"
+  | "campaign"
+  | "unknown";
+
+export type Note =
+  | "byClocks"
+  | "missingLog"
+  | "nextKnown"
+  | "rounds"
+  | "skippedTerms"
+  | "staleLog"
+  | "voters"
+  | "warnings"
+  | "lastHeard";
+
+export type Limit =
+  | "electionsOnly"
+  | "noLineForKill"
+  | "clocks"
+  | "shifted"
+  | "drift"
+  | "wholeSeconds"
+  | "noTimes"
+  | "missingServers"
+  | "anonymous"
+  | "unassigned"
+  | "followerTerms"
+  | "stateTrace";
+
+export type Line = {
+  readonly file: string;
+  readonly line: number;
+  readonly server: string;
+  /** The time on the server's own clock, or "". */
+  readonly time: string;
+  /** The time on the cluster's common clock, in milliseconds. */
+  readonly at: number;
+  readonly text: string;
+};
+
+export type Change = {
+  /** Null if unknown. `to` is also null if the logs show no later leader. */
+  readonly from: string | null;
+  readonly to: string | null;
+  readonly term: number | null;
+  readonly time: string;
+  /** Whether `time` is when another server named the new leader, rather than when it won. */
+  readonly reported: boolean;
+  readonly at: number;
+  readonly title: Phrase<"replaced" | "reelected" | "first" | "lost" | "none">;
+  readonly cause: Phrase<Cause>;
+  readonly notes: readonly Phrase<Note>[];
+  readonly evidence: readonly Line[];
+};
+
+/** Span is a server's state from `at` until its next span. */
+export type Span = {
+  readonly at: number;
+  readonly state: LoggedRole | "stopped" | "unknown";
+  readonly term: number | undefined;
+};
+
+export type ServerAccount = {
+  readonly id: string;
+  readonly name: string;
+  readonly hasLog: boolean;
+  /** Its last known state. */
+  readonly state: Span["state"];
+  readonly term: number | null;
+  /** For the page only. */
+  readonly spans: readonly Span[];
+};
+
+export type ClusterAccount = {
+  readonly system: string;
+  readonly id: string | null;
+  readonly servers: readonly ServerAccount[];
+  readonly changes: readonly Change[];
+  /** Two servers that each logged winning the same term. */
+  readonly rivals: readonly { readonly term: number; readonly evidence: readonly Line[] }[];
+  readonly limits: readonly Phrase<Limit>[];
+  /** For the page only: Raft's lines and all warnings, in order. */
+  readonly lines: readonly Line[];
+};
+
+export type Account = {
+  readonly outcome: "clean" | "failed" | "unchecked";
+  readonly headline: Phrase<"changes" | "noChanges" | "noLeader" | "twoLeaders">;
+  readonly clusters: readonly ClusterAccount[];
+  /** The same run in our own trace format, if the input has messages to replay. */
+  readonly replay: string | undefined;
+};

@@ -1,0 +1,156 @@
+// Groups the lines of all files into servers, and the servers into clusters.
+
+import type { Entry, Family, Server } from "./fact";
+import { productOf } from "./hashicorp";
+import { Names } from "./names";
+import type { Log } from "./owners";
+import { logsOf, setTimes } from "./owners";
+
+export type Cluster = {
+  readonly family: Family;
+  /** The program, such as "etcd" or "Vault". */
+  readonly system: string;
+  readonly id: string | undefined;
+  readonly servers: readonly Server[];
+};
+
+export type File = { readonly name: string; readonly entries: readonly Entry[] };
+
+const systems: Readonly<Record<Family, string>> = {
+  etcd: "etcd",
+  hashicorp: "hashicorp/raft",
+  tla: "etcd-io/raft",
+  ccf: "CCF",
+};
+
+/** A log needs one of these to count. Other phrases, such as "took too long", appear in all kinds of output. */
+const telling = new Set(["role", "leader", "lostLeader", "timeout", "won", "quorumLost", "higherTerm", "vote"]);
+
+export function clustersOf(files: readonly File[]): Cluster[] {
+  const all = files.flatMap(({ entries }) => entries);
+  if (!all.some(({ fact }) => telling.has(fact?.kind ?? ""))) return [];
+  const names = new Names(all);
+  const reference = (all.find(({ stamp }) => stamp?.yearless === false) ?? all.find(({ stamp }) => stamp))?.stamp?.time;
+  const groups = new Map<string, { family: Family; logs: Log[] }>();
+  for (const log of files.flatMap(({ name, entries }) => logsOf(entries, name, names))) {
+    const sample = log.entries.find(({ fact }) => fact?.self !== undefined || telling.has(fact?.kind ?? ""));
+    const family = (sample ?? log.entries.find(isWarning))?.family;
+    if (family === undefined) continue;
+    setTimes(log, reference);
+    const system = (family === "hashicorp" && sample && productOf(sample.parsed)) || systems[family];
+    const group = groups.get(system) ?? { family, logs: [] };
+    groups.set(system, group);
+    group.logs.push(log);
+  }
+  return [...groups].flatMap(([system, { family, logs }]) =>
+    split(serversOf(logs, names, family))
+      .map(withUniqueNames)
+      .map((servers) => ({ family, system, id: clusterIdOf(servers), servers })),
+  );
+}
+
+const isWarning = ({ fact }: Entry): boolean => /^(?:slowDisk|lateHeartbeat|unreachable)$/.test(fact?.kind ?? "");
+
+function serversOf(logs: readonly Log[], names: Names, family: Family): Server[] {
+  const servers = new Map<string, Server>();
+  const serverOf = (id: string, anonymous = false): Server => {
+    const server = servers.get(id) ?? { id, name: names.nameOf(id) ?? id, anonymous, entries: [] };
+    servers.set(id, server);
+    return server;
+  };
+  const peersOf = ({ entries }: Log): string[] =>
+    entries.flatMap(({ fact }) => (fact?.peer && fact.kind !== "leader" ? [names.idOf(fact.peer)] : []));
+  const unclaimed = new Set(logs.flatMap(peersOf));
+  for (const { id } of logs) unclaimed.delete(id ?? "");
+  /** A leader names every other server, so a former leader's log belongs to the one server that it never names. */
+  const deduce = (log: Log): string | undefined => {
+    if (!log.entries.some(({ fact }) => fact?.role === "leader")) return undefined;
+    const named = new Set(peersOf(log));
+    const others = [...unclaimed].filter((id) => !named.has(id));
+    return others.length === 1 && named.size >= 2 ? others[0] : undefined;
+  };
+
+  const logsBy = new Map<Server, Log[]>();
+  for (const log of logs) {
+    const id = log.id ?? deduce(log);
+    const server = serverOf(id ?? log.label, id === undefined);
+    logsBy.set(server, [...(logsBy.get(server) ?? []), log]);
+  }
+  for (const [server, own] of logsBy) {
+    server.entries = merged(own);
+    for (const entry of server.entries) {
+      const { fact } = entry;
+      entry.server = server;
+      if (entry.family !== family && entry.family !== undefined) entry.fact = undefined;
+      if (entry.fact === undefined || fact === undefined) continue;
+      if (fact.name !== undefined && fact.name !== "default") server.name = fact.name;
+      if (fact.peer) entry.peer = serverOf(names.idOf(fact.peer));
+      if (fact.kind === "start") for (const { id } of fact.members ?? []) if (id) serverOf(names.idOf(id));
+    }
+    const sources = new Set(server.entries.map(({ parsed }) => parsed.source));
+    const [source] = sources;
+    if (server.name === server.id && family === "etcd" && sources.size === 1 && source) server.name = source;
+  }
+  return [...servers.values()];
+}
+
+/** merged joins the parts of one server's log, which may be out of order or overlap. */
+function merged(logs: readonly Log[]): Entry[] {
+  const seen = new Set<string>();
+  const keyOf = ({ stamp, parsed }: Entry): string => `${stamp?.time} ${parsed.message}`;
+  const entries = logs.flatMap(({ entries: part }, i) => {
+    const fresh = i === 0 ? part : part.filter((entry) => !seen.has(keyOf(entry)));
+    if (i < logs.length - 1) for (const entry of part) seen.add(keyOf(entry));
+    return fresh;
+  });
+  const isSorted = entries.every(({ time }, i) => time >= (entries[i - 1]?.time ?? time));
+  return isSorted ? entries : entries.sort((a, b) => a.time - b.time);
+}
+
+function withUniqueNames(servers: Server[]): Server[] {
+  const counts = new Map<string, number>();
+  for (const { name } of servers) counts.set(name, (counts.get(name) ?? 0) + 1);
+  for (const server of servers) if ((counts.get(server.name) ?? 0) > 1) server.name = server.id;
+  const missing = ({ entries }: Server): number => Number(entries.length === 0);
+  return servers.sort((a, b) => missing(a) - missing(b) || a.name.length - b.name.length || (a.name < b.name ? -1 : 1));
+}
+
+function clusterIdOf(servers: readonly Server[]): string | undefined {
+  for (const { entries } of servers) {
+    const id = entries.find(({ fact }) => fact?.cluster !== undefined)?.fact?.cluster;
+    if (id !== undefined) return id;
+  }
+  return undefined;
+}
+
+/** split separates servers that belong to different clusters. An excerpt too short to tell joins the first cluster. */
+function split(servers: readonly Server[]): Server[][] {
+  const parents = new Map<unknown, unknown>();
+  const rootOf = (item: unknown): unknown => {
+    let root = item;
+    while (parents.has(root)) root = parents.get(root);
+    return root;
+  };
+  const join = (a: unknown, b: unknown): void => {
+    if (rootOf(a) !== rootOf(b)) parents.set(rootOf(b), rootOf(a));
+  };
+  const byId = new Map(servers.map((server) => [server.id, server]));
+  const established = new Set<Server>();
+  for (const server of servers) {
+    for (const { fact, peer } of server.entries) {
+      if (fact === undefined) continue;
+      if (peer !== undefined) join(server, peer);
+      if (fact.cluster !== undefined) join(server, fact.cluster);
+      if (fact.kind === "start") for (const { id = "" } of fact.members ?? []) join(server, byId.get(id) ?? server);
+      if (fact.cluster !== undefined || (fact.complete && fact.members?.length)) established.add(server);
+    }
+  }
+  const groups = new Map<unknown, Server[]>();
+  for (const server of servers) groups.set(rootOf(server), [...(groups.get(rootOf(server)) ?? []), server]);
+  const isCluster = (group: readonly Server[]): boolean =>
+    group.some(({ entries }) => entries.length > 0) &&
+    (group.length >= 3 || group.some((server) => established.has(server)));
+  const clusters = [...groups.values()].filter(isCluster);
+  const others = new Set(clusters.slice(1).flat());
+  return [servers.filter((server) => !others.has(server)), ...clusters.slice(1)];
+}

@@ -1,0 +1,171 @@
+// Splits a log line into its message and what loggers, journald, Docker and kubectl put around it.
+
+import type { Row } from "../row";
+import type { Stamp } from "./time";
+import { datePattern, dateStamp, stampOf, syslogDatePattern, syslogStamp } from "./time";
+
+export type Parsed = {
+  message: string;
+  /** The whole record, if the line is JSON. */
+  fields: Row | undefined;
+  /** Lowercase, or "" if the line has none. */
+  level: string;
+  /** The program's own timestamp, and the one that journald or a container runtime added. */
+  inner: Stamp | undefined;
+  outer: Stamp | undefined;
+  /** The host, container or pod that the line's prefix names. */
+  source: string;
+  /** The program and process ID that syslog names. */
+  program: string;
+  pid: string;
+};
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: terminal color codes start with ESC
+const colorCodes = /(?:\x1b|#033)\[[\d;]*[A-Za-z]/g;
+const syslogSource = /^ (\S+) ([\w./@-]+)(?:\[(\d+)\])?: /;
+/** The level in the text forms of etcd up to 3.4, hclog, Go's log package as etcd-io/raft uses it, and zap. */
+const levelMarker = /^\s*(?:([CEWNID]) \| |\[([A-Z]{3,5})\] +|([A-Z]{4,5}): |([a-zA-Z]{4,5})\t)/;
+const levels: Readonly<Record<string, string>> = {
+  c: "fatal",
+  e: "error",
+  err: "error",
+  w: "warn",
+  n: "info",
+  i: "info",
+  d: "debug",
+};
+
+/** Prefixes are short. Looking no further keeps a date inside a message from being taken for the line's own. */
+const maxPrefix = 160;
+
+/** parseLine returns undefined for a blank line, and for JSON that was cut off. */
+export function parseLine(line: string): Parsed | undefined {
+  const parsed: Parsed = {
+    message: "",
+    fields: undefined,
+    level: "",
+    inner: undefined,
+    outer: undefined,
+    source: "",
+    program: "",
+    pid: "",
+  };
+  return unwrap(line, parsed) ? parsed : undefined;
+}
+
+function unwrap(line: string, parsed: Parsed): boolean {
+  const text = (line.includes("\x1b") || line.includes("#033") ? line.replace(colorCodes, "") : line).trim();
+  if (text === "") return false;
+  const brace = text.startsWith("{") ? 0 : text.indexOf('{"');
+  const record = brace < 0 || brace > maxPrefix ? undefined : recordOf(text.slice(brace, text.lastIndexOf("}") + 1));
+  const message = record?.["msg"] ?? record?.["@message"] ?? record?.["message"] ?? record?.["event"];
+  const wrapped = record?.["log"] ?? record?.["MESSAGE"];
+  if (record === undefined || (message === undefined && typeof wrapped !== "string")) {
+    if (record === undefined && /"(?:msg|@message|ts|@timestamp)":/.test(brace < 0 ? "" : text)) return false;
+    parsed.fields = record;
+    parsed.message = readPrefix(text, parsed);
+    return true;
+  }
+  if (brace > 0) {
+    const rest = readPrefix(text.slice(0, brace), parsed);
+    if (parsed.inner === undefined && parsed.outer === undefined) parsed.source ||= sourceOf(rest);
+  }
+  if (message === undefined) {
+    // Docker's json-file driver, or journalctl -o json.
+    parsed.outer = stampOf(record["time"] ?? record["__REALTIME_TIMESTAMP"]);
+    parsed.source ||= textOf(record["_HOSTNAME"]);
+    parsed.program = textOf(record["SYSLOG_IDENTIFIER"]);
+    parsed.pid = textOf(record["_PID"]);
+    return unwrap(textOf(wrapped), parsed);
+  }
+  parsed.outer ??= parsed.inner;
+  parsed.inner = stampOf(record["ts"] ?? record["@timestamp"] ?? record["time"] ?? record["timestamp"]);
+  parsed.message = textOf(message);
+  parsed.level = textOf(record["level"] ?? record["@level"]).toLowerCase();
+  parsed.fields = record;
+  return true;
+}
+
+/** readPrefix takes the source, timestamps and level from the start of a line, and returns the rest. */
+function readPrefix(text: string, parsed: Parsed): string {
+  let rest = text;
+  for (let stamps = 0; stamps < 3; stamps++) {
+    const colon = rest.indexOf(":");
+    if (colon < 0) break;
+    const head = rest.slice(0, stamps === 0 ? maxPrefix : 48);
+    const date = datePattern.exec(head);
+    const syslog = stamps > 0 || (date !== null && date.index < 16) ? null : syslogDatePattern.exec(head);
+    const match = syslog !== null && (date === null || syslog.index < date.index) ? syslog : date;
+    if (match === null) break;
+    const before = rest.slice(0, match.index);
+    if (stamps > 0 && !/^\s*(?:std(?:out|err) [FP] )?\s*(?:raft ?)?$/.test(before)) break;
+    if (before !== "" && stamps === 0) parsed.source ||= sourceOf(before);
+    rest = rest.slice(match.index + match[0].length);
+    parsed.outer ??= parsed.inner;
+    parsed.inner = match === syslog ? syslogStamp(match) : dateStamp(match);
+    const marker = levelMarker.exec(rest);
+    if (marker !== null) return withLevel(rest, marker, parsed);
+    const source = syslogSource.exec(rest);
+    if (source === null) continue;
+    [parsed.outer, parsed.inner] = [parsed.inner, undefined];
+    [parsed.source, parsed.program, parsed.pid] = [source[1] ?? "", source[2] ?? "", source[3] ?? ""];
+    rest = rest.slice(source[0].length);
+  }
+  if (rest === text) {
+    const label = /^(?:\[pod\/\S+\]|[\w.-]+ +\|) /.exec(text)?.[0] ?? "";
+    parsed.source ||= sourceOf(label);
+    rest = text.slice(label.length);
+  }
+  const marker = levelMarker.exec(rest);
+  return marker === null ? rest.trim() : withLevel(rest, marker, parsed);
+}
+
+function withLevel(text: string, marker: RegExpExecArray, parsed: Parsed): string {
+  const level = (marker[1] ?? marker[2] ?? marker[3] ?? marker[4] ?? "").toLowerCase();
+  parsed.level = levels[level] ?? level;
+  return text.slice(marker[0].length);
+}
+
+/** sourceOf finds the name in a prefix such as "etcd-1  | ", "[pod/etcd-0/etcd] " or grep's "a.log:12:". */
+function sourceOf(prefix: string): string {
+  if (prefix === "" || prefix === "raft") return "";
+  const name = /\[pod\/([^/\]]+)/.exec(prefix) ?? /([A-Za-z][\w./-]*)/.exec(prefix.replace(/raft ?$/, ""));
+  return name?.[1] ?? "";
+}
+
+function recordOf(text: string): Row | undefined {
+  try {
+    return JSON.parse(text) as Row; // the text starts with a brace
+  } catch {
+    return undefined;
+  }
+}
+
+export function textOf(value: unknown): string {
+  return typeof value === "string" ? value : "";
+}
+
+/** fieldOf returns a field of a structured line, whether that is JSON or hclog's key=value text. */
+export function fieldOf({ fields, message }: Parsed, name: string): string | undefined {
+  const value = fields?.[name];
+  if (typeof value === "string") return value === "" ? undefined : value;
+  if (value !== undefined) return JSON.stringify(value);
+  const start = message.indexOf(` ${name}=`);
+  if (start < 0) return undefined;
+  const match = /^(?:"((?:[^"\\]|\\.)*)"|(\S+))/.exec(message.slice(start + name.length + 2));
+  return (match?.[1] ?? match?.[2]) || undefined;
+}
+
+const envelope = new Set(["level", "ts", "caller", "msg", "logger", "@level", "@message", "@module", "@timestamp"]);
+
+/** displayText is a line without its envelope, with JSON fields as key=value. */
+export function displayText({ message, fields }: Pick<Parsed, "message" | "fields">): string {
+  const isRecord = fields !== undefined && !message.includes('{"');
+  const pairs = Object.entries(isRecord ? fields : {}).filter(
+    ([name, value]) => !envelope.has(name) || (name === "msg" && typeof value !== "string"),
+  );
+  const rest = pairs.map(([name, value]) => `${name}=${typeof value === "string" ? value : JSON.stringify(value)}`);
+  const text = [message, ...rest].join(" ").trim();
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: these must not reach a terminal
+  return (text.length > 240 ? `${text.slice(0, 239)}…` : text).replace(/[\x00-\x1f\x7f-\x9f]+/g, " ");
+}

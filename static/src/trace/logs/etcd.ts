@@ -1,0 +1,181 @@
+// The lines of etcd and its Raft library. The library's are the same in the JSON and text formats.
+
+import type { Parsed } from "./entry";
+import { fieldOf } from "./entry";
+import type { Fact, Kind, LoggedRole, Rule } from "./fact";
+import { termOf } from "./fact";
+import { durationOf } from "./time";
+
+const id = "\\b([0-9a-f]{1,16})\\b";
+/** A pager marks a line that it cut off with ">", and the rest of the number may be missing. */
+const count = "(\\d+)(?![\\d>])";
+const position = "\\[logterm: (\\d+), index: (\\d+)[^\\]]*\\]";
+
+/** rule matches a pattern in which ID, N and POSITION stand for a member ID, a number and a log position. */
+function rule(phrase: string, pattern: string, read: (groups: readonly string[]) => Fact | undefined): Rule {
+  const regex = new RegExp(
+    pattern
+      .replace(/\bID\b/g, id)
+      .replace(/\bN\b/g, count)
+      .replace(/POSITION/g, position),
+  );
+  return [
+    phrase,
+    ({ message }) => {
+      const match = regex.exec(message);
+      return match === null ? undefined : read(match.slice(1));
+    },
+  ];
+}
+
+const roles: Readonly<Record<string, LoggedRole>> = {
+  follower: "follower",
+  "pre-candidate": "preCandidate",
+  candidate: "candidate",
+  leader: "leader",
+};
+
+function viaOf(type = ""): "leader" | "vote" | "reply" {
+  if (type.endsWith("Resp")) return "reply";
+  return type.endsWith("Vote") ? "vote" : "leader";
+}
+
+const library: readonly Rule[] = [
+  rule(" became ", "ID became (follower|pre-candidate|candidate|leader) at term N", ([self, role = "", term]) => ({
+    kind: "role",
+    self,
+    role: roles[role] ?? "follower",
+    term: termOf(term),
+  })),
+  rule(" is starting a new election", "ID is starting", ([self]) => ({ kind: "timeout", self })),
+  rule("raft.node: ", "ID (?:elected leader|changed leader from \\w+ to) ID at term N", ([self, peer, term]) => ({
+    kind: "leader",
+    self,
+    peer,
+    term: termOf(term),
+  })),
+  rule("raft.node: ", "ID lost leader ID at", ([self, peer]) => ({ kind: "lostLeader", self, peer })),
+  rule(
+    " with higher term from ",
+    "ID \\[term: \\d+\\] received a (\\w+) message with higher term from ID \\[term: N\\]",
+    ([self, type, peer, term]) => ({ kind: "higherTerm", self, peer, term: termOf(term), via: viaOf(type) }),
+  ),
+  rule(" cast MsgVote ", "ID POSITION cast MsgVote for ID .* at term N", ([self, , , peer, term]) => ({
+    kind: "vote",
+    self,
+    peer,
+    term: termOf(term),
+  })),
+  rule(" received ", "ID received (?:MsgVoteResp|vote) from ID at term N", ([self, peer, term]) => ({
+    kind: "voteReceived",
+    self,
+    peer,
+    term: termOf(term),
+  })),
+  rule(
+    " rejected Msg",
+    "ID POSITION rejected \\w+ from ID POSITION",
+    ([self, term, index, peer, itsTerm, itsIndex]) => {
+      const behind = Number(term) - Number(itsTerm) || Number(index) - Number(itsIndex);
+      return { kind: behind > 0 ? "staleLog" : "context", self, peer };
+    },
+  ),
+  rule(" request to ", "ID POSITION sent \\w+ request to ID at", ([self, , , peer]) => ({
+    kind: "context",
+    self,
+    peer,
+  })),
+  rule("quorum is not active", "ID stepped down", ([self]) => ({ kind: "quorumLost", self })),
+  rule("starts to transfer", "ID \\[term \\d+\\] starts to transfer leadership to ID", ([self, peer]) => ({
+    kind: "transfer",
+    self,
+    peer,
+  })),
+  rule("received MsgTimeoutNow", "ID \\[term \\d+\\] received MsgTimeoutNow from ID and", ([self, peer]) => ({
+    kind: "timeoutNow",
+    self,
+    peer,
+  })),
+  rule("newRaft ", "newRaft ID \\[peers: \\[([0-9a-f,]*)\\], term: N,", ([self, peers = "", term]) => ({
+    kind: "start",
+    self,
+    term: termOf(term),
+    members: peers.split(",").flatMap((peer) => (peer === "" ? [] : [{ id: peer }])),
+  })),
+  rule("A tick missed", "ID .*A tick missed", ([self]) => ({ kind: "lateHeartbeat", self })),
+  rule("Msg", "ID (?:\\[(?:log)?term|\\[q|received Msg|has received|sends? Msg)", ([self]) => ({
+    kind: "context",
+    self,
+  })),
+];
+
+/** The server's own lines in the text format, which is the default up to etcd 3.4. */
+const text: readonly Rule[] = [
+  rule("etcd Version: ", "", () => ({ kind: "start" })),
+  rule("starting member ", "starting member ID in cluster ID", ([self, cluster]) => ({ kind: "start", self, cluster })),
+  rule("published {Name:", "Name:(\\S+) .* to cluster ID", ([name, cluster]) => ({ kind: "context", name, cluster })),
+  rule(" signal, shutting down", "", () => ({ kind: "shutdown" })),
+  rule("starts leadership transfer", "ID starts leadership transfer from ID to ID", ([self, from, peer]) => ({
+    kind: self === from ? "transfer" : "context",
+    self,
+    peer,
+  })),
+  rule(" became inactive", "(?:peer|with) ID became inactive", ([peer]) => ({ kind: "unreachable", peer })),
+  rule("sync duration of ", "sync duration of (\\S+),", ([took]) => ({ kind: "slowDisk", duration: durationOf(took) })),
+  rule("heartbeat on time (", "(?:timeout|exceeded) for ([\\w.µ]+)", ([late]) => ({
+    kind: "lateHeartbeat",
+    duration: durationOf(late),
+  })),
+  rule(" took too long ", "", () => ({ kind: "slowApply" })),
+  rule("the clock difference", "peer ID is too high \\[(\\S+)", ([peer, drift]) => ({
+    kind: "clockDrift",
+    peer,
+    duration: durationOf(drift),
+  })),
+  rule("removed member ", "removed member ID from cluster", ([peer]) => ({ kind: "removed", peer })),
+];
+
+function structured(phrase: string, kind: Kind, fields: { peer?: string; duration?: string } = {}): Rule {
+  const read = (line: Parsed): Fact | undefined => {
+    if (line.fields === undefined) return undefined;
+    const name = /Name:(\S+)/.exec(fieldOf(line, "local-member-attributes") ?? "")?.[1] ?? fieldOf(line, "name");
+    return {
+      kind,
+      self: fieldOf(line, "local-member-id"),
+      name,
+      cluster: fieldOf(line, "cluster-id"),
+      peer: fields.peer && fieldOf(line, fields.peer),
+      duration: fields.duration === undefined ? undefined : durationOf(fieldOf(line, fields.duration)),
+    };
+  };
+  return [phrase, read];
+}
+
+/** The server's own lines in the JSON format. */
+const json: readonly Rule[] = [
+  structured("starting an etcd server", "start"),
+  structured("starting local member", "start"),
+  structured("published local member", "context"),
+  structured("received signal; shutting down", "shutdown"),
+  structured("closing etcd server", "shutdown"),
+  structured("leadership transfer starting", "transfer", { peer: "transferee-member-id" }),
+  structured("peer became inactive", "unreachable", { peer: "peer-id" }),
+  structured("slow fdatasync", "slowDisk", { duration: "took" }),
+  structured("leader failed to send out heartbeat", "lateHeartbeat", { duration: "exceeded-duration" }),
+  structured("apply request took too long", "slowApply"),
+  structured("prober found high clock drift", "clockDrift", { peer: "remote-peer-id", duration: "clock-drift" }),
+  structured("failed to save Raft", "diskError"),
+  [
+    "removed member",
+    (line) => {
+      const peer = fieldOf(line, "removed-remote-peer-id");
+      return peer === undefined ? undefined : { kind: "removed", self: fieldOf(line, "local-member-id"), peer };
+    },
+  ],
+  [
+    "server error",
+    (line) => (fieldOf(line, "error")?.includes("permanently removed") ? { kind: "removed" } : undefined),
+  ],
+];
+
+export const etcdRules: readonly Rule[] = [...json, ...library, ...text];

@@ -1,0 +1,122 @@
+// What a log line says, in terms that all formats share.
+
+import type { Row } from "../row";
+import type { Parsed } from "./entry";
+import type { Stamp } from "./time";
+
+export type Family = "etcd" | "hashicorp" | "tla" | "ccf";
+
+export type LoggedRole = "follower" | "preCandidate" | "candidate" | "leader";
+
+export type Kind =
+  /** The process starts, is told to stop, or dies. */
+  | "start"
+  | "shutdown"
+  | "crash"
+  | "role"
+  /** The server's election timer ran out. `peer` is the leader that it last heard from. */
+  | "timeout"
+  /** hashicorp/raft counted enough votes. Its next line is the role. */
+  | "won"
+  /** The server learns that `peer` is the leader, or stops following `peer`. */
+  | "leader"
+  | "lostLeader"
+  /** A message from `peer` carries a higher term. */
+  | "higherTerm"
+  | "quorumLost"
+  /** The leader hands over to `peer`, and the chosen server is told to campaign. */
+  | "transfer"
+  | "timeoutNow"
+  /** The server votes for `peer`, or receives the vote of `peer`. */
+  | "vote"
+  | "voteReceived"
+  /** The server refuses to vote for `peer`, whose log is behind its own. */
+  | "staleLog"
+  | "unreachable"
+  | "slowDisk"
+  | "lateHeartbeat"
+  | "slowApply"
+  | "diskError"
+  | "clockDrift"
+  /** `peer` is removed from the cluster. Without a peer, the server itself is. */
+  | "removed"
+  /** The line only identifies servers, or is worth showing. */
+  | "context"
+  /** Routine work in a TLA+ trace. */
+  | "traffic";
+
+/** Member is what one line knows about a server. */
+export type Member = {
+  readonly id?: string | undefined;
+  readonly address?: string | undefined;
+  readonly name?: string;
+};
+
+export type Fact = {
+  readonly kind: Kind;
+  /** The ID or address of the server that printed the line, if the line says. */
+  readonly self?: string | undefined;
+  /** That server's name, and its cluster's ID. */
+  readonly name?: string | undefined;
+  readonly cluster?: string | undefined;
+  readonly peer?: string | undefined;
+  readonly term?: number | undefined;
+  readonly role?: LoggedRole;
+  /** Whether `term` was taken from an earlier line. */
+  readonly inferred?: boolean;
+  /** For `higherTerm`: whether the message came from a new leader, was a vote request, or was a reply. */
+  readonly via?: "leader" | "vote" | "reply";
+  readonly duration?: number | undefined;
+  readonly members?: readonly Member[];
+  /** Whether `members` is the whole configuration. */
+  readonly complete?: boolean;
+};
+
+/** Rule reads the lines whose message contains a phrase. */
+export type Rule = readonly [phrase: string, read: (line: Parsed) => Fact | undefined];
+
+/** StateEvent is a line of a TLA+ trace: a server's state, and what it is doing. */
+export type StateEvent = {
+  readonly family: "tla" | "ccf";
+  readonly name: string;
+  readonly id: string;
+  readonly role: LoggedRole;
+  readonly term: number;
+  readonly vote: string | undefined;
+  readonly commit: number | undefined;
+  readonly lastIndex: number | undefined;
+  /** The message that is sent or received. Messages from a server to itself are left out. */
+  readonly message: Row | undefined;
+};
+
+/** Entry is a line of a log. Later stages fill in who printed it and when. */
+export type Entry = {
+  readonly file: number;
+  readonly line: number;
+  readonly parsed: Parsed;
+  readonly family: Family | undefined;
+  readonly event: StateEvent | undefined;
+  fact: Fact | undefined;
+  /** The time on the server's own clock. */
+  stamp: Stamp | undefined;
+  /** The time on the cluster's common clock. */
+  time: number;
+  server: Server | undefined;
+  /** The server that `fact.peer` refers to. */
+  peer: Server | undefined;
+  /** The line's position among all lines of its cluster. */
+  index: number;
+};
+
+export type Server = {
+  readonly id: string;
+  name: string;
+  /** Whether `id` is only a label for a log that never says whose it is. */
+  readonly anonymous: boolean;
+  /** Its own lines, in order. Empty if its log is missing. */
+  entries: Entry[];
+};
+
+export function termOf(text: string | undefined): number | undefined {
+  return text !== undefined && /^\d{1,15}$/.test(text) ? Number(text) : undefined;
+}

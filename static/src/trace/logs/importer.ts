@@ -1,0 +1,171 @@
+// Reads the logs of etcd, hashicorp/raft and similar systems, and explains each leader change in them.
+
+import type { Account, Change, ClusterAccount, Limit, Line, Phrase } from "./account";
+import { explain, sceneOf } from "./causes";
+import { alignClocks, fillTerms, interleave } from "./clocks";
+import type { Cluster } from "./clusters";
+import { clustersOf } from "./clusters";
+import type { Election } from "./elections";
+import { electionsOf, rivalsOf } from "./elections";
+import { displayText } from "./entry";
+import type { Entry, Server, StateEvent } from "./fact";
+import { LogFile } from "./log-file";
+import { replayOf } from "./replay";
+import { spansOf } from "./spans";
+import { clockText, durationText } from "./time";
+
+export class Importer {
+  readonly #files: LogFile[] = [];
+  readonly #names: string[] = [];
+
+  /** open starts the next file. */
+  open(name: string): void {
+    this.#names.push(name);
+    this.#files.push(new LogFile(this.#files.length));
+  }
+
+  /** add reads more of the current file. The text may end in the middle of a line. */
+  add(text: string): void {
+    this.#files.at(-1)?.add(text);
+  }
+
+  /** finish returns undefined if the files aren't server logs. `withLines` adds what only the page shows. */
+  finish(withLines: boolean): Account | undefined {
+    const offsets = [0];
+    for (const file of this.#files) {
+      file.end();
+      offsets.push((offsets.at(-1) ?? 0) + file.lineCount);
+    }
+    if (this.#files.some(({ isOtherOutput }) => isOtherOutput)) return undefined;
+    const files = this.#files.map(({ entries }, i) => ({ name: this.#names[i] || "log", entries }));
+    const found = clustersOf(files);
+    if (found.length === 0) return undefined;
+    const all = files.flatMap(({ entries }) => entries);
+    const unassigned = all.filter(({ fact, family, server }) => family && fact?.kind !== "context" && !server).length;
+    const clusters = found.map((cluster, i) => this.#accountOf(cluster, i === 0 ? unassigned : 0, withLines));
+    return { ...verdictOf(clusters), clusters, replay: withLines ? replayOf(all, offsets) : undefined };
+  }
+
+  #accountOf(cluster: Cluster, unassigned: number, withLines: boolean): ClusterAccount {
+    const { servers } = cluster;
+    for (const server of servers) fillTerms(server);
+    const shifts = alignClocks(servers);
+    const entries = interleave(servers);
+    const elections = electionsOf(entries, servers);
+    const spans = spansOf(entries, servers, elections);
+    return {
+      system: cluster.system,
+      id: cluster.id ?? null,
+      servers: servers.map((server) => {
+        const own = spans.get(server) ?? [];
+        const { state = "unknown", term = null } = own.at(-1) ?? {};
+        const { id, name } = server;
+        return { id, name, hasLog: server.entries.length > 0, state, term, spans: withLines ? own : [] };
+      }),
+      changes: [...elections, undefined].flatMap((next, i) => this.#changeOf(entries, elections[i - 1], next) ?? []),
+      rivals: rivalsOf(elections).map((pair) => ({
+        term: pair[0].term ?? 0,
+        evidence: pair.map(({ entry }) => this.#lineOf(entry)),
+      })),
+      limits: limitsOf(cluster, entries, shifts, unassigned),
+      lines: withLines ? entries.filter(isShown).map((entry) => this.#lineOf(entry)) : [],
+    };
+  }
+
+  #changeOf(entries: readonly Entry[], previous?: Election, next?: Election): Change | undefined {
+    // The line that reports the loss of the first leader belongs to the next change.
+    if (previous === undefined && next?.earlier && next.term === undefined) return undefined;
+    const scene = sceneOf(entries, previous, next);
+    if (scene === undefined) return undefined;
+    const { cause, notes, evidence } = explain(scene);
+    const { time, at } = this.#lineOf(next?.entry ?? scene.start);
+    const [from, to] = [String(cause.fields["from"]) || null, next?.leader.name ?? null];
+    return {
+      from,
+      to,
+      term: next?.term ?? null,
+      time,
+      reported: next !== undefined && (next.earlier || next.entry.server !== next.leader),
+      at,
+      title: titleOf(from, to),
+      cause,
+      notes,
+      evidence: evidence.map((entry) => this.#lineOf(entry)),
+    };
+  }
+
+  #lineOf({ file, line, server, stamp, time, parsed, event }: Entry): Line {
+    return {
+      file: this.#names[file] ?? "",
+      line,
+      server: server?.name ?? "",
+      time: stamp === undefined ? "" : clockText(stamp),
+      at: time,
+      text: event === undefined ? displayText(parsed) : eventText(event),
+    };
+  }
+}
+
+function titleOf(from: string | null, to: string | null): Change["title"] {
+  if (to === null) return from === null ? { code: "none", fields: {} } : { code: "lost", fields: { from } };
+  if (from === null) return { code: "first", fields: { to } };
+  return { code: from === to ? "reelected" : "replaced", fields: { from, to } };
+}
+
+function eventText({ name, role, term, message }: StateEvent): string {
+  const about = message === undefined ? "" : ` ${message["type"]} from=${message["from"]} term=${message["term"]}`;
+  return displayText({ message: `${name}${about} (${role}, term ${term})`, fields: undefined });
+}
+
+function isShown({ fact, parsed: { level } }: Entry): boolean {
+  if (fact === undefined) return level === "warn" || level === "error";
+  return fact.kind !== "traffic";
+}
+
+function verdictOf(clusters: readonly ClusterAccount[]): Pick<Account, "outcome" | "headline"> {
+  const [rival] = clusters.flatMap(({ rivals }) => rivals);
+  if (rival !== undefined) {
+    const fields = { term: rival.term, servers: rival.evidence.map(({ server }) => server) };
+    return { outcome: "failed", headline: { code: "twoLeaders", fields } };
+  }
+  const changes = clusters.flatMap((cluster) => cluster.changes);
+  const n = changes.filter(({ to, cause }) => to !== null && cause.code !== "alreadyLeader").length;
+  if (n > 0) return { outcome: "clean", headline: { code: "changes", fields: { n } } };
+  const hasLeader = changes.some(({ to }) => to !== null);
+  return {
+    outcome: hasLeader ? "clean" : "unchecked",
+    headline: { code: hasLeader ? "noChanges" : "noLeader", fields: {} },
+  };
+}
+
+function limitsOf(
+  { family, servers }: Cluster,
+  entries: readonly Entry[],
+  shifts: ReadonlyMap<Server | undefined, number>,
+  unassigned: number,
+): Phrase<Limit>[] {
+  const limits: Phrase<Limit>[] = [];
+  const add = (code: Limit, fields: Phrase<Limit>["fields"] = {}): number => limits.push({ code, fields });
+  const namesOf = (matches: (server: Server) => boolean): string[] => servers.filter(matches).map(({ name }) => name);
+  const missing = namesOf(({ entries: own }) => own.length === 0);
+  const anonymous = namesOf((server) => server.anonymous);
+  if (missing.length > 0) add("missingServers", { servers: missing });
+  if (anonymous.length > 0) add("anonymous", { servers: anonymous });
+  if (unassigned > 0) add("unassigned", { n: unassigned });
+  add(family === "tla" || family === "ccf" ? "stateTrace" : "electionsOnly");
+  add("noLineForKill");
+  if (family === "hashicorp") add("followerTerms");
+  const roles = entries.filter(({ fact }) => fact?.kind === "role");
+  if (roles.some(({ stamp }) => stamp === undefined)) add("noTimes");
+  if (roles.some(({ stamp }) => stamp?.coarse)) add("wholeSeconds");
+  if (servers.length - missing.length > 1) add("clocks");
+  for (const [server, shift] of shifts) {
+    if (shift >= 100) add("shifted", { server: server?.name ?? "", duration: durationText(shift) });
+  }
+  const drift = entries.find(({ fact }) => fact?.kind === "clockDrift" && fact.duration !== undefined);
+  if (drift !== undefined) {
+    const [server = "", peer = ""] = [drift.server?.name, drift.peer?.name];
+    add("drift", { server, peer, duration: durationText(drift.fact?.duration ?? 0) });
+  }
+  return limits;
+}

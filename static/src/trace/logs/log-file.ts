@@ -1,0 +1,165 @@
+// Reads one file into entries, and gives each entry a time.
+
+import type { Parsed } from "./entry";
+import { parseLine, textOf } from "./entry";
+import type { Entry, Fact } from "./fact";
+import type { Reading } from "./rules";
+import { applyRules } from "./rules";
+import { StateFacts, stateEventOf } from "./state-trace";
+import type { Stamp } from "./time";
+import { nearestYear } from "./time";
+
+const systemdUnit = /^([\w@-]*(?:etcd|consul|nomad|vault|k3s)[\w@-]*)\.service: (.*)/;
+
+/** No logger prints lines this long, and patterns could take a long time on them. */
+const maxLineLength = 20_000;
+
+/** Time zones differ by multiples of this. */
+const quarterHour = 900_000;
+
+export class LogFile {
+  readonly entries: Entry[] = [];
+  /** Whether the file has trace lines or a failed test, which matter more than any log lines in it. */
+  isOtherOutput = false;
+  readonly #file: number;
+  readonly #states = new StateFacts();
+  #rest = "";
+  #line = 0;
+  /** A JSON record that jq has spread over several lines. */
+  #record: string[] | undefined;
+
+  constructor(file: number) {
+    this.#file = file;
+  }
+
+  get lineCount(): number {
+    return this.#line;
+  }
+
+  /** add reads more of the file. The text may end in the middle of a line. */
+  add(text: string): void {
+    const lines = (this.#rest + text).split("\n");
+    this.#rest = (lines.pop() ?? "").slice(0, maxLineLength);
+    for (const line of lines) this.#take(line);
+  }
+
+  end(): void {
+    const count = this.entries.length;
+    if (this.#rest !== "") this.#take(this.#rest);
+    if (this.entries.length > count) this.#dropCutEnd();
+    this.#dropCutStart();
+    this.#setStamps();
+  }
+
+  #take(text: string): void {
+    this.#line++;
+    if (text.length < 4 && text.trimEnd() === "{") this.#record = [];
+    if (this.#record === undefined) {
+      this.#read(text, this.#line);
+      return;
+    }
+    const record = this.#record;
+    record.push(text);
+    if (!text.startsWith("}") && record.length < 200) return;
+    this.#record = undefined;
+    const first = this.#line - record.length + 1;
+    if (text.startsWith("}")) this.#read(record.join(""), first);
+    else for (const [i, line] of record.entries()) this.#read(line, first + i);
+  }
+
+  #read(text: string, line: number): void {
+    const parsed = parseLine(text.length > maxLineLength ? text.slice(0, maxLineLength) : text);
+    if (parsed === undefined) return;
+    const { message, fields } = parsed;
+    const isTraceLine =
+      fields?.["server"] !== undefined && parsed.level === "" && (fields["t"] ?? fields["role"]) !== undefined;
+    if (isTraceLine || message.startsWith("--- FAIL") || fields?.["Action"] === "fail") this.isOtherOutput = true;
+    const event = stateEventOf(parsed);
+    const { family, fact } =
+      event === undefined
+        ? this.#factOf(parsed)
+        : { family: event.family, fact: this.#states.factOf(event, parsed.inner?.time) };
+    this.entries.push({
+      file: this.#file,
+      line,
+      parsed,
+      family,
+      event,
+      fact,
+      stamp: undefined,
+      time: 0,
+      server: undefined,
+      peer: undefined,
+      index: 0,
+    });
+  }
+
+  #factOf(parsed: Parsed): Reading {
+    const { message, fields, level } = parsed;
+    if (parsed.program === "systemd") return { fact: unitFact(parsed) };
+    const match = applyRules(parsed);
+    if (match !== undefined) return match;
+    if (
+      level === "fatal" ||
+      level === "panic" ||
+      message.startsWith("panic: ") ||
+      message.startsWith("fatal error: ")
+    ) {
+      return { fact: { kind: "crash" } };
+    }
+    const self = textOf(fields?.["local-member-id"]);
+    return self === "" || self === "0" ? {} : { family: "etcd", fact: { kind: "context", self } };
+  }
+
+  /** A first line that has lost its timestamp may have lost part of a server's ID, too. */
+  #dropCutStart(): void {
+    const [first, second] = this.entries;
+    if (first === undefined || second === undefined || first.line > 1) return;
+    const isTimed = ({ parsed }: Entry): boolean => (parsed.inner ?? parsed.outer) !== undefined;
+    if (!isTimed(first) && isTimed(second) && first.family === "etcd") this.entries.shift();
+  }
+
+  /** A last line that ends in "term 1" after a line in term 16 was cut off. */
+  #dropCutEnd(): void {
+    const last = this.entries.at(-1);
+    const { self, term } = last?.fact ?? {};
+    if (term === undefined || last?.parsed.fields !== undefined) return;
+    const isLater = ({ fact }: Entry): boolean =>
+      fact?.self === self && (fact?.term ?? 0) > term && String(fact?.term).startsWith(String(term));
+    if (this.entries.slice(-50).some(isLater)) this.entries.pop();
+  }
+
+  /** setStamps puts all lines on the program's own clock. journald's may be in another zone, and has no year. */
+  #setStamps(): void {
+    const offsetOf = ({ inner, outer }: Parsed): number | undefined =>
+      inner && outer && Math.round((inner.time - outer.time) / quarterHour) * quarterHour;
+    let both = this.entries.find(({ parsed }) => offsetOf(parsed) !== undefined)?.parsed;
+    let previous: Stamp | undefined;
+    for (const entry of this.entries) {
+      const { inner, outer } = entry.parsed;
+      if (inner !== undefined && outer !== undefined) both = entry.parsed;
+      let stamp = inner ?? outer;
+      if (
+        outer !== undefined &&
+        both?.inner !== undefined &&
+        (inner === undefined || (inner.coarse && !outer.coarse))
+      ) {
+        stamp = { ...both.inner, time: outer.time + (offsetOf(both) ?? 0), coarse: outer.coarse };
+      } else if (stamp?.yearless && previous !== undefined && Math.abs(stamp.time - previous.time) > 1e10) {
+        stamp = { ...stamp, time: nearestYear(stamp.time, previous.time) };
+      }
+      entry.stamp = stamp;
+      previous = stamp ?? previous;
+    }
+  }
+}
+
+/** unitFact reads systemd's report that a server's process died, and files the line under that server's program. */
+function unitFact(parsed: Parsed): Fact | undefined {
+  const [, unit, report = ""] = systemdUnit.exec(parsed.message) ?? [];
+  if (unit === undefined || !/^Main process exited, code=(?:killed|dumped|exited, status=[1-9])/.test(report)) {
+    return undefined;
+  }
+  [parsed.program, parsed.pid] = [unit, ""];
+  return { kind: report.includes("/TERM") ? "shutdown" : "crash" };
+}

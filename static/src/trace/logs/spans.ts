@@ -1,0 +1,55 @@
+// Each server's role and term over time, as far as the logs show them.
+
+import type { Span } from "./account";
+import type { Election } from "./elections";
+import type { Entry, Server } from "./fact";
+
+export function spansOf(
+  entries: readonly Entry[],
+  servers: readonly Server[],
+  elections: readonly Election[],
+): ReadonlyMap<Server, readonly Span[]> {
+  const spans = new Map<Server, Span[]>(servers.map((server) => [server, []]));
+  const set = (server: Server | undefined, at: number, state: Span["state"], term?: number): void => {
+    const own = server && spans.get(server);
+    const last = own?.at(-1) ?? { at, state: "unknown", term: undefined };
+    if (last.state !== state || last.term !== term) own?.push({ at: Math.max(at, last.at), state, term });
+  };
+  const stateOf = (server: Server | undefined): Span["state"] | undefined => server && spans.get(server)?.at(-1)?.state;
+  /** How many of each server's lines have been seen. */
+  const seen = new Map<Server | undefined, number>();
+  const nextLineOf = (server: Server): Entry | undefined => server.entries[seen.get(server) ?? 0];
+  /** A server that others have lost, and whose log ends or continues with a restart, may be down. */
+  const doubt = (server: Server | undefined, at: number): void => {
+    if (server === undefined || stateOf(server) === "stopped") return;
+    const next = nextLineOf(server);
+    const restarts = server.entries.slice(seen.get(server) ?? 0, (seen.get(server) ?? 0) + 20).find(({ fact }) => fact);
+    if (next === undefined || restarts?.fact?.kind === "start") set(server, at, "unknown");
+  };
+
+  let election = 0;
+  for (const entry of entries) {
+    const { server, fact, time, peer } = entry;
+    seen.set(server, (seen.get(server) ?? 0) + 1);
+    if (fact === undefined) continue;
+    if (fact.role !== undefined && stateOf(server) !== "stopped") set(server, time, fact.role, fact.term);
+    else if (fact.kind === "start") set(server, time, fact.term === undefined ? "unknown" : "follower", fact.term);
+    else if (fact.kind === "shutdown" || fact.kind === "crash") set(server, time, "stopped");
+    else if (fact.kind === "unreachable" || fact.kind === "lostLeader" || fact.kind === "timeout") doubt(peer, time);
+    else if (fact.kind === "leader" && peer !== server && (stateOf(server) ?? "unknown") === "unknown") {
+      set(server, time, "follower", fact.term);
+    }
+    const won = elections[election];
+    if (won?.entry !== entry) continue;
+    const old = elections[election++ - 1]?.leader;
+    // The old leader may be down, frozen or still leading on its own. Its log will say, if it goes on.
+    if (old !== won.leader && stateOf(old) === "leader" && old !== undefined) {
+      const next = nextLineOf(old);
+      if (next === undefined || next.time > time + 1000) set(old, time, "unknown");
+    }
+    if (server !== won.leader && fact.kind !== "timeout" && fact.kind !== "lostLeader") {
+      if (stateOf(won.leader) !== "stopped") set(won.leader, time, "leader", won.term);
+    }
+  }
+  return spans;
+}

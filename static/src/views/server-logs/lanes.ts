@@ -1,0 +1,86 @@
+// A timeline with one lane per server, which shows its role and term.
+
+import type { SVGTemplateResult, TemplateResult } from "lit-html";
+import { html, nothing, svg } from "lit-html";
+
+import type { ServerAccount, Span } from "../../trace/logs/account";
+import { durationText } from "../../trace/logs/time";
+import type { Translator } from "../../words/i18n";
+
+/** Bars differ in height and outline, so color isn't needed to tell them apart. */
+const heights: Readonly<Record<Span["state"], number>> = {
+  leader: 20,
+  candidate: 14,
+  preCandidate: 10,
+  follower: 6,
+  stopped: 2,
+  unknown: 0,
+};
+
+const laneHeight = 24;
+
+/** In percent of the width: the narrowest bar that is drawn, and the narrowest that has room for its term. */
+const [minBar, minLabeled] = [0.25, 5];
+
+export function stateName(state: Span["state"], words: Translator): string {
+  return words.first([`role.${state}`, `ui.trace.logs.state.${state}`], {}) ?? state;
+}
+
+export function stateText(
+  { state, term }: Pick<Span, "state"> & { term?: number | null | undefined },
+  words: Translator,
+): string {
+  const role = stateName(state, words);
+  return typeof term === "number" ? words.t("ui.trace.logs.inTerm", { role, term }) : role;
+}
+
+function bar(span: Omit<Span, "at">, x: number, width: number, words: Translator): SVGTemplateResult {
+  const height = heights[span.state];
+  const middle = laneHeight / 2;
+  if (height === 0) return svg`<line class="unknown" x1="${x}%" x2="${x + width}%" y1=${middle} y2=${middle} />`;
+  const isLabeled = span.state === "leader" && span.term !== undefined && width >= minLabeled;
+  return svg`
+    <rect class=${span.state} x="${x}%" width="${Math.max(minBar, width)}%" y=${middle - height / 2} height=${height}>
+      <title>${stateText(span, words)}</title>
+    </rect>
+    ${isLabeled ? svg`<text x="${x + width / 2}%" y=${middle + 4}>${span.term}</text>` : nothing}
+  `;
+}
+
+function lane({ spans }: ServerAccount, from: number, to: number, words: Translator): SVGTemplateResult[] {
+  const place = (at: number): number => (100 * (Math.min(to, Math.max(from, at)) - from)) / (to - from);
+  const all: readonly Span[] = [{ at: -Infinity, state: "unknown", term: undefined }, ...spans];
+  /** Where the last bar of each state ends. A long log has thousands of bars on the same pixels. */
+  const drawn = new Map<string, number>();
+  return all.flatMap((span, i) => {
+    const until = all[i + 1]?.at ?? Infinity;
+    const [x, end] = [place(span.at), place(until)];
+    if (until <= from || span.at > to || end <= (drawn.get(span.state) ?? -1)) return [];
+    drawn.set(span.state, Math.max(end, x + minBar));
+    return [bar(span, Math.min(x, 100 - minBar), end - x, words)];
+  });
+}
+
+/** lanes draws the time from `from` to `to`. `mark` is a moment to point out. */
+export function lanes(
+  servers: readonly ServerAccount[],
+  [from, to]: readonly [number, number],
+  words: Translator,
+  mark?: number,
+): TemplateResult {
+  const x = mark === undefined ? undefined : (100 * (mark - from)) / (to - from);
+  const cursor = x === undefined ? nothing : svg`<line class="mark" x1="${x}%" x2="${x}%" y1="0" y2=${laneHeight} />`;
+  const label = words.t("ui.trace.logs.timeline", { duration: durationText(to - from) });
+  const row = (server: ServerAccount): TemplateResult => html`
+    <span>${server.name}</span><svg height=${laneHeight}>${lane(server, from, to, words)}${cursor}</svg>
+  `;
+  return html`<div class="lanes" role="img" aria-label=${label}>${servers.map(row)}<small>${label}</small></div>`;
+}
+
+export function legend(words: Translator): TemplateResult {
+  const item = (state: Span["state"]): TemplateResult => html`
+    <li><svg width="24" height=${laneHeight} aria-hidden="true">${bar({ state, term: undefined }, 2, 96, words)}</svg>
+      ${stateName(state, words)}</li>
+  `;
+  return html`<ul class="key">${(Object.keys(heights) as Span["state"][]).map(item)}</ul>`;
+}

@@ -1,0 +1,210 @@
+// The report on server logs: each leader change with its cause and evidence, and what the logs can't show.
+
+import type { TemplateResult } from "lit-html";
+import { html, nothing, render } from "lit-html";
+
+import type { Account, Change, ClusterAccount, Line, ServerAccount } from "../../trace/logs/account";
+import type { Messages, Translator } from "../../words/i18n";
+import { translator } from "../../words/i18n";
+import { lanes, legend, stateText } from "./lanes";
+
+export type Actions = {
+  readonly open: (files: readonly File[]) => void;
+  readonly replay: (trace: string) => void;
+};
+
+/** How many changes and log lines are added to the page at a time. */
+const [changesPerPage, linesPerPage] = [100, 60];
+
+export class LogReport {
+  readonly #host: HTMLElement;
+  readonly #words: Translator;
+  readonly #actions: Actions;
+  #account: Account | undefined;
+  #names = "";
+  #maxChanges = changesPerPage;
+  readonly #opened = new Set<Change>();
+  /** The range of log lines that is shown under a change. */
+  readonly #ranges = new Map<Change, readonly [number, number]>();
+
+  constructor(host: HTMLElement, messages: Messages, actions: Actions) {
+    this.#host = host;
+    this.#words = translator(messages, document.documentElement.lang);
+    this.#actions = actions;
+  }
+
+  show(account: Account, names: string): void {
+    [this.#account, this.#names, this.#maxChanges] = [account, names, changesPerPage];
+    this.#opened.clear();
+    this.#ranges.clear();
+    const changes = account.clusters[0]?.changes ?? [];
+    const first = changes.find(({ from }) => from !== null) ?? changes[0];
+    if (first !== undefined) this.#opened.add(first);
+    this.#draw();
+  }
+
+  #draw(): void {
+    if (this.#account === undefined) return;
+    const { headline, outcome, clusters, replay } = this.#account;
+    const { t, first } = this.#words;
+    const choose = ({ target }: Event): void => {
+      const input = target as HTMLInputElement;
+      const files = [...(input.files ?? [])];
+      input.value = "";
+      if (files.length > 0) this.#actions.open(files);
+    };
+    const replayButton = (trace: string): TemplateResult => html`
+      <button class="chip primary" type="button" @click=${() => this.#actions.replay(trace)}>
+        ${t("ui.trace.logs.replay")}
+      </button>
+    `;
+    const page = html`
+      <div class="top">
+        <h1 tabindex="-1" data-outcome=${outcome}>${first([`ui.trace.logs.headline.${headline.code}`], headline.fields)}</h1>
+        ${replay === undefined ? nothing : replayButton(replay)}
+        <label class="chip">
+          <input class="unseen" type="file" multiple @change=${choose} />${t("ui.trace.logs.others")}
+        </label>
+      </div>
+      ${this.#names === "" ? nothing : html`<p class="files">${this.#names}</p>`}
+      ${clusters.map((cluster) => this.#cluster(cluster))}
+    `;
+    render(page, this.#host);
+  }
+
+  #cluster(cluster: ClusterAccount): TemplateResult {
+    const { system, id, servers, changes, rivals, limits, lines } = cluster;
+    const { t, first } = this.#words;
+    const [from = 0, to = 0] = [lines[0]?.at, lines.at(-1)?.at];
+    const hidden = changes.length - this.#maxChanges;
+    const more = (): void => {
+      this.#maxChanges += changesPerPage;
+      this.#draw();
+    };
+    const rival = ({ term, evidence }: ClusterAccount["rivals"][number]): TemplateResult => html`
+      <h3 class="rivals">${t("ui.trace.logs.headline.twoLeaders", { term, servers: evidence.map((line) => line.server) })}</h3>
+      ${this.#evidence(evidence)}
+    `;
+    return html`
+      <section>
+        <h2>${t("ui.trace.logs.cluster", { system })} ${id === null ? nothing : html`<code>${id}</code>`}</h2>
+        <ul class="servers" aria-label=${t("ui.trace.logs.servers")}>${servers.map((one) => this.#server(one))}</ul>
+        ${to > from ? [lanes(servers, [from, to + (to - from) / 50], this.#words), legend(this.#words)] : nothing}
+        ${rivals.slice(0, changesPerPage).map(rival)}
+        ${changes.length === 0 ? nothing : html`<h3>${t("ui.trace.logs.why")}</h3>`}
+        <ol class="changes">${changes.slice(0, this.#maxChanges).map((change) => this.#change(change, cluster))}</ol>
+        ${hidden > 0 ? this.#button(t("ui.trace.logs.more", { n: hidden }), more) : nothing}
+        <h3>${t("ui.trace.logs.limits")}</h3>
+        <ul class="limits">
+          ${limits.map(({ code, fields }) => html`<li>${first([`ui.trace.logs.limit.${code}`], fields)}</li>`)}
+        </ul>
+      </section>
+    `;
+  }
+
+  #button(label: string, press: () => void): TemplateResult {
+    return html`<button class="chip small" type="button" @click=${press}>${label}</button>`;
+  }
+
+  #server(server: ServerAccount): TemplateResult {
+    const { id, name, state, term, hasLog } = server;
+    const { t } = this.#words;
+    return html`
+      <li data-server=${name} data-role=${state} data-term=${term ?? nothing} class=${hasLog ? "" : "missing"}>
+        <b>${name}</b> ${id === name ? nothing : html`<code>${id}</code>`}
+        <span>${t("ui.trace.logs.last", { state: stateText(server, this.#words) })}</span>
+        ${hasLog ? nothing : html`<span>${t("ui.trace.logs.noLog")}</span>`}
+      </li>
+    `;
+  }
+
+  #change(change: Change, cluster: ClusterAccount): TemplateResult {
+    const { title, time, cause } = change;
+    const { first, t } = this.#words;
+    const toggle = ({ target }: Event): void => {
+      if ((target as HTMLDetailsElement).open) this.#opened.add(change);
+      else this.#opened.delete(change);
+      this.#draw();
+    };
+    const isOpen = this.#opened.has(change);
+    return html`
+      <li data-cause=${cause.code}>
+        <details .open=${isOpen} @toggle=${toggle}>
+          <summary>
+            <span class="when">${change.reported && time !== "" ? t("ui.trace.logs.by", { time }) : time}</span>
+            <b>${first([`ui.trace.logs.title.${title.code}`], title.fields)}</b>
+            ${change.term === null ? nothing : html`<span class="when">${t("ui.ring.term", { term: change.term })}</span>`}
+            <span class="cause">${first([`ui.trace.logs.cause.${cause.code}`], cause.fields)}</span>
+          </summary>
+          ${isOpen ? this.#details(change, cluster) : nothing}
+        </details>
+      </li>
+    `;
+  }
+
+  #details(change: Change, cluster: ClusterAccount): TemplateResult {
+    const { cause, notes, evidence, at } = change;
+    const { first, t } = this.#words;
+    const advice = first([`ui.trace.logs.advice.${cause.code}`], cause.fields);
+    const [from = at, to = at] = [evidence[0]?.at, evidence.at(-1)?.at];
+    const padding = Math.max(1500, (to - from) / 5);
+    return html`
+      <div class="body">
+        ${advice === undefined ? nothing : html`<p>${advice}</p>`}
+        ${notes.length === 0 ? nothing : html`<ul>${notes.map(({ code, fields }) => html`<li>${first([`ui.trace.logs.note.${code}`], fields)}</li>`)}</ul>`}
+        <h4>${t("ui.trace.logs.evidence")}</h4>
+        ${this.#evidence(evidence)}
+        ${change.time === "" ? nothing : lanes(cluster.servers, [from - padding, to + padding], this.#words, at)}
+        ${this.#context(change, cluster)}
+      </div>
+    `;
+  }
+
+  #where({ file, line }: Line): string {
+    return file === "" ? this.#words.t("ui.trace.logs.line", { line }) : `${file}:${line}`;
+  }
+
+  #evidence(lines: readonly Line[]): TemplateResult {
+    const item = (line: Line): TemplateResult => html`
+      <li><span><b>${line.server}</b> ${timeOfDay(line)} · ${this.#where(line)}</span> <samp>${line.text}</samp></li>
+    `;
+    return html`<ol class="evidence">${lines.map(item)}</ol>`;
+  }
+
+  /** context shows the lines around a change, in one column per server. */
+  #context(change: Change, { lines, servers }: ClusterAccount): TemplateResult {
+    const { t } = this.#words;
+    const range = this.#ranges.get(change);
+    const show = (start: number, end: number) => (): void => {
+      this.#ranges.set(change, [Math.max(0, start), Math.min(lines.length, end)]);
+      this.#draw();
+    };
+    const cited = new Set(change.evidence.map((line) => `${line.file}:${line.line}`));
+    const isCited = ({ file, line }: Line): boolean => cited.has(`${file}:${line}`);
+    const first = range === undefined ? lines.findIndex(isCited) - 5 : 0;
+    const [start, end] = range ?? [first, first + linesPerPage];
+    if (range === undefined) return this.#button(t("ui.trace.logs.context"), show(start, end));
+    const names = servers.filter(({ hasLog }) => hasLog).map(({ name }) => name);
+    const row = (line: Line): TemplateResult => html`
+      <tr class=${isCited(line) ? "cited" : ""}>
+        <th scope="row" title=${this.#where(line)}>${timeOfDay(line) || line.line}</th>
+        ${names.map((name) => html`<td>${name === line.server ? line.text : nothing}</td>`)}
+      </tr>
+    `;
+    const later = lines.length - end;
+    return html`
+      ${start === 0 ? nothing : this.#button(t("ui.trace.output.earlier", { n: start }), show(start - linesPerPage, end))}
+      <div class="columns" role="group" aria-label=${t("ui.trace.output")} tabindex="0">
+        <table>
+          <thead>
+            <tr><th scope="col">${t("ui.trace.logs.time")}</th>${names.map((name) => html`<th scope="col">${name}</th>`)}</tr>
+          </thead>
+          <tbody>${lines.slice(start, end).map(row)}</tbody>
+        </table>
+      </div>
+      ${later === 0 ? nothing : this.#button(t("ui.trace.output.later", { n: later }), show(start, end + linesPerPage))}
+    `;
+  }
+}
+
+const timeOfDay = ({ time }: Line): string => time.slice(time.indexOf(" ") + 1);
