@@ -31,7 +31,7 @@ type (
 
 import %q
 
-func init() { labtrace.WatchNetworks() }
+func init() { labtrace.WatchNetworks(%t) }
 `
 )
 

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"fmt"
 	"go/ast"
 	"slices"
@@ -12,7 +13,7 @@ import (
 //
 // It only adds lines to the course's files, and the student's code doesn't depend on those lines. So the lab still
 // compiles if a pull or the grader replaces the course's files.
-func instrument(all files, module string, packages []string) (notes []string, err error) {
+func instrument(all files, module string, packages []string, hasProcesses bool) (notes []string, err error) {
 	importPath := module + "/" + tracePackage
 	parsed := map[string][]*source{}
 	for _, dir := range append([]string{"labrpc", "tester1"}, packages...) {
@@ -39,10 +40,12 @@ func instrument(all files, module string, packages []string) (notes []string, er
 		if reason := replaceLock(parsed[dir]); reason != "" {
 			notes = append(notes, reason+", so its state is not traced. The checker infers terms, roles and logs from the messages.")
 		}
-		for name, glue := range map[string]string{"/playground_lab.go": lockGlue, "/playground_lab_test.go": testGlue} {
-			if err := all.generate(dir+name, fmt.Appendf(nil, glue, tester.tree.Name.Name, importPath)); err != nil {
-				return nil, err
-			}
+		name := tester.tree.Name.Name
+		if err := cmp.Or(
+			all.generate(dir+"/playground_lab.go", fmt.Appendf(nil, lockGlue, name, importPath)),
+			all.generate(dir+"/playground_lab_test.go", fmt.Appendf(nil, testGlue, name, importPath, hasProcesses)),
+		); err != nil {
+			return nil, err
 		}
 	}
 	if !hasTester {

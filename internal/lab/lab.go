@@ -59,9 +59,15 @@ func (l *Lab) has(name string) bool {
 
 func (l *Lab) path(name string) string { return filepath.Join(l.Root, filepath.FromSlash(name)) }
 
+// hasProcesses reports whether the tester runs each server in a separate process, as it has since 2026.
+func (l *Lab) hasProcesses() bool {
+	_, err := os.Stat(l.path("main/raft1d.go"))
+	return err == nil
+}
+
 // TestCommand returns a command that runs the first test, and the directory to run it in.
 func (l *Lab) TestCommand() (dir, command string) {
-	if _, err := os.Stat(l.path("main/raft1d.go")); err == nil { // the servers are a binary that make must rebuild
+	if l.hasProcesses() { // the servers are a binary that make must rebuild
 		return l.Root, `make RUN="-run InitialElection" raft1 2>&1`
 	}
 	return l.path(l.Packages[len(l.Packages)-1]), "go test -v -run InitialElection 2>&1"
@@ -128,7 +134,9 @@ func (l *Lab) Install() (*Result, error) {
 	if err != nil || module == nil {
 		return nil, fmt.Errorf("%s has no valid go.mod; tracing needs the labs of 2021 or later", l.Root)
 	}
-	return l.change(func(all files) ([]string, error) { return instrument(all, string(module[1]), l.Packages) })
+	return l.change(func(all files) ([]string, error) {
+		return instrument(all, string(module[1]), l.Packages, l.hasProcesses())
+	})
 }
 
 // Remove takes tracing out. If it returns an error, it has changed nothing.

@@ -22,7 +22,7 @@ func build(t *testing.T, l *Lab) func(env ...string) string {
 	}
 	return func(env ...string) string {
 		t.Helper()
-		test := exec.CommandContext(t.Context(), binary, "-test.v")
+		test := exec.CommandContext(t.Context(), binary)
 		test.Env = append(os.Environ(), env...)
 		output, err := test.CombinedOutput()
 		if err != nil {
@@ -59,6 +59,7 @@ func TestTraceOfEachLayout(t *testing.T) {
 				t.Errorf("a correct Raft has the findings %v in\n%s", codes, output)
 			}
 			for _, want := range []string{
+				"=== RUN   TestRestart",
 				`"server":1,"restart":true,"start":true}`,
 				`"server":2,"crash":true}`,
 				`"cuts":[[0,1],[0,2],[1,0],[2,0]]}`,
@@ -73,6 +74,9 @@ func TestTraceOfEachLayout(t *testing.T) {
 			}
 			if output := run("RAFT_TRACE=off"); strings.Contains(output, "{") {
 				t.Errorf("RAFT_TRACE=off printed\n%s", output)
+			}
+			if _, rest, found := strings.Cut(run("ABANDON=1"), "next cluster"); !found || strings.Contains(rest, "{") {
+				t.Errorf("an abandoned server printed\n%s", rest)
 			}
 			forgotten := map[string]string{"append": "unsavedLog"}
 			if year == "2026" {

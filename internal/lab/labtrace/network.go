@@ -3,17 +3,8 @@ package labtrace
 import (
 	"fmt"
 	"os"
-	"strings"
 	"time"
 )
-
-// startedVariable lists the servers of the current cluster that have started before. It is an environment variable
-// because the newest labs start each server in a separate process.
-const startedVariable = "RAFT_TRACE_STARTED"
-
-func hasStarted(server int) bool {
-	return strings.Contains(os.Getenv(startedVariable), fmt.Sprintf("[%d]", server))
-}
 
 // settling is how long the network must stay unchanged before its cuts are traced. The tester disconnects a server one
 // link at a time.
@@ -21,6 +12,7 @@ const settling = time.Millisecond
 
 // network is the tester's simulated network.
 type network struct {
+	net     interface{}           // the *labrpc.Network
 	created []endpoint            // the endpoints made since the last server was added
 	ends    map[int][]interface{} // each server's endpoints, by recipient
 	enabled map[interface{}]bool
@@ -31,14 +23,29 @@ type network struct {
 
 type endpoint struct{ name, server interface{} }
 
-var networks map[interface{}]*network
+var (
+	isWatching bool
+	// current is the network of the test that is running, or nil.
+	current *network
+)
+
+// watched returns the current network if net is that network.
+func watched(net interface{}) *network {
+	if current != nil && current.net == net {
+		return current
+	}
+	return nil
+}
 
 // WatchNetworks turns on the tracing of disconnects. The Raft lab's tests call it, and those of the other labs don't.
-func WatchNetworks() {
+// hasProcesses says whether each server runs in a separate process.
+func WatchNetworks(hasProcesses bool) {
 	mu.Lock()
 	defer mu.Unlock()
+	isWatching, needsMarker = enabled, hasProcesses
+	// Only -v marks where each test begins. A test prints its own title later, when its servers may already be talking.
 	if enabled {
-		networks = map[interface{}]*network{}
+		os.Args = append([]string{os.Args[0], "-test.v=true"}, os.Args[1:]...)
 	}
 }
 
@@ -46,14 +53,16 @@ func WatchNetworks() {
 func Connecting(net, end, server interface{}) {
 	mu.Lock()
 	defer mu.Unlock()
-	if networks == nil {
+	if !isWatching {
 		return
 	}
-	if networks[net] == nil {
-		networks[net] = &network{ends: map[int][]interface{}{}, enabled: map[interface{}]bool{}, traced: "[]"}
-		os.Unsetenv(startedVariable)
+	if watched(net) == nil {
+		// A test that exceeds its time limit skips its cleanup, and leaves its servers running.
+		endCluster()
+		beginCluster()
+		current = &network{net: net, ends: map[int][]interface{}{}, enabled: map[interface{}]bool{}, traced: "[]"}
 	}
-	networks[net].created = append(networks[net].created, endpoint{end, server})
+	current.created = append(current.created, endpoint{end, server})
 }
 
 // AddingServer is called by Network.AddServer. Every tester makes a server's endpoints just before, one for each peer
@@ -61,7 +70,7 @@ func Connecting(net, end, server interface{}) {
 func AddingServer(net, server interface{}) {
 	mu.Lock()
 	defer mu.Unlock()
-	n := networks[net]
+	n := watched(net)
 	if n == nil {
 		return
 	}
@@ -82,16 +91,14 @@ func AddingServer(net, server interface{}) {
 		return
 	}
 	n.ends[me] = ends
-	if !hasStarted(me) {
-		os.Setenv(startedVariable, fmt.Sprintf("%s[%d]", os.Getenv(startedVariable), me))
-	}
+	noteStarted(me)
 }
 
 // Enabling is called by Network.Enable.
 func Enabling(net, end interface{}, isEnabled bool) {
 	mu.Lock()
 	defer mu.Unlock()
-	n := networks[net]
+	n := watched(net)
 	if n == nil || n.enabled[end] == isEnabled {
 		return
 	}
@@ -102,7 +109,9 @@ func Enabling(net, end interface{}, isEnabled bool) {
 	n.pending = time.AfterFunc(settling, func() {
 		mu.Lock()
 		defer mu.Unlock()
-		n.traceCuts()
+		if n == current {
+			n.traceCuts()
+		}
 	})
 }
 
@@ -125,14 +134,8 @@ func (n *network) traceCuts() {
 func CleaningUp(net interface{}) {
 	mu.Lock()
 	defer mu.Unlock()
-	n := networks[net]
-	if n == nil {
-		return
-	}
-	n.traceCuts()
-	delete(networks, net)
-	snapshotAt = map[string]int{}
-	for _, s := range servers {
-		s.stop()
+	if n := watched(net); n != nil {
+		n.traceCuts()
+		endCluster()
 	}
 }

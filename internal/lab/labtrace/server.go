@@ -77,6 +77,7 @@ func Starting(peers interface{}, me int, persister Persister, applyCh interface{
 	}
 	// The keys are addresses, so their objects must not be collected and replaced by others.
 	s.keep = []interface{}{peers, persister, applyCh}
+	exitWithTester()
 	line := fields{"start": true}
 	if hasStarted(me) {
 		line["restart"] = true
@@ -112,7 +113,7 @@ func (s *Server) Started(raft interface{}) {
 }
 
 func (s *Server) emit(t int64, line fields) {
-	if !s.stopped {
+	if !s.stopped && !hasEnded() {
 		emit(t, s.me, line)
 	}
 }

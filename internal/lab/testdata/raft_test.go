@@ -71,8 +71,21 @@ func startProcess(t *testing.T, me int, state []byte, send func(int, string, []b
 
 func TestRestart(t *testing.T) {
 	net := labrpc.MakeNetwork()
+	if os.Getenv("ABANDON") != "" {
+		// As after a test that skips its cleanup, an old server acts while the next cluster exists.
+		servers := run(t, net)
+		fmt.Println("next cluster")
+		next := labrpc.MakeNetwork()
+		defer next.Cleanup()
+		next.Connect("end", 0)
+		servers[2]("campaign", nil)
+		return
+	}
 	defer net.Cleanup()
-	var servers [3]labrpc.Handler
+	run(t, net)
+}
+
+func run(t *testing.T, net *labrpc.Network) (servers [3]labrpc.Handler) {
 	var lives [3]int
 	end := func(from, to int) string { return fmt.Sprint(from, lives[from], to) }
 	start := func(me int, state []byte) {
@@ -112,4 +125,5 @@ func TestRestart(t *testing.T) {
 	isolate(0)
 	servers[1]("campaign", nil)
 	servers[1]("write", []byte("c"))
+	return servers
 }
