@@ -109,6 +109,10 @@ export class Recording {
   /** What the trace does not tell, though it could, and the judge would need. */
   get untold(): readonly Gap[] {
     const gaps = new Set(this.#judge.unjudged.map(({ why }) => why));
+    // An election test logs its empty logs and commitIndex 0. Nothing is missing there: nothing has happened.
+    const allSay = (bit: number): boolean => this.says.every((says) => (says & bit) !== 0);
+    if (allSay(bits.log) && !this.#judge.hasSeen("append")) gaps.delete("noLogs");
+    if (allSay(bits.commit) && !this.#judge.hasSeen("commit")) for (const gap of ["noCommits", "noApplies"] as const) gaps.delete(gap);
     return (["noLogs", "noVotes", "noCommits", "noApplies", "noTerms", "noStarts", "noPrevTerm", "someArrivals", "noSnapshotApplies", "manyOperations"] as const).filter((gap) => gaps.has(gap));
   }
 

@@ -81,6 +81,16 @@ test("a performance finding is only a warning if its test passed", () => {
   assert.deepEqual(verdict(unsafe), ["failed", "findings", "slowBacktrack"]);
 });
 
+test("a field that is logged but never changes is not reported as missing", () => {
+  const gaps = (lab: Lab): unknown => reportOf(lab.text).entries[0]?.gaps;
+  const lab = new Lab().start("TestElection").elect(0, 1);
+  assert.deepEqual(gaps(lab), ["noCommits", "noApplies"]);
+  for (const server of [0, 1, 2]) lab.say(server, { commit: 0 });
+  assert.deepEqual(gaps(lab), []);
+  lab.say(0, { log: [1] }).append(0, 1, { entries: [1] }, { log: [1] });
+  assert.deepEqual(gaps(lab.say(0, { commit: 1 })), ["noApplies"]);
+});
+
 test("a file with nothing to check is not clean", () => {
   for (const text of ["", "ok  \traft\t1.2s\n", "FAIL\traft [build failed]\nFAIL\n", new Lab().start().text]) {
     assert.equal(reportOf(text).outcome, "unchecked", text);

@@ -352,11 +352,17 @@ tells(
   [1, 2, 3, 4].flatMap((term) => at(term * 200, ...["S1", "S2", "S3"].map((server) => says(server, { role: "candidate", term, votedFor: server })))),
   "Every server times out after exactly 200 ms, so they all campaign at once. The vote splits in 3 consecutive terms.",
 );
-const impatient = [1, 3].flatMap((term) => [
-  ...at(term * 1000, ...elected(term)),
-  ...[100, 200, 300, 400].flatMap((ms) => at(term * 1000 + ms, ...beats("S1", "S2", { term }))),
-  ...at(term * 1000 + 480, says("S2", { role: "candidate", term: term + 1, votedFor: "S2" })),
-]);
+const impatientFrom = (start: number): readonly Line[] =>
+  [1, 3].flatMap((term) => {
+    const elects = start + (term - 1) * 1000;
+    return [
+      ...at(elects, ...elected(term)),
+      ...[100, 200, 300, 400].flatMap((ms) => at(elects + ms, ...beats("S1", "S2", { term }))),
+      ...at(elects + 480, says("S2", { role: "candidate", term: term + 1, votedFor: "S2" })),
+    ];
+  });
+const impatient = impatientFrom(90);
+tells("timeouts that are long, but that heartbeats don't reset", impatientFrom(480));
 tells("timeouts where no line tells when heartbeats arrive", impatient.filter((line) => !("receive" in line)));
 tells(
   "timeouts that are shorter than heartbeats",

@@ -185,6 +185,8 @@ export const shortTimeout: Watch = (cluster, court) => {
   const servers = new Map<ServerName, Heard>();
   let times = 0;
   let resetsLogged = false;
+  /** When the first election began. No heartbeat can have delayed it, so it shows how long timeouts really are. */
+  let firstTimeout: Micros | undefined;
   return {
     timerSet({ server, timer }) {
       resetsLogged ||= timer === "election";
@@ -216,6 +218,7 @@ export const shortTimeout: Watch = (cluster, court) => {
     role(event, told) {
       const { server, to, at } = event;
       const heard = servers.get(server);
+      if (to === "candidate") firstTimeout ??= at;
       if (to !== "candidate" || heard === undefined) return;
       servers.delete(server);
       const leader = cluster.server(heard.leader);
@@ -223,7 +226,7 @@ export const shortTimeout: Watch = (cluster, court) => {
       const waited = at - heard.at;
       if (leader.role !== "leader" || !leader.up || leader.term !== heard.term || waited > pause * 1.2) return;
       // A longer timeout doesn't help a server that ignores heartbeats. One that has outlasted three pauses doesn't time out in half of one.
-      if (resetsLogged ? !heard.reset : waited < pause / 2) return;
+      if (resetsLogged ? !heard.reset : waited < pause / 2 || (firstTimeout ?? 0) > 3 * pause) return;
       if (++times > 1) court.mistake("shortTimeout", server, told, { leader: heard.leader, waited, pause });
     },
   };
