@@ -124,6 +124,13 @@ test("on a phone, the plot and sliders fit, and tapping a point opens its run", 
   assert.match((await request).url(), /\/regions\/runs\/2\?.*series=write/);
   assert.equal(await run.locator("html").getAttribute("lang"), "zh-Hans");
   await run.close();
+
+  // The remedy for this run has a long label.
+  await page.goto(`${program.url}/experiments/downtime?runs=1&spread=0&lang=en`);
+  const stuck = await opened(page, () => page.locator(".worst a").tap());
+  await stuck.locator(".obstacles .chip").first().waitFor();
+  assert.equal(await stuck.locator("dialog[open]").evaluate((box) => box.scrollWidth - box.clientWidth), 0);
+  await stuck.close();
 });
 
 test("the embed code shows the same settings in a sandbox on another site", async ({ program, visit }) => {

@@ -59,6 +59,8 @@ export class Labels {
   }
 
   #quantity(value: number, unit: string): string {
-    return `${this.number(value)}${unit === "" || unit === "%" ? "" : " "}${unit}`;
+    // 100% means no outage at all, so nothing is rounded up to it.
+    if (unit === "%") return `${this.number(value < 100 ? Math.min(value, 99.9) : value)}%`;
+    return `${this.number(value)} ${unit}`.trim();
   }
 }

@@ -17,6 +17,9 @@ export type Settings = {
   readonly paused: boolean;
 };
 
+/** If a slider's name and one of its choices have more characters than this, they get a line each. */
+const maxLineLength = 36;
+
 export class Widget {
   readonly #host: HTMLElement;
   readonly #root = document.createElement("div");
@@ -76,8 +79,9 @@ export class Widget {
   #redraw(): void {
     this.#hit = undefined;
     this.#render();
+    const shown = seriesIn(this.#experiment, this.#query).filter((series) => !this.#hidden.has(series));
     const curves = (result: Result | undefined) =>
-      (result ? curvesOf(this.#definition, result) : []).map((curve, i) => (this.#hidden.has(i) ? emptyCurve : curve));
+      (result ? curvesOf(this.#definition, result) : []).map((curve, i) => (shown.includes(i) ? curve : emptyCurve));
     this.#plot ??= new Plot(this.#part(".canvas"), this.#definition, this.#labels);
     this.#plot.show({ current: curves(this.#runner.current), previous: curves(this.#runner.previous) });
   }
@@ -163,14 +167,16 @@ export class Widget {
       (param) =>
         t("ui.experiments.setting", { label: param.label, value: this.#labels.setting(param, previous.query) }),
     );
+    const key = settings.length === 0 ? "ui.experiments.previous.plain" : "ui.experiments.previous";
     return html`
       <svg viewBox="-18 -6 36 12" aria-hidden="true"><path class="stroke" d="M-18 0H18" /></svg>
-      <span>${t("ui.experiments.previous", { settings: settings.join(" · ") })}</span>
+      <span>${t(key, { settings: settings.join(" · ") })}</span>
     `;
   }
 
   #slider(param: Param): TemplateResult {
     const value = this.#labels.setting(param, this.#query);
+    const isLong = param.choices?.some(({ label }) => label.length + param.label.length > maxLineLength);
     const move = ({ target }: Event): void => {
       // One drag passes many values. The comparison is with the one where it began.
       if (!this.#dragging) this.#runner.keep();
@@ -184,7 +190,7 @@ export class Widget {
       this.#emit("experiment-change", { params: this.#query });
     };
     return html`
-      <label>
+      <label class=${isLong ? "stacked" : ""}>
         <span>${param.label}</span> <b aria-hidden="true">${value}</b>
         <input type="range" name=${param.name} min=${param.min} max=${param.max} step=${param.step}
           .value=${String(positionOf(param, this.#query))} aria-valuetext=${value} @input=${move} @change=${release} />
@@ -222,7 +228,10 @@ export class Widget {
           rel="noopener nofollow">${t(higherIsBetter ? "ui.experiments.openWorst" : "ui.experiments.openSlowest")}</a>
         <span>${this.#labels.run(run)}</span>
       </p>
-      <p class="hint">${t("ui.experiments.count", { count: this.#labels.number(result.runs.length) })}</p>
+      <p class="hint">
+        ${t("ui.experiments.count", { count: this.#labels.number(result.runs.length) })}
+        ${this.#experiment.plot === "curve" ? t("ui.experiments.medians") : nothing}
+      </p>
     `;
   }
 
