@@ -85,6 +85,22 @@ func TestExperimentRunsOpenAtTheirMoment(t *testing.T) {
 	}
 }
 
+func TestWhyNamesTheSplitVoteInTheSlowestFailover(t *testing.T) {
+	s := newDefaultSite(t)
+	query := url.Values{"series": {"raft"}, "runs": {"100"}}
+	request, _ := experiment.Parse("downtime", query)
+	points, err := request.Run(t.Context(), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	slowest := request.Summarize(points).Series[0].Groups[0].WorstRun
+	opened := s.get(fmt.Sprintf("/experiments/downtime/runs/%d?%s", slowest, query.Encode()))
+	page, _, _ := strings.Cut(opened.Header.Get("Location"), "?")
+	if got := s.get(page + "/why").body; !strings.Contains(got, "There is a split vote") {
+		t.Errorf("run %d is explained as %s", slowest, got)
+	}
+}
+
 func TestExperimentsRejectBadParameters(t *testing.T) {
 	s := newDefaultSite(t)
 	const results = "/api/experiments/downtime/results"

@@ -124,6 +124,20 @@ func tallied(c *claim, conf raft.Conf, has func(raft.NodeID) bool) bool {
 	return c.Old != nil && *c.Old == count(conf.Outgoing, has) && c.tally == count(conf.Voters, has)
 }
 
+// isOutvoted reports whether a candidate would lack a majority even with the votes of all running servers that haven't voted.
+func (p *present) isOutvoted(candidate server, term raft.Term) bool {
+	possible := func(id raft.NodeID) bool {
+		s := p.server(id)
+		hasVoted := s.node.CurrentTerm >= term && s.node.VotedFor != raft.None
+		return hasVoted && s.node.VotedFor == candidate.Server || !hasVoted && s.runs()
+	}
+	lacks := func(voters []raft.NodeID) bool {
+		return len(voters) > 0 && 2*count(voters, possible).Have <= len(voters)
+	}
+	conf := candidate.node.Conf
+	return candidate.Role == "candidate" && candidate.CurrentTerm == term && (lacks(conf.Voters) || lacks(conf.Outgoing))
+}
+
 // is verifies a claim about the cluster's state.
 func (p *present) is(c *claim) bool {
 	s, peer := p.server(c.Server), p.server(c.Peer)
@@ -157,6 +171,8 @@ func (p *present) roles(c *claim, s, peer server) (holds, known bool) {
 	case "election", "preElection":
 		holds = s.Role == map[string]string{"election": "candidate", "preElection": "preCandidate"}[c.Code] && s.CurrentTerm == c.Term &&
 			tallied(c, conf, func(id raft.NodeID) bool { return slices.Contains(s.Votes, id) })
+	case "splitVote":
+		holds = len(c.Servers) > 1 && !slices.ContainsFunc(c.Servers, func(id raft.NodeID) bool { return !p.isOutvoted(p.server(id), c.Term) })
 	case "follows":
 		holds = s.Leader == c.Peer && peer.leads()
 	case "timerSet":

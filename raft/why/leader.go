@@ -126,6 +126,8 @@ func (v *view) describeVacancy(a *Answer, f forecast) {
 	a.Facts = Facts{Server: best.id, Term: best.CurrentTerm, Others: without(voters, best.id)}.counting(&best.Conf, voters)
 	if f.status != reached {
 		a.say(Present, "votes", a.Facts)
+	} else {
+		v.splitVote(a)
 	}
 	a.Rule, a.Servers = v.pick(raft.RuleMajorityWins.String(), paxos.RuleMajorityPromises.String()), electable
 	refusers := v.where(func(s *server) bool {
@@ -140,6 +142,34 @@ func (v *view) describeVacancy(a *Answer, f forecast) {
 		newer := v.newerLog(a, v.server(refusers[0]), best)
 		a.Code, a.Rule, a.Peer = "newer", raft.RuleLogUpToDate.String(), refusers[0]
 		a.Index, a.LogTerm, a.PeerIndex, a.PeerLog = newer.PeerIndex, newer.PeerLog, newer.Index, newer.LogTerm
+	}
+}
+
+// splitVote names the candidates of the latest term, if each of them lacks a majority only because of the votes for its rivals.
+func (v *view) splitVote(a *Answer) {
+	if v.paxos || len(v.state.Broken) > 0 {
+		return
+	}
+	var term raft.Term
+	for i := range v.servers {
+		term = max(term, v.servers[i].CurrentTerm)
+	}
+	candidates := v.where(func(s *server) bool { return s.runs() && s.Role == raft.Candidate && s.CurrentTerm == term })
+	for _, id := range candidates {
+		c := v.server(id)
+		available := func(voter raft.NodeID) bool {
+			s := v.server(voter)
+			if s.CurrentTerm == term && s.VotedFor != raft.None {
+				return s.VotedFor == id
+			}
+			return s.runs() || slices.Contains(c.Granted, voter)
+		}
+		if majority(&c.Conf, available).Reached || !v.reach(c).Copies.Reached {
+			return
+		}
+	}
+	if len(candidates) > 1 {
+		a.say(Present, "splitVote", Facts{Servers: candidates, Term: term})
 	}
 }
 
