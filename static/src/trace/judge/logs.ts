@@ -124,8 +124,11 @@ export const committedStays: Watch = (cluster, court) => ({
   },
   commit(event, { inferred }) {
     const { server, index, term } = event;
-    const { commit: commitIndex, since, mayRestart } = cluster.server(server);
+    const { commit: commitIndex, since, mayRestart, appends } = cluster.server(server);
     if (index >= commitIndex || inferred || mayRestart) return;
+    // Figure 2's min(leaderCommit, index of last new entry) lowers commitIndex if the request ends early. That does no harm.
+    const requests = [...cluster.all].flatMap(({ name }) => appends.answeredBy(name));
+    if (requests.some(({ message: { leaderCommit = 0, prevLogIndex = NaN, entries = [] } }) => leaderCommit > commitIndex && prevLogIndex + entries.length === index)) return;
     court.violation(event, "committedStays", "commitFalls", { server, index, commitIndex }, { servers: [server], index, term, earlier: since.commit });
   },
   installed(event, { inferred }) {

@@ -1,4 +1,4 @@
-// The `saved`, `restart` and `snapshot` fields, which `playground lab` prints.
+// What a trace from `playground lab` shows: the `saved`, `restart` and `snapshot` fields, and every change of state.
 
 import assert from "node:assert/strict";
 import test from "node:test";
@@ -77,4 +77,16 @@ test("a snapshot replaces conflicting entries, even after the handler has replie
   assert.deepEqual(codes({}), ["entriesFollow"]);
   assert.deepEqual(codes({ snapshot: { index: 2, term: 2 } }), []);
   assert.deepEqual(codes({ snapshot: { index: 2 } }), []);
+});
+
+test("commitIndex may fall by Figure 2's own formula, but not otherwise", () => {
+  const codes = (leaderCommit: number): readonly string[] => {
+    const lab = new Lab().start("TestIt").elect(0, 1);
+    lab.say(0, { log: [1, 1, 1] }).append(0, 1, { entries: [1, 1, 1] }, { log: [1, 1, 1] });
+    lab.say(0, { commit: 2 }).append(0, 1, { prevLogIndex: 3, prevLogTerm: 1, leaderCommit: 2 }, { commit: 2 });
+    lab.say(0, { commit: 3 }).append(0, 1, { prevLogIndex: 1, prevLogTerm: 1, leaderCommit }, { commit: 1 });
+    return codesOf(lab);
+  };
+  assert.deepEqual(codes(3), []);
+  assert.deepEqual(codes(1), ["commitFalls"]);
 });
