@@ -97,6 +97,14 @@ func TestLongRunIsRepeatedLessOften(t *testing.T) {
 	wantProblem(t, s.get(slow.URL+"/repeat"), http.StatusUnprocessableEntity, "repeatOverBudget")
 }
 
+func TestRepeatOfARunWithoutEvents(t *testing.T) {
+	s := newDefaultSite(t)
+	made := s.create(`{"scenario":` + scenarioText(`"servers":1,"start":{"servers":[{}],"manual":true}`, 0) + `}`)
+	if part := s.repeatPart(made.URL, "repeat"); part.Total != 1000 || part.Runs == 0 {
+		t.Errorf("%d of %d runs", part.Runs, part.Total)
+	}
+}
+
 func TestRepeatWaitsForASlotUnlessItIsCached(t *testing.T) {
 	s := newDefaultSite(t)
 	first, same, other := s.create(`{"seed":7}`), s.create(`{"seed":7}`), s.create(`{"seed":8}`)
@@ -113,11 +121,11 @@ func TestRepeatWaitsForASlotUnlessItIsCached(t *testing.T) {
 		t.Errorf("the same run has another result: %.200s", got)
 	}
 
-	// The only slot stays taken, so this request can end only by being canceled.
+	// The only slot stays taken, so even a request for one run can end only by being canceled.
 	ctx, cancel := context.WithCancel(t.Context())
 	time.AfterFunc(200*time.Millisecond, cancel)
 	w := httptest.NewRecorder()
-	s.server.ServeHTTP(w, httptest.NewRequestWithContext(ctx, http.MethodGet, "/s/"+other.ID+"/repeat", nil))
+	s.server.ServeHTTP(w, httptest.NewRequestWithContext(ctx, http.MethodGet, "/s/"+other.ID+"/repeat?done=999", nil))
 	if w.Code != problem.StatusClientClosed {
 		t.Errorf("status %d", w.Code)
 	}

@@ -34,7 +34,7 @@ type Plan struct {
 	Manual bool
 	// BreaksRules reports whether a rule of the algorithm was off at any time.
 	BreaksRules bool
-	// Cost is the work that the original run took.
+	// Cost is the work that the original run took, including its setup, so it is never 0.
 	Cost budget.Units
 
 	config sim.Config
@@ -58,11 +58,11 @@ type step struct {
 // NewPlan replays a scenario to find out what its actions mean. It charges the budget in ctx.
 func NewPlan(ctx context.Context, scenario sim.Scenario) (*Plan, error) {
 	p := &Plan{config: scenario.Begin(), BreaksRules: !scenario.Breaks().Empty() || scenario.BreaksPaxos() != 0}
+	before := budget.From(ctx).Spent()
 	r, err := newRunner(ctx, p.config)
 	if err != nil {
 		return nil, err
 	}
-	before := r.meter.Spent()
 	p.Manual = r.cluster.IsManual()
 	rates := initialClockRates(p.config.Start)
 	for i, a := range scenario.Actions {
