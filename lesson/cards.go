@@ -34,6 +34,7 @@ type Card struct {
 	// Rewind is where an act card takes the cluster before its actions; nil if it stays where it is.
 	Rewind  *Position
 	Actions []sim.Action
+	Plot    PlotState
 
 	passage passage
 	cluster *sim.Cluster // the state shown with the card; only kept for checking
@@ -95,6 +96,9 @@ func (l *Lesson) deck(s *Step, text *StepText, script *script) *Deck {
 		verdict := newCard(VerdictCard, passage{}, script.start)
 		verdict.Goal = right.ID
 		d.Cards = append(d.Cards, verdict)
+	}
+	if s.Experiment != nil {
+		d.Cards = withPlots(d.Cards, s, text, script.start)
 	}
 	for _, g := range s.watched {
 		if section := text.sections[g.ID]; section != nil {

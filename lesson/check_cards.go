@@ -78,7 +78,7 @@ func (c *cardChecker) sections(first *StepText) {
 			c.limit(section.line, section.heading.HTML, choiceLimit, "choice")
 			limit = verdictLimit
 		}
-		if id != "" && (goal == nil || goal.option) && len(section.passages) > 1 {
+		if id != "" && id != experimentID && (goal == nil || goal.option) && len(section.passages) > 1 {
 			c.report(section.line, "this section is a single card; write it as one paragraph")
 		}
 		for _, p := range section.passages {
@@ -108,11 +108,11 @@ func (c *cardChecker) deck(d *Deck) {
 		case VerdictCard:
 			for _, choice := range c.step.Ask {
 				for _, p := range c.text.sections[choice.ID].passages {
-					c.visible(p, card.cluster)
+					c.visibleOn(card, p)
 				}
 			}
 		}
-		c.visible(card.passage, card.cluster)
+		c.visibleOn(card, card.passage)
 	}
 	for _, id := range slices.Sorted(maps.Keys(c.text.sections)) {
 		if promptSuffix.MatchString(id) && !used[id] {
@@ -125,6 +125,15 @@ var (
 	entryMention = regexp.MustCompile(`(?i)\b(entry|entries|index|slot) \d|(条目|索引|槽位) \d`)
 	termMention  = regexp.MustCompile(`(?i)\bterms? \d|任期 \d`)
 )
+
+// visibleOn is visible for a card that may show a plot instead of the cluster.
+func (c *cardChecker) visibleOn(card Card, p passage) {
+	if card.Plot != "" && len(p.pointers) > 0 {
+		c.report(p.line, "this card names %s, but it shows the experiment instead of the cluster; move the sentence to a goal's text", p.pointers[0].target)
+		return
+	}
+	c.visible(p, card.cluster)
+}
 
 // visible checks that the stage shows what a passage names. The cluster is nil in a lesson about a trace.
 func (c *cardChecker) visible(p passage, cluster *sim.Cluster) {

@@ -10,7 +10,7 @@ import (
 )
 
 // hashedFields are the fields of a step that matter to a learner who is in it. Its solution does not.
-var hashedFields = []string{"start", "speed", "paused", "ask", "goals", "stars"}
+var hashedFields = []string{"start", "speed", "paused", "experiment", "ask", "goals", "stars"}
 
 // stepHash computes a step's fingerprint.
 type stepHash struct{ hash.Hash }

@@ -59,7 +59,9 @@ type Step struct {
 	// Hides lists what the stage leaves out because the lesson has not introduced it yet. Only "terms" can be hidden.
 	Hides []string
 	// Task means that the learner reaches the goals unaided, instead of pressing buttons for the solution's commands.
-	Task       bool
+	Task bool
+	// Experiment is nil if the step shows only its cluster.
+	Experiment *Experiment
 	Ask        []*Goal // the answers to choose from; the run decides which one is right
 	Goals      []*Goal
 	Stars      *Stars // nil: there are none to earn
@@ -98,6 +100,7 @@ var Parts = []string{"logs", "inside", "diagram", "events", "terms", "values", "
 type Goal struct {
 	ID     string
 	Right  bool        // the right answer to a question that no run decides
+	Sketch []float64   // the heights of a curve that is drawn on such an answer, from 0 to 10
 	From   raft.Micros // since when on a moment of a trace is the one to find
 	To     raft.Micros // until when; 0: the end of the trace
 	Hidden bool        // an intermediate goal that learners don't see

@@ -237,6 +237,7 @@ func (r *fileReader) lesson(root *yaml.Node, l *Lesson) (traceAt int) {
 			r.report(s.line, "step %s: duplicate id", s.ID)
 		}
 		seen[s.ID] = true
+		r.experimentStep(l, s)
 		s.Paused = s.Paused || l.cards // the player starts the clock
 		if l.cards && s.ID == summaryID {
 			r.report(s.line, "step %s: this id is reserved for the lesson's summary; choose another one", s.ID)
@@ -248,7 +249,7 @@ func (r *fileReader) lesson(root *yaml.Node, l *Lesson) (traceAt int) {
 func (r *fileReader) step(n *yaml.Node) *Step {
 	s := &Step{line: n.Line, hash: newStepHash(), cache: new(stepCache)}
 	var stars *yaml.Node
-	for _, f := range r.fields(n, "step", "id", "start", "speed", "paused", "shows", "hides", "task", "ask", "goals", "stars", "claims", "solution", "nearMisses", "formerly") {
+	for _, f := range r.fields(n, "step", "id", "start", "speed", "paused", "shows", "hides", "task", "experiment", "ask", "goals", "stars", "claims", "solution", "nearMisses", "formerly") {
 		switch f.name {
 		case "id":
 			s.ID = r.id(f.value, "step")
@@ -268,6 +269,8 @@ func (r *fileReader) step(n *yaml.Node) *Step {
 			}
 		case "task":
 			r.scalar(f.value, "task", &s.Task)
+		case "experiment":
+			s.Experiment = r.experiment(f.value)
 		case "ask":
 			s.Ask = r.answers(f)
 		case "goals":

@@ -3,6 +3,7 @@ package lesson
 import (
 	"bytes"
 	"html"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -27,9 +28,13 @@ var markdown = goldmark.New(
 const (
 	claimScheme = "claim:"
 	termScheme  = "term:"
+	whyScheme   = "why:"
 )
 
-// annotation is a claim, a term or a pointer in the text.
+// whyQuestions are the questions of Why? that a text can link to. They are about the whole run, so they need no parameters.
+var whyQuestions = vocabulary{"question", []string{"leader", "change", "changes", "progress"}}
+
+// annotation is a claim, a term, a question or a pointer in the text.
 type annotation struct {
 	ast.BaseInline
 	scheme, id string
@@ -71,7 +76,7 @@ func (annotations) Transform(document *ast.Document, _ text.Reader, _ parser.Con
 		}
 		scheme, id, found := strings.Cut(string(link.Destination), ":")
 		mark := &annotation{scheme: scheme + ":", id: id, label: string(link.Title)}
-		if !found || mark.scheme != claimScheme && mark.scheme != termScheme && mark.pointerKind() == "" {
+		if !found || mark.scheme != claimScheme && mark.scheme != termScheme && mark.scheme != whyScheme && mark.pointerKind() == "" {
 			continue
 		}
 		for child := link.FirstChild(); child != nil; {
@@ -97,6 +102,8 @@ func (annotationRenderer) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 			_, _ = w.WriteString("</a>")
 		case !entering:
 			_, _ = w.WriteString("</span>")
+		case mark.scheme == whyScheme:
+			_, _ = w.WriteString(`<span data-why="` + html.EscapeString(mark.id) + `">`)
 		default:
 			_, _ = w.WriteString(`<span class="ref" data-ref="` + html.EscapeString(mark.scheme+mark.id) + `"`)
 			if mark.label != "" {
@@ -166,6 +173,10 @@ func (t *textReader) mark(n *annotation) {
 	case kind != "":
 		if _, ok := parsePointer(kind, n.id); !ok {
 			t.report(line, "%s%s doesn't name an object in the picture; write it like %s", n.scheme, n.id, pointerSyntax[kind].example)
+		}
+	case n.scheme == whyScheme:
+		if !slices.Contains(whyQuestions.words, n.id) {
+			t.report(line, "%s%s: %s", n.scheme, n.id, whyQuestions.advice(n.id))
 		}
 	case !isID(n.id) && n.scheme == claimScheme:
 		t.report(line, "%s%s: use only lowercase letters, digits and hyphens after %s", n.scheme, n.id, n.scheme)

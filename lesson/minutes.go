@@ -30,6 +30,10 @@ func (l *Lesson) Minutes() int {
 		if len(s.Ask) > 0 && l.Trace != nil { // the answer is to be found
 			seconds += toDo
 		}
+		if takeaway := s.Takeaway(step); takeaway != nil {
+			words += wordsIn(takeaway.Body)
+			seconds += toWatch
+		}
 		each := toDo
 		switch {
 		case s.Stars != nil:

@@ -32,6 +32,9 @@ func (l *Lesson) Outline(lang string) (string, error) {
 				card.Title = "[" + card.Title + "]"
 			}
 			line(card.Kind, card.Title, plainText(card.HTML))
+			if card.Plot != "" {
+				line("", "(plot: "+s.Experiment.Name+",", string(card.Plot)+")")
+			}
 			if card.Rewind != nil {
 				now = card.Rewind.At
 				line("", "> rewind")

@@ -56,7 +56,7 @@ func (r *fileReader) answers(f field) (all []*Goal) {
 		return all
 	}
 	for _, item := range items {
-		g := r.markedAnswer(item, "a question with a marked answer")
+		g := r.markedAnswer(item, "a question with a marked answer", "sketch")
 		g.on = make(kindSet, len(sim.Kinds()))
 		all = append(all, g)
 	}

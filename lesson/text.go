@@ -237,7 +237,7 @@ func (t *textReader) compare(l *Lesson) {
 			}
 		}
 		for _, id := range slices.Sorted(maps.Keys(step.Parts)) {
-			if s.Goal(id) == nil {
+			if s.Goal(id) == nil && (id != experimentID || s.Experiment == nil) {
 				t.report(step.Parts[id].line, "step %s: lesson.yaml has no goal or answer %q", s.ID, id)
 			}
 		}

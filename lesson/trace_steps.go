@@ -59,15 +59,18 @@ func (r *fileReader) oneRight(f field, answers []*Goal) {
 	}
 }
 
-// markedAnswer reads an answer that is right or wrong from the beginning. where names the context for messages.
-func (r *fileReader) markedAnswer(n *yaml.Node, where string) *Goal {
+// markedAnswer reads an answer that is right or wrong from the beginning. where names the context for messages, and more
+// lists the optional fields that it allows.
+func (r *fileReader) markedAnswer(n *yaml.Node, where string, more ...string) *Goal {
 	g := &Goal{line: n.Line, option: true}
-	for _, f := range r.fields(n, "ask", "id", "right", "on", "after", "if") {
+	for _, f := range r.fields(n, "ask", append([]string{"id", "right", "on", "after", "if"}, more...)...) {
 		switch f.name {
 		case "id":
 			g.ID = r.id(f.value, "ask")
 		case "right":
 			r.scalar(f.value, "ask: right", &g.Right)
+		case "sketch":
+			g.Sketch = r.sketch(f.value)
 		default:
 			r.report(f.line, "ask %s: answers in %s can't use %s; mark the correct answer with right: true", g.ID, where, f.name)
 		}

@@ -1,7 +1,9 @@
 package web
 
 import (
+	"html"
 	"net/http"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -27,5 +29,19 @@ func TestHandouts(t *testing.T) {
 	}
 	if a := s.get(lesson + "?print=all"); a.StatusCode != http.StatusBadRequest {
 		t.Errorf("print=all: status %d", a.StatusCode)
+	}
+}
+
+func TestHandoutOfALessonWithExperiments(t *testing.T) {
+	s := embedSite(t, Options{})
+	for mode, hasAnswers := range map[string]bool{"worksheet": false, "answers": true} {
+		page := s.get("/lessons/tuning?lang=en&print=" + mode).body
+		if !strings.Contains(page, "Stays nearly flat") || strings.Contains(page, "Randomness breaks the tie") != hasAnswers {
+			t.Errorf("%s lacks the choices, or is wrong about showing the explanation", mode)
+		}
+	}
+	link := regexp.MustCompile(`href="(/experiments/downtime\?[^"]+)"`).FindStringSubmatch(s.get("/lessons/tuning?print=worksheet").body)
+	if link == nil || s.get(html.UnescapeString(link[1])).StatusCode != http.StatusOK {
+		t.Errorf("the text has no working link to its experiment: %q", link)
 	}
 }

@@ -113,8 +113,11 @@ func TestEveryLessonsSolutionGetsFullMarks(t *testing.T) {
 	s := visitor(t, store, "")
 	for _, l := range library().All() {
 		s.lesson = l
-		var w Work
+		w := Work{Picks: map[string]string{}}
 		for i, step := range l.Steps {
+			if right := step.RightAnswer(); right != nil && l.Trace == nil { // No run answers a multiple-choice question.
+				w.Picks[step.ID] = right.ID
+			}
 			if l.Trace == nil {
 				w.Runs = append(w.Runs, s.solve(i)...)
 				continue

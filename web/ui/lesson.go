@@ -55,6 +55,9 @@ type LessonStep struct {
 	Goals []LessonPart `json:"goals"`
 	Hints []string     `json:"hints"`           // HTML
 	Stars string       `json:"stars,omitempty"` // what the second and the third star are for
+
+	experiment string      // the path of the experiment's own page, if the step has one
+	takeaway   *LessonPart // the text about its result
 }
 
 // LessonPart is a choice or a goal. Said is shown when it has come true, Missed when it no longer can. Both are HTML. Of a trace, a choice is Right
@@ -140,6 +143,12 @@ func linkTo(l *lesson.Lesson, p *i18n.Printer) *LessonLink {
 func stepOf(s *lesson.Step, text *lesson.StepText, p *i18n.Printer, html func(string) string) LessonStep {
 	step := LessonStep{ID: s.ID, Title: text.Title.Text, Text: html(text.Body), Fresh: s.Start != nil, Print: s.Fingerprint, Shows: s.Shows,
 		Ask: partsOf(s.Ask, text, html), Goals: partsOf(s.Goals, text, html), Hints: []string{}}
+	if e := s.Experiment; e != nil {
+		step.experiment = "/experiments/" + e.Name + "?" + e.Params
+	}
+	if part := s.Takeaway(text); part != nil {
+		step.takeaway = &LessonPart{Label: part.Heading.Text, Said: html(part.Body)}
+	}
 	for _, hint := range text.Hints {
 		step.Hints = append(step.Hints, html(hint))
 	}

@@ -13,18 +13,29 @@ import (
 
 // deckData is a step's cards for the player: see lesson.Deck.
 type deckData struct {
-	Start    positionData        `json:"start"`
-	Cards    []cardData          `json:"cards"`
-	Solution []cardData          `json:"solution,omitempty"`
-	Rounds   []roundData         `json:"rounds,omitempty"`
-	Patience raft.Micros         `json:"patience,omitempty"`
-	Results  map[string][]string `json:"results"`
-	Missed   map[string]cardData `json:"missed"`
-	Hints    []string            `json:"hints"`
-	Hides    []string            `json:"hides,omitempty"`
+	Start      positionData        `json:"start"`
+	Cards      []cardData          `json:"cards"`
+	Solution   []cardData          `json:"solution,omitempty"`
+	Rounds     []roundData         `json:"rounds,omitempty"`
+	Patience   raft.Micros         `json:"patience,omitempty"`
+	Results    map[string][]string `json:"results"`
+	Missed     map[string]cardData `json:"missed"`
+	Hints      []string            `json:"hints"`
+	Hides      []string            `json:"hides,omitempty"`
+	Experiment *experimentData     `json:"experiment,omitempty"`
+	// Sketches has the curves that are drawn on answers, by their ids.
+	Sketches map[string][]float64 `json:"sketches,omitempty"`
 	// MaxActions or MaxTime holds the limits for three stars and for two.
 	MaxActions [2]int         `json:"maxActions,omitzero"`
 	MaxTime    [2]raft.Micros `json:"maxTime,omitzero"`
+}
+
+// experimentData is a lesson.Experiment.
+type experimentData struct {
+	Name    string   `json:"name"`
+	Params  string   `json:"params"`
+	Before  string   `json:"before,omitempty"`
+	Sliders []string `json:"sliders,omitempty"`
 }
 
 type positionData struct {
@@ -46,6 +57,7 @@ type cardData struct {
 	Goal     string                       `json:"goal,omitempty"`
 	Rewind   *positionData                `json:"rewind,omitempty"`
 	Commands []map[string]json.RawMessage `json:"commands,omitempty"`
+	Plot     lesson.PlotState             `json:"plot,omitempty"`
 }
 
 // playerData is what the player shows around a lesson's steps.
@@ -116,10 +128,16 @@ func (base baseLinker) all(html []string) []string {
 func (base baseLinker) deck(s *lesson.Step, deck *lesson.Deck) (d deckData, err error) {
 	d = deckData{
 		Start: positionData(deck.Start), Patience: deck.Patience, Hints: base.all(deck.Hints), Hides: s.Hides,
-		Results: make(map[string][]string), Missed: make(map[string]cardData),
+		Results: make(map[string][]string), Missed: make(map[string]cardData), Experiment: (*experimentData)(s.Experiment),
 	}
 	if s.Stars != nil {
 		d.MaxActions, d.MaxTime = s.Stars.Actions, s.Stars.Time
+	}
+	d.Sketches = make(map[string][]float64)
+	for _, choice := range s.Ask {
+		if choice.Sketch != nil {
+			d.Sketches[choice.ID] = choice.Sketch
+		}
 	}
 	for _, round := range deck.Rounds {
 		d.Rounds = append(d.Rounds, roundData(round))
@@ -139,7 +157,7 @@ func (base baseLinker) deck(s *lesson.Step, deck *lesson.Deck) (d deckData, err 
 func (base baseLinker) cards(cards []lesson.Card) ([]cardData, error) {
 	out := make([]cardData, len(cards))
 	for i, c := range cards {
-		out[i] = cardData{Kind: c.Kind, Title: c.Title, HTML: base.one(c.HTML), At: c.At, Goal: c.Goal, Rewind: (*positionData)(c.Rewind)}
+		out[i] = cardData{Kind: c.Kind, Title: c.Title, HTML: base.one(c.HTML), At: c.At, Goal: c.Goal, Rewind: (*positionData)(c.Rewind), Plot: c.Plot}
 		for _, action := range c.Actions {
 			command, err := commandOf(action)
 			if err != nil {

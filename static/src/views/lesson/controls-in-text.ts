@@ -7,7 +7,7 @@ import type { Model } from "../model";
 
 /** markControls makes buttons of the names in a guide's text. */
 export function markControls(guide: HTMLElement, model: Model): void {
-  for (const name of guide.querySelectorAll<HTMLElement>(".prose :is(strong, code):not([data-control])")) {
+  for (const name of guide.querySelectorAll<HTMLElement>(".prose :is(strong, code, [data-why]):not([data-control])")) {
     const isControl = model.control && actionOf(name, model) !== undefined;
     name.dataset["control"] = String(isControl);
     if (!isControl) continue;
@@ -27,6 +27,8 @@ export function pressed(event: Event, model: Model): Action | undefined {
 /** actionOf gives what a name stands for, or a value like `x = 1` beside the name of the dialog in which it would be typed. */
 function actionOf(name: Element, model: Model): Action | undefined {
   const text = name.textContent ?? "";
+  const ask = name.getAttribute("data-why");
+  if (ask !== null) return { label: text, verb: "", intent: { kind: "dialog", dialog: "why", question: { ask } }, why: undefined };
   if (name.localName === "strong") return actionNamed(text, model);
   const [, key, value] = /^(\w+) = (\w+)$/.exec(text) ?? [];
   const client = model.words.t("ui.client");

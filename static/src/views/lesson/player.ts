@@ -29,6 +29,7 @@ import { close, contentsFace, openingFace, reviewFace, summaryFace } from "./les
 import { openStep, siteLink } from "./navigation";
 import type { Current } from "./player-base";
 import { PlayerBase } from "./player-base";
+import { showPlot } from "./plot";
 import { codeFace, savingNotice } from "./saved-faces";
 import { stepFace } from "./step-faces";
 
@@ -100,6 +101,7 @@ export class Player extends PlayerBase {
     );
     document.body.toggleAttribute("data-following", !model.control);
     document.body.toggleAttribute("data-exploring", spot.kind === "exploring");
+    showPlot(this.lesson?.player?.decks[model.course?.step ?? ""], spot.kind === "card" ? cards[spot.n] : undefined);
     this.dataset["spot"] = `${model.course?.step ?? ""} ${spotName(spot)}`;
     const isBusy = model.control && (this.#playthrough?.isBusy !== false || this.saver.isBusy);
     this.toggleAttribute("data-busy", this.#leaving || isBusy);

@@ -9,6 +9,7 @@ import type { Card, Deck } from "../../lesson/deck";
 import { allCards, buttonCount, commandAt } from "../../lesson/deck";
 import type { Step } from "../../lesson/lesson";
 import type { Cluster } from "../../lesson/playthrough";
+import { plotOf } from "../../lesson/plots";
 import { drawnStars, starsOf } from "../../lesson/progress";
 import type { Spot } from "../../lesson/spot";
 import { goalsReached, isSolved } from "../../lesson/task";
@@ -16,6 +17,7 @@ import { commandLabel } from "../../words/command-label";
 import type { Model } from "../model";
 import type { Face, Item, Press } from "./card";
 import { button, checklist } from "./card";
+import { sketch } from "./plot";
 
 export type StepContext = {
   readonly step: Step;
@@ -83,7 +85,7 @@ function cardFace(n: number, pressed: number, context: StepContext): Face {
     case "predict":
       return {
         kind: "predict",
-        title: step.ask.some(({ right }) => right) ? step.title : t("ui.player.predict"),
+        title: plotOf(card) === undefined && step.ask.some(({ right }) => right) ? step.title : t("ui.player.predict"),
         text: card.html,
         more: choices(context),
       };
@@ -96,7 +98,7 @@ function cardFace(n: number, pressed: number, context: StepContext): Face {
     case "result":
       return { kind: "result", tone: "done", title: card.title, text: card.html, main };
     default:
-      return { kind: "read", title: step.title, text: card?.html ?? "", main };
+      return { kind: "read", title: card?.title ?? step.title, text: card?.html ?? "", main };
   }
 }
 
@@ -113,10 +115,10 @@ function onward(n: number, { deck, model, next, isLastStep }: StepContext): Pres
   return { label: t(runs ? "ui.player.watch" : "ui.player.continue"), press: next };
 }
 
-function choices({ step, picked, pick, model }: StepContext): TemplateResult {
+function choices({ step, deck, picked, pick, model }: StepContext): TemplateResult {
   return html`<div class="choices" role="group" aria-label=${model.words.t("ui.player.choices")}>${step.ask.map(
     ({ id, label }) => html`<button class="press choice-button" type="button" lang=${model.lesson?.lang ?? nothing}
-      aria-pressed=${model.control ? nothing : String(picked === id)} @click=${() => pick(id)}>${label}</button>`,
+      aria-pressed=${model.control ? nothing : String(picked === id)} @click=${() => pick(id)}>${sketch(deck, id)}${label}</button>`,
   )}</div>`;
 }
 

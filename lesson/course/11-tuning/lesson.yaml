@@ -1,0 +1,135 @@
+version: 2
+part: operations
+keywords: [experiment, election timeout, latency, performance, cluster size, slow disk, multi-region, leader placement, 实验, 选举超时, 延迟, 性能, 集群规模, 跨机房, 异地部署]
+# lesson/tuning_test.go checks the figures and the right answers against the experiments.
+steps:
+  - id: spread
+    start: {engine: 2, seed: 8, servers: 5, until: 400ms}
+    experiment:
+      name: downtime
+      params: {series: [raft], runs: 200, spread: 5}
+      before: {spread: 150}
+      sliders: [spread]
+    ask: [{id: shorter}, {id: same}, {id: longer, right: true}]
+
+  # The median run of the experiment above, up to the crash.
+  - id: one-run
+    start:
+      engine: 2
+      seed: 217573844166739
+      servers: 5
+      config: {electionTimeout: [150ms, 155ms]}
+      actions: [{at: 0, do: timeout, server: S1}]
+      until: 171806
+    goals:
+      - id: split
+        on: [term]
+        if: event.term >= 5 && leader() == ""
+      - id: elected
+        on: [role]
+        after: [split]
+        if: event.to == "leader"
+    claims:
+      leads: {at: start, if: 'leader() == "S1" && server("S1").term == 1'}
+      failed: {at: split, if: 'event.term == 5 && all(servers, .lastTerm == 1)'}
+      won: {at: elected, if: 'event.server == "S2" && all(servers, !.up || .votedFor == "S2")'}
+    solution:
+      - {do: crash, server: S1}
+      - {until: 'reached("split")', within: 2s}
+      - {do: configure, electionTimeout: [150ms, 300ms]}
+      - {until: 'reached("elected")', within: 2s}
+    nearMisses:
+      - goal: split # one follower gets a head start
+        actions:
+          - {do: crash, server: S1}
+          - {do: timeout, server: S2}
+          - {wait: 2s}
+      - goal: elected # the votes keep splitting
+        actions:
+          - {do: crash, server: S1}
+          - {wait: 3s}
+
+  - id: floor
+    start: {engine: 2, seed: 8, servers: 5, config: {latency: 20ms, jitter: 20ms}, until: 600ms}
+    experiment:
+      name: downtime
+      params: {series: [raft], timeout: 50, spread: 50, latency: 20}
+      before: {timeout: 150, spread: 150}
+      sliders: [latency]
+    ask: [{id: third}, {id: little}, {id: longer, right: true}]
+
+  - id: size
+    start: {engine: 2, seed: 8, servers: 5, until: 400ms}
+    experiment:
+      name: commit-latency
+      params: {series: [healthy], runs: 600}
+    ask:
+      - {id: rises, sketch: [2, 10]}
+      - {id: flat, sketch: [5, 5], right: true}
+      - {id: falls, sketch: [9, 5, 3, 2]}
+
+  - id: slow
+    start: {engine: 2, seed: 8, servers: 5, until: 400ms}
+    experiment:
+      name: commit-latency
+      params: {series: [healthy, raft], runs: 1200, slow: follower-disk, delay: 50}
+      before: {series: [healthy], runs: 600, delay: 0}
+      sliders: [delay]
+    ask:
+      - {id: all, sketch: [9, 9]}
+      - {id: two, sketch: [9, 3, 3, 3, 3, 3, 3, 3], right: true}
+      - {id: none, sketch: [3, 3]}
+
+  - id: regions
+    start: {engine: 2, seed: 8, servers: 5, until: 400ms}
+    experiment:
+      name: regions
+      params: {series: [write], runs: 200, client: west-europe}
+      sliders: [client]
+    ask: [{id: local}, {id: nearest}, {id: second, right: true}, {id: farthest}]
+
+  # S1 is in Southeast Asia, S2 in West US and S3 in East US. The timeouts are etcd's defaults.
+  - id: move
+    task: true
+    shows: [terms]
+    start:
+      engine: 2
+      seed: 8
+      servers: 3
+      config: {latency: 1ms, jitter: 0, electionTimeout: [1s, 2s], heartbeat: 100ms}
+      actions:
+        - {at: 0, do: network, from: S1, to: S2, latency: 83500}
+        - {at: 0, do: network, from: S2, to: S1, latency: 83500}
+        - {at: 0, do: network, from: S1, to: S3, latency: 118ms}
+        - {at: 0, do: network, from: S3, to: S1, latency: 118ms}
+        - {at: 0, do: network, from: S2, to: S3, latency: 39ms}
+        - {at: 0, do: network, from: S3, to: S2, latency: 39ms}
+        - {at: 0, do: timeout, server: S1}
+      until: 800ms
+    goals:
+      - id: moved # once the new leader has committed its first entry, so that the write doesn't queue behind it
+        on: [commit]
+        if: event.reason == "counted" && event.server != "S1"
+      - id: fast
+        on: [commit, crashed]
+        after: [moved]
+        if: >-
+          event.kind == "commit" && event.reason == "counted" && event.server != "S1" && all(servers, .up) && reaches("S2", "S3") && reaches("S3", "S2")
+          && any(server(event.server).log, .index == event.index && .type == "write")
+        missed: '!all(servers, .up)'
+    claims:
+      leads: {at: start, if: 'leader() == "S1"'}
+      nearby: {at: fast, if: 'server("S2").lastIndex >= event.index && server("S3").lastIndex >= event.index'}
+    solution:
+      - {do: transfer, to: S2}
+      - {until: 'reached("moved")', within: 1s}
+      - {do: write, key: x, value: "1", to: S2}
+      - {until: 'reached("fast")', within: 1s}
+    nearMisses:
+      - goal: moved
+        actions:
+          - {wait: 3s}
+      - goal: fast # S1 commits it, across the Pacific
+        actions:
+          - {do: write, key: x, value: "1", to: S1}
+          - {wait: 2s}

@@ -1,0 +1,27 @@
+// Shows a step's experiment in place of its cluster, and the sketched curves that a learner predicts it with.
+
+import type { TemplateResult } from "lit-html";
+import { html, nothing } from "lit-html";
+
+import type { Card, Deck } from "../../lesson/deck";
+import { experimentOf, plotOf, sketchOf } from "../../lesson/plots";
+
+let loaded: Promise<typeof import("./plot-element")> | undefined;
+
+/** Shows the plot if the card has one, and otherwise the cluster. */
+export function showPlot(deck: Deck | undefined, card: Card | undefined): void {
+  const state = plotOf(card);
+  document.body.toggleAttribute("data-plot", state !== undefined);
+  if (state !== undefined) loaded ??= import("./plot-element");
+  void loaded?.then(({ updateElement }) => updateElement(experimentOf(deck), state));
+}
+
+/** The button's label describes the curve, so screen readers skip the drawing. */
+export function sketch(deck: Deck, answer: string): TemplateResult | typeof nothing {
+  const heights = sketchOf(deck, answer);
+  if (heights === undefined) return nothing;
+  const points = heights.map((height, i) => `${6 + (i * 56) / (heights.length - 1)},${27 - height * 2.4}`);
+  return html`<svg class="sketched" viewBox="0 0 66 32" aria-hidden="true">
+    <path d="M1 0v31h65" /><polyline points=${points.join(" ")} />
+  </svg>`;
+}
