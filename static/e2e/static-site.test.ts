@@ -1,14 +1,17 @@
 // The exported site and the SCORM package, behind a plain file server. They share this file so that they share one engine build.
 
 import assert from "node:assert/strict";
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { Browser, BrowserContextOptions, Frame, Page } from "playwright-core";
+import { pathToFileURL } from "node:url";
+import type { Browser, BrowserContextOptions, Frame, Locator, Page } from "playwright-core";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
 import { launch } from "./support/chromium";
 import { coursePage } from "./support/course-page";
+import { coursePlatform, launchLesson, leaveLesson, resultOf } from "./support/course-platform";
+import { crawl } from "./support/crawl";
 import { execute, exportWith, program, scratchPath } from "./support/exported";
 import { launchFirefox, troublesOf } from "./support/firefox";
 import { Learner, pressObviousButton } from "./support/learner";
@@ -24,6 +27,9 @@ const BASE = "/cs 440/raft";
 /** A teacher's own lesson. */
 const OWN = "two-copies";
 
+/** A lesson about a trace. */
+const TRACED = "find-the-bug";
+
 test("static exports", async (t) => {
   const root = scratchPath("www");
   await exportWith("site", "-o", join(root, BASE), "-lessons", "../lesson/sample");
@@ -34,19 +40,23 @@ test("static exports", async (t) => {
   // A host name over plain HTTP is not a secure context, so the site can't depend on one.
   const site = `http://pages.test:${host.port}${encodeURI(BASE)}`;
 
-  await t.test("a lesson survives a reload and plays to its end, on a phone in Chinese", () =>
-    visiting(browser, { locale: "zh-CN", viewport: { width: 360, height: 640 } }, async (page) => {
-      await page.goto(`${site}/lessons/`, { waitUntil: "commit" });
-      await page.locator('html[lang="zh-Hans"] main a[href$="/lessons/one-leader"]').first().click();
-      const learner = new Learner(page);
-      const first = await learner.settled();
-      const second = await learner.playUntil(({ step }) => step !== first.step);
-      await page.reload();
-      assert.equal((await learner.settled()).step, second.step);
-      assert.equal((await learner.playUntil("summary")).tone, "done");
-      assert.equal(await page.locator("html").getAttribute("lang"), "zh-Hans");
-      assert.match(page.url(), /\/raft\/lessons\/one-leader\/\?page=\/s\/\w+$/);
-    }),
+  await t.test(
+    "a lesson survives a reload and plays to its end, on a phone in Chinese, and offers no certificate",
+    () =>
+      visiting(browser, { locale: "zh-CN", viewport: { width: 360, height: 640 } }, async (page) => {
+        await page.goto(`${site}/lessons/`, { waitUntil: "commit" });
+        await page.locator('html[lang="zh-Hans"] main a[href$="/lessons/one-leader"]').first().click();
+        const learner = new Learner(page);
+        const first = await learner.settled();
+        const second = await learner.playUntil(({ step }) => step !== first.step);
+        await page.reload();
+        assert.equal((await learner.settled()).step, second.step);
+        assert.equal((await learner.playUntil("summary")).tone, "done");
+        assert.equal(await page.locator("html").getAttribute("lang"), "zh-Hans");
+        // A certificate is made from the runs that a server has stored.
+        assert.equal(await learner.card.getByText(/证书/).count(), 0);
+        assert.match(page.url(), /\/raft\/lessons\/one-leader\/\?page=\/s\/\w+$/);
+      }),
   );
 
   await t.test("a teacher's own lesson plays to its end in Firefox", async () => {
@@ -124,6 +134,86 @@ test("static exports", async (t) => {
       const [run] = await Promise.all([page.context().waitForEvent("page"), page.locator(".worst a").click()]);
       await run.locator("dialog[open] .answer .claim").first().waitFor();
       assert.match(new URL(run.url()).searchParams.get("page") ?? "", /^\/s\/\w+$/);
+    }),
+  );
+
+  await t.test("a handout prints once, with its answers and a QR code that leads to the lesson", () =>
+    visiting(browser, { locale: "zh-CN" }, async (page) => {
+      let prints = 0;
+      await page.exposeFunction("print", () => prints++);
+      await page.goto(`${site}/teaching/`, { waitUntil: "commit" });
+      await page.locator(`html[lang="zh-Hans"] .print a[href*="/${OWN}?print=answers"]`).click();
+      await page.locator("section.answers").waitFor({ state: "attached" });
+      while (prints === 0) await page.evaluate(() => new Promise(requestAnimationFrame));
+      await page.emulateMedia({ media: "print" });
+      const [, printed = ""] = (await page.locator(".qr p").innerText()).split("\n");
+      assert.equal(printed, `${site}/lessons/${OWN}?lang=zh`);
+      assert.equal(prints, 1);
+
+      await visiting(browser, {}, async (student) => {
+        await student.goto(printed, { waitUntil: "commit" });
+        await student.locator('html[lang="zh-Hans"] pg-player .card').waitFor();
+      });
+    }),
+  );
+
+  await t.test("Share saves each of its files, and the figure plays offline", () =>
+    visiting(browser, { viewport: { width: 1440, height: 900 } }, async (page) => {
+      await page.goto(`${site}/?show=everything`);
+      await page.locator(OPEN).waitFor();
+      await act(page, { do: "pause" }, { do: "seek", at: 1_000_000 });
+      await page.locator('pg-transport[data-now="1000000"]').waitFor();
+      await page.getByRole("button", { name: words("ui.share"), exact: true }).click();
+      const dialog = page.locator("pg-share dialog[open]");
+      const figure = await download(dialog.getByRole("link", { name: words("ui.share.figure.download") }));
+      for (const picture of ["stage", "logs", "spacetime", "film"]) {
+        await dialog.locator("select[name=picture]").selectOption(picture);
+        assert.match(readFileSync(await download(dialog.getByRole("link", { name: "SVG" })), "utf8"), /^<svg /);
+      }
+      await dialog.locator("select[name=picture]").selectOption("stage");
+      assert.match(readFileSync(await download(dialog.getByRole("button", { name: "PNG" })), "latin1"), /^.PNG/);
+      for (const summary of await dialog.locator("details:not([open]) > summary").all()) await summary.click();
+      const others = await dialog.locator("li a[download]").all();
+      assert.ok(others.length >= 3);
+      for (const link of others) assert.notEqual(readFileSync(await download(link), "utf8"), "");
+
+      await visiting(browser, { offline: true }, async (reader) => {
+        await reader.goto(pathToFileURL(figure).href);
+        await reader.locator(`${OPEN} pg-transport .pace`).selectOption("1");
+        await reader.getByTestId("play").click();
+        await reader.locator('pg-ring [data-role="leader"]').waitFor();
+      });
+    }),
+  );
+
+  await t.test("a lesson about a trace plays to its end, and the course map counts it", () =>
+    visiting(browser, {}, async (page) => {
+      await page.goto(`${site}/lessons/`);
+      const row = page.locator(`main a[data-lesson="${TRACED}"]`);
+      await row.click();
+      await new Learner(page).settled();
+      await page.reload();
+      await findTheBug(page);
+      await page.goto(`${site}/lessons/`);
+      await row.and(page.locator("[data-done]")).waitFor();
+
+      // Its embed opens the lesson in a new tab.
+      await page.goto(`${site}/embed/${TRACED}/`);
+      const [tab] = await Promise.all([page.waitForEvent("popup"), page.locator("a.begin").click()]);
+      await new Learner(tab).settled();
+    }),
+  );
+
+  await t.test("no link is dead, and no request fails", () =>
+    visiting(browser, {}, async (page) => {
+      for (const path of ["lessons/", "teaching/", "glossary/", "systems/", "trace/", "open/", "licences/"]) {
+        await page.goto(`${site}/${path}`);
+      }
+      await page.goto(`${site}/?show=everything`);
+      await page.locator(OPEN).waitFor();
+      const { dead, checked } = await page.evaluate(crawl);
+      assert.deepEqual(dead, []);
+      assert.ok(checked.includes(`/lessons/${OWN}`) && checked.includes("/licences"), checked.join(" "));
     }),
   );
 
@@ -209,7 +299,7 @@ test("static exports", async (t) => {
   );
 
   await t.test("a SCORM package launches, reports a score and resumes on another computer", async () => {
-    const platform = await coursePlatform();
+    const platform = await coursePlatform(OWN, TRACED, "-lessons", "../lesson/sample");
     t.after(() => platform.stop());
     const url = `http://lms.test:${platform.port}/index.html`;
     let saved: Record<string, unknown> = {};
@@ -234,6 +324,10 @@ test("static exports", async (t) => {
       assert.equal((await learner.playUntil("summary")).tone, "done");
       assert.deepEqual(await resultOf(page), ["completed", "100"]);
       assert.equal(await lesson.locator("a[href*='/embed/']:visible").count(), 0, "it leads to no unscored lesson");
+    });
+    await visiting(browser, {}, async (page) => {
+      await findTheBug(await launchLesson(page, url, {}, 1));
+      assert.deepEqual(await resultOf(page), ["completed", "100"]);
     });
   });
 });
@@ -266,6 +360,33 @@ async function visiting(
   } finally {
     await context.close();
   }
+}
+
+/** Clicks something that saves a file, and returns the file's path. */
+async function download(button: Locator): Promise<string> {
+  const [started] = await Promise.all([button.page().waitForEvent("download"), button.click()]);
+  const file = scratchPath("downloads", started.suggestedFilename());
+  await started.saveAs(file);
+  return file;
+}
+
+/** Plays the lesson about a trace, which has no solutions to show. */
+async function findTheBug(frame: Page | Frame): Promise<void> {
+  const learner = new Learner(frame);
+  const answer = async (right: number): Promise<void> => {
+    await learner.playUntil("predict");
+    assert.equal((await learner.press(learner.card.locator(".choice-button").nth(right))).tone, "right");
+  };
+  await answer(2);
+  await learner.playUntil("task");
+  await frame.locator("pg-track input").fill("200000");
+  await frame.locator('pg-transport[data-now="200000"]').waitFor();
+  assert.equal((await learner.next()).kind, "result");
+  await answer(2);
+  await answer(1);
+  await learner.playUntil("findings");
+  await learner.card.locator(".diagnosed button").first().waitFor();
+  assert.equal((await learner.playUntil("summary")).tone, "done");
 }
 
 function engineDownloads(host: StaticHost): number {
@@ -324,67 +445,4 @@ async function hashInEngine(scenario: object): Promise<string> {
   if (!created.ok) return created.text();
   const { id } = (await created.json()) as { id: string };
   return ((await (await fetch(`${base}/s/${id}/state`)).json()) as { state: { hash: string } }).state.hash;
-}
-
-/** A course platform that has unpacked a package, with scorm-again as its SCORM runtime. */
-async function coursePlatform(): Promise<StaticHost> {
-  const [root, archive] = [scratchPath("platform"), scratchPath("course.zip")];
-  await exportWith("scorm", OWN, "election", "-lessons", "../lesson/sample", "-o", archive);
-  mkdirSync(root);
-  await execute("python3", ["-m", "zipfile", "-e", archive, join(root, "content")]);
-  cpSync("node_modules/scorm-again/dist/scorm12.min.js", join(root, "runtime.js"));
-  writeFileSync(
-    join(root, "index.html"),
-    `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,"><script src="runtime.js"></script>
-    <iframe width="1000" height="640"></iframe>`,
-  );
-  return StaticHost.start(root, { directories: false });
-}
-
-type Runtime = {
-  loadFromJSON(data: object): void;
-  renderCMIToJSONObject(): { cmi: { suspend_data: string; core: Core } };
-  on(event: string, listener: () => void): void;
-  isTerminated(): boolean;
-};
-type Core = { lesson_status: string; exit: string; score: { raw: string } };
-type Platform = { Scorm12API: new (settings: object) => Runtime; API: Runtime; committed: Core };
-
-/** Launches the first item in the manifest for a student with saved data, and returns the lesson's frame. */
-async function launchLesson(page: Page, url: string, saved: object): Promise<Frame> {
-  await page.goto(url);
-  await page.evaluate(async (cmi) => {
-    const platform = window as unknown as Platform;
-    platform.API = new platform.Scorm12API({ logLevel: 4 }); // logs each call that violates the standard
-    platform.API.loadFromJSON({ cmi });
-    platform.API.on("LMSCommit", () => {
-      platform.committed = platform.API.renderCMIToJSONObject().cmi.core;
-    });
-    const manifest = new DOMParser().parseFromString(await (await fetch("content/imsmanifest.xml")).text(), "text/xml");
-    const id = manifest.querySelector("organization > item")?.getAttribute("identifierref");
-    const launch = manifest.querySelector(`resource[identifier="${id}"]`)?.getAttribute("href");
-    document.querySelector("iframe")?.setAttribute("src", `content/${launch}`);
-  }, saved);
-  const frame = await (await page.frameLocator("iframe").locator("iframe[src]").elementHandle())?.contentFrame();
-  assert.ok(frame);
-  return frame;
-}
-
-/** The status and the score that the lesson last committed. */
-function resultOf(page: Page): Promise<readonly string[]> {
-  return page.evaluate(() => {
-    const { lesson_status, score } = (window as unknown as Platform).committed;
-    return [lesson_status, score.raw];
-  });
-}
-
-/** Closes the lesson, and returns what a platform hands to the student's next session. */
-async function leaveLesson(page: Page): Promise<Record<string, unknown>> {
-  await page.evaluate(() => document.querySelector("iframe")?.setAttribute("src", "about:blank"));
-  await page.waitForFunction(() => (window as unknown as Platform).API.isTerminated());
-  const { suspend_data, core } = await page.evaluate(
-    () => (window as unknown as Platform).API.renderCMIToJSONObject().cmi,
-  );
-  assert.equal(core.exit, "suspend");
-  return { suspend_data, core: { entry: "resume", lesson_status: core.lesson_status, score: core.score } };
 }
