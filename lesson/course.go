@@ -4,6 +4,9 @@ import (
 	"embed"
 	"io/fs"
 	"path"
+	"strings"
+
+	"raftplayground/internal/ondemand"
 )
 
 // sections are the folders of the built-in lessons, in the order of the lessons' page. A new one is named here and below, and holds en.md and
@@ -11,7 +14,20 @@ import (
 var sections = []string{"course", "outages", "challenges", "rules"}
 
 //go:embed course outages challenges rules
-var builtIn embed.FS
+var embedded embed.FS
+
+var builtIn = func() fs.FS {
+	if ondemand.Enabled {
+		return ondemand.Open("lessons")
+	}
+	return ondemand.Offer("lessons", embedded, func(name string) string {
+		section, rest, _ := strings.Cut(name, "/")
+		if path.Dir(rest) == "." || path.Base(rest) == "lesson.yaml" { // listBuiltIn reads these
+			return ondemand.Index
+		}
+		return section
+	})
+}()
 
 // Section is a part of the lessons' page that follows the course.
 type Section struct {

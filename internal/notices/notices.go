@@ -8,12 +8,21 @@ import (
 	"io"
 	"io/fs"
 	"path"
+
+	"raftplayground/internal/ondemand"
 )
 
 //go:generate go run ./generate
 
 //go:embed texts
-var texts embed.FS
+var embedded embed.FS
+
+var texts = func() fs.FS {
+	if ondemand.Enabled {
+		return ondemand.Open("notices")
+	}
+	return ondemand.Offer("notices", embedded, func(string) string { return "notices" })
+}()
 
 // Notice contains the licence texts of a module or package.
 type Notice struct {

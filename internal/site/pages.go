@@ -64,13 +64,13 @@ var (
 )
 
 // standalone returns the page as a file that works under any path, and that runs the loader before any other script.
-func (p page) standalone(ctx context.Context, loader string) ([]byte, error) {
+func (p page) standalone(ctx context.Context, loader string, archives []string) ([]byte, error) {
 	html := absoluteMetadata.ReplaceAllString(p.html, "")
 	if p.path == "/" { // the front page is only a picture of a session until the engine has created the real one
 		html = sessionScripts.ReplaceAllString(html, "")
 	}
 	var head strings.Builder
-	data := ui.SiteLoaderData{Printer: i18n.For(p.lang), Page: p.path, Script: loader}
+	data := ui.SiteLoaderData{Printer: i18n.For(p.lang), Page: p.path, Script: loader, Archives: archives}
 	if err := ui.SiteLoader(data).Render(ui.Below(ctx, anyBase), &head); err != nil {
 		return nil, err
 	}

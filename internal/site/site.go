@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"raftplayground/internal/experiment"
+	"raftplayground/internal/ondemand"
 	"raftplayground/internal/site/bundle"
 	"raftplayground/internal/site/engine"
 	"raftplayground/internal/typed"
@@ -132,6 +133,8 @@ type config struct {
 	Bytes   int             `json:"bytes"`
 	Runtime string          `json:"runtime"`
 	Lessons string          `json:"lessons,omitempty"`
+	// Archives are the paths of the files that the engine downloads on demand, by name.
+	Archives map[string]string `json:"archives"`
 }
 
 func (s *Site) files(ctx context.Context, b *bundle.Bundle, pages, resources []string) (Files, error) {
@@ -164,11 +167,23 @@ func (s *Site) files(ctx context.Context, b *bundle.Bundle, pages, resources []s
 		return nil, err
 	}
 	for _, p := range rendered {
-		if files[p.file()], err = p.standalone(ctx, loader); err != nil {
+		if files[p.file()], err = p.standalone(ctx, loader, s.archivesOf(p)); err != nil {
 			return nil, err
 		}
 	}
 	return files, nil
+}
+
+// archivesOf returns the archives that the engine will ask for first on a page. The loader downloads them along with the engine.
+func (s *Site) archivesOf(p page) []string {
+	archives := []string{ondemand.Index, p.lang}
+	for _, listed := range s.library.Listings() {
+		if p.path == "/lessons/"+listed.Name || p.path == "/embed/"+listed.Name {
+			section, _, _ := strings.Cut(listed.Load().Path(), "/")
+			archives = append(archives, section)
+		}
+	}
+	return archives
 }
 
 // addLoader adds the engine and the script that starts it, and returns the script's path.
@@ -177,6 +192,14 @@ func (s *Site) addLoader(files Files, b *bundle.Bundle, pages []string) (string,
 	c := config{
 		Version: s.version, Assets: static.Describe(), Pages: pages, Bytes: len(b.Wasm),
 		Engine: files.addHashed("engine", ".bin", b.Wasm), Runtime: files.addHashed("runtime", ".js", b.Runtime),
+	}
+	archives, err := ondemand.Archives()
+	if err != nil {
+		return "", err
+	}
+	c.Archives = map[string]string{}
+	for name, archive := range archives {
+		c.Archives[name] = files.addHashed("archive-"+name, ".bin", archive)
 	}
 	if s.own != nil {
 		packed, err := s.own.zip()

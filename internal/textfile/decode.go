@@ -10,7 +10,6 @@ import (
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/unicode"
 )
 
@@ -43,7 +42,7 @@ func decodeAny(raw []byte) ([]byte, error) {
 	if utf8.Valid(raw) {
 		return raw, nil
 	}
-	if text, err := decode(raw, simplifiedchinese.GB18030); err == nil && readsAsChinese(text) {
+	if text, err := decodeGB18030(raw); err == nil && readsAsChinese(text) {
 		return text, nil
 	}
 	if isWestern(raw) {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 
+	"raftplayground/internal/ondemand"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/kv"
@@ -43,6 +44,13 @@ func Named(rule string) ([]Place, error) {
 
 // places are computed on first use.
 var places = sync.OnceValues(func() (map[string][]Place, error) {
+	if ondemand.Enabled {
+		return decodePlaces(ondemand.Open(set))
+	}
+	return findPlaces()
+})
+
+func findPlaces() (map[string][]Place, error) {
 	found := make(map[string][]Place)
 	ofRaft, ofPaxos := identifiers(raft.Rules()), identifiers(paxos.Rules())
 	for _, folder := range []struct {
@@ -68,7 +76,7 @@ var places = sync.OnceValues(func() (map[string][]Place, error) {
 		}
 	}
 	return ordered(found), nil
-})
+}
 
 // withoutClauses are files that define rules and do not use them.
 var withoutClauses = []string{"rule.go", "rule_table.go", "source.go"}

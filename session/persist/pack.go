@@ -3,6 +3,8 @@ package persist
 import (
 	"bytes"
 	"fmt"
+	"runtime"
+	"sync"
 
 	"github.com/klauspost/compress/zstd"
 )
@@ -15,7 +17,11 @@ const maxUnpacked = 128 << 20
 const packWindow = 8 << 20
 
 // All sessions share one compressor and one decompressor, since their buffers have the size of the window.
-var packer, unpacker = newPacker(), newUnpacker()
+var (
+	packer     *zstd.Encoder
+	packerOnce sync.Once // unlike OnceValue, this lets the linker drop the compressor
+	unpacker   = sync.OnceValue(newUnpacker)
+)
 
 func newPacker() *zstd.Encoder {
 	e, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithWindowSize(packWindow),
@@ -34,15 +40,21 @@ func newUnpacker() *zstd.Decoder {
 // block with an inconsistent length.
 var zstdMagic = []byte{0x28, 0xb5, 0x2f, 0xfd}
 
-// pack compresses text.
-func pack(text []byte) []byte { return packer.EncodeAll(text, nil) }
+// pack compresses text. An exported site uses the older format, because its readers would have to download the compressor.
+func pack(text []byte) []byte {
+	if runtime.GOOS == "js" {
+		return fold(text)
+	}
+	packerOnce.Do(func() { packer = newPacker() })
+	return packer.EncodeAll(text, nil)
+}
 
 // unpack decompresses text, also in the format of older journals.
 func unpack(packed []byte) ([]byte, error) {
 	if !bytes.HasPrefix(packed, zstdMagic) {
 		return unfold(packed)
 	}
-	text, err := unpacker.DecodeAll(packed, nil)
+	text, err := unpacker().DecodeAll(packed, nil)
 	if err != nil {
 		return nil, fmt.Errorf("decompressing: %w", err)
 	}

@@ -18,6 +18,9 @@ func FuzzPack(f *testing.F) {
 		if again, err := unpack(pack(text)); err != nil || !bytes.Equal(again, text) {
 			t.Fatalf("%q is unpacked as %q, %v", text, again, err)
 		}
+		if again, err := unpack(fold(text)); err != nil || !bytes.Equal(again, text) {
+			t.Fatalf("%q is unfolded as %q, %v", text, again, err)
+		}
 		if _, err := unpack(text); err != nil && len(err.Error()) < 10 {
 			t.Errorf("the error does not say what is wrong: %v", err)
 		}

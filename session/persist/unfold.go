@@ -7,9 +7,21 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 )
 
 var errFolded = errors.New("invalid compressed state")
+
+// fold writes the format that unfold reads, as one literal and an empty reference.
+func fold(text []byte) []byte {
+	size := binary.AppendUvarint(nil, uint64(len(text)))
+	var folded bytes.Buffer
+	w, err := flate.NewWriter(&folded, flate.BestSpeed)
+	must(err)
+	_, err = w.Write(slices.Concat(size, size, text, []byte{0, 0}))
+	must(errors.Join(err, w.Close())) // writing to memory can't fail
+	return folded.Bytes()
+}
 
 // unfold reads the format of long states before record version 2. It is deflated. Inside are the text's length and a
 // sequence of literals and references to earlier text: the literal's length, the literal, the offset of the copied text

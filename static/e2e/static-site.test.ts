@@ -248,6 +248,42 @@ test("static exports", async (t) => {
     ),
   );
 
+  await t.test("lessons, catalogs and source code are downloaded when they are needed", () =>
+    visiting(browser, {}, async (page) => {
+      const start = host.requests.length;
+      const archives = (): string[] =>
+        host.requests.slice(start).flatMap((path) => /\/site\/archive-(\w+)-/.exec(path)?.[1] ?? []);
+      const ask = (path: string): Promise<string> =>
+        page.evaluate(async (to) => (await fetch(document.documentElement.dataset["base"] + to)).text(), path);
+      await page.goto(`${site}/`);
+      await page.locator(OPEN).waitFor();
+      assert.deepEqual(archives().sort(), ["en", "index"]);
+      assert.match(await ask("/code/logUpToDate?reason=first"), /"function":"requestVote".*"ran":true/);
+      assert.deepEqual(archives().slice(2), ["source"]);
+
+      // The browser decodes GB18030 for the engine. These bytes are "我们".
+      const state = await page.evaluate(async () => {
+        const { base } = document.documentElement.dataset;
+        const body = new Blob([
+          '{"scenario":{"version":1,"engine":2,"seed":7,"servers":1,"until":1000000,',
+          '"actions":[{"at":500000,"do":"write","key":"x","value":"',
+          new Uint8Array([206, 210, 195, 199]),
+          '"}]}}',
+        ]);
+        const { id } = (await (await fetch(`${base}/api/sessions`, { method: "POST", body })).json()) as { id: string };
+        return (await fetch(`${base}/s/${id}/state`)).text();
+      });
+      assert.match(state, /我们/);
+
+      await page.context().route("**/archive-course-*", (route) => route.fulfill({ body: "cut off" }));
+      await page.goto(`${site}/lessons/election/`);
+      await page.getByRole("alert").getByText(words("ui.site.failed")).waitFor();
+      await page.context().unrouteAll();
+      await page.getByRole("button", { name: words("ui.site.retry") }).click();
+      await new Learner(page).settled();
+    }),
+  );
+
   await t.test("the URL of someone else's run starts the same lesson", () =>
     visiting(browser, {}, async (page) => {
       await page.goto(`${site}/lessons/${OWN}/?page=/s/${"a".repeat(26)}`);

@@ -8,19 +8,28 @@ import (
 	"embed"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"maps"
 	"path"
 	"slices"
 	"strings"
 	"sync"
 
+	"raftplayground/internal/ondemand"
 	"raftplayground/paxos"
 )
 
 //go:generate go run ./corewords
 
 //go:embed locales
-var locales embed.FS
+var embedded embed.FS
+
+var locales = func() fs.FS {
+	if ondemand.Enabled {
+		return ondemand.Open("catalogs")
+	}
+	return ondemand.Offer("catalogs", embedded, func(name string) string { return path.Base(path.Dir(name)) }) // by language
+}()
 
 // Languages, as used in ?lang= and in the names of the catalogues. English is the default.
 const (
@@ -103,13 +112,13 @@ type entries map[string]text
 // catalogue merges the files of a language. There is one for each part of the playground.
 func catalogue(lang string) (entries, error) {
 	dir := path.Join("locales", lang)
-	files, err := locales.ReadDir(dir)
+	files, err := fs.ReadDir(locales, dir)
 	if err != nil {
 		return nil, err
 	}
 	all := entries{}
 	for _, file := range files {
-		raw, err := locales.ReadFile(path.Join(dir, file.Name()))
+		raw, err := fs.ReadFile(locales, path.Join(dir, file.Name()))
 		if err != nil {
 			return nil, err
 		}

@@ -57,7 +57,7 @@ func TestKeysAreUnique(t *testing.T) {
 		}
 		seen := make(map[string]string)
 		for _, file := range files {
-			raw, err := locales.ReadFile(file)
+			raw, err := fs.ReadFile(locales, file)
 			if err != nil {
 				t.Fatal(err)
 			}

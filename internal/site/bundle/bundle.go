@@ -5,7 +5,6 @@ package bundle
 import (
 	"archive/zip"
 	"bytes"
-	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +13,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+
+	"github.com/klauspost/compress/gzip"
 )
 
 // FileName is the name of the bundle in release archives and in the container image.
@@ -55,7 +56,7 @@ func Find(ctx context.Context, building func()) (*Bundle, error) {
 	for {
 		if _, err := os.Stat(filepath.Join(dir, mainPackage)); err == nil {
 			building()
-			return Build(ctx, dir)
+			return Build(ctx, dir, Smallest)
 		}
 		if filepath.Dir(dir) == dir {
 			return nil, fmt.Errorf("the engine is missing: copy %s from the release archive next to the program, pass its path with -engine, "+
@@ -65,8 +66,18 @@ func Find(ctx context.Context, building func()) (*Bundle, error) {
 	}
 }
 
+// Compression is how hard Build tries to make the engine small.
+type Compression int
+
+const (
+	// Smallest takes about 15 seconds.
+	Smallest Compression = gzip.UltraCompression
+	// Quick is for tests.
+	Quick Compression = gzip.DefaultCompression
+)
+
 // Build compiles the engine in a checkout. The same source and Go version give the same bytes.
-func Build(ctx context.Context, checkout string) (*Bundle, error) {
+func Build(ctx context.Context, checkout string, level Compression) (*Bundle, error) {
 	work, err := os.MkdirTemp("", "playground-engine")
 	if err != nil {
 		return nil, err
@@ -74,11 +85,15 @@ func Build(ctx context.Context, checkout string) (*Bundle, error) {
 	defer os.RemoveAll(work)
 	output := filepath.Join(work, "engine.wasm")
 	// Inlining makes the download larger, and one user's cluster doesn't need the speed.
-	_, err = runGo(ctx, checkout, "build", "-trimpath", "-buildvcs=false", "-gcflags=all=-l", "-ldflags=-s -w", "-o", output, "./"+mainPackage)
+	_, err = runGo(ctx, checkout, "build", "-trimpath", "-buildvcs=false", "-gcflags=all=-l", "-ldflags=-s -w",
+		"-tags=ondemand,nethttpomithttp2", "-o", output, "./"+mainPackage)
 	if err != nil {
 		return nil, err
 	}
 	wasm, err := os.ReadFile(output)
+	if err == nil {
+		wasm, err = mergeSegments(wasm)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +106,10 @@ func Build(ctx context.Context, checkout string) (*Bundle, error) {
 		return nil, err
 	}
 	var compressed bytes.Buffer
-	z := gzip.NewWriter(&compressed)
+	z, err := gzip.NewWriterLevel(&compressed, int(level))
+	if err != nil {
+		return nil, err
+	}
 	_, err = z.Write(wasm)
 	if err = errors.Join(err, z.Close()); err != nil {
 		return nil, err

@@ -1,19 +1,17 @@
 // The page's side of the worker. The worker starts with the first request, so pages that are only read never download it.
 
 import type { Cookies } from "./cookies";
-import type { Config, Fields, FromWorker, Reply, ToWorker } from "./protocol";
+import type { Fields, FromWorker, Reply, Start, ToWorker } from "./protocol";
 import type { Failure, Status } from "./status";
 
 export class Engine {
-  readonly #config: Config;
-  readonly #base: string;
+  readonly #setup: Start;
   readonly #cookies: Cookies;
   readonly #status: Status;
   #worker: Promise<Worker> | undefined;
 
-  constructor(config: Config, base: string, cookies: Cookies, status: Status) {
-    this.#config = config;
-    this.#base = base;
+  constructor(setup: Start, cookies: Cookies, status: Status) {
+    this.#setup = setup;
     this.#cookies = cookies;
     this.#status = status;
   }
@@ -62,7 +60,8 @@ export class Engine {
       const obstacle = findObstacle();
       if (obstacle !== undefined) return fail(obstacle, obstacle);
       this.#status.loading();
-      const worker = new Worker(`${this.#base}/static/${this.#config.assets.version}/site-worker.js`);
+      const { base, config } = this.#setup;
+      const worker = new Worker(`${base}/static/${config.assets.version}/site-worker.js`);
       worker.onerror = ({ message }) => fail("failed", message);
       worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
         if (data.kind === "progress") this.#status.progress(data.share);
@@ -72,7 +71,7 @@ export class Engine {
           resolve(worker);
         }
       };
-      worker.postMessage({ kind: "start", config: this.#config, base: this.#base } satisfies ToWorker);
+      worker.postMessage({ kind: "start", ...this.#setup } satisfies ToWorker);
     });
   }
 }

@@ -12,7 +12,7 @@ import { languageOf, siteAt, urlOf } from "./urls";
 declare const raftSite: Config;
 
 function start(texts: DOMStringMap): void {
-  const { page = "/", lang } = texts;
+  const { page = "/", lang, archives = "" } = texts;
   const url = new URL(location.href);
   const inPlatform = adoptPlatformStorage();
   const found = siteAt(url, page, raftSite.pages);
@@ -30,7 +30,8 @@ function start(texts: DOMStringMap): void {
     history.replaceState(null, "", urlOf(site, page) + url.search + url.hash);
   }
   if (page.startsWith("/embed")) applyEmbedOptions(url.searchParams);
-  const engine = new Engine(raftSite, site.base, cookies, new Status(texts));
+  const setup = { config: raftSite, base: site.base, prefetch: archives.split(" ") };
+  const engine = new Engine(setup, cookies, new Status(texts));
   connectToEngine(site, engine);
   new Pages(site, engine, page, inPlatform ? "scorm" : "site").open().catch(console.error);
 }

@@ -13,7 +13,12 @@ export type Config = {
   readonly runtime: string;
   /** An archive of the site's own lessons. */
   readonly lessons?: string;
+  /** The built-in lessons, catalogs and other files that the engine downloads on demand: see internal/ondemand. */
+  readonly archives: Readonly<Record<string, string>>;
 };
+
+/** `prefetch` names the archives that the page will need. */
+export type Start = { readonly config: Config; readonly base: string; readonly prefetch: readonly string[] };
 
 export type Fields = Readonly<Record<string, string>>;
 
@@ -37,7 +42,7 @@ export type Reply = ResponseHead & { readonly body: Uint8Array<ArrayBuffer> };
  * A dial's port carries a StreamMessage in both directions.
  */
 export type ToWorker =
-  | { readonly kind: "start"; readonly config: Config; readonly base: string }
+  | ({ readonly kind: "start" } & Start)
   | { readonly kind: "request"; readonly head: RequestHead; readonly body: Uint8Array }
   | { readonly kind: "dial"; readonly target: string };
 

@@ -1,7 +1,7 @@
 // Downloads the engine and runs it. The Go side is internal/site/engine/wasm.
 
 import { forget, get, getOnce } from "./download";
-import type { Config, FromWorker, ResponseHead, StreamMessage, ToWorker } from "./protocol";
+import type { FromWorker, ResponseHead, Start, StreamMessage, ToWorker } from "./protocol";
 import { Runs } from "./runs";
 
 declare function importScripts(url: string): void;
@@ -19,6 +19,7 @@ type Host = {
   readonly config: string;
   readonly lessons: Uint8Array | undefined;
   download(path: string): Promise<Uint8Array | undefined>;
+  archive(name: string): Promise<Uint8Array>;
   load(name: string): Promise<Uint8Array | undefined>;
   save(name: string, journal: Uint8Array): Promise<void>;
   ready(engine: Engine): void;
@@ -66,11 +67,12 @@ class Peer {
 }
 
 const tell = (message: FromWorker): void => postMessage(message);
+const fail = (error: unknown): void => tell({ kind: "failed", reason: String(error) });
 let engine: Engine | undefined;
 
 self.onmessage = ({ data, ports: [port] }: MessageEvent<ToWorker>) => {
   if (data.kind === "start") {
-    run(data.config, data.base).catch((error: unknown) => tell({ kind: "failed", reason: String(error) }));
+    run(data).catch(fail);
   } else if (data.kind === "request") {
     engine?.request(JSON.stringify(data.head), data.body, (head, body) =>
       port?.postMessage(head === null ? null : { ...(JSON.parse(head) as ResponseHead), body }),
@@ -78,7 +80,7 @@ self.onmessage = ({ data, ports: [port] }: MessageEvent<ToWorker>) => {
   } else if (port !== undefined) engine?.dial(data.target, new Peer(port));
 };
 
-async function run(config: Config, base: string): Promise<void> {
+async function run({ config, base, prefetch }: Start): Promise<void> {
   const download = async (path: string): Promise<Uint8Array> =>
     new Uint8Array(await (await get(base + path)).arrayBuffer());
   const runs = new Runs(base);
@@ -86,12 +88,17 @@ async function run(config: Config, base: string): Promise<void> {
     compile(base + config.engine, config.bytes),
     config.lessons === undefined ? undefined : download(config.lessons),
   ]);
+  const prefetched = new Map(prefetch.map((name) => [name, gunzip(base + config.archives[name]).catch(() => undefined)]));
+  const archive = async (name: string): Promise<Uint8Array> =>
+    (await prefetched.get(name)) ?? gunzip(base + config.archives[name]);
   importScripts(base + config.runtime);
   const [module, lessons] = await loading;
   const raftHost: Host = {
     config: JSON.stringify({ origin, base, version: config.version, assets: config.assets }),
     lessons,
     download: (path) => download(path).catch(() => undefined),
+    // The engine can't go on without the archive, so it waits while the page offers to try again.
+    archive: (name) => new Promise((resolve) => archive(name).then(resolve, fail)),
     load: (name) => runs.load(name),
     save: (name, journal) => runs.save(name, journal),
     ready: (started) => {
@@ -104,6 +111,13 @@ async function run(config: Config, base: string): Promise<void> {
   const go = new Go();
   await go.run(await WebAssembly.instantiate(module, go.importObject));
   throw new Error("the engine has exited");
+}
+
+async function gunzip(url: string): Promise<Uint8Array> {
+  const read = async ({ body }: Response): Promise<Uint8Array> =>
+    new Uint8Array(await new Response(body?.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer());
+  // The cache may hold the login page of a hotel's network.
+  return read(await get(url)).catch(async () => read(await fetch(url, { cache: "reload" })));
 }
 
 /** Compiles the module while it downloads. */

@@ -3,6 +3,7 @@ package main
 
 import (
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -11,18 +12,24 @@ import (
 )
 
 func main() {
-	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "Usage: build DIRECTORY")
+	quick := flag.Bool("quick", false, "compress less, to save time")
+	flag.Parse()
+	if flag.NArg() != 1 {
+		fmt.Fprintln(os.Stderr, "Usage: build [-quick] DIRECTORY")
 		os.Exit(2)
 	}
-	if err := build(os.Args[1]); err != nil {
+	level := bundle.Smallest
+	if *quick {
+		level = bundle.Quick
+	}
+	if err := build(flag.Arg(0), level); err != nil {
 		fmt.Fprintln(os.Stderr, "build:", err)
 		os.Exit(1)
 	}
 }
 
-func build(dir string) error {
-	b, err := bundle.Build(context.Background(), ".")
+func build(dir string, level bundle.Compression) error {
+	b, err := bundle.Build(context.Background(), ".", level)
 	if err != nil {
 		return err
 	}

@@ -15,6 +15,7 @@ import (
 	"runtime/debug"
 	"syscall/js"
 
+	"raftplayground/internal/ondemand"
 	"raftplayground/internal/site/engine"
 	"raftplayground/lesson"
 	"raftplayground/static"
@@ -47,6 +48,7 @@ func start() (*engine.Engine, error) {
 		return nil, err
 	}
 	static.UseHosted(config.Assets, func(name string) []byte { return goBytes(<-call("download", static.URL(name))) })
+	ondemand.Download = func(archive string) []byte { return goBytes(<-call("archive", archive)) }
 	var own fs.FS
 	if packed := goBytes(host.Get("lessons")); packed != nil {
 		var err error
