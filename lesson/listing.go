@@ -18,13 +18,27 @@ type Listing struct {
 	Practices string   // as in Lesson
 	// Load returns the lesson, which is parsed on the first call.
 	Load func() *Lesson
+
+	files fs.FS // the folder of a built-in lesson
+}
+
+// Title returns the lesson's title in a language. A built-in lesson isn't parsed for that: a test compares the two results.
+func (l Listing) Title(lang string) string {
+	if l.files != nil {
+		raw, _ := fs.ReadFile(l.files, lang+".md") // without it, Load finds another language
+		first, _, _ := bytes.Cut(raw, []byte("\n"))
+		if title, ok := bytes.CutPrefix(first, []byte("# ")); ok {
+			return string(bytes.TrimSpace(title))
+		}
+	}
+	return l.Load().Text(lang).Title.Text
 }
 
 // ListingsOf returns the listings of lessons that are already loaded.
 func ListingsOf(all []*Lesson) []Listing {
 	listings := make([]Listing, len(all))
 	for i, l := range all {
-		listings[i] = Listing{l.Name, l.Section, l.Practices, func() *Lesson { return l }}
+		listings[i] = Listing{l.Name, l.Section, l.Practices, func() *Lesson { return l }, nil}
 	}
 	return listings
 }
@@ -56,7 +70,11 @@ func listBuiltIn(o Options) ([]Listing, error) {
 				l.Section = in
 				return l
 			})
-			all = append(all, Listing{folderNumber.ReplaceAllString(folder, ""), in, topLevelField(files, folder, "practices"), load})
+			own, err := fs.Sub(files, folder)
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, Listing{folderNumber.ReplaceAllString(folder, ""), in, topLevelField(files, folder, "practices"), load, own})
 		}
 	}
 	return all, nil

@@ -14,6 +14,11 @@ func TestListingsAgreeWithTheLessons(t *testing.T) {
 		if l := listed.Load(); l.Name != listed.Name || l.Section != listed.Section || l.Practices != listed.Practices {
 			t.Errorf("%s is listed as %+v, but practices %q in %v", l.Name, listed, l.Practices, l.Section)
 		}
+		for _, lang := range languages {
+			if got, want := listed.Title(lang), listed.Load().Text(lang).Title.Text; got != want {
+				t.Errorf("%s is listed with the title %q, want %q", listed.Name, got, want)
+			}
+		}
 	}
 }
 

@@ -105,10 +105,10 @@ func ListedLesson(l *lesson.Lesson, all []lesson.Listing, p *i18n.Printer, base 
 			}
 		}
 		if i > 0 {
-			d.Before = linkTo(all[i-1].Load(), p)
+			d.Before = linkTo(all[i-1], p)
 		}
 		if i+1 < len(all) {
-			d.Next = linkTo(all[i+1].Load(), p)
+			d.Next = linkTo(all[i+1], p)
 		}
 		break
 	}
@@ -136,8 +136,8 @@ func otherLang(has []string, lang string) string {
 	return has[0]
 }
 
-func linkTo(l *lesson.Lesson, p *i18n.Printer) *LessonLink {
-	return &LessonLink{l.Name, l.Text(p.Lang()).Title.Text}
+func linkTo(l lesson.Listing, p *i18n.Printer) *LessonLink {
+	return &LessonLink{l.Name, l.Title(p.Lang())}
 }
 
 func stepOf(s *lesson.Step, text *lesson.StepText, p *i18n.Printer, html func(string) string) LessonStep {

@@ -103,7 +103,7 @@ func practiceFor(l *lesson.Lesson, all []lesson.Listing, p *i18n.Printer) *Lesso
 			return other.Practices == l.Name && other.Section != nil && other.Section.Name == section
 		})
 		if i >= 0 {
-			return linkTo(all[i].Load(), p)
+			return linkTo(all[i], p)
 		}
 	}
 	return nil
