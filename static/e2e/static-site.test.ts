@@ -139,16 +139,15 @@ test("static exports", async (t) => {
 
   await t.test("a handout prints once, with its answers and a QR code that leads to the lesson", () =>
     visiting(browser, { locale: "zh-CN" }, async (page) => {
-      let prints = 0;
-      await page.exposeFunction("print", () => prints++);
+      await page.addInitScript("window.prints = 0; window.print = () => prints++");
       await page.goto(`${site}/teaching/`, { waitUntil: "commit" });
       await page.locator(`html[lang="zh-Hans"] .print a[href*="/${OWN}?print=answers"]`).click();
       await page.locator("section.answers").waitFor({ state: "attached" });
-      while (prints === 0) await page.evaluate(() => new Promise(requestAnimationFrame));
+      await page.waitForFunction("prints > 0");
       await page.emulateMedia({ media: "print" });
       const [, printed = ""] = (await page.locator(".qr p").innerText()).split("\n");
       assert.equal(printed, `${site}/lessons/${OWN}?lang=zh`);
-      assert.equal(prints, 1);
+      assert.equal(await page.evaluate("prints"), 1);
 
       await visiting(browser, {}, async (student) => {
         await student.goto(printed, { waitUntil: "commit" });
@@ -179,9 +178,9 @@ test("static exports", async (t) => {
 
       await visiting(browser, { offline: true }, async (reader) => {
         await reader.goto(pathToFileURL(figure).href);
-        await reader.locator(`${OPEN} pg-transport .pace`).selectOption("1");
+        await reader.locator(`${OPEN} pg-transport[data-now="0"] .pace`).selectOption("1");
         await reader.getByTestId("play").click();
-        await reader.locator('pg-ring [data-role="leader"]').waitFor();
+        await reader.locator('pg-transport[data-now="1000000"]').waitFor();
       });
     }),
   );
@@ -251,15 +250,15 @@ test("static exports", async (t) => {
   await t.test("lessons, catalogs and source code are downloaded when they are needed", () =>
     visiting(browser, {}, async (page) => {
       const start = host.requests.length;
-      const archives = (): string[] =>
-        host.requests.slice(start).flatMap((path) => /\/site\/archive-(\w+)-/.exec(path)?.[1] ?? []);
+      const downloads = (archive: string): number =>
+        host.requests.slice(start).filter((path) => path.includes(`/site/archive-${archive}-`)).length;
       const ask = (path: string): Promise<string> =>
         page.evaluate(async (to) => (await fetch(document.documentElement.dataset["base"] + to)).text(), path);
       await page.goto(`${site}/`);
       await page.locator(OPEN).waitFor();
-      assert.deepEqual(archives().sort(), ["en", "index"]);
+      assert.deepEqual(["index", "en", "course", "source"].map(downloads), [1, 1, 0, 0]);
       assert.match(await ask("/code/logUpToDate?reason=first"), /"function":"requestVote".*"ran":true/);
-      assert.deepEqual(archives().slice(2), ["source"]);
+      assert.equal(downloads("source"), 1);
 
       // The browser decodes GB18030 for the engine. These bytes are "我们".
       const state = await page.evaluate(async () => {

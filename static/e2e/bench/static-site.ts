@@ -1,18 +1,27 @@
 // Measures how long an exported site takes to become interactive, in a new browser profile and after a reload.
+// It also adds up what the first visit downloads from a host that compresses nothing.
 
+import { statSync } from "node:fs";
 import { launch } from "../support/chromium";
 import { exportWith, scratchPath } from "../support/exported";
 import { StaticHost } from "../support/static-host";
 
 await exportWith("site", "-o", scratchPath("www"));
+const sizeOf = (path: string): number => statSync(scratchPath("www", path.replace(/\/$/, "/index.html"))).size;
 const host = await StaticHost.start(scratchPath("www"));
 const browser = await launch({ compiles: true });
 for (const path of ["/", "/lessons/one-leader/"]) {
   const page = await browser.newPage({ locale: "en-US" });
   for (const visit of ["first visit", "reload"]) {
+    const start = host.requests.length;
     await (visit === "reload" ? page.reload() : page.goto(`http://127.0.0.1:${host.port}${path}`));
     await page.locator('html[data-connection="open"]').waitFor();
     console.log(`${path}, ${visit}: ${Math.round(await page.evaluate(() => performance.now()))} ms`);
+    if (visit === "reload") continue;
+    await page.waitForLoadState("networkidle");
+    const files = new Set(host.requests.slice(start).filter((file) => !file.includes("/site/engine-")));
+    const bytes = [...files].reduce((sum, file) => sum + sizeOf(file), 0);
+    console.log(`${path}: ${Math.round(bytes / 1000)} KB besides the engine`);
   }
   await page.close();
 }

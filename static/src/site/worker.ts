@@ -88,7 +88,9 @@ async function run({ config, base, prefetch }: Start): Promise<void> {
     compile(base + config.engine, config.bytes),
     config.lessons === undefined ? undefined : download(config.lessons),
   ]);
-  const prefetched = new Map(prefetch.map((name) => [name, gunzip(base + config.archives[name]).catch(() => undefined)]));
+  const prefetched = new Map(
+    prefetch.map((name) => [name, gunzip(base + config.archives[name]).catch(() => undefined)]),
+  );
   const archive = async (name: string): Promise<Uint8Array> =>
     (await prefetched.get(name)) ?? gunzip(base + config.archives[name]);
   importScripts(base + config.runtime);
