@@ -250,6 +250,7 @@ test("static exports", async (t) => {
   await t.test("lessons, catalogs and source code are downloaded when they are needed", () =>
     visiting(browser, {}, async (page) => {
       const start = host.requests.length;
+      let barsWhileSearching = 0;
       const downloads = (archive: string): number =>
         host.requests.slice(start).filter((path) => path.includes(`/site/archive-${archive}-`)).length;
       const ask = (path: string): Promise<string> =>
@@ -273,6 +274,15 @@ test("static exports", async (t) => {
         return (await fetch(`${base}/s/${id}/state`)).text();
       });
       assert.match(state, /我们/);
+
+      // A search needs all lessons. The progress bar stays until it has them.
+      await page.context().route("**/archive-rules-*", async (route) => {
+        barsWhileSearching = await page.getByRole("progressbar", { name: words("ui.site.loading") }).count();
+        await route.continue();
+      });
+      await page.goto(`${site}/lessons/?find=quorum`);
+      await page.locator('input[type=search][value="quorum"]').waitFor();
+      assert.equal(barsWhileSearching, 1);
 
       await page.context().route("**/archive-course-*", (route) => route.fulfill({ body: "cut off" }));
       await page.goto(`${site}/lessons/election/`);

@@ -34,14 +34,17 @@ export class Engine {
       port.onmessage = ({ data }: MessageEvent<Reply | null>) => resolve(data);
     });
     port.close();
+    this.#status.loaded();
     if (reply === null) throw new TypeError(`invalid request for ${target}`);
     this.#cookies.set(reply.cookies);
     return reply;
   }
 
   /** Returns a port that carries a session's stream. */
-  dial(target: string): Promise<MessagePort> {
-    return this.#send({ kind: "dial", target });
+  async dial(target: string): Promise<MessagePort> {
+    const port = await this.#send({ kind: "dial", target });
+    this.#status.loaded();
+    return port;
   }
 
   async #send(message: ToWorker): Promise<MessagePort> {
@@ -66,10 +69,7 @@ export class Engine {
       worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
         if (data.kind === "progress") this.#status.progress(data.share);
         else if (data.kind === "failed") fail("failed", data.reason);
-        else {
-          this.#status.hide();
-          resolve(worker);
-        }
+        else resolve(worker);
       };
       worker.postMessage({ kind: "start", ...this.#setup } satisfies ToWorker);
     });

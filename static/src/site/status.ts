@@ -33,8 +33,9 @@ export class Status {
     this.#show("alert", this.#texts[why] ?? "", retry);
   }
 
-  hide(): void {
-    this.#bar.remove();
+  /** Call it when the engine has replied, because its first page can take as long as its start. A failure stays. */
+  loaded(): void {
+    if (this.#bar.contains(this.#progress)) this.#bar.remove();
   }
 
   #show(role: string, text: string, control: HTMLElement): void {
