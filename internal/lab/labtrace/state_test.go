@@ -134,7 +134,7 @@ func TestMessages(t *testing.T) {
 		args   interface{}
 		want   string
 	}{
-		{"Raft.AskVote", &struct{ CandidateTerm, CandidateLastLogIndex, Last_log_term int }{3, 2, 1}, `lastLogIndex:2,lastLogTerm:1,term:3,to:1,type:RequestVote`},
+		{"Raft.AskVote", &struct{ CandidateTerm, CandidateLastLogIndex, LastTerm int }{3, 2, 1}, `lastLogIndex:2,lastLogTerm:1,term:3,to:1,type:RequestVote`},
 		{"Raft.RequestVote", struct {
 			*Header
 			PreVote bool
@@ -152,6 +152,9 @@ func TestMessages(t *testing.T) {
 			Term     int
 			Snapshot snapshot
 		}{3, snapshot{9, 2, []byte("abc")}}, `lastIncludedIndex:9,lastIncludedTerm:2,other:{Snapshot.Data:3 bytes},term:3,to:1,type:InstallSnapshot`},
+		{"Raft.SendSnapshot", struct {
+			Snap struct{ Metadata struct{ Index, Term int } }
+		}{}, `lastIncludedIndex:0,lastIncludedTerm:0,to:1,type:InstallSnapshot`},
 		{"Raft.Ping", struct{ *Header }{}, `to:1,type:Ping`},
 		{"Raft.Ping", 5, `to:1,type:Ping`},
 	} {
