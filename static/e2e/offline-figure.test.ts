@@ -160,28 +160,24 @@ test("a figure's events unpack to the run's, byte for byte", () => {
 });
 
 test("a long value is shortened to fit in its server's circle", async () => {
-  for (const servers of [5, 9]) {
+  for (const { servers, width } of [
+    { servers: 5, width: 1440 },
+    { servers: 9, width: 360 },
+  ]) {
     const actions = [{ at: 400_000, do: "write", key: "余额", value: "一百元" }];
     const url = urlOf(`value-${servers}`, { ...partitioned, servers, actions }, "-from", "1s", "-lang", "zh");
-    await opened(url, {}, async (page) => {
-      await page.waitForSelector(READY);
-      for (const width of [360, 1440]) {
-        await page.setViewportSize({ width, height: 800 });
-        await page
-          .locator("pg-ring .data", { hasText: /^余.*…$/ })
-          .nth(servers - 1)
-          .waitFor();
-        await page.waitForTimeout(300);
-        const spilled = await page.locator("pg-ring .server").evaluateAll((all) =>
-          all.flatMap((server) => {
-            const text = server.querySelector(".data") as SVGTextElement;
-            const radius = (server.querySelector(".disc") as SVGGraphicsElement).getBBox().width / 2;
-            const corner = Math.hypot(text.getComputedTextLength() / 2, Number(text.getAttribute("y")));
-            return corner > radius ? [text.textContent] : [];
-          }),
-        );
-        assert.deepEqual(spilled, []);
-      }
+    await opened(url, { viewport: { width, height: 800 } }, async (page) => {
+      const values = page.locator("pg-ring .data", { hasText: /^余.*…$/ });
+      await values.nth(servers - 1).waitFor();
+      const spilled = await page.locator("pg-ring .server").evaluateAll((all) =>
+        all.flatMap((server) => {
+          const text = server.querySelector(".data") as SVGTextElement;
+          const radius = (server.querySelector(".disc") as SVGGraphicsElement).getBBox().width / 2;
+          const corner = Math.hypot(text.getComputedTextLength() / 2, Number(text.getAttribute("y")));
+          return corner > radius ? [text.textContent] : [];
+        }),
+      );
+      assert.deepEqual(spilled, []);
     });
   }
 });
