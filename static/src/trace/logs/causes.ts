@@ -3,9 +3,11 @@
 
 import type { Cause, Note, Phrase } from "./account";
 import { slackOf } from "./clocks";
-import type { Election } from "./elections";
 import { isRebuilt } from "./elections";
-import type { Entry, Kind, Server } from "./fact";
+import type { Entry } from "./fact";
+import { notesOf } from "./notes";
+import type { Scene } from "./scene";
+import { after, is, isCampaign, lookback, margin } from "./scene";
 import { clockText, durationText } from "./time";
 
 export type Explanation = {
@@ -14,118 +16,10 @@ export type Explanation = {
   readonly evidence: readonly Entry[];
 };
 
-/** Scene is the part of the logs that concerns one leader change. */
-type Scene = {
-  readonly previous: Election | undefined;
-  /** Undefined if the logs show no later leader. */
-  readonly next: Election | undefined;
-  readonly old: Server | undefined;
-  /** The old leader's lines from its election until well after the change. */
-  readonly own: readonly Entry[];
-  /** The line with which the old leader's log shows it to be out of office. */
-  readonly exit: Entry | undefined;
-  /** Everyone's lines from the last trouble before the election up to the election. */
-  readonly recent: readonly Entry[];
-  /** The winner's lines since it last had a leader. */
-  readonly campaign: readonly Entry[];
-  /** The election timeout that led to the change. */
-  readonly expired: Entry | undefined;
-  /** The first sign of the change, and the time by which it was complete. */
-  readonly start: Entry;
-  readonly end: number;
-};
-
 type Verdict = readonly [code: Cause, evidence: readonly (Entry | undefined)[], fields?: Phrase<Cause>["fields"]];
 
-/** Lines this long before the first sign of a change may still be related to it. */
-const lookback = 10_000;
-/** Clocks that NTP keeps in sync differ by much less than this. */
-const margin = 2000;
 /** Shorter stalls don't outlast any usual election timeout. */
 const minStall = 500;
-
-const is =
-  (...kinds: Kind[]) =>
-  (entry: Entry): boolean =>
-    entry.fact !== undefined && kinds.includes(entry.fact.kind);
-
-const isTelling = ({ fact }: Entry): boolean =>
-  fact !== undefined && fact.kind !== "context" && fact.kind !== "traffic";
-
-const isCampaign = ({ fact }: Entry): boolean => fact?.role === "candidate" || fact?.role === "preCandidate";
-
-const isExit = (entry: Entry): boolean =>
-  is("start", "shutdown", "crash", "quorumLost", "higherTerm", "diskError")(entry) ||
-  (entry.fact?.kind === "removed" && (entry.peer ?? entry.server) === entry.server) ||
-  (entry.fact?.role !== undefined && entry.fact.role !== "leader");
-
-/** after returns the position of the first entry whose index is greater than `index`. */
-function after(entries: readonly Entry[], index: number): number {
-  let [low, high] = [0, entries.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((entries[middle] as Entry).index <= index) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-/** sceneOf returns undefined if there is no next leader and no sign that the previous one was lost. */
-export function sceneOf(all: readonly Entry[], previous?: Election, next?: Election): Scene | undefined {
-  const old = previous?.leader;
-  // A leader that is known only from the line that reports its loss was in office before that line.
-  const isLoss = previous !== undefined && is("timeout", "lostLeader")(previous.entry);
-  const since = previous?.entry.index ?? -1;
-  const earliest = isLoss ? (all[since]?.time ?? 0) : Infinity;
-  let from = since + 1;
-  while (from > 0 && (all[from - 1] as Entry).time >= earliest - lookback) from--;
-  const between = all.slice(from, next === undefined ? all.length : next.entry.index + 1).filter(isTelling);
-
-  // A log that begins after the change says nothing about it.
-  const begins = old?.entries[0]?.index ?? Infinity;
-  const log = old !== undefined && begins <= (next?.entry.index ?? Infinity) ? old.entries : [];
-  const own: Entry[] = [];
-  let exit: Entry | undefined;
-  for (let i = after(log, from - 1); i < log.length; i++) {
-    const entry = log[i] as Entry;
-    if (exit !== undefined && entry.time > Math.max(exit.time, next?.entry.time ?? 0) + 3 * lookback) break;
-    own.push(entry);
-    if (exit === undefined && entry.fact !== undefined && isExit(entry)) exit = entry;
-  }
-
-  const campaign = campaignOf(between, next?.entry.server ?? between.filter(isCampaign).at(-1)?.server);
-  const first = campaign.find((entry) => isCampaign(entry) || is("timeout", "timeoutNow", "lostLeader")(entry));
-  const signs = [first, exit, next?.entry].filter((entry) => entry !== undefined);
-  const start = signs.sort((a, b) => a.index - b.index)[0];
-  if (start === undefined) return undefined;
-  const hasSurvived = exit === undefined && (log.at(-1)?.time ?? -Infinity) > start.time + margin;
-  if (next === undefined && hasSurvived) return undefined;
-  const end = next === undefined ? Infinity : next.entry.time + slackOf(next.entry);
-  const recent = between.filter((entry) => entry.time >= start.time - lookback);
-  const isTimeout = (entry: Entry): boolean => is("timeout")(entry) && entry.server !== old;
-  const recoveries = recent.filter((entry) => is("leader")(entry) && entry.peer === old && entry !== next?.entry);
-  const isFinal = ({ server, index }: Entry): boolean =>
-    !recoveries.some((later) => later.server === server && later.index > index);
-  const expired = campaign.find(isTimeout) ?? recent.filter(isTimeout).find(isFinal);
-  return { previous, next, old, own, exit, recent, campaign, expired, start, end };
-}
-
-/** campaignOf returns a server's lines since it last had a leader. A campaign that the leader survived is left out. */
-function campaignOf(between: readonly Entry[], server: Server | undefined): readonly Entry[] {
-  const own = between.filter((entry) => entry.server === server);
-  let start = 0;
-  let isIdle = false;
-  for (const [i, entry] of own.entries()) {
-    const { fact, peer } = entry;
-    if (isIdle && isCampaign(entry) && entry.family === "hashicorp") start = i;
-    if (fact?.role !== undefined || fact?.kind === "timeout") isIdle = fact.role === "follower";
-    if (fact?.kind === "leader" && entry !== between.at(-1)) start = i + 1;
-    if (fact?.kind === "timeout" && peer !== undefined) start = i;
-    // In a TLA+ trace, a campaign has a duration if the server had heard from a leader since the last one.
-    if (isCampaign(entry) && fact?.duration !== undefined) start = i;
-  }
-  return own.slice(start);
-}
 
 export function explain(scene: Scene): Explanation {
   const [code, lines, fields] = verdictOf(scene);
@@ -230,16 +124,17 @@ function resignation({ own, exit, next, end, recent, campaign, expired, old }: S
       ? exit.time < (lastCampaign?.time ?? end - margin)
       : term < next.term;
   const isCause = isFirst && exit.time <= end;
-  const campaigned = exit.peer.entries.slice(0, after(exit.peer.entries, exit.index)).slice(-50).filter(isCampaign);
+  const position = after(exit.peer.entries, exit.index);
+  const campaigned = exit.peer.entries.slice(Math.max(0, position - 50), position).filter(isCampaign);
   return isCause ? ["higherTerm", [campaigned.at(-1), exit], { peer: exit.peer.name }] : undefined;
 }
 
 function timeout({ old, own, exit, next, recent, campaign, expired, start }: Scene): Verdict | undefined {
   const lost = recent.filter((entry) => is("unreachable")(entry) && entry.peer === old).slice(0, 2);
   if (old === undefined) return undefined;
-  if (next !== undefined && exit !== undefined && exit.fact?.kind !== "start") {
+  if (next !== undefined && exit !== undefined && is("higherTerm", "quorumLost", "role")(exit)) {
     const isNews = exit.fact?.via === "leader" || exit.time > next.entry.time + slackOf(next.entry) + 100;
-    if (isNews && exit.fact?.kind !== "shutdown") {
+    if (isNews) {
       return ["unaware", [...lost, expired, exit], { time: timeOf(exit, own, exit.index) }];
     }
   }
@@ -265,51 +160,4 @@ function unexplained({ previous, next, exit, recent, campaign }: Scene): Verdict
   if (first?.event !== undefined) return ["campaign", [first, exit], { peer: first.server?.name ?? "" }];
   const vote = recent.filter(is("vote")).find(({ fact }) => fact?.term === next?.term);
   return ["unknown", [first, exit, recent.find(is("lostLeader")), vote]];
-}
-
-function notesOf(scene: Scene, cause: Cause): Pick<Explanation, "notes" | "evidence"> {
-  const { previous, next, old, own, recent, campaign, start } = scene;
-  const notes: Phrase<Note>[] = [];
-  const evidence: Entry[] = [];
-  const note = (code: Note, fields: Phrase<Note>["fields"], ...lines: Entry[]): void => {
-    notes.push({ code, fields });
-    evidence.push(...lines);
-  };
-  const namesOf = (servers: readonly (Server | undefined)[]): string[] => [
-    ...new Set(servers.flatMap((server) => server?.name ?? [])),
-  ];
-
-  const heard = campaign.find((entry) => isCampaign(entry) && entry.fact?.duration !== undefined);
-  if (heard !== undefined) {
-    note("lastHeard", { server: heard.server?.name ?? "", duration: durationText(heard.fact?.duration ?? 0) });
-  }
-  if (cause === "unaware" && scene.exit?.fact?.via !== "leader") note("byClocks", {});
-  const isNear = ({ time }: Entry): boolean => time > start.time - lookback && time < start.time + margin;
-  const warnings = own.filter(is("slowDisk", "lateHeartbeat", "slowApply")).filter(isNear);
-  if (warnings.length > 0 && ["quorumLost", "higherTerm", "unaware", "timeout", "silent", "unknown"].includes(cause)) {
-    note("warnings", { n: warnings.length, server: old?.name ?? "" }, ...warnings.slice(-2));
-  }
-  const stale = recent.filter(is("staleLog")).filter(({ peer, time }) => peer !== next?.leader && time >= start.time);
-  if (stale.length > 0) note("staleLog", { servers: namesOf(stale.map(({ peer }) => peer)) }, stale[0] as Entry);
-  const rounds = campaign.filter(({ fact }) => fact?.role === "candidate");
-  const preVotes = campaign.filter(({ fact }) => fact?.role === "preCandidate");
-  const tries = preVotes.length > rounds.length ? preVotes : rounds;
-  const skipped = (next?.term ?? 0) - (previous?.term ?? Infinity) - 1;
-  if (tries.length > 1) {
-    const duration = durationText((tries.at(-1)?.time ?? 0) - (tries[0]?.time ?? 0));
-    note("rounds", { n: tries.length, server: tries[0]?.server?.name ?? "", duration });
-  }
-  if (next?.earlier && previous !== undefined) note("nextKnown", { server: next.leader.name });
-  if (skipped > 0) note("skippedTerms", { n: skipped });
-  const voters = recent.flatMap(({ fact, server, peer }) => {
-    if (next === undefined || fact?.term !== next.term) return [];
-    if (fact?.kind === "vote" && peer === next.leader) return [server];
-    return fact?.kind === "voteReceived" && server === next.leader && peer !== server ? [peer] : [];
-  });
-  if (voters.length > 0) note("voters", { server: next?.leader.name ?? "", servers: namesOf(voters) });
-  const absent = namesOf([old, next?.leader].filter((server) => server?.entries.length === 0));
-  if (absent.length > 0 && ["timeout", "unknown", "likelyTransfer", "unaware"].includes(cause)) {
-    note("missingLog", { servers: absent });
-  }
-  return { notes, evidence };
 }

@@ -28,7 +28,9 @@ const telling = new Set(["role", "leader", "lostLeader", "timeout", "won", "quor
 
 export function clustersOf(files: readonly File[]): Cluster[] {
   const all = files.flatMap(({ entries }) => entries);
-  if (!all.some(({ fact }) => telling.has(fact?.kind ?? ""))) return [];
+  const isEtcd = ({ fact, parsed }: Entry): boolean =>
+    fact?.kind === "slowDisk" || fact?.kind === "lateHeartbeat" || parsed.fields?.["local-member-id"] !== undefined;
+  if (!all.some((entry) => telling.has(entry.fact?.kind ?? "") || isEtcd(entry))) return [];
   const names = new Names(all);
   const reference = (all.find(({ stamp }) => stamp?.yearless === false) ?? all.find(({ stamp }) => stamp))?.stamp?.time;
   const groups = new Map<string, { family: Family; logs: Log[] }>();
@@ -60,11 +62,11 @@ function serversOf(logs: readonly Log[], names: Names, family: Family): Server[]
   };
   const peersOf = ({ entries }: Log): string[] =>
     entries.flatMap(({ fact }) => (fact?.peer && fact.kind !== "leader" ? [names.idOf(fact.peer)] : []));
-  const unclaimed = new Set(logs.flatMap(peersOf));
+  const unclaimed = new Set(logs.some(({ id }) => id === undefined) ? logs.flatMap(peersOf) : []);
   for (const { id } of logs) unclaimed.delete(id ?? "");
-  /** A leader names every other server, so a former leader's log belongs to the one server that it never names. */
+  /** A leader names every other server, so then a log belongs to the one unclaimed server that it never names. */
   const deduce = (log: Log): string | undefined => {
-    if (!log.entries.some(({ fact }) => fact?.role === "leader")) return undefined;
+    if (!logs.some(({ entries }) => entries.some(({ fact }) => fact?.role === "leader"))) return undefined;
     const named = new Set(peersOf(log));
     const others = [...unclaimed].filter((id) => !named.has(id));
     return others.length === 1 && named.size >= 2 ? others[0] : undefined;
@@ -84,6 +86,7 @@ function serversOf(logs: readonly Log[], names: Names, family: Family): Server[]
       if (entry.family !== family && entry.family !== undefined) entry.fact = undefined;
       if (entry.fact === undefined || fact === undefined) continue;
       if (fact.name !== undefined && fact.name !== "default") server.name = fact.name;
+      if (fact.former) serverOf(fact.former);
       if (fact.peer) entry.peer = serverOf(names.idOf(fact.peer));
       if (fact.kind === "start") for (const { id } of fact.members ?? []) if (id) serverOf(names.idOf(id));
     }
@@ -137,9 +140,9 @@ function split(servers: readonly Server[]): Server[][] {
   const byId = new Map(servers.map((server) => [server.id, server]));
   const established = new Set<Server>();
   for (const server of servers) {
-    for (const { fact, peer } of server.entries) {
+    for (const peer of new Set(server.entries.map((entry) => entry.peer))) join(server, peer ?? server);
+    for (const { fact } of server.entries) {
       if (fact === undefined) continue;
-      if (peer !== undefined) join(server, peer);
       if (fact.cluster !== undefined) join(server, fact.cluster);
       if (fact.kind === "start") for (const { id = "" } of fact.members ?? []) join(server, byId.get(id) ?? server);
       if (fact.cluster !== undefined || (fact.complete && fact.members?.length)) established.add(server);

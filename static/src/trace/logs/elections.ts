@@ -30,6 +30,7 @@ export function electionsOf(entries: readonly Entry[], servers: readonly Server[
   }
   addNumbered(elections, facts);
   addUnnumbered(elections, facts, servers);
+  addIncumbent(elections, facts, servers);
   return elections;
 }
 
@@ -96,6 +97,25 @@ function addUnnumbered(elections: Election[], facts: readonly Entry[], servers: 
   elections.sort(byPosition);
 }
 
+/** addIncumbent finds who led before the first election. An excerpt often starts with that leader's last lines. */
+function addIncumbent(elections: Election[], facts: readonly Entry[], servers: readonly Server[]): void {
+  const [first] = elections;
+  for (const entry of facts) {
+    const { fact, server, family } = entry;
+    if (first !== undefined && entry.index > first.entry.index) return;
+    const isOwn =
+      fact?.kind === "quorumLost" ||
+      fact?.kind === "transfer" ||
+      (fact?.kind === "lateHeartbeat" && fact.duration !== undefined) ||
+      (fact?.kind === "higherTerm" && family === "hashicorp");
+    const leader = isOwn ? server : fact?.former && servers.find(({ id }) => id === fact.former);
+    if (!leader) continue;
+    if (first?.earlier && first.leader === leader) return;
+    elections.unshift({ leader, term: undefined, entry, earlier: true });
+    return;
+  }
+}
+
 /**
  * tally returns a test that needs no clocks: if a server names a leader no more often than that leader's own log shows
  * a win, then it names no other elections.
@@ -137,8 +157,12 @@ export function isRebuilt(previous: Election, { leader, term, entry }: Election)
 export function rivalsOf(elections: readonly Election[]): readonly (readonly [Election, Election])[] {
   return elections.flatMap((election, i) => {
     const previous = elections[i - 1];
-    const isCertain = ({ entry: { fact }, term }: Election): boolean =>
-      fact?.role === "leader" && fact.inferred !== true && term !== undefined;
+    // A program with many Raft groups tags each line with its group, and the groups reuse IDs and terms.
+    const isCertain = ({ entry: { fact, family, parsed }, term }: Election): boolean =>
+      fact?.role === "leader" &&
+      fact.inferred !== true &&
+      term !== undefined &&
+      (family !== "etcd" || !/[[{]/.test(parsed.message));
     if (previous === undefined || !isCertain(previous) || !isCertain(election)) return [];
     const differ = previous.leader !== election.leader && !previous.leader.anonymous && !election.leader.anonymous;
     // Elections in one term are seconds apart at most. Otherwise these are more likely two lives of a cluster.

@@ -48,7 +48,8 @@ const library: readonly Rule[] = [
     term: termOf(term),
   })),
   rule(" is starting a new election", "ID is starting", ([self]) => ({ kind: "timeout", self })),
-  rule("raft.node: ", "ID (?:elected leader|changed leader from \\w+ to) ID at term N", ([self, peer, term]) => ({
+  rule("raft.node: ", "ID (?:elected leader|changed leader from ID to) ID at term N", ([self, former, peer, term]) => ({
+    former,
     kind: "leader",
     self,
     peer,

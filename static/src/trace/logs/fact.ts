@@ -60,6 +60,8 @@ export type Fact = {
   readonly name?: string | undefined;
   readonly cluster?: string | undefined;
   readonly peer?: string | undefined;
+  /** For `leader`: the leader before `peer`. */
+  readonly former?: string | undefined;
   readonly term?: number | undefined;
   readonly role?: LoggedRole;
   /** Whether `term` was taken from an earlier line. */

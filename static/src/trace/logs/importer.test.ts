@@ -150,6 +150,30 @@ test("one server's log alone leaves the others unknown", () => {
   ]);
 });
 
+test("a few lines from the old leader are enough", () => {
+  const excerpt = (name: string, pattern: RegExp): Account | undefined =>
+    read(
+      linesOf(sample(name)[1] ?? "")
+        .filter((line) => pattern.test(line))
+        .join("\n"),
+    );
+  const disrupted = excerpt("etcd-text", /02:46:39/);
+  assert.deepEqual(story(disrupted), ["f941594a69f445f2>? ? higherTerm"]);
+  assert.equal(states(disrupted)[0], "f941594a69f445f2 follower 15");
+  assert.deepEqual(withoutNames(story(excerpt("etcd-text", /02:46:08/))), ["4 unaware"]);
+  assert.deepEqual(withoutNames(story(excerpt("etcd-text", /02:46:4[79]/))), ["17 slowDisk"]);
+  assert.deepEqual(withoutNames(story(excerpt("consul-text", /02:46:5[5-9]/))), ["? quorumLost"]);
+  const late = etcd(0, "leader failed to send out heartbeat on time", { "exceeded-duration": "30ms" });
+  assert.equal(read(late)?.headline.code, "noChanges");
+});
+
+test("JSON logs that never name their server are identified by elimination", () => {
+  const logs = sample("nomad-json").map((log) => linesOf(log).filter((line) => (timeIn(line) ?? "") > "02:46:20"));
+  const account = read(...logs.map((lines) => lines.join("\n")));
+  assert.deepEqual(story(account).slice(1), stories["nomad-json"]?.slice(3));
+  assert.deepEqual(states(account), ["nomad1.global leader 7", "nomad2.global follower ?", "nomad3.global follower ?"]);
+});
+
 test("a killed leader is unknown, not a leader, until it restarts", () => {
   const spans = read(...sample("etcd-json"))?.clusters[0]?.servers[0]?.spans.map(({ state }) => state) ?? [];
   assert.deepEqual(spans.slice(spans.indexOf("leader")).slice(0, 3), ["leader", "unknown", "follower"]);
@@ -191,6 +215,25 @@ test("causes that the samples don't have", () => {
   assert.equal(story(read(journal.join("\n")))[1], "one>two 5 crash");
 });
 
+test("a slow follower's warning is cited, and a campaign that the leader survived is no change", () => {
+  const follower = etcd(1, "b2 became follower at term 4") + etcd(12, "slow fdatasync", { took: "4s" });
+  const stepsDown = etcd(10, "a1 stepped down to follower since quorum is not active");
+  const change = read(leads + stepsDown, follower + takesOver)?.clusters[0]?.changes[1];
+  assert.equal(change?.cause.code, "quorumLost");
+  assert.deepEqual(change.notes, [{ code: "warnings", fields: { n: 1, server: "b2" } }]);
+
+  const flaps = ["b2 is starting a new election at term 4", "b2 became pre-candidate at term 4"];
+  const recovers = ["b2 became follower at term 4", "raft.node: b2 elected leader a1 at term 4"];
+  const log = [...flaps, ...recovers].map((line, i) => etcd(30 + i, line)).join("");
+  assert.deepEqual(story(read(leads, log)), ["?>a1 4 unknown"]);
+});
+
+test("zap's console format, and an etcd log without elections", () => {
+  const line = (rest: string): string => `2026-01-01T18:00:00.000+0800\tinfo\tetcdserver/raft.go:77\t${rest}\n`;
+  assert.deepEqual(states(read(line("a1 became leader at term 4"))), ["a1 leader 4"]);
+  assert.equal(read(line('slow fdatasync\t{"took": "2s"}'))?.headline.code, "noLeader");
+});
+
 test("older versions of hashicorp/raft", () => {
   const log = [
     "00 [INFO] raft: Node at 10.0.0.1:8300 [Candidate] entering Candidate state in term 7",
@@ -221,6 +264,8 @@ test("two leaders in a term are a finding, unless something else explains them",
   const member = (id: string): string => etcd(-1, "starting local member", { "cluster-id": id });
   assert.equal(read(member("c1") + leads, member("c2") + rival)?.outcome, "clean");
   assert.equal(read(leads, etcd(9000, "b2 became leader at term 4"))?.outcome, "clean");
+  const groups = etcd(0, "[r1] a1 became leader at term 4") + etcd(1, "[r2] b2 became leader at term 4");
+  assert.equal(read(groups)?.outcome, "clean");
   const rebuilt = read(leads, etcd(2, "starting local member") + rival);
   assert.deepEqual([rebuilt?.outcome, story(rebuilt)[1]], ["clean", "a1>b2 4 rebuilt"]);
 });

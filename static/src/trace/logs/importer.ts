@@ -1,7 +1,7 @@
 // Reads the logs of etcd, hashicorp/raft and similar systems, and explains each leader change in them.
 
 import type { Account, Change, ClusterAccount, Limit, Line, Phrase } from "./account";
-import { explain, sceneOf } from "./causes";
+import { explain } from "./causes";
 import { alignClocks, fillTerms, interleave } from "./clocks";
 import type { Cluster } from "./clusters";
 import { clustersOf } from "./clusters";
@@ -11,6 +11,7 @@ import { displayText } from "./entry";
 import type { Entry, Server, StateEvent } from "./fact";
 import { LogFile } from "./log-file";
 import { replayOf } from "./replay";
+import { sceneOf } from "./scene";
 import { spansOf } from "./spans";
 import { clockText, durationText } from "./time";
 
@@ -129,9 +130,11 @@ function verdictOf(clusters: readonly ClusterAccount[]): Pick<Account, "outcome"
     return { outcome: "failed", headline: { code: "twoLeaders", fields } };
   }
   const changes = clusters.flatMap((cluster) => cluster.changes);
-  const n = changes.filter(({ to, cause }) => to !== null && cause.code !== "alreadyLeader").length;
+  const n = changes.filter(({ from, to, cause }) => (from ?? to) !== null && cause.code !== "alreadyLeader").length;
   if (n > 0) return { outcome: "clean", headline: { code: "changes", fields: { n } } };
-  const hasLeader = changes.some(({ to }) => to !== null);
+  const hasLeader =
+    changes.some(({ to }) => to !== null) ||
+    clusters.some(({ servers }) => servers.some(({ state }) => state === "leader"));
   return {
     outcome: hasLeader ? "clean" : "unchecked",
     headline: { code: hasLeader ? "noChanges" : "noLeader", fields: {} },

@@ -19,7 +19,7 @@ const quarterHour = 900_000;
 
 export class LogFile {
   readonly entries: Entry[] = [];
-  /** Whether the file has trace lines or a failed test, which matter more than any log lines in it. */
+  /** Whether the file has trace lines or the output of tests, which matter more than any log lines in it. */
   isOtherOutput = false;
   readonly #file: number;
   readonly #states = new StateFacts();
@@ -71,9 +71,10 @@ export class LogFile {
     const parsed = parseLine(text.length > maxLineLength ? text.slice(0, maxLineLength) : text);
     if (parsed === undefined) return;
     const { message, fields } = parsed;
+    const isTest = message.startsWith("--- FAIL") || message.startsWith("=== RUN");
     const isTraceLine =
       fields?.["server"] !== undefined && parsed.level === "" && (fields["t"] ?? fields["role"]) !== undefined;
-    if (isTraceLine || message.startsWith("--- FAIL") || fields?.["Action"] === "fail") this.isOtherOutput = true;
+    if (isTraceLine || isTest || fields?.["Action"] === "fail") this.isOtherOutput = true;
     const event = stateEventOf(parsed);
     const { family, fact } =
       event === undefined
@@ -157,7 +158,7 @@ export class LogFile {
 /** unitFact reads systemd's report that a server's process died, and files the line under that server's program. */
 function unitFact(parsed: Parsed): Fact | undefined {
   const [, unit, report = ""] = systemdUnit.exec(parsed.message) ?? [];
-  if (unit === undefined || !/^Main process exited, code=(?:killed|dumped|exited, status=[1-9])/.test(report)) {
+  if (unit === undefined || !/^[Mm]ain process exited, code=(?:killed|dumped|exited, status=[1-9])/.test(report)) {
     return undefined;
   }
   [parsed.program, parsed.pid] = [unit, ""];

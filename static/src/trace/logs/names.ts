@@ -14,7 +14,7 @@ export class Names {
     const link = (links: Map<string, string | null>, from: string, to: string): void => {
       links.set(from, links.has(from) && links.get(from) !== to ? null : to);
     };
-    const members = entries.flatMap(({ fact }) => fact?.members ?? []);
+    const members = entries.filter(({ fact }) => fact?.members).flatMap(({ fact }) => fact?.members ?? []);
     for (const { id, address } of members) if (id && address) link(this.#ids, address, id);
     // A pod keeps its name when it restarts, but gets another address.
     const firstAddresses = new Map<string, string>();

@@ -19,7 +19,10 @@ const preludes: Partial<Record<Kind, string>> = { timeout: "candidate", won: "le
 /** logsOf splits a file by server. Lines whose server can't be determined are left out. */
 export function logsOf(entries: readonly Entry[], fileName: string, names: Names): Log[] {
   const idOf = ({ fact }: Entry): string | undefined => (fact?.self === undefined ? undefined : names.idOf(fact.self));
-  const idsOf = (lines: readonly Entry[]): string[] => [...new Set(lines.flatMap((entry) => idOf(entry) ?? []))];
+  const idsOf = (lines: readonly Entry[]): string[] => {
+    const references = [...new Set(lines.map(({ fact }) => fact?.self))].filter((self) => self !== undefined);
+    return [...new Set(references.map((self) => names.idOf(self)))];
+  };
   return streamsOf(entries).flatMap((stream) => {
     const label = stream[0]?.parsed.source || fileName;
     if (isReversed(stream)) stream.reverse();

@@ -27,6 +27,17 @@ export function spansOf(
     if (next === undefined || restarts?.fact?.kind === "start") set(server, at, "unknown");
   };
 
+  const succeed = (old: Server | undefined, { leader, term, entry, earlier }: Election): void => {
+    const { server, time } = entry;
+    // The old leader may be down, frozen or still leading on its own. Its log will say, if it goes on.
+    if (old !== undefined && old !== leader && stateOf(old) === "leader") {
+      if ((nextLineOf(old)?.time ?? Infinity) > time + 1000) set(old, time, "unknown");
+    }
+    const isPast = earlier && term === undefined;
+    if (isPast && entry.fact?.kind === "lateHeartbeat") set(leader, time, "leader");
+    if (server !== leader && !isPast && stateOf(leader) !== "stopped") set(leader, time, "leader", term);
+  };
+
   let election = 0;
   for (const entry of entries) {
     const { server, fact, time, peer } = entry;
@@ -35,20 +46,13 @@ export function spansOf(
     if (fact.role !== undefined && stateOf(server) !== "stopped") set(server, time, fact.role, fact.term);
     else if (fact.kind === "start") set(server, time, fact.term === undefined ? "unknown" : "follower", fact.term);
     else if (fact.kind === "shutdown" || fact.kind === "crash") set(server, time, "stopped");
-    else if (fact.kind === "unreachable" || fact.kind === "lostLeader" || fact.kind === "timeout") doubt(peer, time);
+    else if (fact.kind === "unreachable" || fact.kind === "lostLeader" || fact.kind === "timeout")
+      doubt(peer === server ? undefined : peer, time);
     else if (fact.kind === "leader" && peer !== server && (stateOf(server) ?? "unknown") === "unknown") {
       set(server, time, "follower", fact.term);
     }
-    const won = elections[election];
-    if (won?.entry !== entry) continue;
-    const old = elections[election++ - 1]?.leader;
-    // The old leader may be down, frozen or still leading on its own. Its log will say, if it goes on.
-    if (old !== won.leader && stateOf(old) === "leader" && old !== undefined) {
-      const next = nextLineOf(old);
-      if (next === undefined || next.time > time + 1000) set(old, time, "unknown");
-    }
-    if (server !== won.leader && fact.kind !== "timeout" && fact.kind !== "lostLeader") {
-      if (stateOf(won.leader) !== "stopped") set(won.leader, time, "leader", won.term);
+    for (; elections[election]?.entry === entry; election++) {
+      succeed(elections[election - 1]?.leader, elections[election] as Election);
     }
   }
   return spans;

@@ -181,9 +181,13 @@ export class LogReport {
     };
     const cited = new Set(change.evidence.map((line) => `${line.file}:${line.line}`));
     const isCited = ({ file, line }: Line): boolean => cited.has(`${file}:${line}`);
-    const first = range === undefined ? lines.findIndex(isCited) - 5 : 0;
-    const [start, end] = range ?? [first, first + linesPerPage];
-    if (range === undefined) return this.#button(t("ui.trace.logs.context"), show(start, end));
+    if (range === undefined) {
+      return this.#button(t("ui.trace.logs.context"), () => {
+        const first = Math.max(0, lines.findIndex(isCited) - 5);
+        show(first, first + linesPerPage)();
+      });
+    }
+    const [start, end] = range;
     const names = servers.filter(({ hasLog }) => hasLog).map(({ name }) => name);
     const row = (line: Line): TemplateResult => html`
       <tr class=${isCited(line) ? "cited" : ""}>
