@@ -18,6 +18,7 @@ export type Cause =
   | "shutdown"
   | "crash"
   | "restart"
+  | "raftRestart"
   | "removed"
   | "diskError"
   | "slowDisk"
@@ -54,7 +55,8 @@ export type Limit =
   | "anonymous"
   | "unassigned"
   | "followerTerms"
-  | "stateTrace";
+  | "stateTrace"
+  | "noCommits";
 
 export type Line = {
   readonly file: string;

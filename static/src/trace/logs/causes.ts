@@ -104,7 +104,9 @@ function resignation({ own, exit, next, end, recent, campaign, expired, old }: S
     const wasRunning = own.some(({ time }) => time > end + margin && time < exit.time - lookback);
     const lost = recent.find((entry) => is("unreachable")(entry) && entry.peer === old);
     const isQuiet = last === undefined || !wasRunning;
-    return isQuiet ? ["restart", [lost, expired, exit], { time: timeOf(exit, own, exit.index) }] : undefined;
+    // Vault also creates its Raft instance without restarting. A new process prints a banner first.
+    const code = exit.parsed.message.includes("creating Raft") ? "raftRestart" : "restart";
+    return isQuiet ? [code, [lost, expired, exit], { time: timeOf(exit, own, exit.index) }] : undefined;
   }
   if (kind === "quorumLost") {
     // A running hashicorp/raft leader steps down before any follower times out. etcd checks less often.

@@ -9,7 +9,7 @@ export type Family = "etcd" | "hashicorp" | "tla" | "ccf";
 export type LoggedRole = "follower" | "preCandidate" | "candidate" | "leader";
 
 export type Kind =
-  /** The process starts, is told to stop, or dies. */
+  /** The process starts, gets a stop signal, or dies. */
   | "start"
   | "shutdown"
   | "crash"
@@ -24,7 +24,7 @@ export type Kind =
   /** A message from `peer` carries a higher term. */
   | "higherTerm"
   | "quorumLost"
-  /** The leader hands over to `peer`, and the chosen server is told to campaign. */
+  /** The leader hands over to `peer`, and the chosen server is asked to campaign. */
   | "transfer"
   | "timeoutNow"
   /** The server votes for `peer`, or receives the vote of `peer`. */
@@ -86,6 +86,8 @@ export type StateEvent = {
   readonly term: number;
   readonly vote: string | undefined;
   readonly commit: number | undefined;
+  /** The number of voters in the server's configuration. */
+  readonly voters: number | undefined;
   readonly lastIndex: number | undefined;
   /** The message that is sent or received. Messages from a server to itself are left out. */
   readonly message: Row | undefined;

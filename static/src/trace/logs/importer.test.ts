@@ -309,6 +309,13 @@ test("a TLA+ trace is explained and replayed, from one file or one per server", 
   }
 });
 
+test("a replay that lacks some voters doesn't count commits", () => {
+  const lines = linesOf(readFileSync(`${folder}/etcd-raft.ndjson`, "utf8"));
+  const account = read(lines.filter((line) => line.includes('"nid":"3"')).join("\n"));
+  assert.ok(limits(account).includes("noCommits"));
+  assert.doesNotMatch(account?.replay ?? "commit", /commit/i);
+});
+
 test("a replayed log keeps its indexes across a restart", () => {
   let state: State | undefined;
   const send = (frames: readonly object[]): void => {

@@ -10,7 +10,7 @@ import { electionsOf, rivalsOf } from "./elections";
 import { displayText } from "./entry";
 import type { Entry, Server, StateEvent } from "./fact";
 import { LogFile } from "./log-file";
-import { replayOf } from "./replay";
+import { hasAllVoters, replayOf } from "./replay";
 import { sceneOf } from "./scene";
 import { spansOf } from "./spans";
 import { clockText, durationText } from "./time";
@@ -156,6 +156,7 @@ function limitsOf(
   if (anonymous.length > 0) add("anonymous", { servers: anonymous });
   if (unassigned > 0) add("unassigned", { n: unassigned });
   add(family === "tla" || family === "ccf" ? "stateTrace" : "electionsOnly");
+  if (family === "tla" && !hasAllVoters(entries)) add("noCommits");
   add("noLineForKill");
   if (family === "hashicorp") add("followerTerms");
   const roles = entries.filter(({ fact }) => fact?.kind === "role");

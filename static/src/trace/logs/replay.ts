@@ -27,6 +27,15 @@ type Written = { state: string; term: number; known: number; commit: number };
 /** A leader's log when it was elected. */
 type LogEnd = { lastIndex?: number | undefined; lastTerm?: number | undefined };
 
+/**
+ * hasAllVoters reports whether every leader's voters are exactly the traced servers. The viewer assumes that, and would
+ * otherwise say that entries were committed without a majority.
+ */
+export function hasAllVoters(entries: readonly Entry[]): boolean {
+  const servers = new Set(entries.flatMap(({ event }) => event?.id ?? []));
+  return entries.every(({ event }) => event?.role !== "leader" || (event.voters ?? servers.size) === servers.size);
+}
+
 /** replayOf keeps each event at its line number. `offsets` says how many lines come before each file. */
 export function replayOf(entries: readonly Entry[], offsets: readonly number[]): string | undefined {
   const steps = entries.flatMap((entry): Step[] => {
@@ -36,11 +45,13 @@ export function replayOf(entries: readonly Entry[], offsets: readonly number[]):
   });
   if (steps.length === 0) return undefined;
   pairMessages(steps);
+  const showsCommits = hasAllVoters(entries);
   const ends = logEndsOf(steps);
   const servers = new Map<string, Written>();
   const lines: string[] = [];
   for (const { entry, event, t, id } of steps) {
-    const { id: server, name, role, term, vote, commit, message } = event;
+    const { id: server, name, role, term, vote, message } = event;
+    const commit = showsCommits ? event.commit : undefined;
     const rows: Row[] = [];
     const place = (offsets[entry.file] ?? 0) + entry.line - 1;
     if (name === "InitState" && servers.delete(server)) lines[place] = JSON.stringify({ t, server, start: true });
@@ -56,9 +67,16 @@ export function replayOf(entries: readonly Entry[], offsets: readonly number[]):
       rows.push({ t, server, role: shown, term, votedFor: vote === "0" ? null : vote, commit, ...log });
     }
     written.state = state;
-    written.commit = commit ?? 0;
+    written.commit = event.commit ?? 0;
     if (message !== undefined && messageTypes.has(textOf(message["type"]))) {
-      rows.push({ t, server, [name.startsWith("Receive") ? "receive" : "send"]: messageOf(message, id) });
+      rows.push({
+        t,
+        server,
+        [name.startsWith("Receive") ? "receive" : "send"]: messageOf(
+          showsCommits ? message : { ...message, commit: undefined },
+          id,
+        ),
+      });
     }
     lines[place] = rows.map((row) => JSON.stringify(row)).join("");
   }
@@ -143,6 +161,8 @@ function messageOf({ type, from, to, term, index, logTerm, entries, commit, reje
       return { ...common, prevLogIndex: index, prevLogTerm: logTerm, entries, leaderCommit: commit };
     case "MsgHeartbeat":
       return { ...common, leaderCommit: commit };
+    case "MsgAppResp":
+      return { ...common, success: reject !== true, matchIndex: reject === true ? undefined : index };
     case "MsgSnap":
       return { ...common, lastIncludedIndex: entries };
     default:

@@ -67,7 +67,7 @@ export const stories: Readonly<Record<string, readonly string[]>> = {
   ],
   "vault-text": [
     "?>vault1 2 startup",
-    "vault1>vault1 3 restart",
+    "vault1>vault1 3 raftRestart",
     "vault1>vault3 4 restart",
     "vault3>vault1 5 unaware",
     "vault1>vault2 6 transfer",

@@ -19,7 +19,7 @@ export function stateEventOf({ fields }: Parsed): StateEvent | undefined {
   const family = fields["tag"] === "raft_trace" ? "ccf" : "tla";
   const event = fields[family === "ccf" ? "msg" : "event"];
   if (!isRow(event) || !isRow(event["state"])) return undefined;
-  const { state, msg } = event;
+  const { state, msg, conf } = event;
   const id = textOf(event["nid"] ?? state["node_id"]);
   const role = roles.get(textOf(event["role"] ?? state["leadership_state"]).replace("State", ""));
   const term = termOf(String(state["term"] ?? state["current_view"]));
@@ -32,6 +32,7 @@ export function stateEventOf({ fields }: Parsed): StateEvent | undefined {
     term,
     vote: textOf(state["vote"]) || undefined,
     commit: number(state["commit"] ?? state["commit_idx"]),
+    voters: Array.isArray(conf) && Array.isArray(conf[0]) ? conf[0].length : undefined,
     lastIndex: number(event["log"] ?? state["last_idx"]),
     message: isRow(msg) && msg["from"] !== msg["to"] ? msg : undefined,
   };
