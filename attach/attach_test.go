@@ -242,3 +242,11 @@ func TestFaultsAreThoseOfTheNetworkAndTheProcesses(t *testing.T) {
 		t.Errorf("a write that waited for a server to go on is %s", outcome)
 	}
 }
+
+func TestCheckOfNoLengthStillReadsAKey(t *testing.T) {
+	t.Parallel()
+	v, err := start(t, config(t, "")).Check(t.Context(), 0, attach.Workload{Clients: 3, Rate: 1, Keys: 2}, nil, nil)
+	if err != nil || !v.Good() {
+		t.Errorf("%+v, %v", v, err)
+	}
+}

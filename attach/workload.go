@@ -74,12 +74,8 @@ func (c *Cluster) Work(w Workload) {
 func (w *worker) run(ctx context.Context, client *Client, turn int) {
 	every := time.Duration(float64(w.Clients) / w.Rate * float64(time.Second))
 	next := time.Now().Add(every * time.Duration(turn) / time.Duration(w.Clients))
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(time.Until(next)):
-		}
+	// The first operation always starts, so that even a very short check on a busy machine has a key to read at the end.
+	for first := turn == 0; first || wait(ctx, time.Until(next)); first = false {
 		key, o := w.choose()
 		outcome, result := client.Do(ctx, o)
 		w.learn(key, o, outcome, result)
