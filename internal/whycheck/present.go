@@ -138,6 +138,17 @@ func (p *present) isOutvoted(candidate server, term raft.Term) bool {
 	return candidate.Role == "candidate" && candidate.CurrentTerm == term && (lacks(conf.Voters) || lacks(conf.Outgoing))
 }
 
+// hasMajority reports whether a majority has voted for a server in a term.
+func (p *present) hasMajority(s server, term raft.Term) bool {
+	voted := func(id raft.NodeID) bool {
+		voter := p.server(id).node
+		return voter.CurrentTerm == term && voter.VotedFor == s.Server
+	}
+	has := func(voters []raft.NodeID) bool { return 2*count(voters, voted).Have > len(voters) }
+	conf := s.node.Conf
+	return has(conf.Voters) && (len(conf.Outgoing) == 0 || has(conf.Outgoing))
+}
+
 // is verifies a claim about the cluster's state.
 func (p *present) is(c *claim) bool {
 	s, peer := p.server(c.Server), p.server(c.Peer)
@@ -172,7 +183,8 @@ func (p *present) roles(c *claim, s, peer server) (holds, known bool) {
 		holds = s.Role == map[string]string{"election": "candidate", "preElection": "preCandidate"}[c.Code] && s.CurrentTerm == c.Term &&
 			tallied(c, conf, func(id raft.NodeID) bool { return slices.Contains(s.Votes, id) })
 	case "splitVote":
-		holds = len(c.Servers) > 1 && !slices.ContainsFunc(c.Servers, func(id raft.NodeID) bool { return !p.isOutvoted(p.server(id), c.Term) })
+		holds = len(c.Servers) > 1 && !slices.ContainsFunc(c.Servers, func(id raft.NodeID) bool { return !p.isOutvoted(p.server(id), c.Term) }) &&
+			p.none(func(other server) bool { return p.hasMajority(other, c.Term) })
 	case "follows":
 		holds = s.Leader == c.Peer && peer.leads()
 	case "timerSet":

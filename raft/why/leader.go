@@ -154,6 +154,12 @@ func (v *view) splitVote(a *Answer) {
 	for i := range v.servers {
 		term = max(term, v.servers[i].CurrentTerm)
 	}
+	won := func(s *server) bool {
+		return majority(&s.Conf, func(id raft.NodeID) bool { return v.server(id).CurrentTerm == term && v.server(id).VotedFor == s.id }).Reached
+	}
+	if len(v.where(won)) > 0 { // the vote wasn't split, even if the winner has crashed since
+		return
+	}
 	candidates := v.where(func(s *server) bool { return s.runs() && s.Role == raft.Candidate && s.CurrentTerm == term })
 	for _, id := range candidates {
 		c := v.server(id)

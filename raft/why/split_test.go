@@ -41,3 +41,28 @@ func TestSplitVoteIsNamedOnlyIfNobodyCanWin(t *testing.T) {
 		}
 	}
 }
+
+func TestElectionWhoseWinnerCrashedIsNoSplitVote(t *testing.T) {
+	c, err := sim.New(sim.DefaultConfig(), func(*sim.Event) {})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, a := range []sim.Action{
+		{Do: "partition", Groups: [][]raft.NodeID{{1, 2, 3}, {4, 5}}},
+		{Do: "timeout", Server: 1}, {Do: "timeout", Server: 4}, {Do: "timeout", Server: 5},
+		{At: 100_000, Do: "crash", Server: 1},
+		{At: 100_000, Do: "healAll"},
+	} {
+		if err := c.Do(a); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, id := range []raft.NodeID{4, 5} {
+		if role, term, _ := c.RoleOf(id); role != raft.Candidate || term != 1 {
+			t.Fatalf("%v is a %v in term %d, want a candidate in term 1", id, role, term)
+		}
+	}
+	if slices.ContainsFunc(why.NoLeader(c).Claims, func(claim why.Claim) bool { return claim.Code == "splitVote" }) {
+		t.Error("the answer names a split vote, but S1 had three of five votes")
+	}
+}
