@@ -81,7 +81,7 @@ func (r *fileReader) settings(n *yaml.Node, what, name string, query url.Values)
 		} else if !r.scalar(f.value, what+": "+f.name, &value) {
 			continue
 		}
-		if _, err := experiment.Parse(name, url.Values{f.name: {value}}); err != nil {
+		if _, err := experiment.ParseForPage(name, url.Values{f.name: {value}}); err != nil {
 			r.report(f.line, "%s: %v", what, err)
 		}
 		query.Set(f.name, value)

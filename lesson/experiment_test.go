@@ -96,6 +96,7 @@ func TestExperimentMistakes(t *testing.T) {
 		{"      name: downtime\n", "", "name is missing"},
 		{"spread: 25", "sprad: 25", `lesson.yaml:7: experiment: params: unknown parameter "sprad"`},
 		{"spread: 25", "spread: 9000", `spread is "9000", but must be a number from 0 to`},
+		{"spread: 25", "runs: 5000", `runs is "5000", but must be a whole number from 1 to 2000`},
 		{"spread: 25", "spread: {a: 1}", "expected a single value"},
 		{"spread: 150", "spread: wide", `lesson.yaml:8: experiment: before: spread is "wide"`},
 		{"[raft]", "[zab]", `series is "zab"`},

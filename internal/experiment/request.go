@@ -13,6 +13,8 @@ import (
 const (
 	// MaxRuns limits the runs of one request.
 	MaxRuns = 100_000
+	// maxPageRuns limits them in a browser, unless the experiment's default is higher.
+	maxPageRuns = 2000
 	// MaxSeed is the largest integer that all JSON parsers represent exactly.
 	MaxSeed = 1<<53 - 1
 )
@@ -90,7 +92,14 @@ type Request struct {
 
 // Parse returns a request. The query's keys are "runs", "seed", "series" (names separated by commas) and the experiment's
 // parameters. All are optional. The error wraps ErrUnknown or is a *ParamError.
-func Parse(name string, query url.Values) (Request, error) {
+func Parse(name string, query url.Values) (Request, error) { return parse(name, query, MaxRuns) }
+
+// ParseForPage is like Parse, but allows only as many runs as the server does for a page or a lesson.
+func ParseForPage(name string, query url.Values) (Request, error) {
+	return parse(name, query, maxPageRuns)
+}
+
+func parse(name string, query url.Values, maxRuns int) (Request, error) {
 	e, err := Named(name)
 	if err != nil {
 		return Request{}, err
@@ -100,18 +109,18 @@ func Parse(name string, query url.Values) (Request, error) {
 		r.values = append(r.values, p.Default)
 	}
 	for _, key := range slices.Sorted(maps.Keys(query)) {
-		if err := r.set(key, query.Get(key)); err != nil {
+		if err := r.set(key, query.Get(key), max(maxRuns, e.Runs)); err != nil {
 			return Request{}, err
 		}
 	}
 	return r, nil
 }
 
-func (r *Request) set(name, text string) (err error) {
+func (r *Request) set(name, text string, maxRuns int) (err error) {
 	switch name {
 	case "runs":
-		if r.Runs, err = strconv.Atoi(text); err != nil || r.Runs < 1 || r.Runs > MaxRuns {
-			return &ParamError{Name: name, Got: text, Want: fmt.Sprintf("a whole number from 1 to %d", MaxRuns)}
+		if r.Runs, err = strconv.Atoi(text); err != nil || r.Runs < 1 || r.Runs > maxRuns {
+			return &ParamError{Name: name, Got: text, Want: fmt.Sprintf("a whole number from 1 to %d", maxRuns)}
 		}
 		return nil
 	case "series":

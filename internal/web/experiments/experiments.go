@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"strconv"
 
 	"github.com/go-chi/chi/v5"
 
@@ -18,9 +17,6 @@ import (
 	"raftplayground/web/i18n"
 	"raftplayground/web/ui"
 )
-
-// maxRuns limits the runs of one experiment, unless its default is higher. The command line allows more.
-const maxRuns = 2000
 
 // Handlers serves experiments.
 type Handlers struct {
@@ -121,16 +117,10 @@ func settingsIn(e *experiment.Experiment, query url.Values) url.Values {
 }
 
 func parse(name string, query url.Values) (experiment.Request, error) {
-	e, err := experiment.Named(name)
-	if err != nil {
-		return experiment.Request{}, httpx.ErrNotFound
+	request, err := experiment.ParseForPage(name, query)
+	if errors.Is(err, experiment.ErrUnknown) {
+		return request, httpx.ErrNotFound
 	}
-	if limit := max(maxRuns, e.Runs); query.Has("runs") {
-		if runs, err := strconv.Atoi(query.Get("runs")); err != nil || runs < 1 || runs > limit {
-			return experiment.Request{}, httpx.BadParam("runs", query.Get("runs"), fmt.Sprintf("a whole number from 1 to %d", limit))
-		}
-	}
-	request, err := experiment.Parse(name, query)
 	if bad, ok := errors.AsType[*experiment.ParamError](err); ok && !bad.Unknown {
 		return request, httpx.BadParam(bad.Name, bad.Got, bad.Want)
 	} else if ok {
