@@ -162,6 +162,8 @@ test("a figure's events unpack to the run's, byte for byte", () => {
 test("a long value is shortened to fit in its server's circle", async () => {
   for (const { servers, width } of [
     { servers: 5, width: 1440 },
+    { servers: 5, width: 360 },
+    { servers: 9, width: 1440 },
     { servers: 9, width: 360 },
   ]) {
     const actions = [{ at: 400_000, do: "write", key: "余额", value: "一百元" }];
