@@ -74,10 +74,10 @@ func TestRestart(t *testing.T) {
 	if os.Getenv("ABANDON") != "" {
 		// As after a test that skips its cleanup, an old server acts while the next cluster exists.
 		servers := run(t, net)
-		fmt.Println("next cluster")
 		next := labrpc.MakeNetwork()
 		defer next.Cleanup()
 		next.Connect("end", 0)
+		fmt.Println("next cluster")
 		servers[2]("campaign", nil)
 		return
 	}

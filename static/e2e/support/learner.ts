@@ -30,12 +30,14 @@ export class Learner {
         const { kind = "", tone = "" } = player?.querySelector<HTMLElement>(".card")?.dataset ?? {};
         const skips = player?.querySelector("[data-tool=skip]") !== null;
         const id = `${player?.dataset["spot"]} ${kind} ${skips} ${player?.querySelector("h2")?.textContent?.trim()} ${player?.querySelector(".prose")?.textContent}`;
-        return player !== null && id !== previous && { step: player.dataset["step"] ?? "", kind, tone, id };
+        if (player === null || id === previous) return "";
+        // Unlike an object, a string can still be read if the page navigates right after showing the card.
+        return JSON.stringify({ step: player.dataset["step"] ?? "", kind, tone, id });
       },
       after?.id,
       { polling: 10 },
     );
-    return (await seen.jsonValue()) as SeenCard;
+    return JSON.parse(await seen.jsonValue()) as SeenCard;
   }
 
   /** Waits for a card of a kind. */
