@@ -100,6 +100,7 @@ build_with_buildah() {
   scripts/build.sh "$work/out/playground"
   go run ./internal/site/bundle/build "$work/out"
   mkdir "$work/out/data"
+  install -D -m 644 /etc/ssl/certs/ca-certificates.crt "$work/etc/ssl/certs/ca-certificates.crt"
   buildah --storage-driver vfs build --isolation chroot --format docker --build-context "build=$work" \
     --build-arg "TARGETOS=$(go env GOOS)" --build-arg "TARGETARCH=$(go env GOARCH)" --build-arg "VERSION=$VERSION" \
     --target final --tag "$image" .
