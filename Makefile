@@ -143,7 +143,7 @@ vet:
 .PHONY: check-cross
 check-cross:
 	$(call step,type check for Windows, macOS and Linux)
-	$(with-integration) go run ./internal/portable windows darwin linux
+	$(with-integration) go run ./internal/tools/crosscheck windows darwin linux
 
 .PHONY: staticcheck
 staticcheck:
@@ -170,8 +170,8 @@ check-generated: node-modules ## regenerate; fail if that changes anything
 .PHONY: test-go
 test-go: ## Go tests; packages that use sync or goroutines run under the race detector (PKG=./raft/...)
 	$(call step,Go tests)
-	@export $(with-integration); go run ./internal/concurrent $(PKG) | $(with-cgo) xargs -rt go test $(test-flags) $(race)
-	@export $(with-integration); go run ./internal/concurrent -not $(PKG) | xargs -rt go test $(test-flags)
+	@export $(with-integration); go run ./internal/tools/racelist $(PKG) | $(with-cgo) xargs -rt go test $(test-flags) $(race)
+	@export $(with-integration); go run ./internal/tools/racelist -not $(PKG) | xargs -rt go test $(test-flags)
 
 .PHONY: test-quick
 test-quick:

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"raftplayground/internal/tracecheck"
+	"raftplayground/internal/debug/tracecheck"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftplayground/internal/tracecheck"
+	"raftplayground/internal/debug/tracecheck"
 )
 
 // maxChecked is how much of a trace is kept for the checker, which needs about a second for each megabyte.

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	"raftplayground/internal/jsonerr"
-	"raftplayground/internal/typed"
+	"raftplayground/internal/text/jsonerr"
+	"raftplayground/internal/text/usertext"
 	"raftplayground/raft/sim"
 	"raftplayground/session"
 )
@@ -127,7 +127,7 @@ func (c *Class) studentCommand(s *student, cmd command) *sim.Refusal {
 		if cmd.Name == nil {
 			return badCommand(`"name" requires "name", a string of at most %d characters`, maxName)
 		}
-		s.name = typed.Line(*cmd.Name, maxName)
+		s.name = usertext.Line(*cmd.Name, maxName)
 	case "answer":
 		var id int
 		if cmd.Option == nil || json.Unmarshal(cmd.Question, &id) != nil {

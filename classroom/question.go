@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftplayground/classroom/register"
-	"raftplayground/internal/typed"
+	"raftplayground/internal/text/usertext"
 )
 
 // Kinds of questions.
@@ -64,11 +64,11 @@ func (r *questionRequest) parse(servers []string) (*question, error) {
 			return nil, fmt.Errorf(`a "prediction" question comes from the lesson and can't have its own text`)
 		}
 	case kindText:
-		if q.text = typed.Line(r.Text, maxQuestion); q.text == "" {
+		if q.text = usertext.Line(r.Text, maxQuestion); q.text == "" {
 			return nil, fmt.Errorf(`"text" is empty; enter the question`)
 		}
 		for i, o := range r.Options {
-			if o = typed.Line(o, maxOption); o == "" {
+			if o = usertext.Line(o, maxOption); o == "" {
 				continue
 			}
 			if r.Right != nil && *r.Right == i {

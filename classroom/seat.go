@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"raftplayground/internal/storage"
+	"raftplayground/internal/store/storeerr"
 	"raftplayground/session"
 )
 
@@ -42,7 +42,7 @@ func (s *Seat) subscriber() *session.Subscriber {
 func (s *Seat) subscribe(ctx context.Context, from *session.Position) (*session.Subscriber, error) {
 	c := s.class
 	found, isTeachers, err := c.Shown()
-	if err != nil && !isTeachers && !errors.Is(err, storage.ErrUnavailable) {
+	if err != nil && !isTeachers && !errors.Is(err, storeerr.ErrUnavailable) {
 		c.showTeacher()
 		found, isTeachers, err = c.Shown()
 	}

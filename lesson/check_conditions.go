@@ -9,7 +9,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/parser"
 
-	"raftplayground/internal/typed"
+	"raftplayground/internal/text/usertext"
 	"raftplayground/raft/sim"
 )
 
@@ -158,7 +158,7 @@ func (v vocabulary) advice(wrong string) string {
 		return "the events listed under on have no text in this field"
 	}
 	known := fmt.Sprintf("the %s must be one of %s", v.noun, strings.Join(v.words, ", "))
-	meant := typed.Nearest(wrong, v.words)
+	meant := usertext.Nearest(wrong, v.words)
 	if i := slices.IndexFunc(v.words, func(word string) bool { return strings.EqualFold(word, wrong) }); i >= 0 {
 		meant = v.words[i]
 	}

@@ -16,7 +16,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"raftplayground/internal/textfile"
+	"raftplayground/internal/text/textfile"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 	"raftplayground/lesson"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/expr-lang/expr/file"
 
-	"raftplayground/internal/typed"
+	"raftplayground/internal/text/usertext"
 )
 
 // ownReason is an error in an expression that this package has already worded for the author.
@@ -137,7 +137,7 @@ func suggestField(word, typeName, fallback string) string {
 			}
 		}
 	}
-	if nearest := typed.Nearest(word, names); nearest != "" {
+	if nearest := usertext.Nearest(word, names); nearest != "" {
 		return "; did you mean " + nearest + "?"
 	}
 	return fallback

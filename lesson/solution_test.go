@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 	"raftplayground/raft/sim"
 )
 

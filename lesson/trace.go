@@ -13,7 +13,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"raftplayground/internal/textfile"
+	"raftplayground/internal/text/textfile"
 	"raftplayground/raft"
 )
 

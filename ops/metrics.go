@@ -8,8 +8,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"raftplayground/internal/disk"
-	"raftplayground/internal/tally"
+	"raftplayground/internal/process/stats"
+	"raftplayground/internal/store/disk"
 	"raftplayground/session"
 	"raftplayground/session/journal"
 	"raftplayground/web"
@@ -30,7 +30,7 @@ type figures struct {
 	version string
 	session.Figures
 	web        web.Figures
-	took       map[string]tally.Spread
+	took       map[string]stats.Spread
 	failed     map[string]uint64
 	free, size map[string]float64 // empty if unknown
 }
@@ -52,7 +52,7 @@ type metric struct {
 	label      string
 	kind       prometheus.ValueType
 	values     func(*figures) map[string]float64      // by the label's value
-	spreads    func(*figures) map[string]tally.Spread // in place of values, for a histogram
+	spreads    func(*figures) map[string]stats.Spread // in place of values, for a histogram
 }
 
 const (
@@ -90,7 +90,7 @@ var metrics = []metric{
 			return ofLimits(f, func(s session.Shortage) int { return s.Max })
 		}},
 	{name: "playground_lateness_seconds", help: "Lag between when a playing cluster was due to advance and when it did.",
-		spreads: func(f *figures) map[string]tally.Spread { return map[string]tally.Spread{"": f.Lateness} }},
+		spreads: func(f *figures) map[string]stats.Spread { return map[string]stats.Spread{"": f.Lateness} }},
 	{name: "playground_streams_total", help: "Total number of streams started, by mode: new, resumed (missed events were resent), anew (missed events were no longer available) or behind (the viewer read too slowly).", label: "start", kind: counter,
 		values: func(f *figures) map[string]float64 {
 			all := map[string]float64{session.StreamNew: 0, session.StreamResumed: 0, session.StreamAnew: 0, session.StreamBehind: 0}
@@ -100,7 +100,7 @@ var metrics = []metric{
 	{name: "playground_cluster_panics_total", help: "Total number of clusters stopped by an internal error. See the log for details.", kind: counter,
 		values: func(f *figures) map[string]float64 { return one(f.Panics) }},
 	{name: "playground_disk_seconds", help: "Duration of journal storage operations, by operation.", label: "operation",
-		spreads: func(f *figures) map[string]tally.Spread { return f.took }},
+		spreads: func(f *figures) map[string]stats.Spread { return f.took }},
 	{name: "playground_disk_errors_total", help: "Total number of failed journal storage operations, by operation.", label: "operation", kind: counter,
 		values: func(f *figures) map[string]float64 {
 			if f.took == nil {

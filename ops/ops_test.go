@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"raftplayground/internal/tally"
+	"raftplayground/internal/process/stats"
 	"raftplayground/session"
 	"raftplayground/session/journal"
 	"raftplayground/web"
@@ -19,7 +19,7 @@ import (
 // someSources have a value for every metric.
 func someSources(t *testing.T) Sources {
 	t.Helper()
-	var late tally.Times
+	var late stats.Times
 	late.Add(20 * time.Millisecond)
 	disk := &journal.Measured{Journal: new(journal.Memory)}
 	if _, err := disk.Create(t.Context(), "a", []byte(`{}`)); err != nil {

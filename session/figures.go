@@ -3,7 +3,7 @@ package session
 import (
 	"sync/atomic"
 
-	"raftplayground/internal/tally"
+	"raftplayground/internal/process/stats"
 )
 
 // Figures tell an operator how a server is doing: its present load, and what has happened since it started.
@@ -18,7 +18,7 @@ type Figures struct {
 	Refused  map[string]uint64 // commands refused, by code
 	Streams  map[string]uint64 // streams begun, by one of the names below
 	Panics   uint64            // clusters that a fault of the simulation has ended
-	Lateness tally.Spread      // how long after its time a playing cluster was advanced
+	Lateness stats.Spread      // how long after its time a playing cluster was advanced
 }
 
 // How a viewer's stream can begin.
@@ -32,8 +32,8 @@ const (
 // counters are the part of the figures that sessions count themselves.
 type counters struct {
 	commands atomic.Uint64
-	refused  tally.Names
-	streams  tally.Names
+	refused  stats.Names
+	streams  stats.Names
 	panics   atomic.Uint64
 }
 

@@ -28,7 +28,7 @@ import (
 	"runtime"
 
 	"raftplayground/internal/budget"
-	"raftplayground/internal/deep"
+	"raftplayground/internal/process/workerpool"
 	"raftplayground/session/persist"
 )
 
@@ -53,7 +53,7 @@ type Manager struct {
 	owners  Owners // nil without replicas
 	visits  visitKey
 	counts  counters
-	workers *deep.Workers
+	workers *workerpool.Workers
 }
 
 // NewManager returns a manager without sessions. The caller must call Close.
@@ -69,7 +69,7 @@ func NewManager(limits Limits, log *slog.Logger) *Manager {
 		ctx:      ctx,
 		cancel:   cancel,
 		visits:   newVisitKey(),
-		workers:  deep.New(),
+		workers:  workerpool.New(),
 	}
 	m.admission = newAdmission(limits, log, m.registry, m.overload)
 	m.store = persist.InMemory(ctx, m.storeOptions())

@@ -3,7 +3,7 @@ package session
 import (
 	"sync"
 
-	"raftplayground/internal/routine"
+	"raftplayground/internal/draw/routine"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/quorum"

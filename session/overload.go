@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"raftplayground/internal/tally"
+	"raftplayground/internal/process/stats"
 )
 
 // The server is overloaded if too many ticks of playing clusters run late. It then refuses new sessions. The threshold
@@ -21,7 +21,7 @@ const (
 // overloadDetector tracks whether the server keeps up with its clusters.
 type overloadDetector struct {
 	log  *slog.Logger
-	lags tally.Times
+	lags stats.Times
 
 	mu          sync.Mutex
 	windowStart time.Time

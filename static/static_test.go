@@ -132,7 +132,7 @@ func TestPageIsSmall(t *testing.T) {
 			continue // no page of ours shows it, only those of others that link to one
 		}
 		if strings.HasPrefix(name, "recording") {
-			continue // no page loads these: they are part of exported figures, whose size internal/figure tests
+			continue // no page loads these: they are part of exported figures, whose size internal/export/figure tests
 		}
 		if had[name] || strings.HasPrefix(name, "chunk-") {
 			continue

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/assignment"
-	"raftplayground/internal/learner"
-	"raftplayground/internal/records"
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/store/records"
 	"raftplayground/lesson"
 	"raftplayground/session"
 )

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"raftplayground/internal/records"
+	"raftplayground/internal/store/records"
 	"raftplayground/lesson"
 	"raftplayground/session"
 	"raftplayground/web/i18n"

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"raftplayground/internal/pipes"
+	"raftplayground/internal/testkit/memnet"
 	"raftplayground/session"
 	"raftplayground/session/journal"
 )
@@ -32,7 +32,7 @@ func TestAThousandSocketsAreCut(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		listener := pipes.Listen()
+		listener := memnet.Listen()
 		ctx, stop := context.WithCancel(t.Context())
 		stopped := make(chan error)
 		go func() { stopped <- server.Serve(ctx, listener) }()

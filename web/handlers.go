@@ -4,11 +4,11 @@ import (
 	"log/slog"
 	"runtime"
 
-	"raftplayground/internal/assignment"
 	"raftplayground/internal/budget"
-	"raftplayground/internal/learner"
-	"raftplayground/internal/records"
-	"raftplayground/internal/tally"
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/process/stats"
+	"raftplayground/internal/store/records"
 	"raftplayground/internal/web/api"
 	"raftplayground/internal/web/assignments"
 	"raftplayground/internal/web/certificates"
@@ -46,7 +46,7 @@ type handlers struct {
 	page      *sessions.Page
 	errors    *problem.Writer
 	hints     *hints.Logger
-	responses tally.Names   // by status class
+	responses stats.Names   // by status class
 	batch     *budget.Batch // for requests that simulate many runs
 	byID      sessions.Finder
 	byView    sessions.Finder

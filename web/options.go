@@ -11,7 +11,7 @@ import (
 
 	"raftplayground/classroom"
 	"raftplayground/classroom/register"
-	"raftplayground/internal/records"
+	"raftplayground/internal/store/records"
 	"raftplayground/internal/web/traces"
 	"raftplayground/lesson"
 	"raftplayground/replicas"

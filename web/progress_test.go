@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/learner"
-	"raftplayground/internal/records"
+	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/store/records"
 	"raftplayground/lesson"
 	"raftplayground/session"
 )

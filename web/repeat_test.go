@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"raftplayground/internal/budget"
-	"raftplayground/internal/repeat/report"
+	"raftplayground/internal/experiment/repeat/report"
 	"raftplayground/internal/web/problem"
 	"raftplayground/internal/web/repeats"
 )

@@ -14,7 +14,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftplayground/internal/pipes"
+	"raftplayground/internal/testkit/memnet"
 	"raftplayground/internal/web/httpserver"
 	"raftplayground/session"
 	"raftplayground/session/journal"
@@ -164,7 +164,7 @@ func stopsWithin(t *testing.T, most, delay time.Duration, hangs bool) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		listener := pipes.Listen()
+		listener := memnet.Listen()
 		ctx, stop := context.WithCancel(t.Context())
 		stopped := make(chan error)
 		go func() { stopped <- server.Serve(ctx, listener) }()

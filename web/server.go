@@ -7,7 +7,7 @@ import (
 	"net/http"
 
 	"raftplayground/classroom"
-	"raftplayground/internal/assignment"
+	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/web/forward"
 	"raftplayground/internal/web/middleware"
 	"raftplayground/session"

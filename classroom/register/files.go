@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"raftplayground/internal/disk"
+	"raftplayground/internal/store/disk"
 )
 
 // files stores a register in a directory:

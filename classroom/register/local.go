@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"raftplayground/internal/disk"
-	"raftplayground/internal/storage"
+	"raftplayground/internal/store/disk"
+	"raftplayground/internal/store/storeerr"
 )
 
 // local is the storage of a register that one process uses.
@@ -76,7 +76,7 @@ func (r *local) get(_ context.Context, name string) (*entry, error) {
 		r.log.Warn("a class file was deleted", "file", name+suffix)
 		r.forget(name)
 	case isDiskError(err) || errors.Is(err, errLater):
-		return nil, storage.Unavailable(err)
+		return nil, storeerr.Unavailable(err)
 	default:
 		r.drop(name, err)
 	}

@@ -17,9 +17,9 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"raftplayground/internal/latest"
-	"raftplayground/internal/natsconn"
-	"raftplayground/internal/storage"
+	"raftplayground/internal/store/leaderread"
+	"raftplayground/internal/store/natsconn"
+	"raftplayground/internal/store/storeerr"
 )
 
 // objects reads and writes the JetStream object store of classes, in the client library's format.
@@ -54,12 +54,12 @@ func objectOf(m *jetstream.RawStreamMsg) (o object, err error) {
 	}
 	err = json.Unmarshal(m.Data, &o.ObjectInfo)
 	o.seq, o.ModTime = m.Sequence, m.Time
-	return o, storage.Unavailable(err)
+	return o, storeerr.Unavailable(err)
 }
 
 // info describes the current version of an object.
 func (s objects) info(ctx context.Context, name string) (object, error) {
-	m, err := latest.Find(ctx, s.js, objectStream, infoSubject(name))
+	m, err := leaderread.Find(ctx, s.js, objectStream, infoSubject(name))
 	if err != nil {
 		return object{}, err
 	}
@@ -69,7 +69,7 @@ func (s objects) info(ctx context.Context, name string) (object, error) {
 // list describes all objects, by name.
 func (s objects) list(ctx context.Context) (map[string]object, error) {
 	all := map[string]object{}
-	err := latest.Each(ctx, s.js, objectStream, infoSubjects+">", func(m *jetstream.RawStreamMsg) error {
+	err := leaderread.Each(ctx, s.js, objectStream, infoSubjects+">", func(m *jetstream.RawStreamMsg) error {
 		o, err := objectOf(m)
 		if all[o.Name] = o; !o.exists() {
 			delete(all, o.Name)
@@ -90,10 +90,10 @@ func (s objects) get(ctx context.Context, name string) (object, []byte, error) {
 			return o, nil, err
 		}
 		if o.seq == incomplete {
-			return o, nil, storage.Unavailable(errors.New("its chunks are missing or damaged"))
+			return o, nil, storeerr.Unavailable(errors.New("its chunks are missing or damaged"))
 		}
 		var data []byte
-		err = latest.Each(ctx, s.js, objectStream, chunkSubjects+o.NUID, func(m *jetstream.RawStreamMsg) error {
+		err = leaderread.Each(ctx, s.js, objectStream, chunkSubjects+o.NUID, func(m *jetstream.RawStreamMsg) error {
 			data = append(data, m.Data...)
 			return nil
 		})

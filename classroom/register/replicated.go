@@ -17,9 +17,9 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
-	"raftplayground/internal/latest"
-	"raftplayground/internal/natsconn"
-	"raftplayground/internal/storage"
+	"raftplayground/internal/store/leaderread"
+	"raftplayground/internal/store/natsconn"
+	"raftplayground/internal/store/storeerr"
 )
 
 // replicated is the storage of a register that several servers use at the same time. It is in NATS JetStream:
@@ -118,7 +118,7 @@ func (r *replicated) open(ctx context.Context) error {
 // tick notes that a server is running.
 func (r *replicated) tick(ctx context.Context) error {
 	return natsconn.Retry(ctx, r.js, func(ctx context.Context) error {
-		stored, err := latest.Find(ctx, r.js, keyStream, keySubjects+clockKey)
+		stored, err := leaderread.Find(ctx, r.js, keyStream, keySubjects+clockKey)
 		if err != nil {
 			return err
 		}
@@ -175,7 +175,7 @@ func (r *replicated) put(ctx context.Context, name string, e *entry) error {
 
 // index adds a key to the bucket of keys, unless it is there.
 func (r *replicated) index(ctx context.Context, key string) error {
-	m, err := latest.Find(ctx, r.js, keyStream, keySubjects+key)
+	m, err := leaderread.Find(ctx, r.js, keyStream, keySubjects+key)
 	if err != nil || m != nil && m.Header.Get("KV-Operation") == "" {
 		return err
 	}
@@ -189,7 +189,7 @@ func (r *replicated) index(ctx context.Context, key string) error {
 func (r *replicated) of(ctx context.Context, lock string) ([]string, error) {
 	prefix := keySubjects + lock + "."
 	names := map[string]bool{}
-	err := latest.Each(ctx, r.js, keyStream, prefix+"*", func(m *jetstream.RawStreamMsg) error {
+	err := leaderread.Each(ctx, r.js, keyStream, prefix+"*", func(m *jetstream.RawStreamMsg) error {
 		names[strings.TrimPrefix(m.Subject, prefix)] = true
 		return nil
 	})
@@ -211,7 +211,7 @@ func (r *replicated) get(ctx context.Context, name string) (*entry, error) {
 	e, err := parse(raw)
 	switch {
 	case errors.Is(err, errLater): // during an upgrade, another replica can read it
-		return nil, storage.Unavailable(err)
+		return nil, storeerr.Unavailable(err)
 	case err != nil:
 		r.setAside(name, err)
 		return nil, nil

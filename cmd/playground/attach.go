@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"raftplayground/attach"
-	"raftplayground/internal/tracecheck"
+	"raftplayground/internal/debug/tracecheck"
 	"raftplayground/web"
 	"raftplayground/web/attached"
 )

@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"raftplayground/classroom/register"
-	"raftplayground/internal/natsconn"
-	"raftplayground/internal/records"
-	"raftplayground/internal/storage"
+	"raftplayground/internal/store/natsconn"
+	"raftplayground/internal/store/records"
+	"raftplayground/internal/store/storeerr"
 	"raftplayground/raft/sim"
 	"raftplayground/replicas/jetstream"
 	"raftplayground/session"
@@ -71,7 +71,7 @@ func joinCluster(ctx context.Context, c *config, listener net.Listener, manager 
 	kept, err := journals.Open(ctx, replica.JetStream, log)
 	if err == nil {
 		measured = &journal.Measured{Journal: kept}
-		for err = manager.KeepIn(measured); errors.Is(err, storage.ErrUnavailable) && ctx.Err() == nil; err = manager.KeepIn(measured) {
+		for err = manager.KeepIn(measured); errors.Is(err, storeerr.ErrUnavailable) && ctx.Err() == nil; err = manager.KeepIn(measured) {
 			natsconn.LogWaiting(replica.JetStream, log, err) // each attempt takes seconds
 		}
 	}

@@ -14,9 +14,9 @@ import (
 	"syscall"
 	"time"
 
-	"raftplayground/internal/disk"
-	"raftplayground/internal/natsconn"
-	"raftplayground/internal/transfer"
+	"raftplayground/internal/store/disk"
+	"raftplayground/internal/store/natsconn"
+	"raftplayground/internal/store/transfer"
 	"raftplayground/session/journal"
 )
 

@@ -13,8 +13,8 @@ import (
 	"syscall"
 
 	"raftplayground/internal/experiment"
-	"raftplayground/internal/repeat"
-	"raftplayground/internal/repeat/report"
+	"raftplayground/internal/experiment/repeat"
+	"raftplayground/internal/experiment/repeat/report"
 	"raftplayground/internal/scenariofile"
 	"raftplayground/internal/statusline"
 	"raftplayground/web/i18n"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/repeat/report"
+	"raftplayground/internal/experiment/repeat/report"
 )
 
 const (

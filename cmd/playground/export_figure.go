@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"raftplayground/internal/figure"
+	"raftplayground/internal/export/figure"
 	"raftplayground/raft"
 	"raftplayground/web/i18n"
 )

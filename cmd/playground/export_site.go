@@ -10,9 +10,9 @@ import (
 	"os"
 	"slices"
 
-	"raftplayground/internal/site"
-	"raftplayground/internal/site/bundle"
-	"raftplayground/internal/site/scorm"
+	"raftplayground/internal/export/site"
+	"raftplayground/internal/export/site/bundle"
+	"raftplayground/internal/export/site/scorm"
 	"raftplayground/lesson"
 	"raftplayground/web/i18n"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/site/bundle"
+	"raftplayground/internal/export/site/bundle"
 )
 
 func TestExportSiteAndScorm(t *testing.T) {

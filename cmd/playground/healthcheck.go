@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftplayground/internal/listen"
+	"raftplayground/internal/process/listen"
 )
 
 // healthcheck asks the server that the same options would start, for containers whose image has no

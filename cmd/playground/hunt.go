@@ -16,10 +16,10 @@ import (
 	"time"
 
 	"raftplayground/hunt"
-	"raftplayground/internal/listen"
+	"raftplayground/internal/process/listen"
 	"raftplayground/internal/scenariofile"
 	"raftplayground/internal/statusline"
-	"raftplayground/internal/typed"
+	"raftplayground/internal/text/usertext"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/search"
@@ -145,7 +145,7 @@ func didYouMean(name string) string {
 	for _, r := range paxos.Rules() {
 		names = append(names, r.String())
 	}
-	if nearest := typed.Nearest(name, names); nearest != "" {
+	if nearest := usertext.Nearest(name, names); nearest != "" {
 		return "; did you mean " + nearest + "?"
 	}
 	return ""

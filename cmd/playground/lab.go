@@ -8,7 +8,7 @@ import (
 	"io"
 	"path/filepath"
 
-	"raftplayground/internal/lab"
+	"raftplayground/internal/debug/lab"
 )
 
 const labUsage = `Usage: playground lab install [DIR]   add tracing to the Raft lab of MIT 6.824 or 6.5840 (2021 and later)

@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"testing"
 
-	"raftplayground/internal/listen"
+	"raftplayground/internal/process/listen"
 	"raftplayground/web"
 )
 

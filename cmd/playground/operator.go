@@ -7,7 +7,7 @@ import (
 	"net"
 	"strings"
 
-	"raftplayground/internal/listen"
+	"raftplayground/internal/process/listen"
 	"raftplayground/ops"
 	"raftplayground/web"
 )

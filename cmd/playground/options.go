@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"raftplayground/internal/natsconn"
+	"raftplayground/internal/store/natsconn"
 	"raftplayground/session"
 	"raftplayground/web"
 	"raftplayground/web/wsconn"

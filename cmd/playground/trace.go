@@ -13,9 +13,9 @@ import (
 	"sync"
 	"syscall"
 
-	"raftplayground/internal/desktop"
-	"raftplayground/internal/listen"
-	"raftplayground/internal/tracecheck"
+	"raftplayground/internal/debug/tracecheck"
+	"raftplayground/internal/process/desktop"
+	"raftplayground/internal/process/listen"
 	"raftplayground/session"
 	"raftplayground/web"
 )

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"raftplayground/internal/tracecheck"
+	"raftplayground/internal/debug/tracecheck"
 )
 
 // traceInput is the files that `playground trace` was given. It serves them to the page.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	"raftplayground/internal/tracecheck"
+	"raftplayground/internal/debug/tracecheck"
 )
 
 const sampleLogs = "../../static/src/trace/logs/testdata/"

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftplayground/internal/desktop"
-	"raftplayground/internal/typed"
+	"raftplayground/internal/process/desktop"
+	"raftplayground/internal/text/usertext"
 )
 
 // warnOfUnknown names the environment variables that look like an option, and are none.
@@ -38,7 +38,7 @@ func nearest(name string, known []string) string {
 	}
 	best, distance := "", (len(name)-len(desktop.VariablePrefix)+1)/2+1
 	for _, one := range known {
-		if d := typed.Distance(name, one); d < distance {
+		if d := usertext.Distance(name, one); d < distance {
 			best, distance = one, d
 		}
 	}

@@ -8,9 +8,9 @@ import (
 	"log/slog"
 	"strings"
 
-	"raftplayground/internal/spreadsheet"
 	"raftplayground/internal/submissions"
-	"raftplayground/internal/typed"
+	"raftplayground/internal/text/spreadsheet"
+	"raftplayground/internal/text/usertext"
 	"raftplayground/web/certificate"
 )
 
@@ -105,13 +105,13 @@ func verify(f submissions.File, lessons certificate.Lessons) verified {
 }
 
 // plainName is a file's name in a line: it may be of somebody else's making.
-func plainName(file string) string { return typed.Line(file, 1000) }
+func plainName(file string) string { return usertext.Line(file, 1000) }
 
 // about begins a file's line.
 func (v verified) about() string {
 	about := plainName(v.file) + ": "
 	if v.of != nil {
-		about += fmt.Sprintf("%q, lesson %s: ", v.of.Name, typed.Line(v.of.Lesson, 64))
+		about += fmt.Sprintf("%q, lesson %s: ", v.of.Name, usertext.Line(v.of.Lesson, 64))
 	}
 	return about
 }
@@ -135,7 +135,7 @@ func (v verified) problems() (problems []string) {
 	}
 	if v.proof != nil {
 		for _, f := range v.proof.Failed {
-			problems = append(problems, fmt.Sprintf("the run for step %s could not be verified: %s", f.Step, typed.Line(f.Err.Error(), 300)))
+			problems = append(problems, fmt.Sprintf("the run for step %s could not be verified: %s", f.Step, usertext.Line(f.Err.Error(), 300)))
 		}
 	}
 	return problems
@@ -156,7 +156,7 @@ func (v verified) missing() (goals []string) {
 func (v verified) cells() []any {
 	cells := []any{v.file, "", "", "", "", ""}
 	if v.of != nil {
-		cells[1], cells[2] = v.of.Name, typed.Line(v.of.Lesson, 64)
+		cells[1], cells[2] = v.of.Name, usertext.Line(v.of.Lesson, 64)
 	}
 	if v.proof != nil {
 		reached, of := v.proof.Count()

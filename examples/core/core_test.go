@@ -10,7 +10,7 @@ import (
 
 	"raftplayground/examples/cluster"
 	"raftplayground/examples/host"
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 	"raftplayground/raft"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"raftplayground/examples/cluster"
 	"raftplayground/examples/host"
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 )
 
 const testdata = "../testdata"

@@ -12,7 +12,7 @@ import (
 	"fmt"
 	"strings"
 
-	"raftplayground/internal/typed"
+	"raftplayground/internal/text/usertext"
 )
 
 // Plot is the kind of plot that suits an experiment.
@@ -93,7 +93,7 @@ func Named(name string) (*Experiment, error) {
 		}
 		names = append(names, e.Name)
 	}
-	if nearest := typed.Nearest(name, names); nearest != "" {
+	if nearest := usertext.Nearest(name, names); nearest != "" {
 		return nil, fmt.Errorf("%w %q; did you mean %s?", ErrUnknown, name, nearest)
 	}
 	return nil, fmt.Errorf("%w %q; the experiments are %s", ErrUnknown, name, strings.Join(names, ", "))

@@ -9,7 +9,7 @@ import (
 	"io/fs"
 	"os"
 
-	"raftplayground/internal/textfile"
+	"raftplayground/internal/text/textfile"
 	"raftplayground/raft/sim"
 )
 

@@ -16,7 +16,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftplayground/internal/textfile"
+	"raftplayground/internal/text/textfile"
 )
 
 // maxNestedFiles bounds an archive that a student has handed in, inside the platform's archive.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )

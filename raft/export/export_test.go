@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 	"raftplayground/raft"
 	"raftplayground/raft/random"
 	"raftplayground/raft/sim"

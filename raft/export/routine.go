@@ -1,7 +1,7 @@
 package export
 
 import (
-	"raftplayground/internal/routine"
+	"raftplayground/internal/draw/routine"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftplayground/internal/jsonerr"
+	"raftplayground/internal/text/jsonerr"
 	"raftplayground/raft"
 )
 

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"testing"
 
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 )

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"strings"
 
-	"raftplayground/internal/jsonerr"
+	"raftplayground/internal/text/jsonerr"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 )

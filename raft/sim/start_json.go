@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"raftplayground/internal/jsonerr"
+	"raftplayground/internal/text/jsonerr"
 	"raftplayground/raft"
 	"raftplayground/raft/kv"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftplayground/internal/ondemand"
+	"raftplayground/internal/export/ondemand"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/kv"

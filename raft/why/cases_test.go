@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/raft/why"

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/raft/why"

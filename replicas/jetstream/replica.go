@@ -12,7 +12,7 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"raftplayground/internal/natsconn"
+	"raftplayground/internal/store/natsconn"
 	"raftplayground/replicas"
 	"raftplayground/replicas/tunnel"
 )

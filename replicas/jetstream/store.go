@@ -10,8 +10,8 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
-	"raftplayground/internal/latest"
-	"raftplayground/internal/natsconn"
+	"raftplayground/internal/store/leaderread"
+	"raftplayground/internal/store/natsconn"
 	"raftplayground/replicas"
 )
 
@@ -48,7 +48,7 @@ func Open(ctx context.Context, js jetstream.JetStream) (replicas.Store, error) {
 
 // Get implements replicas.Store.
 func (s *store) Get(ctx context.Context, key string) (replicas.Entry, error) {
-	m, err := latest.Message(ctx, s.js, stream, subjects+key)
+	m, err := leaderread.Message(ctx, s.js, stream, subjects+key)
 	if errors.Is(err, jetstream.ErrMsgNotFound) {
 		return replicas.Entry{Key: key}, nil
 	}
@@ -87,7 +87,7 @@ func mismatch(err error) error {
 func (s *store) Watch(ctx context.Context) (<-chan replicas.Entry, error) {
 	// Any copy of the bucket may serve the watch. One that is behind ends its first part before the last entry of now.
 	var last uint64
-	switch m, err := latest.Message(ctx, s.js, stream, subjects+">"); {
+	switch m, err := leaderread.Message(ctx, s.js, stream, subjects+">"); {
 	case err == nil:
 		last = m.Sequence
 	case !errors.Is(err, jetstream.ErrMsgNotFound):

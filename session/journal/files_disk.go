@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"raftplayground/internal/disk"
+	"raftplayground/internal/store/disk"
 )
 
 const (

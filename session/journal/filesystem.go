@@ -4,7 +4,7 @@ import (
 	"io"
 	"os"
 
-	"raftplayground/internal/disk"
+	"raftplayground/internal/store/disk"
 )
 
 // fileSystem is the part of the operating system that Files needs. Tests replace it with one that fails at any step.

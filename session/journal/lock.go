@@ -7,7 +7,7 @@ import (
 	"os"
 	"strings"
 
-	"raftplayground/internal/disk"
+	"raftplayground/internal/store/disk"
 )
 
 // lockDirectory locks a data directory for this process until the returned file is closed.

@@ -5,14 +5,14 @@ import (
 	"errors"
 	"time"
 
-	"raftplayground/internal/tally"
+	"raftplayground/internal/process/stats"
 )
 
 // Measured is a Journal that records how long its storage takes, and how often it fails.
 type Measured struct {
 	Journal
-	took   [len(Operations)]tally.Times
-	failed tally.Names
+	took   [len(Operations)]stats.Times
+	failed stats.Names
 }
 
 // Operations are the operations that are measured: of the methods Create, Claim, Append, Reached and Keep.
@@ -27,8 +27,8 @@ const (
 )
 
 // Figures returns how long each operation took, and how often it failed, by its name.
-func (m *Measured) Figures() (took map[string]tally.Spread, failed map[string]uint64) {
-	took = make(map[string]tally.Spread, len(Operations))
+func (m *Measured) Figures() (took map[string]stats.Spread, failed map[string]uint64) {
+	took = make(map[string]stats.Spread, len(Operations))
 	for i, operation := range Operations {
 		took[operation] = m.took[i].Read()
 	}

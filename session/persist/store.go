@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"raftplayground/internal/storage"
+	"raftplayground/internal/store/storeerr"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/session/journal"
@@ -136,7 +136,7 @@ func (s *store) Resume(name string) (Session, *Snapshot, error) {
 	case errors.As(err, &quarantined):
 		err = &DamagedError{Reason: quarantined.Reason}
 	default:
-		err = fmt.Errorf("claiming a session's journal: %w", storage.Unavailable(err))
+		err = fmt.Errorf("claiming a session's journal: %w", storeerr.Unavailable(err))
 	}
 	s.unuse(k)
 	return nil, nil, err

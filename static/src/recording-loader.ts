@@ -1,4 +1,4 @@
-// The only uncompressed script of an exported figure: it unpacks and starts the rest (see internal/figure). If a
+// The only uncompressed script of an exported figure: it unpacks and starts the rest (see internal/export/figure). If a
 // browser can't do that, the figure's still image stays.
 
 type Payload = { readonly style: string; readonly script: string };

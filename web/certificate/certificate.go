@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"raftplayground/internal/budget"
-	"raftplayground/internal/typed"
+	"raftplayground/internal/text/usertext"
 	"raftplayground/lesson"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -98,11 +98,11 @@ func (c *Certificate) Prove(lessons Lessons) (*Proof, error) {
 // ProveContext is like Prove. It also fails when ctx ends or the server's work budget in ctx is used up.
 func (c *Certificate) ProveContext(ctx context.Context, lessons Lessons) (*Proof, error) {
 	if c.Engine > sim.EngineVersion {
-		return nil, fmt.Errorf("%w: %s", ErrNewer, typed.Line(c.Program, 40))
+		return nil, fmt.Errorf("%w: %s", ErrNewer, usertext.Line(c.Program, 40))
 	}
 	l := lessons.Lesson(c.Lesson)
 	if l == nil {
-		return nil, fmt.Errorf("%w: %s", ErrNoLesson, typed.Line(c.Lesson, 64))
+		return nil, fmt.Errorf("%w: %s", ErrNoLesson, usertext.Line(c.Lesson, 64))
 	}
 	p := &Proof{Lesson: l}
 	for _, s := range l.Steps {
@@ -126,7 +126,7 @@ func (c *Certificate) ProveContext(ctx context.Context, lessons Lessons) (*Proof
 	}
 	for _, r := range c.Runs {
 		if l.Step(r.Step) == nil {
-			p.Failed = append(p.Failed, Failure{typed.Line(r.Step, 64), errors.New("the lesson has no such step")})
+			p.Failed = append(p.Failed, Failure{usertext.Line(r.Step, 64), errors.New("the lesson has no such step")})
 		}
 	}
 	return p, nil

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"unicode/utf16"
 
-	"raftplayground/internal/typed"
+	"raftplayground/internal/text/usertext"
 )
 
 // A file holds its data as text between two markers, in lines of letters, digits, '-' and '_'. That survives being saved by a
@@ -117,7 +117,7 @@ func unpack(packed []byte) (*Certificate, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w (%w)", ErrDamaged, err)
 	}
-	c.Name = typed.Line(c.Name, MaxName)
+	c.Name = usertext.Line(c.Name, MaxName)
 	return c, nil
 }
 

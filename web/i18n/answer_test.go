@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 	"raftplayground/raft/sim"
 	"raftplayground/raft/why"
 )

@@ -189,7 +189,7 @@ func TestKeysMatchSources(t *testing.T) {
 		case "experiment": // built from the experiments: see internal/experiment/report
 		case "glossary": // built from the list of terms: see glossary_test.go
 		case "mistake": // built from what the judge of traces finds: see static/src/trace/judge/mistakes.test.ts
-		case "repeat": // built from outcomes: see internal/repeat/report
+		case "repeat": // built from outcomes: see internal/experiment/repeat/report
 		case "teaching": // built from the names of lessons: see web/ui/teaching_test.go
 		case "contradiction", "deed", "event", "fired", "property", "refusal", "role", "rule", "system", "timer", "why": // built from values of the simulation: see below
 		default:

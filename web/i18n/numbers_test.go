@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 )
 
 // Numbers as in events and answers: near the rounding of tenths, large, negative, and fractions.

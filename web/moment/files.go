@@ -13,8 +13,8 @@ import (
 	"sync"
 	"time"
 
-	"raftplayground/internal/disk"
-	"raftplayground/internal/storage"
+	"raftplayground/internal/store/disk"
+	"raftplayground/internal/store/storeerr"
 )
 
 // Files stores links in a directory, one file per link, so that they survive a restart. A file's modification time is the link's
@@ -142,7 +142,7 @@ func (f *Files) read(name string) (string, error) {
 		f.forget(name)
 		return "", ErrUnknown
 	case err != nil:
-		return "", fmt.Errorf("reading a link: %w", storage.Unavailable(err))
+		return "", fmt.Errorf("reading a link: %w", storeerr.Unavailable(err))
 	}
 	return string(raw), nil
 }

@@ -11,8 +11,8 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
-	"raftplayground/internal/latest"
-	"raftplayground/internal/natsconn"
+	"raftplayground/internal/store/leaderread"
+	"raftplayground/internal/store/natsconn"
 )
 
 // Stream stores links in a stream of NATS JetStream, for several servers of the playground. When it is full, the oldest message
@@ -71,7 +71,7 @@ func (s *Stream) Put(ctx context.Context, payload string) (string, error) {
 
 // Get implements Links.
 func (s *Stream) Get(ctx context.Context, name string) (string, error) {
-	found, err := latest.Find(ctx, s.js, streamName, streamSubject+name) // a new link must work at once on every replica
+	found, err := leaderread.Find(ctx, s.js, streamName, streamSubject+name) // a new link must work at once on every replica
 	if err != nil {
 		return "", fmt.Errorf("stream %s: %w", streamName, err)
 	}
@@ -86,7 +86,7 @@ func (s *Stream) Get(ctx context.Context, name string) (string, error) {
 
 // Each calls visit with every stored run, the least recently used first, until visit fails. It doesn't count as a use.
 func (s *Stream) Each(ctx context.Context, visit func(payload string) error) error {
-	return latest.Each(ctx, s.js, streamName, streamSubject+"*", func(m *jetstream.RawStreamMsg) error {
+	return leaderread.Each(ctx, s.js, streamName, streamSubject+"*", func(m *jetstream.RawStreamMsg) error {
 		return visit(string(m.Data))
 	})
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftplayground/internal/ringsvg"
+	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"

@@ -3,7 +3,7 @@ package picture
 import (
 	"fmt"
 
-	"raftplayground/internal/ringsvg"
+	"raftplayground/internal/draw/ringsvg"
 )
 
 const (

@@ -10,8 +10,8 @@ import (
 
 	"github.com/a-h/templ"
 
-	"raftplayground/internal/assignment"
-	"raftplayground/internal/learner"
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/learner"
 	"raftplayground/lesson"
 	"raftplayground/web/i18n"
 )

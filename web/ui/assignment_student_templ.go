@@ -9,8 +9,8 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
-	"raftplayground/internal/assignment"
-	"raftplayground/internal/gradebook"
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/gradebook"
 	"raftplayground/web/i18n"
 	"strconv"
 	"strings"

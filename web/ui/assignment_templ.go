@@ -9,7 +9,7 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
-	"raftplayground/internal/assignment"
+	"raftplayground/internal/homework/assignment"
 	"raftplayground/static"
 	"raftplayground/web/i18n"
 	"slices"

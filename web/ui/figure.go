@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sync"
 
-	"raftplayground/internal/ringsvg"
+	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/lesson"
 	"raftplayground/raft/sim"
 )

@@ -3,7 +3,7 @@ package ui
 import (
 	"cmp"
 
-	"raftplayground/internal/ringsvg"
+	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/raft/sim"
 )
 

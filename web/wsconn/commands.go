@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"raftplayground/internal/deep"
+	"raftplayground/internal/process/workerpool"
 )
 
 const (
@@ -19,7 +19,7 @@ const (
 // commandQueue runs a viewer's commands in order on a worker. That leaves the viewer's own goroutine free to read, so it
 // answers pings and notices a disconnect during a long command.
 type commandQueue struct {
-	workers *deep.Workers
+	workers *workerpool.Workers
 	onError func(error) // called for the first command that fails; all later ones are dropped
 	busy    sync.WaitGroup
 

@@ -19,7 +19,7 @@ import (
 
 	"nhooyr.io/websocket"
 
-	"raftplayground/internal/deep"
+	"raftplayground/internal/process/workerpool"
 )
 
 // Subprotocol must be offered by clients.
@@ -51,7 +51,7 @@ type Hub struct {
 	timing      timing
 	maxBytes    int64
 	compressors compressors
-	deep        *deep.Workers // for writes and commands, so that the goroutines of viewers stay small
+	deep        *workerpool.Workers // for writes and commands, so that the goroutines of viewers stay small
 	live        sync.WaitGroup
 
 	mu       sync.Mutex
@@ -74,7 +74,7 @@ func NewHub(maxBytes int64, log *slog.Logger) *Hub {
 		timing:      timing{write: 30 * time.Second, ping: 25 * time.Second, pong: 30 * time.Second, goodbye: 2 * time.Second},
 		maxBytes:    maxBytes,
 		compressors: newCompressors(),
-		deep:        deep.New(),
+		deep:        workerpool.New(),
 		viewers:     make(map[*viewer]struct{}),
 	}
 }

@@ -20,7 +20,7 @@ import (
 
 	"nhooyr.io/websocket"
 
-	"raftplayground/internal/pipes"
+	"raftplayground/internal/testkit/memnet"
 )
 
 // longFrame returns a frame of this size, as repetitive as real ones.
@@ -37,7 +37,7 @@ func longFrame(size int) []byte {
 func TestSlowViewer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		hub, stream := NewHub(100, slog.New(slog.DiscardHandler)), newFakeStream()
-		listener := pipes.Listen()
+		listener := memnet.Listen()
 		server := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { _ = hub.Serve(w, r, stream) })}
 		go func() { _ = server.Serve(listener) }()
 		here, err := listener.Dial()

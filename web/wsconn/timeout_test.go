@@ -11,7 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftplayground/internal/pipes"
+	"raftplayground/internal/testkit/memnet"
 )
 
 // The first byte of each kind of WebSocket frame.
@@ -35,7 +35,7 @@ type rawClient struct {
 func withRawClient(t *testing.T, test func(t *testing.T, c *rawClient)) {
 	synctest.Test(t, func(t *testing.T) {
 		c := &rawClient{t: t, hub: NewHub(100, slog.New(slog.DiscardHandler)), stream: newFakeStream()}
-		listener := pipes.Listen()
+		listener := memnet.Listen()
 		server := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			_ = c.hub.Serve(w, r, c.stream) // the status is checked below
 		})}

@@ -12,7 +12,7 @@ import (
 
 	"nhooyr.io/websocket"
 
-	"raftplayground/internal/deep"
+	"raftplayground/internal/process/workerpool"
 )
 
 // viewer is a connected client, with one goroutine for reading. Workers write its frames and run its commands.
@@ -24,7 +24,7 @@ type viewer struct {
 	maxBytes int64
 	ctx      context.Context // until the connection ends
 	cancel   context.CancelFunc
-	deep     *deep.Workers
+	deep     *workerpool.Workers
 	ended    sync.Once
 	commands commandQueue
 

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"testing"
 
-	"raftplayground/internal/golden"
+	"raftplayground/internal/testkit/golden"
 )
 
 // TestTrace stores the run that the snippets of all languages tell.

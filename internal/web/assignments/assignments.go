@@ -13,9 +13,9 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"raftplayground/internal/assignment"
-	"raftplayground/internal/gradebook"
-	"raftplayground/internal/records"
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/gradebook"
+	"raftplayground/internal/store/records"
 	"raftplayground/internal/web/course"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/problem"

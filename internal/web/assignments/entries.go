@@ -6,8 +6,8 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"raftplayground/internal/assignment"
-	"raftplayground/internal/learner"
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/session"
 	"raftplayground/web/ui"

@@ -10,9 +10,9 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"raftplayground/internal/assignment"
-	"raftplayground/internal/gradebook"
-	"raftplayground/internal/records"
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/gradebook"
+	"raftplayground/internal/store/records"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/web/i18n"
 	"raftplayground/web/ui"

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"time"
 
-	"raftplayground/internal/assignment"
-	"raftplayground/internal/typed"
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/text/usertext"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/web/i18n"
 	"raftplayground/web/ui"
@@ -113,7 +113,7 @@ func formOf(s assignment.Settings) ui.AssignmentForm {
 func (h *Handlers) readSettings(r *http.Request) (ui.AssignmentForm, assignment.Settings) {
 	p, values := httpx.Printer(r), r.PostForm
 	form := ui.AssignmentForm{
-		Title: typed.Line(values.Get("title"), assignment.MaxTitle), Date: values.Get("date"), Time: cmp.Or(values.Get("time"), endOfDay),
+		Title: usertext.Line(values.Get("title"), assignment.MaxTitle), Date: values.Get("date"), Time: cmp.Or(values.Get("time"), endOfDay),
 		IdentifyBy: assignment.IdentifyBy(values.Get("identify")),
 	}
 	if _, known := invalidIdentifier[form.IdentifyBy]; !known {
@@ -127,7 +127,7 @@ func (h *Handlers) readSettings(r *http.Request) (ui.AssignmentForm, assignment.
 	}
 	for _, name := range values["lesson"] {
 		if h.course.Lesson(name) == nil {
-			invalid("lesson", "ui.assignment.invalid.lesson", i18n.A("name", typed.Line(name, 64)))
+			invalid("lesson", "ui.assignment.invalid.lesson", i18n.A("name", usertext.Line(name, 64)))
 		} else if !slices.Contains(form.Lessons, name) {
 			form.Lessons = append(form.Lessons, name)
 		}

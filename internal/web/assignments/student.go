@@ -6,8 +6,8 @@ import (
 	"path"
 	"strings"
 
-	"raftplayground/internal/assignment"
-	"raftplayground/internal/learner"
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/web/i18n"
 	"raftplayground/web/ui"

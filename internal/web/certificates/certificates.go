@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"raftplayground/internal/budget"
-	"raftplayground/internal/typed"
+	"raftplayground/internal/text/usertext"
 	"raftplayground/internal/web/course"
 	"raftplayground/internal/web/hints"
 	"raftplayground/internal/web/httpx"
@@ -69,7 +69,7 @@ func (h *Handlers) Issue(w http.ResponseWriter, r *http.Request) error {
 // Certify replays runs and writes their certificate as a download. zone is the learner's offset from UTC, in minutes.
 func (h *Handlers) Certify(w http.ResponseWriter, r *http.Request, name, lesson string, zone int, runs []certificate.Run) error {
 	c := certificate.Certificate{
-		Engine: sim.EngineVersion, Program: h.Site.Version, Name: typed.Line(name, certificate.MaxName),
+		Engine: sim.EngineVersion, Program: h.Site.Version, Name: usertext.Line(name, certificate.MaxName),
 		Lesson: lesson, Made: time.Now().In(httpx.TimeZone(zone)).Truncate(time.Second), Runs: runs,
 	}
 	switch {

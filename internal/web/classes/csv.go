@@ -10,7 +10,7 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"raftplayground/classroom/register"
-	"raftplayground/internal/spreadsheet"
+	"raftplayground/internal/text/spreadsheet"
 	"raftplayground/internal/web/course"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/session"

@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"slices"
 
-	"raftplayground/internal/qrcode"
+	"raftplayground/internal/draw/qrcode"
 	"raftplayground/internal/web/httpx"
 )
 

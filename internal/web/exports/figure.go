@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"raftplayground/internal/budget"
-	"raftplayground/internal/figure"
+	"raftplayground/internal/export/figure"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/session"
 	"raftplayground/web/ui"

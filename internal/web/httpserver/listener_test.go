@@ -12,12 +12,12 @@ import (
 	"syscall"
 	"testing"
 
-	"raftplayground/internal/pipes"
+	"raftplayground/internal/testkit/memnet"
 )
 
 // A client that would take the last descriptor is disconnected. When one is free again, the next client is served.
 func TestLastFileDescriptorIsReserved(t *testing.T) {
-	listener := pipes.Listen()
+	listener := memnet.Listen()
 	var full atomic.Bool
 	var lacked atomic.Int32
 	reserving := ReserveDescriptor(listener, slog.New(slog.DiscardHandler), func(err error) { lacked.Add(1) })

@@ -15,14 +15,14 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftplayground/internal/pipes"
+	"raftplayground/internal/testkit/memnet"
 )
 
 // overPipes serves without sockets in a testing/synctest bubble, where an hour takes no real time. It returns a function that
 // connects to the server.
 func overPipes(t *testing.T, handler http.HandlerFunc) (dial func() net.Conn) {
 	t.Helper()
-	listener := pipes.Listen()
+	listener := memnet.Listen()
 	server := New(handler, slog.New(slog.DiscardHandler))
 	ended := make(chan error)
 	go func() { ended <- server.Serve(listener) }()

@@ -14,8 +14,8 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"raftplayground/internal/jsonerr"
-	"raftplayground/internal/textfile"
+	"raftplayground/internal/text/jsonerr"
+	"raftplayground/internal/text/textfile"
 	"raftplayground/session"
 	"raftplayground/web/i18n"
 )

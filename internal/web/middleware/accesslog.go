@@ -7,13 +7,13 @@ import (
 	"strconv"
 	"time"
 
-	"raftplayground/internal/tally"
+	"raftplayground/internal/process/stats"
 	"raftplayground/internal/web/httpx"
 )
 
 // AccessLog logs each request, recovers from panics, and counts responses by status class, such as "2xx". It wraps
 // the ResponseWriter, which breaks WebSocket upgrades, so streams must be routed around it.
-func AccessLog(log *slog.Logger, counts *tally.Names) Func {
+func AccessLog(log *slog.Logger, counts *stats.Names) Func {
 	return func(next http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			start := time.Now()

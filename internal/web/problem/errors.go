@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"raftplayground/internal/storage"
+	"raftplayground/internal/store/storeerr"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/raft/sim"
 	"raftplayground/session"
@@ -31,7 +31,7 @@ type Mapper func(error) *Problem
 
 // From returns the problem for an error. Unknown errors result in status 500.
 func From(err error, mappers ...Mapper) *Problem {
-	if errors.Is(err, storage.ErrUnavailable) { // takes precedence over anything that wraps it
+	if errors.Is(err, storeerr.ErrUnavailable) { // takes precedence over anything that wraps it
 		return &Problem{Status: http.StatusServiceUnavailable, Code: codeUnavailable, RetryAfter: RetryUnavailable}
 	}
 	if p, ok := errors.AsType[*Problem](err); ok {

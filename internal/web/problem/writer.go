@@ -10,7 +10,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"raftplayground/internal/tally"
+	"raftplayground/internal/process/stats"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/session"
 	"raftplayground/web/i18n"
@@ -31,7 +31,7 @@ type Writer struct {
 	// Forward retries a failed request on a replica that can serve it, and reports whether it did. It may be nil.
 	Forward func(http.ResponseWriter, *http.Request, error) bool
 
-	counts tally.Names
+	counts stats.Names
 }
 
 // Counts returns the number of error responses, by code.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"raftplayground/internal/learner"
+	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/web/certificate"
 	"raftplayground/web/ui"

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"raftplayground/internal/budget"
-	"raftplayground/internal/learner"
-	"raftplayground/internal/records"
+	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/store/records"
 	"raftplayground/internal/web/course"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/problem"

@@ -9,9 +9,9 @@ import (
 	"net/http"
 	"slices"
 
-	"raftplayground/internal/learner"
-	"raftplayground/internal/records"
-	"raftplayground/internal/storage"
+	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/store/records"
+	"raftplayground/internal/store/storeerr"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/lesson"
 	"raftplayground/session"
@@ -187,7 +187,7 @@ func (h *Handlers) save(r *http.Request, code learner.Code, l *lesson.Lesson, in
 		return (in.Create || len(in.Picks)+len(in.Runs)+len(in.Found) > 0) && h.Creations.Allow(httpx.ClientIP(r))
 	}}
 	saved, err := h.Learners.Save(r.Context(), code, l, work)
-	if errors.Is(err, storage.ErrUnavailable) && !code.Enrolled() && r.Context().Err() == nil {
+	if errors.Is(err, storeerr.ErrUnavailable) && !code.Enrolled() && r.Context().Err() == nil {
 		// The browser keeps its runs and sends them again, so the lesson can go on. The reply says that nothing is saved.
 		h.Log.Error("saving a learner's progress failed", "number", httpx.RequestID(r), "error", err)
 		saved, err = h.Learners.Grade(r.Context(), l, work)

@@ -17,8 +17,8 @@ import (
 	"strconv"
 
 	"raftplayground/internal/budget"
-	"raftplayground/internal/repeat"
-	"raftplayground/internal/repeat/report"
+	"raftplayground/internal/experiment/repeat"
+	"raftplayground/internal/experiment/repeat/report"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/problem"
 	"raftplayground/raft"

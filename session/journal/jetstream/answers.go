@@ -9,8 +9,8 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
-	"raftplayground/internal/natsconn"
-	"raftplayground/internal/storage"
+	"raftplayground/internal/store/natsconn"
+	"raftplayground/internal/store/storeerr"
 	"raftplayground/session/journal"
 )
 
@@ -52,7 +52,7 @@ func (s *stream) try(ctx context.Context, bytes int, request func(context.Contex
 			if cause := context.Cause(ctx); !errors.Is(err, cause) {
 				err = fmt.Errorf("%w: %w", cause, err)
 			}
-			return storage.Unavailable(err)
+			return storeerr.Unavailable(err)
 		}
 	}
 }

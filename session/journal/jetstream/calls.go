@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"raftplayground/internal/natsconn"
+	"raftplayground/internal/store/natsconn"
 	"raftplayground/session/journal"
 )
 

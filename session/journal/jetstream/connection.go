@@ -8,7 +8,7 @@ import (
 
 	"github.com/nats-io/nats.go"
 
-	"raftplayground/internal/natsconn"
+	"raftplayground/internal/store/natsconn"
 )
 
 // connection ends requests when it breaks, since their answers can't arrive any more.

@@ -11,7 +11,7 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"raftplayground/internal/latest"
+	"raftplayground/internal/store/leaderread"
 	"raftplayground/session/journal"
 )
 
@@ -34,7 +34,7 @@ type getRequest struct {
 // last returns the last message of a subject; nil if there is none.
 func (s *stream) last(ctx context.Context, subject string) (m *message, err error) {
 	err = s.try(ctx, journal.MaxRecord, func(ctx context.Context) error {
-		found, err := latest.Message(ctx, s.js, streamName, subject)
+		found, err := leaderread.Message(ctx, s.js, streamName, subject)
 		if errors.Is(err, jetstream.ErrMsgNotFound) {
 			return nil
 		}

@@ -11,8 +11,8 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
-	"raftplayground/internal/latest"
-	"raftplayground/internal/natsconn"
+	"raftplayground/internal/store/leaderread"
+	"raftplayground/internal/store/natsconn"
 	"raftplayground/session/journal"
 )
 
@@ -68,7 +68,7 @@ func (s *stream) see(seq uint64) {
 
 // openStream opens the stream, and creates it if needed.
 func openStream(ctx context.Context, js jetstream.JetStream, log *slog.Logger) (*stream, error) {
-	s := &stream{js: js, api: latest.API(js), conn: watch(js.Conn())}
+	s := &stream{js: js, api: leaderread.API(js), conn: watch(js.Conn())}
 	said := ""
 	for {
 		attempt, cancel := context.WithTimeout(ctx, answerTime)

@@ -1,6 +1,6 @@
 // The messages between a page of an exported site and the worker that runs its engine.
 
-/** What the export writes at the top of the loader: see config in internal/site/site.go. Paths are relative to the base. */
+/** What the export writes at the top of the loader: see config in internal/export/site/site.go. Paths are relative to the base. */
 export type Config = {
   readonly version: string;
   readonly assets: { readonly version: string };
@@ -13,7 +13,7 @@ export type Config = {
   readonly runtime: string;
   /** An archive of the site's own lessons. */
   readonly lessons?: string;
-  /** The built-in lessons, catalogs and other files that the engine downloads on demand: see internal/ondemand. */
+  /** The built-in lessons, catalogs and other files that the engine downloads on demand: see internal/export/ondemand. */
   readonly archives: Readonly<Record<string, string>>;
 };
 
@@ -22,7 +22,7 @@ export type Start = { readonly config: Config; readonly base: string; readonly p
 
 export type Fields = Readonly<Record<string, string>>;
 
-/** See Request and Response in internal/site/engine. */
+/** See Request and Response in internal/export/site/engine. */
 export type RequestHead = {
   readonly method: string;
   readonly target: string;

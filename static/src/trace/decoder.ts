@@ -1,4 +1,4 @@
-// The decoder for the arithmetic coder in internal/figure/coder.go, which explains the constants.
+// The decoder for the arithmetic coder in internal/export/figure/coder.go, which explains the constants.
 
 const modelsPerContext = 512;
 const leadingBits = 3;

@@ -1,4 +1,4 @@
-// A recorded run of the simulator, as an exported figure holds it (see internal/figure), in the form that Host plays.
+// A recorded run of the simulator, as an exported figure holds it (see internal/export/figure), in the form that Host plays.
 
 import type { Recorded } from "../run/past";
 import type { Event, Landmark, Micros, State } from "../wire/protocol";

@@ -1,4 +1,4 @@
-// Checks a whole file without a page. internal/tracecheck reads the result, so keep the two in step.
+// Checks a whole file without a page. internal/debug/tracecheck reads the result, so keep the two in step.
 
 import type { Fields, Gap } from "./judge/finding";
 import { Lines } from "./lines";

@@ -1,4 +1,4 @@
-// Reads the events of an exported figure. It makes the same predictions as internal/figure/pack.go, which explains them.
+// Reads the events of an exported figure. It makes the same predictions as internal/export/figure/pack.go, which explains them.
 
 import { Decoder } from "./decoder";
 

@@ -10,9 +10,9 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"raftplayground/internal/records"
-	"raftplayground/internal/records/recordstest"
-	"raftplayground/internal/storage"
+	"raftplayground/internal/store/records"
+	"raftplayground/internal/store/records/recordstest"
+	"raftplayground/internal/store/storeerr"
 	"raftplayground/test/nats/cluster"
 )
 
@@ -56,7 +56,7 @@ func TestRecords(t *testing.T) {
 		_, get := a.Get(ctx, "once")
 		_, keys := a.Keys(ctx, "")
 		for _, err := range []error{get, keys, a.Delete(ctx, "once")} {
-			if !errors.Is(err, storage.ErrUnavailable) {
+			if !errors.Is(err, storeerr.ErrUnavailable) {
 				t.Errorf("got %v", err)
 			}
 		}
@@ -67,7 +67,7 @@ func TestRecords(t *testing.T) {
 		servers.Crash(servers.Leader("playground-records"))
 		cluster.Wait(t, "a new leader", func() bool {
 			r, err := a.Get(t.Context(), "durable")
-			if !errors.Is(err, storage.ErrUnavailable) && string(r.Value) != "work" {
+			if !errors.Is(err, storeerr.ErrUnavailable) && string(r.Value) != "work" {
 				t.Fatalf("got %q, %v", r.Value, err)
 			}
 			return err == nil

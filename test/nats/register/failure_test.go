@@ -12,8 +12,8 @@ import (
 
 	"raftplayground/classroom/register"
 	"raftplayground/classroom/register/registertest"
-	"raftplayground/internal/storage"
-	"raftplayground/internal/transfer"
+	"raftplayground/internal/store/storeerr"
+	"raftplayground/internal/store/transfer"
 	"raftplayground/test/nats/cluster"
 )
 
@@ -64,7 +64,7 @@ func TestReadsWithoutAnswers(t *testing.T) {
 	for name, read := range reads {
 		// A starved test can miss so short a deadline before the read has begun.
 		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
-		if found, err := read(ctx); found > 0 || !errors.Is(err, storage.ErrUnavailable) && !errors.Is(err, context.DeadlineExceeded) {
+		if found, err := read(ctx); found > 0 || !errors.Is(err, storeerr.ErrUnavailable) && !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("%s: found %d, %v", name, found, err)
 		}
 		cancel()
@@ -122,7 +122,7 @@ func TestFormatOfTheObjectStore(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, err := r.Find(t.Context(), "first"); !errors.Is(err, storage.ErrUnavailable) {
+		if got, err := r.Find(t.Context(), "first"); !errors.Is(err, storeerr.ErrUnavailable) {
 			t.Errorf("%s: %d classes, %v", why, len(got), err)
 		}
 	}

@@ -1,0 +1,122 @@
+package tracecheck
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"errors"
+	"io"
+	"regexp"
+	"slices"
+
+	"raftplayground/internal/text/textfile"
+)
+
+// Read reads a program's output to its end, and returns all of it as text for Check. Each line that is not trace data is
+// copied to other, unchanged, as soon as it arrives.
+func Read(r io.Reader, other io.Writer) ([]byte, error) {
+	lines := bufio.NewReaderSize(r, 64<<10)
+	if start, _ := lines.Peek(2); bytes.IndexByte(start, 0) >= 0 || string(start) == "\xff\xfe" || string(start) == "\xfe\xff" {
+		wide, err := io.ReadAll(lines) // UTF-16, as PowerShell saves redirected output
+		if err != nil {
+			return nil, err
+		}
+		if decoded, err := textfile.Decode(wide); err == nil {
+			wide = decoded
+		}
+		lines = bufio.NewReader(bytes.NewReader(wide))
+	}
+	var text []byte
+	for {
+		line, err := lines.ReadBytes('\n')
+		if len(text) == 0 && errors.Is(err, io.EOF) { // no line feed at all: lines may end with a carriage return
+			line = bytes.ReplaceAll(line, []byte("\r"), []byte("\n"))
+		}
+		text = append(text, line...)
+		for part := range bytes.Lines(line) {
+			rest := withoutTrace(part)
+			if echo, ok := other.(*Echo); ok && len(rest) < len(part) {
+				echo.Flush()
+			}
+			if len(rest) > 0 {
+				_, _ = other.Write(rest)
+			}
+		}
+		if errors.Is(err, io.EOF) {
+			if len(line) > 0 && !bytes.HasSuffix(line, []byte("\n")) && len(withoutTrace(line)) > 0 {
+				_, _ = io.WriteString(other, "\n") // the verdict starts on a line of its own
+			}
+			return bytes.TrimPrefix(text, []byte("\uFEFF")), nil
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+}
+
+var (
+	dslogsLine  = regexp.MustCompile(`^\d{4,9} [A-Z][A-Z0-9]{2,4} `)
+	testMessage = regexp.MustCompile(`^\s+[\w.-]+\.go:\d+: `)
+	// loggerPrefix is what may stand around trace data without being output of its own: a logger's date and file name, a
+	// byte-order mark, or the punctuation of a JSON array.
+	loggerPrefix = regexp.MustCompile(`^(?:[\s\d/:.,\[\]TZ+\x{FEFF}-]|\w+\.\w+:\d+)*$`)
+
+	subjectFields = []string{"server", "client"}
+	eventFields   = []string{
+		"role", "term", "votedFor", "commit", "applied", "log", "nextIndex", "matchIndex",
+		"start", "crash", "freeze", "thaw", "timer", "apply", "send", "receive", "invoke", "return",
+	}
+	clusterFields = []string{"lost", "cuts", "network", "workload", "note", "test"}
+)
+
+// withoutTrace returns what to print of a line. The checker is the authority on what counts as trace data. This only decides
+// what to hide, fast enough to keep up with a running test, and prints a line when in doubt.
+func withoutTrace(line []byte) []byte {
+	if dslogsLine.Match(line) {
+		return nil
+	}
+	var rest []byte
+	found := false
+	for open := line; ; {
+		i := bytes.IndexByte(open, '{')
+		if i < 0 {
+			rest = append(rest, open...)
+			break
+		}
+		var fields map[string]json.RawMessage
+		decoder := json.NewDecoder(bytes.NewReader(open[i:]))
+		if decoder.Decode(&fields) != nil {
+			rest, open = append(rest, open[:i+1]...), open[i+1:]
+			continue
+		}
+		end := i + int(decoder.InputOffset())
+		if isTraceData(fields, len(rest)+i == 0) {
+			found = true
+			rest = append(rest, open[:i]...)
+		} else {
+			rest = append(rest, open[:end]...)
+		}
+		open = open[end:]
+	}
+	if found && loggerPrefix.Match(rest) {
+		return nil
+	}
+	if testMessage.Match(line) {
+		return line
+	}
+	return rest
+}
+
+func isTraceData(fields map[string]json.RawMessage, startsLine bool) bool {
+	var output string
+	if fields["Action"] != nil && json.Unmarshal(fields["Output"], &output) == nil { // a record of go test -json
+		return output != "" && len(withoutTrace([]byte(output))) == 0
+	}
+	has := func(names []string) bool {
+		return slices.ContainsFunc(names, func(name string) bool { return fields[name] != nil })
+	}
+	if fields["t"] != nil {
+		return has(subjectFields) || has(clusterFields)
+	}
+	return startsLine && has(subjectFields) && (has(eventFields) || has(clusterFields))
+}

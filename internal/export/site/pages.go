@@ -1,0 +1,85 @@
+package site
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"path"
+	"regexp"
+	"strings"
+
+	"raftplayground/internal/export/site/engine"
+	"raftplayground/web/i18n"
+	"raftplayground/web/ui"
+)
+
+// The export doesn't know where the site will be published. It renders pages for this placeholder, and then makes their URLs relative.
+const (
+	anyOrigin = "http://site.invalid"
+	anyBase   = "/~site~"
+)
+
+// page is a page as the handler rendered it.
+type page struct {
+	path, lang, html string
+}
+
+func render(ctx context.Context, e *engine.Engine, paths []string) ([]page, error) {
+	var pages []page
+	for _, path := range paths {
+		for _, lang := range []string{i18n.English, i18n.Chinese} {
+			html, err := get(ctx, e, path, lang)
+			if err != nil {
+				return nil, err
+			}
+			pages = append(pages, page{path, lang, string(html)})
+		}
+	}
+	return pages, nil
+}
+
+func get(ctx context.Context, e *engine.Engine, target, lang string) ([]byte, error) {
+	headers := map[string]string{"Accept-Language": lang}
+	response, err := e.Do(ctx, engine.Request{Method: http.MethodGet, Target: target, Headers: headers})
+	if err == nil && response.Status != http.StatusOK {
+		err = fmt.Errorf("rendering %s: status %d", target, response.Status)
+	}
+	return response.Body, err
+}
+
+func (p page) file() string {
+	name := "index.html"
+	if p.lang != i18n.English {
+		name = "index." + p.lang + ".html"
+	}
+	return path.Join(p.path, name)[1:]
+}
+
+var (
+	// absoluteMetadata is for link previews and search engines, which accept no relative URLs.
+	absoluteMetadata = regexp.MustCompile(`<(?:link|meta) [^>]*site\.invalid[^>]*>`)
+	// sessionScripts connect a page to its session.
+	sessionScripts = regexp.MustCompile(`(?s)<script (?:id="boot"|type="module")[^>]*>.*?</script>`)
+)
+
+// standalone returns the page as a file that works under any path, and that runs the loader before any other script.
+func (p page) standalone(ctx context.Context, loader string, archives []string) ([]byte, error) {
+	html := absoluteMetadata.ReplaceAllString(p.html, "")
+	if p.path == "/" { // the front page is only a picture of a session until the engine has created the real one
+		html = sessionScripts.ReplaceAllString(html, "")
+	}
+	var head strings.Builder
+	data := ui.SiteLoaderData{Printer: i18n.For(p.lang), Page: p.path, Script: loader, Archives: archives}
+	if err := ui.SiteLoader(data).Render(ui.Below(ctx, anyBase), &head); err != nil {
+		return nil, err
+	}
+	before, after, ok := strings.Cut(html, "<script")
+	if !ok {
+		return nil, fmt.Errorf("%s has no script", p.path)
+	}
+	html = before + head.String() + "<script" + after
+	up := strings.TrimSuffix(strings.Repeat("../", strings.Count(p.file(), "/")), "/")
+	root := cmp.Or(up, ".")
+	return []byte(strings.NewReplacer(anyOrigin+anyBase, root, anyBase, root).Replace(html)), nil
+}

@@ -1,0 +1,233 @@
+// Package site exports the playground as static files. docs/internals/static-site.md explains how they work together.
+package site
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"path"
+	"slices"
+	"strings"
+
+	"raftplayground/internal/experiment"
+	"raftplayground/internal/export/ondemand"
+	"raftplayground/internal/export/site/bundle"
+	"raftplayground/internal/export/site/engine"
+	"raftplayground/internal/text/usertext"
+	"raftplayground/lesson"
+	"raftplayground/static"
+	"raftplayground/web/i18n"
+)
+
+// Site is the content of an export.
+type Site struct {
+	version string
+	own     *recordingFS // nil without lessons of the user's own
+	library *lesson.Library
+}
+
+// Load reads the user's own lessons, which may be nil. It returns lesson.Problems if any of them is invalid.
+func Load(own fs.FS, version string) (*Site, error) {
+	s := &Site{version: version}
+	if own != nil {
+		s.own = &recordingFS{FS: own}
+		own = s.own
+	}
+	var err error
+	if s.library, err = lesson.NewLibrary(own, lesson.Options{Term: i18n.IsTerm}, quiet); err != nil {
+		return nil, err
+	}
+	if problems := s.library.Problems(); problems != nil {
+		return nil, problems
+	}
+	return s, nil
+}
+
+var quiet = slog.New(slog.DiscardHandler)
+
+// Choose returns the lessons with these names.
+func (s *Site) Choose(names []string) ([]*lesson.Lesson, error) {
+	var chosen []*lesson.Lesson
+	for _, name := range names {
+		l := s.library.Lesson(name)
+		if l == nil {
+			return nil, s.unknown(name)
+		}
+		if slices.Contains(chosen, l) {
+			return nil, fmt.Errorf("the lesson %s is named twice; remove one", name)
+		}
+		chosen = append(chosen, l)
+	}
+	return chosen, nil
+}
+
+func (s *Site) unknown(name string) error {
+	var known []string
+	for _, listed := range s.library.Listings() {
+		known = append(known, listed.Name)
+	}
+	if nearest := usertext.Nearest(name, known); nearest != "" {
+		return fmt.Errorf("there is no lesson %q; did you mean %s?", name, nearest)
+	}
+	return fmt.Errorf("there is no lesson %q; add -lessons DIR for your own, or choose from %s", name, strings.Join(known, ", "))
+}
+
+// Whole returns the files of the whole playground.
+func (s *Site) Whole(ctx context.Context, b *bundle.Bundle) (Files, error) {
+	pages := []string{"/", "/lessons", "/teaching", "/glossary", "/systems", "/trace", "/open", "/embed", "/licences"}
+	pages = append(pages, "/experiments")
+	for _, e := range experiment.All() {
+		pages = append(pages, "/experiments/"+e.Name, "/embed/experiments/"+e.Name)
+	}
+	resources := []string{"/embed.svg"}
+	for _, l := range s.library.All() {
+		pages = append(pages, pagesOf(l)...)
+		resources = append(resources, "/embed/"+l.Name+"/still.svg")
+		resources = append(resources, imagesOf(l)...)
+	}
+	files, err := s.files(ctx, b, pages, resources)
+	if err != nil {
+		return nil, err
+	}
+	files["embed.js"], files["embed.d.ts"] = []byte(static.Text("embed.js")), []byte(static.Text("embed.d.ts"))
+	files[".nojekyll"] = nil // GitHub Pages should serve the files as they are
+	return files, nil
+}
+
+// Part returns the files that some lessons need. The engine renders any other page that they link to.
+func (s *Site) Part(ctx context.Context, b *bundle.Bundle, lessons []*lesson.Lesson) (Files, error) {
+	pages := []string{"/", "/embed", "/open", "/licences"}
+	var resources []string
+	for _, l := range lessons {
+		pages = append(pages, pagesOf(l)...)
+		resources = append(resources, imagesOf(l)...)
+	}
+	return s.files(ctx, b, pages, resources)
+}
+
+// imagesOf returns the paths of a lesson's images, including those that appear only on cards.
+func imagesOf(l *lesson.Lesson) (paths []string) {
+	for key := range l.Images {
+		paths = append(paths, "/lessons/"+l.Name+"/images/"+key)
+	}
+	return paths
+}
+
+func pagesOf(l *lesson.Lesson) []string {
+	pages := []string{"/lessons/" + l.Name, "/embed/" + l.Name}
+	if l.Trace != nil {
+		pages = append(pages, "/lessons/"+l.Name+"/trace")
+	}
+	return pages
+}
+
+// config is what the loader knows about the site: see Config in static/src/site/protocol.ts.
+type config struct {
+	Version string          `json:"version"`
+	Assets  static.Manifest `json:"assets"`
+	Pages   []string        `json:"pages"`
+	Engine  string          `json:"engine"`
+	Bytes   int             `json:"bytes"`
+	Runtime string          `json:"runtime"`
+	Lessons string          `json:"lessons,omitempty"`
+	// Archives are the paths of the files that the engine downloads on demand, by name.
+	Archives map[string]string `json:"archives"`
+}
+
+func (s *Site) files(ctx context.Context, b *bundle.Bundle, pages, resources []string) (Files, error) {
+	e, err := engine.New(engine.Options{Origin: anyOrigin, Base: anyBase, Version: s.version, Lessons: s.library, Log: quiet})
+	if err != nil {
+		return nil, err
+	}
+	defer e.Close()
+	rendered, err := render(ctx, e, pages)
+	if err != nil {
+		return nil, err
+	}
+	files := Files{}
+	for _, listed := range s.library.Listings() {
+		l := listed.Load()
+		for key, image := range l.Images { // an img element can't ask the engine
+			files["lessons/"+l.Name+"/images/"+key] = image.Data
+		}
+	}
+	for _, target := range resources {
+		if files[target[1:]], err = get(ctx, e, target, i18n.English); err != nil {
+			return nil, err
+		}
+	}
+	if err := addAssets(files); err != nil {
+		return nil, err
+	}
+	loader, err := s.addLoader(files, b, pages)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range rendered {
+		if files[p.file()], err = p.standalone(ctx, loader, s.archivesOf(p)); err != nil {
+			return nil, err
+		}
+	}
+	return files, nil
+}
+
+// archivesOf returns the archives that the engine will ask for first on a page. The loader downloads them along with the engine.
+func (s *Site) archivesOf(p page) []string {
+	archives := []string{ondemand.Index, p.lang}
+	for _, listed := range s.library.Listings() {
+		if p.path == "/lessons/"+listed.Name || p.path == "/embed/"+listed.Name {
+			section, _, _ := strings.Cut(listed.Load().Path(), "/")
+			archives = append(archives, section)
+		}
+	}
+	return archives
+}
+
+// addLoader adds the engine and the script that starts it, and returns the script's path.
+func (s *Site) addLoader(files Files, b *bundle.Bundle, pages []string) (string, error) {
+	// Hosts disagree about compressing .wasm and about the headers for .gz, and some refuse unknown extensions. All serve .bin as is.
+	c := config{
+		Version: s.version, Assets: static.Describe(), Pages: pages, Bytes: len(b.Wasm),
+		Engine: files.addHashed("engine", ".bin", b.Wasm), Runtime: files.addHashed("runtime", ".js", b.Runtime),
+	}
+	archives, err := ondemand.Archives()
+	if err != nil {
+		return "", err
+	}
+	c.Archives = map[string]string{}
+	for name, archive := range archives {
+		c.Archives[name] = files.addHashed("archive-"+name, ".bin", archive)
+	}
+	if s.own != nil {
+		packed, err := s.own.zip()
+		if err != nil {
+			return "", err
+		}
+		c.Lessons = files.addHashed("lessons", ".bin", packed)
+	}
+	encoded, err := json.Marshal(c)
+	if err != nil {
+		return "", err
+	}
+	return files.addHashed("loader", ".js", fmt.Appendf(nil, "var raftSite=%s;\n%s", encoded, static.Text("site.js"))), nil
+}
+
+// addHashed adds a file whose name changes with its content, so that browsers can cache it forever. It returns the URL's path.
+func (f Files) addHashed(name, extension string, content []byte) string {
+	sum := sha256.Sum256(content)
+	file := fmt.Sprintf("site/%s-%x%s", name, sum[:6], extension)
+	f[file] = content
+	return "/" + file
+}
+
+func addAssets(files Files) error {
+	return fs.WalkDir(static.FS, ".", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() {
+			files[static.URL(path.Base(name))[1:]], err = static.FS.ReadFile(name)
+		}
+		return err
+	})
+}

@@ -1,0 +1,109 @@
+// Package assignment stores homework assignments and computes their results.
+//
+// An assignment is a list of lessons and of the students who have joined. Package learner stores and grades each student's work.
+// There are no accounts: the teacher has a secret key, and each student has a secret personal code.
+package assignment
+
+import (
+	"crypto/sha256"
+	"encoding/base32"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"raftplayground/internal/homework/gradebook"
+	"raftplayground/internal/homework/learner"
+)
+
+// Limits of an assignment.
+const (
+	MaxTitle    = 100 // characters
+	MaxStudents = gradebook.MaxRoster
+)
+
+// Retention is how long an assignment is stored after its deadline or its last change, whichever is later. It outlasts a semester.
+const Retention = 180 * 24 * time.Hour
+
+// Errors of a Store.
+var (
+	ErrUnknown   = errors.New("no such assignment")
+	ErrNoStudent = errors.New("no such student in this assignment")
+	ErrFull      = errors.New("the assignment has reached its limit of students")
+	// ErrTaken and ErrNotOnRoster are warnings. A student may join in spite of them.
+	ErrTaken       = errors.New("another student has joined with this identifier")
+	ErrNotOnRoster = errors.New("the identifier is not on the roster")
+)
+
+// IdentifyBy says what students enter along with their name.
+type IdentifyBy string
+
+// The choices of IdentifyBy.
+const (
+	ByEither IdentifyBy = "either"
+	ByID     IdentifyBy = "id"
+	ByEmail  IdentifyBy = "email"
+)
+
+// Accepts reports whether a clean identifier is of the requested kind.
+func (by IdentifyBy) Accepts(identifier string) bool {
+	return by == ByEither || (by == ByEmail) == gradebook.IsEmail(identifier)
+}
+
+// Settings are the teacher's choices.
+type Settings struct {
+	Title      string     `json:"title"`
+	Lessons    []string   `json:"lessons"`
+	Due        time.Time  `json:"due,omitzero"` // in the teacher's time zone; zero: no deadline
+	IdentifyBy IdentifyBy `json:"identifyBy"`
+}
+
+// Assignment is a stored assignment.
+type Assignment struct {
+	ID string `json:"-"` // in the students' link
+	Settings
+	Students []Student `json:"students,omitempty"` // in the order in which they joined
+	Changed  time.Time `json:"changed"`
+}
+
+// Student is one enrollment. Anyone can type any identifier, so it never gives access: a second enrollment with the same
+// identifier is a separate Student until the teacher merges the two.
+type Student struct {
+	Learner    learner.ID `json:"learner"`
+	Name       string     `json:"name"`
+	Identifier string     `json:"identifier"` // a student ID or an email address
+	Joined     time.Time  `json:"joined"`
+}
+
+// Student returns the student with this learner ID, or nil.
+func (a *Assignment) Student(id learner.ID) *Student {
+	if i := slices.IndexFunc(a.Students, func(s Student) bool { return s.Learner == id }); i >= 0 {
+		return &a.Students[i]
+	}
+	return nil
+}
+
+// Key is the teacher's secret. The store has only its hash.
+type Key string
+
+func (k Key) hash() string {
+	sum := sha256.Sum256([]byte(k))
+	return strings.ToLower(base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(sum[:]))
+}
+
+// id derives the public ID from the key, so that no index is needed.
+func (k Key) id() string { return k.hash()[:12] }
+
+// Roster is the teacher's class list. It is empty if the teacher hasn't uploaded one.
+type Roster []gradebook.Person
+
+// index maps the match key of each identifier to a position in the roster.
+func (r Roster) index() map[string]int {
+	index := map[string]int{}
+	for i, person := range r {
+		for _, identifier := range person.Identifiers() {
+			index[gradebook.MatchKey(identifier)] = i
+		}
+	}
+	return index
+}

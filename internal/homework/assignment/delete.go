@@ -1,0 +1,103 @@
+package assignment
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"strings"
+	"time"
+
+	"raftplayground/internal/homework/learner"
+)
+
+// Delete removes an assignment, its roster, and all its students with their work.
+func (s *Store) Delete(ctx context.Context, id string) error {
+	err := s.update(ctx, id, func(a *storedAssignment) error {
+		a.Deleted = true
+		return nil
+	})
+	if err != nil && !errors.Is(err, ErrUnknown) {
+		return err
+	}
+	// The teacher's link is dead from here on, so they couldn't try again.
+	ctx = context.WithoutCancel(ctx)
+	stored, err := s.load(ctx, id)
+	switch {
+	case err == nil:
+		for _, student := range stored.Students {
+			if err := s.learners.Delete(ctx, student.Learner); err != nil {
+				return err
+			}
+		}
+	case !errors.Is(err, ErrUnknown):
+		return err
+	}
+	if err := s.records.Delete(ctx, rosterKey(id)); err != nil {
+		return err
+	}
+	return s.records.Delete(ctx, assignmentKey(id))
+}
+
+// expiry returns when an assignment will be deleted, unless it or a student's work changes before then.
+func expiry(a *Assignment, work []*learner.Record) time.Time {
+	times := []time.Time{a.Changed, a.Due}
+	for _, w := range work {
+		if w != nil {
+			times = append(times, w.Changed)
+		}
+	}
+	return slices.MaxFunc(times, time.Time.Compare).Add(Retention)
+}
+
+// Sweep deletes the assignments that expired before now, and finishes deletions that were interrupted.
+func (s *Store) Sweep(ctx context.Context, now time.Time) error {
+	var errs []error
+	for _, prefix := range []string{assignmentPrefix, rosterPrefix} { // an upload during a deletion can leave a roster behind
+		keys, err := s.records.Keys(ctx, prefix)
+		errs = append(errs, err)
+		for _, key := range keys {
+			errs = append(errs, s.sweepOne(ctx, strings.TrimPrefix(key, prefix+"."), now))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+func (s *Store) sweepOne(ctx context.Context, id string, now time.Time) error {
+	a, err := s.ByID(ctx, id)
+	if errors.Is(err, ErrUnknown) {
+		return s.Delete(ctx, id)
+	}
+	if err != nil || expiry(a, nil).After(now) {
+		return err
+	}
+	work, err := s.allWork(ctx, a)
+	if err != nil || expiry(a, work).After(now) {
+		return err
+	}
+	return s.Delete(ctx, id)
+}
+
+const (
+	sweepInterval = 6 * time.Hour
+	// firstSweep gives an operator time to notice a wrong system clock before it causes deletions.
+	firstSweep = 15 * time.Minute
+)
+
+// StartSweeping calls Sweep regularly until stop is called.
+func (s *Store) StartSweeping(log *slog.Logger) (stop func()) {
+	ctx, stop := context.WithCancel(context.Background())
+	go func() {
+		for wait := firstSweep; ; wait = sweepInterval {
+			select {
+			case <-time.After(wait):
+			case <-ctx.Done():
+				return
+			}
+			if err := s.Sweep(ctx, time.Now()); err != nil && ctx.Err() == nil {
+				log.Warn("deleting expired assignments failed, will retry", "error", err)
+			}
+		}
+	}()
+	return stop
+}

@@ -1,0 +1,188 @@
+package assignment
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/subtle"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"sync"
+	"time"
+
+	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/store/records"
+	"raftplayground/internal/store/storeerr"
+)
+
+// formatVersion is the version of the stored JSON. See docs/reference/formats.md.
+const formatVersion = 1
+
+// The first parts of the record keys. The assignment's ID follows.
+const (
+	assignmentPrefix = "assignment"
+	rosterPrefix     = "roster"
+)
+
+func assignmentKey(id string) string { return assignmentPrefix + "." + id }
+func rosterKey(id string) string     { return rosterPrefix + "." + id }
+
+// storedAssignment has the students in the same record, so that joining, merging and deleting can't interleave.
+type storedAssignment struct {
+	Version int    `json:"version"`
+	KeyHash string `json:"keyHash"`
+	// Deleted is set while the students' work is being deleted, so that Sweep can finish the job after a crash.
+	Deleted bool `json:"deleted,omitempty"`
+	Assignment
+}
+
+type storedRoster struct {
+	Version int    `json:"version"`
+	People  Roster `json:"people"`
+}
+
+// Store holds assignments. It is safe for concurrent use, also by several servers that share their records.
+type Store struct {
+	records  *records.Store
+	learners *learner.Store
+	// writers queue this server's writes to an assignment. Otherwise a class that joins at once would mostly retry conflicts.
+	writers [16]sync.Mutex
+}
+
+// NewStore returns a store that uses these records.
+func NewStore(r *records.Store, learners *learner.Store) *Store {
+	return &Store{records: r, learners: learners}
+}
+
+// Durable reports whether assignments outlive the process.
+func (s *Store) Durable() bool { return s.records.Durable() }
+
+// Create stores a new assignment and returns the teacher's key.
+func (s *Store) Create(ctx context.Context, settings Settings) (Key, error) {
+	key := Key(rand.Text())
+	value, err := json.Marshal(storedAssignment{
+		Version: formatVersion, KeyHash: key.hash(), Assignment: Assignment{Settings: settings, Changed: time.Now()},
+	})
+	if err != nil {
+		return "", err
+	}
+	return key, s.put(ctx, assignmentKey(key.id()), value)
+}
+
+func (s *Store) put(ctx context.Context, key string, value []byte) error {
+	return s.records.Update(ctx, key, func(r *records.Record) error {
+		r.Value = value
+		return nil
+	})
+}
+
+// ByID returns the assignment that a student's link refers to.
+func (s *Store) ByID(ctx context.Context, id string) (*Assignment, error) {
+	stored, err := s.load(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	if stored.Deleted {
+		return nil, ErrUnknown
+	}
+	return &stored.Assignment, nil
+}
+
+// ByKey returns the assignment that belongs to a teacher's key.
+func (s *Store) ByKey(ctx context.Context, key Key) (*Assignment, error) {
+	stored, err := s.load(ctx, key.id())
+	if err != nil {
+		return nil, err
+	}
+	if stored.Deleted || subtle.ConstantTimeCompare([]byte(stored.KeyHash), []byte(key.hash())) != 1 {
+		return nil, ErrUnknown
+	}
+	return &stored.Assignment, nil
+}
+
+func (s *Store) load(ctx context.Context, id string) (*storedAssignment, error) {
+	r, err := s.records.Get(ctx, assignmentKey(id))
+	if errors.Is(err, records.ErrNotFound) {
+		return nil, ErrUnknown
+	}
+	if err != nil {
+		return nil, err
+	}
+	stored := &storedAssignment{Assignment: Assignment{ID: id}}
+	return stored, decode(r, stored, &stored.Version)
+}
+
+// decode refuses a newer format, because writing it back would drop the fields that this version doesn't know.
+func decode(r records.Record, into any, version *int) error {
+	err := json.Unmarshal(r.Value, into)
+	switch {
+	case *version > formatVersion:
+		return fmt.Errorf("%w: record %s is from a newer version of the playground", storeerr.ErrUnavailable, r.Key)
+	case err != nil:
+		return fmt.Errorf("record %s: %w: %w", r.Key, records.ErrDamaged, err)
+	}
+	return nil
+}
+
+// update changes an assignment atomically. change may be applied to its own result.
+func (s *Store) update(ctx context.Context, id string, change func(*storedAssignment) error) error {
+	writer := &s.writers[crc32.ChecksumIEEE([]byte(id))%uint32(len(s.writers))]
+	writer.Lock()
+	defer writer.Unlock()
+	return s.records.Update(ctx, assignmentKey(id), func(r *records.Record) (err error) {
+		if r.Revision == 0 {
+			return ErrUnknown
+		}
+		var stored storedAssignment
+		if err := decode(*r, &stored, &stored.Version); err != nil {
+			return err
+		}
+		if stored.Deleted {
+			return ErrUnknown
+		}
+		if err := change(&stored); err != nil {
+			return err
+		}
+		stored.Changed = time.Now()
+		r.Value, err = json.Marshal(stored)
+		return err
+	})
+}
+
+// Change replaces an assignment's settings. Grades follow from the settings, so they change too.
+func (s *Store) Change(ctx context.Context, id string, settings Settings) error {
+	return s.update(ctx, id, func(a *storedAssignment) error {
+		a.Settings = settings
+		return nil
+	})
+}
+
+// Roster returns an assignment's roster.
+func (s *Store) Roster(ctx context.Context, id string) (Roster, error) {
+	r, err := s.records.Get(ctx, rosterKey(id))
+	if errors.Is(err, records.ErrNotFound) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	var stored storedRoster
+	err = decode(r, &stored, &stored.Version)
+	return stored.People, err
+}
+
+// SetRoster replaces an assignment's roster. An empty roster removes it.
+func (s *Store) SetRoster(ctx context.Context, id string, roster Roster) error {
+	if err := s.update(ctx, id, func(*storedAssignment) error { return nil }); err != nil {
+		return err
+	}
+	if len(roster) == 0 {
+		return s.records.Delete(ctx, rosterKey(id))
+	}
+	value, err := json.Marshal(storedRoster{formatVersion, roster})
+	if err != nil {
+		return err
+	}
+	return s.put(ctx, rosterKey(id), value)
+}

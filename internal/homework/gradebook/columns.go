@@ -1,0 +1,164 @@
+package gradebook
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"raftplayground/internal/text/spreadsheet"
+)
+
+// field is what a column of a roster contains.
+type field int
+
+const (
+	studentID field = iota
+	email
+	login
+	canvasID
+	fullName
+	givenName
+	familyName
+	section
+)
+
+// headings lists the headings of each field, as headingKey returns them. If a table has several, the earliest in the list is used.
+var headings = map[field][]string{
+	studentID: {
+		"sisuserid", "sisid", "studentid", "studentnumber", "studentno", "studentidnumber", "idnumber", "matriculationnumber",
+		"rollnumber", "rollno", "sid", "学号", "学生学号", "學號", "学籍番号", "학번", "matrikelnummer", "idnummer", "userid", "id",
+	},
+	email: {
+		"emailaddress", "email", "studentemail", "mail", "邮箱", "电子邮箱", "电子邮件", "电子邮件地址", "email地址", "邮箱地址",
+		"emailadresse", "courriel", "correo",
+	},
+	login:      {"sisloginid", "loginid", "username", "login", "netid", "用户名"},
+	fullName:   {"fullname", "studentname", "student", "name", "姓名", "学生姓名", "氏名", "이름"},
+	givenName:  {"firstname", "givenname", "first", "名", "名字", "vorname", "prénom", "nombre"},
+	familyName: {"lastname", "surname", "familyname", "last", "姓", "姓氏", "nachname", "nom", "apellidos"},
+	section:    {"section", "班级"},
+}
+
+var headingNote = regexp.MustCompile(`\(.*\)|\[.*\]`)
+
+// headingKey reduces a heading such as "E-mail (required)" to its lowercase letters and digits.
+func headingKey(cell string) string {
+	cell = strings.ReplaceAll(headingNote.ReplaceAllString(norm.NFKC.String(cell), ""), "#", "no")
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) || r == '@' {
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, cell)
+}
+
+// columns maps the fields that a roster has to their columns.
+type columns map[field]int
+
+func (c columns) cell(row spreadsheet.Row, f field) string {
+	if column, ok := c[f]; ok {
+		return row.Cell(column)
+	}
+	return ""
+}
+
+// identify reports whether a column identifies students.
+func (c columns) identify() bool {
+	for f := range c {
+		if f <= canvasID {
+			return true
+		}
+	}
+	return false
+}
+
+// headerOf returns the columns that a row names.
+func headerOf(row spreadsheet.Row) columns {
+	keys := make([]string, len(row.Cells))
+	for i, cell := range row.Cells {
+		if len(cell) <= MaxName {
+			keys[i] = headingKey(cell)
+		}
+	}
+	c := columns{}
+	if id := slices.Index(keys, "id"); id >= 0 && slices.Contains(keys, "sisloginid") { // Canvas's own number for the user
+		c[canvasID], keys[id] = id, ""
+	}
+	for f, names := range headings {
+		for _, name := range names {
+			if column := slices.Index(keys, name); column >= 0 {
+				c[f] = column
+				break
+			}
+		}
+	}
+	return c
+}
+
+// maxTitleRows is how many rows may come before the header.
+const maxTitleRows = 20
+
+// findColumns returns the columns of a roster and the rows below its header.
+func findColumns(rows []spreadsheet.Row) (columns, []spreadsheet.Row) {
+	var best columns
+	first := 0
+	for i, row := range rows[:min(len(rows), maxTitleRows)] {
+		if c := headerOf(row); c.identify() && len(c) > len(best) {
+			best, first = c, i+1
+		}
+	}
+	if best != nil {
+		return best, rows[first:]
+	}
+	if len(rows) > 1 && !slices.ContainsFunc(rows[0].Cells, func(cell string) bool { return kindOf(cell) != fullName }) {
+		rows = rows[1:] // a header with unknown words
+	}
+	return guessColumns(rows), rows
+}
+
+// guessColumns classifies columns by their contents. It finds none if more than one could hold the student IDs.
+func guessColumns(rows []spreadsheet.Row) columns {
+	found := map[field][]int{}
+	width := 0
+	for _, row := range rows {
+		width = max(width, len(row.Cells))
+	}
+	for column := range width {
+		count := map[field]int{}
+		for _, row := range rows {
+			if cell := row.Cell(column); cell != "" {
+				count[kindOf(cell)]++
+			}
+		}
+		for f, n := range count {
+			if 2*n > len(rows) {
+				found[f] = append(found[f], column)
+			}
+		}
+	}
+	c := columns{}
+	if len(found[studentID]) > 1 {
+		return c
+	}
+	for f, candidates := range found {
+		c[f] = candidates[0]
+	}
+	if names := found[fullName]; len(names) == 2 && names[1] == names[0]+1 {
+		c[givenName], c[familyName] = names[0], names[1]
+		delete(c, fullName)
+	}
+	return c
+}
+
+func kindOf(cell string) field {
+	switch {
+	case strings.Contains(cell, "@"):
+		return email
+	case strings.ContainsFunc(cell, unicode.IsDigit):
+		return studentID
+	}
+	return fullName
+}

@@ -1,0 +1,331 @@
+package learner
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+
+	"raftplayground/internal/budget"
+	"raftplayground/internal/store/records"
+	"raftplayground/internal/store/storeerr"
+)
+
+const (
+	// Retention is how long a personal record is stored after its last change. Enrolled learners don't expire: they
+	// are deleted with their assignment.
+	Retention     = RetentionDays * 24 * time.Hour
+	RetentionDays = 365
+
+	keyPrefix     = "learner."
+	formatVersion = 1
+	// maxForwards bounds the chain from a code to its record. Each merge can add one link.
+	maxForwards = 64
+)
+
+// ErrUnknown means that there is no such learner, or that the code has been replaced.
+var ErrUnknown = errors.New("no learner has this code")
+
+// A Store holds learner records. It is safe for concurrent use, also by several servers.
+type Store struct {
+	records *records.Store
+	slots   budget.Slots // for replays and seed searches
+}
+
+// NewStore returns the learners in a record store.
+func NewStore(r *records.Store) *Store {
+	return &Store{records: r, slots: make(budget.Slots, max(1, runtime.GOMAXPROCS(0)/2))}
+}
+
+// Durable reports whether the records outlive the process.
+func (s *Store) Durable() bool { return s.records.Durable() }
+
+// stored is the value under the hash of a code: a record, or a forward to one. A record's ID is the hash of its first
+// code. Codes that were issued later, and records that were merged into another, are forwards.
+type stored struct {
+	Version int `json:"version"`
+	Forward ID  `json:"forward,omitempty"`
+	// Codes are the hashes of the codes that open the record.
+	Codes []ID `json:"codes,omitempty"`
+	// Aliases are the forwards that lead here, which are deleted with the record.
+	Aliases []ID `json:"aliases,omitempty"`
+	Record
+}
+
+func keyOf(id ID) string { return keyPrefix + string(id) }
+
+func decode(r records.Record) (*stored, error) {
+	var value stored
+	if err := json.Unmarshal(r.Value, &value); err != nil {
+		return nil, fmt.Errorf("record %s: %w: %w", r.Key, records.ErrDamaged, err)
+	}
+	if value.Version != formatVersion { // writing it back would drop what this version doesn't know
+		return nil, fmt.Errorf("%w: record %s was written by a newer version of the playground", storeerr.ErrUnavailable, r.Key)
+	}
+	value.ID, value.Changed = ID(strings.TrimPrefix(r.Key, keyPrefix)), r.Saved
+	return &value, nil
+}
+
+func (v *stored) encodeInto(r *records.Record) (err error) {
+	v.Version = formatVersion
+	r.Value, err = json.Marshal(v)
+	return err
+}
+
+// load follows forwards to a record.
+func (s *Store) load(ctx context.Context, id ID) (*stored, error) {
+	for range maxForwards {
+		r, err := s.records.Get(ctx, keyOf(id))
+		if errors.Is(err, records.ErrNotFound) {
+			return nil, ErrUnknown
+		}
+		if err != nil {
+			return nil, err
+		}
+		value, err := decode(r)
+		if err != nil || value.Forward == "" {
+			return value, err
+		}
+		id = value.Forward
+	}
+	return nil, fmt.Errorf("learner %s: %w: its forwards form a cycle", id, records.ErrDamaged)
+}
+
+func (s *Store) loadByCode(ctx context.Context, code Code) (*stored, error) {
+	value, err := s.load(ctx, code.hash())
+	if err == nil && !slices.Contains(value.Codes, code.hash()) {
+		return nil, ErrUnknown
+	}
+	return value, err
+}
+
+// errForwarded restarts an update that has hit a forward.
+var errForwarded = errors.New("the record has moved")
+
+// update changes the record that an ID leads to, and returns the result. change may run more than once. If there is no
+// record, change gets fresh, unless that is nil.
+func (s *Store) update(ctx context.Context, id ID, fresh func() *stored, change func(*stored) error) (*stored, error) {
+	var value *stored
+	for range maxForwards {
+		err := s.records.Update(ctx, keyOf(id), func(r *records.Record) (err error) {
+			switch {
+			case r.Revision != 0:
+				value, err = decode(*r)
+			case fresh != nil:
+				value = fresh()
+			default:
+				err = ErrUnknown
+			}
+			if err != nil {
+				return err
+			}
+			if value.Forward != "" {
+				return errForwarded
+			}
+			if err := change(value); err != nil {
+				return err
+			}
+			before := string(r.Value)
+			if err := value.encodeInto(r); err != nil || string(r.Value) == before {
+				return err
+			}
+			if value.Changed = now(); value.Group == "" && value.Forward == "" {
+				r.Expires = value.Changed.Add(Retention)
+			}
+			return nil
+		})
+		if !errors.Is(err, errForwarded) {
+			return value, err
+		}
+		id, fresh = value.Forward, nil
+	}
+	return nil, fmt.Errorf("learner %s: %w: its forwards form a cycle", id, records.ErrDamaged)
+}
+
+// now is rounded to keep records short.
+func now() time.Time { return time.Now().UTC().Truncate(time.Millisecond) }
+
+func newRecord(code Code, group string) *stored {
+	return &stored{Codes: []ID{code.hash()}, Record: Record{ID: code.hash(), Group: group, Created: now()}}
+}
+
+// Enroll creates a learner who belongs to an assignment.
+func (s *Store) Enroll(ctx context.Context, group string) (ID, Code, error) {
+	if group == "" {
+		return "", "", errors.New("enrolling a learner: the group is empty")
+	}
+	code := newCode(enrolledKind)
+	_, err := s.update(ctx, code.hash(), func() *stored { return newRecord(code, group) }, func(*stored) error { return nil })
+	if err != nil {
+		return "", "", err
+	}
+	return code.hash(), code, nil
+}
+
+// ByCode returns the record that a code opens, or ErrUnknown.
+func (s *Store) ByCode(ctx context.Context, code Code) (*Record, error) {
+	return recordOf(s.loadByCode(ctx, code))
+}
+
+// Get returns a learner's record, or ErrUnknown. After a merge, both IDs return the combined record.
+func (s *Store) Get(ctx context.Context, id ID) (*Record, error) { return recordOf(s.load(ctx, id)) }
+
+func recordOf(value *stored, err error) (*Record, error) {
+	if err != nil {
+		return nil, err
+	}
+	return &value.Record, nil
+}
+
+// GetAll is Get for many learners. The record of an unknown learner is nil.
+func (s *Store) GetAll(ctx context.Context, ids []ID) ([]*Record, error) {
+	keys := make([]string, len(ids))
+	for i, id := range ids {
+		keys[i] = keyOf(id)
+	}
+	found, err := s.records.GetAll(ctx, keys)
+	if err != nil {
+		return nil, err
+	}
+	all := make([]*Record, len(ids))
+	for i, r := range found {
+		if r.Revision == 0 {
+			continue
+		}
+		value, err := decode(r)
+		if err == nil && value.Forward != "" {
+			value, err = s.load(ctx, value.Forward)
+		}
+		if all[i], err = recordOf(value, err); err != nil && !errors.Is(err, ErrUnknown) {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// Reissue gives an enrolled learner a new code. All earlier codes stop working.
+func (s *Store) Reissue(ctx context.Context, id ID) (Code, error) {
+	code := newCode(enrolledKind)
+	// The alias is listed first and the old codes go last, so an interruption neither leaks a forward nor locks the
+	// learner out.
+	value, err := s.update(ctx, id, nil, func(v *stored) error {
+		v.Aliases = union(v.Aliases, code.hash())
+		return nil
+	})
+	if err != nil {
+		return "", err
+	}
+	err = s.records.Update(ctx, keyOf(code.hash()), (&stored{Forward: value.ID}).encodeInto)
+	if err != nil {
+		return "", err
+	}
+	_, err = s.update(ctx, id, nil, func(v *stored) error {
+		v.Codes = []ID{code.hash()}
+		return nil
+	})
+	if err != nil {
+		return "", err
+	}
+	return code, nil
+}
+
+// Merge moves one learner's work into another's record. The codes of both then open that record. Work that is saved
+// meanwhile isn't lost, and an interrupted merge can be repeated.
+func (s *Store) Merge(ctx context.Context, into, from ID) error {
+	for {
+		target, err := s.load(ctx, into)
+		if err != nil {
+			return err
+		}
+		source, err := s.load(ctx, from)
+		if err != nil || source.ID == target.ID {
+			return err
+		}
+		if source.Group != target.Group {
+			return errors.New("learners of different assignments can't be merged")
+		}
+		target, err = s.update(ctx, target.ID, nil, func(v *stored) error {
+			v.absorb(&source.Record)
+			v.Codes, v.Aliases = union(v.Codes, source.Codes...), union(union(v.Aliases, source.ID), source.Aliases...)
+			return nil
+		})
+		if err != nil || target.ID == source.ID {
+			return err
+		}
+		copied, err := json.Marshal(source)
+		if err != nil {
+			return err
+		}
+		_, err = s.update(ctx, source.ID, nil, func(v *stored) error {
+			if current, err := json.Marshal(v); err != nil || v.ID != source.ID || string(current) != string(copied) {
+				return errChanged
+			}
+			// Of two opposite merges at the same time, only one may go on, or both records would become forwards.
+			if slices.Contains(v.Aliases, target.ID) && v.ID < target.ID {
+				return errOpposite
+			}
+			*v = stored{Forward: target.ID}
+			return nil
+		})
+		if errors.Is(err, errOpposite) {
+			into, from = from, into
+		} else if !errors.Is(err, errChanged) {
+			return err
+		}
+	}
+}
+
+var (
+	errChanged  = errors.New("the record changed during the merge")
+	errOpposite = errors.New("the records are being merged in the other direction")
+)
+
+func union(ids []ID, more ...ID) []ID {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(ids, more))))
+}
+
+// Delete removes a learner with all their runs and codes. It succeeds if there is no such learner.
+func (s *Store) Delete(ctx context.Context, id ID) error {
+	value, err := s.load(ctx, id)
+	if errors.Is(err, ErrUnknown) || errors.Is(err, records.ErrDamaged) {
+		return s.records.Delete(ctx, keyOf(id))
+	}
+	if err != nil {
+		return err
+	}
+	// The record goes last, so that an interrupted deletion can be repeated with its ID.
+	for _, one := range append(slices.DeleteFunc(value.Aliases, func(a ID) bool { return a == value.ID }), value.ID) {
+		if err := s.records.Delete(ctx, keyOf(one)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// MergeFuncFor returns how to combine two stores' versions of the record with this key. It returns nil if the record
+// isn't a learner's.
+func MergeFuncFor(key string) records.MergeFunc {
+	if !strings.HasPrefix(key, keyPrefix) {
+		return nil
+	}
+	return func(newer, older []byte) []byte {
+		result := records.Record{Value: newer}
+		ours, err := decode(result)
+		if err != nil || ours.Forward != "" {
+			return newer
+		}
+		theirs, err := decode(records.Record{Value: older})
+		if err != nil {
+			return newer
+		}
+		ours.absorb(&theirs.Record)
+		if ours.encodeInto(&result) != nil {
+			return newer
+		}
+		return result.Value
+	}
+}

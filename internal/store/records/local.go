@@ -1,0 +1,213 @@
+package records
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+
+	"raftplayground/internal/store/disk"
+	"raftplayground/internal/store/storeerr"
+)
+
+// Size limits, in bytes.
+const (
+	memoryLimit  = 128 << 20
+	durableLimit = 2 << 30
+)
+
+// overhead is charged for each record, so that the size limit also bounds the number of files and index entries.
+const overhead = 4 << 10
+
+const (
+	// filePrefix keeps a key from becoming a name that Windows reserves, such as "con".
+	filePrefix = "r-"
+	// tempPrefix marks a file that is being written.
+	tempPrefix = "tmp-"
+)
+
+// local is the backend of a single process. It has an index in memory, and the records in memory or one to a file.
+type local struct {
+	dir   string // empty: in memory
+	limit int64
+	// keyLocks order the file operations on each key, while other keys can sync to disk at the same time.
+	keyLocks [64]sync.RWMutex
+
+	mu       sync.Mutex
+	index    map[string]entry
+	size     int64
+	revision uint64
+}
+
+type entry struct {
+	revision uint64
+	size     int64
+	data     []byte // nil if it is in a file
+}
+
+// InMemory returns a store whose records are lost when the process ends.
+func InMemory(log *slog.Logger) *Store {
+	return newStore(&local{limit: memoryLimit, index: map[string]entry{}}, false, log)
+}
+
+// OpenDir opens or creates a store in a directory. The caller must ensure that no other process uses the directory.
+func OpenDir(dir string, log *slog.Logger) (*Store, error) {
+	l := &local{dir: dir, limit: durableLimit, index: map[string]entry{}}
+	if err := l.load(); err != nil {
+		return nil, fmt.Errorf("records directory: %w", err)
+	}
+	return newStore(l, true, log), nil
+}
+
+func (l *local) load() error {
+	if err := os.MkdirAll(l.dir, 0o700); err != nil {
+		return err
+	}
+	if err := disk.SyncDir(filepath.Dir(l.dir)); err != nil {
+		return err
+	}
+	files, err := os.ReadDir(l.dir)
+	if err != nil {
+		return err
+	}
+	for _, file := range files {
+		if strings.HasPrefix(file.Name(), tempPrefix) { // left by a crash, before the write was acknowledged
+			if err := disk.Remove(filepath.Join(l.dir, file.Name())); err != nil {
+				return err
+			}
+		}
+		if key, ok := strings.CutPrefix(file.Name(), filePrefix); ok && isKey(key) {
+			info, err := file.Info()
+			if err != nil {
+				return err
+			}
+			l.set(key, entry{size: info.Size() + overhead})
+		}
+	}
+	return nil
+}
+
+func (l *local) path(key string) string { return filepath.Join(l.dir, filePrefix+key) }
+
+func (l *local) lockFor(key string) *sync.RWMutex {
+	return &l.keyLocks[crc32.ChecksumIEEE([]byte(key))%uint32(len(l.keyLocks))]
+}
+
+// lookup returns a key's entry, which has revision 0 if there is none, and the size of all records.
+func (l *local) lookup(key string) (entry, int64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.index[key], l.size
+}
+
+func (l *local) set(key string, e entry) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.revision++
+	e.revision = l.revision
+	l.size += e.size - l.index[key].size
+	l.index[key] = e
+}
+
+func (l *local) get(_ context.Context, key string) ([]byte, uint64, error) {
+	lock := l.lockFor(key)
+	lock.RLock()
+	defer lock.RUnlock()
+	e, _ := l.lookup(key)
+	switch {
+	case e.revision == 0:
+		return nil, 0, ErrNotFound
+	case l.dir == "":
+		return bytes.Clone(e.data), e.revision, nil
+	}
+	data, err := os.ReadFile(l.path(key))
+	return data, e.revision, storeerr.Unavailable(err)
+}
+
+func (l *local) put(_ context.Context, key string, data []byte, revision uint64) error {
+	lock := l.lockFor(key)
+	lock.Lock()
+	defer lock.Unlock()
+	old, total := l.lookup(key)
+	e := entry{size: int64(len(data)) + overhead}
+	switch {
+	case old.revision != revision:
+		return ErrConflict
+	case e.size > old.size && total+e.size-old.size > l.limit:
+		return ErrFull
+	case l.dir == "":
+		e.data = data
+		l.set(key, e)
+		return nil
+	}
+	if err := l.replaceFile(key, data); err != nil {
+		return storeerr.Unavailable(err)
+	}
+	l.set(key, e) // the new file is in place even if syncing the directory fails
+	return storeerr.Unavailable(disk.SyncDir(l.dir))
+}
+
+// replaceFile leaves either the old or the new content after a crash.
+func (l *local) replaceFile(key string, data []byte) error {
+	temp, err := os.CreateTemp(l.dir, tempPrefix)
+	if err != nil {
+		return err
+	}
+	if _, err = temp.Write(data); err == nil {
+		err = temp.Sync()
+	}
+	if err = errors.Join(err, temp.Close()); err == nil {
+		err = disk.Rename(temp.Name(), l.path(key))
+	}
+	if err != nil {
+		return errors.Join(err, disk.Remove(temp.Name()))
+	}
+	return nil
+}
+
+func (l *local) remove(_ context.Context, key string, revision uint64) error {
+	lock := l.lockFor(key)
+	lock.Lock()
+	defer lock.Unlock()
+	e, _ := l.lookup(key)
+	if e.revision == 0 || revision != 0 && revision != e.revision {
+		return nil
+	}
+	if l.dir != "" {
+		if err := disk.Remove(l.path(key)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return storeerr.Unavailable(err)
+		}
+		if err := disk.SyncDir(l.dir); err != nil {
+			return storeerr.Unavailable(err)
+		}
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.size -= e.size
+	delete(l.index, key)
+	return nil
+}
+
+func (l *local) keys(_ context.Context, prefix string) (keys []string, _ error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for key := range l.index {
+		if strings.HasPrefix(key, prefix) {
+			keys = append(keys, key)
+		}
+	}
+	return keys, nil
+}
+
+func (l *local) usage(context.Context) float64 {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return float64(l.size) / float64(l.limit)
+}

@@ -1,0 +1,156 @@
+//go:build !js
+
+package records
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/nats-io/nats.go/jetstream"
+
+	"raftplayground/internal/store/leaderread"
+	"raftplayground/internal/store/natsconn"
+)
+
+const (
+	streamName    = "playground-records"
+	subjectPrefix = "playground.record."
+	// usageInterval is how long the stream's size is cached.
+	usageInterval = time.Minute
+)
+
+// stream is the backend in NATS JetStream. A record is the only message of its subject, and its revision is the
+// message's sequence number. Reads go to the stream's leader, so every server sees the latest write.
+//
+// The size limit is enforced here instead of with the stream's MaxBytes, which would reserve that much disk space.
+type stream struct {
+	js jetstream.JetStream
+
+	mu       sync.Mutex
+	used     float64
+	measured time.Time
+}
+
+// OpenNATS opens or creates the store in NATS JetStream. It waits for the servers until ctx ends.
+func OpenNATS(ctx context.Context, js jetstream.JetStream, log *slog.Logger) (*Store, error) {
+	err := natsconn.Await(ctx, js, log, func(ctx context.Context) error {
+		_, err := js.Stream(ctx, streamName)
+		if errors.Is(err, jetstream.ErrStreamNotFound) {
+			_, err = natsconn.Create(func(copies int) (jetstream.Stream, error) {
+				return js.CreateStream(ctx, jetstream.StreamConfig{
+					Name: streamName, Description: "Learner records and assignments of the Raft Playground",
+					Subjects: []string{subjectPrefix + ">"}, Storage: jetstream.FileStorage, Replicas: copies, MaxMsgsPerSubject: 1,
+				})
+			})
+		}
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("stream %s: %w", streamName, err)
+	}
+	return newStore(&stream{js: js}, true, log), nil
+}
+
+func (s *stream) get(ctx context.Context, key string) ([]byte, uint64, error) {
+	m, err := leaderread.Find(ctx, s.js, streamName, subjectPrefix+key)
+	switch {
+	case err != nil:
+		return nil, 0, err
+	case m == nil:
+		return nil, 0, ErrNotFound
+	}
+	return m.Data, m.Sequence, nil
+}
+
+func (s *stream) put(ctx context.Context, key string, data []byte, revision uint64) error {
+	if s.usage(ctx) >= 1 {
+		return ErrFull
+	}
+	attempts, conflict := 0, false
+	err := natsconn.Retry(ctx, s.js, func(ctx context.Context) error {
+		attempts++
+		_, err := s.js.Publish(ctx, subjectPrefix+key, data, jetstream.WithExpectLastSequencePerSubject(revision))
+		if conflict = natsconn.Conflict(err); conflict {
+			return nil
+		}
+		return err
+	})
+	if err != nil || !conflict {
+		return err
+	}
+	if attempts > 1 {
+		// An earlier attempt may have taken effect without a reply. The data includes its time, so it is recognizable.
+		switch stored, _, err := s.get(ctx, key); {
+		case err == nil && bytes.Equal(stored, data):
+			return nil
+		case err != nil && !errors.Is(err, ErrNotFound):
+			return err
+		}
+	}
+	return ErrConflict
+}
+
+func (s *stream) remove(ctx context.Context, key string, revision uint64) error {
+	if revision == 0 {
+		var err error
+		if _, revision, err = s.get(ctx, key); errors.Is(err, ErrNotFound) {
+			return nil
+		} else if err != nil {
+			return err
+		}
+		// Purging up to a known revision keeps a delayed request from deleting a record that was created again.
+		if err := s.purge(ctx, key, revision); err != nil {
+			return err
+		}
+		return s.remove(ctx, key, 0)
+	}
+	return s.purge(ctx, key, revision)
+}
+
+func (s *stream) purge(ctx context.Context, key string, upTo uint64) error {
+	return natsconn.Retry(ctx, s.js, func(ctx context.Context) error {
+		opened, err := s.js.Stream(ctx, streamName)
+		if err != nil {
+			return err
+		}
+		return opened.Purge(ctx, jetstream.WithPurgeSubject(subjectPrefix+key), jetstream.WithPurgeSequence(upTo+1))
+	})
+}
+
+func (s *stream) keys(ctx context.Context, prefix string) (keys []string, err error) {
+	err = leaderread.Each(ctx, s.js, streamName, subjectPrefix+prefix+">", func(m *jetstream.RawStreamMsg) error {
+		keys = append(keys, strings.TrimPrefix(m.Subject, subjectPrefix))
+		return nil
+	})
+	return keys, err
+}
+
+// usage returns the last known value while NATS doesn't reply.
+func (s *stream) usage(ctx context.Context) float64 {
+	s.mu.Lock()
+	used, due := s.used, time.Since(s.measured) > usageInterval
+	if due {
+		s.measured = time.Now()
+	}
+	s.mu.Unlock()
+	if !due {
+		return used
+	}
+	ctx, cancel := context.WithTimeout(ctx, natsconn.AttemptTimeout)
+	defer cancel()
+	opened, err := s.js.Stream(ctx, streamName)
+	if err != nil {
+		return used
+	}
+	state := opened.CachedInfo().State
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.used = float64(state.Bytes+state.Msgs*overhead) / durableLimit
+	return s.used
+}

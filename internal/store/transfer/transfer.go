@@ -1,0 +1,197 @@
+// Package transfer copies clusters, links, classes and records between a data directory and NATS.
+//
+// Every record keeps its name, so every URL keeps working. A copy never changes the source and never discards work at
+// the destination, so it is safe to repeat, including after an interruption.
+package transfer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"sync"
+
+	"raftplayground/classroom/register"
+	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/store/records"
+	"raftplayground/internal/store/storeerr"
+	"raftplayground/session/journal"
+	"raftplayground/web/moment"
+)
+
+// outcome is what happened to one record.
+type outcome int
+
+const (
+	copied  outcome = iota
+	same            // the destination already had it
+	newer           // the destination has a version that must not be replaced
+	skipped         // it is damaged, or expired during the copy
+)
+
+// Counts says what happened to the records of one kind.
+type Counts struct {
+	Copied  int
+	Same    int // already at the destination
+	Newer   int // changed at the destination, and left as they are
+	Skipped int // damaged at the source, or expired during the copy
+	Failed  int
+}
+
+// Report is the result of a copy.
+type Report struct{ Clusters, Links, Classes, Records Counts }
+
+// workers is how many records are copied at a time. Most of the time is spent waiting for disk syncs.
+const workers = 8
+
+// Copy copies everything from one store to another. It logs each record that fails and continues with the next one,
+// unless a store is unavailable or full. The error is nil only if nothing failed.
+func Copy(ctx context.Context, from, to *Store, log *slog.Logger) (r Report, err error) {
+	ctx, abort := context.WithCancelCause(ctx)
+	defer abort(nil)
+	c := &copier{from: from, to: to, log: log, abort: abort}
+	// Classes come after clusters, because they refer to them.
+	if err := c.clusters(ctx, &r.Clusters); err != nil {
+		return r, fmt.Errorf("copying clusters: %w", err)
+	}
+	if err := c.links(ctx, &r.Links); err != nil {
+		return r, fmt.Errorf("copying links: %w", err)
+	}
+	if err := c.classes(ctx, &r.Classes); err != nil {
+		return r, fmt.Errorf("copying classes: %w", err)
+	}
+	if err := c.records(ctx, &r.Records); err != nil {
+		return r, fmt.Errorf("copying records: %w", err)
+	}
+	if failed := r.Clusters.Failed + r.Links.Failed + r.Classes.Failed + r.Records.Failed; failed > 0 {
+		return r, fmt.Errorf("%d of the records couldn't be copied; the log names them", failed)
+	}
+	return r, nil
+}
+
+type copier struct {
+	from, to *Store
+	log      *slog.Logger
+	abort    context.CancelCauseFunc
+	mu       sync.Mutex // guards the counts
+}
+
+func (c *copier) clusters(ctx context.Context, counts *Counts) error {
+	all, err := c.from.Journals.List(ctx)
+	if err != nil {
+		return err
+	}
+	there, err := c.to.Journals.List(ctx)
+	if err != nil {
+		return err
+	}
+	existing := make(map[string]journal.Info, len(there))
+	for _, info := range there {
+		existing[info.Name] = info
+	}
+	return inParallel(ctx, all, func(info journal.Info) {
+		result, err := c.cluster(ctx, info.Name, info.Changed.After(existing[info.Name].Changed))
+		c.count(counts, slog.String("session", journal.Short(info.Name)), result, err)
+	})
+}
+
+// links copies one link at a time, which preserves the order in which they are evicted.
+func (c *copier) links(ctx context.Context, counts *Counts) error {
+	there := map[string]bool{}
+	err := c.to.Links.Each(ctx, func(payload string) error {
+		there[moment.NameOf(payload)] = true
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return c.from.Links.Each(ctx, func(payload string) (err error) {
+		name, result := moment.NameOf(payload), same
+		if !there[name] {
+			result = copied
+			_, err = c.to.Links.Put(ctx, payload)
+		}
+		c.count(counts, slog.String("link", name[:4]), result, err) // the full name gives access to the run
+		return context.Cause(ctx)
+	})
+}
+
+func (c *copier) classes(ctx context.Context, counts *Counts) error {
+	names, err := c.from.Classes.Names(ctx)
+	if err != nil {
+		return err
+	}
+	return inParallel(ctx, names, func(name string) {
+		result, err := copied, c.from.Classes.CopyTo(ctx, c.to.Classes, name)
+		switch {
+		case errors.Is(err, register.ErrSame):
+			result, err = same, nil
+		case errors.Is(err, register.ErrNewer):
+			result, err = newer, nil
+		case errors.Is(err, register.ErrGone):
+			result, err = skipped, nil
+		}
+		c.count(counts, slog.String("class", name), result, err)
+	})
+}
+
+// records copies learner records and assignments. A learner who has worked in both places keeps the work from both.
+func (c *copier) records(ctx context.Context, counts *Counts) error {
+	keys, err := c.from.Records.Keys(ctx, "")
+	if err != nil {
+		return err
+	}
+	return inParallel(ctx, keys, func(key string) {
+		result, err := copied, c.from.Records.CopyTo(ctx, c.to.Records, key, learner.MergeFuncFor(key))
+		switch {
+		case errors.Is(err, records.ErrSame):
+			result, err = same, nil
+		case errors.Is(err, records.ErrNewer):
+			result, err = newer, nil
+		case errors.Is(err, records.ErrNotFound), errors.Is(err, records.ErrDamaged):
+			result, err = skipped, nil
+		}
+		c.count(counts, slog.String("record", key), result, err)
+	})
+}
+
+func (c *copier) count(counts *Counts, record slog.Attr, result outcome, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	switch {
+	case err != nil:
+		counts.Failed++
+		c.log.Error("copying a record failed", record, "error", err)
+		if errors.Is(err, storeerr.ErrUnavailable) || errors.Is(err, journal.ErrFull) || errors.Is(err, records.ErrFull) {
+			// All others would fail too, and slowly.
+			c.abort(err)
+		}
+	case result == copied:
+		counts.Copied++
+	case result == same:
+		counts.Same++
+	case result == newer:
+		counts.Newer++
+		c.log.Info("kept the destination's version", record)
+	case result == skipped:
+		counts.Skipped++
+		c.log.Warn("skipped a record that is damaged or has just expired", record)
+	}
+}
+
+// inParallel calls do for each item, until ctx ends.
+func inParallel[T any](ctx context.Context, items []T, do func(T)) error {
+	var wg sync.WaitGroup
+	slots := make(chan struct{}, workers)
+	for _, item := range items {
+		if slots <- struct{}{}; ctx.Err() != nil {
+			break
+		}
+		wg.Go(func() {
+			defer func() { <-slots }()
+			do(item)
+		})
+	}
+	wg.Wait()
+	return context.Cause(ctx)
+}
