@@ -176,7 +176,18 @@ test("a whole lesson by the keyboard, without a page load, ends with its summary
   assert.equal(await learner.card.locator(".takeaways li").count(), 3);
   await learner.card.getByText("You got 0 of 3 predictions right.").waitFor();
   await noViolations(v.page, "on the summary");
-  assert.equal((await learner.press(learner.card.locator(".pair button").first())).kind, "review");
+
+  // Review goes back to the three servers of the first question, and doesn't show the answer.
+  await learner.card.getByRole("button", { name: "Review the 3 you missed" }).click();
+  await learner.sees("predict", "drift");
+  await learner.card.getByRole("heading", { name: "Review 1 of 3" }).waitFor();
+  await v.page.locator("pg-ring [data-server=S4]").first().waitFor({ state: "detached" });
+  assert.doesNotMatch(await learner.card.innerText(), /Answer/);
+  await learner.press(learner.card.locator(".choice-button").last());
+  assert.equal((await learner.playUntil("verdict")).tone, "right");
+  await learner.playUntil("summary");
+  await learner.card.getByText("You got 0 of 3 predictions right.").waitFor();
+  await learner.card.getByRole("button", { name: "Review the 2 you missed" }).waitFor();
   await v.page.goto(`${program.url}/lessons`);
   await v.page.locator('[data-lesson="one-leader"][data-done]').first().waitFor();
 });

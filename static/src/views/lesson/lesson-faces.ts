@@ -7,6 +7,7 @@ import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 import type { Lesson, Step } from "../../lesson/lesson";
 import { isStepDone, predictionsOf } from "../../lesson/predictions";
 import type { Progress } from "../../lesson/progress";
+import type { Review } from "../../lesson/review";
 import type { Saver } from "../../lesson/saver";
 import type { Translator } from "../../words/i18n";
 import type { Face, Press } from "./card";
@@ -15,7 +16,7 @@ import { assignmentPath, frameLink, lessonLink, siteLink } from "./navigation";
 
 /** A card that is shown in place of the current one without moving the cluster. */
 export type Cover =
-  { readonly kind: "contents" | "certificate" | "code" } | { readonly kind: "hint" | "review"; readonly n: number };
+  { readonly kind: "contents" | "certificate" | "code" } | { readonly kind: "hint"; readonly n: number };
 
 export type LessonContext = {
   readonly lesson: Lesson;
@@ -90,17 +91,15 @@ export function contentsFace(
   };
 }
 
-/** `extra` is the button for the certificate. Someone who only watches gets the takeaways without a score or links. */
-export function summaryFace(context: LessonContext, extra: Press | undefined, control: boolean): Face {
-  const { lesson, progress, words, setCover, saver } = context;
+/** `offers` are buttons such as Review. Someone who only watches gets the takeaways without a score or links. */
+export function summaryFace(context: LessonContext, offers: readonly Press[], control: boolean): Face {
+  const { lesson, progress, words, saver } = context;
   const { t } = words;
   const { summary = [], practice } = lesson.player ?? {};
   const done = lesson.steps.filter((step) => isStepDone(lesson, step, progress)).length;
   const predictions = predictionsOf(lesson, progress);
   const wrong = predictions.filter(({ picked, answer }) => picked !== answer).length;
   const complete = done === lesson.steps.length;
-  const review = { label: t("ui.player.review", { n: wrong }), press: () => setCover({ kind: "review", n: 0 }) };
-  const offers = [...(wrong === 0 ? [] : [review]), ...(extra === undefined ? [] : [extra])];
   const takeaways =
     summary.length === 0
       ? nothing
@@ -126,26 +125,12 @@ export function summaryFace(context: LessonContext, extra: Press | undefined, co
   };
 }
 
-/** The nth prediction that was wrong, with the explanation that goes with it. */
-export function reviewFace(context: LessonContext, n: number): Face {
-  const { lesson, progress, words, setCover } = context;
-  const { t } = words;
-  const wrong = predictionsOf(lesson, progress).filter(({ picked, answer }) => picked !== answer);
-  const missed = wrong[n];
-  const deck = missed && lesson.player?.decks[missed.step.id];
-  const question = deck?.cards.find(({ kind }) => kind === "predict")?.html ?? "";
-  const next = { label: t("ui.player.continue"), press: () => setCover({ kind: "review", n: n + 1 }) };
-  return {
-    kind: "review",
-    title: missed?.step.title ?? "",
-    textOnly: true,
-    more:
-      missed &&
-      html`<div class="prose">${unsafeHTML(question)}</div>
-        <p class="aside">${t("ui.player.youPicked", { choice: missed.picked.label })}<br />${t("ui.player.answerIs", { choice: missed.answer.label })}</p>
-        <div class="prose">${unsafeHTML(deck?.results[missed.picked.id]?.join("") ?? "")}</div>`,
-    main: n + 1 < wrong.length ? next : close(context),
-  };
+/** A step's card during a review: the question says how far the review is, and the verdict leads to the next one. */
+export function reviewFace(face: Face, { progress }: Review, { t }: Translator, next: () => void): Face {
+  if (face.kind === "predict") return { ...face, title: t("ui.player.review.question", progress) };
+  if (face.kind !== "verdict") return face;
+  const label = t(progress.i < progress.n ? "ui.player.review.next" : "ui.player.review.end");
+  return { ...face, main: { label, press: next } };
 }
 
 export function close({ words: { t }, setCover }: LessonContext): Press {

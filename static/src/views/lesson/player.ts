@@ -13,7 +13,9 @@ import { allCards } from "../../lesson/deck";
 import type { Lesson, Step } from "../../lesson/lesson";
 import type { Cluster } from "../../lesson/playthrough";
 import { Playthrough } from "../../lesson/playthrough";
+import { predictionsOf } from "../../lesson/predictions";
 import { of, told } from "../../lesson/progress";
+import { Review, trailToQuestion } from "../../lesson/review";
 import type { Source } from "../../lesson/saver";
 import type { Spot } from "../../lesson/spot";
 import { parseSpot, spotName } from "../../lesson/spot";
@@ -43,6 +45,7 @@ export class Player extends PlayerBase {
   #leaving = false;
   /** The predictions made on this page, by step. A student who follows a class saves none. */
   readonly #picks = new Map<string, string>();
+  readonly #review = new Review();
   readonly #certificate = new Certificate(() => this.again());
 
   override connectedCallback(): void {
@@ -79,7 +82,8 @@ export class Player extends PlayerBase {
     if (step === undefined || deck === undefined) return gone(lesson, model);
     const current = { lesson, step, deck };
     this.#follow(current, course, model);
-    const face = this.#face(current, model);
+    const own = this.#face(current, model);
+    const face = this.#review.current ? reviewFace(own, this.#review, model.words, () => this.#reviewNext()) : own;
     const restart = step.goals.some(({ id }) => course.here?.includes(id)) ? () => this.#open(step) : undefined;
     const notices = html`${changeNotice(lesson, course, model)}${savingNotice(this.contextFor(lesson, model), restart)}`;
     return this.show({ ...face, more: html`${face.more}${notices}` }, current, model);
@@ -131,17 +135,20 @@ export class Player extends PlayerBase {
     if (!control) return;
     const version = `${step.id} ${step.print}`;
     if (version !== this.#version) {
-      const saved = this.#version === "" ? unpackTrail(recall(trailKey(lesson)), here(), version) : [];
+      const stored = this.#version === "" ? unpackTrail(recall(trailKey(lesson)), here(), version) : [];
+      if (this.#review.current?.step.id !== step.id) this.#review.stop();
+      const isReview = this.#review.current !== undefined;
+      const saved = isReview ? trailToQuestion(deck) : stored;
       const index = lesson.steps.indexOf(step);
       const frame = {
         openingPages: index === 0 ? (lesson.player?.opening.length ?? 0) : 0,
-        isLastStep: index === lesson.steps.length - 1,
+        isLastStep: index === lesson.steps.length - 1 && !isReview,
       };
       const host = {
         cluster: () => this.#cluster(),
         send: (command: Command) => this.#send(command),
         changed: () => this.#changed(),
-        finished: () => this.#open(lesson.steps[index + 1]),
+        finished: () => (isReview ? this.#reviewNext() : this.#open(lesson.steps[index + 1])),
       };
       this.#version = version;
       this.#announced = "";
@@ -169,7 +176,7 @@ export class Player extends PlayerBase {
       spot.kind === "opening"
         ? openingFace(context, spot.n, next)
         : spot.kind === "summary"
-          ? summaryFace(context, this.#certificateButton(context), control)
+          ? summaryFace(context, this.#offers(context), control)
           : stepFace(spot, {
               step,
               deck,
@@ -224,7 +231,11 @@ export class Player extends PlayerBase {
     const { t } = context.words;
     switch (cover?.kind) {
       case "contents": {
-        const open = (chosen: Step): void => (chosen === step ? this.setCover(undefined) : this.#open(chosen));
+        const open = (chosen: Step): void => {
+          this.#review.stop();
+          if (chosen === step) this.setCover(undefined);
+          else this.#open(chosen);
+        };
         // A student who can't finish a teacher's task never sees the summary, but can still hand in the rest.
         const certificate = lesson.own === true ? this.#certificateButton(context) : undefined;
         const teach = {
@@ -239,8 +250,6 @@ export class Player extends PlayerBase {
           certificate,
         );
       }
-      case "review":
-        return reviewFace(context, cover.n);
       case "code":
         return codeFace(context, this.saver);
       case "certificate":
@@ -274,7 +283,41 @@ export class Player extends PlayerBase {
         };
       }
       default:
-        return undefined;
+        return this.#review.isFinished ? summaryFace(context, this.#offers(context), true) : undefined;
+    }
+  }
+
+  #offers(context: LessonContext): readonly Press[] {
+    const predictions = predictionsOf(context.lesson, context.progress);
+    const n = this.#review.missed(predictions).length;
+    const press = (): void => {
+      this.#review.start(predictions);
+      this.#askAgain();
+    };
+    const review = n === 0 ? undefined : { label: context.words.t("ui.player.review", { n }), press };
+    return [review, this.#certificateButton(context)].filter((offer) => offer !== undefined);
+  }
+
+  #reviewNext(): void {
+    if (this.#leaving) return;
+    this.#review.next();
+    this.#askAgain();
+  }
+
+  /** Shows the review's current question in its own step, or the summary after the last one. */
+  #askAgain(): void {
+    const step = this.#review.current?.step;
+    const start = step && this.lesson?.player?.decks[step.id]?.start;
+    if (step === undefined || start === undefined) this.again();
+    else if (step.id !== this.dataset["step"]) this.#open(step);
+    else {
+      this.#leaving = true;
+      void this.#send({ do: "rewind", branch: 1, ...start }).then((isRewound) => {
+        if (isRewound) this.#version = "outdated";
+        else this.#review.stop();
+        this.#leaving = false;
+        this.setCover(undefined);
+      });
     }
   }
 
@@ -298,7 +341,8 @@ export class Player extends PlayerBase {
     }
     // No run settles a multiple-choice question, so any answer completes it.
     this.saver.note({ [step.id]: step.ask.filter(({ right }) => right).map(({ id }) => id) });
-    this.saver.pick(step.id, choice);
+    if (this.#review.current === undefined) this.saver.pick(step.id, choice);
+    else this.#review.answer(choice);
     this.#next();
   }
 
@@ -333,7 +377,8 @@ export class Player extends PlayerBase {
       this.#announced = card;
       remember(trailKey(lesson), packTrail(here(), this.#version, play.trail));
       // The next person at this browser mustn't land in another learner's session.
-      if (play.spot.kind === "summary" || !this.saver.isRemembered) forgetCluster(lesson.name);
+      const isOver = play.spot.kind === "summary" || this.#review.current !== undefined;
+      if (isOver || !this.saver.isRemembered) forgetCluster(lesson.name);
       else keepCluster(lesson.name);
       void this.#send({ do: "card", card });
     }

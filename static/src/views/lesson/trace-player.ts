@@ -178,7 +178,7 @@ export class TracePlayer extends PlayerBase {
         };
       }
       case "summary":
-        return summaryFace({ ...context, lesson: withoutQuestions(lesson) }, undefined, true);
+        return summaryFace({ ...context, lesson: withoutQuestions(lesson) }, [], true);
     }
   }
 
