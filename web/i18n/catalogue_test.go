@@ -186,6 +186,7 @@ func TestKeysMatchSources(t *testing.T) {
 				t.Errorf("%q is a plain text of no event", key)
 			}
 		case "command": // built from the commands in lessons: see static/src/words/command-label.test.ts
+		case "exercise": // built from kinds and cases: see internal/practice
 		case "experiment": // built from the experiments: see internal/experiment/report
 		case "glossary": // built from the list of terms: see glossary_test.go
 		case "mistake": // built from what the judge of traces finds: see static/src/trace/judge/mistakes.test.ts

@@ -1,0 +1,76 @@
+// Package bank lists every kind of exercise, generates exercises by ID, and picks exercises that train an idea.
+package bank
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftplayground/internal/practice"
+	"raftplayground/internal/practice/puzzle"
+	"raftplayground/web/i18n"
+)
+
+var kinds = slices.Concat(puzzle.Kinds())
+
+// Kinds returns every kind of exercise.
+func Kinds() []practice.Kind { return slices.Clone(kinds) }
+
+// KindOf returns the kind of an exercise. If the ID is invalid, the error wraps practice.ErrID and says what is allowed.
+func KindOf(id practice.ID) (practice.Kind, error) {
+	i := slices.IndexFunc(kinds, func(k practice.Kind) bool { return k.Name == id.Kind })
+	switch {
+	case i < 0:
+		var names []string
+		for _, k := range kinds {
+			names = append(names, k.Name)
+		}
+		return practice.Kind{}, fmt.Errorf("%w: the kind %q is not one of %s", practice.ErrID, id.Kind, strings.Join(names, ", "))
+	case id.Level < 1 || id.Level > practice.Levels:
+		return practice.Kind{}, fmt.Errorf("%w: the level must be from 1 to %d", practice.ErrID, practice.Levels)
+	case id.Seed > practice.MaxSeed:
+		return practice.Kind{}, fmt.Errorf("%w: the seed must be from 0 to %d", practice.ErrID, uint64(practice.MaxSeed))
+	}
+	return kinds[i], nil
+}
+
+// Generate returns an exercise with texts in the printer's language. It charges its work to the context's budget.
+func Generate(ctx context.Context, id practice.ID, p *i18n.Printer) (*practice.Exercise, error) {
+	kind, err := KindOf(id)
+	if err != nil {
+		return nil, err
+	}
+	aim := kind.AimOf(id)
+	turns, err := kind.Generate(ctx, id, aim, p)
+	if err != nil {
+		return nil, fmt.Errorf("generating %s at level %d with seed %d: %w", id.Kind, id.Level, id.Seed, err)
+	}
+	return &practice.Exercise{ID: id, Aim: aim, Turns: turns}, nil
+}
+
+// Pick returns an exercise that trains an idea, at the given level or the nearest one that has any. The same arguments give
+// the same exercise as long as no kind is added, so store the ID. ok is false if no kind trains the idea.
+func Pick(idea practice.Idea, level int, seed uint64) (id practice.ID, ok bool) {
+	level = min(max(level, 1), practice.Levels)
+	source := practice.ID{Kind: string(idea), Level: level, Seed: seed}.Random("pick")
+	for _, level := range []int{level, level - 1, level + 1, level - 2, level + 2} {
+		if level < 1 || level > practice.Levels {
+			continue
+		}
+		fitting := slices.DeleteFunc(Kinds(), func(k practice.Kind) bool {
+			return !slices.ContainsFunc(k.Aims[level-1], func(a practice.Aim) bool { return a.Idea == idea })
+		})
+		if len(fitting) == 0 {
+			continue
+		}
+		kind := fitting[source.Uint64()%uint64(len(fitting))]
+		for {
+			id := practice.ID{Kind: kind.Name, Level: level, Seed: source.Uint64() & practice.MaxSeed}
+			if kind.AimOf(id).Idea == idea {
+				return id, true
+			}
+		}
+	}
+	return practice.ID{}, false
+}
