@@ -98,6 +98,9 @@ test("the slowest run opens by keyboard, paused at its moment, with Why?", async
   assert.equal(playing, false);
   await run.locator(`pg-transport[data-now="${state.now}"]`).waitFor({ state: "attached" });
   assert.match(await run.locator("dialog[open] .answer").innerText(), /election|leader/);
+  const [ring, answer] = [await run.locator("pg-ring").boundingBox(), await run.locator("dialog[open]").boundingBox()];
+  assert.ok(ring !== null && answer !== null);
+  assert.ok(ring.x + ring.width <= answer.x || ring.y + ring.height <= answer.y, "the answer doesn't cover the run");
   assert.equal(new URL(run.url()).searchParams.has("why"), false);
   await run.close();
 });

@@ -47,9 +47,12 @@ func SVG(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 	for row, s := range r.Series {
 		i := slices.Index(e.Series, s.Name)
 		stroke := fmt.Sprintf(`fill="none" stroke="%s" stroke-width="2" stroke-dasharray="%s"`, colors[i], dashes[i])
-		if e.Plot == experiment.CDF {
+		switch {
+		case e.Plot == experiment.CDF:
 			c.cdf(s, stroke)
-		} else {
+		case e.X.Categories != nil:
+			c.bars(s, stroke, colors[i], float64(row)-float64(len(r.Series))/2)
+		default:
 			c.curve(s, stroke, colors[i])
 		}
 		y := top + 8 + 24*row
@@ -131,6 +134,16 @@ func (c *canvas) cdf(s experiment.Series, stroke string) {
 			}
 		}
 		fmt.Fprintf(c, `V%.1f" %s/>`+"\n", c.y.at(100*float64(g.Runs-g.Censored)/float64(g.Runs)), stroke)
+	}
+}
+
+// bars draws a bar up to each median, because a line would suggest values between the categories. The left edge of a bar is offset
+// bar widths from its category.
+func (c *canvas) bars(s experiment.Series, stroke, color string, offset float64) {
+	const barWidth = 14
+	for _, g := range s.Groups {
+		outline := fmt.Sprintf("M%.1f %dV%.1fh%dV%d", c.x.at(g.X)+offset*barWidth+2, bottom, c.y.at(g.Median), barWidth-4, bottom)
+		fmt.Fprintf(c, `<path d="%s" fill="%s" opacity="0.35"/><path d="%[1]s" %[3]s/>`+"\n", outline, color, stroke)
 	}
 }
 

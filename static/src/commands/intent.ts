@@ -47,6 +47,8 @@ export type Intent =
       /** The seq of the event that names the rule. */
       readonly event?: number;
       readonly question?: Question;
+      /** Whether it opens next to the cluster instead of over it. */
+      readonly docked?: boolean;
     }
   /** Moves the speed by notches of the slider. */
   | { readonly kind: "notch"; readonly by: number }

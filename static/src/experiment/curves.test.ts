@@ -38,6 +38,22 @@ test("an axis is logarithmic only if its values are far apart", () => {
   assert.deepEqual(xRange(0, 7200), { min: 0, max: 8000, log: false });
 });
 
+test("a distribution marks its median, unless the median run never finished", () => {
+  const { runs, ...rest } = resultOf([200, 10_000]);
+  const groups = runs.map(({ run, value }) => [{ x: 0, runs: 1, median: value, medianRun: run, worstRun: run }]);
+  const medians = curvesOf(cdf, { ...rest, runs, groups }).map((curve) => curve.medians.map(({ x, y }) => [x, y]));
+  assert.deepEqual(medians, [[[200, 50]], []]);
+});
+
+test("categories get bars, and numbers get a line", () => {
+  const shape = (x: Layout["experiment"]["x"]) => {
+    const layout: Layout = { experiment: { ...cdf.experiment, plot: "curve", x }, settings: [0, 1] };
+    return curvesOf(layout, resultOf([90, 40], [0, 1])).map(({ line, bars }) => [line.length, bars.length])[0];
+  };
+  assert.deepEqual(shape({ label: "", unit: "" }), [1, 0]);
+  assert.deepEqual(shape({ label: "", unit: "", categories: ["here", "there"] }), [0, 1]);
+});
+
 test("the worst run depends on what is measured and on which series are shown", () => {
   const result = resultOf([90, 40], [0, 1]);
   assert.equal(worstRun(result, false, new Set())?.run, 0);

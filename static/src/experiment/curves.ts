@@ -8,6 +8,10 @@ export type Spot = { readonly x: number; readonly y: number; readonly run: Run }
 
 export type Curve = {
   readonly line: readonly Spot[];
+  /** Takes the place of the line when the x axis has categories, because nothing lies between them. */
+  readonly bars: readonly Spot[];
+  /** The medians, which the plot labels with their values. */
+  readonly medians: readonly Spot[];
   /** Where the series' symbol is drawn. */
   readonly symbols: readonly Spot[];
   /** The runs that are drawn as dots. */
@@ -16,13 +20,16 @@ export type Curve = {
   readonly targets: readonly Spot[];
 };
 
-export const emptyCurve: Curve = { line: [], symbols: [], dots: [], targets: [] };
+export const emptyCurve: Curve = { line: [], bars: [], medians: [], symbols: [], dots: [], targets: [] };
 
 /** A distribution has dots for this many of its slowest runs. Dots for the others would hide the line's dash pattern. */
 const tailLength = 20;
 
 /** The distance between neighboring series, as a share of the distance between two settings. It keeps equal results visible. */
 const seriesOffset = 0.07;
+
+/** The width of a bar, as a share of the distance between two categories. */
+export const barWidth = 0.15;
 
 /** What the shape of the plot depends on. */
 export type Layout = Pick<Definition, "settings"> & {
@@ -32,13 +39,22 @@ export type Layout = Pick<Definition, "settings"> & {
 export function curvesOf({ experiment, settings = [] }: Layout, result: Result): readonly Curve[] {
   const included = seriesIn(experiment, result.query);
   const distances = settings.slice(1).map((x, i) => x - (settings[i] ?? 0));
-  const spacing = distances.length === 0 ? 0 : seriesOffset * Math.min(...distances);
+  const hasBars = experiment.x.categories !== undefined;
+  const spacing = distances.length === 0 ? 0 : (hasBars ? barWidth : seriesOffset) * Math.min(...distances);
   const fastest = Math.min(...result.runs.map(({ value }) => value));
   return experiment.series.map((_, index) => {
     const runs = result.runs.filter((run) => run.series === index);
     const place = included.indexOf(index);
-    if (experiment.plot === "cdf") return distribution(runs, fastest, (place + 1) / (included.length + 1));
-    return throughMedians(runs, result.groups[index] ?? [], result, (place - (included.length - 1) / 2) * spacing);
+    const groups = result.groups[index] ?? [];
+    if (experiment.plot === "cdf") {
+      const medians = groups.flatMap(({ median, medianRun }) => {
+        const run = result.runs[medianRun];
+        return run === undefined || run.censored ? [] : [{ x: median, y: 50, run }];
+      });
+      return { ...distribution(runs, fastest, (place + 1) / (included.length + 1)), medians };
+    }
+    const curve = throughMedians(runs, groups, result, (place - (included.length - 1) / 2) * spacing);
+    return hasBars ? { ...curve, line: [], bars: curve.line } : curve;
   });
 }
 
@@ -51,7 +67,7 @@ function distribution(runs: readonly Run[], left: number, phase: number): Curve 
   if (censored !== undefined) line.push({ x: censored.value, y: line[line.length - 1]?.y ?? 0, run: censored });
   const symbols = [0, 1, 2, 3].flatMap((quarter) => line[Math.floor(((quarter + phase) / 4) * line.length)] ?? []);
   const start = finished.length === 0 && censored !== undefined ? [{ x: left, y: 0, run: censored }] : [];
-  return { line: [...start, ...line], symbols, dots: line.slice(-tailLength), targets: line };
+  return { ...emptyCurve, line: [...start, ...line], symbols, dots: line.slice(-tailLength), targets: line };
 }
 
 function throughMedians(runs: readonly Run[], groups: readonly Group[], result: Result, offset: number): Curve {
@@ -60,7 +76,7 @@ function throughMedians(runs: readonly Run[], groups: readonly Group[], result: 
     return run === undefined ? [] : [{ x: x + offset, y: median, run }];
   });
   const dots = runs.map((run) => ({ x: run.x + offset, y: run.value, run }));
-  return { line, symbols: line, dots, targets: [...line, ...dots] };
+  return { line, bars: [], medians: line, symbols: line, dots, targets: [...line, ...dots] };
 }
 
 /** Returns the worst run of the series that aren't hidden. */
@@ -87,7 +103,7 @@ export function rangesOf(
   const [xs, ys] = [spots.map((spot) => spot.x), spots.map((spot) => spot.y)];
   const percent = { min: 0, max: 100, log: false };
   if (plot === "cdf") return { x: fromZeroOrLog(xs), y: percent };
-  const categories = x.categories && { min: -0.3, max: x.categories.length - 0.7, log: false };
+  const categories = x.categories && { min: -0.4, max: x.categories.length - 0.6, log: false };
   return { x: categories ?? around([...settings, ...xs]), y: y.unit === "%" ? percent : fromZero(ys) };
 }
 

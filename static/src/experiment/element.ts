@@ -1,6 +1,7 @@
 // <pg-experiment name="downtime" params="spread=5" sliders="timeout spread" paused compact>
 //
 // params   the sliders' values. Changing it reruns the experiment, and keeps the previous curves.
+// fit      other values, whose result the axes leave room for. The scale then stays the same when params changes to them.
 // sliders  the sliders to show. The default is all of them.
 // paused   shows empty axes until it is removed.
 // compact  uses the layout for lesson cards.
@@ -15,7 +16,7 @@ import { Widget } from "./widget";
 const retryMs = 2000;
 
 export class ExperimentElement extends HTMLElement {
-  static readonly observedAttributes = ["name", "params", "sliders", "paused"];
+  static readonly observedAttributes = ["name", "params", "fit", "sliders", "paused"];
   #widget: Widget | undefined;
   #loading: AbortController | undefined;
 
@@ -64,6 +65,7 @@ export class ExperimentElement extends HTMLElement {
   #configure(): void {
     this.#widget?.configure({
       query: this.getAttribute("params") ?? "",
+      fit: this.getAttribute("fit") ?? undefined,
       sliders: this.getAttribute("sliders")?.split(" "),
       paused: this.hasAttribute("paused"),
     });

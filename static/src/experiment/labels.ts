@@ -50,6 +50,11 @@ export class Labels {
     return censored ? this.t("ui.experiments.censored", { value: text }) : text;
   }
 
+  /** Returns the label of a distribution's median. */
+  median(value: number): string {
+    return this.t("ui.experiments.median", { value: this.value({ value, censored: false }) });
+  }
+
   /** Returns a run's series, position and value. */
   run(run: Run): string {
     const { plot, x } = this.#experiment;

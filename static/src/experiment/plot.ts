@@ -1,18 +1,26 @@
 // Draws curves with uPlot, and finds the run under the pointer.
 
 import uPlot from "uplot";
-import { type Curve, emptyCurve, type Layout, type Range, rangesOf, type Spot, unknownRange } from "./curves";
+import { barWidth, type Curve, emptyCurve, type Layout, type Range, rangesOf, type Spot, unknownRange } from "./curves";
 import type { Labels } from "./labels";
 import { styleOf } from "./series-style";
 
 /** One curve for each series. */
-export type Picture = { readonly current: readonly Curve[]; readonly previous: readonly Curve[] };
+export type Picture = {
+  readonly current: readonly Curve[];
+  readonly previous: readonly Curve[];
+  /** Curves that aren't drawn, but that the axes leave room for. */
+  readonly reserved: readonly Curve[];
+};
 
 /** A spot, and its place in the plot's box in CSS pixels. */
 export type Hit = { readonly spot: Spot; readonly left: number; readonly top: number };
 
 /** How far from a run a click or a tap may be, in CSS pixels. */
 const reach = 24;
+
+/** With more curves than this, labels on the medians would hide them. */
+const maxLabeled = 2;
 
 const dot = "M-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0z";
 
@@ -27,7 +35,7 @@ export class Plot {
   readonly #resized = new ResizeObserver(() => this.#rebuild());
   readonly #themeChosen = new MutationObserver(() => this.#rebuild());
   readonly #systemTheme = matchMedia("(prefers-color-scheme: dark)");
-  #picture: Picture = { current: [], previous: [] };
+  #picture: Picture = { current: [], previous: [], reserved: [] };
   #ranges: { readonly x: Range; readonly y: Range };
   #chart: uPlot | undefined;
 
@@ -46,10 +54,10 @@ export class Plot {
   show(picture: Picture): void {
     const wasLog = this.#ranges.x.log;
     this.#picture = picture;
-    this.#ranges = rangesOf(
-      this.#layout,
-      this.#layers.flatMap(({ spots }) => spots(picture)),
-    );
+    this.#ranges = rangesOf(this.#layout, [
+      ...this.#layers.flatMap(({ spots }) => spots(picture)),
+      ...picture.reserved.flatMap(({ targets }) => targets),
+    ]);
     if (wasLog !== this.#ranges.x.log) this.#rebuild();
     else this.#chart?.setData(this.#data());
   }
@@ -96,8 +104,58 @@ export class Plot {
       scales: { x: scale("x"), y: scale("y") },
       axes: [this.#xAxis(width), { ...this.#axis("y"), size: 38, space: 30 }],
       series: [{}, ...this.#layers.map((layer) => ({ ...layer.options }))],
+      hooks: { draw: [(chart) => this.#labelMedians(chart)] },
     };
     this.#chart = new uPlot(options, this.#data(), this.#box);
+  }
+
+  /** Writes each median's value next to it. A label goes above its point, or below if that place is taken. */
+  #labelMedians(chart: uPlot): void {
+    const { current, previous } = this.#picture;
+    if (current.filter(({ medians }) => medians.length > 0).length > maxLabeled) return;
+    const isDistribution = this.#layout.experiment.plot === "cdf";
+    const { ctx, bbox } = chart;
+    const size = (this.#box.clientWidth < 500 ? 12 : 15) * devicePixelRatio;
+    const taken: { x: number; y: number; width: number }[] = [];
+    const label = (spot: Spot, color: string): void => {
+      const text = isDistribution
+        ? this.#labels.median(spot.x)
+        : this.#labels.number(spot.y < 10 ? spot.y : Math.round(spot.y));
+      const [pointX, pointY] = onCanvas(chart, spot);
+      const { width } = ctx.measureText(text);
+      const lastX = bbox.left + bbox.width - width / 2;
+      // A distribution rises steeply through its median, so there is room on either side.
+      const aside = isDistribution ? width / 2 + size : 0;
+      const x = Math.max(
+        bbox.left + width / 2,
+        pointX + aside <= lastX ? pointX + aside : Math.min(pointX - aside, lastX),
+      );
+      const y = [pointY - (isDistribution ? 0.5 : 1.2) * size, pointY + 1.2 * size].find(
+        (top) =>
+          top > size / 2 &&
+          taken.every((other) => Math.abs(other.x - x) > (other.width + width) / 2 || Math.abs(other.y - top) > size),
+      );
+      if (y === undefined) return;
+      taken.push({ x, y, width });
+      ctx.fillStyle = this.#color(color);
+      ctx.strokeText(text, x, y);
+      ctx.fillText(text, x, y);
+      if (!isDistribution) return;
+      ctx.beginPath();
+      ctx.arc(pointX, pointY, 0.4 * size, 0, 2 * Math.PI);
+      ctx.stroke();
+      ctx.fill();
+    };
+    ctx.save();
+    ctx.setLineDash([]);
+    Object.assign(ctx, { font: `700 ${this.#font(size)}`, textAlign: "center", textBaseline: "middle" });
+    Object.assign(ctx, { strokeStyle: this.#color("--surface"), lineWidth: size / 3, lineJoin: "round" });
+    const highestFirst = current
+      .flatMap(({ medians }, series) => medians.map((spot) => ({ spot, series })))
+      .sort((a, b) => b.spot.y - a.spot.y);
+    for (const { spot, series } of highestFirst) label(spot, styleOf(series).color);
+    if (isDistribution) for (const spot of previous.flatMap(({ medians }) => medians)) label(spot, "--muted");
+    ctx.restore();
   }
 
   #data(): uPlot.AlignedData {
@@ -155,7 +213,16 @@ export class Plot {
       const paths = (chart: uPlot) => ({ fill: marksPath(chart, spots(this.#picture), shape), flags: 0 });
       return { spots, options: { fill: () => this.#color(styleOf(series).color), alpha, paths } };
     };
+    const bars = (series: number, which: keyof Picture): Layer => {
+      const spots = of(which, series, "bars");
+      const color = () => this.#color(styleOf(series).color);
+      const part = which === "current" ? "fill" : "stroke";
+      const paths = (chart: uPlot) => ({ [part]: barsPath(chart, spots(this.#picture)), flags: 0 });
+      return { spots, options: { [part]: color, alpha: 0.55, paths } };
+    };
     return [
+      ...each((i) => bars(i, "previous")),
+      ...each((i) => bars(i, "current")),
       ...each((i) => line(i, "previous", 1.25, 0.55)),
       ...each((i) => marks(i, "dots", dot, 0.4)),
       ...each((i) => line(i, "current", 2.25, 1)),
@@ -188,6 +255,16 @@ function onCanvas(chart: uPlot, { x, y }: Spot): [number, number] {
 function linePath(chart: uPlot, spots: readonly Spot[]): Path2D {
   const path = new Path2D();
   for (const spot of spots) path.lineTo(...onCanvas(chart, spot));
+  return path;
+}
+
+function barsPath(chart: uPlot, spots: readonly Spot[]): Path2D {
+  const path = new Path2D();
+  for (const spot of spots) {
+    const [left, top] = onCanvas(chart, { ...spot, x: spot.x - 0.45 * barWidth });
+    const [right, bottom] = onCanvas(chart, { ...spot, x: spot.x + 0.45 * barWidth, y: 0 });
+    path.rect(left, top, right - left, bottom - top);
+  }
   return path;
 }
 

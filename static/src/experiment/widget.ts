@@ -6,12 +6,14 @@ import { curvesOf, emptyCurve, worstRun } from "./curves";
 import { Labels } from "./labels";
 import { changedParams, completeQuery, positionOf, seriesIn, withPosition } from "./params";
 import { type Hit, Plot } from "./plot";
-import { Runner } from "./runner";
+import { Runner, type Source } from "./runner";
 import { styleOf } from "./series-style";
 import { resultTable } from "./table";
 
 export type Settings = {
   readonly query: string;
+  /** The query whose result the axes leave room for. */
+  readonly fit: string | undefined;
   /** The names of the sliders to show. The default is all of them. */
   readonly sliders: readonly string[] | undefined;
   readonly paused: boolean;
@@ -26,6 +28,8 @@ export class Widget {
   readonly #definition: Definition;
   readonly #labels: Labels;
   readonly #runner: Runner;
+  /** Runs Settings.fit. If it fails, the axes just fit what is drawn. */
+  readonly #fit: Runner;
   readonly #hidden = new Set<number>();
   #plot: Plot | undefined;
   #settings: Settings | undefined;
@@ -38,10 +42,9 @@ export class Widget {
     this.#host = host;
     this.#definition = definition;
     this.#labels = new Labels(definition, document.documentElement.lang);
-    this.#runner = new Runner(
-      (query, signal) => fetchResults(definition.experiment, query, signal),
-      () => this.#resultChanged(),
-    );
+    const source: Source = (query, signal) => fetchResults(definition.experiment, query, signal);
+    this.#runner = new Runner(source, () => this.#resultChanged());
+    this.#fit = new Runner(source, () => this.#redraw());
     this.#root.className = "experiment";
     host.append(this.#root);
   }
@@ -58,10 +61,14 @@ export class Widget {
       this.#runner.keep();
       this.#runner.run(query);
     }
+    if (settings.fit === before?.fit) return;
+    if (settings.fit === undefined) this.#fit.reset();
+    else this.#fit.run(completeQuery(this.#experiment, settings.fit));
   }
 
   destroy(): void {
     this.#runner.reset();
+    this.#fit.reset();
     this.#plot?.destroy();
     this.#root.remove();
   }
@@ -83,7 +90,8 @@ export class Widget {
     const curves = (result: Result | undefined) =>
       (result ? curvesOf(this.#definition, result) : []).map((curve, i) => (shown.includes(i) ? curve : emptyCurve));
     this.#plot ??= new Plot(this.#part(".canvas"), this.#definition, this.#labels);
-    this.#plot.show({ current: curves(this.#runner.current), previous: curves(this.#runner.previous) });
+    const reserved = this.#fit.current ? curvesOf(this.#definition, this.#fit.current) : [];
+    this.#plot.show({ current: curves(this.#runner.current), previous: curves(this.#runner.previous), reserved });
   }
 
   #render(): void {
@@ -230,7 +238,7 @@ export class Widget {
       </p>
       <p class="hint">
         ${t("ui.experiments.count", { count: this.#labels.number(result.runs.length) })}
-        ${this.#experiment.plot === "curve" ? t("ui.experiments.medians") : nothing}
+        ${this.#experiment.plot === "curve" ? t(this.#experiment.x.categories ? "ui.experiments.bars" : "ui.experiments.medians") : nothing}
       </p>
     `;
   }

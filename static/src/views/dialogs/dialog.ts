@@ -36,8 +36,17 @@ export abstract class Dialog extends View {
     this.prepare(wanted, read);
     this.again();
     const box = this.querySelector("dialog");
-    box?.showModal();
+    this.#dock(wanted.docked === true);
+    if (wanted.docked === true) box?.show();
+    else box?.showModal();
     this.querySelector<HTMLInputElement>("[data-first]")?.select?.();
+  }
+
+  /** A docked dialog isn't modal, and the page makes room for it. */
+  #dock(isDocked: boolean): void {
+    if (isDocked === this.hasAttribute("data-docked")) return;
+    this.toggleAttribute("data-docked", isDocked);
+    document.documentElement.toggleAttribute("data-docked", isDocked);
   }
 
   get #isShown(): boolean {
@@ -53,6 +62,7 @@ export abstract class Dialog extends View {
       <dialog
         aria-labelledby="${this.localName}-title"
         @close=${() => this.#closed()}
+        @keydown=${({ key }: KeyboardEvent) => void (key === "Escape" && this.hasAttribute("data-docked") && this.close())}
         @click=${(event: MouseEvent) => this.#clicked(event)}
       >
         ${this.#open ? this.#form(model) : nothing}
@@ -140,6 +150,7 @@ export abstract class Dialog extends View {
 
   #closed(): void {
     if (this.#isShown) return; // opened again before the browser told that it was closed
+    this.#dock(false);
     this.#open = false;
     this.again();
   }

@@ -19,6 +19,7 @@ export function updateElement(experiment: Experiment | undefined, state: PlotSta
   const isOpen = state === "before";
   element.setAttribute("compact", "");
   element.setAttribute("name", name);
+  element.setAttribute("fit", params);
   element.setAttribute("sliders", isOpen ? "" : sliders.join(" "));
   element.setAttribute("params", isOpen ? (before ?? params) : params);
   element.toggleAttribute("paused", isOpen && before === undefined);
