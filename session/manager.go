@@ -41,9 +41,10 @@ type Manager struct {
 	admission *admission
 	overload  *overloadDetector
 
-	// Each kind of long simulation has its own slots, so that viewers can't hold up owners. Viewers use admission.replays.
-	resuming budget.Slots // for replaying a run to create or resume a session
-	scouting budget.Slots // for commands that move far
+	// Viewers use admission.replays instead of a pool, so that they can't hold up owners.
+	cpu      *budget.CPU
+	resuming *budget.Pool // for replaying a run to create or resume a session
+	scouting *budget.Pool // for commands that move far
 
 	ctx    context.Context // canceled when the manager closes
 	cancel context.CancelFunc
@@ -59,13 +60,15 @@ type Manager struct {
 // NewManager returns a manager without sessions. The caller must call Close.
 func NewManager(limits Limits, log *slog.Logger) *Manager {
 	ctx, cancel := context.WithCancel(context.Background())
+	cpu := budget.NewCPU(runtime.GOMAXPROCS(0))
 	m := &Manager{
 		limits:   limits,
 		log:      log,
 		registry: newRegistry(),
 		overload: &overloadDetector{log: log},
-		scouting: make(budget.Slots, max(2, runtime.GOMAXPROCS(0)/2)),
-		resuming: make(budget.Slots, max(1, runtime.GOMAXPROCS(0)/2)), // leave processors free for the other sessions
+		cpu:      cpu,
+		scouting: cpu.NewPool(),
+		resuming: cpu.NewPool(),
 		ctx:      ctx,
 		cancel:   cancel,
 		visits:   newVisitKey(),
@@ -75,6 +78,9 @@ func NewManager(limits Limits, log *slog.Logger) *Manager {
 	m.store = persist.InMemory(ctx, m.storeOptions())
 	return m
 }
+
+// NewPool returns a queue for another kind of long job, which shares the server's CPU limit with the sessions' own jobs.
+func (m *Manager) NewPool() *budget.Pool { return m.cpu.NewPool() }
 
 // Close ends all sessions and waits for that until ctx ends.
 func (m *Manager) Close(ctx context.Context) error {

@@ -13,16 +13,7 @@ import (
 )
 
 // holdReplays blocks the replays of woken sessions until release is called.
-func holdReplays(m *Manager) (release func()) {
-	for range cap(m.resuming) {
-		m.resuming <- struct{}{}
-	}
-	return func() {
-		for range cap(m.resuming) {
-			<-m.resuming
-		}
-	}
-}
+func holdReplays(m *Manager) (release func()) { return occupyPool(m.resuming) }
 
 // suspendAll waits until all sessions are suspended.
 func suspendAll(t *testing.T, m *Manager) {

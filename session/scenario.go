@@ -72,8 +72,9 @@ func (m *Manager) replayScenario(ctx context.Context, run sim.Scenario, observe 
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	defer context.AfterFunc(m.ctx, func() { cancel(ErrDraining) })()
-	if err = m.resuming.Acquire(ctx); err == nil {
-		defer m.resuming.Release()
+	release, err := m.resuming.Acquire(ctx)
+	if err == nil {
+		defer release()
 		// An operator who allows longer scenarios gets a budget to match.
 		work := max(budget.Request, budget.Units(m.limits.ScenarioEvents)*(budget.Request/defaultScenarioEvents))
 		t, err = timeline.FollowContext(budget.With(ctx, work), run, uint64(m.limits.ScenarioEvents), m.limits.timeline(), observe, checkers()...)

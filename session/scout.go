@@ -103,7 +103,7 @@ func (r *commandRunner) plan(cmd *command) bool {
 
 func (s *Session) runScout(ctx context.Context, scout *timeline.Scout) (err error) {
 	// A long move also takes the session's own slot, so that one owner can't occupy all the others.
-	defer budget.From(ctx).AcquireIfLong(s.live.scouting, s.live.manager.scouting)()
+	defer budget.From(ctx).AcquireIfLong(s.live.manager.scouting, s.live.scouting)()
 	defer func() {
 		// Only a copy of the cluster is affected, so the session goes on and the move is refused.
 		if fault := recover(); fault != nil {

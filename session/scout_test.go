@@ -39,6 +39,20 @@ func occupy(slots budget.Slots) (release func()) {
 	}
 }
 
+// occupyPool takes all slots of a pool until release is called.
+func occupyPool(pool *budget.Pool) (release func()) {
+	var held []func()
+	for range pool.Size() {
+		release, _ := pool.Acquire(context.Background())
+		held = append(held, release)
+	}
+	return func() {
+		for _, release := range held {
+			release()
+		}
+	}
+}
+
 // storm returns a request for a cluster that has about 300,000 events a second and no log entries.
 func storm() Request {
 	cfg := sim.DefaultConfig()
@@ -62,7 +76,7 @@ func TestSeekOverBudgetChangesNothing(t *testing.T) {
 func TestLongSeekRunsOutsideTheLock(t *testing.T) {
 	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
 		s := create(t, m, storm())
-		release := occupy(m.scouting)
+		release := occupyPool(m.scouting)
 		var seeking sync.WaitGroup
 		seeking.Go(func() {
 			if reply, err := s.Do(t.Context(), []byte(`{"do":"seek","at":1000000}`)); err != nil || reply.Refusal != nil {
@@ -87,7 +101,7 @@ func TestCanceledSeekChangesNothing(t *testing.T) {
 	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
 		s := create(t, m, storm())
 		before := keyframeOf(t, s).State.Now
-		defer occupy(m.scouting)()
+		defer occupyPool(m.scouting)()
 		ctx, cancel := context.WithCancel(t.Context())
 		go func() {
 			synctest.Wait()
@@ -182,7 +196,7 @@ func TestShortMovesNeedNoSlot(t *testing.T) {
 		s := create(t, m, Request{Seed: ptr(uint64(7))})
 		mustDo(t, s, `{"do":"seek","at":60000000}`)
 		mustDo(t, s, `{"do":"crash","server":"S1"}`)
-		defer occupy(m.scouting)()
+		defer occupyPool(m.scouting)()
 		for _, command := range []string{
 			`{"do":"undo"}`, `{"do":"stepBack"}`, `{"do":"seek","at":30000000}`, `{"do":"jump","to":"commit","back":true}`, `{"do":"switch","branch":1}`,
 		} {

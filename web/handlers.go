@@ -2,7 +2,6 @@ package web
 
 import (
 	"log/slog"
-	"runtime"
 
 	"raftplayground/internal/budget"
 	"raftplayground/internal/homework/assignment"
@@ -83,8 +82,8 @@ func newCoreHandlers(manager *session.Manager, hub *wsconn.Hub, o Options, log *
 	h.starter = &sessions.Starter{Site: site, Manager: manager}
 	h.page = &sessions.Page{Site: site, Course: h.course}
 	h.errors = &problem.Writer{Site: site, Draining: manager.Draining, Log: log}
-	h.batch = budget.NewBatch(max(1, runtime.GOMAXPROCS(0)/2))
-	drawLimit := drawing.NewLimiter()
+	h.batch = budget.NewBatch(manager.NewPool())
+	drawLimit := drawing.NewLimiter(manager.NewPool())
 
 	h.pages = &pages.Handlers{
 		Site: site, Sessions: manager, Starter: h.starter, Page: h.page,
@@ -101,9 +100,7 @@ func newCoreHandlers(manager *session.Manager, hub *wsconn.Hub, o Options, log *
 	h.exports = &exports.Handlers{Log: log}
 	h.links = &links.Handlers{Site: site, Sessions: manager, Store: o.Links, Limits: links.NewLimits(), Log: log}
 	h.repeats = &repeats.Handlers{Site: site, Batch: h.batch}
-	h.certificates = &certificates.Handlers{
-		Site: site, Course: h.course, Slots: make(budget.Slots, max(1, runtime.GOMAXPROCS(0)/2)), Hints: h.hints,
-	}
+	h.certificates = &certificates.Handlers{Site: site, Course: h.course, Slots: manager.NewPool(), Hints: h.hints}
 	h.traces = &traces.Handlers{Site: site}
 	if t := o.Trace; t != nil {
 		h.traces = &traces.Handlers{Site: site, Key: t.Key, Name: t.Name, Source: t.Source, Live: t.Live}
@@ -131,6 +128,7 @@ func (s *Server) addHostedHandlers() error {
 		store = records.InMemory(s.log)
 	}
 	learners := learner.NewStore(store)
+	learners.Slots = s.manager.NewPool()
 	h.progress = &progress.Handlers{
 		Site: h.site, Course: h.course, Learners: learners, Creations: progress.NewCreationLimit(),
 		Certify: h.certificates.Certify, Log: s.log,

@@ -110,7 +110,7 @@ func TestRepeatWaitsForASlotUnlessItIsCached(t *testing.T) {
 	first, same, other := s.create(`{"seed":7}`), s.create(`{"seed":7}`), s.create(`{"seed":8}`)
 	want := s.get(first.URL + "/repeat").body
 
-	batch := budget.NewBatch(1)
+	batch := budget.NewBatch(budget.NewCPU(1).NewPool())
 	s.server.handlers.repeats.Batch = batch
 	release, err := batch.Acquire(t.Context(), true)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 
 func TestBatchRunsFirstSlicesEarly(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := NewBatch(1)
+		b := NewBatch(NewCPU(1).NewPool())
 		release, _ := b.Acquire(t.Context(), true)
 		var order []string
 		for _, name := range []string{"later 1", "later 2", "later 3", "first"} {
@@ -34,7 +34,7 @@ func TestBatchRunsFirstSlicesEarly(t *testing.T) {
 
 func TestBatchFreesTheSlotsOfCanceledWaiters(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := NewBatch(1)
+		b := NewBatch(NewCPU(1).NewPool())
 		release, _ := b.Acquire(t.Context(), true)
 		ctx, cancel := context.WithCancel(t.Context())
 		for _, first := range []bool{false, false, true} {
@@ -48,8 +48,8 @@ func TestBatchFreesTheSlotsOfCanceledWaiters(t *testing.T) {
 		cancel()
 		synctest.Wait()
 		release()
-		if len(b.cpu)+len(b.continuing) != 0 {
-			t.Errorf("%d and %d slots are still in use", len(b.cpu), len(b.continuing))
+		if len(b.pool.own)+len(b.continuing) != 0 {
+			t.Errorf("%d and %d slots are still in use", len(b.pool.own), len(b.continuing))
 		}
 	})
 }

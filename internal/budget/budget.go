@@ -1,7 +1,7 @@
 // Package budget bounds the work that one request can cause. It has three parts:
 //
 //   - A Meter counts work in deterministic units, so a request is refused on every machine or on none.
-//   - Slots limit how many requests do such work at the same time.
+//   - Pools limit how many requests do such work at the same time, and share the slots of one CPU limit.
 //   - The Meter travels in the request's context, and reports when that context is canceled.
 //
 // docs/operating/request-limits.md lists the limits and what each request costs.
@@ -33,6 +33,7 @@ var (
 type account struct {
 	limit, spent Units
 	err          error // why no more work may be done
+	job          *job  // nil in a context from None, which many goroutines may share
 
 	hookAt Units        // Err calls hook once this much has been spent
 	hook   func() error // nil if there is none
@@ -42,7 +43,7 @@ type accountKey struct{}
 
 // With returns a context that has a new budget. Only one goroutine at a time may spend from it.
 func With(ctx context.Context, limit Units) context.Context {
-	return context.WithValue(ctx, accountKey{}, &account{limit: limit})
+	return context.WithValue(ctx, accountKey{}, &account{limit: limit, job: jobOf(ctx)})
 }
 
 // None returns a context in which all metered work fails with ErrNoBudget.

@@ -73,13 +73,9 @@ func (s *Store) Begin(ctx context.Context, code Code, l *lesson.Lesson, stepID s
 	if !code.Enrolled() || l.Step(stepID) == nil {
 		return l, l.Step(stepID), nil
 	}
-	if err := s.slots.AcquireWithin(ctx, slotTimeout); err != nil {
+	if err := s.searchSeeds(ctx, l); err != nil {
 		return nil, nil, err
 	}
-	for _, step := range l.Steps {
-		l.Seeds(step) // the first call searches, which mustn't happen inside the update
-	}
-	s.slots.Release()
 	value, err = s.update(ctx, value.ID, nil, func(v *stored) error {
 		progress := v.editLesson(l.Name)
 		progress.Seeds = chooseSeeds(l, v.ID, progress.Seeds)
@@ -91,6 +87,19 @@ func (s *Store) Begin(ctx context.Context, code Code, l *lesson.Lesson, stepID s
 	}
 	variant := value.variantOf(l)
 	return variant, variant.Step(stepID), nil
+}
+
+// searchSeeds finds the variants of a lesson in a slot, so that the search doesn't happen inside an update.
+func (s *Store) searchSeeds(ctx context.Context, l *lesson.Lesson) error {
+	release, err := s.Slots.AcquireWithin(ctx, slotTimeout)
+	if err != nil {
+		return err
+	}
+	defer release()
+	for _, step := range l.Steps {
+		l.Seeds(step)
+	}
+	return nil
 }
 
 // chooseSeeds picks a seed for each step that has alternatives. It keeps an earlier choice as long as the lesson
@@ -182,10 +191,11 @@ func (s *Store) grade(ctx context.Context, r *Record, l *lesson.Lesson, runs []R
 	if len(runs) == 0 {
 		return nil, nil, nil
 	}
-	if err := s.slots.AcquireWithin(ctx, slotTimeout); err != nil {
+	release, err := s.Slots.AcquireWithin(ctx, slotTimeout)
+	if err != nil {
 		return nil, nil, err
 	}
-	defer s.slots.Release()
+	defer release()
 	variant := r.variantOf(l)
 	for _, run := range runs {
 		found, err := replay(ctx, variant, run)

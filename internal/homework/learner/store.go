@@ -32,13 +32,15 @@ var ErrUnknown = errors.New("no learner has this code")
 
 // A Store holds learner records. It is safe for concurrent use, also by several servers.
 type Store struct {
+	// Slots limits replays and seed searches. A server replaces it, before first use, with a pool of its own CPU limit.
+	Slots *budget.Pool
+
 	records *records.Store
-	slots   budget.Slots // for replays and seed searches
 }
 
 // NewStore returns the learners in a record store.
 func NewStore(r *records.Store) *Store {
-	return &Store{records: r, slots: make(budget.Slots, max(1, runtime.GOMAXPROCS(0)/2))}
+	return &Store{records: r, Slots: budget.NewCPU(runtime.GOMAXPROCS(0)).NewPool()}
 }
 
 // Durable reports whether the records outlive the process.

@@ -29,7 +29,7 @@ var errNoGoalReached = errors.New("none of these runs reaches any of the lesson'
 type Handlers struct {
 	Site   *httpx.Site
 	Course *course.Course
-	Slots  budget.Slots // limits how many certificates are verified at once
+	Slots  *budget.Pool // limits how many certificates are verified at once
 	Hints  *hints.Logger
 }
 
@@ -97,14 +97,15 @@ func (h *Handlers) Certify(w http.ResponseWriter, r *http.Request, name, lesson 
 
 // verify waits for a slot, replays the runs, and drops those that reach no goal.
 func (h *Handlers) verify(ctx context.Context, c *certificate.Certificate) (*certificate.Proof, error) {
-	switch err := h.Slots.AcquireWithin(ctx, queueTimeout); {
+	release, err := h.Slots.AcquireWithin(ctx, queueTimeout)
+	switch {
 	case errors.Is(err, budget.ErrBusy):
-		h.Hints.CertificatesBusy(cap(h.Slots))
-		return nil, &session.LimitError{Limit: session.LimitReplays, Max: cap(h.Slots), RetryAfter: 10 * time.Second}
+		h.Hints.CertificatesBusy(h.Slots.Size())
+		return nil, &session.LimitError{Limit: session.LimitReplays, Max: h.Slots.Size(), RetryAfter: 10 * time.Second}
 	case err != nil:
 		return nil, err
 	}
-	defer h.Slots.Release()
+	defer release()
 	proof, err := c.ProveContext(ctx, h.Course)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", httpx.ErrBadRequest, err)

@@ -13,8 +13,9 @@ import (
 func TestHintForRefusedCertificate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var log strings.Builder
-		h := &Handlers{Slots: make(budget.Slots, 1), Hints: hints.New(slog.New(slog.NewTextHandler(&log, nil)))}
-		h.Slots <- struct{}{}
+		h := &Handlers{Slots: budget.NewCPU(1).NewPool(), Hints: hints.New(slog.New(slog.NewTextHandler(&log, nil)))}
+		release, _ := h.Slots.Acquire(t.Context())
+		defer release()
 		if _, err := h.verify(t.Context(), nil); err == nil {
 			t.Error("the certificate was verified without a slot")
 		}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 	"sort"
 	"time"
 
@@ -21,20 +20,21 @@ import (
 const queueTimeout = 5 * time.Second
 
 // Limiter limits how many images are drawn at once outside of sessions. Sessions have separate slots.
-type Limiter struct{ slots budget.Slots }
+type Limiter struct{ slots *budget.Pool }
 
-// NewLimiter returns a Limiter that uses up to half of the CPUs.
-func NewLimiter() *Limiter { return &Limiter{make(budget.Slots, max(2, runtime.GOMAXPROCS(0)/2))} }
+// NewLimiter returns a Limiter that draws in the given pool.
+func NewLimiter(slots *budget.Pool) *Limiter { return &Limiter{slots} }
 
 // Do waits for a slot and calls f. It returns a *session.LimitError if no slot frees up in time.
 func (l *Limiter) Do(ctx context.Context, f func() error) error {
-	switch err := l.slots.AcquireWithin(ctx, queueTimeout); {
+	release, err := l.slots.AcquireWithin(ctx, queueTimeout)
+	switch {
 	case errors.Is(err, budget.ErrBusy):
-		return &session.LimitError{Limit: session.LimitReplays, Max: cap(l.slots), RetryAfter: queueTimeout}
+		return &session.LimitError{Limit: session.LimitReplays, Max: l.slots.Size(), RetryAfter: queueTimeout}
 	case err != nil:
 		return err
 	}
-	defer l.slots.Release()
+	defer release()
 	return f()
 }
 

@@ -23,7 +23,7 @@ type fakeRunner struct {
 }
 
 func newFakeRunner() *fakeRunner {
-	f := &fakeRunner{runner: newRunner(budget.NewBatch(1))}
+	f := &fakeRunner{runner: newRunner(budget.NewBatch(budget.NewCPU(1).NewPool()))}
 	f.simulate = func(_ experiment.Request, ctx context.Context, first, _ int) ([]experiment.Point, error) {
 		f.mostRunning.Store(max(f.mostRunning.Load(), f.running.Add(1)))
 		defer f.running.Add(-1)
