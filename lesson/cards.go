@@ -35,6 +35,7 @@ type Card struct {
 	Rewind  *Position
 	Actions []sim.Action
 	Plot    PlotState
+	Framing Framing
 
 	passage passage
 	cluster *sim.Cluster // the state shown with the card; only kept for checking
@@ -61,6 +62,10 @@ type Deck struct {
 	Results map[string][]string
 	Missed  map[string]Card
 	Hints   []string
+	// Framings has the framing of each card in Results.
+	Framings map[string][]Framing
+	// Question is the sentence of the step's question that stays in view with its answer, as HTML.
+	Question string
 }
 
 // Deck returns the cards of a step. It fails if the step's solution can't be played.
@@ -84,6 +89,7 @@ func (l *Lesson) emptyScript(s *Step) (*script, error) {
 
 func (l *Lesson) deck(s *Step, text *StepText, script *script) *Deck {
 	d := &Deck{Start: Position{script.start.at, script.start.actions}, Results: map[string][]string{}, Missed: map[string]Card{}}
+	d.Framings = make(map[string][]Framing)
 	unaided := l.isUnaided(s)
 	intro, question, task := l.arrange(s, text.sections[""].passages, unaided)
 	for _, p := range intro {
@@ -91,6 +97,7 @@ func (l *Lesson) deck(s *Step, text *StepText, script *script) *Deck {
 	}
 	if len(s.Ask) > 0 {
 		d.Cards = append(d.Cards, newCard(PredictCard, question, script.start))
+		d.Question = briefQuestion(question.html)
 	}
 	if right := s.RightAnswer(); right != nil && l.Trace == nil { // There is no run to wait for.
 		verdict := newCard(VerdictCard, passage{}, script.start)
@@ -103,6 +110,9 @@ func (l *Lesson) deck(s *Step, text *StepText, script *script) *Deck {
 	for _, g := range s.watched {
 		if section := text.sections[g.ID]; section != nil {
 			d.Results[g.ID] = htmlOf(section.passages)
+			for _, p := range section.passages {
+				d.Framings[g.ID] = append(d.Framings[g.ID], p.framing)
+			}
 		}
 		if section := text.sections[g.ID+missedSuffix]; section != nil {
 			d.Missed[g.ID] = Card{Title: section.heading.Text, HTML: strings.Join(htmlOf(section.passages), "\n")}
@@ -134,7 +144,7 @@ func (l *Lesson) hasTask(s *Step) bool {
 }
 
 func newCard(kind CardKind, p passage, at beat) Card {
-	return Card{Kind: kind, HTML: p.html, At: at.at, passage: p, cluster: at.cluster}
+	return Card{Kind: kind, HTML: p.html, At: at.at, Framing: p.framing, passage: p, cluster: at.cluster}
 }
 
 // arrange picks the question and the task from a step's paragraphs. In version 2 they come last. Version 1 has no such rule, but its

@@ -83,6 +83,10 @@ func (c *cardChecker) sections(first *StepText) {
 		}
 		for _, p := range section.passages {
 			c.limit(p.line, p.html, limit, "card")
+			c.limit(p.line, p.framing.Heading, headingLimit, "card's heading")
+			if p.framing.Heading != "" && id != "" && id != experimentID && (goal == nil || goal.option) {
+				c.report(p.line, "this section is a single card that already has a heading; remove the #### heading")
+			}
 		}
 	}
 	for _, hint := range c.text.hints {
@@ -138,12 +142,18 @@ func (c *cardChecker) visibleOn(card Card, p passage) {
 // visible checks that the stage shows what a passage names. The cluster is nil in a lesson about a trace.
 func (c *cardChecker) visible(p passage, cluster *sim.Cluster) {
 	plain := plainText(p.html)
+	hides := func(part string) bool {
+		return slices.Contains(c.step.Hides, part) || slices.Contains(p.framing.Hides, part)
+	}
 	inLogs := slices.ContainsFunc(p.pointers, func(p pointer) bool { return p.kind == "entry" })
 	if (inLogs || entryMention.MatchString(plain)) && !slices.Contains(c.step.Shows, "logs") {
 		c.report(p.line, "this card names a log entry, but step %s doesn't show the logs; add shows: [logs]", c.step.ID)
 	}
-	if termMention.MatchString(plain) && slices.Contains(c.step.Hides, "terms") {
+	if termMention.MatchString(plain) && hides("terms") {
 		c.report(p.line, "this card names a term, but step %s hides terms", c.step.ID)
+	}
+	if hides("clients") && slices.ContainsFunc(p.pointers, func(p pointer) bool { return p.kind == "client" }) {
+		c.report(p.line, "this card points to a client, but step %s hides clients", c.step.ID)
 	}
 	if inLogs && slices.ContainsFunc(p.pointers, pointer.inRing) {
 		c.report(p.line, "this card points into both the logs and the ring, but a phone shows only one of them; split the card")

@@ -32,6 +32,13 @@ func (d stepHash) text(t *StepText) {
 		p := t.Parts[id]
 		fmt.Fprintf(d, "%s %q %q %q\n", id, p.Heading.HTML, p.Body, p.Missed)
 	}
+	for _, id := range slices.Sorted(maps.Keys(t.sections)) {
+		for i, p := range t.sections[id].passages {
+			if p.framing.Heading != "" || p.framing.Hides != nil {
+				fmt.Fprintf(d, "%s %d %q\n", id, i, p.framing)
+			}
+		}
+	}
 }
 
 // fingerprint returns a short hash, which is enough to distinguish versions of one step.

@@ -56,8 +56,10 @@ type Step struct {
 	Paused bool
 	// Shows are the parts of the page that the step needs, of Parts; nil, or terms alone: the logs, as soon as something is written.
 	Shows []string
-	// Hides lists what the stage leaves out because the lesson has not introduced it yet. Only "terms" can be hidden.
+	// Hides lists what the stage leaves out because the step isn't about it, such as "terms" or "heartbeats".
 	Hides []string
+	// Offers lists the kinds of move that a task has buttons for, such as "crash" or "read"; nil: the front page's buttons.
+	Offers []string
 	// Task means that the learner reaches the goals unaided, instead of pressing buttons for the solution's commands.
 	Task bool
 	// Experiment is nil if the step shows only its cluster.

@@ -249,7 +249,7 @@ func (r *fileReader) lesson(root *yaml.Node, l *Lesson) (traceAt int) {
 func (r *fileReader) step(n *yaml.Node) *Step {
 	s := &Step{line: n.Line, hash: newStepHash(), cache: new(stepCache)}
 	var stars *yaml.Node
-	for _, f := range r.fields(n, "step", "id", "start", "speed", "paused", "shows", "hides", "task", "experiment", "ask", "goals", "stars", "claims", "solution", "nearMisses", "formerly") {
+	for _, f := range r.fields(n, "step", "id", "start", "speed", "paused", "shows", "hides", "task", "offers", "experiment", "ask", "goals", "stars", "claims", "solution", "nearMisses", "formerly") {
 		switch f.name {
 		case "id":
 			s.ID = r.id(f.value, "step")
@@ -264,9 +264,9 @@ func (r *fileReader) step(n *yaml.Node) *Step {
 		case "shows":
 			s.Shows = r.parts(f.value)
 		case "hides":
-			if s.Hides = r.strings(f.value, "hides"); slices.ContainsFunc(s.Hides, func(part string) bool { return part != "terms" }) {
-				r.report(f.line, "hides: only terms can be hidden; write hides: [terms]")
-			}
+			s.Hides = r.words(f.value, "hides", hideable)
+		case "offers":
+			s.Offers = r.offers(f.value)
 		case "task":
 			r.scalar(f.value, "task", &s.Task)
 		case "experiment":

@@ -219,19 +219,14 @@ func (t *textReader) lineOf(n ast.Node) int {
 	return 1 + bytes.Count(t.source[:max(0, at)], []byte{'\n'})
 }
 
-func headingID(h *ast.Heading) string {
-	value, ok := h.AttributeString("id")
-	if !ok {
-		return ""
-	}
-	id, _ := value.([]byte)
-	return string(id)
-}
+func headingID(h *ast.Heading) string { return attribute(h, "id") }
 
 func (t *textReader) html(blocks []ast.Node) string {
 	var out bytes.Buffer
 	for _, n := range blocks {
-		t.render(&out, n)
+		if n.Kind() != ast.KindHeading { // Only the player shows the headings of cards.
+			t.render(&out, n)
+		}
 	}
 	return strings.TrimSpace(out.String())
 }

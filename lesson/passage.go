@@ -3,6 +3,7 @@ package lesson
 import (
 	"html"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -15,6 +16,7 @@ type passage struct {
 	pointers []pointer
 	claims   []string
 	line     int
+	framing  Framing
 }
 
 // A textSection is a heading with its passages.
@@ -32,6 +34,7 @@ var (
 	questionLimit = textLimit{35, 60}
 	verdictLimit  = textLimit{40, 75}
 	choiceLimit   = textLimit{8, 16}
+	headingLimit  = textLimit{7, 15}
 	takeawayLimit = textLimit{18, 30}
 )
 
@@ -65,8 +68,16 @@ func plainText(text string) string { return html.UnescapeString(markup.ReplaceAl
 
 func (t *textReader) section(p *part) *textSection {
 	s := &textSection{heading: t.words(p.heading), line: t.lineOf(p.heading)}
+	framing := t.framing(p.heading)
 	for _, block := range p.blocks {
-		s.passages = append(s.passages, t.passages(block)...)
+		if heading, ok := block.(*ast.Heading); ok {
+			framing = t.framing(heading)
+			continue
+		}
+		for _, one := range t.passages(block) {
+			one.framing = framing
+			s.passages = append(s.passages, one)
+		}
 	}
 	return s
 }
@@ -100,11 +111,8 @@ var (
 	pointerAttr   = regexp.MustCompile(`<span class="ref" data-ref="([a-z]+):([^"]+)"`)
 )
 
-// splitParagraph splits a rendered paragraph between sentences, and never inside an element.
-func splitParagraph(paragraph string) []string {
-	if cardLimit.fits(paragraph) {
-		return []string{paragraph}
-	}
+// sentencesOf splits the content of a rendered paragraph into sentences, and never inside an element.
+func sentencesOf(paragraph string) []string {
 	sentences, depth := []string{""}, 0
 	for _, token := range htmlToken.FindAllString(strings.TrimSuffix(strings.TrimPrefix(paragraph, "<p>"), "</p>"), -1) {
 		switch {
@@ -120,6 +128,27 @@ func splitParagraph(paragraph string) []string {
 		}
 		sentences[len(sentences)-1] += token
 	}
+	return sentences
+}
+
+// briefQuestion returns the last sentence of a paragraph that has a question mark, or else the whole paragraph.
+func briefQuestion(paragraph string) string {
+	if strings.HasPrefix(paragraph, "<p>") {
+		for _, sentence := range slices.Backward(sentencesOf(paragraph)) {
+			if strings.ContainsAny(plainText(sentence), "?？") {
+				return "<p>" + strings.TrimSpace(sentence) + "</p>"
+			}
+		}
+	}
+	return paragraph
+}
+
+// splitParagraph splits a rendered paragraph between sentences into pieces that fit on a card.
+func splitParagraph(paragraph string) []string {
+	if cardLimit.fits(paragraph) {
+		return []string{paragraph}
+	}
+	sentences := sentencesOf(paragraph)
 	pieces := []string{sentences[0]}
 	for _, sentence := range sentences[1:] {
 		if last := &pieces[len(pieces)-1]; sentence == "" || cardLimit.fits(*last+sentence) {

@@ -116,6 +116,8 @@ func (t *textReader) text(raw []byte) *Text {
 			out.Steps[p.id] = step
 		case step == nil:
 			t.report(t.lineOf(p.heading), "this heading must be inside a step; add ## Heading {#id} above it")
+		case p.heading.Level > 3 && t.cards:
+			t.report(t.lineOf(p.heading), "only heading levels 1 to 4 are supported")
 		case p.heading.Level > 3:
 			t.report(t.lineOf(p.heading), "only heading levels 1 to 3 are supported")
 		case p.id == "":
@@ -133,7 +135,7 @@ func (t *textReader) text(raw []byte) *Text {
 func (t *textReader) parts(document ast.Node) []*part {
 	var all []*part
 	for n := document.FirstChild(); n != nil; n = n.NextSibling() {
-		if h, ok := n.(*ast.Heading); ok {
+		if h, ok := n.(*ast.Heading); ok && !(t.cards && h.Level == cardHeadingLevel && len(all) > 1) {
 			all = append(all, &part{heading: h, id: headingID(h)})
 			continue
 		}

@@ -37,7 +37,7 @@ function showPanel(panel: Panel | undefined): void {
 function inspect(asked: Opening): void {
   if (asked.kind !== "menu") return;
   const { subject } = asked;
-  if (subject.kind === "link" || subject.kind === "cluster") return;
+  if (subject.kind === "link" || subject.kind === "cluster" || subject.kind === "move") return;
   if (subject.kind !== "messages") raise(root, { kind: "select", server: subject.server });
   raise(root, { kind: "selectMessage", message: subject.kind === "messages" ? subject.messages[0] : undefined });
   showPanel("inside");

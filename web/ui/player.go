@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -23,6 +24,10 @@ type deckData struct {
 	Hints      []string            `json:"hints"`
 	Hides      []string            `json:"hides,omitempty"`
 	Experiment *experimentData     `json:"experiment,omitempty"`
+	Offers     []string            `json:"offers,omitempty"`
+	Question   string              `json:"question,omitempty"`
+	// Framings has the framing of each card in Results.
+	Framings map[string][]framingData `json:"framings,omitempty"`
 	// Sketches has the curves that are drawn on answers, by their ids.
 	Sketches map[string][]float64 `json:"sketches,omitempty"`
 	// MaxActions or MaxTime holds the limits for three stars and for two.
@@ -49,6 +54,13 @@ type roundData struct {
 	Wait    raft.Micros `json:"wait"`
 }
 
+// framingData is a lesson.Framing.
+type framingData struct {
+	Heading string      `json:"heading,omitempty"`
+	Tone    lesson.Tone `json:"tone,omitempty"`
+	Hides   []string    `json:"hides,omitempty"`
+}
+
 type cardData struct {
 	Kind     lesson.CardKind              `json:"kind,omitempty"`
 	Title    string                       `json:"title,omitempty"`
@@ -58,6 +70,7 @@ type cardData struct {
 	Rewind   *positionData                `json:"rewind,omitempty"`
 	Commands []map[string]json.RawMessage `json:"commands,omitempty"`
 	Plot     lesson.PlotState             `json:"plot,omitempty"`
+	Framing  framingData                  `json:"framing,omitzero"`
 }
 
 // playerData is what the player shows around a lesson's steps.
@@ -129,6 +142,7 @@ func (base baseLinker) deck(s *lesson.Step, deck *lesson.Deck) (d deckData, err 
 	d = deckData{
 		Start: positionData(deck.Start), Patience: deck.Patience, Hints: base.all(deck.Hints), Hides: s.Hides,
 		Results: make(map[string][]string), Missed: make(map[string]cardData), Experiment: (*experimentData)(s.Experiment),
+		Offers: s.Offers, Question: base.one(deck.Question), Framings: make(map[string][]framingData),
 	}
 	if s.Stars != nil {
 		d.MaxActions, d.MaxTime = s.Stars.Actions, s.Stars.Time
@@ -144,6 +158,9 @@ func (base baseLinker) deck(s *lesson.Step, deck *lesson.Deck) (d deckData, err 
 	}
 	for goal, cards := range deck.Results {
 		d.Results[goal] = base.all(cards)
+		for _, framing := range deck.Framings[goal] {
+			d.Framings[goal] = append(d.Framings[goal], framingData(framing))
+		}
 	}
 	for goal, card := range deck.Missed {
 		d.Missed[goal] = cardData{Title: card.Title, HTML: base.one(card.HTML)}
@@ -158,6 +175,7 @@ func (base baseLinker) cards(cards []lesson.Card) ([]cardData, error) {
 	out := make([]cardData, len(cards))
 	for i, c := range cards {
 		out[i] = cardData{Kind: c.Kind, Title: c.Title, HTML: base.one(c.HTML), At: c.At, Goal: c.Goal, Rewind: (*positionData)(c.Rewind), Plot: c.Plot}
+		out[i].Framing = framingData(c.Framing)
 		for _, action := range c.Actions {
 			command, err := commandOf(action)
 			if err != nil {
@@ -190,7 +208,8 @@ func (d LessonData) firstCard(step string) (title, html string) {
 	case len(d.Player.Decks[step].Cards) == 0:
 		return d.Steps[i].Title, ""
 	}
-	return d.Steps[i].Title, d.Player.Decks[step].Cards[0].HTML
+	first := d.Player.Decks[step].Cards[0]
+	return cmp.Or(first.Framing.Heading, d.Steps[i].Title), first.HTML
 }
 
 // playerHeader describes the header of a lesson. A lesson has no workspace, so the switch to it is left out.

@@ -37,6 +37,7 @@ export function firstChoices(subject: Subject, now: Context): readonly Action[] 
     }
     case "cluster":
     case "entry":
+    case "move":
       return undefined;
   }
 }

@@ -1,6 +1,6 @@
 // Every action there is at a moment, by its full name: what the palette finds.
 
-import type { Command } from "../wire/protocol";
+import type { Command, ServerName } from "../wire/protocol";
 import { hasSwitch } from "../words/rules";
 import type { Context } from "./context";
 import type { Dialog, Intent } from "./intent";
@@ -19,6 +19,7 @@ export function allActions(now: Context): readonly Action[] {
   const all = [
     ...clusterActions(now),
     ...names.flatMap((name) => serverGroups(name, now)).flatMap(({ actions }) => actions),
+    ...names.flatMap((name) => aimedActions(name, now)),
     ...pairs.flatMap(([a, b]) => linkGroups(a, b, now)).flatMap(({ actions }) => actions),
     ...state.messages.flatMap((message) =>
       messageGroups(message.id, now).flatMap(({ actions }) =>
@@ -27,7 +28,7 @@ export function allActions(now: Context): readonly Action[] {
     ),
     ...ruleActions(now),
   ];
-  return [...new Map(offered(all, now).map((action) => [JSON.stringify(action.intent), action])).values()];
+  return [...new Map(offered(all, now).map((action) => [JSON.stringify([action.intent, action.verb]), action])).values()];
 }
 
 /** found are the actions that fit what is typed: the words of their names, or of their English ones. */
@@ -85,6 +86,21 @@ function clusterActions(now: Context): readonly Action[] {
     ...waiting(now).map((client) => does(t("ui.act.wake", { client }), { do: "wake", client }, now)),
     ...optionActions(now),
     { label: t("ui.help"), verb: "help keys", intent: { kind: "dialog", dialog: "help" }, why: undefined, key: "?" },
+  ];
+}
+
+/** What lessons ask for by name, and a server's own menu leaves to a dialog. */
+function aimedActions(server: ServerName, now: Context): readonly Action[] {
+  const { state, words: { t } } = now;
+  const write = { ...request(state), to: server };
+  const key = state.operations.at(-1)?.key ?? write.key;
+  const others = state.servers.map((one) => one.server).filter((other) => other !== server);
+  return [
+    does(t("ui.next.cutOff", { server }), { do: "partition", groups: [[server], others] }, now, { verb: "isolate cut off partition" }),
+    does(t("ui.act.writeTo", write), write, now, { verb: "send client write" }),
+    ...(["linearizable", "lease", "stale"] as const).map((level) =>
+      does(t(`ui.act.read.${level}`, { server, key }), { do: "read", key, level, to: server }, now, { verb: `send client ${level} read` }),
+    ),
   ];
 }
 

@@ -6,6 +6,7 @@ import type { Context } from "./context";
 import { entryGroups } from "./entry-menu";
 import { linkGroups, messageGroups, offered, serverGroups, stackGroups } from "./menus";
 import type { Group } from "./menus";
+import { moveGroups } from "./moves";
 import { named } from "./obstacles";
 import type { Subject } from "./subject";
 
@@ -28,6 +29,8 @@ function all(subject: Subject, model: Context & { readonly past: Past }, anchor:
       return linkGroups(subject.a, subject.b, model);
     case "entry":
       return entryGroups(subject.server, subject.index, model);
+    case "move":
+      return moveGroups(subject.move, anchor, model);
     case "cluster":
       return [];
   }
@@ -52,6 +55,8 @@ export function titleOf(subject: Subject, { state, words }: Context): string {
       return t("ui.menu.ofLink", subject);
     case "entry":
       return t("ui.menu.ofEntry", subject);
+    case "move":
+      return t(`ui.player.offer.${subject.move}`);
     case "cluster":
       return t("ui.cluster");
   }

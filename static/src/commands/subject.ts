@@ -1,5 +1,6 @@
 // What a menu is about: something in the picture that can be acted on.
 
+import type { Move } from "../lesson/deck";
 import type { ServerName } from "../wire/protocol";
 
 export type Subject =
@@ -10,5 +11,7 @@ export type Subject =
   | { readonly kind: "link"; readonly a: ServerName; readonly b: ServerName }
   /** The whole cluster. */
   | { readonly kind: "cluster" }
+  /** A kind of move that a task offers. */
+  | { readonly kind: "move"; readonly move: Move }
   /** An entry of a server's log. */
   | { readonly kind: "entry"; readonly server: ServerName; readonly index: number };

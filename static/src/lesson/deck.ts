@@ -11,11 +11,35 @@ export type Position = Of<typeof position>;
 /** The server has already run these commands, so their fields need no second check. */
 const command: Check<Command> = (value): value is Command => isObject(value) && text(value["do"]);
 
+const framing = record({}, { heading: text, tone: oneOf("good", "bad"), hides: list(text) });
+/** A card's own heading, whether its outcome is good or bad, and what the picture leaves out. */
+export type Framing = Of<typeof framing>;
+
 const card = record(
   { kind: oneOf("read", "predict", "act", "task", "verdict", "result"), html: text, at: number },
-  { title: text, goal: text, rewind: position, commands: list(command) },
+  { title: text, goal: text, rewind: position, commands: list(command), framing },
 );
 export type Card = Of<typeof card>;
+
+const move = oneOf(
+  "crash",
+  "timeout",
+  "freeze",
+  "partition",
+  "link",
+  "message",
+  "write",
+  "read",
+  "members",
+  "transfer",
+  "snapshot",
+  "disk",
+  "clock",
+  "options",
+  "rules",
+);
+/** A kind of move that a task offers. See lesson/offers.go. */
+export type Move = Of<typeof move>;
 
 const round = record({ reached: number, moves: number, wait: number });
 /** Part of an unaided task: after this many moves the clock runs, for `wait` µs or else until a goal. */
@@ -34,6 +58,9 @@ const deck = record(
     rounds: list(round),
     patience: number,
     hides: list(text),
+    offers: list(move),
+    question: text,
+    framings: map(list(framing)),
     maxActions: pair(number),
     maxTime: pair(number),
   },

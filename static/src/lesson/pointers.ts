@@ -45,7 +45,12 @@ export function distinct(
 }
 
 /** `written` says whether a client has written anything. A step that doesn't choose shows the logs from then on. */
-export function sceneOf({ shows }: Step, { hides = [] }: Deck, pointers: readonly Pointer[], written: boolean): Scene {
+export function sceneOf(
+  { shows }: Step,
+  { hides = [] }: Pick<Deck, "hides">,
+  pointers: readonly Pointer[],
+  written: boolean,
+): Scene {
   const has = (part: string): boolean => shows?.includes(part) ?? false;
   const pointsAt = (...kinds: readonly string[]): boolean => pointers.some(({ kind }) => kinds.includes(kind));
   const unspecified = shows === undefined || (shows.length === 1 && has("terms"));
@@ -56,6 +61,7 @@ export function sceneOf({ shows }: Step, { hides = [] }: Deck, pointers: readonl
     terms: !hides.includes("terms"),
     values: has("values"),
     members: has("members"),
+    hides,
     pointers,
   };
 }

@@ -21,5 +21,7 @@ export type Scene = {
   readonly values: boolean;
   /** Whether each server shows who it thinks the voters are. */
   readonly members: boolean;
+  /** What else the picture leaves out: "messages", "heartbeats", "timers", "counts" or "clients". */
+  readonly hides?: readonly string[];
   readonly pointers: readonly Pointer[];
 };

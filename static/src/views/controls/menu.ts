@@ -87,9 +87,9 @@ export class Menu extends View {
 
   #group({ title, facts = [], row, actions }: Group): TemplateResult {
     return html`
-      <div class="group" role="group" aria-label=${[...facts, title].join(" ")}>
+      <div class="group" role="group" aria-label=${[...facts, title].join(" ") || nothing}>
         ${facts.map((fact) => html`<span class="fact" aria-hidden="true">${fact}</span>`)}
-        <span class="title" aria-hidden="true">${title}</span>
+        ${title === "" ? nothing : html`<span class="title" aria-hidden="true">${title}</span>`}
         <div class=${row === true ? "row" : "column"}>${actions.map((action) => (row === true ? this.#choice(action) : this.#item(action)))}</div>
       </div>
     `;

@@ -15,7 +15,11 @@ export type Face = {
   readonly kind: string;
   readonly title: unknown;
   /** Adds an icon to the title, so that color is not the only difference. */
-  readonly tone?: "right" | "wrong" | "missed" | "done";
+  readonly tone?: "right" | "wrong" | "missed" | "done" | "bad";
+  /** What comes between the title and the text. */
+  readonly lead?: unknown;
+  /** What the picture leaves out while this card is shown. */
+  readonly hides?: readonly string[] | undefined;
   /** The lesson's own text, as HTML that the server has rendered without raw HTML. */
   readonly text?: string;
   readonly more?: unknown;
@@ -48,7 +52,7 @@ const icons = {
   skip: svg`<path d="m4 5 7 5-7 5zM15 5v10" />`,
 };
 
-const toneMarks = { right: "✓", wrong: "✕", missed: "!", done: "✓" };
+const toneMarks = { right: "✓", wrong: "✕", missed: "!", done: "✓", bad: "!" };
 
 export function card(face: Face, heading: Heading, { t }: Translator): TemplateResult {
   const { lang } = heading.lesson;
@@ -60,6 +64,7 @@ export function card(face: Face, heading: Heading, { t }: Translator): TemplateR
           ${face.tone === undefined ? nothing : html`<span class="tone" aria-hidden="true">${toneMarks[face.tone]}</span>`}
           <span>${face.title}</span>
         </h2>
+        ${face.lead ?? nothing}
         ${face.text === undefined || face.text === "" ? nothing : html`<div class="prose" lang=${lang ?? nothing}>${unsafeHTML(face.text)}</div>`}
         ${face.more ?? nothing}
       </div>

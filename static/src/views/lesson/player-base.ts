@@ -146,8 +146,9 @@ export abstract class PlayerBase extends View {
   #sceneFor(face: Face, { step, deck }: Current): Scene {
     const upcoming = this.upcomingText();
     const written = this.model !== undefined && isWritten(this.model.state);
-    const scene = sceneOf(step, deck, pointersIn(upcoming ?? face.text ?? ""), written);
-    const free = face.kind === "exploring" ? { main: "ring" as const, logs: true, terms: true } : {};
+    const hides = [...(deck.hides ?? []), ...(face.hides ?? [])];
+    const scene = sceneOf(step, { hides }, pointersIn(upcoming ?? face.text ?? ""), written);
+    const free = face.kind === "exploring" ? { main: "ring" as const, logs: true, terms: true, hides: [] } : {};
     const picture = this.#picture === undefined ? {} : { main: this.#picture };
     return { ...scene, ...(upcoming === undefined ? {} : { pointers: [] }), ...free, ...picture };
   }
@@ -169,6 +170,7 @@ export abstract class PlayerBase extends View {
     this.#scene = scene;
     const stage = document.querySelector<HTMLElement>(".lesson-stage");
     stage?.setAttribute("data-main", scene.main);
+    stage?.setAttribute("data-hides", scene.hides?.join(" ") ?? "");
     stage?.toggleAttribute("data-logs", scene.logs);
     this.raise({ kind: "scene", scene });
   }

@@ -2,10 +2,11 @@
 
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
+import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 
 import type { Action } from "../../commands/menus";
 import { nextSteps } from "../../commands/next-steps";
-import type { Card, Deck } from "../../lesson/deck";
+import type { Card, Deck, Framing, Move } from "../../lesson/deck";
 import { allCards, buttonCount, commandAt } from "../../lesson/deck";
 import type { Step } from "../../lesson/lesson";
 import type { Cluster } from "../../lesson/playthrough";
@@ -42,14 +43,15 @@ export function stepFace(spot: Spot, context: StepContext): Face {
   const tryAgain = { label: t("ui.player.tryAgain"), press: next };
   switch (spot.kind) {
     case "card":
-      return cardFace(spot.n, spot.pressed ?? 0, context);
+      return { hides: allCards(deck)[spot.n]?.framing?.hides, ...cardFace(spot.n, spot.pressed ?? 0, context) };
     case "running":
       return runningFace(spot.n, context);
     case "outcome": {
       const main = { label: t("ui.player.continue"), press: next };
       const goal = step.goals.find(({ id }) => id === spot.goal);
       if (goal === undefined) return { ...verdictFace(spot.goal, context), main };
-      return { kind: "result", tone: "done", title: goal.label, text: deck.results[goal.id]?.[spot.n] ?? "", main };
+      const text = deck.results[goal.id]?.[spot.n] ?? "";
+      return { kind: "result", ...resultHeading(goal.label, deck.framings?.[goal.id]?.[spot.n], model), text, main };
     }
     case "missed": {
       const { title = t("ui.player.missed"), html: text } = deck.missed[spot.goal] ?? {};
@@ -96,10 +98,22 @@ function cardFace(n: number, pressed: number, context: StepContext): Face {
     case "verdict":
       return { ...verdictFace(card.goal ?? "", context), main };
     case "result":
-      return { kind: "result", tone: "done", title: card.title, text: card.html, main };
+      return { kind: "result", ...resultHeading(card.title ?? "", card.framing, model), text: card.html, main };
     default:
-      return { kind: "read", title: card?.title ?? step.title, text: card?.html ?? "", main };
+      return { kind: "read", ...ownHeading(card?.title ?? step.title, card?.framing), text: card?.html ?? "", main };
   }
+}
+
+type Head = Pick<Face, "title" | "tone" | "hides">;
+
+function ownHeading(otherwise: string, { heading = otherwise, tone, hides }: Framing = {}): Head {
+  return { title: heading, hides, ...(tone === undefined ? {} : { tone: tone === "good" ? "done" : "bad" }) };
+}
+
+/** A result without a heading of its own checks off its goal, unless safety has been violated. */
+function resultHeading(goal: string, framing: Framing | undefined, { state }: Model): Head {
+  const head = ownHeading(goal, framing);
+  return framing?.heading === undefined ? { ...head, tone: state.violations.length > 0 ? "bad" : "done" } : head;
 }
 
 /** The button that leaves a card says whether it starts the clock or ends the step. */
@@ -143,10 +157,16 @@ function verdictFace(answer: string, { step, deck, picked, model }: StepContext)
   const { t } = model.words;
   const choice = step.ask.find(({ id }) => id === answer)?.label ?? "";
   const text = deck.results[picked ?? answer]?.join("") ?? "";
-  if (picked === undefined) return { kind: "verdict", title: t("ui.player.answerIs", { choice }), text };
-  if (picked === answer) return { kind: "verdict", tone: "right", title: t("ui.player.right"), text };
-  const more = html`<p class="aside">${t("ui.player.answerIs", { choice })}</p>`;
-  return { kind: "verdict", tone: "wrong", title: t("ui.player.wrong"), text, more };
+  const whole = deck.cards.find(({ kind }) => kind === "predict")?.html ?? "";
+  const lead = html`<div class="asked" lang=${model.lesson?.lang ?? nothing}>
+    <div class="roomy">${unsafeHTML(whole)}</div>
+    <div class="cramped">${unsafeHTML(deck.question ?? whole)}</div>
+    <b><span class="unseen">${t("ui.player.answerIs", { choice: "" })}</span>${choice}</b>
+  </div>`;
+  const face = { kind: "verdict", lead, text, hides: deck.framings?.[picked ?? answer]?.[0]?.hides };
+  if (picked === undefined) return { ...face, title: t("ui.player.answer") };
+  if (picked === answer) return { ...face, tone: "right", title: t("ui.player.right") };
+  return { ...face, tone: "wrong", title: t("ui.player.wrong") };
 }
 
 function runningFace(n: number, { step, deck, cluster, model, next, skip }: StepContext): Face {
@@ -184,7 +204,7 @@ function taskFace(card: Card, context: StepContext): Face {
     kind: "task",
     title: html`${t(control ? "ui.player.task" : "ui.player.theirs")}${score === undefined ? nothing : html`<span class="score">${score}</span>`}`,
     text: card.html,
-    more: html`<div class="goals">${checklist(goals, words)}</div>${control ? actionRow(context) : nothing}`,
+    more: html`<div class="goals">${checklist(goals, words)}</div>${control ? actionRow(context, deck.offers) : nothing}`,
     ...(isRunning
       ? {
           tools: [{ icon: "skip", label: t("ui.player.skipAhead"), press: skip }],
@@ -201,12 +221,20 @@ function openGoal({ step, deck, cluster }: StepContext): Step["goals"][number] |
   return step.goals.find(({ id }) => !reached.includes(id));
 }
 
-/** The playground's suggestions, and the way to all other actions. Which server to restart is for the learner to choose. */
-function actionRow({ model, carryOut }: StepContext): TemplateResult {
+/** The kinds of move that a task offers, or else the front page's suggestions, and the way to all other actions. */
+function actionRow({ model, carryOut }: StepContext, offers?: readonly Move[]): TemplateResult {
   const { t } = model.words;
   const all = { intent: { kind: "dialog", dialog: "palette" }, why: undefined } as const;
-  const shortcuts = nextSteps(model).filter(({ kind }) => kind !== "restart");
+  const shortcuts = offers === undefined ? nextSteps(model).filter(({ kind }) => kind !== "restart") : [];
+  const open = (move: Move, { currentTarget: anchor }: Event): void => {
+    if (anchor instanceof Element)
+      carryOut({ intent: { kind: "menu", subject: { kind: "move", move }, anchor }, why: undefined });
+  };
   return html`<div class="actions" role="group" aria-label=${t("ui.next")}>
+    ${offers?.map(
+      (move) => html`<button class="press" type="button" data-move=${move} aria-haspopup="menu"
+        @click=${(event: Event) => open(move, event)}>${t(`ui.player.offer.${move}`)}</button>`,
+    )}
     ${shortcuts.map(
       (action) => html`<button class="press" type="button" data-step=${action.kind} title=${action.why ?? nothing}
         aria-disabled=${action.why === undefined ? nothing : "true"} @click=${() => carryOut(action)}>${action.label}</button>`,

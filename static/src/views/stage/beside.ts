@@ -71,7 +71,7 @@ export class Beside extends View {
   /** Servers and links are the same on both sides, so their menus work from either. Entries and messages are not. */
   #refuseOwnMenus(event: Event): void {
     const intent = event instanceof CustomEvent ? (event.detail as Intent) : undefined;
-    if (intent?.kind !== "menu" || intent.subject.kind === "server" || intent.subject.kind === "link") return;
+    if (intent?.kind !== "menu" || ["server", "link", "move"].includes(intent.subject.kind)) return;
     event.stopPropagation();
     if (this.model === undefined) return;
     const [own, other] = names(this.model);

@@ -2,17 +2,19 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
+import type { Scene } from "../../lesson/scene";
 import type { Flight, Server } from "../../wire/protocol";
 import { entryText } from "../../words/labels";
 import type { Model } from "../model";
 import { wordFor } from "../ring/messages";
 import { sidesOf } from "../ring/sides";
 import { family, glyphOf, isReply } from "../shared/glyph";
+import { shownMessages } from "./shown-messages";
 
-export function activity({ server }: Server, model: Model): TemplateResult | typeof nothing {
+export function activity({ server }: Server, model: Model, scene: Scene): TemplateResult | typeof nothing {
   const { state, words } = model;
   // A leader talks to everyone, so a request is shown at its receiver and a reply at its sender.
-  const own = state.messages.filter((one) => (isReply(glyphOf(one)) ? one.from : one.to) === server);
+  const own = shownMessages(model, scene).filter((one) => (isReply(glyphOf(one)) ? one.from : one.to) === server);
   const spoken = own.filter((one) => one.dies === undefined && wordFor(one, model) !== "");
   const message = spoken.find((one) => glyphOf(one) !== "heartbeat") ?? spoken[0];
   if (message === undefined) {

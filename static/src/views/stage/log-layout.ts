@@ -82,9 +82,10 @@ export function fitLogs(
   const sampled = Math.max(1, ...servers.map((one) => entryAt(one, columns[0]?.index ?? 1)?.term ?? 0));
   const sample = (look: string, text: string): TemplateResult =>
     html`<span class="sample-of"><i class=${look}></i>${text}</span>`;
-  const joint = alone
-    ? servers.flatMap((one) => tallies(one, state, words).map((line) => ({ ...line, of: one.server }))).slice(0, 2)
-    : [];
+  const joint =
+    alone && !scene.hides?.includes("counts")
+      ? servers.flatMap((one) => tallies(one, state, words).map((line) => ({ ...line, of: one.server }))).slice(0, 2)
+      : [];
   const violation = alone ? violationOf(state, words) : undefined;
   const termKey = t(inPaxos ? "ui.stage.ballotKey" : termsOnly ? "ui.stage.numberKey" : "ui.stage.termKey");
 
@@ -121,7 +122,7 @@ export function fitLogs(
           ${extras.map((extra) =>
             extra === "values"
               ? html`<td class="applied-values">${values(server, rowHeight >= target ? 3 : 2).map((text) => html`<span>${text}</span>`)}</td>`
-              : html`<td class="activity">${activity(server, model)}</td>`,
+              : html`<td class="activity">${activity(server, model, scene)}</td>`,
           )}
         </tr>
       `;

@@ -31,11 +31,13 @@ import { centerOf, circle, depth, nearest, place, type Shape } from "./placement
 import { fitRing, narrowRing } from "./ring-layout";
 import { facts, type Line, tallies, violationOf } from "./server-facts";
 import { boxOf, settle } from "./settle";
+import { shownMessages } from "./shown-messages";
 import type { Annotations, RingFitter, Standing } from "./staging";
 
 const textSize = 12;
 const lineHeight = 14;
 const labelSize = 13;
+const countKinds = ["tally", "enough", "short"];
 
 type Mark = Pointer & { readonly alarm?: boolean };
 
@@ -78,7 +80,7 @@ export class RingNotes implements RingFitter {
     }
     const { drawn, taken } = this.#captions;
     const paused = !model.playing || model.looking;
-    const moving = traffic(on, state.messages, model.shown, model.motion);
+    const moving = traffic(on, shownMessages(model, scene), model.shown, model.motion);
     const messages = paused ? settle(moving, on, taken, model) : moving;
     // Labels would dance around moving messages, so they only make way while the clock is paused.
     const follows = paused || scene.pointers.some(({ kind }) => kind === "message");
@@ -127,9 +129,9 @@ function linesOf(
   lines.push(...facts(server, state, scene, words).filter(({ kind }) => kind !== "voters" || both.length === 0));
   // The ring fills in the countdown on every frame. This only reserves its room.
   const waits = leading(state) === undefined && !isElecting(state);
-  if (waits && up && server.role !== "learner")
+  if (waits && up && server.role !== "learner" && !scene.hides?.includes("timers"))
     lines.push({ text: words.t("ui.ring.left", { left: 888_000 }), kind: "left" });
-  return lines;
+  return scene.hides?.includes("counts") ? lines.filter(({ kind }) => !countKinds.includes(kind)) : lines;
 }
 
 function captions({ state }: Model, on: Stage, lines: readonly (readonly Line[])[], badges: readonly Box[]): Captions {
