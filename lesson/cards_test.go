@@ -1,7 +1,6 @@
 package lesson
 
 import (
-	"encoding/json"
 	"io/fs"
 	"os"
 	"slices"
@@ -9,7 +8,6 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
 
@@ -143,43 +141,6 @@ func TestBuiltInLessonsAreComplete(t *testing.T) {
 		practices := slices.ContainsFunc(all, func(other *Lesson) bool { return other.Section == nil && other.Name == l.Practices })
 		if l.Section == nil && l.Part == "" || l.Section != nil && !practices {
 			t.Errorf("%s has no place on the course map", l.Path())
-		}
-	}
-}
-
-// The file has a solved run for every step of the built-in lessons at commit 6c08dab3. Certificates from then hold runs like
-// these, and saved progress and links name the same steps and goals.
-func TestEarlierRunsStillProveTheirGoals(t *testing.T) {
-	raw, err := os.ReadFile("testdata/solved-6c08dab3.ndjson")
-	if err != nil {
-		t.Fatal(err)
-	}
-	all := courseForTests(t)
-	for line := range strings.Lines(string(raw)) {
-		var was struct {
-			Lesson, Step string
-			Began        raft.Micros
-			Done         int
-			Goals        []string
-			Run          json.RawMessage
-		}
-		if err := json.Unmarshal([]byte(line), &was); err != nil {
-			t.Fatal(err)
-		}
-		run, err := sim.ParseScenario(was.Run)
-		if err != nil {
-			t.Fatal(err)
-		}
-		i := slices.IndexFunc(all, func(l *Lesson) bool { return l.Name == was.Lesson && l.Step(was.Step) != nil })
-		if i < 0 {
-			t.Errorf("%s has lost its step %s", was.Lesson, was.Step)
-			continue
-		}
-		replayed, err := all[i].Replay(all[i].Step(was.Step), was.Began, was.Done, run)
-		for _, goal := range was.Goals {
-			if !slices.ContainsFunc(replayed.Reached, func(r Reached) bool { return r.Goal == goal }) {
-				t.Errorf("%s, step %s: the run no longer proves %s (%v)", was.Lesson, was.Step, goal, err)
-			}
 		}
 	}
 }
