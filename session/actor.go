@@ -3,16 +3,15 @@ package session
 import (
 	"time"
 
-	"golang.org/x/time/rate"
-
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/session/persist"
 	"raftplayground/session/timeline"
 )
 
-// actor is the state of a session: its run, and the parts that play, stream and store it. Each part owns its fields,
-// and the actor's methods coordinate the parts. Only the holder of the session's lock may use any of it (see lock.go).
+// actor coordinates a session: its run, and the parts that play, stream and store it. It is the only type that knows all
+// the parts, and each part gets what it needs as arguments. Only the holder of the session's lock may use any of it (see
+// lock.go).
 type actor struct {
 	manager *Manager
 
@@ -22,24 +21,27 @@ type actor struct {
 	loading       *backgroundReplay // the replay of the stored run; nil once it has finished
 	restartReason string            // why the stored run had to be restarted; empty if it wasn't
 
-	clock       clock
-	viewers     viewers
-	persistence persistence
-	progress    *lessonProgress // nil if the session has no lesson
-	commands    commandRunner
-	forecaster  forecaster
-	sideBySide  *sideBySide // nil unless someone is watching the run under the other algorithm
-	violations  violationTracker
-	lifetime    lifetime
-	callbacks   Callbacks
+	clock        clock
+	viewers      viewers
+	persistence  persistence
+	progress     *lessonProgress // nil if the session has no lesson
+	commandLimit commandLimit
+	forecaster   forecaster
+	sideBySide   *sideBySide // nil unless someone is watching the run under the other algorithm
+	violations   violationTracker
+	lifetime     lifetime
+	callbacks    Callbacks
 }
 
 func newActor(m *Manager) *actor {
 	now := time.Now()
-	a := &actor{manager: m, viewers: newViewers(m.limits.ViewersPerSession, now)}
-	a.persistence.actor, a.forecaster.actor = a, a
-	a.commands = commandRunner{a, rate.NewLimiter(rate.Limit(m.limits.CommandsPerSecond), 2*m.limits.CommandsPerSecond)}
-	a.lifetime = lifetime{actor: a, lastCall: now}
+	a := &actor{
+		manager:      m,
+		viewers:      newViewers(m.limits.ViewersPerSession, now),
+		commandLimit: newCommandLimit(m.limits.CommandsPerSecond),
+		lifetime:     lifetime{idleExpiry: m.limits.IdleExpiry, lastCall: now},
+	}
+	a.forecaster = forecaster{clock: &a.clock, viewers: &a.viewers, maxEntries: m.limits.LogEntries}
 	return a
 }
 
@@ -81,14 +83,14 @@ func (a *actor) flush() {
 	if a.viewers.pending.empty() {
 		return
 	}
-	a.persistence.savePosition()
+	a.savePosition()
 	if a.viewers.flush(a.now(), a.forecaster.lastSeq()) && a.progress != nil && a.progress.unsent {
 		a.sendClock() // the clock frame lists the goals reached
 	}
 }
 
 func (a *actor) sendClock() {
-	a.persistence.savePosition()
+	a.savePosition()
 	a.progress.markSent()
 	frame := a.clockFrame()
 	a.viewers.broadcast(frame)
@@ -100,7 +102,7 @@ func (a *actor) sendClock() {
 // showNewEpoch sends all viewers a keyframe in a new epoch, because the events they have seen don't lead to the present.
 func (a *actor) showNewEpoch() {
 	a.viewers.beginEpoch()
-	a.persistence.savePosition()
+	a.savePosition()
 	a.viewers.broadcastKeyframe(a.keyframe)
 	a.sendClock()
 }

@@ -7,14 +7,18 @@ import (
 	"time"
 
 	"raftplayground/internal/budget"
+	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
 
 // sideBySide streams the session's run under the other consensus algorithm: the same seed, faults and writes, at the same
 // times. It exists while someone is watching it, and follows the session's cluster tick by tick.
 type sideBySide struct {
-	actor   *actor
-	session *Session
+	// playback returns what the session's own viewers know about its clock.
+	playback func() playback
+	// rebuild simulates the other run in the background, and then calls show.
+	rebuild func(*sideBySide) context.CancelFunc
+
 	run     *otherRun
 	follows string // the session's epoch that it shows, or is being rebuilt for
 	// rebuilding cancels the rebuild in the background. It is nil unless run has fallen behind the session.
@@ -57,41 +61,37 @@ func (b *sideBySide) stopRebuilding() {
 }
 
 // show makes a run that is at the session's present the one that viewers see, in a new epoch.
-func (b *sideBySide) show(o *otherRun) {
+func (b *sideBySide) show(o *otherRun, now raft.Micros) {
 	b.stopRebuilding()
 	b.pending.reset()
-	b.run, b.follows, b.epoch, b.reported = o, b.actor.viewers.epoch, newEpoch(), o.skips()
+	b.run, b.follows, b.epoch, b.reported = o, o.of, newEpoch(), o.skips()
 	o.observe = func(e *sim.Event) { b.pending.add(e.Seq, e) }
 	for sub := range b.subs {
-		b.sendKeyframe(sub)
+		b.sendKeyframe(sub, now)
 	}
 }
 
 // follow advances the other run to the session's present and updates its viewers. Work that doesn't fit into one tick is
-// done in the background. b may be nil.
-func (b *sideBySide) follow() {
-	if b == nil || b.actor.snapshot != nil {
-		return
-	}
-	a := b.actor
+// done in the background.
+func (b *sideBySide) follow(own ownRun) {
 	switch {
-	case b.follows != a.viewers.epoch || !b.isBehind() && !b.run.leadsTo(a): // the session has moved to another moment
+	case b.follows != own.epoch || !b.isBehind() && !b.run.leadsTo(own): // the session has moved to another moment
 		b.stopRebuilding()
-		b.follows = a.viewers.epoch
-		if o, err := newOtherRun(a); err == nil && o.follow(a) {
-			b.show(o)
+		b.follows = own.epoch
+		if o, err := newOtherRun(own); err == nil && o.follow(own) {
+			b.show(o, own.now())
 			return
 		}
-		b.rebuilding = b.session.rebuildBeside(b)
-	case !b.isBehind() && !b.run.follow(a):
-		b.rebuilding = b.session.rebuildBeside(b)
+		b.rebuilding = b.rebuild(b)
+	case !b.isBehind() && !b.run.follow(own):
+		b.rebuilding = b.rebuild(b)
 	}
 	if b.isBehind() {
 		b.lastSent = time.Now() // keeps the timer from firing for events of the outdated cluster
 		return
 	}
 	if b.run.skips() > b.reported {
-		b.show(b.run)
+		b.show(b.run, own.now())
 	}
 	if b.pending.empty() {
 		return
@@ -168,28 +168,29 @@ func (b *sideBySide) wakeAll() {
 }
 
 // sendKeyframe sends a viewer the other run's state, and the clock.
-func (b *sideBySide) sendKeyframe(sub *Subscriber) {
-	sub.restart(queued{keyframe: b.run.keyframe(b.epoch, b.actor.playback())}, queued{frame: b.actor.clockFrame()})
+func (b *sideBySide) sendKeyframe(sub *Subscriber, now raft.Micros) {
+	p := b.playback()
+	sub.restart(queued{keyframe: b.run.keyframe(b.epoch, p)}, queued{frame: clockFrame(p, now)})
 }
 
 // add adds a viewer of a run that is at the session's present.
-func (b *sideBySide) add(sub *Subscriber, o *otherRun) {
+func (b *sideBySide) add(sub *Subscriber, o *otherRun, now raft.Micros) {
 	if b.run != o {
-		b.show(o)
+		b.show(o, now)
 	}
 	b.subs[sub] = struct{}{}
-	b.sendKeyframe(sub)
+	b.sendKeyframe(sub, now)
 }
 
-// remove removes a viewer. The other run is discarded with the last one. b may be nil.
-func (b *sideBySide) remove(sub *Subscriber) {
+// remove removes a viewer, and reports whether it was the last one. b may be nil.
+func (b *sideBySide) remove(sub *Subscriber) (last bool) {
 	if b == nil {
-		return
+		return false
 	}
 	if delete(b.subs, sub); len(b.subs) == 0 {
 		b.stopRebuilding()
-		b.actor.sideBySide = nil
 	}
+	return len(b.subs) == 0
 }
 
 // SubscribeBeside adds a viewer of the same run under the other consensus algorithm. It has the session's clock, and can't act. It fails as
@@ -201,11 +202,11 @@ func (s *Session) SubscribeBeside(ctx context.Context) (*Subscriber, error) {
 	sub := newSubscriber(s, true)
 	sub.beside = true
 	err := s.withOtherRun(ctx, true, func(a *actor, o *otherRun) error {
-		a.forecaster.cancel()
+		a.cancelForecast()
 		if a.sideBySide == nil {
-			a.sideBySide = &sideBySide{actor: a, session: s, subs: map[*Subscriber]struct{}{}}
+			a.sideBySide = &sideBySide{playback: a.playback, rebuild: s.rebuildBeside, subs: map[*Subscriber]struct{}{}}
 		}
-		a.sideBySide.add(sub, o)
+		a.sideBySide.add(sub, o, a.now())
 		return nil
 	})
 	if err != nil {

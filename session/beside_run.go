@@ -18,6 +18,23 @@ const followCost = 1
 // maxSkipped is how many skipped actions a keyframe lists.
 const maxSkipped = 16
 
+// ownRun is the session's run, which the other run follows.
+type ownRun struct {
+	timeline *timeline.Timeline
+	epoch    string
+}
+
+func (r ownRun) now() raft.Micros { return r.timeline.Position().At }
+
+func (a *actor) ownRun() ownRun { return ownRun{a.timeline, a.viewers.epoch} }
+
+// followBeside brings the other run to the present, if anyone is watching it.
+func (a *actor) followBeside() {
+	if a.sideBySide != nil && a.snapshot == nil {
+		a.sideBySide.follow(a.ownRun())
+	}
+}
+
 // otherRun is a session's run under the other consensus algorithm. It can be advanced with or without the session's lock,
 // and can continue after it has run out of budget.
 type otherRun struct {
@@ -31,12 +48,12 @@ type otherRun struct {
 }
 
 // newOtherRun starts the other run at time 0.
-func newOtherRun(a *actor) (*otherRun, error) {
-	cfg, err := besideOf(a.timeline.Cluster().Config())
+func newOtherRun(own ownRun) (*otherRun, error) {
+	cfg, err := besideOf(own.timeline.Cluster().Config())
 	if err != nil {
 		return nil, err
 	}
-	o := &otherRun{of: a.viewers.epoch}
+	o := &otherRun{of: own.epoch}
 	o.cluster, err = sim.New(cfg, func(e *sim.Event) {
 		if o.meter != nil {
 			o.meter.Observe(e)
@@ -50,13 +67,13 @@ func newOtherRun(a *actor) (*otherRun, error) {
 }
 
 // leadsTo reports whether the session's present is still ahead of this run.
-func (o *otherRun) leadsTo(a *actor) bool {
-	return o.of == a.viewers.epoch && o.cluster.Now() <= a.now()
+func (o *otherRun) leadsTo(own ownRun) bool {
+	return o.of == own.epoch && o.cluster.Now() <= own.now()
 }
 
 // follow advances to the session's present under its lock. It reports whether one turn was enough for that.
-func (o *otherRun) follow(a *actor) bool {
-	return o.play(budget.With(context.Background(), budget.Inline), a.timeline.Position(), a.timeline.Action) == nil
+func (o *otherRun) follow(own ownRun) bool {
+	return o.play(budget.With(context.Background(), budget.Inline), own.timeline.Position(), own.timeline.Action) == nil
 }
 
 // play applies the session's further actions, as far as they are possible here, and advances to a position.
@@ -111,15 +128,15 @@ func (s *Session) withOtherRun(ctx context.Context, reuse bool, f func(*actor, *
 		var own func() (sim.Scenario, error)
 		err := s.live.read(ctx, func(a *actor) (err error) {
 			a.present()
-			if a.sideBySide.follow(); reuse && a.sideBySide != nil && !a.sideBySide.isBehind() {
+			if a.followBeside(); reuse && a.sideBySide != nil && !a.sideBySide.isBehind() {
 				return f(a, a.sideBySide.run)
 			}
-			if other == nil || !other.leadsTo(a) {
-				if other, err = newOtherRun(a); err != nil {
+			if other == nil || !other.leadsTo(a.ownRun()) {
+				if other, err = newOtherRun(a.ownRun()); err != nil {
 					return err
 				}
 			}
-			if other.follow(a) {
+			if other.follow(a.ownRun()) {
 				return f(a, other)
 			}
 			own = a.timeline.ScenarioLater()
@@ -156,7 +173,7 @@ func (s *Session) rebuildBeside(b *sideBySide) (cancel context.CancelFunc) {
 		for work := budget.With(ctx, budget.Request); ; {
 			err := s.withOtherRun(work, false, func(a *actor, o *otherRun) error {
 				if ctx.Err() == nil {
-					b.show(o)
+					b.show(o, a.now())
 				}
 				return nil
 			})

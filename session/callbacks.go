@@ -23,9 +23,9 @@ type Callbacks struct {
 // lesson reached so far, by step.
 func (s *Session) SetCallbacks(ctx context.Context, callbacks Callbacks) (reached map[string][]string, err error) {
 	err = s.live.peek(ctx, func(a *actor) error {
-		a.persistence.ensureStored()
+		a.ensureStored()
 		a.present()
-		a.forecaster.cancel()
+		a.cancelForecast()
 		a.callbacks = callbacks
 		if a.progress != nil {
 			reached = a.progress.earned()

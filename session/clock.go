@@ -24,6 +24,12 @@ type clock struct {
 func (c *clock) start() { c.autoplay, c.playing = false, true }
 func (c *clock) stop()  { c.autoplay, c.playing = false, false }
 
+// restore undoes start and stop, for a command that is rolled back.
+func (c *clock) restore(autoplay, playing bool) { c.autoplay, c.playing = autoplay, playing }
+
+// steerNow makes the automatic pace reconsider the speed at the next tick.
+func (c *clock) steerNow() { c.pace.next = time.Now() }
+
 // setSpeed restarts the mapping to wall time, from the cluster's current time.
 func (c *clock) setSpeed(speed float64, at raft.Micros) {
 	c.lastRead = time.Now()

@@ -235,7 +235,7 @@ func newTestActor(t *testing.T, config sim.Config) *actor {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a.commands.limiter = unlimited()
+	a.commandLimit.limiter = unlimited()
 	a.persistence.journal = m.store.Prepare(opening{config: config}.origin("some", ""))
 	return a
 }
@@ -311,8 +311,8 @@ func FuzzCommand(f *testing.F) {
 
 // doNow executes a command as Session.execute does, on the caller's goroutine.
 func doNow(t *testing.T, a *actor, cmd command) Reply {
-	if a.commands.plan(&cmd) {
+	if a.plan(&cmd) {
 		cmd.overBudget = errors.Is(cmd.scout.Run(budget.With(t.Context(), budget.Request)), budget.ErrExceeded)
 	}
-	return a.commands.do(cmd)
+	return a.do(cmd)
 }

@@ -15,95 +15,17 @@ import (
 // Every case ends in instance.unload. The session's journal stays, so the next request resumes it (see lookup.go).
 // Journals are deleted separately, in persist/eviction.go.
 
-const (
-	// keepHistory is how long recent events are kept after the last viewer has left. A viewer that reconnects within
-	// this time receives only the events it missed.
-	keepHistory = time.Minute
-	// keepUnseen is the idle expiry of a visit that nobody has watched yet: the time a browser has to open the stream.
-	keepUnseen = 2 * time.Minute
-	// freeSimulatorAfter is how long a paused session keeps its simulator after the last call. The simulator takes most
-	// of a session's memory, and is quick to rebuild from the timeline.
-	freeSimulatorAfter = time.Second
-)
-
-// lifetime decides how long a session and its memory are kept.
-type lifetime struct {
-	actor     *actor
-	lastCall  time.Time
-	abandoned bool // evict the session as soon as it has no viewers
-	ended     bool // evict the session now
-	idle      bool // the simulator is freed until the lock is acquired again
+func (a *actor) demand() demand {
+	return demand{
+		watched:    !a.viewers.empty(),
+		unseen:     a.clock.autoplay && !a.persistence.stored(),
+		hasHistory: len(a.viewers.history.chunks) > 0,
+		simulating: a.snapshot != nil || a.running() || a.progress != nil || a.sideBySide != nil,
+	}
 }
-
-func (l *lifetime) touch() { l.lastCall = time.Now() }
-
-// abandon marks the session for eviction. retain undoes that.
-func (l *lifetime) abandon() { l.abandoned = true }
-func (l *lifetime) retain()  { l.abandoned = false }
-
-// end makes the session end even if it has viewers.
-func (l *lifetime) end() { l.ended = true }
 
 // over reports whether the session must be unloaded when the current call returns.
-func (l *lifetime) over() bool {
-	return l.ended || l.actor.persistence.lost != nil || l.abandoned && l.actor.viewers.empty()
-}
-
-func (l *lifetime) expired() bool {
-	return l.actor.viewers.empty() && time.Since(l.lastCall) >= l.idleExpiry()
-}
-
-// idleExpiry is how long the session stays in memory without viewers. It is short for a visit that nobody has watched,
-// such as a crawler's.
-func (l *lifetime) idleExpiry() time.Duration {
-	a := l.actor
-	if a.clock.autoplay && !a.persistence.stored() {
-		return min(a.manager.limits.IdleExpiry, keepUnseen)
-	}
-	return a.manager.limits.IdleExpiry
-}
-
-// nextCheck returns when the session expires or has memory to free, or the zero time if neither is coming up.
-func (l *lifetime) nextCheck() (at time.Time) {
-	if v := &l.actor.viewers; v.empty() {
-		wait := l.idleExpiry()
-		if len(v.history.chunks) > 0 {
-			wait = min(wait, keepHistory)
-		}
-		at = l.lastCall.Add(wait)
-	}
-	if !l.idle && l.canFreeSimulator() {
-		at = soonest(at, l.lastCall.Add(freeSimulatorAfter))
-	}
-	return at
-}
-
-// checkIdle gives up the memory that the session hasn't needed for a while.
-func (l *lifetime) checkIdle() {
-	if v := &l.actor.viewers; v.empty() && time.Since(l.lastCall) >= keepHistory {
-		v.dropHistory()
-	}
-	l.idle = l.canFreeSimulator() && time.Since(l.lastCall) >= freeSimulatorAfter
-}
-
-// canFreeSimulator reports whether nothing needs the cluster before the next call.
-func (l *lifetime) canFreeSimulator() bool {
-	a := l.actor
-	return a.snapshot == nil && !a.running() && a.progress == nil && a.sideBySide == nil
-}
-
-func (l *lifetime) freeSimulator() {
-	if l.idle {
-		l.actor.timeline.Rest()
-	}
-}
-
-func (l *lifetime) restoreSimulator() {
-	if l.idle {
-		l.actor.timeline.Wake()
-		l.idle = false
-	}
-}
+func (a *actor) over() bool { return a.persistence.lost != nil || a.lifetime.over(!a.viewers.empty()) }
 
 // activity is what the manager can read about a session without acquiring its lock.
 type activity struct {
@@ -196,7 +118,7 @@ func (s *instance) unload(ok bool) {
 	s.actor = nil
 	s.timer.Stop()
 	s.guard(func() {
-		defer a.persistence.release()
+		defer a.releaseJournal()
 		switch lost := a.persistence.lost; {
 		case !ok:
 			return
@@ -206,7 +128,7 @@ func (s *instance) unload(ok bool) {
 		}
 		s.unregister() // from now on a request resumes the session, which is safe while it is being suspended
 		if m.store.Durable() || m.ctx.Err() == nil {
-			a.persistence.suspend()
+			a.suspend()
 		}
 		m.log.Info("session ended", "session", s, "rests", a.persistence.stored(), "events", a.seq(), "branches", len(a.playback().branches))
 	})

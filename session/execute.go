@@ -9,16 +9,26 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// commandRunner executes a session's commands.
-type commandRunner struct {
-	actor   *actor
-	limiter *rate.Limiter
+// commandLimit limits how fast a session accepts commands.
+type commandLimit struct {
+	perSecond int
+	limiter   *rate.Limiter
+}
+
+func newCommandLimit(perSecond int) commandLimit {
+	return commandLimit{perSecond, rate.NewLimiter(rate.Limit(perSecond), 2*perSecond)}
+}
+
+func (l commandLimit) admit() *sim.Refusal {
+	if l.limiter.AllowN(time.Now(), 1) {
+		return nil
+	}
+	return &sim.Refusal{Code: CodeTooFast, Reason: fmt.Sprintf("the limit is %d commands per second; try again in a second", l.perSecond)}
 }
 
 // do executes a command at the present cluster time and sends its events to all viewers. A move must have been planned.
-func (r *commandRunner) do(cmd command) Reply {
-	a := r.actor
-	refusal := r.try(cmd)
+func (a *actor) do(cmd command) Reply {
+	refusal := a.try(cmd)
 	if refusal != nil {
 		a.violations.takeNew() // a violation is undone together with the command that caused it
 	}
@@ -27,80 +37,68 @@ func (r *commandRunner) do(cmd command) Reply {
 	a.flush()
 	a.steer()
 	if refusal == nil {
-		a.persistence.ensureStored()
+		a.ensureStored()
 	}
 	return Reply{ID: cmd.id, Seq: a.seq(), Refusal: refusal}
 }
 
-// admit applies the rate limit.
-func (r *commandRunner) admit() *sim.Refusal {
-	if r.limiter.AllowN(time.Now(), 1) {
-		return nil
-	}
-	return &sim.Refusal{Code: CodeTooFast, Reason: fmt.Sprintf(
-		"the limit is %d commands per second; try again in a second", r.actor.manager.limits.CommandsPerSecond)}
-}
-
-func (r *commandRunner) try(cmd command) *sim.Refusal {
-	a := r.actor
+func (a *actor) try(cmd command) *sim.Refusal {
 	if refusal := refuseCutOff(a.manager.owners); refusal != nil {
 		return refusal
 	}
 	a.advance()
 	if a.forecaster.current != nil {
 		a.flush()
-		a.forecaster.cancel()
+		a.cancelForecast()
 	}
 	if cmd.overBudget {
 		return cmd.refuseOverBudget()
 	}
-	return r.dispatch(cmd)
+	return a.dispatch(cmd)
 }
 
-func (r *commandRunner) dispatch(cmd command) *sim.Refusal {
-	a := r.actor
+func (a *actor) dispatch(cmd command) *sim.Refusal {
 	switch cmd.do {
 	case doPlay:
-		return r.play()
+		return a.play()
 	case doPause:
 		a.pause()
 		return nil
 	case doSpeed:
 		a.clock.fixSpeed(cmd.speed, a.now())
-		r.announce()
+		a.announce()
 		return nil
 	case doPace:
 		a.enableAutoPace()
-		r.announce()
+		a.announce()
 		return nil
 	case doStep:
-		return r.step()
+		return a.step()
 	case doStepBack, doUndo:
-		return r.moveAndPause(cmd.scout.Move)
+		return a.moveAndPause(cmd.scout.Move)
 	case doSeek, doJump, doSwitch:
-		return r.move(cmd.scout.Move)
+		return a.move(cmd.scout.Move)
 	case doLesson:
-		return r.enterStep(cmd.step)
+		return a.enterStep(cmd.step)
 	case doRun, doRewind, doCard:
-		return r.guide(cmd)
+		return a.guide(cmd)
 	case doBranch:
 		if cmd.here {
-			return r.move(a.timeline.Fork)
+			return a.move(a.timeline.Fork)
 		}
-		return r.move(cmd.scout.Move)
+		return a.move(cmd.scout.Move)
 	default:
-		return r.act(cmd.action)
+		return a.act(cmd.action)
 	}
 }
 
 // announce sends the pending events, and then a clock frame with what the command has changed.
-func (r *commandRunner) announce() {
-	r.actor.flush()
-	r.actor.sendClock()
+func (a *actor) announce() {
+	a.flush()
+	a.sendClock()
 }
 
-func (r *commandRunner) play() *sim.Refusal {
-	a := r.actor
+func (a *actor) play() *sim.Refusal {
 	a.progress.dropRun()
 	if a.timeline.Full() {
 		return a.timeline.RefuseFull()
@@ -116,8 +114,7 @@ func (r *commandRunner) play() *sim.Refusal {
 	return nil
 }
 
-func (r *commandRunner) step() *sim.Refusal {
-	a := r.actor
+func (a *actor) step() *sim.Refusal {
 	if a.timeline.Full() {
 		return a.timeline.RefuseFull()
 	}
@@ -125,26 +122,25 @@ func (r *commandRunner) step() *sim.Refusal {
 		return asRefusal(err, CodeImpossible)
 	}
 	a.clock.stop()
-	r.announce()
+	a.announce()
 	return nil
 }
 
 // act applies an action to the cluster. In the past this starts a branch: viewers first get a keyframe of the present
 // moment in a new epoch, and then the action's events.
-func (r *commandRunner) act(action sim.Action) *sim.Refusal {
-	a := r.actor
+func (a *actor) act(action sim.Action) *sim.Refusal {
 	var before *sim.Cluster
 	if a.timeline.InPast() {
 		a.flush()
 		before = a.timeline.Cluster().Clone(nil)
 	}
-	was := a.persistence.savepoint()
+	was := a.savepoint()
 	branched, err := a.timeline.Do(action)
 	if err != nil {
 		return asRefusal(err, CodeImpossible)
 	}
 	action.At = was.Position.At
-	if refusal := a.persistence.commit(was, &action); refusal != nil {
+	if refusal := a.commit(was, &action); refusal != nil {
 		return refusal
 	}
 	if a.guidedRun() != nil {
@@ -156,20 +152,19 @@ func (r *commandRunner) act(action sim.Action) *sim.Refusal {
 	}
 	// A branch is named after its first action, and the lesson player counts the actions.
 	if !branched && a.timeline.First() || a.progress != nil {
-		r.announce()
+		a.announce()
 	}
 	return nil
 }
 
 // move goes to another moment.
-func (r *commandRunner) move(move func() error) *sim.Refusal {
-	a := r.actor
+func (a *actor) move(move func() error) *sim.Refusal {
 	a.flush()
-	was := a.persistence.savepoint()
+	was := a.savepoint()
 	if err := move(); err != nil {
 		return asRefusal(err, CodeImpossible)
 	}
-	if refusal := a.persistence.commit(was, nil); refusal != nil {
+	if refusal := a.commit(was, nil); refusal != nil {
 		return refusal
 	}
 	a.resyncClock()
@@ -177,20 +172,19 @@ func (r *commandRunner) move(move func() error) *sim.Refusal {
 	return nil
 }
 
-func (r *commandRunner) moveAndPause(move func() error) *sim.Refusal {
-	return r.move(func() error {
+func (a *actor) moveAndPause(move func() error) *sim.Refusal {
+	return a.move(func() error {
 		if err := move(); err != nil {
 			return err
 		}
-		r.actor.clock.stop()
+		a.clock.stop()
 		return nil
 	})
 }
 
 // enterStep moves to another step of the lesson, and checks that step's goals from now on. Cluster time doesn't change,
 // but its speed may.
-func (r *commandRunner) enterStep(id string) *sim.Refusal {
-	a := r.actor
+func (a *actor) enterStep(id string) *sim.Refusal {
 	step, refusal := a.progress.findStep(id)
 	if refusal != nil {
 		return refusal
@@ -200,11 +194,11 @@ func (r *commandRunner) enterStep(id string) *sim.Refusal {
 		at.FirstCopied = 0
 	}
 	at.Step, at.Began = id, a.now()
-	if refusal := a.persistence.commitStep(at); refusal != nil {
+	if refusal := a.commitStep(at); refusal != nil {
 		return refusal
 	}
 	a.progress.beginStep(at)
 	a.applyStep(step)
-	r.announce()
+	a.announce()
 	return nil
 }

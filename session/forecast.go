@@ -21,7 +21,10 @@ const (
 
 // forecaster sends forecasts to a session's viewers.
 type forecaster struct {
-	actor   *actor
+	clock      *clock
+	viewers    *viewers
+	maxEntries int // the cluster pauses when a log has this many
+
 	current *forecast // nil if there is none
 	retryAt time.Time // when to try again after a forecast that was too short
 }
@@ -34,12 +37,9 @@ type forecast struct {
 	pace   pacer  // its state at the end of the forecast
 }
 
-// possible reports whether all viewers accept forecasts, and only the cluster decides what happens next. A lesson's
-// goals, recorded commands and violations can all interfere.
+// possible reports whether all viewers accept forecasts, and the last attempt to make one isn't too recent.
 func (fc *forecaster) possible() bool {
-	a := fc.actor
-	return a.viewers.ordinary == 0 && a.running() && a.sideBySide == nil && a.progress == nil && a.callbacks.Event == nil &&
-		!a.timeline.InPast() && a.timeline.Cluster().IsSound() && !time.Now().Before(fc.retryAt)
+	return fc.viewers.ordinary == 0 && !time.Now().Before(fc.retryAt)
 }
 
 // lastSeq returns the last event that was sent ahead of time, or 0 without a forecast.
@@ -51,50 +51,49 @@ func (fc *forecaster) lastSeq() uint64 {
 }
 
 // nextTick returns when extend should be called, or the zero time if forecasts aren't in use.
-func (fc *forecaster) nextTick() time.Time {
+func (fc *forecaster) nextTick(predictable bool) time.Time {
 	switch {
 	case fc.current != nil:
 		return fc.current.end.Add(-forecastMargin)
-	case fc.possible():
-		return later(fc.actor.clock.lastRead, fc.retryAt)
+	case predictable && fc.possible():
+		return later(fc.clock.lastRead, fc.retryAt)
 	}
 	return time.Time{}
 }
 
-// extend starts or continues the forecast, and reports whether there is one. The cluster must be at the present.
-func (fc *forecaster) extend() bool {
+// extend starts or continues the forecast, and reports whether there is one.
+func (fc *forecaster) extend(present *sim.Cluster, predictable bool) bool {
 	if fc.current != nil && time.Now().After(fc.current.end) {
 		fc.current = nil
 	}
-	if !fc.possible() {
-		fc.cancel()
+	if !predictable || !fc.possible() {
+		fc.cancel(present)
 		return false
 	}
-	a, f, now := fc.actor, fc.current, time.Now()
+	f, now := fc.current, time.Now()
 	if f == nil {
-		f = &forecast{end: now, seq: a.seq(), pace: a.clock.pace}
+		f = &forecast{end: now, seq: present.Seq(), pace: fc.clock.pace}
 	}
-	events := fc.simulate(f, now.Add(forecastTime))
+	events := fc.simulate(present, f, now.Add(forecastTime))
 	if f.end.Sub(now) < minForecastTime {
-		fc.cancel()
+		fc.cancel(present)
 		fc.retryAt = now.Add(forecastBackoff)
 		return false
 	}
 	fc.current = f
-	a.viewers.broadcast(fc.frame(events, f.scales))
+	fc.viewers.broadcast(fc.frame(present, events, f.scales))
 	return true
 }
 
-// cancel withdraws the part of the forecast that hasn't happened yet. The cluster must be at the present.
-func (fc *forecaster) cancel() {
+// cancel withdraws the part of the forecast that hasn't happened yet.
+func (fc *forecaster) cancel(present *sim.Cluster) {
 	if fc.current == nil {
 		return
 	}
-	a := fc.actor
 	fc.current = nil
-	a.clock.pace.next = time.Now()
-	if !a.viewers.empty() {
-		a.viewers.broadcast(fc.frame(batch{}, nil))
+	fc.clock.steerNow()
+	if !fc.viewers.empty() {
+		fc.viewers.broadcast(fc.frame(present, batch{}, nil))
 	}
 }
 
@@ -107,22 +106,21 @@ func releaseForesight(f *sim.Foresight) {
 }
 
 // simulate extends a forecast up to a wall time, on a copy of the cluster. It returns the new events.
-func (fc *forecaster) simulate(f *forecast, until time.Time) batch {
-	a := fc.actor
+func (fc *forecaster) simulate(present *sim.Cluster, f *forecast, until time.Time) batch {
 	var events batch
 	foresight := foresights.Get().(*sim.Foresight)
 	defer releaseForesight(foresight)
-	c := foresight.Of(a.timeline.Cluster(), func(e *sim.Event) {
+	c := foresight.Of(present, func(e *sim.Event) {
 		if e.Seq > f.seq {
 			events.add(e.Seq, e)
 		}
 	})
-	scale := a.clock.scale
+	scale := fc.clock.scale
 	if last := len(f.scales) - 1; last >= 0 {
 		scale = f.scales[last]
 	}
 	c.RunUntil(scale.clusterTime(f.end))
-	for f.end.Before(until) && len(events.ends) < maxForecastEvents && int(c.LastIndex()) < a.manager.limits.LogEntries {
+	for f.end.Before(until) && len(events.ends) < maxForecastEvents && int(c.LastIndex()) < fc.maxEntries {
 		at := until
 		if next, ok := c.Next(); ok {
 			at = earlier(at, later(scale.wallTime(next), f.end))
@@ -142,25 +140,24 @@ func (fc *forecaster) simulate(f *forecast, until time.Time) batch {
 }
 
 // repeat returns the rest of the current forecast as one frame, for a viewer that has just joined.
-func (fc *forecaster) repeat() []byte {
+func (fc *forecaster) repeat(present *sim.Cluster) []byte {
 	var events batch
-	f, scale := fc.current, fc.actor.clock.scale
+	f, scale := fc.current, fc.clock.scale
 	foresight := foresights.Get().(*sim.Foresight)
 	defer releaseForesight(foresight)
-	c := foresight.Of(fc.actor.timeline.Cluster(), func(e *sim.Event) { events.add(e.Seq, e) })
+	c := foresight.Of(present, func(e *sim.Event) { events.add(e.Seq, e) })
 	for _, next := range f.scales {
 		c.RunUntil(next.at)
 		scale = next
 	}
 	c.RunUntil(scale.clusterTime(f.end))
-	return fc.frame(events, f.scales)
+	return fc.frame(present, events, f.scales)
 }
 
 // frame encodes future events and changes of speed.
-func (fc *forecaster) frame(events batch, scales []timescale) []byte {
-	a := fc.actor
+func (fc *forecaster) frame(present *sim.Cluster, events batch, scales []timescale) []byte {
 	if events.empty() {
-		events.first = a.seq() + 1
+		events.first = present.Seq() + 1
 		if fc.current != nil {
 			events.first = fc.current.seq + 1
 		}
@@ -176,7 +173,7 @@ func (fc *forecaster) frame(events batch, scales []timescale) []byte {
 		fields = strconv.AppendFloat(fields, s.speed, 'f', -1, 64)
 		fields = append(fields, ']')
 	}
-	frame, _ := eventsFrameAnd(a.viewers.epoch, a.now(), append(fields, ']'), chunk{events.first, events.data, events.ends})
+	frame, _ := eventsFrameAnd(fc.viewers.epoch, present.Now(), append(fields, ']'), chunk{events.first, events.data, events.ends})
 	events.reset()
 	return frame
 }

@@ -66,17 +66,17 @@ func (g *guidedCommand) parse(do string, raw []byte, fields map[string]json.RawM
 }
 
 // guide executes one of the lesson player's commands.
-func (r *commandRunner) guide(cmd command) *sim.Refusal {
-	a, g := r.actor, cmd.guided
+func (a *actor) guide(cmd command) *sim.Refusal {
+	g := cmd.guided
 	if a.progress == nil {
 		return refuseNoLesson()
 	}
 	switch cmd.do {
 	case doRewind:
-		return r.moveAndPause(cmd.scout.Move)
+		return a.moveAndPause(cmd.scout.Move)
 	case doCard:
 		a.progress.showCard(g.Card)
-		r.announce()
+		a.announce()
 		return nil
 	}
 	if *g.Until <= a.now() || *g.Until > a.now()+maxRun {

@@ -219,7 +219,7 @@ func expiry(a *actor) time.Time {
 	}
 	l := a.lifetime
 	l.idle = true // ignore the timer that frees the simulator
-	return l.nextCheck()
+	return l.nextCheck(a.demand())
 }
 
 // poll returns the next frame in a subscriber's queue, or nil if there is none.

@@ -46,7 +46,7 @@ func (s *instance) start(a *actor) error {
 		err = s.manager.admission.register(s)
 	}
 	if err != nil {
-		a.persistence.suspend()
+		a.suspend()
 		s.disown()
 		return err
 	}
@@ -135,16 +135,20 @@ func (s *instance) run(f func(*actor)) {
 func (s *instance) runLocked(f func(*actor)) {
 	a := s.actor
 	ok := s.guard(func() {
-		a.lifetime.restoreSimulator()
+		if a.lifetime.wake() {
+			a.timeline.Wake()
+		}
 		f(a)
-		a.sideBySide.follow()
-		a.persistence.saveIfDue()
-		if !a.lifetime.over() {
+		a.followBeside()
+		a.saveIfDue()
+		if !a.over() {
 			s.setTimer(a)
-			a.lifetime.freeSimulator()
+			if a.lifetime.idle {
+				a.timeline.Rest()
+			}
 		}
 	})
-	if !ok || a.lifetime.over() {
+	if !ok || a.over() {
 		s.unload(ok)
 		return
 	}
@@ -153,7 +157,7 @@ func (s *instance) runLocked(f func(*actor)) {
 
 // setTimer schedules the earliest thing that any part is waiting for.
 func (s *instance) setTimer(a *actor) {
-	s.due = soonest(soonest(a.nextTick(), a.persistence.nextSave()), a.lifetime.nextCheck())
+	s.due = soonest(soonest(a.nextTick(), a.nextSave()), a.lifetime.nextCheck(a.demand()))
 	if s.due.IsZero() {
 		s.timer.Stop()
 		return
@@ -165,7 +169,7 @@ func (s *instance) onTimer() {
 	s.run(func(a *actor) {
 		switch {
 		case s.due.IsZero() || time.Now().Before(s.due): // a call has reset the timer in the meantime
-		case a.lifetime.expired():
+		case a.lifetime.expired(a.demand()):
 			a.lifetime.end()
 		default:
 			if a.running() {
@@ -173,7 +177,9 @@ func (s *instance) onTimer() {
 			}
 			a.tick()
 			s.activity.update(a)
-			a.lifetime.checkIdle()
+			if a.lifetime.checkIdle(a.demand()) {
+				a.viewers.dropHistory()
+			}
 		}
 	})
 }

@@ -113,7 +113,7 @@ func (m *Manager) buildLesson(r Request) (*Session, *actor, error) {
 	if err := m.keep(s, a, opening{config: cfg}, append(done, persist.Lesson(at))...); err != nil {
 		return nil, nil, err
 	}
-	a.persistence.savePosition()
+	a.savePosition()
 	return s, a, nil
 }
 

@@ -26,7 +26,7 @@ func (a *actor) tick() {
 		return
 	}
 	a.present()
-	if a.forecaster.extend() {
+	if a.snapshot == nil && a.forecaster.extend(a.timeline.Cluster(), a.predictable()) {
 		return
 	}
 	a.steer()
@@ -35,12 +35,26 @@ func (a *actor) tick() {
 	}
 }
 
+// predictable reports whether only the cluster decides what happens next. A lesson's goals, recorded commands and
+// violations can all interfere.
+func (a *actor) predictable() bool {
+	return a.running() && a.sideBySide == nil && a.progress == nil && a.callbacks.Event == nil &&
+		!a.timeline.InPast() && a.timeline.Cluster().IsSound()
+}
+
+// cancelForecast withdraws the events that were sent in advance. The cluster must be at the present.
+func (a *actor) cancelForecast() {
+	if a.snapshot == nil {
+		a.forecaster.cancel(a.timeline.Cluster())
+	}
+}
+
 // nextTick returns when playback needs the timer next, or the zero time if the cluster isn't running.
 func (a *actor) nextTick() time.Time {
 	if !a.running() {
 		return time.Time{}
 	}
-	if at := a.forecaster.nextTick(); !at.IsZero() {
+	if at := a.forecaster.nextTick(a.predictable()); !at.IsZero() {
 		return at
 	}
 	scale, sent := a.clock.scale, a.viewers.lastSent
@@ -98,10 +112,10 @@ func (a *actor) pause() {
 	wasPlaying := a.clock.playing
 	if a.clock.stop(); wasPlaying {
 		a.flush()
-		a.forecaster.cancel()
+		a.cancelForecast()
 		a.sendClock()
 	}
-	a.persistence.savePosition() // even without new events, or a replica that takes over would start the clock
+	a.savePosition() // even without new events, or a replica that takes over would start the clock
 }
 
 // stopAtViolation pauses the clock and returns true if a property was violated since the last call. The caller must not

@@ -119,7 +119,7 @@ func (a *actor) adopt(r storedRun) {
 	if r.Pace {
 		a.enableAutoPace()
 	}
-	a.persistence.savePosition()
+	a.savePosition()
 	switch {
 	case shown == nil:
 	case r.Restarted || a.seq() != shown.Seq:

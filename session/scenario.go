@@ -57,7 +57,7 @@ func (m *Manager) buildScenario(r Request) (*Session, *actor, error) {
 	if err := m.keep(s, a, opening{config: cfg}, done...); err != nil {
 		return nil, nil, err
 	}
-	a.persistence.savePosition()
+	a.savePosition()
 	return s, a, nil
 }
 

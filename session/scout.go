@@ -56,14 +56,14 @@ func (s *Session) execute(ctx context.Context, cmd command, send func(Reply)) er
 		err := s.live.write(ctx, func(a *actor) error {
 			var refusal *sim.Refusal
 			if first {
-				refusal = a.commands.admit()
+				refusal = a.commandLimit.admit()
 			}
-			if done = refusal != nil || !a.commands.plan(&cmd); !done {
+			if done = refusal != nil || !a.plan(&cmd); !done {
 				return nil
 			}
 			reply := Reply{ID: cmd.id, Seq: a.seq(), Refusal: refusal}
 			if refusal == nil {
-				reply = a.commands.do(cmd)
+				reply = a.do(cmd)
 			}
 			send(a.manager.counts.reply(reply))
 			return nil
@@ -83,8 +83,8 @@ func (s *Session) execute(ctx context.Context, cmd command, send func(Reply)) er
 }
 
 // plan gives a command that moves a scout, unless it has a valid one. It reports whether that scout needs to run.
-func (r *commandRunner) plan(cmd *command) bool {
-	a, prepare := r.actor, scouts[cmd.do]
+func (a *actor) plan(cmd *command) bool {
+	prepare := scouts[cmd.do]
 	if cmd.scout != nil && cmd.scout.Stale(a.timeline) {
 		cmd.scout = nil
 	}

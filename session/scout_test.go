@@ -250,9 +250,9 @@ func TestSeekInALessonFindsTheSameGoalsAsPlaying(t *testing.T) {
 		inLesson(t, "", func(t *testing.T, s *Session) {
 			must(s.live.write(t.Context(), func(a *actor) error {
 				cmd := command{do: doSeek, at: 2_000_000}
-				a.commands.plan(&cmd)
+				a.plan(&cmd)
 				must(errors.Join(cmd.scout.Run(t.Context()), a.timeline.RunUntil(played)))
-				if reply := a.commands.do(cmd); reply.Refusal != nil || len(a.timeline.Goals()) != len(want) {
+				if reply := a.do(cmd); reply.Refusal != nil || len(a.timeline.Goals()) != len(want) {
 					t.Errorf("after playing to %d: goals %v, refusal %v", played, a.timeline.Goals(), reply.Refusal)
 				}
 				return nil

@@ -64,7 +64,7 @@ func (s *Session) join(ctx context.Context, readOnly, counted bool, from *Positi
 			a.viewers.warnIfNearLimit(a.manager.log, s)
 		}
 		if err == nil && readOnly { // the owner has shared the cluster, and viewers can't create it again from the view id
-			a.persistence.ensureStored()
+			a.ensureStored()
 		}
 		return err
 	}

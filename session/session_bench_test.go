@@ -205,7 +205,7 @@ func BenchmarkKeep(b *testing.B) {
 			before := processorTime()
 			for i := 0; b.Loop(); i++ {
 				a.clock.scale.speed = float64(1 + i%2) // an unchanged state is not saved again
-				a.persistence.saveKeyframe()
+				a.saveKeyframe()
 			}
 			b.ReportMetric((processorTime()-before).Seconds()*1e3/float64(b.N), "cpu-ms/op")
 			b.ReportMetric(float64(j.kept), "B")
@@ -235,14 +235,14 @@ func busySession(b *testing.B, j journal.Journal, worked raft.Micros) string {
 	m := newBenchManager(j)
 	s, a, err := m.build(Request{Seed: ptr[uint64](7)})
 	must(err)
-	if refusal := a.commands.act(sim.Action{Do: "workload", Clients: ptr(5), Rate: ptr(10.0), Reads: ptr(0.8)}); refusal != nil {
+	if refusal := a.act(sim.Action{Do: "workload", Clients: ptr(5), Rate: ptr(10.0), Reads: ptr(0.8)}); refusal != nil {
 		b.Fatal(refusal)
 	}
 	for at := a.now(); at < worked; at += 1_000_000 {
 		must(a.timeline.RunUntil(at))
 		a.viewers.pending.reset()
 	}
-	a.persistence.suspend()
+	a.suspend()
 	must(m.Close(b.Context()))
 	return s.id
 }

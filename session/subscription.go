@@ -24,7 +24,7 @@ func (s *Subscriber) attach(a *actor, from *Position) error {
 	}
 	a.present()
 	if !s.acceptsForecasts {
-		a.forecaster.cancel()
+		a.cancelForecast()
 	}
 	s.sendSince(a, from)
 	a.viewers.add(s)
@@ -34,13 +34,15 @@ func (s *Subscriber) attach(a *actor, from *Position) error {
 
 func (s *Subscriber) detach(a *actor) {
 	if s.beside {
-		a.sideBySide.remove(s)
+		if a.sideBySide.remove(s) {
+			a.sideBySide = nil
+		}
 		return
 	}
 	a.present()
 	if a.viewers.remove(s); a.viewers.empty() {
-		a.forecaster.cancel()
-		a.persistence.savePosition() // the clock stops here
+		a.cancelForecast()
+		a.savePosition() // the clock stops here
 	}
 }
 
@@ -72,8 +74,8 @@ func (s *Subscriber) catchUp(a *actor) {
 	a.manager.counts.streams.Add(StreamBehind)
 	a.present()
 	if s.beside {
-		a.sideBySide.follow()
-		a.sideBySide.sendKeyframe(s)
+		a.followBeside()
+		a.sideBySide.sendKeyframe(s, a.now())
 		return
 	}
 	s.startStream(a, queued{keyframe: a.keyframe()})
@@ -83,7 +85,7 @@ func (s *Subscriber) catchUp(a *actor) {
 func (s *Subscriber) startStream(a *actor, frames ...queued) {
 	frames = append(frames, queued{frame: a.clockFrame()})
 	if s.acceptsForecasts && a.forecaster.current != nil {
-		frames = append(frames, queued{frame: a.forecaster.repeat()})
+		frames = append(frames, queued{frame: a.forecaster.repeat(a.timeline.Cluster())})
 	}
 	s.restart(frames...)
 }
