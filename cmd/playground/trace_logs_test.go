@@ -11,7 +11,7 @@ import (
 	"raftplayground/internal/debug/tracecheck"
 )
 
-const sampleLogs = "../../static/src/trace/logs/testdata/"
+const sampleLogs = "../../static/src/server-logs/testdata/"
 
 func TestTraceExplainsServerLogs(t *testing.T) {
 	t.Parallel()

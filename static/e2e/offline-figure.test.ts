@@ -1,15 +1,12 @@
 // An exported figure plays from a file, with no server and with the network off.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { gunzipSync } from "node:zlib";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
-import { type PackedEvents, unpack } from "../src/trace/unpack";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
 import { launch } from "./support/chromium";
@@ -133,30 +130,6 @@ test("a reader plays and inspects a figure in Firefox", async () => {
   } finally {
     await firefox.close();
   }
-});
-
-test("a figure's events unpack to the run's, byte for byte", () => {
-  const figure = exportFigure(dir, "awkward", {
-    ...partitioned,
-    actions: [
-      { at: 400_000, do: "write", key: "007", value: "12345678901234567890" },
-      { at: 450_000, do: "write", key: "C999999999999999", value: '"arrives":0}{"#":0} \\' },
-      { at: 500_000, do: "write", key: "余额 S1", value: '</script>":-1.50e3' },
-      { at: 550_000, do: "workload", clients: 9, rate: 90 },
-      { at: 600_000, do: "network", loss: 0.05, duplicate: 0.05, reorder: 0.1 },
-      { at: 900_000, do: "crash", server: "S3" },
-    ],
-    until: 3_000_000,
-  });
-  const [, payload = ""] = /type="text\/plain">([^<]+)/.exec(readFileSync(figure, "utf8")) ?? [];
-  const { run } = JSON.parse(gunzipSync(Buffer.from(payload, "base64")).toString()) as {
-    run: { seq: number; events: PackedEvents };
-  };
-  const command = ["run", "-format", "ndjson", join(dir, "awkward.json")];
-  const printed = execFileSync(process.env["PLAYGROUND_PROGRAM"] ?? "", command, { maxBuffer: 1 << 28 }).toString();
-  const events = printed.split("\n").filter((line) => line.startsWith('{"seq":'));
-  assert.ok(events.length > 5000);
-  assert.deepEqual(unpack(run.events), events.slice(run.seq));
 });
 
 test("a long value is shortened to fit in its server's circle", async () => {

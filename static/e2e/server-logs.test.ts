@@ -5,7 +5,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { after } from "node:test";
 
-import { folder, sample, stories } from "../src/trace/logs/samples";
+import { folder, sample, stories } from "../src/server-logs/samples";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
 import { suite } from "./support/suite";

@@ -12,6 +12,7 @@ const folders = [
   "browser", // what the browser gives and keeps: theme, large type, focus, clipboard
   "run", // the run: its events, the state after each, and any moment again
   "trace", // a trace of another program, told as a run
+  "server-logs", // logs of etcd and HashiCorp servers, and why their leader changed
   "words", // the catalogue, and what is said of the run in it
   "lesson", // a lesson: its steps, how far the learner is, what is kept of it
   "class", // a class: its students, their names, its questions and addresses
@@ -22,6 +23,7 @@ const folders = [
   "embed", // the playground in other people's pages: the element there, and what the two pages tell each other
   "site", // an exported site, which runs the server in a worker, and SCORM packages
   "page", // the page at work: it hears the server and the views, and draws
+  "exported-figure", // plays the run that an exported figure holds, without a server
   "bundles", // what is fetched after the first picture, a file for each script
   ".", // the scripts that pages load: see generate.go
 ];

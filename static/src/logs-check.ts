@@ -1,7 +1,7 @@
 // The log importer as the command line runs it: internal/debug/tracecheck evaluates this script and calls these functions.
 
-import { Importer } from "./trace/logs/importer";
-import { isOwnTrace } from "./trace/logs/sniff";
+import { Importer } from "./server-logs/importer";
+import { isOwnTrace } from "./server-logs/sniff";
 
 const importer = new Importer();
 

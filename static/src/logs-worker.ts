@@ -1,7 +1,7 @@
 // Reads server logs beside the page, and replies with what they show. Nothing leaves the browser.
 
-import { Encoding } from "./trace/encoding";
-import { Importer } from "./trace/logs/importer";
+import { Importer } from "./server-logs/importer";
+import { Encoding } from "./trace/parse/encoding";
 
 const chunkSize = 8 << 20;
 

@@ -2,10 +2,10 @@
 
 import { type Intent, intentEvent, type Opening, raise } from "./commands/intent";
 import { followTheme } from "./embed/page-theme";
+import { PlaybackLine } from "./exported-figure/playback-line";
+import { type ExportedRun, playback } from "./exported-figure/run";
 import type { Loaders } from "./page/lazy-scripts";
-import { PlaybackLine } from "./page/playback-line";
 import { start } from "./page/start";
-import { type PackedRun, playback } from "./trace/playback";
 import { Events } from "./views/events/events";
 import { Inspector } from "./views/inspector/inspector";
 import { MessageFacts } from "./views/inspector/message";
@@ -90,7 +90,7 @@ followTheme();
 
 const { boot, run } = JSON.parse(document.getElementById("payload")?.textContent ?? "") as {
   readonly boot: object;
-  readonly run: PackedRun;
+  readonly run: ExportedRun;
 };
 const keyframe = { kind: "keyframe", epoch: "start", seq: run.seq, playing: false, speed: 0.05, state: run.state };
 start(loaders(new PlaybackLine(playback(run))), { ...boot, only: [], keyframe });

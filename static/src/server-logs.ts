@@ -1,6 +1,6 @@
 // The trace page loads this script for files that aren't in our own trace format.
 
-import type { Account } from "./trace/logs/account";
+import type { Account } from "./server-logs/account";
 import { LogReport } from "./views/server-logs/report";
 
 export { LogReport };

@@ -1,6 +1,6 @@
 // Reads a trace beside the page, so that the page moves meanwhile. Nothing of it leaves the browser.
 
-import { Encoding } from "./trace/encoding";
+import { Encoding } from "./trace/parse/encoding";
 import { tickMs } from "./trace/host";
 import { Reader } from "./trace/reader";
 import type { Asked, Told } from "./trace/talk";

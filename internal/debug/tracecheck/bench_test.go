@@ -32,7 +32,7 @@ func BenchmarkCheck(b *testing.B) {
 func BenchmarkServerLogs(b *testing.B) {
 	date := regexp.MustCompile(`2026[-/]12[-/]26`)
 	for _, sample := range []string{"etcd-json", "etcd-text", "consul-text"} {
-		names, _ := filepath.Glob("../../../static/src/trace/logs/testdata/" + sample + "/*.log")
+		names, _ := filepath.Glob("../../../static/src/server-logs/testdata/" + sample + "/*.log")
 		files := make([]File, len(names))
 		size := 0
 		for day := 0; size < 10e6; day++ {

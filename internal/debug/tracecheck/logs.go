@@ -126,7 +126,7 @@ type LogLine struct {
 	Text   string `json:"text"`
 }
 
-// account is Account in static/src/trace/logs/account.ts.
+// account is Account in static/src/server-logs/account.ts.
 type account struct {
 	Outcome  string
 	Headline Statement

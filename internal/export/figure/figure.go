@@ -86,12 +86,12 @@ func compress(p payload) (string, error) {
 	return base64.StdEncoding.EncodeToString(out.Bytes()), nil
 }
 
-// recording is a time range of a run. static/src/trace/playback.ts reads it.
+// recording is a time range of a run. static/src/exported-figure/run.ts reads it.
 type recording struct {
 	State  json.RawMessage `json:"state"` // at the start of the range
 	Seq    uint64          `json:"seq"`   // of the last event that State includes
 	End    raft.Micros     `json:"end"`
-	Events *packer         `json:"events"`
+	Events []json.RawMessage `json:"events"`
 }
 
 // compressionCost is the cost of compressing the script and the catalog, which every figure has.
@@ -110,15 +110,14 @@ func record(meter *budget.Meter, run sim.Scenario, from, to raft.Micros) (*recor
 	}
 	meter.Spend(compressionCost)
 	rec := &recording{End: to}
-	var line []byte
 	var fullAt raft.Micros
 	cluster, err := meter.NewCluster(run.Begin(), func(e *sim.Event) {
-		if rec.Events == nil || rec.Events.count > MaxEvents {
+		if rec.Events == nil || len(rec.Events) > MaxEvents {
 			return
 		}
-		line, fullAt = e.AppendJSON(line[:0]), e.At
+		line := e.AppendJSON(nil)
 		meter.Spend(4 * budget.Encoding(line))
-		rec.Events.add(line)
+		rec.Events, fullAt = append(rec.Events, line), e.At
 	}, check.All())
 	if err != nil {
 		return nil, nil, err
@@ -145,14 +144,14 @@ func record(meter *budget.Meter, run sim.Scenario, from, to raft.Micros) (*recor
 	if rec.State, err = json.Marshal(&state); err != nil {
 		return nil, nil, err
 	}
-	rec.Seq, rec.Events = cluster.Seq(), newPacker()
+	rec.Seq, rec.Events = cluster.Seq(), []json.RawMessage{}
 	// A second at a time, so that a run of hours fails at once.
 	for now := from; now < to; {
 		now = min(now+1_000_000, to)
 		if err := advance(now, now); err != nil {
 			return nil, nil, err
 		}
-		if rec.Events.count > MaxEvents {
+		if len(rec.Events) > MaxEvents {
 			return nil, nil, fmt.Errorf("%w, and from %s this run has that many by %s", ErrTooLong, seconds(from), seconds(fullAt))
 		}
 	}

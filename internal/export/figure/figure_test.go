@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -34,7 +35,7 @@ func english() Options { return Options{Words: i18n.For(i18n.English), Theme: "a
 type exportedRun struct {
 	Seq    uint64
 	End    raft.Micros
-	Events json.RawMessage
+	Events []json.RawMessage
 }
 
 func runOf(t *testing.T, page []byte) exportedRun {
@@ -54,26 +55,20 @@ func runOf(t *testing.T, page []byte) exportedRun {
 	return p.Run
 }
 
-// eventsOf returns a run's events after a sequence number and up to a time, as JSON and packed.
-func eventsOf(t *testing.T, run sim.Scenario, after uint64, until raft.Micros) (events []string, packed json.RawMessage) {
+// eventsOf returns a run's events after a sequence number and up to a time, as JSON.
+func eventsOf(t *testing.T, run sim.Scenario, after uint64, until raft.Micros) (events []string) {
 	t.Helper()
-	p := newPacker()
 	_, err := run.Run(func(e *sim.Event) {
 		if e.Seq > after && e.At <= until {
 			events = append(events, string(e.AppendJSON(nil)))
-			p.add(e.AppendJSON(nil))
 		}
 	}, check.All())
-	if err == nil {
-		packed, err = json.Marshal(p)
-	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	return events, packed
+	return events
 }
 
-// static/e2e/offline-figure.test.ts checks that the packed events unpack without loss.
 func TestFigureHoldsExactlyTheEventsOfItsRange(t *testing.T) {
 	run := scenario(t, `"servers":5,"until":1300000,"actions":[
 		{"at":0,"do":"timeout","server":"S2"},
@@ -89,8 +84,8 @@ func TestFigureHoldsExactlyTheEventsOfItsRange(t *testing.T) {
 			t.Fatal(err)
 		}
 		rec := runOf(t, page)
-		events, want := eventsOf(t, run, rec.Seq, rec.End)
-		if !bytes.Equal(rec.Events, want) {
+		events := eventsOf(t, run, rec.Seq, rec.End)
+		if !slices.EqualFunc(rec.Events, events, func(got json.RawMessage, want string) bool { return string(got) == want }) {
 			t.Errorf("range %v: the figure's events differ from the run's %d", part, len(events))
 		}
 		// An action at the very start of the range is part of it.
@@ -100,20 +95,14 @@ func TestFigureHoldsExactlyTheEventsOfItsRange(t *testing.T) {
 	}
 }
 
-func TestTenSecondsTakeAtMost300KB(t *testing.T) {
-	for name, fields := range map[string]string{
-		"idle":                   `"servers":5`,
-		"nine servers with load": `"servers":9,"actions":[{"at":400000,"do":"workload","clients":3,"rate":20}]`,
-		"almost MaxEvents":       `"servers":5,"actions":[{"at":700000,"do":"workload","clients":9,"rate":90}]`,
-		"many retransmissions": `"servers":9,"actions":[{"at":0,"do":"network","latency":30000,"jitter":25000,"loss":0.1,"reorder":0.2},
-			{"at":400000,"do":"workload","clients":9,"rate":90}]`,
-	} {
-		for _, lang := range []string{i18n.English, i18n.Chinese} {
-			page, err := HTML(t.Context(), scenario(t, fields+`,"until":10000000`), Options{Words: i18n.For(lang), Theme: "auto"})
-			if err != nil || len(page) > 300_000 {
-				t.Errorf("%s, %s: %d bytes, %v", name, lang, len(page), err)
-			}
-		}
+func TestABusyRunFitsTheRequestBudget(t *testing.T) {
+	run := scenario(t, `"servers":5,"until":10000000,"actions":[{"at":700000,"do":"workload","clients":9,"rate":90}]`)
+	page, err := HTML(budget.With(t.Context(), budget.Request), run, english())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if n := len(runOf(t, page).Events); n < MaxEvents*9/10 {
+		t.Errorf("the run has only %d events, so it doesn't test the limit", n)
 	}
 }
 

@@ -1,8 +1,8 @@
 // Sends files that aren't in our own trace format to the log importer, which is loaded on demand.
 
-import { Encoding } from "../trace/encoding";
-import type { Account } from "../trace/logs/account";
-import { isOwnTrace, sniffLength } from "../trace/logs/sniff";
+import type { Account } from "../server-logs/account";
+import { isOwnTrace, sniffLength } from "../server-logs/sniff";
+import { Encoding } from "../trace/parse/encoding";
 import type { Summary } from "../trace/summary";
 import type { Actions, LogReport } from "../views/server-logs/report";
 import type { Messages } from "../words/i18n";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
 
-import { Lines } from "./lines";
+import { Lines } from "./parse/lines";
 import { partsOf } from "./parts";
 import type { Part } from "./parts";
 

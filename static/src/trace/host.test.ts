@@ -6,7 +6,7 @@ import { checkFrame } from "../wire/protocol";
 import type { Command, Frame } from "../wire/protocol";
 import { sampleOf } from "./fixtures";
 import { Host } from "./host";
-import { Lines } from "./lines";
+import { Lines } from "./parse/lines";
 import { partsOf } from "./parts";
 import type { Recording } from "./recording";
 

@@ -8,8 +8,8 @@ import type { Command, Micros, State } from "../wire/protocol";
 import { paceAt } from "./pace";
 import { apart } from "./recording";
 import type { Recording } from "./recording";
-import type { Falls } from "./emitter";
-import type { Telling } from "./telling";
+import type { Falls } from "./convert/emitter";
+import type { Telling } from "./convert/telling";
 
 /** A run of no more events than this is given to the page as a whole. */
 export const mostWhole = 20_000;

@@ -1,10 +1,10 @@
 // The program's own log lines for one cluster, each with its server and its place in time.
 
 import type { Micros, ServerName } from "../wire/protocol";
-import { splitColumns } from "./columns";
-import type { Lines } from "./lines";
+import { splitColumns } from "./parse/columns";
+import type { Lines } from "./parse/lines";
+import { nameOf, shown } from "./parse/row";
 import type { Part } from "./parts";
-import { nameOf, shown } from "./row";
 
 export type OutputRow = {
   readonly at: Micros;

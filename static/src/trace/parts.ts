@@ -1,11 +1,11 @@
 // Splits a file into its clusters, each with the test that it belongs to.
 
-import type { Lines } from "./lines";
-import type { Order } from "./order";
-import { orderOf } from "./order";
+import type { Lines } from "./parse/lines";
+import type { Order } from "./parse/order";
+import { orderOf } from "./parse/order";
+import type { Test } from "./parse/tests";
 import type { RecordingOptions } from "./recording";
 import { Recording } from "./recording";
-import type { Test } from "./tests";
 
 /** Part is one cluster of a trace. */
 export type Part = {

@@ -3,14 +3,14 @@
 import type { Micros } from "../wire/protocol";
 import { Host, mostWhole } from "./host";
 import type { Answers } from "./host";
-import { Lines } from "./lines";
-import { LiveOrder } from "./order";
+import { Lines } from "./parse/lines";
+import { LiveOrder } from "./parse/order";
 import { Output } from "./output";
 import type { OutputPage, OutputQuery } from "./output";
 import { partsOf } from "./parts";
 import type { Part } from "./parts";
 import { Recording } from "./recording";
-import type { Run } from "./runs";
+import type { Run } from "./parse/runs";
 import { marksOf } from "./summary";
 import type { Summary } from "./summary";
 import { firsts, isFailing, verdictOf } from "./verdict";

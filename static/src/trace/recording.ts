@@ -4,11 +4,11 @@ import type { Event, Landmark, Micros, ServerName } from "../wire/protocol";
 import { Judge } from "./judge/judge";
 import type { Gap } from "./judge/finding";
 import type { Diagnosis, Fall, Told } from "./judge/judge";
-import { applies, appliesSnapshots, begins, bits, speaks } from "./inference";
-import type { Lines } from "./lines";
-import type { Order } from "./order";
-import { Telling } from "./telling";
-import type { Test } from "./tests";
+import { applies, appliesSnapshots, begins, bits, speaks } from "./parse/inference";
+import type { Lines } from "./parse/lines";
+import type { Order } from "./parse/order";
+import { Telling } from "./convert/telling";
+import type { Test } from "./parse/tests";
 
 /** So many lines are told between two moments that are kept. */
 export const apart = 250;

@@ -1,7 +1,7 @@
 // Checks a whole file without a page. internal/debug/tracecheck reads the result, so keep the two in step.
 
 import type { Fields, Gap } from "./judge/finding";
-import { Lines } from "./lines";
+import { Lines } from "./parse/lines";
 import type { Part } from "./parts";
 import { partsOf } from "./parts";
 import type { Found } from "./recording";

@@ -1,9 +1,9 @@
 // The verdict on a whole file. The page, `trace -check` and `attach -check` all show what this module decides.
 
 import { performanceMistakes } from "./judge/finding";
+import type { Test, TestResult } from "./parse/tests";
 import type { Part } from "./parts";
 import type { Found } from "./recording";
-import type { Test, TestResult } from "./tests";
 
 /** What checking a test's trace came to. A test has `warnings` if it passed and all its findings are about performance. */
 export type Check = "findings" | "warnings" | "clean" | "unchecked" | "checking";

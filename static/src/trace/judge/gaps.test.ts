@@ -7,7 +7,7 @@ import test from "node:test";
 import { golden, runs as told } from "../../run/goldens";
 import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { Lines } from "../lines";
+import { Lines } from "../parse/lines";
 import { partsOf } from "../parts";
 import type { Found, Recording } from "../recording";
 import { linesOf } from "./printed";

@@ -5,7 +5,7 @@ import test from "node:test";
 
 import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { Lines } from "../lines";
+import { Lines } from "../parse/lines";
 import { partsOf } from "../parts";
 import { sections } from "./finding";
 import type { Diagnosis, Mistake } from "./finding";

@@ -3,8 +3,8 @@
 import type { SVGTemplateResult, TemplateResult } from "lit-html";
 import { html, nothing, svg } from "lit-html";
 
-import type { ServerAccount, Span } from "../../trace/logs/account";
-import { durationText } from "../../trace/logs/time";
+import type { ServerAccount, Span } from "../../server-logs/account";
+import { durationText } from "../../server-logs/time";
 import type { Translator } from "../../words/i18n";
 
 /** Bars differ in height and outline, so color isn't needed to tell them apart. */

@@ -3,7 +3,7 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing, render } from "lit-html";
 
-import type { Account, Change, ClusterAccount, Line, ServerAccount } from "../../trace/logs/account";
+import type { Account, Change, ClusterAccount, Line, ServerAccount } from "../../server-logs/account";
 import type { Messages, Translator } from "../../words/i18n";
 import { translator } from "../../words/i18n";
 import { lanes, legend, stateText } from "./lanes";

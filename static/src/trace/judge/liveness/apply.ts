@@ -1,7 +1,7 @@
 // Committed entries are never applied: the server knows of the commit and doesn't apply, or never learns of it.
 
 import type { Message, Micros, ServerName } from "../../../wire/protocol";
-import { applies } from "../../inference";
+import { applies } from "../../parse/inference";
 import type { Told } from "../finding";
 import type { Probe, Stall } from "./probe";
 import { patienceOf } from "./probe";

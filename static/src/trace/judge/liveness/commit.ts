@@ -1,7 +1,7 @@
 // An entry of the leader's own term is on a majority, and is never committed.
 
 import type { Message, Micros, ServerName } from "../../../wire/protocol";
-import { bits } from "../../inference";
+import { bits } from "../../parse/inference";
 import type { Told } from "../finding";
 import type { Probe } from "./probe";
 import { patienceOf } from "./probe";

@@ -1,7 +1,7 @@
 // A follower never catches up with a leader that it can reach, or a server stops replying altogether.
 
 import type { Message, Micros, ServerName } from "../../../wire/protocol";
-import { bits } from "../../inference";
+import { bits } from "../../parse/inference";
 import type { Told } from "../finding";
 import type { Server } from "../server";
 import type { Probe, Stall } from "./probe";

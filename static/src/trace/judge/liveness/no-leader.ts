@@ -1,7 +1,7 @@
 // No leader is elected: nobody campaigns, or elections reach a majority and still fail.
 
 import type { Micros, ServerName } from "../../../wire/protocol";
-import { bits } from "../../inference";
+import { bits } from "../../parse/inference";
 import type { Told } from "../finding";
 import type { Probe, Stall } from "./probe";
 import { patienceOf } from "./probe";

@@ -1,6 +1,6 @@
 // What a log line says, in terms that all formats share.
 
-import type { Row } from "../row";
+import type { Row } from "../trace/parse/row";
 import type { Parsed } from "./entry";
 import type { Stamp } from "./time";
 

@@ -1,13 +1,13 @@
 // Converts a server's state lines to events: starts and crashes, terms, roles, votes and timers.
 
-import type { Role, ServerName } from "../wire/protocol";
+import type { Role, ServerName } from "../../wire/protocol";
+import type { Saved } from "../judge/finding";
+import type { Row } from "../parse/row";
+import { isRow, nameOf, number, roleOf } from "../parse/row";
 import { baseOf } from "./chain";
 import type { Emitter } from "./emitter";
-import type { Saved } from "./judge/finding";
 import { applyThrough, emitCommit, emitLog, emitProgress, emitSnapshot, persist, precedesLog } from "./log-events";
 import type { Replica } from "./replica";
-import type { Row } from "./row";
-import { isRow, nameOf, number, roleOf } from "./row";
 
 /** emitProcess handles the fields about the process and its election timer. */
 export function emitProcess(out: Emitter, one: Replica, { start, crash, freeze, thaw, timer }: Row): void {

@@ -1,7 +1,7 @@
 // Converts a TLA+ trace to our own trace format, so that the ordinary viewer can replay its messages.
 
-import type { Row } from "../row";
-import { number } from "../row";
+import type { Row } from "../trace/parse/row";
+import { number } from "../trace/parse/row";
 import { textOf } from "./entry";
 import type { Entry, StateEvent } from "./fact";
 import { isLoading } from "./state-trace";

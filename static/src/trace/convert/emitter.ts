@@ -1,15 +1,15 @@
 // Numbers the events of a run, marks how certain each one is, and passes it to the checker.
 
-import { optionsOf } from "../run/options";
-import { reduce } from "../run/reducer";
-import type { Event, EventOf, Message, Micros, ServerName, State } from "../wire/protocol";
-import type { Saved } from "./judge/finding";
-import type { Fall, Told } from "./judge/judge";
-import type { Lines } from "./lines";
-import type { Order } from "./order";
+import { optionsOf } from "../../run/options";
+import { reduce } from "../../run/reducer";
+import type { Event, EventOf, Message, Micros, ServerName, State } from "../../wire/protocol";
+import type { Saved } from "../judge/finding";
+import type { Fall, Told } from "../judge/judge";
+import type { Lines } from "../parse/lines";
+import type { Order } from "../parse/order";
+import type { Row } from "../parse/row";
 import type { Replica } from "./replica";
 import { fresh } from "./replica";
-import type { Row } from "./row";
 
 /** Falls returns the violations that an event causes. */
 export type Falls = (told: Told) => readonly Fall[];

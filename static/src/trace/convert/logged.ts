@@ -1,11 +1,11 @@
 // Works out where the entries of a `log` field belong. Programs print the whole log or only its end, with or without a
 // placeholder entry in front, and before or after a snapshot.
 
+import type { Content } from "../parse/row";
+import { contentOf, isRow, number } from "../parse/row";
 import type { Chain } from "./chain";
 import { baseOf, cutAt, entryOf, isSame, placeOf } from "./chain";
 import type { Replica } from "./replica";
-import type { Content } from "./row";
-import { contentOf, isRow, number } from "./row";
 
 export type Placed = {
   /** The index of the first of `contents`. Entries before it are unchanged. */

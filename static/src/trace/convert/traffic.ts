@@ -1,13 +1,13 @@
 // Converts `send`, `receive`, `lost` and `cuts` lines to events, and tracks the messages in flight.
 
-import type { EventOf, Flight, Message, Micros, ServerName } from "../wire/protocol";
+import type { EventOf, Flight, Message, Micros, ServerName } from "../../wire/protocol";
+import { all, receiving, sending, unsaid } from "../parse/inference";
+import { messageOf } from "../parse/message";
+import type { Row } from "../parse/row";
+import { nameOf, number, typeOf } from "../parse/row";
 import type { Emitter, Happened } from "./emitter";
-import { all, receiving, sending, unsaid } from "./inference";
-import { messageOf } from "./message";
 import type { Replica } from "./replica";
 import { answer, opened, termOfReply } from "./replies";
-import type { Row } from "./row";
-import { nameOf, number, typeOf } from "./row";
 import { countVote, emitState, follow } from "./server-events";
 
 /** End is the assumed arrival or loss of a message that no later line mentions. */

@@ -1,6 +1,6 @@
 // A message as a trace tells it, in the words of docs/reference/events.md.
 
-import type { Entry, Message } from "../wire/protocol";
+import type { Entry, Message } from "../../wire/protocol";
 import { contentOf, number } from "./row";
 import type { Row } from "./row";
 

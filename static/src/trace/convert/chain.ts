@@ -1,8 +1,8 @@
 // The logs of a run as chains: each entry knows the one before it. So a log as of any moment is one reference, and servers that hold the
 // same entries share them.
 
-import type { Entry } from "../wire/protocol";
-import type { Content } from "./row";
+import type { Entry } from "../../wire/protocol";
+import type { Content } from "../parse/row";
 
 /** Chain is a log by its last entry; of one that begins behind a snapshot the first link stands for that, and of an empty one there is only this. */
 export type Chain = {

@@ -1,9 +1,9 @@
 // A server as far as a trace tells it.
 
-import type { Message, Micros, Role, Server, ServerName } from "../wire/protocol";
+import type { Message, Micros, Role, Server, ServerName } from "../../wire/protocol";
 import { baseOf, emptyAt, entriesOf } from "./chain";
 import type { Chain } from "./chain";
-import type { Saved } from "./judge/finding";
+import type { Saved } from "../judge/finding";
 
 /** What is known of a server. Its parts are replaced, never changed: a copy shares them. */
 export type Replica = {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { sampleOf } from "./fixtures";
+import { sampleOf } from "../fixtures";
 import { Lines } from "./lines";
 import { orderOf } from "./order";
 

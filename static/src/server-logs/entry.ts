@@ -1,6 +1,6 @@
 // Splits a log line into its message and what loggers, journald, Docker and kubectl put around it.
 
-import type { Row } from "../row";
+import type { Row } from "../trace/parse/row";
 import type { Stamp } from "./time";
 import { datePattern, dateStamp, stampOf, syslogDatePattern, syslogStamp } from "./time";
 

@@ -1,7 +1,7 @@
 // In which order the lines of a run happened. Goroutines print later than they look at the clock, and machines have clocks of their own:
 // no message arrives before it was sent, which puts them right.
 
-import type { Micros } from "../wire/protocol";
+import type { Micros } from "../../wire/protocol";
 import type { Lines } from "./lines";
 
 /** Order is the lines of a run as they happened, and the instant of each since the first. */

@@ -1,7 +1,7 @@
 // What a trace leaves out, and messages tell: who sends RequestVote is a candidate, who answers with a vote has given it. Only what a server
 // never says itself is taken from them.
 
-import type { Message } from "../wire/protocol";
+import type { Message } from "../../wire/protocol";
 import { isCounted } from "./message";
 import { isRow, nameOf, number, partOf, typeOf } from "./row";
 import type { Row } from "./row";

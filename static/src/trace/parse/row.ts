@@ -1,6 +1,6 @@
 // One line of a trace, as docs/guides/tracing.md has it, read with patience: what is of another shape is left out.
 
-import type { Entry, Micros, Role } from "../wire/protocol";
+import type { Entry, Micros, Role } from "../../wire/protocol";
 
 export type Row = Readonly<Record<string, unknown>>;
 

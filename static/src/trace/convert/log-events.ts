@@ -1,13 +1,13 @@
 // Converts the lines about a server's log to events: entries, snapshots, commits, applies and follower progress.
 
-import type { Entry, ServerName } from "../wire/protocol";
+import type { Entry, ServerName } from "../../wire/protocol";
+import { bits } from "../parse/inference";
+import type { Row } from "../parse/row";
+import { commandOf, isRow, number } from "../parse/row";
 import { baseOf, cutAt, emptyAt, entriesOf, entryOf, extended, isSame } from "./chain";
 import type { Emitter } from "./emitter";
-import { bits } from "./inference";
 import { firstDifference, placeLog } from "./logged";
 import type { Replica } from "./replica";
-import type { Row } from "./row";
-import { commandOf, isRow, number } from "./row";
 
 /** If more entries than this are applied between two lines, only the last ones get events. */
 const mostApplied = 5_000;

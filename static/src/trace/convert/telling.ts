@@ -1,17 +1,17 @@
 // Converts a run, line by line, to the events of docs/reference/events.md. A copy resumes from the same line.
 
-import type { Micros, ServerName, State } from "../wire/protocol";
+import type { Micros, ServerName, State } from "../../wire/protocol";
+import type { Told } from "../judge/judge";
+import { begins } from "../parse/inference";
+import type { Lines } from "../parse/lines";
+import type { Order } from "../parse/order";
+import type { Row } from "../parse/row";
+import { isRow, nameOf, partOf, shown } from "../parse/row";
 import { emitClient } from "./client-events";
 import type { Falls } from "./emitter";
 import { Emitter } from "./emitter";
-import { begins } from "./inference";
-import type { Told } from "./judge/judge";
-import type { Lines } from "./lines";
 import { emitApply } from "./log-events";
-import type { Order } from "./order";
 import { serverOf } from "./replica";
-import type { Row } from "./row";
-import { isRow, nameOf, partOf, shown } from "./row";
 import { emitProcess, emitState, savedOf, startServer } from "./server-events";
 import { emitCuts, Traffic } from "./traffic";
 

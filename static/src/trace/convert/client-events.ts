@@ -1,8 +1,8 @@
 // Converts a client's lines to events: its operations and its messages.
 
+import type { Row } from "../parse/row";
+import { nameOf, number, partOf, shown } from "../parse/row";
 import type { Emitter } from "./emitter";
-import type { Row } from "./row";
-import { nameOf, number, partOf, shown } from "./row";
 import type { Traffic } from "./traffic";
 
 export function emitClient(out: Emitter, traffic: Traffic, row: Row, index: number): void {

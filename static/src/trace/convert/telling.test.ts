@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import type { Told } from "./judge/judge";
-import { Lines } from "./lines";
-import { partsOf } from "./parts";
+import type { Told } from "../judge/judge";
+import { Lines } from "../parse/lines";
+import { partsOf } from "../parts";
 
 /** tell gives the events of some lines: a kind and a field of each, marked if no line tells it. */
 function tell(...rows: readonly object[]): readonly Told[] {

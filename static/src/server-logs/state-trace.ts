@@ -1,6 +1,6 @@
 // Reads the traces that etcd-io/raft and CCF print for validation against their TLA+ specifications.
 
-import { isRow, number } from "../row";
+import { isRow, number } from "../trace/parse/row";
 import type { Parsed } from "./entry";
 import { textOf } from "./entry";
 import type { Fact, LoggedRole, StateEvent } from "./fact";

@@ -1,8 +1,8 @@
 // Pairs a reply with the request that it answers. A reply line often has little more than an id and a yes or no.
 
-import type { Message } from "../wire/protocol";
+import type { Message } from "../../wire/protocol";
+import type { Row } from "../parse/row";
 import type { Replica } from "./replica";
-import type { Row } from "./row";
 
 /** A trace may not log replies at all, so only this many requests are remembered for each server. */
 const maxOpen = 16;

@@ -3,9 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
-
-import { inBothLanguages } from "../../words/in-both-languages";
-import { Checker } from "../report";
+import { Checker } from "../trace/report";
+import { inBothLanguages } from "../words/in-both-languages";
 import { folder, read, sample, stories } from "./samples";
 
 const samples = [...Object.keys(stories).map(sample), [readFileSync(`${folder}/etcd-raft.ndjson`, "utf8")]];

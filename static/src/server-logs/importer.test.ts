@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
-
-import type { State } from "../../wire/protocol";
-import { Reader } from "../reader";
-import { Checker } from "../report";
+import { Reader } from "../trace/reader";
+import { Checker } from "../trace/report";
+import type { State } from "../wire/protocol";
 import type { Account } from "./account";
 import { folder, read, sample, stories, story } from "./samples";
 import { isOwnTrace } from "./sniff";

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { Encoding } from "./encoding";
-import { sampleOf } from "./fixtures";
+import { sampleOf } from "../fixtures";
 import { Lines } from "./lines";
-import { partsOf } from "./parts";
-import { Reader } from "./reader";
+import { partsOf } from "../parts";
+import { Reader } from "../reader";
 
 function read(...pieces: readonly string[]): Lines {
   const lines = new Lines();

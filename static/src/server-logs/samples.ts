@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import type { Account } from "./account";
 import { Importer } from "./importer";
 
-export const folder = "src/trace/logs/testdata";
+export const folder = "src/server-logs/testdata";
 
 /** sample returns the text of each server's log. */
 export function sample(name: string): string[] {

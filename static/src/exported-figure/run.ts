@@ -1,22 +1,19 @@
 // A recorded run of the simulator, as an exported figure holds it (see internal/export/figure), in the form that Host plays.
 
 import type { Recorded } from "../run/past";
+import type { Playable, Teller } from "../trace/host";
+import { landmarkOf } from "../trace/recording";
 import type { Event, Landmark, Micros, State } from "../wire/protocol";
-import type { Playable, Teller } from "./host";
-import { landmarkOf } from "./recording";
-import type { PackedEvents } from "./unpack";
-import { unpack } from "./unpack";
 
-export type PackedRun = {
+export type ExportedRun = {
   readonly state: State;
   /** The last event that `state` includes. */
   readonly seq: number;
   readonly end: Micros;
-  readonly events: PackedEvents;
+  readonly events: readonly Event[];
 };
 
-export function playback({ state, seq, end, events: packed }: PackedRun): Playable {
-  const events = unpack(packed).map((text) => JSON.parse(text) as Event);
+export function playback({ state, seq, end, events }: ExportedRun): Playable {
   const landmarks: Record<Landmark, Micros[]> = { election: [], commit: [], fault: [], violation: [] };
   for (const event of events) {
     const landmark = landmarkOf(event);

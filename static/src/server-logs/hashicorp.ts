@@ -1,7 +1,7 @@
 // The lines of hashicorp/raft, and of Consul, Nomad and Vault around it. Older versions of the library print
 // capitalized sentences instead of key=value fields.
 
-import { isRow } from "../row";
+import { isRow } from "../trace/parse/row";
 import type { Parsed } from "./entry";
 import { fieldOf, textOf } from "./entry";
 import type { Fact, Kind, LoggedRole, Member, Rule } from "./fact";

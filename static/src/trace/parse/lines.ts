@@ -1,7 +1,7 @@
 // The lines of a trace among whatever else a file holds. A million of them are columns of numbers and the file's own text: what a line
 // says is read again when it is needed.
 
-import type { Micros } from "../wire/protocol";
+import type { Micros } from "../../wire/protocol";
 import { columnsOf } from "./columns";
 import { endOf, newHead, readRow, readText } from "./head";
 import { begins, speaks } from "./inference";
