@@ -12,51 +12,26 @@ package static
 // The target is the oldest browsers that the page supports: the bundler writes newer syntax as they read it. What else they lack
 // is in src/browser/polyfills.ts and css/older.css.
 
-//go:generate -command bundle node_modules/.bin/esbuild --bundle --target=chrome96,firefox95,safari15 --minify --legal-comments=eof --charset=utf8 --log-level=warning
+//go:generate -command bundle node_modules/.bin/esbuild --bundle --target=chrome96,firefox95,safari15 --minify --legal-comments=eof --charset=utf8 --log-level=warning --outdir=.tests/dist
 //go:generate make --directory=.. --no-print-directory node-modules
 //go:generate rm -rf .tests/dist
-//go:generate bundle app=src/main.ts --splitting --chunk-names=[name]-[hash] --format=esm --outdir=.tests/dist
-//go:generate bundle src/theme.ts --format=iife --outfile=.tests/dist/theme.js
-//go:generate bundle css/app.css --outfile=.tests/dist/app.css
-//go:generate bundle css/deferred.css --outfile=.tests/dist/deferred.css
-//go:generate bundle src/lessons.ts --format=esm --outfile=.tests/dist/lessons.js
-//go:generate bundle src/embed/element.ts --format=iife --outfile=.tests/dist/embed.js
-//go:generate bundle src/embed/still.ts --format=iife --outfile=.tests/dist/still.js
-//go:generate bundle src/trace-worker.ts --format=iife --outfile=.tests/dist/trace-worker.js
-//go:generate bundle src/trace-check.ts --format=iife --outfile=.tests/dist/trace-check.js
-//go:generate bundle src/logs-worker.ts --format=iife --outfile=.tests/dist/logs-worker.js
-//go:generate bundle src/logs-check.ts --format=iife --outfile=.tests/dist/logs-check.js
-//go:generate bundle src/server-logs.ts --format=esm --outfile=.tests/dist/server-logs.js
-//go:generate bundle css/server-logs.css --outfile=.tests/dist/server-logs.css
-//go:generate bundle src/math.ts --format=esm --outfile=.tests/dist/math.js
-//go:generate bundle src/experiment.ts --format=esm --outfile=.tests/dist/experiment.js
-//go:generate bundle css/experiment.css --outfile=.tests/dist/experiment.css
-//go:generate bundle css/experiment-pages.css --outfile=.tests/dist/experiment-pages.css
-//go:generate bundle src/open.ts --format=esm --outfile=.tests/dist/open.js
-//go:generate bundle src/cluster.ts --format=esm --outfile=.tests/dist/cluster.js
-//go:generate bundle src/recording.ts --format=iife --outfile=.tests/dist/recording.js
-//go:generate bundle src/recording-loader.ts --format=iife --outfile=.tests/dist/recording-loader.js
-//go:generate bundle css/recording.css --outfile=.tests/dist/recording.css
-//go:generate bundle src/site/loader.ts --format=iife --outfile=.tests/dist/site.js
-//go:generate bundle src/site/worker.ts --format=iife --outfile=.tests/dist/site-worker.js
-//go:generate bundle src/site/launch.ts --format=iife --outfile=.tests/dist/scorm.js
-//go:generate bundle css/site.css --outfile=.tests/dist/site.css
-//go:generate bundle src/assignment.ts --format=iife --outfile=.tests/dist/assignment.js
-//go:generate bundle css/assignment.css --outfile=.tests/dist/assignment.css
-//go:generate bundle css/player.css --outfile=.tests/dist/player.css
-//go:generate bundle css/class.css --outfile=.tests/dist/class.css
-//go:generate bundle css/large.css --outfile=.tests/dist/large.css
-//go:generate bundle css/lessons.css --outfile=.tests/dist/lessons.css
-//go:generate bundle css/systems.css --outfile=.tests/dist/systems.css
-//go:generate bundle css/embed.css --outfile=.tests/dist/embed.css
-//go:generate bundle css/share.css --outfile=.tests/dist/share.css
-//go:generate bundle css/repeat.css --outfile=.tests/dist/repeat.css
-//go:generate bundle css/trace.css --outfile=.tests/dist/trace.css
-//go:generate bundle css/footer.css --outfile=.tests/dist/footer.css
-//go:generate bundle css/older.css --outfile=.tests/dist/older.css
-//go:generate bundle css/beside.css --outfile=.tests/dist/beside.css
-//go:generate bundle css/cluster.css --outfile=.tests/dist/cluster.css
-//go:generate bundle css/example.css --outfile=.tests/dist/example.css
+//go:generate bundle app=src/main.ts --splitting --chunk-names=[name]-[hash] --format=esm
+
+// Modules of single pages and features.
+//go:generate bundle --format=esm src/lessons.ts src/server-logs.ts src/math.ts src/experiment.ts src/open.ts src/cluster.ts
+
+// Classic scripts: those that block the first paint, workers, and code that runs outside our pages.
+//go:generate bundle --format=iife src/theme.ts src/assignment.ts src/recording.ts src/recording-loader.ts
+//go:generate bundle --format=iife src/trace-worker.ts src/trace-check.ts src/logs-worker.ts src/logs-check.ts
+//go:generate bundle --format=iife embed=src/embed/element.ts still=src/embed/still.ts
+//go:generate bundle --format=iife site=src/site/loader.ts site-worker=src/site/worker.ts scorm=src/site/launch.ts
+
+// Style sheets.
+//go:generate bundle css/app.css css/deferred.css css/player.css css/class.css css/large.css css/older.css css/footer.css
+//go:generate bundle css/lessons.css css/systems.css css/assignment.css css/experiment.css css/experiment-pages.css css/cluster.css
+//go:generate bundle css/embed.css css/share.css css/repeat.css css/trace.css css/server-logs.css css/beside.css css/example.css
+//go:generate bundle css/recording.css css/site.css
+
 //go:generate cp src/example.js .tests/dist/example.js
 //go:generate cp src/embed/embed.d.ts .tests/dist/embed.d.ts
 //go:generate find dist -type f -delete
