@@ -88,9 +88,9 @@ func compress(p payload) (string, error) {
 
 // recording is a time range of a run. static/src/exported-figure/run.ts reads it.
 type recording struct {
-	State  json.RawMessage `json:"state"` // at the start of the range
-	Seq    uint64          `json:"seq"`   // of the last event that State includes
-	End    raft.Micros     `json:"end"`
+	State  json.RawMessage   `json:"state"` // at the start of the range
+	Seq    uint64            `json:"seq"`   // of the last event that State includes
+	End    raft.Micros       `json:"end"`
 	Events []json.RawMessage `json:"events"`
 }
 
