@@ -1,0 +1,100 @@
+// The server's side of practice: it generates exercises and marks answers. docs/reference/http.md lists the routes.
+
+import { address } from "../wire/address";
+import type { Messages } from "../words/i18n";
+
+export type ExerciseID = { readonly kind: string; readonly level: number; readonly seed: number };
+
+export type Option = { readonly id: string; readonly label: string };
+export type Field = { readonly name: string; readonly label: string; readonly options: readonly Option[] };
+
+export type Question = {
+  readonly title: string;
+  readonly prompt: string;
+  /** What the picture shows. Its shape depends on the kind. */
+  readonly data: unknown;
+  readonly fields?: readonly Field[];
+};
+
+export type Mark = {
+  readonly right: boolean;
+  /** A right answer. */
+  readonly answer: unknown;
+  readonly reason: string;
+  /** The false belief that explains the wrong answer, as a sentence. */
+  readonly belief?: string;
+  readonly detail?: unknown;
+  readonly witnesses?: readonly { readonly caption: string }[];
+};
+
+/** An exercise as far as the learner has got: the marked turns, followed by the open one if there is any. */
+export type Exercise = {
+  readonly id: ExerciseID;
+  readonly idea: string;
+  readonly length: number;
+  readonly turns: readonly { readonly question: Question; readonly given?: unknown; readonly mark?: Mark }[];
+};
+
+/** Without a kind, the server picks an exercise that trains the idea, if possible not of the kind `avoid`. */
+export type Wanted =
+  | ExerciseID
+  | { readonly idea: string; readonly level: number; readonly seed: number; readonly avoid?: string | undefined };
+
+export type Witness = {
+  /** The run, encoded as in a shared link. */
+  readonly scenario: string;
+  readonly from: number;
+  readonly at: number;
+  readonly notes: readonly { readonly at: number; readonly text: string }[];
+};
+
+export type Catalog = {
+  readonly messages: Messages;
+  /** `top` is the highest level that has exercises on the idea. */
+  readonly ideas: readonly { readonly id: string; readonly title: string; readonly top: number }[];
+  readonly kinds: readonly { readonly id: string; readonly title: string }[];
+  /** Whether the server stores progress. */
+  readonly saves: boolean;
+};
+
+/** The server refused a request, so sending it again won't help. */
+export class Refused extends Error {}
+
+export function fetchCatalog(): Promise<Catalog> {
+  return request("");
+}
+
+/** Marks the answers so far. The reply has no answer to a turn that is still open. */
+export function fetchExercise(wanted: Wanted, answers: readonly unknown[] = []): Promise<Exercise> {
+  return request("/exercise", { ...wanted, answers });
+}
+
+export function fetchSolution(id: ExerciseID): Promise<Exercise> {
+  return request("/solution", id);
+}
+
+/** The nth run that goes with the mark of the last answer. */
+export function fetchWitness(id: ExerciseID, answers: readonly unknown[], witness: number): Promise<Witness> {
+  return request("/witness", { ...id, answers, witness });
+}
+
+export async function fetchExam(query: URLSearchParams): Promise<readonly ExerciseID[]> {
+  return (await request<{ exercises: readonly ExerciseID[] }>("/exam", undefined, query)).exercises;
+}
+
+export function randomSeed(): number {
+  return crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
+}
+
+export function pageLanguage(): "en" | "zh" {
+  return document.documentElement.lang.startsWith("zh") ? "zh" : "en";
+}
+
+async function request<T>(path: string, body?: object, query = new URLSearchParams()): Promise<T> {
+  const url = address(`/api/practice${path}?${new URLSearchParams([...query, ["lang", pageLanguage()]])}`);
+  // A text body needs no preflight request, which matters in a sandboxed frame.
+  const response = await fetch(url, body === undefined ? {} : { method: "POST", body: JSON.stringify(body) });
+  if (response.ok) return (await response.json()) as T;
+  if (response.status >= 500) throw new Error(`status ${response.status}`);
+  throw new Refused(await response.text());
+}
