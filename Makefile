@@ -88,6 +88,11 @@ screenshots-a11y: setup build ## take screenshots that simulate vision deficienc
 	mkdir -p "$(FOLDER)"
 	$(in-browser) PLAYGROUND_SCREENSHOTS="$(FOLDER)" ONLY="$(ONLY)" scripts/node.sh run e2e/looks.ts
 
+.PHONY: screenshots-cards
+screenshots-cards: setup build ## save the picture of every lesson card without its text (FOLDER=/tmp/cards LESSONS=election WIDTH=360 LANGUAGE=zh)
+	$(call step,card screenshots)
+	$(in-browser) FOLDER="$(abspath $(FOLDER))" LESSONS="$(LESSONS)" scripts/node.sh run e2e/card-pictures.ts
+
 .PHONY: clean
 clean: ## remove npm packages and test output
 	rm -rf static/node_modules static/.tests
