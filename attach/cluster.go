@@ -40,11 +40,14 @@ type Config struct {
 	ZeroBased bool
 	// OmitIDs leaves out the id field that Maelstrom adds to each message, for programs that reject unknown fields.
 	OmitIDs bool
-	// StrongServices makes seq-kv and lww-kv behave like lin-kv.
-	StrongServices bool
+	// StrongServices makes seq-kv and lww-kv behave like lin-kv, and WeakServices gives them Maelstrom's guarantees. If
+	// neither is set, they are weak only with ZeroBased.
+	StrongServices, WeakServices bool
 	// Warn, if set, receives warnings about messages that Maelstrom would reject. It must not call the cluster.
 	Warn func(text string)
 }
+
+func (c Config) hasStrongServices() bool { return c.StrongServices || !c.WeakServices && !c.ZeroBased }
 
 // Cluster is a program that runs as several servers.
 type Cluster struct {
@@ -117,7 +120,7 @@ func Start(ctx context.Context, config Config) (*Cluster, error) {
 	}
 	c.history = newHistory(c.trace)
 	c.commands.cluster = c
-	c.router = router{cluster: c, services: services(config.StrongServices, rand.IntN), warned: map[string]bool{}}
+	c.router = router{cluster: c, services: services(config.hasStrongServices(), rand.IntN), warned: map[string]bool{}}
 	c.inFlight = newDelayQueue(&c.mu, func(f flight) {
 		if f.dies || c.cuts[link{f.from, f.dest}] {
 			c.lose(f.message)

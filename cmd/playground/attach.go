@@ -113,7 +113,7 @@ func parseAttach(args []string, stderr io.Writer) (*attachOptions, error) {
 	flags.IntVar(&o.Servers, "n", 5, fmt.Sprintf("`number` of servers, from 1 to %d, named n1, n2 and so on", attach.MaxServers))
 	flags.IntVar(&o.Servers, "node-count", 5, "`number` of servers, named n0, n1 and so on as with Maelstrom's --node-count; use instead of -n")
 	ids := flags.Bool("message-ids", true, "add an id field to each message, as Maelstrom does")
-	flags.BoolVar(&o.StrongServices, "strong-services", false, "make the seq-kv and lww-kv services linearizable, unlike Maelstrom's")
+	flags.BoolVar(&o.StrongServices, "strong-services", false, "make the seq-kv and lww-kv services linearizable, unlike Maelstrom's\n(default true, or false with -node-count)")
 	flags.DurationVar(&o.Network.Latency, "latency", 10*time.Millisecond, "network `delay` between servers")
 	flags.DurationVar(&o.Network.Jitter, "jitter", 10*time.Millisecond, "maximum random `delay` added to the latency")
 	flags.Float64Var(&o.Network.Loss, "loss", 0, "`fraction` of messages between servers that are lost, from 0 to 1")
@@ -134,6 +134,7 @@ func parseAttach(args []string, stderr io.Writer) (*attachOptions, error) {
 		return nil, err
 	}
 	o.Program, o.OmitIDs, o.ZeroBased = flags.Args(), !*ids, isSet(flags, "node-count")
+	o.WeakServices = isSet(flags, "strong-services") && !o.StrongServices
 	o.Warn = func(text string) { fmt.Fprintln(stderr, "Warning:", text) }
 	if o.check > 0 {
 		o.work.Clients, o.work.Rate = cmp.Or(o.work.Clients, 5), cmp.Or(o.work.Rate, 50)

@@ -47,6 +47,43 @@ func TestAttachJudgesAProgram(t *testing.T) {
 	}
 }
 
+func TestAttachChoosesItsServices(t *testing.T) {
+	t.Parallel()
+	// This server passes every request on to lww-kv, so its history is linearizable only if that service is.
+	const relay = `while read -r line; do
+	after() { rest=${line#*"\"$1\":"}; rest=${rest%%[,\}]*}; }
+	after src; from=$rest
+	after dest; me=$rest
+	body=${line#*'"body":'}; body=${body%%\}*}\}
+	case $line in
+	*'"type":"init"'*) after msg_id; to=$from; body='{"type":"init_ok","in_reply_to":'$rest'}' ;;
+	*'"src":"lww-kv"'*) to=$client ;;
+	*) client=$from; to='"lww-kv"' ;;
+	esac
+	echo '{"src":'"$me"',"dest":'"$to"',"body":'"$body"'}'
+done`
+	for flags, strong := range map[string]bool{
+		"-n 1":                           true,
+		"-n 1 -strong-services=false":    false,
+		"-node-count 1":                  false,
+		"-node-count 1 -strong-services": true,
+	} {
+		t.Run(flags, func(t *testing.T) {
+			t.Parallel()
+			duration, want := "1m", exitFailed // a check ends at the first stale read
+			if strong {
+				duration, want = "1s", exitOK
+			}
+			args := strings.Fields("attach " + flags + " -clients 1 -rate 500 -faults none -check " + duration)
+			got := playground(t, nil, append(args, "--", "sh", "-c", relay, "sh")...)
+			got.want(t, want, "")
+			if stale := strings.Contains(got.stdout, "The history is not linearizable."); stale == strong {
+				t.Error(got.stdout)
+			}
+		})
+	}
+}
+
 func TestAttachSaysWhatIsWrong(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
