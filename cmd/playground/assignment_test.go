@@ -17,7 +17,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"raftplayground/lesson"
 	"raftplayground/raft/sim"
@@ -44,7 +43,7 @@ func TestAssignmentSurvivesAKill(t *testing.T) {
 	dir := t.TempDir()
 	first := startChild(t, dir)
 	defer first.kill()
-	c := &campus{before: first.url, restarted: make(chan struct{}), halfway: make(chan struct{})}
+	c := &campus{before: first.url, restarted: make(chan struct{}), halfway: make(chan struct{}), inFlight: make(chan struct{}, 8)}
 	c.client = &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: students}, CheckRedirect: func(*http.Request, []*http.Request) error {
 		return http.ErrUseLastResponse
 	}}
@@ -140,6 +139,9 @@ type campus struct {
 	before, after string // the URLs of the two processes
 	killed        atomic.Bool
 	restarted     chan struct{}
+	// inFlight limits the class's concurrent requests. These students never stop to think, so without it they would queue
+	// for grading longer than the server lets a request wait.
+	inFlight chan struct{}
 
 	left    atomic.Int32 // lessons that the class has yet to finish
 	half    int32
@@ -152,6 +154,8 @@ var errKilled = errors.New("the server was killed during the request")
 
 // request returns a response's body, or the target of its redirect. It sends a form or JSON text with POST, and nil with GET.
 func (c *campus) request(path string, body any) (string, error) {
+	c.inFlight <- struct{}{}
+	defer func() { <-c.inFlight }()
 	base := c.before
 	if c.killed.Load() {
 		<-c.restarted
@@ -178,9 +182,6 @@ func (c *campus) request(path string, body any) (string, error) {
 		return "", err
 	case response.StatusCode == http.StatusSeeOther:
 		return response.Header.Get("Location"), nil
-	case response.StatusCode == http.StatusServiceUnavailable && response.Header.Get("Retry-After") != "":
-		time.Sleep(time.Second) // the page retries too
-		return c.request(path, body)
 	case response.StatusCode != http.StatusOK:
 		return "", fmt.Errorf("%s %v: status %d: %s", path, body, response.StatusCode, matchIn(string(raw), `(?s)(<h1>.*?</p>|^\{.*)`))
 	}
