@@ -17,7 +17,6 @@ import (
 
 	"raftplayground/internal/experiment"
 	"raftplayground/internal/experiment/report"
-	"raftplayground/internal/statusline"
 	"raftplayground/web/i18n"
 	"raftplayground/web/moment"
 )
@@ -177,7 +176,7 @@ func (o *experimentOptions) check(names []string, query url.Values, stderr io.Wr
 }
 
 func (o *experimentOptions) printResult(ctx context.Context, stdout, stderr io.Writer) error {
-	set, stop := statusline.Progress(stderr, o.Runs)
+	set, stop := showProgress(stderr, o.Runs)
 	points, err := o.Run(ctx, func(all []experiment.Point) { set(len(all)) })
 	stop()
 	if ctx.Err() != nil && err != nil {

@@ -15,8 +15,6 @@ import (
 	"raftplayground/internal/experiment"
 	"raftplayground/internal/experiment/repeat"
 	"raftplayground/internal/experiment/repeat/report"
-	"raftplayground/internal/scenariofile"
-	"raftplayground/internal/statusline"
 	"raftplayground/web/i18n"
 	"raftplayground/web/moment"
 )
@@ -130,7 +128,7 @@ func (o *repeatOptions) plan(ctx context.Context) (*repeat.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	scenario, err := scenariofile.Parse(raw)
+	scenario, err := parseScenarioFile(raw)
 	if err != nil {
 		return nil, err
 	}
@@ -144,7 +142,7 @@ func (o *repeatOptions) printOutcomes(ctx context.Context, plan *repeat.Plan, st
 		rows = report.NewCSV(&buffer)
 	}
 	tally := plan.NewTally()
-	set, stop := statusline.Progress(stderr, o.runs)
+	set, stop := showProgress(stderr, o.runs)
 	var stopped error
 	for tally.Runs < o.runs && stopped == nil {
 		var run repeat.Run

@@ -17,8 +17,6 @@ import (
 
 	"raftplayground/hunt"
 	"raftplayground/internal/process/listen"
-	"raftplayground/internal/scenariofile"
-	"raftplayground/internal/statusline"
 	"raftplayground/internal/text/usertext"
 	"raftplayground/paxos"
 	"raftplayground/raft"
@@ -213,7 +211,7 @@ func (o *huntOptions) find(ctx context.Context, stderr io.Writer) (search.Find, 
 		ctx, cancel = context.WithTimeout(ctx, o.time)
 		defer cancel()
 	}
-	defer statusline.Show(stderr, func() string { return fmt.Sprintf("%d runs tried without %s", o.Tried(), o.Rule) })()
+	defer showStatus(stderr, func() string { return fmt.Sprintf("%d runs tried without %s", o.Tried(), o.Rule) })()
 	return o.Find(ctx)
 }
 
@@ -245,9 +243,9 @@ func (o *huntOptions) keep(run sim.Scenario, stdout, stderr io.Writer) int {
 	code := exitOK
 	file, err := o.out, error(nil)
 	if file == "" {
-		file, err = scenariofile.CreateNumbered("without-"+o.Rule.String(), run)
+		file, err = createNumberedScenarioFile("without-"+o.Rule.String(), run)
 	} else {
-		err = scenariofile.Create(file, run)
+		err = createScenarioFile(file, run)
 	}
 	if err != nil {
 		fmt.Fprintf(stderr, "playground: hunt: can't save the run: %v\n", err)

@@ -7,13 +7,12 @@ import (
 	"time"
 
 	"raftplayground/classroom"
-	"raftplayground/internal/machine"
 	"raftplayground/session"
 )
 
 // limitOptions say what visitors may take, and what is kept of it.
 func limitOptions() []option {
-	limits, classes := session.LimitsFor(machine.Memory(), runtime.GOMAXPROCS(0)), classroom.DefaultLimits()
+	limits, classes := session.LimitsFor(availableMemory(), runtime.GOMAXPROCS(0)), classroom.DefaultLimits()
 	return []option{
 		{"max-sessions", strconv.Itoa(limits.Sessions), "maximum number of active clusters; the default depends on memory and CPUs. At the limit, a cluster without viewers is suspended to make room", setLimit(func(c *config) *int { return &c.limits.Sessions })},
 		{"max-sessions-per-address", strconv.Itoa(limits.SessionsPerAddress), "maximum number of active clusters per client IP address; a cluster counts against the address that created or resumed it", setLimit(func(c *config) *int { return &c.limits.SessionsPerAddress })},

@@ -1,5 +1,4 @@
-// Package machine tells how much memory the process may take.
-package machine
+package main
 
 import (
 	"io/fs"
@@ -11,9 +10,9 @@ import (
 	"strings"
 )
 
-// Memory returns how many bytes the process may take: the least of GOMEMLIMIT, the limits of its control groups, and the memory of the
+// availableMemory returns how many bytes the process may take: the least of GOMEMLIMIT, the limits of its control groups, and the memory of the
 // machine. It is 0 where that is not known.
-func Memory() int64 {
+func availableMemory() int64 {
 	least := memoryIn(os.DirFS("/"))
 	if limit := debug.SetMemoryLimit(-1); limit < math.MaxInt64 && (least == 0 || limit < least) {
 		return limit
@@ -21,14 +20,14 @@ func Memory() int64 {
 	return least
 }
 
-// share is how much of the memory Go may take before it collects garbage more often. The rest is for what it does not count.
-const share = 0.9
+// memoryShare is how much of the memory Go may take before it collects garbage more often. The rest is for what it does not count.
+const memoryShare = 0.9
 
-// KeepWithin makes the process keep within a control group's limit, and take less memory for more processor time: a server has many
+// keepWithinMemory makes the process keep within a control group's limit, and take less memory for more processor time: a server has many
 // clusters that hardly change. It respects GOMEMLIMIT and GOGC.
-func KeepWithin(memory int64) {
+func keepWithinMemory(memory int64) {
 	if os.Getenv("GOMEMLIMIT") == "" && memory > 0 {
-		debug.SetMemoryLimit(int64(share * float64(memory)))
+		debug.SetMemoryLimit(int64(memoryShare * float64(memory)))
 	}
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(50)
@@ -42,12 +41,12 @@ func memoryIn(root fs.FS) (least int64) {
 			least = bytes
 		}
 	}
-	for line := range strings.Lines(read(root, "proc/meminfo")) {
+	for line := range strings.Lines(readOrEmpty(root, "proc/meminfo")) {
 		if fields := strings.Fields(line); len(fields) > 1 && fields[0] == "MemTotal:" {
-			take(number(fields[1]) << 10)
+			take(parseMemoryLimit(fields[1]) << 10)
 		}
 	}
-	for line := range strings.Lines(read(root, "proc/self/cgroup")) {
+	for line := range strings.Lines(readOrEmpty(root, "proc/self/cgroup")) {
 		parts := strings.SplitN(strings.TrimSpace(line), ":", 3)
 		if len(parts) < 3 {
 			continue
@@ -63,7 +62,7 @@ func memoryIn(root fs.FS) (least int64) {
 		}
 		// Each group above has limits, too. In a container only the top may be visible.
 		for group := path.Join("/", parts[2]); ; group = path.Dir(group) {
-			take(number(read(root, path.Join(top, group, file))))
+			take(parseMemoryLimit(readOrEmpty(root, path.Join(top, group, file))))
 			if group == "/" {
 				break
 			}
@@ -72,7 +71,7 @@ func memoryIn(root fs.FS) (least int64) {
 	return least
 }
 
-func read(root fs.FS, name string) string {
+func readOrEmpty(root fs.FS, name string) string {
 	text, err := fs.ReadFile(root, name)
 	if err != nil {
 		return ""
@@ -80,8 +79,8 @@ func read(root fs.FS, name string) string {
 	return string(text)
 }
 
-// number reads a number; 0 for "max", and for what is too large to be a limit.
-func number(text string) int64 {
+// parseMemoryLimit reads a number; 0 for "max", and for what is too large to be a limit.
+func parseMemoryLimit(text string) int64 {
 	n, err := strconv.ParseInt(strings.TrimSpace(text), 10, 64)
 	if err != nil || n > 1<<50 {
 		return 0

@@ -1,11 +1,11 @@
-package machine
+package main
 
 import (
 	"testing"
 	"testing/fstest"
 )
 
-func TestMemory(t *testing.T) {
+func TestAvailableMemory(t *testing.T) {
 	const mib = 1 << 20
 	whole := map[string]string{"proc/meminfo": "MemTotal:        8388608 kB\nMemFree: 1 kB\n"}
 	for name, c := range map[string]struct {
@@ -34,7 +34,7 @@ func TestMemory(t *testing.T) {
 			t.Errorf("%s: %d MiB, want %d", name, got/mib, c.want/mib)
 		}
 	}
-	if Memory() < 0 {
+	if availableMemory() < 0 {
 		t.Error("less than nothing")
 	}
 }

@@ -1,5 +1,4 @@
-// Package scenariofile reads and writes scenario files.
-package scenariofile
+package main
 
 import (
 	"bytes"
@@ -13,8 +12,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Parse reads a scenario in any encoding that editors commonly save.
-func Parse(raw []byte) (sim.Scenario, error) {
+// parseScenarioFile reads a scenario in any encoding that editors commonly save.
+func parseScenarioFile(raw []byte) (sim.Scenario, error) {
 	text, err := textfile.Decode(raw)
 	if err != nil {
 		return sim.Scenario{}, err
@@ -28,19 +27,19 @@ func Parse(raw []byte) (sim.Scenario, error) {
 	return s, err
 }
 
-// Create writes a scenario to a new file. It fails with fs.ErrExist instead of overwriting one.
-func Create(name string, s sim.Scenario) error {
-	text, err := encode(s)
+// createScenarioFile writes a scenario to a new file. It fails with fs.ErrExist instead of overwriting one.
+func createScenarioFile(name string, s sim.Scenario) error {
+	text, err := encodeScenario(s)
 	if err != nil {
 		return err
 	}
 	return writeNew(name, text)
 }
 
-// CreateNumbered writes a scenario to stem.json, or to stem-2.json and so on if that name is taken. It reuses a file
+// createNumberedScenarioFile writes a scenario to stem.json, or to stem-2.json and so on if that name is taken. It reuses a file
 // that already holds the same scenario.
-func CreateNumbered(stem string, s sim.Scenario) (name string, err error) {
-	text, err := encode(s)
+func createNumberedScenarioFile(stem string, s sim.Scenario) (name string, err error) {
+	text, err := encodeScenario(s)
 	if err != nil {
 		return "", err
 	}
@@ -57,7 +56,7 @@ func CreateNumbered(stem string, s sim.Scenario) (name string, err error) {
 	}
 }
 
-func encode(s sim.Scenario) ([]byte, error) {
+func encodeScenario(s sim.Scenario) ([]byte, error) {
 	text, err := json.MarshalIndent(s, "", " ")
 	return append(text, '\n'), err
 }

@@ -17,7 +17,6 @@ import (
 	"time"
 
 	"raftplayground/classroom/register"
-	"raftplayground/internal/machine"
 	"raftplayground/internal/process/desktop"
 	"raftplayground/internal/process/listen"
 	"raftplayground/internal/store/disk"
@@ -71,7 +70,7 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 	defer listener.Close()
 	c.web.Listener, c.web.Contained, c.web.Addresses = listener.Addr(), desktop.InContainer(env), lan.Addresses
 
-	machine.KeepWithin(machine.Memory())
+	keepWithinMemory(availableMemory())
 	c.web.Version = version()
 	c.limits.Viewers = listen.MaxViewers(c.limits.Viewers, log)
 	manager := session.NewManager(c.limits, log)

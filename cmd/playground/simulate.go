@@ -11,8 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"raftplayground/internal/scenariofile"
-	"raftplayground/internal/transcript"
 	"raftplayground/raft"
 	"raftplayground/raft/check"
 	"raftplayground/raft/sim"
@@ -38,9 +36,9 @@ func simulate(_ context.Context, args []string, _ environment, stdout, stderr io
 
 // replay prints the run and returns the exit code.
 func (o runOptions) replay(scenario sim.Scenario, checker sim.Checker, stdout, stderr io.Writer) int {
-	violations, err := transcript.Print(scenario, checker, transcript.Options{Format: o.format, Lang: o.lang, Heartbeats: o.heartbeats}, stdout, stderr)
+	violations, err := printTranscript(scenario, checker, transcriptOptions{Format: o.format, Lang: o.lang, Heartbeats: o.heartbeats}, stdout, stderr)
 	switch {
-	case errors.Is(err, transcript.ErrWrite):
+	case errors.Is(err, errTranscriptWrite):
 		fmt.Fprintln(stderr, "playground:", err)
 		return exitFailed
 	case err != nil:
@@ -79,7 +77,7 @@ func parseRun(args []string, stderr io.Writer) (runOptions, error) {
 	flags.IntVar(&o.servers, "servers", defaults.Servers, "`number` of servers, from 1 to 9")
 	flags.DurationVar(&o.until, "until", defaultUntil, "`duration` of the run in simulated time")
 	flags.BoolVar(&o.heartbeats, "heartbeats", false, "include heartbeats and routine replies in diagrams")
-	flags.StringVar(&o.format, "format", "text", "output format: "+strings.Join(transcript.Formats, ", ")+" (mermaid and shiviz are diagram formats, and are always in English)")
+	flags.StringVar(&o.format, "format", "text", "output format: "+strings.Join(transcriptFormats, ", ")+" (mermaid and shiviz are diagram formats, and are always in English)")
 	flags.StringVar(&o.lang, "lang", i18n.English, "language of text output: en or zh")
 
 	// The flag package stops at the first argument that is no flag; here flags may follow the file.
@@ -98,8 +96,8 @@ func parseRun(args []string, stderr io.Writer) (runOptions, error) {
 	}
 	flags.Visit(func(f *flag.Flag) { o.given[f.Name] = true })
 	switch {
-	case !slices.Contains(transcript.Formats, o.format):
-		return o, complain(stderr, "-format is %q, but must be one of %s", o.format, strings.Join(transcript.Formats, ", "))
+	case !slices.Contains(transcriptFormats, o.format):
+		return o, complain(stderr, "-format is %q, but must be one of %s", o.format, strings.Join(transcriptFormats, ", "))
 	case o.lang != i18n.English && o.lang != i18n.Chinese:
 		return o, complain(stderr, "-lang is %q, but must be en or zh", o.lang)
 	}
@@ -130,7 +128,7 @@ func (o runOptions) scenario() (sim.Scenario, error) {
 		if err != nil {
 			return s, err
 		}
-		if s, err = scenariofile.Parse(raw); err != nil {
+		if s, err = parseScenarioFile(raw); err != nil {
 			return s, fmt.Errorf("%s: %w", o.path, err)
 		}
 		s = o.override(s)

@@ -1,5 +1,4 @@
-// Package statusline shows the progress of a long command on one line of a terminal.
-package statusline
+package main
 
 import (
 	"fmt"
@@ -12,16 +11,16 @@ import (
 	"github.com/mattn/go-isatty"
 )
 
-// Show redraws the line until stop is called, and then erases it. It writes nothing to a file or a pipe.
-func Show(w io.Writer, line func() string) (stop func()) {
+// showStatus redraws the line until stop is called, and then erases it. It writes nothing to a file or a pipe.
+func showStatus(w io.Writer, line func() string) (stop func()) {
 	file, ok := w.(*os.File)
 	if !ok || !isatty.IsTerminal(file.Fd()) && !isatty.IsCygwinTerminal(file.Fd()) {
 		return func() {}
 	}
-	return redraw(line, w)
+	return redrawStatus(line, w)
 }
 
-func redraw(line func() string, terminal io.Writer) (stop func()) {
+func redrawStatus(line func() string, terminal io.Writer) (stop func()) {
 	ended, cleared := make(chan struct{}), make(chan struct{})
 	go func() {
 		defer close(cleared)
@@ -43,14 +42,14 @@ func redraw(line func() string, terminal io.Writer) (stop func()) {
 	return func() { close(ended); <-cleared }
 }
 
-// Progress shows a progress bar for a number of runs, like Show. Call set with the number that have finished.
-func Progress(w io.Writer, total int) (set func(done int), stop func()) {
+// showProgress shows a progress bar for a number of runs, like showStatus. Call set with the number that have finished.
+func showProgress(w io.Writer, total int) (set func(done int), stop func()) {
 	var finished atomic.Int64
-	stop = Show(w, func() string { return bar(int(finished.Load()), total) })
+	stop = showStatus(w, func() string { return progressBar(int(finished.Load()), total) })
 	return func(done int) { finished.Store(int64(done)) }, stop
 }
 
-func bar(done, total int) string {
+func progressBar(done, total int) string {
 	const width = 30
 	return fmt.Sprintf("[%-*s] %d of %d runs", width, strings.Repeat("#", width*done/total), done, total)
 }

@@ -1,4 +1,4 @@
-package statusline
+package main
 
 import (
 	"io"
@@ -15,7 +15,7 @@ func TestProgressStaysOnOneLine(t *testing.T) {
 	}()
 	asked := make(chan struct{})
 	var once bool
-	stop := redraw(func() string {
+	stop := redrawStatus(func() string {
 		if !once {
 			once = true
 			defer close(asked)
@@ -36,7 +36,7 @@ func TestBarFillsInProportion(t *testing.T) {
 		999:  "[############################# ] 999 of 1000 runs",
 		1000: "[##############################] 1000 of 1000 runs",
 	} {
-		if got := bar(done, 1000); got != want {
+		if got := progressBar(done, 1000); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

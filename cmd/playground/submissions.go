@@ -1,6 +1,4 @@
-// Package submissions reads the files that students have handed in, from folders and from the ZIP archives that course
-// platforms such as Moodle and Canvas let a teacher download. Archives are read in memory, and nothing is extracted.
-package submissions
+package main
 
 import (
 	"archive/zip"
@@ -19,24 +17,27 @@ import (
 	"raftplayground/internal/text/textfile"
 )
 
+// Students' files come from folders, and from the ZIP archives that course platforms such as Moodle and Canvas let a
+// teacher download. Archives are read in memory, and nothing is extracted.
+
 // maxNestedFiles bounds an archive that a student has handed in, inside the platform's archive.
 const maxNestedFiles = 200
 
-// ErrTooLarge means that a file exceeds the size limit.
-var ErrTooLarge = errors.New("the file is too large")
+// errSubmissionTooLarge means that a file exceeds the size limit.
+var errSubmissionTooLarge = errors.New("the file is too large")
 
-// A File is one submitted file. Err is set if it can't be read.
-type File struct {
+// A submission is one submitted file. Err is set if it can't be read.
+type submission struct {
 	// Name is the file's path. In an archive, it is the archive's path followed by the name of the entry.
 	Name string
 	Data []byte
 	Err  error
 }
 
-// Walk calls visit for each file in or below the paths, except those that operating systems add. It reads at most
+// walkSubmissions calls visit for each file in or below the paths, except those that operating systems add. It reads at most
 // maxSize bytes of a file, and fails only if a path or a folder can't be read.
-func Walk(paths []string, maxSize int64, visit func(File)) error {
-	w := walker{maxSize, visit}
+func walkSubmissions(paths []string, maxSize int64, visit func(submission)) error {
+	w := submissionWalker{maxSize, visit}
 	for _, root := range paths {
 		err := filepath.WalkDir(root, func(name string, entry fs.DirEntry, err error) error {
 			hidden := err == nil && name != root && isClutter(entry.Name())
@@ -57,9 +58,9 @@ func Walk(paths []string, maxSize int64, visit func(File)) error {
 	return nil
 }
 
-type walker struct {
+type submissionWalker struct {
 	maxSize int64
-	visit   func(File)
+	visit   func(submission)
 }
 
 func isClutter(name string) bool {
@@ -70,15 +71,15 @@ func isClutter(name string) bool {
 // isArchive goes by the name, because office documents are ZIP files too.
 func isArchive(name string) bool { return strings.EqualFold(path.Ext(name), ".zip") }
 
-func (w walker) file(name string) {
+func (w submissionWalker) file(name string) {
 	if !isArchive(name) {
 		data, err := w.read(os.Open(name))
-		w.visit(File{name, data, err})
+		w.visit(submission{name, data, err})
 		return
 	}
 	archive, err := zip.OpenReader(name)
 	if archive == nil {
-		w.visit(File{Name: name, Err: damaged(err)})
+		w.visit(submission{Name: name, Err: damaged(err)})
 		return
 	}
 	defer archive.Close()
@@ -89,19 +90,19 @@ func damaged(err error) error {
 	return fmt.Errorf("the ZIP archive can't be read; download it again (%w)", err)
 }
 
-func (w walker) read(r io.ReadCloser, err error) ([]byte, error) {
+func (w submissionWalker) read(r io.ReadCloser, err error) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
 	defer r.Close()
 	data, err := io.ReadAll(io.LimitReader(r, w.maxSize+1))
 	if err == nil && int64(len(data)) > w.maxSize {
-		return nil, ErrTooLarge
+		return nil, errSubmissionTooLarge
 	}
 	return data, err
 }
 
-func (w walker) archive(name string, archive *zip.Reader, nested bool) {
+func (w submissionWalker) archive(name string, archive *zip.Reader, nested bool) {
 	found := false
 	for _, entry := range archive.File {
 		inner := strings.ReplaceAll(entryName(entry.Name), `\`, "/")
@@ -109,7 +110,7 @@ func (w walker) archive(name string, archive *zip.Reader, nested bool) {
 			continue
 		}
 		found = true
-		f := File{Name: name + "/" + inner}
+		f := submission{Name: name + "/" + inner}
 		if entry.Flags&1 != 0 {
 			f.Err = errors.New("the file is protected by a password; extract the archive first")
 		} else {
@@ -122,17 +123,17 @@ func (w walker) archive(name string, archive *zip.Reader, nested bool) {
 		}
 	}
 	if !found {
-		w.visit(File{Name: name, Err: errors.New("the ZIP archive is empty")})
+		w.visit(submission{Name: name, Err: errors.New("the ZIP archive is empty")})
 	}
 }
 
-func (w walker) nested(f File) {
+func (w submissionWalker) nested(f submission) {
 	archive, err := zip.NewReader(bytes.NewReader(f.Data), int64(len(f.Data)))
 	switch {
 	case archive == nil:
-		w.visit(File{Name: f.Name, Err: damaged(err)})
+		w.visit(submission{Name: f.Name, Err: damaged(err)})
 	case len(archive.File) > maxNestedFiles:
-		w.visit(File{Name: f.Name, Err: fmt.Errorf("the ZIP archive has more than %d files; extract the certificates first", maxNestedFiles)})
+		w.visit(submission{Name: f.Name, Err: fmt.Errorf("the ZIP archive has more than %d files; extract the certificates first", maxNestedFiles)})
 	default:
 		w.archive(f.Name, archive, true)
 	}

@@ -1,5 +1,4 @@
-// Package transcript replays a scenario and prints it as sentences, JSON lines or a diagram.
-package transcript
+package main
 
 import (
 	"bufio"
@@ -15,22 +14,22 @@ import (
 	"raftplayground/web/i18n"
 )
 
-// Formats lists the values of Options.Format.
-var Formats = []string{"text", "ndjson", "mermaid", "shiviz"}
+// transcriptFormats lists the values of transcriptOptions.Format.
+var transcriptFormats = []string{"text", "ndjson", "mermaid", "shiviz"}
 
-// ErrWrite means that the run was fine, but the output couldn't be written.
-var ErrWrite = errors.New("can't write the events")
+// errTranscriptWrite means that the run was fine, but the output couldn't be written.
+var errTranscriptWrite = errors.New("can't write the events")
 
-// Options choose what Print writes.
-type Options struct {
+// transcriptOptions choose what printTranscript writes.
+type transcriptOptions struct {
 	Format     string
 	Lang       string // the language of the text format
 	Heartbeats bool   // whether diagrams include routine messages
 }
 
-// Print writes the events of a run to stdout, followed by the disabled rules and the final hash. With a diagram format,
+// printTranscript writes the events of a run to stdout, followed by the disabled rules and the final hash. With a diagram format,
 // those last lines go to stderr, so that stdout is a valid diagram.
-func Print(scenario sim.Scenario, checker sim.Checker, o Options, stdout, stderr io.Writer) ([]sim.Violation, error) {
+func printTranscript(scenario sim.Scenario, checker sim.Checker, o transcriptOptions, stdout, stderr io.Writer) ([]sim.Violation, error) {
 	out := bufio.NewWriterSize(stdout, 64<<10)
 	words := i18n.For(o.Lang).Of(scenario.Config.Algorithm)
 	broken := brokenRules(&scenario)
@@ -56,7 +55,7 @@ func Print(scenario sim.Scenario, checker sim.Checker, o Options, stdout, stderr
 		fmt.Fprintf(footer, "hash %s\n", cluster.Hash())
 	}
 	if err := out.Flush(); err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrWrite, err)
+		return nil, fmt.Errorf("%w: %w", errTranscriptWrite, err)
 	}
 	if runErr != nil {
 		return nil, runErr
@@ -71,7 +70,7 @@ type diagram interface {
 }
 
 // diagram returns nil for the formats that print one line per event.
-func (o Options) diagram(s *sim.Scenario) diagram {
+func (o transcriptOptions) diagram(s *sim.Scenario) diagram {
 	switch o.Format {
 	case "mermaid":
 		m := export.NewMermaid(s.Begin())
@@ -84,7 +83,7 @@ func (o Options) diagram(s *sim.Scenario) diagram {
 }
 
 // printer returns a function that writes one line per event. Write errors are reported when out is flushed.
-func (o Options) printer(out *bufio.Writer, words *i18n.Printer) func(*sim.Event) {
+func (o transcriptOptions) printer(out *bufio.Writer, words *i18n.Printer) func(*sim.Event) {
 	if o.Format == "ndjson" {
 		var line []byte
 		return func(e *sim.Event) {

@@ -8,7 +8,6 @@ import (
 	"log/slog"
 	"strings"
 
-	"raftplayground/internal/submissions"
 	"raftplayground/internal/text/spreadsheet"
 	"raftplayground/internal/text/usertext"
 	"raftplayground/web/certificate"
@@ -45,7 +44,7 @@ func verifyCertificates(args []string, stdout, stderr io.Writer) int {
 	}
 	var all []verified
 	var proofs []*certificate.Proof
-	err = submissions.Walk(flags.Args(), certificate.MaxFile, func(f submissions.File) {
+	err = walkSubmissions(flags.Args(), certificate.MaxFile, func(f submission) {
 		v := verify(f, library)
 		all, proofs = append(all, v), append(proofs, v.proof)
 	})
@@ -87,9 +86,9 @@ func verifyCertificates(args []string, stdout, stderr io.Writer) int {
 	return exitOK
 }
 
-func verify(f submissions.File, lessons certificate.Lessons) verified {
+func verify(f submission, lessons certificate.Lessons) verified {
 	v := verified{file: f.Name, err: f.Err}
-	if errors.Is(f.Err, submissions.ErrTooLarge) {
+	if errors.Is(f.Err, errSubmissionTooLarge) {
 		v.err = fmt.Errorf("%w: %w", certificate.ErrForeign, f.Err)
 	}
 	if v.err != nil {
