@@ -10,7 +10,7 @@ import (
 // claims must be true, and near misses must reach nothing. It returns nil if there are no problems. Load has checked all that can be said of
 // a trace.
 func (l *Lesson) Check(folder string) Problems {
-	return slices.Concat(l.checkConditions(folder), l.checkRuns(folder), l.checkCards(folder), l.checkFormulas(folder))
+	return slices.Concat(l.checkConditions(folder), l.checkRuns(folder), l.checkCards(folder), l.checkPauses(folder), l.checkFigures(folder), l.checkFormulas(folder))
 }
 
 func (l *Lesson) checkRuns(folder string) Problems {

@@ -27,6 +27,7 @@ func (l *Lesson) checkConditions(folder string) Problems {
 			kinds := slices.DeleteFunc(sim.Kinds(), func(k sim.Kind) bool { return g.on == nil || !g.on.has(k) })
 			c.check(g.holds, g.ID, kinds)
 			c.check(g.missed, g.ID, kinds)
+			c.check(g.pause, g.ID, sim.Kinds())
 		}
 		for _, claim := range s.Claims {
 			c.check(claim.holds, "claim "+claim.ID, sim.Kinds())

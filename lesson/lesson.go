@@ -62,6 +62,8 @@ type Step struct {
 	Offers []string
 	// Task means that the learner reaches the goals unaided, instead of pressing buttons for the solution's commands.
 	Task bool
+	// Figures are what the step's cards can show as their main picture.
+	Figures StepFigures
 	// Experiment is nil if the step shows only its cluster.
 	Experiment *Experiment
 	Ask        []*Goal // the answers to choose from; the run decides which one is right
@@ -110,6 +112,7 @@ type Goal struct {
 	on     kindSet
 	holds  *predicate
 	missed *predicate // nil: the goal can't be missed
+	pause  *predicate // nil: the goal's cards appear as soon as it is reached
 	option bool       // an answer to a question
 	star   int        // 2 or 3: it stands for that star
 	line   int

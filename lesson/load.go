@@ -248,8 +248,8 @@ func (r *fileReader) lesson(root *yaml.Node, l *Lesson) (traceAt int) {
 
 func (r *fileReader) step(n *yaml.Node) *Step {
 	s := &Step{line: n.Line, hash: newStepHash(), cache: new(stepCache)}
-	var stars *yaml.Node
-	for _, f := range r.fields(n, "step", "id", "start", "speed", "paused", "shows", "hides", "task", "offers", "experiment", "ask", "goals", "stars", "claims", "solution", "nearMisses", "formerly") {
+	var stars, figures, figure *yaml.Node
+	for _, f := range r.fields(n, "step", "id", "start", "speed", "paused", "shows", "hides", "task", "offers", "figures", "figure", "experiment", "ask", "goals", "stars", "claims", "solution", "nearMisses", "formerly") {
 		switch f.name {
 		case "id":
 			s.ID = r.id(f.value, "step")
@@ -269,13 +269,17 @@ func (r *fileReader) step(n *yaml.Node) *Step {
 			s.Offers = r.offers(f.value)
 		case "task":
 			r.scalar(f.value, "task", &s.Task)
+		case "figures":
+			figures = f.value
+		case "figure":
+			figure = f.value
 		case "experiment":
 			s.Experiment = experimentReader{r}.experiment(f.value)
 		case "ask":
 			s.Ask = r.answers(f)
 		case "goals":
 			for _, item := range r.list(f.value, "goals") {
-				s.Goals = append(s.Goals, r.goal(item, "goal", "id", "on", "after", "if", "hidden", "missed"))
+				s.Goals = append(s.Goals, r.goal(item, "goal", "id", "on", "after", "if", "hidden", "missed", "pause"))
 			}
 		case "stars":
 			stars = f.value
@@ -300,6 +304,7 @@ func (r *fileReader) step(n *yaml.Node) *Step {
 	if s.ID == "" {
 		r.report(n.Line, "step: the id is missing")
 	}
+	s.Figures = r.figures(figures, figure)
 	if stars != nil {
 		r.stars(stars, s)
 		if s.Start == nil {
@@ -415,6 +420,8 @@ func (r *fileReader) goal(n *yaml.Node, what string, known ...string) *Goal {
 			g.holds = r.predicate(f.value, what+" "+g.ID+": if")
 		case "missed":
 			g.missed = r.predicate(f.value, what+" "+g.ID+": missed")
+		case "pause":
+			g.pause = r.predicate(f.value, what+" "+g.ID+": pause")
 		case "hidden":
 			r.scalar(f.value, what+": hidden", &g.Hidden)
 		}

@@ -34,7 +34,7 @@ const (
 // whyQuestions are the questions of Why? that a text can link to. They are about the whole run, so they need no parameters.
 var whyQuestions = vocabulary{"question", []string{"leader", "change", "changes", "progress"}}
 
-// annotation is a claim, a term, a question or a pointer in the text.
+// annotation is a claim, a term, a question, a figure or a pointer in the text.
 type annotation struct {
 	ast.BaseInline
 	scheme, id string
@@ -76,7 +76,7 @@ func (annotations) Transform(document *ast.Document, _ text.Reader, _ parser.Con
 		}
 		scheme, id, found := strings.Cut(string(link.Destination), ":")
 		mark := &annotation{scheme: scheme + ":", id: id, label: string(link.Title)}
-		if !found || mark.scheme != claimScheme && mark.scheme != termScheme && mark.scheme != whyScheme && mark.pointerKind() == "" {
+		if !found || mark.scheme != claimScheme && mark.scheme != termScheme && mark.scheme != whyScheme && mark.scheme != figureScheme && mark.pointerKind() == "" {
 			continue
 		}
 		for child := link.FirstChild(); child != nil; {
@@ -102,6 +102,8 @@ func (annotationRenderer) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 			_, _ = w.WriteString("</a>")
 		case !entering:
 			_, _ = w.WriteString("</span>")
+		case mark.scheme == figureScheme:
+			_, _ = w.WriteString(`<span data-figure="` + html.EscapeString(mark.id) + `">`)
 		case mark.scheme == whyScheme:
 			_, _ = w.WriteString(`<span data-why="` + html.EscapeString(mark.id) + `">`)
 		default:
@@ -174,6 +176,7 @@ func (t *textReader) mark(n *annotation) {
 		if _, ok := parsePointer(kind, n.id); !ok {
 			t.report(line, "%s%s doesn't name an object in the picture; write it like %s", n.scheme, n.id, pointerSyntax[kind].example)
 		}
+	case n.scheme == figureScheme: // see figureLinks
 	case n.scheme == whyScheme:
 		if !slices.Contains(whyQuestions.words, n.id) {
 			t.report(line, "%s%s: %s", n.scheme, n.id, whyQuestions.advice(n.id))

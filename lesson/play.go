@@ -22,6 +22,7 @@ type player struct {
 	results Results          // goals reached on this branch
 	found   func(Result)     // callback for goals; nil: none
 	acted   func(sim.Action) // callback for actions; nil: none
+	judged  func()           // callback after each instant and action; nil: none
 	failed  func(error)      // callback for expressions that can't be evaluated; nil: none
 	marks   map[string]*player
 	meter   *budget.Meter // nil unless the run comes from a request
@@ -66,7 +67,7 @@ func (p *player) branch() *player {
 // become continues with the state of a branch.
 func (p *player) become(q *player) {
 	fresh := q.branch()
-	fresh.marks, fresh.found, fresh.acted, fresh.failed = p.marks, p.found, p.acted, p.failed
+	fresh.marks, fresh.found, fresh.acted, fresh.judged, fresh.failed = p.marks, p.found, p.acted, p.judged, p.failed
 	*p = *fresh
 	p.cluster = fresh.cluster.Clone(p.see)
 }
@@ -102,6 +103,9 @@ func (p *player) judge() {
 		if p.found != nil {
 			p.found(f)
 		}
+	}
+	if p.judged != nil {
+		p.judged()
 	}
 }
 

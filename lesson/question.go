@@ -48,7 +48,7 @@ func (r *fileReader) answers(f field) (all []*Goal) {
 	}
 	if len(items) == 0 || !has("right") && (has("on") || has("if")) {
 		for _, item := range items {
-			all = append(all, r.goal(item, "ask", "id", "on", "after", "if"))
+			all = append(all, r.goal(item, "ask", "id", "on", "after", "if", "pause"))
 		}
 		if len(all) == 1 {
 			r.report(f.line, "ask: add at least two answers to choose from")

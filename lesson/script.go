@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -56,15 +57,30 @@ func (l *Lesson) record(s *Step, keepClusters bool) (*script, error) {
 	out := &script{start: here(beat{})}
 	p.enter(s)
 	seen, end := make(map[*Goal]bool), 0
-	p.acted = func(a sim.Action) { out.beats = append(out.beats, here(beat{action: &a})) }
+	var waiting []*Goal // reached, but the first one's pause condition isn't true yet
+	p.acted = func(a sim.Action) {
+		out.beats = append(out.beats, here(beat{action: &a}))
+		err = cmp.Or(err, neverPaused(waiting))
+	}
 	p.found = func(r Result) {
 		g := s.Goal(r.Goal)
 		if r.Missed || g.Hidden || seen[g] || g.option && slices.ContainsFunc(s.Ask, func(o *Goal) bool { return seen[o] }) {
 			return
 		}
 		seen[g] = true
-		out.beats = append(out.beats, here(beat{goal: g}))
-		end = len(out.beats)
+		waiting = append(waiting, g)
+	}
+	p.judged = func() {
+		for ; len(waiting) > 0; waiting = waiting[1:] {
+			if pause := waiting[0].pause; pause != nil {
+				holds, failure := pause.eval(p.moment())
+				if err = cmp.Or(err, failure); !holds {
+					return
+				}
+			}
+			out.beats = append(out.beats, here(beat{goal: waiting[0]}))
+			end = len(out.beats)
+		}
 	}
 	for _, d := range s.Solution {
 		if err := p.execute(d); err != nil {
@@ -72,10 +88,24 @@ func (l *Lesson) record(s *Step, keepClusters bool) (*script, error) {
 		}
 		if d.back != "" {
 			out.beats = append(out.beats, here(beat{rewind: true}))
+			err = cmp.Or(err, neverPaused(waiting))
 		}
+	}
+	if err = cmp.Or(err, neverPaused(waiting)); err != nil {
+		return nil, &pauseError{fmt.Errorf("lesson %s: step %s: %w", l.Name, s.ID, err)}
 	}
 	out.beats = out.beats[:end]
 	return out, nil
+}
+
+// A pauseError means that the solution works, but the pause condition of one of its goals doesn't.
+type pauseError struct{ error }
+
+func neverPaused(waiting []*Goal) error {
+	if len(waiting) == 0 {
+		return nil
+	}
+	return fmt.Errorf("%s: pause: the condition does not become true before the solution's next command or its end; add an until that waits for it", waiting[0].ID)
 }
 
 // nextGoal returns the first visible goal from beat i on, or nil.

@@ -227,6 +227,7 @@ func (t *textReader) compare(l *Lesson) {
 			t.report(0, "step %s is in lesson.yaml but has no text; add ## Heading {#%s}", s.ID, s.ID)
 			continue
 		}
+		t.figureLinks(s, step)
 		for _, g := range s.watched {
 			p := step.Parts[g.ID]
 			switch {

@@ -256,6 +256,7 @@ func (h *handlers) sessionRoutes(r httpx.Router, prefix string, find sessions.Fi
 	r.With(metered(problem.EarlierMoment)).Post(prefix+"/link", load(find, h.links.Shorten))
 	r.With(metered(problem.EarlierMoment)).Get(prefix+"/stage.svg", load(find, h.exports.Stage))
 	r.With(metered(problem.EarlierMoment)).Get(prefix+"/logs.svg", load(find, h.exports.Logs))
+	r.With(metered(problem.EarlierMoment)).Get(prefix+"/lesson-figure", load(find, h.lessons.SessionFigure))
 	r.With(metered(problem.ShorterRange)).Get(prefix+"/figure.html", load(find, h.exports.Figure))
 	r.With(metered(problem.EarlierMoment)).Get(prefix+"/film.svg", load(find, h.exports.Animation))
 	r.With(metered(problem.ShorterRange)).Get(prefix+"/spacetime.svg", load(find, h.exports.Timeline))

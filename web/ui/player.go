@@ -26,6 +26,7 @@ type deckData struct {
 	Experiment *experimentData     `json:"experiment,omitempty"`
 	Offers     []string            `json:"offers,omitempty"`
 	Question   string              `json:"question,omitempty"`
+	Figures    lesson.StepFigures  `json:"figures,omitzero"`
 	// Framings has the framing of each card in Results.
 	Framings map[string][]framingData `json:"framings,omitempty"`
 	// Sketches has the curves that are drawn on answers, by their ids.
@@ -142,7 +143,7 @@ func (base baseLinker) deck(s *lesson.Step, deck *lesson.Deck) (d deckData, err 
 	d = deckData{
 		Start: positionData(deck.Start), Patience: deck.Patience, Hints: base.all(deck.Hints), Hides: s.Hides,
 		Results: make(map[string][]string), Missed: make(map[string]cardData), Experiment: (*experimentData)(s.Experiment),
-		Offers: s.Offers, Question: base.one(deck.Question), Framings: make(map[string][]framingData),
+		Offers: s.Offers, Figures: s.Figures, Question: base.one(deck.Question), Framings: make(map[string][]framingData),
 	}
 	if s.Stars != nil {
 		d.MaxActions, d.MaxTime = s.Stars.Actions, s.Stars.Time

@@ -99,6 +99,8 @@ steps:
 
   # A majority of all servers, not of those that run.
   - id: online
+    figures: {votes: {kind: tally}}
+    figure: votes
     start:
       seed: 14
       servers: 5
@@ -115,6 +117,7 @@ steps:
       - id: not-enough
         on: [term]
         if: event.reason == "campaign" && event.from >= 1 && count(servers, .up) == 2
+        pause: any(servers, .term == 2 && .votes == 2)
     goals:
       - id: in-vain
         on: [term, role]
@@ -129,7 +132,7 @@ steps:
       no-leader: {at: in-vain, if: 'leader() == ""'}
       needs-three: {at: three-up, if: 'event.needed == 3 && event.votes == 3'}
     solution:
-      - {until: 'reached("in-vain")', within: 1s}
+      - {until: 'any(servers, .term == 2 && .votes == 2)', within: 1s}
       - {do: restart, server: S4}
       - {until: 'leader() != ""', within: 3s}
     nearMisses:

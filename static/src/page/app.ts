@@ -517,6 +517,7 @@ export class App {
       lesson: this.#boot.lesson,
       course: this.#course,
       scene: this.#scene,
+      stream: this.#boot.stream,
       room: this.#scripts.room,
       narration: this.#moment.sentence(justDone, this.#words, speaksPlainly(state)),
       toldFor: this.#narrator.toldFor,

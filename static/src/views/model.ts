@@ -38,6 +38,8 @@ export type Model = Context & {
   readonly course: Course | undefined;
   /** What the current lesson card wants on the stage; absent outside the lesson player. */
   readonly scene?: Scene | undefined;
+  /** The path of the session's stream. The session's other routes are next to it. */
+  readonly stream?: string;
   /** The class that this page is of, once it is told; undefined if it is of none. */
   readonly room: Room | undefined;
   readonly narration: Sentence | undefined;

@@ -26,6 +26,7 @@ import type { Model } from "../model";
 import type { Face, Press, Tool } from "./card";
 import { button } from "./card";
 import { Certificate } from "./certificate";
+import { followFigure, showFigure } from "./figure";
 import type { LessonContext } from "./lesson-faces";
 import { close, contentsFace, openingFace, reviewFace, summaryFace } from "./lesson-faces";
 import { openStep, siteLink } from "./navigation";
@@ -55,6 +56,7 @@ export class Player extends PlayerBase {
 
   override draw(model: Model): void {
     super.draw(model);
+    followFigure(model);
     if (model.control && model.status === "open" && !this.#leaving) this.#playthrough?.update();
   }
 
@@ -106,6 +108,7 @@ export class Player extends PlayerBase {
     document.body.toggleAttribute("data-following", !model.control);
     document.body.toggleAttribute("data-exploring", spot.kind === "exploring");
     showPlot(this.lesson?.player?.decks[model.course?.step ?? ""], spot.kind === "card" ? cards[spot.n] : undefined);
+    showFigure(this, this.lesson?.player?.decks[model.course?.step ?? ""], spot, model);
     this.dataset["spot"] = `${model.course?.step ?? ""} ${spotName(spot)}`;
     const isBusy = model.control && (this.#playthrough?.isBusy !== false || this.saver.isBusy);
     this.toggleAttribute("data-busy", this.#leaving || isBusy);

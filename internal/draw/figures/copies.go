@@ -1,0 +1,61 @@
+package figures
+
+import (
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+// copies follows one log entry through a run.
+type copies struct {
+	entry *raft.Entry // nil until a log has it
+	// owner is the server that the entry is counted for, and conf is the configuration that it counts in. Both stay as they were
+	// when the entry was committed, because a later configuration had no part in that decision.
+	owner     raft.NodeID
+	conf      raft.Conf
+	committed bool
+	// short means that the entry was committed while no majority stored it, which takes a broken rule.
+	short bool
+}
+
+// step looks for the entry at an index. If the logs disagree there, of or term chooses the version. Without either, it is the
+// version of the leader with the highest term, or else of the first server that has one.
+func (h *copies) step(c *sim.Cluster, index raft.Index, term raft.Term, of raft.NodeID) {
+	if h.committed {
+		return
+	}
+	servers := serversOf(c)
+	rank := func(s *server) (rank uint64) {
+		if e := s.entry(index); e != nil && (term == 0 || e.Term == term) {
+			rank = 1 << 62
+		}
+		if s.leads() {
+			rank += uint64(s.CurrentTerm)
+		}
+		return rank
+	}
+	owner := &servers[0]
+	for i := range servers {
+		if s := &servers[i]; s.id == of || owner.id != of && rank(s) > rank(owner) {
+			owner = s
+		}
+	}
+	if e := owner.entry(index); e != nil && (term == 0 || e.Term == term) {
+		copied := *e
+		h.entry = &copied
+	}
+	// The leader of a joint configuration leaves it in the same instant in which it commits it.
+	if h.committed = h.entry != nil && owner.has(index, h.entry.Term) && owner.CommitIndex >= index; !h.committed || h.owner == raft.None {
+		h.owner, h.conf = owner.id, owner.Conf
+	}
+	h.short = h.committed && !hasMajority(&h.conf, h.holders(servers))
+}
+
+// holders returns the servers that store the entry.
+func (h *copies) holders(servers []server) (ids []raft.NodeID) {
+	for i := range servers {
+		if s := &servers[i]; h.entry != nil && s.has(h.entry.Index, h.entry.Term) {
+			ids = append(ids, s.id)
+		}
+	}
+	return ids
+}

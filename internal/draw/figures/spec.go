@@ -1,0 +1,107 @@
+package figures
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"raftplayground/raft"
+)
+
+// A Spec is a figure as a lesson describes it. It is immutable.
+type Spec struct {
+	Kind string `yaml:"kind"`
+	// Alone means that the figure replaces the ring and the logs instead of appearing above them.
+	Alone bool `yaml:"alone"`
+
+	options Figure
+}
+
+// Kinds returns the names of the kinds of figure.
+func Kinds() []string { return slices.Sorted(maps.Keys(kinds)) }
+
+// Parse reads a figure from lesson.yaml, such as {kind: tally, entry: 4}.
+func Parse(n *yaml.Node) (*Spec, error) {
+	s := &Spec{}
+	if n.Kind != yaml.MappingNode {
+		return nil, errors.New("expected fields with values, such as {kind: tally, entry: 2}")
+	}
+	if err := decode(n, s); err != nil {
+		return nil, err
+	}
+	construct := kinds[s.Kind]
+	if construct == nil {
+		return nil, fmt.Errorf("kind: got %q, but must be one of %s", s.Kind, strings.Join(Kinds(), ", "))
+	}
+	s.options = construct()
+	known := append(optionsOf(reflect.TypeFor[Spec]()), optionsOf(reflect.TypeOf(s.options).Elem())...)
+	for i := 0; i < len(n.Content); i += 2 {
+		if name := n.Content[i].Value; !slices.Contains(known, name) {
+			return nil, fmt.Errorf("unknown field %q; valid fields of a %s figure are %s", name, s.Kind, strings.Join(known, ", "))
+		}
+	}
+	if err := decode(n, s.options); err != nil {
+		return nil, err
+	}
+	if f, ok := s.options.(interface{ Validate() error }); ok {
+		if err := f.Validate(); err != nil {
+			return nil, err
+		}
+	}
+	return s, nil
+}
+
+// decode reads one field at a time, so that an error can name the field instead of a Go type.
+func decode(n *yaml.Node, into any) error {
+	for pair := range slices.Chunk(n.Content, 2) {
+		err := (&yaml.Node{Kind: yaml.MappingNode, Content: pair}).Decode(into)
+		var mismatch *yaml.TypeError
+		if errors.As(err, &mismatch) {
+			return fmt.Errorf("%s: this is the wrong type of value; docs/reference/lesson-figures.md lists each figure's fields", pair[0].Value)
+		} else if err != nil {
+			return fmt.Errorf("%s: %w", pair[0].Value, err)
+		}
+	}
+	return nil
+}
+
+func optionsOf(t reflect.Type) (names []string) {
+	for _, f := range reflect.VisibleFields(t) {
+		if name, _, _ := strings.Cut(f.Tag.Get("yaml"), ","); name != "" && name != "-" {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// fresh returns a copy of the figure that has not seen a run.
+func (s *Spec) fresh() Figure {
+	options := reflect.ValueOf(s.options).Elem()
+	copied := reflect.New(options.Type())
+	copied.Elem().Set(options)
+	return copied.Interface().(Figure)
+}
+
+// A serverName is an option that names a server, such as S1. It is 0 if the option is missing.
+type serverName raft.NodeID
+
+func (s *serverName) UnmarshalYAML(n *yaml.Node) error {
+	id, ok := parseServer(n.Value)
+	if !ok {
+		return fmt.Errorf("got %q, but must be a server such as S1", n.Value)
+	}
+	*s = serverName(id)
+	return nil
+}
+
+func parseServer(name string) (raft.NodeID, bool) {
+	digits, ok := strings.CutPrefix(name, "S")
+	n, err := strconv.Atoi(digits)
+	return raft.NodeID(n), ok && err == nil && n >= 1 && n <= 9
+}

@@ -1,0 +1,171 @@
+// Fetches a figure's drawings from the session and displays them. The server draws every figure: see internal/draw/figures.
+
+import type { Reel } from "../../lesson/figures";
+import { covers, drawingAt, drawings } from "../../lesson/figures";
+import { readBy } from "../../wire/request";
+import type { Model } from "../model";
+
+/** How far ahead to fetch, in µs, when the clock runs without a known end. */
+const lookAhead = 2_000_000;
+
+class FigureStage {
+  readonly #box = element("div", "figure-stage");
+  readonly #picture = element("div", "drawing");
+  readonly #status = element("p", "unseen");
+  readonly #retry = element("button", "chip retry");
+  readonly #toggle = element("button", "chip small figure-toggle");
+  #model: Model | undefined;
+  /** The step and the figure. The learner's input lasts until either changes. */
+  #subject = "";
+  #name: string | undefined;
+  #prefersCluster = false;
+  #input = "";
+  #reel: (Reel & { readonly key: string }) | undefined;
+  #fetching = false;
+  #failed: string | undefined;
+  #shown = "";
+  /** Buttons that were pressed while a drawing was on its way. */
+  readonly #queued: Element[] = [];
+
+  constructor() {
+    const style = element("link", "");
+    style.rel = "stylesheet";
+    style.href = new URL("lesson-figure.css", import.meta.url).href;
+    // Without its styles, a drawing is a few black shapes.
+    style.addEventListener("load", () => this.#box.prepend(this.#picture));
+    document.head.append(style);
+    this.#status.setAttribute("role", "status");
+    this.#retry.hidden = true;
+    this.#box.append(this.#retry, this.#status);
+    document.querySelector(".lesson-stage")?.before(this.#box, this.#toggle);
+    this.#picture.addEventListener("click", (event) => this.#press(event));
+    this.#picture.addEventListener("keydown", (event) => ["Enter", " "].includes(event.key) && this.#press(event));
+    this.#picture.addEventListener(
+      "input",
+      ({ target }) => target instanceof HTMLInputElement && this.#set(target.value),
+    );
+    this.#toggle.addEventListener("click", () => this.#showCluster(!document.body.hasAttribute("data-figure-hidden")));
+    this.#retry.addEventListener("click", () => this.#set(this.#input));
+  }
+
+  choose(name: string | undefined, prefersCluster: boolean, model: Model): void {
+    const subject = `${model.course?.step} ${name}`;
+    const changed = subject !== this.#subject;
+    this.#model = model;
+    if (changed || prefersCluster !== this.#prefersCluster) this.#showCluster(prefersCluster);
+    this.#prefersCluster = prefersCluster;
+    if (changed) {
+      this.#subject = subject;
+      this.#name = name;
+      this.#input = this.#shown = this.#status.textContent = "";
+      this.#picture.replaceChildren();
+    }
+    this.#update();
+  }
+
+  follow(model: Model): void {
+    this.#model = model;
+    this.#update();
+  }
+
+  /** A phone has room for either the figure or the cluster. */
+  #showCluster(shows: boolean): void {
+    document.body.toggleAttribute("data-figure-hidden", shows);
+    this.#toggle.textContent = this.#model?.words.t(shows ? "ui.player.figure.show" : "ui.player.figure.hide") ?? "";
+  }
+
+  #press(event: Event): void {
+    const input = event.target instanceof Element ? event.target.getAttribute("data-input") : null;
+    if (input === null) return;
+    event.preventDefault();
+    event.stopPropagation();
+    // A second tap builds on the drawing that answers the first.
+    if (this.#fetching && event.target instanceof Element) this.#queued.push(event.target);
+    else this.#set(input);
+  }
+
+  #set(input: string): void {
+    this.#input = input;
+    this.#failed = undefined;
+    this.#update();
+  }
+
+  #update(): void {
+    const model = this.#model;
+    if (model === undefined || this.#name === undefined) return;
+    const at = Math.floor(model.shown);
+    const key = [this.#subject, model.stream, model.travel.branch, model.course?.actions, this.#input].join(" ");
+    const reel = this.#reel?.key === key ? this.#reel : undefined;
+    const isCurrent = reel !== undefined && covers(reel, at, model.playing);
+    const drawing = isCurrent ? drawingAt(reel, at) : undefined;
+    if (drawing !== undefined && drawing.html !== this.#shown) {
+      const next = element("template", "");
+      next.innerHTML = this.#shown = drawing.html;
+      patch(this.#picture, next.content);
+    }
+    // Screen readers hear the result of the learner's input, not every frame of a run.
+    if (drawing !== undefined && this.#input !== "" && this.#status.textContent !== drawing.description)
+      this.#status.textContent = drawing.description;
+    const hasFailed = this.#failed === key;
+    this.#retry.hidden = !hasFailed;
+    this.#box.setAttribute("aria-busy", String(!isCurrent && !hasFailed));
+    if (!isCurrent && !hasFailed && !this.#fetching && model.status === "open") void this.#fetch(key, at, model);
+    const queued = isCurrent ? this.#queued.shift()?.getAttribute("data-input") : undefined;
+    if (typeof queued === "string") this.#set(queued);
+  }
+
+  async #fetch(key: string, from: number, { stream = "", playing, course, words }: Model): Promise<void> {
+    const to = playing ? Math.max(from, course?.until ?? from + lookAhead) : from;
+    const lang = document.documentElement.lang.split("-")[0] ?? "";
+    const query = new URLSearchParams({
+      name: this.#name ?? "",
+      from: `${from}`,
+      to: `${to}`,
+      input: this.#input,
+      lang,
+    });
+    this.#fetching = true;
+    const answer = parse(await readBy(stream)(`lesson-figure?${query}`));
+    this.#fetching = false;
+    if (drawings(answer)) this.#reel = { key, from, to, drawings: answer };
+    else {
+      // An outdated drawing would contradict the card.
+      this.#failed = key;
+      this.#shown = "";
+      this.#picture.replaceChildren();
+      this.#retry.textContent = `${words.t("ui.player.figure.failed")} ${words.t("ui.player.figure.retry")}`;
+    }
+    this.#update();
+  }
+}
+
+function element<K extends keyof HTMLElementTagNameMap>(tag: K, className: string): HTMLElementTagNameMap[K] {
+  return Object.assign(document.createElement(tag), { className });
+}
+
+function parse(text: string | undefined): unknown {
+  try {
+    return JSON.parse(text ?? "");
+  } catch {
+    return undefined;
+  }
+}
+
+/** Makes one node's children like another's. Elements stay where they can, which keeps the focus and a slider's drag. */
+function patch(node: Node, wanted: Node): void {
+  const children = [...wanted.childNodes];
+  for (const extra of [...node.childNodes].slice(children.length)) extra.remove();
+  for (const [i, next] of children.entries()) {
+    const old = node.childNodes[i];
+    if (old === undefined) node.appendChild(next);
+    else if (old.nodeName !== next.nodeName) old.replaceWith(next);
+    else if (old instanceof Element && next instanceof Element) {
+      for (const name of old.getAttributeNames()) if (!next.hasAttribute(name)) old.removeAttribute(name);
+      for (const { name, value } of next.attributes)
+        if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+      patch(old, next);
+    } else old.nodeValue = next.nodeValue;
+  }
+}
+
+export const stage = new FigureStage();

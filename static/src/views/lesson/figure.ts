@@ -1,0 +1,30 @@
+// Shows a card's figure as the main picture. The code that fetches and displays it loads with the first such card.
+
+import type { Deck } from "../../lesson/deck";
+import { allCards } from "../../lesson/deck";
+import { figureOf } from "../../lesson/figures";
+import { plotOf } from "../../lesson/plots";
+import type { Spot } from "../../lesson/spot";
+import type { Model } from "../model";
+
+let loaded: Promise<typeof import("./figure-element")> | undefined;
+
+/** While the clock runs, the figure is that of the card to come, so the learner sees it fill in. */
+export function showFigure(player: HTMLElement, deck: Deck | undefined, spot: Spot, model: Model): void {
+  const card = deck && (spot.kind === "card" || spot.kind === "running") ? allCards(deck)[spot.n] : undefined;
+  const upcoming = card?.kind === "verdict" ? deck?.results[card.goal ?? ""]?.join("") : card?.html;
+  const html = spot.kind === "running" ? upcoming : player.querySelector("[data-figure]")?.outerHTML;
+  const isFree = spot.kind === "exploring" || spot.kind === "summary" || plotOf(card) !== undefined;
+  const choice = isFree ? undefined : figureOf(deck, html ?? "");
+  if (choice === undefined) delete document.body.dataset["figure"];
+  else document.body.dataset["figure"] = choice.alone ? "alone" : "main";
+  if (choice !== undefined) loaded ??= import("./figure-element");
+  // A task's moves are made on the cluster, so a phone starts there.
+  const prefersCluster = card?.kind === "task" && choice?.alone === false;
+  void loaded?.then(({ stage }) => stage.choose(choice?.name, prefersCluster, model));
+}
+
+/** Keeps the figure at the moment that the page shows. */
+export function followFigure(model: Model): void {
+  void loaded?.then(({ stage }) => stage.follow(model));
+}
