@@ -37,16 +37,24 @@ run: ## serve the playground on http://localhost:8080 (ARGS="-addr :9000" for ot
 	go run ./cmd/playground $(ARGS)
 
 .PHONY: test
-test: tools ## install what the tests need, then run everything that CI runs
+test: ## install what the tests need, then run everything that CI runs
+	@scripts/need-tools.sh all
 	@$(side-by-side) vet setup check-format check-tidy
 	@$(MAKE) --no-print-directory check-generated build build-race
-	@$(side-by-side) test-browser test-go test-nats test-release staticcheck test-etcd test-unit check-cross check-types
+	@$(side-by-side) test-nats test-background
+	@$(side-by-side) test-browser test-go test-release
 	$(call step,all checks passed)
 
 # Runs two steps at a time, the longest first: tests wait for clocks and browsers, installing for the network and the disk, and meanwhile
 # the other step computes. What several steps need is compiled before them, or each would compile it. The output of a step appears
 # as a whole, when it is done.
 side-by-side = $(MAKE) --no-print-directory --jobs=2 $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) SIDE_BY_SIDE=yes
+
+# A replica that gets no CPU time for a second loses its lease and refuses requests, as it should. So the multi-replica tests
+# run next to steps that wait for no clock, and those get the lowest priority.
+.PHONY: test-background
+test-background:
+	@nice -n 19 $(side-by-side) staticcheck test-etcd test-unit check-cross check-types
 
 .PHONY: check
 check: node-modules ## quick checks for daily work: fewer random seeds, and no browsers, race detector or integration tests
@@ -173,10 +181,11 @@ check-generated: node-modules ## regenerate; fail if that changes anything
 	scripts/check-generated.sh
 
 .PHONY: test-go
-test-go: ## Go tests; packages that use sync or goroutines run under the race detector (PKG=./raft/...)
+test-go: ## Go tests; those that start goroutines run under the race detector (PKG=./raft/...)
 	$(call step,Go tests)
-	@export $(with-integration); go run ./internal/tools/racelist $(PKG) | $(with-cgo) xargs -rt go test $(test-flags) $(race)
-	@export $(with-integration); go run ./internal/tools/racelist -not $(PKG) | xargs -rt go test $(test-flags)
+	@export $(with-integration); go run ./internal/tools/racelist $(PKG) | { set -f; failed=0; while read -r args; do \
+		if [[ $$args == -race* ]]; then $(with-cgo) go test $(test-flags) $(race) $$args; else go test $(test-flags) $$args; fi </dev/null || failed=1; \
+	done; exit $$failed; }
 
 .PHONY: test-quick
 test-quick:

@@ -41,8 +41,8 @@ group() {
   all=$(cat "$@" | wc -c)
   while read -r size file; do
     name=group-$((dealt * groups / all))
-    # A file that plays the whole course is short but slow, so it gets its own process.
-    if grep -q playWholeCourse "$file"; then name=$(basename "$file" .test.ts); fi
+    # The file that plays the whole course is short but slow, so it gets its own process, which starts first.
+    if [[ $file == e2e/course.test.ts ]]; then name=course; fi
     printf 'import "../../%s";\n' "$file" >>"$entries/$name.test.ts"
     dealt=$((dealt + size))
   done < <(for file in "$@"; do echo "$(grep -om 1 '\bsuite(.*' "$file" || echo none) $(wc -c <"$file") $file"; done | LC_ALL=C sort -r | awk '{ print $(NF - 1), $NF }')

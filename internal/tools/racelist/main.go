@@ -1,13 +1,16 @@
-// Command racelist lists the packages whose tests need the race detector: those whose code or tests import a sync
-// package or contain a go statement. With -not it lists the other packages. Packages without tests are never listed.
+// Command racelist divides the tests into those that need the race detector and those that don't. It prints the arguments
+// of one go test command per line, which together run every test exactly once:
 //
-//	go run ./internal/tools/racelist [-not] PATTERN...
+//	go run ./internal/tools/racelist PATTERN...
+//
+// A package that starts goroutines runs under the race detector as a whole. In any other package, only the tests that
+// start goroutines do, because a mutex that one goroutine uses has no race to find, and the detector makes a simulation
+// about ten times slower.
 package main
 
 import (
 	"bytes"
 	"encoding/json"
-	"flag"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -20,28 +23,63 @@ import (
 )
 
 func main() {
-	not := flag.Bool("not", false, "list the packages that don't need the race detector")
-	flag.Parse()
-	concurrent, sequential, err := classify(".", flag.Args())
+	packages, err := load(".", os.Args[1:])
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
-	if *not {
-		concurrent = sequential
-	}
-	for _, path := range concurrent {
-		fmt.Println(path)
+	for _, line := range commands(packages) {
+		fmt.Println(line)
 	}
 }
 
-// classify puts every matching package that has tests into exactly one of two lists.
-func classify(dir string, patterns []string) (concurrent, sequential []string, err error) {
+// pkg is a package that has tests.
+type pkg struct {
+	path       string
+	concurrent bool            // its own code starts goroutines
+	tests      map[string]bool // whether each test does
+}
+
+// commands returns the arguments of up to three go test commands.
+func commands(packages []pkg) (lines []string) {
+	var names, whole, partly, others []string
+	for _, p := range packages {
+		for name, concurrent := range p.tests {
+			if concurrent && !p.concurrent {
+				names = append(names, name)
+			}
+		}
+	}
+	for _, p := range packages {
+		if p.concurrent {
+			whole = append(whole, p.path)
+			continue
+		}
+		others = append(others, p.path)
+		// -run and -skip apply to all packages of a command, so a test with the same name in another package moves too.
+		if slices.ContainsFunc(names, func(name string) bool { _, has := p.tests[name]; return has }) {
+			partly = append(partly, p.path)
+		}
+	}
+	slices.Sort(names)
+	pattern := "^(" + strings.Join(slices.Compact(names), "|") + ")$"
+	add := func(flags string, paths []string) {
+		if len(paths) > 0 {
+			lines = append(lines, flags+" "+strings.Join(paths, " "))
+		}
+	}
+	add("-race", whole)
+	add("-race -run="+pattern, partly)
+	add("-skip="+pattern, others)
+	return lines
+}
+
+func load(dir string, patterns []string) (packages []pkg, err error) {
 	list := exec.Command("go", append([]string{"list", "-json=ImportPath,Dir,GoFiles,TestGoFiles,XTestGoFiles"}, patterns...)...)
 	list.Dir, list.Stderr = dir, os.Stderr
 	out, err := list.Output()
 	if err != nil {
-		return nil, nil, fmt.Errorf("go list: %w", err)
+		return nil, fmt.Errorf("go list: %w", err)
 	}
 	for decoder := json.NewDecoder(bytes.NewReader(out)); decoder.More(); {
 		var p struct {
@@ -49,37 +87,80 @@ func classify(dir string, patterns []string) (concurrent, sequential []string, e
 			GoFiles, TestGoFiles, XTestGoFiles []string
 		}
 		if err := decoder.Decode(&p); err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		tests := slices.Concat(p.TestGoFiles, p.XTestGoFiles)
-		if len(tests) == 0 {
-			continue
+		code, err := functions(p.Dir, p.GoFiles)
+		if err != nil {
+			return nil, err
 		}
-		found := false
-		for _, name := range slices.Concat(p.GoFiles, tests) {
-			file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(p.Dir, name), nil, parser.SkipObjectResolution)
-			if err != nil {
-				return nil, nil, err
-			}
-			found = found || isConcurrent(file)
+		tests, err := functions(p.Dir, slices.Concat(p.TestGoFiles, p.XTestGoFiles))
+		if err != nil {
+			return nil, err
 		}
-		if found {
-			concurrent = append(concurrent, p.ImportPath)
-		} else {
-			sequential = append(sequential, p.ImportPath)
+		if len(tests) > 0 {
+			concurrent := slices.ContainsFunc(code, func(f *ast.FuncDecl) bool { return startsGoroutine(f, nil) })
+			packages = append(packages, pkg{p.ImportPath, concurrent, classify(tests)})
 		}
 	}
-	return concurrent, sequential, nil
+	return packages, nil
 }
 
-// isConcurrent also counts sync/atomic and golang.org/x/sync/errgroup.
-func isConcurrent(file *ast.File) bool {
-	for node := range ast.Preorder(file) {
+func functions(dir string, files []string) (all []*ast.FuncDecl, err error) {
+	for _, name := range files {
+		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(dir, name), nil, parser.SkipObjectResolution)
+		if err != nil {
+			return nil, err
+		}
+		for _, decl := range file.Decls {
+			if f, ok := decl.(*ast.FuncDecl); ok {
+				all = append(all, f)
+			}
+		}
+	}
+	return all, nil
+}
+
+// classify reports for each test whether it starts a goroutine, itself or through other functions in the test files.
+func classify(functions []*ast.FuncDecl) map[string]bool {
+	concurrent := map[string]bool{}
+	for found := true; found; {
+		found = false
+		for _, f := range functions {
+			if !concurrent[f.Name.Name] && startsGoroutine(f, concurrent) {
+				concurrent[f.Name.Name], found = true, true
+			}
+		}
+	}
+	tests := map[string]bool{}
+	for _, f := range functions {
+		for _, prefix := range []string{"Test", "Fuzz", "Example"} {
+			if name := f.Name.Name; f.Recv == nil && name != "TestMain" && strings.HasPrefix(name, prefix) {
+				tests[name] = concurrent[name]
+			}
+		}
+	}
+	return tests
+}
+
+// starters are the functions of other packages that start goroutines: WaitGroup.Go, errgroup's Go, AfterFunc and the
+// test servers.
+var starters = []string{"Go", "AfterFunc", "NewServer", "NewTLSServer", "NewUnstartedServer"}
+
+// suites are the packages whose functions run concurrent tests on their caller's behalf.
+var suites = []string{"journaltest", "recordstest", "registertest", "directorytest"}
+
+// startsGoroutine reports whether f starts a goroutine, or mentions a helper that does.
+func startsGoroutine(f *ast.FuncDecl, helpers map[string]bool) bool {
+	for node := range ast.Preorder(f) {
 		switch node := node.(type) {
 		case *ast.GoStmt:
 			return true
-		case *ast.ImportSpec:
-			if slices.Contains(strings.Split(strings.Trim(node.Path.Value, "\"`"), "/"), "sync") {
+		case *ast.Ident:
+			if helpers[node.Name] || slices.Contains(suites, node.Name) {
+				return true
+			}
+		case *ast.CallExpr:
+			if called, ok := node.Fun.(*ast.SelectorExpr); ok && slices.Contains(starters, called.Sel.Name) {
 				return true
 			}
 		}

@@ -7,19 +7,24 @@ import (
 	"testing/fstest"
 )
 
-func TestClassify(t *testing.T) {
+func TestEveryTestRunsOnce(t *testing.T) {
 	files := fstest.MapFS{}
 	for name, text := range map[string]string{
 		"go.mod":              "module m",
-		"atomic/p.go":         `package p; import _ "sync/atomic"`,
-		"atomic/p_test.go":    "package p",
 		"goroutine/p.go":      "package p; func f() { if true { go f() } }",
-		"goroutine/p_test.go": "package p",
-		"intest/p.go":         "package p",
-		"intest/p_test.go":    `package p_test; import _ "sync"`,
-		"plain/p.go":          `package p; const text = "sync" // go f()`,
-		"plain/p_test.go":     "package p",
-		"untested/p.go":       `package p; import _ "sync"`,
+		"goroutine/p_test.go": "package p; func TestPlain() {}",
+		"mutex/p.go":          `package p; import _ "sync"; const text = "go f()"`,
+		"mutex/p_test.go":     "package p; func TestPlain() {}",
+		"mixed/p.go":          "package p",
+		"mixed/p_test.go": `package p_test
+			func TestPlain() {}
+			func TestDirect() { wg.Go(f) }
+			func TestIndirect() { outer() }
+			func outer() { s.inner() }
+			func (server) inner() { go f() }`,
+		"namesake/p.go":      "package p",
+		"namesake/p_test.go": "package p; func TestDirect() {}",
+		"untested/p.go":      "package p; func f() { go f() }",
 	} {
 		files[name] = &fstest.MapFile{Data: []byte(text + "\n")}
 	}
@@ -27,14 +32,16 @@ func TestClassify(t *testing.T) {
 	if err := os.CopyFS(dir, files); err != nil {
 		t.Fatal(err)
 	}
-	concurrent, sequential, err := classify(dir, []string{"./..."})
+	packages, err := load(dir, []string{"./..."})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := []string{"m/atomic", "m/goroutine", "m/intest"}; !slices.Equal(concurrent, want) {
-		t.Errorf("concurrent: got %q, want %q", concurrent, want)
+	want := []string{
+		"-race m/goroutine",
+		"-race -run=^(TestDirect|TestIndirect)$ m/mixed m/namesake",
+		"-skip=^(TestDirect|TestIndirect)$ m/mixed m/mutex m/namesake",
 	}
-	if want := []string{"m/plain"}; !slices.Equal(sequential, want) {
-		t.Errorf("sequential: got %q, want %q", sequential, want)
+	if got := commands(packages); !slices.Equal(got, want) {
+		t.Errorf("got %q\nwant %q", got, want)
 	}
 }

@@ -1,11 +1,12 @@
-// Plays every built-in lesson to its end, and checks each card on the way.
+// Plays every built-in lesson to its end, and checks each card on the way. Each lesson is played once, and the
+// lessons take turns on the screens below. COURSE=all plays every lesson on every screen.
 
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import type { BrowserContextOptions } from "playwright-core";
-import type { Lang } from "./catalogue";
-import { Learner } from "./learner";
-import { suite } from "./suite";
+import type { Lang } from "./support/catalogue";
+import { Learner } from "./support/learner";
+import { suite } from "./support/suite";
 
 /** The lessons that run on a live cluster. A lesson about a trace needs a learner who can read one: see lessons.test.ts. */
 function liveLessons(): readonly string[] {
@@ -17,9 +18,21 @@ function liveLessons(): readonly string[] {
   );
 }
 
-export function playWholeCourse(screen: string, lang: Lang, options: BrowserContextOptions): void {
-  const test = suite({ quiet: true });
-  for (const lesson of liveLessons()) {
+const desktop: BrowserContextOptions = { viewport: { width: 1440, height: 900 } };
+const phone: BrowserContextOptions = { viewport: { width: 360, height: 640 }, hasTouch: true };
+
+const screens: readonly (readonly [string, Lang, BrowserContextOptions])[] = [
+  ["on a phone", "en", phone],
+  ["on a phone", "zh", phone],
+  ["on a desktop", "en", desktop],
+  ["on a desktop", "zh", desktop],
+];
+
+const test = suite({ quiet: true });
+
+for (const [i, lesson] of liveLessons().entries()) {
+  const chosen = screens.filter((_, turn) => process.env["COURSE"] === "all" || turn === i % screens.length);
+  for (const [screen, lang, options] of chosen) {
     test(`the lesson ${lesson} can be played to its end ${screen} (${lang})`, async ({ program, visit }) => {
       const { page } = await visit(`${program.url}/lessons/${lesson}?lang=${lang}`, options);
       const learner = new Learner(page);
