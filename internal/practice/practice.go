@@ -87,6 +87,8 @@ type Turn struct {
 	Answer any
 	// Mark judges an answer. It fails with an error that wraps ErrAnswer if the answer is malformed.
 	Mark func(given json.RawMessage) (Mark, error)
+	// Key marks the turn that carries the aim of an exercise with several turns. It is the one to print.
+	Key bool
 }
 
 // Solution returns the mark of the right answer, for answer keys.
@@ -126,6 +128,9 @@ type Mark struct {
 	Right bool `json:"right"`
 	// Reason explains the right answer in one or two sentences. After a wrong answer, it addresses that mistake.
 	Reason string `json:"reason"`
+	// Rule states the rule that a wrong answer breaks, and Cost says whether that is unsafe or only slow. Both are optional.
+	Rule string `json:"rule,omitempty"`
+	Cost string `json:"cost,omitempty"`
 	// Misconception is set if the answer is wrong in the way that a known misconception predicts.
 	Misconception Misconception `json:"misconception,omitempty"`
 	// Detail is what the picture should point out along with the reason. Its shape depends on the kind.

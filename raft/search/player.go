@@ -69,6 +69,9 @@ func (p *Player) Clone(observe func(*sim.Event)) *Player {
 // Scenario is the run so far.
 func (p *Player) Scenario() sim.Scenario { return p.c.Scenario(p.actions) }
 
+// Do performs an action that the notation has no step for, such as breaking a rule. No time passes.
+func (p *Player) Do(a sim.Action) error { return p.do(a) }
+
 func (p *Player) do(a sim.Action) error {
 	a.At = p.c.Now()
 	if err := p.c.Do(a); err != nil {
