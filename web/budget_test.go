@@ -75,6 +75,7 @@ var cheapRoutes = []string{
 	"POST /results/{key}/settings",
 	"POST /results/{key}/roster",
 	"POST /results/{key}/delete",
+	"POST /results/{key}/grading",
 	"GET /results/{key}/students/{student}",
 	"POST /results/{key}/students/{student}",
 	"POST /results/{key}/students/{student}/merge",
@@ -84,10 +85,12 @@ var cheapRoutes = []string{
 	"POST /a/{assignment}",
 	"POST /a/{assignment}/continue",
 	"GET /a/{assignment}/{code}",
+	"POST /a/{assignment}/{code}",
 	"GET /embed/a/{assignment}",
 	"POST /embed/a/{assignment}",
 	"POST /embed/a/{assignment}/continue",
 	"GET /embed/a/{assignment}/{code}",
+	"POST /embed/a/{assignment}/{code}",
 
 	// Classes.
 	"POST /s/{id}/class",

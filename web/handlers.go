@@ -136,8 +136,9 @@ func (s *Server) addHostedHandlers() error {
 	h.course.Personalize, h.pages.ProgressDays = h.progress.Personalize, learner.RetentionDays
 	h.errors.Mappers = append(h.errors.Mappers, progress.Problem)
 
-	s.assignments = assignment.NewStore(store, learners)
-	h.assignments = assignments.New(h.site, h.course, s.assignments, s.manager)
+	s.assignments = assignment.NewStore(store, learners, h.course)
+	h.assignments = assignments.New(h.site, h.course, s.assignments, s.manager, s.manager.NewPool())
+	h.progress.Assignments = s.assignments
 
 	h.cluster = &forward.Status{Site: h.site, Config: (*forward.Config)(o.Replicas)}
 	h.health = &health.Handlers{Capacity: s.manager.Capacity, ClassLimits: s.school.Limits}

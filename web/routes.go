@@ -223,6 +223,7 @@ func (h *handlers) assignmentRoutes(r router) {
 	r.Get("/results/{key}/grades.csv", a.ByKey(a.Export))
 	r.Get("/results/{key}/settings", a.ByKey(a.SettingsForm))
 	r.Post("/results/{key}/settings", a.ByKey(a.ChangeSettings))
+	r.Post("/results/{key}/grading", a.ByKey(a.ChangeGrading))
 	r.Post("/results/{key}/roster", a.ByKey(a.UploadRoster))
 	r.Post("/results/{key}/delete", a.ByKey(a.Delete))
 	r.Get("/results/{key}/students/{student}", a.ByKey(a.Entry))
@@ -238,6 +239,7 @@ func (h *handlers) assignmentRoutes(r router) {
 		r.Post(prefix, a.ByID(a.Join))
 		r.Post(prefix+"/continue", a.ByID(a.Continue))
 		r.Get(prefix+"/{code}", a.ByID(a.Work))
+		r.Post(prefix+"/{code}", a.ByID(a.Adopt))
 	}
 }
 

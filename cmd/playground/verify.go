@@ -121,10 +121,14 @@ func (v verified) goals() []string {
 		return nil
 	}
 	reached, of := v.proof.Count()
-	if reached == of {
-		return []string{fmt.Sprintf("complete, %s reached", counted(of, "goal"))}
+	said := []string{fmt.Sprintf("complete, %s reached", counted(of, "goal"))}
+	if reached < of {
+		said[0] = fmt.Sprintf("%d of %s reached; missing: %s", reached, counted(of, "goal"), strings.Join(v.missing(), ", "))
 	}
-	return []string{fmt.Sprintf("%d of %s reached; missing: %s", reached, counted(of, "goal"), strings.Join(v.missing(), ", "))}
+	if v.proof.Earlier {
+		said = append(said, "judged by an earlier version of the lesson")
+	}
+	return said
 }
 
 // problems are what a teacher has to look into.
@@ -133,6 +137,9 @@ func (v verified) problems() (problems []string) {
 		problems = append(problems, v.err.Error())
 	}
 	if v.proof != nil {
+		if reached, of := v.proof.Count(); v.proof.Changed && reached < of {
+			problems = append(problems, "the lesson has changed since this certificate was issued; verify it with -lessons and the lesson as it was")
+		}
 		for _, f := range v.proof.Failed {
 			problems = append(problems, fmt.Sprintf("the run for step %s could not be verified: %s", f.Step, usertext.Line(f.Err.Error(), 300)))
 		}

@@ -4,12 +4,15 @@
 package certificate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/homework/rubric"
 	"raftplayground/internal/text/usertext"
 	"raftplayground/lesson"
 	"raftplayground/raft"
@@ -28,10 +31,12 @@ const (
 
 // Certificate is the data in a certificate's file.
 type Certificate struct {
-	Engine  int       `json:"engine"`            // the latest engine of the program that made it; each run names its own
-	Program string    `json:"program,omitempty"` // the playground's version
-	Name    string    `json:"name"`              // as the learner typed it
-	Lesson  string    `json:"lesson"`
+	Engine  int    `json:"engine"`            // the latest engine of the program that made it; each run names its own
+	Program string `json:"program,omitempty"` // the playground's version
+	Name    string `json:"name"`              // as the learner typed it
+	Lesson  string `json:"lesson"`
+	// Edition identifies the goals that the lesson had. It is empty in certificates from before lessons had editions.
+	Edition string    `json:"edition,omitempty"`
 	Made    time.Time `json:"made"`
 	Runs    []Run     `json:"runs"`
 }
@@ -48,9 +53,15 @@ type Run struct {
 // Proof is the result of replaying a certificate's runs.
 type Proof struct {
 	Lesson *lesson.Lesson
-	Steps  []Step
-	Worth  []Run // the runs that reach a goal that no earlier run reaches
-	Failed []Failure
+	// Steps are those of the edition of the lesson that the certificate is judged by.
+	Steps   []Step
+	Edition string
+	// Earlier means that Edition isn't the lesson's current one.
+	Earlier bool
+	// Changed means that the certificate is for an edition that isn't known here, so it is judged by the current one.
+	Changed bool
+	Worth   []Run // the runs that reach a goal that no earlier run reaches
+	Failed  []Failure
 	// Last is the cluster at the end of the last run that reached a goal; nil if none did.
 	Last *sim.Cluster
 	// marks identify certificates with the same runs: see Copies.
@@ -90,7 +101,7 @@ type Lessons interface {
 	Lesson(name string) *lesson.Lesson
 }
 
-// Prove replays the runs and checks the lesson's goals.
+// Prove replays the runs and checks the lesson's goals. A built-in lesson is judged as it was when the certificate was issued.
 func (c *Certificate) Prove(lessons Lessons) (*Proof, error) {
 	return c.ProveContext(context.Background(), lessons)
 }
@@ -104,54 +115,48 @@ func (c *Certificate) ProveContext(ctx context.Context, lessons Lessons) (*Proof
 	if l == nil {
 		return nil, fmt.Errorf("%w: %s", ErrNoLesson, usertext.Line(c.Lesson, 64))
 	}
-	p := &Proof{Lesson: l}
-	for _, s := range l.Steps {
-		step := Step{ID: s.ID}
-		for _, g := range s.Goals {
-			if !g.Hidden {
-				step.Goals = append(step.Goals, Goal{ID: g.ID})
-			}
-		}
-		p.Steps = append(p.Steps, step)
+	editions := c.editions(l, lessons)
+	p, reached := &Proof{Lesson: l}, map[goalKey]raft.Micros{}
+	runs := slices.Clone(c.Runs)
+	position := func(r Run) int {
+		return slices.IndexFunc(editions[0].Steps, func(s rubric.Step) bool { return s.ID == r.Step })
 	}
-	for i := range p.Steps {
-		for _, r := range c.Runs {
-			if r.Step == p.Steps[i].ID {
-				p.replay(ctx, &p.Steps[i], r)
-			}
-			if err := budget.From(ctx).Err(); err != nil {
-				return nil, err
-			}
-		}
-	}
-	for _, r := range c.Runs {
-		if l.Step(r.Step) == nil {
+	slices.SortStableFunc(runs, func(a, b Run) int { return cmp.Compare(uint(position(a)), uint(position(b))) }) // unknown steps last
+	for _, r := range runs {
+		if home := homeOf(l, r.Step, lessons); home == nil || position(r) < 0 {
 			p.Failed = append(p.Failed, Failure{usertext.Line(r.Step, 64), errors.New("the lesson has no such step")})
+		} else {
+			p.replay(ctx, home, r, reached)
+		}
+		if err := budget.From(ctx).Err(); err != nil {
+			return nil, err
 		}
 	}
+	p.judge(editions, reached)
+	current := rubric.Of(l).Edition()
+	p.Earlier = p.Edition != current
+	p.Changed = c.Edition != "" && c.Edition != current && rubric.Earlier(l.Name, c.Edition) == nil
 	return p, nil
 }
 
-// replay adds the goals that one run reaches in a step.
-func (p *Proof) replay(ctx context.Context, step *Step, r Run) {
+// replay adds the goals that one run reaches in a step of l.
+func (p *Proof) replay(ctx context.Context, l *lesson.Lesson, r Run, reached map[goalKey]raft.Micros) {
 	run, err := moment.UnpackContext(ctx, r.Run)
 	var result lesson.Replayed
 	if err == nil {
-		result, err = p.Lesson.ReplayContext(ctx, p.Lesson.Step(step.ID), r.Began, r.Done, run)
+		result, err = l.ReplayContext(ctx, l.Step(r.Step), r.Began, r.Done, run)
 	}
 	if err != nil {
 		if !errors.Is(err, lesson.ErrOtherStart) {
 			err = fmt.Errorf("%w (%w)", ErrAltered, err)
 		}
-		p.Failed = append(p.Failed, Failure{step.ID, err})
+		p.Failed = append(p.Failed, Failure{r.Step, err})
 		return
 	}
 	worth := false
-	for _, reached := range result.Reached {
-		for i := range step.Goals {
-			if g := &step.Goals[i]; g.ID == reached.Goal && !g.Reached {
-				g.Reached, g.At, worth = true, reached.At, true
-			}
+	for _, goal := range result.Reached {
+		if _, known := reached[goalKey{r.Step, goal.Goal}]; !known {
+			reached[goalKey{r.Step, goal.Goal}], worth = goal.At, true
 		}
 	}
 	if worth {

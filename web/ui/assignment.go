@@ -174,6 +174,9 @@ type WorkData struct {
 	Entry assignment.Entry
 	Code  learner.Code
 	URL   string // the student's personal link
+	// From is the other code that the student has typed to bring in its work, and Error says why that failed.
+	From  string
+	Error FormError
 }
 
 func (d WorkData) framedLesson(l *lesson.Lesson) string {
@@ -185,7 +188,7 @@ func (d WorkData) action(i int) string {
 	switch {
 	case d.Entry.Lessons[i].Done():
 		return d.Printer.T("ui.assignment.review")
-	case d.Entry.Work.Lessons[d.Lessons[i].Name] != nil:
+	case d.Entry.Work.Lessons[d.Assignment.Lessons[i]] != nil:
 		return d.Printer.T("ui.assignment.continue")
 	}
 	return d.Printer.T("ui.assignment.start")
@@ -202,7 +205,7 @@ func (d WorkData) stepsLeft(l *lesson.Lesson) (titles []string) {
 		return nil
 	}
 	for _, step := range l.Steps {
-		if !d.Entry.Work.StepDone(l, step) {
+		if t := tallyOf(d.Assignment, &d.Entry, l, step); t.Reached < t.Total {
 			titles = append(titles, stepTitle(d.Printer, l, step))
 		}
 	}
@@ -248,10 +251,13 @@ func (d ResultsData) count(matches func(assignment.Row) bool) (n int) {
 	return n
 }
 
-func hasJoined(r assignment.Row) bool    { return len(r.Entries) > 0 }
-func hasFinished(r assignment.Row) bool  { return hasJoined(r) && r.Best.Score.Done() }
-func hasDuplicate(r assignment.Row) bool { return len(r.Entries) > 1 }
-func isUnlisted(r assignment.Row) bool   { return r.Unlisted }
+func hasJoined(r assignment.Row) bool     { return len(r.Entries) > 0 }
+func hasFinished(r assignment.Row) bool   { return hasJoined(r) && isFinished(r.Best) }
+func isLost(r assignment.Row) bool        { return r.Doubt() == assignment.Lost }
+func isUnavailable(r assignment.Row) bool { return r.Doubt() == assignment.Unavailable }
+func isUnknown(r assignment.Row) bool     { return r.Doubt() != assignment.Known }
+func hasDuplicate(r assignment.Row) bool  { return len(r.Entries) > 1 }
+func isUnlisted(r assignment.Row) bool    { return r.Unlisted }
 
 func rowIdentifier(r assignment.Row) string { return cmp.Or(r.Best.Identifier, r.Identifiers()[0]) }
 
@@ -306,6 +312,11 @@ func goalsText(p *i18n.Printer, s assignment.Score) string {
 	return p.T("ui.assignment.goals", i18n.A("reached", s.Reached), i18n.A("n", s.Total))
 }
 
-func gradeText(s assignment.Score) string { return strconv.Itoa(s.Grade()) + "%" }
+func gradeText(p *i18n.Printer, s assignment.Score, doubt assignment.Doubt) string {
+	if doubt != assignment.Known {
+		return p.T("ui.assignment.grade.unknown")
+	}
+	return strconv.Itoa(s.Grade()) + "%"
+}
 
 func retentionDays() i18n.Arg { return i18n.A("days", int(assignment.Retention/(24*time.Hour))) }

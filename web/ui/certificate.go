@@ -2,6 +2,7 @@ package ui
 
 import (
 	_ "embed"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -38,9 +39,17 @@ func (d CertificateData) said() string {
 	return d.Printer.T("ui.lessons.certificate.some", i18n.A("n", of), i18n.A("reached", reached))
 }
 
+// step returns the text of a step. The proof may be for an earlier edition, which has fewer steps than the lesson.
+func (d CertificateData) step(id string) LessonStep {
+	if i := slices.IndexFunc(d.Lesson.Steps, func(s LessonStep) bool { return s.ID == id }); i >= 0 {
+		return d.Lesson.Steps[i]
+	}
+	return LessonStep{Title: id}
+}
+
 // label returns the lesson's text for a goal.
-func (d CertificateData) label(step int, goal string) string {
-	for _, part := range d.Lesson.Steps[step].Goals {
+func (d CertificateData) label(step, goal string) string {
+	for _, part := range d.step(step).Goals {
 		if part.ID == goal {
 			return part.Label
 		}

@@ -14,6 +14,7 @@ import (
 
 	"raftplayground/internal/homework/gradebook"
 	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/homework/rubric"
 )
 
 // Limits of an assignment.
@@ -29,6 +30,11 @@ const Retention = 180 * 24 * time.Hour
 var (
 	ErrUnknown   = errors.New("no such assignment")
 	ErrNoStudent = errors.New("no such student in this assignment")
+	ErrNoLesson  = errors.New("no such lesson in this assignment")
+	// ErrWorkLost means that a student is listed, but their record is missing or damaged.
+	ErrWorkLost = errors.New("the student's work can't be read")
+	// ErrClassmate means that a code belongs to another student of the same assignment.
+	ErrClassmate = errors.New("the code belongs to another student")
 	ErrFull      = errors.New("the assignment has reached its limit of students")
 	// ErrTaken and ErrNotOnRoster are warnings. A student may join in spite of them.
 	ErrTaken       = errors.New("another student has joined with this identifier")
@@ -62,8 +68,10 @@ type Settings struct {
 type Assignment struct {
 	ID string `json:"-"` // in the students' link
 	Settings
-	Students []Student `json:"students,omitempty"` // in the order in which they joined
-	Changed  time.Time `json:"changed"`
+	// Rubrics has the goals of each lesson as it was assigned, in the order of Lessons.
+	Rubrics  []rubric.Rubric `json:"rubrics,omitempty"`
+	Students []Student       `json:"students,omitempty"` // in the order in which they joined
+	Changed  time.Time       `json:"changed"`
 }
 
 // Student is one enrollment. Anyone can type any identifier, so it never gives access: a second enrollment with the same
@@ -73,6 +81,8 @@ type Student struct {
 	Name       string     `json:"name"`
 	Identifier string     `json:"identifier"` // a student ID or an email address
 	Joined     time.Time  `json:"joined"`
+	// Renamed is when the teacher last corrected the name or the identifier.
+	Renamed time.Time `json:"renamed,omitzero"`
 }
 
 // Student returns the student with this learner ID, or nil.
@@ -106,4 +116,17 @@ func (r Roster) index() map[string]int {
 		}
 	}
 	return index
+}
+
+// matchKeys returns the match keys of all identifiers of the person who has this one, and whether the roster lists them.
+func (r Roster) matchKeys(identifier string) (keys []string, listed bool) {
+	key := gradebook.MatchKey(identifier)
+	i, listed := r.index()[key]
+	if !listed {
+		return []string{key}, false
+	}
+	for _, alias := range r[i].Identifiers() {
+		keys = append(keys, gradebook.MatchKey(alias))
+	}
+	return keys, true
 }

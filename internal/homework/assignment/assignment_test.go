@@ -21,12 +21,13 @@ import (
 var (
 	quiet = slog.New(slog.DiscardHandler)
 	// subject has six steps, and its third one asks for a prediction.
-	subject = sync.OnceValue(func() *lesson.Lesson {
+	subject = func() *lesson.Lesson { return builtIn().Lesson("one-leader") }
+	builtIn = sync.OnceValue(func() *lesson.Library {
 		library, err := lesson.NewLibrary(nil, lesson.Options{}, quiet)
 		if err != nil {
 			panic(err)
 		}
-		return library.Lesson("one-leader")
+		return library
 	})
 )
 
@@ -37,7 +38,7 @@ type class struct {
 }
 
 func newClass(t *testing.T, r *records.Store, due time.Time) class {
-	c := class{T: t, Store: NewStore(r, learner.NewStore(r))}
+	c := class{T: t, Store: NewStore(r, learner.NewStore(r), builtIn())}
 	var err error
 	c.key, err = c.Create(t.Context(), Settings{Title: "Week 1", Lessons: []string{subject().Name}, Due: due, IdentifyBy: ByEither})
 	c.must(err)
@@ -251,7 +252,7 @@ func TestMistakesAndStops(t *testing.T) {
 
 func TestStudentsJoinThroughTwoServersAtOnce(t *testing.T) {
 	c := newClass(t, records.InMemory(quiet), time.Time{})
-	servers := []*Store{c.Store, NewStore(c.records, learner.NewStore(c.records))}
+	servers := []*Store{c.Store, NewStore(c.records, learner.NewStore(c.records), builtIn())}
 	var joining sync.WaitGroup
 	for i := range 100 {
 		joining.Go(func() {
@@ -326,7 +327,7 @@ func TestStoredFormats(t *testing.T) {
 		s == nil || s.Name != "王芳" || s.Identifier != "007" {
 		t.Errorf("got %+v", a)
 	}
-	for _, unreadable := range []string{`{"version":2}`, `{"version":1,`} {
+	for _, unreadable := range []string{`{"version":3}`, `{"version":1,`} {
 		c.must(c.put(t.Context(), assignmentKey(a.ID), []byte(unreadable)))
 		_, err := c.ByID(t.Context(), a.ID)
 		swept := c.Sweep(t.Context(), time.Now())

@@ -40,14 +40,8 @@ func (s *Store) Delete(ctx context.Context, id string) error {
 }
 
 // expiry returns when an assignment will be deleted, unless it or a student's work changes before then.
-func expiry(a *Assignment, work []*learner.Record) time.Time {
-	times := []time.Time{a.Changed, a.Due}
-	for _, w := range work {
-		if w != nil {
-			times = append(times, w.Changed)
-		}
-	}
-	return slices.MaxFunc(times, time.Time.Compare).Add(Retention)
+func expiry(a *Assignment, active ...time.Time) time.Time {
+	return slices.MaxFunc(append([]time.Time{a.Changed, a.Due}, active...), time.Time.Compare).Add(Retention)
 }
 
 // Sweep deletes the assignments that expired before now, and finishes deletions that were interrupted.
@@ -68,11 +62,18 @@ func (s *Store) sweepOne(ctx context.Context, id string, now time.Time) error {
 	if errors.Is(err, ErrUnknown) {
 		return s.Delete(ctx, id)
 	}
-	if err != nil || expiry(a, nil).After(now) {
+	if err != nil || expiry(a).After(now) {
 		return err
 	}
-	work, err := s.allWork(ctx, a)
-	if err != nil || expiry(a, work).After(now) {
+	active := make([]time.Time, len(a.Students))
+	err = s.eachWork(ctx, a.Students, func(i int, work *learner.Record, err error) {
+		if err == nil {
+			active[i] = work.Changed
+		} else if !learner.IsLost(err) {
+			active[i] = now // it may have been recent
+		}
+	})
+	if err != nil || expiry(a, active...).After(now) {
 		return err
 	}
 	return s.Delete(ctx, id)

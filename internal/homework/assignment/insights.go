@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftplayground/internal/homework/learner"
 	"raftplayground/lesson"
 )
 
@@ -16,36 +17,72 @@ type Mistake struct {
 	Pick, Answer string
 }
 
+// trail is what the insights need to know of a student's work.
+type trail struct {
+	predictions []prediction
+	// stops has an element for each lesson that the student has started.
+	stops []stop
+}
+
+type prediction struct {
+	step *lesson.Step
+	learner.Prediction
+}
+
+type stop struct {
+	lesson *lesson.Lesson
+	step   *lesson.Step // nil if the lesson is finished
+}
+
+func (a *Assignment) trailOf(e *Entry, lessons []*lesson.Lesson) (t trail) {
+	for i, r := range a.Rubrics {
+		l := Find(lessons, r.Lesson)
+		if l == nil || e.Work.Lessons[l.Name] == nil {
+			continue
+		}
+		for _, step := range l.Steps {
+			if p, answered := e.Work.Prediction(l, step); answered {
+				t.predictions = append(t.predictions, prediction{step, p})
+			}
+		}
+		if e.Lessons[i].Done() {
+			t.stops = append(t.stops, stop{l, nil})
+		} else {
+			t.stops = append(t.stops, stop{l, e.stoppedAt(l)})
+		}
+	}
+	return t
+}
+
 // Mistakes returns the predictions that students got wrong, most frequent first.
 func (r *Results) Mistakes() (all []Mistake) {
+	type choice struct {
+		step *lesson.Step
+		id   string
+	}
+	answered, wrong := map[*lesson.Step]int{}, map[*lesson.Step]int{}
+	picks, answers := map[choice]int{}, map[choice]int{}
+	for _, row := range r.Rows {
+		for _, p := range row.Best.trail.predictions {
+			if answered[p.step]++; !p.Right {
+				wrong[p.step]++
+				picks[choice{p.step, p.Pick}]++
+				answers[choice{p.step, p.Answer}]++
+			}
+		}
+	}
+	mostCommon := func(step *lesson.Step, count map[choice]int) string {
+		return slices.MaxFunc(step.Ask, func(a, b *lesson.Goal) int { return cmp.Compare(count[choice{step, a.ID}], count[choice{step, b.ID}]) }).ID
+	}
 	for _, l := range r.Lessons {
 		for _, step := range l.Steps {
-			m := Mistake{Lesson: l, Step: step}
-			picks, answers := map[string]int{}, map[string]int{}
-			for _, row := range r.Rows {
-				p, answered := row.Best.Work.Prediction(l, step)
-				if !answered {
-					continue
-				}
-				m.Answered++
-				if !p.Right {
-					m.Wrong++
-					picks[p.Pick]++
-					answers[p.Answer]++
-				}
-			}
-			if m.Wrong > 0 {
-				m.Pick, m.Answer = mostCommon(step.Ask, picks), mostCommon(step.Ask, answers)
-				all = append(all, m)
+			if wrong[step] > 0 {
+				all = append(all, Mistake{l, step, wrong[step], answered[step], mostCommon(step, picks), mostCommon(step, answers)})
 			}
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Mistake) int { return cmp.Compare(b.Wrong, a.Wrong) })
 	return all
-}
-
-func mostCommon(options []*lesson.Goal, count map[string]int) string {
-	return slices.MaxFunc(options, func(a, b *lesson.Goal) int { return cmp.Compare(count[a.ID], count[b.ID]) }).ID
 }
 
 // Stop is a step at which some students left a lesson unfinished.
@@ -57,20 +94,17 @@ type Stop struct {
 
 // Stops returns the steps at which students gave up, most frequent first.
 func (r *Results) Stops() (all []Stop) {
-	for i, l := range r.Lessons {
-		started, stopped := 0, map[*lesson.Step]int{}
-		for _, row := range r.Rows {
-			if row.Best.Work.Lessons[l.Name] == nil {
-				continue
-			}
-			started++
-			if !row.Best.Lessons[i].Done() {
-				stopped[row.Best.stoppedAt(l)]++
-			}
+	started, stopped := map[*lesson.Lesson]int{}, map[*lesson.Step]int{}
+	for _, row := range r.Rows {
+		for _, s := range row.Best.trail.stops {
+			started[s.lesson]++
+			stopped[s.step]++
 		}
+	}
+	for _, l := range r.Lessons {
 		for _, step := range l.Steps {
 			if stopped[step] > 0 {
-				all = append(all, Stop{l, step, stopped[step], started})
+				all = append(all, Stop{l, step, stopped[step], started[l]})
 			}
 		}
 	}

@@ -3,6 +3,7 @@ package assignment
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -11,11 +12,12 @@ import (
 
 	"raftplayground/internal/homework/gradebook"
 	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/store/records"
 	"raftplayground/lesson"
 )
 
 // Score counts goals. Late goals were reached after the deadline, and aren't included in Reached.
-type Score struct{ Reached, Late, Total int }
+type Score learner.Tally
 
 // Grade returns the share of goals reached on time, rounded to a whole percent. Only a complete score gets the full grade.
 func (s Score) Grade() int {
@@ -32,24 +34,77 @@ func (s Score) Grade() int {
 // Done reports whether every goal has been reached, on time or not.
 func (s Score) Done() bool { return s.Reached+s.Late == s.Total }
 
+// A Doubt says why a grade is unknown. An unknown grade is never shown or exported as a number.
+type Doubt int
+
+// The kinds of Doubt.
+const (
+	Known Doubt = iota
+	// LessonChanged means that the student lacks a goal that can no longer be reached.
+	LessonChanged
+	// Unavailable means that the student's record can't be read right now.
+	Unavailable
+	// Lost means that the student's record is missing or damaged.
+	Lost
+)
+
 // Entry is a student with their graded work. The student's page, the results page and the exports all get their numbers here.
 type Entry struct {
 	Student
+	// Work is nil in the results of a whole class, which would take too much memory with it.
 	Work    *learner.Record
+	Active  time.Time // when the work last changed
 	Score   Score
-	Lessons []Score
+	Lessons []Score // in the order of the assignment's rubrics
+	Doubt   Doubt
+	// Blocked names the lessons that cause LessonChanged.
+	Blocked []string
+	// Adopted is set if the student has brought in work from another code.
+	Adopted bool
+	// Restored is set if the student's record was restored from a copy, and the grade may be too low because of that.
+	Restored bool
+
+	trail trail
 }
 
-// Grade grades a student's work on these lessons of the assignment.
+// Readable reports whether the entry has scores.
+func (e Entry) Readable() bool { return e.Doubt != Lost && e.Doubt != Unavailable }
+
+func (e Entry) isPerfect() bool { return e.Doubt == Known && e.Score.Grade() == gradebook.MaxGrade }
+
+// Grade grades a student's work by the assignment's rubrics. lessons are those of its lessons that still exist.
 func (a *Assignment) Grade(student Student, work *learner.Record, lessons []*lesson.Lesson) Entry {
-	e := Entry{Student: student, Work: work, Lessons: make([]Score, len(lessons))}
-	for i, l := range lessons {
-		onTime, total := work.Score(l, a.Due)
-		all, _ := work.Score(l, time.Time{})
-		e.Lessons[i] = Score{onTime, all - onTime, total}
-		e.Score = Score{e.Score.Reached + onTime, e.Score.Late + all - onTime, e.Score.Total + total}
+	e := Entry{Student: student, Work: work, Active: work.Changed, Lessons: make([]Score, len(a.Rubrics))}
+	var sum learner.Tally
+	for i, r := range a.Rubrics {
+		tally := work.Tally(r, a.Due)
+		e.Lessons[i], sum = Score(tally), sum.Add(tally)
+		if work.Blocked(r, Find(lessons, r.Lesson)) {
+			e.Doubt, e.Blocked = LessonChanged, append(e.Blocked, r.Lesson)
+		}
+		if progress := work.Lessons[r.Lesson]; progress != nil {
+			for _, step := range progress.Steps {
+				e.Adopted = e.Adopted || step.Adopted
+			}
+		}
 	}
+	e.Score = Score(sum)
+	e.Restored = work.Restored && !e.isPerfect()
 	return e
+}
+
+// entry returns a student's entry for the result of reading their record, or nil for the leftover of a merge.
+func (a *Assignment) entry(student Student, lessons []*lesson.Lesson, work *learner.Record, err error) *Entry {
+	switch {
+	case learner.IsLost(err):
+		return &Entry{Student: student, Doubt: Lost}
+	case err != nil:
+		return &Entry{Student: student, Doubt: Unavailable}
+	case a.isLeftover(student.Learner, work):
+		return nil
+	}
+	e := a.Grade(student, work, lessons)
+	return &e
 }
 
 // Row is one person in the results.
@@ -63,44 +118,79 @@ type Row struct {
 	Best Entry
 }
 
-// Results are the results of a class.
-type Results struct {
-	Lessons []*lesson.Lesson
-	Rows    []Row // sorted by name
-	Roster  Roster
-	Expires time.Time
+// Doubt says why the person's grade is unknown. An entry that can't be read may have been the best one.
+func (r Row) Doubt() Doubt {
+	doubt := r.Best.Doubt
+	for _, e := range r.Entries {
+		if !e.Readable() && !r.Best.isPerfect() {
+			doubt = max(doubt, e.Doubt)
+		}
+	}
+	return doubt
 }
 
-// Results grades all students on these lessons. Names are sorted as in the language lang.
-func (s *Store) Results(ctx context.Context, a *Assignment, lessons []*lesson.Lesson, lang string) (*Results, error) {
+// Restored reports whether the person's grade may be too low because an entry was restored from a copy.
+func (r Row) Restored() bool {
+	return !r.Best.isPerfect() && slices.ContainsFunc(r.Entries, func(e Entry) bool { return e.Restored })
+}
+
+// Results are the results of a class.
+type Results struct {
+	Lessons []*lesson.Lesson // those that still exist
+	Rows    []Row            // sorted by name
+	Roster  Roster
+	// RosterDamaged is set if there was a roster, but it can't be read.
+	RosterDamaged bool
+	Expires       time.Time
+}
+
+func (s *Store) newResults(ctx context.Context, a *Assignment, lessons []*lesson.Lesson) (*Results, error) {
 	roster, err := s.Roster(ctx, a.ID)
+	if errors.Is(err, records.ErrDamaged) {
+		return &Results{Lessons: lessons, RosterDamaged: true}, nil
+	}
+	return &Results{Lessons: lessons, Roster: roster}, err
+}
+
+// Results grades all students. lessons are those of the assignment's lessons that still exist. Names are sorted as in the
+// language lang.
+func (s *Store) Results(ctx context.Context, a *Assignment, lessons []*lesson.Lesson, lang string) (*Results, error) {
+	r, err := s.newResults(ctx, a, lessons)
 	if err != nil {
 		return nil, err
 	}
-	work, err := s.allWork(ctx, a)
+	entries := make([]*Entry, len(a.Students))
+	active := make([]time.Time, len(a.Students))
+	err = s.eachWork(ctx, a.Students, func(i int, work *learner.Record, err error) {
+		if entries[i] = a.entry(a.Students[i], lessons, work, err); entries[i] != nil && err == nil {
+			entries[i].trail, entries[i].Work, active[i] = a.trailOf(entries[i], lessons), nil, work.Changed
+		}
+	})
 	if err != nil {
 		return nil, err
 	}
-	r := &Results{Lessons: lessons, Roster: roster, Expires: expiry(a, work)}
+	r.Expires = expiry(a, active...)
+
 	absent := a.Grade(Student{}, &learner.Record{}, lessons)
-	for _, person := range roster {
+	absent.Doubt, absent.Blocked = Known, nil // no change to a lesson has cost them anything
+	for _, person := range r.Roster {
 		r.Rows = append(r.Rows, Row{Person: person, Best: absent})
 	}
-	index := roster.index()
-	for i, student := range a.Students {
-		if work[i] == nil {
+	index := r.Roster.index()
+	for _, e := range entries {
+		if e == nil {
 			continue
 		}
-		key := gradebook.MatchKey(student.Identifier)
+		key := gradebook.MatchKey(e.Identifier)
 		if _, known := index[key]; !known {
 			index[key] = len(r.Rows)
-			r.Rows = append(r.Rows, Row{Unlisted: len(roster) > 0})
+			r.Rows = append(r.Rows, Row{Unlisted: len(r.Roster) > 0})
 		}
-		r.Rows[index[key]].add(a.Grade(student, work[i], lessons))
+		r.Rows[index[key]].add(*e)
 	}
 	for i := range r.Rows {
 		row := &r.Rows[i]
-		if i >= len(roster) {
+		if i >= len(r.Roster) {
 			row.Person = gradebook.NewPerson(row.Best.Name, row.Best.Identifier)
 		}
 		row.Name = cmp.Or(row.Name, row.Best.Name) // a roster may have no names
@@ -110,8 +200,51 @@ func (s *Store) Results(ctx context.Context, a *Assignment, lessons []*lesson.Le
 	return r, nil
 }
 
+// maxNamesakes bounds the other entries that ResultsOf reads. Anyone can join any number of times with the same identifier.
+const maxNamesakes = 20
+
+// ResultsOf returns results that have only the row of one student, with that student's Work. It reads no other person's record.
+func (s *Store) ResultsOf(ctx context.Context, a *Assignment, lessons []*lesson.Lesson, id learner.ID) (*Results, error) {
+	student := a.Student(id)
+	if student == nil {
+		return nil, ErrNoStudent
+	}
+	r, err := s.newResults(ctx, a, lessons)
+	if err != nil {
+		return nil, err
+	}
+	work, err := s.learners.Get(ctx, id)
+	own := a.entry(*student, lessons, work, err)
+	if own == nil {
+		return nil, ErrNoStudent
+	}
+	keys, listed := r.Roster.matchKeys(student.Identifier)
+	var namesakes []Student
+	for _, other := range a.Students {
+		if other.Learner != id && len(namesakes) < maxNamesakes && slices.Contains(keys, gradebook.MatchKey(other.Identifier)) {
+			namesakes = append(namesakes, other)
+		}
+	}
+	entries := make([]*Entry, len(namesakes))
+	err = s.eachWork(ctx, namesakes, func(i int, work *learner.Record, err error) { entries[i] = a.entry(namesakes[i], lessons, work, err) })
+	if err != nil {
+		return nil, err
+	}
+	r.Rows = []Row{{Person: gradebook.NewPerson(student.Name, student.Identifier), Unlisted: len(r.Roster) > 0 && !listed}}
+	for _, e := range append(entries, own) {
+		if e != nil {
+			r.Rows[0].add(*e)
+		}
+	}
+	return r, nil
+}
+
 func (r *Row) add(e Entry) {
-	better := cmp.Or(cmp.Compare(e.Score.Reached, r.Best.Score.Reached), cmp.Compare(e.Score.Late, r.Best.Score.Late)) > 0
+	// Excused goals can give two entries different totals, so the grade comes first.
+	better := cmp.Or(
+		cmp.Compare(e.Score.Grade(), r.Best.Score.Grade()), cmp.Compare(e.Score.Reached, r.Best.Score.Reached),
+		cmp.Compare(e.Score.Late, r.Best.Score.Late), cmp.Compare(r.Best.Doubt, e.Doubt),
+	) > 0
 	if better || len(r.Entries) == 0 {
 		r.Best = e
 	}
@@ -134,7 +267,7 @@ func (r *Results) Find(id learner.ID) (*Row, *Entry) {
 func (r *Results) Grades() (grades []gradebook.Grade) {
 	for _, row := range r.Rows {
 		if !row.Unlisted {
-			grades = append(grades, gradebook.Grade{Person: row.Person, Grade: row.Best.Score.Grade()})
+			grades = append(grades, gradebook.Grade{Person: row.Person, Grade: row.Best.Score.Grade(), Unknown: row.Doubt() != Known})
 		}
 	}
 	return grades

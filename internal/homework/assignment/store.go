@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"strings"
 	"sync"
 	"time"
 
@@ -16,8 +17,12 @@ import (
 	"raftplayground/internal/store/storeerr"
 )
 
-// formatVersion is the version of the stored JSON. See docs/reference/formats.md.
-const formatVersion = 1
+// Versions of the stored JSON. See docs/reference/formats.md.
+const (
+	formatVersion = 2
+	// firstVersion is still written for a record without rubrics, so that older servers can go on using it.
+	firstVersion = 1
+)
 
 // The first parts of the record keys. The assignment's ID follows.
 const (
@@ -34,6 +39,10 @@ type storedAssignment struct {
 	KeyHash string `json:"keyHash"`
 	// Deleted is set while the students' work is being deleted, so that Sweep can finish the job after a crash.
 	Deleted bool `json:"deleted,omitempty"`
+	// Edited is when the teacher last changed the settings or the rubrics.
+	Edited time.Time `json:"edited,omitzero"`
+	// Removed are the latest students who were deleted or merged, so that copying from another store doesn't bring them back.
+	Removed []learner.ID `json:"removed,omitempty"`
 	Assignment
 }
 
@@ -46,13 +55,14 @@ type storedRoster struct {
 type Store struct {
 	records  *records.Store
 	learners *learner.Store
+	library  Library
 	// writers queue this server's writes to an assignment. Otherwise a class that joins at once would mostly retry conflicts.
 	writers [16]sync.Mutex
 }
 
 // NewStore returns a store that uses these records.
-func NewStore(r *records.Store, learners *learner.Store) *Store {
-	return &Store{records: r, learners: learners}
+func NewStore(r *records.Store, learners *learner.Store, library Library) *Store {
+	return &Store{records: r, learners: learners, library: library}
 }
 
 // Durable reports whether assignments outlive the process.
@@ -61,9 +71,9 @@ func (s *Store) Durable() bool { return s.records.Durable() }
 // Create stores a new assignment and returns the teacher's key.
 func (s *Store) Create(ctx context.Context, settings Settings) (Key, error) {
 	key := Key(rand.Text())
-	value, err := json.Marshal(storedAssignment{
-		Version: formatVersion, KeyHash: key.hash(), Assignment: Assignment{Settings: settings, Changed: time.Now()},
-	})
+	stored := storedAssignment{KeyHash: key.hash(), Assignment: Assignment{Changed: time.Now()}}
+	s.assign(&stored.Assignment, settings)
+	value, err := stored.encode()
 	if err != nil {
 		return "", err
 	}
@@ -102,15 +112,42 @@ func (s *Store) ByKey(ctx context.Context, key Key) (*Assignment, error) {
 }
 
 func (s *Store) load(ctx context.Context, id string) (*storedAssignment, error) {
-	r, err := s.records.Get(ctx, assignmentKey(id))
+	stored, err := read(ctx, s.records, id)
+	if err == nil && s.resolve(&stored.Assignment) {
+		// This isn't a change that postpones the expiry. If it fails, the next request tries again.
+		_ = s.records.Update(ctx, assignmentKey(id), func(r *records.Record) error {
+			current, err := parse(*r)
+			if err == nil && s.resolve(&current.Assignment) {
+				r.Value, err = current.encode()
+			}
+			return err
+		})
+	}
+	return stored, err
+}
+
+// read returns an assignment as it is stored.
+func read(ctx context.Context, from *records.Store, id string) (*storedAssignment, error) {
+	r, err := from.Get(ctx, assignmentKey(id))
 	if errors.Is(err, records.ErrNotFound) {
 		return nil, ErrUnknown
 	}
 	if err != nil {
 		return nil, err
 	}
-	stored := &storedAssignment{Assignment: Assignment{ID: id}}
+	return parse(r)
+}
+
+func parse(r records.Record) (*storedAssignment, error) {
+	stored := &storedAssignment{Assignment: Assignment{ID: strings.TrimPrefix(r.Key, assignmentPrefix+".")}}
 	return stored, decode(r, stored, &stored.Version)
+}
+
+func (a *storedAssignment) encode() ([]byte, error) {
+	if a.Version = firstVersion; a.Rubrics != nil {
+		a.Version = formatVersion
+	}
+	return json.Marshal(a)
 }
 
 // decode refuses a newer format, because writing it back would drop the fields that this version doesn't know.
@@ -134,26 +171,26 @@ func (s *Store) update(ctx context.Context, id string, change func(*storedAssign
 		if r.Revision == 0 {
 			return ErrUnknown
 		}
-		var stored storedAssignment
-		if err := decode(*r, &stored, &stored.Version); err != nil {
+		stored, err := parse(*r)
+		if err != nil {
 			return err
 		}
 		if stored.Deleted {
 			return ErrUnknown
 		}
-		if err := change(&stored); err != nil {
+		if err := change(stored); err != nil {
 			return err
 		}
 		stored.Changed = time.Now()
-		r.Value, err = json.Marshal(stored)
+		r.Value, err = stored.encode()
 		return err
 	})
 }
 
 // Change replaces an assignment's settings. Grades follow from the settings, so they change too.
 func (s *Store) Change(ctx context.Context, id string, settings Settings) error {
-	return s.update(ctx, id, func(a *storedAssignment) error {
-		a.Settings = settings
+	return s.edit(ctx, id, func(a *Assignment) error {
+		s.assign(a, settings)
 		return nil
 	})
 }
@@ -180,9 +217,14 @@ func (s *Store) SetRoster(ctx context.Context, id string, roster Roster) error {
 	if len(roster) == 0 {
 		return s.records.Delete(ctx, rosterKey(id))
 	}
-	value, err := json.Marshal(storedRoster{formatVersion, roster})
+	value, err := json.Marshal(storedRoster{firstVersion, roster})
 	if err != nil {
 		return err
+	}
+	if _, err := s.records.Get(ctx, rosterKey(id)); errors.Is(err, records.ErrDamaged) {
+		if err := s.records.Delete(ctx, rosterKey(id)); err != nil {
+			return err
+		}
 	}
 	return s.put(ctx, rosterKey(id), value)
 }

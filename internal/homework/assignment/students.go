@@ -11,25 +11,21 @@ import (
 	"raftplayground/internal/store/records"
 )
 
+// maxRemoved bounds storedAssignment.Removed.
+const maxRemoved = 500
+
 // CheckIdentifier returns ErrNotOnRoster or ErrTaken if a student who joins with this identifier is probably making a mistake.
 func (s *Store) CheckIdentifier(ctx context.Context, a *Assignment, identifier string) error {
 	roster, err := s.Roster(ctx, a.ID)
-	if err != nil {
+	if err != nil && !errors.Is(err, records.ErrDamaged) {
 		return err
 	}
-	aliases := []string{identifier}
-	if len(roster) > 0 {
-		i, listed := roster.index()[gradebook.MatchKey(identifier)]
-		if !listed {
-			return ErrNotOnRoster
-		}
-		aliases = roster[i].Identifiers()
-	}
-	for _, alias := range aliases {
-		key := gradebook.MatchKey(alias)
-		if slices.ContainsFunc(a.Students, func(s Student) bool { return gradebook.MatchKey(s.Identifier) == key }) {
-			return ErrTaken
-		}
+	keys, listed := roster.matchKeys(identifier)
+	switch {
+	case len(roster) > 0 && !listed:
+		return ErrNotOnRoster
+	case slices.ContainsFunc(a.Students, func(s Student) bool { return slices.Contains(keys, gradebook.MatchKey(s.Identifier)) }):
+		return ErrTaken
 	}
 	return nil
 }
@@ -47,7 +43,7 @@ func (s *Store) Join(ctx context.Context, id, name, identifier string) (learner.
 		if len(a.Students) >= MaxStudents {
 			return ErrFull
 		}
-		a.Students = append(a.Students, Student{enrolled, name, identifier, time.Now().Truncate(time.Second)})
+		a.Students = append(a.Students, Student{Learner: enrolled, Name: name, Identifier: identifier, Joined: time.Now().Truncate(time.Second)})
 		return nil
 	})
 	if errors.Is(err, records.ErrTooLarge) {
@@ -62,7 +58,12 @@ func (s *Store) Join(ctx context.Context, id, name, identifier string) (learner.
 // ByCode returns the student who has this personal code, with their work.
 func (s *Store) ByCode(ctx context.Context, a *Assignment, code learner.Code) (*Student, *learner.Record, error) {
 	work, err := s.learners.ByCode(ctx, code)
-	if errors.Is(err, learner.ErrUnknown) {
+	if learner.IsLost(err) {
+		// A replaced code is unknown too, but then the record is still there.
+		i := slices.IndexFunc(a.Students, func(s Student) bool { return code.Is(s.Learner) })
+		if errors.Is(err, records.ErrDamaged) || i >= 0 && s.isLost(ctx, a.Students[i].Learner) {
+			return nil, nil, ErrWorkLost
+		}
 		return nil, nil, ErrNoStudent
 	}
 	if err != nil {
@@ -75,16 +76,49 @@ func (s *Store) ByCode(ctx context.Context, a *Assignment, code learner.Code) (*
 	return student, work, nil
 }
 
+func (s *Store) isLost(ctx context.Context, id learner.ID) bool {
+	_, err := s.learners.Get(ctx, id)
+	return learner.IsLost(err)
+}
+
 // Work returns a student's work.
 func (s *Store) Work(ctx context.Context, a *Assignment, id learner.ID) (*learner.Record, error) {
 	if a.Student(id) == nil {
 		return nil, ErrNoStudent
 	}
 	work, err := s.learners.Get(ctx, id)
-	if errors.Is(err, learner.ErrUnknown) || err == nil && work.ID != id { // a removal or a merge was interrupted
+	switch {
+	case learner.IsLost(err):
+		return nil, ErrWorkLost
+	case err == nil && a.isLeftover(id, work):
 		return nil, ErrNoStudent
 	}
 	return work, err
+}
+
+// isLeftover reports whether a student's work has been merged into another student's, but the list doesn't show it yet.
+func (a *Assignment) isLeftover(id learner.ID, work *learner.Record) bool {
+	return work.ID != id && a.Student(work.ID) != nil
+}
+
+// Adopt lets a student bring in work on the assignment's lessons that was saved under another code. If that code is
+// the student's own second entry in this assignment, the two entries are merged.
+func (s *Store) Adopt(ctx context.Context, a *Assignment, own, other learner.Code) error {
+	student, work, err := s.ByCode(ctx, a, own)
+	if err != nil {
+		return err
+	}
+	source, err := s.learners.ByCode(ctx, other)
+	if err != nil {
+		return err
+	}
+	switch second := a.Student(source.ID); {
+	case second == nil || second == student:
+		return s.learners.Adopt(ctx, work, other, a.Lessons)
+	case gradebook.MatchKey(second.Identifier) == gradebook.MatchKey(student.Identifier):
+		return s.Merge(ctx, a, student.Learner, second.Learner)
+	}
+	return ErrClassmate
 }
 
 // Rename corrects a student's name and identifier.
@@ -94,14 +128,19 @@ func (s *Store) Rename(ctx context.Context, a *Assignment, id learner.ID, name, 
 		if student == nil {
 			return ErrNoStudent
 		}
-		student.Name, student.Identifier = name, identifier
+		student.Name, student.Identifier, student.Renamed = name, identifier, time.Now()
 		return nil
 	})
 }
 
-// Reissue gives a student a new personal code. Their previous codes stop working.
+// Reissue gives a student a new personal code. Their previous codes stop working. A student whose work is lost starts
+// again with none.
 func (s *Store) Reissue(ctx context.Context, a *Assignment, id learner.ID) (learner.Code, error) {
-	if _, err := s.Work(ctx, a, id); err != nil {
+	_, err := s.Work(ctx, a, id)
+	if errors.Is(err, ErrWorkLost) {
+		err = s.learners.Restart(ctx, id, a.ID)
+	}
+	if err != nil {
 		return "", err
 	}
 	return s.learners.Reissue(ctx, id)
@@ -112,7 +151,9 @@ func (s *Store) Merge(ctx context.Context, a *Assignment, into, from learner.ID)
 	if into == from || a.Student(into) == nil || a.Student(from) == nil {
 		return ErrNoStudent
 	}
-	if err := s.learners.Merge(ctx, into, from); err != nil {
+	if err := s.learners.Merge(ctx, into, from); learner.IsLost(err) {
+		return ErrWorkLost
+	} else if err != nil {
 		return err
 	}
 	return s.unlist(ctx, a.ID, from)
@@ -120,7 +161,7 @@ func (s *Store) Merge(ctx context.Context, a *Assignment, into, from learner.ID)
 
 // Remove deletes a student and their work.
 func (s *Store) Remove(ctx context.Context, a *Assignment, id learner.ID) error {
-	if _, err := s.Work(ctx, a, id); err != nil {
+	if _, err := s.Work(ctx, a, id); err != nil && !errors.Is(err, ErrWorkLost) {
 		return err
 	}
 	if err := s.learners.Delete(ctx, id); err != nil {
@@ -132,21 +173,18 @@ func (s *Store) Remove(ctx context.Context, a *Assignment, id learner.ID) error 
 func (s *Store) unlist(ctx context.Context, id string, student learner.ID) error {
 	return s.update(ctx, id, func(a *storedAssignment) error {
 		a.Students = slices.DeleteFunc(a.Students, func(s Student) bool { return s.Learner == student })
+		if !slices.Contains(a.Removed, student) {
+			a.Removed = append(a.Removed[max(0, len(a.Removed)+1-maxRemoved):], student)
+		}
 		return nil
 	})
 }
 
-// allWork returns the work of each student, or nil for one whose removal or merge was interrupted.
-func (s *Store) allWork(ctx context.Context, a *Assignment) ([]*learner.Record, error) {
-	ids := make([]learner.ID, len(a.Students))
-	for i, student := range a.Students {
+// eachWork is learner.Store.Each for students.
+func (s *Store) eachWork(ctx context.Context, students []Student, visit func(int, *learner.Record, error)) error {
+	ids := make([]learner.ID, len(students))
+	for i, student := range students {
 		ids[i] = student.Learner
 	}
-	all, err := s.learners.GetAll(ctx, ids)
-	for i, work := range all {
-		if work != nil && work.ID != ids[i] {
-			all[i] = nil
-		}
-	}
-	return all, err
+	return s.learners.Each(ctx, ids, visit)
 }

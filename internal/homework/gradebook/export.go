@@ -17,6 +17,15 @@ const MaxGrade = 100
 type Grade struct {
 	Person
 	Grade int
+	// Unknown leaves the grade's cell empty.
+	Unknown bool
+}
+
+func (g Grade) cell() any {
+	if g.Unknown {
+		return ""
+	}
+	return g.Grade
 }
 
 // MoodleField is a user field by which Moodle can match the rows of a file to its users.
@@ -39,7 +48,7 @@ func WriteMoodle(w io.Writer, title string, field MoodleField, grades []Grade) e
 	rows := [][]any{{field.Heading, "Full name", title}}
 	for _, g := range grades {
 		if key := field.Of(g.Person); key != "" {
-			rows = append(rows, []any{spreadsheet.Key(key), g.Name, g.Grade})
+			rows = append(rows, []any{spreadsheet.Key(key), g.Name, g.cell()})
 		}
 	}
 	return spreadsheet.Write(w, ',', rows)
@@ -70,7 +79,7 @@ func WriteCanvas(w io.Writer, title string, grades []Grade) error {
 		login := cmp.Or(g.Login, g.Email, g.ID) // schools use either for signing in
 		rows = append(rows, []any{
 			ordinaryInCanvas(cmp.Or(g.Name, login)), spreadsheet.Key(g.CanvasID), spreadsheet.Key(g.ID), spreadsheet.Key(login),
-			g.Section, g.Grade,
+			g.Section, g.cell(),
 		})
 	}
 	return spreadsheet.Write(w, ',', rows)

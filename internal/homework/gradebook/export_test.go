@@ -6,10 +6,10 @@ import (
 )
 
 var grades = []Grade{
-	{Person{Name: "Müller, Zoë", ID: "007", Login: "zmuller", CanvasID: "51", Section: "CS 1"}, 100},
-	{NewPerson("王芳", "202301020304"), 67},
-	{NewPerson("=HYPERLINK(1)", "o'brien@example.edu"), 0},
-	{NewPerson("Points Possible", "12-3"), 5},
+	{Person{Name: "Müller, Zoë", ID: "007", Login: "zmuller", CanvasID: "51", Section: "CS 1"}, 100, false},
+	{NewPerson("王芳", "202301020304"), 67, false},
+	{NewPerson("=HYPERLINK(1)", "o'brien@example.edu"), 0, false},
+	{NewPerson("Points Possible", "12-3"), 5, false},
 }
 
 func checkFile(t *testing.T, got string, err error, lines ...string) {

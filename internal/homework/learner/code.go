@@ -75,6 +75,9 @@ func grouped(plain []byte) Code {
 // Enrolled reports whether the code belongs to a student in an assignment.
 func (c Code) Enrolled() bool { return c != "" && c[0] == enrolledKind }
 
+// Is reports whether the code is the one that a learner got first.
+func (c Code) Is(id ID) bool { return c.hash() == id }
+
 // hash is all that the store knows about a code.
 func (c Code) hash() ID {
 	sum := sha256.Sum256([]byte("raftplayground learner " + c))

@@ -77,7 +77,7 @@ func (s *Store) Begin(ctx context.Context, code Code, l *lesson.Lesson, stepID s
 		return nil, nil, err
 	}
 	value, err = s.update(ctx, value.ID, nil, func(v *stored) error {
-		progress := v.editLesson(l.Name)
+		progress := v.begin(l)
 		progress.Seeds = chooseSeeds(l, v.ID, progress.Seeds)
 		progress.LastStep, progress.Seen = stepID, now()
 		return nil
@@ -89,8 +89,12 @@ func (s *Store) Begin(ctx context.Context, code Code, l *lesson.Lesson, stepID s
 	return variant, variant.Step(stepID), nil
 }
 
-// searchSeeds finds the variants of a lesson in a slot, so that the search doesn't happen inside an update.
+// searchSeeds finds the variants of a lesson in a slot, so that the search doesn't happen inside an update. The
+// lesson caches them, so later calls don't wait for a slot.
 func (s *Store) searchSeeds(ctx context.Context, l *lesson.Lesson) error {
+	if searched, _ := s.searched.Load(l.Name); searched == l {
+		return nil
+	}
 	release, err := s.Slots.AcquireWithin(ctx, slotTimeout)
 	if err != nil {
 		return err
@@ -99,6 +103,7 @@ func (s *Store) searchSeeds(ctx context.Context, l *lesson.Lesson) error {
 	for _, step := range l.Steps {
 		l.Seeds(step)
 	}
+	s.searched.Store(l.Name, l)
 	return nil
 }
 
@@ -235,9 +240,9 @@ func replay(ctx context.Context, l *lesson.Lesson, run Run) (found []string, err
 func (r *Record) add(l *lesson.Lesson, w Work) {
 	at := now()
 	for _, step := range l.Steps {
-		edit := func() *Step { return r.editLesson(l.Name).editStep(step.ID) }
+		edit := func() *Step { return r.begin(l).editStep(step.ID) }
 		if step.ID == w.Step {
-			if progress := r.editLesson(l.Name); progress.LastStep != step.ID {
+			if progress := r.begin(l); progress.LastStep != step.ID {
 				progress.LastStep, progress.Seen = step.ID, at
 			}
 		}

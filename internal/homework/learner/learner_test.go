@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/homework/rubric"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/store/records/recordstest"
 	"raftplayground/internal/store/storeerr"
@@ -94,6 +95,11 @@ func (s *student) wantDone(want ...bool) {
 	}
 }
 
+func score(r *Record, l *lesson.Lesson, deadline time.Time) (reached, total int) {
+	t := r.Tally(rubric.Of(l), deadline)
+	return t.Reached, t.Total
+}
+
 func TestParseCode(t *testing.T) {
 	const want = "P7K0-2QXF-9R1D-HB4W"
 	for _, typed := range []string{want, " p7ko 2qxf 9rld hb4w\n", "P7K02QXF9RIDHB4W", "Ｐ７Ｋ０－２ＱＸＦ—9R1D\u200b–HB4W"} {
@@ -132,7 +138,7 @@ func TestEveryLessonsSolutionGetsFullMarks(t *testing.T) {
 		// One request must be able to restore a whole lesson, and one record must hold all lessons.
 		saved, err := store.Save(budget.With(t.Context(), budget.Request), s.code, l, w)
 		must(t, err)
-		if reached, total := saved.Score(l, time.Time{}); reached != total || total == 0 || !saved.Stored {
+		if reached, total := score(saved.Record, l, time.Time{}); reached != total || total == 0 || !saved.Stored {
 			t.Errorf("%s: %d of %d, stored: %v, rejected: %v", l.Name, reached, total, saved.Stored, saved.Rejected)
 		}
 	}
@@ -146,7 +152,7 @@ func TestClaimsAloneEarnNothing(t *testing.T) {
 	damaged.Run = damaged.Run[:len(damaged.Run)-5]
 	long.Run += strings.Repeat("A", maxRunSize)
 	saved := s.save(Work{Runs: []Run{otherStep, damaged, long}, Found: map[string][]string{second.Step: second.Goals}})
-	if reached, _ := saved.Score(s.lesson, time.Time{}); reached != 0 || len(saved.Rejected) < 2 {
+	if reached, _ := score(saved.Record, s.lesson, time.Time{}); reached != 0 || len(saved.Rejected) < 2 {
 		t.Errorf("%d goals, rejected: %v", reached, saved.Rejected)
 	}
 
@@ -223,12 +229,12 @@ func TestDeadlineAndNextStep(t *testing.T) {
 		if next := s.record().NextStep(s.lesson); next != s.lesson.Steps[0] {
 			t.Errorf("continues with %s", next.ID)
 		}
-		early, total := s.record().Score(s.lesson, time.Time{})
+		early, total := score(s.record(), s.lesson, time.Time{})
 		deadline := time.Now().Add(time.Hour)
 		time.Sleep(2 * time.Hour)
 		r := s.save(Work{Runs: append(first, second...)})
-		inTime, _ := r.Score(s.lesson, deadline)
-		if all, _ := r.Score(s.lesson, time.Time{}); inTime != early || early == 0 || early == total || all != total {
+		inTime, _ := score(r.Record, s.lesson, deadline)
+		if all, _ := score(r.Record, s.lesson, time.Time{}); inTime != early || early == 0 || early == total || all != total {
 			t.Errorf("%d before the deadline, then %d in time and %d in all, of %d", early, inTime, all, total)
 		}
 	})
@@ -255,7 +261,8 @@ func TestMergeReissueAndDelete(t *testing.T) {
 	}
 	phone.code = code
 	phone.wantDone(true, true)
-	if all, err := store.GetAll(t.Context(), []ID{laptop.id, "nobody"}); err != nil || all[0].ID != phone.id || all[1] != nil {
+	all := make([]*Record, 2)
+	if err := store.Each(t.Context(), []ID{laptop.id, "nobody"}, func(i int, r *Record, _ error) { all[i] = r }); err != nil || all[0].ID != phone.id || all[1] != nil {
 		t.Errorf("got %v, %v", all, err)
 	}
 
@@ -342,9 +349,9 @@ func TestUnreadableRecordIsNotReplaced(t *testing.T) {
 func TestCopyingCombinesWorkFromBothStores(t *testing.T) {
 	here := enroll(t, newStore(), "one-vote")
 	there := &student{t, newStore(), here.lesson, here.id, here.code}
-	key := keyOf(here.id)
 	copyOver := func() error {
-		return here.store.records.CopyTo(t.Context(), there.store.records, key, MergeFuncFor(key))
+		stranger := func(string, ID) (Membership, error) { return Stranger, nil }
+		return Copier{here.store, there.store, stranger}.Copy(t.Context(), here.id)
 	}
 	must(t, copyOver())
 	here.save(Work{Runs: here.solve(0)})

@@ -1,7 +1,8 @@
 // Package learner stores what each learner has achieved, together with the runs that prove it.
 //
-// A goal gets into a record only after the server has replayed a run that reaches it. Records only grow, so saving the
-// same work twice, or from two devices, is harmless. docs/guides/progress.md describes the feature.
+// A goal gets into a record only after the server has replayed a run that reaches it, except in a lesson about a trace,
+// which has no run. Records only grow, so saving the same work twice, or from two devices, is harmless.
+// docs/guides/progress.md describes the feature.
 package learner
 
 import (
@@ -9,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"raftplayground/internal/homework/rubric"
 	"raftplayground/lesson"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -23,11 +25,15 @@ type Record struct {
 	Created time.Time          `json:"created,omitzero"`
 	Changed time.Time          `json:"-"`
 	Lessons map[string]*Lesson `json:"lessons,omitempty"`
+	// Restored means that the record was lost, and then replaced by a copy that may lack the latest work.
+	Restored bool `json:"restored,omitempty"`
 }
 
 // Lesson is a learner's progress in one lesson.
 type Lesson struct {
 	Steps map[string]*Step `json:"steps,omitempty"`
+	// Edition is the edition of the lesson that the learner began with. See package rubric.
+	Edition string `json:"edition,omitempty"`
 	// LastStep is the step that the learner opened last, and Seen is when.
 	LastStep string    `json:"lastStep,omitempty"`
 	Seen     time.Time `json:"seen,omitzero"`
@@ -43,6 +49,8 @@ type Step struct {
 	Pick   string    `json:"pick,omitempty"`
 	Picked time.Time `json:"picked,omitzero"`
 	Runs   []Run     `json:"runs,omitempty"`
+	// Adopted means that the student brought in goals from another code.
+	Adopted bool `json:"adopted,omitempty"`
 }
 
 // A Run is a run in which the learner worked on a step. Its fields are those of a run in a certificate, plus Goals.
@@ -73,57 +81,6 @@ func (r *Record) step(lesson, id string) *Step {
 func (s *Step) has(goal string) bool {
 	_, ok := s.Goals[goal]
 	return ok
-}
-
-// score counts a step's goals. A step that has only a question counts as one goal, which is to see it answered.
-func (s *Step) score(step *lesson.Step, deadline time.Time) (reached, total int) {
-	inTime := func(g *lesson.Goal) bool {
-		return s.has(g.ID) && (deadline.IsZero() || !s.Goals[g.ID].After(deadline))
-	}
-	for _, g := range slices.Concat(step.Goals, step.Ask) {
-		if g.Hidden || g.IsOption() && !g.Right {
-			continue
-		}
-		if total++; inTime(g) {
-			reached++
-		}
-	}
-	if total == 0 && len(step.Ask) > 0 {
-		if total = 1; slices.ContainsFunc(step.Ask, inTime) {
-			reached = 1
-		}
-	}
-	return reached, total
-}
-
-// Score counts the lesson's goals that were saved by the deadline, and all of its goals. A zero deadline means none.
-func (r *Record) Score(l *lesson.Lesson, deadline time.Time) (reached, total int) {
-	for _, step := range l.Steps {
-		some, all := r.step(l.Name, step.ID).score(step, deadline)
-		reached, total = reached+some, total+all
-	}
-	return reached, total
-}
-
-// StepDone reports whether a step has goals and all of them are reached.
-func (r *Record) StepDone(l *lesson.Lesson, step *lesson.Step) bool {
-	reached, total := r.step(l.Name, step.ID).score(step, time.Time{})
-	return total > 0 && reached == total
-}
-
-// NextStep returns where the learner continues: the first unfinished step from the one opened last, wrapping around.
-// If all are finished, it returns the first step.
-func (r *Record) NextStep(l *lesson.Lesson) *lesson.Step {
-	if r.Lessons[l.Name] == nil {
-		return l.Steps[0]
-	}
-	last := max(0, slices.Index(l.Steps, l.Step(r.Lessons[l.Name].LastStep)))
-	for _, step := range slices.Concat(l.Steps[last:], l.Steps[:last]) {
-		if reached, total := r.step(l.Name, step.ID).score(step, time.Time{}); reached < total {
-			return step
-		}
-	}
-	return l.Steps[0]
 }
 
 // Prediction returns the learner's prediction in a step. ok is false until the learner has made one and the run has
@@ -162,6 +119,14 @@ func (r *Record) editLesson(name string) *Lesson {
 	return r.Lessons[name]
 }
 
+// begin is editLesson for work on the lesson as it is now.
+func (r *Record) begin(l *lesson.Lesson) *Lesson {
+	if r.Lessons[l.Name] == nil {
+		r.editLesson(l.Name).Edition = rubric.Of(l).Edition()
+	}
+	return r.Lessons[l.Name]
+}
+
 func (l *Lesson) editStep(id string) *Step {
 	if l.Steps == nil {
 		l.Steps = map[string]*Step{}
@@ -197,10 +162,14 @@ func containsAll(all, some []string) bool {
 	return !slices.ContainsFunc(some, func(one string) bool { return !slices.Contains(all, one) })
 }
 
-// absorb adds another record's work. Of two predictions, it keeps the earlier one, which was made without hindsight.
+// absorb adds another record's work.
 func (r *Record) absorb(other *Record) {
+	r.Restored = r.Restored || other.Restored
 	for name, theirs := range other.Lessons {
-		ours := r.editLesson(name)
+		if r.Lessons[name] == nil {
+			r.editLesson(name).Edition = theirs.Edition
+		}
+		ours := r.Lessons[name]
 		if theirs.Seen.After(ours.Seen) {
 			ours.LastStep, ours.Seen = theirs.LastStep, theirs.Seen
 		}
@@ -208,16 +177,21 @@ func (r *Record) absorb(other *Record) {
 			ours.Seeds = maps.Clone(theirs.Seeds)
 		}
 		for id, from := range theirs.Steps {
-			into := ours.editStep(id)
-			for goal, at := range from.Goals {
-				into.reach(goal, at)
-			}
-			for _, run := range from.Runs {
-				into.addRun(run)
-			}
-			if from.Pick != "" && (into.Pick == "" || from.Picked.Before(into.Picked)) {
-				into.Pick, into.Picked = from.Pick, from.Picked
-			}
+			ours.editStep(id).absorb(from)
 		}
 	}
+}
+
+// absorb adds other work on the step. Of two predictions, it keeps the earlier one, which was made without hindsight.
+func (s *Step) absorb(other *Step) {
+	for goal, at := range other.Goals {
+		s.reach(goal, at)
+	}
+	for _, run := range other.Runs {
+		s.addRun(run)
+	}
+	if other.Pick != "" && (s.Pick == "" || other.Picked.Before(s.Picked)) {
+		s.Pick, s.Picked = other.Pick, other.Picked
+	}
+	s.Adopted = s.Adopted || other.Adopted
 }

@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"raftplayground/internal/budget"
@@ -35,7 +36,8 @@ type Store struct {
 	// Slots limits replays and seed searches. A server replaces it, before first use, with a pool of its own CPU limit.
 	Slots *budget.Pool
 
-	records *records.Store
+	records  *records.Store
+	searched sync.Map // by name, the version of each lesson whose seeds are known
 }
 
 // NewStore returns the learners in a record store.
@@ -55,6 +57,8 @@ type stored struct {
 	Codes []ID `json:"codes,omitempty"`
 	// Aliases are the forwards that lead here, which are deleted with the record.
 	Aliases []ID `json:"aliases,omitempty"`
+	// AdoptedBy names, for each assignment, the student who has brought in this record's work.
+	AdoptedBy map[string]ID `json:"adoptedBy,omitempty"`
 	Record
 }
 
@@ -69,6 +73,7 @@ func decode(r records.Record) (*stored, error) {
 		return nil, fmt.Errorf("%w: record %s was written by a newer version of the playground", storeerr.ErrUnavailable, r.Key)
 	}
 	value.ID, value.Changed = ID(strings.TrimPrefix(r.Key, keyPrefix)), r.Saved
+	value.followMoves()
 	return &value, nil
 }
 
@@ -78,8 +83,22 @@ func (v *stored) encodeInto(r *records.Record) (err error) {
 	return err
 }
 
+// get returns what is stored under an ID, which may be a forward. Its errors are those of the record store.
+func (s *Store) get(ctx context.Context, id ID) (*stored, error) {
+	r, err := s.records.Get(ctx, keyOf(id))
+	if err != nil {
+		return nil, err
+	}
+	return decode(r)
+}
+
 // load follows forwards to a record.
 func (s *Store) load(ctx context.Context, id ID) (*stored, error) {
+	return s.loadWith(ctx, id, func(value []byte) []byte { return value })
+}
+
+// loadWith is load, but passes the record's JSON through a filter.
+func (s *Store) loadWith(ctx context.Context, id ID, filter func([]byte) []byte) (*stored, error) {
 	for range maxForwards {
 		r, err := s.records.Get(ctx, keyOf(id))
 		if errors.Is(err, records.ErrNotFound) {
@@ -88,6 +107,7 @@ func (s *Store) load(ctx context.Context, id ID) (*stored, error) {
 		if err != nil {
 			return nil, err
 		}
+		r.Value = filter(r.Value)
 		value, err := decode(r)
 		if err != nil || value.Forward == "" {
 			return value, err
@@ -183,30 +203,18 @@ func recordOf(value *stored, err error) (*Record, error) {
 	return &value.Record, nil
 }
 
-// GetAll is Get for many learners. The record of an unknown learner is nil.
-func (s *Store) GetAll(ctx context.Context, ids []ID) ([]*Record, error) {
-	keys := make([]string, len(ids))
-	for i, id := range ids {
-		keys[i] = keyOf(id)
+// Restart replaces an enrolled learner's lost record by an empty one, which no code opens until Reissue is called. It
+// does nothing if the record can be read.
+func (s *Store) Restart(ctx context.Context, id ID, group string) error {
+	if _, err := s.load(ctx, id); !IsLost(err) {
+		return err
 	}
-	found, err := s.records.GetAll(ctx, keys)
-	if err != nil {
-		return nil, err
+	if err := s.records.Delete(ctx, keyOf(id)); err != nil {
+		return err
 	}
-	all := make([]*Record, len(ids))
-	for i, r := range found {
-		if r.Revision == 0 {
-			continue
-		}
-		value, err := decode(r)
-		if err == nil && value.Forward != "" {
-			value, err = s.load(ctx, value.Forward)
-		}
-		if all[i], err = recordOf(value, err); err != nil && !errors.Is(err, ErrUnknown) {
-			return nil, err
-		}
-	}
-	return all, nil
+	fresh := func() *stored { return &stored{Record: Record{ID: id, Group: group, Created: now()}} }
+	_, err := s.update(ctx, id, fresh, func(*stored) error { return nil })
+	return err
 }
 
 // Reissue gives an enrolled learner a new code. All earlier codes stop working.
@@ -306,28 +314,4 @@ func (s *Store) Delete(ctx context.Context, id ID) error {
 		}
 	}
 	return nil
-}
-
-// MergeFuncFor returns how to combine two stores' versions of the record with this key. It returns nil if the record
-// isn't a learner's.
-func MergeFuncFor(key string) records.MergeFunc {
-	if !strings.HasPrefix(key, keyPrefix) {
-		return nil
-	}
-	return func(newer, older []byte) []byte {
-		result := records.Record{Value: newer}
-		ours, err := decode(result)
-		if err != nil || ours.Forward != "" {
-			return newer
-		}
-		theirs, err := decode(records.Record{Value: older})
-		if err != nil {
-			return newer
-		}
-		ours.absorb(&theirs.Record)
-		if ours.encodeInto(&result) != nil {
-			return newer
-		}
-		return result.Value
-	}
 }

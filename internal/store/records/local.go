@@ -128,6 +128,9 @@ func (l *local) get(_ context.Context, key string) ([]byte, uint64, error) {
 		return bytes.Clone(e.data), e.revision, nil
 	}
 	data, err := os.ReadFile(l.path(key))
+	if errors.Is(err, fs.ErrNotExist) { // something else has deleted the file, so trying again won't help
+		err = ErrDamaged
+	}
 	return data, e.revision, storeerr.Unavailable(err)
 }
 

@@ -15,7 +15,7 @@ import (
 // somebody has worked there, and it stays as it is.
 func (c *copier) cluster(ctx context.Context, name string, usedLater bool) (outcome, error) {
 	source, err := c.from.Journals.Read(ctx, name)
-	if errors.Is(err, journal.ErrUnknown) || errors.Is(err, journal.ErrQuarantined) || errors.Is(err, journal.ErrDamaged) {
+	if errors.Is(err, journal.ErrUnknown) || errors.Is(err, journal.ErrQuarantined) {
 		return skipped, nil
 	}
 	if err != nil {

@@ -12,7 +12,6 @@ import (
 	"sync"
 
 	"raftplayground/classroom/register"
-	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/store/storeerr"
 	"raftplayground/session/journal"
@@ -26,7 +25,7 @@ const (
 	copied  outcome = iota
 	same            // the destination already had it
 	newer           // the destination has a version that must not be replaced
-	skipped         // it is damaged, or expired during the copy
+	skipped         // it is quarantined, or expired during the copy
 )
 
 // Counts says what happened to the records of one kind.
@@ -34,7 +33,7 @@ type Counts struct {
 	Copied  int
 	Same    int // already at the destination
 	Newer   int // changed at the destination, and left as they are
-	Skipped int // damaged at the source, or expired during the copy
+	Skipped int // quarantined at the source, or expired during the copy
 	Failed  int
 }
 
@@ -135,26 +134,6 @@ func (c *copier) classes(ctx context.Context, counts *Counts) error {
 	})
 }
 
-// records copies learner records and assignments. A learner who has worked in both places keeps the work from both.
-func (c *copier) records(ctx context.Context, counts *Counts) error {
-	keys, err := c.from.Records.Keys(ctx, "")
-	if err != nil {
-		return err
-	}
-	return inParallel(ctx, keys, func(key string) {
-		result, err := copied, c.from.Records.CopyTo(ctx, c.to.Records, key, learner.MergeFuncFor(key))
-		switch {
-		case errors.Is(err, records.ErrSame):
-			result, err = same, nil
-		case errors.Is(err, records.ErrNewer):
-			result, err = newer, nil
-		case errors.Is(err, records.ErrNotFound), errors.Is(err, records.ErrDamaged):
-			result, err = skipped, nil
-		}
-		c.count(counts, slog.String("record", key), result, err)
-	})
-}
-
 func (c *copier) count(counts *Counts, record slog.Attr, result outcome, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -162,7 +141,8 @@ func (c *copier) count(counts *Counts, record slog.Attr, result outcome, err err
 	case err != nil:
 		counts.Failed++
 		c.log.Error("copying a record failed", record, "error", err)
-		if errors.Is(err, storeerr.ErrUnavailable) || errors.Is(err, journal.ErrFull) || errors.Is(err, records.ErrFull) {
+		damaged := errors.Is(err, records.ErrDamaged) || errors.Is(err, journal.ErrDamaged)
+		if errors.Is(err, storeerr.ErrUnavailable) && !damaged || errors.Is(err, journal.ErrFull) || errors.Is(err, records.ErrFull) {
 			// All others would fail too, and slowly.
 			c.abort(err)
 		}
@@ -175,7 +155,7 @@ func (c *copier) count(counts *Counts, record slog.Attr, result outcome, err err
 		c.log.Info("kept the destination's version", record)
 	case result == skipped:
 		counts.Skipped++
-		c.log.Warn("skipped a record that is damaged or has just expired", record)
+		c.log.Warn("skipped a record that is quarantined or has just expired", record)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/homework/gradebook"
 	"raftplayground/internal/store/records"
@@ -39,15 +40,16 @@ type Handlers struct {
 	course   *course.Course
 	store    *assignment.Store
 	sessions SessionCreator
+	grading  *budget.Pool // for the results of a whole class
 
 	creating, joining *ratelimit.PerIP
 	parsing           sync.Mutex // held while reading a roster
 }
 
 // New returns the handlers for the assignments in a store.
-func New(site *httpx.Site, course *course.Course, store *assignment.Store, sessions SessionCreator) *Handlers {
+func New(site *httpx.Site, course *course.Course, store *assignment.Store, sessions SessionCreator, grading *budget.Pool) *Handlers {
 	return &Handlers{
-		site: site, course: course, store: store, sessions: sessions,
+		site: site, course: course, store: store, sessions: sessions, grading: grading,
 		creating: ratelimit.NewPerIP(createEvery, createBurst), joining: ratelimit.NewPerIP(joinEvery, joinBurst),
 	}
 }
@@ -90,6 +92,10 @@ func asProblem(err error) error {
 		return &problem.Problem{Status: http.StatusNotFound, Code: "noAssignment"}
 	case errors.Is(err, assignment.ErrNoStudent):
 		return &problem.Problem{Status: http.StatusNotFound, Code: "noStudent"}
+	case errors.Is(err, assignment.ErrNoLesson):
+		return httpx.ErrNotFound
+	case errors.Is(err, assignment.ErrWorkLost):
+		return &problem.Problem{Status: http.StatusConflict, Code: "workLost"}
 	case errors.Is(err, assignment.ErrFull):
 		return &problem.Problem{Status: http.StatusConflict, Code: "assignmentFull"}
 	case errors.Is(err, records.ErrFull):

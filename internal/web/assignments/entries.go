@@ -42,12 +42,12 @@ func (h *Handlers) Entry(w http.ResponseWriter, r *http.Request, a *assignment.A
 }
 
 func (h *Handlers) entryData(r *http.Request, a *assignment.Assignment) (d ui.StudentResultData, err error) {
-	if d.ResultsData, err = h.resultsData(r, a); err != nil {
+	results, err := h.store.ResultsOf(r.Context(), a, h.lessonsOf(a), studentOf(r))
+	if err != nil {
 		return d, err
 	}
-	if d.Row, d.Entry = d.Find(studentOf(r)); d.Entry == nil {
-		return d, assignment.ErrNoStudent
-	}
+	d.ResultsData = h.pageData(r, a, results)
+	d.Row, d.Entry = d.Find(studentOf(r))
 	d.Name, d.Identifier = d.Entry.Name, d.Entry.Identifier
 	return d, nil
 }

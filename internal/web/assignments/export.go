@@ -8,12 +8,10 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 	"unicode"
 
 	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/homework/gradebook"
-	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/text/spreadsheet"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/web/i18n"
@@ -64,7 +62,7 @@ func (h *Handlers) Export(w http.ResponseWriter, r *http.Request, a *assignment.
 	var file bytes.Buffer
 	switch {
 	case format == formatTable:
-		err = writeTable(&file, spreadsheet.CommaOf(r.Header.Get("Accept-Language")), d.Printer, d.Results)
+		err = writeTable(&file, spreadsheet.CommaOf(r.Header.Get("Accept-Language")), d.Printer, a, d.Results)
 	case format == formatCanvas:
 		err = gradebook.WriteCanvas(&file, a.Title, d.Grades())
 	case moodle >= 0:
@@ -84,21 +82,32 @@ func (h *Handlers) Export(w http.ResponseWriter, r *http.Request, a *assignment.
 }
 
 // writeTable writes every row of the results page, for people to read.
-func writeTable(w io.Writer, comma rune, p *i18n.Printer, results *assignment.Results) error {
+func writeTable(w io.Writer, comma rune, p *i18n.Printer, a *assignment.Assignment, results *assignment.Results) error {
 	header := []any{
 		p.T("ui.assignment.name"), p.T("ui.assignment.identifier.id"), p.T("ui.assignment.identifier.email"), p.T("ui.assignment.column.grade"),
 		p.T("ui.assignment.column.reached"), p.T("ui.assignment.column.late"), p.T("ui.assignment.column.total"),
 	}
-	for _, l := range results.Lessons {
-		_, total := new(learner.Record).Score(l, time.Time{})
-		header = append(header, p.T("ui.assignment.column.lesson", i18n.A("title", l.Text(p.Lang()).Title.Text), i18n.A("n", total)))
+	for _, r := range a.Rubrics {
+		title := r.Lesson
+		if l := assignment.Find(results.Lessons, r.Lesson); l != nil {
+			title = l.Text(p.Lang()).Title.Text
+		}
+		header = append(header, p.T("ui.assignment.column.lesson", i18n.A("title", title), i18n.A("n", r.Total())))
 	}
 	table := [][]any{append(header, p.T("ui.assignment.column.note"))}
 	for _, row := range results.Rows {
-		score := row.Best.Score
-		cells := []any{row.Name, cmp.Or(row.ID, row.Login, row.CanvasID), row.Email, score.Grade(), score.Reached, score.Late, score.Total}
-		for _, lesson := range row.Best.Lessons {
-			cells = append(cells, lesson.Reached)
+		cells := []any{row.Name, cmp.Or(row.ID, row.Login, row.CanvasID), row.Email, ""}
+		if row.Doubt() == assignment.Known {
+			cells[3] = row.Best.Score.Grade()
+		}
+		if score := row.Best.Score; row.Best.Readable() {
+			cells = append(cells, score.Reached, score.Late, score.Total)
+			for _, lesson := range row.Best.Lessons {
+				cells = append(cells, lesson.Reached)
+			}
+		}
+		for len(cells) < len(header) {
+			cells = append(cells, "")
 		}
 		table = append(table, append(cells, noteOn(p, row)))
 	}
@@ -106,15 +115,8 @@ func writeTable(w io.Writer, comma rune, p *i18n.Printer, results *assignment.Re
 }
 
 func noteOn(p *i18n.Printer, row assignment.Row) string {
-	var notes []string
 	if len(row.Entries) == 0 {
-		notes = append(notes, p.T("ui.assignment.status.absent"))
+		return p.T("ui.assignment.status.absent")
 	}
-	if len(row.Entries) > 1 {
-		notes = append(notes, p.T("ui.assignment.status.duplicate", i18n.A("n", len(row.Entries))))
-	}
-	if row.Unlisted {
-		notes = append(notes, p.T("ui.assignment.status.unlisted"))
-	}
-	return p.List(notes)
+	return p.List(row.Notes(p))
 }

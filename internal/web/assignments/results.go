@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
+	"time"
 
 	"github.com/go-chi/chi/v5"
 
@@ -36,12 +37,25 @@ func (h *Handlers) renderResults(w http.ResponseWriter, r *http.Request, a *assi
 	return h.site.Render(w, r, statusOf(invalid), ui.ResultsPage(d))
 }
 
+// queueTimeout is how long a request for the results of a class waits for a slot.
+const queueTimeout = 20 * time.Second
+
+// resultsData grades the whole class.
 func (h *Handlers) resultsData(r *http.Request, a *assignment.Assignment) (ui.ResultsData, error) {
-	p, base := httpx.Printer(r), h.site.BaseURL(r)
-	results, err := h.store.Results(r.Context(), a, h.lessonsOf(a), p.Lang())
+	release, err := h.grading.AcquireWithin(r.Context(), queueTimeout)
+	if err != nil {
+		return ui.ResultsData{}, err
+	}
+	defer release()
+	results, err := h.store.Results(r.Context(), a, h.lessonsOf(a), httpx.Printer(r).Lang())
+	return h.pageData(r, a, results), err
+}
+
+func (h *Handlers) pageData(r *http.Request, a *assignment.Assignment, results *assignment.Results) ui.ResultsData {
+	base := h.site.BaseURL(r)
 	return ui.ResultsData{
-		Printer: p, Assignment: a, Results: results, Path: resultsPath(r), BaseURL: base, Durable: h.store.Durable(), Local: isLoopback(base),
-	}, err
+		Printer: httpx.Printer(r), Assignment: a, Results: results, Path: resultsPath(r), BaseURL: base, Durable: h.store.Durable(), Local: isLoopback(base),
+	}
 }
 
 func isLoopback(base string) bool {

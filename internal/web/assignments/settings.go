@@ -27,7 +27,7 @@ const (
 // NewForm shows the form for a new assignment.
 func (h *Handlers) NewForm(w http.ResponseWriter, r *http.Request) error {
 	h.site.RememberLanguage(w, r)
-	return h.renderForm(w, r, formOf(assignment.Settings{}), "")
+	return h.renderForm(w, r, formOf(assignment.Settings{}), nil)
 }
 
 // Create creates an assignment and redirects to its results page.
@@ -35,12 +35,12 @@ func (h *Handlers) Create(w http.ResponseWriter, r *http.Request) error {
 	if err := httpx.ParseFormUpTo(w, r, maxSettings); err != nil {
 		return err
 	}
-	form, settings := h.readSettings(r)
+	form, settings := h.readSettings(r, nil)
 	if form.Error.Field == "" && !settings.Due.IsZero() && settings.Due.Before(time.Now()) {
 		form.Error = ui.FormError{Field: "date", Text: httpx.Printer(r).T("ui.assignment.invalid.past")}
 	}
 	if form.Error.Field != "" {
-		return h.renderForm(w, r, form, "")
+		return h.renderForm(w, r, form, nil)
 	}
 	if !h.creating.Allow(httpx.ClientIP(r)) {
 		return tooManyRequests(createEvery)
@@ -54,7 +54,7 @@ func (h *Handlers) Create(w http.ResponseWriter, r *http.Request) error {
 
 // SettingsForm shows the form that changes an assignment.
 func (h *Handlers) SettingsForm(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
-	return h.renderForm(w, r, formOf(a.Settings), resultsPath(r))
+	return h.renderForm(w, r, formOf(a.Settings), a)
 }
 
 // ChangeSettings changes an assignment.
@@ -62,11 +62,31 @@ func (h *Handlers) ChangeSettings(w http.ResponseWriter, r *http.Request, a *ass
 	if err := httpx.ParseFormUpTo(w, r, maxSettings); err != nil {
 		return err
 	}
-	form, settings := h.readSettings(r)
+	form, settings := h.readSettings(r, a.Lessons)
 	if form.Error.Field != "" {
-		return h.renderForm(w, r, form, resultsPath(r))
+		return h.renderForm(w, r, form, a)
 	}
 	if err := h.store.Change(r.Context(), a.ID, settings); err != nil {
+		return err
+	}
+	return h.site.Redirect(w, r, resultsPath(r))
+}
+
+// ChangeGrading settles how a lesson is graded that has changed since it was assigned.
+func (h *Handlers) ChangeGrading(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
+	if err := httpx.ParseForm(w, r); err != nil {
+		return err
+	}
+	var err error
+	switch name, action := r.PostForm.Get("lesson"), r.PostForm.Get("do"); action {
+	case "excuse":
+		err = h.store.Excuse(r.Context(), a.ID, name)
+	case "reassign":
+		err = h.store.Reassign(r.Context(), a.ID, name)
+	default:
+		err = httpx.BadParam("do", action, "excuse or reassign")
+	}
+	if err != nil {
 		return err
 	}
 	return h.site.Redirect(w, r, resultsPath(r))
@@ -93,11 +113,15 @@ func requireConfirmation(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-func (h *Handlers) renderForm(w http.ResponseWriter, r *http.Request, form ui.AssignmentForm, results string) error {
-	return h.site.Render(w, r, statusOf(form.Error), ui.AssignmentFormPage(ui.AssignmentFormData{
-		Printer: httpx.Printer(r), Form: form, Lessons: h.course.All(), Durable: h.store.Durable(),
-		Results: results, Deleted: r.URL.Query().Get("deleted"),
-	}))
+// renderForm shows the form for changing a, or for a new assignment if a is nil.
+func (h *Handlers) renderForm(w http.ResponseWriter, r *http.Request, form ui.AssignmentForm, a *assignment.Assignment) error {
+	d := ui.AssignmentFormData{
+		Printer: httpx.Printer(r), Form: form, Lessons: h.course.All(), Durable: h.store.Durable(), Deleted: r.URL.Query().Get("deleted"),
+	}
+	if a != nil {
+		d.Results = resultsPath(r)
+	}
+	return h.site.Render(w, r, statusOf(form.Error), ui.AssignmentFormPage(d))
 }
 
 func formOf(s assignment.Settings) ui.AssignmentForm {
@@ -109,8 +133,9 @@ func formOf(s assignment.Settings) ui.AssignmentForm {
 	return form
 }
 
-// readSettings reads a parsed form. The settings are valid unless the returned form has an error.
-func (h *Handlers) readSettings(r *http.Request) (ui.AssignmentForm, assignment.Settings) {
+// readSettings reads a parsed form. The settings are valid unless the returned form has an error. A lesson that is
+// already assigned can stay even if it is gone from the server.
+func (h *Handlers) readSettings(r *http.Request, assigned []string) (ui.AssignmentForm, assignment.Settings) {
 	p, values := httpx.Printer(r), r.PostForm
 	form := ui.AssignmentForm{
 		Title: usertext.Line(values.Get("title"), assignment.MaxTitle), Date: values.Get("date"), Time: cmp.Or(values.Get("time"), endOfDay),
@@ -126,7 +151,7 @@ func (h *Handlers) readSettings(r *http.Request) (ui.AssignmentForm, assignment.
 		invalid("title", "ui.assignment.invalid.title")
 	}
 	for _, name := range values["lesson"] {
-		if h.course.Lesson(name) == nil {
+		if h.course.Lesson(name) == nil && !slices.Contains(assigned, name) {
 			invalid("lesson", "ui.assignment.invalid.lesson", i18n.A("name", usertext.Line(name, 64)))
 		} else if !slices.Contains(form.Lessons, name) {
 			form.Lessons = append(form.Lessons, name)

@@ -57,14 +57,19 @@ func (h *Handlers) Join(w http.ResponseWriter, r *http.Request, a *assignment.As
 	return h.site.Redirect(w, r, d.Path("/"+string(code)))
 }
 
-// Continue redirects to the personal link for a typed code. It also accepts the whole link.
+// parseTyped reads a typed code. It also accepts a whole personal link.
+func parseTyped(typed string) (learner.Code, error) {
+	withoutQuery, _, _ := strings.Cut(typed, "?")
+	return learner.ParseCode(path.Base(withoutQuery))
+}
+
+// Continue redirects to the personal link for a typed code.
 func (h *Handlers) Continue(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
 	if err := httpx.ParseForm(w, r); err != nil {
 		return err
 	}
 	typed := r.PostForm.Get("code")
-	withoutQuery, _, _ := strings.Cut(typed, "?")
-	code, err := learner.ParseCode(path.Base(withoutQuery))
+	code, err := parseTyped(typed)
 	if err == nil {
 		_, _, err = h.store.ByCode(r.Context(), a, code)
 	}
@@ -76,6 +81,10 @@ func (h *Handlers) Continue(w http.ResponseWriter, r *http.Request, a *assignmen
 
 // Work shows a student their grade and what is left to do.
 func (h *Handlers) Work(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
+	return h.renderWork(w, r, a, ui.WorkData{})
+}
+
+func (h *Handlers) renderWork(w http.ResponseWriter, r *http.Request, a *assignment.Assignment, d ui.WorkData) error {
 	typed := httpx.PathParam(r, "code")
 	code, err := learner.ParseCode(typed)
 	if err != nil {
@@ -85,11 +94,39 @@ func (h *Handlers) Work(w http.ResponseWriter, r *http.Request, a *assignment.As
 	if err != nil {
 		return h.rejectCode(w, r, a, typed, err)
 	}
-	page := h.studentPage(r, a)
-	return h.site.Render(w, r, http.StatusOK, ui.WorkPage(ui.WorkData{
-		StudentPage: page, Entry: a.Grade(*student, work, page.Lessons), Code: code,
-		URL: h.site.BaseURL(r) + "/a/" + a.ID + "/" + string(code),
-	}))
+	d.StudentPage, d.Code, d.URL = h.studentPage(r, a), code, h.site.BaseURL(r)+"/a/"+a.ID+"/"+string(code)
+	d.Entry = a.Grade(*student, work, d.Lessons)
+	return h.site.Render(w, r, statusOf(d.Error), ui.WorkPage(d))
+}
+
+// Adopt brings in work that a student has saved under another code.
+func (h *Handlers) Adopt(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
+	if err := httpx.ParseForm(w, r); err != nil {
+		return err
+	}
+	own, err := learner.ParseCode(httpx.PathParam(r, "code"))
+	if err != nil {
+		return h.rejectCode(w, r, a, "", err)
+	}
+	typed := r.PostForm.Get("from")
+	other, err := parseTyped(typed)
+	if err == nil {
+		err = h.store.Adopt(r.Context(), a, own, other)
+	}
+	var key string
+	switch {
+	case err == nil:
+		return h.site.Redirect(w, r, h.studentPage(r, a).Path("/"+string(own)))
+	case errors.Is(err, learner.ErrBadCode), errors.Is(err, learner.ErrUnknown):
+		key = "ui.assignment.adopt.unknown"
+	case errors.Is(err, learner.ErrNothingToAdopt):
+		key = "ui.assignment.adopt.nothing"
+	case errors.Is(err, learner.ErrAdopted), errors.Is(err, assignment.ErrClassmate):
+		key = "ui.assignment.adopt.taken"
+	default:
+		return h.rejectCode(w, r, a, "", err)
+	}
+	return h.renderWork(w, r, a, ui.WorkData{From: typed, Error: ui.FormError{Field: "from", Text: httpx.Printer(r).T(key)}})
 }
 
 // rejectCode asks for the code again, unless err leaves open whether it is right.
@@ -99,5 +136,8 @@ func (h *Handlers) rejectCode(w http.ResponseWriter, r *http.Request, a *assignm
 	}
 	d := ui.JoinData{StudentPage: h.studentPage(r, a), Code: typed}
 	d.Error = ui.FormError{Field: "code", Text: d.Printer.T("ui.assignment.invalid.code")}
+	if code, err := parseTyped(typed); err == nil && !code.Enrolled() {
+		d.Error.Text = d.Printer.T("ui.assignment.invalid.personal")
+	}
 	return h.site.Render(w, r, http.StatusNotFound, ui.JoinPage(d))
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/homework/rubric"
 	"raftplayground/internal/text/usertext"
 	"raftplayground/internal/web/course"
 	"raftplayground/internal/web/hints"
@@ -63,14 +64,18 @@ func (h *Handlers) Issue(w http.ResponseWriter, r *http.Request) error {
 	if err := httpx.DecodeJSON(http.MaxBytesReader(w, r.Body, certificate.MaxData), &in); err != nil {
 		return err
 	}
-	return h.Certify(w, r, in.Name, in.Lesson, in.Zone, in.Runs)
+	return h.Certify(w, r, in.Name, in.Lesson, "", in.Zone, in.Runs)
 }
 
 // Certify replays runs and writes their certificate as a download. zone is the learner's offset from UTC, in minutes.
-func (h *Handlers) Certify(w http.ResponseWriter, r *http.Request, name, lesson string, zone int, runs []certificate.Run) error {
+// edition is the edition of the lesson in which the work was done, or empty for the current one.
+func (h *Handlers) Certify(w http.ResponseWriter, r *http.Request, name, lesson, edition string, zone int, runs []certificate.Run) error {
+	if l := h.Course.Lesson(lesson); l != nil && edition == "" {
+		edition = rubric.Of(l).Edition()
+	}
 	c := certificate.Certificate{
 		Engine: sim.EngineVersion, Program: h.Site.Version, Name: usertext.Line(name, certificate.MaxName),
-		Lesson: lesson, Made: time.Now().In(httpx.TimeZone(zone)).Truncate(time.Second), Runs: runs,
+		Lesson: lesson, Edition: edition, Made: time.Now().In(httpx.TimeZone(zone)).Truncate(time.Second), Runs: runs,
 	}
 	switch {
 	case c.Name == "":
@@ -110,7 +115,7 @@ func (h *Handlers) verify(ctx context.Context, c *certificate.Certificate) (*cer
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", httpx.ErrBadRequest, err)
 	}
-	c.Runs = proof.Worth
+	c.Runs, c.Edition = proof.Worth, proof.Edition
 	if len(c.Runs) == 0 {
 		return nil, fmt.Errorf("%w: %w", httpx.ErrBadRequest, errNoGoalReached)
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/homework/rubric"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/web/certificate"
 	"raftplayground/web/ui"
@@ -42,7 +43,8 @@ func (h *Handlers) Page(w http.ResponseWriter, r *http.Request) error {
 			continue
 		}
 		row := ui.ProgressRow{Lesson: l.Name, Title: l.Text(lang).Title.Text, Certifiable: len(runsOf(record, l.Name)) > 0}
-		row.Reached, row.Total = record.Score(l, time.Time{})
+		tally := record.Tally(record.Rubric(l), time.Time{})
+		row.Reached, row.Total = tally.Reached, tally.Total
 		row.Certifiable = row.Certifiable && row.Reached > 0
 		d.Rows = append(d.Rows, row)
 	}
@@ -61,7 +63,11 @@ func (h *Handlers) Certificate(w http.ResponseWriter, r *http.Request) error {
 	}
 	name := r.PostForm.Get("lesson")
 	zone, _ := strconv.Atoi(r.PostForm.Get("zone")) // without JavaScript, the date is in UTC
-	return h.Certify(w, r, r.PostForm.Get("name"), name, zone, runsOf(record, name))
+	var edition string
+	if l := h.Course.Lesson(name); l != nil {
+		edition = record.Rubric(l).Edition()
+	}
+	return h.Certify(w, r, r.PostForm.Get("name"), name, edition, zone, runsOf(record, name))
 }
 
 // Delete removes a personal record.
@@ -116,7 +122,10 @@ func runsOf(record *learner.Record, lesson string) (runs []certificate.Run) {
 	if record.Lessons[lesson] == nil {
 		return nil
 	}
-	for _, step := range record.Lessons[lesson].Steps {
+	for id, step := range record.Lessons[lesson].Steps {
+		if rubric.Home(lesson, id) != lesson {
+			continue
+		}
 		for _, run := range step.Runs {
 			runs = append(runs, certificate.Run{Step: run.Step, Began: run.Began, Done: run.Done, Of: run.Of, Run: run.Run})
 		}

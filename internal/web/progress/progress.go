@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/web/course"
@@ -24,13 +25,14 @@ import (
 
 // Handlers serves learner records.
 type Handlers struct {
-	Site     *httpx.Site
-	Course   *course.Course
-	Learners *learner.Store
+	Site        *httpx.Site
+	Course      *course.Course
+	Learners    *learner.Store
+	Assignments *assignment.Store
 	// Creations limits how many personal records one IP address can create.
 	Creations *ratelimit.PerIP
 	// Certify replays a certificate's runs and writes it as a download.
-	Certify func(w http.ResponseWriter, r *http.Request, name, lesson string, zone int, runs []certificate.Run) error
+	Certify func(w http.ResponseWriter, r *http.Request, name, lesson, edition string, zone int, runs []certificate.Run) error
 	Log     *slog.Logger
 }
 

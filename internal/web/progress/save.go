@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"slices"
 
+	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/store/storeerr"
@@ -36,6 +37,8 @@ type upload struct {
 type reply struct {
 	Code  learner.Code `json:"code"`
 	Group string       `json:"group,omitempty"`
+	// Assignment describes the group, in the reply about all lessons.
+	Assignment *assignmentReply `json:"assignment,omitempty"`
 	// Bound means that the session was opened with the code.
 	Bound bool `json:"bound,omitempty"`
 	Saved bool `json:"saved"`
@@ -44,6 +47,11 @@ type reply struct {
 	Lessons map[string]map[string]stepReply `json:"lessons"`
 	// Order lists the lessons with the most recent one last.
 	Order []string `json:"order"`
+}
+
+type assignmentReply struct {
+	Title   string   `json:"title"`
+	Lessons []string `json:"lessons"`
 }
 
 type stepReply struct {
@@ -165,7 +173,16 @@ func (h *Handlers) Sync(w http.ResponseWriter, r *http.Request) error {
 		if err != nil {
 			return err
 		}
-		return writeReply(w, replyFor(code, record, true, slices.Sorted(maps.Keys(record.Lessons))))
+		out := replyFor(code, record, true, slices.Sorted(maps.Keys(record.Lessons)))
+		if record.Group != "" {
+			switch a, err := h.Assignments.ByID(r.Context(), record.Group); {
+			case err == nil:
+				out.Assignment = &assignmentReply{a.Title, a.Lessons}
+			case !errors.Is(err, assignment.ErrUnknown):
+				return err
+			}
+		}
+		return writeReply(w, out)
 	}
 	l := h.Course.Lesson(in.Lesson)
 	switch {

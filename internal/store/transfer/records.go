@@ -1,0 +1,88 @@
+package transfer
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"sync"
+
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/store/records"
+)
+
+// records copies learner records, assignments and rosters. Learners come first, so that an assignment never lists a
+// student whose work is still on its way.
+func (c *copier) records(ctx context.Context, counts *Counts) error {
+	keys, err := c.from.Records.Keys(ctx, "")
+	if err != nil {
+		return err
+	}
+	var learnerKeys, forwardKeys, otherKeys []string
+	for _, key := range keys {
+		if _, ok := learner.IDOf(key); ok {
+			learnerKeys = append(learnerKeys, key)
+		} else {
+			otherKeys = append(otherKeys, key)
+		}
+	}
+	learners := learner.Copier{From: learner.NewStore(c.from.Records), To: learner.NewStore(c.to.Records), Membership: c.memberships(ctx)}
+	err = inParallel(ctx, learnerKeys, func(key string) {
+		id, _ := learner.IDOf(key)
+		if err := learners.Copy(ctx, id); !errors.Is(err, learner.ErrForward) {
+			c.countRecord(counts, key, err)
+			return
+		}
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		forwardKeys = append(forwardKeys, key)
+	})
+	if err != nil {
+		return err
+	}
+	err = inParallel(ctx, forwardKeys, func(key string) {
+		id, _ := learner.IDOf(key)
+		c.countRecord(counts, key, learners.CopyForward(ctx, id))
+	})
+	if err != nil {
+		return err
+	}
+	return inParallel(ctx, otherKeys, func(key string) {
+		if id, ok := assignment.IDOf(key); ok {
+			c.countRecord(counts, key, assignment.Copy(ctx, c.from.Records, c.to.Records, id))
+		} else {
+			c.countRecord(counts, key, c.from.Records.CopyTo(ctx, c.to.Records, key, nil))
+		}
+	})
+}
+
+// memberships looks up learners in the destination's assignments, and reads each assignment once.
+func (c *copier) memberships(ctx context.Context) func(string, learner.ID) (learner.Membership, error) {
+	var mu sync.Mutex
+	groups := map[string]map[learner.ID]learner.Membership{"": nil}
+	return func(group string, id learner.ID) (learner.Membership, error) {
+		mu.Lock()
+		defer mu.Unlock()
+		if _, known := groups[group]; !known {
+			members, err := assignment.Memberships(ctx, c.to.Records, group)
+			if err != nil {
+				return 0, err
+			}
+			groups[group] = members
+		}
+		return groups[group][id], nil
+	}
+}
+
+func (c *copier) countRecord(counts *Counts, key string, err error) {
+	result := copied
+	switch {
+	case errors.Is(err, records.ErrSame):
+		result, err = same, nil
+	case errors.Is(err, records.ErrNewer):
+		result, err = newer, nil
+	case errors.Is(err, records.ErrNotFound):
+		result, err = skipped, nil
+	}
+	c.count(counts, slog.String("record", key), result, err)
+}
