@@ -62,8 +62,8 @@ func TestExportSiteAndScorm(t *testing.T) {
 	if err == nil {
 		err = xml.Unmarshal(raw, &manifest)
 	}
-	if err != nil || manifest.Title != "R&D <1>" || len(manifest.Items) != 2 || len(manifest.Files) != len(archive.File)-1 {
-		t.Errorf("got %+v, %v, want two lessons and all %d other files", manifest, err, len(archive.File)-1)
+	if err != nil || manifest.Title != "R&D <1>" || len(manifest.Items) != 1 || len(manifest.Files) != len(archive.File)-1 {
+		t.Errorf("got %+v, %v, want one item, so that there is one score, and all %d other files", manifest, err, len(archive.File)-1)
 	}
 	for _, file := range manifest.Files {
 		if _, err := fs.Stat(archive, file.Path); err != nil {

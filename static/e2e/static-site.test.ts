@@ -343,38 +343,42 @@ test("static exports", async (t) => {
     }),
   );
 
-  await t.test("a SCORM package launches, reports a score and resumes on another computer", async () => {
-    const platform = await coursePlatform(OWN, TRACED, "-lessons", "../lesson/sample");
-    t.after(() => platform.stop());
-    const url = `http://lms.test:${platform.port}/index.html`;
-    let saved: Record<string, unknown> = {};
-    let left = "";
-    await visiting(browser, {}, async (page) => {
-      const learner = new Learner(await launchLesson(page, url, {}));
-      const first = await learner.settled();
-      assert.deepEqual(await resultOf(page), ["incomplete", "0"]);
-      left = (await learner.playUntil(({ step }) => step !== first.step)).step;
-      const [status, score] = await resultOf(page);
-      assert.ok(status === "incomplete" && Number(score) > 0 && Number(score) < 100, `${status} with ${score}`);
-      saved = await leaveLesson(page);
+  await t.test(
+    "a SCORM package reports one score, leads to its next lesson and resumes on another computer",
+    async () => {
+      const platform = await coursePlatform(OWN, TRACED, "-lessons", "../lesson/sample");
+      t.after(() => platform.stop());
+      const url = `http://lms.test:${platform.port}/index.html`;
+      let saved: Record<string, unknown> = {};
+      let left = "";
+      await visiting(browser, {}, async (page) => {
+        const learner = new Learner(await launchLesson(page, url, {}));
+        const first = await learner.settled();
+        assert.deepEqual(await resultOf(page), ["incomplete", "0"]);
+        left = (await learner.playUntil(({ step }) => step !== first.step)).step;
+        const [status, score] = await resultOf(page);
+        assert.ok(status === "incomplete" && Number(score) > 0 && Number(score) < 100, `${status} with ${score}`);
+        saved = await leaveLesson(page);
 
-      // The next student at this computer starts from nothing.
-      assert.equal((await new Learner(await launchLesson(page, url, {})).settled()).step, first.step);
-      assert.deepEqual(await resultOf(page), ["incomplete", "0"]);
-    });
-    await visiting(browser, {}, async (page) => {
-      const lesson = await launchLesson(page, url, saved);
-      const learner = new Learner(lesson);
-      assert.equal((await learner.settled()).step, left);
-      assert.equal((await learner.playUntil("summary")).tone, "done");
-      assert.deepEqual(await resultOf(page), ["completed", "100"]);
-      assert.equal(await lesson.locator("a[href*='/embed/']:visible").count(), 0, "it leads to no unscored lesson");
-    });
-    await visiting(browser, {}, async (page) => {
-      await findTheBug(await launchLesson(page, url, {}, 1));
-      assert.deepEqual(await resultOf(page), ["completed", "100"]);
-    });
-  });
+        // The next student at this computer starts from nothing.
+        assert.equal((await new Learner(await launchLesson(page, url, {})).settled()).step, first.step);
+        assert.deepEqual(await resultOf(page), ["incomplete", "0"]);
+      });
+      await visiting(browser, {}, async (page) => {
+        const lesson = await launchLesson(page, url, saved);
+        const learner = new Learner(lesson);
+        assert.equal((await learner.settled()).step, left);
+        assert.equal((await learner.playUntil("summary")).tone, "done");
+        const [status, score] = await resultOf(page);
+        assert.ok(status === "incomplete" && Number(score) < 100, `${status} with ${score} after one of two lessons`);
+        assert.equal(await lesson.locator("a[href*='/embed/']:visible").count(), 0, "it leads to no unscored lesson");
+        await page.frameLocator("iframe").getByRole("button", { name: "Next lesson" }).click();
+        await lesson.waitForURL(new RegExp(TRACED));
+        await findTheBug(lesson);
+        assert.deepEqual(await resultOf(page), ["completed", "100"]);
+      });
+    },
+  );
 });
 
 /** Opens a page in a new browser profile, and fails if anything goes wrong on it that isn't `expected`. */

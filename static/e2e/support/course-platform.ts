@@ -28,30 +28,24 @@ type Runtime = {
   on(event: string, listener: () => void): void;
   isTerminated(): boolean;
 };
-type Core = { lesson_status: string; exit: string; score: { raw: string } };
+type Core = { lesson_status: string; lesson_location: string; exit: string; score: { raw: string } };
 type Platform = { Scorm12API: new (settings: object) => Runtime; API: Runtime; committed: Core };
 
-/** Launches an item in the manifest for a student with saved data, and returns the lesson's frame. */
-export async function launchLesson(page: Page, url: string, saved: object, item = 0): Promise<Frame> {
+/** Launches the package for a student with saved data, and returns the lesson's frame. */
+export async function launchLesson(page: Page, url: string, saved: object): Promise<Frame> {
   await page.goto(url);
-  await page.evaluate(
-    async ({ cmi, item }) => {
-      const platform = window as unknown as Platform;
-      platform.API = new platform.Scorm12API({ logLevel: 4 }); // logs each call that violates the standard
-      platform.API.loadFromJSON({ cmi });
-      platform.API.on("LMSCommit", () => {
-        platform.committed = platform.API.renderCMIToJSONObject().cmi.core;
-      });
-      const manifest = new DOMParser().parseFromString(
-        await (await fetch("content/imsmanifest.xml")).text(),
-        "text/xml",
-      );
-      const id = manifest.querySelectorAll("organization > item")[item]?.getAttribute("identifierref");
-      const launch = manifest.querySelector(`resource[identifier="${id}"]`)?.getAttribute("href");
-      document.querySelector("iframe")?.setAttribute("src", `content/${launch}`);
-    },
-    { cmi: saved, item },
-  );
+  await page.evaluate(async (cmi) => {
+    const platform = window as unknown as Platform;
+    platform.API = new platform.Scorm12API({ logLevel: 4 }); // logs each call that violates the standard
+    platform.API.loadFromJSON({ cmi });
+    platform.API.on("LMSCommit", () => {
+      platform.committed = platform.API.renderCMIToJSONObject().cmi.core;
+    });
+    const manifest = new DOMParser().parseFromString(await (await fetch("content/imsmanifest.xml")).text(), "text/xml");
+    const id = manifest.querySelector("organization > item")?.getAttribute("identifierref");
+    const launch = manifest.querySelector(`resource[identifier="${id}"]`)?.getAttribute("href");
+    document.querySelector("iframe")?.setAttribute("src", `content/${launch}`);
+  }, saved);
   const frame = await (await page.frameLocator("iframe").locator("iframe[src]").elementHandle())?.contentFrame();
   assert.ok(frame);
   return frame;
@@ -73,5 +67,6 @@ export async function leaveLesson(page: Page): Promise<Record<string, unknown>> 
     () => (window as unknown as Platform).API.renderCMIToJSONObject().cmi,
   );
   assert.equal(core.exit, "suspend");
-  return { suspend_data, core: { entry: "resume", lesson_status: core.lesson_status, score: core.score } };
+  const { lesson_status, lesson_location, score } = core;
+  return { suspend_data, core: { entry: "resume", lesson_status, lesson_location, score } };
 }

@@ -1,42 +1,73 @@
-// The launch page of a lesson in a SCORM package. It shows the lesson in a frame and passes its progress to the course platform.
+// The launch page of a SCORM package. It shows one lesson at a time in a frame and passes the progress to the course platform.
 
+import type { Listed } from "../lesson/course-map";
 import { standingIn } from "../lesson/course-map";
+import type { Progress } from "../lesson/progress";
 import { progressKey, readProgress, told } from "../lesson/progress";
 import { offerPlatformStorage } from "./platform-storage";
-import { Attempt, findPlatform } from "./scorm";
+import { Attempt, findPlatform, unfinishedLesson } from "./scorm";
 
 const retryMs = 10_000;
 
-function launch(frame: HTMLIFrameElement): void {
-  const { lesson: name = "", tasks = "", lang, traced } = frame.dataset;
-  const platform = findPlatform(window);
-  const attempt = platform && Attempt.begin(platform, { name, tasks });
-  document.getElementById("no-platform")?.toggleAttribute("hidden", attempt !== undefined);
-  const progress = attempt?.progress ?? {};
-  const items = new Map([[progressKey, JSON.stringify(progress)]]);
+type Lesson = Listed & { readonly title: string; readonly traced: boolean };
 
+function lessonOf({ dataset, title }: HTMLElement): Lesson {
+  const { lesson: name = "", tasks = "", traced } = dataset;
+  return { name, tasks, title: dataset["title"] ?? title, traced: traced !== undefined };
+}
+
+function urlOf(lesson: Lesson, progress: Progress, lang: string | undefined): string {
+  const query = new URLSearchParams(lang === undefined ? {} : { lang });
+  if (lesson.traced) return `lessons/${lesson.name}/trace/index.html?${query}`;
+  const { done, next } = standingIn(progress, lesson);
+  query.set("begin", "1");
+  query.set("reached", told(progress, lesson.name));
+  if (done > 0 && next !== undefined) query.set("step", next);
+  return `embed/${lesson.name}/index.html?${query}`;
+}
+
+function launch(frame: HTMLIFrameElement): void {
+  // A package with one lesson has no menu, score or button.
+  const menu = document.getElementById("lessons") as HTMLSelectElement | null;
+  const [score, nextButton] = [document.getElementById("score"), document.getElementById("next")];
+  const lessons = (menu === null ? [frame] : Array.from(menu.options)).map(lessonOf);
+
+  const platform = findPlatform(window);
+  const attempt = platform && Attempt.begin(platform, lessons);
+  document.getElementById("no-platform")?.toggleAttribute("hidden", attempt !== undefined);
+  const items = new Map([[progressKey, JSON.stringify(attempt?.progress ?? {})]]);
+  const progress = (): Progress => readProgress(items.get(progressKey) ?? null);
+
+  let current = "";
   let retry: number | undefined;
   const save = (): void => {
     clearTimeout(retry);
-    const saved = attempt?.save(readProgress(items.get(progressKey) ?? null), performance.now()) ?? true;
+    const saved = attempt?.save(progress(), performance.now()) ?? true;
     document.getElementById("not-saved")?.toggleAttribute("hidden", saved);
     if (!saved) retry = window.setTimeout(save, retryMs);
+    score?.replaceChildren(attempt === undefined ? "–" : `${attempt.score}%`);
+    const next = unfinishedLesson(progress(), lessons, current);
+    nextButton?.toggleAttribute("hidden", next === undefined || next.name === current);
   };
+  const open = (lesson: Lesson | undefined): void => {
+    if (lesson === undefined) return;
+    current = lesson.name;
+    if (attempt !== undefined) attempt.current = current;
+    if (menu !== null) menu.selectedIndex = lessons.indexOf(lesson);
+    save();
+    frame.title = lesson.title;
+    frame.src = urlOf(lesson, progress(), frame.dataset["lang"]);
+  };
+
   offerPlatformStorage(items, (key) => key === progressKey && save());
-  save();
   addEventListener("pagehide", () => attempt?.finish(performance.now()));
   addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
-
-  const query = new URLSearchParams(lang === undefined ? {} : { lang });
-  const { done, next } = standingIn(progress, { name, tasks });
-  if (traced !== undefined) {
-    frame.src = `lessons/${name}/trace/index.html?${query}`;
-    return;
-  }
-  query.set("begin", "1");
-  query.set("reached", told(progress, name));
-  if (done > 0 && next !== undefined) query.set("step", next);
-  frame.src = `embed/${name}/index.html?${query}`;
+  menu?.addEventListener("change", () => open(lessons[menu.selectedIndex]));
+  nextButton?.addEventListener("click", () => {
+    open(unfinishedLesson(progress(), lessons, current));
+    frame.focus(); // the button is hidden now
+  });
+  open(lessons.find(({ name }) => name === attempt?.current) ?? lessons[0]);
 }
 
 const frame = document.querySelector("iframe");

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import type { Progress } from "../lesson/progress";
 import type { Platform } from "./scorm";
-import { Attempt, score } from "./scorm";
+import { Attempt } from "./scorm";
 
 const lesson = { name: "election", tasks: "intro: first:a,b second:c" };
 
@@ -11,6 +12,7 @@ function platformWith(values: Record<string, string>, online = { commits: true }
     LMSInitialize: () => "true",
     LMSGetValue: (name) => values[name] ?? "",
     LMSSetValue: (name, value) => {
+      if (value.length > 4096) return "false";
       values[name] = value;
       return "true";
     },
@@ -19,15 +21,52 @@ function platformWith(values: Record<string, string>, online = { commits: true }
   };
 }
 
-test("the score counts only the lesson's own goals", () => {
-  assert.equal(score({}, lesson), 0);
-  assert.equal(score({ election: { first: { goals: ["a", "b", "star-2", "c"] } } }, lesson), 66);
+const other = { name: "commit", tasks: "only:a" };
+const election = { first: { goals: ["a", "b"] }, second: { goals: ["c"] } };
+const reported = (values: Record<string, string>): string =>
+  `${values["cmi.core.score.raw"]} ${values["cmi.core.lesson_status"]}`;
+
+test("the score counts only the package's own goals", () => {
+  const attempt = Attempt.begin(platformWith({}), [lesson]);
+  assert.equal(attempt?.score, 0);
+  attempt?.save({ election: { first: { goals: ["a", "b", "star-2", "c"] } }, commit: { only: { goals: ["a"] } } }, 0);
+  assert.equal(attempt?.score, 66);
+});
+
+test("a package has one score, and resumes at the next unfinished lesson", () => {
+  const values: Record<string, string> = {};
+  Attempt.begin(platformWith(values), [lesson, other])?.save({ election }, 0);
+  assert.equal(reported(values), "75 incomplete");
+  const attempt = Attempt.begin(platformWith(values), [lesson, other]);
+  assert.equal(attempt?.current, "commit");
+  attempt?.save({ commit: { only: { goals: ["a"] } } }, 0);
+  assert.equal(reported(values), "100 completed");
+});
+
+test("a reported score is never lowered", () => {
+  const values: Record<string, string> = {};
+  const attempt = Attempt.begin(platformWith(values), [lesson]);
+  attempt?.save({ election }, 0);
+  attempt?.save({ election: { first: { goals: [] } } }, 0);
+  assert.equal(reported(values), "100 completed");
+  Attempt.begin(platformWith(values), [{ ...lesson, tasks: `${lesson.tasks} added:d` }])?.finish(0);
+  assert.equal(reported(values), "100 completed");
+  values["cmi.suspend_data"] = "";
+  Attempt.begin(platformWith(values), [lesson])?.finish(0);
+  assert.equal(reported(values), "100 completed");
+});
+
+test("every form of suspend_data that was ever written can be read", () => {
+  for (const stored of ['{"election":{"first":{"goals":["b"]}}}', "hSh-nn", "bzpFl34"]) {
+    const attempt = Attempt.begin(platformWith({ "cmi.suspend_data": stored }), [lesson]);
+    assert.deepEqual(attempt?.progress, { election: { first: { goals: ["b"] } } }, stored);
+  }
 });
 
 test("a commit that fails is reported", () => {
   const online = { commits: false };
   const values: Record<string, string> = {};
-  const attempt = Attempt.begin(platformWith(values, online), lesson);
+  const attempt = Attempt.begin(platformWith(values, online), [lesson]);
   assert.equal(attempt?.save({}, 0), false);
   online.commits = true;
   assert.equal(attempt?.save({}, 3_725_000), true);
@@ -36,18 +75,41 @@ test("a commit that fails is reported", () => {
 
 test("damaged data starts the lesson again, and a review changes nothing", () => {
   const values = { "cmi.suspend_data": "{cut", "cmi.core.lesson_mode": "review" };
-  const attempt = Attempt.begin(platformWith(values), lesson);
+  const attempt = Attempt.begin(platformWith(values), [lesson]);
   assert.deepEqual(attempt?.progress, {});
   attempt?.finish(0);
   assert.deepEqual(Object.keys(values), ["cmi.suspend_data", "cmi.core.lesson_mode"]);
 });
 
-test("a long lesson drops its predictions to fit its goals", () => {
+/** Returns lessons of 10 steps with 3 goals each, and progress in which two goals of each step are reached. */
+function course(length: number): { lessons: { name: string; tasks: string }[]; progress: Progress } {
+  const steps = Array.from({ length: 10 }, (_, i) => `lose-one-follower-${i}`);
+  const tasks = steps.map((step) => `${step}:a-server-has-crashed,only-two-are-running,missed`).join(" ");
+  const lessons = Array.from({ length }, (_, i) => ({ name: `lesson-${i}`, tasks }));
+  const done = steps.map((step) => [step, { goals: ["a-server-has-crashed", "only-two-are-running"], pick: "yes" }]);
+  return { lessons, progress: Object.fromEntries(lessons.map(({ name }) => [name, Object.fromEntries(done)])) };
+}
+
+const goalsIn = (progress: Progress = {}): string[] =>
+  Object.entries(progress)
+    .flatMap(([name, steps]) => Object.entries(steps).map(([step, { goals }]) => `${name} ${step} ${goals}`))
+    .sort();
+
+test("the goals of any package fit into suspend_data", () => {
+  for (const length of [1, 5, 40, 41, 200]) {
+    const { lessons, progress } = course(length);
+    const values: Record<string, string> = {};
+    assert.equal(Attempt.begin(platformWith(values), lessons)?.save(progress, 0), true);
+    const resumed = Attempt.begin(platformWith(values), lessons)?.progress;
+    assert.deepEqual(goalsIn(resumed), goalsIn(progress));
+    if (length !== 40) assert.deepEqual(resumed?.["lesson-0"], progress["lesson-0"], "predictions are kept");
+  }
+});
+
+test("shortened progress survives an upload with changed lessons", () => {
+  const { lessons, progress } = course(20);
   const values: Record<string, string> = {};
-  const steps = Object.fromEntries(
-    Array.from({ length: 80 }, (_, i) => [`s${i}`, { goals: ["a"], pick: "x".repeat(40) }]),
-  );
-  Attempt.begin(platformWith(values), lesson)?.save({ election: steps }, 0);
-  assert.ok((values["cmi.suspend_data"] ?? "").length <= 4096);
-  assert.equal(Object.keys(Attempt.begin(platformWith(values), lesson)?.progress["election"] ?? {}).length, 80);
+  Attempt.begin(platformWith(values), lessons)?.save(progress, 0);
+  const changed = lessons.map(({ name, tasks }) => ({ name, tasks: `added:a ${tasks}` })).reverse();
+  assert.deepEqual(goalsIn(Attempt.begin(platformWith(values), changed)?.progress), goalsIn(progress));
 });

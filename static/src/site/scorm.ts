@@ -1,9 +1,11 @@
-// One attempt at a lesson, as SCORM 1.2 records it. Pure, apart from the platform's API.
+// One attempt at the lessons of a package, as SCORM 1.2 records it. Pure, apart from the platform's API.
 
 import type { Listed } from "../lesson/course-map";
-import { isComplete, standingIn } from "../lesson/course-map";
+import { standingIn } from "../lesson/course-map";
 import type { Progress } from "../lesson/progress";
-import { of, readProgress } from "../lesson/progress";
+import { withGoals } from "../lesson/progress";
+import type { Goal } from "./suspend-data";
+import { decode, encode, goalsOf, isReached } from "./suspend-data";
 
 export interface Platform {
   LMSInitialize(empty: ""): unknown;
@@ -13,45 +15,66 @@ export interface Platform {
   LMSFinish(empty: ""): unknown;
 }
 
-/** The most that SCORM 1.2 requires a platform to store in cmi.suspend_data. */
-const maxSuspendData = 4096;
-
 /** The standard says "true", but some platforms return a boolean. */
 const succeeded = (result: unknown): boolean => String(result) === "true";
 
 export class Attempt {
   readonly #platform: Platform;
-  readonly #lesson: Listed;
+  readonly #lessons: readonly Listed[];
+  readonly #goals: readonly Goal[];
+  /** What earlier sessions reported. It is never lowered, even if a later upload adds goals or the saved progress is lost. */
+  readonly #earlier: { readonly score: number; readonly completed: boolean };
   #progress: Progress;
   #finished = false;
+  /** The name of the lesson that is open. */
+  current: string;
 
-  private constructor(platform: Platform, lesson: Listed) {
+  private constructor(platform: Platform, lessons: readonly Listed[]) {
+    const get = (name: string): string => String(platform.LMSGetValue(name));
     this.#platform = platform;
-    this.#lesson = lesson;
-    this.#progress = readProgress(String(platform.LMSGetValue("cmi.suspend_data")));
+    this.#lessons = lessons;
+    this.#goals = goalsOf(lessons);
+    this.#progress = decode(get("cmi.suspend_data"), this.#goals);
+    this.#earlier = {
+      score: Number(get("cmi.core.score.raw")) || 0,
+      completed: ["completed", "passed"].includes(get("cmi.core.lesson_status")),
+    };
+    const last = get("cmi.core.lesson_location");
+    this.current = (unfinishedLesson(this.#progress, lessons, last) ?? lessons[0])?.name ?? "";
   }
 
   /** Returns undefined if the platform refuses. */
-  static begin(platform: Platform, lesson: Listed): Attempt | undefined {
-    return succeeded(platform.LMSInitialize("")) ? new Attempt(platform, lesson) : undefined;
+  static begin(platform: Platform, lessons: readonly Listed[]): Attempt | undefined {
+    return succeeded(platform.LMSInitialize("")) ? new Attempt(platform, lessons) : undefined;
   }
 
   get progress(): Progress {
     return this.#progress;
   }
 
-  /** Reports progress, and returns whether the platform saved it. */
+  /** The percentage of the package's goals that have been reached. It is 100 only if all of them have. */
+  get score(): number {
+    const reached = this.#goals.filter((goal) => isReached(this.#progress, goal)).length;
+    return Math.max(this.#earlier.score, Math.floor((100 * reached) / Math.max(1, this.#goals.length)));
+  }
+
+  /** Adds to the progress and reports it. Returns whether the platform saved it. */
   save(progress: Progress, elapsedMs: number): boolean {
     if (this.#finished) return false;
-    const { name } = this.#lesson;
-    this.#progress = { [name]: progress[name] ?? {} };
+    for (const { name } of this.#lessons) {
+      const before = this.#progress[name] ?? {};
+      if (progress[name] === undefined) continue;
+      const goals = Object.fromEntries(Object.entries(before).map(([step, { goals }]) => [step, goals]));
+      this.#progress = withGoals({ ...this.#progress, [name]: { ...before, ...progress[name] } }, name, goals);
+    }
     if (this.#platform.LMSGetValue("cmi.core.lesson_mode") === "review") return true;
     const values = {
-      "cmi.suspend_data": suspendData(this.#progress, name),
+      "cmi.suspend_data": encode(this.#progress, this.#goals, this.current),
+      "cmi.core.lesson_location": this.current,
       "cmi.core.score.min": "0",
       "cmi.core.score.max": "100",
-      "cmi.core.score.raw": String(score(progress, this.#lesson)),
-      "cmi.core.lesson_status": isComplete(standingIn(progress, this.#lesson)) ? "completed" : "incomplete",
+      "cmi.core.score.raw": String(this.score),
+      ...(!this.#earlier.completed && { "cmi.core.lesson_status": this.score === 100 ? "completed" : "incomplete" }),
       "cmi.core.session_time": timespan(elapsedMs),
       // This is set from the start, because a closing window may not get to say anything.
       "cmi.core.exit": "suspend",
@@ -68,21 +91,16 @@ export class Attempt {
   }
 }
 
-/** The percentage of the lesson's goals that have been reached. It is 100 only if all of them have. */
-export function score(progress: Progress, { name, tasks }: Listed): number {
-  const reached = tasks.split(" ").flatMap((task) => {
-    const [step = "", goals = ""] = task.split(":");
-    return goals === "" ? [] : goals.split(",").map((goal) => of(progress, name, step).goals.includes(goal));
-  });
-  return reached.length === 0 ? 0 : Math.floor((100 * reached.filter(Boolean).length) / reached.length);
-}
-
-/** Predictions don't count toward the score, so they are left out if a very long lesson doesn't fit. */
-function suspendData(progress: Progress, lesson: string): string {
-  const whole = JSON.stringify(progress);
-  if (whole.length <= maxSuspendData) return whole;
-  const steps = Object.entries(progress[lesson] ?? {}).map(([step, { goals }]) => [step, { goals }]);
-  return JSON.stringify({ [lesson]: Object.fromEntries(steps) });
+/** Returns the first lesson with goals left to reach, starting at the named one and wrapping around. */
+export function unfinishedLesson<L extends Listed>(
+  progress: Progress,
+  lessons: readonly L[],
+  from: string,
+): L | undefined {
+  const start = Math.max(0, lessons.map(({ name }) => name).indexOf(from));
+  return [...lessons.slice(start), ...lessons.slice(0, start)].find(
+    (lesson) => standingIn(progress, lesson).next !== undefined,
+  );
 }
 
 function timespan(ms: number): string {

@@ -1,5 +1,6 @@
-// Package scorm packages lessons as SCORM 1.2. Each lesson is a sharable content object (SCO): a launch page that shows the lesson
-// from a static site in a frame, and reports to the course platform (static/src/site/scorm.ts).
+// Package scorm packages lessons as SCORM 1.2. A package is one sharable content object (SCO): a launch page that shows the
+// lessons from a static site in a frame, and reports to the course platform (static/src/site/scorm.ts). With one SCO for each
+// lesson, Moodle would by default take the best lesson's score as the grade for all of them.
 package scorm
 
 import (
@@ -18,6 +19,8 @@ import (
 	"raftplayground/web/ui"
 )
 
+//go:generate go run raftplayground/web/ui/generate
+
 // Course describes a package.
 type Course struct {
 	// Title is what the platform calls the course. By default it is the title of the only lesson, or else the product's name.
@@ -27,7 +30,7 @@ type Course struct {
 	Lessons []*lesson.Lesson
 }
 
-// Package returns the ZIP file of a course. files are the site that contains its lessons.
+// Package returns the ZIP file of a course. files are the site that contains its lessons, of which there must be at least one.
 func Package(ctx context.Context, c Course, files site.Files) ([]byte, error) {
 	p := i18n.For(c.Lang)
 	shared := resource{ID: "playground", Type: "webcontent", Kind: "asset"}
@@ -36,20 +39,22 @@ func Package(ctx context.Context, c Course, files site.Files) ([]byte, error) {
 	}
 	files = maps.Clone(files)
 	m := newManifest(c, p)
+	var lessons []ui.LessonData
 	for _, l := range c.Lessons {
-		text := ui.LessonOf(l, nil, p, "")
-		var page bytes.Buffer
-		if err := ui.ScormPage(p, text, c.Lang).Render(ui.Below(ctx, "."), &page); err != nil {
-			return nil, err
-		}
-		launch, id := "sco-"+l.Name+".html", "sco-"+l.Name
-		files[launch] = page.Bytes()
-		m.Organizations.Only.Items = append(m.Organizations.Only.Items, item{ID: "lesson-" + l.Name, Resource: id, Title: text.Title})
-		m.Resources = append(m.Resources, resource{
-			ID: id, Type: "webcontent", Kind: "sco", Launch: launch, Files: []file{{launch}}, Needs: &dependency{shared.ID},
-		})
+		lessons = append(lessons, ui.LessonOf(l, nil, p, ""))
 	}
-	m.Resources = append(m.Resources, shared)
+	var page bytes.Buffer
+	if err := launchPage(p, lessons, c.Lang).Render(ui.Below(ctx, "."), &page); err != nil {
+		return nil, err
+	}
+	// Platforms store results by item, so these names must not change between versions.
+	first := c.Lessons[0].Name
+	launch, id := "sco-"+first+".html", "sco-"+first
+	files[launch] = page.Bytes()
+	m.Organizations.Only.Item = item{ID: "lesson-" + first, Resource: id, Title: m.Organizations.Only.Title}
+	m.Resources = []resource{
+		{ID: id, Type: "webcontent", Kind: "sco", Launch: launch, Files: []file{{launch}}, Needs: &dependency{shared.ID}}, shared,
+	}
 	encoded, err := xml.MarshalIndent(m, "", "  ")
 	if err != nil {
 		return nil, err
@@ -99,7 +104,7 @@ type manifest struct {
 type organization struct {
 	ID    string `xml:"identifier,attr"`
 	Title string `xml:"title"`
-	Items []item `xml:"item"`
+	Item  item   `xml:"item"`
 }
 
 type item struct {

@@ -1,0 +1,78 @@
+// Progress as text that fits into SCORM's cmi.suspend_data. Pure.
+//
+// The text is the progress as JSON if that fits. Otherwise it begins with the goals that count toward the score, in one of two
+// short forms, and the JSON that follows has only the lessons that there is room for:
+//
+//   h HASH...             five characters for each goal that was reached, so the lessons can change in a later upload
+//   b HASH DIGIT...       one bit for each goal, and a hash of all their names; for more than about 800 reached goals
+
+import type { Listed } from "../lesson/course-map";
+import type { Progress } from "../lesson/progress";
+import { of, readProgress, withGoals } from "../lesson/progress";
+
+/** The most that SCORM 1.2 requires a platform to store. */
+const maxLength = 4096;
+const hashLength = 5;
+
+export type Goal = readonly [lesson: string, step: string, goal: string];
+
+/** The goals that count toward the score. */
+export function goalsOf(lessons: readonly Listed[]): Goal[] {
+  return lessons.flatMap(({ name, tasks }) =>
+    tasks.split(" ").flatMap((task) => {
+      const [step = "", goals = ""] = task.split(":");
+      return goals === "" ? [] : goals.split(",").map((goal): Goal => [name, step, goal]);
+    }),
+  );
+}
+
+export function isReached(progress: Progress, [lesson, step, goal]: Goal): boolean {
+  return of(progress, lesson, step).goals.includes(goal);
+}
+
+/** Predictions and stars don't count, so they are dropped if they don't fit. Those of the current lesson are dropped last. */
+export function encode(progress: Progress, goals: readonly Goal[], current: string): string {
+  const whole = JSON.stringify(progress);
+  if (whole.length <= maxLength) return whole;
+  const reached = goals.filter((goal) => isReached(progress, goal));
+  let short = `h${reached.map(hash).join("")}`;
+  if (short.length > maxLength) short = `b${hash(goals)}${toHex(goals.map((goal) => isReached(progress, goal)))}`;
+  let details: Progress = {};
+  let text = short;
+  for (const name of new Set([current, ...Object.keys(progress)])) {
+    const more = { ...details, [name]: progress[name] ?? {} };
+    const longer = short + JSON.stringify(more);
+    if (longer.length <= maxLength) [details, text] = [more, longer];
+  }
+  return text;
+}
+
+/** Returns what it can read, which may be nothing. */
+export function decode(text: string, goals: readonly Goal[]): Progress {
+  const [short = ""] = text.split("{", 1);
+  let reached: readonly Goal[] = [];
+  if (short.startsWith("h")) {
+    const hashes = new Set(short.slice(1).match(new RegExp(`.{${hashLength}}`, "g")));
+    reached = goals.filter((goal) => hashes.has(hash(goal)));
+  } else if (short.startsWith(`b${hash(goals)}`)) {
+    const digits = short.slice(1 + hashLength);
+    reached = goals.filter((_, i) => Number.parseInt(digits.charAt(i >> 2), 16) & (8 >> (i % 4)));
+  }
+  return reached.reduce(
+    (progress, [lesson, step, goal]) => withGoals(progress, lesson, { [step]: [goal] }),
+    readProgress(text.slice(short.length)),
+  );
+}
+
+function toHex(bits: readonly boolean[]): string {
+  const binary = bits.map(Number).join("");
+  return binary.replace(/.{1,4}/g, (four) => Number.parseInt(four.padEnd(4, "0"), 2).toString(16));
+}
+
+/** 30 bits of the FNV-1a hash, in URL-safe Base64. Platforms store the result, so it must never change. */
+function hash(names: Goal | readonly Goal[]): string {
+  let sum = 0x811c9dc5;
+  for (const letter of names.join()) sum = Math.imul(sum ^ letter.charCodeAt(0), 0x01000193);
+  const base64 = btoa(String.fromCharCode(sum & 255, (sum >>> 8) & 255, (sum >>> 16) & 255, sum >>> 24));
+  return base64.slice(0, hashLength).replace(/\+/g, "-").replace(/\//g, "_");
+}
