@@ -28,6 +28,14 @@ var cheapRoutes = []string{
 	"GET /experiments/{name}",
 	"GET /embed/experiments/{name}",
 	"GET /api/experiments/{name}",
+	"GET /practice",
+	"GET /practice/exam",
+	"GET /practice/teaching",
+	"GET /practice/print",
+	"GET /practice/{kind}",
+	"GET /embed/practice/{kind:[a-z-]+}",
+	"GET /api/practice",
+	"GET /api/practice/exam",
 	"GET /teaching",
 	"GET /systems",
 	"GET /privacy",
@@ -45,6 +53,7 @@ var cheapRoutes = []string{
 	"* /static/*",
 
 	// Learners' progress.
+	"POST /api/progress/practice",
 	"GET /progress",
 	"GET /progress/{learner}",
 	"POST /progress/{learner}/delete",

@@ -24,6 +24,7 @@ import (
 	"raftplayground/internal/web/lessons"
 	"raftplayground/internal/web/links"
 	"raftplayground/internal/web/pages"
+	"raftplayground/internal/web/practice"
 	"raftplayground/internal/web/problem"
 	"raftplayground/internal/web/progress"
 	"raftplayground/internal/web/ratelimit"
@@ -57,6 +58,7 @@ type handlers struct {
 	lessons      *lessons.Handlers
 	embeds       *embeds.Handlers
 	experiments  *experiments.Handlers
+	practice     *practice.Handlers
 	exports      *exports.Handlers
 	links        *links.Handlers
 	repeats      *repeats.Handlers
@@ -97,6 +99,7 @@ func newCoreHandlers(manager *session.Manager, hub *wsconn.Hub, o Options, log *
 		Classify: h.errors.Classify, Experiment: experiments.DescribeLink,
 	}
 	h.experiments = experiments.New(site, manager, h.batch)
+	h.practice = &practice.Handlers{Site: site, Course: h.course, Slots: manager.NewPool()}
 	h.exports = &exports.Handlers{Log: log}
 	h.links = &links.Handlers{Site: site, Sessions: manager, Store: o.Links, Limits: links.NewLimits(), Log: log}
 	h.repeats = &repeats.Handlers{Site: site, Batch: h.batch}

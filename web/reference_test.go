@@ -60,7 +60,7 @@ func TestReferenceListsEveryEventKind(t *testing.T) {
 
 func TestReferenceListsEveryRoute(t *testing.T) {
 	// The reference uses more descriptive parameter names than the router, and adds query strings.
-	parameter, query := regexp.MustCompile(`\{\w+\}`), regexp.MustCompile(`[?#].*`)
+	parameter, query := regexp.MustCompile(`\{[^}]+\}`), regexp.MustCompile(`[?#].*`)
 	normalize := func(route string) string { return parameter.ReplaceAllString(query.ReplaceAllString(route, ""), "{}") }
 	routes := make(map[string]bool)
 	for name := range documented(t, "http.md", "classes.md", "assignments.md", "scenarios.md", "multi-paxos.md") {

@@ -113,6 +113,20 @@ func (h *handlers) coreRoutes(r router) {
 	r.With(anyOrigin).Get("/api/experiments/{name}", h.experiments.Definition)
 	r.With(anyOrigin, runs).Get("/api/experiments/{name}/results", h.experiments.Results)
 
+	// Practice
+	generate := metered(problem.OtherExercise)
+	r.Get("/practice", h.practice.Overview)
+	r.Get("/practice/exam", h.practice.Exam)
+	r.Get("/practice/teaching", h.practice.Teaching)
+	r.Get("/practice/print", h.practice.Print)
+	r.Get("/practice/{kind}", h.practice.Drill)
+	r.Get("/embed/practice/{kind:[a-z-]+}", h.practice.Embed) // a lesson named practice keeps its still.svg
+	r.With(anyOrigin).Get("/api/practice", h.practice.Catalog)
+	r.With(anyOrigin).Get("/api/practice/exam", h.practice.Exercises)
+	r.With(anyOrigin, generate).Post("/api/practice/exercise", h.practice.Exercise)
+	r.With(anyOrigin, generate).Post("/api/practice/solution", h.practice.Solution)
+	r.With(anyOrigin, generate).Post("/api/practice/witness", h.practice.Witness)
+
 	// Certificates
 	r.With(anyOrigin).Get("/s/{id}/taken", load(h.byID, h.certificates.Attempt))
 	r.With(anyOrigin, metered(problem.ShorterRuns)).Post("/api/certificate", h.certificates.Issue)
@@ -193,6 +207,7 @@ func (h *handlers) hostedRoutes(r router) {
 	r.With(anyOrigin, grade).Post("/teach/{id}/progress", load(class.TeacherSession, h.progress.SaveSession))
 	r.With(anyOrigin, grade).Post("/class/{code}/s/{id}/progress", load(class.StudentSession, h.progress.SaveSession))
 	r.With(anyOrigin, grade).Post("/api/progress", h.progress.Sync)
+	r.With(anyOrigin).Post("/api/progress/practice", h.progress.SyncPractice)
 	r.Get("/progress", h.progress.Lookup)
 	r.Get("/progress/{learner}", h.progress.Page)
 	r.With(r.sameSite, grade).Post("/progress/{learner}/certificate", h.progress.Certificate)

@@ -21,6 +21,7 @@ const folders = [
   "views", // the elements of the page, a folder for each part of it
   "experiment", // the element that runs and plots an experiment, and its pages
   "embed", // the playground in other people's pages: the element there, and what the two pages tell each other
+  "practice", // exercises: their pictures, the order in which they come, and their pages
   "site", // an exported site, which runs the server in a worker, and SCORM packages
   "page", // the page at work: it hears the server and the views, and draws
   "exported-figure", // plays the run that an exported figure holds, without a server

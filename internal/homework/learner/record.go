@@ -25,6 +25,8 @@ type Record struct {
 	Created time.Time          `json:"created,omitzero"`
 	Changed time.Time          `json:"-"`
 	Lessons map[string]*Lesson `json:"lessons,omitempty"`
+	// Practice is empty for an enrolled learner.
+	Practice Practice `json:"practice,omitzero"`
 	// Restored means that the record was lost, and then replaced by a copy that may lack the latest work.
 	Restored bool `json:"restored,omitempty"`
 }
@@ -165,6 +167,7 @@ func containsAll(all, some []string) bool {
 // absorb adds another record's work.
 func (r *Record) absorb(other *Record) {
 	r.Restored = r.Restored || other.Restored
+	r.addPractice(other.Practice)
 	for name, theirs := range other.Lessons {
 		if r.Lessons[name] == nil {
 			r.editLesson(name).Edition = theirs.Edition

@@ -22,8 +22,9 @@ const (
 	Retention     = RetentionDays * 24 * time.Hour
 	RetentionDays = 365
 
-	keyPrefix     = "learner."
-	formatVersion = 1
+	keyPrefix = "learner."
+	// A record gets the newer format only once it has practice, so that an older release can still read the others.
+	formatVersion, practiceVersion = 1, 2
 	// maxForwards bounds the chain from a code to its record. Each merge can add one link.
 	maxForwards = 64
 )
@@ -69,7 +70,7 @@ func decode(r records.Record) (*stored, error) {
 	if err := json.Unmarshal(r.Value, &value); err != nil {
 		return nil, fmt.Errorf("record %s: %w: %w", r.Key, records.ErrDamaged, err)
 	}
-	if value.Version != formatVersion { // writing it back would drop what this version doesn't know
+	if value.Version != formatVersion && value.Version != practiceVersion { // writing it back would drop what this version doesn't know
 		return nil, fmt.Errorf("%w: record %s was written by a newer version of the playground", storeerr.ErrUnavailable, r.Key)
 	}
 	value.ID, value.Changed = ID(strings.TrimPrefix(r.Key, keyPrefix)), r.Saved
@@ -78,7 +79,9 @@ func decode(r records.Record) (*stored, error) {
 }
 
 func (v *stored) encodeInto(r *records.Record) (err error) {
-	v.Version = formatVersion
+	if v.Version = formatVersion; !v.Practice.IsEmpty() {
+		v.Version = practiceVersion
+	}
 	r.Value, err = json.Marshal(v)
 	return err
 }

@@ -139,7 +139,5 @@ func pageData(r *http.Request) (ui.PageData, error) {
 // Example demonstrates the custom element for course pages.
 func (h *Handlers) Example(w http.ResponseWriter, r *http.Request) error {
 	h.Site.RememberLanguage(w, r)
-	// This is the only page that contains frames, and they all come from this site.
-	w.Header().Set("Content-Security-Policy", w.Header().Get("Content-Security-Policy")+"; frame-src 'self'")
 	return h.Site.Render(w, r, http.StatusOK, ui.ExamplePage(httpx.Printer(r), static.Text("example.js")))
 }

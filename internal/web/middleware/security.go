@@ -15,7 +15,7 @@ import (
 const Product = "raft-playground"
 
 // SecurityHeaders sets the headers that every response gets. Embeds can be framed by the sites in ancestors and by
-// this site's example page. No other page can be framed, which prevents clickjacking.
+// this site's own pages. No other page can be framed, which prevents clickjacking.
 func SecurityHeaders(ancestors, basePath string) Func {
 	embedPolicy, pagePolicy := contentSecurityPolicy(withSelf(ancestors)), contentSecurityPolicy("'none'")
 	referrers := referrerPolicy(basePath)
@@ -39,7 +39,7 @@ func SecurityHeaders(ancestors, basePath string) Func {
 	}
 }
 
-// contentSecurityPolicy restricts a page to this server's scripts, styles, images and connections ('self' includes
+// contentSecurityPolicy restricts a page to this server's scripts, styles, images, frames and connections ('self' includes
 // the WebSocket). If any site may frame the page, frame-ancestors is omitted: "*" would still block parents without
 // a network origin, such as a local file or a notebook in an editor.
 func contentSecurityPolicy(ancestors string) string {
@@ -49,6 +49,7 @@ func contentSecurityPolicy(ancestors string) string {
 		"style-src 'self'",
 		"img-src 'self' data:",
 		"connect-src 'self'",
+		"frame-src 'self'", // exercises show their runs in an embed
 		"form-action 'self'",
 		"base-uri 'none'",
 	}

@@ -21,6 +21,7 @@ const (
 	ShorterRuns   Advice = "runsOverBudget"
 
 	CheaperSettings Advice = "experimentOverBudget"
+	OtherExercise   Advice = "exerciseOverBudget"
 )
 
 type adviceKey struct{}

@@ -67,9 +67,13 @@ const deck = record(
 );
 export type Deck = Of<typeof deck>;
 
+/** Says what to ask at the end of the lesson. See lesson.Exercise. */
+const exerciseRule = record({}, { idea: text, kind: text, level: number, seed: number });
+export type ExerciseRule = Of<typeof exerciseRule>;
+
 export const playerData = record(
   { opening: list(text), summary: list(text), minutes: number, decks: map(deck) },
-  { practice: record({ name: text, title: text }) },
+  { practice: record({ name: text, title: text }), exercises: list(exerciseRule) },
 );
 
 /** The step's cards, followed by those that show its solution. */

@@ -1,9 +1,17 @@
 // The server's side of practice: it generates exercises and marks answers. docs/reference/http.md lists the routes.
 
 import { address } from "../wire/address";
+import type { Check, Of } from "../wire/json";
+import { number, record, text } from "../wire/json";
 import type { Messages } from "../words/i18n";
 
-export type ExerciseID = { readonly kind: string; readonly level: number; readonly seed: number };
+export const levels = 3;
+
+export const exerciseID = record({ kind: text, level: number, seed: number });
+export type ExerciseID = Of<typeof exerciseID>;
+
+/** Only the server knows what shape an answer must have. */
+export const answer: Check<unknown> = (value): value is unknown => value !== undefined;
 
 export type Option = { readonly id: string; readonly label: string };
 export type Field = { readonly name: string; readonly label: string; readonly options: readonly Option[] };
@@ -21,6 +29,9 @@ export type Mark = {
   /** A right answer. */
   readonly answer: unknown;
   readonly reason: string;
+  readonly rule?: string;
+  /** Whether the mistake is unsafe or only slow, as a sentence. */
+  readonly cost?: string;
   /** The false belief that explains the wrong answer, as a sentence. */
   readonly belief?: string;
   readonly detail?: unknown;
@@ -48,11 +59,14 @@ export type Witness = {
   readonly notes: readonly { readonly at: number; readonly text: string }[];
 };
 
+type Named = { readonly id: string; readonly title: string };
+
 export type Catalog = {
   readonly messages: Messages;
   /** `top` is the highest level that has exercises on the idea. */
-  readonly ideas: readonly { readonly id: string; readonly title: string; readonly top: number }[];
-  readonly kinds: readonly { readonly id: string; readonly title: string }[];
+  readonly ideas: readonly (Named & { readonly top: number; readonly lessons: readonly Named[] })[];
+  readonly kinds: readonly Named[];
+  readonly examLength: number;
   /** Whether the server stores progress. */
   readonly saves: boolean;
 };
@@ -78,8 +92,9 @@ export function fetchWitness(id: ExerciseID, answers: readonly unknown[], witnes
   return request("/witness", { ...id, answers, witness });
 }
 
-export async function fetchExam(query: URLSearchParams): Promise<readonly ExerciseID[]> {
-  return (await request<{ exercises: readonly ExerciseID[] }>("/exam", undefined, query)).exercises;
+/** The exercises of each variant. */
+export async function fetchExam(query: URLSearchParams): Promise<readonly (readonly ExerciseID[])[]> {
+  return (await request<{ variants: ExerciseID[][] }>("/exam", undefined, query)).variants;
 }
 
 export function randomSeed(): number {

@@ -69,7 +69,7 @@ export function logGrid(rows: readonly LogRow[], words: Translator, columns: Col
       <tbody>${rows.map(row)}</tbody>
       ${columns.foot === undefined ? nothing : html`<tfoot>${columns.foot}</tfoot>`}
     </table>
-    <p class="key"><span>${t("ui.practice.logs.key")}</span>${columns.legend ?? nothing}</p>
+    <p class="figure-key"><span>${t("ui.practice.logs.key")}</span>${columns.legend ?? nothing}</p>
   </div>`;
 }
 

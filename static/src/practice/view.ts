@@ -26,7 +26,13 @@ export type Parts = {
   readonly hasFields?: boolean;
   /** Whether the draft can be submitted. The default is that every field has a value. */
   readonly ready?: boolean;
-  /** Replaces the Check button, which submits the draft. */
+  /** Says what the draft still needs. */
+  readonly hint?: string;
+  /** What the Check button submits, if not the draft. */
+  readonly answer?: unknown;
+  /** A button before Check, for an answer that isn't built in the picture. */
+  readonly otherAnswer?: TemplateResult;
+  /** Replaces the Check button. */
   readonly controls?: TemplateResult;
 };
 

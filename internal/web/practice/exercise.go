@@ -1,0 +1,191 @@
+package practice
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"raftplayground/internal/practice"
+	"raftplayground/internal/practice/bank"
+	"raftplayground/internal/web/httpx"
+	"raftplayground/raft"
+	"raftplayground/web/i18n"
+	"raftplayground/web/moment"
+)
+
+const (
+	maxBody = 16 << 10
+	// pickTries is how many exercises on an idea are drawn in search of another kind than the last one.
+	pickTries = 8
+)
+
+// request names an exercise and what the learner has answered so far. docs/reference/http.md describes it.
+type request struct {
+	Kind    string            `json:"kind"`
+	Level   int               `json:"level"`
+	Seed    uint64            `json:"seed"`
+	Idea    string            `json:"idea"`
+	Avoid   string            `json:"avoid"`
+	Answers []json.RawMessage `json:"answers"`
+	Witness int               `json:"witness"`
+}
+
+// exerciseReply is Exercise in static/src/practice/api.ts.
+type exerciseReply struct {
+	ID     practice.ID   `json:"id"`
+	Idea   practice.Idea `json:"idea"`
+	Length int           `json:"length"`
+	Turns  []turnReply   `json:"turns"`
+}
+
+type turnReply struct {
+	Question practice.Question `json:"question"`
+	Given    json.RawMessage   `json:"given,omitempty"`
+	Mark     *markReply        `json:"mark,omitempty"`
+}
+
+type markReply struct {
+	practice.Mark
+	Answer any    `json:"answer"`
+	Belief string `json:"belief,omitempty"`
+}
+
+// Exercise marks the answers so far, and returns them with the next question.
+func (h *Handlers) Exercise(w http.ResponseWriter, r *http.Request) error {
+	return h.reply(w, r, func(in request, e *practice.Exercise) (any, error) {
+		turns, err := markAll(e, in.Answers, httpx.Printer(r))
+		if err == nil && len(turns) < len(e.Turns) {
+			turns = append(turns, turnReply{Question: e.Turns[len(turns)].Question})
+		}
+		return exerciseReply{e.ID, e.Idea, len(e.Turns), turns}, err
+	})
+}
+
+// Solution returns the turn that an exercise is about with its right answer, for paper and answer keys. The other turns are
+// left out, because on paper a later one would reveal the answer to an earlier one.
+func (h *Handlers) Solution(w http.ResponseWriter, r *http.Request) error {
+	return h.reply(w, r, func(_ request, e *practice.Exercise) (any, error) {
+		turn := e.Turns[max(0, slices.IndexFunc(e.Turns, func(t practice.Turn) bool { return t.Key }))]
+		answer, err := json.Marshal(turn.Answer)
+		if err != nil {
+			return nil, err
+		}
+		solved, err := mark(turn, answer, httpx.Printer(r))
+		return exerciseReply{e.ID, e.Idea, 1, []turnReply{solved}}, err
+	})
+}
+
+// Witness returns one of the runs that go with the mark of the last answer.
+func (h *Handlers) Witness(w http.ResponseWriter, r *http.Request) error {
+	return h.reply(w, r, func(in request, e *practice.Exercise) (any, error) {
+		turns, err := markAll(e, in.Answers, httpx.Printer(r))
+		if err != nil {
+			return nil, err
+		}
+		if len(turns) == 0 {
+			return nil, badRequest(errors.New(`a run gives the answer away, so "answers" must have at least one answer`))
+		}
+		witnesses := turns[len(turns)-1].Mark.Witnesses
+		if in.Witness < 0 || in.Witness >= len(witnesses) {
+			return nil, badRequest(fmt.Errorf(`"witness" is %d, but the last answer has %d runs, counted from 0`, in.Witness, len(witnesses)))
+		}
+		return playable(r.Context(), witnesses[in.Witness])
+	})
+}
+
+func playable(ctx context.Context, witness practice.Witness) (any, error) {
+	run, err := witness.Run(ctx)
+	if err != nil {
+		return nil, err
+	}
+	payload, err := moment.Pack(run.Scenario)
+	return struct {
+		Scenario string          `json:"scenario"`
+		From     raft.Micros     `json:"from"`
+		At       raft.Micros     `json:"at"`
+		Notes    []practice.Note `json:"notes"`
+	}{payload, run.From, run.At, append([]practice.Note{}, run.Notes...)}, err
+}
+
+// reply generates the exercise that a request names, and sends what build makes of it.
+func (h *Handlers) reply(w http.ResponseWriter, r *http.Request, build func(request, *practice.Exercise) (any, error)) error {
+	var in request
+	if err := httpx.DecodeJSON(http.MaxBytesReader(w, r.Body, maxBody), &in); err != nil {
+		return err
+	}
+	id, err := in.id()
+	if err != nil {
+		return err
+	}
+	out, err := func() (any, error) {
+		release, err := h.Slots.Acquire(r.Context())
+		if err != nil {
+			return nil, err
+		}
+		defer release()
+		e, err := bank.Generate(r.Context(), id, httpx.Printer(r))
+		if err != nil {
+			return nil, err
+		}
+		return build(in, e)
+	}()
+	if err != nil {
+		return err
+	}
+	w.Header().Set("Cache-Control", "no-store")
+	return httpx.JSON(w, http.StatusOK, out)
+}
+
+func (in request) id() (practice.ID, error) {
+	id := practice.ID{Kind: in.Kind, Level: in.Level, Seed: in.Seed}
+	if in.Idea != "" {
+		if in.Kind != "" {
+			return id, badRequest(errors.New(`set "kind" or "idea", but not both`))
+		}
+		if _, err := parseIdeas([]string{in.Idea}); err != nil {
+			return id, err
+		}
+		for try := range uint64(pickTries) {
+			if id, _ = bank.Pick(practice.Idea(in.Idea), in.Level, in.Seed+try); id.Kind != in.Avoid {
+				break
+			}
+		}
+	}
+	if _, err := bank.KindOf(id); err != nil {
+		return id, badRequest(err)
+	}
+	return id, nil
+}
+
+func markAll(e *practice.Exercise, answers []json.RawMessage, p *i18n.Printer) ([]turnReply, error) {
+	if len(answers) > len(e.Turns) {
+		return nil, badRequest(fmt.Errorf("there are %d answers, but the exercise has %d questions", len(answers), len(e.Turns)))
+	}
+	turns := make([]turnReply, len(answers))
+	for i, given := range answers {
+		var err error
+		if turns[i], err = mark(e.Turns[i], given, p); err != nil {
+			return nil, err
+		}
+	}
+	return turns, nil
+}
+
+// mark judges an answer. The answer null means that the learner gives up: it is wrong, and gets the explanation of the right one.
+func mark(turn practice.Turn, given json.RawMessage, p *i18n.Printer) (turnReply, error) {
+	m := markReply{Answer: turn.Answer}
+	var err error
+	if string(given) == "null" {
+		m.Mark, err = turn.Solution()
+		m.Right, given = false, nil
+	} else if m.Mark, err = turn.Mark(given); errors.Is(err, practice.ErrAnswer) {
+		err = badRequest(err)
+	}
+	if m.Misconception != "" {
+		m.Belief = m.Misconception.Text(p)
+	}
+	return turnReply{turn.Question, given, &m}, err
+}

@@ -1,0 +1,177 @@
+// Package practice serves exercises: the pages, and the API that generates and marks them.
+//
+// The handlers store nothing. An exercise is generated again from its ID for every request, and a reply never contains the
+// answer to a question that is still open. docs/guides/practice.md describes the feature.
+package practice
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/go-chi/chi/v5"
+
+	"raftplayground/internal/budget"
+	"raftplayground/internal/practice"
+	"raftplayground/internal/practice/bank"
+	"raftplayground/internal/web/course"
+	"raftplayground/internal/web/httpx"
+	"raftplayground/web/i18n"
+	"raftplayground/web/ui"
+)
+
+//go:generate go run raftplayground/web/ui/generate
+
+// mixed takes the place of a kind in the URL of a page that mixes all kinds.
+const mixed = "mix"
+
+// Handlers serves practice.
+type Handlers struct {
+	Site   *httpx.Site
+	Course *course.Course
+	// Slots limits how many exercises are generated at once.
+	Slots *budget.Pool
+}
+
+// Paths returns the paths of all pages, for an exported site to render in advance.
+func Paths() []string {
+	paths := []string{"/practice", "/practice/exam", "/practice/teaching", "/practice/print", "/practice/" + mixed, "/embed/practice/" + mixed}
+	for _, kind := range bank.Kinds() {
+		paths = append(paths, "/practice/"+kind.Name, "/embed/practice/"+kind.Name)
+	}
+	return paths
+}
+
+// catalog is what the script needs besides the exercises: see Catalog in static/src/practice/api.ts.
+type catalog struct {
+	Messages   map[string]any `json:"messages"`
+	Ideas      []idea         `json:"ideas"`
+	Kinds      []named        `json:"kinds"`
+	ExamLength int            `json:"examLength"`
+	Saves      bool           `json:"saves"`
+}
+
+type named struct {
+	ID    string `json:"id"`
+	Title string `json:"title"`
+}
+
+type idea struct {
+	named
+	Top int `json:"top"`
+	// Lessons are the course lessons that teach the idea.
+	Lessons []named `json:"lessons"`
+}
+
+func (h *Handlers) catalog(p *i18n.Printer) catalog {
+	c := catalog{Messages: p.MessagesOf("ui.practice."), Ideas: []idea{}, Kinds: []named{}, ExamLength: examLength, Saves: h.Course.Personalize != nil}
+	for key, text := range p.MessagesOf("role.") {
+		c.Messages[key] = text
+	}
+	for _, kind := range bank.Kinds() {
+		c.Kinds = append(c.Kinds, named{kind.Name, kind.Title(p)})
+	}
+	listings := h.Course.Listings()
+	for _, id := range practice.Ideas() {
+		one := idea{named: named{string(id), id.Title(p)}, Lessons: []named{}}
+		for _, slot := range slotsFor(id) {
+			one.Top = max(one.Top, slot.level)
+		}
+		for _, l := range listings {
+			if slices.Contains(practice.IdeasOf(l.Name), id) {
+				one.Lessons = append(one.Lessons, named{l.Name, l.Title(p.Lang())})
+			}
+		}
+		if one.Top > 0 {
+			c.Ideas = append(c.Ideas, one)
+		}
+	}
+	return c
+}
+
+// Catalog returns the ideas, the kinds and the script's texts, for pages that don't include them.
+func (h *Handlers) Catalog(w http.ResponseWriter, r *http.Request) error {
+	httpx.VaryByLanguage(w)
+	return httpx.JSON(w, http.StatusOK, h.catalog(httpx.Printer(r)))
+}
+
+// page is the data of every template.
+type page struct {
+	ui.PlainData
+	catalog catalog
+}
+
+func (h *Handlers) page(r *http.Request, title string) page {
+	p := httpx.Printer(r)
+	return page{catalog: h.catalog(p), PlainData: ui.PlainData{
+		Printer: p, Title: title, Description: p.T("ui.practice.intro"), Asset: "practice",
+		Unfolding: ui.Unfolding{Base: h.Site.BaseURL(r), Path: r.URL.Path},
+	}}
+}
+
+// Overview shows which ideas the learner has mastered.
+func (h *Handlers) Overview(w http.ResponseWriter, r *http.Request) error {
+	h.Site.RememberLanguage(w, r)
+	return h.Site.Render(w, r, http.StatusOK, overviewPage(h.page(r, httpx.Printer(r).T("ui.practice.title"))))
+}
+
+// Exam shows the final exam.
+func (h *Handlers) Exam(w http.ResponseWriter, r *http.Request) error {
+	h.Site.RememberLanguage(w, r)
+	return h.Site.Render(w, r, http.StatusOK, scriptedPage(h.page(r, httpx.Printer(r).T("ui.practice.exam")), "exam", ""))
+}
+
+// Teaching shows how to print and embed exercises.
+func (h *Handlers) Teaching(w http.ResponseWriter, r *http.Request) error {
+	h.Site.RememberLanguage(w, r)
+	return h.Site.Render(w, r, http.StatusOK, teachingPage(h.page(r, httpx.Printer(r).T("ui.practice.teaching"))))
+}
+
+// Print shows the variants of an exam for printing.
+func (h *Handlers) Print(w http.ResponseWriter, r *http.Request) error {
+	if _, err := parseExam(r.URL.Query()); err != nil {
+		return err
+	}
+	h.Site.RememberLanguage(w, r)
+	return h.Site.Render(w, r, http.StatusOK, scriptedPage(h.page(r, httpx.Printer(r).T("ui.practice.teaching.print")), "print", ""))
+}
+
+// Drill shows one exercise after another.
+func (h *Handlers) Drill(w http.ResponseWriter, r *http.Request) error {
+	h.Site.RememberLanguage(w, r)
+	return h.drill(w, r, nil)
+}
+
+// Embed is Drill inside another site's page.
+func (h *Handlers) Embed(w http.ResponseWriter, r *http.Request) error {
+	switch theme := r.URL.Query().Get("theme"); theme {
+	case "", "auto", "light", "dark":
+		return h.drill(w, r, &ui.EmbedData{Theme: theme})
+	default:
+		return httpx.BadParam("theme", theme, "auto, light or dark")
+	}
+}
+
+func (h *Handlers) drill(w http.ResponseWriter, r *http.Request, embed *ui.EmbedData) error {
+	name, p, query := chi.URLParam(r, "kind"), httpx.Printer(r), r.URL.Query()
+	title := p.T("ui.practice.title")
+	if kind, err := bank.KindOf(practice.ID{Kind: name, Level: 1}); err == nil {
+		title = kind.Title(p)
+	} else if name != mixed {
+		return httpx.ErrNotFound
+	}
+	if _, err := queryNumber(query, "level", 1, practice.Levels, 1); err != nil {
+		return err
+	}
+	if _, err := queryNumber(query, "seed", 0, practice.MaxSeed, 0); err != nil {
+		return err
+	}
+	if _, err := parseIdeas(query["idea"]); err != nil {
+		return err
+	}
+	d := h.page(r, title)
+	d.Embed = embed
+	return h.Site.Render(w, r, http.StatusOK, scriptedPage(d, "drill", name))
+}
+
+func badRequest(err error) error { return fmt.Errorf("%w: %w", httpx.ErrBadRequest, err) }

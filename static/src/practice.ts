@@ -1,0 +1,39 @@
+// The script of the practice pages. A lesson loads it on demand, for the exercises at its end.
+
+import type { Closing } from "./lesson/closing-exercises";
+import type { Catalog } from "./practice/api";
+import { fetchCatalog } from "./practice/api";
+import { Drill } from "./practice/drill";
+import { Exam } from "./practice/exam";
+import { LessonEnd } from "./practice/lesson-end";
+import { showOverview } from "./practice/overview";
+import { showPapers } from "./practice/print";
+import { connectTeaching } from "./practice/teaching";
+import { translator } from "./words/i18n";
+
+export async function closeLesson(element: HTMLElement, closing: Closing): Promise<void> {
+  const catalog = await fetchCatalog();
+  new LessonEnd(element, catalog, translator(catalog.messages, document.documentElement.lang), closing).next();
+}
+
+function startPage(main: HTMLElement, catalog: Catalog): void {
+  const words = translator(catalog.messages, document.documentElement.lang);
+  const element = main.querySelector<HTMLElement>(".practice") ?? main;
+  const pages: Record<string, () => unknown> = {
+    overview: () => showOverview(main, catalog, words),
+    teaching: () => connectTeaching(main, words),
+    drill: () => new Drill(element, catalog, words).start(),
+    exam: () => new Exam(element, catalog, words).resume(false),
+    print: () => showPapers(element, words),
+  };
+  pages[main.dataset["page"] ?? ""]?.();
+  // The page in the other language shows the same exercise.
+  for (const link of document.querySelectorAll<HTMLAnchorElement>(".bar a[hreflang]")) {
+    const query = new URLSearchParams(location.search);
+    query.set("lang", link.hreflang.slice(0, 2));
+    link.setAttribute("href", `?${query}`);
+  }
+}
+
+const main = document.querySelector<HTMLElement>(".practice-page main");
+if (main !== null) startPage(main, JSON.parse(main.querySelector("script")?.textContent ?? "") as Catalog);

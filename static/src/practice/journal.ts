@@ -1,0 +1,59 @@
+// Saves a learner's practice as it happens: in this browser at once, and then with their personal code.
+
+import { remember } from "../browser/storage";
+import { localCode } from "../lesson/saved";
+import type { History } from "../lesson/saved-practice";
+import { exchange, isEmpty, localHistory, merged, noHistory, storeHistory } from "../lesson/saved-practice";
+import type { Exercise } from "./api";
+
+export function isSolved({ turns }: Exercise): boolean {
+  return turns.every(({ mark }) => mark?.right === true);
+}
+
+export class Journal {
+  readonly #saves: boolean;
+  /** The code of a learner whom this browser doesn't remember. Their history stays out of its storage. */
+  readonly #guest: string | undefined;
+  #code: string | undefined;
+  #history = noHistory;
+  #syncing = Promise.resolve(true);
+
+  constructor(saves: boolean, guest?: string) {
+    this.#saves = saves;
+    this.#guest = guest;
+  }
+
+  get history(): History {
+    return this.#guest === undefined ? merged(localHistory(), this.#history) : this.#history;
+  }
+
+  record(exercise: Exercise): Promise<boolean> {
+    return this.add({ attempts: [{ ...exercise.id, idea: exercise.idea, right: isSolved(exercise), at: Date.now() }] });
+  }
+
+  add(more: Partial<History>): Promise<boolean> {
+    this.#store(more);
+    return this.sync();
+  }
+
+  /** Exchanges the history with the server. Resolves to false if that failed, in which case the next call makes up for it. */
+  sync(): Promise<boolean> {
+    // One request at a time, or a new learner would get several codes.
+    this.#syncing = this.#syncing.then(async () => {
+      const code = this.#guest ?? localCode() ?? this.#code;
+      if (!this.#saves || (code === undefined && isEmpty(this.history))) return true;
+      const reply = await exchange(code, this.history);
+      if (reply === undefined) return false;
+      this.#code = reply.code;
+      if (this.#guest === undefined && localCode() === undefined) remember("pg-code", reply.code);
+      this.#store(reply.practice);
+      return reply.saved || isEmpty(reply.practice);
+    });
+    return this.#syncing;
+  }
+
+  #store(more: Partial<History>): void {
+    this.#history = merged(this.#history, more);
+    if (this.#guest === undefined) storeHistory(more);
+  }
+}

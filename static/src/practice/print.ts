@@ -1,0 +1,73 @@
+// An exam on paper: its variants, followed by their answer keys.
+
+import type { TemplateResult } from "lit-html";
+import { html, nothing, render } from "lit-html";
+
+import type { Translator } from "../words/i18n";
+import type { Exercise } from "./api";
+import { fetchExam, fetchSolution, Refused } from "./api";
+import { press } from "./press";
+import { sheet } from "./sheet";
+
+export async function showPapers(element: HTMLElement, words: Translator): Promise<void> {
+  const { t } = words;
+  const papers: Exercise[][] = [];
+  try {
+    const variants = await fetchExam(new URLSearchParams(location.search));
+    const n = variants.flat().length;
+    for (const ids of variants) {
+      papers.push([]);
+      for (const id of ids) {
+        render(
+          html`<p class="waiting">${t("ui.practice.print.progress", { i: papers.flat().length + 1, n })}</p>`,
+          element,
+        );
+        papers[papers.length - 1]?.push(await fetchSolution(id));
+      }
+    }
+  } catch (error) {
+    const problem = html`<p class="problem" role="alert">${t(error instanceof Refused ? "ui.practice.refused" : "ui.practice.failed")}</p>`;
+    const retry = press(t("ui.practice.retry"), () => void showPapers(element, words), "main");
+    render(html`<div class="waiting">${problem}${retry}</div>`, element);
+    return;
+  }
+  const draw = (withKeys: boolean): void => {
+    const tools = html`<div class="print-tools">
+      ${press(t("ui.practice.print"), () => print(), "main")}
+      <label><input type="checkbox" .checked=${withKeys} @change=${() => draw(!withKeys)} />${t("ui.practice.print.withKey")}</label>
+      <p class="aside">${t("ui.practice.print.link")}</p>
+    </div>`;
+    const all = (isKey: boolean): unknown => papers.map((exercises, i) => paper(exercises, i, isKey, words));
+    render(html`${tools}${all(false)}${withKeys ? all(true) : nothing}`, element);
+  };
+  draw(true);
+}
+
+function paper(exercises: readonly Exercise[], position: number, isKey: boolean, words: Translator): TemplateResult {
+  const { t } = words;
+  const variant = String.fromCharCode(65 + position);
+  const ignore = (): void => undefined;
+  const one = ({ id, turns: [turn] }: Exercise, i: number): unknown =>
+    turn &&
+    sheet(
+      id.kind,
+      {
+        // The copy gives the key its own radio groups.
+        question: isKey ? JSON.parse(JSON.stringify(turn.question)) : turn.question,
+        draft: isKey ? turn.given : undefined,
+        mark: isKey ? turn.mark : undefined,
+        editable: false,
+        setDraft: ignore,
+        submit: ignore,
+        words,
+      },
+      { header: `${variant}${i + 1}`, isKey },
+    );
+  return html`<section class="paper" ?data-key=${isKey}>
+    <header>
+      <h2>${t(isKey ? "ui.practice.print.key" : "ui.practice.print.title", { variant })}</h2>
+      ${isKey ? nothing : html`<p class="name">${t("ui.practice.print.name")}</p><p>${t("ui.practice.print.how")}</p>`}
+    </header>
+    ${exercises.map(one)}
+  </section>`;
+}

@@ -1,0 +1,108 @@
+// The puzzles that show every server's log.
+
+import { html, nothing } from "lit-html";
+
+import { groupName } from "../fields";
+import type { Cell, LogRow } from "../logs";
+import { logGrid, serverName } from "../logs";
+import type { Turn, View } from "../view";
+import type { Entry } from "./highlight";
+import { highlightOf } from "./highlight";
+
+type Logs = { readonly logs: readonly (readonly number[])[]; readonly term?: number };
+
+/** The rows of a puzzle's logs, with the entries that the reason is about pointed out. */
+export function rowsOf(turn: Turn, cell: (server: string, index: number, term: number) => Cell = () => ({})): LogRow[] {
+  const { entries = [] } = highlightOf(turn);
+  return (turn.question.data as Logs).logs.map((terms, i) => {
+    const server = serverName(i);
+    return {
+      server,
+      terms,
+      cell: (index) => {
+        const own = cell(server, index, terms[index - 1] ?? 0);
+        if (!entries.some((entry) => (entry.server ?? server) === server && entry.index === index)) return own;
+        const label = `${own.label ?? ""} ${turn.words.t("ui.practice.logs.pointed")}`;
+        return { ...own, look: `${own.look ?? ""} pointed`, label };
+      },
+    };
+  });
+}
+
+export const whoCanWin: View = (turn) => {
+  const { mark, editable, words } = turn;
+  const { t } = words;
+  const picked = (turn.draft ?? []) as readonly string[];
+  const winners = mark?.answer as readonly string[] | undefined;
+  const toggle = (server: string): void =>
+    turn.setDraft(picked.includes(server) ? picked.filter((one) => one !== server) : [...picked, server].sort());
+  const rows = rowsOf(turn).map((row, _, all): LogRow => {
+    const { server } = row;
+    const isPicked = picked.includes(server);
+    const head = html`<label class="log-pick"><input type="checkbox" aria-label=${t("ui.practice.win.label", { server })}
+      .checked=${isPicked} ?disabled=${!editable} @change=${() => toggle(server)} />${server}</label>`;
+    if (winners === undefined) return { ...row, head, look: isPicked ? "picked" : "" };
+    const wins = winners.includes(server);
+    const voters = highlightOf(turn).votes?.[server] ?? [];
+    const seats = all.map((other) => html`<i ?data-yes=${voters.includes(other.server)}>${other.server}</i>`);
+    const note = html`<b>${t(wins ? "ui.practice.win.can" : "ui.practice.win.cannot")}</b>
+      <span>${t("ui.practice.win.count", { votes: voters.length, n: all.length })}</span>
+      <span class="seats" role="img" aria-label=${words.list(voters)}>${seats}</span>`;
+    return { ...row, head, note, look: `${wins ? "wins" : ""} ${wins === isPicked ? "" : "mistaken"}` };
+  });
+  const figure = logGrid(rows, words, { tap: editable ? toggle : undefined, note: t("ui.practice.win.votes") });
+  return { figure, ready: picked.length > 0 };
+};
+
+export const safeEntries: View = (turn) => {
+  const { mark, editable, words, question } = turn;
+  const { t } = words;
+  const { logs } = question.data as Logs;
+  const picked = turn.draft as number | undefined;
+  const safe = mark?.answer as number | undefined;
+  // A safe entry is on a majority, so any other entry at its index is a leftover.
+  const isSafe = (index: number, term: number): boolean =>
+    index <= (safe ?? 0) && 2 * logs.filter((log) => log[index - 1] === term).length > logs.length;
+  const rows = rowsOf(turn, (_, index, term) =>
+    isSafe(index, term) ? { look: "committed", label: t("ui.practice.safe.safe") } : {},
+  );
+  const head = (
+    index: number,
+  ): unknown => html`<label class="log-pick upright" ?data-mistaken=${index === picked && mark?.right === false}>
+    <input type="radio" name=${groupName(question)} .checked=${index === picked} ?disabled=${!editable}
+      aria-label=${index === 0 ? t("ui.practice.safe.none") : t("ui.practice.safe.upTo", { index })}
+      @change=${() => turn.setDraft(index)} />${index === 0 ? t("ui.practice.safe.none") : index}</label>`;
+  const upTo = safe ?? picked ?? 0;
+  const rest = Math.max(...logs.map(({ length }) => length)) - upTo;
+  const foot = html`<tr ?data-hidden=${picked === undefined && safe === undefined}><td></td>
+    ${upTo === 0 ? nothing : html`<td class=${safe === undefined ? "picked" : "wins"} colspan=${upTo}>${t("ui.practice.safe.safe")}</td>`}
+    ${rest <= 0 ? nothing : html`<td colspan=${rest}>${t("ui.practice.safe.unsafe")}</td>`}
+  </tr>`;
+  const figure = logGrid(rows, words, {
+    head,
+    foot,
+    look: (index) => (index > upTo ? "" : safe === undefined ? "picked" : "wins"),
+    tap: editable ? (_, index) => turn.setDraft(index) : undefined,
+  });
+  return { figure, ready: picked !== undefined };
+};
+
+export const possibleLogs: View = (turn) => {
+  const { editable, words, question } = turn;
+  const { t } = words;
+  const { term } = question.data as Logs;
+  const draft = (turn.draft ?? {}) as Entry & { readonly verdict?: string };
+  const isPossible = draft.verdict === "possible";
+  const rows = rowsOf(turn, (server, index) => ({
+    pressed: !isPossible && draft.server === server && draft.index === index,
+    press: editable ? () => turn.setDraft({ ...(isPossible ? {} : draft), server, index }) : undefined,
+  }));
+  const needsEntry = draft.verdict !== undefined && !isPossible && draft.server === undefined;
+  const legend = term === undefined ? nothing : html`<b>${t("ui.practice.logs.highest", { term })}</b>`;
+  return {
+    figure: logGrid(rows, words, { legend }),
+    ready: draft.verdict !== undefined && !needsEntry,
+    ...(isPossible ? { answer: { verdict: draft.verdict } } : {}),
+    ...(needsEntry ? { hint: t("ui.practice.possible.tap") } : {}),
+  };
+};

@@ -1,0 +1,61 @@
+// The layout of one turn of an exercise: the question, the picture, and the answer with its verdict.
+
+import type { TemplateResult } from "lit-html";
+import { html, nothing } from "lit-html";
+
+import type { Translator } from "../words/i18n";
+import type { Mark } from "./api";
+import { fields, hasAllFields } from "./fields";
+import { viewOf } from "./kinds";
+import { press } from "./press";
+import type { Turn } from "./view";
+
+/** What the page puts around a turn. */
+export type Frame = {
+  readonly header: unknown;
+  /** Appears before the turn's own buttons. */
+  readonly actions?: unknown;
+  readonly notice?: unknown;
+  /** Replaces the label of the Check button. */
+  readonly check?: string | undefined;
+  /** Shows the reason without saying whether it was right, as an answer key does. */
+  readonly isKey?: boolean;
+};
+
+export function sheet(kind: string, turn: Turn, frame: Frame): TemplateResult {
+  const { question, mark, editable, words } = turn;
+  const parts = viewOf(kind)(turn);
+  const ready = parts.ready ?? hasAllFields(turn);
+  const check = press(
+    frame.check ?? words.t("ui.practice.check"),
+    () => turn.submit(parts.answer ?? turn.draft),
+    "main",
+    !ready,
+  );
+  const tone = mark === undefined || frame.isKey === true ? nothing : mark.right ? "right" : "wrong";
+  return html`<article class="exercise" data-kind=${kind} data-tone=${tone}>
+    <div class="ask">
+      <header>${frame.header}</header>
+      <h2 tabindex="-1">${parts.title ?? question.title}</h2>
+      <p class="prompt">${parts.prompt ?? question.prompt}</p>
+    </div>
+    <div class="figure">${parts.figure}</div>
+    <div class="answer">
+      ${parts.hasFields === true ? nothing : fields(turn)}
+      ${mark === undefined ? nothing : verdict(mark, frame.isKey === true, words)}
+      <p class="aside missing" role="status" ?data-shown=${parts.hint !== undefined}>${parts.hint}</p>
+      ${frame.notice ?? nothing}
+      <div class="actions">${frame.actions ?? nothing}${editable ? (parts.controls ?? [parts.otherAnswer, check]) : nothing}</div>
+    </div>
+  </article>`;
+}
+
+function verdict({ right, reason, rule, cost, belief }: Mark, isKey: boolean, { t }: Translator): TemplateResult {
+  const heading = html`<h3><i aria-hidden="true">${right ? "✓" : "✕"}</i>${t(right ? "ui.practice.right" : "ui.practice.wrong")}</h3>`;
+  const asides = [rule, cost, belief && t("ui.practice.belief", { belief })].filter((aside) => aside);
+  return html`<div class="marking" tabindex="-1">
+    ${isKey ? nothing : heading}
+    <p>${reason}</p>
+    ${asides.map((aside) => html`<p class="aside">${aside}</p>`)}
+  </div>`;
+}

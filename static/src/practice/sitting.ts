@@ -1,0 +1,203 @@
+// One exercise on the screen: it sends the learner's answers to be marked, and shows the verdicts and their runs.
+
+import type { TemplateResult } from "lit-html";
+import { html, nothing, render } from "lit-html";
+import { keyed } from "lit-html/directives/keyed.js";
+
+import type { Translator } from "../words/i18n";
+import type { Exercise, Mark, Wanted } from "./api";
+import { fetchExercise, Refused } from "./api";
+import { press } from "./press";
+import { sheet } from "./sheet";
+import { Watch } from "./watch";
+
+export type Host = {
+  readonly words: Translator;
+  /** The row above the question. */
+  readonly header: (exercise: Exercise | undefined) => unknown;
+  /** The button that follows the last verdict, or an exercise that the server refuses. */
+  readonly onward: () => TemplateResult;
+  readonly opened?: (exercise: Exercise, answers: readonly unknown[]) => void;
+  /** Called after each answer has been marked. */
+  readonly answered?: (exercise: Exercise, answers: readonly unknown[]) => void;
+  readonly notice?: () => unknown;
+  /** Set while verdicts must not be shown. */
+  readonly isExam?: () => boolean;
+};
+
+export function isFinished({ turns, length }: Exercise): boolean {
+  return turns[length - 1]?.mark !== undefined;
+}
+
+export class Sitting {
+  readonly #element: HTMLElement;
+  readonly #host: Host;
+  #exercise: Exercise | undefined;
+  /** The turn that is on the screen. */
+  #shown = 0;
+  #draft: unknown;
+  /** Identifies the request in flight. A newer one replaces it. */
+  #request: object | undefined;
+  #failure: { readonly retry: (() => void) | undefined } | undefined;
+  #watch: Watch | undefined;
+
+  constructor(element: HTMLElement, host: Host) {
+    this.#element = element;
+    this.#host = host;
+  }
+
+  get exercise(): Exercise | undefined {
+    return this.#exercise;
+  }
+
+  /** Shows an exercise at its open turn or, if it is finished, at its first mistake. */
+  open(wanted: Wanted, answers: readonly unknown[] = [], takesFocus = true): void {
+    this.#load(wanted, answers, true, (exercise) => {
+      this.#host.opened?.(exercise, answers);
+      const mistake = exercise.turns.findIndex(({ mark }) => mark?.right === false);
+      this.#show(isFinished(exercise) ? Math.max(0, mistake) : answers.length, takesFocus);
+    });
+  }
+
+  /** Gives up the exercise. A turn without an answer is wrong. */
+  pass(): void {
+    if (this.#exercise !== undefined) this.#submit(...Array(this.#exercise.length - this.#shown).fill(null));
+  }
+
+  close(): void {
+    this.#watch?.close();
+    this.#exercise = this.#request = this.#failure = this.#watch = undefined;
+  }
+
+  draw(): void {
+    this.#element.toggleAttribute("data-busy", this.#request !== undefined);
+    render(
+      html`<div class="sitting" ?hidden=${this.#watch !== undefined}>${this.#view()}</div>${this.#watch?.view()}`,
+      this.#element,
+    );
+  }
+
+  #answers(count: number): readonly unknown[] {
+    return (this.#exercise?.turns ?? []).slice(0, count).map(({ given }) => given ?? null);
+  }
+
+  #submit(...more: readonly unknown[]): void {
+    if (this.#exercise === undefined || this.#request !== undefined) return;
+    const answers = [...this.#answers(this.#shown), ...more];
+    this.#load(this.#exercise.id, answers, false, (exercise) => {
+      const isExam = this.#host.isExam?.() === true;
+      this.#host.answered?.(exercise, answers);
+      if (isExam && isFinished(exercise)) return;
+      if (isExam) this.#show(answers.length, true);
+      else this.#drawAndFocus(".marking");
+    });
+  }
+
+  /** The previous exercise stays on the screen until the reply is there, so nothing flickers. */
+  #load(wanted: Wanted, answers: readonly unknown[], isNew: boolean, then: (exercise: Exercise) => void): void {
+    const request = {};
+    this.#request = request;
+    this.#failure = undefined;
+    if (this.#exercise === undefined) this.draw();
+    else this.#element.toggleAttribute("data-busy", true);
+    fetchExercise(wanted, answers).then(
+      (exercise) => {
+        if (this.#request !== request) return;
+        this.#request = undefined;
+        this.#exercise = exercise;
+        then(exercise);
+      },
+      (error: unknown) => {
+        if (this.#request !== request) return;
+        this.#request = undefined;
+        if (isNew) this.#exercise = undefined;
+        const retry = (): void => this.#load(wanted, answers, isNew, then);
+        this.#failure = { retry: error instanceof Refused ? undefined : retry };
+        this.draw();
+      },
+    );
+  }
+
+  #show(turn: number, takesFocus: boolean): void {
+    this.#shown = turn;
+    this.#draft = undefined;
+    if (takesFocus) this.#drawAndFocus("h2");
+    else this.draw();
+  }
+
+  #drawAndFocus(selector: string): void {
+    this.draw();
+    this.#element.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
+    // On a phone, a verdict can push the buttons off the screen, and a new question starts at the top.
+    const target = this.#element.querySelector(selector === "h2" ? ".ask" : ".answer");
+    if (parent === window) target?.scrollIntoView({ block: "nearest" });
+  }
+
+  #view(): unknown {
+    const { words, header, onward, notice, isExam } = this.#host;
+    const { t } = words;
+    const exercise = this.#exercise;
+    const failure = this.#failure;
+    const problem =
+      failure &&
+      html`<p class="problem" role="alert">${t(failure.retry ? "ui.practice.failed" : "ui.practice.refused")}</p>`;
+    const turn = exercise?.turns[this.#shown];
+    if (exercise === undefined || turn === undefined) {
+      const action = failure?.retry ? press(t("ui.practice.retry"), failure.retry, "main") : failure && onward();
+      return html`<div class="waiting">
+        <header>${header(undefined)}</header>${problem ?? html`<p role="status">${t("ui.practice.loading")}</p>`}${action}
+      </div>`;
+    }
+    const mark = isExam?.() === true ? undefined : turn.mark;
+    const step =
+      exercise.length === 1
+        ? nothing
+        : html`<span class="turn">${t("ui.practice.turn", { i: this.#shown + 1, n: exercise.length })}</span>`;
+    const isLast = this.#shown + 1 === exercise.length;
+    const next = (): TemplateResult =>
+      press(t("ui.practice.nextTurn"), () => this.#show(this.#shown + 1, true), "main");
+    const view = sheet(
+      exercise.id.kind,
+      {
+        question: turn.question,
+        draft: turn.mark === undefined ? this.#draft : turn.given,
+        mark,
+        editable: turn.mark === undefined,
+        setDraft: (draft) => {
+          this.#draft = draft;
+          this.draw();
+        },
+        submit: (answer) => this.#submit(answer),
+        words,
+      },
+      {
+        header: html`${header(exercise)}${step}`,
+        actions: mark && html`${this.#watchButton(exercise, mark)}${isLast ? onward() : next()}`,
+        notice: problem ?? notice?.(),
+        check: isExam?.() === true ? t("ui.practice.exam.submit") : undefined,
+      },
+    );
+    return keyed(`${JSON.stringify(exercise.id)} ${this.#shown}`, view);
+  }
+
+  #watchButton({ id, length }: Exercise, { witnesses = [], right }: Mark): unknown {
+    if (witnesses.length === 0) return nothing;
+    const { words } = this.#host;
+    const watch = (): void => {
+      const leave = (): void => {
+        this.#watch = undefined;
+        this.#drawAndFocus(".press.watch");
+      };
+      this.#watch = new Watch({
+        id,
+        answers: this.#answers(this.#shown + 1),
+        witnesses,
+        words,
+        leave,
+        draw: () => this.draw(),
+      });
+      this.#drawAndFocus(".watching h2");
+    };
+    return press(words.t(length > 1 && !right ? "ui.practice.breaks" : "ui.practice.watch"), watch, "watch");
+  }
+}

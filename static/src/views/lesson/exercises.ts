@@ -1,0 +1,47 @@
+// Puts a lesson's exercises between its last card and its summary.
+
+import { openExercises } from "../../lesson/closing-exercises";
+import { localHistory } from "../../lesson/saved-practice";
+import type { Face } from "./card";
+import type { LessonContext } from "./lesson-faces";
+
+export class Exercises {
+  readonly #changed: () => void;
+  /** They open by themselves only when the learner arrives from a card, and not after a reload of the summary. */
+  #state: "start" | "due" | "open" | "offered" = "start";
+
+  constructor(changed: () => void) {
+    this.#changed = changed;
+  }
+
+  /** Returns the face to show in place of a learner's current one. */
+  around(face: Face, context: LessonContext): Face {
+    const { lesson, words } = context;
+    if (lesson.player?.exercises === undefined) return face;
+    if (this.#state === "start") this.#state = face.kind === "summary" ? "offered" : "due";
+    if (face.kind !== "summary") return face;
+    if (this.#state === "due" && !localHistory().lessons.includes(lesson.name)) this.#open(context);
+    if (this.#state === "open")
+      return { kind: "exercises", title: words.t("ui.player.exercises.loading"), textOnly: true };
+    const press = (): void => {
+      this.#open(context);
+      this.#changed();
+    };
+    return { ...face, quiet: { label: words.t("ui.player.exercises"), press } };
+  }
+
+  #open({ lesson, saver }: LessonContext): void {
+    this.#state = "open";
+    void openExercises({
+      lesson: lesson.name,
+      rules: lesson.player?.exercises ?? [],
+      // An assignment's record holds only the assignment.
+      guest: saver?.isRemembered === false && saver.group === undefined ? saver.code : undefined,
+      leave: () => {
+        this.#state = "offered";
+        document.querySelector<HTMLElement>("pg-player h2")?.focus();
+        this.#changed();
+      },
+    });
+  }
+}

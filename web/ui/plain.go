@@ -1,0 +1,22 @@
+package ui
+
+import (
+	"context"
+
+	"github.com/a-h/templ"
+
+	"raftplayground/web/i18n"
+)
+
+// PlainData is the data for PlainPage.
+type PlainData struct {
+	Unfolding
+	Printer            *i18n.Printer
+	Title, Description string
+	// Asset is the name of the page's own script and style sheet, without the extension.
+	Asset string
+	Embed *EmbedData // nil unless the page is an embed
+}
+
+// At returns the URL of one of the playground's own paths, such as "/lessons", for templates in other packages.
+func At(ctx context.Context, path string) templ.SafeURL { return at(ctx, path) }
