@@ -35,6 +35,8 @@ type Lesson struct {
 	HasFormulas bool
 	// Practices names the course lesson that a challenge, an outage or a broken rule goes with.
 	Practices string
+	// Exercises end the lesson. They count toward no grade.
+	Exercises []Exercise
 	// Keywords are extra words by which the search finds the lesson.
 	Keywords []string
 	Steps    []*Step

@@ -11,9 +11,11 @@ import { showPapers } from "./practice/print";
 import { connectTeaching } from "./practice/teaching";
 import { translator } from "./words/i18n";
 
-export async function closeLesson(element: HTMLElement, closing: Closing): Promise<void> {
+/** Loads what a lesson's exercises need, and returns the function that starts them. */
+export async function prepareLessonEnd(): Promise<(element: HTMLElement, closing: Closing) => void> {
   const catalog = await fetchCatalog();
-  new LessonEnd(element, catalog, translator(catalog.messages, document.documentElement.lang), closing).next();
+  const words = translator(catalog.messages, document.documentElement.lang);
+  return (element, closing) => new LessonEnd(element, catalog, words, closing).next();
 }
 
 function startPage(main: HTMLElement, catalog: Catalog): void {

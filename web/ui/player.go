@@ -80,6 +80,8 @@ type playerData struct {
 	Summary  []string    `json:"summary"`
 	Minutes  int         `json:"minutes"`
 	Practice *LessonLink `json:"practice,omitempty"`
+	// Exercises come between the last card and the summary.
+	Exercises []lesson.Exercise `json:"exercises,omitempty"`
 	// Decks has the cards of each step, by its id.
 	Decks map[string]deckData `json:"decks"`
 }
@@ -95,7 +97,7 @@ func PlayableListedLesson(l *lesson.Lesson, all []lesson.Listing, p *i18n.Printe
 	links := baseLinker(base)
 	d.Player = &playerData{
 		Opening: links.all(text.OpeningCards()), Summary: links.all(text.Summary), Minutes: l.Minutes(),
-		Practice: practiceFor(l, all, p), Decks: make(map[string]deckData),
+		Practice: practiceFor(l, all, p), Exercises: exercisesOf(l), Decks: make(map[string]deckData),
 	}
 	for _, s := range l.Steps {
 		deck, err := l.Deck(s, p.Lang())

@@ -17,6 +17,7 @@ import (
 	"raftplayground/internal/export/site/bundle"
 	"raftplayground/internal/export/site/engine"
 	"raftplayground/internal/text/usertext"
+	"raftplayground/internal/web/practice"
 	"raftplayground/lesson"
 	"raftplayground/static"
 	"raftplayground/web/i18n"
@@ -78,6 +79,7 @@ func (s *Site) unknown(name string) error {
 // Whole returns the files of the whole playground.
 func (s *Site) Whole(ctx context.Context, b *bundle.Bundle) (Files, error) {
 	pages := []string{"/", "/lessons", "/teaching", "/glossary", "/systems", "/trace", "/open", "/embed", "/licences"}
+	pages = append(pages, practice.Paths()...)
 	pages = append(pages, "/experiments")
 	for _, e := range experiment.All() {
 		pages = append(pages, "/experiments/"+e.Name, "/embed/experiments/"+e.Name)

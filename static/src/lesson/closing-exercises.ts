@@ -11,7 +11,7 @@ export type Closing = {
   readonly leave: () => void;
 };
 
-type Script = { closeLesson: (element: HTMLElement, closing: Closing) => Promise<void> };
+type Script = { prepareLessonEnd: () => Promise<(element: HTMLElement, closing: Closing) => void> };
 
 /** Shows the exercises in place of the card and the stage. If they can't be loaded, it leaves at once. */
 export async function openExercises(closing: Closing): Promise<void> {
@@ -25,10 +25,11 @@ export async function openExercises(closing: Closing): Promise<void> {
   };
   try {
     const url = new URL("practice.js", import.meta.url).href;
-    const [script] = await Promise.all([import(url) as Promise<Script>, loadStyles()]);
-    await script.closeLesson(element, { ...closing, leave });
+    const script = (await import(url)) as Script;
+    const [start] = await Promise.all([script.prepareLessonEnd(), loadStyles()]);
     document.querySelector("main")?.append(element);
     document.body.toggleAttribute("data-practicing", true);
+    start(element, { ...closing, leave });
   } catch {
     leave();
   }

@@ -169,7 +169,7 @@ function pathOf(target: string): string {
 
 function needsEngine(page: string, query: URLSearchParams): boolean {
   if (page.startsWith("/embed")) return query.has("begin");
-  if (page.startsWith("/experiments")) return false; // the page's script reads the query
+  if (/^\/(experiments|practice)/.test(page)) return false; // the page's script reads the query
   const others = new URLSearchParams(query);
   for (const name of ["lang", "show"]) others.delete(name);
   return page === "/" || others.toString() !== "";

@@ -20,6 +20,7 @@ import { View } from "../view";
 import type { Face, Press } from "./card";
 import { card } from "./card";
 import { markControls, pressed } from "./controls-in-text";
+import { Exercises } from "./exercises";
 import type { Cover, LessonContext } from "./lesson-faces";
 
 export type Current = { readonly lesson: Lesson; readonly step: Step; readonly deck: Deck };
@@ -37,6 +38,7 @@ export abstract class PlayerBase extends View {
   #picture: Scene["main"] | undefined;
   #shownText = "";
   #hadFocus = false;
+  readonly #exercises = new Exercises(() => this.again());
 
   connectedCallback(): void {
     this.addEventListener("click", (event) => this.#saveBeforeLeaving(event), { capture: true });
@@ -64,8 +66,10 @@ export abstract class PlayerBase extends View {
     return undefined;
   }
 
-  protected show(face: Face, current: Current, { words, control }: Model): TemplateResult | typeof nothing {
+  protected show(own: Face, current: Current, model: Model): TemplateResult | typeof nothing {
     const { lesson, step } = current;
+    const { words, control } = model;
+    const face = control ? this.#exercises.around(own, this.contextFor(lesson, model)) : own;
     const text = `${face.kind} ${step.id} ${face.text ?? ""}`;
     if (text !== this.#shownText) this.#picture = undefined;
     this.#shownText = text;
