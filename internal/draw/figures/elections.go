@@ -15,11 +15,13 @@ type election struct {
 	granted   []raft.NodeID
 	refused   map[raft.NodeID]raft.Reason
 	counted   []raft.NodeID // the votes that have reached the candidate; a broken rule can count one twice
-	won       bool
+	won, over bool
 }
 
 // elections records a run's elections. A server forgets its votes once it has won or lost, but figures still show them.
-type elections struct{ all []*election }
+type elections struct {
+	all []*election // each candidate's last one, ordered by when it began or was won
+}
 
 // latest returns the last election of a candidate, or of any candidate for raft.None. It is nil if there has been none.
 func (h *elections) latest(candidate raft.NodeID) *election {
@@ -38,6 +40,7 @@ func (h *elections) observe(e *sim.Event) {
 	}
 	switch {
 	case e.Kind == sim.TermChanged && f.Reason == raft.ReasonCampaign:
+		h.all = slices.DeleteFunc(h.all, func(old *election) bool { return old.candidate == e.Server })
 		h.all = append(h.all, &election{candidate: e.Server, term: f.Term, granted: []raft.NodeID{e.Server}, refused: map[raft.NodeID]raft.Reason{}})
 	case e.Kind == sim.VoteDecided && f.Message == raft.RequestVote:
 		one := h.latest(f.Peer)
@@ -49,21 +52,23 @@ func (h *elections) observe(e *sim.Event) {
 			one.refused[e.Server] = f.Reason
 		}
 	case e.Kind == sim.Tallied || e.Kind == sim.RoleChanged && f.Reason == raft.ReasonWon:
-		// Tallies of pre-votes come later than the candidate's last real election, and would shrink its count.
-		if one := h.latest(e.Server); one != nil && !one.won {
-			if !slices.ContainsFunc(f.Servers, func(id raft.NodeID) bool { return !slices.Contains(one.granted, id) }) && len(f.Servers) > len(one.counted) || e.Kind == sim.RoleChanged {
-				one.counted = slices.Clone(f.Servers)
+		if one := h.latest(e.Server); one != nil && !one.over {
+			one.counted = slices.Clone(f.Servers)
+			if one.won = e.Kind == sim.RoleChanged; one.won {
+				h.all = append(slices.DeleteFunc(h.all, func(other *election) bool { return other == one }), one)
 			}
-			one.won = e.Kind == sim.RoleChanged
 		}
+	}
+	// Any later tally is of pre-votes.
+	if one := h.latest(e.Server); one != nil && e.Kind == sim.RoleChanged && f.Role != raft.Candidate {
+		one.over = true
 	}
 }
 
 func (h *elections) step(c *sim.Cluster) {
-	for _, e := range slices.Backward(h.all) {
-		if e.conf != nil {
-			return
+	for _, e := range h.all {
+		if e.conf == nil {
+			e.conf = &serversOf(c)[e.candidate-1].Conf
 		}
-		e.conf = &serversOf(c)[e.candidate-1].Conf
 	}
 }

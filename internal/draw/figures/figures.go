@@ -19,6 +19,7 @@ import (
 // A Figure can also have any of these methods:
 //
 //	Validate() error     checks the options when the lesson is loaded
+//	begin(raft.Micros)   learns when the step began, before the replay
 //	Observe(*sim.Event)  sees every event from time 0; the event is only valid during the call
 //	Step(*sim.Cluster)   sees the cluster at time 0, and after each instant and action; it must not change the cluster
 type Figure interface {
@@ -80,6 +81,9 @@ const (
 // before, so the last drawing is the figure at To.
 func (s *Spec) Draw(ctx context.Context, r Request) (drawings []Drawing, err error) {
 	p := &replay{figure: s.fresh(), meter: budget.From(ctx), actions: r.Run.Actions}
+	if f, ok := p.figure.(interface{ begin(raft.Micros) }); ok {
+		f.begin(r.Began)
+	}
 	var observe func(*sim.Event)
 	if f, ok := p.figure.(interface{ Observe(*sim.Event) }); ok {
 		observe = f.Observe

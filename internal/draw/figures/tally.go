@@ -70,10 +70,6 @@ func (t *tally) Draw(c *Canvas, m Moment) error {
 
 func (t *tally) votes(c *Canvas, p *poll, servers []server, cluster *sim.Cluster) {
 	e := t.elections.latest(raft.NodeID(t.Of))
-	// Once a term has a winner, its other candidates no longer matter.
-	if i := slices.IndexFunc(t.elections.all, func(other *election) bool { return e != nil && other.won && other.term == e.term }); t.Of == 0 && i >= 0 && !e.won {
-		e = t.elections.all[i]
-	}
 	p.color = "candidate"
 	if e == nil {
 		p.title, p.verdict = c.T("ui.draw.tally.noVotes"), c.T("ui.draw.tally.noElection")
@@ -173,7 +169,7 @@ func (p *poll) draw(c *Canvas) {
 	outsiders := slices.DeleteFunc(slices.Concat(p.yes, p.conf.Learners), p.conf.IsVoter)
 	if slices.Sort(outsiders); len(outsiders) > 0 {
 		outsiders = slices.Compact(outsiders)
-		text := c.T("ui.draw.tally.outsiders", "servers", namesOf(outsiders), "n", len(outsiders))
+		text := c.T("ui.draw.tally.outsiders", "servers", namesOf(outsiders))
 		y = c.Paragraph(Width/2, y+8, 14, Width-10, "muted", text)
 		c.Say(text)
 	}

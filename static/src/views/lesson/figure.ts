@@ -13,7 +13,9 @@ let loaded: Promise<typeof import("./figure-element")> | undefined;
 export function showFigure(player: HTMLElement, deck: Deck | undefined, spot: Spot, model: Model): void {
   const card = deck && (spot.kind === "card" || spot.kind === "running") ? allCards(deck)[spot.n] : undefined;
   const upcoming = card?.kind === "verdict" ? deck?.results[card.goal ?? ""]?.join("") : card?.html;
-  const html = spot.kind === "running" ? upcoming : player.querySelector("[data-figure]")?.outerHTML;
+  // A verdict repeats the question, but not the question's figure.
+  const marker = [...player.querySelectorAll("[data-figure]")].find((link) => link.closest(".asked") === null);
+  const html = spot.kind === "running" ? upcoming : marker?.outerHTML;
   const isFree = spot.kind === "exploring" || spot.kind === "summary" || plotOf(card) !== undefined;
   const choice = isFree ? undefined : figureOf(deck, html ?? "");
   if (choice === undefined) delete document.body.dataset["figure"];

@@ -1,0 +1,301 @@
+package figures
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+// A storyboard shows the logs at several moments side by side, as Figure 8 of the paper does. It has a panel for the end of each
+// leader's time in office, and one for the present.
+type storyboard struct {
+	// Panels is "leaders", or "step" for two panels: the beginning of the step and the present.
+	Panels string `yaml:"panels"`
+	// Entry and Term choose an entry whose copies are counted below each panel.
+	Entry raft.Index `yaml:"entry"`
+	Term  raft.Term  `yaml:"term"`
+	// From is the first index to show.
+	From raft.Index `yaml:"from"`
+
+	began   raft.Micros
+	opening *panel // the moment at which the step began
+	history []*panel
+}
+
+// A panel is the cluster at one moment.
+type panel struct {
+	servers []server
+	leader  *server // the one with the highest term; nil if there is none
+}
+
+const maxPanels = 5
+
+func (f *storyboard) Validate() error {
+	switch {
+	case f.Panels != "" && f.Panels != "leaders" && f.Panels != "step":
+		return fmt.Errorf("panels: got %q, but must be leaders or step", f.Panels)
+	case (f.Entry == 0) != (f.Term == 0):
+		return errors.New("entry and term identify an entry together; give both or neither")
+	}
+	return nil
+}
+
+func (f *storyboard) begin(at raft.Micros) { f.began = at }
+
+// panelOf shares the servers' logs, which never change in place.
+func panelOf(c *sim.Cluster) *panel {
+	p := &panel{servers: serversOf(c)}
+	for i := range p.servers {
+		s := &p.servers[i]
+		if s.leads() && (p.leader == nil || s.CurrentTerm > p.leader.CurrentTerm) {
+			p.leader = s
+		}
+	}
+	return p
+}
+
+func (f *storyboard) Step(c *sim.Cluster) {
+	now, n := panelOf(c), len(f.history)
+	if c.Now() <= f.began {
+		f.opening = now
+	}
+	switch {
+	case n == 0 && now.lastIndex() > 0: // logs that the run starts with
+		f.history = append(f.history, now)
+	case now.leader == nil:
+	case n > 0 && f.history[n-1].leader != nil && f.history[n-1].leader.CurrentTerm > now.leader.CurrentTerm:
+		// A deposed leader that outlives its successor doesn't begin a new chapter.
+	case n > 0 && f.history[n-1].sameLeader(now):
+		f.history[n-1] = now
+	default:
+		f.history = append(f.history[max(0, n-maxPanels):], now)
+	}
+}
+
+func (p *panel) sameLeader(q *panel) bool {
+	return p.leader != nil && q.leader != nil && p.leader.id == q.leader.id && p.leader.CurrentTerm == q.leader.CurrentTerm
+}
+
+func (p *panel) lastIndex() (last raft.Index) {
+	for _, s := range p.servers {
+		if n := len(s.Log); n > 0 {
+			last = max(last, s.Log[n-1].Index)
+		}
+	}
+	return last
+}
+
+// A board is the layout of a storyboard.
+type board struct {
+	c           *Canvas
+	first, last raft.Index
+	width       float64 // of a panel
+	cell, row   float64
+	// detailed means that cells have room for their entry's content.
+	detailed                 bool
+	overwrites, hasCommitted bool
+}
+
+const (
+	boardLeft = 26 // after the servers' names
+	boardTop  = 58 // below the panels' titles and indexes
+	panelGap  = 8
+	minCell   = 15
+)
+
+func (f *storyboard) Draw(c *Canvas, m Moment) error {
+	if m.Cluster.Config().Algorithm == sim.MultiPaxos {
+		return errors.New("it shows Raft's logs, but this cluster runs Paxos")
+	}
+	now := panelOf(m.Cluster)
+	panels := slices.Clone(f.history)
+	if f.Panels == "step" {
+		panels = []*panel{f.opening}
+	} else if n := len(panels); n > 0 && panels[n-1].sameLeader(now) {
+		panels = panels[:n-1]
+	}
+	panels = append(panels[max(0, len(panels)+1-maxPanels):], now)
+
+	b := &board{c: c, row: min(36, 190/float64(len(now.servers)))}
+	for _, p := range panels {
+		b.last = max(b.last, p.lastIndex(), f.From, 1)
+	}
+	b.width = min(220, (Width-boardLeft)/float64(len(panels)))
+	fitting := raft.Index((b.width - panelGap - 6) / minCell)
+	b.first = max(f.From, 1, b.last+1-min(fitting, b.last))
+	b.cell = min(56, (b.width-panelGap-6)/float64(b.last-b.first+1))
+	b.detailed = b.cell >= 40 && b.row >= 34
+	left := boardLeft + (Width-boardLeft-b.width*float64(len(panels)))/2
+	for i, s := range now.servers {
+		c.Text(left-4, boardTop+b.row*(float64(i)+0.5), 14, "end bold", s.id.String())
+	}
+	bottom := boardTop + b.row*float64(len(now.servers)) + 4
+	end := bottom + 16
+	for i, p := range panels {
+		x := left + b.width*float64(i)
+		center := x + (b.width-panelGap)/2
+		title, subtitle := f.titles(c, p, i == len(panels)-1)
+		c.Rect(Box{x, 38, b.width - panelGap, bottom - 38}, 8, "thin line")
+		c.FitText(center, 9, 14, b.width-4, "bold", title)
+		c.FitText(center, 26, 13, b.width-4, "muted", subtitle)
+		c.Say(c.T("ui.draw.sentence", "text", c.T("ui.draw.labeled", "label", title, "text", subtitle)))
+		if i > 0 {
+			c.Path(fmt.Sprintf("M%s %sl4 5-4 5", num(x-panelGap+2), num((bottom+38)/2-5)), "muted")
+		}
+		b.drawLogs(x+3, p, panels[max(i-1, 0)])
+		y := bottom + 14
+		for _, note := range f.notes(c, p, panels) {
+			c.FitText(center, y, 13, b.width-4, "bold", note)
+			c.Say(c.T("ui.draw.sentence", "text", note))
+			y += 17
+		}
+		end = max(end, y+4)
+	}
+	c.Height = b.drawLegend(end)
+	return nil
+}
+
+func (f *storyboard) titles(c *Canvas, p *panel, isNow bool) (title, subtitle string) {
+	title, subtitle = c.T("ui.draw.storyboard.before"), c.T("ui.draw.storyboard.noLeader")
+	if p.leader != nil {
+		title = c.T("ui.draw.storyboard.term", "term", p.leader.CurrentTerm)
+		subtitle = c.T("ui.draw.storyboard.leads", "server", p.leader.id.String())
+	}
+	switch {
+	case isNow && (p.leader == nil || f.Panels == "step"):
+		title = c.T("ui.draw.storyboard.now")
+	case f.Panels == "step":
+		title = c.T("ui.draw.storyboard.before")
+	}
+	return title, subtitle
+}
+
+// notes returns the lines below a panel: the copies of the chosen entry, and the leader's voters if the panels disagree on them.
+func (f *storyboard) notes(c *Canvas, p *panel, all []*panel) (notes []string) {
+	if f.Entry != 0 {
+		name, copies := c.T("ui.draw.storyboard.entry", "index", f.Entry), 0
+		for _, other := range all {
+			for _, s := range other.servers {
+				if e := s.entry(f.Entry); e != nil && e.Term == f.Term && e.Kind != raft.NoOp && e.Kind != raft.ConfEntry {
+					name = describeEntry(c, e)
+				}
+			}
+		}
+		for _, s := range p.servers {
+			if s.has(f.Entry, f.Term) {
+				copies++
+			}
+		}
+		notes = append(notes, c.T("ui.draw.storyboard.copiesOf", "entry", name), c.Count(copies, len(p.servers)))
+	}
+	if p.leader != nil && slices.ContainsFunc(all, func(q *panel) bool { return q.leader != nil && len(q.leader.Conf.Voters) != len(p.leader.Conf.Voters) }) {
+		notes = append(notes, c.T("ui.draw.storyboard.voters", "n", len(p.leader.Conf.Voters)))
+	}
+	return notes
+}
+
+func (b *board) drawLogs(x float64, p, before *panel) {
+	c, inner := b.c, b.width-panelGap-6
+	for index := b.first; index <= b.last; index++ {
+		c.Text(x+b.cell*(float64(index-b.first)+0.5), boardTop-9, 11, "muted", fmt.Sprint(index))
+	}
+	for i := range p.servers {
+		s, y := &p.servers[i], boardTop+b.row*float64(i)
+		if s.leads() {
+			c.Rect(Box{x - 1.5, y, inner + 3, b.row}, 7, "leader thick")
+		} else if !s.up {
+			c.Rect(Box{x - 1.5, y + 0.5, inner + 3, b.row - 1}, 7, "wash muted")
+			c.Line(x, y+b.row-2, x+inner, y+2, "thin faint muted")
+		}
+		var terms []string
+		for index := b.first; index <= b.last; index++ {
+			box := Box{x + b.cell*float64(index-b.first) + 1.5, y + 3, b.cell - 3, b.row - 6}
+			e, old := s.entry(index), (*raft.Entry)(nil)
+			if i < len(before.servers) {
+				old = before.servers[i].entry(index)
+			}
+			if e != nil {
+				b.drawEntry(box, e, index <= s.CommitIndex)
+				terms = append(terms, fmt.Sprint(e.Term))
+			}
+			if old != nil && !s.has(index, old.Term) {
+				b.overwrites = true
+				if e == nil {
+					c.Rect(box, 4, "dotted danger")
+				}
+				b.drawCross(box.X+box.W-2, box.Y+2)
+			}
+		}
+		if len(terms) > 0 {
+			c.Say(c.T("ui.draw.storyboard.log", "server", s.id.String(), "terms", strings.Join(terms, ", ")))
+		}
+	}
+}
+
+func (b *board) drawEntry(box Box, e *raft.Entry, committed bool) {
+	c, color := b.c, TermColor(e.Term)
+	shape, ink := "hollow dashed thin "+color, color
+	if committed {
+		shape, ink, b.hasCommitted = "solid thin "+color, "inverse", true
+	}
+	c.Rect(box, 4, shape)
+	x, y := box.X+box.W/2, box.Y+box.H/2
+	if !b.detailed {
+		c.FitText(x, y, 15, box.W, "bold "+ink, fmt.Sprint(e.Term))
+		return
+	}
+	content := strings.ReplaceAll(describeEntry(c, e), " = ", "=")
+	if conf, err := raft.DecodeConf(e.Data); e.Kind == raft.ConfEntry && err == nil {
+		content = c.T("ui.draw.storyboard.voters", "n", len(conf.Voters))
+	}
+	c.FitText(x, y-6, 12, box.W-3, "bold "+ink, content)
+	c.FitText(x, y+7, 11, box.W-2, ink, c.T("ui.draw.storyboard.cellTerm", "term", e.Term))
+}
+
+func (b *board) drawCross(x, y float64) {
+	b.c.Circle(x, y, 5, "solid danger")
+	b.c.Path(fmt.Sprintf("M%s %sl5 5m0-5-5 5", num(x-2.5), num(y-2.5)), "thin inverse")
+}
+
+// drawLegend explains the marks, three to a row, and returns where it ends.
+func (b *board) drawLegend(y float64) float64 {
+	c := b.c
+	type item struct {
+		text string
+		mark func(Box)
+	}
+	box := func(style Style) func(Box) { return func(at Box) { c.Rect(at, 3, style) } }
+	items := []item{
+		{c.T("ui.draw.storyboard.leader"), box("leader thick")},
+		{c.T("ui.draw.crashed"), func(at Box) {
+			c.Rect(at, 3, "wash muted")
+			c.Line(at.X, at.Y+at.H, at.X+at.W, at.Y, "thin faint muted")
+		}},
+	}
+	if !b.detailed {
+		items = append(items, item{c.T("ui.draw.storyboard.number"), func(at Box) { c.Text(at.X+at.W/2, at.Y+at.H/2, 13, "bold t2", "2") }})
+	}
+	if b.hasCommitted {
+		items = append(items, item{c.T("ui.draw.storyboard.committed"), box("solid muted")})
+	}
+	if b.overwrites {
+		items = append(items, item{c.T("ui.draw.storyboard.overwritten"), func(at Box) { b.drawCross(at.X+at.W/2, at.Y+at.H/2) }})
+	}
+	for row := range slices.Chunk(items, 3) {
+		x := Width / 2.0
+		for _, one := range row {
+			x -= (TextWidth(one.text, 12) + 30) / 2
+		}
+		for _, one := range row {
+			one.mark(Box{x + 4, y - 5, 16, 10})
+			c.Text(x+25, y, 12, "start muted", one.text)
+			x += TextWidth(one.text, 12) + 30
+		}
+		y += 18
+	}
+	return y - 6
+}
