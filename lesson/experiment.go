@@ -37,10 +37,7 @@ const experimentID = "experiment"
 // maxSketch is the top of a sketch's y axis, and the most points that it can have.
 const maxSketch = 10
 
-// experimentReader reads the parts of lesson.yaml that are about experiments.
-type experimentReader struct{ *fileReader }
-
-func (r experimentReader) experiment(n *yaml.Node) *Experiment {
+func (r *fileReader) experiment(n *yaml.Node) *Experiment {
 	all := r.fields(n, "experiment", "name", "params", "before", "sliders")
 	valueOf := func(name string) *yaml.Node {
 		if i := slices.IndexFunc(all, func(f field) bool { return f.name == name }); i >= 0 {
@@ -72,7 +69,7 @@ func (r experimentReader) experiment(n *yaml.Node) *Experiment {
 }
 
 // settings adds the parameters in n, which may be nil, to a query for the named experiment.
-func (r experimentReader) settings(n *yaml.Node, what, name string, query url.Values) url.Values {
+func (r *fileReader) settings(n *yaml.Node, what, name string, query url.Values) url.Values {
 	if n == nil {
 		return query
 	}
@@ -92,7 +89,7 @@ func (r experimentReader) settings(n *yaml.Node, what, name string, query url.Va
 	return query
 }
 
-func (r experimentReader) sliders(n *yaml.Node, of *experiment.Experiment) []string {
+func (r *fileReader) sliders(n *yaml.Node, of *experiment.Experiment) []string {
 	known := vocabulary{noun: "parameter"}
 	for _, p := range of.Params {
 		known.words = append(known.words, p.Name)
@@ -107,7 +104,7 @@ func (r experimentReader) sliders(n *yaml.Node, of *experiment.Experiment) []str
 }
 
 // sketch reads the curve that is drawn on an answer's button.
-func (r experimentReader) sketch(n *yaml.Node) (heights []float64) {
+func (r *fileReader) sketch(n *yaml.Node) (heights []float64) {
 	for _, item := range r.list(n, "sketch") {
 		var height float64
 		r.scalar(item, "sketch", &height)
@@ -121,7 +118,7 @@ func (r experimentReader) sketch(n *yaml.Node) (heights []float64) {
 }
 
 // experimentStep checks that the rest of a step fits its experiment.
-func (r experimentReader) experimentStep(l *Lesson, s *Step) {
+func (r *fileReader) experimentStep(l *Lesson, s *Step) {
 	switch {
 	case s.Experiment == nil:
 	case !l.cards:

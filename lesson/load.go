@@ -237,7 +237,7 @@ func (r *fileReader) lesson(root *yaml.Node, l *Lesson) (traceAt int) {
 			r.report(s.line, "step %s: duplicate id", s.ID)
 		}
 		seen[s.ID] = true
-		experimentReader{r}.experimentStep(l, s)
+		r.experimentStep(l, s)
 		s.Paused = s.Paused || l.cards // the player starts the clock
 		if l.cards && s.ID == summaryID {
 			r.report(s.line, "step %s: this id is reserved for the lesson's summary; choose another one", s.ID)
@@ -274,7 +274,7 @@ func (r *fileReader) step(n *yaml.Node) *Step {
 		case "figure":
 			figure = f.value
 		case "experiment":
-			s.Experiment = experimentReader{r}.experiment(f.value)
+			s.Experiment = r.experiment(f.value)
 		case "ask":
 			s.Ask = r.answers(f)
 		case "goals":

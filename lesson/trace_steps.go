@@ -70,7 +70,7 @@ func (r *fileReader) markedAnswer(n *yaml.Node, where string, more ...string) *G
 		case "right":
 			r.scalar(f.value, "ask: right", &g.Right)
 		case "sketch":
-			g.Sketch = experimentReader{r}.sketch(f.value)
+			g.Sketch = r.sketch(f.value)
 		default:
 			r.report(f.line, "ask %s: answers in %s can't use %s; mark the correct answer with right: true", g.ID, where, f.name)
 		}
