@@ -4,8 +4,10 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"strings"
+	"strconv"
 	"time"
+
+	"raftplayground/internal/draw/svgdoc"
 )
 
 // Growth is how the cost grows with one of the numbers of a run.
@@ -19,7 +21,7 @@ type Growth struct {
 // growths are the runs that show how the cost grows.
 func growths() []Growth {
 	all := []Growth{
-		{Of: "clusters", number: func(r *Report) int { return r.Clusters }},
+		{Of: "clusters", number: func(r *Report) int { return r.held() }},
 		{Of: "servers per cluster (1,000 clusters)", number: func(r *Report) int { return r.Servers }},
 		{Of: "viewers (one cluster)", number: func(r *Report) int { return r.Viewers }},
 	}
@@ -67,29 +69,28 @@ const (
 	barWidth                = 40
 )
 
-// WritePlot draws the processor time that a server needs, a panel for each growth, as SVG. Its colours suit light and dark pages.
+// WritePlot draws the server's CPU time as SVG, with a panel for each growth.
 func WritePlot(w io.Writer, all []Growth) error {
-	var b strings.Builder
-	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" font-family="system-ui, sans-serif" font-size="12" fill="#767676" text-anchor="middle">`+"\n",
-		panelWidth*len(all), panelHeight)
-	b.WriteString("<title>Server CPU time in milliseconds per second</title>\n")
+	var b svgdoc.Doc
+	label := func(x, y int, text string) { b.Text(float64(x), float64(y), `text-anchor="middle"`, text) }
 	for i, g := range all {
 		most := time.Duration(1)
 		for _, r := range g.Reports {
 			most = max(most, r.Processor)
 		}
 		left := i * panelWidth
-		fmt.Fprintf(&b, `<text x="%d" y="20" font-weight="600">%s</text>`+"\n", left+panelWidth/2, g.Of)
+		label(left+panelWidth/2, 20, g.Of)
 		step := (panelWidth - 20) / len(g.Reports)
 		for j, r := range g.Reports {
 			x := left + 10 + step*j + step/2
 			height := int(int64(plotBottom-plotTop) * int64(r.Processor) / int64(most))
-			fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="#3b82c4"/><text x="%d" y="%d">%.0f ms</text><text x="%d" y="%d">%d</text>`+"\n",
-				x-barWidth/2, plotBottom-height, barWidth, height, x, plotBottom-height-6, milliseconds(r.Processor), x, plotBottom+16, g.number(&r))
+			fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="#3b82c4"/>`+"\n", x-barWidth/2, plotBottom-height, barWidth, height)
+			label(x, plotBottom-height-6, fmt.Sprintf("%.0f ms", milliseconds(r.Processor)))
+			label(x, plotBottom+16, strconv.Itoa(g.number(&r)))
 		}
 		fmt.Fprintf(&b, `<path d="M%d %dh%d" stroke="#767676"/>`+"\n", left+10, plotBottom, panelWidth-20)
 	}
-	fmt.Fprintf(&b, `<text x="%d" y="%d">server CPU time per second</text>`+"\n</svg>\n", panelWidth*len(all)/2, panelHeight-8)
-	_, err := io.WriteString(w, b.String())
-	return err
+	const title = "Server CPU time per second"
+	label(panelWidth*len(all)/2, panelHeight-8, title)
+	return b.Finish(w, svgdoc.Frame{Width: panelWidth * len(all), Height: panelHeight, Title: title})
 }

@@ -64,6 +64,7 @@ type Report struct {
 	Frames, Events float64       // a second, of one viewer
 	Gaps           uint64        // events that are missing, and streams that had to begin anew
 	Lost           uint64        // connections that ended before the run
+	Held           int           // clusters that the server accepted
 	Refused        int           // clusters and viewers that the server did not let in
 	Waited         int           // how often somebody was told to come back later, and did
 
@@ -72,6 +73,9 @@ type Report struct {
 	MemoryFirst int           // of the server, in bytes, beyond what it took before the first cluster
 	MemoryLast  int
 }
+
+// held is the number of clusters that the measurements are about.
+func (r *Report) held() int { return cmp.Or(r.Held, r.Clusters) }
 
 // stream is where a viewer connects, below a cluster's path.
 func (o *Options) stream() string {
@@ -87,20 +91,24 @@ type run struct {
 	http    *http.Client
 	counts  counts
 	sockets []*wsconn.Client
-	refused int
-	waited  atomic.Int64 // how often somebody was told to come back, and did
-	why     error        // of the first refusal
+	held    int
+	giveUp  func() time.Time // when patience ends, counted from the first call
+	waited  atomic.Int64     // how often somebody was told to come back, and did
+	why     error            // of the first refusal
 	ended   sync.WaitGroup
 }
 
 // opening is how many clusters are opened at a time.
 const opening = 8
 
-// Who is told to come back later does so, some times, unless that is later than anybody waits.
-const (
-	tries        = 5
-	mostPatience = 15 * time.Second
-)
+// maxRetryAfter is the longest Retry-After that is worth waiting for.
+const maxRetryAfter = 15 * time.Second
+
+// patience is how long a run keeps retrying after the server first asked it to wait. New clusters cost more than playing
+// ones, so a server that is refusing them may have room a little later. After this time, it counts as full.
+var patience = time.Minute
+
+var errFull = errors.New("the server is full")
 
 // settling is how long the last ones play at most before the measurement begins.
 const settling = 3 * time.Second
@@ -117,6 +125,7 @@ func Run(ctx context.Context, o Options) (Report, error) {
 		Transport:     &http.Transport{DialContext: new(net.Dialer).DialContext, MaxIdleConnsPerHost: opening},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
+	r.giveUp = sync.OnceValue(func() time.Time { return time.Now().Add(patience) })
 	defer r.http.CloseIdleConnections()
 	defer r.ended.Wait()
 	defer r.close()
@@ -146,7 +155,7 @@ func (r *run) measure(ctx context.Context, before usage) (Report, error) {
 		Clusters: r.Clusters, Servers: r.Servers, Viewers: r.Viewers, Play: r.Play, For: took.Round(time.Second),
 		P50: c.late.quantile(0.5), P99: c.late.quantile(0.99), Most: time.Duration(c.late.most.Load()),
 		Frames: float64(c.frames.Load()) / took.Seconds() / viewers, Events: float64(c.events.Load()) / took.Seconds() / viewers,
-		Gaps: c.gaps.Load(), Lost: c.lost.Load(), Refused: r.refused, Waited: int(r.waited.Load()),
+		Gaps: c.gaps.Load(), Lost: c.lost.Load(), Held: r.held, Refused: r.Clusters*r.Viewers - len(r.sockets), Waited: int(r.waited.Load()),
 		Known: known && still, Processor: time.Duration(float64(last.processor-first.processor) / took.Seconds()),
 		MemoryFirst: first.memory - before.memory, MemoryLast: last.memory - before.memory,
 	}, err
@@ -167,6 +176,7 @@ func wait(ctx context.Context, d time.Duration) error {
 func (r *run) openAll(ctx context.Context) error {
 	var mu sync.Mutex
 	var all sync.WaitGroup
+	var full atomic.Bool
 	next, last := make(chan int), time.Now()
 	for range opening {
 		all.Go(func() {
@@ -174,9 +184,10 @@ func (r *run) openAll(ctx context.Context) error {
 				sockets, err := r.openOne(ctx)
 				mu.Lock()
 				r.sockets = append(r.sockets, sockets...)
-				if err != nil {
-					r.refused += r.Viewers - len(sockets)
-					r.why = cmp.Or(r.why, err)
+				r.held += min(1, len(sockets))
+				r.why = cmp.Or(r.why, err)
+				if errors.Is(err, errFull) {
+					full.Store(true)
 				}
 				if time.Since(last) > 5*time.Second {
 					last = time.Now()
@@ -186,7 +197,7 @@ func (r *run) openAll(ctx context.Context) error {
 			}
 		})
 	}
-	for i := range r.Clusters {
+	for i := 0; i < r.Clusters && !full.Load(); i++ {
 		select {
 		case next <- i:
 		case <-ctx.Done():
@@ -200,8 +211,8 @@ func (r *run) openAll(ctx context.Context) error {
 	if len(r.sockets) == 0 {
 		return fmt.Errorf("can't open any cluster: %w", r.why)
 	}
-	if r.refused > 0 {
-		r.Log(fmt.Sprintf("%d viewers were rejected; first error: %v", r.refused, r.why))
+	if r.why != nil {
+		r.Log(fmt.Sprintf("The server held %d of %d clusters, with %d viewers. First error: %v", r.held, r.Clusters, len(r.sockets), r.why))
 	}
 	return nil
 }
@@ -210,7 +221,10 @@ func (r *run) openAll(ctx context.Context) error {
 func (r *run) openOne(ctx context.Context) (sockets []*wsconn.Client, err error) {
 	made, err := r.open(ctx)
 	var refused *refusedError
-	for try := 1; try < tries && errors.As(err, &refused) && refused.retryAfter > 0 && refused.retryAfter <= mostPatience; try++ {
+	for errors.As(err, &refused) && refused.retryAfter > 0 && refused.retryAfter <= maxRetryAfter {
+		if time.Now().Add(refused.retryAfter).After(r.giveUp()) {
+			return nil, fmt.Errorf("%w: %w", errFull, err)
+		}
 		if err := wait(ctx, refused.retryAfter); err != nil {
 			return nil, err
 		}

@@ -3,9 +3,13 @@ package load
 import (
 	"encoding/xml"
 	"log/slog"
+	"net/http"
 	"net/http/httptest"
+	"net/http/httputil"
 	"net/netip"
+	"net/url"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -67,6 +71,39 @@ func TestRunAgainstAFullServer(t *testing.T) {
 	o := Options{Server: startServer(t, limits), Clusters: 5, Servers: 5, Viewers: 1, Play: Pace, For: time.Millisecond, Log: func(text string) { told.WriteString(text) }}
 	if r, err := Run(t.Context(), o); err != nil || r.Refused != 2 || !strings.Contains(told.String(), "503") {
 		t.Errorf("%+v, %v, %s", r, err, &told)
+	}
+}
+
+func TestRunStopsOpeningClustersOnABusyServer(t *testing.T) {
+	defer func(usual time.Duration) { patience = usual }(patience)
+	patience = 1500 * time.Millisecond
+	const room = 3
+	var asked atomic.Int32
+	playground := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: startServer(t, session.DefaultLimits()).Address.String()})
+	busy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/" && asked.Add(1) > room {
+			w.Header().Set("Retry-After", "1")
+			w.WriteHeader(http.StatusServiceUnavailable)
+			return
+		}
+		playground.ServeHTTP(w, r)
+	}))
+	defer busy.Close()
+	at, err := Local(busy.URL)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var log, table strings.Builder
+	r, err := Run(t.Context(), Options{Server: &Server{Address: at}, Clusters: 10_000, Servers: 5, Viewers: 1, Play: Pace, For: time.Millisecond,
+		Log: func(text string) { log.WriteString(text) }})
+	if err != nil || r.Held != room || r.Refused != 10_000-room || !strings.Contains(log.String(), "held 3 of 10000 clusters") {
+		t.Errorf("%+v, %v, %s", r, err, &log)
+	}
+	if n := asked.Load(); n > 100 {
+		t.Errorf("the run asked for %d clusters although the server was full", n)
+	}
+	if err := WriteTable(&table, []Report{r}); err != nil || !strings.Contains(table.String(), "\n| 3 | 5 | 1 |") {
+		t.Errorf("%v in %s", err, &table)
 	}
 }
 
@@ -150,7 +187,7 @@ func TestPlot(t *testing.T) {
 	if err := WritePlot(&svg, all); err != nil {
 		t.Fatal(err)
 	}
-	if err := xml.Unmarshal([]byte(svg.String()), new(struct{})); err != nil || strings.Count(svg.String(), "<rect") != 10 || !strings.Contains(svg.String(), ">5000<") {
+	if err := xml.Unmarshal([]byte(svg.String()), new(struct{})); err != nil || strings.Count(svg.String(), `fill="#3b82c4"`) != 10 || !strings.Contains(svg.String(), ">5000<") {
 		t.Errorf("%v in %s", err, &svg)
 	}
 }

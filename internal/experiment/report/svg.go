@@ -2,12 +2,12 @@ package report
 
 import (
 	"fmt"
-	"html"
 	"io"
 	"math"
 	"slices"
 	"strings"
 
+	"raftplayground/internal/draw/svgdoc"
 	"raftplayground/internal/experiment"
 	"raftplayground/web/i18n"
 )
@@ -32,16 +32,12 @@ func SVG(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 	c.x, c.y = scales(r)
 	c.x.from, c.x.to, c.y.from, c.y.to = left, right, bottom, top
 
-	fmt.Fprintf(c, `<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" viewBox="0 0 %[1]d %[2]d" role="img" lang="%s"`+
-		` font-family="system-ui, sans-serif" font-size="13" fill="#222">`+"\n", width, height, p.HTMLLang())
-	fmt.Fprintf(c, "<title>%s</title>\n<desc>%s</desc>\n", html.EscapeString(d.Title), html.EscapeString(Sentence(p, r)))
-	fmt.Fprintf(c, `<rect width="%d" height="%d" fill="#fff"/>`+"\n", width, height)
-	c.text(left, 28, `font-size="18" font-weight="600"`, d.Title)
+	c.Text(left, 28, `font-size="18" font-weight="600"`, d.Title)
 	all := settings(d, r)
 	for i, s := range all {
 		y := float64(bottom - 40*(len(all)-1-i))
-		c.text(right+14, y-16, `font-size="11" fill="#555"`, s.label)
-		c.text(right+14, y, `text-anchor="start"`, s.value)
+		c.Text(right+14, y-16, `font-size="11" fill="#555"`, s.label)
+		c.Text(right+14, y, `text-anchor="start"`, s.value)
 	}
 	c.axes(d)
 	for row, s := range r.Series {
@@ -57,14 +53,12 @@ func SVG(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 		}
 		y := top + 8 + 24*row
 		fmt.Fprintf(c, `<path d="M%d %dh28" %s/>`+"\n", right+14, y, stroke)
-		c.text(right+48, float64(y+4), `text-anchor="start"`, d.Series[i].Label)
+		c.Text(right+48, float64(y+4), `text-anchor="start"`, d.Series[i].Label)
 	}
 	if d.Source != nil {
-		c.text(left, height-8, `font-size="11" fill="#555"`, credit(p, d.Source))
+		c.Text(left, height-8, `font-size="11" fill="#555"`, credit(p, d.Source))
 	}
-	c.WriteString("</svg>\n")
-	_, err := io.WriteString(w, c.String())
-	return err
+	return c.Finish(w, svgdoc.Frame{Width: width, Height: height, Lang: p.HTMLLang(), Title: d.Title, Description: Sentence(p, r)})
 }
 
 func scales(r experiment.Result) (x, y scale) {
@@ -92,12 +86,8 @@ func scales(r experiment.Result) (x, y scale) {
 }
 
 type canvas struct {
-	strings.Builder
+	svgdoc.Doc
 	x, y scale
-}
-
-func (c *canvas) text(x, y float64, attributes, text string) {
-	fmt.Fprintf(c, `<text x="%.1f" y="%.1f" %s>%s</text>`+"\n", x, y, attributes, html.EscapeString(text))
 }
 
 func (c *canvas) axes(d Description) {
@@ -107,15 +97,15 @@ func (c *canvas) axes(d Description) {
 			label = d.X.Categories[int(tick)]
 		}
 		fmt.Fprintf(c, `<path d="M%.1f %dV%d" stroke="#e3e3e3"/>`+"\n", c.x.at(tick), top, bottom)
-		c.text(c.x.at(tick), bottom+18, `text-anchor="middle"`, label)
+		c.Text(c.x.at(tick), bottom+18, `text-anchor="middle"`, label)
 	}
 	for _, tick := range c.y.ticks {
 		fmt.Fprintf(c, `<path d="M%d %.1fH%d" stroke="#e3e3e3"/>`+"\n", left, c.y.at(tick), right)
-		c.text(left-8, c.y.at(tick)+4, `text-anchor="end"`, number(tick))
+		c.Text(left-8, c.y.at(tick)+4, `text-anchor="end"`, number(tick))
 	}
 	fmt.Fprintf(c, `<path d="M%d %dV%dH%d" fill="none" stroke="#555"/>`+"\n", left, top, bottom, right)
-	c.text((left+right)/2, bottom+40, `text-anchor="middle"`, d.X.Title())
-	c.text(-(top+bottom)/2, 22, `text-anchor="middle" transform="rotate(-90)"`, d.Y.Title())
+	c.Text((left+right)/2, bottom+40, `text-anchor="middle"`, d.X.Title())
+	c.Text(-(top+bottom)/2, 22, `text-anchor="middle" transform="rotate(-90)"`, d.Y.Title())
 }
 
 // cdf draws a step for each run that finished. With censored runs, the line ends below 100%.

@@ -4,13 +4,13 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
-	"html"
 	"io"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 
+	"raftplayground/internal/draw/svgdoc"
 	"raftplayground/internal/experiment/repeat"
 	"raftplayground/raft"
 	"raftplayground/web/i18n"
@@ -115,11 +115,9 @@ const (
 
 // SVG writes the report as a self-contained bar chart.
 func SVG(w io.Writer, p *i18n.Printer, r *Report) error {
-	var body strings.Builder
+	var body svgdoc.Doc
 	y := margin
-	text := func(x int, attributes, s string) {
-		fmt.Fprintf(&body, `<text x="%d" y="%d" %s>%s</text>`+"\n", x, y, attributes, html.EscapeString(s))
-	}
+	text := func(x float64, attributes, s string) { body.Text(x, float64(y), attributes, s) }
 	line := func(attributes, s string) {
 		y += lineHeight
 		text(margin, attributes, s)
@@ -146,11 +144,7 @@ func SVG(w io.Writer, p *i18n.Printer, r *Report) error {
 	for _, remark := range r.remarks() {
 		line(small, remark)
 	}
-	_, err := fmt.Fprintf(w, `<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" viewBox="0 0 %[1]d %[2]d" role="img"`+
-		` lang="%s" font-family="system-ui, sans-serif" font-size="13" fill="#222">`+"\n<title>%s</title>\n"+
-		`<rect width="100%%" height="100%%" fill="#fff"/>`+"\n%s</svg>\n",
-		width, y+margin, p.HTMLLang(), html.EscapeString(r.verdict(p)), body.String())
-	return err
+	return body.Finish(w, svgdoc.Frame{Width: width, Height: y + margin, Lang: p.HTMLLang(), Title: r.verdict(p)})
 }
 
 // CSV writes one row per run.
