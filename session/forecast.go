@@ -9,10 +9,10 @@ import (
 )
 
 // The simulation is deterministic, so the server knows what a cluster will do next. Viewers that opt in receive one
-// forecast a second, with the coming events and speeds, instead of a frame for each event. A command cancels the rest of
+// forecast every two seconds, with the coming events and speeds, instead of a frame for each event. A command cancels the rest of
 // the forecast.
 const (
-	forecastTime      = 1400 * time.Millisecond // how far ahead a forecast reaches
+	forecastTime      = 2400 * time.Millisecond // how far ahead a forecast reaches
 	forecastMargin    = 400 * time.Millisecond  // how long before its end it is extended, to allow for network and server lag
 	maxForecastEvents = 1024                    // per frame
 	minForecastTime   = 2 * forecastMargin      // a forecast that is shorter isn't worth sending
@@ -97,7 +97,7 @@ func (fc *forecaster) cancel(present *sim.Cluster) {
 	}
 }
 
-// foresights are pooled, because every playing cluster needs one each second.
+// foresights are pooled, because every playing cluster needs one every few seconds.
 var foresights = sync.Pool{New: func() any { return new(sim.Foresight) }}
 
 func releaseForesight(f *sim.Foresight) {

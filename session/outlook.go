@@ -61,13 +61,15 @@ func (o *outlook) all() func(func(raft.NodeID, *outlookServer) bool) {
 
 // reaches reports whether a server can exchange messages with a majority of the voters.
 func (o *outlook) reaches(id raft.NodeID, voters []raft.NodeID) bool {
-	count := 0
+	missing := quorum.Majority(len(voters))
 	for _, other := range voters {
 		if o.servers[other].runs && (id == other || o.open(id, other) && o.open(other, id)) {
-			count++
+			if missing--; missing == 0 {
+				return true
+			}
 		}
 	}
-	return count >= quorum.Majority(len(voters))
+	return false
 }
 
 func (o *outlook) open(from, to raft.NodeID) bool {
