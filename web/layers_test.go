@@ -2,17 +2,29 @@ package web
 
 import (
 	"go/build"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 )
 
-// These packages in internal/web must work without a shared server, so they can't depend on hosted code.
+// The core packages in internal/web must work without a shared server, so they can't depend on hosted code.
 func TestCoreGroupsDoNotImportHostedCode(t *testing.T) {
 	const module = "raftplayground/"
-	core := []string{"api", "certificates", "embeds", "experiments", "exports", "lessons", "links", "pages", "streams", "traces"}
-	hosted := []string{"classroom", "replicas", "ops", "internal/web/classes", "internal/web/forward"}
+	hosted := []string{"classroom", "replicas", "ops",
+		"internal/web/assignments", "internal/web/classes", "internal/web/forward", "internal/web/health", "internal/web/progress"}
+	// Every other package is checked, so a new one can't be forgotten.
+	entries, err := os.ReadDir("../internal/web")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var core []string
+	for _, entry := range entries {
+		if entry.IsDir() && !slices.Contains(hosted, "internal/web/"+entry.Name()) {
+			core = append(core, entry.Name())
+		}
+	}
 
 	seen := make(map[string]bool)
 	var visit func(chain ...string)
