@@ -165,20 +165,8 @@ func (f *files) writeClock(clock time.Duration) error {
 
 // replace writes a file atomically and durably: after a power failure it has either the old or the new content.
 func (f *files) replace(file string, content []byte) error {
-	part, err := os.OpenFile(filepath.Join(f.dir, file+unfinished), os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
-	if err != nil {
+	if err := disk.Replace(filepath.Join(f.dir, file), content, disk.Private, "*"+unfinished); err != nil {
 		return err
-	}
-	_, err = part.Write(content)
-	if err == nil {
-		err = part.Sync()
-	}
-	err = errors.Join(err, part.Close())
-	if err == nil {
-		err = disk.Rename(part.Name(), filepath.Join(f.dir, file))
-	}
-	if err != nil {
-		return errors.Join(err, disk.Remove(part.Name()))
 	}
 	return disk.SyncDir(f.dir)
 }

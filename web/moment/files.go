@@ -187,20 +187,8 @@ func (f *Files) forget(name string) {
 
 // write creates a file atomically and durably.
 func (f *Files) write(name, payload string) error {
-	part, err := os.CreateTemp(f.dir, unfinished)
-	if err != nil {
+	if err := disk.Replace(filepath.Join(f.dir, name), []byte(payload), disk.Private, unfinished); err != nil {
 		return err
-	}
-	_, err = part.WriteString(payload)
-	if err == nil {
-		err = part.Sync()
-	}
-	err = errors.Join(err, part.Close())
-	if err == nil {
-		err = disk.Rename(part.Name(), filepath.Join(f.dir, name))
-	}
-	if err != nil {
-		return errors.Join(err, disk.Remove(part.Name()))
 	}
 	return disk.SyncDir(f.dir)
 }

@@ -51,15 +51,5 @@ func (l *Lab) store(name string, want files) error {
 	} else if err := os.MkdirAll(filepath.Dir(target), 0o755); err != nil {
 		return err
 	}
-	// Renaming a complete copy means that a full disk can't leave the student with half a file.
-	temp, err := os.CreateTemp(filepath.Dir(target), ".playground-*")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(temp.Name())
-	_, err = temp.Write(text)
-	if err = errors.Join(err, temp.Chmod(mode), temp.Sync(), temp.Close()); err != nil {
-		return err
-	}
-	return disk.Rename(temp.Name(), target)
+	return disk.Replace(target, text, mode, ".playground-*")
 }
