@@ -246,3 +246,31 @@ test("the link back to the assignment waits until the student's work is saved", 
   await follow(student, back);
   assert.equal(await student.locator("#grade").innerText(), "100%");
 });
+
+test("an assigned lesson counts however the student gets there, and earlier work can be added", async (stage) => {
+  const teacher = await createAssignment(stage, ["one-vote", "two-leaders"]);
+  const link = await field(teacher, "link.students").inputValue();
+  const site = link.replace(/\/a\/.*/, "");
+  const { page: student } = await stage.visit(`${site}/lessons/two-leaders`, phone);
+  await new Learner(student).playUntil("summary");
+  const outside = student.url();
+
+  await student.goto(link);
+  await join(student, "Ann", "s1");
+  await follow(student, student.getByRole("link", { name: words("ui.nav.course"), exact: true }));
+  await student.getByRole("link", { name: "Week 1 · Ann" }).waitFor();
+  await fitsWidth(student);
+  await student.goto(`${site}/lessons/one-vote`, { waitUntil: "commit" });
+  await student.getByText("Counts toward “Week 1” for Ann.").waitFor();
+  await finishLesson(student);
+  await student.locator("[data-lesson=one-vote] .done").waitFor();
+
+  await student.goto(outside);
+  await student.locator("[data-problem=missed]").waitFor();
+  await follow(student, student.getByRole("link", { name: words("ui.player.saved.toAssignment") }));
+  assert.notEqual(await student.locator("#grade").innerText(), "100%");
+  await follow(student, student.locator("#found-work button"));
+  assert.equal(await student.locator("#grade").innerText(), "100%");
+  await teacher.reload();
+  await teacher.getByText(words("ui.assignment.status.adopted")).waitFor();
+});

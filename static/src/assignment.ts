@@ -1,36 +1,30 @@
 // Conveniences for the assignment pages, which also work without them: local times, copy buttons and remembered links.
 
 import { copy } from "./browser/clipboard";
-import { recall, remember } from "./browser/storage";
-import type { Of } from "./wire/json";
-import { checked, map, record, text } from "./wire/json";
-
-const storageKey = "pg-assignments";
-/** The links that this browser has opened, by slot: "teacher ID" or "student ID". */
-const links = map(record({ label: text, href: text }));
-
-function storedLinks(): Of<typeof links> {
-  return checked(recall(storageKey), links) ?? {};
-}
-
-function forget(slot: string | undefined): void {
-  const others = Object.entries(storedLinks()).filter(([key]) => key !== slot);
-  remember(storageKey, JSON.stringify(Object.fromEntries(others)));
-}
+import { codeWithMoreWork, forgetLink, rememberLink, storedLinks } from "./lesson/enrollments";
 
 function rememberLinks(): void {
   for (const { dataset } of document.querySelectorAll<HTMLElement>("[data-remember]")) {
-    const link = { label: dataset["label"], href: dataset["href"] };
-    remember(storageKey, JSON.stringify({ ...storedLinks(), [dataset["remember"] ?? ""]: link }));
+    const { remember: slot = "", label = "", href = "", title, lessons } = dataset;
+    forgetLink(slot); // so that it becomes the most recent one
+    rememberLink(slot, { label, href, ...(title === undefined ? {} : { title, lessons: lessons?.split(" ") ?? [] }) });
   }
   for (const element of document.querySelectorAll<HTMLElement>("[data-forget]")) {
-    const slot = element.dataset["forget"];
+    const slot = element.dataset["forget"] ?? "";
     if (element instanceof HTMLAnchorElement) {
       element.addEventListener("click", () => {
-        forget(slot);
+        forgetLink(slot);
       });
-    } else forget(slot);
+    } else forgetLink(slot);
   }
+}
+
+/** Someone else may have used this browser, so its other work is added only on request. */
+async function offerFoundWork(form: HTMLElement): Promise<void> {
+  const code = await codeWithMoreWork(document.getElementById("personal-code")?.textContent ?? "");
+  if (code === undefined) return;
+  form.querySelector("button")?.setAttribute("value", code);
+  form.hidden = false;
 }
 
 function listLinks(section: HTMLElement): void {
@@ -90,6 +84,8 @@ function wireTimeZone(zone: HTMLSelectElement): void {
 }
 
 rememberLinks();
+const foundWork = document.getElementById("found-work");
+if (foundWork !== null) void offerFoundWork(foundWork);
 document.querySelectorAll<HTMLElement>("[data-recall]").forEach(listLinks);
 document.querySelectorAll<HTMLButtonElement>("[data-copy]").forEach(wireCopyButton);
 document.querySelectorAll("time").forEach(showLocalTime);

@@ -5,8 +5,10 @@
 import { recall } from "./browser/storage";
 import { clusterOf } from "./lesson/clusters";
 import { standingIn } from "./lesson/course-map";
+import { enrollments, refreshEnrollments } from "./lesson/enrollments";
 import { readProgress, told } from "./lesson/progress";
 import { localCode, syncAll } from "./lesson/saved";
+import { listAssignments, startInAssignment } from "./views/assignment-links";
 import { showProgress } from "./views/course-map";
 import { connectSavedPage } from "./views/saved-page";
 
@@ -15,6 +17,8 @@ function show(): void {
   showProgress(progress);
   const lesson = document.querySelector<HTMLElement>("main[data-lesson]")?.dataset["lesson"] ?? "";
   for (const field of document.querySelectorAll<HTMLInputElement>('input[name="reached"]')) field.value = told(progress, lesson);
+  startInAssignment(lesson);
+  listAssignments();
 }
 
 /** begin starts the lesson of this page for whoever has come to take it, and looks at it: not where somebody goes back, or a browser only
@@ -26,6 +30,8 @@ function begin(): void {
   if (document.visibilityState === "visible") {
     const { lesson = "", tasks = "" } = document.querySelector<HTMLElement>("main[data-lesson]")?.dataset ?? {};
     const add = (name: string, value: string): void => form.append(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
+    // The server knows where a student continues an assignment.
+    if (startInAssignment(lesson)) return form.submit();
     const begun = clusterOf(lesson);
     if (begun !== undefined) {
       form.action = begun;
@@ -47,6 +53,7 @@ if (savedPage !== null) void connectSavedPage(savedPage);
 const resume = document.querySelector<HTMLAnchorElement>(".resume a");
 if (location.hash === "#continue" && resume !== null) location.replace(resume.href);
 for (const other of document.querySelectorAll<HTMLAnchorElement>("a[hreflang]")) other.hash = location.hash;
-if (document.querySelector("main[data-print]") === null) begin();
-else addEventListener("load", () => print());
+if (document.querySelector("main[data-print]") !== null) addEventListener("load", () => print());
+else if (enrollments().length === 0) begin();
+else void refreshEnrollments().then(show).then(begin); // the teacher may have added this lesson since
 addEventListener("pageshow", show); // also where the page comes back from the browser's memory

@@ -22,7 +22,12 @@ const reply = record(
     lessons: map(map(record({ goals: list(text) }, { pick: text, runs: list(keptRun) }))),
     order: list(text),
   },
-  { group: text, bound: flag, refused: oneOf("assisted", "tooLong", "otherRun") },
+  {
+    group: text,
+    assignment: record({ title: text, lessons: list(text) }),
+    bound: flag,
+    refused: oneOf("assisted", "tooLong", "otherRun"),
+  },
 );
 export type Reply = Of<typeof reply>;
 

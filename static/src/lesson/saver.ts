@@ -3,6 +3,8 @@
 
 import type { KeptRun } from "./certificate-runs";
 import { withRun } from "./certificate-runs";
+import type { Enrollment } from "./enrollments";
+import { enrollmentFor, refreshEnrollments } from "./enrollments";
 import type { Progress } from "./progress";
 import { of, withGoals, withPick } from "./progress";
 import type { Reply } from "./saved";
@@ -77,6 +79,11 @@ export class Saver {
   /** The assignment that the learner is working on. */
   get group(): string | undefined {
     return this.#reply?.group;
+  }
+
+  /** The assignment that has this lesson, if the session's work doesn't count toward any. */
+  get missedAssignment(): Enrollment | undefined {
+    return this.#reply === undefined || this.group !== undefined ? undefined : enrollmentFor(this.#source.lesson);
   }
 
   /** Whether the browser will know the learner after a reload. */
@@ -210,6 +217,7 @@ export class Saver {
       this.#isLocal = false;
       this.#runs = [];
     }
+    if (this.#reply === undefined && reply.group === undefined) void refreshEnrollments().then(this.#changed);
     this.#code = reply.code;
     this.#reply = reply;
     const runs = runsIn(reply, lesson).reduce((all, run) => withRun(all, lesson, run), { [lesson]: this.#runs });

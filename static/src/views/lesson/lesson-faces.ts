@@ -13,6 +13,7 @@ import type { Translator } from "../../words/i18n";
 import type { Face, Press } from "./card";
 import { button } from "./card";
 import { assignmentPath, frameLink, lessonLink, siteLink } from "./navigation";
+import { countsNotice } from "./saved-faces";
 
 /** A card that is shown in place of the current one without moving the cluster. */
 export type Cover =
@@ -54,7 +55,7 @@ export function openingFace(context: LessonContext, page: number, next: () => vo
     kind: "opening",
     title: lesson.title,
     text: opening[page] ?? "",
-    more: page === 0 ? html`<p class="aside">${lesson.place} · ${length}</p>` : nothing,
+    more: page === 0 ? html`<p class="aside">${lesson.place} · ${length}</p>${countsNotice(context)}` : nothing,
     main: { label: t(page + 1 < opening.length ? "ui.player.continue" : "ui.player.start"), press: next },
     tools: resume === undefined ? [] : [{ ...resume, icon: "replay" }],
   };

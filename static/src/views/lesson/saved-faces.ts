@@ -3,19 +3,20 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
+import { enrollments, forgetLink } from "../../lesson/enrollments";
 import { send, syncAll } from "../../lesson/saved";
 import type { Saver } from "../../lesson/saver";
+import { here } from "../../wire/address";
 import type { Face } from "./card";
 import { button } from "./card";
 import type { LessonContext } from "./lesson-faces";
 import { close } from "./lesson-faces";
-import { assignmentPath, continueAs, leaveFor, siteLink } from "./navigation";
+import { assignmentPath, continueAs, frameLink, leaveFor, siteLink } from "./navigation";
 
 /** Says why the learner's work isn't saved. `restart` is given when the current run has reached a goal. */
-export function savingNotice(
-  { saver, words: { t } }: LessonContext,
-  restart?: () => void,
-): TemplateResult | typeof nothing {
+export function savingNotice(context: LessonContext, restart?: () => void): TemplateResult | typeof nothing {
+  const { saver, words } = context;
+  const { t } = words;
   const texts = {
     failed: t("ui.player.saved.failed"),
     revoked: t("ui.player.saved.revoked"),
@@ -25,11 +26,34 @@ export function savingNotice(
     tooLong: t("ui.player.saved.tooLong"),
   };
   const problem = saver?.problem;
-  if (problem === undefined) return nothing;
+  if (problem === undefined) return missedNotice(context);
   const notice = html`<p class="aside unsaved" role="alert" data-problem=${problem}>${texts[problem]}</p>`;
   if (["failed", "revoked", "unstored"].includes(problem)) return notice;
   if (restart === undefined) return nothing;
   return html`${notice}${button({ label: t("ui.player.saved.restart"), press: restart })}`;
+}
+
+/** Warns a student that this session of an assigned lesson doesn't count. A teacher may have joined to try it out. */
+function missedNotice({ saver, words: { t }, setCover }: LessonContext): TemplateResult | typeof nothing {
+  const missed = here().startsWith("/teach/") ? undefined : saver?.missedAssignment;
+  if (missed === undefined) return nothing;
+  const { slot, group, code, title, revoked } = missed;
+  const dismiss = (): void => {
+    forgetLink(slot);
+    setCover(undefined);
+  };
+  const text = t(revoked ? "ui.player.saved.missedRevoked" : "ui.player.saved.missed", { title });
+  const action = revoked
+    ? button({ label: t("ui.player.saved.dismiss"), press: dismiss })
+    : frameLink(assignmentPath(group, code), t("ui.player.saved.toAssignment"));
+  return html`<p class="aside unsaved" role="alert" data-problem="missed">${text}</p><p class="pair">${action}</p>`;
+}
+
+/** Says whose assignment the lesson counts for. Several students may share a browser. */
+export function countsNotice({ saver, words: { t } }: LessonContext): TemplateResult | typeof nothing {
+  const own = enrollments().find(({ code, title }) => code === saver?.code && title !== "");
+  if (own === undefined) return nothing;
+  return html`<p class="aside">${t("ui.player.saved.counts", { title: own.title, name: own.name })}</p>`;
 }
 
 export function codeFace(context: LessonContext, saver: Saver): Face {

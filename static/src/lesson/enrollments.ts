@@ -1,0 +1,88 @@
+// The assignments whose links this browser has opened. They let an assigned lesson count however the student gets to it.
+
+import { recall, remember } from "../browser/storage";
+import type { Of } from "../wire/json";
+import { checked, flag, list, map, record, text } from "../wire/json";
+import { withGoals } from "./progress";
+import type { Reply } from "./saved";
+import { goalsIn, localCode, send } from "./saved";
+
+const storageKey = "pg-assignments";
+const studentSlot = "student ";
+
+/** A student's link also has the last known title and lessons of its assignment, and whether it has stopped working. */
+const link = record({ label: text, href: text }, { title: text, lessons: list(text), revoked: flag });
+export type Link = Of<typeof link>;
+
+/** The remembered links by slot, which is "teacher ID" or "student ID". The one that was opened last comes last. */
+export function storedLinks(): Readonly<Record<string, Link>> {
+  return checked(recall(storageKey), map(link)) ?? {};
+}
+
+export function forgetLink(slot: string): void {
+  const others = Object.entries(storedLinks()).filter(([key]) => key !== slot);
+  remember(storageKey, JSON.stringify(Object.fromEntries(others)));
+}
+
+export function rememberLink(slot: string, value: Link): void {
+  remember(storageKey, JSON.stringify({ ...storedLinks(), [slot]: value }));
+}
+
+export type Enrollment = {
+  readonly slot: string;
+  readonly group: string;
+  readonly code: string;
+  readonly name: string;
+  readonly title: string;
+  readonly lessons: readonly string[];
+  readonly revoked: boolean;
+};
+
+/** The assignments that this browser's student has joined, most recently opened first. */
+export function enrollments(): readonly Enrollment[] {
+  return Object.entries(storedLinks())
+    .filter(([slot]) => slot.startsWith(studentSlot))
+    .map(([slot, { label, href, title = "", lessons = [], revoked = false }]) => {
+      const code = href.replace(/\?.*/, "").replace(/.*\//, "");
+      return { slot, group: slot.slice(studentSlot.length), code, name: label, title, lessons, revoked };
+    })
+    .reverse();
+}
+
+/** The enrollment that a lesson counts for. It is a revoked one only if there is no other. */
+export function enrollmentFor(lesson: string): Enrollment | undefined {
+  const all = enrollments().filter(({ lessons }) => lessons.includes(lesson));
+  return all.find(({ revoked }) => !revoked) ?? all[0];
+}
+
+/** Asks the server what the assignments are now. If it can't say, the browser goes on with what it knew. */
+export async function refreshEnrollments(): Promise<void> {
+  await Promise.all(
+    enrollments().map(async ({ slot, code }) => {
+      const reply = await send({ code });
+      const known = storedLinks()[slot];
+      // Another tab may have signed out or replaced the link in the meantime.
+      if (known === undefined || !known.href.includes(code)) return;
+      if (reply === "unknown") rememberLink(slot, { ...known, revoked: true });
+      else if (typeof reply === "object") rememberLink(slot, { ...known, ...reply.assignment, revoked: false });
+    }),
+  );
+}
+
+/** Finds another code of this browser that has goals which the student with `code` lacks in their assignment. */
+export async function codeWithMoreWork(code: string): Promise<string | undefined> {
+  const others = [localCode(), ...enrollments().map((one) => one.code)].filter(
+    (one) => one !== undefined && one !== code,
+  );
+  const own = others.length === 0 ? "unknown" : await send({ code });
+  if (typeof own === "string") return undefined;
+  const hasMore = (theirs: Reply): boolean =>
+    (own.assignment?.lessons ?? []).some(
+      (lesson) => withGoals(own.lessons, lesson, goalsIn(theirs.lessons, lesson)) !== own.lessons,
+    );
+  for (const other of others) {
+    const theirs = await send({ code: other, optional: true });
+    if (typeof theirs === "object" && hasMore(theirs)) return other;
+  }
+  return undefined;
+}
