@@ -18,7 +18,7 @@ func TestBrokenRuleIsMarked(t *testing.T) {
 			t.Fatalf("%s: %d %s", body, a.StatusCode, a.body)
 		}
 	}
-	marks := map[string]string{"en": "All servers are ignoring “RequestVote rule 2, first half”.", "zh": "所有服务器都已不再遵守“RequestVote 规则 2 前半”。"}
+	marks := map[string]string{"en": "Broken on purpose: servers vote more than once per term.", "zh": "规则已被打破：服务器在一个任期内多次投票。"}
 	pages := func(view string) map[string]string {
 		return map[string]string{"en": s.get(view + "?lang=en").body, "zh": s.get(view + "?lang=zh").body}
 	}

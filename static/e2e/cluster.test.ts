@@ -208,7 +208,7 @@ test("a rule is sought, broken, seen to be, and mended", async ({ still }) => {
   assert.equal(await v.dialog.getByRole("switch").isChecked(), false, "a switch is on while its rule is followed");
   await v.leave();
 
-  const name = words("rule.voteOncePerTerm.name");
+  const name = words("rule.voteOncePerTerm.broken");
   const mark = v.page.getByTestId("broken");
   await mark.filter({ hasText: name }).waitFor();
   await mark.getByRole("button").click();
@@ -253,7 +253,7 @@ test("rules are broken and mended by touch, and many of them are counted", async
   }
   await v.dialog.locator('[data-rule="logUpToDate"]').getByRole("switch").tap();
   await v.dialog.getByRole("button", { name: words("ui.close") }).tap();
-  await mark.filter({ hasText: words("rule.logUpToDate.name") }).waitFor();
+  await mark.filter({ hasText: words("rule.logUpToDate.broken") }).waitFor();
 });
 
 test("who only watches can look, and is told why nothing can be done", async ({ still }) => {

@@ -14,7 +14,7 @@ test("votes are counted while a candidate collects them", async ({ still }) => {
   assert.ok(candidate);
   assert.equal(await v.server(candidate.server).locator('[data-vote][data-in="true"]').count(), 2);
   assert.equal(await v.server(candidate.server).locator("[data-vote]").count(), 5);
-  const caption = words("ui.ring.candidate", { role: words("role.candidate"), votes: "2", needed: "3" });
+  const caption = words("ui.ring.candidate", { role: words("role.candidate"), votes: "2", voters: "5" });
   await v.page.locator("pg-ring .caption", { hasText: caption }).waitFor();
   assert.match((await v.server(candidate.server).getAttribute("aria-label")) ?? "", new RegExp(words("ui.ring.votes", { votes: "S" })));
 });

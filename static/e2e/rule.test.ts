@@ -47,7 +47,7 @@ for (const [how, press] of [
     const toggle = v.dialog.getByRole("switch");
     assert.ok(await toggle.isChecked(), "on means followed");
     await toggle.press("Space");
-    await v.page.getByTestId("broken").filter({ hasText: words("rule.majorityWins.name") }).waitFor();
+    await v.page.getByTestId("broken").filter({ hasText: words("rule.majorityWins.broken") }).waitFor();
     assert.ok(!(await toggle.isChecked()));
     await toggle.press("Space");
     await v.page.getByTestId("broken").waitFor({ state: "detached" });

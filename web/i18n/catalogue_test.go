@@ -121,7 +121,7 @@ func holesOf(t text) map[placeholder]bool {
 func TestPlaceholderFormats(t *testing.T) {
 	for key, text := range printers[English].texts {
 		for h := range holesOf(text) {
-			if !slices.Contains([]string{"", "ms", "list", "count", "groups", "property", "role", "rule", "time", "timer", "ballot"}, h.format) {
+			if !slices.Contains([]string{"", "ms", "list", "count", "groups", "smallest", "about", "property", "role", "rule", "time", "timer", "ballot"}, h.format) {
 				t.Errorf("%q: format %q", key, h.format)
 			}
 		}
@@ -263,6 +263,9 @@ func TestRolesRulesAndPropertiesHaveTexts(t *testing.T) {
 		group, name, _ := strings.Cut(key, ".")
 		switch group {
 		case "deed", "property", "role", "rule", "system", "timer":
+			if rule, ok := strings.CutSuffix(key, ".broken"); ok && printers[English].texts[rule+".name"].Other != "" {
+				continue // Only the rules that can be turned off have this text.
+			}
 			if !want[key] {
 				t.Errorf("%q is for something that is not there", key)
 			}

@@ -1,5 +1,7 @@
 package i18n
 
+import "cmp"
+
 // Entry describes the command of a log entry in a few characters, such as x=3. kind is the entry's type on the wire.
 func (p *Printer) Entry(kind, key, value string) string {
 	switch kind {
@@ -15,4 +17,12 @@ func (p *Printer) Entry(kind, key, value string) string {
 		return key + "=∅"
 	}
 	return key + "=" + value
+}
+
+// EntryLines is Entry with the condition of a compare-and-set on a line before it, such as "if x=1".
+func (p *Printer) EntryLines(kind, key, value, expect string) []string {
+	if kind != "cas" {
+		return []string{p.Entry(kind, key, value)}
+	}
+	return []string{p.T("ui.log.if", A("key", key), A("expect", cmp.Or(expect, "∅"))), p.Entry(kind, key, value)}
 }

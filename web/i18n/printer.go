@@ -72,7 +72,8 @@ func (p *Printer) MessagesOf(group string) map[string]any {
 // are, so that tests find them.
 //
 // Formats of placeholders: `ms` converts microseconds to milliseconds, `time` to a suitable unit, `list` joins names, `count` is
-// the number of elements, `groups` joins lists of names. If a text has two forms, placeholder n selects one.
+// the number of elements, `groups` joins lists of names, `smallest` is the shortest of those lists, and `about` is `time` with two
+// significant digits. If a text has two forms, placeholder n selects one.
 func (p *Printer) T(key string, args ...Arg) string {
 	values := make(map[string]any, len(args))
 	for _, a := range args {
@@ -135,6 +136,18 @@ func (p *Printer) format(h placeholder, value any) string {
 		return milliseconds(value) + " ms"
 	case "time":
 		return p.duration(value)
+	case "about":
+		micros, _ := strconv.ParseFloat(fmt.Sprint(value), 64)
+		rounded, _ := strconv.ParseFloat(strconv.FormatFloat(micros, 'g', 2, 64), 64)
+		return p.duration(int64(rounded))
+	case "smallest":
+		var smallest []any
+		for _, group := range items(value) {
+			if names := items(group); smallest == nil || len(names) < len(smallest) {
+				smallest = names
+			}
+		}
+		return p.list(smallest)
 	case "ballot":
 		n, _ := strconv.ParseUint(fmt.Sprint(value), 10, 64)
 		if n == 0 { // none yet

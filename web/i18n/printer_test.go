@@ -20,6 +20,7 @@ func TestPlaceholders(t *testing.T) {
 		"ms":     {Other: "{at:ms}"},
 		"list":   {Other: "{on:list}"},
 		"count":  {Other: "{on:count}"},
+		"rough":  {Other: "{groups:smallest} in {in:about}"},
 		"groups": {Other: "{groups:groups}"},
 		"plural": {One: "{n} entry", Other: "{n} entries"},
 		"broken": {Other: "an open { brace"},
@@ -47,6 +48,7 @@ func TestPlaceholders(t *testing.T) {
 		{"list", []Arg{A("on", []string{"S1", "S2"})}, "S1 and S2"},
 		{"list", []Arg{A("on", names("S1", "S2", "S5"))}, "S1, S2 and S5"},
 		{"count", []Arg{A("on", names("S1", "S2", "S5"))}, "3"},
+		{"rough", []Arg{A("groups", names(names("S1", "S2"), names("S3"))), A("in", 458_400)}, "S3 in 460 ms"},
 		{"groups", []Arg{A("groups", names(names("S1", "S2"), names("S3")))}, "S1 and S2 | S3"},
 		{"plural", []Arg{A("n", 1)}, "1 entry"},
 		{"plural", []Arg{A("n", 0)}, "0 entries"},
@@ -93,7 +95,7 @@ func TestPrinterLanguages(t *testing.T) {
 		var messages map[string]text
 		asked := 0 // texts that pages load on demand
 		for key := range p.texts {
-			if onlyInPaxos(key) || slices.ContainsFunc([]string{"paxos.", "why.", "ui.lessons.", "ui.player.", "ui.draw.", "command.", "ui.systems.", "system.", "ui.cluster.", "ui.teaching", "teaching.", "ui.picture.", "ui.element.", "ui.privacy.", "ui.assignment.", "ui.experiments.", "experiment.", "ui.trace.", "trace.", "mistake.", "repeat.", "error."}, func(group string) bool { return strings.HasPrefix(key, group) }) {
+			if onlyInPaxos(key) || slices.ContainsFunc([]string{"paxos.", "why.", "ui.lessons.", "ui.player.", "ui.draw.", "ui.practice.", "exercise.", "command.", "ui.map.", "ui.site.", "ui.open.", "ui.example.", "ui.systems.", "system.", "ui.cluster.", "ui.teaching", "teaching.", "ui.picture.", "ui.element.", "ui.privacy.", "ui.assignment.", "ui.experiments.", "experiment.", "ui.trace.", "trace.", "mistake.", "repeat.", "error."}, func(group string) bool { return strings.HasPrefix(key, group) }) {
 				asked++
 			}
 		}

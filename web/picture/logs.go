@@ -163,9 +163,16 @@ func (t *logTable) row(c *canvas, s *sim.ServerState, left, top float64) {
 			continue
 		}
 		c.cell(x+1.5, top, cellWidth-3, cellHeight, c.termColor(e.term), e.known)
-		c.text(x+cellWidth/2, top+20, 17, "middle", c.palette.text, true, e.number)
-		size := min(14, max(10.5, 14*(cellWidth-6)/textWidth(e.text, 14)))
-		c.text(x+cellWidth/2, top+38, size, "middle", c.palette.text, false, clip(e.text, size, cellWidth-5))
+		y, termSize, largest, step := top+20, 17.0, 14.0, 18.0
+		if len(e.lines) > 1 {
+			y, termSize, largest, step = top+15, 14, 11.5, 13
+		}
+		c.text(x+cellWidth/2, y, termSize, "middle", c.palette.text, true, e.number)
+		for _, line := range e.lines {
+			y += step
+			size := min(largest, max(10.5, 14*(cellWidth-6)/textWidth(line, 14)))
+			c.text(x+cellWidth/2, y, size, "middle", c.palette.text, false, clip(line, size, cellWidth-5))
+		}
 		if e.known {
 			t.known = &e
 		} else {
@@ -208,9 +215,10 @@ func (t *logTable) key() []keyItem {
 type loggedEntry struct {
 	index        raft.Index
 	term         raft.Term
-	number, text string // the term or ballot, and the command
-	known        bool   // the server knows that the entry is committed
-	gap          bool   // in Multi-Paxos, a slot without a value
+	number, text string   // the term or ballot, and the command
+	lines        []string // the command, after its condition if it has one
+	known        bool     // the server knows that the entry is committed
+	gap          bool     // in Multi-Paxos, a slot without a value
 }
 
 // entries returns the entries of a server that have a column.
@@ -220,14 +228,15 @@ func (t *logTable) entries(s *sim.ServerState) []loggedEntry {
 		e := &s.Log[index-snapshotIndex(s)-1]
 		var wire struct {
 			Type string
-			Data struct{ Key, Value string }
+			Data struct{ Key, Value, Expect string }
 		}
 		_ = json.Unmarshal(sim.AppendEntryJSON(nil, e), &wire) // the simulator's own encoding is always valid
+		lines := t.o.Words.EntryLines(wire.Type, wire.Data.Key, wire.Data.Value, wire.Data.Expect)
 		all = append(all, loggedEntry{
 			index: index, term: e.Term, gap: wire.Type == "gap",
 			number: t.o.Words.T("ui.log.number", i18n.A("term", int64(e.Term))),
-			text:   t.o.Words.Entry(wire.Type, wire.Data.Key, wire.Data.Value),
-			known:  index <= s.CommitIndex || slices.Contains(s.Chosen, index),
+			text:   strings.Join(lines, t.o.Words.T("ui.ring.comma")), lines: lines,
+			known: index <= s.CommitIndex || slices.Contains(s.Chosen, index),
 		})
 	}
 	return all

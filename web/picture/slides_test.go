@@ -207,7 +207,7 @@ func TestFilmCaptionsStayLongEnoughToRead(t *testing.T) {
 		}
 		captions = append(captions, m[4])
 	}
-	inOrder := regexp.MustCompile(`(?s)S3 wins term 1.*set x to 1.*is partitioned.*S1 wins term 3.*余额`)
+	inOrder := regexp.MustCompile(`(?s)S3 wins term 1.*set x to 1.*A partition cuts.*S1 wins term 3.*余额`)
 	if all := strings.Join(captions, "\n"); !inOrder.MatchString(all) || !strings.Contains(film, ">committed through index 4<") {
 		t.Errorf("the film lacks captions or logs:\n%s", all)
 	}

@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"strings"
+
 	"raftplayground/raft"
 	"raftplayground/web/i18n"
 )
@@ -15,12 +17,16 @@ func (p picture) brokenRules(printer *i18n.Printer) string {
 	}
 	var names []string
 	for _, name := range p.Broken {
+		if key := "rule." + name + ".broken"; printer.T(key) != key {
+			names = append(names, printer.T(key))
+			continue
+		}
 		if r, ok := raft.RuleNamed(name); ok {
 			name, _ = printer.Rule(r)
 		}
 		names = append(names, printer.T("ui.rules.quoted", i18n.A("name", name)))
 	}
-	return printer.T("ui.rules.standing", i18n.A("rules", printer.List(names)))
+	return printer.T("ui.rules.standing", i18n.A("rules", strings.Join(names, printer.T("ui.ring.comma"))))
 }
 
 // title returns the page's title, which tabs, bookmarks and shared links show. It mentions broken rules.

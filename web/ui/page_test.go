@@ -83,7 +83,7 @@ func TestPageLogMarks(t *testing.T) {
 		`<td class="entry t3 committed applied" data-type="noop"`,
 		`<td class="entry t1 uncommitted" data-type="config"`,
 		`<td class="entry t2 uncommitted conflict" data-type="noop" title="Entry 4: no-op, term 2, not yet known to be committed, conflicts`,
-		`<span class="text" data-term="1" data-marks="▲">session</span>`, `<span class="text" data-term="2" data-marks="►">no-op</span>`,
+		`<span class="text" data-term="term 1" data-marks="▲">session</span>`, `<span class="text" data-term="term 2" data-marks="►">no-op</span>`,
 		"<td>snapshot up to 2 · no-op (term 3)</td>", "Cut links: S1 → S2 · S1 – S3",
 	} {
 		if !strings.Contains(html, want) {

@@ -47,8 +47,9 @@ type entry struct {
 	Term  uint64 `json:"term"`
 	Type  string `json:"type"`
 	Data  struct {
-		Key   string `json:"key"`
-		Value string `json:"value"`
+		Key    string `json:"key"`
+		Value  string `json:"value"`
+		Expect string `json:"expect"`
 	} `json:"data"`
 }
 
@@ -245,12 +246,19 @@ func (s server) logText(p *i18n.Printer) string {
 func (s server) conflicts(e entry) bool { return s.conflict != 0 && e.Index >= s.conflict }
 
 // text describes an entry's command in few characters: x=3.
-func (e entry) text(p *i18n.Printer) string { return p.Entry(e.Type, e.Data.Key, e.Data.Value) }
+func (e entry) text(p *i18n.Printer) string { return e.lines(p, p.T("ui.ring.comma")) }
+
+func (e entry) lines(p *i18n.Printer, separator string) string {
+	return strings.Join(p.EntryLines(e.Type, e.Data.Key, e.Data.Value, e.Data.Expect), separator)
+}
 
 // number returns the term as the page shows it; empty for a gap.
 func (e entry) number(p *i18n.Printer) string {
 	if e.Type == gap {
 		return ""
+	}
+	if whole := p.T("ui.ring.term", i18n.A("term", e.Term)); len([]rune(whole)) <= 7 && !strings.Contains(whole, ".") {
+		return whole
 	}
 	return p.T("ui.log.number", i18n.A("term", e.Term))
 }

@@ -29,7 +29,8 @@ test("a former name leads to the same action as the current one", () => {
     ["en", "Restart or thaw all servers", "Restart all"],
     ["en", "Switch preVote on", "Turn on preVote"],
     ["en", "Write, asking S2 first…", "Write via S2…"],
-    ["en", "Break the rule: Followers, rule 1", "Break the rule: Followers, rule 2, timer reset"],
+    ["en", "Break the rule: Followers, rule 1", "Make followers leave their timers running"],
+    ["zh", "恢复规则：租约：扣除时钟漂移", "恢复规则：租约扣除时钟漂移"],
     ["zh", "前往下一次提交", "跳到下一次提交"],
   ] as const) {
     const action = actionNamed(current, context(lang));

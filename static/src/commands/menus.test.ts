@@ -90,7 +90,7 @@ test("the palette finds actions by name, with the server filled in, by verb, and
   assert.deepEqual(names("s2 cr"), ["Crash S2"]);
   assert.ok(names("remove server").includes("Remove S2 from the cluster"));
   assert.deepEqual(names("drop requestvote"), ["Drop: RequestVote S1→S2"]);
-  assert.deepEqual(names("break"), ["Break a rule…", "Break the rule: RequestVote rule 2, first half"]); // learnCommit has no switch
+  assert.deepEqual(names("break"), ["Break a rule…", "Make servers vote more than once per term"]); // learnCommit has no switch
   assert.deepEqual(names("no such thing"), []);
   assert.equal(names(" ").length, all.length);
 });

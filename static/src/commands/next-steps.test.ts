@@ -53,9 +53,17 @@ test("under a leader it can be crashed, a value written and the network split so
   assert.deepEqual(split?.intent, { kind: "command", command: { do: "partition", groups: [["S2", "S3"], ["S4", "S5", "S1"]] } });
 });
 
+test("a stalled cluster suggests the restart that helps, whatever has been tried", () => {
+  const cuts = cutsBetween(names, [["S1", "S2"], ["S3", "S4", "S5"]]);
+  const servers = names.map((name) => server(name, { currentTerm: 2, status: ["S1", "S4"].includes(name) ? "crashed" : "up" }));
+  const now = acting({ state: state({ founders: names, servers, cuts }) });
+  assert.equal(suggested(nextSteps(now), ["write", "crash", "split", "restart"], now.state), "restart");
+  assert.equal(nextSteps(now).find(({ kind }) => kind === "restart")?.label, "Restart S4");
+});
+
 test("what keeps a leader from saving anything is mended first", () => {
   const cuts = cutsBetween(names, [["S1", "S2"], ["S3", "S4", "S5"]]);
-  const servers = names.map((name) => server(name, { ...timer(9), role: name === "S1" ? "leader" : "follower", status: name === "S5" ? "crashed" : "up" }));
+  const servers = names.map((name) => server(name, { ...timer(9), role: name === "S1" ? "leader" : "follower", status: name === "S2" ? "crashed" : "up" }));
   const now = acting({ state: state({ founders: names, servers, cuts }) });
   assert.equal(suggested(nextSteps(now), [], now.state), "heal");
 });

@@ -2,7 +2,7 @@
 
 import { isAskedToWrite, isWritten, lastIndex } from "../run/logs";
 import { leading } from "../run/membership";
-import { parts } from "../run/partitions";
+import { parts, wayOut } from "../run/partitions";
 import type { Server, State } from "../wire/protocol";
 import type { Context } from "./context";
 import { does, offered } from "./menus";
@@ -25,8 +25,14 @@ export function nextSteps(now: Context): readonly Step[] {
   return offered([write(now), crash(leader, now), ...(revives ? [restart(now)] : []), heal(now) ?? split(leader, now)], now);
 }
 
-/** suggested is the step that shows something new: first what a leader is for, then that it can be done without. */
+/** After so many different things a visitor knows what there is to learn here. */
+export const enough = 3;
+
+/** suggested is the way out of a stall, or else the step that shows something new: first what a leader is for, then that it can be done without. */
 export function suggested(steps: readonly Step[], tried: readonly string[], state: State): Kind | undefined {
+  const stall = wayOut(state);
+  if (stall !== undefined) return stall.heal && stall.revive === undefined ? "heal" : "restart";
+  if (tried.length >= enough) return undefined;
   const leader = leading(state);
   const isStuck = leader !== undefined && !parts(state).some(({ part, can }) => can && part.includes(leader.server));
   if (!isStuck && isAskedToWrite(state) && !isKept(state)) return undefined;
@@ -53,7 +59,7 @@ export function byDeadline({ servers }: Pick<State, "servers">): readonly Server
 
 function restart(now: Context): Step {
   const { t } = now.words;
-  const down = now.state.servers.find(({ status }) => status !== "up");
+  const down = wayOut(now.state)?.revive ?? now.state.servers.find(({ status }) => status !== "up");
   if (down === undefined) return impossible("restart", t("ui.next.restart"), t("ui.why.allRun"));
   const { server } = down;
   const verb = down.status === "frozen" ? "thaw" : "restart";

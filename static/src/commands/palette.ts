@@ -1,7 +1,7 @@
 // Every action there is at a moment, by its full name: what the palette finds.
 
 import type { Command, ServerName } from "../wire/protocol";
-import { hasSwitch } from "../words/rules";
+import { brokenClause, hasSwitch } from "../words/rules";
 import type { Context } from "./context";
 import type { Dialog, Intent } from "./intent";
 import { asks, asksFor, does, linkGroups, messageGroups, offered, serverGroups } from "./menus";
@@ -159,6 +159,6 @@ function ruleActions(now: Context): readonly Action[] {
   const { state, sections, words: { t } } = now;
   return Object.keys(sections).filter((rule) => hasSwitch(rule, state.broken)).map((rule) => {
     const broken = state.broken.includes(rule);
-    return does(t(broken ? "ui.act.mend" : "ui.act.break", { rule }), { do: broken ? "mend" : "break", rule }, now, { verb: `${broken ? "mend" : "break"} rule ${rule}` });
+    return does(t(broken ? "ui.act.mend" : "ui.act.break", { rule, what: brokenClause(rule, now.words) }), { do: broken ? "mend" : "break", rule }, now, { verb: `${broken ? "mend" : "break"} rule ${rule} ${t("ui.rules.title")} ${now.words.first([`rule.${rule}.name`], {}) ?? ""}` });
   });
 }

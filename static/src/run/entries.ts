@@ -18,6 +18,21 @@ export function holders({ index, term }: Entry, { servers }: Pick<State, "server
   return servers.filter(has).map(({ server }) => server);
 }
 
+/** ineffective lists the indexes that a server applied without changing anything: a failed compare-and-set, or a retry that was skipped. */
+export function ineffective({ log, lastApplied }: Server, { operations, broken }: Pick<State, "operations" | "broken">): readonly number[] {
+  const skipsRetries = !broken.includes("exactlyOnce");
+  const answered = new Map(operations.filter(({ outcome }) => outcome !== undefined).map((one) => [`${one.client} ${one.serial}`, one]));
+  if (answered.size === 0) return [];
+  return log.slice(-recentEntries).flatMap(({ index, data }) => {
+    const operation = answered.get(`${data?.client} ${data?.serial}`);
+    if (index > lastApplied || operation === undefined || operation.key !== data?.key) return [];
+    return operation.outcome === "mismatch" || (skipsRetries && index > (operation.index ?? Infinity)) ? [index] : [];
+  });
+}
+
+/** The state only remembers recent operations, so a long log isn't searched any further back. */
+const recentEntries = 100;
+
 /** copiesAmong counts the servers that a leader knows to have its last entry, itself included. */
 export function copiesAmong(servers: readonly ServerName[], leader: Server): number {
   return servers.filter((name) => name === leader.server || (leader.peers[name]?.matchIndex ?? 0) >= lastIndex(leader)).length;

@@ -44,6 +44,8 @@ export function translator(messages: Messages, language: string): Translator {
     role: (value) => (typeof value === "string" ? find(`role.${value}`, {}) : undefined),
     rule: (value) => (typeof value === "string" ? find(`rule.${value}.name`, {}) : undefined),
     property: (value) => (typeof value === "string" ? find(`property.${value}.name`, {}) : undefined),
+    smallest: (value) =>
+      Array.isArray(value) && value.every(isNames) ? list([...value].sort((a, b) => a.length - b.length)[0] ?? []) : undefined,
     groups: (value) =>
       Array.isArray(value) && value.every(isNames) ? value.map((names) => list(names)).join(" | ") : undefined,
   };

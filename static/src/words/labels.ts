@@ -2,7 +2,6 @@
 
 import { votesOf } from "../run/condition";
 import { linkState } from "../run/links";
-import { majority } from "../run/membership";
 import type { Membership } from "../run/membership";
 import type { Entry, Role, Server, ServerName, State } from "../wire/protocol";
 import type { Translator } from "./i18n";
@@ -16,11 +15,11 @@ export function standingName(role: Role, membership: Membership, words: Translat
   return role === "learner" && membership === "outside" ? words.t("ui.member.outside") : roleName(role, words);
 }
 
-/** candidacy says how many of the votes that it needs a candidate has; while its configuration is joint, of which half. */
+/** candidacy says how many of all voters have voted for a candidate; while its configuration is joint, of which half. */
 export function candidacy(server: Server, state: State, words: Translator): string {
   const count = votesOf(server, state);
   const role = roleName(server.role, words);
-  return words.t(count.oldVoters === undefined ? "ui.ring.candidate" : "ui.ring.candidateJoint", { role, needed: majority(count.voters), ...count });
+  return words.t(count.oldVoters === undefined ? "ui.ring.candidate" : "ui.ring.candidateJoint", { role, ...count });
 }
 
 /** linkText says which ways the link between two servers is cut. */
@@ -30,8 +29,18 @@ export function linkText({ cuts }: Pick<State, "cuts">, a: ServerName, b: Server
   return t("ui.links.cutFrom", state === "forth" ? { from: a, to: b } : { from: b, to: a });
 }
 
-/** entryText is what an entry does, in few characters: x=3. */
-export function entryText(entry: Entry, { t }: Pick<Translator, "t">): string {
+/** entryLines is what an entry does, in few characters: x=3. A compare-and-set has its condition on a line before that. */
+export function entryLines(entry: Entry, words: Pick<Translator, "t">): readonly string[] {
+  const { key, expect } = entry.data ?? {};
+  const condition = entry.type === "cas" && key !== undefined ? [words.t("ui.log.if", { key, expect: expect || "∅" })] : [];
+  return [...condition, effectText(entry, words)];
+}
+
+export function entryText(entry: Entry, words: Pick<Translator, "t">): string {
+  return entryLines(entry, words).join(words.t("ui.ring.comma"));
+}
+
+function effectText(entry: Entry, { t }: Pick<Translator, "t">): string {
   if (entry.type === "gap") return t("ui.log.gap");
   if (entry.type === "noop") return t("ui.log.noop");
   if (entry.type === "config") return t("ui.log.config");

@@ -3,7 +3,7 @@ import test from "node:test";
 
 import { en, zh } from "./catalogue";
 import { translator } from "./i18n";
-import { brokenRules, rulesOf } from "./rules";
+import { brokenRules, hasSwitch, rulesOf } from "./rules";
 
 const sections = { preVote: "D §9.6", voteOncePerTerm: "§5.2", ofTheFuture: "§10", logUpToDate: "§5.2, §5.4.1", readApplied: "§8" };
 const words = translator(en, "en");
@@ -31,8 +31,13 @@ test("rules are found in the page's language", () => {
   assert.equal(rule?.rule, "voteOncePerTerm");
 });
 
+test("every rule that can be turned off says what servers do without it", () => {
+  const rules = Object.keys(en).flatMap((key) => /^rule\.(\w+)\.name$/.exec(key)?.slice(1) ?? []);
+  assert.deepEqual(rules.filter((rule) => hasSwitch(rule, []) !== `rule.${rule}.broken` in en), []);
+});
+
 test("one or two broken rules are named, more are counted", () => {
-  assert.equal(brokenRules(["voteOncePerTerm"], words), `All servers are ignoring “${en["rule.voteOncePerTerm.name"]}”.`);
-  assert.equal(brokenRules(["ofTheFuture", "readApplied"], words), `All servers are ignoring “ofTheFuture” and “${en["rule.readApplied.name"]}”.`);
+  assert.equal(brokenRules(["voteOncePerTerm"], words), "Broken on purpose: servers vote more than once per term.");
+  assert.equal(brokenRules(["ofTheFuture", "readApplied"], words), "Broken on purpose: servers ignore “ofTheFuture”, servers serve reads before applying entries.");
   assert.equal(brokenRules(["logUpToDate", "readApplied", "voteOncePerTerm"], words), "Broken rules: 3.");
 });

@@ -34,10 +34,14 @@ export function hasSwitch(rule: string, broken: readonly string[]): boolean {
 const mostNamed = 2;
 
 /** brokenRules says which rules no server keeps. */
-export function brokenRules(broken: readonly string[], { t, first, list }: Translator): string {
-  if (broken.length > mostNamed) return t("ui.rules.standing.many", { n: broken.length });
-  const names = broken.map((rule) => t("ui.rules.quoted", { name: first([`rule.${rule}.name`], {}) ?? rule }));
-  return t("ui.rules.standing", { rules: list(names) });
+export function brokenRules(broken: readonly string[], words: Translator): string {
+  if (broken.length > mostNamed) return words.t("ui.rules.standing.many", { n: broken.length });
+  return words.t("ui.rules.standing", { rules: broken.map((rule) => brokenClause(rule, words)).join(words.t("ui.ring.comma")) });
+}
+
+/** brokenClause says what servers do without a rule, such as "leases ignore clock drift". It also fits after "Make". */
+export function brokenClause(rule: string, { t, first }: Translator): string {
+  return first([`rule.${rule}.broken`], {}) ?? t("ui.rules.quoted", { name: first([`rule.${rule}.name`], {}) ?? rule });
 }
 
 /** rulesOf lists the rules that are about what is sought: all its words occur. Those broken are on top, and else they

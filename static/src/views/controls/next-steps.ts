@@ -5,16 +5,13 @@ import type { TemplateResult } from "lit-html";
 
 import { recall, remember } from "../../browser/storage";
 import { intentEvent } from "../../commands/intent";
-import { isUntouched, nextSteps, suggested } from "../../commands/next-steps";
+import { enough, isUntouched, nextSteps, suggested } from "../../commands/next-steps";
 import type { Kind, Step } from "../../commands/next-steps";
 import { address, here } from "../../wire/address";
 import type { Model } from "../model";
 import { View } from "../view";
 
 const place = "tried";
-
-/** After so many different things a learner knows what there is to learn. */
-const enough = 3;
 
 export class NextSteps extends View {
   #tried: readonly string[] = (recall(place) ?? "").split(" ").filter(Boolean);
@@ -36,7 +33,7 @@ export class NextSteps extends View {
     const { t } = model.words;
     const steps = nextSteps(model);
     const practiced = this.#tried.length >= enough;
-    const best = isUntouched(model.state) ? "timeout" : practiced ? undefined : suggested(steps, this.#tried, model.state);
+    const best = isUntouched(model.state) ? "timeout" : suggested(steps, this.#tried, model.state);
     return html`
       <div class="next" role="group" aria-label=${t("ui.next")}>
         <div class="deeds">${steps.map((step) => this.#step(step, step.kind === best, t("ui.next.done")))}</div>

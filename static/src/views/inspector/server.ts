@@ -53,7 +53,7 @@ export function serverFacts(server: Server, { words, shown, state, only: command
 }
 
 function votes(server: Server, config: InForce, { t }: Translator): string {
-  const majorities = needed(server.votes, config).map(({ granted, needed: n }) => t("ui.inspector.votesOf", { granted, needed: n }));
+  const majorities = needed(server.votes, config).map((count) => t("ui.inspector.votesOf", { ...count, voters: count.voters.length }));
   return [server.votes.join(" "), ...majorities].join(" · ");
 }
 

@@ -258,7 +258,10 @@ function scoreFace(context: StepContext): Face {
   const { t } = model.words;
   const stars = starsOf(cluster.here, true);
   const [three, two] = deck.maxActions ?? deck.maxTime ?? [];
-  const limits = t(deck.maxActions === undefined ? "ui.player.limits.time" : "ui.player.limits.moves", { three, two });
+  const limits = t(deck.maxActions === undefined ? "ui.player.limits.time" : "ui.player.limits.moves", {
+    n: three,
+    two,
+  });
   const result =
     deck.maxActions === undefined
       ? t("ui.player.took.time", { time: cluster.at - deck.start.at })

@@ -7,17 +7,17 @@ import type { TemplateResult } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
 
 import { settled } from "../../browser/layout";
-import { baseOf, conflicts, isChosen } from "../../run/logs";
+import { ineffective } from "../../run/entries";
+import { baseOf, conflicts, isChosen, lastIndex } from "../../run/logs";
 import { ofHighestTerm } from "../../run/membership";
-import type { Entry, Server, ServerName } from "../../wire/protocol";
+import type { Entry, Server, ServerName, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
-import { entryText, termColour } from "../../words/labels";
+import { entryLines, entryText, termColour } from "../../words/labels";
 import type { Model } from "../model";
 import { opener } from "../shared/menu-opener";
 import { sceneOf, staging } from "../stage/staging";
 import type { LogLayout, Size } from "../stage/staging";
 import { View } from "../view";
-import { Columns } from "./columns";
 import { moved, nearest } from "./cursor";
 import type { Place } from "./cursor";
 import { showParting } from "./parting";
@@ -31,11 +31,16 @@ const headWidth = 36;
 /** Columns drawn beyond each edge of what is in sight. */
 const margin = 4;
 
+/** Empty columns shown where logs are short, so that the table doesn't grow at every entry. */
+const fewest = 6;
+
 /** What all cells of one drawing share. */
 type Drawing = {
   readonly words: Translator;
   readonly contradicts: ReadonlyMap<ServerName, number>;
   readonly leader: Server | undefined;
+  /** The indexes of the entries that did nothing, by server. */
+  readonly voids: ReadonlyMap<ServerName, readonly number[]>;
   /** The one cell that Tab comes to; arrow keys lead on from there. */
   readonly place: Place | undefined;
   readonly layout: LogLayout | undefined;
@@ -43,7 +48,6 @@ type Drawing = {
 
 export class Logs extends View {
   override readonly isRead = true;
-  #columns = new Columns([], false);
   /** How many columns are left out before those that are drawn, and how many are drawn. */
   #first = 0;
   #count = 24;
@@ -80,7 +84,7 @@ export class Logs extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const scene = sceneOf(model);
-    return [scene, scene && model.state, staging.sharedEnd, model.words, model.selected, isPlain(model), ...model.state.servers.flatMap((s) => [s.log, s.former, s.snapshot, s.commitIndex, s.chosen, s.lastApplied, s.status, s.role, s.currentTerm, s.peers])];
+    return [scene, scene && model.state, staging.sharedEnd, model.words, model.selected, model.state.operations, ...model.state.servers.flatMap((s) => [s.log, s.former, s.snapshot, s.commitIndex, s.chosen, s.lastApplied, s.status, s.role, s.currentTerm, s.peers])];
   }
 
   protected override view(model: Model): TemplateResult {
@@ -91,20 +95,19 @@ export class Logs extends View {
     if ((layout === undefined) !== (this.#layout === undefined)) this.#sizes.disconnect(); // the other table is measured again
     this.#layout = layout;
     if (layout !== undefined) return this.#fitted(model, layout);
-    const columns = (this.#columns = new Columns(state.servers, isPlain(model)));
-    if (this.#follows) this.#aim(this.#left(columns.end));
-    const first = Math.max(0, Math.min(this.#first, columns.count - this.#count));
-    const indexes = Array.from({ length: Math.min(this.#count, columns.count - first) }, (_, i) => columns.indexAt(first + i + 1));
-    const rest = columns.count - first - indexes.length;
+    const end = endOf(state);
+    const columns = Math.max(fewest, end);
+    if (this.#follows) this.#aim(this.#left(end));
+    const first = Math.max(0, Math.min(this.#first, columns - this.#count));
+    const indexes = Array.from({ length: Math.min(this.#count, columns - first) }, (_, i) => first + i + 1);
+    const rest = columns - first - indexes.length;
     const shown = indexes.join();
     const place = this.#within(state.servers, selected, indexes);
-    const contradicts = conflicts(state);
-    const drawing: Drawing = { words, contradicts, leader: ofHighestTerm(state.servers), place, layout };
-    const servers = isPlain(model) ? state.servers.map((server) => ({ ...server, ...committedIn(server, state.servers, contradicts) })) : state.servers;
+    const drawing: Drawing = { words, contradicts: conflicts(state), leader: ofHighestTerm(state.servers), voids: voidsOf(state), place, layout };
     return html`
       <h2 id="logs-title">${words.t("ui.logs")}</h2>
       <div class="logs" data-scrolls tabindex=${place === undefined ? 0 : -1} role="region" aria-labelledby="logs-title" @scroll=${this.#scrolled}>
-        <table class="log" role="grid" aria-labelledby="logs-title" aria-colcount=${columns.indexAt(columns.count) + 1} @keydown=${this.#pressed} @focusin=${this.#entered}>
+        <table class="log" role="grid" aria-labelledby="logs-title" aria-colcount=${columns + 1} @keydown=${this.#pressed} @focusin=${this.#entered}>
           <thead>
             ${guard([words, first, shown, rest], () => html`
               <tr>
@@ -116,7 +119,7 @@ export class Logs extends View {
             `)}
           </thead>
           <tbody>
-            ${servers.map(
+            ${state.servers.map(
               (server) => html`
                 <tr class="${server.status} ${server.role}" ?data-selected=${server.server === selected}>
                   ${guard([first, shown, rest, ...rowInputs(server, drawing)], () => row(server, indexes, first, rest, drawing))}
@@ -134,7 +137,7 @@ export class Logs extends View {
   #fitted({ state, selected, words }: Model, layout: LogLayout): TemplateResult {
     const { indexes } = layout;
     const place = this.#within(state.servers, selected, indexes);
-    const drawing: Drawing = { words, contradicts: conflicts(state), leader: undefined, place, layout };
+    const drawing: Drawing = { words, contradicts: conflicts(state), leader: undefined, voids: voidsOf(state), place, layout };
     const cells = (server: Server): readonly unknown[] => [block(server, indexes, drawing), indexes.filter((index) => index > baseOf(server)).map((index) => cell(server, index, drawing))];
     return html`
       <table class="log-grid" role="grid" aria-label=${words.t("ui.logs")} @keydown=${this.#pressed} @focusin=${this.#entered}>
@@ -155,7 +158,7 @@ export class Logs extends View {
     this.#layout?.finish(this);
     const box = this.querySelector(".logs");
     if (box === null) return;
-    this.#follow(box, this.#columns.end);
+    this.#follow(box, endOf(state));
     if (lesson !== undefined && !this.#opened) showParting(state, box);
     this.#opened = true;
   }
@@ -232,8 +235,7 @@ export class Logs extends View {
   #reveal(index: number): void {
     const box = this.querySelector(".logs");
     if (box === null) return;
-    const place = this.#columns.placeOf(index);
-    box.scrollLeft = Math.max(this.#left(place), Math.min((place - 1) * columnWidth, box.scrollLeft));
+    box.scrollLeft = Math.max(this.#left(index), Math.min((index - 1) * columnWidth, box.scrollLeft));
     this.#look(box);
   }
 
@@ -252,24 +254,21 @@ export class Logs extends View {
   }
 }
 
-/** isPlain tells whether the logs show what is committed, rather than what each server knows of it: that matters in lessons. */
-function isPlain({ quiet, lesson }: Model): boolean {
-  return quiet && lesson === undefined;
+/** The column after the longest log. */
+function endOf({ servers }: State): number {
+  return Math.max(...servers.map(lastIndex)) + 1;
 }
 
-/** What of a server's log is committed, whether or not it has heard of it. */
-function committedIn({ server, commitIndex }: Server, all: readonly Server[], contradicts: ReadonlyMap<ServerName, number>): Pick<Server, "commitIndex" | "chosen"> {
-  const furthest = Math.max(...all.map((one) => one.commitIndex));
-  const chosen = all.flatMap((one) => one.chosen ?? []);
-  return { commitIndex: Math.max(commitIndex, Math.min(furthest, (contradicts.get(server) ?? Infinity) - 1)), ...(chosen.length === 0 ? {} : { chosen }) };
+function voidsOf(state: State): Drawing["voids"] {
+  return new Map(state.servers.map((server) => [server.server, ineffective(server, state)]));
 }
 
 /** All that a row shows, beside which columns are drawn. */
-function rowInputs(server: Server, { words, contradicts, leader, place }: Drawing): readonly unknown[] {
+function rowInputs(server: Server, { words, contradicts, leader, voids, place }: Drawing): readonly unknown[] {
   const { server: name, log, snapshot, commitIndex, chosen, lastApplied } = server;
   const known = leader?.peers[name];
   const here = place?.server === name ? place.index : undefined;
-  return [words, name, log, snapshot, commitIndex, chosen?.join(), lastApplied, contradicts.get(name), known && leader.server, known?.nextIndex, known?.matchIndex, here];
+  return [words, name, log, snapshot, commitIndex, chosen?.join(), lastApplied, contradicts.get(name), voids.get(name)?.join(), known && leader.server, known?.nextIndex, known?.matchIndex, here];
 }
 
 function row(server: Server, indexes: readonly number[], first: number, rest: number, drawing: Drawing): TemplateResult {
@@ -308,7 +307,7 @@ function block(server: Server, indexes: readonly number[], { words, place }: Dra
   `;
 }
 
-function cell(server: Server, index: number, { words, contradicts, leader, place, layout }: Drawing): unknown {
+function cell(server: Server, index: number, { words, contradicts, leader, voids, place, layout }: Drawing): unknown {
   const name = server.server;
   const entry = server.log[index - baseOf(server) - 1];
   const known = leader?.peers[name];
@@ -320,8 +319,9 @@ function cell(server: Server, index: number, { words, contradicts, leader, place
   const lost = index >= (server.former ?? Infinity);
   const conflict = lost || index >= (contradicts.get(name) ?? Infinity);
   const isPlace = place?.server === name && place.index === index;
-  return guard([words, name, of, match, next, entry, committed, applied, conflict, lost, isPlace, layout], () =>
-    filled(name, entry, { committed, applied, conflict, lost, isPlace }, marksOf(name, of, match, next, words), words, layout),
+  const isVoid = voids.get(name)?.includes(index) === true;
+  return guard([words, name, of, match, next, entry, committed, applied, conflict, lost, isVoid, isPlace, layout], () =>
+    filled(name, entry, { committed, applied, conflict, lost, isVoid, isPlace }, marksOf(name, of, match, next, words), words, layout),
   );
 }
 
@@ -342,19 +342,19 @@ function empty(server: ServerName, index: number, { signs, said }: Marks, { t }:
   return html`<td class="none" tabindex="-1" data-empty=${index} @click=${menu} @contextmenu=${menu} title=${said.length === 0 ? nothing : said.join(t("ui.ring.comma"))} data-of=${server} data-marks=${signs || nothing}></td>`;
 }
 
-type Standing = { readonly committed: boolean; readonly applied: boolean; readonly conflict: boolean; readonly lost: boolean; readonly isPlace: boolean };
+type Standing = { readonly committed: boolean; readonly applied: boolean; readonly conflict: boolean; readonly lost: boolean; readonly isVoid: boolean; readonly isPlace: boolean };
 
-function filled(server: ServerName, entry: Entry, { committed, applied, conflict, lost, isPlace }: Standing, { signs, said }: Marks, words: Translator, layout: LogLayout | undefined): TemplateResult {
+function filled(server: ServerName, entry: Entry, { committed, applied, conflict, lost, isVoid, isPlace }: Standing, { signs, said }: Marks, words: Translator, layout: LogLayout | undefined): TemplateResult {
   const { index, term, type } = entry;
   const text = entryText(entry, words);
   const about = { text, index, term };
   const isGap = type === "gap";
   const first = isGap ? words.t("ui.log.cellGap", { server, index }) : applied ? words.t("ui.log.cellApplied", about) : committed ? words.t("ui.log.cellCommitted", about) : words.t("ui.log.cell", about);
-  const label = [first, ...(conflict ? [words.t(lost ? "ui.log.lost" : "ui.log.conflicts")] : []), ...said].join(words.t("ui.ring.comma"));
+  const label = [first, ...(isVoid ? [words.t("ui.log.noEffect")] : []), ...(conflict ? [words.t(lost ? "ui.log.lost" : "ui.log.conflicts")] : []), ...said].join(words.t("ui.ring.comma"));
   const menu = opener({ kind: "entry", server, index });
   return html`
     <td
-      class="entry ${termColour(term)} ${committed ? "committed" : "uncommitted"} ${applied ? "applied" : ""} ${conflict ? "conflict" : ""}"
+      class="entry ${termColour(term)} ${committed ? "committed" : "uncommitted"} ${applied ? "applied" : ""} ${conflict ? "conflict" : ""} ${isVoid ? "void" : ""}"
       tabindex=${isPlace ? 0 : -1}
       aria-haspopup="menu"
       @click=${menu}
@@ -369,25 +369,28 @@ function filled(server: ServerName, entry: Entry, { committed, applied, conflict
       data-term=${term}
       data-committed=${committed}
       data-conflict=${conflict || nothing}
-    >${layout ? html`<span class="cell" aria-hidden="true">${layout.content(entry)}</span><span class="unseen">${label}</span>` : html`<span class="text" data-term=${isGap ? nothing : words.t("ui.log.number", { term })} data-marks=${signs || nothing}>${isGap ? "" : text}</span>`}</td>
+    >${layout ? html`<span class="cell" aria-hidden="true">${layout.content(entry)}</span><span class="unseen">${label}</span>` : html`<span class="text" data-term=${isGap ? nothing : termLabel(term, words)} data-marks=${signs || nothing}>${isGap ? "" : entryLines(entry, words).join("\n")}</span>`}</td>
   `;
 }
 
-/** Gaps are Multi-Paxos' alone, as what a leader knows of the others' logs is Raft's. */
-function key(model: Model): TemplateResult {
-  const { t } = model.words;
-  const { algorithm, servers } = model.state;
-  const inPaxos = algorithm !== undefined;
-  const term = Math.max(1, ...servers.map(({ log }) => log.find(({ type }) => type !== "noop")?.term ?? 0));
-  // Only the simple view shows what is committed. Everywhere else a row shows what its server knows.
-  const [solid, dashed] = isPlain(model) ? [t("ui.log.committed"), t("ui.log.uncommitted")] : [t(inPaxos ? "ui.stage.knownChosen" : "ui.stage.known"), t("ui.stage.notKnown")];
+/** A cell has room for "term 12". A ballot or a longer term is only a number. */
+function termLabel(term: number, { t }: Translator): string {
+  const whole = t("ui.ring.term", { term });
+  return whole.length <= 7 && !whole.includes(".") ? whole : t("ui.log.number", { term });
+}
+
+/** The same key as in lessons, followed by the marks that only the workspace draws. Multi-Paxos has gaps, and Raft has conflicts. */
+function key({ state, words: { t } }: Model): TemplateResult {
+  const inPaxos = state.algorithm !== undefined;
+  const term = Math.max(1, ...state.servers.map(({ log }) => log.find(({ type }) => type !== "noop")?.term ?? 0));
   const samples = [
-    ["solid", "", solid],
-    ["solid applied", "", t("ui.log.applied")],
-    ["dashed", "", dashed],
-    ...(inPaxos ? [["open", "", t("ui.log.gap")]] : [["conflict", "", t("ui.log.conflict")]]),
-    ["number", "", inPaxos ? t("ui.stage.ballotKey") : t("ui.stage.termAndColor", { name: t("ui.log.term") })],
-    ...(inPaxos ? [] : [["number", "►", "nextIndex"], ["number", "▲", "matchIndex"]]),
+    ["solid", "", t(inPaxos ? "ui.stage.knownChosen" : "ui.stage.known")],
+    ["dashed", "", t("ui.stage.notKnown")],
+    inPaxos ? ["open", "", t("ui.log.gap")] : ["differs", "≠", t("ui.log.conflict"), conflicts(state).size > 0 ? "" : "detail"],
+    ...(state.servers.some((server) => ineffective(server, state).length > 0) ? [["number void", "x=1", t("ui.log.noEffect")]] : []),
+    ["number", "", t(inPaxos ? "ui.stage.ballotKey" : "ui.stage.termKey")],
+    ["solid applied", "", t("ui.log.applied"), "detail"],
+    ...(inPaxos ? [] : [["number", "►", "nextIndex", "detail"], ["number", "▲", "matchIndex", "detail"]]),
   ];
-  return html`<p class="key ${termColour(term)}">${samples.map(([look, sign, text]) => html`<span class="item"><span class="sample ${look}">${sign}</span>${text}</span>`)}</p>`;
+  return html`<p class="key ${termColour(term)}">${samples.map(([look, sign, text, kind]) => html`<span class="item ${kind}"><span class="sample ${look}">${sign}</span>${text}</span>`)}</p>`;
 }

@@ -27,7 +27,7 @@ test("while the network is split it says who can go on, and who can't", () => {
   assert.match(said(split, "S3") ?? "", /^S3 can still reach a majority/);
   assert.equal(said(split, "S1"), "S1 can't commit anything. It can reach only 2 of 5 servers, counting itself, and that isn't a majority.");
   assert.match(said(split, undefined) ?? "", /^There's no leader right now/);
-  assert.match(said([["S1", "S2"], ["S3", "S4"], ["S5"]], undefined) ?? "", /^No server can win an election\. Only 2 of 5 servers can reach each other/);
+  assert.match(said([["S1", "S2"], ["S3", "S4"], ["S5"]], undefined) ?? "", /^The cluster is stalled: only 2 of 5 servers can reach each other.* Heal the network to/);
 });
 
 test("an old leader that is cut off is named", () => {
@@ -44,7 +44,7 @@ test("an election that nobody has won is called that, once no vote can come any 
       quiet: true, looking: false, narration: vote, toldFor: 10_000, words, lesson: undefined,
       state: state({ founders: names, servers: names.map((name) => server(name, name < "S3" ? { ...candidate, ...(votedFor === undefined ? {} : { votedFor }) } : {})) }),
     });
-  assert.match(tied() ?? "", /^No candidate has a majority .* S1 has the least time left/);
+  assert.match(tied() ?? "", /^No candidate has a majority .* S1's timer will run out first/);
   assert.equal(tied("S1"), undefined, "a vote is still being written");
 });
 
@@ -56,8 +56,14 @@ test("where nothing can be saved, clients that ask again are no news", () => {
 });
 
 test("where too few servers run, nothing can be saved and nobody be elected", () => {
-  assert.match(said([], "S1", ["S3", "S4", "S5"]) ?? "", /^S1 can't commit anything\. It can reach only 2 of 5/);
-  assert.match(said([], undefined, ["S2", "S3", "S4", "S5"]) ?? "", /^No server can win .* no two servers/);
+  assert.match(said([], "S1", ["S3", "S4", "S5"]) ?? "", /only 2 of 5 .* Restart S3 to/);
+  assert.match(said([], undefined, ["S2", "S3", "S4", "S5"]) ?? "", /no server can reach another.* Bring more servers back/);
+});
+
+test("a stall names the server whose restart would end it, even while elections keep failing", () => {
+  const split = [["S1", "S2"], ["S3", "S4", "S5"]];
+  assert.match(said(split, "S1", ["S4"], 0) ?? "", /Restart S4 or heal the network\.$/);
+  assert.match(said(split, undefined, ["S1", "S2", "S5"], 0) ?? "", /Restart S5 to/);
 });
 
 test("it predicts nothing while a fault other than a crash or a clean split is in effect", () => {
@@ -68,7 +74,7 @@ test("it predicts nothing while a fault other than a crash or a clean split is i
     return calmly({ quiet: true, looking: false, narration: vote, toldFor: 10_000, state: now, words, lesson: undefined });
   };
   assert.match(caption({ cuts: split }) ?? "", /can keep committing/);
-  assert.match(caption({}) ?? "", /stop the others from starting an election/);
+  assert.match(caption({}) ?? "", /refills the followers' timers/);
   for (const said of [
     caption({ cuts: split }, { disk: { currentTerm: 1, lastIndex: 0, write: 3_600_000_000 } }),
     caption({ cuts: [["S3", "S4"]] }),

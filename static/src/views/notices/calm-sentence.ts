@@ -4,7 +4,7 @@ import { byDeadline } from "../../commands/next-steps";
 import { isCandidate, isElecting } from "../../run/condition";
 import { isWritten } from "../../run/logs";
 import { leading } from "../../run/membership";
-import { parts } from "../../run/partitions";
+import { parts, wayOut } from "../../run/partitions";
 import { isPredictable } from "../../run/predictable";
 import type { Operation, Server, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
@@ -28,6 +28,9 @@ export function calmly({ quiet, looking, narration, toldFor, state, words, lesso
   const isFresh = isNews && toldFor < (leader === undefined ? tellsInHaste : tellsFor);
   // Clients that ask again in vain are no news where nothing can be saved.
   const predicts = lesson === undefined && isPredictable(state);
+  // Elections that can't be won are no news either. The fault that caused the stall still gets its turn.
+  const stalled = predicts && !(isFresh && ["fault", "violation"].includes(narration.tone)) ? stall(state, words) : undefined;
+  if (stalled !== undefined) return stalled;
   const apart = predicts && (!isFresh || narration.tone === "client") ? parted(leader, state, words) : undefined;
   if (apart !== undefined) return apart;
   if (isNews && (asked !== undefined || isFresh)) return undefined;
@@ -49,12 +52,22 @@ function isSaved({ client, serial }: Operation, leader: Server | undefined): boo
   return leader?.log.some(({ index, data }) => index <= leader.commitIndex && data?.client === client && data.serial === serial) === true;
 }
 
-/** parted says what can be done, and by whom, while not all servers reach each other or too few run; undefined if nothing is in the way. */
+/** stall says why nothing can be committed, and what to do about it; undefined if some group has a majority. */
+function stall(state: State, { t }: Translator): string | undefined {
+  const out = wayOut(state);
+  if (out === undefined) return undefined;
+  const { revive, heal } = out;
+  const all = parts(state);
+  const restart = revive && t(revive.status === "frozen" ? "ui.menu.thaw" : "ui.menu.restart", { server: revive.server });
+  const advice = t(`ui.calm.wayOut.${revive === undefined ? (heal ? "heal" : "more") : heal ? "either" : "restart"}`, { restart });
+  return t("ui.calm.tooFew", { n: Math.max(1, ...all.map(({ now }) => now.have)), all: all[0]?.now.all, wayOut: advice });
+}
+
+/** parted says what can be done, and by whom, while not all servers reach each other; undefined if nothing is in the way. */
 function parted(leader: Server | undefined, state: State, { t }: Translator): string | undefined {
   const all = parts(state);
   const own = leader && all.find(({ part }) => part.includes(leader.server));
-  const most = Math.max(...all.map(({ now }) => now.have));
-  if (own === undefined) return most === 0 || all.some(({ can }) => can) ? undefined : t("ui.calm.tooFew", { n: most, all: all[0]?.now.all });
+  if (own === undefined) return undefined;
   if (!own.can) return t("ui.calm.cutOff", { leader: leader?.server, n: own.now.have, all: own.now.all });
   if (all.length === 1) return undefined;
   const old = state.servers.find(({ server, role, status }) => role === "leader" && status === "up" && server !== leader?.server);

@@ -3,7 +3,7 @@
 import { nothing, render, svg } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
-import { contradiction, isAskedToWrite } from "../../run/logs";
+import { contradiction, isAskedToWrite, isWritten } from "../../run/logs";
 import type { Message, State } from "../../wire/protocol";
 import type { Model } from "../model";
 import { entryCount, family, glyphOf, isReply } from "../shared/glyph";
@@ -166,6 +166,8 @@ function drawn(stack: Stack, pointed: boolean, label: Label | undefined, model: 
 /** said is what a message says on the quiet page: what says nothing new matters in lessons only, and no heartbeat distracts from a write. */
 function said(message: Message, model: Model): string | undefined {
   const text = spoken(message, model);
+  // Before the first write, followers only acknowledge the leader's no-op.
+  if (glyphOf(message) === "appendOk" && !isWritten(model.state)) return undefined;
   const matters = text !== "" && !(text === "♥" && isAskedToWrite(model.state)) && !lacksOnly(message, model.state);
   return matters ? text : undefined;
 }

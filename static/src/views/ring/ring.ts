@@ -7,7 +7,7 @@ import { guard } from "lit-html/directives/guard.js";
 
 import type { Subject } from "../../commands/subject";
 import type { Scene } from "../../lesson/scene";
-import { conditionOf, electorate, isCandidate, isElecting } from "../../run/condition";
+import { conditionOf, electorate, isCandidate, isElecting, votesOf } from "../../run/condition";
 import type { Condition, Electorate } from "../../run/condition";
 import { copiesAmong, holders } from "../../run/entries";
 import { linkState, slowness } from "../../run/links";
@@ -289,11 +289,12 @@ function standing(server: Server, config: Configuration, state: State, on: Stage
   return { server, at, condition, caption: text, captionAt, size, stale };
 }
 
-/** The last write that a server has applied. */
-function data({ status, log, snapshot, lastApplied }: Server, words: Translator, radius: number): string {
+/** The value of the key that a server's applied entries last named. */
+function data({ status, log, snapshot, lastApplied, machine }: Server, words: Translator, radius: number): string {
   if (status === "crashed") return "";
-  const last = log.filter(({ type, index }) => type === "write" && index <= lastApplied).at(-1);
-  const text = last !== undefined ? entryText(last, words) : snapshot !== undefined ? words.t("ui.ring.data") : "";
+  const last = log.filter(({ type, index }) => ["write", "cas", "delete"].includes(type) && index <= lastApplied).at(-1);
+  const key = last?.data?.key;
+  const text = key !== undefined ? `${key}=${machine[key] ?? "∅"}` : last !== undefined ? entryText(last, words) : snapshot !== undefined ? words.t("ui.ring.data") : "";
   return clipped(text, dataSize, 2 * Math.sqrt(radius ** 2 - dataBaseline ** 2));
 }
 
@@ -371,7 +372,7 @@ function roleCaption(server: Server, { membership }: Condition, state: State, wo
   if (server.role === "learner" && membership === "outside") return role;
   if (phase === "waits") return "";
   // Its own vote counts once it is on its disk.
-  if (isCandidate(server)) return server.votes.length === 0 ? role : candidacy(server, state, words);
+  if (isCandidate(server)) return server.votes.length === 0 ? role : tally(server, state, words);
   if (server.role !== "leader") return phase === "led" ? role : "";
   if (old !== "") return old;
   const { log, commitIndex } = server;
@@ -382,10 +383,16 @@ function roleCaption(server: Server, { membership }: Condition, state: State, wo
     const open = log.find(({ index, type }) => index > commitIndex && type === "write");
     if (open === undefined) return role;
     const copies = holders(open, state).length;
-    return words.t(copies < needed ? "ui.stage.slotOpen" : "ui.stage.slotWaits", { index: open.index, copies, needed });
+    return words.t(copies < needed ? "ui.stage.slotOpen" : "ui.stage.slotWaits", { index: open.index, copies, voters: voters.length });
   }
   if (log.at(-1)?.type !== "write" || commitIndex >= lastIndex(server)) return role;
-  return words.t("ui.ring.copies", { copies: copiesAmong(voters, server), needed });
+  return words.t("ui.ring.copies", { copies: copiesAmong(voters, server), voters: voters.length });
+}
+
+/** The caption below the ring says who the candidates are, and two long labels would run into the servers on a phone. */
+function tally(server: Server, state: State, words: Translator): string {
+  const count = votesOf(server, state);
+  return count.oldVoters === undefined && server.role === "candidate" ? words.t("ui.ring.votesOf", count) : candidacy(server, state, words);
 }
 
 function timeLeft({ role, status, timers }: Server, shown: Micros, { t }: Translator): string {

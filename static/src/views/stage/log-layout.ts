@@ -3,12 +3,12 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import type { Scene } from "../../lesson/scene";
-import { entryAt } from "../../run/entries";
+import { entryAt, ineffective } from "../../run/entries";
 import { baseOf, conflicts } from "../../run/logs";
 import { membership, ofCluster } from "../../run/membership";
 import type { Entry, Server } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
-import { entryText, standingName, termColour } from "../../words/labels";
+import { entryLines, entryText, standingName, termColour } from "../../words/labels";
 import type { Model } from "../model";
 import { widthOf } from "../ring/boxes";
 import { opener } from "../shared/menu-opener";
@@ -135,9 +135,11 @@ export function fitLogs(
       if (rowHeight < 28) return html`<b>${entryText(entry, words)}</b>`;
       const whole = t("ui.ring.term", { term });
       const width = columns.find(({ index }) => index === entry.index)?.width ?? 0;
-      const lines = commandOf(entry, words).slice(0, rowHeight >= target ? 2 : 1);
+      const lines = commandOf(entry, words).slice(0, rowHeight >= target || entry.type === "cas" ? 2 : 1);
+      // In a low row, a compare-and-set's condition takes the term's line.
+      const hasRoom = rowHeight >= target || lines.length === 1;
       return html`
-        ${scene.terms ? html`<span>${widthOf(whole, 11) * scale + 6 <= width ? whole : number}</span>` : nothing}
+        ${scene.terms && hasRoom ? html`<span>${widthOf(whole, 11) * scale + 6 <= width ? whole : number}</span>` : nothing}
         ${lines.map((line) => html`<b>${line}</b>`)}
       `;
     },
@@ -149,6 +151,7 @@ export function fitLogs(
         ${sample("solid", t(inPaxos ? "ui.stage.knownChosen" : "ui.stage.known"))}
         ${sample("dashed", t("ui.stage.notKnown"))}
         ${conflicts(state).size > 0 ? html`<span><b class="differs">≠</b> ${t("ui.log.conflict")}</span>` : nothing}
+        ${servers.some((one) => ineffective(one, state).length > 0) ? html`<span><s>x=1</s> ${t("ui.log.noEffect")}</span>` : nothing}
         ${scene.terms && !termsOnly ? html`<span>${termKey}</span>` : nothing}
       </p>
       <div class="log-pointers" aria-hidden="true"></div>
@@ -171,7 +174,7 @@ export function fitLogs(
 /** commandOf is the text of a cell below its term. A configuration lists its voters. */
 function commandOf(entry: Entry | undefined, words: Translator): readonly string[] {
   if (entry === undefined) return [];
-  if (entry.type !== "config") return [entryText(entry, words)];
+  if (entry.type !== "config") return entryLines(entry, words);
   const { voters = [], votersOutgoing = [], learners = [] } = entry.data ?? {};
   return voterLines({ voters, votersOutgoing, learners }, words);
 }

@@ -5,7 +5,7 @@ import { nothing, svg, type TemplateResult } from "lit-html";
 import type { Pointer, Scene } from "../../lesson/scene";
 import { isCandidate, isElecting, votesOf } from "../../run/condition";
 import { linkState, slowness } from "../../run/links";
-import { leading, majority } from "../../run/membership";
+import { leading } from "../../run/membership";
 import type { Server, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { standingName } from "../../words/labels";
@@ -114,9 +114,7 @@ function linesOf(
   if (member !== role && !scene.members) lines.push({ text: member, kind: "" });
   if (both.length > 0) lines.push(...both);
   else if (up && isCandidate(server) && server.votes.length > 0) {
-    const { votes, voters } = votesOf(server, state);
-    const key = state.algorithm === undefined ? "ui.stage.votes" : "ui.stage.promises";
-    lines.push({ text: words.t(key, { votes, needed: majority(voters) }), kind: "tally" });
+    lines.push({ text: words.t("ui.ring.votesOf", votesOf(server, state)), kind: "tally" });
   } else if (
     up &&
     server.role === "leader" &&

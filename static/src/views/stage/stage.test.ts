@@ -112,6 +112,6 @@ test("a candidate in a joint configuration has two tallies", () => {
   const lines = tallies(candidate, state({ servers: [candidate] }), translator(en, "en"));
   assert.deepEqual(
     lines.map(({ text }) => text),
-    ["old: 1/3 votes ✕", "new: 3/5 votes ✓"],
+    ["old: 1 of 3 votes ✕", "new: 3 of 5 votes ✓"],
   );
 });

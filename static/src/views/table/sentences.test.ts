@@ -17,7 +17,7 @@ test("who reaches whom is said in a sentence", () => {
   assert.equal(split(state({ servers: five }), words), "All servers can reach each other.");
   assert.equal(split(state({ servers: five, cuts: [...both("S1", "S2"), ["S3", "S1"]] }), words), "Cut links: S1 – S2 · S3 → S1");
   const partition = ["S1", "S2"].flatMap((a) => ["S3", "S4", "S5"].flatMap((b) => both(a, b)));
-  assert.match(split(state({ servers: five, cuts: partition }), words), /^The network is partitioned: S1 and S2 \| S3, S4 and S5\. Cut links: S1 – S3 · /);
+  assert.match(split(state({ servers: five, cuts: partition }), words), /^A partition cuts S1 and S2 off from the others\. Cut links: S1 – S3 · /);
 });
 
 test("of each server it is said which links are cut, and which way", () => {

@@ -13,7 +13,7 @@ export function split({ servers, cuts }: State, { t }: Pick<Translator, "t">): s
   if (cuts.length === 0) return t("ui.table.whole");
   const apart = groups(servers.map(({ server }) => server), cuts);
   const links = t("ui.table.cuts", { cuts: pairs(cuts).join(" · ") });
-  return apart.length === 0 ? links : `${t("event.network.partition", { groups: apart })} ${links}`;
+  return apart.length === 0 ? links : `${t(apart.length === 2 ? "event.network.partition.two" : "event.network.partition", { groups: apart })} ${links}`;
 }
 
 /** pairs names what is cut as the page does without a script: with a dash both ways, with an arrow one way. */

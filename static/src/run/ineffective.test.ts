@@ -1,0 +1,45 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import type { Entry, Operation } from "../wire/protocol";
+import { en, zh } from "../words/catalogue";
+import { translator } from "../words/i18n";
+import { entryLines, entryText } from "../words/labels";
+import { ineffective } from "./entries";
+import { server } from "./fixtures";
+
+const entry = (index: number, type: string, serial: number, expect?: string): Entry => ({
+  index,
+  term: 1,
+  type,
+  data: { client: "C1", serial, key: "x", value: "3", ...(expect === undefined ? {} : { expect }) },
+});
+const answered = (serial: number, outcome: string, index: number): Operation => ({
+  id: serial,
+  client: "C1",
+  serial,
+  op: "write",
+  key: "x",
+  value: "3",
+  invoked: 0,
+  returned: 1,
+  outcome,
+  index,
+});
+
+test("a compare-and-set shows its condition", () => {
+  assert.equal(entryText(entry(1, "cas", 1, "1"), translator(en, "en")), "if x=1, x=3");
+  assert.deepEqual(entryLines(entry(1, "cas", 1), translator(zh, "zh-Hans")), ["若 x=∅", "x=3"]);
+  assert.deepEqual(entryLines(entry(1, "write", 1), translator(en, "en")), ["x=3"]);
+});
+
+test("a failed compare-and-set and a skipped retry did nothing, once a server has applied them", () => {
+  const log = [entry(1, "write", 1), entry(2, "write", 1), entry(3, "cas", 2, "1"), entry(4, "cas", 3, "3")];
+  const operations = [answered(1, "ok", 1), answered(2, "mismatch", 3), answered(3, "ok", 4)];
+  const voids = (lastApplied: number, ...broken: string[]) =>
+    ineffective(server("S1", { log, lastApplied }), { operations, broken });
+  assert.deepEqual(voids(4), [2, 3]);
+  assert.deepEqual(voids(2), [2]);
+  assert.deepEqual(voids(0), [], "a restarted server hasn't replayed its log yet");
+  assert.deepEqual(voids(4, "exactlyOnce"), [3]);
+});
