@@ -34,6 +34,8 @@ const maxFile = 1 << 20
 type Options struct {
 	// Term reports whether the glossary has a term with this id; nil: all terms are accepted.
 	Term func(id string) bool
+	// Exercise returns an error if there is no such exercise; nil: all exercises are accepted.
+	Exercise func(Exercise) error
 
 	// tested means that the lesson is known to be valid. Its starts are not simulated, and its expressions are compiled when they
 	// are first evaluated.
@@ -59,6 +61,7 @@ func Load(files fs.FS, folder string, o Options) (*Lesson, error) {
 		read, traceAt := r.contents(raw)
 		read.Name, read.Folder, read.texts = l.Name, l.Folder, l.texts
 		l = read
+		r.checkExercises(l.Exercises, o.Exercise)
 		if l.Trace != nil {
 			r.openTrace(files, folder, l.Trace, traceAt)
 			r.moments(l)
@@ -182,7 +185,7 @@ func meanings(raw []byte) iter.Seq[[]byte] {
 // lesson reads the lesson, and returns the line that names its trace.
 func (r *fileReader) lesson(root *yaml.Node, l *Lesson) (traceAt int) {
 	version, afterAt := false, 0
-	all := r.fields(root, "lesson", "version", "trace", "beside", "part", "after", "practices", "keywords", "steps")
+	all := r.fields(root, "lesson", "version", "trace", "beside", "part", "after", "practices", "keywords", "exercises", "steps")
 	readStep := r.step
 	for _, f := range all { // wherever it stands, it says what the steps are
 		if f.name == "trace" {
@@ -208,6 +211,8 @@ func (r *fileReader) lesson(root *yaml.Node, l *Lesson) (traceAt int) {
 			l.Practices = r.id(f.value, "practices")
 		case "keywords":
 			l.Keywords = r.strings(f.value, "keywords")
+		case "exercises":
+			l.Exercises = r.exercises(f.value)
 		case "beside":
 			r.scalar(f.value, "beside", &l.Beside)
 		case "steps":

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"raftplayground/internal/web/practice"
 	"raftplayground/lesson"
 	"raftplayground/web/i18n"
 )
@@ -125,7 +126,7 @@ func checkDirs(dirs []string, stdout, stderr io.Writer) int {
 		dirs = []string{"."}
 	}
 	if len(dirs) == 0 {
-		all, problems := lesson.BuiltIn(lesson.Options{Term: i18n.IsTerm})
+		all, problems := lesson.BuiltIn(practice.LessonOptions())
 		return checkLessons(all, problems, nil, "", stdout)
 	}
 	checks := make([]func() int, len(dirs))
@@ -136,7 +137,7 @@ func checkDirs(dirs []string, stdout, stderr io.Writer) int {
 			return exitUnusable
 		}
 		checks[i] = func() int {
-			all, problems := lesson.LoadAll(files, lesson.Options{Term: i18n.IsTerm})
+			all, problems := lesson.LoadAll(files, practice.LessonOptions())
 			return checkLessons(all, problems, files, shown, stdout)
 		}
 	}

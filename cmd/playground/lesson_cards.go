@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"io"
 
+	"raftplayground/internal/web/practice"
 	"raftplayground/lesson"
-	"raftplayground/web/i18n"
 )
 
 // printCards is `playground lesson cards`.
@@ -26,7 +26,7 @@ func printCards(args []string, stdout, stderr io.Writer) int {
 		fmt.Fprintln(stderr, "playground: lesson cards:", err)
 		return exitUnusable
 	}
-	all, problems := lesson.LoadAll(files, lesson.Options{Term: i18n.IsTerm})
+	all, problems := lesson.LoadAll(files, practice.LessonOptions())
 	if problems != nil {
 		return checkLessons(nil, problems, files, shown, stdout)
 	}

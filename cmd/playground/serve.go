@@ -22,12 +22,12 @@ import (
 	"raftplayground/internal/store/disk"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/store/transfer"
+	"raftplayground/internal/web/practice"
 	"raftplayground/lesson"
 	"raftplayground/ops"
 	"raftplayground/session"
 	"raftplayground/session/journal"
 	"raftplayground/web"
-	"raftplayground/web/i18n"
 	"raftplayground/web/lan"
 	"raftplayground/web/moment"
 )
@@ -202,7 +202,7 @@ func openLibrary(dir string, log *slog.Logger) (*lesson.Library, error) {
 	if err != nil {
 		return nil, err
 	}
-	return lesson.NewLibrary(own, lesson.Options{Term: i18n.IsTerm}, log)
+	return lesson.NewLibrary(own, practice.LessonOptions(), log)
 }
 
 // ownLessons opens a directory that has a folder for each lesson, or is itself a lesson. It returns nil if dir is empty.

@@ -38,7 +38,7 @@ func Load(own fs.FS, version string) (*Site, error) {
 		own = s.own
 	}
 	var err error
-	if s.library, err = lesson.NewLibrary(own, lesson.Options{Term: i18n.IsTerm}, quiet); err != nil {
+	if s.library, err = lesson.NewLibrary(own, practice.LessonOptions(), quiet); err != nil {
 		return nil, err
 	}
 	if problems := s.library.Problems(); problems != nil {

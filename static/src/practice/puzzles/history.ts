@@ -50,6 +50,7 @@ export const linearizable: View = (turn) => {
       ?data-pointed=${pointed.includes(position)} ?data-late=${start > 0.7 * span}
       .style=${`left: ${percent(start)}; width: ${percent(end - start)}`}>
       <span class="label">${label}</span>
+      <span class="label short" aria-hidden="true">${operation.pending === true ? label : t(operation.op === "read" ? "ui.practice.history.read.short" : "ui.practice.history.write.short", operation)}</span>
       ${hasDots ? dot : html`<span class="unseen">${t("ui.practice.history.during", { start, end })}</span>`}
     </div>`;
   };

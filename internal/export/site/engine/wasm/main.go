@@ -17,9 +17,9 @@ import (
 
 	"raftplayground/internal/export/ondemand"
 	"raftplayground/internal/export/site/engine"
+	"raftplayground/internal/web/practice"
 	"raftplayground/lesson"
 	"raftplayground/static"
-	"raftplayground/web/i18n"
 )
 
 var host = js.Global().Get("raftHost")
@@ -57,7 +57,7 @@ func start() (*engine.Engine, error) {
 		}
 	}
 	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
-	library, err := lesson.NewLibrary(own, lesson.Options{Term: i18n.IsTerm}, log)
+	library, err := lesson.NewLibrary(own, practice.LessonOptions(), log)
 	if err != nil {
 		return nil, err
 	}

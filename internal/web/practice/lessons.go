@@ -1,0 +1,33 @@
+package practice
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftplayground/internal/practice"
+	"raftplayground/internal/practice/bank"
+	"raftplayground/lesson"
+	"raftplayground/web/i18n"
+)
+
+// LessonOptions returns the options that check a lesson's references to the glossary and to exercises.
+func LessonOptions() lesson.Options {
+	return lesson.Options{Term: i18n.IsTerm, Exercise: checkExercise}
+}
+
+func checkExercise(e lesson.Exercise) error {
+	id := practice.ID{Kind: e.Kind, Level: cmp.Or(e.Level, 1)}
+	if e.Seed != nil {
+		id.Seed = *e.Seed
+	}
+	if e.Idea != "" {
+		if !slices.Contains(ideaNames(), e.Idea) {
+			return fmt.Errorf("there is no idea %q; use one of %s", e.Idea, strings.Join(ideaNames(), ", "))
+		}
+		id.Kind = slotsFor(practice.Idea(e.Idea))[0].kind.Name
+	}
+	_, err := bank.KindOf(id)
+	return err
+}
