@@ -7,7 +7,8 @@ import (
 
 // copies follows one log entry through a run.
 type copies struct {
-	entry *raft.Entry // nil until a log has it
+	onDisk bool        // a copy counts only once it is on disk
+	entry  *raft.Entry // nil until a log has it
 	// owner is the server that the entry is counted for, and conf is the configuration that it counts in. Both stay as they were
 	// when the entry was committed, because a later configuration had no part in that decision.
 	owner     raft.NodeID
@@ -53,7 +54,7 @@ func (h *copies) step(c *sim.Cluster, index raft.Index, term raft.Term, of raft.
 // holders returns the servers that store the entry.
 func (h *copies) holders(servers []server) (ids []raft.NodeID) {
 	for i := range servers {
-		if s := &servers[i]; h.entry != nil && s.has(h.entry.Index, h.entry.Term) {
+		if s := &servers[i]; h.entry != nil && s.has(h.entry.Index, h.entry.Term) && !(h.onDisk && s.up && s.Durable < h.entry.Index) {
 			ids = append(ids, s.id)
 		}
 	}

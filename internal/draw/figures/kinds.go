@@ -1,8 +1,18 @@
 package figures
 
+import "time"
+
 // kinds has a constructor for each kind of figure, by its name in lesson.yaml. A constructor sets the default options.
 var kinds = map[string]func() Figure{
 	"tally":      func() Figure { return &tally{} },
 	"majorities": func() Figure { return &majorities{} },
 	"storyboard": func() Figure { return &storyboard{} },
+	"timers": func() Figure {
+		return &timers{timeWindow: timeWindow{Span: 600 * time.Millisecond}, Mark: "splitVotes"}
+	},
+	"lease":    func() Figure { return &lease{timeWindow: timeWindow{Span: 600 * time.Millisecond}, Of: 1} },
+	"history":  func() Figure { return &history{Key: "x", Last: 3} },
+	"paxos":    func() Figure { return &synod{Ballots: 3} },
+	"twoPhase": func() Figure { return &twoPhase{} },
+	"map":      func() Figure { return &worldMap{} },
 }

@@ -15,6 +15,8 @@ type tally struct {
 	Entry raft.Index `yaml:"entry"` // 0: the tally counts votes
 	Term  raft.Term  `yaml:"term"`
 	Of    serverName `yaml:"of"`
+	// Disk counts only the copies that are on disk.
+	Disk bool `yaml:"disk"`
 
 	elections elections
 	copies    copies
@@ -32,6 +34,7 @@ func (t *tally) Observe(e *sim.Event) { t.elections.observe(e) }
 func (t *tally) Step(c *sim.Cluster) {
 	t.elections.step(c)
 	if t.Entry != 0 {
+		t.copies.onDisk = t.Disk
 		t.copies.step(c, t.Entry, t.Term, raft.NodeID(t.Of))
 	}
 }
@@ -127,8 +130,12 @@ func (t *tally) entries(c *Canvas, p *poll, servers []server) {
 	p.title = c.T("ui.draw.tally.copies", "index", t.Entry, "entry", describeEntry(c, h.entry), "term", h.entry.Term)
 	p.color, p.yes = TermColor(h.entry.Term), h.holders(servers)
 	owner, confirmed := &servers[h.owner-1], slices.Clone(p.yes)
-	for _, id := range p.yes {
-		p.notes[id] = c.T("ui.draw.tally.stored")
+	for _, s := range servers {
+		if slices.Contains(p.yes, s.id) {
+			p.notes[s.id] = c.T("ui.draw.tally.stored")
+		} else if s.has(t.Entry, h.entry.Term) {
+			p.notes[s.id] = c.T("ui.draw.tally.inMemory")
+		}
 	}
 	for _, peer := range owner.Peers {
 		if i := slices.Index(confirmed, peer.ID); i >= 0 && peer.ID != owner.id && peer.MatchIndex < t.Entry && !h.committed {
@@ -143,7 +150,7 @@ func (t *tally) entries(c *Canvas, p *poll, servers []server) {
 		p.tone, p.verdict = "danger", c.T("ui.draw.tally.committedShort")
 	case h.committed:
 		p.tone, p.verdict = "ok", c.T("ui.draw.tally.committed")
-	case len(p.yes) == 0:
+	case len(p.yes) == 0 && !owner.has(t.Entry, h.entry.Term):
 		p.tone, p.verdict = "danger", c.T("ui.draw.tally.overwritten")
 	case !hasMajority(p.conf, p.yes):
 		p.verdict = c.T("ui.draw.tally.needsCopies", "n", missing(p.conf, p.yes))
