@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"fmt"
+	"maps"
 	"math"
 	"net/url"
 	"regexp"
@@ -196,50 +197,58 @@ func TestTuningSlowFollower(t *testing.T) {
 	}
 }
 
-func TestTuningRegions(t *testing.T) {
-	const eastUS, westEurope = 1, 2
-	s := openTuning(t, "regions")
-	result := s.result()
-	regions := result.Request.Experiment.X.Categories
-	if result.Params["client"] != "west-europe" || regions[westEurope] != "west-europe" || regions[eastUS] != "east-us" {
-		t.Fatalf("the client is in %s, and the regions are %v", result.Params["client"], regions)
-	}
-	var trips []float64
-	for _, a := range s.replay(result, westEurope).Actions {
-		if a.Do == "network" && a.From == westEurope+1 {
-			trips = append(trips, float64(2**a.Latency)/1000)
+// roundTrip returns the time in ms that a run's links take from one server to another and back.
+func roundTrip(run sim.Scenario, a, b raft.NodeID) (sum raft.Micros) {
+	for _, link := range run.Actions {
+		if link.Do == "network" && (link.From == a && link.To == b || link.From == b && link.To == a) {
+			sum += *link.Latency
 		}
 	}
-	slices.Sort(trips)
-	s.says(trips[0], trips[1], trips[2], trips[3])
-	local := medians(result, 0)[westEurope]
-	s.about(150, local)
-	s.answerIs("second", math.Abs(local-trips[1]) < 10)
+	return (sum + 500) / 1000
+}
 
-	fastest := medians(s.slide("client", "east-us"), 0)[eastUS]
-	s.about(90, fastest)
-	for client, name := range regions {
-		byLeader := medians(s.slide("client", name), 0)
-		for leader, latency := range byLeader {
-			if latency < byLeader[float64(client)] || latency < fastest {
-				t.Errorf("a client in %s waits only %v ms for a leader in %s", name, latency, regions[int(leader)])
+// publishedRun returns a run of the regions experiment, which has the published round-trip times.
+func (s tuningStep) publishedRun() sim.Scenario {
+	s.step = &Step{Experiment: &Experiment{Name: "regions"}}
+	return s.replay(s.run("series=write&runs=5"), 0)
+}
+
+// The maps have the experiment's links, and the answers are what the experiment measures.
+func TestTuningRegions(t *testing.T) {
+	const westUS, eastUS, westEurope, japan = 0, 1, 2, 4
+	s, placement := openTuning(t, "regions"), openTuning(t, "placement")
+	published := s.publishedRun()
+	for a := raft.NodeID(1); a <= 5; a++ {
+		for b := a + 1; b <= 5; b++ {
+			if got, want := roundTrip(*s.step.Start, a, b), roundTrip(published, a, b); got != want {
+				t.Errorf("the round trip between %v and %v is %d ms, want %d ms", a, b, got, want)
+			} else if a == westEurope+1 || b == westEurope+1 {
+				s.says(got)
 			}
 		}
 	}
+	measure := tuningStep{t, s.lesson, &Step{Experiment: &Experiment{Name: "regions"}}}
+	var local []float64 // for a client in the leader's region
+	for client, name := range []string{"west-us", "east-us", "west-europe", "southeast-asia", "japan-east"} {
+		byLeader := medians(measure.run("series=write&runs=5&jitter=0&client="+name), 0)
+		local = append(local, byLeader[float64(client)])
+		if best := slices.Min(slices.Collect(maps.Values(byLeader))); best < local[client] {
+			t.Errorf("a client in %s waits only %v ms for a leader elsewhere", name, best)
+		}
+	}
+	s.about(150, local[westEurope])
+	s.answerIs("second", math.Abs(local[westEurope]-147) < 10)
+	placement.about(102, local[westUS])
+	placement.about(86, local[eastUS])
+	placement.about(147, local[westEurope])
+	placement.about(102, local[japan])
+	placement.answerIs("east-us", local[eastUS] == slices.Min(local))
 }
 
 // The task's links have the round-trip times in its text, and those are the experiment's.
 func TestTuningMove(t *testing.T) {
-	s, regions := openTuning(t, "move"), openTuning(t, "regions")
-	roundTrip := func(run sim.Scenario, a, b raft.NodeID) (sum raft.Micros) {
-		for _, link := range run.Actions {
-			if link.Do == "network" && (link.From == a && link.To == b || link.From == b && link.To == a) {
-				sum += *link.Latency
-			}
-		}
-		return (sum + 500) / 1000
-	}
-	published := regions.replay(regions.run("runs=25"), 0)
+	s := openTuning(t, "move")
+	published := s.publishedRun()
 	inExperiment := map[raft.NodeID]raft.NodeID{1: 4, 2: 1, 3: 2} // Southeast Asia, West US, East US
 	for _, link := range [][2]raft.NodeID{{1, 2}, {1, 3}, {2, 3}} {
 		got, want := roundTrip(*s.step.Start, link[0], link[1]), roundTrip(published, inExperiment[link[0]], inExperiment[link[1]])

@@ -4,6 +4,9 @@ keywords: [exactly once, idempotent, session, linearizability, ReadIndex, lease 
 steps:
   # The leader that a client knows is gone.
   - id: who
+    hides: [heartbeats, timers]
+    figures:
+      history: {kind: history}
     start:
       engine: 2
       seed: 24
@@ -57,6 +60,10 @@ steps:
 
   # Asked twice, done once, even after somebody else's write.
   - id: once
+    hides: [heartbeats, timers]
+    figure: history
+    figures:
+      history: {kind: history}
     shows: [logs, values]
     start:
       engine: 2
@@ -110,6 +117,9 @@ steps:
 
   # A read by index: a majority confirms that the leader still leads.
   - id: index
+    hides: [timers]
+    figures:
+      history: {kind: history}
     shows: [values]
     start:
       engine: 2
@@ -128,8 +138,8 @@ steps:
         on: [append]
         if: event.type == "read"
       - id: asks
-        on: [readProven]
-        if: reached("round") && event.reason == ""
+        on: [sent]
+        if: reached("arrives") && event.type == "AppendEntries"
     goals:
       - id: arrives
         hidden: true
@@ -173,6 +183,10 @@ steps:
 
   # A read by lease, and how long it holds without the others.
   - id: lease
+    hides: [timers]
+    figure: lease
+    figures:
+      lease: {kind: lease, before: 90ms, span: 460ms}
     start:
       engine: 2
       seed: 24
@@ -234,6 +248,9 @@ steps:
 
   # The old leader can't confirm anything.
   - id: old-leader
+    hides: [messages, timers]
+    figures:
+      history: {kind: history, last: 2}
     shows: [values]
     start: &old-leader
       engine: 2
@@ -281,6 +298,9 @@ steps:
 
   # What if it did not ask?
   - id: without
+    hides: [messages, timers]
+    figures:
+      history: {kind: history, last: 2}
     shows: [values]
     start: *old-leader
     goals:
@@ -309,6 +329,8 @@ steps:
 
   # A linearizable read needs a majority, just as a write does.
   - id: unblock
+    offers: [crash]
+    hides: [heartbeats, timers]
     task: true
     shows: [values]
     start:

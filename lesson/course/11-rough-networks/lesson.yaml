@@ -4,6 +4,10 @@ keywords: [PreVote, CheckQuorum, partial partition, asymmetric partition, disrup
 steps:
   # A server rejoins with a high term and deposes a healthy leader.
   - id: returns
+    hides: [heartbeats, timers]
+    figure: terms
+    figures:
+      terms: {kind: timers, mark: outages, before: 1100ms, span: 1650ms}
     start:
       engine: 2
       seed: 12
@@ -53,6 +57,8 @@ steps:
 
   # One direction of one link, without PreVote and with it: two branches.
   - id: one-way
+    figures:
+      terms: {kind: timers, mark: outages, before: 100ms, span: 700ms}
     start: {engine: 2, seed: 12, servers: 3, config: {preVote: false, checkQuorum: false}, until: 400000}
     ask:
       - id: wins
@@ -97,6 +103,11 @@ steps:
 
   # A leader that can speak and hears nothing: CheckQuorum off and on, two branches.
   - id: deaf
+    hides: [timers]
+    figures:
+      client: {kind: history}
+      copies: {kind: tally, entry: 2}
+      terms: {kind: timers, mark: outages, before: 50ms, span: 870ms}
     shows: [logs]
     start:
       engine: 2
@@ -159,6 +170,11 @@ steps:
 
   # CheckQuorum alone does not stop the server that comes back; PreVote does.
   - id: both
+    hides: [heartbeats, timers]
+    figure: terms
+    figures:
+      terms: {kind: timers, mark: outages, before: 1100ms, span: 1650ms}
+      later: {kind: timers, mark: outages, before: 50ms, span: 620ms}
     start:
       engine: 2
       seed: 12
@@ -210,6 +226,9 @@ steps:
 
   # The leader stops sending to a removed server, which never learns of its removal (dissertation, §4.2.3).
   - id: removed
+    hides: [heartbeats, timers]
+    figures:
+      terms: {kind: timers, mark: outages, span: 750ms}
     shows: [members]
     start: {engine: 2, seed: 8, servers: 4, config: {preVote: false, checkQuorum: false}, until: 400000}
     ask:
@@ -262,6 +281,9 @@ steps:
 
   # The "constrained election" of the Omni-Paxos authors: only S2 reaches a majority, and its log is behind.
   - id: partial
+    hides: [heartbeats, timers]
+    figures:
+      votes: {kind: tally}
     shows: [logs]
     start:
       engine: 2
@@ -312,6 +334,8 @@ steps:
 
   # With both on: how much has to break?
   - id: limit
+    offers: [link]
+    hides: [heartbeats, timers]
     task: true
     start:
       engine: 2

@@ -14,6 +14,10 @@ steps:
 
   # The median run of the experiment above, up to the crash.
   - id: one-run
+    hides: [heartbeats]
+    figure: timers
+    figures:
+      timers: {kind: timers, before: 40ms, span: 800ms}
     start:
       engine: 2
       seed: 217573844166739
@@ -80,18 +84,60 @@ steps:
       - {id: two, sketch: [9, 3, 3, 3, 3, 3, 3, 3], right: true}
       - {id: none, sketch: [3, 3]}
 
+  # The links have the round-trip times of the regions experiment.
   - id: regions
-    start: {engine: 2, seed: 8, servers: 5, until: 400ms}
-    experiment:
-      name: regions
-      params: {series: [write], runs: 200, client: west-europe}
-      sliders: [client]
+    figure: replies
+    figures:
+      distances: {kind: map, alone: true, blind: true, places: &five [west-us, east-us, west-europe, southeast-asia, japan-east]}
+      replies: {kind: map, alone: true, places: *five}
+    start: &regions
+      engine: 2
+      seed: 8
+      servers: 5
+      config: {latency: 1ms, jitter: 0, electionTimeout: [1s, 2s], heartbeat: 100ms}
+      actions:
+        - {at: 0, do: network, from: S1, to: S2, latency: 38750}
+        - {at: 0, do: network, from: S2, to: S1, latency: 38750}
+        - {at: 0, do: network, from: S1, to: S3, latency: 73500}
+        - {at: 0, do: network, from: S3, to: S1, latency: 73500}
+        - {at: 0, do: network, from: S1, to: S4, latency: 83250}
+        - {at: 0, do: network, from: S4, to: S1, latency: 83250}
+        - {at: 0, do: network, from: S1, to: S5, latency: 50750}
+        - {at: 0, do: network, from: S5, to: S1, latency: 50750}
+        - {at: 0, do: network, from: S2, to: S3, latency: 43000}
+        - {at: 0, do: network, from: S3, to: S2, latency: 43000}
+        - {at: 0, do: network, from: S2, to: S4, latency: 118000}
+        - {at: 0, do: network, from: S4, to: S2, latency: 118000}
+        - {at: 0, do: network, from: S2, to: S5, latency: 85750}
+        - {at: 0, do: network, from: S5, to: S2, latency: 85750}
+        - {at: 0, do: network, from: S3, to: S4, latency: 86250}
+        - {at: 0, do: network, from: S4, to: S3, latency: 86250}
+        - {at: 0, do: network, from: S3, to: S5, latency: 117500}
+        - {at: 0, do: network, from: S5, to: S3, latency: 117500}
+        - {at: 0, do: network, from: S4, to: S5, latency: 36500}
+        - {at: 0, do: network, from: S5, to: S4, latency: 36500}
+        - {at: 0, do: timeout, server: S3}
+      until: 800ms
     ask: [{id: local}, {id: nearest}, {id: second, right: true}, {id: farthest}]
+    formerly:
+      - {id: regions, start: {engine: 2, seed: 8, servers: 5, until: 400ms}}
+
+  - id: placement
+    figure: leader
+    figures:
+      client: {kind: map, alone: true, movable: true, client: S3, places: *five}
+      leader: {kind: map, alone: true, movable: true, places: *five}
+      best: {kind: map, alone: true, movable: true, leader: S2, places: *five}
+    start: *regions
+    ask: [{id: west-us}, {id: east-us, right: true}, {id: europe}, {id: japan}]
 
   # S1 is in Southeast Asia, S2 in West US and S3 in East US. The timeouts are etcd's defaults.
   - id: move
     task: true
-    shows: [terms]
+    offers: [transfer, timeout, write]
+    figure: map
+    figures:
+      map: {kind: map, alone: true, places: [southeast-asia, west-us, east-us]}
     start:
       engine: 2
       seed: 8

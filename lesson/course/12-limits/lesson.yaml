@@ -4,6 +4,9 @@ keywords: [2f+1, fault tolerance, split brain, CAP, FLP, safety, liveness, deter
 steps:
   # Four servers tolerate no more crashes than three.
   - id: how-many
+    hides: [messages, timers]
+    figures:
+      copies: {kind: tally, entry: 2}
     shows: [logs]
     start: {engine: 2, seed: 8, servers: 4, until: 400000}
     ask:
@@ -42,6 +45,10 @@ steps:
 
   # Two servers think they lead, and only one can commit.
   - id: split-brain
+    hides: [messages, timers]
+    figures:
+      sides: {kind: majorities, first: {entry: 2, of: S1}, second: {entry: 3, of: S3}}
+      any: {kind: majorities, alone: true}
     shows: [logs]
     start:
       engine: 2
@@ -82,6 +89,10 @@ steps:
 
   # On the minority side, a read is either unanswered or stale.
   - id: cap
+    hides: [messages, timers]
+    figures:
+      history: {kind: history, last: 2}
+      both: {kind: history}
     shows: [values]
     start:
       engine: 2
@@ -130,6 +141,8 @@ steps:
 
   # A round trip takes longer than the longest election timeout. Nothing crashes and nothing is lost.
   - id: slow
+    figures:
+      late: {kind: timers, requests: true, mark: none, span: 1100ms}
     speed: 0.15
     start: {engine: 2, seed: 8, servers: 3, config: {latency: 200000, jitter: 0}, until: 100000}
     ask:
@@ -165,6 +178,7 @@ steps:
 
   # After a power failure, each server rebuilds its state from the same log.
   - id: deterministic
+    hides: [messages, timers, clients]
     shows: [logs, values]
     start:
       engine: 2
@@ -202,6 +216,9 @@ steps:
 
   # The rule is off on every server, but only S2 gets to vote, so S2 is the one faulty server.
   - id: byzantine
+    hides: [messages, timers, clients]
+    figures:
+      overlap: {kind: majorities, first: {entry: 2, term: 1}, second: {votes: S3}}
     shows: [logs]
     start:
       engine: 2
@@ -237,6 +254,13 @@ steps:
 
   # Unlike two-phase commit, consensus needs neither every participant nor its original coordinator.
   - id: two-phase-commit
+    offers: [crash, write]
+    hides: [heartbeats, timers]
+    figure: live
+    figures:
+      healthy: {kind: twoPhase, alone: true}
+      one-down: {kind: twoPhase, alone: true, down: [S4]}
+      live: {kind: twoPhase}
     task: true
     shows: [logs]
     start: {engine: 2, seed: 8, servers: 5, until: 400000}

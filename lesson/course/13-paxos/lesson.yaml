@@ -4,6 +4,10 @@ keywords: [Basic Paxos, single-decree Paxos, Synod, prepare, promise, accept, ba
 steps:
   # The timers are so long that only the learner starts a ballot, and no heartbeat hides the two phases.
   - id: prepare
+    figure: paxos
+    figures:
+      acceptors: {kind: paxos, alone: true, ballots: 0}
+      paxos: {kind: paxos, alone: true}
     start:
       engine: 2
       seed: 1
@@ -40,7 +44,9 @@ steps:
 
   # S3 missed phase 1 and can still take part in phase 2.
   - id: accept
-    shows: [logs]
+    figure: paxos
+    figures:
+      paxos: {kind: paxos, alone: true}
     start:
       engine: 2
       seed: 1
@@ -73,7 +79,10 @@ steps:
 
   # S2 has promised S3 a higher ballot, and S1 doesn't know.
   - id: outbid
-    shows: [logs]
+    figure: paxos
+    figures:
+      overlap: {kind: majorities, alone: true, first: {label: promises}, second: {label: accepts}}
+      paxos: {kind: paxos, alone: true}
     start:
       engine: 2
       seed: 1
@@ -104,7 +113,10 @@ steps:
 
   # S1 alone accepted x = 1 in ballot 1.1. Then x = 2 was chosen in ballot 2.3, and only S3, which crashed, knew that.
   - id: highest
-    shows: [logs]
+    figure: paxos
+    figures:
+      paxos: {kind: paxos, alone: true}
+      survivors: {kind: paxos, alone: true, blind: true, ballots: 0}
     start:
       engine: 2
       seed: 1
@@ -158,7 +170,10 @@ steps:
 
   # Each new Prepare reaches the acceptors 5 ms before the rival's Accept. With five servers, the two proposers' own copies are no majority.
   - id: duel
-    shows: [logs]
+    figure: paxos
+    figures:
+      rivals: {kind: paxos, alone: true, ballots: 2}
+      paxos: {kind: paxos, alone: true}
     start:
       engine: 2
       seed: 1
@@ -216,8 +231,11 @@ steps:
 
   # Neither value is chosen, so the majority that replies decides which one wins.
   - id: underdog
+    offers: [timeout, crash, link]
+    figure: paxos
+    figures:
+      paxos: {kind: paxos, alone: true}
     task: true
-    shows: [logs]
     start:
       engine: 2
       seed: 1

@@ -5,6 +5,7 @@ beside: true
 steps:
   # S1 has proposed x for slot 1, and nobody heard it.
   - id: gap
+    hides: [heartbeats, timers]
     shows: [logs]
     start:
       engine: 2
@@ -52,6 +53,7 @@ steps:
 
   # The leader dies with a gap in the log.
   - id: successor
+    hides: [heartbeats, timers]
     shows: [logs]
     start:
       engine: 2
@@ -99,6 +101,7 @@ steps:
 
   # S3 was away, and lacks everything.
   - id: anyone
+    hides: [heartbeats, timers]
     shows: [logs]
     start:
       engine: 2
@@ -145,6 +148,7 @@ steps:
 
   # All three time out at once. Ballots never tie, but Raft's terms do.
   - id: tie
+    hides: [heartbeats, timers]
     start: {engine: 2, seed: 405, servers: 3, config: {algorithm: paxos}, until: 100000}
     ask:
       - id: nobody
@@ -173,6 +177,9 @@ steps:
 
   # Only S1 accepted x and y, and both clients have given up. The next leader uses slot 1 for a read and leaves slot 2 alone.
   - id: ghost
+    hides: [heartbeats, timers]
+    figures:
+      history: {kind: history, key: y}
     shows: [logs]
     start:
       engine: 2
@@ -233,6 +240,8 @@ steps:
 
   # The same cluster after the first read. A higher ballot must claim slot 2 before a new leader asks S1.
   - id: bury
+    offers: [write, crash]
+    hides: [heartbeats, timers]
     task: true
     shows: [logs]
     start:

@@ -4,6 +4,11 @@ keywords: [Cloudflare, etcd, partial partition, PreVote, 部分分区]
 steps:
   # One link of three is gone, and leaders depose each other.
   - id: harm
+    task: true
+    offers: [link]
+    hides: [heartbeats, timers]
+    figures:
+      terms: {kind: timers, mark: outages, before: 50ms, span: 560ms}
     start: &one-link
       engine: 2
       seed: 24
@@ -38,6 +43,10 @@ steps:
 
   # The same link, with PreVote.
   - id: prevented
+    offers: [options, link]
+    hides: [heartbeats, timers]
+    figures:
+      terms: {kind: timers, mark: outages, before: 50ms, span: 500ms}
     task: true
     start: *one-link
     goals:

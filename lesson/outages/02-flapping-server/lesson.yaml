@@ -4,6 +4,9 @@ keywords: [etcd, flapping, disruptive server, PreVote, 网卡抖动]
 steps:
   # A server that was away comes back and deposes the leader.
   - id: harm
+    hides: [heartbeats, timers]
+    figures:
+      terms: {kind: timers, mark: outages, before: 50ms, span: 1250ms}
     start: &flapping
       engine: 2
       seed: 24
@@ -14,6 +17,7 @@ steps:
       - id: away
         on: [role]
         if: event.to == "leader" && cut("S1", "S2") && cut("S1", "S3")
+        pause: server("S1").role == "candidate"
       - id: deposed
         on: [role]
         after: [away]
@@ -41,6 +45,10 @@ steps:
 
   # The same server, with PreVote.
   - id: prevented
+    offers: [options, partition]
+    hides: [heartbeats, timers]
+    figures:
+      terms: {kind: timers, mark: outages, before: 50ms, span: 700ms}
     task: true
     start: *flapping
     goals:

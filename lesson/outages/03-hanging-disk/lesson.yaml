@@ -4,6 +4,10 @@ keywords: [RobustIRC, hashicorp/raft, disk stall, gray failure, 磁盘卡死, �
 steps:
   # The leader's disk hangs, its copy is needed, and nobody deposes it.
   - id: harm
+    hides: [timers]
+    figures:
+      copies: {kind: tally, entry: 2, disk: true}
+      beats: {kind: timers, before: 50ms, span: 500ms}
     shows: [logs]
     start:
       engine: 2
@@ -41,6 +45,10 @@ steps:
 
   # Two healthy disks of three.
   - id: prevented
+    offers: [write]
+    hides: [heartbeats, timers]
+    figures:
+      copies: {kind: tally, entry: 2, disk: true}
     task: true
     shows: [logs]
     start:

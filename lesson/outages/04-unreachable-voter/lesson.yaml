@@ -4,6 +4,9 @@ keywords: [k0s, Kubernetes, etcd, learner, add server, 学习者, 扩容]
 steps:
   # A second server gets a vote, and nobody can reach it.
   - id: harm
+    hides: [heartbeats, timers]
+    figures:
+      change: {kind: tally, entry: 3}
     shows: [logs, members]
     start: &joining
       engine: 2
@@ -42,6 +45,8 @@ steps:
 
   # It learns until it can be reached.
   - id: prevented
+    offers: [write, link, members]
+    hides: [heartbeats, timers]
     task: true
     shows: [logs, members]
     start: *joining

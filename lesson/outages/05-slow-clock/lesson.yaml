@@ -4,6 +4,14 @@ keywords: [TiKV, lease read, clock drift, stale read, 租约, 时钟漂移]
 steps:
   # S1's clock runs at half speed, so its lease outlives the others' patience.
   - id: harm
+    task: true
+    offers: [read]
+    hides: [messages, timers]
+    figure: lease
+    figures:
+      lease: {kind: lease, before: 1600ms, span: 2400ms}
+      speeds: {kind: lease, alone: true, slider: true, before: 1600ms, span: 2400ms}
+      history: {kind: history, last: 2}
     shows: [values]
     start:
       engine: 2
@@ -35,6 +43,12 @@ steps:
 
   # The lease reckons with such clocks.
   - id: prevented
+    offers: [read]
+    hides: [messages, timers]
+    figure: lease
+    figures:
+      lease: {kind: lease, before: 1600ms, span: 2400ms}
+      history: {kind: history, last: 2}
     task: true
     shows: [values]
     start:

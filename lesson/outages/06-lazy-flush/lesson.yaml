@@ -4,6 +4,9 @@ keywords: [NATS, JetStream, Jepsen, fsync, power failure, 刷盘, 断电]
 steps:
   # Promised before it is on disk, and then the power fails.
   - id: harm
+    hides: [heartbeats, timers]
+    figures:
+      copies: {kind: tally, entry: 2, disk: true}
     shows: [logs]
     start:
       engine: 2
@@ -53,6 +56,10 @@ steps:
 
   # First the disk, then the promise.
   - id: prevented
+    offers: [write, crash]
+    hides: [heartbeats, timers]
+    figures:
+      copies: {kind: tally, entry: 2, disk: true}
     task: true
     shows: [logs]
     start:

@@ -4,6 +4,11 @@ keywords: [Consul, Jepsen, stale read, ReadIndex, deposed leader, 过期读, 旧
 steps:
   # A leader that is none any more answers without asking.
   - id: harm
+    task: true
+    offers: [read]
+    hides: [messages, timers]
+    figures:
+      history: {kind: history, last: 2}
     shows: [values]
     start:
       engine: 2
@@ -35,6 +40,10 @@ steps:
 
   # It asks the others first.
   - id: prevented
+    offers: [read]
+    hides: [messages, timers]
+    figures:
+      history: {kind: history, last: 2}
     task: true
     shows: [values]
     start:

@@ -4,6 +4,10 @@ keywords: [Roblox, Consul, BoltDB, slow leader, leadership transfer, 慢领导�
 steps:
   # The leader is slow, and yet fast enough to stay.
   - id: harm
+    hides: [timers]
+    figures:
+      history: {kind: history}
+      beats: {kind: timers, before: 50ms, span: 500ms}
     shows: [values]
     start: &slow-leader
       engine: 2
@@ -40,6 +44,8 @@ steps:
 
   # A fast one leads.
   - id: prevented
+    offers: [transfer, write]
+    hides: [heartbeats, timers]
     task: true
     shows: [values]
     start: *slow-leader
