@@ -8,6 +8,8 @@ type ProgressData struct {
 	Code    string
 	URL     string // the personal link
 	Rows    []ProgressRow
+	// Practiced reports whether the record has any practice.
+	Practiced bool
 	// Durable reports whether the server keeps progress when it restarts.
 	Durable       bool
 	RetentionDays int

@@ -37,6 +37,7 @@ func (h *Handlers) Page(w http.ResponseWriter, r *http.Request) error {
 		return h.Site.Redirect(w, r, "/a/"+record.Group+"/"+string(code))
 	}
 	d := ui.ProgressData{Code: string(code), URL: h.Site.BaseURL(r) + "/progress/" + string(code)}
+	d.Practiced = !record.Practice.IsEmpty()
 	lang := httpx.Printer(r).Lang()
 	for _, l := range h.Course.All() {
 		if record.Lessons[l.Name] == nil {

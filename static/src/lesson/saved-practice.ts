@@ -6,10 +6,11 @@ import { address } from "../wire/address";
 import type { Of } from "../wire/json";
 import { checked, flag, list, number, record, text } from "../wire/json";
 
-export const historyKey = "pg-practice";
+const historyKey = "pg-practice";
 /** The exercise and the exam that the learner is in the middle of. They stay in this browser. */
 export const openExerciseKey = "pg-exercise";
 export const openExamKey = "pg-exam";
+export const practiceKeys = [historyKey, openExerciseKey, openExamKey];
 
 const attemptsPerIdea = 30;
 const maxExams = 20;

@@ -8,6 +8,7 @@ import type { KeptRun } from "./certificate-runs";
 import { keptRun, readRuns, withRun } from "./certificate-runs";
 import type { Progress } from "./progress";
 import { of, progressKey, readProgress, withGoals, withPick } from "./progress";
+import { exchange, isEmpty, localHistory, practiceKeys, storeHistory } from "./saved-practice";
 
 const codeKey = "pg-code";
 const runsKey = "pg-runs";
@@ -69,6 +70,10 @@ export function localCode(): string | undefined {
   return recall(codeKey) || undefined;
 }
 
+export function storeCode(code: string): void {
+  remember(codeKey, code);
+}
+
 export function localProgress(): Progress {
   return readProgress(recall(progressKey));
 }
@@ -114,7 +119,7 @@ export function storeReply(saved: Reply): void {
   }
   remember(runsKey, JSON.stringify(runs));
   storeProgress(progress);
-  remember(codeKey, saved.code);
+  storeCode(saved.code);
 }
 
 /**
@@ -141,14 +146,19 @@ export async function syncAll(wanted = localCode()): Promise<boolean> {
     code = saved.code;
     complete &&= saved.saved;
   }
-  return complete;
+  if (isEmpty(localHistory())) return complete;
+  const practiced = await exchange(code, localHistory());
+  if (practiced === undefined) return false;
+  storeHistory(practiced.practice);
+  storeCode(practiced.code);
+  return complete && practiced.saved;
 }
 
 /** Removes the learner from this browser, including the links to their lessons' clusters. */
 export function forgetLearner(): void {
   try {
     for (const key of Object.keys(localStorage)) {
-      if ([codeKey, runsKey, progressKey].includes(key) || /^pg-(cluster|trail) /.test(key))
+      if ([codeKey, runsKey, progressKey, ...practiceKeys].includes(key) || /^pg-(cluster|trail) /.test(key))
         localStorage.removeItem(key);
     }
   } catch {

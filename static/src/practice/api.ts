@@ -21,6 +21,8 @@ export type Question = {
   readonly prompt: string;
   /** What the picture shows. Its shape depends on the kind. */
   readonly data: unknown;
+  /** Texts that belong in the picture. */
+  readonly labels?: Readonly<Record<string, string>>;
   readonly fields?: readonly Field[];
 };
 

@@ -1,7 +1,6 @@
 // Saves a learner's practice as it happens: in this browser at once, and then with their personal code.
 
-import { remember } from "../browser/storage";
-import { localCode } from "../lesson/saved";
+import { localCode, storeCode } from "../lesson/saved";
 import type { History } from "../lesson/saved-practice";
 import { exchange, isEmpty, localHistory, merged, noHistory, storeHistory } from "../lesson/saved-practice";
 import type { Exercise } from "./api";
@@ -45,7 +44,7 @@ export class Journal {
       const reply = await exchange(code, this.history);
       if (reply === undefined) return false;
       this.#code = reply.code;
-      if (this.#guest === undefined && localCode() === undefined) remember("pg-code", reply.code);
+      if (this.#guest === undefined && localCode() === undefined) storeCode(reply.code);
       this.#store(reply.practice);
       return reply.saved || isEmpty(reply.practice);
     });

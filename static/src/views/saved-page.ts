@@ -1,11 +1,12 @@
 // The page behind a personal link: it connects the link's learner with this browser.
 
 import { forgetLearner, localCode, localProgress, syncAll } from "../lesson/saved";
+import { isEmpty, localHistory } from "../lesson/saved-practice";
 import { address } from "../wire/address";
 
 export async function connectSavedPage(main: HTMLElement): Promise<void> {
   const { code = "", lookup } = main.dataset;
-  const hasProgress = Object.keys(localProgress()).length > 0;
+  const hasProgress = Object.keys(localProgress()).length > 0 || !isEmpty(localHistory());
   if (code === "") {
     const isSaved = lookup !== undefined && hasProgress && (await syncAll());
     if (isSaved && localCode() !== undefined) location.replace(address(`/progress/${localCode()}`));
