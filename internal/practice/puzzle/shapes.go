@@ -110,4 +110,22 @@ type Highlight struct {
 	Entries    []Entry  `json:"entries,omitempty"`
 	Operations []int    `json:"operations,omitempty"` // positions in History.Operations, from 0
 	Ballots    []string `json:"ballots,omitempty"`
+	// Votes lists, for each candidate of who-can-win, the servers that would vote for it, including itself.
+	Votes map[string][]string `json:"votes,omitempty"`
+}
+
+// Claim states what a witness shows.
+type Claim struct {
+	// Shows is one of:
+	//   - "wins" or "loses": starting from the question's logs, Server wins or loses an election.
+	//   - "lost": starting from the question's logs, the entry with Index and Term disappears from every log.
+	//   - "logs": the run ends with the question's logs.
+	//   - "history": clients see the question's history.
+	//   - "proposes": starting from the question's acceptors, Server proposes Value, which is then chosen.
+	//   - "change" or "control": the run of a safe-change case with the change, or without it.
+	Shows  string `json:"shows"`
+	Server string `json:"server,omitempty"`
+	Index  int    `json:"index,omitempty"`
+	Term   int    `json:"term,omitempty"`
+	Value  string `json:"value,omitempty"`
 }
