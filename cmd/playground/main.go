@@ -46,6 +46,7 @@ func commands() []command {
 		{"lab", "add tracing to an MIT 6.824/6.5840 Raft lab, or remove it", instrumentLab},
 		{"load", "load-test a server on this machine", measureLoad},
 		{"lesson", "create, check and preview lessons, or verify certificates", lessons},
+		{"practice", "print exercises with their answers", printExercises},
 		{"export", "write course material as files that need no server", exportFiles},
 		{"data", "copy clusters, links and classes from a data directory into NATS, or back out as a backup", copyData},
 		{"healthcheck", "exit with status 0 if the server on this machine is healthy", healthcheck},

@@ -106,8 +106,15 @@ type Question struct {
 	Prompt string `json:"prompt"`
 	// Data is what the picture shows. It encodes as a JSON object whose shape depends on the kind, and has no translated text.
 	Data any `json:"data"`
+	// Labels are texts that belong in the picture.
+	Labels map[string]string `json:"labels,omitempty"`
 	// Fields are the parts of the answer that the learner picks from a list, as opposed to tapping the picture.
 	Fields []Field `json:"fields,omitempty"`
+}
+
+// Printable is implemented by question data and answers that can be shown in a terminal. Others are shown as JSON.
+type Printable interface {
+	Text(p *i18n.Printer) string
 }
 
 // Field is a choice of one option. The answer is an object in which Name has the ID of that option.

@@ -18,6 +18,8 @@ type solvedTurn struct {
 	Fields    []practice.Field  `json:"fields,omitempty"`
 	Answer    any               `json:"answer"`
 	Reason    string            `json:"reason"`
+	Rule      string            `json:"rule,omitempty"`
+	Key       bool              `json:"key,omitempty"`
 	Witnesses []playedWitness   `json:"witnesses,omitempty"`
 }
 
@@ -53,7 +55,8 @@ func solve(ctx context.Context, t practice.Turn, withWitnesses bool) ([]byte, er
 	if err != nil {
 		return nil, err
 	}
-	solved := solvedTurn{Title: t.Question.Title, Prompt: t.Question.Prompt, Labels: t.Question.Labels, Fields: t.Question.Fields, Answer: t.Answer, Reason: mark.Reason}
+	solved := solvedTurn{Title: t.Question.Title, Prompt: t.Question.Prompt, Labels: t.Question.Labels, Fields: t.Question.Fields,
+		Answer: t.Answer, Reason: mark.Reason, Rule: mark.Rule, Key: t.Key}
 	if withWitnesses {
 		for _, w := range mark.Witnesses {
 			run, err := w.Run(ctx)
