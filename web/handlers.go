@@ -130,6 +130,7 @@ func (s *Server) addHostedHandlers() error {
 	if store == nil {
 		store = records.InMemory(s.log)
 	}
+	s.records = store
 	learners := learner.NewStore(store)
 	learners.Slots = s.manager.NewPool()
 	h.progress = &progress.Handlers{
@@ -140,11 +141,11 @@ func (s *Server) addHostedHandlers() error {
 	h.errors.Mappers = append(h.errors.Mappers, progress.Problem)
 
 	s.assignments = assignment.NewStore(store, learners, h.course)
-	h.assignments = assignments.New(h.site, h.course, s.assignments, s.manager, s.manager.NewPool())
+	h.assignments = assignments.New(h.site, h.course, s.assignments, s.manager, s.manager.NewPool)
 	h.progress.Assignments = s.assignments
 
 	h.cluster = &forward.Status{Site: h.site, Config: (*forward.Config)(o.Replicas)}
-	h.health = &health.Handlers{Capacity: s.manager.Capacity, ClassLimits: s.school.Limits}
+	h.health = &health.Handlers{Capacity: s.manager.Capacity, Limits: s.limits}
 
 	if s.forwarder == nil {
 		return nil

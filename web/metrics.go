@@ -6,7 +6,7 @@ import "raftplayground/session"
 type Figures struct {
 	Answers map[string]uint64  // responses other than streams, by status class, such as "2xx"
 	Refused map[string]uint64  // errors, by code
-	Limits  []session.Shortage // usage of the class limits
+	Limits  []session.Shortage // usage of the limits on classes and on the record store
 	// Replicas is nil without replicas.
 	Replicas *ReplicaFigures
 }
@@ -19,9 +19,15 @@ type ReplicaFigures struct {
 	Lost    uint64 // sessions and classes that other replicas have taken over from this one
 }
 
+// limits returns the usage of the limits that the session manager doesn't know.
+func (s *Server) limits() []session.Shortage {
+	used, limit := s.records.Usage()
+	return append(s.school.Limits(), session.Shortage{Limit: "recordsMB", Used: int(used >> 20), Max: int(limit >> 20)})
+}
+
 // Figures returns the current metrics.
 func (s *Server) Figures() Figures {
-	f := Figures{Answers: s.handlers.responses.Read(), Refused: s.handlers.errors.Counts(), Limits: s.school.Limits()}
+	f := Figures{Answers: s.handlers.responses.Read(), Refused: s.handlers.errors.Counts(), Limits: s.limits()}
 	if s.forwarder != nil {
 		stats := s.forwarder.Stats()
 		f.Replicas = &ReplicaFigures{Live: stats.Live, InTouch: stats.HasLease, Passed: stats.Forwarded, Lost: stats.Lost}

@@ -8,6 +8,7 @@ import (
 
 	"raftplayground/classroom"
 	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/store/records"
 	"raftplayground/internal/web/forward"
 	"raftplayground/internal/web/middleware"
 	"raftplayground/session"
@@ -23,6 +24,7 @@ type Server struct {
 	options     Options
 	manager     *session.Manager
 	school      *classroom.School
+	records     *records.Store
 	assignments *assignment.Store
 	hub         *wsconn.Hub
 	forwarder   *forward.Forwarder // nil without replicas

@@ -39,7 +39,7 @@ groups:
 
       - alert: PlaygroundNearLimit
         expr: >-
-          playground_limit_used{limit!="journals"} / playground_limit_max > 0.9
+          playground_limit_used{limit!~"journals|recordsMB"} / playground_limit_max > 0.9
           or process_open_fds{job="playground"} / process_max_fds > 0.9
         for: 10m
         labels:
@@ -64,3 +64,14 @@ groups:
             Commands wait for the disk and are rejected if a write fails; commands that were already accepted are safe. Free up
             space, check the system log for disk errors, and keep -data on a dedicated local disk. With -cluster, check the NATS
             servers and their disks. The server recovers automatically.
+
+      - alert: PlaygroundRecordStore
+        expr: playground_limit_used{limit="recordsMB"} / playground_limit_max > 0.8
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The store for assignments and saved progress is {{ $value | humanizePercentage }} full.
+          action: >-
+            Ask teachers to export their grades and delete finished assignments. New assignments are refused above 90%, and
+            students can't save their work at 100%. Nothing is evicted. Without -data, the store is in memory and much smaller.

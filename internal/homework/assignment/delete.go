@@ -13,16 +13,30 @@ import (
 
 // Delete removes an assignment, its roster, and all its students with their work.
 func (s *Store) Delete(ctx context.Context, id string) error {
-	err := s.update(ctx, id, func(a *storedAssignment) error {
-		a.Deleted = true
-		return nil
-	})
-	if err != nil && !errors.Is(err, ErrUnknown) {
+	// Once the assignment is marked, the teacher's link is dead, so they couldn't try again.
+	ctx = context.WithoutCancel(ctx)
+	mark := func() error {
+		return s.update(ctx, id, func(a *storedAssignment) error {
+			a.Deleted = true
+			return nil
+		})
+	}
+	if err := mark(); err != nil && !errors.Is(err, ErrUnknown) {
+		// The store or the disk may have no room for the mark, so make some. If even that isn't enough, nobody can join either.
+		if err := s.deleteContents(ctx, id); err != nil {
+			return err
+		}
+		_ = mark()
+	}
+	if err := s.deleteContents(ctx, id); err != nil {
 		return err
 	}
-	// The teacher's link is dead from here on, so they couldn't try again.
-	ctx = context.WithoutCancel(ctx)
-	stored, err := s.load(ctx, id)
+	return s.records.Delete(ctx, assignmentKey(id))
+}
+
+// deleteContents removes an assignment's roster and its students' work. It writes nothing.
+func (s *Store) deleteContents(ctx context.Context, id string) error {
+	stored, err := read(ctx, s.records, id)
 	switch {
 	case err == nil:
 		for _, student := range stored.Students {
@@ -33,10 +47,7 @@ func (s *Store) Delete(ctx context.Context, id string) error {
 	case !errors.Is(err, ErrUnknown):
 		return err
 	}
-	if err := s.records.Delete(ctx, rosterKey(id)); err != nil {
-		return err
-	}
-	return s.records.Delete(ctx, assignmentKey(id))
+	return s.records.Delete(ctx, rosterKey(id))
 }
 
 // expiry returns when an assignment will be deleted, unless it or a student's work changes before then.

@@ -139,17 +139,18 @@ type Results struct {
 	Lessons []*lesson.Lesson // those that still exist
 	Rows    []Row            // sorted by name
 	Roster  Roster
+	Skipped []gradebook.SkippedRow // in the file that the roster came from
 	// RosterDamaged is set if there was a roster, but it can't be read.
 	RosterDamaged bool
 	Expires       time.Time
 }
 
 func (s *Store) newResults(ctx context.Context, a *Assignment, lessons []*lesson.Lesson) (*Results, error) {
-	roster, err := s.Roster(ctx, a.ID)
+	roster, err := s.loadRoster(ctx, a.ID)
 	if errors.Is(err, records.ErrDamaged) {
 		return &Results{Lessons: lessons, RosterDamaged: true}, nil
 	}
-	return &Results{Lessons: lessons, Roster: roster}, err
+	return &Results{Lessons: lessons, Roster: roster.People, Skipped: roster.Skipped}, err
 }
 
 // Results grades all students. lessons are those of the assignment's lessons that still exist. Names are sorted as in the

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"raftplayground/internal/homework/gradebook"
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/store/storeerr"
@@ -47,8 +48,9 @@ type storedAssignment struct {
 }
 
 type storedRoster struct {
-	Version int    `json:"version"`
-	People  Roster `json:"people"`
+	Version int                    `json:"version"`
+	People  Roster                 `json:"people"`
+	Skipped []gradebook.SkippedRow `json:"skipped,omitempty"`
 }
 
 // Store holds assignments. It is safe for concurrent use, also by several servers that share their records.
@@ -70,6 +72,9 @@ func (s *Store) Durable() bool { return s.records.Durable() }
 
 // Create stores a new assignment and returns the teacher's key.
 func (s *Store) Create(ctx context.Context, settings Settings) (Key, error) {
+	if err := s.records.CheckReserve(ctx); err != nil {
+		return "", err
+	}
 	key := Key(rand.Text())
 	stored := storedAssignment{KeyHash: key.hash(), Assignment: Assignment{Changed: time.Now()}}
 	s.assign(&stored.Assignment, settings)
@@ -197,27 +202,30 @@ func (s *Store) Change(ctx context.Context, id string, settings Settings) error 
 
 // Roster returns an assignment's roster.
 func (s *Store) Roster(ctx context.Context, id string) (Roster, error) {
-	r, err := s.records.Get(ctx, rosterKey(id))
-	if errors.Is(err, records.ErrNotFound) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	var stored storedRoster
-	err = decode(r, &stored, &stored.Version)
+	stored, err := s.loadRoster(ctx, id)
 	return stored.People, err
 }
 
-// SetRoster replaces an assignment's roster. An empty roster removes it.
-func (s *Store) SetRoster(ctx context.Context, id string, roster Roster) error {
+func (s *Store) loadRoster(ctx context.Context, id string) (stored storedRoster, err error) {
+	r, err := s.records.Get(ctx, rosterKey(id))
+	if errors.Is(err, records.ErrNotFound) {
+		return stored, nil
+	}
+	if err == nil {
+		err = decode(r, &stored, &stored.Version)
+	}
+	return stored, err
+}
+
+// SetRoster replaces an assignment's roster, along with the rows of its file that were skipped. An empty roster removes it.
+func (s *Store) SetRoster(ctx context.Context, id string, roster Roster, skipped ...gradebook.SkippedRow) error {
+	if len(roster) == 0 { // without a write, so that it works in a full store
+		return s.records.Delete(ctx, rosterKey(id))
+	}
 	if err := s.update(ctx, id, func(*storedAssignment) error { return nil }); err != nil {
 		return err
 	}
-	if len(roster) == 0 {
-		return s.records.Delete(ctx, rosterKey(id))
-	}
-	value, err := json.Marshal(storedRoster{firstVersion, roster})
+	value, err := json.Marshal(storedRoster{firstVersion, roster, skipped})
 	if err != nil {
 		return err
 	}

@@ -25,6 +25,8 @@ const (
 	section
 )
 
+var identifierFields = []field{studentID, email, login, canvasID}
+
 // headings lists the headings of each field, as headingKey returns them. If a table has several, the earliest in the list is used.
 var headings = map[field][]string{
 	studentID: {
@@ -53,6 +55,16 @@ func headingKey(cell string) string {
 		}
 		return -1
 	}, cell)
+}
+
+func isHeading(cell string) bool {
+	key := headingKey(cell)
+	for _, names := range headings {
+		if slices.Contains(names, key) {
+			return true
+		}
+	}
+	return false
 }
 
 // columns maps the fields that a roster has to their columns.
@@ -101,26 +113,50 @@ func headerOf(row spreadsheet.Row) columns {
 // maxTitleRows is how many rows may come before the header.
 const maxTitleRows = 20
 
-// findColumns returns the columns of a roster and the rows below its header.
-func findColumns(rows []spreadsheet.Row) (columns, []spreadsheet.Row) {
+// findColumns returns the columns of a roster and the index of its first header, or -1 if it has none.
+func findColumns(rows []spreadsheet.Row) (columns, int) {
 	var best columns
-	first := 0
+	header := -1
 	for i, row := range rows[:min(len(rows), maxTitleRows)] {
-		if c := headerOf(row); c.identify() && len(c) > len(best) {
-			best, first = c, i+1
+		// A title may have one heading, as in "ID, CS 425". A row with several starts the table.
+		if c := headerOf(row); c.identify() && len(c) > len(best) && len(best) < 2 && !c.misreads(rows, i) {
+			best, header = c, i
 		}
 	}
 	if best != nil {
-		return best, rows[first:]
+		return best, header
 	}
 	if len(rows) > 1 && !slices.ContainsFunc(rows[0].Cells, func(cell string) bool { return kindOf(cell) != fullName }) {
-		rows = rows[1:] // a header with unknown words
+		header = 0 // with unknown words
 	}
-	return guessColumns(rows), rows
+	return guessColumns(rows[header+1:]), header
 }
+
+// misreads reports whether the row that seems to name these columns is a student, such as one whose name is Sid or whose
+// country is ID.
+func (c columns) misreads(rows []spreadsheet.Row, i int) bool {
+	if slices.ContainsFunc(rows[i].Cells, isAddress) {
+		return true
+	}
+	near := slices.Concat(rows[max(0, i-3):i], rows[i+1:min(len(rows), i+4)])
+	idLikeNeighbors := false
+	for _, row := range near {
+		if slices.ContainsFunc(identifierFields, func(f field) bool { return kindOf(c.cell(row, f)) != fullName }) {
+			return false
+		}
+		for column, cell := range rows[i].Cells {
+			idLikeNeighbors = idLikeNeighbors || hasDigit(cell) && shapeOf(cell) == shapeOf(row.Cell(column))
+		}
+	}
+	return idLikeNeighbors
+}
+
+// maxGuessedRows is how many rows guessColumns looks at.
+const maxGuessedRows = 200
 
 // guessColumns classifies columns by their contents. It finds none if more than one could hold the student IDs.
 func guessColumns(rows []spreadsheet.Row) columns {
+	rows = rows[:min(len(rows), maxGuessedRows)]
 	found := map[field][]int{}
 	width := 0
 	for _, row := range rows {

@@ -89,7 +89,7 @@ func CleanName(text string) string {
 // MatchKey returns the same string for identifiers of the same person. It ignores case, and the leading zeros that spreadsheets
 // drop from numbers.
 func MatchKey(identifier string) string {
-	if strings.Trim(identifier, "0123456789") == "" {
+	if isNumber(identifier) {
 		return "0" + strings.TrimLeft(identifier, "0")
 	}
 	return strings.ToLower(identifier)

@@ -1,14 +1,15 @@
 package gradebook
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/text/spreadsheet"
 	"raftplayground/internal/text/usertext"
 )
@@ -23,7 +24,8 @@ type Fault string
 const (
 	FaultFormat     Fault = "format"     // not a supported kind of file
 	FaultEncoding   Fault = "encoding"   // text in an unknown encoding
-	FaultTooLarge   Fault = "tooLarge"   // more than MaxRoster people
+	FaultTooLarge   Fault = "tooLarge"   // more than MaxRoster people, or too much to read
+	FaultQuote      Fault = "quote"      // a quotation mark that isn't closed
 	FaultEmpty      Fault = "empty"      // no people
 	FaultColumns    Fault = "columns"    // no column of IDs or email addresses
 	FaultMissing    Fault = "missing"    // a person without an identifier
@@ -48,71 +50,64 @@ func rowError(fault Fault, row spreadsheet.Row, value string) error {
 }
 
 // ReadRoster reads a class list: a gradebook export from Moodle or Canvas, or any table with a column of student IDs or email
-// addresses. An error is a *RosterError.
-func ReadRoster(raw []byte) ([]Person, error) {
-	rows, err := spreadsheet.Read(raw, "姓名", "学号", "邮箱", "邮件")
+// addresses. Every row but the header is either among the people or among the skipped rows. The work is charged to the budget
+// in ctx. An error is a *RosterError, unless ctx has ended.
+func ReadRoster(ctx context.Context, raw []byte) (people []Person, skipped []SkippedRow, err error) {
+	rows, err := spreadsheet.Read(ctx, raw, "姓名", "学号", "邮箱", "邮件")
+	if err == nil {
+		people, skipped, err = readPeople(budget.From(ctx), rows)
+	}
+	var quote *spreadsheet.QuoteError
 	switch {
 	case errors.Is(err, spreadsheet.ErrEncoding):
-		return nil, &RosterError{Fault: FaultEncoding}
-	case errors.Is(err, spreadsheet.ErrTooLarge):
-		return nil, &RosterError{Fault: FaultTooLarge}
-	case err != nil:
-		return nil, &RosterError{Fault: FaultFormat}
-	case len(rows) == 0:
-		return nil, &RosterError{Fault: FaultEmpty}
+		err = &RosterError{Fault: FaultEncoding}
+	case errors.Is(err, spreadsheet.ErrTooLarge), errors.Is(err, budget.ErrExceeded):
+		err = &RosterError{Fault: FaultTooLarge}
+	case errors.Is(err, spreadsheet.ErrFormat):
+		err = &RosterError{Fault: FaultFormat}
+	case errors.As(err, &quote):
+		err = &RosterError{Fault: FaultQuote, Row: quote.Row}
 	}
-	columns, rows := findColumns(rows)
-	if !columns.identify() {
-		return nil, &RosterError{Fault: FaultColumns}
+	return people, skipped, err
+}
+
+func readPeople(meter *budget.Meter, rows []spreadsheet.Row) (people []Person, skipped []SkippedRow, err error) {
+	if len(rows) == 0 {
+		return nil, nil, &RosterError{Fault: FaultEmpty}
 	}
-	var people []Person
+	entries, err := classify(meter, rows)
+	if err != nil {
+		return nil, nil, err
+	}
 	seen := map[string]Person{}
-	for i, row := range rows {
-		if columns.isRemark(row, i == len(rows)-1) {
+	for _, e := range entries {
+		if e.skip == "" && seen[MatchKey(e.person.Identifiers()[0])].sameAs(e.person) { // listed once for each section
+			e.skip = SkipRepeat
+		}
+		if e.skip != "" {
+			skipped = append(skipped, e.skipped(len(skipped) < maxSkippedTexts))
 			continue
 		}
-		person, err := columns.person(row)
-		if err != nil {
-			return nil, err
-		}
-		if seen[MatchKey(person.Identifiers()[0])].sameAs(person) { // listed once for each section
-			continue
-		}
-		for _, identifier := range person.Identifiers() {
-			if other, taken := seen[MatchKey(identifier)]; taken && other != person {
-				return nil, rowError(FaultDuplicate, row, identifier)
+		for _, identifier := range e.person.Identifiers() {
+			if other, taken := seen[MatchKey(identifier)]; taken && other != e.person {
+				return nil, nil, rowError(FaultDuplicate, e.row, identifier)
 			}
-			seen[MatchKey(identifier)] = person
+			seen[MatchKey(identifier)] = e.person
 		}
-		people = append(people, person)
+		people = append(people, e.person)
 	}
 	switch {
 	case len(people) == 0:
-		return nil, &RosterError{Fault: FaultEmpty}
+		return nil, nil, &RosterError{Fault: FaultEmpty}
 	case len(people) > MaxRoster:
-		return nil, &RosterError{Fault: FaultTooLarge}
+		return nil, nil, &RosterError{Fault: FaultTooLarge}
 	}
-	return people, nil
+	return people, skipped, nil
 }
 
 func (p Person) sameAs(other Person) bool {
 	p.Section = other.Section
 	return p == other
-}
-
-var total = regexp.MustCompile(`(?i)^((grand )?totals?\b|sum\b|count\b|合计|总计|共\s*\d)`)
-
-// isRemark reports whether a row is not about a student: a repeated header, a comment, a total, or one of Canvas's extra rows.
-func (c columns) isRemark(row spreadsheet.Row, last bool) bool {
-	filled := slices.DeleteFunc(slices.Clone(row.Cells), func(cell string) bool { return cell == "" })
-	if strings.HasPrefix(filled[0], "# ") || headerOf(row).identify() || last && total.MatchString(filled[0]) {
-		return true
-	}
-	if _, canvas := c[canvasID]; canvas {
-		return c.cell(row, canvasID) == "" || c.cell(row, fullName) == "Student, Test"
-	}
-	identified := slices.ContainsFunc([]field{studentID, email, login}, func(f field) bool { return c.cell(row, f) != "" })
-	return !identified && c.name(row) == ""
 }
 
 func (c columns) person(row spreadsheet.Row) (Person, error) {

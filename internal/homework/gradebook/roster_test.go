@@ -75,7 +75,7 @@ func TestReadRoster(t *testing.T) {
 			[]Person{{Name: "Müller, Zoë", ID: "007", Login: "zmuller", CanvasID: "51", Section: "CS 1"}},
 		},
 	} {
-		if got, err := ReadRoster([]byte(test.file)); err != nil || !slices.Equal(got, test.want) {
+		if got, _, err := ReadRoster(t.Context(), []byte(test.file)); err != nil || !slices.Equal(got, test.want) {
 			t.Errorf("%s: got %+v, %v; want %+v", name, got, err, test.want)
 		}
 	}
@@ -103,10 +103,12 @@ func TestReadRosterRejects(t *testing.T) {
 		"Windows-1250":      {encoded(t, charmap.Windows1250, "Name,ID\nŁukasz,1\n"), RosterError{Fault: FaultEncoding}},
 		"XLS":               {"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", RosterError{Fault: FaultFormat}},
 		"truncated XLSX":    {file(t, "roster.xlsx")[:900], RosterError{Fault: FaultFormat}},
+		"open quote":        {"ID,Name\n1,Ann\n2,\"Bo\n3,Cy\n", RosterError{Fault: FaultQuote, Row: 3}},
+		"quoted nickname":   {"ID,Name\n1,\"Annie\" Lee\n2,Bo\n", RosterError{Fault: FaultQuote, Row: 2}},
 		"too many":          {crowd.String(), RosterError{Fault: FaultTooLarge}},
 	} {
 		var got *RosterError
-		if people, err := ReadRoster([]byte(test.file)); !errors.As(err, &got) || *got != test.want {
+		if people, _, err := ReadRoster(t.Context(), []byte(test.file)); !errors.As(err, &got) || *got != test.want {
 			t.Errorf("%s: got %d people, %v; want %v", name, len(people), err, &test.want)
 		}
 	}

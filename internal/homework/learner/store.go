@@ -154,6 +154,7 @@ func (s *Store) update(ctx context.Context, id ID, fresh func() *stored, change 
 			if err := change(value); err != nil {
 				return err
 			}
+			r.Group = value.Group
 			before := string(r.Value)
 			if err := value.encodeInto(r); err != nil || string(r.Value) == before {
 				return err
@@ -232,7 +233,10 @@ func (s *Store) Reissue(ctx context.Context, id ID) (Code, error) {
 	if err != nil {
 		return "", err
 	}
-	err = s.records.Update(ctx, keyOf(code.hash()), (&stored{Forward: value.ID}).encodeInto)
+	err = s.records.Update(ctx, keyOf(code.hash()), func(r *records.Record) error {
+		r.Group = value.Group
+		return (&stored{Forward: value.ID}).encodeInto(r)
+	})
 	if err != nil {
 		return "", err
 	}

@@ -209,8 +209,8 @@ func (l *local) keys(_ context.Context, prefix string) (keys []string, _ error) 
 	return keys, nil
 }
 
-func (l *local) usage(context.Context) float64 {
+func (l *local) usage(context.Context) (used, limit int64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return float64(l.size) / float64(l.limit)
+	return l.size, l.limit
 }

@@ -22,7 +22,7 @@ const (
 	streamName    = "playground-records"
 	subjectPrefix = "playground.record."
 	// usageInterval is how long the stream's size is cached.
-	usageInterval = time.Minute
+	usageInterval = 5 * time.Second
 )
 
 // stream is the backend in NATS JetStream. A record is the only message of its subject, and its revision is the
@@ -33,7 +33,7 @@ type stream struct {
 	js jetstream.JetStream
 
 	mu       sync.Mutex
-	used     float64
+	used     int64
 	measured time.Time
 }
 
@@ -69,8 +69,17 @@ func (s *stream) get(ctx context.Context, key string) ([]byte, uint64, error) {
 }
 
 func (s *stream) put(ctx context.Context, key string, data []byte, revision uint64) error {
-	if s.usage(ctx) >= 1 {
-		return ErrFull
+	if used, limit := s.usage(ctx); used+int64(len(data))+overhead > limit {
+		old, _, err := s.get(ctx, key)
+		growth := len(data) - len(old)
+		if errors.Is(err, ErrNotFound) {
+			growth += overhead
+		} else if err != nil {
+			return err
+		}
+		if growth > 0 && used+int64(growth) > limit {
+			return ErrFull
+		}
 	}
 	attempts, conflict := 0, false
 	err := natsconn.Retry(ctx, s.js, func(ctx context.Context) error {
@@ -132,7 +141,7 @@ func (s *stream) keys(ctx context.Context, prefix string) (keys []string, err er
 }
 
 // usage returns the last known value while NATS doesn't reply.
-func (s *stream) usage(ctx context.Context) float64 {
+func (s *stream) usage(ctx context.Context) (used, limit int64) {
 	s.mu.Lock()
 	used, due := s.used, time.Since(s.measured) > usageInterval
 	if due {
@@ -140,17 +149,17 @@ func (s *stream) usage(ctx context.Context) float64 {
 	}
 	s.mu.Unlock()
 	if !due {
-		return used
+		return used, durableLimit
 	}
 	ctx, cancel := context.WithTimeout(ctx, natsconn.AttemptTimeout)
 	defer cancel()
 	opened, err := s.js.Stream(ctx, streamName)
 	if err != nil {
-		return used
+		return used, durableLimit
 	}
 	state := opened.CachedInfo().State
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.used = float64(state.Bytes+state.Msgs*overhead) / durableLimit
-	return s.used
+	s.used = int64(state.Bytes + state.Msgs*overhead)
+	return s.used, durableLimit
 }

@@ -35,7 +35,7 @@ var (
 	ErrNotFound = errors.New("no such record")
 	// ErrConflict means that the record has changed since it was read.
 	ErrConflict = errors.New("the record was changed by another request")
-	// ErrFull means that the store has reached its size limit. Nothing is evicted to make room.
+	// ErrFull means that the store has no room for a write: see room.go. Nothing is evicted to make room.
 	ErrFull = errors.New("the record store is full")
 	// ErrTooLarge means that a value exceeds MaxValue.
 	ErrTooLarge = errors.New("the record is too large")
@@ -54,19 +54,22 @@ type Record struct {
 	Expires time.Time
 	// Revision identifies the version that was read. It is 0 for a record that doesn't exist yet.
 	Revision uint64
+	// Group is the assignment whose share of the store an Update uses, if the record is a student's. It isn't stored.
+	Group string
 }
 
 // A backend holds encoded records.
 type backend interface {
 	// get fails with ErrNotFound if there is no record.
 	get(ctx context.Context, key string) (data []byte, revision uint64, err error)
-	// put fails with ErrConflict unless the record has this revision.
+	// put fails with ErrConflict unless the record has this revision, and with ErrFull if the record would grow and
+	// there is no room.
 	put(ctx context.Context, key string, data []byte, revision uint64) error
 	// remove deletes a record if it still has this revision. Revision 0 matches any.
 	remove(ctx context.Context, key string, revision uint64) error
 	keys(ctx context.Context, prefix string) ([]string, error)
-	// usage returns the fraction of the size limit that is in use.
-	usage(ctx context.Context) float64
+	// usage returns the size of all records and its limit, in bytes.
+	usage(ctx context.Context) (used, limit int64)
 }
 
 // A Store holds records. It is safe for concurrent use.
@@ -74,21 +77,20 @@ type Store struct {
 	backend backend
 	durable bool
 	log     *slog.Logger
+	room    room
 
 	stop    context.CancelFunc
 	sweeper sync.WaitGroup
 }
 
 func newStore(b backend, durable bool, log *slog.Logger) *Store {
-	return &Store{backend: b, durable: durable, log: log, stop: func() {}}
+	s := &Store{backend: b, durable: durable, log: log, stop: func() {}}
+	s.measure(context.Background())
+	return s
 }
 
 // Durable reports whether the records outlive the process.
 func (s *Store) Durable() bool { return s.durable }
-
-// Crowded reports whether more than half of the store is in use. Callers then stop writing records that they can do
-// without, which leaves the rest for those that matter.
-func (s *Store) Crowded(ctx context.Context) bool { return s.backend.usage(ctx) > 0.5 }
 
 var validKey = regexp.MustCompile(`^[a-z0-9_-]+(\.[a-z0-9_-]+)*$`)
 
@@ -147,7 +149,7 @@ func (s *Store) Update(ctx context.Context, key string, change func(*Record) err
 			return nil
 		}
 		r.Key, r.Revision = key, old.Revision
-		if err := s.Put(ctx, r); !errors.Is(err, ErrConflict) {
+		if err := s.putShare(ctx, old, r); !errors.Is(err, ErrConflict) {
 			return err
 		}
 		// A whole class may be changing one record. Random pauses spread out the retries.
@@ -245,10 +247,11 @@ func (s *Store) Sweep(ctx context.Context, now time.Time) error {
 	return nil
 }
 
-// StartSweeping deletes expired records in the background until Close is called. Call it at most once.
+// StartSweeping deletes expired records and watches the usage in the background until Close is called. Call it at most once.
 func (s *Store) StartSweeping() {
 	ctx, stop := context.WithCancel(context.Background())
 	s.stop = stop
+	s.sweeper.Go(func() { s.watchUsage(ctx) })
 	s.sweeper.Go(func() {
 		for wait := firstSweep; ; wait = sweepInterval {
 			select {

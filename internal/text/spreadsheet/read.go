@@ -2,15 +2,19 @@ package spreadsheet
 
 import (
 	"bytes"
+	"context"
 	"encoding/csv"
 	"errors"
+	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/simplifiedchinese"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/text/textfile"
 )
 
@@ -21,10 +25,20 @@ var (
 	ErrTooLarge = errors.New("the table is too large")
 )
 
-// Limits on the table that Read returns. Columns beyond maxColumns are ignored.
+// A QuoteError means that a quotation mark in a text file isn't closed, so the following rows would become part of one cell.
+type QuoteError struct{ Row int }
+
+func (e *QuoteError) Error() string {
+	return fmt.Sprintf("row %d has a quotation mark that isn't closed", e.Row)
+}
+
+// Limits on the table that Read returns. Columns beyond maxColumns and a cell's bytes beyond maxCell are ignored.
 const (
 	maxRows    = 20_000
 	maxColumns = 100
+	maxCell    = 512
+	// maxItem limits the bytes of a text file's row and of an XML token, which the parsers hold in memory many times over.
+	maxItem = 256 << 10
 )
 
 // Row is a row with at least one cell that isn't empty. Number is its line or row number, starting at 1.
@@ -45,9 +59,16 @@ func (r Row) Cell(column int) string {
 //
 // A list of Chinese names has too few common words to detect the GB18030 encoding. chinese are words that the caller expects in
 // such a file, such as column headings.
-func Read(raw []byte, chinese ...string) ([]Row, error) {
+//
+// The work is charged to the budget in ctx.
+func Read(ctx context.Context, raw []byte, chinese ...string) ([]Row, error) {
+	meter := budget.From(ctx)
+	meter.Spend(budget.Units(len(raw)))
+	if err := meter.Err(); err != nil {
+		return nil, err
+	}
 	if bytes.HasPrefix(raw, []byte("PK\x03\x04")) {
-		return readWorkbook(raw)
+		return readWorkbook(meter, raw)
 	}
 	if bytes.HasPrefix(raw, []byte("\xd0\xcf\x11\xe0")) || bytes.HasPrefix(raw, []byte("%PDF")) { // XLS, or an encrypted XLSX
 		return nil, ErrFormat
@@ -61,19 +82,21 @@ func Read(raw []byte, chinese ...string) ([]Row, error) {
 	}
 	if hint := separatorHint.FindStringSubmatch(text); hint != nil {
 		comma, _ := utf8.DecodeRuneInString(hint[1])
-		return split("\n"+text[len(hint[0]):], comma)
+		return split(meter, "\n"+text[len(hint[0]):], comma)
 	}
-	var best []Row
+	return split(meter, text, separatorOf(meter, text))
+}
+
+// separatorOf tries each separator on the beginning of a text.
+func separatorOf(meter *budget.Meter, text string) rune {
+	best, bestScore := '\t', 0
 	for _, comma := range "\t;,|，；" {
-		rows, err := split(text, comma)
-		if err != nil {
-			return nil, err
-		}
-		if best == nil || regularity(rows) > regularity(best) {
-			best = rows
+		rows, _ := split(meter, text[:min(len(text), 64<<10)], comma) // a wrong separator can cause errors
+		if score := regularity(rows); score > bestScore {
+			best, bestScore = comma, score
 		}
 	}
-	return best, nil
+	return best
 }
 
 // separatorHint matches the line with which a file tells Excel its separator.
@@ -93,24 +116,43 @@ func decode(raw []byte, chinese []string) (string, error) {
 	return strings.TrimRight(string(text), "\x1a"), err // DOS programs end a file with Ctrl-Z
 }
 
-func split(text string, comma rune) ([]Row, error) {
-	in := csv.NewReader(strings.NewReader(text))
-	in.Comma, in.FieldsPerRecord, in.LazyQuotes = comma, -1, true
-	in.TrimLeadingSpace = comma != '\t' // it would drop empty cells between tabs
-	var rows table
+// split returns the rows of a text. If it fails, it returns those before the error.
+func split(meter *budget.Meter, text string, comma rune) ([]Row, error) {
+	limited := &io.LimitedReader{R: strings.NewReader(text)}
+	in := csvReader(limited, comma)
+	in.LazyQuotes, in.ReuseRecord = true, true
+	rows := table{meter: meter}
 	for {
+		limited.N = maxItem
+		start := in.InputOffset()
 		cells, err := in.Read()
-		if errors.Is(err, io.EOF) {
-			return rows, nil
-		}
-		if err != nil {
-			return nil, ErrFormat
+		switch {
+		case limited.N == 0:
+			return rows.all, ErrTooLarge
+		case errors.Is(err, io.EOF):
+			return rows.all, nil
+		case err != nil:
+			return rows.all, ErrFormat
 		}
 		line, _ := in.FieldPos(0)
+		// Stray quotation marks are harmless within a line, but a row of several lines must follow RFC 4180.
+		if source := strings.Trim(text[start:in.InputOffset()], "\n"); strings.Contains(source, "\n") {
+			meter.Spend(100) // for the reader's buffer
+			if _, err := csvReader(strings.NewReader(source), comma).Read(); err != nil {
+				return rows.all, &QuoteError{line}
+			}
+		}
 		if err := rows.add(line, cells); err != nil {
-			return nil, err
+			return rows.all, err
 		}
 	}
+}
+
+func csvReader(r io.Reader, comma rune) *csv.Reader {
+	in := csv.NewReader(r)
+	in.Comma, in.FieldsPerRecord = comma, -1
+	in.TrimLeadingSpace = comma != '\t' // it would drop empty cells between tabs
+	return in
 }
 
 // regularity scores a choice of separator: the right one gives most rows the same number of cells, and more than one.
@@ -126,21 +168,29 @@ func regularity(rows []Row) (score int) {
 }
 
 // table collects the rows that aren't empty.
-type table []Row
+type table struct {
+	meter *budget.Meter
+	all   []Row
+}
 
+// add copies a row into the table.
 func (t *table) add(number int, cells []string) error {
 	cells = cells[:min(len(cells), maxColumns)]
 	empty := true
 	for i, cell := range cells {
+		if len(cell) > maxCell {
+			cell = strings.ToValidUTF8(cell[:maxCell], "")
+		}
+		t.meter.Spend(budget.Units(1 + len(cell)/32))
 		cells[i] = strings.TrimSpace(cell)
 		empty = empty && cells[i] == ""
 	}
-	if empty {
-		return nil
+	if err := t.meter.Err(); err != nil || empty {
+		return err
 	}
-	if len(*t) == maxRows {
+	if len(t.all) == maxRows {
 		return ErrTooLarge
 	}
-	*t = append(*t, Row{number, cells})
+	t.all = append(t.all, Row{number, slices.Clone(cells)})
 	return nil
 }

@@ -9,40 +9,91 @@ import (
 	"io"
 	"io/fs"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
+
+	"raftplayground/internal/budget"
 )
 
 // maxPart limits the unpacked size of one XML file in a workbook.
 const maxPart = 8 << 20
 
-// readWorkbook reads the first sheet of an XLSX or ODS file. Both are ZIP archives of XML files.
-func readWorkbook(raw []byte) ([]Row, error) {
+// A workbook is an XLSX or ODS file. Both are ZIP archives of XML files.
+type workbook struct {
+	files []*zip.File
+	meter *budget.Meter
+}
+
+// readWorkbook reads the first sheet of a workbook.
+func readWorkbook(meter *budget.Meter, raw []byte) ([]Row, error) {
 	archive, err := zip.NewReader(bytes.NewReader(raw), int64(len(raw)))
 	if err != nil {
 		return nil, ErrFormat
 	}
-	if _, err := fs.Stat(archive, "content.xml"); err == nil {
-		return readODS(archive)
+	w := workbook{archive.File, meter}
+	if w.find("content.xml") != nil {
+		return w.readODS()
 	}
-	return readXLSX(archive)
+	return w.readXLSX()
 }
 
-func readPart(archive fs.FS, name string, into any) error {
-	file, err := archive.Open(name)
+// find avoids zip.Reader.Open, whose index of directories takes quadratic time in the length of a name.
+func (w workbook) find(name string) *zip.File {
+	i := slices.IndexFunc(w.files, func(f *zip.File) bool {
+		return path.Clean("/"+strings.ReplaceAll(f.Name, `\`, "/")) == "/"+name
+	})
+	if i < 0 {
+		return nil
+	}
+	return w.files[i]
+}
+
+func (w workbook) readPart(name string, into any) error {
+	found := w.find(name)
+	if found == nil {
+		return errors.Join(ErrFormat, fs.ErrNotExist)
+	}
+	if found.UncompressedSize64 > maxPart { // package zip fails if a file is longer than this
+		return ErrTooLarge
+	}
+	file, err := found.Open()
 	if err != nil {
 		return errors.Join(ErrFormat, err)
 	}
 	defer file.Close()
-	limited := &io.LimitedReader{R: file, N: maxPart}
-	switch err := xml.NewDecoder(limited).Decode(into); {
-	case err == nil:
-		return nil
-	case limited.N == 0:
-		return ErrTooLarge
-	default:
-		return errors.Join(ErrFormat, err)
+	tokens := &meteredTokens{meter: w.meter, source: io.LimitedReader{R: file}}
+	tokens.decoder = xml.NewDecoder(&tokens.source)
+	if err := xml.NewTokenDecoder(tokens).Decode(into); err != nil {
+		return cmp.Or(tokens.refusal, errors.Join(ErrFormat, err))
 	}
+	return nil
+}
+
+// meteredTokens charges for each XML token, because a few compressed kilobytes can hold millions of them.
+type meteredTokens struct {
+	meter   *budget.Meter
+	source  io.LimitedReader
+	decoder *xml.Decoder
+	refusal error // why reading stopped, unless the file is to blame
+}
+
+func (t *meteredTokens) Token() (xml.Token, error) {
+	t.source.N = maxItem
+	start := t.decoder.InputOffset()
+	token, err := t.decoder.RawToken()
+	work := 5 + (t.decoder.InputOffset()-start)/8
+	if element, ok := token.(xml.StartElement); ok {
+		work += 6 + 3*int64(len(element.Attr))
+	}
+	t.meter.Spend(budget.Units(work))
+	if t.refusal = t.meter.Err(); t.source.N == 0 {
+		t.refusal = ErrTooLarge
+	}
+	if t.refusal != nil {
+		return nil, t.refusal
+	}
+	return token, err
 }
 
 // richText is a string in an XLSX file. It consists of runs if its formatting changes in the middle.
@@ -51,17 +102,22 @@ type richText struct {
 	Runs []string `xml:"r>t"`
 }
 
-func (t richText) String() string { return t.Text + strings.Join(t.Runs, "") }
+func (t *richText) String() string {
+	if t == nil {
+		return ""
+	}
+	return t.Text + strings.Join(t.Runs, "")
+}
 
-func readXLSX(archive fs.FS) ([]Row, error) {
-	name, err := firstSheet(archive)
+func (w workbook) readXLSX() ([]Row, error) {
+	name, err := w.firstSheet()
 	if err != nil {
 		return nil, err
 	}
 	var shared struct {
 		Strings []richText `xml:"si"`
 	}
-	if err := readPart(archive, "xl/sharedStrings.xml", &shared); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := w.readPart("xl/sharedStrings.xml", &shared); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
 	texts := make([]string, len(shared.Strings))
@@ -72,19 +128,20 @@ func readXLSX(archive fs.FS) ([]Row, error) {
 		Rows []struct {
 			Number int `xml:"r,attr"`
 			Cells  []struct {
-				Name   string   `xml:"r,attr"`
-				Type   string   `xml:"t,attr"`
-				Value  string   `xml:"v"`
-				Inline richText `xml:"is"`
+				Name   string    `xml:"r,attr"`
+				Type   string    `xml:"t,attr"`
+				Value  string    `xml:"v"`
+				Inline *richText `xml:"is"`
 			} `xml:"c"`
 		} `xml:"sheetData>row"`
 	}
-	if err := readPart(archive, name, &sheet); err != nil {
+	if err := w.readPart(name, &sheet); err != nil {
 		return nil, err
 	}
-	var rows table
+	rows := table{meter: w.meter}
+	var cells []string
 	for i, row := range sheet.Rows {
-		var cells []string
+		cells = cells[:0]
 		for _, cell := range row.Cells {
 			text := cell.Value
 			switch cell.Type {
@@ -108,11 +165,11 @@ func readXLSX(archive fs.FS) ([]Row, error) {
 			return nil, err
 		}
 	}
-	return rows, nil
+	return rows.all, nil
 }
 
 // firstSheet returns the path of the first visible sheet.
-func firstSheet(archive fs.FS) (string, error) {
+func (w workbook) firstSheet() (string, error) {
 	var book struct {
 		Sheets []struct {
 			ID    string `xml:"id,attr"`
@@ -125,19 +182,22 @@ func firstSheet(archive fs.FS) (string, error) {
 			Target string `xml:"Target,attr"`
 		} `xml:"Relationship"`
 	}
-	if err := cmp.Or(readPart(archive, "xl/workbook.xml", &book), readPart(archive, "xl/_rels/workbook.xml.rels", &links)); err != nil {
+	if err := cmp.Or(w.readPart("xl/workbook.xml", &book), w.readPart("xl/_rels/workbook.xml.rels", &links)); err != nil {
 		return "", err
 	}
+	targets := map[string]string{}
+	for _, link := range links.All {
+		targets[link.ID] = link.Target
+	}
 	for _, sheet := range book.Sheets {
-		for _, link := range links.All {
-			if link.ID != sheet.ID || sheet.State != "" && sheet.State != "visible" {
-				continue
-			}
-			if absolute, ok := strings.CutPrefix(link.Target, "/"); ok {
-				return absolute, nil
-			}
-			return path.Join("xl", link.Target), nil
+		target, ok := targets[sheet.ID]
+		if !ok || sheet.State != "" && sheet.State != "visible" {
+			continue
 		}
+		if absolute, ok := strings.CutPrefix(target, "/"); ok {
+			return absolute, nil
+		}
+		return path.Join("xl", target), nil
 	}
 	return "", ErrFormat
 }
@@ -197,23 +257,48 @@ type odsRow struct {
 	} `xml:",any"` // cells that a merged cell covers have another element name
 }
 
-func readODS(archive fs.FS) ([]Row, error) {
-	var content struct {
-		Sheets []struct {
-			Headers []odsRow `xml:"table-header-rows>table-row"`
-			Rows    []odsRow `xml:"table-row"`
-		} `xml:"body>spreadsheet>table"`
+// odsSheet is the rows of a sheet, including those in print headers and in groups that can be collapsed.
+type odsSheet []odsRow
+
+func (s *odsSheet) UnmarshalXML(in *xml.Decoder, _ xml.StartElement) error {
+	for depth := 1; depth > 0; {
+		token, err := in.Token()
+		switch token := token.(type) {
+		case xml.StartElement:
+			switch token.Name.Local {
+			case "table-row":
+				*s = append(*s, odsRow{})
+				err = in.DecodeElement(&(*s)[len(*s)-1], &token)
+			case "table-header-rows", "table-rows", "table-row-group":
+				depth++
+			default:
+				err = in.Skip()
+			}
+		case xml.EndElement:
+			depth--
+		}
+		if err != nil {
+			return err
+		}
 	}
-	if err := readPart(archive, "content.xml", &content); err != nil {
+	return nil
+}
+
+func (w workbook) readODS() ([]Row, error) {
+	var content struct {
+		Sheets []odsSheet `xml:"body>spreadsheet>table"`
+	}
+	if err := w.readPart("content.xml", &content); err != nil {
 		return nil, err
 	}
 	if len(content.Sheets) == 0 {
 		return nil, ErrFormat
 	}
-	var rows table
+	rows := table{meter: w.meter}
 	number := 1
-	for _, row := range append(content.Sheets[0].Headers, content.Sheets[0].Rows...) {
-		var cells []string
+	var cells []string
+	for _, row := range content.Sheets[0] {
+		cells = cells[:0]
 		for _, cell := range row.Cells {
 			var text strings.Builder
 			for _, paragraph := range cell.Paragraphs {
@@ -228,5 +313,5 @@ func readODS(archive fs.FS) ([]Row, error) {
 		}
 		number += max(row.Repeated, 1)
 	}
-	return rows, nil
+	return rows.all, nil
 }

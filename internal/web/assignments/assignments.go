@@ -8,7 +8,6 @@ import (
 	"errors"
 	"net/http"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/go-chi/chi/v5"
@@ -27,6 +26,7 @@ import (
 )
 
 // Rate limits per IP address. A whole school may share one, so everyone in a full assignment can join at the same moment.
+// Replacing a personal link counts as creating an assignment, because each leaves a record behind.
 const (
 	createEvery = time.Minute
 	createBurst = 100
@@ -41,15 +41,15 @@ type Handlers struct {
 	store    *assignment.Store
 	sessions SessionCreator
 	grading  *budget.Pool // for the results of a whole class
+	parsing  *budget.Pool // for large rosters
 
 	creating, joining *ratelimit.PerIP
-	parsing           sync.Mutex // held while reading a roster
 }
 
 // New returns the handlers for the assignments in a store.
-func New(site *httpx.Site, course *course.Course, store *assignment.Store, sessions SessionCreator, grading *budget.Pool) *Handlers {
+func New(site *httpx.Site, course *course.Course, store *assignment.Store, sessions SessionCreator, newPool func() *budget.Pool) *Handlers {
 	return &Handlers{
-		site: site, course: course, store: store, sessions: sessions, grading: grading,
+		site: site, course: course, store: store, sessions: sessions, grading: newPool(), parsing: newPool(),
 		creating: ratelimit.NewPerIP(createEvery, createBurst), joining: ratelimit.NewPerIP(joinEvery, joinBurst),
 	}
 }

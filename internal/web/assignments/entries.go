@@ -85,6 +85,9 @@ func (h *Handlers) Merge(w http.ResponseWriter, r *http.Request, a *assignment.A
 
 // Reissue replaces a student's personal link.
 func (h *Handlers) Reissue(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
+	if !h.creating.Allow(httpx.ClientIP(r)) {
+		return tooManyRequests(createEvery)
+	}
 	code, err := h.store.Reissue(r.Context(), a, studentOf(r))
 	if err != nil {
 		return err

@@ -16,8 +16,8 @@ import (
 type Handlers struct {
 	// Capacity returns the session limits that are nearly reached, and fails if new sessions would be rejected.
 	Capacity func() ([]session.Shortage, error)
-	// ClassLimits returns the usage of each class limit.
-	ClassLimits func() []session.Shortage
+	// Limits returns the usage of the other limits.
+	Limits func() []session.Shortage
 	// Isolated reports whether this replica has lost contact with the others. It is nil without replicas.
 	Isolated func() bool
 }
@@ -52,7 +52,7 @@ func (h *Handlers) Ready(w http.ResponseWriter, r *http.Request) error {
 			status = http.StatusServiceUnavailable
 		}
 	}
-	for _, l := range h.ClassLimits() {
+	for _, l := range h.Limits() {
 		if l.IsNear() {
 			near = append(near, l)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
+	"raftplayground/internal/store/records"
 	"raftplayground/internal/web/httpx"
 )
 
@@ -26,11 +27,12 @@ func RequestID(next http.Handler) http.Handler {
 	})
 }
 
-// ClientIP resolves the client's address behind trusted proxies, for httpx.ClientIP.
+// ClientIP resolves the client's address behind trusted proxies, for httpx.ClientIP and for its share of the record store.
 func ClientIP(proxies httpx.Proxies) Func {
 	return func(next http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			next.ServeHTTP(w, httpx.WithClient(r, proxies.Client(r)))
+			r = httpx.WithClient(r, proxies.Client(r))
+			next.ServeHTTP(w, r.WithContext(records.WithAddress(r.Context(), httpx.ClientIP(r))))
 		})
 	}
 }

@@ -69,7 +69,7 @@ func Problem(err error) *problem.Problem {
 	case errors.Is(err, budget.ErrBusy):
 		return &problem.Problem{Status: http.StatusServiceUnavailable, Code: "gradingBusy", RetryAfter: 10 * time.Second}
 	case errors.Is(err, records.ErrFull), errors.Is(err, records.ErrTooLarge):
-		return problem.From(problem.ErrNotStored)
+		return &problem.Problem{Status: http.StatusServiceUnavailable, Code: "recordsFull", RetryAfter: time.Minute}
 	}
 	return nil
 }

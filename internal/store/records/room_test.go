@@ -1,0 +1,108 @@
+package records
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+// smallStore has room for 1,000 empty records.
+type smallStore struct {
+	*Store
+	log  strings.Builder
+	keys int
+}
+
+func newSmallStore() *smallStore {
+	s := &smallStore{}
+	s.Store = newStore(&local{limit: 1000 * overhead, index: map[string]entry{}}, false, slog.New(slog.NewTextHandler(&s.log, nil)))
+	return s
+}
+
+func (s *smallStore) grow(address, group, key string, bytes int) error {
+	return s.Update(WithAddress(context.Background(), address), key, func(r *Record) error {
+		r.Group, r.Value = group, append(r.Value, make([]byte, bytes)...)
+		return nil
+	})
+}
+
+// flood creates records until one is refused, and returns their number.
+func (s *smallStore) flood(t *testing.T, address func(int) string, group string) (n int) {
+	for ; ; n++ {
+		s.keys++
+		if err := s.grow(address(n), group, fmt.Sprint(s.keys), 1); errors.Is(err, ErrFull) {
+			return n
+		} else if err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func from(address string) func(int) string { return func(int) string { return address } }
+
+func TestNobodyFillsTheStoreAlone(t *testing.T) {
+	for name, flood := range map[string]func(*smallStore) int{
+		"address":    func(s *smallStore) int { return s.flood(t, from("school"), "") },
+		"assignment": func(s *smallStore) int { return s.flood(t, func(i int) string { return fmt.Sprint(i) }, "spam") },
+	} {
+		s := newSmallStore()
+		joined := s.grow("school", "class", "ann", 1)
+		if n := flood(s); n < 190 || n > 200 {
+			t.Errorf("one %s created %d records of 1,000, want a fifth", name, n)
+		}
+		// Ann shares her address with the flood.
+		if err := errors.Join(joined, s.grow("school", "class", "ann", 50_000), s.grow("home", "class", "bo", 1)); err != nil {
+			t.Errorf("after the flood of an %s: %v", name, err)
+		}
+		if log := s.log.String(); strings.Count(log, "an "+name+" has used its share") != 1 || strings.Contains(log, "school") {
+			t.Errorf("log: %s", log)
+		}
+	}
+}
+
+func TestWorkFromOneAddressTakesHalfOfTheRoomAtMost(t *testing.T) {
+	s := newSmallStore()
+	for i := 0; s.grow("a", fmt.Sprint(i), fmt.Sprint(i), 1) == nil && s.grow("a", fmt.Sprint(i), fmt.Sprint(i), 400_000) == nil; i++ {
+	}
+	if used := s.measure(t.Context()); used < 0.4 || used > 0.56 {
+		t.Errorf("%.2f of the store is in use", used)
+	}
+}
+
+func TestSharesRecoverSlowly(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSmallStore()
+		s.flood(t, from("a"), "")
+		for i := range 2 * maxAccounts {
+			s.room.charge([]account{{"address", fmt.Sprint(i), false}}, overhead)
+		}
+		if n := s.flood(t, from("a"), ""); n > 0 || len(s.room.added) > maxAccounts+1 {
+			t.Errorf("%d more records after a crowd of %d addresses", n, len(s.room.added))
+		}
+		time.Sleep(halfLife)
+		if n := s.flood(t, from("a"), ""); n < 75 || n > 85 {
+			t.Errorf("%d more records after a week, want 80", n)
+		}
+	})
+}
+
+func TestFillingStoreWarnsAndKeepsAReserve(t *testing.T) {
+	s := newSmallStore()
+	if err := errors.Join(s.CheckReserve(t.Context()), s.grow("", "", "ann", 100)); err != nil || s.log.Len() > 0 {
+		t.Fatal(err, &s.log)
+	}
+	s.flood(t, from(""), "")
+	if err := s.CheckReserve(t.Context()); !errors.Is(err, ErrFull) {
+		t.Errorf("got %v", err)
+	}
+	for _, want := range []string{"is filling up", "is full"} {
+		if strings.Count(s.log.String(), want) != 1 {
+			t.Errorf("want %q once in the log: %s", want, &s.log)
+		}
+	}
+}
