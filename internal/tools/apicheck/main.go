@@ -12,6 +12,7 @@ import (
 	"go/token"
 	"go/types"
 	"io/fs"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -44,7 +45,7 @@ func writeBaseline(dir, file string) error {
 	return os.WriteFile(file, data, 0o644)
 }
 
-// load returns the packages of the module in dir that another module can import.
+// load returns the packages of the module in dir except commands.
 func load(dir string) ([]*types.Package, error) {
 	mode := packages.NeedName | packages.NeedFiles | packages.NeedTypes
 	loaded, err := packages.Load(&packages.Config{Mode: mode, Dir: dir}, "./...")
@@ -56,7 +57,7 @@ func load(dir string) ([]*types.Package, error) {
 		if len(p.Errors) > 0 {
 			return nil, p.Errors[0]
 		}
-		if p.Name != "main" && len(p.GoFiles) > 0 && !slices.Contains(strings.Split(p.PkgPath, "/"), "internal") {
+		if p.Name != "main" && len(p.GoFiles) > 0 {
 			api = append(api, p.Types)
 		}
 	}
@@ -69,12 +70,15 @@ func load(dir string) ([]*types.Package, error) {
 
 const extension = ".x"
 
-// encode returns a zip archive with the export data of each package. The format is defined by the version of x/tools
+// encode returns a zip archive with the export data of each importable package. The format is defined by the version of x/tools
 // in go.mod, not by the compiler. Source positions are left out, so the archive contains no local paths.
 func encode(api []*types.Package) ([]byte, error) {
 	var buf bytes.Buffer
 	archive := zip.NewWriter(&buf)
 	for _, p := range api {
+		if isInternal(p) {
+			continue
+		}
 		w, err := archive.Create(p.Path() + extension)
 		if err != nil {
 			return nil, err
@@ -93,13 +97,14 @@ func decode(data []byte) ([]*types.Package, error) {
 		return nil, err
 	}
 	var api []*types.Package
+	imports := map[string]*types.Package{}
 	for _, file := range archive.File {
 		raw, err := fs.ReadFile(archive, file.Name)
 		if err != nil {
 			return nil, err
 		}
 		path := strings.TrimSuffix(file.Name, extension)
-		p, err := gcexportdata.Read(bytes.NewReader(raw), token.NewFileSet(), map[string]*types.Package{}, path)
+		p, err := gcexportdata.Read(bytes.NewReader(raw), token.NewFileSet(), imports, path)
 		if err != nil {
 			return nil, fmt.Errorf("import %s: %w", path, err)
 		}
@@ -111,14 +116,15 @@ func decode(data []byte) ([]*types.Package, error) {
 // breakingChanges lists the differences that would break a program written against the baseline.
 func breakingChanges(baseline, current []*types.Package) []string {
 	var changes []string
-	for _, before := range baseline {
+	exposed := exposedTypes(baseline)
+	for _, before := range slices.AppendSeq(slices.Clip(baseline), maps.Keys(exposed)) {
 		i := slices.IndexFunc(current, func(p *types.Package) bool { return p.Path() == before.Path() })
 		if i < 0 {
 			changes = append(changes, before.Path()+": package removed")
 			continue
 		}
 		for _, change := range apidiff.Changes(before, current[i]).Changes {
-			if !change.Compatible {
+			if !change.Compatible && (!isInternal(before) || isAbout(change.Message, exposed[before])) {
 				changes = append(changes, before.Path()+": "+change.Message)
 			}
 		}

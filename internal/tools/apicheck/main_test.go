@@ -5,10 +5,10 @@ import (
 	"go/token"
 	"go/types"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
 // versionConstants name the newest version of a format, so their values may increase.
@@ -17,8 +17,8 @@ var versionConstants = map[string][]string{
 	"raftplayground/raft/sim": {"EngineVersion", "ScenarioVersion"},
 }
 
-// The baseline is the API of commit 6c08dab3. If this test fails, restore the old name, signature or value, and add
-// what you need next to it. New constants go at the end of an iota list.
+// The baseline is the API of commit 99b3ca3e, with the internal packages at their present paths. If this test fails, restore
+// the old name, signature or value, and add what you need next to it. New constants go at the end of an iota list.
 func TestAPIIsBackwardCompatible(t *testing.T) {
 	data, err := os.ReadFile("testdata/baseline.zip")
 	if err != nil {
@@ -94,6 +94,33 @@ func TestBreakingChanges(t *testing.T) {
 	}
 }
 
+func TestInternalTypesInTheAPIKeepTheirMembers(t *testing.T) {
+	const hidden = "package q\ntype Shown struct{ Field int }\nfunc (*Shown) Method() {}\ntype Private struct{ Other int }\n"
+	version := func(old, new string) []*types.Package {
+		return loadFiles(t, map[string]string{
+			"p/p.go":          "package p\nimport \"m/internal/q\"\ntype T struct { All []*q.Shown; one q.Private }",
+			"internal/q/q.go": strings.Replace(hidden, old, new, 1),
+		})
+	}
+	data, err := encode(version("", ""))
+	if err != nil {
+		t.Fatal(err)
+	}
+	baseline, err := decode(data)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for old, want := range map[string]string{
+		"Field":  "m/internal/q: Shown.Field: removed",
+		"Method": "m/internal/q: (*Shown).Method: removed",
+		"Other":  "",
+	} {
+		if got := strings.Join(breakingChanges(baseline, version(old, "Renamed")), "\n"); got != want {
+			t.Errorf("renaming %s: got %q, want %q", old, got, want)
+		}
+	}
+}
+
 // The baseline must be the same no matter where the module is checked out.
 func TestEncodingIsIndependentOfDirectory(t *testing.T) {
 	a, errA := encode(loadSample(t, "p", sample))
@@ -106,14 +133,17 @@ func TestEncodingIsIndependentOfDirectory(t *testing.T) {
 // loadSample loads a new module that has one package, in the directory dir.
 func loadSample(t *testing.T, dir, source string) []*types.Package {
 	t.Helper()
-	root := t.TempDir()
-	if err := os.Mkdir(filepath.Join(root, dir), 0o755); err != nil {
-		t.Fatal(err)
+	return loadFiles(t, map[string]string{dir + "/p.go": source})
+}
+
+func loadFiles(t *testing.T, sources map[string]string) []*types.Package {
+	t.Helper()
+	root, files := t.TempDir(), fstest.MapFS{"go.mod": {Data: []byte("module m\n")}}
+	for name, text := range sources {
+		files[name] = &fstest.MapFile{Data: []byte(text)}
 	}
-	for name, text := range map[string]string{"go.mod": "module m\n", dir + "/p.go": source} {
-		if err := os.WriteFile(filepath.Join(root, name), []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
+	if err := os.CopyFS(root, files); err != nil {
+		t.Fatal(err)
 	}
 	api, err := load(root)
 	if err != nil {
