@@ -150,29 +150,11 @@ func (l *local) put(_ context.Context, key string, data []byte, revision uint64)
 		l.set(key, e)
 		return nil
 	}
-	if err := l.replaceFile(key, data); err != nil {
+	if err := disk.Replace(l.path(key), data, disk.Private, tempPrefix); err != nil {
 		return storeerr.Unavailable(err)
 	}
 	l.set(key, e) // the new file is in place even if syncing the directory fails
 	return storeerr.Unavailable(disk.SyncDir(l.dir))
-}
-
-// replaceFile leaves either the old or the new content after a crash.
-func (l *local) replaceFile(key string, data []byte) error {
-	temp, err := os.CreateTemp(l.dir, tempPrefix)
-	if err != nil {
-		return err
-	}
-	if _, err = temp.Write(data); err == nil {
-		err = temp.Sync()
-	}
-	if err = errors.Join(err, temp.Close()); err == nil {
-		err = disk.Rename(temp.Name(), l.path(key))
-	}
-	if err != nil {
-		return errors.Join(err, disk.Remove(temp.Name()))
-	}
-	return nil
 }
 
 func (l *local) remove(_ context.Context, key string, revision uint64) error {
