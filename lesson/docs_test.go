@@ -112,13 +112,13 @@ func TestManualLanguagesMatch(t *testing.T) {
 	if !strings.Contains(manual(t, "guides/writing-lessons.md"), "(writing-lessons.zh.md)") || !strings.Contains(manual(t, "guides/writing-lessons.zh.md"), "(writing-lessons.md)") {
 		t.Error("the manuals do not link to each other")
 	}
-	readme, err := os.ReadFile("../README.md")
+	readme, err := os.ReadFile("../docs/README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, link := range []string{"(docs/guides/writing-lessons.md)", "(docs/guides/writing-lessons.zh.md)"} {
+	for _, link := range []string{"(guides/writing-lessons.md)", "(guides/writing-lessons.zh.md)"} {
 		if !strings.Contains(string(readme), link) {
-			t.Errorf("README.md has no link to %s", link)
+			t.Errorf("docs/README.md has no link to %s", link)
 		}
 	}
 }
