@@ -23,10 +23,14 @@ const (
 	readBuffer, writeBuffer = 128, 128
 	// maxHeld bounds the answers to pings that wait for a slow connection.
 	maxHeld = 64 << 10
+	// length16 in a frame's length field means that the length follows in 16 bits.
+	length16 = 126
 )
 
 // line is the connection below the WebSocket library. A write may take any time, but fails if the client makes no progress within
 // the stall timeout.
+//
+// A Close frame is the last thing that it sends (RFC 6455, section 5.5.1), which the library doesn't ensure.
 type line struct {
 	net.Conn
 	stallTimeout time.Duration
@@ -37,6 +41,9 @@ type line struct {
 	sending bool    // held is being sent
 	held    *[]byte // from pieces; nil if nothing is held
 
+	closeFrame closeFinder
+	closing    bool // release closes the connection
+
 	deadline time.Time // of writes, which never overlap
 }
 
@@ -46,13 +53,19 @@ var errFlood = errors.New("too much data is queued for a slow connection")
 func (l *line) Write(p []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	size := len(p)
+	if p = l.closeFrame.scan(p); len(p) == 0 {
+		return size, nil
+	}
 	if !l.holding {
 		l.passing = true
 		l.mu.Unlock()
 		n, err := l.write(p)
 		l.mu.Lock()
-		l.passing = false
-		return n, err
+		if l.passing = false; err != nil {
+			return n, err
+		}
+		return size, nil
 	}
 	if l.held == nil {
 		l.held = pieces.Get().(*[]byte)
@@ -61,7 +74,19 @@ func (l *line) Write(p []byte) (int, error) {
 		return 0, errFlood
 	}
 	*l.held = append(*l.held, p...)
-	return len(p), nil
+	return size, nil
+}
+
+// Close implements net.Conn. If a Close frame is waiting behind other data, the connection stays open until release has sent it.
+func (l *line) Close() error {
+	l.mu.Lock()
+	l.closing = l.holding && l.closeFrame.found
+	later := l.closing
+	l.mu.Unlock()
+	if later {
+		return l.SetReadDeadline(time.Now()) // the library waits for its reader
+	}
+	return l.Conn.Close()
 }
 
 // hold buffers all writes until release, so that the pieces of a message leave together. And the library keeps a compressor of more
@@ -76,12 +101,12 @@ func (l *line) hold() {
 // The library hands each frame to its timeout goroutine twice, and that takes a fifth of a busy server's CPU time.
 //
 // The library's control frames fit into writeBuffer, so they arrive in one write and can't be split by this frame.
-// holdText returns false and does nothing while such a write is in progress.
+// holdText returns false and does nothing while such a write is in progress, or after a Close frame.
 func (l *line) holdText(text []byte) bool {
-	const finalText, length16 = 0x81, 126 // RFC 6455, section 5.2
+	const finalText = 0x81 // RFC 6455, section 5.2
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.passing {
+	if l.passing || l.closeFrame.found {
 		return false
 	}
 	l.holding, l.held = true, pieces.Get().(*[]byte)
@@ -98,21 +123,22 @@ func (l *line) holdText(text []byte) bool {
 // pieces are buffers for what is held.
 var pieces = sync.Pool{New: func() any { return new([]byte) }}
 
-// release sends the buffered data, including what is written meanwhile.
-func (l *line) release() error {
+// release sends the buffered data, including what is written meanwhile. It must follow every hold.
+func (l *line) release() (err error) {
 	for {
 		l.mu.Lock()
 		next := l.held
 		l.held = nil
-		l.sending = next != nil
-		l.holding = l.sending
+		more, closing := next != nil && err == nil, l.closing
+		l.sending, l.holding = more, more
 		l.mu.Unlock()
-		if next == nil {
-			return nil
-		}
-		if _, err := l.write(*next); err != nil {
+		if !more {
+			if closing || err != nil {
+				_ = l.Conn.Close()
+			}
 			return err
 		}
+		_, err = l.write(*next)
 		if cap(*next) <= 2*slice {
 			*next = (*next)[:0]
 			pieces.Put(next)

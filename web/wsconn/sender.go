@@ -4,6 +4,7 @@ package wsconn
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"runtime"
 	"slices"
@@ -74,11 +75,8 @@ func (s *sender) message(ctx context.Context, kind websocket.MessageType, text [
 		s.line.hold()
 		err := s.conn.Write(ctx, kind, text)
 		<-s.compressors
-		if err != nil {
-			return err
-		}
 		defer s.noteDuration(time.Now())
-		return s.line.release()
+		return errors.Join(err, s.line.release())
 	}
 	defer s.noteDuration(time.Now())
 	if len(text) <= slice {
@@ -86,10 +84,7 @@ func (s *sender) message(ctx context.Context, kind websocket.MessageType, text [
 			return s.line.release()
 		}
 		s.line.hold()
-		if err := s.plain(ctx, kind, text); err != nil {
-			return err
-		}
-		return s.line.release()
+		return errors.Join(s.plain(ctx, kind, text), s.line.release())
 	}
 	return s.plain(ctx, kind, text)
 }

@@ -130,7 +130,7 @@ func (v *viewer) write() {
 func (v *viewer) cut() {
 	v.commands.close()
 	v.cancel()
-	_ = v.line.Close()
+	_ = v.line.Conn.Close()
 }
 
 // keepAlive sends pings at intervals. It uses a timer instead of a goroutine, because there may be thousands of viewers.
