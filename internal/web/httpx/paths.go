@@ -4,8 +4,6 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
-
-	"raftplayground/session"
 )
 
 // IsAPI reports whether a route is meant for programs, which get errors as JSON instead of an error page.
@@ -34,27 +32,6 @@ func IsSessionPath(path string) bool {
 		}
 	}
 	return false
-}
-
-// LogPath returns the request's path with its secrets redacted. Session IDs and class codes grant access, so they
-// are replaced by the names that sessions and classes have in the log. An assignment's secrets are cut short.
-func LogPath(r *http.Request) string {
-	parts := strings.Split(r.URL.Path, "/")
-	parent := ""
-	for i, part := range parts {
-		switch {
-		case parent == "class", parent == "progress", parent == "results", parent == "a", i > 1 && parts[i-2] == "a" && part != "continue":
-			// This includes mistyped codes, which are close to the real one.
-			parts[i] = strings.ToUpper(string([]rune(part)[:min(2, len([]rune(part)))]))
-		case !session.ValidID(part):
-		case parent == "v":
-			parts[i] = session.NameByView(part)
-		default:
-			parts[i] = session.NameByID(part)
-		}
-		parent = part
-	}
-	return strings.Join(parts, "/")
 }
 
 // WithQuery appends a query string to path, unless the query is empty.
