@@ -75,6 +75,9 @@ func (f *Forwarder) Wrap(next http.Handler, onError httpx.ErrorHandler) http.Han
 			state.hops, state.declined = previous.hops, previous.declined
 		}
 		r = r.WithContext(context.WithValue(r.Context(), stateKey{}, state))
+		if f.serveStatic(w, r, state, next) {
+			return
+		}
 		if r.Body != nil && r.Body != http.NoBody {
 			state.body = &retryableBody{ReadCloser: r.Body}
 			r.Body = state.body
