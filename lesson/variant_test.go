@@ -4,7 +4,9 @@ import (
 	"errors"
 	"log/slog"
 	"reflect"
+	"slices"
 	"testing"
+	"testing/fstest"
 )
 
 func builtInLesson(t *testing.T, name string) *Lesson {
@@ -56,14 +58,43 @@ func cardsOf(t *testing.T, l *Lesson, s *Step) (cards []string) {
 	return cards
 }
 
+// The lesson's goal and solution work with any winner, so only the story can rule out a seed with which another server wins.
 func TestSeedsAreRefusedIfTheStoryChanges(t *testing.T) {
-	l := builtInLesson(t, "two-leaders")
-	for _, seed := range l.Seeds(l.Steps[0]) {
-		variant := l.WithSeeds(map[string]uint64{l.Steps[0].ID: seed})
-		p, err := begin(variant.Steps[0])
-		if err != nil || leader(p.cluster) != "S1" {
-			t.Errorf("with seed %d, S1 doesn't lead at the start (%v)", seed, err)
+	l, err := Load(fstest.MapFS{
+		"race/lesson.yaml": {Data: []byte(`version: 1
+steps:
+  - id: elect
+    start: {engine: 2, seed: 7, servers: 3}
+    goals: [{id: won, on: [role], if: event.reason == "won"}]
+    solution: [{until: reached("won"), within: 2s}]
+`)},
+		"race/en.md": {Data: []byte("# Race\n\nA race.\n\n## Elect {#elect}\n\nWait.\n\n### Won {#won}\n\nA server has won.\n")},
+	}, "race", Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	winner := func(seed uint64) string {
+		variant := l.WithSeeds(map[string]uint64{"elect": seed})
+		_, runs, err := variant.Solve(variant.Steps[0])
+		if err != nil {
+			t.Fatal(err)
 		}
+		cluster, err := runs[0].Run(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return leader(cluster)
+	}
+	seeds, want, refused := l.Seeds(l.Steps[0]), winner(7), 0
+	for seed := range uint64(16) { // the search tries these first
+		if got := winner(seed); got != want {
+			if refused++; slices.Contains(seeds, seed) {
+				t.Errorf("seed %d is offered, although %s wins instead of %s", seed, got, want)
+			}
+		}
+	}
+	if len(seeds) == 0 || refused == 0 {
+		t.Errorf("%d seeds are offered, and %d have another winner", len(seeds), refused)
 	}
 }
 

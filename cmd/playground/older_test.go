@@ -48,10 +48,12 @@ type storedData struct {
 	Lessons  map[string]map[string]any // by the session's path
 	Links    map[string]string         // the hash that each short link leads to
 	Classes  map[string]shown          // by the path of the teacher's or the students' page
+	Homework *storedHomework `json:",omitempty"`
 }
 
 // Each directory in testdata/older was written by the commit that it is named after. Its clusters, branches, lessons,
-// short links and classes must open at the same moment with the same hash, and the clusters must accept commands.
+// short links and classes must open at the same moment with the same hash, and the clusters must accept commands. Its
+// assignments, progress and certificates must keep their grades.
 func TestDataFromOlderVersionsOpens(t *testing.T) {
 	if *recordWith != "" {
 		recordData(t, *recordWith, filepath.Join("testdata", "older", filepath.Base(*recordWith)))
@@ -77,6 +79,10 @@ func TestDataFromOlderVersionsOpens(t *testing.T) {
 			c := startChild(t, dir)
 			defer c.kill()
 			c.checkStoredData(want)
+			if want.Homework != nil {
+				c.checkHomework(*want.Homework)
+			}
+			checkCertificates(t, filepath.Join(fixture, "certificates"))
 		})
 	}
 }
@@ -133,7 +139,7 @@ func recordData(t *testing.T, program, fixture string) {
 		},
 		`{"lesson":"election"}`: {`{"do":"seek","at":2000000}`},
 	}
-	want := storedData{map[string]shown{}, map[string]map[string]any{}, map[string]string{}, map[string]shown{}}
+	want := storedData{map[string]shown{}, map[string]map[string]any{}, map[string]string{}, map[string]shown{}, nil}
 	for request, commands := range runs {
 		var created struct{ ID string }
 		older.ask(http.MethodPost, "/api/sessions", request, &created)
@@ -155,7 +161,19 @@ func recordData(t *testing.T, program, fixture string) {
 			}
 		}
 	}
+	journals := filepath.Join(dir, "journals", "*.jsonl")
+	wanted, _ := filepath.Glob(journals) // the pattern is valid
+	want.Homework = older.recordHomework(filepath.Join(fixture, "certificates"))
 	older.end()
+	// The homework took a session for each step. The records don't depend on them.
+	files, _ := filepath.Glob(filepath.Join(dir, "journals", "*"))
+	for _, file := range files {
+		if !slices.Contains(wanted, strings.TrimSuffix(file, filepath.Ext(file))+".jsonl") {
+			if err := os.Remove(file); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
 	raw, err := json.MarshalIndent(want, "", "  ")
 	if err != nil {
 		t.Fatal(err)

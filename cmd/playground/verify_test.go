@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftplayground/internal/homework/rubric"
 	"raftplayground/lesson"
 	"raftplayground/raft/sim"
 	"raftplayground/web/certificate"
@@ -23,7 +24,7 @@ func certified(t *testing.T, lessons, folder, name, of string, steps int) string
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := certificate.Certificate{Engine: sim.EngineVersion, Name: name, Lesson: l.Name, Made: time.Now()}
+	c := certificate.Certificate{Engine: sim.EngineVersion, Name: name, Lesson: l.Name, Edition: rubric.Of(l).Edition(), Made: time.Now()}
 	for _, step := range l.Steps[:steps] {
 		began, runs, err := l.Solve(step)
 		if err != nil {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftplayground/internal/budget"
+	"raftplayground/raft"
 	"raftplayground/raft/check"
 	"raftplayground/raft/sim"
 )
@@ -114,5 +115,22 @@ func TestCheckerSearchesAreCharged(t *testing.T) {
 	}
 	if plain, checked := cost(), cost(check.All()); checked < 2*plain {
 		t.Errorf("%d units with the checker, %d without", checked, plain)
+	}
+}
+
+// Overwriting an entry copies the whole log, while appending doesn't.
+func TestOverwritingALongLogIsCharged(t *testing.T) {
+	const length = 30_000
+	costOfWriting := func(index raft.Index) budget.Units {
+		meter := budget.From(budget.With(t.Context(), budget.Request))
+		write := sim.Event{Kind: sim.Persisted, Server: 1, LastIndex: length, Save: &raft.Save{Entries: make([]raft.Entry, length)}}
+		meter.Observe(&write)
+		before := meter.Spent()
+		write.LastIndex, write.Save.Entries = index, write.Save.Entries[:1]
+		meter.Observe(&write)
+		return meter.Spent() - before
+	}
+	if appending, overwriting := costOfWriting(length+1), costOfWriting(length); appending > length/100 || overwriting < length/2 {
+		t.Errorf("appending costs %d units, and overwriting %d", appending, overwriting)
 	}
 }

@@ -1,6 +1,9 @@
 package why_test
 
 import (
+	"slices"
+	"testing"
+
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/raft/why"
@@ -56,4 +59,26 @@ func olderStart() *sim.Start {
 // termsStart returns a start in which S2 and S3 have seen term 5.
 func termsStart() *sim.Start {
 	return &sim.Start{Servers: []sim.ServerStart{{HardState: raft.HardState{CurrentTerm: 1}}, {HardState: raft.HardState{CurrentTerm: 5}}, {HardState: raft.HardState{CurrentTerm: 5}}}}
+}
+
+// S1 has a newer log than S2, and refuses its vote because it has voted for itself.
+func TestVoteCitesTheLogRuleOnlyWhileItApplies(t *testing.T) {
+	for _, broken := range []bool{false, true} {
+		m := &moment{
+			config: func(c *sim.Config) {
+				three(c)
+				c.Start = olderStart()
+				if broken {
+					c.Broken = c.Broken.With(raft.RuleLogUpToDate)
+				}
+			},
+			steps: []string{`+0 {"do":"crash","server":"S3"}`, `+0 {"do":"cut","from":"S1","to":"S2"}`, `+0 {"do":"timeout","server":"S1"}`, `+0 {"do":"timeout","server":"S2"}`, "+30000"},
+		}
+		m.play(t)
+		answer, ok := why.VoteRefused(m.c, m.history, m.refused)
+		cites := slices.ContainsFunc(answer.Obstacles, func(o why.Obstacle) bool { return o.Code == "newerLog" })
+		if !ok || cites == broken {
+			t.Errorf("with the rule broken (%v): %s", broken, text(answer))
+		}
+	}
 }

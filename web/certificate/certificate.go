@@ -115,11 +115,11 @@ func (c *Certificate) ProveContext(ctx context.Context, lessons Lessons) (*Proof
 	if l == nil {
 		return nil, fmt.Errorf("%w: %s", ErrNoLesson, usertext.Line(c.Lesson, 64))
 	}
-	editions := c.editions(l, lessons)
+	likely, older := c.editions(l, lessons)
 	p, reached := &Proof{Lesson: l}, map[goalKey]raft.Micros{}
 	runs := slices.Clone(c.Runs)
 	position := func(r Run) int {
-		return slices.IndexFunc(editions[0].Steps, func(s rubric.Step) bool { return s.ID == r.Step })
+		return slices.IndexFunc(likely[0].Steps, func(s rubric.Step) bool { return s.ID == r.Step })
 	}
 	slices.SortStableFunc(runs, func(a, b Run) int { return cmp.Compare(uint(position(a)), uint(position(b))) }) // unknown steps last
 	for _, r := range runs {
@@ -132,7 +132,7 @@ func (c *Certificate) ProveContext(ctx context.Context, lessons Lessons) (*Proof
 			return nil, err
 		}
 	}
-	p.judge(editions, reached)
+	p.judge(likely, older, reached)
 	current := rubric.Of(l).Edition()
 	p.Earlier = p.Edition != current
 	p.Changed = c.Edition != "" && c.Edition != current && rubric.Earlier(l.Name, c.Edition) == nil

@@ -12,6 +12,7 @@ import (
 	"time"
 	"unicode/utf16"
 
+	"raftplayground/internal/homework/rubric"
 	"raftplayground/lesson"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -262,4 +263,46 @@ func FuzzRead(f *testing.F) {
 			t.Errorf("%v, %v", c, err)
 		}
 	})
+}
+
+func TestCertificateIsJudgedByItsEdition(t *testing.T) {
+	all := lessons(t)
+	l := all["one-leader"]
+	editions := rubric.Earlier(l.Name, "")
+	oldest, current := editions[len(editions)-1], rubric.Of(l)
+	c := solved(t, l, "Ann", "a")
+	c.Runs = slices.DeleteFunc(c.Runs, func(r Run) bool { return len(oldest.Step(r.Step).Goals) == 0 })
+	for _, want := range []struct {
+		edition                    string
+		complete, earlier, changed bool
+	}{
+		{"", true, true, false},
+		{oldest.Edition(), true, true, false},
+		{current.Edition(), false, false, false},
+		{"invented", false, false, true},
+	} {
+		c.Edition = want.edition
+		p, err := c.Prove(all)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if reached, of := p.Count(); (reached == of) != want.complete || p.Earlier != want.earlier || p.Changed != want.changed || p.Failed != nil {
+			t.Errorf("%+v: got %d of %d, earlier %v, changed %v, failed %v", want, reached, of, p.Earlier, p.Changed, p.Failed)
+		}
+	}
+
+	c.Edition, c.Runs = "", c.Runs[:1]
+	if p, err := c.Prove(all); err != nil || p.Edition == oldest.Edition() {
+		t.Errorf("an unfinished certificate: got %+v, %v", p, err)
+	}
+
+	// A run for a step that was added later dates the certificate.
+	c = solved(t, l, "Ann", "a")
+	added := slices.IndexFunc(c.Runs, func(r Run) bool {
+		return len(oldest.Step(r.Step).Goals) == 0 && len(editions[0].Step(r.Step).Goals) > 0
+	})
+	c.Runs = slices.DeleteFunc(slices.Clone(c.Runs), func(r Run) bool { return r != c.Runs[added] && len(oldest.Step(r.Step).Goals) == 0 })
+	if p, err := c.Prove(all); err != nil || p.Edition == oldest.Edition() {
+		t.Errorf("got %+v, %v", p, err)
+	}
 }

@@ -47,16 +47,15 @@ func Copy(ctx context.Context, from, to *records.Store, id string) error {
 	}
 	return from.CopyTo(ctx, to, assignmentKey(id), func(source, destination []byte) ([]byte, error) {
 		result, err := parse(records.Record{Key: assignmentKey(id), Value: source})
-		switch {
-		case err != nil:
+		if err != nil {
 			return nil, err
-		case destination != nil:
-			there, err := parse(records.Record{Key: assignmentKey(id), Value: destination})
-			if err != nil {
-				return nil, err
-			}
+		}
+		switch there, err := parse(records.Record{Key: assignmentKey(id), Value: destination}); {
+		case err == nil:
 			there.combine(result)
 			result = there
+		case !errors.Is(err, records.ErrDamaged): // no record at all doesn't parse either
+			return nil, err
 		case unlisted == nil:
 			return source, nil
 		}

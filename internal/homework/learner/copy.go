@@ -1,6 +1,7 @@
 package learner
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -33,7 +34,7 @@ type Copier struct {
 	Membership func(group string, id ID) (Membership, error)
 }
 
-// ErrForward means that a learner's key holds a forward. Copy it with CopyForward, after all records.
+// ErrForward means that a learner's key holds a forward in one of the stores. Copy it with CopyForward, after all records.
 var ErrForward = errors.New("the record is a forward")
 
 // Copy copies a learner's record. A learner who has worked in both places keeps the work from both.
@@ -47,8 +48,8 @@ func (c Copier) Copy(ctx context.Context, id ID) error {
 	}
 	there, err := c.To.get(ctx, id)
 	switch {
-	case err == nil && there.Forward != "": // merged at the destination
-		return c.addWork(ctx, id, source)
+	case err == nil && there.Forward != "":
+		return ErrForward
 	case err == nil:
 		return c.From.records.CopyTo(ctx, c.To.records, keyOf(id), combiner(id))
 	case !errors.Is(err, records.ErrNotFound) && !errors.Is(err, records.ErrDamaged):
@@ -62,6 +63,9 @@ func (c Copier) Copy(ctx context.Context, id ID) error {
 		return records.ErrNewer
 	}
 	return c.From.records.CopyTo(ctx, c.To.records, keyOf(id), func(value, destination []byte) ([]byte, error) {
+		if _, err := decode(records.Record{Value: destination}); errors.Is(err, records.ErrDamaged) {
+			destination = nil
+		}
 		if destination != nil || membership != Listed {
 			return combiner(id)(value, destination)
 		}
@@ -73,7 +77,7 @@ func (c Copier) Copy(ctx context.Context, id ID) error {
 	})
 }
 
-// CopyForward copies the forward that a replaced code or a merge has left.
+// CopyForward copies a key at which a replaced code or a merge has left a forward.
 func (c Copier) CopyForward(ctx context.Context, id ID) error {
 	source, err := c.From.load(ctx, id)
 	if IsLost(err) { // copying the record itself has reported the damage
@@ -89,6 +93,11 @@ func (c Copier) CopyForward(ctx context.Context, id ID) error {
 	}
 	there, err := c.To.get(ctx, id)
 	switch {
+	case err == nil && there.Forward != "" && source.ID == id: // merged at the destination
+		if err := c.repair(ctx, there.Forward, source.Group); err != nil {
+			return err
+		}
+		return c.addWork(ctx, id, source)
 	case err == nil && there.Forward != "":
 		return records.ErrSame
 	case err == nil && targetExists: // merged at the source
@@ -100,7 +109,37 @@ func (c Copier) CopyForward(ctx context.Context, id ID) error {
 	case !targetExists: // removed at the destination
 		return records.ErrNewer
 	}
-	return c.From.records.CopyTo(ctx, c.To.records, keyOf(id), nil)
+	// If the destination still lists this learner, it has lost their record, which may have had more work.
+	membership, err := c.Membership(source.Group, id)
+	if err == nil && membership == Listed {
+		err = c.markRestored(ctx, source.ID)
+	}
+	if err != nil {
+		return err
+	}
+	return c.From.records.CopyTo(ctx, c.To.records, keyOf(id), func(forward, _ []byte) ([]byte, error) { return forward, nil })
+}
+
+// repair gives a learner at the destination an empty record if theirs is lost, and the source had none to replace it.
+func (c Copier) repair(ctx context.Context, id ID, group string) error {
+	if _, err := c.To.load(ctx, id); !IsLost(err) {
+		return err
+	}
+	if membership, err := c.Membership(group, id); err != nil || membership != Listed {
+		return cmp.Or(err, records.ErrNewer)
+	}
+	if err := c.To.Restart(ctx, id, group); err != nil {
+		return err
+	}
+	return c.markRestored(ctx, id)
+}
+
+func (c Copier) markRestored(ctx context.Context, id ID) error {
+	_, err := c.To.update(ctx, id, nil, func(v *stored) error {
+		v.Restored = true
+		return nil
+	})
+	return err
 }
 
 // addWork adds the source's work to the record that an ID leads to at the destination.

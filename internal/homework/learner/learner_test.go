@@ -362,3 +362,49 @@ func TestCopyingCombinesWorkFromBothStores(t *testing.T) {
 		t.Errorf("copying again: %v", err)
 	}
 }
+
+func TestOpeningALessonAgainNeedsNoSlot(t *testing.T) {
+	s := enroll(t, newStore(), "two-leaders")
+	s.solve(0)
+	for range s.store.Slots.Size() {
+		release, err := s.store.Slots.Acquire(t.Context())
+		must(t, err)
+		defer release()
+	}
+	s.solve(0)
+}
+
+func TestWithoutRuns(t *testing.T) {
+	for in, want := range map[string]string{
+		`{"a":{"runs":[{"run":"]\\\"]","goals":["x"]}],"pick":"b"},"c":{"runs": [[]]}}`: `{"a":{"runs":[],"pick":"b"},"c":{"runs":[]}}`,
+		`{"steps":{"runs":{"goals":{"runs":"2030"},"runs":[1]}}}`:                       `{"steps":{"runs":{"goals":{"runs":"2030"},"runs":[]}}}`,
+		`{"runs":[{"cut`: `{"runs":[{"cut`,
+	} {
+		if got := string(withoutRuns([]byte(in))); got != want {
+			t.Errorf("%s: got %s, want %s", in, got, want)
+		}
+	}
+}
+
+// A learner outside an assignment keeps a finished lesson when the lesson gains goals.
+func TestProgressIsJudgedByTheEditionThatWasBegun(t *testing.T) {
+	l := library().Lesson("one-leader")
+	editions := rubric.Earlier(l.Name, "")
+	oldest := editions[len(editions)-1]
+	for edition, wantComplete := range map[string]bool{oldest.Edition(): true, rubric.Of(l).Edition(): false} {
+		r := &Record{}
+		r.editLesson(l.Name).Edition = edition
+		for _, step := range oldest.Steps {
+			for item := range step.Items() {
+				r.editLesson(l.Name).editStep(step.ID).reach(item[0], now())
+			}
+		}
+		if got := r.Tally(r.Rubric(l), time.Time{}); (got.Reached == got.Total) != wantComplete {
+			t.Errorf("edition %s: got %+v", edition, got)
+		}
+	}
+	s := visitor(t, newStore(), l.Name)
+	if got := s.save(Work{Step: l.Steps[0].ID}).Lessons[l.Name].Edition; got != rubric.Of(l).Edition() {
+		t.Errorf("new work has the edition %q", got)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"sync"
 
 	"raftplayground/internal/homework/assignment"
@@ -40,12 +41,12 @@ func (c *copier) records(ctx context.Context, counts *Counts) error {
 	if err != nil {
 		return err
 	}
-	err = inParallel(ctx, forwardKeys, func(key string) {
+	slices.Sort(forwardKeys)
+	for _, key := range forwardKeys { // one at a time, because several can lead to the same record
 		id, _ := learner.IDOf(key)
-		c.countRecord(counts, key, learners.CopyForward(ctx, id))
-	})
-	if err != nil {
-		return err
+		if c.countRecord(counts, key, learners.CopyForward(ctx, id)); ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
 	}
 	return inParallel(ctx, otherKeys, func(key string) {
 		if id, ok := assignment.IDOf(key); ok {
