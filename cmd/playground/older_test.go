@@ -48,7 +48,7 @@ type storedData struct {
 	Lessons  map[string]map[string]any // by the session's path
 	Links    map[string]string         // the hash that each short link leads to
 	Classes  map[string]shown          // by the path of the teacher's or the students' page
-	Homework *storedHomework `json:",omitempty"`
+	Homework *storedHomework           `json:",omitempty"`
 }
 
 // Each directory in testdata/older was written by the commit that it is named after. Its clusters, branches, lessons,

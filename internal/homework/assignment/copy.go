@@ -45,7 +45,7 @@ func Copy(ctx context.Context, from, to *records.Store, id string) error {
 	if err != nil && !errors.Is(err, ErrUnknown) {
 		return err
 	}
-	return from.CopyTo(ctx, to, assignmentKey(id), func(source, destination []byte) ([]byte, error) {
+	return from.CombineInto(ctx, to, assignmentKey(id), func(source, destination []byte) ([]byte, error) {
 		result, err := parse(records.Record{Key: assignmentKey(id), Value: source})
 		if err != nil {
 			return nil, err

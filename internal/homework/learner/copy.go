@@ -51,7 +51,7 @@ func (c Copier) Copy(ctx context.Context, id ID) error {
 	case err == nil && there.Forward != "":
 		return ErrForward
 	case err == nil:
-		return c.From.records.CopyTo(ctx, c.To.records, keyOf(id), combiner(id))
+		return c.From.records.CombineInto(ctx, c.To.records, keyOf(id), combiner(id))
 	case !errors.Is(err, records.ErrNotFound) && !errors.Is(err, records.ErrDamaged):
 		return err
 	}
@@ -62,7 +62,7 @@ func (c Copier) Copy(ctx context.Context, id ID) error {
 	if membership == Removed {
 		return records.ErrNewer
 	}
-	return c.From.records.CopyTo(ctx, c.To.records, keyOf(id), func(value, destination []byte) ([]byte, error) {
+	return c.From.records.CombineInto(ctx, c.To.records, keyOf(id), func(value, destination []byte) ([]byte, error) {
 		if _, err := decode(records.Record{Value: destination}); errors.Is(err, records.ErrDamaged) {
 			destination = nil
 		}
@@ -117,7 +117,7 @@ func (c Copier) CopyForward(ctx context.Context, id ID) error {
 	if err != nil {
 		return err
 	}
-	return c.From.records.CopyTo(ctx, c.To.records, keyOf(id), func(forward, _ []byte) ([]byte, error) { return forward, nil })
+	return c.From.records.CombineInto(ctx, c.To.records, keyOf(id), func(forward, _ []byte) ([]byte, error) { return forward, nil })
 }
 
 // repair gives a learner at the destination an empty record if theirs is lost, and the source had none to replace it.
@@ -159,7 +159,7 @@ func (c Copier) addWork(ctx context.Context, id ID, source *stored) error {
 }
 
 // combiner returns the function that combines two versions of a learner's record.
-func combiner(id ID) records.MergeFunc {
+func combiner(id ID) records.CombineFunc {
 	return func(source, destination []byte) ([]byte, error) {
 		if destination == nil {
 			return source, nil

@@ -95,11 +95,6 @@ func (s *student) wantDone(want ...bool) {
 	}
 }
 
-func score(r *Record, l *lesson.Lesson, deadline time.Time) (reached, total int) {
-	t := r.Tally(rubric.Of(l), deadline)
-	return t.Reached, t.Total
-}
-
 func TestParseCode(t *testing.T) {
 	const want = "P7K0-2QXF-9R1D-HB4W"
 	for _, typed := range []string{want, " p7ko 2qxf 9rld hb4w\n", "P7K02QXF9RIDHB4W", "Ｐ７Ｋ０－２ＱＸＦ—9R1D\u200b–HB4W"} {
@@ -138,7 +133,7 @@ func TestEveryLessonsSolutionGetsFullMarks(t *testing.T) {
 		// One request must be able to restore a whole lesson, and one record must hold all lessons.
 		saved, err := store.Save(budget.With(t.Context(), budget.Request), s.code, l, w)
 		must(t, err)
-		if reached, total := score(saved.Record, l, time.Time{}); reached != total || total == 0 || !saved.Stored {
+		if reached, total := saved.Score(l, time.Time{}); reached != total || total == 0 || !saved.Stored {
 			t.Errorf("%s: %d of %d, stored: %v, rejected: %v", l.Name, reached, total, saved.Stored, saved.Rejected)
 		}
 	}
@@ -152,7 +147,7 @@ func TestClaimsAloneEarnNothing(t *testing.T) {
 	damaged.Run = damaged.Run[:len(damaged.Run)-5]
 	long.Run += strings.Repeat("A", maxRunSize)
 	saved := s.save(Work{Runs: []Run{otherStep, damaged, long}, Found: map[string][]string{second.Step: second.Goals}})
-	if reached, _ := score(saved.Record, s.lesson, time.Time{}); reached != 0 || len(saved.Rejected) < 2 {
+	if reached, _ := saved.Score(s.lesson, time.Time{}); reached != 0 || len(saved.Rejected) < 2 {
 		t.Errorf("%d goals, rejected: %v", reached, saved.Rejected)
 	}
 
@@ -229,12 +224,12 @@ func TestDeadlineAndNextStep(t *testing.T) {
 		if next := s.record().NextStep(s.lesson); next != s.lesson.Steps[0] {
 			t.Errorf("continues with %s", next.ID)
 		}
-		early, total := score(s.record(), s.lesson, time.Time{})
+		early, total := s.record().Score(s.lesson, time.Time{})
 		deadline := time.Now().Add(time.Hour)
 		time.Sleep(2 * time.Hour)
 		r := s.save(Work{Runs: append(first, second...)})
-		inTime, _ := score(r.Record, s.lesson, deadline)
-		if all, _ := score(r.Record, s.lesson, time.Time{}); inTime != early || early == 0 || early == total || all != total {
+		inTime, _ := r.Score(s.lesson, deadline)
+		if all, _ := r.Score(s.lesson, time.Time{}); inTime != early || early == 0 || early == total || all != total {
 			t.Errorf("%d before the deadline, then %d in time and %d in all, of %d", early, inTime, all, total)
 		}
 	})

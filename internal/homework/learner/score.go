@@ -54,6 +54,12 @@ func (r *Record) Tally(by rubric.Rubric, deadline time.Time) (t Tally) {
 	return t
 }
 
+// Score counts the goals of the lesson as it is now that were saved by the deadline, and all of them.
+func (r *Record) Score(l *lesson.Lesson, deadline time.Time) (reached, total int) {
+	t := r.Tally(rubric.Of(l), deadline)
+	return t.Reached, t.Total
+}
+
 // Blocked reports whether a change to a lesson keeps the learner from getting a fair grade by a rubric. l is the lesson
 // as it is now, or nil if it is gone.
 func (r *Record) Blocked(by rubric.Rubric, l *lesson.Lesson) bool {

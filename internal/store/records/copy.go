@@ -12,12 +12,36 @@ var (
 	ErrNewer = errors.New("the destination has a newer version of the record")
 )
 
-// A MergeFunc returns the value that a copy writes. destination is nil if the destination has no usable record.
-type MergeFunc func(source, destination []byte) ([]byte, error)
+// A MergeFunc combines two versions of a value. It returns newer if they can't be combined.
+type MergeFunc func(newer, older []byte) []byte
 
-// CopyTo copies a record to another store, and replaces a damaged record there. If both have the record, merge combines
-// the two values. If merge is nil, the version that was saved later wins.
+// CopyTo copies a record to another store, and replaces a damaged record there. If both have the record, the version
+// that was saved later wins, after merge has added what only the other one contains. merge may be nil.
 func (s *Store) CopyTo(ctx context.Context, to *Store, key string, merge MergeFunc) error {
+	return s.copyTo(ctx, to, key, func(source, there Record) ([]byte, error) {
+		if there.Value == nil {
+			return source.Value, nil
+		}
+		newer, older := source, there
+		if !source.Saved.After(there.Saved) {
+			newer, older = there, source
+		}
+		if merge == nil {
+			return newer.Value, nil
+		}
+		return merge(newer.Value, older.Value), nil
+	})
+}
+
+// A CombineFunc returns the value that a copy writes. destination is nil if the destination has no usable record.
+type CombineFunc func(source, destination []byte) ([]byte, error)
+
+// CombineInto is like CopyTo, but lets combine choose the value.
+func (s *Store) CombineInto(ctx context.Context, to *Store, key string, combine CombineFunc) error {
+	return s.copyTo(ctx, to, key, func(source, there Record) ([]byte, error) { return combine(source.Value, there.Value) })
+}
+
+func (s *Store) copyTo(ctx context.Context, to *Store, key string, value func(source, there Record) ([]byte, error)) error {
 	source, err := s.Get(ctx, key)
 	if err != nil {
 		return err
@@ -36,10 +60,8 @@ func (s *Store) CopyTo(ctx context.Context, to *Store, key string, merge MergeFu
 		if usable && !source.Saved.After(there.Saved) {
 			result = there
 		}
-		if merge != nil {
-			if result.Value, err = merge(source.Value, there.Value); err != nil {
-				return err
-			}
+		if result.Value, err = value(source, there); err != nil {
+			return err
 		}
 		switch {
 		case !usable || !bytes.Equal(result.Value, there.Value) || !result.Expires.Equal(there.Expires):
