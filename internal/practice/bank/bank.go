@@ -9,10 +9,11 @@ import (
 
 	"raftplayground/internal/practice"
 	"raftplayground/internal/practice/puzzle"
+	"raftplayground/internal/practice/roleplay"
 	"raftplayground/web/i18n"
 )
 
-var kinds = slices.Concat(puzzle.Kinds())
+var kinds = slices.Concat(puzzle.Kinds(), roleplay.Kinds())
 
 // Kinds returns every kind of exercise.
 func Kinds() []practice.Kind { return slices.Clone(kinds) }

@@ -6,6 +6,7 @@ import { paxosValue } from "./puzzles/ballots";
 import { safeChange } from "./puzzles/change";
 import { linearizable } from "./puzzles/history";
 import { possibleLogs, safeEntries, whoCanWin } from "./puzzles/logs";
+import { beTheServer } from "./roleplay";
 import type { View } from "./view";
 
 const views: Readonly<Record<string, View>> = {
@@ -19,5 +20,6 @@ const views: Readonly<Record<string, View>> = {
 
 /** A page that stayed open through an update may meet a new kind. Its text and fields still work. */
 export function viewOf(kind: string): View {
+  if (kind.startsWith("be-")) return beTheServer;
   return views[kind] ?? (() => ({ figure: html`` }));
 }

@@ -19,6 +19,7 @@ import enPage from "../../../web/i18n/locales/en/page.json";
 import enPaxosOwn from "../../../web/i18n/locales/en/paxos.json";
 import enPlayer from "../../../web/i18n/locales/en/player.json";
 import enPractice from "../../../web/i18n/locales/en/practice.json";
+import enPracticeRoleplay from "../../../web/i18n/locales/en/practice-roleplay.json";
 import enProgress from "../../../web/i18n/locales/en/progress.json";
 import enReasons from "../../../web/i18n/locales/en/reasons.json";
 import enRecord from "../../../web/i18n/locales/en/record.json";
@@ -49,6 +50,7 @@ import zhPage from "../../../web/i18n/locales/zh/page.json";
 import zhPaxosOwn from "../../../web/i18n/locales/zh/paxos.json";
 import zhPlayer from "../../../web/i18n/locales/zh/player.json";
 import zhPractice from "../../../web/i18n/locales/zh/practice.json";
+import zhPracticeRoleplay from "../../../web/i18n/locales/zh/practice-roleplay.json";
 import zhProgress from "../../../web/i18n/locales/zh/progress.json";
 import zhReasons from "../../../web/i18n/locales/zh/reasons.json";
 import zhRecord from "../../../web/i18n/locales/zh/record.json";
@@ -62,8 +64,8 @@ import zhSystems from "../../../web/i18n/locales/zh/systems.json";
 import zhTrace from "../../../web/i18n/locales/zh/trace.json";
 import zhWhy from "../../../web/i18n/locales/zh/why.json";
 
-export const en = { ...enActs, ...enAttach, ...enBudget, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enPractice, ...enProgress, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enSystems, ...enTrace, ...enWhy };
-export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhPractice, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhSystems, ...zhTrace, ...zhWhy };
+export const en = { ...enActs, ...enAttach, ...enBudget, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enPractice, ...enPracticeRoleplay, ...enProgress, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enSystems, ...enTrace, ...enWhy };
+export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhPractice, ...zhPracticeRoleplay, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhSystems, ...zhTrace, ...zhWhy };
 
 /** What stands in place of other texts, or beside them, where a cluster runs Multi-Paxos. */
 export const enPaxos = enPaxosOwn;

@@ -1,0 +1,161 @@
+// The pieces that the pictures of both algorithms are made of.
+
+import type { TemplateResult } from "lit-html";
+import { html, nothing } from "lit-html";
+
+import type { Translator } from "../../words/i18n";
+import { ballot } from "../../words/i18n";
+import { termColour } from "../../words/labels";
+import type { Answer, Detail, Item, Proposal, Scene, State } from "./scene";
+import { span, toggled } from "./scene";
+
+/** Everything that a piece of the picture may need. */
+export type Stage = {
+  readonly scene: Scene;
+  readonly columns: readonly number[];
+  /** Empty on an unanswered printed page. */
+  readonly draft: Answer;
+  readonly detail: Detail | undefined;
+  readonly editable: boolean;
+  readonly change: (part: Answer) => void;
+  /** Keeps this turn's radio groups apart from others on the page. */
+  readonly group: string;
+  readonly words: Translator;
+};
+
+/** A named value, followed by its new value if that differs. */
+export function fact(name: string, value: string | number, { t }: Translator, next = value): TemplateResult {
+  return html`<span class="be-fact"><span>${name}</span> ${transition(String(value), String(next), t)}</span>`;
+}
+
+function transition(value: string, next: string, t: Translator["t"]): TemplateResult {
+  if (next === value) return html`<b>${value}</b>`;
+  return html`<b>${value} <ins><span aria-hidden="true">→</span><span class="unseen">${t("ui.practice.be.becomes")}</span> ${next}</ins></b>`;
+}
+
+export function proposalText(proposal: Proposal | undefined, { t }: Translator): string {
+  return proposal === undefined ? t("ui.practice.be.none") : t("ui.practice.be.proposal", proposal);
+}
+
+function itemText(item: Item, state: State, words: Translator): string {
+  const none = words.t("ui.practice.be.none");
+  switch (item) {
+    case "log":
+      return `[${(state.log ?? []).join(" ")}]`;
+    case "promised":
+      return state.promised === undefined ? none : ballot(state.promised);
+    case "accepted":
+      return proposalText(state.accepted, words);
+    case "votedFor":
+    case "leader":
+      return state[item] ?? none;
+    default:
+      return String(state[item] ?? 0);
+  }
+}
+
+/** The learner's variables. Once the turn is marked, they show what the right answer changes. */
+export function facts({ scene, detail, words }: Stage, ...items: readonly Item[]): TemplateResult[] {
+  const text = (item: Item, state: State): string => itemText(item, state, words);
+  return items.map((item) => fact(item, text(item, scene.state), words, text(item, detail?.after ?? scene.state)));
+}
+
+/** A labeled row with a cell for each log index. */
+export function row({ columns }: Stage, label: unknown, cell: (index: number) => unknown, look = ""): TemplateResult {
+  return html`<div class="be-row ${look}"><span class="be-label">${label}</span>${columns.map(
+    (index) => html`<span class="be-cell">${cell(index)}</span>`,
+  )}</div>`;
+}
+
+export function indexes(stage: Stage): TemplateResult {
+  return html`<div aria-hidden="true">${row(stage, stage.words.t("ui.practice.be.index"), (index) => index, "thin")}</div>`;
+}
+
+export function entry(
+  index: number,
+  term: number,
+  look: string,
+  { t }: Translator,
+  press?: () => void,
+): TemplateResult {
+  const label = t(look.includes("committed") ? "ui.practice.be.entry.committed" : "ui.practice.be.entry", {
+    index,
+    term,
+  });
+  const classes = `term-entry ${termColour(term)} ${look}`;
+  const content = html`<small>${t("ui.practice.logs.term")}</small><b>${term}</b>`;
+  if (press === undefined) {
+    const said = look.includes("deleted") ? t("ui.practice.be.entry.deleted", { entry: label }) : label;
+    return html`<span class=${classes} role="img" aria-label=${said}>${content}</span>`;
+  }
+  return html`<button class=${classes} type="button" aria-pressed=${String(look.includes("deleted"))}
+    aria-label=${t("ui.practice.be.entry.delete", { entry: label })} @click=${press}>${content}</button>`;
+}
+
+type Pick = {
+  readonly type: "radio" | "checkbox";
+  readonly name: string;
+  readonly picked: boolean;
+  /** Whether the right answer has it. Undefined until the turn is marked. */
+  readonly right: boolean | undefined;
+  readonly change: () => void;
+};
+
+/** Something in the picture that can be selected. */
+export function pick(stage: Stage, { type, name, picked, right, change }: Pick, content: unknown): TemplateResult {
+  const { t } = stage.words;
+  const state = right === undefined ? nothing : right ? "right" : picked ? "wrong" : "other";
+  return html`<label class="be-pick" ?data-picked=${picked} data-state=${state}>
+    <input type=${type} name=${`${stage.group}-${name}`} .checked=${picked} ?disabled=${!stage.editable} @change=${change} />
+    ${content}${right === true ? html`<span class="unseen">${t("ui.practice.solution")}</span>` : nothing}
+  </label>`;
+}
+
+/** One of several values for a field of the answer. */
+export function option(
+  stage: Stage,
+  field: "commit" | "match" | "next" | "value" | "ballot",
+  value: number | string,
+  label: string,
+): TemplateResult {
+  const { draft, detail } = stage;
+  const right = detail && (detail.answer[field] ?? 0) === value;
+  const change = (): void => stage.change({ [field]: value });
+  return pick(
+    stage,
+    { type: "radio", name: field, picked: draft[field] === value, right, change },
+    html`<b>${label}</b>`,
+  );
+}
+
+export function options(label: string, content: unknown): TemplateResult {
+  return html`<div class="be-options" role="radiogroup" aria-label=${label}><span class="be-label" aria-hidden="true">${label}</span>${content}</div>`;
+}
+
+/** The variables that the learner can write to disk. */
+export function disk(stage: Stage): TemplateResult {
+  const { scene, draft, detail, words } = stage;
+  const one = (item: Item): TemplateResult => {
+    const picked = draft.keep?.includes(item) ?? false;
+    const right = detail && (detail.answer.keep?.includes(item) ?? false);
+    const change = (): void => stage.change({ keep: toggled(draft.keep, item) });
+    const next = scene.handled ?? detail?.after ?? scene.state;
+    const content = fact(item, itemText(item, scene.state, words), words, itemText(item, next, words));
+    return pick(stage, { type: "checkbox", name: item, picked, right, change }, content);
+  };
+  return html`<div class="be-disk" role="group" aria-label=${words.t("ui.practice.be.disk")}>${scene.items?.map(one)}</div>`;
+}
+
+/** A seat for each server, so that a majority can be seen. Those without content are empty. */
+export function seats({ scene, words }: Stage, label: string, content: (server: string) => unknown): TemplateResult {
+  const all = span(1, scene.servers).map((n) => ({ server: `S${n}`, filling: content(`S${n}`) }));
+  const n = all.filter(({ filling }) => filling !== undefined).length;
+  return html`<div class="be-seats">
+    <p class="be-label">${words.t("ui.practice.be.count", { label, n, servers: scene.servers })}</p>
+    <ul>${all.map(({ server, filling }) =>
+      filling === undefined
+        ? html`<li aria-hidden="true">${server}</li>`
+        : html`<li data-filled><b>${server}</b> ${filling}</li>`,
+    )}</ul>
+  </div>`;
+}

@@ -1,0 +1,145 @@
+// A Raft message, and the state of the server that it reaches.
+
+import type { TemplateResult } from "lit-html";
+import { html, nothing } from "lit-html";
+
+import type { Stage } from "./parts";
+import { entry, fact, facts, indexes, option, row, seats } from "./parts";
+import type { Message } from "./scene";
+import { toggled } from "./scene";
+
+export function raftMessage(stage: Stage, message: Message): TemplateResult {
+  const { words, scene } = stage;
+  const { t } = words;
+  const { term = 0, index = 0, logTerm = 0, entries = [], commit = 0, hint = 0, ok = false } = message;
+  const fields = (...more: readonly unknown[]): TemplateResult =>
+    html`<p class="be-facts">${fact("term", term, words)}${more}</p>`;
+  const drawn = showsLog(stage);
+  switch (message.type) {
+    case "RequestVote": {
+      if (!drawn && scene.ask !== "save") return fields();
+      // The request describes only the candidate's last entry, so the others are blank.
+      const cell = (at: number): unknown =>
+        at === index ? entry(at, logTerm, "", words) : at < index ? html`<span class="no-entry"></span>` : nothing;
+      return html`${fields(fact("lastLogIndex", index, words), fact("lastLogTerm", logTerm, words))}
+        ${drawn ? html`<div aria-hidden="true">${row(stage, t("ui.practice.be.theirLog", message), cell)}</div>` : nothing}`;
+    }
+    case "RequestVoteReply":
+      return fields(fact("voteGranted", String(ok), words));
+    case "AppendEntries": {
+      if (scene.ask === "role") return fields(fact("entries", `[${entries.join(" ")}]`, words));
+      const cell = (at: number): unknown => {
+        const sent = entries[at - index - 1];
+        if (sent !== undefined) return entry(at, sent, "", words);
+        return at === index && at > 0
+          ? html`<span class="be-previous" aria-hidden="true"><small>prev</small>${logTerm}</span>`
+          : nothing;
+      };
+      const leaderCommit = scene.ask === "append" ? nothing : fact("leaderCommit", commit, words);
+      const label = entries.length === 0 ? t("ui.practice.be.noEntries") : "entries";
+      return html`${fields(fact("prevLogIndex", index, words), fact("prevLogTerm", logTerm, words), leaderCommit)}
+        ${drawn ? row(stage, label, cell) : nothing}`;
+    }
+    default: {
+      const says = t(ok ? "ui.practice.be.matches" : "ui.practice.be.rejects", { index, hint });
+      return html`${fields(fact("success", String(ok), words))}${drawn ? html`<p class="be-says">${says}</p>` : nothing}`;
+    }
+  }
+}
+
+/** Logs are left out where they can't matter, because the first lessons haven't introduced them. */
+function showsLog({ scene: { ask, state, message } }: Stage): boolean {
+  if (ask === "save" || ask === "restart") return false;
+  if (ask !== "vote" && ask !== "role") return true;
+  return message?.type === "RequestVote" && (state.log !== undefined || message.index !== undefined);
+}
+
+export function raftState(stage: Stage): TemplateResult {
+  const { scene, detail, words } = stage;
+  const variables = (...all: readonly unknown[]): TemplateResult => html`<p class="be-facts">${all}</p>`;
+  const term = facts(stage, "currentTerm");
+  switch (scene.ask) {
+    case "append":
+      return html`${variables(term)}${deletableLog(stage)}`;
+    case "learn":
+    case "commit":
+      return html`${variables(term, facts(stage, "commitIndex"))}${committableLog(stage)}`;
+    case "progress":
+      return progress(stage);
+    default: {
+      const votes =
+        detail?.after.role === "leader"
+          ? [...(scene.state.votes ?? []), scene.message?.from]
+          : (detail?.after.votes ?? scene.state.votes);
+      const tally = seats(stage, words.t("ui.practice.be.votes"), (server) =>
+        votes?.includes(server) ? "" : undefined,
+      );
+      return html`${variables(term, scene.ask === "vote" ? facts(stage, "votedFor") : nothing)}
+        ${showsLog(stage) ? log(stage, scene.state.log, scene.state.commitIndex) : nothing}
+        ${scene.ask === "role" && scene.state.role === "candidate" ? tally : nothing}`;
+    }
+  }
+}
+
+function log(stage: Stage, terms: readonly number[] = [], committed = 0): TemplateResult {
+  const cell = (index: number): unknown => {
+    const term = terms[index - 1];
+    return term === undefined ? nothing : entry(index, term, index <= committed ? "committed" : "", stage.words);
+  };
+  return html`${indexes(stage)}${row(stage, stage.words.t("ui.practice.be.log"), cell)}`;
+}
+
+function deletableLog(stage: Stage): TemplateResult {
+  const { scene, draft, detail, words } = stage;
+  const { t } = words;
+  const { log: terms = [], commitIndex = 0 } = scene.state;
+  const deleted = (detail?.answer ?? draft).delete ?? [];
+  const cell = (index: number): unknown => {
+    const term = terms[index - 1];
+    if (term === undefined) return nothing;
+    const look = deleted.includes(index) ? "deleted" : index <= commitIndex ? "committed" : "";
+    const press = (): void => stage.change({ delete: toggled(draft.delete, index) });
+    return entry(index, term, look, words, stage.editable ? press : undefined);
+  };
+  const after = detail?.after.log ?? terms;
+  const afterCell = (index: number): unknown => {
+    const term = after[index - 1];
+    return term === undefined
+      ? nothing
+      : entry(index, term, index <= (detail?.after.commitIndex ?? 0) ? "committed" : "", words);
+  };
+  return html`${indexes(stage)}${row(stage, t("ui.practice.be.log"), cell)}
+    ${after.join() === terms.join() ? nothing : row(stage, t("ui.practice.be.afterward"), afterCell)}`;
+}
+
+/** A row of radio buttons under the log. */
+function pointer(stage: Stage, field: "commit" | "match" | "next", first: number, last: number): TemplateResult {
+  const name = `${field}Index`;
+  const cell = (index: number): unknown =>
+    index < first || index > last ? nothing : option(stage, field, index, String(index));
+  return html`<div role="radiogroup" aria-label=${name}>${row(stage, html`<span aria-hidden="true">${name}</span>`, cell, "pointer")}</div>`;
+}
+
+function committableLog(stage: Stage): TemplateResult {
+  const { scene, draft, detail, words } = stage;
+  const terms = (scene.handled ?? scene.state).log ?? [];
+  const before = scene.state.commitIndex ?? 0;
+  const committed = detail === undefined ? (draft.commit ?? before) : detail.answer.commit;
+  const copies = (detail?.after ?? scene.state).peers?.map(({ server, match }) => {
+    const cell = (index: number): unknown =>
+      index >= 1 && index <= terms.length ? html`<span class="be-copy" ?data-has=${index <= match}></span>` : nothing;
+    return row(stage, words.t("ui.practice.be.copies", { server, match }), cell, "thin");
+  });
+  return html`${log(stage, terms, committed)}${copies}${pointer(stage, "commit", before, terms.length)}`;
+}
+
+function progress(stage: Stage): TemplateResult {
+  const { scene, detail, words } = stage;
+  const { log: terms = [], commitIndex, peers } = scene.state;
+  const { server = "", match = 0, next = 0 } = peers?.find((peer) => peer.server === scene.message?.from) ?? {};
+  return html`<p class="be-facts">${facts(stage, "currentTerm")}
+      ${fact(`matchIndex[${server}]`, match, words, detail === undefined ? match : (detail.answer.match ?? 0))}
+      ${fact(`nextIndex[${server}]`, next, words, detail?.answer.next)}</p>
+    ${log(stage, terms, commitIndex)}
+    ${pointer(stage, "match", 0, terms.length)}${pointer(stage, "next", 1, terms.length + 1)}`;
+}
