@@ -128,7 +128,8 @@ function layoutProblems(): string[] {
   const problems: string[] = [];
   const card = document.querySelector<HTMLElement>("pg-player .card");
   const body = card?.querySelector(".body");
-  const stage = document.querySelector(".lesson-stage");
+  const figure = document.querySelector(".figure-stage");
+  const stage = figure?.checkVisibility() ? figure : document.querySelector(".lesson-stage");
   if (!card || !body || !stage) return ["the card or the stage is missing"];
   const box = card.getBoundingClientRect();
   const root = document.documentElement;

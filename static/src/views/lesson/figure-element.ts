@@ -59,6 +59,7 @@ class FigureStage {
       this.#name = name;
       this.#input = this.#shown = this.#status.textContent = "";
       this.#picture.replaceChildren();
+      this.#box.removeAttribute("aria-busy");
     }
     this.#update();
   }
