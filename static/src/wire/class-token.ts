@@ -1,5 +1,5 @@
 // Who this browser is in a class: a token that the class gives at the first connection, and knows it by from then on.
-// See class/membership.ts for how it is kept.
+// See class/identity.ts for how it is kept.
 
 /** What the page knows though nothing may be stored. */
 export const known: { me?: string } = {};

@@ -91,9 +91,6 @@ func Build(ctx context.Context, checkout string, level Compression) (*Bundle, er
 		return nil, err
 	}
 	wasm, err := os.ReadFile(output)
-	if err == nil {
-		wasm, err = mergeSegments(wasm)
-	}
 	if err != nil {
 		return nil, err
 	}
