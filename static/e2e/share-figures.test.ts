@@ -87,8 +87,7 @@ test("Share saves an animation as GIF and as WebM, and can cancel that", async (
       )) as { frames: number; gifSeconds: number; caption: number; videoWidth: number; videoSeconds: number };
       assert.ok(decoded.frames > 100 && decoded.gifSeconds > 10, JSON.stringify(decoded));
       assert.ok(decoded.caption > 500, `the last frame has no caption: ${JSON.stringify(decoded)}`);
-      // WebM is recorded in real time, so its length depends on how busy the machine is.
-      assert.ok(decoded.videoWidth === 830 && decoded.videoSeconds > decoded.gifSeconds / 2, JSON.stringify(decoded));
+      assert.ok(decoded.videoWidth === 830 && decoded.videoSeconds > decoded.gifSeconds - 2, JSON.stringify(decoded));
     },
   );
 });

@@ -62,6 +62,12 @@ async function paletteOf(
   return quantize(all, unchanged);
 }
 
+/** How many frames Chromium's encoder can be behind. */
+const encoderQueue = 10;
+
+/** Limits the wait for a browser that delivers its data in few, large chunks. */
+const maxHoldMs = 5000;
+
 /** MediaRecorder works in real time, so this takes as long as the film. */
 export async function encodeWebm(film: Film, progress: Progress): Promise<Blob> {
   const even = (size: number): number => size - (size % 2); // some players need that
@@ -70,7 +76,7 @@ export async function encodeWebm(film: Film, progress: Progress): Promise<Blob> 
   const stream = pen.canvas.captureStream();
   const recorder = new MediaRecorder(stream, { mimeType: webmType, videoBitsPerSecond: 2_500_000 });
   const chunks: Blob[] = [];
-  recorder.ondataavailable = ({ data }) => chunks.push(data);
+  recorder.ondataavailable = ({ data }) => data.size > 0 && chunks.push(data);
   const stopped = new Promise((done) => recorder.addEventListener("stop", done));
   // A hidden tab doesn't draw, so the recording waits for it.
   const whileVisible = async (): Promise<void> => {
@@ -80,21 +86,33 @@ export async function encodeWebm(film: Film, progress: Progress): Promise<Blob> 
     recorder.resume();
   };
   const [total, repaintMs] = [film.frames.reduce((sum, { ms }) => sum + ms, 0), 100];
+  const paint = async (image: CanvasImageSource, ms: number): Promise<void> => {
+    await whileVisible();
+    const waited = new Promise((done) => setTimeout(done, ms));
+    pen.drawImage(image, 0, 0);
+    progress(played / total);
+    await waited;
+  };
+  // On a busy machine the encoder starts late and lags behind, and stopping discards the frames that it still holds.
+  const holdFor = async (image: CanvasImageSource | undefined, moreChunks: number): Promise<void> => {
+    const enough = chunks.length + moreChunks;
+    for (let held = 0; image !== undefined && chunks.length < enough && held < maxHoldMs; held += repaintMs) {
+      await paint(image, repaintMs);
+    }
+  };
   let played = 0;
   try {
-    recorder.start();
+    recorder.start(repaintMs / 2);
+    await holdFor(images[0], 1);
     for (const [i, image] of images.entries()) {
       // A long frame is painted again and again: the recorder takes a frame only when the canvas changes.
       for (let left = film.frames[i]?.ms ?? 0; left > 0; left -= repaintMs) {
-        await whileVisible();
         const step = Math.min(left, repaintMs);
-        const waited = new Promise((done) => setTimeout(done, step));
-        pen.drawImage(image, 0, 0);
-        progress(played / total);
-        await waited;
+        await paint(image, step);
         played += step;
       }
     }
+    await holdFor(images[images.length - 1], encoderQueue);
   } finally {
     if (recorder.state !== "inactive") recorder.stop();
     for (const track of stream.getTracks()) track.stop();
