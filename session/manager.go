@@ -14,7 +14,7 @@
 //
 //   - clock.go maps wall time to cluster time, and playback.go advances the cluster by it.
 //   - viewers.go sends frames to the subscribers.
-//   - persistence.go writes commands and positions to the journal.
+//   - persistence.go writes to the journal, and saving.go decides what and when.
 //   - lesson_progress.go tracks the lesson's step and goals.
 //   - execute.go runs commands.
 //
