@@ -44,6 +44,7 @@ func draft(edits ...string) (*Lesson, string) {
 		return nil, err.Error()
 	}
 	problems, warnings := l.CheckControls("draft", label)
+	warnings = append(warnings, l.Warnings("draft")...)
 	for i := range warnings {
 		warnings[i].Reason = "warning: " + warnings[i].Reason
 	}
@@ -65,16 +66,16 @@ func TestAuthoringMistakes(t *testing.T) {
 		{control, "**Partition…**", ""},
 		{control, "**分割网络**", ""}, // a former label
 		{control, "**Split**", "en.md:5: warning: step split: the solution uses partition"},
-		{control, "the button", "en.md:5: step split: the solution uses partition, but the text offers no control"},
-		{control, "**Play**", "en.md:5: step split: the solution uses partition"},
+		{control, "the button", "en.md:5: warning: step split: the solution uses partition, but the text offers no control"},
+		{control, "**Play**", "en.md:5: warning: step split: the solution uses partition"},
 		{"      - {wait: 2s}", "      - {do: crash, server: S4}\n      - {wait: 2s}", "warning: step split: the solution uses crash"},
 		{"    solution:", "    solution:\n      - {mark: a}\n      - {do: crash, server: S4}\n      - {back: a}", ""},
-		{"Press", `$\frac{n}{2$`, `en.md:7: formula $\frac{n}{2$: { is never closed; add }`},
+		{"Press", `$\frac{n}{2$`, `en.md:7: warning: formula $\frac{n}{2$: { is never closed; add }`},
 		{"Press", `$n^2}$`, "} has nothing to close"},
 		{"Press", `$\left( n$`, `\left is never closed; add \right`},
 		{"Press", `$$\begin{cases} a \end{matrix}$$`, `close it with \end{cases} first`},
 		{"Press", `$\left\{ a \leftarrow [0, 1) \right. \begin{cases} {b} \\{c} \end{cases}$`, ""},
-		{"[[S3, S4], [S1, S2, S5]]", "[[S3, S1], [S4, S2, S5]]", "en.md:5: step split: the solution uses partition, but the text offers no control for it; name one in bold, such as **Partition…**"},
+		{"[[S3, S4], [S1, S2, S5]]", "[[S3, S1], [S4, S2, S5]]", "en.md:5: warning: step split: the solution uses partition, but the text offers no control for it; name one in bold, such as **Partition…**"},
 		{control, "![Map](missing.png)", "no readable file"},
 		{control, "![Map](../outside/secret.png)", "save the image in the lesson's folder"},
 		{control, "![Map](https://example.com/a.png)", "save the image in the lesson's folder"},
@@ -86,6 +87,17 @@ func TestAuthoringMistakes(t *testing.T) {
 		if _, got := draft(tc.old, tc.new); !strings.Contains(got, tc.want) || tc.want == "" && got != "" {
 			t.Errorf("%s: got %q, want %q", tc.new, got, tc.want)
 		}
+	}
+}
+
+func TestLaterChecksAreWarningsInVersion1(t *testing.T) {
+	l, _ := draft(`event.to == "leader"`, `event.to == "leader" || event.to == "master"`, "Press", `$n^2}$`)
+	if problems, warnings := l.Check("draft"), l.Warnings("draft"); problems != nil || len(warnings) != 2 {
+		t.Errorf("version 1: problems %v, warnings %v", problems, warnings)
+	}
+	l.cards = true
+	if problems := l.Check("draft").Error(); !strings.Contains(problems, "master") || l.Warnings("draft") != nil {
+		t.Errorf("version 2: problems %v", problems)
 	}
 }
 

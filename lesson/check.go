@@ -10,7 +10,27 @@ import (
 // claims must be true, and near misses must reach nothing. It returns nil if there are no problems. Load has checked all that can be said of
 // a trace.
 func (l *Lesson) Check(folder string) Problems {
-	return slices.Concat(l.checkConditions(folder), l.checkRuns(folder), l.checkCards(folder), l.checkPauses(folder), l.checkFigures(folder), l.checkFormulas(folder))
+	if !l.cards {
+		return l.checkRuns(folder)
+	}
+	return l.checkAll(folder)
+}
+
+// Warnings returns what Check would also report if a version 1 lesson had a later version.
+func (l *Lesson) Warnings(folder string) Problems {
+	if l.cards {
+		return nil
+	}
+	return l.laterChecks(folder)
+}
+
+func (l *Lesson) checkAll(folder string) Problems {
+	return slices.Concat(l.checkRuns(folder), l.laterChecks(folder))
+}
+
+// laterChecks are those that version 1 didn't have at first. Add every new check here, so that old lessons keep passing.
+func (l *Lesson) laterChecks(folder string) Problems {
+	return slices.Concat(l.checkConditions(folder), l.checkCards(folder), l.checkPauses(folder), l.checkFigures(folder), l.checkFormulas(folder))
 }
 
 func (l *Lesson) checkRuns(folder string) Problems {

@@ -64,8 +64,8 @@ var (
 // unfilled.
 //
 // A guided step gets its buttons from the solution, but only for commands that lead to a goal or an answer. A version 1 step never
-// shows its solution, so unless it is a challenge, its text must name a control. If the text names some but not all of the solution's
-// controls, the rest are only warnings: the solution is one of many ways to reach the goals.
+// shows its solution, so unless it is a challenge, its text should name the solution's controls. Those that it doesn't name
+// are warnings, because such lessons have always been valid.
 func (l *Lesson) CheckControls(folder string, label func(lang, key string) string) (problems, warnings Problems) {
 	for i, s := range l.Steps {
 		script, err := l.record(s, true)
@@ -87,19 +87,15 @@ func (l *Lesson) CheckControls(folder string, label func(lang, key string) strin
 		}
 		for _, lang := range l.Languages() {
 			r := &fileReader{name: path.Join(folder, l.texts[lang].file)}
-			if r.missingControls(s, l.texts[lang].Steps[s.ID], script, func(key string) string { return label(lang, key) }) {
-				warnings = append(warnings, r.problems...)
-			} else {
-				problems = append(problems, r.problems...)
-			}
+			r.missingControls(s, l.texts[lang].Steps[s.ID], script, func(key string) string { return label(lang, key) })
+			warnings = append(warnings, r.problems...)
 		}
 	}
 	return problems, warnings
 }
 
-// missingControls reports each command of the solution that has no button in the text. It returns true if the text still leads the
-// learner to a control for at least one command, if only by the first word of its label, as in "open the menu and choose Restart".
-func (r *fileReader) missingControls(s *Step, text *StepText, script *script, label func(key string) string) (offersAny bool) {
+// missingControls reports each command of the solution that has no button in the text.
+func (r *fileReader) missingControls(s *Step, text *StepText, script *script, label func(key string) string) {
 	html := text.Body + strings.Join(text.Hints, "")
 	for _, id := range slices.Sorted(maps.Keys(text.Parts)) {
 		html += text.Parts[id].Body
@@ -120,14 +116,11 @@ func (r *fileReader) missingControls(s *Step, text *StepText, script *script, la
 			}
 		}
 		if namesAny(named, labels, fill) {
-			offersAny = true
 			continue
 		}
-		offersAny = offersAny || namesAny(named, withVerbs(labels), strings.NewReplacer())
 		r.report(text.line, "step %s: the solution uses %s, but the text offers no control for it; name one in bold, such as **%s**",
 			s.ID, b.action.Do, fill.Replace(label(keys[0])))
 	}
-	return offersAny
 }
 
 // isUndone reports whether the solution rewinds past the command of beat i before it reaches anything.
@@ -141,21 +134,6 @@ func (s *script) isUndone(i int) bool {
 		}
 	}
 	return false
-}
-
-// withVerbs returns the labels and the verb of each: its first word, or in Chinese, which has no spaces, its first two characters.
-func withVerbs(labels []string) []string {
-	all := slices.Clone(labels)
-	for _, label := range labels {
-		verb, _, _ := strings.Cut(label, " ")
-		if letters := []rune(verb); len(letters) > 2 && wide(letters[0]) {
-			verb = string(letters[:2])
-		}
-		if !strings.Contains(verb, "{") {
-			all = append(all, verb)
-		}
-	}
-	return all
 }
 
 // labelsOf returns a control's label, followed by its former ones.

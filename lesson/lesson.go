@@ -42,6 +42,7 @@ type Lesson struct {
 	Steps    []*Step
 	texts    map[string]*Text
 	cards    bool // the lesson is written in CardsVersion
+	replaces bool // an operator's lesson that is served instead of the built-in one with its name
 }
 
 // CourseParts are the parts of the course, in order.

@@ -165,6 +165,9 @@ func (l *Library) read(folder string, s *folderState) {
 		}
 	}
 	if err == nil {
+		if lesson.replaces = IsBuiltInName(lesson.Name); lesson.replaces {
+			l.log.Info("your lesson is served instead of the built-in lesson with the same name", "lesson", lesson.Name)
+		}
 		s.lesson = lesson
 		return
 	}
@@ -178,10 +181,8 @@ func (l *Library) read(folder string, s *folderState) {
 
 // takenBy returns the folder of another lesson with this name; empty if there is none.
 func (l *Library) takenBy(name, folder string) string {
-	for _, other := range l.builtIn {
-		if other.Name == name {
-			return "the course"
-		}
+	if isReserved(name) {
+		return "the course"
 	}
 	for _, other := range l.order() {
 		if lesson := l.folders[other].lesson; other != folder && lesson != nil && lesson.Name == name {

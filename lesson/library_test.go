@@ -1,9 +1,11 @@
 package lesson
 
 import (
+	"errors"
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -145,5 +147,27 @@ func TestTraceThatComesLaterIsRead(t *testing.T) {
 	later()
 	if l.Lesson("mine") == nil || l.Problems() != nil {
 		t.Errorf("with the trace: %v", l.Problems())
+	}
+}
+
+// The names come from the built-in lessons, so this covers every lesson that is added in the future.
+func TestOperatorLessonWinsOverALaterBuiltInOne(t *testing.T) {
+	l, dir, later := newTestLibrary(t)
+	for _, listed := range l.builtIn {
+		copyLesson(t, dir, listed.Name)
+	}
+	later()
+	listings := l.Listings()
+	if len(listings) != len(l.builtIn)+1 || len(reservedNames) != 67 {
+		t.Fatalf("%d lessons are listed, and %d names are reserved", len(listings), len(reservedNames))
+	}
+	for _, listed := range listings {
+		want := !slices.Contains(reservedNames, listed.Name)
+		if own := listed.files == nil; own != want || listed.IsOwn() != want || errors.Is(CheckName(listed.Name), ErrName) == want {
+			t.Errorf("%s: the operator's lesson is served: %v, want %v", listed.Name, own, want)
+		}
+	}
+	if !l.Lesson("paxos").IsOwn() || l.Lesson("election").IsOwn() {
+		t.Error("a lesson has the wrong owner")
 	}
 }

@@ -22,6 +22,9 @@ type Listing struct {
 	files fs.FS // the folder of a built-in lesson
 }
 
+// IsOwn is Lesson.IsOwn, without parsing a built-in lesson.
+func (l Listing) IsOwn() bool { return l.files == nil && l.Load().IsOwn() }
+
 // Title returns the lesson's title in a language. A built-in lesson isn't parsed for that: a test compares the two results.
 func (l Listing) Title(lang string) string {
 	if l.files != nil {
@@ -104,13 +107,17 @@ func (r *fileReader) place(l *Lesson, line int) {
 	l.Part = part
 }
 
-// merge inserts a teacher's lessons among the built-in ones, each after the lesson that it names or else at the end.
+// merge inserts a teacher's lessons among the built-in ones, each after the lesson that it names or else at the end. A built-in
+// lesson is left out if one of them has its name.
 func merge(builtIn []Listing, own []*Lesson) (all []Listing) {
 	after := func(name string) []Listing {
 		return ListingsOf(slices.DeleteFunc(slices.Clone(own), func(l *Lesson) bool { return l.After != name }))
 	}
 	for _, listed := range builtIn {
-		all = append(append(all, listed), after(listed.Name)...)
+		if !slices.ContainsFunc(own, func(l *Lesson) bool { return l.Name == listed.Name }) {
+			all = append(all, listed)
+		}
+		all = append(all, after(listed.Name)...)
 	}
 	return append(all, after("")...)
 }

@@ -102,7 +102,7 @@ func TestCheckBuiltInLessons(t *testing.T) {
 		t.Errorf("%v", p)
 	}
 	for _, l := range all {
-		for _, p := range l.Check(l.Path()) {
+		for _, p := range append(l.Check(l.Path()), l.Warnings(l.Path())...) {
 			t.Errorf("%v", p)
 		}
 	}

@@ -41,20 +41,26 @@ func New(from string) (fs.FS, error) {
 // ErrName means that a lesson can't have the name that was chosen.
 var ErrName = errors.New("invalid lesson name")
 
+// ErrReplaces means that a lesson can have its name, but then hides a built-in lesson.
+var ErrReplaces = errors.New("your lesson is served instead of the built-in lesson")
+
 // CheckName reports whether a new lesson can be called so.
 func CheckName(folder string) error {
 	name := folderNumber.ReplaceAllString(path.Base(folder), "")
 	if !isID(name) {
 		return fmt.Errorf("%w: %q; use at most %d lowercase letters, digits and hyphens, such as my-lesson", ErrName, name, maxID)
 	}
-	if slices.Contains(builtInNames(), name) {
+	if isReserved(name) {
 		return fmt.Errorf("%w: %q is a built-in lesson, which would hide yours; rename the directory", ErrName, name)
+	}
+	if IsBuiltInName(name) {
+		return fmt.Errorf("%w %q; to offer both, rename the directory", ErrReplaces, name)
 	}
 	return nil
 }
 
 // IsOwn reports whether the lesson is a teacher's own rather than a built-in one.
-func (l *Lesson) IsOwn() bool { return !IsBuiltInName(l.Name) }
+func (l *Lesson) IsOwn() bool { return l.replaces || !IsBuiltInName(l.Name) }
 
 // IsBuiltInName reports whether a built-in lesson has this name.
 func IsBuiltInName(name string) bool { return slices.Contains(builtInNames(), name) }

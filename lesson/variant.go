@@ -66,7 +66,7 @@ func (l *Lesson) searchSeeds(first *Step) (seeds []uint64) {
 		return nil
 	}
 	checkCost := meter.Spent() * budget.Units(2+len(first.NearMisses))
-	known := part.Check("")
+	known := part.checkAll("")
 	isNew := func(p Problem) bool {
 		return !slices.ContainsFunc(known, func(k Problem) bool { return k.File == p.File && k.Line == p.Line })
 	}
@@ -75,7 +75,7 @@ func (l *Lesson) searchSeeds(first *Step) (seeds []uint64) {
 		variant := part.WithSeeds(map[string]uint64{first.ID: seed})
 		if _, same := variant.story(meter, want); same {
 			meter.Spend(checkCost)
-			if !slices.ContainsFunc(variant.Check(""), isNew) {
+			if !slices.ContainsFunc(variant.checkAll(""), isNew) {
 				seeds = append(seeds, seed)
 			}
 		}

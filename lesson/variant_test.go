@@ -27,7 +27,7 @@ func TestVariantsTellTheSameStory(t *testing.T) {
 		}
 		for _, seed := range l.Seeds(first)[:2] {
 			variant := l.WithSeeds(map[string]uint64{first.ID: seed})
-			if problems := variant.Check(name); problems != nil {
+			if problems := variant.checkAll(name); problems != nil {
 				t.Errorf("%s with seed %d: %v", name, seed, problems)
 			}
 			for i, s := range l.Steps {

@@ -105,6 +105,10 @@ func newLesson(args []string, stdout, stderr io.Writer) int {
 	if err == nil {
 		err = lesson.CheckName(filepath.ToSlash(dir))
 	}
+	if errors.Is(err, lesson.ErrReplaces) {
+		fmt.Fprintln(stderr, "playground: lesson new: warning:", err)
+		err = nil
+	}
 	if _, there := os.Lstat(dir); err == nil && there == nil {
 		err = fmt.Errorf("%s already exists", dir)
 	}
@@ -203,13 +207,17 @@ func checkLessons(all []*lesson.Lesson, problems lesson.Problems, files fs.FS, s
 	isBuiltIn := func(l *lesson.Lesson) bool { return files != nil && lesson.IsBuiltIn(files, l.Folder) }
 	var warnings lesson.Problems
 	for _, l := range all {
-		if err := lesson.CheckName(l.Folder); files != nil && err != nil && !isBuiltIn(l) {
+		switch err := lesson.CheckName(l.Folder); {
+		case files == nil || err == nil || isBuiltIn(l):
+		case errors.Is(err, lesson.ErrReplaces):
+			warnings = append(warnings, lesson.Problem{File: l.Folder, Reason: "warning: " + err.Error()})
+		default:
 			problems = append(problems, lesson.Problem{File: l.Folder, Reason: err.Error()})
 		}
 		problems = append(problems, l.Check(l.Folder)...)
 		missing, incomplete := l.CheckControls(l.Folder, func(lang, key string) string { return i18n.For(lang).T(key) })
 		problems = append(problems, missing...)
-		for _, w := range incomplete {
+		for _, w := range append(l.Warnings(l.Folder), incomplete...) {
 			w.Reason = "warning: " + w.Reason
 			warnings = append(warnings, w)
 		}

@@ -37,7 +37,7 @@ func TestLessonsAreChecked(t *testing.T) {
 	playground(t, nil, "serve", "-addr=127.0.0.1:0", "-lessons", "nowhere").want(t, exitUnusable, "nowhere")
 }
 
-func TestLessonCheckFailsAStepWithoutControls(t *testing.T) {
+func TestLessonCheckOnlyWarnsAboutAVersion1Lesson(t *testing.T) {
 	// An earlier `lesson new` wrote this lesson. It names only some of its controls.
 	r := playground(t, nil, "lesson", "check", "../../lesson/testdata/version1")
 	r.want(t, exitOK, "")
@@ -55,8 +55,8 @@ func TestLessonCheckFailsAStepWithoutControls(t *testing.T) {
 	}
 	put(t, dir, map[string]string{"01-first/en.md": strings.Replace(string(text), " with **Client…**", "", 1)})
 	r = playground(t, nil, "lesson", "check", dir)
-	r.want(t, exitFailed, "")
-	if want := "en.md:40: step write: the solution uses write, but the text offers no control for it; name one in bold, such as **Client…**"; !strings.Contains(r.stdout, want) {
+	r.want(t, exitOK, "")
+	if want := "en.md:40: warning: step write: the solution uses write, but the text offers no control for it; name one in bold, such as **Client…**"; !strings.Contains(r.stdout, want) {
 		t.Errorf("output %q lacks %q", r.stdout, want)
 	}
 	playground(t, nil, "lesson", "cards", dir).want(t, exitOK, "") // It still loads.
