@@ -252,7 +252,7 @@ test("an assigned lesson counts however the student gets there, and earlier work
   const link = await field(teacher, "link.students").inputValue();
   const site = link.replace(/\/a\/.*/, "");
   const { page: student } = await stage.visit(`${site}/lessons/two-leaders`, phone);
-  await new Learner(student).playUntil("summary");
+  await new Learner(student).solveTwoLeaders();
   const outside = student.url();
 
   await student.goto(link);

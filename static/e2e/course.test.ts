@@ -42,7 +42,11 @@ for (const [i, lesson] of liveLessons().entries()) {
         problems.push(...(await learner.layoutProblems()).map((problem) => `${id.slice(0, 60)}: ${problem}`));
       });
       assert.deepEqual(problems, []);
-      assert.equal(end.tone, "done", "every step counts as complete");
+      assert.equal(end.tone, isChallenge(lesson) ? "" : "done", "a solution completes a lesson, but not a challenge");
     });
   }
+}
+
+function isChallenge(lesson: string): boolean {
+  return readdirSync("../lesson/challenges").some((folder) => folder.replace(/^\d+-/, "") === lesson);
 }

@@ -87,6 +87,23 @@ test("Back undoes a card's moves, and a reload keeps the card", async (stage) =>
   await v.server("S5", '[data-role="leader"]').waitFor();
 });
 
+test("a bad result says so, and the left arrow returns to it from the next step", async (stage) => {
+  const { v, learner } = await open(stage, "one-leader");
+  await learner.playUntil("verdict");
+  await learner.card.locator(".asked .roomy", { hasText: "will the servers agree on x?" }).waitFor();
+  const result = await learner.playUntil("result");
+  assert.equal(result.tone, "bad");
+  await learner.card.getByRole("heading", { name: "The copies now disagree" }).waitFor();
+  assert.equal(await v.page.locator("pg-ring .message").count(), 0, "the card hides messages");
+
+  await learner.playUntil(({ step }) => step === "one");
+  await v.press("ArrowLeft");
+  await learner.sees("result", "drift");
+  await v.press("ArrowLeft");
+  await learner.card.getByRole("heading", { name: "The copies now disagree" }).waitFor();
+  await v.page.locator('pg-ring [data-caption="S1"]', { hasText: "x=1" }).waitFor();
+});
+
 test("doing a card's move on the cluster counts, and any other move starts exploring", async (stage) => {
   const { v, learner } = await open(stage, "one-leader", "crash");
   const act = await learner.playUntil("act");
@@ -111,7 +128,8 @@ test("a task is solved on the cluster itself, and the clock starts after the mov
   await learner.sees("result");
   await learner.next();
   await learner.card.locator('[data-goal="written"][data-state="now"]').waitFor();
-  await learner.card.locator('[data-step="write"]').tap();
+  await learner.card.locator('[data-move="write"]').tap();
+  await v.page.getByRole("menuitem", { name: "Send x = 1 to S2" }).tap();
   await learner.sees("result");
   const summary = await learner.next();
   assert.deepEqual([summary.kind, summary.tone], ["summary", ""], "the steps that were skipped don't count");
@@ -238,14 +256,21 @@ test("a challenge counts from zero and ends with a score, which the solution doe
   assert.match((await learner.card.locator(".score").textContent()) ?? "", /^Moves: 0 /);
   await learner.playUntil("score");
   const saved = async (): Promise<string> => (await v.page.evaluate(() => localStorage.getItem("pg-lessons"))) ?? "";
-  assert.doesNotMatch(await saved(), /star-/);
+  assert.doesNotMatch(await saved(), /both|star-/);
+  assert.equal((await learner.playUntil("summary")).tone, "", "watching the solution doesn't complete a challenge");
+  await v.page.reload();
+  assert.equal((await learner.sees("summary")).tone, "");
+  assert.equal(await v.button("ui.record.offer").count(), 0);
+  await learner.use("back");
 
   await learner.press(v.button("ui.player.tryYourself"));
-  await learner.card.locator('[data-step="split"]').click();
+  assert.doesNotMatch(await saved(), /both|star-/);
+  await learner.move("partition", "Isolate S1");
   await learner.sees("result");
   await learner.playUntil("score");
   await learner.card.getByRole("img", { name: words("ui.player.stars", { n: "3" }) }).waitFor();
   assert.match(await saved(), /star-3/);
+  assert.equal((await learner.playUntil("summary")).tone, "done");
 });
 
 test("a version 1 lesson plays without edits, and shows each change as its author saves it", async ({ visit }) => {

@@ -70,7 +70,7 @@ test("a lesson's URL continues in a second browser, with the runs for its certif
 
 test("a personal link brings the course map to another browser", async ({ program, visit }) => {
   const first = new Learner((await visit(`${program.url}/lessons/two-leaders`, phone)).page);
-  await first.playUntil("summary");
+  await first.solveTwoLeaders();
   const code = await readCode(first);
   assert.deepEqual(await first.layoutProblems(), []);
 
@@ -115,7 +115,7 @@ test("work that can't be saved isn't shown as done, and is saved later", async (
   const learner = new Learner(v.page);
   await learner.settled();
   await v.page.route("**/progress", (route) => route.fulfill({ status: 503 }));
-  await learner.playUntil("summary");
+  await learner.solveTwoLeaders();
   await learner.card.locator('[data-problem="failed"]').waitFor();
   assert.equal(await learner.card.getAttribute("data-tone"), null);
   await v.page.unroute("**/progress");

@@ -14,8 +14,9 @@ import (
 // HTML.
 type LessonData struct {
 	Name        string       `json:"name"`
-	Lang        string       `json:"lang,omitempty"` // the texts' language, if it is not the page's
-	Own         bool         `json:"own,omitempty"`  // it is the operator's, who may be writing it
+	Lang        string       `json:"lang,omitempty"`      // the texts' language, if it is not the page's
+	Own         bool         `json:"own,omitempty"`       // it is the operator's, who may be writing it
+	Challenge   bool         `json:"challenge,omitempty"` // watching its solution doesn't complete it
 	Title       string       `json:"title"`
 	Description string       `json:"-"`
 	Intro       string       `json:"-"`     // HTML
@@ -84,6 +85,7 @@ func ListedLesson(l *lesson.Lesson, all []lesson.Listing, p *i18n.Printer, base 
 	text := l.Text(p.Lang())
 	html := baseLinker(base).one
 	d := LessonData{Name: l.Name, Own: lesson.CheckName(l.Folder) == nil, Lang: otherLang(l.Languages(), p.Lang()), Title: text.Title.Text, Description: text.Description.Text, Intro: html(text.Intro), Traced: l.Trace != nil}
+	d.Challenge = l.Section != nil && l.Section.Name == "challenges"
 	d.beside, d.formulas = l.Beside, l.HasFormulas
 	d.Part, d.Practices, d.Minutes = l.Part, l.Practices, l.Minutes()
 	for _, takeaway := range text.Summary {

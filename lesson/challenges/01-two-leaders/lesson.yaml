@@ -4,6 +4,7 @@ keywords: [split brain, stale leader, partition, 脑裂, 旧领导者]
 steps:
   - id: two
     task: true
+    offers: [crash, timeout, partition, link]
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false}, until: 400000}
     goals:
       - id: both

@@ -4,6 +4,8 @@ keywords: [term, election timeout, candidate, 任期, 选举超时]
 steps:
   - id: fourth
     task: true
+    offers: [timeout, crash, partition]
+    hides: [heartbeats]
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false}, until: 400000}
     goals:
       - id: elected

@@ -5,6 +5,8 @@ steps:
   - id: lose
     task: true
     shows: [logs]
+    offers: [write, partition, timeout, crash]
+    hides: [heartbeats]
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false}, until: 400000}
     goals:
       - id: written

@@ -5,6 +5,8 @@ steps:
   - id: copies
     task: true
     shows: [logs]
+    offers: [write, link, crash, timeout]
+    hides: [heartbeats]
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false, maxBatch: 1}, until: 400000}
     goals:
       - id: committed

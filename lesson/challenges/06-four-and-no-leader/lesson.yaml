@@ -4,6 +4,9 @@ keywords: [even number, quorum, odd number, 偶数, 奇数, 多数派]
 steps:
   - id: none
     task: true
+    offers: [partition, link, timeout]
+    hides: [heartbeats]
+    figures: {votes: {kind: tally}}
     start: {engine: 2, seed: 24, servers: 4, config: {preVote: false, checkQuorum: true}, until: 400000}
     goals:
       - id: in-vain

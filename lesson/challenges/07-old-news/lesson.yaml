@@ -5,6 +5,9 @@ steps:
   - id: stale
     task: true
     shows: [values]
+    figures: {history: {kind: history, key: x}}
+    offers: [write, read, link, partition]
+    hides: [heartbeats]
     start:
       engine: 2
       seed: 24

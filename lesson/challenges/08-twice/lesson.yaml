@@ -5,6 +5,8 @@ steps:
   - id: twice
     task: true
     shows: [logs]
+    offers: [write, rules]
+    hides: [heartbeats]
     start:
       engine: 2
       seed: 24

@@ -5,6 +5,8 @@ steps:
   - id: shrink
     task: true
     shows: [members, values]
+    offers: [members, write, crash]
+    hides: [heartbeats]
     start:
       engine: 2
       seed: 8

@@ -4,6 +4,7 @@ keywords: [election timeout, tuning, packet loss, 选举超时, 调优, 丢包]
 steps:
   - id: stay
     task: true
+    offers: [options, clock, timeout]
     start:
       engine: 2
       seed: 24

@@ -6,6 +6,9 @@ steps:
   - id: lose
     task: true
     shows: [logs]
+    offers: [crash, partition, link, timeout]
+    hides: [heartbeats]
+    figures: {overlap: {kind: majorities}}
     start:
       engine: 2
       seed: 24

@@ -5,15 +5,8 @@ steps:
   # The problem: leaders that don't wait for a majority let the copies drift apart.
   - id: drift
     shows: [values]
-    hides: [terms]
-    start:
-      engine: 2
-      seed: 405
-      servers: 3
-      config: {preVote: false, broken: commitMajority}
-      actions:
-        - {at: 400000, do: partition, groups: [[S1], [S2, S3]]}
-      until: 800000
+    hides: [terms, heartbeats, timers, counts]
+    start: {engine: 2, seed: 405, servers: 3, config: {preVote: false, broken: commitMajority}, until: 400000}
     ask:
       - id: agree
         on: [apply]
@@ -26,8 +19,11 @@ steps:
         on: [apply]
         if: 'value("S1", "x") == "1" && value("S2", "x") == "2" && value("S3", "x") == "2"'
     claims:
-      two-sides: {at: start, if: 'leaders() == ["S1", "S2"] && cut("S1", "S2") && cut("S1", "S3")'}
+      healthy: {at: start, if: 'leaders() == ["S1"] && all(servers, .up && reaches("S1", .id))'}
+      two-sides: {at: apart, if: 'leaders() == ["S1", "S2"] && cut("S1", "S2") && cut("S1", "S3")'}
     solution:
+      - {do: partition, groups: [[S1], [S2, S3]]}
+      - {wait: 400ms}
       - {do: write, key: x, value: "1", to: S1}
       - {do: write, key: x, value: "2", to: S2}
       - {until: 'reached("apart")', within: 1s}
@@ -36,10 +32,29 @@ steps:
         actions:
           - {do: write, key: x, value: "2", to: S2}
           - {wait: 300ms}
+    formerly:
+      - id: drift
+        start:
+          engine: 2
+          seed: 405
+          servers: 3
+          config: {preVote: false, broken: commitMajority}
+          actions:
+            - {at: 400000, do: partition, groups: [[S1], [S2, S3]]}
+          until: 800000
+        goals:
+          - id: apart
+            on: [apply]
+            if: 'value("S1", "x") == "1" && value("S2", "x") == "2" && value("S3", "x") == "2"'
+        solution:
+          - {do: write, key: x, value: "1", to: S1}
+          - {do: write, key: x, value: "2", to: S2}
+          - {until: 'reached("apart")', within: 1s}
 
   # Somebody has to lead: the cluster chooses by itself.
   - id: one
     hides: [terms]
+    figures: {votes: {kind: tally}}
     start: {seed: 405, servers: 3, config: {preVote: false}}
     goals:
       - id: elected
@@ -57,6 +72,7 @@ steps:
 
   # The leader can die. What do the others do?
   - id: crash
+    figures: {timers: {kind: timers, before: 150ms, span: 500ms}}
     start: {seed: 405, servers: 3, config: {preVote: false}, until: 400000}
     ask:
       - id: wait
@@ -95,6 +111,7 @@ steps:
 
   # The challenge: two leaders at one time.
   - id: two
+    hides: [heartbeats, timers]
     start: {seed: 405, servers: 3, config: {preVote: false}, until: 400000}
     goals:
       - id: two-leaders
@@ -119,6 +136,8 @@ steps:
   # What the old leader is worth. It has an entry whose client has given up: one that still waited would ask the new leader, too.
   - id: powerless
     shows: [logs]
+    hides: [heartbeats, timers]
+    figures: {new: {kind: tally, entry: 3}, old: {kind: tally, entry: 2, of: S1}}
     start:
       seed: 405
       servers: 3
@@ -212,6 +231,9 @@ steps:
   # Five servers keep working without two of them.
   - id: survive
     task: true
+    offers: [crash, write]
+    hides: [heartbeats]
+    figures: {votes: {kind: tally}}
     start: {engine: 2, seed: 405, servers: 5, config: {preVote: false}, until: 400000}
     goals:
       - id: two-down

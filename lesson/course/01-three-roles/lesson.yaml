@@ -30,6 +30,7 @@ steps:
 
   # A candidate asks, and there are three ways out.
   - id: candidate
+    figures: {votes: {kind: tally}}
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
     goals:
       - id: campaigns
@@ -96,6 +97,7 @@ steps:
   # Entries flow one way: from the leader.
   - id: strong
     shows: [logs]
+    hides: [heartbeats, timers]
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
     ask:
       - id: itself
@@ -190,6 +192,7 @@ steps:
   # One server goes through all three roles.
   - id: round-trip
     task: true
+    offers: [timeout, partition, link]
     start: {engine: 2, seed: 177, servers: 3, config: {preVote: false}, until: 300000}
     goals:
       - id: follows

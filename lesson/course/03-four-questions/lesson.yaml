@@ -43,6 +43,7 @@ steps:
 
   # Question 2: what is a term?
   - id: term
+    hides: [heartbeats]
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
     ask:
       - id: obeyed
@@ -85,6 +86,8 @@ steps:
 
   # Question 3, first half: one vote a term.
   - id: once
+    hides: [timers]
+    figures: {votes: {kind: tally}}
     start: {seed: 12, servers: 3, config: {preVote: false}, until: 238000}
     ask:
       - id: s1
@@ -123,6 +126,7 @@ steps:
   # Question 3, second half: not for a log that is behind.
   - id: newer
     shows: [logs]
+    hides: [heartbeats, timers]
     start:
       seed: 177
       servers: 3
@@ -180,6 +184,7 @@ steps:
 
   # Question 4: why random?
   - id: split
+    figures: {timers: {kind: timers, span: 600ms}}
     start: {seed: 177, servers: 3, config: {preVote: false}}
     ask:
       - id: lowest
@@ -220,6 +225,8 @@ steps:
 
   # The answer to lesson 0.
   - id: answer
+    hides: [heartbeats, timers]
+    figures: {overlap: {kind: majorities}}
     start: {seed: 405, servers: 3, config: {preVote: false}, until: 400000}
     ask:
       - id: same-term
@@ -258,6 +265,8 @@ steps:
   # A split vote by hand.
   - id: tie
     task: true
+    offers: [timeout, message]
+    figures: {votes: {kind: tally}}
     start:
       engine: 2
       seed: 405

@@ -5,6 +5,8 @@ steps:
   # An answer waits for the disk. S3 is down, so that S2's answer counts; S2's disk is slow, so that one sees the wait.
   - id: i-have-it
     shows: [logs]
+    figures: {saved: {kind: tally, entry: 2, disk: true}}
+    hides: [heartbeats, timers]
     start: &two-left
       engine: 2
       seed: 24
@@ -62,6 +64,7 @@ steps:
   # What was in memory alone is gone, and nobody had counted on it.
   - id: in-between
     shows: [logs]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 24
@@ -120,6 +123,7 @@ steps:
   # A leader that comes back at once.
   - id: back
     shows: [logs, values]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 24
@@ -174,6 +178,7 @@ steps:
 
   # A vote is a promise, too.
   - id: vote
+    hides: [timers]
     start:
       engine: 2
       seed: 4
@@ -232,6 +237,10 @@ steps:
   # An answer that does not wait, and a promise that is lost.
   - id: without
     shows: [logs]
+    task: true
+    offers: [write, crash, timeout]
+    figures: {saved: {kind: tally, entry: 2, disk: true}}
+    hides: [heartbeats, timers]
     start: *two-left
     goals:
       - id: too-soon
@@ -284,6 +293,10 @@ steps:
   # The same with the rule.
   - id: mended
     shows: [logs]
+    figures:
+      saved: {kind: tally, entry: 2, disk: true}
+      overlap: {kind: majorities, first: {entry: 2, term: 1}, second: {votes: S2}}
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 24
@@ -340,6 +353,7 @@ steps:
   # A server that has lost its disk must not rejoin under its old name.
   - id: empty-disk
     shows: [logs]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 24
@@ -393,6 +407,8 @@ steps:
   - id: recover
     task: true
     shows: [logs]
+    offers: [crash, timeout]
+    hides: [heartbeats]
     start:
       engine: 2
       seed: 24

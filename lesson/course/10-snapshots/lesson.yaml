@@ -5,6 +5,7 @@ steps:
   # A snapshot stands for the entries up to it: the state in place of its history.
   - id: shorter
     shows: [logs, values]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 8
@@ -55,6 +56,7 @@ steps:
   # Only what is applied can be in a snapshot; the rest stays in the log.
   - id: applied
     shows: [logs, values]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 8
@@ -107,6 +109,7 @@ steps:
   # The snapshot knows the index and the term of its last entry: the consistency check goes on.
   - id: seam
     shows: [logs]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 8
@@ -147,6 +150,7 @@ steps:
   # Away too long: the entries that S3 lacks are gone. Another leader may still have them.
   - id: away
     shows: [logs, values]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 8
@@ -217,6 +221,7 @@ steps:
   # Not only the values: a command that comes again must be known.
   - id: again
     shows: [logs, values]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 8
@@ -265,6 +270,7 @@ steps:
   # Members are in it, too.
   - id: newcomer
     shows: [logs, members]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 8
@@ -310,6 +316,8 @@ steps:
   - id: force
     task: true
     shows: [logs]
+    offers: [crash, write, snapshot, partition]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 8

@@ -5,6 +5,7 @@ steps:
   # Chubby: two applications race for a lock, which is a compare-and-set in the log.
   - id: roles
     shows: [logs, values]
+    hides: [heartbeats, timers]
     start: {engine: 2, seed: 405, servers: 3, config: {algorithm: paxos, jitter: 0}, until: 400000}
     ask:
       - id: both
@@ -55,6 +56,7 @@ steps:
   # Spanner: S1 to S3 are on one coast, S4 and S5 on the other. The leader's location sets the write latency.
   - id: one-way
     shows: [logs]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 8
@@ -143,6 +145,7 @@ steps:
   # Kafka: followers fetch entries. In standard Raft the leader pushes them, and must repair what is lost.
   - id: gap
     shows: [logs]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 8
@@ -189,6 +192,7 @@ steps:
   # CockroachDB and TiKV: choosing the leader takes a leadership transfer.
   - id: may-lead
     shows: [logs]
+    hides: [heartbeats, timers]
     start:
       engine: 2
       seed: 8
@@ -238,6 +242,8 @@ steps:
   - id: chosen
     task: true
     shows: [logs]
+    offers: [write, crash]
+    hides: [heartbeats, timers]
     start: {engine: 2, seed: 8, servers: 3, config: {preVote: true, checkQuorum: true}, until: 400000}
     goals:
       - id: noted

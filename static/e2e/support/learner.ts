@@ -66,6 +66,20 @@ export class Learner {
     return this.settled(before);
   }
 
+  /** Makes a move from one of the menus that a task offers. */
+  async move(kind: string, label: string): Promise<void> {
+    await this.card.locator(`[data-move="${kind}"]`).click();
+    await this.#frame.getByRole("menuitem", { name: label, exact: true }).click();
+  }
+
+  /** Solves the challenge two-leaders without its solution, which wouldn't count, and goes on to the summary. */
+  async solveTwoLeaders(): Promise<SeenCard> {
+    await this.playUntil("task");
+    await this.move("partition", "Isolate S1");
+    await this.sees("result");
+    return this.playUntil("summary");
+  }
+
   /** Opens a step from the list of steps. */
   async openStep(index: number): Promise<SeenCard> {
     await this.press(this.card.locator("button.where"));
@@ -113,7 +127,9 @@ export function pressObviousButton(kind: string): string {
     task: "[data-tool=hint]",
     hint: ".further",
   };
-  const button = card.querySelector<HTMLElement>(special[kind] ?? ".main");
+  // After a challenge's solution, the main button is Try it yourself.
+  const leave = kind === "score" ? card.querySelector<HTMLElement>(".further") : null;
+  const button = leave ?? card.querySelector<HTMLElement>(special[kind] ?? ".main");
   if (button === null) return `there is no way on from this ${kind} card`;
   const { left, top, width, height } = button.getBoundingClientRect();
   if (!button.contains(document.elementFromPoint(left + width / 2, top + height / 2))) {

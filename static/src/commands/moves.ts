@@ -39,7 +39,7 @@ export function moveGroups(move: Move, anchor: Element | undefined, now: Context
     intent.kind === "command"
       ? kinds.includes(intent.command.do)
       : intent.kind === "dialog" && intent.server === undefined && kinds.includes(`${intent.dialog}…`);
-  // A write to the leader is listed twice, and its later name says which server that is.
+  // An action on the leader is listed twice, and its later name says which server that is.
   const named = allActions(now).filter(belongs);
   const actions = named.filter((one, i) => !named.slice(i + 1).some((later) => isSame(later, one)));
   // A list of every link or every clock speed would be too long, so each server gets a row.

@@ -1,6 +1,8 @@
 // Every action there is at a moment, by its full name: what the palette finds.
 
+import { leading } from "../run/membership";
 import type { Command, ServerName } from "../wire/protocol";
+import { commandLabel } from "../words/command-label";
 import { brokenClause, hasSwitch } from "../words/rules";
 import type { Context } from "./context";
 import type { Dialog, Intent } from "./intent";
@@ -28,18 +30,31 @@ export function allActions(now: Context): readonly Action[] {
     ),
     ...ruleActions(now),
   ];
-  return [...new Map(offered(all, now).map((action) => [JSON.stringify([action.intent, action.verb]), action])).values()];
+  return [...new Map(offered(all, now).map((action) => [JSON.stringify([action.intent, action.verb]), action])).values()].map((action) => withLessonName(action, now));
 }
 
 /** found are the actions that fit what is typed: the words of their names, or of their English ones. */
 export function found(actions: readonly Action[], typed: string): readonly Action[] {
   const text = typed.trim();
-  return text === "" ? actions : actions.filter(({ name, label, verb }) => fits(text, `${name ?? label} ${verb}`));
+  const fitting = (sought: string): readonly Action[] => actions.filter(({ name, label, verb }) => fits(sought, `${name ?? label} ${verb}`));
+  const exact = fitting(text);
+  // People type a phrase from a task, such as "make S1 time out" or "让S1超时".
+  const gist = text.replace(/\b(a|an|the|its|make|let|to|on|from|of|as|and|between)\b|'s\b|[让把向给从的和与,.，。]/gi, " ").replace(/S\d/gi, " $& ").trim();
+  return exact.length > 0 || gist === "" ? exact : fitting(gist);
+}
+
+/** In a lesson, an action is also found by the words on the buttons of guided steps. */
+function withLessonName(action: Action, { words }: Context): Action {
+  if (action.intent.kind !== "command" || words.first(["command.healAll"], {}) === undefined) return action;
+  const { command } = action.intent;
+  const label = commandLabel(command, words);
+  return label === words.t("command.other", { command: command.do }) ? action : { ...action, verb: `${action.verb} ${label}` };
 }
 
 function clusterActions(now: Context): readonly Action[] {
   const { state, words, playing, travel } = now;
   const { t } = words;
+  const leader = leading(state)?.server;
   const dialog = (name: Dialog, label: string, needs: Command, key: string, verb: string = name): Action => ({
     label,
     verb,
@@ -60,11 +75,12 @@ function clusterActions(now: Context): readonly Action[] {
     does(t("ui.act.request"), request(state), now, { key: "C", verb: "client request write" }),
     dialog("client", t("ui.client"), { do: "workload", clients: 1 }, "W"),
     dialog("network", t("ui.network"), { do: "network" }, "N"),
-    dialog("partition", t("ui.partition"), { do: "partition", groups: [] }, "P", `partition ${t("ui.partition.title")}`),
+    dialog("partition", t("ui.partition"), { do: "partition", groups: [] }, "P", `partition ${t("ui.partition.title")} ${t("ui.next.split")}`),
     dialog("links", t("ui.links"), { do: "partition", groups: [] }, "X"),
-    does(t("ui.healAll"), { do: "healAll" }, now, { key: "H", verb: "heal all" }),
+    does(t("ui.healAll"), { do: "healAll" }, now, { key: "H", verb: `heal all ${t("ui.next.heal")}` }),
     does(t("ui.act.align"), { do: "align" }, now, { key: "A", verb: "align timers" }),
     does(t("ui.act.spread"), { do: "spread" }, now, { key: "T", verb: "spread timers" }),
+    ...(leader === undefined ? [] : [does(t("ui.next.crashLeader"), { do: "crash", server: leader }, now, { verb: "crash leader" })]),
     several(t("ui.act.restartLeader"), "restart leader", restartLeader(state, words), now, "R"),
     several(t("ui.act.resume"), "resume all", resumeAll(state, words), now, "B"),
     several(t("ui.act.setUp"), "log replication", setUpReplication(state), now, "L"),

@@ -23,7 +23,12 @@ export type Host = {
 };
 
 /** What comes before and after the step's own cards. */
-export type Frame = { readonly openingPages: number; readonly isLastStep: boolean };
+export type Frame = {
+  readonly openingPages: number;
+  readonly isLastStep: boolean;
+  /** Whether the learner has come back from the next step. */
+  readonly startsAtEnd?: boolean;
+};
 
 type Run = {
   readonly from: Micros;
@@ -218,9 +223,22 @@ export class Playthrough {
     this.#started = true;
     const cluster = this.#host.cluster();
     this.#resetRound();
-    if (this.#trail.length === 1 && cluster.actions > this.#deck.start.actions) this.#takeOver();
+    if (this.#frame.startsAtEnd === true) this.#perform(() => this.#fastForward());
+    else if (this.#trail.length === 1 && cluster.actions > this.#deck.start.actions) this.#takeOver();
     else if (!this.#hasMovedInTask && (cluster.playing || !isAt(cluster, this.#expected))) this.#return(this.#trail);
     this.#host.changed();
+  }
+
+  /** Goes through the step's cards without showing them, up to its last card or its task. Back then retraces them. */
+  async #fastForward(): Promise<void> {
+    const { cards } = this.#deck;
+    for (const [n, card] of cards.entries()) {
+      const from = this.#host.cluster().at;
+      if (card.at > from && !(await this.#host.send({ do: "seek", at: card.at }))) return;
+      if (n > 0 || this.spot.kind === "opening") this.#push({ kind: "card", n }, card.at > from ? { from } : {});
+      const commands = [...(card.rewind ? [rewindTo(card.rewind)] : []), ...(card.commands ?? [])];
+      for (const command of n + 1 < cards.length ? commands : []) if (!(await this.#host.send(command))) return;
+    }
   }
 
   /** The cluster was changed while a guided card was shown, from a menu or by the page that embeds the lesson. */

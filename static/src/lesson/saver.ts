@@ -27,6 +27,8 @@ export type Source = {
   readonly saves: boolean;
   /** The path of the current session. A lesson about a trace has none, and its goals are checked in the browser. */
   readonly session?: () => string;
+  /** Whether the session's run must earn nothing, because it is a solution that the learner only watched. */
+  readonly isShown?: () => boolean;
   /** The code in the page's URL, if there is no session. */
   readonly code?: string | undefined;
 };
@@ -204,6 +206,7 @@ export class Saver {
     // Another tab may have got a code in the meantime.
     if (this.#isLocal) this.#code = localCode() ?? this.#code;
     const common = { code: this.#code, picks: picksIn(this.#progress, lesson), create: this.#create };
+    if (this.#source.isShown?.() === true) return send({ ...common, lesson, runs: this.#runs });
     if (session !== undefined)
       return send({ ...common, runs: this.#runs, stars: this.#stars }, `${session()}/progress`);
     const found = Object.entries(goalsIn(this.#progress, lesson)).filter(([, goals]) => goals.length > 0);

@@ -117,7 +117,7 @@ export abstract class PlayerBase extends View {
   }
 
   /** Where the learner's work comes from. */
-  protected abstract source(): Pick<Source, "session" | "code">;
+  protected abstract source(): Pick<Source, "session" | "isShown" | "code">;
 
   /** Use it only once there is a lesson. */
   protected get saver(): Saver {

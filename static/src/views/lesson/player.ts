@@ -13,7 +13,7 @@ import { allCards } from "../../lesson/deck";
 import type { Lesson, Step } from "../../lesson/lesson";
 import type { Cluster } from "../../lesson/playthrough";
 import { Playthrough } from "../../lesson/playthrough";
-import { predictionsOf } from "../../lesson/predictions";
+import { isStepDone, predictionsOf } from "../../lesson/predictions";
 import { of, told } from "../../lesson/progress";
 import { Review, trailToQuestion } from "../../lesson/review";
 import type { Source } from "../../lesson/saver";
@@ -44,6 +44,8 @@ export class Player extends PlayerBase {
   #announced = "";
   /** Whether the page is on its way to another step's cluster. */
   #leaving = false;
+  /** The finished step that Back is opening. It opens at its last card. */
+  #returnsTo: string | undefined;
   /** The predictions made on this page, by step. A student who follows a class saves none. */
   readonly #picks = new Map<string, string>();
   readonly #review = new Review();
@@ -91,8 +93,13 @@ export class Player extends PlayerBase {
     return this.show({ ...face, more: html`${face.more}${notices}` }, current, model);
   }
 
-  protected override source(): Pick<Source, "session"> {
-    return { session: () => here().replace(/^\/embed(?=\/s\/)/, "") };
+  protected override source(): Pick<Source, "session" | "isShown"> {
+    return { session: () => here().replace(/^\/embed(?=\/s\/)/, ""), isShown: () => this.#watchesChallenge };
+  }
+
+  /** Watching the solution completes a task in a lesson, but not a challenge. */
+  get #watchesChallenge(): boolean {
+    return this.lesson?.challenge === true && this.#playthrough?.showsSolution === true;
   }
 
   protected override drawn(model: Model): void {
@@ -146,6 +153,7 @@ export class Player extends PlayerBase {
       const frame = {
         openingPages: index === 0 ? (lesson.player?.opening.length ?? 0) : 0,
         isLastStep: index === lesson.steps.length - 1 && !isReview,
+        startsAtEnd: this.#returnsTo === step.id,
       };
       const host = {
         cluster: () => this.#cluster(),
@@ -154,6 +162,7 @@ export class Player extends PlayerBase {
         finished: () => (isReview ? this.#reviewNext() : this.#open(lesson.steps[index + 1])),
       };
       this.#version = version;
+      this.#returnsTo = undefined;
       this.#announced = "";
       this.#leaving = false;
       this.#playthrough = new Playthrough(step, deck, frame, host, saved);
@@ -161,7 +170,9 @@ export class Player extends PlayerBase {
     // Stars count only for the learner's own moves, so they are saved with the score card.
     const earned =
       this.#playthrough?.spot.kind === "score" && !this.#playthrough.showsSolution ? (course.here ?? []) : [];
-    const reached = [...(course.reached[step.id] ?? []).filter((goal) => !goal.startsWith("star-")), ...earned];
+    // Another branch of a challenge's run may be its solution.
+    const own = lesson.challenge !== true ? course.reached[step.id] : this.#watchesChallenge ? [] : course.here;
+    const reached = [...(own ?? []).filter((goal) => !goal.startsWith("star-")), ...earned];
     this.saver.note(course.before ?? {});
     this.saver.follow(step.id, reached, course.here?.join());
   }
@@ -212,7 +223,7 @@ export class Player extends PlayerBase {
       icon: "back",
       label: t("ui.player.back"),
       disabled: play?.canGoBack !== true && previous === undefined,
-      press: () => (play?.canGoBack === true ? play.back() : this.#open(previous)),
+      press: () => (play?.canGoBack === true ? play.back() : this.#goBackTo(lesson, previous)),
     };
     if (face.kind === "exploring") return [];
     if (play?.isRunning === true || face.kind === "summary" || face.kind === "opening") return [back];
@@ -388,6 +399,11 @@ export class Player extends PlayerBase {
     this.again();
   }
 
+  #goBackTo(lesson: Lesson, step: Step | undefined): void {
+    if (step !== undefined && isStepDone(lesson, step, this.progress)) this.#returnsTo = step.id;
+    this.#open(step);
+  }
+
   #open(step: Step | undefined): void {
     const { lesson } = this;
     if (step === undefined || lesson === undefined || this.#leaving) return;
@@ -406,16 +422,22 @@ export class Player extends PlayerBase {
     });
   }
 
-  /** Play starts what the card would start, and doing the card's next command from a menu counts as pressing its button. */
+  /** The keys for playing and stepping move through the cards, and doing the card's next command from a menu counts as pressing its button. */
   #intercept(event: Event): void {
     const intent = event instanceof CustomEvent ? (event.detail as Intent) : undefined;
     const play = this.model?.control === true ? this.#playthrough : undefined;
-    if (intent?.kind !== "command" || play === undefined || play.spot.kind === "exploring") return;
+    if (intent === undefined || play === undefined || play.spot.kind === "exploring") return;
+    const kind = this.querySelector<HTMLElement>(".card")?.dataset["kind"];
+    if (intent.kind === "back") {
+      event.stopPropagation();
+      this.querySelector<HTMLElement>("[data-tool=back]")?.click();
+    }
+    if (intent.kind !== "command") return;
     if (this.cover?.kind === "hint") this.setCover(undefined);
     const { command } = intent;
-    if (command.do !== "play" && !isSameCommand(command, play.nextCommand)) return;
+    const movesOn = command.do === "play" || (command.do === "step" && kind !== "task");
+    if (!movesOn && !isSameCommand(command, play.nextCommand)) return;
     event.stopPropagation();
-    const kind = this.querySelector<HTMLElement>(".card")?.dataset["kind"];
     if (this.cover === undefined && kind !== "predict") this.#next();
   }
 }

@@ -2,11 +2,10 @@
 
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
-import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 
 import type { Action } from "../../commands/menus";
 import { nextSteps } from "../../commands/next-steps";
-import type { Card, Deck, Framing, Move } from "../../lesson/deck";
+import type { Card, Deck, Move } from "../../lesson/deck";
 import { allCards, buttonCount, commandAt } from "../../lesson/deck";
 import type { Step } from "../../lesson/lesson";
 import type { Cluster } from "../../lesson/playthrough";
@@ -18,6 +17,7 @@ import { commandLabel } from "../../words/command-label";
 import type { Model } from "../model";
 import type { Face, Item, Press } from "./card";
 import { button, checklist } from "./card";
+import { answered, ownHeading, resultHeading } from "./outcomes";
 import { sketch } from "./plot";
 
 export type StepContext = {
@@ -51,7 +51,12 @@ export function stepFace(spot: Spot, context: StepContext): Face {
       const goal = step.goals.find(({ id }) => id === spot.goal);
       if (goal === undefined) return { ...verdictFace(spot.goal, context), main };
       const text = deck.results[goal.id]?.[spot.n] ?? "";
-      return { kind: "result", ...resultHeading(goal.label, deck.framings?.[goal.id]?.[spot.n], model), text, main };
+      return {
+        kind: "result",
+        ...resultHeading(goal.label, deck.framings?.[goal.id]?.[spot.n], model.state),
+        text,
+        main,
+      };
     }
     case "missed": {
       const { title = t("ui.player.missed"), html: text } = deck.missed[spot.goal] ?? {};
@@ -98,22 +103,10 @@ function cardFace(n: number, pressed: number, context: StepContext): Face {
     case "verdict":
       return { ...verdictFace(card.goal ?? "", context), main };
     case "result":
-      return { kind: "result", ...resultHeading(card.title ?? "", card.framing, model), text: card.html, main };
+      return { kind: "result", ...resultHeading(card.title ?? "", card.framing, model.state), text: card.html, main };
     default:
       return { kind: "read", ...ownHeading(card?.title ?? step.title, card?.framing), text: card?.html ?? "", main };
   }
-}
-
-type Head = Pick<Face, "title" | "tone" | "hides">;
-
-function ownHeading(otherwise: string, { heading = otherwise, tone, hides }: Framing = {}): Head {
-  return { title: heading, hides, ...(tone === undefined ? {} : { tone: tone === "good" ? "done" : "bad" }) };
-}
-
-/** A result without a heading of its own checks off its goal, unless safety has been violated. */
-function resultHeading(goal: string, framing: Framing | undefined, { state }: Model): Head {
-  const head = ownHeading(goal, framing);
-  return framing?.heading === undefined ? { ...head, tone: state.violations.length > 0 ? "bad" : "done" } : head;
 }
 
 /** The button that leaves a card says whether it starts the clock or ends the step. */
@@ -157,12 +150,7 @@ function verdictFace(answer: string, { step, deck, picked, model }: StepContext)
   const { t } = model.words;
   const choice = step.ask.find(({ id }) => id === answer)?.label ?? "";
   const text = deck.results[picked ?? answer]?.join("") ?? "";
-  const whole = deck.cards.find(({ kind }) => kind === "predict")?.html ?? "";
-  const lead = html`<div class="asked" lang=${model.lesson?.lang ?? nothing}>
-    <div class="roomy">${unsafeHTML(whole)}</div>
-    <div class="cramped">${unsafeHTML(deck.question ?? whole)}</div>
-    <b><span class="unseen">${t("ui.player.answerIs", { choice: "" })}</span>${choice}</b>
-  </div>`;
+  const lead = answered(deck, choice, model);
   const face = { kind: "verdict", lead, text, hides: deck.framings?.[picked ?? answer]?.[0]?.hides };
   if (picked === undefined) return { ...face, title: t("ui.player.answer") };
   if (picked === answer) return { ...face, tone: "right", title: t("ui.player.right") };
@@ -267,14 +255,15 @@ function scoreFace(context: StepContext): Face {
       ? t("ui.player.took.time", { time: cluster.at - deck.start.at })
       : t("ui.player.took.moves", { n: cluster.actions - deck.start.actions });
   const again = { label: t(showsSolution ? "ui.player.tryYourself" : "ui.player.tryForThree"), press: tryAgain };
+  const leave = { label: t(isLastStep ? "ui.player.finish" : "ui.player.nextStep"), press: next };
   return {
     kind: "score",
     ...(showsSolution ? { title: t("ui.player.shown") } : { tone: "done", title: t("ui.player.solved") }),
     more: html`
       ${showsSolution ? nothing : html`<p class="stars" role="img" aria-label=${t("ui.player.stars", { n: stars })}>${drawnStars(stars)}</p>`}
-      <p class="prose">${showsSolution ? t("ui.player.shown.what") : result} ${limits}</p>
-      ${model.control && (showsSolution || stars < 3) ? button(again) : nothing}
+      <p class="prose">${showsSolution ? t(model.lesson?.challenge === true ? "ui.player.shown.unsolved" : "ui.player.shown.what") : result} ${limits}</p>
+      ${model.control && (showsSolution || stars < 3) ? button(showsSolution ? leave : again, showsSolution ? "further" : "") : nothing}
     `,
-    main: { label: t(isLastStep ? "ui.player.finish" : "ui.player.nextStep"), press: next },
+    main: showsSolution ? again : leave,
   };
 }

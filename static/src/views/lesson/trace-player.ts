@@ -15,6 +15,8 @@ import type { Face, Item, Tool } from "./card";
 import { button, checklist } from "./card";
 import type { LessonContext } from "./lesson-faces";
 import { contentsFace, openingFace, summaryFace } from "./lesson-faces";
+import type { Head } from "./outcomes";
+import { answered, resultHeading } from "./outcomes";
 import type { Current } from "./player-base";
 import { PlayerBase } from "./player-base";
 import { codeFace, savingNotice } from "./saved-faces";
@@ -26,7 +28,7 @@ type Findings = (words: Translator, go: (at: Micros) => void) => TemplateResult;
 type Page =
   | { readonly kind: "opening"; readonly n: number }
   | { readonly kind: "read" | "predict" | "task"; readonly text: string }
-  | { readonly kind: "verdict" | "result"; readonly text: string; readonly title: string }
+  | { readonly kind: "verdict" | "result"; readonly text: string; readonly head: Head }
   | { readonly kind: "findings" | "summary" };
 
 export class TracePlayer extends PlayerBase {
@@ -77,7 +79,7 @@ export class TracePlayer extends PlayerBase {
   #pages({ lesson, step, deck }: Current): readonly Page[] {
     const opening = step === lesson.steps[0] ? (lesson.player?.opening ?? []) : [];
     const texts = (kind: "verdict" | "result", id: string, title: string): Page[] =>
-      (deck.results[id] ?? []).map((text) => ({ kind, text, title }));
+      (deck.results[id] ?? []).map((text, n) => ({ kind, text, head: resultHeading(title, deck.framings?.[id]?.[n]) }));
     const own = deck.cards.flatMap(({ kind, html: text }): Page[] => {
       if (kind === "task")
         return [{ kind, text }, ...step.goals.flatMap(({ id, label }) => texts("result", id, label))];
@@ -136,7 +138,8 @@ export class TracePlayer extends PlayerBase {
     return { ...this.#pageFace(page, pages.length, current, context, model), tools: asks ? [back, hint] : [back] };
   }
 
-  #pageFace(page: Page, count: number, current: Current, context: LessonContext, { words }: Model): Face {
+  #pageFace(page: Page, count: number, current: Current, context: LessonContext, model: Model): Face {
+    const { words } = model;
     const { lesson, step } = current;
     const { t } = words;
     const next = (): void => this.#next(current);
@@ -164,9 +167,16 @@ export class TracePlayer extends PlayerBase {
         return { kind: "task", title: t("ui.player.task"), text: page.text, more, main: solved ? main : here };
       }
       case "verdict":
-        return { kind: "verdict", tone: "right", title: t("ui.player.right"), text: page.text, main };
+        return {
+          kind: "verdict",
+          tone: "right",
+          title: t("ui.player.right"),
+          lead: answered(current.deck, page.head.title, model),
+          text: page.text,
+          main,
+        };
       case "result":
-        return { kind: "result", tone: "done", title: page.title, text: page.text, main };
+        return { kind: "result", ...page.head, text: page.text, main };
       case "findings": {
         const found = this.#findings?.(words, (at) => this.do({ do: "seek", at })) ?? nothing;
         return {

@@ -1,0 +1,218 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setImmediate as idle } from "node:timers/promises";
+
+import type { Command } from "../wire/protocol";
+import type { Card, Deck } from "./deck";
+import type { Step } from "./lesson";
+import type { Cluster, Frame } from "./playthrough";
+import { Playthrough } from "./playthrough";
+import { spotName } from "./spot";
+import type { Stop } from "./trail";
+
+const crash = (server: string): Command => ({ do: "crash", server });
+const card = (kind: Card["kind"], at: number, more: Partial<Card> = {}): Card => ({ kind, at, html: "", ...more });
+
+const step: Step = {
+  id: "step",
+  title: "",
+  text: "",
+  fresh: true,
+  print: "",
+  ask: [],
+  hints: [],
+  goals: [{ id: "elected", label: "", said: "" }],
+};
+const moves = [card("act", 0, { commands: [crash("S1"), crash("S2")] }), card("result", 300, { goal: "elected" })];
+const common = { start: { at: 0, actions: 0 }, results: { elected: ["one", "two"] }, missed: {}, hints: [] };
+const guided: Deck = { ...common, cards: [card("read", 0), ...moves] };
+const task: Deck = {
+  ...common,
+  cards: [card("read", 0), card("task", 0)],
+  solution: moves,
+  rounds: [{ reached: 0, moves: 2, wait: 0 }],
+  patience: 2000,
+};
+
+/** A session in which crashing S1 reaches the goal 300 µs into the run, and crashing S3 misses it. */
+class Session {
+  readonly sent: string[] = [];
+  readonly play: Playthrough;
+  finished = 0;
+  refuses = false;
+  #crashed: string[] = [];
+  #at = 0;
+  #until: number | undefined;
+
+  constructor(deck: Deck, frame: Partial<Frame> = {}, saved: readonly Stop[] = []) {
+    const host = {
+      cluster: () => this.cluster,
+      send: async (command: Command) => this.#take(command),
+      changed: () => undefined,
+      finished: () => void this.finished++,
+    };
+    this.play = new Playthrough(step, deck, { openingPages: 0, isLastStep: false, ...frame }, host, saved);
+    this.play.update();
+  }
+
+  get cluster(): Cluster {
+    const here = this.#crashed.includes("S1") && this.#at >= 300 ? ["elected"] : [];
+    const missed = this.#crashed.includes("S3") ? ["elected"] : [];
+    const [at, until] = [this.#at, this.#until];
+    return {
+      branch: 1,
+      at,
+      actions: this.#crashed.length,
+      playing: until !== undefined,
+      until,
+      here,
+      reached: here,
+      missed,
+    };
+  }
+
+  /** Calls the playthrough's methods in turn, and returns the spot after the last. */
+  async press(
+    ...buttons: readonly ("next" | "back" | "skip" | "replay" | "explore" | "showSolution" | "keepGoing")[]
+  ): Promise<string> {
+    await idle();
+    for (const button of buttons) {
+      this.play[button]();
+      await idle();
+    }
+    return spotName(this.play.spot);
+  }
+
+  /** The learner acts on the cluster itself. */
+  move(server: string): Promise<string> {
+    this.#crashed.push(server);
+    this.play.update();
+    return this.press();
+  }
+
+  /** The clock runs until it pauses by itself. */
+  wait(): Promise<string> {
+    this.#at = this.#until ?? this.#at;
+    this.#until = undefined;
+    this.play.update();
+    return this.press();
+  }
+
+  #take(command: Command): boolean {
+    this.sent.push(command.do);
+    if (this.refuses) return false;
+    this.#until = undefined;
+    if (command.do === "crash") this.#crashed.push(command.server);
+    if (command.do === "seek" || command.do === "rewind") this.#at = command.at;
+    if (command.do === "rewind") this.#crashed.length = command.actions;
+    if (command.do === "run")
+      this.#until = command.toGoal === true && this.#crashed.includes("S1") ? 300 : command.until;
+    return true;
+  }
+}
+
+test("a guided step sends each move, runs to the result, and ends", async () => {
+  const session = new Session(guided, { openingPages: 2 });
+  assert.equal(await session.press("next"), "opening/1/0");
+  assert.equal(await session.press("next", "next", "next"), "card/1/1");
+  assert.equal(await session.press("next"), "running/2/0");
+  assert.equal(await session.wait(), "card/2/0");
+  assert.deepEqual(session.sent, ["crash", "crash", "run"]);
+  await session.press("next");
+  assert.equal(session.finished, 1);
+});
+
+test("a second press is ignored while a command is in flight, and a refused command can be pressed again", async () => {
+  const session = new Session(guided);
+  await session.press("next");
+  session.refuses = true;
+  session.play.next();
+  assert.equal(await session.press(), "card/1/0");
+  session.refuses = false;
+  session.play.next();
+  session.play.next();
+  assert.equal(await session.press(), "card/1/1");
+  assert.equal(session.cluster.actions, 1);
+});
+
+test("Back undoes a card's moves before it leaves the card", async () => {
+  const session = new Session(guided);
+  assert.equal(await session.press("next", "next", "back"), "card/1/0");
+  assert.equal(session.cluster.actions, 0);
+  assert.equal(await session.press("back"), "card/0/0");
+  assert.equal(session.play.canGoBack, false);
+});
+
+test("Skip ahead reaches the card, and Replay returns to it", async () => {
+  const session = new Session(guided);
+  assert.equal(await session.press("next", "next", "next", "skip"), "card/2/0");
+  await session.press("replay");
+  assert.deepEqual([session.cluster.at, session.cluster.until], [0, 300]);
+  assert.equal(await session.wait(), "card/2/0");
+  assert.equal(session.play.trail.length, 3);
+});
+
+test("another move on a guided card starts exploring, and returning restores the cluster", async () => {
+  const session = new Session(guided);
+  await session.press("next");
+  assert.equal(await session.move("S4"), "exploring/0/0");
+  assert.equal(await session.press("next"), "card/1/0");
+  assert.equal(session.cluster.actions, 0);
+});
+
+test("a task waits for all moves of its round, and then shows each page of the result", async () => {
+  const session = new Session(task, { isLastStep: true });
+  await session.press("next");
+  await session.move("S1");
+  assert.equal(session.cluster.playing, false);
+  await session.move("S2");
+  assert.equal(await session.wait(), "outcome/0/elected");
+  assert.equal(await session.press("next"), "outcome/1/elected");
+  assert.equal(await session.press("next"), "summary/0/0");
+  assert.equal(session.play.showsSolution, false);
+});
+
+test("a missed goal is reported at once, and Try again restores the task", async () => {
+  const session = new Session(task);
+  await session.press("next");
+  assert.equal(await session.move("S3"), "missed/0/elected");
+  assert.equal(await session.press("next"), "card/1/0");
+  assert.equal(session.cluster.actions, 0);
+});
+
+test("a run that reaches nothing stalls, and the learner can keep going from there", async () => {
+  const session = new Session(task);
+  await session.press("next", "next");
+  assert.equal(await session.wait(), "stalled/0/0");
+  assert.equal(await session.press("keepGoing"), "card/1/0");
+  assert.deepEqual([session.cluster.at, session.cluster.playing], [2000, false]);
+});
+
+test("the solution starts over, and counts as watched until the learner is back at the task", async () => {
+  const session = new Session({ ...task, maxActions: [2, 3] });
+  await session.press("next");
+  await session.move("S4");
+  assert.equal(await session.press("showSolution"), "card/2/0");
+  assert.equal(session.cluster.actions, 0);
+  assert.equal(await session.press("next", "next", "skip", "next"), "score/0/0");
+  assert.equal(session.play.showsSolution, true);
+  session.play.tryAgain();
+  assert.equal(await session.press(), "card/1/0");
+  assert.equal(session.play.showsSolution, false);
+});
+
+test("a saved trail is resumed, unless it names a card that no longer exists", async () => {
+  const first = new Session(guided);
+  await first.press("next");
+  assert.equal(await new Session(guided, {}, first.play.trail).press(), "card/1/0");
+  assert.equal(await new Session({ ...guided, cards: [card("read", 0)] }, {}, first.play.trail).press(), "card/0/0");
+});
+
+test("a step that Back opens starts at its last card, or at its task", async () => {
+  const session = new Session(guided, { startsAtEnd: true, openingPages: 1 });
+  assert.equal(await session.press(), "card/2/0");
+  assert.deepEqual([session.cluster.at, session.cluster.actions, session.play.canReplay], [300, 2, true]);
+  assert.equal(await session.press("back"), "card/1/0");
+  assert.deepEqual([session.cluster.at, session.cluster.actions], [0, 0]);
+  assert.equal(await new Session(task, { startsAtEnd: true }).press(), "card/1/0");
+});
