@@ -6,7 +6,9 @@ import (
 	"encoding/csv"
 	"fmt"
 	"io"
+	"iter"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -25,13 +27,23 @@ type Key string
 // Write writes rows as CSV (RFC 4180). A cell is a string, a Key, an int or a time.Time. Strings are escaped so that spreadsheets
 // treat them as text: see Text. For the separator comma see CommaOf.
 func Write(w io.Writer, comma rune, rows [][]any) error {
+	return WriteSeq(w, comma, slices.Values(rows))
+}
+
+// maxRemembered bounds the escaped texts that WriteSeq reuses.
+const maxRemembered = 10_000
+
+// WriteSeq is Write for a table that is too large to hold in memory. The sequence may reuse its slice.
+func WriteSeq(w io.Writer, comma rune, rows iter.Seq[[]any]) error {
 	if _, err := io.WriteString(w, byteOrderMark); err != nil {
 		return err
 	}
 	out := csv.NewWriter(w)
 	out.Comma, out.UseCRLF = comma, true
-	for _, row := range rows {
-		cells := make([]string, len(row))
+	escaped := map[string]string{} // escaping is slow, and a large table repeats a few texts
+	var cells []string
+	for row := range rows {
+		cells = slices.Grow(cells[:0], len(row))[:len(row)]
 		for i, cell := range row {
 			switch cell := cell.(type) {
 			case time.Time:
@@ -40,6 +52,14 @@ func Write(w io.Writer, comma rune, rows [][]any) error {
 				cells[i] = fmt.Sprint(cell)
 			case Key:
 				cells[i] = escapeFormula(string(cell))
+			case string:
+				text, known := escaped[cell]
+				if !known {
+					if text = Text(cell); len(escaped) < maxRemembered {
+						escaped[cell] = text
+					}
+				}
+				cells[i] = text
 			default:
 				cells[i] = Text(fmt.Sprint(cell))
 			}

@@ -1,0 +1,248 @@
+//go:build unix
+
+package web
+
+import (
+	"encoding/json"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"path"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftplayground/classroom"
+	"raftplayground/classroom/register"
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/store/records"
+	"raftplayground/internal/web/httpserver"
+	"raftplayground/lesson"
+	"raftplayground/session"
+)
+
+// largest is a server on which everything that a route can refer to is as large as its limits allow.
+type largest struct {
+	homework
+	lessons []*lesson.Lesson
+	params  map[string]string // values for the routes' placeholders
+	code    string            // of a student
+}
+
+func (l *largest) must(err error) {
+	l.t.Helper()
+	if err != nil {
+		l.t.Fatal(err)
+	}
+}
+
+// addSession creates a cluster with a large state, many actions and a short link, and opens a class on it.
+func (l *largest) addSession() {
+	actions := strings.Repeat(`,{"at":1000,"do":"cut","from":"S1","to":"S2"},{"at":1000,"do":"healAll"}`, 2000)
+	made := l.create(`{"scenario":{"version":1,"seed":7,"servers":3,` + largeStore() + `,"until":2000,"actions":[` + actions[1:] + `]}}`)
+	class := parse[struct{ Code string }](l.t, l.ask(nil, http.MethodPost, "/api/classes", `{"session":"`+made.ID+`"}`).body)
+	link := regexp.MustCompile(`/m/(\w+)`).FindString(l.ask(nil, http.MethodPost, "/s/"+made.ID+"/link", "").body)
+	for pattern, value := range map[string]string{
+		"/s/{id}": "/s/" + made.ID, "/v/{id}": "/v/" + made.View, "/teach/{id}": "/teach/" + made.ID,
+		"/class/{code}": "/class/" + class.Code, "/m/{name}": link,
+	} {
+		l.params[pattern] = value
+	}
+}
+
+// addClass stores a full class that has done the whole course and answered as many questions as are kept.
+func (l *largest) addClass(r *register.Register) {
+	id := path.Base(l.params["/s/{id}"])
+	class := &register.Class{Code: "ABCDEF", Opened: time.Now(), Over: true, Teacher: []string{id}, Follows: id}
+	var goals []register.Goal
+	for _, one := range l.lessons {
+		for _, step := range one.Steps {
+			for _, g := range step.Goals {
+				if one.Section == nil && !g.Hidden {
+					goals = append(goals, register.Goal{Lesson: one.Name, Step: step.ID, Goal: g.ID})
+				}
+			}
+		}
+	}
+	answers := map[string]int{}
+	for i := range classroom.DefaultLimits().Followers {
+		class.Students = append(class.Students, register.Student{ID: fmt.Sprint(i), Name: "Ann", Goals: goals})
+		answers[fmt.Sprint(i)] = i % 2
+	}
+	for i := range 500 {
+		options := []string{strings.Repeat("yes ", 15), strings.Repeat("no ", 20)}
+		class.Questions = append(class.Questions, register.Question{ID: i, Text: "Who wins?", Options: options, Answers: answers})
+	}
+	l.must(r.Keep(register.NewName(), class))
+}
+
+// addHomework fills an assignment of every lesson and its roster. One student and one personal record have all the work that fits.
+func (l *largest) addHomework(store *records.Store) {
+	ctx, assignments := l.t.Context(), l.server.assignments
+	form := []string{"title", "Everything"}
+	for _, one := range l.lessons {
+		form = append(form, "lesson", one.Name)
+	}
+	l.redirect(l.submit(l.results+"/settings", form...))
+	var roster strings.Builder
+	for i := range assignment.MaxStudents {
+		fmt.Fprintf(&roster, "%s,%d,%[2]d@example.edu\n", strings.Repeat("Name ", 15), i)
+	}
+	l.redirect(l.uploadRoster(roster.String()))
+	a, err := assignments.ByID(ctx, path.Base(l.link))
+	l.must(err)
+	code, err := assignments.Join(ctx, a.ID, "Ann", "0")
+	l.must(err)
+	learners := learner.NewStore(store)
+	ann, err := learners.ByCode(ctx, code)
+	l.must(err)
+
+	students := []assignment.Student{{Learner: ann.ID, Name: "Ann", Identifier: "0"}}
+	for i := range assignment.MaxStudents - 2 { // joining one at a time would take quadratic time
+		id, _, err := learners.Enroll(ctx, a.ID)
+		l.must(err)
+		students = append(students, assignment.Student{Learner: id, Name: strings.Repeat("Name ", 15), Identifier: fmt.Sprint(i + 1)})
+	}
+	l.setField(store, "assignment."+a.ID, "students", students)
+
+	work, steps := map[string]*learner.Lesson{}, 0
+	for _, one := range l.lessons {
+		steps += len(one.Steps)
+	}
+	for _, one := range l.lessons {
+		work[one.Name] = &learner.Lesson{Steps: map[string]*learner.Step{}}
+		for _, step := range one.Steps {
+			done := &learner.Step{Goals: map[string]time.Time{}, Runs: []learner.Run{{Run: strings.Repeat("A", records.MaxValue*3/4/steps)}}}
+			for _, g := range step.Goals {
+				done.Goals[g.ID] = time.Now()
+			}
+			work[one.Name].Steps[step.ID] = done
+		}
+	}
+	l.setField(store, "learner."+string(ann.ID), "lessons", work)
+	personal := learner.NewCode()
+	saved, err := learners.Save(ctx, personal, l.lessons[0], learner.Work{})
+	l.must(err)
+	l.setField(store, "learner."+string(saved.Record.ID), "lessons", work)
+
+	l.code = string(code)
+	for pattern, value := range map[string]string{
+		"/results/{key}": l.results, "{assignment}/{code}": a.ID + "/" + l.code, "{assignment}": a.ID,
+		"{student}": string(ann.ID), "{learner}": string(personal), "from": string(students[1].Learner),
+	} {
+		l.params[pattern] = value
+	}
+}
+
+func (l *largest) setField(store *records.Store, key, field string, value any) {
+	l.must(store.Update(l.t.Context(), key, func(r *records.Record) (err error) {
+		var fields map[string]any
+		l.must(json.Unmarshal(r.Value, &fields))
+		fields[field] = value
+		r.Value, err = json.Marshal(fields)
+		return err
+	}))
+}
+
+// request returns the costliest request for a route: one with valid parameters, and with headers up to the limit.
+func (l *largest) request(method, pattern string) *http.Request {
+	target := pattern
+	for _, placeholder := range []string{
+		"/s/{id}", "/v/{id}", "/teach/{id}", "/class/{code}", "/m/{name}", "/results/{key}", "{assignment}/{code}", "{assignment}", "{student}", "{learner}",
+	} {
+		target = strings.Replace(target, placeholder, l.params[placeholder], 1)
+	}
+	target = strings.NewReplacer("/lessons/{name}/trace", "/lessons/find-the-bug/trace", "/lessons/{name}", "/lessons/members-change",
+		"/experiments/{name}", "/experiments/packet-loss").Replace(target)
+	values := url.Values{
+		"q": {strings.Repeat("e t a o i n ", 50)}, "url": {"http://example.com" + l.params["/m/{name}"]}, "count": {"40"}, "variants": {"8"},
+		"code": {l.params["{learner}"]}, "name": {"Bo"}, "identifier": {"1"}, "from": {l.params["from"]}, "title": {"Everything"},
+	}
+	switch {
+	case strings.HasSuffix(pattern, "/qr.svg"):
+		values.Del("url")
+	case strings.HasSuffix(pattern, "/continue"):
+		values.Set("code", l.code)
+	case strings.HasSuffix(pattern, "/delete"):
+		values.Set("confirmed", "1")
+	case strings.HasSuffix(pattern, "/settings"), pattern == "/assignments":
+		for i := 0; method == http.MethodPost && i < 2000; i++ {
+			values.Add("lesson", l.lessons[i%len(l.lessons)].Name)
+		}
+	}
+	r := httptest.NewRequest(http.MethodGet, target+"?"+values.Encode(), nil)
+	if method == http.MethodPost {
+		r = httptest.NewRequest(method, target, strings.NewReader(values.Encode()))
+		r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	}
+	r.Header.Set("Accept-Language", strings.Repeat("de-CH;q=0.5,", httpserver.MaxHeaderBytes/13))
+	return r
+}
+
+// storedData matches the routes whose cost depends on what visitors have stored.
+var storedData = regexp.MustCompile(`\{(id|code|assignment|learner)\}|^/results/|^/m/`)
+
+// Allocation stands in for time, which depends on the machine. It includes garbage, so it also bounds the memory. The costliest
+// rosters are in package gradebook.
+func TestCheapRoutesAreCheapForTheirLargestInput(t *testing.T) {
+	const maxAllocated = 200 << 20
+	log := slog.New(slog.DiscardHandler)
+	store, classes := records.InMemory(log), register.InMemory(log)
+	l := &largest{homework: newHomework(t, Options{Records: store, Register: classes}), params: map[string]string{}}
+	l.lessons = l.server.handlers.course.All()
+	l.addSession()
+	l.addClass(classes)
+	l.addHomework(store)
+
+	// What makes other requests fail goes last: a new link, deletions, and finally the deletion of the whole assignment.
+	routes := slices.Clone(cheapRoutes)
+	slices.SortStableFunc(routes, func(a, b string) int {
+		rank := func(route string) int {
+			return strings.Count(route, "/reissue") + 2*strings.Count(route, "/delete") + strings.Count(route, "{key}/delete")
+		}
+		return rank(a) - rank(b)
+	})
+	for _, route := range routes {
+		method, pattern, _ := strings.Cut(strings.Replace(route, "{session}", "/teach/{id}", 1), " ")
+		r, w := l.request(method, pattern), &discard{header: http.Header{}, status: http.StatusOK}
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		began := cpuTime()
+		l.server.ServeHTTP(w, r)
+		runtime.ReadMemStats(&after)
+		allocated := after.TotalAlloc - before.TotalAlloc
+		t.Logf("%s: status %d, %d MB, %v", route, w.status, allocated>>20, (cpuTime() - began).Round(time.Millisecond))
+		if w.status == http.StatusNotFound && storedData.MatchString(pattern) && !strings.HasSuffix(pattern, "/here") {
+			t.Errorf("%s didn't reach its data; teach largest.request about it", route)
+		}
+		if allocated > maxAllocated {
+			t.Errorf("%s allocates %d MB", route, allocated>>20)
+		}
+	}
+}
+
+func TestTableOfManyClassesIsRefusedUnlessItIsShortened(t *testing.T) {
+	classes := register.InMemory(slog.New(slog.DiscardHandler))
+	s := newSite(t, session.DefaultLimits(), Options{Register: classes})
+	id := s.create("").ID
+	for i := range 7 {
+		class := &register.Class{Code: "ABCDEF", Opened: time.Unix(int64(i), 0), Over: true, Teacher: []string{id}, Follows: id}
+		class.Students, class.Questions = make([]register.Student, 1000), make([]register.Question, 500)
+		class.Students[0].Name = fmt.Sprint("student-", i)
+		if err := classes.Keep(register.NewName(), class); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if a := s.get("/teach/" + id + "/students.csv"); a.StatusCode != http.StatusBadRequest || !strings.Contains(a.body, "last=1") {
+		t.Errorf("status %d: %.300s", a.StatusCode, a.body)
+	}
+	if a := s.get("/teach/" + id + "/students.csv?last=1"); !strings.Contains(a.body, "student-6") || strings.Contains(a.body, "student-5") {
+		t.Errorf("status %d: %.300s", a.StatusCode, a.body)
+	}
+}
