@@ -25,7 +25,7 @@ import (
 // clusterOptions say how several replicas of the server share what they serve.
 func clusterOptions() []option {
 	return []option{
-		{"cluster", "", "comma-separated URLs of the NATS servers in which replicas share clusters, classes and links, such as nats://n1:4222,nats://n2:4222,nats://n3:4222; replaces -data", setCluster},
+		{"cluster", "", "comma-separated URLs of the NATS servers in which replicas share assignments, grades, saved progress, clusters, classes and links, such as nats://n1:4222,nats://n2:4222,nats://n3:4222; replaces -data", setCluster},
 	}
 }
 
@@ -54,7 +54,7 @@ func hideCredentials(message string) string {
 
 // errDataAndCluster refuses two places for the same clusters.
 var errDataAndCluster = errors.New("-cluster stores data in NATS JetStream and -data stores it in a directory: leave one of them out (or its variable, PLAYGROUND_CLUSTER or PLAYGROUND_DATA)\n" +
-	"To keep the directory's clusters, links and classes, first copy them with `playground data import -data DIR -cluster URLS`")
+	"To keep the directory's assignments, grades and other data, first copy them with `playground data import -data DIR -cluster URLS`")
 
 // joinCluster lets the server share everything with other replicas. It answers 503 while it waits for the NATS servers. leave is
 // called after the server has stopped.

@@ -48,7 +48,7 @@ func commands() []command {
 		{"lesson", "create, check and preview lessons, or verify certificates", lessons},
 		{"practice", "print exercises with their answers", printExercises},
 		{"export", "write course material as files that need no server", exportFiles},
-		{"data", "copy clusters, links and classes from a data directory into NATS, or back out as a backup", copyData},
+		{"data", "copy assignments, grades, clusters and all other data from a directory into NATS, or back out as a backup", copyData},
 		{"healthcheck", "exit with status 0 if the server on this machine is healthy", healthcheck},
 		{"version", "print the version", printVersion},
 		{"licenses", "print third-party licenses", printLicences},
