@@ -84,7 +84,7 @@ func LessonOf(l *lesson.Lesson, all []*lesson.Lesson, p *i18n.Printer, base stri
 func ListedLesson(l *lesson.Lesson, all []lesson.Listing, p *i18n.Printer, base string) LessonData {
 	text := l.Text(p.Lang())
 	html := baseLinker(base).one
-	d := LessonData{Name: l.Name, Own: lesson.CheckName(l.Folder) == nil, Lang: otherLang(l.Languages(), p.Lang()), Title: text.Title.Text, Description: text.Description.Text, Intro: html(text.Intro), Traced: l.Trace != nil}
+	d := LessonData{Name: l.Name, Own: l.IsOwn(), Lang: otherLang(l.Languages(), p.Lang()), Title: text.Title.Text, Description: text.Description.Text, Intro: html(text.Intro), Traced: l.Trace != nil}
 	d.Challenge = l.Section != nil && l.Section.Name == "challenges"
 	d.beside, d.formulas = l.Beside, l.HasFormulas
 	d.Part, d.Practices, d.Minutes = l.Part, l.Practices, l.Minutes()
@@ -100,7 +100,7 @@ func ListedLesson(l *lesson.Lesson, all []lesson.Listing, p *i18n.Printer, base 
 			continue
 		}
 		if l.Section == nil { // A teacher's lessons have no number, so that the built-in ones keep theirs.
-			before := slices.DeleteFunc(slices.Clone(all[:i]), func(one lesson.Listing) bool { return !lesson.IsBuiltInName(one.Name) })
+			before := slices.DeleteFunc(slices.Clone(all[:i]), lesson.Listing.IsOwn)
 			d.Place, d.number = p.T("ui.guide.number", i18n.A("i", len(before))), strconv.Itoa(len(before))
 			if l.IsOwn() {
 				d.Place, d.number = p.T("ui.map.own"), "+"
