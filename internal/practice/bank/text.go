@@ -20,6 +20,9 @@ func Text(e *practice.Exercise, p *i18n.Printer) (string, error) {
 		}
 		q := t.Question
 		blocks = append(blocks, q.Title+"\n"+q.Prompt, indented(textOf(q.Data, p)))
+		if before, ok := q.Labels["before"]; ok {
+			blocks = append(blocks, indented(p.T("exercise.print.change", i18n.A("before", before), i18n.A("after", q.Labels["after"]))))
+		}
 		for _, f := range q.Fields {
 			lines := []string{f.Label}
 			for _, o := range f.Options {

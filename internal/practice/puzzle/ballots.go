@@ -67,8 +67,8 @@ func paxosClusterOf(servers int) sim.Config {
 
 func (s *stage) ballot(id raft.NodeID) paxos.Ballot { return paxos.Ballot(s.term(id)) }
 
-// prepare delivers a Prepare whose round is higher than any so far. The promises stay in flight.
-func (s *stage) prepare(proposer raft.NodeID, promisers ...raft.NodeID) {
+// outbid has a proposer send a Prepare whose round is higher than any so far.
+func (s *stage) outbid(proposer raft.NodeID) {
 	var highest uint64
 	for _, id := range s.servers() {
 		highest = max(highest, s.ballot(id).Round())
@@ -76,6 +76,11 @@ func (s *stage) prepare(proposer raft.NodeID, promisers ...raft.NodeID) {
 	for s.on("timeout", proposer); s.ballot(proposer).Round() <= highest && s.err == nil; s.on("timeout", proposer) {
 		s.lose()
 	}
+}
+
+// prepare delivers such a Prepare. The promises stay in flight.
+func (s *stage) prepare(proposer raft.NodeID, promisers ...raft.NodeID) {
+	s.outbid(proposer)
 	s.ask(proposer, promisers...)
 	s.wait(hop)
 }

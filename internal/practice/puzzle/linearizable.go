@@ -23,8 +23,8 @@ var linearizable = practice.Kind{
 	Name: "linearizable",
 	Aims: [practice.Levels][]practice.Aim{
 		aims(practice.Reads, effectAtReply, effectAtRequest, anyOrderWillDo),
-		aims(practice.Reads, effectAtReply, effectAtRequest, effectAtReply, anyOrderWillDo, overlapAllowsAnyOf),
-		aims(practice.Reads, effectAtReply, effectAtRequest, noReplyNoEffect, overlapAllowsAnyOf, overlapAllowsAnyOf),
+		aims(practice.Reads, effectAtReply, effectAtReply, effectAtRequest, effectAtRequest, anyOrderWillDo, overlapAllowsAnyOf),
+		aims(practice.Reads, effectAtReply, effectAtRequest, noReplyNoEffect, noReplyNoEffect, overlapAllowsAnyOf, overlapAllowsAnyOf),
 	},
 	Generate: generateLinearizable,
 }

@@ -24,7 +24,7 @@ var paxosValue = practice.Kind{
 	Name: "paxos-value",
 	Aims: [practice.Levels][]practice.Aim{
 		aims(practice.Paxos, ownValueUnlessChosen, proposerSeesAll, acceptedIsChosen, choiceMustBeVisible),
-		aims(practice.Paxos, ownValueUnlessChosen, proposerSeesAll, mostCommonValueWins, mostCommonValueWins, choiceMustBeVisible),
+		aims(practice.Paxos, ownValueUnlessChosen, proposerSeesAll, proposerSeesAll, mostCommonValueWins, ballotsAddUp, choiceMustBeVisible),
 		aims(practice.Paxos, proposerSeesAll, mostCommonValueWins, ballotsAddUp, ballotsAddUp, choiceMustBeVisible),
 	},
 	Generate: generatePaxosValue,
@@ -131,16 +131,14 @@ func generatePaxosValue(ctx context.Context, id practice.ID, aim practice.Aim, p
 	d := diceOf(id)
 	q := &ballotsPuzzle{aim: aim, words: words{printer}}
 	servers, rounds := [...]int{3, 5, 5}[id.Level-1], [...]int{d.between(2, 3), d.between(3, 4), 5}[id.Level-1]
-	if aim.Misconception == choiceMustBeVisible || aim.Misconception == mostCommonValueWins {
+	if m := aim.Misconception; m == choiceMustBeVisible || m == mostCommonValueWins || m == ballotsAddUp {
 		rounds = 2 + id.Level
 	}
-	// A value that a majority holds is best shown not to be chosen by a proposer that replaces it.
-	replaced := aim.Misconception == ballotsAddUp && d.percent(50)
+	sharper := id.Level > 1 && d.percent(65)
 	for meter := budget.From(ctx); ; {
 		q.rounds, q.Ballots, q.answer.Propose = drawRounds(d, servers, rounds)
 		q.answer.Chosen = q.firstChosen(q.proposals(nil, false)).Value
-		believed := q.believed(aim.Misconception, q.answer)
-		if believed != q.answer && (id.Level == 1 || len(q.values()) > 1) && (!replaced || believed.Chosen != q.answer.Propose) {
+		if q.believed(aim.Misconception, q.answer) != q.answer && (id.Level == 1 || len(q.values()) > 1) && (!sharper || q.defeatsShortcut()) {
 			break
 		}
 		meter.Spend(3 * planCost)
@@ -176,6 +174,18 @@ func generatePaxosValue(ctx context.Context, id practice.ID, aim practice.Aim, p
 		Answer:   q.answer,
 		Mark:     q.mark,
 	}}, nil
+}
+
+// defeatsShortcut reports whether the exercise also rules out the guess that would usually work for its aim.
+func (q *ballotsPuzzle) defeatsShortcut() bool {
+	switch q.aim.Misconception {
+	case choiceMustBeVisible:
+		return true
+	case mostCommonValueWins: // "nothing is chosen"
+		return q.answer.Chosen != noValue
+	}
+	// "Propose what most acceptors hold"
+	return !slices.Contains([]string{"", q.answer.Propose}, commonest(q.proposals(nil, true)).Value)
 }
 
 // values returns the values that have been accepted, in alphabetical order.

@@ -32,9 +32,9 @@ var possibleLogs = practice.Kind{
 	Name: "possible-logs",
 	Aims: [practice.Levels][]practice.Aim{
 		aims(practice.LogRepair, logsNeverConflict, leaderLogIsLongest, termsInAnyOrder, entriesIndependent),
-		aims(practice.LogRepair, logsNeverConflict, leaderLogIsLongest, termsInAnyOrder, entriesIndependent, termHasManyLeaders),
+		aims(practice.LogRepair, logsNeverConflict, leaderLogIsLongest, termsInAnyOrder, termsInAnyOrder, entriesIndependent, termHasManyLeaders),
 		slices.Concat(aims(practice.LogRepair, leaderLogIsLongest, entriesIndependent, termHasManyLeaders),
-			aims(practice.CommitRule, majorityCommits), aims(practice.UpToDate, anyServerCanWin)),
+			aims(practice.CommitRule, majorityCommits), aims(practice.UpToDate, anyServerCanWin, anyServerCanWin)),
 	},
 	Generate: generatePossibleLogs,
 }

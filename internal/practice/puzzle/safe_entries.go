@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/practice"
 	"raftplayground/web/i18n"
 )
@@ -51,7 +52,7 @@ func generateSafeEntries(ctx context.Context, id practice.ID, aim practice.Aim, 
 		z = size{5, 5, 6, 6}
 	}
 	// Without these two conditions, "index 1" and "what every server has" would usually be right.
-	atLeast, beyondShared := d.between(1, 3), d.percent(60) && id.Level > 1
+	atLeast, beyondShared := max(1, d.between(0, 3)), d.percent(50) && id.Level > 1
 	if aim.Misconception == nextElectionOnly {
 		atLeast, beyondShared = 1, false
 	}
@@ -64,9 +65,9 @@ func generateSafeEntries(ctx context.Context, id practice.ID, aim practice.Aim, 
 			m == nextElectionOnly && !ls.threatens(inEveryWinner(future{logs: ls})) {
 			return false // this only saves the search
 		}
-		safe := len(inEveryWinner(futures(ls)...))
-		return safe >= atLeast && safe < len(ls.newest()) && safe != believedSafe(ls, aim.Misconception) &&
-			(!beyondShared || safe > believedSafe(ls, needsEveryServer))
+		safe := inEveryWinner(futures(ls)...)
+		return len(safe) >= atLeast && len(safe) < len(ls.newest()) && len(safe) != believedSafe(ls, aim.Misconception) &&
+			(!beyondShared || len(safe) > believedSafe(ls, needsEveryServer)) && survives(ls, safe, budget.From(ctx))
 	})
 	if err != nil {
 		return nil, err
@@ -127,12 +128,8 @@ func explainLoss(ls logs, l loss, w words) string {
 	switch {
 	case len(holders) < ls.majority():
 		return w.text("safe.lost.minority", args...)
-	case len(l.reigns) == 0:
+	case l.reign == nil:
 		return w.text("safe.lost.majority", args...)
-	}
-	var leaders []int
-	for _, r := range l.reigns {
-		leaders = append(leaders, r.leader)
 	}
 	var shortened []int
 	for i := range ls {
@@ -140,7 +137,7 @@ func explainLoss(ls logs, l loss, w words) string {
 			shortened = append(shortened, i)
 		}
 	}
-	return w.text("safe.lost.later", append(args, "first", namesOf(leaders), "shortened", namesOf(shortened), "older", l.logs[shortened[0]].lastTerm())...)
+	return w.text("safe.lost.later", append(args, "first", nameOf(l.reign.leader), "shortened", namesOf(shortened), "older", l.logs[shortened[0]].lastTerm())...)
 }
 
 // copiesOf returns every copy of the last entry of a prefix.
@@ -157,8 +154,8 @@ func lossWitness(p *past, l loss, w words) practice.Witness {
 	return witness(w.text("watch.lost", args...), p.cluster(), w, claim, func(s *stage) {
 		p.play(s)
 		s.begin()
-		for _, r := range l.reigns {
-			s.reign(r)
+		if l.reign != nil {
+			s.reign(*l.reign)
 		}
 		s.win(l.leader)
 		s.note("note.repairs", args...)

@@ -2,42 +2,84 @@ package puzzle
 
 import (
 	"slices"
-	"strings"
+
+	"raftplayground/internal/budget"
 )
 
-// future is a state of the logs that some sequence of leaders can bring about.
+// Looking at who can win now doesn't tell which entries are safe. A leader that repairs a follower's log can crash after the
+// first entry, which leaves that log ending in an older term. The follower may then vote for a candidate that it would have
+// refused. So an exercise needs two searches: futures finds a short way to lose the first unsafe entry, and survives proves
+// that there is no way at all to lose the one before it.
+
+// future is a state of the logs, now or after one more reign.
 type future struct {
-	logs   logs
-	reigns []reign
+	logs  logs
+	reign *reign // nil for the present
 }
 
-// futures searches breadth first for every way in which leaders can make logs less up to date.
-//
-// Looking at who can win now isn't enough. A leader that repairs a follower's log can crash after the first entry, which
-// leaves that log ending in an older term. The follower may then vote for a candidate that it would have refused.
-// Nothing else that a leader does can help a candidate who lacks one of the leader's entries: new entries only make logs more
-// up to date.
-func futures(start logs) []future {
-	found := []future{{logs: start}}
-	seen := map[string]bool{start.key(): true}
-	for i := 0; i < len(found); i++ {
-		now := found[i]
-		for _, leader := range now.logs.winners() {
-			for _, r := range setbacks(now.logs, leader) {
-				next := slices.Clone(now.logs)
-				for follower := range next {
-					if index := r.copies[follower]; index > 0 {
-						next[follower] = next[leader][:index]
-					}
-				}
-				if key := next.key(); !seen[key] {
-					seen[key] = true
-					found = append(found, future{next, append(slices.Clip(now.reigns), r)})
+// futures returns the present, followed by every way in which the next leader can make logs less up to date.
+func futures(now logs) []future {
+	found := []future{{logs: now}}
+	for _, leader := range now.winners() {
+		for _, r := range setbacks(now, leader) {
+			next := slices.Clone(now)
+			for follower := range next {
+				if index := r.copies[follower]; index > 0 {
+					next[follower] = now[leader][:index]
 				}
 			}
+			found = append(found, future{next, &r})
 		}
 	}
 	return found
+}
+
+const (
+	// maxStates bounds the search in survives. Logs that need more aren't used for an exercise.
+	maxStates = 2000
+	// moveCost is the cost of trying one move in that search.
+	moveCost budget.Units = 3
+)
+
+// survives reports whether every future leader is proven to have a prefix. It searches all sequences of leaders, each of which
+// copies any part of its log to any followers. Entries that these leaders would add don't matter: a log that ends in one is
+// more up to date than its leader's was, so any candidate that it votes for could have won in that leader's place.
+func survives(now logs, prefix log, meter *budget.Meter) bool {
+	type state struct {
+		logs   [maxServers]log // sorted, because it doesn't matter which server has which log
+		leader log
+	}
+	var queue []state
+	seen := map[state]bool{}
+	visit := func(s state) {
+		meter.Spend(moveCost)
+		if slices.Sort(s.logs[:len(now)]); !seen[s] {
+			seen[s], queue = true, append(queue, s)
+		}
+	}
+	var start state
+	copy(start.logs[:], now)
+	for visit(start); len(queue) > 0 && len(seen) <= maxStates; queue = queue[1:] {
+		s := queue[0]
+		ls := logs(s.logs[:len(now)])
+		if len(ls.holders(prefix)) >= ls.majority() && !ls.threatens(prefix) {
+			continue
+		}
+		for i, l := range ls {
+			if ls.canWin(l) {
+				if !l.has(prefix) {
+					return false
+				}
+				visit(state{s.logs, l})
+			}
+			for index := l.shared(s.leader) + 1; index <= len(s.leader); index++ {
+				next := s
+				next.logs[i] = s.leader[:index]
+				visit(next)
+			}
+		}
+	}
+	return len(queue) == 0
 }
 
 // setbacks returns a reign for each set of followers whose logs the leader can make less up to date.
@@ -62,15 +104,6 @@ func (ls logs) threatens(prefix log) bool {
 	return slices.ContainsFunc(ls, func(l log) bool { return !l.has(prefix) && byRecency(l, prefix) > 0 })
 }
 
-func (ls logs) key() string {
-	var b strings.Builder
-	for _, l := range ls {
-		b.WriteString(string(l))
-		b.WriteByte(0)
-	}
-	return b.String()
-}
-
 // inEveryWinner returns the longest prefix that every server that can win in any of the futures has.
 func inEveryWinner(all ...future) log {
 	prefix := all[0].logs.newest()
@@ -84,7 +117,7 @@ func inEveryWinner(all ...future) log {
 	return prefix
 }
 
-// loss is the quickest way to lose an entry: after the future's reigns, a leader wins without it.
+// loss is the quickest way to lose an entry: in this future, a leader wins without it.
 type loss struct {
 	future
 	entry  log // the log up to the entry

@@ -56,14 +56,12 @@ type HistoryAnswer struct {
 	Points       []float64 `json:"points,omitempty"`
 }
 
-// Change is the data of safe-change. The prompt describes the change. Some cases have logs to draw, and others have no picture.
+// Change is the data of safe-change. The question's labels "before" and "after" describe the change. A case that asks whether
+// something can happen has no labels.
 type Change struct {
-	Case      string  `json:"case"`
-	Algorithm string  `json:"algorithm"` // "raft" or "paxos"
-	Servers   int     `json:"servers"`
-	Logs      [][]int `json:"logs,omitempty"`
-	// Facts are the names and numbers that the prompt mentions.
-	Facts map[string]any `json:"facts,omitempty"`
+	Case      string `json:"case"`
+	Algorithm string `json:"algorithm"` // "raft" or "paxos"
+	Servers   int    `json:"servers"`
 }
 
 // ChangeAnswer is the answer to safe-change: one of the options of the field "verdict".

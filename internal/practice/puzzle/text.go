@@ -70,3 +70,6 @@ func (b Ballots) Text(p *i18n.Printer) string {
 	}
 	return strings.Join(lines, "\n")
 }
+
+// Text returns nothing, because the question's prompt and labels say everything.
+func (Change) Text(*i18n.Printer) string { return "" }

@@ -1,0 +1,58 @@
+package bank_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"raftplayground/internal/practice"
+	"raftplayground/internal/practice/bank"
+	"raftplayground/web/i18n"
+)
+
+func TestEveryIdeaHasExercises(t *testing.T) {
+	for _, idea := range practice.Ideas() {
+		for level := 1; level <= practice.Levels; level++ {
+			id, ok := bank.Pick(idea, level, 7)
+			again, _ := bank.Pick(idea, level, 7)
+			other, _ := bank.Pick(idea, level, 8)
+			if !ok || id != again || id == other {
+				t.Fatalf("%s, level %d: picked %+v, %+v and %+v", idea, level, id, again, other)
+			}
+			if e, err := bank.Generate(t.Context(), id, i18n.For(i18n.English)); err != nil || e.Idea != idea {
+				t.Errorf("%s, level %d: %+v, %v", idea, level, e, err)
+			}
+		}
+	}
+	if id, ok := bank.Pick("juggling", 1, 1); ok {
+		t.Errorf("picked %+v for an unknown idea", id)
+	}
+}
+
+func TestEveryKindPrints(t *testing.T) {
+	for _, p := range []*i18n.Printer{i18n.For(i18n.English), i18n.For(i18n.Chinese)} {
+		for _, kind := range bank.Kinds() {
+			e, err := bank.Generate(t.Context(), practice.ID{Kind: kind.Name, Level: 2, Seed: 5}, p)
+			if err != nil {
+				t.Fatal(err)
+			}
+			text, err := bank.Text(e, p)
+			if err != nil || !strings.Contains(text, e.Turns[0].Question.Prompt) || strings.Contains(text+kind.Title(p), "exercise.") {
+				t.Errorf("%s in %s: %v\n%s", kind.Name, p.Lang(), err, text)
+			}
+		}
+	}
+}
+
+func TestInvalidIDs(t *testing.T) {
+	for _, id := range []practice.ID{
+		{Kind: "riddle", Level: 1},
+		{Kind: "who-can-win", Level: 0},
+		{Kind: "who-can-win", Level: 4},
+		{Kind: "who-can-win", Level: 1, Seed: practice.MaxSeed + 1},
+	} {
+		if _, err := bank.Generate(t.Context(), id, i18n.For(i18n.English)); !errors.Is(err, practice.ErrID) {
+			t.Errorf("%+v: got the error %v", id, err)
+		}
+	}
+}

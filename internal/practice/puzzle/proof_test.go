@@ -1,0 +1,70 @@
+package puzzle_test
+
+import (
+	"flag"
+	"testing"
+
+	"raftplayground/internal/budget"
+	"raftplayground/internal/practice"
+	"raftplayground/internal/practice/bank"
+	"raftplayground/internal/practice/puzzle"
+	"raftplayground/internal/testkit/practicecheck"
+	"raftplayground/web/i18n"
+)
+
+var exercises = flag.Int("exercises", 120, "how many exercises of each kind TestProof checks")
+
+var english = i18n.For(i18n.English)
+
+// generate returns an exercise, within the budget of one request.
+func generate(t testing.TB, id practice.ID, p *i18n.Printer) *practice.Exercise {
+	t.Helper()
+	e, err := bank.Generate(budget.With(t.Context(), budget.Request), id, p)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return e
+}
+
+// nth returns the ID of a kind's exercise with seed n. The levels take turns.
+func nth(kind practice.Kind, n int) practice.ID {
+	return practice.ID{Kind: kind.Name, Level: (n-1)%practice.Levels + 1, Seed: uint64(n)}
+}
+
+func prove(t *testing.T, e *practice.Exercise) {
+	t.Helper()
+	line, err := bank.Record(budget.With(t.Context(), budget.Request), e, true)
+	if err == nil {
+		err = practicecheck.Check(line)
+	}
+	if err != nil {
+		t.Errorf("%+v %+v: %v", e.ID, e.Turns[0].Question.Data, err)
+	}
+}
+
+// The independent checker agrees with every answer, and every witness shows what it claims.
+func TestProof(t *testing.T) {
+	for _, kind := range puzzle.Kinds() {
+		t.Run(kind.Name, func(t *testing.T) {
+			var most budget.Units
+			for n := 1; n <= *exercises; n++ {
+				ctx := budget.With(t.Context(), budget.Request)
+				e, err := bank.Generate(ctx, nth(kind, n), english)
+				if err != nil {
+					t.Fatal(err)
+				}
+				most = max(most, budget.From(ctx).Spent())
+				prove(t, e)
+			}
+			t.Logf("%d exercises; the most expensive one used %.1f%% of a request's budget", *exercises, 100*float64(most)/float64(budget.Request))
+		})
+	}
+}
+
+func TestEveryChangeIsProven(t *testing.T) {
+	for seed, lang := range []string{i18n.English, i18n.Chinese} {
+		for _, e := range puzzle.EveryChange(uint64(seed), i18n.For(lang)) {
+			prove(t, e)
+		}
+	}
+}

@@ -1,0 +1,182 @@
+package puzzle
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"raftplayground/internal/practice"
+	"raftplayground/paxos"
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+	"raftplayground/web/i18n"
+)
+
+// The verdicts of safe-change. A case that asks whether something can happen offers impossible instead of slow.
+const (
+	harmless   = "harmless"
+	slow       = "slow"
+	unsafe     = "unsafe"
+	impossible = "impossible"
+)
+
+// change is a case of safe-change. Its texts are "exercise.change.NAME.*", where {a} to {e} name the servers of its scene.
+type change struct {
+	name    string
+	levels  [2]int // the first and the last level that has the case
+	idea    practice.Idea
+	belief  practice.Misconception
+	verdict string
+	// asks is set if the case asks whether something can happen in the unchanged algorithm.
+	asks bool
+	// borderline is set if the cost is so small that both harmless and slow are accepted.
+	borderline bool
+	// imitated is set if the simulator can't make the change itself, so the script causes the same effect in another way.
+	// The text "how" tells the viewer.
+	imitated bool
+
+	servers     int
+	breaks      raft.Rule
+	breaksPaxos paxos.Rule
+	configure   func(cfg *sim.Config, changed bool)
+	script      func(*scene)
+}
+
+// changes lists the cases. A seed picks one by its position, so any edit to the list changes existing exercises.
+var changes = slices.Concat(electionChanges, logChanges, clusterChanges, paxosChanges)
+
+var safeChange = practice.Kind{Name: "safe-change", Aims: changeAims(), Generate: generateSafeChange}
+
+func (c change) aim() practice.Aim { return practice.Aim{Idea: c.idea, Misconception: c.belief} }
+
+func (c change) isAt(level int) bool { return c.levels[0] <= level && level <= c.levels[1] }
+
+func changeAims() (all [practice.Levels][]practice.Aim) {
+	for i := range all {
+		for _, c := range changes {
+			if c.isAt(i + 1) {
+				all[i] = append(all[i], c.aim())
+			}
+		}
+	}
+	return all
+}
+
+func generateSafeChange(_ context.Context, id practice.ID, aim practice.Aim, printer *i18n.Printer) ([]practice.Turn, error) {
+	d := diceOf(id)
+	fitting := slices.DeleteFunc(slices.Clone(changes), func(c change) bool { return !c.isAt(id.Level) || c.aim() != aim })
+	c := fitting[d.below(len(fitting))]
+	return []practice.Turn{c.turn(d.shuffled(c.servers), words{printer})}, nil
+}
+
+// turn returns the case's question, with the parts played by the servers in the given order.
+func (c change) turn(order []int, w words) practice.Turn {
+	for len(order) < 5 {
+		order = append(order, len(order))
+	}
+	cast := scene{a: idOf(order[0]), b: idOf(order[1]), c: idOf(order[2]), d: idOf(order[3]), e: idOf(order[4])}
+	text := func(part string) string {
+		return w.text("change."+c.name+"."+part, "a", cast.a, "b", cast.b, "c", cast.c, "d", cast.d, "e", cast.e)
+	}
+	data := Change{Case: c.name, Algorithm: "raft", Servers: c.servers}
+	if c.isPaxos() {
+		data.Algorithm = "paxos"
+	}
+	setting := w.text("change.in."+data.Algorithm, "servers", c.servers)
+	q := practice.Question{Data: data}
+	if c.asks {
+		q.Title, q.Prompt = w.text("change.can.title"), w.sentences(setting, text("question"))
+		q.Fields = []practice.Field{w.field("verdict", "change.can", harmless, impossible, unsafe)}
+	} else {
+		q.Title, q.Prompt = w.text("change.title"), setting
+		q.Labels = map[string]string{"before": text("before"), "after": text("after")}
+		q.Fields = []practice.Field{w.field("verdict", "change.worst", harmless, slow, unsafe)}
+	}
+
+	mark := func(answer json.RawMessage) (practice.Mark, error) {
+		var given ChangeAnswer
+		if err := practice.DecodeAnswer(answer, &given, `{"verdict":"unsafe"}`); err != nil {
+			return practice.Mark{}, err
+		}
+		if err := checkOption(q.Fields[0], given.Verdict); err != nil {
+			return practice.Mark{}, err
+		}
+		mark := practice.Mark{Right: given.Verdict == c.verdict || c.borderline && given.Verdict != unsafe, Reason: text("reason")}
+		if confusesCost := !c.asks && given.Verdict != unsafe && c.verdict != unsafe; !mark.Right && !confusesCost {
+			mark.Misconception = c.belief
+		}
+		mark.Witnesses = []practice.Witness{c.witness(cast, true, text, w)}
+		if !c.asks {
+			mark.Witnesses = append(mark.Witnesses, c.witness(cast, false, text, w))
+		}
+		return mark, nil
+	}
+	return practice.Turn{Question: q, Answer: ChangeAnswer{c.verdict}, Mark: mark}
+}
+
+func (c change) isPaxos() bool { return c.idea == practice.Paxos || c.idea == practice.MultiPaxos }
+
+// witness returns the run of the case's script with the change, or the control run without it.
+func (c change) witness(cast scene, changed bool, text func(part string) string, w words) practice.Witness {
+	cfg := clusterOf(c.servers)
+	if c.isPaxos() {
+		cfg = paxosClusterOf(c.servers)
+	}
+	if changed && c.breaks != raft.NoRule {
+		cfg.Broken = cfg.Broken.With(c.breaks)
+	}
+	if changed && c.breaksPaxos != paxos.NoRule {
+		cfg.BrokenPaxos = cfg.BrokenPaxos.Set(c.breaksPaxos, true)
+	}
+	if c.configure != nil {
+		c.configure(&cfg, changed)
+	}
+	claim, caption := Claim{Shows: "change"}, "watch.change"
+	switch {
+	case !changed:
+		claim.Shows, caption = "control", "watch.control"
+	case c.verdict == impossible:
+		caption = "watch.attempt"
+	case c.asks:
+		caption = "watch.example"
+	}
+	return witness(w.text(caption), cfg, w, claim, func(s *stage) {
+		scene := cast
+		scene.stage, scene.changed = s, changed
+		c.script(&scene)
+		if changed && c.imitated {
+			s.notes = slices.Insert(s.notes, 0, practice.Note{At: s.from, Text: text("how")})
+		}
+		if changed && (c.asks || c.verdict == unsafe) { // the other scripts end by saying how long a request took
+			s.say(text("reason"))
+		} else if c.verdict == unsafe {
+			s.note("note.stillSafe")
+		}
+	})
+}
+
+// The misconceptions of safe-change. Each is shared by the cases that it gets wrong.
+const (
+	faultsBreakSafety     practice.Misconception = "faults-break-safety"
+	timingAffectsSafety   practice.Misconception = "timing-affects-safety"
+	everyDetailIsCritical practice.Misconception = "every-detail-is-critical"
+	allStateIsCritical    practice.Misconception = "all-state-is-critical"
+	othersMakeUpForLoss   practice.Misconception = "others-make-up-for-lost-state"
+	leaderIsAuthority     practice.Misconception = "leader-knows-best"
+	oneLeaderAtATime      practice.Misconception = "one-leader-at-a-time"
+	messagesArriveOnce    practice.Misconception = "messages-arrive-once-in-order"
+	majoritiesAlwaysMeet  practice.Misconception = "any-two-quorums-overlap"
+	chosenEndsEverything  practice.Misconception = "chosen-ends-all-other-ballots"
+	laterBallotDecides    practice.Misconception = "later-ballot-may-change-value"
+	ballotsAreOnlyLabels  practice.Misconception = "ballots-are-only-labels"
+	paxosLogIsRaftLog     practice.Misconception = "paxos-log-is-like-raft"
+	orderDoesNotMatter    practice.Misconception = "chosen-means-ready-to-apply"
+)
+
+var (
+	easy   = [2]int{1, 1}
+	basic  = [2]int{1, 2}
+	medium = [2]int{2, 2}
+	deep   = [2]int{2, 3}
+	hard   = [2]int{3, 3}
+)
