@@ -3,7 +3,7 @@
 import { isQuiet, showDepth } from "../browser/depth";
 import { focusTakesKey } from "../browser/focus";
 import { Visibility } from "../browser/visibility";
-import { intentEvent } from "../commands/intent";
+import { intentEvent, raise } from "../commands/intent";
 import type { Dialog, Intent } from "../commands/intent";
 import { meaning } from "../commands/keys";
 import { isTravel } from "../commands/obstacles";
@@ -456,7 +456,7 @@ export class App {
     event.preventDefault();
     // Some browsers press the button in focus when Space comes up again.
     event.target?.addEventListener("keyup", (up) => up.preventDefault(), { once: true });
-    this.#act(intent);
+    raise(document.body, intent); // so that a lesson can take it first
   }
 
   // Drawing.

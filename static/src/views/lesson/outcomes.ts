@@ -27,6 +27,6 @@ export function answered(deck: Deck, answer: unknown, { lesson, words }: Model):
   return html`<div class="asked" lang=${lesson?.lang ?? nothing}>
     <div class="roomy">${unsafeHTML(whole)}</div>
     <div class="cramped">${unsafeHTML(deck.question ?? whole)}</div>
-    <b><span class="unseen">${words.t("ui.player.answerIs", { choice: "" })}</span>${answer}</b>
+    <b>${words.t("ui.player.answerIs", { choice: answer })}</b>
   </div>`;
 }

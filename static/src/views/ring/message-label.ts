@@ -30,8 +30,8 @@ export function spoken(message: Message, { state, words }: { readonly state: Sta
     case "entries":
       if (entry === undefined || repeats(message, state)) return "";
       return entry.type === "noop" ? t("ui.says.leads") : entryText(entry, words);
-    case "appendOk": // a heartbeat is answered, too
-      return matchIndex > (state.servers.find(({ server }) => server === to)?.peers[from]?.matchIndex ?? 0) && !repeats(message, state) ? t("ui.says.saved") : "";
+    case "appendOk": // a heartbeat is answered, too; only a leader can tell the difference
+      return matchIndex > (state.servers.find(({ server }) => server === to)?.peers[from]?.matchIndex ?? Infinity) && !repeats(message, state) ? t("ui.says.saved") : "";
     case "clientOk":
       return t("ui.label.ok");
     default:
