@@ -27,6 +27,8 @@ export class Host {
     else if (ring !== null) new ResizeObserver(() => this.#size(ring)).observe(ring);
     addEventListener("keydown", (event) => this.#handBack(event), { capture: true }); // before the page takes them for its own
     followTheme();
+    // An exercise names its frame after what the run needs to show: see practice/watch.ts and css/embed.css.
+    if (window.name.startsWith("raft-witness")) document.body.dataset["witness"] = window.name;
     parent.postMessage({ type: "raft.ready" }, "*");
   }
 

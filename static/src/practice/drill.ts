@@ -66,6 +66,10 @@ export class Drill {
   #next(): void {
     const { exercise } = this.#sitting;
     if (exercise !== undefined) this.#asked.push(exercise.id);
+    // Skipping the rest of an exercise doesn't undo a mistake in it.
+    if (exercise && !isFinished(exercise) && exercise.turns.some(({ mark }) => mark?.right === false)) {
+      void this.#journal.record(exercise);
+    }
     this.#sitting.open(this.#wanted());
   }
 

@@ -28,7 +28,10 @@ export function fields(turn: Turn): readonly TemplateResult[] {
   return (turn.question.fields ?? []).map((one) => field(one, turn));
 }
 
-export function field(one: Field, { draft, mark, editable, setDraft, words: { t } }: Turn): TemplateResult {
+/** `labelOf` draws an option, if its label isn't enough. */
+export function field(one: Field, turn: Turn, labelOf = ({ label }: Option): unknown => label): TemplateResult {
+  const { draft, mark, editable, setDraft } = turn;
+  const { t } = turn.words;
   const picked = valueIn(draft, one);
   // A question can have several right answers, and the learner's is the one to show.
   const right = mark === undefined ? undefined : mark.right ? picked : valueIn(mark.answer, one);
@@ -37,7 +40,7 @@ export function field(one: Field, { draft, mark, editable, setDraft, words: { t 
     return html`<label class="option" ?data-picked=${id === picked} data-state=${state ?? nothing}>
       <input type="radio" name=${groupName(one)} value=${id} .checked=${id === picked} ?disabled=${!editable}
         @change=${() => setDraft({ ...(isObject(draft) ? draft : {}), [one.name]: id })} />
-      <span>${label}</span>
+      <span>${labelOf({ id, label })}</span>
       ${state === "right" ? html`<span class="unseen">${t("ui.practice.solution")}</span>` : nothing}
     </label>`;
   };

@@ -58,7 +58,7 @@ export function logGrid(rows: readonly LogRow[], words: Translator, columns: Col
       )}
       ${hasNotes ? html`<td class="note">${note ?? nothing}</td>` : nothing}
     </tr>`;
-  return html`<div class="term-logs" ?data-notes=${hasNotes} ?data-taps=${columns.tap !== undefined}
+  return html`<div class="term-logs" ?data-tall=${rows.length > 5} ?data-notes=${hasNotes} ?data-taps=${columns.tap !== undefined}
     .style=${`--columns: ${indexes.length}`}>
     <table aria-label=${t("ui.practice.logs")}>
       <thead><tr>

@@ -50,7 +50,7 @@ function paper(exercises: readonly Exercise[], position: number, isKey: boolean,
   const one = ({ id, turns: [turn] }: Exercise, i: number): unknown =>
     turn &&
     sheet(
-      id.kind,
+      id,
       {
         // The copy gives the key its own radio groups.
         question: isKey ? JSON.parse(JSON.stringify(turn.question)) : turn.question,

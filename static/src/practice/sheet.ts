@@ -4,7 +4,7 @@ import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
 import type { Translator } from "../words/i18n";
-import type { Mark } from "./api";
+import type { ExerciseID, Mark } from "./api";
 import { fields, hasAllFields } from "./fields";
 import { viewOf } from "./kinds";
 import { press } from "./press";
@@ -22,9 +22,9 @@ export type Frame = {
   readonly isKey?: boolean;
 };
 
-export function sheet(kind: string, turn: Turn, frame: Frame): TemplateResult {
+export function sheet(id: ExerciseID, turn: Turn, frame: Frame): TemplateResult {
   const { question, mark, editable, words } = turn;
-  const parts = viewOf(kind)(turn);
+  const parts = viewOf(id.kind)(turn);
   const ready = parts.ready ?? hasAllFields(turn);
   const check = press(
     frame.check ?? words.t("ui.practice.check"),
@@ -33,7 +33,7 @@ export function sheet(kind: string, turn: Turn, frame: Frame): TemplateResult {
     !ready,
   );
   const tone = mark === undefined || frame.isKey === true ? nothing : mark.right ? "right" : "wrong";
-  return html`<article class="exercise" data-kind=${kind} data-tone=${tone}>
+  return html`<article class="exercise" data-kind=${id.kind} data-id=${JSON.stringify(id)} data-tone=${tone}>
     <div class="ask">
       <header>${frame.header}</header>
       <h2 tabindex="-1">${parts.title ?? question.title}</h2>

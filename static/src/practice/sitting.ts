@@ -157,7 +157,7 @@ export class Sitting {
     const next = (): TemplateResult =>
       press(t("ui.practice.nextTurn"), () => this.#show(this.#shown + 1, true), "main");
     const view = sheet(
-      exercise.id.kind,
+      exercise.id,
       {
         question: turn.question,
         draft: turn.mark === undefined ? this.#draft : turn.given,

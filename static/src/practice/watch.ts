@@ -10,6 +10,7 @@ import { address, isExported } from "../wire/address";
 import type { Translator } from "../words/i18n";
 import type { ExerciseID, Witness } from "./api";
 import { fetchWitness, pageLanguage } from "./api";
+import { stretchAt } from "./narration";
 import { press } from "./press";
 
 export type Request = {
@@ -25,7 +26,7 @@ export type Request = {
 const pollMs = 200;
 
 /** The URL of a page. A static host may serve a page only under its file's name. */
-export function pageURL(path: string): string {
+function pageURL(path: string): string {
   if (!isExported()) return address(path);
   return address(`${path}/${location.pathname.endsWith("/") ? "" : "index.html"}`);
 }
@@ -36,6 +37,7 @@ export class Watch {
   #n = 0;
   #run: Witness | "failed" | undefined;
   #time = 0;
+  #speed = 0;
   /** Whether the run has yet to stop at its end. After that, the learner may play on. */
   #stops = true;
   #poll: ReturnType<typeof setTimeout> | undefined;
@@ -52,14 +54,14 @@ export class Watch {
   }
 
   view(): TemplateResult {
-    const { witnesses, words, leave } = this.#request;
+    const { id, witnesses, words, leave } = this.#request;
     const { t } = words;
     const run = this.#run;
     const back = (): void => {
       this.close();
       leave();
     };
-    const note = typeof run === "object" ? run.notes.filter(({ at }) => at <= this.#time).pop()?.text : undefined;
+    const note = typeof run === "object" ? stretchAt(run, this.#time).text : undefined;
     const other = (): void => void this.#load((this.#n + 1) % witnesses.length);
     return html`<section class="watching" ?data-ended=${!this.#stops}
       @keydown=${({ key }: KeyboardEvent) => key === "Escape" && back()}>
@@ -67,7 +69,7 @@ export class Watch {
         <h2 tabindex="-1">${witnesses[this.#n]?.caption}</h2>
         <p role="status">${run === "failed" ? t("ui.practice.failed") : note}</p>
       </div>
-      ${typeof run === "object" ? keyed(run, html`<iframe title=${t("ui.practice.watch.frame")} src=${frameURL(run)}></iframe>`) : html`<div></div>`}
+      ${typeof run === "object" ? keyed(run, html`<iframe name=${frameName(id, run)} title=${t("ui.practice.watch.frame")} src=${frameURL(run)}></iframe>`) : html`<div></div>`}
       <div class="actions">
         ${press(t(run === "failed" ? "ui.practice.retry" : "ui.practice.watch.replay"), () => void this.#replay())}
         ${witnesses.length > 1 ? press(t("ui.practice.watch.other"), other) : nothing}
@@ -110,27 +112,43 @@ export class Watch {
     if (run === undefined) return;
     await this.#do({ do: "seek", at: run.from });
     this.#stops = true;
+    this.#speed = 0;
+    await this.#pace(run, run.from);
     await this.#do({ do: "play" });
   }
 
   async #follow(): Promise<void> {
-    const state = await this.#calls.ask<{ at: number }>({}, () => undefined).catch(() => undefined);
+    const keyframe = await this.#calls.ask<{ state: { now: number } }>({}, () => undefined).catch(() => undefined);
     const run = this.#run;
-    if (state === undefined || typeof run !== "object") return;
+    if (keyframe === undefined || typeof run !== "object") return;
     this.#poll = setTimeout(() => void this.#follow(), pollMs);
-    this.#time = state.at;
-    if (this.#stops && state.at >= run.at) {
+    this.#time = keyframe.state.now;
+    if (this.#stops && this.#time >= run.at) {
       this.#stops = false;
       await this.#do({ do: "pause" });
-      if (state.at > run.at) await this.#do({ do: "seek", at: run.at });
-    }
+      if (this.#time > run.at) await this.#do({ do: "seek", at: run.at });
+    } else if (this.#stops) await this.#pace(run, this.#time);
     this.#request.draw();
+  }
+
+  /** A run without notes keeps the embed's automatic speed. */
+  async #pace(run: Witness, time: number): Promise<void> {
+    const { speed } = stretchAt(run, time);
+    if (speed === this.#speed || run.notes.length === 0) return;
+    this.#speed = speed;
+    await this.#do({ do: "speed", x: speed });
   }
 
   /** The frame shows its own errors. */
   #do(command: RaftCommand): Promise<unknown> {
     return this.#calls.ask({ command }, () => undefined).catch(() => undefined);
   }
+}
+
+/** Tells the embed what to leave out. In a puzzle about logs, the clients only served to fill them. */
+function frameName({ kind }: ExerciseID, { notes }: Witness): string {
+  const isAboutLogs = ["who-can-win", "safe-entries", "possible-logs", "paxos-value"].includes(kind);
+  return `raft-witness${notes.length > 0 ? " narrated" : ""}${isAboutLogs ? " logs" : ""}`;
 }
 
 function frameURL({ scenario, from }: Witness): string {

@@ -1,12 +1,25 @@
-// The puzzle "safe-change": the rule next to its changed form, above the cluster that it is about.
+// The puzzle "safe-change": the rule next to its changed form, and the cluster that it is about.
 
-import { html } from "lit-html";
+import { html, nothing } from "lit-html";
 
-import { logGrid } from "../logs";
+import { serverName } from "../logs";
 import type { View } from "../view";
-import { rowsOf } from "./logs";
 
-export const safeChange: View = (turn) => {
-  const { logs } = turn.question.data as { logs?: unknown };
-  return { figure: logs === undefined ? html`` : logGrid(rowsOf(turn), turn.words) };
+type Change = { readonly servers: number; readonly facts?: { readonly server?: readonly string[] } };
+
+export const safeChange: View = ({ question, words }) => {
+  const { t } = words;
+  const { servers, facts } = question.data as Change;
+  const { before, after } = question.labels ?? {};
+  const affected = facts?.server ?? [];
+  const change = html`<div class="rule-change">
+    <p class="before"><b>${t("ui.practice.change.before")}</b>${before}</p>
+    <i aria-hidden="true">↓</i>
+    <p class="after"><b>${t("ui.practice.change.after")}</b>${after}</p>
+  </div>`;
+  const names = Array.from({ length: servers }, (_, i) => serverName(i));
+  const cluster = html`<div class="server-row" role="img" aria-label=${t("ui.practice.cluster", { n: servers })}>
+    ${names.map((name) => html`<span ?data-affected=${affected.includes(name)}>${name}</span>`)}
+  </div>`;
+  return { figure: html`${before === undefined ? nothing : change}${cluster}` };
 };

@@ -46,7 +46,7 @@ export const linearizable: View = (turn) => {
     const dot = html`<input type="range" min=${start} max=${end} step=${editable ? step : "any"} .value=${live(String(point))}
       ?disabled=${!editable} aria-label=${t("ui.practice.history.point", { client, operation: label })}
       aria-valuetext=${`${place} ${check}`} @input=${move} />`;
-    return html`<div class="operation ${valueLook(operation.value)}" data-op=${operation.op} ?data-pending=${operation.pending === true}
+    return html`<div class="operation ${valueLook(operation.value)}" data-position=${position} data-op=${operation.op} ?data-pending=${operation.pending === true}
       ?data-pointed=${pointed.includes(position)} ?data-late=${start > 0.7 * span}
       .style=${`left: ${percent(start)}; width: ${percent(end - start)}`}>
       <span class="label">${label}</span>
@@ -94,5 +94,5 @@ function labelOf({ op, value, pending }: Operation, { t }: Translator): string {
 }
 
 function valueLook(value: number): string {
-  return value === 0 ? "follower" : `t${((value - 1) % 6) + 1}`;
+  return value === 0 ? "initial" : `t${((value - 1) % 6) + 1}`;
 }

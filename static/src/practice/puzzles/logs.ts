@@ -12,7 +12,7 @@ import { highlightOf } from "./highlight";
 type Logs = { readonly logs: readonly (readonly number[])[]; readonly term?: number };
 
 /** The rows of a puzzle's logs, with the entries that the reason is about pointed out. */
-export function rowsOf(turn: Turn, cell: (server: string, index: number, term: number) => Cell = () => ({})): LogRow[] {
+function rowsOf(turn: Turn, cell: (server: string, index: number, term: number) => Cell = () => ({})): LogRow[] {
   const { entries = [] } = highlightOf(turn);
   return (turn.question.data as Logs).logs.map((terms, i) => {
     const server = serverName(i);

@@ -1,0 +1,154 @@
+// Practice in a browser. The schedule, mastery and marking have unit tests of their own.
+
+import assert from "node:assert/strict";
+import { mkdirSync, writeFileSync } from "node:fs";
+import type { Page } from "playwright-core";
+import { noViolations, noViolationsInBothThemes } from "./support/axe";
+import { coursePage } from "./support/course-page";
+import { exerciseOn, marked, solutionOf } from "./support/exercises";
+import { Learner } from "./support/learner";
+import { suite } from "./support/suite";
+
+const folder = ".tests/practice-lesson/voting";
+mkdirSync(folder, { recursive: true });
+writeFileSync(
+  `${folder}/lesson.yaml`,
+  `version: 2
+steps: [{id: size, start: {seed: 7, servers: 3, until: 1ms}, ask: [{id: one}, {id: two, right: true}]}]
+exercises: [{kind: who-can-win}, {kind: who-can-win, level: 1, seed: 5}]
+`,
+);
+writeFileSync(
+  `${folder}/en.md`,
+  ["# Voting", "Text.", "## Size {#size}", "How many?", "### One {#one}", "No.", "### Two {#two}", "Yes."].join("\n\n"),
+);
+
+const test = suite({ quiet: true, flags: ["-lessons", folder] });
+
+const phone = { viewport: { width: 360, height: 640 }, hasTouch: true };
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+
+test("a wrong answer gets its reason, a run that proves it, and a review on the next day", async ({
+  program,
+  visit,
+}) => {
+  const { page } = await visit(`${program.url}/practice/who-can-win?level=2&seed=1`, phone);
+  const winners = (await solutionOf(program, await exerciseOn(page))) as readonly string[];
+  const loser = ["S1", "S2", "S3", "S4", "S5"].find((server) => !winners.includes(server));
+  await page.locator(`[data-server=${loser}] td[data-index="1"]`).tap();
+  await button(page, "Check").tap();
+  assert.equal(await marked(page), "wrong");
+  assert.deepEqual(await page.locator("tr.wins th").allInnerTexts(), winners);
+  await noViolationsInBothThemes(page, "with a verdict");
+
+  await button(page, "Watch it happen").tap();
+  await page.frameLocator(".watching iframe").locator('html[data-connection="open"] pg-ring').waitFor();
+  await button(page, "Back to the exercise").tap();
+  await page.locator('.exercise[data-tone="wrong"]').waitFor();
+
+  // The personal code takes the mistake to another device.
+  await page.goto(`${program.url}/progress`);
+  await page.waitForURL("**/progress/P*");
+  const laptop = (await visit(`${program.url}/glossary`)).page;
+  await laptop.clock.setFixedTime(Date.now() + 36 * 3_600_000);
+  await laptop.goto(page.url());
+  await laptop.locator(".forget").waitFor();
+  await laptop.getByRole("link", { name: "Continue practicing" }).click();
+  await laptop.getByText("1 exercise that you missed is due for review.").waitFor();
+  await laptop.getByRole("link", { name: "Start practicing" }).click();
+  assert.deepEqual(await exerciseOn(laptop), { kind: "who-can-win", level: 2, seed: 1 });
+  await laptop.close();
+});
+
+test("a history is linearized with the keyboard and the mouse", async ({ program, visit }) => {
+  let id = { kind: "linearizable", level: 2, seed: 0 };
+  let points: readonly number[] | undefined;
+  while (points === undefined) {
+    id = { ...id, seed: id.seed + 1 };
+    points = ((await solutionOf(program, id)) as { points?: readonly number[] }).points;
+  }
+  const { page } = await visit(`${program.url}/practice/linearizable?level=2&seed=${id.seed}&lang=zh`);
+  const first = page.locator('.operation[data-position="0"]');
+  const box = await first.boundingBox();
+  assert.ok(box !== null);
+  await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
+  await page.mouse.down();
+  await page.mouse.move(box.x + box.width + 30, box.y, { steps: 2 });
+  await page.mouse.up();
+  assert.equal(await first.locator("input").inputValue(), await first.locator("input").getAttribute("max"));
+
+  for (const [position, point] of points.entries()) {
+    const dot = page.locator(`.operation[data-position="${position}"] input`);
+    await dot.press("Home");
+    while (Number(await dot.inputValue()) < point) await page.keyboard.press("ArrowRight");
+  }
+  assert.equal(await page.locator('.drop[data-fits="false"]').count(), 0);
+  await noViolations(page, "with a history");
+  await button(page, "提交").press("Enter");
+  assert.equal(await marked(page), "right");
+  assert.equal(await page.locator(".marking:focus").count(), 1);
+});
+
+test("a lesson ends with exercises until two in a row are right", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/lessons/voting`, phone);
+  const learner = new Learner(page);
+  await learner.playUntil("verdict");
+  await button(page, "Finish").tap();
+  assert.deepEqual(await exerciseOn(page), { kind: "who-can-win", level: 1, seed: 5 });
+  for (const [i, isRight] of [true, false, true, true].entries()) {
+    const winners = (await solutionOf(program, await exerciseOn(page))) as readonly string[];
+    const wrong = winners.length > 1 ? winners.slice(1) : ["S1", "S2"];
+    for (const server of isRight ? winners : wrong) await page.getByLabel(`${server} could win`).check();
+    await button(page, "Check").tap();
+    assert.equal(await marked(page), isRight ? "right" : "wrong");
+    await button(page, i < 3 ? "Next exercise" : "Finish the lesson").tap();
+  }
+  assert.equal((await learner.sees("summary")).tone, "done");
+  assert.deepEqual(await learner.layoutProblems(), []);
+});
+
+test("the exam hides its verdicts, survives a reload, and is different each time", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/practice/exam`);
+  const at = (n: number) => page.locator(".practice:not([data-busy])").getByText(`Exercise ${n} of 20`).waitFor();
+  await button(page, "Start the exam").click();
+  const first = await exerciseOn(page);
+  for (let n = 1; n <= 20; n++) {
+    await at(n);
+    if (n === 3) {
+      const before = await exerciseOn(page);
+      await page.reload();
+      await at(n);
+      assert.deepEqual(await exerciseOn(page), before);
+    }
+    assert.equal(await page.locator(".marking").count(), 0);
+    await button(page, "I don't know").dispatchEvent("click");
+  }
+  await page.getByRole("heading", { name: "You got 0 of 20 right" }).waitFor();
+  await page.locator(".results button").first().click();
+  assert.equal(await marked(page), "wrong");
+  await button(page, "Back to the results").first().click();
+  await button(page, "Take another exam").click();
+  await at(1);
+  assert.notDeepEqual(await exerciseOn(page), first);
+});
+
+test("a teacher prints variants with their keys, and embeds an exercise", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/teaching`);
+  await page.getByRole("link", { name: "Print an exam or embed exercises" }).click();
+  const html = await page.locator("textarea[name=html]").inputValue();
+  await page.getByLabel("Exercises", { exact: true }).fill("3");
+  await button(page, "Show the exam").click();
+  await button(page, "Print").waitFor();
+  assert.equal(await page.locator(".paper:not([data-key]) .exercise").count(), 6);
+  assert.equal(await page.locator(".paper:not([data-key]) :is(.marking, :checked, .pointed, .wins)").count(), 0);
+  assert.equal(await page.locator(".paper[data-key] .marking").count(), 6);
+
+  const course = await coursePage(html, (url) => visit(url));
+  course.watch.expect(new RegExp(`request to another host: (http|ws)://${new URL(program.url).host}`));
+  const frame = course.page.frameLocator("iframe");
+  await frame.getByRole("checkbox", { name: "S1 could win" }).check();
+  await frame.getByRole("button", { name: "Check" }).click();
+  await frame.getByRole("button", { name: "Watch it happen" }).click();
+  await frame.frameLocator("iframe").locator('html[data-connection="open"]').waitFor({ state: "attached" });
+});

@@ -1,0 +1,138 @@
+package web
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/practice"
+	"raftplayground/internal/practice/bank"
+	"raftplayground/web/i18n"
+)
+
+type servedExercise struct {
+	ID     practice.ID
+	Idea   practice.Idea
+	Length int
+	Turns  []struct {
+		Mark *struct {
+			Right     bool
+			Reason    string
+			Witnesses []struct{ Caption string }
+		}
+	}
+}
+
+func (s *site) postJSON(path string, body, into any) string {
+	s.t.Helper()
+	raw, err := json.Marshal(body)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	got := s.ask(nil, http.MethodPost, path, string(raw))
+	if err := json.Unmarshal([]byte(got.body), into); err != nil || got.StatusCode != http.StatusOK {
+		s.t.Fatalf("POST %s %s: status %d, %v: %s", path, raw, got.StatusCode, err, got.body)
+	}
+	return got.body
+}
+
+func TestExercisesAreMarkedByTheServer(t *testing.T) {
+	s := newDefaultSite(t)
+	watched := 0
+	for _, kind := range bank.Kinds() {
+		e, err := bank.Generate(t.Context(), practice.ID{Kind: kind.Name, Level: 2, Seed: 1}, i18n.For(i18n.English))
+		if err != nil {
+			t.Fatal(err)
+		}
+		request := map[string]any{"kind": kind.Name, "level": 2, "seed": 1}
+		var got servedExercise
+		body := s.postJSON("/api/practice/exercise", request, &got)
+		if len(got.Turns) != 1 || strings.Contains(body, `"mark"`) || strings.Contains(body, `"answer"`) || strings.Contains(body, string(e.Misconception)) {
+			t.Errorf("%s gives something away: %s", kind.Name, body)
+		}
+
+		var answers []any
+		for _, turn := range e.Turns {
+			answers = append(answers, turn.Answer)
+		}
+		request["answers"] = answers
+		s.postJSON("/api/practice/exercise", request, &got)
+		for i, turn := range got.Turns {
+			if turn.Mark == nil || !turn.Mark.Right || turn.Mark.Reason == "" {
+				t.Errorf("%s, turn %d: the right answer got %+v", kind.Name, i, turn.Mark)
+			}
+		}
+
+		request["answers"] = []any{nil}
+		if s.postJSON("/api/practice/exercise", request, &got); got.Turns[0].Mark.Right {
+			t.Errorf("%s: giving up counts as right", kind.Name)
+		}
+		if len(got.Turns[0].Mark.Witnesses) > 0 {
+			var run struct {
+				Scenario string
+				From     int64
+			}
+			s.postJSON("/api/practice/witness", request, &run)
+			query := url.Values{"scenario": {run.Scenario}, "at": {fmt.Sprint(run.From)}, "begin": {"1"}}
+			if a := s.get("/embed?" + query.Encode()); a.StatusCode != http.StatusSeeOther {
+				t.Errorf("%s: its run doesn't open: status %d", kind.Name, a.StatusCode)
+			}
+			watched++
+		}
+	}
+	if watched == 0 {
+		t.Error("no exercise has a run")
+	}
+}
+
+func TestBadPracticeRequestsSayWhatToDo(t *testing.T) {
+	s := newDefaultSite(t)
+	const valid = `"kind":"who-can-win","level":1,"seed":1`
+	for _, c := range []struct{ path, body, want string }{
+		{"/api/practice/exercise", `{"kind":"who","level":1}`, "who-can-win"},
+		{"/api/practice/exercise", `{"kind":"who-can-win","level":4}`, "from 1 to 3"},
+		{"/api/practice/exercise", `{"idea":"magic","level":1}`, "commit-rule"},
+		{"/api/practice/exercise", `{` + valid + `,"answers":[7]}`, "S1"},
+		{"/api/practice/exercise", `{` + valid + `,"answers":[null,null]}`, "2 answers"},
+		{"/api/practice/witness", `{` + valid + `}`, "at least one answer"},
+		{"/api/practice/witness", `{` + valid + `,"answers":[null],"witness":99}`, "counted from 0"},
+		{"/api/progress/practice", `{"code":"A000-0000-0000-0000"}`, "personal code"},
+		{"/practice/who-can-win?seed=x", "", "whole number"},
+		{"/practice/print?variants=9", "", "from 1 to 8"},
+		{"/embed/practice/mix?idea=magic", "", "commit-rule"},
+	} {
+		method := http.MethodPost
+		if c.body == "" {
+			method = http.MethodGet
+		}
+		if a := s.ask(nil, method, c.path, c.body); a.StatusCode != http.StatusBadRequest || !strings.Contains(a.body, c.want) {
+			t.Errorf("%s %s: status %d, want 400 with %q: %.300s", c.path, c.body, a.StatusCode, c.want, a.body)
+		}
+	}
+	if a := s.get("/practice/who"); a.StatusCode != http.StatusNotFound {
+		t.Errorf("an unknown kind: status %d", a.StatusCode)
+	}
+}
+
+func TestPracticeIsSavedWithAPersonalCode(t *testing.T) {
+	s := newDefaultSite(t)
+	known := learner.Attempt{Kind: "who-can-win", Level: 1, Seed: practice.MaxSeed, Idea: string(practice.UpToDate), At: 1}
+	sent := learner.Practice{Attempts: []learner.Attempt{known, {Kind: "k", Idea: "magic", At: 2}}, Lessons: []string{"magic"}}
+	var got struct {
+		Code     string
+		Saved    bool
+		Practice learner.Practice
+	}
+	s.postJSON("/api/progress/practice", map[string]any{"practice": sent}, &got)
+	s.postJSON("/api/progress/practice", map[string]any{"code": got.Code}, &got)
+	if p := got.Practice; !got.Saved || len(p.Attempts) != 1 || p.Attempts[0] != known || len(p.Lessons) > 0 {
+		t.Errorf("got %+v", got)
+	}
+	if progress := s.saveProgress("/api/progress", `{"code":"`+got.Code+`"}`, http.StatusOK); len(progress.Lessons) > 0 {
+		t.Errorf("practice changed the progress in lessons: %+v", progress)
+	}
+}
