@@ -83,13 +83,13 @@ test("a joint configuration shows its voters and both tallies, with up to seven 
   await show(v.page, { members: true });
   const said = async (server: string): Promise<string> =>
     (await v.page.locator(`[data-caption="${server}"]`).textContent()) ?? "";
-  assert.match(await said("S1"), /voters 1 2 3/);
-  assert.match(await said("S5"), /old 1 2 3\s*new 1 2 3 4 5/);
+  assert.match(await said("S1"), /voters S1–S3/);
+  assert.match(await said("S5"), /old S1–S3\s*new S1–S5/);
   assert.match(await said("S3"), /old: 1\/3 copies ✕\s*new: \d\/5 copies/);
-  assert.match((await v.server("S5").getAttribute("aria-label")) ?? "", /new 1 2 3 4 5/);
+  assert.match((await v.server("S5").getAttribute("aria-label")) ?? "", /new S1–S5/);
   assert.deepEqual(await v.page.evaluate(stageProblems), []);
   await show(v.page, { main: "logs", members: true });
-  assert.match((await v.cell("S3", 4).textContent()) ?? "", /old 1 2 3\s*new 1 2 3 4 5/);
+  assert.match((await v.cell("S3", 4).textContent()) ?? "", /old S1–S3\s*new S1–S5/);
   assert.deepEqual(await v.page.evaluate(stageProblems), []);
 
   const seven = await openStep(stage, "members-change/joint", phone);

@@ -16,6 +16,23 @@ type copies struct {
 	committed bool
 	// short means that the entry was committed while no majority stored it, which takes a broken rule.
 	short bool
+	// replied has the pairs of a leader and a follower that has told it that it stores an entry at the index.
+	replied map[[2]raft.NodeID]bool
+}
+
+func (h *copies) observe(e *sim.Event, index raft.Index) {
+	if e.Kind == sim.Progressed && e.Fact != nil {
+		if h.replied == nil {
+			h.replied = make(map[[2]raft.NodeID]bool)
+		}
+		h.replied[[2]raft.NodeID{e.Server, e.Fact.Peer}] = e.Fact.Match >= index
+	}
+}
+
+// isAwaited reports whether the owner has been sending entries to a server, and hasn't heard that this one has arrived.
+func (h *copies) isAwaited(id raft.NodeID) bool {
+	replied, asked := h.replied[[2]raft.NodeID{h.owner, id}]
+	return asked && !replied && id != h.owner
 }
 
 // step looks for the entry at an index. If the logs disagree there, of or term chooses the version. Without either, it is the

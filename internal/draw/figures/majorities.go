@@ -4,8 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
+
+	"go.yaml.in/yaml/v3"
 
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -38,6 +41,14 @@ var groupLabels = map[string]string{
 	"votes": "ui.draw.majorities.anyVotes", "copies": "ui.draw.majorities.anyCopies",
 	"promises": "ui.draw.majorities.promises", "accepts": "ui.draw.majorities.accepts",
 	"old": "ui.draw.oldVoters", "new": "ui.draw.newVoters", "joint": "ui.draw.majorities.jointVoters",
+}
+
+func (g *group) UnmarshalYAML(n *yaml.Node) error {
+	type plain group
+	if err := onlyFields(n, optionsOf(reflect.TypeFor[group]())); err != nil {
+		return err
+	}
+	return n.Decode((*plain)(g))
 }
 
 func (g *group) picked() bool { return g.Votes == 0 && g.Entry == 0 }

@@ -41,10 +41,8 @@ func Parse(n *yaml.Node) (*Spec, error) {
 	}
 	s.options = construct()
 	known := append(optionsOf(reflect.TypeFor[Spec]()), optionsOf(reflect.TypeOf(s.options).Elem())...)
-	for i := 0; i < len(n.Content); i += 2 {
-		if name := n.Content[i].Value; !slices.Contains(known, name) {
-			return nil, fmt.Errorf("unknown field %q; valid fields of a %s figure are %s", name, s.Kind, strings.Join(known, ", "))
-		}
+	if err := onlyFields(n, known); err != nil {
+		return nil, err
 	}
 	if err := decode(n, s.options); err != nil {
 		return nil, err
@@ -55,6 +53,15 @@ func Parse(n *yaml.Node) (*Spec, error) {
 		}
 	}
 	return s, nil
+}
+
+func onlyFields(n *yaml.Node, known []string) error {
+	for i := 0; n.Kind == yaml.MappingNode && i < len(n.Content); i += 2 {
+		if name := n.Content[i].Value; !slices.Contains(known, name) {
+			return fmt.Errorf("unknown field %q; valid fields are %s", name, strings.Join(known, ", "))
+		}
+	}
+	return nil
 }
 
 // decode reads one field at a time, so that an error can name the field instead of a Go type.

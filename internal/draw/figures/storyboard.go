@@ -128,7 +128,7 @@ func (f *storyboard) Draw(c *Canvas, m Moment) error {
 	fitting := raft.Index((b.width - panelGap - 6) / minCell)
 	b.first = max(f.From, 1, b.last+1-min(fitting, b.last))
 	b.cell = min(56, (b.width-panelGap-6)/float64(b.last-b.first+1))
-	b.detailed = b.cell >= 40 && b.row >= 34
+	b.detailed = b.cell >= 39 && b.row >= 34
 	left := boardLeft + (Width-boardLeft-b.width*float64(len(panels)))/2
 	for i, s := range now.servers {
 		c.Text(left-4, boardTop+b.row*(float64(i)+0.5), 14, "end bold", s.id.String())

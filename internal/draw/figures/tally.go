@@ -3,6 +3,7 @@ package figures
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 
 	"raftplayground/raft"
@@ -17,19 +18,27 @@ type tally struct {
 	Of    serverName `yaml:"of"`
 	// Disk counts only the copies that are on disk.
 	Disk bool `yaml:"disk"`
+	// Count is "copies", or "replies" to count only the copies that the leader has heard about.
+	Count string `yaml:"count"`
 
 	elections elections
 	copies    copies
 }
 
 func (t *tally) Validate() error {
-	if t.Term != 0 && t.Entry == 0 {
-		return errors.New("term chooses between versions of an entry; add entry, or remove term")
+	switch {
+	case t.Entry == 0 && (t.Term != 0 || t.Count != ""):
+		return errors.New("term and count are about the copies of an entry; add entry, or remove them")
+	case t.Count != "" && t.Count != "copies" && t.Count != "replies":
+		return fmt.Errorf("count: got %q, but must be copies or replies", t.Count)
 	}
 	return nil
 }
 
-func (t *tally) Observe(e *sim.Event) { t.elections.observe(e) }
+func (t *tally) Observe(e *sim.Event) {
+	t.elections.observe(e)
+	t.copies.observe(e, t.Entry)
+}
 
 func (t *tally) Step(c *sim.Cluster) {
 	t.elections.step(c)
@@ -129,7 +138,7 @@ func (t *tally) entries(c *Canvas, p *poll, servers []server) {
 	}
 	p.title = c.T("ui.draw.tally.copies", "index", t.Entry, "entry", describeEntry(c, h.entry), "term", h.entry.Term)
 	p.color, p.yes = TermColor(h.entry.Term), h.holders(servers)
-	owner, confirmed := &servers[h.owner-1], slices.Clone(p.yes)
+	owner, confirmed := &servers[h.owner-1], slices.DeleteFunc(slices.Clone(p.yes), h.isAwaited)
 	for _, s := range servers {
 		if slices.Contains(p.yes, s.id) {
 			p.notes[s.id] = c.T("ui.draw.tally.stored")
@@ -137,9 +146,11 @@ func (t *tally) entries(c *Canvas, p *poll, servers []server) {
 			p.notes[s.id] = c.T("ui.draw.tally.inMemory")
 		}
 	}
-	for _, peer := range owner.Peers {
-		if i := slices.Index(confirmed, peer.ID); i >= 0 && peer.ID != owner.id && peer.MatchIndex < t.Entry && !h.committed {
-			p.notes[peer.ID], confirmed = c.T("ui.draw.tally.noReply"), slices.Delete(confirmed, i, i+1)
+	for _, id := range p.yes {
+		if h.isAwaited(id) && t.Count == "replies" {
+			p.notes[id] = c.T("ui.draw.tally.notHeard")
+		} else if h.isAwaited(id) && owner.leads() && !h.committed {
+			p.notes[id] = c.T("ui.draw.tally.noReply")
 		}
 	}
 	name := owner.id.String()
@@ -160,6 +171,9 @@ func (t *tally) entries(c *Canvas, p *poll, servers []server) {
 		p.tone, p.verdict = "danger", c.T("ui.draw.tally.oldTerm", "server", name, "term", owner.CurrentTerm)
 	default:
 		p.verdict = c.T("ui.draw.tally.waits", "server", name)
+	}
+	if t.Count == "replies" {
+		p.yes = confirmed
 	}
 }
 

@@ -22,15 +22,14 @@ export function shorten(text: string, most: number): string {
   return text.length > most ? `${text.slice(0, most - 1)}…` : text;
 }
 
-/** voterLines spells out a configuration. Servers are numbers, so that two lists differ in length at a glance. */
+/** voterLines spells out a configuration. Three or more consecutive servers are a range, such as S1–S3. */
 export function voterLines(config: Partial<Configuration>, { t }: Translator): readonly string[] {
   const { voters = [], votersOutgoing = [], learners = [] } = config;
-  const of = (names: readonly ServerName[]): { servers: string } => ({
-    servers: [...names]
-      .sort()
-      .map((name) => name.slice(1))
-      .join(" "),
-  });
+  const of = (names: readonly ServerName[]): { servers: string } => {
+    const has = (name: ServerName, offset: number): boolean => names.includes(`S${Number(name.slice(1)) + offset}`);
+    const parts = [...names].sort().map((name) => (has(name, -1) && has(name, 1) ? "–" : name));
+    return { servers: parts.join(" ").replace(/( –)+ /g, "–") };
+  };
   if (votersOutgoing.length > 0)
     return [t("ui.stage.oldVoters", of(votersOutgoing)), t("ui.stage.newVoters", of(voters))];
   if (voters.length === 0) return [t("ui.stage.noVoters")];

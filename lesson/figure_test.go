@@ -1,0 +1,48 @@
+package lesson
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"testing/fstest"
+)
+
+const countedYAML = `version: 2
+steps:
+  - id: one
+    figures: {votes: {kind: tally}}
+    start: {seed: 177, servers: 3, config: {preVote: false}, until: 100ms}
+    goals:
+      - {id: asks, on: [role], if: 'event.to == "candidate"'%s}
+    solution:
+      - {until: 'leader() != ""', within: 1s}
+    nearMisses:
+      - {goal: asks, actions: [{wait: 1ms}]}
+`
+
+func TestCheckComparesACardsCountsWithItsFigure(t *testing.T) {
+	const elected = `, pause: 'leader() != ""'`
+	for _, c := range []struct{ pause, card, want string }{
+		{"", "S2 has [1 of 3](figure:votes) votes.", ""},
+		{"", "S2 has [2 of the 3](figure:votes) votes.", "en.md:11: this card says 2 of 3, but figure votes shows 1 of 3"},
+		{"", "S2 拿到了 3 票中的 2 票。[](figure:votes)", "this card says 2 of 3"},
+		{"", `[S2](server:S2 "2/3") is ahead. [](figure:votes)`, "this card says 2 of 3"},
+		{elected, "S2 has [2 of 3](figure:votes) votes.", ""},
+		{`, pause: 'server("S2").term == 9'`, "S2 asks.", "asks: pause: the condition does not become true"},
+		{"", "See [the tally](figure:vote).", "figure:vote: step one has no such figure; the step's figures are votes"},
+	} {
+		files := fstest.MapFS{
+			"01-counted/lesson.yaml": {Data: fmt.Appendf(nil, countedYAML, c.pause)},
+			"01-counted/en.md":       {Data: []byte("# Title\n\nAbout.\n\n## Step {#one}\n\nLook.\n\n### Wait {#asks}\n\n" + c.card + "\n")},
+		}
+		l, err := Load(files, "01-counted", Options{})
+		if err == nil {
+			if problems := l.Check("01-counted"); problems != nil {
+				err = problems
+			}
+		}
+		if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%s: got %v, want %q", c.card, err, c.want)
+		}
+	}
+}
