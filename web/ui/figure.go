@@ -11,19 +11,24 @@ import (
 	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/lesson"
 	"raftplayground/raft/sim"
+	"raftplayground/web/i18n"
 )
 
 // Figure is the cluster at the start of a step, as a lesson's text version draws it.
 type Figure struct {
 	now         picture
 	terms, logs bool
+	timers      bool
+	replaced    bool // the step's own figure takes the place of the cluster
+	flights     []printedMessage
+	drawn       func(*i18n.Printer) stepDrawings
 	state       *sim.State
 	solved      func() *sim.State // simulates the step's solution on first use
 }
 
 // solvedLogs returns the cluster after the step's solution if its logs are worth showing, or else nil.
 func (f Figure) solvedLogs() *sim.State {
-	if f.solved == nil {
+	if f.solved == nil || f.replaced {
 		return nil
 	}
 	return f.solved()
@@ -51,26 +56,28 @@ func FiguresOf(l *lesson.Lesson) (map[string]Figure, error) {
 		return figures, nil
 	}
 	for _, s := range l.Steps {
-		now, state, err := openingOf(l, s)
+		cluster, err := openingOf(l, s)
+		if err != nil {
+			return figures, fmt.Errorf("draw step %s: %w", s.ID, err)
+		}
+		now, state, err := pictureOfCluster(cluster)
 		if err != nil {
 			return figures, fmt.Errorf("draw step %s: %w", s.ID, err)
 		}
 		figures[s.ID] = Figure{now: now, terms: !slices.Contains(s.Hides, "terms"), logs: now.worthLogs(s),
+			timers: !slices.Contains(s.Hides, "timers"), replaced: slices.Contains(s.Figures.Alone, s.Figures.Default),
+			flights: flightsOf(cluster, s, l.Text("").Steps[s.ID].Body), drawn: drawingsOf(l, s),
 			state: state, solved: sync.OnceValue(func() *sim.State { return solvedLogsOf(l, s, state) })}
 	}
 	return figures, nil
 }
 
-func openingOf(l *lesson.Lesson, s *lesson.Step) (picture, *sim.State, error) {
+func openingOf(l *lesson.Lesson, s *lesson.Step) (*sim.Cluster, error) {
 	run, err := l.Opening(s)
 	if err != nil {
-		return picture{}, nil, err
+		return nil, err
 	}
-	cluster, err := run.Run(nil)
-	if err != nil {
-		return picture{}, nil, err
-	}
-	return pictureOfCluster(cluster)
+	return run.Run(nil)
 }
 
 func pictureOfCluster(cluster *sim.Cluster) (picture, *sim.State, error) {
@@ -118,9 +125,9 @@ func (f Figure) spot(i int) ringsvg.Point { return figureRing.Servers(len(f.now.
 func (f Figure) roleY(i int) float64 {
 	y := f.spot(i).Y
 	if math.Round(y) < 0 {
-		return y - f.radius() - 8
+		return y - f.radius() - 11
 	}
-	return y + f.radius() + 17
+	return y + f.radius() + 20
 }
 
 // isCut reports whether a link is cut in at least one direction.
