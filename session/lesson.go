@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/homework/rubric"
 	"raftplayground/lesson"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -43,7 +44,7 @@ func reachable(l *lesson.Lesson, reached map[string][]string) map[string][]strin
 
 // openLesson returns the run that leads to the beginning of a step, or of the lesson if the step is empty.
 func (m *Manager) openLesson(ctx context.Context, r Request) (l *lesson.Lesson, step *lesson.Step, run sim.Scenario, err error) {
-	name, id := r.Lesson, r.Step
+	name, id := rubric.Home(r.Lesson, r.Step), r.Step
 	if m.lessons != nil {
 		l = m.lessons.Lesson(name)
 	}

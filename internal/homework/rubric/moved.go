@@ -11,7 +11,7 @@ type Move struct {
 // Moves lets assignments, saved progress and certificates follow the steps of a lesson that has been split. If steps
 // move again, add another line at the end.
 var Moves = []Move{
-	// {From: "old-lesson", To: "new-lesson", Steps: []string{"first", "second"}},
+	{From: "members-change", To: "membership-bug", Steps: []string{"unfinished", "mistake", "own-entry-first"}},
 }
 
 // Home returns the name of the lesson that has a step now.

@@ -2,11 +2,13 @@
 package course
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 
 	"github.com/go-chi/chi/v5"
 
+	"raftplayground/internal/homework/rubric"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/lesson"
 	"raftplayground/session"
@@ -72,6 +74,14 @@ func (c *Course) Problems() lesson.Problems {
 
 // FromPath returns the lesson named by the route's {name} parameter, or nil.
 func (c *Course) FromPath(r *http.Request) *lesson.Lesson { return c.Lesson(chi.URLParam(r, "name")) }
+
+// WithStep returns the lesson that has a step of l now, so that links to a lesson that was split keep working. l may be nil.
+func (c *Course) WithStep(l *lesson.Lesson, step string) *lesson.Lesson {
+	if l == nil {
+		return nil
+	}
+	return cmp.Or(c.Lesson(rubric.Home(l.Name, step)), l)
+}
 
 // Text returns a lesson's text in the printer's language.
 func (c *Course) Text(l *lesson.Lesson, p *i18n.Printer) ui.LessonData {

@@ -179,7 +179,7 @@ func (h *Handlers) embedFrame(r *http.Request, name string, params url.Values) (
 		return frame{}, h.notEmbeddable(err)
 	case l == nil:
 		return frame{printerFor(params).T("ui.title"), httpx.WithQuery("/embed", params), clusterSize}, nil
-	case o.step != "" && l.Step(o.step) == nil:
+	case o.step != "" && o.lesson.Step(o.step) == nil:
 		return frame{}, httpx.ErrNotFound
 	}
 	return h.lessonFrame(name, params)

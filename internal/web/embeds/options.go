@@ -53,7 +53,7 @@ func (h *Handlers) parseOptions(ctx context.Context, l *lesson.Lesson, query url
 	if o.appearance, err = parseAppearance(query); err != nil {
 		return o, err
 	}
-	o.lesson = l
+	o.lesson = h.Course.WithStep(l, query.Get("step"))
 	for _, name := range []string{"servers", "seed", "at"} {
 		if o.lesson != nil && query.Get(name) != "" {
 			return o, fmt.Errorf("%w: a lesson defines its own cluster; remove %q", httpx.ErrBadRequest, name)

@@ -18,7 +18,7 @@ import (
 
 // Figure draws the cluster at the start of a step, as a standalone image.
 func (h *Handlers) Figure(w http.ResponseWriter, r *http.Request) error {
-	l := h.Course.FromPath(r)
+	l := h.Course.WithStep(h.Course.FromPath(r), chi.URLParam(r, "step"))
 	if l == nil || l.Trace != nil {
 		return httpx.ErrNotFound
 	}

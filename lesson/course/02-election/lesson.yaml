@@ -64,6 +64,8 @@ steps:
 
   # How many votes are enough?
   - id: majority
+    figures:
+      votes: {kind: tally}
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 152000}
     ask:
       - id: one
@@ -99,8 +101,10 @@ steps:
 
   # A majority of all servers, not of those that run.
   - id: online
-    figures: {votes: {kind: tally}}
-    figure: votes
+    hides: [timers]
+    figures:
+      votes: {kind: tally}
+      overlap: {kind: majorities}
     start:
       seed: 14
       servers: 5
@@ -191,6 +195,9 @@ steps:
   # A majority has to be running and connected.
   - id: one-restart
     task: true
+    offers: [crash]
+    figures:
+      votes: {kind: tally}
     start:
       engine: 2
       seed: 14

@@ -5,6 +5,8 @@ steps:
   # From a client's command to its answer. S3's line is slow, so that one can see who was needed.
   - id: command
     shows: [logs, values]
+    figures:
+      copies: {kind: tally, entry: 2}
     start:
       seed: 8
       servers: 3
@@ -125,6 +127,9 @@ steps:
   # Replicated is not committed; and a majority is not one of those that run.
   - id: online
     shows: [logs]
+    figures:
+      copies: {kind: tally, entry: 2}
+      overlap: {kind: majorities, first: {entry: 2}, second: {label: votes}}
     start:
       seed: 8
       servers: 5
@@ -256,6 +261,7 @@ steps:
   # The answer gets lost, the write does not.
   - id: answer
     shows: [logs]
+    hides: [heartbeats]
     start:
       seed: 8
       servers: 3
@@ -313,6 +319,9 @@ steps:
   - id: stall
     task: true
     shows: [logs]
+    offers: [crash, partition, write]
+    figures:
+      copies: {kind: tally, entry: 2}
     start:
       engine: 2
       seed: 8

@@ -65,6 +65,8 @@ steps:
   # Conflicting entries: the leader's log is the one that counts.
   - id: conflict
     shows: [logs]
+    figures:
+      change: {kind: storyboard, panels: step}
     start:
       seed: 8
       servers: 3
@@ -145,6 +147,8 @@ steps:
   # Figure 7 of the paper: how far back? One refusal is enough.
   - id: far-back
     shows: [logs]
+    figures:
+      change: {kind: storyboard, panels: step}
     start:
       seed: 8
       servers: 3
@@ -236,6 +240,12 @@ steps:
   # An entry that nobody has promised may be lost, or not. Two branches.
   - id: two-fates
     shows: [logs]
+    task: true
+    offers: [timeout]
+    hides: [messages]
+    figures:
+      story: {kind: storyboard, entry: 2, term: 1}
+      copies: {kind: tally, entry: 2, term: 1}
     start: &two-copies
       seed: 8
       servers: 5
@@ -292,6 +302,10 @@ steps:
   # One copy more, and it can't be lost any more.
   - id: never
     shows: [logs]
+    figures:
+      votes: {kind: tally, of: S4}
+      overlap: {kind: majorities, first: {entry: 2, term: 1}, second: {votes: S1}}
+      story: {kind: storyboard, entry: 2, term: 1}
     start:
       seed: 8
       servers: 5
@@ -320,11 +334,13 @@ steps:
       - id: loses
         on: [vote]
         if: '!event.granted && event.reason == "logOlder" && event.for in ["S4", "S5"] && event.ownLastLogIndex == 2'
+        pause: 'server("S4").votes == 2 && all(servers, .term == 2)'
     goals:
       - id: tried
         on: [vote, append]
         missed: event.kind == "append" && event.server in ["S4", "S5"]
         if: 'event.kind == "vote" && !event.granted && event.reason == "logOlder" && event.for in ["S4", "S5"] && event.ownLastLogIndex == 2'
+        pause: 'server("S4").votes == 2 && all(servers, .term == 2)'
       - id: still-there
         on: [commit]
         after: [tried]
@@ -364,6 +380,10 @@ steps:
   - id: spot
     task: true
     shows: [logs]
+    offers: [crash]
+    hides: [messages]
+    figures:
+      change: {kind: storyboard, panels: step}
     start:
       engine: 2
       seed: 8

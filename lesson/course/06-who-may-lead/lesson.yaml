@@ -5,6 +5,9 @@ steps:
   # The longest log does not win.
   - id: longest
     shows: [logs]
+    figures:
+      votes: {kind: tally, of: S1}
+      story: {kind: storyboard}
     start:
       seed: 8
       servers: 3
@@ -29,11 +32,13 @@ steps:
       - id: long-loses
         on: [vote]
         if: '!event.granted && event.reason == "logOlder" && event.for == "S1"'
+        pause: 'all(servers, .term == 3)'
     goals:
       - id: refused
         on: [vote, truncate]
         missed: event.kind == "truncate" && event.server == "S1"
         if: 'event.kind == "vote" && !event.granted && event.reason == "logOlder" && event.for == "S1" && event.lastLogIndex > event.ownLastLogIndex'
+        pause: 'all(servers, .term == 3)'
       - id: shorter-wins
         on: [role]
         after: [refused]
@@ -50,7 +55,7 @@ steps:
       four-gone: {at: shortened, if: 'event.fromIndex == 2 && event.lastIndex == 5 && event.ownTerm == 1'}
     solution:
       - {do: timeout, server: S1}
-      - {until: reached("refused"), within: 1s}
+      - {until: 'all(servers, .term == 3)', within: 1s}
       - {do: timeout, server: S2}
       - {until: reached("shortened"), within: 2s}
     nearMisses:
@@ -76,6 +81,9 @@ steps:
   # Nor does it have to be the newest of all: a majority must not be newer.
   - id: new-enough
     shows: [logs]
+    figures:
+      votes: {kind: tally, of: S2}
+      story: {kind: storyboard}
     start:
       seed: 8
       servers: 5
@@ -107,6 +115,7 @@ steps:
         on: [truncate]
         after: [elected]
         if: event.server == "S3" && event.fromIndex == 4
+        pause: 'server("S3").lastTerm == 4'
     claims:
       newest: {at: start, if: 'server("S3").lastTerm == 3 && server("S3").lastIndex == 4 && server("S2").lastTerm == 3 && server("S2").lastIndex == 3 && server("S5").lastIndex == 3'}
       longest: {at: start, if: 'server("S4").lastIndex == 5 && server("S4").lastTerm == 2'}
@@ -131,32 +140,88 @@ steps:
           - {do: timeout, server: S3}
           - {wait: 1s}
 
+  # Figure 8 of the paper, (a) and (b). The client waits long enough not to add entries by retrying.
+  - id: two-leaders
+    shows: [logs]
+    hides: [messages, clients, counts]
+    figures:
+      story: &story {kind: storyboard, entry: 2, term: 2, from: 2}
+    figure: story
+    start:
+      engine: 2
+      seed: 9
+      servers: 5
+      config: &one-at-a-time {preVote: false, maxBatch: 1, clientTimeout: 3s}
+      start: &term-one
+        servers: [{currentTerm: 1}, {currentTerm: 1}, {currentTerm: 1}, {currentTerm: 1}, {currentTerm: 1}]
+      actions:
+        - {at: 1000, do: timeout, server: S1}
+        - {at: 100000, do: partition, groups: [[S1, S2], [S3, S4, S5]]}
+      until: 100000
+    goals:
+      - id: two-copies
+        on: [persisted]
+        if: event.server == "S2" && event.lastIndex == 2
+      - id: rival
+        on: [persisted]
+        after: [two-copies]
+        if: event.server == "S5" && server("S5").lastTerm == 3
+    claims:
+      leads: {at: start, if: 'leader() == "S1" && server("S1").term == 2 && reaches("S1", "S2") && !reaches("S1", "S3")'}
+      only-s5: {at: rival, if: 'count(servers, .lastTerm == 3) == 1 && server("S3").votedFor == "S5" && server("S4").votedFor == "S5"'}
+    solution:
+      - {do: write, key: x, value: "1", to: S1}
+      - {until: reached("two-copies"), within: 1s}
+      - {do: crash, server: S1}
+      - {do: timeout, server: S5}
+      - {until: reached("rival"), within: 1s}
+    nearMisses:
+      - goal: two-copies # S1 reaches nobody
+        actions:
+          - {do: crash, server: S2}
+          - {do: write, key: x, value: "1", to: S1}
+          - {wait: 100ms}
+      - goal: rival # S5 can't win without S3 and S4
+        actions:
+          - {do: write, key: x, value: "1", to: S1}
+          - {do: crash, server: S3}
+          - {wait: 1s}
+
   # Figure 8 of the paper, (c): an old entry on a majority is not committed.
   - id: old-entry
     shows: [logs]
-    start:
+    hides: [clients]
+    figures:
+      story: *story
+      old: {kind: tally, entry: 2, of: S1}
+      own: {kind: tally, entry: 3, of: S1}
+    start: &figure8
+      engine: 2
       seed: 9
       servers: 5
-      config: {preVote: false, maxBatch: 1}
-      start:
-        servers:
-          - currentTerm: 3
-            log:
-              - {term: 1, type: noop}
-              - {term: 2, type: write, data: {client: C1, serial: 1, key: x, value: "1"}}
-          - currentTerm: 3
-            log:
-              - {term: 1, type: noop}
-              - {term: 2, type: write, data: {client: C1, serial: 1, key: x, value: "1"}}
-          - {currentTerm: 3, votedFor: S5, log: [{term: 1, type: noop}]}
-          - {currentTerm: 3, votedFor: S5, log: [{term: 1, type: noop}]}
-          - {currentTerm: 3, votedFor: S5, log: [{term: 1, type: noop}, {term: 3, type: noop}]}
+      config: *one-at-a-time
+      start: *term-one
       actions:
+        # (a)
         - {at: 1000, do: timeout, server: S1}
-        - {at: 20000, do: crash, server: S5}
-        - {at: 32000, do: network, from: S1, to: S4, latency: 120000, jitter: 0}
-        - {at: 72000, do: network, from: S1, to: S3, latency: 120000, jitter: 0}
-      until: 72000
+        - {at: 100000, do: partition, groups: [[S1, S2], [S3, S4, S5]]}
+        - {at: 100000, do: write, key: x, value: "1", to: S1}
+        # (b)
+        - {at: 140000, do: crash, server: S1}
+        - {at: 140000, do: healAll}
+        - {at: 140000, do: timeout, server: S5}
+        - {at: 180000, do: partition, groups: [[S1, S2, S3, S4], [S5]]}
+        - {at: 180000, do: crash, server: S5}
+        # (c). S1 missed term 3, so it takes two timeouts to reach term 4.
+        - {at: 200000, do: healAll}
+        - {at: 200000, do: restart, server: S1}
+        - {at: 200000, do: restart, server: S5} # long enough to learn of term 4
+        - {at: 200000, do: timeout, server: S1}
+        - {at: 200000, do: timeout, server: S1}
+        - {at: 226000, do: crash, server: S5}
+        - {at: 240000, do: network, from: S1, to: S4, latency: 120000, jitter: 0}
+        - {at: 287000, do: network, from: S1, to: S3, latency: 120000, jitter: 0}
+      until: 288000
     ask:
       - id: committed-now
         on: [commit]
@@ -191,33 +256,42 @@ steps:
           - {until: reached("knows"), within: 100ms}
           - {do: partition, groups: [[S1, S2], [S3, S4, S5]]}
           - {wait: 60ms}
+    formerly: # began with the logs of (b) on disk
+      - id: old-entry
+        start: &from-disks
+          seed: 9
+          servers: 5
+          config: {preVote: false, maxBatch: 1}
+          start:
+            servers:
+              - currentTerm: 3
+                log:
+                  - {term: 1, type: noop}
+                  - {term: 2, type: write, data: {client: C1, serial: 1, key: x, value: "1"}}
+              - currentTerm: 3
+                log:
+                  - {term: 1, type: noop}
+                  - {term: 2, type: write, data: {client: C1, serial: 1, key: x, value: "1"}}
+              - {currentTerm: 3, votedFor: S5, log: [{term: 1, type: noop}]}
+              - {currentTerm: 3, votedFor: S5, log: [{term: 1, type: noop}]}
+              - {currentTerm: 3, votedFor: S5, log: [{term: 1, type: noop}, {term: 3, type: noop}]}
+          actions:
+            - {at: 1000, do: timeout, server: S1}
+            - {at: 20000, do: crash, server: S5}
+            - {at: 32000, do: network, from: S1, to: S4, latency: 120000, jitter: 0}
+            - {at: 72000, do: network, from: S1, to: S3, latency: 120000, jitter: 0}
+          until: 72000
 
   # Figure 8, (d) and (e): two endings, on two branches.
   - id: endings
     shows: [logs]
-    start:
-      seed: 9
-      servers: 5
-      config: {preVote: false, maxBatch: 1}
-      start:
-        servers:
-          - currentTerm: 3
-            log:
-              - {term: 1, type: noop}
-              - {term: 2, type: write, data: {client: C1, serial: 1, key: x, value: "1"}}
-          - currentTerm: 3
-            log:
-              - {term: 1, type: noop}
-              - {term: 2, type: write, data: {client: C1, serial: 1, key: x, value: "1"}}
-          - {currentTerm: 3, votedFor: S5, log: [{term: 1, type: noop}]}
-          - {currentTerm: 3, votedFor: S5, log: [{term: 1, type: noop}]}
-          - {currentTerm: 3, votedFor: S5, log: [{term: 1, type: noop}, {term: 3, type: noop}]}
-      actions:
-        - {at: 1000, do: timeout, server: S1}
-        - {at: 20000, do: crash, server: S5}
-        - {at: 32000, do: network, from: S1, to: S4, latency: 120000, jitter: 0}
-        - {at: 72000, do: network, from: S1, to: S3, latency: 120000, jitter: 0}
-      until: 72000
+    hides: [messages, clients]
+    figures:
+      story: *story
+      overlap: {kind: majorities, first: {entry: 3, term: 4}, second: {label: votes}}
+      votes: {kind: tally, of: S5}
+    figure: story
+    start: *figure8
     goals:
       - id: own-first
         hidden: true
@@ -227,13 +301,15 @@ steps:
         on: [truncate, commit]
         if: event.kind == "truncate" && event.fromIndex == 2 && event.ownTerm == 2
         missed: event.kind == "commit" && committed(2)
+        pause: 'none(servers, .up && any(.log, .value == "1"))'
       - id: kept
         on: [vote]
         after: [own-first]
         if: '!event.granted && event.reason == "logOlder" && event.for == "S5"'
+        pause: 'all(servers, !.up || .term == server("S5").term)'
     claims:
       majority: {at: start, if: 'count(servers, any(.log, .index == 2 && .term == 2)) == 3'}
-      s5-newer: {at: start, if: 'server("S5").lastTerm == 3 && server("S3").lastTerm == 2 && server("S4").lastTerm == 1 && !server("S5").up'}
+      s5-newer: {at: start, if: 'server("S5").lastTerm == 3 && server("S3").lastTerm == 2 && server("S4").lastIndex == 1 && !server("S5").up'}
       s5-leads: {at: overwritten, if: 'leader() == "S5" && event.peer == "S5" && event.peerTerm == 3'}
       newer-now: {at: kept, if: 'event.ownLastLogTerm > event.lastLogTerm'}
     solution:
@@ -241,13 +317,13 @@ steps:
       - {do: crash, server: S1}
       - {do: restart, server: S5}
       - {do: timeout, server: S5}
-      - {until: reached("overwritten"), within: 1s}
+      - {until: 'reached("overwritten") && none(servers, .up && any(.log, .value == "1"))', within: 1s}
       - {back: moment}
       - {until: reached("own-first"), within: 1s}
       - {do: crash, server: S1}
       - {do: restart, server: S5}
       - {do: timeout, server: S5}
-      - {until: reached("kept"), within: 1s}
+      - {until: 'reached("kept") && all(servers, !.up || .term == server("S5").term)', within: 1s}
     nearMisses:
       - goal: overwritten # S2 is faster, and it has the entry
         actions:
@@ -261,33 +337,20 @@ steps:
           - {do: restart, server: S5}
           - {do: timeout, server: S5}
           - {wait: 1s}
+    formerly: # began with the logs of (b) on disk
+      - id: endings
+        start: *from-disks
 
   # What if the rule were broken?
   - id: without
     shows: [logs]
-    start:
-      seed: 9
-      servers: 5
-      config: {preVote: false, maxBatch: 1}
-      start:
-        servers:
-          - currentTerm: 3
-            log:
-              - {term: 1, type: noop}
-              - {term: 2, type: write, data: {client: C1, serial: 1, key: x, value: "1"}}
-          - currentTerm: 3
-            log:
-              - {term: 1, type: noop}
-              - {term: 2, type: write, data: {client: C1, serial: 1, key: x, value: "1"}}
-          - {currentTerm: 3, votedFor: S5, log: [{term: 1, type: noop}]}
-          - {currentTerm: 3, votedFor: S5, log: [{term: 1, type: noop}]}
-          - {currentTerm: 3, votedFor: S5, log: [{term: 1, type: noop}, {term: 3, type: noop}]}
-      actions:
-        - {at: 1000, do: timeout, server: S1}
-        - {at: 20000, do: crash, server: S5}
-        - {at: 32000, do: network, from: S1, to: S4, latency: 120000, jitter: 0}
-        - {at: 72000, do: network, from: S1, to: S3, latency: 120000, jitter: 0}
-      until: 72000
+    task: true
+    offers: [rules, crash, timeout]
+    hides: [messages, clients]
+    figures:
+      story: *story
+      copies: {kind: tally, entry: 2, of: S1}
+    start: *figure8
     goals:
       - id: too-soon
         on: [commit]
@@ -332,11 +395,18 @@ steps:
           - {until: reached("violated"), within: 1s}
           - {do: crash, server: S5}
           - {wait: 1s}
+    formerly: # began with the logs of (b) on disk
+      - id: without
+        start: *from-disks
 
   # The election restriction, applied: only S2 and S3 can win without S1's last entry.
   - id: choose
     task: true
     shows: [logs]
+    offers: [timeout]
+    hides: [messages]
+    figures:
+      story: {kind: storyboard}
     start:
       engine: 2
       seed: 8

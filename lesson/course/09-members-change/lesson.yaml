@@ -4,7 +4,11 @@ keywords: [reconfiguration, add server, remove server, learner, joint consensus,
 steps:
   # A new server first catches up, then gets a vote.
   - id: join
-    shows: [logs, members]
+    shows: [logs]
+    hides: [heartbeats]
+    figures:
+      added: {kind: tally, entry: 5}
+      promoted: {kind: tally, entry: 6, count: replies}
     start:
       engine: 2
       seed: 8
@@ -54,7 +58,11 @@ steps:
 
   # The leader itself is to go. It leads until the others can do without it.
   - id: leaves
-    shows: [logs, members]
+    shows: [logs]
+    hides: [heartbeats]
+    figures:
+      copies: {kind: tally, entry: 2, of: S1, count: replies}
+      votes: {kind: tally}
     start:
       engine: 2
       seed: 8
@@ -99,6 +107,12 @@ steps:
   # Two changes at once: old and new majorities that share nobody.
   - id: two-at-once
     shows: [logs, members]
+    hides: [messages]
+    figures:
+      copies: {kind: tally, entry: 4, of: S3}
+      sides: {kind: majorities, first: {votes: S1}, second: {entry: 5, of: S3}}
+      three: {kind: majorities, first: {label: old, voters: [S1, S2, S3]}, second: {label: new, voters: [S1, S2, S3, S4]}}
+      five: {kind: majorities, first: {label: old, of: S1}, second: {label: new, voters: [S1, S2, S3, S4, S5]}}
     start:
       engine: 2
       seed: 8
@@ -169,7 +183,12 @@ steps:
 
   # The same change through a joint configuration: both majorities have to agree.
   - id: joint
-    shows: [logs, members]
+    shows: [logs]
+    hides: [messages]
+    figures:
+      joint: {kind: tally, entry: 4, of: S3}
+      final: {kind: tally, entry: 5, of: S3, count: replies}
+      overlap: {kind: majorities, first: {label: old, of: S1}, second: {of: S3, label: joint}}
     start:
       engine: 2
       seed: 8
@@ -182,17 +201,19 @@ steps:
         - {at: 450000, do: crash, server: S1}
         - {at: 450000, do: crash, server: S2}
       until: 500000
-    ask:
+    ask: # the pauses wait until S3 has the replies of S4 and S5
       - id: enough
         on: [config]
         if: event.joint && committed(event.index) && !server("S1").up && !server("S2").up
       - id: not-enough
         on: [timerFired, config]
         if: server("S3").joint && server("S4").lastIndex == server("S3").lastIndex && server("S5").lastIndex == server("S3").lastIndex && !committed(server("S3").lastIndex)
+        pause: 'since >= 40000'
     goals:
       - id: on-three
         on: [append]
         if: server("S3").joint && server("S4").joint && server("S5").joint
+        pause: 'since >= 40000'
       - id: agreed
         on: [config]
         if: event.joint && committed(event.index)
@@ -206,7 +227,7 @@ steps:
       two-old: {at: agreed, if: 'count(["S1", "S2", "S3"], server(#).lastIndex >= event.index) >= 2'}
     solution:
       - {do: joint, servers: [S1, S2, S3, S4, S5]}
-      - {until: reached("on-three"), within: 3s}
+      - {until: 'reached("on-three") && since >= 40000', within: 3s}
       - {do: restart, server: S1}
       - {until: reached("five"), within: 3s}
     nearMisses:
@@ -223,222 +244,16 @@ steps:
           - {do: joint, servers: [S1, S2, S3, S4, S5]}
           - {wait: 2s}
 
-  # How the cluster of the next step comes about: a change that only two servers know of.
-  - id: unfinished
-    shows: [logs, members]
-    start:
-      engine: 2
-      seed: 8
-      servers: 4
-      config: {preVote: false, broken: ownTermBeforeChange}
-      actions:
-        - {at: 1000, do: timeout, server: S1}
-        - {at: 100000, do: write, key: x, value: "1", to: S1}
-      until: 220000
-    goals:
-      - id: half-added
-        on: [persisted]
-        if: event.server == "S5" && len(server("S5").voters) == 5 && len(server("S2").voters) == 4
-      - id: elected
-        on: [role]
-        after: [half-added]
-        if: event.reason == "won" && event.server == "S2"
-      - id: stuck
-        on: [progress]
-        after: [elected]
-        if: event.reason == "acked" && event.server == "S2" && event.matchIndex == 3 && count(servers, .up) == 2
-    claims:
-      four: {at: start, if: 'leader() == "S1" && all(servers, len(.voters) == 4)'}
-      only-two: {at: half-added, if: 'count(servers, len(.voters) == 5) == 2 && !committed(3)'}
-      three-of-four: {at: elected, if: 'event.votes == 3 && event.voters == 4'}
-      two-of-four: {at: stuck, if: 'count(servers, .lastTerm == 2) == 2 && !committed(3)'}
-    solution:
-      - {do: addServer, server: S5}
-      - {do: partition, groups: [[S1, S5], [S2, S3, S4]]}
-      - {until: reached("half-added"), within: 1s}
-      - {do: crash, server: S1}
-      - {do: crash, server: S5}
-      - {do: timeout, server: S2}
-      - {until: reached("elected"), within: 1s}
-      - {do: crash, server: S4}
-      - {do: partition, groups: [[S2, S3], [S1, S4, S5]]}
-      - {until: reached("stuck"), within: 1s}
-    nearMisses:
-      - goal: half-added # the change never reaches S5
-        actions:
-          - {do: addServer, server: S5}
-          - {do: partition, groups: [[S5], [S1, S2, S3, S4]]}
-          - {wait: 500ms}
-      - goal: elected # nobody has started a change
-        actions:
-          - {do: timeout, server: S2}
-          - {wait: 500ms}
-      - goal: stuck # with S4, the new leader has a majority
-        actions:
-          - {do: addServer, server: S5}
-          - {do: partition, groups: [[S1, S5], [S2, S3, S4]]}
-          - {until: reached("half-added"), within: 1s}
-          - {do: timeout, server: S2}
-          - {wait: 500ms}
-
-  # The mistake of 2015: a new leader changes the members before it can know which change is under way.
-  - id: mistake
-    shows: [logs, members]
-    start:
-      engine: 2
-      seed: 20
-      servers: 4
-      config: {preVote: false, broken: ownTermBeforeChange}
-      start: &disks
-        servers:
-          - &five
-            currentTerm: 1
-            votedFor: S1
-            crashed: true
-            log:
-              - &e1 {term: 1, type: noop}
-              - &e2 {term: 1, type: write, data: {client: C1, serial: 1, key: x, value: "1"}}
-              - {term: 1, type: config, data: {voters: [S1, S2, S3, S4, S5]}}
-          - &four {currentTerm: 1, votedFor: S1, log: [*e1, *e2]}
-          - *four
-          - *four
-          - *five
-      actions: &s2-leads
-        - {at: 1000, do: timeout, server: S2}
-        - {at: 40000, do: crash, server: S4}
-        - {at: 40000, do: partition, groups: [[S2, S3], [S1, S4, S5]]}
-      until: 120000
-    ask:
-      - id: nobody
-        on: [role]
-        if: event.reason == "removed" && event.server in ["S1", "S5"]
-      - id: s4
-        on: [role]
-        if: event.reason == "won" && event.server == "S4" && cut("S4", "S2")
-      - id: five-voters
-        on: [role]
-        if: event.reason == "won" && event.server in ["S1", "S5"] && cut(event.server, "S2")
-    goals:
-      - id: removed
-        on: [config, role]
-        if: event.kind == "config" && event.server == "S2" && event.voters == 3 && committed(event.index)
-        missed: event.kind == "role" && event.reason == "won"
-      - id: two-leaders
-        on: [role, append]
-        after: [removed]
-        if: event.kind == "role" && event.reason == "won" && event.server in ["S1", "S5"] && "S2" in leaders()
-        missed: event.kind == "append" && event.server == "S4" && server("S4").lastTerm == 2
-      - id: both-decide
-        on: [commit]
-        after: [two-leaders]
-        if: event.reason == "counted" && event.server in ["S1", "S5"] && "S2" in leaders()
-    claims:
-      only-two: {at: start, if: 'len(server("S1").voters) == 5 && len(server("S5").voters) == 5 && count(servers, len(.voters) == 4) == 3'}
-      two-of-four: {at: start, if: 'leader() == "S2" && count(servers, .up) == 2 && server("S3").up && server("S2").commitIndex == 0'}
-      on-both: {at: removed, if: 'server("S2").lastIndex == server("S3").lastIndex && len(server("S3").voters) == 3'}
-      three-of-five: {at: two-leaders, if: 'event.votes == 3 && event.needed == 3 && event.voters == 5'}
-      lacks: {at: two-leaders, if: 'none(server(event.server).log, .term == 2)'}
-    solution:
-      - {do: removeServer, server: S1}
-      - {until: reached("removed"), within: 1s}
-      - {do: restart, server: S1}
-      - {do: restart, server: S4}
-      - {do: restart, server: S5}
-      - {until: reached("both-decide"), within: 5s}
-    nearMisses:
-      - goal: removed # two of four stay two of four
-        actions:
-          - {do: write, key: x, value: "2", to: S2}
-          - {wait: 2s}
-      - goal: two-leaders # S4 hears from S2, and votes for nobody who has less
-        actions:
-          - {do: removeServer, server: S1}
-          - {until: reached("removed"), within: 1s}
-          - {do: healAll}
-          - {do: restart, server: S4}
-          - {wait: 100ms}
-          - {do: restart, server: S1}
-          - {do: restart, server: S5}
-          - {wait: 2s}
-      - goal: both-decide # two of five elect nobody
-        actions:
-          - {do: removeServer, server: S1}
-          - {until: reached("removed"), within: 1s}
-          - {do: restart, server: S1}
-          - {do: restart, server: S5}
-          - {wait: 2s}
-    formerly:
-      - id: mistake
-        start: {engine: 2, seed: 8, servers: 4, config: {preVote: false, broken: ownTermBeforeChange}, start: *disks, actions: *s2-leads, until: 120000}
-
-  # The same moment with the rule of 2015.
-  - id: own-entry-first
-    shows: [logs, members]
-    start:
-      engine: 2
-      seed: 20
-      servers: 4
-      config: {preVote: false}
-      start: *disks
-      actions: *s2-leads
-      until: 120000
-    ask:
-      - id: votes
-        on: [vote]
-        if: event.granted && event.server == "S4" && event.for in ["S1", "S5"] && "S1" not in server("S4").voters && event.for not in server("S4").voters
-      - id: refuses
-        on: [vote]
-        if: '!event.granted && event.reason == "logOlder" && event.server == "S4" && event.for in ["S1", "S5"] && "S1" not in server("S4").voters && event.for not in server("S4").voters'
-    goals:
-      - id: own-entry
-        on: [commit, role]
-        if: event.kind == "commit" && event.reason == "counted" && event.voters == 4
-        missed: event.kind == "role" && event.reason == "won" && event.voters == 5
-      - id: removed
-        on: [config]
-        after: [own-entry]
-        if: event.voters == 3 && committed(event.index)
-      - id: refused
-        on: [vote]
-        after: [removed]
-        if: '!event.granted && event.reason == "logOlder" && event.server == "S4" && event.for in ["S1", "S5"]'
-    claims:
-      on-two: {at: start, if: 'leader() == "S2" && count(servers, any(.log, .term == 2)) == 2 && any(server("S3").log, .term == 2) && !committed(1)'}
-      three-of-four: {at: own-entry, if: 'event.on >= 3 && event.needed == 3'}
-      older: {at: refused, if: 'event.lastLogTerm < event.ownLastLogTerm || event.lastLogTerm == event.ownLastLogTerm && event.lastLogIndex < event.ownLastLogIndex'}
-    solution:
-      - {do: healAll}
-      - {do: restart, server: S4}
-      - {until: reached("own-entry"), within: 1s}
-      - {do: removeServer, server: S1}
-      - {until: reached("removed"), within: 1s}
-      - {do: restart, server: S1}
-      - {do: restart, server: S5}
-      - {until: reached("refused"), within: 2s}
-    nearMisses:
-      - goal: own-entry # S4 runs, and can't be reached
-        actions:
-          - {do: restart, server: S4}
-          - {wait: 500ms}
-      - goal: removed # it may be removed now, and nobody does it
-        actions:
-          - {do: healAll}
-          - {do: restart, server: S4}
-          - {wait: 1s}
-      - goal: refused # S4 has heard nothing, and has no reason to refuse
-        actions:
-          - {do: restart, server: S1}
-          - {do: restart, server: S4}
-          - {do: restart, server: S5}
-          - {wait: 2s}
-    formerly:
-      - id: own-entry-first
-        start: {engine: 2, seed: 8, servers: 4, config: {preVote: false}, start: *disks, actions: *s2-leads, until: 120000}
-
   # Dead voters still count toward the majority until they are removed.
   - id: shrink
     task: true
     shows: [members]
+    offers: [members, crash, write]
+    hides: [messages]
+    figures:
+      first: {kind: tally, entry: 2}
+      second: {kind: tally, entry: 3}
+      write: {kind: tally, entry: 4}
     start:
       engine: 2
       seed: 8

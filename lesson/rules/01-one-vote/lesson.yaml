@@ -3,6 +3,8 @@ practices: election
 keywords: [one vote per term, votedFor, double vote, Election Safety, 重复投票, 选举安全性]
 steps:
   - id: without
+    figures:
+      groups: {kind: majorities, first: {votes: S1}, second: {votes: S2}}
     start: &start {engine: 2, seed: 24, servers: 3, config: {preVote: false, broken: voteOncePerTerm}, until: 50000}
     goals:
       - id: falls
@@ -23,6 +25,9 @@ steps:
           - {wait: 1s}
   - id: with
     task: true
+    offers: [timeout]
+    figures:
+      groups: {kind: majorities, first: {votes: S1}, second: {votes: S2}}
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false}, until: 50000}
     goals:
       - id: holds

@@ -3,6 +3,8 @@ practices: election
 keywords: [majority, quorum, split brain, Election Safety, 多数派, 脑裂, 法定人数]
 steps:
   - id: without
+    figures:
+      groups: {kind: majorities, first: {votes: S1}, second: {votes: S3}}
     start: &start {engine: 2, seed: 24, servers: 5, config: {preVote: false, broken: majorityWins}, until: 50000}
     goals:
       - id: falls
@@ -24,6 +26,9 @@ steps:
           - {wait: 1s}
   - id: with
     task: true
+    offers: [partition, timeout]
+    figures:
+      groups: {kind: majorities}
     start: {engine: 2, seed: 24, servers: 5, config: {preVote: false}, until: 50000}
     goals:
       - id: holds

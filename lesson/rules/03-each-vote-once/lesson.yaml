@@ -3,6 +3,8 @@ practices: election
 keywords: [duplicate messages, vote counting, idempotent, Election Safety, 重复消息, 计票, 幂等]
 steps:
   - id: without
+    figures:
+      tally: {kind: tally, of: S1}
     start: &start
       engine: 2
       seed: 24
@@ -30,6 +32,7 @@ steps:
           - {wait: 60ms}
   - id: with
     task: true
+    offers: [timeout]
     start:
       engine: 2
       seed: 24

@@ -4,6 +4,8 @@ keywords: [election restriction, up to date, Leader Completeness, 选举限制, 
 steps:
   - id: without
     shows: [logs]
+    figures:
+      story: {kind: storyboard}
     start: &start
       engine: 2
       seed: 24
@@ -34,6 +36,9 @@ steps:
   - id: with
     task: true
     shows: [logs]
+    offers: [partition, timeout]
+    figures:
+      tally: {kind: tally, of: S3}
     start:
       engine: 2
       seed: 24

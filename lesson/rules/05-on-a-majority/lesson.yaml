@@ -4,6 +4,9 @@ keywords: [commit, majority, quorum, lost write, 提交, 多数派, 写入丢失
 steps:
   - id: without
     shows: [logs]
+    figures:
+      tally: {kind: tally, entry: 2, of: S1}
+      groups: {kind: majorities, first: {entry: 2, of: S1}, second: {votes: S3}}
     start: &start {engine: 2, seed: 24, servers: 3, config: {preVote: false, broken: commitMajority}, until: 400000}
     goals:
       - id: told
@@ -34,6 +37,9 @@ steps:
   - id: with
     task: true
     shows: [logs]
+    offers: [partition, write]
+    figures:
+      tally: {kind: tally, entry: 2, of: S1}
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false}, until: 400000}
     goals:
       - id: alone

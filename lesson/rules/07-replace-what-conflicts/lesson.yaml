@@ -30,6 +30,9 @@ steps:
   - id: with
     task: true
     shows: [logs]
+    offers: [partition, link]
+    figures:
+      story: {kind: storyboard, panels: step}
     start:
       engine: 2
       seed: 24

@@ -3,6 +3,8 @@ practices: crash-and-memory
 keywords: [persistence, fsync, votedFor, double vote, 持久化, 落盘, 重复投票]
 steps:
   - id: without
+    figures:
+      groups: {kind: majorities, first: {votes: S1}, second: {votes: S2}}
     start: &start
       engine: 2
       seed: 24
@@ -35,6 +37,9 @@ steps:
           - {wait: 60ms}
   - id: with
     task: true
+    offers: [crash, timeout]
+    figures:
+      tally: {kind: tally}
     start:
       engine: 2
       seed: 24

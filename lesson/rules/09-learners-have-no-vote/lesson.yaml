@@ -4,6 +4,8 @@ keywords: [learner, non-voting member, quorum, 学习者, 投票者, 多数派]
 steps:
   - id: without
     shows: [logs, members]
+    figures:
+      groups: {kind: majorities, first: {entry: 4, of: S1}, second: {votes: S3}}
     start: &start
       engine: 2
       seed: 8
@@ -33,6 +35,9 @@ steps:
   - id: with
     task: true
     shows: [logs, members]
+    offers: [partition, write]
+    figures:
+      tally: {kind: tally, entry: 4, of: S1}
     start:
       engine: 2
       seed: 8

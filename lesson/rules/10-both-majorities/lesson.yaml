@@ -4,6 +4,8 @@ keywords: [joint consensus, membership change, quorum, 联合共识, 成员变�
 steps:
   - id: without
     shows: [logs, members]
+    figures:
+      groups: {kind: majorities, first: {entry: 4, of: S1}, second: {votes: S3}}
     start: &start
       engine: 2
       seed: 8
@@ -33,6 +35,9 @@ steps:
   - id: with
     task: true
     shows: [logs, members]
+    offers: [partition, members]
+    figures:
+      tally: {kind: tally, entry: 4, of: S1}
     start:
       engine: 2
       seed: 8

@@ -4,6 +4,8 @@ keywords: [truncate, log conflict, Log Matching, 日志截断, 日志冲突, 日
 steps:
   - id: without
     shows: [logs]
+    figures:
+      story: {kind: storyboard, panels: step}
     start: &start
       engine: 2
       seed: 24
@@ -33,6 +35,9 @@ steps:
   - id: with
     task: true
     shows: [logs]
+    offers: [partition, link]
+    figures:
+      story: {kind: storyboard, panels: step}
     start:
       engine: 2
       seed: 24

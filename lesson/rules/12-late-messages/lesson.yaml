@@ -51,6 +51,7 @@ steps:
   - id: with
     task: true
     shows: [logs]
+    offers: [write, message]
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false}, actions: *setup, until: 425000}
     goals:
       - id: holds

@@ -4,6 +4,8 @@ keywords: [stale reply, delayed vote, RequestVote, term, 过期回复, 延迟, �
 steps:
   - id: without
     shows: [logs]
+    figures:
+      story: {kind: storyboard}
     start: &start
       engine: 2
       seed: 24
@@ -34,6 +36,7 @@ steps:
           - {wait: 80ms}
   - id: with
     task: true
+    offers: [timeout, message]
     start:
       engine: 2
       seed: 24

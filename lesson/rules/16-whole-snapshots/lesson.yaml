@@ -32,6 +32,7 @@ steps:
   - id: with
     task: true
     shows: [logs]
+    offers: [partition, link]
     start:
       engine: 2
       seed: 24

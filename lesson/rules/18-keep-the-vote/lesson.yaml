@@ -4,6 +4,8 @@ keywords: [votedFor, double vote, split brain, Election Safety, 重复投票, �
 steps:
   # S3 hears S1's heartbeats and S1 none of its answers, so S3 gets no entry. With one, its newer log would refuse S2 anyway.
   - id: without
+    figures:
+      groups: {kind: majorities, first: {votes: S1}, second: {votes: S2}}
     start: &start
       engine: 2
       seed: 24
@@ -70,6 +72,9 @@ steps:
           - {wait: 1s}
   - id: with
     task: true
+    offers: [freeze, timeout]
+    figures:
+      tally: {kind: tally, of: S2}
     start:
       engine: 2
       seed: 24

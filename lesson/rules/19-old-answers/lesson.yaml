@@ -5,6 +5,9 @@ steps:
   # S3's answer of term 2 is under way to S1 for 200 ms. Meanwhile S4 leads term 3, and replaces what S1 had, and then S1 leads term 4.
   - id: without
     shows: [logs]
+    figures:
+      tally: {kind: tally, entry: 4, of: S1}
+      groups: {kind: majorities, first: {entry: 4, of: S1}, second: {votes: S5}}
     start: &start
       engine: 2
       seed: 24
@@ -69,6 +72,8 @@ steps:
           - {wait: 180ms}
   - id: gone
     shows: [logs]
+    figures:
+      story: {kind: storyboard, panels: step}
     goals:
       - id: removed
         on: [truncate]
@@ -85,6 +90,7 @@ steps:
   - id: with
     task: true
     shows: [logs]
+    offers: [write, message]
     start:
       engine: 2
       seed: 24

@@ -57,6 +57,7 @@ steps:
   - id: with
     task: true
     shows: [logs]
+    offers: [write]
     start:
       engine: 2
       seed: 24

@@ -5,6 +5,8 @@ steps:
   # S1 has two entries that nobody else has. A heartbeat shows that it matches S2 up to entry 1, and no further.
   - id: without
     shows: [logs]
+    figures:
+      tally: {kind: tally, entry: 3, of: S2}
     start: &start
       engine: 2
       seed: 24
@@ -53,6 +55,8 @@ steps:
           - {wait: 1s}
   - id: lost
     shows: [logs]
+    figures:
+      groups: {kind: majorities, first: {entry: 3, of: S2}, second: {votes: S1}}
     goals:
       - id: falls
         on: [violation, append]
@@ -72,6 +76,9 @@ steps:
   - id: with
     task: true
     shows: [logs]
+    offers: [crash]
+    figures:
+      tally: {kind: tally, entry: 3, of: S2}
     start:
       engine: 2
       seed: 24

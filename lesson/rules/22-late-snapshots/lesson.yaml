@@ -5,6 +5,8 @@ steps:
   # A message with both entries is on its way to S3. A snapshot taken now follows it, with the first entry only.
   - id: without
     shows: [logs]
+    figures:
+      tally: {kind: tally, entry: 2, of: S1}
     start: &start
       engine: 2
       seed: 24
@@ -53,6 +55,8 @@ steps:
           - {wait: 1s}
   - id: lost
     shows: [logs]
+    figures:
+      groups: {kind: majorities, first: {entry: 2, of: S1}, second: {votes: S2}}
     goals:
       - id: falls
         on: [violation]
@@ -71,6 +75,7 @@ steps:
   - id: with
     task: true
     shows: [logs]
+    offers: [snapshot, message]
     start:
       engine: 2
       seed: 24

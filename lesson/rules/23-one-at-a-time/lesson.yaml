@@ -4,6 +4,8 @@ keywords: [single-server change, membership change, disjoint majorities, split b
 steps:
   - id: without
     shows: [logs, members]
+    figures:
+      groups: {kind: majorities, first: {entry: 4, of: S1}, second: {votes: S3}}
     start: &start
       engine: 2
       seed: 8
@@ -43,6 +45,9 @@ steps:
           - {wait: 1s}
   - id: gone
     shows: [logs, members]
+    figures:
+      tally: {kind: tally, entry: 5, of: S1}
+      story: {kind: storyboard, panels: step}
     goals:
       - id: told
         on: [return, role]
@@ -69,6 +74,9 @@ steps:
   - id: with
     task: true
     shows: [logs, members]
+    offers: [members]
+    figures:
+      groups: {kind: majorities, first: {label: old, of: S2}, second: {label: new, of: S1}}
     start:
       engine: 2
       seed: 8

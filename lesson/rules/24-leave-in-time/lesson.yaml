@@ -4,6 +4,8 @@ keywords: [joint consensus, membership change, reconfiguration, 联合共识, �
 steps:
   - id: without
     shows: [logs, members]
+    figures:
+      groups: {kind: majorities, first: {entry: 5, of: S1}, second: {votes: S3}}
     start: &start
       engine: 2
       seed: 8
@@ -40,6 +42,8 @@ steps:
           - {wait: 1s}
   - id: back
     shows: [logs, members]
+    figures:
+      story: {kind: storyboard, panels: step}
     goals:
       - id: undone
         on: [truncate]
@@ -56,6 +60,10 @@ steps:
   - id: with
     task: true
     shows: [logs, members]
+    offers: [partition, members]
+    figures:
+      tally: {kind: tally, entry: 4, of: S1}
+      final: {kind: tally, entry: 5, of: S1}
     start:
       engine: 2
       seed: 8

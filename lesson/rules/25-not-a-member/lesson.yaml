@@ -4,6 +4,8 @@ keywords: [remove leader, membership change, quorum, 移除领导者, 成员变�
 steps:
   - id: without
     shows: [logs, members]
+    figures:
+      tally: {kind: tally, entry: 2, of: S1}
     start: &start
       engine: 2
       seed: 24
@@ -52,6 +54,9 @@ steps:
   - id: with
     task: true
     shows: [logs, members]
+    offers: [members, partition]
+    figures:
+      tally: {kind: tally, entry: 2, of: S1}
     start:
       engine: 2
       seed: 24

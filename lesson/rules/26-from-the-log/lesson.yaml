@@ -5,6 +5,8 @@ steps:
   # With the rule: from three voters to one.
   - id: alone
     shows: [logs, members]
+    figures:
+      tally: {kind: tally, entry: 4, of: S1}
     start:
       engine: 2
       seed: 24
@@ -50,6 +52,8 @@ steps:
   # A restarted server goes back to the first configuration.
   - id: without
     shows: [logs, members]
+    figures:
+      groups: {kind: majorities, first: {entry: 4, of: S1}, second: {votes: S2}}
     start: &start
       engine: 2
       seed: 24
@@ -79,6 +83,9 @@ steps:
   - id: with
     task: true
     shows: [logs, members]
+    offers: [crash, timeout]
+    figures:
+      tally: {kind: tally, of: S2}
     start:
       engine: 2
       seed: 24

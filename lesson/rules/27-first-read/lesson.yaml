@@ -52,6 +52,8 @@ steps:
   # A read at that moment. S3 is slow to take over the log, so the moment lasts.
   - id: without
     shows: [logs, values]
+    figures:
+      history: {kind: history, last: 2}
     start: &start
       engine: 2
       seed: 24
@@ -88,6 +90,9 @@ steps:
   - id: with
     task: true
     shows: [logs, values]
+    figures:
+      history: {kind: history, last: 2}
+    offers: [read]
     start:
       engine: 2
       seed: 24

@@ -48,6 +48,8 @@ steps:
 
   - id: without
     shows: [values]
+    figures:
+      history: {kind: history, last: 2}
     start: &start
       engine: 2
       seed: 24
@@ -77,6 +79,9 @@ steps:
   - id: with
     task: true
     shows: [values]
+    figures:
+      history: {kind: history, last: 2}
+    offers: [read]
     start:
       engine: 2
       seed: 24

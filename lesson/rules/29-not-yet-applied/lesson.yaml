@@ -51,6 +51,8 @@ steps:
   # S3 was away, and gets what it has missed one entry at a time.
   - id: without
     shows: [logs, values]
+    figures:
+      history: {kind: history, last: 2}
     start: &start
       engine: 2
       seed: 24
@@ -88,6 +90,9 @@ steps:
   - id: with
     task: true
     shows: [logs, values]
+    figures:
+      history: {kind: history, last: 2}
+    offers: [read]
     start:
       engine: 2
       seed: 24

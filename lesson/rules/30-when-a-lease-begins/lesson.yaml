@@ -5,6 +5,8 @@ steps:
   # What a lease rests on: who has heard from the leader votes for nobody else for a while.
   - id: promise
     shows: [values]
+    figures:
+      lease: {kind: lease, of: S1, before: 300ms, span: 2000ms}
     start:
       engine: 2
       seed: 24
@@ -48,6 +50,9 @@ steps:
 
   - id: without
     shows: [values]
+    figures:
+      history: {kind: history, last: 2}
+      lease: {kind: lease, of: S1, before: 1600ms, span: 2400ms}
     start: &start
       engine: 2
       seed: 24
@@ -79,6 +84,9 @@ steps:
   - id: with
     task: true
     shows: [values]
+    figures:
+      history: {kind: history, last: 2}
+    offers: [read]
     start:
       engine: 2
       seed: 24

@@ -5,6 +5,8 @@ steps:
   # S1's clock runs at half speed, so the others notice first.
   - id: apart
     shows: [values]
+    figures:
+      lease: {kind: lease, of: S1, before: 200ms, span: 2400ms}
     start:
       engine: 2
       seed: 24
@@ -49,6 +51,8 @@ steps:
 
   - id: without
     shows: [values]
+    figures:
+      lease: {kind: lease, of: S1, before: 1600ms, span: 2400ms}
     start: &start
       engine: 2
       seed: 24
@@ -81,6 +85,9 @@ steps:
   - id: with
     task: true
     shows: [values]
+    figures:
+      lease: {kind: lease, of: S1, before: 1600ms, span: 2400ms}
+    offers: [read, clock]
     start:
       engine: 2
       seed: 24

@@ -5,6 +5,8 @@ steps:
   # The others may vote at once: the leader itself has asked for the election.
   - id: handed-over
     shows: [values]
+    figures:
+      lease: {kind: lease, of: S1, before: 100ms, span: 1200ms}
     start:
       engine: 2
       seed: 24
@@ -45,6 +47,9 @@ steps:
 
   - id: without
     shows: [values]
+    figures:
+      history: {kind: history, last: 2}
+      lease: {kind: lease, of: S1, before: 400ms, span: 1200ms}
     start: &start
       engine: 2
       seed: 24
@@ -78,6 +83,9 @@ steps:
   - id: with
     task: true
     shows: [values]
+    figures:
+      history: {kind: history, last: 2}
+    offers: [read]
     start:
       engine: 2
       seed: 24

@@ -53,6 +53,7 @@ steps:
   - id: with
     task: true
     shows: [logs]
+    offers: [timeout]
     start:
       engine: 2
       seed: 24
