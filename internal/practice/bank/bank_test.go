@@ -2,11 +2,14 @@ package bank_test
 
 import (
 	"errors"
+	"io/fs"
+	"path"
 	"strings"
 	"testing"
 
 	"raftplayground/internal/practice"
 	"raftplayground/internal/practice/bank"
+	"raftplayground/lesson"
 	"raftplayground/web/i18n"
 )
 
@@ -26,6 +29,18 @@ func TestEveryIdeaHasExercises(t *testing.T) {
 	}
 	if id, ok := bank.Pick("juggling", 1, 1); ok {
 		t.Errorf("picked %+v for an unknown idea", id)
+	}
+}
+
+func TestEveryCourseLessonHasIdeas(t *testing.T) {
+	files, _ := fs.Glob(lesson.Course(), "*/lesson.yaml")
+	if len(files) == 0 {
+		t.Fatal("the course has no lessons")
+	}
+	for _, file := range files {
+		if _, name, _ := strings.Cut(path.Dir(file), "-"); len(practice.IdeasOf(name)) == 0 {
+			t.Errorf("the lesson %s has no ideas to practice", name)
+		}
 	}
 }
 

@@ -8,21 +8,24 @@ import (
 
 // clusterChanges are the cases about membership and snapshots.
 var clusterChanges = []change{
-	{name: "remove-two-at-once", levels: basic, idea: practice.Membership, belief: majoritiesAlwaysMeet, verdict: unsafe, servers: 5, breaks: raft.RuleOneVoterAtATime,
+	{name: "remove-two-at-once", levels: basic, idea: practice.Membership, belief: majoritiesAlwaysMeet, verdict: unsafe,
+		servers: 5, leader: "a", breaks: raft.RuleOneVoterAtATime,
 		script: func(s *scene) {
 			s.start()
 			s.changeVoters(s.a, s.b, s.c)
 			s.sync(s.a, s.b)
 			s.rerun(s.d, s.c, s.e)
 		}},
-	{name: "overlapping-changes", levels: deep, idea: practice.Membership, belief: majoritiesAlwaysMeet, verdict: unsafe, servers: 5, breaks: raft.RuleOneChangeAtATime,
+	{name: "overlapping-changes", levels: deep, idea: practice.Membership, belief: majoritiesAlwaysMeet, verdict: unsafe,
+		servers: 5, leader: "a", breaks: raft.RuleOneChangeAtATime,
 		script: func(s *scene) {
 			s.start()
 			s.act("removeServer", s.e, s.d)
 			s.sync(s.a, s.b)
 			s.rerun(s.c, s.d, s.e)
 		}},
-	{name: "change-before-first-commit", levels: hard, idea: practice.Membership, belief: majoritiesAlwaysMeet, verdict: unsafe, servers: 4, breaks: raft.RuleOwnTermBeforeChange,
+	{name: "change-before-first-commit", levels: hard, idea: practice.Membership, belief: majoritiesAlwaysMeet, verdict: unsafe,
+		servers: 4, breaks: raft.RuleOwnTermBeforeChange,
 		script: func(s *scene) {
 			s.run(s.a, s.b, s.c)
 			s.act("removeServer", s.b)
@@ -31,14 +34,16 @@ var clusterChanges = []change{
 			s.sync(s.b, s.d)
 			s.rerun(s.a, s.c)
 		}},
-	{name: "count-learners", levels: easy, idea: practice.Membership, belief: majoritiesAlwaysMeet, verdict: unsafe, servers: 3, breaks: raft.RuleOnlyVotersCount,
+	{name: "count-learners", levels: easy, idea: practice.Membership, belief: majoritiesAlwaysMeet, verdict: unsafe,
+		servers: 3, breaks: raft.RuleOnlyVotersCount,
 		script: func(s *scene) {
 			s.startWithLearners()
 			s.put(s.a)
 			s.sync(s.a, s.d)
 			s.rerun(s.b, s.c)
 		}},
-	{name: "add-empty-voter", levels: basic, idea: practice.Membership, belief: everyDetailIsCritical, verdict: slow, servers: 3,
+	{name: "add-empty-voter", levels: basic, idea: practice.Membership, belief: everyDetailIsCritical, verdict: slow,
+		servers: 3, down: "c",
 		script: func(s *scene) {
 			s.start()
 			s.act("crash", s.c)
@@ -46,7 +51,8 @@ var clusterChanges = []change{
 			s.try(sim.Action{Do: "disk", Server: s.d, Write: new(200 * ms)})
 			s.probe(s.a)
 		}},
-	{name: "learners-crash", levels: basic, idea: practice.Membership, belief: faultsBreakSafety, verdict: harmless, servers: 3,
+	{name: "learners-crash", levels: basic, idea: practice.Membership, belief: faultsBreakSafety, verdict: harmless,
+		servers: 3,
 		script: func(s *scene) {
 			s.startWithLearners()
 			if s.changed {
@@ -54,7 +60,8 @@ var clusterChanges = []change{
 			}
 			s.settle(s.a)
 		}},
-	{name: "removed-leader-quits-early", levels: deep, idea: practice.Membership, belief: everyDetailIsCritical, verdict: slow, imitated: true, servers: 3,
+	{name: "removed-leader-quits-early", levels: deep, idea: practice.Membership, belief: everyDetailIsCritical, verdict: slow, imitated: true,
+		servers: 3,
 		script: func(s *scene) {
 			s.start()
 			s.put(s.a)
@@ -70,14 +77,16 @@ var clusterChanges = []change{
 			s.await()
 		}},
 
-	{name: "one-joint-majority", levels: [2]int{1, 3}, idea: practice.JointConsensus, belief: majoritiesAlwaysMeet, verdict: unsafe, servers: 3, breaks: raft.RuleJointNeedsBoth,
+	{name: "one-joint-majority", levels: [2]int{1, 3}, idea: practice.JointConsensus, belief: majoritiesAlwaysMeet, verdict: unsafe,
+		servers: 3, breaks: raft.RuleJointNeedsBoth,
 		script: func(s *scene) {
 			s.startWithLearners()
 			s.changeVoters(s.a, s.d, s.e)
 			s.sync(s.a, s.d, s.e)
 			s.rerun(s.b, s.c)
 		}},
-	{name: "leave-joint-early", levels: deep, idea: practice.JointConsensus, belief: majoritiesAlwaysMeet, verdict: unsafe, servers: 3, breaks: raft.RuleLeaveJointCommitted,
+	{name: "leave-joint-early", levels: deep, idea: practice.JointConsensus, belief: majoritiesAlwaysMeet, verdict: unsafe,
+		servers: 3, breaks: raft.RuleLeaveJointCommitted,
 		configure: func(cfg *sim.Config, _ bool) { cfg.ManualLeave = true },
 		script: func(s *scene) {
 			s.startWithLearners()
@@ -86,7 +95,8 @@ var clusterChanges = []change{
 			s.sync(s.a, s.d, s.e)
 			s.rerun(s.b, s.c)
 		}},
-	{name: "shut-down-old-voters", levels: [2]int{1, 3}, idea: practice.JointConsensus, belief: faultsBreakSafety, verdict: slow, servers: 3,
+	{name: "shut-down-old-voters", levels: [2]int{1, 3}, idea: practice.JointConsensus, belief: faultsBreakSafety, verdict: slow,
+		servers: 3, leader: "a", down: "bc",
 		script: func(s *scene) {
 			s.startWithLearners()
 			s.changeVoters(s.a, s.d, s.e)
@@ -96,7 +106,8 @@ var clusterChanges = []change{
 			s.act("crash", s.b, s.c)
 			s.settle(s.a)
 		}},
-	{name: "leader-crashes-in-joint", levels: basic, idea: practice.JointConsensus, belief: faultsBreakSafety, verdict: slow, servers: 3,
+	{name: "leader-crashes-in-joint", levels: basic, idea: practice.JointConsensus, belief: faultsBreakSafety, verdict: slow,
+		servers: 3, down: "a",
 		script: func(s *scene) {
 			s.startWithLearners()
 			s.changeVoters(s.a, s.d, s.e)
@@ -106,7 +117,8 @@ var clusterChanges = []change{
 			}
 			s.probe(s.a)
 		}},
-	{name: "joint-for-one-server", levels: basic, idea: practice.JointConsensus, belief: everyDetailIsCritical, verdict: harmless, borderline: true, servers: 3,
+	{name: "joint-for-one-server", levels: basic, idea: practice.JointConsensus, belief: everyDetailIsCritical, verdict: harmless, borderline: true,
+		servers: 3, leader: "a",
 		script: func(s *scene) {
 			s.startWithLearners()
 			if s.changed {
@@ -117,7 +129,8 @@ var clusterChanges = []change{
 			s.settle(s.a)
 		}},
 
-	{name: "independent-snapshots", levels: basic, idea: practice.Snapshots, belief: everyDetailIsCritical, verdict: harmless, servers: 3,
+	{name: "independent-snapshots", levels: basic, idea: practice.Snapshots, belief: everyDetailIsCritical, verdict: harmless,
+		servers: 3,
 		script: func(s *scene) {
 			s.start()
 			s.put(s.a)
@@ -127,7 +140,8 @@ var clusterChanges = []change{
 			}
 			s.settle(s.a)
 		}},
-	{name: "compact-eagerly", levels: basic, idea: practice.Snapshots, belief: needsEveryServer, verdict: slow, servers: 3,
+	{name: "compact-eagerly", levels: basic, idea: practice.Snapshots, belief: needsEveryServer, verdict: slow,
+		servers: 3, leader: "a",
 		configure: func(cfg *sim.Config, _ bool) { cfg.SnapshotChunk = 8 },
 		script: func(s *scene) {
 			s.leaveBehind()
@@ -136,7 +150,8 @@ var clusterChanges = []change{
 			}
 			s.probe(s.a)
 		}},
-	{name: "no-snapshot-retry", levels: basic, idea: practice.Snapshots, belief: faultsBreakSafety, verdict: slow, servers: 3, breaks: raft.RuleSnapshotRetry,
+	{name: "no-snapshot-retry", levels: basic, idea: practice.Snapshots, belief: faultsBreakSafety, verdict: slow,
+		servers: 3, leader: "a", breaks: raft.RuleSnapshotRetry,
 		// A follower that times out would start a new term, and with it a new transfer.
 		configure: func(cfg *sim.Config, _ bool) { cfg.ElectionTimeout = [2]raft.Micros{500 * ms, 600 * ms} },
 		script: func(s *scene) {
@@ -149,7 +164,8 @@ var clusterChanges = []change{
 			s.lose()
 			s.probe(s.a)
 		}},
-	{name: "snapshot-replaces-log", levels: [2]int{1, 3}, idea: practice.Snapshots, belief: messagesArriveOnce, verdict: unsafe, servers: 3, breaks: raft.RuleSnapshotKeepsSuffix,
+	{name: "snapshot-replaces-log", levels: [2]int{1, 3}, idea: practice.Snapshots, belief: messagesArriveOnce, verdict: unsafe,
+		servers: 3, breaks: raft.RuleSnapshotKeepsSuffix,
 		script: func(s *scene) {
 			s.run(s.a, s.c)
 			first := s.hold(link(s.a, s.c))
@@ -166,7 +182,8 @@ var clusterChanges = []change{
 			s.arrive(entries)
 			s.hear(s.a, s.b)
 			s.deliver(isReplyToClient)
-			s.arrive(snapshot)
+			s.note("note.snapshotArrives", "server", s.b)
+			s.release(snapshot)
 			s.act("crash", s.a)
 			s.rerun(s.c, s.b)
 		}},

@@ -8,7 +8,8 @@ import (
 
 // logChanges are the cases about replication, commitment, disks and clients.
 var logChanges = []change{
-	{name: "next-index-too-high", levels: deep, idea: practice.LogRepair, belief: allStateIsCritical, verdict: slow, borderline: true, imitated: true, servers: 3,
+	{name: "next-index-too-high", levels: deep, idea: practice.LogRepair, belief: allStateIsCritical, verdict: slow, borderline: true, imitated: true,
+		servers: 3, leader: "a",
 		script: func(s *scene) {
 			s.start()
 			s.act("crash", s.c)
@@ -21,7 +22,8 @@ var logChanges = []change{
 			}
 			s.probe(s.a)
 		}},
-	{name: "next-index-too-low", levels: deep, idea: practice.LogRepair, belief: allStateIsCritical, verdict: harmless, borderline: true, imitated: true, servers: 3,
+	{name: "next-index-too-low", levels: deep, idea: practice.LogRepair, belief: allStateIsCritical, verdict: harmless, borderline: true, imitated: true,
+		servers: 3, leader: "a",
 		script: func(s *scene) {
 			old := s.commitTwoWrites()
 			if s.changed {
@@ -29,7 +31,8 @@ var logChanges = []change{
 			}
 			s.settle(s.a)
 		}},
-	{name: "match-index-too-high", levels: deep, idea: practice.LogRepair, belief: othersMakeUpForLoss, verdict: unsafe, imitated: true, servers: 3, breaks: raft.RuleAckVerified,
+	{name: "match-index-too-high", levels: deep, idea: practice.LogRepair, belief: othersMakeUpForLoss, verdict: unsafe, imitated: true,
+		servers: 3, leader: "a", breaks: raft.RuleAckVerified,
 		configure: func(cfg *sim.Config, _ bool) { cfg.EmptyHeartbeats = true },
 		script: func(s *scene) {
 			s.run(s.b, s.c)
@@ -41,20 +44,23 @@ var logChanges = []change{
 			s.hear(s.a, s.b)
 			s.rerun(s.b, s.c)
 		}},
-	{name: "no-consistency-check", levels: medium, idea: practice.LogRepair, belief: entriesIndependent, verdict: unsafe, servers: 3, breaks: raft.RulePrevLogMatches,
+	{name: "no-consistency-check", levels: medium, idea: practice.LogRepair, belief: entriesIndependent, verdict: unsafe,
+		servers: 3, breaks: raft.RulePrevLogMatches,
 		script: func(s *scene) {
 			s.run(s.a, s.b)
 			s.sync(s.a, s.b)
 			s.rerun(s.b, s.a)
 			s.sync(s.b, s.c)
 		}},
-	{name: "always-truncate", levels: deep, idea: practice.LogRepair, belief: messagesArriveOnce, verdict: unsafe, servers: 3, breaks: raft.RuleTruncateOnConflict,
+	{name: "always-truncate", levels: deep, idea: practice.LogRepair, belief: messagesArriveOnce, verdict: unsafe,
+		servers: 3, breaks: raft.RuleTruncateOnConflict,
 		script: func(s *scene) {
 			s.arrive(s.commitTwoWrites())
 			s.act("crash", s.a)
 			s.rerun(s.b, s.c)
 		}},
-	{name: "one-entry-at-a-time", levels: medium, idea: practice.LogRepair, belief: everyDetailIsCritical, verdict: slow, servers: 3,
+	{name: "one-entry-at-a-time", levels: medium, idea: practice.LogRepair, belief: everyDetailIsCritical, verdict: slow,
+		servers: 3,
 		configure: func(cfg *sim.Config, changed bool) {
 			if changed {
 				cfg.MaxEntriesPerAppend, cfg.MaxInFlight = 1, 1
@@ -65,7 +71,8 @@ var logChanges = []change{
 			s.probe(s.a)
 		}},
 
-	{name: "longest-log-wins", levels: medium, idea: practice.UpToDate, belief: longerLogWins, verdict: unsafe, imitated: true, servers: 3, breaks: raft.RuleLogUpToDate,
+	{name: "longest-log-wins", levels: medium, idea: practice.UpToDate, belief: longerLogWins, verdict: unsafe, imitated: true,
+		servers: 3, breaks: raft.RuleLogUpToDate,
 		script: func(s *scene) {
 			s.start()
 			s.put(s.a)
@@ -74,7 +81,8 @@ var logChanges = []change{
 			s.sync(s.b, s.c)
 			s.rerun(s.a, s.c)
 		}},
-	{name: "commit-old-terms", levels: deep, idea: practice.CommitRule, belief: majorityCommits, verdict: unsafe, servers: 3, breaks: raft.RuleCommitOwnTerm,
+	{name: "commit-old-terms", levels: deep, idea: practice.CommitRule, belief: majorityCommits, verdict: unsafe,
+		servers: 3, breaks: raft.RuleCommitOwnTerm,
 		configure: func(cfg *sim.Config, _ bool) { cfg.MaxEntriesPerAppend = 1 },
 		script: func(s *scene) {
 			s.run(s.a, s.c)
@@ -87,7 +95,8 @@ var logChanges = []change{
 			s.act("crash", s.a)
 			s.rerun(s.b, s.c)
 		}},
-	{name: "no-no-op", levels: hard, idea: practice.CommitRule, belief: everyDetailIsCritical, verdict: slow, servers: 3, breaks: raft.RuleNoOpAtTermStart,
+	{name: "no-no-op", levels: hard, idea: practice.CommitRule, belief: everyDetailIsCritical, verdict: slow,
+		servers: 3, breaks: raft.RuleNoOpAtTermStart,
 		script: func(s *scene) {
 			s.start()
 			s.put(s.a)
@@ -97,7 +106,8 @@ var logChanges = []change{
 			s.syncAll(s.b)
 			s.measure(sim.Action{Do: opRead, Key: register, To: s.b})
 		}},
-	{name: "deposed-commits-old-entry", levels: deep, idea: practice.CommitRule, belief: oneLeaderAtATime, verdict: harmless, asks: true, servers: 5,
+	{name: "deposed-commits-old-entry", levels: deep, idea: practice.CommitRule, belief: oneLeaderAtATime, verdict: harmless, asks: true,
+		servers: 5, leader: "b",
 		script: func(s *scene) {
 			s.start()
 			s.put(s.a)
@@ -108,7 +118,8 @@ var logChanges = []change{
 			s.hear(s.a, s.c)
 			s.deliver(isReplyToClient)
 		}},
-	{name: "deposed-commits-new-entry", levels: deep, idea: practice.CommitRule, belief: leaderIsAuthority, verdict: impossible, asks: true, servers: 5,
+	{name: "deposed-commits-new-entry", levels: deep, idea: practice.CommitRule, belief: leaderIsAuthority, verdict: impossible, asks: true,
+		servers: 5, leader: "b",
 		script: func(s *scene) {
 			s.start()
 			s.run(s.b, s.d, s.e)
@@ -117,7 +128,8 @@ var logChanges = []change{
 			s.sync(s.a, s.d)
 		}},
 
-	{name: "lost-vote", levels: [2]int{1, 3}, idea: practice.Persistence, belief: othersMakeUpForLoss, verdict: unsafe, imitated: true, servers: 3, breaks: raft.RuleDurableVote,
+	{name: "lost-vote", levels: [2]int{1, 3}, idea: practice.Persistence, belief: othersMakeUpForLoss, verdict: unsafe, imitated: true,
+		servers: 3, breaks: raft.RuleDurableVote,
 		script: func(s *scene) {
 			s.act("timeout", s.a)
 			s.forget(s.a, s.b)
@@ -125,9 +137,11 @@ var logChanges = []change{
 			s.lose()
 			s.run(s.c, s.b)
 		}},
-	{name: "lost-log-tail", levels: [2]int{1, 3}, idea: practice.Persistence, belief: othersMakeUpForLoss, verdict: unsafe, imitated: true, servers: 3,
-		breaks: raft.RuleDurableLog, script: (*scene).loseAcknowledgedEntry},
-	{name: "lost-commit-index", levels: [2]int{1, 3}, idea: practice.Persistence, belief: allStateIsCritical, verdict: harmless, borderline: true, servers: 3,
+	{name: "lost-log-tail", levels: [2]int{1, 3}, idea: practice.Persistence, belief: othersMakeUpForLoss, verdict: unsafe, imitated: true,
+		servers: 3,
+		breaks:  raft.RuleDurableLog, script: (*scene).loseAcknowledgedEntry},
+	{name: "lost-commit-index", levels: [2]int{1, 3}, idea: practice.Persistence, belief: allStateIsCritical, verdict: harmless, borderline: true,
+		servers: 3,
 		script: func(s *scene) {
 			s.start()
 			s.put(s.a)
@@ -138,7 +152,8 @@ var logChanges = []change{
 			}
 			s.settle(s.a)
 		}},
-	{name: "power-failure", levels: easy, idea: practice.Persistence, belief: faultsBreakSafety, verdict: slow, servers: 3,
+	{name: "power-failure", levels: easy, idea: practice.Persistence, belief: faultsBreakSafety, verdict: slow,
+		servers: 3,
 		script: func(s *scene) {
 			s.start()
 			s.put(s.a)
@@ -149,10 +164,12 @@ var logChanges = []change{
 			}
 			s.probe(s.a)
 		}},
-	{name: "send-before-saving", levels: hard, idea: practice.Persistence, belief: everyDetailIsCritical, verdict: harmless, imitated: true, servers: 3,
+	{name: "send-before-saving", levels: hard, idea: practice.Persistence, belief: everyDetailIsCritical, verdict: harmless, imitated: true,
+		servers: 3, leader: "a",
 		script: func(s *scene) { s.probeSlowDisk(s.a) }},
 
-	{name: "local-reads", levels: medium, idea: practice.Reads, belief: leaderIsAuthority, verdict: unsafe, servers: 3, breaks: raft.RuleReadConfirmed,
+	{name: "local-reads", levels: medium, idea: practice.Reads, belief: leaderIsAuthority, verdict: unsafe,
+		servers: 3, leader: "a", breaks: raft.RuleReadConfirmed,
 		script: func(s *scene) {
 			s.start()
 			s.put(s.a)
@@ -160,7 +177,8 @@ var logChanges = []change{
 			s.try(sim.Action{Do: "partition", Groups: [][]raft.NodeID{{s.a}}})
 			s.readFromDeposed(sim.LevelLinearizable)
 		}},
-	{name: "apply-retries", levels: hard, idea: practice.Reads, belief: messagesArriveOnce, verdict: unsafe, servers: 3, breaks: raft.RuleExactlyOnce,
+	{name: "apply-retries", levels: hard, idea: practice.Reads, belief: messagesArriveOnce, verdict: unsafe,
+		servers: 3, breaks: raft.RuleExactlyOnce,
 		script: func(s *scene) {
 			s.start()
 			s.writes++

@@ -9,10 +9,13 @@ import (
 
 // paxosChanges are the cases about Paxos and Multi-Paxos.
 var paxosChanges = []change{
-	{name: "keep-own-value", levels: easy, idea: practice.Paxos, belief: laterBallotDecides, verdict: unsafe, imitated: true, servers: 3,
+	{name: "keep-own-value", levels: easy, idea: practice.Paxos, belief: laterBallotDecides, verdict: unsafe, imitated: true,
+		servers:     3,
 		breaksPaxos: paxos.RuleReportAccepted, script: (*scene).chooseTwice},
-	{name: "choose-again", levels: basic, idea: practice.Paxos, belief: laterBallotDecides, verdict: impossible, asks: true, servers: 3, script: (*scene).chooseTwice},
-	{name: "lost-accepted-value", levels: basic, idea: practice.Paxos, belief: othersMakeUpForLoss, verdict: unsafe, imitated: true, servers: 3, breaksPaxos: paxos.RuleDurableAccept,
+	{name: "choose-again", levels: basic, idea: practice.Paxos, belief: laterBallotDecides, verdict: impossible, asks: true,
+		servers: 3, script: (*scene).chooseTwice},
+	{name: "lost-accepted-value", levels: basic, idea: practice.Paxos, belief: othersMakeUpForLoss, verdict: unsafe, imitated: true,
+		servers: 3, breaksPaxos: paxos.RuleDurableAccept,
 		script: func(s *scene) {
 			s.phase1(s.a, s.b)
 			s.offer(s.a, "A")
@@ -21,7 +24,8 @@ var paxosChanges = []change{
 			s.offer(s.c, "B")
 			s.phase2(s.c, s.b)
 		}},
-	{name: "lost-promise", levels: deep, idea: practice.Paxos, belief: othersMakeUpForLoss, verdict: unsafe, imitated: true, servers: 3, breaksPaxos: paxos.RuleDurablePromise,
+	{name: "lost-promise", levels: deep, idea: practice.Paxos, belief: othersMakeUpForLoss, verdict: unsafe, imitated: true,
+		servers: 3, breaksPaxos: paxos.RuleDurablePromise,
 		script: func(s *scene) {
 			s.phase1(s.a, s.b)
 			s.offer(s.a, "A")
@@ -35,7 +39,8 @@ var paxosChanges = []change{
 			s.hear(s.a, s.b)
 			s.phase2(s.c, s.b)
 		}},
-	{name: "reuse-ballot", levels: deep, idea: practice.Paxos, belief: ballotsAreOnlyLabels, verdict: unsafe, imitated: true, servers: 5,
+	{name: "reuse-ballot", levels: deep, idea: practice.Paxos, belief: ballotsAreOnlyLabels, verdict: unsafe, imitated: true,
+		servers: 5,
 		script: func(s *scene) {
 			s.phase1(s.a, s.b, s.c)
 			s.offer(s.a, "A")
@@ -56,7 +61,8 @@ var paxosChanges = []change{
 			s.offer(s.b, "C")
 			s.phase2(s.b, s.c, s.d)
 		}},
-	{name: "accept-keeps-promise", levels: hard, idea: practice.Paxos, belief: ballotsAreOnlyLabels, verdict: unsafe, imitated: true, servers: 5,
+	{name: "accept-keeps-promise", levels: hard, idea: practice.Paxos, belief: ballotsAreOnlyLabels, verdict: unsafe, imitated: true,
+		servers: 5,
 		script: func(s *scene) {
 			s.phase1(s.a, s.b, s.c)
 			s.offer(s.a, "A")
@@ -72,7 +78,8 @@ var paxosChanges = []change{
 			s.offer(s.d, "C")
 			s.phase2(s.d, s.a, s.b)
 		}},
-	{name: "different-majorities", levels: [2]int{1, 3}, idea: practice.Paxos, belief: everyDetailIsCritical, verdict: harmless, servers: 3,
+	{name: "different-majorities", levels: [2]int{1, 3}, idea: practice.Paxos, belief: everyDetailIsCritical, verdict: harmless,
+		servers: 3,
 		script: func(s *scene) {
 			acceptor := s.b
 			if s.changed {
@@ -85,7 +92,8 @@ var paxosChanges = []change{
 			s.offer(s.b, "B")
 			s.settle(s.b)
 		}},
-	{name: "retry-at-once", levels: basic, idea: practice.Paxos, belief: timingAffectsSafety, verdict: slow, servers: 3,
+	{name: "retry-at-once", levels: basic, idea: practice.Paxos, belief: timingAffectsSafety, verdict: slow,
+		servers: 3,
 		script: func(s *scene) {
 			s.phase1(s.a, s.b)
 			s.offer(s.a, "A")
@@ -97,7 +105,8 @@ var paxosChanges = []change{
 			s.unpause()
 			s.await()
 		}},
-	{name: "server-before-round", levels: hard, idea: practice.Paxos, belief: everyDetailIsCritical, verdict: slow, imitated: true, servers: 3,
+	{name: "server-before-round", levels: hard, idea: practice.Paxos, belief: everyDetailIsCritical, verdict: slow, imitated: true,
+		servers: 3,
 		script: func(s *scene) {
 			const attempts = 3
 			for range attempts {
@@ -121,7 +130,8 @@ var paxosChanges = []change{
 				s.lose()
 			}
 		}},
-	{name: "accept-after-chosen", levels: deep, idea: practice.Paxos, belief: chosenEndsEverything, verdict: harmless, asks: true, servers: 5,
+	{name: "accept-after-chosen", levels: deep, idea: practice.Paxos, belief: chosenEndsEverything, verdict: harmless, asks: true,
+		servers: 5,
 		script: func(s *scene) {
 			s.phase1(s.d, s.c, s.e)
 			s.offer(s.d, "B")
@@ -132,8 +142,10 @@ var paxosChanges = []change{
 			s.arrive(late)
 		}},
 
-	{name: "chosen-out-of-order", levels: basic, idea: practice.MultiPaxos, belief: paxosLogIsRaftLog, verdict: harmless, asks: true, servers: 3, script: (*scene).chooseSecondSlot},
-	{name: "apply-out-of-order", levels: basic, idea: practice.MultiPaxos, belief: orderDoesNotMatter, verdict: unsafe, servers: 3, breaksPaxos: paxos.RuleApplyInOrder,
+	{name: "chosen-out-of-order", levels: basic, idea: practice.MultiPaxos, belief: paxosLogIsRaftLog, verdict: harmless, asks: true,
+		servers: 3, script: (*scene).chooseSecondSlot},
+	{name: "apply-out-of-order", levels: basic, idea: practice.MultiPaxos, belief: orderDoesNotMatter, verdict: unsafe,
+		servers: 3, breaksPaxos: paxos.RuleApplyInOrder,
 		script: func(s *scene) {
 			s.chooseSecondSlot()
 			s.lose()
@@ -141,14 +153,16 @@ var paxosChanges = []change{
 			s.sync(s.a, s.b)
 			s.sync(s.a, s.c)
 		}},
-	{name: "leave-gaps", levels: [2]int{1, 3}, idea: practice.MultiPaxos, belief: everyDetailIsCritical, verdict: slow, servers: 3, breaksPaxos: paxos.RuleFillGaps,
+	{name: "leave-gaps", levels: [2]int{1, 3}, idea: practice.MultiPaxos, belief: everyDetailIsCritical, verdict: slow,
+		servers: 3, breaksPaxos: paxos.RuleFillGaps,
 		script: func(s *scene) {
 			s.chooseSecondSlot()
 			s.act("crash", s.a)
 			s.phase1(s.b, s.c)
 			s.settle(s.b)
 		}},
-	{name: "prepare-once", levels: [2]int{1, 3}, idea: practice.MultiPaxos, belief: everyDetailIsCritical, verdict: harmless, servers: 3,
+	{name: "prepare-once", levels: [2]int{1, 3}, idea: practice.MultiPaxos, belief: everyDetailIsCritical, verdict: harmless,
+		servers: 3, leader: "a",
 		script: func(s *scene) {
 			s.phase1(s.a, s.b, s.c)
 			s.put(s.a)
@@ -158,7 +172,8 @@ var paxosChanges = []change{
 			}
 			s.settle(s.a)
 		}},
-	{name: "ballots-decrease", levels: deep, idea: practice.MultiPaxos, belief: paxosLogIsRaftLog, verdict: harmless, asks: true, servers: 5,
+	{name: "ballots-decrease", levels: deep, idea: practice.MultiPaxos, belief: paxosLogIsRaftLog, verdict: harmless, asks: true,
+		servers: 5,
 		script: func(s *scene) {
 			s.phase1(s.a, s.b, s.c)
 			s.put(s.a)
@@ -168,7 +183,8 @@ var paxosChanges = []change{
 			s.put(s.e)
 			s.phase2(s.e, s.b)
 		}},
-	{name: "trust-chosen-slot", levels: deep, idea: practice.MultiPaxos, belief: acceptedIsChosen, verdict: harmless, asks: true, servers: 3,
+	{name: "trust-chosen-slot", levels: deep, idea: practice.MultiPaxos, belief: acceptedIsChosen, verdict: harmless, asks: true,
+		servers: 3, leader: "b",
 		script: func(s *scene) {
 			s.phase1(s.a, s.b)
 			s.offer(s.a, "A")

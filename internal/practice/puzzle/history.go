@@ -227,7 +227,7 @@ func (h History) reversal() (best reversal, found bool) {
 		}
 		return -1, -1, u == 0
 	}
-	for late := range ops {
+	for late := range slices.Backward(ops) { // blaming the last read gives the most natural explanation
 		for newer := range ops {
 			if ops[late].Op != opRead || ops[newer].Value == ops[late].Value || ops[newer].End > ops[late].Start {
 				continue

@@ -243,7 +243,7 @@ func (q *logsPuzzle) mark(answer json.RawMessage) (practice.Mark, error) {
 		}
 	}
 	if len(q.flaws) == 0 {
-		return q.markPossible(given.Verdict), nil
+		return q.markPossible(given), nil
 	}
 
 	var mark practice.Mark
@@ -266,32 +266,36 @@ func (q *logsPuzzle) mark(answer json.RawMessage) (practice.Mark, error) {
 }
 
 // markPossible explains why the logs are possible, starting with the property that the learner thought was violated.
-func (q *logsPuzzle) markPossible(verdict string) practice.Mark {
+func (q *logsPuzzle) markPossible(given LogsAnswer) practice.Mark {
 	ls, w, term := q.logs, q.words, len(q.past.reigns)
-	mark := practice.Mark{Right: verdict == possible}
+	mark := practice.Mark{Right: given.Verdict == possible}
 	leader := q.past.reigns[term-1].leader
-	a, b, index := ls.conflict()
 	var why string
 	switch m := q.aim.Misconception; {
-	case verdict == termsInOrder || verdict == electionSafety:
-		why = w.text("logs.holds." + verdict)
-	case verdict == electionRestriction || mark.Right && m == majorityCommits:
+	case given.Verdict == electionRestriction || mark.Right && m == majorityCommits:
 		before := past{logs: make(logs, len(ls))}
 		for _, r := range q.past.reigns[:term-1] {
 			before.add(r)
 		}
-		why = w.text("logs.holds.electionRestriction", "server", nameOf(leader), "term", term, "last", before.logs[leader].lastTerm(), "voters", namesOf(before.logs.supporters(leader)))
+		why = w.text("logs.holds.electionRestriction", "server", nameOf(leader), "term", term,
+			"last", before.logs[leader].lastTerm(), "voters", namesOf(before.logs.supporters(leader)))
 		mark.Detail = Highlight{Servers: []string{nameOf(leader)}}
-	case mark.Right && m == leaderLogIsLongest:
+		if m != logsNeverConflict {
+			mark.Misconception = m
+		}
+	case given.Verdict == termsInOrder || given.Verdict == electionSafety:
+		why = w.text("logs.holds." + given.Verdict)
+	case m == leaderLogIsLongest && (mark.Right || given.Index > len(ls[leader])):
 		longest := ls.where(func(l log) bool { return len(l) == ls.longest() })[0]
 		why = w.text("logs.holds.longer", "server", nameOf(longest), "leader", nameOf(leader), "term", term)
-		mark.Detail = Highlight{Entries: ls.lastEntries(longest, leader)}
+		mark.Detail, mark.Misconception = Highlight{Entries: ls.lastEntries(longest, leader)}, m
 	default:
+		a, b, index := q.conflictAt(given.Entry)
 		why = w.text("logs.holds.logMatching", "a", nameOf(a), "b", nameOf(b), "index", index, "first", ls[a].termAt(index), "second", ls[b].termAt(index))
-		mark.Detail = Highlight{Entries: []Entry{{nameOf(a), index}, {nameOf(b), index}}}
+		mark.Detail, mark.Misconception = Highlight{Entries: []Entry{{nameOf(a), index}, {nameOf(b), index}}}, logsNeverConflict
 	}
-	if verdict == logMatching || verdict == electionRestriction {
-		mark.Misconception = q.aim.Misconception
+	if mark.Right {
+		mark.Misconception = ""
 	}
 	var leaders []int
 	for _, r := range q.past.reigns {
@@ -300,4 +304,15 @@ func (q *logsPuzzle) markPossible(verdict string) practice.Mark {
 	mark.Reason = w.sentences(why, w.text("logs.story", "leaders", namesOf(leaders), "term", term))
 	mark.Witnesses = []practice.Witness{witness(w.text("watch.logs"), q.past.cluster(), w, Claim{Shows: "logs"}, q.past.play)}
 	return mark
+}
+
+// conflictAt returns two servers with different entries at an index. It prefers the entry that the learner tapped.
+func (q *logsPuzzle) conflictAt(tapped Entry) (a, b, index int) {
+	if a, err := serverNamed(tapped.Server, len(q.logs)); err == nil {
+		term := q.logs[a].termAt(tapped.Index)
+		if others := q.logs.where(func(l log) bool { return l.termAt(tapped.Index) != 0 && l.termAt(tapped.Index) != term }); term != 0 && len(others) > 0 {
+			return a, others[0], tapped.Index
+		}
+	}
+	return q.logs.conflict()
 }

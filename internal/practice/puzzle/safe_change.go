@@ -34,6 +34,8 @@ type change struct {
 	// imitated is set if the simulator can't make the change itself, so the script causes the same effect in another way.
 	// The text "how" tells the viewer.
 	imitated bool
+	// leader, down and cutOff list the parts, such as "bc", that the question's text puts in those states.
+	leader, down, cutOff string
 
 	servers     int
 	breaks      raft.Rule
@@ -78,7 +80,17 @@ func (c change) turn(order []int, w words) practice.Turn {
 	text := func(part string) string {
 		return w.text("change."+c.name+"."+part, "a", cast.a, "b", cast.b, "c", cast.c, "d", cast.d, "e", cast.e)
 	}
-	data := Change{Case: c.name, Algorithm: "raft", Servers: c.servers}
+	names := func(parts string) []string {
+		var ids []raft.NodeID
+		for _, part := range parts {
+			ids = append(ids, idOf(order[part-'a']))
+		}
+		return sortedNames(ids...)
+	}
+	data := Change{Case: c.name, Algorithm: "raft", Servers: c.servers, Down: names(c.down), CutOff: names(c.cutOff)}
+	if c.leader != "" {
+		data.Leader = names(c.leader)[0]
+	}
 	if c.isPaxos() {
 		data.Algorithm = "paxos"
 	}

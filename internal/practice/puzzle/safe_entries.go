@@ -115,7 +115,7 @@ func explainSafety(p *past, safe log, l loss, given int, w words) practice.Mark 
 		return mark
 	}
 	rival := slices.MaxFunc(missing, func(a, b int) int { return byRecency(ls[a], ls[b]) })
-	mark.Reason = w.text("safe.guarded", "index", len(safe), "missing", namesOf(missing),
+	mark.Reason = w.text("safe.guarded", "index", len(safe), "term", safe.lastTerm(), "missing", namesOf(missing),
 		"refusers", namesOf(ls.refusers(ls[rival])), "majority", ls.majority())
 	mark.Witnesses = slices.Insert(mark.Witnesses, 0, electionWitness(p, rival, w))
 	return mark

@@ -62,6 +62,10 @@ type Change struct {
 	Case      string `json:"case"`
 	Algorithm string `json:"algorithm"` // "raft" or "paxos"
 	Servers   int    `json:"servers"`
+	// Leader, Down and CutOff are set if the text says who leads, who has crashed, or who is cut off from the others.
+	Leader string   `json:"leader,omitempty"`
+	Down   []string `json:"down,omitempty"`
+	CutOff []string `json:"cutOff,omitempty"`
 }
 
 // ChangeAnswer is the answer to safe-change: one of the options of the field "verdict".

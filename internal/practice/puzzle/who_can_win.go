@@ -28,8 +28,8 @@ var whoCanWin = practice.Kind{
 	Generate: generateWhoCanWin,
 }
 
-// electionBeliefs lists the misconceptions that believedWinners knows, the most specific first.
-var electionBeliefs = []practice.Misconception{longerLogWins, onlyNewestLogWins, anyServerCanWin, onlyLastTerm, halfIsEnough, majorityCommits}
+// electionBeliefs lists the misconceptions that believedWinners knows, the simplest first.
+var electionBeliefs = []practice.Misconception{anyServerCanWin, onlyNewestLogWins, longerLogWins, onlyLastTerm, halfIsEnough, majorityCommits}
 
 // believedWinners returns the answer of a learner who has a misconception.
 func believedWinners(ls logs, m practice.Misconception) []int {
@@ -77,6 +77,12 @@ func generateWhoCanWin(ctx context.Context, id practice.ID, aim practice.Aim, pr
 		ls := p.logs
 		winners := ls.winners()
 		if len(winners) == len(ls) || slices.Equal(winners, believedWinners(ls, aim.Misconception)) {
+			return false
+		}
+		beatsLonger := func(winner int) bool {
+			return slices.ContainsFunc(ls, func(l log) bool { return len(l) > len(ls[winner]) && !ls.canWin(l) })
+		}
+		if aim.Misconception == longerLogWins && !slices.ContainsFunc(winners, beatsLonger) {
 			return false
 		}
 		if aim.Misconception == majorityCommits { // someone wins without an entry that a majority has
