@@ -215,7 +215,7 @@ func (s tuningStep) publishedRun() sim.Scenario {
 
 // The maps have the experiment's links, and the answers are what the experiment measures.
 func TestTuningRegions(t *testing.T) {
-	const westUS, eastUS, westEurope, japan = 0, 1, 2, 4
+	const westUS, eastUS, westEurope = 0, 1, 2
 	s, placement := openTuning(t, "regions"), openTuning(t, "placement")
 	published := s.publishedRun()
 	for a := raft.NodeID(1); a <= 5; a++ {
@@ -241,7 +241,6 @@ func TestTuningRegions(t *testing.T) {
 	placement.about(102, local[westUS])
 	placement.about(86, local[eastUS])
 	placement.about(147, local[westEurope])
-	placement.about(102, local[japan])
 	placement.answerIs("east-us", local[eastUS] == slices.Min(local))
 }
 

@@ -89,10 +89,17 @@ func (f *history) Draw(c *Canvas, m Moment) error {
 		}
 	}
 	axis := newOrderAxis(moments, shown)
-	const pitch = 58
-	strip := pitch*float64(max(len(shown), 2)) + 22
-	for i, op := range shown {
-		y := pitch*float64(i) + 38
+	var clients []sim.Party
+	for _, op := range shown {
+		if !slices.Contains(clients, op.Client) {
+			clients = append(clients, op.Client)
+		}
+	}
+	const pitch = 68
+	rowY := func(client sim.Party) float64 { return pitch*float64(slices.Index(clients, client)) + 42 }
+	strip := pitch*float64(max(len(clients), 1)) + 30
+	for _, op := range shown {
+		y := rowY(op.Client)
 		if at, stale := f.operations.effect(op); stale {
 			c.Line(axis.x(at), y, axis.x(at), strip, "dashed danger")
 		} else if at > 0 {
@@ -100,8 +107,13 @@ func (f *history) Draw(c *Canvas, m Moment) error {
 		}
 	}
 	f.drawValues(c, axis, strip)
-	for i, op := range shown {
-		f.drawOperation(c, axis, op, pitch*float64(i)+38, now)
+	for _, client := range clients {
+		own := slices.DeleteFunc(slices.Clone(shown), func(op *operation) bool { return op.Client != client })
+		c.Text(2, rowY(client), 15, "start bold client", client.String())
+		f.drawTitles(c, axis, own, rowY(client)-27)
+		for _, op := range own {
+			f.drawOperation(c, axis, op, rowY(client), now)
+		}
 	}
 	if len(shown) == 0 {
 		c.Text(Width/2, strip/2, 14, "muted", c.T("ui.draw.history.empty", "key", shortened(f.Key)))
@@ -149,6 +161,31 @@ func (f *history) drawValues(c *Canvas, axis orderAxis, y float64) {
 	}
 }
 
+// drawTitles writes the titles of one client's operations above their bars, moving them left and shrinking them as far as it takes
+// to keep them apart.
+func (f *history) drawTitles(c *Canvas, axis orderAxis, ops []*operation, y float64) {
+	const gap = 20
+	titles, colors, total := make([]string, len(ops)), make([]Style, len(ops)), 0.0
+	for i, op := range ops {
+		_, stale := f.operations.effect(op)
+		if titles[i], colors[i] = f.title(c, op, stale), "client"; stale {
+			colors[i] = "danger"
+		}
+		total += TextWidth(titles[i], 15) * boldWidth
+	}
+	size, limit := min(15, 15*(Width-gap*float64(len(ops)))/total), float64(Width)
+	for i, op := range slices.Backward(ops) {
+		x := min(axis.x(op.Invoked), limit-TextWidth(titles[i], size)*boldWidth)
+		needed := 0.0
+		for _, earlier := range titles[:i] {
+			needed += TextWidth(earlier, size)*boldWidth + gap
+		}
+		x = max(x, needed)
+		c.Text(x, y, size, "start bold halo "+colors[i], titles[i])
+		limit = x - gap
+	}
+}
+
 func (f *history) drawOperation(c *Canvas, axis orderAxis, op *operation, y float64, now raft.Micros) {
 	at, stale := f.operations.effect(op)
 	color, outline, end := "client", "", op.Returned
@@ -156,31 +193,27 @@ func (f *history) drawOperation(c *Canvas, axis orderAxis, op *operation, y floa
 		color = "danger"
 	}
 	left, right := axis.x(op.Invoked), axis.x(end)
+	c.Say(c.T("ui.draw.sentence", "text", c.T("ui.draw.labeled", "label", op.Client.String(), "text", f.title(c, op, stale))))
 	if op.Returned == 0 {
 		outline, end, right = " dashed", now, axisRight
 	}
-	c.Text(2, y, 15, "start bold client", op.Client.String())
-	c.Rect(Box{left, y - 11, right - left, 22}, 6, "solid thin surface")
-	c.Rect(Box{left, y - 11, right - left, 22}, 6, "tint thin "+color+outline)
+	c.Rect(Box{left, y - 14, right - left, 28}, 6, "solid thin surface")
+	c.Rect(Box{left, y - 14, right - left, 28}, 6, "tint thin "+color+outline)
 	dots := append([]raft.Micros{at}, op.skipped...)
 	attempts := op.visibleAttempts()
 	for i, one := range attempts {
 		from, to := axis.x(one.at), right
 		if i > 0 {
-			c.Line(from, y-11, from, y+11, "thin "+color)
+			c.Line(from, y-14, from, y+14, "thin "+color)
 		}
 		if i+1 < len(attempts) {
 			to = axis.x(attempts[i+1].at)
 		}
 		f.labelAttempt(c, axis, one, from, to, y, dots)
 		if i > 0 && attempts[i-1].waited > 0 && len(op.skipped) == 0 {
-			c.Text(from, y+20, 13, "bold halo client", c.T("ui.draw.history.retry"))
+			c.Text(from, y+24, 13, "bold halo client", c.T("ui.draw.history.retry"))
 		}
 	}
-	title := f.title(c, op, stale)
-	width := min(TextWidth(title, 14), Width-2*axisLeft)
-	c.FitText(min(left, axisRight-width*boldWidth), y-23, 14, width, "start bold halo "+color, title)
-	c.Say(c.T("ui.draw.sentence", "text", c.T("ui.draw.labeled", "label", op.Client.String(), "text", title)))
 	switch {
 	case stale:
 		drawCross(c, axis.x(at), y, "thick danger")
@@ -197,7 +230,7 @@ func (f *history) drawOperation(c *Canvas, axis orderAxis, op *operation, y floa
 	}
 	if n := len(op.skipped); n > 0 {
 		text := c.T("ui.draw.history.skipped")
-		c.Text(min(axis.x(op.skipped[n-1]), Width-TextWidth(text, 13)*boldWidth/2), y+21, 13, "bold halo", text)
+		c.Text(min(axis.x(op.skipped[n-1]), Width-TextWidth(text, 13)*boldWidth/2), y+24, 13, "bold halo", text)
 		c.Say(c.T("ui.draw.sentence", "text", text))
 	}
 }

@@ -10,9 +10,11 @@ var kinds = map[string]func() Figure{
 	"timers": func() Figure {
 		return &timers{timeWindow: timeWindow{Span: 600 * time.Millisecond}, Mark: "splitVotes"}
 	},
-	"lease":    func() Figure { return &lease{timeWindow: timeWindow{Span: 600 * time.Millisecond}, Of: 1} },
-	"history":  func() Figure { return &history{Key: "x", Last: 3} },
-	"paxos":    func() Figure { return &synod{Ballots: 3} },
-	"twoPhase": func() Figure { return &twoPhase{} },
-	"map":      func() Figure { return &worldMap{} },
+	"lease":     func() Figure { return &lease{timeWindow: timeWindow{Span: 600 * time.Millisecond}, Of: 1} },
+	"history":   func() Figure { return &history{Key: "x", Last: 3} },
+	"paxos":     func() Figure { return &synod{Ballots: 3} },
+	"twoPhase":  func() Figure { return &twoPhase{} },
+	"reach":     func() Figure { return &reach{} },
+	"tolerance": func() Figure { return &tolerance{} },
+	"map":       func() Figure { return &worldMap{} },
 }

@@ -144,8 +144,8 @@ func (f *lease) draw(c *Canvas, m Moment) {
 	const leaseRow = 66
 	pitch, height := laneLayout(m.Cluster.Count(), 126)
 	t.bottom = t.top + leaseRow + pitch*float64(m.Cluster.Count())
-	f.verdict(t)
 	t.moments(&f.activity)
+	f.verdict(t)
 	rate := clockRate(m.Cluster, id)
 	f.drawLease(t, t.top+leaseRow-18, rate)
 	y := t.top + leaseRow + pitch/2

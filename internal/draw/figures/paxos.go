@@ -2,6 +2,7 @@ package figures
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 
 	"raftplayground/paxos"
@@ -34,6 +35,7 @@ type synodDrawing struct {
 	*Canvas
 	acceptors []server
 	pitch     float64
+	line      float64  // the height of one phase of a ballot
 	values    []string // in the order in which they were first proposed, which determines their colors
 }
 
@@ -53,6 +55,12 @@ func (f *synod) Draw(c *Canvas, m Moment) error {
 	}
 	y := 118.0
 	shown := f.history.all[max(0, len(f.history.all)-f.Ballots):]
+	if d.line = 21; len(shown) == 1 { // A lone ballot has room to show that its proposer talks to each acceptor.
+		d.line, y = 30, y+30
+		for _, s := range d.acceptors {
+			d.channel(m.Cluster, shown[0].number.Proposer(), s.id, y)
+		}
+	}
 	for _, b := range shown {
 		y = d.ballot(b, y) + 5
 	}
@@ -77,7 +85,7 @@ func (f *synod) Draw(c *Canvas, m Moment) error {
 		y += 22
 	}
 	// The acceptors stay in place as long as there is room below them.
-	c.Height = max(y, 118+float64(min(f.Ballots, 2))*66)
+	c.Height = max(y, 118+float64(min(f.Ballots, 2))*74)
 	return nil
 }
 
@@ -128,10 +136,21 @@ func (d *synodDrawing) acceptor(s *server, blind bool) {
 	d.Say(d.T("ui.draw.paxos.says.acceptor", "title", title, "promised", promised, "accepted", accepted))
 }
 
+// channel draws the connection between an acceptor and the row of a proposer, which begins at y.
+func (d *synodDrawing) channel(cluster *sim.Cluster, proposer, acceptor raft.NodeID, y float64) {
+	b := d.column(acceptor, 114, y-117)
+	x := b.X + b.W/2
+	if int(proposer) <= len(d.acceptors) && roundTripOf(cluster, proposer, acceptor) == raft.Never {
+		drawCross(d.Canvas, x, b.Y+b.H/2, "danger")
+		return
+	}
+	d.Path(fmt.Sprintf("M%s %sv%sm-4 5l4-5 4 5M%s %sv%sm-4-5l4 5 4-5", num(x-7), num(b.Y+b.H), num(-b.H), num(x+7), num(b.Y), num(b.H)), "accent")
+}
+
 // ballot draws a proposer's row, with a line for each phase that it has begun, and returns where the row ends.
 func (d *synodDrawing) ballot(b *ballot, y float64) float64 {
-	const line = 21
-	height := 24.0 + line
+	line := d.line
+	height := 24 + line
 	n := countOf(b.promises, agreed)
 	key := "ui.draw.paxos.promises"
 	if b.proposal != nil {

@@ -67,6 +67,18 @@ func TestMapPredictsTheCommit(t *testing.T) {
 	}
 }
 
+// Only S2 reaches a majority, and its log is behind.
+func TestReachCountsLinksAndLogs(t *testing.T) {
+	m := observeRun(t, &reach{}, nil, `"seed": 8, "servers": 5, "until": 500000, "actions": [
+		{"at": 400000, "do": "partition", "groups": [["S1", "S3"], ["S1", "S4"], ["S1", "S5"], ["S2", "S3"], ["S2", "S4"], ["S2", "S5"]]},
+		{"at": 400000, "do": "write", "key": "x", "value": "1", "to": "S1"}, {"at": 500000, "do": "crash", "server": "S1"}]`)
+	for votes, want := range map[bool]int{false: 1, true: 0} {
+		if got := sayings(t, &reach{Votes: votes}, m); strings.Count(got, "reach.majority") != want {
+			t.Errorf("votes: %t: got %s, want %d servers with a majority", votes, got, want)
+		}
+	}
+}
+
 func TestTwoPhaseCommitNeedsEveryServer(t *testing.T) {
 	f := &twoPhase{Down: []serverName{4}}
 	m := observeRun(t, f, nil, `"seed": 1, "servers": 5, "actions": [], "until": 0`)

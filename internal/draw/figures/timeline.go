@@ -3,6 +3,7 @@ package figures
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -84,10 +85,14 @@ func (t *timeline) label(b Box, style Style, texts ...string) {
 }
 
 // caption reserves a place for a text in one of the two lines above the lanes, and returns where it ends. It is left out if both are taken.
-func (t *timeline) caption(x float64, style Style, text string) (y float64) {
+func (t *timeline) caption(x float64, style Style, text string, prefersUpper bool) (y float64) {
 	width := TextWidth(text, 13) * boldWidth
 	b := Box{X: min(max(x-width/2, 0), Width-width), W: width}
-	for _, b.Y = range []float64{t.top - 12, t.top - 29} {
+	lines := []float64{t.top - 12, t.top - 29}
+	if prefersUpper {
+		slices.Reverse(lines)
+	}
+	for _, b.Y = range lines {
 		if !slices.ContainsFunc(t.captions, func(o caption) bool { return o.Y == b.Y && o.X < b.X+b.W+4 && b.X < o.X+o.W+4 }) {
 			t.captions = append(t.captions, caption{b, style, text})
 			return b.Y + 8
@@ -104,12 +109,13 @@ func (t *timeline) band(of interval, color Style, text string) {
 	}
 	t.Rect(b, 3, "wash "+color)
 	t.Line(b.X, t.top, b.X+b.W, t.top, "thick "+color)
-	t.caption(b.X+b.W/2, "bold "+color, text)
+	t.caption(b.X+b.W/2, "bold "+color, text, false)
 }
 
 // moments draws a line for the present and for each change of the network or the options. It goes under the lanes.
 func (t *timeline) moments(a *activity) {
 	t.Line(t.x(t.now), t.top, t.x(t.now), t.bottom+4, "thin accent")
+	texts := map[raft.Micros]string{}
 	for _, change := range a.network {
 		text := t.T("ui.draw.time.repaired")
 		switch {
@@ -122,17 +128,20 @@ func (t *timeline) moments(a *activity) {
 		case change.worse:
 			text = t.T("ui.draw.time.cutMany", "n", change.cuts)
 		}
-		t.moment(change.at, text)
+		texts[change.at] = text
 	}
 	for _, one := range a.switches {
-		t.moment(one.at, t.T("ui.draw.time.turnedOn", "option", one.option))
+		text := t.T("ui.draw.time.turnedOn", "option", one.option)
+		if other, ok := texts[one.at]; ok {
+			text = t.T("ui.draw.time.both", "first", text, "second", other)
+		}
+		texts[one.at] = text
 	}
-}
-
-func (t *timeline) moment(at raft.Micros, text string) {
-	if x := t.x(at); t.shows(at) {
-		t.Line(x, t.caption(x, "text", text), x, t.bottom, "thin dashed text")
-		t.Say(t.T("ui.draw.time.says.at", "at", milliseconds(at-t.zero), "text", text))
+	for _, at := range slices.Sorted(maps.Keys(texts)) {
+		if x := t.x(at); t.shows(at) {
+			t.Line(x, t.caption(x, "text", texts[at], true), x, t.bottom, "thin dashed text")
+			t.Say(t.T("ui.draw.time.says.at", "at", milliseconds(at-t.zero), "text", texts[at]))
+		}
 	}
 }
 

@@ -63,8 +63,8 @@ func (f *timers) Draw(c *Canvas, m Moment) error {
 	if f.Requests { // The lines need room between the bars.
 		height = min(height, 20)
 	}
-	splits := f.mark(t, servers)
 	t.moments(&f.activity)
+	splits := f.mark(t, servers)
 	for _, s := range servers {
 		l, y := f.activity.lane(s.id), laneY(s.id)
 		t.heartbeats(l, y)
@@ -144,6 +144,7 @@ func (f *timers) mark(t *timeline, servers []server) (splits []raft.Term) {
 			}
 		}
 	case "outages":
+		isFirst := true
 		for _, outage := range f.activity.outages() {
 			if shown := t.past(outage); !shown.isEmpty() || t.shows(outage.from) {
 				text := t.T("ui.draw.timers.noLeader")
@@ -151,10 +152,14 @@ func (f *timers) mark(t *timeline, servers []server) (splits []raft.Term) {
 					text = t.T("ui.draw.timers.noLeaderFor", "time", milliseconds(outage.to-outage.from))
 				}
 				t.Say(t.T("ui.draw.time.says.at", "at", milliseconds(shown.from-t.zero), "text", text))
-				if outage.to <= t.now && len(t.captions) > 0 { // The first caption says what the bands mean.
+				if outage.to <= t.now && !isFirst { // The first caption says what the bands mean.
 					text = milliseconds(outage.to - outage.from)
 				}
-				t.band(shown, "danger", text)
+				captions := len(t.captions)
+				if t.band(shown, "danger", text); isFirst && len(t.captions) == captions {
+					t.explain("wash danger", "ui.draw.timers.noLeader")
+				}
+				isFirst = false
 			}
 		}
 	}
@@ -191,9 +196,9 @@ func (f *timers) requests(t *timeline, laneY func(raft.NodeID) float64, height f
 		drawCross(t.Canvas, x, y+2, "thick danger")
 		if len(answered) == 1 {
 			text := t.T("ui.draw.timers.late", "term", first.term)
-			t.Line(x, t.caption(x, "bold danger", text), x, y-height, "thin dashed danger")
+			t.Line(x, t.caption(x, "bold danger", text, false), x, y-height, "thin dashed danger")
 			t.Say(t.T("ui.draw.sentence", "text", text))
 		}
 	}
-	t.caption(t.x(first.from), "accent", t.T("ui.draw.timers.asks", "server", first.sender.String()))
+	t.caption(t.x(first.from), "accent", t.T("ui.draw.timers.asks", "server", first.sender.String()), true)
 }

@@ -329,6 +329,8 @@ steps:
 
   # A linearizable read needs a majority, just as a write does.
   - id: unblock
+    figures:
+      reach: {kind: reach}
     offers: [crash]
     hides: [heartbeats, timers]
     task: true

@@ -4,7 +4,7 @@ keywords: [PreVote, CheckQuorum, partial partition, asymmetric partition, disrup
 steps:
   # A server rejoins with a high term and deposes a healthy leader.
   - id: returns
-    hides: [heartbeats, timers]
+    hides: [messages, timers, clients]
     figure: terms
     figures:
       terms: {kind: timers, mark: outages, before: 1100ms, span: 1650ms}
@@ -57,6 +57,7 @@ steps:
 
   # One direction of one link, without PreVote and with it: two branches.
   - id: one-way
+    hides: [messages, timers]
     figures:
       terms: {kind: timers, mark: outages, before: 100ms, span: 700ms}
     start: {engine: 2, seed: 12, servers: 3, config: {preVote: false, checkQuorum: false}, until: 400000}
@@ -170,7 +171,7 @@ steps:
 
   # CheckQuorum alone does not stop the server that comes back; PreVote does.
   - id: both
-    hides: [heartbeats, timers]
+    hides: [messages, timers, clients]
     figure: terms
     figures:
       terms: {kind: timers, mark: outages, before: 1100ms, span: 1650ms}
@@ -226,7 +227,7 @@ steps:
 
   # The leader stops sending to a removed server, which never learns of its removal (dissertation, §4.2.3).
   - id: removed
-    hides: [heartbeats, timers]
+    hides: [messages, timers, clients]
     figures:
       terms: {kind: timers, mark: outages, span: 750ms}
     shows: [members]
@@ -281,9 +282,11 @@ steps:
 
   # The "constrained election" of the Omni-Paxos authors: only S2 reaches a majority, and its log is behind.
   - id: partial
-    hides: [heartbeats, timers]
+    hides: [messages, timers, clients]
     figures:
+      reach: {kind: reach, alone: true}
       votes: {kind: tally}
+      chances: {kind: reach, votes: true}
     shows: [logs]
     start:
       engine: 2
@@ -335,7 +338,9 @@ steps:
   # With both on: how much has to break?
   - id: limit
     offers: [link]
-    hides: [heartbeats, timers]
+    hides: [messages, timers, clients]
+    figures:
+      reach: {kind: reach}
     task: true
     start:
       engine: 2

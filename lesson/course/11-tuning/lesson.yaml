@@ -129,7 +129,7 @@ steps:
       leader: {kind: map, alone: true, movable: true, places: *five}
       best: {kind: map, alone: true, movable: true, leader: S2, places: *five}
     start: *regions
-    ask: [{id: west-us}, {id: east-us, right: true}, {id: europe}, {id: japan}]
+    ask: [{id: west-us}, {id: east-us, right: true}, {id: europe}]
 
   # S1 is in Southeast Asia, S2 in West US and S3 in East US. The timeouts are etcd's defaults.
   - id: move

@@ -4,10 +4,11 @@ keywords: [2f+1, fault tolerance, split brain, CAP, FLP, safety, liveness, deter
 steps:
   # Four servers tolerate no more crashes than three.
   - id: how-many
-    hides: [messages, timers]
+    hides: [messages, timers, counts]
     figures:
       copies: {kind: tally, entry: 2}
-    shows: [logs]
+      sizes: {kind: tolerance, alone: true}
+    shows: [terms]
     start: {engine: 2, seed: 8, servers: 4, until: 400000}
     ask:
       - id: commits
@@ -143,6 +144,7 @@ steps:
   - id: slow
     figures:
       late: {kind: timers, requests: true, mark: none, span: 1100ms}
+      elected: {kind: timers, mark: outages, span: 1100ms}
     speed: 0.15
     start: {engine: 2, seed: 8, servers: 3, config: {latency: 200000, jitter: 0}, until: 100000}
     ask:

@@ -4,7 +4,7 @@ keywords: [Basic Paxos, single-decree Paxos, Synod, prepare, promise, accept, ba
 steps:
   # The timers are so long that only the learner starts a ballot, and no heartbeat hides the two phases.
   - id: prepare
-    figure: paxos
+    figure: acceptors
     figures:
       acceptors: {kind: paxos, alone: true, ballots: 0}
       paxos: {kind: paxos, alone: true}

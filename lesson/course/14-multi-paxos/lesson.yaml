@@ -148,7 +148,7 @@ steps:
 
   # All three time out at once. Ballots never tie, but Raft's terms do.
   - id: tie
-    hides: [heartbeats, timers]
+    hides: [messages, timers]
     start: {engine: 2, seed: 405, servers: 3, config: {algorithm: paxos}, until: 100000}
     ask:
       - id: nobody
@@ -177,7 +177,7 @@ steps:
 
   # Only S1 accepted x and y, and both clients have given up. The next leader uses slot 1 for a read and leaves slot 2 alone.
   - id: ghost
-    hides: [heartbeats, timers]
+    hides: [messages, timers]
     figures:
       history: {kind: history, key: y}
     shows: [logs]

@@ -46,6 +46,8 @@ steps:
   # It learns until it can be reached.
   - id: prevented
     offers: [write, link, members]
+    figures:
+      write: {kind: tally, entry: 3}
     hides: [heartbeats, timers]
     task: true
     shows: [logs, members]

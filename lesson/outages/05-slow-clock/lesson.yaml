@@ -7,7 +7,6 @@ steps:
     task: true
     offers: [read]
     hides: [messages, timers]
-    figure: lease
     figures:
       lease: {kind: lease, before: 1600ms, span: 2400ms}
       speeds: {kind: lease, alone: true, slider: true, before: 1600ms, span: 2400ms}
