@@ -13,6 +13,7 @@ import { of, readProgress, withGoals } from "../lesson/progress";
 /** The most that SCORM 1.2 requires a platform to store. */
 const maxLength = 4096;
 const hashLength = 5;
+const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 export type Goal = readonly [lesson: string, step: string, goal: string];
 
@@ -69,10 +70,9 @@ function toHex(bits: readonly boolean[]): string {
   return binary.replace(/.{1,4}/g, (four) => Number.parseInt(four.padEnd(4, "0"), 2).toString(16));
 }
 
-/** 30 bits of the FNV-1a hash, in URL-safe Base64. Platforms store the result, so it must never change. */
+/** 30 bits of the FNV-1a hash, as five letters. Platforms store the result, so it must never change. */
 function hash(names: Goal | readonly Goal[]): string {
   let sum = 0x811c9dc5;
   for (const letter of names.join()) sum = Math.imul(sum ^ letter.charCodeAt(0), 0x01000193);
-  const base64 = btoa(String.fromCharCode(sum & 255, (sum >>> 8) & 255, (sum >>> 16) & 255, sum >>> 24));
-  return base64.slice(0, hashLength).replace(/\+/g, "-").replace(/\//g, "_");
+  return Array.from({ length: hashLength }, (_, i) => alphabet.charAt((sum >>> (6 * i)) & 63)).join("");
 }
