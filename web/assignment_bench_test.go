@@ -1,3 +1,5 @@
+//go:build unix
+
 package web
 
 import (
@@ -6,6 +8,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,10 +19,15 @@ import (
 	"raftplayground/session"
 )
 
-// BenchmarkResultsPage opens the results of 1,000 students who have each finished the first five lessons of the course.
-// The records are on disk, and nothing is cached between requests.
+// BenchmarkResultsPage opens the results of a full assignment in which every student has finished every lesson. The records
+// are on disk, and nothing is cached between requests.
 func BenchmarkResultsPage(b *testing.B) {
-	const students = 1000
+	b.Run("14 lessons", func(b *testing.B) { benchmarkResults(b, 14) })
+	b.Run("all lessons", func(b *testing.B) { benchmarkResults(b, 1000) })
+}
+
+func benchmarkResults(b *testing.B, lessons int) {
+	const students = assignment.MaxStudents
 	ctx, log := b.Context(), slog.New(slog.DiscardHandler)
 	check := func(err error) {
 		b.Helper()
@@ -39,7 +47,8 @@ func BenchmarkResultsPage(b *testing.B) {
 	learners, settings := learner.NewStore(store), assignment.Settings{Title: "Week 1", IdentifyBy: assignment.ByID}
 	_, code, err := learners.Enroll(ctx, "model")
 	check(err)
-	for _, l := range library.All()[:5] {
+	all := slices.DeleteFunc(library.All(), func(l *lesson.Lesson) bool { return l.Trace != nil })
+	for _, l := range all[:min(lessons, len(all))] {
 		settings.Lessons = append(settings.Lessons, l.Name)
 		for _, step := range l.Steps {
 			variant, step, err := learners.Begin(ctx, code, l, step.ID)
@@ -61,12 +70,14 @@ func BenchmarkResultsPage(b *testing.B) {
 	check(err)
 	a, err := server.assignments.ByKey(ctx, key)
 	check(err)
+	var last learner.ID
 	for i := range students {
 		code, err := server.assignments.Join(ctx, a.ID, fmt.Sprint("Student ", i*7919%students), fmt.Sprint(20260000+i))
 		check(err)
 		joined, err := learners.ByCode(ctx, code)
 		check(err)
-		// Copying one student's work gives records of the real size, without 30,000 replays.
+		last = joined.ID
+		// Copying one student's work gives records of the real size, without replaying it for each.
 		check(store.Update(ctx, "learner."+string(joined.ID), func(r *records.Record) (err error) {
 			var fields map[string]any
 			check(json.Unmarshal(r.Value, &fields))
@@ -76,13 +87,19 @@ func BenchmarkResultsPage(b *testing.B) {
 		}))
 	}
 
-	b.ReportAllocs()
-	for b.Loop() {
-		w := httptest.NewRecorder()
-		server.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/results/"+string(key), nil))
-		if got := strings.Count(w.Body.String(), "<b>100%</b>"); got != students {
-			b.Fatalf("status %d, %d complete rows", w.Code, got)
-		}
-		b.ReportMetric(float64(w.Body.Len()), "page-bytes")
+	measure := func(name, path, complete string, want int) {
+		b.Run(name, func(b *testing.B) {
+			before := cpuTime()
+			for b.Loop() {
+				w := httptest.NewRecorder()
+				server.ServeHTTP(w, httptest.NewRequest(http.MethodGet, path, nil))
+				if got := strings.Count(w.Body.String(), complete); got != want {
+					b.Fatalf("status %d, %d complete grades", w.Code, got)
+				}
+			}
+			b.ReportMetric((cpuTime()-before).Seconds()/float64(b.N), "cpu-s/op")
+		})
 	}
+	measure("class", "/results/"+string(key), "<b>100%</b>", students)
+	measure("student", "/results/"+string(key)+"/students/"+string(last), ">100%</b>", 1)
 }

@@ -41,6 +41,9 @@ func (a *Assignment) trailOf(e *Entry, lessons []*lesson.Lesson) (t trail) {
 			continue
 		}
 		for _, step := range l.Steps {
+			if len(step.Ask) == 0 {
+				continue
+			}
 			if p, answered := e.Work.Prediction(l, step); answered {
 				t.predictions = append(t.predictions, prediction{step, p})
 			}

@@ -79,7 +79,7 @@ func (a *Assignment) Grade(student Student, work *learner.Record, lessons []*les
 	for i, r := range a.Rubrics {
 		tally := work.Tally(r, a.Due)
 		e.Lessons[i], sum = Score(tally), sum.Add(tally)
-		if work.Blocked(r, Find(lessons, r.Lesson)) {
+		if (!e.Lessons[i].Done() || r.Assumed) && work.Blocked(r, Find(lessons, r.Lesson)) {
 			e.Doubt, e.Blocked = LessonChanged, append(e.Blocked, r.Lesson)
 		}
 		if progress := work.Lessons[r.Lesson]; progress != nil {

@@ -1,7 +1,10 @@
 package learner
 
 import (
+	"bytes"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -369,14 +372,46 @@ func TestOpeningALessonAgainNeedsNoSlot(t *testing.T) {
 	s.solve(0)
 }
 
-func TestWithoutRuns(t *testing.T) {
-	for in, want := range map[string]string{
-		`{"a":{"runs":[{"run":"]\\\"]","goals":["x"]}],"pick":"b"},"c":{"runs": [[]]}}`: `{"a":{"runs":[],"pick":"b"},"c":{"runs":[]}}`,
-		`{"steps":{"runs":{"goals":{"runs":"2030"},"runs":[1]}}}`:                       `{"steps":{"runs":{"goals":{"runs":"2030"},"runs":[]}}}`,
-		`{"runs":[{"cut`: `{"runs":[{"cut`,
-	} {
-		if got := string(withoutRuns([]byte(in))); got != want {
-			t.Errorf("%s: got %s, want %s", in, got, want)
+func TestOutlineAgreesWithTheWholeRecord(t *testing.T) {
+	s := enroll(t, newStore(), "one-leader")
+	for i, step := range s.lesson.Steps[:3] {
+		work := Work{Runs: s.solve(i), Picks: map[string]string{}}
+		if len(step.Ask) > 0 {
+			work.Picks[step.ID] = step.Ask[0].ID
+		}
+		s.save(work)
+	}
+	r, err := s.store.records.Get(t.Context(), keyOf(s.id))
+	must(t, err)
+	saved := strings.Replace(string(r.Value), `"runs":`, `"adopted":true,"runs":`, 1)
+	var indented bytes.Buffer
+	must(t, json.Indent(&indented, []byte(saved), "", "\t"))
+	values := []string{saved, indented.String(), strings.Replace(saved, `"of":"`, `"of":"\"]}`, 1), `{"version":1,"forward":"ab"}`, `{"version":99,"lessons":{}}`}
+	for n := 0; n < len(saved); n += 7 {
+		values = append(values, saved[:n])
+	}
+	// graded returns what both decoders must agree on.
+	graded := func(v *stored, err error) string {
+		if err != nil {
+			return fmt.Sprint("damaged: ", errors.Is(err, records.ErrDamaged))
+		}
+		for _, l := range v.Lessons {
+			l.Edition, l.Seen, l.Seeds = "", time.Time{}, nil
+			for _, step := range l.Steps {
+				step.Picked, step.Runs = time.Time{}, nil
+			}
+		}
+		raw, _ := json.Marshal(v)
+		return string(raw)
+	}
+	for i, value := range values {
+		r.Value = []byte(value)
+		outline, err := decodeOutline(r)
+		if i < 2 && (err != nil || outline.Lessons[s.lesson.Name].Edition != "") {
+			t.Errorf("value %d took the slow path (%v)", i, err)
+		}
+		if got, want := graded(outline, err), graded(decode(r)); got != want {
+			t.Errorf("value %d: got %s, want %s", i, got, want)
 		}
 	}
 }

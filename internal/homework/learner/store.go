@@ -97,11 +97,11 @@ func (s *Store) get(ctx context.Context, id ID) (*stored, error) {
 
 // load follows forwards to a record.
 func (s *Store) load(ctx context.Context, id ID) (*stored, error) {
-	return s.loadWith(ctx, id, func(value []byte) []byte { return value })
+	return s.loadWith(ctx, id, decode)
 }
 
-// loadWith is load, but passes the record's JSON through a filter.
-func (s *Store) loadWith(ctx context.Context, id ID, filter func([]byte) []byte) (*stored, error) {
+// loadWith is load with a choice of decoder.
+func (s *Store) loadWith(ctx context.Context, id ID, decode func(records.Record) (*stored, error)) (*stored, error) {
 	for range maxForwards {
 		r, err := s.records.Get(ctx, keyOf(id))
 		if errors.Is(err, records.ErrNotFound) {
@@ -110,7 +110,6 @@ func (s *Store) loadWith(ctx context.Context, id ID, filter func([]byte) []byte)
 		if err != nil {
 			return nil, err
 		}
-		r.Value = filter(r.Value)
 		value, err := decode(r)
 		if err != nil || value.Forward == "" {
 			return value, err
