@@ -137,6 +137,19 @@ test("static exports", async (t) => {
     }),
   );
 
+  await t.test("an exercise is marked, plays its run, and counts on the overview", () =>
+    visiting(browser, {}, async (page) => {
+      await page.goto(`${site}/practice/who-can-win/?level=2&seed=1`);
+      await page.getByLabel("S2 could win").check();
+      await page.getByRole("button", { name: "Check" }).click();
+      await page.getByRole("button", { name: "Watch it happen" }).click();
+      await page.locator(".watching [role=status]", { hasText: /S\d/ }).waitFor();
+      await page.getByRole("button", { name: "Back to the exercise" }).click();
+      await page.locator(".exercise a.where").click();
+      await page.locator('[data-idea="up-to-date"][data-status="learning"]').waitFor();
+    }),
+  );
+
   await t.test("a handout prints once, with its answers and a QR code that leads to the lesson", () =>
     visiting(browser, { locale: "zh-CN" }, async (page) => {
       await page.addInitScript("window.prints = 0; window.print = () => prints++");

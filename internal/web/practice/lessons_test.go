@@ -2,10 +2,12 @@ package practice
 
 import (
 	"encoding/json"
+	"log/slog"
 	"strings"
 	"testing"
 	"testing/fstest"
 
+	"raftplayground/internal/practice"
 	"raftplayground/lesson"
 )
 
@@ -41,6 +43,24 @@ func TestMistakesInExercisesAreReported(t *testing.T) {
 	} {
 		if _, err := loadWithExercises(list); err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "lesson.yaml:6") {
 			t.Errorf("%s: got %v, want %q on line 6", list, err, want)
+		}
+	}
+}
+
+func TestEveryCourseLessonHasExercises(t *testing.T) {
+	library, err := lesson.NewLibrary(nil, LessonOptions(), slog.New(slog.DiscardHandler))
+	if err != nil || len(library.Listings()) == 0 {
+		t.Fatalf("no lessons: %v", err)
+	}
+	for _, l := range library.Listings() {
+		ideas := practice.IdeasOf(l.Name)
+		if l.Section == nil && len(ideas) == 0 {
+			t.Errorf("add the lesson %s to internal/practice/ideas.go", l.Name)
+		}
+		for _, idea := range ideas {
+			if len(slotsFor(idea)) == 0 {
+				t.Errorf("%s teaches %s, which has no exercises", l.Name, idea)
+			}
 		}
 	}
 }

@@ -5,21 +5,32 @@ import { html, nothing } from "lit-html";
 import { serverName } from "../logs";
 import type { View } from "../view";
 
-type Change = { readonly servers: number; readonly facts?: { readonly server?: readonly string[] } };
+type Change = {
+  readonly servers: number;
+  readonly leader?: string;
+  readonly down?: readonly string[];
+  readonly cutOff?: readonly string[];
+};
 
 export const safeChange: View = ({ question, words }) => {
   const { t } = words;
-  const { servers, facts } = question.data as Change;
+  const { servers, leader, down = [], cutOff = [] } = question.data as Change;
   const { before, after } = question.labels ?? {};
-  const affected = facts?.server ?? [];
   const change = html`<div class="rule-change">
     <p class="before"><b>${t("ui.practice.change.before")}</b>${before}</p>
     <i aria-hidden="true">↓</i>
     <p class="after"><b>${t("ui.practice.change.after")}</b>${after}</p>
   </div>`;
   const names = Array.from({ length: servers }, (_, i) => serverName(i));
-  const cluster = html`<div class="server-row" role="img" aria-label=${t("ui.practice.cluster", { n: servers })}>
-    ${names.map((name) => html`<span ?data-affected=${affected.includes(name)}>${name}</span>`)}
+  const server = (name: string): unknown => {
+    const role = down.includes(name) ? t("ui.practice.change.down") : name === leader ? t("role.leader") : nothing;
+    return html`<span class=${name === leader ? "leader" : "follower"} ?data-down=${down.includes(name)}
+      ?data-named=${(after ?? question.prompt).includes(name)}><b>${name}</b>${role}</span>`;
+  };
+  // The text says all of this too.
+  const cluster = html`<div class="server-row" aria-hidden="true">
+    ${cutOff.length === 0 ? nothing : html`${cutOff.map(server)}<i>${t("ui.practice.change.cut")}</i>`}
+    ${names.filter((name) => !cutOff.includes(name)).map(server)}
   </div>`;
   return { figure: html`${before === undefined ? nothing : change}${cluster}` };
 };
