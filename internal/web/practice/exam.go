@@ -73,7 +73,8 @@ func (e exam) exercises() [][]practice.ID {
 	return variants
 }
 
-// slots spreads the exam evenly over the kinds, and then over the ideas and misconceptions. The result is in the order of the course.
+// slots covers every idea first and as many kinds as possible second, and then avoids repeating a misconception. The result is in
+// the order of the course.
 func (e exam) slots() []slot {
 	source := practice.ID{Seed: e.seed}.Random("exam")
 	var all, chosen []slot
@@ -86,7 +87,7 @@ func (e exam) slots() []slot {
 		var lowest []int
 		for _, s := range all {
 			distance := s.level - examLevels[i%len(examLevels)]
-			cost := []int{min(1, kinds[s.kind.Name]), ideas[s.aim.Idea], aims[s.aim], kinds[s.kind.Name], distance * distance, int(source.Uint64() >> 40)}
+			cost := []int{min(1, ideas[s.aim.Idea]), min(1, kinds[s.kind.Name]), ideas[s.aim.Idea], aims[s.aim], kinds[s.kind.Name], distance * distance, int(source.Uint64() >> 40)}
 			if lowest == nil || slices.Compare(cost, lowest) < 0 {
 				best, lowest = s, cost
 			}

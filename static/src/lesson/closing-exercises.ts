@@ -15,8 +15,8 @@ type Script = { prepareLessonEnd: () => Promise<(element: HTMLElement, closing: 
 
 /** Shows the exercises in place of the card and the stage. If they can't be loaded, it leaves at once. */
 export async function openExercises(closing: Closing): Promise<void> {
-  const element = Object.assign(document.createElement("div"), { className: "practice" });
-  // The cluster's shortcuts would take the arrow keys and the space bar.
+  const element = Object.assign(document.createElement("div"), { className: "practice", tabIndex: -1 });
+  // The cluster's shortcuts would take the arrow keys and the space bar. A click inside keeps the focus there.
   element.addEventListener("keydown", (event) => event.stopPropagation());
   const leave = (): void => {
     element.remove();
