@@ -16,3 +16,11 @@ test("a note stays long enough to be read, and a long wait is cut short", () => 
     [undefined, "Soon", "Done"],
   );
 });
+
+test("a note gets its time even if the next one is at the very end", () => {
+  const notes = [
+    { at: 0, text: "x".repeat(80) },
+    { at: 10_000, text: "Done" },
+  ];
+  assert.equal(stretchAt({ scenario: "", from: 0, at: 10_000, notes }, 0).speed, 0.01 / 4);
+});

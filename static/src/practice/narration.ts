@@ -18,10 +18,10 @@ export type Stretch = {
 /** The note to show at a moment, and the speed until the next one. */
 export function stretchAt({ from, at: end, notes }: Witness, time: number): Stretch {
   const note = notes.filter(({ at }) => at <= time).pop();
-  const until = notes.find(({ at }) => at > time)?.at ?? end;
-  const length = Math.max(1, until - (note?.at ?? from));
+  const next = notes.find(({ at }) => at > time);
+  const length = Math.max(1, (next?.at ?? end) - (note?.at ?? from));
   // The last note stays on the screen, so the run needn't wait for it to be read.
-  const reading = until >= end ? 0 : new TextEncoder().encode(note?.text).length / bytesPerSecond;
+  const reading = next === undefined ? 0 : new TextEncoder().encode(note?.text).length / bytesPerSecond;
   const seconds = Math.max(reading, Math.min(length / microsPerSecond, longestStretch));
   return { text: note?.text, speed: Math.min(100, Math.max(0.001, length / 1e6 / seconds)) };
 }

@@ -52,10 +52,11 @@ export function sheet(id: ExerciseID, turn: Turn, frame: Frame): TemplateResult 
 
 function verdict({ right, reason, rule, cost, belief }: Mark, isKey: boolean, { t }: Translator): TemplateResult {
   const heading = html`<h3><i aria-hidden="true">${right ? "✓" : "✕"}</i>${t(right ? "ui.practice.right" : "ui.practice.wrong")}</h3>`;
-  const asides = [rule, cost, belief && t("ui.practice.belief", { belief })].filter((aside) => aside);
+  // A rule and its cost already say what the misconception would, and a phone has no room for all three.
+  const asides = cost === undefined ? [rule, belief && t("ui.practice.belief", { belief })] : [rule, cost];
   return html`<div class="marking" tabindex="-1">
     ${isKey ? nothing : heading}
     <p>${reason}</p>
-    ${asides.map((aside) => html`<p class="aside">${aside}</p>`)}
+    ${asides.filter((aside) => aside).map((aside) => html`<p class="aside">${aside}</p>`)}
   </div>`;
 }

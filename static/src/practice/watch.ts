@@ -22,6 +22,8 @@ export type Request = {
   readonly leave: () => void;
 };
 
+type Keyframe = { readonly state: { readonly now: number; readonly violations?: readonly unknown[] | null } };
+
 /** How often to ask the frame for its time, in ms. An embed reports events, but not its clock. */
 const pollMs = 200;
 
@@ -38,6 +40,7 @@ export class Watch {
   #run: Witness | "failed" | undefined;
   #time = 0;
   #speed = 0;
+  #violations = 0;
   /** Whether the run has yet to stop at its end. After that, the learner may play on. */
   #stops = true;
   #poll: ReturnType<typeof setTimeout> | undefined;
@@ -118,16 +121,22 @@ export class Watch {
   }
 
   async #follow(): Promise<void> {
-    const keyframe = await this.#calls.ask<{ state: { now: number } }>({}, () => undefined).catch(() => undefined);
+    const keyframe = await this.#calls.ask<Keyframe>({}, () => undefined).catch(() => undefined);
     const run = this.#run;
     if (keyframe === undefined || typeof run !== "object") return;
     this.#poll = setTimeout(() => void this.#follow(), pollMs);
     this.#time = keyframe.state.now;
+    const violations = keyframe.state.violations?.length ?? 0;
     if (this.#stops && this.#time >= run.at) {
       this.#stops = false;
       await this.#do({ do: "pause" });
       if (this.#time > run.at) await this.#do({ do: "seek", at: run.at });
-    } else if (this.#stops) await this.#pace(run, this.#time);
+    } else if (this.#stops) {
+      await this.#pace(run, this.#time);
+      // The playground pauses at every violation, but an early one only leads up to the damage at the end.
+      if (violations > this.#violations) await this.#do({ do: "play" });
+    }
+    this.#violations = violations;
     this.#request.draw();
   }
 
