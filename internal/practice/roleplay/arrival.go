@@ -1,6 +1,8 @@
 package roleplay
 
 import (
+	"slices"
+
 	"raftplayground/internal/budget"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -46,7 +48,9 @@ func (w *world) rehearse(m *sim.Message) *arrival {
 	if status, _ := c.StatusOf(w.you); w.isPaxos && len(status.Log) == 0 && status.Role == raft.Leader {
 		write(c, w.you, deliver) // the core proposes a value of its own only when a client asks
 	}
-	a.after = w.state(c)
+	then := *w
+	then.inbox = append(slices.Clip(w.inbox), a.Message)
+	a.after = then.state(c)
 	return a
 }
 

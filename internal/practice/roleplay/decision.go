@@ -37,15 +37,28 @@ type mistake struct {
 	reason  sentence // likewise
 }
 
-// rule is a rule's catalog key and the place where its paper states it.
-type rule struct{ key, section string }
+// rule is a rule of a core, or one that only these exercises state.
+type rule struct{ name, key, section string }
+
+func ownRule(name, section string) rule { return rule{name, "exercise.be.rule." + name, section} }
+
+// decisive lists what each rule compares.
+var decisive = map[string][]string{
+	"refuseOldTermVote": terms, "refuseOldTermAppend": terms, "higherTerm": terms, "leaderSeen": terms,
+	"staleVoteReply": terms, "staleAppendReply": terms,
+	"voteOncePerTerm": {"term", "currentTerm", "votedFor"}, "logUpToDate": {"last"}, "prevLogMatches": {"previous"},
+	"learnCommit": {"leaderCommit"}, "commitVerified": {"previous"},
+	"promiseHigher": ballots, "acceptPromised": ballots, "stalePromise": {"ballot"}, "staleAccepted": {"ballot"},
+}
+
+var terms, ballots = []string{"term", "currentTerm"}, []string{"ballot", "promised"}
 
 // ruleOf takes a raft.Rule or a paxos.Rule.
 func ruleOf(r interface {
 	String() string
 	Section() string
 }) rule {
-	return rule{"rule." + r.String() + ".text", r.Section()}
+	return rule{r.String(), "rule." + r.String() + ".text", r.Section()}
 }
 
 // sentence is a catalog key with its arguments, as alternating names and values.
@@ -58,6 +71,15 @@ func say[Key ~string](key Key, args ...any) sentence { return sentence{string(ke
 
 // always returns a judge for a decision that can only go wrong in one way.
 func always(m mistake) func(Answer) mistake { return func(Answer) mistake { return m } }
+
+func (d *decision) allows(given Answer) bool {
+	return given.is(d.answer) || slices.ContainsFunc(d.also, given.is)
+}
+
+// tempts reports whether a misconception leads to one of the wrong answers.
+func (d *decision) tempts(belief practice.Misconception) bool {
+	return slices.ContainsFunc(d.scene.Answers(), func(a Answer) bool { return !d.allows(a) && d.judge(a).belief == belief })
+}
 
 func names(ids []raft.NodeID) []string {
 	var all []string
@@ -125,8 +147,8 @@ func (d *decision) mark(p *i18n.Printer, raw json.RawMessage) (practice.Mark, er
 	if !slices.ContainsFunc(possible, given.is) {
 		return practice.Mark{}, fmt.Errorf("%w: it is not one that this question offers, such as %s", practice.ErrAnswer, example)
 	}
-	if given.is(d.answer) || slices.ContainsFunc(d.also, given.is) {
-		return practice.Mark{Right: true, Reason: d.text(p, d.reason), Detail: Detail{given, d.after}}, nil
+	if d.allows(given) {
+		return practice.Mark{Right: true, Reason: d.text(p, d.reason), Detail: Detail{given, d.after, decisive[d.rule.name]}}, nil
 	}
 
 	m := d.judge(given)
@@ -136,9 +158,15 @@ func (d *decision) mark(p *i18n.Printer, raw json.RawMessage) (practice.Mark, er
 	if m.rule.key == "" {
 		m.rule = d.rule
 	}
+	citation := "rule"
+	if m.rule.section == "Figure 2" {
+		citation = "rule.figure2"
+	} else if d.scene.State.isPaxos() {
+		citation = "rule.paxos"
+	}
 	mark := practice.Mark{
-		Reason: d.text(p, m.reason), Misconception: m.belief, Detail: Detail{d.answer, d.after},
-		Rule: d.text(p, say("rule", "rule", p.T(m.rule.key), "section", m.rule.section)),
+		Reason: d.text(p, m.reason), Misconception: m.belief, Detail: Detail{d.answer, d.after, decisive[d.rule.name]},
+		Rule: d.text(p, say(citation, "rule", p.T(m.rule.key), "section", m.rule.section)),
 	}
 	if m.witness == nil {
 		mark.Cost = d.text(p, say("slow", "delay", d.text(p, say("slow."+m.delay))))

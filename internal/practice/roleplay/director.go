@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/practice"
 	"raftplayground/raft"
 	"raftplayground/raft/random"
 	"raftplayground/raft/sim"
@@ -23,8 +24,9 @@ type script struct {
 	*part
 	begin  func(*world)
 	turns  int
-	key    situation   // the one that the exercise is about
-	others []situation // may fill the other turns
+	key    situation              // the one that the exercise is about
+	belief practice.Misconception // must be able to mislead the learner in the key situation
+	others []situation            // may fill the other turns
 }
 
 // cue is something that can happen to the learner next, with the decision that it calls for.
@@ -144,6 +146,9 @@ func (d *director) available() []cue {
 
 func (d *director) offer(next *decision, message uint64) {
 	if next == nil || next.situation != d.key && !slices.Contains(d.script.others, next.situation) {
+		return
+	}
+	if next.situation == d.key && !next.tempts(d.belief) {
 		return
 	}
 	switch i := slices.IndexFunc(d.cues, func(c cue) bool { return c.situation == next.situation }); {

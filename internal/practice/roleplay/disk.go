@@ -113,9 +113,9 @@ func (d *decision) judgeDisk(given Answer) mistake {
 	extra := slices.DeleteFunc(slices.Clone(d.scene.Items), func(item string) bool {
 		return !slices.Contains(given.Keep, item) || slices.Contains(d.answer.Keep, item)
 	})[0]
-	m := mistake{delay: "extraWrite", belief: saveEverything, rule: rule{"exercise.be.rule.raftDisk", "Figure 2"}, reason: say("needless." + extra)}
-	if d.scene.State.Role == "acceptor" {
-		m.rule = rule{"exercise.be.rule.paxosDisk", "§2.5"}
+	m := mistake{delay: "extraWrite", belief: saveEverything, rule: ownRule("raftDisk", "Figure 2"), reason: say("needless." + extra)}
+	if d.scene.State.isPaxos() {
+		m.rule = ownRule("paxosDisk", "§2.5")
 	}
 	if _, persistent := forgetting[extra]; persistent {
 		m.reason = say("needless.unchanged", "item", extra)

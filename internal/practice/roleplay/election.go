@@ -85,7 +85,7 @@ func askRole(a *arrival) *decision {
 	}
 	d.answer.Choice = a.after.Role
 
-	stay := mistake{delay: "stay"}
+	stay, yield := mistake{delay: "stay"}, mistake{delay: "stepDown"}
 	win := mistake{witness: winWithMinority, belief: minoritySuffices, rule: ruleOf(raft.RuleMajorityWins)}
 	oneShort := s.Role == "candidate" && len(s.Votes)+1 == quorum.Majority(a.Servers)
 	higherTerm := ruleOf(raft.RuleHigherTerm)
@@ -113,6 +113,7 @@ func askRole(a *arrival) *decision {
 		stay = mistake{delay: "campaignOn", belief: onlyHigherTermsCount}
 	case m.Type == "AppendEntries":
 		d.is("role.oldLeader", ruleOf(raft.RuleRefuseOldTermAppend))
+		yield.belief = oldTermCounts
 	case m.Type == "RequestVote":
 		d.is("role.rival", higherTerm)
 	case m.Type != "RequestVoteReply" || s.Role != "candidate":
@@ -139,7 +140,7 @@ func askRole(a *arrival) *decision {
 		case s.Role:
 			return stay
 		case "follower":
-			return mistake{delay: "stepDown"}
+			return yield
 		}
 		return win
 	}

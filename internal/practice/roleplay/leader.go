@@ -12,13 +12,14 @@ const (
 	sentMeansStored        practice.Misconception = "sent-means-stored"
 	lastReplyWins          practice.Misconception = "last-reply-wins"
 	rejectionProvesMatch   practice.Misconception = "rejection-proves-match"
+	oldEntriesNeverCommit  practice.Misconception = "old-entries-never-commit"
 	majorityMeansCommitted practice.Misconception = "majority-means-committed"
 )
 
 // Figure 2 defines these two variables, but the core has no rule for them that can be broken.
 var (
-	matchRule = rule{"exercise.be.rule.match", "§5.3"}
-	nextRule  = rule{"exercise.be.rule.next", "§5.3"}
+	matchRule = ownRule("match", "§5.3")
+	nextRule  = ownRule("next", "§5.3")
 )
 
 // isReplyToLeader reports whether the learner leads, before and after a reply about an index in its log.
@@ -138,6 +139,8 @@ func askCommit(a *arrival) *decision {
 	}
 	d.judge = func(given Answer) mistake {
 		switch index := given.Commit; {
+		case index < commit && d.situation == "commit.carries":
+			return mistake{delay: "commitLate", belief: oldEntriesNeverCommit}
 		case index < commit:
 			return mistake{delay: "commitLate"}
 		case len(holders(index)) >= majority:

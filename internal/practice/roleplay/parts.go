@@ -20,10 +20,13 @@ var voter = part{
 	}, {
 		{practice.Elections, secondVote, "vote.voted", stalemate},
 		{practice.Elections, oldTermCounts, "vote.oldTerm", stalemate},
+		{practice.Elections, voteIsForever, "vote.newTerm", stalemate},
+		{practice.Elections, repeatIsSecondVote, "vote.again", stalemate},
 		{practice.UpToDate, longerLogWins, "vote.olderButLonger", staleCandidate},
 		{practice.UpToDate, longerLogWins, "vote.newerButShorter", staleVoter},
 	}, {
 		{practice.Elections, repeatIsSecondVote, "vote.again", stalemate},
+		{practice.Elections, oldTermCounts, "vote.oldTerm", stalemate},
 		{practice.UpToDate, longerLogWins, "vote.olderButLonger", staleCandidate},
 		{practice.UpToDate, longerLogWins, "vote.newerButShorter", staleVoter},
 	}},
@@ -43,12 +46,15 @@ var candidate = part{
 		{practice.Elections, roleOutlastsTerm, "role.newerCandidate", nil},
 	}, {
 		{practice.Elections, everyReplyCounts, "role.duplicate", nil},
+		{practice.Elections, minoritySuffices, "role.short", nil},
+		{practice.Elections, oldTermCounts, "role.oldLeader", nil},
 		{practice.Elections, onlyHigherTermsCount, "role.leaderSeen", lostRace},
 		{practice.Elections, roleOutlastsTerm, "role.newerReply", leftBehind},
 		{practice.Elections, roleOutlastsTerm, "role.newLeader", nil},
 	}, {
 		{practice.Elections, lateReplyCounts, "role.staleVote", nil},
 		{practice.Elections, everyReplyCounts, "role.duplicate", nil},
+		{practice.Elections, roleOutlastsTerm, "role.newerReply", leftBehind},
 		{practice.UpToDate, roleOutlastsTerm, "role.newerButBehind", nil},
 	}},
 	fillers: [...]string{
@@ -91,7 +97,11 @@ var leader = part{
 		{practice.Replication, lastReplyWins, "progress.lateAck", steadyLead},
 		{practice.LogRepair, rejectionProvesMatch, "progress.rejected", nil},
 		{practice.CommitRule, majorityMeansCommitted, "commit.oldTerm", figure8},
+		{practice.CommitRule, oldEntriesNeverCommit, "commit.carries", oneCaughtUp},
 	}, {
+		{practice.LogRepair, rejectionProvesMatch, "progress.rejected", nil},
+		{practice.CommitRule, oldEntriesNeverCommit, "commit.carries", figure8},
+		{practice.CommitRule, oldEntriesNeverCommit, "commit.carries", oneCaughtUp},
 		{practice.LogRepair, lastReplyWins, "progress.lateRejection", nil},
 		{practice.CommitRule, majorityMeansCommitted, "commit.oldTerm", figure8},
 		{practice.CommitRule, lateReplyCounts, "commit.oldReply", oneCaughtUp},
@@ -160,6 +170,7 @@ var proposer = part{
 		{practice.Paxos, minoritySuffices, "chosen.short", headStart},
 	}, {
 		{practice.Paxos, anyReportedValue, "propose.highest", rivalValues(1)},
+		{practice.Paxos, anyReportedValue, "propose.outnumbered", rivalValues(2)},
 		{practice.Paxos, everyReplyCounts, "propose.duplicate", nil},
 		{practice.Paxos, everyReplyCounts, "chosen.duplicate", proposing},
 		{practice.Paxos, reuseBallot, "ballot.next", nil},

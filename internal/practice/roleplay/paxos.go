@@ -86,7 +86,7 @@ func askAccept(a *arrival) *decision {
 		if given.Choice == "refuse" {
 			return refusal
 		}
-		return mistake{witness: keepOldPromise, rule: rule{"exercise.be.rule.raise", "§2.2"}}
+		return mistake{witness: keepOldPromise, rule: ownRule("raise", "§2.2")}
 	}
 	return d
 }
@@ -192,6 +192,7 @@ func askBallot(w *world) *decision {
 	c := w.copy(func(*sim.Event) {})
 	restart(c, w.you)
 	*s = w.state(c)
+	s.Role = "preparing" // about to be
 	if c.Do(sim.Action{Do: "timeout", Server: w.you}) != nil {
 		return nil
 	}
@@ -205,7 +206,7 @@ func askBallot(w *world) *decision {
 			d.also = append(d.also, Answer{Ballot: own})
 		}
 	}
-	d.is("ballot.next", rule{"exercise.be.rule.ballot", "§2.5"})
+	d.is("ballot.next", ownRule("ballot", "§2.5"))
 	d.judge = func(given Answer) mistake {
 		if slices.Contains(s.Ballots, given.Ballot) {
 			return mistake{witness: repeatBallot, belief: reuseBallot, reason: say("ballot.used", "given", given.Ballot)}

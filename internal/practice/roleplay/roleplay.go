@@ -66,7 +66,7 @@ func (p *part) script(id practice.ID, aim practice.Aim) *script {
 	level := id.Level - 1
 	traps := slices.DeleteFunc(slices.Clone(p.traps[level]), func(t trap) bool { return t.aim() != aim })
 	t := traps[id.Random("trap").Uint64()%uint64(len(traps))]
-	s := &script{part: p, turns: turns[level], key: t.situation, begin: p.prelude}
+	s := &script{part: p, turns: turns[level], key: t.situation, belief: t.belief, begin: p.prelude}
 	if t.prelude != nil {
 		s.begin = t.prelude
 	}

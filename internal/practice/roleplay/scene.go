@@ -113,13 +113,21 @@ type Answer struct {
 type Detail struct {
 	Answer Answer `json:"answer"` // the given answer if it was right, or else the core's
 	After  State  `json:"after"`
+	// Decisive names the variables and message fields that decide the answer. The picture points them out.
+	Decisive []string `json:"decisive,omitempty"`
 }
 
 // is reports whether two answers are the same. The order of their lists doesn't matter.
 func (a Answer) is(b Answer) bool {
 	return a.Choice == b.Choice && a.Commit == b.Commit && a.Match == b.Match && a.Next == b.Next && a.Value == b.Value && a.Ballot == b.Ballot &&
-		slices.Equal(slices.Sorted(slices.Values(a.Delete)), slices.Sorted(slices.Values(b.Delete))) &&
-		slices.Equal(slices.Sorted(slices.Values(a.Keep)), slices.Sorted(slices.Values(b.Keep)))
+		sameSet(a.Delete, b.Delete) && sameSet(a.Keep, b.Keep)
+}
+
+func sameSet[T comparable](a, b []T) bool {
+	within := func(a, b []T) bool {
+		return !slices.ContainsFunc(a, func(item T) bool { return !slices.Contains(b, item) })
+	}
+	return len(a) == len(b) && within(a, b) && within(b, a)
 }
 
 // Answers returns every answer that a learner can give.
@@ -184,6 +192,8 @@ func subsets[T any](of []T) [][]T {
 	}
 	return all
 }
+
+func (s *State) isPaxos() bool { return s.Role == "acceptor" || s.Wants != "" }
 
 // termAt returns the term of an entry, or 0 if the log has none at that index.
 func (s *State) termAt(index int) int {

@@ -32,7 +32,7 @@ func (s *Scene) Text(p *i18n.Printer) string {
 }
 
 func (s *State) text() string {
-	if s.CurrentTerm > 0 || s.Role == "follower" {
+	if !s.isPaxos() {
 		text := fmt.Sprintf("currentTerm=%d votedFor=%v log=%v commitIndex=%d", s.CurrentTerm, s.VotedFor, s.Log, s.CommitIndex)
 		if len(s.Votes) > 0 {
 			text += fmt.Sprintf(" votes=%v", s.Votes)

@@ -1,10 +1,10 @@
 package roleplay
 
 import (
-	"encoding/json"
 	"slices"
 	"testing"
 
+	"raftplayground/internal/budget"
 	"raftplayground/raft/check"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
@@ -19,51 +19,33 @@ var allWitnesses = []*witness{
 	proposeEarly, countPromiseTwice, countStalePromise, proposeOwn, proposeOlder, chooseEarly, countAcceptedTwice, countStaleAccepted,
 }
 
-// replay runs a scenario from its JSON, as the playground does.
-func replay(t *testing.T, scenario sim.Scenario, observe func(*sim.Event)) *sim.Cluster {
-	t.Helper()
-	raw, err := json.Marshal(scenario)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if scenario, err = sim.ParseScenario(raw); err != nil {
-		t.Fatal(err)
-	}
-	c, err := scenario.Run(observe, check.All())
-	if err != nil {
-		t.Fatal(err)
-	}
-	return c
-}
-
 func TestOneMistakeDoesTheDamage(t *testing.T) {
 	for _, w := range allWitnesses {
 		t.Run(w.name, func(t *testing.T) {
-			run, err := w.in(i18n.For(i18n.English)).Run(t.Context())
-			if err != nil {
-				t.Fatal(err)
-			}
-			found := false
-			replay(t, run.Scenario, func(e *sim.Event) {
-				if e.Kind == sim.ViolationFound {
-					found = found || e.Violation.Property == w.property && e.At >= run.Notes[1].At
+			for _, lang := range []string{i18n.English, i18n.Chinese} {
+				witness := w.in(i18n.For(lang))
+				run, err := witness.Run(budget.With(t.Context(), budget.Inline))
+				if err != nil {
+					t.Fatal(err)
 				}
-			})
-			if !found {
-				t.Errorf("the mistake doesn't lead to a violation of %s", w.property)
-			}
-			off := slices.IndexFunc(run.Scenario.Actions, func(a sim.Action) bool { return a.Do == "break" })
-			on := slices.IndexFunc(run.Scenario.Actions, func(a sim.Action) bool { return a.Do == "mend" })
-			if actions := run.Scenario.Actions; on < off || actions[on].At != actions[off+1].At {
-				t.Errorf("the rule is off for more than one step")
+				checkText(t, witness.Caption)
+				for _, note := range run.Notes {
+					checkText(t, note.Text)
+				}
+				replay(t, witness)
+				// The playground has to point the damage out too.
+				c, err := run.Scenario.Run(nil, check.All())
+				if err != nil || !slices.ContainsFunc(c.Violations(), func(v sim.Violation) bool { return v.Property == w.property }) {
+					t.Errorf("the safety checkers don't report %s: %v", w.property, err)
+				}
 			}
 
 			control, _, err := w.play(t.Context(), false)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if violations := replay(t, control.Scenario, nil).Violations(); len(violations) > 0 {
-				t.Errorf("without the mistake: %s", violations[0].Detail)
+			if c, err := control.Scenario.Run(nil, check.All()); err != nil || len(c.Violations()) > 0 {
+				t.Errorf("the same steps without the mistake: %v, %v", c.Violations(), err)
 			}
 		})
 	}

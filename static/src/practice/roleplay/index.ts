@@ -41,8 +41,7 @@ export function beTheServer(turn: Turn): Parts {
     words,
   };
   const choices = question.fields?.[0]?.options;
-  const outcome = choices?.find(({ id }) => id === detail?.answer.choice)?.label;
-  const figure = picture(stage, outcome);
+  const figure = picture(stage, outcomeOf(stage, choices));
 
   if (choices === undefined) {
     return { figure, answer: draft, ready: scene.ask !== "ballot" || draft.ballot !== undefined };
@@ -52,7 +51,18 @@ export function beTheServer(turn: Turn): Parts {
     return press(label, () => turn.submit(choosing(id, draft)), "", needsValue);
   };
   // On screen a choice is one tap. On paper, the page lists the choices as boxes to check.
-  return { figure, hasFields: editable || mark !== undefined, controls: html`${choices.map(button)}` };
+  return {
+    figure,
+    hasFields: editable || mark !== undefined,
+    controls: html`<div class="be-choices">${choices.map(button)}</div>`,
+  };
+}
+
+function outcomeOf({ detail, words: { t } }: Stage, choices: readonly Option[] = []): string | undefined {
+  const index = detail?.answer.delete === undefined ? undefined : Math.min(...detail.answer.delete);
+  if (index !== undefined) return t("ui.practice.be.outcome.delete", { index });
+  const outcome = choices.find(({ id }) => id === detail?.answer.choice)?.label;
+  return outcome && t("ui.practice.be.outcome", { outcome });
 }
 
 function picture(stage: Stage, outcome: string | undefined): TemplateResult {
@@ -60,7 +70,7 @@ function picture(stage: Stage, outcome: string | undefined): TemplateResult {
   const { t } = words;
   const { ask, you, state, message } = scene;
   const isPaxos = state.role === "acceptor" || state.wants !== undefined;
-  const role = ask === "ballot" ? "preparing" : state.role;
+  const { role } = state;
   const newRole = isPaxos || detail === undefined || detail.after.role === role ? undefined : detail.after.role;
   const arriving =
     message === undefined
@@ -72,7 +82,7 @@ function picture(stage: Stage, outcome: string | undefined): TemplateResult {
   const own = ask === "save" || ask === "restart" ? disk(stage) : isPaxos ? paxosState(stage) : raftState(stage);
   return html`<div class="be" data-ask=${ask} .style=${`--columns: ${stage.columns.length}`}>
     ${arriving}
-    <p class="be-arrow">${outcome === undefined ? nothing : html`<b>${t("ui.practice.be.outcome", { outcome })}</b>`}</p>
+    <p class="be-arrow">${outcome === undefined ? nothing : html`<b>${outcome}</b>`}</p>
     <section class="be-you" data-role=${role}>
       <p class="be-head"><b>${t("ui.practice.be.you", { you, role: t(roles[role]) })}</b>
         ${newRole === undefined ? nothing : html`<ins><span aria-hidden="true">→</span><span class="unseen">${t("ui.practice.be.becomes")}</span> ${t(roles[newRole])}</ins>`}</p>

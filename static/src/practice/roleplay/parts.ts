@@ -24,8 +24,13 @@ export type Stage = {
 };
 
 /** A named value, followed by its new value if that differs. */
-export function fact(name: string, value: string | number, { t }: Translator, next = value): TemplateResult {
-  return html`<span class="be-fact"><span>${name}</span> ${transition(String(value), String(next), t)}</span>`;
+export function fact(name: string, value: string | number, stage: Stage, next = value): TemplateResult {
+  return html`<span class="be-fact" ?data-decisive=${isDecisive(stage, name)}><span>${name}</span>
+    ${transition(String(value), String(next), stage.words.t)}</span>`;
+}
+
+export function isDecisive({ detail }: Stage, name: string): boolean {
+  return detail?.decisive?.includes(name) ?? false;
 }
 
 function transition(value: string, next: string, t: Translator["t"]): TemplateResult {
@@ -55,9 +60,10 @@ function itemText(item: Item, state: State, words: Translator): string {
 }
 
 /** The learner's variables. Once the turn is marked, they show what the right answer changes. */
-export function facts({ scene, detail, words }: Stage, ...items: readonly Item[]): TemplateResult[] {
+export function facts(stage: Stage, ...items: readonly Item[]): TemplateResult[] {
+  const { scene, detail, words } = stage;
   const text = (item: Item, state: State): string => itemText(item, state, words);
-  return items.map((item) => fact(item, text(item, scene.state), words, text(item, detail?.after ?? scene.state)));
+  return items.map((item) => fact(item, text(item, scene.state), stage, text(item, detail?.after ?? scene.state)));
 }
 
 /** A labeled row with a cell for each log index. */
@@ -140,7 +146,7 @@ export function disk(stage: Stage): TemplateResult {
     const right = detail && (detail.answer.keep?.includes(item) ?? false);
     const change = (): void => stage.change({ keep: toggled(draft.keep, item) });
     const next = scene.handled ?? detail?.after ?? scene.state;
-    const content = fact(item, itemText(item, scene.state, words), words, itemText(item, next, words));
+    const content = fact(item, itemText(item, scene.state, words), stage, itemText(item, next, words));
     return pick(stage, { type: "checkbox", name: item, picked, right, change }, content);
   };
   return html`<div class="be-disk" role="group" aria-label=${words.t("ui.practice.be.disk")}>${scene.items?.map(one)}</div>`;

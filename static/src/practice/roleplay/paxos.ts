@@ -8,10 +8,10 @@ import type { Stage } from "./parts";
 import { fact, facts, option, options, proposalText, seats } from "./parts";
 import type { Message, Proposal } from "./scene";
 
-export function paxosMessage({ words }: Stage, { type, ballot: number = 0, proposal }: Message): TemplateResult {
-  return html`<p class="be-facts">${fact("ballot", ballot(number), words)}
-    ${type === "Accept" ? fact("value", `x = ${proposal?.value}`, words) : nothing}
-    ${type === "Promise" ? fact("accepted", proposalText(proposal, words), words) : nothing}</p>`;
+export function paxosMessage(stage: Stage, { type, ballot: number = 0, proposal }: Message): TemplateResult {
+  return html`<p class="be-facts">${fact("ballot", ballot(number), stage)}
+    ${type === "Accept" ? fact("value", `x = ${proposal?.value}`, stage) : nothing}
+    ${type === "Promise" ? fact("accepted", proposalText(proposal, stage.words), stage) : nothing}</p>`;
 }
 
 export function paxosState(stage: Stage): TemplateResult {
@@ -21,17 +21,17 @@ export function paxosState(stage: Stage): TemplateResult {
   switch (scene.ask) {
     case "propose": {
       const values = scene.values?.map((value) => option(stage, "value", value, `x = ${value}`));
-      return html`<p class="be-facts">${fact("ballot", ballot(promised), words)}${fact(t("ui.practice.be.wants"), `x = ${wants}`, words)}</p>
+      return html`<p class="be-facts">${fact("ballot", ballot(promised), stage)}${fact(t("ui.practice.be.wants"), `x = ${wants}`, stage)}</p>
         ${replies(stage, t("ui.practice.be.promises"), (reported) => report(stage, reported))}
         ${options(t("ui.practice.be.propose"), values)}`;
     }
     case "chosen":
-      return html`<p class="be-facts">${fact("ballot", ballot(promised), words)}${fact("value", `x = ${accepted?.value}`, words)}</p>
+      return html`<p class="be-facts">${fact("ballot", ballot(promised), stage)}${fact("value", `x = ${accepted?.value}`, stage)}</p>
         ${replies(stage, t("ui.practice.be.acceptances"), () => "")}`;
     case "ballot": {
       const own = scene.ballots?.map((number) => option(stage, "ballot", number, ballot(number)));
       return html`<p class="be-facts">${facts(stage, "promised", "accepted")}
-        ${fact(t("ui.practice.be.used"), words.list(ballots.map(ballot)), words)}</p>
+        ${fact(t("ui.practice.be.used"), words.list(ballots.map(ballot)), stage)}</p>
         ${options("ballot", own)}`;
     }
     default:

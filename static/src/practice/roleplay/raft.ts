@@ -4,7 +4,7 @@ import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
 import type { Stage } from "./parts";
-import { entry, fact, facts, indexes, option, row, seats } from "./parts";
+import { entry, fact, facts, indexes, isDecisive, option, row, seats } from "./parts";
 import type { Message } from "./scene";
 import { toggled } from "./scene";
 
@@ -13,36 +13,40 @@ export function raftMessage(stage: Stage, message: Message): TemplateResult {
   const { t } = words;
   const { term = 0, index = 0, logTerm = 0, entries = [], commit = 0, hint = 0, ok = false } = message;
   const fields = (...more: readonly unknown[]): TemplateResult =>
-    html`<p class="be-facts">${fact("term", term, words)}${more}</p>`;
+    html`<p class="be-facts">${fact("term", term, stage)}${more}</p>`;
   const drawn = showsLog(stage);
   switch (message.type) {
     case "RequestVote": {
       if (!drawn && scene.ask !== "save") return fields();
       // The request describes only the candidate's last entry, so the others are blank.
       const cell = (at: number): unknown =>
-        at === index ? entry(at, logTerm, "", words) : at < index ? html`<span class="no-entry"></span>` : nothing;
-      return html`${fields(fact("lastLogIndex", index, words), fact("lastLogTerm", logTerm, words))}
+        at === index
+          ? entry(at, logTerm, isDecisive(stage, "last") ? "pointed" : "", words)
+          : at < index
+            ? html`<span class="no-entry"></span>`
+            : nothing;
+      return html`${fields(fact("lastLogIndex", index, stage), fact("lastLogTerm", logTerm, stage))}
         ${drawn ? html`<div aria-hidden="true">${row(stage, t("ui.practice.be.theirLog", message), cell)}</div>` : nothing}`;
     }
     case "RequestVoteReply":
-      return fields(fact("voteGranted", String(ok), words));
+      return fields(fact("voteGranted", String(ok), stage));
     case "AppendEntries": {
-      if (scene.ask === "role") return fields(fact("entries", `[${entries.join(" ")}]`, words));
+      if (scene.ask === "role") return fields(fact("entries", `[${entries.join(" ")}]`, stage));
       const cell = (at: number): unknown => {
         const sent = entries[at - index - 1];
         if (sent !== undefined) return entry(at, sent, "", words);
         return at === index && at > 0
-          ? html`<span class="be-previous" aria-hidden="true"><small>prev</small>${logTerm}</span>`
+          ? html`<span class="be-previous" ?data-decisive=${isDecisive(stage, "previous")} aria-hidden="true"><small>prev</small>${logTerm}</span>`
           : nothing;
       };
-      const leaderCommit = scene.ask === "append" ? nothing : fact("leaderCommit", commit, words);
+      const leaderCommit = scene.ask === "append" ? nothing : fact("leaderCommit", commit, stage);
       const label = entries.length === 0 ? t("ui.practice.be.noEntries") : "entries";
-      return html`${fields(fact("prevLogIndex", index, words), fact("prevLogTerm", logTerm, words), leaderCommit)}
+      return html`${fields(fact("prevLogIndex", index, stage), fact("prevLogTerm", logTerm, stage), leaderCommit)}
         ${drawn ? row(stage, label, cell) : nothing}`;
     }
     default: {
       const says = t(ok ? "ui.practice.be.matches" : "ui.practice.be.rejects", { index, hint });
-      return html`${fields(fact("success", String(ok), words))}${drawn ? html`<p class="be-says">${says}</p>` : nothing}`;
+      return html`${fields(fact("success", String(ok), stage))}${drawn ? html`<p class="be-says">${says}</p>` : nothing}`;
     }
   }
 }
@@ -81,10 +85,18 @@ export function raftState(stage: Stage): TemplateResult {
   }
 }
 
+function lookOf(stage: Stage, index: number, committed: number): string {
+  const { state, message } = stage.scene;
+  const pointed =
+    (isDecisive(stage, "last") && index === state.log?.length) ||
+    (isDecisive(stage, "previous") && index === message?.index);
+  return `${index <= committed ? "committed" : ""} ${pointed ? "pointed" : ""}`;
+}
+
 function log(stage: Stage, terms: readonly number[] = [], committed = 0): TemplateResult {
   const cell = (index: number): unknown => {
     const term = terms[index - 1];
-    return term === undefined ? nothing : entry(index, term, index <= committed ? "committed" : "", stage.words);
+    return term === undefined ? nothing : entry(index, term, lookOf(stage, index, committed), stage.words);
   };
   return html`${indexes(stage)}${row(stage, stage.words.t("ui.practice.be.log"), cell)}`;
 }
@@ -97,7 +109,7 @@ function deletableLog(stage: Stage): TemplateResult {
   const cell = (index: number): unknown => {
     const term = terms[index - 1];
     if (term === undefined) return nothing;
-    const look = deleted.includes(index) ? "deleted" : index <= commitIndex ? "committed" : "";
+    const look = deleted.includes(index) ? "deleted" : lookOf(stage, index, commitIndex);
     const press = (): void => stage.change({ delete: toggled(draft.delete, index) });
     return entry(index, term, look, words, stage.editable ? press : undefined);
   };
@@ -134,12 +146,12 @@ function committableLog(stage: Stage): TemplateResult {
 }
 
 function progress(stage: Stage): TemplateResult {
-  const { scene, detail, words } = stage;
+  const { scene, detail } = stage;
   const { log: terms = [], commitIndex, peers } = scene.state;
   const { server = "", match = 0, next = 0 } = peers?.find((peer) => peer.server === scene.message?.from) ?? {};
   return html`<p class="be-facts">${facts(stage, "currentTerm")}
-      ${fact(`matchIndex[${server}]`, match, words, detail === undefined ? match : (detail.answer.match ?? 0))}
-      ${fact(`nextIndex[${server}]`, next, words, detail?.answer.next)}</p>
+      ${fact(`matchIndex[${server}]`, match, stage, detail === undefined ? match : (detail.answer.match ?? 0))}
+      ${fact(`nextIndex[${server}]`, next, stage, detail?.answer.next)}</p>
     ${log(stage, terms, commitIndex)}
     ${pointer(stage, "match", 0, terms.length)}${pointer(stage, "next", 1, terms.length + 1)}`;
 }

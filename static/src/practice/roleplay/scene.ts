@@ -61,7 +61,12 @@ export type Answer = {
   readonly ballot?: number;
 };
 
-export type Detail = { readonly answer: Answer; readonly after: State };
+export type Detail = {
+  readonly answer: Answer;
+  readonly after: State;
+  /** The variables and message fields that decide the answer. "last" and "previous" stand for log entries. */
+  readonly decisive?: readonly string[];
+};
 
 export function span(first: number, last: number): number[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
@@ -80,7 +85,7 @@ export function untouched({ ask, state, message }: Scene): Answer {
 
 /** What a button submits. Selections in the picture only belong to the choice that uses them. */
 export function choosing(choice: string, draft: Answer): Answer {
-  if (choice === "accept" && draft.delete !== undefined) return { choice, delete: draft.delete };
+  if (choice === "accept" && draft.delete?.length) return { choice, delete: draft.delete };
   return choice === "propose" && draft.value !== undefined ? { choice, value: draft.value } : { choice };
 }
 
@@ -90,5 +95,5 @@ export function columnsOf({ ask, state, message, handled }: Scene): number[] {
   if (ask === "progress") return span(0, length + 1);
   const reach = (message?.index ?? 0) + (message?.entries?.length ?? 0);
   const first = (ask === "learn" || ask === "commit") && (state.commitIndex ?? 0) === 0 ? 0 : 1;
-  return span(first, Math.max(length, reach, handled?.log?.length ?? 0, 3));
+  return span(first, Math.max(length, reach, handled?.log?.length ?? 0, 1));
 }

@@ -1,0 +1,62 @@
+// Being the server in a browser. internal/practice/roleplay tests the marking of every possible answer.
+
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
+import { noViolations, noViolationsInBothThemes } from "./support/axe";
+import { marked } from "./support/exercises";
+import { suite } from "./support/suite";
+
+const test = suite({ quiet: true });
+
+const phone = { viewport: { width: 360, height: 640 }, hasTouch: true };
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+
+async function fitsTheScreen(page: Page): Promise<void> {
+  const box = await page.locator(".answer .actions").boundingBox();
+  assert.ok(box !== null && box.y + box.height <= 640, "the buttons are below the fold");
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+}
+
+test("a follower that keeps a stale entry learns the rule and sees what breaks", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/practice/be-follower?level=3&seed=14`, phone);
+  await button(page, "Delete: Entry 3, term 1").tap();
+  await page.getByRole("button", { name: "Delete: Entry 3, term 1", pressed: true }).waitFor();
+  await fitsTheScreen(page);
+  await button(page, "Accept").tap();
+  assert.equal(await marked(page), "wrong");
+  assert.match(await page.locator(".marking").innerText(), /delete everything after it too.*This mistake is unsafe/s);
+  assert.equal(await page.getByRole("img", { name: /, deleted$/ }).count(), 2);
+  await noViolationsInBothThemes(page, "with a verdict");
+
+  await button(page, "See what breaks").tap();
+  await page.getByText("Only S1 has entries 2 and 3 from term 1.").waitFor();
+  await page.frameLocator(".watching iframe").locator('html[data-connection="open"] pg-ring').waitFor();
+});
+
+test("a leader moves matchIndex and nextIndex with the keyboard", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/practice/be-leader?level=3&seed=3&lang=zh`, phone);
+  const picked = (name: string) => page.getByRole("radiogroup", { name }).getByRole("radio", { checked: true });
+  await picked("matchIndex").focus();
+  await fitsTheScreen(page);
+  await noViolations(page, "with a leader's turn");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("ArrowRight");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  assert.equal(await marked(page), "wrong");
+  assert.match(await page.locator(".marking").innerText(), /只会耽误时间/);
+  assert.equal(await page.locator(".press.watch").count(), 0);
+});
+
+test("a proposer picks the value in the picture, and can't propose without one", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/practice/be-proposer?level=3&seed=1`, phone);
+  assert.equal(await button(page, "Propose").getAttribute("aria-disabled"), "true");
+  await page.getByRole("radio", { name: /^x\s=\sb$/ }).tap();
+  await fitsTheScreen(page);
+  await noViolations(page, "with a proposer's turn");
+  await button(page, "Propose").tap();
+  assert.equal(await marked(page), "right");
+  await button(page, "Continue").tap();
+  await page.getByText("Your server crashes and restarts").waitFor();
+});
