@@ -47,9 +47,11 @@ type networkChange struct {
 	isolated raft.NodeID
 }
 
+// An optionSwitch is a moment at which an option was turned on, or else the election timeouts were changed.
 type optionSwitch struct {
-	at     raft.Micros
-	option string
+	at       raft.Micros
+	option   string
+	timeouts [2]raft.Micros
 }
 
 // activity records what each server does over time, for the figures that have a time axis.
@@ -58,9 +60,8 @@ type activity struct {
 	servers      int
 	network      []networkChange
 	linksTouched bool
-	// switches are the moments at which PreVote or CheckQuorum was turned on.
-	switches             []optionSwitch
-	preVote, checkQuorum bool
+	switches     []optionSwitch
+	settings     sim.Config
 }
 
 func (a *activity) lane(id raft.NodeID) *lane { return &a.lanes[id-1] }
@@ -101,17 +102,26 @@ func (a *activity) step(c *sim.Cluster) {
 			p.votes, p.voters = max(1, countIn(status.Conf.Voters, status.Granted)), len(status.Conf.Voters)
 		}
 	}
-	settings := c.Settings()
-	if settings.PreVote && !a.preVote && c.Now() > 0 {
-		a.switches = append(a.switches, optionSwitch{c.Now(), "PreVote"})
-	}
-	if settings.CheckQuorum && !a.checkQuorum && c.Now() > 0 {
-		a.switches = append(a.switches, optionSwitch{c.Now(), "CheckQuorum"})
-	}
-	a.preVote, a.checkQuorum = settings.PreVote, settings.CheckQuorum
+	a.noteSettings(c.Settings(), c.Now())
 	if a.linksTouched {
 		a.linksTouched = false
 		a.noteLinks(c)
+	}
+}
+
+func (a *activity) noteSettings(settings sim.Config, now raft.Micros) {
+	before := a.settings
+	if a.settings = settings; now == 0 {
+		return
+	}
+	if settings.PreVote && !before.PreVote {
+		a.switches = append(a.switches, optionSwitch{at: now, option: "PreVote"})
+	}
+	if settings.CheckQuorum && !before.CheckQuorum {
+		a.switches = append(a.switches, optionSwitch{at: now, option: "CheckQuorum"})
+	}
+	if settings.ElectionTimeout != before.ElectionTimeout {
+		a.switches = append(a.switches, optionSwitch{at: now, timeouts: settings.ElectionTimeout})
 	}
 }
 

@@ -130,8 +130,8 @@ func (f *lease) withClock(m Moment, rate float64) (variant *lease, cluster *sim.
 // overlaps returns the times in which the lease is valid although a later leader exists.
 func (f *lease) overlaps() (all []interval) {
 	for _, p := range f.activity.phasesAs(raft.Leader) {
-		for _, held := range f.held {
-			if both := held.and(p.interval); p.term > f.term && !both.isEmpty() {
+		for i := len(f.held) - 1; i >= 0 && p.term > f.term && f.held[i].to > p.from; i-- {
+			if both := f.held[i].and(p.interval); !both.isEmpty() {
 				all = append(all, both)
 			}
 		}

@@ -132,6 +132,9 @@ func (t *timeline) moments(a *activity) {
 	}
 	for _, one := range a.switches {
 		text := t.T("ui.draw.time.turnedOn", "option", one.option)
+		if one.option == "" {
+			text = t.T("ui.draw.time.timeouts", "low", int(one.timeouts[0]/1000), "high", milliseconds(one.timeouts[1]))
+		}
 		if other, ok := texts[one.at]; ok {
 			text = t.T("ui.draw.time.both", "first", text, "second", other)
 		}

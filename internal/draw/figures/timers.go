@@ -69,6 +69,9 @@ func (f *timers) Draw(c *Canvas, m Moment) error {
 		l, y := f.activity.lane(s.id), laneY(s.id)
 		t.heartbeats(l, y)
 		for _, timeout := range l.timeouts {
+			if timeout.to <= t.from {
+				continue
+			}
 			// A candidate's timer is as long as its bar.
 			if i := slices.IndexFunc(l.phases, func(p phase) bool { return p.has(timeout.to - 1) }); i >= 0 && l.phases[i].is(raft.Follower) {
 				f.timer(t, timeout, y, height)
@@ -139,7 +142,11 @@ func (f *timers) mark(t *timeline, servers []server) (splits []raft.Term) {
 		for _, split := range f.activity.splitVotes(servers) {
 			if t.shows(split.from) {
 				splits = append(splits, split.term)
-				t.band(split.interval, "danger", t.T("ui.draw.timers.split"))
+				text := t.T("ui.draw.timers.split")
+				if len(splits) > 1 {
+					text = t.T("ui.draw.timers.again")
+				}
+				t.band(split.interval, "danger", text)
 				t.Say(t.T("ui.draw.timers.says.split", "n", split.candidates, "term", split.term, "within", milliseconds(split.to-split.from)))
 			}
 		}

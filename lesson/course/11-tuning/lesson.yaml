@@ -14,7 +14,7 @@ steps:
 
   # The median run of the experiment above, up to the crash.
   - id: one-run
-    hides: [heartbeats]
+    hides: [messages]
     figure: timers
     figures:
       timers: {kind: timers, before: 40ms, span: 800ms}
@@ -137,7 +137,8 @@ steps:
     offers: [transfer, timeout, write]
     figure: map
     figures:
-      map: {kind: map, alone: true, places: [southeast-asia, west-us, east-us]}
+      map: {kind: map, alone: true, places: &three [southeast-asia, west-us, east-us]}
+      trial: {kind: map, alone: true, movable: true, places: *three}
     start:
       engine: 2
       seed: 8

@@ -51,8 +51,9 @@ export class Labels {
   }
 
   /** Returns the label of a distribution's median. */
-  median(value: number): string {
-    return this.t("ui.experiments.median", { value: this.value({ value, censored: false }) });
+  median(value: number, isPrevious: boolean): string {
+    const key = isPrevious ? "ui.experiments.median.previous" : "ui.experiments.median";
+    return this.t(key, { value: this.value({ value, censored: false }) });
   }
 
   /** Returns a run's series, position and value. */

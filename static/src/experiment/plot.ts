@@ -117,9 +117,9 @@ export class Plot {
     const { ctx, bbox } = chart;
     const size = (this.#box.clientWidth < 500 ? 12 : 15) * devicePixelRatio;
     const taken: { x: number; y: number; width: number }[] = [];
-    const label = (spot: Spot, color: string): void => {
+    const label = (spot: Spot, color: string, isPrevious = false): void => {
       const text = isDistribution
-        ? this.#labels.median(spot.x)
+        ? this.#labels.median(spot.x, isPrevious)
         : this.#labels.number(spot.y < 10 ? spot.y : Math.round(spot.y));
       const [pointX, pointY] = onCanvas(chart, spot);
       const { width } = ctx.measureText(text);
@@ -154,7 +154,7 @@ export class Plot {
       .flatMap(({ medians }, series) => medians.map((spot) => ({ spot, series })))
       .sort((a, b) => b.spot.y - a.spot.y);
     for (const { spot, series } of highestFirst) label(spot, styleOf(series).color);
-    if (isDistribution) for (const spot of previous.flatMap(({ medians }) => medians)) label(spot, "--muted");
+    if (isDistribution) for (const spot of previous.flatMap(({ medians }) => medians)) label(spot, "--muted", true);
     ctx.restore();
   }
 
@@ -169,8 +169,8 @@ export class Plot {
   #axis(name: "x" | "y"): uPlot.Axis {
     return {
       label: this.#labels.axis(this.#layout.experiment[name], this.#ranges[name].log),
-      labelFont: this.#font(12),
-      labelSize: 18,
+      labelFont: this.#font(this.#box.clientWidth < 700 ? 12 : 15),
+      labelSize: this.#box.clientWidth < 700 ? 18 : 24,
       font: this.#font(12),
       stroke: this.#color("--muted"),
       grid: { stroke: this.#color("--line"), width: 1 },
