@@ -122,7 +122,7 @@ func TestFramingMistakesAreReported(t *testing.T) {
 
 func TestBuiltInResultsStateTheirIdeaAndTasksOfferMoves(t *testing.T) {
 	for _, l := range courseForTests(t) {
-		if l.Trace != nil || !hasCardHeadings(l) {
+		if l.Trace != nil {
 			continue
 		}
 		for _, s := range l.Steps {
@@ -147,15 +147,4 @@ func TestBuiltInResultsStateTheirIdeaAndTasksOfferMoves(t *testing.T) {
 			}
 		}
 	}
-}
-
-func hasCardHeadings(l *Lesson) bool {
-	for _, step := range l.Text("en").Steps {
-		for _, section := range step.sections {
-			if slices.ContainsFunc(section.passages, func(p passage) bool { return p.framing.Heading != "" }) {
-				return true
-			}
-		}
-	}
-	return false
 }

@@ -178,6 +178,7 @@ steps:
 
   # A vote is a promise, too.
   - id: vote
+    figures: {votes: {kind: tally}}
     hides: [timers]
     start:
       engine: 2
@@ -257,7 +258,7 @@ steps:
         missed: event.kind == "role" && event.to == "leader" && any(server(event.server).log, .type == "write")
     claims:
       s3-down: {at: start, if: 'leader() == "S1" && !server("S3").up'}
-      lacks-it: {at: lost, if: 'leader() != "" && leader() != "S1" && none(server(leader()).log, .value == "1")'}
+      lacks-it: {at: lost, if: 'leader() != "" && leader() != "S1" && count(server(leader()).log, .type == "write") < count(server("S1").log, .type == "write")'}
     solution:
       - {do: break, rule: durableLog}
       - {do: write, key: x, value: "1"}
@@ -353,6 +354,7 @@ steps:
   # A server that has lost its disk must not rejoin under its old name.
   - id: empty-disk
     shows: [logs]
+    figures: {overlap: {kind: majorities, first: {entry: 2, term: 1}, second: {votes: S3}}}
     hides: [heartbeats, timers]
     start:
       engine: 2

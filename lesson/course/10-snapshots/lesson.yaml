@@ -5,7 +5,7 @@ steps:
   # A snapshot stands for the entries up to it: the state in place of its history.
   - id: shorter
     shows: [logs, values]
-    hides: [heartbeats, timers]
+    hides: [heartbeats, timers, clients]
     start:
       engine: 2
       seed: 8
@@ -56,7 +56,7 @@ steps:
   # Only what is applied can be in a snapshot; the rest stays in the log.
   - id: applied
     shows: [logs, values]
-    hides: [heartbeats, timers]
+    hides: [heartbeats, timers, clients]
     start:
       engine: 2
       seed: 8
@@ -150,7 +150,7 @@ steps:
   # Away too long: the entries that S3 lacks are gone. Another leader may still have them.
   - id: away
     shows: [logs, values]
-    hides: [heartbeats, timers]
+    hides: [heartbeats, timers, clients]
     start:
       engine: 2
       seed: 8
@@ -270,7 +270,7 @@ steps:
   # Members are in it, too.
   - id: newcomer
     shows: [logs, members]
-    hides: [heartbeats, timers]
+    hides: [heartbeats, timers, clients]
     start:
       engine: 2
       seed: 8

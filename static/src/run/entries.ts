@@ -19,13 +19,14 @@ export function holders({ index, term }: Entry, { servers }: Pick<State, "server
 }
 
 /** ineffective lists the indexes that a server applied without changing anything: a failed compare-and-set, or a retry that was skipped. */
-export function ineffective({ log, lastApplied }: Server, { operations, broken }: Pick<State, "operations" | "broken">): readonly number[] {
+export function ineffective({ log, lastApplied }: Server, { operations, messages, broken }: Pick<State, "operations" | "messages" | "broken">): readonly number[] {
   const skipsRetries = !broken.includes("exactlyOnce");
-  const answered = new Map(operations.filter(({ outcome }) => outcome !== undefined).map((one) => [`${one.client} ${one.serial}`, one]));
+  // A reply has the outcome too, while it is on its way to the client.
+  const answered = new Map([...messages, ...operations].filter(({ outcome }) => outcome === "ok" || outcome === "mismatch").map((one) => [`${one.client} ${one.serial}`, one]));
   if (answered.size === 0) return [];
   return log.slice(-recentEntries).flatMap(({ index, data }) => {
     const operation = answered.get(`${data?.client} ${data?.serial}`);
-    if (index > lastApplied || operation === undefined || operation.key !== data?.key) return [];
+    if (index > lastApplied || operation === undefined || (operation.key ?? data?.key) !== data?.key) return [];
     return operation.outcome === "mismatch" || (skipsRetries && index > (operation.index ?? Infinity)) ? [index] : [];
   });
 }

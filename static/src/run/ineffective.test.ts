@@ -37,9 +37,25 @@ test("a failed compare-and-set and a skipped retry did nothing, once a server ha
   const log = [entry(1, "write", 1), entry(2, "write", 1), entry(3, "cas", 2, "1"), entry(4, "cas", 3, "3")];
   const operations = [answered(1, "ok", 1), answered(2, "mismatch", 3), answered(3, "ok", 4)];
   const voids = (lastApplied: number, ...broken: string[]) =>
-    ineffective(server("S1", { log, lastApplied }), { operations, broken });
+    ineffective(server("S1", { log, lastApplied }), { operations, messages: [], broken });
   assert.deepEqual(voids(4), [2, 3]);
   assert.deepEqual(voids(2), [2]);
   assert.deepEqual(voids(0), [], "a restarted server hasn't replayed its log yet");
   assert.deepEqual(voids(4, "exactlyOnce"), [3]);
+
+  const reply = {
+    id: 9,
+    type: "ClientReply",
+    from: "S1",
+    to: "C1",
+    sent: 0,
+    client: "C1",
+    serial: 1,
+    outcome: "ok",
+    index: 1,
+  };
+  assert.deepEqual(
+    ineffective(server("S1", { log, lastApplied: 2 }), { operations: [], messages: [reply], broken: [] }),
+    [2],
+  );
 });

@@ -16,6 +16,7 @@ import { activity } from "./log-activity";
 import { fitColumns, fullCell } from "./log-columns";
 import { pointIntoLogs } from "./log-pointers";
 import { tallies, values, violationOf, voterLines } from "./server-facts";
+import { shownMessages } from "./shown-messages";
 import { type LogLayout, type Size, staging } from "./staging";
 
 /** In CSS pixels, as in lesson-stage.css. */
@@ -86,6 +87,7 @@ export function fitLogs(
     alone && !scene.hides?.includes("counts")
       ? servers.flatMap((one) => tallies(one, state, words).map((line) => ({ ...line, of: one.server }))).slice(0, 2)
       : [];
+  const isIdle = shownMessages(model, scene).length === 0;
   const violation = alone ? violationOf(state, words) : undefined;
   const termKey = t(inPaxos ? "ui.stage.ballotKey" : termsOnly ? "ui.stage.numberKey" : "ui.stage.termKey");
 
@@ -101,7 +103,7 @@ export function fitLogs(
         <tr>
           <th scope="col"><span class="unseen">${t("ui.server")}</span></th>
           ${columns.map(({ index, width }, i) => html`<th scope="col" data-pointed=${pointed.includes(index) ? "column" : nothing}>${heading(index, width, i)}</th>`)}
-          ${extras.map((extra) => html`<th scope="col">${t(extra === "values" ? "ui.log.applied" : "ui.stage.inFlight")}</th>`)}
+          ${extras.map((extra) => html`<th scope="col"><span class=${extra === "activity" && isIdle ? "unseen" : nothing}>${t(extra === "values" ? "ui.log.applied" : "ui.stage.inFlight")}</span></th>`)}
         </tr>
       </thead>
     `,
