@@ -7,15 +7,15 @@ type place struct {
 }
 
 var places = map[string]place{
-	"west-us":        {"ui.draw.map.place.west-us", -120, 45},
-	"east-us":        {"ui.draw.map.place.east-us", -78, 37},
+	"west-us":        {"ui.draw.map.place.westUs", -120, 45},
+	"east-us":        {"ui.draw.map.place.eastUs", -78, 37},
 	"brazil":         {"ui.draw.map.place.brazil", -47, -23},
-	"west-europe":    {"ui.draw.map.place.west-europe", 5, 52},
-	"south-africa":   {"ui.draw.map.place.south-africa", 28, -26},
+	"west-europe":    {"ui.draw.map.place.westEurope", 5, 52},
+	"south-africa":   {"ui.draw.map.place.southAfrica", 28, -26},
 	"india":          {"ui.draw.map.place.india", 74, 19},
-	"southeast-asia": {"ui.draw.map.place.southeast-asia", 104, 1},
-	"east-asia":      {"ui.draw.map.place.east-asia", 114, 22},
-	"japan-east":     {"ui.draw.map.place.japan-east", 140, 36},
+	"southeast-asia": {"ui.draw.map.place.southeastAsia", 104, 1},
+	"east-asia":      {"ui.draw.map.place.eastAsia", 114, 22},
+	"japan-east":     {"ui.draw.map.place.japanEast", 140, 36},
 	"australia":      {"ui.draw.map.place.australia", 151, -34},
 }
 
