@@ -2,9 +2,12 @@ package lesson
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"raftplayground/raft/sim"
 )
 
 const countedYAML = `version: 2
@@ -43,6 +46,25 @@ func TestCheckComparesACardsCountsWithItsFigure(t *testing.T) {
 		}
 		if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: got %v, want %q", c.card, err, c.want)
+		}
+	}
+}
+
+// `lesson check` compares counts only with figures, so a card that reports a count from the run needs one.
+func TestBuiltInOutcomesDrawTheirCounts(t *testing.T) {
+	for _, l := range courseForTests(t) {
+		for _, s := range l.Steps {
+			if l.Trace != nil || s.RightAnswer() != nil {
+				continue
+			}
+			err := l.eachPause(s, "en", func(card Card, goal string, p passage, _ sim.Scenario, _ Position) {
+				if counts := countsIn(p.html); len(counts) > 0 && s.Figures.Of(p.html) == "" && slices.Contains([]CardKind{ResultCard, VerdictCard}, card.Kind) {
+					t.Errorf("%s, step %s: the card for %s says %s, but has no figure that shows it", l.Path(), s.ID, goal, listCounts(counts))
+				}
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
 		}
 	}
 }

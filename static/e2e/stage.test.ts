@@ -31,6 +31,7 @@ async function show(page: Page, wanted: object): Promise<void> {
   const scene = { main: "ring", logs: true, terms: true, values: false, members: false, pointers: [], ...wanted };
   await page.evaluate(async (scene) => {
     const stage = document.querySelector(".lesson-stage");
+    delete document.body.dataset["figure"];
     stage?.setAttribute("data-main", scene.main);
     stage?.toggleAttribute("data-logs", scene.logs);
     document.dispatchEvent(new CustomEvent("pg-intent", { detail: { kind: "scene", scene } }));

@@ -31,7 +31,7 @@ func (f Figure) timerArc(i int) string {
 	if angle > math.Pi {
 		large = 1
 	}
-	return fmt.Sprintf("M%.1f %.1fA%.1f %[3].1f 0 %d 1 %.1f %.1f", at.X, at.Y-r, r, large, at.X+r*math.Sin(angle), at.Y-r*math.Cos(angle))
+	return fmt.Sprintf("M%.1f %.1fA%.1f %.1f 0 %d 1 %.1f %.1f", at.X, at.Y-r, r, r, large, at.X+r*math.Sin(angle), at.Y-r*math.Cos(angle))
 }
 
 // A printedMessage is a message on its way, drawn as a numbered arrow.

@@ -238,7 +238,7 @@ func (b *board) drawLogs(x float64, p, before *panel) {
 
 func (b *board) drawEntry(box Box, e *raft.Entry, committed bool) {
 	c, color := b.c, TermColor(e.Term)
-	shape, ink := "hollow dashed thin "+color, color
+	shape, ink := "dashed thin "+color, color
 	if committed {
 		shape, ink, b.hasCommitted = "solid thin "+color, "inverse", true
 	}

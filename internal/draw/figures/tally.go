@@ -117,6 +117,9 @@ func (t *tally) votes(c *Canvas, p *poll, servers []server, cluster *sim.Cluster
 		}
 	}
 	willing := slices.DeleteFunc(e.conf.Members(), func(id raft.NodeID) bool { _, refused := e.refused[id]; return refused })
+	isDown := func(id raft.NodeID) bool {
+		return int(id) > len(servers) || !servers[id-1].up && !slices.Contains(e.granted, id)
+	}
 	switch {
 	case e.won && hasMajority(e.conf, p.yes):
 		p.color, p.tone, p.verdict = "leader", "ok", c.T("ui.draw.tally.won", "server", name)
@@ -124,6 +127,8 @@ func (t *tally) votes(c *Canvas, p *poll, servers []server, cluster *sim.Cluster
 		p.tone, p.verdict = "danger", c.T("ui.draw.tally.wonShort", "server", name)
 	case !hasMajority(e.conf, willing):
 		p.tone, p.verdict = "danger", c.T("ui.draw.tally.lost", "server", name)
+	case !hasMajority(e.conf, slices.DeleteFunc(willing, isDown)):
+		p.tone, p.verdict = "danger", c.T("ui.draw.tally.tooFewLeft", "server", name)
 	default:
 		p.tone, p.verdict = "text", c.T("ui.draw.tally.needsVotes", "server", name, "n", missing(e.conf, p.yes))
 	}
@@ -182,10 +187,10 @@ func (p *poll) draw(c *Canvas) {
 	c.Say(c.T("ui.draw.sentence", "text", p.title))
 	y := 36.0
 	if p.conf.Joint() {
-		y = p.row(c, y, c.T("ui.draw.oldVoters"), p.conf.Outgoing)
-		y = p.row(c, y, c.T("ui.draw.newVoters"), p.conf.Voters)
+		y = p.row(c, y, "ui.draw.tally.oldVoters", p.conf.Outgoing)
+		y = p.row(c, y, "ui.draw.tally.newVoters", p.conf.Voters)
 	} else {
-		y = p.row(c, y+6, c.T("ui.draw.voters"), p.conf.Voters) + 4
+		y = p.row(c, y+6, "ui.draw.tally.voters", p.conf.Voters) + 4
 	}
 	outsiders := slices.DeleteFunc(slices.Concat(p.yes, p.conf.Learners), p.conf.IsVoter)
 	if slices.Sort(outsiders); len(outsiders) > 0 {
@@ -199,7 +204,7 @@ func (p *poll) draw(c *Canvas) {
 }
 
 // row draws the seats of one set of voters, filled from the left, and returns where it ends.
-func (p *poll) row(c *Canvas, y float64, label string, voters []raft.NodeID) float64 {
+func (p *poll) row(c *Canvas, y float64, headingKey string, voters []raft.NodeID) float64 {
 	seats := slices.Clone(voters)
 	slices.SortStableFunc(seats, func(a, b raft.NodeID) int { return cmp.Compare(p.place(a), p.place(b)) })
 	have, needed := countIn(voters, p.yes), majorityOf(len(voters))
@@ -213,7 +218,7 @@ func (p *poll) row(c *Canvas, y float64, label string, voters []raft.NodeID) flo
 		tone = "ok"
 	}
 	line := left + pitch*float64(needed)
-	heading := c.T("ui.draw.labeled", "label", label, "text", count)
+	heading := c.T(headingKey, "count", count)
 	c.FitText(left+2, y+10, 15, max(line-left-10, 120), "start bold "+tone, heading)
 	c.Rect(track, track.H/2, "wash follower")
 	if have > 0 {

@@ -251,7 +251,7 @@ steps:
     goals:
       - id: unstuck
         on: [config]
-        if: event.server == "S2" && event.voters == 3 && committed(event.index) && "S1" in server("S2").voters
+        if: event.server == "S2" && event.voters == 3 && committed(event.index) && server("S2").voters == ["S1", "S2", "S3"]
         missed: event.server == "S2" && ("S1" not in server("S2").voters || "S4" in server("S2").voters)
       - id: split
         on: [commit, append]

@@ -1,0 +1,78 @@
+// A card's figure in the lesson player: it responds to the learner, follows their own moves, and reaches a class.
+
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
+import { noViolations } from "./support/axe";
+import { words } from "./support/catalogue";
+import { Learner } from "./support/learner";
+import type { Stage } from "./support/suite";
+import { suite } from "./support/suite";
+
+const test = suite({ quiet: true });
+
+const phone = { viewport: { width: 360, height: 640 }, hasTouch: true };
+
+async function open({ program, visit }: Stage, lesson: string, step: string): Promise<Page> {
+  const made = await fetch(`${program.url}/lessons/${lesson}`, { method: "POST", body: new URLSearchParams({ step }) });
+  return (await visit(made.url, phone)).page;
+}
+
+const shows = (page: Page, text: string): Promise<void> => page.locator(".lesson-figure", { hasText: text }).waitFor();
+
+test("the learner separates two majorities by touch and keyboard", async (stage) => {
+  const page = await open(stage, "members-change", "two-at-once");
+  const learner = new Learner(page);
+  await learner.settled();
+  assert.equal(await page.locator('link[href*="lesson-figure"]').count(), 0, "nothing loads before a card needs it");
+  await learner.next();
+  await shows(page, "Both groups include S2.");
+  await page.getByRole("button", { name: "New voters: S3" }).tap();
+  const s2 = page.getByRole("button", { name: "New voters: S2" });
+  await s2.focus();
+  await page.keyboard.press("Space");
+  await shows(page, "No server is in both groups.");
+  assert.equal(await s2.evaluate((button) => button === document.activeElement), true);
+  assert.equal(await s2.getAttribute("aria-pressed"), "false");
+  await page
+    .locator(".figure-stage [role=status]", { hasText: "No server is in both groups." })
+    .waitFor({ state: "attached" });
+  await noViolations(page, "with a figure");
+
+  await page.getByRole("button", { name: words("ui.player.figure.hide") }).tap();
+  await page.locator(".lesson-stage").waitFor();
+  assert.equal(await page.locator(".lesson-figure").isVisible(), false);
+});
+
+test("in a task, the figure is drawn from the learner's own run", async (stage) => {
+  const page = await open(stage, "same-logs", "two-fates");
+  const learner = new Learner(page);
+  await learner.playUntil("task");
+  // The lesson's solution elects S4 and S2.
+  for (const [server, copies] of [
+    ["S5", "0 of 5"],
+    ["S1", "5 of 5"],
+  ] as const) {
+    await learner.card.locator('[aria-haspopup="menu"]').first().click();
+    await page.getByRole("menuitem", { name: new RegExp(server) }).click();
+    await learner.sees("result");
+    await shows(page, `${server} leads`);
+    await shows(page, copies);
+    if (server === "S5") {
+      assert.equal((await learner.next()).kind, "missed");
+      assert.equal((await learner.next()).kind, "task");
+    }
+  }
+  assert.equal((await learner.next()).step, "never");
+});
+
+test("a student sees the teacher's figure in their own language", async ({ program, visit }) => {
+  const post = async (path: string, body: object): Promise<Record<string, string>> =>
+    (await fetch(`${program.url}${path}`, { method: "POST", body: JSON.stringify(body) })).json();
+  const { id } = await post("/api/sessions", { lesson: "members-change", step: "two-at-once" });
+  const { code } = await post("/api/classes", { session: id });
+  const teacher = new Learner((await visit(`${program.url}/teach/${id}`)).page);
+  const student = await visit(`${program.url}/class/${code}?lang=zh`, phone);
+  await teacher.settled();
+  await teacher.next();
+  await shows(student.page, "两组都包含 S2。");
+});

@@ -1,0 +1,76 @@
+package web
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+)
+
+func TestASessionDrawsItsStepsFigures(t *testing.T) {
+	s := embedSite(t, Options{})
+	session := s.post("/lessons/election", url.Values{"step": {"online"}}).Header.Get("Location")
+	var drawings []struct{ Description string }
+	s.getJSON(session+"/lesson-figure?name=votes&to=400000", &drawings)
+	if n := len(drawings); n < 3 || !strings.Contains(drawings[0].Description, "0 of 5") || !strings.Contains(drawings[n-1].Description, "2 of 5") {
+		t.Errorf("the drawings up to a future moment are %v", drawings)
+	}
+	s.getJSON(session+"/lesson-figure?name=overlap&input=12-345&lang=zh", &drawings)
+	if len(drawings) != 1 || !strings.Contains(drawings[0].Description, "2/5，不够多数派") {
+		t.Errorf("the drawings for an input are %v", drawings)
+	}
+	for _, path := range []string{
+		session + "/lesson-figure?name=missing", session + "/lesson-figure?name=votes&from=-1",
+		session + "/lesson-figure?name=votes&input=" + strings.Repeat("1", 201), "/s/" + s.create(`{}`).ID + "/lesson-figure?name=votes",
+	} {
+		if a := s.get(path); a.StatusCode != http.StatusBadRequest {
+			t.Errorf("%.80s: status %d", path, a.StatusCode)
+		}
+	}
+}
+
+func TestHandoutsPrintWhatTheirTextRefersTo(t *testing.T) {
+	s := embedSite(t, Options{})
+	for _, c := range []struct {
+		path, step string
+		wants      []string
+	}{
+		{"election?print=worksheet", "first", []string{`class="timer"`, "An arc shows"}},
+		{"election?print=worksheet", "majority", []string{`class="flight"`, "RequestVote in flight from S2 to S1."}},
+		{"replication?print=worksheet", "answer", []string{"ClientReply in flight from S1 to C1."}},
+		{"who-may-lead?print=worksheet", "old-entry", []string{`data-kind="storyboard"`}},
+	} {
+		_, step, _ := strings.Cut(s.get("/lessons/"+c.path).body, `id="`+c.step+`"`)
+		step, _, _ = strings.Cut(step, "</section>")
+		if strings.Contains(step, "%!") {
+			t.Errorf("%s, step %s has a formatting error", c.path, c.step)
+		}
+		for _, want := range c.wants {
+			if !strings.Contains(step, want) {
+				t.Errorf("%s, step %s lacks %s", c.path, c.step, want)
+			}
+		}
+	}
+	worksheet, key, _ := strings.Cut(s.get("/lessons/election?print=answers").body, `class="answers"`)
+	if strings.Contains(worksheet, `data-kind="tally"`) || !strings.Contains(key, `data-kind="tally"`) || strings.Contains(key, "data-input") {
+		t.Error("the tally must be only in the answer key, and no figure may have buttons")
+	}
+}
+
+func TestLinksToAMovedStepStillWork(t *testing.T) {
+	s := embedSite(t, Options{})
+	for name, started := range map[string]answer{
+		"form":  s.post("/lessons/members-change", url.Values{"step": {"mistake"}}),
+		"embed": s.get("/embed/members-change?step=mistake&begin=1"),
+	} {
+		if page := s.get(started.Header.Get("Location")).body; !strings.Contains(page, "A competing change</h2>") {
+			t.Errorf("%s: status %d, and the page doesn't open at the step", name, started.StatusCode)
+		}
+	}
+	if a := s.get("/lessons/members-change/mistake.svg"); a.StatusCode != http.StatusOK {
+		t.Errorf("the step's image has status %d", a.StatusCode)
+	}
+	if !strings.Contains(s.get("/lessons/members-change").body, `id="mistake"><a href="/lessons/membership-bug#mistake"`) {
+		t.Error("the step's old anchor leads nowhere")
+	}
+}
