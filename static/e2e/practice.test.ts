@@ -106,6 +106,14 @@ test("a lesson ends with exercises until two in a row are right", async ({ progr
   }
   assert.equal((await learner.sees("summary")).tone, "done");
   assert.deepEqual(await learner.layoutProblems(), []);
+
+  // The missed question is in the step that is already open, so Review rewinds it.
+  await button(page, "Review the one you missed").tap();
+  await learner.sees("predict");
+  await button(page, "Two").tap();
+  await button(page, "Back to the summary").tap();
+  await learner.sees("summary");
+  assert.equal(await learner.card.getByText("Review").count(), 0);
 });
 
 test("the exam hides its verdicts, survives a reload, and is different each time", async ({ program, visit }) => {
@@ -127,7 +135,7 @@ test("the exam hides its verdicts, survives a reload, and is different each time
   await page.getByRole("heading", { name: "You got 0 of 20 right" }).waitFor();
   await page.locator(".results button").first().click();
   assert.equal(await marked(page), "wrong");
-  await button(page, "Back to the results").first().click();
+  await button(page, "Results").click();
   await button(page, "Take another exam").click();
   await at(1);
   assert.notDeepEqual(await exerciseOn(page), first);

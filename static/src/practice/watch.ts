@@ -157,7 +157,7 @@ export class Watch {
 /** Tells the embed what to leave out. In a puzzle about logs, the clients only served to fill them. */
 function frameName({ kind }: ExerciseID, { notes }: Witness): string {
   const isAboutLogs = ["who-can-win", "safe-entries", "possible-logs", "paxos-value"].includes(kind);
-  return `raft-witness${notes.length > 0 ? " narrated" : ""}${isAboutLogs ? " logs" : ""}`;
+  return `raft-witness${notes.length > 0 ? " narrated" : ""}${isAboutLogs ? " no-clients" : ""}`;
 }
 
 function frameURL({ scenario, from }: Witness): string {

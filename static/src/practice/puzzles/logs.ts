@@ -98,11 +98,13 @@ export const possibleLogs: View = (turn) => {
     press: editable ? () => turn.setDraft({ ...(isPossible ? {} : draft), server, index }) : undefined,
   }));
   const needsEntry = draft.verdict !== undefined && !isPossible && draft.server === undefined;
+  const isNearMiss = turn.mark?.right === false && draft.verdict === (turn.mark.answer as typeof draft).verdict;
   const legend = term === undefined ? nothing : html`<b>${t("ui.practice.logs.highest", { term })}</b>`;
   return {
     figure: logGrid(rows, words, { legend }),
     ready: draft.verdict !== undefined && !needsEntry,
     ...(isPossible ? { answer: { verdict: draft.verdict } } : {}),
     ...(needsEntry ? { hint: t("ui.practice.possible.tap") } : {}),
+    ...(isNearMiss ? { hint: t("ui.practice.possible.otherEntry") } : {}),
   };
 };
