@@ -40,7 +40,7 @@ test("the learner predicts a curve, runs it, and asks Why? about one of its runs
 
   await learner.playUntil("result");
   assert.equal(await plot.count(), 0);
-  await v.server("S1", '[data-status="crashed"]').waitFor();
+  await v.page.locator(".figure-stage .drawing").getByText("split vote").waitFor();
   await learner.card.getByRole("button", { name: "Why is there no leader?" }).click();
   await v.dialog.locator(".obstacles", { hasText: "155" }).waitFor();
   const overflows = await v.dialog.evaluate((box) => box.scrollWidth > box.clientWidth + 1);

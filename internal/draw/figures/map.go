@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"math"
 	"slices"
 	"strings"
 
@@ -97,7 +96,9 @@ func (f *worldMap) Draw(c *Canvas, m Moment) error {
 	view := f.view()
 	view.drawLand(c)
 	c.Height = mapHeight + 23*float64(len(servers)) + 58
-	if leader == nil {
+	if f.Movable && !c.Interactive() && f.Leader == 0 && f.Client == 0 {
+		f.drawTable(c, m.Cluster, servers)
+	} else if leader == nil {
 		c.Text(Width/2, mapHeight+50, 15, "bold muted", c.T("ui.draw.map.noLeader"))
 		c.Say(c.T("ui.draw.map.noLeader"))
 	} else {
@@ -212,69 +213,25 @@ func (f *worldMap) drawReplies(c *Canvas, cluster *sim.Cluster, leader raft.Node
 	c.Say(total)
 }
 
-// A mapView is a cylindrical projection of the whole world.
-type mapView struct{ west, north, south float64 }
-
-// view cuts the world where the servers are farthest apart, so that most routes stay in one piece.
-func (f *worldMap) view() mapView {
-	v := mapView{north: 80, south: -38}
-	var longitudes []float64
-	for _, name := range f.Places {
-		longitudes, v.south = append(longitudes, places[name].longitude), min(v.south, places[name].latitude-22)
-	}
-	slices.Sort(longitudes)
-	widest := 0.0
-	for i, from := range longitudes {
-		if gap := math.Mod(longitudes[(i+1)%len(longitudes)]-from+359, 360) + 1; gap > widest {
-			widest, v.west = gap, from+gap/2
-		}
-	}
-	return v
-}
-
-func (v mapView) y(latitude float64) float64 {
-	return min(mapHeight, mapHeight*(v.north-latitude)/(v.north-v.south))
-}
-
-func (v mapView) point(p place) (x, y float64) {
-	return math.Mod(p.longitude-v.west+720, 360) / 360 * Width, v.y(p.latitude)
-}
-
-func (v mapView) drawLand(c *Canvas) {
-	var d strings.Builder
-	for _, coast := range coasts {
-		// A continent that the cut passes through appears at both edges.
-		for _, turn := range []float64{-360, 0, 360} {
-			var points []string
-			inside := false
-			for pair := range slices.Chunk(coast, 2) {
-				x := (pair[0] + turn - v.west) / 360 * Width
-				inside = inside || x > 0 && x < Width
-				points = append(points, fmt.Sprintf("%.0f %.0f", min(max(x, 0), Width), v.y(pair[1])))
+// drawTable lists every round trip, for a reader of a handout, who can't move the leader.
+func (f *worldMap) drawTable(c *Canvas, cluster *sim.Cluster, servers []server) {
+	const left = 140.0
+	width := (Width - left) / float64(len(servers))
+	c.Text(left+width*float64(len(servers))/2, mapHeight+10, 12, "muted", c.T("ui.draw.map.roundTrips"))
+	c.Say(c.T("ui.draw.sentence", "text", c.T("ui.draw.map.roundTrips")))
+	for i, from := range servers {
+		y := mapHeight + 52 + 23*float64(i)
+		c.Text(left+width*(float64(i)+0.5), mapHeight+30, 14, "bold", from.id.String())
+		c.FitText(7, y, 14, left-10, "start", from.id.String()+" "+f.region(c, from.id))
+		for j, to := range servers {
+			text := "–"
+			if time := roundTripOf(cluster, from.id, to.id); i != j && time != raft.Never {
+				text = fmt.Sprint(int(time+500) / 1000)
+				if i < j {
+					c.Say(c.T("ui.draw.sentence", "text", c.T("ui.draw.labeled", "label", from.id.String()+"–"+to.id.String(), "text", text)))
+				}
 			}
-			if inside {
-				d.WriteString("M" + strings.Join(points, "L") + "z")
-			}
+			c.Text(left+width*(float64(j)+0.5), y, 14, "text", text)
 		}
 	}
-	c.Path(d.String(), "wash follower")
-}
-
-// drawRoute draws an arc the shorter way around the world, which may leave at one edge and return at the other.
-func (v mapView) drawRoute(c *Canvas, from, to place, style Style) {
-	x1, y1 := v.point(from)
-	x2, y2 := v.point(to)
-	dx := math.Remainder(x2-x1, Width)
-	var d strings.Builder
-	last := math.Inf(1)
-	for i := range 33 {
-		share := float64(i) / 32
-		x, command := math.Mod(x1+dx*share+Width, Width), "L"
-		if math.Abs(x-last) > Width/2 {
-			command = "M"
-		}
-		last = x
-		d.WriteString(command + num(x) + " " + num(y1+(y2-y1)*share-math.Abs(dx)*0.6*share*(1-share)))
-	}
-	c.Path(d.String(), style)
 }

@@ -50,6 +50,10 @@ func TestMapPredictsTheCommit(t *testing.T) {
 		"actions": [%s, {"at": 0, "do": "timeout", "server": "S%d"}, {"at": 600000, "do": "write", "key": "x", "value": "1", "to": "S%[2]d"}]`
 	f := &worldMap{Places: []string{"west-us", "brazil", "india", "australia", "japan-east"}, Movable: true}
 	m := observeRun(t, f, nil, scenario, strings.Join(links, ","), 1)
+	printed := newCanvas(func(key string, values map[string]any) string { return fmt.Sprint(values) }, false)
+	if err := f.Draw(printed, m); err != nil || !strings.Contains(printed.finish("", 0).Description, "S4–S5 text:129") {
+		t.Errorf("a handout lacks the round trip between two followers: %v, %s", err, printed.finish("", 0).Description)
+	}
 	for leader := raft.NodeID(1); leader <= 5; leader++ {
 		var appended, committed raft.Micros
 		observeRun(t, f, func(e *sim.Event) {

@@ -1,5 +1,12 @@
 package figures
 
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+)
+
 // A place is a cloud region.
 type place struct {
 	catalogKey          string
@@ -47,4 +54,71 @@ var coasts = [][]float64{
 	{109, 1, 117, 7, 118, 1, 116, -4, 110, -3},
 	{131, -1, 144, -4, 150, -10, 139, -8},
 	{49, -12, 50, -16, 47, -25, 44, -24, 44, -17},
+}
+
+// A mapView is a cylindrical projection of the whole world.
+type mapView struct{ west, north, south float64 }
+
+// view cuts the world where the servers are farthest apart, so that most routes stay in one piece.
+func (f *worldMap) view() mapView {
+	v := mapView{north: 80, south: -38}
+	var longitudes []float64
+	for _, name := range f.Places {
+		longitudes, v.south = append(longitudes, places[name].longitude), min(v.south, places[name].latitude-22)
+	}
+	slices.Sort(longitudes)
+	widest := 0.0
+	for i, from := range longitudes {
+		if gap := math.Mod(longitudes[(i+1)%len(longitudes)]-from+359, 360) + 1; gap > widest {
+			widest, v.west = gap, from+gap/2
+		}
+	}
+	return v
+}
+
+func (v mapView) y(latitude float64) float64 {
+	return min(mapHeight, mapHeight*(v.north-latitude)/(v.north-v.south))
+}
+
+func (v mapView) point(p place) (x, y float64) {
+	return math.Mod(p.longitude-v.west+720, 360) / 360 * Width, v.y(p.latitude)
+}
+
+func (v mapView) drawLand(c *Canvas) {
+	var d strings.Builder
+	for _, coast := range coasts {
+		// A continent that the cut passes through appears at both edges.
+		for _, turn := range []float64{-360, 0, 360} {
+			var points []string
+			inside := false
+			for pair := range slices.Chunk(coast, 2) {
+				x := (pair[0] + turn - v.west) / 360 * Width
+				inside = inside || x > 0 && x < Width
+				points = append(points, fmt.Sprintf("%.0f %.0f", min(max(x, 0), Width), v.y(pair[1])))
+			}
+			if inside {
+				d.WriteString("M" + strings.Join(points, "L") + "z")
+			}
+		}
+	}
+	c.Path(d.String(), "wash follower")
+}
+
+// drawRoute draws an arc the shorter way around the world, which may leave at one edge and return at the other.
+func (v mapView) drawRoute(c *Canvas, from, to place, style Style) {
+	x1, y1 := v.point(from)
+	x2, y2 := v.point(to)
+	dx := math.Remainder(x2-x1, Width)
+	var d strings.Builder
+	last := math.Inf(1)
+	for i := range 33 {
+		share := float64(i) / 32
+		x, command := math.Mod(x1+dx*share+Width, Width), "L"
+		if math.Abs(x-last) > Width/2 {
+			command = "M"
+		}
+		last = x
+		d.WriteString(command + num(x) + " " + num(y1+(y2-y1)*share-math.Abs(dx)*0.6*share*(1-share)))
+	}
+	c.Path(d.String(), style)
 }

@@ -7,17 +7,31 @@ steps:
     hides: [heartbeats, timers]
     figures:
       copies: {kind: tally, entry: 2, disk: true}
+      gap: {kind: majorities, first: {entry: 2, term: 1}, second: {votes: S3}}
     shows: [logs]
     start:
       engine: 2
       seed: 24
       servers: 3
-      config: {preVote: false, broken: durableLog}
-      actions: &slow-disk
+      config: {preVote: false}
+      actions:
         - {at: 300000, do: to, server: S1}
         - {at: 300000, do: crash, server: S3}
         - {at: 300000, do: disk, server: S2, write: 60000}
+        - {at: 400000, do: break, rule: durableLog} # only now, so that the step doesn't open on a violation
       until: 400000
+    formerly:
+      - id: harm
+        start:
+          engine: 2
+          seed: 24
+          servers: 3
+          config: {preVote: false, broken: durableLog}
+          actions: &slow-disk
+            - {at: 300000, do: to, server: S1}
+            - {at: 300000, do: crash, server: S3}
+            - {at: 300000, do: disk, server: S2, write: 60000}
+          until: 400000
     goals:
       - id: told
         on: [return]

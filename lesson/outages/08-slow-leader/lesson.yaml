@@ -4,7 +4,7 @@ keywords: [Roblox, Consul, BoltDB, slow leader, leadership transfer, 慢领导�
 steps:
   # The leader is slow, and yet fast enough to stay.
   - id: harm
-    hides: [timers]
+    hides: [messages, timers]
     figures:
       history: {kind: history}
       beats: {kind: timers, before: 50ms, span: 500ms}
@@ -45,7 +45,7 @@ steps:
   # A fast one leads.
   - id: prevented
     offers: [transfer, write]
-    hides: [heartbeats, timers]
+    hides: [messages, timers]
     task: true
     shows: [values]
     start: *slow-leader
