@@ -13,6 +13,7 @@ import (
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/homework/rubric"
 	"raftplayground/internal/store/records"
+	"raftplayground/internal/store/storeerr"
 	"raftplayground/internal/testkit/quiz"
 )
 
@@ -309,5 +310,57 @@ func TestOneStudentsResultsHaveOnlyTheirEntries(t *testing.T) {
 	c.must(err)
 	if row, e := r.Find(ann); len(r.Rows) != 1 || len(row.Entries) != 2 || e.Work == nil || e.Score.Grade() != 50 {
 		t.Errorf("got %+v", r.Rows)
+	}
+}
+
+func TestMergeKeepsThePredictionMadeWithoutHindsight(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newQuizClass(t, records.InMemory(quiet), time.Time{})
+		l, first := c.quizzes["quiz"], c.student("ann")
+		_, err := c.learners.Save(t.Context(), first, l, learner.Work{Picks: map[string]string{"a": "maybe"}})
+		c.must(err)
+		time.Sleep(time.Minute)
+		second := c.student("ann", "a")
+		c.must(c.Merge(t.Context(), c.current(), c.idOf(second), c.idOf(first)))
+		if got := c.results().Mistakes(); len(got) != 1 || got[0].Pick != "maybe" {
+			t.Errorf("got %+v", got)
+		}
+	})
+}
+
+// During a rolling upgrade, a record can be from a newer version. It is intact, so nothing may replace it.
+func TestUnavailableWorkIsUnknownButNotLost(t *testing.T) {
+	c := newQuizClass(t, records.InMemory(quiet), time.Time{})
+	c.student("ann", "a")
+	makeUnavailable := func(name string) learner.ID {
+		id := c.idOf(c.student(name))
+		c.must(c.put(t.Context(), "learner."+string(id), []byte(`{"version":99}`)))
+		return id
+	}
+	bob := makeUnavailable("bob")
+	c.want("ann:50 bob:?")
+	if _, err := c.Reissue(t.Context(), c.current(), bob); !errors.Is(err, storeerr.ErrUnavailable) {
+		t.Errorf("replacing the link: got %v", err)
+	}
+	c.must(c.Sweep(t.Context(), time.Now().Add(2*Retention)))
+	c.want("ann:50 bob:?")
+
+	for i := range 10 {
+		makeUnavailable(fmt.Sprint("student", i))
+	}
+	if _, err := c.Results(t.Context(), c.current(), c.quizzes.All(), "en"); !errors.Is(err, storeerr.ErrUnavailable) {
+		t.Errorf("an outage: got %v", err)
+	}
+}
+
+func TestOldAssignmentOfABuiltInLesson(t *testing.T) {
+	c := newClass(t, records.InMemory(quiet), time.Time{})
+	c.must(c.update(t.Context(), c.key.id(), func(a *storedAssignment) error { a.Rubrics = nil; return nil }))
+	const goalsWhenAssignmentsHadNoRubrics = 11
+	if got := c.entry(c.join("Ann", "1")).Score.Total; got != goalsWhenAssignmentsHadNoRubrics {
+		t.Errorf("got %d goals", got)
+	}
+	if stored, err := read(t.Context(), c.records, c.key.id()); err != nil || stored.Version != firstVersion {
+		t.Errorf("older servers can no longer read it: %+v, %v", stored, err)
 	}
 }

@@ -91,10 +91,13 @@ func TestEarlierRunsStillProveTheirGoals(t *testing.T) {
 	}
 }
 
+// The other tests protect only the goals that are in the history.
 func TestCurrentEditionsAreInTheHistory(t *testing.T) {
 	for _, l := range library().All() {
 		if *update {
 			record(t, l)
+		} else if Earlier(l.Name, Of(l).Edition()) == nil {
+			t.Errorf("the goals of %s have changed; run: go test ./internal/homework/rubric -update", l.Name)
 		}
 	}
 }

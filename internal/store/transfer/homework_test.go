@@ -150,6 +150,14 @@ func TestCopyMergesTheChangesToAnAssignment(t *testing.T) {
 		if again.Copied > 0 {
 			t.Errorf("copying again: %+v", again)
 		}
+
+		settings.Due = time.Now().Add(time.Hour)
+		must(t, from.assignments.Change(ctx, from.current().ID, settings))
+		to.join("eve")
+		must(t, from.copyTo(to))
+		if got := to.current().Due; !got.Equal(settings.Due) {
+			t.Errorf("the deadline is %v, want the teacher's latest one", got)
+		}
 	})
 }
 
