@@ -236,3 +236,14 @@ func BenchmarkGenerate(b *testing.B) {
 		})
 	}
 }
+
+// A misspelled situation would silently never appear.
+func TestFillersAreSituations(t *testing.T) {
+	for _, p := range parts {
+		for name := range strings.FieldsSeq(strings.Join(p.fillers[:], " ")) {
+			if key := "exercise.be." + name; i18n.For(i18n.English).T(key) == key {
+				t.Errorf("%s: %q has no reason", p.name, name)
+			}
+		}
+	}
+}
