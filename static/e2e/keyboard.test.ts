@@ -149,7 +149,7 @@ async function cuts(v: Visit, some: boolean): Promise<void> {
 /** apart: what a screen reader is told of the links, as names in the picture or as a sentence above the tables. */
 async function apart(v: Visit): Promise<boolean> {
   return (await treeOf(v.page)).some(
-    ({ role, name, text }) => (role === "button" && /^Link S\d – S\d, cut/.test(name)) || /^The network is partitioned: .* Cut links: /.test(text),
+    ({ role, name, text }) => (role === "button" && /^Link S\d – S\d, cut/.test(name)) || /^A partition cuts .* Cut links: /.test(text),
   );
 }
 

@@ -48,5 +48,5 @@ test("another browser that opens a step's URL learns which steps are done", asyn
   const learner = new Learner(two.page);
   await learner.sees("read", "crash");
   assert.equal(await learner.card.locator(".steps .done").count(), 2);
-  assert.equal((await learner.use("back")).step, "one", "Back on a step's first card starts the step before it");
+  assert.equal((await learner.use("back")).step, "one", "Back on a step's first card returns to the step before it");
 });

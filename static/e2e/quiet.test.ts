@@ -18,7 +18,7 @@ async function inSight({ page }: Visit, selector: string): Promise<number> {
 
 test("a first visit shows the ring, a sentence and what to do now, and nothing else", async ({ still }) => {
   const v = await still();
-  await v.page.locator("pg-narration .sentence", { hasText: /they need a leader/ }).waitFor();
+  await v.page.locator("pg-narration .sentence", { hasText: /one leader must put all writes in order/ }).waitFor();
   assert.equal(await inSight(v, "pg-next button"), 2, "the election can be begun, and there is more");
   for (const part of ["pg-logs", "pg-inspector", "pg-events", "pg-spacetime canvas", "pg-toolbar", ".legend", "#speed", "kbd"]) {
     assert.equal(await inSight(v, part), 0, part);
