@@ -188,7 +188,8 @@ test("what an old leader's log has beyond the others is marked, by a sign and in
   const cell = v.cell(old.server, 2, "[data-conflict]");
   await cell.waitFor();
   assert.ok((await cell.getAttribute("title"))?.endsWith(words("ui.log.conflicts")));
-  assert.equal(await cell.evaluate((one) => getComputedStyle(one, "::after").content.slice(0, 3)), '"≠"');
+  const first = v.page.locator("pg-logs [data-conflict]").first();
+  assert.equal(await first.evaluate((one) => getComputedStyle(one, "::before").content.slice(0, 3)), '"≠"');
   assert.equal(await v.page.locator(`pg-logs [data-conflict]:not([data-server="${old.server}"])`).count(), 0);
 });
 

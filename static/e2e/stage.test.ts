@@ -86,7 +86,7 @@ test("a joint configuration shows its voters and both tallies, with up to seven 
     (await v.page.locator(`[data-caption="${server}"]`).textContent()) ?? "";
   assert.match(await said("S1"), /voters S1–S3/);
   assert.match(await said("S5"), /old S1–S3\s*new S1–S5/);
-  assert.match(await said("S3"), /old: 1\/3 copies ✕\s*new: \d\/5 copies/);
+  assert.match(await said("S3"), /old: 1 of 3 copies ✕\s*new: \d of 5 copies/);
   assert.match((await v.server("S5").getAttribute("aria-label")) ?? "", /new S1–S5/);
   assert.deepEqual(await v.page.evaluate(stageProblems), []);
   await show(v.page, { main: "logs", members: true });
