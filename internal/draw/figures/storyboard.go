@@ -252,8 +252,8 @@ func (b *board) drawEntry(box Box, e *raft.Entry, committed bool) {
 	if conf, err := raft.DecodeConf(e.Data); e.Kind == raft.ConfEntry && err == nil {
 		content = c.T("ui.draw.storyboard.voters", "n", len(conf.Voters))
 	}
-	c.FitText(x, y-6, 12, box.W-3, "bold "+ink, content)
-	c.FitText(x, y+7, 11, box.W-2, ink, c.T("ui.draw.storyboard.cellTerm", "term", e.Term))
+	c.FitText(x, y+6, 12, box.W-3, "bold "+ink, content)
+	c.FitText(x, y-7, 11, box.W-2, ink, c.T("ui.draw.storyboard.cellTerm", "term", e.Term))
 }
 
 func (b *board) drawCross(x, y float64) {

@@ -84,8 +84,6 @@ steps:
     task: true
     shows: [logs, members]
     offers: [crash, timeout]
-    figures:
-      tally: {kind: tally, of: S2}
     start:
       engine: 2
       seed: 24

@@ -5,8 +5,6 @@ steps:
   # The others may vote at once: the leader itself has asked for the election.
   - id: handed-over
     shows: [values]
-    figures:
-      lease: {kind: lease, of: S1, before: 100ms, span: 1200ms}
     start:
       engine: 2
       seed: 24
