@@ -42,6 +42,7 @@ func lessons(t testing.TB) course {
 func solved(t testing.TB, l *lesson.Lesson, name, of string) *Certificate {
 	t.Helper()
 	c := &Certificate{Engine: sim.EngineVersion, Program: "v1", Name: name, Lesson: l.Name, Made: time.Date(2026, 12, 18, 10, 0, 0, 0, time.UTC)}
+	c.Edition = rubric.Of(l).Edition()
 	for _, step := range l.Steps {
 		began, runs, err := l.Solve(step)
 		if err != nil {
@@ -298,6 +299,7 @@ func TestCertificateIsJudgedByItsEdition(t *testing.T) {
 
 	// A run for a step that was added later dates the certificate.
 	c = solved(t, l, "Ann", "a")
+	c.Edition = ""
 	added := slices.IndexFunc(c.Runs, func(r Run) bool {
 		return len(oldest.Step(r.Step).Goals) == 0 && len(editions[0].Step(r.Step).Goals) > 0
 	})
