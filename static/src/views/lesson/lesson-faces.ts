@@ -4,6 +4,7 @@ import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 
+import { enrollments } from "../../lesson/enrollments";
 import type { Lesson, Step } from "../../lesson/lesson";
 import { isStepDone, predictionsOf } from "../../lesson/predictions";
 import type { Progress } from "../../lesson/progress";
@@ -13,7 +14,6 @@ import type { Translator } from "../../words/i18n";
 import type { Face, Press } from "./card";
 import { button } from "./card";
 import { assignmentPath, frameLink, lessonLink, siteLink } from "./navigation";
-import { countsNotice } from "./saved-faces";
 
 /** A card that is shown in place of the current one without moving the cluster. */
 export type Cover =
@@ -32,6 +32,13 @@ export type LessonContext = {
 function assignmentLink({ saver, words }: LessonContext, look = ""): TemplateResult | undefined {
   if (saver?.group === undefined || saver.code === undefined) return undefined;
   return frameLink(assignmentPath(saver.group, saver.code), words.t("ui.player.saved.assignment"), look);
+}
+
+/** Says whose assignment the lesson counts for. Several students may share a browser. */
+function countsNotice({ saver, words: { t } }: LessonContext): TemplateResult | typeof nothing {
+  const own = enrollments().find(({ code, title }) => code === saver?.code && title !== "");
+  if (own === undefined) return nothing;
+  return html`<p class="aside">${t("ui.player.saved.counts", { title: own.title, name: own.name })}</p>`;
 }
 
 function codeButton({ saver, setCover }: LessonContext, label: string): Press | undefined {

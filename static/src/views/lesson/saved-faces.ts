@@ -3,7 +3,7 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
-import { enrollments, forgetLink } from "../../lesson/enrollments";
+import { forgetLink } from "../../lesson/enrollments";
 import { send, syncAll } from "../../lesson/saved";
 import type { Saver } from "../../lesson/saver";
 import { here } from "../../wire/address";
@@ -47,13 +47,6 @@ function missedNotice({ saver, words: { t }, setCover }: LessonContext): Templat
     ? button({ label: t("ui.player.saved.dismiss"), press: dismiss })
     : frameLink(assignmentPath(group, code), t("ui.player.saved.toAssignment"));
   return html`<p class="aside unsaved" role="alert" data-problem="missed">${text}</p><p class="pair">${action}</p>`;
-}
-
-/** Says whose assignment the lesson counts for. Several students may share a browser. */
-export function countsNotice({ saver, words: { t } }: LessonContext): TemplateResult | typeof nothing {
-  const own = enrollments().find(({ code, title }) => code === saver?.code && title !== "");
-  if (own === undefined) return nothing;
-  return html`<p class="aside">${t("ui.player.saved.counts", { title: own.title, name: own.name })}</p>`;
 }
 
 export function codeFace(context: LessonContext, saver: Saver): Face {
