@@ -87,7 +87,7 @@ test("the map shows progress, and Continue opens the first step that isn't done"
   assert.equal(await page.locator(`${rows}[data-done]`).count(), 2);
   assert.equal(await page.locator(".resume .next").textContent(), title);
   assert.match((await page.locator(".resume .count").textContent()) ?? "", /^2 of \d+/);
-  await page.getByRole("link", { name: words("ui.map.continue") }).click();
+  await page.getByRole("link", { name: words("ui.map.continue"), exact: true }).click();
   await page.waitForURL(/\/s\/[\w-]+/);
   const { lesson } = JSON.parse((await page.locator("script#boot").textContent()) ?? "").keyframe;
   assert.deepEqual([lesson.name, lesson.step], [name, nextStep]);
