@@ -36,12 +36,26 @@ test("a compare-and-set shows its condition", () => {
 test("a failed compare-and-set and a skipped retry did nothing, once a server has applied them", () => {
   const log = [entry(1, "write", 1), entry(2, "write", 1), entry(3, "cas", 2, "1"), entry(4, "cas", 3, "3")];
   const operations = [answered(1, "ok", 1), answered(2, "mismatch", 3), answered(3, "ok", 4)];
-  const voids = (lastApplied: number, ...broken: string[]) =>
-    ineffective(server("S1", { log, lastApplied }), { operations, messages: [], broken });
+  const history = (reason?: string) => ({
+    reached: () => 1,
+    event: () =>
+      ({
+        seq: 1,
+        at: 0,
+        kind: "apply",
+        server: "S1",
+        index: 2,
+        term: 1,
+        type: "write",
+        ...(reason && { reason }),
+      }) as const,
+  });
+  const voids = (lastApplied: number, past = history("again")) =>
+    ineffective(server("S1", { log, lastApplied }), { now: 0, operations, messages: [] }, past);
   assert.deepEqual(voids(4), [2, 3]);
   assert.deepEqual(voids(2), [2]);
   assert.deepEqual(voids(0), [], "a restarted server hasn't replayed its log yet");
-  assert.deepEqual(voids(4, "exactlyOnce"), [3]);
+  assert.deepEqual(voids(4, history()), [3], "the retry was applied while the rule was broken");
 
   const reply = {
     id: 9,
@@ -54,8 +68,6 @@ test("a failed compare-and-set and a skipped retry did nothing, once a server ha
     outcome: "ok",
     index: 1,
   };
-  assert.deepEqual(
-    ineffective(server("S1", { log, lastApplied: 2 }), { operations: [], messages: [reply], broken: [] }),
-    [2],
-  );
+  const inFlight = { now: 0, operations: [], messages: [reply] };
+  assert.deepEqual(ineffective(server("S1", { log, lastApplied: 2 }), inFlight, history("again")), [2]);
 });

@@ -84,7 +84,7 @@ export class Logs extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const scene = sceneOf(model);
-    return [scene, scene && model.state, staging.sharedEnd, model.words, model.selected, model.state.operations, ...model.state.servers.flatMap((s) => [s.log, s.former, s.snapshot, s.commitIndex, s.chosen, s.lastApplied, s.status, s.role, s.currentTerm, s.peers])];
+    return [scene, scene && model.state, staging.sharedEnd, model.words, model.selected, model.state.operations, model.past.firstSeq, ...model.state.servers.flatMap((s) => [s.log, s.former, s.snapshot, s.commitIndex, s.chosen, s.lastApplied, s.status, s.role, s.currentTerm, s.peers])];
   }
 
   protected override view(model: Model): TemplateResult {
@@ -103,7 +103,7 @@ export class Logs extends View {
     const rest = columns - first - indexes.length;
     const shown = indexes.join();
     const place = this.#within(state.servers, selected, indexes);
-    const drawing: Drawing = { words, contradicts: conflicts(state), leader: ofHighestTerm(state.servers), voids: voidsOf(state), place, layout };
+    const drawing: Drawing = { words, contradicts: conflicts(state), leader: ofHighestTerm(state.servers), voids: voidsOf(model), place, layout };
     return html`
       <h2 id="logs-title">${words.t("ui.logs")}</h2>
       <div class="logs" data-scrolls tabindex=${place === undefined ? 0 : -1} role="region" aria-labelledby="logs-title" @scroll=${this.#scrolled}>
@@ -134,10 +134,11 @@ export class Logs extends View {
   }
 
   /** The same grid, laid out for a scene. */
-  #fitted({ state, selected, words }: Model, layout: LogLayout): TemplateResult {
+  #fitted(model: Model, layout: LogLayout): TemplateResult {
+    const { state, selected, words } = model;
     const { indexes } = layout;
     const place = this.#within(state.servers, selected, indexes);
-    const drawing: Drawing = { words, contradicts: conflicts(state), leader: undefined, voids: voidsOf(state), place, layout };
+    const drawing: Drawing = { words, contradicts: conflicts(state), leader: undefined, voids: voidsOf(model), place, layout };
     const cells = (server: Server): readonly unknown[] => [block(server, indexes, drawing), indexes.filter((index) => index > baseOf(server)).map((index) => cell(server, index, drawing))];
     return html`
       <table class="log-grid" role="grid" aria-label=${words.t("ui.logs")} @keydown=${this.#pressed} @focusin=${this.#entered}>
@@ -259,8 +260,8 @@ function endOf({ servers }: State): number {
   return Math.max(...servers.map(lastIndex)) + 1;
 }
 
-function voidsOf(state: State): Drawing["voids"] {
-  return new Map(state.servers.map((server) => [server.server, ineffective(server, state)]));
+function voidsOf({ state, past }: Model): Drawing["voids"] {
+  return new Map(state.servers.map((server) => [server.server, ineffective(server, state, past)]));
 }
 
 /** All that a row shows, beside which columns are drawn. */
@@ -380,14 +381,14 @@ function termLabel(term: number, { t }: Translator): string {
 }
 
 /** The same key as in lessons, followed by the marks that only the workspace draws. Multi-Paxos has gaps, and Raft has conflicts. */
-function key({ state, words: { t } }: Model): TemplateResult {
+function key({ state, past, words: { t } }: Model): TemplateResult {
   const inPaxos = state.algorithm !== undefined;
   const term = Math.max(1, ...state.servers.map(({ log }) => log.find(({ type }) => type !== "noop")?.term ?? 0));
   const samples = [
     ["solid", "", t(inPaxos ? "ui.stage.knownChosen" : "ui.stage.known")],
     ["dashed", "", t("ui.stage.notKnown")],
     inPaxos ? ["open", "", t("ui.log.gap")] : ["differs", "≠", t("ui.log.conflict"), conflicts(state).size > 0 ? "" : "detail"],
-    ...(state.servers.some((server) => ineffective(server, state).length > 0) ? [["number void", "x=1", t("ui.log.noEffect")]] : []),
+    ...(state.servers.some((server) => ineffective(server, state, past).length > 0) ? [["number void", "x=1", t("ui.log.noEffect")]] : []),
     ["number", "", t(inPaxos ? "ui.stage.ballotKey" : "ui.stage.termKey")],
     ["solid applied", "", t("ui.log.applied"), "detail"],
     ...(inPaxos ? [] : [["number", "►", "nextIndex", "detail"], ["number", "▲", "matchIndex", "detail"]]),

@@ -153,7 +153,7 @@ export function fitLogs(
         ${sample("solid", t(inPaxos ? "ui.stage.knownChosen" : "ui.stage.known"))}
         ${sample("dashed", t("ui.stage.notKnown"))}
         ${conflicts(state).size > 0 ? html`<span><b class="differs">≠</b> ${t("ui.log.conflict")}</span>` : nothing}
-        ${servers.some((one) => ineffective(one, state).length > 0) ? html`<span><s>x=1</s> ${t("ui.log.noEffect")}</span>` : nothing}
+        ${servers.some((one) => ineffective(one, state, model.past).length > 0) ? html`<span><s>x=1</s> ${t("ui.log.noEffect")}</span>` : nothing}
         ${scene.terms && !termsOnly ? html`<span>${termKey}</span>` : nothing}
       </p>
       <div class="log-pointers" aria-hidden="true"></div>
