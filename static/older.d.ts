@@ -16,6 +16,7 @@ interface ReadonlyArray<T> {
 
 interface HTMLDialogElement {
   open: boolean;
+  show(): void;
   showModal(): void;
   close(returnValue?: string): void;
 }

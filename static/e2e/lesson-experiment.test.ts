@@ -24,7 +24,7 @@ test("the learner predicts a curve, runs it, and asks Why? about one of its runs
   await learner.card.getByRole("button", { name: "It gets much longer" }).click();
   assert.equal((await learner.sees("verdict")).tone, "right");
   await finding("150–155 ms");
-  await plot.locator(".previous", { hasText: "150 ms" }).waitFor();
+  await plot.locator(".previous", { hasText: "150–300 ms" }).waitFor();
   await noViolations(v.page, "next to a plot");
 
   await learner.next();

@@ -28,7 +28,7 @@ test("a faster clock removes the lease's overlap, and the task still has the slo
   const figure = page.locator(".figure-stage .drawing");
   await figure.getByText("stale reads possible").waitFor();
   await figure.getByRole("slider").fill("1");
-  await figure.getByText("safe: no overlap").waitFor();
+  await figure.getByText("lease ends first").waitFor();
   assert.equal((await learner.next()).kind, "task");
   await figure.getByText("stale reads possible").waitFor({ state: "attached" });
 });

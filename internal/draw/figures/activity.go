@@ -47,18 +47,27 @@ type networkChange struct {
 	isolated raft.NodeID
 }
 
-// An optionSwitch is a moment at which an option was turned on, or else the election timeouts were changed.
+// An optionSwitch is a moment at which an option was turned on, or else the election timeouts or the network's delay were changed.
 type optionSwitch struct {
 	at       raft.Micros
 	option   string
 	timeouts [2]raft.Micros
+	delay    raft.Micros
+}
+
+type stepDown struct {
+	at             raft.Micros
+	leader, sender raft.NodeID
+	term           raft.Term
 }
 
 // activity records what each server does over time, for the figures that have a time axis.
 type activity struct {
-	lanes        [sim.MaxServers]lane
-	servers      int
-	network      []networkChange
+	lanes   [sim.MaxServers]lane
+	servers int
+	network []networkChange
+	// stepDowns are the messages whose higher term made a leader step down.
+	stepDowns    []stepDown
 	linksTouched bool
 	switches     []optionSwitch
 	settings     sim.Config
@@ -69,6 +78,9 @@ func (a *activity) lane(id raft.NodeID) *lane { return &a.lanes[id-1] }
 func (a *activity) observe(e *sim.Event) {
 	if e.Kind == sim.LinkChanged || e.Kind == sim.NetworkChanged {
 		a.linksTouched = true
+	}
+	if f := e.Fact; f != nil && e.Kind == sim.RoleChanged && f.FromRole == raft.Leader && f.Reason == raft.ReasonHigherTerm && f.Peer != raft.None {
+		a.stepDowns = append(a.stepDowns, stepDown{e.At, e.Server, f.Peer, f.Term})
 	}
 	if e.Fact == nil || e.Fact.Timer != raft.ElectionTimer {
 		return
@@ -119,6 +131,9 @@ func (a *activity) noteSettings(settings sim.Config, now raft.Micros) {
 	}
 	if settings.CheckQuorum && !before.CheckQuorum {
 		a.switches = append(a.switches, optionSwitch{at: now, option: "CheckQuorum"})
+	}
+	if settings.Latency != before.Latency {
+		a.switches = append(a.switches, optionSwitch{at: now, delay: settings.Latency})
 	}
 	if settings.ElectionTimeout != before.ElectionTimeout {
 		a.switches = append(a.switches, optionSwitch{at: now, timeouts: settings.ElectionTimeout})

@@ -15,6 +15,8 @@ type history struct {
 	Key string `yaml:"key"`
 	// Last is how many of the latest operations are shown.
 	Last int `yaml:"last"`
+	// Times adds how long each confirmed write took.
+	Times bool `yaml:"times"`
 
 	operations operations
 }
@@ -95,7 +97,7 @@ func (f *history) Draw(c *Canvas, m Moment) error {
 			clients = append(clients, op.Client)
 		}
 	}
-	const pitch = 68
+	const pitch = 72
 	rowY := func(client sim.Party) float64 { return pitch*float64(slices.Index(clients, client)) + 42 }
 	strip := pitch*float64(max(len(clients), 1)) + 30
 	for _, op := range shown {
@@ -229,8 +231,8 @@ func (f *history) drawOperation(c *Canvas, axis orderAxis, op *operation, y floa
 		c.Circle(axis.x(at), y, 5.5, "hollow client")
 	}
 	if n := len(op.skipped); n > 0 {
-		text := c.T("ui.draw.history.skipped")
-		c.Text(min(axis.x(op.skipped[n-1]), Width-TextWidth(text, 13)*boldWidth/2), y+24, 13, "bold halo", text)
+		text := c.T("ui.draw.history.skipped", "serial", op.Serial)
+		c.Text(min(axis.x(op.skipped[n-1]), Width-TextWidth(text, 13)*boldWidth/2), y+23, 13, "bold halo", text)
 		c.Say(c.T("ui.draw.sentence", "text", text))
 	}
 }
@@ -296,8 +298,12 @@ func (f *history) title(c *Canvas, op *operation, stale bool) string {
 		return c.T("ui.draw.history.gaveUp", "text", text)
 	case stale:
 		return c.T("ui.draw.history.outdated", "text", text, "result", result)
+	case op.askedLeader != raft.None:
+		return c.T("ui.draw.history.asked", "text", text+" → "+result, "server", op.attempts[len(op.attempts)-1].server.String(), "leader", op.askedLeader.String())
 	case op.isRead():
 		return text + " → " + result
+	case f.Times:
+		return c.T("ui.draw.history.took", "text", text, "time", milliseconds(op.Returned-op.Invoked))
 	}
 	return c.T("ui.draw.history.confirmed", "text", text)
 }

@@ -141,13 +141,13 @@ func (f *lease) overlaps() (all []interval) {
 
 func (f *lease) draw(c *Canvas, m Moment) {
 	t, id := f.timeline(c, m, 0.04), f.holder()
-	const leaseRow = 66
+	const leaseRow = 70
 	pitch, height := laneLayout(m.Cluster.Count(), 126)
 	t.bottom = t.top + leaseRow + pitch*float64(m.Cluster.Count())
 	t.moments(&f.activity)
 	f.verdict(t)
 	rate := clockRate(m.Cluster, id)
-	f.drawLease(t, t.top+leaseRow-18, rate)
+	f.drawLease(t, t.top+leaseRow-22, rate)
 	y := t.top + leaseRow + pitch/2
 	t.roles(id, f.activity.lane(id), y, min(height, 26))
 	for other := raft.NodeID(1); int(other) <= m.Cluster.Count(); other++ {
@@ -209,7 +209,7 @@ func (f *lease) drawLease(t *timeline, y, rate float64) {
 	}
 	for _, held := range f.held {
 		if held.to > t.from {
-			t.label(t.promised(held, y, 24, "leader"), "bold leader", t.T("ui.draw.lease.of", "server", name), t.T("ui.draw.lease.name"))
+			t.label(t.promised(held, y, 24, "leader"), "bold halo leader", t.T("ui.draw.lease.of", "server", name), t.T("ui.draw.lease.name"))
 		}
 	}
 	// The ruler measures the last renewal, which counts from when its heartbeat was sent.
@@ -220,7 +220,7 @@ func (f *lease) drawLease(t *timeline, y, rate float64) {
 		}
 		left, right, width := t.x(last.from), t.x(last.to), min(TextWidth(text, 13), Width-axisLeft)
 		t.Path(fmt.Sprintf("M%s %sv-6H%sv6", num(left), num(y-15), num(right)), "thin text")
-		t.FitText(min(max((left+right)/2, axisLeft+width/2), Width-width/2), y-32, 13, width, "halo", text)
+		t.overLines(min(max((left+right)/2, axisLeft+width/2), Width-width/2), y-32, "text", text)
 		t.Say(t.T("ui.draw.lease.says.lease", "server", name, "text", text, "at", milliseconds(last.to-t.zero)))
 	}
 	overlaps := f.overlaps()
@@ -233,7 +233,7 @@ func (f *lease) drawLease(t *timeline, y, rate float64) {
 			style = "solid thick danger"
 			t.Say(t.T("ui.draw.lease.says.read", "server", name, "at", milliseconds(at-t.zero)))
 		}
-		t.Circle(t.x(at), y+12, 3.5, style)
+		t.Circle(t.x(at), y+15, 3.5, style)
 		t.explain(dotSymbol, "ui.draw.lease.read")
 	}
 }

@@ -12,6 +12,8 @@ import (
 type operation struct {
 	sim.Operation
 	attempts []attempt
+	// askedLeader is the leader that a follower asked for the read index on behalf of the last attempt.
+	askedLeader raft.NodeID
 	// answered is when a server last replied with a result.
 	answered raft.Micros
 	// applied is when a write took effect, and skipped are the moments at which the state machine recognized a duplicate of it.
@@ -68,8 +70,15 @@ func (h *operations) observe(e *sim.Event) {
 	case sim.Sent, sim.Lost:
 		m := e.Message
 		switch op := h.latest[m.To]; {
+		case m.Raft.Kind == raft.ReadIndex && e.Kind == sim.Sent:
+			for _, op := range h.latest {
+				if n := len(op.attempts); op.isRead() && op.Returned == 0 && n > 0 && op.attempts[n-1].server == m.Raft.From {
+					op.askedLeader = m.Raft.To
+				}
+			}
 		case m.Type == sim.ClientRequest && e.Kind == sim.Sent && h.latest[m.From] != nil:
 			server, _ := m.To.Node()
+			h.latest[m.From].askedLeader = raft.None
 			h.latest[m.From].attempts = append(h.latest[m.From].attempts, attempt{at: e.At, server: server})
 		case m.Type != sim.ClientReply || op == nil || op.Returned != 0 || !m.Client.IsOf(m.To, op.Serial) || m.Client.Outcome != "ok" || len(op.attempts) == 0:
 		case e.Kind == sim.Lost:

@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -58,7 +59,7 @@ func (f *synod) Draw(c *Canvas, m Moment) error {
 	if d.line = 21; len(shown) == 1 { // A lone ballot has room to show that its proposer talks to each acceptor.
 		d.line, y = 30, y+30
 		for _, s := range d.acceptors {
-			d.channel(m.Cluster, shown[0].number.Proposer(), s.id, y)
+			d.channel(shown[0], s.id, y)
 		}
 	}
 	for _, b := range shown {
@@ -122,7 +123,11 @@ func (d *synodDrawing) acceptor(s *server, blind bool) {
 		d.FitText(x, 49, 14, width, "muted", promised)
 	} else {
 		promised = d.T("ui.draw.paxos.ballot", "ballot", paxos.Ballot(s.CurrentTerm).String())
-		d.FitText(x, 49, 15, width, "bold accent", promised)
+		if TextWidth(promised, 15) > width {
+			d.Text(x, 49, 15, "bold accent", paxos.Ballot(s.CurrentTerm).String())
+		} else {
+			d.Text(x, 49, 15, "bold accent", promised)
+		}
 	}
 	accepted := d.T("ui.draw.paxos.nothing")
 	d.FitText(x, 70, 12, width, "muted", d.T("ui.draw.paxos.accepted"))
@@ -131,16 +136,16 @@ func (d *synodDrawing) acceptor(s *server, blind bool) {
 	} else {
 		accepted = d.T("ui.draw.paxos.proposal", "value", describeEntry(d.Canvas, e), "ballot", paxos.Ballot(e.Term).String())
 		d.Rect(Box{b.X + 3, 80, b.W - 6, 24}, 6, "solid thin "+d.colorOf(e))
-		d.FitText(x, 92, 14, width-3, "bold inverse", accepted)
+		d.FitText(x, 92, 14, (width-4)/boldWidth, "bold inverse", accepted)
 	}
 	d.Say(d.T("ui.draw.paxos.says.acceptor", "title", title, "promised", promised, "accepted", accepted))
 }
 
-// channel draws the connection between an acceptor and the row of a proposer, which begins at y.
-func (d *synodDrawing) channel(cluster *sim.Cluster, proposer, acceptor raft.NodeID, y float64) {
+// channel draws whether a ballot's latest request reached an acceptor. The ballot's row begins at y.
+func (d *synodDrawing) channel(of *ballot, acceptor raft.NodeID, y float64) {
 	b := d.column(acceptor, 114, y-117)
 	x := b.X + b.W/2
-	if int(proposer) <= len(d.acceptors) && roundTripOf(cluster, proposer, acceptor) == raft.Never {
+	if cmp.Or(of.acceptances[acceptor-1], of.promises[acceptor-1]) == unheard {
 		drawCross(d.Canvas, x, b.Y+b.H/2, "danger")
 		return
 	}
@@ -219,7 +224,7 @@ func (d *synodDrawing) chip(id raft.NodeID, b Box, shape, ink Style, texts ...st
 		texts = texts[1:]
 	}
 	d.Rect(b, 5, shape)
-	d.FitText(b.X+b.W/2, b.Y+b.H/2, 13, b.W-6, ink, texts[0])
+	d.FitText(b.X+b.W/2, b.Y+b.H/2, 13, b.W-10, ink, texts[0])
 	d.Say(d.T("ui.draw.sentence", "text", d.T("ui.draw.labeled", "label", id.String(), "text", texts[0])))
 }
 

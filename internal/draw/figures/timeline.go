@@ -21,8 +21,8 @@ type timeWindow struct {
 }
 
 func (w timeWindow) validate() error {
-	if w.Before < 0 || w.Before > time.Minute || w.Span < 10*time.Millisecond || w.Span > time.Minute {
-		return errors.New("before must be from 0s to 1m, and span from 10ms to 1m")
+	if w.Before < -time.Minute || w.Before > time.Minute || w.Span < 10*time.Millisecond || w.Span > time.Minute {
+		return errors.New("before must be from -1m to 1m, and span from 10ms to 1m")
 	}
 	return nil
 }
@@ -55,7 +55,7 @@ const boldWidth = 1.08
 // timeline returns the axis for a moment, with a share of it left free after the present. A run that outlasts the span squeezes the axis up to threefold, and then scrolls it.
 func (w timeWindow) timeline(c *Canvas, m Moment, free float64) *timeline {
 	span, now := raft.Micros(w.Span.Microseconds()), m.Cluster.Now()
-	zero := max(0, min(m.Began, now)-raft.Micros(w.Before.Microseconds()))
+	zero := max(0, min(m.Began-raft.Micros(w.Before.Microseconds()), now))
 	to := max(zero+span, now+raft.Micros(float64(min(now-zero, 3*span))*free/(1-free)))
 	return &timeline{Canvas: c, interval: interval{max(zero, to-3*span), to}, zero: zero, now: now, top: 40}
 }
@@ -101,6 +101,13 @@ func (t *timeline) caption(x float64, style Style, text string, prefersUpper boo
 	return t.top
 }
 
+// overLines writes a text on a patch of the background, so that no line runs through it.
+func (t *timeline) overLines(x, y float64, style Style, text string) {
+	width := min(TextWidth(text, 13), Width)
+	t.Rect(Box{x - width/2, y - 6, width, 12}, 3, "solid surface")
+	t.FitText(x, y, 13, width, style, text)
+}
+
 // band shades a stretch of time across all lanes.
 func (t *timeline) band(of interval, color Style, text string) {
 	b := t.box(of, (t.top+t.bottom)/2, t.bottom-t.top)
@@ -132,7 +139,9 @@ func (t *timeline) moments(a *activity) {
 	}
 	for _, one := range a.switches {
 		text := t.T("ui.draw.time.turnedOn", "option", one.option)
-		if one.option == "" {
+		if one.option == "" && one.timeouts[1] == 0 {
+			text = t.T("ui.draw.time.delay", "time", milliseconds(one.delay))
+		} else if one.option == "" {
 			text = t.T("ui.draw.time.timeouts", "low", int(one.timeouts[0]/1000), "high", milliseconds(one.timeouts[1]))
 		}
 		if other, ok := texts[one.at]; ok {
@@ -188,6 +197,9 @@ func (t *timeline) candidacy(b Box, p phase, term string) {
 	t.Rect(b, 4, "solid thin surface")
 	t.Rect(b, 4, "tint thin candidate")
 	t.explain("tint thin candidate", "ui.draw.time.candidate")
+	if b.W < 52 {
+		term = fmt.Sprint(p.term)
+	}
 	if b.W < 56 || b.H < 30 {
 		t.label(b, "bold candidate", term, fmt.Sprint(p.term))
 		return
@@ -211,7 +223,7 @@ func (t *timeline) heartbeats(l *lane, y float64) {
 	}
 }
 
-// These stand for shapes in the legend. Any other symbol is the style of a bar.
+// These stand for shapes in the legend. Any other symbol is the style of a bar, and a note has none.
 const (
 	tickSymbol = "tick"
 	dotSymbol  = "dot"
@@ -241,7 +253,7 @@ func (t *timeline) finish() {
 	}
 	t.Path(fmt.Sprintf("M%s %sl-4 7h8z", num(t.x(t.now)), num(y-1)), "solid thin accent")
 	for _, one := range t.captions {
-		t.Text(one.X+one.W/2, one.Y, 13, "halo "+one.style, one.text)
+		t.overLines(one.X+one.W/2, one.Y, one.style, one.text)
 	}
 	slices.SortFunc(t.legend, func(a, b legendItem) int { return strings.Compare(b.key, a.key) })
 	x, y := 2.0, y+35
@@ -255,6 +267,8 @@ func (t *timeline) finish() {
 		switch item.symbol {
 		case tickSymbol:
 			t.Line(x+10, y-5, x+10, y+5, "leader")
+		case "":
+			x -= 19
 		case dotSymbol:
 			t.Circle(x+8, y, 3.5, "solid client")
 		default:

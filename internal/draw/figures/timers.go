@@ -19,6 +19,8 @@ type timers struct {
 	Ahead bool `yaml:"ahead"`
 	// Requests draws the vote requests of the first candidate on the axis, and their replies.
 	Requests bool `yaml:"requests"`
+	// Options says in the legend whether PreVote and CheckQuorum are on.
+	Options bool `yaml:"options"`
 
 	activity activity
 	votes    []voteMessage
@@ -91,6 +93,16 @@ func (f *timers) Draw(c *Canvas, m Moment) error {
 		}
 	}
 	f.requests(t, laneY, height)
+	f.stepDowns(t, laneY, height)
+	if settings := m.Cluster.Settings(); f.Options {
+		for _, key := range []string{
+			map[bool]string{true: "ui.draw.timers.preVoteOn", false: "ui.draw.timers.preVoteOff"}[settings.PreVote],
+			map[bool]string{true: "ui.draw.timers.checkQuorumOn", false: "ui.draw.timers.checkQuorumOff"}[settings.CheckQuorum],
+		} {
+			t.explain("", key)
+			c.Say(c.T("ui.draw.sentence", "text", c.T(key)))
+		}
+	}
 	t.finish()
 	return nil
 }
@@ -130,7 +142,7 @@ func (f *timers) timer(t *timeline, whole interval, y, height float64) {
 		b = t.box(whole, y, height)
 		t.Rect(b, 4, "thin dashed follower")
 	}
-	if isOver || f.Ahead {
+	if (isOver || f.Ahead) && whole.from >= t.from {
 		t.label(b, "text", milliseconds(whole.to-whole.from))
 	}
 }
@@ -171,6 +183,22 @@ func (f *timers) mark(t *timeline, servers []server) (splits []raft.Term) {
 		}
 	}
 	return splits
+}
+
+// stepDowns draws an arrow for each message that deposed a leader.
+func (f *timers) stepDowns(t *timeline, laneY func(raft.NodeID) float64, height float64) {
+	for _, one := range f.activity.stepDowns {
+		if !t.shows(one.at) {
+			continue
+		}
+		side := math.Copysign(1, laneY(one.sender)-laneY(one.leader))
+		x, from, to := t.x(one.at)-3, laneY(one.sender)-side*12, laneY(one.leader)+side*height/2
+		text := t.T("ui.draw.time.term", "term", one.term)
+		t.Path(fmt.Sprintf("M%s %sV%sm-4 %sl4 %s 4 %[4]s", num(x), num(from), num(to), num(side*6), num(-side*6)), "danger")
+		t.Circle(x, from, 2.5, "solid danger")
+		t.overLines(max(x-8-TextWidth(text, 13)/2, axisLeft+TextWidth(text, 13)/2), to+side*10, "danger", text)
+		t.Say(t.T("ui.draw.timers.says.stepDown", "server", one.leader.String(), "sender", one.sender.String(), "term", one.term))
+	}
 }
 
 // requests draws one election's messages as lines between the lanes, and crosses out the replies that find the candidate in a

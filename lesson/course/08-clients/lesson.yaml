@@ -298,7 +298,7 @@ steps:
 
   # What if it did not ask?
   - id: without
-    hides: [messages, timers]
+    hides: [messages, timers, clients]
     figures:
       history: {kind: history, last: 2}
     shows: [values]

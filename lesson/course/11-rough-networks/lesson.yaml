@@ -104,7 +104,7 @@ steps:
 
   # A leader that can speak and hears nothing: CheckQuorum off and on, two branches.
   - id: deaf
-    hides: [timers]
+    hides: [timers, counts]
     figures:
       client: {kind: history}
       copies: {kind: tally, entry: 2}
@@ -174,8 +174,8 @@ steps:
     hides: [messages, timers, clients]
     figure: terms
     figures:
-      terms: {kind: timers, mark: outages, before: 1100ms, span: 1650ms}
-      later: {kind: timers, mark: outages, before: 50ms, span: 620ms}
+      terms: {kind: timers, mark: outages, options: true, before: 1100ms, span: 1650ms}
+      later: {kind: timers, mark: none, before: -200ms, span: 320ms}
     start:
       engine: 2
       seed: 12
@@ -284,8 +284,7 @@ steps:
   - id: partial
     hides: [messages, timers, clients]
     figures:
-      reach: {kind: reach, alone: true}
-      votes: {kind: tally}
+      reach: {kind: reach}
       chances: {kind: reach, votes: true}
     shows: [logs]
     start:

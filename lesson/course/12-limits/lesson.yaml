@@ -49,6 +49,7 @@ steps:
     hides: [messages, timers]
     figures:
       sides: {kind: majorities, first: {entry: 2, of: S1}, second: {entry: 3, of: S3}}
+      reach: {kind: reach}
       any: {kind: majorities, alone: true}
     shows: [logs]
     start:
@@ -142,9 +143,10 @@ steps:
 
   # A round trip takes longer than the longest election timeout. Nothing crashes and nothing is lost.
   - id: slow
+    hides: [messages, counts]
     figures:
-      late: {kind: timers, requests: true, mark: none, span: 1100ms}
-      elected: {kind: timers, mark: outages, span: 1100ms}
+      late: {kind: timers, requests: true, mark: none, before: 100ms, span: 1250ms}
+      elected: {kind: timers, mark: outages, before: 100ms, span: 1250ms}
     speed: 0.15
     start: {engine: 2, seed: 8, servers: 3, config: {latency: 200000, jitter: 0}, until: 100000}
     ask:
@@ -196,7 +198,7 @@ steps:
       until: 650000
     ask:
       - {id: one, on: [apply], if: 'event.index == 4 && value(event.server, "x") == "1"'}
-      - {id: two, on: [apply], if: 'event.index == 4 && value(event.server, "x") == "2"'}
+      - {id: two, on: [apply], if: 'event.index == 4 && value(event.server, "x") == "2"', pause: 'all(servers, .lastApplied >= 4)'}
       - {id: three, on: [apply], if: 'event.index == 4 && value(event.server, "x") == "3"'}
     goals:
       - id: same

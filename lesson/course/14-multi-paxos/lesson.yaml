@@ -53,7 +53,7 @@ steps:
 
   # The leader dies with a gap in the log.
   - id: successor
-    hides: [heartbeats, timers]
+    hides: [messages, timers, counts]
     shows: [logs]
     start:
       engine: 2
@@ -179,7 +179,7 @@ steps:
   - id: ghost
     hides: [messages, timers]
     figures:
-      history: {kind: history, key: y}
+      history: {kind: history, alone: true, key: y}
     shows: [logs]
     start:
       engine: 2

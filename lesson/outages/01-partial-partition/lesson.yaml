@@ -6,7 +6,7 @@ steps:
   - id: harm
     task: true
     offers: [link]
-    hides: [heartbeats, timers]
+    hides: [messages, timers, counts]
     figures:
       terms: {kind: timers, mark: outages, before: 50ms, span: 560ms}
     start: &one-link
@@ -44,7 +44,7 @@ steps:
   # The same link, with PreVote.
   - id: prevented
     offers: [options, link]
-    hides: [heartbeats, timers]
+    hides: [messages, timers, counts]
     figures:
       terms: {kind: timers, mark: outages, before: 50ms, span: 500ms}
     task: true

@@ -4,7 +4,7 @@ keywords: [etcd, flapping, disruptive server, PreVote, 网卡抖动]
 steps:
   # A server that was away comes back and deposes the leader.
   - id: harm
-    hides: [heartbeats, timers]
+    hides: [messages, timers, counts]
     figures:
       terms: {kind: timers, mark: outages, before: 50ms, span: 1250ms}
     start: &flapping
@@ -46,7 +46,7 @@ steps:
   # The same server, with PreVote.
   - id: prevented
     offers: [options, partition]
-    hides: [heartbeats, timers]
+    hides: [messages, timers, counts]
     figures:
       terms: {kind: timers, mark: outages, before: 50ms, span: 700ms}
     task: true

@@ -48,7 +48,7 @@ steps:
     offers: [write]
     hides: [heartbeats, timers]
     figures:
-      copies: {kind: tally, entry: 2, disk: true}
+      copies: {kind: tally, alone: true, entry: 2, disk: true}
     task: true
     shows: [logs]
     start:

@@ -6,7 +6,7 @@ steps:
   - id: harm
     task: true
     offers: [read]
-    hides: [messages, timers]
+    hides: [messages, timers, clients]
     figures:
       history: {kind: history, last: 2}
     shows: [values]
@@ -41,7 +41,7 @@ steps:
   # It asks the others first.
   - id: prevented
     offers: [read]
-    hides: [messages, timers]
+    hides: [messages, timers, clients]
     figures:
       history: {kind: history, last: 2}
     task: true

@@ -44,6 +44,8 @@ steps:
 
   # A fast one leads.
   - id: prevented
+    figures:
+      history: {kind: history, times: true}
     offers: [transfer, write]
     hides: [messages, timers]
     task: true

@@ -37,6 +37,13 @@ export class Labels {
     return Number.isFinite(position) ? this.#quantity(position, param.unit) : "";
   }
 
+  /** Returns the range of election timeouts that a query sets, if the experiment has one. Lessons quote it in this form. */
+  timeouts(query: string): string | undefined {
+    const [low, spread] = ["timeout", "spread"].map((name) => new URLSearchParams(query).get(name));
+    if (!low || !spread) return undefined;
+    return this.t("ui.experiments.timeouts", { low, high: Number(low) + Number(spread) });
+  }
+
   /** Returns a position on the x axis. */
   x(value: number): string {
     const { categories, unit } = this.#experiment.x;

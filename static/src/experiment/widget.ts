@@ -77,6 +77,13 @@ export class Widget {
     return this.#definition.experiment;
   }
 
+  /** A result that only lacked some of the series would be hidden behind the current one. */
+  get #previous(): Result | undefined {
+    const { previous } = this.#runner;
+    const count = (query: string): number => seriesIn(this.#experiment, query).length;
+    return previous !== undefined && count(previous.query) < count(this.#query) ? undefined : previous;
+  }
+
   #resultChanged(): void {
     const { state, current } = this.#runner;
     this.#redraw();
@@ -91,7 +98,7 @@ export class Widget {
       (result ? curvesOf(this.#definition, result) : []).map((curve, i) => (shown.includes(i) ? curve : emptyCurve));
     this.#plot ??= new Plot(this.#part(".canvas"), this.#definition, this.#labels);
     const reserved = this.#fit.current ? curvesOf(this.#definition, this.#fit.current) : [];
-    this.#plot.show({ current: curves(this.#runner.current), previous: curves(this.#runner.previous), reserved });
+    this.#plot.show({ current: curves(this.#runner.current), previous: curves(this.#previous), reserved });
   }
 
   #render(): void {
@@ -118,6 +125,7 @@ export class Widget {
           @pointerleave=${() => this.#point(undefined)}>
           <div class="canvas" role="img" aria-label=${label} @click=${(event: MouseEvent) => this.#open(event)}></div>
           <progress value=${done} ?hidden=${state !== "running"} aria-label=${this.#labels.t("ui.experiments.running")}></progress>
+          <p class="setting">${this.#host.hasAttribute("compact") ? this.#labels.timeouts(this.#query) : nothing}</p>
           ${this.#tooltip()}
         </div>
         <div class="series-key" role="group" aria-label=${this.#labels.t("ui.experiments.legend")}>
@@ -168,13 +176,17 @@ export class Widget {
   }
 
   #previousEntry(): TemplateResult | typeof nothing {
-    const { previous, current } = this.#runner;
+    const [previous, current] = [this.#previous, this.#runner.current];
     if (previous === undefined) return nothing;
     const { t } = this.#labels;
-    const settings = changedParams(this.#experiment.params, previous.query, current?.query ?? this.#query).map(
+    const range = this.#host.hasAttribute("compact") ? this.#labels.timeouts(previous.query) : undefined;
+    const changes = changedParams(this.#experiment.params, previous.query, current?.query ?? this.#query).map(
       (param) =>
-        t("ui.experiments.setting", { label: param.label, value: this.#labels.setting(param, previous.query) }),
+        range !== undefined && ["timeout", "spread"].includes(param.name)
+          ? range
+          : t("ui.experiments.setting", { label: param.label, value: this.#labels.setting(param, previous.query) }),
     );
+    const settings = [...new Set(changes)];
     const key = settings.length === 0 ? "ui.experiments.previous.plain" : "ui.experiments.previous";
     return html`
       <svg viewBox="-18 -6 36 12" aria-hidden="true"><path class="stroke" d="M-18 0H18" /></svg>
