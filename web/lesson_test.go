@@ -117,7 +117,7 @@ func TestSessionKeepsItsLesson(t *testing.T) {
 func TestLessonHandOut(t *testing.T) {
 	s := embedSite(t, Options{})
 	page := s.get("/lessons/one-leader", "Accept", "text/html").body
-	steps := strings.Count(page, `<section class="step`)
+	steps := strings.Count(page, `<section class="step" `)
 	if n := strings.Count(page, `class="figure"`); n == 0 || n != steps || strings.Contains(page, `class="answers"`) {
 		t.Errorf("%d figures", n)
 	}

@@ -123,7 +123,7 @@ test("a slow disk, what is not on it yet, a false clock and a full inbox are mar
     const [slow, still] = [odd, frozen].map((name) => servers.find(({ server }) => server === name));
     return slow !== undefined && still !== undefined && slow.log.length > slow.disk.lastIndex && still.inbox.length > 0;
   });
-  await v.page.locator(`[data-badge="disk"][data-of="${odd}"]`, { hasText: "+1 200 ms" }).waitFor();
+  await v.page.locator(`[data-badge="disk"][data-of="${odd}"]`, { hasText: "+1 · 200 ms" }).waitFor();
   await v.page.locator(`[data-badge="clock"][data-of="${odd}"]`, { hasText: "×1.5" }).waitFor();
   await v.page.locator(`[data-badge="inbox"][data-of="${frozen}"]`).waitFor();
   const said = (await v.server(odd).getAttribute("aria-label")) ?? "";

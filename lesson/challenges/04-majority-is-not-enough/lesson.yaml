@@ -6,7 +6,7 @@ steps:
     task: true
     shows: [logs]
     offers: [write, link, crash, timeout]
-    hides: [heartbeats]
+    hides: [heartbeats, counts]
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false, maxBatch: 1}, until: 400000}
     goals:
       - id: committed

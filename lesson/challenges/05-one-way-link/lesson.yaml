@@ -4,6 +4,7 @@ keywords: [asymmetric partition, one-way link, CheckQuorum, 单向, 非对称分
 steps:
   - id: stall
     task: true
+    hides: [counts]
     offers: [link]
     start:
       engine: 2

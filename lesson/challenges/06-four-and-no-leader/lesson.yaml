@@ -6,7 +6,6 @@ steps:
     task: true
     offers: [partition, link, timeout]
     hides: [heartbeats]
-    figures: {votes: {kind: tally}}
     start: {engine: 2, seed: 24, servers: 4, config: {preVote: false, checkQuorum: true}, until: 400000}
     goals:
       - id: in-vain

@@ -136,7 +136,7 @@ steps:
   # What the old leader is worth. It has an entry whose client has given up: one that still waited would ask the new leader, too.
   - id: powerless
     shows: [logs]
-    hides: [heartbeats, timers]
+    hides: [heartbeats, timers, clients]
     figures: {new: {kind: tally, entry: 3}, old: {kind: tally, entry: 2, of: S1}}
     start:
       seed: 405

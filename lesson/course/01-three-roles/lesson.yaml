@@ -30,6 +30,7 @@ steps:
 
   # A candidate asks, and there are three ways out.
   - id: candidate
+    hides: [heartbeats]
     figures: {votes: {kind: tally}}
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
     goals:

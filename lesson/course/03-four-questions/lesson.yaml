@@ -266,7 +266,7 @@ steps:
   - id: tie
     task: true
     offers: [timeout, message]
-    figures: {votes: {kind: tally}}
+    figures: {timers: {kind: timers, before: 100ms, span: 500ms}}
     start:
       engine: 2
       seed: 405

@@ -145,7 +145,7 @@ steps:
   # Kafka: followers fetch entries. In standard Raft the leader pushes them, and must repair what is lost.
   - id: gap
     shows: [logs]
-    hides: [heartbeats, timers]
+    hides: [timers, clients]
     start:
       engine: 2
       seed: 8
@@ -215,6 +215,7 @@ steps:
         on: [vote, append]
         if: event.kind == "vote" && !event.granted && event.reason == "logOlder" && event.for == "S3"
         missed: event.kind == "append" && event.server == "S3" && event.reason == "follower"
+        pause: leader() == ""
       - id: leads
         on: [role]
         after: [refused]

@@ -16,6 +16,8 @@ export function commandLabel(command: Command, words: Translator): string {
         return label(`write${asks}`);
       case "read":
         return label(`read.${command.level ?? "linearizable"}${asks}`);
+      case "cas":
+        return label(command.expect ? "cas" : "cas.empty");
       case "cut":
         return label(command.both === true ? "cut" : "cut.oneWay");
       case "addServer":

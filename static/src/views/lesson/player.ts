@@ -44,6 +44,8 @@ export class Player extends PlayerBase {
   #announced = "";
   /** Whether the page is on its way to another step's cluster. */
   #leaving = false;
+  #algorithm: string | undefined;
+  #reloading = false;
   /** The finished step that Back is opening. It opens at its last card. */
   #returnsTo: string | undefined;
   /** The predictions made on this page, by step. A student who follows a class saves none. */
@@ -57,6 +59,15 @@ export class Player extends PlayerBase {
   }
 
   override draw(model: Model): void {
+    // The page has the words of one algorithm, so a step that runs the other one needs a new page.
+    const algorithm = model.state.algorithm ?? "raft";
+    if (this.#algorithm === undefined) this.#algorithm = algorithm;
+    else if (this.#algorithm !== algorithm && model.control && model.course?.step !== this.dataset["step"]) {
+      this.toggleAttribute("data-busy", true);
+      if (!this.#reloading) location.reload();
+      this.#reloading = true;
+      return;
+    }
     super.draw(model);
     followFigure(model);
     if (model.control && model.status === "open" && !this.#leaving) this.#playthrough?.update();

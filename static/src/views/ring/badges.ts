@@ -44,7 +44,7 @@ function listed({ membership, unsaved, slow, rate, inbox, handsTo }: Condition):
   const all: readonly (Badge | undefined)[] = [
     waiting === "" && slow === undefined
       ? undefined
-      : { kind: slow === undefined ? "unsaved" : "disk", icon: barrel, text: [waiting, slow === undefined ? "" : `${slow / 1000} ms`].join(" ").trim(), x: 0.8, y: 0.72 },
+      : { kind: slow === undefined ? "unsaved" : "disk", icon: barrel, text: [waiting, slow === undefined ? "" : `${slow / 1000} ms`].filter(Boolean).join(" · "), x: 0.8, y: 0.72 },
     rate === undefined ? undefined : { kind: "clock", icon: clock, text: `×${rate}`, x: 0.8, y: -0.78 },
     inbox === 0 ? undefined : { kind: "inbox", icon: envelope, text: String(inbox), x: -0.8, y: -0.78 },
     handsTo === undefined ? undefined : { kind: "transfer", icon: arrow, text: handsTo, x: 0, y: -1.02 },

@@ -15,8 +15,9 @@ export function spoken(message: Message, { state, words }: { readonly state: Sta
   if (proposal !== undefined) return comesLate(message, state) ? undefined : repeats(message, state) ? "" : proposal;
   switch (glyphOf(message)) {
     case "requestVote":
-    case "preVote":
       return t("ui.says.vote");
+    case "preVote":
+      return t("ui.says.preVote");
     case "voteGranted":
     case "preVoteGranted":
       return state.servers.some(({ server, role }) => server === to && role === "leader") ? undefined : t("ui.says.yes");
@@ -32,6 +33,8 @@ export function spoken(message: Message, { state, words }: { readonly state: Sta
       return entry.type === "noop" ? t("ui.says.leads") : entryText(entry, words);
     case "appendOk": // a heartbeat is answered, too; only a leader can tell the difference
       return matchIndex > (state.servers.find(({ server }) => server === to)?.peers[from]?.matchIndex ?? Infinity) && !repeats(message, state) ? t("ui.says.saved") : "";
+    case "snapshotOk":
+      return t("ui.says.installed");
     case "clientOk":
       return t("ui.label.ok");
     default:

@@ -51,7 +51,9 @@ export class Partition implements PartitionDrawer {
 
   readonly draw = last((on: Stage, cuts: State["cuts"], { t }: Translator): TemplateResult => {
     const sides = this.#sides([...on.servers.keys()].join(" "), cuts);
-    const grounds = areas(on, cuts).map(
+    // Areas would suggest that a link which is cut one way carries nothing at all.
+    const hasOneWay = cuts.some(([from, to]) => !cuts.some(([a, b]) => a === to && b === from));
+    const grounds = (hasOneWay ? [] : areas(on, cuts)).map(
       ({ servers, path, width }) => svg`
         <g class="area" data-area=${servers.join(" ")}>
           <title>${t("ui.ring.area", { servers })}</title>

@@ -438,7 +438,7 @@ function cutMark(line: Segment, state: LinkState): TemplateResult {
   const oneWay = state === "forth" || state === "back";
   const shape = oneWay ? "M-7 0H2M-1.5-3.5L2 0-1.5 3.5M6-6V6" : "M-4-4L4 4M4-4L-4 4";
   return svg`
-    <g class="cut" data-anchor transform="translate(${at.x} ${at.y}) rotate(${oneWay ? turned : 0})">
+    <g class="cut" data-anchor transform="translate(${at.x} ${at.y}) rotate(${oneWay ? turned : 0}) scale(${oneWay ? 1.4 : 1})">
       <circle r="11" /><path d=${shape} />
     </g>
   `;
