@@ -16,6 +16,8 @@ type copies struct {
 	committed bool
 	// short means that the entry was committed while no majority stored it, which takes a broken rule.
 	short bool
+	// early means that a leader committed it without committing an entry from its own term (§5.4.2), which also takes one.
+	early bool
 	// replied has the pairs of a leader and a follower that has told it that it stores an entry at the index.
 	replied map[[2]raft.NodeID]bool
 }
@@ -65,6 +67,8 @@ func (h *copies) step(c *sim.Cluster, index raft.Index, term raft.Term, of raft.
 	if h.committed = h.entry != nil && owner.has(index, h.entry.Term) && owner.CommitIndex >= index; !h.committed || h.owner == raft.None {
 		h.owner, h.conf = owner.id, owner.Conf
 	}
+	last := owner.entry(owner.CommitIndex)
+	h.early = h.committed && owner.leads() && last != nil && last.Term < owner.CurrentTerm
 	h.short = h.committed && !hasMajority(&h.conf, h.holders(servers))
 }
 

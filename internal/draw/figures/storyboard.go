@@ -96,8 +96,8 @@ type board struct {
 	width       float64 // of a panel
 	cell, row   float64
 	// detailed means that cells have room for their entry's content.
-	detailed                 bool
-	overwrites, hasCommitted bool
+	detailed                             bool
+	overwrites, hasCommitted, hasCrashed bool
 }
 
 const (
@@ -127,7 +127,7 @@ func (f *storyboard) Draw(c *Canvas, m Moment) error {
 	b.width = min(220, (Width-boardLeft)/float64(len(panels)))
 	fitting := raft.Index((b.width - panelGap - 6) / minCell)
 	b.first = max(f.From, 1, b.last+1-min(fitting, b.last))
-	b.cell = min(56, (b.width-panelGap-6)/float64(b.last-b.first+1))
+	b.cell = min(80, (b.width-panelGap-6)/float64(b.last-b.first+1))
 	b.detailed = b.cell >= 39 && b.row >= 34
 	left := boardLeft + (Width-boardLeft-b.width*float64(len(panels)))/2
 	for i, s := range now.servers {
@@ -146,7 +146,7 @@ func (f *storyboard) Draw(c *Canvas, m Moment) error {
 		if i > 0 {
 			c.Path(fmt.Sprintf("M%s %sl4 5-4 5", num(x-panelGap+2), num((bottom+38)/2-5)), "muted")
 		}
-		b.drawLogs(x+3, p, panels[max(i-1, 0)])
+		b.drawLogs(x+3, p, panels[min(i+1, len(panels)-1)])
 		y := bottom + 14
 		for _, note := range f.notes(c, p, panels) {
 			c.FitText(center, y, 13, b.width-4, "bold", note)
@@ -198,7 +198,7 @@ func (f *storyboard) notes(c *Canvas, p *panel, all []*panel) (notes []string) {
 	return notes
 }
 
-func (b *board) drawLogs(x float64, p, before *panel) {
+func (b *board) drawLogs(x float64, p, next *panel) {
 	c, inner := b.c, b.width-panelGap-6
 	for index := b.first; index <= b.last; index++ {
 		c.Text(x+b.cell*(float64(index-b.first)+0.5), boardTop-9, 11, "muted", fmt.Sprint(index))
@@ -208,25 +208,21 @@ func (b *board) drawLogs(x float64, p, before *panel) {
 		if s.leads() {
 			c.Rect(Box{x - 1.5, y, inner + 3, b.row}, 7, "leader thick")
 		} else if !s.up {
+			b.hasCrashed = true
 			c.Rect(Box{x - 1.5, y + 0.5, inner + 3, b.row - 1}, 7, "wash muted")
 			c.Line(x, y+b.row-2, x+inner, y+2, "thin faint muted")
 		}
 		var terms []string
 		for index := b.first; index <= b.last; index++ {
 			box := Box{x + b.cell*float64(index-b.first) + 1.5, y + 3, b.cell - 3, b.row - 6}
-			e, old := s.entry(index), (*raft.Entry)(nil)
-			if i < len(before.servers) {
-				old = before.servers[i].entry(index)
+			e := s.entry(index)
+			if e == nil {
+				continue
 			}
-			if e != nil {
-				b.drawEntry(box, e, index <= s.CommitIndex)
-				terms = append(terms, fmt.Sprint(e.Term))
-			}
-			if old != nil && !s.has(index, old.Term) {
+			b.drawEntry(box, e, index <= s.CommitIndex)
+			terms = append(terms, fmt.Sprint(e.Term))
+			if !next.servers[i].has(index, e.Term) {
 				b.overwrites = true
-				if e == nil {
-					c.Rect(box, 4, "dotted danger")
-				}
 				b.drawCross(box.X+box.W-2, box.Y+2)
 			}
 		}
@@ -252,8 +248,8 @@ func (b *board) drawEntry(box Box, e *raft.Entry, committed bool) {
 	if conf, err := raft.DecodeConf(e.Data); e.Kind == raft.ConfEntry && err == nil {
 		content = c.T("ui.draw.storyboard.voters", "n", len(conf.Voters))
 	}
-	c.FitText(x, y+6, 12, box.W-3, "bold "+ink, content)
-	c.FitText(x, y-7, 11, box.W-2, ink, c.T("ui.draw.storyboard.cellTerm", "term", e.Term))
+	c.FitText(x, y+6, 12, box.W-6, "bold "+ink, content)
+	c.FitText(x, y-7, 11, box.W-6, ink, c.T("ui.draw.storyboard.cellTerm", "term", e.Term))
 }
 
 func (b *board) drawCross(x, y float64) {
@@ -261,7 +257,7 @@ func (b *board) drawCross(x, y float64) {
 	b.c.Path(fmt.Sprintf("M%s %sl5 5m0-5-5 5", num(x-2.5), num(y-2.5)), "thin inverse")
 }
 
-// drawLegend explains the marks, three to a row, and returns where it ends.
+// drawLegend explains the marks, and returns where it ends.
 func (b *board) drawLegend(y float64) float64 {
 	c := b.c
 	type item struct {
@@ -269,12 +265,12 @@ func (b *board) drawLegend(y float64) float64 {
 		mark func(Box)
 	}
 	box := func(style Style) func(Box) { return func(at Box) { c.Rect(at, 3, style) } }
-	items := []item{
-		{c.T("ui.draw.storyboard.leader"), box("leader thick")},
-		{c.T("ui.draw.crashed"), func(at Box) {
+	items := []item{{c.T("ui.draw.storyboard.leader"), box("leader thick")}}
+	if b.hasCrashed {
+		items = append(items, item{c.T("ui.draw.crashed"), func(at Box) {
 			c.Rect(at, 3, "wash muted")
 			c.Line(at.X, at.Y+at.H, at.X+at.W, at.Y, "thin faint muted")
-		}},
+		}})
 	}
 	if !b.detailed {
 		items = append(items, item{c.T("ui.draw.storyboard.number"), func(at Box) { c.Text(at.X+at.W/2, at.Y+at.H/2, 13, "bold t2", "2") }})
@@ -285,7 +281,11 @@ func (b *board) drawLegend(y float64) float64 {
 	if b.overwrites {
 		items = append(items, item{c.T("ui.draw.storyboard.overwritten"), func(at Box) { b.drawCross(at.X+at.W/2, at.Y+at.H/2) }})
 	}
-	for row := range slices.Chunk(items, 3) {
+	perRow := 3
+	if len(items) < 5 && b.overwrites { // the last two items are too long to share a row with a third
+		perRow = 2
+	}
+	for row := range slices.Chunk(items, perRow) {
 		x := Width / 2.0
 		for _, one := range row {
 			x -= (TextWidth(one.text, 12) + 30) / 2

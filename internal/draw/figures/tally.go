@@ -51,6 +51,7 @@ func (t *tally) Step(c *sim.Cluster) {
 // A poll is what a tally shows.
 type poll struct {
 	title   string
+	unit    string // the catalog key for a count
 	color   Style
 	conf    *raft.Conf
 	yes     []raft.NodeID
@@ -82,7 +83,7 @@ func (t *tally) Draw(c *Canvas, m Moment) error {
 
 func (t *tally) votes(c *Canvas, p *poll, servers []server, cluster *sim.Cluster) {
 	e := t.elections.latest(raft.NodeID(t.Of))
-	p.color = "candidate"
+	p.color, p.unit = "candidate", "ui.draw.tally.votesOf"
 	if e == nil {
 		p.title, p.verdict = c.T("ui.draw.tally.noVotes"), c.T("ui.draw.tally.noElection")
 		p.conf = &servers[min(max(int(t.Of), 1), len(servers))-1].Conf
@@ -136,7 +137,7 @@ func (t *tally) votes(c *Canvas, p *poll, servers []server, cluster *sim.Cluster
 
 func (t *tally) entries(c *Canvas, p *poll, servers []server) {
 	h := &t.copies
-	p.conf = &h.conf
+	p.conf, p.unit = &h.conf, "ui.draw.tally.copiesOf"
 	if h.entry == nil {
 		p.title, p.verdict = c.T("ui.draw.tally.noCopies", "index", t.Entry), c.T("ui.draw.tally.noEntry")
 		return
@@ -152,9 +153,7 @@ func (t *tally) entries(c *Canvas, p *poll, servers []server) {
 		}
 	}
 	for _, id := range p.yes {
-		if h.isAwaited(id) && t.Count == "replies" {
-			p.notes[id] = c.T("ui.draw.tally.notHeard")
-		} else if h.isAwaited(id) && owner.leads() && !h.committed {
+		if h.isAwaited(id) && (t.Count == "replies" || owner.leads() && !h.committed) {
 			p.notes[id] = c.T("ui.draw.tally.noReply")
 		}
 	}
@@ -164,6 +163,8 @@ func (t *tally) entries(c *Canvas, p *poll, servers []server) {
 		p.tone, p.verdict = "danger", c.T("ui.draw.tally.erased")
 	case h.short:
 		p.tone, p.verdict = "danger", c.T("ui.draw.tally.committedShort")
+	case h.early:
+		p.tone, p.verdict = "danger", c.T("ui.draw.tally.committedEarly")
 	case h.committed:
 		p.tone, p.verdict = "ok", c.T("ui.draw.tally.committed")
 	case len(p.yes) == 0 && !owner.has(t.Entry, h.entry.Term):
@@ -174,6 +175,8 @@ func (t *tally) entries(c *Canvas, p *poll, servers []server) {
 		p.verdict = c.T("ui.draw.tally.onMajority")
 	case hasMajority(p.conf, confirmed) && h.entry.Term < owner.CurrentTerm:
 		p.tone, p.verdict = "danger", c.T("ui.draw.tally.oldTerm", "server", name, "term", owner.CurrentTerm)
+	case h.entry.Term == owner.CurrentTerm && t.Count != "replies":
+		p.verdict = c.T("ui.draw.tally.unaware", "server", name)
 	default:
 		p.verdict = c.T("ui.draw.tally.waits", "server", name)
 	}
@@ -190,7 +193,7 @@ func (p *poll) draw(c *Canvas) {
 		y = p.row(c, y, "ui.draw.tally.oldVoters", p.conf.Outgoing)
 		y = p.row(c, y, "ui.draw.tally.newVoters", p.conf.Voters)
 	} else {
-		y = p.row(c, y+6, "ui.draw.tally.voters", p.conf.Voters) + 4
+		y = p.row(c, y+6, p.unit, p.conf.Voters) + 4
 	}
 	outsiders := slices.DeleteFunc(slices.Concat(p.yes, p.conf.Learners), p.conf.IsVoter)
 	if slices.Sort(outsiders); len(outsiders) > 0 {
@@ -219,7 +222,7 @@ func (p *poll) row(c *Canvas, y float64, headingKey string, voters []raft.NodeID
 	}
 	line := left + pitch*float64(needed)
 	heading := c.T(headingKey, "count", count)
-	c.FitText(left+2, y+10, 15, max(line-left-10, 120), "start bold "+tone, heading)
+	c.FitText(left+2, y+10, 15, max(line-left-10, 70), "start bold "+tone, heading)
 	c.Rect(track, track.H/2, "wash follower")
 	if have > 0 {
 		c.Rect(Box{track.X, track.Y, pitch * float64(have), track.H}, track.H/2, "tint thin "+p.color)

@@ -262,6 +262,8 @@ steps:
   - id: answer
     shows: [logs]
     hides: [heartbeats]
+    figures:
+      history: {kind: history, last: 1}
     start:
       seed: 8
       servers: 3
@@ -276,6 +278,7 @@ steps:
       - id: once
         on: [apply]
         if: event.reason == "again" && event.key == "x"
+        pause: 'reached("answered")'
       - id: twice
         on: [apply]
         if: event.reason == "" && event.key == "x" && event.index >= 3
@@ -288,6 +291,7 @@ steps:
         on: [apply]
         after: [unanswered]
         if: event.reason == "again" && event.value == "1"
+        pause: 'reached("answered")'
       - id: answered
         on: [return]
         after: [skipped]

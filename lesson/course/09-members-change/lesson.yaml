@@ -109,9 +109,9 @@ steps:
     shows: [logs, members]
     hides: [messages]
     figures:
-      copies: {kind: tally, entry: 4, of: S3}
-      sides: {kind: majorities, first: {votes: S1}, second: {entry: 5, of: S3}}
-      three: {kind: majorities, first: {label: old, voters: [S1, S2, S3]}, second: {label: new, voters: [S1, S2, S3, S4]}}
+      copies: {kind: tally, entry: 5, of: S3}
+      sides: {kind: majorities, first: {votes: S2}, second: {entry: 5, of: S3}}
+      three: {kind: majorities, alone: true, first: {label: old, voters: [S1, S2, S3]}, second: {label: new, voters: [S1, S2, S3, S4]}}
       five: {kind: majorities, first: {label: old, of: S1}, second: {label: new, voters: [S1, S2, S3, S4, S5]}}
     start:
       engine: 2
@@ -138,6 +138,7 @@ steps:
         on: [commit, role]
         if: event.kind == "commit" && event.reason == "counted" && event.voters == 5
         missed: event.kind == "role" && event.reason == "won"
+        pause: 'committed(5)'
       - id: two-leaders
         on: [role, config]
         after: [five]
@@ -155,7 +156,7 @@ steps:
     solution:
       - {do: promote, server: S4}
       - {do: promote, server: S5}
-      - {until: reached("five"), within: 1s}
+      - {until: committed(5), within: 1s}
       - {do: restart, server: S1}
       - {do: restart, server: S2}
       - {until: reached("both-decide"), within: 3s}

@@ -7,7 +7,7 @@ steps:
     shows: [logs, members]
     hides: [messages]
     figures:
-      story: &story {kind: storyboard, from: 2}
+      story: &story {kind: storyboard, from: 3}
       change: {kind: tally, entry: 3, of: S1}
       votes: {kind: tally, of: S2}
       noop: &noop {kind: tally, entry: 3, of: S2}
@@ -168,6 +168,7 @@ steps:
     hides: [messages]
     figures:
       noop: *noop
+      votes: {kind: tally, of: S5}
       removal: *removal
       overlap: {kind: majorities, first: {entry: 3, of: S2}, second: {label: votes, of: S1}}
     start:
@@ -239,7 +240,7 @@ steps:
     hides: [messages]
     figures:
       removal: *removal
-      sides: {kind: majorities, first: {entry: 4, of: S2}, second: {entry: 3, of: S5}}
+      sides: {kind: majorities, first: {entry: 4, of: S2}, second: {entry: 3, of: S1}}
     start:
       engine: 2
       seed: 20
