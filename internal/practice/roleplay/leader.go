@@ -59,6 +59,8 @@ func askProgress(a *arrival) *decision {
 		tooLow.belief = lastReplyWins
 	case m.OK:
 		return nil
+	case m.Hint >= m.Index:
+		return nil // the follower may have rejected a request from an earlier term, which says nothing about its log
 	case moved && next == m.Hint+1 && next < before.Next:
 		d.is("progress.rejected", nextRule, args...)
 		tooHigh.belief = rejectionProvesMatch

@@ -247,3 +247,12 @@ func TestFillersAreSituations(t *testing.T) {
 		}
 	}
 }
+
+// In this seed's run, a follower rejects a request from the leader's earlier term although it has the entry.
+func TestRejectionsAreAboutLogs(t *testing.T) {
+	kinds := Kinds()
+	turns, _ := generate(t, kinds[slices.Index(parts, &leader)], 2, 7552, i18n.English)
+	for _, turn := range turns {
+		proveTurn(t, turn, i18n.For(i18n.English))
+	}
+}
