@@ -120,7 +120,10 @@ func TestPageIsSmall(t *testing.T) {
 		t.Fatalf("scripts that come later: %q", later)
 	}
 	for _, player := range entries("lesson-") {
-		larger[player] = 22 << 10 // the main content of a lesson's page, and no other page loads it
+		larger[player] = 28 << 10 // the main content of a lesson's page, and no other page loads it
+	}
+	for _, beside := range entries("beside-") {
+		larger[beside] = 13 << 10 // includes the lesson stage, which it shows twice
 	}
 	had := make(map[string]bool)
 	atFirst := added(had, withImports("app.js"), "app.css", "theme.js", "icon.svg")

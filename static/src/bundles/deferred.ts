@@ -12,11 +12,7 @@ import { Menu } from "../views/controls/menu";
 import { Palette } from "../views/controls/palette";
 import { TimeTravel } from "../views/controls/time-travel";
 import { Toolbar } from "../views/controls/toolbar";
-import { ClientDialog } from "../views/dialogs/client";
 import { Dialog } from "../views/dialogs/dialog";
-import { LinksDialog } from "../views/dialogs/links";
-import { NetworkDialog } from "../views/dialogs/network";
-import { PartitionDialog } from "../views/dialogs/partition";
 import { Events } from "../views/events/events";
 import { Language } from "../views/header/language";
 import { Inspector } from "../views/inspector/inspector";
@@ -71,17 +67,8 @@ customElements.define("pg-menu", Menu);
 customElements.define("pg-manual", ManualList);
 
 /** The page's dialogs stand at its end, wherever they are opened from. */
-const dialogs = {
-  client: ClientDialog,
-  links: LinksDialog,
-  network: NetworkDialog,
-  palette: Palette,
-  partition: PartitionDialog,
-};
-for (const [name, dialog] of Object.entries(dialogs)) {
-  customElements.define(`pg-${name}`, dialog);
-  document.body.append(document.createElement(`pg-${name}`));
-}
+customElements.define("pg-palette", Palette);
+document.body.append(document.createElement("pg-palette"));
 
 /** explain fetches the glossary; it gives what marks the terms in texts, or leaves them as they are if there is none. */
 export async function explain(views: readonly View[], language: string): Promise<Model["marked"]> {

@@ -1,12 +1,11 @@
-// Which figure a card shows, and which of its drawings belongs to a moment. See lesson/figure.go.
+// Which figure a card shows, and how its drawings are fetched. See lesson/figure.go.
 
-import type { Of } from "../wire/json";
 import { list, number, record, text } from "../wire/json";
-import type { Micros } from "../wire/protocol";
+import { readBy } from "../wire/request";
 import type { Deck } from "./deck";
+import type { Drawing } from "./reel";
 
-export const drawings = list(record({ at: number, html: text, description: text }));
-export type Drawing = Of<typeof drawings>[number];
+const drawings = list(record({ at: number, html: text, description: text }));
 
 export type Choice = { readonly name: string; readonly alone: boolean };
 
@@ -19,14 +18,12 @@ export function figureOf(deck: Deck | undefined, html: string): Choice | undefin
   return name === undefined || name === "none" ? undefined : { name, alone: figures?.alone?.includes(name) ?? false };
 }
 
-/** Drawings that sample the run from one time to another. */
-export type Reel = { readonly from: Micros; readonly to: Micros; readonly drawings: readonly Drawing[] };
-
-/** A sample is good enough while the clock runs. A pause needs a drawing of its own moment. */
-export function covers({ from, to }: Reel, at: Micros, playing: boolean): boolean {
-  return playing ? from <= at && at <= to : at === from || at === to;
-}
-
-export function drawingAt({ drawings }: Reel, at: Micros): Drawing | undefined {
-  return drawings.filter((drawing) => drawing.at <= at).pop() ?? drawings[0];
+/** Asks the session of a stream for drawings. The result is undefined if that fails. */
+export async function fetchDrawings(stream: string, query: URLSearchParams): Promise<readonly Drawing[] | undefined> {
+  try {
+    const answer: unknown = JSON.parse((await readBy(stream)(`lesson-figure?${query}`)) ?? "");
+    return drawings(answer) ? answer : undefined;
+  } catch {
+    return undefined;
+  }
 }

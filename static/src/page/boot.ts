@@ -1,8 +1,7 @@
 // What the server wrote into the page for this script.
 
-import { lesson } from "../lesson/lesson";
 import type { Lesson } from "../lesson/lesson";
-import { flag, list, map, oneOf, record, text } from "../wire/json";
+import { flag, isObject, list, map, oneOf, record, text } from "../wire/json";
 import type { Check } from "../wire/json";
 import { checkFrame } from "../wire/protocol";
 import type { Keyframe } from "../wire/protocol";
@@ -28,6 +27,8 @@ export type Boot = {
 
 const twoForms = record({ one: text, other: text });
 const message: Check<Messages[string]> = (value): value is Messages[string] => text(value) || twoForms(value);
+// Every page loads this script, so the full check of a lesson stays with the player, for the texts that it fetches later.
+const lesson = (value: unknown): value is Lesson => isObject(value);
 const anything: Check<unknown> = (_): _ is unknown => true;
 
 const page = record({

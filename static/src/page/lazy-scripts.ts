@@ -101,7 +101,7 @@ export class LazyScripts {
   async open(asked: Opening): Promise<void> {
     const deferred = await this.#fetch();
     if (asked.kind === "dialog" && ["rule", "rules", "experiments"].includes(asked.dialog)) await this.bring("rule");
-    if (asked.kind === "dialog" && ["compare", "members", "options", "why"].includes(asked.dialog)) await this.bring("dialogs");
+    if (asked.kind === "dialog" && ["client", "compare", "links", "members", "network", "options", "partition", "why"].includes(asked.dialog)) await this.bring("dialogs");
     // The palette leads to these dialogs, and Why? must be able to say that the connection is lost.
     if (asked.kind === "dialog" && asked.dialog === "palette") void this.bring("dialogs").catch(() => undefined);
     if (asked.kind === "dialog" && (asked.dialog === "share" || asked.dialog === "embed")) {

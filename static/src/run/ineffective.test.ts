@@ -5,8 +5,8 @@ import type { Entry, Operation } from "../wire/protocol";
 import { en, zh } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import { entryLines, entryText } from "../words/labels";
-import { ineffective } from "./entries";
 import { server } from "./fixtures";
+import { ineffective } from "./ineffective";
 
 const entry = (index: number, type: string, serial: number, expect?: string): Entry => ({
   index,

@@ -1,14 +1,14 @@
 // Fetches a figure's drawings from the session and displays them. The server draws every figure: see internal/draw/figures.
 
-import type { Reel } from "../../lesson/figures";
-import { covers, drawingAt, drawings } from "../../lesson/figures";
-import { readBy } from "../../wire/request";
+import type { fetchDrawings } from "../../lesson/figures";
+import { covers, drawingAt, type Reel } from "../../lesson/reel";
 import type { Model } from "../model";
 
 /** How far ahead to fetch, in µs, when the clock runs without a known end. */
 const lookAhead = 2_000_000;
 
-class FigureStage {
+export class FigureStage {
+  readonly #fetchDrawings: typeof fetchDrawings;
   readonly #box = element("div", "figure-stage");
   readonly #picture = element("div", "drawing");
   readonly #status = element("p", "unseen");
@@ -27,7 +27,9 @@ class FigureStage {
   /** Buttons that were pressed while a drawing was on its way. */
   readonly #queued: Element[] = [];
 
-  constructor() {
+  /** Importing `fetchDrawings` here would split the script of the first picture: see static/generate.go. */
+  constructor(fetch: typeof fetchDrawings) {
+    this.#fetchDrawings = fetch;
     const style = element("link", "");
     style.rel = "stylesheet";
     style.href = new URL("lesson-figure.css", import.meta.url).href;
@@ -126,9 +128,9 @@ class FigureStage {
       lang,
     });
     this.#fetching = true;
-    const answer = parse(await readBy(stream)(`lesson-figure?${query}`));
+    const answer = await this.#fetchDrawings(stream, query);
     this.#fetching = false;
-    if (drawings(answer)) this.#reel = { key, from, to, drawings: answer };
+    if (answer !== undefined) this.#reel = { key, from, to, drawings: answer };
     else {
       // An outdated drawing would contradict the card.
       this.#failed = key;
@@ -142,14 +144,6 @@ class FigureStage {
 
 function element<K extends keyof HTMLElementTagNameMap>(tag: K, className: string): HTMLElementTagNameMap[K] {
   return Object.assign(document.createElement(tag), { className });
-}
-
-function parse(text: string | undefined): unknown {
-  try {
-    return JSON.parse(text ?? "");
-  } catch {
-    return undefined;
-  }
 }
 
 /** Makes one node's children like another's. Elements stay where they can, which keeps the focus and a slider's drag. */
@@ -168,5 +162,3 @@ function patch(node: Node, wanted: Node): void {
     } else old.nodeValue = next.nodeValue;
   }
 }
-
-export const stage = new FigureStage();

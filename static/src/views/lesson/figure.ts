@@ -2,12 +2,13 @@
 
 import type { Deck } from "../../lesson/deck";
 import { allCards } from "../../lesson/deck";
-import { figureOf } from "../../lesson/figures";
+import { fetchDrawings, figureOf } from "../../lesson/figures";
 import { plotOf } from "../../lesson/plots";
 import type { Spot } from "../../lesson/spot";
 import type { Model } from "../model";
+import type { FigureStage } from "./figure-element";
 
-let loaded: Promise<typeof import("./figure-element")> | undefined;
+let loaded: Promise<FigureStage> | undefined;
 
 /** While the clock runs, the figure is that of the card to come, so the learner sees it fill in. */
 export function showFigure(player: HTMLElement, deck: Deck | undefined, spot: Spot, model: Model): void {
@@ -20,13 +21,14 @@ export function showFigure(player: HTMLElement, deck: Deck | undefined, spot: Sp
   const choice = isFree ? undefined : figureOf(deck, html ?? "");
   if (choice === undefined) delete document.body.dataset["figure"];
   else document.body.dataset["figure"] = choice.alone ? "alone" : "main";
-  if (choice !== undefined) loaded ??= import("./figure-element");
+  if (choice !== undefined)
+    loaded ??= import("./figure-element").then((module) => new module.FigureStage(fetchDrawings));
   // A task's moves are made on the cluster, so a phone starts there.
   const prefersCluster = card?.kind === "task" && choice?.alone === false;
-  void loaded?.then(({ stage }) => stage.choose(choice?.name, prefersCluster, model));
+  void loaded?.then((stage) => stage.choose(choice?.name, prefersCluster, model));
 }
 
 /** Keeps the figure at the moment that the page shows. */
 export function followFigure(model: Model): void {
-  void loaded?.then(({ stage }) => stage.follow(model));
+  void loaded?.then((stage) => stage.follow(model));
 }

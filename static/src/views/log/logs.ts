@@ -7,7 +7,7 @@ import type { TemplateResult } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
 
 import { settled } from "../../browser/layout";
-import { ineffective } from "../../run/entries";
+import { ineffective } from "../../run/ineffective";
 import { baseOf, conflicts, isChosen, lastIndex } from "../../run/logs";
 import { ofHighestTerm } from "../../run/membership";
 import type { Entry, Server, ServerName, State } from "../../wire/protocol";

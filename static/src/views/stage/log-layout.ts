@@ -3,7 +3,8 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import type { Scene } from "../../lesson/scene";
-import { entryAt, ineffective } from "../../run/entries";
+import { entryAt } from "../../run/entries";
+import { ineffective } from "../../run/ineffective";
 import { baseOf, conflicts } from "../../run/logs";
 import { membership, ofCluster } from "../../run/membership";
 import type { Entry, Server } from "../../wire/protocol";
