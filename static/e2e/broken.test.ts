@@ -29,7 +29,7 @@ for (const [lang, width, height] of [["en", 1440, 900], ["zh", 1024, 768], ["en"
     const name = words("rule.logUpToDate.name", {}, lang);
     await v.page.getByTestId("broken").waitFor();
     assert.deepEqual(await marked(v), ["main", "pg-logs", "pg-inspector", "section"]);
-    for (const mark of await v.page.locator("pg-broken").all()) assert.ok((await mark.textContent())?.includes(name));
+    for (const mark of await v.page.locator("pg-broken").all()) assert.ok((await mark.textContent())?.includes(words("rule.logUpToDate.broken", {}, lang)));
     assert.ok((await v.page.title()).includes(words("rule.logUpToDate.broken", {}, lang)));
     for (const tab of ["events", "figure", "safety"]) {
       await v.page.locator(`pg-tabs [data-tab="${tab}"]`).click();
