@@ -163,16 +163,10 @@ func (r *replica) try(method, path, body string, into any) int {
 	return answer.StatusCode
 }
 
-// ask is try for requests that must succeed. It repeats a request while the answer is 503, because on a busy machine a replica can
-// miss a renewal of its lease at any time.
+// ask is try for requests that must succeed.
 func (r *replica) ask(method, path, body string, into any) {
 	r.t.Helper()
-	status := 0
-	cluster.Wait(r.t, "an answer to "+path, func() bool {
-		status = r.try(method, path, body, into)
-		return status != http.StatusServiceUnavailable
-	})
-	if status/100 != 2 {
+	if status := r.try(method, path, body, into); status/100 != 2 {
 		r.t.Fatalf("%s %s %s: %d", method, path, body, status)
 	}
 }
