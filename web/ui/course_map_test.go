@@ -56,8 +56,18 @@ func TestTextVersionHasFiguresAndSummary(t *testing.T) {
 		if err := LessonPage(LessonsData{Printer: p, Figures: figures}, LessonOf(l, all, p, "")).Render(t.Context(), &page); err != nil {
 			t.Fatal(err)
 		}
-		if n := strings.Count(page.String(), `<figure class="figure">`); l.Trace == nil && n != len(l.Steps) {
-			t.Errorf("%s has %d figures for %d steps", l.Name, n, len(l.Steps))
+		rings := len(l.Steps)
+		for id, f := range figures {
+			if !f.replaced {
+				continue
+			}
+			rings--
+			if own := f.drawings(p, ""); len(own) == 0 || !strings.Contains(page.String(), own[0]) {
+				t.Errorf("%s: step %s has neither a ring nor its own figure", l.Name, id)
+			}
+		}
+		if n := strings.Count(page.String(), `<figure class="figure">`); l.Trace == nil && n != rings {
+			t.Errorf("%s has %d rings, want %d", l.Name, n, rings)
 		}
 		for _, takeaway := range l.Text(i18n.English).Summary {
 			takeaways++
