@@ -1,7 +1,0 @@
-import{b as l,cb as y,d as f,db as x,eb as c}from"./chunk-IMGFJ5RE.js";function S(i,t,e,n){return p(t,e,n).map(({kind:r,icon:o,text:d,x:s,y:a,width:u})=>l`
-      <g class="badge" data-badge=${r} data-of=${i} transform="translate(${s} ${a}) scale(${n.grow})">
-        <rect x=${-u/2} y="-9" width=${u} height="18" rx="9" />
-        ${o===""?f:l`<path transform="translate(${10-u/2} 0)" d=${o} />`}
-        <text x=${o===""?0:8} y="4">${d}</text>
-      </g>
-    `)}function v(i,t,e){return p(i,t,e).flatMap(n=>n.kind==="unsaved"?[]:[y(n,n.width,18)])}function p(i,t,e){return g(i).map(n=>{let r=(n.icon===""?8:21)+(n.text===""?0:c(n.text,12.5)),[o,d]=e.fitted?[n.x*(.6*e.radius+r/2),1.22*n.y*e.radius]:[n.x*e.radius,n.y*e.radius];return{...n,width:r,x:x(t.x+o,e.grow*r/2+2,e.box),y:t.y+d}})}function g({membership:i,unsaved:t,slow:e,rate:n,inbox:r,handsTo:o}){let d=t.entries>0?`+${t.entries}`:t.vote?"…":"";return[d===""&&e===void 0?void 0:{kind:e===void 0?"unsaved":"disk",icon:k,text:[d,e===void 0?"":`${e/1e3} ms`].join(" ").trim(),x:.8,y:.72},n===void 0?void 0:{kind:"clock",icon:M,text:`×${n}`,x:.8,y:-.78},r===0?void 0:{kind:"inbox",icon:h,text:String(r),x:-.8,y:-.78},o===void 0?void 0:{kind:"transfer",icon:$,text:o,x:0,y:-1.02},m[i]===void 0?void 0:{kind:i,icon:"",text:m[i],x:-.8,y:.72}].filter(a=>a!==void 0)}var m={joining:"+",leaving:"−"},$="M-5 0H4M0-4L4.5 0 0 4",k="M-4-3.5C-4-6 4-6 4-3.5V3.5C4 6-4 6-4 3.5zM-4-3.5C-4-1.5 4-1.5 4-3.5",M="M0-5A5 5 0 1 1-.01-5zM0-2.6V0L2 1.5",h="M-5.5-4H5.5V4H-5.5zM-5.5-4L0 .8 5.5-4";export{S as a,v as b};

@@ -1,1 +1,0 @@
-import{F as a,G as b,I as c,J as d}from"./chunk-GC3TSSAP.js";import"./chunk-YMSSFH7K.js";import"./chunk-5RZQUDAW.js";import"./chunk-IMGFJ5RE.js";export{b as backfill,c as explain,d as open,a as readBy};

@@ -1,1 +1,0 @@
-import"./chunk-VJUWCPVP.js";import"./chunk-IMGFJ5RE.js";
