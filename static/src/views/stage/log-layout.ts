@@ -9,14 +9,14 @@ import { baseOf, conflicts } from "../../run/logs";
 import { membership, ofCluster } from "../../run/membership";
 import type { Entry, Server } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
-import { entryLines, entryText, standingName, termColour } from "../../words/labels";
+import { entryLines, entryText, termColour } from "../../words/labels";
 import type { Model } from "../model";
 import { widthOf } from "../ring/boxes";
 import { opener } from "../shared/menu-opener";
 import { activity } from "./log-activity";
 import { fitColumns, fullCell } from "./log-columns";
 import { pointIntoLogs } from "./log-pointers";
-import { tallies, values, violationOf, voterLines } from "./server-facts";
+import { shownRole, tallies, values, violationOf, voterLines } from "./server-facts";
 import { shownMessages } from "./shown-messages";
 import { type LogLayout, type Size, staging } from "./staging";
 
@@ -38,8 +38,8 @@ export function fitLogs(
   const { t } = words;
   const inPaxos = state.algorithm !== undefined;
   const config = ofCluster(state);
-  const roleOf = ({ server, role, status }: Server): string =>
-    status === "up" ? standingName(role, membership(config, server), words) : t(`ui.status.${status}`);
+  const roleOf = (one: Server): string =>
+    one.status === "up" ? shownRole(one, membership(config, one.server), state, words) : t(`ui.status.${one.status}`);
   const termOf = ({ currentTerm: term }: Server): string => (scene.terms ? t("ui.ring.term", { term }) : "");
 
   const spare = size.height - headerHeight - servers.length * target;

@@ -8,7 +8,6 @@ import { linkState, slowness } from "../../run/links";
 import { leading } from "../../run/membership";
 import type { Server, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
-import { standingName } from "../../words/labels";
 import type { Model } from "../model";
 import { badgeBoxes } from "../ring/badges";
 import { boxAround, widthOf } from "../ring/boxes";
@@ -29,7 +28,7 @@ import { type Stack, traffic } from "../ring/message-stacks";
 import { last, same } from "../view";
 import { centerOf, circle, depth, nearest, place, type Shape } from "./placement";
 import { fitRing, narrowRing } from "./ring-layout";
-import { facts, type Line, tallies, violationOf } from "./server-facts";
+import { facts, type Line, shownRole, tallies, violationOf } from "./server-facts";
 import { boxOf, settle } from "./settle";
 import { shownMessages } from "./shown-messages";
 import type { Annotations, RingFitter, Standing } from "./staging";
@@ -38,6 +37,8 @@ const textSize = 12;
 const lineHeight = 14;
 const labelSize = 13;
 const countKinds = ["tally", "enough", "short"];
+/** A narrow ring has no room for these. */
+const wideKinds = ["tally", "age"];
 
 type Mark = Pointer & { readonly alarm?: boolean };
 
@@ -71,7 +72,7 @@ export class RingNotes implements RingFitter {
   annotate(model: Model, scene: Scene, on: Stage, servers: readonly Standing[]): Annotations {
     const { state, words } = model;
     const lines = servers.map((one) =>
-      linesOf(one, state, scene, words).filter(({ kind }) => kind !== "tally" || on.box.width >= narrowRing),
+      linesOf(one, state, scene, words).filter(({ kind }) => !wideKinds.includes(kind) || on.box.width >= narrowRing),
     );
     const badges = servers.flatMap(({ condition, at }) => badgeBoxes(condition, at, on));
     const inputs = [on, words, state.operations, JSON.stringify([lines, badges])];
@@ -80,7 +81,8 @@ export class RingNotes implements RingFitter {
     }
     const { drawn, taken } = this.#captions;
     const paused = !model.playing || model.looking;
-    const moving = traffic(on, shownMessages(model, scene), model.shown, model.motion);
+    // With reduced motion, all messages on a link share its middle. Nothing moves during a pause, so each has its own place.
+    const moving = traffic(on, shownMessages(model, scene), model.shown, model.motion || paused);
     const messages = paused ? settle(moving, on, taken, model) : moving;
     // Labels would dance around moving messages, so they only make way while the clock is paused.
     const follows = paused || scene.pointers.some(({ kind }) => kind === "message");
@@ -97,14 +99,14 @@ export class RingNotes implements RingFitter {
 }
 
 function linesOf(
-  { server, condition, caption }: Standing,
+  { server, condition, caption, stale }: Standing,
   state: State,
   scene: Scene,
   words: Translator,
 ): readonly Line[] {
   const { membership } = condition;
   const up = server.status === "up";
-  const role = up ? standingName(server.role, membership, words) : caption;
+  const role = up ? shownRole(server, membership, state, words) : caption;
   const member =
     membership === "voter" || (membership === "learner" && server.role !== "learner")
       ? role
@@ -112,6 +114,8 @@ function linesOf(
   const both = tallies(server, state, words);
   const lines: Line[] = [{ text: role, kind: up ? `role ${server.role}` : "role" }];
   if (member !== role && !scene.members) lines.push({ text: member, kind: "" });
+  // This explains why the leader is pale.
+  if (up && stale) lines.push({ text: words.t(scene.terms ? "ui.stage.olderTerm" : "ui.stage.earlier"), kind: "age" });
   if (both.length > 0) lines.push(...both);
   else if (up && isCandidate(server) && server.votes.length > 0) {
     lines.push({ text: words.t("ui.ring.votesOf", votesOf(server, state)), kind: "tally" });

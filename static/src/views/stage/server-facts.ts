@@ -3,11 +3,18 @@
 import type { Scene } from "../../lesson/scene";
 import { isCandidate } from "../../run/condition";
 import { copiesAmong } from "../../run/entries";
-import { inForce, isJoint, majority } from "../../run/membership";
+import { inForce, isJoint, type Membership, majority } from "../../run/membership";
 import type { Configuration, Server, ServerName, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
+import { standingName } from "../../words/labels";
 
 export type Line = { readonly text: string; readonly kind: string };
+
+/** shownRole names a running server's role. A new voter acts as a learner until it gets a configuration, but it isn't one. */
+export function shownRole(server: Server, membership: Membership, state: State, words: Translator): string {
+  const isJoining = membership === "voter" && inForce(server, state).voters.length === 0;
+  return isJoining ? words.t("ui.stage.joining") : standingName(server.role, membership, words);
+}
 
 /** values lists the state machine, which holds only what the server has applied. */
 export function values({ machine, status }: Server, most: number): readonly string[] {
@@ -66,10 +73,10 @@ export function facts(server: Server, state: State, scene: Scene, words: Transla
   const { learners: _, ...config } = inForce(server, state);
   const voters = scene.members ? voterLines(config, words) : [];
   const applied = scene.values && server.status !== "crashed" ? [values(server, 3).join(" ")] : [];
+  const isBehind = server.log.some(({ index, type }) => index > server.lastApplied && type === "write");
+  const empty = words.t(isBehind ? "ui.stage.notApplied" : "ui.stage.noValues");
   return [
     ...voters.map((text) => ({ text, kind: "voters" })),
-    ...applied.map((text) =>
-      text === "" ? { text: words.t("ui.stage.noValues"), kind: "" } : { text, kind: "values" },
-    ),
+    ...applied.map((text) => (text === "" ? { text: empty, kind: "" } : { text, kind: "values" })),
   ];
 }

@@ -12,7 +12,7 @@ import { colorOf } from "./colors";
 import { fitColumns } from "./log-columns";
 import { circle, depth, place } from "./placement";
 import { fitRing } from "./ring-layout";
-import { tallies } from "./server-facts";
+import { shownRole, tallies } from "./server-facts";
 
 const names = (n: number): string[] => Array.from({ length: n }, (_, i) => `S${i + 1}`);
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
@@ -114,4 +114,11 @@ test("a candidate in a joint configuration has two tallies", () => {
     lines.map(({ text }) => text),
     ["old: 1 of 3 votes ✕", "new: 3 of 5 votes ✓"],
   );
+});
+
+test("a new voter that has no configuration yet isn't called a learner", () => {
+  const added = server("S4", { role: "learner", log: [] });
+  const now = state({ servers: [added], founders: names(3) });
+  assert.equal(shownRole(added, "voter", now, translator(en, "en")), "joining");
+  assert.equal(shownRole(added, "learner", now, translator(en, "en")), "learner");
 });
