@@ -21,7 +21,7 @@ func TestHandouts(t *testing.T) {
 				t.Errorf("%s lacks %s", mode, want)
 			}
 		}
-		for _, answer := range []string{`class="answers"`, "Correct answer: ", "The logs after this step."} {
+		for _, answer := range []string{`class="answers"`, "Correct answer: ", "The logs after this step.", `class="takeaways"`} {
 			if strings.Contains(page, answer) != hasAnswers {
 				t.Errorf("%s has %s: %v", mode, answer, !hasAnswers)
 			}
@@ -40,8 +40,25 @@ func TestHandoutOfALessonWithExperiments(t *testing.T) {
 			t.Errorf("%s lacks the choices, or is wrong about showing the explanation", mode)
 		}
 	}
+	_, step, _ := strings.Cut(s.get("/lessons/tuning?lang=en&print=worksheet").body, `id="spread"`)
+	if step, _, _ = strings.Cut(step, "</section>"); strings.Contains(step, `class="figure"`) || !strings.Contains(step, "chart appears") {
+		t.Error("a step about a chart must say where the chart is, and print no ring")
+	}
 	link := regexp.MustCompile(`href="(/experiments/downtime\?[^"]+)"`).FindStringSubmatch(s.get("/lessons/tuning?print=worksheet").body)
 	if link == nil || s.get(html.UnescapeString(link[1])).StatusCode != http.StatusOK {
 		t.Errorf("the text has no working link to its experiment: %q", link)
+	}
+}
+
+func TestAWorksheetLeavesTheMajoritiesToTheLearner(t *testing.T) {
+	s := embedSite(t, Options{})
+	const question, solution = "Can you circle two majorities", "No server is in both groups."
+	worksheet, key, _ := strings.Cut(s.get("/lessons/members-change?lang=en&print=answers").body, `class="answers"`)
+	if !strings.Contains(worksheet, question) || strings.Contains(worksheet, solution) || strings.Contains(worksheet, "so they always overlap") {
+		t.Error("the worksheet must ask whether the majorities can be separated, and not say")
+	}
+	_, key, _ = strings.Cut(key, "Two changes at once</h3>")
+	if opening, _, _ := strings.Cut(key, `class="answer"`); !strings.Contains(opening, solution) {
+		t.Error("the answer key doesn't separate the majorities")
 	}
 }

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -62,6 +63,9 @@ func TestTextVersionHasFiguresAndSummary(t *testing.T) {
 				continue
 			}
 			rings--
+			if slices.ContainsFunc(l.Steps, func(s *lesson.Step) bool { return s.ID == id && s.Experiment != nil }) {
+				continue
+			}
 			if own := f.drawings(p, ""); len(own) == 0 || !strings.Contains(page.String(), own[0]) {
 				t.Errorf("%s: step %s has neither a ring nor its own figure", l.Name, id)
 			}

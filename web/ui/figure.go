@@ -19,7 +19,7 @@ type Figure struct {
 	now         picture
 	terms, logs bool
 	timers      bool
-	replaced    bool // the step's own figure takes the place of the cluster
+	replaced    bool // the step's own figure or experiment takes the place of the cluster
 	flights     []printedMessage
 	drawn       func(*i18n.Printer) stepDrawings
 	state       *sim.State
@@ -65,7 +65,7 @@ func FiguresOf(l *lesson.Lesson) (map[string]Figure, error) {
 			return figures, fmt.Errorf("draw step %s: %w", s.ID, err)
 		}
 		figures[s.ID] = Figure{now: now, terms: !slices.Contains(s.Hides, "terms"), logs: now.worthLogs(s),
-			timers: !slices.Contains(s.Hides, "timers"), replaced: slices.Contains(s.Figures.Alone, s.Figures.Default),
+			timers: !slices.Contains(s.Hides, "timers"), replaced: s.Experiment != nil || slices.Contains(s.Figures.Alone, s.Figures.Default),
 			flights: flightsOf(cluster, s, l.Text("").Steps[s.ID].Body), drawn: drawingsOf(l, s),
 			state: state, solved: sync.OnceValue(func() *sim.State { return solvedLogsOf(l, s, state) })}
 	}

@@ -106,6 +106,9 @@ func (f Figure) captions(p *i18n.Printer) (all []string) {
 // stepDrawings has the figures of a step's cards as SVG, by the goal or answer that they explain. Those of the opening cards are under "".
 type stepDrawings map[string][]string
 
+// solvedOpening is the key for the solutions to the opening cards' figures, which only the answer key shows. It is not a valid ID.
+const solvedOpening = "(solved)"
+
 // drawingsOf returns a function that draws a step's figures, once for each language.
 func drawingsOf(l *lesson.Lesson, s *lesson.Step) func(*i18n.Printer) stepDrawings {
 	var byLanguage sync.Map
@@ -124,11 +127,19 @@ func drawStep(l *lesson.Lesson, s *lesson.Step, p *i18n.Printer) stepDrawings {
 			continue
 		}
 		card.Request.Words, card.Request.Still = p.Fill, true
-		drawn, err := s.Figures.Named(card.Figure).Draw(context.Background(), card.Request)
-		if err == nil && !slices.Contains(all[card.Goal], drawn[0].HTML) {
-			all[card.Goal] = append(all[card.Goal], drawn[0].HTML)
+		add := func(key string, unsolved bool) {
+			card.Request.Unsolved = unsolved
+			drawn, err := s.Figures.Named(card.Figure).Draw(context.Background(), card.Request)
+			if err == nil && !slices.Contains(all[key], drawn[0].HTML) {
+				all[key] = append(all[key], drawn[0].HTML)
+			}
+		}
+		add(card.Goal, card.Goal == "")
+		if card.Goal == "" {
+			add(solvedOpening, false)
 		}
 	}
+	all[solvedOpening] = slices.DeleteFunc(all[solvedOpening], func(svg string) bool { return slices.Contains(all[""], svg) })
 	return all
 }
 

@@ -38,6 +38,8 @@ type Moment struct {
 	Meter *budget.Meter
 	// Began is when the lesson's step began.
 	Began raft.Micros
+	// Poses reports whether the reader is yet to find a figure's solution, on screen or on a worksheet.
+	Poses bool
 	// Input is what the learner's last button or slider set. It is empty at first, and it comes from a URL, so it can be anything.
 	Input string
 }
@@ -55,6 +57,8 @@ type Request struct {
 	Words    Words
 	// Still leaves out the controls, for print.
 	Still bool
+	// Unsolved keeps a still figure from showing the solution to what its controls would ask.
+	Unsolved bool
 }
 
 // A Drawing is a figure at one moment.
@@ -106,7 +110,7 @@ func (s *Spec) Draw(ctx context.Context, r Request) (drawings []Drawing, err err
 		run := r.Run
 		run.Actions, run.Until, run.Hash = run.Actions[:p.done:p.done], at, ""
 		c := newCanvas(r.Words, !r.Still)
-		if err := p.figure.Draw(c, Moment{Cluster: p.cluster, Run: run, Meter: p.meter, Began: r.Began, Input: r.Input}); err != nil {
+		if err := p.figure.Draw(c, Moment{Cluster: p.cluster, Run: run, Meter: p.meter, Began: r.Began, Input: r.Input, Poses: !r.Still || r.Unsolved}); err != nil {
 			return nil, fmt.Errorf("the %s figure: %w", s.Kind, err)
 		}
 		p.meter.Spend(drawCost)

@@ -107,7 +107,7 @@ func (f *majorities) Draw(c *Canvas, m Moment) error {
 	if len(columns) == 0 {
 		columns = []raft.NodeID{1}
 	}
-	pick(a, b, m.Input, c.Interactive())
+	pick(a, b, m.Input, m.Poses)
 	if !a.picked && !b.picked {
 		// Each set is then one shape. Servers stay in place while the learner picks.
 		side := func(id raft.NodeID) int {
@@ -117,7 +117,7 @@ func (f *majorities) Draw(c *Canvas, m Moment) error {
 	}
 	o := overlap{c, a, b, columns, min(84, (Width-8)/float64(len(columns)))}
 	o.draw()
-	o.conclude(m.Input != "")
+	o.conclude(m.Input != "" || !m.Poses)
 	return nil
 }
 
@@ -179,8 +179,8 @@ func confOf(servers []server, id raft.NodeID) *raft.Conf {
 }
 
 // pick fills the sets that the learner picks from an input such as "123-345". At first they overlap, and the learner tries to
-// separate them. In print they are as far apart as they can be.
-func pick(a, b *set, input string, interactive bool) {
+// separate them. In an answer key they are as far apart as they can be.
+func pick(a, b *set, input string, poses bool) {
 	first, second, given := strings.Cut(input, "-")
 	fill := func(s *set, digits string, avoid *set) {
 		if !s.picked {
@@ -195,7 +195,7 @@ func pick(a, b *set, input string, interactive bool) {
 			slices.Reverse(voters)
 			shared := slices.DeleteFunc(slices.Clone(voters), func(id raft.NodeID) bool { return !avoid.has(id) })
 			voters = append(slices.DeleteFunc(voters, avoid.has), shared...)
-			if interactive && len(shared) > 0 {
+			if poses && len(shared) > 0 {
 				voters = slices.Insert(voters, 0, shared[0])
 			}
 		}

@@ -138,7 +138,7 @@ func (o overlap) toggled(changed *set, server raft.NodeID) (input string) {
 }
 
 // conclude says what the sets show. Until the learner has tried, it doesn't reveal whether they can be separated.
-func (o overlap) conclude(hasTried bool) {
+func (o overlap) conclude(reveals bool) {
 	c, shared := o.c, o.shared()
 	verdict, tone := c.T("ui.draw.majorities.shared", "servers", namesOf(shared)), "text"
 	switch {
@@ -156,10 +156,12 @@ func (o overlap) conclude(hasTried bool) {
 	case o.isSplit():
 		advice = c.T("ui.draw.majorities.independent")
 	case !o.a.picked && !o.b.picked:
-	case (hasTried || !c.Interactive()) && !canSeparate(o.a, o.b, o.columns):
+	case reveals && !canSeparate(o.a, o.b, o.columns):
 		advice = c.T("ui.draw.majorities.always")
 	case c.Interactive():
 		advice = c.T("ui.draw.majorities.try")
+	case !reveals:
+		advice = c.T("ui.draw.majorities.tryOnPaper")
 	}
 	if advice != "" {
 		y = c.Paragraph(Width/2, y+2, 14, Width-10, "muted", advice)
