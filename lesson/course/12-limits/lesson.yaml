@@ -49,7 +49,6 @@ steps:
     hides: [messages, timers]
     figures:
       sides: {kind: majorities, first: {entry: 2, of: S1}, second: {entry: 3, of: S3}}
-      reach: {kind: reach}
       any: {kind: majorities, alone: true}
     shows: [logs]
     start:

@@ -145,7 +145,7 @@ steps:
   # Kafka: followers fetch entries. In standard Raft the leader pushes them, and must repair what is lost.
   - id: gap
     shows: [logs]
-    hides: [timers, clients]
+    hides: [timers, clients, counts]
     start:
       engine: 2
       seed: 8

@@ -4,7 +4,7 @@ keywords: [k0s, Kubernetes, etcd, learner, add server, 学习者, 扩容]
 steps:
   # A second server gets a vote, and nobody can reach it.
   - id: harm
-    hides: [heartbeats, timers]
+    hides: [messages, timers]
     figures:
       change: {kind: tally, entry: 3}
     shows: [logs, members]
