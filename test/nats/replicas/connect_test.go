@@ -75,7 +75,7 @@ func TestRefusedToken(t *testing.T) {
 
 	single.Restart(token("made-up-token"))
 	var made struct{ ID string }
-	r.ask(http.MethodPost, "/api/sessions", "{}", &made)
+	r.insist(http.MethodPost, "/api/sessions", "{}", &made)
 	r.waitForLog(`nothing is replicated`)
 	cluster.Wait(t, "the only server on /cluster", func() bool {
 		var c shown
@@ -86,8 +86,8 @@ func TestRefusedToken(t *testing.T) {
 	single.Restart(token("mistyped"))
 	refusals()
 	single.Restart(token("made-up-token"))
-	r.ask(http.MethodPost, "/api/sessions", "{}", nil)
-	r.ask(http.MethodGet, "/s/"+made.ID+"/state", "", nil)
+	r.insist(http.MethodPost, "/api/sessions", "{}", nil)
+	r.insist(http.MethodGet, "/s/"+made.ID+"/state", "", nil)
 	if strings.Contains(r.log.String(), "made-up-token") {
 		t.Error("the token is in the log")
 	}
@@ -107,5 +107,5 @@ func TestPrivateCA(t *testing.T) {
 	if err := os.WriteFile(ca, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: issuer.Certificate().Raw}), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	launch(t, url, "SSL_CERT_FILE="+ca).ask(http.MethodPost, "/api/sessions", "{}", nil)
+	launch(t, url, "SSL_CERT_FILE="+ca).insist(http.MethodPost, "/api/sessions", "{}", nil)
 }

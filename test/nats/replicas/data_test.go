@@ -57,9 +57,9 @@ func (r *replica) text(path string) string {
 func (r *replica) openClass(name string) string {
 	r.t.Helper()
 	var made struct{ ID, Code string }
-	r.ask(http.MethodPost, "/api/sessions", "{}", &made)
+	r.insist(http.MethodPost, "/api/sessions", "{}", &made)
 	r.command("/s/"+made.ID, `{"do":"pause"}`)
-	r.ask(http.MethodPost, "/api/classes", `{"session":"`+made.ID+`"}`, &made)
+	r.insist(http.MethodPost, "/api/classes", `{"session":"`+made.ID+`"}`, &made)
 	r.send("/class/"+made.Code+"/stream", `{"id":1,"do":"name","name":"`+name+`"}`)
 	return made.ID
 }

@@ -171,6 +171,19 @@ func (r *replica) ask(method, path, body string, into any) {
 	}
 }
 
+// insist is ask for the times when a replica rightly answers 503: while it connects to NATS, and during a failover.
+func (r *replica) insist(method, path, body string, into any) {
+	r.t.Helper()
+	status := 0
+	cluster.Wait(r.t, "an answer to "+path, func() bool {
+		status = r.try(method, path, body, into)
+		return status != http.StatusServiceUnavailable
+	})
+	if status/100 != 2 {
+		r.t.Fatalf("%s %s %s: %d", method, path, body, status)
+	}
+}
+
 // command repeats a command until it is acknowledged. It must be safe to repeat.
 func (r *replica) command(path, command string) {
 	r.t.Helper()

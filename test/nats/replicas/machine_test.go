@@ -17,12 +17,12 @@ func TestMachineDies(t *testing.T) {
 	id := all[0].openClass("only-student")
 	all[0].command("/teach/"+id, `{"do":"ask","question":{"kind":"text","text":"Who wins?","options":["S1","S2"]}}`)
 	var link struct{ URL string }
-	all[0].ask(http.MethodPost, "/s/"+id+"/link", "", &link)
+	all[0].insist(http.MethodPost, "/s/"+id+"/link", "", &link)
 
 	all[0].kill()
 	servers.Crash(servers.Leader("KV_playground-class-keys"))
-	all[1].ask(http.MethodGet, "/teach/"+id+"/state", "", nil) // restores the class
-	for range 12 {                                             // NATS would place a third of all consumers on the dead server
+	all[1].insist(http.MethodGet, "/teach/"+id+"/state", "", nil) // restores the class
+	for range 12 {                                                // NATS would place a third of all consumers on the dead server
 		list := all[1].text("/teach/" + id + "/students.csv")
 		if !strings.Contains(list, "only-student") || !strings.Contains(list, "Who wins?") {
 			t.Fatalf("the list of students: %q", list)

@@ -39,7 +39,7 @@ func TestPageShowsFailOver(t *testing.T) {
 	})
 
 	all[0].kill()
-	all[1].ask(http.MethodGet, "/s/"+id+"/state", "", nil)
+	all[1].insist(http.MethodGet, "/s/"+id+"/state", "", nil)
 	cluster.Wait(t, "the other replica's session", func() bool {
 		c := state()
 		return len(c.Replicas) == 1 && c.Replicas[0].Sessions == 1 && len(c.Moved) == 1
