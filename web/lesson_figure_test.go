@@ -19,6 +19,9 @@ func TestASessionDrawsItsStepsFigures(t *testing.T) {
 	if len(drawings) != 1 || !strings.Contains(drawings[0].Description, "2/5，不够多数派") {
 		t.Errorf("the drawings for an input are %v", drawings)
 	}
+	if s.getJSON(session+"/lesson-figure?step=first&name=missing", &drawings); len(drawings) != 0 {
+		t.Errorf("a request for a step that the session has left got %v", drawings)
+	}
 	for _, path := range []string{
 		session + "/lesson-figure?name=missing", session + "/lesson-figure?name=votes&from=-1",
 		session + "/lesson-figure?name=votes&input=" + strings.Repeat("1", 201), "/s/" + s.create(`{}`).ID + "/lesson-figure?name=votes",

@@ -53,7 +53,7 @@ func (t *Turn) append(a *answer) Verdict {
 	case differs:
 		return "prevLogMatches"
 	}
-	var kept, deleted Verdict = Right, Right
+	kept, deleted := Right, Right
 	conflict := false
 	for index := 1; index <= len(s.Log); index++ {
 		sent := index > m.Index && index <= m.Index+len(m.Entries)

@@ -11,11 +11,10 @@ import (
 	"raftplayground/session"
 )
 
-const (
-	// maxLookAhead is as far as the player runs the clock at once.
-	maxLookAhead   raft.Micros = 60_000_000
-	maxFigureInput             = 200
-)
+// maxLookAhead is as far as the player runs the clock at once.
+const maxLookAhead raft.Micros = 60_000_000
+
+const maxFigureInput = 200
 
 // SessionFigure draws one of the current step's figures from a session's run. The range can reach into the future, so that the
 // page has the drawings before the clock gets there.
@@ -39,6 +38,9 @@ func (h *Handlers) SessionFigure(w http.ResponseWriter, r *http.Request, s *sess
 	}
 	if study.Lesson == nil || study.Lesson.Step(study.Step) == nil {
 		return httpx.ErrNotFound
+	}
+	if query.Has("step") && query.Get("step") != study.Step { // the learner moved on while the request was in flight
+		return httpx.JSON(w, http.StatusOK, []figures.Drawing{})
 	}
 	spec := study.Lesson.Step(study.Step).Figures.Named(query.Get("name"))
 	if spec == nil {

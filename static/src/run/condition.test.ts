@@ -47,7 +47,7 @@ test("a candidate asks the voters of its configuration, of both while it is join
   assert.deepEqual(electorate(one, all), { voters: ["S2", "S3"], outgoing: ["S1", "S2"] });
   assert.deepEqual(votesOf({ ...one, votes: ["S1", "S3"] }, all), { votes: 1, voters: 2, oldVotes: 1, oldVoters: 2 });
   const words = translator(en, "en");
-  assert.equal(candidacy({ ...one, role: "candidate", votes: ["S1", "S2", "S3"] }, all, words), "candidate · new 2/2, old 2/2");
+  assert.equal(candidacy({ ...one, role: "candidate", votes: ["S1", "S2", "S3"] }, all, words), "candidate · new 2 of 2, old 2 of 2");
   assert.equal(candidacy({ ...server("S1"), role: "candidate", votes: ["S1"] }, state(), words), "candidate · 1 of 2 votes");
 });
 

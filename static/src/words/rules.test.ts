@@ -15,7 +15,7 @@ test("without a word all rules are listed by their sections, the broken ones on 
 });
 
 test("a rule is found by its name, its sentence, its section and its name on the wire", () => {
-  assert.deepEqual(found("READS: through"), ["readApplied"]);
+  assert.deepEqual(found("ENTRIES before"), ["readApplied"]);
   assert.deepEqual(found("candidate whose log"), ["logUpToDate"]);
   assert.deepEqual(found("5.2 vote"), ["voteOncePerTerm", "logUpToDate"]);
   assert.deepEqual(found("future"), ["ofTheFuture"]);

@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/a-h/templ"
 	"github.com/a-h/templ/generator"
 	"github.com/a-h/templ/parser/v2"
 )
@@ -55,7 +54,7 @@ func compile(template string) ([]byte, error) {
 		return nil, fmt.Errorf("%d:%d: %s", one.Range.From.Line+1, one.Range.From.Col+1, one.Message)
 	}
 	var code bytes.Buffer
-	if _, err := generator.Generate(parsed, &code, generator.WithVersion(templ.Version()), generator.WithFileName(template)); err != nil {
+	if _, err := generator.Generate(parsed, &code, generator.WithFileName(template)); err != nil {
 		return nil, err
 	}
 	return format.Source(code.Bytes())

@@ -100,7 +100,7 @@ tells(
     passes("RequestVoteReply", "S2", "S1", { term: 1, voteGranted: true }),
     says("S1", { role: "leader" }),
   ],
-  "S1 wins term 2 by counting S2's vote from term 1. It has only 1 of the 2 votes it needs in term 2.",
+  "S1 wins term 2 by counting S2's vote from term 1. It needs 2 votes in term 2, and has only 1.",
 );
 tells(
   "half of the votes taken for a majority",
@@ -113,7 +113,7 @@ tells(
     passes("RequestVoteReply", "S2", "S1", { term: 1, voteGranted: true }),
     says("S1", { role: "leader" }),
   ],
-  "S1 becomes the leader of term 1 with only 2 of the 3 votes it needs.",
+  "S1 becomes the leader of term 1. It needs 3 votes, and has only 2.",
 );
 tells(
   "a vote that comes when the candidate has found a leader",
@@ -261,7 +261,7 @@ tells(
 tells(
   "an entry that is committed as soon as it is there",
   [elected(), beats("S1", "S2", { term: 1 }), passes("AppendEntriesReply", "S2", "S1", { term: 1, success: true }), leaves("AppendEntries", "S1", "S3", { term: 1 }), says("S1", { log: [1], commit: 1 })],
-  "S1 commits entry 1, which is on at most 1 of the 2 servers required.",
+  "S1 commits entry 1. That takes 2 copies, and it has at most 1.",
 );
 tells(
   "entries that are committed by a majority, where no line tells what is sent",

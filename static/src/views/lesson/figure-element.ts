@@ -17,6 +17,7 @@ export class FigureStage {
   #model: Model | undefined;
   /** The step and the figure. The learner's input lasts until either changes. */
   #subject = "";
+  #step = "";
   #name: string | undefined;
   #prefersCluster = false;
   #input = "";
@@ -58,6 +59,7 @@ export class FigureStage {
     this.#prefersCluster = prefersCluster;
     if (changed) {
       this.#subject = subject;
+      this.#step = model.course?.step ?? "";
       this.#name = name;
       this.#input = this.#shown = this.#status.textContent = "";
       this.#picture.replaceChildren();
@@ -121,6 +123,7 @@ export class FigureStage {
     const to = playing ? Math.max(from, course?.until ?? from + lookAhead) : from;
     const lang = document.documentElement.lang.split("-")[0] ?? "";
     const query = new URLSearchParams({
+      step: this.#step,
       name: this.#name ?? "",
       from: `${from}`,
       to: `${to}`,
