@@ -29,6 +29,7 @@ steps:
     solution:
       - {do: write, key: x, value: "1"}
       - {until: 'reached("again")', within: 1s}
+      - {wait: 100ms} # the followers apply it twice too
       - {do: mend, rule: exactlyOnce}
       - {do: write, key: x, value: "2"}
       - {until: 'reached("prevented")', within: 1s}
