@@ -19,13 +19,16 @@ export function showFigure(player: HTMLElement, deck: Deck | undefined, spot: Sp
   const html = spot.kind === "running" ? upcoming : marker?.outerHTML;
   const isFree = spot.kind === "exploring" || spot.kind === "summary" || plotOf(card) !== undefined;
   const choice = isFree ? undefined : figureOf(deck, html ?? "");
-  if (choice === undefined) delete document.body.dataset["figure"];
-  else document.body.dataset["figure"] = choice.alone ? "alone" : "main";
   if (choice !== undefined)
     loaded ??= import("./figure-element").then((module) => new module.FigureStage(fetchDrawings));
   // A task's moves are made on the cluster, so a phone starts there.
   const prefersCluster = card?.kind === "task" && choice?.alone === false;
-  void loaded?.then((stage) => stage.choose(choice?.name, prefersCluster, model));
+  // The cluster makes room only when the figure's code has arrived, so that a slow connection doesn't leave an empty stage.
+  void loaded?.then((stage) => {
+    if (choice === undefined) delete document.body.dataset["figure"];
+    else document.body.dataset["figure"] = choice.alone ? "alone" : "main";
+    stage.choose(choice?.name, prefersCluster, model);
+  });
 }
 
 /** Keeps the figure at the moment that the page shows. */
