@@ -10,6 +10,7 @@ import { deflateRawSync, inflateRawSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { words } from "./support/catalogue";
 import { type Playground, Session } from "./support/playground";
+import { marked } from "./support/exercises";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 import type { Stage } from "./support/suite";
@@ -24,13 +25,15 @@ const test = suite();
 const SENDING: Readonly<Record<string, number>> = {
   // The forms of assignments are tested under a host name in assignment.test.ts.
   "web/ui/assignment.templ": 1, // the settings
-  "web/ui/assignment_student.templ": 3, // joining; continuing with a code; starting a lesson
-  "web/ui/assignment_results.templ": 6, // deleting; the roster; merging; opening a run; a new link; renaming
+  "web/ui/assignment_student.templ": 5, // joining; continuing with a code; starting a lesson; adding work that was found, or by its code
+  "web/ui/assignment_results.templ": 7, // deleting; the roster; merging; opening a run; a new link; renaming; a changed lesson (in the Go tests only)
   "web/ui/class.templ": 4, // a class's code; a cluster that the class is to come to; a second class, for which it comes there or ends
   "web/ui/error.templ": 1, // a link to a run that ended differently, opened anyhow
   "web/ui/lessons.templ": 1, // a lesson's Begin, and that of each step
   "web/ui/progress.templ": 4, // a personal code; continuing a lesson; its certificate; deleting the record
   "static/src/lesson/saved.ts": 1, // saving progress
+  "static/src/lesson/saved-practice.ts": 1, // saving practice
+  "static/src/practice/api.ts": 1, // fetching and marking an exercise
   "web/ui/open.templ": 1, // a link to a moment
   "web/ui/header.templ": 1, // New cluster
   "web/ui/start_class.templ": 1, // Teach a class, on the teachers' page
@@ -117,6 +120,15 @@ test("a personal code: entered, used for a certificate and to continue, and dele
   await page.getByText(words("ui.lessons.progress.delete"), { exact: true }).click();
   await page.locator(".delete button").click();
   await page.getByText(words("ui.lessons.progress.deleted")).waitFor();
+});
+
+test("an exercise: marked, and saved with a personal code", async (stage) => {
+  const { page } = await named(stage, "/practice/who-can-win?level=1&seed=1");
+  await page.locator('[data-server=S1] td[data-index="1"]').click();
+  const saved = page.waitForResponse((response) => response.url().endsWith("/api/progress/practice"));
+  await page.getByRole("button", { name: "Check", exact: true }).click();
+  await marked(page);
+  assert.equal((await saved).status(), 200);
 });
 
 test("a class: begun, joined by its code, tried, and on to the next step of the lesson, for all and for one", async (stage) => {

@@ -3,9 +3,10 @@
 //
 //	go run ./internal/tools/racelist PATTERN...
 //
-// A package that starts goroutines runs under the race detector as a whole. In any other package, only the tests that
+// A library that starts goroutines runs under the race detector as a whole. In any other package, only the tests that
 // start goroutines do, because a mutex that one goroutine uses has no race to find, and the detector makes a simulation
-// about ten times slower.
+// about ten times slower. That includes commands: most of their tests run one subcommand to its end, and the libraries
+// behind it have their own tests.
 package main
 
 import (
@@ -36,7 +37,7 @@ func main() {
 // pkg is a package that has tests.
 type pkg struct {
 	path       string
-	concurrent bool            // its own code starts goroutines
+	concurrent bool            // it is a library, and its own code starts goroutines
 	tests      map[string]bool // whether each test does
 }
 
@@ -75,7 +76,7 @@ func commands(packages []pkg) (lines []string) {
 }
 
 func load(dir string, patterns []string) (packages []pkg, err error) {
-	list := exec.Command("go", append([]string{"list", "-json=ImportPath,Dir,GoFiles,TestGoFiles,XTestGoFiles"}, patterns...)...)
+	list := exec.Command("go", append([]string{"list", "-json=ImportPath,Name,Dir,GoFiles,TestGoFiles,XTestGoFiles"}, patterns...)...)
 	list.Dir, list.Stderr = dir, os.Stderr
 	out, err := list.Output()
 	if err != nil {
@@ -83,7 +84,7 @@ func load(dir string, patterns []string) (packages []pkg, err error) {
 	}
 	for decoder := json.NewDecoder(bytes.NewReader(out)); decoder.More(); {
 		var p struct {
-			ImportPath, Dir                    string
+			ImportPath, Name, Dir              string
 			GoFiles, TestGoFiles, XTestGoFiles []string
 		}
 		if err := decoder.Decode(&p); err != nil {
@@ -98,7 +99,7 @@ func load(dir string, patterns []string) (packages []pkg, err error) {
 			return nil, err
 		}
 		if len(tests) > 0 {
-			concurrent := slices.ContainsFunc(code, func(f *ast.FuncDecl) bool { return startsGoroutine(f, nil) })
+			concurrent := p.Name != "main" && slices.ContainsFunc(code, func(f *ast.FuncDecl) bool { return startsGoroutine(f, nil) })
 			packages = append(packages, pkg{p.ImportPath, concurrent, classify(tests)})
 		}
 	}

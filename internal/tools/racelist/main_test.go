@@ -15,6 +15,8 @@ func TestEveryTestRunsOnce(t *testing.T) {
 		"goroutine/p_test.go": "package p; func TestPlain() {}",
 		"mutex/p.go":          `package p; import _ "sync"; const text = "go f()"`,
 		"mutex/p_test.go":     "package p; func TestPlain() {}",
+		"command/p.go":        "package main; func main() { go main() }",
+		"command/p_test.go":   "package main; func TestPlain() {}",
 		"mixed/p.go":          "package p",
 		"mixed/p_test.go": `package p_test
 			func TestPlain() {}
@@ -39,7 +41,7 @@ func TestEveryTestRunsOnce(t *testing.T) {
 	want := []string{
 		"-race m/goroutine",
 		"-race -run=^(TestDirect|TestIndirect)$ m/mixed m/namesake",
-		"-skip=^(TestDirect|TestIndirect)$ m/mixed m/mutex m/namesake",
+		"-skip=^(TestDirect|TestIndirect)$ m/command m/mixed m/mutex m/namesake",
 	}
 	if got := commands(packages); !slices.Equal(got, want) {
 		t.Errorf("got %q\nwant %q", got, want)
