@@ -48,6 +48,7 @@ func (s *site) mustDo(id string, commands ...string) {
 	}
 }
 
+//racelist:off
 func TestLongRunIsRefusedWholeAndServedInParts(t *testing.T) {
 	s := newDefaultSite(t)
 	made := s.create(`{"scenario":` + scenarioText(stormConfig, 1000) + `}`)

@@ -190,6 +190,8 @@ var storedData = regexp.MustCompile(`\{(id|code|assignment|learner)\}|^/results/
 
 // Allocation stands in for time, which depends on the machine. It includes garbage, so it also bounds the memory. The costliest
 // rosters are in package gradebook.
+//
+//racelist:off
 func TestCheapRoutesAreCheapForTheirLargestInput(t *testing.T) {
 	const maxAllocated = 200 << 20
 	log := slog.New(slog.DiscardHandler)

@@ -91,6 +91,8 @@ func TestAssignmentCountsOnlyItsStudentsOwnSessions(t *testing.T) {
 }
 
 // A session and the grader's replay must agree, or a learner who follows the cards would lose goals.
+//
+//racelist:off
 func TestFollowingTheCardsEarnsEveryGoal(t *testing.T) {
 	s, library := courseSite(t)
 	for _, l := range library.All() {

@@ -108,6 +108,8 @@ func TestRecordsAreDecodedUnchanged(t *testing.T) {
 
 // The journal accepts a restart with any amount of durable state: the state is packed and, if still too long, split
 // into several records.
+//
+//racelist:off
 func TestARestartWithALongLog(t *testing.T) {
 	chance := random.Source(1)
 	values := make([]string, 5000)

@@ -112,6 +112,7 @@ func TestParseCode(t *testing.T) {
 	}
 }
 
+//racelist:off
 func TestEveryLessonsSolutionGetsFullMarks(t *testing.T) {
 	store := newStore()
 	s := visitor(t, store, "")

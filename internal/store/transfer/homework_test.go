@@ -212,6 +212,8 @@ func (l ledger) confirm(name string, steps ...string) {
 }
 
 // Whatever happens, each confirmed goal is in the exported grade, or the teacher is told why it may not be.
+//
+//racelist:off
 func TestNoConfirmedGoalDisappearsSilently(t *testing.T) {
 	seen := map[string]int{}
 	for seed := range uint64(*semesters) {

@@ -7,6 +7,9 @@
 // start goroutines do, because a mutex that one goroutine uses has no race to find, and the detector makes a simulation
 // about ten times slower. That includes commands: most of their tests run one subcommand to its end, and the libraries
 // behind it have their own tests.
+//
+// A test with the directive //racelist:off in its comment never runs under the race detector. Use it for a test that measures
+// memory, or that spends its time in one goroutine.
 package main
 
 import (
@@ -38,40 +41,42 @@ func main() {
 type pkg struct {
 	path       string
 	concurrent bool            // it is a library, and its own code starts goroutines
-	tests      map[string]bool // whether each test does
+	tests      map[string]bool // whether each test needs the race detector
 }
 
-// commands returns the arguments of up to three go test commands.
+// commands returns the arguments of up to four go test commands. The packages of each kind run together, except for
+// the tests that are of the other kind.
 func commands(packages []pkg) (lines []string) {
-	var names, whole, partly, others []string
-	for _, p := range packages {
-		for name, concurrent := range p.tests {
-			if concurrent && !p.concurrent {
-				names = append(names, name)
+	for _, raced := range []bool{true, false} {
+		var exceptions, all, mixed []string
+		ofKind := slices.DeleteFunc(slices.Clone(packages), func(p pkg) bool { return p.concurrent != raced })
+		for _, p := range ofKind {
+			for name, concurrent := range p.tests {
+				if concurrent != raced {
+					exceptions = append(exceptions, name)
+				}
 			}
 		}
-	}
-	for _, p := range packages {
-		if p.concurrent {
-			whole = append(whole, p.path)
-			continue
+		for _, p := range ofKind {
+			all = append(all, p.path)
+			// -run and -skip apply to all packages of a command, so a test with the same name in another package moves too.
+			if slices.ContainsFunc(exceptions, func(name string) bool { _, has := p.tests[name]; return has }) {
+				mixed = append(mixed, p.path)
+			}
 		}
-		others = append(others, p.path)
-		// -run and -skip apply to all packages of a command, so a test with the same name in another package moves too.
-		if slices.ContainsFunc(names, func(name string) bool { _, has := p.tests[name]; return has }) {
-			partly = append(partly, p.path)
+		slices.Sort(exceptions)
+		pattern := "^(" + strings.Join(slices.Compact(exceptions), "|") + ")$"
+		add := func(race bool, filter string, paths []string) {
+			if race {
+				filter = "-race " + filter
+			}
+			if len(paths) > 0 {
+				lines = append(lines, filter+pattern+" "+strings.Join(paths, " "))
+			}
 		}
+		add(raced, "-skip=", all)
+		add(!raced, "-run=", mixed)
 	}
-	slices.Sort(names)
-	pattern := "^(" + strings.Join(slices.Compact(names), "|") + ")$"
-	add := func(flags string, paths []string) {
-		if len(paths) > 0 {
-			lines = append(lines, flags+" "+strings.Join(paths, " "))
-		}
-	}
-	add("-race", whole)
-	add("-race -run="+pattern, partly)
-	add("-skip="+pattern, others)
 	return lines
 }
 
@@ -100,7 +105,7 @@ func load(dir string, patterns []string) (packages []pkg, err error) {
 		}
 		if len(tests) > 0 {
 			concurrent := p.Name != "main" && slices.ContainsFunc(code, func(f *ast.FuncDecl) bool { return startsGoroutine(f, nil) })
-			packages = append(packages, pkg{p.ImportPath, concurrent, classify(tests)})
+			packages = append(packages, pkg{p.ImportPath, concurrent, classify(tests, concurrent)})
 		}
 	}
 	return packages, nil
@@ -108,7 +113,7 @@ func load(dir string, patterns []string) (packages []pkg, err error) {
 
 func functions(dir string, files []string) (all []*ast.FuncDecl, err error) {
 	for _, name := range files {
-		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(dir, name), nil, parser.SkipObjectResolution)
+		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(dir, name), nil, parser.SkipObjectResolution|parser.ParseComments)
 		if err != nil {
 			return nil, err
 		}
@@ -121,8 +126,9 @@ func functions(dir string, files []string) (all []*ast.FuncDecl, err error) {
 	return all, nil
 }
 
-// classify reports for each test whether it starts a goroutine, itself or through other functions in the test files.
-func classify(functions []*ast.FuncDecl) map[string]bool {
+// classify reports for each test whether it starts a goroutine: through its package's code if that is concurrent, and
+// otherwise itself or through other functions in the test files.
+func classify(functions []*ast.FuncDecl, inConcurrentPackage bool) map[string]bool {
 	concurrent := map[string]bool{}
 	for found := true; found; {
 		found = false
@@ -136,7 +142,8 @@ func classify(functions []*ast.FuncDecl) map[string]bool {
 	for _, f := range functions {
 		for _, prefix := range []string{"Test", "Fuzz", "Example"} {
 			if name := f.Name.Name; f.Recv == nil && name != "TestMain" && strings.HasPrefix(name, prefix) {
-				tests[name] = concurrent[name]
+				off := f.Doc != nil && slices.ContainsFunc(f.Doc.List, func(c *ast.Comment) bool { return c.Text == "//racelist:off" })
+				tests[name] = (inConcurrentPackage || concurrent[name]) && !off
 			}
 		}
 	}

@@ -12,7 +12,7 @@ func TestEveryTestRunsOnce(t *testing.T) {
 	for name, text := range map[string]string{
 		"go.mod":              "module m",
 		"goroutine/p.go":      "package p; func f() { if true { go f() } }",
-		"goroutine/p_test.go": "package p; func TestPlain() {}",
+		"goroutine/p_test.go": "package p; func TestPlain() {}\n\n//racelist:off\nfunc TestLong() {}",
 		"mutex/p.go":          `package p; import _ "sync"; const text = "go f()"`,
 		"mutex/p_test.go":     "package p; func TestPlain() {}",
 		"command/p.go":        "package main; func main() { go main() }",
@@ -39,9 +39,10 @@ func TestEveryTestRunsOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{
-		"-race m/goroutine",
-		"-race -run=^(TestDirect|TestIndirect)$ m/mixed m/namesake",
+		"-race -skip=^(TestLong)$ m/goroutine",
+		"-run=^(TestLong)$ m/goroutine",
 		"-skip=^(TestDirect|TestIndirect)$ m/command m/mixed m/mutex m/namesake",
+		"-race -run=^(TestDirect|TestIndirect)$ m/mixed m/namesake",
 	}
 	if got := commands(packages); !slices.Equal(got, want) {
 		t.Errorf("got %q\nwant %q", got, want)
