@@ -107,6 +107,12 @@ export class Learner {
 
   /** Lists what is cut off, covered or too small on the current card. */
   async layoutProblems(): Promise<readonly string[]> {
+    const problems = await this.#frame.evaluate(layoutProblems);
+    if (problems.length === 0) return problems;
+    // Pictures fit themselves to their boxes just before a frame is painted. A layout before that is never seen.
+    await this.#frame.evaluate(
+      () => new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted))),
+    );
     return this.#frame.evaluate(layoutProblems);
   }
 
