@@ -42,7 +42,7 @@ func (c *Cluster) doDrift(a *Action) error {
 	s.clock.run(c.now, rate)
 	c.clocksApart()
 	if s.up() && !s.frozen() {
-		s.c.wakeAt(s, s.clock.cluster(s.replica.Deadline()))
+		s.sleepUntil(s.replica.Deadline())
 	}
 	c.emit(Event{Kind: DriftChanged, Server: s.id, Rate: s.clock.share(), Timers: s.timers()})
 	return nil

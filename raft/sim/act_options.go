@@ -11,7 +11,7 @@ import (
 func (c *Cluster) doConfigure(a *Action) error {
 	if c.cfg.Algorithm != Raft {
 		others := a.options()
-		others.ElectionTimeout, others.Heartbeat, others.MaxInFlight = nil, nil, nil
+		others.ElectionTimeout, others.Heartbeat, others.MaxInFlight, others.WaitForDisk = nil, nil, nil, nil
 		if !others.IsZero() {
 			return impossible("raftOnly")
 		}

@@ -60,6 +60,7 @@ type Action struct {
 	ManualLeave     *bool           `json:"manualLeave,omitempty"`
 	MaxBatch        *int            `json:"maxBatch,omitempty"`
 	MaxInFlight     *int            `json:"maxInFlight,omitempty"`
+	WaitForDisk     *bool           `json:"waitForDisk,omitempty"`
 }
 
 // verb defines the fields and the implementation of an action.
@@ -127,7 +128,7 @@ var verbs = map[string]verb{
 	"force": {required: []string{"server"}, optional: []string{"lose"}, apply: (*Cluster).doForce},
 
 	// Options and rules: act_options.go.
-	"configure": {optional: []string{"server", "preVote", "checkQuorum", "leaderLease", "clockDrift", "electionTimeout", "heartbeat", "emptyHeartbeats", "manualLeave", "snapshotEvery", "snapshotChunk", "maxBatch", "maxInFlight"}, apply: (*Cluster).doConfigure},
+	"configure": {optional: []string{"server", "preVote", "checkQuorum", "leaderLease", "clockDrift", "electionTimeout", "heartbeat", "emptyHeartbeats", "manualLeave", "snapshotEvery", "snapshotChunk", "maxBatch", "maxInFlight", "waitForDisk"}, apply: (*Cluster).doConfigure},
 	"break":     {required: []string{"rule"}, apply: (*Cluster).doBreak},
 	"mend":      {required: []string{"rule"}, apply: (*Cluster).doMend},
 

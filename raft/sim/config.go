@@ -62,6 +62,10 @@ type Config struct {
 	// GroupCommit makes a disk complete all the writes that are waiting for it in a single DiskWrite.
 	GroupCommit bool `json:"groupCommit,omitempty"`
 
+	// WaitForDisk makes a server's main loop wait for each write, as etcd's does, so that a slow disk delays heartbeats. See
+	// wait_for_disk.go.
+	WaitForDisk bool `json:"waitForDisk,omitempty"`
+
 	// ClientTimeout is how long a client waits for a reply before it tries another server; 0 means 300 ms.
 	ClientTimeout raft.Micros `json:"clientTimeout,omitempty"`
 

@@ -268,6 +268,9 @@ func (o *object) options(c *Config) {
 	o.int("snapshotChunk", int64(c.SnapshotChunk))
 	o.int("maxBatch", int64(c.MaxEntriesPerAppend))
 	o.int("maxInFlight", int64(c.MaxInFlight))
+	if c.WaitForDisk { // runs without it keep their events
+		o.bool("waitForDisk", true)
+	}
 }
 
 func (o *object) hardState(h raft.HardState) {

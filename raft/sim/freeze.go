@@ -39,7 +39,7 @@ func (s *server) thaw() {
 	waiting := s.stall
 	s.stall = nil
 	s.c.emit(Event{Kind: Thawed, Server: s.id, Waited: s.c.now - waiting.since, Waiting: waiting.messages})
-	s.c.wakeAt(s, s.clock.cluster(s.replica.Deadline()))
+	s.sleepUntil(s.replica.Deadline())
 	if waiting.configured {
 		_ = s.configure() // they were validated when they changed
 	}

@@ -47,6 +47,9 @@ func (c *Cluster) Hash() string {
 			d.uint(uint64(s.disk.joined))
 		}
 	}
+	if c.cfg.WaitForDisk {
+		d.text("waitForDisk")
+	}
 	sum.Write(d)
 	return hex.EncodeToString(sum.Sum(nil)[:16])
 }

@@ -22,12 +22,13 @@ type OwnOptions struct {
 	SnapshotChunk   *int            `json:"snapshotChunk,omitempty"`
 	MaxBatch        *int            `json:"maxBatch,omitempty"`
 	MaxInFlight     *int            `json:"maxInFlight,omitempty"`
+	WaitForDisk     *bool           `json:"waitForDisk,omitempty"`
 }
 
 // options returns the options in a "configure".
 func (a *Action) options() OwnOptions {
 	return OwnOptions{a.ElectionTimeout, a.Heartbeat, a.PreVote, a.CheckQuorum, a.LeaderLease, a.ClockDrift,
-		a.EmptyHeartbeats, a.ManualLeave, a.SnapshotEvery, a.SnapshotChunk, a.MaxBatch, a.MaxInFlight}
+		a.EmptyHeartbeats, a.ManualLeave, a.SnapshotEvery, a.SnapshotChunk, a.MaxBatch, a.MaxInFlight, a.WaitForDisk}
 }
 
 // IsZero reports whether the server has no options of its own.
@@ -47,6 +48,7 @@ func (o *OwnOptions) over(cfg Config) Config {
 	set(&cfg.SnapshotChunk, o.SnapshotChunk)
 	set(&cfg.MaxEntriesPerAppend, o.MaxBatch)
 	set(&cfg.MaxInFlight, o.MaxInFlight)
+	set(&cfg.WaitForDisk, o.WaitForDisk)
 	return cfg
 }
 
@@ -64,6 +66,7 @@ func (o *OwnOptions) take(other *OwnOptions) {
 	keep(&o.SnapshotChunk, other.SnapshotChunk)
 	keep(&o.MaxBatch, other.MaxBatch)
 	keep(&o.MaxInFlight, other.MaxInFlight)
+	keep(&o.WaitForDisk, other.WaitForDisk)
 }
 
 // appendDigest adds the options if there are any, so that runs without them keep their hashes.

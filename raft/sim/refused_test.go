@@ -114,7 +114,7 @@ func (u *unruly) value(field string) any {
 		return [][]string{{server()}, {server()}}
 	case "on":
 		return u.Happens(0.2)
-	case "both", "lose", "learner", "missed", "preVote", "checkQuorum", "leaderLease", "emptyHeartbeats", "manualLeave":
+	case "both", "lose", "learner", "missed", "preVote", "checkQuorum", "leaderLease", "emptyHeartbeats", "manualLeave", "waitForDisk":
 		return u.Happens(0.5)
 	case "latency", "jitter", "write", "by", "heartbeat":
 		return u.Between(-1, 60_000)

@@ -50,13 +50,17 @@ func (p *paxosReplica) receive(m *Message) {
 
 func (p *paxosReplica) carryOut() {
 	s := p.s
-	rd, ok := p.Ready()
-	s.c.wakeAt(s, s.clock.cluster(p.Deadline()))
-	if !ok {
+	if s.waitsForDisk() {
+		s.c.wakeAt(s, raft.Never)
 		return
 	}
+	rd, ok := p.Ready()
 	if save := rd.Save; save != nil {
 		s.disk.begin(s, &raft.Save{Seq: save.Seq, HardState: raft.HardState{CurrentTerm: raft.Term(save.Promised)}, From: raft.Index(save.From), Entries: entriesOf(save.Entries)})
+	}
+	s.sleepUntil(p.Deadline())
+	if !ok {
+		return
 	}
 	for i := range rd.Messages {
 		out := &rd.Messages[i]

@@ -88,13 +88,17 @@ func (r *raftReplica) receive(message *Message) {
 // carryOut performs what the node requests: save, send, apply.
 func (r *raftReplica) carryOut() {
 	s := r.s
-	rd, ok := r.Ready()
-	s.c.wakeAt(s, s.clock.cluster(r.Deadline()))
-	if !ok {
+	if s.waitsForDisk() {
+		s.c.wakeAt(s, raft.Never)
 		return
 	}
+	rd, ok := r.Ready()
 	if rd.Save != nil {
 		s.disk.begin(s, rd.Save)
+	}
+	s.sleepUntil(r.Deadline())
+	if !ok {
+		return
 	}
 	for i := range rd.Messages {
 		out := &rd.Messages[i]

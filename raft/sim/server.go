@@ -140,6 +140,7 @@ func (s *server) writeEnds(life uint64, seq raft.Seq) {
 // persisted tells the process that a write is complete.
 func (s *server) persisted(seq raft.Seq) {
 	s.replica.Persisted(s.now(), seq)
+	s.catchUpOnTimers()
 	s.replica.carryOut()
 }
 

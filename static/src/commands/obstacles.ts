@@ -65,7 +65,7 @@ const raftOnly = new Set<string>(["transfer", "addServer", "promote", "demote", 
 
 function isRafts(command: Command): boolean {
   if (command.do !== "configure") return raftOnly.has(command.do);
-  return Object.keys(command).some((option) => !["id", "do", "server", "electionTimeout", "heartbeat", "maxInFlight"].includes(option));
+  return Object.keys(command).some((option) => !["id", "do", "server", "electionTimeout", "heartbeat", "maxInFlight", "waitForDisk"].includes(option));
 }
 
 /** refusal is what the server would answer. A command without what it needs asks whether any such is possible. */

@@ -32,9 +32,11 @@ export type Settings = Pick<State, "options" | "electionTimeout" | "heartbeat">;
 
 /** A form about Multi-Paxos has only the options that it knows. configureCommand gives the command for what was entered, for one server or all; undefined if nothing is other than it was. */
 export function configureCommand(fields: Fields, state: State, server?: ServerName): Configure | undefined {
-  const { options, electionTimeout, heartbeat } = settingsOf(server, state);
+  const { options: set, electionTimeout, heartbeat } = settingsOf(server, state);
+  const options = { waitForDisk: false, ...set };
   const entered: Options = {
     ...options,
+    waitForDisk: fields.get("waitForDisk") !== null,
     ...(state.algorithm === undefined ? Object.fromEntries(flags.map((name) => [name, fields.get(name) !== null])) : {}),
     ...Object.fromEntries(Object.keys(numbers).flatMap((name) => (fields.get(name) === null ? [] : [[name, Math.round(Number(fields.get(name)))]]))),
   };

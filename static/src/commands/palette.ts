@@ -161,7 +161,7 @@ function waiting({ state: { operations, workload } }: Context): readonly string[
   return [...new Set([...working, ...busy])];
 }
 
-const switches = ["preVote", "checkQuorum", "leaderLease", "emptyHeartbeats", "manualLeave"] as const;
+const switches = ["preVote", "checkQuorum", "leaderLease", "emptyHeartbeats", "manualLeave", "waitForDisk"] as const;
 
 function optionActions(now: Context): readonly Action[] {
   const { state, words: { t } } = now;

@@ -6,5 +6,6 @@ import type { Options } from "../wire/protocol";
 export function optionsOf(set: Partial<Options>): Options {
   const { preVote = false, checkQuorum = false, leaderLease = false, clockDrift = 0, emptyHeartbeats = false } = set;
   const { manualLeave = false, snapshotEvery = 0, snapshotChunk = 0, maxBatch = 0, maxInFlight = 0 } = set;
-  return { preVote, checkQuorum, leaderLease, clockDrift, emptyHeartbeats, manualLeave, snapshotEvery, snapshotChunk, maxBatch, maxInFlight };
+  const rare = set.waitForDisk ? { waitForDisk: true } : {};
+  return { preVote, checkQuorum, leaderLease, clockDrift, emptyHeartbeats, manualLeave, snapshotEvery, snapshotChunk, maxBatch, maxInFlight, ...rare };
 }

@@ -101,11 +101,13 @@ export const options = {
   maxBatch: number,
   maxInFlight: number,
 };
-const isOptions = record(options);
+/** Options that a state or an event lists only if they are on. */
+const rareOptions = { waitForDisk: flag };
+const isOptions = record(options, rareOptions);
 export type Options = Of<typeof isOptions>;
 
 /** The options that one server has for itself; for the others it goes by the cluster's. */
-const ownOptions = record({}, { electionTimeout: pair(number), heartbeat: number, ...options });
+const ownOptions = record({}, { electionTimeout: pair(number), heartbeat: number, ...options, ...rareOptions });
 export type OwnOptions = Of<typeof ownOptions>;
 
 const role = oneOf("follower", "preCandidate", "candidate", "leader", "learner");
@@ -165,7 +167,7 @@ const eventFields = {
   transfer: record({ server: text, peer: text }),
   readProven: record({ server: text, index: number }, { peer: text }),
   manual: record({}),
-  options: record({ electionTimeout: pair(number), heartbeat: number, ...options }),
+  options: record({ electionTimeout: pair(number), heartbeat: number, ...options }, rareOptions),
   serverOptions: record({ server: text, options: ownOptions }),
   ruleSet: record({}),
   added: record({ server: text }),

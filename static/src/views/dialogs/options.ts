@@ -9,7 +9,7 @@ import type { Model } from "../model";
 import { Dialog, numberField } from "./dialog";
 import type { Wanted } from "./dialog";
 
-type Flag = { [K in keyof Options]: Options[K] extends boolean ? K : never }[keyof Options];
+type Flag = { [K in keyof Options]-?: Required<Options>[K] extends boolean ? K : never }[keyof Options];
 
 export class OptionsDialog extends Dialog {
   /** The servers whose election timers are to be aligned. */
@@ -54,6 +54,7 @@ export class OptionsDialog extends Dialog {
       <div class="fields long">
         ${number("maxBatch")}${number("maxInFlight")}${number("snapshotEvery")}${number("snapshotChunk")}
       </div>`}
+      <div class="flags">${flag("waitForDisk")}</div>
       <footer>
         ${this.#server === undefined ? nothing : this.act(t("ui.options.follow"), { do: "configure", server: this.#server }, model)}
         <button class="chip primary" type="submit">${t("ui.options.do")}</button>
