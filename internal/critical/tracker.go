@@ -1,0 +1,124 @@
+package critical
+
+import (
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+// Tracker follows one subject through a run.
+type Tracker struct {
+	subject follower
+	now     raft.Micros
+
+	current *step       // the step that the latest event belongs to
+	actor   raft.NodeID // the server that takes it
+	servers [sim.MaxServers + 1]server
+	flights map[uint64]flight
+	losses  [sim.MaxServers + 1][sim.MaxServers + 1]loss // by the lower and the higher ID; None is the client
+}
+
+// follower is the part of a Tracker that depends on the kind of subject.
+type follower interface {
+	// observe is called once the Tracker has assigned the event to a step.
+	observe(*Tracker, *sim.Event)
+	path(*Tracker) (Path, bool)
+}
+
+type server struct {
+	timers    [raft.QuorumTimer + 1]timer
+	disk      disk
+	campaign  campaign
+	frozen    bool
+	slowClock bool
+	thawed    raft.Micros
+	written   *step // a write that completed while it was frozen
+}
+
+// Follow returns a Tracker for a subject. It must observe the run from the beginning.
+func Follow(s Subject) *Tracker {
+	t := &Tracker{flights: map[uint64]flight{}}
+	switch {
+	case s.Operation != 0:
+		t.subject = &operation{id: s.Operation}
+	case s.Election:
+		t.subject = &election{term: s.Term}
+	default:
+		t.subject = &catchUp{server: s.Server}
+	}
+	return t
+}
+
+// Path returns the critical path as of the last event. ok is false if the operation hasn't started, no such election
+// has been won, or the server has never been behind.
+func (t *Tracker) Path() (p Path, ok bool) { return t.subject.path(t) }
+
+// Observe records the next event.
+func (t *Tracker) Observe(e *sim.Event) {
+	t.now = e.At
+	switch {
+	case e.Kind == sim.ViolationFound: // in the middle of a step, but not part of it
+	case e.Message != nil:
+		t.observeMessage(e)
+	case e.Server != raft.None:
+		t.observeServer(e)
+	default:
+		t.current = nil
+	}
+	t.subject.observe(t, e)
+}
+
+func (t *Tracker) observeServer(e *sim.Event) {
+	id, s := e.Server, &t.servers[e.Server]
+	switch e.Kind {
+	case sim.TimerFired:
+		if e.Reason == raft.ReasonForced.String() || e.Reason == raft.ReasonTold.String() {
+			t.stepOf(e, id)
+		} else {
+			t.fire(e, id, e.Fact.Timer)
+		}
+		if e.Fact.Timer == raft.ElectionTimer {
+			s.campaign = campaign{began: t.current, voters: s.campaign.voters}
+		}
+	case sim.TimerSet:
+		if e.Fact.Timer == raft.HeartbeatTimer && !t.inStep(e, id) { // in Multi-Paxos, its expiry is not an event
+			t.fire(e, id, raft.HeartbeatTimer)
+		}
+		s.timers[e.Fact.Timer] = timer{t.stepOf(e, id), e.Fact.Deadline}
+	case sim.Persisted:
+		if t.begin(id, s.disk.complete(e)); s.frozen {
+			s.written = t.current
+		}
+	case sim.Frozen:
+		s.frozen = true
+	case sim.Thawed:
+		t.begin(id, &step{parent: s.written, at: e.At, wait: Part{Kind: Frozen, Server: id, Event: e.Seq}})
+		s.frozen, s.thawed, s.written = false, e.At, nil
+	case sim.Crashed:
+		*s = server{slowClock: s.slowClock}
+	case sim.Restarted:
+		t.begin(id, &step{at: e.At, wait: Part{Kind: Down, Server: id, Event: e.Seq}})
+	case sim.DriftChanged:
+		s.slowClock = e.Rate < 1
+		for which := range s.timers {
+			s.timers[which].deadline = e.Timers[raft.Timer(which).String()].Deadline
+		}
+	default:
+		s.disk.observeChange(e, t.stepOf(e, id))
+		t.observeVote(e)
+	}
+}
+
+func (t *Tracker) begin(id raft.NodeID, s *step) { t.current, t.actor = s, id }
+
+// inStep reports whether an event of a server is part of the current step.
+func (t *Tracker) inStep(e *sim.Event, id raft.NodeID) bool {
+	return t.current != nil && t.actor == id && t.current.at == e.At
+}
+
+// stepOf returns the step that an event of a server is part of. If nothing in the run triggered it, a command did.
+func (t *Tracker) stepOf(e *sim.Event, id raft.NodeID) *step {
+	if !t.inStep(e, id) {
+		t.begin(id, &step{at: e.At, wait: Part{Kind: Command, Server: id, Event: e.Seq}})
+	}
+	return t.current
+}
