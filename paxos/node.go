@@ -241,3 +241,6 @@ func (n *Node) resetElectionTimer(leader NodeID) {
 	lo, hi := int64(n.opt.ElectionTimeout[0]), int64(n.opt.ElectionTimeout[1])
 	n.setTimer(&n.electionTimer, raft.ElectionTimer, Micros(n.random.Between(lo, hi)), leader)
 }
+
+// Reseed replaces the source of the random election timeouts. A running timer keeps its deadline.
+func (n *Node) Reseed(seed uint64) { n.random = random.Source(seed) }

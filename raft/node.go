@@ -410,3 +410,6 @@ func (n *Node) CloneTo(c *Node, tracer Tracer) {
 	c.disk = n.disk.clone()
 	c.outbox = n.outbox.clone()
 }
+
+// Reseed replaces the source of the random election timeouts. A running timer keeps its deadline.
+func (n *Node) Reseed(seed uint64) { n.random = random.Source(seed) }
