@@ -41,6 +41,8 @@ const (
 	Behind Question = "behind"
 	// Change: why did the leader just change?
 	Change Question = "change"
+	// Slow: why did this operation, catch-up or election take so long?
+	Slow Question = "slow"
 )
 
 // Questions lists them.
@@ -54,6 +56,14 @@ type Answer struct {
 	Question Question `json:"question"`
 	Code     string   `json:"code"`
 	Facts
+
+	// The short answer. If there are Causes, Lead is the outcome that they led to. Otherwise it's the claim that says
+	// the most. Principle is the rule that connects cause and outcome.
+	Lead      *Claim    `json:"lead,omitempty"`
+	Causes    []Culprit `json:"causes,omitempty"`
+	Principle *Claim    `json:"principle,omitempty"`
+	Replay    *Replay   `json:"replay,omitempty"` // nil if the causes were confirmed by repairing them, as in Claims
+
 	Claims    []Claim     `json:"claims"`
 	Goal      *Goal       `json:"goal,omitempty"` // what the obstacles stand in the way of
 	Obstacles []Obstacle  `json:"obstacles"`
@@ -120,6 +130,7 @@ type Facts struct {
 	Longest   raft.Micros   `json:"longest,omitempty"` // the end of a range that starts at Span
 	Delays    []raft.Micros `json:"delays,omitempty"`  // after which advice was tested, one for each run
 	Heartbeat raft.Micros   `json:"heartbeat,omitempty"`
+	RoundTrip raft.Micros   `json:"roundTrip,omitempty"`
 }
 
 // Tally is the state of a majority.

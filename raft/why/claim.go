@@ -44,6 +44,10 @@ type Claim struct {
 type Citation struct {
 	Seq uint64      `json:"seq"`
 	At  raft.Micros `json:"at"`
+
+	// What happened, and where: enough to label a link to the event.
+	What   string      `json:"what,omitempty"`
+	Server raft.NodeID `json:"server,omitempty"`
 }
 
 func (c Citation) exists() bool { return c.Seq != 0 }

@@ -74,7 +74,7 @@ func (h *History) Observe(e *sim.Event) {
 	}
 }
 
-func citation(e *sim.Event) Citation { return Citation{e.Seq, e.At} }
+func citation(e *sim.Event) Citation { return Citation{Seq: e.Seq, At: e.At} }
 
 func (h *History) observeVote(e *sim.Event) {
 	f := Facts{Server: e.Server, Event: e.Seq, Reason: "granted"}
@@ -135,3 +135,7 @@ func (h *History) origin(key faultKey) []Citation {
 	}
 	return nil
 }
+
+// Checkpoint lets answers about a long run replay it from here instead of from the beginning. Call it as often as you
+// like between two steps of the cluster that h observes, but never from an observer.
+func (h *History) Checkpoint(*sim.Cluster) {}

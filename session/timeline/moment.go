@@ -60,11 +60,17 @@ func (m *Moment) StartConfig() sim.Config { return m.first }
 // Cluster simulates up to the moment and returns the cluster. see, if not nil, is called for each event on the way.
 // Cluster may be called once.
 func (m *Moment) Cluster(ctx context.Context, see func(*sim.Event)) (*sim.Cluster, error) {
+	return m.ClusterInSteps(ctx, see, func(*sim.Cluster) {})
+}
+
+// ClusterInSteps is like Cluster, and calls between after each step. between may copy the cluster, but not change it.
+func (m *Moment) ClusterInSteps(ctx context.Context, see func(*sim.Event), between func(*sim.Cluster)) (*sim.Cluster, error) {
 	m.see = see
 	// Give up as soon as the remaining events can't fit into the budget, instead of using it up first.
 	meter := budget.From(ctx)
 	var exceeded error
 	err := m.run(ctx, func() bool {
+		between(m.cur.cluster)
 		if seq := m.cur.cluster.Seq(); seq < m.least && budget.Units(m.least-seq)*budget.Event > meter.Left() {
 			exceeded = meter.Expect(budget.Units(m.least-seq) * budget.Event)
 		}

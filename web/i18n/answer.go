@@ -26,6 +26,25 @@ func (p *Printer) Answer(a *why.Answer) string {
 	return strings.Join(sentences, p.T("error.separator"))
 }
 
+// Summary is the short form of an answer. Every part but Lead may be empty.
+type Summary struct {
+	Lead   string `json:"lead"`             // the cause, in one sentence
+	Rule   string `json:"rule,omitempty"`   // the rule that connects the cause to the effect
+	Advice string `json:"advice,omitempty"` // what to do, or what happens next
+	Tested string `json:"tested,omitempty"` // how the cause was confirmed; it belongs with the details
+}
+
+// Summary returns the short form of an answer. The claims are its details.
+func (p *Printer) Summary(a *why.Answer) Summary {
+	if len(a.Claims) == 0 {
+		return Summary{}
+	}
+	return Summary{Lead: p.Of(a.Algorithm).Claim(&a.Claims[0])}
+}
+
+// Citation returns the label of a link to an event.
+func (p *Printer) Citation(c why.Citation) string { return p.duration(c.At) }
+
 // Obstacle describes an obstacle. The text doesn't depend on the question.
 func (p *Printer) Obstacle(_ why.Question, o *why.Obstacle) string {
 	return p.Claim(&why.Claim{Code: o.Code, Facts: o.Facts, Obstacle: true})
