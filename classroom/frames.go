@@ -19,6 +19,9 @@ type questionFrame struct {
 	Right    *int     `json:"right,omitempty"`
 	Answered *int     `json:"answered,omitempty"`
 
+	// These are set for a lesson's prediction.
+	Lesson       string                          `json:"lesson,omitempty"`
+	Step         string                          `json:"step,omitempty"`
 	Translations map[string]register.Translation `json:"translations,omitempty"`
 }
 
@@ -87,7 +90,7 @@ func (v view) question() *questionFrame {
 	}
 	f := &questionFrame{ID: q.id, Kind: q.kind, Text: q.text, Options: q.options, Open: q.open}
 	if q.prediction != nil {
-		f.Translations = q.prediction.Translations
+		f.Lesson, f.Step, f.Translations = q.prediction.Lesson, q.prediction.Step, q.prediction.Translations
 	}
 	if !q.open {
 		f.Counts = q.counts()

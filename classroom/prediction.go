@@ -28,7 +28,7 @@ func lessonQuestion(ctx context.Context, teacher *session.Session, state *cluste
 	if step == nil || len(step.Ask) == 0 {
 		return nil, impossible("the cluster is not on a lesson step that has a question")
 	}
-	from := &register.Prediction{Step: step.ID, Translations: map[string]register.Translation{}}
+	from := &register.Prediction{Lesson: l.Name, Step: step.ID, Translations: map[string]register.Translation{}}
 	for _, lang := range l.Languages() {
 		asked, _ := l.Question(step, lang)
 		from.Translations[lang] = register.Translation{Text: strings.Join(strings.Fields(asked.Text), " "), Options: asked.Choices}

@@ -102,6 +102,9 @@ func TestPredictionSurvivesRestart(t *testing.T) {
 		}
 		var restored questions
 		restored.restore(&stored)
+		if f := (view{questions: &restored}).question(); f.Lesson != crashStep.Lesson || f.Step != crashStep.Step {
+			t.Errorf("the frame names the step %s/%s", f.Lesson, f.Step)
+		}
 		if restored.settle(c.teacherID(), outcome{step: "two", goal: "another"}) {
 			t.Error("a goal of another step answered the question")
 		}

@@ -69,6 +69,7 @@ func (q *Question) In(lang string) Translation {
 
 // Prediction links a question to the lesson step that it comes from.
 type Prediction struct {
+	Lesson       string                 `json:"lesson,omitempty"` // empty in older records
 	Step         string                 `json:"step"`
 	Answers      []string               `json:"answers"`      // the lesson's ID for each option
 	Translations map[string]Translation `json:"translations"` // by language

@@ -69,28 +69,42 @@ async function taughtStep(program: Playground, step: string) {
   return { ...urls, does };
 }
 
-test("a lesson's prediction reaches each student in their language, and the run marks it", async ({ program, visit }) => {
+test("a prediction card is the poll: students answer on it, and the teacher needs only the remote", async ({ program, visit }) => {
   const { teach, follow } = await taughtStep(program, "crash");
-  const [teacher, ann, bo] = [await visit(teach), await visit(follow, PHONE), await visit(`${follow}?lang=zh`, PHONE)];
-  const player = new Learner(teacher.page);
-  await player.playUntil("predict");
-  await teacher.button("ui.class.ask").click();
-  await teacher.dialog.locator("[data-predicts]").getByRole("button", { name: words("ui.class.ask.send") }).click();
-  await ann.page.locator(".question legend", { hasText: "what will S2 and S3 do?" }).waitFor();
-  await bo.page.locator(".question legend", { hasText: /\p{Script=Han}/u }).waitFor();
-  assert.equal(await ann.page.locator(".choice-button:visible").count(), 0, "the card doesn't repeat the choices");
-  await ann.page.locator(".question button").nth(1).tap();
-  await bo.page.locator(".question button", { hasText: /\p{Script=Han}/u }).first().tap();
-  await teacher.page.locator("pg-poll .so-far", { hasText: "2 of 2" }).waitFor();
+  const teacher = await visit(teach, { viewport: { width: 1280, height: 800 } });
+  const [ann, bo] = [await visit(follow, PHONE), await visit(`${follow}?lang=zh`, PHONE)];
+  const [projector, annsCard, bosCard] = [new Learner(teacher.page), new Learner(ann.page), new Learner(bo.page)];
+  await projector.playUntil("predict");
+  await ann.page.locator(".name input").fill("Ann");
+  await annsCard.card.locator(".choice-button").nth(1).tap();
+  await bosCard.card.locator(".choice-button", { hasText: /\p{Script=Han}/u }).first().tap();
+  await projector.card.locator(".so-far", { hasText: "2 of 2" }).waitFor();
+  await teacher.page.reload();
+  await projector.card.locator(".so-far", { hasText: "2 of 2" }).waitFor();
+  assert.equal(await projector.card.locator(".choice-button:enabled").count(), 0);
 
-  await player.playUntil("verdict");
-  await teacher.page.locator("pg-poll li.right", { hasText: "Elect a new leader" }).waitFor();
-  await ann.page.locator(".question", { hasText: words("ui.class.verdict.right") }).waitFor();
-  await bo.page.locator(".question", { hasText: words("ui.class.verdict.wrong", {}, "zh") }).waitFor();
-  assert.equal(await bo.page.locator(".question .result.wrong .yours").count(), 1);
-  await ann.page.getByRole("button", { name: words("ui.class.hide"), exact: true }).tap();
-  await ann.page.locator(".question").waitFor({ state: "detached" });
-  await ann.page.locator('pg-player .card[data-kind="verdict"]').waitFor();
+  await teacher.press("PageDown");
+  await projector.card.locator(".poll-bars").waitFor();
+  assert.deepEqual(await projector.card.locator(".poll-bars .count").allInnerTexts(), ["1 vote · 50%", "1 vote · 50%", "0 votes · 0%"]);
+  assert.equal(await projector.card.locator(".right").count(), 0, "the run hasn't answered yet");
+  for (let card = await projector.settled(); card.kind !== "verdict"; card = await projector.settled(card)) await teacher.press("PageDown");
+
+  assert.equal((await projector.sees("verdict")).tone, "", "the teacher made no prediction");
+  await projector.card.locator("li.right", { hasText: "Elect a new leader" }).waitFor();
+  await bo.page.reload();
+  for (const [student, tone] of [[annsCard, "right"], [bosCard, "wrong"]] as const) {
+    await student.card.locator(".result.right").waitFor();
+    assert.equal((await student.sees("verdict")).tone, tone);
+    assert.ok(await student.card.locator(".prose").isVisible());
+  }
+  for (const page of [projector, annsCard, bosCard]) assert.deepEqual(await page.layoutProblems(), []);
+  assert.match(await (await fetch(`${teach}/students.csv`)).text(), /Ann.*Elect a new leader/);
+
+  await ann.button("ui.class.try").tap();
+  await ann.page.getByRole("link", { name: words("ui.class.back") }).waitFor();
+  await annsCard.settled();
+  const ring = await ann.page.locator(".lesson-stage").boundingBox();
+  assert.ok(ring !== null && ring.height >= 200, `the cluster is ${ring?.height} px high`);
 });
 
 test("a typed name is kept without pressing its button, and numeric answers stay apart from their counts", async ({ program, visit }) => {
@@ -101,10 +115,14 @@ test("a typed name is kept without pressing its button, and numeric answers stay
   await page.locator(".question button").nth(1).tap();
   await page.locator('.question button[aria-pressed="true"]').waitFor();
   await does({ do: "close" });
+  await page.locator(".room .shown", { hasText: words("ui.class.verdict.right") }).waitFor();
+  assert.ok(await page.locator("pg-player .card").isVisible(), "the lesson goes on");
+  await page.getByRole("button", { name: words("ui.class.unfold"), exact: true }).tap();
   await page.locator(".question .result").first().waitFor();
   assert.deepEqual(await page.locator(".question .result b").allInnerTexts(), ["1", "2", "3"]);
   assert.deepEqual(await page.locator(".question .votes").allInnerTexts(), ["0 votes", "1 vote", "0 votes"]);
   await page.getByRole("button", { name: words("ui.class.try") }).tap();
+  await page.getByRole("link", { name: words("ui.class.back") }).tap();
   await page.locator("span.name bdi", { hasText: "Ann" }).waitFor();
 });
 

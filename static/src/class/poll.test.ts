@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import type { Question } from "../wire/class";
-import { answered, bars, translated } from "./poll";
+import type { Seen } from "./poll";
+import { answered, bars, separateQuestion, stepPoll, translated } from "./poll";
 
 const question: Question = { id: 1, kind: "wins", options: ["S1", "S2", "S3"], open: true };
 
@@ -31,4 +32,21 @@ test("a question is shown in the first language that it has a translation for", 
   const asked: Question = { ...question, text: "Does it commit?", options: ["Yes", "No"], translations: { zh } };
   assert.deepEqual(translated(asked, ["de", "zh-Hans"]), { ...asked, ...zh });
   assert.deepEqual(translated(asked, [undefined, "en"]), asked);
+});
+
+test("a prediction is on its step's card, and appears elsewhere only while it is open", () => {
+  const cards = (["read", "predict", "verdict"] as const).map((kind) => ({ kind, html: "", at: 0 }));
+  const deck = { start: { at: 0, actions: 0 }, cards, results: {}, missed: {}, hints: [] };
+  const lesson = { name: "election", player: { opening: [], summary: [], minutes: 1, decks: { vote: deck, next: deck } } };
+  const prediction: Question = { ...question, kind: "text", lesson: "election", step: "vote" };
+  const places = (asked: Question, step: string, n: number): readonly boolean[] => {
+    const seen: Seen = { room: { question: asked }, lesson, course: { step, card: `card/${n}/0` } };
+    return [stepPoll(seen) !== undefined, separateQuestion(seen) !== undefined];
+  };
+  assert.deepEqual(places(prediction, "vote", 1), [true, false]);
+  assert.deepEqual(places(prediction, "vote", 0), [true, true], "the teacher went back");
+  assert.deepEqual(places({ ...prediction, open: false }, "vote", 2), [true, false]);
+  assert.deepEqual(places(prediction, "next", 1), [false, true]);
+  assert.deepEqual(places({ ...prediction, lesson: "other" }, "vote", 1), [false, true]);
+  assert.deepEqual(places({ ...question, kind: "text", step: "vote", open: false }, "vote", 1), [false, true], "from an older record");
 });

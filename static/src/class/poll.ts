@@ -1,6 +1,8 @@
 // The answers to a question as bars: how long each is, and what stands beside it.
 
-import type { Question } from "../wire/class";
+import type { Lesson } from "../lesson/lesson";
+import type { Question, Room } from "../wire/class";
+import type { Course } from "../wire/protocol";
 
 export type Bar = {
   readonly option: string;
@@ -32,6 +34,34 @@ export function bars({ options, counts, answer, right }: Question): readonly Bar
 export function translated(question: Question, languages: readonly (string | undefined)[]): Question {
   const translation = languages.map((tag) => question.translations?.[tag?.split("-")[0] ?? ""]).find(Boolean);
   return { ...question, ...translation };
+}
+
+/** What a page knows about its class and its lesson. */
+export type Seen = {
+  readonly room: Pick<Room, "question"> | undefined;
+  readonly lesson: Pick<Lesson, "name" | "player"> | undefined;
+  readonly course: Pick<Course, "step" | "card"> | undefined;
+};
+
+/** The class's current question, if it is the prediction of the step that the page shows. */
+export function stepPoll(seen: Seen): Question | undefined {
+  const question = seen.room?.question;
+  const matches = question?.lesson !== undefined && question.lesson === seen.lesson?.name && question.step === seen.course?.step;
+  return matches ? question : undefined;
+}
+
+/** Whether the cluster's player has announced the card that asks for a prediction. */
+export function isOnQuestionCard({ lesson, course }: Seen): boolean {
+  const n = lesson?.player?.decks[course?.step ?? ""]?.cards.findIndex(({ kind }) => kind === "predict");
+  return course?.card === `card/${n}/0`;
+}
+
+/** The question to show outside the lesson's card. A prediction needs that only while it is open and another card is showing. */
+export function separateQuestion(seen: Seen): Question | undefined {
+  const question = seen.room?.question;
+  if (question?.lesson === undefined) return question;
+  const isOnCard = stepPoll(seen) !== undefined && isOnQuestionCard(seen);
+  return question.open && !isOnCard ? question : undefined;
 }
 
 /** answered is how many have answered, as far as it is told. */

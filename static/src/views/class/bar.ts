@@ -9,14 +9,15 @@ import { recall, remember } from "../../browser/storage";
 import { codeShown, longestName, nameOf } from "../../class/names";
 import { news } from "../../class/news";
 import type { News } from "../../class/news";
-import { bars, translated } from "../../class/poll";
-import type { Bar } from "../../class/poll";
+import { bars, separateQuestion } from "../../class/poll";
 import { address, here } from "../../wire/address";
 import type { ClassCommand, Question, Room, Student, Teacher } from "../../wire/class";
 import type { Key } from "../../words/i18n";
 import type { Model } from "../model";
 import { chip } from "../shared/button";
 import { View } from "../view";
+import { CardPoll } from "./card-poll";
+import { inReadersLanguage, resultChip } from "./results";
 
 /** Where a browser keeps the name that was typed last: the next class is offered it. */
 const place = "class name";
@@ -36,12 +37,15 @@ const said: Readonly<Record<News, Key>> = {
 export class ClassBar extends View {
   override readonly isRead = true;
 
+  /** The lesson player draws its cards through this. */
+  readonly cardPoll = new CardPoll((command) => this.#sendWithName(command));
+
   /** The class as it was drawn last, to tell what is new. */
   #before: Room | undefined;
   /** The question, and the stage it was at, that was last scrolled into view. On a phone, the bar scrolls. */
   #seen: string | undefined;
-  /** The result that the student has hidden. It comes back when the right answer is revealed. */
-  #hiddenResult: string | undefined;
+  /** The stage of the question at which the student pressed Hide or Show. */
+  #toggled: string | undefined;
   #news: readonly News[] = [];
   /** Whether the name field stays open although the server has a name. */
   #renaming = false;
@@ -52,8 +56,8 @@ export class ClassBar extends View {
   /** Whether ending the class was asked for once. */
   #ending = false;
 
-  protected override inputs({ room, words, control, status }: Model): readonly unknown[] {
-    return [room, words, control, status];
+  protected override inputs({ room, words, control, status, course }: Model): readonly unknown[] {
+    return [room, words, control, status, course?.step, course?.card];
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
@@ -72,9 +76,9 @@ export class ClassBar extends View {
     `;
   }
 
-  protected override drawn({ room, control }: Model): void {
-    // An answer on the lesson's card would never reach the teacher, so the card hides its choices.
-    document.body.toggleAttribute("data-class-predicts", !control && room?.question?.open === true && room.question.translations !== undefined);
+  protected override drawn(model: Model): void {
+    const { room } = model;
+    this.cardPoll.follow(model);
     const stage = room?.question && stageOf(room.question);
     if (stage !== this.#seen) this.querySelector(".question")?.scrollIntoView({ block: "nearest" });
     this.#seen = stage;
@@ -142,7 +146,7 @@ export class ClassBar extends View {
     if (room.ended) {
       return html`<p class="strip"><strong>${t("ui.class.over")}</strong> ${model.control ? html`<span>${t("ui.class.over.yours")}</span>` : after(room, t)}</p>`;
     }
-    const question = questionOf(model);
+    const question = inReadersLanguage(separateQuestion(model), model);
     this.#ignoredMoves = Math.min(this.#ignoredMoves, room.missedMoves ?? 0);
     const moved = (room.missedMoves ?? 0) > this.#ignoredMoves;
     const back = html`<a class="chip small primary" href=${address(`/class/${room.code}`)} @click=${() => this.#saveName()}>${t("ui.class.back")}</a>`;
@@ -154,7 +158,7 @@ export class ClassBar extends View {
         ${model.control ? (moved ? nothing : back) : this.#ways(room, model)}
       </div>
       ${moved ? this.#moved(room, back, t) : nothing}
-      ${this.#consent(room, model)} ${question === undefined || stageOf(question) === this.#hiddenResult ? nothing : this.#question(question, model)}
+      ${this.#consent(room, model)} ${question === undefined ? nothing : this.#question(question, model)}
     `;
   }
 
@@ -197,31 +201,38 @@ export class ClassBar extends View {
     return strip(t("ui.class.wanted"), this.#does(t("ui.class.consent.yes"), { do: "agree", on: true }, "small primary"), this.#does(t("ui.class.consent.no"), refuse));
   }
 
-  #question(question: Question, { words: { t }, control }: Model): TemplateResult {
+  #question(question: Question, { words: { t }, control, lesson }: Model): TemplateResult {
     const own = question.answer;
+    const stage = stageOf(question);
+    // A phone has room for the question or for a lesson's card. The card stays, unless the teacher is waiting for an answer.
+    const startsFolded = lesson !== undefined && (!question.open || (control && question.lesson !== undefined));
+    const folded = startsFolded !== (this.#toggled === stage);
+    const toggle = (): void => {
+      this.#toggled = this.#toggled === stage ? undefined : stage;
+      this.again();
+      this.querySelector<HTMLElement>(".fold")?.focus();
+    };
+    const fold = chip({ label: t(folded ? "ui.class.unfold" : "ui.class.hide"), look: "small fold", press: toggle });
+    const isMarked = question.right !== undefined && own !== undefined;
+    if (folded) return strip(t(question.open ? "ui.class.said.asked" : isMarked ? verdict(question) : "ui.class.closed"), fold);
     return html`
       <fieldset class="strip question">
         <legend>${question.kind === "wins" && control ? t("ui.class.wins.theirs") : asked(question, t)}</legend>
         ${question.open
           ? question.options.map(
-              (option, i) => html`<button class="chip" type="button" aria-pressed=${String(own === i)} @click=${() => this.#answer(question, i)}>${option}</button>`,
+              (option, i) => html`<button class="chip" type="button" aria-pressed=${String(own === i)} @click=${() => this.#sendWithName({ do: "answer", question: question.id, option: i })}>${option}</button>`,
             )
-          : bars(question).map((bar) => result(bar, question, t))}
+          : bars(question).map((bar) => resultChip(bar, question, t))}
         <span class="hint">${t(question.open ? (own === undefined ? "ui.class.choose" : "ui.class.chosen") : verdict(question))}</span>
-        ${question.open ? nothing : html`<button class="chip small hide" type="button" @click=${() => this.#hide(question)}>${t("ui.class.hide")}</button>`}
+        ${question.open && !(control && lesson !== undefined) ? nothing : fold}
       </fieldset>
     `;
   }
 
-  #hide(question: Question): void {
-    this.#hiddenResult = stageOf(question);
-    this.again();
-  }
-
-  #answer({ id }: Question, option: number): void {
+  #sendWithName(command: ClassCommand): void {
     this.#saveName();
     this.#renaming = false;
-    this.#send({ do: "answer", question: id, option });
+    this.#send(command);
   }
 
   #named(event: SubmitEvent): void {
@@ -268,30 +279,10 @@ function stageOf({ id, open, right }: Question): string {
   return `${id} ${open} ${right}`;
 }
 
-/** One answer of a closed question. The count has its own box and a unit, so that it can't run into a numeric answer. */
-function result({ option, count, right, own }: Bar, question: Question, t: Model["words"]["t"]): TemplateResult {
-  const wrong = own && !right && question.right !== undefined;
-  return html`
-    <span class="result ${right ? "right" : ""} ${wrong ? "wrong" : ""}">
-      <span class="option">
-        <b>${option}</b>
-        ${right ? html`<span class="mark">✓ ${t("ui.class.right")}</span>` : nothing}
-        ${own ? html`<span class="yours">${wrong ? "✕" : "·"} ${t("ui.class.yours")}</span>` : nothing}
-      </span>
-      ${count === undefined ? nothing : html`<span class="votes">${t("ui.class.votes", { n: count })}</span>`}
-    </span>
-  `;
-}
-
 /** Tells a student whether their answer was right, once that is known. */
 function verdict(question: Question): Key {
   if (question.right === undefined || question.answer === undefined) return outcome(question);
   return question.right === question.answer ? "ui.class.verdict.right" : "ui.class.verdict.wrong";
-}
-
-/** The class's current question in the reader's language. */
-export function questionOf({ room, lesson }: Model): Question | undefined {
-  return room?.question && translated(room.question, [lesson?.lang, document.documentElement.lang]);
 }
 
 /** strip is what concerns this visitor now, with what there is to do about it. */

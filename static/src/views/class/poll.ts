@@ -4,17 +4,17 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
-import { answered, bars, full } from "../../class/poll";
-import type { Bar } from "../../class/poll";
+import { answered, bars, separateQuestion } from "../../class/poll";
 import { parseAnswer, pathOf } from "../../commands/answer";
 import { here } from "../../wire/address";
 import type { Question, Teacher } from "../../wire/class";
 import { readBy } from "../../wire/request";
 import type { Model } from "../model";
 import { View } from "../view";
-import { asked, outcome, questionOf } from "./bar";
+import { asked, outcome } from "./bar";
 import { hindranceOf, isPast, situationOf, waits } from "./election-question";
 import type { Hindrance } from "./election-question";
+import { barRow, inReadersLanguage } from "./results";
 
 export class Poll extends View {
   override readonly isRead = true;
@@ -26,13 +26,13 @@ export class Poll extends View {
   #asked: number | undefined;
 
   protected override inputs(model: Model): readonly unknown[] {
-    const { room, words, control } = model;
-    return [room, words, control, ...(waits(room) ? [situationOf(model.state), isPast(model)] : [])];
+    const { room, words, control, course } = model;
+    return [room, words, control, course?.step, course?.card, ...(waits(room) ? [situationOf(model.state), isPast(model)] : [])];
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
     const { room, words: { t } } = model;
-    const question = questionOf(model);
+    const question = inReadersLanguage(separateQuestion(model), model);
     if (room?.role !== "teacher" || question?.counts === undefined || room.ended) return nothing;
     return html`
       <section class="poll" aria-labelledby="poll-asked">
@@ -79,7 +79,7 @@ export class Poll extends View {
 
   #closed(question: Question, t: Model["words"]["t"]): TemplateResult {
     return html`
-      <ol>${bars(question).map((bar) => row(bar, t))}</ol>
+      <ol class="poll-bars">${bars(question).map((bar) => barRow(bar, t))}</ol>
       <p class="hint">${t("ui.class.answered", { n: answered(question) })} ${t(outcome(question))}</p>
       <p class="row"><button class="chip small" type="button" @click=${() => this.raise({ kind: "class", command: { do: "clear" } })}>${t("ui.class.clear")}</button></p>
     `;
@@ -106,14 +106,4 @@ export class Poll extends View {
       </div>
     `;
   }
-}
-
-function row({ option, count = 0, share, length, right }: Bar, t: Model["words"]["t"]): TemplateResult {
-  return html`
-    <li class=${right ? "right" : ""}>
-      <span class="option">${option}${right ? html` <span class="mark">✓ ${t("ui.class.right")}</span>` : nothing}</span>
-      <svg viewBox="0 0 ${full} 10" preserveAspectRatio="none" aria-hidden="true"><rect class="whole" width=${full} height="10" /><rect class="part" width=${length} height="10" /></svg>
-      <span class="count">${t("ui.class.votes", { n: count })} · ${share}%</span>
-    </li>
-  `;
 }

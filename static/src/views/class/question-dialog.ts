@@ -21,16 +21,6 @@ const problems: Readonly<Record<Problem, Key>> = {
 
 const places = Array.from({ length: mostOptions }, (_, i) => i);
 
-/** Previews the current step's question. The server builds the question itself, in every language. */
-function predictionOf({ lesson, course }: Model): { readonly text: string; readonly options: string } | undefined {
-  const step = lesson?.steps.find(({ id }) => id === course?.step);
-  const card = lesson?.player?.decks[step?.id ?? ""]?.cards.find(({ kind }) => kind === "predict");
-  if (step === undefined || card === undefined) return undefined;
-  const parsed = document.createElement("template");
-  parsed.innerHTML = card.html;
-  return { text: parsed.content.textContent || step.title, options: step.ask.map(({ label }) => label).join(" · ") };
-}
-
 export class AskDialog extends Dialog {
   protected override readonly called = "ui.class.ask.title";
   #problem: Problem | undefined;
@@ -50,17 +40,8 @@ export class AskDialog extends Dialog {
     const { room } = model;
     const { t } = model.words;
     const problem = this.#problem;
-    const predicted = predictionOf(model);
     const all = room?.role === "teacher" ? (room.prepared ?? []) : [];
     return html`
-      ${predicted === undefined
-        ? nothing
-        : html`<h3>${t("ui.class.ask.lesson")}</h3>
-            <ul class="prepared"><li data-predicts>
-              <span class="text">${predicted.text}<span class="hint">${predicted.options}</span></span>
-              <button class="chip small primary" type="button" @click=${() => this.#ask({ do: "ask", question: { kind: "prediction" } })}>${t("ui.class.ask.send")}</button>
-            </li></ul>
-            ${all.length === 0 ? html`<h3>${t("ui.class.ask.new")}</h3>` : nothing}`}
       ${all.length === 0
         ? nothing
         : html`<h3>${t("ui.class.prepared")}</h3>
