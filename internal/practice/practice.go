@@ -62,6 +62,8 @@ type Kind struct {
 	Aims [Levels][]Aim
 	// Generate returns the turns of an exercise, with texts in the printer's language. It charges its work to the context's budget.
 	Generate func(ctx context.Context, id ID, aim Aim, p *i18n.Printer) ([]Turn, error)
+	// Case is set if the kind has a fixed list of cases. It names the one that an exercise asks about.
+	Case func(id ID) string
 }
 
 // Title returns the kind's name for learners.

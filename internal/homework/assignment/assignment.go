@@ -1,6 +1,6 @@
 // Package assignment stores homework assignments and computes their results.
 //
-// An assignment is a list of lessons and of the students who have joined. Package learner stores and grades each student's work.
+// An assignment is a list of lessons and exercises, and of the students who have joined. Package learner stores and grades each student's work.
 // There are no accounts: the teacher has a secret key, and each student has a secret personal code.
 package assignment
 
@@ -15,6 +15,7 @@ import (
 	"raftplayground/internal/homework/gradebook"
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/homework/rubric"
+	"raftplayground/internal/practice/bank"
 )
 
 // Limits of an assignment.
@@ -36,7 +37,10 @@ var (
 	// ErrClassmate means that a code belongs to another student of the same assignment.
 	ErrClassmate = errors.New("the code belongs to another student")
 	ErrFull      = errors.New("the assignment has reached its limit of students")
-	// ErrTaken and ErrNotOnRoster are warnings. A student may join in spite of them.
+	// ErrGradingFixed means that an assignment can't switch between completion and correctness, because students have joined.
+	// Work that was done for completion may have been done with the solutions.
+	ErrGradingFixed = errors.New("the kind of grading can't change after students have joined")
+	// ErrTaken and ErrNotOnRoster are warnings. A student may join in spite of them, unless that would give them more attempts.
 	ErrTaken       = errors.New("another student has joined with this identifier")
 	ErrNotOnRoster = errors.New("the identifier is not on the roster")
 )
@@ -62,6 +66,9 @@ type Settings struct {
 	Lessons    []string   `json:"lessons"`
 	Due        time.Time  `json:"due,omitzero"` // in the teacher's time zone; zero: no deadline
 	IdentifyBy IdentifyBy `json:"identifyBy"`
+	Grading    Grading    `json:"grading,omitzero"`
+	// Platform means that a course platform signs the students in, so they type no names or codes.
+	Platform bool `json:"platform,omitempty"`
 }
 
 // Assignment is a stored assignment.
@@ -72,6 +79,19 @@ type Assignment struct {
 	Rubrics  []rubric.Rubric `json:"rubrics,omitempty"`
 	Students []Student       `json:"students,omitempty"` // in the order in which they joined
 	Changed  time.Time       `json:"changed"`
+	// Exercises are graded on correctness. Their seeds come from Secret, which must never leave the server.
+	Exercises []bank.Slot `json:"exercises,omitempty"`
+	Secret    string      `json:"secret,omitempty"`
+	// ReviewKey opens the review of the class's mistakes, and nothing else, so it can be seen on a projector.
+	ReviewKey string `json:"-"`
+}
+
+// DueFor returns a student's deadline. It is zero if there is none.
+func (a *Assignment) DueFor(s Student) time.Time {
+	if !a.Due.IsZero() && s.Extension.After(a.Due) {
+		return s.Extension
+	}
+	return a.Due
 }
 
 // Student is one enrollment. Anyone can type any identifier, so it never gives access: a second enrollment with the same
@@ -83,6 +103,9 @@ type Student struct {
 	Joined     time.Time  `json:"joined"`
 	// Renamed is when the teacher last corrected the name or the identifier.
 	Renamed time.Time `json:"renamed,omitzero"`
+	// Extension is the student's own deadline, if it is later than the assignment's. Extended is when the teacher last changed it.
+	Extension time.Time `json:"extension,omitzero"`
+	Extended  time.Time `json:"extended,omitzero"`
 }
 
 // Student returns the student with this learner ID, or nil.

@@ -99,7 +99,7 @@ func (c class) storedKeys() []string {
 }
 
 func TestGrade(t *testing.T) {
-	for score, want := range map[Score]int{{0, 0, 0}: 0, {0, 3, 3}: 0, {1, 0, 3}: 33, {2, 0, 3}: 67, {299, 0, 300}: 99, {3, 0, 3}: 100} {
+	for score, want := range map[Score]int{{}: 0, {Late: 3, Total: 3}: 0, {Reached: 1, Total: 3}: 33, {Reached: 2, Total: 3}: 67, {Reached: 299, Total: 300}: 99, {Reached: 3, Total: 3}: 100} {
 		if got := score.Grade(); got != want {
 			t.Errorf("%+v: got %d, want %d", score, got, want)
 		}
@@ -201,7 +201,7 @@ func TestLateGoalsCountOnlyAfterAnExtension(t *testing.T) {
 		settings := c.current().Settings
 		settings.Due = time.Now()
 		c.must(c.Change(t.Context(), c.key.id(), settings))
-		if got, want := c.entry(code).Score, (Score{late.Reached + late.Late, 0, late.Total}); got != want {
+		if got, want := c.entry(code).Score, (Score{Reached: late.Reached + late.Late, Total: late.Total}); got != want {
 			t.Errorf("got %+v, want %+v", got, want)
 		}
 	})
@@ -327,7 +327,7 @@ func TestStoredFormats(t *testing.T) {
 		s == nil || s.Name != "王芳" || s.Identifier != "007" {
 		t.Errorf("got %+v", a)
 	}
-	for _, unreadable := range []string{`{"version":3}`, `{"version":1,`} {
+	for _, unreadable := range []string{`{"version":99}`, `{"version":1,`} {
 		c.must(c.put(t.Context(), assignmentKey(a.ID), []byte(unreadable)))
 		_, err := c.ByID(t.Context(), a.ID)
 		swept := c.Sweep(t.Context(), time.Now())

@@ -72,7 +72,7 @@ func Copy(ctx context.Context, from, to *records.Store, id string) error {
 // destination stay removed, but nothing that happened at the source removes a student here.
 func (a *storedAssignment) combine(source *storedAssignment) {
 	if cmp.Or(source.Edited.Compare(a.Edited), source.Changed.Compare(a.Changed)) > 0 {
-		a.Settings, a.Edited = source.Settings, source.Edited
+		a.Settings, a.Edited, a.Exercises = source.Settings, source.Edited, source.Exercises
 		if source.Rubrics != nil {
 			a.Rubrics = source.Rubrics
 		}
@@ -80,6 +80,7 @@ func (a *storedAssignment) combine(source *storedAssignment) {
 	if a.Rubrics == nil {
 		a.Rubrics = source.Rubrics
 	}
+	a.Secret = cmp.Or(a.Secret, source.Secret)
 	if source.Changed.After(a.Changed) {
 		a.Changed = source.Changed
 	}
@@ -87,8 +88,13 @@ func (a *storedAssignment) combine(source *storedAssignment) {
 		switch ours := a.Student(theirs.Learner); {
 		case ours == nil && !slices.Contains(a.Removed, theirs.Learner):
 			a.Students = append(a.Students, theirs)
-		case ours != nil && theirs.Renamed.After(ours.Renamed):
-			*ours = theirs
+		case ours != nil:
+			if theirs.Renamed.After(ours.Renamed) {
+				ours.Name, ours.Identifier, ours.Joined, ours.Renamed = theirs.Name, theirs.Identifier, theirs.Joined, theirs.Renamed
+			}
+			if theirs.Extended.After(ours.Extended) {
+				ours.Extension, ours.Extended = theirs.Extension, theirs.Extended
+			}
 		}
 	}
 	slices.SortStableFunc(a.Students, func(x, y Student) int { return x.Joined.Compare(y.Joined) })

@@ -52,7 +52,11 @@ func (s *Store) deleteContents(ctx context.Context, id string) error {
 
 // expiry returns when an assignment will be deleted, unless it or a student's work changes before then.
 func expiry(a *Assignment, active ...time.Time) time.Time {
-	return slices.MaxFunc(append([]time.Time{a.Changed, a.Due}, active...), time.Time.Compare).Add(Retention)
+	times := append([]time.Time{a.Changed, a.Due}, active...)
+	for _, student := range a.Students {
+		times = append(times, student.Extension)
+	}
+	return slices.MaxFunc(times, time.Time.Compare).Add(Retention)
 }
 
 // Sweep deletes the assignments that expired before now, and finishes deletions that were interrupted.

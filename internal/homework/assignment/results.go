@@ -16,7 +16,7 @@ import (
 	"raftplayground/lesson"
 )
 
-// Score counts goals. Late goals were reached after the deadline, and aren't included in Reached.
+// Score counts goals or, in a grade on correctness, fractions of a Point. Late goals were reached after the deadline, and aren't included in Reached.
 type Score learner.Tally
 
 // Grade returns the share of goals reached on time, rounded to a whole percent. Only a complete score gets the full grade.
@@ -31,8 +31,10 @@ func (s Score) Grade() int {
 	return grade
 }
 
-// Done reports whether every goal has been reached, on time or not.
-func (s Score) Done() bool { return s.Reached+s.Late == s.Total }
+// Done reports whether nothing is left to reach, on time or not.
+func (s Score) Done() bool { return s.Reached+s.Late+s.Missed == s.Total }
+
+func (s Score) add(other Score) Score { return Score(learner.Tally(s).Add(learner.Tally(other))) }
 
 // A Doubt says why a grade is unknown. An unknown grade is never shown or exported as a number.
 type Doubt int
@@ -56,6 +58,10 @@ type Entry struct {
 	Active  time.Time // when the work last changed
 	Score   Score
 	Lessons []Score // in the order of the assignment's rubrics
+	// Exercises, Questions and Tasks are the parts of a grade on correctness.
+	Exercises, Questions, Tasks Score
+	// Started is set once the student has opened a lesson or answered an exercise.
+	Started bool
 	Doubt   Doubt
 	// Blocked names the lessons that cause LessonChanged.
 	Blocked []string
@@ -75,10 +81,20 @@ func (e Entry) isPerfect() bool { return e.Doubt == Known && e.Score.Grade() == 
 // Grade grades a student's work by the assignment's rubrics. lessons are those of its lessons that still exist.
 func (a *Assignment) Grade(student Student, work *learner.Record, lessons []*lesson.Lesson) Entry {
 	e := Entry{Student: student, Work: work, Active: work.Changed, Lessons: make([]Score, len(a.Rubrics))}
-	var sum learner.Tally
+	if a.Grading.Correctness {
+		a.gradeCorrectness(&e, lessons)
+	} else {
+		a.gradeCompletion(&e, lessons)
+	}
+	e.Started, e.Restored = len(work.Lessons)+len(work.Exercises) > 0, work.Restored && !e.isPerfect()
+	return e
+}
+
+func (a *Assignment) gradeCompletion(e *Entry, lessons []*lesson.Lesson) {
+	work := e.Work
 	for i, r := range a.Rubrics {
-		tally := work.Tally(r, a.Due)
-		e.Lessons[i], sum = Score(tally), sum.Add(tally)
+		e.Lessons[i] = Score(work.Tally(r, a.DueFor(e.Student)))
+		e.Score = e.Score.add(e.Lessons[i])
 		if (!e.Lessons[i].Done() || r.Assumed) && work.Blocked(r, Find(lessons, r.Lesson)) {
 			e.Doubt, e.Blocked = LessonChanged, append(e.Blocked, r.Lesson)
 		}
@@ -88,9 +104,6 @@ func (a *Assignment) Grade(student Student, work *learner.Record, lessons []*les
 			}
 		}
 	}
-	e.Score = Score(sum)
-	e.Restored = work.Restored && !e.isPerfect()
-	return e
 }
 
 // entry returns a student's entry for the result of reading their record, or nil for the leftover of a merge.
@@ -114,7 +127,8 @@ type Row struct {
 	Unlisted bool
 	// Entries are the person's enrollments. There are none if they haven't joined, and several if they need merging.
 	Entries []Entry
-	// Best is the entry that counts. Taking the best one means that nobody can lower a grade by typing another student's ID.
+	// Best is the entry that counts. Taking the best one means that nobody can lower a grade by typing another student's ID. On
+	// correctness it is the first one, because a later one has extra attempts.
 	Best Entry
 }
 
@@ -182,12 +196,12 @@ func (s *Store) Results(ctx context.Context, a *Assignment, lessons []*lesson.Le
 		if e == nil {
 			continue
 		}
-		key := gradebook.MatchKey(e.Identifier)
+		key := a.matchKey(e.Student)
 		if _, known := index[key]; !known {
 			index[key] = len(r.Rows)
 			r.Rows = append(r.Rows, Row{Unlisted: len(r.Roster) > 0})
 		}
-		r.Rows[index[key]].add(*e)
+		r.Rows[index[key]].add(a, *e)
 	}
 	for i := range r.Rows {
 		row := &r.Rows[i]
@@ -222,7 +236,7 @@ func (s *Store) ResultsOf(ctx context.Context, a *Assignment, lessons []*lesson.
 	keys, listed := r.Roster.matchKeys(student.Identifier)
 	var namesakes []Student
 	for _, other := range a.Students {
-		if other.Learner != id && len(namesakes) < maxNamesakes && slices.Contains(keys, gradebook.MatchKey(other.Identifier)) {
+		if other.Learner != id && !a.Platform && len(namesakes) < maxNamesakes && slices.Contains(keys, gradebook.MatchKey(other.Identifier)) {
 			namesakes = append(namesakes, other)
 		}
 	}
@@ -234,18 +248,29 @@ func (s *Store) ResultsOf(ctx context.Context, a *Assignment, lessons []*lesson.
 	r.Rows = []Row{{Person: gradebook.NewPerson(student.Name, student.Identifier), Unlisted: len(r.Roster) > 0 && !listed}}
 	for _, e := range append(entries, own) {
 		if e != nil {
-			r.Rows[0].add(*e)
+			r.Rows[0].add(a, *e)
 		}
 	}
 	return r, nil
 }
 
-func (r *Row) add(e Entry) {
+// matchKey is the same for the entries of one person. A platform's students are all different people, whatever their identifiers.
+func (a *Assignment) matchKey(s Student) string {
+	if a.Platform {
+		return string(s.Learner)
+	}
+	return gradebook.MatchKey(s.Identifier)
+}
+
+func (r *Row) add(a *Assignment, e Entry) {
 	// Excused goals can give two entries different totals, so the grade comes first.
 	better := cmp.Or(
 		cmp.Compare(e.Score.Grade(), r.Best.Score.Grade()), cmp.Compare(e.Score.Reached, r.Best.Score.Reached),
 		cmp.Compare(e.Score.Late, r.Best.Score.Late), cmp.Compare(r.Best.Doubt, e.Doubt),
 	) > 0
+	if a.Grading.Correctness {
+		better = e.Joined.Before(r.Best.Joined)
+	}
 	if better || len(r.Entries) == 0 {
 		r.Best = e
 	}

@@ -32,10 +32,10 @@ func (s *Store) resolve(a *Assignment) (taken bool) {
 		r := rubric.Rubric{Lesson: name, Assumed: true}
 		if stored := a.Rubric(name); stored != nil && (len(stored.Steps) > 0 || !stored.Assumed) {
 			r = *stored
-		} else if earlier := rubric.Earlier(name, ""); earlier != nil { // format 1 has no rubrics
+		} else if earlier := rubric.Earlier(name, ""); earlier != nil && !a.Grading.Correctness { // format 1 has no rubrics
 			r = earlier[0]
 		} else if l := s.library.Lesson(name); l != nil {
-			r.Steps, taken = rubric.Of(l).Steps, true
+			r.Steps, r.Assumed, taken = a.RubricOf(l).Steps, !a.Grading.Correctness, true
 		}
 		for i, part := range r.Split() {
 			if i == 0 || !slices.Contains(a.Lessons, part.Lesson) {
@@ -57,10 +57,11 @@ func (s *Store) assign(a *Assignment, settings Settings) {
 		if kept := a.Rubric(name); kept != nil {
 			all = append(all, *kept)
 		} else if l := s.library.Lesson(name); l != nil {
-			all = append(all, rubric.Of(l))
+			all = append(all, settings.RubricOf(l))
 		}
 	}
 	a.Settings, a.Rubrics = settings, all
+	s.assignExercises(a)
 }
 
 // edit makes a change that the teacher has asked for.
@@ -91,7 +92,7 @@ func (s *Store) Reassign(ctx context.Context, id, name string) error {
 		if r == nil || l == nil {
 			return ErrNoLesson
 		}
-		*r = rubric.Of(l)
+		*r = a.RubricOf(l)
 		return nil
 	})
 }

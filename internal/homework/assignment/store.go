@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -20,9 +21,9 @@ import (
 
 // Versions of the stored JSON. See docs/reference/formats.md.
 const (
-	formatVersion = 2
-	// firstVersion is still written for a record without rubrics, so that older servers can go on using it.
-	firstVersion = 1
+	formatVersion = 3
+	// The earlier versions are still written for a record that needs no more, so that older servers can go on using it.
+	firstVersion, rubricsVersion = 1, 2
 )
 
 // The first parts of the record keys. The assignment's ID follows.
@@ -66,6 +67,9 @@ type Store struct {
 func NewStore(r *records.Store, learners *learner.Store, library Library) *Store {
 	return &Store{records: r, learners: learners, library: library}
 }
+
+// Learners returns the store of the students' work.
+func (s *Store) Learners() *learner.Store { return s.learners }
 
 // Durable reports whether assignments outlive the process.
 func (s *Store) Durable() bool { return s.records.Durable() }
@@ -116,6 +120,15 @@ func (s *Store) ByKey(ctx context.Context, key Key) (*Assignment, error) {
 	return &stored.Assignment, nil
 }
 
+// ByReviewKey returns the assignment with this ID and ReviewKey.
+func (s *Store) ByReviewKey(ctx context.Context, id, key string) (*Assignment, error) {
+	a, err := s.ByID(ctx, id)
+	if err == nil && subtle.ConstantTimeCompare([]byte(a.ReviewKey), []byte(key)) != 1 {
+		return nil, ErrUnknown
+	}
+	return a, err
+}
+
 func (s *Store) load(ctx context.Context, id string) (*storedAssignment, error) {
 	stored, err := read(ctx, s.records, id)
 	if err == nil && s.resolve(&stored.Assignment) {
@@ -145,12 +158,19 @@ func read(ctx context.Context, from *records.Store, id string) (*storedAssignmen
 
 func parse(r records.Record) (*storedAssignment, error) {
 	stored := &storedAssignment{Assignment: Assignment{ID: strings.TrimPrefix(r.Key, assignmentPrefix+".")}}
-	return stored, decode(r, stored, &stored.Version)
+	err := decode(r, stored, &stored.Version)
+	stored.ReviewKey = Key("review " + stored.KeyHash).hash()[:26]
+	return stored, err
 }
 
 func (a *storedAssignment) encode() ([]byte, error) {
-	if a.Version = firstVersion; a.Rubrics != nil {
+	switch {
+	case a.Grading.Correctness, a.Platform, slices.ContainsFunc(a.Students, func(s Student) bool { return !s.Extended.IsZero() }):
 		a.Version = formatVersion
+	case a.Rubrics != nil:
+		a.Version = rubricsVersion
+	default:
+		a.Version = firstVersion
 	}
 	return json.Marshal(a)
 }
@@ -195,6 +215,12 @@ func (s *Store) update(ctx context.Context, id string, change func(*storedAssign
 // Change replaces an assignment's settings. Grades follow from the settings, so they change too.
 func (s *Store) Change(ctx context.Context, id string, settings Settings) error {
 	return s.edit(ctx, id, func(a *Assignment) error {
+		if settings.Grading.Correctness != a.Grading.Correctness {
+			if len(a.Students) > 0 {
+				return ErrGradingFixed
+			}
+			a.Rubrics = nil
+		}
 		s.assign(a, settings)
 		return nil
 	})

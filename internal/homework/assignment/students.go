@@ -24,21 +24,35 @@ func (s *Store) CheckIdentifier(ctx context.Context, a *Assignment, identifier s
 	switch {
 	case len(roster) > 0 && !listed:
 		return ErrNotOnRoster
-	case slices.ContainsFunc(a.Students, func(s Student) bool { return slices.Contains(keys, gradebook.MatchKey(s.Identifier)) }):
+	case a.hasJoined(keys...):
 		return ErrTaken
 	}
 	return nil
 }
 
-// Join adds a student with no work, and returns their personal code.
+func (a *Assignment) hasJoined(matchKeys ...string) bool {
+	return slices.ContainsFunc(a.Students, func(s Student) bool { return slices.Contains(matchKeys, gradebook.MatchKey(s.Identifier)) })
+}
+
+// Join adds a student with no work, and returns their personal code. If the assignment is graded on correctness, a typed identifier
+// can join only once, and the error is ErrTaken.
 func (s *Store) Join(ctx context.Context, id, name, identifier string) (learner.Code, error) {
 	enrolled, code, err := s.learners.Enroll(ctx, id)
 	if err != nil {
 		return "", err
 	}
+	graded := false
 	err = s.update(ctx, id, func(a *storedAssignment) error {
-		if a.Student(enrolled) != nil {
+		if graded = a.Grading.Correctness; a.Student(enrolled) != nil {
 			return nil
+		}
+		if graded && !a.Platform {
+			if err := s.CheckIdentifier(ctx, &a.Assignment, identifier); err != nil && !errors.Is(err, ErrNotOnRoster) {
+				return err
+			}
+			if a.hasJoined(gradebook.MatchKey(identifier)) {
+				return ErrTaken
+			}
 		}
 		if len(a.Students) >= MaxStudents {
 			return ErrFull
@@ -48,6 +62,11 @@ func (s *Store) Join(ctx context.Context, id, name, identifier string) (learner.
 	})
 	if errors.Is(err, records.ErrTooLarge) {
 		err = ErrFull
+	}
+	if err == nil && graded {
+		if err = s.learners.SetGraded(ctx, enrolled); err != nil {
+			err = errors.Join(err, s.unlist(context.WithoutCancel(ctx), id, enrolled))
+		}
 	}
 	if err != nil { // nobody has seen the code, and an enrolled learner never expires
 		return "", errors.Join(err, s.learners.Delete(context.WithoutCancel(ctx), enrolled))
@@ -101,12 +120,18 @@ func (a *Assignment) isLeftover(id learner.ID, work *learner.Record) bool {
 	return work.ID != id && a.Student(work.ID) != nil
 }
 
+// Adopts reports whether students can bring in other work. Work from outside may have been done with the solutions.
+func (a *Assignment) Adopts() bool { return !a.Grading.Correctness && !a.Platform }
+
 // Adopt lets a student bring in work on the assignment's lessons that was saved under another code. If that code is
 // the student's own second entry in this assignment, the two entries are merged.
 func (s *Store) Adopt(ctx context.Context, a *Assignment, own, other learner.Code) error {
 	student, work, err := s.ByCode(ctx, a, own)
 	if err != nil {
 		return err
+	}
+	if !a.Adopts() {
+		return learner.ErrNothingToAdopt
 	}
 	source, err := s.learners.ByCode(ctx, other)
 	if err != nil {
@@ -133,12 +158,27 @@ func (s *Store) Rename(ctx context.Context, a *Assignment, id learner.ID, name, 
 	})
 }
 
+// Extend gives a student a later deadline. The zero time takes it back.
+func (s *Store) Extend(ctx context.Context, a *Assignment, id learner.ID, due time.Time) error {
+	return s.update(ctx, a.ID, func(a *storedAssignment) error {
+		student := a.Student(id)
+		if student == nil {
+			return ErrNoStudent
+		}
+		student.Extension, student.Extended = due, time.Now()
+		return nil
+	})
+}
+
 // Reissue gives a student a new personal code. Their previous codes stop working. A student whose work is lost starts
 // again with none.
 func (s *Store) Reissue(ctx context.Context, a *Assignment, id learner.ID) (learner.Code, error) {
 	_, err := s.Work(ctx, a, id)
 	if errors.Is(err, ErrWorkLost) {
 		err = s.learners.Restart(ctx, id, a.ID)
+	}
+	if err == nil && a.Grading.Correctness {
+		err = s.learners.SetGraded(ctx, id)
 	}
 	if err != nil {
 		return "", err
@@ -155,6 +195,11 @@ func (s *Store) Merge(ctx context.Context, a *Assignment, into, from learner.ID)
 		return ErrWorkLost
 	} else if err != nil {
 		return err
+	}
+	if due := a.Student(from).Extension; due.After(a.Student(into).Extension) {
+		if err := s.Extend(ctx, a, into, due); err != nil {
+			return err
+		}
 	}
 	return s.unlist(ctx, a.ID, from)
 }

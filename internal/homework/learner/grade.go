@@ -247,7 +247,9 @@ func (r *Record) add(l *lesson.Lesson, w Work) {
 			}
 		}
 		// The pick comes first, because the run that answers it may arrive in the same request.
-		if pick := step.Goal(w.Picks[step.ID]); pick != nil && pick.IsOption() && pick.ID != edit().Pick {
+		// A graded question is answered only through Store.Answer, since completing it here would name the right answer.
+		graded := r.Graded && l.IsQuiz(step)
+		if pick := step.Goal(w.Picks[step.ID]); pick != nil && pick.IsOption() && !graded && pick.ID != edit().Pick {
 			// In an assignment, going back to change a prediction after seeing the answer has no effect.
 			settled := slices.ContainsFunc(step.Ask, func(g *lesson.Goal) bool { return edit().has(g.ID) || g.Right && edit().Pick != "" })
 			if !settled || r.Group == "" {

@@ -335,7 +335,7 @@ func TestUnreadableRecordIsNotReplaced(t *testing.T) {
 		t.Errorf("the file contains the code, or can't be read: %v", err)
 	}
 	for _, damage := range []func(){
-		func() { recordstest.Set(t, files, keyOf(s.id), `{"version":3}`) },
+		func() { recordstest.Set(t, files, keyOf(s.id), `{"version":99}`) },
 		func() { must(t, os.Truncate(path, 10)) },
 	} {
 		damage()

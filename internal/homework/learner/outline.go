@@ -2,6 +2,7 @@ package learner
 
 import (
 	"bytes"
+	"encoding/json"
 	"iter"
 	"slices"
 	"time"
@@ -66,6 +67,14 @@ func (s *scanner) step() *Step {
 		case "adopted":
 			step.Adopted = s.peek() == 't'
 			s.skip()
+		case "sawSolution":
+			step.SawSolution = s.peek() == 't'
+			s.skip()
+		case "answers":
+			from := s.at
+			if s.skip(); json.Unmarshal(s.data[from:s.at], &step.Answers) != nil {
+				s.fail()
+			}
 		case "goals":
 			step.Goals = map[string]time.Time{}
 			for goal := range s.members() {

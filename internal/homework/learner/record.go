@@ -29,6 +29,10 @@ type Record struct {
 	Practice Practice `json:"practice,omitzero"`
 	// Restored means that the record was lost, and then replaced by a copy that may lack the latest work.
 	Restored bool `json:"restored,omitempty"`
+	// Graded means that the learner's assignment is graded on correctness.
+	Graded bool `json:"graded,omitempty"`
+	// Exercises has the attempts at each of that assignment's exercises, oldest first. Each has at least one turn.
+	Exercises map[string][]Try `json:"exercises,omitempty"`
 }
 
 // Lesson is a learner's progress in one lesson.
@@ -53,6 +57,9 @@ type Step struct {
 	Runs   []Run     `json:"runs,omitempty"`
 	// Adopted means that the student brought in goals from another code.
 	Adopted bool `json:"adopted,omitempty"`
+	// Answers and SawSolution are set only in a graded record.
+	Answers     []Answer `json:"answers,omitempty"`
+	SawSolution bool     `json:"sawSolution,omitempty"`
 }
 
 // A Run is a run in which the learner worked on a step. Its fields are those of a run in a certificate, plus Goals.
@@ -166,7 +173,8 @@ func containsAll(all, some []string) bool {
 
 // absorb adds another record's work.
 func (r *Record) absorb(other *Record) {
-	r.Restored = r.Restored || other.Restored
+	r.Restored, r.Graded = r.Restored || other.Restored, r.Graded || other.Graded
+	r.absorbTries(other)
 	r.addPractice(other.Practice)
 	for name, theirs := range other.Lessons {
 		if r.Lessons[name] == nil {
@@ -197,4 +205,5 @@ func (s *Step) absorb(other *Step) {
 		s.Pick, s.Picked = other.Pick, other.Picked
 	}
 	s.Adopted = s.Adopted || other.Adopted
+	s.absorbMarks(other)
 }

@@ -12,11 +12,13 @@ import (
 type Tally struct {
 	// Reached were saved by the deadline, and Late after it.
 	Reached, Late, Total int
+	// Missed can no longer be reached. Only a grade on correctness has any.
+	Missed int
 }
 
 // Add returns the sum of two tallies.
 func (t Tally) Add(other Tally) Tally {
-	return Tally{t.Reached + other.Reached, t.Late + other.Late, t.Total + other.Total}
+	return Tally{t.Reached + other.Reached, t.Late + other.Late, t.Total + other.Total, t.Missed + other.Missed}
 }
 
 // earned returns when the first of an item's goals was saved.
@@ -118,6 +120,16 @@ func (r *Record) StepDone(l *lesson.Lesson, step *lesson.Step) bool {
 	return t.Total > 0 && t.Reached == t.Total
 }
 
+// isFinished reports whether nothing is left to do in a step.
+func (r *Record) isFinished(l *lesson.Lesson, step *lesson.Step) bool {
+	goals := rubric.OfStep(step)
+	if _, closed := r.Answers(l.Name, step.ID); closed {
+		goals.Right = nil
+	}
+	t := r.TallyStep(l.Name, goals, time.Time{})
+	return t.Reached == t.Total
+}
+
 // NextStep returns where the learner continues: the first unfinished step from the one opened last, wrapping around.
 // If all are finished, it returns the first step.
 func (r *Record) NextStep(l *lesson.Lesson) *lesson.Step {
@@ -126,7 +138,7 @@ func (r *Record) NextStep(l *lesson.Lesson) *lesson.Step {
 	}
 	last := max(0, slices.Index(l.Steps, l.Step(r.Lessons[l.Name].LastStep)))
 	for _, step := range slices.Concat(l.Steps[last:], l.Steps[:last]) {
-		if t := r.TallyStep(l.Name, rubric.OfStep(step), time.Time{}); t.Reached < t.Total {
+		if !r.isFinished(l, step) {
 			return step
 		}
 	}

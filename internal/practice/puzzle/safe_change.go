@@ -47,7 +47,7 @@ type change struct {
 // changes lists the cases. A seed picks one by its position, so any edit to the list changes existing exercises.
 var changes = slices.Concat(electionChanges, logChanges, clusterChanges, paxosChanges)
 
-var safeChange = practice.Kind{Name: "safe-change", Aims: changeAims(), Generate: generateSafeChange}
+var safeChange = practice.Kind{Name: "safe-change", Aims: changeAims(), Generate: generateSafeChange, Case: caseOf}
 
 func (c change) aim() practice.Aim { return practice.Aim{Idea: c.idea, Misconception: c.belief} }
 
@@ -66,9 +66,17 @@ func changeAims() (all [practice.Levels][]practice.Aim) {
 
 func generateSafeChange(_ context.Context, id practice.ID, aim practice.Aim, printer *i18n.Printer) ([]practice.Turn, error) {
 	d := diceOf(id)
-	fitting := slices.DeleteFunc(slices.Clone(changes), func(c change) bool { return !c.isAt(id.Level) || c.aim() != aim })
-	c := fitting[d.below(len(fitting))]
+	c := pickChange(d, id.Level, aim)
 	return []practice.Turn{c.turn(d.shuffled(c.servers), words{printer})}, nil
+}
+
+func pickChange(d dice, level int, aim practice.Aim) change {
+	fitting := slices.DeleteFunc(slices.Clone(changes), func(c change) bool { return !c.isAt(level) || c.aim() != aim })
+	return fitting[d.below(len(fitting))]
+}
+
+func caseOf(id practice.ID) string {
+	return pickChange(diceOf(id), id.Level, practice.Kind{Aims: changeAims()}.AimOf(id)).name
 }
 
 // turn returns the case's question, with the parts played by the servers in the given order.

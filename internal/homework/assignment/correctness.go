@@ -1,0 +1,216 @@
+package assignment
+
+import (
+	"crypto/rand"
+	"slices"
+	"time"
+
+	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/homework/rubric"
+	"raftplayground/internal/practice"
+	"raftplayground/internal/practice/bank"
+	"raftplayground/lesson"
+)
+
+// Limits of Grading.
+const (
+	MaxAttempts = 3
+	MaxPerIdea  = 5
+)
+
+// Point is what one exercise, question or task adds to a Score. Each attempt is worth half of the one before, so that more attempts
+// don't make guessing pay, and the last one is worth 1.
+const Point = 1 << (MaxAttempts - 1)
+
+// Worth returns what a right answer earns in an attempt, counted from 0.
+func Worth(attempt int) int { return Point >> attempt }
+
+// Grading says how an assignment is graded. The zero value grades on completion: every goal counts, however it was reached.
+type Grading struct {
+	// Correctness counts exercises, the teacher's own questions, and tasks that were solved without the solution. The other fields
+	// apply only then.
+	Correctness bool `json:"correctness"`
+	// Ideas are what the exercises are about. If there are none, they are the ideas that the lessons teach.
+	Ideas   []practice.Idea `json:"ideas,omitempty"`
+	PerIdea int             `json:"perIdea,omitempty"`
+	// Attempts applies to each exercise and question.
+	Attempts int `json:"attempts,omitempty"`
+	// NoSolutions hides the solutions of tasks, and the right answers after an attempt.
+	NoSolutions bool `json:"noSolutions,omitempty"`
+}
+
+// AttemptsAt returns how many attempts a question gets. The last remaining choice never earns anything.
+func (g Grading) AttemptsAt(step *lesson.Step) int { return max(1, min(g.Attempts, len(step.Ask)-1)) }
+
+// RubricOf returns what counts in a lesson as it is now.
+func (s Settings) RubricOf(l *lesson.Lesson) rubric.Rubric {
+	if !s.Grading.Correctness {
+		return rubric.Of(l)
+	}
+	r := rubric.Rubric{Lesson: l.Name}
+	for _, step := range l.Steps {
+		all, graded := rubric.OfStep(step), rubric.Step{ID: step.ID}
+		if l.IsTask(step) {
+			graded.Goals = all.Goals
+		}
+		if l.IsQuiz(step) {
+			graded.Right = all.Right
+		}
+		if len(graded.Goals)+len(graded.Right) > 0 {
+			r.Steps = append(r.Steps, graded)
+		}
+	}
+	return r
+}
+
+// slots returns the exercises that the settings ask for, in the order of the course.
+func (s Settings) slots(library Library) (all []bank.Slot) {
+	ideas := s.Grading.Ideas
+	if len(ideas) == 0 {
+		for _, name := range s.Lessons {
+			if l := library.Lesson(name); l != nil {
+				ideas = slices.Concat(ideas, practice.IdeasOf(l.Name), practice.IdeasOf(l.Practices))
+			}
+		}
+	}
+	for _, idea := range practice.Ideas() {
+		if s.Grading.Correctness && slices.Contains(ideas, idea) {
+			all = append(all, bank.Slots(idea, s.Grading.PerIdea)...)
+		}
+	}
+	return all
+}
+
+// CountsNothing reports whether an assignment with these settings would have nothing to grade on correctness.
+func (s Settings) CountsNothing(library Library) bool {
+	return s.Grading.Correctness && len(s.slots(library)) == 0 && !slices.ContainsFunc(s.Lessons, func(name string) bool {
+		l := library.Lesson(name)
+		return l == nil || len(s.RubricOf(l).Steps) > 0
+	})
+}
+
+// assignExercises follows the settings. Slots that stay keep their kind, unless this release no longer has it.
+func (s *Store) assignExercises(a *Assignment) {
+	slots := a.slots(s.library)
+	for i := range slots {
+		if kept, ok := a.Slot(slots[i].Key()); ok && kept.Available() {
+			slots[i] = kept
+		}
+	}
+	if a.Exercises = slots; a.Secret == "" && len(slots) > 0 {
+		a.Secret = rand.Text()
+	}
+}
+
+// Slot returns the exercise with this key.
+func (a *Assignment) Slot(key string) (slot bank.Slot, ok bool) {
+	if i := slices.IndexFunc(a.Exercises, func(s bank.Slot) bool { return s.Key() == key }); i >= 0 {
+		return a.Exercises[i], true
+	}
+	return slot, false
+}
+
+// ExerciseID returns a student's exercise for an attempt, counted from 0. It must never reach a browser. The slot must be available.
+func (a *Assignment) ExerciseID(work *learner.Record, slot bank.Slot, attempt int) practice.ID {
+	if tries := work.Exercises[slot.Key()]; attempt < len(tries) {
+		return tries[attempt].ID
+	}
+	return slot.Draw(a.Secret, string(work.ID), attempt)
+}
+
+// An Item is a student's result for one point.
+type Item struct {
+	Score Score
+	// Attempts counts the finished attempts at an exercise or a question.
+	Attempts int
+	// SawSolution means that a task's point is lost for that reason.
+	SawSolution bool
+}
+
+// earned is the item for a right answer in an attempt, counted from 0.
+func earned(attempt int, at, due time.Time) Item {
+	item := Item{Score: Score{Total: Point, Missed: Point - Worth(attempt)}, Attempts: attempt + 1}
+	if due.IsZero() || !at.After(due) {
+		item.Score.Reached = Worth(attempt)
+	} else {
+		item.Score.Late = Worth(attempt)
+	}
+	return item
+}
+
+func unearned(attempts int, closed bool) Item {
+	item := Item{Score: Score{Total: Point}, Attempts: attempts}
+	if closed {
+		item.Score.Missed = Point
+	}
+	return item
+}
+
+// Exercise returns the student's result for an exercise. It needs the entry's Work, as do Question and Task.
+func (e Entry) Exercise(a *Assignment, slot bank.Slot) Item {
+	tries := e.Work.Exercises[slot.Key()]
+	if i := slices.IndexFunc(tries, learner.Try.Solved); i >= 0 {
+		return earned(i, tries[i].Turns[len(tries[i].Turns)-1].At, a.DueFor(e.Student))
+	}
+	used, open := learner.OpenTry(tries, a.Grading.Attempts)
+	return unearned(used, !open)
+}
+
+// Question returns the student's result for a step's question. Its total is 0 if the step has none that counts.
+func (e Entry) Question(a *Assignment, lesson string, step rubric.Step) Item {
+	if len(step.Right) == 0 {
+		return Item{}
+	}
+	answers, closed := e.Work.Answers(lesson, step.ID)
+	item := unearned(len(answers), closed)
+	if i := slices.IndexFunc(answers, func(one learner.Answer) bool { return one.Pick == step.Right[0] }); i >= 0 {
+		item = earned(i, answers[i].At, a.DueFor(e.Student))
+	}
+	if step.IsExcused(step.Right) && item.Score.Reached < Point {
+		return Item{}
+	}
+	return item
+}
+
+// Task returns the student's result for a step's task. Its total is 0 if the step has none that counts.
+func (e Entry) Task(a *Assignment, lesson string, step rubric.Step) Item {
+	step.Right = nil
+	t, saw := e.Work.TallyStep(lesson, step, a.DueFor(e.Student)), e.Work.SawSolution(lesson, step.ID)
+	required := slices.ContainsFunc(step.Goals, func(goal string) bool { return !slices.Contains(step.Excused, goal) })
+	switch {
+	case t.Total == 0 || saw && !required:
+		return Item{}
+	case saw:
+		return Item{Score: Score{Missed: Point, Total: Point}, SawSolution: true}
+	case t.Reached == t.Total:
+		return Item{Score: Score{Reached: Point, Total: Point}}
+	case Score(t).Done():
+		return Item{Score: Score{Late: Point, Total: Point}}
+	}
+	return unearned(0, false)
+}
+
+// gradeCorrectness fills in the scores of an entry.
+func (a *Assignment) gradeCorrectness(e *Entry, lessons []*lesson.Lesson) {
+	for _, slot := range a.Exercises {
+		score := e.Exercise(a, slot).Score
+		if e.Exercises = e.Exercises.add(score); !score.Done() && !slot.Available() {
+			e.Doubt = LessonChanged
+		}
+	}
+	for i, r := range a.Rubrics {
+		l, blocked := Find(lessons, r.Lesson), false
+		for _, step := range r.Steps {
+			question, task := e.Question(a, r.Lesson, step).Score, e.Task(a, r.Lesson, step).Score
+			e.Questions, e.Tasks, e.Lessons[i] = e.Questions.add(question), e.Tasks.add(task), e.Lessons[i].add(question).add(task)
+			// If the right answer has changed, an answer that was marked as wrong may have been right.
+			blocked = blocked || question.Reached+question.Late == 0 && question.Total > 0 && step.Blocks(step.Right, l)
+			step.Right = nil
+			blocked = blocked || !task.Done() && e.Work.Blocked(rubric.Rubric{Lesson: r.Lesson, Steps: []rubric.Step{step}}, l)
+		}
+		if blocked {
+			e.Doubt, e.Blocked = LessonChanged, append(e.Blocked, r.Lesson)
+		}
+	}
+	e.Score = e.Exercises.add(e.Questions).add(e.Tasks)
+}

@@ -1,0 +1,121 @@
+package bank
+
+import (
+	"cmp"
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
+	"slices"
+
+	"raftplayground/internal/practice"
+	"raftplayground/web/i18n"
+)
+
+const (
+	// maxListed is how many graded exercises an idea gets if it has only a fixed list of cases. The shortest lists have four
+	// cases, which is enough for two attempts at two exercises.
+	maxListed = 2
+	// listDraws is how many seeds are drawn to put a list of cases in order. That finds nearly every case.
+	listDraws = 150
+	// secretBit puts a seed above practice.MaxSeed, where no public route or command accepts it.
+	secretBit = 1 << 63
+)
+
+// A Slot is a place for a graded exercise. Each student fills it with another exercise, and so does each attempt.
+type Slot struct {
+	Idea practice.Idea `json:"idea"`
+	// N counts the idea's slots from 1.
+	N     int    `json:"n"`
+	Kind  string `json:"kind"`
+	Level int    `json:"level"`
+}
+
+// Key identifies the slot within an assignment.
+func (s Slot) Key() string { return fmt.Sprintf("%s-%d", s.Idea, s.N) }
+
+// Slots returns up to count slots for an idea. It avoids level 1 and fixed lists of cases, whose answers are easier to guess or
+// to look up.
+func Slots(idea practice.Idea, count int) (slots []Slot) {
+	// With a single misconception, the slot's kind could give the answer away.
+	fitting := slices.DeleteFunc(Kinds(), func(k practice.Kind) bool { return len(misconceptions(k, idea)) < 2 })
+	if slices.ContainsFunc(fitting, func(k practice.Kind) bool { return k.Case == nil }) {
+		fitting = slices.DeleteFunc(fitting, func(k practice.Kind) bool { return k.Case != nil })
+	} else {
+		count = min(count, maxListed*len(fitting))
+	}
+	slices.SortStableFunc(fitting, func(a, b practice.Kind) int {
+		return cmp.Compare(len(misconceptions(b, idea)), len(misconceptions(a, idea)))
+	})
+	for i := range count {
+		kind, levels := fitting[i%len(fitting)], []int{2 + i/len(fitting)%2, 2, 3, 1}
+		level := levels[slices.IndexFunc(levels, func(level int) bool { return trains(kind, level, idea) })]
+		slots = append(slots, Slot{idea, i + 1, kind.Name, level})
+	}
+	return slots
+}
+
+func misconceptions(k practice.Kind, idea practice.Idea) map[practice.Misconception]bool {
+	all := map[practice.Misconception]bool{}
+	for _, aim := range slices.Concat(k.Aims[:]...) {
+		if aim.Idea == idea {
+			all[aim.Misconception] = true
+		}
+	}
+	return all
+}
+
+func trains(k practice.Kind, level int, idea practice.Idea) bool {
+	return slices.ContainsFunc(k.Aims[level-1], func(a practice.Aim) bool { return a.Idea == idea })
+}
+
+// Available reports whether this release can fill the slot.
+func (s Slot) Available() bool {
+	kind, err := KindOf(practice.ID{Kind: s.Kind, Level: s.Level})
+	return err == nil && trains(kind, s.Level, s.Idea)
+}
+
+// Draw returns a student's exercise for an attempt, counted from 0. Without the secret, no seed says anything about another. The
+// slot must be available.
+func (s Slot) Draw(secret, student string, attempt int) practice.ID {
+	kind, _ := KindOf(practice.ID{Kind: s.Kind, Level: s.Level})
+	draw := func(level int, purpose string, n int) (practice.ID, bool) {
+		mac := hmac.New(sha256.New, []byte(secret))
+		fmt.Fprintln(mac, student, purpose, n)
+		id := practice.ID{Kind: s.Kind, Level: level, Seed: binary.BigEndian.Uint64(mac.Sum(nil)) | secretBit}
+		return id, kind.AimOf(id).Idea == s.Idea
+	}
+	if kind.Case == nil {
+		for n := 0; ; n++ {
+			if id, ok := draw(s.Level, fmt.Sprint(s.Key(), " ", attempt), n); ok {
+				return id
+			}
+		}
+	}
+	// The idea's slots and attempts take turns on one shuffled list, so that a student doesn't get a case that they have seen.
+	var ids []practice.ID
+	seen, position := map[string]bool{}, attempt*maxListed+s.N-1
+	for n, found := 0, 0; found < listDraws && len(ids) <= position; n++ {
+		if id, ok := draw(1+n%practice.Levels, string(s.Idea), n); ok {
+			if found++; !seen[kind.Case(id)] {
+				ids, seen[kind.Case(id)] = append(ids, id), true
+			}
+		}
+	}
+	return ids[position%len(ids)]
+}
+
+// GenerateSecret is Generate for an ID from Draw. Its errors don't include the seed.
+func GenerateSecret(ctx context.Context, id practice.ID, p *i18n.Printer) (*practice.Exercise, error) {
+	kind, err := KindOf(practice.ID{Kind: id.Kind, Level: id.Level})
+	if err != nil {
+		return nil, err
+	}
+	aim := kind.AimOf(id)
+	turns, err := kind.Generate(ctx, id, aim, p)
+	if err != nil {
+		return nil, fmt.Errorf("generating %s at level %d: %w", id.Kind, id.Level, err)
+	}
+	return &practice.Exercise{ID: id, Aim: aim, Turns: turns}, nil
+}
