@@ -33,7 +33,8 @@ export class Learner {
           return "";
         }
         const skips = player?.querySelector("[data-tool=skip]") !== null;
-        const id = `${player?.dataset["spot"]} ${kind} ${skips} ${player?.querySelector("h2")?.textContent?.trim()} ${player?.querySelector(".prose")?.textContent}`;
+        const hasVotes = player?.querySelector(".poll-bars") !== null;
+        const id = `${player?.dataset["spot"]} ${kind} ${skips} ${hasVotes} ${player?.querySelector("h2")?.textContent?.trim()} ${player?.querySelector(".prose")?.textContent}`;
         if (player === null || id === previous) return "";
         // Unlike an object, a string can still be read if the page navigates right after showing the card.
         return JSON.stringify({ step: player.dataset["step"] ?? "", kind, tone, id });
@@ -129,7 +130,7 @@ export function pressObviousButton(kind: string): string {
   if (card?.dataset["kind"] !== kind) return "";
   const special: Record<string, string> = {
     running: "[data-tool=skip]",
-    predict: ".choice-button",
+    predict: ".choice-button:enabled, .main", // A teacher in class makes no prediction.
     task: "[data-tool=hint]",
     hint: ".further",
   };
