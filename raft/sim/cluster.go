@@ -32,6 +32,7 @@ type Cluster struct {
 	line    []waitingOperation // oldest first; empty while a client is idle
 
 	action   *Action // memory for the current action
+	acting   bool    // the current action hasn't caused an event yet
 	commands commands
 
 	observe         func(*Event)
@@ -187,7 +188,9 @@ func (c *Cluster) Do(a Action) error {
 	if err := c.known(c.action, v); err != nil {
 		return err
 	}
-	if err := v.apply(c, c.action); err != nil {
+	c.acting = true
+	err = v.apply(c, c.action)
+	if c.acting = false; err != nil {
 		return err
 	}
 	c.RunUntil(c.now)
@@ -271,6 +274,9 @@ func (c *Cluster) tell() {
 	e := &c.event
 	c.seq++
 	e.Seq, e.At = c.seq, c.now
+	if c.acting {
+		e.Action, c.acting, c.eventIsFull = c.action, false, true
+	}
 	if c.judged[e.Kind] {
 		c.judge(e)
 	}

@@ -115,6 +115,8 @@ type Event struct {
 	Also   [4]raft.Rule // further rules without which the result would have been different; unused elements are NoRule
 	Reason string
 
+	Action *Action // set on the first event that an action causes, so that an observer can replay the run; not part of the JSON
+
 	PaxosRule paxos.Rule // in place of Rule in runs of Multi-Paxos
 
 	Fact    *raft.Fact // for kinds that originate in the core
