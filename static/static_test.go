@@ -111,8 +111,8 @@ func TestPageIsSmall(t *testing.T) {
 		"trace-check.js":  42 << 10, // runs on the command line; no page loads it
 		"experiment.js":   38 << 10, // includes uPlot; only pages that show an experiment load it
 		"practice.js":     24 << 10, // the practice pages' only script, with its own copy of lit-html and every kind's picture
-		"logs-worker.js":  18 << 10, // a worker that loads only to read server logs
-		"logs-check.js":   18 << 10, // the same on the command line
+		"logs-worker.js":  22 << 10, // a worker that loads only to read server logs
+		"logs-check.js":   22 << 10, // the same on the command line
 		"math.js":         64 << 10, // the TeX converter, which only a teacher's lesson with formulas loads
 	}
 	later := entries("deferred-")

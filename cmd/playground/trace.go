@@ -41,6 +41,8 @@ Give one file per server to find out why the leader changed (see docs/guides/ser
 
   playground trace -check etcd-1.log etcd-2.log etcd-3.log
 
+FILE can be compressed with gzip, or be a directory of logs.
+
 Options:
 `
 

@@ -3,16 +3,11 @@ package main
 import (
 	"bytes"
 	"context"
-	"errors"
-	"fmt"
 	"io"
-	"io/fs"
 	"mime/multipart"
 	"net/http"
-	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"raftplayground/internal/debug/tracecheck"
@@ -30,6 +25,10 @@ type traceInput struct {
 
 // openTraceInput reads the pipes among names to their end. Lines that are not trace data are copied to other.
 func openTraceInput(names []string, stdin io.Reader, other io.Writer) (*traceInput, error) {
+	names, err := withoutDirectories(names)
+	if err != nil {
+		return nil, err
+	}
 	in := &traceInput{names: names, labels: labelsOf(names), streams: make([][]byte, len(names))}
 	var pipes []int
 	for i, name := range names {
@@ -66,42 +65,6 @@ func labelsOf(names []string) []string {
 	return labels
 }
 
-func statTrace(name string) (isPipe bool, err error) {
-	if name == "-" {
-		return true, nil
-	}
-	info, err := os.Stat(name)
-	switch {
-	case errors.Is(err, fs.ErrNotExist) && strings.HasPrefix(name, "-"):
-		return false, fmt.Errorf("%s comes after a file name; put options before the files", name)
-	case errors.Is(err, fs.ErrNotExist):
-		return false, fmt.Errorf("file %s does not exist", name)
-	case err != nil:
-		return false, err
-	case info.IsDir():
-		return false, fmt.Errorf("%s is a directory; specify the trace file inside it", name)
-	case slices.Contains([]string{".gz", ".zip", ".xz", ".zst", ".tgz"}, filepath.Ext(name)):
-		return false, fmt.Errorf("%s is compressed; extract it first", name)
-	}
-	return !info.Mode().IsRegular(), nil
-}
-
-func readTrace(name string, stdin io.Reader, other io.Writer) ([]byte, error) {
-	if name == "-" {
-		text, err := tracecheck.Read(stdin, other)
-		if err != nil {
-			return nil, fmt.Errorf("can't read standard input: %w", err)
-		}
-		return text, nil
-	}
-	file, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	return tracecheck.Read(file, other)
-}
-
 func (in *traceInput) isPiped() bool {
 	return slices.ContainsFunc(in.streams, func(text []byte) bool { return text != nil })
 }
@@ -129,7 +92,7 @@ func (in *traceInput) check(ctx context.Context) (*tracecheck.Report, error) {
 
 // ServeHTTP serves the files as they are at the time of the request. Several files are sent as a form.
 func (in *traceInput) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if len(in.names) == 1 {
+	if len(in.names) == 1 && (in.isPiped() || !isGzipFile(in.names[0])) {
 		w.Header().Set("Content-Type", "text/plain")
 		if in.isPiped() {
 			http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(in.streams[0]))
@@ -144,7 +107,7 @@ func (in *traceInput) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			continue
 		}
 		var err error
-		if texts[i], err = os.ReadFile(in.names[i]); err != nil {
+		if texts[i], err = readTrace(in.names[i], nil, io.Discard); err != nil {
 			http.NotFound(w, r)
 			return
 		}

@@ -1,7 +1,11 @@
 package main
 
 import (
+	"bytes"
+	"compress/gzip"
 	"encoding/json"
+	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -81,5 +85,52 @@ func TestTraceOfSeveralFiles(t *testing.T) {
 	}
 	if got := check(exitFailed, "a1 became leader at term 4", "b2 became leader at term 4"); !strings.Contains(got, "a1 and b2 both") {
 		t.Error(got)
+	}
+}
+
+func TestTraceReadsDirectoriesAndGzipFiles(t *testing.T) {
+	t.Parallel()
+	folder := t.TempDir()
+	save := func(name string, data []byte) string {
+		path := filepath.Join(folder, name)
+		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, data, 0o600)); err != nil {
+			t.Fatal(err)
+		}
+		return path
+	}
+	var packed bytes.Buffer
+	for _, server := range []string{"infra1", "infra2", "infra3"} {
+		text, err := os.ReadFile(sampleLogs + "etcd-json/" + server + ".log")
+		if err != nil {
+			t.Fatal(err)
+		}
+		packed.Reset()
+		w := gzip.NewWriter(&packed)
+		_, _ = w.Write(text)
+		_ = w.Close()
+		save(server+"/etcd.log.1.gz", packed.Bytes())
+	}
+	save("infra1/member/db", []byte("\x00a1 became leader at term 99\n"))
+	save(".git/notes", []byte("a1 became leader at term 99\n"))
+
+	got := playground(t, nil, "trace", "-check", folder)
+	got.want(t, exitOK, "")
+	if !strings.Contains(got.stdout, "A disk sync on infra2 took 3 s") || strings.Contains(got.stdout, "term 99") {
+		t.Errorf("the report isn't about the three logs:\n%s", got.stdout)
+	}
+	if !strings.Contains(got.stdout, "/lessons/hanging-disk") {
+		t.Errorf("the report links to no lesson:\n%s", got.stdout)
+	}
+	cut := save("cut.gz", packed.Bytes()[:packed.Len()/2])
+	playground(t, nil, "trace", "-check", cut).want(t, exitUnusable, "damaged or cut off")
+}
+
+func TestGzipTextHasALimit(t *testing.T) {
+	t.Parallel()
+	if _, err := io.ReadAll(&gzipText{text: strings.NewReader("abcd"), left: 3}); err == nil {
+		t.Error("read past the limit")
+	}
+	if text, err := io.ReadAll(&gzipText{text: strings.NewReader("abc"), left: 3}); err != nil || string(text) != "abc" {
+		t.Error(text, err)
 	}
 }

@@ -35,7 +35,7 @@ func TestTraceThatCannotBeShown(t *testing.T) {
 	folder := t.TempDir()
 	playground(t, nil, "trace").want(t, exitUnusable, "go test -run 3A | playground trace -")
 	playground(t, nil, "trace", filepath.Join(folder, "none.ndjson")).want(t, exitUnusable, "does not exist")
-	playground(t, nil, "trace", folder).want(t, exitUnusable, "is a directory; specify the trace file")
+	playground(t, nil, "trace", folder).want(t, exitUnusable, "has no text files")
 }
 
 func TestTraceCheck(t *testing.T) {

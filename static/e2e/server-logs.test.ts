@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { after } from "node:test";
+import { gzipSync } from "node:zlib";
 
 import { folder, sample, stories } from "../src/server-logs/samples";
 import { noViolations } from "./support/axe";
@@ -51,6 +52,16 @@ test("server logs from the command line, the file picker and a paste explain eac
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.locator("a[hreflang]").click();
   await expectStory("consul-text", "zh");
+
+  // A gzip file is read as its contents, and each cause links to a lesson.
+  const packed = sample("vault-text").map((log, i) => ({
+    name: `${i}.log.gz`,
+    mimeType: "application/gzip",
+    buffer: gzipSync(log),
+  }));
+  await report.locator('input[type="file"]').setInputFiles(packed);
+  await expectStory("vault-text", "zh");
+  await report.locator('[data-cause="raftRestart"] a[href="/lessons/one-leader"]').waitFor();
 
   // A TLA+ trace can also be replayed.
   await report.locator('input[type="file"]').setInputFiles(`${folder}/etcd-raft.ndjson`);

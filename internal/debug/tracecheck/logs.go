@@ -78,6 +78,21 @@ type Cluster struct {
 	Changes []LeaderChange `json:"changes"`
 	Rivals  []Rivals       `json:"rivals"`
 	Limits  []Statement    `json:"limits"`
+	// Warnings sum up what the servers warned of anywhere in their logs.
+	Warnings []LogWarning `json:"warnings"`
+}
+
+// LogWarning is one kind of warning in one server's log.
+type LogWarning struct {
+	Statement
+	Evidence []LogLine `json:"evidence"`
+}
+
+// Example is a lesson in which the same thing happens.
+type Example struct {
+	Statement
+	// Path is the lesson's path on any playground.
+	Path string `json:"path"`
 }
 
 // Server is a server that the logs name, with its last known state.
@@ -102,6 +117,9 @@ type LeaderChange struct {
 	Advice   string      `json:"advice,omitempty"`
 	Notes    []Statement `json:"notes"`
 	Evidence []LogLine   `json:"evidence"`
+	// Certainty says whether the cause was logged, is inferred or is open.
+	Certainty Statement `json:"certainty"`
+	Example   *Example  `json:"example"`
 }
 
 // Rivals are two servers that each logged winning the same term.
@@ -145,10 +163,17 @@ func (a *account) describe() *Report {
 		for i := range cluster.Limits {
 			cluster.Limits[i].describe("limit")
 		}
+		for i := range cluster.Warnings {
+			cluster.Warnings[i].describe("warning")
+		}
 		for i := range cluster.Changes {
 			change := &cluster.Changes[i]
 			change.Title.describe("title")
 			change.Cause.describe("cause")
+			change.Certainty.describe("certainty")
+			if change.Example != nil {
+				change.Example.describe("example")
+			}
 			key := logKeys + "advice." + change.Cause.Code
 			if advice := sentence(key, change.Cause.Fields); advice != key {
 				change.Advice = advice
@@ -175,7 +200,7 @@ func (c Cluster) writeText(b *strings.Builder) {
 	}
 	advised := map[string]bool{}
 	for _, change := range c.Changes {
-		fmt.Fprintf(b, "\n%s\n    %s\n", change.heading(), change.Cause.Message)
+		fmt.Fprintf(b, "\n%s\n    %s\n    %s\n", change.heading(), change.Cause.Message, change.Certainty.Message)
 		if change.Advice != "" && !advised[change.Advice] {
 			advised[change.Advice] = true
 			fmt.Fprintf(b, "    %s\n", change.Advice)
@@ -184,10 +209,21 @@ func (c Cluster) writeText(b *strings.Builder) {
 			fmt.Fprintf(b, "    %s\n", note.Message)
 		}
 		writeEvidence(b, change.Evidence)
+		if example := change.Example; example != nil && !advised[example.Code] {
+			advised[example.Code] = true
+			fmt.Fprintf(b, "    %s: %s\n", example.Message, sentence(logKeys+"open", map[string]any{"path": example.Path}))
+		}
 	}
 	for _, rivals := range c.Rivals {
 		fmt.Fprintf(b, "\nTwo leaders in term %d\n", rivals.Term)
 		writeEvidence(b, rivals.Evidence)
+	}
+	if len(c.Warnings) > 0 {
+		fmt.Fprintf(b, "\n%s:\n", sentence(logKeys+"warnings", nil))
+	}
+	for _, warning := range c.Warnings {
+		fmt.Fprintf(b, "    %s\n", warning.Message)
+		writeEvidence(b, warning.Evidence)
 	}
 	fmt.Fprintf(b, "\n%s:\n", sentence(logKeys+"limits", nil))
 	for _, limit := range c.Limits {

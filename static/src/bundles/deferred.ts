@@ -90,7 +90,7 @@ staging.badges = badges;
 staging.glyph = drawGlyph;
 staging.details = placeLabels;
 listen();
-if (document.getElementById("trace-open") === null && parent === window) takeDrops((files) => void handOver(files));
+if (document.getElementById("trace-open") === null && parent === window) takeDrops(({ files }) => void handOver([...files]));
 
 for (const ring of document.querySelectorAll("pg-ring")) if (ring instanceof Ring) new Pull(ring, ring.pulling);
 

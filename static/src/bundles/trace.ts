@@ -2,9 +2,10 @@
 
 import "./deferred"; // all that is there already stays in its files: see static/generate.go
 
+import { droppedFiles } from "../page/folders";
 import { handedOver, handOver, takeDrops } from "../page/handover";
 import type { Loaders } from "../page/lazy-scripts";
-import { filesIn, namesOf, ServerLogs } from "../page/server-logs";
+import { CompressedError, filesIn, namesOf, ServerLogs } from "../page/server-logs";
 import { TraceLine } from "../page/trace-line";
 import { heard } from "../trace/source";
 import type { Source } from "../trace/source";
@@ -89,16 +90,16 @@ export function open(begin: (more: Partial<Loaders>, boot: object) => void): voi
       bar.back = logs.account && (() => logs.show());
       if (file !== undefined) line.ask({ kind: "open", file });
     };
-    logs.open(chosen).then(opened, () => {
+    logs.open(chosen).then(opened, (error: unknown) => {
       delete document.documentElement.dataset["trace"];
-      say(String(boot.messages["ui.trace.logs.failed"]));
+      say(String(boot.messages[error instanceof CompressedError ? "ui.trace.logs.compressed" : "ui.trace.logs.failed"]));
     });
   };
   const paste = (text: string): void => {
     if (text.trim() !== "") take([new File([text], "")]);
   };
 
-  takeDrops(take);
+  takeDrops((dropped) => void droppedFiles(dropped).then(take, () => say(String(boot.messages["ui.trace.logs.folder"]))));
   const input = form.querySelector<HTMLInputElement>('input[type="file"]');
   const choose = (): void => take([...(input?.files ?? [])]);
   input?.addEventListener("change", choose);

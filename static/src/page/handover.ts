@@ -46,7 +46,7 @@ export async function handedOver(): Promise<readonly File[] | undefined> {
 }
 
 /** takeDrops hears of files that are dropped anywhere on the page. */
-export function takeDrops(take: (files: readonly File[]) => void): void {
+export function takeDrops(take: (dropped: DataTransfer) => void): void {
   const carriesFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes("Files") === true;
   addEventListener("dragover", (event) => {
     if (carriesFile(event)) event.preventDefault(); // or the browser would show the file in place of the page
@@ -54,6 +54,6 @@ export function takeDrops(take: (files: readonly File[]) => void): void {
   addEventListener("drop", (event) => {
     if (!carriesFile(event)) return;
     event.preventDefault();
-    take([...(event.dataTransfer?.files ?? [])]);
+    take(event.dataTransfer as DataTransfer);
   });
 }

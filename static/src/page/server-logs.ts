@@ -28,12 +28,13 @@ export class ServerLogs {
   }
 
   /** open shows the report on server logs. For other files, it returns the text to read as a trace. */
-  async open(files: readonly File[]): Promise<Blob | undefined> {
-    this.#files = files;
+  async open(chosen: readonly File[]): Promise<Blob | undefined> {
+    this.#files = chosen;
+    const files = await Promise.all(chosen.map(decompressed));
     const heads = await Promise.all(files.map((file) => textOf(file.slice(0, sniffLength))));
     const account = heads.some(isOwnTrace) ? undefined : await this.#read(files);
     const trace = account === undefined ? await joined(files) : undefined;
-    if (files !== this.#files) return undefined; // other files were opened meanwhile
+    if (chosen !== this.#files) return undefined; // other files were opened meanwhile
     this.account = account;
     if (account === undefined) return trace;
     this.#report?.show(account, namesOf(files));
@@ -71,6 +72,34 @@ export class ServerLogs {
 export function namesOf(files: readonly File[]): string {
   return files.map(({ name }) => name).join(", ");
 }
+
+/** Older browsers lack this class, so our DOM types do too. */
+declare const DecompressionStream: new (format: "gzip") => TransformStream<Uint8Array, Uint8Array>;
+
+/** The command line has the same limit: see cmd/playground/trace_files.go. */
+const maxDecompressed = 512 << 20;
+
+/** decompressed returns the contents of a gzip file, and any other file as it is. */
+async function decompressed(file: File): Promise<File> {
+  const [a, b] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
+  if (a !== 0x1f || b !== 0x8b) return file;
+  const parts: BlobPart[] = [];
+  let size = 0;
+  try {
+    const reader = file.stream().pipeThrough(new DecompressionStream("gzip")).getReader();
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      size += part.value.length;
+      if (size > maxDecompressed) throw new RangeError();
+      parts.push(part.value);
+    }
+  } catch {
+    throw new CompressedError();
+  }
+  return new File(parts, file.name);
+}
+
+/** CompressedError means that a gzip file is damaged or too large, or the browser is too old to read it. */
+export class CompressedError extends Error {}
 
 async function textOf(blob: Blob): Promise<string> {
   return new Encoding().text(new Uint8Array(await blob.arrayBuffer()), true);

@@ -26,15 +26,34 @@ export type Cause =
   | "quorumLost"
   | "higherTerm"
   | "unaware"
+  | "lateLeader"
+  | "down"
+  | "disconnected"
+  | "unreachable"
   | "silent"
   | "timeout"
+  | "peerCampaign"
   | "noLeader"
+  | "noAnswer"
+  | "noMajority"
+  | "votesRefused"
   | "campaign"
   | "unknown";
+
+/** Certainty says whether a server logged the cause, the logs point to it, or they leave it open. */
+export type Certainty = "logged" | "inferred" | "open";
+
+/** Example is a link to a lesson in which the same thing happens. */
+export type Example = Phrase<string> & { readonly path: string };
+
+export type Warning = "slowDisk" | "lateHeartbeat" | "slowApply" | "refused" | "lostConnection" | "timedOut" | "other";
 
 export type Note =
   | "byClocks"
   | "missingLog"
+  | "missingLeader"
+  | "unreached"
+  | "hasLeader"
   | "nextKnown"
   | "rounds"
   | "skippedTerms"
@@ -54,6 +73,7 @@ export type Limit =
   | "missingServers"
   | "anonymous"
   | "unassigned"
+  | "unread"
   | "followerTerms"
   | "stateTrace"
   | "noCommits";
@@ -80,6 +100,8 @@ export type Change = {
   readonly at: number;
   readonly title: Phrase<"replaced" | "reelected" | "first" | "lost" | "none">;
   readonly cause: Phrase<Cause>;
+  readonly certainty: Phrase<Certainty>;
+  readonly example: Example | null;
   readonly notes: readonly Phrase<Note>[];
   readonly evidence: readonly Line[];
 };
@@ -109,6 +131,8 @@ export type ClusterAccount = {
   readonly changes: readonly Change[];
   /** Two servers that each logged winning the same term. */
   readonly rivals: readonly { readonly term: number; readonly evidence: readonly Line[] }[];
+  /** What the servers warned of anywhere in their logs. */
+  readonly warnings: readonly (Phrase<Warning> & { readonly evidence: readonly Line[] })[];
   readonly limits: readonly Phrase<Limit>[];
   /** For the page only: Raft's lines and all warnings, in order. */
   readonly lines: readonly Line[];
@@ -116,7 +140,7 @@ export type ClusterAccount = {
 
 export type Account = {
   readonly outcome: "clean" | "failed" | "unchecked";
-  readonly headline: Phrase<"changes" | "noChanges" | "noLeader" | "twoLeaders">;
+  readonly headline: Phrase<"changes" | "noChanges" | "noLeader" | "noElection" | "noWinner" | "twoLeaders">;
   readonly clusters: readonly ClusterAccount[];
   /** The same run in our own trace format, if the input has messages to replay. */
   readonly replay: string | undefined;

@@ -8,6 +8,8 @@ import type { Entry } from "./fact";
 import { notesOf } from "./notes";
 import type { Scene } from "./scene";
 import { after, is, isCampaign, lookback, margin } from "./scene";
+import type { Verdict } from "./symptoms";
+import { failedCampaign, seenFromOutside } from "./symptoms";
 import { clockText, durationText } from "./time";
 
 export type Explanation = {
@@ -15,8 +17,6 @@ export type Explanation = {
   readonly notes: readonly Phrase<Note>[];
   readonly evidence: readonly Entry[];
 };
-
-type Verdict = readonly [code: Cause, evidence: readonly (Entry | undefined)[], fields?: Phrase<Cause>["fields"]];
 
 /** Shorter stalls don't outlast any usual election timeout. */
 const minStall = 500;
@@ -39,7 +39,8 @@ function verdictOf(scene: Scene): Verdict {
   if (previous !== undefined && next !== undefined && isRebuilt(previous, next)) {
     return ["rebuilt", [previous.entry], { term: previous.term ?? 0 }];
   }
-  return transfer(scene) ?? stall(scene) ?? resignation(scene) ?? timeout(scene) ?? unexplained(scene);
+  const logged = transfer(scene) ?? stall(scene) ?? resignation(scene) ?? unaware(scene);
+  return logged ?? seenFromOutside(scene) ?? failedCampaign(scene) ?? timeout(scene) ?? unexplained(scene);
 }
 
 const timeOf = ({ stamp }: Entry, log: readonly Entry[], index: number): string => {
@@ -131,16 +132,21 @@ function resignation({ own, exit, next, end, recent, campaign, expired, old }: S
   return isCause ? ["higherTerm", [campaigned.at(-1), exit], { peer: exit.peer.name }] : undefined;
 }
 
-function timeout({ old, own, exit, next, recent, campaign, expired, start }: Scene): Verdict | undefined {
-  const lost = recent.filter((entry) => is("unreachable")(entry) && entry.peer === old).slice(0, 2);
-  if (old === undefined) return undefined;
-  if (next !== undefined && exit !== undefined && is("higherTerm", "quorumLost", "role")(exit)) {
-    const isNews = exit.fact?.via === "leader" || exit.time > next.entry.time + slackOf(next.entry) + 100;
-    if (isNews) {
-      return ["unaware", [...lost, expired, exit], { time: timeOf(exit, own, exit.index) }];
-    }
-  }
-  if (expired?.server === undefined) return undefined;
+const lostConnections = ({ recent, old }: Scene): Entry[] =>
+  recent.filter((entry) => is("unreachable")(entry) && entry.peer === old).slice(0, 2);
+
+function unaware(scene: Scene): Verdict | undefined {
+  const { own, exit, next, expired } = scene;
+  if (next === undefined || exit === undefined || !is("higherTerm", "quorumLost", "role")(exit)) return undefined;
+  const isNews = exit.fact?.via === "leader" || exit.time > next.entry.time + slackOf(next.entry) + 100;
+  if (!isNews) return undefined;
+  return ["unaware", [...lostConnections(scene), expired, exit], { time: timeOf(exit, own, exit.index) }];
+}
+
+function timeout(scene: Scene): Verdict | undefined {
+  const { old, exit, campaign, expired, start } = scene;
+  if (old === undefined || expired?.server === undefined) return undefined;
+  const lost = lostConnections(scene);
   const last = old.entries.at(-1);
   const fields = { peer: expired.server.name };
   const named = campaign.find(is("lostLeader"));
@@ -161,5 +167,8 @@ function unexplained({ previous, next, exit, recent, campaign }: Scene): Verdict
   }
   if (first?.event !== undefined) return ["campaign", [first, exit], { peer: first.server?.name ?? "" }];
   const vote = recent.filter(is("vote")).find(({ fact }) => fact?.term === next?.term);
-  return ["unknown", [first, exit, recent.find(is("lostLeader")), vote]];
+  const evidence = [first, exit, recent.find(is("lostLeader")), vote];
+  const request = recent.find((entry) => is("higherTerm")(entry) && entry.fact?.via === "vote") ?? vote;
+  if (previous === undefined || request?.peer === undefined) return ["unknown", evidence];
+  return ["peerCampaign", [request, ...evidence], { peer: request.peer.name }];
 }

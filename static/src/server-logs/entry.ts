@@ -1,6 +1,7 @@
 // Splits a log line into its message and what loggers, journald, Docker and kubectl put around it.
 
 import type { Row } from "../trace/parse/row";
+import { envelopeOf, isWholeLine, mergedSourceOf, recordOf } from "./envelope";
 import type { Stamp } from "./time";
 import { datePattern, dateStamp, stampOf, syslogDatePattern, syslogStamp } from "./time";
 
@@ -18,6 +19,8 @@ export type Parsed = {
   /** The program and process ID that syslog names. */
   program: string;
   pid: string;
+  /** Whether the line came inside a record of a container runtime or a log store. */
+  isExported: boolean;
 };
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminal color codes start with ESC
@@ -49,35 +52,46 @@ export function parseLine(line: string): Parsed | undefined {
     source: "",
     program: "",
     pid: "",
+    isExported: false,
   };
-  return unwrap(line, parsed) ? parsed : undefined;
+  return unwrap(line, parsed, 3) ? parsed : undefined;
 }
 
-function unwrap(line: string, parsed: Parsed): boolean {
+function unwrap(line: string, parsed: Parsed, depth: number): boolean {
   const text = (line.includes("\x1b") || line.includes("#033") ? line.replace(colorCodes, "") : line).trim();
   if (text === "") return false;
   const brace = text.startsWith("{") ? 0 : text.indexOf('{"');
   const record = brace < 0 || brace > maxPrefix ? undefined : recordOf(text.slice(brace, text.lastIndexOf("}") + 1));
-  const message = record?.["msg"] ?? record?.["@message"] ?? record?.["message"] ?? record?.["event"];
-  const wrapped = record?.["log"] ?? record?.["MESSAGE"];
-  if (record === undefined || (message === undefined && typeof wrapped !== "string")) {
-    if (record === undefined && /"(?:msg|@message|ts|@timestamp)":/.test(brace < 0 ? "" : text)) return false;
-    parsed.fields = record;
+  if (record === undefined) {
+    if (brace >= 0 && /"(?:msg|@message|ts|@timestamp|timestamp)":/.test(text)) return false;
     parsed.message = readPrefix(text, parsed);
+    return true;
+  }
+  const message = record["msg"] ?? record["@message"] ?? record["message"] ?? record["event"];
+  const hasLevel = (record["level"] ?? record["@level"]) !== undefined;
+  // A store's record can have a field "message" too, but then with a whole line in it, or without a level.
+  const isOwn = message !== undefined && !isWholeLine(message) && (hasLevel || typeof message !== "string");
+  const envelope = isOwn || depth === 0 ? undefined : envelopeOf(record);
+  if (envelope === undefined && message === undefined) {
+    parsed.fields = record;
+    // The fields of an unknown kind of record may quote log lines, which must not be read out of context.
+    parsed.message = readPrefix(brace === 0 ? "" : text, parsed);
     return true;
   }
   if (brace > 0) {
     const rest = readPrefix(text.slice(0, brace), parsed);
     if (parsed.inner === undefined && parsed.outer === undefined) parsed.source ||= sourceOf(rest);
   }
-  if (message === undefined) {
-    // Docker's json-file driver, or journalctl -o json.
-    parsed.outer = stampOf(record["time"] ?? record["__REALTIME_TIMESTAMP"]);
-    parsed.source ||= textOf(record["_HOSTNAME"]);
-    parsed.program = textOf(record["SYSLOG_IDENTIFIER"]);
-    parsed.pid = textOf(record["_PID"]);
-    return unwrap(textOf(wrapped), parsed);
+  if (envelope !== undefined && (record["msg"] === undefined || isWholeLine(record["msg"]))) {
+    parsed.outer = envelope.stamp ?? parsed.outer;
+    parsed.source ||= envelope.source;
+    parsed.program ||= envelope.program;
+    parsed.pid ||= envelope.pid;
+    parsed.isExported = true;
+    return unwrap(envelope.line, parsed, depth - 1);
   }
+  // A store may also have merged its own fields into the line's record.
+  if (!parsed.isExported) parsed.source ||= mergedSourceOf(record);
   parsed.outer ??= parsed.inner;
   parsed.inner = stampOf(record["ts"] ?? record["@timestamp"] ?? record["time"] ?? record["timestamp"]);
   parsed.message = textOf(message);
@@ -131,14 +145,6 @@ function sourceOf(prefix: string): string {
   if (prefix === "" || prefix === "raft") return "";
   const name = /\[pod\/([^/\]]+)/.exec(prefix) ?? /([A-Za-z][\w./-]*)/.exec(prefix.replace(/raft ?$/, ""));
   return name?.[1] ?? "";
-}
-
-function recordOf(text: string): Row | undefined {
-  try {
-    return JSON.parse(text) as Row; // the text starts with a brace
-  } catch {
-    return undefined;
-  }
 }
 
 export function textOf(value: unknown): string {

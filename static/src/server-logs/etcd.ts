@@ -3,7 +3,7 @@
 import type { Parsed } from "./entry";
 import { fieldOf } from "./entry";
 import type { Fact, Kind, LoggedRole, Rule } from "./fact";
-import { termOf } from "./fact";
+import { failureOf, termOf } from "./fact";
 import { durationOf } from "./time";
 
 const id = "\\b([0-9a-f]{1,16})\\b";
@@ -12,7 +12,11 @@ const count = "(\\d+)(?![\\d>])";
 const position = "\\[logterm: (\\d+), index: (\\d+)[^\\]]*\\]";
 
 /** rule matches a pattern in which ID, N and POSITION stand for a member ID, a number and a log position. */
-function rule(phrase: string, pattern: string, read: (groups: readonly string[]) => Fact | undefined): Rule {
+function rule(
+  phrase: string,
+  pattern: string,
+  read: (groups: readonly string[], message: string) => Fact | undefined,
+): Rule {
   const regex = new RegExp(
     pattern
       .replace(/\bID\b/g, id)
@@ -23,7 +27,7 @@ function rule(phrase: string, pattern: string, read: (groups: readonly string[])
     phrase,
     ({ message }) => {
       const match = regex.exec(message);
-      return match === null ? undefined : read(match.slice(1));
+      return match === null ? undefined : read(match.slice(1), message);
     },
   ];
 }
@@ -67,6 +71,24 @@ const library: readonly Rule[] = [
     peer,
     term: termOf(term),
   })),
+  rule(" voted for ", "ID POSITION voted for ID .* at term N", ([self, , , peer, term]) => ({
+    kind: "vote",
+    self,
+    peer,
+    term: termOf(term),
+  })),
+  rule(" rejection from ", "ID received \\w+ rejection from ID at", ([self, peer]) => ({ kind: "denied", self, peer })),
+  rule("MsgPreVoteResp", "ID received MsgPreVoteResp from ID at", ([self, peer]) => ({ kind: "granted", self, peer })),
+  rule("lease is not expired", "ID POSITION ignored \\w+ from ID ", ([self, , , peer]) => ({
+    kind: "hasLeader",
+    self,
+    peer,
+  })),
+  rule(
+    " with lower term from ",
+    "ID \\[term: \\d+\\] ignored a Msg(?:App|Heartbeat|Snap) message with lower term from ID \\[term: N\\]",
+    ([self, peer, term]) => ({ kind: "lateMessage", self, peer, term: termOf(term) }),
+  ),
   rule(" received ", "ID received (?:MsgVoteResp|vote) from ID at term N", ([self, peer, term]) => ({
     kind: "voteReceived",
     self,
@@ -110,6 +132,15 @@ const library: readonly Rule[] = [
   })),
 ];
 
+/** A request that failed waited for a leader, and a read never waits for the disk. Neither says that writes are slow. */
+const isSlowWrite = (request: string): boolean => !/read-only|error/.test(request);
+
+const unreachable = ([peer]: readonly string[], message: string): Fact => ({
+  kind: "unreachable",
+  peer,
+  failure: failureOf(message),
+});
+
 /** The server's own lines in the text format, which is the default up to etcd 3.4. */
 const text: readonly Rule[] = [
   rule("etcd Version: ", "", () => ({ kind: "start" })),
@@ -121,13 +152,20 @@ const text: readonly Rule[] = [
     self,
     peer,
   })),
-  rule(" became inactive", "(?:peer|with) ID became inactive", ([peer]) => ({ kind: "unreachable", peer })),
+  rule(" became inactive", "(?:peer|with) ID became inactive", unreachable),
+  rule(" on stream ", "failed to (?:dial|read|write) ID on stream", unreachable),
+  rule(" on pipeline ", "failed to write ID on pipeline", unreachable),
+  rule("lost the TCP streaming connection", "with peer ID", unreachable),
+  rule("health check for peer ", "peer ID could not connect", unreachable),
+  rule("failed to reach the peerURL", "of member ID ", unreachable),
   rule("sync duration of ", "sync duration of (\\S+),", ([took]) => ({ kind: "slowDisk", duration: durationOf(took) })),
   rule("heartbeat on time (", "(?:timeout|exceeded) for ([\\w.µ]+)", ([late]) => ({
     kind: "lateHeartbeat",
     duration: durationOf(late),
   })),
-  rule(" took too long ", "", () => ({ kind: "slowApply" })),
+  rule(" took too long ", "took too long [([](\\S+)", ([took], message) =>
+    isSlowWrite(message) ? { kind: "slowApply", duration: durationOf(took) } : { kind: "context" },
+  ),
   rule("the clock difference", "peer ID is too high \\[(\\S+)", ([peer, drift]) => ({
     kind: "clockDrift",
     peer,
@@ -136,12 +174,16 @@ const text: readonly Rule[] = [
   rule("removed member ", "removed member ID from cluster", ([peer]) => ({ kind: "removed", peer })),
 ];
 
+const errorIn = (line: Parsed): string => (fieldOf(line, "error") === undefined ? "" : "error");
+
 function structured(phrase: string, kind: Kind, fields: { peer?: string; duration?: string } = {}): Rule {
   const read = (line: Parsed): Fact | undefined => {
     if (line.fields === undefined) return undefined;
     const name = /Name:(\S+)/.exec(fieldOf(line, "local-member-attributes") ?? "")?.[1] ?? fieldOf(line, "name");
+    const isFailedOrRead = kind === "slowApply" && !isSlowWrite(`${fieldOf(line, "prefix")} ${errorIn(line)}`);
     return {
-      kind,
+      kind: isFailedOrRead ? "context" : kind,
+      failure: kind === "unreachable" ? failureOf(fieldOf(line, "error") ?? "") : undefined,
       self: fieldOf(line, "local-member-id"),
       name,
       cluster: fieldOf(line, "cluster-id"),
@@ -161,9 +203,12 @@ const json: readonly Rule[] = [
   structured("closing etcd server", "shutdown"),
   structured("leadership transfer starting", "transfer", { peer: "transferee-member-id" }),
   structured("peer became inactive", "unreachable", { peer: "peer-id" }),
+  structured("lost TCP streaming connection", "unreachable", { peer: "remote-peer-id" }),
+  structured("prober detected unhealthy status", "unreachable", { peer: "remote-peer-id" }),
+  structured("failed to reach the peer URL", "unreachable", { peer: "remote-member-id" }),
   structured("slow fdatasync", "slowDisk", { duration: "took" }),
   structured("leader failed to send out heartbeat", "lateHeartbeat", { duration: "exceeded-duration" }),
-  structured("apply request took too long", "slowApply"),
+  structured("apply request took too long", "slowApply", { duration: "took" }),
   structured("prober found high clock drift", "clockDrift", { peer: "remote-peer-id", duration: "clock-drift" }),
   structured("failed to save Raft", "diskError"),
   [

@@ -32,6 +32,13 @@ export type Kind =
   | "voteReceived"
   /** The server refuses to vote for `peer`, whose log is behind its own. */
   | "staleLog"
+  /** `peer` replies to the server's request for a vote or a pre-vote. */
+  | "granted"
+  | "denied"
+  /** The server ignores the campaign of `peer`, because it still hears from a leader. */
+  | "hasLeader"
+  /** A message that `peer` sent as the leader of `term` arrives after that term has ended. */
+  | "lateMessage"
   | "unreachable"
   | "slowDisk"
   | "lateHeartbeat"
@@ -45,11 +52,16 @@ export type Kind =
   /** Routine work in a TLA+ trace. */
   | "traffic";
 
+/** Failure is how a connection failed: nothing listens at the address, the other end closed it, or nothing came back. */
+export type Failure = "refused" | "closed" | "timeout";
+
 /** Member is what one line knows about a server. */
 export type Member = {
   readonly id?: string | undefined;
   readonly address?: string | undefined;
   readonly name?: string;
+  /** The IP address of `name`, if the line has no port. */
+  readonly host?: string | undefined;
 };
 
 export type Fact = {
@@ -68,6 +80,8 @@ export type Fact = {
   readonly inferred?: boolean;
   /** For `higherTerm`: whether the message came from a new leader, was a vote request, or was a reply. */
   readonly via?: "leader" | "vote" | "reply";
+  /** For `unreachable`. */
+  readonly failure?: Failure | undefined;
   readonly duration?: number | undefined;
   readonly members?: readonly Member[];
   /** Whether `members` is the whole configuration. */
@@ -120,6 +134,13 @@ export type Server = {
   /** Its own lines, in order. Empty if its log is missing. */
   entries: Entry[];
 };
+
+/** failureOf reads a Go network error, as Linux or Windows words it. */
+export function failureOf(error: string): Failure | undefined {
+  if (/connection refused|actively refused/.test(error)) return "refused";
+  if (/\bEOF\b|connection reset|broken pipe|forcibly closed/.test(error)) return "closed";
+  return /i\/o timeout|timed out|deadline exceeded|no route to host|is unreachable/.test(error) ? "timeout" : undefined;
+}
 
 export function termOf(text: string | undefined): number | undefined {
   return text !== undefined && /^\d{1,15}$/.test(text) ? Number(text) : undefined;

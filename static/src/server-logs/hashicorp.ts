@@ -5,7 +5,7 @@ import { isRow } from "../trace/parse/row";
 import type { Parsed } from "./entry";
 import { fieldOf, textOf } from "./entry";
 import type { Fact, Kind, LoggedRole, Member, Rule } from "./fact";
-import { termOf } from "./fact";
+import { failureOf, termOf } from "./fact";
 
 const find = (pattern: RegExp, text: string | undefined): string | undefined => pattern.exec(text ?? "")?.[1];
 
@@ -26,7 +26,8 @@ function memberOf(line: Parsed, field: string): Member {
 function about(kind: Kind, field: string): (line: Parsed) => Fact {
   return (line) => {
     const member = memberOf(line, field);
-    return { kind, peer: member.id ?? member.address, members: [member] };
+    const failure = kind === "unreachable" ? failureOf(fieldOf(line, "error") ?? line.message) : undefined;
+    return { kind, peer: member.id ?? member.address, members: [member], failure };
   };
 }
 
@@ -54,7 +55,8 @@ function timeout(line: Parsed): Fact {
 
 function leaderKnown(line: Parsed): Fact {
   const address = fieldOf(line, "leader") ?? find(/have a leader: (\S+:\d+)/, line.message);
-  return { kind: "context", members: [{ id: fieldOf(line, "leader-id"), address }] };
+  const candidate = memberOf(line, "from");
+  return { kind: "hasLeader", peer: candidate.address, members: [{ id: fieldOf(line, "leader-id"), address }] };
 }
 
 /** serverAdded reads how Consul and Nomad name a server. */
@@ -64,6 +66,12 @@ function serverAdded(line: Parsed): Fact | undefined {
   const addr = line.fields?.["addr"] ?? fieldOf(line, "addr");
   const address = match?.[2] ?? (isRow(addr) ? addressOf(textOf(addr["IP"]), Number(addr["Port"])) : textOf(addr));
   return name === undefined ? undefined : { kind: "context", members: [{ address, name }] };
+}
+
+/** memberJoined reads the gossip layer's line. It also names clients, which stay out of the report. */
+function memberJoined({ message }: Parsed): Fact | undefined {
+  const [, name, host] = /EventMemberJoin: (\S+) (\S+)/.exec(message) ?? [];
+  return name === undefined ? undefined : { kind: "context", members: [{ name, host }] };
 }
 
 const addressOf = (ip: string, port: number): string => (ip.includes(":") ? `[${ip}]:${port}` : `${ip}:${port}`);
@@ -88,9 +96,12 @@ export const hashicorpRules: readonly Rule[] = [
   ],
   ["ailed to heartbeat to", about("unreachable", "peer")],
   ["ailed to make requestVote", about("unreachable", "target")],
+  ["ailed to make RequestVote", about("unreachable", "target")],
+  ["ailed to appendEntries to", about("unreachable", "peer")],
+  ["ailed to AppendEntries to", about("unreachable", "peer")],
   ["has newer term, stopping", (line) => ({ ...about("higherTerm", "peer")(line), via: "reply" })],
   ["ew leader elected, stepping down", () => ({ kind: "higherTerm", via: "leader" })],
-  ["request since our last ", about("staleLog", "candidate")],
+  ["since our last ", about("staleLog", "candidate")],
   ["since we have a leader", leaderKnown],
   ["pipelining replication", about("context", "peer")],
   ["added peer, starting", (line) => ({ kind: "context", peer: fieldOf(line, "peer") })],
@@ -103,7 +114,8 @@ export const hashicorpRules: readonly Rule[] = [
   ["pre-vote ", always("context")],
 
   // Consul and Nomad
-  ["Adding LAN server", serverAdded],
+  ["dding LAN server", serverAdded],
+  ["EventMemberJoin: ", memberJoined],
   ["adding server", serverAdded],
   [
     "New leader elected",

@@ -43,6 +43,42 @@ const prefixes: Readonly<Record<string, Parameters<typeof interleaved>[1]>> = {
   "journalctl -o json": (line, n) => JSON.stringify({ MESSAGE: line, _HOSTNAME: `node-${n}`, _PID: "7" }),
 };
 
+/** exports returns what log stores make of several servers' logs. Most put the newest line first. */
+function exports(logs: readonly string[]): Record<string, string> {
+  type Stored = { line: string; pod: string; time: string };
+  const stored = (line: string, n: number, time: string): string =>
+    JSON.stringify({ line, pod: `node-${n}`, time: `2026-12-26T${time}Z` });
+  const oldest = linesOf(interleaved(logs, stored)).map((text) => JSON.parse(text) as Stored);
+  const newest = [...oldest].reverse();
+  const ndjson = (records: readonly object[]): string => records.map((one) => JSON.stringify(one)).join("\n");
+  const csv = (separator: string, header: readonly string[], cells: (one: Stored) => readonly string[]): string =>
+    [header, ...newest.map(cells)]
+      .map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(separator))
+      .join("\r\n");
+  const loki = newest.map(({ line, pod, time }) => ({ labels: { job: "db", pod }, line, timestamp: time }));
+  const google = ({ line, pod, time }: Stored): object => ({
+    ...(line.startsWith("{") ? { jsonPayload: JSON.parse(line) } : { textPayload: line }),
+    resource: { labels: { container_name: "db", pod_name: pod } },
+    timestamp: time,
+  });
+  const elastic = ({ line, pod, time }: Stored): object => ({
+    _source: { "@timestamp": time, message: line, kubernetes: { pod: { name: pod } }, host: { name: "shared" } },
+  });
+  return {
+    logcli: ndjson(loki),
+    "Grafana's JSON, on one line": JSON.stringify(loki),
+    "Google Cloud Logging": JSON.stringify(newest.map(google), null, 2),
+    Elasticsearch: ndjson(oldest.map(elastic)),
+    Splunk: ndjson(newest.map(({ line, pod, time }) => ({ result: { _raw: line, _time: time, host: pod } }))),
+    "CloudWatch's CSV": csv(",", ["@timestamp", "@message", "@logStream"], (r) => [r.time, r.line, r.pod]),
+    "Kibana's CSV, with semicolons": csv(";", ["@timestamp", "kubernetes.pod.name", "message"], (r) => [
+      `Dec 26, 2026 @ ${r.time.slice(11, -1)}`,
+      r.pod,
+      `${r.line}\n`,
+    ]),
+  };
+}
+
 for (const [name, expected] of Object.entries(stories)) {
   const logs = sample(name);
 
@@ -71,6 +107,7 @@ for (const [name, expected] of Object.entries(stories)) {
       "formatted by jq": each((line) => (line.startsWith("{") ? JSON.stringify(JSON.parse(line), null, 2) : line)),
       "newest first": logs.map((log) => linesOf(log).reverse().join("\n")),
     };
+    for (const [variant, text] of Object.entries(exports(logs))) variants[variant] = [text];
     for (const [variant, wrap] of Object.entries(prefixes)) variants[variant] = [interleaved(logs, wrap)];
     for (const [variant, texts] of Object.entries(variants)) assert.deepEqual(story(read(...texts)), expected, variant);
   });
@@ -91,6 +128,13 @@ for (const [name, expected] of Object.entries(stories)) {
 
   test(`${name}: an excerpt gives the true cause or a vaguer one`, () => {
     const vague = ["timeout", "unknown", "silent", "noLeader", "alreadyLeader", "transfer", "likelyTransfer"];
+    /** What another server sees, and the causes that really look like that. */
+    const symptoms: Record<string, readonly string[]> = {
+      down: ["restart", "shutdown"],
+      disconnected: ["restart", "shutdown", "quorumLost"],
+      unreachable: ["unaware", "slowDisk", "quorumLost"],
+      lateLeader: ["unaware", "slowDisk", "quorumLost"],
+    };
     const truth = new Map(withoutNames(expected).map((line) => line.split(" ") as [string, string]));
     const parts = (log: string): string[] => {
       const lines = linesOf(log);
@@ -107,7 +151,10 @@ for (const [name, expected] of Object.entries(stories)) {
         const isIndirect = notes.some(({ code }) => code === "skippedTerms") || cause.code === "startup";
         const isTransfer = /transfer/i.test(cause.code);
         const isVaguer = vague.includes(cause.code) && isTransfer === (isTransfer && /transfer/i.test(real));
-        const isPartial = cause.code === "unaware" && real === "slowDisk";
+        const isPartial =
+          (cause.code === "unaware" && real === "slowDisk") ||
+          cause.code === "peerCampaign" ||
+          symptoms[cause.code]?.includes(real);
         assert.ok(
           cause.code === real || isVaguer || isIndirect || isPartial,
           `${story(account).join("\n")}\nterm ${term}`,
@@ -140,10 +187,10 @@ test("in an unlabeled mix, a warning that could be anyone's is not used", () => 
 test("one server's log alone leaves the others unknown", () => {
   const account = read(sample("etcd-json")[2] ?? "");
   assert.deepEqual(states(account), ["infra3 leader 8", "ab0e02a4f047cb63 unknown ?", "b85cd04d83bb64da unknown ?"]);
-  assert.equal(story(account)[1], "ab0e02a4f047cb63>b85cd04d83bb64da 3 unknown");
+  assert.equal(story(account)[1], "ab0e02a4f047cb63>b85cd04d83bb64da 3 disconnected");
   assert.ok(limits(account).includes("missingServers"));
   assert.deepEqual(story(read(sample("vault-text")[2] ?? "")), [
-    "vault1>vault3 4 timeout",
+    "vault1>vault3 4 down",
     "?>vault3 7 likelyTransfer",
     "vault3>? ? quorumLost",
   ]);
@@ -230,7 +277,8 @@ test("a slow follower's warning is cited, and a campaign that the leader survive
 test("zap's console format, and an etcd log without elections", () => {
   const line = (rest: string): string => `2026-01-01T18:00:00.000+0800\tinfo\tetcdserver/raft.go:77\t${rest}\n`;
   assert.deepEqual(states(read(line("a1 became leader at term 4"))), ["a1 leader 4"]);
-  assert.equal(read(line('slow fdatasync\t{"took": "2s"}'))?.headline.code, "noLeader");
+  assert.equal(read(line('slow fdatasync\t{"took": "2s"}'))?.headline.code, "noElection");
+  assert.equal(read(line('slow fdatasync\t{"took": "2s"}').replace("info", "warn"))?.headline.code, "noLeader");
 });
 
 test("older versions of hashicorp/raft", () => {

@@ -5,10 +5,12 @@ import { explain } from "./causes";
 import { alignClocks, fillTerms, interleave } from "./clocks";
 import type { Cluster } from "./clusters";
 import { clustersOf } from "./clusters";
+import { certaintyOf, exampleOf } from "./diagnoses";
 import type { Election } from "./elections";
 import { electionsOf, rivalsOf } from "./elections";
 import { displayText } from "./entry";
 import type { Entry, Server, StateEvent } from "./fact";
+import { warningsOf } from "./health";
 import { LogFile } from "./log-file";
 import { hasAllVoters, replayOf } from "./replay";
 import { sceneOf } from "./scene";
@@ -38,16 +40,27 @@ export class Importer {
       offsets.push((offsets.at(-1) ?? 0) + file.lineCount);
     }
     if (this.#files.some(({ isOtherOutput }) => isOtherOutput)) return undefined;
-    const files = this.#files.map(({ entries }, i) => ({ name: this.#names[i] || "log", entries }));
+    const files = this.#files.map(({ entries }, i) => ({ name: unrotated(this.#names[i] || "log"), entries }));
     const found = clustersOf(files);
     if (found.length === 0) return undefined;
     const all = files.flatMap(({ entries }) => entries);
     const unassigned = all.filter(({ fact, family, server }) => family && fact?.kind !== "context" && !server).length;
-    const clusters = found.map((cluster, i) => this.#accountOf(cluster, i === 0 ? unassigned : 0, withLines));
-    return { ...verdictOf(clusters), clusters, replay: withLines ? replayOf(all, offsets) : undefined };
+    const ignored = this.#unread();
+    if (unassigned > 0) ignored.push({ code: "unassigned", fields: { n: unassigned } });
+    const clusters = found.map((cluster, i) => this.#accountOf(cluster, i === 0 ? ignored : [], withLines));
+    const hasInfo = all.some(({ parsed }) => parsed.level === "info");
+    return { ...verdictOf(clusters, hasInfo), clusters, replay: withLines ? replayOf(all, offsets) : undefined };
   }
 
-  #accountOf(cluster: Cluster, unassigned: number, withLines: boolean): ClusterAccount {
+  #unread(): Phrase<Limit>[] {
+    const first = this.#files.findIndex(({ unread }) => unread.length > 0);
+    if (first < 0) return [];
+    const n = this.#files.reduce((sum, { unread }) => sum + unread.length, 0);
+    const where = [this.#names[first], this.#files[first]?.unread[0]].filter(Boolean).join(":");
+    return [{ code: "unread", fields: { n, where } }];
+  }
+
+  #accountOf(cluster: Cluster, ignored: readonly Phrase<Limit>[], withLines: boolean): ClusterAccount {
     const { servers } = cluster;
     for (const server of servers) fillTerms(server);
     const shifts = alignClocks(servers);
@@ -68,7 +81,10 @@ export class Importer {
         term: pair[0].term ?? 0,
         evidence: pair.map(({ entry }) => this.#lineOf(entry)),
       })),
-      limits: limitsOf(cluster, entries, shifts, unassigned),
+      warnings: servers
+        .flatMap(warningsOf)
+        .map(({ phrase, evidence }) => ({ ...phrase, evidence: evidence.map((entry) => this.#lineOf(entry)) })),
+      limits: [...ignored, ...limitsOf(cluster, entries, shifts)],
       lines: withLines ? entries.filter(isShown).map((entry) => this.#lineOf(entry)) : [],
     };
   }
@@ -90,6 +106,8 @@ export class Importer {
       at,
       title: titleOf(from, to),
       cause,
+      certainty: { code: certaintyOf(cause.code), fields: {} },
+      example: exampleOf(cause.code),
       notes,
       evidence: evidence.map((entry) => this.#lineOf(entry)),
     };
@@ -107,6 +125,9 @@ export class Importer {
   }
 }
 
+/** unrotated gives "etcd.log.2.gz" the name of the file that it continues. */
+const unrotated = (name: string): string => name.replace(/(\.log)[.-]\d[\d-]*(?:\.gz)?$|\.gz$/, "$1");
+
 function titleOf(from: string | null, to: string | null): Change["title"] {
   if (to === null) return from === null ? { code: "none", fields: {} } : { code: "lost", fields: { from } };
   if (from === null) return { code: "first", fields: { to } };
@@ -123,7 +144,7 @@ function isShown({ fact, parsed: { level } }: Entry): boolean {
   return fact.kind !== "traffic";
 }
 
-function verdictOf(clusters: readonly ClusterAccount[]): Pick<Account, "outcome" | "headline"> {
+function verdictOf(clusters: readonly ClusterAccount[], hasInfo: boolean): Pick<Account, "outcome" | "headline"> {
   const [rival] = clusters.flatMap(({ rivals }) => rivals);
   if (rival !== undefined) {
     const fields = { term: rival.term, servers: rival.evidence.map(({ server }) => server) };
@@ -135,17 +156,15 @@ function verdictOf(clusters: readonly ClusterAccount[]): Pick<Account, "outcome"
   const hasLeader =
     changes.some(({ to }) => to !== null) ||
     clusters.some(({ servers }) => servers.some(({ state }) => state === "leader"));
-  return {
-    outcome: hasLeader ? "clean" : "unchecked",
-    headline: { code: hasLeader ? "noChanges" : "noLeader", fields: {} },
-  };
+  if (hasLeader) return { outcome: "clean", headline: { code: "noChanges", fields: {} } };
+  const code = changes.length > 0 ? "noWinner" : hasInfo ? "noElection" : "noLeader";
+  return { outcome: "unchecked", headline: { code, fields: {} } };
 }
 
 function limitsOf(
   { family, servers }: Cluster,
   entries: readonly Entry[],
   shifts: ReadonlyMap<Server | undefined, number>,
-  unassigned: number,
 ): Phrase<Limit>[] {
   const limits: Phrase<Limit>[] = [];
   const add = (code: Limit, fields: Phrase<Limit>["fields"] = {}): number => limits.push({ code, fields });
@@ -154,7 +173,6 @@ function limitsOf(
   const anonymous = namesOf((server) => server.anonymous);
   if (missing.length > 0) add("missingServers", { servers: missing });
   if (anonymous.length > 0) add("anonymous", { servers: anonymous });
-  if (unassigned > 0) add("unassigned", { n: unassigned });
   add(family === "tla" || family === "ccf" ? "stateTrace" : "electionsOnly");
   if (family === "tla" && !hasAllVoters(entries)) add("noCommits");
   add("noLineForKill");

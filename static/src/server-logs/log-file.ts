@@ -3,6 +3,7 @@
 import type { Parsed } from "./entry";
 import { parseLine, textOf } from "./entry";
 import type { Entry, Fact } from "./fact";
+import { Records } from "./records";
 import type { Reading } from "./rules";
 import { applyRules } from "./rules";
 import { StateFacts, stateEventOf } from "./state-trace";
@@ -11,9 +12,6 @@ import { nearestYear } from "./time";
 
 const systemdUnit = /^([\w@-]*(?:etcd|consul|nomad|vault|k3s)[\w@-]*)\.service: (.*)/;
 
-/** No logger prints lines this long, and patterns could take a long time on them. */
-const maxLineLength = 20_000;
-
 /** Time zones differ by multiples of this. */
 const quarterHour = 900_000;
 
@@ -21,55 +19,38 @@ export class LogFile {
   readonly entries: Entry[] = [];
   /** Whether the file has trace lines or the output of tests, which matter more than any log lines in it. */
   isOtherOutput = false;
+  /** The numbers of the lines that are in no known format. */
+  readonly unread: number[] = [];
   readonly #file: number;
   readonly #states = new StateFacts();
-  #rest = "";
-  #line = 0;
-  /** A JSON record that jq has spread over several lines. */
-  #record: string[] | undefined;
+  readonly #records = new Records((text, line) => this.#read(text, line));
 
   constructor(file: number) {
     this.#file = file;
   }
 
   get lineCount(): number {
-    return this.#line;
+    return this.#records.lineCount;
   }
 
   /** add reads more of the file. The text may end in the middle of a line. */
   add(text: string): void {
-    const lines = (this.#rest + text).split("\n");
-    this.#rest = (lines.pop() ?? "").slice(0, maxLineLength);
-    for (const line of lines) this.#take(line);
+    this.#records.add(text);
   }
 
   end(): void {
     const count = this.entries.length;
-    if (this.#rest !== "") this.#take(this.#rest);
-    if (this.entries.length > count) this.#dropCutEnd();
+    if (this.#records.end() && this.entries.length > count) this.#dropCutEnd();
     this.#dropCutStart();
     this.#setStamps();
   }
 
-  #take(text: string): void {
-    this.#line++;
-    if (text.length < 4 && text.trimEnd() === "{") this.#record = [];
-    if (this.#record === undefined) {
-      this.#read(text, this.#line);
+  #read(text: string, line: number): void {
+    const parsed = parseLine(text);
+    if (parsed === undefined) {
+      if (text.trim() !== "") this.unread.push(line);
       return;
     }
-    const record = this.#record;
-    record.push(text);
-    if (!text.startsWith("}") && record.length < 200) return;
-    this.#record = undefined;
-    const first = this.#line - record.length + 1;
-    if (text.startsWith("}")) this.#read(record.join(""), first);
-    else for (const [i, line] of record.entries()) this.#read(line, first + i);
-  }
-
-  #read(text: string, line: number): void {
-    const parsed = parseLine(text.length > maxLineLength ? text.slice(0, maxLineLength) : text);
-    if (parsed === undefined) return;
     const { message, fields } = parsed;
     const isTest = message.startsWith("--- FAIL") || message.startsWith("=== RUN");
     const isTraceLine =
@@ -80,6 +61,8 @@ export class LogFile {
       event === undefined
         ? this.#factOf(parsed)
         : { family: event.family, fact: this.#states.factOf(event, parsed.inner?.time) };
+    const hasFormat = parsed.level !== "" || (parsed.inner ?? parsed.outer) !== undefined;
+    if (fact === undefined && !hasFormat) this.unread.push(line);
     this.entries.push({
       file: this.#file,
       line,
@@ -124,7 +107,7 @@ export class LogFile {
   #dropCutEnd(): void {
     const last = this.entries.at(-1);
     const { self, term } = last?.fact ?? {};
-    if (term === undefined || last?.parsed.fields !== undefined) return;
+    if (term === undefined || last?.parsed.fields !== undefined || last?.parsed.isExported) return;
     const isLater = ({ fact }: Entry): boolean =>
       fact?.self === self && (fact?.term ?? 0) > term && String(fact?.term).startsWith(String(term));
     if (this.entries.slice(-50).some(isLater)) this.entries.pop();

@@ -1,9 +1,11 @@
 // What else the logs show about a leader change, apart from its cause.
 
 import type { Cause, Note, Phrase } from "./account";
+import { certaintyOf } from "./diagnoses";
 import type { Entry, Server } from "./fact";
 import type { Scene } from "./scene";
 import { is, isCampaign, margin } from "./scene";
+import { firstOfEachPeer } from "./symptoms";
 import { durationText } from "./time";
 
 export function notesOf(scene: Scene, cause: Cause): { notes: Phrase<Note>[]; evidence: Entry[] } {
@@ -24,7 +26,7 @@ export function notesOf(scene: Scene, cause: Cause): { notes: Phrase<Note>[]; ev
   }
   if (cause === "unaware" && scene.exit?.fact?.via !== "leader") note("byClocks", {});
   const warnings = scene.warnings.filter(({ time, fact }) => time - (fact?.duration ?? 0) < start.time + margin);
-  const isOpen = ["quorumLost", "higherTerm", "unaware", "timeout", "silent", "noLeader", "unknown"].includes(cause);
+  const isOpen = certaintyOf(cause) === "open" || /^(?:quorumLost|higherTerm|unaware|lateLeader)$/.test(cause);
   for (const server of isOpen ? new Set(warnings.map((warning) => warning.server)) : []) {
     const own = warnings.filter((warning) => warning.server === server);
     const worst = own.reduce((a, b) => ((b.fact?.duration ?? 0) > (a.fact?.duration ?? 0) ? b : a));
@@ -32,6 +34,15 @@ export function notesOf(scene: Scene, cause: Cause): { notes: Phrase<Note>[]; ev
   }
   const stale = recent.filter(is("staleLog")).filter(({ peer, time }) => peer !== next?.leader && time >= start.time);
   if (stale.length > 0) note("staleLog", { servers: namesOf(stale.map(({ peer }) => peer)) }, stale[0] as Entry);
+  const ignored = isOpen ? recent.filter(is("hasLeader")).filter(({ peer }) => peer !== undefined) : [];
+  for (const entry of ignored.slice(0, 1)) {
+    note("hasLeader", { server: entry.server?.name ?? "", peer: entry.peer?.name ?? "" }, entry);
+  }
+  const isOther = ({ fact, peer }: Entry): boolean => fact?.failure !== undefined && peer !== old;
+  const unreached = isOpen || next === undefined ? firstOfEachPeer(recent.filter(isOther)) : [];
+  if (unreached.length > 0 && cause !== "noMajority") {
+    note("unreached", { servers: namesOf(unreached.map(({ peer }) => peer)) }, ...unreached);
+  }
   const rounds = campaign.filter(({ fact }) => fact?.role === "candidate");
   const preVotes = campaign.filter(({ fact }) => fact?.role === "preCandidate");
   const tries = preVotes.length > rounds.length ? preVotes : rounds;
@@ -48,9 +59,17 @@ export function notesOf(scene: Scene, cause: Cause): { notes: Phrase<Note>[]; ev
     return fact?.kind === "voteReceived" && server === next.leader && peer !== server ? [peer] : [];
   });
   if (voters.length > 0) note("voters", { server: next?.leader.name ?? "", servers: namesOf(voters) });
-  const absent = namesOf([old, next?.leader].filter((server) => server?.entries.length === 0));
-  if (absent.length > 0 && ["timeout", "unknown", "likelyTransfer", "unaware"].includes(cause)) {
-    note("missingLog", { servers: absent });
+  if (certaintyOf(cause) !== "logged" && cause !== "rebuilt") {
+    const absent = witnessesOf(scene).filter(({ entries }) => (entries[0]?.time ?? Infinity) > start.time + margin);
+    if (absent.length > 0) note("missingLog", { servers: namesOf(absent) });
+    else if (old === undefined && (cause === "noLeader" || cause === "likelyTransfer")) note("missingLeader", {});
   }
   return { notes, evidence };
+}
+
+/** witnessesOf returns the servers whose logs would settle the cause: the old leader, or those that didn't vote. */
+function witnessesOf({ old, next, campaign }: Scene): readonly Server[] {
+  if (old !== undefined) return [old];
+  const asked = next === undefined ? (campaign[0]?.server?.entries ?? []) : [];
+  return [...new Set(asked.flatMap(({ peer, server }) => (peer === undefined || peer === server ? [] : [peer])))];
 }

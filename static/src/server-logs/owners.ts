@@ -64,7 +64,8 @@ function isReversed(stream: readonly Entry[]): boolean {
     if (previous !== undefined && stamp.time < previous) backward++;
     previous = stamp.time;
   }
-  return backward > 2 && backward > 2 * forward;
+  // A log store sorts its export one way or the other. In a paste, time also goes back where the next log begins.
+  return stream[0]?.parsed.isExported ? backward > forward : backward > 2 && backward > 2 * forward;
 }
 
 /** Consul's and Nomad's JSON never names the local server, but the first server that they add after starting is it. */
@@ -74,7 +75,7 @@ function nameSelfAtStart(stream: readonly Entry[]): void {
     const { fact } = entry;
     const [member] = fact?.members ?? [];
     if (fact?.kind === "start" && fact.complete) isStarting = entry.parsed.fields !== undefined;
-    else if (isStarting && fact !== undefined && member?.name !== undefined) {
+    else if (isStarting && fact !== undefined && member?.name !== undefined && member.address) {
       entry.fact = { ...fact, self: member.address };
       isStarting = false;
     }

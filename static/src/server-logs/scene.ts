@@ -22,6 +22,8 @@ export type Scene = {
   readonly expired: Entry | undefined;
   /** Everyone's warnings about slow disks and late heartbeats around the change. */
   readonly warnings: readonly Entry[];
+  /** The failed connections to the old leader around the change, and its messages that came too late. */
+  readonly symptoms: readonly Entry[];
   /** The first sign of the change, and the time by which it was complete. */
   readonly start: Entry;
   readonly end: number;
@@ -46,7 +48,8 @@ const namesLeader = ({ fact, peer }: Entry): boolean =>
   peer !== undefined && (fact?.kind === "leader" || fact?.role === "follower");
 
 const isEnd = is("start", "shutdown", "crash", "quorumLost", "higherTerm", "diskError");
-const isWarning = is("slowDisk", "lateHeartbeat", "slowApply");
+const isWarning = is("slowDisk", "lateHeartbeat");
+const isAboutPeer = is("unreachable", "lateMessage");
 const isTimer = is("timeout");
 
 const isExit = (entry: Entry): boolean =>
@@ -104,12 +107,15 @@ export function sceneOf(all: readonly Entry[], previous?: Election, next?: Elect
   const expired = campaign.find(isTimeout) ?? recent.filter(isTimeout).find(isFinal);
   // A warning is logged when the slow operation ends, which can be after the election.
   const warnings = recent.filter(isWarning);
+  const isSymptom = (entry: Entry): boolean => old !== undefined && entry.peer === old && isAboutPeer(entry);
+  const symptoms = recent.filter(isSymptom);
   for (let i = (next?.entry.index ?? all.length) + 1; i < all.length; i++) {
     const entry = all[i] as Entry;
     if (entry.time > start.time + lookback) break;
     if (isWarning(entry)) warnings.push(entry);
+    if (isSymptom(entry)) symptoms.push(entry);
   }
-  return { previous, next, old, own, exit, recent, campaign, expired, warnings, start, end };
+  return { previous, next, old, own, exit, recent, campaign, expired, warnings, symptoms, start, end };
 }
 
 /** campaignOf returns a server's lines since it last had a leader. A campaign that the leader survived is left out. */

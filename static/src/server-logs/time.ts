@@ -17,6 +17,9 @@ export const datePattern = /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(
 /** The date and time of syslog and journalctl, which names the month in the system's language. */
 export const syslogDatePattern = /([^\s\d]{3,5}|\d\d?月) +(\d\d?) (\d\d):(\d\d):(\d\d)(?:\.(\d+))?/;
 
+/** The date of Kibana's CSV export: "Mar 5, 2024 @ 10:00:01.000". */
+const kibanaDatePattern = /^(\w{3}) (\d\d?), (\d{4}) @ (.+)/;
+
 const months = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 
 /** A leap year, so that February 29 is valid. */
@@ -52,6 +55,9 @@ export function syslogStamp(match: RegExpExecArray): Stamp {
 export function stampOf(value: unknown): Stamp | undefined {
   const match = typeof value === "string" ? datePattern.exec(value) : null;
   if (match !== null) return dateStamp(match);
+  const [, month, day, year, clock] = kibanaDatePattern.exec(typeof value === "string" ? value : "") ?? [];
+  const number = months.indexOf(month?.toLowerCase() ?? "") + 1;
+  if (number > 0) return stampOf(`${year}-${String(number).padStart(2, "0")}-${day?.padStart(2, "0")} ${clock}`);
   let time = typeof value === "string" || typeof value === "number" ? Number(value) * 1000 : 0;
   if (!(time > 0 && time < 1e23)) return undefined;
   while (time > 1e14) time /= 1000;

@@ -4,6 +4,7 @@ import type { TemplateResult } from "lit-html";
 import { html, nothing, render } from "lit-html";
 
 import type { Account, Change, ClusterAccount, Line, ServerAccount } from "../../server-logs/account";
+import { address } from "../../wire/address";
 import type { Messages, Translator } from "../../words/i18n";
 import { translator } from "../../words/i18n";
 import { lanes, legend, stateText } from "./lanes";
@@ -73,7 +74,7 @@ export class LogReport {
   }
 
   #cluster(cluster: ClusterAccount): TemplateResult {
-    const { system, id, servers, changes, rivals, limits, lines } = cluster;
+    const { system, id, servers, changes, rivals, warnings, limits, lines } = cluster;
     const { t, first } = this.#words;
     const [from = 0, to = 0] = [lines[0]?.at, lines.at(-1)?.at];
     const hidden = changes.length - this.#maxChanges;
@@ -85,6 +86,14 @@ export class LogReport {
       <h3 class="rivals">${t("ui.trace.logs.headline.twoLeaders", { term, servers: evidence.map((line) => line.server) })}</h3>
       ${this.#evidence(evidence)}
     `;
+    const warning = ({ code, fields, evidence }: ClusterAccount["warnings"][number]): TemplateResult => html`
+      <li data-warning=${code}>
+        <details>
+          <summary>${first([`ui.trace.logs.warning.${code}`], fields)}</summary>
+          <div class="body">${this.#evidence(evidence)}</div>
+        </details>
+      </li>
+    `;
     return html`
       <section>
         <h2>${t("ui.trace.logs.cluster", { system })} ${id === null ? nothing : html`<code>${id}</code>`}</h2>
@@ -94,6 +103,7 @@ export class LogReport {
         ${changes.length === 0 ? nothing : html`<h3>${t("ui.trace.logs.why")}</h3>`}
         <ol class="changes">${changes.slice(0, this.#maxChanges).map((change) => this.#change(change, cluster))}</ol>
         ${hidden > 0 ? this.#button(t("ui.trace.logs.more", { n: hidden }), more) : nothing}
+        ${warnings.length === 0 ? nothing : html`<h3>${t("ui.trace.logs.warnings")}</h3><ul class="changes">${warnings.map(warning)}</ul>`}
         <h3>${t("ui.trace.logs.limits")}</h3>
         <ul class="limits">
           ${limits.map(({ code, fields }) => html`<li>${first([`ui.trace.logs.limit.${code}`], fields)}</li>`)}
@@ -143,15 +153,17 @@ export class LogReport {
   }
 
   #details(change: Change, cluster: ClusterAccount): TemplateResult {
-    const { cause, notes, evidence, at } = change;
+    const { cause, certainty, example, notes, evidence, at } = change;
     const { first, t } = this.#words;
     const advice = first([`ui.trace.logs.advice.${cause.code}`], cause.fields);
     const [from = at, to = at] = [evidence[0]?.at, evidence.at(-1)?.at];
     const padding = Math.max(1500, (to - from) / 5);
     return html`
       <div class="body">
+        <p data-certainty=${certainty.code}>${first([`ui.trace.logs.certainty.${certainty.code}`], {})}</p>
         ${advice === undefined ? nothing : html`<p>${advice}</p>`}
         ${notes.length === 0 ? nothing : html`<ul>${notes.map(({ code, fields }) => html`<li>${first([`ui.trace.logs.note.${code}`], fields)}</li>`)}</ul>`}
+        ${example === null ? nothing : html`<p><a href=${address(example.path)} target="_blank">${first([`ui.trace.logs.example.${example.code}`], {})}</a></p>`}
         <h4>${t("ui.trace.logs.evidence")}</h4>
         ${this.#evidence(evidence)}
         ${change.time === "" ? nothing : lanes(cluster.servers, [from - padding, to + padding], this.#words, at)}
