@@ -62,6 +62,21 @@ type Finding struct {
 	Message string         `json:"message"`
 	Advice  string         `json:"advice,omitempty"`
 	Fields  map[string]any `json:"fields,omitempty"`
+	// FailedTest is set on the findings that match the test's failure. They come first.
+	FailedTest bool `json:"failedTest,omitempty"`
+	// Cause is the decision that led to the finding, if the trace shows one. Advice is then about the cause.
+	Cause *Note `json:"cause,omitempty"`
+	// Notes say what was observed, and what was ruled out.
+	Notes []Note `json:"notes,omitempty"`
+}
+
+// Note is one sentence of a finding's explanation. At and Line are zero unless a single event shows it.
+type Note struct {
+	Code    string         `json:"code"`
+	At      float64        `json:"at,omitempty"`
+	Line    int            `json:"line,omitempty"`
+	Message string         `json:"message"`
+	Fields  map[string]any `json:"fields,omitempty"`
 }
 
 // Gap is something that the trace leaves out, so that some checks were skipped.
@@ -93,12 +108,7 @@ func (raw *rawReport) describe() *Report {
 	for _, e := range raw.Entries {
 		test := Test{e.Name, cmp.Or(e.Result, "unknown"), e.Check, e.Messages, e.Servers, e.Findings, []Gap{}}
 		for i := range test.Findings {
-			f := &test.Findings[i]
-			if f.Kind == Violation {
-				f.Message = sentence("ui.trace.fell", map[string]any{"property": f.Property}) + ". " + sentence("contradiction."+f.Code, f.Fields)
-			} else {
-				f.Message, f.Advice = sentence("mistake."+f.Code+".what", f.Fields), sentence("mistake."+f.Code+".do", f.Fields)
-			}
+			test.Findings[i].describe()
 		}
 		for _, code := range e.Gaps {
 			test.Gaps = append(test.Gaps, Gap{code, sentence("mistake.unjudged."+code, nil)})
@@ -106,6 +116,29 @@ func (raw *rawReport) describe() *Report {
 		r.Tests = append(r.Tests, test)
 	}
 	return r
+}
+
+func (f *Finding) describe() {
+	if f.Kind == Violation {
+		heading := cmp.Or(optional("ui.trace.fell."+f.Code), sentence("ui.trace.fell", map[string]any{"property": f.Property}))
+		f.Message = heading + ". " + sentence("contradiction."+f.Code, f.Fields)
+		return
+	}
+	f.Message, f.Advice = sentence("mistake."+f.Code+".what", f.Fields), optional("mistake."+f.Code+".do")
+	for i, note := range f.Notes {
+		f.Notes[i].Message = sentence("mistake.seen."+note.Code, note.Fields)
+	}
+	if c := f.Cause; c != nil {
+		c.Message, f.Advice = sentence("mistake."+c.Code+".what", c.Fields), optional("mistake."+c.Code+".do")
+	}
+}
+
+// optional returns a text, or "" if the catalog has none. A symptom has no advice of its own, for example.
+func optional(key string) string {
+	if text := sentence(key, nil); text != key {
+		return text
+	}
+	return ""
 }
 
 func sentence(key string, fields map[string]any) string {
@@ -152,18 +185,10 @@ func (r *Report) WriteText(w io.Writer) error {
 			indent = "    "
 			fmt.Fprintf(&b, "%s: %s\n", cmp.Or(test.Name, sentence("ui.trace.unnamed", map[string]any{"n": i + 1})), test.status())
 		}
-		for _, f := range test.Findings {
-			fmt.Fprintf(&b, "%s%s\n", indent, f)
-			if isNew(f.Advice) {
-				fmt.Fprintf(&b, "%s  Fix: %s\n", indent, f.Advice)
-			}
-		}
 		for _, message := range test.Messages {
 			fmt.Fprintf(&b, "%s%s\n", indent, message)
 		}
-		if test.Result == "failed" && len(test.Findings) == 0 {
-			fmt.Fprintf(&b, "%s%s\n", indent, sentence("ui.trace.unexplained", nil))
-		}
+		test.writeFindings(&b, indent, isNew)
 		for _, gap := range test.Gaps {
 			if r.isWorthSaying(test, gap) && isNew(gap.Message) {
 				gaps = append(gaps, gap.Message)
@@ -176,6 +201,48 @@ func (r *Report) WriteText(w io.Writer) error {
 	fmt.Fprintln(&b, r.Headline)
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// writeFindings prints what failed the test, and then the rest. isNew keeps the same advice from being printed twice.
+func (t Test) writeFindings(b *strings.Builder, indent string, isNew func(string) bool) {
+	isExplained := len(t.Findings) > 0 && t.Findings[0].FailedTest
+	inner := indent
+	if isExplained {
+		inner += "  "
+	}
+	for i, f := range t.Findings {
+		if isExplained && i == 0 {
+			fmt.Fprintf(b, "%s%s:\n", indent, sentence("ui.trace.failedTest", nil))
+		} else if isExplained && !f.FailedTest && t.Findings[i-1].FailedTest {
+			fmt.Fprintf(b, "%s%s:\n", indent, sentence("ui.trace.alsoFound", nil))
+		}
+		fmt.Fprintf(b, "%s%s\n", inner, f)
+		for _, note := range f.Notes {
+			fmt.Fprintf(b, "%s  %s\n", inner, note.text())
+		}
+		if f.Cause != nil {
+			fmt.Fprintf(b, "%s  %s\n", inner, sentence("ui.trace.cause", map[string]any{"text": f.Cause.text()}))
+		}
+		if isNew(f.Advice) {
+			fmt.Fprintf(b, "%s  %s\n", inner, sentence("ui.trace.fix", map[string]any{"text": f.Advice}))
+		} else if f.Advice == "" && f.Kind == Mistake {
+			fmt.Fprintf(b, "%s  %s\n", inner, sentence("ui.trace.noCause", nil))
+		}
+	}
+	switch {
+	case t.Result != "failed" || isExplained:
+	case len(t.Findings) == 0:
+		fmt.Fprintf(b, "%s%s\n", indent, sentence("ui.trace.unexplained", nil))
+	default:
+		fmt.Fprintf(b, "%s%s\n", indent, sentence("ui.trace.unlinked", nil))
+	}
+}
+
+func (n Note) text() string {
+	if n.Line == 0 {
+		return n.Message
+	}
+	return fmt.Sprintf("%s (%s)", n.Message, sentence("ui.trace.where", map[string]any{"at": n.At, "line": n.Line}))
 }
 
 // isWorthSaying hides a gap that only reflects what a passing test does. An election test commits nothing, and its author

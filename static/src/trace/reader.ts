@@ -130,7 +130,9 @@ export class Reader {
 
   #findingAt(part: number): Micros | undefined {
     const found = this.#parts[part]?.recording.found ?? [];
-    return (found.find(({ fall }) => fall !== undefined) ?? firsts(found)[0])?.at;
+    const [first] = firsts(found);
+    if (first?.failedTest) return first.diagnosis?.cause?.at ?? first.at;
+    return (found.find(({ fall }) => fall !== undefined) ?? first)?.at;
   }
 
   #open(part: number, at: Micros | undefined): void {

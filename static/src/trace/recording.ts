@@ -1,6 +1,7 @@
 // A run of a trace, gone through once: what it comes to, and from where any part of it can be told again.
 
 import type { Event, Landmark, Micros, ServerName } from "../wire/protocol";
+import { culpritsOf } from "./judge/blame";
 import { Judge } from "./judge/judge";
 import type { Gap } from "./judge/finding";
 import type { Diagnosis, Fall, Told } from "./judge/judge";
@@ -8,13 +9,17 @@ import { applies, appliesSnapshots, begins, bits, speaks } from "./parse/inferen
 import type { Lines } from "./parse/lines";
 import type { Order } from "./parse/order";
 import { Telling } from "./convert/telling";
+import { withdrawnIn } from "./convert/withdrawn";
 import type { Test } from "./parse/tests";
 
 /** So many lines are told between two moments that are kept. */
 export const apart = 250;
 
 /** What is found in a run, in the order of its events. */
-export type Found = { readonly fall?: Fall; readonly diagnosis?: Diagnosis; readonly line: number; readonly at: Micros; readonly seq: number };
+export type Found = { readonly fall?: Fall; readonly diagnosis?: Diagnosis; readonly line: number; readonly at: Micros; readonly seq: number } & {
+  /** Whether this is what failed the test. */
+  readonly failedTest?: true;
+};
 
 /** So many of one kind say it all. */
 const mostFound = 50;
@@ -51,6 +56,9 @@ export class Recording {
   /** Whether what is found stays out of the run's events. */
   readonly #untold: boolean;
   readonly #replays: boolean;
+  readonly #traced: boolean;
+  readonly #withdrawn: number;
+  readonly #failure: string | undefined;
   readonly #falls = new Map<number, readonly Fall[]>();
   /** Every so many lines, what is known then. */
   readonly #moments: Telling[] = [];
@@ -61,15 +69,19 @@ export class Recording {
     this.#lines = lines;
     this.#untold = untold;
     this.says = servers.map((server) => lines.saysOf(server));
-    this.#telling = new Telling(lines, order, servers);
+    this.#withdrawn = withdrawnIn(lines, order);
+    this.#traced = Array.from({ length: Math.min(32, order.lines.length) }, (_, i) => order.lines[i] ?? 0).some((i) => lines.isStart(i) && lines.row(i)["traced"] === true);
+    this.#telling = new Telling(lines, order, servers, this.#withdrawn);
     const without = (bit: number): readonly ServerName[] => servers.filter((_, i) => ((this.says[i] ?? 0) & bit) === 0);
-    const says = lines.says;
+    const says = lines.says & ~this.#withdrawn;
     // A test that passed was not stuck. Free text leaves out too much to tell what never happened.
     const mayBeStuck = test?.result !== "passed" && !lines.isFreeText;
-    const trial = { says, failure: test?.result === "failed" ? test.messages.join("\n") : undefined, duration: test?.duration ?? 0, firstLine: lines.numberOf(order.lines[0] ?? 0) };
+    const trial = { says, failure: test?.result === "failed" ? test.messages.join("\n") : undefined, frame: test?.frame, duration: test?.duration ?? 0, firstLine: lines.numberOf(order.lines[0] ?? 0) };
     const coverage = { silent: without(speaks), restarting: without(begins), snapshotsLogged: (says & appliesSnapshots) !== 0, failure: trial.failure };
     const mayHaveAborted = test?.result !== "passed" && (says & applies) !== 0;
-    this.#judge = new Judge(servers, { ...coverage, mayHaveAborted }, mayBeStuck ? trial : undefined);
+    const state = { says: lines.isFreeText ? 0 : this.says.reduce((all, own) => all & own, says), traced: this.#traced, snapshotOf: (server: ServerName) => this.#telling.snapshotOf(server) };
+    this.#failure = trial.failure;
+    this.#judge = new Judge(servers, { ...coverage, ...state, mayHaveAborted }, mayBeStuck ? trial : undefined);
   }
 
   /** The instant up to which the run is known. */
@@ -113,7 +125,14 @@ export class Recording {
     const allSay = (bit: number): boolean => this.says.every((says) => (says & bit) !== 0);
     if (allSay(bits.log) && !this.#judge.hasSeen("append")) gaps.delete("noLogs");
     if (allSay(bits.commit) && !this.#judge.hasSeen("commit")) for (const gap of ["noCommits", "noApplies"] as const) gaps.delete(gap);
-    return (["noLogs", "noVotes", "noCommits", "noApplies", "noTerms", "noStarts", "noPrevTerm", "someArrivals", "noSnapshotApplies", "manyOperations"] as const).filter((gap) => gaps.has(gap));
+    if (this.#withdrawn !== 0) gaps.add("stateUnread");
+    // The author of a traced lab prints nothing, so advice about what to print doesn't apply.
+    if (this.#traced) {
+      if (gaps.has("noApplies") && this.#judge.hasSeen("commit")) gaps.add("nothingApplied");
+      if (!allSay(bits.log) || !allSay(bits.votedFor) || !allSay(bits.commit)) gaps.add("stateUnread");
+      return (["nothingApplied", "stateUnread", "logsDisagree"] as const).filter((gap) => gaps.has(gap));
+    }
+    return (["noLogs", "noVotes", "noCommits", "noApplies", "noTerms", "noStarts", "noPrevTerm", "someArrivals", "noSnapshotApplies", "manyOperations", "stateUnread", "logsDisagree"] as const).filter((gap) => gaps.has(gap));
   }
 
   /** How many lines have been gone through. */
@@ -134,6 +153,8 @@ export class Recording {
   conclude(): void {
     this.concluded = true;
     for (const { diagnosis } of this.#judge.end(this.end)) if (diagnosis !== undefined) this.#add({ diagnosis, line: diagnosis.line, at: diagnosis.at, seq: diagnosis.seq });
+    if (this.#failure === undefined) return;
+    for (const culprit of culpritsOf(this.found, this.#failure)) this.found[this.found.indexOf(culprit)] = { ...culprit, failedTest: true };
   }
 
   /** from is a telling that begins before an instant, by at least so many moments that are kept. */

@@ -1,6 +1,6 @@
 // Checks a whole file without a page. internal/debug/tracecheck reads the result, so keep the two in step.
 
-import type { Fields, Gap } from "./judge/finding";
+import type { Explanation, Fields, Gap } from "./judge/finding";
 import { Lines } from "./parse/lines";
 import type { Part } from "./parts";
 import { partsOf } from "./parts";
@@ -17,7 +17,8 @@ export type Finding = {
   readonly line: number;
   readonly section?: string;
   readonly fields: Fields | undefined;
-};
+  readonly failedTest: boolean;
+} & Explanation;
 
 export type Report = Omit<Verdict, "entries"> & {
   readonly entries: readonly (Entry & {
@@ -67,12 +68,13 @@ export class Checker {
   }
 }
 
-function findingsOf({ fall, diagnosis, at, line }: Found): readonly Finding[] {
+function findingsOf({ fall, diagnosis, at, line, failedTest }: Found): readonly Finding[] {
+  const common = { at, line, failedTest: failedTest === true };
   if (diagnosis !== undefined) {
-    const { code, server, section, fields } = diagnosis;
-    return [{ kind: "mistake", code, servers: [server], at, line, section, fields }];
+    const { code, server, section, fields, cause, notes } = diagnosis;
+    return [{ kind: "mistake", code, servers: [server], section, fields, cause, notes, ...common }];
   }
   if (fall === undefined) return [];
   const { code = "", property, servers = [], fields } = fall;
-  return [{ kind: "violation", code, property, servers, at, line, fields: fields as Fields | undefined }];
+  return [{ kind: "violation", code, property, servers, fields: fields as Fields | undefined, ...common }];
 }

@@ -1,11 +1,11 @@
 // The verdict on a whole file. The page, `trace -check` and `attach -check` all show what this module decides.
 
-import { performanceMistakes } from "./judge/finding";
+import { decisionSections, performanceMistakes } from "./judge/finding";
 import type { Test, TestResult } from "./parse/tests";
 import type { Part } from "./parts";
 import type { Found } from "./recording";
 
-/** What checking a test's trace came to. A test has `warnings` if it passed and all its findings are about performance. */
+/** What checking a test's trace came to. A test has `warnings` if it has findings, and `isWarning` holds for all. */
 export type Check = "findings" | "warnings" | "clean" | "unchecked" | "checking";
 
 /** Entry is a test, or a cluster that belongs to no test. */
@@ -78,24 +78,31 @@ function entriesOf(parts: readonly Part[], tests: readonly Test[], live: boolean
   parts.forEach(({ name, test, recording }, i) => {
     if (test !== undefined) addUntraced(tests.indexOf(test));
     const { found, checked, concluded } = recording;
-    const isWarning = ({ diagnosis }: Found): boolean =>
-      test?.result === "passed" && diagnosis !== undefined && performanceMistakes.includes(diagnosis.code);
+    const isSerious = !found.every((one) => isWarning(one, test?.result));
     const settled = found.length > 0 ? "warnings" : checked ? "clean" : "unchecked";
-    const check = !found.every(isWarning) ? "findings" : live || concluded ? settled : "checking";
+    const check = isSerious ? "findings" : live || concluded ? settled : "checking";
     entries.push(entry(name, test, check, i));
   });
   addUntraced(tests.length);
   return entries;
 }
 
-/** firsts are the first finding of each kind. Mistakes come before the violations that they cause. */
+/** Slowness is a warning if the test passed. So is a decision that differs from Figure 2, unless the test failed. */
+function isWarning({ diagnosis }: Found, result: TestResult | undefined): boolean {
+  if (diagnosis === undefined || result === "failed") return false;
+  return diagnosis.code in decisionSections || (result === "passed" && performanceMistakes.includes(diagnosis.code));
+}
+
+/** firsts are the first finding of each kind. What failed the test leads, and mistakes come before the violations that they cause. */
 export function firsts(found: readonly Found[]): readonly Found[] {
   const seen = new Set<string>();
-  const first = found.filter(({ fall, diagnosis }) => {
+  const decisive = found.filter(({ failedTest }) => failedTest);
+  const first = [...decisive, ...found].filter(({ fall, diagnosis }) => {
     const kind = diagnosis?.code ?? fall?.property ?? "";
     return !seen.has(kind) && seen.add(kind);
   });
-  return first.sort((a, b) => Number(b.diagnosis !== undefined) - Number(a.diagnosis !== undefined) || a.at - b.at);
+  const rank = ({ failedTest, diagnosis }: Found): number => (failedTest ? 0 : 2) + (diagnosis === undefined ? 1 : 0);
+  return first.sort((a, b) => rank(a) - rank(b) || a.at - b.at);
 }
 
 /** ranked lists the first finding of each kind, and then the same mistakes on other servers. */

@@ -45,8 +45,9 @@ export class Emitter {
     readonly lines: Lines,
     readonly order: Order,
     servers: readonly ServerName[],
+    withdrawn = 0,
   ) {
-    this.replicas = new Map(servers.map((name) => [name, fresh(name, lines.saysOf(name))]));
+    this.replicas = new Map(servers.map((name) => [name, fresh(name, lines.saysOf(name) & ~withdrawn)]));
     this.rest = restOf(servers);
   }
 

@@ -84,6 +84,7 @@ export function emitLog(
 export function emitSnapshot(out: Emitter, one: Replica, snapshot: Row): void {
   const index = number(snapshot["index"]) ?? 0;
   const term = number(snapshot["term"]);
+  one.compacted = index;
   if (index <= baseOf(one.log)) return;
   const own = entryOf(one.log, index)?.term;
   const isOwn = term === undefined ? own !== undefined && (index <= one.commit || one.reloads) : own === term;

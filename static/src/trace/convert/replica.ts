@@ -36,6 +36,8 @@ export type Replica = {
   earlyCommit: number | undefined;
   /** The term of its snapshot's last entry. 0 if the entries before its log are simply unknown. */
   snapshotTerm: number;
+  /** The last index that it has logged as being in its snapshot. */
+  compacted: number;
   /** What it has persisted, if the trace logs that. */
   saved: Saved | undefined;
   /** The log as it was last printed, and what that became. Programs print the same entries over and over. */
@@ -49,7 +51,7 @@ export function fresh(name: ServerName, says: number): Replica {
   return {
     ...{ name, says, up: true, role: "follower", term: 0, votedFor: undefined, begins: false, leader: undefined, votes: [], commit: 0, applied: 0 },
     ...{ log: emptyAt(0), headed: false, peers: {}, timerSet: undefined, frozen: undefined, heard: undefined },
-    ...{ requests: [], reloads: false, earlyCommit: undefined, snapshotTerm: 0, saved: undefined, printed: undefined },
+    ...{ requests: [], reloads: false, earlyCommit: undefined, snapshotTerm: 0, compacted: 0, saved: undefined, printed: undefined },
   };
 }
 

@@ -76,6 +76,8 @@ export function emitState(out: Emitter, one: Replica, row: Row): void {
   if (row["snapshot"] !== undefined && isRow(row["snapshot"])) emitSnapshot(out, one, row["snapshot"]);
   if (Array.isArray(row["log"]))
     emitLog(out, one, row["log"], number(row["first"]), Math.max(one.commit, commit ?? 0, applied ?? 0));
+  if (row["nextIndex"] !== undefined || row["matchIndex"] !== undefined)
+    emitProgress(out, one, row["nextIndex"], row["matchIndex"]);
   if (commit !== undefined && commit !== one.commit && (commit > one.commit || !out.inferred)) {
     one.earlyCommit = row["log"] === undefined && precedesLog(out, one, commit) ? commit : undefined;
     if (one.earlyCommit === undefined) emitCommit(out, one, commit);
@@ -84,8 +86,6 @@ export function emitState(out: Emitter, one: Replica, row: Row): void {
     one.earlyCommit = undefined;
   }
   if (applied !== undefined && applied > one.applied) applyThrough(out, one, applied, number(row["first"]) ?? 0);
-  if (row["nextIndex"] !== undefined || row["matchIndex"] !== undefined)
-    emitProgress(out, one, row["nextIndex"], row["matchIndex"]);
 }
 
 /** savedOf reads a `saved` field. Anything but an object means that the persisted state is unknown. */
@@ -96,6 +96,7 @@ export function savedOf(value: unknown): Saved | undefined {
     votedFor: "votedFor" in value ? (nameOf(value["votedFor"]) ?? null) : undefined,
     lastIndex: number(value["lastIndex"]),
     lastTerm: number(value["lastTerm"]),
+    snapshot: number(value["snapshot"]),
   };
 }
 

@@ -14,19 +14,23 @@ import { emitApply } from "./log-events";
 import { serverOf } from "./replica";
 import { emitProcess, emitState, savedOf, startServer } from "./server-events";
 import { emitCuts, Traffic } from "./traffic";
+import { without } from "./withdrawn";
 
 export class Telling {
   #out: Emitter;
   #traffic: Traffic;
+  readonly #withdrawn: number;
 
-  constructor(lines: Lines, order: Order, servers: readonly ServerName[]) {
-    this.#out = new Emitter(lines, order, servers);
+  /** `withdrawn` is the state that is ignored wherever a line logs it: see withdrawn.ts. */
+  constructor(lines: Lines, order: Order, servers: readonly ServerName[], withdrawn = 0) {
+    this.#withdrawn = withdrawn;
+    this.#out = new Emitter(lines, order, servers, withdrawn);
     this.#traffic = new Traffic(this.#out);
   }
 
   /** copy returns an independent Telling that continues from here. */
   copy(): Telling {
-    const copy = new Telling(this.#out.lines, this.#out.order, []);
+    const copy = new Telling(this.#out.lines, this.#out.order, [], this.#withdrawn);
     copy.#out = this.#out.copy();
     copy.#traffic = this.#traffic.copy(copy.#out);
     return copy;
@@ -65,9 +69,14 @@ export class Telling {
       const index = order.lines[i] ?? 0;
       out.line = lines.numberOf(index);
       out.inferred = false;
-      this.#say(lines.row(index), index);
+      this.#say(this.#withdrawn === 0 ? lines.row(index) : without(lines.row(index), this.#withdrawn), index);
     }
     return out.told;
+  }
+
+  /** snapshotOf is the last index in a server's snapshot, or 0. */
+  snapshotOf(server: ServerName): number {
+    return this.#out.replicas.get(server)?.compacted ?? 0;
   }
 
   /** state returns the cluster's current state, as in a keyframe. */

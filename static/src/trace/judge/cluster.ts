@@ -1,6 +1,7 @@
 // What is so at each moment of a trace, as far as its events tell.
 
 import type { EventOf, Message, ServerName } from "../../wire/protocol";
+import { bits } from "../parse/inference";
 import type { Gap, Told } from "./finding";
 import { Log, unknown } from "./log";
 import { Messages } from "./messages";
@@ -15,9 +16,15 @@ export type Untold = { readonly silent?: readonly ServerName[]; readonly restart
   readonly failure?: string | undefined;
   /** Whether the trace logs each applied entry, and the run may have ended at a wrong one. */
   readonly mayHaveAborted?: boolean;
+  /** The state that every server logs itself: see inference.ts. */
+  readonly says?: number;
+  /** Whether the lab tracer wrote the trace, so that no change of state, message, apply or cut is missing. */
+  readonly traced?: boolean;
+  /** The last index in a server's snapshot, or 0. */
+  readonly snapshotOf?: (server: ServerName) => number;
 };
 
-export type Missing = Extract<Gap, "noTerms" | "noStarts" | "noPrevTerm" | "someArrivals" | "noSnapshotApplies">;
+export type Missing = Extract<Gap, "noTerms" | "noStarts" | "noPrevTerm" | "someArrivals" | "noSnapshotApplies" | "logsDisagree">;
 
 /** So many answers without a request are no chance: a server that ends can print one late. */
 const often = 3;
@@ -27,7 +34,7 @@ export class Cluster {
   private readonly messages = new Messages();
   /** The requests that those of them answer that are replies. */
   private readonly requests = new Messages();
-  private readonly coverage: Coverage = { logs: false, arrivals: false, appends: false, prevTerms: false, unasked: 0 };
+  private readonly coverage: Coverage = { logs: false, arrivals: false, appends: false, prevTerms: false, unasked: 0, exact: false };
   /** Whether members have joined or left: then who counts for a majority is not known here. */
   changed = false;
 
@@ -37,7 +44,24 @@ export class Cluster {
   /** Whether a server has applied past a snapshot, and the trace doesn't show if the service got the snapshot first. */
   unseenSnapshots = false;
 
-  constructor(names: readonly ServerName[], { silent = [], restarting = [], snapshotsLogged = false, failure, mayHaveAborted = false }: Untold) {
+  readonly traced: boolean;
+  readonly snapshotOf: (server: ServerName) => number;
+  /** Whether a leader's request has contradicted its own log. The two may be numbered differently, so they can't be compared. */
+  logsDisagree = false;
+  /** When the network last changed. */
+  rewired = 0;
+  private readonly says: number;
+  private cuts: readonly (readonly [ServerName, ServerName])[] = [];
+  /** Each candidate's log when it sent a request. */
+  private readonly candidateLogs = new WeakMap<Message, Log>();
+
+  constructor(names: readonly ServerName[], untold: Untold) {
+    const { silent = [], restarting = [], snapshotsLogged = false, failure, mayHaveAborted = false, says = 0, traced = false, snapshotOf = () => 0 } = untold;
+    this.says = says;
+    this.traced = traced;
+    this.snapshotOf = snapshotOf;
+    // A test that passed is checked only against what its messages confirm, in case the tracer has misread a log.
+    this.coverage.exact = traced && failure !== undefined && this.logs("log");
     this.mayHaveAborted = mayHaveAborted;
     this.snapshotsLogged = snapshotsLogged;
     this.failure = failure;
@@ -56,8 +80,40 @@ export class Cluster {
       noPrevTerm: appends && !prevTerms,
       someArrivals: arrivals && unasked >= often,
       noSnapshotApplies: this.unseenSnapshots,
+      logsDisagree: this.logsDisagree,
     };
     return (Object.keys(missing) as Missing[]).filter((gap) => missing[gap]);
+  }
+
+  /** Whether each server's log is known at every moment. */
+  get exact(): boolean {
+    return this.coverage.exact;
+  }
+
+  /** logs reports whether every server logs this part of its state. */
+  logs(what: keyof typeof bits): boolean {
+    return (this.says & bits[what]) !== 0;
+  }
+
+  /** logOf is a server's whole log, unless it may have entries that no line has shown. */
+  logOf(server: Server): Log | undefined {
+    if (this.exact) return server.log;
+    const isEmpty = this.logs("log") && server.log.end === 0 && !server.snapshotDue;
+    return (server.logTold || isEmpty) && !server.mayDiffer(server.log.end + 1) ? server.log : undefined;
+  }
+
+  /** candidateLog is the log of the candidate that sent a request, if it was known. */
+  candidateLog(request: Message): Log | undefined {
+    return this.candidateLogs.get(request);
+  }
+
+  /** reaches reports whether two servers are up and, as far as the trace shows, connected. */
+  reaches(a: ServerName, b: ServerName): boolean {
+    return this.server(a).up && this.server(b).up && !this.cuts.some(([from, to]) => (from === a && to === b) || (from === b && to === a));
+  }
+
+  reachesMajority(name: ServerName): boolean {
+    return [...this.all].filter((other) => this.reaches(name, other.name)).length >= this.majority(this.size);
   }
 
   get size(): number {
@@ -93,19 +149,36 @@ export class Cluster {
   }
 
   /** follow takes an event in, after it was judged. */
-  follow({ event, inferred, guess = false, request }: Told): void {
+  follow({ event, line, inferred, guess = false, request }: Told): void {
     switch (event.kind) {
       case "sent":
         this.messages.set(event.message.id, event.message);
         if (request !== undefined) this.requests.set(event.message.id, request);
-        return this.sent(event.message, inferred);
+        return this.sent(event.message, inferred, request);
+      case "network":
+        this.cuts = event.cuts;
+        this.rewired = event.at;
+        return;
+      case "progress":
+        this.server(event.server).progress.set(event.peer, event);
+        return;
+      case "vote": {
+        const server = this.server(event.server);
+        if (event.for === server.name && server.role === "candidate") server.campaigned = event.term;
+        return;
+      }
       case "delivered":
         return this.delivered(event, !inferred && !guess);
       case "duplicated":
         return this.messages.set(event.copy.id, event.copy);
       case "role": {
         const server = this.server(event.server);
-        server.role = event.to;
+        server.role = server.loggedRole = event.to;
+        server.progress.clear();
+        if (event.to === "leader") server.led = event.term;
+        else if (event.to === "candidate") server.campaigned = event.term;
+        // It entered this term as a follower, so a vote for itself is left over from the term before.
+        else if (line === server.termLine) server.campaigned = Math.min(server.campaigned, event.term - 1);
         server.since.role = event.seq;
         return;
       }
@@ -114,6 +187,7 @@ export class Cluster {
         if (event.to > server.term && server.role === "leader") server.role = "follower"; // and it may not say so (§5.1)
         if (event.to < server.term) server.forgets();
         server.term = event.to;
+        server.termLine = line;
         server.termTold ||= !inferred;
         server.since.term = event.seq;
         return;
@@ -158,7 +232,7 @@ export class Cluster {
       }
       case "installed": {
         const server = this.server(event.server);
-        server.has(Log.upTo(event.lastIncludedIndex, inferred ? unknown : event.lastIncludedTerm), event.seq, inferred);
+        server.has(Log.upTo(event.lastIncludedIndex, inferred && !(this.exact && event.lastIncludedTerm > 0) ? unknown : event.lastIncludedTerm), event.seq, inferred);
         server.snapshotDue = inferred && server.applied < event.lastIncludedIndex;
         server.snapshotOffered = Math.max(server.snapshotOffered, event.lastIncludedIndex);
         if (inferred) return;
@@ -207,15 +281,25 @@ export class Cluster {
     }
   }
 
-  private sent(message: Message, inferred: boolean): void {
+  private sent(message: Message, inferred: boolean, request: Message | undefined): void {
     const { type, from, to, term, success, lastLogIndex, lastLogTerm = 0 } = message;
     const server = this.server(from);
     server.shows(message);
     if (!inferred) this.covers(message, server);
+    if (request?.term !== undefined && (success === true || type === "InstallSnapshotReply") && request.term >= server.term) {
+      const index = request.lastIncludedIndex ?? (request.prevLogIndex ?? 0) + (request.entries?.length ?? 0);
+      if (index > server.acknowledgedIn(request.term)) server.acknowledged = { term: request.term, index };
+    }
+    if (type === "RequestVote" && term === server.term && server.votedFor === from) {
+      server.campaigned = term;
+      const log = server.role === "candidate" && this.logs("log") ? this.logOf(server) : undefined;
+      if (log !== undefined && log.lastTerm !== unknown) this.candidateLogs.set(message, log);
+    }
     if (type === "AppendEntriesReply") {
       if (success === false) server.refuses();
       else if (success === true && term === server.term) server.confirms(server.appends.answeredBy(to));
       server.appends.answered(to);
+      server.replied();
     } else if (type === "AppendEntries") server.offers(message);
     else if (type === "RequestVoteReply") server.votesAsked.answered(to);
     else if (type === "RequestVote" && lastLogIndex !== undefined) server.endsAt(lastLogIndex, lastLogTerm);
@@ -228,14 +312,15 @@ export class Cluster {
     } else if ((type === "AppendEntriesReply" && !appends.awaits(to)) || (type === "RequestVoteReply" && !votesAsked.awaits(to))) this.coverage.unasked++;
   }
 
-  private delivered({ seq, message: id, type, to }: EventOf<"delivered">, isSure: boolean): void {
+  private delivered({ seq, at, message: id, type, to }: EventOf<"delivered">, isSure: boolean): void {
     if (type !== "AppendEntries" && type !== "RequestVote" && type !== "InstallSnapshot") return;
     const message = this.messages.get(id);
     if (message === undefined) return;
     this.coverage.arrivals ||= isSure;
     const server = this.server(to);
-    if (type === "RequestVote") return server.votesAsked.taken(message, seq, server.term, undefined, isSure);
-    if (type === "AppendEntries") server.appends.taken(message, seq, server.term, server.logTold && !server.mayDiffer(message.prevLogIndex ?? 0) ? server.log : undefined, isSure);
+    if (type === "RequestVote") return server.votesAsked.taken(message, seq, server.term, this.logOf(server), isSure);
+    if ((message.term ?? Infinity) >= server.term) server.heardLeader = at;
+    if (type === "AppendEntries") server.appends.taken(message, seq, server.term, server.logTold && (this.exact || !server.mayDiffer(message.prevLogIndex ?? 0)) ? server.log : undefined, isSure);
     else if ((message.lastIncludedIndex ?? Infinity) > server.applied) {
       server.snapshotDue = true;
       server.snapshotOffered = Math.max(server.snapshotOffered, message.lastIncludedIndex ?? 0);

@@ -1,6 +1,7 @@
 // Mistakes with what counts as committed.
 
 import type { Message } from "../../wire/protocol";
+import { noteOf } from "./finding";
 import type { Told } from "./finding";
 import type { Log } from "./log";
 import { leaderOf } from "./replication";
@@ -98,6 +99,7 @@ export const commitMinority: Watch = (cluster, court) => {
   /** Whether it tells who agrees: then whoever hasn't is not counted. */
   let answered = false;
   let messages = 0;
+  const elected = new Map<string, number>();
   const of = (leader: string, peer: string, term: number): Copies => {
     let peers = leaders.get(leader);
     if (peers === undefined) leaders.set(leader, (peers = new Map()));
@@ -133,21 +135,37 @@ export const commitMinority: Watch = (cluster, court) => {
     commit(event, told) {
       const { server, index } = event;
       const { role, term, log, logTold } = cluster.server(server);
-      if (told.inferred || role !== "leader" || !logTold || cluster.changed || log.termAt(index) !== term) return;
+      if (told.inferred || role !== "leader" || !logTold || cluster.changed || cluster.logsDisagree || log.termAt(index) !== term) return;
       let [peers, lacks, answers] = [0, 0, false];
       for (const { name } of cluster.all) if (name !== server) answers ||= of(server, name, term).acknowledged > 0;
       for (const { name, logTold: peerTold, log: peerLog, speaks } of cluster.all) {
         if (name === server) continue;
         const { sent, arrived, open, acknowledged, latest } = of(server, name, term);
         const mayHaveCome = arrived >= index || (open >= index && (acknowledged >= index || !answered || !speaks));
-        const isLacking = (arrivals && !mayHaveCome) || (answers && acknowledged < index && peerTold && !peerLog.holds(index, term));
-        if (sent < 0 || (isLacking && messages - latest >= passed * cluster.size)) continue;
+        const isUnanswered = cluster.exact ? cluster.server(name).term <= term && cluster.server(name).acknowledgedIn(term) < index : answers && acknowledged < index;
+        const isLacking = (arrivals && !mayHaveCome) || (isUnanswered && peerTold && !peerLog.holds(index, term));
+        if (!cluster.exact && (sent < 0 || (isLacking && messages - latest >= passed * cluster.size))) continue;
         peers++;
         if (isLacking) lacks++;
       }
       const have = 1 + peers - lacks;
       const needed = cluster.majority(Math.min(event.voters ?? Infinity, peers + 1));
-      if (have < needed) court.mistake("commitMinority", server, told, { index, have, needed });
+      if (have >= needed) return;
+      const matches = [...cluster.server(server).progress.values()].map(({ matchIndex }) => matchIndex);
+      const counted = 1 + matches.filter((match) => match >= index).length;
+      const miscounted = matches.some((match) => match > 0) ? noteOf("minorityCounted", { server, index, counted, size: cluster.size }) : undefined;
+      const cause = counted < needed ? miscounted : court.causeAmong(["matchAhead", "matchNotReset"], elected.get(server) ?? 0, [server]);
+      court.mistake("commitMinority", server, told, { index, have, needed }, { cause });
+    },
+    role({ server, at }) {
+      elected.set(server, at);
+    },
+    progress({ server, peer, matchIndex, at }, told) {
+      const { term, progress } = cluster.server(server);
+      const follower = cluster.server(peer);
+      const acknowledged = follower.acknowledgedIn(term);
+      if (!answered || follower.term > term || matchIndex <= Math.max(acknowledged, progress.get(peer)?.matchIndex ?? 0)) return;
+      court.observe(at === elected.get(server) ? "matchNotReset" : "matchAhead", server, told, { peer, term, matchIndex, acknowledged });
     },
   };
 };

@@ -2,7 +2,8 @@
 // said in a message before must be there then.
 
 import type { Micros, ServerName } from "../../wire/protocol";
-import type { Told } from "./finding";
+import { noteOf } from "./finding";
+import type { Explanation, Saved, Told } from "./finding";
 import { unknown } from "./log";
 import { leaderOf } from "./replication";
 import type { Request } from "./requests";
@@ -21,6 +22,8 @@ type Promises = {
   /** Whether a leader's message has come to it since, which may have changed its log, and whether it has said whom its vote is for. */
   reached: boolean;
   named: boolean;
+  /** What was in memory when it last persisted before it crashed, if the trace says. */
+  saved?: Saved | undefined;
 };
 
 /** No program takes so long to save its term. */
@@ -36,6 +39,11 @@ export const durableBeforeReply: Watch = (cluster, court) => {
   const votes = (own: Promises, candidate: ServerName, term: number, seq: number): void => {
     if (term > 0 && (own.vote === undefined || own.vote.term <= term)) own.vote = { candidate, term, seq };
   };
+  /** If the server did persist after the change, then persisting more often won't help. */
+  const explain = (server: ServerName, has: (saved: Saved) => boolean, what: string): Explanation => {
+    const { saved } = of(server);
+    return saved !== undefined && has(saved) ? { cause: noteOf("notReloaded", { server, what }) } : {};
+  };
   /** After a start the vote must be there, or a later term. */
   const voteIsThere = (told: Told, server: ServerName, currentTerm: number, votedFor: ServerName | undefined): void => {
     const { vote } = of(server);
@@ -46,12 +54,12 @@ export const durableBeforeReply: Watch = (cluster, court) => {
     const fields = { server, candidate, term };
     if (term > currentTerm) {
       court.violation(told.event, "durableBeforeReply", "voteNotOnDisk", { ...fields, currentTerm }, about);
-      court.mistake("termNotSaved", server, told, { term, currentTerm });
+      court.mistake("termNotSaved", server, told, { term, currentTerm }, explain(server, (saved) => (saved.term ?? 0) >= term, "currentTerm"));
       return;
     }
     if (votedFor === undefined) court.violation(told.event, "durableBeforeReply", "voteUnwritten", fields, about);
     else court.violation(told.event, "durableBeforeReply", "voteForAnother", { ...fields, votedFor }, about);
-    court.mistake("voteNotSaved", server, told, { other: candidate, term });
+    court.mistake("voteNotSaved", server, told, { other: candidate, term }, explain(server, (saved) => saved.term === term && saved.votedFor === candidate, "votedFor"));
   };
   /** Whether the trace logs requests as they arrive. Otherwise one may have changed a log unseen. */
   let arrivals = false;
@@ -60,7 +68,7 @@ export const durableBeforeReply: Watch = (cluster, court) => {
     const { index, term, seq } = entry;
     const about = { servers: [server], index, term, earlier: seq };
     court.violation(told.event, "durableBeforeReply", "entryNotOnDisk", { server, index, term, lastIndex }, about);
-    court.mistake("logNotSaved", server, told, { index, lastIndex });
+    court.mistake("logNotSaved", server, told, { index, lastIndex }, explain(server, (saved) => (saved.lastIndex ?? 0) >= index, "log"));
   };
   /** Whether the entry at an index was gone already when the server began, not replaced by a leader since: after a message that is sure only if
    *  its leader has the same entry; where no line tells of messages, if nobody has another. */
@@ -126,8 +134,9 @@ export const durableBeforeReply: Watch = (cluster, court) => {
       own.fresh = true;
       own.reached = own.named = false;
     },
-    crashed({ server, at }) {
+    crashed({ server, at }, { saved }) {
       const own = of(server);
+      own.saved = saved;
       own.settled = at - own.entered > long;
     },
     // What a program says of itself after its start is what it has found.
@@ -138,7 +147,7 @@ export const durableBeforeReply: Watch = (cluster, court) => {
       const { term } = cluster.server(server);
       if (!own.fresh || told.inferred || to >= term) return;
       if (own.vote !== undefined && own.vote.term > to) voteIsThere(told, server, to, undefined);
-      else if (own.settled) court.mistake("termNotSaved", server, told, { term, currentTerm: to });
+      else if (own.settled) court.mistake("termNotSaved", server, told, { term, currentTerm: to }, explain(server, (saved) => saved.term === term, "currentTerm"));
     },
     persisted(event, told) {
       const { server, hardState } = event;

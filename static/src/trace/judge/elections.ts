@@ -2,6 +2,7 @@
 
 import type { ServerName } from "../../wire/protocol";
 import type { Told } from "./finding";
+import { asksAsFollower } from "./roles";
 import type { Watch } from "./watch";
 
 /** At most one leader is elected in a term (§5.2). */
@@ -54,8 +55,9 @@ export const voteOnce: Watch = (cluster, court) => {
       if (!sent || (answered === false && type === "RequestVoteReply" && !told.inferred)) votes.clear();
       sent = true;
       if (type === "RequestVoteReply" && !told.inferred) answered = true;
-      if (type === "RequestVote") given(told, from, from, term);
-      else if (voteGranted === true) given(told, from, to, term);
+      if (type === "RequestVote") {
+        if (!asksAsFollower(cluster, event.message)) given(told, from, from, term);
+      } else if (voteGranted === true) given(told, from, to, term);
     },
     vote(event, told) {
       const { server, for: candidate, term, granted, preVote } = event;
@@ -80,15 +82,17 @@ export const voteOnce: Watch = (cluster, court) => {
   };
 };
 
-/** currentTerm never falls while a server runs, and neither it nor the vote of a term is taken back on its disk (Figure 2). */
+/** currentTerm never falls while a server runs, and the vote of a term is not cleared (Figure 2). */
 export const termNeverFalls: Watch = (cluster, court) => ({
-  term(event, { inferred }) {
+  term(event, told) {
     const { server, to: term } = event;
     const own = cluster.server(server);
     const { term: currentTerm, since, begun } = own;
-    if (term > currentTerm || inferred || begun > since.term) return; // what it finds when it begins, durableBeforeReply judges
+    if (term > currentTerm || told.inferred || begun > since.term) return; // what it finds when it begins, durableBeforeReply judges
     if (own.mayRestart && !own.hasSaved("term", term + 1)) return;
     court.violation(event, "termNeverFalls", "termFalls", { server, currentTerm, term }, { servers: [server], term, earlier: since.term });
+    const isOffered = ({ name }: { readonly name: ServerName }): boolean => [...own.appends.answeredBy(name), ...own.votesAsked.answeredBy(name)].some(({ message }) => message.term === term);
+    if (!own.mayRestart && [...cluster.all].some(isOffered)) court.mistake("lowersTerm", server, told, { term, currentTerm });
   },
   persisted(event, told) {
     const { server, hardState } = event;
@@ -100,9 +104,10 @@ export const termNeverFalls: Watch = (cluster, court) => ({
     if ((own.mayRestart || begun > disk.seq) && !own.hasSaved("vote", disk.term)) return; // a vote that has not left can be lost
     const about = { servers: [server], term, earlier: disk.seq };
     if (term < disk.term) court.violation(event, "termNeverFalls", "diskTermFalls", { server, currentTerm: disk.term, term }, about);
-    else if (disk.votedFor !== undefined && disk.votedFor !== hardState.votedFor) {
-      court.violation(event, "termNeverFalls", "diskVoteFalls", { server, votedFor: disk.votedFor, term }, about);
-      if (hardState.votedFor === undefined && begun < disk.seq) court.mistake("forgetVote", server, told, { votedFor: disk.votedFor, term });
+    // A vote that changes does harm only if it is granted, which voteOnce judges. Some programs store the leader in votedFor.
+    else if (disk.votedFor !== undefined && hardState.votedFor === undefined) {
+      if (begun < disk.seq) court.mistake("forgetVote", server, told, { votedFor: disk.votedFor, term });
+      else court.mistake("voteNotSaved", server, told, { other: disk.votedFor, term });
     }
   },
 });

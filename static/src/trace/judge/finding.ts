@@ -27,6 +27,8 @@ export type Saved = {
   readonly votedFor: ServerName | null | undefined;
   readonly lastIndex: number | undefined;
   readonly lastTerm: number | undefined;
+  /** The last index in the persisted snapshot, or 0 if there is none. */
+  readonly snapshot: number | undefined;
 };
 
 /** A violation as docs/reference/violations.md has it; who numbers the events puts it after the one by which the property fell. */
@@ -42,7 +44,22 @@ export type Diagnosis = {
   readonly section: string;
   /** What its sentence names. */
   readonly fields: Fields;
+} & Explanation;
+
+/** Explanation is what a trace shows about a finding, beyond its own sentence. */
+export type Explanation = {
+  /** The decision that led to it. If there is one, its advice replaces the finding's own. */
+  readonly cause?: Note<Cause> | undefined;
+  /** What was observed, and what was ruled out. */
+  readonly notes?: readonly Note[] | undefined;
 };
+
+/** Note is a sentence of the catalog, and the event that shows it, if a single one does. */
+export type Note<Code = string> = { readonly code: Code; readonly fields: Fields; readonly at?: Micros; readonly line?: number };
+
+export function noteOf<Code extends string>(code: Code, fields: Fields, told?: Told): Note<Code> {
+  return told === undefined ? { code, fields } : { code, fields, at: told.event.at, line: told.line };
+}
 
 export type Fields = Readonly<Record<string, string | number>>;
 
@@ -50,7 +67,7 @@ export type Finding = { readonly violation?: Fall; readonly diagnosis?: Diagnosi
 
 /** Unjudged says why a property can't be judged, or not wholly. */
 export type Unjudged = { readonly property: string; readonly why: Gap; readonly fields: Fields };
-export type Gap = "noLogs" | "noVotes" | "noCommits" | "noApplies" | "noTerms" | "noStarts" | "noPrevTerm" | "someArrivals" | "noSnapshotApplies" | "noRestarts" | "noDisks" | "noMembers" | "noClients" | "manyOperations";
+export type Gap = "noLogs" | "noVotes" | "noCommits" | "noApplies" | "noTerms" | "noStarts" | "noPrevTerm" | "someArrivals" | "noSnapshotApplies" | "noRestarts" | "noDisks" | "noMembers" | "noClients" | "manyOperations" | "nothingApplied" | "stateUnread" | "logsDisagree";
 
 /** The section of the Raft paper (extended version) that says how it should be, by mistake. */
 export const sections = {
@@ -99,6 +116,7 @@ export const stallSections = {
   leaderCampaigns: "§5.2",
   neverCommitted: "§5.3",
   followerRejects: "§5.3",
+  stillBacktracking: "§5.3",
   entriesNotSent: "§5.3",
   snapshotRepeated: "§7",
   neverCatchesUp: "§5.3",
@@ -109,13 +127,55 @@ export const stallSections = {
   noApplySeen: "Figure 2",
 } as const;
 
-export type Mistake = keyof typeof sections | keyof typeof unsavedSections | keyof typeof stallSections;
+/** The same for what a test's own message reports. */
+export const failureSections = { panics: "", tooMuchTraffic: "§5.3", appliedUnexpected: "Figure 2" } as const;
+
+/** The same for single decisions that differ from Figure 2. */
+export const decisionSections = {
+  asksAsFollower: "§5.2",
+  appendsAsFollower: "§5.2",
+  staysLeader: "§5.1",
+  requestMisstatesLog: "§5.4.1",
+  voteKept: "§5.2",
+  voteRefused: "§5.4.1",
+  voteRefusedByLength: "§5.4.1",
+  voteForOldTerm: "§5.1",
+  ignoresReplyTerm: "§5.1",
+  lowersTerm: "§5.1",
+  staysCandidate: "§5.2",
+  appendMisstatesLog: "§5.3",
+  entriesMisaligned: "§5.3",
+  entriesMisplaced: "§5.3",
+  entriesDropped: "§5.3",
+  commitUnbounded: "§5.3",
+  lowersCommit: "§5.3",
+  appliesWrongEntry: "Figure 2",
+} as const;
+
+const allSections = { ...sections, ...unsavedSections, ...stallSections, ...failureSections, ...decisionSections };
+
+export type Mistake = keyof typeof allSections;
+
+/** Cause is a mistake, or behavior that a correct Raft may have too, and that is only reported when it explains a finding. */
+export type Cause =
+  | Mistake
+  | ("voteIgnoresTerm" | "timerResetByRefusal" | "timerStopped" | "timeoutsAlike" | "timeoutsInStep" | "asksInTurn" | "electionsTooShort")
+  | ("waitsForReply" | "heartbeatIgnored" | "heartbeatsTooSlow" | "voteLeavesTimer" | "stepsDownInTerm" | "heartbeatsTooFast" | "entriesResent")
+  | ("matchNotReset" | "matchAhead" | "matchNotUpdated" | "majorityNotCounted" | "minorityCounted" | "commitRuleSkipped")
+  | ("rejectsMatch" | "nextIndexStuck" | "nextIndexCycles" | "snapshotNotSent" | "behindSnapshot" | "snapshotIgnored" | "snapshotNotCounted")
+  | ("applyBlocks" | "lastEntryNotApplied" | "nothingOnApplyCh" | "appliedTwice" | "appliedFromStart" | "snapshotNotSaved" | "unsavedSnapshot" | "entrySkipped" | "notReloaded")
+  | ("prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot");
 
 /** These can slow a cluster down, but they never make it give a wrong answer. */
 export const performanceMistakes: readonly Mistake[] = ["slowBacktrack", "eagerTimer", "sameTimeouts", "shortTimeout"];
 
 /** Who agrees to what has to be refused changes its log and its commitIndex by it before it answers. */
 const causes: readonly Mistake[] = ["obeyOldLeader", "heartbeatUnchecked", "skipLogCheck"];
+
+type Observed = { readonly server: ServerName; readonly told: Told; readonly fields: Fields };
+
+/** Of each code, the first observation and the latest ones are stored. */
+const mostObserved = 24;
 
 /** Court collects what is found about one event. Each property falls once, and each mistake is told once of a server. */
 export class Court {
@@ -125,6 +185,10 @@ export class Court {
   /** The keys that too many clients have used at a time to judge them. */
   readonly crowded: string[] = [];
   private fell = false;
+  /** By code, the latest decisions that were wrong. */
+  private readonly observed = new Map<Cause, Observed[]>();
+  /** The codes that have been given as the cause of a finding. */
+  private readonly blamed = new Set<Cause>();
   /** By server, what may only follow from another mistake that its next answer shows. */
   private readonly waiting = new Map<ServerName, (() => void)[]>();
 
@@ -153,12 +217,38 @@ export class Court {
     return this.told.has(`${code} ${server}`);
   }
 
-  mistake(code: Mistake, server: ServerName, { event, line }: Told, fields: Fields): void {
+  /** observe remembers a wrong decision without reporting it. It may explain a finding later. */
+  observe(code: Cause, server: ServerName, told: Told, fields: Fields): void {
+    const all = this.observed.get(code) ?? [];
+    if (all.push({ server, told, fields }) > mostObserved) all.splice(1, 1);
+    this.observed.set(code, all);
+  }
+
+  /** causeAmong finds the first of the codes that was observed since an instant, on one of these servers or on any. */
+  causeAmong(codes: readonly Cause[], since: Micros, servers?: readonly ServerName[]): Note<Cause> | undefined {
+    for (const code of codes) {
+      const one = this.observed.get(code)?.find(({ server, told }) => told.event.at >= since && servers?.includes(server) !== false);
+      if (one !== undefined) return noteOf(code, { server: one.server, ...one.fields }, one.told);
+    }
+    return undefined;
+  }
+
+  /** reportObserved reports a decision that was observed at least so often, unless a finding already gives it as its cause. */
+  reportObserved(code: Mistake, times: number): void {
+    const all = this.observed.get(code) ?? [];
+    const [first] = all;
+    if (first !== undefined && all.length >= times && !this.blamed.has(code)) this.mistake(code, first.server, first.told, first.fields);
+  }
+
+  mistake(code: Mistake, server: ServerName, told: Told, fields: Fields, explanation: Explanation = {}): void {
+    const { event, line } = told;
+    this.observe(code, server, told, fields);
     if (causes.includes(code)) this.waiting.delete(server);
     const once = `${code} ${server}`;
     if (this.told.has(once)) return;
     this.told.add(once);
-    this.found.push({ diagnosis: { code, server, at: event.at, seq: event.seq, line, section: { ...sections, ...unsavedSections, ...stallSections }[code], fields: { server, ...fields } } });
+    this.found.push({ diagnosis: { code, server, at: event.at, seq: event.seq, line, section: allSections[code], fields: { server, ...fields }, ...explanation } });
+    if (explanation.cause !== undefined) this.blamed.add(explanation.cause.code);
   }
 
   /** suspect holds a mistake back until settle: if its cause is found by then, that alone is told. */

@@ -10,7 +10,7 @@ import type { Event, EventOf } from "../../wire/protocol";
 import { Judge } from "./judge";
 import type { Finding } from "./judge";
 
-/** Not judged from a trace, or only where a server begins again. */
+/** Not judged from a trace, or only where a server begins again. Neither is a vote on a disk: that is forgetVote or voteTwice here. */
 const elsewhere = ["durableBeforeReply", "diskSurvives", "configurationSafety", "wholeSnapshots"];
 
 type Found = { readonly seq: number } & Finding;
@@ -45,7 +45,7 @@ function told({ kind: _, at, property, code, fields, servers, index, term, earli
 
 for (const run of runs("broken")) {
   test(`without ${run.rule} the same falls, by the same event`, () => {
-    const want = run.events.flatMap((e) => (e.kind === "violation" && !elsewhere.includes(e.property) ? [{ seq: e.seq, ...(told(e) as object) }] : []));
+    const want = run.events.flatMap((e) => (e.kind === "violation" && !elsewhere.includes(e.property) && e.code !== "diskVoteFalls" ? [{ seq: e.seq, ...(told(e) as object) }] : []));
     const found = judge({ ...run, events: run.events.filter(({ kind }) => kind !== "violation") });
     const got = found.flatMap(({ seq, violation }) => (violation !== undefined && !elsewhere.includes(violation.property) ? [{ seq: seq + 1, ...(told(violation) as object) }] : []));
     assert.deepEqual(got, want);

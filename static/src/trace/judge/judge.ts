@@ -1,6 +1,7 @@
 // Watches a trace: which safety property falls, and by which classic mistake.
 
 import type { Kind, Micros, ServerName } from "../../wire/protocol";
+import { appendDecisions } from "./appends";
 import { linearizability } from "./clients";
 import { Cluster } from "./cluster";
 import type { Untold } from "./cluster";
@@ -8,6 +9,7 @@ import { commitMinority, commitUnverified, countOldTerm, settled } from "./commi
 import { leaderCompleteness, stateMachineSafety } from "./decisions";
 import { durableBeforeReply } from "./durability";
 import { electionSafety, termNeverFalls, voteOnce } from "./elections";
+import { panics, tooMuchTraffic, unexpectedApply } from "./failures";
 import { Court } from "./finding";
 import type { Finding, Gap, Told, Unjudged } from "./finding";
 import { neverApplied } from "./liveness/apply";
@@ -19,6 +21,8 @@ import { watchesOf } from "./liveness/probe";
 import type { Trial } from "./liveness/probe";
 import { commitWithinLog, committedStays, leaderAppendOnly, logMatching, termsInOrder } from "./logs";
 import { cutNoConflict, keepConflict, skipLogCheck, slowBacktrack } from "./replication";
+import { voteDecisions } from "./refusals";
+import { roleDecisions } from "./roles";
 import { applyBeforeSnapshot } from "./snapshots";
 import { applyLocked } from "./standstill";
 import { ignoreTerm, obeyOldLeader } from "./terms";
@@ -30,11 +34,18 @@ import type { Sees, Watch } from "./watch";
 export type { Diagnosis, Fall, Finding, Mistake, Told, Unjudged } from "./finding";
 
 const mistakes: readonly Watch[] = [
+  ...[roleDecisions, voteDecisions, appendDecisions],
   ...[voteOlderLog, countVotes, countLateVote, ignoreTerm, obeyOldLeader, skipLogCheck, keepConflict, cutNoConflict, slowBacktrack, countOldTerm, commitUnverified],
   ...[commitMinority, eagerTimer, sameTimeouts, shortTimeout, applyLocked, applyBeforeSnapshot, unsavedState, settled],
 ];
 
-const probes = [noLeader, leaderChurn, neverCommitted, neverCatchesUp, stopsReplying, neverApplied];
+const probes = [stopsReplying, noLeader, leaderChurn, neverCommitted, neverCatchesUp, neverApplied];
+
+/** These look into what a failed test reported. */
+const inquiries = [panics, unexpectedApply, tooMuchTraffic];
+
+/** Wrong decisions that a failed test reports even if they explain nothing, and how often each must be seen. */
+const unexplaining = { requestMisstatesLog: 1, voteKept: 2, voteRefused: 2, voteRefusedByLength: 1, voteForOldTerm: 1, ignoresReplyTerm: 2, staysCandidate: 3, appendMisstatesLog: 2, entriesMisaligned: 1, entriesMisplaced: 1, entriesDropped: 2, appliesWrongEntry: 1 } as const;
 
 /** The properties, in the order in which package check of the program looks at them: of one event, the first that falls is told. What is
  *  gone from a disk comes first, since it makes others fall. */
@@ -71,7 +82,7 @@ const unjudged: readonly (readonly [property: string, why: Gap, ...needs: readon
 ];
 
 /** What can't be judged wholly where lines of some kind are missing. */
-const partly = { noTerms: "electionSafety", noStarts: "committedStays", noPrevTerm: "logMatching", someArrivals: "leaderCompleteness", noSnapshotApplies: "commitWithinLog" } as const;
+const partly = { noTerms: "electionSafety", noStarts: "committedStays", noPrevTerm: "logMatching", someArrivals: "leaderCompleteness", noSnapshotApplies: "commitWithinLog", logsDisagree: "logMatching" } as const;
 
 const nothing: readonly Finding[] = [];
 
@@ -96,6 +107,11 @@ export class Judge {
     this.cluster = new Cluster(servers, untold);
     for (const watch of [...properties, ...mistakes]) this.add(watch(this.cluster, this.court));
     if (trial !== undefined) for (const sees of watchesOf(probes, this.cluster, trial, this.court)) this.add(sees);
+    if (trial?.failure === undefined) return;
+    for (const inquiry of inquiries) this.add(inquiry(this.cluster, trial, this.court));
+    this.ends.push(() => {
+      for (const [code, times] of Object.entries(unexplaining)) this.court.reportObserved(code as keyof typeof unexplaining, times);
+    });
   }
 
   private add({ end, ...sees }: Sees): void {

@@ -122,14 +122,15 @@ export const committedStays: Watch = (cluster, court) => ({
     const about = { servers: [server], index, term: known(log.termAt(index)), earlier: since.commit };
     court.violation(event, "committedStays", "committedRemoved", { server, index, commitIndex }, about);
   },
-  commit(event, { inferred }) {
+  commit(event, told) {
     const { server, index, term } = event;
     const { commit: commitIndex, since, mayRestart, appends } = cluster.server(server);
-    if (index >= commitIndex || inferred || mayRestart) return;
+    if (index >= commitIndex || told.inferred || mayRestart) return;
     // Figure 2's min(leaderCommit, index of last new entry) lowers commitIndex if the request ends early. That does no harm.
     const requests = [...cluster.all].flatMap(({ name }) => appends.answeredBy(name));
     if (requests.some(({ message: { leaderCommit = 0, prevLogIndex = NaN, entries = [] } }) => leaderCommit > commitIndex && prevLogIndex + entries.length === index)) return;
     court.violation(event, "committedStays", "commitFalls", { server, index, commitIndex }, { servers: [server], index, term, earlier: since.commit });
+    if (requests.some(({ message }) => message.leaderCommit === index)) court.mistake("lowersCommit", server, told, { index, commitIndex });
   },
   installed(event, { inferred }) {
     const { server, lastIncludedIndex: index, lastIncludedTerm: term } = event;
@@ -145,13 +146,15 @@ export const commitWithinLog: Watch = (cluster, court) => {
   /** By server, the entries that it passed over when it went on last. */
   const passed = new Map<ServerName, { readonly after: number; readonly before: number }>();
   return {
-    commit(event, { inferred }) {
+    commit(event, told) {
       const { server, index, term } = event;
       const own = cluster.server(server);
       const { log, logTold, since } = own;
-      if (!logTold || inferred || index <= log.end || own.mayDiffer(index)) return;
+      if (!logTold || told.inferred || index <= Math.max(log.end, own.snapshotOffered) || own.mayDiffer(index)) return;
       const about = { servers: [server], index, term, earlier: since.log };
       court.violation(event, "commitWithinLog", "commitBeyondLog", { server, index, lastIndex: log.end }, about);
+      const isCopied = [...cluster.all].some(({ name }) => own.appends.answeredBy(name).some(({ message }) => message.leaderCommit === index));
+      if (isCopied) court.suspect("commitUnbounded", server, told, { index, lastIndex: log.end });
     },
     apply(event, told) {
       const { server, index, term } = event;

@@ -11,10 +11,12 @@ import type { Watch } from "./watch";
 export const skipLogCheck: Watch = (cluster, court) => ({
   sent({ message: { type, from, to, success } }, told) {
     if (type !== "AppendEntriesReply" || success !== true) return;
-    const requests = cluster.server(from).appends.answeredBy(to);
+    const { appends, snapshotOffered } = cluster.server(from);
+    const requests = appends.answeredBy(to);
     const [request] = requests;
-    if (request === undefined || !requests.every(({ unfounded }) => unfounded)) return;
+    if (request === undefined || cluster.logsDisagree || !requests.every(({ unfounded }) => unfounded)) return;
     const { prevLogIndex: index = 0, prevLogTerm: term = 0 } = request.message;
+    if (index <= snapshotOffered) return; // a snapshot may have been installed first
     const isHeartbeat = requests.every(({ message }) => message.entries?.length === 0);
     court.mistake(isHeartbeat ? "heartbeatUnchecked" : "skipLogCheck", from, told, { leader: to, index, term });
   },
@@ -26,7 +28,7 @@ export const keepConflict: Watch = (cluster, court) => ({
     if (type !== "AppendEntriesReply" || success !== true) return;
     const { log, logTold, term: ownTerm, appends } = cluster.server(from);
     const requests = appends.answeredBy(to);
-    if (!logTold || requests.length === 0 || replyTerm !== ownTerm) return;
+    if (!logTold || cluster.logsDisagree || requests.length === 0 || replyTerm !== ownTerm) return;
     const leader = cluster.server(to).log; // a message may tell no more than how many entries it has
     let kept: { readonly index: number; readonly term: number; readonly ownTerm: number } | undefined;
     for (const { message } of requests) {

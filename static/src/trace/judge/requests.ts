@@ -12,6 +12,8 @@ export type Request = {
   readonly ownTerm: number;
   /** Whether the server's log surely lacked the entry that the request builds on. */
   readonly unfounded: boolean;
+  /** The server's log then, if it was known. */
+  readonly log: Log | undefined;
 };
 
 /** As many as can wait for an answer from one server to another; a trace may not tell of answers. */
@@ -28,7 +30,7 @@ export class Requests {
     if (open === undefined) this.open.set(message.from, (open = { requests: [], count: 0, answers: 0, isSure: true }));
     open.isSure &&= isSure && open.count < most;
     open.count++;
-    if (open.isSure) open.requests.push({ message, seq, ownTerm, unfounded: log !== undefined && lacks(log, message) });
+    if (open.isSure) open.requests.push({ message, seq, ownTerm, log, unfounded: log !== undefined && lacks(log, message) });
   }
 
   /** Those that an answer to a server can belong to. What is said of a request must be true of all of them. */
@@ -43,6 +45,16 @@ export class Requests {
       if (isSure && requests.some(({ message, ownTerm, unfounded }) => unfounded || (message.term ?? Infinity) < ownTerm)) return true;
     }
     return false;
+  }
+
+  /** find gives the open request for a message. */
+  find(request: Message): Request | undefined {
+    return this.answeredBy(request.from).find(({ message }) => message.id === request.id);
+  }
+
+  get isEmpty(): boolean {
+    for (const { count } of this.open.values()) if (count > 0) return false;
+    return true;
   }
 
   /** Whether any has come from a server that is not answered yet. */

@@ -7,13 +7,25 @@ import type { Request } from "./requests";
 
 /** What a trace tells of at all: logs, requests that arrive, AppendEntries that leave, and on which entry they build. And how many answers leave
  *  though no line tells that a request came. */
-export type Coverage = { logs: boolean; arrivals: boolean; appends: boolean; prevTerms: boolean; unasked: number };
+export type Coverage = { logs: boolean; arrivals: boolean; appends: boolean; prevTerms: boolean; unasked: number; exact: boolean };
 
 export class Server {
   role: Role = "follower";
   term = 0;
   /** Whether it tells its term itself: else it may be further than messages say. */
   termTold = false;
+  /** The role that it logged last. `role` also follows from its term. */
+  loggedRole: Role = "follower";
+  /** The last terms in which it was a candidate and a leader, and the line on which it entered its term. */
+  campaigned = 0;
+  led = 0;
+  termLine = 0;
+  /** When it last received a request from a current leader. */
+  heardLeader = -Infinity;
+  /** The last entry that it has acknowledged to the leader of a term. */
+  acknowledged = { term: 0, index: 0 };
+  /** What it has logged about its followers since it was elected. */
+  readonly progress = new Map<ServerName, { readonly nextIndex: number; readonly matchIndex: number }>();
   commit = 0;
   applied = 0;
   /** Whether the trace says so, since the server began. */
@@ -60,7 +72,21 @@ export class Server {
 
   /** Whether the trace says what its log holds. One that nobody tells is not taken for empty. */
   get logTold(): boolean {
-    return this.trace.logs && !this.silent && (this.told || this.placed);
+    return this.trace.exact || (this.trace.logs && !this.silent && (this.told || this.placed));
+  }
+
+  get votedFor(): ServerName | undefined {
+    return this.disk?.term === this.term ? this.disk.votedFor : undefined;
+  }
+
+  /** acknowledgedIn is the last entry that it has acknowledged to the leader of a term. */
+  acknowledgedIn(term: number): number {
+    return this.acknowledged.term === term ? this.acknowledged.index : 0;
+  }
+
+  /** It has answered a leader. If every change is traced, the log now shows whatever it did with the entries. */
+  replied(): void {
+    if (this.trace.exact && this.appends.isEmpty) this.offered = 0;
   }
 
   /** Whether it may have another entry at an index by now than the trace says, or any. */
@@ -102,7 +128,8 @@ export class Server {
 
   /** These entries are with it, by a message that it has sent or got. */
   offers({ prevLogIndex = 0, entries = [] }: Message): void {
-    if (entries.length > 0) this.offered = Math.max(this.offered, prevLogIndex + entries.length);
+    const last = prevLogIndex + entries.length;
+    if (entries.length > 0 && !(this.told && this.log.termAt(last) === entries.at(-1)?.term)) this.offered = Math.max(this.offered, last);
   }
 
   /** It refuses what a leader has sent: its log is as it was. */
@@ -154,7 +181,7 @@ export class Server {
     // The disk may have an older snapshot, and entries behind that.
     const isWhole = first === undefined || first.index === kept.end + 1;
     this.log = (isWhole ? kept : Log.upTo(first.index - 1, snapshot?.lastIncludedTerm)).with(entries);
-    this.role = "follower";
+    this.role = this.loggedRole = "follower";
     this.up = this.appliedTold = this.snapshotDue = false;
     this.snapshotOffered = 0;
     this.forgets();

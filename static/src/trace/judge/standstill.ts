@@ -38,7 +38,7 @@ export const applyLocked: Watch = (cluster, court) => {
   };
   const judge = (name: ServerName, own: Signs, at: Micros): void => {
     const { up, applied, commit, mayRestart } = cluster.server(name);
-    if (!(whole || own.last?.event.kind === "apply") || !up || mayRestart || applied >= commit || own.last === undefined || !own.speaks) return;
+    if (!((whole && !cluster.traced) || own.last?.event.kind === "apply") || !up || mayRestart || applied >= commit || own.last === undefined || !own.speaks) return;
     const messages = Math.max(own.waiting, asked); // where all stand still, only clients are left to ask
     if (messages < enough || at - own.at < short) return;
     court.mistake("applyLocked", name, own.last, { index: applied, commitIndex: commit, waited: at - own.at, messages });

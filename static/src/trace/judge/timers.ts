@@ -66,14 +66,15 @@ export const eagerTimer: Watch = (cluster, court) => {
   return {
     timerSet(event, told) {
       const { server, timer, at } = event;
-      const { role, mayRestart } = cluster.server(server);
+      const { role, mayRestart, term, termTold } = cluster.server(server);
       if (timer !== "election" || role === "leader" || (led && !arrivals)) return;
       const own = of(server);
       const { reason } = own;
       own.reason = false;
       own.suspect = 0;
       if (reason) return;
-      for (const { role, up } of cluster.all) if (role === "leader" && up) return; // a trace may leave out heartbeats
+      // A trace may leave out heartbeats, but those of an earlier term are no reason.
+      for (const other of cluster.all) if (other.role === "leader" && other.up && (other.term >= term || !termTold)) return;
       own.suspect = event.seq;
       if (mayRestart) return; // which is a reason, too
       const quiet = at - Math.max(own.since, leaderless);

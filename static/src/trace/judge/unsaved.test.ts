@@ -54,7 +54,7 @@ for (const [name, saved, ...codes] of cases) test(name, () => assert.deepEqual(c
 test("a leader that clears its vote has not forgotten to persist", () => {
   const lab = new Lab().start("TestIt").campaign(0, 1);
   lab.say(0, { role: "leader", votedFor: null, saved: { ...voted, votedFor: null } });
-  assert.deepEqual([...codesOf(lab)].sort(), ["diskVoteFalls", "forgetVote"]);
+  assert.deepEqual(codesOf(lab), ["forgetVote"]);
 });
 
 test("servers that all restart empty have lost their state", () => {
@@ -88,5 +88,5 @@ test("commitIndex may fall by Figure 2's own formula, but not otherwise", () => 
     return codesOf(lab);
   };
   assert.deepEqual(codes(3), []);
-  assert.deepEqual(codes(1), ["commitFalls"]);
+  assert.deepEqual(codes(1), ["lowersCommit", "commitFalls"]);
 });

@@ -36,6 +36,10 @@ export const unsavedState: Watch = (cluster, court) => {
       if (type === "RequestVoteReply" && voteGranted === true) checkVote(told, saved, from, to, request.term);
       if (type === "AppendEntriesReply" && success === true) checkAppend(told, saved, from, request);
     },
+    crashed({ server }, told) {
+      const [snapshot, saved] = [cluster.snapshotOf(server), told.saved?.snapshot ?? Infinity];
+      if (saved < snapshot) court.observe("unsavedSnapshot", server, told, { snapshot, saved });
+    },
     // A server may send requests while it is still persisting. It must be done before it counts itself.
     role({ server, to, term }, told) {
       if (to === "leader" && told.saved !== undefined && !told.inferred)

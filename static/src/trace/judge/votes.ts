@@ -12,7 +12,11 @@ export const voteOlderLog: Watch = (cluster, court) => ({
     if (!granted || preVote === true || candidate === server || told.inferred) return;
     const { logTold, votesAsked, sureLog: log } = cluster.server(server);
     if (!logTold || log.lastTerm < 0) return;
-    const logs = votesAsked.answeredBy(candidate).flatMap(({ message }) => (message.term === term ? [lastOf(message)].filter(isLogged) : []));
+    const requests = votesAsked.answeredBy(candidate).flatMap(({ message }) => (message.term === term ? [message] : []));
+    // The request may number entries differently, so the candidate's own log has the last word.
+    const actual = requests[0] && cluster.candidateLog(requests[0]);
+    if (actual !== undefined && !isOlder(endOf(actual), log)) return;
+    const logs = requests.map(lastOf).filter(isLogged);
     const last = logs.length > 0 ? logs : lastOfCandidate(cluster.server(candidate), term);
     const [one] = last;
     if (one === undefined || !last.every((other) => isOlder(other, log))) return;
@@ -20,13 +24,17 @@ export const voteOlderLog: Watch = (cluster, court) => ({
   },
 });
 
-type Last = { readonly term: number; readonly index: number };
+export type Last = { readonly term: number; readonly index: number };
 
-function lastOf({ lastLogIndex: index = Infinity, lastLogTerm: term = Infinity }: Message): Last {
-  return { index, term };
+export function lastOf({ lastLogIndex: index = Infinity, lastLogTerm: term = Infinity }: Message): Last {
+  return { index: Math.max(index, 0), term: Math.max(term, 0) }; // an empty log is often sent as -1
 }
 
-function isLogged({ term, index }: Last): boolean {
+export function endOf({ end, lastTerm }: Log): Last {
+  return { index: end, term: lastTerm };
+}
+
+export function isLogged({ term, index }: Last): boolean {
   return term !== Infinity && index !== Infinity;
 }
 
@@ -35,7 +43,7 @@ function lastOfCandidate({ role, term, log, logTold }: Server, asked: number): r
   return role === "candidate" && term === asked && logTold && log.lastTerm >= 0 ? [{ index: log.end, term: log.lastTerm }] : [];
 }
 
-function isOlder({ term, index }: Last, log: Log): boolean {
+export function isOlder({ term, index }: Last, log: Log): boolean {
   return term < log.lastTerm || (term === log.lastTerm && index < log.end);
 }
 

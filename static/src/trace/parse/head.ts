@@ -138,6 +138,9 @@ function field(head: Head, text: string, end: number): boolean {
     case 110: // n
       if ((length === 4 && text.startsWith("note", name)) || (length === 7 && text.startsWith("network", name))) head.ofCluster = true;
       break;
+    case 117: // u
+      if (length === 7 && text.startsWith("unknown", name)) return false;
+      break;
     case 119: // w
       if (length === 8 && text.startsWith("workload", name)) head.ofCluster = true;
       break;

@@ -17,6 +17,9 @@ export const begins = 64;
 export const applies = 128;
 export const appliesSnapshots = 256;
 
+/** Whether a line says that some of the logged state can't be trusted. */
+export const withdraws = 512;
+
 /** Whoever says all of them leaves nothing to infer. */
 export const all = Object.values(bits).reduce<number>((sum, bit) => sum | bit, 0);
 
@@ -28,6 +31,7 @@ export function saysOf(row: Row): number {
   if (row["votedFor"] !== undefined) says |= bits.votedFor;
   if (row["log"] !== undefined) says |= bits.log;
   if (row["commit"] !== undefined) says |= bits.commit;
+  if (row["unknown"] !== undefined) says |= withdraws;
   const apply = row["apply"] !== undefined ? partOf(row["apply"]) : undefined;
   if (apply !== undefined) says |= "snapshot" in apply || "snapshotValid" in apply ? applies | appliesSnapshots : applies;
   return says;

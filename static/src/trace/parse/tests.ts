@@ -14,7 +14,11 @@ export type Test = {
   readonly line: number | undefined;
   /** Whether `name` comes from the test runner, rather than from a title that the test printed. */
   named: boolean;
+  frame?: Frame;
 };
+
+/** Frame is the innermost call in the program's own code on the stack of a Go panic. */
+export type Frame = { readonly name: string; readonly place: string; inHandler: boolean };
 
 const results: Readonly<Record<string, TestResult>> = {
   PASS: "passed",
@@ -43,6 +47,8 @@ export class Tests {
   /** Messages from before the first test is known. Without -v, `go test` names a test only when it fails. */
   #early: string[] = [];
   #previousLine = "";
+  /** The test that has panicked, until the stack of the panicking goroutine ends. */
+  #panicked: Test | undefined;
 
   begin(name: string, line: number | undefined, named = true): Test {
     const test: Test = { name, result: undefined, messages: this.#early, duration: undefined, line, named };
@@ -61,6 +67,7 @@ export class Tests {
   hear(line: string): Test | undefined {
     const previous = this.#previousLine;
     this.#previousLine = line;
+    if (this.#panicked !== undefined) this.#readStack(this.#panicked, previous, line);
     const go = goResult.exec(line);
     if (go !== null) {
       const test = this.finish(go[2] ?? "", results[go[1] ?? ""]);
@@ -70,8 +77,10 @@ export class Tests {
     const cargo = cargoResult.exec(line);
     if (cargo !== null) return this.finish(cargo[1] ?? "", results[cargo[2] ?? ""]);
     if (message.test(line)) this.say(line);
-    else if (crash.test(line)) return this.#abort(line);
-    else if (exit.test(line) && !this.#isExplained()) return this.#abort(previous);
+    else if (crash.test(line)) {
+      this.#panicked = this.#abort(line);
+      return this.#panicked;
+    } else if (exit.test(line) && !this.#isExplained()) return this.#abort(previous);
     else if (this.current?.named === false && line.startsWith("  ... Passed")) this.current.result = "passed";
     return undefined;
   }
@@ -92,6 +101,17 @@ export class Tests {
     const messages = this.current?.messages ?? this.#early;
     messages.push(text.trim().slice(0, maxMessageLength));
     if (messages.length > maxMessages) messages.shift();
+  }
+
+  /** A stack has two lines for each call: the function, and then its file. */
+  #readStack(test: Test, call: string, line: string): void {
+    const place = /^\s+\S*?([\w.-]+\.go:\d+)(?: \+0x|$)/.exec(line)?.[1];
+    if (line.startsWith("created by ") || (line.startsWith("goroutine ") && test.frame)) this.#panicked = undefined;
+    if (place === undefined) return;
+    if (test.frame !== undefined) test.frame.inHandler ||= call.includes("labrpc.(*Service)");
+    else if (!/^(?:panic\(|(?:runtime|testing|sync|reflect|log|internal)[./])|labtrace/.test(call)) {
+      test.frame = { name: /([\w.]+)\([^(]*\)$/.exec(call)?.[1]?.replace(/^\./, "") ?? "", place, inHandler: false };
+    }
   }
 
   /** Whether a failed test already accounts for the exit status. */

@@ -3,27 +3,45 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
+import type { Note } from "../../trace/judge/finding";
 import type { Found } from "../../trace/recording";
 import type { Micros } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 
-/** listOf shows the first finding, and holds the rest. */
-export function listOf(found: readonly Found[], words: Translator, go: (at: Micros) => void): TemplateResult {
-  const [first, ...others] = found;
+type Go = (at: Micros) => void;
+
+/** listOf shows what failed the test, or else the first finding, and holds the rest. */
+export function listOf(found: readonly Found[], words: Translator, go: Go): TemplateResult {
+  const leading = Math.max(1, found.filter(({ failedTest }) => failedTest).length);
+  const others = found.slice(leading);
   return html`
-    ${first === undefined ? nothing : html`<p>${toldOf(first, words, go)}</p>`}
-    ${others.length === 0 ? nothing : html`<details><summary>${words.t("ui.trace.more", { n: others.length })}</summary><ol>${others.map((other) => html`<li>${toldOf(other, words, go)}</li>`)}</ol></details>`}
+    ${found.slice(0, leading).map((first) => html`<div class="finding">${toldOf(first, words, go)}</div>`)}
+    ${others.length === 0 ? nothing : html`<details><summary>${words.t("ui.trace.more", { n: others.length })}</summary><ol>${others.map((other) => html`<li class="finding">${toldOf(other, words, go)}</li>`)}</ol></details>`}
   `;
 }
 
-/** toldOf says what is wrong, where, and what to do about it; go shows its moment. */
-function toldOf({ fall, diagnosis, line, at }: Found, words: Translator, go: (at: Micros) => void): TemplateResult {
-  const { t } = words;
-  const where = diagnosis === undefined ? t("ui.trace.where", { at, line }) : t("ui.trace.diagnosis", { ...diagnosis });
-  const what = diagnosis === undefined ? t("ui.trace.fell", { property: fall?.property }) : words.first([`mistake.${diagnosis.code}.what`], diagnosis.fields);
-  const advice = diagnosis === undefined ? words.first([`contradiction.${fall?.code}`], fall?.fields ?? {}) : words.first([`mistake.${diagnosis.code}.do`], diagnosis.fields);
-  return html`
+/** toldOf says what is wrong, where, why, and what to do about it; go shows its moment. */
+function toldOf({ fall, diagnosis, line, at }: Found, words: Translator, go: Go): TemplateResult {
+  const { t, first } = words;
+  const heading = (what: string | undefined, where: string): TemplateResult => html`
     <button class="words" type="button" @click=${() => go(at)}><b>${what}</b> <span class="where">${where}</span></button>
-    ${advice === undefined ? nothing : html`<span class="do">${advice}</span>`}
+  `;
+  if (diagnosis === undefined) {
+    return html`
+      ${heading(first([`ui.trace.fell.${fall?.code}`, "ui.trace.fell"], { property: fall?.property }), t("ui.trace.where", { at, line }))}
+      <p>${first([`contradiction.${fall?.code}`], fall?.fields ?? {})}</p>
+    `;
+  }
+  const { code, fields, section, cause, notes = [] } = diagnosis;
+  const step = (text: string | undefined, { at, line }: Note): TemplateResult => html`
+    <li>${text} ${at === undefined ? nothing : html`<button class="words" type="button" @click=${() => go(at)}>${t("ui.trace.where", { at, line })}</button>`}</li>
+  `;
+  const steps = notes.map((note) => step(first([`mistake.seen.${note.code}`], note.fields), note));
+  if (cause !== undefined) steps.push(step(t("ui.trace.cause", { text: first([`mistake.${cause.code}.what`], cause.fields) }), cause));
+  const advice = first([`mistake.${cause?.code ?? code}.do`], {});
+  return html`
+    ${heading(first([`mistake.${code}.what`], fields), t(section === "" ? "ui.trace.where" : "ui.trace.diagnosis", { ...diagnosis }))}
+    ${steps.length === 0 ? nothing : html`<ul class="evidence">${steps}</ul>`}
+    <p class=${advice === undefined ? "hint" : "do"}>${advice === undefined ? t("ui.trace.noCause") : t("ui.trace.fix", { text: advice })}</p>
   `;
 }

@@ -3,6 +3,7 @@
 import type { Message, Micros, ServerName } from "../../../wire/protocol";
 import { applies } from "../../parse/inference";
 import type { Told } from "../finding";
+import { noteOf } from "../finding";
 import type { Probe, Stall } from "./probe";
 import { patienceOf } from "./probe";
 
@@ -47,7 +48,11 @@ export const neverApplied: Probe = (cluster, trial, court) => {
     if (unsure || !cluster.server(server).up || court.hasNamed("applyLocked", server)) return [];
     if (behind !== undefined && at - behind.event.at >= patienceOf(trial) && hasCommand(applied, commit)) {
       const fields = { commitIndex: commit, index: applied + 1, waited: at - behind.event.at };
-      return [{ code: "neverApplied", server, since: behind, fields }];
+      const isOneShort = applied > 0 && applied === commit - 1 && behind.event.kind === "apply";
+      const cause = isOneShort
+        ? noteOf("lastEntryNotApplied", { server, index: applied, commitIndex: commit })
+        : undefined;
+      return [{ code: "neverApplied", server, since: behind, fields, cause }];
     }
     if (unaware === undefined || unaware.replies < 3 || !hasCommand(applied, unaware.committed)) return [];
     const { since, request, committed, replies } = unaware;
@@ -56,7 +61,9 @@ export const neverApplied: Probe = (cluster, trial, court) => {
     if (waited < patienceOf(trial)) return [];
     const fields = { leader, peer: server, leaderCommit, commitIndex: committed, index: applied + 1, replies, waited };
     if (leaderCommit < committed) return [{ code: "commitNotSent", server: leader, since, fields }];
-    return [{ code: "commitNotLearned", server, since, fields }];
+    const cause = court.causeAmong(["entriesDropped", "heartbeatUnchecked", "skipLogCheck"], 0, [server]);
+    const isMissing = cluster.exact && cluster.server(server).log.end <= own.commit;
+    return [{ code: "commitNotLearned", server, since, fields, cause: isMissing ? cause : undefined }];
   };
 
   return {
@@ -105,7 +112,8 @@ export const neverApplied: Probe = (cluster, trial, court) => {
       const isSilent = [...servers.values()].every(({ applied }) => applied === 0);
       if (!isSilent || !/agree|commit|appl/i.test(trial.failure ?? "")) return [];
       const fields = { index: event.index, waited: at - event.at };
-      return [{ code: "noApplySeen", server: event.server, since: firstCommit, fields }];
+      const cause = cluster.traced ? noteOf("nothingOnApplyCh", {}) : undefined;
+      return [{ code: "noApplySeen", server: event.server, since: firstCommit, fields, cause }];
     },
   };
 };

@@ -1,7 +1,8 @@
 // The leader keeps changing, although each leader can still reach the server that replaces it.
 
 import type { Micros, ServerName } from "../../../wire/protocol";
-import type { Told } from "../finding";
+import type { Cause, Note, Told } from "../finding";
+import { noteOf } from "../finding";
 import type { Probe, Stall } from "./probe";
 
 /** Heartbeats is what a follower has received from the current leader. */
@@ -26,17 +27,56 @@ const prompt: Micros = 60_000;
 /** A leader that lasts this long is stable. */
 const stable: Micros = 4_000_000;
 
-export const leaderChurn: Probe = (cluster, trial) => {
+export const leaderChurn: Probe = (cluster, trial, court) => {
   const reigns: Reign[] = [];
   let reign: Reign | undefined;
   let arrivals = false;
+  /** When the first election began. Nothing had reset a timer by then, so no timeout is much shorter. */
+  let firstTimeout: Micros | undefined;
+  /** When each server last granted a vote, and the first request that it sent in its last round and got no reply to. */
+  const voted = new Map<ServerName, Micros>();
+  const rounds = new Map<ServerName, { at: Micros; readonly unanswered: Map<ServerName, Told> }>();
 
-  const challengeOf = ({ leader, term, at: elected, heard }: Reign, server: ServerName, since: Told): Stall => {
+  const whyTimedOut = (reign: Reign, server: ServerName, since: Told, waited: Micros): Note<Cause> | undefined => {
+    const { leader, at: elected, heard } = reign;
+    const { at } = since.event;
+    const wrong =
+      court.causeAmong(["stepsDownInTerm"], elected, [leader]) ??
+      (cluster.server(server).role === "candidate"
+        ? court.causeAmong(["staysCandidate"], elected, [server])
+        : undefined);
+    if (wrong !== undefined || server === leader || !arrivals) return wrong;
+    const beats = heard.get(server);
+    const tooSoon = (firstTimeout ?? 0) / 2;
+    if (beats === undefined && at - (voted.get(server) ?? -Infinity) < tooSoon)
+      return noteOf("voteLeavesTimer", { server, leader, waited: at - (voted.get(server) ?? 0) }, since);
+    const { count = 0, longestGap: pause = 0 } = beats ?? {};
+    if (count > 0 && waited < Math.max(tooSoon, pause / 2))
+      return noteOf("heartbeatIgnored", { server, leader, waited }, since);
+    const round = rounds.get(leader);
+    const [peer, request] = [...(round?.unanswered ?? [])][0] ?? [];
+    if (
+      round !== undefined &&
+      peer !== undefined &&
+      at - round.at >= Math.max(waited / 2, 2 * pause) &&
+      !cluster.reaches(leader, peer)
+    )
+      return noteOf("waitsForReply", { server: leader, peer, waited: at - round.at }, request);
+    // A timer that heartbeats never reset runs out in the same way, but only after several of them.
+    const isSlow = count > 1 && waited <= 1.5 * pause && (firstTimeout ?? 0) < 2 * pause;
+    return isSlow ? noteOf("heartbeatsTooSlow", { server, leader, waited, pause }, since) : undefined;
+  };
+
+  const challengeOf = (reign: Reign, server: ServerName, since: Told): Stall => {
+    const { leader, term, at: elected, heard } = reign;
     const beats = heard.get(server);
     const waited = since.event.at - (beats?.last ?? elected);
+    const cause = whyTimedOut(reign, server, since, waited);
     const isBeating = beats !== undefined && beats.count > 2 && waited <= 1.5 * beats.longestGap;
-    const cause = !arrivals ? "leaderChurn" : isBeating ? "churnDespiteHeartbeats" : "churnWithoutHeartbeats";
-    return { code: server === leader ? "leaderCampaigns" : cause, server, since, fields: { leader, term, waited } };
+    const symptom =
+      isBeating || cause?.code === "heartbeatIgnored" ? "churnDespiteHeartbeats" : "churnWithoutHeartbeats";
+    const code = server === leader ? "leaderCampaigns" : arrivals ? symptom : "leaderChurn";
+    return { code, server, since, fields: { leader, term, waited }, cause };
   };
   const disturb = ({ server }: { readonly server: ServerName }): void => {
     if (server === reign?.leader) for (const { name } of cluster.all) reign.cutOff.add(name);
@@ -50,7 +90,18 @@ export const leaderChurn: Probe = (cluster, trial) => {
       reign = { leader: server, term, at, ...known };
       reigns.push(reign);
     },
-    vote({ server, for: candidate, term, preVote }, told) {
+    sent({ message: { type, from, to }, at }, told) {
+      if (type !== "AppendEntries" || told.inferred) return;
+      let round = rounds.get(from);
+      if (round === undefined || at - round.at > prompt) {
+        round = { at, unanswered: new Map() };
+        rounds.set(from, round);
+      }
+      round.unanswered.set(to, told);
+    },
+    vote({ server, for: candidate, term, preVote, at }, told) {
+      if (server === candidate) firstTimeout ??= at;
+      else voted.set(server, at);
       if (reign === undefined || server !== candidate || preVote === true || term !== reign.term + 1) return;
       if (reign.cutOff.has(server) || reign.deposedBy !== undefined) return;
       const isLeader = server === reign.leader;
@@ -64,6 +115,7 @@ export const leaderChurn: Probe = (cluster, trial) => {
       if (old?.challenge !== undefined && at - old.challenge.since.event.at <= prompt) old.deposedBy = old.challenge;
     },
     delivered({ type, from, to, at }, { inferred }) {
+      if (type === "AppendEntriesReply") rounds.get(to)?.unanswered.delete(from);
       if (inferred || from !== reign?.leader || (type !== "AppendEntries" && type !== "InstallSnapshot")) return;
       arrivals = true;
       const beats = reign.heard.get(to);
@@ -84,8 +136,9 @@ export const leaderChurn: Probe = (cluster, trial) => {
       const [first] = changes;
       const enough = trial.failure === undefined ? 4 : 2;
       if (first === undefined || changes.length < enough || at - (reign?.at ?? 0) > stable) return [];
-      const count = (code: string): number => changes.filter((change) => change.code === code).length;
-      const typical = changes.slice(0, 20).reduce((a, b) => (count(b.code) > count(a.code) ? b : a));
+      const count = ({ code, cause }: Stall): number =>
+        changes.filter((change) => change.code === code && change.cause?.code === cause?.code).length;
+      const typical = changes.slice(0, 20).reduce((a, b) => (count(b) > count(a) ? b : a));
       const span = (reign?.at ?? at) - first.since.event.at;
       return [{ ...typical, fields: { ...typical.fields, changes: changes.length, span } }];
     },

@@ -2,7 +2,8 @@
 
 import type { Message, Micros, ServerName } from "../../../wire/protocol";
 import { bits } from "../../parse/inference";
-import type { Told } from "../finding";
+import type { Explanation, Told } from "../finding";
+import { noteOf } from "../finding";
 import type { Probe } from "./probe";
 import { patienceOf } from "./probe";
 
@@ -31,6 +32,7 @@ export const neverCommitted: Probe = (cluster, trial) => {
   const logged = new Set<Kind>();
   /** The highest index that any line shows to be committed. */
   let committed = 0;
+  let logsMatchIndex = false;
 
   const copy = (kind: Kind, term: number, follower: ServerName, index: number, told: Told): void => {
     logged.add(kind);
@@ -58,7 +60,26 @@ export const neverCommitted: Probe = (cluster, trial) => {
     committed = Math.max(committed, index);
   };
 
+  /** Did the leader record the replies, and did it apply the commit rule to what it recorded? */
+  const explain = ({ leader: server, term, ended, copies }: Reign, kind: Kind, index: number): Explanation => {
+    const notes = [noteOf("ownTerm", { index, term })];
+    if (kind !== "received") return { notes: [...notes, noteOf("repliesUnseen", { server })] };
+    const { progress } = cluster.server(server);
+    if (ended !== undefined || !(logsMatchIndex || (cluster.traced && progress.size > 0)))
+      return { notes, cause: noteOf("commitRuleSkipped", { server, index }) };
+    const counted = 1 + [...progress.values()].filter(({ matchIndex }) => matchIndex >= index).length;
+    if (counted >= cluster.majority(cluster.size))
+      return { notes, cause: noteOf("majorityNotCounted", { server, index, counted, size: cluster.size }) };
+    const matchOf = (peer: ServerName): number => progress.get(peer)?.matchIndex ?? 0;
+    const missed = [...copies.received.matched].find(([peer, matched]) => matched >= index && matchOf(peer) < index);
+    const [peer = "", acknowledged = 0] = missed ?? [];
+    return { notes, cause: noteOf("matchNotUpdated", { server, peer, acknowledged, matchIndex: matchOf(peer) }) };
+  };
+
   return {
+    progress({ matchIndex }) {
+      logsMatchIndex ||= matchIndex > 0;
+    },
     role(event) {
       if (event.to !== "leader") return stepDown(event);
       const none = (): Copies => ({ matched: new Map(), ready: undefined });
@@ -100,14 +121,16 @@ export const neverCommitted: Probe = (cluster, trial) => {
       // Without leaderCommit, the only sign is a missing line. That counts if the test failed for want of a commit.
       const { failure, says } = trial;
       const trustsSilence = failure !== undefined && ((says & bits.commit) !== 0 || /agree|commit/i.test(failure));
-      for (const { leader, term, copies, announced, ended } of reigns.values()) {
+      for (const reign of reigns.values()) {
+        const { leader, term, copies, announced, ended } = reign;
         const { ready } = copies[kind];
         const until = trustsSilence ? (ended ?? at) : Math.min(ended ?? at, announced ?? 0);
         if (ready === undefined || ready.index <= committed || until - ready.told.event.at < patienceOf(trial))
           continue;
         const fields = { term, index: ready.index, have: ready.have, size: cluster.size };
         const waited = until - ready.told.event.at;
-        return [{ code: "neverCommitted", server: leader, since: ready.told, fields: { ...fields, waited } }];
+        const stall = { server: leader, since: ready.told, fields: { ...fields, waited } };
+        return [{ code: "neverCommitted", ...stall, ...explain(reign, kind, ready.index) }];
       }
       return [];
     },

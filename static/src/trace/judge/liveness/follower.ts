@@ -1,9 +1,12 @@
 // A follower never catches up with a leader that it can reach, or a server stops replying altogether.
 
-import type { Message, Micros, ServerName } from "../../../wire/protocol";
+import type { Micros, ServerName } from "../../../wire/protocol";
 import { bits } from "../../parse/inference";
-import type { Told } from "../finding";
+import type { Explanation, Told } from "../finding";
+import { noteOf } from "../finding";
 import type { Server } from "../server";
+import type { Exchange } from "./catch-up";
+import { whyRejected, whySnapshotRepeats } from "./catch-up";
 import type { Probe, Stall } from "./probe";
 import { patienceOf } from "./probe";
 
@@ -13,20 +16,27 @@ type Link = {
   matched: number;
   /** The lowest prevLogIndex that it has rejected. A leader that is still backing up is making progress. */
   lowest: number;
-  /** The first of the replies in a row that brought no progress, how many there are, and the last exchange. */
+  /** The first of the replies in a row that brought no progress, how many there are, and the last exchanges. */
   since: Told | undefined;
   replies: number;
-  last: { readonly request: Message; readonly reply: Message; readonly at: Micros } | undefined;
+  last: Exchange[];
+  /** The first of the rejections in a row, how many there are, and when the last one was sent. */
+  backtrack: { readonly since: Told; replies: number; at: Micros; prevLogIndex: number } | undefined;
 };
 
 /** A follower that goes this long without campaigning is hearing from its leader. */
 const longestTimeout: Micros = 3_000_000;
 
+const maxExchanges = 8;
+
+/** Lines from two threads of one server can be this far out of order. */
+const handlingTime: Micros = 5_000;
+
 function isUpToDate(follower: Server, { log }: Server): boolean {
   return follower.logTold && follower.log.holds(log.end, log.lastTerm);
 }
 
-export const neverCatchesUp: Probe = (cluster, trial) => {
+export const neverCatchesUp: Probe = (cluster, trial, court) => {
   const links = new Map<ServerName, Link>();
   /** Each server's latest change of state, and when leaders appended each entry. */
   const changed = new Map<ServerName, Told>();
@@ -35,14 +45,53 @@ export const neverCatchesUp: Probe = (cluster, trial) => {
   const change = ({ server }: { readonly server: ServerName }, told: Told): void => void changed.set(server, told);
 
   const byReplies = (leader: Server, follower: Server, at: Micros): readonly Stall[] => {
-    const { term, since, replies = 0, last, matched = 0 } = links.get(follower.name) ?? {};
-    if (term !== leader.term || since === undefined || last === undefined || replies < 3) return [];
-    const waited = last.at - since.event.at;
-    if (waited < patienceOf(trial) || at - last.at > patienceOf(trial)) return [];
-    const { type, prevLogIndex = 0 } = last.request;
-    const entries = last.reply.success === true ? "entriesNotSent" : "followerRejects";
-    const fields = { peer: follower.name, replies, waited, matched, prevLogIndex, lastIndex: leader.log.end };
-    return [{ code: type === "InstallSnapshot" ? "snapshotRepeated" : entries, server: leader.name, since, fields }];
+    const link = links.get(follower.name);
+    if (link?.term !== leader.term) return [];
+    const { since, replies, last: exchanges, matched, backtrack } = link;
+    const last = exchanges.at(-1);
+    const stall = (code: Stall["code"], since: Told, fields: Stall["fields"]): Stall => {
+      const common = { peer: follower.name, matched, lastIndex: leader.log.end };
+      return { code, server: leader.name, since, fields: { ...common, ...fields } };
+    };
+    const lasts = (since: Told, until: Micros): boolean =>
+      until - since.event.at >= patienceOf(trial) && at - until <= patienceOf(trial);
+    if (since === undefined || last === undefined || replies < 3 || !lasts(since, last.told.event.at)) {
+      // Backing up is progress, but a test doesn't wait forever.
+      if (trial.failure === undefined || backtrack === undefined || !lasts(backtrack.since, backtrack.at)) return [];
+      const { since, replies, prevLogIndex } = backtrack;
+      const cause = court.causeAmong(["slowBacktrack"], since.event.at, [leader.name]);
+      const fields = { replies, prevLogIndex, waited: backtrack.at - since.event.at };
+      return cause === undefined ? [] : [{ ...stall("stillBacktracking", since, fields), cause }];
+    }
+    const fields = {
+      replies,
+      waited: last.told.event.at - since.event.at,
+      prevLogIndex: last.request.prevLogIndex ?? 0,
+    };
+    const snapshot = exchanges.filter(({ request }) => request.type === "InstallSnapshot").at(-1);
+    if (snapshot !== undefined)
+      return [{ ...stall("snapshotRepeated", since, fields), ...whySnapshotRepeats(cluster, court, snapshot, since) }];
+    const rejections = exchanges.filter(({ reply }) => reply.success === false);
+    const rejected = rejections.at(-1);
+    if (rejected === undefined) {
+      const cause = court.causeAmong(["heartbeatUnchecked"], since.event.at, [follower.name]);
+      const isCompacted =
+        matched < cluster.snapshotOf(leader.name) && follower.log.end < cluster.snapshotOf(leader.name);
+      const compacted = {
+        server: leader.name,
+        peer: follower.name,
+        snapshot: cluster.snapshotOf(leader.name),
+        lastIndex: follower.log.end,
+      };
+      return [
+        {
+          ...stall("entriesNotSent", since, fields),
+          cause: cause ?? (isCompacted ? noteOf("snapshotNotSent", compacted) : undefined),
+        },
+      ];
+    }
+    const rejects = stall("followerRejects", since, { ...fields, prevLogIndex: rejected.request.prevLogIndex ?? 0 });
+    return [{ ...rejects, ...whyRejected(cluster, court, rejections, since) }];
   };
   const byLogs = (leader: Server, follower: Server, at: Micros): readonly Stall[] => {
     const since = changed.get(follower.name);
@@ -73,25 +122,44 @@ export const neverCatchesUp: Probe = (cluster, trial) => {
       hasMessages = true;
       let link = links.get(follower.name);
       if (link?.term !== leader.term) {
-        link = { term: leader.term, matched: 0, lowest: Infinity, since: undefined, replies: 0, last: undefined };
+        link = {
+          term: leader.term,
+          matched: 0,
+          lowest: Infinity,
+          since: undefined,
+          replies: 0,
+          last: [],
+          backtrack: undefined,
+        };
         links.set(follower.name, link);
       }
       const previous = request.prevLogIndex ?? 0;
       const covered = isSnapshot ? (request.lastIncludedIndex ?? 0) : previous + (request.entries?.length ?? 0);
       const isRejected = !isSnapshot && reply.success === false;
       const progresses = isRejected ? previous < link.lowest : covered > link.matched;
-      if (isRejected) link.lowest = Math.min(link.lowest, previous);
-      else link.matched = Math.max(link.matched, covered);
+      if (isRejected) {
+        link.lowest = Math.min(link.lowest, previous);
+        const { since = told, replies = 0 } = link.backtrack ?? {};
+        link.backtrack = { since, replies: replies + 1, at, prevLogIndex: previous };
+      } else {
+        link.matched = Math.max(link.matched, covered);
+        link.backtrack = undefined;
+      }
       // Heartbeats alone can't show whether the follower has the entries of earlier terms.
       const isNeeded = isRejected || isSnapshot || follower.logTold || leader.log.lastTerm === leader.term;
-      if (progresses || link.matched >= leader.log.end || !isNeeded || (!isRejected && isUpToDate(follower, leader))) {
+      if (
+        progresses ||
+        (link.matched >= leader.log.end && !isRejected) ||
+        !isNeeded ||
+        (!isRejected && isUpToDate(follower, leader))
+      ) {
         link.since = undefined;
-        link.replies = 0;
+        link.replies = link.last.length = 0;
         return;
       }
       link.since ??= told;
       link.replies++;
-      link.last = { request, reply, at };
+      if (link.last.push({ request, reply, told }) > maxExchanges) link.last.shift();
     },
     lost({ from, type }, { inferred }) {
       if (!inferred && type.endsWith("Reply")) links.delete(from);
@@ -110,32 +178,58 @@ export const neverCatchesUp: Probe = (cluster, trial) => {
 
 /** A server receives requests, and neither replies nor does anything else. That is usually a deadlock. */
 export const stopsReplying: Probe = (cluster, trial, court) => {
-  const waiting = new Map<ServerName, { readonly since: Told; requests: number; last: Micros }>();
+  const waiting = new Map<
+    ServerName,
+    { readonly since: Told; readonly type: string; requests: number; last: Micros }
+  >();
+  /** What each server did last. */
+  const acts = new Map<ServerName, Told>();
+  const applies = new Map<ServerName, Told>();
   /** The types of reply that any server has logged. */
   const replies = new Set<string>();
-  const alive = ({ server }: { readonly server: ServerName }, { inferred }: Told): void => {
-    if (!inferred) waiting.delete(server);
+  const alive = ({ server }: { readonly server: ServerName }, told: Told): void => {
+    if (told.inferred) return;
+    waiting.delete(server);
+    acts.set(server, told);
+  };
+  const explain = (server: ServerName, since: Told, type: string): Explanation => {
+    const act = acts.get(server);
+    const notes = [noteOf("firstUnanswered", { server, type }, since)];
+    const apply = applies.get(server);
+    // The labs' service calls Snapshot after every tenth entry, and reads no more entries until that call returns.
+    const isLast = apply?.event.kind === "apply" && apply.event.at >= (act?.event.at ?? 0) - handlingTime;
+    if (isLast && cluster.traced && apply.event.index % 10 === 9 && cluster.snapshotOf(server) < apply.event.index)
+      return { notes, cause: noteOf("applyBlocks", { server, index: apply.event.index }, apply) };
+    if (act?.event.kind === "sent") {
+      const { type, to: peer } = act.event.message;
+      return { notes: [noteOf("lastSent", { server, type, peer }, act), ...notes] };
+    }
+    return { notes };
   };
   return {
     ...{ timerSet: alive, term: alive, append: alive, commit: alive, restarted: alive, thawed: alive },
-    sent({ message }, { inferred, request }) {
-      if (inferred) return;
-      waiting.delete(message.from);
-      if (request !== undefined) replies.add(request.type);
+    apply({ server }, told) {
+      applies.set(server, told);
+    },
+    sent({ message }, told) {
+      alive({ server: message.from }, told);
+      if (!told.inferred && told.request !== undefined) replies.add(told.request.type);
     },
     delivered({ type, to, at }, told) {
       if (told.inferred || !replies.has(type)) return;
-      const open = waiting.get(to) ?? { since: told, requests: 0, last: at };
+      const open = waiting.get(to) ?? { since: told, type, requests: 0, last: at };
       open.requests++;
       open.last = at;
       waiting.set(to, open);
     },
     stalls: () =>
-      [...waiting].flatMap(([server, { since, requests, last }]): readonly Stall[] => {
+      [...waiting].flatMap(([server, { since, type, requests, last }]): readonly Stall[] => {
         const waited = last - since.event.at;
         const isStuck = cluster.server(server).up && requests >= 3 && waited >= patienceOf(trial);
         if (!isStuck || court.hasNamed("applyLocked", server)) return [];
-        return [{ code: "stopsReplying", server, since, fields: { requests, waited } }];
+        return [
+          { code: "stopsReplying", server, since, fields: { requests, waited }, ...explain(server, since, type) },
+        ];
       }),
   };
 };

@@ -3,14 +3,13 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { en, zh } from "../../../words/catalogue";
-import { translator } from "../../../words/i18n";
 import { Lab, reportOf } from "../../lab";
+import { unworded } from "../../worded";
 import { stallSections } from "../finding";
 
 const seen = new Set<string>();
 
-/** finds runs a failing test, and expects exactly these findings. A run that finds something finds nothing if it passes. */
+/** finds runs a failing test, and expects exactly these findings. The same run has no stall if it passes. */
 function finds(name: string, run: (lab: Lab) => unknown, ...codes: readonly string[]): void {
   test(name, () => {
     const findings = (failure?: string) => {
@@ -20,14 +19,14 @@ function finds(name: string, run: (lab: Lab) => unknown, ...codes: readonly stri
     };
     const found = findings("one(100) failed to reach agreement");
     assert.deepEqual([...new Set(found.map(({ code }) => code))], codes);
-    for (const { code, fields } of found) {
-      seen.add(code);
-      for (const words of [translator(en, "en"), translator(zh, "zh-Hans")]) {
-        assert.doesNotMatch(words.first([`mistake.${code}.what`], fields ?? {}) ?? "{", /[{}]/);
-        assert.ok(words.first([`mistake.${code}.do`], {}));
-      }
+    for (const finding of found) {
+      seen.add(finding.code);
+      assert.deepEqual(unworded(finding), []);
     }
-    assert.deepEqual(findings(), []);
+    assert.deepEqual(
+      findings().filter(({ code }) => code in stallSections),
+      [],
+    );
   });
 }
 
@@ -145,6 +144,17 @@ finds(
   "the leader sends the same snapshot",
   (lab) => behind(lab, () => lab.call("InstallSnapshot", 0, 2, { term: 1 }, {})),
   "snapshotRepeated",
+);
+finds(
+  "the leader is still backing up at the end",
+  (lab) => {
+    lab.elect(0, 1).say(0, { log: Array(40).fill(1) });
+    lab.repeat(20, (i) =>
+      lab.call("AppendEntries", 0, 2, { term: 1, prevLogIndex: 40 - i, prevLogTerm: 1 }, { success: false }),
+    );
+  },
+  "stillBacktracking",
+  "slowBacktrack",
 );
 finds("the follower stays disconnected", (lab) =>
   behind(lab, () => {

@@ -2,20 +2,13 @@
 
 import type { Micros, ServerName } from "../../../wire/protocol";
 import { bits } from "../../parse/inference";
-import type { Told } from "../finding";
+import type { Explanation, Told } from "../finding";
+import { noteOf } from "../finding";
+import { whyRefused } from "../refusals";
+import type { Election } from "./failed-elections";
+import { FailedElections } from "./failed-elections";
 import type { Probe, Stall } from "./probe";
 import { patienceOf } from "./probe";
-
-type Election = {
-  readonly candidate: ServerName;
-  readonly term: number;
-  readonly told: Told;
-  /** The servers that the request reached, and whether each granted its vote. Undefined if the trace doesn't say. */
-  readonly reached: Map<ServerName, boolean | undefined>;
-  /** Those whose reply arrived while the candidate was still in this term, and when. */
-  readonly answered: Map<ServerName, Micros>;
-  ended: Micros;
-};
 
 /** No election timeout that can pass the labs is this long. */
 const longestTimeout: Micros = 3_000_000;
@@ -48,9 +41,12 @@ export const noLeader: Probe = (cluster, trial, court) => {
   const campaigns = (candidate: ServerName, term: number, told: Told): void => {
     waits.set(candidate, told);
     if (term === 0 || find(candidate, term) !== undefined) return;
+    const before = find(candidate, term - 1);
+    const timeout = before && told.event.at - before.told.event.at;
     // Entering a term to campaign in it doesn't show that a rival's request arrived.
     for (const rival of elections) if (rival.term === term && !logged.replyArrivals) rival.reached.delete(candidate);
-    elections.push({ candidate, term, told, reached: new Map(), answered: new Map(), ended: Infinity });
+    const replies = { asked: new Map(), reached: new Map(), refusals: new Map(), answered: new Map() };
+    elections.push({ candidate, term, told, timeout, ...replies, late: 0, ended: Infinity });
     if (elections.length > maxElections) elections.shift();
   };
   const hearsLeader = (server: ServerName, told: Told): void => {
@@ -74,6 +70,8 @@ export const noLeader: Probe = (cluster, trial, court) => {
     const stall = (code: Stall["code"], { candidate, term, told }: Election, fields: Stall["fields"]): Stall => {
       return { code, server: candidate, since: told, fields: { term, waited: at - told.event.at, ...fields } };
     };
+    const seriesFrom = ({ told }: Election): FailedElections =>
+      new FailedElections(cluster, court, open, told.event.at, at);
     const won = open.filter((election) => {
       if (!failed && cluster.server(election.candidate).mayRestart) return false; // a restart forgets the votes
       const counted = grantsOf(election).map((voter) => election.answered.get(voter) ?? election.told.event.at);
@@ -84,7 +82,10 @@ export const noLeader: Probe = (cluster, trial, court) => {
     const repeats = (logged.replyArrivals ? 2 : 4) / (failed ? 2 : 1);
     if (winner !== undefined && won.length >= repeats && (logged.replyArrivals || won.length * 2 > open.length)) {
       const votes = grantsOf(winner).length + 1;
-      if (at - winner.told.event.at >= patience) return stall("votesIgnored", winner, { votes, size: cluster.size });
+      const pending = won.every(({ answered }) => answered.size < cluster.size - 1) && logged.replyArrivals;
+      const notes = pending ? [noteOf("repliesPending", {})] : [];
+      if (at - winner.told.event.at >= patience)
+        return { ...stall("votesIgnored", winner, { votes, size: cluster.size }), notes };
     }
     const lasts = (list: readonly Election[]): boolean =>
       list.length >= 3 && (list.at(-1)?.told.event.at ?? 0) - (list[0]?.told.event.at ?? 0) >= patience;
@@ -93,13 +94,30 @@ export const noLeader: Probe = (cluster, trial, court) => {
       const split = quorate.filter((one) => open.some((rival) => rival !== one && rival.term === one.term)).length;
       const requests = quorate.flatMap(votersOf).length;
       const fields = { elections: quorate.length, split, requests, granted: quorate.flatMap(grantsOf).length };
-      return stall(split * 2 > quorate.length ? "splitVotes" : "votesDenied", quorate[0], fields);
+      const series = seriesFrom(quorate[0]);
+      if (split * 2 > quorate.length) return { ...stall("splitVotes", quorate[0], fields), ...series.split() };
+      return { ...stall("votesDenied", quorate[0], fields), ...series.denied() };
     }
-    if (!failed || hasLeader() || open[0] === undefined || !lasts(open)) return undefined;
-    return stall("votesUnanswered", open[0], { elections: open.length, answered: quorate.length });
+    const possible = open.filter(
+      ({ candidate, told }) => told.event.at >= cluster.rewired && cluster.reachesMajority(candidate),
+    );
+    const [first] = possible;
+    if (!failed || hasLeader() || first === undefined) return undefined;
+    const fields = { elections: possible.length, answered: possible.filter((one) => quorate.includes(one)).length };
+    const explanation = seriesFrom(first).unanswered();
+    const isLong = explanation.cause === undefined ? lasts(possible) : at - first.told.event.at >= patience;
+    return isLong ? { ...stall("votesUnanswered", first, fields), ...explanation } : undefined;
   };
 
-  const hasLeader = (): boolean => [...cluster.all].some(({ role, up }) => up && role === "leader");
+  const hasLeader = (): boolean =>
+    [...cluster.all].some(({ name, role }) => role === "leader" && cluster.reachesMajority(name));
+
+  /** The timer is at fault if a server does nothing. Its role shows which code path fails to start it. */
+  const whyIdle = (server: ServerName, since: Told): Explanation => {
+    const { role, led, term } = cluster.server(server);
+    const code = role === "candidate" ? "idleCandidate" : led > 0 ? "idleExLeader" : "idleFollower";
+    return { notes: [noteOf(code, { server, term }, waits.get(server) ?? since)] };
+  };
 
   const noElection = (now: Micros): Stall | undefined => {
     const servers = [...cluster.all];
@@ -118,7 +136,7 @@ export const noLeader: Probe = (cluster, trial, court) => {
     const latest = (a: Told, b: Told | undefined): Told => (b !== undefined && b.event.at > a.event.at ? b : a);
     const since = idle.map(({ name }) => waits.get(name)).reduce<Told>(latest, start);
     const fields = { idle: idle.length, size: cluster.size, waited: at - since.event.at };
-    return { code: "noElection", server: first.name, since, fields };
+    return { code: "noElection", server: first.name, since, fields, ...whyIdle(first.name, since) };
   };
 
   return {
@@ -143,18 +161,23 @@ export const noLeader: Probe = (cluster, trial, court) => {
     append({ server, reason }, told) {
       if (reason !== "leader" && !told.inferred) hearsLeader(server, told);
     },
-    sent({ message }, told) {
+    sent({ message, at }, told) {
       const { type, from, to, term } = message;
       if (type === "AppendEntries") {
         logged.appends = true;
         missed.set(to, (missed.get(to) ?? 0) + 1);
       } else if (told.inferred) return;
       else if (type === "AppendEntriesReply" && message.success === true) hearsLeader(from, told);
-      else if (type === "RequestVote") campaigns(from, term ?? cluster.server(from).term, told);
-      else if (type === "PreVote") waits.set(from, told);
+      else if (type === "RequestVote") {
+        campaigns(from, term ?? cluster.server(from).term, told);
+        const election = find(from, term);
+        if (election?.asked.has(to) === false) election.asked.set(to, at);
+      } else if (type === "PreVote") waits.set(from, told);
       else if (type === "RequestVoteReply") {
         const election = find(to, told.request?.term);
         election?.reached.set(from, message.voteGranted ?? election.reached.get(from));
+        if (message.voteGranted === false)
+          election?.refusals.set(from, { why: told.request ? whyRefused(cluster, told.request, at) : "unknown", told });
       }
     },
     delivered({ message: id, type, from, to, at }, told) {
@@ -169,6 +192,7 @@ export const noLeader: Probe = (cluster, trial, court) => {
         logged.replyArrivals = true;
         const election = find(to, cluster.requestOf(id)?.term ?? cluster.message(id)?.term);
         if (election?.ended === Infinity) election.answered.set(from, at);
+        else if (election !== undefined && find(to, election.term + 1) !== undefined) election.late++;
       }
     },
     crashed({ server, at }, told) {

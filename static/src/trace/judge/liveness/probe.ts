@@ -4,8 +4,9 @@
 // reports a stall only with evidence that the servers involved could reach each other, and only if it never ended.
 
 import type { Micros, ServerName } from "../../../wire/protocol";
+import type { Frame } from "../../parse/tests";
 import type { Cluster } from "../cluster";
-import type { Court, Fields, Mistake, Told } from "../finding";
+import type { Court, Explanation, Fields, Mistake, Told } from "../finding";
 import type { Sees } from "../watch";
 
 /** Trial is what is known about a run before its first event. */
@@ -14,6 +15,8 @@ export type Trial = {
   readonly says: number;
   /** The test's messages if it failed. Undefined if its result is unknown. */
   readonly failure: string | undefined;
+  /** Where the program panicked, if it did. */
+  readonly frame?: Frame | undefined;
   /** How long the test ran, or 0. A cluster that hangs stops printing before its test ends. */
   readonly duration: Micros;
   readonly firstLine: number;
@@ -25,7 +28,7 @@ export type Stall = {
   /** The event at which the stall begins. */
   readonly since: Told;
   readonly fields: Fields;
-};
+} & Explanation;
 
 /** Probe follows a run's events, and can say at any instant what is stuck. */
 export type Probe = (cluster: Cluster, trial: Trial, court: Court) => Sees & { stalls(at: Micros): readonly Stall[] };
@@ -49,12 +52,20 @@ export function watchesOf(probes: readonly Probe[], cluster: Cluster, trial: Tri
     },
     end(at) {
       const stalls = beforeCrash !== undefined && at - beforeCrash.at <= cleanup ? beforeCrash.stalls : stallsAt(at);
-      for (const { code, server, since, fields } of stalls) {
-        const times = Object.entries(fields).filter(([name]) => name === "waited" || name === "span");
-        const rounded = times.map(([name, micros]) => [name, Math.round(Number(micros) / 1000) * 1000] as const);
-        court.mistake(code, server, since, { ...fields, ...Object.fromEntries(rounded) });
+      for (const { code, server, since, fields, cause, notes } of stalls) {
+        const explanation = {
+          cause: cause && { ...cause, fields: rounded(cause.fields) },
+          notes: notes?.map((note) => ({ ...note, fields: rounded(note.fields) })),
+        };
+        court.mistake(code, server, since, rounded(fields), explanation);
       }
     },
   };
   return [reporter, ...running.map(({ stalls: _, ...sees }) => sees)];
+}
+
+/** rounded gives the durations among the fields in whole milliseconds. */
+function rounded(fields: Fields): Fields {
+  const times = Object.entries(fields).filter(([name]) => ["waited", "span", "pause", "low", "high"].includes(name));
+  return { ...fields, ...Object.fromEntries(times.map(([name, at]) => [name, Math.round(Number(at) / 1000) * 1000])) };
 }

@@ -1,0 +1,105 @@
+// Compares each AppendEntries with its sender's log, and what the follower does with it with Figure 2.
+
+import type { Entry, Message } from "../../wire/protocol";
+import { isCounted } from "../parse/message";
+import type { Told } from "./finding";
+import type { Log } from "./log";
+import type { Watch } from "./watch";
+
+/** How far from its place an entry is looked for. */
+const offsets = [1, -1, 2, -2];
+
+export const appendDecisions: Watch = (cluster, court) => {
+  if (!cluster.logs("log")) return {};
+  /** By index, the entry that a leader appended there last. */
+  const written: (Entry | undefined)[] = [];
+  const commandAt = (index: number, term: number): string | undefined =>
+    written[index]?.term === term ? written[index]?.data?.value : undefined;
+  /** placeOf is the index at which a leader appended a command, if that is near this index but not at it. */
+  const placeOf = (index: number, term: number, command: string | undefined): number | undefined => {
+    if (command === undefined || commandAt(index, term) === command) return undefined;
+    if (commandAt(index, term) === undefined && written[index] !== undefined && written[index]?.term !== term)
+      return undefined;
+    return offsets.map((offset) => index + offset).find((other) => written[other]?.data?.value === command);
+  };
+
+  const checkRequest = (request: Message, log: Log, told: Told): void => {
+    const { from, to: peer, prevLogIndex, prevLogTerm, entries = [] } = request;
+    if (prevLogIndex === undefined) return;
+    const [first] = entries;
+    const term = log.termAt(prevLogIndex);
+    const actual = first === undefined ? undefined : placeOf(first.index, first.term, first.data?.value);
+    const isPastEnd = cluster.exact && prevLogIndex > log.end;
+    if (actual !== undefined && log.termAt(actual) === first?.term) {
+      court.observe("entriesMisaligned", from, told, { peer, prevLogIndex, index: actual });
+      cluster.logsDisagree = true;
+    } else if (isPastEnd) {
+      court.observe("nextOutOfRange", from, told, { peer, nextIndex: prevLogIndex + 1, lastIndex: log.end });
+    } else if (term > 0 && prevLogTerm !== undefined && prevLogTerm !== term) {
+      // Heartbeats that leave prevLogTerm empty are a design of their own, and matter only if they are rejected.
+      if (first !== undefined || prevLogTerm > 0) cluster.logsDisagree = true;
+      misstated.set(request, term);
+    }
+  };
+  /** The requests whose prevLogTerm is not the sender's own, with the sender's. */
+  const misstated = new WeakMap<Message, number>();
+
+  const checkReply = (request: Message, success: boolean | undefined, told: Told): void => {
+    const { from: leader, to, term, prevLogIndex, prevLogTerm = 0, entries = [] } = request;
+    const follower = cluster.server(to);
+    if (prevLogIndex === undefined || term !== follower.term) return;
+    if (success === true) {
+      const last = prevLogIndex + entries.length;
+      const isDropped = entries.length > 0 && cluster.exact && follower.log.end < last && !cluster.logsDisagree;
+      if (isDropped && follower.appends.answeredBy(leader).length === 1)
+        court.observe("entriesDropped", to, told, { leader, index: last, lastIndex: follower.log.end });
+      return;
+    }
+    const before = follower.appends.find(request)?.log;
+    if (success === undefined || before === undefined || !follower.logTold) return;
+    const holds = (wanted: number): boolean =>
+      prevLogIndex === 0 || (before.termAt(prevLogIndex) === wanted && follower.log.termAt(prevLogIndex) === wanted);
+    const actual = misstated.get(request);
+    if (actual !== undefined && holds(actual))
+      court.observe("appendMisstatesLog", leader, told, { peer: to, prevLogIndex, prevLogTerm, term: actual });
+    else if (holds(prevLogTerm) && prevLogIndex >= cluster.snapshotOf(to) && !cluster.logsDisagree)
+      court.observe("rejectsMatch", to, told, { leader, prevLogIndex, prevLogTerm });
+  };
+
+  return {
+    append({ server, entries, reason }, told) {
+      if (told.inferred) return;
+      if (reason === "leader") {
+        for (const entry of entries) written[entry.index] = entry;
+        return;
+      }
+      const { appends, term } = cluster.server(server);
+      if (cluster.logsDisagree) return;
+      // An entry is misplaced if a request has it, but no request has it at this index.
+      const requests = [...cluster.all].flatMap(({ name }) => appends.answeredBy(name));
+      const last = entries.at(-1);
+      if (last?.data === undefined || requests.some(({ message }) => message.prevLogIndex === undefined)) return;
+      const copies = requests.flatMap(({ message: { entries: sent = [], term: sentIn } }) =>
+        isCounted(sent) || sentIn !== term
+          ? []
+          : sent.filter((entry) => entry.term === last.term && entry.data?.value === last.data?.value),
+      );
+      const [copy] = copies;
+      if (copy !== undefined && copies.every(({ index }) => index !== last.index))
+        court.observe("entriesMisplaced", server, told, { index: last.index, sentIndex: copy.index });
+    },
+    sent({ message }, told) {
+      if (told.inferred) return;
+      if (message.type === "AppendEntriesReply" && told.request !== undefined)
+        checkReply(told.request, message.success, told);
+      if (message.type !== "AppendEntries") return;
+      const { role, term, log, logTold } = cluster.server(message.from);
+      if (role === "leader" && term === message.term && logTold) checkRequest(message, log, told);
+    },
+    apply({ server, index, term, data }, told) {
+      const isOwn = term === 0 || written[index]?.term === term;
+      const actual = isOwn && cluster.exact ? placeOf(index, term, data?.value) : undefined;
+      if (actual !== undefined) court.observe("appliesWrongEntry", server, told, { index, actual });
+    },
+  };
+};

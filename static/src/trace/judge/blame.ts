@@ -1,0 +1,85 @@
+// Decides which findings failed a test, by comparing them with the test's own message.
+
+import type { Diagnosis, Fall, Mistake } from "./finding";
+import { stallSections } from "./finding";
+
+type Suspect = { readonly fall?: Fall; readonly diagnosis?: Diagnosis; readonly at: number };
+
+/** Failure is a kind of message from a test, the mistakes that lead to it, and the properties that it shows violated. */
+type Failure = {
+  readonly says: RegExp;
+  readonly mistakes: readonly Mistake[];
+  readonly properties?: readonly string[];
+};
+
+const twoLeaders: readonly Mistake[] = [
+  ...(["staysLeader", "winMinority", "countOldVote", "countLateVote", "voteTwice"] as const),
+  ...(["voteNotSaved", "termNotSaved", "forgetVote", "asksAsFollower"] as const),
+];
+
+/** In each list, the mistakes that lead to the failure most directly come first. */
+const failures: readonly Failure[] = [
+  { says: /^(?:panic|fatal error): (?!test timed out|all goroutines)/m, mistakes: ["panics"] },
+  { says: /too many RPC|RPC counts? (?:aren't|too)/i, mistakes: ["tooMuchTraffic"] },
+  {
+    says: /out of order/,
+    mistakes: ["applyBeforeSnapshot", "staleSnapshot", "appliedUnexpected", "noSnapshotSeen", "applyOutOfTurn"],
+  },
+  { says: /has \d+ .*leaders|expected no leader/, mistakes: twoLeaders, properties: ["electionSafety"] },
+  { says: /committed without|but no majority/, mistakes: ["commitMinority"] },
+  {
+    says: /apply error|values do not match|commit index=/,
+    mistakes: [
+      ...([
+        "appliesWrongEntry",
+        "entriesMisaligned",
+        "entriesMisplaced",
+        "commitUnverified",
+        "commitMinority",
+      ] as const),
+      ...(["heartbeatUnchecked", "skipLogCheck", "keepConflict", "voteOlderLog", "requestMisstatesLog"] as const),
+      ...(["countOldTerm", "logNotSaved", "obeyOldLeader", "appendsAsFollower", "cutNoConflict"] as const),
+      ...twoLeaders,
+    ],
+    properties: ["stateMachineSafety"],
+  },
+];
+
+const electionStalls: readonly string[] = [
+  "noElection",
+  "votesIgnored",
+  "votesDenied",
+  "splitVotes",
+  "votesUnanswered",
+];
+
+/** culpritsOf picks what failed the test. It picks nothing if no finding matches the test's message. */
+export function culpritsOf<Found extends Suspect>(found: readonly Found[], message: string): readonly Found[] {
+  const failure = failures.find(({ says }) => says.test(message));
+  if (failure === undefined) return stallOf(found, message);
+  const violation = found.find(({ fall }) => failure.properties?.includes(fall?.property ?? ""));
+  const suspects = failure.mistakes.flatMap((code) =>
+    found.filter(({ diagnosis, at }) => diagnosis?.code === code && at <= (violation?.at ?? Infinity)),
+  );
+  // A mistake about the same entry, or else on the same server, is the likeliest.
+  const { index = NaN, servers = [] } = violation?.fall ?? {};
+  const mistake =
+    suspects.find(({ diagnosis }) => diagnosis?.fields["index"] === index) ??
+    suspects.find(({ diagnosis }) => servers.includes(diagnosis?.server ?? "")) ??
+    suspects[0];
+  return [mistake, violation].filter((one): one is Found => one !== undefined);
+}
+
+/** Any other failure is put down to a stall that lasted until the end. A hung server explains all other stalls. */
+function stallOf<Found extends Suspect>(found: readonly Found[], message: string): readonly Found[] {
+  const wantsLeader = /one leader|no leader/i.test(message);
+  const weightOf = ({ diagnosis }: Found): number => {
+    if (diagnosis === undefined) return 0;
+    const { code, cause } = diagnosis;
+    if (code === "applyLocked" || code === "stopsReplying") return 5;
+    if (code in stallSections) return electionStalls.includes(code) ? 4 : cause === undefined ? 2 : 3;
+    return wantsLeader && (code === "eagerTimer" || code === "sameTimeouts") ? 1 : 0;
+  };
+  const most = Math.max(1, ...found.map(weightOf));
+  return found.filter((one) => weightOf(one) === most).slice(0, 1);
+}
