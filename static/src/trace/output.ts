@@ -41,7 +41,11 @@ const maxTopics = 24;
 const maxLength = 2_000;
 
 const logTimestamp = /^(?:\d{4}[/-]\d\d[/-]\d\d[ T])?\d\d:\d\d:\d\d[.,\d]*Z? +/;
-const testRunner = /^(?:\s|=== |--- |Test\b|PASS$|FAIL\b|ok\s|exit status )/;
+/** What the test runner, the labs' tester and the tracer print. */
+const testRunner =
+  /^(?:\s|=== |--- |Test\b|PASS$|FAIL\b|ok\s|exit status |signal: |Fatal: |info: wrote |lab(?:trace|gob)\b|warning: term changed|apply error: |\d+: log map\[)/;
+/** Everything after such a line is the runtime's dump of its goroutines. */
+const crash = /^(?:panic: |fatal error: |SIGQUIT)/;
 const leadingTopic = /^([A-Z][A-Z0-9]{2,4}) /;
 /** The usual ways to name a server: S1, [1], "server 1", "1:" at the start, or a name such as n1. */
 const serverName =
@@ -107,6 +111,7 @@ export class Output {
       const topic = splitColumns(text)?.topic ?? leadingTopic.exec(text)?.[1] ?? "";
       const said = splitColumns(text)?.text ?? text.slice(topic.length).trim();
       this.#add(at[this.#searched] ?? 0, this.#lines.numberOf(i), nameOf(server), topic, said);
+      this.#own++;
     }
   }
 
@@ -118,19 +123,22 @@ export class Output {
     const anchors = Array.from(order.lines).sort((a, b) => this.#lines.numberOf(a) - this.#lines.numberOf(b));
     let next = 0;
     let at = 0;
+    let hasCrashed = false;
     for (const { line, text } of texts) {
       for (; next < anchors.length && this.#lines.numberOf(anchors[next] ?? 0) < line; next++) {
         at = Math.max(at, order.instant(anchors[next] ?? 0));
       }
       const columns = splitColumns(text);
       const said = columns?.text ?? text.replace(logTimestamp, "");
-      const server = columns === undefined ? this.#serverIn(said) : nameOf(columns.server);
+      hasCrashed ||= crash.test(text);
+      const isOwn = !hasCrashed && (columns !== undefined || !testRunner.test(said));
+      const server = columns !== undefined ? nameOf(columns.server) : isOwn ? this.#serverIn(said) : undefined;
       this.#add(at, line, server, columns?.topic ?? "", shown(said, maxLength));
+      if (isOwn) this.#own++;
     }
   }
 
   #serverIn(text: string): ServerName | undefined {
-    if (testRunner.test(text)) return undefined;
     const { servers } = this.#part.recording;
     for (const [whole, labeled, bracketed, leading, name] of text.matchAll(serverName)) {
       const number = labeled ?? bracketed ?? leading;
@@ -142,7 +150,6 @@ export class Output {
 
   #add(at: Micros, line: number, server: ServerName | undefined, topic: string, text: string): void {
     if (topic !== "" && this.#topics.size < maxTopics) this.#topics.add(topic);
-    if (server !== undefined || !testRunner.test(text)) this.#own++;
     const isMember = server !== undefined && this.#part.recording.servers.includes(server);
     const prefix = server === undefined || isMember ? "" : `${server} `;
     this.#rows.push({ at, line, server: isMember ? server : undefined, topic, text: prefix + text });

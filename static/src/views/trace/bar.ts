@@ -44,14 +44,14 @@ export class TraceBar extends View {
     const { outcome, headline, entries } = summary.verdict;
     return html`
       <section aria-label=${t("ui.trace.region")}>
-        <div class="strip">
+        <div class="head"><div class="strip">
           ${this.named === "" ? nothing : html`<b class="file">${this.named}</b>`}
           <p class="verdict" role="status" data-outcome=${outcome}>${words.first([headline.key], headline.fields)}</p>
           ${summary.whole ? html`<span class="gap"></span>` : this.#whole(summary, shown, words)}
           ${this.back === undefined ? nothing : html`<button class="chip small" type="button" @click=${this.back}>${t("ui.trace.logs.back")}</button>`}
           ${summary.live ? nothing : html`<label class="chip small"><input class="unseen" type="file" multiple @change=${this.#chosen} />${t("ui.trace.another")}</label>`}
         </div>
-        ${entries.length > 1 || entries[0]?.name ? this.#tests(summary, words) : nothing}
+        ${entries.length > 1 || entries[0]?.name ? this.#tests(summary, words) : nothing}</div>
         ${this.#findings(summary, words)}
       </section>
     `;
@@ -59,6 +59,7 @@ export class TraceBar extends View {
 
   protected override drawn(): void {
     place(this);
+    document.body.toggleAttribute("data-finding", (this.#summary?.found.length ?? 0) > 0);
   }
 
   /** Every test with its result, the failing ones first. */
@@ -78,12 +79,13 @@ export class TraceBar extends View {
     return html`<ul class="strip tests" aria-label=${t("ui.trace.tests")} tabindex="0">${sorted.map(item)}</ul>`;
   }
 
-  /** What there is to say about the test that is shown: the finding first, then the test's own message, then the limits. */
+  /** What there is to say about the test that is shown: its own message, the findings, and then the limits. */
   #findings({ verdict, shown, found, untold, inferred, events, done, live }: Summary, words: Translator): TemplateResult {
     const { t } = words;
     const entry = verdict.entries.find(({ part }) => part === shown);
     const go = (at: Micros): boolean | void => this.do({ do: "seek", at });
-    const isUnexplained = entry?.result === "failed" && found.length === 0 && entry.check !== "checking";
+    const isExplained = found.some(({ failedTest }) => failedTest);
+    const isUnexplained = entry?.result === "failed" && !isExplained && entry.check !== "checking";
     const limits = untold.map((gap) => words.first([`mistake.unjudged.${gap}`], {}));
     if (inferred > 0) limits.push(t("ui.trace.inferred", { n: inferred, events: words.number(events) }));
     const list = html`<details class="limits" ?open=${found.length === 0 && untold.includes("noSnapshotApplies")}>
@@ -92,9 +94,10 @@ export class TraceBar extends View {
     </details>`;
     return html`
       <div class="strip found" data-check=${entry?.check ?? nothing} ?data-checking=${!done && !live}>
-        ${listOf(ranked(found), words, go)}
         ${entry?.messages.map((message) => html`<p><samp>${message}</samp></p>`)}
-        ${isUnexplained ? html`<p>${t("ui.trace.unexplained")}</p>` : nothing}
+        ${isExplained ? html`<h2>${t("ui.trace.failedTest")}</h2>` : nothing}
+        ${listOf(ranked(found), words, go)}
+        ${isUnexplained ? html`<p>${t(found.length === 0 ? "ui.trace.unexplained" : "ui.trace.unlinked")}</p>` : nothing}
         ${limits.length === 0 ? nothing : list}
       </div>
     `;

@@ -16,7 +16,7 @@ export function listOf(found: readonly Found[], words: Translator, go: Go): Temp
   const others = found.slice(leading);
   return html`
     ${found.slice(0, leading).map((first) => html`<div class="finding">${toldOf(first, words, go)}</div>`)}
-    ${others.length === 0 ? nothing : html`<details><summary>${words.t("ui.trace.more", { n: others.length })}</summary><ol>${others.map((other) => html`<li class="finding">${toldOf(other, words, go)}</li>`)}</ol></details>`}
+    ${others.length === 0 ? nothing : html`<details><summary>${found[0]?.failedTest ? words.t("ui.trace.alsoFound") + words.t("ui.colon") : nothing}${words.t("ui.trace.more", { n: others.length })}</summary><ol>${others.map((other) => html`<li class="finding">${toldOf(other, words, go)}</li>`)}</ol></details>`}
   `;
 }
 
