@@ -49,9 +49,27 @@ func (c *catchUp) observe(t *Tracker, e *sim.Event) {
 		c.cut++
 	case e.Kind == sim.NetworkChanged:
 		before := c.cut
-		c.cut = len(slices.DeleteFunc(slices.Clone(e.Network.Cuts), func(l [2]raft.NodeID) bool { return l[0] != c.server && l[1] != c.server }))
+		c.countCuts(e.Network.Cuts)
 		if c.cut < before && e.Reason != "changed" {
 			c.returned(e.At)
+		}
+	}
+}
+
+func (c *catchUp) resume(state *sim.State) {
+	for _, s := range state.Servers {
+		if c.committed = max(c.committed, s.CommitIndex); s.Server == c.server {
+			c.known = s.CommitIndex
+		}
+	}
+	c.countCuts(state.Cuts)
+}
+
+func (c *catchUp) countCuts(cuts [][2]raft.NodeID) {
+	c.cut = 0
+	for _, link := range cuts {
+		if slices.Contains(link[:], c.server) {
+			c.cut++
 		}
 	}
 }

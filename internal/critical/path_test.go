@@ -4,6 +4,8 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -28,6 +30,30 @@ func follow(t *testing.T, config, actions string, subject critical.Subject) crit
 	if !ok {
 		t.Fatal("no path")
 	}
+	if late := followLate(t, s, subject, p.Start-100_000); !reflect.DeepEqual(late, p) {
+		t.Errorf("a tracker that starts late finds %+v instead of %+v", late, p)
+	}
+	return p
+}
+
+func followLate(t *testing.T, s sim.Scenario, subject critical.Subject, from raft.Micros) critical.Path {
+	t.Helper()
+	first := slices.IndexFunc(s.Actions, func(a sim.Action) bool { return a.At > from })
+	before := s
+	before.Actions, before.Until = s.Actions[:first], from
+	c, err := before.Run(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	tracker := critical.FollowFrom(c, subject)
+	c = c.Clone(tracker.Observe)
+	for _, a := range s.Actions[first:] {
+		if err := c.Do(a); err != nil {
+			t.Fatal(err)
+		}
+	}
+	c.RunUntil(s.Until)
+	p, _ := tracker.Path()
 	return p
 }
 

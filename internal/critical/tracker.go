@@ -48,6 +48,25 @@ func Follow(s Subject) *Tracker {
 	return t
 }
 
+// FollowFrom is like Follow for a Tracker that observes the run only from the cluster's present moment on. The subject
+// must start after that moment.
+func FollowFrom(c *sim.Cluster, s Subject) *Tracker {
+	t, state := Follow(s), c.State()
+	t.now = c.Now()
+	for _, own := range state.Servers {
+		t.servers[own.Server] = server{frozen: own.Status == sim.StatusFrozen, slowClock: own.Rate != 0 && own.Rate < 1}
+	}
+	switch subject := t.subject.(type) {
+	case *election:
+		for id := range subject.led {
+			subject.led[id] = c.Now()
+		}
+	case *catchUp:
+		subject.resume(&state)
+	}
+	return t
+}
+
 // Path returns the critical path as of the last event. ok is false if the operation hasn't started, no such election
 // has been won, or the server has never been behind.
 func (t *Tracker) Path() (p Path, ok bool) { return t.subject.path(t) }
