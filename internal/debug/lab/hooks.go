@@ -148,7 +148,7 @@ func hookPersister(sources []*source) (found bool) {
 	for _, name := range []string{"Save", "SaveStateAndSnapshot", "SaveRaftState"} {
 		_, ok := hookTop(sources, "Persister", name, "labtrace.Saving(%s, %s, %s)")
 		if !ok {
-			_, ok = hookTop(sources, "Persister", name, "labtrace.Saving(%s, %s, nil)")
+			_, ok = hookTop(sources, "Persister", name, "labtrace.SavingState(%s, %s)")
 		}
 		found = found || ok
 	}

@@ -60,7 +60,7 @@ func TestTraceOfEachLayout(t *testing.T) {
 			}
 			for _, want := range []string{
 				"=== RUN   TestRestart",
-				`"server":1,"restart":true,"start":true}`,
+				`"server":1,"restart":true,"start":true,"traced":true}`,
 				`"server":2,"crash":true}`,
 				`"cuts":[[0,1],[0,2],[1,0],[2,0]]}`,
 				`"server":1,"role":"leader"}`,

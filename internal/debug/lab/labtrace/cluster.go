@@ -49,7 +49,7 @@ func endCluster() {
 	}
 	os.Unsetenv(markerVariable)
 	os.Unsetenv(startedVariable)
-	current, snapshotAt = nil, map[string]int{}
+	current, snapshotAt, doubts = nil, map[string]int{}, map[disagreement]witness{}
 }
 
 // hasEnded reports, in a server's process, whether the test is over.

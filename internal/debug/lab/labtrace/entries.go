@@ -59,11 +59,23 @@ type entry struct {
 	serviceIndex int
 }
 
+func (e entry) isBlank() bool { return e.Term <= 0 && e.Command == "" }
+
 func (l entryLayout) read(v reflect.Value) entry {
 	e := entry{Command: commandOf(l.command.in(v))}
 	e.Term, _ = l.term.number(v)
 	e.serviceIndex, _ = l.serviceIndex.number(v)
 	return e
+}
+
+// entriesIn reads a slice of entries.
+func entriesIn(slice reflect.Value) []entry {
+	layout := entryLayoutOf(slice.Type().Elem())
+	entries := make([]entry, slice.Len())
+	for i := range entries {
+		entries[i] = layout.read(slice.Index(i))
+	}
+	return entries
 }
 
 const maxCommand = 40

@@ -26,7 +26,8 @@ reflect.Float32 reflect.Float64 reflect.Index reflect.Int reflect.Int32 reflect.
 reflect.IsValid reflect.Kind reflect.Len reflect.Map reflect.Name reflect.NumField reflect.PkgPath reflect.Pointer
 reflect.Ptr reflect.Slice reflect.String reflect.Struct reflect.Type reflect.TypeOf reflect.Uint reflect.Uint32
 reflect.Uint64 reflect.Uint8 reflect.UnsafeAddr reflect.Value reflect.ValueOf regexp.MatchString regexp.MustCompile
-regexp.Regexp runtime.Stack strconv.Itoa strconv.ParseInt strings.Contains strings.HasPrefix strings.HasSuffix
+regexp.Regexp runtime.Stack sort.Search sort.Strings
+strconv.Itoa strconv.ParseInt strings.Contains strings.HasPrefix strings.HasSuffix
 strings.Join strings.LastIndex strings.ReplaceAll strings.Split strings.ToLower strings.ToValidUTF8 sync.Lock
 sync.Mutex sync.RWMutex sync.Unlock time.AfterFunc time.Millisecond time.Now time.Sleep time.Stop time.Timer
 time.UnixNano unsafe.Pointer

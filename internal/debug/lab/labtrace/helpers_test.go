@@ -29,11 +29,11 @@ type rig struct {
 
 func start(t *testing.T, raft interface{}, lock sync.Locker, saved *disk) *rig {
 	r := &rig{T: t, disk: saved, peers: []*int{new(int), new(int), new(int)}, applyCh: make(chan int), raft: raft, lock: lock}
-	output, warned, snapshotAt, keepsHead.known = &r.out, map[string]bool{}, map[string]int{}, false
-	s := Starting(r.peers, 0, saved, r.applyCh)
-	s.Started(raft)
+	output, warned, learned = &r.out, map[string]bool{}, conventions{}
+	endCluster()
+	Starting(r.peers, 0, saved, r.applyCh).Started(raft)
 	t.Cleanup(func() {
-		s.stop()
+		endCluster()
 		output = os.Stdout
 	})
 	r.take()

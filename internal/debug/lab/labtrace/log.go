@@ -21,6 +21,39 @@ func (v logView) at(index int) (entry, bool) {
 	return v.entries[index-v.first], true
 }
 
+func (v logView) last() int { return v.first + len(v.entries) - 1 }
+
+// find returns the index of a claim's command. A test can submit a command twice, so the claimed index comes first.
+func (v logView) find(c claim) (int, bool) {
+	if e, _ := v.at(c.index); e.Command == c.command {
+		return c.index, true
+	}
+	return v.findAfter(0, c.command)
+}
+
+func (v logView) findAfter(index int, command string) (int, bool) {
+	for i, e := range v.entries {
+		if v.first+i > index && command != "" && e.Command == command {
+			return v.first + i, true
+		}
+	}
+	return 0, false
+}
+
+// skipsNoOps reports whether a claim's index is right if only the entries with a command are counted.
+func (v logView) skipsNoOps(c claim) bool {
+	count := 0
+	for i, e := range v.entries {
+		if e.Command == "" {
+			continue
+		}
+		if count++; count == c.index {
+			return v.first == 1 && e.Command == c.command && count != i+1
+		}
+	}
+	return false
+}
+
 func (v logView) indexForService(serviceIndex int) (int, bool) {
 	for i, e := range v.entries {
 		if e.serviceIndex == serviceIndex && e.Command != "" {
@@ -32,11 +65,13 @@ func (v logView) indexForService(serviceIndex int) (int, bool) {
 
 // logTracker follows a server's log across snapshots.
 type logTracker struct {
-	view     logView
-	placed   placedLog   // where the log was at the last observation, without its slice
-	lost     bool        // whether its indexes could not be worked out
-	offers   map[int]int // the terms of the snapshots that leaders have sent, by index
-	snapshot struct {
+	view            logView
+	placed          placedLog   // where the log was at the last observation, without its slice
+	usedEnd         int         // the index of the last slot that wasn't blank
+	agreed          witness     // who has confirmed this placement
+	hasBlankEntries bool        // whether a leader has sent blank entries, which are then not spare slots
+	offers          map[int]int // the terms of the snapshots that leaders have sent, by index
+	snapshot        struct {
 		data    []byte
 		index   int // 0 if data is not in the tester's format
 		command string
@@ -58,9 +93,6 @@ func noteApplied(command string, index int) {
 	}
 	snapshotAt[command] = index
 }
-
-// keepsHead is whether the student's log starts with a placeholder after a snapshot, once any server has shown that.
-var keepsHead struct{ is, known bool }
 
 // setSnapshot notes the snapshot in the persister, which locates the log whatever the student calls the offset. The
 // tester's snapshot is its last index followed by all commands. In 2021, it was just the last command.
@@ -90,6 +122,8 @@ type placedLog struct {
 	offset int // the last index in the snapshot, as far as it is known
 	base   int // the index of slice[0]
 	first  int // the index of the first real entry: base, or base+1 if slice[0] is a placeholder
+	// isHeadBlank is set if slice[0] could also be a spare slot, which the next entry will fill.
+	isHeadBlank bool
 }
 
 func (p placedLog) last() int { return p.base + p.slice.Len() - 1 }
@@ -101,27 +135,15 @@ func (p placedLog) termAt(index int) int {
 	return term
 }
 
-// isZeroBased reports whether the first real entry has index 0 for the student.
-func (s *Server) isZeroBased() bool {
-	if own, ok := s.layout.snapshotIndex.number(s.raft); ok && s.log.snapshot.index > 0 {
-		return own == s.log.snapshot.index-1 && s.layout.entry.serviceIndex == nil
-	}
-	if log := s.layout.log.in(s.raft); log.IsValid() && log.Len() > 0 && s.layout.entry.read(log.Index(0)).Term <= 0 {
-		return false
-	}
-	commit, _ := s.layout.commit.number(s.raft)
-	return commit == -1
-}
-
-// locateLog works out the indexes of the entries in memory. It changes nothing.
+// locateLog works out the indexes of the entries in memory, including any stale ones. It changes nothing.
 func (s *Server) locateLog() (placedLog, bool) {
-	p := placedLog{slice: s.layout.log.in(s.raft), entry: s.layout.entry, offset: s.log.snapshot.index}
-	if s.log.lost || !p.slice.IsValid() {
+	p := placedLog{slice: s.usedSlots(), entry: s.layout.entry, offset: s.log.snapshot.index}
+	if s.unknown[unknownLog] || !p.slice.IsValid() {
 		return p, false
 	}
 	own, hasOffset := s.layout.snapshotIndex.number(s.raft)
 	if hasOffset {
-		p.offset = s.index(own)
+		p.offset = paperIndex(own)
 		if own == 0 && s.log.snapshot.data == nil {
 			p.offset = 0
 		}
@@ -132,6 +154,7 @@ func (s *Server) locateLog() (placedLog, bool) {
 		return p, hasOffset
 	}
 	head := p.entry.read(p.slice.Index(0))
+	p.isHeadBlank = head.isBlank()
 	isPlaceholder, ok := false, true
 	if base, isNumbered := s.baseByIndexes(p); isNumbered {
 		p.base = base
@@ -153,7 +176,7 @@ func (s *Server) locateLog() (placedLog, bool) {
 func (s *Server) baseByIndexes(p placedLog) (int, bool) {
 	count := p.slice.Len()
 	last, ok := p.entry.index.number(p.slice.Index(count - 1))
-	base := last + s.shift - (count - 1)
+	base := last + shift() - (count - 1)
 	isStale := count == 1 && base < p.offset && p.entry.serviceIndex == nil
 	return base, ok && base >= 0 && !isStale
 }
@@ -168,8 +191,11 @@ func (s *Server) isPlaceholder(head entry, offset int) (is, ok bool) {
 		known := s.log.placed
 		return head.Command == "" && (known.first == 0 && len(s.raftState) == 0 || known.first > known.base), true
 	}
-	if known := s.log.placed; known.first > 0 && known.offset == offset {
+	if known := s.log.placed; known.first > 0 && known.offset == offset && !known.isHeadBlank {
 		return known.first > known.base, true
+	}
+	if known := s.log.placed; known.first > 0 && known.offset == offset {
+		return head.Command == "", true
 	}
 	before, hasBefore := s.log.view.at(offset)
 	after, hasAfter := s.log.view.at(offset + 1)
@@ -177,14 +203,14 @@ func (s *Server) isPlaceholder(head entry, offset int) (is, ok bool) {
 	if isBefore != isAfter {
 		return isBefore, true
 	}
-	if keepsHead.known {
-		return keepsHead.is, true
+	if learned.keepsHead.known {
+		return learned.keepsHead.is, true
 	}
 	if hasBefore && head.Command != "" && head.Command == before.Command && head.Command != after.Command {
 		return true, true // a conflicting entry that has been given the snapshot's term
 	}
 	switch head.Command {
-	case "", "0", "-1", strconv.Itoa(offset - s.shift):
+	case "", "0", "-1", strconv.Itoa(offset - shift()):
 		term, hasTerm := s.layout.snapshotTerm.number(s.raft)
 		return !hasTerm || head.Term <= term, true // otherwise it is a new leader's no-op
 	}
@@ -196,21 +222,28 @@ func (s *Server) isPlaceholder(head entry, offset int) (is, ok bool) {
 
 // observeLog adds the part of the log that has changed to a line.
 func (s *Server) observeLog(line fields) {
-	if s.layout.log == nil || s.log.lost {
+	if s.layout.log == nil || s.unknown[unknownLog] {
 		return
 	}
 	p, ok := s.locateLog()
 	if !ok {
-		s.log.lost = true
-		s.saved = s.persistent()
-		warn("the log is not traced past its first snapshot; give each entry an Index field, or name the offset lastIncludedIndex")
+		warn("the log is not traced, because its position after a snapshot is unclear; give each entry an Index field, or name the offset lastIncludedIndex")
+		s.retract(unknownLog)
 		return
 	}
+	s.followCounters(p)
+	p = s.withoutStaleEntries(p)
 	old := s.log.view
 	from := s.firstChange(p)
-	s.log.placed = placedLog{offset: p.offset, base: p.base, first: p.first}
-	if p.offset > 0 {
-		keepsHead.is, keepsHead.known = p.first > p.base, true
+	if p.first != old.first || p.base != s.log.placed.base {
+		s.log.agreed = 0
+	} else if term, _ := s.layout.term.number(s.raft); from <= old.last() && from <= p.last() && s.handlers == 0 && p.termAt(from) == term {
+		s.doubt(byWriting, from-1-old.last())
+	}
+	s.log.placed = p
+	s.log.placed.slice = reflect.Value{}
+	if p.offset > 0 && !p.isHeadBlank {
+		learned.keepsHead.is, learned.keepsHead.known = p.first > p.base, true
 	}
 	if p.first == old.first && from > p.last() && len(old.entries) == from-p.first {
 		return
@@ -238,8 +271,11 @@ func (s *Server) firstChange(p placedLog) int {
 	if p.last() < end {
 		end = p.last() + 1
 	}
-	// Most critical sections leave the log alone. Only a handler overwrites entries and keeps the ones after them.
-	if end > p.first && s.handlers == 0 && p.termAt(end-1) == old.entries[end-1-p.first].Term {
+	// Most critical sections leave the log alone. Only a handler overwrites entries and keeps the ones after them, or a
+	// new leader whose slice has stale entries.
+	newest, _ := old.at(old.last())
+	isNewLeader := s.state.role == leader && newest.Term != s.state.term
+	if end > p.first && s.handlers == 0 && !isNewLeader && p.termAt(end-1) == old.entries[end-1-p.first].Term {
 		return end
 	}
 	index := p.first

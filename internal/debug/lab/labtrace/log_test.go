@@ -32,7 +32,7 @@ var (
 const afterSnapshot = `first:3,log:[{term:1,command:103},{term:2,command:104}]`
 
 // Students keep different things in front of the log, before and after a snapshot.
-var conventions = map[string]struct{ before, after []plainEntry }{
+var placeholders = map[string]struct{ before, after []plainEntry }{
 	"a placeholder with the snapshot's term": {[]plainEntry{{}}, []plainEntry{{Term: 1}}},
 	"a placeholder with term 0":              {[]plainEntry{{}}, []plainEntry{{}}},
 	"a placeholder with term -1":             {[]plainEntry{{Term: -1}}, []plainEntry{{Term: -1}}},
@@ -43,7 +43,7 @@ var conventions = map[string]struct{ before, after []plainEntry }{
 }
 
 func TestLogIsPlacedAcrossSnapshots(t *testing.T) {
-	for name, convention := range conventions {
+	for name, convention := range placeholders {
 		whole := append(append([]plainEntry{}, convention.before...), a, b, c)
 		rest := append(append([]plainEntry{}, convention.after...), c, d)
 		check := func(r *rig, line string) {
@@ -118,7 +118,7 @@ func TestLogIsLeftOutIfItCannotBePlaced(t *testing.T) {
 		rf.Log = []plainEntry{b, c}
 		r.save([]byte("in an unknown format"))
 	})
-	if !strings.Contains(got, "the log is not traced past") || !strings.HasSuffix(got, "\n{saved:{term:0,votedFor:null}}") {
+	if !strings.Contains(got, "the log is not traced") || !strings.HasSuffix(got, "\n{unknown:[log]}\n{saved:{term:0,votedFor:null}}") {
 		t.Errorf("got %s", got)
 	}
 }

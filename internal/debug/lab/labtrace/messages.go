@@ -114,8 +114,24 @@ func messageLayoutOf(t messageType) map[string]*field {
 	return found
 }
 
+// request is what an AppendEntries says about the log, in the student's numbering.
+type request struct {
+	prevLogIndex int
+	entries      []entry
+}
+
+func requestOf(args reflect.Value) request {
+	layout := messageLayoutOf(messageType{appendEntries, pointee(args.Type())})
+	var m request
+	m.prevLogIndex, _ = layout["prevLogIndex"].number(args)
+	if entries := layout["entries"].in(args); entries.IsValid() {
+		m.entries = entriesIn(entries)
+	}
+	return m
+}
+
 // describe gives all of a message's content. Fields that the paper doesn't have go in "other", under their own names.
-func (s *Server) describe(name string, v reflect.Value) fields {
+func describe(name string, v reflect.Value) fields {
 	message, other := fields{"type": name}, fields{}
 	if v = indirect(v); !v.IsValid() {
 		return message
@@ -125,7 +141,7 @@ func (s *Server) describe(name string, v reflect.Value) fields {
 		known[f.name] = true
 		value := plain(f.in(v))
 		if number, ok := value.(int); ok && (strings.HasSuffix(key, "Index") || key == "leaderCommit") {
-			message[key] = s.index(number)
+			message[key] = paperIndex(number)
 		} else if value != nil {
 			message[key] = value
 		}
@@ -162,12 +178,7 @@ func plain(v reflect.Value) interface{} {
 func plainList(v reflect.Value) interface{} {
 	switch {
 	case isEntries(v.Type()):
-		layout := entryLayoutOf(v.Type().Elem())
-		entries := make([]entry, v.Len())
-		for i := range entries {
-			entries[i] = layout.read(v.Index(i))
-		}
-		return listOf(entries)
+		return listOf(entriesIn(v))
 	case v.Type().Elem().Kind() == reflect.Uint8:
 		return fmt.Sprintf("%d bytes", v.Len())
 	case isNumbers(v.Type()) && v.Len() <= maxCommand:

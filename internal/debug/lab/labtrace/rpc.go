@@ -14,7 +14,8 @@ type RPC struct {
 	server   *Server
 	peer, id int64
 	name     string
-	term     int // the request's, or 0 if unknown
+	term     int   // the request's, or 0 if unknown
+	claim    claim // that of an AppendEntries that is being handled
 }
 
 var (
@@ -42,11 +43,19 @@ func Calling(end interface{}, method *string, args interface{}) *RPC {
 	v := indirect(reflect.ValueOf(args))
 	call := &RPC{server: s, peer: int64(recipients[keyOf(end)]), id: lastID, name: typeOf(*method, v)}
 	*method += fmt.Sprintf("#%d#%d", s.me, call.id)
-	message := s.describe(call.name, v)
+	message := describe(call.name, v)
 	call.term, _ = message["term"].(int)
 	isCurrent := s.observed && s.layout != nil && (s.holder == 0 || s.holder == caller)
-	if call.name == appendEntries && isCurrent && call.term == s.state.term {
+	if call.name == appendEntries && isCurrent && call.term == s.state.term && v.IsValid() {
 		s.leads()
+		s.checkClaim(bySending, claimOf(requestOf(v)))
+		if commit, ok := message["leaderCommit"].(int); ok {
+			s.checkCommit(bySending, commit)
+		}
+	}
+	if message["lastLogIndex"] != nil {
+		own, _ := messageLayoutOf(messageType{call.name, v.Type()})["lastLogIndex"].number(v)
+		message["lastLogIndex"] = s.checkCampaign(call.term, own)
 	}
 	call.send(message)
 	return call
@@ -97,12 +106,17 @@ func (r *RPC) Handling(args reflect.Value) {
 	r.name = typeOf(r.name, indirect(args))
 	r.term, _ = messageLayoutOf(messageType{r.name, pointee(args.Type())})["term"].number(args)
 	if r.name == installSnapshot {
-		message := s.describe(r.name, args)
+		message := describe(r.name, args)
 		index, _ := message["lastIncludedIndex"].(int)
 		if s.log.offers == nil {
 			s.log.offers = map[int]int{}
 		}
 		s.log.offers[index], _ = message["lastIncludedTerm"].(int)
+	}
+	if r.name == appendEntries {
+		m := requestOf(args)
+		r.claim = claimOf(m)
+		s.log.hasBlankEntries = s.log.hasBlankEntries || m.prevLogIndex >= 0 && len(m.entries) > 0 && m.entries[len(m.entries)-1].isBlank()
 	}
 	r.receive(r.name)
 }
@@ -116,10 +130,13 @@ func (r *RPC) Handled(reply reflect.Value) {
 	defer mu.Unlock()
 	s := r.server
 	s.handlers--
-	message := s.describe(r.name+"Reply", reply)
+	message := describe(r.name+"Reply", reply)
 	if !s.observed && s.layout != nil && !s.isLockless && (message["voteGranted"] == true || message["success"] == true) {
 		s.isLockless = true
 		warn("Raft's state is not traced, because its handlers don't take its lock")
+	}
+	if message["success"] == true && s.holder == 0 {
+		s.checkClaim(byAccepting, r.claim)
 	}
 	// Many handlers fill in the reply's term before they update their own, or only when they refuse. Such a term does
 	// no harm, but it is not the term in which the server replied.

@@ -29,16 +29,19 @@ type Server struct {
 	// isLockless is set if one goroutine owns the state. It can then be read only while that goroutine is saving it.
 	isLockless bool
 
-	observed   bool
-	shift      int  // 1 if the student numbers entries from 0
-	isRelative bool // whether commitIndex counts from the start of the slice
-	state      state
-	roles      roles
-	log        logTracker
+	observed bool
+	state    state
+	roles    roles
+	log      logTracker
+	applied  int // the index of the last entry that it has applied
 
-	raftState []byte // the persister's content
-	saved     fields // a value of `saved` that is not traced yet
-	unsure    bool   // whether the last save could not be observed
+	unknown      map[string]bool // the parts of the state that have been retracted
+	commitDoubts witness         // who has last treated more as committed than the trace does
+
+	raftState   []byte // the persister's content
+	hasSnapshot bool   // whether the persister has a snapshot
+	saved       fields // a value of `saved` that is not traced yet
+	unsure      bool   // whether the last save could not be observed
 }
 
 // servers finds a running server by its Raft, its persister, its apply channel or one of its RPC endpoints.
@@ -58,8 +61,9 @@ func Starting(peers interface{}, me int, persister Persister, applyCh interface{
 		return nil
 	}
 	ends := reflect.ValueOf(peers)
-	s := &Server{me: me, size: ends.Len(), raftState: persister.ReadRaftState()}
+	s := &Server{me: me, size: ends.Len(), raftState: persister.ReadRaftState(), unknown: map[string]bool{}}
 	snapshot := persister.ReadSnapshot()
+	s.hasSnapshot = len(snapshot) > 0
 	mu.Lock()
 	defer mu.Unlock()
 	s.log.setSnapshot(snapshot)
@@ -78,7 +82,7 @@ func Starting(peers interface{}, me int, persister Persister, applyCh interface{
 	// The keys are addresses, so their objects must not be collected and replaced by others.
 	s.keep = []interface{}{peers, persister, applyCh}
 	exitWithTester()
-	line := fields{"start": true}
+	line := fields{"start": true, "traced": true}
 	if hasStarted(me) {
 		line["restart"] = true
 	}
@@ -143,8 +147,15 @@ func Crashing(persister Persister) {
 	}
 }
 
-// Saving is called when Raft saves its state. The snapshot is nil if the call has none.
+// Saving is called when Raft saves its state and its snapshot. An empty snapshot erases the one in the persister.
 func Saving(persister Persister, raftState, snapshot []byte) {
+	saving(persister, raftState, snapshot, true)
+}
+
+// SavingState is called when Raft saves its state and leaves the snapshot alone, which was possible until 2022.
+func SavingState(persister Persister, raftState []byte) { saving(persister, raftState, nil, false) }
+
+func saving(persister Persister, raftState, snapshot []byte, replacesSnapshot bool) {
 	caller := goroutine()
 	mu.Lock()
 	defer mu.Unlock()
@@ -152,9 +163,13 @@ func Saving(persister Persister, raftState, snapshot []byte) {
 	if s == nil {
 		return
 	}
-	s.log.setSnapshot(snapshot)
+	hadSnapshot, oldIndex := s.hasSnapshot, s.log.snapshot.index
+	if replacesSnapshot {
+		s.hasSnapshot = len(snapshot) > 0
+		s.log.setSnapshot(snapshot)
+	}
 	// If the bytes are the same, whatever has changed in memory was not encoded.
-	if bytes.Equal(raftState, s.raftState) && !s.unsure {
+	if bytes.Equal(raftState, s.raftState) && !s.unsure && s.hasSnapshot == hadSnapshot && s.log.snapshot.index == oldIndex {
 		return
 	}
 	s.raftState = append([]byte{}, raftState...)
@@ -170,44 +185,4 @@ func Saving(persister Persister, raftState, snapshot []byte) {
 		return
 	}
 	s.saved = s.persistent()
-}
-
-var (
-	commandValid  = names(`commandvalid`)
-	commandIndex  = names(`commandindex`)
-	snapshotValid = names(`snapshotvalid`)
-	snapshotIndex = names(`snapshotindex`)
-)
-
-// Applied is called when the tester receives an ApplyMsg.
-func Applied(applyCh, message interface{}) {
-	mu.Lock()
-	defer mu.Unlock()
-	s := servers[keyOf(applyCh)]
-	if s == nil {
-		return
-	}
-	v := reflect.ValueOf(message)
-	all := fieldsOf(v.Type())
-	isSet := func(p pattern) bool {
-		flag := p.find(all, isBool).in(v)
-		return flag.IsValid() && flag.Bool()
-	}
-	var apply fields
-	if index, ok := snapshotIndex.find(all, isNumber).number(v); ok && isSet(snapshotValid) {
-		apply = fields{"snapshot": true, "index": index}
-	} else if index, ok := commandIndex.find(all, isNumber).number(v); ok && isSet(commandValid) {
-		apply = fields{"index": index}
-		if command := commandOf(entryCommand.find(all, isInterface).in(v)); command != "" {
-			apply["command"] = command
-			noteApplied(command, index)
-		}
-	} else {
-		return
-	}
-	if s.layout == nil || s.layout.entry.serviceIndex == nil {
-		s.emit(now(), fields{"apply": apply})
-	} else if index, ok := s.log.view.indexForService(apply["index"].(int)); ok {
-		s.emit(now(), fields{"applied": index})
-	}
 }

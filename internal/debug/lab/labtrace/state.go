@@ -143,16 +143,12 @@ func (s *Server) observeSave() {
 	s.emit(now(), fields{"saved": s.persistent()})
 }
 
-// begin learns the student's conventions from the state that Make has left.
+// begin prepares for the first observation.
 func (s *Server) begin(term int) {
 	s.observed = true
 	s.state.votedFor = none
-	if votedFor, ok := s.vote(); ok && term == 0 && votedFor != none {
-		s.layout.votedFor = nil // "no vote" is written in some other way
-	}
-	if s.isZeroBased() {
-		s.shift = 1
-	}
+	s.learnConventions(term)
+	s.state.ownCommit, _ = s.layout.commit.number(s.raft)
 	// A Raft that has never saved anything may be from before the persistence lab.
 	if len(s.raftState) > 0 {
 		s.saved = s.persistent()
@@ -164,6 +160,7 @@ func (s *Server) survive() {
 	if problem := recover(); problem != nil {
 		s.layout = nil
 		warn(fmt.Sprint("stopped tracing Raft's state: ", problem))
+		s.retract(unknownLog, unknownCommit, unknownVotedFor, unknownRole)
 	}
 }
 
@@ -184,28 +181,30 @@ func serverOrNull(server int) interface{} {
 	return server
 }
 
-// index converts one of the student's log indexes to the paper's numbering.
-func (s *Server) index(own int) int {
-	if own += s.shift; own > 0 {
-		return own
-	}
-	return 0
-}
-
 // commitIndex reads commitIndex. oldBase is where the log began at the last observation.
 func (s *Server) commitIndex(oldBase int) (int, bool) {
 	own, ok := s.layout.commit.number(s.raft)
+	if !ok {
+		return 0, false
+	}
 	base := s.log.placed.base
 	// Some students count from the start of the slice, and adjust their indexes whenever they trim it.
 	if base > oldBase && own < s.state.ownCommit && own < s.log.placed.first-1 {
-		s.isRelative = true
+		learned.isCommitRelative = true
 	}
 	s.state.ownCommit = own
-	if s.isRelative {
-		return base + own, ok && !s.log.lost
+	// A guess that puts commitIndex past the end of the log, or that depends on a misplaced log, is no evidence.
+	if learned.isCommitRelative && (s.unknown[unknownLog] || base+own > s.log.view.last()) {
+		s.retractCommit()
+	}
+	if s.unknown[unknownCommit] {
+		return 0, false
+	}
+	if learned.isCommitRelative {
+		return base + own, true
 	}
 	// A value from before the snapshot says nothing: it is either relative, or not restored after a restart.
-	return s.index(own), ok && s.index(own) >= s.log.placed.first-1
+	return paperIndex(own), paperIndex(own) >= s.log.placed.first-1
 }
 
 // persistent describes the persistent state in memory, which is what a save at this moment stores.
@@ -222,6 +221,12 @@ func (s *Server) persistent() fields {
 		saved["votedFor"] = serverOrNull(votedFor)
 	}
 	if log, ok := s.locateLog(); ok {
+		log = s.withoutStaleEntries(log)
+		if s.hasSnapshot && s.log.snapshot.index > 0 {
+			saved["snapshot"] = s.log.snapshot.index
+		} else if !s.hasSnapshot && log.first > 1 {
+			saved["snapshot"] = 0
+		}
 		saved["lastIndex"] = log.last()
 		if log.last() >= log.first {
 			saved["lastTerm"] = log.termAt(log.last())
@@ -231,7 +236,7 @@ func (s *Server) persistent() fields {
 }
 
 func (s *Server) observeProgress(line fields) {
-	if s.state.role != leader || s.isRelative {
+	if s.state.role != leader || learned.isCommitRelative || s.unknown[unknownCommit] {
 		s.state.next, s.state.match = "", ""
 		return
 	}
@@ -243,7 +248,7 @@ func (s *Server) observeProgress(line fields) {
 		indexes := make([]int, s.size)
 		for i := range indexes {
 			own, _ := numberOf(list.Index(i))
-			indexes[i] = s.index(own)
+			indexes[i] = paperIndex(own)
 		}
 		if text := fmt.Sprint(indexes); text != *known {
 			line[name], *known = indexes, text
