@@ -22,6 +22,7 @@ import { parseSpot, spotName } from "../../lesson/spot";
 import { packTrail, unpackTrail } from "../../lesson/trail";
 import { here } from "../../wire/address";
 import type { Command, Course } from "../../wire/protocol";
+import type { ClassBar } from "../class/bar";
 import type { Model } from "../model";
 import type { Face, Press, Tool } from "./card";
 import { button } from "./card";
@@ -34,6 +35,7 @@ import type { Current } from "./player-base";
 import { PlayerBase } from "./player-base";
 import { showPlot } from "./plot";
 import { codeFace, savingNotice } from "./saved-faces";
+import type { StepContext } from "./step-faces";
 import { stepFace } from "./step-faces";
 
 export class Player extends PlayerBase {
@@ -82,10 +84,11 @@ export class Player extends PlayerBase {
     playing,
     looking,
     shown,
+    room,
   }: Model): readonly unknown[] {
     // Only a challenge's clock changes with every frame.
     const clock = this.querySelector(".score") === null ? 0 : Math.floor(shown / 1000);
-    return [course, words, control, status, state.servers, state.cuts, playing, looking, clock];
+    return [course, words, control, status, state.servers, state.cuts, playing, looking, clock, room];
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
@@ -202,7 +205,7 @@ export class Player extends PlayerBase {
         ? openingFace(context, spot.n, next)
         : spot.kind === "summary"
           ? summaryFace(context, this.#offers(context), control)
-          : stepFace(spot, {
+          : classFace(spot, {
               step,
               deck,
               model,
@@ -355,6 +358,9 @@ export class Player extends PlayerBase {
     const step = this.lesson?.steps.find(({ id }) => id === this.dataset["step"]);
     if (this.#leaving) return;
     if (this.#playthrough?.spot.kind === "exploring" && step !== undefined) this.setPanels(step);
+    // No run settles a multiple-choice question, so moving on from it completes it.
+    if (step !== undefined && this.querySelector(".card[data-kind=predict]") !== null)
+      this.saver.note({ [step.id]: step.ask.filter(({ right }) => right).map(({ id }) => id) });
     this.#playthrough?.next();
   }
 
@@ -364,8 +370,6 @@ export class Player extends PlayerBase {
       this.again();
       return;
     }
-    // No run settles a multiple-choice question, so any answer completes it.
-    this.saver.note({ [step.id]: step.ask.filter(({ right }) => right).map(({ id }) => id) });
     if (this.#review.current === undefined) this.saver.pick(step.id, choice);
     else this.#review.answer(choice);
     this.#next();
@@ -451,6 +455,12 @@ export class Player extends PlayerBase {
     event.stopPropagation();
     if (this.cover === undefined && kind !== "predict") this.#next();
   }
+}
+
+/** In a class, the prediction card is the poll. */
+function classFace(spot: Spot, context: StepContext): Face {
+  const draw = (changed: StepContext): Face => stepFace(spot, changed);
+  return document.querySelector<ClassBar>("pg-class")?.cardPoll?.face(context, draw) ?? draw(context);
 }
 
 function trailKey({ name }: Lesson): string {
