@@ -75,6 +75,7 @@ type checker struct {
 
 // solution runs a step's solution and checks its results and the claims. If it returns nil, the following steps can't be checked.
 func (c *checker) solution(s *Step, p *player) *player {
+	start := p.branch()
 	reached := make(map[string]bool)
 	p.found = func(f Result) {
 		if f.Missed {
@@ -90,12 +91,16 @@ func (c *checker) solution(s *Step, p *player) *player {
 	p.failed = c.reportOnce(s)
 	c.claims(s, AtStart, p.moment())
 	if err := p.executeAll(s.Solution); err != nil {
-		c.report(entryLine(err, s.line), "step %s: solution: %v", s.ID, err)
+		why := ""
+		if timeout, ok := errors.AsType[*timeoutError](err); ok {
+			why = whyNotMet(s, timeout.entry.until, start, p)
+		}
+		c.report(entryLine(err, s.line), "step %s: solution: %v%s", s.ID, err, why)
 		return nil
 	}
 	for _, g := range s.Goals {
 		if (!g.Hidden || g.star > 0) && !reached[g.ID] {
-			c.report(g.line, "step %s: the solution does not reach %s", s.ID, g.ID)
+			c.report(g.line, "step %s: the solution does not reach %s%s", s.ID, g.ID, whyNotReached(s, g, start))
 		}
 	}
 	answered := len(s.Ask) == 0
@@ -103,7 +108,11 @@ func (c *checker) solution(s *Step, p *player) *player {
 		answered = answered || reached[o.ID] || o.Right
 	}
 	if !answered {
-		c.report(s.Ask[0].line, "step %s: none of the answers is correct after the solution runs", s.ID)
+		why := ""
+		for _, o := range s.Ask {
+			why += "\n  " + o.ID + ":" + whyNotReached(s, o, start)
+		}
+		c.report(s.Ask[0].line, "step %s: none of the answers is correct after the solution runs%s", s.ID, why)
 	}
 	c.claims(s, AtEnd, p.moment())
 	p.found, p.failed = nil, nil
@@ -141,7 +150,7 @@ func (c *checker) claims(s *Step, at string, m moment) {
 		case err != nil:
 			c.report(claim.line, "step %s: claim %s: %v", s.ID, claim.ID, err)
 		case !holds:
-			c.report(claim.line, "step %s: claim %s is not true at %s (%d µs): %s", s.ID, claim.ID, at, m.cluster.Now(), claim.holds.source)
+			c.report(claim.line, "step %s: claim %s is not true at %s (%d µs): %s%s", s.ID, claim.ID, at, m.cluster.Now(), claim.holds.source, whyFalse(claim.holds, m))
 		}
 	}
 }

@@ -112,9 +112,16 @@ func newEvaluator() *evaluator {
 
 // eval evaluates an expression. It fails if the expression uses a missing value, such as the first element of an empty list.
 func (e *evaluator) eval(p *predicate, m moment) (bool, error) {
+	result, err := e.value(p, m)
+	holds, _ := result.(bool) // the type was checked by compile
+	return holds, err
+}
+
+// value is eval for an expression of any type.
+func (e *evaluator) value(p *predicate, m moment) (any, error) {
 	program, err := p.program()
 	if err != nil {
-		return false, errors.New(reasonOf(err))
+		return nil, errors.New(reasonOf(err))
 	}
 	e.moment, e.rounds, e.uses = m, 0, program.uses
 	e.env.Now, e.env.Since = int(m.cluster.Now()), int(max(0, m.cluster.Now()-m.began))
@@ -129,10 +136,9 @@ func (e *evaluator) eval(p *predicate, m moment) (bool, error) {
 	}
 	result, err := e.vm.Run(program.code, &e.env)
 	if err != nil {
-		return false, errors.New(reasonOf(err))
+		return nil, errors.New(reasonOf(err))
 	}
-	holds, _ := result.(bool) // the type was checked by compile
-	return holds, nil
+	return result, nil
 }
 
 func ids(c *sim.Cluster) func(yield func(raft.NodeID) bool) {

@@ -7,6 +7,7 @@ import (
 )
 
 // Outline returns the lesson's cards as plain text, in the order in which a learner who follows the solution sees them.
+// After each step, it lists the events that reached the step's goals.
 func (l *Lesson) Outline(lang string) (string, error) {
 	var out strings.Builder
 	text := l.Text(lang)
@@ -53,6 +54,15 @@ func (l *Lesson) Outline(lang string) (string, error) {
 				case card.Kind == VerdictCard:
 					line("", "(wrong) "+label+":", plainText(step.Parts[choice.ID].Body))
 				}
+			}
+		}
+		script, err := l.script(s)
+		if err != nil { // A version 1 lesson has cards even if its solution fails.
+			continue
+		}
+		for _, b := range script.beats {
+			if b.goal != nil {
+				line("reached", b.goal.ID+":", b.event.describe(d.Start.At))
 			}
 		}
 	}

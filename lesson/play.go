@@ -21,6 +21,7 @@ type player struct {
 	began   raft.Micros      // when the step began
 	results Results          // goals reached on this branch
 	found   func(Result)     // callback for goals; nil: none
+	saw     func(*sim.Event) // callback for events; nil: none
 	acted   func(sim.Action) // callback for actions; nil: none
 	judged  func()           // callback after each instant and action; nil: none
 	failed  func(error)      // callback for expressions that can't be evaluated; nil: none
@@ -67,6 +68,7 @@ func (p *player) branch() *player {
 // become continues with the state of a branch.
 func (p *player) become(q *player) {
 	fresh := q.branch()
+	fresh.saw = p.saw
 	fresh.marks, fresh.found, fresh.acted, fresh.judged, fresh.failed = p.marks, p.found, p.acted, p.judged, p.failed
 	*p = *fresh
 	p.cluster = fresh.cluster.Clone(p.see)
@@ -82,6 +84,9 @@ func (p *player) see(e *sim.Event) {
 	}
 	if p.watch != nil {
 		p.watch.See(e)
+	}
+	if p.saw != nil {
+		p.saw(e)
 	}
 }
 
@@ -191,9 +196,16 @@ func (p *player) waitFor(d *Instruction) error {
 	case err != nil:
 		return fmt.Errorf("until %s: %w", d.until.source, err)
 	case !stopped:
-		return fmt.Errorf("until %s: the condition did not become true within %d ms", d.until.source, d.within/1000)
+		return &timeoutError{d}
 	}
 	return nil
+}
+
+// A timeoutError means that an entry waited for its condition in vain.
+type timeoutError struct{ entry *Instruction }
+
+func (e *timeoutError) Error() string {
+	return fmt.Sprintf("until %s: the condition did not become true within %d ms", e.entry.until.source, e.entry.within/1000)
 }
 
 // instructionError is the error of a failed entry.

@@ -39,6 +39,11 @@ type program struct {
 
 // compiledLater returns a predicate that is compiled when it is first evaluated.
 func compiledLater(source string) *predicate {
+	return &predicate{source: source, program: sync.OnceValues(func() (program, error) { return compileProgram(source, expr.AsBool()) })}
+}
+
+// compiledValue is like compiledLater for an expression of any type. Evaluate it with evaluator.value.
+func compiledValue(source string) *predicate {
 	return &predicate{source: source, program: sync.OnceValues(func() (program, error) { return compileProgram(source) })}
 }
 
@@ -47,19 +52,19 @@ type names struct{ servers, log, members bool }
 
 // compile checks an expression. The error is a *file.Error if its position is known.
 func compile(source string) (*predicate, error) {
-	p, err := compileProgram(source)
+	p, err := compileProgram(source, expr.AsBool())
 	if err != nil {
 		return nil, err
 	}
 	return &predicate{source: source, program: func() (program, error) { return p, nil }}, nil
 }
 
-func compileProgram(source string) (program, error) {
+func compileProgram(source string, options ...expr.Option) (program, error) {
 	if strings.TrimSpace(source) == "" {
 		return program{}, ownReason("the expression is empty")
 	}
 	look := &inspector{}
-	options := []expr.Option{expr.Env(&environment{}), expr.AsBool(), expr.MaxNodes(maxNodes), expr.DisableAllBuiltins(), expr.Patch(look)}
+	options = append(options, expr.Env(&environment{}), expr.MaxNodes(maxNodes), expr.DisableAllBuiltins(), expr.Patch(look))
 	for _, name := range builtins {
 		options = append(options, expr.EnableBuiltin(name))
 	}

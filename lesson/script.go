@@ -18,6 +18,7 @@ type beat struct {
 	action  *sim.Action
 	rewind  bool
 	goal    *Goal
+	event   *Event // the one that reached the goal
 	// cluster is the state after the beat. It is only kept for checking.
 	cluster *sim.Cluster
 }
@@ -56,7 +57,7 @@ func (l *Lesson) record(s *Step, keepClusters bool) (*script, error) {
 	}
 	out := &script{start: here(beat{})}
 	p.enter(s)
-	seen, end := make(map[*Goal]bool), 0
+	seen, end := make(map[*Goal]*Event), 0
 	var waiting []*Goal // reached, but the first one's pause condition isn't true yet
 	p.acted = func(a sim.Action) {
 		out.beats = append(out.beats, here(beat{action: &a}))
@@ -64,10 +65,10 @@ func (l *Lesson) record(s *Step, keepClusters bool) (*script, error) {
 	}
 	p.found = func(r Result) {
 		g := s.Goal(r.Goal)
-		if r.Missed || g.Hidden || seen[g] || g.option && slices.ContainsFunc(s.Ask, func(o *Goal) bool { return seen[o] }) {
+		if r.Missed || g.Hidden || seen[g] != nil || g.option && slices.ContainsFunc(s.Ask, func(o *Goal) bool { return seen[o] != nil }) {
 			return
 		}
-		seen[g] = true
+		seen[g] = &r.event
 		waiting = append(waiting, g)
 	}
 	p.judged = func() {
@@ -78,7 +79,7 @@ func (l *Lesson) record(s *Step, keepClusters bool) (*script, error) {
 					return
 				}
 			}
-			out.beats = append(out.beats, here(beat{goal: waiting[0]}))
+			out.beats = append(out.beats, here(beat{goal: waiting[0], event: seen[waiting[0]]}))
 			end = len(out.beats)
 		}
 	}
