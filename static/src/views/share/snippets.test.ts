@@ -36,6 +36,11 @@ test("the element has the options as attributes", () => {
   assert.equal(read(snippet("element", nasty), "script")["src"], "https://p.example/embed.js");
 });
 
+test("the element isn't empty, because Moodle's editor would remove it", () => {
+  assert.equal(read(snippet("element", nasty), "a")["href"], srcOf(nasty));
+  assert.match(snippet("element", lesson), /<a [^>]*>Election<\/a><\/raft-playground>$/);
+});
+
 test("what the element is given leads to the same address as the frame", () => {
   for (const it of [nasty, lesson, live]) {
     const given = read(snippet("element", it), "raft-playground");
