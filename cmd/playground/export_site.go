@@ -53,6 +53,15 @@ func (o *siteOptions) findEngine(ctx context.Context, stderr io.Writer) (*bundle
 	return bundle.Find(ctx, func() { fmt.Fprintln(stderr, "Building the engine. The first build takes about a minute.") })
 }
 
+// scormPackager returns web.Options.Scorm. It is nil unless the engine is installed, because a server never builds it.
+func scormPackager() func(ctx context.Context, lessons []string, title, lang string) ([]byte, error) {
+	file, ok := bundle.Installed()
+	if !ok {
+		return nil
+	}
+	return scorm.Packager(file, version())
+}
+
 func exportFailed(stderr io.Writer, code int, err error) int {
 	fmt.Fprintf(stderr, "playground: export: %v\n", err)
 	return code

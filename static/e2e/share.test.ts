@@ -119,7 +119,34 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
   assert.match(found.join("\n"), /\/embed\?servers=5&amp;seed=7"[^]*\/embed\?scenario=1\.[\w-]+"[^]*\/embed\/v\/[a-z2-7]{26}"/);
   await embed.locator("select[name=target]").selectOption({ index: 1 });
   const view = new URL(v.page.url()).pathname.split("/").at(-1) ?? "";
-  assert.ok((await embed.locator("textarea").inputValue()).endsWith(`<raft-playground view="${view}"></raft-playground>`), "the element shows the live cluster, too");
+  assert.ok((await embed.locator("textarea").inputValue()).includes(`<raft-playground view="${view}">`), "the element shows the live cluster, too");
   await embed.locator("select[name=target]").selectOption({ index: 2 });
   assert.match(await embed.locator("textarea").inputValue(), /^\[!\[.*embed\.svg/);
+});
+
+test("a run is saved as a lesson step with the goal that was chosen, or the dialog says why it can't be", async ({ still }) => {
+  const v = await still({ viewport: { width: 360, height: 640 } }, { servers: 3 });
+  const section = v.page.locator("pg-share .lesson-step");
+  const chooseGoal = async (): Promise<void> => {
+    await v.fromSiteMenu("ui.share", "en");
+    await v.page.locator("pg-share input[name=moment]").waitFor();
+    await section.getByRole("button", { name: words("ui.step.choose") }).click();
+  };
+  await chooseGoal();
+  await section.getByText(words("ui.step.noMoves")).waitFor();
+  await v.press("Escape");
+  await v.act({ do: "write", key: "x", value: "1" });
+  await v.act({ do: "seek", at: 3_000_000 });
+  await chooseGoal();
+  const goals = section.getByLabel(words("ui.step.goal"));
+  await goals.waitFor();
+  const index = (await goals.locator("option").allInnerTexts()).findIndex((label) => label.startsWith("The write x = 1 succeeds"));
+  assert.ok(index > 0, "the write comes after its commit");
+  const link = section.getByRole("link");
+  const first = await link.getAttribute("href");
+  await goals.selectOption({ index });
+  assert.notEqual(await link.getAttribute("href"), first);
+  const [download] = await Promise.all([v.page.waitForEvent("download"), link.click()]);
+  assert.equal(download.suggestedFilename(), "raft-lesson.zip");
+  assert.ok((await readFile(await download.path())).includes("my-lesson/lesson.yaml"));
 });

@@ -13,7 +13,12 @@ import (
 
 // TeachingPage returns the page that tells teachers of each lesson.
 func TeachingPage(d LessonsData, all []*lesson.Lesson) templ.Component {
-	return teaching(d, taughtIn(all, d.Printer))
+	return teaching(d, taughtIn(all, d.Printer), false)
+}
+
+// TeachingPageWithScorm is TeachingPage for a server that can make SCORM packages.
+func TeachingPageWithScorm(d LessonsData, all []*lesson.Lesson) templ.Component {
+	return teaching(d, taughtIn(all, d.Printer), true)
 }
 
 // taught is a lesson as its teacher sees it. Ask is what a class can discuss; empty: nothing is said of that.
@@ -29,6 +34,7 @@ type taught struct {
 type taughtSection struct {
 	Title   string
 	Lessons []taught
+	own     bool // the lessons are the teacher's
 }
 
 func (s taughtSection) heading(p *i18n.Printer) string {
@@ -47,7 +53,7 @@ func (s taughtSection) minutes() int {
 // taughtIn returns the lessons by section, in the printer's language. The teacher's own lessons come first.
 func taughtIn(all []*lesson.Lesson, p *i18n.Printer) []taughtSection {
 	var sections []taughtSection
-	own := taughtSection{Title: p.T("ui.teaching.own")}
+	own := taughtSection{Title: p.T("ui.teaching.own"), own: true}
 	all = slices.DeleteFunc(slices.Clone(all), func(l *lesson.Lesson) bool {
 		if l.IsOwn() {
 			own.Lessons = append(own.Lessons, taughtOf(l, p))

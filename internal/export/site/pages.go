@@ -28,6 +28,9 @@ type page struct {
 func render(ctx context.Context, e *engine.Engine, paths []string) ([]page, error) {
 	var pages []page
 	for _, path := range paths {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
 		for _, lang := range []string{i18n.English, i18n.Chinese} {
 			html, err := get(ctx, e, path, lang)
 			if err != nil {

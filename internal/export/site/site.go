@@ -11,6 +11,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"raftplayground/internal/experiment"
 	"raftplayground/internal/export/ondemand"
@@ -188,6 +189,9 @@ func (s *Site) archivesOf(p page) []string {
 	return archives
 }
 
+// onDemandArchives are packed once, because a server makes many exports.
+var onDemandArchives = sync.OnceValues(ondemand.Archives)
+
 // addLoader adds the engine and the script that starts it, and returns the script's path.
 func (s *Site) addLoader(files Files, b *bundle.Bundle, pages []string) (string, error) {
 	// Hosts disagree about compressing .wasm and about the headers for .gz, and some refuse unknown extensions. All serve .bin as is.
@@ -195,7 +199,7 @@ func (s *Site) addLoader(files Files, b *bundle.Bundle, pages []string) (string,
 		Version: s.version, Assets: static.Describe(), Pages: pages, Bytes: len(b.Wasm),
 		Engine: files.addHashed("engine", ".bin", b.Wasm), Runtime: files.addHashed("runtime", ".js", b.Runtime),
 	}
-	archives, err := ondemand.Archives()
+	archives, err := onDemandArchives()
 	if err != nil {
 		return "", err
 	}

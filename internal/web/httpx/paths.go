@@ -18,7 +18,7 @@ func IsAPI(r *http.Request) bool {
 	switch path[strings.LastIndexByte(path, '/'):] {
 	case "/do", "/state", "/events", "/scenario", "/start", "/branches", "/compare", "/why", "/stream",
 		"/sequence.mmd", "/shiviz.log", "/porcupine.html", "/spacetime.svg", "/stage.svg", "/film.svg",
-		"/logs.svg", "/figure.html", "/lesson-figure", "/link", "/repeat", "/ways", "/progress":
+		"/logs.svg", "/figure.html", "/lesson-figure", "/lesson-goals", "/lesson.zip", "/link", "/repeat", "/ways", "/progress":
 		return true
 	}
 	return false

@@ -2,6 +2,7 @@
 package lessons
 
 import (
+	"context"
 	"log/slog"
 	"net/http"
 	"strings"
@@ -22,6 +23,10 @@ type Handlers struct {
 	Drawing   *drawing.Limiter
 	ClassLink httpx.ClassLink
 	Log       *slog.Logger
+	// Package makes a SCORM package: see web.Options.Scorm. It is nil if the server has no engine.
+	Package func(ctx context.Context, lessons []string, title, lang string) ([]byte, error)
+	// Packaging limits how many packages are made at once.
+	Packaging *drawing.Limiter
 
 	figures figureCache
 }
@@ -46,7 +51,11 @@ func (h *Handlers) ListUnder(w http.ResponseWriter, r *http.Request, prefix stri
 
 // Teaching shows the teacher's notes for each lesson.
 func (h *Handlers) Teaching(w http.ResponseWriter, r *http.Request) error {
-	return h.render(w, r, ui.TeachingPage(h.pageData(r, ""), h.Course.All()))
+	page := ui.TeachingPage
+	if h.Package != nil {
+		page = ui.TeachingPageWithScorm
+	}
+	return h.render(w, r, page(h.pageData(r, ""), h.Course.All()))
 }
 
 // Show shows a lesson's text and the forms that start it.

@@ -22,6 +22,7 @@ const (
 
 	CheaperSettings Advice = "experimentOverBudget"
 	OtherExercise   Advice = "exerciseOverBudget"
+	FewerLessons    Advice = "packageOverBudget"
 )
 
 type adviceKey struct{}

@@ -37,17 +37,25 @@ type Bundle struct {
 	Runtime []byte
 }
 
-// Find returns the bundle next to the running program, or else builds it from the checkout that contains the working directory. It
-// calls building before it starts the compiler.
-func Find(ctx context.Context, building func()) (*Bundle, error) {
+// Installed returns the path of the bundle next to the running program. ok is false if there is none.
+func Installed() (file string, ok bool) {
 	program, err := os.Executable()
 	if err == nil {
 		program, err = filepath.EvalSymlinks(program)
 	}
-	if err == nil {
-		if b, err := Read(filepath.Join(filepath.Dir(program), FileName)); !errors.Is(err, fs.ErrNotExist) {
-			return b, err
-		}
+	if err != nil {
+		return "", false
+	}
+	file = filepath.Join(filepath.Dir(program), FileName)
+	_, err = os.Stat(file)
+	return file, !errors.Is(err, fs.ErrNotExist)
+}
+
+// Find returns the bundle next to the running program, or else builds it from the checkout that contains the working directory. It
+// calls building before it starts the compiler.
+func Find(ctx context.Context, building func()) (*Bundle, error) {
+	if file, ok := Installed(); ok {
+		return Read(file)
 	}
 	dir, err := os.Getwd()
 	if err != nil {

@@ -15,6 +15,7 @@ import { place } from "../spacetime/marks";
 import { figureUrl, fileUrl, files, linkPath, momentOf, parseLink, pictureUrl } from "./links";
 import type { File, MomentLink, Picture } from "./links";
 import { PictureSection } from "./picture-section";
+import { StepSection } from "./step-section";
 import { StretchLine } from "./stretch";
 import type { Stretch } from "./stretch";
 
@@ -37,6 +38,7 @@ export class ShareDialog extends Dialog {
   /** The moment that is shared, as long as the dialog is open. */
   #at: Micros | undefined;
   readonly #pictures = new PictureSection();
+  readonly #step = new StepSection();
   /** The part of the run that films and diagrams show; undefined: all of it. */
   #part: Stretch | undefined;
   #heartbeats = false;
@@ -51,6 +53,7 @@ export class ShareDialog extends Dialog {
     this.#done = "";
     this.#at = momentOf(this.model);
     this.#part = undefined;
+    this.#step.reset();
     this.#pictures.reset({ lang: language(), theme: dark() ? "dark" : "light" });
     void this.#ask();
   }
@@ -80,6 +83,15 @@ export class ShareDialog extends Dialog {
         t,
         url: (picture) => pictureUrl(ShareDialog.base, picture, length, part),
         pick: (...field) => this.pick(...field),
+        download: (click) => void this.#download(click, t),
+        redraw: () => this.again(),
+      })}
+      ${this.#step.view({
+        words: model.words,
+        base: ShareDialog.base,
+        lang: language(),
+        range: part,
+        read: this.#read,
         download: (click) => void this.#download(click, t),
         redraw: () => this.again(),
       })}
