@@ -189,3 +189,24 @@ func TestLinesStayShort(t *testing.T) {
 	})
 	r.want(got, "{first:3,log:["+strings.Repeat("1,", 499)+"1]}")
 }
+
+func TestLogBehindAnInterface(t *testing.T) {
+	type raftLog struct{ Entries []plainEntry }
+	rf := &struct {
+		Mu          Mutex
+		CurrentTerm int
+		Log         any
+	}{Log: &raftLog{[]plainEntry{{}, a}}}
+	r := start(t, rf, &rf.Mu, &disk{})
+	r.want(r.change(func() {}), `{first:1,log:[{term:1,command:101}],role:follower,term:0}`)
+}
+
+func TestBlankEntriesFromALeaderAreNotSpareSlots(t *testing.T) {
+	rf := &namedOffset{VotedFor: -1, Log: []plainEntry{{}}}
+	r := start(t, rf, &rf.Mu, &disk{})
+	r.change(func() {})
+	r.handle("AppendEntries", appendArgs{Entries: []plainEntry{{}, a}}, &struct{}{}, func() {
+		r.take()
+		r.want(r.change(func() { rf.Log = []plainEntry{{}, {}} }), `{first:1,log:[{term:0}]}`)
+	})
+}

@@ -130,6 +130,16 @@ func requestOf(args reflect.Value) request {
 	return m
 }
 
+// hasBlankEntries doesn't count a placeholder that is sent with the whole log.
+func (m request) hasBlankEntries() bool {
+	for i, e := range m.entries {
+		if e.isBlank() && paperIndex(m.prevLogIndex+1+i) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
 // describe gives all of a message's content. Fields that the paper doesn't have go in "other", under their own names.
 func describe(name string, v reflect.Value) fields {
 	message, other := fields{"type": name}, fields{}

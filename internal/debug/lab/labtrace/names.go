@@ -65,6 +65,24 @@ func fieldsOf(t reflect.Type) []field {
 	return all
 }
 
+var logInterface = regexp.MustCompile(`(?:log|storage)s?$`)
+
+// fieldsIn is fieldsOf for a Raft, and also looks behind an interface that holds its log. Other interfaces, such as one
+// for the current role, change their type as the server runs.
+func fieldsIn(raft reflect.Value) []field {
+	all := append([]field{}, fieldsOf(raft.Type())...)
+	for _, f := range fieldsOf(raft.Type()) {
+		if !isInterface(f.typ) || !logInterface.MatchString(f.name) {
+			continue
+		}
+		if inner := f.in(raft); inner.Kind() == reflect.Struct && isOpen(inner.Type()) {
+			f.label += "."
+			all = append(all, collect(inner.Type(), f, map[reflect.Type]bool{pointee(raft.Type()): true})...)
+		}
+	}
+	return all
+}
+
 func collect(t reflect.Type, parent field, inside map[reflect.Type]bool) []field {
 	inside[t] = true
 	defer delete(inside, t)
@@ -76,7 +94,7 @@ func collect(t reflect.Type, parent field, inside map[reflect.Type]bool) []field
 		f.index = append(append([]int{}, parent.index...), i)
 		all = append(all, f)
 		inner := pointee(member.Type)
-		if inner.Kind() != reflect.Struct || inside[inner] || len(f.index) == maxDepth || !isOpen(inner) {
+		if inner.Kind() != reflect.Struct || inside[inner] || len(f.index) >= maxDepth || !isOpen(inner) {
 			continue
 		}
 		if f.label += "."; member.Anonymous {

@@ -116,7 +116,7 @@ func (r *RPC) Handling(args reflect.Value) {
 	if r.name == appendEntries {
 		m := requestOf(args)
 		r.claim = claimOf(m)
-		s.log.hasBlankEntries = s.log.hasBlankEntries || m.prevLogIndex >= 0 && len(m.entries) > 0 && m.entries[len(m.entries)-1].isBlank()
+		s.log.hasBlankEntries = s.log.hasBlankEntries || m.hasBlankEntries()
 	}
 	r.receive(r.name)
 }

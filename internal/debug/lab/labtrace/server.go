@@ -106,13 +106,13 @@ func (s *Server) Started(raft interface{}) {
 			continue
 		}
 		if lock := f.in(s.raft); lock.IsValid() {
-			s.layout = layoutOf(s.raft.Type())
+			s.layout = layoutOf(s.raft)
 			(*watcher)(unsafe.Pointer(lock.FieldByName("watcher").UnsafeAddr())).server.Store(s)
 			return
 		}
 	}
 	if !hasLock {
-		s.layout, s.isLockless = layoutOf(s.raft.Type()), true
+		s.layout, s.isLockless = layoutOf(s.raft), true
 	}
 }
 

@@ -25,7 +25,7 @@ type counter struct {
 // countersOf lists the possible counters of a Raft whose log is empty.
 func countersOf(raft reflect.Value) []*counter {
 	var counters []*counter
-	all := fieldsOf(raft.Type())
+	all := fieldsIn(raft)
 	for i := range all {
 		f := &all[i]
 		if !isNumber(f.typ) || !counterName.MatchString(f.name) || notCounterName.MatchString(f.name) {

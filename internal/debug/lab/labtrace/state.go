@@ -9,7 +9,7 @@ import (
 // layout says where a Raft struct keeps the state of Figure 2. A nil field was not found.
 type layout struct {
 	term, votedFor, role, commit *field
-	next, match                  *field
+	next, match                  progress
 	log                          *field
 	snapshotIndex, snapshotTerm  *field
 	entry                        entryLayout
@@ -21,28 +21,29 @@ const (
 )
 
 var (
-	stateTerm   = names(nested+`cur(?:r|rent)?term`, `term(?:id|num|no)?|myterm`, `\w*(?:state|persist\w*)\.term`)
-	stateVote   = names(nested+`voted?(?:for|to)(?:id)?`, nested+`vote`)
-	stateRole   = names(`role|state|status`, nested+`role`, nested+`(?:cur(?:r|rent)?|raft|node|server|peer|my)?(?:role|state|status|identity|mode)(?:type)?`)
-	stateLeads  = names(nested + `isleader`)
-	stateCommit = names(nested+`commit(?:t?ed)?`+indexWord, nested+`(?:last|highest|max)?commit(?:t?ed)?(?:log)?(?:index|idx|id|length|len)?`)
-	stateNext   = names(nested+`next(?:index|idx)(?:e?s)?`, nested+`next.*`)
-	stateMatch  = names(nested + `match.*`)
-	stateLog    = names(`logs?`, nested+`(?:logs?|(?:log)?entr(?:ies|y|ys))`, `.*log.*`, `.*`)
+	stateTerm     = names(nested+`cur(?:r|rent)?term`, `term(?:id|num|no)?|myterm`, `\w*(?:state|persist\w*)\.term`)
+	stateVote     = names(nested+`voted?(?:for|to)(?:id)?`, nested+`vote`)
+	stateRole     = names(`role|state|status`, nested+`role`, nested+`(?:cur(?:r|rent)?|raft|node|server|peer|my)?(?:role|state|status|identity|mode)(?:type)?`)
+	stateLeads    = names(nested + `isleader`)
+	stateCommit   = names(nested+`commit(?:t?ed)?`+indexWord, nested+`(?:last|highest|max)?commit(?:t?ed)?(?:log)?(?:index|idx|id|length|len)?`)
+	stateNext     = names(nested+`next(?:index|idx)(?:e?s)?`, nested+`next.*`)
+	stateMatch    = names(nested + `match.*`)
+	stateTrackers = names(`.*(?:peer|progress|track|follower|prs).*`)
+	stateLog      = names(`logs?`, nested+`(?:logs?|(?:log)?entr(?:ies|y|ys))`, `.*log.*`, `.*`)
 
 	stateSnapshotIndex = names(nested+`lastincluded?`+indexWord, nested+snapshotWord+indexWord)
 	stateSnapshotTerm  = names(nested+`lastincluded?term`, nested+snapshotWord+`term`)
 )
 
-func layoutOf(raft reflect.Type) *layout {
-	all := fieldsOf(raft)
+func layoutOf(raft reflect.Value) *layout {
+	all := fieldsIn(raft)
 	l := &layout{
 		term:          stateTerm.find(all, isNumber),
 		votedFor:      stateVote.find(all, isNumber),
 		role:          stateRole.find(all, func(t reflect.Type) bool { return isNumber(t) || t.Kind() == reflect.String }),
 		commit:        stateCommit.find(all, isNumber),
-		next:          stateNext.find(all, isNumbers),
-		match:         stateMatch.find(all, isNumbers),
+		next:          progressOf(all, stateNext),
+		match:         progressOf(all, stateMatch),
 		log:           stateLog.find(all, isEntries),
 		snapshotIndex: stateSnapshotIndex.find(all, isNumber),
 		snapshotTerm:  stateSnapshotTerm.find(all, isNumber),
@@ -233,27 +234,4 @@ func (s *Server) persistent() fields {
 		}
 	}
 	return saved
-}
-
-func (s *Server) observeProgress(line fields) {
-	if s.state.role != leader || learned.isCommitRelative || s.unknown[unknownCommit] {
-		s.state.next, s.state.match = "", ""
-		return
-	}
-	observe := func(name string, f *field, known *string) {
-		list := f.in(s.raft)
-		if !list.IsValid() || list.Len() != s.size {
-			return
-		}
-		indexes := make([]int, s.size)
-		for i := range indexes {
-			own, _ := numberOf(list.Index(i))
-			indexes[i] = paperIndex(own)
-		}
-		if text := fmt.Sprint(indexes); text != *known {
-			line[name], *known = indexes, text
-		}
-	}
-	observe("nextIndex", s.layout.next, &s.state.next)
-	observe("matchIndex", s.layout.match, &s.state.match)
 }

@@ -83,6 +83,20 @@ func TestUnrecognizedFieldsAreLeftOut(t *testing.T) {
 	r.want(r.change(func() {}), `{role:follower,term:0}`)
 }
 
+func TestProgressInAStructForEachPeer(t *testing.T) {
+	type tracker struct{ NextIndex, MatchIndex uint64 }
+	rf := &struct {
+		Mu          Mutex
+		CurrentTerm int
+		IsLeader    bool
+		Trackers    []*tracker
+	}{}
+	r := start(t, rf, &rf.Mu, &disk{})
+	r.change(func() {})
+	got := r.change(func() { rf.IsLeader, rf.Trackers = true, []*tracker{nil, {3, 2}, {1, 0}} })
+	r.want(got, `{matchIndex:[0,2,0],nextIndex:[0,3,1],role:leader}`)
+}
+
 func TestSaves(t *testing.T) {
 	r, rf := startWithRole(t)
 	r.want(r.change(func() {
