@@ -87,7 +87,7 @@ var rules = [rulesEnd]struct{ name, section, sentence, without, protects string 
 		"No violation is known: breaking this rule here only makes the leader act on stale rejections and resend entries. With no backtracking at all, a follower whose log diverged would never catch up.", ""},
 	RuleStaleAppendReply: {"staleAppendReply", "§5.1",
 		"Ignore AppendEntries replies from earlier terms.",
-		"The leader counts entries that a follower has since overwritten and commits entries that aren't on a majority.", "leaderCompleteness"},
+		"If the leader's own log was overwritten between two of its terms, it takes an old reply for a copy of a new entry, and commits an entry that isn't on a majority.", "leaderCompleteness"},
 	RuleCommitMajority: {"commitMajority", "§5.3",
 		"Never commit an entry until it's stored on a majority.",
 		"An entry on too few servers is treated as committed, and a later leader may not have it.", "leaderCompleteness"},

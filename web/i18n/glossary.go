@@ -23,7 +23,8 @@ var terms = []string{
 	"log", "entry", "index", "noop", "commit", "commitIndex", "applied", "nextIndex", "matchIndex", "logMatching",
 	"stateMachine", "snapshot", "compaction", "session", "linearizable", "readIndex", "lease", "staleRead",
 	"configuration", "voter", "joint", "learner", "transfer", "partition", "splitBrain",
-	"consensus", "safety", "liveness", "deterministic", "flp", "cap", "byzantine", "twoPhaseCommit",
+	"consensus", "totalOrder", "safety", "liveness", "deterministic", "flp", "partialSynchrony", "cap", "byzantine",
+	"twoPhaseCommit", "fencing",
 	"paxos", "ballot", "proposer", "acceptor",
 }
 

@@ -64,8 +64,12 @@ func (h *ballots) find(number paxos.Ballot) *ballot {
 
 // chosen returns the first ballot whose proposal a majority has accepted, or nil.
 func (h *ballots) chosen(acceptors int) *ballot {
+	return h.chosenWhere(acceptors, func(*raft.Entry) bool { return true })
+}
+
+func (h *ballots) chosenWhere(acceptors int, matches func(*raft.Entry) bool) *ballot {
 	for _, b := range h.all {
-		if b.proposal != nil && b.accepted() >= majorityOf(acceptors) {
+		if b.proposal != nil && b.accepted() >= majorityOf(acceptors) && matches(b.proposal) {
 			return b
 		}
 	}

@@ -10,11 +10,14 @@ var kinds = map[string]func() Figure{
 	"timers": func() Figure {
 		return &timers{timeWindow: timeWindow{Span: 600 * time.Millisecond}, Mark: "splitVotes"}
 	},
-	"lease":     func() Figure { return &lease{timeWindow: timeWindow{Span: 600 * time.Millisecond}, Of: 1} },
-	"history":   func() Figure { return &history{Key: "x", Last: 3} },
-	"paxos":     func() Figure { return &synod{Ballots: 3} },
-	"twoPhase":  func() Figure { return &twoPhase{} },
-	"reach":     func() Figure { return &reach{} },
-	"tolerance": func() Figure { return &tolerance{} },
-	"map":       func() Figure { return &worldMap{} },
+	"lease":      func() Figure { return &lease{timeWindow: timeWindow{Span: 600 * time.Millisecond}, Of: 1} },
+	"history":    func() Figure { return &history{Key: "x", Last: 3} },
+	"paxos":      func() Figure { return &synod{Ballots: 3} },
+	"twoPhase":   func() Figure { return &twoPhase{} },
+	"reach":      func() Figure { return &reach{} },
+	"tolerance":  func() Figure { return &tolerance{} },
+	"matchIndex": func() Figure { return &matches{} },
+	"decisions":  func() Figure { return &decisions{Commands: 1} },
+	"lock":       func() Figure { return &lock{Key: "lock"} },
+	"map":        func() Figure { return &worldMap{} },
 }

@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -80,6 +81,10 @@ func (f *synod) Draw(c *Canvas, m Moment) error {
 		text, style := c.T("ui.draw.paxos.open"), "muted"
 		if b := f.history.chosen(len(d.acceptors)); b != nil {
 			text, style = c.T("ui.draw.paxos.chosen", "value", describeEntry(c, b.proposal), "ballot", b.number.String()), "bold ok"
+			differs := func(e *raft.Entry) bool { return !bytes.Equal(e.Data, b.proposal.Data) }
+			if other := f.history.chosenWhere(len(d.acceptors), differs); other != nil {
+				text, style = c.T("ui.draw.paxos.twoChosen", "value", describeEntry(c, b.proposal), "other", describeEntry(c, other.proposal)), "bold danger"
+			}
 		}
 		c.FitText(Width/2, y+10, 15, Width-10, style, text)
 		c.Say(text)

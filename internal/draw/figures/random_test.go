@@ -19,6 +19,7 @@ func TestFiguresSurviveRandomRuns(t *testing.T) {
 			&timers{timeWindow: window, Mark: "splitVotes", Requests: true}, &timers{timeWindow: window, Mark: "outages", Ahead: true},
 			&lease{timeWindow: window, Of: 1}, &history{Key: "x", Last: 4}, &synod{Ballots: 3},
 			&worldMap{Places: regions, Client: 1, Movable: true}, &reach{Votes: true}, &tolerance{}, &twoPhase{Down: []serverName{9}},
+			&matches{}, &decisions{Commands: 4}, &lock{Key: "x", Tokens: true},
 		} {
 			config := `"checkQuorum": true, "leaderLease": true`
 			if _, ok := f.(*synod); ok {

@@ -1,6 +1,6 @@
 version: 2
 part: replication
-keywords: [log replication, AppendEntries, commit, commit index, apply, state machine, 日志复制, 提交, 应用, 状态机]
+keywords: [log replication, AppendEntries, commit, commit index, matchIndex, apply, state machine, 日志复制, 提交, 应用, 状态机]
 steps:
   # From a client's command to its answer. S3's line is slow, so that one can see who was needed.
   - id: command
@@ -185,6 +185,47 @@ steps:
         actions:
           - {do: write, key: x, value: "1", to: S1}
           - {wait: 3s}
+
+  # The commit index is the median of the matchIndex values. S3's reply about entry 4 is in flight.
+  - id: match
+    shows: [logs]
+    hides: [messages, clients, counts]
+    figures:
+      known: {kind: matchIndex, blind: true}
+      sorted: {kind: matchIndex}
+    start:
+      engine: 2
+      seed: 8
+      servers: 5
+      config: {preVote: false, clientTimeout: 3s}
+      actions:
+        - {at: 400000, do: crash, server: S5}
+        - {at: 400000, do: write, key: x, value: "1", to: S1}
+        - {at: 500000, do: crash, server: S4}
+        - {at: 500000, do: write, key: x, value: "2", to: S1}
+        - {at: 600000, do: network, from: S3, to: S1, latency: 100000, jitter: 0}
+        - {at: 600000, do: write, key: x, value: "3", to: S1}
+        - {at: 640000, do: cut, from: S1, to: S3}
+        - {at: 640000, do: write, key: x, value: "4", to: S1}
+      until: 700000
+    ask:
+      - {id: three, if: false, on: [commit]}
+      - {id: four, on: [commit], if: 'event.reason == "counted" && event.index == 4'}
+      - {id: five, on: [commit], if: 'event.reason == "counted" && event.index == 5'}
+    goals:
+      - id: advanced
+        on: [commit]
+        if: event.reason == "counted" && event.index == 4
+    claims:
+      behind: {at: start, if: 'leader() == "S1" && server("S1").commitIndex == 3 && server("S1").lastIndex == 5 && server("S3").lastIndex == 4'}
+      own-term: {at: advanced, if: 'event.term == server("S1").term && event.on == 3'}
+    solution:
+      - {until: 'reached("advanced")', within: 100ms}
+    nearMisses:
+      - goal: advanced # S3 has the entry, but S1 never hears that
+        actions:
+          - {do: cut, from: S3, to: S1}
+          - {wait: 60ms}
 
   # A crash takes the memory, not the disk.
   - id: crash

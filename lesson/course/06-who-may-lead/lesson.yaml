@@ -399,6 +399,60 @@ steps:
       - id: without
         start: *from-disks
 
+  # The safety argument of §5.4.3. S3 is the one server that is in both majorities.
+  - id: complete
+    shows: [logs]
+    hides: [messages, clients]
+    figures:
+      any: {kind: majorities, first: {entry: 2, term: 1}, second: {label: votes}}
+      votes: {kind: tally, of: S5}
+      overlap: {kind: majorities, first: {entry: 2, term: 1}, second: {votes: S3}}
+      story: {kind: storyboard, entry: 2, term: 1}
+    start:
+      engine: 2
+      seed: 8
+      servers: 5
+      config: {preVote: false}
+      actions:
+        - {at: 400000, do: partition, groups: [[S1, S2, S3], [S4, S5]]}
+        - {at: 400000, do: write, key: x, value: "1", to: S1}
+        - {at: 460000, do: crash, server: S1}
+        - {at: 460000, do: crash, server: S2}
+        - {at: 460000, do: healAll}
+      until: 460000
+    ask:
+      - {id: wins, on: [role], if: 'event.to == "leader" && event.server == "S5"'}
+      - {id: loses, on: [vote], if: '!event.granted && event.reason == "logOlder" && event.for == "S5"', pause: 'server("S5").votes == 2'}
+    goals:
+      - id: blocked
+        on: [vote]
+        if: '!event.granted && event.reason == "logOlder" && event.server == "S3"'
+        pause: 'server("S5").votes == 2'
+      - id: inherited
+        on: [role]
+        after: [blocked]
+        if: event.to == "leader"
+    claims:
+      stored: {at: start, if: 'count(servers, any(.log, .index == 2 && .term == 1)) == 3 && server("S1").term == 1 && server("S5").lastIndex == 1'}
+      has-it: {at: inherited, if: 'any(server(leader()).log, .index == 2 && .term == 1)'}
+    solution:
+      - {do: timeout, server: S5}
+      - {until: 'reached("blocked") && server("S5").votes == 2', within: 1s}
+      - {do: timeout, server: S3}
+      - {until: 'reached("inherited")', within: 1s}
+    nearMisses:
+      - goal: blocked # S3 never hears the request
+        actions:
+          - {do: crash, server: S3}
+          - {do: timeout, server: S5}
+          - {wait: 1s}
+      - goal: inherited # without S3, there is no majority at all
+        actions:
+          - {do: timeout, server: S5}
+          - {until: 'reached("blocked")', within: 1s}
+          - {do: crash, server: S3}
+          - {wait: 1s}
+
   # The election restriction, applied: only S2 and S3 can win without S1's last entry.
   - id: choose
     task: true

@@ -1,7 +1,57 @@
 version: 2
 part: beyond
-keywords: [2f+1, fault tolerance, split brain, CAP, FLP, safety, liveness, deterministic, Byzantine, two-phase commit, 2PC, 脑裂, 安全性, 活性, 确定性, 拜占庭, 两阶段提交]
+keywords: [agreement, validity, termination, total order broadcast, atomic broadcast, partial synchrony, 全序广播, 部分同步, 2f+1, fault tolerance, split brain, CAP, FLP, safety, liveness, deterministic, Byzantine, two-phase commit, 2PC, 脑裂, 安全性, 活性, 确定性, 拜占庭, 两阶段提交]
 steps:
+  # S1 is cut off with x = A in its log, and the others have decided x = B. The first client retries after the network heals.
+  - id: meaning
+    hides: [messages, timers, counts]
+    shows: [logs]
+    figure: one
+    figures:
+      one: {kind: decisions, alone: true}
+      many: {kind: decisions, alone: true, commands: 3}
+    start:
+      engine: 2
+      seed: 8
+      servers: 3
+      config: {preVote: false}
+      actions:
+        - {at: 400000, do: partition, groups: [[S1], [S2, S3]]}
+        - {at: 400000, do: write, key: x, value: A, to: S1}
+        - {at: 420000, do: timeout, server: S2}
+        - {at: 460000, do: write, key: x, value: B, to: S2}
+      until: 580000
+    ask:
+      - {id: own, on: [apply], if: 'event.server == "S1" && event.value == "A"'}
+      - {id: theirs, on: [apply], if: 'event.server == "S1" && event.value == "B"'}
+    goals:
+      - id: decided
+        on: [apply]
+        if: event.server == "S1" && event.value == "B"
+      - id: ordered
+        on: [apply]
+        after: [decided]
+        if: 'all(servers, any(.log, .value == "A") && any(.log, .value == "C") && .lastApplied == .lastIndex)'
+    claims:
+      apart: {at: start, if: 'any(server("S1").log, .value == "A") && value("S1", "x") == "" && value("S2", "x") == "B" && value("S3", "x") == "B"'}
+      same: {at: ordered, if: 'all(servers, value(.id, "x") == value("S1", "x"))'}
+    solution:
+      - {do: healAll}
+      - {until: 'reached("decided")', within: 1s}
+      - {do: write, key: x, value: C, to: S2}
+      - {until: 'reached("ordered")', within: 2s}
+    nearMisses:
+      - goal: decided # S1 stays cut off
+        actions:
+          - {wait: 1s}
+      - goal: ordered # S3 never delivers the later commands
+        actions:
+          - {do: healAll}
+          - {until: 'reached("decided")', within: 1s}
+          - {do: partition, groups: [[S3], [S1, S2]]}
+          - {do: write, key: x, value: C, to: S2}
+          - {wait: 1s}
+
   # Four servers tolerate no more crashes than three.
   - id: how-many
     hides: [messages, timers, counts]
@@ -178,6 +228,41 @@ steps:
       - goal: elected # no vote ever arrives in time
         actions:
           - {wait: 20s}
+
+  # The network first slows down as fast as the timeouts grow, and then stops getting worse.
+  - id: flp
+    hides: [messages, counts]
+    figure: timers
+    figures:
+      timers: {kind: timers, mark: none, before: 100ms, span: 3s, alone: true}
+    start: {engine: 2, seed: 8, servers: 3, config: {latency: 200000, jitter: 0}, until: 100000}
+    ask:
+      - {id: elects, on: [role], if: 'event.to == "leader" && !reached("outrun")'}
+      - {id: stalls, on: [term], if: 'event.term >= 3 && leader() == "" && since > 1000000'}
+    goals:
+      - id: outrun
+        on: [term]
+        if: event.term >= 3 && leader() == "" && since > 1000000
+      - id: settled
+        on: [role]
+        after: [outrun]
+        if: event.to == "leader"
+    solution:
+      - {do: configure, electionTimeout: [450ms, 600ms]}
+      - {do: network, latency: 400000}
+      - {until: 'reached("outrun")', within: 3s}
+      - {do: configure, electionTimeout: [900ms, 1800ms]}
+      - {until: 'reached("settled")', within: 6s}
+    nearMisses:
+      - goal: outrun # the delay stays at 200 ms, so longer timeouts are enough
+        actions:
+          - {do: configure, electionTimeout: [900ms, 1800ms]}
+          - {wait: 5s}
+      - goal: settled # the timeouts stop growing
+        actions:
+          - {do: configure, electionTimeout: [450ms, 600ms]}
+          - {do: network, latency: 400000}
+          - {wait: 10s}
 
   # After a power failure, each server rebuilds its state from the same log.
   - id: deterministic

@@ -168,6 +168,61 @@ steps:
           - {do: crash, server: S2}
           - {wait: 1s}
 
+  # x = 1 is chosen by S1 and S2. S1 has crashed, so S2's disk is the only record that S3 can find.
+  - id: disk
+    figure: paxos
+    figures:
+      paxos: {kind: paxos, alone: true, ballots: 2}
+    start:
+      engine: 2
+      seed: 1
+      servers: 3
+      config: *quiet
+      actions:
+        - {at: 0, do: partition, groups: [[S1, S2], [S3]]}
+        - {at: 10000, do: timeout, server: S1}
+        - {at: 50000, do: write, key: x, value: "1", to: S1}
+        - {at: 120000, do: crash, server: S1}
+        - {at: 120000, do: crash, server: S2}
+        - {at: 120000, do: healAll}
+      until: 130000
+    ask:
+      - {id: free, on: [role], if: 'event.server == "S3" && event.to == "leader" && server("S2").lastIndex == 0'}
+      - {id: bound, on: [propose], if: 'event.server == "S3" && event.reason == "found"'}
+    goals:
+      - id: remembered
+        on: [chosen]
+        if: event.server == "S3" && event.index == 1 && event.value == "1"
+      - id: forgotten
+        on: [chosen]
+        if: event.server == "S3" && event.index == 1 && event.value == "2"
+    claims:
+      chosen: {at: start, if: 'all(["S1", "S2"], any(server(#).log, .value == "1" && .term == 11)) && server("S3").lastIndex == 0'}
+    solution:
+      - {mark: crashed}
+      - {do: restart, server: S2}
+      - {do: timeout, server: S3}
+      - {until: 'reached("remembered")', within: 1s}
+      - {back: crashed}
+      - {do: wipe, server: S2}
+      - {do: restart, server: S2}
+      - {do: timeout, server: S3}
+      - {until: 'leader() == "S3"', within: 1s}
+      - {do: write, key: x, value: "2", to: S3}
+      - {until: 'reached("forgotten")', within: 1s}
+    nearMisses:
+      - goal: remembered # S3 alone is no majority
+        actions:
+          - {do: timeout, server: S3}
+          - {wait: 1s}
+      - goal: forgotten # S2 still has its disk
+        actions:
+          - {do: restart, server: S2}
+          - {do: timeout, server: S3}
+          - {until: 'leader() == "S3"', within: 1s}
+          - {do: write, key: x, value: "2", to: S3}
+          - {wait: 1s}
+
   # Each new Prepare reaches the acceptors 5 ms before the rival's Accept. With five servers, the two proposers' own copies are no majority.
   - id: duel
     figure: paxos

@@ -1,6 +1,6 @@
 version: 2
 part: beyond
-keywords: [Chubby, ZooKeeper, Zab, Spanner, Cassandra, Kafka, KRaft, CockroachDB, TiKV, etcd, Consul, Multi-Raft, distributed lock, leadership transfer, 分布式锁, 领导权转移]
+keywords: [Chubby, ZooKeeper, Zab, Spanner, Cassandra, Kafka, KRaft, CockroachDB, TiKV, etcd, Consul, Multi-Raft, distributed lock, fencing token, leadership transfer, 分布式锁, 防护令牌, 领导权移交, 领导权转移]
 steps:
   # Chubby: two applications race for a lock, which is a compare-and-set in the log.
   - id: roles
@@ -52,6 +52,58 @@ steps:
             if: event.from == "candidate" && event.reason == "leaderSeen"
         solution:
           - {until: 'reached("gives-up")', within: 1s}
+
+  # A has paused, its lock has expired, and B has taken over. The key "file" stands for the storage that the lock guards.
+  - id: fencing
+    shows: [logs, values]
+    hides: [messages, timers]
+    figure: lock
+    figures:
+      lock: {kind: lock, alone: true}
+      tokens: {kind: lock, alone: true, tokens: true}
+    start:
+      engine: 2
+      seed: 405
+      servers: 3
+      config: {algorithm: paxos, jitter: 0}
+      actions:
+        - {at: 400000, do: cas, key: lock, expect: "", value: A, to: S1}
+        - {at: 500000, do: write, key: file, value: A, to: S1}
+        - {at: 600000, do: delete, key: lock, to: S1}
+        - {at: 700000, do: cas, key: lock, expect: "", value: B, to: S1}
+        - {at: 800000, do: write, key: file, value: B, to: S1}
+      until: 900000
+    ask:
+      - {id: stopped, on: [return], if: 'event.key == "file" && event.reason == "mismatch"'}
+      - {id: lands, on: [return], if: 'event.key == "file" && event.reason == "ok" && event.value == "A"'}
+    goals:
+      - id: overwritten
+        on: [return]
+        if: event.key == "file" && event.reason == "ok" && event.value == "A"
+      - id: fenced
+        on: [return]
+        if: event.key == "file" && event.reason == "mismatch"
+    claims:
+      taken: {at: start, if: 'value("S1", "lock") == "B" && value("S1", "file") == "B"'}
+      tokens: {at: start, if: 'server("S1").log[0].value == "A" && server("S1").log[3].key == "lock" && server("S1").log[3].value == "B"'}
+      agreed: {at: overwritten, if: 'all(servers, value(.id, "lock") == "B") && value("S1", "file") == "A"'}
+      kept: {at: fenced, if: 'value("S1", "file") == "B"'}
+    solution:
+      - {mark: paused}
+      - {do: write, key: file, value: A, to: S1}
+      - {until: 'reached("overwritten")', within: 1s}
+      - {back: paused}
+      - {do: cas, key: file, expect: A, value: A, to: S1}
+      - {until: 'reached("fenced")', within: 1s}
+    nearMisses:
+      - goal: overwritten # the write is conditional
+        actions:
+          - {do: cas, key: file, expect: A, value: A, to: S1}
+          - {wait: 1s}
+      - goal: fenced # nothing checks a plain write
+        actions:
+          - {do: write, key: file, value: A, to: S1}
+          - {wait: 1s}
 
   # Spanner: S1 to S3 are on one coast, S4 and S5 on the other. The leader's location sets the write latency.
   - id: one-way
