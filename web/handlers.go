@@ -125,6 +125,7 @@ func (s *Server) addHostedHandlers() error {
 	h.errors.Mappers = append(h.errors.Mappers, classes.Problem, forward.Problem)
 	h.api.ClassMember = h.classes.IsMember
 	h.links.CanShareView = h.classes.Find.CanShareView
+	h.lessons.Package, h.lessons.Packaging = o.Scorm, drawing.NewLimiter(s.manager.NewPool())
 
 	store := o.Records
 	if store == nil {

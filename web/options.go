@@ -57,6 +57,9 @@ type Options struct {
 	Version string
 	// Lessons is the course. It may be nil.
 	Lessons Lessons
+	// Scorm packages built-in lessons for the teachers' page. An empty title or lang chooses the default. If Scorm is nil,
+	// the page says how to get the engine that a package needs.
+	Scorm func(ctx context.Context, lessons []string, title, lang string) ([]byte, error)
 	// Links stores runs that are too long for a URL. It defaults to memory.
 	Links moment.Links
 	// Classes limits the classes. Zero fields default to classroom.DefaultLimits.

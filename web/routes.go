@@ -215,6 +215,9 @@ func (h *handlers) hostedRoutes(r router) {
 
 	h.assignmentRoutes(r)
 
+	// Lessons for a course platform
+	r.With(metered(problem.FewerLessons)).Get("/teaching/scorm.zip", h.lessons.Scorm)
+
 	// About this server
 	r.Get("/privacy", h.pages.Privacy)
 	r.With(anyOrigin).Get("/oembed", h.embeds.OEmbed)
@@ -280,6 +283,8 @@ func (h *handlers) sessionRoutes(r httpx.Router, prefix string, find sessions.Fi
 	r.With(metered(problem.ShorterRange)).Get(prefix+"/sequence.mmd", load(find, h.exports.Mermaid))
 	r.With(metered(problem.ShorterRange)).Get(prefix+"/shiviz.log", load(find, h.exports.ShiViz))
 	r.With(metered(problem.ShorterRange)).Get(prefix+"/porcupine.html", load(find, h.exports.Porcupine))
+	r.With(metered(problem.EarlierMoment)).Get(prefix+"/lesson-goals", load(find, h.exports.LessonGoals))
+	r.With(metered(problem.EarlierMoment)).Get(prefix+"/lesson.zip", load(find, h.exports.Lesson))
 }
 
 // counterpartRoutes read a session's run under the other consensus algorithm.

@@ -37,6 +37,7 @@ const SENDING: Readonly<Record<string, number>> = {
   "web/ui/open.templ": 1, // a link to a moment
   "web/ui/header.templ": 1, // New cluster
   "web/ui/start_class.templ": 1, // Teach a class, on the teachers' page
+  "web/ui/teaching_export.templ": 1, // a SCORM package, which needs the engine (in the Go tests only)
   "web/ui/systems.templ": 2, // a new cluster with another algorithm, or with the settings of a known system
   "static/src/page/page-intents.ts": 1, // Teach a class
   "static/src/embed/host.ts": 1, // what a page around an embed asks of it
