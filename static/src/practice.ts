@@ -5,9 +5,13 @@ import type { Catalog } from "./practice/api";
 import { fetchCatalog } from "./practice/api";
 import { Drill } from "./practice/drill";
 import { Exam } from "./practice/exam";
+import type { Homework } from "./practice/graded";
+import { Graded } from "./practice/graded";
 import { LessonEnd } from "./practice/lesson-end";
 import { showOverview } from "./practice/overview";
 import { showPapers } from "./practice/print";
+import type { Slide } from "./practice/slides";
+import { showSlides } from "./practice/slides";
 import { connectTeaching } from "./practice/teaching";
 import { translator } from "./words/i18n";
 
@@ -18,7 +22,8 @@ export async function prepareLessonEnd(): Promise<(element: HTMLElement, closing
   return (element, closing) => new LessonEnd(element, catalog, words, closing).next();
 }
 
-function startPage(main: HTMLElement, catalog: Catalog): void {
+/** An assignment's pages have their own `content`, and only the catalog's messages. */
+function startPage(main: HTMLElement, catalog: Catalog & { readonly content?: unknown }): void {
   const words = translator(catalog.messages, document.documentElement.lang);
   const element = main.querySelector<HTMLElement>(".practice") ?? main;
   const pages: Record<string, () => unknown> = {
@@ -27,6 +32,8 @@ function startPage(main: HTMLElement, catalog: Catalog): void {
     drill: () => new Drill(element, catalog, words).start(),
     exam: () => new Exam(element, catalog, words).resume(false),
     print: () => showPapers(element, words),
+    graded: () => new Graded(element, catalog.content as Homework, words).showList(false),
+    slides: () => showSlides(element, catalog.content as Slide[], words),
   };
   pages[main.dataset["page"] ?? ""]?.();
   // The page in the other language shows the same exercise.

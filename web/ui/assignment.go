@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/a-h/templ"
@@ -25,6 +26,23 @@ const (
 	framedLayout  assignmentLayout = "framed"
 )
 
+func (l assignmentLayout) framedIf(framed bool) assignmentLayout {
+	if framed {
+		return assignmentLayout(strings.TrimSpace(string(l) + " " + string(framedLayout)))
+	}
+	return l
+}
+
+func (l assignmentLayout) isFramed() bool { return strings.HasSuffix(string(l), string(framedLayout)) }
+
+// newTabIf opens a link or a form's result in a new tab. Only pages below /embed can be shown in a frame.
+func newTabIf(framed bool) templ.Attributes {
+	if framed {
+		return templ.Attributes{"target": "_blank"}
+	}
+	return nil
+}
+
 // FormError says what is wrong with a field of a submitted form. The zero value means that nothing is.
 type FormError struct{ Field, Text string }
 
@@ -43,6 +61,7 @@ type AssignmentForm struct {
 	Date, Time string // of the deadline; no date means no deadline
 	Zone       int    // minutes ahead of UTC
 	IdentifyBy assignment.IdentifyBy
+	Grading    assignment.Grading
 	Error      FormError
 }
 
@@ -56,6 +75,11 @@ type AssignmentFormData struct {
 	Results string
 	// Deleted is the ID of the assignment that the teacher has just deleted.
 	Deleted string
+	// Action replaces the path that the form is posted to.
+	Action string
+	// Framed is set inside another site's page, and Platform if a course platform signs the students in.
+	Framed, Platform bool
+	HasStudents      bool
 }
 
 func (d AssignmentFormData) title() string {
@@ -69,7 +93,15 @@ func (d AssignmentFormData) action() string {
 	if d.Results != "" {
 		return d.Results + "/settings"
 	}
-	return "/assignments"
+	return cmp.Or(d.Action, "/assignments")
+}
+
+// reload returns the path for the language link. A course platform chooses the language of its own form.
+func (d AssignmentFormData) reload() string {
+	if d.Action != "" {
+		return ""
+	}
+	return d.action()
 }
 
 func (f AssignmentForm) hasAnyOf(s taughtSection) bool {
@@ -128,12 +160,7 @@ func (d StudentPage) Path(rest string) string {
 	return d.withQuery(d.joinPath()+rest, url.Values{})
 }
 
-func (d StudentPage) layout() assignmentLayout {
-	if d.Framed {
-		return framedLayout
-	}
-	return plainLayout
-}
+func (d StudentPage) layout() assignmentLayout { return plainLayout.framedIf(d.Framed) }
 
 func (d StudentPage) joinPath() string {
 	if d.Framed {
@@ -154,10 +181,6 @@ func (d StudentPage) withQuery(path string, query url.Values) string {
 
 // storageSlot is where the page's script remembers the student's link.
 func (d StudentPage) storageSlot() string { return "student " + d.Assignment.ID }
-
-func (d StudentPage) overdue() bool {
-	return !d.Assignment.Due.IsZero() && time.Now().After(d.Assignment.Due)
-}
 
 // JoinData is the data for JoinPage.
 type JoinData struct {
@@ -186,7 +209,7 @@ func (d WorkData) framedLesson(l *lesson.Lesson) string {
 // action returns the label of a lesson's button.
 func (d WorkData) action(i int) string {
 	switch {
-	case d.Entry.Lessons[i].Done():
+	case d.isDone(i):
 		return d.Printer.T("ui.assignment.review")
 	case d.Entry.Work.Lessons[d.Assignment.Lessons[i]] != nil:
 		return d.Printer.T("ui.assignment.continue")
@@ -194,9 +217,25 @@ func (d WorkData) action(i int) string {
 	return d.Printer.T("ui.assignment.start")
 }
 
+// isDone reports whether a lesson has something to earn, and nothing of that is left.
+func (d WorkData) isDone(i int) bool {
+	return d.Entry.Lessons[i].Done() && (d.Entry.Lessons[i].Total > 0 || !d.Assignment.Grading.Correctness)
+}
+
 // next returns the index of the first unfinished lesson, or -1.
 func (d WorkData) next() int {
 	return slices.IndexFunc(d.Entry.Lessons, func(s assignment.Score) bool { return !s.Done() })
+}
+
+// exercisesAction returns the label of the button for the exercises.
+func (d WorkData) exercisesAction() string {
+	switch {
+	case d.Entry.Exercises.Done():
+		return d.Printer.T("ui.assignment.review")
+	case len(d.Entry.Work.Exercises) > 0:
+		return d.Printer.T("ui.assignment.continue")
+	}
+	return d.Printer.T("ui.assignment.start")
 }
 
 // stepsLeft returns the titles of the unfinished steps of a lesson that the student has started.
@@ -205,7 +244,12 @@ func (d WorkData) stepsLeft(l *lesson.Lesson) (titles []string) {
 		return nil
 	}
 	for _, step := range l.Steps {
-		if t := tallyOf(d.Assignment, &d.Entry, l, step); t.Reached < t.Total {
+		t := tallyOf(d.Assignment, &d.Entry, l, step)
+		isOpen := t.Reached < t.Total
+		if d.Assignment.Grading.Correctness {
+			isOpen = slices.ContainsFunc(itemsOf(d.Assignment, &d.Entry, l, step), func(item assignment.Item) bool { return !item.Score.Done() })
+		}
+		if isOpen {
 			titles = append(titles, stepTitle(d.Printer, l, step))
 		}
 	}
@@ -223,6 +267,9 @@ type ResultsData struct {
 	Local     bool // BaseURL works only on the teacher's computer
 	Downloads []Download
 	Error     FormError
+	// Framed is set inside a course platform's page, and PlatformPanel is what the page says about that platform.
+	Framed        bool
+	PlatformPanel templ.Component
 }
 
 // Download is a file of grades. Missing counts the students that it leaves out.
@@ -259,7 +306,9 @@ func isUnknown(r assignment.Row) bool     { return r.Doubt() != assignment.Known
 func hasDuplicate(r assignment.Row) bool  { return len(r.Entries) > 1 }
 func isUnlisted(r assignment.Row) bool    { return r.Unlisted }
 
-func rowIdentifier(r assignment.Row) string { return cmp.Or(r.Best.Identifier, r.Identifiers()[0]) }
+func rowIdentifier(r assignment.Row) string {
+	return cmp.Or(append([]string{r.Best.Identifier}, r.Identifiers()...)...)
+}
 
 func doneClass(s assignment.Score) string {
 	if s.Reached == s.Total {
@@ -282,6 +331,8 @@ type StudentResultData struct {
 	NewCode learner.Code
 	// Name and Identifier are the values in the form.
 	Name, Identifier string
+	// Extension holds the student's deadline as it appears in its form.
+	Extension AssignmentForm
 }
 
 func (d StudentResultData) path() string { return d.studentPath(d.Entry.Learner) }

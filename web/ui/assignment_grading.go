@@ -6,7 +6,6 @@ import (
 
 	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/homework/learner"
-	"raftplayground/internal/homework/rubric"
 	"raftplayground/lesson"
 	"raftplayground/web/i18n"
 )
@@ -27,7 +26,7 @@ func (d ResultsData) changedLessons() (all []changedLesson) {
 		l := assignment.Find(d.Lessons, r.Lesson)
 		c := changedLesson{name: r.Lesson, title: assignedTitle(d.Printer, d.Lessons, r.Lesson), gone: l == nil, blocked: r.Blocked(l)}
 		c.students = d.count(func(row assignment.Row) bool { return slices.Contains(row.Best.Blocked, r.Lesson) })
-		if c.gone || c.needsDecision() || rubric.Of(l).Edition() != r.Edition() {
+		if c.gone || c.needsDecision() || d.Assignment.RubricOf(l).Edition() != r.Edition() {
 			all = append(all, c)
 		}
 	}

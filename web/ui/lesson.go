@@ -30,8 +30,9 @@ type LessonData struct {
 	Summary     []string     `json:"summary,omitempty"` // the takeaways as HTML
 	Before      *LessonLink  `json:"-"`
 	Next        *LessonLink  `json:"next,omitempty"`
-	Saves       bool         `json:"saves,omitempty"`  // the server stores the learner's progress
-	Player      *playerData  `json:"player,omitempty"` // only set by PlayableLesson
+	Saves       bool         `json:"saves,omitempty"`     // the server stores the learner's progress
+	Player      *playerData  `json:"player,omitempty"`    // only set by PlayableLesson
+	GradedFor   string       `json:"gradedFor,omitempty"` // the code of a student who is graded on correctness; see Withhold
 
 	formulas bool   // whether the text has any
 	number   string // its badge on the course map
@@ -46,16 +47,17 @@ type LessonLink struct {
 
 // LessonStep is a step of a lesson. A fresh step starts with its own cluster instead of continuing the previous step.
 type LessonStep struct {
-	ID    string       `json:"id"`
-	Title string       `json:"title"`
-	Text  string       `json:"text"` // HTML
-	Fresh bool         `json:"fresh"`
-	Print string       `json:"print"`          // a fingerprint of the step's version
-	Shows []string     `json:"shows,omitzero"` // as in lesson.Step
-	Ask   []LessonPart `json:"ask"`
-	Goals []LessonPart `json:"goals"`
-	Hints []string     `json:"hints"`           // HTML
-	Stars string       `json:"stars,omitempty"` // what the second and the third star are for
+	ID     string       `json:"id"`
+	Title  string       `json:"title"`
+	Text   string       `json:"text"` // HTML
+	Fresh  bool         `json:"fresh"`
+	Print  string       `json:"print"`          // a fingerprint of the step's version
+	Shows  []string     `json:"shows,omitzero"` // as in lesson.Step
+	Ask    []LessonPart `json:"ask"`
+	Goals  []LessonPart `json:"goals"`
+	Hints  []string     `json:"hints"`           // HTML
+	Stars  string       `json:"stars,omitempty"` // what the second and the third star are for
+	Graded *GradedStep  `json:"graded,omitempty"`
 
 	experiment string      // the path of the experiment's own page, if the step has one
 	takeaway   *LessonPart // the text about its result

@@ -31,6 +31,8 @@ type deckData struct {
 	Framings map[string][]framingData `json:"framings,omitempty"`
 	// Sketches has the curves that are drawn on answers, by their ids.
 	Sketches map[string][]float64 `json:"sketches,omitempty"`
+	// OneBranch says that a withheld solution doesn't rewind.
+	OneBranch bool `json:"oneBranch,omitempty"`
 	// MaxActions or MaxTime holds the limits for three stars and for two.
 	MaxActions [2]int         `json:"maxActions,omitzero"`
 	MaxTime    [2]raft.Micros `json:"maxTime,omitzero"`
@@ -221,9 +223,9 @@ func (d PageData) playerHeader() headerData {
 }
 
 // lessonText returns the path of the lesson's text version. It is empty for students who follow a class, because the text would
-// take them ahead of their teacher.
+// take them ahead of their teacher, and for graded work, because the text has the answers.
 func (d PageData) lessonText() string {
-	if d.ofClass() && !d.Control {
+	if d.ofClass() && !d.Control || d.Lesson.GradedFor != "" {
 		return ""
 	}
 	return d.classPage() + "/lessons/" + d.Lesson.Name + "#text"

@@ -22,6 +22,9 @@ const (
 // don't make guessing pay, and the last one is worth 1.
 const Point = 1 << (MaxAttempts - 1)
 
+// Points converts a part of a Score to points.
+func Points(parts int) float64 { return float64(parts) / Point }
+
 // Worth returns what a right answer earns in an attempt, counted from 0.
 func Worth(attempt int) int { return Point >> attempt }
 

@@ -17,11 +17,25 @@ type Mistake struct {
 	Pick, Answer string
 }
 
+// Key identifies the question within an assignment.
+func (m Mistake) Key() string { return m.Lesson.Name + "/" + m.Step.ID }
+
+// Picture returns the path of an image of the cluster when the question is asked. It is empty in a lesson about a trace.
+func (m Mistake) Picture(lang string) string {
+	if m.Lesson.Trace != nil {
+		return ""
+	}
+	return "/lessons/" + m.Key() + ".svg?lang=" + lang
+}
+
 // trail is what the insights need to know of a student's work.
 type trail struct {
 	predictions []prediction
 	// stops has an element for each lesson that the student has started.
 	stops []stop
+	// ideas has an element for each first attempt at an exercise.
+	ideas     []IdeaResult
+	struggles []Struggle
 }
 
 type prediction struct {
@@ -35,6 +49,7 @@ type stop struct {
 }
 
 func (a *Assignment) trailOf(e *Entry, lessons []*lesson.Lesson) (t trail) {
+	t.addExercises(a, e.Work)
 	for i, r := range a.Rubrics {
 		l := Find(lessons, r.Lesson)
 		if l == nil || e.Work.Lessons[l.Name] == nil {

@@ -85,7 +85,7 @@ func (s *Store) Begin(ctx context.Context, code Code, l *lesson.Lesson, stepID s
 	if err != nil {
 		return nil, nil, err
 	}
-	variant := value.variantOf(l)
+	variant := value.Variant(l)
 	return variant, variant.Step(stepID), nil
 }
 
@@ -123,7 +123,8 @@ func chooseSeeds(l *lesson.Lesson, id ID, earlier map[string]uint64) map[string]
 	return chosen
 }
 
-func (r *Record) variantOf(l *lesson.Lesson) *lesson.Lesson {
+// Variant returns the lesson with the learner's seeds.
+func (r *Record) Variant(l *lesson.Lesson) *lesson.Lesson {
 	if progress := r.Lessons[l.Name]; progress != nil {
 		return l.WithSeeds(progress.Seeds)
 	}
@@ -201,7 +202,7 @@ func (s *Store) grade(ctx context.Context, r *Record, l *lesson.Lesson, runs []R
 		return nil, nil, err
 	}
 	defer release()
-	variant := r.variantOf(l)
+	variant := r.Variant(l)
 	for _, run := range runs {
 		found, err := replay(ctx, variant, run)
 		switch {

@@ -50,6 +50,10 @@ func WriteSeq(w io.Writer, comma rune, rows iter.Seq[[]any]) error {
 				cells[i] = cell.Format("2006-01-02 15:04")
 			case int:
 				cells[i] = fmt.Sprint(cell)
+			case float64: // spreadsheets that separate cells with a semicolon expect a decimal comma
+				if cells[i] = fmt.Sprint(cell); comma == ';' {
+					cells[i] = strings.Replace(cells[i], ".", ",", 1)
+				}
 			case Key:
 				cells[i] = escapeFormula(string(cell))
 			case string:

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/a-h/templ"
 	"github.com/go-chi/chi/v5"
 
 	"raftplayground/internal/budget"
@@ -25,6 +26,8 @@ import (
 	"raftplayground/web/ui"
 )
 
+//go:generate go run raftplayground/web/ui/generate
+
 // Rate limits per IP address. A whole school may share one, so everyone in a full assignment can join at the same moment.
 // Replacing a personal link counts as creating an assignment, because each leaves a record behind.
 const (
@@ -36,22 +39,28 @@ const (
 
 // Handlers serves assignments.
 type Handlers struct {
-	site     *httpx.Site
-	course   *course.Course
-	store    *assignment.Store
-	sessions SessionCreator
-	grading  *budget.Pool // for the results of a whole class
-	parsing  *budget.Pool // for large rosters
+	// PlatformPanel returns what the results page says about the course platform of an assignment that has one. It may be nil.
+	PlatformPanel func(r *http.Request, a *assignment.Assignment, results *assignment.Results, resultsPath string) (templ.Component, error)
+
+	site       *httpx.Site
+	course     *course.Course
+	store      *assignment.Store
+	sessions   SessionCreator
+	grading    *budget.Pool // for the results of a whole class
+	parsing    *budget.Pool // for large rosters
+	generating *budget.Pool // for exercises and solutions
 
 	creating, joining *ratelimit.PerIP
 }
 
-// New returns the handlers for the assignments in a store.
+// New returns the handlers for the assignments in a store. From then on, the course's lessons keep the secrets of graded work.
 func New(site *httpx.Site, course *course.Course, store *assignment.Store, sessions SessionCreator, newPool func() *budget.Pool) *Handlers {
-	return &Handlers{
-		site: site, course: course, store: store, sessions: sessions, grading: newPool(), parsing: newPool(),
+	h := &Handlers{
+		site: site, course: course, store: store, sessions: sessions, grading: newPool(), parsing: newPool(), generating: newPool(),
 		creating: ratelimit.NewPerIP(createEvery, createBurst), joining: ratelimit.NewPerIP(joinEvery, joinBurst),
 	}
+	course.Withhold = h.Withhold
+	return h
 }
 
 // Handler handles a request about an assignment.
@@ -68,6 +77,13 @@ func (h *Handlers) ByID(next Handler) httpx.Handler {
 func (h *Handlers) ByKey(next Handler) httpx.Handler {
 	return h.load(next, func(r *http.Request) (*assignment.Assignment, error) {
 		return h.store.ByKey(r.Context(), assignment.Key(chi.URLParam(r, "key")))
+	})
+}
+
+// ByReviewKey loads the assignment from the URL of its review.
+func (h *Handlers) ByReviewKey(next Handler) httpx.Handler {
+	return h.load(next, func(r *http.Request) (*assignment.Assignment, error) {
+		return h.store.ByReviewKey(r.Context(), chi.URLParam(r, "assignment"), chi.URLParam(r, "review"))
 	})
 }
 

@@ -3,6 +3,7 @@ package assignments
 import (
 	"errors"
 	"net/http"
+	"time"
 
 	"github.com/go-chi/chi/v5"
 
@@ -49,6 +50,7 @@ func (h *Handlers) entryData(r *http.Request, a *assignment.Assignment) (d ui.St
 	d.ResultsData = h.pageData(r, a, results)
 	d.Row, d.Entry = d.Find(studentOf(r))
 	d.Name, d.Identifier = d.Entry.Name, d.Entry.Identifier
+	d.Extension = withDeadline(ui.AssignmentForm{}, a.DueFor(d.Entry.Student))
 	return d, nil
 }
 
@@ -67,6 +69,32 @@ func (h *Handlers) Rename(w http.ResponseWriter, r *http.Request, a *assignment.
 		return h.site.Render(w, r, statusOf(invalid), ui.StudentResultPage(d))
 	}
 	if err := h.store.Rename(r.Context(), a, studentOf(r), name, identifier); err != nil {
+		return err
+	}
+	return h.site.Redirect(w, r, entryPath(r))
+}
+
+// Extend gives a student a later deadline, or takes it back.
+func (h *Handlers) Extend(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
+	if err := httpx.ParseForm(w, r); err != nil {
+		return err
+	}
+	var form ui.AssignmentForm
+	var due time.Time
+	if r.PostForm.Get("remove") == "" {
+		if due = readDeadline(r, &form); form.Error.Field == "" && (a.Due.IsZero() || !due.After(a.Due)) {
+			form.Error = ui.FormError{Field: "date", Text: httpx.Printer(r).T("ui.assignment.invalid.extension")}
+		}
+	}
+	if form.Error.Field != "" {
+		d, err := h.entryData(r, a)
+		if err != nil {
+			return err
+		}
+		d.Extension = form
+		return h.site.Render(w, r, statusOf(form.Error), ui.StudentResultPage(d))
+	}
+	if err := h.store.Extend(r.Context(), a, studentOf(r), due); err != nil {
 		return err
 	}
 	return h.site.Redirect(w, r, entryPath(r))

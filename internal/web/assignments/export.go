@@ -83,11 +83,22 @@ func (h *Handlers) Export(w http.ResponseWriter, r *http.Request, a *assignment.
 
 // writeTable writes every row of the results page, for people to read.
 func writeTable(w io.Writer, comma rune, p *i18n.Printer, a *assignment.Assignment, results *assignment.Results) error {
+	amount, totals := func(n int) any { return n }, []string{"ui.assignment.column.reached", "ui.assignment.column.late", "ui.assignment.column.total"}
+	if a.Grading.Correctness {
+		amount = func(n int) any { return assignment.Points(n) }
+		totals = []string{"ui.assignment.column.points", "ui.assignment.column.pointsLate", "ui.assignment.column.pointsTotal"}
+	}
 	header := []any{
 		p.T("ui.assignment.name"), p.T("ui.assignment.identifier.id"), p.T("ui.assignment.identifier.email"), p.T("ui.assignment.column.grade"),
-		p.T("ui.assignment.column.reached"), p.T("ui.assignment.column.late"), p.T("ui.assignment.column.total"),
+		p.T(totals[0]), p.T(totals[1]), p.T(totals[2]),
+	}
+	for _, part := range a.Parts() {
+		header = append(header, part.Title(p))
 	}
 	for _, r := range a.Rubrics {
+		if a.Grading.Correctness {
+			break
+		}
 		title := r.Lesson
 		if l := assignment.Find(results.Lessons, r.Lesson); l != nil {
 			title = l.Text(p.Lang()).Title.Text
@@ -101,9 +112,9 @@ func writeTable(w io.Writer, comma rune, p *i18n.Printer, a *assignment.Assignme
 			cells[3] = row.Best.Score.Grade()
 		}
 		if score := row.Best.Score; row.Best.Readable() {
-			cells = append(cells, score.Reached, score.Late, score.Total)
-			for _, lesson := range row.Best.Lessons {
-				cells = append(cells, lesson.Reached)
+			cells = append(cells, amount(score.Reached), amount(score.Late), amount(score.Total))
+			for _, column := range a.Columns(row.Best) {
+				cells = append(cells, amount(column.Reached))
 			}
 		}
 		for len(cells) < len(header) {

@@ -15,7 +15,12 @@ import (
 
 const resultsPrefix = "/results/"
 
-func resultsPath(r *http.Request) string { return resultsPrefix + chi.URLParam(r, "key") }
+func resultsPath(r *http.Request) string {
+	if isFramed(r) {
+		return "/embed" + resultsPrefix + chi.URLParam(r, "key")
+	}
+	return resultsPrefix + chi.URLParam(r, "key")
+}
 
 // Results shows the teacher's page.
 func (h *Handlers) Results(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
@@ -28,6 +33,11 @@ func (h *Handlers) renderResults(w http.ResponseWriter, r *http.Request, a *assi
 		return err
 	}
 	d.Downloads, d.Error = downloads(d.Printer, d.Results), invalid
+	if a.Platform && h.PlatformPanel != nil {
+		if d.PlatformPanel, err = h.PlatformPanel(r, a, d.Results, d.Path); err != nil {
+			return err
+		}
+	}
 	return h.site.Render(w, r, statusOf(invalid), ui.ResultsPage(d))
 }
 
@@ -49,6 +59,7 @@ func (h *Handlers) pageData(r *http.Request, a *assignment.Assignment, results *
 	base := h.site.BaseURL(r)
 	return ui.ResultsData{
 		Printer: httpx.Printer(r), Assignment: a, Results: results, Path: resultsPath(r), BaseURL: base, Durable: h.store.Durable(), Local: isLoopback(base),
+		Framed: isFramed(r),
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/web/httpx"
+	"raftplayground/internal/web/problem"
 	"raftplayground/web/i18n"
 	"raftplayground/web/ui"
 )
@@ -31,11 +32,15 @@ func (h *Handlers) Join(w http.ResponseWriter, r *http.Request, a *assignment.As
 	if err := httpx.ParseForm(w, r); err != nil {
 		return err
 	}
+	if a.Platform {
+		return h.refuseTyping(w, r, a)
+	}
 	d := ui.JoinData{StudentPage: h.studentPage(r, a), Name: r.PostForm.Get("name"), Identifier: r.PostForm.Get("identifier")}
 	name, identifier, invalid := readStudent(r, d.Printer, a.IdentifyBy)
 	// A confirmation applies only to the identifier that the warning was about.
 	if invalid.Field == "" && r.PostForm.Get("confirmed") != d.Identifier {
 		switch err := h.store.CheckIdentifier(r.Context(), a, identifier); {
+		case errors.Is(err, assignment.ErrTaken) && a.Grading.Correctness: // Join refuses
 		case errors.Is(err, assignment.ErrTaken):
 			invalid, d.Confirm = ui.FormError{Field: "identifier", Text: d.Printer.T("ui.assignment.join.taken")}, true
 		case errors.Is(err, assignment.ErrNotOnRoster):
@@ -51,10 +56,28 @@ func (h *Handlers) Join(w http.ResponseWriter, r *http.Request, a *assignment.As
 		return tooManyRequests(joinEvery)
 	}
 	code, err := h.store.Join(r.Context(), a.ID, name, identifier)
+	if errors.Is(err, assignment.ErrTaken) {
+		d.Error = ui.FormError{Field: "identifier", Text: d.Printer.T("ui.assignment.join.once")}
+		return h.site.Render(w, r, statusOf(d.Error), ui.JoinPage(d))
+	}
 	if err != nil {
 		return err
 	}
 	return h.site.Redirect(w, r, d.Path("/"+string(code)))
+}
+
+// refuseTyping sends a student back to the course platform that signs them in.
+func (h *Handlers) refuseTyping(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
+	return h.site.Render(w, r, http.StatusForbidden, ui.JoinPage(ui.JoinData{StudentPage: h.studentPage(r, a)}))
+}
+
+func (h *Handlers) byCode(r *http.Request, a *assignment.Assignment, typed string) (learner.Code, *assignment.Student, *learner.Record, error) {
+	code, err := learner.ParseCode(typed)
+	if err != nil {
+		return "", nil, nil, err
+	}
+	student, work, err := h.store.ByCode(r.Context(), a, code)
+	return code, student, work, err
 }
 
 // parseTyped reads a typed code. It also accepts a whole personal link.
@@ -67,6 +90,9 @@ func parseTyped(typed string) (learner.Code, error) {
 func (h *Handlers) Continue(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
 	if err := httpx.ParseForm(w, r); err != nil {
 		return err
+	}
+	if a.Platform {
+		return h.refuseTyping(w, r, a)
 	}
 	typed := r.PostForm.Get("code")
 	code, err := parseTyped(typed)
@@ -86,11 +112,7 @@ func (h *Handlers) Work(w http.ResponseWriter, r *http.Request, a *assignment.As
 
 func (h *Handlers) renderWork(w http.ResponseWriter, r *http.Request, a *assignment.Assignment, d ui.WorkData) error {
 	typed := httpx.PathParam(r, "code")
-	code, err := learner.ParseCode(typed)
-	if err != nil {
-		return h.rejectCode(w, r, a, typed, err)
-	}
-	student, work, err := h.store.ByCode(r.Context(), a, code)
+	code, student, work, err := h.byCode(r, a, typed)
 	if err != nil {
 		return h.rejectCode(w, r, a, typed, err)
 	}
@@ -103,6 +125,9 @@ func (h *Handlers) renderWork(w http.ResponseWriter, r *http.Request, a *assignm
 func (h *Handlers) Adopt(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
 	if err := httpx.ParseForm(w, r); err != nil {
 		return err
+	}
+	if !a.Adopts() {
+		return &problem.Problem{Status: http.StatusForbidden, Code: "noAdoption"}
 	}
 	own, err := learner.ParseCode(httpx.PathParam(r, "code"))
 	if err != nil {
@@ -136,7 +161,7 @@ func (h *Handlers) rejectCode(w http.ResponseWriter, r *http.Request, a *assignm
 	}
 	d := ui.JoinData{StudentPage: h.studentPage(r, a), Code: typed}
 	d.Error = ui.FormError{Field: "code", Text: d.Printer.T("ui.assignment.invalid.code")}
-	if code, err := parseTyped(typed); err == nil && !code.Enrolled() {
+	if code, err := parseTyped(typed); err == nil && !code.Enrolled() && a.Adopts() {
 		d.Error.Text = d.Printer.T("ui.assignment.invalid.personal")
 	}
 	return h.site.Render(w, r, http.StatusNotFound, ui.JoinPage(d))

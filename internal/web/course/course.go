@@ -3,6 +3,7 @@ package course
 
 import (
 	"cmp"
+	"context"
 	"net/http"
 	"net/url"
 
@@ -30,6 +31,8 @@ type Course struct {
 	// Personalize adapts a request for a lesson to the learner with a personal code. It is nil if the server doesn't
 	// store progress, and the lesson player then keeps progress in the browser.
 	Personalize func(r *http.Request, l *lesson.Lesson, code string, request *session.Request) error
+	// Withhold removes from a playable lesson what the learner with a code may not see yet. It is nil if the server has no assignments.
+	Withhold func(ctx context.Context, code string, l *lesson.Lesson, d *ui.LessonData) error
 }
 
 // ForLearner calls Personalize if there is a code and the server stores progress.

@@ -33,34 +33,14 @@ type request struct {
 	Witness int               `json:"witness"`
 }
 
-// exerciseReply is Exercise in static/src/practice/api.ts.
-type exerciseReply struct {
-	ID     practice.ID   `json:"id"`
-	Idea   practice.Idea `json:"idea"`
-	Length int           `json:"length"`
-	Turns  []turnReply   `json:"turns"`
-}
-
-type turnReply struct {
-	Question practice.Question `json:"question"`
-	Given    json.RawMessage   `json:"given,omitempty"`
-	Mark     *markReply        `json:"mark,omitempty"`
-}
-
-type markReply struct {
-	practice.Mark
-	Answer any    `json:"answer"`
-	Belief string `json:"belief,omitempty"`
-}
-
 // Exercise marks the answers so far, and returns them with the next question.
 func (h *Handlers) Exercise(w http.ResponseWriter, r *http.Request) error {
 	return h.reply(w, r, func(in request, e *practice.Exercise) (any, error) {
 		turns, err := markAll(e, in.Answers, httpx.Printer(r))
 		if err == nil && len(turns) < len(e.Turns) {
-			turns = append(turns, turnReply{Question: e.Turns[len(turns)].Question})
+			turns = append(turns, practice.TurnReply{Question: e.Turns[len(turns)].Question})
 		}
-		return exerciseReply{e.ID, e.Idea, len(e.Turns), turns}, err
+		return practice.Reply{ID: e.ID, Idea: e.Idea, Length: len(e.Turns), Turns: turns}, err
 	})
 }
 
@@ -73,8 +53,8 @@ func (h *Handlers) Solution(w http.ResponseWriter, r *http.Request) error {
 		if err != nil {
 			return nil, err
 		}
-		solved, err := mark(turn, answer, httpx.Printer(r))
-		return exerciseReply{e.ID, e.Idea, 1, []turnReply{solved}}, err
+		solved, err := turn.Marked(answer, httpx.Printer(r))
+		return practice.Reply{ID: e.ID, Idea: e.Idea, Length: 1, Turns: []practice.TurnReply{solved}}, err
 	})
 }
 
@@ -160,32 +140,18 @@ func (in request) id() (practice.ID, error) {
 	return id, nil
 }
 
-func markAll(e *practice.Exercise, answers []json.RawMessage, p *i18n.Printer) ([]turnReply, error) {
+func markAll(e *practice.Exercise, answers []json.RawMessage, p *i18n.Printer) ([]practice.TurnReply, error) {
 	if len(answers) > len(e.Turns) {
 		return nil, badRequest(fmt.Errorf("there are %d answers, but the exercise has %d questions", len(answers), len(e.Turns)))
 	}
-	turns := make([]turnReply, len(answers))
+	turns := make([]practice.TurnReply, len(answers))
 	for i, given := range answers {
 		var err error
-		if turns[i], err = mark(e.Turns[i], given, p); err != nil {
+		if turns[i], err = e.Turns[i].Marked(given, p); errors.Is(err, practice.ErrAnswer) {
+			return nil, badRequest(err)
+		} else if err != nil {
 			return nil, err
 		}
 	}
 	return turns, nil
-}
-
-// mark judges an answer. The answer null means that the learner gives up: it is wrong, and gets the explanation of the right one.
-func mark(turn practice.Turn, given json.RawMessage, p *i18n.Printer) (turnReply, error) {
-	m := markReply{Answer: turn.Answer}
-	var err error
-	if string(given) == "null" {
-		m.Mark, err = turn.Solution()
-		m.Right, given = false, nil
-	} else if m.Mark, err = turn.Mark(given); errors.Is(err, practice.ErrAnswer) {
-		err = badRequest(err)
-	}
-	if m.Misconception != "" {
-		m.Belief = m.Misconception.Text(p)
-	}
-	return turnReply{turn.Question, given, &m}, err
 }

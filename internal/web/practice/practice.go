@@ -64,10 +64,7 @@ type idea struct {
 }
 
 func (h *Handlers) catalog(p *i18n.Printer) catalog {
-	c := catalog{Messages: p.MessagesOf("ui.practice."), Ideas: []idea{}, Kinds: []named{}, ExamLength: examLength, Saves: h.Course.Personalize != nil}
-	for key, text := range p.MessagesOf("role.") {
-		c.Messages[key] = text
-	}
+	c := catalog{Messages: practice.Messages(p), Ideas: []idea{}, Kinds: []named{}, ExamLength: examLength, Saves: h.Course.Personalize != nil}
 	for _, kind := range bank.Kinds() {
 		c.Kinds = append(c.Kinds, named{kind.Name, kind.Title(p)})
 	}

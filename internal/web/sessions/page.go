@@ -55,22 +55,20 @@ func (p *Page) lessonData(r *http.Request, s *session.Session, keyframe []byte) 
 	if p.Course.Library == nil || json.Unmarshal(keyframe, &frame) != nil || frame.Lesson.Name == "" {
 		return nil, course.Printer(r, nil), nil
 	}
-	l, err := s.Lesson(r.Context())
+	// This waits until a resumed session has been replayed, because only the session knows its variant of the lesson.
+	study, err := s.Study(r.Context())
 	if err != nil {
 		return nil, nil, err
 	}
-	if l == nil { // a resumed session is still being replayed, and only it knows its variant of the lesson
-		study, err := s.Study(r.Context())
-		if err != nil {
-			return nil, nil, err
-		}
-		l = cmp.Or(study.Lesson, p.Course.Lesson(frame.Lesson.Name))
-	}
+	l := cmp.Or(study.Lesson, p.Course.Lesson(frame.Lesson.Name))
 	if l == nil {
 		name := frame.Lesson.Name
 		return &ui.LessonData{Name: name, Title: name, Steps: []ui.LessonStep{}}, course.Printer(r, nil), nil
 	}
 	printer := course.Printer(r, l)
 	text, err := p.Course.Playable(l, printer)
+	if err == nil && p.Course.Withhold != nil {
+		err = p.Course.Withhold(r.Context(), study.Learner, l, &text)
+	}
 	return &text, printer, err
 }

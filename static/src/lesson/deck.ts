@@ -1,7 +1,7 @@
 // A step's cards, as the server writes them into the page. See lesson/cards.go.
 
 import type { Check, Of } from "../wire/json";
-import { isObject, list, map, number, oneOf, pair, record, text } from "../wire/json";
+import { flag, isObject, list, map, number, oneOf, pair, record, text } from "../wire/json";
 import type { Command } from "../wire/protocol";
 
 const position = record({ at: number, actions: number });
@@ -55,6 +55,7 @@ const deck = record(
   },
   {
     solution: list(card),
+    oneBranch: flag,
     rounds: list(round),
     patience: number,
     hides: list(text),

@@ -9,8 +9,8 @@ const every = 1_000;
 
 /** watchText asks again and again for an operator's lesson, on the machine that serves it: readers elsewhere keep the text that they began
  *  with. changed gets each new version. */
-export function watchText({ name, own }: Lesson, changed: (lesson: Lesson) => void): void {
-  if (own !== true || isExported() || !["localhost", "127.0.0.1", "[::1]"].includes(location.hostname)) return;
+export function watchText({ name, own, gradedFor }: Lesson, changed: (lesson: Lesson) => void): void {
+  if (own !== true || gradedFor !== undefined || isExported() || !["localhost", "127.0.0.1", "[::1]"].includes(location.hostname)) return;
   let last: string | undefined;
   setInterval(() => {
     if (document.hidden) return;

@@ -42,8 +42,8 @@ const longestRun: Micros = 60_000_000;
 
 export class Playthrough {
   readonly #step: Step;
-  readonly #deck: Deck;
-  readonly #cards: readonly Card[];
+  #deck: Deck;
+  #cards: readonly Card[];
   readonly #frame: Frame;
   readonly #host: Host;
   #trail: readonly [Stop, ...Stop[]];
@@ -176,7 +176,10 @@ export class Playthrough {
     if (this.spot.kind === "stalled") this.#resumeTask(false);
   }
 
-  showSolution(): void {
+  /** `deck` replaces the step's own if that came without its solution. */
+  showSolution(deck = this.#deck): void {
+    this.#deck = deck;
+    this.#cards = allCards(deck);
     this.#return(this.#upToTask, () => this.#goTo(this.#deck.cards.length));
   }
 

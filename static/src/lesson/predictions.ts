@@ -9,6 +9,7 @@ export type Prediction = { readonly step: Step; readonly picked: Choice; readonl
 /** The predictions that the run has answered. One counts as right if it came true on any branch. */
 export function predictionsOf({ name, steps }: Lesson, progress: Progress): readonly Prediction[] {
   return steps.flatMap((step) => {
+    if (step.graded?.question !== undefined) return [];
     const { goals, pick } = of(progress, name, step.id);
     const picked = step.ask.find(({ id }) => id === pick);
     const answers = step.ask.filter(({ id, right }) => right === true || goals.includes(id));
@@ -20,6 +21,8 @@ export function predictionsOf({ name, steps }: Lesson, progress: Progress): read
 /** Whether a step's goals have all been reached, and in a lesson about a trace, its question answered. */
 export function isStepDone({ name }: Lesson, step: Step, progress: Progress): boolean {
   const { goals } = of(progress, name, step.id);
+  const question = step.graded?.question;
+  if (question !== undefined) return question.left === 0 && step.goals.every(({ id }) => goals.includes(id));
   const wanted = [...step.goals, ...step.ask.filter(({ right }) => right === true)];
   return wanted.length === 0 ? goals.length > 0 : wanted.every(({ id }) => goals.includes(id));
 }

@@ -17,7 +17,7 @@ export type Goals = {
  * reaches its goals on different branches, and so may that of a version 1 lesson, which the page doesn't get.
  */
 export function goalsReached(step: Step, deck: Deck, { here, reached }: Goals): readonly string[] {
-  const oneBranch = deck.solution?.every(({ rewind }) => rewind === undefined) ?? false;
+  const oneBranch = deck.solution?.every(({ rewind }) => rewind === undefined) ?? deck.oneBranch ?? false;
   return step.goals.map(({ id }) => id).filter((id) => (oneBranch ? here : reached).includes(id));
 }
 

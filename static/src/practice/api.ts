@@ -28,7 +28,7 @@ export type Question = {
 
 export type Mark = {
   readonly right: boolean;
-  /** A right answer. */
+  /** A right answer. It is null if a teacher has turned off solutions. */
   readonly answer: unknown;
   readonly reason: string;
   readonly rule?: string;
@@ -77,26 +77,26 @@ export type Catalog = {
 export class Refused extends Error {}
 
 export function fetchCatalog(): Promise<Catalog> {
-  return request("");
+  return request("/api/practice");
 }
 
 /** Marks the answers so far. The reply has no answer to a turn that is still open. */
 export function fetchExercise(wanted: Wanted, answers: readonly unknown[] = []): Promise<Exercise> {
-  return request("/exercise", { ...wanted, answers });
+  return request("/api/practice/exercise", { ...wanted, answers });
 }
 
 export function fetchSolution(id: ExerciseID): Promise<Exercise> {
-  return request("/solution", id);
+  return request("/api/practice/solution", id);
 }
 
 /** The nth run that goes with the mark of the last answer. */
 export function fetchWitness(id: ExerciseID, answers: readonly unknown[], witness: number): Promise<Witness> {
-  return request("/witness", { ...id, answers, witness });
+  return request("/api/practice/witness", { ...id, answers, witness });
 }
 
 /** The exercises of each variant. */
 export async function fetchExam(query: URLSearchParams): Promise<readonly (readonly ExerciseID[])[]> {
-  return (await request<{ variants: ExerciseID[][] }>("/exam", undefined, query)).variants;
+  return (await request<{ variants: ExerciseID[][] }>("/api/practice/exam", undefined, query)).variants;
 }
 
 export function randomSeed(): number {
@@ -107,8 +107,8 @@ export function pageLanguage(): "en" | "zh" {
   return document.documentElement.lang.startsWith("zh") ? "zh" : "en";
 }
 
-async function request<T>(path: string, body?: object, query = new URLSearchParams()): Promise<T> {
-  const url = address(`/api/practice${path}?${new URLSearchParams([...query, ["lang", pageLanguage()]])}`);
+export async function request<T>(path: string, body?: object, query = new URLSearchParams()): Promise<T> {
+  const url = address(`${path}?${new URLSearchParams([...query, ["lang", pageLanguage()]])}`);
   // A text body needs no preflight request, which matters in a sandboxed frame.
   const response = await fetch(url, body === undefined ? {} : { method: "POST", body: JSON.stringify(body) });
   if (response.ok) return (await response.json()) as T;

@@ -2,12 +2,20 @@
 
 import { html } from "lit-html";
 
+import { address } from "../wire/address";
 import { paxosValue } from "./puzzles/ballots";
 import { safeChange } from "./puzzles/change";
 import { linearizable } from "./puzzles/history";
 import { possibleLogs, safeEntries, whoCanWin } from "./puzzles/logs";
 import { beTheServer } from "./roleplay";
 import type { View } from "./view";
+
+/** A question from a lesson, with the cluster as it was when the question was asked. */
+const lessonQuestion: View = ({ question, words }) => {
+  const { picture } = question.data as { readonly picture: string };
+  const alt = words.t("ui.practice.slides.picture");
+  return { figure: picture === "" ? html`` : html`<img class="lesson-picture" src=${address(picture)} alt=${alt} />` };
+};
 
 const views: Readonly<Record<string, View>> = {
   "who-can-win": whoCanWin,
@@ -16,6 +24,7 @@ const views: Readonly<Record<string, View>> = {
   linearizable,
   "safe-change": safeChange,
   "paxos-value": paxosValue,
+  lesson: lessonQuestion,
 };
 
 /** A page that stayed open through an update may meet a new kind. Its text and fields still work. */

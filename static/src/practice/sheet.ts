@@ -22,8 +22,10 @@ export type Frame = {
   readonly isKey?: boolean;
 };
 
-export function sheet(id: ExerciseID, turn: Turn, frame: Frame): TemplateResult {
-  const { question, mark, editable, words } = turn;
+export function sheet(id: ExerciseID, marked: Turn, frame: Frame): TemplateResult {
+  const { question, mark, editable, words } = marked;
+  // Without a right answer, the picture shows only the learner's.
+  const turn = mark?.answer === null ? { ...marked, mark: undefined } : marked;
   const parts = viewOf(id.kind)(turn);
   const ready = parts.ready ?? hasAllFields(turn);
   const check = press(
@@ -53,10 +55,10 @@ export function sheet(id: ExerciseID, turn: Turn, frame: Frame): TemplateResult 
 function verdict({ right, reason, rule, cost, belief }: Mark, isKey: boolean, { t }: Translator): TemplateResult {
   const heading = html`<h3><i aria-hidden="true">${right ? "✓" : "✕"}</i>${t(right ? "ui.practice.right" : "ui.practice.wrong")}</h3>`;
   // A rule and its cost already say what the misconception would, and a phone has no room for all three.
-  const asides = cost === undefined ? [rule, belief && t("ui.practice.belief", { belief })] : [rule, cost];
+  const asides = cost === undefined ? [rule, !isKey && belief && t("ui.practice.belief", { belief })] : [rule, cost];
   return html`<div class="marking" tabindex="-1">
     ${isKey ? nothing : heading}
-    <p>${reason}</p>
+    ${reason === "" ? nothing : html`<p>${reason}</p>`}
     ${asides.filter((aside) => aside).map((aside) => html`<p class="aside">${aside}</p>`)}
   </div>`;
 }

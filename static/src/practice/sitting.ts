@@ -23,6 +23,10 @@ export type Host = {
   readonly notice?: () => unknown;
   /** Set while verdicts must not be shown. */
   readonly isExam?: () => boolean;
+  /** Replaces the request for an exercise, the label of the Check button, and the text for a refused request. */
+  readonly fetch?: (answers: readonly unknown[]) => Promise<Exercise>;
+  readonly check?: string;
+  readonly refused?: string;
 };
 
 export function isFinished({ turns, length }: Exercise): boolean {
@@ -55,7 +59,7 @@ export class Sitting {
     this.#load(wanted, answers, true, (exercise) => {
       this.#host.opened?.(exercise, answers);
       const mistake = exercise.turns.findIndex(({ mark }) => mark?.right === false);
-      this.#show(isFinished(exercise) ? Math.max(0, mistake) : answers.length, takesFocus);
+      this.#show(isFinished(exercise) ? Math.max(0, mistake) : exercise.turns.length - 1, takesFocus);
     });
   }
 
@@ -100,7 +104,7 @@ export class Sitting {
     this.#failure = undefined;
     if (this.#exercise === undefined) this.draw();
     else this.#element.toggleAttribute("data-busy", true);
-    fetchExercise(wanted, answers).then(
+    (this.#host.fetch?.(answers) ?? fetchExercise(wanted, answers)).then(
       (exercise) => {
         if (this.#request !== request) return;
         this.#request = undefined;
@@ -140,7 +144,7 @@ export class Sitting {
     const failure = this.#failure;
     const problem =
       failure &&
-      html`<p class="problem" role="alert">${t(failure.retry ? "ui.practice.failed" : "ui.practice.refused")}</p>`;
+      html`<p class="problem" role="alert">${failure.retry ? t("ui.practice.failed") : (this.#host.refused ?? t("ui.practice.refused"))}</p>`;
     const turn = exercise?.turns[this.#shown];
     if (exercise === undefined || turn === undefined) {
       const action = failure?.retry ? press(t("ui.practice.retry"), failure.retry, "main") : failure && onward();
@@ -174,7 +178,7 @@ export class Sitting {
         header: html`${header(exercise)}${step}`,
         actions: mark && html`${this.#watchButton(exercise, mark)}${isLast ? onward() : next()}`,
         notice: problem ?? notice?.(),
-        check: isExam?.() === true ? t("ui.practice.exam.submit") : undefined,
+        check: isExam?.() === true ? t("ui.practice.exam.submit") : this.#host.check,
       },
     );
     return keyed(`${JSON.stringify(exercise.id)} ${this.#shown}`, view);

@@ -92,7 +92,7 @@ export function contentsFace(
     title: t("ui.player.contents"),
     textOnly: true,
     more: html`<ol class="checklist contents">${lesson.steps.map(row)}</ol>
-      <p class="pair">${siteLink(`/lessons/${lesson.name}#text`, t("ui.player.text"))}${assignmentLink(context) ?? siteLink("/lessons", t("ui.player.map"))}${teach === undefined ? nothing : button(teach)}</p>
+      <p class="pair">${lesson.gradedFor === undefined ? siteLink(`/lessons/${lesson.name}#text`, t("ui.player.text")) : nothing}${assignmentLink(context) ?? siteLink("/lessons", t("ui.player.map"))}${teach === undefined ? nothing : button(teach)}</p>
       ${elsewhere === undefined ? nothing : html`<p class="pair">${button(elsewhere)}</p>`}`,
     main: close(context),
     quiet: extra,

@@ -28,7 +28,7 @@ export type Current = { readonly lesson: Lesson; readonly step: Step; readonly d
 export abstract class PlayerBase extends View {
   #saver: Saver | undefined;
   protected cover: Cover | undefined;
-  /** The lesson as its author last saved it, while they work on it. */
+  /** The lesson as its author last saved it, or as the server last showed it to a graded student. */
   #edited: Lesson | undefined;
   #watching = false;
   #face: Face | undefined;
@@ -61,6 +61,11 @@ export abstract class PlayerBase extends View {
     return this.#edited ?? this.model?.lesson;
   }
 
+  protected update(lesson = this.#edited): void {
+    this.#edited = lesson;
+    this.again();
+  }
+
   /** The HTML whose pointers choose the picture. While the clock runs, that is the card to come. */
   protected upcomingText(): string | undefined {
     return undefined;
@@ -78,10 +83,7 @@ export abstract class PlayerBase extends View {
     this.#hadFocus = this.contains(document.activeElement);
     if (!this.#watching) {
       this.#watching = true;
-      watchText(lesson, (edited) => {
-        this.#edited = edited;
-        this.again();
-      });
+      watchText(lesson, (edited) => this.update(edited));
     }
     const index = lesson.steps.indexOf(step);
     const done = lesson.steps.map((one, i) => (control ? isStepDone(lesson, one, this.progress) : i < index));

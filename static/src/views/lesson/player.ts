@@ -28,6 +28,7 @@ import type { Face, Press, Tool } from "./card";
 import { button } from "./card";
 import { Certificate } from "./certificate";
 import { followFigure, showFigure } from "./figure";
+import { Graded } from "./graded";
 import type { LessonContext } from "./lesson-faces";
 import { close, contentsFace, openingFace, reviewFace, summaryFace } from "./lesson-faces";
 import { openStep, siteLink } from "./navigation";
@@ -53,6 +54,11 @@ export class Player extends PlayerBase {
   /** The predictions made on this page, by step. A student who follows a class saves none. */
   readonly #picks = new Map<string, string>();
   readonly #review = new Review();
+  readonly #graded = new Graded({
+    lesson: () => this.lesson,
+    flush: () => this.saver.flush(),
+    changed: (lesson) => this.update(lesson),
+  });
   readonly #certificate = new Certificate(() => this.again());
 
   override connectedCallback(): void {
@@ -200,7 +206,8 @@ export class Player extends PlayerBase {
     const play = control && !this.#leaving ? this.#playthrough : undefined;
     const spot = this.#spot(model);
     const next = (): void => this.#next();
-    const face =
+    const picked = step.graded?.question?.tried.slice(-1)[0] ?? this.#picks.get(step.id);
+    const plain =
       spot.kind === "opening"
         ? openingFace(context, spot.n, next)
         : spot.kind === "summary"
@@ -211,7 +218,7 @@ export class Player extends PlayerBase {
               model,
               next,
               cluster: this.#cluster(),
-              picked: this.#picks.get(step.id) ?? (control ? of(this.progress, lesson.name, step.id).pick : undefined),
+              picked: picked ?? (control ? of(this.progress, lesson.name, step.id).pick : undefined),
               isLastStep: step === lesson.steps[lesson.steps.length - 1],
               isRunning: play?.isRunning ?? false,
               showsSolution: this.#playthrough?.showsSolution ?? false,
@@ -221,6 +228,7 @@ export class Player extends PlayerBase {
               keepGoing: () => play?.keepGoing(),
               carryOut: (action) => this.carryOut(action),
             });
+    const face = this.#graded.face(plain, step, words, next);
     if (!control) return { ...face, main: undefined, quiet: undefined, tools: [] };
     const replaying = play?.isRunning === true && face.kind !== "running" && face.kind !== "task";
     const skip: Tool = { icon: "skip", label: words.t("ui.player.skipAhead"), press: () => play?.skip() };
@@ -243,7 +251,7 @@ export class Player extends PlayerBase {
     if (play?.isRunning === true || face.kind === "summary" || face.kind === "opening") return [back];
     const hint: Tool = { icon: "hint", label: t("ui.player.hint"), press: () => this.setCover({ kind: "hint", n: 0 }) };
     const replay: Tool = { icon: "replay", label: t("ui.player.replay"), press: () => play?.replay() };
-    const hasHelp = deck.hints.length > 0 || deck.solution !== undefined;
+    const hasHelp = deck.hints.length > 0 || deck.solution !== undefined || step.graded?.solution === "onRequest";
     return [
       back,
       ...(play?.canReplay === true ? [replay] : []),
@@ -291,7 +299,7 @@ export class Player extends PlayerBase {
       case "hint": {
         const show = (): void => {
           this.cover = undefined;
-          this.#playthrough?.showSolution();
+          this.#playthrough?.showSolution(this.lesson?.player?.decks[step.id]);
         };
         const another = {
           label: t("ui.player.anotherHint"),
@@ -299,6 +307,11 @@ export class Player extends PlayerBase {
         };
         const further =
           cover.n + 1 < deck.hints.length ? another : deck.solution && { label: t("ui.player.showMe"), press: show };
+        const isSolved = step.goals.every(({ id }) => of(this.progress, lesson.name, step.id).goals.includes(id));
+        const onRequest =
+          step.graded?.solution === "onRequest"
+            ? this.#graded.solutionButton(step, context.words, isSolved, show)
+            : nothing;
         return {
           kind: "hint",
           title:
@@ -306,7 +319,7 @@ export class Player extends PlayerBase {
               ? t("ui.player.hintOf", { i: cover.n + 1, n: deck.hints.length })
               : t("ui.player.hint"),
           text: deck.hints[cover.n] ?? "",
-          more: further === undefined ? nothing : button(further, "further"),
+          more: further === undefined ? onRequest : button(further, "further"),
           main: { label: t("ui.player.backToTask"), press: () => this.setCover(undefined) },
         };
       }

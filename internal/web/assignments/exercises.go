@@ -1,0 +1,206 @@
+package assignments
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/practice"
+	"raftplayground/internal/practice/bank"
+	"raftplayground/internal/web/httpx"
+	"raftplayground/internal/web/problem"
+	"raftplayground/web/i18n"
+	"raftplayground/web/ui"
+)
+
+const (
+	maxRequest = 16 << 10
+	// maxAnswer keeps a student's record small. The longest real answer has about 200 bytes.
+	maxAnswer = 512
+)
+
+// A pupil is a student in an assignment that is graded on correctness. The entry has no scores.
+type pupil struct {
+	assignment.Entry
+	a *assignment.Assignment
+}
+
+var errNotGraded = fmt.Errorf("%w: the code doesn't belong to an assignment that is graded on correctness", httpx.ErrBadRequest)
+
+func (h *Handlers) pupil(ctx context.Context, typed string) (p pupil, err error) {
+	code, err := learner.ParseCode(typed)
+	if err != nil {
+		return p, err
+	}
+	if p.Work, err = h.store.Learners().ByCode(ctx, code); err != nil {
+		return p, err
+	}
+	if !p.Work.Graded {
+		return p, errNotGraded
+	}
+	if p.a, err = h.store.ByID(ctx, p.Work.Group); err != nil {
+		return p, asProblem(err)
+	}
+	student := p.a.Student(p.Work.ID)
+	if student == nil {
+		return p, learner.ErrUnknown
+	}
+	p.Student = *student
+	return p, nil
+}
+
+// standing is how a student is doing on one exercise. It is Standing in static/src/practice/graded.ts.
+type standing struct {
+	Slot string `json:"slot"`
+	Idea string `json:"idea"` // its title
+	// Used counts the finished attempts, and Open is set if there is another one, which is worth Worth.
+	Used   int     `json:"used"`
+	Open   bool    `json:"open"`
+	Worth  float64 `json:"worth"`
+	Points float64 `json:"points"`
+	Late   bool    `json:"late,omitempty"`
+}
+
+func (p pupil) standingOn(slot bank.Slot, words *i18n.Printer) standing {
+	item := p.Exercise(p.a, slot)
+	return standing{
+		Slot: slot.Key(), Idea: slot.Idea.Title(words), Used: item.Attempts, Open: !item.Score.Done(), Late: item.Score.Late > 0,
+		Worth: assignment.Points(assignment.Worth(item.Attempts)), Points: assignment.Points(item.Score.Reached + item.Score.Late),
+	}
+}
+
+// ExercisesPage shows a student their exercises.
+func (h *Handlers) ExercisesPage(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
+	typed := httpx.PathParam(r, "code")
+	code, student, work, err := h.byCode(r, a, typed)
+	if err != nil {
+		return h.rejectCode(w, r, a, typed, err)
+	}
+	page := h.studentPage(r, a)
+	own, p := page.Path("/"+string(code)), pupil{assignment.Entry{Student: *student, Work: work}, a}
+	if len(a.Exercises) == 0 {
+		return h.site.Redirect(w, r, own)
+	}
+	var all []standing
+	for _, slot := range a.Exercises {
+		all = append(all, p.standingOn(slot, page.Printer))
+	}
+	d := ui.PlainData{Printer: page.Printer, Title: a.Title}
+	if page.Framed {
+		d.Embed = &ui.EmbedData{}
+	}
+	return h.site.Render(w, r, http.StatusOK, scriptedPage(d, "graded", map[string]any{
+		"code": code, "title": a.Title, "back": own, "attempts": a.Grading.Attempts, "exercises": all,
+	}))
+}
+
+// exerciseRequest names an attempt at an exercise, counted from 0. Answer is for the turn with the index Turn.
+type exerciseRequest struct {
+	Code    string          `json:"code"`
+	Slot    string          `json:"slot"`
+	Attempt int             `json:"attempt"`
+	Turn    int             `json:"turn"`
+	Answer  json.RawMessage `json:"answer"`
+}
+
+// Exercise records an answer if the request has one, and returns the attempt as it is stored, up to its open question. An answer is
+// stored before its mark is sent, so leaving the page can't take it back.
+func (h *Handlers) Exercise(w http.ResponseWriter, r *http.Request) error {
+	var in exerciseRequest
+	if err := httpx.DecodeJSON(http.MaxBytesReader(w, r.Body, maxRequest), &in); err != nil {
+		return err
+	}
+	p, err := h.pupil(r.Context(), in.Code)
+	if err != nil {
+		return err
+	}
+	slot, ok := p.a.Slot(in.Slot)
+	if !ok || !slot.Available() {
+		return httpx.ErrNotFound
+	}
+	tries := p.Work.Exercises[in.Slot]
+	if next, open := learner.OpenTry(tries, p.a.Grading.Attempts); in.Attempt < 0 || in.Attempt >= len(tries) && (!open || in.Attempt != next) {
+		return &problem.Problem{Status: http.StatusConflict, Code: "noAttempt"}
+	}
+	words := httpx.Printer(r)
+	e, err := h.generate(r.Context(), p.a.ExerciseID(p.Work, slot, in.Attempt), words)
+	if err != nil {
+		return err
+	}
+	if in.Answer != nil {
+		if p.Work, err = h.submit(r.Context(), p, in, e, words); err != nil {
+			return err
+		}
+	}
+	w.Header().Set("Cache-Control", "no-store")
+	return httpx.JSON(w, http.StatusOK, map[string]any{"exercise": p.replyFor(in, e, words), "standing": p.standingOn(slot, words)})
+}
+
+func (h *Handlers) generate(ctx context.Context, id practice.ID, p *i18n.Printer) (*practice.Exercise, error) {
+	release, err := h.generating.AcquireWithin(ctx, queueTimeout)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
+	return bank.GenerateSecret(ctx, id, p)
+}
+
+func (h *Handlers) submit(ctx context.Context, p pupil, in exerciseRequest, e *practice.Exercise, words *i18n.Printer) (*learner.Record, error) {
+	answered := len(p.try(in).Turns)
+	switch {
+	case len(in.Answer) > maxAnswer:
+		return nil, fmt.Errorf(`%w: "answer" must have at most %d bytes`, httpx.ErrBadRequest, maxAnswer)
+	case in.Turn < 0 || in.Turn > answered || in.Turn >= len(e.Turns):
+		return nil, fmt.Errorf(`%w: "turn" is %d, but %d of the exercise's %d turns are answered`, httpx.ErrBadRequest, in.Turn, answered, len(e.Turns))
+	}
+	turn, err := e.Turns[in.Turn].Marked(in.Answer, words)
+	if errors.Is(err, practice.ErrAnswer) {
+		err = fmt.Errorf("%w: %w", httpx.ErrBadRequest, err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return h.store.Learners().Submit(ctx, p.Work.ID, p.a.Grading.Attempts, learner.Submission{
+		Slot: in.Slot, Try: in.Attempt, Turn: in.Turn, Exercise: e, Given: in.Answer, Mark: turn.Mark.Mark,
+	})
+}
+
+// try returns the stored attempt that a request names. It is empty until its first answer.
+func (p pupil) try(in exerciseRequest) learner.Try {
+	if tries := p.Work.Exercises[in.Slot]; in.Attempt < len(tries) {
+		return tries[in.Attempt]
+	}
+	return learner.Try{}
+}
+
+func (p pupil) replyFor(in exerciseRequest, e *practice.Exercise, words *i18n.Printer) practice.Reply {
+	try := p.try(in)
+	out := practice.Reply{ID: withoutSeed(e.ID), Idea: e.Idea, Length: min(cmp.Or(try.Length, len(e.Turns)), len(e.Turns))}
+	for i, turn := range e.Turns[:min(len(try.Turns)+1, out.Length)] {
+		one := practice.TurnReply{Question: turn.Question}
+		if i < len(try.Turns) {
+			// The stored mark is the one that counts. The explanation is left out if this release would mark the answer differently.
+			stored := try.Turns[i]
+			one.Given, one.Mark = stored.Given, &practice.MarkReply{Mark: practice.Mark{Right: stored.Right}}
+			if full, err := explain(turn, stored.Given, words); err == nil && full.Mark.Right == stored.Right && (stored.Right || !p.a.Grading.NoSolutions) {
+				one = full
+			}
+		}
+		out.Turns = append(out.Turns, one)
+	}
+	return out
+}
+
+// explain marks an answer. It leaves out the runs that show the answer, because their seeds come from the exercise's.
+func explain(turn practice.Turn, given json.RawMessage, p *i18n.Printer) (practice.TurnReply, error) {
+	marked, err := turn.Marked(given, p)
+	marked.Mark.Witnesses = nil
+	return marked, err
+}
+
+func withoutSeed(id practice.ID) practice.ID { return practice.ID{Kind: id.Kind, Level: id.Level} }

@@ -1,0 +1,140 @@
+package assignments
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strconv"
+	"time"
+
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/practice"
+	"raftplayground/internal/text/usertext"
+	"raftplayground/internal/web/httpx"
+	"raftplayground/web/i18n"
+	"raftplayground/web/ui"
+)
+
+const (
+	clockLayout = "15:04"
+	endOfDay    = "23:59"
+	// maxDeadlineYears catches a mistyped year, which would also postpone the deletion of the students' data.
+	maxDeadlineYears = 2
+	// maxSettings is the size limit of the form, which can name every lesson.
+	maxSettings    = 64 << 10
+	maxZoneMinutes = 14 * 60
+)
+
+// defaultGrading is what the form suggests for a grade on correctness.
+var defaultGrading = assignment.Grading{PerIdea: 3, Attempts: 1}
+
+func (h *Handlers) renderForm(w http.ResponseWriter, r *http.Request, d ui.AssignmentFormData) error {
+	d.Printer, d.Lessons, d.Durable = httpx.Printer(r), h.course.All(), h.store.Durable()
+	d.Deleted, d.Framed = r.URL.Query().Get("deleted"), isFramed(r) || d.Action != ""
+	return h.site.Render(w, r, statusOf(d.Form.Error), ui.AssignmentFormPage(d))
+}
+
+// renderChange shows the form that changes an assignment.
+func (h *Handlers) renderChange(w http.ResponseWriter, r *http.Request, form ui.AssignmentForm, a *assignment.Assignment) error {
+	return h.renderForm(w, r, ui.AssignmentFormData{Form: form, Results: resultsPath(r), Platform: a.Platform, HasStudents: len(a.Students) > 0})
+}
+
+func formOf(s assignment.Settings) ui.AssignmentForm {
+	form := ui.AssignmentForm{Title: s.Title, Lessons: s.Lessons, IdentifyBy: s.IdentifyBy, Grading: s.Grading}
+	if !s.Grading.Correctness {
+		form.Grading = defaultGrading
+	}
+	return withDeadline(form, s.Due)
+}
+
+func withDeadline(form ui.AssignmentForm, due time.Time) ui.AssignmentForm {
+	if form.Time = endOfDay; !due.IsZero() {
+		_, seconds := due.Zone()
+		form.Date, form.Time, form.Zone = due.Format(time.DateOnly), due.Format(clockLayout), seconds/60
+	}
+	return form
+}
+
+// reject notes the first error in a form.
+func reject(r *http.Request, form *ui.AssignmentForm, field, key string, args ...i18n.Arg) {
+	form.Error = cmp.Or(form.Error, ui.FormError{Field: field, Text: httpx.Printer(r).T(key, args...)})
+}
+
+// readSettings reads a parsed form. The settings are valid unless the returned form has an error. A lesson that is
+// already assigned can stay even if it is gone from the server.
+func (h *Handlers) readSettings(r *http.Request, current assignment.Settings) (ui.AssignmentForm, assignment.Settings) {
+	values := r.PostForm
+	form := ui.AssignmentForm{
+		Title: usertext.Line(values.Get("title"), assignment.MaxTitle), IdentifyBy: assignment.IdentifyBy(values.Get("identify")),
+		Grading: formOf(current).Grading,
+	}
+	if _, known := invalidIdentifier[form.IdentifyBy]; !known {
+		form.IdentifyBy = assignment.ByEither
+	}
+	if form.Title == "" {
+		reject(r, &form, "title", "ui.assignment.invalid.title")
+	}
+	for _, name := range values["lesson"] {
+		if h.course.Lesson(name) == nil && !slices.Contains(current.Lessons, name) {
+			reject(r, &form, "lesson", "ui.assignment.invalid.lesson", i18n.A("name", usertext.Line(name, 64)))
+		} else if !slices.Contains(form.Lessons, name) {
+			form.Lessons = append(form.Lessons, name)
+		}
+	}
+	if values.Has("grading") {
+		readGrading(r, &form)
+	}
+	settings := assignment.Settings{Title: form.Title, Lessons: form.Lessons, IdentifyBy: form.IdentifyBy, Platform: current.Platform}
+	if form.Grading.Correctness {
+		settings.Grading = form.Grading
+	} else if len(form.Lessons) == 0 {
+		reject(r, &form, "lesson", "ui.assignment.invalid.lessons")
+	}
+	if settings.CountsNothing(h.course) {
+		reject(r, &form, "grading", "ui.assignment.invalid.nothing")
+	}
+	settings.Due = readDeadline(r, &form)
+	return form, settings
+}
+
+func readGrading(r *http.Request, form *ui.AssignmentForm) {
+	values := r.PostForm
+	check := func(field string, ok bool) {
+		if !ok {
+			reject(r, form, "grading", "ui.assignment.invalid.grading", i18n.A("field", field))
+		}
+	}
+	number := func(field string, low, high, fallback int) int {
+		n, err := strconv.Atoi(cmp.Or(values.Get(field), strconv.Itoa(fallback)))
+		check(field, err == nil && low <= n && n <= high)
+		return n
+	}
+	mode, solutions := values.Get("grading"), values.Get("solutions")
+	check("grading", mode == "completion" || mode == "correctness")
+	check("solutions", solutions == "" || solutions == "on" || solutions == "off")
+	form.Grading = assignment.Grading{
+		Correctness: mode == "correctness", NoSolutions: solutions == "off",
+		PerIdea:  number("exercises", 0, assignment.MaxPerIdea, defaultGrading.PerIdea),
+		Attempts: number("attempts", 1, assignment.MaxAttempts, defaultGrading.Attempts),
+	}
+	ideas := practice.Ideas()
+	check("idea", !slices.ContainsFunc(values["idea"], func(name string) bool { return !slices.Contains(ideas, practice.Idea(name)) }))
+	form.Grading.Ideas = slices.DeleteFunc(ideas, func(idea practice.Idea) bool { return !slices.Contains(values["idea"], string(idea)) })
+}
+
+// readDeadline copies the date, time and zone of a parsed request into form. It returns the zero time if there is no date.
+func readDeadline(r *http.Request, form *ui.AssignmentForm) time.Time {
+	values := r.PostForm
+	zone, zoneErr := strconv.Atoi(cmp.Or(values.Get("zone"), "0"))
+	if form.Date, form.Time, form.Zone = values.Get("date"), cmp.Or(values.Get("time"), endOfDay), zone; form.Date == "" {
+		return time.Time{}
+	}
+	due, err := time.ParseInLocation(time.DateOnly+" "+clockLayout, form.Date+" "+form.Time, time.FixedZone("", 60*zone))
+	switch years := due.Year() - time.Now().Year(); {
+	case err != nil || zoneErr != nil || zone < -maxZoneMinutes || zone > maxZoneMinutes:
+		reject(r, form, "date", "ui.assignment.invalid.date")
+	case years > maxDeadlineYears || years < -maxDeadlineYears:
+		reject(r, form, "date", "ui.assignment.invalid.far")
+	}
+	return due.Add(time.Minute - time.Millisecond) // "23:59" includes that whole minute
+}

@@ -1,0 +1,92 @@
+package assignments
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"html"
+	"net/http"
+	"regexp"
+	"strings"
+
+	"raftplayground/internal/budget"
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/practice"
+	"raftplayground/internal/web/httpx"
+	"raftplayground/web/i18n"
+	"raftplayground/web/ui"
+)
+
+// maxSlides is how many exercises the review shows, and how many questions from lessons.
+const maxSlides = 10
+
+// A slide is a question that students got wrong, with a typical wrong answer. It is Slide in static/src/practice/slides.ts.
+type slide struct {
+	Key   string             `json:"key"`
+	Topic string             `json:"topic"`
+	Count string             `json:"count"`
+	ID    practice.ID        `json:"id"`
+	Turn  practice.TurnReply `json:"turn"`
+}
+
+// Review shows the class's most common mistakes for a projector. The page has no names, and no link to the results.
+func (h *Handlers) Review(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
+	d, err := h.resultsData(r, a)
+	if err != nil {
+		return err
+	}
+	slides, struggles, mistakes := []slide{}, d.Struggles(), d.Mistakes()
+	for _, s := range struggles[:min(len(struggles), maxSlides)] {
+		one, ok, err := h.exerciseSlide(r.Context(), s, d.Printer)
+		if err != nil {
+			return err
+		}
+		if ok {
+			slides = append(slides, one)
+		}
+	}
+	for _, m := range mistakes[:min(len(mistakes), maxSlides)] {
+		slides = append(slides, questionSlide(m, d.Printer))
+	}
+	return h.site.Render(w, r, http.StatusOK, scriptedPage(ui.PlainData{Printer: httpx.Printer(r), Title: a.Title}, "slides", slides))
+}
+
+// exerciseSlide returns false if this release no longer generates the exercise that the student had.
+func (h *Handlers) exerciseSlide(ctx context.Context, s assignment.Struggle, p *i18n.Printer) (one slide, ok bool, err error) {
+	e, err := h.generate(budget.With(ctx, budget.Request), s.Exercise, p)
+	if errors.Is(err, practice.ErrID) || err == nil && s.Turn >= len(e.Turns) {
+		return one, false, nil
+	}
+	if err != nil {
+		return one, false, err
+	}
+	turn, markErr := explain(e.Turns[s.Turn], s.Given, p)
+	count := p.T("ui.assignment.struggles.count", i18n.A("students", s.Students), i18n.A("n", s.Answered))
+	return slide{s.Key(), s.Idea.Title(p), count, withoutSeed(s.Exercise), turn}, markErr == nil && !turn.Mark.Right, nil
+}
+
+var htmlTags = regexp.MustCompile(`<[^>]*>`)
+
+// questionSlide puts a lesson's question in the form of an exercise.
+func questionSlide(m assignment.Mistake, p *i18n.Printer) slide {
+	text := m.Lesson.Text(p.Lang())
+	asked, _ := m.Lesson.Question(m.Step, p.Lang())
+	choices := practice.Field{Name: "choice", Label: p.T("ui.player.choices")}
+	for i, choice := range m.Step.Ask {
+		choices.Options = append(choices.Options, practice.Option{ID: choice.ID, Label: asked.Choices[i]})
+	}
+	parts := text.Steps[m.Step.ID].Parts
+	reason := strings.TrimSpace(html.UnescapeString(htmlTags.ReplaceAllString(cmp.Or(parts[m.Pick].Body, parts[m.Answer].Body), "")))
+	return slide{
+		Key: m.Key(), Topic: text.Title.Text, ID: practice.ID{Kind: "lesson"},
+		Count: p.T("ui.assignment.mistakes.count", i18n.A("wrong", m.Wrong), i18n.A("of", m.Answered)),
+		Turn: practice.TurnReply{
+			Question: practice.Question{
+				Title: text.Steps[m.Step.ID].Title.Text, Prompt: asked.Text, Fields: []practice.Field{choices},
+				Data: map[string]string{"picture": m.Picture(p.Lang())},
+			},
+			Given: []byte(`{"choice":"` + m.Pick + `"}`), // IDs need no escaping
+			Mark:  &practice.MarkReply{Mark: practice.Mark{Reason: reason}, Answer: map[string]string{"choice": m.Answer}},
+		},
+	}
+}

@@ -1,0 +1,46 @@
+package assignments
+
+import (
+	"raftplayground/internal/web/httpx"
+	"raftplayground/internal/web/middleware"
+	"raftplayground/internal/web/problem"
+)
+
+// Mount adds the routes. They are protected by the secrets in their URLs, not by cookies. That lets the forms work in a sandboxed
+// frame, which sameSite would reject.
+func (h *Handlers) Mount(r httpx.Router, sameSite middleware.Func) {
+	generate := middleware.Metered(problem.OtherExercise)
+
+	// The teacher
+	r.Get("/assignments", h.NewForm)
+	r.With(sameSite).Post("/assignments", h.Create)
+	for _, prefix := range []string{"/results/{key}", "/embed/results/{key}"} {
+		r.Get(prefix, h.ByKey(h.Results))
+		r.Get(prefix+"/grades.csv", h.ByKey(h.Export))
+		r.Get(prefix+"/settings", h.ByKey(h.SettingsForm))
+		r.Post(prefix+"/settings", h.ByKey(h.ChangeSettings))
+		r.Post(prefix+"/grading", h.ByKey(h.ChangeGrading))
+		r.Post(prefix+"/roster", h.ByKey(h.UploadRoster))
+		r.Post(prefix+"/delete", h.ByKey(h.Delete))
+		r.Get(prefix+"/students/{student}", h.ByKey(h.Entry))
+		r.Post(prefix+"/students/{student}", h.ByKey(h.Rename))
+		r.Post(prefix+"/students/{student}/extension", h.ByKey(h.Extend))
+		r.Post(prefix+"/students/{student}/merge", h.ByKey(h.Merge))
+		r.Post(prefix+"/students/{student}/reissue", h.ByKey(h.Reissue))
+		r.Post(prefix+"/students/{student}/delete", h.ByKey(h.Remove))
+		r.With(sameSite).Post(prefix+"/students/{student}/run", h.ByKey(h.OpenRun))
+	}
+	r.With(generate).Get("/a/{assignment}/review/{review}", h.ByReviewKey(h.Review))
+
+	// The students
+	for _, prefix := range []string{"/a/{assignment}", "/embed/a/{assignment}"} {
+		r.Get(prefix, h.ByID(h.JoinForm))
+		r.Post(prefix, h.ByID(h.Join))
+		r.Post(prefix+"/continue", h.ByID(h.Continue))
+		r.Get(prefix+"/{code}", h.ByID(h.Work))
+		r.Post(prefix+"/{code}", h.ByID(h.Adopt))
+		r.Get(prefix+"/{code}/exercises", h.ByID(h.ExercisesPage))
+	}
+	r.With(middleware.AllowAnyOrigin, generate).Post("/api/assignments/exercise", h.Exercise)
+	r.With(middleware.AllowAnyOrigin, generate).Post("/api/assignments/step", h.Step)
+}

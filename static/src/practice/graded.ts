@@ -1,0 +1,140 @@
+// A student's exercises in an assignment. The server chooses and marks them, and remembers every answer.
+
+import type { TemplateResult } from "lit-html";
+import { html, render } from "lit-html";
+
+import { address } from "../wire/address";
+import type { Translator } from "../words/i18n";
+import type { Exercise } from "./api";
+import { request } from "./api";
+import { press } from "./press";
+import { Sitting } from "./sitting";
+
+/** How the student is doing on one exercise. `used` counts the finished attempts, and `worth` is what the next one can earn. */
+type Standing = {
+  readonly slot: string;
+  readonly idea: string;
+  readonly used: number;
+  readonly open: boolean;
+  readonly worth: number;
+  readonly points: number;
+  readonly late?: boolean;
+};
+
+export type Homework = {
+  readonly code: string;
+  readonly title: string;
+  /** The path of the student's page. */
+  readonly back: string;
+  readonly attempts: number;
+  readonly exercises: readonly Standing[];
+};
+
+export class Graded {
+  readonly #element: HTMLElement;
+  readonly #homework: Homework;
+  readonly #words: Translator;
+  readonly #sitting: Sitting;
+  readonly #standings: Standing[];
+  /** The exercise on the screen, its attempt counted from 0, and what that attempt was worth when it was opened. */
+  #shown = { position: 0, attempt: 0, worth: 1 };
+
+  constructor(element: HTMLElement, homework: Homework, words: Translator) {
+    this.#element = element;
+    this.#homework = homework;
+    this.#words = words;
+    this.#standings = [...homework.exercises];
+    this.#sitting = new Sitting(element, {
+      words,
+      header: () => this.#header(),
+      onward: () => this.#onward(),
+      fetch: (answers) => this.#fetch(answers),
+      check: words.t("ui.practice.exam.submit"),
+      refused: words.t("ui.practice.graded.refused"),
+    });
+  }
+
+  showList(takesFocus = true): void {
+    const { t } = this.#words;
+    const { title, back } = this.#homework;
+    const next = this.#standings.findIndex(({ open }) => open);
+    const row = (one: Standing, i: number): TemplateResult => {
+      const tone = one.open ? "open" : one.points > 0 ? "right" : "wrong";
+      return html`<li data-tone=${tone}><button type="button" @click=${() => this.#open(i)}>
+        <i aria-hidden="true">${{ open: "", right: "✓", wrong: "✕" }[tone]}</i>
+        <b>${i + 1}. ${one.idea}</b><span>${this.#status(one)}</span>
+      </button></li>`;
+    };
+    this.#sitting.close();
+    this.#element.removeAttribute("data-busy");
+    render(
+      html`<section class="report">
+        <h2 tabindex="-1">${title}</h2>
+        <p>${t(next < 0 ? "ui.practice.graded.done" : "ui.practice.graded.what")}</p>
+        <div class="actions">
+          <a class="press ${next < 0 ? "main" : ""}" href=${address(back)}>${t("ui.practice.graded.back")}</a>
+          ${next < 0 ? "" : press(t("ui.practice.graded.open", { i: next + 1 }), () => this.#open(next), "main")}
+        </div>
+        <ol class="results">${this.#standings.map(row)}</ol>
+      </section>`,
+      this.#element,
+    );
+    if (takesFocus) this.#element.querySelector<HTMLElement>("h2")?.focus();
+  }
+
+  #status({ open, used, points, late }: Standing): string {
+    const { t } = this.#words;
+    if (open) return t("ui.practice.graded.left", { n: this.#homework.attempts - used });
+    if (late === true) return t("ui.practice.graded.late");
+    return points > 0 ? t("ui.practice.graded.right", { points: String(points) }) : t("ui.practice.graded.wrong");
+  }
+
+  /** Opens the next attempt at an exercise, or else the last one. */
+  #open(position: number): void {
+    const one = this.#standings[position];
+    if (one === undefined) return;
+    this.#shown = { position, attempt: one.open ? one.used : one.used - 1, worth: one.open ? one.worth : 0 };
+    this.#sitting.close();
+    this.#sitting.open({ kind: "", level: 0, seed: 0 }); // only the server knows which exercise it is
+  }
+
+  /** The server has the earlier answers, so only the last one is sent. */
+  async #fetch(answers: readonly unknown[]): Promise<Exercise> {
+    const { position, attempt } = this.#shown;
+    const turn = answers.length - 1;
+    const { exercise, standing } = await request<{ exercise: Exercise; standing: Standing }>(
+      "/api/assignments/exercise",
+      {
+        code: this.#homework.code,
+        slot: this.#standings[position]?.slot,
+        attempt,
+        ...(turn < 0 ? {} : { turn, answer: answers[turn] }),
+      },
+    );
+    this.#standings[position] = standing;
+    return exercise;
+  }
+
+  #header(): TemplateResult {
+    const { t } = this.#words;
+    const { position, attempt, worth } = this.#shown;
+    const n = Math.max(this.#homework.attempts, attempt + 1);
+    const counts = { i: attempt + 1, n, points: String(worth) };
+    return html`<p class="where">
+        <b>${t("ui.practice.exam.count", { i: position + 1, n: this.#standings.length })}</b>
+        <span>${t(worth === 0 ? "ui.practice.graded.attempt.past" : "ui.practice.graded.attempt", counts)}</span>
+      </p>${press(t("ui.practice.graded.list"), () => this.showList(), "plain")}`;
+  }
+
+  #onward(): TemplateResult {
+    const { t } = this.#words;
+    const { position, attempt } = this.#shown;
+    const own = this.#standings[position];
+    if (own?.open === true && own.used > attempt)
+      return press(t("ui.practice.graded.again"), () => this.#open(position), "main");
+    const next = this.#standings.findIndex(({ open }, i) => open && i > position);
+    return next < 0
+      ? press(t("ui.practice.graded.list"), () => this.showList(), "main")
+      : press(t("ui.practice.next"), () => this.#open(next), "main");
+  }
+}
