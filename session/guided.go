@@ -68,13 +68,12 @@ func (g *guidedCommand) parse(do string, raw []byte, fields map[string]json.RawM
 // guide executes one of the lesson player's commands.
 func (a *actor) guide(cmd command) *sim.Refusal {
 	g := cmd.guided
-	if a.progress == nil {
-		return refuseNoLesson()
-	}
-	switch cmd.do {
-	case doRewind:
+	switch {
+	case cmd.do == doRewind: // Why? uses it too, outside of lessons
 		return a.moveAndPause(cmd.scout.Move)
-	case doCard:
+	case a.progress == nil:
+		return refuseNoLesson()
+	case cmd.do == doCard:
 		a.progress.showCard(g.Card)
 		a.announce()
 		return nil

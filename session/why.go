@@ -36,7 +36,7 @@ type WhyResult struct {
 
 // These questions are about the past, so they always replay the whole run. The others only do that, to cite events, if
 // the run has at most maxCitedEvents. Otherwise they start from a checkpoint and say nothing about the past.
-var aboutThePast = []why.Question{why.Vote, why.Gone, why.Read, why.Write, why.Changes, why.Change, why.Progress}
+var aboutThePast = []why.Question{why.Vote, why.Gone, why.Read, why.Write, why.Changes, why.Change, why.Progress, why.Slow}
 
 const maxCitedEvents = 500_000
 
@@ -82,10 +82,10 @@ func (q *WhyQuery) replay(ctx context.Context, whole, recent *timeline.Moment) (
 		}
 	}
 	history, meter := why.NewHistory(whole.StartConfig()), budget.From(ctx)
-	cluster, err := whole.Cluster(ctx, func(e *sim.Event) {
+	cluster, err := whole.ClusterInSteps(ctx, func(e *sim.Event) {
 		meter.Spend(historyCost(e))
 		history.Observe(e)
-	})
+	}, history.Checkpoint)
 	return cluster, history, err
 }
 
@@ -117,6 +117,8 @@ func (q *WhyQuery) answer(meter *budget.Meter, c *sim.Cluster, h *why.History) (
 		return a, err
 	case q.Question == why.Vote:
 		return a, badQuestion("event %d isn't a reply to a vote request, or hasn't happened by that moment", q.Event)
+	case q.Question == why.Slow:
+		return a, badQuestion("there is no such operation, election or catch-up by that moment")
 	case q.Question != why.Read && q.Question != why.Write:
 		return a, badQuestion("the question %q needs a server", string(q.Question))
 	case q.Op == 0:
