@@ -367,6 +367,10 @@ test("static exports", async (t) => {
       await visiting(browser, {}, async (page) => {
         const learner = new Learner(await launchLesson(page, url, {}));
         const first = await learner.settled();
+        const [bar, start] = await Promise.all(
+          [page.frameLocator("iframe").locator("nav"), learner.card.locator(".main")].map((one) => one.boundingBox()),
+        );
+        assert.ok(bar && start && bar.y >= 59 && start.y + start.height <= 720, `from ${bar?.y} to ${start?.y}`);
         assert.deepEqual(await resultOf(page), ["incomplete", "0"]);
         left = (await learner.playUntil(({ step }) => step !== first.step)).step;
         const [status, score] = await resultOf(page);

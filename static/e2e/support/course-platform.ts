@@ -7,7 +7,8 @@ import type { Frame, Page } from "playwright-core";
 import { execute, exportWith, scratchPath } from "./exported";
 import { StaticHost } from "./static-host";
 
-/** A course platform that has unpacked the package that `export scorm` makes from `args`, with scorm-again as its SCORM runtime. */
+/** A course platform that has unpacked the package that `export scorm` makes from `args`, with scorm-again as its SCORM runtime.
+ * Like Moodle, it has a fixed header, and a frame that doesn't fit below it. */
 export async function coursePlatform(...args: readonly string[]): Promise<StaticHost> {
   const [root, archive] = [scratchPath("platform"), scratchPath("course.zip")];
   await exportWith("scorm", ...args, "-o", archive);
@@ -17,7 +18,8 @@ export async function coursePlatform(...args: readonly string[]): Promise<Static
   writeFileSync(
     join(root, "index.html"),
     `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,"><script src="runtime.js"></script>
-    <iframe width="1000" height="640"></iframe>`,
+    <header style="position:fixed;inset:0 0 auto;height:60px;background:#eee"></header>
+    <iframe width="1000" height="680" style="margin:260px 0 100px;border:0"></iframe>`,
   );
   return StaticHost.start(root, { directories: false });
 }

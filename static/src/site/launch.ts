@@ -4,6 +4,7 @@ import type { Listed } from "../lesson/course-map";
 import { standingIn } from "../lesson/course-map";
 import type { Progress } from "../lesson/progress";
 import { progressKey, readProgress, told } from "../lesson/progress";
+import { fitPlatformWindow } from "./fit";
 import { offerPlatformStorage } from "./platform-storage";
 import { Attempt, findPlatform, unfinishedLesson } from "./scorm";
 
@@ -72,3 +73,4 @@ function launch(frame: HTMLIFrameElement): void {
 
 const frame = document.querySelector("iframe");
 if (frame !== null) launch(frame);
+fitPlatformWindow();
