@@ -83,3 +83,27 @@ for (const attributes of ['seed="7"', 'lesson="election"']) {
     );
   });
 }
+
+test("an element that Moodle's editor has removed is rebuilt from its link", async () => {
+  const link = (path: string): string => `<a class="raft-playground" href="${program.url}${path}">Raft</a>`;
+  const html = `<script src="${program.url}/embed.js"></script>
+    <p>${link("/embed/election?lang=zh&onclick=alert(1)")}</p>
+    <raft-playground seed="7">${link("/embed?seed=7")}</raft-playground>`;
+  const page = await browser.newPage();
+  try {
+    await coursePage(html, async (url) => {
+      await page.goto(url);
+      const elements = await page
+        .locator("raft-playground:has(iframe)")
+        .evaluateAll((all) =>
+          all.map((one) => ["lesson", "lang", "onclick", "seed"].map((name) => one.getAttribute(name))),
+        );
+      assert.deepEqual(elements, [
+        ["election", "zh", null, null],
+        [null, null, null, "7"],
+      ]);
+    });
+  } finally {
+    await page.close();
+  }
+});

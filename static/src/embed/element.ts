@@ -185,4 +185,21 @@ function notInPage(): Error {
   return refusal("notLoaded", "the element is not in a page");
 }
 
-if (inBrowser && customElements.get("raft-playground") === undefined) customElements.define("raft-playground", Element);
+/** Moodle's editor removes tags that it doesn't know, but keeps the link inside the element. This rebuilds the element from the link. */
+function restoreElements(): void {
+  for (const link of document.querySelectorAll<HTMLAnchorElement>(":not(raft-playground) > a.raft-playground")) {
+    const element = document.createElement("raft-playground");
+    const given = new URLSearchParams(link.search);
+    const [, isView, name] = /\/embed\/(v\/)?([\w-]+)$/.exec(link.pathname) ?? [];
+    if (name) element.setAttribute(isView ? "view" : "lesson", name);
+    for (const option of options) if (given.has(option)) element.setAttribute(option, given.get(option) as string);
+    link.replaceWith(element);
+    element.append(link);
+  }
+}
+
+if (inBrowser) {
+  if (customElements.get("raft-playground") === undefined) customElements.define("raft-playground", Element);
+  restoreElements();
+  addEventListener("DOMContentLoaded", restoreElements);
+}

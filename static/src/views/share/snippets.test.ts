@@ -36,8 +36,8 @@ test("the element has the options as attributes", () => {
   assert.equal(read(snippet("element", nasty), "script")["src"], "https://p.example/embed.js");
 });
 
-test("the element isn't empty, because Moodle's editor would remove it", () => {
-  assert.equal(read(snippet("element", nasty), "a")["href"], srcOf(nasty));
+test("the element contains a link that it can be rebuilt from", () => {
+  assert.deepEqual(read(snippet("element", nasty), "a"), { class: "raft-playground", href: srcOf(nasty) });
   assert.match(snippet("element", lesson), /<a [^>]*>Election<\/a><\/raft-playground>$/);
 });
 

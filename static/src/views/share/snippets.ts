@@ -42,8 +42,8 @@ export function snippet(target: Target, it: Embedded): string {
       return `<iframe data-src="${html(src)}" title="${html(it.title)}" width="100%" height="${it.height}" style="border:0" sandbox="${sandbox()}"></iframe>`;
     case "canvas": // its editor takes away what it does not know
       return `<iframe src="${html(src)}" title="${html(it.title)}" width="100%" height="${it.height}" style="border:0"></iframe>`;
-    case "element": // Moodle's editor removes empty elements. Readers see the link only if the script or the playground fails to load.
-      return `<script src="${html(it.origin)}/embed.js" async></script>\n<raft-playground${attributes(it)}><a href="${html(src)}">${html(it.title)}</a></raft-playground>`;
+    case "element": // The link is the fallback content. If an editor removes the element, embed.js rebuilds it from the link.
+      return `<script src="${html(it.origin)}/embed.js" async></script>\n<raft-playground${attributes(it)}><a class="raft-playground" href="${html(src)}">${html(it.title)}</a></raft-playground>`;
     case "markdown":
       return `[![${markdown(it.title)}](<${stillOf(it)}>)](<${src}>)`;
     case "docusaurus":
