@@ -130,15 +130,15 @@ test("a run is saved as a lesson step with the goal that was chosen, or the dial
   const chooseGoal = async (): Promise<void> => {
     await v.fromSiteMenu("ui.share", "en");
     await v.page.locator("pg-share input[name=moment]").waitFor();
-    await section.getByRole("button", { name: words("ui.step.choose") }).click();
+    await section.getByRole("button", { name: words("ui.lessonStep.choose") }).click();
   };
   await chooseGoal();
-  await section.getByText(words("ui.step.noMoves")).waitFor();
+  await section.getByText(words("ui.lessonStep.noMoves")).waitFor();
   await v.press("Escape");
   await v.act({ do: "write", key: "x", value: "1" });
   await v.act({ do: "seek", at: 3_000_000 });
   await chooseGoal();
-  const goals = section.getByLabel(words("ui.step.goal"));
+  const goals = section.getByLabel(words("ui.lessonStep.goal"));
   await goals.waitFor();
   const index = (await goals.locator("option").allInnerTexts()).findIndex((label) => label.startsWith("The write x = 1 succeeds"));
   assert.ok(index > 0, "the write comes after its commit");

@@ -45,15 +45,15 @@ func (d *Draft) text(g Goal, lang string) string {
 	p, label := i18n.For(lang), g.Label(lang)
 	paragraphs := []string{
 		"# " + label,
-		p.T("ui.step.text.about", i18n.A("n", d.start.Servers)),
-		"## " + p.T("ui.step.text.title") + " {#run}",
-		p.T("ui.step.text.intro"),
-		"### " + p.T("ui.step.text.move") + " {#goal-do}",
+		p.T("ui.lessonStep.text.about", i18n.A("n", d.start.Servers)),
+		"## " + p.T("ui.lessonStep.text.title") + " {#run}",
+		p.T("ui.lessonStep.text.intro"),
+		"### " + p.T("ui.lessonStep.text.move") + " {#goal-do}",
 	}
 	for i, n := 1, 1; i < g.moves; i++ { // moves that are made at the same time share a card
 		if d.moves[i].At != d.moves[i-1].At {
 			n++
-			paragraphs = append(paragraphs, fmt.Sprintf("### %s {#goal-do-%d}", p.T("ui.step.text.nextMove"), n))
+			paragraphs = append(paragraphs, fmt.Sprintf("### %s {#goal-do-%d}", p.T("ui.lessonStep.text.nextMove"), n))
 		}
 	}
 	paragraphs = append(paragraphs, "### "+label+" {#goal}", g.reasons[lang])

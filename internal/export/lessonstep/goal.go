@@ -45,32 +45,32 @@ func goalOf(e *sim.Event) (g Goal, ok bool) {
 		g.test = fmt.Sprintf("event.server == %q && event.from == %q && event.to == %q && event.term == %d", e.Server, f.FromRole, f.Role, f.Term)
 		switch term := i18n.A("term", uint64(f.Term)); {
 		case f.Role == raft.Leader:
-			describe("ui.step.goal.leader", term)
+			describe("ui.lessonStep.goal.leader", term)
 		case f.Role == raft.Candidate:
-			describe("ui.step.goal.candidate", term)
+			describe("ui.lessonStep.goal.candidate", term)
 		case f.FromRole == raft.Leader:
-			describe("ui.step.goal.stepsDown")
+			describe("ui.lessonStep.goal.stepsDown")
 		}
 	case sim.VoteDecided:
 		g.test = fmt.Sprintf("event.server == %q && event.for == %q && event.reason == %q", e.Server, f.Peer, e.Reason)
 		if e.Reason == "logOlder" {
-			describe("ui.step.goal.refuses", i18n.A("candidate", f.Peer))
+			describe("ui.lessonStep.goal.refuses", i18n.A("candidate", f.Peer))
 		}
 	case sim.Committed:
 		if e.Reason != "counted" {
 			return g, false
 		}
 		g.test = fmt.Sprintf(`event.server == %q && event.reason == "counted" && event.index == %d`, e.Server, f.Index)
-		describe("ui.step.goal.commits", i18n.A("index", uint64(f.Index)))
+		describe("ui.lessonStep.goal.commits", i18n.A("index", uint64(f.Index)))
 	case sim.Truncated:
 		g.test = fmt.Sprintf("event.server == %q && event.fromIndex == %d", e.Server, f.Index)
-		describe("ui.step.goal.truncates", i18n.A("index", uint64(f.Index)))
+		describe("ui.lessonStep.goal.truncates", i18n.A("index", uint64(f.Index)))
 	case sim.Installed:
 		g.test = fmt.Sprintf("event.server == %q", e.Server)
-		describe("ui.step.goal.installs")
+		describe("ui.lessonStep.goal.installs")
 	case sim.ViolationFound:
 		g.test = fmt.Sprintf("event.property == %q", e.Violation.Property)
-		describe("ui.step.goal.violation", i18n.A("property", e.Violation.Property))
+		describe("ui.lessonStep.goal.violation", i18n.A("property", e.Violation.Property))
 	case sim.Returned:
 		op := e.Operation
 		if op.Workload {
@@ -92,17 +92,17 @@ func goalOf(e *sim.Event) (g Goal, ok bool) {
 func outcomeKey(op *sim.Operation, reason string) string {
 	switch {
 	case reason == "mismatch":
-		return "ui.step.goal.mismatch"
+		return "ui.lessonStep.goal.mismatch"
 	case reason != "ok":
 		return ""
 	case op.Op == "delete":
-		return "ui.step.goal.deleted"
+		return "ui.lessonStep.goal.deleted"
 	case op.Op != "read":
-		return "ui.step.goal.written"
+		return "ui.lessonStep.goal.written"
 	case op.Result == "":
-		return "ui.step.goal.readsNothing"
+		return "ui.lessonStep.goal.readsNothing"
 	}
-	return "ui.step.goal.reads"
+	return "ui.lessonStep.goal.reads"
 }
 
 var plainText = regexp.MustCompile(`^[\p{L}\p{N}][\p{L}\p{N}.:/-]{0,15}$`)

@@ -19,9 +19,9 @@ type Obstacle string
 
 // The obstacles.
 const (
-	NoMoves  Obstacle = "ui.step.noMoves"  // the time range has no command
-	TooLate  Obstacle = "ui.step.tooLate"  // too much happens before the first move
-	NoEffect Obstacle = "ui.step.noEffect" // the moves cause nothing that could be a goal
+	NoMoves  Obstacle = "ui.lessonStep.noMoves"  // the time range has no command
+	TooLate  Obstacle = "ui.lessonStep.tooLate"  // too much happens before the first move
+	NoEffect Obstacle = "ui.lessonStep.noEffect" // the moves cause nothing that could be a goal
 )
 
 // Advice says what is wrong with the run, and what to do.

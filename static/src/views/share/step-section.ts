@@ -37,14 +37,15 @@ export class StepSection {
     const query = `lang=${host.lang}&from=${host.range.from}&to=${host.range.to}`;
     const current = query === this.#query ? this.#offer : undefined;
     const goals = typeof current === "object" ? current.goals : [];
-    const problem = current === "failed" ? t("ui.step.failed") : typeof current === "object" ? current.reason : "";
+    const problem =
+      current === "failed" ? t("ui.lessonStep.failed") : typeof current === "object" ? current.reason : "";
     const load = ({ currentTarget }: Event): void => void this.#load(query, host, currentTarget);
     const ask = html`<p class="row"><button class="chip small" type="button" data-act="goals"
-      aria-busy=${current === "loading"} @click=${load}>${t("ui.step.choose")}</button></p>`;
+      aria-busy=${current === "loading"} @click=${load}>${t("ui.lessonStep.choose")}</button></p>`;
     return html`
       <section class="lesson-step">
-        <h3>${t("ui.step")}</h3>
-        <p class="hint">${t("ui.step.use")}</p>
+        <h3>${t("ui.lessonStep")}</h3>
+        <p class="hint">${t("ui.lessonStep.use")}</p>
         ${goals.length === 0 ? ask : this.#form(goals, query, host)}
         <p class="done" role="status">${problem}</p>
       </section>
@@ -58,11 +59,11 @@ export class StepSection {
       host.redraw();
     };
     return html`
-      <label><span>${t("ui.step.goal")}</span>
+      <label><span>${t("ui.lessonStep.goal")}</span>
         <select name="goal" @change=${choose}>${goals.map(({ at, label }) => html`<option>${label} · ${ms(at)}</option>`)}</select></label>
       <p class="row"><a class="chip small" href="${host.base}/lesson.zip?download=1&${query}&goal=${goals[this.#chosen]?.event}"
-        download @click=${host.download}>${t("ui.step.download")}</a></p>
-      <p class="hint">${t("ui.step.next")} <code>playground serve -lessons my-lesson</code></p>
+        download @click=${host.download}>${t("ui.lessonStep.download")}</a></p>
+      <p class="hint">${t("ui.lessonStep.next")} <code>playground serve -lessons my-lesson</code></p>
     `;
   }
 

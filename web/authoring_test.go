@@ -1,0 +1,71 @@
+package web
+
+import (
+	"archive/zip"
+	"context"
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+
+	"raftplayground/lesson"
+)
+
+func TestScormDownload(t *testing.T) {
+	s := embedSite(t, Options{Scorm: func(_ context.Context, lessons []string, title, lang string) ([]byte, error) {
+		return fmt.Appendf(nil, "%s %q %q", lessons, title, lang), nil
+	}})
+	if page := s.get("/teaching").body; !strings.Contains(page, `name="lesson" value="election"`) || !strings.Contains(page, "keep answers secret") {
+		t.Error("the teachers' page doesn't offer a package with its warning")
+	}
+	got := s.get("/teaching/scorm.zip?lesson=election&lesson=one-leader&lesson=election&title=Week%0A1&language=zh")
+	if want := `[one-leader election] "Week 1" "zh"`; got.body != want || !strings.HasPrefix(got.Header.Get("Content-Disposition"), "attachment") {
+		t.Errorf("got %s, %v, want %s", got.body, got.Header, want)
+	}
+	for _, query := range []string{"", "?lesson=election&lesson=nothing"} {
+		if got := s.get("/teaching/scorm.zip"+query, "Accept", "text/html"); got.StatusCode != http.StatusBadRequest || !strings.Contains(got.body, "at least one") {
+			t.Errorf("%q: status %d", query, got.StatusCode)
+		}
+	}
+}
+
+func TestScormNeedsTheEngine(t *testing.T) {
+	s := embedSite(t, Options{})
+	for _, path := range []string{"/teaching", "/teaching/scorm.zip?lesson=election"} {
+		if page := s.get(path, "Accept", "text/html").body; !strings.Contains(page, "playground-engine.zip") || strings.Contains(page, `type="checkbox"`) {
+			t.Errorf("%s doesn't say how to get the engine", path)
+		}
+	}
+}
+
+func TestRunAsLessonStep(t *testing.T) {
+	s := newDefaultSite(t)
+	session := "/s/" + s.create(`{"scenario":{"version":1,"seed":405,"servers":3,"until":2000000,"actions":[{"at":600000,"do":"crash","server":"S1"}]}}`).ID
+	type offer struct {
+		Goals []struct {
+			Event uint64
+			Label string
+		}
+		Reason string
+	}
+	if got := parse[offer](t, s.get(session+"/lesson-goals?to=500000&lang=zh").body); len(got.Goals) > 0 || !strings.Contains(got.Reason, "没有任何操作") {
+		t.Errorf("before the crash: %+v", got)
+	}
+	goals := parse[offer](t, s.get(session+"/lesson-goals?to=2000000").body).Goals
+	if len(goals) == 0 || !strings.HasSuffix(goals[0].Label, "starts an election in term 2") {
+		t.Fatalf("goals: %+v", goals)
+	}
+	packed := s.get(fmt.Sprintf("%s/lesson.zip?to=2000000&goal=%d", session, goals[0].Event)).body
+	files, err := zip.NewReader(strings.NewReader(packed), int64(len(packed)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if all, problems := lesson.LoadAll(files, lesson.Options{}); problems != nil || len(all) != 1 || all[0].Text("en").Title.Text != goals[0].Label {
+		t.Errorf("got %v, %v", all, problems)
+	}
+	for _, query := range []string{"?goal=1", "?goal=x", fmt.Sprint("?from=700000&goal=", goals[0].Event)} {
+		if got := s.get(session + "/lesson.zip" + query); got.StatusCode != http.StatusBadRequest {
+			t.Errorf("%s: status %d", query, got.StatusCode)
+		}
+	}
+}
