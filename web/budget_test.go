@@ -87,6 +87,7 @@ var cheapRoutes = []string{
 	"POST /results/{key}/grading",
 	"GET /results/{key}/students/{student}",
 	"POST /results/{key}/students/{student}",
+	"POST /results/{key}/students/{student}/extension",
 	"POST /results/{key}/students/{student}/merge",
 	"POST /results/{key}/students/{student}/reissue",
 	"POST /results/{key}/students/{student}/delete",
@@ -95,6 +96,8 @@ var cheapRoutes = []string{
 	"POST /a/{assignment}/continue",
 	"GET /a/{assignment}/{code}",
 	"POST /a/{assignment}/{code}",
+	"GET /a/{assignment}/{code}/exercises",
+	"GET /embed/a/{assignment}/{code}/exercises",
 	"GET /embed/a/{assignment}",
 	"POST /embed/a/{assignment}",
 	"POST /embed/a/{assignment}/continue",
@@ -143,7 +146,7 @@ func undeclared(t *testing.T, router chi.Routes) (routes []string) {
 	t.Helper()
 	listed := slices.Concat(cheapRoutes, delegatingRoutes)
 	if err := chi.Walk(router, func(method, route string, _ http.Handler, middlewares ...func(http.Handler) http.Handler) error {
-		names := []string{method + " " + route, "* " + route}
+		names := []string{method + " " + route, "* " + route, method + " " + strings.Replace(route, "/embed/results/", "/results/", 1)}
 		for _, prefix := range sessionPrefixes {
 			if rest, ok := strings.CutPrefix(route, prefix); ok {
 				names = append(names, method+" {session}"+rest)

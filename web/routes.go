@@ -213,7 +213,7 @@ func (h *handlers) hostedRoutes(r router) {
 	r.With(r.sameSite, grade).Post("/progress/{learner}/certificate", h.progress.Certificate)
 	r.With(r.sameSite).Post("/progress/{learner}/delete", h.progress.Delete)
 
-	h.assignmentRoutes(r)
+	h.assignments.Mount(r.Router, r.sameSite)
 
 	// Lessons for a course platform
 	r.With(metered(problem.FewerLessons)).Get("/teaching/scorm.zip", h.lessons.Scorm)
@@ -227,38 +227,6 @@ func (h *handlers) hostedRoutes(r router) {
 	r.Get("/readyz", h.health.Ready)
 	r.Get("/cluster", h.cluster.Page)
 	r.With(anyOrigin).Get("/cluster/state", h.cluster.JSON)
-}
-
-// assignmentRoutes are protected by the secrets in their URLs, not by cookies. That lets a student's forms work in a
-// sandboxed frame, which sameSite would reject.
-func (h *handlers) assignmentRoutes(r router) {
-	a := h.assignments
-
-	// The teacher
-	r.Get("/assignments", a.NewForm)
-	r.With(r.sameSite).Post("/assignments", a.Create)
-	r.Get("/results/{key}", a.ByKey(a.Results))
-	r.Get("/results/{key}/grades.csv", a.ByKey(a.Export))
-	r.Get("/results/{key}/settings", a.ByKey(a.SettingsForm))
-	r.Post("/results/{key}/settings", a.ByKey(a.ChangeSettings))
-	r.Post("/results/{key}/grading", a.ByKey(a.ChangeGrading))
-	r.Post("/results/{key}/roster", a.ByKey(a.UploadRoster))
-	r.Post("/results/{key}/delete", a.ByKey(a.Delete))
-	r.Get("/results/{key}/students/{student}", a.ByKey(a.Entry))
-	r.Post("/results/{key}/students/{student}", a.ByKey(a.Rename))
-	r.Post("/results/{key}/students/{student}/merge", a.ByKey(a.Merge))
-	r.Post("/results/{key}/students/{student}/reissue", a.ByKey(a.Reissue))
-	r.Post("/results/{key}/students/{student}/delete", a.ByKey(a.Remove))
-	r.With(r.sameSite).Post("/results/{key}/students/{student}/run", a.ByKey(a.OpenRun))
-
-	// The students
-	for _, prefix := range []string{"/a/{assignment}", "/embed/a/{assignment}"} {
-		r.Get(prefix, a.ByID(a.JoinForm))
-		r.Post(prefix, a.ByID(a.Join))
-		r.Post(prefix+"/continue", a.ByID(a.Continue))
-		r.Get(prefix+"/{code}", a.ByID(a.Work))
-		r.Post(prefix+"/{code}", a.ByID(a.Adopt))
-	}
 }
 
 // sessionRoutes read and export a session. They are mounted under every path that grants access to one.

@@ -26,13 +26,14 @@ const SENDING: Readonly<Record<string, number>> = {
   // The forms of assignments are tested under a host name in assignment.test.ts.
   "web/ui/assignment.templ": 1, // the settings
   "web/ui/assignment_student.templ": 5, // joining; continuing with a code; starting a lesson; adding work that was found, or by its code
-  "web/ui/assignment_results.templ": 7, // deleting; the roster; merging; opening a run; a new link; renaming; a changed lesson (in the Go tests only)
+  "web/ui/assignment_results.templ": 8, // deleting; the roster; an extension; merging; opening a run; a new link; renaming; a changed lesson (in the Go tests only)
   "web/ui/class.templ": 4, // a class's code; a cluster that the class is to come to; a second class, for which it comes there or ends
   "web/ui/error.templ": 1, // a link to a run that ended differently, opened anyhow
   "web/ui/lessons.templ": 1, // a lesson's Begin, and that of each step
   "web/ui/progress.templ": 4, // a personal code; continuing a lesson; its certificate; deleting the record
   "static/src/lesson/saved.ts": 1, // saving progress
   "static/src/lesson/saved-practice.ts": 1, // saving practice
+  "static/src/views/lesson/graded.ts": 1, // a graded answer, or a request for a solution (in grading.test.ts)
   "static/src/practice/api.ts": 1, // fetching and marking an exercise
   "web/ui/open.templ": 1, // a link to a moment
   "web/ui/header.templ": 1, // New cluster
