@@ -94,7 +94,7 @@ func (f *lock) rows(c *Canvas) (rows []lockRow, applications []string) {
 			key, tone = "intrudes", "danger"
 		}
 		text := c.T("ui.draw.lock."+key, "name", shortened(name))
-		if token, ok := tokens[name]; ok && f.Tokens && key != "denied" {
+		if token, ok := tokens[name]; ok && f.Tokens && key != "denied" && key != "intrudes" {
 			text = c.T("ui.draw.lock.withToken", "text", text, "token", int(token))
 		}
 		rows = append(rows, lockRow{name, text, tone, holder})

@@ -186,7 +186,7 @@ steps:
           - {do: write, key: x, value: "1", to: S1}
           - {wait: 3s}
 
-  # The commit index is the median of the matchIndex values. S3's reply about entry 4 is in flight.
+  # The commit index is the median of the matchIndex values. S3's reply about entry 4 was lost, and the next one is in flight.
   - id: match
     shows: [logs]
     hides: [messages, clients, counts]
@@ -203,11 +203,13 @@ steps:
         - {at: 400000, do: write, key: x, value: "1", to: S1}
         - {at: 500000, do: crash, server: S4}
         - {at: 500000, do: write, key: x, value: "2", to: S1}
-        - {at: 600000, do: network, from: S3, to: S1, latency: 100000, jitter: 0}
+        - {at: 600000, do: cut, from: S3, to: S1}
         - {at: 600000, do: write, key: x, value: "3", to: S1}
-        - {at: 640000, do: cut, from: S1, to: S3}
+        - {at: 640000, do: cut, from: S1, to: S2}
         - {at: 640000, do: write, key: x, value: "4", to: S1}
-      until: 700000
+        - {at: 655000, do: heal, from: S3, to: S1}
+        - {at: 655000, do: network, from: S3, to: S1, latency: 50000, jitter: 0}
+      until: 690000
     ask:
       - {id: three, if: false, on: [commit]}
       - {id: four, on: [commit], if: 'event.reason == "counted" && event.index == 4'}
@@ -217,7 +219,7 @@ steps:
         on: [commit]
         if: event.reason == "counted" && event.index == 4
     claims:
-      behind: {at: start, if: 'leader() == "S1" && server("S1").commitIndex == 3 && server("S1").lastIndex == 5 && server("S3").lastIndex == 4'}
+      behind: {at: start, if: 'leader() == "S1" && server("S1").commitIndex == 3 && server("S1").lastIndex == 5 && server("S2").lastIndex == 4 && server("S3").lastIndex == 5'}
       own-term: {at: advanced, if: 'event.term == server("S1").term && event.on == 3'}
     solution:
       - {until: 'reached("advanced")', within: 100ms}
