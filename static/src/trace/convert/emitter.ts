@@ -38,6 +38,7 @@ export class Emitter {
   guess = false;
   open = false;
   request: Message | undefined;
+  locked = false;
   reloaded = false;
   saved: Saved | undefined;
 
@@ -83,6 +84,7 @@ export class Emitter {
       guess: this.guess,
       open: this.open,
       request: this.request,
+      locked: this.locked,
       reloaded: this.reloaded,
       saved: this.saved,
     };

@@ -124,7 +124,11 @@ export class Telling {
         out.guess = false;
       }
       if (apply !== undefined) emitApply(out, one, partOf(apply));
-      if (send !== undefined) this.#traffic.send(one, partOf(send), index);
+      if (send !== undefined) {
+        out.locked = row["locked"] === true;
+        this.#traffic.send(one, partOf(send), index);
+        out.locked = false;
+      }
       if (receive !== undefined) this.#traffic.receive(one, partOf(receive), index);
     }
     if (lost !== undefined) this.#traffic.lost(partOf(lost), index);

@@ -13,6 +13,7 @@ const fields = {
   commit: ["commit", "nextIndex", "matchIndex"],
   votedFor: ["votedFor", "saved"],
   role: ["role"],
+  term: ["term"],
 } as const;
 
 /** The fields of a message that mean nothing if its numbering is unknown. */
@@ -29,6 +30,7 @@ export function withdrawnIn(lines: Lines, order: Order): number {
     if (!Array.isArray(unknown)) continue;
     if (unknown.includes("indexes")) withdrawn |= withdraws | bits.log | bits.commit;
     for (const guess of guesses) if (unknown.includes(guess)) withdrawn |= bits[guess];
+    if (unknown.includes("term")) withdrawn |= bits.role | bits.votedFor;
   }
   return withdrawn;
 }

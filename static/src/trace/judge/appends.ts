@@ -1,26 +1,24 @@
 // Compares each AppendEntries with its sender's log, and what the follower does with it with Figure 2.
 
-import type { Entry, Message } from "../../wire/protocol";
+import type { Entry, Message, ServerName } from "../../wire/protocol";
 import { isCounted } from "../parse/message";
 import type { Told } from "./finding";
 import type { Log } from "./log";
 import type { Watch } from "./watch";
 
-/** How far from its place an entry is looked for. */
-const offsets = [1, -1, 2, -2];
-
 export const appendDecisions: Watch = (cluster, court) => {
   if (!cluster.logs("log")) return {};
   /** By index, the entry that a leader appended there last. */
   const written: (Entry | undefined)[] = [];
-  const commandAt = (index: number, term: number): string | undefined =>
-    written[index]?.term === term ? written[index]?.data?.value : undefined;
-  /** placeOf is the index at which a leader appended a command, if that is near this index but not at it. */
-  const placeOf = (index: number, term: number, command: string | undefined): number | undefined => {
-    if (command === undefined || commandAt(index, term) === command) return undefined;
-    if (commandAt(index, term) === undefined && written[index] !== undefined && written[index]?.term !== term)
-      return undefined;
-    return offsets.map((offset) => index + offset).find((other) => written[other]?.data?.value === command);
+  /** The highest commitIndex of any server. */
+  let committed = 0;
+  /** placeOf finds a command that isn't at this index: next to it, or off by the length of the server's snapshot. */
+  const placeOf = (server: ServerName, index: number, term: number, command?: string): number | undefined => {
+    const isOtherTerm = term > 0 && written[index] !== undefined && written[index]?.term !== term;
+    if (command === undefined || isOtherTerm || written[index]?.data?.value === command) return undefined;
+    const snapshot = cluster.snapshotOf(server);
+    const near = [0, snapshot, -snapshot].flatMap((base) => [0, 1, -1].map((offset) => index + base + offset));
+    return near.find((other) => written[other]?.data?.value === command);
   };
 
   const checkRequest = (request: Message, log: Log, told: Told): void => {
@@ -28,7 +26,7 @@ export const appendDecisions: Watch = (cluster, court) => {
     if (prevLogIndex === undefined) return;
     const [first] = entries;
     const term = log.termAt(prevLogIndex);
-    const actual = first === undefined ? undefined : placeOf(first.index, first.term, first.data?.value);
+    const actual = first === undefined ? undefined : placeOf(from, first.index, first.term, first.data?.value);
     const isPastEnd = cluster.exact && prevLogIndex > log.end;
     if (actual !== undefined && log.termAt(actual) === first?.term) {
       court.observe("entriesMisaligned", from, told, { peer, prevLogIndex, index: actual });
@@ -78,6 +76,12 @@ export const appendDecisions: Watch = (cluster, court) => {
       // An entry is misplaced if a request has it, but no request has it at this index.
       const requests = [...cluster.all].flatMap(({ name }) => appends.answeredBy(name));
       const last = entries.at(-1);
+      const [only] = requests.length === 1 ? requests : [];
+      const covered = only?.message.entries?.at(-1);
+      const stale = covered && entries.find(({ index }) => index === covered.index + 1);
+      // The entry was there before the request, behind one that the request has just replaced.
+      if (covered !== undefined && stale !== undefined && only?.log?.termAt(stale.index) === stale.term)
+        court.observe("keepsTail", server, told, { index: entries[0]?.index ?? 0, kept: stale.index });
       if (last?.data === undefined || requests.some(({ message }) => message.prevLogIndex === undefined)) return;
       const copies = requests.flatMap(({ message: { entries: sent = [], term: sentIn } }) =>
         isCounted(sent) || sentIn !== term
@@ -96,10 +100,19 @@ export const appendDecisions: Watch = (cluster, court) => {
       const { role, term, log, logTold } = cluster.server(message.from);
       if (role === "leader" && term === message.term && logTold) checkRequest(message, log, told);
     },
+    commit({ index }) {
+      committed = Math.max(committed, index);
+    },
     apply({ server, index, term, data }, told) {
-      const isOwn = term === 0 || written[index]?.term === term;
-      const actual = isOwn && cluster.exact ? placeOf(index, term, data?.value) : undefined;
+      if (!cluster.exact) return;
+      const actual = placeOf(server, index, term, data?.value);
       if (actual !== undefined) court.observe("appliesWrongEntry", server, told, { index, actual });
+      else if (index > committed && data !== undefined && cluster.logs("commit")) {
+        // A commit may be traced only after the apply, if both happen under one lock. Then a majority has the entry.
+        const have = [...cluster.all].filter(({ log }) => log.holds(index, term)).length;
+        if (term > 0 && have < cluster.majority(cluster.size))
+          court.observe("appliesUncommitted", server, told, { index, commitIndex: cluster.server(server).commit });
+      }
     },
   };
 };

@@ -1,5 +1,6 @@
 // Decides which findings failed a test, by comparing them with the test's own message.
 
+import { saysTraffic } from "./failures";
 import type { Diagnosis, Fall, Mistake } from "./finding";
 import { stallSections } from "./finding";
 
@@ -20,25 +21,36 @@ const twoLeaders: readonly Mistake[] = [
 /** In each list, the mistakes that lead to the failure most directly come first. */
 const failures: readonly Failure[] = [
   { says: /^(?:panic|fatal error): (?!test timed out|all goroutines)/m, mistakes: ["panics"] },
-  { says: /too many RPC|RPC counts? (?:aren't|too)/i, mistakes: ["tooMuchTraffic"] },
+  { says: saysTraffic, mistakes: ["tooMuchTraffic"] },
   {
     says: /out of order/,
     mistakes: ["applyBeforeSnapshot", "staleSnapshot", "appliedUnexpected", "noSnapshotSeen", "applyOutOfTurn"],
   },
   { says: /has \d+ .*leaders|expected no leader/, mistakes: twoLeaders, properties: ["electionSafety"] },
-  { says: /committed without|but no majority/, mistakes: ["commitMinority"] },
+  { says: /committed without|but no majority/, mistakes: ["commitMinority", "appliesUncommitted"] },
+  { says: /log size too large/i, mistakes: ["logNotTrimmed"] },
   {
     says: /apply error|values do not match|commit index=/,
     mistakes: [
       ...([
         "appliesWrongEntry",
+        "appliesUncommitted",
+        "lowersTerm",
+        "keepsTail",
         "entriesMisaligned",
         "entriesMisplaced",
         "commitUnverified",
         "commitMinority",
       ] as const),
       ...(["heartbeatUnchecked", "skipLogCheck", "keepConflict", "voteOlderLog", "requestMisstatesLog"] as const),
-      ...(["countOldTerm", "logNotSaved", "obeyOldLeader", "appendsAsFollower", "cutNoConflict"] as const),
+      ...([
+        "countOldTerm",
+        "logNotSaved",
+        "ignoreTerm",
+        "obeyOldLeader",
+        "appendsAsFollower",
+        "cutNoConflict",
+      ] as const),
       ...twoLeaders,
     ],
     properties: ["stateMachineSafety"],
@@ -76,7 +88,10 @@ function stallOf<Found extends Suspect>(found: readonly Found[], message: string
   const weightOf = ({ diagnosis }: Found): number => {
     if (diagnosis === undefined) return 0;
     const { code, cause } = diagnosis;
-    if (code === "applyLocked" || code === "stopsReplying") return 5;
+    if (code === "applyLocked" || code === "stopsReplying" || code === "goesSilent") return 5;
+    // One needless election rarely fails a test, unless the leader is blocked for seconds.
+    if (code === "needlessElection") return cause?.code === "waitsForReply" ? 1 : 0;
+    if (code === "leaderUnseen" || code === "agreementUnseen" || code === "commandNotAppended") return 1;
     if (code in stallSections) return electionStalls.includes(code) ? 4 : cause === undefined ? 2 : 3;
     return wantsLeader && (code === "eagerTimer" || code === "sameTimeouts") ? 1 : 0;
   };

@@ -50,7 +50,7 @@ export class Cluster {
   logsDisagree = false;
   /** When the network last changed. */
   rewired = 0;
-  private readonly says: number;
+  private says: number;
   private cuts: readonly (readonly [ServerName, ServerName])[] = [];
   /** Each candidate's log when it sent a request. */
   private readonly candidateLogs = new WeakMap<Message, Log>();
@@ -99,7 +99,7 @@ export class Cluster {
   logOf(server: Server): Log | undefined {
     if (this.exact) return server.log;
     const isEmpty = this.logs("log") && server.log.end === 0 && !server.snapshotDue;
-    return (server.logTold || isEmpty) && !server.mayDiffer(server.log.end + 1) ? server.log : undefined;
+    return (server.logTold || server.isPlaced || isEmpty) && !server.mayDiffer(server.log.end + 1) ? server.log : undefined;
   }
 
   /** candidateLog is the log of the candidate that sent a request, if it was known. */
@@ -174,6 +174,7 @@ export class Cluster {
       case "role": {
         const server = this.server(event.server);
         server.role = server.loggedRole = event.to;
+        server.wasCandidate ||= event.to === "candidate";
         server.progress.clear();
         if (event.to === "leader") server.led = event.term;
         else if (event.to === "candidate") server.campaigned = event.term;
@@ -188,6 +189,8 @@ export class Cluster {
         if (event.to < server.term) server.forgets();
         server.term = event.to;
         server.termLine = line;
+        server.termAt = event.at;
+        server.adopted = server.heardTerm >= event.to;
         server.termTold ||= !inferred;
         server.since.term = event.seq;
         return;
@@ -290,9 +293,11 @@ export class Cluster {
       const index = request.lastIncludedIndex ?? (request.prevLogIndex ?? 0) + (request.entries?.length ?? 0);
       if (index > server.acknowledgedIn(request.term)) server.acknowledged = { term: request.term, index };
     }
-    if (type === "RequestVote" && term === server.term && server.votedFor === from) {
+    // The tracer logs a term before any request that has it, so it must be reading some other field.
+    if (this.traced && type === "AppendEntries" && (term ?? 0) > server.term) this.says &= ~bits.term;
+    if (type === "RequestVote" && term === server.term && (server.votedFor === from || !server.adopted)) {
       server.campaigned = term;
-      const log = server.role === "candidate" && this.logs("log") ? this.logOf(server) : undefined;
+      const log = server.heardLeader < server.termAt && this.logs("log") ? this.logOf(server) : undefined;
       if (log !== undefined && log.lastTerm !== unknown) this.candidateLogs.set(message, log);
     }
     if (type === "AppendEntriesReply") {
@@ -313,11 +318,12 @@ export class Cluster {
   }
 
   private delivered({ seq, at, message: id, type, to }: EventOf<"delivered">, isSure: boolean): void {
-    if (type !== "AppendEntries" && type !== "RequestVote" && type !== "InstallSnapshot") return;
     const message = this.messages.get(id);
     if (message === undefined) return;
-    this.coverage.arrivals ||= isSure;
     const server = this.server(to);
+    if (message.term !== undefined && message.term > server.heardTerm && type !== "PreVote") server.heardTerm = message.term;
+    if (type !== "AppendEntries" && type !== "RequestVote" && type !== "InstallSnapshot") return;
+    this.coverage.arrivals ||= isSure;
     if (type === "RequestVote") return server.votesAsked.taken(message, seq, server.term, this.logOf(server), isSure);
     if ((message.term ?? Infinity) >= server.term) server.heardLeader = at;
     if (type === "AppendEntries") server.appends.taken(message, seq, server.term, server.logTold && (this.exact || !server.mayDiffer(message.prevLogIndex ?? 0)) ? server.log : undefined, isSure);

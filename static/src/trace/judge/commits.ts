@@ -63,7 +63,7 @@ export const commitUnverified: Watch = (cluster, court) => ({
     const term = own.log.termAt(index);
     const leader = leaderOf(cluster.all, own);
     const leaderTerm = leader?.log.termAt(index) ?? 0;
-    if (leader === undefined || term <= 0 || leaderTerm <= 0 || term === leaderTerm || court.hasFallen("logMatching")) return;
+    if (leader === undefined || term <= 0 || term > own.term || leaderTerm <= 0 || term === leaderTerm || court.hasFallen("logMatching")) return;
     // If the request did cover this index, then the bound was right, and the entry should have been replaced.
     const requests = own.appends.answeredBy(leader.name);
     if (requests.length > 0 && requests.every(({ message, unfounded }) => !unfounded && lastOf(message) >= index)) return;

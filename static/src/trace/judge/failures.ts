@@ -1,87 +1,14 @@
-// Looks into the failures that a test reports itself: a panic, an entry that it didn't expect, and too many RPCs.
+// Looks into the failures that a test reports itself: an entry that it didn't expect, too many RPCs, a log that is
+// too large, and a leader or an agreement that it can't see.
 
-import type { Message, Micros, ServerName } from "../../wire/protocol";
+import type { Micros, ServerName } from "../../wire/protocol";
 import type { Cluster } from "./cluster";
 import type { Cause, Court, Note, Told } from "./finding";
 import { noteOf } from "./finding";
 import type { Trial } from "./liveness/probe";
 import type { Sees } from "./watch";
 
-type Inquiry = (cluster: Cluster, trial: Trial, court: Court) => Sees;
-
-/** A request that makes its handler panic arrives this close to the end of the trace. */
-const lastMoments: Micros = 50_000;
-
-export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
-  const error = /^(?:panic|fatal error): (?!test timed out|all goroutines)(.*?)(?: \[recovered.*)?$/m.exec(
-    failure,
-  )?.[1];
-  if (error === undefined || frame === undefined) return {};
-  const isRange = error.includes("out of range");
-  const isNegative = isRange && /[[:]-\d/.test(error);
-  const open = new Map<number, { readonly request: Message; readonly told: Told }>();
-  let latest: { readonly server: ServerName; readonly told: Told } | undefined;
-  const acts = ({ server }: { readonly server: ServerName }, told: Told): void => {
-    if (!told.inferred) latest = { server, told };
-  };
-
-  const inHandler = ({ type, to: server, prevLogIndex }: Message, told: Told): Note<Cause> | undefined => {
-    const log = cluster.logOf(cluster.server(server));
-    const snapshot = cluster.snapshotOf(server);
-    if (type !== "AppendEntries" || prevLogIndex === undefined || log === undefined || !isRange) return undefined;
-    const fields = { server, prevLogIndex, lastIndex: log.end, snapshot };
-    if (isNegative)
-      return snapshot > 0 && prevLogIndex <= snapshot ? noteOf("prevInSnapshot", fields, told) : undefined;
-    return prevLogIndex > log.end ? noteOf("prevPastLog", fields, told) : undefined;
-  };
-  const outsideHandlers = (server: ServerName): readonly Note<Cause>[] => {
-    const { role, progress, log, logTold, applied, up, commit } = cluster.server(server);
-    const snapshot = cluster.snapshotOf(server);
-    if (!up || !isRange || !logTold) return [];
-    if (/appl/i.test(frame.name)) {
-      const unbounded = commit > log.end ? court.causeAmong(["commitUnbounded"], 0, [server]) : undefined;
-      if (!isNegative) return unbounded === undefined ? [] : [unbounded];
-      return applied < snapshot ? [noteOf("appliesInSnapshot", { server, snapshot })] : [];
-    }
-    return [...(role === "leader" ? progress : [])].flatMap(([peer, { nextIndex }]): readonly Note<Cause>[] => {
-      const fields = { server, peer, nextIndex, snapshot, lastIndex: log.end };
-      if (isNegative && snapshot > 0 && nextIndex <= snapshot) return [noteOf("nextInSnapshot", fields)];
-      return (isNegative ? nextIndex < 1 : nextIndex > log.end + 1) ? [noteOf("nextOutOfRange", fields)] : [];
-    });
-  };
-
-  return {
-    ...{ role: acts, append: acts, commit: acts, apply: acts, progress: acts, restarted: acts, persisted: acts },
-    delivered({ message: id, type, to }, told) {
-      const request = cluster.message(id);
-      if (request !== undefined && !type.endsWith("Reply") && !told.inferred) open.set(id, { request, told });
-      acts({ server: to }, told);
-    },
-    sent(_, { request }) {
-      if (request !== undefined) open.delete(request.id);
-    },
-    end(at) {
-      const handling = [...open.values()].filter(({ told }) => frame.inHandler && at - told.event.at <= lastMoments);
-      const causes = frame.inHandler
-        ? handling.flatMap(({ request, told }) => inHandler(request, told) ?? [])
-        : [...cluster.all].flatMap(({ name }) => outsideHandlers(name));
-      const [cause] = causes;
-      const only = handling.length === 1 ? handling[0] : undefined;
-      const notes = [];
-      if (only !== undefined && cause === undefined) {
-        const { type, from: peer, to: server } = only.request;
-        notes.push(noteOf("handling", { server, peer, type }, only.told));
-        const log = cluster.logOf(cluster.server(server));
-        const snapshot = cluster.snapshotOf(server);
-        if (log !== undefined)
-          notes.push(noteOf(snapshot > 0 ? "logAfterSnapshot" : "logEnds", { server, snapshot, lastIndex: log.end }));
-      }
-      if (latest === undefined) return;
-      const server = String(cause?.fields["server"] ?? only?.request.to ?? latest.server);
-      court.mistake("panics", server, latest.told, { error, name: frame.name, place: frame.place }, { cause, notes });
-    },
-  };
-};
+export type Inquiry = (cluster: Cluster, trial: Trial, court: Court) => Sees;
 
 /** The labs' tester stops when a server applies any entry but the next one. */
 export const unexpectedApply: Inquiry = (cluster, { failure = "" }, court) => {
@@ -101,7 +28,7 @@ export const unexpectedApply: Inquiry = (cluster, { failure = "" }, court) => {
     const fields = { server, index, snapshot, lastApplied: expected - 1 };
     if (begun > 0 && applied.size === 0 && !hasLoaded && snapshotOffered === 0) {
       if (index < expected) return noteOf("appliedFromStart", fields);
-      if (index === snapshot + 1)
+      if (snapshot > 0 && expected <= snapshot)
         return court.causeAmong(["unsavedSnapshot"], 0, [server]) ?? noteOf("snapshotNotSaved", fields);
     }
     if (index < expected) return noteOf("appliedTwice", fields);
@@ -118,7 +45,9 @@ export const unexpectedApply: Inquiry = (cluster, { failure = "" }, court) => {
     },
     apply(event, told) {
       if (event.server !== server) return;
-      if (event.index === index) last = { told, cause: causeOf() };
+      // A program that hides no-ops from the service gives it other indexes than its own.
+      const isFirstAfterRestart = wanted === "1" && applied.size === 0 && cluster.server(server).begun > 0;
+      if (event.index === index || isFirstAfterRestart) last = { told, cause: causeOf() };
       applied.add(event.index);
     },
     end() {
@@ -130,6 +59,8 @@ export const unexpectedApply: Inquiry = (cluster, { failure = "" }, court) => {
   };
 };
 
+export const saysTraffic = /too many (?:or few )?RPC|RPC counts? (?:aren't|too)/i;
+
 /** The labs allow a leader ten heartbeats a second. */
 const shortestPause: Micros = 90_000;
 
@@ -137,7 +68,7 @@ const shortestPause: Micros = 90_000;
 const readingTime: Micros = 20_000;
 
 export const tooMuchTraffic: Inquiry = (cluster, { failure = "" }, court) => {
-  if (!/too many RPC|RPC counts? (?:aren't|too)/i.test(failure)) return {};
+  if (!saysTraffic.test(failure)) return {};
   const counts = { appends: 0, votes: 0, entries: 0, resent: 0 };
   const beats = new Map<ServerName, Micros>();
   const acknowledged = new Map<ServerName, { readonly index: number; readonly at: Micros }[]>();
@@ -173,6 +104,72 @@ export const tooMuchTraffic: Inquiry = (cluster, { failure = "" }, court) => {
       const notes = isFast || pause === Infinity ? [] : [noteOf("heartbeatPause", { pause })];
       const cause = /bytes/i.test(failure) ? (resent ?? fast) : fast;
       court.mistake("tooMuchTraffic", first.server, first.told, counts, { cause, notes });
+    },
+  };
+};
+
+export const logNotTrimmed: Inquiry = (cluster, { failure = "" }, court) => {
+  if (!cluster.exact || !/log size too large/i.test(failure)) return {};
+  const applies = new Map<ServerName, Told>();
+  return {
+    apply({ server }, told) {
+      applies.set(server, told);
+    },
+    end() {
+      for (const [server, told] of applies) {
+        const { applied: index } = cluster.server(server);
+        const snapshot = cluster.snapshotOf(server);
+        // The service asks for a snapshot after every tenth entry.
+        if (index - snapshot > 12) court.mistake("logNotTrimmed", server, told, { index, kept: index - snapshot });
+      }
+    },
+  };
+};
+
+/** The tester polls several times within this time. */
+const pollingTime: Micros = 1_500_000;
+
+/** The tester tries this long to get a command applied. */
+const agreementTime: Micros = 10_500_000;
+
+/** The tester sees only what GetState and Start return. If the servers did what it waits for, those calls hid it. */
+export const unseenSuccess: Inquiry = (cluster, { failure = "" }, court) => {
+  const command = /one\((\d+)\) failed to reach/.exec(failure)?.[1];
+  if (!cluster.exact || (command === undefined && !failure.includes("expected one leader, got none"))) return {};
+  const applies = new Map<ServerName, { readonly index: number; readonly told: Told }>();
+  let elected: { readonly server: ServerName; readonly term: number; readonly told: Told } | undefined;
+  let isAppended = false;
+  /** When the last leader last sent a request, and the servers that it could reach then. */
+  let ended: { readonly at: Micros; readonly reached: readonly ServerName[] } | undefined;
+  return {
+    role({ server, to, term }, told) {
+      if (to === "leader") elected = { server, term, told };
+    },
+    append({ entries }) {
+      isAppended ||= entries.some(({ data }) => data === undefined || data.value === command);
+    },
+    apply({ server, index, data }, told) {
+      if (data?.value === command && !applies.has(server)) applies.set(server, { index, told });
+    },
+    sent({ message: { type, from, term }, at }) {
+      if (type !== "AppendEntries" || from !== elected?.server || term !== elected.term) return;
+      const names = [...cluster.all].map(({ name }) => name);
+      ended = { at, reached: names.filter((name) => cluster.reaches(from, name)) };
+    },
+    end(at) {
+      if (elected === undefined || ended === undefined || at - ended.at > pollingTime / 3) return;
+      const { server, term, told } = elected;
+      const waited = Math.round((ended.at - Math.max(told.event.at, cluster.rewired)) / 1000) * 1000;
+      if (waited < pollingTime || ended.reached.length < cluster.majority(cluster.size)) return;
+      if (command === undefined) return court.mistake("leaderUnseen", server, told, { term, waited });
+      if (!isAppended) return court.mistake("commandNotAppended", server, told, { term, waited, command });
+      const own = applies.get(server);
+      const isTimely = (name: ServerName): boolean => {
+        const before = at - (applies.get(name)?.told.event.at ?? Infinity);
+        return before >= pollingTime && before <= agreementTime;
+      };
+      if (own !== undefined && ended.reached.every(isTimely))
+        court.mistake("agreementUnseen", server, own.told, { command, index: own.index, have: ended.reached.length });
     },
   };
 };

@@ -15,6 +15,8 @@ export type Told = {
   readonly open?: boolean;
   /** A reply leaves, and this is the request that it answers. */
   readonly request?: Message | undefined;
+  /** A request leaves while its sender holds the lock on its state. */
+  readonly locked?: boolean;
   /** A server logs its log for the first time since it restarted. */
   readonly reloaded?: boolean;
   /** What the server that logged this line has persisted, if the trace says. */
@@ -121,6 +123,8 @@ export const stallSections = {
   snapshotRepeated: "§7",
   neverCatchesUp: "§5.3",
   stopsReplying: "Figure 2",
+  goesSilent: "§5.2",
+  needlessElection: "§5.2",
   neverApplied: "Figure 2",
   commitNotSent: "§5.3",
   commitNotLearned: "§5.3",
@@ -128,7 +132,7 @@ export const stallSections = {
 } as const;
 
 /** The same for what a test's own message reports. */
-export const failureSections = { panics: "", tooMuchTraffic: "§5.3", appliedUnexpected: "Figure 2" } as const;
+export const failureSections = { panics: "", tooMuchTraffic: "§5.3", appliedUnexpected: "Figure 2", logNotTrimmed: "§7", leaderUnseen: "", agreementUnseen: "", commandNotAppended: "Figure 2" } as const;
 
 /** The same for single decisions that differ from Figure 2. */
 export const decisionSections = {
@@ -147,9 +151,11 @@ export const decisionSections = {
   entriesMisaligned: "§5.3",
   entriesMisplaced: "§5.3",
   entriesDropped: "§5.3",
+  keepsTail: "§5.3",
   commitUnbounded: "§5.3",
   lowersCommit: "§5.3",
   appliesWrongEntry: "Figure 2",
+  appliesUncommitted: "Figure 2",
 } as const;
 
 const allSections = { ...sections, ...unsavedSections, ...stallSections, ...failureSections, ...decisionSections };
@@ -159,12 +165,12 @@ export type Mistake = keyof typeof allSections;
 /** Cause is a mistake, or behavior that a correct Raft may have too, and that is only reported when it explains a finding. */
 export type Cause =
   | Mistake
-  | ("voteIgnoresTerm" | "timerResetByRefusal" | "timerStopped" | "timeoutsAlike" | "timeoutsInStep" | "asksInTurn" | "electionsTooShort")
+  | ("voteIgnoresTerm" | "timerResetByRefusal" | "timerStopped" | "timeoutsAlike" | "timeoutsInStep" | "asksInTurn" | "electionsTooShort" | "campaignLeavesTimer")
   | ("waitsForReply" | "heartbeatIgnored" | "heartbeatsTooSlow" | "voteLeavesTimer" | "stepsDownInTerm" | "heartbeatsTooFast" | "entriesResent")
   | ("matchNotReset" | "matchAhead" | "matchNotUpdated" | "majorityNotCounted" | "minorityCounted" | "commitRuleSkipped")
   | ("rejectsMatch" | "nextIndexStuck" | "nextIndexCycles" | "snapshotNotSent" | "behindSnapshot" | "snapshotIgnored" | "snapshotNotCounted")
-  | ("applyBlocks" | "lastEntryNotApplied" | "nothingOnApplyCh" | "appliedTwice" | "appliedFromStart" | "snapshotNotSaved" | "unsavedSnapshot" | "entrySkipped" | "notReloaded")
-  | ("prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot");
+  | ("lockedDuringCall" | "applyBlocks" | "lastEntryNotApplied" | "nothingOnApplyCh" | "appliedTwice" | "appliedFromStart" | "snapshotNotSaved" | "unsavedSnapshot" | "entrySkipped" | "notReloaded")
+  | ("emptyLog" | "voteReadsPastLog" | "prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot");
 
 /** These can slow a cluster down, but they never make it give a wrong answer. */
 export const performanceMistakes: readonly Mistake[] = ["slowBacktrack", "eagerTimer", "sameTimeouts", "shortTimeout"];

@@ -9,17 +9,19 @@ import { commitMinority, commitUnverified, countOldTerm, settled } from "./commi
 import { leaderCompleteness, stateMachineSafety } from "./decisions";
 import { durableBeforeReply } from "./durability";
 import { electionSafety, termNeverFalls, voteOnce } from "./elections";
-import { panics, tooMuchTraffic, unexpectedApply } from "./failures";
+import { logNotTrimmed, tooMuchTraffic, unexpectedApply, unseenSuccess } from "./failures";
 import { Court } from "./finding";
 import type { Finding, Gap, Told, Unjudged } from "./finding";
 import { neverApplied } from "./liveness/apply";
 import { leaderChurn } from "./liveness/churn";
 import { neverCommitted } from "./liveness/commit";
-import { neverCatchesUp, stopsReplying } from "./liveness/follower";
+import { neverCatchesUp } from "./liveness/follower";
+import { hangs } from "./liveness/hang";
 import { noLeader } from "./liveness/no-leader";
 import { watchesOf } from "./liveness/probe";
 import type { Trial } from "./liveness/probe";
 import { commitWithinLog, committedStays, leaderAppendOnly, logMatching, termsInOrder } from "./logs";
+import { panics } from "./panics";
 import { cutNoConflict, keepConflict, skipLogCheck, slowBacktrack } from "./replication";
 import { voteDecisions } from "./refusals";
 import { roleDecisions } from "./roles";
@@ -39,13 +41,13 @@ const mistakes: readonly Watch[] = [
   ...[commitMinority, eagerTimer, sameTimeouts, shortTimeout, applyLocked, applyBeforeSnapshot, unsavedState, settled],
 ];
 
-const probes = [stopsReplying, noLeader, leaderChurn, neverCommitted, neverCatchesUp, neverApplied];
+const probes = [hangs, noLeader, leaderChurn, neverCommitted, neverCatchesUp, neverApplied];
 
 /** These look into what a failed test reported. */
-const inquiries = [panics, unexpectedApply, tooMuchTraffic];
+const inquiries = [panics, unexpectedApply, tooMuchTraffic, logNotTrimmed, unseenSuccess];
 
 /** Wrong decisions that a failed test reports even if they explain nothing, and how often each must be seen. */
-const unexplaining = { requestMisstatesLog: 1, voteKept: 2, voteRefused: 2, voteRefusedByLength: 1, voteForOldTerm: 1, ignoresReplyTerm: 2, staysCandidate: 3, appendMisstatesLog: 2, entriesMisaligned: 1, entriesMisplaced: 1, entriesDropped: 2, appliesWrongEntry: 1 } as const;
+const unexplaining = { requestMisstatesLog: 1, voteKept: 2, voteRefused: 2, voteRefusedByLength: 1, voteForOldTerm: 1, ignoresReplyTerm: 2, staysCandidate: 3, appendMisstatesLog: 2, entriesMisaligned: 1, entriesMisplaced: 1, entriesDropped: 2, keepsTail: 1, appliesWrongEntry: 1, appliesUncommitted: 1 } as const;
 
 /** The properties, in the order in which package check of the program looks at them: of one event, the first that falls is told. What is
  *  gone from a disk comes first, since it makes others fall. */

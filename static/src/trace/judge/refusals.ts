@@ -19,9 +19,7 @@ export function whyRefused(cluster: Cluster, request: Message, at: Micros): Refu
   const voter = cluster.server(to);
   if (term === undefined || !cluster.logs("term")) return "unknown";
   if (voter.term > term) return "stale";
-  if (voter.role === "leader" || at - voter.heardLeader < stickiness) {
-    if (voter.term < term) return "unknown";
-  }
+  const followsLeader = voter.role === "leader" || at - voter.heardLeader < stickiness;
   const { votedFor } = voter;
   if (votedFor !== undefined && votedFor !== candidate && voter.term === term) {
     const isKept = cluster.logs("role") && cluster.server(votedFor).campaigned < term;
@@ -36,6 +34,7 @@ export function whyRefused(cluster: Cluster, request: Message, at: Micros): Refu
   if (log.lastTerm === unknown || before.lastTerm === unknown) return "unknown";
   if (isOlder(last, log) || isOlder(last, before)) return "behind";
   if (isLogged(lastOf(request)) && isOlder(lastOf(request), log)) return misstated(request, last.index, last.term);
+  if (followsLeader) return "unknown";
   if (voter.term < term) return { code: "voteIgnoresTerm", fields: { candidate, term, ownTerm: voter.term } };
   if (!cluster.logs("votedFor") || votedFor === candidate) return "unknown";
   const logs = { lastLogIndex: last.index, lastLogTerm: last.term, ownIndex: log.end, ownTerm: log.lastTerm };

@@ -12,6 +12,8 @@ const handlingTime: Micros = 100_000;
 export function asksAsFollower(cluster: Cluster, { from, term }: Message): boolean {
   const server = cluster.server(from);
   if (!cluster.logs("role") || !cluster.logs("term") || server.mayRestart || term !== server.term) return false;
+  // Some programs have no candidate role, and so can't be told from followers.
+  if (!server.adopted || ![...cluster.all].some(({ wasCandidate }) => wasCandidate)) return false;
   return server.loggedRole === "follower" && server.campaigned < term && server.votedFor !== from;
 }
 
@@ -42,7 +44,7 @@ export const roleDecisions: Watch = (cluster, court) => {
   };
   const checkAppend = (message: Message, told: Told): void => {
     const { term, led, campaigned, loggedRole, mayRestart } = cluster.server(message.from);
-    if (message.term !== term || led === term || mayRestart) return;
+    if (message.term !== term || led === term || mayRestart || !cluster.logs("term")) return;
     if (loggedRole !== "leader") suspect("appendsAsFollower", message, told);
     else if (campaigned < term) suspect("staysLeader", message, told);
   };

@@ -16,10 +16,15 @@ export class Server {
   termTold = false;
   /** The role that it logged last. `role` also follows from its term. */
   loggedRole: Role = "follower";
-  /** The last terms in which it was a candidate and a leader, and the line on which it entered its term. */
+  wasCandidate = false;
+  /** The last terms in which it was a candidate and a leader, and the line and time at which it entered its term. */
   campaigned = 0;
   led = 0;
   termLine = 0;
+  termAt = 0;
+  /** The highest term that it has received, and whether it took its own term from a message. */
+  heardTerm = 0;
+  adopted = false;
   /** When it last received a request from a current leader. */
   heardLeader = -Infinity;
   /** The last entry that it has acknowledged to the leader of a term. */
@@ -73,6 +78,11 @@ export class Server {
   /** Whether the trace says what its log holds. One that nobody tells is not taken for empty. */
   get logTold(): boolean {
     return this.trace.exact || (this.trace.logs && !this.silent && (this.told || this.placed));
+  }
+
+  /** Whether its own RequestVote has said where its log ends, and nothing can have changed the log since. */
+  get isPlaced(): boolean {
+    return this.placed && this.led < this.campaigned;
   }
 
   get votedFor(): ServerName | undefined {

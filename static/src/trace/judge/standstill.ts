@@ -38,7 +38,9 @@ export const applyLocked: Watch = (cluster, court) => {
   };
   const judge = (name: ServerName, own: Signs, at: Micros): void => {
     const { up, applied, commit, mayRestart } = cluster.server(name);
-    if (!((whole && !cluster.traced) || own.last?.event.kind === "apply") || !up || mayRestart || applied >= commit || own.last === undefined || !own.speaks) return;
+    // The labs' service blocks only while it takes a snapshot, after every tenth entry.
+    if (cluster.traced && (applied % 10 !== 9 || cluster.snapshotOf(name) >= applied)) return;
+    if (!(whole || own.last?.event.kind === "apply") || !up || mayRestart || applied >= commit || own.last === undefined || !own.speaks) return;
     const messages = Math.max(own.waiting, asked); // where all stand still, only clients are left to ask
     if (messages < enough || at - own.at < short) return;
     court.mistake("applyLocked", name, own.last, { index: applied, commitIndex: commit, waited: at - own.at, messages });

@@ -131,6 +131,9 @@ export const eagerTimer: Watch = (cluster, court) => {
 /** So many terms in a row without a leader, each with several candidates. */
 const split = 3;
 
+/** Programs check their timers about this often. A wait that is shorter, and much shorter than the first, is no timeout. */
+const tick: Micros = 60_000;
+
 /** All servers wait equally long, so that they ask for votes at the same time, again and again (§5.2). */
 export const sameTimeouts: Watch = (cluster, court) => {
   /** By server, when it became a candidate last. */
@@ -139,6 +142,7 @@ export const sameTimeouts: Watch = (cluster, court) => {
   let times = new Map<ServerName, number>();
   let terms = new Map<number, number>();
   let found = false;
+  let firstTimeout: Micros | undefined;
   const again = (): void => {
     began.clear();
     waits = [];
@@ -159,11 +163,15 @@ export const sameTimeouts: Watch = (cluster, court) => {
     vote(event, told) {
       const { server, for: candidate, term, at, preVote } = event;
       if (server !== candidate || preVote === true) return;
+      firstTimeout ??= at;
       const before = began.get(server);
       began.set(server, { at, term });
       terms.set(term, (terms.get(term) ?? 0) + 1);
       if (before?.term !== term - 1) return;
-      waits.push(at - before.at);
+      const waited = at - before.at;
+      const isRushed = waited < Math.min(tick, firstTimeout / 4);
+      if (isRushed) court.observe("campaignLeavesTimer", server, told, { waited, high: firstTimeout });
+      waits.push(waited);
       times.set(server, (times.get(server) ?? 0) + 1);
       const low = Math.min(...waits);
       const high = Math.max(...waits);
@@ -173,7 +181,8 @@ export const sameTimeouts: Watch = (cluster, court) => {
       const steady = [...times.values()].filter((n) => n > 1).length;
       if (found || splits < split || steady < 2) return;
       found = true; // one server stands for all
-      court.mistake("sameTimeouts", server, told, { waited: low, terms: splits, term: cluster.server(server).term });
+      const cause = isRushed ? court.causeAmong(["campaignLeavesTimer"], at) : undefined;
+      court.mistake("sameTimeouts", server, told, { waited: low, terms: splits, term: cluster.server(server).term }, { cause });
     },
   };
 };

@@ -18,10 +18,12 @@ export const unsavedState: Watch = (cluster, court) => {
     court.mistake("unsavedVote", server, told, { candidate, term });
   };
   const checkEntry = (told: Told, saved: Saved, server: ServerName, index: number): void => {
-    const term = cluster.server(server).log.termAt(index);
+    const { log } = cluster.server(server);
+    const term = log.termAt(index);
     const { lastIndex = Infinity, lastTerm = Infinity } = saved;
     // An entry that isn't in memory either was not lost for want of a persist().
-    if (term > 0 && (lastIndex < index || lastTerm < term)) court.mistake("unsavedLog", server, told, { index });
+    if (term > 0 && (lastIndex < index || lastTerm < Math.min(term, log.lastTerm)))
+      court.mistake("unsavedLog", server, told, { index });
   };
   const checkAppend = (told: Told, saved: Saved, server: ServerName, { term = 0, entries }: Message): void => {
     if (isSuperseded(saved, term) || cluster.server(server).term !== term) return;

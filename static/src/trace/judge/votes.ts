@@ -84,7 +84,8 @@ export const countVotes: Watch = (cluster, court) => {
       if (message?.voteGranted === true && message.term !== undefined && message.term < own.term) own.old.set(from, message.term);
     },
     role(event, told) {
-      if (event.to !== "leader" || cluster.changed || event.from !== "candidate") return;
+      if (event.to !== "leader" || cluster.changed) return;
+      if (event.from !== "candidate" && !(cluster.exact && cluster.server(event.server).campaigned === event.term)) return;
       const { server, term } = event;
       const { voters, asked, open, now, old } = of(server);
       const needed = cluster.majority(Math.min(event.voters ?? Infinity, voters.size + 1));
@@ -103,14 +104,17 @@ export const countVotes: Watch = (cluster, court) => {
 };
 
 /** A server gives up in an election, since another leads or for another reason, and wins it all the same by votes that come late (§5.2). */
-export const countLateVote: Watch = (_, court) => {
+export const countLateVote: Watch = (cluster, court) => {
   /** By server, the term in which it has given up. */
   const gaveUp = new Map<ServerName, number>();
   return {
     role(event, told) {
       const { server, from, to, term } = event;
+      const { heardLeader, termAt } = cluster.server(server);
+      // The tracer calls a role "follower" until it has learned what the value means.
+      const isSure = !told.inferred && (!cluster.traced || heardLeader >= termAt);
       if (to === "candidate") gaveUp.delete(server);
-      else if (from === "candidate" && to === "follower" && !told.inferred) gaveUp.set(server, term);
+      else if (from === "candidate" && to === "follower" && isSure) gaveUp.set(server, term);
       else if (to === "leader" && !told.inferred && gaveUp.get(server) === term) court.mistake("countLateVote", server, told, { term });
     },
     crashed({ server }) {

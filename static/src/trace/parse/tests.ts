@@ -17,8 +17,8 @@ export type Test = {
   frame?: Frame;
 };
 
-/** Frame is the innermost call in the program's own code on the stack of a Go panic. */
-export type Frame = { readonly name: string; readonly place: string; inHandler: boolean };
+/** Frame is the innermost call in the program's own code on the stack of a Go panic. `stack` has the calls that led to it, too. */
+export type Frame = { readonly name: string; readonly place: string; stack: string };
 
 const results: Readonly<Record<string, TestResult>> = {
   PASS: "passed",
@@ -34,7 +34,7 @@ const cargoResult = /^test (\S+) \.\.\. (ok|FAILED|ignored)\b/;
 /** What t.Fatal and t.Log print, and the newer labs' own fatal errors. */
 const message = /^(?:\s+[\w.-]+\.go:\d+: |Fatal: )/;
 /** What ends the whole process. The labs report a wrong apply with log.Fatal. */
-const crash = /^(?:panic: |fatal error: |(?:[\d/]+ [\d:.]+ )?apply error: )/;
+const crash = /^(?:panic: |fatal error: |(?:[\d/:. ]+(?:\S+\.go:\d+: )?)?apply error: )/;
 /** How `go test` reports a process that failed. A build failure has no duration, and is not a failed test. */
 const exit = /^(?:exit status \d+$|signal: \w+|FAIL\s+\S+\s+[\d.]+s$)/;
 
@@ -107,10 +107,13 @@ export class Tests {
   #readStack(test: Test, call: string, line: string): void {
     const place = /^\s+\S*?([\w.-]+\.go:\d+)(?: \+0x|$)/.exec(line)?.[1];
     if (line.startsWith("created by ") || (line.startsWith("goroutine ") && test.frame)) this.#panicked = undefined;
+    // A test that times out is listed with its duration.
+    const [, name, minutes = 0, seconds] = /^\s+(Test\S+) \((?:(\d+)m)?(\d+)s\)$/.exec(line) ?? [];
+    if (name !== undefined) test.duration = (Number(minutes) * 60 + Number(seconds)) * 1e6;
     if (place === undefined) return;
-    if (test.frame !== undefined) test.frame.inHandler ||= call.includes("labrpc.(*Service)");
+    if (test.frame !== undefined) test.frame.stack += call.replace(/\([^(]*\)$/, " ");
     else if (!/^(?:panic\(|(?:runtime|testing|sync|reflect|log|internal)[./])|labtrace/.test(call)) {
-      test.frame = { name: /([\w.]+)\([^(]*\)$/.exec(call)?.[1]?.replace(/^\./, "") ?? "", place, inHandler: false };
+      test.frame = { name: /([\w.]+)\([^(]*\)$/.exec(call)?.[1]?.replace(/^\./, "") ?? "", place, stack: call };
     }
   }
 

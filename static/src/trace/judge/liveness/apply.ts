@@ -58,7 +58,7 @@ export const neverApplied: Probe = (cluster, trial, court) => {
     const { since, request, committed, replies } = unaware;
     const { from: leader, leaderCommit = 0 } = request;
     const waited = unaware.at - since.event.at;
-    if (waited < patienceOf(trial)) return [];
+    if (waited < patienceOf(trial) || at - unaware.at > patienceOf(trial)) return [];
     const fields = { leader, peer: server, leaderCommit, commitIndex: committed, index: applied + 1, replies, waited };
     if (leaderCommit < committed) return [{ code: "commitNotSent", server: leader, since, fields }];
     const cause = court.causeAmong(["entriesDropped", "heartbeatUnchecked", "skipLogCheck"], 0, [server]);
@@ -86,7 +86,7 @@ export const neverApplied: Probe = (cluster, trial, court) => {
     },
     snapshot: ({ server }) => mayHaveSnapshot(server),
     restarted({ server }) {
-      servers.set(server, { ...fresh(), unsure: hasSnapshots });
+      servers.set(server, { ...fresh(), applied: cluster.snapshotOf(server), unsure: hasSnapshots });
     },
     thawed({ server }, told) {
       advance(server, of(server).applied, told);

@@ -135,7 +135,13 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
       const changes = needlessChanges(reigns);
       const [first] = changes;
       const enough = trial.failure === undefined ? 4 : 2;
-      if (first === undefined || changes.length < enough || at - (reign?.at ?? 0) > stable) return [];
+      if (first === undefined || changes.length < enough || at - (reign?.at ?? 0) > stable) {
+        const last = reigns.flatMap(({ deposedBy }) => (deposedBy?.cause === undefined ? [] : [deposedBy])).at(-1);
+        // A timer can run out just as a heartbeat arrives.
+        const isRace = Number(last?.cause?.fields["waited"]) < prompt / 6;
+        if (last === undefined || isRace || !cluster.traced || trial.failure === undefined) return [];
+        return last.since.event.at < cluster.rewired ? [] : [{ ...last, code: "needlessElection" }];
+      }
       const count = ({ code, cause }: Stall): number =>
         changes.filter((change) => change.code === code && change.cause?.code === cause?.code).length;
       const typical = changes.slice(0, 20).reduce((a, b) => (count(b) > count(a) ? b : a));

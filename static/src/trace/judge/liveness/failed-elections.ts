@@ -30,7 +30,7 @@ export type Election = {
 /** The decisions that can cost a candidate its election, the most specific first. */
 const wrongDecisions: readonly Cause[] = [
   ...(["requestMisstatesLog", "voteKept", "voteRefusedByLength", "voteIgnoresTerm", "voteRefused"] as const),
-  ...(["ignoresReplyTerm", "asksAsFollower", "eagerTimer"] as const),
+  ...(["ignoresReplyTerm", "asksAsFollower", "campaignLeavesTimer", "eagerTimer"] as const),
 ];
 
 /** Two servers that time out within this time of each other can't hear each other first. */

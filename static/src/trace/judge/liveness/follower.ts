@@ -1,8 +1,8 @@
-// A follower never catches up with a leader that it can reach, or a server stops replying altogether.
+// A follower never catches up with a leader that it can reach.
 
 import type { Micros, ServerName } from "../../../wire/protocol";
 import { bits } from "../../parse/inference";
-import type { Explanation, Told } from "../finding";
+import type { Told } from "../finding";
 import { noteOf } from "../finding";
 import type { Server } from "../server";
 import type { Exchange } from "./catch-up";
@@ -28,9 +28,6 @@ type Link = {
 const longestTimeout: Micros = 3_000_000;
 
 const maxExchanges = 8;
-
-/** Lines from two threads of one server can be this far out of order. */
-const handlingTime: Micros = 5_000;
 
 function isUpToDate(follower: Server, { log }: Server): boolean {
   return follower.logTold && follower.log.holds(log.end, log.lastTerm);
@@ -173,63 +170,5 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
         other === leader ? [] : (hasMessages ? byReplies : byLogs)(leader, other, at),
       );
     },
-  };
-};
-
-/** A server receives requests, and neither replies nor does anything else. That is usually a deadlock. */
-export const stopsReplying: Probe = (cluster, trial, court) => {
-  const waiting = new Map<
-    ServerName,
-    { readonly since: Told; readonly type: string; requests: number; last: Micros }
-  >();
-  /** What each server did last. */
-  const acts = new Map<ServerName, Told>();
-  const applies = new Map<ServerName, Told>();
-  /** The types of reply that any server has logged. */
-  const replies = new Set<string>();
-  const alive = ({ server }: { readonly server: ServerName }, told: Told): void => {
-    if (told.inferred) return;
-    waiting.delete(server);
-    acts.set(server, told);
-  };
-  const explain = (server: ServerName, since: Told, type: string): Explanation => {
-    const act = acts.get(server);
-    const notes = [noteOf("firstUnanswered", { server, type }, since)];
-    const apply = applies.get(server);
-    // The labs' service calls Snapshot after every tenth entry, and reads no more entries until that call returns.
-    const isLast = apply?.event.kind === "apply" && apply.event.at >= (act?.event.at ?? 0) - handlingTime;
-    if (isLast && cluster.traced && apply.event.index % 10 === 9 && cluster.snapshotOf(server) < apply.event.index)
-      return { notes, cause: noteOf("applyBlocks", { server, index: apply.event.index }, apply) };
-    if (act?.event.kind === "sent") {
-      const { type, to: peer } = act.event.message;
-      return { notes: [noteOf("lastSent", { server, type, peer }, act), ...notes] };
-    }
-    return { notes };
-  };
-  return {
-    ...{ timerSet: alive, term: alive, append: alive, commit: alive, restarted: alive, thawed: alive },
-    apply({ server }, told) {
-      applies.set(server, told);
-    },
-    sent({ message }, told) {
-      alive({ server: message.from }, told);
-      if (!told.inferred && told.request !== undefined) replies.add(told.request.type);
-    },
-    delivered({ type, to, at }, told) {
-      if (told.inferred || !replies.has(type)) return;
-      const open = waiting.get(to) ?? { since: told, type, requests: 0, last: at };
-      open.requests++;
-      open.last = at;
-      waiting.set(to, open);
-    },
-    stalls: () =>
-      [...waiting].flatMap(([server, { since, type, requests, last }]): readonly Stall[] => {
-        const waited = last - since.event.at;
-        const isStuck = cluster.server(server).up && requests >= 3 && waited >= patienceOf(trial);
-        if (!isStuck || court.hasNamed("applyLocked", server)) return [];
-        return [
-          { code: "stopsReplying", server, since, fields: { requests, waited }, ...explain(server, since, type) },
-        ];
-      }),
   };
 };

@@ -39,8 +39,10 @@ export const noLeader: Probe = (cluster, trial, court) => {
     return undefined;
   };
   const campaigns = (candidate: ServerName, term: number, told: Told): void => {
+    // Sending the same request again is legal, but it is not a new election.
+    if (term !== 0 && find(candidate, term) !== undefined) return;
     waits.set(candidate, told);
-    if (term === 0 || find(candidate, term) !== undefined) return;
+    if (term === 0) return;
     const before = find(candidate, term - 1);
     const timeout = before && told.event.at - before.told.event.at;
     // Entering a term to campaign in it doesn't show that a rival's request arrived.

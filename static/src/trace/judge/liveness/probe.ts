@@ -52,7 +52,10 @@ export function watchesOf(probes: readonly Probe[], cluster: Cluster, trial: Tri
     },
     end(at) {
       const stalls = beforeCrash !== undefined && at - beforeCrash.at <= cleanup ? beforeCrash.stalls : stallsAt(at);
-      for (const { code, server, since, fields, cause, notes } of stalls) {
+      // Whatever else is stuck follows from a server that hangs, so advice about it would mislead.
+      const hangs = stalls.filter(({ code }) => code === "stopsReplying" || code === "goesSilent");
+      const isLocked = [...cluster.all].some(({ name }) => court.hasNamed("applyLocked", name));
+      for (const { code, server, since, fields, cause, notes } of hangs.length > 0 || isLocked ? hangs : stalls) {
         const explanation = {
           cause: cause && { ...cause, fields: rounded(cause.fields) },
           notes: notes?.map((note) => ({ ...note, fields: rounded(note.fields) })),

@@ -1,0 +1,84 @@
+// A server does nothing at all any more. That is usually a deadlock.
+
+import type { Micros, ServerName } from "../../../wire/protocol";
+import type { Explanation, Note, Told } from "../finding";
+import { noteOf } from "../finding";
+import type { Probe, Stall } from "./probe";
+import { patienceOf } from "./probe";
+
+/** The requests that a server has received since it last did anything. */
+type Waiting = { readonly since: Told; readonly type: string; requests: number; last: Micros };
+
+/** Handlers that were already running can still reply this long after a server has begun to hang. */
+const handlingTime: Micros = 5_000;
+
+/** A leader sends something within this time, even if it waits for a call to a disconnected server. */
+const longestSilence: Micros = 8_000_000;
+
+export const hangs: Probe = (cluster, trial, court) => {
+  const waiting = new Map<ServerName, Waiting>();
+  /** What each server did last, and the last entry that it applied. */
+  const acts = new Map<ServerName, Told>();
+  const applies = new Map<ServerName, Told>();
+  /** The types of reply that any server has logged. */
+  const replies = new Set<string>();
+  const alive = ({ server }: { readonly server: ServerName }, told: Told): void => {
+    if (told.inferred) return;
+    waiting.delete(server);
+    acts.set(server, told);
+  };
+
+  const explain = (server: ServerName, notes: readonly Note[]): Explanation => {
+    const act = acts.get(server);
+    const apply = applies.get(server);
+    // The labs' service calls Snapshot after every tenth entry, and reads no more entries until that call returns.
+    const isLast = apply?.event.kind === "apply" && apply.event.at >= (act?.event.at ?? 0) - handlingTime;
+    if (isLast && cluster.traced && apply.event.index % 10 === 9 && cluster.snapshotOf(server) < apply.event.index)
+      return { notes, cause: noteOf("applyBlocks", { server, index: apply.event.index }, apply) };
+    if (act?.event.kind !== "sent") return { notes };
+    const { type, to: peer } = act.event.message;
+    if (act.locked === true) return { notes, cause: noteOf("lockedDuringCall", { server, type, peer }, act) };
+    return { notes: [noteOf("lastSent", { server, type, peer }, act), ...notes] };
+  };
+  const unresponsive = (): readonly Stall[] =>
+    [...waiting].flatMap(([server, { since, type, requests, last }]): readonly Stall[] => {
+      const waited = last - since.event.at;
+      const isStuck = cluster.server(server).up && requests >= 3 && waited >= patienceOf(trial);
+      if (!isStuck || court.hasNamed("applyLocked", server)) return [];
+      const explanation = explain(server, [noteOf("firstUnanswered", { server, type }, since)]);
+      return [{ code: "stopsReplying", server, since, fields: { requests, waited }, ...explanation }];
+    });
+  /** If all servers hang at once, no requests pile up. The trace just ends long before the test does. */
+  const silent = (at: Micros): readonly Stall[] => {
+    const leader = [...cluster.all].find(({ role, up }) => role === "leader" && up);
+    const [server = leader?.name] = waiting.keys();
+    const since = acts.get(server ?? "");
+    if (!cluster.traced || trial.failure === undefined || server === undefined || since === undefined) return [];
+    const latest = Math.max(...[...acts.values()].map(({ event }) => event.at));
+    const waited = Math.max(at, trial.duration) - latest;
+    if (waited < longestSilence || !cluster.server(server).up) return [];
+    return [{ code: "goesSilent", server, since, fields: { waited }, ...explain(server, []) }];
+  };
+
+  return {
+    ...{ timerSet: alive, term: alive, append: alive, commit: alive, restarted: alive, thawed: alive },
+    apply({ server }, told) {
+      applies.set(server, told);
+    },
+    sent({ message }, told) {
+      alive({ server: message.from }, told);
+      if (!told.inferred && told.request !== undefined) replies.add(told.request.type);
+    },
+    delivered({ type, to, at }, told) {
+      if (told.inferred || !replies.has(type)) return;
+      const open = waiting.get(to) ?? { since: told, type, requests: 0, last: at };
+      open.requests++;
+      open.last = at;
+      waiting.set(to, open);
+    },
+    stalls(at) {
+      const stalls = unresponsive();
+      return stalls.length > 0 ? stalls : silent(at);
+    },
+  };
+};

@@ -1,0 +1,90 @@
+// Explains a panic by its error, its stack, and the state that the trace ends in.
+
+import type { Message, Micros, ServerName } from "../../wire/protocol";
+import type { Inquiry } from "./failures";
+import type { Cause, Note, Told } from "./finding";
+import { noteOf } from "./finding";
+
+/** A request that makes its handler panic arrives this close to the end of the trace. */
+const lastMoments: Micros = 50_000;
+
+export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
+  const error = /^(?:panic|fatal error): (?!test timed out|all goroutines)(.*?)(?: \[recovered.*)?$/m.exec(
+    failure,
+  )?.[1];
+  if (error === undefined || frame === undefined) return {};
+  const isInHandler = frame.stack.includes("labrpc.(*Service)");
+  const isRange = error.includes("out of range");
+  const isNegative = isRange && /[[:]-\d/.test(error);
+  const open = new Map<number, { readonly request: Message; readonly told: Told }>();
+  let latest: { readonly server: ServerName; readonly told: Told } | undefined;
+  const acts = ({ server }: { readonly server: ServerName }, told: Told): void => {
+    if (!told.inferred) latest = { server, told };
+  };
+
+  const inHandler = (
+    { type, to: server, prevLogIndex, lastLogIndex }: Message,
+    told: Told,
+  ): Note<Cause> | undefined => {
+    const log = cluster.logOf(cluster.server(server));
+    const snapshot = cluster.snapshotOf(server);
+    const isOwnIndex = log !== undefined && (lastLogIndex ?? 0) > log.end && error.includes(`[${lastLogIndex}]`);
+    if (isOwnIndex)
+      return noteOf("voteReadsPastLog", { server, lastLogIndex: lastLogIndex ?? 0, lastIndex: log.end }, told);
+    if (type !== "AppendEntries" || prevLogIndex === undefined || log === undefined || !isRange) return undefined;
+    const fields = { server, prevLogIndex, lastIndex: log.end, snapshot };
+    if (isNegative)
+      return snapshot > 0 && prevLogIndex <= snapshot ? noteOf("prevInSnapshot", fields, told) : undefined;
+    return prevLogIndex > log.end ? noteOf("prevPastLog", fields, told) : undefined;
+  };
+  const hasEmptyLog = (): boolean =>
+    /last/i.test(frame.name) && [...cluster.all].some(({ name, log }) => log.end === cluster.snapshotOf(name));
+  const outsideHandlers = (server: ServerName): readonly Note<Cause>[] => {
+    const { role, progress, log, logTold, applied, up, commit } = cluster.server(server);
+    const snapshot = cluster.snapshotOf(server);
+    if (!up || !isRange || !logTold) return [];
+    if (/appl(?:y|i)/i.test(frame.stack)) {
+      const unbounded =
+        commit > log.end ? court.causeAmong(["commitUnbounded", "cutNoConflict"], 0, [server]) : undefined;
+      if (!isNegative) return unbounded === undefined ? [] : [unbounded];
+      return applied < snapshot ? [noteOf("appliesInSnapshot", { server, snapshot })] : [];
+    }
+    return [...(role === "leader" ? progress : [])].flatMap(([peer, { nextIndex }]): readonly Note<Cause>[] => {
+      const fields = { server, peer, nextIndex, snapshot, lastIndex: log.end };
+      if (isNegative && snapshot > 0 && nextIndex <= snapshot) return [noteOf("nextInSnapshot", fields)];
+      return (isNegative ? nextIndex < 1 : nextIndex > log.end + 1) ? [noteOf("nextOutOfRange", fields)] : [];
+    });
+  };
+
+  return {
+    ...{ role: acts, append: acts, commit: acts, apply: acts, progress: acts, restarted: acts, persisted: acts },
+    delivered({ message: id, type, to }, told) {
+      const request = cluster.message(id);
+      if (request !== undefined && !type.endsWith("Reply") && !told.inferred) open.set(id, { request, told });
+      acts({ server: to }, told);
+    },
+    sent(_, { request }) {
+      if (request !== undefined) open.delete(request.id);
+    },
+    end(at) {
+      const handling = [...open.values()].filter(({ told }) => isInHandler && at - told.event.at <= lastMoments);
+      const causes = isInHandler
+        ? handling.flatMap(({ request, told }) => inHandler(request, told) ?? [])
+        : [...cluster.all].flatMap(({ name }) => outsideHandlers(name));
+      const [cause = error.endsWith("[-1]") && hasEmptyLog() ? noteOf("emptyLog", {}) : undefined] = causes;
+      const only = handling.length === 1 ? handling[0] : undefined;
+      const notes = [];
+      if (only !== undefined && cause === undefined) {
+        const { type, from: peer, to: server } = only.request;
+        notes.push(noteOf("handling", { server, peer, type }, only.told));
+        const log = cluster.logOf(cluster.server(server));
+        const snapshot = cluster.snapshotOf(server);
+        if (log !== undefined)
+          notes.push(noteOf(snapshot > 0 ? "logAfterSnapshot" : "logEnds", { server, snapshot, lastIndex: log.end }));
+      }
+      if (latest === undefined) return;
+      const server = String(cause?.fields["server"] ?? only?.request.to ?? latest.server);
+      court.mistake("panics", server, latest.told, { error, name: frame.name, place: frame.place }, { cause, notes });
+    },
+  };
+};
