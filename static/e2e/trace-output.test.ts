@@ -119,3 +119,28 @@ test("a finding in the last test of a long file is opened, and no clean verdict 
   await noViolations(page, "with several tests");
   await close(page);
 });
+
+test("without log lines, the finding has a column above its events, and leads to its cause", async ({
+  program,
+  visit,
+}) => {
+  const { page } = await visit(`${program.url}/trace`, { viewport: { width: 1440, height: 900 } });
+  const lab = new Lab().startTraced("TestElection");
+  lab.repeat(6, (i) => lab.campaign(0, i + 1, false), 400);
+  await open(page, lab.print("panic: test timed out after 1m0s", "goroutine 1 [running]:", "exit status 2"));
+  const found = page.locator("pg-trace .found");
+  await found.getByRole("heading", { name: words("ui.trace.failedTest") }).waitFor();
+  await found.getByText(words("mistake.voteRefused.do")).waitFor();
+  await page.locator('body[data-output="none"]').waitFor();
+  const [above, below] = [await found.boundingBox(), await page.locator("pg-events").boundingBox()];
+  assert.ok(above && below && above.x === below.x && above.width < 720 && above.y + above.height <= below.y);
+  await noViolations(page, "with a finding");
+
+  // The page opens at the refusal. The finding leads back to the election before it, and the cause to the refusal.
+  const term = (text: string): Locator => page.locator('pg-ring [data-server="S1"] .term', { hasText: text });
+  await found.getByRole("button").first().click();
+  await term("0").waitFor();
+  await found.locator(".evidence").getByRole("button").click();
+  await term("1").waitFor();
+  await close(page);
+});

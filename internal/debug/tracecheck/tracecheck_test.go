@@ -2,8 +2,10 @@ package tracecheck
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -41,6 +43,53 @@ func TestReportInWords(t *testing.T) {
 		var text strings.Builder
 		if err := report.WriteText(&text); err != nil || report.ExitCode != c.exitCode || !strings.Contains(text.String(), c.want) {
 			t.Errorf("%s: exit code %d, error %v, want %d and %q in:\n%s", c.name, report.ExitCode, err, c.exitCode, c.want, &text)
+		}
+	}
+}
+
+func TestFailureIsExplainedFirst(t *testing.T) {
+	t.Parallel()
+	// S2 clears a vote, which has no effect. Then S1 refuses every request of S0, which has an empty log too.
+	trace := `=== RUN   TestA
+{"t":1,"server":0,"start":true,"role":"follower","term":0,"votedFor":null,"log":[]}
+{"t":2,"server":1,"start":true,"role":"follower","term":0,"votedFor":null,"log":[]}
+{"t":3,"server":2,"start":true,"role":"candidate","term":1,"votedFor":2,"log":[]}
+{"t":4,"server":2,"role":"follower","votedFor":null}
+`
+	for term := 1; term <= 5; term++ {
+		trace += fmt.Sprintf(`{"t":%[1]d00001,"server":0,"role":"candidate","term":%[2]d,"votedFor":0}
+{"t":%[1]d00002,"server":0,"send":{"type":"RequestVote","to":1,"id":%[2]d,"term":%[2]d,"lastLogIndex":0,"lastLogTerm":0}}
+{"t":%[1]d00003,"server":1,"receive":{"type":"RequestVote","from":0,"id":%[2]d}}
+{"t":%[1]d00004,"server":1,"term":%[2]d,"votedFor":null}
+{"t":%[1]d00005,"server":1,"send":{"type":"RequestVoteReply","to":0,"id":%[2]d,"voteGranted":false}}
+`, 4*term, term)
+	}
+	trace += "    a_test.go:3: no leader\n--- FAIL: TestA (2.10s)\n"
+	for _, c := range []struct {
+		name, text, cause string
+		want              []string
+	}{
+		{"with logs", trace, "voteRefused", []string{"no leader", "Why the test failed:", "No leader is elected", "Cause: S1 refuses S0", "line 10", "Fix: Decide", "Also found:", "cleared its vote"}},
+		{"without logs", strings.ReplaceAll(trace, `,"log":[]`, ""), "", []string{"No leader is elected", "For 5 of 5 refusals", "doesn't show which mistake", "Also found:"}},
+	} {
+		report, err := Check(t.Context(), []byte(c.text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		var text strings.Builder
+		if err := report.WriteText(&text); err != nil {
+			t.Fatal(err)
+		}
+		rest := text.String()
+		for _, want := range c.want {
+			var found bool
+			if _, rest, found = strings.Cut(rest, want); !found {
+				t.Fatalf("%s: %q is missing or out of order in:\n%s", c.name, want, &text)
+			}
+		}
+		f := report.Tests[0].Findings[0]
+		if cause := cmp.Or(f.Cause, &Note{}).Code; f.Code != "votesDenied" || !f.FailedTest || cause != c.cause || (f.Advice == "") != (cause == "") {
+			t.Errorf("%s: the first finding is %#v", c.name, f)
 		}
 	}
 }

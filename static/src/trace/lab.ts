@@ -22,6 +22,25 @@ export class Lab {
     return this;
   }
 
+  /** startTraced begins a test the way the lab tracer does: it vouches that no change is missing. */
+  startTraced(name: string, size = 3): this {
+    this.print(`=== RUN   ${name}`);
+    this.#servers = Array.from({ length: size }, (_, i) => i);
+    for (const server of this.#servers) {
+      this.say(server, { start: true, traced: true });
+      this.say(server, { role: "follower", term: 0, votedFor: null, commit: 0, first: 1, log: [] });
+    }
+    return this.wait(300);
+  }
+
+  /** cut disconnects exactly these servers, and logs that. */
+  cut(...servers: readonly number[]): this {
+    this.disconnected.clear();
+    for (const server of servers) this.disconnected.add(server);
+    const cuts = servers.flatMap((from) => this.others(from).map((to) => [from, to]));
+    return this.print(JSON.stringify({ t: this.#now, cuts }));
+  }
+
   print(...text: readonly string[]): this {
     this.lines.push(...text);
     return this;

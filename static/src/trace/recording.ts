@@ -178,7 +178,9 @@ export class Recording {
     const { seq, at } = told.event;
     for (const { violation, diagnosis } of findings) {
       if (violation !== undefined) falls.push(violation);
-      this.#add({ line: told.line, at, seq, ...(violation === undefined ? {} : { fall: violation }), ...(diagnosis === undefined ? {} : { diagnosis }) });
+      // A mistake may be confirmed by a later event than the one that shows it.
+      const place = diagnosis ?? { line: told.line, at, seq };
+      this.#add({ line: place.line, at: place.at, seq: place.seq, ...(violation === undefined ? {} : { fall: violation }), ...(diagnosis === undefined ? {} : { diagnosis }) });
     }
     if (this.#untold) return [];
     if (falls.length > 0) this.#falls.set(seq, falls);

@@ -157,6 +157,18 @@ test("free text accuses nobody on a guess", () => {
   assert.equal(reportOf(text.replaceAll("leader", "leader at T1")).entries[0]?.findings[0]?.code, "twoLeaders");
 });
 
+test("the tester's messages and a dump of goroutines are not the program's own lines", () => {
+  const own = (...text: readonly string[]): number | undefined => {
+    const reader = read(good(new Lab().start("TestIt")).print(...text).text);
+    while (!reader.done) reader.work();
+    reader.show();
+    return reader.output({ at: 0, search: "", hiddenTopics: [] })?.own;
+  };
+  const dump = ["panic: boom", "goroutine 1 [running]:", "raft.(*Raft).send(0x1)", "exit status 2"];
+  assert.equal(own("2026/01/02 10:00:00 apply error: server 1 apply out of order 2", "labtrace: no log"), 0);
+  assert.deepEqual([own(...dump), own("my line", ...dump)], [0, 1]);
+});
+
 test("the program's own lines are placed by server and time", () => {
   const lab = new Lab().print("=== RUN   TestIt", "000001 INFO S2 booting").start().wait(10).elect(0, 1);
   lab.print("2026/01/02 10:00:00 [1] got a heartbeat", "000200 VOTE S0 won", "the test waits").wait(10);

@@ -24,7 +24,8 @@ export function placeLog(
 ): Placed {
   const head = contentOf(log[0]);
   // The labs keep an entry of term 0 before the first. After a snapshot, the snapshot's last entry takes that place.
-  const isPlaceholder = head?.term === 0;
+  // An entry with a command at a given index is real, even if the program forgot its term.
+  const isPlaceholder = head?.term === 0 && !((given ?? 0) > 0 && head.data !== undefined);
   const first = given ?? (isRow(log[0]) ? number(log[0]["index"] ?? log[0]["Index"]) : undefined);
   server.headed ||= isPlaceholder && first === undefined;
   const isShifted = server.headed && !isPlaceholder && first === undefined && head !== undefined;

@@ -24,18 +24,22 @@ export const appendDecisions: Watch = (cluster, court) => {
   const checkRequest = (request: Message, log: Log, told: Told): void => {
     const { from, to: peer, prevLogIndex, prevLogTerm, entries = [] } = request;
     if (prevLogIndex === undefined) return;
-    const [first] = entries;
+    const first = entries.find(({ data }) => data !== undefined);
     const term = log.termAt(prevLogIndex);
     const actual = first === undefined ? undefined : placeOf(from, first.index, first.term, first.data?.value);
     const isPastEnd = cluster.exact && prevLogIndex > log.end;
-    if (actual !== undefined && log.termAt(actual) === first?.term) {
-      court.observe("entriesMisaligned", from, told, { peer, prevLogIndex, index: actual });
+    if (actual !== undefined && first !== undefined && log.termAt(actual) === first.term) {
+      court.observe("entriesMisaligned", from, told, {
+        peer,
+        prevLogIndex,
+        index: actual - (first.index - prevLogIndex - 1),
+      });
       cluster.logsDisagree = true;
     } else if (isPastEnd) {
       court.observe("nextOutOfRange", from, told, { peer, nextIndex: prevLogIndex + 1, lastIndex: log.end });
     } else if (term > 0 && prevLogTerm !== undefined && prevLogTerm !== term) {
       // Heartbeats that leave prevLogTerm empty are a design of their own, and matter only if they are rejected.
-      if (first !== undefined || prevLogTerm > 0) cluster.logsDisagree = true;
+      if (entries.length > 0 || prevLogTerm > 0) cluster.logsDisagree = true;
       misstated.set(request, term);
     }
   };
@@ -69,6 +73,10 @@ export const appendDecisions: Watch = (cluster, court) => {
       if (told.inferred) return;
       if (reason === "leader") {
         for (const entry of entries) written[entry.index] = entry;
+        const { term: ownTerm, role, log } = cluster.server(server);
+        const { index = 0, term = ownTerm, data } = entries.at(-1) ?? {};
+        if (cluster.exact && role === "leader" && term !== ownTerm && index > log.end && data !== undefined)
+          court.observe("entryWrongTerm", server, told, { index, term, ownTerm });
         return;
       }
       const { appends, term } = cluster.server(server);

@@ -39,6 +39,7 @@ const failures: readonly Failure[] = [
         "keepsTail",
         "entriesMisaligned",
         "entriesMisplaced",
+        "entryWrongTerm",
         "commitUnverified",
         "commitMinority",
       ] as const),

@@ -197,11 +197,12 @@ export class Cluster {
       }
       case "append": {
         const server = this.server(event.server);
-        return server.has(appended(server, event, guess), event.seq, inferred);
+        return server.has(appended(server, event, guess && !this.traced), event.seq, inferred);
       }
       case "truncate": {
         const server = this.server(event.server);
-        return server.has(server.log.cut(event.fromIndex), event.seq, inferred);
+        const { log } = server;
+        return server.has(event.fromIndex > log.base ? log.cut(event.fromIndex) : Log.upTo(event.fromIndex - 1), event.seq, inferred);
       }
       case "commit": {
         const server = this.server(event.server);

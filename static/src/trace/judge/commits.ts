@@ -100,6 +100,8 @@ export const commitMinority: Watch = (cluster, court) => {
   let answered = false;
   let messages = 0;
   const elected = new Map<string, number>();
+  /** By leader, the last reply that it received, if that was a rejection. */
+  const rejections = new Map<string, { readonly peer: string; readonly told: Told }>();
   const of = (leader: string, peer: string, term: number): Copies => {
     let peers = leaders.get(leader);
     if (peers === undefined) leaders.set(leader, (peers = new Map()));
@@ -123,7 +125,12 @@ export const commitMinority: Watch = (cluster, court) => {
       if (open) copies.open = Math.max(copies.open, message.prevLogIndex === undefined ? Infinity : lastOf(message));
       copies.latest = ++messages;
     },
-    delivered({ message: id, type, from, to }, { inferred, guess = false }) {
+    delivered({ message: id, type, from, to }, told) {
+      const { inferred, guess = false } = told;
+      if (type === "AppendEntriesReply") {
+        if (cluster.message(id)?.success === false && !inferred) rejections.set(to, { peer: from, told });
+        else rejections.delete(to);
+      }
       if (type === "InstallSnapshot") of(from, to, cluster.server(from).term).arrived = Infinity;
       const message = type === "AppendEntries" ? cluster.message(id) : undefined;
       if (message === undefined) return;
@@ -154,7 +161,11 @@ export const commitMinority: Watch = (cluster, court) => {
       const matches = [...cluster.server(server).progress.values()].map(({ matchIndex }) => matchIndex);
       const counted = 1 + matches.filter((match) => match >= index).length;
       const miscounted = matches.some((match) => match > 0) ? noteOf("minorityCounted", { server, index, counted, size: cluster.size }) : undefined;
-      const cause = counted < needed ? miscounted : court.causeAmong(["matchAhead", "matchNotReset"], elected.get(server) ?? 0, [server]);
+      const since = elected.get(server) ?? 0;
+      const rejection = rejections.get(server);
+      const isAfterRejection = rejection !== undefined && matches.every((match) => match === 0) && event.at - rejection.told.event.at < 1_000;
+      if (isAfterRejection) court.observe("countsRejection", server, rejection.told, { peer: rejection.peer });
+      const cause = (counted < needed ? miscounted : undefined) ?? court.causeAmong(["countsRejection", "matchAhead", "matchNotReset"], since, [server]);
       court.mistake("commitMinority", server, told, { index, have, needed }, { cause });
     },
     role({ server, at }) {
@@ -165,7 +176,8 @@ export const commitMinority: Watch = (cluster, court) => {
       const follower = cluster.server(peer);
       const acknowledged = follower.acknowledgedIn(term);
       if (!answered || follower.term > term || matchIndex <= Math.max(acknowledged, progress.get(peer)?.matchIndex ?? 0)) return;
-      court.observe(at === elected.get(server) ? "matchNotReset" : "matchAhead", server, told, { peer, term, matchIndex, acknowledged });
+      const code = at === elected.get(server) ? "matchNotReset" : rejections.get(server)?.peer === peer ? "countsRejection" : "matchAhead";
+      court.observe(code, server, told, { peer, term, matchIndex, acknowledged });
     },
   };
 };

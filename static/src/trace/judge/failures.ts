@@ -4,7 +4,7 @@
 import type { Micros, ServerName } from "../../wire/protocol";
 import type { Cluster } from "./cluster";
 import type { Cause, Court, Note, Told } from "./finding";
-import { noteOf } from "./finding";
+import { noteOf, stallSections } from "./finding";
 import type { Trial } from "./liveness/probe";
 import type { Sees } from "./watch";
 
@@ -47,7 +47,8 @@ export const unexpectedApply: Inquiry = (cluster, { failure = "" }, court) => {
       if (event.server !== server) return;
       // A program that hides no-ops from the service gives it other indexes than its own.
       const isFirstAfterRestart = wanted === "1" && applied.size === 0 && cluster.server(server).begun > 0;
-      if (event.index === index || isFirstAfterRestart) last = { told, cause: causeOf() };
+      if ((event.index === index && told.line !== last?.told.line) || isFirstAfterRestart)
+        last = { told, cause: causeOf() };
       applied.add(event.index);
     },
     end() {
@@ -110,14 +111,13 @@ export const tooMuchTraffic: Inquiry = (cluster, { failure = "" }, court) => {
 
 export const logNotTrimmed: Inquiry = (cluster, { failure = "" }, court) => {
   if (!cluster.exact || !/log size too large/i.test(failure)) return {};
-  const applies = new Map<ServerName, Told>();
+  const applies = new Map<ServerName, { readonly index: number; readonly told: Told }>();
   return {
-    apply({ server }, told) {
-      applies.set(server, told);
+    apply({ server, index }, told) {
+      applies.set(server, { index, told });
     },
     end() {
-      for (const [server, told] of applies) {
-        const { applied: index } = cluster.server(server);
+      for (const [server, { index, told }] of applies) {
         const snapshot = cluster.snapshotOf(server);
         // The service asks for a snapshot after every tenth entry.
         if (index - snapshot > 12) court.mistake("logNotTrimmed", server, told, { index, kept: index - snapshot });
@@ -158,6 +158,7 @@ export const unseenSuccess: Inquiry = (cluster, { failure = "" }, court) => {
     },
     end(at) {
       if (elected === undefined || ended === undefined || at - ended.at > pollingTime / 3) return;
+      if (court.causeAmong(Object.keys(stallSections) as Cause[], 0) !== undefined) return;
       const { server, term, told } = elected;
       const waited = Math.round((ended.at - Math.max(told.event.at, cluster.rewired)) / 1000) * 1000;
       if (waited < pollingTime || ended.reached.length < cluster.majority(cluster.size)) return;

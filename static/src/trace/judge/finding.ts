@@ -151,6 +151,7 @@ export const decisionSections = {
   entriesMisaligned: "§5.3",
   entriesMisplaced: "§5.3",
   entriesDropped: "§5.3",
+  entryWrongTerm: "§5.3",
   keepsTail: "§5.3",
   commitUnbounded: "§5.3",
   lowersCommit: "§5.3",
@@ -167,10 +168,10 @@ export type Cause =
   | Mistake
   | ("voteIgnoresTerm" | "timerResetByRefusal" | "timerStopped" | "timeoutsAlike" | "timeoutsInStep" | "asksInTurn" | "electionsTooShort" | "campaignLeavesTimer")
   | ("waitsForReply" | "heartbeatIgnored" | "heartbeatsTooSlow" | "voteLeavesTimer" | "stepsDownInTerm" | "heartbeatsTooFast" | "entriesResent")
-  | ("matchNotReset" | "matchAhead" | "matchNotUpdated" | "majorityNotCounted" | "minorityCounted" | "commitRuleSkipped")
+  | ("countsRejection" | "matchNotReset" | "matchAhead" | "matchNotUpdated" | "majorityNotCounted" | "minorityCounted" | "commitRuleSkipped")
   | ("rejectsMatch" | "nextIndexStuck" | "nextIndexCycles" | "snapshotNotSent" | "behindSnapshot" | "snapshotIgnored" | "snapshotNotCounted")
   | ("lockedDuringCall" | "applyBlocks" | "lastEntryNotApplied" | "nothingOnApplyCh" | "appliedTwice" | "appliedFromStart" | "snapshotNotSaved" | "unsavedSnapshot" | "entrySkipped" | "notReloaded")
-  | ("emptyLog" | "voteReadsPastLog" | "prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot");
+  | ("backsUpPastStart" | "emptyLog" | "voteReadsPastLog" | "prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot");
 
 /** These can slow a cluster down, but they never make it give a wrong answer. */
 export const performanceMistakes: readonly Mistake[] = ["slowBacktrack", "eagerTimer", "sameTimeouts", "shortTimeout"];

@@ -35,8 +35,10 @@ import type { Sees, Watch } from "./watch";
 
 export type { Diagnosis, Fall, Finding, Mistake, Told, Unjudged } from "./finding";
 
+/** These see each event first, so that the others can give what they observe as a cause. */
+const decisions: readonly Watch[] = [roleDecisions, voteDecisions, appendDecisions];
+
 const mistakes: readonly Watch[] = [
-  ...[roleDecisions, voteDecisions, appendDecisions],
   ...[voteOlderLog, countVotes, countLateVote, ignoreTerm, obeyOldLeader, skipLogCheck, keepConflict, cutNoConflict, slowBacktrack, countOldTerm, commitUnverified],
   ...[commitMinority, eagerTimer, sameTimeouts, shortTimeout, applyLocked, applyBeforeSnapshot, unsavedState, settled],
 ];
@@ -47,7 +49,7 @@ const probes = [hangs, noLeader, leaderChurn, neverCommitted, neverCatchesUp, ne
 const inquiries = [panics, unexpectedApply, tooMuchTraffic, logNotTrimmed, unseenSuccess];
 
 /** Wrong decisions that a failed test reports even if they explain nothing, and how often each must be seen. */
-const unexplaining = { requestMisstatesLog: 1, voteKept: 2, voteRefused: 2, voteRefusedByLength: 1, voteForOldTerm: 1, ignoresReplyTerm: 2, staysCandidate: 3, appendMisstatesLog: 2, entriesMisaligned: 1, entriesMisplaced: 1, entriesDropped: 2, keepsTail: 1, appliesWrongEntry: 1, appliesUncommitted: 1 } as const;
+const unexplaining = { requestMisstatesLog: 1, voteKept: 2, voteRefused: 2, voteRefusedByLength: 1, voteForOldTerm: 1, ignoresReplyTerm: 2, staysCandidate: 3, appendMisstatesLog: 2, entriesMisaligned: 1, entriesMisplaced: 1, entriesDropped: 2, entryWrongTerm: 1, keepsTail: 1, appliesWrongEntry: 1, appliesUncommitted: 1 } as const;
 
 /** The properties, in the order in which package check of the program looks at them: of one event, the first that falls is told. What is
  *  gone from a disk comes first, since it makes others fall. */
@@ -107,7 +109,7 @@ export class Judge {
   /** With a trial, the judge also looks for the reason why the cluster was stuck at the end. */
   constructor(readonly servers: readonly ServerName[], untold: Untold = {}, trial?: Trial) {
     this.cluster = new Cluster(servers, untold);
-    for (const watch of [...properties, ...mistakes]) this.add(watch(this.cluster, this.court));
+    for (const watch of [...decisions, ...properties, ...mistakes]) this.add(watch(this.cluster, this.court));
     if (trial !== undefined) for (const sees of watchesOf(probes, this.cluster, trial, this.court)) this.add(sees);
     if (trial?.failure === undefined) return;
     for (const inquiry of inquiries) this.add(inquiry(this.cluster, trial, this.court));

@@ -169,7 +169,8 @@ export const commitWithinLog: Watch = (cluster, court) => {
       const about = { servers: [server], index, term, earlier: since.applied };
       court.violation(event, "commitWithinLog", "appliedOutOfTurn", { server, index, lastApplied }, about);
       const isRolledBack = followsSnapshot && appliedBeforeSnapshot > lastApplied && index === appliedBeforeSnapshot + 1;
-      court.mistake(isRolledBack ? "staleSnapshot" : "applyOutOfTurn", server, told, { index, lastApplied, before: appliedBeforeSnapshot });
+      const cause = court.causeAmong(["appliesWrongEntry"], event.at, [server]);
+      court.mistake(isRolledBack ? "staleSnapshot" : "applyOutOfTurn", server, told, { index, lastApplied, before: appliedBeforeSnapshot }, { cause });
     },
     crashed({ server }) {
       passed.delete(server);

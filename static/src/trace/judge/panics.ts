@@ -17,6 +17,8 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
   const isRange = error.includes("out of range");
   const isNegative = isRange && /[[:]-\d/.test(error);
   const open = new Map<number, { readonly request: Message; readonly told: Told }>();
+  /** By leader, the request that its last reply rejected. */
+  const rejected = new Map<ServerName, { readonly request: Message; readonly told: Told }>();
   let latest: { readonly server: ServerName; readonly told: Told } | undefined;
   const acts = ({ server }: { readonly server: ServerName }, told: Told): void => {
     if (!told.inferred) latest = { server, told };
@@ -45,10 +47,15 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
     if (!up || !isRange || !logTold) return [];
     if (/appl(?:y|i)/i.test(frame.stack)) {
       const unbounded =
-        commit > log.end ? court.causeAmong(["commitUnbounded", "cutNoConflict"], 0, [server]) : undefined;
+        commit > log.end
+          ? court.causeAmong(["entriesDropped", "commitUnbounded", "cutNoConflict"], 0, [server])
+          : undefined;
       if (!isNegative) return unbounded === undefined ? [] : [unbounded];
       return applied < snapshot ? [noteOf("appliesInSnapshot", { server, snapshot })] : [];
     }
+    const last = rejected.get(server);
+    if (isNegative && role === "leader" && last?.request.prevLogIndex === 0)
+      return [noteOf("backsUpPastStart", { server, peer: last.request.to }, last.told)];
     return [...(role === "leader" ? progress : [])].flatMap(([peer, { nextIndex }]): readonly Note<Cause>[] => {
       const fields = { server, peer, nextIndex, snapshot, lastIndex: log.end };
       if (isNegative && snapshot > 0 && nextIndex <= snapshot) return [noteOf("nextInSnapshot", fields)];
@@ -62,6 +69,10 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
       const request = cluster.message(id);
       if (request !== undefined && !type.endsWith("Reply") && !told.inferred) open.set(id, { request, told });
       acts({ server: to }, told);
+      if (type !== "AppendEntriesReply") return;
+      const answered = cluster.message(id)?.success === false ? cluster.requestOf(id) : undefined;
+      if (answered === undefined) rejected.delete(to);
+      else rejected.set(to, { request: answered, told });
     },
     sent(_, { request }) {
       if (request !== undefined) open.delete(request.id);

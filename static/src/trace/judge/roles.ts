@@ -6,7 +6,7 @@ import type { Told } from "./finding";
 import type { Watch } from "./watch";
 
 /** A server has handled a reply within this time. */
-const handlingTime: Micros = 100_000;
+const handlingTime: Micros = 30_000;
 
 /** asksAsFollower reports whether a RequestVote is for a term that its sender entered as a follower. */
 export function asksAsFollower(cluster: Cluster, { from, term }: Message): boolean {
@@ -37,7 +37,9 @@ export const roleDecisions: Watch = (cluster, court) => {
     suspicions.delete(server);
     const { code, term, peer, told } = suspicion;
     const { campaigned, led } = cluster.server(server);
-    if ((code === "asksAsFollower" ? campaigned : led) < term) court.mistake(code, server, told, { term, peer });
+    // A candidate may have won even though its role was misread, unless another server leads the term.
+    const mayHaveWon = led >= term || (campaigned >= term && ![...cluster.all].some((other) => other.led === term));
+    if (code === "asksAsFollower" ? campaigned < term : !mayHaveWon) court.mistake(code, server, told, { term, peer });
   };
   const suspect = (code: Suspicion["code"], { from, to, term = 0 }: Message, told: Told): void => {
     if (!suspicions.has(from)) suspicions.set(from, { code, term, peer: to, told });

@@ -235,8 +235,9 @@ export const shortTimeout: Watch = (cluster, court) => {
       const pause = Math.min(...heard.pauses);
       const waited = at - heard.at;
       if (leader.role !== "leader" || !leader.up || leader.term !== heard.term || waited > pause * 1.2) return;
-      // A longer timeout doesn't help a server that ignores heartbeats. One that has outlasted three pauses doesn't time out in half of one.
-      if (resetsLogged ? !heard.reset : waited < pause / 2 || (firstTimeout ?? 0) > 3 * pause) return;
+      // A longer timeout doesn't help a server that ignores heartbeats. One that has outlasted three pauses doesn't time out in half of one,
+      // or much sooner than in the first election.
+      if (resetsLogged ? !heard.reset : waited < pause / 2 || (firstTimeout ?? 0) > 1.7 * waited) return;
       if (++times > 1) court.mistake("shortTimeout", server, told, { leader: heard.leader, waited, pause });
     },
   };

@@ -20,11 +20,14 @@ export const hangs: Probe = (cluster, trial, court) => {
   /** What each server did last, and the last entry that it applied. */
   const acts = new Map<ServerName, Told>();
   const applies = new Map<ServerName, Told>();
+  /** The first reply that each server has received since. */
+  const received = new Map<ServerName, Told>();
   /** The types of reply that any server has logged. */
   const replies = new Set<string>();
   const alive = ({ server }: { readonly server: ServerName }, told: Told): void => {
     if (told.inferred) return;
     waiting.delete(server);
+    received.delete(server);
     acts.set(server, told);
   };
 
@@ -35,6 +38,11 @@ export const hangs: Probe = (cluster, trial, court) => {
     const isLast = apply?.event.kind === "apply" && apply.event.at >= (act?.event.at ?? 0) - handlingTime;
     if (isLast && cluster.traced && apply.event.index % 10 === 9 && cluster.snapshotOf(server) < apply.event.index)
       return { notes, cause: noteOf("applyBlocks", { server, index: apply.event.index }, apply) };
+    const reply = received.get(server);
+    if (reply?.event.kind === "delivered") {
+      const { type, from: peer } = reply.event;
+      return { notes: [noteOf("lastReceived", { server, type, peer }, reply), ...notes] };
+    }
     if (act?.event.kind !== "sent") return { notes };
     const { type, to: peer } = act.event.message;
     if (act.locked === true) return { notes, cause: noteOf("lockedDuringCall", { server, type, peer }, act) };
@@ -70,6 +78,8 @@ export const hangs: Probe = (cluster, trial, court) => {
       if (!told.inferred && told.request !== undefined) replies.add(told.request.type);
     },
     delivered({ type, to, at }, told) {
+      const isLocked = acts.get(to)?.locked === true;
+      if (!told.inferred && type.endsWith("Reply") && !received.has(to) && !isLocked) received.set(to, told);
       if (told.inferred || !replies.has(type)) return;
       const open = waiting.get(to) ?? { since: told, type, requests: 0, last: at };
       open.requests++;
