@@ -42,7 +42,7 @@ Options:
 
 const attachCodes = `
 Exit status:
-  0  the history is linearizable, and the trace shows at most performance warnings
+  0  the history is linearizable, and the trace shows at most warnings
   1  the history is not linearizable, the trace shows a problem (as in playground trace -check),
      or the program failed or violated the protocol
   2  invalid arguments, or the check was inconclusive

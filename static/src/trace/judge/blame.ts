@@ -68,6 +68,8 @@ const electionStalls: readonly string[] = [
 
 /** culpritsOf picks what failed the test. It picks nothing if no finding matches the test's message. */
 export function culpritsOf<Found extends Suspect>(found: readonly Found[], message: string): readonly Found[] {
+  const unexported = found.filter(({ diagnosis }) => diagnosis?.code === "unexportedField");
+  if (unexported.length > 0) return unexported;
   const failure = failures.find(({ says }) => says.test(message));
   if (failure === undefined) return stallOf(found, message);
   const violation = found.find(({ fall }) => failure.properties?.includes(fall?.property ?? ""));

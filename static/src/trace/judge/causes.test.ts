@@ -115,6 +115,27 @@ finds(
   `*votesDenied < timerStopped ${rightful}`,
 );
 
+finds(
+  "a former leader's timer may never have been restarted",
+  noLeader,
+  (lab) =>
+    agreed(lab.cut(2))
+      .cut(1)
+      .repeat(8, (i) => refused(lab, 2, 0, i + 2, last(0, 0)), 400),
+  `*votesDenied < exLeaderIdle ${rightful}`,
+);
+finds(
+  "votes never arrive, because a field isn't exported",
+  noLeader,
+  (lab) =>
+    lab
+      .print(
+        "labgob error: lower-case field voteGranted of RequestVoteReply in RPC or persist/snapshot will break your Raft",
+      )
+      .repeat(8, (i) => lab.campaign(i % 3, i + 1), 400),
+  "*unexportedField",
+);
+
 /** All three servers campaign in each term, after these timeouts and this far apart. */
 const splits =
   (timeout: (round: number) => number, apart = 0): Run =>

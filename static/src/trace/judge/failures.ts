@@ -109,6 +109,17 @@ export const tooMuchTraffic: Inquiry = (cluster, { failure = "" }, court) => {
   };
 };
 
+export const unexportedField: Inquiry = (_, { unexported: field }, court) => {
+  if (field === undefined) return {};
+  let isReported = false;
+  return {
+    sent({ message }, told) {
+      if (!isReported) court.mistake("unexportedField", message.from, told, { field });
+      isReported = true;
+    },
+  };
+};
+
 export const logNotTrimmed: Inquiry = (cluster, { failure = "" }, court) => {
   if (!cluster.exact || !/log size too large/i.test(failure)) return {};
   const applies = new Map<ServerName, { readonly index: number; readonly told: Told }>();

@@ -132,7 +132,7 @@ export const stallSections = {
 } as const;
 
 /** The same for what a test's own message reports. */
-export const failureSections = { panics: "", tooMuchTraffic: "§5.3", appliedUnexpected: "Figure 2", logNotTrimmed: "§7", leaderUnseen: "", agreementUnseen: "", commandNotAppended: "Figure 2" } as const;
+export const failureSections = { unexportedField: "", panics: "", tooMuchTraffic: "§5.3", appliedUnexpected: "Figure 2", logNotTrimmed: "§7", leaderUnseen: "", agreementUnseen: "", commandNotAppended: "Figure 2" } as const;
 
 /** The same for single decisions that differ from Figure 2. */
 export const decisionSections = {
@@ -166,7 +166,7 @@ export type Mistake = keyof typeof allSections;
 /** Cause is a mistake, or behavior that a correct Raft may have too, and that is only reported when it explains a finding. */
 export type Cause =
   | Mistake
-  | ("voteIgnoresTerm" | "timerResetByRefusal" | "timerStopped" | "timeoutsAlike" | "timeoutsInStep" | "asksInTurn" | "electionsTooShort" | "campaignLeavesTimer")
+  | ("voteIgnoresTerm" | "timerResetByRefusal" | "timerStopped" | "exLeaderIdle" | "timeoutsAlike" | "timeoutsInStep" | "asksInTurn" | "electionsTooShort" | "campaignLeavesTimer")
   | ("waitsForReply" | "heartbeatIgnored" | "heartbeatsTooSlow" | "voteLeavesTimer" | "stepsDownInTerm" | "heartbeatsTooFast" | "entriesResent")
   | ("countsRejection" | "matchNotReset" | "matchAhead" | "matchNotUpdated" | "majorityNotCounted" | "minorityCounted" | "commitRuleSkipped")
   | ("rejectsMatch" | "nextIndexStuck" | "nextIndexCycles" | "snapshotNotSent" | "behindSnapshot" | "snapshotIgnored" | "snapshotNotCounted")

@@ -9,7 +9,7 @@ import { commitMinority, commitUnverified, countOldTerm, settled } from "./commi
 import { leaderCompleteness, stateMachineSafety } from "./decisions";
 import { durableBeforeReply } from "./durability";
 import { electionSafety, termNeverFalls, voteOnce } from "./elections";
-import { logNotTrimmed, tooMuchTraffic, unexpectedApply, unseenSuccess } from "./failures";
+import { logNotTrimmed, tooMuchTraffic, unexpectedApply, unexportedField, unseenSuccess } from "./failures";
 import { Court } from "./finding";
 import type { Finding, Gap, Told, Unjudged } from "./finding";
 import { neverApplied } from "./liveness/apply";
@@ -46,7 +46,7 @@ const mistakes: readonly Watch[] = [
 const probes = [hangs, noLeader, leaderChurn, neverCommitted, neverCatchesUp, neverApplied];
 
 /** These look into what a failed test reported. */
-const inquiries = [panics, unexpectedApply, tooMuchTraffic, logNotTrimmed, unseenSuccess];
+const inquiries = [unexportedField, panics, unexpectedApply, tooMuchTraffic, logNotTrimmed, unseenSuccess];
 
 /** Wrong decisions that a failed test reports even if they explain nothing, and how often each must be seen. */
 const unexplaining = { requestMisstatesLog: 1, voteKept: 2, voteRefused: 2, voteRefusedByLength: 1, voteForOldTerm: 1, ignoresReplyTerm: 2, staysCandidate: 3, appendMisstatesLog: 2, entriesMisaligned: 1, entriesMisplaced: 1, entriesDropped: 2, entryWrongTerm: 1, keepsTail: 1, appliesWrongEntry: 1, appliesUncommitted: 1 } as const;

@@ -15,6 +15,8 @@ export type Test = {
   /** Whether `name` comes from the test runner, rather than from a title that the test printed. */
   named: boolean;
   frame?: Frame;
+  /** A field that the labs' encoder has said it can't send or save, as "Type.field". */
+  unexported?: string | undefined;
 };
 
 /** Frame is the innermost call in the program's own code on the stack of a Go panic. `stack` has the calls that led to it, too. */
@@ -38,6 +40,10 @@ const crash = /^(?:panic: |fatal error: |(?:[\d/:. ]+(?:\S+\.go:\d+: )?)?apply e
 /** How `go test` reports a process that failed. A build failure has no duration, and is not a failed test. */
 const exit = /^(?:exit status \d+$|signal: \w+|FAIL\s+\S+\s+[\d.]+s$)/;
 
+/** How the labs' encoder reports a field that it skips. Only the fields of Figure 2 are sure to matter. */
+const unexported =
+  /^labgob error: lower-case field (\w*(?:term|vote|success|index|entries|command|commit)\w*) of (\w+)/i;
+
 const maxMessages = 3;
 const maxMessageLength = 500;
 
@@ -47,11 +53,14 @@ export class Tests {
   /** Messages from before the first test is known. Without -v, `go test` names a test only when it fails. */
   #early: string[] = [];
   #previousLine = "";
+  /** The encoder complains only once, so its complaint holds for all later tests. */
+  #unexported: string | undefined;
   /** The test that has panicked, until the stack of the panicking goroutine ends. */
   #panicked: Test | undefined;
 
   begin(name: string, line: number | undefined, named = true): Test {
     const test: Test = { name, result: undefined, messages: this.#early, duration: undefined, line, named };
+    test.unexported = this.#unexported;
     this.#early = [];
     this.all.push(test);
     this.current = test;
@@ -68,6 +77,11 @@ export class Tests {
     const previous = this.#previousLine;
     this.#previousLine = line;
     if (this.#panicked !== undefined) this.#readStack(this.#panicked, previous, line);
+    const [, field, type] = unexported.exec(line) ?? [];
+    if (field !== undefined && this.current !== undefined) {
+      this.#unexported = `${type}.${field}`;
+      this.current.unexported = this.#unexported;
+    }
     const go = goResult.exec(line);
     if (go !== null) {
       const test = this.finish(go[2] ?? "", results[go[1] ?? ""]);

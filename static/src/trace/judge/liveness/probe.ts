@@ -17,6 +17,8 @@ export type Trial = {
   readonly failure: string | undefined;
   /** Where the program panicked, if it did. */
   readonly frame?: Frame | undefined;
+  /** A field that never arrives, because it is not exported. */
+  readonly unexported?: string | undefined;
   /** How long the test ran, or 0. A cluster that hangs stops printing before its test ends. */
   readonly duration: Micros;
   readonly firstLine: number;
@@ -51,6 +53,8 @@ export function watchesOf(probes: readonly Probe[], cluster: Cluster, trial: Tri
       if (beforeCrash === undefined || at - beforeCrash.at > cleanup) beforeCrash = { at, stalls: stallsAt(at) };
     },
     end(at) {
+      // The trace shows what was sent, not what arrived, so it would blame the receivers.
+      if (trial.unexported !== undefined && trial.failure !== undefined) return;
       const stalls = beforeCrash !== undefined && at - beforeCrash.at <= cleanup ? beforeCrash.stalls : stallsAt(at);
       // Whatever else is stuck follows from a server that hangs, so advice about it would mislead.
       const hangs = stalls.filter(({ code }) => code === "stopsReplying" || code === "goesSilent");
