@@ -14,6 +14,7 @@ import (
 	"regexp"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"raftplayground/internal/store/storeerr"
@@ -78,6 +79,8 @@ type Store struct {
 	durable bool
 	log     *slog.Logger
 	room    room
+
+	watcher atomic.Pointer[func(context.Context, Record)]
 
 	stop    context.CancelFunc
 	sweeper sync.WaitGroup
@@ -149,7 +152,11 @@ func (s *Store) Update(ctx context.Context, key string, change func(*Record) err
 			return nil
 		}
 		r.Key, r.Revision = key, old.Revision
-		if err := s.putShare(ctx, old, r); !errors.Is(err, ErrConflict) {
+		err = s.putShare(ctx, old, r)
+		if watch := s.watcher.Load(); watch != nil { // a write that seems to have failed may have succeeded
+			(*watch)(ctx, r)
+		}
+		if !errors.Is(err, ErrConflict) {
 			return err
 		}
 		// A whole class may be changing one record. Random pauses spread out the retries.
@@ -160,6 +167,9 @@ func (s *Store) Update(ctx context.Context, key string, change func(*Record) err
 		}
 	}
 }
+
+// Watch sets the function that is called whenever Update, in this process, may have changed a record. It must not block.
+func (s *Store) Watch(changed func(context.Context, Record)) { s.watcher.Store(&changed) }
 
 // Delete removes a record. It succeeds if there is none.
 func (s *Store) Delete(ctx context.Context, key string) error {

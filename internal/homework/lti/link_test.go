@@ -1,0 +1,142 @@
+package lti
+
+import (
+	"errors"
+	"sync"
+	"testing"
+	"time"
+
+	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/testkit/lms"
+)
+
+func TestEveryLaunchOpensTheSameWork(t *testing.T) {
+	s := newServer(t)
+	activity := s.add(week1())
+	ann, bob := s.open(activity, "ann", lms.Learner), s.open(activity, "bob", lms.Learner)
+	if again := s.replica(s.records).open(activity, "ann", lms.Learner); again != ann || ann.Code == bob.Code || ann.Key != "" {
+		t.Errorf("Ann got %v and then %v, and Bob got %v", ann, again, bob)
+	}
+	a, err := s.assignments.ByKey(t.Context(), s.open(activity, "teacher", lms.Instructor).Key)
+	s.must(err)
+	if len(a.Students) != 2 || a.Students[0].Name != "Name of ann" || a.Title != "Week 1" || !a.Platform {
+		t.Errorf("the teacher sees %+v", a)
+	}
+	_, err = s.try(s.lms.Launch(activity, "parent", lms.Vocabulary+"membership#Mentor"))
+	s.wantRefusal(err, NoRole, "Mentor")
+
+	_, err = s.assignments.Reissue(t.Context(), a, a.Students[0].Learner)
+	s.must(err)
+	student, _, err := s.assignments.ByCode(t.Context(), a, s.open(activity, "ann", lms.Learner).Code)
+	if err != nil || student.Learner != a.Students[0].Learner {
+		t.Errorf("after the teacher revoked her code, Ann is %v, %v", student, err)
+	}
+}
+
+func TestFirstLaunchesAtOnceCreateOneAssignmentAndOneStudent(t *testing.T) {
+	s := newServer(t)
+	activity := s.add(week1())
+	got := make([]Destination, 6)
+	var wg sync.WaitGroup
+	begin := make(chan struct{})
+	for i := range got {
+		other := s.replica(s.records)
+		launch, err := other.verify(s.authorize(s.lms.Launch(activity, "ann", lms.Learner)))
+		s.must(err)
+		wg.Go(func() {
+			<-begin
+			var err error
+			if got[i], err = other.Open(t.Context(), launch); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	close(begin)
+	wg.Wait()
+	for _, to := range got {
+		if to != got[0] {
+			t.Errorf("the launches lead to both %v and %v", to, got[0])
+		}
+	}
+	if all, students := s.keys("assignment"), s.assignment(got[0]).Students; len(all) != 1 || len(students) != 1 {
+		t.Errorf("assignments %v, students %v", all, students)
+	}
+}
+
+func TestCopiedCourseGetsItsOwnAssignment(t *testing.T) {
+	s := newServer(t)
+	settings := week1()
+	settings.Due, settings.Grading = time.Now().Add(time.Hour), assignment.Grading{Correctness: true, PerIdea: 1, Attempts: 2}
+	fall := s.add(settings)
+	copyTo := func(course, history string) Destination {
+		custom := lms.Claims{choiceParameter: fall.Custom[choiceParameter], historyParameter: history}
+		return s.open(lms.Activity{Course: course, ID: "copy", Custom: custom}, "teacher", lms.Instructor)
+	}
+	rename := func(to Destination, title string) {
+		changed := s.assignment(to).Settings
+		changed.Title = title
+		s.must(s.assignments.Change(t.Context(), to.Assignment, changed))
+	}
+	if early := s.assignment(copyTo("summer", "")); !early.Due.IsZero() {
+		t.Error("a copy that was opened before its original has the original's deadline")
+	}
+	original := s.open(fall, "ann", lms.Learner)
+	if !s.assignment(original).Due.Equal(settings.Due) || s.status(original).Copied {
+		t.Error("the original is treated as a copy")
+	}
+	rename(original, "Revised")
+
+	spring := copyTo("spring", "$Context.id.history")
+	a := s.assignment(spring)
+	if a.ID == original.Assignment || a.Title != "Revised" || !a.Due.IsZero() || len(a.Students) > 0 || a.Grading.Attempts != 2 ||
+		a.Secret == s.assignment(original).Secret || !s.status(spring).Copied {
+		t.Errorf("the copy is %+v", a)
+	}
+	rename(spring, "Revised again")
+	if title := s.assignment(copyTo("winter", "spring,fall")).Title; title != "Revised again" {
+		t.Errorf("the copy of a copy is called %q", title)
+	}
+	if duplicate := copyTo("fall", ""); duplicate.Assignment == original.Assignment {
+		t.Error("a duplicate in the same course shares the assignment")
+	}
+
+	later := time.Now().Add(2 * assignment.Retention)
+	s.must(errors.Join(s.assignments.Sweep(t.Context(), later), s.records.Sweep(t.Context(), later)))
+	if title := s.assignment(copyTo("next year", "")).Title; title != "Week 1" {
+		t.Errorf("after the originals have expired, the copy is called %q", title)
+	}
+}
+
+func TestChoosingAgainKeepsTheWork(t *testing.T) {
+	s := newServer(t)
+	ann := s.open(s.add(week1()), "ann", lms.Learner)
+	settings := week1()
+	settings.Lessons = append(settings.Lessons, "election")
+	if again := s.open(s.add(settings), "ann", lms.Learner); again != ann || len(s.assignment(ann).Lessons) != 2 {
+		t.Errorf("Ann now gets %v, with the lessons %v", again, s.assignment(again).Lessons)
+	}
+	settings.Grading = assignment.Grading{Correctness: true, PerIdea: 1, Attempts: 1}
+	if again := s.open(s.add(settings), "ann", lms.Learner); again != ann || s.assignment(ann).Grading.Correctness || !s.status(ann).Ignored {
+		t.Error("the kind of grading has changed, or the teacher isn't told that it hasn't")
+	}
+}
+
+func TestTeacherSetsUpAnActivityThatHasNoAssignment(t *testing.T) {
+	s := newServer(t)
+	deleted := s.add(week1())
+	s.must(s.assignments.Delete(t.Context(), s.open(deleted, "ann", lms.Learner).Assignment))
+	for _, activity := range []lms.Activity{
+		deleted, {Course: "fall", ID: "without content"}, {Course: "fall", ID: "imported", Custom: lms.Claims{choiceParameter: "../unknown"}},
+	} {
+		_, err := s.try(s.lms.Launch(activity, "ann", lms.Learner))
+		s.wantRefusal(err, NotReady, "no assignment")
+		setup, err := s.Setup(t.Context(), s.open(activity, "teacher", lms.Instructor).Ticket)
+		s.must(err)
+		key, err := s.Assign(t.Context(), setup, week1())
+		s.must(err)
+		if again, err := s.Assign(t.Context(), setup, week1()); again != key || err != nil || s.open(activity, "teacher", lms.Instructor).Key != key {
+			t.Errorf("%s: submitting the form twice gives %v, %v", activity.ID, again, err)
+		}
+		s.open(activity, "ann", lms.Learner)
+	}
+}
