@@ -23,7 +23,7 @@ import (
 const dataUsage = `Usage: playground data import -data DIR -cluster URLS   copy a data directory into NATS
        playground data export -data DIR -cluster URLS   copy NATS into a data directory, for example as a backup
 
-Copies all clusters, links, classes, learner records and assignments, and keeps their URLs. It never changes the source
+Copies all clusters, links, classes, learner records, assignments and LTI data, and keeps their URLs. It never changes the source
 or discards work at the destination, so you can run it again at any time. Stop the server that uses DIR first.
 Replicas can keep running.
 

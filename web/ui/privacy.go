@@ -18,6 +18,8 @@ type PrivacyData struct {
 	AddressesLogged bool
 	// Cookie leads the browser back to its cluster. The others are only set for what a visitor chooses: a language, and a class.
 	Cookie, Language, Teaches, Follows string
+	// Launch is the cookie for signing in from a course platform. It is empty if the server isn't connected to one.
+	Launch string
 }
 
 // privacyPart is a section of the page: a heading and a text.
@@ -39,16 +41,21 @@ func (d PrivacyData) parts() []privacyPart {
 		addresses = "ui.privacy.addresses.logged"
 	}
 	p, long := d.Printer, i18n.A("long", d.long())
-	return []privacyPart{
+	parts := []privacyPart{
 		{p.T("ui.privacy.clusters"), p.T(clusters, long)},
 		{p.T("ui.privacy.links"), p.T(links)},
 		{p.T("ui.privacy.progress"), p.T("ui.privacy.progress.what") + p.T("error.separator") + p.T(progress, i18n.A("days", d.ProgressDays))},
 		{p.T("ui.privacy.classes"), p.T(classes, long)},
 		{p.T("ui.privacy.assignments"), p.T(assignments, retentionDays())},
+	}
+	if d.Launch != "" {
+		parts = append(parts, privacyPart{p.T("ui.privacy.platforms"), p.T("ui.privacy.platforms.what", i18n.A("cookie", d.Launch))})
+	}
+	return append(parts, []privacyPart{
 		{p.T("ui.privacy.addresses"), p.T(addresses)},
 		{p.T("ui.privacy.cookie"), p.T("ui.privacy.cookie.what", i18n.A("cookie", d.Cookie), i18n.A("language", d.Language), i18n.A("teaches", d.Teaches), i18n.A("follows", d.Follows))},
 		{p.T("ui.privacy.browser"), p.T("ui.privacy.browser.what")},
-	}
+	}...)
 }
 
 // long returns the time after which what nobody uses is deleted, in whole days if it takes two or more, and rounded up.

@@ -16,6 +16,8 @@ const (
 	TeachesCookie = "playground_teaches"
 	// FollowsCookie holds a class code, a dot and the student's token. It is set by static/src/class/identity.ts.
 	FollowsCookie = "playground_follows"
+	// LaunchCookie begins the names of the cookies that tie a course platform's launch to the browser that started it.
+	LaunchCookie = "playground_launch"
 )
 
 // SetCookie sets an HttpOnly cookie. It is scoped to the base path, which hides it from other applications on the

@@ -37,10 +37,14 @@ func (h *Handlers) GlossaryJSON(w http.ResponseWriter, r *http.Request) error {
 
 // Privacy explains what this server stores about visitors.
 func (h *Handlers) Privacy(w http.ResponseWriter, r *http.Request) error {
-	return h.renderInfo(w, r, ui.PrivacyPage(ui.PrivacyData{
+	d := ui.PrivacyData{
 		Printer: httpx.Printer(r), Unused: h.DeletesUnused(), AddressesLogged: h.LogsIPs, ProgressDays: h.ProgressDays,
 		Cookie: httpx.SessionCookie, Language: i18n.Cookie, Teaches: httpx.TeachesCookie, Follows: httpx.FollowsCookie,
-	}))
+	}
+	if h.Platforms {
+		d.Launch = httpx.LaunchCookie
+	}
+	return h.renderInfo(w, r, ui.PrivacyPage(d))
 }
 
 // Licenses shows the licenses of third-party code.

@@ -29,6 +29,7 @@ type Handlers struct {
 	DeletesUnused func() time.Duration
 	LogsIPs       bool
 	ProgressDays  int
+	Platforms     bool // whether course platforms can launch assignments
 }
 
 // Home redirects to the browser's current playground, and creates one if necessary.
