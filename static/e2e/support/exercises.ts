@@ -1,6 +1,6 @@
 // Reading and answering the exercise on a page.
 
-import type { Page } from "playwright-core";
+import type { Frame, Page } from "playwright-core";
 import type { Playground } from "./playground";
 
 export type ExerciseID = { readonly kind: string; readonly level: number; readonly seed: number };
@@ -12,7 +12,7 @@ export async function exerciseOn(page: Page): Promise<ExerciseID> {
 }
 
 /** Waits for the verdict, which is "right" or "wrong". */
-export function marked(page: Page): Promise<string | null> {
+export function marked(page: Page | Frame): Promise<string | null> {
   return page.locator(".exercise[data-tone]").getAttribute("data-tone");
 }
 
