@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/practice/bank"
 	"raftplayground/lesson"
 	"raftplayground/web/i18n"
 )
@@ -85,6 +86,10 @@ func gradingRules(p *i18n.Printer, a *assignment.Assignment) (rules []string) {
 // reviewPath opens the review for the projector at a slide, or at the first one.
 func (d ResultsData) reviewPath(slide string) string {
 	return "/a/" + d.Assignment.ID + "/review/" + d.Assignment.ReviewKey + "?lang=" + d.Printer.Lang() + "#" + slide
+}
+
+func (d ResultsData) hasUnavailableExercises() bool {
+	return slices.ContainsFunc(d.Assignment.Exercises, func(s bank.Slot) bool { return !s.Available() })
 }
 
 func (d ResultsData) columns() (titles []string) {

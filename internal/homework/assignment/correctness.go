@@ -169,7 +169,7 @@ func (e Entry) Question(a *Assignment, lesson string, step rubric.Step) Item {
 	if i := slices.IndexFunc(answers, func(one learner.Answer) bool { return one.Pick == step.Right[0] }); i >= 0 {
 		item = earned(i, answers[i].At, a.DueFor(e.Student))
 	}
-	if step.IsExcused(step.Right) && item.Score.Reached < Point {
+	if step.IsExcused(step.Right) && item.Score.Reached == 0 {
 		return Item{}
 	}
 	return item
