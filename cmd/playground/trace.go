@@ -48,7 +48,7 @@ Options:
 
 const traceCodes = `
 Exit status with -check:
-  0  no problems were found, or only performance warnings in tests that passed
+  0  no problems were found, or only warnings
   1  a problem was found, or a test failed
   2  nothing could be checked, or the arguments are invalid
 `
