@@ -80,7 +80,7 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 		return exitUnusable
 	}
 	manager.Teach(library)
-	c.web.Lessons = library
+	c.web.Lessons, c.web.Scorm = library, scormPackager()
 	var measured *journal.Measured
 	if c.data != "" {
 		files, err := journal.OpenFiles(c.data, log)
