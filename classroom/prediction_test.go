@@ -89,6 +89,15 @@ func TestRunMarksPrediction(t *testing.T) {
 	}
 }
 
+func TestRunMarksEveryVoteOnAPrediction(t *testing.T) {
+	inLesson(t, func(t *testing.T, c *Class) {
+		mustDo(t, c, askPrediction, askPrediction, `{"do":"crash","server":"S1"}`, `{"do":"seek","at":2000000}`)
+		if asked := c.record().Questions; len(asked) != 2 || asked[0].Right != 1 || asked[1].Right != 1 {
+			t.Errorf("the roster has %+v", asked)
+		}
+	})
+}
+
 func TestPredictionSurvivesRestart(t *testing.T) {
 	inLesson(t, func(t *testing.T, c *Class) {
 		mustDo(t, c, askPrediction, `{"do":"close"}`)

@@ -125,6 +125,11 @@ func (qs *questions) settle(sessionID string, o outcome) bool {
 		return false
 	}
 	q.open = false
+	for _, earlier := range qs.asked { // The class may have voted on a prediction more than once.
+		if p := earlier.prediction; p != nil && earlier.awaitsRun() && earlier.askedAt.session == sessionID && p.Step == o.step {
+			earlier.right = slices.Index(p.Answers, o.goal)
+		}
+	}
 	return true
 }
 

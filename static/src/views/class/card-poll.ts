@@ -37,7 +37,8 @@ export class CardPoll {
     const { model, step } = context;
     const { room, control } = model;
     if (room === undefined || room.ended) return draw(context);
-    const poll = inReadersLanguage(stepPoll(model), model);
+    const asked = inReadersLanguage(stepPoll(model), model);
+    const poll = asked && isOnQuestionCard(model) ? withoutRight(asked) : asked;
     if (room.role === "teacher") return this.#teacher(draw({ ...context, picked: undefined }), poll, room, context);
     const pick = (choice: string): void => {
       const option = step.ask.findIndex(({ id }) => id === choice);
@@ -71,6 +72,11 @@ export class CardPoll {
       main: { label: t("ui.player.continue"), press: next },
     };
   }
+}
+
+/** The verdict card reveals the answer. Until then, the class can discuss the question and vote again. */
+function withoutRight({ right: _, ...question }: Question): Question {
+  return question;
 }
 
 function student(face: Face, poll: Question | undefined, { words: { t } }: Model): Face {
