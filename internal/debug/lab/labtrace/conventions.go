@@ -8,6 +8,7 @@ type conventions struct {
 	isVoteUnreadable bool // whether "no vote" looks like a vote for a server
 	counters         []*counter
 
+	roles            roleMeanings
 	isCommitRelative bool // whether commitIndex counts from the start of the slice
 	hidesNoOps       bool // whether ApplyMsg numbers only the entries that have a command
 
@@ -20,7 +21,7 @@ type conventions struct {
 	}
 }
 
-var learned conventions
+var learned = conventions{roles: roleMeanings{}}
 
 // learnConventions reads the state that Make has left.
 func (s *Server) learnConventions(term int) {

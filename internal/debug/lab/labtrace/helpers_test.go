@@ -29,7 +29,7 @@ type rig struct {
 
 func start(t *testing.T, raft interface{}, lock sync.Locker, saved *disk) *rig {
 	r := &rig{T: t, disk: saved, peers: []*int{new(int), new(int), new(int)}, applyCh: make(chan int), raft: raft, lock: lock}
-	output, warned, learned = &r.out, map[string]bool{}, conventions{}
+	output, warned, learned = &r.out, map[string]bool{}, conventions{roles: roleMeanings{}}
 	endCluster()
 	Starting(r.peers, 0, saved, r.applyCh).Started(raft)
 	t.Cleanup(func() {

@@ -237,7 +237,7 @@ func (s *Server) observeLog(line fields) {
 	from := s.firstChange(p)
 	if p.first != old.first || p.base != s.log.placed.base {
 		s.log.agreed = 0
-	} else if term, _ := s.layout.term.number(s.raft); from <= old.last() && from <= p.last() && s.handlers == 0 && p.termAt(from) == term {
+	} else if term, _ := s.layout.term.number(s.raft); from <= old.last() && from <= p.last() && len(s.handlers) == 0 && p.termAt(from) == term {
 		s.doubt(byWriting, from-1-old.last())
 	}
 	s.log.placed = p
@@ -275,7 +275,7 @@ func (s *Server) firstChange(p placedLog) int {
 	// new leader whose slice has stale entries.
 	newest, _ := old.at(old.last())
 	isNewLeader := s.state.role == leader && newest.Term != s.state.term
-	if end > p.first && s.handlers == 0 && !isNewLeader && p.termAt(end-1) == old.entries[end-1-p.first].Term {
+	if end > p.first && len(s.handlers) == 0 && !isNewLeader && p.termAt(end-1) == old.entries[end-1-p.first].Term {
 		return end
 	}
 	index := p.first

@@ -12,38 +12,62 @@ const (
 	leader    = "leader"
 )
 
-// roles learns what the values of the student's role field mean, because constants have no names at run time. A server
-// starts as a follower, raises its term as a candidate, and goes from there to leader without changing its term.
-type roles struct {
-	meanings map[string]string // "" for a value that has been seen, but not explained
-	current  string
-	answered int // the latest term in which a vote request has had a reply
+// roleMeanings says what the values of the student's role field mean, because constants have no names at run time. A
+// value that has been seen, but not explained, means "".
+type roleMeanings map[string]string
+
+func (m roleMeanings) has(role string) bool {
+	for _, meaning := range m {
+		if meaning == role {
+			return true
+		}
+	}
+	return false
 }
 
-// of returns the current role. value is invalid if Raft has no role field.
-func (r *roles) of(value reflect.Value, before, after state, campaigns bool) string {
-	previous := r.current
-	r.current = ""
-	if number, ok := numberOf(value); ok {
-		r.current = fmt.Sprint(number)
-	} else if value.IsValid() {
-		r.current = strings.ToLower(fmt.Sprint(value))
-	}
-	if r.meanings == nil {
-		r.meanings = map[string]string{r.current: follower, follower: follower, candidate: candidate, leader: leader}
-	}
-	isNewTerm, isAnswered := after.term != before.term, r.answered >= after.term
-	if !value.IsValid() || value.Kind() == reflect.Bool {
+// roles follows one server's role field.
+type roles struct {
+	current    string
+	isEnum     bool // whether the field is a number or a string
+	hasChanged bool
+	asked      int // the latest term in which the server has asked for a vote
+	answered   int // the latest term in which a vote request has had a reply
+}
+
+// role returns the current role, and learns from it. A server is a follower in term 0 and after a handler has changed
+// its role, raises its term as a candidate, and goes from there to leader without changing its term. The role after a
+// restart says nothing, because some students save it.
+func (s *Server) role(before state) string {
+	r, value, term := &s.roles, s.layout.role.in(s.raft), s.state.term
+	isFirst, isNewTerm, isAnswered := before.role == "", term != before.term, r.answered >= term
+	// If votedFor is unknown, only a role other than the follower's shows that the server is campaigning.
+	votesForItself := s.state.votedFor == s.me || s.layout.votedFor == nil && s.layout.role != nil
+	campaigns := term > before.term && (r.asked == term || votesForItself && !isFirst)
+	if r.isEnum = value.IsValid() && value.Kind() != reflect.Bool; !r.isEnum {
 		return roleByBehavior(value, before.role, isNewTerm, campaigns)
 	}
-	meaning, isSeen := r.meanings[r.current]
-	// If replies arrived before the lock was released, the server may have won already.
-	if meaning == "" && campaigns && !isAnswered {
+	previous := r.current
+	if number, ok := numberOf(value); ok {
+		r.current = fmt.Sprint(number)
+	} else {
+		r.current = strings.ToLower(value.String())
+	}
+	r.hasChanged = r.hasChanged || !isFirst && r.current != previous
+	meaning, isSeen := learned.roles[r.current]
+	switch {
+	case meaning != "":
+	case r.current == follower || r.current == candidate || r.current == leader:
+		meaning = r.current
+	case isFirst && term == 0, s.handlers[s.holder] && !isFirst && (isNewTerm || r.current != previous) && !learned.roles.has(follower):
+		meaning = follower
+	case campaigns && !isAnswered: // if replies arrived before the lock was released, the server may have won already
 		meaning = candidate
-	} else if !isSeen && before.role == candidate && !isNewTerm && isAnswered {
+	case !isSeen && before.role == candidate && !isNewTerm && isAnswered && !s.handlers[s.holder]:
 		meaning = leader
 	}
-	r.meanings[r.current] = meaning
+	if meaning != "" || r.hasChanged {
+		learned.roles[r.current] = meaning
+	}
 	switch {
 	case meaning != "":
 		return meaning
@@ -66,12 +90,35 @@ func roleByBehavior(isLeader reflect.Value, before string, isNewTerm, campaigns 
 	return before
 }
 
+// asks is called when a server sends RequestVote. That explains a candidate that doesn't record its own vote.
+func (s *Server) asks(term int) {
+	if term > s.roles.asked {
+		s.roles.asked = term
+	}
+	if s.isCurrent(term) && s.state.role == follower && s.roles.isEnum && !learned.roles.has(candidate) && learned.roles[s.roles.current] == "" {
+		learned.roles[s.roles.current] = candidate
+		s.assume(candidate)
+	}
+}
+
 // leads is called when a server sends AppendEntries in its current term. That explains a role that nothing else has.
 func (s *Server) leads() {
-	if role := s.layout.role; s.state.role == leader || role != nil && (isBool(role.typ) || s.roles.meanings[s.roles.current] != "") {
-		return
+	switch role := s.layout.role; {
+	case s.state.role == leader:
+	case role == nil:
+		s.assume(leader)
+	case s.roles.isEnum && learned.roles[s.roles.current] == "":
+		learned.roles[s.roles.current] = leader
+		s.assume(leader)
+	case s.roles.isEnum && !s.roles.hasChanged && s.roles.asked == s.state.term:
+		warn("roles are not traced, because the field " + role.label + " stayed the same while the server won an election")
+		s.layout.role = nil
+		s.retract(unknownRole)
+		s.assume(leader)
 	}
-	s.roles.meanings[s.roles.current] = leader
-	s.state.role = leader
-	s.emit(now(), fields{"role": leader})
+}
+
+func (s *Server) assume(role string) {
+	s.state.role = role
+	s.emit(now(), fields{"role": role})
 }

@@ -15,6 +15,7 @@ type RPC struct {
 	peer, id int64
 	name     string
 	term     int   // the request's, or 0 if unknown
+	handler  int   // the goroutine that handles it
 	claim    claim // that of an AppendEntries that is being handled
 }
 
@@ -45,8 +46,11 @@ func Calling(end interface{}, method *string, args interface{}) *RPC {
 	*method += fmt.Sprintf("#%d#%d", s.me, call.id)
 	message := describe(call.name, v)
 	call.term, _ = message["term"].(int)
-	isCurrent := s.observed && s.layout != nil && (s.holder == 0 || s.holder == caller)
-	if call.name == appendEntries && isCurrent && call.term == s.state.term && v.IsValid() {
+	isSettled := s.holder == 0 || s.holder == caller
+	if call.name == requestVote {
+		s.asks(call.term)
+	}
+	if call.name == appendEntries && isSettled && s.isCurrent(call.term) && v.IsValid() {
 		s.leads()
 		s.checkClaim(bySending, claimOf(requestOf(v)))
 		if commit, ok := message["leaderCommit"].(int); ok {
@@ -59,6 +63,11 @@ func Calling(end interface{}, method *string, args interface{}) *RPC {
 	}
 	call.send(message)
 	return call
+}
+
+// isCurrent reports whether the server's state is traced, and is in a term.
+func (s *Server) isCurrent(term int) bool {
+	return s.observed && s.layout != nil && term > 0 && term == s.state.term
 }
 
 // Returning is called when ClientEnd.Call has a reply.
@@ -99,10 +108,11 @@ func (r *RPC) Handling(args reflect.Value) {
 	if r == nil {
 		return
 	}
+	r.handler = goroutine()
 	mu.Lock()
 	defer mu.Unlock()
 	s := r.server
-	s.handlers++
+	s.handlers[r.handler] = true
 	r.name = typeOf(r.name, indirect(args))
 	r.term, _ = messageLayoutOf(messageType{r.name, pointee(args.Type())})["term"].number(args)
 	if r.name == installSnapshot {
@@ -129,7 +139,7 @@ func (r *RPC) Handled(reply reflect.Value) {
 	mu.Lock()
 	defer mu.Unlock()
 	s := r.server
-	s.handlers--
+	delete(s.handlers, r.handler)
 	message := describe(r.name+"Reply", reply)
 	if !s.observed && s.layout != nil && !s.isLockless && (message["voteGranted"] == true || message["success"] == true) {
 		s.isLockless = true

@@ -21,10 +21,10 @@ type Server struct {
 	layout   *layout // nil if the state can't be read
 	keep     []interface{}
 
-	holder   int   // the goroutine that holds Raft's lock, or 0
-	since    int64 // when the changes that are not traced yet began
-	replied  int64 // when the last reply arrived
-	handlers int   // the number of RPC handlers that are running
+	holder   int          // the goroutine that holds Raft's lock, or 0
+	since    int64        // when the changes that are not traced yet began
+	replied  int64        // when the last reply arrived
+	handlers map[int]bool // the goroutines that are running an RPC handler
 
 	// isLockless is set if one goroutine owns the state. It can then be read only while that goroutine is saving it.
 	isLockless bool
@@ -61,7 +61,7 @@ func Starting(peers interface{}, me int, persister Persister, applyCh interface{
 		return nil
 	}
 	ends := reflect.ValueOf(peers)
-	s := &Server{me: me, size: ends.Len(), raftState: persister.ReadRaftState(), unknown: map[string]bool{}}
+	s := &Server{me: me, size: ends.Len(), raftState: persister.ReadRaftState(), unknown: map[string]bool{}, handlers: map[int]bool{}}
 	snapshot := persister.ReadSnapshot()
 	s.hasSnapshot = len(snapshot) > 0
 	mu.Lock()

@@ -113,9 +113,7 @@ func (s *Server) observe() {
 	if s.saved != nil {
 		changes["saved"], s.saved = s.saved, nil
 	}
-	// If votedFor is unknown, only a role other than the first shows that the server is campaigning.
-	campaigns := !isFirst && term > before.term && (s.state.votedFor == s.me || s.layout.votedFor == nil && s.layout.role != nil)
-	s.state.role = s.roles.of(s.layout.role.in(s.raft), before, s.state, campaigns)
+	s.state.role = s.role(before)
 	if s.state.role == leader && before.role != leader {
 		results["role"] = leader
 	} else if s.state.role != before.role || term != before.term {

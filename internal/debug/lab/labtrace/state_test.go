@@ -37,6 +37,44 @@ func TestRolesAreLearned(t *testing.T) {
 	r.want(r.change(func() { rf.Role = 7 }), `{role:follower}`)
 }
 
+func TestCandidateThatDoesNotRecordItsOwnVote(t *testing.T) {
+	// It campaigns inside Make, so its first role isn't the follower's.
+	rf := &raftWithRole{CurrentTerm: 1, VotedFor: -1, Role: 3}
+	r := start(t, rf, &rf.Mu, &disk{})
+	r.change(func() {})
+	r.call("Raft.RequestVote", termOnly{1}).Returning()
+	if got := r.take(); !strings.HasPrefix(got, "{role:candidate}\n") {
+		t.Errorf("got %s", got)
+	}
+	r.handle("AppendEntries", termOnly{1}, &struct{}{}, func() {
+		r.take()
+		r.want(r.change(func() { rf.Role = 7 }), `{role:follower}`)
+	})
+	r.want(r.change(func() { rf.Role, rf.CurrentTerm = 3, 2 }), `{role:candidate,term:2,votedFor:null}`)
+}
+
+func TestRoleThatSurvivesARestart(t *testing.T) {
+	const leading, campaigning, following = 0, 1, 2
+	rf := &raftWithRole{CurrentTerm: 1, Role: leading}
+	r := start(t, rf, &rf.Mu, &disk{state: []byte{1}})
+	r.change(func() {})
+	r.change(func() { rf.Role, rf.CurrentTerm, rf.VotedFor = following, 2, -1 })
+	r.change(func() { rf.Role, rf.CurrentTerm, rf.VotedFor = campaigning, 3, 0 })
+	r.call("Raft.RequestVote", termOnly{3}).Returning()
+	r.take()
+	r.want(r.change(func() { rf.Role = leading }), `{role:leader}`)
+}
+
+func TestFieldThatIsNotTheRole(t *testing.T) {
+	r, rf := startWithRole(t)
+	r.change(func() { rf.CurrentTerm, rf.VotedFor = 1, 0 })
+	r.call("Raft.RequestVote", termOnly{1}).Returning()
+	r.call("Raft.AppendEntries", termOnly{1})
+	if got := r.take(); !strings.Contains(got, "{unknown:[role]}") {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestReplyArrivesBeforeTheCandidateUnlocks(t *testing.T) {
 	r, rf := startWithRole(t)
 	r.change(func() {
