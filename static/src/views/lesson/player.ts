@@ -138,7 +138,7 @@ export class Player extends PlayerBase {
     showFigure(this, this.lesson?.player?.decks[model.course?.step ?? ""], spot, model);
     this.dataset["spot"] = `${model.course?.step ?? ""} ${spotName(spot)}`;
     const isBusy = model.control && (this.#playthrough?.isBusy !== false || this.saver.isBusy);
-    this.toggleAttribute("data-busy", this.#leaving || isBusy);
+    this.toggleAttribute("data-busy", this.#leaving || isBusy || awaitsClass(model));
   }
 
   protected override upcomingText(): string | undefined {
@@ -230,6 +230,9 @@ export class Player extends PlayerBase {
             });
     const face = this.#graded.face(plain, step, words, next);
     if (!control) return { ...face, main: undefined, quiet: undefined, tools: [] };
+    // A teacher makes no predictions, so their own progress says nothing about the class.
+    if (face.kind === "summary" && model.room?.role === "teacher")
+      Object.assign(face, { title: words.t("ui.player.complete"), tone: "done" });
     const replaying = play?.isRunning === true && face.kind !== "running" && face.kind !== "task";
     const skip: Tool = { icon: "skip", label: words.t("ui.player.skipAhead"), press: () => play?.skip() };
     const tools = [...this.#tools(face, current, model), ...(replaying ? [skip] : (face.tools ?? []))];
@@ -473,7 +476,13 @@ export class Player extends PlayerBase {
 /** In a class, the prediction card is the poll. */
 function classFace(spot: Spot, context: StepContext): Face {
   const draw = (changed: StepContext): Face => stepFace(spot, changed);
-  return document.querySelector<ClassBar>("pg-class")?.cardPoll?.face(context, draw) ?? draw(context);
+  const face = document.querySelector<ClassBar>("pg-class")?.cardPoll?.face(context, draw) ?? draw(context);
+  return face.kind === "predict" && awaitsClass(context.model) ? { ...face, more: nothing } : face;
+}
+
+/** Whether this is a class's page that hasn't heard from the class yet. An answer wouldn't reach the poll. */
+function awaitsClass({ room }: Model): boolean {
+  return room === undefined && document.querySelector("pg-class") !== null;
 }
 
 function trailKey({ name }: Lesson): string {
