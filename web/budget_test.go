@@ -104,6 +104,16 @@ var cheapRoutes = []string{
 	"GET /embed/a/{assignment}/{code}",
 	"POST /embed/a/{assignment}/{code}",
 
+	// Course platforms.
+	"GET /embed/lti/login",
+	"POST /embed/lti/login",
+	"POST /embed/lti/launch",
+	"GET /embed/lti/keys",
+	"GET /embed/lti/register/{invitation}",
+	"GET /embed/lti/setup/{ticket}",
+	"POST /embed/lti/setup/{ticket}",
+	"POST /results/{key}/send",
+
 	// Classes.
 	"POST /s/{id}/class",
 	"GET /class",

@@ -69,6 +69,7 @@ type handlers struct {
 	classes     *classes.Handlers
 	progress    *progress.Handlers
 	assignments *assignments.Handlers
+	mountLTI    func(httpx.Router)
 	cluster     *forward.Status
 	health      *health.Handlers
 }
@@ -144,6 +145,9 @@ func (s *Server) addHostedHandlers() error {
 	s.assignments = assignment.NewStore(store, learners, h.course)
 	h.assignments = assignments.New(h.site, h.course, s.assignments, s.manager, s.manager.NewPool)
 	h.progress.Assignments = s.assignments
+	if err := s.addLTI(); err != nil {
+		return err
+	}
 
 	h.cluster = &forward.Status{Site: h.site, Config: (*forward.Config)(o.Replicas)}
 	h.health = &health.Handlers{Capacity: s.manager.Capacity, Limits: s.limits}

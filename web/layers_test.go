@@ -13,7 +13,7 @@ import (
 func TestCoreGroupsDoNotImportHostedCode(t *testing.T) {
 	const module = "raftplayground/"
 	hosted := []string{"classroom", "replicas", "ops",
-		"internal/web/assignments", "internal/web/classes", "internal/web/forward", "internal/web/health", "internal/web/progress"}
+		"internal/web/assignments", "internal/web/classes", "internal/web/forward", "internal/web/health", "internal/web/lti", "internal/web/progress"}
 	// Every other package is checked, so a new one can't be forgotten.
 	entries, err := os.ReadDir("../internal/web")
 	if err != nil {

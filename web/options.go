@@ -68,6 +68,8 @@ type Options struct {
 	Register *register.Register
 	// Records stores learners' progress and assignments. It defaults to memory.
 	Records *records.Store
+	// LTIFile is the path of the file that lists the course platforms that may launch assignments. If it is empty, LTI is off.
+	LTIFile string
 	// Trace is another program's run to show. It may be nil.
 	Trace *Trace
 	// Replicas connects this server to others that serve the same clusters. It may be nil.

@@ -218,6 +218,9 @@ func (h *handlers) hostedRoutes(r router) {
 	// Lessons for a course platform
 	r.With(metered(problem.FewerLessons)).Get("/teaching/scorm.zip", h.lessons.Scorm)
 
+	// Course platforms
+	h.mountLTI(r.Router)
+
 	// About this server
 	r.Get("/privacy", h.pages.Privacy)
 	r.With(anyOrigin).Get("/oembed", h.embeds.OEmbed)

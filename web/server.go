@@ -26,6 +26,7 @@ type Server struct {
 	school      *classroom.School
 	records     *records.Store
 	assignments *assignment.Store
+	sendGrades  func() (stop func()) // nil unless LTI is on
 	hub         *wsconn.Hub
 	forwarder   *forward.Forwarder // nil without replicas
 	log         *slog.Logger
