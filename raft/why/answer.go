@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftplayground/internal/critical"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -47,7 +48,7 @@ const (
 
 // Questions lists them.
 func Questions() []Question {
-	return []Question{Leader, Commit, Timeout, Vote, Gone, Read, Write, Changes, Progress, Action, Behind, Change}
+	return []Question{Leader, Commit, Timeout, Vote, Gone, Read, Write, Changes, Progress, Action, Behind, Change, Slow}
 }
 
 // Answer is a list of claims. Code and Facts summarize them for programs, and Obstacles repeats the claims about what
@@ -63,6 +64,8 @@ type Answer struct {
 	Causes    []Culprit `json:"causes,omitempty"`
 	Principle *Claim    `json:"principle,omitempty"`
 	Replay    *Replay   `json:"replay,omitempty"` // nil if the causes were confirmed by repairing them, as in Claims
+
+	Path *critical.Path `json:"path,omitempty"` // where the time went
 
 	Claims    []Claim     `json:"claims"`
 	Goal      *Goal       `json:"goal,omitempty"` // what the obstacles stand in the way of

@@ -40,9 +40,10 @@ func Ask(c *sim.Cluster, h *History, q Query) (Answer, error) {
 		v.limit = min(q.Limit, MaxWork)
 	}
 	if h != nil {
-		v.history = h
+		v.history, v.recorded = h, true
 	}
 	a := Answer{Question: q.Question, Algorithm: v.cfg.Algorithm}
+	var symptom *symptom
 	exists := true
 	switch q.Question {
 	case Leader:
@@ -70,8 +71,16 @@ func Ask(c *sim.Cluster, h *History, q Query) (Answer, error) {
 		v.behind(&a, v.server(q.Server), q.Index)
 	case Action:
 		v.action(&a, q.Action)
+	case Slow:
+		symptom, exists = v.slow(&a, &q)
 	default:
 		return Answer{}, fmt.Errorf("why: unknown question %.40q", string(q.Question))
+	}
+	if exists {
+		if q.Question != Slow {
+			symptom = v.symptomOf(&a, &q)
+		}
+		v.summarize(&a, symptom)
 	}
 	switch v.report(); {
 	case !exists:

@@ -99,13 +99,29 @@ func (v *view) tellPattern(a *Answer, recent []int) (culprit raft.NodeID, comman
 
 // tellOutages names the fault that has come back most often recently, if any has.
 func (v *view) tellOutages(a *Answer) {
+	type outage struct {
+		server raft.NodeID
+		how    string
+	}
 	events := map[outage][]Citation{}
 	var worst outage
-	for _, o := range v.history.outages {
-		if kind := (outage{server: o.server, how: o.how}); o.event.At >= v.now-v.window() {
-			if events[kind] = append(events[kind], o.event); len(events[kind]) > len(events[worst]) {
-				worst = kind
-			}
+	for _, s := range v.history.suspects(v.c.Config(), v.now) {
+		var kind outage
+		switch {
+		case s.At < v.now-v.window() || len(s.Events) == 0:
+		case s.Code == "cut":
+			kind.server, _ = hub(s.Links)
+			kind.how = s.Code
+		case s.Code == "down":
+			kind = outage{s.Servers[0], "crashed"}
+		case s.Code == "frozen":
+			kind = outage{s.Servers[0], s.Code}
+		}
+		if kind.server == raft.None {
+			continue
+		}
+		if events[kind] = append(events[kind], s.Events...); len(events[kind]) > len(events[worst]) {
+			worst = kind
 		}
 	}
 	if n := len(events[worst]); n > 1 {
@@ -175,7 +191,12 @@ func tellCampaign(a *Answer, c campaign) {
 	if m := c.missed; m.event.exists() && c.reason == "expired" {
 		a.cite("messageLost", Facts{Server: m.from, Peer: c.server, Type: m.kind.String(), Reason: m.reason}, m.event)
 	}
-	a.cite("campaigned", Facts{Server: c.server, Term: c.term, Reason: c.reason, At: c.started.At}, c.fired, c.started)
+	reason := c.reason
+	if c.aborted.exists() {
+		a.cite("transferAborted", Facts{Server: c.aborted.Server, Peer: c.server, At: c.aborted.At}, c.aborted)
+		reason = "toldLate"
+	}
+	a.cite("campaigned", Facts{Server: c.server, Term: c.term, Reason: reason, At: c.started.At}, c.fired, c.started)
 }
 
 // lastChange explains the latest change of leader, and the ones just before it.

@@ -24,6 +24,8 @@ const (
 	Rule Kind = "rule"
 	// Unknown claims admit that no cause was found.
 	Unknown Kind = "unknown"
+	// Outcome is the kind of Answer.Lead when it states what the answer's causes led to.
+	Outcome Kind = "outcome"
 )
 
 // Claim is one statement of an answer. docs/reference/why.md defines each code and its facts.

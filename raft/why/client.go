@@ -174,7 +174,7 @@ func (v *view) describeNested(a *Answer, e raft.Entry, holder *server) {
 
 func (v *view) describePaxosWait(a *Answer, o *operation, e raft.Entry, holder *server) {
 	switch leader := v.leading(); {
-	case holder != nil && (v.history.commitOf(e) != nil || holder.knows(e.Index)):
+	case holder != nil && (v.history.wasCommitted(e) || holder.knows(e.Index)):
 		a.Code, a.Index, a.Reason = "waiting", e.Index, "chosen"
 	case holder != nil:
 		v.describeNested(a, e, holder)
@@ -250,13 +250,54 @@ func (v *view) replyGoal(o *operation) *Goal {
 
 // awaitReply explains when a pending operation gets its reply. If no repair comes in time, it advises a new attempt.
 func (v *view) awaitReply(a *Answer, o *operation) {
-	if f := v.forecast(v.replyGoal(o)); !v.explain(a, f) && !v.again(a, o) {
+	if f := v.forecast(v.replyGoal(o)); !v.explain(a, f) && !v.again(a, o) && !v.afterAll(a, o) {
 		v.giveUp(a, f)
 	}
 }
 
-// again advises sending an operation again, with the repairs that it needs.
+func effectGoal(o *operation) *Goal {
+	return &Goal{Code: goalEffect, Facts: o.facts(), client: o.Client, serial: o.Serial}
+}
+
+// afterAll explains a write that gets no reply in time, and that must not be sent again: how it can still take
+// effect, or else how the cluster gets a leader.
+func (v *view) afterAll(a *Answer, o *operation) bool {
+	if o.isRead() {
+		return false
+	}
+	if !o.tookEffect() && !o.inLine() && v.explain(a, v.forecast(effectGoal(o))) {
+		return true
+	}
+	if f := v.forecast(v.leaderGoal()); !f.prompt() {
+		return v.advise(a, f.goal)
+	}
+	return o.tookEffect() || v.superseded(o)
+}
+
+func (o *operation) tookEffect() bool {
+	return slices.ContainsFunc(o.effects, func(e effect) bool { return e.outcome == "" })
+}
+
+// superseded reports whether a later write to the same key has taken effect, or still may.
+func (v *view) superseded(o *operation) bool {
+	for _, other := range v.history.operations {
+		if other.ID > o.ID && !other.isRead() && other.Key == o.Key && (other.tookEffect() || len(other.effects) == 0) {
+			return true
+		}
+	}
+	return false
+}
+
+// again advises sending an operation again, with the repairs that it needs. It never repeats a write that took effect,
+// or would with those repairs, or one that a newer write has superseded.
 func (v *view) again(a *Answer, o *operation, first ...Claim) bool {
+	g := &Goal{Code: goalRetry}
+	if !o.isRead() {
+		if o.tookEffect() || v.superseded(o) {
+			return false
+		}
+		g.client, g.serial = o.Client, o.Serial
+	}
 	code, command := "again", sim.Action{Do: o.Op, Key: o.Key}
 	switch {
 	case o.isRead():
@@ -271,7 +312,7 @@ func (v *view) again(a *Answer, o *operation, first ...Claim) bool {
 	if leader := v.leading(); v.works(leader) {
 		command.To = leader.id
 	}
-	return v.advise(a, &Goal{Code: goalRetry}, append(first, advice(code, Facts{Key: o.Key}, command))...)
+	return v.advise(a, g, append(first, advice(code, Facts{Key: o.Key}, command))...)
 }
 
 func advice(code string, f Facts, command sim.Action) Claim {
@@ -291,7 +332,6 @@ func (v *view) abandoned(a *Answer, o *operation) {
 		return
 	}
 	a.tellTrail(o)
-	g := &Goal{Code: goalEffect, Facts: o.facts(), client: o.Client, serial: o.Serial}
 	if !o.isRead() {
 		a.cite("notApplied", o.facts(), o.invoked)
 		e, holder := v.surviving(o, isCommand)
@@ -299,7 +339,7 @@ func (v *view) abandoned(a *Answer, o *operation) {
 			v.describeNested(a, e, holder)
 			a.Code = v.pick("open", "gaveUp")
 		}
-		f := v.forecast(g)
+		f := v.forecast(effectGoal(o))
 		if f.status == reached && holder == nil {
 			a.Code = v.pick("late", "gaveUp")
 		}
@@ -312,7 +352,9 @@ func (v *view) abandoned(a *Answer, o *operation) {
 			v.predict(a, f)
 		}
 	}
-	if !v.again(a, o) {
+	switch f := v.forecast(v.leaderGoal()); {
+	case v.again(a, o), !f.prompt() && v.advise(a, f.goal):
+	case o.isRead() || !v.superseded(o):
 		a.add(Claim{Kind: Unknown, Code: "unknown", Goal: &Goal{Code: goalRetry}})
 	}
 }

@@ -36,9 +36,13 @@ func (v *view) standards(g *Goal) []standard {
 	if g.givesUp != 0 { // a reply that only just beats the client's timeout is a matter of luck
 		late, soon = 150_000, min(soon, (g.givesUp-v.now)/3)
 	}
+	prompt := v.promptly(g)
+	if g.unaided != 0 { // advice has to save real time
+		prompt = min(prompt, g.Span+(g.unaided-g.Span)*3/4)
+	}
 	return []standard{
-		{soon, []raft.Micros{0, late / 6, late}},
-		{v.promptly(g), []raft.Micros{0, 0, 0}},
+		{min(soon, prompt), []raft.Micros{0, late / 6, late}},
+		{prompt, []raft.Micros{0, 0, 0}},
 		{v.horizon(g), []raft.Micros{0}},
 	}
 }
@@ -58,17 +62,66 @@ type verdict struct {
 // advise adds the causes that keep the cluster from a goal, with their repairs. It returns false if it finds none.
 func (v *view) advise(a *Answer, g *Goal, then ...Claim) bool {
 	repairs := v.repairs(g)
-	for _, standard := range v.standards(g) {
-		s := search{v: v, goal: g, then: then, repairs: repairs, standard: standard, tried: map[string]verdict{}}
+	standards := v.standards(g)
+	searchFor := func(level standard) *search {
+		return &search{v: v, goal: g, then: then, repairs: repairs, standard: level, tried: map[string]verdict{}}
+	}
+	for _, standard := range standards {
+		s := searchFor(standard)
 		if !s.repeats() && (a.Question == Vote || then == nil && s.eventually()) {
 			break // such weak advice would be no better than waiting
 		}
-		if found, ok := s.find(); ok {
-			s.report(a, found)
-			return true
+		found, ok := s.find()
+		if !ok {
+			continue
 		}
+		// Some goals are a race, against a client's deadline or other candidates. A repair that only makes up for a
+		// late start isn't a cause.
+		if urgent := searchFor(standards[1]); s.forgivesDelay() && (g.givesUp != 0 || then != nil) && len(found)+len(then) > 1 {
+			if fewer := urgent.reduce(found); len(fewer) < len(found) {
+				s, found = urgent, fewer
+			}
+		}
+		s.report(a, found)
+		s.offerLongerTimeouts(a, found)
+		return true
 	}
 	return false
+}
+
+// offerLongerTimeouts adds the alternative to repairing a network or disks that are too slow for the election
+// timeout: a timeout that is long enough for them (§5.6).
+func (s *search) offerLongerTimeouts(a *Answer, found set) {
+	v, cfg := s.v, &s.v.cfg
+	needed := 2 * (cfg.Latency + cfg.Jitter)
+	for _, i := range found {
+		switch r := &s.repairs[i]; r.Code {
+		case "slowDisk":
+			needed = max(needed, 2*(cfg.Latency+cfg.Jitter+r.Span))
+		case "slow":
+			needed = max(needed, 2*r.Longest)
+		default:
+			return
+		}
+	}
+	const step = 100_000
+	low := (2*needed + step - 1) / step * step
+	if len(found) == 0 || s.then != nil || needed <= cfg.ElectionTimeout[0] || low > 30*second {
+		return
+	}
+	longer := sim.Action{Do: "configure", ElectionTimeout: &[2]raft.Micros{low, 2 * low}}
+	claim := Claim{Kind: Cause, Code: "timing", Facts: timingOf(cfg), Goal: s.goal, Take: 1, Remedies: []Remedy{{longer}}}
+	if claim.RoundTrip = roundTrip(cfg.Network); claim.RoundTrip > cfg.ElectionTimeout[0] {
+		claim.Reason = "roundTrip"
+	}
+	for variant := range 3 {
+		o := v.run(trial{goal: s.goal, commands: []sim.Action{longer}, limit: s.limit + 10*low, variant: variant})
+		if o.status != reached || s.goal.unaided != 0 && o.took >= s.goal.unaided {
+			return
+		}
+		claim.In = max(claim.In, o.took)
+	}
+	a.add(claim)
 }
 
 // eventually reports whether the goal is reached without any repair, however slowly.
@@ -209,7 +262,7 @@ func (s *search) reduce(chosen set) set {
 		shrunk = false
 		for _, i := range slices.Backward(s.likeliestFirst(chosen)) {
 			fewer := slices.DeleteFunc(slices.Clone(chosen), func(other byte) bool { return other == i })
-			if len(fewer) > 0 && s.works(fewer) {
+			if len(fewer)+len(s.then) > 0 && s.works(fewer) {
 				chosen, shrunk = fewer, true
 			}
 		}

@@ -50,6 +50,7 @@ func (v *view) commit(a *Answer, index raft.Index, at raft.NodeID) {
 	var asked *server
 	if at != raft.None {
 		asked = v.server(at)
+		asked.readFormerDisk()
 	}
 	e, holder := v.subject(index, asked)
 	if holder == nil {
@@ -65,7 +66,16 @@ func (v *view) commit(a *Answer, index raft.Index, at raft.NodeID) {
 	knowers := v.where(func(s *server) bool {
 		return s.knows(index) && (e.Term == 0 || v.holds(s, e) || s.base() >= index && !displaced)
 	})
-	switch {
+	switch c := v.history.commitOf(e); {
+	case holder.shown.Former > 0 && index >= holder.shown.Former:
+		v.abandonedEntry(a, e, holder)
+	case c != nil && c.wrong && len(knowers) > 0:
+		a.Code = "marked"
+		v.tellCommit(a, e)
+		copies := about(raft.None, e)
+		if copies.Servers = v.where(func(s *server) bool { return v.holds(s, e) }); len(copies.Servers) > 0 {
+			a.say(Present, "copies", copies)
+		}
 	case len(knowers) > 0 || e.Term == 0:
 		v.tellCommit(a, e)
 		v.spread(a, e, asked, knowers)
@@ -82,6 +92,21 @@ func (v *view) commit(a *Answer, index raft.Index, at raft.NodeID) {
 	}
 }
 
+// abandonedEntry explains an entry on a disk that predates a forced recovery, which the new cluster doesn't have.
+func (v *view) abandonedEntry(a *Answer, e raft.Entry, holder *server) {
+	a.Code = "abandoned"
+	if forced := v.history.forced; forced.exists() {
+		f := about(holder.id, e)
+		f.At = forced.At
+		if forced.Server != holder.id {
+			f.Peer = forced.Server
+		}
+		a.cite("forced", f, forced)
+	}
+	a.say(Present, "former", Facts{Server: holder.id})
+	v.advise(a, goalOf(goalCatchUp, holder, 1))
+}
+
 // tellCommit says whether an entry was ever marked as committed, and whether another one took its index.
 func (v *view) tellCommit(a *Answer, e raft.Entry) (committed, displaced bool) {
 	if e.Term == 0 {
@@ -90,7 +115,10 @@ func (v *view) tellCommit(a *Answer, e raft.Entry) (committed, displaced bool) {
 	h := v.history
 	c := h.commitOf(e)
 	other, displaced := h.displacing(e)
-	if created, ok := h.created[position{e.Index, e.Term}]; c != nil {
+	if created, ok := h.created[position{e.Index, e.Term}]; c != nil && c.wrong {
+		a.cite("marked", c.facts(), c.event)
+		c = nil
+	} else if c != nil {
 		a.cite("committed", c.facts(), c.event)
 	} else if ok && same(v.paxos, &created.entry, &e) && !displaced {
 		a.cite("uncommitted", created.facts(), created.event)
@@ -203,7 +231,7 @@ func (v *view) needsLeader(a *Answer, id raft.NodeID) bool {
 
 // uncommitted explains an entry that no running server knows to be committed.
 func (v *view) uncommitted(a *Answer, e raft.Entry, holder *server) {
-	if v.describeEntry(a, e, holder); v.history.commitOf(e) != nil {
+	if v.describeEntry(a, e, holder); v.history.wasCommitted(e) {
 		a.Reason = "committed"
 	}
 	if _, displaced := v.history.displacing(e); !displaced && !v.outvoted(e) {
@@ -230,7 +258,7 @@ func (v *view) describeEntry(a *Answer, e raft.Entry, holder *server) {
 	copies := about(raft.None, e)
 	copies.Servers = holders
 	_, displaced := v.history.displacing(e)
-	if v.history.commitOf(e) != nil && !displaced && !v.outvoted(e) {
+	if v.history.wasCommitted(e) && !displaced && !v.outvoted(e) {
 		a.say(Present, "forgottenCommit", Facts{Index: e.Index})
 	}
 	a.say(Present, "copies", copies)
@@ -323,6 +351,10 @@ func (v *view) behind(a *Answer, s *server, index raft.Index) {
 	}
 	switch {
 	case committed > 0 && (!s.up || s.CommitIndex < committed):
+		// A follower that the majority depends on holds back the leader's commit index too, however much it lacks.
+		if next.Term != 0 && v.works(leader) && leader.lastTerm() == leader.CurrentTerm && s != leader && s.lastIndex() < index {
+			committed = index
+		}
 		a.Code = "behind"
 		v.catchUp(a, goalOf(goalCatchUp, s, committed))
 	case next.Term != 0 && !v.holds(s, next) && s.CommitIndex < index:
@@ -343,6 +375,7 @@ func (v *view) gone(a *Answer, s *server, index raft.Index, term raft.Term) {
 	lost, found := v.history.lastLoss(func(l *loss) bool {
 		return l.server == s.id && l.entry.Index == index && (term == 0 || l.entry.Term == term)
 	})
+	s.readFormerDisk()
 	own, there := s.entry(index)
 	switch {
 	case there && (own.Term == term || !found && (term == 0 || v.paxos)):
@@ -393,6 +426,10 @@ func (v *view) recover(a *Answer, s *server, e raft.Entry) {
 	command, isCommand := commandOf(&e)
 	o := v.history.operations[v.history.bySerial[serial{clientOf(command), command.Serial}]]
 	survives := len(v.where(func(s *server) bool { return v.holds(s, e) || committed && s.base() >= e.Index })) > 0
+	elsewhere := -1
+	if o != nil {
+		elsewhere = slices.IndexFunc(o.effects, func(other effect) bool { return !same(v.paxos, &other.entry, &e) })
+	}
 	switch {
 	case v.holds(s, e):
 		a.say(Present, "holds", about(s.id, e))
@@ -401,8 +438,8 @@ func (v *view) recover(a *Answer, s *server, e raft.Entry) {
 	case committed && !displaced && survives:
 		v.catchUp(a, goalOf(goalCatchUp, s, e.Index))
 	case !isCommand || o == nil:
-	case len(o.effects) > 0 && !committed:
-		a.add(Claim{Kind: Past, Code: "saidAgain", Facts: effectFacts(o, o.effects[0]), Obstacle: true})
+	case elsewhere >= 0:
+		a.add(Claim{Kind: Past, Code: "saidAgain", Facts: effectFacts(o, o.effects[elsewhere]), Obstacle: true})
 	case o.Outcome == "":
 		v.awaitReply(a, o)
 	default:

@@ -7,7 +7,9 @@ import (
 // explain says what happens to a goal if nothing changes and, unless the goal is reached promptly, what prevents it.
 // It returns false if the goal isn't reached and no cause was found.
 func (v *view) explain(a *Answer, f forecast) bool {
-	v.predict(a, f)
+	if v.predict(a, f); f.status == reached {
+		f.goal.unaided = f.took
+	}
 	if !f.prompt() && v.advise(a, f.goal) {
 		if f.status == reached {
 			a.Anyway = v.margin(f.took)
@@ -59,6 +61,7 @@ func (v *view) predictLeader(a *Answer, f forecast) {
 	case f.took <= f.goal.Span && f.cutShort:
 	case f.wins == 0 && (leader == nil || leader.frozen || f.stepDown != nil):
 		a.say(Future, "noElection", Facts{Span: f.took, Count: started})
+	case f.served: // it would be wrong to say that no leader can commit
 	default:
 		span := v.horizon(f.goal)
 		if f.cutShort {
@@ -87,7 +90,8 @@ func (v *view) await(a *Answer, f forecast) {
 			continue
 		}
 		claim := *step
-		if offered || claim.Take == 0 || v.run(trial{goal: f.goal, commands: commandsOf(claim.Remedies), limit: f.took}).status != reached {
+		sooner := f.took - max(1000, (f.took-f.goal.Span)/20) // a shortcut has to save time that a reader would notice
+		if offered || claim.Take == 0 || sooner < 0 || v.run(trial{goal: f.goal, commands: commandsOf(claim.Remedies), limit: sooner}).status != reached {
 			claim.Take, claim.Remedies = 0, nil
 		}
 		offered = offered || claim.Take > 0

@@ -11,7 +11,7 @@ func HasLeader(c *sim.Cluster) bool {
 		if role, term, _ := c.RoleOf(id); role == raft.Leader {
 			status, _ := c.StatusOf(id)
 			s := server{Status: status}
-			if running(c, id) && canCommit(c, id, &s.Conf) && (s.term(s.CommitIndex) == term || c.Settings().Broken.Has(raft.RuleNoOpAtTermStart)) {
+			if running(c, id) && canCommit(c, id, &s.Conf, 2*second+10*c.Settings().ElectionTimeout[1]+600_000) && (s.term(s.CommitIndex) == term || c.Settings().Broken.Has(raft.RuleNoOpAtTermStart)) {
 				return true
 			}
 		}

@@ -43,12 +43,12 @@ func (r *repair) joins(other *repair) bool {
 // inventory collects repairs in an order in which their commands can be given.
 type inventory struct {
 	*view
-	healthy sim.Config
-	all     []repair
+	suspects []*suspect
+	all      []repair
 }
 
 func (v *view) repairs(g *Goal) []repair {
-	in := inventory{view: v, healthy: sim.DefaultConfig()}
+	in := inventory{view: v, suspects: v.history.suspects(v.c.Config(), v.now)}
 	in.settings()
 	in.network()
 	in.hardware()
@@ -64,12 +64,24 @@ func (in *inventory) add(t tier, blame int, code string, f Facts, commands ...si
 }
 
 // of returns the facts of a fault of one server.
-func (in *inventory) of(s *server, kind sim.Kind) Facts {
-	return Facts{Servers: []raft.NodeID{s.id}, Events: in.history.origin(faultKey{kind: kind, server: s.id})}
+func (in *inventory) of(s *server, codes ...string) Facts {
+	return Facts{Servers: []raft.NodeID{s.id}, Events: in.origin(func(x *suspect) bool {
+		return slices.Contains(codes, x.Code) && slices.Contains(x.Servers, s.id)
+	})}
+}
+
+// origin cites the latest command that began a matching fault, if the history has it.
+func (in *inventory) origin(match func(*suspect) bool) []Citation {
+	for _, s := range slices.Backward(in.suspects) {
+		if match(s) {
+			return s.Events
+		}
+	}
+	return nil
 }
 
 func (in *inventory) settings() {
-	cfg, healthy := &in.cfg, &in.healthy
+	cfg, healthy := &in.cfg, healthy
 	if in.c.IsManual() {
 		in.add(fault, blameOutage, "manual", Facts{}, sim.Action{Do: "manual", On: new(false)})
 	}
@@ -77,19 +89,13 @@ func (in *inventory) settings() {
 		in.add(fault, blameSettings, "rule", Facts{Rule: rule}, sim.Action{Do: "mend", Rule: rule})
 	}
 	if cfg.ElectionTimeout != healthy.ElectionTimeout || cfg.Heartbeat != healthy.Heartbeat {
-		low, high := cfg.ElectionTimeout[0], cfg.ElectionTimeout[1]
-		code, t := "timing", fault
-		switch {
-		case low == high:
-			code = "equal"
-		case 2*high < 3*low:
-			code = "narrow"
-		case low >= healthy.ElectionTimeout[0] && 3*cfg.Heartbeat <= low:
+		code, t := timingCode(cfg), fault
+		if low := cfg.ElectionTimeout[0]; code == "timing" && low >= healthy.ElectionTimeout[0] && 3*cfg.Heartbeat <= low {
 			t = workaround // generous timeouts may be what a slow network needs
 		}
-		in.add(t, blameSettings, code, in.timing(), sim.Action{Do: "configure", ElectionTimeout: &healthy.ElectionTimeout, Heartbeat: &healthy.Heartbeat})
+		in.add(t, blameSettings, code, timingOf(cfg), sim.Action{Do: "configure", ElectionTimeout: &healthy.ElectionTimeout, Heartbeat: &healthy.Heartbeat})
 	}
-	if cfg.SnapshotChunk != 0 || cfg.MaxEntriesPerAppend != 0 || cfg.MaxInFlight != 0 {
+	if limited(cfg) {
 		reset := sim.Action{Do: "configure", MaxInFlight: new(0)}
 		if !in.paxos {
 			reset.SnapshotChunk, reset.MaxBatch = new(0), new(0)
@@ -101,32 +107,29 @@ func (in *inventory) settings() {
 	}
 	for i := range in.servers {
 		if s := &in.servers[i]; s.shown.Options != nil {
-			in.add(fault, blameDelay, "own", in.of(s, sim.ServerOptions), sim.Action{Do: "configure", Server: s.id})
+			in.add(fault, blameDelay, "own", in.of(s, "timing", "equal", "narrow", "limits", "overtaken", "option"), sim.Action{Do: "configure", Server: s.id})
 		}
 	}
 }
 
-func (in *inventory) timing() Facts {
-	return Facts{Span: in.cfg.ElectionTimeout[0], Longest: in.cfg.ElectionTimeout[1], Heartbeat: in.cfg.Heartbeat}
-}
-
 func (in *inventory) network() {
-	in.links(in.cfg.Network, in.healthy.Network, sim.Action{Do: "network"}, nil)
+	in.links(in.cfg.Network, healthy.Network, sim.Action{Do: "network"}, nil)
 	for _, l := range in.state.Links {
 		// Only the link's own values count here. The others are repaired with the whole network.
-		own := in.healthy.Network
+		own := healthy.Network
 		setIf(&own.Latency, l.Latency)
 		setIf(&own.Jitter, l.Jitter)
 		setIf(&own.Loss, l.Loss)
 		setIf(&own.Duplicate, l.Duplicate)
 		setIf(&own.Reorder, l.Reorder)
-		in.links(own, in.healthy.Network, sim.Action{Do: "network", From: l.From, To: l.To}, [][2]raft.NodeID{{l.From, l.To}})
+		in.links(own, healthy.Network, sim.Action{Do: "network", From: l.From, To: l.To}, [][2]raft.NodeID{{l.From, l.To}})
 	}
 	for a := raft.NodeID(1); int(a) <= len(in.servers); a++ {
 		for b := a + 1; int(b) <= len(in.servers); b++ {
 			cuts := slices.DeleteFunc([][2]raft.NodeID{{a, b}, {b, a}}, func(l [2]raft.NodeID) bool { return !slices.Contains(in.state.Cuts, l) })
 			if len(cuts) > 0 {
-				in.add(fault, blameOutage, "cut", Facts{Links: cuts, Events: in.history.origin(linkKey(a, b))}, sim.Action{Do: "heal", From: a, To: b})
+				events := in.origin(func(s *suspect) bool { return s.Code == "cut" && slices.Contains(s.Links, cuts[0]) })
+				in.add(fault, blameOutage, "cut", Facts{Links: cuts, Events: events}, sim.Action{Do: "heal", From: a, To: b})
 			}
 		}
 	}
@@ -162,20 +165,20 @@ func (in *inventory) links(n, healthy sim.Network, command sim.Action, links [][
 }
 
 func (in *inventory) hardware() {
-	write := in.healthy.DiskWrite
+	write := healthy.DiskWrite
 	for i := range in.servers {
 		s := &in.servers[i]
-		f, backlog := in.of(s, sim.DiskChanged), in.c.DiskBusyUntil(s.id)-in.now
+		f, backlog := in.of(s, "slowDisk"), in.c.DiskBusyUntil(s.id)-in.now
 		fix := sim.Action{Do: "disk", Server: s.id, Write: &write, Flush: true}
 		if f.Span = s.shown.Disk.Write; f.Span > write {
 			in.add(fault, blameDelay, "slowDisk", f, fix)
-		} else if f.Span = backlog; backlog > in.healthy.Heartbeat {
+		} else if f.Span = backlog; backlog > healthy.Heartbeat {
 			in.add(fault, blameDelay, "queue", f, fix)
 		}
 	}
 	for i := range in.servers {
 		if s := &in.servers[i]; s.shown.Rate != 1 {
-			f, code := in.of(s, sim.DriftChanged), "sluggish"
+			f, code := in.of(s, "hasty", "sluggish"), "sluggish"
 			if f.Server, f.Rate = s.id, s.shown.Rate; f.Rate > 1 {
 				code = "hasty"
 			}
@@ -190,11 +193,11 @@ func (in *inventory) outages() {
 		case s.shown.Former > 0:
 			in.add(fault, blameOutage, "former", Facts{Server: s.id}, sim.Action{Do: "wipe", Server: s.id}, sim.Action{Do: "restart", Server: s.id})
 		case !s.up:
-			in.add(fault, blameOutage, "down", in.of(s, sim.Crashed), sim.Action{Do: "restart", Server: s.id})
+			in.add(fault, blameOutage, "down", in.of(s, "down"), sim.Action{Do: "restart", Server: s.id})
 		}
 	}
 	for _, id := range in.where(func(s *server) bool { return s.frozen }) {
-		in.add(fault, blameOutage, "frozen", in.of(in.server(id), sim.Frozen), sim.Action{Do: "thaw", Server: id})
+		in.add(fault, blameOutage, "frozen", in.of(in.server(id), "frozen"), sim.Action{Do: "thaw", Server: id})
 	}
 }
 
@@ -228,6 +231,9 @@ func (in *inventory) workarounds(g *Goal) {
 	if !in.paxos && !in.cfg.PreVote && g.Code == goalLeader {
 		in.add(workaround, 0, "unrest", Facts{Rule: raft.RulePreVote.String()}, sim.Action{Do: "configure", PreVote: new(true)})
 	}
+	if in.cfg.WaitForDisk {
+		in.add(workaround, 0, "waitsForDisk", Facts{}, sim.Action{Do: "configure", WaitForDisk: new(false)})
+	}
 	if !in.paxos && !in.cfg.LeaderLease && g.Code == goalLease {
 		in.add(workaround, 0, "leaseOff", Facts{}, sim.Action{Do: "configure", LeaderLease: new(true), CheckQuorum: new(true)})
 	}
@@ -238,7 +244,7 @@ func (in *inventory) workarounds(g *Goal) {
 func (in *inventory) forgotten(leader *server) {
 	for _, p := range leader.Peers {
 		if s := in.server(p.ID); p.MatchIndex > s.lastIndex() {
-			f := in.of(s, sim.Wiped)
+			f := in.of(s, "wiped")
 			f.Server, f.Peer, f.Index, f.PeerIndex = s.id, leader.id, s.lastIndex(), p.MatchIndex
 			if n := len(in.history.leaders); n > 0 && len(f.Events) > 0 && f.Events[0].Seq > in.history.leaders[n-1].elected.Seq {
 				f.Reason = "wiped"

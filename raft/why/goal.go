@@ -15,6 +15,7 @@ type Goal struct {
 	client  sim.Party
 	serial  uint64
 	givesUp raft.Micros // when the client stops waiting, or 0
+	unaided raft.Micros // how long it takes without advice, or 0 if it may never be reached
 	routine bool        // a healthy cluster is in the way too, so faults are only blamed if no command helps
 }
 
@@ -52,6 +53,7 @@ type watcher struct {
 
 	started uint64 // the operation that the last command started
 	changed bool   // something has happened that a goal about the state depends on
+	served  bool   // a leader has lasted and committed something, even if it can't keep that up
 	reigns  [sim.MaxServers + 1]reign
 }
 
@@ -64,6 +66,7 @@ type reign struct {
 	conf       *raft.Conf // nil until the instant of the election is over
 	last, done raft.Index // the last index at the start of the reign, and commitIndex
 	checked    bool
+	commits    bool // it has committed something on the copy
 }
 
 func (w *watcher) decide(s status, by raft.NodeID) {
@@ -91,12 +94,11 @@ func (w *watcher) observe(e *sim.Event) {
 		got = own && (learns(e, w.Index) || e.Kind == sim.Truncated && e.Fact.Index <= w.Index ||
 			e.Kind == sim.Installed && e.Fact.OwnIndex < w.Index)
 	case goalAnswer, goalRetry:
-		w.observeClient(e)
-	case goalEffect:
-		if e.Kind == sim.Applied {
-			c, ok := commandOf(e.Entry)
-			got = ok && c.Op != kv.Register && c.Serial == w.serial && clientOf(c) == w.client
+		if w.observeClient(e); w.applies(e) && e.Reason == "" { // a retry would repeat the write
+			w.decide(missed, raft.None)
 		}
+	case goalEffect:
+		got = w.applies(e)
 	case goalCampaign:
 		got = own && e.Kind == sim.RoleChanged && (e.Fact.Role == raft.Candidate || e.Fact.Role == raft.PreCandidate)
 	case goalVote:
@@ -113,6 +115,15 @@ func (w *watcher) observe(e *sim.Event) {
 	if got {
 		w.decide(reached, e.Server)
 	}
+}
+
+// applies reports whether the event applies the command that the goal identifies, if it does.
+func (g *Goal) applies(e *sim.Event) bool {
+	if e.Kind != sim.Applied || g.client == 0 {
+		return false
+	}
+	c, ok := commandOf(e.Entry)
+	return ok && c.Op != kv.Register && c.Serial == g.serial && clientOf(c) == g.client
 }
 
 // learns reports whether the event raises a server's commitIndex to at least this index.
@@ -148,7 +159,8 @@ func (w *watcher) observeReigns(e *sim.Event) {
 	case sim.RoleChanged:
 		w.reigns[e.Server] = reign{active: e.Fact.Role == raft.Leader, elected: true, term: e.Fact.Term, since: e.At}
 	case sim.Committed:
-		w.reigns[e.Server].done, w.changed = e.Fact.Index, true
+		r := &w.reigns[e.Server]
+		r.done, r.commits, w.changed = e.Fact.Index, true, true
 	case sim.Persisted, sim.ConfigChanged:
 		w.changed = true
 	}
@@ -203,7 +215,7 @@ func (w *watcher) checkReigns(c *sim.Cluster, changed bool, deadline raft.Micros
 			r.conf, r.last, r.done = &status.Conf, (&server{Status: status}).lastIndex(), status.CommitIndex
 		}
 		due := r.since + w.Span
-		hope = hope || due <= deadline
+		hope, w.served = hope || due <= deadline, w.served || r.commits && c.Now() >= due
 		switch {
 		case c.Now() < due:
 			next = min(next, due)
@@ -212,7 +224,7 @@ func (w *watcher) checkReigns(c *sim.Cluster, changed bool, deadline raft.Micros
 				status, _ := w.v.statusOf(c, id)
 				r.conf = &status.Conf
 			}
-			if running(c, id) && canCommit(c, id, r.conf) {
+			if running(c, id) && canCommit(c, id, r.conf, w.v.horizon(w.Goal)) {
 				w.decide(reached, id)
 			}
 		}

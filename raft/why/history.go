@@ -11,10 +11,9 @@ import (
 // History remembers what the cluster's state has forgotten, with the events that show it. It must observe the run
 // from the beginning.
 type History struct {
-	paxos   bool
-	votes   map[uint64]ballotPaper // by event
-	fault   map[faultKey]Citation  // the last event that set each fault
-	outages []outage
+	paxos bool
+	votes map[uint64]ballotPaper // by event
+	runHistory
 	entryHistory
 	clientHistory
 	leaderHistory
@@ -26,22 +25,10 @@ type ballotPaper struct {
 	facts Facts
 }
 
-// outage is a command that crashed a server, froze it, or cut links that all lead to it.
-type outage struct {
-	server raft.NodeID
-	how    string
-	event  Citation
-}
-
-type faultKey struct {
-	kind         sim.Kind
-	server, peer raft.NodeID
-}
-
 // NewHistory returns an empty History for a run with this configuration.
 func NewHistory(cfg sim.Config) *History {
-	h := &History{paxos: cfg.Algorithm == sim.MultiPaxos, votes: map[uint64]ballotPaper{}, fault: map[faultKey]Citation{}}
-	h.entryHistory.init(cfg.Start)
+	h := &History{paxos: cfg.Algorithm == sim.MultiPaxos, votes: map[uint64]ballotPaper{}}
+	h.entryHistory.init(&cfg)
 	h.clientHistory.init()
 	h.firstCampaign = map[raft.Term]campaign{}
 	return h
@@ -50,7 +37,7 @@ func NewHistory(cfg sim.Config) *History {
 // Clone returns an independent copy.
 func (h *History) Clone() *History {
 	c := *h
-	c.votes, c.fault, c.outages = maps.Clone(h.votes), maps.Clone(h.fault), slices.Clone(h.outages)
+	c.votes, c.runHistory = maps.Clone(h.votes), h.runHistory.clone()
 	c.entryHistory, c.clientHistory = h.entryHistory.clone(), h.clientHistory.clone()
 	c.leaders, c.firstCampaign = slices.Clone(h.leaders), maps.Clone(h.firstCampaign)
 	return &c
@@ -58,26 +45,43 @@ func (h *History) Clone() *History {
 
 // Observe records the next event.
 func (h *History) Observe(e *sim.Event) {
+	h.runHistory.observe(e)
 	switch e.Kind {
 	case sim.TimerSet, sim.Progressed, sim.Persisted:
 	case sim.Sent, sim.Delivered, sim.Lost, sim.Queued:
 		h.observeMessage(e)
 		h.observeLink(e)
 	case sim.VoteDecided, sim.Ignored, sim.Promised:
-		h.observeVote(e)
+		if f, ok := voteOf(e); ok {
+			h.votes[e.Seq] = ballotPaper{citation(e), f}
+		}
 	case sim.Waiting, sim.Invoked, sim.Retried, sim.Returned:
 		h.observeOperation(e)
 	default:
 		h.observeLog(e)
 		h.observeLeader(e)
-		h.observeFault(e)
 	}
 }
 
-func citation(e *sim.Event) Citation { return Citation{Seq: e.Seq, At: e.At} }
+func citation(e *sim.Event) Citation {
+	c := Citation{Seq: e.Seq, At: e.At, What: e.Kind.String(), Server: e.Server}
+	switch e.Kind {
+	case sim.RoleChanged:
+		c.What = e.Fact.Role.String()
+	case sim.Transferring:
+		if e.Fact.Reason == raft.ReasonAborted {
+			c.What = "aborted"
+		}
+	}
+	return c
+}
 
-func (h *History) observeVote(e *sim.Event) {
-	f := Facts{Server: e.Server, Event: e.Seq, Reason: "granted"}
+// voteOf describes a server's reply to a candidate. ok is false for any other event.
+func voteOf(e *sim.Event) (f Facts, ok bool) {
+	if e.Kind != sim.VoteDecided && e.Kind != sim.Ignored && e.Kind != sim.Promised {
+		return f, false
+	}
+	f = Facts{Server: e.Server, Event: e.Seq, Reason: "granted"}
 	switch vote := e.Fact; {
 	case e.Kind == sim.Promised:
 		f.Peer, f.Term, f.PeerTerm, f.Rule = e.Paxos.Peer, raft.Term(e.Paxos.Ballot), raft.Term(e.Paxos.Own), e.PaxosRule.String()
@@ -85,7 +89,7 @@ func (h *History) observeVote(e *sim.Event) {
 			f.Reason = "promised"
 		}
 	case e.Kind == sim.Ignored && vote.Reason != raft.ReasonLed:
-		return // a late reply, not a request for a vote
+		return f, false // a late reply, not a request for a vote
 	default:
 		f.Peer, f.PeerTerm, f.Rule = vote.Peer, vote.Term, e.Rule.String()
 		f.Index, f.LogTerm, f.PeerIndex, f.PeerLog = vote.OwnIndex, vote.OwnTerm, vote.Index, vote.LogTerm
@@ -96,46 +100,5 @@ func (h *History) observeVote(e *sim.Event) {
 			f.Servers = []raft.NodeID{vote.VotedFor}
 		}
 	}
-	h.votes[e.Seq] = ballotPaper{citation(e), f}
+	return f, true
 }
-
-func (h *History) observeFault(e *sim.Event) {
-	switch e.Kind {
-	case sim.Crashed, sim.Frozen, sim.Wiped, sim.DiskChanged, sim.DriftChanged, sim.ServerOptions:
-		h.fault[faultKey{kind: e.Kind, server: e.Server}] = citation(e)
-		if e.Kind == sim.Crashed || e.Kind == sim.Frozen {
-			h.outages = append(h.outages, outage{e.Server, e.Kind.String(), citation(e)})
-		}
-	case sim.LinkChanged:
-		if e.Reason == "cut" {
-			h.observeCuts(e, [][2]raft.NodeID{{e.From, e.To}})
-		}
-	case sim.NetworkChanged:
-		if e.Reason == "partition" && len(e.Network.Cuts) > 0 {
-			h.observeCuts(e, e.Network.Cuts)
-		}
-	}
-}
-
-func (h *History) observeCuts(e *sim.Event, cuts [][2]raft.NodeID) {
-	for _, cut := range cuts {
-		h.fault[linkKey(cut[0], cut[1])] = citation(e)
-	}
-	if id, _ := hub(cuts); id != raft.None {
-		h.outages = append(h.outages, outage{id, "cut", citation(e)})
-	}
-}
-
-func linkKey(a, b raft.NodeID) faultKey { return faultKey{sim.LinkChanged, min(a, b), max(a, b)} }
-
-// origin returns the event that caused a fault, if the history has it.
-func (h *History) origin(key faultKey) []Citation {
-	if event, ok := h.fault[key]; ok {
-		return []Citation{event}
-	}
-	return nil
-}
-
-// Checkpoint lets answers about a long run replay it from here instead of from the beginning. Call it as often as you
-// like between two steps of the cluster that h observes, but never from an observer.
-func (h *History) Checkpoint(*sim.Cluster) {}

@@ -1,6 +1,7 @@
 package why
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -34,8 +35,10 @@ type operation struct {
 	sim.Operation
 	invoked, returned Citation
 
-	known   raft.Index // the highest index that was marked as committed when the operation began
-	placed  []record   // the entries that leaders created for it
+	command int         // the position of the command that started it, or initial
+	first   raft.NodeID // the first server that its client asked
+	known   raft.Index  // the highest index that was marked as committed when the operation began
+	placed  []record    // the entries that leaders created for it
 	effects []effect
 
 	// The latest attempt.
@@ -92,7 +95,13 @@ func (h *History) observeOperation(e *sim.Event) {
 	id := e.Operation.ID
 	h.byEvent[e.Seq] = id
 	if e.Kind == sim.Waiting || e.Kind == sim.Invoked {
-		h.operations[id] = &operation{invoked: citation(e), known: h.highest}
+		o := &operation{invoked: citation(e), known: h.highest, command: initial}
+		if waited := h.operations[id]; waited != nil {
+			o.command = waited.command
+		} else if !e.Operation.Workload {
+			o.command = len(h.commands) - 1
+		}
+		h.operations[id] = o
 	}
 	o := h.operations[id]
 	o.Operation = *e.Operation
@@ -141,6 +150,7 @@ func (h *History) observeRequest(e *sim.Event) {
 	}
 	if e.Kind == sim.Sent {
 		delete(h.forwarded, forwardedRead{sim.Server(o.asked), o.read})
+		o.first = cmp.Or(o.first, raft.NodeID(m.To))
 		o.asked, o.serial, o.read, o.trail = raft.NodeID(m.To), m.Client.Serial(), 0, o.trail[:0]
 	}
 	if m.Client.Serial() == o.serial && m.To == sim.Server(o.asked) {

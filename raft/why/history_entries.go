@@ -18,6 +18,22 @@ type entryHistory struct {
 
 	// snapshotLosses are the snapshots that servers lost. Each entry holds only the snapshot's last index.
 	snapshotLosses []loss
+
+	lags   [sim.MaxServers + 1]lag
+	forced Citation // the latest forced recovery
+
+	// Once a rule has been turned off, a server may mark an entry as committed that isn't. See mistakes.go.
+	doubted  bool
+	confs    [sim.MaxServers + 1]raft.Conf
+	accepted map[position]uint16 // Multi-Paxos: a bit for each acceptor
+	mistakes []raft.Entry
+}
+
+// lag is how far a server has been behind the commits of the cluster.
+type lag struct {
+	known        raft.Index // its highest commit index so far
+	crashed      raft.Micros
+	since, until raft.Micros // the latest time in which it was far behind
 }
 
 type position struct {
@@ -42,6 +58,7 @@ func (r record) facts() Facts {
 type commit struct {
 	record
 	applied bool
+	wrong   bool // the entry isn't committed in the paper's sense (§5.3, §5.4.2)
 }
 
 // loss is an entry that left a server's log other than by compaction.
@@ -59,8 +76,16 @@ type shadowLog struct {
 	committed raft.Index
 }
 
-func (h *entryHistory) init(start *sim.Start) {
-	h.created, h.commits = map[position]record{}, map[raft.Index][]commit{}
+func (h *entryHistory) init(cfg *sim.Config) {
+	h.created, h.commits, h.accepted = map[position]record{}, map[raft.Index][]commit{}, map[position]uint16{}
+	var founders raft.Conf
+	for id := range cfg.Servers {
+		founders.Voters = append(founders.Voters, raft.NodeID(id+1))
+	}
+	for i := range h.confs {
+		h.confs[i] = founders
+	}
+	start := cfg.Start
 	if start == nil {
 		return
 	}
@@ -76,7 +101,7 @@ func (h *entryHistory) init(start *sim.Start) {
 func (h *entryHistory) clone() entryHistory {
 	c := *h
 	c.created, c.commits, c.losses = maps.Clone(h.created), maps.Clone(h.commits), slices.Clone(h.losses)
-	c.snapshotLosses = slices.Clone(h.snapshotLosses)
+	c.snapshotLosses, c.accepted, c.mistakes = slices.Clone(h.snapshotLosses), maps.Clone(h.accepted), slices.Clone(h.mistakes)
 	for index, all := range c.commits {
 		c.commits[index] = slices.Clone(all)
 	}
@@ -109,6 +134,9 @@ func (h *History) observeLog(e *sim.Event) {
 			h.commit(e, l.entries[i-l.base-1])
 		}
 		l.committed = e.Fact.Index
+		h.learn(e, e.Fact.Index)
+	case sim.Loaded:
+		h.learn(e, e.Snapshot.Index)
 	case sim.Applied:
 		if c := h.commitOf(*e.Entry); c != nil && !c.applied {
 			c.applied = true
@@ -127,8 +155,24 @@ func (h *History) observeLog(e *sim.Event) {
 		h.loseSnapshot(e, l.base, 0)
 		*l = shadowLog{}
 	case sim.Forced:
-		l.entries = append(l.entries, e.Entries...)
+		l.entries, h.forced = append(l.entries, e.Entries...), citation(e)
 	}
+	h.audit(e)
+}
+
+// learn records that a server's commit index has reached an index.
+func (h *History) learn(e *sim.Event, index raft.Index) {
+	l := &h.lags[e.Server]
+	if index <= l.known {
+		return
+	}
+	if next := h.commits[l.known+1]; len(next) > 0 && e.At-next[0].event.At > 2*(usualCommit+healthy.Heartbeat) {
+		if since := next[0].event.At; since > l.until {
+			l.since = since
+		}
+		l.until = e.At
+	}
+	l.known = index
 }
 
 // slotOf returns the value in a Multi-Paxos event as an entry.
@@ -163,7 +207,10 @@ func (h *History) accept(e *sim.Event) {
 
 func (h *History) commit(e *sim.Event, entry raft.Entry) {
 	if h.commitOf(entry) == nil {
-		h.commits[entry.Index] = append(h.commits[entry.Index], commit{record: record{e.Server, entry, citation(e)}})
+		c := commit{record: record{e.Server, entry, citation(e)}, wrong: h.doubted && !h.isCommitted(entry)}
+		if h.commits[entry.Index] = append(h.commits[entry.Index], c); c.wrong {
+			h.mistakes = append(h.mistakes, entry)
+		}
 		h.highest = max(h.highest, entry.Index)
 	}
 }
@@ -186,6 +233,7 @@ func (h *History) install(e *sim.Event, l *shadowLog) {
 // crash replaces the log in memory by the one on disk.
 func (h *History) crash(e *sim.Event, l *shadowLog) {
 	h.loseSnapshot(e, l.base, e.LastIndex)
+	h.lags[e.Server].crashed = e.At
 	gone := l.cut(e.FromIndex)
 	l.entries, l.base, l.committed = append(l.entries, e.Entries...), 0, 0
 	if e.Snapshot != nil {
@@ -242,12 +290,12 @@ func (h *History) commitOf(entry raft.Entry) *commit {
 
 // displacing returns the latest commit at an entry's index, if that commit is of a different entry.
 func (h *History) displacing(entry raft.Entry) (commit, bool) {
-	all := h.commits[entry.Index]
-	if len(all) == 0 {
-		return commit{}, false
+	for _, c := range slices.Backward(h.commits[entry.Index]) {
+		if !c.wrong {
+			return c, !same(h.paxos, &c.entry, &entry)
+		}
 	}
-	last := all[len(all)-1]
-	return last, !same(h.paxos, &last.entry, &entry)
+	return commit{}, false
 }
 
 // lastLoss returns the latest loss that matches.

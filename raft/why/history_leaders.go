@@ -12,6 +12,7 @@ type leaderHistory struct {
 	terms         [sim.MaxServers + 1]raft.Term
 	campaigns     [sim.MaxServers + 1]campaign // each server's latest
 	timeouts      [sim.MaxServers + 1]campaign // the latest election timeout, from which a campaign may follow
+	aborted       [sim.MaxServers + 1]Citation // the latest transfer to each server, if the leader has given it up
 
 	// silence holds the last message lost on each link, until a later one arrives.
 	silence [sim.MaxServers + 1][sim.MaxServers + 1]lostMessage
@@ -35,6 +36,7 @@ type campaign struct {
 	reason         string // expired, forced or told
 	fired, started Citation
 	missed         lostMessage // from the leader at that time
+	aborted        Citation    // of the transfer that asked for it, if the leader had given that up by then
 }
 
 type lostMessage struct {
@@ -67,7 +69,14 @@ func (h *History) observeLeader(e *sim.Event) {
 			if n := len(h.leaders); n > 0 {
 				c.missed = h.silence[h.leaders[n-1].server][e.Server]
 			}
+			if c.reason == "told" {
+				c.aborted = h.aborted[e.Server]
+			}
 			h.timeouts[e.Server] = c
+		}
+	case sim.Transferring:
+		if h.aborted[e.Fact.Peer] = (Citation{}); e.Fact.Reason == raft.ReasonAborted {
+			h.aborted[e.Fact.Peer] = citation(e)
 		}
 	case sim.Crashed, sim.Frozen:
 		h.endLeadership(e, Facts{Server: e.Server, Reason: e.Kind.String()})

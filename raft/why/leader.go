@@ -76,9 +76,12 @@ func (v *view) standing(a *Answer, leader *server) Facts {
 }
 
 func (v *view) hungDisks(a *Answer, leader *server) Facts {
-	f := Facts{Servers: v.where(func(s *server) bool { return leader.Conf.IsVoter(s.id) && writeTime(v.c, s.id) > hungAfter })}
+	f := Facts{Span: raft.Never}
+	f.Servers = v.where(func(s *server) bool {
+		return leader.Conf.IsVoter(s.id) && writeTime(v.c, s.id) > v.horizon(v.leaderGoal())
+	})
 	for _, id := range f.Servers {
-		f.Span = max(f.Span, writeTime(v.c, id))
+		f.Span = min(f.Span, writeTime(v.c, id))
 	}
 	a.say(Present, "hung", f)
 	return f

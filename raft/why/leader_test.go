@@ -7,7 +7,7 @@ import (
 )
 
 func moments() []*moment {
-	return slicesOf(leaderMoments(), commitMoments(), timeoutMoments(), voteMoments(), goneMoments(), readMoments(), writeMoments(), actionMoments(), refusalMoments(), rareMoments(), stateMoments(), hungMoments(), patternMoments(), progressMoments(), followerMoments(), changeMoments())
+	return slicesOf(leaderMoments(), commitMoments(), timeoutMoments(), voteMoments(), goneMoments(), readMoments(), writeMoments(), actionMoments(), refusalMoments(), rareMoments(), stateMoments(), hungMoments(), patternMoments(), progressMoments(), followerMoments(), changeMoments(), slowMoments())
 }
 
 func slicesOf(all ...[]*moment) []*moment {

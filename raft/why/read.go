@@ -101,6 +101,9 @@ func (v *view) freshness(a *Answer, o *operation) {
 		}
 	}
 	f.PeerIndex = missed.entry.Index
+	if missed.wrong {
+		f.Reason = "marked"
+	}
 	a.cite(code, f, missed.event, o.returned)
 	a.Code, a.PeerIndex = code, f.PeerIndex
 	if !v.paxos {

@@ -1,6 +1,9 @@
 package why
 
 import (
+	"cmp"
+	"slices"
+
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -22,9 +25,134 @@ type Replay struct {
 	Until   raft.Micros  `json:"until"`
 	Config  *sim.Config  `json:"config,omitempty"` // replaces the initial configuration, if no command can undo a culprit
 
-	// The outcome is absent from Runs replays: this one, and others with different random timers and network delays.
-	Runs int `json:"runs"`
-	// If the outcome is a wait, Took is its length in this replay, and Longest in the slowest one.
+	// There were Runs replays: this one, and others with different random timers and network delays. The outcome is
+	// absent from all but Recurred of the others, which is 0 or 1.
+	Runs     int `json:"runs"`
+	Recurred int `json:"recurred,omitempty"`
+	// If the outcome is the wait for a reply, Took is its length in this replay. Longest is that of the slowest replay
+	// without the outcome.
 	Took    raft.Micros `json:"took,omitempty"`
 	Longest raft.Micros `json:"longest,omitempty"`
+}
+
+// summarize adds the short answer to the claims.
+func (v *view) summarize(a *Answer, s *symptom) {
+	w := &rewinder{v: v, moments: map[raft.Micros]checkpoint{}, allowed: v.limit}
+	if s != nil && s.subject != nil && a.Path == nil {
+		a.Path = w.trace(*s.subject, s.since)
+	}
+	if s != nil {
+		s = v.blame(a, s, w)
+	}
+	if len(a.Causes) > 0 {
+		a.Lead = &s.outcome
+	} else {
+		a.Lead = headline(a)
+	}
+	a.Principle = v.principle(a, s)
+}
+
+// blame finds the causes of a symptom, and returns the symptom that they explain. If it lasts, the answer's advice has
+// already tested which faults keep it up. These are the causes unless replays find them, and perhaps more.
+func (v *view) blame(a *Answer, s *symptom, w *rewinder) *symptom {
+	faults, complete := v.standingFaults(a)
+	for tried := s; tried != nil && tried.measure != nil && v.recorded; tried = tried.otherwise {
+		if named, replay := w.investigate(tried, a.Path); replay != nil {
+			s, a.Causes, a.Replay = tried, merged(named), replay
+			break
+		}
+	}
+	agree := slices.ContainsFunc(a.Causes, func(c Culprit) bool {
+		return slices.ContainsFunc(faults, func(f Culprit) bool { return f.Code == c.Code })
+	})
+	if s.outcome.At == 0 && (len(a.Causes) == 0 || complete && !agree && a.Anyway == 0) {
+		a.Causes, a.Replay = faults, nil
+	}
+	for i := range a.Causes {
+		c := &a.Causes[i]
+		c.Remedies = slices.DeleteFunc(c.Remedies, func(r Remedy) bool { return v.attempt(v.c, r.Action) != nil })
+		switch {
+		case c.Code == "cut":
+			c.Servers, c.Others = sides(c.Links, len(v.servers))
+		case c.Code == "down" && a.Replay != nil && c.At > 0 && c.At >= s.since-v.leadUp() && !(c.Until == 0 && s.outcome.At == 0 && a.Asks()):
+			c.Reason = "crashed"
+		case c.Code == "transfer" && slices.ContainsFunc(a.Claims, func(said Claim) bool { return said.Code == "transferAborted" }):
+			c.Reason = "late"
+		}
+	}
+	return s
+}
+
+// plainFaults are the codes of cause claims that name a fault itself, and not what an earlier one has left behind.
+var plainFaults = []string{
+	"down", "frozen", "cut", "loss", "lossy", "slow", "disorder", "slowDisk", "hasty", "sluggish",
+	"equal", "narrow", "timing", "limits", "overtaken", "rule", "manual", "waitsForDisk",
+}
+
+// standingFaults returns the faults among an answer's cause claims. complete is false if they aren't the whole story.
+func (v *view) standingFaults(a *Answer) (faults []Culprit, complete bool) {
+	complete = true
+	for _, c := range a.Claims {
+		code := cmp.Or(map[string]string{"latePromises": "slow", "slowAnswer": "slow", "lateDisks": "slowDisk"}[c.Code], c.Code)
+		switch {
+		case c.Kind != Cause || c.RoundTrip != 0 && !c.Obstacle:
+		case slices.Contains(plainFaults, code):
+			fault := Culprit{Code: code, Facts: c.Facts}
+			if fault.Reason = ""; code == "waitsForDisk" {
+				fault.Code, fault.Key, fault.Reason = "option", "waitForDisk", "on"
+			}
+			if len(c.Events) > 0 {
+				fault.At = c.Events[0].At
+			}
+			faults = append(faults, fault)
+		case c.Obstacle:
+			complete = false
+		}
+	}
+	return faults[:min(len(faults), maxNamed)], complete && len(faults) > 0
+}
+
+// sides returns the servers that some cut links separate from all the others, and those others. Both are nil unless
+// the links are exactly those between two groups.
+func sides(links [][2]raft.NodeID, servers int) (few, rest []raft.NodeID) {
+	for id := raft.NodeID(1); int(id) <= servers; id++ {
+		if slices.Contains(links, [2]raft.NodeID{links[0][0], id}) {
+			rest = append(rest, id)
+		} else {
+			few = append(few, id)
+		}
+	}
+	across := crossing([][]raft.NodeID{few}, servers)
+	if len(across) != len(links) || slices.ContainsFunc(across, func(l [2]raft.NodeID) bool { return !slices.Contains(links, l) }) {
+		return nil, nil
+	}
+	if len(few) > len(rest) {
+		return rest, few
+	}
+	return few, rest
+}
+
+// headlines are the codes of the claims that can open an answer without causes, the most telling first.
+var headlines = []string{
+	"refused", "vote", "marked", "forced", "splitVote", "stale", "lagging", "saidAgain", "answered", "snapshotLost", "removed",
+	"forgotten", "former", "outsider", "learner", "deposed", "transferring", "oldTerm", "displaced", "leaderLacks", "newerLog", "hung",
+	"excluded", "nonVoter", "down", "frozen", "current", "follows", "noLease", "early", "transferAborted", "ousted", "acknowledged",
+}
+
+// headline returns the claim that opens an answer if no cause was found.
+func headline(a *Answer) *Claim {
+	if len(a.Claims) == 0 {
+		return nil
+	}
+	lead := a.Claims[0]
+	for _, code := range slices.Concat(headlines, plainFaults) {
+		if i := slices.IndexFunc(a.Claims, func(c Claim) bool { return c.Code == code }); i >= 0 && (code != "saidAgain" || a.Question != Gone) {
+			lead = a.Claims[i]
+			break
+		}
+	}
+	if lead.Obstacle, lead.Take, lead.Remedies = false, 0, nil; lead.Kind == Cause {
+		lead.Kind, lead.Goal = Present, nil
+	}
+	return &lead
 }

@@ -50,6 +50,18 @@ func (v *view) snapshotCost() int {
 	return keys / 4
 }
 
+func (v *view) eventCost(e *sim.Event) int {
+	if e.Kind == sim.SnapshotTaken || e.Kind == sim.Loaded {
+		return 1 + v.snapshotCost()
+	}
+	return 1
+}
+
+// stepCost is the work of a step with these events. Long queues make each of them slower.
+func stepCost(c *sim.Cluster, events int) int {
+	return 1 + events + events*(len(c.InFlight())+c.PendingWrites())/256
+}
+
 func (v *view) copyCost(c *sim.Cluster) int {
 	return c.Count()*(8+v.logCost()) + len(c.InFlight()) + len(c.Violations()) + c.PendingWrites()
 }
@@ -94,6 +106,7 @@ type outcome struct {
 	took     raft.Micros // how far the copy ran after the last command
 	by       raft.NodeID
 	reign    reign // of a leader that reached the goal
+	served   bool  // see watcher
 	cutShort bool  // the work ran out first, so the outcome proves nothing beyond took
 }
 
@@ -132,11 +145,7 @@ func (v *view) run(t trial) outcome {
 }
 
 func (r *runner) observe(e *sim.Event) {
-	r.events++
-	switch e.Kind {
-	case sim.SnapshotTaken, sim.Loaded:
-		r.events += r.v.snapshotCost()
-	}
+	r.events += r.v.eventCost(e)
 	if r.capture && (e.Kind == sim.Invoked || e.Kind == sim.Waiting) {
 		r.started, r.capture = e.Operation.ID, false
 	}
@@ -149,8 +158,7 @@ func (r *runner) observe(e *sim.Event) {
 
 // step runs the next instant, but not past a time. It returns false if there is no work left for that.
 func (r *runner) step(until raft.Micros) bool {
-	backlog := len(r.c.InFlight()) + r.c.PendingWrites()
-	if !r.v.spend(1+r.events+r.events*backlog/256) || r.v.work > r.allowed {
+	if !r.v.spend(stepCost(r.c, r.events)) || r.v.work > r.allowed {
 		return false
 	}
 	if r.events = 0; r.notes != nil {
@@ -170,10 +178,10 @@ func (r *runner) finish() outcome {
 			r.notes.decisive = r.notes.current // a goal about the state has no event of its own
 		}
 		if r.status != pending || r.c.Now() >= deadline {
-			return outcome{status: r.status, took: r.c.Now() - start, by: r.by, reign: r.reigns[r.by]}
+			return outcome{status: r.status, took: r.c.Now() - start, by: r.by, reign: r.reigns[r.by], served: r.served}
 		}
 		if !r.step(min(wake, deadline)) {
-			return outcome{took: r.c.Now() - start, cutShort: true}
+			return outcome{took: r.c.Now() - start, served: r.served, cutShort: true}
 		}
 	}
 }

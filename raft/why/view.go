@@ -11,18 +11,16 @@ import (
 
 const second raft.Micros = 1_000_000
 
-// A disk counts as hung if a write would take longer than this.
-const hungAfter = second
-
 // view is a cluster at the moment of a question, and the work spent on the answer so far.
 type view struct {
-	c       *sim.Cluster
-	history *History
-	now     raft.Micros
-	cfg     sim.Config
-	state   sim.State
-	paxos   bool
-	servers []server // S1 first
+	c        *sim.Cluster
+	history  *History
+	recorded bool // the history has observed the run, which can therefore be replayed
+	now      raft.Micros
+	cfg      sim.Config
+	state    sim.State
+	paxos    bool
+	servers  []server // S1 first
 
 	copy, probe sim.Foresight
 	work, limit int
@@ -82,6 +80,17 @@ func (v *view) broken(rule string) bool { return slices.Contains(v.state.Broken,
 func (v *view) due(f Facts, at raft.Micros) Facts {
 	f.At, f.In = at, max(at-v.now, 0)
 	return f
+}
+
+// readFormerDisk adds the log of a server whose disk predates a forced recovery. It counts for nothing in the new
+// cluster, but a question may be about it.
+func (s *server) readFormerDisk() {
+	if s.shown.Former == 0 {
+		return
+	}
+	if s.Log = s.shown.Log; s.shown.Snapshot != nil {
+		s.Snapshot = &raft.Snapshot{Index: s.shown.Snapshot.LastIncludedIndex, Term: s.shown.Snapshot.LastIncludedTerm}
+	}
 }
 
 func (s *server) runs() bool { return s.up && !s.frozen }
@@ -173,9 +182,9 @@ func writeTime(c *sim.Cluster, id raft.NodeID) raft.Micros {
 	return max(c.DiskBusyUntil(id)-c.Now(), 0) + c.DiskWriteOf(id)
 }
 
-// canCommit reports whether a majority follows the leader and can write to disk.
-func canCommit(c *sim.Cluster, leader raft.NodeID, conf *raft.Conf) bool {
-	return majority(conf, func(id raft.NodeID) bool { return follows(c, id, leader) && writeTime(c, id) <= hungAfter }).Reached
+// canCommit reports whether a majority follows the leader, and can write an entry to disk within a time.
+func canCommit(c *sim.Cluster, leader raft.NodeID, conf *raft.Conf, within raft.Micros) bool {
+	return majority(conf, func(id raft.NodeID) bool { return follows(c, id, leader) && writeTime(c, id) <= within }).Reached
 }
 
 // leading returns the leader with the highest term, or nil. A term can have two leaders after a disk is wiped.
@@ -195,9 +204,9 @@ func (v *view) serves(leader *server) bool {
 	return leader != nil && majority(&leader.Conf, func(id raft.NodeID) bool { return follows(v.c, id, leader.id) }).Reached
 }
 
-// works reports whether the leader, which may be nil, can commit.
+// works reports whether the leader, which may be nil, can commit in the time that an answer looks ahead.
 func (v *view) works(leader *server) bool {
-	return leader != nil && canCommit(v.c, leader.id, &leader.Conf)
+	return leader != nil && canCommit(v.c, leader.id, &leader.Conf, v.horizon(v.leaderGoal()))
 }
 
 // majority counts the voters that match, in both halves of a joint configuration.

@@ -15,35 +15,24 @@ import (
 	"raftplayground/raft/why"
 )
 
-// Answer returns the text of an answer: its claims in order, except for those that are listed as obstacles.
+// Answer returns the text of an answer: its summary, and then the other claims that aren't listed as obstacles.
 func (p *Printer) Answer(a *why.Answer) string {
-	var sentences []string
+	s := p.Summary(a)
+	sentences := []string{s.Lead, s.Rule, s.Advice}
 	for i := range a.Claims {
 		if c := &a.Claims[i]; !c.Obstacle {
-			sentences = append(sentences, p.Of(a.Algorithm).Claim(c))
+			if text := p.Of(a.Algorithm).Claim(c); !slices.Contains(sentences[:3], text) {
+				sentences = append(sentences, text)
+			}
 		}
 	}
-	return strings.Join(sentences, p.T("error.separator"))
+	return p.sentences(append(sentences, s.Tested)...)
 }
 
-// Summary is the short form of an answer. Every part but Lead may be empty.
-type Summary struct {
-	Lead   string `json:"lead"`             // the cause, in one sentence
-	Rule   string `json:"rule,omitempty"`   // the rule that connects the cause to the effect
-	Advice string `json:"advice,omitempty"` // what to do, or what happens next
-	Tested string `json:"tested,omitempty"` // how the cause was confirmed; it belongs with the details
+// sentences joins the sentences that aren't empty.
+func (p *Printer) sentences(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(text string) bool { return text == "" }), p.T("error.separator"))
 }
-
-// Summary returns the short form of an answer. The claims are its details.
-func (p *Printer) Summary(a *why.Answer) Summary {
-	if len(a.Claims) == 0 {
-		return Summary{}
-	}
-	return Summary{Lead: p.Of(a.Algorithm).Claim(&a.Claims[0])}
-}
-
-// Citation returns the label of a link to an event.
-func (p *Printer) Citation(c why.Citation) string { return p.duration(c.At) }
 
 // Obstacle describes an obstacle. The text doesn't depend on the question.
 func (p *Printer) Obstacle(_ why.Question, o *why.Obstacle) string {
@@ -61,7 +50,7 @@ func (p *Printer) Claim(c *why.Claim) string {
 		if c.Kind == why.Tested { // the time counts until the leader's election, not until it has proved that it lasts
 			sooner := *c
 			sooner.In = max(c.In-g.Span, 0)
-			c, fields["in"] = &sooner, sooner.In
+			c, fields["in"] = &sooner, (sooner.In+999)/1000*1000
 		}
 		fields["goal"], fields["notGoal"] = p.fill("why.goal."+g.Code, own), p.fill("why.goal."+g.Code+".not", own)
 		if c.Code == "overwritten" || c.Code == "givesUp" {
@@ -74,11 +63,12 @@ func (p *Printer) Claim(c *why.Claim) string {
 	if c.Code == "rule" && c.Kind == why.Rule {
 		return p.T("why.rule", A("text", p.T("rule."+c.Rule+".text")))
 	}
-	key := "why.claim." + cmp.Or(synonyms[c.Code], c.Code)
-	for _, variant := range variants(c) {
-		if p.has(key + "." + variant) {
-			key += "." + variant
-		}
+	if c.Reason == "broken" && c.Kind == why.Rule {
+		return p.T("why.rule.broken", A("text", p.T("rule."+c.Rule+".text")))
+	}
+	key := p.variant("why.claim."+cmp.Or(synonyms[c.Code], c.Code), c)
+	if c.Kind == why.Outcome {
+		return p.fill(p.variant("why.outcome."+c.Code, c), fields)
 	}
 	sentences := []string{capitalized(p.fill(key, fields))}
 	if c.Old != nil {
@@ -88,6 +78,16 @@ func (p *Printer) Claim(c *why.Claim) string {
 		sentences = []string{p.T("why.alternative", A("cause", sentences[0]))}
 	}
 	return strings.Join(sentences, p.T("error.separator"))
+}
+
+// variant returns the most exact catalog key for a claim.
+func (p *Printer) variant(key string, c *why.Claim) string {
+	for _, suffix := range variants(c) {
+		if p.has(key + "." + suffix) {
+			key += "." + suffix
+		}
+	}
+	return key
 }
 
 // synonyms are the codes that share the text of another code.
@@ -111,6 +111,8 @@ func variants(c *why.Claim) []string {
 		{"anywhere", c.Server == raft.None},
 		{"alone", c.Peer == raft.None},
 		{"link", len(c.Links) > 0},
+		{"apart", len(c.Links) > 0 && len(c.Others) > 0},
+		{"own", len(c.Servers) > 0},
 		{"hung", c.Span >= hangs},
 		{"command", c.Client != ""},
 		{"empty", c.Value == ""},
@@ -131,6 +133,7 @@ func variants(c *why.Claim) []string {
 func (p *Printer) claimFields(f *why.Facts) map[string]any {
 	fields := decoded(f)
 	fields["n"], fields["percent"] = f.Count, math.Round(f.Share*1000)/10
+	fields["at"], fields["in"], fields["span"] = p.moment(f.At), rounded(f.In), rounded(f.Span)
 	fields["committed"], fields["commit"] = p.T("why.word.committed"), p.T("why.word.commit")
 	for name, index := range map[string]raft.Index{"entry": f.Index, "peerEntry": f.PeerIndex} {
 		fields[name] = p.T("why.word.entry", A("index", index))
@@ -149,6 +152,22 @@ func (p *Printer) claimFields(f *why.Facts) map[string]any {
 	}
 	fields["links"] = links
 	return fields
+}
+
+// moment returns a time of the run, just exactly enough to tell the steps of an election apart.
+func (p *Printer) moment(at raft.Micros) string {
+	if at < 1_000_000 || at >= 60_000_000 {
+		return p.duration(rounded(at))
+	}
+	return p.T("why.time.seconds", A("n", math.Round(float64(at)/10_000)/100))
+}
+
+// rounded drops the fractions of a millisecond from all but the shortest times.
+func rounded(t raft.Micros) raft.Micros {
+	if t < 10_000 {
+		return t
+	}
+	return (t + 500) / 1000 * 1000
 }
 
 // capitalized starts a sentence with a capital letter. No text begins with a key or value that a user has typed.
@@ -198,6 +217,7 @@ func (p *Printer) Remedy(r *why.Remedy) string {
 		{"preVote", r.PreVote != nil},
 		{"quorum", r.CheckQuorum != nil},
 		{"heartbeat", r.Heartbeat != nil},
+		{"wait", r.WaitForDisk != nil},
 	} {
 		if v.applies && p.has(key+"."+v.suffix) {
 			key += "." + v.suffix

@@ -1,0 +1,434 @@
+package why
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"raftplayground/internal/critical"
+	"raftplayground/raft"
+)
+
+const (
+	// pastWork bounds the work of the replays that one answer may try.
+	pastWork = 240_000
+	// A replay changes at most about this many events of the past. An older fault is ended there, not left out.
+	maxChanged = 10_000
+	// A suspect is tested in this many replays, or in twice as many if luck plays a part.
+	replays = 4
+	// At most this many suspects are tested one by one, and an answer names at most maxNamed causes.
+	maxTested, maxNamed = 16, 3
+)
+
+// inquiry finds the suspects that led to a symptom, by replaying the run without them.
+//
+// Leaving anything out also shifts the random numbers, so a symptom can vanish by luck. Two things guard against
+// that. It must vanish in several replays with different random numbers. And as a control, the same replays are run
+// with the suspect left in: unless the symptom returns in all of those, the suspect needs other evidence.
+type inquiry struct {
+	*rewinder
+	*symptom
+	path     *critical.Path
+	earliest raft.Micros             // no replay differs from the real run before this time
+	actual   int64                   // the size of the symptom in the real run
+	bound    int64                   // a replay is free of the symptom if it measures at most this
+	strict   int64                   // the bound for a set of suspects, which has to account for nearly all of the symptom
+	controls map[raft.Micros][]int64 // the sizes with nothing left out, by the time from which the random numbers differ
+}
+
+// finding is the result of the replays without a set of suspects.
+type finding struct {
+	without []*suspect
+	Replay
+	gone  bool
+	sizes []int64
+}
+
+// investigate returns the causes of a symptom, the most important first, and the replay without them.
+func (w *rewinder) investigate(s *symptom, path *critical.Path) ([]*suspect, *Replay) {
+	q := &inquiry{rewinder: w, symptom: s, path: path, controls: map[raft.Micros][]int64{}}
+	q.earliest = max(min(w.v.history.eventsBefore(s.until, maxChanged), s.since-w.v.leadUp(), s.from), 0)
+	near, far := q.lineUp()
+	if len(near)+len(far) == 0 {
+		return nil, nil
+	}
+	w.allowed = w.v.limit
+	if _, ok := w.moment(q.earliest); !ok {
+		return nil, nil
+	}
+	w.allowed = w.v.work + pastWork
+	all := slices.Concat(near, far)
+	if !q.calibrate(near, all) {
+		return nil, nil
+	}
+	for _, search := range []func() ([]*suspect, finding){
+		func() ([]*suspect, finding) { return q.each(near) },
+		func() ([]*suspect, finding) { return q.together(near) },
+		func() ([]*suspect, finding) { return q.first(far) },
+		func() ([]*suspect, finding) { return q.together(all) },
+	} {
+		if named, f := search(); f.gone {
+			return named, &f.Replay
+		}
+	}
+	return nil, nil
+}
+
+// leadUp is how long before a symptom a fault may have ended and still be a direct cause.
+func (v *view) leadUp() raft.Micros {
+	return 2 * max(v.cfg.ElectionTimeout[1], healthy.ElectionTimeout[1])
+}
+
+// lineUp returns the suspects that were at work where and when the symptom arose, and the others, likeliest first.
+func (q *inquiry) lineUp() (near, far []*suspect) {
+	for _, s := range slices.Backward(q.v.history.suspects(q.v.c.Config(), q.until)) {
+		switch {
+		case !s.overlaps(q.earliest), s.reset != nil && q.earliest > 0, q.premise != nil && q.premise(s):
+		case q.isNear(s):
+			near = append(near, s)
+		case s.Code != "timeout" && s.Code != "align" && s.Code != "transfer": // these only decided who the leader was
+			far = append(far, s)
+		}
+	}
+	slices.SortStableFunc(near, func(a, b *suspect) int { return cmp.Compare(q.weight(b), q.weight(a)) })
+	return near, far
+}
+
+func (q *inquiry) isNear(s *suspect) bool {
+	involves := func(id raft.NodeID) bool { return q.involved == nil || slices.Contains(q.involved, id) }
+	switch {
+	case q.undermines(s):
+		return true
+	case s.Code == "option" && s.Key != "waitForDisk", s.Code == "workload":
+		return false // the usual conditions of a run, so they're only blamed if no fault is
+	case s.instant && s.Code != "wiped" && s.Code != "forced" && s.At < q.since-healthy.ElectionTimeout[1], !s.overlaps(q.since - q.v.leadUp()):
+		return false
+	case s.Code == "membership" || s.Code == "forced":
+		return true
+	case len(s.Links) > 0:
+		return slices.ContainsFunc(s.Links, func(l [2]raft.NodeID) bool { return involves(l[0]) || involves(l[1]) })
+	}
+	return len(s.Servers) == 0 || slices.ContainsFunc(s.Servers, involves)
+}
+
+// undermines reports whether the symptom is one that the algorithm rules out, and the suspect breaks one of its rules
+// or assumptions.
+func (q *inquiry) undermines(s *suspect) bool {
+	switch s.Code {
+	case "rule", "wiped", "forced":
+		return q.unsafe
+	case "hasty", "sluggish":
+		return q.lease
+	}
+	return q.lease && s.setting != nil && s.setting.verb == "configure" && len(s.Servers) > 0
+}
+
+var weights = map[string]int{
+	"manual": 6, "forced": 6, "wiped": 5, "down": 5, "frozen": 5, "cut": 5, "loss": 5, "transfer": 5, "timeout": 4, "lossy": 4, "rule": 4,
+	"tampered": 4, "membership": 3, "timing": 3, "equal": 3, "narrow": 3, "slow": 3, "slowDisk": 3, "hasty": 2, "sluggish": 2, "limits": 2,
+}
+
+// weight says how likely a suspect is before any replay. The chain of events that led to the symptom counts the most.
+func (q *inquiry) weight(s *suspect) int {
+	weight := weights[s.Code]
+	if q.undermines(s) {
+		weight += 20
+	}
+	return weight + int(10*q.share(s))
+}
+
+// share returns how much of the critical path was spent in waits of the kind that a suspect causes.
+func (q *inquiry) share(s *suspect) float64 {
+	if q.path == nil || q.path.Total == 0 {
+		return 0
+	}
+	var span raft.Micros
+	for _, part := range q.path.Parts {
+		if s.delays(part) {
+			span += part.Span
+		}
+	}
+	return float64(span) / float64(q.path.Total)
+}
+
+// delays reports whether a wait on a critical path is of the kind that the suspect causes.
+func (s *suspect) delays(p critical.Part) bool {
+	here := len(s.Servers) == 0 || slices.Contains(s.Servers, p.Server) || slices.Contains(s.Servers, p.Peer)
+	switch s.Code {
+	case "slow", "disorder":
+		return p.Kind == critical.Network && (len(s.Links) == 0 || slices.Contains(s.Links, [2]raft.NodeID{p.Server, p.Peer}))
+	case "slowDisk":
+		return here && (p.Kind == critical.Disk || p.Kind == critical.DiskQueue)
+	case "loss", "lossy", "cut":
+		return p.Reason == map[bool]string{true: "cut", false: "loss"}[s.Code == "cut"] && (len(s.Links) == 0 ||
+			slices.Contains(s.Links, [2]raft.NodeID{p.Server, p.Peer}) || slices.Contains(s.Links, [2]raft.NodeID{p.Peer, p.Server}))
+	}
+	return here && (p.Reason == s.Code || string(p.Kind) == s.Code)
+}
+
+// calibrate sets the bounds. A wait is a symptom only if it's clearly longer than in a run without faults, and a cause
+// has to account for a good part of the difference.
+func (q *inquiry) calibrate(near, all []*suspect) bool {
+	limit := int64(q.v.horizon(&Goal{}))
+	if !q.wait {
+		limit = 3*q.tolerated + 2
+	}
+	actual, _, ok := q.replay(nil, q.from, 0, limit)
+	if q.actual, q.bound, q.strict = actual, q.tolerated, q.tolerated; !ok || actual <= q.tolerated || !q.wait {
+		return ok && actual > q.tolerated
+	}
+	for _, without := range [][]*suspect{near, all} {
+		var sizes []int64
+		for variant := 0; variant < replays-1 && len(without) > 0; variant++ {
+			size, _, ok := q.replay(without, q.forkOf(without), variant, actual)
+			if !ok {
+				return false
+			}
+			sizes = append(sizes, size)
+		}
+		if slices.Sort(sizes); len(sizes) == 0 {
+			continue
+		}
+		usual := max(sizes[1], q.tolerated)
+		if excess := actual - usual; excess > usual*2/5+1000 {
+			q.bound, q.strict = usual+excess*3/5, usual+max(excess/4, min(excess/2, usual/2))
+			return true
+		}
+	}
+	return false
+}
+
+// forkOf returns the time from which a run without some suspects differs from the real one.
+func (q *inquiry) forkOf(without []*suspect) raft.Micros {
+	fork := q.until
+	for _, s := range without {
+		fork = min(fork, s.At)
+	}
+	return max(fork, q.earliest)
+}
+
+// replay measures the symptom in one replay, but stops once that exceeds a limit. ok is false if the work ran out.
+func (q *inquiry) replay(without []*suspect, fork raft.Micros, variant int, limit int64) (size int64, shown Replay, ok bool) {
+	from, ok := q.moment(max(min(fork, q.from), 0))
+	if !ok {
+		return 0, shown, false
+	}
+	cfg := q.v.c.Config()
+	for _, s := range without {
+		if s.reset != nil {
+			s.reset(&cfg)
+			from.c, shown.Config = newCluster(cfg), &cfg
+		}
+	}
+	r := q.start(&q.v.copy, from, q.until)
+	defer q.v.copy.Forget()
+	r.fork, r.without, r.variant = fork, without, variant
+	size = q.measure(r, limit)
+	if variant == 0 && size <= limit && len(without) > 0 {
+		r.see = nil
+		r.advance(q.until, nil) // to find out which of the remaining commands are still possible
+	}
+	shown.From, shown.Actions, shown.Until = fork, append(shown.Actions, r.given...), r.c.Now()
+	return size, shown, !r.cutShort
+}
+
+// test replays the run without some suspects. The symptom must be gone from the first replay, which is the one that
+// the reader can open. One of the others may have it back by chance, at the price of two more.
+func (q *inquiry) test(without []*suspect, runs int, bound int64) finding {
+	f, fork := finding{without: without}, q.forkOf(without)
+	for variant := 0; variant < runs; variant++ {
+		size, shown, ok := q.replay(without, fork, variant, bound)
+		switch {
+		case !ok, size > bound && (variant == 0 || f.Recurred > 0):
+			return finding{}
+		case size > bound:
+			f.Recurred, runs = 1, runs+2
+		case variant == 0:
+			if f.Replay = shown; q.timed {
+				f.Took = raft.Micros(size)
+			}
+		}
+		if f.sizes = append(f.sizes, size); q.timed && size <= bound {
+			f.Longest = max(f.Longest, raft.Micros(size))
+		}
+	}
+	f.gone, f.Runs = true, runs
+	return f
+}
+
+// control returns the sizes of the symptom in replays that leave the suspects in, but vary the random numbers as
+// those without them do. It returns nil if the work ran out.
+func (q *inquiry) control(without []*suspect, runs int) []int64 {
+	fork := q.forkOf(without)
+	for len(q.controls[fork]) < runs {
+		size, _, ok := q.replay(nil, fork, len(q.controls[fork])+1, q.actual)
+		if !ok {
+			return nil
+		}
+		q.controls[fork] = append(q.controls[fork], size)
+	}
+	return q.controls[fork][:runs]
+}
+
+// reliable reports whether the symptom returns in every control.
+func (q *inquiry) reliable(without []*suspect) bool {
+	for runs := 1; runs < replays; runs++ {
+		if sizes := q.control(without, runs); sizes == nil || sizes[runs-1] <= q.bound {
+			return false
+		}
+	}
+	return true
+}
+
+// contrast compares more replays with and without a suspect. It returns by what share of the real symptom those
+// without it are smaller on average.
+func (q *inquiry) contrast(f finding) float64 {
+	mean := func(sizes []int64) (sum float64) {
+		for _, size := range sizes {
+			sum += float64(min(size, q.actual)) / float64(len(sizes))
+		}
+		return sum
+	}
+	with, without := q.control(f.without, len(f.sizes)-1), f.sizes[1:]
+	if with == nil {
+		return 0
+	}
+	return (mean(with) - mean(without)) / float64(q.actual)
+}
+
+// each returns the suspects that are each necessary for the symptom, or for most of it.
+func (q *inquiry) each(among []*suspect) ([]*suspect, finding) {
+	var sure, unsure []finding
+	for _, s := range among[:min(len(among), maxTested)] {
+		switch f := q.test([]*suspect{s}, replays, q.bound); {
+		case !f.gone:
+		case q.undermines(s) || q.wait && q.share(s) > 0.4 || q.reliable(f.without):
+			sure = append(sure, f)
+		default:
+			unsure = append(unsure, f)
+		}
+	}
+	var likeliest finding
+	most := math.Inf(-1)
+	for _, earlier := range unsure {
+		f := q.test(earlier.without, 2*replays, q.bound)
+		if !f.gone && q.v.work > q.allowed && !likeliest.gone {
+			likeliest = earlier
+		}
+		if !f.gone {
+			continue
+		}
+		if contrast := q.contrast(f); contrast > 0.3 {
+			sure = append(sure, f)
+		} else if contrast > most+0.15 { // otherwise the order of the lineup decides
+			likeliest, most = f, contrast
+		}
+	}
+	if len(sure) == 0 {
+		return likeliest.without, likeliest
+	}
+	var named []*suspect
+	for _, f := range sure {
+		named = append(named, f.without[0])
+	}
+	limit := maxNamed
+	if q.undermines(named[0]) { // the rest only set the stage
+		limit, named = limit-1, slices.DeleteFunc(named, func(s *suspect) bool { return s.Code == "manual" || s.Code == "tampered" })
+	}
+	for len(merged(named)) > limit {
+		named = named[:len(named)-1]
+	}
+	if len(named) > 1 {
+		if f := q.test(named, replays, q.bound); f.gone {
+			return named, f
+		}
+	}
+	return named[:1], sure[0]
+}
+
+// first returns the latest suspect that is necessary for the symptom. With no other evidence, luck must play no part.
+func (q *inquiry) first(among []*suspect) ([]*suspect, finding) {
+	for _, s := range among[:min(len(among), maxTested)] {
+		if f := q.test([]*suspect{s}, replays, q.bound); f.gone && q.reliable(f.without) {
+			return f.without, f
+		}
+	}
+	return nil, finding{}
+}
+
+// together handles suspects that each suffice for the symptom, or that add up to it. It leaves them all out, and puts
+// back those that make no difference. It also names the suspects that could take the place of one of the same kind.
+func (q *inquiry) together(among []*suspect) ([]*suspect, finding) {
+	if len(among) < 2 {
+		return nil, finding{}
+	}
+	best := q.test(among, replays, q.strict)
+	for size := (len(among) + 1) / 2; best.gone && size > 0; size /= 2 { // by halves first, since there may be hundreds
+		for end := len(best.without); end > 0; end -= size {
+			fewer := slices.Delete(slices.Clone(best.without), max(end-size, 0), end)
+			if len(fewer) == 0 {
+				continue
+			}
+			if f := q.test(fewer, replays, q.strict); f.gone {
+				best = f
+			}
+		}
+	}
+	// If the work ran out, some of the suspects that are left may be innocent. Suspects of one kind still are one cause.
+	kinds := len(merged(best.without))
+	if !best.gone || kinds > maxNamed || q.v.work > q.allowed && kinds > 1 {
+		return nil, finding{}
+	}
+	if slices.ContainsFunc(best.without, func(s *suspect) bool { return !q.isNear(s) }) && !q.reliable(best.without) {
+		return nil, finding{}
+	}
+	named := best.without
+	for _, spare := range among[:min(len(among), maxTested)] {
+		i := slices.IndexFunc(best.without, spare.joins)
+		if i >= 0 && len(best.without) > 1 && !slices.Contains(named, spare) {
+			if swapped := slices.Replace(slices.Clone(best.without), i, i+1, spare); q.test(swapped, replays, q.strict).gone {
+				named = append(slices.Clip(named), spare)
+			}
+		}
+	}
+	if len(named) > len(best.without) {
+		if f := q.test(named, replays, q.strict); f.gone {
+			return named, f
+		}
+	}
+	return best.without, best
+}
+
+// joins reports whether two suspects can be named as one cause.
+func (s *suspect) joins(other *suspect) bool {
+	return s.Code == other.Code && s.Rule == other.Rule && s.Key == other.Key && s.Reason == other.Reason && s.Rate == other.Rate &&
+		len(s.Servers) > 0 == (len(other.Servers) > 0) && len(s.Links) > 0 == (len(other.Links) > 0)
+}
+
+// merged returns one culprit for each kind of suspect, with the values of the first.
+func merged(suspects []*suspect) []Culprit {
+	var all []Culprit
+	var firsts []*suspect
+	for _, s := range suspects {
+		i := slices.IndexFunc(firsts, s.joins)
+		if i < 0 {
+			i, firsts, all = len(all), append(firsts, s), append(all, s.Culprit)
+		}
+		c := &all[i]
+		c.Servers = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Servers, s.Servers))))
+		c.Links = slices.Compact(slices.SortedFunc(slices.Values(slices.Concat(c.Links, s.Links)), func(a, b [2]raft.NodeID) int { return slices.Compare(a[:], b[:]) }))
+		c.Events = latest(slices.Compact(slices.SortedFunc(slices.Values(slices.Concat(c.Events, s.Events)), bySeq)))
+		if c.At = min(c.At, s.At); s.lasts() || c.Until == 0 {
+			c.Until = 0
+		} else {
+			c.Until = max(c.Until, s.Until)
+		}
+		if s.Code == "slowDisk" {
+			c.Span = min(c.Span, s.Span)
+		}
+		if s.lasts() {
+			c.Remedies = append(c.Remedies, remedies(s.undo)...)
+		}
+	}
+	return all
+}

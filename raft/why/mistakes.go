@@ -1,0 +1,79 @@
+package why
+
+import (
+	"slices"
+
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+// maxMistakes bounds how many wrongly marked entries are checked again as the logs change.
+const maxMistakes = 32
+
+// audit keeps track of which entries are committed in the paper's sense. An entry that a server marked too early may
+// still get there.
+func (h *History) audit(e *sim.Event) {
+	switch e.Kind {
+	case sim.RuleSet:
+		h.doubted = true
+		return
+	case sim.ConfigChanged:
+		h.confs[e.Server] = raft.Conf{Voters: slices.Clone(e.Fact.Conf.Voters), Outgoing: slices.Clone(e.Fact.Conf.Outgoing)}
+	case sim.Accepted:
+		if entry := slotOf(e); e.Paxos.OK && h.wasProposed(entry) {
+			h.accepted[position{entry.Index, entry.Term}] |= 1 << e.Server
+		}
+	case sim.Appended:
+	default:
+		return
+	}
+	recent := max(len(h.mistakes)-maxMistakes, 0)
+	h.mistakes = slices.DeleteFunc(h.mistakes[recent:], func(entry raft.Entry) bool {
+		if h.paxos && e.Kind == sim.Accepted {
+			if now := slotOf(e); same(true, &now, &entry) {
+				entry = now // it may be chosen under a later ballot
+			}
+		}
+		c := h.commitOf(entry)
+		c.wrong = !h.isCommitted(entry)
+		return !c.wrong
+	})
+}
+
+func (h *History) wasProposed(entry raft.Entry) bool {
+	r, ok := h.created[position{entry.Index, entry.Term}]
+	return !ok || same(true, &r.entry, &entry)
+}
+
+// isCommitted reports whether the logs show that an entry is committed. In Raft, a leader must have the entry, and
+// a majority must have it or a later one from that leader's own term (§5.4.2). In Multi-Paxos, a majority must have
+// accepted the value in one ballot.
+func (h *History) isCommitted(entry raft.Entry) bool {
+	if h.paxos {
+		acceptors := h.accepted[position{entry.Index, entry.Term}]
+		return h.wasProposed(entry) && majority(&h.confs[0], func(id raft.NodeID) bool { return acceptors&(1<<id) != 0 }).Reached
+	}
+	for _, leader := range latest(h.leaders) {
+		l := &h.logs[leader.server]
+		if entry.Index <= l.base || !l.has(entry) {
+			continue
+		}
+		rest := l.entries[entry.Index-l.base-1:]
+		own := slices.IndexFunc(rest, func(e raft.Entry) bool { return e.Term == leader.term })
+		if own >= 0 && majority(&h.confs[leader.server], func(id raft.NodeID) bool { return h.logs[id].has(entry) && h.logs[id].has(rest[own]) }).Reached {
+			return true
+		}
+	}
+	return false
+}
+
+// has reports whether the log contains an entry, or a snapshot that covers its index.
+func (l *shadowLog) has(e raft.Entry) bool {
+	return e.Index <= l.base || e.Index <= l.last() && same(false, &l.entries[e.Index-l.base-1], &e)
+}
+
+// wasCommitted reports whether a server has rightly marked an entry as committed.
+func (h *History) wasCommitted(entry raft.Entry) bool {
+	c := h.commitOf(entry)
+	return c != nil && !c.wrong
+}

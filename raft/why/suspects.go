@@ -1,0 +1,393 @@
+package why
+
+import (
+	"reflect"
+	"slices"
+
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+// suspect is one way in which a run has differed from a healthy one, whether or not it still does, and how to leave
+// it out of a replay. Whether it mattered is for an inquiry to find out.
+type suspect struct {
+	Culprit
+	command int      // its position among the run's commands, or initial
+	setting *setting // nil if the whole command is the suspect
+	place   place
+	instant bool              // a single command that nothing ends
+	undo    []sim.Action      // these end it
+	reset   func(*sim.Config) // set instead of undo if no command can change it
+}
+
+// initial is the position of what a run started with.
+const initial = -1
+
+// place identifies what a command changes. The next command for the same place ends the suspect.
+type place struct {
+	name           string
+	server, target raft.NodeID
+}
+
+func (s *suspect) lasts() bool { return !s.instant && s.Until == 0 }
+
+// overlaps reports whether the suspect was in force at some time from then on.
+func (s *suspect) overlaps(from raft.Micros) bool { return s.lasts() || max(s.At, s.Until) >= from }
+
+// isolates reports whether the suspect stops a server or cuts one of its links.
+func (s *suspect) isolates(id raft.NodeID) bool {
+	return s.setting == nil && (slices.Contains(s.Servers, id) || slices.ContainsFunc(s.Links, func(l [2]raft.NodeID) bool { return l[0] == id || l[1] == id }))
+}
+
+// setting is a group of fields that a command can change.
+type setting struct {
+	verb, name string
+	relative   bool                       // no value is always the healthy one, so every change is a suspect
+	move       func(to, from *sim.Action) // copies the fields
+	// describe returns the code and the facts of the setting's values, or "" if they can do no harm.
+	describe func(a *sim.Action, before, after *sim.Config) (string, Facts)
+}
+
+// in reports whether a command changes the setting.
+func (s *setting) in(a *sim.Action) bool {
+	if a.Do != s.verb {
+		return false
+	}
+	var only sim.Action
+	s.move(&only, a)
+	return !reflect.ValueOf(only).IsZero()
+}
+
+var healthy = sim.DefaultConfig()
+
+func codeIf(harmful bool, code string) string {
+	if harmful {
+		return code
+	}
+	return ""
+}
+
+var settings = []*setting{
+	{"network", "slow", false, func(to, from *sim.Action) { to.Latency, to.Jitter = from.Latency, from.Jitter },
+		func(_ *sim.Action, _, c *sim.Config) (string, Facts) {
+			return codeIf(c.Latency+c.Jitter > healthy.Latency+healthy.Jitter, "slow"), Facts{Span: c.Latency, Longest: c.Latency + c.Jitter}
+		}},
+	{"network", "loss", false, func(to, from *sim.Action) { to.Loss = from.Loss },
+		func(_ *sim.Action, _, c *sim.Config) (string, Facts) {
+			if c.Loss == 1 {
+				return "loss", Facts{Share: 1}
+			}
+			return codeIf(c.Loss > 0, "lossy"), Facts{Share: c.Loss}
+		}},
+	{"network", "disorder", false, func(to, from *sim.Action) { to.Duplicate, to.Reorder = from.Duplicate, from.Reorder },
+		func(_ *sim.Action, _, c *sim.Config) (string, Facts) {
+			return codeIf(c.Duplicate > 0 || c.Reorder > 0, "disorder"), Facts{}
+		}},
+	{"disk", "disk", false, func(to, from *sim.Action) { to.Write, to.Flush = from.Write, from.Flush },
+		func(a *sim.Action, _, _ *sim.Config) (string, Facts) {
+			return codeIf(*a.Write > healthy.DiskWrite, "slowDisk"), Facts{Span: *a.Write}
+		}},
+	{"drift", "clock", false, func(to, from *sim.Action) { to.Rate = from.Rate },
+		func(a *sim.Action, _, _ *sim.Config) (string, Facts) {
+			return codeIf(*a.Rate > 1, "hasty") + codeIf(*a.Rate < 1, "sluggish"), Facts{Rate: *a.Rate}
+		}},
+	{"configure", "timing", true, func(to, from *sim.Action) { to.ElectionTimeout, to.Heartbeat = from.ElectionTimeout, from.Heartbeat },
+		func(_ *sim.Action, before, c *sim.Config) (string, Facts) {
+			return codeIf(c.ElectionTimeout != before.ElectionTimeout || c.Heartbeat != before.Heartbeat, timingCode(c)), timingOf(c)
+		}},
+	{"configure", "limits", false, func(to, from *sim.Action) {
+		to.MaxBatch, to.MaxInFlight, to.SnapshotChunk = from.MaxBatch, from.MaxInFlight, from.SnapshotChunk
+	}, func(_ *sim.Action, _, c *sim.Config) (string, Facts) { return codeIf(limited(c), "limits"), Facts{} }},
+	{"configure", "snapshots", false, func(to, from *sim.Action) { to.SnapshotEvery = from.SnapshotEvery },
+		func(a *sim.Action, _, _ *sim.Config) (string, Facts) {
+			return codeIf(*a.SnapshotEvery != 0, "overtaken"), Facts{Count: uint64(*a.SnapshotEvery)}
+		}},
+	{"configure", "clockDrift", true, func(to, from *sim.Action) { to.ClockDrift = from.ClockDrift },
+		func(_ *sim.Action, before, c *sim.Config) (string, Facts) {
+			return codeIf(c.ClockDrift != before.ClockDrift, "option"), Facts{Key: "clockDrift", Share: float64(c.ClockDrift) / 1e6}
+		}},
+	option("preVote", func(a *sim.Action) **bool { return &a.PreVote }),
+	option("checkQuorum", func(a *sim.Action) **bool { return &a.CheckQuorum }),
+	option("leaderLease", func(a *sim.Action) **bool { return &a.LeaderLease }),
+	option("emptyHeartbeats", func(a *sim.Action) **bool { return &a.EmptyHeartbeats }),
+	option("manualLeave", func(a *sim.Action) **bool { return &a.ManualLeave }),
+	option("waitForDisk", func(a *sim.Action) **bool { return &a.WaitForDisk }),
+}
+
+func option(name string, field func(*sim.Action) **bool) *setting {
+	return &setting{"configure", name, true, func(to, from *sim.Action) { *field(to) = *field(from) },
+		func(a *sim.Action, before, _ *sim.Config) (string, Facts) {
+			on, was := **field(a), *field(valuesOf(before))
+			return codeIf(was != nil && on != *was, "option"), Facts{Key: name, Reason: codeIf(on, "on") + codeIf(!on, "off")}
+		}}
+}
+
+func timingCode(c *sim.Config) string {
+	switch low, high := c.ElectionTimeout[0], c.ElectionTimeout[1]; {
+	case low == high:
+		return "equal"
+	case 2*high < 3*low:
+		return "narrow"
+	}
+	return "timing"
+}
+
+func timingOf(c *sim.Config) Facts {
+	return Facts{Span: c.ElectionTimeout[0], Longest: c.ElectionTimeout[1], Heartbeat: c.Heartbeat}
+}
+
+func limited(c *sim.Config) bool {
+	return c.SnapshotChunk != 0 || c.MaxEntriesPerAppend != 0 || c.MaxInFlight != 0
+}
+
+// valuesOf returns a command whose fields point into a configuration.
+func valuesOf(c *sim.Config) *sim.Action {
+	a := &sim.Action{
+		Latency: &c.Latency, Jitter: &c.Jitter, Loss: &c.Loss, Duplicate: &c.Duplicate, Reorder: &c.Reorder,
+		Write: &c.DiskWrite, Flush: true, Rate: new(1.0),
+		ElectionTimeout: &c.ElectionTimeout, Heartbeat: &c.Heartbeat, MaxInFlight: &c.MaxInFlight, WaitForDisk: &c.WaitForDisk,
+	}
+	if c.Algorithm == sim.Raft {
+		a.MaxBatch, a.SnapshotChunk, a.SnapshotEvery, a.ClockDrift = &c.MaxEntriesPerAppend, &c.SnapshotChunk, &c.SnapshotEvery, &c.ClockDrift
+		a.PreVote, a.CheckQuorum, a.LeaderLease = &c.PreVote, &c.CheckQuorum, &c.LeaderLease
+		a.EmptyHeartbeats, a.ManualLeave = &c.EmptyHeartbeats, &c.ManualLeave
+	}
+	return a
+}
+
+// changedBy returns a configuration with the values of a command.
+func changedBy(c sim.Config, a *sim.Action) sim.Config {
+	given, fields := reflect.ValueOf(a).Elem(), valuesOf(&c)
+	for i, own := 0, reflect.ValueOf(fields).Elem(); i < own.NumField(); i++ {
+		if f := own.Field(i); f.Kind() == reflect.Pointer && !f.IsNil() && !given.Field(i).IsNil() {
+			f.Elem().Set(given.Field(i).Elem())
+		}
+	}
+	return c
+}
+
+// lineup collects the suspects of a run by going through its commands.
+type lineup struct {
+	all     []*suspect
+	open    map[place]*suspect
+	cfg     sim.Config // the cluster's settings so far
+	servers int
+	cuts    [sim.MaxServers + 1][sim.MaxServers + 1]bool // only up to date for the open suspects
+	command int
+	event   Citation
+}
+
+// suspects returns the suspects of a run up to and including a time, oldest first.
+func (h *History) suspects(first sim.Config, until raft.Micros) []*suspect {
+	l := lineup{open: map[place]*suspect{}, cfg: healthy, servers: first.Servers, command: initial}
+	l.cfg.Algorithm = first.Algorithm
+	l.start(&first)
+	known := len(l.all)
+	for i := range h.commands {
+		l.command, l.event = i, h.commands[i].event
+		if l.observe(&h.commands[i].Action); l.event.At <= until {
+			known = len(l.all)
+		}
+	}
+	return l.all[:known] // later commands only say when these ended
+}
+
+func (l *lineup) start(first *sim.Config) {
+	if first.Start != nil {
+		l.servers = len(first.Start.Servers)
+		for i, s := range first.Start.Servers {
+			if s.Crashed {
+				l.observe(&sim.Action{Do: "crash", Server: raft.NodeID(i + 1)})
+			}
+		}
+	}
+	values := valuesOf(first)
+	for _, values.Do = range []string{"network", "configure"} {
+		l.configure(values)
+	}
+	for id := 1; id <= l.servers; id++ {
+		l.configure(&sim.Action{Do: "disk", Server: raft.NodeID(id), Write: values.Write})
+	}
+	for _, rule := range slices.Concat(first.Broken.Names(), first.BrokenPaxos.Names()) {
+		l.observe(&sim.Action{Do: "break", Rule: rule})
+	}
+	if first.ClientTimeout != 0 {
+		l.begin(place{name: "clientTimeout"}, "clientTimeout", Facts{Span: first.ClientTimeout}).reset = func(c *sim.Config) { c.ClientTimeout = 0 }
+	}
+	if first.Sessions != 0 {
+		l.begin(place{name: "sessions"}, "sessions", Facts{Count: uint64(first.Sessions)}).reset = func(c *sim.Config) { c.Sessions = 0 }
+	}
+}
+
+func (l *lineup) begin(p place, code string, f Facts, undo ...sim.Action) *suspect {
+	l.end(p)
+	if f.At = l.event.At; l.event.exists() {
+		f.Events = []Citation{l.event}
+	}
+	s := &suspect{Culprit: Culprit{Code: code, Facts: f}, command: l.command, place: p, undo: undo}
+	l.all, l.open[p] = append(l.all, s), s
+	return s
+}
+
+func (l *lineup) end(p place) {
+	if s := l.open[p]; s != nil {
+		s.Until = max(l.event.At, 1)
+		delete(l.open, p)
+	}
+}
+
+func (l *lineup) endAll(match func(*suspect) bool) {
+	for p, s := range l.open {
+		if match(s) {
+			l.end(p)
+		}
+	}
+}
+
+// once adds a command that is over as soon as it's given.
+func (l *lineup) once(code string, f Facts) {
+	l.begin(place{}, code, f).instant = true
+	delete(l.open, place{})
+}
+
+func (l *lineup) observe(a *sim.Action) {
+	on := Facts{}
+	if a.Server != raft.None {
+		on.Servers = []raft.NodeID{a.Server}
+	}
+	process := place{name: "process", server: a.Server}
+	switch a.Do {
+	case "crash":
+		l.begin(process, "down", on, sim.Action{Do: "restart", Server: a.Server})
+	case "freeze":
+		l.begin(process, "frozen", on, sim.Action{Do: "thaw", Server: a.Server})
+	case "restart", "thaw":
+		l.end(process)
+	case "wipe":
+		if s := l.open[process]; s != nil && s.Code == "down" {
+			l.once("wiped", on)
+		} else {
+			l.begin(process, "wiped", on, sim.Action{Do: "restart", Server: a.Server})
+		}
+	case "force":
+		l.end(process)
+		l.once("forced", on)
+	case "cut", "heal", "partition", "healAll":
+		l.cut(a)
+	case "network", "configure", "disk", "drift":
+		l.configure(a)
+	case "break":
+		l.begin(place{name: a.Rule}, "rule", Facts{Rule: a.Rule}, sim.Action{Do: "mend", Rule: a.Rule})
+	case "mend":
+		l.end(place{name: a.Rule})
+	case "manual":
+		if l.end(place{name: a.Do}); a.On != nil && *a.On {
+			l.begin(place{name: a.Do}, a.Do, on, sim.Action{Do: "manual", On: new(false)})
+		}
+	case "workload":
+		if l.end(place{name: a.Do}); a.Clients != nil && *a.Clients > 0 {
+			l.begin(place{name: a.Do}, a.Do, on, sim.Action{Do: "workload", Clients: new(0)})
+		}
+	case "timeout", "align":
+		l.once(a.Do, on)
+	case "transfer":
+		l.once(a.Do, Facts{Servers: []raft.NodeID{a.To}})
+	case "drop", "delay", "duplicate":
+		l.once("tampered", Facts{Reason: a.Do})
+	case "addServer", "removeServer", "promote", "demote", "joint":
+		l.servers, on.Reason = max(l.servers, int(a.Server)), a.Do
+		l.once("membership", on)
+	}
+}
+
+func (l *lineup) cut(a *sim.Action) {
+	var links [][2]raft.NodeID
+	switch a.Do {
+	case "cut":
+		if links = append(links, [2]raft.NodeID{a.From, a.To}); a.Both {
+			links = append(links, [2]raft.NodeID{a.To, a.From})
+		}
+	case "heal":
+		l.cuts[a.From][a.To], l.cuts[a.To][a.From] = false, false
+		l.endAll(func(s *suspect) bool {
+			return s.Code == "cut" && !slices.ContainsFunc(s.Links, func(link [2]raft.NodeID) bool { return l.cuts[link[0]][link[1]] })
+		})
+		return
+	default:
+		l.endAll(func(s *suspect) bool { return s.Code == "cut" })
+		links = crossing(a.Groups, l.servers)
+	}
+	for _, link := range links {
+		l.cuts[link[0]][link[1]] = true
+	}
+	if len(links) > 0 {
+		l.begin(place{"cut", a.From, a.To}, "cut", Facts{Links: links}, healing(links)...)
+	}
+}
+
+// crossing returns the links that a partition cuts. The servers that are in no group form one.
+func crossing(groups [][]raft.NodeID, servers int) [][2]raft.NodeID {
+	member := make([]uint64, servers+1)
+	for i, group := range groups {
+		for _, id := range group {
+			member[id] |= 1 << min(i, 63)
+		}
+	}
+	var links [][2]raft.NodeID
+	for a := 1; a <= servers; a++ {
+		for b := 1; b <= servers; b++ {
+			if member[a] != member[b] && member[a]&member[b] == 0 {
+				links = append(links, [2]raft.NodeID{raft.NodeID(a), raft.NodeID(b)})
+			}
+		}
+	}
+	return links
+}
+
+func healing(links [][2]raft.NodeID) []sim.Action {
+	var all []sim.Action
+	for _, l := range links {
+		if l[0] < l[1] || !slices.Contains(links, [2]raft.NodeID{l[1], l[0]}) {
+			all = append(all, sim.Action{Do: "heal", From: l[0], To: l[1]})
+		}
+	}
+	return all
+}
+
+func (l *lineup) configure(a *sim.Action) {
+	server := max(a.Server, a.From)
+	before, after := l.cfg, changedBy(l.cfg, a)
+	if server == raft.None {
+		l.cfg = after
+	}
+	if !slices.ContainsFunc(settings, func(s *setting) bool { return s.in(a) }) && server != raft.None { // back to the cluster's values
+		l.endAll(func(s *suspect) bool {
+			return s.setting != nil && s.setting.verb == a.Do && s.place.server == server && s.place.target == a.To
+		})
+	}
+	for _, s := range settings {
+		if !s.in(a) {
+			continue
+		}
+		p := place{s.name, server, a.To}
+		code, f := s.describe(a, &before, &after)
+		if code == "" {
+			if server != raft.None || !s.relative {
+				l.end(p)
+			}
+			continue
+		}
+		if a.To != raft.None {
+			f.Links = [][2]raft.NodeID{{a.From, a.To}}
+		} else if server != raft.None {
+			f.Servers = []raft.NodeID{server}
+		}
+		normal := healthy
+		if normal.Algorithm = before.Algorithm; s.relative {
+			normal = before
+		}
+		undo := sim.Action{Do: a.Do, Server: a.Server, From: a.From, To: a.To}
+		s.move(&undo, valuesOf(&normal))
+		l.begin(p, code, f, undo).setting = s
+	}
+}
