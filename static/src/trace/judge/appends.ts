@@ -10,6 +10,8 @@ export const appendDecisions: Watch = (cluster, court) => {
   if (!cluster.logs("log")) return {};
   /** By index, the entry that a leader appended there last. */
   const written: (Entry | undefined)[] = [];
+  /** The commands in each server's log, where every change is traced. */
+  const commands = new Map<ServerName, (string | undefined)[]>();
   /** The highest commitIndex of any server. */
   let committed = 0;
   /** placeOf finds a command that isn't at this index: next to it, or off by the length of the server's snapshot. */
@@ -71,6 +73,11 @@ export const appendDecisions: Watch = (cluster, court) => {
   return {
     append({ server, entries, reason }, told) {
       if (told.inferred) return;
+      if (cluster.exact) {
+        const own = commands.get(server) ?? [];
+        commands.set(server, own);
+        for (const { index, data } of entries) own[index] = data?.value;
+      }
       if (reason === "leader") {
         for (const entry of entries) written[entry.index] = entry;
         const { term: ownTerm, role, log } = cluster.server(server);
@@ -79,11 +86,15 @@ export const appendDecisions: Watch = (cluster, court) => {
           court.observe("entryWrongTerm", server, told, { index, term, ownTerm });
         return;
       }
-      const { appends, term } = cluster.server(server);
+      const { appends, term, heardLeader, termAt } = cluster.server(server);
       if (cluster.logsDisagree) return;
       // An entry is misplaced if a request has it, but no request has it at this index.
       const requests = [...cluster.all].flatMap(({ name }) => appends.answeredBy(name));
       const last = entries.at(-1);
+      // Nothing but Start can add a command that no leader has, while no request is open.
+      const isUnasked = cluster.exact && appends.isEmpty && heardLeader >= termAt && last?.term === term;
+      if (isUnasked && last.data !== undefined && written[last.index]?.data?.value !== last.data.value)
+        court.observe("followerAppends", server, told, { index: last.index, term });
       const [only] = requests.length === 1 ? requests : [];
       const covered = only?.message.entries?.at(-1);
       const stale = covered && entries.find(({ index }) => index === covered.index + 1);
@@ -113,7 +124,8 @@ export const appendDecisions: Watch = (cluster, court) => {
     },
     apply({ server, index, term, data }, told) {
       if (!cluster.exact) return;
-      const actual = placeOf(server, index, term, data?.value);
+      const isOwn = commands.get(server)?.[index] === data?.value;
+      const actual = isOwn ? undefined : placeOf(server, index, term, data?.value);
       if (actual !== undefined) court.observe("appliesWrongEntry", server, told, { index, actual });
       else if (index > committed && data !== undefined && cluster.logs("commit")) {
         // A commit may be traced only after the apply, if both happen under one lock. Then a majority has the entry.

@@ -33,6 +33,7 @@ const failures: readonly Failure[] = [
     says: /apply error|values do not match|commit index=/,
     mistakes: [
       ...([
+        "followerAppends",
         "appliesWrongEntry",
         "appliesUncommitted",
         "lowersTerm",
@@ -66,6 +67,8 @@ const electionStalls: readonly string[] = [
   "votesUnanswered",
 ];
 
+const churn: readonly string[] = ["churnWithoutHeartbeats", "churnDespiteHeartbeats", "leaderCampaigns"];
+
 /** culpritsOf picks what failed the test. It picks nothing if no finding matches the test's message. */
 export function culpritsOf<Found extends Suspect>(found: readonly Found[], message: string): readonly Found[] {
   const unexported = found.filter(({ diagnosis }) => diagnosis?.code === "unexportedField");
@@ -95,6 +98,9 @@ function stallOf<Found extends Suspect>(found: readonly Found[], message: string
     // One needless election rarely fails a test, unless the leader is blocked for seconds.
     if (code === "needlessElection") return cause?.code === "waitsForReply" ? 1 : 0;
     if (code === "leaderUnseen" || code === "agreementUnseen" || code === "commandNotAppended") return 1;
+    if (code === "lockedDuringCall") return 1;
+    // The tester limits each of its waits, so a timeout cuts it off at no particular point.
+    if (message.includes("test timed out") && !churn.includes(code)) return 0;
     if (code in stallSections) return electionStalls.includes(code) ? 4 : cause === undefined ? 2 : 3;
     return wantsLeader && (code === "eagerTimer" || code === "sameTimeouts") ? 1 : 0;
   };

@@ -296,6 +296,12 @@ finds(
   "*needlessElection < waitsForReply",
 );
 finds(
+  "a slow leader isn't waiting for a disconnected server",
+  "no",
+  thenS1Wins((lab) => lab.append(0, 1).wait(500).append(0, 1).cut(2).wait(500).append(0, 1), 400),
+  "needlessElection < heartbeatsTooSlow",
+);
+finds(
   "the leader steps down in its own term",
   "no",
   thenS1Wins((lab) => lab.append(0, 1).say(0, { role: "follower" }), 400),
@@ -482,6 +488,7 @@ finds(
     replicated(lab).call("AppendEntries", 0, 1, { ...after(0, 0), entries: [a] }, { success: true }, { log: [a, a] }),
   "entriesMisplaced",
 );
+finds("Start appends on a follower", "no", (lab) => replicated(lab).say(1, { log: [a, b] }), "followerAppends");
 finds("a repeated request changes nothing", "no", (lab) => replicated(lab, [a, b]).append(0, 1, { entries: [a] }));
 finds(
   "only the first entry is stored",
@@ -614,6 +621,18 @@ finds(
     );
   },
   "*stopsReplying < lockedDuringCall (firstUnanswered)",
+);
+
+finds(
+  "a call with the lock held returns in the end",
+  noAgreement,
+  (lab) =>
+    agreed(lab)
+      .cut(2)
+      .say(0, { locked: true, send: { type: "AppendEntries", to: 2, ...after(1) } })
+      .wait(400)
+      .append(0, 1, after(1)),
+  "*lockedDuringCall",
 );
 
 // Panics.

@@ -152,11 +152,13 @@ export const decisionSections = {
   entriesMisplaced: "§5.3",
   entriesDropped: "§5.3",
   entryWrongTerm: "§5.3",
+  followerAppends: "§5.3",
   keepsTail: "§5.3",
   commitUnbounded: "§5.3",
   lowersCommit: "§5.3",
   appliesWrongEntry: "Figure 2",
   appliesUncommitted: "Figure 2",
+  lockedDuringCall: "",
 } as const;
 
 const allSections = { ...sections, ...unsavedSections, ...stallSections, ...failureSections, ...decisionSections };
@@ -170,7 +172,7 @@ export type Cause =
   | ("waitsForReply" | "heartbeatIgnored" | "heartbeatsTooSlow" | "voteLeavesTimer" | "stepsDownInTerm" | "heartbeatsTooFast" | "entriesResent")
   | ("countsRejection" | "matchNotReset" | "matchAhead" | "matchNotUpdated" | "majorityNotCounted" | "minorityCounted" | "commitRuleSkipped")
   | ("rejectsMatch" | "nextIndexStuck" | "nextIndexCycles" | "snapshotNotSent" | "behindSnapshot" | "snapshotIgnored" | "snapshotNotCounted")
-  | ("lockedDuringCall" | "applyBlocks" | "lastEntryNotApplied" | "nothingOnApplyCh" | "appliedTwice" | "appliedFromStart" | "snapshotNotSaved" | "unsavedSnapshot" | "entrySkipped" | "notReloaded")
+  | ("applyBlocks" | "lastEntryNotApplied" | "nothingOnApplyCh" | "appliedTwice" | "appliedFromStart" | "snapshotNotSaved" | "unsavedSnapshot" | "entrySkipped" | "notReloaded")
   | ("backsUpPastStart" | "emptyLog" | "voteReadsPastLog" | "prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot");
 
 /** These can slow a cluster down, but they never make it give a wrong answer. */

@@ -49,7 +49,7 @@ const probes = [hangs, noLeader, leaderChurn, neverCommitted, neverCatchesUp, ne
 const inquiries = [unexportedField, panics, unexpectedApply, tooMuchTraffic, logNotTrimmed, unseenSuccess];
 
 /** Wrong decisions that a failed test reports even if they explain nothing, and how often each must be seen. */
-const unexplaining = { requestMisstatesLog: 1, voteKept: 2, voteRefused: 2, voteRefusedByLength: 1, voteForOldTerm: 1, ignoresReplyTerm: 2, staysCandidate: 3, appendMisstatesLog: 2, entriesMisaligned: 1, entriesMisplaced: 1, entriesDropped: 2, entryWrongTerm: 1, keepsTail: 1, appliesWrongEntry: 1, appliesUncommitted: 1 } as const;
+const unexplaining = { requestMisstatesLog: 1, voteKept: 2, voteRefused: 2, voteRefusedByLength: 1, voteForOldTerm: 1, ignoresReplyTerm: 1, staysCandidate: 3, appendMisstatesLog: 2, entriesMisaligned: 1, entriesMisplaced: 1, entriesDropped: 2, entryWrongTerm: 1, keepsTail: 1, followerAppends: 1, lockedDuringCall: 1, appliesWrongEntry: 1, appliesUncommitted: 1 } as const;
 
 /** The properties, in the order in which package check of the program looks at them: of one event, the first that falls is told. What is
  *  gone from a disk comes first, since it makes others fall. */

@@ -1,12 +1,12 @@
 // Compares what a server sends with its role, and its role with the terms that it has seen (Figure 2, rules for servers).
 
-import type { Message, Micros, ServerName } from "../../wire/protocol";
+import type { Message, ServerName } from "../../wire/protocol";
 import type { Cluster } from "./cluster";
 import type { Told } from "./finding";
 import type { Watch } from "./watch";
 
-/** A server has handled a reply within this time. */
-const handlingTime: Micros = 30_000;
+/** On a busy machine, a reply can wait long for the lock. After this many round trips, it has been read. */
+const roundTrips = 3;
 
 /** asksAsFollower reports whether a RequestVote is for a term that its sender entered as a follower. */
 export function asksAsFollower(cluster: Cluster, { from, term }: Message): boolean {
@@ -28,8 +28,8 @@ export const roleDecisions: Watch = (cluster, court) => {
   if (!cluster.logs("role") || !cluster.logs("term")) return {};
   /** Some programs log a role after they have acted on it, so a suspicion is only confirmed when the term ends. */
   const suspicions = new Map<ServerName, Suspicion>();
-  /** The first reply with a higher term that each server has received in its current term. */
-  const outdated = new Map<ServerName, { readonly peer: ServerName; readonly term: number; readonly at: Micros }>();
+  /** By leader, its round trips in a row that ended in a reply with a higher term, and the id of the last reply. */
+  const outdated = new Map<ServerName, { readonly ownTerm: number; readonly trips: number; readonly reply: number }>();
 
   const settle = ({ server }: { readonly server: ServerName }): void => {
     const suspicion = suspicions.get(server);
@@ -52,30 +52,29 @@ export const roleDecisions: Watch = (cluster, court) => {
   };
 
   return {
-    sent({ message, at }, told) {
+    sent({ message }, told) {
       if (told.inferred) return;
-      const { type, from, to, term = Infinity } = message;
+      const { type, from, to } = message;
       if (type === "AppendEntriesReply") {
         const { role, term: ownTerm } = cluster.server(from);
         if (role === "candidate" && message.success === true && told.request?.term === ownTerm && cluster.traced)
           court.observe("staysCandidate", from, told, { leader: to, term: ownTerm });
       }
       if (type === "AppendEntries") checkAppend(message, told);
-      else if (type !== "RequestVote") return;
-      else if (asksAsFollower(cluster, message)) suspect("asksAsFollower", message, told);
-      const seen = outdated.get(from);
-      if (seen === undefined || at - seen.at < handlingTime) return;
-      outdated.delete(from);
-      if (term < seen.term && term === cluster.server(from).term)
-        court.observe("ignoresReplyTerm", from, told, { peer: seen.peer, term: seen.term, ownTerm: term });
+      else if (type === "RequestVote" && asksAsFollower(cluster, message)) suspect("asksAsFollower", message, told);
     },
-    delivered({ message: id, type, from, to, at }, { inferred, guess }) {
-      if (inferred || guess === true || !type.endsWith("Reply") || type === "PreVoteReply") return;
+    delivered({ message: id, type, from: peer, to }, told) {
+      if (told.inferred || told.guess === true || type !== "AppendEntriesReply") return;
       const term = cluster.message(id)?.term ?? 0;
-      const server = cluster.server(to);
+      const { term: ownTerm, role } = cluster.server(to);
+      const request = term > ownTerm && role === "leader" ? cluster.requestOf(id) : undefined;
       // A server may drop the replies to its requests of an earlier term without reading them.
-      if (term <= server.term || server.role === "follower" || cluster.requestOf(id)?.term !== server.term) return;
-      if (!outdated.has(to)) outdated.set(to, { peer: from, term, at });
+      if (request?.term !== ownTerm) return;
+      const known = outdated.get(to);
+      const { trips = 0, reply = 0 } = known?.ownTerm === ownTerm ? known : {};
+      if (request.id < reply) return;
+      outdated.set(to, { ownTerm, trips: trips + 1, reply: id });
+      if (trips >= roundTrips) court.observe("ignoresReplyTerm", to, told, { peer, term, ownTerm });
     },
     role({ server, from, to, term }, told) {
       const { termLine, led } = cluster.server(server);
@@ -83,10 +82,7 @@ export const roleDecisions: Watch = (cluster, court) => {
         court.observe("stepsDownInTerm", server, told, { term });
     },
     term: settle,
-    crashed(event) {
-      settle(event);
-      outdated.delete(event.server);
-    },
+    crashed: settle,
     end() {
       for (const server of [...suspicions.keys()]) settle({ server });
     },

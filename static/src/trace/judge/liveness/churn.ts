@@ -8,6 +8,14 @@ import type { Probe, Stall } from "./probe";
 /** Heartbeats is what a follower has received from the current leader. */
 type Heartbeats = { last: Micros; count: number; longestGap: Micros };
 
+/** Round is the requests that a leader sends at about the same time. */
+type Round = {
+  readonly at: Micros;
+  readonly isHeartbeat: boolean;
+  readonly asked: Set<ServerName>;
+  readonly unanswered: Map<ServerName, Told>;
+};
+
 type Reign = {
   readonly leader: ServerName;
   readonly term: number;
@@ -33,9 +41,13 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
   let arrivals = false;
   /** When the first election began. Nothing had reset a timer by then, so no timeout is much shorter. */
   let firstTimeout: Micros | undefined;
-  /** When each server last granted a vote, and the first request that it sent in its last round and got no reply to. */
+  /** When each server last granted a vote. */
   const voted = new Map<ServerName, Micros>();
-  const rounds = new Map<ServerName, { at: Micros; readonly unanswered: Map<ServerName, Told> }>();
+  const rounds = new Map<ServerName, Round>();
+  /** How long leaders lately paused after a round that everyone answered. */
+  const intervals: Micros[] = [];
+  /** The shortest time between two rounds of heartbeats. */
+  let fastest = Infinity;
 
   const whyTimedOut = (reign: Reign, server: ServerName, since: Told, waited: Micros): Note<Cause> | undefined => {
     const { leader, at: elected, heard } = reign;
@@ -55,16 +67,14 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
       return noteOf("heartbeatIgnored", { server, leader, waited }, since);
     const round = rounds.get(leader);
     const [peer, request] = [...(round?.unanswered ?? [])][0] ?? [];
-    if (
-      round !== undefined &&
-      peer !== undefined &&
-      at - round.at >= Math.max(waited / 2, 2 * pause) &&
-      !cluster.reaches(leader, peer)
-    )
-      return noteOf("waitsForReply", { server: leader, peer, waited: at - round.at }, request);
-    // A timer that heartbeats never reset runs out in the same way, but only after several of them.
-    const isSlow = count > 1 && waited <= 1.5 * pause && (firstTimeout ?? 0) < 2 * pause;
-    return isSlow ? noteOf("heartbeatsTooSlow", { server, leader, waited, pause }, since) : undefined;
+    const usual = [...intervals].sort((a, b) => a - b)[Math.floor(intervals.length * 0.75)] ?? Infinity;
+    const silence = at - (round?.at ?? at);
+    const isBlocked = silence >= waited / 2 && (silence >= 2 * usual || round?.asked.has(server) === false);
+    if (peer !== undefined && isBlocked && !cluster.reaches(leader, peer))
+      return noteOf("waitsForReply", { server: leader, peer, waited: silence }, request);
+    // A busy machine delays some heartbeats. They are too slow only if even the fastest are.
+    const isSlow = fastest !== Infinity && fastest >= 0.7 * waited;
+    return isSlow ? noteOf("heartbeatsTooSlow", { server, leader, waited, pause: fastest }, since) : undefined;
   };
 
   const challengeOf = (reign: Reign, server: ServerName, since: Told): Stall => {
@@ -90,13 +100,19 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
       reign = { leader: server, term, at, ...known };
       reigns.push(reign);
     },
-    sent({ message: { type, from, to }, at }, told) {
+    sent({ message: { type, from, to, entries }, at }, told) {
       if (type !== "AppendEntries" || told.inferred) return;
       let round = rounds.get(from);
       if (round === undefined || at - round.at > prompt) {
-        round = { at, unanswered: new Map() };
+        if (round?.unanswered.size === 0 && round.at >= (reign?.at ?? 0)) intervals.push(at - round.at);
+        if (intervals.length > 16) intervals.shift();
+        const isHeartbeat = entries?.length === 0;
+        if (isHeartbeat && round?.isHeartbeat && round.at >= (reign?.at ?? 0))
+          fastest = Math.min(fastest, at - round.at);
+        round = { at, isHeartbeat, asked: new Set(), unanswered: new Map() };
         rounds.set(from, round);
       }
+      round.asked.add(to);
       round.unanswered.set(to, told);
     },
     vote({ server, for: candidate, term, preVote, at }, told) {

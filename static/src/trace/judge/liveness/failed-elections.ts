@@ -30,11 +30,14 @@ export type Election = {
 /** The decisions that can cost a candidate its election, the most specific first. */
 const wrongDecisions: readonly Cause[] = [
   ...(["requestMisstatesLog", "voteKept", "voteRefusedByLength", "voteIgnoresTerm", "voteRefused"] as const),
-  ...(["ignoresReplyTerm", "asksAsFollower", "campaignLeavesTimer", "eagerTimer"] as const),
+  ...(["asksAsFollower", "campaignLeavesTimer", "eagerTimer"] as const),
 ];
 
 /** Two servers that time out within this time of each other can't hear each other first. */
 const together: Micros = 10_000;
+
+/** The paper's shortest timeout (§5.2). If replies come later than that, the network is slow. */
+const shortestTimeout: Micros = 150_000;
 
 const startOf = ({ told }: Election): Micros => told.event.at;
 
@@ -74,6 +77,9 @@ export class FailedElections {
   split(): Explanation {
     const wrong = this.#court.causeAmong([...wrongDecisions, "sameTimeouts"], this.#since) ?? this.#tooShort();
     if (wrong !== undefined) return { cause: wrong };
+    // Candidates that can't win anyway may split their votes, while the server that could win stays idle.
+    const denied = this.denied();
+    if (denied.cause !== undefined) return denied;
     const timeouts = timeoutsOf(this.#all);
     if (timeouts === undefined) return { notes: this.#refusalNotes() };
     if (timeouts.high - timeouts.low <= 2 * together) return { cause: noteOf("timeoutsAlike", timeouts) };
@@ -155,7 +161,7 @@ export class FailedElections {
   }
 
   #tooShort(): Note<Cause> | undefined {
-    const cut = this.#all.filter(({ late }) => late > 0);
+    const cut = this.#all.filter((one) => one.late > 0 && one.ended - startOf(one) < shortestTimeout);
     const [first] = cut;
     if (first === undefined || cut.length * 2 <= this.#all.length) return undefined;
     return noteOf("electionsTooShort", { server: first.candidate, waited: first.ended - startOf(first) }, first.told);

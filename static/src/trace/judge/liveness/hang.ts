@@ -12,6 +12,9 @@ type Waiting = { readonly since: Told; readonly type: string; requests: number; 
 /** Handlers that were already running can still reply this long after a server has begun to hang. */
 const handlingTime: Micros = 5_000;
 
+/** A call that blocks its server for this long costs an election. */
+const longCall: Micros = 300_000;
+
 /** A leader sends something within this time, even if it waits for a call to a disconnected server. */
 const longestSilence: Micros = 8_000_000;
 
@@ -26,6 +29,12 @@ export const hangs: Probe = (cluster, trial, court) => {
   const replies = new Set<string>();
   const alive = ({ server }: { readonly server: ServerName }, told: Told): void => {
     if (told.inferred) return;
+    const act = acts.get(server);
+    const waited = told.event.at - (act?.event.at ?? 0);
+    if (act?.locked === true && act.event.kind === "sent" && waited > longCall) {
+      const { type, to: peer } = act.event.message;
+      if (!cluster.reaches(server, peer)) court.observe("lockedDuringCall", server, act, { type, peer });
+    }
     waiting.delete(server);
     received.delete(server);
     acts.set(server, told);

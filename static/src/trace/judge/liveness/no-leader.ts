@@ -68,7 +68,11 @@ export const noLeader: Probe = (cluster, trial, court) => {
 
   const failedElections = (at: Micros): Stall | undefined => {
     const needed = cluster.majority(cluster.size);
-    const open = elections.filter(({ candidate, told }) => (led.get(candidate) ?? -1) < told.event.at);
+    // A test waits for a leader only after its last change to the network.
+    const since = cluster.traced ? cluster.rewired : 0;
+    const open = elections.filter(
+      ({ candidate, told }) => Math.max(since - 1, led.get(candidate) ?? -1) < told.event.at,
+    );
     const stall = (code: Stall["code"], { candidate, term, told }: Election, fields: Stall["fields"]): Stall => {
       return { code, server: candidate, since: told, fields: { term, waited: at - told.event.at, ...fields } };
     };
@@ -81,7 +85,8 @@ export const noLeader: Probe = (cluster, trial, court) => {
     });
     const [winner] = won;
     // Unless the trace shows replies arriving, they may have been lost. Then it must happen again and again.
-    const repeats = (logged.replyArrivals ? 2 : 4) / (failed ? 2 : 1);
+    // Even then, a busy machine can delay the count once, unless the candidate waits until the end.
+    const repeats = logged.replyArrivals ? (failed && winner?.ended === Infinity ? 1 : 2) : failed ? 2 : 4;
     if (winner !== undefined && won.length >= repeats && (logged.replyArrivals || won.length * 2 > open.length)) {
       const votes = grantsOf(winner).length + 1;
       const pending = won.every(({ answered }) => answered.size < cluster.size - 1) && logged.replyArrivals;
