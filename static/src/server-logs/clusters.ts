@@ -30,7 +30,9 @@ export function clustersOf(files: readonly File[]): Cluster[] {
   const all = files.flatMap(({ entries }) => entries);
   const isEtcd = ({ fact, parsed }: Entry): boolean =>
     fact?.kind === "slowDisk" || fact?.kind === "lateHeartbeat" || parsed.fields?.["local-member-id"] !== undefined;
-  if (!all.some((entry) => telling.has(entry.fact?.kind ?? "") || isEtcd(entry))) return [];
+  const isFailure = ({ fact, parsed }: Entry): boolean =>
+    fact?.failure !== undefined && /raft\w*: /.test(parsed.message);
+  if (!all.some((entry) => telling.has(entry.fact?.kind ?? "") || isEtcd(entry) || isFailure(entry))) return [];
   const names = new Names(all);
   const reference = (all.find(({ stamp }) => stamp?.yearless === false) ?? all.find(({ stamp }) => stamp))?.stamp?.time;
   const groups = new Map<string, { family: Family; logs: Log[] }>();

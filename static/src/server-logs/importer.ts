@@ -48,7 +48,7 @@ export class Importer {
     const ignored = this.#unread();
     if (unassigned > 0) ignored.push({ code: "unassigned", fields: { n: unassigned } });
     const clusters = found.map((cluster, i) => this.#accountOf(cluster, i === 0 ? ignored : [], withLines));
-    const hasInfo = all.some(({ parsed }) => parsed.level === "info");
+    const hasInfo = all.some(({ parsed, fact }) => parsed.level === "info" || fact?.kind === "role");
     return { ...verdictOf(clusters, hasInfo), clusters, replay: withLines ? replayOf(all, offsets) : undefined };
   }
 

@@ -72,7 +72,10 @@ export class Records {
   /** takeLine joins a JSON record that jq has spread over several lines. */
   #takeLine(text: string): void {
     if (this.#open.length === 0 && !(text.length < 4 && text.trimEnd() === "{")) {
-      this.#emit(text.length > maxLength ? text.slice(0, maxLength) : text, this.#line);
+      // A paste can lose the line breaks between JSON records.
+      for (const part of text.includes('}{"') ? text.split(/(?=\{"(?:level|@level|ts)":)/) : [text]) {
+        this.#emit(part.length > maxLength ? part.slice(0, maxLength) : part, this.#line);
+      }
       return;
     }
     this.#open.push(text);

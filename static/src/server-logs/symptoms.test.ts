@@ -131,6 +131,14 @@ test("lines in no known format are counted, and not read", () => {
   assert.deepEqual(account?.clusters[0]?.limits[0], { code: "unread", fields: { n: 3, where: "1.log:3" } });
 });
 
+test("records that lost their line breaks are read, and so is a log with only failed connections", () => {
+  const record = (msg: string): string => JSON.stringify({ level: "info", ts: at(0), msg });
+  const glued = read(record("a1 became leader at term 4") + record("b2 became leader at term 5"));
+  assert.equal(story(glued).length, 2);
+  const failed = consul([0, 'storage.raft: failed to heartbeat to: peer=192.0.2.3:8201 error="i/o timeout"']);
+  assert.deepEqual(warnings(read(failed)), ["timedOut 1 "]);
+});
+
 test("an export gives the same report in pieces of any size", () => {
   const lines = [etcd(0, "a1 became leader at term 4"), etcd(9, "b2 became leader at term 5")].reverse();
   const array = JSON.stringify(lines.map((line) => ({ line, padding: "{".repeat(12_000) })));
