@@ -162,6 +162,22 @@ func TestCommitIndexThatCountsFromTheSlice(t *testing.T) {
 	r.want(r.change(func() { rf.Commit++ }), `{commit:4}`)
 }
 
+func TestCommitIndexThatDropsWithAnUntracedLog(t *testing.T) {
+	rf := &struct {
+		Mu                  Mutex
+		CurrentTerm, Commit int
+	}{Commit: 3}
+	r := start(t, rf, &rf.Mu, &disk{})
+	r.change(func() {})
+	got := r.change(func() {
+		rf.Commit = 1
+		r.save(encode(t, 2, snapshotCommands))
+	})
+	if !strings.Contains(got, "{unknown:[commit]}") || strings.Contains(got, "commit:1") {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestHandlerOverwritesTheMiddleOfTheLog(t *testing.T) {
 	rf := &namedOffset{VotedFor: -1, Log: []plainEntry{{}, a, b}}
 	r := start(t, rf, &rf.Mu, &disk{})

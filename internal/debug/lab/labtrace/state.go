@@ -191,6 +191,10 @@ func (s *Server) commitIndex(oldBase int) (int, bool) {
 	if base > oldBase && own < s.state.ownCommit && own < s.log.placed.first-1 {
 		learned.isCommitRelative = true
 	}
+	// Without the log, that can't be told from a commitIndex that really decreases.
+	if own < s.state.ownCommit && s.log.snapshot.data != nil && !s.hasLog() {
+		s.retractCommit()
+	}
 	s.state.ownCommit = own
 	// A guess that puts commitIndex past the end of the log, or that depends on a misplaced log, is no evidence.
 	if learned.isCommitRelative && (s.unknown[unknownLog] || base+own > s.log.view.last()) {
