@@ -26,7 +26,7 @@ func IsAPI(r *http.Request) bool {
 
 // IsSessionPath reports whether a path grants access to a session or an assignment, and therefore must not be cached or indexed.
 func IsSessionPath(path string) bool {
-	for _, prefix := range []string{"/s/", "/v/", "/embed/s/", "/embed/v/", "/teach/", "/class/", "/progress/", "/a/", "/embed/a/", "/results/"} {
+	for _, prefix := range []string{"/s/", "/v/", "/embed/s/", "/embed/v/", "/teach/", "/class/", "/progress/", "/a/", "/embed/a/", "/results/", "/embed/results/"} {
 		if strings.HasPrefix(path, prefix) {
 			return true
 		}
