@@ -27,6 +27,9 @@ func (s *Server) Serve(ctx context.Context, listener net.Listener) error {
 		defer s.serveReplicas()()
 	}
 	defer s.assignments.StartSweeping(s.log)()
+	if s.sendGrades != nil {
+		defer s.sendGrades()()
+	}
 	failed := make(chan error, 1)
 	go func() {
 		failed <- server.Serve(httpserver.ReserveDescriptor(listener, s.log, func(err error) {

@@ -66,6 +66,11 @@ func options() []option {
 
 const defaultAddr = ":8080"
 
+const ltiHelp = `To register a platform, write "platforms: [{url: https://moodle.example.edu, invitation: SECRET}]" with 20 or more random letters and digits as SECRET, ` +
+	`and give its administrator the one-time link YOUR-URL/embed/lti/register/SECRET. To register by hand, see docs/guides/lti.md`
+
+var errLTIInMemory = errors.New("-lti needs -data or -cluster, because registrations, keys and grades must survive a restart")
+
 func serverOptions() []option {
 	return []option{
 		{"addr", defaultAddr, "address to listen on; port 0 picks a free port", setAddr},
@@ -77,6 +82,7 @@ func serverOptions() []option {
 		{"trusted-proxies", "", "comma-separated IP addresses or CIDR ranges of your reverse proxies; X-Forwarded-For and X-Forwarded-Proto are ignored from anyone else", setProxies},
 		{"drain-delay", "0s", "how long to keep serving after SIGTERM while reporting not ready, so that load balancers can react; at most 8s", setDrainDelay},
 		{"lessons", "", "directory with one custom lesson, or one subdirectory per lesson; lessons are added to the built-in ones and reloaded when they change", func(c *config, v string) error { c.lessons = v; return nil }},
+		{"lti", "", "YAML file that lists the course platforms, such as Moodle or Canvas, that may launch assignments and receive grades (LTI 1.3); needs -data or -cluster; off if unset. " + ltiHelp, func(c *config, v string) error { c.web.LTIFile = v; return nil }},
 		{"log-level", "info", "minimum log level: debug, info, warn or error", setLogLevel},
 		{"log-format", "text", "log format: text or json", setLogFormat},
 	}
@@ -150,6 +156,10 @@ func parseOptions(command string, args []string, env environment, stderr io.Writ
 	if c.data != "" && c.cluster != "" {
 		fmt.Fprintln(stderr, "playground:", errDataAndCluster)
 		return c, errDataAndCluster
+	}
+	if c.web.LTIFile != "" && c.data == "" && c.cluster == "" {
+		fmt.Fprintln(stderr, "playground:", errLTIInMemory)
+		return c, errLTIInMemory
 	}
 	return c, nil
 }
