@@ -44,7 +44,7 @@ func besideOf(cfg sim.Config) (sim.Config, error) {
 	other := sim.DefaultConfig()
 	other.Engine, other.Seed, other.Servers = max(cfg.Engine, 1), cfg.Seed, cfg.Servers
 	other.ElectionTimeout, other.Heartbeat, other.Network, other.DiskWrite, other.Sessions = cfg.ElectionTimeout, cfg.Heartbeat, cfg.Network, cfg.DiskWrite, cfg.Sessions
-	other.GroupCommit, other.ClientTimeout, other.WaitForDisk = cfg.GroupCommit, cfg.ClientTimeout, cfg.WaitForDisk
+	other.GroupCommit, other.GroupLimit, other.ClientTimeout, other.WaitForDisk = cfg.GroupCommit, cfg.GroupLimit, cfg.ClientTimeout, cfg.WaitForDisk
 	if cfg.Algorithm == sim.Raft {
 		other.Algorithm = sim.MultiPaxos
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"raftplayground/paxos"
 	"raftplayground/raft"
 )
 
@@ -44,6 +45,17 @@ func (c *Cluster) byLeader(do func(*server) error) error {
 		return impossible("noVoter")
 	}
 	return err
+}
+
+// doPropose hands the leader a no-op. No client waits for it, so this can load a cluster beyond what its few clients could.
+func (c *Cluster) doPropose(*Action) error {
+	return c.byLeader(func(s *server) error {
+		err := s.replica.proposeNoOp()
+		if errors.Is(err, raft.ErrFull) || errors.Is(err, paxos.ErrFull) {
+			return outOfRange("propose", wrong("maxInFlight", "%v has reached this limit; raise it, or wait for a commit", s.id))
+		}
+		return err
+	})
 }
 
 func (c *Cluster) doTransfer(a *Action) error {

@@ -116,6 +116,7 @@ var verbs = map[string]verb{
 	"wake": {required: []string{"client"}, apply: (*Cluster).doWake},
 
 	// Leadership and membership: act_cluster.go.
+	"propose":      {apply: (*Cluster).doPropose},
 	"transfer":     {required: []string{"to"}, apply: (*Cluster).doTransfer},
 	"addServer":    {required: []string{"server"}, optional: []string{"learner"}, apply: (*Cluster).doAddServer},
 	"promote":      {required: []string{"server"}, apply: (*Cluster).doPromote},

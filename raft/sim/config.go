@@ -60,7 +60,9 @@ type Config struct {
 	DiskWrite raft.Micros `json:"diskWrite"`
 
 	// GroupCommit makes a disk complete all the writes that are waiting for it in a single DiskWrite.
+	// GroupLimit is the most writes in such a group; 0: there is no limit.
 	GroupCommit bool `json:"groupCommit,omitempty"`
+	GroupLimit  int  `json:"groupLimit,omitempty"`
 
 	// WaitForDisk makes a server's main loop wait for each write, as etcd's does, so that a slow disk delays heartbeats. See
 	// wait_for_disk.go.
@@ -125,6 +127,10 @@ func (c Config) Validate() error {
 		return wrong("diskWrite", "got %d, but must be between 0 and %d µs", c.DiskWrite, maxSpan)
 	case c.GroupCommit && !c.Engine.writesInTurn():
 		return wrong("groupCommit", "requires engine 2 or later")
+	case c.GroupLimit < 0 || c.GroupLimit > 1024:
+		return wrong("groupLimit", "got %d, but must be between 0 (no limit) and 1024", c.GroupLimit)
+	case c.GroupLimit > 0 && !c.GroupCommit:
+		return wrong("groupLimit", "requires groupCommit")
 	case c.ClientTimeout != 0 && (c.ClientTimeout < 1_000 || c.ClientTimeout > operationTimeout):
 		return wrong("clientTimeout", "got %d, but must be 0 (the default) or between 1000 and %d µs", c.ClientTimeout, operationTimeout)
 	case c.SnapshotEvery < 0 || c.SnapshotEvery > 1_000_000:

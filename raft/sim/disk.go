@@ -51,9 +51,7 @@ func (d *disk) schedule(s *server, seq raft.Seq) {
 		d.joined--
 	} else {
 		d.busy = max(d.busy, s.c.now) + d.write
-		if s.c.cfg.GroupCommit {
-			d.joined = len(d.writes) - 1
-		}
+		d.joined = s.c.cfg.group(len(d.writes)) - 1
 	}
 	s.c.queue.push(occurrence{at: d.busy, what: writeEnds, who: uint64(s.id), life: s.life, seq: seq})
 }
@@ -72,12 +70,21 @@ func (d *disk) reschedule(s *server) {
 // idle returns when the pending writes will be complete, if the disk stays as fast as it is.
 func (d *disk) idle(cfg *Config) raft.Micros {
 	if waiting := len(d.writes) - 1 - d.joined; waiting > 0 && cfg.Engine.writesInTurn() {
-		if cfg.GroupCommit {
-			waiting = 1
-		}
-		return d.busy + raft.Micros(waiting)*d.write
+		group := cfg.group(waiting)
+		return d.busy + raft.Micros((waiting+group-1)/group)*d.write
 	}
 	return d.busy
+}
+
+// group returns how many of the writes that wait for a disk it completes together.
+func (c *Config) group(waiting int) int {
+	switch {
+	case !c.GroupCommit:
+		return 1
+	case c.GroupLimit > 0:
+		return min(waiting, c.GroupLimit)
+	}
+	return waiting
 }
 
 // end completes the earliest pending write, whose number is seq. log is the server's current log in memory.

@@ -47,6 +47,9 @@ func (c *Cluster) Hash() string {
 			d.uint(uint64(s.disk.joined))
 		}
 	}
+	if c.cfg.GroupLimit > 0 {
+		d.uint(uint64(c.cfg.GroupLimit))
+	}
 	if c.cfg.WaitForDisk {
 		d.text("waitForDisk")
 	}

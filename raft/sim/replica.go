@@ -30,6 +30,8 @@ type replica interface {
 	// propose starts a client's command, read a client's read. They return false if this server can't do that now.
 	propose(m *ClientMessage) (waitingClient, bool)
 	read(m *ClientMessage) (waitingClient, bool)
+	// proposeNoOp makes a leader replicate an entry without a command.
+	proposeNoOp() error
 	// configure applies the server's current options.
 	configure() error
 	// ifBooted returns the status that boot would lead to; false if it would fail.

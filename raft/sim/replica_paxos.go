@@ -81,6 +81,11 @@ func (p *paxosReplica) propose(m *ClientMessage) (waitingClient, bool) {
 	return p.start(m, paxos.Command, m.command().Encode())
 }
 
+func (p *paxosReplica) proposeNoOp() error {
+	_, _, err := p.Propose(p.s.now(), paxos.NoOp, nil)
+	return err
+}
+
 // read takes a slot of its own for each read. Once that is applied, so is everything that was chosen before the read began.
 func (p *paxosReplica) read(m *ClientMessage) (waitingClient, bool) {
 	return p.start(m, paxos.NoOp, nil)

@@ -40,6 +40,8 @@ func (r *raftReplica) propose(m *ClientMessage) (waitingClient, bool) {
 	return waitingClient{index: index, term: term, op: m.clientOp}, err == nil
 }
 
+func (r *raftReplica) proposeNoOp() error { return r.ProposeNoOp(r.s.now()) }
+
 func (r *raftReplica) read(m *ClientMessage) (waitingClient, bool) {
 	level := raft.Linearizable
 	if m.Level == LevelLease {

@@ -88,9 +88,38 @@ func TestInvalidTuningIsRefused(t *testing.T) {
 		`{"version":1,"config":{"clientTimeout":5}}`:             "between 1000 and 3000000",
 		`{"version":1,"config":{"clientTimeout":3000001}}`:       "between 1000 and 3000000",
 		`{"version":1,"engine":1,"config":{"groupCommit":true}}`: "requires engine 2",
+		`{"version":1,"config":{"groupLimit":2}}`:                "requires groupCommit",
 	} {
 		if _, err := sim.ParseScenario([]byte(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got error %v, want %q", text, err, want)
+		}
+	}
+}
+
+func TestProposalsShareWritesUpToTheGroupLimit(t *testing.T) {
+	for algorithm, hash := range map[sim.Algorithm]string{
+		sim.Raft: "99db234194477647717cf89f90585a40", sim.MultiPaxos: "6cc6803a1a3c3257322d2152b07ac40a",
+	} {
+		b := newBox(t, func(c *sim.Config) {
+			c.Algorithm, c.Servers, c.DiskWrite, c.GroupCommit, c.GroupLimit = algorithm, 1, 10_000, true, 2
+		})
+		b.refused(sim.CodeImpossible, "leader", sim.Action{Do: "propose"})
+		b.leader(firstLeader)
+		b.RunUntil(b.Now() + 100_000)
+		mark, began := len(b.events), b.Now()
+		for range 6 {
+			b.do(sim.Action{Do: "propose"})
+		}
+		if got := b.DiskBusyUntil(1) - began; got != 40_000 {
+			t.Errorf("%q: the disk expects to take %d µs", algorithm, got)
+		}
+		b.RunUntil(began + 100_000)
+		got := b.times(mark, `"kind":"apply"`)
+		for i := range got {
+			got[i] -= began
+		}
+		if want := []raft.Micros{10_000, 20_000, 20_000, 30_000, 30_000, 40_000}; !slices.Equal(got, want) || b.Hash() != hash {
+			t.Errorf("%q: the entries are applied after %v µs, want %v; the hash is %s", algorithm, got, want, b.Hash())
 		}
 	}
 }
