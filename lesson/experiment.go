@@ -58,13 +58,29 @@ func (r *fileReader) experiment(n *yaml.Node) *Experiment {
 		return nil
 	}
 	params := r.settings(valueOf("params"), "params", e.Name, url.Values{})
-	e.Params = params.Encode()
-	if before := valueOf("before"); before != nil {
-		e.Before = r.settings(before, "before", e.Name, maps.Clone(params)).Encode()
+	var before url.Values
+	if n := valueOf("before"); n != nil {
+		before = r.settings(n, "before", e.Name, maps.Clone(params))
 	}
 	if n := valueOf("sliders"); n != nil {
 		e.Sliders = r.sliders(n, definition)
 	}
+	// A parameter of the experiment's former setup selects that setup for the whole step, wherever the step names it.
+	for _, p := range definition.FormerParams() {
+		if definition.For(params) == definition && (before.Has(p.Name) || slices.Contains(e.Sliders, p.Name)) {
+			params.Set(p.Name, p.Format(p.Default))
+			if before != nil && !before.Has(p.Name) {
+				before.Set(p.Name, params.Get(p.Name))
+			}
+		}
+	}
+	for _, query := range []url.Values{params, before} {
+		if err := definition.RefuseMixed(query); err != nil {
+			r.report(n.Line, "experiment: %v", err)
+			break
+		}
+	}
+	e.Params, e.Before = params.Encode(), before.Encode()
 	return e
 }
 
@@ -90,10 +106,7 @@ func (r *fileReader) settings(n *yaml.Node, what, name string, query url.Values)
 }
 
 func (r *fileReader) sliders(n *yaml.Node, of *experiment.Experiment) []string {
-	known := vocabulary{noun: "parameter"}
-	for _, p := range of.Params {
-		known.words = append(known.words, p.Name)
-	}
+	known := vocabulary{noun: "parameter", words: of.ParamNames()}
 	all := r.strings(n, "experiment: sliders")
 	for _, name := range all {
 		if !slices.Contains(known.words, name) {

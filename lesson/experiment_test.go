@@ -124,3 +124,17 @@ func TestGuidesShowTheExperimentExample(t *testing.T) {
 		t.Errorf("the guide's example differs from the one that is tested here (%v)", err)
 	}
 }
+
+func TestFormerSliderSelectsTheFormerSetup(t *testing.T) {
+	edits := []string{"name: downtime", "name: throughput", "{series: [raft], spread: 25}", "{series: [both]}", "[spread]", "[rtt]"}
+	l, problems := plotDraft(append(edits, "{spread: 150}", "{series: [neither]}")...)
+	if problems != "" {
+		t.Fatal(problems)
+	}
+	if got := l.Steps[0].Experiment; got.Params != "rtt=10&series=both" || got.Before != "rtt=10&series=neither" {
+		t.Errorf("got %+v", got)
+	}
+	if _, problems := plotDraft(append(edits, "{spread: 150}", "{batch: 4}")...); !strings.Contains(problems, "older setup") {
+		t.Errorf("mixing both setups gives %q", problems)
+	}
+}

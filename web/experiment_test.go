@@ -105,8 +105,8 @@ func TestExperimentsRejectBadParameters(t *testing.T) {
 	s := newDefaultSite(t)
 	const results = "/api/experiments/downtime/results"
 	for path, want := range map[string]string{
-		results + "?timeout=9999":                "400 from 50 to 500",
-		results + "?timeout=NaN":                 "400 from 50 to 500",
+		results + "?timeout=9999":                "400 from 50 to 1000",
+		results + "?timeout=NaN":                 "400 from 50 to 1000",
 		results + "?timeuot=150":                 "400 this experiment takes timeout",
 		results + "?runs=2001":                   "400 from 1 to 2000",
 		results + "?runs=0":                      "400 from 1 to 2000",

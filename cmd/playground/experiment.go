@@ -91,9 +91,9 @@ func parseExperiment(args []string, stderr io.Writer) (*experimentOptions, error
 	own.VisitAll(func(f *flag.Flag) { flags.Var(f.Value, f.Name, f.Usage) })
 	// The name may come after the options, so accept every experiment's parameters here. Parse refuses the wrong ones.
 	for _, e := range experiment.All() {
-		for _, p := range e.Params {
-			if flags.Lookup(p.Name) == nil {
-				flags.Func(p.Name, "", setQuery(query, p.Name))
+		for _, name := range e.ParamNames() {
+			if flags.Lookup(name) == nil {
+				flags.Func(name, "", setQuery(query, name))
 			}
 		}
 	}

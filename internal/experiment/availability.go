@@ -1,6 +1,8 @@
 package experiment
 
 import (
+	"slices"
+
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -27,10 +29,7 @@ var packetLoss = &Experiment{
 	Series: availabilitySeries, labels: "availability",
 	Setting: "loss", Settings: []float64{0, 20, 40, 60, 80},
 	X: Axis{Name: "loss", Unit: Percent}, Y: availability,
-	plan: planPacketLoss,
-	findings: func(r *Result) []Phrase {
-		return availabilityFindings(r, "packet-loss.result."+r.Request.chosen("links"), 60)
-	},
+	plan: planPacketLoss, findings: packetLossFindings,
 }
 
 var flappingLink = &Experiment{
@@ -43,10 +42,7 @@ var flappingLink = &Experiment{
 	Series: availabilitySeries, labels: "availability",
 	Setting: "down", Settings: []float64{50, 200, 400, 600, 800},
 	X: Axis{Name: "down", Unit: Milliseconds}, Y: availability,
-	plan: planFlappingLink,
-	findings: func(r *Result) []Phrase {
-		return availabilityFindings(r, "flapping-link.result."+r.Request.chosen("cut"), 400)
-	},
+	plan: planFlappingLink, findings: flappingLinkFindings,
 }
 
 func planPacketLoss(t *trial) plan {
@@ -96,12 +92,72 @@ func planAvailability(t *trial, fault func(*driver)) plan {
 	}, gauge}
 }
 
-func availabilityFindings(r *Result, key string, setting float64) []Phrase {
-	var medians []Phrase
-	for _, s := range r.Series {
-		medians = append(medians, phrase("availability."+s.Name, "value", r.median(s.Name, setting)))
+func packetLossFindings(r *Result) []Phrase {
+	links := r.Request.chosen("links")
+	found := availabilityFindings(r, "packet-loss.result."+links, 60, timeoutContext(r, "packet-loss"))
+	if links == "leader" {
+		found = append(found, phrase("packet-loss.result.assumes.leader").asContext())
 	}
-	return []Phrase{phrase(key, "setting", setting, "medians", medians)}
+	return found
+}
+
+func flappingLinkFindings(r *Result) []Phrase {
+	const down = 400
+	cut := r.Request.chosen("cut")
+	context := timeoutContext(r, "flapping-link")
+	ofRaft, ofCheckQuorum := r.group(seriesRaft, down), r.group(seriesCheckQuorum, down)
+	if cut == "link" && ofRaft.Runs > 0 && ofRaft.Median < 100 {
+		// A link matters only while one of its ends leads, so the number of elections decides the result.
+		counts := []Phrase{phrase("availability.raft", "value", medianElections(ofRaft))}
+		if ofCheckQuorum.Runs > 0 {
+			counts = append(counts, phrase("availability.checkquorum", "value", medianElections(ofCheckQuorum)))
+		}
+		context = phrase("flapping-link.result.elections", "counts", counts)
+	}
+	return availabilityFindings(r, "flapping-link.result."+cut, down, context)
+}
+
+func medianElections(g Group) int {
+	var counts []int
+	for _, p := range g.sorted {
+		counts = append(counts, int(p.elections.won))
+	}
+	slices.Sort(counts)
+	return counts[g.rank(50)]
+}
+
+func timeoutContext(r *Result, name string) Phrase {
+	low := r.Request.number("timeout")
+	return phrase(name+".result.assumes", "low", low, "high", 2*low).asContext()
+}
+
+// availabilityFindings states the medians at one setting, how each series compares with plain Raft there, and the worst run.
+func availabilityFindings(r *Result, key string, setting float64, context Phrase) []Phrase {
+	e := r.Request.Experiment
+	plain, worst, worstSeries := r.group(seriesRaft, setting), Group{Min: 100}, ""
+	var medians []Phrase
+	byVerdict := map[string][]Phrase{}
+	for _, s := range r.Series {
+		g := r.group(s.Name, setting)
+		medians = append(medians, phrase("availability."+s.Name, "value", g.Percentile(50)))
+		if s.Name != seriesRaft && plain.Runs > 0 {
+			verdict := compare(g, plain)
+			byVerdict[verdict] = append(byVerdict[verdict], e.SeriesLabel(s.Name))
+		}
+		if g.Min < worst.Min {
+			worst, worstSeries = g, s.Name
+		}
+	}
+	if worstSeries == "" {
+		return []Phrase{phrase(key, "setting", setting, "medians", medians), phrase("availability.result.none"), context}
+	}
+	found := []Phrase{phrase(key, "setting", setting, "medians", medians)}
+	for _, verdict := range []string{higher, lower, unclear} {
+		if series := byVerdict[verdict]; series != nil {
+			found = append(found, phrase("availability.result."+verdict, "series", series, "runs", plain.Runs))
+		}
+	}
+	return append(found, phrase("availability.result.worst", "series", e.SeriesLabel(worstSeries), "value", worst.Percentile(0)), context)
 }
 
 // outages measures the share of the fault window in which the client isn't waiting for a slow write.
@@ -111,6 +167,7 @@ type outages struct {
 	down    raft.Micros
 	longest raft.Micros
 	elected raft.Micros // when the latest leader won
+	won     uint16      // elections in the fault window
 	moment  raft.Micros
 	why     question
 }
@@ -122,7 +179,9 @@ func (o *outages) observe(e *sim.Event) {
 	case e.Kind == sim.Invoked && e.At < o.end:
 		o.pending = *e.Operation
 	case e.Kind == sim.RoleChanged && e.Fact.Role == raft.Leader:
-		o.elected = e.At
+		if o.elected = e.At; e.At < o.end {
+			o.won++
+		}
 	case e.Kind == sim.Returned:
 		o.finish(min(e.At, o.end+slowWrite))
 	}
@@ -148,5 +207,5 @@ func (o *outages) finish(at raft.Micros) {
 // read points to the slowest write: to the election that it waited for, or else to its middle.
 func (o *outages) read() reading {
 	o.finish(o.end + slowWrite)
-	return reading{value: 100 * float64(faultWindow-o.down) / float64(faultWindow), moment: o.moment, why: o.why}
+	return reading{value: 100 * float64(faultWindow-o.down) / float64(faultWindow), moment: o.moment, why: o.why, elections: elections{won: o.won}}
 }

@@ -13,9 +13,10 @@ var downtimeAxis = Axis{Name: "downtime", Unit: Milliseconds}
 var downtime = &Experiment{
 	Name: "downtime", Plot: CDF, Runs: 1000,
 	Params: []Param{
-		{Name: "timeout", Unit: Milliseconds, Min: 50, Max: 500, Step: 10, Default: 150},
-		{Name: "spread", Unit: Milliseconds, Min: 0, Max: 300, Step: 5, Default: 150},
+		{Name: "timeout", Unit: Milliseconds, Min: 50, Max: 1000, Step: 10, Default: 150},
+		{Name: "spread", Unit: Milliseconds, Min: 0, Max: 1000, Step: 5, Default: 150},
 		{Name: "latency", Unit: Milliseconds, Min: 1, Max: 20, Step: 1, Default: 10},
+		{Name: "sync", Unit: Milliseconds, Min: 0, Max: 800, Step: 50, Default: 0},
 	},
 	Series: []string{seriesRaft, seriesPaxos},
 	X:      downtimeAxis, Y: shareOfRuns,
@@ -31,8 +32,7 @@ func planDowntime(t *trial) plan {
 	if timeouts[0] >= cfg.ElectionTimeout[0] {
 		cfg.ElectionTimeout = timeouts
 	}
-	gauge := &failover{}
-	return plan{cfg, func(d *driver) {
+	begin := func(d *driver) {
 		settle := cfg.Heartbeat + cfg.Latency + cfg.Jitter // by then, every follower has received a heartbeat
 		d.elect(1)
 		if cfg.ElectionTimeout != timeouts {
@@ -40,18 +40,40 @@ func planDowntime(t *trial) plan {
 			d.do(sim.Action{Do: "configure", ElectionTimeout: &timeouts})
 		}
 		d.wait(2*settle + t.within(cfg.Heartbeat))
+	}
+	if t.number("sync") > 0 {
+		return planSlowDisks(t, cfg, begin)
+	}
+	gauge := &failover{}
+	return plan{cfg, func(d *driver) {
+		begin(d)
 		d.do(sim.Action{Do: "crash", Server: 1})
 		d.await(electionLimit, gauge.done)
 	}, gauge}
 }
 
 func downtimeFindings(r *Result) []Phrase {
-	low := r.Request.number("timeout")
+	low, spread, latency := r.Request.number("timeout"), r.Request.number("spread"), r.Request.number("latency")
 	ofRaft, ofPaxos := r.group(seriesRaft, 0), r.group(seriesPaxos, 0)
-	return []Phrase{
-		phrase("downtime.result", "low", low, "high", low+r.Request.number("spread"), "median", ofRaft.Percentile(50), "worst", ofRaft.Percentile(100)),
+	key, cause := "downtime.result", Phrase{}
+	if slowest := r.Request.number("sync"); slowest > 0 {
+		key = "downtime.result.slow"
+		needless := ofRaft.count(func(e elections) bool { return e.needless })
+		cause = phrase("downtime.result.needless", "sync", slowest, "needless", needless, "runs", ofRaft.size())
+	} else {
+		write := toMillis(sim.DefaultConfig().DiskWrite)
+		cause = phrase("downtime.result.vote", "from", write+latency, "to", write+2*latency, "spread", spread,
+			"failed", ofRaft.count(func(e elections) bool { return e.failed }), "runs", ofRaft.size())
+	}
+	found := []Phrase{
+		phrase(key, "low", low, "high", low+spread, "median", ofRaft.Percentile(50), "worst", ofRaft.Percentile(100), "runs", ofRaft.Runs),
+		cause,
 		phrase("downtime.result.paxos", "median", ofPaxos.Percentile(50), "worst", ofPaxos.Percentile(100)),
 	}
+	if ofRaft.Runs > 0 && ofPaxos.Runs > 0 {
+		found = append(found, phrase("downtime.result.paxos."+compare(ofPaxos, ofRaft), "runs", ofPaxos.Runs))
+	}
+	return found
 }
 
 // failover measures the time from a crash until there is a new leader.
@@ -98,6 +120,7 @@ func (f *failover) observe(e *sim.Event) {
 // first timeout, so it points to the middle of that wait.
 func (f *failover) read() reading {
 	r := reading{value: toMillis(f.recovered - f.crashed), moment: (f.crashed + f.began) / 2, why: question{ask: "leader"}}
+	r.elections.failed = f.failed
 	if !f.done() {
 		r.value, r.censored = toMillis(electionLimit), true
 	}

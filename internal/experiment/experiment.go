@@ -10,6 +10,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"net/url"
+	"slices"
 	"strings"
 
 	"raftplayground/internal/text/usertext"
@@ -34,17 +36,26 @@ const (
 
 // Experiment is a question with its parameters. Experiments are shared and must not be modified.
 type Experiment struct {
-	Name     string
-	Plot     Plot
-	Params   []Param
-	Series   []string
-	X, Y     Axis
-	Settings []float64 // what a curve varies from point to point, such as the number of servers; empty for a CDF
-	Setting  string    // the name of that quantity
-	Runs     int       // the default number of runs, over all series and settings
-	Paper    bool      // the experiment reproduces a figure of the Raft paper
-	Source   string    // the URL of published data that the experiment uses or is compared with
+	Name        string
+	Plot        Plot
+	Params      []Param
+	Series      []string
+	X, Y        Axis
+	Settings    []float64 // what a curve varies from point to point, such as the number of servers; empty for a CDF
+	Setting     string    // the name of that quantity
+	SettingUnit string    // its unit, if it isn't X
+	Runs        int       // the default number of runs, over all series and settings
+	Paper       bool      // the experiment reproduces a figure of the Raft paper
+	Source      string    // the URL of published data that the experiment uses or is compared with
 
+	// Published are the percentiles that the source measured, by series.
+	Published map[string][]Percentile
+
+	// Former is the setup that the experiment had before, with other parameters. A query that sets one of those selects it, so
+	// that old links and commands give the same runs.
+	Former *Experiment
+
+	texts    string // the catalog group with its setup; empty: the experiment's name
 	labels   string // the catalog group with the names of its series; empty: the experiment's name
 	plan     func(*trial) plan
 	findings func(*Result) []Phrase
@@ -55,7 +66,58 @@ type Axis struct {
 	Name       string
 	Unit       string
 	Categories []string
+	Log        bool // its values span orders of magnitude
 }
+
+// Percentile says that a share of the runs, in percent, had at most a value.
+type Percentile struct {
+	Share float64 `json:"share"`
+	Value float64 `json:"value"`
+}
+
+// FormerParams returns the parameters that select the former setup.
+func (e *Experiment) FormerParams() []Param {
+	if e.Former == nil {
+		return nil
+	}
+	return e.Former.paramsNotIn(e)
+}
+
+func (e *Experiment) paramsNotIn(other *Experiment) []Param {
+	return slices.DeleteFunc(slices.Clone(e.Params), func(p Param) bool {
+		return slices.ContainsFunc(other.Params, func(q Param) bool { return q.Name == p.Name })
+	})
+}
+
+// firstSet returns the name of the first of these parameters that a query sets, or "".
+func firstSet(query url.Values, params []Param) string {
+	if i := slices.IndexFunc(params, func(p Param) bool { return query.Has(p.Name) }); i >= 0 {
+		return params[i].Name
+	}
+	return ""
+}
+
+// ParamNames returns the names of all parameters that a query may set, in either setup.
+func (e *Experiment) ParamNames() (names []string) {
+	for _, p := range slices.Concat(e.Params, e.FormerParams()) {
+		names = append(names, p.Name)
+	}
+	return names
+}
+
+// For returns the setup that a query selects: the experiment itself or its Former.
+func (e *Experiment) For(query url.Values) *Experiment {
+	if firstSet(query, e.FormerParams()) != "" {
+		return e.Former
+	}
+	return e
+}
+
+// Setup returns the text that says how the experiment measures.
+func (e *Experiment) Setup() Phrase { return phrase(cmp.Or(e.texts, e.Name) + ".setup") }
+
+// HigherIsBetter reports whether the worst run is the one with the lowest value.
+func (e *Experiment) HigherIsBetter() bool { return e.Measured().Name == availability.Name }
 
 // Measured returns the axis that shows the runs' values.
 func (e *Experiment) Measured() Axis {

@@ -13,33 +13,70 @@ var (
 	figure16Bottom = figure16("figure16-bottom", [][2]int{{12, 24}, {25, 50}, {50, 100}, {100, 200}, {150, 300}}, figure16BottomFindings)
 )
 
+// published are the 10th, 50th and 90th percentiles of the paper's curves, in ms. They come from the vector graphics in the
+// dissertation's source (leaderelection/benchmarks-*.svg), which agree with the numbers in the text to within 1 ms.
+var published = map[string][3]float64{
+	"150-150": {19_970, 41_105, 84_937}, "150-151": {434, 1199, 3132}, "150-155": {119, 287, 609},
+	"150-175": {107, 141, 291}, "150-200": {110, 146, 194}, "150-300": {125, 171, 244},
+	"100-200": {85, 120, 166}, "50-100": {48, 67, 96}, "25-50": {31, 43, 74}, "12-24": {20, 30, 53},
+}
+
+// paperRuns is the number of trials behind each of the paper's curves, except for 150–150 ms.
+const paperRuns = 1000
+
+// fittedWrite is the time in ms to save a vote that fits the paper's curves best. The paper doesn't report it.
+const fittedWrite = 2.4
+
 func figure16(name string, ranges [][2]int, findings func(*Result) []Phrase) *Experiment {
+	logs := choice("logs", "different", "equal")
 	e := &Experiment{
-		Name: name, Plot: CDF, Runs: 50 * len(ranges), Paper: true, Source: "https://raft.github.io/raft.pdf",
+		Name: name, Plot: CDF, Runs: 200 * len(ranges), Paper: true, Source: "https://raft.github.io/raft.pdf", texts: "paper",
 		Params: []Param{
-			{Name: "broadcast", Unit: Milliseconds, Min: 1, Max: 20, Step: 1, Default: 15},
-			// The paper gives only the sum of the round trip and the disk write.
-			{Name: "disk-share", Unit: Percent, Min: 0, Max: 90, Step: 10, Default: 50},
-			choice("logs", "different", "equal"),
+			{Name: "write", Unit: Milliseconds, Min: 0, Max: 10, Step: 0.1, Default: fittedWrite},
+			{Name: "round-trip", Unit: Milliseconds, Min: 0.2, Max: 10, Step: 0.1, Default: 0.6},
+			logs,
 		},
-		X: downtimeAxis, Y: shareOfRuns, findings: findings,
+		X: downtimeAxis, Y: shareOfRuns, findings: findings, Published: map[string][]Percentile{},
 	}
 	timeouts := map[string][2]raft.Micros{}
 	for _, r := range ranges {
 		series := fmt.Sprintf("%d-%d", r[0], r[1])
 		e.Series = append(e.Series, series)
 		timeouts[series] = [2]raft.Micros{raft.Micros(r[0]) * millisecond, raft.Micros(r[1]) * millisecond}
+		for i, share := range []float64{10, 50, 90} {
+			if value := published[series][i]; value < toMillis(electionLimit) {
+				e.Published[series] = append(e.Published[series], Percentile{share, value})
+			}
+		}
 	}
 	e.plan = func(t *trial) plan { return planFigure16(t, timeouts[t.series]) }
+
+	former := *e
+	former.Runs, former.texts = 50*len(ranges), "paper.broadcast"
+	former.Params = []Param{
+		{Name: "broadcast", Unit: Milliseconds, Min: 1, Max: 20, Step: 1, Default: 15},
+		{Name: "disk-share", Unit: Percent, Min: 0, Max: 90, Step: 10, Default: 50},
+		logs,
+	}
+	e.Former = &former
 	return e
+}
+
+// voteCosts returns the time that it takes to save a vote, and the time of a round trip.
+func voteCosts(r Request) (write, roundTrip raft.Micros) {
+	if r.Experiment.Former != nil {
+		return r.duration("write"), r.duration("round-trip")
+	}
+	broadcast := r.duration("broadcast")
+	write = broadcast * raft.Micros(r.number("disk-share")) / 100
+	return write, broadcast - write
 }
 
 func planFigure16(t *trial, timeouts [2]raft.Micros) plan {
 	cfg := t.config()
-	broadcast := t.duration("broadcast")
-	cfg.DiskWrite = broadcast * raft.Micros(t.number("disk-share")) / 100
-	oneWay := (broadcast - cfg.DiskWrite) / 2
-	cfg.Latency, cfg.Jitter = max(oneWay*9/10, 100), oneWay/5
+	write, roundTrip := voteCosts(t.Request)
+	oneWay := roundTrip / 2
+	cfg.DiskWrite, cfg.Latency, cfg.Jitter = write, max(oneWay*9/10, 100), oneWay/5
 	cfg.Heartbeat = timeouts[0] / 2
 	cfg.Start = &sim.Start{Servers: make([]sim.ServerStart, cfg.Servers)}
 	for i := range cfg.Start.Servers {
@@ -60,7 +97,7 @@ func planFigure16(t *trial, timeouts [2]raft.Micros) plan {
 		for follower := raft.NodeID(2); int(follower) <= cfg.Servers; follower++ {
 			d.do(sim.Action{Do: "cut", From: follower, To: 1}) // a leader that gets no replies can't repair the logs
 		}
-		d.wait(2 * broadcast)
+		d.wait(2 * (write + roundTrip))
 		d.do(sim.Action{Do: "configure", ElectionTimeout: &timeouts})
 		d.do(sim.Action{Do: "beat", Server: 1})
 		d.wait(t.within(cfg.Heartbeat))
@@ -70,17 +107,38 @@ func planFigure16(t *trial, timeouts [2]raft.Micros) plan {
 }
 
 func figure16TopFindings(r *Result) []Phrase {
-	return []Phrase{
-		phrase("figure16-top.result.none", "median", r.median("150-150", 0)),
-		phrase("figure16-top.result.little", "median", r.median("150-155", 0)),
-		phrase("figure16-top.result.more", "worst", r.group("150-200", 0).Percentile(100)),
-	}
+	return append(mediansVersusPaper(r, "150-150", "150-151", "150-155", "150-300"), slowestVersusPaper(r, "150-200", 513), voteContext(r))
 }
 
 func figure16BottomFindings(r *Result) []Phrase {
-	shortest := r.group("12-24", 0)
-	return []Phrase{
-		phrase("figure16-bottom.result.shortest", "mean", shortest.Average(), "worst", shortest.Percentile(100)),
-		phrase("figure16-bottom.result.usual", "mean", r.group("150-300", 0).Average()),
+	return append(mediansVersusPaper(r, "12-24", "50-100", "150-300"), slowestVersusPaper(r, "12-24", 152), voteContext(r))
+}
+
+// mediansVersusPaper returns one sentence, or none if the request has none of these series.
+func mediansVersusPaper(r *Result, series ...string) []Phrase {
+	var medians []Phrase
+	for _, name := range series {
+		if r.groups(name) != nil {
+			label := r.Request.Experiment.SeriesLabel(name)
+			medians = append(medians, phrase("paper.result.median", "range", label, "median", r.median(name, 0), "paper", millis(published[name][1])))
+		}
 	}
+	if medians == nil {
+		return nil
+	}
+	return []Phrase{phrase("paper.result.medians", "medians", medians)}
+}
+
+// slowestVersusPaper compares maxima only if they come from equally many runs, because a maximum grows with their number.
+func slowestVersusPaper(r *Result, series string, paper float64) Phrase {
+	g, key := r.group(series, 0), "paper.result.slowest"
+	if g.Runs != paperRuns {
+		key += ".unlike"
+	}
+	return phrase(key, "range", r.Request.Experiment.SeriesLabel(series), "runs", g.Runs, "worst", g.Percentile(100), "paper", millis(paper))
+}
+
+func voteContext(r *Result) Phrase {
+	write, roundTrip := voteCosts(r.Request)
+	return phrase("paper.result.assumes", "vote", millis(toMillis(write+roundTrip/2)), "fitted", millis(fittedWrite)).asContext()
 }

@@ -7,6 +7,13 @@ import "slices"
 type Phrase struct {
 	Key  string
 	Args map[string]any
+
+	context bool // it names an assumption, and quotes no measurement
+}
+
+func (p Phrase) asContext() Phrase {
+	p.context = true
+	return p
 }
 
 // Quantity is a measured value.
@@ -37,15 +44,18 @@ func (p Phrase) unsupported() bool {
 	return false
 }
 
-// findings returns the sentences that state a result. They quote measurements and draw no conclusions, so they hold for all
-// parameters.
+// findings returns the sentences that state a result. They must hold for all parameters, so whatever they conclude is computed
+// from the runs (see compare.go).
 func findings(r *Result) []Phrase {
 	e := r.Request.Experiment
 	if needed := r.Request.groups(); r.Done < needed {
 		return []Phrase{phrase("tooFew", "needed", needed)}
 	}
 	found := slices.DeleteFunc(e.findings(r), Phrase.unsupported)
-	fallBack := len(found) == 0 // the experiment's own sentences are all about other series
+	fallBack := !slices.ContainsFunc(found, func(p Phrase) bool { return !p.context }) // the results are all about other series
+	if fallBack {
+		found = nil
+	}
 	for _, s := range r.Series {
 		var all []Point
 		for _, g := range s.Groups {
@@ -80,6 +90,9 @@ func (r *Result) group(series string, setting float64) Group {
 	}
 	return Group{}
 }
+
+// millis returns a parameter or a setting as a quantity.
+func millis(value float64) Quantity { return Quantity{Value: value, Unit: Milliseconds} }
 
 func (r *Result) median(series string, setting float64) Quantity {
 	return r.group(series, setting).Percentile(50)

@@ -44,11 +44,15 @@ func planCommitLatency(t *trial) plan {
 }
 
 func commitLatencyFindings(r *Result) []Phrase {
+	three, five := r.group(seriesHealthy, 3), r.group(seriesHealthy, 5)
+	ofRaft, ofPaxos := r.group(seriesRaft, 5), r.group(seriesPaxos, 5)
 	return []Phrase{
-		phrase("commit-latency.result", "three", r.median(seriesHealthy, 3), "five", r.median(seriesHealthy, 5), "nine", r.median(seriesHealthy, 9)),
+		phrase("commit-latency.result", "three", three.Percentile(50), "five", five.Percentile(50), "nine", r.median(seriesHealthy, 9)),
+		phrase("commit-latency.result.size."+compare(five, three), "runs", five.Runs, "worst", five.Percentile(100)),
 		phrase("commit-latency.result."+r.Request.chosen("slow"), "delay", r.Request.number("delay"),
-			"two", r.median(seriesRaft, 2), "three", r.median(seriesRaft, 3), "five", r.median(seriesRaft, 5)),
-		phrase("commit-latency.result.paxos", "five", r.median(seriesPaxos, 5)),
+			"two", r.median(seriesRaft, 2), "three", r.median(seriesRaft, 3), "five", ofRaft.Percentile(50)),
+		phrase("commit-latency.result.paxos."+compare(ofPaxos, ofRaft), "five", ofPaxos.Percentile(50)),
+		phrase("commit-latency.result.assumes").asContext(),
 	}
 }
 
@@ -94,7 +98,7 @@ func (o *operationTimer) read() reading {
 // about returns the question "What happened to this operation?"
 func about(op *sim.Operation) question {
 	if op.Level != "" {
-		return question{"read", op.ID}
+		return question{ask: "read", operation: op.ID}
 	}
-	return question{"write", op.ID}
+	return question{ask: "write", operation: op.ID}
 }

@@ -77,14 +77,20 @@ func regionsFindings(r *Result) []Phrase {
 	if r.groups(seriesWrite) == nil {
 		return nil
 	}
-	byMedian := func(a, b Group) int { return cmp.Compare(a.Median, b.Median) }
-	best, worst := slices.MinFunc(r.groups(seriesWrite), byMedian), slices.MaxFunc(r.groups(seriesWrite), byMedian)
+	ranked := slices.SortedStableFunc(slices.Values(r.groups(seriesWrite)), func(a, b Group) int { return cmp.Compare(a.Median, b.Median) })
+	best, next, worst := ranked[0], ranked[1], ranked[len(ranked)-1]
 	region := func(index float64) Phrase { return phrase("choice." + regionNames[int(index)]) }
+	key := "regions.result"
+	if compare(best, next) != lower {
+		key += ".tie"
+	}
+	ofPaxos := r.group(seriesPaxos, best.Setting)
 	return []Phrase{
-		phrase("regions.result", "client", region(r.Request.number("client")),
-			"best", region(best.Setting), "fastest", best.Percentile(50), "worst", region(worst.Setting), "slowest", worst.Percentile(50)),
+		phrase(key, "client", region(r.Request.number("client")), "best", region(best.Setting), "fastest", best.Percentile(50),
+			"runs", best.Runs, "next", region(next.Setting), "second", next.Percentile(50), "worst", region(worst.Setting), "slowest", worst.Percentile(50)),
 		phrase("regions.result.reads", "best", region(best.Setting), "read", r.median(seriesRead, best.Setting),
 			"lease", r.median(seriesLease, best.Setting), "stale", r.median(seriesStale, best.Setting)),
-		phrase("regions.result.paxos", "median", r.median(seriesPaxos, best.Setting)),
+		phrase("regions.result.paxos."+compare(ofPaxos, best), "median", ofPaxos.Percentile(50)),
+		phrase("regions.result.assumes").asContext(),
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"raftplayground/raft"
 )
 
 const (
@@ -61,9 +63,12 @@ func (p Param) parse(text string) (value float64, ok bool) {
 		return float64(i), i >= 0
 	}
 	value, err := strconv.ParseFloat(text, 64)
-	steps := math.Round((value - p.Min) / p.Step)
-	return math.Abs(value), err == nil && value >= p.Min && value <= p.Max && value == p.Min+steps*p.Step // Abs turns -0 into 0
+	nearest := p.At(int(math.Round((value - p.Min) / p.Step)))
+	return nearest, err == nil && value >= p.Min && value <= p.Max && value == nearest
 }
+
+// At returns the slider's value a number of steps above its minimum.
+func (p Param) At(steps int) float64 { return round(p.Min + float64(steps)*p.Step) }
 
 // ParamError reports a parameter that doesn't exist or has an invalid value.
 type ParamError struct {
@@ -104,6 +109,10 @@ func parse(name string, query url.Values, maxRuns int) (Request, error) {
 	if err != nil {
 		return Request{}, err
 	}
+	if err := e.RefuseMixed(query); err != nil {
+		return Request{}, err
+	}
+	e = e.For(query)
 	r := Request{Experiment: e, Series: e.Series, Runs: e.Runs, Seed: 1}
 	for _, p := range e.Params {
 		r.values = append(r.values, p.Default)
@@ -114,6 +123,19 @@ func parse(name string, query url.Values, maxRuns int) (Request, error) {
 		}
 	}
 	return r, nil
+}
+
+// RefuseMixed returns an error if a query has parameters of both the current and the former setup.
+func (e *Experiment) RefuseMixed(query url.Values) error {
+	former := firstSet(query, e.FormerParams())
+	if former == "" {
+		return nil
+	}
+	if current := firstSet(query, e.paramsNotIn(e.Former)); current != "" {
+		want := fmt.Sprintf("left out when %s is set, because it selects an older setup without that parameter", current)
+		return &ParamError{Name: former, Got: query.Get(former), Want: want}
+	}
+	return nil
 }
 
 func (r *Request) set(name, text string, maxRuns int) (err error) {
@@ -187,6 +209,8 @@ func (r Request) number(name string) float64 {
 	_, value := r.param(name)
 	return value
 }
+
+func (r Request) duration(name string) raft.Micros { return fromMillis(r.number(name)) }
 
 func (r Request) chosen(name string) string {
 	p, value := r.param(name)

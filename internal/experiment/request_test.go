@@ -7,13 +7,14 @@ import (
 )
 
 func TestEverySliderPositionSurvivesItsQuery(t *testing.T) {
-	for _, e := range All() {
-		if n := len(e.Params); n < 2 || n > 3 {
-			t.Errorf("%s has %d sliders, want two or three", e.Name, n)
+	for _, e := range setups() {
+		if n := len(e.Params); n < 2 || n > 4 {
+			t.Errorf("%s has %d sliders, want two to four", e.Name, n)
 		}
 		for _, p := range e.Params {
 			hasDefault := false
-			for value := p.Min; value <= p.Max; value += p.Step {
+			for step := 0; p.At(step) <= p.Max; step++ {
+				value := p.At(step)
 				r := request(t, e.Name+"?"+p.Name+"="+p.Format(value))
 				if again := request(t, r.Key()); again.Key() != r.Key() || again.number(p.Name) != value {
 					t.Errorf("%s came back as %s, want %s = %v", r.Key(), again.Key(), p.Name, value)

@@ -103,6 +103,19 @@ func (g Group) Percentile(percent int) Quantity {
 	return Quantity{Value: p.Value, Unit: g.unit, Over: p.Censored}
 }
 
+// size returns the number of runs, as a quantity that is missing if there are none.
+func (g Group) size() Quantity { return Quantity{Value: float64(g.Runs), missing: g.Runs == 0} }
+
+// count returns the number of runs whose elections satisfy a condition.
+func (g Group) count(is func(elections) bool) (n int) {
+	for _, p := range g.sorted {
+		if is(p.elections) {
+			n++
+		}
+	}
+	return n
+}
+
 // Average returns the mean.
 func (g Group) Average() Quantity {
 	return Quantity{Value: g.Mean, Unit: g.unit, Over: g.Censored > 0, missing: g.Runs == 0}

@@ -20,6 +20,15 @@ type Point struct {
 	Value float64 `json:"value"`
 	// Censored means that the run reached its time limit first. Value is then a lower bound.
 	Censored bool `json:"censored,omitempty"`
+
+	elections elections
+}
+
+// elections is what a run saw of elections. Sentences use it to say why a result came out as it did.
+type elections struct {
+	won      uint16 // how many had a winner while the fault lasted
+	failed   bool   // the first one after the crash had no winner
+	needless bool   // one began while the leader was running
 }
 
 // Runs differ a hundredfold in cost, so a batch is a number of events, not of runs.

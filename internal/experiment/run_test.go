@@ -39,9 +39,20 @@ func result(t testing.TB, text string) *Result {
 	return new(r.Summarize(points))
 }
 
+// setups returns all experiments, followed by their former setups.
+func setups() []*Experiment {
+	all := All()
+	for _, e := range All() {
+		if e.Former != nil {
+			all = append(all, e.Former)
+		}
+	}
+	return all
+}
+
 // corners returns the requests in which every slider is at one of its ends, with every choice. Each tries every group once.
 func corners(t testing.TB, e *Experiment) []Request {
-	all := []Request{request(t, e.Name)}
+	all := []Request{request(t, e.Name+"?"+e.Params[0].Name+"="+e.Params[0].Format(e.Params[0].Default))}
 	all[0].Runs = all[0].groups()
 	for i, p := range e.Params {
 		step := p.Max - p.Min
@@ -50,9 +61,9 @@ func corners(t testing.TB, e *Experiment) []Request {
 		}
 		var next []Request
 		for _, r := range all {
-			for value := p.Min; value <= p.Max; value += step {
+			for value := p.Min; round(value) <= p.Max; value += step {
 				r.values = slices.Clone(r.values)
-				r.values[i] = value
+				r.values[i] = round(value)
 				r.Seed++
 				next = append(next, r)
 			}
@@ -64,7 +75,7 @@ func corners(t testing.TB, e *Experiment) []Request {
 
 // The scenario goes through JSON and Scenario.Run, which verifies its hash, while a new gauge watches.
 func TestReplayReproducesEveryMeasurement(t *testing.T) {
-	for _, e := range All() {
+	for _, e := range setups() {
 		for n, r := range corners(t, e) {
 			points, err := r.Run(t.Context(), nil)
 			if err != nil {

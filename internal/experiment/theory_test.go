@@ -56,7 +56,24 @@ func TestCommitWaitsForTheFastestMajority(t *testing.T) {
 	}
 }
 
-func TestThroughputMatchesItsBottleneck(t *testing.T) {
+func TestThroughputSaturatesAtItsBottleneck(t *testing.T) {
+	for _, r := range corners(t, throughput) {
+		roundTrip, write, batch := r.number("round-trip"), r.number("write"), r.number("batch")
+		want := map[string]float64{
+			seriesNeither: 1000 / (roundTrip + write), seriesBatching: batch * 1000 / (roundTrip + write),
+			seriesPipelining: 1000 / write, seriesBoth: batch * 1000 / write, seriesPaxos: batch * 1000 / write,
+		}
+		highest, err := r.Range(t.Context(), r.Runs-len(r.Series), len(r.Series))
+		if err != nil || len(highest) != len(want) {
+			t.Fatalf("%s: got %v, error %v", r.Key(), highest, err)
+		}
+		for _, p := range highest {
+			wantNear(t, r.Key()+": "+p.Series, p.X, want[p.Series], want[p.Series]/100)
+		}
+	}
+}
+
+func TestNineClientsMatchTheirBottleneck(t *testing.T) {
 	const rtt, disk = 20.0, 10.0
 	r := result(t, "throughput?rtt=20&disk=10&runs=45")
 	wantNear(t, "one entry per round trip", r.group(seriesNeither, 9).X, 1000/(rtt+disk), 0.5)
@@ -117,13 +134,13 @@ func TestOutagesCountSlowWritesWithinTheWindow(t *testing.T) {
 			o.observe(&sim.Event{Kind: sim.Returned, At: write[1] * millisecond, Operation: op})
 		}
 	}
-	if got := o.read(); got.value != 85 || got.why != (question{"write", 2}) {
+	if got := o.read(); got.value != 85 || got.why != (question{ask: "write", operation: 2}) {
 		t.Errorf("got %+v, want 85%% (400 + 200 of 4,000 ms are down) and a question about the second write", got)
 	}
 }
 
 func TestFigure16HasThePapersSetup(t *testing.T) {
-	r := request(t, "figure16-bottom?series=50-100&runs=40")
+	r := request(t, "figure16-bottom?series=50-100&runs=40&write=7.5&round-trip=7.5")
 	winners := map[raft.NodeID]bool{}
 	for run := range r.Runs {
 		replay, err := r.Replay(t.Context(), run)
@@ -163,7 +180,10 @@ func ask(t *testing.T, replay Replay) why.Answer {
 		t.Fatal(err)
 	}
 	operation, _ := strconv.ParseUint(replay.Why.Get("operation"), 10, 64) // 0 if the question has none
-	answer, err := why.Ask(c, history, why.Query{Question: why.Question(replay.Why.Get("ask")), Operation: operation})
+	index, _ := strconv.ParseUint(replay.Why.Get("index"), 10, 64)
+	answer, err := why.Ask(c, history, why.Query{
+		Question: why.Question(replay.Why.Get("ask")), Operation: operation, Index: raft.Index(index),
+	})
 	if err != nil {
 		t.Fatalf("%v: %v", replay.Why, err)
 	}
@@ -175,7 +195,9 @@ func TestWhyExplainsTheWorstRun(t *testing.T) {
 		"downtime?series=raft&runs=200":                  "coming",
 		"downtime?series=raft&spread=0&runs=1":           "hindered",
 		"commit-latency?series=raft&runs=8":              "committing",
-		"throughput?series=neither&runs=9":               "committing",
+		"throughput?series=neither&runs=12":              "counting",
+		"downtime?series=raft&sync=800&runs=1":           "hindered",
+		"throughput?series=neither&rtt=10&runs=9":        "committing",
 		"regions?series=read&runs=5":                     "round",
 		"packet-loss?series=raft&runs=5":                 "disturbed",
 		"flapping-link?series=raft&cut=follower&runs=5":  "disturbed",

@@ -1,6 +1,9 @@
 package experiment
 
 import (
+	"math"
+	"slices"
+
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -11,27 +14,36 @@ const (
 	seriesPipelining = "pipelining"
 	seriesBoth       = "both"
 
-	mostClients = 9
+	// sameRate is the ratio up to which two measured rates count as equal.
+	sameRate = 1.05
 )
 
+var throughputSeries = []string{seriesNeither, seriesBatching, seriesPipelining, seriesBoth, seriesPaxos}
+
+// offeredRates are writes per second. The last is three times what the fastest settings can commit.
+var offeredRates = []float64{10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000}
+
 var throughput = &Experiment{
-	Name: "throughput", Plot: Curve, Runs: 225,
+	Name: "throughput", Plot: Curve, Runs: 180,
 	Params: []Param{
-		// Each of nine clients may start a write every 9 ms. A shorter round trip would measure that limit, not the cluster.
-		{Name: "rtt", Unit: Milliseconds, Min: 10, Max: 50, Step: 2, Default: 10},
-		{Name: "disk", Unit: Milliseconds, Min: 1, Max: 20, Step: 1, Default: 5},
+		{Name: "round-trip", Unit: Milliseconds, Min: 1, Max: 50, Step: 1, Default: 10},
+		{Name: "write", Unit: Milliseconds, Min: 1, Max: 20, Step: 1, Default: 5},
+		// CPU time and bandwidth are free here, so unlimited batches would never saturate.
+		{Name: "batch", Min: 2, Max: 16, Step: 1, Default: 8},
 	},
-	Series:  []string{seriesNeither, seriesBatching, seriesPipelining, seriesBoth, seriesPaxos},
-	Setting: "clients", Settings: []float64{1, 2, 3, 4, 5, 6, 7, 8, mostClients},
-	X: Axis{Name: "throughput", Unit: PerSecond}, Y: Axis{Name: "write", Unit: Milliseconds},
+	Series:  throughputSeries,
+	Setting: "offered", SettingUnit: PerSecond, Settings: offeredRates,
+	X: Axis{Name: "throughput", Unit: PerSecond, Log: true}, Y: Axis{Name: "write", Unit: Milliseconds, Log: true},
 	plan: planThroughput, findings: throughputFindings,
+	Former: throughputOfClients,
 }
 
-func planThroughput(t *trial) plan {
+// throughputConfig returns three servers that use the techniques of the run's series.
+func throughputConfig(t *trial, write raft.Micros) sim.Config {
 	cfg := t.config()
 	steady(&cfg)
-	cfg.Servers, cfg.DiskWrite, cfg.ClientTimeout = 3, t.duration("disk"), 2*second
-	cfg.Latency, cfg.Jitter = 100, 400 // the clients are next to the leader
+	cfg.Servers, cfg.DiskWrite = 3, write
+	cfg.Latency, cfg.Jitter = 100, 400 // any clients are next to the leader
 	if t.series == seriesNeither || t.series == seriesPipelining {
 		cfg.MaxEntriesPerAppend = 1
 	} else {
@@ -40,77 +52,119 @@ func planThroughput(t *trial) plan {
 	if t.series == seriesNeither || t.series == seriesBatching {
 		cfg.MaxInFlight = 1
 	}
-	gauge := &closedLoop{clients: make([]clientTimes, int(t.setting))}
+	return cfg
+}
+
+// beginThroughput connects the servers and elects S1.
+func beginThroughput(d *driver, t *trial, roundTrip raft.Micros) {
+	eachLink(d.cluster.Count(), func(from, to raft.NodeID) { // without jitter, a link delivers in order, as TCP does
+		d.do(sim.Action{Do: "network", From: from, To: to, Latency: new(roundTrip / 2), Jitter: new(raft.Micros(0))})
+	})
+	d.elect(1)
+	heartbeat := d.cluster.Config().Heartbeat
+	d.wait(heartbeat + t.within(heartbeat))
+}
+
+// offeredWrites is the number of writes in a run.
+const offeredWrites = 240
+
+// planThroughput offers writes at random times, whether or not the earlier ones are committed. Each is a no-op that goes straight
+// to the leader, because a client would wait for its reply.
+func planThroughput(t *trial) plan {
+	cfg := throughputConfig(t, t.duration("write"))
+	if batch := int(t.number("batch")); cfg.GroupCommit {
+		cfg.GroupLimit = batch
+		if t.series == seriesPaxos {
+			cfg.MaxInFlight = 1024 // as for Raft
+		} else {
+			cfg.MaxEntriesPerAppend = batch
+		}
+	}
+	gauge := &openLoop{}
 	return plan{cfg, func(d *driver) {
-		eachLink(cfg.Servers, func(from, to raft.NodeID) { // without jitter, a link delivers in order, as TCP does
-			d.do(sim.Action{Do: "network", From: from, To: to, Latency: new(t.duration("rtt") / 2), Jitter: new(raft.Micros(0))})
-		})
-		d.elect(1)
-		d.wait(cfg.Heartbeat + t.within(cfg.Heartbeat))
-		d.do(sim.Action{Do: "to", Server: 1})
-		d.do(sim.Action{Do: "workload", Clients: new(len(gauge.clients)), Rate: new(1000.0)})
-		d.await((warmUpWrites+measuredWrites)*sim.OperationTimeout, gauge.done)
+		beginThroughput(d, t, t.duration("round-trip"))
+		// Uniformly random times make a Poisson process, and integers make it the same on every machine.
+		start, times := d.now(), make([]raft.Micros, offeredWrites)
+		for i := range times {
+			times[i] = t.within(offeredWrites * second / raft.Micros(t.setting))
+		}
+		slices.Sort(times)
+		for _, at := range times {
+			d.wait(start + at - d.now())
+			d.do(sim.Action{Do: "propose"})
+		}
+		d.await(offeredWrites*second, gauge.done)
 	}, gauge}
 }
 
 func throughputFindings(r *Result) []Phrase {
+	capacity := func(series string) float64 { return r.group(series, offeredRates[len(offeredRates)-1]).X }
 	var rates []Phrase
 	for _, s := range r.Series {
-		g := r.group(s.Name, mostClients)
-		rates = append(rates, phrase("throughput.result."+s.Name, "value", Quantity{Value: g.X}))
+		rates = append(rates, phrase("throughput.result."+s.Name, "value", Quantity{Value: capacity(s.Name)}))
 	}
-	return []Phrase{phrase("throughput.result", "clients", mostClients, "rates", rates)}
-}
-
-// Each client's first writes fill the queues, and the following ones are measured.
-const warmUpWrites, measuredWrites = 3, 12
-
-// closedLoop measures clients that each send a new write as soon as the last one returns. It times a fixed number of writes per
-// client, because a fixed window would cut through a batch and miscount.
-type closedLoop struct {
-	clients  []clientTimes
-	finished int
-	latency  raft.Micros // the sum over all measured writes
-	slowest  sim.Operation
-}
-
-type clientTimes struct {
-	writes     int
-	began, end raft.Micros
-}
-
-func (c *closedLoop) done() bool { return c.finished == len(c.clients) }
-
-func (c *closedLoop) observe(e *sim.Event) {
-	if e.Kind != sim.Returned {
-		return
-	}
-	op := e.Operation
-	client := &c.clients[op.Client-sim.Client(1)]
-	client.writes++
-	switch n := client.writes - warmUpWrites; {
-	case n <= 0:
-		client.began = e.At
-	case n <= measuredWrites:
-		client.end = e.At
-		c.latency += op.Returned - op.Invoked
-		if op.Returned-op.Invoked > c.slowest.Returned-c.slowest.Invoked {
-			c.slowest = *op
+	found := []Phrase{phrase("throughput.result", "rates", rates)}
+	if batching, pipelining := capacity(seriesBatching), capacity(seriesPipelining); batching > 0 && pipelining > 0 {
+		verdict := unclear
+		if batching > sameRate*pipelining {
+			verdict = higher
+		} else if pipelining > sameRate*batching {
+			verdict = lower
 		}
-		if n == measuredWrites {
-			c.finished++
+		write := r.Request.number("write")
+		found = append(found, phrase("throughput.result.batching."+verdict, "batch", r.Request.number("batch"),
+			"cycle", millis(write+r.Request.number("round-trip")), "write", millis(write)))
+
+		// Latencies are comparable only at a load that both can carry.
+		light := offeredRates[max(slices.IndexFunc(offeredRates, func(rate float64) bool { return 2*rate > min(batching, pipelining) })-1, 0)]
+		found = append(found, phrase("throughput.result.latency", "rate", light,
+			"batching", r.median(seriesBatching, light), "pipelining", r.median(seriesPipelining, light)))
+	}
+	return append(found, phrase("throughput.result.assumes").asContext())
+}
+
+// openLoop measures the entries that S1 is asked to propose, from their arrival until it applies them.
+type openLoop struct {
+	first            raft.Index    // the index of the first one
+	arrived, applied []raft.Micros // in the order of the log
+}
+
+func (o *openLoop) done() bool { return len(o.applied) == offeredWrites }
+
+func (o *openLoop) observe(e *sim.Event) {
+	if e.Action != nil && e.Action.Do == "propose" {
+		o.arrived = append(o.arrived, e.At)
+	}
+	if e.Kind == sim.Applied && e.Server == 1 && len(o.applied) < len(o.arrived) {
+		if o.applied = append(o.applied, e.At); o.first == 0 {
+			o.first = e.Entry.Index
 		}
 	}
 }
 
 // read points to the middle of the slowest write.
-func (c *closedLoop) read() reading {
-	var rate float64
-	for _, client := range c.clients {
-		rate += float64(measuredWrites*second) / float64(client.end-client.began)
+func (o *openLoop) read() reading {
+	var sum, longest raft.Micros
+	r := reading{x: new(o.rate())}
+	for i, at := range o.applied {
+		took := at - o.arrived[i]
+		if sum += took; took > longest {
+			longest, r.moment, r.why = took, at-took/2, question{ask: "commit", index: o.first + raft.Index(i)}
+		}
 	}
-	return reading{
-		value: toMillis(c.latency) / float64(measuredWrites*len(c.clients)), x: &rate,
-		moment: (c.slowest.Invoked + c.slowest.Returned) / 2, why: about(&c.slowest),
+	r.value = toMillis(sum) / float64(len(o.applied))
+	return r
+}
+
+// rate returns the commits per second. It leaves out the first and last tenth, where the batches aren't full, and measures from
+// the end of one batch to the end of another.
+func (o *openLoop) rate() float64 {
+	endOfBatch := func(i int) int {
+		for i+1 < len(o.applied) && o.applied[i+1] == o.applied[i] {
+			i++
+		}
+		return i
 	}
+	from, to := endOfBatch(offeredWrites/10), endOfBatch(offeredWrites*9/10-1)
+	return math.Round(float64(to-from)*float64(second)/float64(o.applied[to]-o.applied[from])*10) / 10
 }

@@ -62,8 +62,6 @@ func (t *trial) within(span raft.Micros) raft.Micros {
 	return raft.Micros(t.random.Between(0, int64(span)-1))
 }
 
-func (t *trial) duration(param string) raft.Micros { return fromMillis(t.number(param)) }
-
 // plan says how to perform and measure a run.
 type plan struct {
 	config sim.Config
@@ -83,18 +81,24 @@ type reading struct {
 	censored bool
 	moment   raft.Micros
 	why      question
+
+	elections elections
 }
 
 // question is a Why? question.
 type question struct {
 	ask       string
 	operation uint64
+	index     raft.Index
 }
 
 func (q question) query() url.Values {
 	query := url.Values{"ask": {q.ask}}
 	if q.operation != 0 {
 		query.Set("operation", strconv.FormatUint(q.operation, 10))
+	}
+	if q.index != 0 {
+		query.Set("index", fmt.Sprint(uint64(q.index)))
 	}
 	return query
 }
@@ -116,7 +120,7 @@ func (t *trial) simulate(meter *budget.Meter) (*driver, reading, error) {
 }
 
 func (t *trial) point(r reading) Point {
-	p := Point{Run: t.run, Series: t.series, Setting: t.setting, X: t.setting, Value: round(r.value), Censored: r.censored}
+	p := Point{Run: t.run, Series: t.series, Setting: t.setting, X: t.setting, Value: round(r.value), Censored: r.censored, elections: r.elections}
 	if r.x != nil {
 		p.X = round(*r.x)
 	}

@@ -16,7 +16,7 @@ test("the learner moves the leader on the map, by touch and by keyboard", async 
   await figure.getByText("Client 0 ms + majority 147 ms = 147 ms").waitFor();
   await figure.getByRole("button", { name: "Try the leader in East US" }).tap();
   await figure.getByText("Client 86 ms + majority 86 ms = 172 ms").waitFor();
-  await figure.getByRole("button", { name: "Try the leader in West US" }).press("Enter");
+  await figure.getByRole("button", { name: "Try the leader in West US 2" }).press("Enter");
   await figure.getByText("Client 147 ms + majority 102 ms = 249 ms").waitFor();
   await noViolations(page, "with the map");
 });

@@ -22,8 +22,12 @@ type Description struct {
 	Source   *Source         `json:"source,omitempty"`
 	X        Axis            `json:"x"`
 	Y        Axis            `json:"y"`
+	Setting  *Axis           `json:"setting,omitempty"` // what a curve varies, if that isn't X
 	Series   []Labeled       `json:"series"`
 	Params   []Param         `json:"params"`
+
+	// Published are the percentiles that the source measured, by series.
+	Published map[string][]experiment.Percentile `json:"published,omitempty"`
 }
 
 // Source credits published data.
@@ -42,6 +46,7 @@ type Axis struct {
 	Label      string   `json:"label"`
 	Unit       string   `json:"unit"`
 	Categories []string `json:"categories,omitempty"`
+	Log        bool     `json:"log,omitempty"`
 }
 
 // Title returns the label with its unit.
@@ -73,7 +78,7 @@ type Param struct {
 func Describe(p *i18n.Printer, e *experiment.Experiment) Description {
 	t := func(key ...string) string { return p.T("experiment." + strings.Join(key, ".")) }
 	axis := func(a experiment.Axis) Axis {
-		labeled := Axis{Label: t("axis", a.Name), Unit: a.Unit}
+		labeled := Axis{Label: t("axis", a.Name), Unit: a.Unit, Log: a.Log}
 		for _, name := range a.Categories {
 			labeled.Categories = append(labeled.Categories, t("choice", name))
 		}
@@ -84,8 +89,11 @@ func Describe(p *i18n.Printer, e *experiment.Experiment) Description {
 		family = "paper"
 	}
 	d := Description{
-		Name: e.Name, Title: t(e.Name, "title"), Question: t(e.Name, "question"), Setup: t(family, "setup"),
-		Plot: e.Plot, Runs: e.Runs, Paper: e.Paper, X: axis(e.X), Y: axis(e.Y),
+		Name: e.Name, Title: t(e.Name, "title"), Question: t(e.Name, "question"), Setup: say(p, e.Setup()),
+		Plot: e.Plot, Runs: e.Runs, Paper: e.Paper, X: axis(e.X), Y: axis(e.Y), Published: e.Published,
+	}
+	if measuresX(e) {
+		d.Setting = new(axis(settingAxis(e)))
 	}
 	if e.Source != "" {
 		d.Source = &Source{Label: t("source", family), URL: e.Source}

@@ -22,7 +22,7 @@ func measuresX(e *experiment.Experiment) bool {
 // settingAxis describes what a curve varies.
 func settingAxis(e *experiment.Experiment) experiment.Axis {
 	if measuresX(e) {
-		return experiment.Axis{Name: e.Setting}
+		return experiment.Axis{Name: e.Setting, Unit: e.SettingUnit}
 	}
 	return e.X
 }

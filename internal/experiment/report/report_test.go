@@ -41,21 +41,36 @@ func invented(t *testing.T, name, query string, values ...float64) experiment.Re
 	return r.Summarize(points)
 }
 
-// variety returns results of every experiment: empty, partial, censored, with each choice, and with each series alone.
+// variety returns results of every experiment: empty, partial, censored, with each choice and slider, and with each series alone.
 func variety(t *testing.T) (all []experiment.Result) {
 	for _, e := range experiment.All() {
-		values := slices.Repeat([]float64{0, 3.3, 42, 99.99, 100, 17, 8}, 7)
-		all = append(all, invented(t, e.Name, ""), invented(t, e.Name, "", 5), invented(t, e.Name, "", slices.Repeat([]float64{10_000}, 45)...))
+		values := slices.Repeat([]float64{0, 3.3, 42, 99.99, 100, 17, 8}, 9)
+		all = append(all, invented(t, e.Name, ""), invented(t, e.Name, "", 5), invented(t, e.Name, "", slices.Repeat([]float64{10_000}, 60)...))
 		for _, series := range e.Series {
 			all = append(all, invented(t, e.Name, "series="+series, values...))
 		}
-		for _, p := range e.Params {
+		for _, p := range slices.Concat(e.Params, e.FormerParams()) {
 			for _, choice := range p.Choices {
 				all = append(all, invented(t, e.Name, p.Name+"="+choice, values...))
 			}
+			all = append(all, invented(t, e.Name, p.Name+"="+p.Format(p.Max), values...))
+		}
+		// Values that rise or fall with the series and the setting, and by much more than within a group, lead to every verdict.
+		groups := len(e.Series) * max(len(e.Settings), 1)
+		for _, slope := range []float64{-1, 1} {
+			values = make([]float64, 6*groups)
+			for run := range values {
+				values[run] = 50 + slope*float64(run%groups)
+			}
+			all = append(all, invented(t, e.Name, "", values...))
 		}
 	}
-	return all
+	for _, rates := range [][2]float64{{100, 200}, {200, 100}, {100, 100}} {
+		r := invented(t, "throughput", "series=batching,pipelining", slices.Repeat([]float64{15}, 24)...)
+		r.Points[22].X, r.Points[23].X = rates[0], rates[1]
+		all = append(all, r.Request.Summarize(r.Points))
+	}
+	return append(all, invented(t, "figure16-bottom", "series=12-24", slices.Repeat([]float64{30}, 1000)...))
 }
 
 var unfilled = regexp.MustCompile(`experiment\.\w|\{\w+(:\w+)?\}|NaN|Inf|%!`)
@@ -91,7 +106,7 @@ func TestEveryResultCanBeWrittenInEveryFormat(t *testing.T) {
 }
 
 func TestEveryCatalogTextIsUsed(t *testing.T) {
-	used := map[string]bool{"experiment.over": true, "experiment.credit": true}
+	used := map[string]bool{"experiment.over": true, "experiment.credit": true, "experiment.published": true}
 	var note func(any)
 	note = func(value any) {
 		switch v := value.(type) {
@@ -109,7 +124,8 @@ func TestEveryCatalogTextIsUsed(t *testing.T) {
 	var labels []byte
 	for _, r := range variety(t) {
 		note(r.Findings)
-		labels = fmt.Appendf(labels, "%v %v", Describe(english, r.Request.Experiment), Describe(english, r.Request.Experiment).Source)
+		d := Describe(english, r.Request.Experiment)
+		labels = fmt.Appendf(labels, "%v %v %v", d, d.Source, d.Setting)
 	}
 	for key := range english.MessagesOf("experiment.") {
 		if !used[key] && !bytes.Contains(labels, []byte(english.T(key))) {
@@ -120,13 +136,17 @@ func TestEveryCatalogTextIsUsed(t *testing.T) {
 
 func TestSentencesQuoteTheData(t *testing.T) {
 	for want, r := range map[string]experiment.Result{
-		"With election timeouts of 100–105 ms, Raft elects a new leader in a median of 6.8 s, and the slowest run takes more than 10 s. " +
+		"With election timeouts of 100–105 ms, Raft elects a new leader in a median of 6.8 s, and the slowest of 3 runs takes more than 10 s. " +
+			"A vote request takes 11–21 ms to save and deliver, against 5 ms of randomness, and the first election fails in 0 of 3 runs. " +
 			"Raft: 1 of 3 runs hadn't finished when they reached the limit of 10 s.": invented(t, "downtime", "timeout=100&spread=5&series=raft", 10_000, 200, 6845),
 		"Multi-Paxos takes a median of 42.3 ms, and 204 ms at worst.": invented(t, "downtime", "series=paxos", 42.26, 204.4),
-		"When one follower's links lose 60% of their messages, the median availability is 99.9% for plain Raft and 100% with PreVote.": invented(
-			t, "packet-loss", "series=raft,prevote", 1, 1, 1, 1, 1, 1, 99.99, 100, 1, 1),
-		"For a client in East US, the median write is fastest with the leader in West Europe (1 ms) and slowest with the leader in " +
-			"Southeast Asia (9 ms).": invented(t, "regions", "series=write&client=east-us", 5, 4, 1, 9, 2),
+		"When one follower's links lose 60% of their messages, the median availability is 99.9% for plain Raft and 100% with PreVote. " +
+			"With 2 runs each, no clear difference from plain Raft: Raft + PreVote. The worst run at this setting has 99.9% (Raft). " +
+			"Messages are lost independently, without TCP's retransmissions, and 150–300 ms without a heartbeat starts an election.": invented(
+			t, "packet-loss", "series=raft,prevote", slices.Repeat([]float64{1, 1, 1, 1, 1, 1, 99.99, 100, 1, 1}, 2)...),
+		"For a client in East US, the median write is fastest with the leader in West Europe (1 ms). With the leader in Southeast Asia, it " +
+			"takes 9 ms. The round trips are published medians, so real links have a longer tail.": invented(
+			t, "regions", "series=write&client=east-us", slices.Repeat([]float64{5, 4, 1, 9, 2}, 5)...),
 		"Stale read: the runs range from 1 ms to 9 ms.":        invented(t, "regions", "series=stale", 5, 4, 1, 9, 2),
 		"It takes at least 25 runs to try every setting once.": invented(t, "regions", "", 5, 4),
 	} {
@@ -136,10 +156,40 @@ func TestSentencesQuoteTheData(t *testing.T) {
 	}
 }
 
+func TestTableShowsTheBadTail(t *testing.T) {
+	upTo := func(n int) (values []float64) {
+		for i := range n {
+			values = append(values, float64(i+1))
+		}
+		return values
+	}
+	for want, r := range map[string]experiment.Result{
+		`p99 .*\n.* 198\.0 +200\.0`: invented(t, "downtime", "series=raft", upTo(200)...),
+		`p90 .*\n.* 45\.0 +50\.0`:   invented(t, "downtime", "series=raft", upTo(50)...),
+		`p90 .*\n.* - +5\.0`:        invented(t, "downtime", "series=raft", upTo(5)...),
+		`p10 .*\n.* 6\.0 +71\.0`:    invented(t, "packet-loss", "series=raft", upTo(75)...),
+	} {
+		var got strings.Builder
+		if err := Text(&got, english, r); err != nil || !regexp.MustCompile(want).MatchString(got.String()) {
+			t.Errorf("no %s in:\n%s", want, got.String())
+		}
+	}
+}
+
+func TestPlotMarksThePapersValues(t *testing.T) {
+	var got strings.Builder
+	if err := SVG(&got, english, invented(t, "figure16-top", "series=150-155", 287, 1000)); err != nil {
+		t.Fatal(err)
+	}
+	if median := fmt.Sprintf(`<circle cx="%.1f" cy="%d.0"`, left+0.287*(right-left), (top+bottom)/2); !strings.Contains(got.String(), median) {
+		t.Errorf("no %s in:\n%s", median, got.String())
+	}
+}
+
 func TestCSVNamesItsColumns(t *testing.T) {
 	for name, want := range map[string]string{
 		"downtime":    "run,series,downtime_ms,censored\n0,raft,12.5,false\n",
-		"throughput":  "run,series,clients,throughput_per_s,write_ms,censored\n0,neither,1,1,12.5,false\n",
+		"throughput":  "run,series,offered_per_s,throughput_per_s,write_ms,censored\n0,neither,10,10,12.5,false\n",
 		"regions":     "run,series,leader,latency_ms,censored\n0,write,west-us,12.5,false\n",
 		"packet-loss": "run,series,loss_percent,availability_percent,censored\n0,raft,0,12.5,false\n",
 	} {

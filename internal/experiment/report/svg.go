@@ -51,9 +51,17 @@ func SVG(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 		default:
 			c.curve(s, stroke, colors[i])
 		}
+		for _, at := range e.Published[s.Name] {
+			c.ring(c.x.at(at.Value), c.y.at(at.Share), colors[i])
+		}
 		y := top + 8 + 24*row
 		fmt.Fprintf(c, `<path d="M%d %dh28" %s/>`+"\n", right+14, y, stroke)
 		c.Text(right+48, float64(y+4), `text-anchor="start"`, d.Series[i].Label)
+	}
+	if e.Published != nil {
+		y := float64(top + 8 + 24*len(r.Series))
+		c.ring(right+28, y, "#555")
+		c.Text(right+48, y+4, `text-anchor="start"`, p.T("experiment.published"))
 	}
 	if d.Source != nil {
 		c.Text(left, height-8, `font-size="11" fill="#555"`, credit(p, d.Source))
@@ -63,10 +71,13 @@ func SVG(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 
 func scales(r experiment.Result) (x, y scale) {
 	e := r.Request.Experiment
-	low, high, widest := math.Inf(1), 0.0, 0.0
+	low, high, narrowest, widest := math.Inf(1), 0.0, math.Inf(1), 0.0
 	for _, s := range r.Series {
+		for _, at := range e.Published[s.Name] {
+			low, high = min(low, at.Value), max(high, at.Value)
+		}
 		for _, g := range s.Groups {
-			low, widest = min(low, g.Min), max(widest, g.X)
+			low, narrowest, widest = min(low, g.Min), min(narrowest, g.X), max(widest, g.X)
 			if e.Plot == experiment.CDF {
 				high = max(high, g.Max)
 			} else {
@@ -79,6 +90,8 @@ func scales(r experiment.Result) (x, y scale) {
 		return logarithmic(low, high), linear(100)
 	case e.Plot == experiment.CDF:
 		return linear(high), linear(100)
+	case e.X.Log && low >= 1 && narrowest >= 1 && high > low && widest > narrowest:
+		return logarithmic(narrowest, widest), logarithmic(low, high)
 	case measuresX(e):
 		return linear(widest), linear(high)
 	}
@@ -106,6 +119,11 @@ func (c *canvas) axes(d Description) {
 	fmt.Fprintf(c, `<path d="M%d %dV%dH%d" fill="none" stroke="#555"/>`+"\n", left, top, bottom, right)
 	c.Text((left+right)/2, bottom+40, `text-anchor="middle"`, d.X.Title())
 	c.Text(-(top+bottom)/2, 22, `text-anchor="middle" transform="rotate(-90)"`, d.Y.Title())
+}
+
+// ring marks a published value.
+func (c *canvas) ring(x, y float64, color string) {
+	fmt.Fprintf(c, `<circle cx="%.1f" cy="%.1f" r="4.5" fill="none" stroke="%s" stroke-width="1.5"/>`+"\n", x, y, color)
 }
 
 // cdf draws a step for each run that finished. With censored runs, the line ends below 100%.

@@ -36,11 +36,12 @@ func Text(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 		}
 		fmt.Fprintln(table, strings.Join(append(cells, statistics...), "\t")+"\t")
 	}
-	row("series", column(settingAxis(e)), e.X.Unit, "runs", "min", "median", "mean", "p99", "max", "worst run")
+	tail := tailPercent(r)
+	row("series", column(settingAxis(e)), e.X.Unit, "runs", "min", "median", "mean", fmt.Sprint("p", tail), "max", "worst run")
 	for _, s := range r.Series {
 		for _, g := range s.Groups {
 			row(s.Name, settingName(e, g.Setting), fmt.Sprintf("%.0f", g.X), fmt.Sprint(g.Runs), cell(g.Percentile(0)), cell(g.Percentile(50)),
-				cell(g.Average()), cell(g.Percentile(99)), cell(g.Percentile(100)), fmt.Sprint(g.WorstRun))
+				cell(g.Average()), tailCell(g, tail), cell(g.Percentile(100)), fmt.Sprint(g.WorstRun))
 		}
 	}
 	_ = table.Flush() // a strings.Builder doesn't fail
@@ -51,6 +52,26 @@ func Text(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 	}
 	_, err := io.WriteString(w, out.String())
 	return err
+}
+
+// tailPercent returns the percentile that describes the bad end of a result. The 99th needs 100 runs to differ from the maximum.
+func tailPercent(r experiment.Result) int {
+	e := r.Request.Experiment
+	switch {
+	case e.HigherIsBetter():
+		return 10
+	case r.Done < 100*len(r.Series)*max(len(e.Settings), 1):
+		return 90
+	}
+	return 99
+}
+
+// tailCell leaves out a percentile that would only repeat the group's worst run.
+func tailCell(g experiment.Group, percent int) string {
+	if percent < 50 && g.Runs*percent <= 100 || g.Runs*(100-percent) < 100 {
+		return "-"
+	}
+	return cell(g.Percentile(percent))
 }
 
 func cell(q experiment.Quantity) string {

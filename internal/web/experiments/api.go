@@ -17,13 +17,17 @@ type definition struct {
 	Experiment     report.Description `json:"experiment"`
 	HigherIsBetter bool               `json:"higherIsBetter"`
 	Settings       []float64          `json:"settings,omitempty"` // the x values of a curve, unless they are measured
+	Former         []string           `json:"former,omitempty"`   // parameters that select another definition
 	Words          map[string]any     `json:"words"`
 }
 
 func definitionOf(p *i18n.Printer, e *experiment.Experiment) definition {
 	d := definition{
 		Experiment: report.Describe(p, e), Words: p.MessagesOf("ui.experiments."),
-		HigherIsBetter: e.Measured().Unit == experiment.Percent,
+		HigherIsBetter: e.HigherIsBetter(),
+	}
+	for _, param := range e.FormerParams() {
+		d.Former = append(d.Former, param.Name)
 	}
 	if e.Setting == e.X.Name {
 		d.Settings = e.Settings
@@ -31,9 +35,9 @@ func definitionOf(p *i18n.Printer, e *experiment.Experiment) definition {
 	return d
 }
 
-// Definition returns an experiment's sliders, axes, series and texts.
+// Definition returns an experiment's sliders, axes, series and texts. The query can select its former setup.
 func (h *Handlers) Definition(w http.ResponseWriter, r *http.Request) error {
-	request, err := parse(chi.URLParam(r, "name"), nil)
+	request, err := parseLink(chi.URLParam(r, "name"), r.URL.Query())
 	if err != nil {
 		return err
 	}

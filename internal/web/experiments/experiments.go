@@ -89,11 +89,7 @@ func summaryOf(p *i18n.Printer, e *experiment.Experiment) ui.Experiment {
 
 // acceptedKeys returns the query parameters that select an experiment's runs.
 func acceptedKeys(e *experiment.Experiment) []string {
-	keys := []string{"series", "runs", "seed"}
-	for _, p := range e.Params {
-		keys = append(keys, p.Name)
-	}
-	return keys
+	return append([]string{"series", "runs", "seed"}, e.ParamNames()...)
 }
 
 // parseLink is parse for a page's URL. It ignores unknown parameters, because other sites add their own to links.

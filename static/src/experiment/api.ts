@@ -5,7 +5,12 @@ import type { Messages } from "../words/i18n";
 
 export type Labeled = { readonly name: string; readonly label: string };
 
-export type Axis = { readonly label: string; readonly unit: string; readonly categories?: readonly string[] };
+export type Axis = {
+  readonly label: string;
+  readonly unit: string;
+  readonly categories?: readonly string[];
+  readonly log?: boolean;
+};
 
 export type Param = Labeled & {
   readonly unit: string;
@@ -24,8 +29,12 @@ export type Experiment = {
   readonly runs: number;
   readonly x: Axis;
   readonly y: Axis;
+  /** What a curve varies, if that isn't x. */
+  readonly setting?: Axis;
   readonly series: readonly Labeled[];
   readonly params: readonly Param[];
+  /** The percentiles that the experiment's source measured, by the name of the series. */
+  readonly published?: Readonly<Record<string, readonly { readonly share: number; readonly value: number }[]>>;
 };
 
 export type Definition = {
@@ -34,6 +43,8 @@ export type Definition = {
   readonly higherIsBetter: boolean;
   /** The x values of a curve, unless they are measured. */
   readonly settings?: readonly number[];
+  /** A query with one of these parameters is for the experiment's former setup, which has another definition. */
+  readonly former?: readonly string[];
   readonly words: Messages;
 };
 
@@ -49,6 +60,7 @@ export type Run = {
 
 /** The statistics of one series at one position on the x axis. */
 export type Group = {
+  readonly setting: number;
   readonly x: number;
   readonly runs: number;
   readonly median: number;
@@ -78,8 +90,8 @@ type Reply = {
 /** The server rejected a request. The message says why. */
 export class Rejected extends Error {}
 
-export function fetchDefinition(name: string, signal: AbortSignal): Promise<Definition> {
-  return get(localized(`/api/experiments/${encodeURIComponent(name)}`, ""), signal);
+export function fetchDefinition(name: string, query: string, signal: AbortSignal): Promise<Definition> {
+  return get(localized(`/api/experiments/${encodeURIComponent(name)}`, query), signal);
 }
 
 /** Yields ever more complete results, until all runs are done. Each request is short, so that aborting takes effect quickly. */

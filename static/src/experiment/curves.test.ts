@@ -12,7 +12,7 @@ const cdf: Layout = { experiment: { plot: "cdf", series, x: { label: "", unit: "
 /** Runs alternate between the two series. A value of 10,000 is censored. */
 function resultOf(values: readonly number[], worst: readonly number[] = []): Result {
   const runs = values.map((value, run) => ({ run, series: run % 2, x: 0, value, censored: value === 10_000 }));
-  const groups = worst.map((run) => [{ x: 0, runs: 1, median: 0, medianRun: run, worstRun: run }]);
+  const groups = worst.map((run) => [{ setting: 0, x: 0, runs: 1, median: 0, medianRun: run, worstRun: run }]);
   return { query: "", runs, total: runs.length, groups, sentence: "" };
 }
 
@@ -40,7 +40,9 @@ test("an axis is logarithmic only if its values are far apart", () => {
 
 test("a distribution marks its median, unless the median run never finished", () => {
   const { runs, ...rest } = resultOf([200, 10_000]);
-  const groups = runs.map(({ run, value }) => [{ x: 0, runs: 1, median: value, medianRun: run, worstRun: run }]);
+  const groups = runs.map(({ run, value }) => [
+    { setting: 0, x: 0, runs: 1, median: value, medianRun: run, worstRun: run },
+  ]);
   const medians = curvesOf(cdf, { ...rest, runs, groups }).map((curve) => curve.medians.map(({ x, y }) => [x, y]));
   assert.deepEqual(medians, [[[200, 50]], []]);
 });
@@ -60,4 +62,20 @@ test("the worst run depends on what is measured and on which series are shown", 
   assert.equal(worstRun(result, true, new Set())?.run, 1);
   assert.equal(worstRun(result, true, new Set([1]))?.run, 0);
   assert.equal(worstRun(result, true, new Set([0, 1])), undefined);
+});
+
+test("a distribution carries the values that its source published", () => {
+  const layout: Layout = { experiment: { ...cdf.experiment, published: { b: [{ share: 50, value: 287 }] } } };
+  const marks = curvesOf(layout, resultOf([200, 300])).map(({ published }) => published);
+  assert.deepEqual(marks, [[], [{ x: 287, y: 50 }]]);
+});
+
+test("a curve can ask for logarithmic axes", () => {
+  const axis = { label: "", unit: "", log: true };
+  const layout: Layout = { experiment: { ...cdf.experiment, plot: "curve", x: axis, y: axis } };
+  const places = [10, 1600].map((x) => ({ x, y: 2 * x }));
+  assert.deepEqual(rangesOf(layout, places), {
+    x: { min: 9, max: 2000, log: true },
+    y: { min: 18, max: 4000, log: true },
+  });
 });

@@ -4,7 +4,9 @@ import type { Definition, Experiment, Group, Result, Run } from "./api";
 import { seriesIn } from "./params";
 
 /** A place in the plot, and the run that it stands for. */
-export type Spot = { readonly x: number; readonly y: number; readonly run: Run };
+export type Spot = Place & { readonly run: Run };
+
+export type Place = { readonly x: number; readonly y: number };
 
 export type Curve = {
   readonly line: readonly Spot[];
@@ -18,9 +20,11 @@ export type Curve = {
   readonly dots: readonly Spot[];
   /** All runs that can be clicked. */
   readonly targets: readonly Spot[];
+  /** What the experiment's source measured. */
+  readonly published: readonly Place[];
 };
 
-export const emptyCurve: Curve = { line: [], bars: [], medians: [], symbols: [], dots: [], targets: [] };
+export const emptyCurve: Curve = { line: [], bars: [], medians: [], symbols: [], dots: [], targets: [], published: [] };
 
 /** A distribution has dots for this many of its slowest runs. Dots for the others would hide the line's dash pattern. */
 const tailLength = 20;
@@ -33,7 +37,7 @@ export const barWidth = 0.15;
 
 /** What the shape of the plot depends on. */
 export type Layout = Pick<Definition, "settings"> & {
-  readonly experiment: Pick<Experiment, "plot" | "series" | "x" | "y">;
+  readonly experiment: Pick<Experiment, "plot" | "series" | "x" | "y" | "published">;
 };
 
 export function curvesOf({ experiment, settings = [] }: Layout, result: Result): readonly Curve[] {
@@ -42,7 +46,7 @@ export function curvesOf({ experiment, settings = [] }: Layout, result: Result):
   const hasBars = experiment.x.categories !== undefined;
   const spacing = distances.length === 0 ? 0 : (hasBars ? barWidth : seriesOffset) * Math.min(...distances);
   const fastest = Math.min(...result.runs.map(({ value }) => value));
-  return experiment.series.map((_, index) => {
+  return experiment.series.map(({ name }, index) => {
     const runs = result.runs.filter((run) => run.series === index);
     const place = included.indexOf(index);
     const groups = result.groups[index] ?? [];
@@ -51,7 +55,8 @@ export function curvesOf({ experiment, settings = [] }: Layout, result: Result):
         const run = result.runs[medianRun];
         return run === undefined || run.censored ? [] : [{ x: median, y: 50, run }];
       });
-      return { ...distribution(runs, fastest, (place + 1) / (included.length + 1)), medians };
+      const published = experiment.published?.[name]?.map(({ share, value }) => ({ x: value, y: share })) ?? [];
+      return { ...distribution(runs, fastest, (place + 1) / (included.length + 1)), medians, published };
     }
     const curve = throughMedians(runs, groups, result, (place - (included.length - 1) / 2) * spacing);
     return hasBars ? { ...curve, line: [], bars: curve.line } : curve;
@@ -76,7 +81,7 @@ function throughMedians(runs: readonly Run[], groups: readonly Group[], result: 
     return run === undefined ? [] : [{ x: x + offset, y: median, run }];
   });
   const dots = runs.map((run) => ({ x: run.x + offset, y: run.value, run }));
-  return { line, bars: [], medians: line, symbols: line, dots, targets: [...line, ...dots] };
+  return { ...emptyCurve, line, medians: line, symbols: line, dots, targets: [...line, ...dots] };
 }
 
 /** Returns the worst run of the series that aren't hidden. */
@@ -98,11 +103,12 @@ const logRatio = 25;
 /** Returns the ranges of both axes, such that all spots fit. */
 export function rangesOf(
   { experiment: { plot, x, y }, settings = [] }: Layout,
-  spots: readonly Spot[],
+  spots: readonly Place[],
 ): { readonly x: Range; readonly y: Range } {
   const [xs, ys] = [spots.map((spot) => spot.x), spots.map((spot) => spot.y)];
   const percent = { min: 0, max: 100, log: false };
   if (plot === "cdf") return { x: fromZeroOrLog(xs), y: percent };
+  if (x.log && y.log) return { x: logarithmic(xs), y: logarithmic(ys) };
   const categories = x.categories && { min: -0.4, max: x.categories.length - 0.6, log: false };
   return { x: categories ?? around([...settings, ...xs]), y: y.unit === "%" ? percent : fromZero(ys) };
 }
@@ -116,6 +122,11 @@ function fromZeroOrLog(values: readonly number[]): Range {
   const [min, max] = [Math.min(...values), Math.max(...values)];
   if (!(min > 0 && max / min > logRatio)) return fromZero(values);
   return { min: 10 ** Math.floor(Math.log10(min)), max: roundUp(max), log: true };
+}
+
+function logarithmic(values: readonly number[]): Range {
+  if (values.length === 0) return unknownRange;
+  return { min: 0.9 * Math.min(...values), max: roundUp(Math.max(...values)), log: true };
 }
 
 function around(values: readonly number[]): Range {

@@ -49,10 +49,16 @@ export class ExperimentElement extends HTMLElement {
     const included = this.querySelector("script")?.textContent;
     try {
       const name = this.getAttribute("name") ?? "";
-      this.#widget = new Widget(
-        this,
-        included ? (JSON.parse(included) as Definition) : await fetchDefinition(name, signal),
-      );
+      const params = new URLSearchParams(this.getAttribute("params") ?? "");
+      let definition = included ? (JSON.parse(included) as Definition) : await fetchDefinition(name, "", signal);
+      const former = definition.former?.find((one) => params.get(one));
+      if (former)
+        definition = await fetchDefinition(
+          name,
+          `${new URLSearchParams({ [former]: params.get(former) ?? "" })}`,
+          signal,
+        );
+      this.#widget = new Widget(this, definition);
     } catch (error) {
       if (signal.aborted) return;
       this.dataset["state"] = "failed";

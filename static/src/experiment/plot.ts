@@ -1,7 +1,17 @@
 // Draws curves with uPlot, and finds the run under the pointer.
 
 import uPlot from "uplot";
-import { barWidth, type Curve, emptyCurve, type Layout, type Range, rangesOf, type Spot, unknownRange } from "./curves";
+import {
+  barWidth,
+  type Curve,
+  emptyCurve,
+  type Layout,
+  type Place,
+  type Range,
+  rangesOf,
+  type Spot,
+  unknownRange,
+} from "./curves";
 import type { Labels } from "./labels";
 import { styleOf } from "./series-style";
 
@@ -25,7 +35,7 @@ const maxLabeled = 2;
 const dot = "M-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0z";
 
 /** One of uPlot's series. Each of the experiment's series has several. */
-type Layer = { readonly spots: (picture: Picture) => readonly Spot[]; readonly options: uPlot.Series };
+type Layer = { readonly spots: (picture: Picture) => readonly Place[]; readonly options: uPlot.Series };
 
 export class Plot {
   readonly #box: HTMLElement;
@@ -102,7 +112,7 @@ export class Plot {
       legend: { show: false },
       cursor: { show: false },
       scales: { x: scale("x"), y: scale("y") },
-      axes: [this.#xAxis(width), { ...this.#axis("y"), size: 38, space: 30 }],
+      axes: [this.#xAxis(width), { ...this.#axis("y"), size: this.#ranges.y.log ? 46 : 38, space: 30 }],
       series: [{}, ...this.#layers.map((layer) => ({ ...layer.options }))],
       hooks: { draw: [(chart) => this.#labelMedians(chart)] },
     };
@@ -167,6 +177,10 @@ export class Plot {
   }
 
   #axis(name: "x" | "y"): uPlot.Axis {
+    const logTicks = (_: uPlot, __: number, min: number, max: number) =>
+      wholeSteps.filter(
+        (tick) => tick >= min && tick <= max && (this.#box.clientWidth > 500 || /^1/.test(String(tick))),
+      );
     return {
       label: this.#labels.axis(this.#layout.experiment[name], this.#ranges[name].log),
       labelFont: this.#font(this.#box.clientWidth < 700 ? 12 : 15),
@@ -177,17 +191,14 @@ export class Plot {
       ticks: { show: false },
       gap: 6,
       values: (_, ticks) => ticks.map((tick) => (this.#ranges[name] === unknownRange ? "" : this.#labels.number(tick))),
+      ...(this.#ranges[name].log && { splits: logTicks, filter: (_, all) => all }),
     };
   }
 
   #xAxis(width: number): uPlot.Axis {
     const { x } = this.#layout.experiment;
     const axis = { ...this.#axis("x"), size: 24, space: 48, incrs: wholeSteps };
-    if (this.#ranges.x.log) {
-      const ticks = (_: uPlot, __: number, min: number, max: number) =>
-        wholeSteps.filter((tick) => tick >= min && tick <= max && (width > 500 || /^1/.test(String(tick))));
-      return { ...axis, splits: ticks, filter: (_, all) => all };
-    }
+    if (this.#ranges.x.log) return axis;
     const { settings } = this.#layout;
     if (settings === undefined) return axis;
     const splits = () => [...settings];
@@ -213,6 +224,12 @@ export class Plot {
       const paths = (chart: uPlot) => ({ fill: marksPath(chart, spots(this.#picture), shape), flags: 0 });
       return { spots, options: { fill: () => this.#color(styleOf(series).color), alpha, paths } };
     };
+    const published = (series: number): Layer => {
+      const spots = of("current", series, "published");
+      const { color, symbol } = styleOf(series);
+      const paths = (chart: uPlot) => ({ stroke: marksPath(chart, spots(this.#picture), symbol, 1.5), flags: 0 });
+      return { spots, options: { stroke: () => this.#color(color), width: 1.5, paths } };
+    };
     const bars = (series: number, which: keyof Picture): Layer => {
       const spots = of(which, series, "bars");
       const color = () => this.#color(styleOf(series).color);
@@ -227,6 +244,7 @@ export class Plot {
       ...each((i) => marks(i, "dots", dot, 0.4)),
       ...each((i) => line(i, "current", 2.25, 1)),
       ...each((i) => marks(i, "symbols", styleOf(i).symbol, 1)),
+      ...each(published),
     ];
   }
 
@@ -248,17 +266,17 @@ function withMargin({ min, max, log }: Range): [number, number] {
   return log ? [min, max * (max / min) ** share] : [min - (max - min) * share, max + (max - min) * share];
 }
 
-function onCanvas(chart: uPlot, { x, y }: Spot): [number, number] {
+function onCanvas(chart: uPlot, { x, y }: Place): [number, number] {
   return [chart.valToPos(x, "x", true), chart.valToPos(y, "y", true)];
 }
 
-function linePath(chart: uPlot, spots: readonly Spot[]): Path2D {
+function linePath(chart: uPlot, spots: readonly Place[]): Path2D {
   const path = new Path2D();
   for (const spot of spots) path.lineTo(...onCanvas(chart, spot));
   return path;
 }
 
-function barsPath(chart: uPlot, spots: readonly Spot[]): Path2D {
+function barsPath(chart: uPlot, spots: readonly Place[]): Path2D {
   const path = new Path2D();
   for (const spot of spots) {
     const [left, top] = onCanvas(chart, { ...spot, x: spot.x - 0.45 * barWidth });
@@ -268,11 +286,11 @@ function barsPath(chart: uPlot, spots: readonly Spot[]): Path2D {
   return path;
 }
 
-function marksPath(chart: uPlot, spots: readonly Spot[], shape: string): Path2D {
+function marksPath(chart: uPlot, spots: readonly Place[], shape: string, size = 1): Path2D {
   const [path, mark] = [new Path2D(), new Path2D(shape)];
   for (const spot of spots) {
     const [e, f] = onCanvas(chart, spot);
-    path.addPath(mark, { a: devicePixelRatio, d: devicePixelRatio, e, f });
+    path.addPath(mark, { a: size * devicePixelRatio, d: size * devicePixelRatio, e, f });
   }
   return path;
 }

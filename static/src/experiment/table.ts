@@ -8,7 +8,7 @@ import type { Labels } from "./labels";
 const percentiles = [90, 99];
 
 export function resultTable(definition: Definition, result: Result, labels: Labels): TemplateResult {
-  const { name, plot, x, y } = definition.experiment;
+  const { name, plot, x, y, setting } = definition.experiment;
   const isCDF = plot === "cdf";
   const cell = (index: number | undefined): TemplateResult => {
     const run = result.runs[index ?? -1];
@@ -18,11 +18,14 @@ export function resultTable(definition: Definition, result: Result, labels: Labe
   };
   const tail = (series: number): readonly TemplateResult[] => {
     const sorted = result.runs.filter((run) => run.series === series).sort((a, b) => a.value - b.value);
-    return percentiles.map((percent) => cell(sorted[Math.ceil((percent / 100) * sorted.length) - 1]?.run));
+    // With few runs, a high percentile would only repeat the worst one.
+    const ranks = percentiles.map((percent) => Math.ceil((percent / 100) * sorted.length));
+    return ranks.map((rank) => cell(rank < sorted.length ? sorted[rank - 1]?.run : undefined));
   };
   const row = (series: number, group: Group): TemplateResult => html`
     <tr>
       <th scope="row">${labels.series(series)}</th>
+      ${setting ? html`<th scope="row">${labels.number(group.setting)} ${setting.unit}</th>` : nothing}
       ${isCDF ? nothing : html`<th scope="row">${labels.x(group.x)}</th>`}
       ${cell(group.medianRun)} ${isCDF ? tail(series) : nothing} ${cell(group.worstRun)}
       <td>${labels.number(group.runs)}</td>
@@ -30,6 +33,7 @@ export function resultTable(definition: Definition, result: Result, labels: Labe
   `;
   const headings = [
     labels.t("ui.experiments.table.series"),
+    ...(setting ? [setting.label] : []),
     ...(isCDF ? [] : [x.label]),
     labels.t("ui.experiments.table.median"),
     ...(isCDF ? percentiles.map((percent) => labels.t("ui.experiments.table.percentile", { percent })) : []),

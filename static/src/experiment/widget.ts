@@ -131,6 +131,7 @@ export class Widget {
         <div class="series-key" role="group" aria-label=${this.#labels.t("ui.experiments.legend")}>
           ${seriesIn(this.#experiment, this.#query).map((index) => this.#legendEntry(index))}
         </div>
+        ${this.#experiment.published ? html`<p class="hint">${this.#labels.t("ui.experiments.published")}</p>` : nothing}
         <p class="previous">${this.#previousEntry()}</p>
       </div>
     `;
