@@ -148,7 +148,13 @@ func TestTuningSpread(t *testing.T) {
 	s.about(0.2, median(wide)/1000)
 	s.about(8, median(narrow)/1000)
 	s.answerIs("longer", median(narrow) > 10*median(wide) && s.lostElections(slow) > 10 && slow.Servers == 5)
-	s.about(200, median(s.slide("spread", "50")))
+	s.says(slow.Config.Latency/1000, (slow.Config.Latency+slow.Config.Jitter)/1000)
+	s.about(290, median(s.slide("latency", "1")))
+	wider := s.slide("spread", "50").Series[0].Groups[0]
+	s.about(200, wider.Median)
+	if tail := wide.Series[0].Groups[0].P99; wider.P99 <= 1000 || math.Abs(tail/wider.P99-0.5) > 0.1 {
+		t.Errorf("the 99th percentile is %v ms with 50 ms of randomness, and %v ms with 150 ms", wider.P99, tail)
+	}
 
 	// The next step plays the median run on the ring.
 	next := s.lesson.Step("one-run")
@@ -177,14 +183,28 @@ func TestTuningFloor(t *testing.T) {
 	s.about(60, median(s.slide("latency", "1")))
 }
 
+func TestTuningDisks(t *testing.T) {
+	s := openTuning(t, "disks")
+	short, long := s.before(), s.result()
+	s.says(long.Params["sync"], short.Runs)
+	s.about(2.4, median(short)/1000)
+	s.about(1.3, median(long)/1000)
+	s.answerIs("shorter", median(long) < median(short)/1.5)
+	s.about(1, median(s.slide("sync", "0"))/1000)
+	needless := func(r experiment.Result) any { return r.Findings[1].Args["needless"] }
+	if s.says(needless(short)); needless(long) != 0 {
+		t.Errorf("%v runs with long timeouts have a needless election", needless(long))
+	}
+}
+
 func TestTuningSize(t *testing.T) {
 	s := openTuning(t, "size")
 	bySize := medians(s.result(), 0)
 	for servers := 2.0; servers <= 9; servers++ {
 		s.about(30, bySize[servers])
 	}
-	s.says(2)
-	s.answerIs("flat", len(bySize) == 8 && math.Round(bySize[5]-bySize[3]) == 2)
+	s.says(1)
+	s.answerIs("flat", len(bySize) == 8 && math.Round(bySize[5]-bySize[3]) == 1)
 }
 
 func TestTuningSlowFollower(t *testing.T) {
@@ -248,7 +268,7 @@ func TestTuningRegions(t *testing.T) {
 func TestTuningMove(t *testing.T) {
 	s := openTuning(t, "move")
 	published := s.publishedRun()
-	inExperiment := map[raft.NodeID]raft.NodeID{1: 4, 2: 1, 3: 2} // Southeast Asia, West US, East US
+	inExperiment := map[raft.NodeID]raft.NodeID{1: 4, 2: 1, 3: 2} // Southeast Asia, West US 2, East US
 	for _, link := range [][2]raft.NodeID{{1, 2}, {1, 3}, {2, 3}} {
 		got, want := roundTrip(*s.step.Start, link[0], link[1]), roundTrip(published, inExperiment[link[0]], inExperiment[link[1]])
 		if s.says(got); got != want {

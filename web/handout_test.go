@@ -36,7 +36,7 @@ func TestHandoutOfALessonWithExperiments(t *testing.T) {
 	s := embedSite(t, Options{})
 	for mode, hasAnswers := range map[string]bool{"worksheet": false, "answers": true} {
 		page := s.get("/lessons/tuning?lang=en&print=" + mode).body
-		if !strings.Contains(page, "Stays nearly flat") || strings.Contains(page, "Randomness breaks the tie") != hasAnswers {
+		if !strings.Contains(page, "Stays nearly flat") || strings.Contains(page, "Give a candidate time to ask") != hasAnswers {
 			t.Errorf("%s lacks the choices, or is wrong about showing the explanation", mode)
 		}
 	}

@@ -28,7 +28,7 @@ test("the learner predicts a curve, runs it, and asks Why? about one of its runs
   await noViolations(v.page, "next to a plot");
 
   await learner.next();
-  await plot.getByRole("slider").fill("50");
+  await plot.getByRole("slider").first().fill("50");
   await finding("150–200 ms");
   const scrolls = await plot.locator(".experiment").evaluate((box) => box.scrollHeight > box.clientHeight + 1);
   assert.equal(scrolls, false, "the plot and its slider fit above the card");

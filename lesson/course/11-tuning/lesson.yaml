@@ -9,7 +9,7 @@ steps:
       name: downtime
       params: {series: [raft], runs: 200, spread: 5}
       before: {spread: 150}
-      sliders: [spread]
+      sliders: [spread, latency]
     ask: [{id: shorter}, {id: same}, {id: longer, right: true}]
 
   # The median run of the experiment above, up to the crash.
@@ -62,11 +62,20 @@ steps:
       sliders: [latency]
     ask: [{id: third}, {id: little}, {id: longer, right: true}]
 
+  - id: disks
+    start: {engine: 2, seed: 8, servers: 5, config: {waitForDisk: true}, until: 400ms}
+    experiment:
+      name: downtime
+      params: {series: [raft], runs: 200, sync: 200, timeout: 1000, spread: 1000}
+      before: {timeout: 150, spread: 150}
+      sliders: [sync]
+    ask: [{id: longer}, {id: same}, {id: shorter, right: true}]
+
   - id: size
     start: {engine: 2, seed: 8, servers: 5, until: 400ms}
     experiment:
       name: commit-latency
-      params: {series: [healthy], runs: 600}
+      params: {series: [healthy], runs: 2000}
     ask:
       - {id: rises, sketch: [2, 10]}
       - {id: flat, sketch: [5, 5], right: true}
@@ -131,7 +140,7 @@ steps:
     start: *regions
     ask: [{id: west-us}, {id: east-us, right: true}, {id: europe}]
 
-  # S1 is in Southeast Asia, S2 in West US and S3 in East US. The timeouts are etcd's defaults.
+  # S1 is in Southeast Asia, S2 in West US 2 and S3 in East US. The timeouts are etcd's defaults.
   - id: move
     task: true
     offers: [transfer, timeout, write]
