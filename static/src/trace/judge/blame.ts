@@ -99,8 +99,8 @@ function stallOf<Found extends Suspect>(found: readonly Found[], message: string
     if (code === "needlessElection") return cause?.code === "waitsForReply" ? 1 : 0;
     if (code === "leaderUnseen" || code === "agreementUnseen" || code === "commandNotAppended") return 1;
     if (code === "lockedDuringCall") return 1;
-    // The tester limits each of its waits, so a timeout cuts it off at no particular point.
-    if (message.includes("test timed out") && !churn.includes(code)) return 0;
+    // The tester limits each of its waits, so a timeout may cut it off during a stall that would have ended.
+    if (message.includes("test timed out") && cause === undefined && !churn.includes(code)) return 0;
     if (code in stallSections) return electionStalls.includes(code) ? 4 : cause === undefined ? 2 : 3;
     return wantsLeader && (code === "eagerTimer" || code === "sameTimeouts") ? 1 : 0;
   };

@@ -231,6 +231,17 @@ const deposed =
     lab.say(1, { role: "leader" }).append(0, 2, {}, { term: 2 });
   };
 finds("a leader adopts a term and stays", "term 2 has 2 (>1) leaders", deposed({}), "*staysLeader");
+finds(
+  "a follower counts a vote of the term before",
+  "term 2 has 2 (>1) leaders",
+  (lab) => {
+    lab.say(1, { role: "candidate", term: 1, votedFor: 1 }).cut(0).elect(2, 2).cut();
+    lab.call("RequestVote", 1, 0, { term: 1 }, { term: 1, voteGranted: true }, { term: 1, votedFor: 1 });
+    lab.say(1, { role: "leader" });
+  },
+  "*countOldVote",
+  "*twoLeaders",
+);
 finds("a winner's role is misread", undefined, (lab) => lab.campaign(0, 1).say(0, { role: "follower" }).append(0, 1));
 finds("a former leader sends one more heartbeat", undefined, deposed({ role: "follower" }), "appendsAsFollower");
 finds(
@@ -281,7 +292,12 @@ const beats =
   (lab) =>
     lab.repeat(3, () => lab.append(0, 1), ms);
 finds("a heartbeat doesn't reset the timer", "no", thenS1Wins(beats(100), 40), "needlessElection < heartbeatIgnored");
-finds("heartbeats are too rare", "no", thenS1Wins(beats(350), 320), "needlessElection < heartbeatsTooSlow");
+finds(
+  "heartbeats are too rare",
+  "no",
+  (lab) => lab.repeat(4, (i) => lab.elect(i % 2, i + 1).repeat(3, () => lab.append(i % 2, i + 1), 350), 320),
+  "*churnDespiteHeartbeats < heartbeatsTooSlow",
+);
 finds("a timer runs out as a heartbeat arrives", "no", thenS1Wins(beats(100), 1));
 finds(
   "a vote doesn't reset the timer",
@@ -299,7 +315,6 @@ finds(
   "a slow leader isn't waiting for a disconnected server",
   "no",
   thenS1Wins((lab) => lab.append(0, 1).wait(500).append(0, 1).cut(2).wait(500).append(0, 1), 400),
-  "needlessElection < heartbeatsTooSlow",
 );
 finds(
   "the leader steps down in its own term",

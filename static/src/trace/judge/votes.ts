@@ -85,10 +85,10 @@ export const countVotes: Watch = (cluster, court) => {
     },
     role(event, told) {
       if (event.to !== "leader" || cluster.changed) return;
-      if (event.from !== "candidate" && !(cluster.exact && cluster.server(event.server).campaigned === event.term)) return;
+      if (event.from !== "candidate" && !(cluster.exact && cluster.logs("term"))) return;
       const { server, term } = event;
       const { voters, asked, open, now, old } = of(server);
-      const needed = cluster.majority(Math.min(event.voters ?? Infinity, voters.size + 1));
+      const needed = cluster.majority(cluster.exact ? cluster.size : Math.min(event.voters ?? Infinity, voters.size + 1));
       const votes = 1 + now.size;
       const mayHave = ({ name, speaks }: Server): boolean =>
         !now.has(name) && !answering.has(name) && (asked.has(name) || !arrivals || (open.has(name) && (answering.size === 0 || !speaks)));

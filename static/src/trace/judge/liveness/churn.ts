@@ -11,7 +11,6 @@ type Heartbeats = { last: Micros; count: number; longestGap: Micros };
 /** Round is the requests that a leader sends at about the same time. */
 type Round = {
   readonly at: Micros;
-  readonly isHeartbeat: boolean;
   readonly asked: Set<ServerName>;
   readonly unanswered: Map<ServerName, Told>;
 };
@@ -46,8 +45,8 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
   const rounds = new Map<ServerName, Round>();
   /** How long leaders lately paused after a round that everyone answered. */
   const intervals: Micros[] = [];
-  /** The shortest time between two rounds of heartbeats. */
-  let fastest = Infinity;
+  /** The first pauses between any two rounds. */
+  const pauses: Micros[] = [];
 
   const whyTimedOut = (reign: Reign, server: ServerName, since: Told, waited: Micros): Note<Cause> | undefined => {
     const { leader, at: elected, heard } = reign;
@@ -67,14 +66,15 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
       return noteOf("heartbeatIgnored", { server, leader, waited }, since);
     const round = rounds.get(leader);
     const [peer, request] = [...(round?.unanswered ?? [])][0] ?? [];
-    const usual = [...intervals].sort((a, b) => a - b)[Math.floor(intervals.length * 0.75)] ?? Infinity;
+    const usual = quantile(intervals, 0.75) ?? Infinity;
     const silence = at - (round?.at ?? at);
     const isBlocked = silence >= waited / 2 && (silence >= 2 * usual || round?.asked.has(server) === false);
     if (peer !== undefined && isBlocked && !cluster.reaches(leader, peer))
       return noteOf("waitsForReply", { server: leader, peer, waited: silence }, request);
-    // A busy machine delays some heartbeats. They are too slow only if even the fastest are.
-    const isSlow = fastest !== Infinity && fastest >= 0.7 * waited;
-    return isSlow ? noteOf("heartbeatsTooSlow", { server, leader, waited, pause: fastest }, since) : undefined;
+    // A busy machine delays some heartbeats. They are too slow only if most are.
+    const typical = quantile(pauses, 0.5) ?? 0;
+    const isSlow = typical >= 0.7 * waited;
+    return isSlow ? noteOf("heartbeatsTooSlow", { server, leader, waited, pause: typical }, since) : undefined;
   };
 
   const challengeOf = (reign: Reign, server: ServerName, since: Told): Stall => {
@@ -100,16 +100,14 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
       reign = { leader: server, term, at, ...known };
       reigns.push(reign);
     },
-    sent({ message: { type, from, to, entries }, at }, told) {
+    sent({ message: { type, from, to }, at }, told) {
       if (type !== "AppendEntries" || told.inferred) return;
       let round = rounds.get(from);
       if (round === undefined || at - round.at > prompt) {
         if (round?.unanswered.size === 0 && round.at >= (reign?.at ?? 0)) intervals.push(at - round.at);
         if (intervals.length > 16) intervals.shift();
-        const isHeartbeat = entries?.length === 0;
-        if (isHeartbeat && round?.isHeartbeat && round.at >= (reign?.at ?? 0))
-          fastest = Math.min(fastest, at - round.at);
-        round = { at, isHeartbeat, asked: new Set(), unanswered: new Map() };
+        if (round !== undefined && round.at >= (reign?.at ?? 0) && pauses.length < 64) pauses.push(at - round.at);
+        round = { at, asked: new Set(), unanswered: new Map() };
         rounds.set(from, round);
       }
       round.asked.add(to);
@@ -153,9 +151,10 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
       const enough = trial.failure === undefined ? 4 : 2;
       if (first === undefined || changes.length < enough || at - (reign?.at ?? 0) > stable) {
         const last = reigns.flatMap(({ deposedBy }) => (deposedBy?.cause === undefined ? [] : [deposedBy])).at(-1);
-        // A timer can run out just as a heartbeat arrives.
-        const isRace = Number(last?.cause?.fields["waited"]) < prompt / 6;
-        if (last === undefined || isRace || !cluster.traced || trial.failure === undefined) return [];
+        // A timer can run out just as a heartbeat arrives, and a busy machine can delay heartbeats for a while.
+        const isChance =
+          Number(last?.cause?.fields["waited"]) < prompt / 6 || last?.cause?.code === "heartbeatsTooSlow";
+        if (last === undefined || isChance || !cluster.traced || trial.failure === undefined) return [];
         return last.since.event.at < cluster.rewired ? [] : [{ ...last, code: "needlessElection" }];
       }
       const count = ({ code, cause }: Stall): number =>
@@ -176,4 +175,8 @@ function needlessChanges(reigns: readonly Reign[]): readonly Stall[] {
     changes.push(deposedBy);
   }
   return changes.reverse();
+}
+
+function quantile(values: readonly number[], share: number): number | undefined {
+  return [...values].sort((a, b) => a - b)[Math.floor(values.length * share)];
 }
