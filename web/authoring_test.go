@@ -4,11 +4,14 @@ import (
 	"archive/zip"
 	"context"
 	"fmt"
+	"log/slog"
 	"net/http"
+	"os"
 	"strings"
 	"testing"
 
 	"raftplayground/lesson"
+	"raftplayground/session"
 )
 
 func TestScormDownload(t *testing.T) {
@@ -29,6 +32,19 @@ func TestScormDownload(t *testing.T) {
 	}
 }
 
+// A package contains its lessons' answers, and students can use the route too.
+func TestScormLeavesOutOwnLessons(t *testing.T) {
+	library, err := lesson.NewLibrary(os.DirFS("../lesson/sample"), lesson.Options{}, slog.New(slog.DiscardHandler))
+	if err != nil || library.Lesson("two-copies") == nil {
+		t.Fatal("the sample lesson is missing:", err)
+	}
+	pack := func(context.Context, []string, string, string) ([]byte, error) { return nil, nil }
+	s := newSite(t, session.DefaultLimits(), Options{Lessons: library, Scorm: pack})
+	if got := s.get("/teaching/scorm.zip?lesson=two-copies"); got.StatusCode != http.StatusBadRequest {
+		t.Errorf("status %d", got.StatusCode)
+	}
+}
+
 func TestScormNeedsTheEngine(t *testing.T) {
 	s := embedSite(t, Options{})
 	for _, path := range []string{"/teaching", "/teaching/scorm.zip?lesson=election"} {
@@ -40,7 +56,7 @@ func TestScormNeedsTheEngine(t *testing.T) {
 
 func TestRunAsLessonStep(t *testing.T) {
 	s := newDefaultSite(t)
-	session := "/s/" + s.create(`{"scenario":{"version":1,"seed":405,"servers":3,"until":2000000,"actions":[{"at":600000,"do":"crash","server":"S1"}]}}`).ID
+	base := "/s/" + s.create(`{"scenario":{"version":1,"seed":405,"servers":3,"until":2000000,"actions":[{"at":600000,"do":"crash","server":"S1"}]}}`).ID
 	type offer struct {
 		Goals []struct {
 			Event uint64
@@ -48,14 +64,14 @@ func TestRunAsLessonStep(t *testing.T) {
 		}
 		Reason string
 	}
-	if got := parse[offer](t, s.get(session+"/lesson-goals?to=500000&lang=zh").body); len(got.Goals) > 0 || !strings.Contains(got.Reason, "没有任何操作") {
+	if got := parse[offer](t, s.get(base+"/lesson-goals?to=500000&lang=zh").body); len(got.Goals) > 0 || !strings.Contains(got.Reason, "没有任何操作") {
 		t.Errorf("before the crash: %+v", got)
 	}
-	goals := parse[offer](t, s.get(session+"/lesson-goals?to=2000000").body).Goals
+	goals := parse[offer](t, s.get(base+"/lesson-goals?to=2000000").body).Goals
 	if len(goals) == 0 || !strings.HasSuffix(goals[0].Label, "starts an election in term 2") {
 		t.Fatalf("goals: %+v", goals)
 	}
-	packed := s.get(fmt.Sprintf("%s/lesson.zip?to=2000000&goal=%d", session, goals[0].Event)).body
+	packed := s.get(fmt.Sprintf("%s/lesson.zip?to=2000000&goal=%d", base, goals[0].Event)).body
 	files, err := zip.NewReader(strings.NewReader(packed), int64(len(packed)))
 	if err != nil {
 		t.Fatal(err)
@@ -64,7 +80,7 @@ func TestRunAsLessonStep(t *testing.T) {
 		t.Errorf("got %v, %v", all, problems)
 	}
 	for _, query := range []string{"?goal=1", "?goal=x", fmt.Sprint("?from=700000&goal=", goals[0].Event)} {
-		if got := s.get(session + "/lesson.zip" + query); got.StatusCode != http.StatusBadRequest {
+		if got := s.get(base + "/lesson.zip" + query); got.StatusCode != http.StatusBadRequest {
 			t.Errorf("%s: status %d", query, got.StatusCode)
 		}
 	}

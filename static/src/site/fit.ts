@@ -9,14 +9,14 @@ export function fitPlatformWindow(): void {
   if (frame === null) return;
   // Returns how much of the frame's top the platform's fixed header covers.
   const reveal = (): number => {
-    frame.scrollIntoView({ block: "start", behavior: "instant" });
+    frame.scrollIntoView({ block: "start" });
     const { left, width, top } = frame.getBoundingClientRect();
     const isFree = (y: number): boolean => frame.ownerDocument.elementFromPoint(left + width / 2, y) === frame;
     let header = 0;
     while (header < tallestHeader && !isFree(Math.max(top, header) + 1)) header++;
     if (header === tallestHeader) return 0; // something else is in the way, such as a dialog
     frame.style.scrollMarginTop = `${header}px`;
-    frame.scrollIntoView({ block: "start", behavior: "instant" });
+    frame.scrollIntoView({ block: "start" });
     return header;
   };
   const header = frame.getBoundingClientRect().bottom > parent.innerHeight ? reveal() : 0;
