@@ -39,6 +39,9 @@ const together: Micros = 10_000;
 /** The paper's shortest timeout (§5.2). If replies come later than that, the network is slow. */
 const shortestTimeout: Micros = 150_000;
 
+/** In the labs, a call to a disconnected server can take this long to fail. */
+const longestCall: Micros = 7_000_000;
+
 const startOf = ({ told }: Election): Micros => told.event.at;
 
 function timeoutsOf(elections: readonly Election[]): { readonly low: Micros; readonly high: Micros } | undefined {
@@ -93,7 +96,8 @@ export class FailedElections {
 
   /** unanswered explains elections that get too few replies. */
   unanswered(): Explanation {
-    const cause = this.#asksInTurn() ?? this.#tooShort();
+    const locked = this.#court.causeAmong(["lockedDuringCall"], this.#since - longestCall);
+    const cause = locked ?? this.#asksInTurn() ?? this.#tooShort();
     const requests = this.#all.reduce((sum, { asked }) => sum + asked.size, 0);
     const arrived = this.#all.reduce((sum, { reached }) => sum + reached.size, 0);
     return cause === undefined ? { notes: [noteOf("requestsArrived", { requests, arrived })] } : { cause };

@@ -86,8 +86,9 @@ export const hangs: Probe = (cluster, trial, court) => {
       alive({ server: message.from }, told);
       if (!told.inferred && told.request !== undefined) replies.add(told.request.type);
     },
-    delivered({ type, to, at }, told) {
-      const isLocked = acts.get(to)?.locked === true;
+    delivered({ message: id, type, to, at }, told) {
+      const act = acts.get(to);
+      const isLocked = act?.locked && act.event.kind === "sent" && act.event.message !== cluster.requestOf(id);
       if (!told.inferred && type.endsWith("Reply") && !received.has(to) && !isLocked) received.set(to, told);
       if (told.inferred || !replies.has(type)) return;
       const open = waiting.get(to) ?? { since: told, type, requests: 0, last: at };
