@@ -94,8 +94,8 @@ export class TraceBar extends View {
     </details>`;
     return html`
       <div class="strip found" data-check=${entry?.check ?? nothing} ?data-checking=${!done && !live}>
-        ${entry?.messages.map((message) => html`<p><samp>${message}</samp></p>`)}
         ${isExplained ? html`<h2>${t("ui.trace.failedTest")}</h2>` : nothing}
+        ${entry?.messages.map((message) => html`<p><samp>${message}</samp></p>`)}
         ${listOf(ranked(found), words, go)}
         ${isUnexplained ? html`<p>${t(found.length === 0 ? "ui.trace.unexplained" : "ui.trace.unlinked")}</p>` : nothing}
         ${limits.length === 0 ? nothing : list}
