@@ -277,7 +277,7 @@ func (s student) solveAll(lessons quiz.Library) {
 	}
 }
 
-// docs/guides/assignments.md has the figures for -students 200.
+// docs/guides/assignments.md has the figures for -students 100.
 //
 //racelist:off
 func TestGuessingEarnsLittleAndKnowingEarnsEverything(t *testing.T) {
@@ -291,10 +291,13 @@ func TestGuessingEarnsLittleAndKnowingEarnsEverything(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		fields []string
+		limit  int // of the guessers' average
 	}{
-		{"two lessons and a quiz", week},
-		{"two lessons and a quiz, three attempts", append(week, "attempts", "3")},
-		{"one exercise on every idea", everyIdea},
+		{"two lessons and a quiz", week, 40},
+		{"two lessons and a quiz, three attempts", append(week, "attempts", "3"), 40},
+		{"one exercise on every idea", everyIdea, 40},
+		// The worst case has only questions with three choices.
+		{"only fixed lists, three attempts", []string{"idea", "snapshots", "idea", "networks", "idea", "timing", "idea", "membership", "attempts", "3"}, 75},
 	} {
 		h, r := gradedSite(t, lessons, nil).assignGraded(c.fields...), rand.New(rand.NewPCG(1, 2))
 		n, sum, highest, over := *scriptedStudents, 0, 0, 0
@@ -312,7 +315,7 @@ func TestGuessingEarnsLittleAndKnowingEarnsEverything(t *testing.T) {
 		}
 		h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.students.count", i18n.A("joined", 2*n), i18n.A("finished", 2*n))
 		t.Logf("%s: %d guessers average %.1f%%, %d have 40%% or more, and the luckiest has %d%%", c.name, n, float64(sum)/float64(n), over, highest)
-		if sum >= 40*n {
+		if sum >= c.limit*n {
 			t.Errorf("%s: guessers average %d%%", c.name, sum/n)
 		}
 	}
@@ -510,5 +513,30 @@ func TestGradedAssignmentFormExplainsMistakes(t *testing.T) {
 	for field, value := range map[string]string{"attempts": "4", "exercises": "-1", "idea": "magic", "solutions": "no"} {
 		a := h.submit("/assignments", append(form, "lesson", "quorums", field, value)...)
 		h.wantText(a, http.StatusUnprocessableEntity, "ui.assignment.invalid.grading", i18n.A("field", field))
+	}
+}
+
+func TestPlatformAssignmentTakesNoTypedNamesOrCodes(t *testing.T) {
+	h := gradedSite(t, gradedLessons(t), nil)
+	key, err := h.server.assignments.Create(t.Context(), assignment.Settings{Title: "T", Lessons: []string{"quorums"}, Platform: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	h.results = "/embed/results/" + string(key)
+	if back := h.redirect(h.submit(h.results+"/settings", "title", "Changed", "lesson", "quorums")); back != h.results {
+		t.Errorf("the settings lead out of the frame, to %s", back)
+	}
+	a, _ := h.server.assignments.ByKey(t.Context(), key)
+	code, _ := h.server.assignments.Join(t.Context(), a.ID, "Ann", "")
+	_, _ = h.server.assignments.Join(t.Context(), a.ID, "Bob", "")
+	link := "/embed/a/" + a.ID
+	h.wantText(h.submit(link, "name", "Cem", "identifier", "3"), http.StatusForbidden, "ui.assignment.join.platform")
+	h.wantText(h.submit(link+"/continue", "code", string(code)), http.StatusForbidden, "ui.assignment.join.platform")
+	h.wantText(h.get(h.results), http.StatusOK, "ui.assignment.students.count", i18n.A("joined", 2), i18n.A("finished", 0))
+	h.wantStatus(h.get(h.results+"/grades.csv"), http.StatusOK)
+	for _, page := range []string{h.results, link + "/" + string(code)} {
+		if body := h.get(page).body; strings.Contains(body, "data-remember") || strings.Contains(body, "data-copy") {
+			t.Errorf("%s remembers or shows a link", page)
+		}
 	}
 }

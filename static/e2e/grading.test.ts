@@ -94,7 +94,8 @@ test("a student in a sandboxed frame is graded on correctness, and the teacher r
   await frame.locator("[data-lesson=two-leaders] a").click();
   await learner.playUntil("task");
   await learner.use("hint");
-  while (await button(frame, "ui.player.anotherHint").isVisible()) await learner.press(button(frame, "ui.player.anotherHint"));
+  while (await button(frame, "ui.player.anotherHint").isVisible())
+    await learner.press(button(frame, "ui.player.anotherHint"));
   await button(frame, "ui.player.graded.showMe").click();
   await learner.card.and(frame.locator(":not([data-kind=hint])")).waitFor();
   await learner.playUntil("score");

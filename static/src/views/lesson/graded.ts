@@ -1,17 +1,19 @@
 // The lesson player for a student who is graded on correctness. The page gets an answer or a solution only after the
 // server has recorded the student's own answer, or their request.
 
-import { html, nothing } from "lit-html";
+import type { html, nothing } from "lit-html";
 
 import type { Lesson, Step } from "../../lesson/lesson";
-import { lesson as isLesson } from "../../lesson/lesson";
-import { address } from "../../wire/address";
-import { checked } from "../../wire/json";
 import type { Translator } from "../../words/i18n";
-import type { Face, Press } from "./card";
-import { button } from "./card";
+import type { button, Face, Press } from "./card";
 
+/** This module loads on demand, so it gets what it shares with the page from the player instead of importing it. */
 type Host = {
+  readonly html: typeof html;
+  readonly nothing: typeof nothing;
+  readonly button: typeof button;
+  readonly url: string;
+  readonly parse: (reply: string) => Lesson | undefined;
   readonly lesson: () => Lesson | undefined;
   /** Resolves to whether the server has all the goals that the student has reached. */
   readonly flush: () => Promise<boolean>;
@@ -32,6 +34,7 @@ export class Graded {
 
   /** Adapts the cards of a graded step. */
   face(face: Face, step: Step, { t }: Translator, next: () => void): Face {
+    const { html, nothing } = this.#host;
     const { question, solution } = step.graded ?? {};
     if (face.kind === "task" && solution === "seen")
       return { ...face, more: html`${face.more}<p class="aside">${t("ui.player.graded.seen")}</p>` };
@@ -73,6 +76,7 @@ export class Graded {
 
   /** The button that asks the server for a task's solution, and then calls `show`. */
   solutionButton(step: Step, { t }: Translator, isSolved: boolean, show: () => void): unknown {
+    const { html, button } = this.#host;
     const ask = async (): Promise<void> => {
       if ((await this.#send(step, { solution: true })) !== undefined) show();
     };
@@ -84,6 +88,7 @@ export class Graded {
   }
 
   #failure(t: Translator["t"]): unknown {
+    const { html, nothing } = this.#host;
     return this.#hasFailed ? html`<p class="aside unsaved" role="alert">${t("ui.player.graded.failed")}</p>` : nothing;
   }
 
@@ -93,12 +98,12 @@ export class Graded {
     this.#isBusy = true;
     const { name, gradedFor: code } = this.#host.lesson() ?? {};
     const body = JSON.stringify({ code, lesson: name, step: step.id, ...what });
-    const url = address(`/api/assignments/step?lang=${document.documentElement.lang.slice(0, 2)}`);
-    const post = async (): Promise<Lesson | undefined> =>
+    const url = `${this.#host.url}?lang=${document.documentElement.lang.slice(0, 2)}`;
+    const post = async (): Promise<Lesson | undefined> => {
       // A task that is solved but not yet saved would lose its point.
-      (await this.#host.flush())
-        ? checked(await (await fetch(url, { method: "POST", body })).text(), isLesson)
-        : undefined;
+      if (!(await this.#host.flush())) return undefined;
+      return this.#host.parse(await (await fetch(url, { method: "POST", body })).text());
+    };
     const lesson = await post().catch(() => undefined);
     this.#isBusy = false;
     this.#hasFailed = lesson === undefined;

@@ -11,6 +11,7 @@ import { changesOf } from "../../lesson/changes";
 import { forgetCluster, keepCluster } from "../../lesson/clusters";
 import { allCards } from "../../lesson/deck";
 import type { Lesson, Step } from "../../lesson/lesson";
+import { lesson as isLesson } from "../../lesson/lesson";
 import type { Cluster } from "../../lesson/playthrough";
 import { Playthrough } from "../../lesson/playthrough";
 import { isStepDone, predictionsOf } from "../../lesson/predictions";
@@ -20,7 +21,8 @@ import type { Source } from "../../lesson/saver";
 import type { Spot } from "../../lesson/spot";
 import { parseSpot, spotName } from "../../lesson/spot";
 import { packTrail, unpackTrail } from "../../lesson/trail";
-import { here } from "../../wire/address";
+import { address, here } from "../../wire/address";
+import { checked } from "../../wire/json";
 import type { Command, Course } from "../../wire/protocol";
 import type { ClassBar } from "../class/bar";
 import type { Model } from "../model";
@@ -28,7 +30,7 @@ import type { Face, Press, Tool } from "./card";
 import { button } from "./card";
 import { Certificate } from "./certificate";
 import { followFigure, showFigure } from "./figure";
-import { Graded } from "./graded";
+import type { Graded } from "./graded";
 import type { LessonContext } from "./lesson-faces";
 import { close, contentsFace, openingFace, reviewFace, summaryFace } from "./lesson-faces";
 import { openStep, siteLink } from "./navigation";
@@ -54,11 +56,9 @@ export class Player extends PlayerBase {
   /** The predictions made on this page, by step. A student who follows a class saves none. */
   readonly #picks = new Map<string, string>();
   readonly #review = new Review();
-  readonly #graded = new Graded({
-    lesson: () => this.lesson,
-    flush: () => this.saver.flush(),
-    changed: (lesson) => this.update(lesson),
-  });
+  /** Set once its code has loaded, for a student who is graded on correctness. */
+  #graded: Graded | undefined;
+  #loadsGraded = false;
   readonly #certificate = new Certificate(() => this.again());
 
   override connectedCallback(): void {
@@ -163,6 +163,7 @@ export class Player extends PlayerBase {
       this.setPanels(step);
     }
     if (!control) return;
+    if (lesson.gradedFor !== undefined && !this.#loadsGraded) void this.#loadGraded();
     const version = `${step.id} ${step.print}`;
     if (version !== this.#version) {
       const stored = this.#version === "" ? unpackTrail(recall(trailKey(lesson)), here(), version) : [];
@@ -197,6 +198,21 @@ export class Player extends PlayerBase {
     this.saver.follow(step.id, reached, course.here?.join());
   }
 
+  async #loadGraded(): Promise<void> {
+    this.#loadsGraded = true;
+    this.#graded = new (await import("./graded")).Graded({
+      html,
+      nothing,
+      button,
+      url: address("/api/assignments/step"),
+      parse: (reply) => checked(reply, isLesson),
+      lesson: () => this.lesson,
+      flush: () => this.saver.flush(),
+      changed: (lesson) => this.update(lesson),
+    });
+    this.again();
+  }
+
   #face(current: Current, model: Model): Face {
     const { lesson, step, deck } = current;
     const { words, control } = model;
@@ -228,7 +244,8 @@ export class Player extends PlayerBase {
               keepGoing: () => play?.keepGoing(),
               carryOut: (action) => this.carryOut(action),
             });
-    const face = this.#graded.face(plain, step, words, next);
+    const waits = step.graded?.question !== undefined && ["predict", "verdict"].includes(plain.kind);
+    const face = this.#graded?.face(plain, step, words, next) ?? (waits ? { kind: "read", title: step.title } : plain);
     if (!control) return { ...face, main: undefined, quiet: undefined, tools: [] };
     // A teacher makes no predictions, so their own progress says nothing about the class.
     if (face.kind === "summary" && model.room?.role === "teacher")
@@ -313,7 +330,7 @@ export class Player extends PlayerBase {
         const isSolved = step.goals.every(({ id }) => of(this.progress, lesson.name, step.id).goals.includes(id));
         const onRequest =
           step.graded?.solution === "onRequest"
-            ? this.#graded.solutionButton(step, context.words, isSolved, show)
+            ? this.#graded?.solutionButton(step, context.words, isSolved, show)
             : nothing;
         return {
           kind: "hint",
