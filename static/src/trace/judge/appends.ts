@@ -40,7 +40,7 @@ export const appendDecisions: Watch = (cluster, court) => {
     } else if (isPastEnd) {
       court.observe("nextOutOfRange", from, told, { peer, nextIndex: prevLogIndex + 1, lastIndex: log.end });
     } else if (term > 0 && prevLogTerm !== undefined && prevLogTerm !== term) {
-      // Heartbeats that leave prevLogTerm empty are a design of their own, and matter only if they are rejected.
+      // Some programs leave prevLogTerm empty in heartbeats. That matters only if they are rejected.
       if (entries.length > 0 || prevLogTerm > 0) cluster.logsDisagree = true;
       misstated.set(request, term);
     }
