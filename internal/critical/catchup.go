@@ -7,41 +7,59 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// catchUp follows a server's commit index. It keeps the catch-up after the server's latest return, or, if the server
-// never came back to a backlog, the time that it lagged the longest.
+// catchUp follows a server's log and commit index. It keeps the catch-up after the server's latest return, or, if the
+// server never came back to a backlog, the time that it lagged the longest.
 type catchUp struct {
 	server raft.NodeID
 
-	committed raft.Index // on any server
-	known     raft.Index // on this one
-	cut       int        // its links that are cut
-	comeback  *episode
-	lag       *episode // in progress
-	longest   *episode
+	cluster, own position // the furthest that any server has come, and how far this one has
+	cut          int      // its links that are cut
+	comeback     *episode
+	lag          *episode // in progress
+	longest      *episode
 }
 
-// episode is a time in which the server had to reach an index.
+// position is the end of a log, and how much of it is known to be committed.
+type position struct{ last, committed raft.Index }
+
+func (p position) reaches(goal position) bool {
+	return p.committed >= goal.committed && max(p.last, p.committed) >= goal.last
+}
+
+// episode is a time in which the server had to reach a position.
 type episode struct {
 	start    raft.Micros
-	index    raft.Index
-	progress *step // the latest one in which its commit index rose
+	goal     position
+	progress *step // the latest one in which it came closer
 	done     bool
 }
 
 func (c *catchUp) observe(t *Tracker, e *sim.Event) {
 	switch own := e.Server == c.server; {
 	case e.Kind == sim.Committed:
-		c.committed = max(c.committed, e.Fact.Index)
+		c.cluster.committed = max(c.cluster.committed, e.Fact.Index)
 		if own {
-			c.advance(t.current, e.Fact.Index)
+			c.advance(t.current, position{c.own.last, e.Fact.Index})
 		}
-		if c.lag == nil && c.known < c.committed {
-			c.lag = &episode{start: e.At, index: c.committed}
+		if c.lag == nil && c.own.committed < c.cluster.committed {
+			c.lag = &episode{start: e.At, goal: position{committed: c.cluster.committed}}
+		}
+	case e.Kind == sim.Appended && len(e.Fact.Entries) > 0:
+		last := e.Fact.Entries[len(e.Fact.Entries)-1].Index
+		if e.Fact.Reason == raft.ReasonLeader {
+			if c.cluster.last = last; c.comeback != nil && !c.comeback.done { // a new leader's log can be shorter
+				c.comeback.goal.last = min(c.comeback.goal.last, last)
+			}
+		}
+		if own {
+			c.advance(t.current, position{last, c.own.committed})
 		}
 	case own && e.Kind == sim.Loaded:
-		c.advance(t.current, e.Snapshot.Index)
+		c.advance(t.current, position{c.own.last, max(c.own.committed, e.Snapshot.Index)})
 	case own && e.Kind == sim.Crashed:
-		c.known = 0
+		c.own = position{last: e.LastIndex}
+	case own && e.Kind == sim.Wiped:
+		c.own = position{}
 	case own && (e.Kind == sim.Restarted || e.Kind == sim.Thawed || e.Kind == sim.Added),
 		e.Kind == sim.LinkChanged && e.Reason == "healed" && (e.From == c.server || e.To == c.server):
 		c.returned(e.At)
@@ -58,8 +76,15 @@ func (c *catchUp) observe(t *Tracker, e *sim.Event) {
 
 func (c *catchUp) resume(state *sim.State) {
 	for _, s := range state.Servers {
-		if c.committed = max(c.committed, s.CommitIndex); s.Server == c.server {
-			c.known = s.CommitIndex
+		at := position{committed: s.CommitIndex}
+		if n := len(s.Log); n > 0 && state.Algorithm == sim.Raft {
+			at.last = s.Log[n-1].Index
+		}
+		if c.cluster.committed = max(c.cluster.committed, at.committed); s.Role == raft.Leader.String() {
+			c.cluster.last = at.last
+		}
+		if s.Server == c.server {
+			c.own = at
 		}
 	}
 	c.countCuts(state.Cuts)
@@ -75,16 +100,16 @@ func (c *catchUp) countCuts(cuts [][2]raft.NodeID) {
 }
 
 func (c *catchUp) returned(at raft.Micros) {
-	if c.known < c.committed {
-		c.comeback = &episode{start: at, index: c.committed}
+	if !c.own.reaches(c.cluster) {
+		c.comeback = &episode{start: at, goal: c.cluster}
 	}
 }
 
-func (c *catchUp) advance(s *step, index raft.Index) {
-	c.known = max(c.known, index)
+func (c *catchUp) advance(s *step, to position) {
+	c.own = to
 	for _, ep := range []*episode{c.comeback, c.lag} {
 		if ep != nil && !ep.done && s != nil {
-			ep.progress, ep.done = s, c.known >= ep.index
+			ep.progress, ep.done = s, to.reaches(ep.goal)
 		}
 	}
 	if c.lag != nil && c.lag.done {
@@ -118,5 +143,5 @@ func (c *catchUp) path(t *Tracker) (Path, bool) {
 		reached = ep.progress.at
 	}
 	parts := append(ep.progress.since(ep.start), Part{Kind: Pending, Server: c.server}.between(reached, end))
-	return Path{Subject: CatchUp, Start: ep.start, Done: ep.done, Server: c.server, Index: ep.index}.finish(parts, end), true
+	return Path{Subject: CatchUp, Start: ep.start, Done: ep.done, Server: c.server, Index: max(ep.goal.last, ep.goal.committed)}.finish(parts, end), true
 }

@@ -29,7 +29,8 @@ const (
 // Path is a critical path. The spans of its parts add up to Total exactly.
 //
 // An operation lasts from its invocation to its return. An election starts when the servers that voted for the winner
-// last heard from a leader. A catch-up lasts from a server's return until it knows of every commit made before then.
+// last heard from a leader. A catch-up lasts from a server's return until it has the entries and knows the
+// commits that existed then.
 type Path struct {
 	Subject string      `json:"subject"`
 	Start   raft.Micros `json:"start"`

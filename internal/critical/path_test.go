@@ -112,6 +112,9 @@ func TestPaths(t *testing.T) {
 			onlyS3 + `{"at":500000,"do":"workload","clients":3,"rate":50},{"at":2000000,"do":"workload","clients":0},{"at":3000000,"do":"restart","server":"S2"}`,
 			critical.Subject{Server: 2},
 			"heartbeat S1 S2 24, network S1 S2 700, network S2 S1 690, disk S2 136"},
+		{"catch-up on entries that wait for it", `,"maxBatch":1,"maxInFlight":1`,
+			onlyS3 + `{"at":400000,"do":"crash","server":"S3"},` + write + `,{"at":3000000,"do":"restart","server":"S2"}`, critical.Subject{Server: 2},
+			"heartbeat S1 S2 24, network S1 S2 10, network S2 S1 10, network S1 S2 10, disk S2 2, network S2 S1 10, network S1 S2 10, disk S2 2, network S2 S1 10, network S1 S2 10"},
 		{"catch-up in Multi-Paxos", paxos, onlyS3 + write + `,{"at":3000000,"do":"restart","server":"S2"}`, critical.Subject{Server: 2},
 			"heartbeat S1 S2 24, network S1 S2 10, network S2 S1 10, network S1 S2 10"},
 	} {
