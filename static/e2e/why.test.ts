@@ -11,11 +11,10 @@ const test = suite();
 /** What Chromium itself says on the console when a line breaks. */
 const BROKEN_LINE = [/WebSocket connection to .* failed/, /Failed to load resource: net::ERR_/];
 
-/** answered waits for an answer of that code. */
+/** answered waits for an answer of that code, and returns all of its text. */
 async function answered(v: Visit, code: string): Promise<string> {
-  const said = v.dialog.locator(`.answer[data-code="${code}"]`);
-  await said.waitFor();
-  return ((await said.textContent()) ?? "").trim();
+  await v.dialog.locator(`.answer[data-code="${code}"]`).waitFor();
+  return (await v.dialog.locator(".answer, .obstacles, .evidence").allTextContents()).join(" ").replace(/\s+/g, " ").trim();
 }
 
 /** crashed has that many servers crash. */
@@ -48,7 +47,7 @@ test("asked why there is no leader, the page says it, leads to what else is aske
   await asksForLeader(v);
   assert.match(await answered(v, "blocked"), /3 of 5 votes/);
   const down = v.dialog.locator('.obstacles [data-code="down"]');
-  assert.match((await down.textContent()) ?? "", /S1, S2 and S3/);
+  assert.match(await v.dialog.locator(".cause").innerText(), /^S1, S2 and S3 are down/);
   assert.equal(await down.locator(".row").getByRole("button").count(), 3);
   await v.dialog.locator("summary").click();
   assert.equal(await v.dialog.locator(".reach li").count(), 5);
@@ -58,7 +57,7 @@ test("asked why there is no leader, the page says it, leads to what else is aske
   await answered(v, "coming");
   await v.dialog.locator('.obstacles [data-code="timer"]').locator(".row").getByRole("button").click();
   await v.stream.event("an election", (e) => e.kind === "timerFired" && e.reason === "forced");
-  await v.dialog.locator('.obstacles [data-code="election"]').waitFor();
+  await v.dialog.locator('[data-claim="election"]').waitFor({ state: "attached" });
 });
 
 test("by keys alone", async ({ still }) => {
@@ -155,7 +154,7 @@ test("a crash in the list of events says why an entry is gone that was not on di
   const crash = await v.stream.event("the crash", (e) => e.kind === "crashed" && e.server === server);
   assert.equal(crash["lost"], 1);
   await asksOf(v, crash);
-  assert.match(await answered(v, "crashed"), new RegExp(`^${server} crashed before entry 2 `));
+  assert.match(await answered(v, "crashed"), new RegExp(`${server} crashed before entry 2 `));
   assert.equal(await v.dialog.getByRole("heading", { name: words("ui.whyNot.gone", { index: "2" }) }).count(), 1);
   await v.leave();
   await v.act({ do: "restart", server });
@@ -215,11 +214,11 @@ test("a write that waits says in the inspector who lacks its entry, and does wha
 
   await v.runTo("the entry", ({ servers }) => servers.some(({ log }) => log.at(-1)?.data?.value === "1"));
   await asksOf(v, invoke);
-  assert.match(await answered(v, "committing"), new RegExp(`^C1 .* ${server} appended the command as entry 2 `));
+  assert.match(await answered(v, "committing"), new RegExp(`C1 .* ${server} appended the command as entry 2 `));
   const restart = words("why.remedy.restart", { server: others[0] ?? "" });
   await v.dialog.locator('.obstacles [data-code="down"]').getByRole("button", { name: restart }).click();
   await v.server(others[0] ?? "", '[data-status="up"]').waitFor();
-  await v.dialog.locator('[data-claim="reaches"]').waitFor();
+  await v.dialog.locator('[data-claim="reaches"]').waitFor({ state: "attached" });
   await v.dialog.getByText(words("ui.whyNot.paused")).waitFor();
   await v.leave();
   await v.runTo("the answer", ({ operations }) => operations.some(({ returned }) => returned !== undefined));
@@ -255,7 +254,7 @@ test("an empty cell asks why its server is behind, and a hung disk is found and 
   await v.item("ui.whyNot.behind", { server: down }).click();
   await answered(v, "behind");
   await v.dialog.getByRole("button", { name: words("why.remedy.restart", { server: down }) }).click();
-  await v.dialog.locator('[data-claim="reaches"]').waitFor();
+  await v.dialog.locator('[data-claim="reaches"]').waitFor({ state: "attached" });
   await v.leave();
   await v.choose(slow, "ui.menu.unhang");
   await v.runTo("the write on the fixed disk", ({ servers }) => servers.every(({ disk }) => disk.lastIndex >= 2));
@@ -281,9 +280,59 @@ test("why the leader changed links to the events that show it", async ({ still }
   await v.runTo("the next leader", ({ servers }) => servers.some(({ role }) => role === "leader"));
   await v.choose(server, "ui.whyNot.change");
   assert.match(await answered(v, "crashed"), new RegExp(`${server} crashed while it was the leader`));
-  await v.dialog.locator(`[data-claim="ousted"] .cite[data-seq="${crash.seq}"]`).click();
+  const link = v.dialog.locator(`.culprits .cite[data-seq="${crash.seq}"]`);
+  assert.match(await link.innerText(), new RegExp(`^${server} crashed at `));
+  await link.click();
   await v.page.getByTestId("looking").waitFor();
   assert.equal(await v.dialog.count(), 0);
+});
+
+/** The second write needs S3, whose disk is slow, because S2 is down. */
+const slowWrite = {
+  version: 1,
+  seed: 1,
+  servers: 3,
+  actions: [
+    { at: 0, do: "timeout", server: "S1" },
+    { at: 300_000, do: "disk", server: "S3", write: 120_000 },
+    { at: 1_000_000, do: "crash", server: "S2" },
+    { at: 1_200_000, do: "write", key: "x", value: "2", to: "S1" },
+  ],
+  until: 2_000_000,
+};
+
+test("a slow write shows where the time went, marks its causes, and opens the run without them", async ({ program, visit }) => {
+  const { session } = await program.create({ scenario: slowWrite });
+  const v = await visit(session.url);
+  v.drive(session);
+  const tookMs = async (): Promise<number> => {
+    const [{ invoked = 0, returned = 0 } = {}] = (await v.keyframe()).state.operations;
+    return Math.round((returned - invoked) / 1000);
+  };
+  await v.page.getByRole("button", { name: words("ui.cluster"), exact: true }).click();
+  await v.page.getByRole("menuitem", { name: words("ui.whyNot.slow") }).click();
+  await answered(v, "answered");
+  assert.match(await v.dialog.locator(".cause").innerText(), /^S3's disk was slow/);
+  assert.match(await v.dialog.locator(".time-bar .longest").innerText(), /^S3 writes to disk\s+120 ms/);
+  const times = (await v.dialog.locator(".time-bar li > :nth-child(2)").allInnerTexts()).map((time) => Number.parseInt(time, 10));
+  const [without, took] = [times.pop(), await tookMs()];
+  assert.equal(times.reduce((sum, time) => sum + time), took);
+  const marked = v.page.locator("pg-ring [data-cause]");
+  assert.deepEqual(await marked.evaluateAll((all) => all.map((one) => one.getAttribute("data-server"))), ["S2", "S3"]);
+  await noViolations(v.page, "in a time bar");
+
+  await v.dialog.getByRole("button", { name: words("ui.whyNot.replay"), exact: true }).press("Enter");
+  await v.dialog.locator('.replay[data-status="shown"]').waitFor();
+  await v.server("S2", '[data-status="up"]').waitFor();
+  assert.equal(await tookMs(), without);
+  await v.press("Enter");
+  await v.dialog.locator(".replay:not([data-status])").waitFor();
+  assert.equal(await tookMs(), took);
+
+  await v.dialog.getByRole("button", { name: words("ui.whyNot.slow.election") }).click();
+  await v.dialog.locator(".time-bar figcaption", { hasText: /^Electing S1/ }).waitFor();
+  await v.leave();
+  await marked.first().waitFor({ state: "detached" });
 });
 
 test("by keys, and in Chinese, what a client waits for", async ({ still }) => {
@@ -293,7 +342,7 @@ test("by keys, and in Chinese, what a client waits for", async ({ still }) => {
   await v.press("Control+k");
   await v.page.keyboard.type(words("ui.whyNot.waits", { client: "C1" }, "zh"));
   await v.press("Enter");
-  assert.match(await answered(v, "noLeader"), /^C1 已等待 0 ms。.*领导者/);
+  assert.match(await answered(v, "noLeader"), /C1 已等待 0 ms。.*领导者/);
   assert.equal(await v.dialog.getByRole("heading", { name: words("ui.whyNot.write", {}, "zh") }).count(), 1);
   await v.tabTo(".obstacles .row button");
   await v.press("Enter");

@@ -48,6 +48,9 @@ func (p *Printer) TimeBar(path *critical.Path, without raft.Micros) TimeBar {
 	for _, part := range path.Parts {
 		stage := row(p.wait(&part), from, from+part.Span)
 		stage.Longest = part.Span == longest
+		if path.Grouped { // its parts didn't happen one after the other
+			stage.Start = 0
+		}
 		bar.Rows, from = append(bar.Rows, stage), from+part.Span
 	}
 	if without > 0 {

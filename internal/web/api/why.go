@@ -8,6 +8,7 @@ import (
 
 	"raftplayground/internal/web/httpx"
 	"raftplayground/raft"
+	"raftplayground/raft/sim"
 	"raftplayground/raft/why"
 	"raftplayground/session"
 	"raftplayground/session/timeline"
@@ -70,7 +71,7 @@ func parseQuestion(r *http.Request) (session.WhyQuery, error) {
 func checkComplete(q *session.WhyQuery) error {
 	var missing string
 	switch q.Question {
-	case why.Leader, why.Changes, why.Change, why.Progress:
+	case why.Leader, why.Changes, why.Change, why.Progress, why.Slow:
 	case why.Commit:
 		if q.Index == 0 {
 			missing = "index"
@@ -110,6 +111,9 @@ type answerBody struct {
 	Moment    raft.Micros    `json:"moment"` // the moment that the answer is about
 	Paused    bool           `json:"paused"`
 	Text      string         `json:"text"`
+	Summary   i18n.Summary   `json:"summary"`
+	TimeBar   *i18n.TimeBar  `json:"timeBar,omitempty"`
+	Causes    []causeBody    `json:"causes,omitempty"`
 	Claims    []claimBody    `json:"claims"`
 	Obstacles []obstacleBody `json:"obstacles"`
 	Reach     []reachBody    `json:"reach"`
@@ -120,15 +124,22 @@ type claimBody struct {
 	claimText
 }
 
+type causeBody struct {
+	why.Culprit
+	Labels []string `json:"labels,omitempty"`
+	Deeds  []string `json:"deeds,omitempty"`
+}
+
 type obstacleBody struct {
 	why.Obstacle
 	claimText
 }
 
 type claimText struct {
-	Text  string   `json:"text"`
-	Lead  string   `json:"lead,omitempty"`  // introduces the remedies
-	Deeds []string `json:"deeds,omitempty"` // the labels of the remedies
+	Text   string   `json:"text"`
+	Labels []string `json:"labels,omitempty"` // of the links to its events
+	Lead   string   `json:"lead,omitempty"`   // introduces the remedies
+	Deeds  []string `json:"deeds,omitempty"`  // the labels of the remedies
 }
 
 type reachBody struct {
@@ -139,15 +150,25 @@ type reachBody struct {
 func translateAnswer(a *session.WhyResult, p *i18n.Printer) answerBody {
 	p = p.Of(a.Answer.Algorithm)
 	body := answerBody{
-		Answer: a.Answer, Moment: a.At, Paused: a.Paused, Text: p.Answer(&a.Answer),
+		Answer: a.Answer, Moment: a.At, Paused: a.Paused, Text: p.Answer(&a.Answer), Summary: p.Summary(&a.Answer),
 		Obstacles: []obstacleBody{}, Reach: []reachBody{},
+	}
+	if replay := body.Replay; replay != nil && replay.Actions == nil {
+		replay.Actions = []sim.Action{}
+	}
+	if path := a.Answer.Path; path != nil && len(path.Parts) > 0 {
+		var without raft.Micros
+		if replay := a.Answer.Replay; replay != nil {
+			without = replay.Took
+		}
+		body.TimeBar = new(p.TimeBar(path, without))
+	}
+	for _, c := range a.Answer.Causes {
+		body.Causes = append(body.Causes, causeBody{c, labels(c.Events, p), deeds(c.Remedies, p)})
 	}
 	for _, c := range a.Answer.Claims {
 		o := why.Obstacle{Code: c.Code, Facts: c.Facts, Take: c.Take, Remedies: c.Remedies}
-		text := claimText{Text: p.Claim(&c), Lead: p.Take(&o)}
-		for i := range c.Remedies {
-			text.Deeds = append(text.Deeds, p.Remedy(&c.Remedies[i]))
-		}
+		text := claimText{Text: p.Claim(&c), Labels: labels(c.Events, p), Lead: p.Take(&o), Deeds: deeds(c.Remedies, p)}
 		if body.Claims = append(body.Claims, claimBody{c, text}); c.Obstacle {
 			body.Obstacles = append(body.Obstacles, obstacleBody{o, text})
 		}
@@ -156,4 +177,18 @@ func translateAnswer(a *session.WhyResult, p *i18n.Printer) answerBody {
 		body.Reach = append(body.Reach, reachBody{a.Reach[i], p.Reach(&a.Reach[i])})
 	}
 	return body
+}
+
+func labels(events []why.Citation, p *i18n.Printer) (all []string) {
+	for _, e := range events {
+		all = append(all, p.Citation(e))
+	}
+	return all
+}
+
+func deeds(remedies []why.Remedy, p *i18n.Printer) (all []string) {
+	for i := range remedies {
+		all = append(all, p.Remedy(&remedies[i]))
+	}
+	return all
 }

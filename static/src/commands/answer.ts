@@ -1,6 +1,6 @@
-// The server's answer to why something has not happened: what stands in the way, and what would change it.
+// The server's answer to a Why? question: the cause, the evidence, and what would change the outcome.
 
-import { checked, flag, list, number, record, text } from "../wire/json";
+import { checked, flag, list, isObject, number, pair, record, text } from "../wire/json";
 import type { Of } from "../wire/json";
 import type { Command } from "../wire/protocol";
 import type { Context } from "./context";
@@ -12,20 +12,36 @@ const command = (value: unknown): value is Command => typeof value === "object" 
 const citation = record({ seq: number, at: number });
 export type Citation = Of<typeof citation>;
 
-const claim = record(
-  { kind: text, code: text, text },
-  { events: list(citation), obstacle: flag, lead: text, remedies: list(command), deeds: list(text) },
-);
+const evidence = { events: list(citation), labels: list(text), remedies: list(command), deeds: list(text) };
+
+const claim = record({ kind: text, code: text, text }, { ...evidence, obstacle: flag, lead: text });
 export type Claim = Of<typeof claim>;
 
-const answer = record({
-  question: text,
-  code: text,
-  moment: number,
-  paused: flag,
-  claims: list(claim),
-  reach: list(record({ server: text, text })),
-});
+const cause = record({ code: text }, { ...evidence, server: text, servers: list(text), links: list(pair(text)) });
+export type Cause = Of<typeof cause>;
+
+const stage = record({ label: text, time: text, start: number, share: number }, { longest: flag });
+const timeBar = record({ title: text, rows: list(stage) }, { without: stage });
+export type TimeBar = Of<typeof timeBar>;
+
+/** A command with the time at which it is given. */
+const timed = (value: unknown): value is Command & { readonly at: number } => command(value) && "at" in value && number(value.at);
+
+const replay = record({ from: number, until: number }, { actions: list(timed), config: isObject });
+export type Replay = Of<typeof replay>;
+
+const answer = record(
+  {
+    question: text,
+    code: text,
+    moment: number,
+    paused: flag,
+    summary: record({ lead: text }, { rule: text, advice: text, tested: text }),
+    claims: list(claim),
+    reach: list(record({ server: text, text })),
+  },
+  { causes: list(cause), timeBar, replay },
+);
 export type Answer = Of<typeof answer>;
 
 /** parseAnswer reads what the server answers; undefined if it is no answer. */

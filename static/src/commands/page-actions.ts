@@ -15,6 +15,7 @@ export function clusterActions(now: Context): readonly Action[] {
     { label: t("ui.options"), what: t("ui.options.what"), verb: "options", intent: { kind: "dialog", dialog: "options" }, why: undefined },
     { label: t("ui.rules"), what: t("ui.rules.what"), verb: "rules", intent: { kind: "dialog", dialog: "rules" }, why: undefined },
     { ...asks(t("ui.whyNot.leader"), { ask: "leader" }), what: t("ui.whyNot.what") },
+    { ...asks(t("ui.whyNot.slow"), { ask: "slow" }), what: t("ui.whyNot.slow.what") },
     { label: t("ui.repeat"), what: t("ui.repeat.what"), verb: "repeat", intent: { kind: "dialog", dialog: "repeat" }, why: undefined },
     does(t("ui.manual"), { do: "manual", on: !on }, now, { what: t("ui.manual.what"), on }),
     ...(canBegin(here(), now.control) ? [{ label: t("ui.systems"), what: t("ui.newCluster.as.what"), verb: "new", intent: { kind: "systems" }, why: undefined } as const] : []),

@@ -10,6 +10,7 @@ export const runQuestions: readonly { readonly label: Key; readonly question: Qu
   { label: "ui.whyNot.change", question: { ask: "change" } },
   { label: "ui.whyNot.changes", question: { ask: "changes" } },
   { label: "ui.whyNot.progress", question: { ask: "progress" } },
+  { label: "ui.whyNot.slow", question: { ask: "slow" } },
 ];
 
 /** askCompacted asks about the last entry that a snapshot stands for, by its term: an entry that was lost there before

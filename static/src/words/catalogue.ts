@@ -32,6 +32,7 @@ import enStage from "../../../web/i18n/locales/en/stage.json";
 import enSystems from "../../../web/i18n/locales/en/systems.json";
 import enTrace from "../../../web/i18n/locales/en/trace.json";
 import enWhy from "../../../web/i18n/locales/en/why.json";
+import enWhyPanel from "../../../web/i18n/locales/en/why-panel.json";
 import zhActs from "../../../web/i18n/locales/zh/acts.json";
 import zhAttach from "../../../web/i18n/locales/zh/attach.json";
 import zhBudget from "../../../web/i18n/locales/zh/budget.json";
@@ -63,9 +64,10 @@ import zhStage from "../../../web/i18n/locales/zh/stage.json";
 import zhSystems from "../../../web/i18n/locales/zh/systems.json";
 import zhTrace from "../../../web/i18n/locales/zh/trace.json";
 import zhWhy from "../../../web/i18n/locales/zh/why.json";
+import zhWhyPanel from "../../../web/i18n/locales/zh/why-panel.json";
 
-export const en = { ...enActs, ...enAttach, ...enBudget, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enPractice, ...enPracticeRoleplay, ...enProgress, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enSystems, ...enTrace, ...enWhy };
-export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhPractice, ...zhPracticeRoleplay, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhSystems, ...zhTrace, ...zhWhy };
+export const en = { ...enActs, ...enAttach, ...enBudget, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enPractice, ...enPracticeRoleplay, ...enProgress, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enSystems, ...enTrace, ...enWhy, ...enWhyPanel };
+export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhPractice, ...zhPracticeRoleplay, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhSystems, ...zhTrace, ...zhWhy, ...zhWhyPanel };
 
 /** What stands in place of other texts, or beside them, where a cluster runs Multi-Paxos. */
 export const enPaxos = enPaxosOwn;

@@ -36,13 +36,13 @@ export abstract class Dialog extends View {
     this.prepare(wanted, read);
     this.again();
     const box = this.querySelector("dialog");
-    this.#dock(wanted.docked === true);
+    this.#dock(wanted.docked === true || this.isBesideCluster);
     if (wanted.docked === true) box?.show();
     else box?.showModal();
     this.querySelector<HTMLInputElement>("[data-first]")?.select?.();
   }
 
-  /** A docked dialog isn't modal, and the page makes room for it. */
+  /** The page makes room for a docked dialog. */
   #dock(isDocked: boolean): void {
     if (isDocked === this.hasAttribute("data-docked")) return;
     this.toggleAttribute("data-docked", isDocked);
@@ -85,6 +85,11 @@ export abstract class Dialog extends View {
 
   /** prepare is called before the dialog opens; read fetches what else it needs from the server. */
   protected prepare(_wanted: Wanted, _read: Read): void {}
+
+  /** Whether it is docked although it is modal, because it points at the cluster. */
+  protected get isBesideCluster(): boolean {
+    return false;
+  }
 
   /** What it is called, if that is always the same. */
   protected readonly called?: Key;

@@ -1,21 +1,38 @@
-// pg-why: the server's answer to a question, claim by claim. Claims about the past link to their events, and obstacles
-// have buttons for their remedies. The page asks again once a remedy has taken effect.
+// pg-why: the server's answer to a question. It opens with the cause, the rule and what to do, and keeps the evidence under
+// Details. The page asks again once a remedy has taken effect.
 
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import { parseAnswer, pathOf } from "../../commands/answer";
-import type { Answer, Citation, Claim } from "../../commands/answer";
+import type { Answer, Cause, Claim, Replay } from "../../commands/answer";
 import type { Question } from "../../commands/question";
-import { runQuestions } from "../../commands/run-questions";
-import type { State } from "../../wire/protocol";
+import { whyNot } from "../../commands/obstacles";
+import { relatedQuestions, replayCommands, withSubject } from "../../commands/follow-ups";
+import type { Command, State } from "../../wire/protocol";
 import type { Read } from "../../wire/request";
 import type { Model } from "../model";
+import { chip } from "../shared/button";
 import { Dialog } from "./dialog";
 import type { Wanted } from "./dialog";
+import { highlight, timeBar } from "./why-pictures";
 
 /** A claim links to at most this many of its events, the latest ones. */
 const maxLinks = 3;
+
+/** A session takes this many commands at once, and one more after each pause, in ms. */
+const burst = 30;
+const pause = 60;
+
+/** Whether the time bar belongs in the short answer. If something has to be done, that comes first. */
+function isAboutTime({ question, claims, timeBar: bar }: Answer): boolean {
+  return question === "slow" || (bar?.without !== undefined && claims.every(({ remedies }) => remedies === undefined));
+}
+
+/** Whether the short answer already says what a step is for, so that its buttons are enough. */
+function isSummarized({ kind, code, text }: Claim, { summary, causes = [] }: Answer): boolean {
+  return text === summary.lead || text === summary.advice || (kind === "cause" && causes.some((cause) => cause.code === code));
+}
 
 export class WhyDialog extends Dialog {
   #read: Read = async () => undefined;
@@ -24,11 +41,18 @@ export class WhyDialog extends Dialog {
   #asked = 0;
   /** The state in which a remedy was given: once it is another one, the answer may be another one, too. */
   #before: State | undefined;
+  /** Set once the cluster has left the run that the answer is about, for the one without the cause. */
+  #replay: { readonly status: "busy" | "shown" | "failed"; readonly back: readonly Command[] } | undefined;
 
-  protected override prepare({ question }: Wanted, read: Read): void {
+  protected override prepare({ question = { ask: "leader" } }: Wanted, read: Read): void {
     this.#read = read;
     this.#before = undefined;
-    this.#turnTo(question ?? { ask: "leader" });
+    this.#turnTo(question);
+  }
+
+  /** A lesson and an embed need all their room. */
+  protected override get isBesideCluster(): boolean {
+    return !document.body.matches("#player, .embed");
   }
 
   protected override heading({ words }: Model): string {
@@ -39,93 +63,156 @@ export class WhyDialog extends Dialog {
     const { t } = model.words;
     const answer = this.#answer;
     return html`
-      <div class="answer" role="status" data-code=${typeof answer === "string" ? answer : answer.code}>${this.#story(answer, model)}</div>
-      ${typeof answer === "string" ? nothing : this.#body(answer, model)}
-      ${this.#others(model)}
+      <div class="answer" role="status" data-code=${typeof answer === "string" ? answer : answer.code}>${this.#summary(answer, model)}</div>
+      ${typeof answer === "string" ? nothing : [this.#actions(answer, model), this.#details(answer, model)]}
+      ${this.#replay ? nothing : this.#others(model)}
       <footer>
-        ${typeof answer === "string" ? nothing : html`<span class="moment">${t("ui.whyNot.moment", { at: answer.moment })}</span>`}
+        ${typeof answer === "string" ? nothing : html`<span class="moment">${t("ui.whyNot.moment", { at: Math.round(answer.moment / 1000) * 1000 })}</span>`}
         <button class="chip small" type="button" data-first @click=${() => void this.#ask()}>${t("ui.whyNot.again")}</button>
       </footer>
     `;
   }
 
   protected override drawn(): void {
+    const answer = this.#answer;
+    const isShown = this.querySelector(".answer") !== null && this.#replay === undefined;
+    highlight(isShown && typeof answer !== "string" ? (answer.causes ?? []) : []);
     if (this.#before === undefined || this.#before === this.model?.state) return;
     this.#before = undefined;
     void this.#ask();
   }
 
-  /** The claims that aren't obstacles, with one paragraph for what is and has been, and one for what comes next. */
-  #story(answer: Answer | "asking" | "failed", model: Model): unknown {
+  #summary(answer: Answer | "asking" | "failed", model: Model): unknown {
     const { t } = model.words;
     if (answer === "asking") return t("ui.whyNot.asking");
-    if (answer === "failed") return t(model.status === "open" ? "ui.whyNot.failed" : "ui.whyNot.lost");
-    const told = answer.claims.filter(({ obstacle, remedies }) => obstacle !== true && remedies === undefined);
-    const turn = told.findIndex(({ kind }) => kind === "future" || kind === "tested" || kind === "unknown");
-    const paragraphs = turn <= 0 ? [told] : [told.slice(0, turn), told.slice(turn)];
-    return paragraphs.map((claims) => html`<p>${claims.map((claim) => html`${this.#claim(claim, model)} `)}</p>`);
-  }
-
-  #claim({ kind, code, text, events = [] }: Claim, model: Model): TemplateResult {
-    const links = events.slice(-maxLinks).map((event) => this.#link(event, model));
-    return html`<span class="claim" data-kind=${kind} data-claim=${code}>${model.marked([text])}${links}</span>`;
-  }
-
-  #link({ seq, at }: Citation, { words }: Model): TemplateResult {
-    const show = (): void => {
-      this.close();
-      this.raise({ kind: "look", at, seq });
-    };
-    const label = words.t("ui.whyNot.jump", { at });
-    return html`<button class="cite" type="button" data-seq=${seq} aria-label=${label} title=${label} @click=${show}>${words.ms(at)}</button>`;
-  }
-
-  #body({ question, claims, reach, paused }: Answer, model: Model): TemplateResult {
-    const { t } = model.words;
-    const obstacles = claims.filter(({ obstacle }) => obstacle === true);
-    const alternatives = claims.filter(({ obstacle, remedies }) => obstacle !== true && remedies !== undefined);
-    const waits = paused && obstacles.some(({ kind }) => kind === "future");
+    if (answer === "failed") return t(model.status !== "open" ? "ui.whyNot.lost" : this.#question.ask === "slow" ? "ui.whyNot.slow.none" : "ui.whyNot.failed");
+    const { summary: { lead, rule = "", advice = "" }, causes = [] } = answer;
+    const [because, next] = model.marked([rule, advice]);
+    const links = causes.flatMap((cause) => this.#links(cause));
     return html`
-      ${obstacles.length === 0
-        ? nothing
-        : html`<h3>${t("ui.whyNot.order")}</h3>
-            <ol class="obstacles">${obstacles.map((claim) => this.#obstacle(claim, model))}</ol>`}
-      ${alternatives.length === 0
-        ? nothing
-        : html`<ul class="obstacles alternatives">${alternatives.map((claim) => this.#obstacle(claim, model))}</ul>`}
-      ${waits ? html`<p class="hint">${t("ui.whyNot.paused")}</p>` : nothing}
-      ${question === "leader" || question === "commit" || question === "progress"
-        ? html`<details class="reach"><summary>${t("ui.whyNot.reach")}</summary><ul>${reach.map(({ text }) => html`<li>${text}</li>`)}</ul></details>`
-        : nothing}
+      <p class="cause">${lead}</p>
+      ${links.length === 0 ? nothing : html`<p class="culprits">${links.slice(0, maxLinks)}</p>`}
+      ${rule === "" ? nothing : html`<p>${because}</p>`}
+      ${isAboutTime(answer) ? timeBar(answer) : nothing}
+      ${advice === "" ? nothing : html`<p>${next}</p>`}
     `;
   }
 
-  /** The other questions about the run as a whole. */
-  #others({ words: { t } }: Model): TemplateResult | typeof nothing {
-    const { ask } = this.#question;
-    if (!runQuestions.some(({ question }) => question.ask === ask)) return nothing;
-    const others = runQuestions.filter(({ question }) => question.ask !== ask);
-    return html`<p class="row">${others.map(({ label, question }) => html`<button class="chip small" type="button" @click=${() => this.#turnTo(question)}>${t(label)}</button>`)}</p>`;
+  #claim(claim: Claim, model: Model): TemplateResult {
+    return html`<span class="claim" data-kind=${claim.kind} data-claim=${claim.code}>${model.marked([claim.text])} ${this.#links(claim)}</span>`;
+  }
+
+  #links({ events = [], labels = [] }: Claim | Cause): readonly TemplateResult[] {
+    const links = events.map(({ seq, at }, i) => {
+      const show = (): void => {
+        this.close();
+        this.raise({ kind: "look", at, seq });
+      };
+      return html`<button class="cite" type="button" data-seq=${seq} title=${this.model?.words.t("ui.whyNot.jump", { at }) ?? ""} @click=${show}>${labels[i]}</button>`;
+    });
+    return links.slice(-maxLinks);
+  }
+
+  /** What to do: the tested steps, or else the commands that end the causes. */
+  #actions(answer: Answer, model: Model): TemplateResult {
+    // On the replay's branch, the advice doesn't apply.
+    const { claims = [], causes = [], paused = false } = this.#replay ? {} : answer;
+    const steps = claims.filter(({ obstacle, remedies }) => obstacle === true && remedies !== undefined);
+    const alternatives = claims.filter(({ obstacle, remedies }) => obstacle !== true && remedies !== undefined);
+    const repairs = steps.length > 0 ? [] : causes.flatMap((cause) => this.#buttons(cause, model));
+    const waits = paused && claims.some(({ obstacle, kind }) => obstacle === true && kind === "future");
+    const step = (claim: Claim): TemplateResult => html`
+      <li data-code=${claim.code}>
+        ${isSummarized(claim, answer) ? nothing : this.#claim(claim, model)}
+        <span class="row"><span class="lead">${claim.lead}</span>${this.#buttons(claim, model)}</span>
+      </li>
+    `;
+    return html`
+      ${steps.length === 0 ? nothing : html`<ol class="obstacles">${steps.map(step)}</ol>`}
+      ${alternatives.length === 0 ? nothing : html`<ul class="obstacles alternatives">${alternatives.map(step)}</ul>`}
+      ${waits ? html`<p class="hint">${model.words.t("ui.whyNot.paused")}</p>` : nothing}
+      ${this.#replayRow(answer, model)}
+      ${repairs.length === 0 ? nothing : html`<p class="row">${repairs}</p>`}
+    `;
+  }
+
+  #details(answer: Answer, model: Model): TemplateResult {
+    const { t } = model.words;
+    const { question, claims, summary, reach } = answer;
+    const evidence = claims.filter((claim) => claim.remedies === undefined || isSummarized(claim, answer));
+    const isAboutMajority = question === "leader" || question === "commit" || question === "progress";
+    return html`
+      <details class="evidence">
+        <summary>${t("ui.whyNot.details")}</summary>
+        <ul>
+          ${summary.tested === undefined ? nothing : html`<li>${summary.tested}</li>`}
+          ${evidence.map((claim) => html`<li data-code=${claim.code}>${this.#claim(claim, model)}</li>`)}
+        </ul>
+        ${isAboutTime(answer) ? nothing : timeBar(answer)}
+        ${isAboutMajority ? html`<h3>${t("ui.whyNot.reach")}</h3><ul class="reach">${reach.map(({ text }) => html`<li>${text}</li>`)}</ul>` : nothing}
+      </details>
+    `;
+  }
+
+  /** One button leads to the run without the cause and back, so that it keeps the focus. */
+  #replayRow({ replay, moment }: Answer, model: Model): TemplateResult | typeof nothing {
+    const { words: { t }, travel: { branch } } = model;
+    // A lesson's player decides where its run goes.
+    if (replay === undefined || replayCommands(replay) === undefined || branch === undefined || model.lesson !== undefined) return nothing;
+    const status = this.#replay?.status;
+    const back: readonly Command[] = [{ do: "switch", branch }, { do: "seek", at: moment }];
+    const why = status === "busy" ? t("ui.whyNot.replay.busy") : whyNot({ do: "branch" }, model);
+    const press = (): void => void (why === undefined && (this.#replay ? this.#return() : this.#show(replay, back)));
+    const label = t(status === undefined || status === "busy" ? "ui.whyNot.replay" : "ui.whyNot.replay.back");
+    return html`
+      <p class="row replay" data-status=${status ?? nothing}>
+        ${chip({ label, why, press, look: "primary" })}
+        <span class="hint" role="status">${why ?? t(`ui.whyNot.replay.${status ?? "what"}`)}</span>
+      </p>
+    `;
+  }
+
+  async #show(replay: Replay, back: readonly Command[]): Promise<void> {
+    this.#replay = { status: "busy", back };
+    this.again();
+    const asked = this.#asked;
+    const status = (await this.#give(replayCommands(replay) ?? [])) ? "shown" : "failed";
+    if (asked === this.#asked) this.#replay = { status, back };
+    this.again();
+  }
+
+  async #return(): Promise<void> {
+    if (await this.#give(this.#replay?.back ?? [])) this.#replay = undefined;
+    this.again();
+  }
+
+  /** Gives commands one after the other, and stops at the first that is refused. */
+  async #give(commands: readonly Command[]): Promise<boolean> {
+    this.raise({ kind: "now" });
+    for (const [i, command] of commands.entries()) {
+      if (i >= burst) await new Promise((done) => setTimeout(done, pause));
+      if (!(await new Promise<boolean>((done) => this.raise({ kind: "request", command, done })))) return false;
+    }
+    return true;
+  }
+
+  #others({ state, words }: Model): TemplateResult | typeof nothing {
+    const others = relatedQuestions(this.#question, state, words);
+    const isAnswered = typeof this.#answer !== "string" && this.#question.ask !== "slow" && isAboutTime(this.#answer);
+    if (others.length === 0 || isAnswered) return nothing;
+    return html`<p class="row others">${others.map(({ label, question }) => chip({ label, press: () => this.#turnTo(question) }))}</p>`;
   }
 
   #turnTo(question: Question): void {
-    this.#question = question;
+    this.#question = withSubject(question, this.model?.state.operations ?? []);
     this.#answer = "asking";
+    this.#replay = undefined;
     this.again();
     void this.#ask();
   }
 
-  #obstacle(claim: Claim, model: Model): TemplateResult {
-    const { code, lead, remedies = [], deeds = [] } = claim;
-    return html`
-      <li data-code=${code}>
-        ${this.#claim(claim, model)}
-        ${remedies.length === 0
-          ? nothing
-          : html`<span class="lead">${lead}</span>
-              <span class="row">${remedies.map((command, i) => this.act(deeds[i] ?? command.do, command, model))}</span>`}
-      </li>
-    `;
+  #buttons({ remedies = [], deeds = [] }: Claim | Cause, model: Model): readonly TemplateResult[] {
+    return remedies.map((command, i) => this.act(deeds[i] ?? command.do, command, model));
   }
 
   protected override do(command: Parameters<Dialog["do"]>[0]): boolean {
@@ -142,6 +229,7 @@ export class WhyDialog extends Dialog {
     const answer = parseAnswer(await this.#read(pathOf(this.#question, lang, this.model)));
     if (asked !== this.#asked) return;
     this.#answer = answer ?? "failed";
+    this.#replay = undefined;
     this.again();
   }
 }
