@@ -61,7 +61,7 @@ func Calling(end interface{}, method *string, args interface{}) *RPC {
 		own, _ := messageLayoutOf(messageType{call.name, v.Type()})["lastLogIndex"].number(v)
 		message["lastLogIndex"] = s.checkCampaign(call.term, own)
 	}
-	call.send(message)
+	call.send(message, s.holder == caller)
 	return call
 }
 
@@ -155,12 +155,16 @@ func (r *RPC) Handled(reply reflect.Value) {
 		delete(message, "term")
 		message["replyTerm"] = term
 	}
-	r.send(message)
+	r.send(message, false)
 }
 
-func (r *RPC) send(message fields) {
+func (r *RPC) send(message fields, holdsLock bool) {
 	message["to"], message["id"] = r.peer, r.id
-	r.server.emit(now(), fields{"send": message})
+	line := fields{"send": message}
+	if holdsLock {
+		line["locked"] = true
+	}
+	r.server.emit(now(), line)
 }
 
 func (r *RPC) receive(name string) {
