@@ -34,6 +34,7 @@ const (
 	unknownCommit   = "commit" // also nextIndex and matchIndex
 	unknownIndexes  = "indexes"
 	unknownVotedFor = "votedFor"
+	unknownTerm     = "term"
 	unknownRole     = "role"
 )
 

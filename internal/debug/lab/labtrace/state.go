@@ -159,7 +159,7 @@ func (s *Server) survive() {
 	if problem := recover(); problem != nil {
 		s.layout = nil
 		warn(fmt.Sprint("stopped tracing Raft's state: ", problem))
-		s.retract(unknownLog, unknownCommit, unknownVotedFor, unknownRole)
+		s.retract(unknownLog, unknownCommit, unknownTerm, unknownVotedFor, unknownRole)
 	}
 }
 

@@ -165,6 +165,11 @@ func TestHandlersThatDoNotTakeTheLock(t *testing.T) {
 	r.want(r.change(func() {}), "")
 }
 
+func TestCallWithTheLockHeld(t *testing.T) {
+	r, _ := startWithRole(t)
+	r.want(r.change(func() { r.call("Raft.Ping", 5) }), `{locked:true,send:{to:1,type:Ping}}`)
+}
+
 func TestCrashedServerIsSilent(t *testing.T) {
 	r, rf := startWithRole(t)
 	call := r.call("Raft.RequestVote", termOnly{1})
