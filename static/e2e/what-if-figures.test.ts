@@ -11,7 +11,7 @@ const phone = { viewport: { width: 360, height: 640 }, hasTouch: true };
 
 test("the learner moves the leader on the map, by touch and by keyboard", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/lessons/tuning?lang=en`, phone);
-  await new Learner(page).openStep(6);
+  await new Learner(page).openStep(7);
   const figure = page.locator(".figure-stage .drawing");
   await figure.getByText("Client 0 ms + majority 147 ms = 147 ms").waitFor();
   await figure.getByRole("button", { name: "Try the leader in East US" }).tap();
