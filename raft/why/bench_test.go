@@ -1,7 +1,9 @@
 package why_test
 
 import (
+	"slices"
 	"testing"
+	"time"
 
 	"raftplayground/raft/sim"
 	"raftplayground/raft/why"
@@ -29,4 +31,33 @@ func BenchmarkNoLeader(b *testing.B) {
 			b.Fatal("a leader")
 		}
 	}
+}
+
+// BenchmarkLongRun asks about faults near the end of two minutes with a workload, which is about 500,000 events.
+func BenchmarkLongRun(b *testing.B) {
+	var times []time.Duration
+	seed := uint64(0)
+	for b.Loop() {
+		seed++
+		fault := []string{`"crash","server":"S1"`, `"network","loss":0.3`, `"network","latency":90000`, `"partition","groups":[["S1","S2"]]`, `"freeze","server":"S2"`}[seed%5]
+		s := tell(b, 5, func(c *sim.Config) { c.Seed, c.SnapshotEvery = seed, 500 }, `
+			300 "workload","clients":4,"rate":100
+			900 "disk","server":"S4","write":5000
+			60000 "drift","server":"S3","rate":0.9
+			118000 `+fault+`
+			118100 "write","key":"mine","value":"1"`, 120_000)
+		for _, q := range []why.Query{
+			{Question: why.Leader}, {Question: why.Change}, {Question: why.Changes}, {Question: why.Progress}, {Question: why.Slow},
+			{Question: why.Behind, Server: 2}, {Question: why.Write, Operation: s.written},
+		} {
+			start := time.Now()
+			if _, err := why.Ask(s.c, s.history, q); err != nil {
+				b.Fatal(err)
+			}
+			times = append(times, time.Since(start))
+		}
+	}
+	slices.Sort(times)
+	b.ReportMetric(float64(times[len(times)/2].Microseconds())/1000, "p50-ms")
+	b.ReportMetric(float64(times[len(times)*95/100].Microseconds())/1000, "p95-ms")
 }

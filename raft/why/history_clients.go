@@ -17,7 +17,8 @@ type clientHistory struct {
 	bySerial   map[serial]uint64
 	current    map[sim.Party]uint64
 	forwarded  map[forwardedRead]uint64
-	serving    uint64 // the operation whose request was the last message delivered, or 0
+	served     map[sim.Party]bool // the client's last operation got a reply
+	serving    uint64             // the operation whose request was the last message delivered, or 0
 }
 
 type serial struct {
@@ -36,7 +37,7 @@ type operation struct {
 	invoked, returned Citation
 
 	command int         // the position of the command that started it, or initial
-	first   raft.NodeID // the first server that its client asked
+	first   raft.NodeID // the first server that its client asked, if it knew no leader
 	known   raft.Index  // the highest index that was marked as committed when the operation began
 	placed  []record    // the entries that leaders created for it
 	effects []effect
@@ -72,11 +73,11 @@ func (o *operation) facts() Facts {
 
 func (h *clientHistory) init() {
 	h.operations, h.byEvent, h.bySerial = map[uint64]*operation{}, map[uint64]uint64{}, map[serial]uint64{}
-	h.current, h.forwarded = map[sim.Party]uint64{}, map[forwardedRead]uint64{}
+	h.current, h.forwarded, h.served = map[sim.Party]uint64{}, map[forwardedRead]uint64{}, map[sim.Party]bool{}
 }
 
 func (h *clientHistory) clone() clientHistory {
-	c := clientHistory{maps.Clone(h.operations), maps.Clone(h.byEvent), maps.Clone(h.bySerial), maps.Clone(h.current), maps.Clone(h.forwarded), h.serving}
+	c := clientHistory{maps.Clone(h.operations), maps.Clone(h.byEvent), maps.Clone(h.bySerial), maps.Clone(h.current), maps.Clone(h.forwarded), maps.Clone(h.served), h.serving}
 	for id, o := range c.operations {
 		own := *o
 		own.trail = slices.Clone(o.trail)
@@ -111,7 +112,7 @@ func (h *History) observeOperation(e *sim.Event) {
 	case sim.Retried:
 		o.previous, o.reason = o.asked, e.Reason
 	case sim.Returned:
-		o.returned = citation(e)
+		o.returned, h.served[o.Client] = citation(e), o.Outcome != sim.OutcomeUnknown
 		delete(h.current, o.Client)
 		delete(h.forwarded, forwardedRead{sim.Server(o.asked), o.read})
 		if o.Outcome != sim.OutcomeUnknown {
@@ -150,7 +151,9 @@ func (h *History) observeRequest(e *sim.Event) {
 	}
 	if e.Kind == sim.Sent {
 		delete(h.forwarded, forwardedRead{sim.Server(o.asked), o.read})
-		o.first = cmp.Or(o.first, raft.NodeID(m.To))
+		if !h.served[m.From] {
+			o.first = cmp.Or(o.first, raft.NodeID(m.To))
+		}
 		o.asked, o.serial, o.read, o.trail = raft.NodeID(m.To), m.Client.Serial(), 0, o.trail[:0]
 	}
 	if m.Client.Serial() == o.serial && m.To == sim.Server(o.asked) {

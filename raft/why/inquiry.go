@@ -61,15 +61,18 @@ func (w *rewinder) investigate(s *symptom, path *critical.Path) ([]*suspect, *Re
 	if !q.calibrate(near, all) {
 		return nil, nil
 	}
-	for _, search := range []func() ([]*suspect, finding){
-		func() ([]*suspect, finding) { return q.each(near) },
-		func() ([]*suspect, finding) { return q.together(near) },
-		func() ([]*suspect, finding) { return q.first(far) },
-		func() ([]*suspect, finding) { return q.together(all) },
-	} {
-		if named, f := search(); f.gone {
-			return named, &f.Replay
-		}
+	f := q.each(near)
+	if !f.gone {
+		f = q.together(near)
+	}
+	if !f.gone {
+		f = q.first(far)
+	}
+	if !f.gone && len(far) > 0 {
+		f = q.together(all)
+	}
+	if f.gone {
+		return f.without, &f.Replay
 	}
 	return nil, nil
 }
@@ -99,11 +102,12 @@ func (q *inquiry) isNear(s *suspect) bool {
 	switch {
 	case q.undermines(s):
 		return true
-	case s.Code == "option" && s.Key != "waitForDisk", s.Code == "workload":
+	case s.Code == "option" && s.Key != "waitForDisk", s.Code == "workload",
+		s.Code == "timing" && [2]raft.Micros{s.Span, s.Longest} == healthy.ElectionTimeout && s.Heartbeat == healthy.Heartbeat:
 		return false // the usual conditions of a run, so they're only blamed if no fault is
 	case s.instant && s.Code != "wiped" && s.Code != "forced" && s.At < q.since-healthy.ElectionTimeout[1], !s.overlaps(q.since - q.v.leadUp()):
 		return false
-	case s.Code == "membership" || s.Code == "forced":
+	case s.instant && (s.Code == "membership" || s.Code == "forced"):
 		return true
 	case len(s.Links) > 0:
 		return slices.ContainsFunc(s.Links, func(l [2]raft.NodeID) bool { return involves(l[0]) || involves(l[1]) })
@@ -125,7 +129,7 @@ func (q *inquiry) undermines(s *suspect) bool {
 
 var weights = map[string]int{
 	"manual": 6, "forced": 6, "wiped": 5, "down": 5, "frozen": 5, "cut": 5, "loss": 5, "transfer": 5, "timeout": 4, "lossy": 4, "rule": 4,
-	"tampered": 4, "membership": 3, "timing": 3, "equal": 3, "narrow": 3, "slow": 3, "slowDisk": 3, "hasty": 2, "sluggish": 2, "limits": 2,
+	"tampered": 4, "membership": 3, "timing": 3, "equal": 3, "narrow": 3, "slow": 3, "slowDisk": 3, "hasty": 3, "sluggish": 3, "limits": 2,
 }
 
 // weight says how likely a suspect is before any replay. The chain of events that led to the symptom counts the most.
@@ -154,7 +158,12 @@ func (q *inquiry) share(s *suspect) float64 {
 // delays reports whether a wait on a critical path is of the kind that the suspect causes.
 func (s *suspect) delays(p critical.Part) bool {
 	here := len(s.Servers) == 0 || slices.Contains(s.Servers, p.Server) || slices.Contains(s.Servers, p.Peer)
+	if p.Kind == critical.LostElection {
+		return slices.Contains(map[string][]string{"unreachable": {"cut", "loss", "lossy"}, "late": {"slow"}, "split": {"equal", "narrow"}}[p.Reason], s.Code)
+	}
 	switch s.Code {
+	case "clientTimeout":
+		return p.Kind == critical.ClientTimeout
 	case "slow", "disorder":
 		return p.Kind == critical.Network && (len(s.Links) == 0 || slices.Contains(s.Links, [2]raft.NodeID{p.Server, p.Peer}))
 	case "slowDisk":
@@ -192,6 +201,10 @@ func (q *inquiry) calibrate(near, all []*suspect) bool {
 		usual := max(sizes[1], q.tolerated)
 		if excess := actual - usual; excess > usual*2/5+1000 {
 			q.bound, q.strict = usual+excess*3/5, usual+max(excess/4, min(excess/2, usual/2))
+			// If the wait goes on, what caused it is what has made it last until now, if that's long enough to tell.
+			if so := int64(q.v.now-q.from) * 4 / 5; q.outcome.At == 0 && so > 2*(usual+int64(usualCommit)) {
+				q.bound, q.strict = min(q.bound, so), min(q.strict, so)
+			}
 			return true
 		}
 	}
@@ -202,9 +215,17 @@ func (q *inquiry) calibrate(near, all []*suspect) bool {
 func (q *inquiry) forkOf(without []*suspect) raft.Micros {
 	fork := q.until
 	for _, s := range without {
-		fork = min(fork, s.At)
+		if s.At >= q.earliest {
+			fork = min(fork, s.At)
+		} else { // it's too old to be left out, so it's ended shortly before the symptom
+			late := min(q.since, q.from) - 2*q.v.leadUp()
+			if s.Until != 0 {
+				late = min(late, s.Until-q.v.leadUp())
+			}
+			fork = min(fork, max(late, q.earliest))
+		}
 	}
-	return max(fork, q.earliest)
+	return fork
 }
 
 // replay measures the symptom in one replay, but stops once that exceeds a limit. ok is false if the work ran out.
@@ -280,8 +301,8 @@ func (q *inquiry) reliable(without []*suspect) bool {
 	return true
 }
 
-// contrast compares more replays with and without a suspect. It returns by what share of the real symptom those
-// without it are smaller on average.
+// contrast compares more replays with and without a suspect. It returns by what share those without it are
+// smaller on average.
 func (q *inquiry) contrast(f finding) float64 {
 	mean := func(sizes []int64) (sum float64) {
 		for _, size := range sizes {
@@ -289,23 +310,36 @@ func (q *inquiry) contrast(f finding) float64 {
 		}
 		return sum
 	}
-	with, without := q.control(f.without, len(f.sizes)-1), f.sizes[1:]
-	if with == nil {
-		return 0
+	with, without := mean(q.control(f.without, len(f.sizes)-1)), mean(f.sizes[1:])
+	if q.wait || q.tolerated > 0 { // the real run may have been an unlucky one
+		return (with - without) / max(with, float64(q.actual)/2)
 	}
-	return (mean(with) - mean(without)) / float64(q.actual)
+	return (with - without) / float64(q.actual)
 }
 
+// byChance are the suspects that only do harm now and then.
+var byChance = []string{"lossy", "disorder", "equal", "narrow", "rule"}
+
 // each returns the suspects that are each necessary for the symptom, or for most of it.
-func (q *inquiry) each(among []*suspect) ([]*suspect, finding) {
+func (q *inquiry) each(among []*suspect) finding {
 	var sure, unsure []finding
-	for _, s := range among[:min(len(among), maxTested)] {
-		switch f := q.test([]*suspect{s}, replays, q.bound); {
-		case !f.gone:
-		case q.undermines(s) || q.wait && q.share(s) > 0.4 || q.reliable(f.without):
+	var passed []*suspect
+	judge := func(f finding) {
+		if !f.gone {
+			return
+		}
+		if passed = append(passed, f.without...); q.undermines(f.without[0]) || q.wait && q.share(f.without[0]) > 0.4 || q.reliable(f.without) {
 			sure = append(sure, f)
-		default:
+		} else {
 			unsure = append(unsure, f)
+		}
+	}
+	for _, s := range among[:min(len(among), maxTested)] {
+		judge(q.test([]*suspect{s}, replays, q.bound))
+	}
+	for i, s := range among { // such as the disks of all servers, of which no single one is necessary
+		if slices.IndexFunc(among, s.joins) == i && !slices.ContainsFunc(passed, s.joins) {
+			judge(q.shrink(slices.DeleteFunc(slices.Clone(among), func(other *suspect) bool { return !s.joins(other) }), q.bound))
 		}
 	}
 	var likeliest finding
@@ -318,18 +352,24 @@ func (q *inquiry) each(among []*suspect) ([]*suspect, finding) {
 		if !f.gone {
 			continue
 		}
-		if contrast := q.contrast(f); contrast > 0.3 {
+		switch s, contrast := f.without[0], q.contrast(f); {
+		case contrast > 0.3:
 			sure = append(sure, f)
-		} else if contrast > most+0.15 { // otherwise the order of the lineup decides
+		case q.wait && contrast < 0.15 && q.share(s) < 0.15 && !slices.Contains(byChance, s.Code): // the wait was bad luck
+		case contrast > most+0.15: // otherwise the order of the lineup decides
 			likeliest, most = f, contrast
 		}
 	}
+	// What the run started with has been harmless so far, so it can hardly be the whole story.
+	if likeliest.gone && !slices.ContainsFunc(sure, func(f finding) bool { return f.without[0].command != initial || q.undermines(f.without[0]) }) {
+		sure = slices.Insert(sure, 0, likeliest)
+	}
 	if len(sure) == 0 {
-		return likeliest.without, likeliest
+		return finding{}
 	}
 	var named []*suspect
 	for _, f := range sure {
-		named = append(named, f.without[0])
+		named = append(named, f.without...)
 	}
 	limit := maxNamed
 	if q.undermines(named[0]) { // the rest only set the stage
@@ -338,65 +378,75 @@ func (q *inquiry) each(among []*suspect) ([]*suspect, finding) {
 	for len(merged(named)) > limit {
 		named = named[:len(named)-1]
 	}
-	if len(named) > 1 {
+	if len(named) > len(sure[0].without) {
+		q.allowed += pastWork / 4 // what is known by now shouldn't be lost for want of one more test
 		if f := q.test(named, replays, q.bound); f.gone {
-			return named, f
+			return f
 		}
 	}
-	return named[:1], sure[0]
+	return sure[0]
 }
 
 // first returns the latest suspect that is necessary for the symptom. With no other evidence, luck must play no part.
-func (q *inquiry) first(among []*suspect) ([]*suspect, finding) {
+func (q *inquiry) first(among []*suspect) finding {
 	for _, s := range among[:min(len(among), maxTested)] {
 		if f := q.test([]*suspect{s}, replays, q.bound); f.gone && q.reliable(f.without) {
-			return f.without, f
+			return f
 		}
 	}
-	return nil, finding{}
+	return finding{}
 }
 
-// together handles suspects that each suffice for the symptom, or that add up to it. It leaves them all out, and puts
-// back those that make no difference. It also names the suspects that could take the place of one of the same kind.
-func (q *inquiry) together(among []*suspect) ([]*suspect, finding) {
-	if len(among) < 2 {
-		return nil, finding{}
+// together handles suspects of different kinds that each suffice for the symptom, or that add up to it.
+func (q *inquiry) together(among []*suspect) finding {
+	f := q.shrink(among, q.strict)
+	doubtful := len(f.without) == 1 || slices.ContainsFunc(f.without, func(s *suspect) bool { return !q.isNear(s) })
+	if !f.gone || doubtful && !q.reliable(f.without) {
+		return finding{}
 	}
-	best := q.test(among, replays, q.strict)
+	return f
+}
+
+// shrink leaves several suspects out, and puts back those that make no difference. The result also has the suspects
+// that could take the place of one of the same kind.
+func (q *inquiry) shrink(among []*suspect, bound int64) finding {
+	if len(among) < 2 {
+		return finding{}
+	}
+	best := q.test(among, replays, bound)
+	all := best
 	for size := (len(among) + 1) / 2; best.gone && size > 0; size /= 2 { // by halves first, since there may be hundreds
 		for end := len(best.without); end > 0; end -= size {
-			fewer := slices.Delete(slices.Clone(best.without), max(end-size, 0), end)
-			if len(fewer) == 0 {
-				continue
-			}
-			if f := q.test(fewer, replays, q.strict); f.gone {
-				best = f
+			if fewer := slices.Delete(slices.Clone(best.without), max(end-size, 0), end); len(fewer) > 0 {
+				if f := q.test(fewer, replays, bound); f.gone {
+					best = f
+				}
 			}
 		}
 	}
 	// If the work ran out, some of the suspects that are left may be innocent. Suspects of one kind still are one cause.
-	kinds := len(merged(best.without))
-	if !best.gone || kinds > maxNamed || q.v.work > q.allowed && kinds > 1 {
-		return nil, finding{}
-	}
-	if slices.ContainsFunc(best.without, func(s *suspect) bool { return !q.isNear(s) }) && !q.reliable(best.without) {
-		return nil, finding{}
+	if kinds := len(merged(best.without)); kinds > maxNamed || q.v.work > q.allowed && kinds > 1 {
+		return finding{}
 	}
 	named := best.without
 	for _, spare := range among[:min(len(among), maxTested)] {
 		i := slices.IndexFunc(best.without, spare.joins)
 		if i >= 0 && len(best.without) > 1 && !slices.Contains(named, spare) {
-			if swapped := slices.Replace(slices.Clone(best.without), i, i+1, spare); q.test(swapped, replays, q.strict).gone {
+			if swapped := slices.Replace(slices.Clone(best.without), i, i+1, spare); q.test(swapped, replays, bound).gone {
 				named = append(slices.Clip(named), spare)
 			}
 		}
 	}
-	if len(named) > len(best.without) {
-		if f := q.test(named, replays, q.strict); f.gone {
-			return named, f
-		}
+	switch len(named) {
+	case len(best.without):
+		return best
+	case len(among):
+		return all
 	}
-	return best.without, best
+	if f := q.test(named, replays, bound); f.gone {
+		return f
+	}
+	return best
 }
 
 // joins reports whether two suspects can be named as one cause.

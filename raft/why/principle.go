@@ -63,6 +63,8 @@ func (l *lesson) choose() (string, Facts) {
 		return "manual", Facts{}
 	case l.symptom == nil:
 		return "", Facts{}
+	case l.symptom.outcome.Code == "leaderChange" && l.a.Operation != 0:
+		return "needsLeader", Facts{}
 	}
 	switch o := &l.symptom.outcome; o.Code {
 	case "noLeader", "leaderChange", "churn", "unstable", "slowElection":
@@ -96,7 +98,7 @@ func (l *lesson) choose() (string, Facts) {
 			return "disks", Facts{}
 		}
 	case "refusedVote":
-		return map[string]string{"logOlder": "upToDate", "alreadyVoted": "oneVote", "led": "sticky"}[o.Reason], Facts{}
+		return map[string]string{"logOlder": "upToDate", "alreadyVoted": "oneVote", "led": "sticky"}[l.a.Code], Facts{}
 	}
 	return "", Facts{}
 }
@@ -165,7 +167,7 @@ func (l *lesson) aboutLeaders(o *Claim) (string, Facts) {
 		return "durableVote", Facts{}
 	case o.Reason == "unable" && l.blames("slowDisk"):
 		return "durable", Facts{}
-	case vacant && (o.Reason == "unable" || l.a.Asks() || o.Code == "slowElection" && l.blames("down", "frozen", "cut", "loss", "lossy")):
+	case vacant && (o.Reason == "unable" || (l.a.Asks() || o.Code == "slowElection") && l.blames("down", "frozen", "cut", "loss", "lossy")):
 		if t := l.quorum(); t != nil {
 			return "majority", Facts{Tally: t}
 		}
@@ -182,7 +184,7 @@ func (l *lesson) aboutLeaders(o *Claim) (string, Facts) {
 		return "checkQuorum", Facts{}
 	case how == "removed":
 		return "removal", Facts{}
-	case how == "asked", how == "disturbed" && l.blames("cut", "hasty"):
+	case how == "asked", how == "disturbed" && l.blames("cut", "hasty", "membership"):
 		return "higherTerm", Facts{}
 	}
 	return "silence", Facts{}
@@ -197,22 +199,27 @@ func (l *lesson) aboutCommits(o *Claim) (string, Facts) {
 		return reason, f
 	}
 	timedOut := l.a.Path != nil && l.a.Path.Longest().Kind == "clientTimeout" && l.a.Path.Longest().Reason != "uncommitted"
+	op := l.history.operations[o.Operation]
+	if c := l.cause("down", "frozen"); c != nil && op != nil && o.At == 0 {
+		timedOut = timedOut || slices.Contains(c.Servers, op.asked) && l.works(l.leading())
+	}
+	read := op != nil && op.isRead() && !l.paxos
 	switch t := l.quorum(); {
-	case l.says("oldTerm", "early"):
+	case l.says("oldTerm", "early"), l.a.Code == "mismatch" && len(l.a.Causes) == 0:
 	case o.Reason == "displaced":
 		return "overwrite", Facts{}
 	case l.blames("transfer"):
 		return "transferPause", Facts{}
 	case l.blames("clientTimeout"):
 		return "retry", Facts{}
-	case l.blames("slowDisk") && o.Reason != "read":
+	case l.blames("slowDisk") && !read:
 		return "durable", Facts{}
 	case elected && !l.a.Asks() && (len(l.a.Causes) > 0 || l.a.Path != nil && l.a.Path.Total > 3*usualCommit):
 		return "needsLeader", Facts{}
 	case timedOut && !l.a.Asks():
 		return "retry", Facts{}
-	case o.Reason == "read" && !l.paxos:
-		if o := l.history.operations[o.Operation]; o != nil && o.Level == sim.LevelLinearizable {
+	case read:
+		if op.Level == sim.LevelLinearizable {
 			return "read", Facts{}
 		}
 	case l.blames("limits", "workload"):

@@ -21,7 +21,7 @@ func (w *rewinder) trace(subject critical.Subject, since raft.Micros) *critical.
 	if i := v.history.leaderOf(subject.Term); subject.Election && i >= 0 {
 		until = v.history.leaders[i].elected.At
 	}
-	from := min(since-v.leadUp(), v.history.eventsBefore(until, maxChanged))
+	from := max(min(since-v.leadUp(), v.history.eventsBefore(until, maxChanged)), 0)
 	if from < v.history.eventsBefore(until, pastWork) {
 		return nil
 	}

@@ -62,10 +62,7 @@ func (v *view) blame(a *Answer, s *symptom, w *rewinder) *symptom {
 			break
 		}
 	}
-	agree := slices.ContainsFunc(a.Causes, func(c Culprit) bool {
-		return slices.ContainsFunc(faults, func(f Culprit) bool { return f.Code == c.Code })
-	})
-	if s.outcome.At == 0 && (len(a.Causes) == 0 || complete && !agree && a.Anyway == 0) {
+	if s.outcome.At == 0 && (len(a.Causes) == 0 || complete && a.Anyway == 0 && !v.accountFor(a, faults)) {
 		a.Causes, a.Replay = faults, nil
 	}
 	for i := range a.Causes {
@@ -83,6 +80,19 @@ func (v *view) blame(a *Answer, s *symptom, w *rewinder) *symptom {
 	return s
 }
 
+// accountFor reports whether an answer's causes include one of the faults that stand in the way, or if ending
+// them would give the cluster a working leader too.
+func (v *view) accountFor(a *Answer, faults []Culprit) bool {
+	var undo []sim.Action
+	for _, c := range a.Causes {
+		if slices.ContainsFunc(faults, func(f Culprit) bool { return f.Code == c.Code }) {
+			return true
+		}
+		undo = append(undo, commandsOf(c.Remedies)...)
+	}
+	return len(undo) > 0 && a.Goal != nil && v.run(trial{goal: v.leaderGoal(), commands: undo, limit: v.horizon(a.Goal)}).status == reached
+}
+
 // plainFaults are the codes of cause claims that name a fault itself, and not what an earlier one has left behind.
 var plainFaults = []string{
 	"down", "frozen", "cut", "loss", "lossy", "slow", "disorder", "slowDisk", "hasty", "sluggish",
@@ -95,7 +105,7 @@ func (v *view) standingFaults(a *Answer) (faults []Culprit, complete bool) {
 	for _, c := range a.Claims {
 		code := cmp.Or(map[string]string{"latePromises": "slow", "slowAnswer": "slow", "lateDisks": "slowDisk"}[c.Code], c.Code)
 		switch {
-		case c.Kind != Cause || c.RoundTrip != 0 && !c.Obstacle:
+		case c.Kind != Cause, c.Goal.Code == goalLease, c.RoundTrip != 0 && !c.Obstacle:
 		case slices.Contains(plainFaults, code):
 			fault := Culprit{Code: code, Facts: c.Facts}
 			if fault.Reason = ""; code == "waitsForDisk" {
@@ -115,6 +125,9 @@ func (v *view) standingFaults(a *Answer) (faults []Culprit, complete bool) {
 // sides returns the servers that some cut links separate from all the others, and those others. Both are nil unless
 // the links are exactly those between two groups.
 func sides(links [][2]raft.NodeID, servers int) (few, rest []raft.NodeID) {
+	if len(links) == 0 {
+		return nil, nil
+	}
 	for id := raft.NodeID(1); int(id) <= servers; id++ {
 		if slices.Contains(links, [2]raft.NodeID{links[0][0], id}) {
 			rest = append(rest, id)
@@ -134,10 +147,13 @@ func sides(links [][2]raft.NodeID, servers int) (few, rest []raft.NodeID) {
 
 // headlines are the codes of the claims that can open an answer without causes, the most telling first.
 var headlines = []string{
-	"refused", "vote", "marked", "forced", "splitVote", "stale", "lagging", "saidAgain", "answered", "snapshotLost", "removed",
-	"forgotten", "former", "outsider", "learner", "deposed", "transferring", "oldTerm", "displaced", "leaderLacks", "newerLog", "hung",
-	"excluded", "nonVoter", "down", "frozen", "current", "follows", "noLease", "early", "transferAborted", "ousted", "acknowledged",
+	"refused", "vote", "marked", "forced", "splitVote", "stale", "lagging", "answered", "snapshotLost", "removed", "deposed", "transferring",
+	"oldTerm", "displaced", "leaderLacks", "newerLog", "excluded", "current", "follows", "noLease", "early", "transferAborted", "ousted",
+	anyCause, "hung", "nonVoter", "down", "frozen", "manual", "gap", "unaware", "noEntry", "noLeader", "acknowledged", "elected",
 }
+
+// anyCause stands for the first obstacle that is a cause.
+const anyCause = ""
 
 // headline returns the claim that opens an answer if no cause was found.
 func headline(a *Answer) *Claim {
@@ -145,8 +161,8 @@ func headline(a *Answer) *Claim {
 		return nil
 	}
 	lead := a.Claims[0]
-	for _, code := range slices.Concat(headlines, plainFaults) {
-		if i := slices.IndexFunc(a.Claims, func(c Claim) bool { return c.Code == code }); i >= 0 && (code != "saidAgain" || a.Question != Gone) {
+	for _, code := range headlines {
+		if i := slices.IndexFunc(a.Claims, func(c Claim) bool { return c.Code == code || code == anyCause && c.Kind == Cause && c.Obstacle }); i >= 0 {
 			lead = a.Claims[i]
 			break
 		}

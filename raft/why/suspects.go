@@ -93,7 +93,9 @@ var settings = []*setting{
 		}},
 	{"configure", "timing", true, func(to, from *sim.Action) { to.ElectionTimeout, to.Heartbeat = from.ElectionTimeout, from.Heartbeat },
 		func(_ *sim.Action, before, c *sim.Config) (string, Facts) {
-			return codeIf(c.ElectionTimeout != before.ElectionTimeout || c.Heartbeat != before.Heartbeat, timingCode(c)), timingOf(c)
+			f := timingOf(c)
+			f.Reason = codeIf(c.ElectionTimeout == before.ElectionTimeout, "heartbeat")
+			return codeIf(f.Reason == "" || c.Heartbeat != before.Heartbeat, timingCode(c)), f
 		}},
 	{"configure", "limits", false, func(to, from *sim.Action) {
 		to.MaxBatch, to.MaxInFlight, to.SnapshotChunk = from.MaxBatch, from.MaxInFlight, from.SnapshotChunk
@@ -157,7 +159,13 @@ func valuesOf(c *sim.Config) *sim.Action {
 
 // changedBy returns a configuration with the values of a command.
 func changedBy(c sim.Config, a *sim.Action) sim.Config {
-	given, fields := reflect.ValueOf(a).Elem(), valuesOf(&c)
+	var changes sim.Action
+	for _, s := range settings {
+		if s.verb == a.Do {
+			s.move(&changes, a)
+		}
+	}
+	given, fields := reflect.ValueOf(changes), valuesOf(&c)
 	for i, own := 0, reflect.ValueOf(fields).Elem(); i < own.NumField(); i++ {
 		if f := own.Field(i); f.Kind() == reflect.Pointer && !f.IsNil() && !given.Field(i).IsNil() {
 			f.Elem().Set(given.Field(i).Elem())
@@ -296,7 +304,12 @@ func (l *lineup) observe(a *sim.Action) {
 		l.once("tampered", Facts{Reason: a.Do})
 	case "addServer", "removeServer", "promote", "demote", "joint":
 		l.servers, on.Reason = max(l.servers, int(a.Server)), a.Do
-		l.once("membership", on)
+		if member := (place{name: "member", server: a.Server}); a.Do == "removeServer" { // it may go on disrupting the others
+			l.begin(member, "membership", on, sim.Action{Do: "addServer", Server: a.Server})
+		} else {
+			l.end(member)
+			l.once("membership", on)
+		}
 	}
 }
 

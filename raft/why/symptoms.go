@@ -203,8 +203,11 @@ func countChanges(from, to raft.Micros) func(*rerun, int64) int64 {
 }
 
 // changeSymptom returns the latest change of leader, if there is one.
-func (v *view) changeSymptom() *symptom {
-	i, leaders := v.lastOusted(), v.history.leaders
+func (v *view) changeSymptom() *symptom { return v.oustingSymptom(v.lastOusted()) }
+
+// oustingSymptom is the end of the leadership at a position in the history.
+func (v *view) oustingSymptom(i int) *symptom {
+	leaders := v.history.leaders
 	if i < 0 {
 		return nil
 	}
@@ -229,11 +232,18 @@ func (v *view) changeSymptom() *symptom {
 	if c.aborted.exists() { // without the delay, the leader would have changed earlier
 		s.since, s.from = c.aborted.At-v.leadUp()/2, max(s.from, c.aborted.At+(c.fired.At-c.aborted.At)/2)
 	}
-	if l.end.Reason == "noQuorum" {
+	switch l.end.Reason {
+	case "noQuorum":
 		s.involved = nil
+	case "crashed", "frozen": // earlier faults only decided whom it hit
+		s.premise = func(x *suspect) bool { return x.At < l.elected.At && f.At == l.ended.At }
 	}
 	s.from = min(s.from, f.At-1)
-	s.measure = countChanges(s.from, f.At+v.leadUp()/2)
+	end := f.At
+	if i+1 < len(leaders) {
+		end = min(max(end, leaders[i+1].elected.At), end+v.leadUp())
+	}
+	s.measure = countChanges(s.from, end+v.leadUp()/2)
 	return s
 }
 
@@ -326,6 +336,10 @@ func (v *view) operationSymptom(o *operation, code string) *symptom {
 		s.outcome = outcomeOf("slowOperation", f)
 	}
 	s.wait, s.timed = true, true
+	// A short delay can be lost in the noise, while the change of leader behind it has a clear cause.
+	if i := slices.IndexFunc(v.history.leaders, func(l leadership) bool { return l.elected.At >= s.since-2*usualCommit && l.elected.At <= s.until }); i > 0 && f.Span > 3*usualCommit {
+		s.otherwise = v.oustingSymptom(i - 1)
+	}
 	s.measure = func(r *rerun, limit int64) int64 {
 		found := r.follow(o, true, nil)
 		if o.Workload {
@@ -565,16 +579,18 @@ func (v *view) lossSymptom(a *Answer) *symptom {
 	id, index, at := a.Server, a.Index, a.At
 	s := &symptom{outcome: outcomeOf("lostEntry", Facts{Server: id, Index: index, At: at, Reason: a.Code}), since: at, from: max(at-1, 0), until: at}
 	lost, found := v.history.lastLoss(func(l *loss) bool { return l.event.Seq == a.Event && l.entry.Index == index })
-	if c := v.history.commitOf(lost.entry); found && c != nil && c.wrong {
+	c := v.history.commitOf(lost.entry)
+	if found && c != nil && c.wrong {
 		return v.mistakeSymptom(c)
-	} else if found && c != nil {
+	}
+	if found && c != nil {
 		s.unsafe, s.otherwise = true, v.conflictSymptom(index)
 	}
 	end := at
 	if created, ok := v.history.created[position{index, a.LogTerm}]; a.Code == "crashed" || a.Code == "wiped" {
 		s.involved = []raft.NodeID{id}
 	} else if ok {
-		s.since, s.from, end = created.event.At, min(created.event.At+2*usualCommit, (created.event.At+at)/2), at+v.leadUp()
+		s.since, s.from, end = created.event.At, min(created.event.At+2*usualCommit, (created.event.At+at)/2, s.from), at+v.leadUp()
 	}
 	s.measure = func(r *rerun, _ int64) int64 {
 		r.advance(s.from, nil)
@@ -583,12 +599,34 @@ func (v *view) lossSymptom(a *Answer) *symptom {
 		had := slices.DeleteFunc(slices.Clone(before.Log), func(e raft.Entry) bool { return e.Index < first || e.Term == 0 })
 		replaced := false
 		r.see = func(e *sim.Event) {
-			replaced = replaced || e.Server == id && (e.Kind == sim.Wiped || e.Kind == sim.Installed && before.CommitIndex < before.lastIndex())
+			replaced = replaced || e.Server == id && (e.Kind == sim.Wiped || e.Kind == sim.Truncated || e.Kind == sim.Installed && before.CommitIndex < before.lastIndex())
 		}
 		r.advance(end, nil)
 		after := r.stateOf(id)
 		return one(replaced || after.lastIndex() < before.base() ||
 			slices.ContainsFunc(had, func(e raft.Entry) bool { return e.Index > after.base() && !v.holds(after, e) }))
+	}
+	if s.unsafe && a.Code == "truncated" && !v.paxos {
+		return v.lostCommitSymptom(s, c)
+	}
+	return s
+}
+
+// lostCommitSymptom is the truncation of a committed entry. Truncating other entries is normal.
+func (v *view) lostCommitSymptom(loss *symptom, c *commit) *symptom {
+	s := &symptom{outcome: loss.outcome, since: min(c.event.At, loss.until), until: loss.until, unsafe: true, otherwise: loss}
+	s.outcome.Reason, s.from = "committed", max(s.since-v.leadUp(), 0)
+	s.measure = func(r *rerun, _ int64) int64 {
+		applied, lost := map[position]bool{}, false
+		r.see = func(e *sim.Event) {
+			switch e.Kind {
+			case sim.Applied:
+				applied[position{e.Entry.Index, e.Entry.Term}] = true
+			case sim.Truncated:
+				lost = lost || applied[position{e.Fact.Index, e.Fact.OwnTerm}]
+			}
+		}
+		return one(r.advance(s.until+v.leadUp(), func() bool { return lost }))
 	}
 	return s
 }
@@ -614,6 +652,7 @@ func (v *view) voteSymptom(paper ballotPaper) *symptom {
 	}
 	// Why the log was behind says more than why there was an election.
 	older := &symptom{outcome: s.outcome, since: at, from: at, until: at, involved: []raft.NodeID{f.Peer}, otherwise: s}
+	s.outcome.Reason = ""
 	if created, ok := v.history.created[position{f.Index, f.LogTerm}]; ok {
 		older.since = min(at, created.event.At)
 	}
@@ -650,7 +689,10 @@ func (v *view) electionSymptom(i int, path *critical.Path) *symptom {
 	if i > 0 { // without the old leader's trouble there is no election to measure
 		old := v.history.leaders[i-1].server
 		s.premise = func(s *suspect) bool {
-			return s.isolates(old) && s.At <= path.Start+v.leadUp()/2 && s.overlaps(path.Start)
+			if few, _ := sides(s.Links, len(v.servers)); s.Code == "cut" && !slices.Contains(few, old) {
+				return false
+			}
+			return s.isolates(old) && s.At <= path.Start+v.leadUp()/2 && s.overlaps(path.Start) && s.overlaps(l.elected.At)
 		}
 	}
 	s.measure = func(r *rerun, limit int64) int64 {

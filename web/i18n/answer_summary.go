@@ -32,6 +32,9 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 			causes = append(causes, p.cause(&a.Causes[i], a.Lead))
 		}
 		s.Lead = capitalized(p.T("why.because", A("causes", p.clauses(causes)), A("outcome", s.Lead)))
+	} else if a.Question == why.Slow && a.Path != nil && len(a.Path.Parts) > 0 {
+		longest := a.Path.Longest()
+		s.Lead = p.T("why.longest", A("total", p.TimeBar(a.Path, 0).Title), A("span", rounded(longest.Span)), A("wait", p.wait(&longest)))
 	}
 	if a.Principle != nil {
 		s.Rule = p.Claim(a.Principle)
@@ -58,11 +61,7 @@ func (p *Printer) clauses(all []string) string {
 	if last == 0 {
 		return all[0]
 	}
-	key := "why.and"
-	if last > 1 {
-		key += ".many"
-	}
-	return p.T(key, A("first", strings.Join(all[:last], p.T("why.comma"))), A("last", all[last]))
+	return p.T("why.and", A("first", strings.Join(all[:last], p.T("why.comma"))), A("last", all[last]))
 }
 
 // cause returns a culprit as a clause. It's in the present tense if both the culprit and the outcome last.
