@@ -18,7 +18,7 @@ const (
 	tick = time.Second
 	// auditInterval is how often all grades are compared with the gradebooks. That finds those of a replica that has crashed,
 	// and those that changed because a lesson did.
-	auditInterval = time.Hour
+	auditInterval = lastRetry
 	// maxRunning is how many assignments are handled at a time, so that one slow platform doesn't hold up the others.
 	maxRunning = 8
 )

@@ -16,7 +16,6 @@ import (
 	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/homework/lti"
 	"raftplayground/internal/web/httpx"
-	"raftplayground/static"
 	"raftplayground/web/i18n"
 )
 
@@ -89,7 +88,7 @@ func (h *Handlers) guard(next httpx.Handler) httpx.Handler {
 
 func (h *Handlers) endpoints(r *http.Request) lti.Endpoints {
 	base := h.Site.BaseURL(r)
-	return lti.Endpoints{Login: base + loginPath, Launch: base + launchPath, Keys: base + keysPath, Icon: base + static.URL("icon.svg")}
+	return lti.Endpoints{Login: base + loginPath, Launch: base + launchPath, Keys: base + keysPath}
 }
 
 // loginCookie ties a launch to the browser that started it. Each login has its own, because a page may have several frames. As a
@@ -186,7 +185,7 @@ func (h *Handlers) setup(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	settings, err := h.Choose(w, r, setupPath+ticket)
+	settings, err := h.Choose(w, r, withLanguage(r, setupPath+ticket))
 	if settings == nil || err != nil {
 		return err
 	}
