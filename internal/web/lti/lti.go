@@ -61,10 +61,23 @@ func (h *Handlers) Mount(r httpx.Router) {
 	r.Post(resultsPath+"{key}/send", h.retry)
 }
 
-var statuses = map[lti.Reason]int{
-	lti.Unregistered: http.StatusForbidden, lti.NoRole: http.StatusForbidden,
-	lti.Invalid: http.StatusUnauthorized, lti.Expired: http.StatusUnauthorized, lti.OtherBrowser: http.StatusUnauthorized,
-	lti.NotReady: http.StatusNotFound, lti.NoInvitation: http.StatusNotFound, lti.Unreachable: http.StatusBadGateway,
+// explanation is how a refusal is shown. The texts are catalog keys.
+type explanation struct {
+	status        int
+	title, advice string
+}
+
+var turnedOff = explanation{http.StatusNotFound, "ui.lti.refused.off.title", "ui.lti.refused.off.detail"}
+
+var explanations = map[lti.Reason]explanation{
+	lti.Unregistered: {http.StatusForbidden, "ui.lti.refused.unregistered.title", "ui.lti.refused.unregistered.detail"},
+	lti.NoRole:       {http.StatusForbidden, "ui.lti.refused.role.title", "ui.lti.refused.role.detail"},
+	lti.Invalid:      {http.StatusUnauthorized, "ui.lti.refused.invalid.title", "ui.lti.refused.invalid.detail"},
+	lti.Expired:      {http.StatusUnauthorized, "ui.lti.refused.expired.title", "ui.lti.refused.expired.detail"},
+	lti.OtherBrowser: {http.StatusUnauthorized, "ui.lti.refused.browser.title", "ui.lti.refused.browser.detail"},
+	lti.NotReady:     {http.StatusNotFound, "ui.lti.refused.notReady.title", "ui.lti.refused.notReady.detail"},
+	lti.NoInvitation: {http.StatusNotFound, "ui.lti.refused.invitation.title", "ui.lti.refused.invitation.detail"},
+	lti.Unreachable:  {http.StatusBadGateway, "ui.lti.refused.unreachable.title", "ui.lti.refused.unreachable.detail"},
 }
 
 // guard shows refusals on a page that fits in a frame, with a detail that an administrator can act on.
@@ -74,7 +87,7 @@ func (h *Handlers) guard(next httpx.Handler) httpx.Handler {
 		w.Header().Set("X-Robots-Tag", "noindex, nofollow")
 		p := httpx.Printer(r)
 		if h.Tool == nil {
-			return h.Site.Render(w, r, http.StatusNotFound, messagePage(p, "off", ""))
+			return h.Site.Render(w, r, turnedOff.status, messagePage(p, turnedOff, ""))
 		}
 		err := next(w, r)
 		refusal, ok := errors.AsType[*lti.Refusal](err)
@@ -82,7 +95,8 @@ func (h *Handlers) guard(next httpx.Handler) httpx.Handler {
 			return h.AsProblem(err)
 		}
 		h.Log.Warn("refused a request from a course platform", "number", httpx.RequestID(r), "reason", refusal.Reason, "detail", refusal.Detail)
-		return h.Site.Render(w, r, statuses[refusal.Reason], messagePage(p, string(refusal.Reason), refusal.Detail))
+		e := explanations[refusal.Reason]
+		return h.Site.Render(w, r, e.status, messagePage(p, e, refusal.Detail))
 	}
 }
 
