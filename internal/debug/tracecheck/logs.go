@@ -211,7 +211,7 @@ func (c Cluster) writeText(b *strings.Builder) {
 		writeEvidence(b, change.Evidence)
 		if example := change.Example; example != nil && !advised[example.Code] {
 			advised[example.Code] = true
-			fmt.Fprintf(b, "    %s: %s\n", example.Message, sentence(logKeys+"open", map[string]any{"path": example.Path}))
+			fmt.Fprintf(b, "    %s: %s\n", example.Message, sentence("ui.trace.logs.open", map[string]any{"path": example.Path}))
 		}
 	}
 	for _, rivals := range c.Rivals {

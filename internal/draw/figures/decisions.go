@@ -17,6 +17,33 @@ type decisions struct {
 	applied  commands
 }
 
+// decisionWords are the catalog keys for one of the two problems.
+type decisionWords struct {
+	proposed, server, saysProposed, saysServer string
+	agreement, validity, termination           string
+}
+
+var (
+	consensusWords = decisionWords{
+		proposed:     "ui.draw.decisions.one.proposed",
+		server:       "ui.draw.decisions.one.server",
+		saysProposed: "ui.draw.decisions.one.says.proposed",
+		saysServer:   "ui.draw.decisions.one.says.server",
+		agreement:    "ui.draw.decisions.one.agreement",
+		validity:     "ui.draw.decisions.one.validity",
+		termination:  "ui.draw.decisions.one.termination",
+	}
+	broadcastWords = decisionWords{
+		proposed:     "ui.draw.decisions.many.proposed",
+		server:       "ui.draw.decisions.many.server",
+		saysProposed: "ui.draw.decisions.many.says.proposed",
+		saysServer:   "ui.draw.decisions.many.says.server",
+		agreement:    "ui.draw.decisions.many.agreement",
+		validity:     "ui.draw.decisions.many.validity",
+		termination:  "ui.draw.decisions.many.termination",
+	}
+)
+
 func (f *decisions) Validate() error {
 	if f.Commands < 1 || f.Commands > 4 {
 		return errors.New("commands must be from 1 to 4")
@@ -33,9 +60,9 @@ func (f *decisions) Observe(e *sim.Event) {
 
 func (f *decisions) Draw(c *Canvas, m Moment) error {
 	const left = 100.0
-	group := "ui.draw.decisions.one."
+	words := consensusWords
 	if f.Commands > 1 {
-		group = "ui.draw.decisions.many."
+		words = broadcastWords
 	}
 	servers, width := serversOf(m.Cluster), min(140, (Width-left)/float64(max(f.Commands, 2)))
 	pitch := min(44, 150/float64(len(servers)))
@@ -49,12 +76,12 @@ func (f *decisions) Draw(c *Canvas, m Moment) error {
 		c.FitText(b.X+b.W/2, y+pitch/2, 15, b.W-6, "bold "+ink, label)
 	}
 	proposed := f.proposed[:min(len(f.proposed), max(f.Commands, 2))]
-	c.FitText(0, pitch/2, 14, left-8, "start muted", c.T(group+"proposed"))
+	c.FitText(0, pitch/2, 14, left-8, "start muted", c.T(words.proposed))
 	for i, label := range proposed {
 		chip(i, 0, "dashed", label)
 	}
 	if len(proposed) > 0 {
-		c.Say(c.T(group+"says.proposed", "commands", proposed))
+		c.Say(c.T(words.saysProposed, "commands", proposed))
 	}
 	c.Line(0, pitch+6, Width, pitch+6, "thin line")
 
@@ -63,7 +90,7 @@ func (f *decisions) Draw(c *Canvas, m Moment) error {
 	y := pitch + 12
 	for _, s := range servers {
 		own := f.applied.of[s.id][:min(len(f.applied.of[s.id]), f.Commands)]
-		c.FitText(0, y+pitch/2, 14, left-8, "start bold", c.T(group+"server", "server", s.id.String()))
+		c.FitText(0, y+pitch/2, 14, left-8, "start bold", c.T(words.server, "server", s.id.String()))
 		var labels []string
 		for i, one := range own {
 			chip(i, y, "solid", one.label)
@@ -79,26 +106,26 @@ func (f *decisions) Draw(c *Canvas, m Moment) error {
 			c.Text(left+4, y+pitch/2, 14, "start muted", labels[0])
 		}
 		finished = finished && (!s.up || len(own) >= min(f.Commands, len(longest)))
-		c.Say(c.T(group+"says.server", "server", s.id.String(), "commands", labels))
+		c.Say(c.T(words.saysServer, "server", s.id.String(), "commands", labels))
 		y += pitch
 	}
 	y += 20
 	check := func(property string, holds bool, otherwise, tone string) {
 		mark := "✓"
 		if holds {
-			otherwise, tone = "holds", "ok"
+			otherwise, tone = "ui.draw.decisions.holds", "ok"
 		} else if mark = "✕"; tone != "danger" {
 			mark = "…"
 		}
-		text := c.T(group + property)
+		text := c.T(property)
 		c.Text(8, y, 16, "bold "+tone, mark)
 		y = c.Paragraph(24, y, 14, Width-24, "start "+tone, text) + 6
-		c.Say(text + " " + c.T("ui.draw.decisions."+otherwise))
+		c.Say(text + " " + c.T(otherwise))
 	}
-	check("agreement", agree, "violated", "danger")
-	check("validity", valid, "violated", "danger")
+	check(words.agreement, agree, "ui.draw.decisions.violated", "danger")
+	check(words.validity, valid, "ui.draw.decisions.violated", "danger")
 	// No moment of a run can violate termination, because the decision could still come.
-	check("termination", finished, "notYet", "muted")
+	check(words.termination, finished, "ui.draw.decisions.notYet", "muted")
 	c.Height = y - 8
 	return nil
 }

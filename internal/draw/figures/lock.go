@@ -77,24 +77,24 @@ func (f *lock) Draw(c *Canvas, _ Moment) error {
 func (f *lock) rows(c *Canvas) (rows []lockRow, applications []string) {
 	holder, tokens := "", map[string]raft.Index{}
 	for _, one := range f.applied.longest() {
-		name, key, tone := one.Value, "writes", "text"
+		name, key, tone := one.Value, "ui.draw.lock.writes", "text"
 		switch isLock := one.Key == f.Key; {
 		case isLock && one.failed:
-			key, tone = "denied", "muted"
+			key, tone = "ui.draw.lock.denied", "muted"
 		case isLock && name == "":
-			key, tone, holder = "expires", "candidate", ""
+			key, tone, holder = "ui.draw.lock.expires", "candidate", ""
 		case isLock:
-			key, holder, tokens[name] = "takes", name, one.index
+			key, holder, tokens[name] = "ui.draw.lock.takes", name, one.index
 			if !slices.Contains(applications, name) {
 				applications = append(applications, name)
 			}
 		case one.failed:
-			key, tone = "rejected", "ok"
+			key, tone = "ui.draw.lock.rejected", "ok"
 		case name != holder:
-			key, tone = "intrudes", "danger"
+			key, tone = "ui.draw.lock.intrudes", "danger"
 		}
-		text := c.T("ui.draw.lock."+key, "name", shortened(name))
-		if token, ok := tokens[name]; ok && f.Tokens && key != "denied" && key != "intrudes" {
+		text := c.T(key, "name", shortened(name))
+		if token, ok := tokens[name]; ok && f.Tokens && tone != "muted" && tone != "danger" {
 			text = c.T("ui.draw.lock.withToken", "text", text, "token", int(token))
 		}
 		rows = append(rows, lockRow{name, text, tone, holder})
