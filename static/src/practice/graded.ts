@@ -122,7 +122,7 @@ export class Graded {
     const counts = { i: attempt + 1, n, points: String(worth) };
     return html`<p class="where">
         <b>${t("ui.practice.exam.count", { i: position + 1, n: this.#standings.length })}</b>
-        <span>${t(worth === 0 ? "ui.practice.graded.attempt.past" : "ui.practice.graded.attempt", counts)}</span>
+        <span>${t(worth > 0 && worth < 1 ? "ui.practice.graded.attempt.worth" : "ui.practice.graded.attempt", counts)}</span>
       </p>${press(t("ui.practice.graded.list"), () => this.showList(), "plain")}`;
   }
 
