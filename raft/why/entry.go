@@ -193,6 +193,9 @@ func (v *view) spread(a *Answer, e raft.Entry, s *server, knowers []raft.NodeID)
 // catchUp resolves a goal for one server. A server that was removed can only be added by a working leader, so the
 // answer may have to get one first.
 func (v *view) catchUp(a *Answer, g *Goal) {
+	if g.Code == goalCatchUp && v.server(g.Server).up && v.server(g.Server).CommitIndex >= g.Index {
+		return // after a safety violation, it may have got there with different entries
+	}
 	f := v.forecast(g)
 	if v.explain(a, f) {
 		return

@@ -161,9 +161,13 @@ func headline(a *Answer) *Claim {
 		return nil
 	}
 	lead := a.Claims[0]
+	claims := slices.Clone(a.Claims)
+	if a.Question == Change || a.Question == Changes { // they tell the changes in order, and the latest one counts
+		slices.Reverse(claims)
+	}
 	for _, code := range headlines {
-		if i := slices.IndexFunc(a.Claims, func(c Claim) bool { return c.Code == code || code == anyCause && c.Kind == Cause && c.Obstacle }); i >= 0 {
-			lead = a.Claims[i]
+		if i := slices.IndexFunc(claims, func(c Claim) bool { return c.Code == code || code == anyCause && c.Kind == Cause && c.Obstacle }); i >= 0 {
+			lead = claims[i]
 			break
 		}
 	}

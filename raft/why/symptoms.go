@@ -235,8 +235,12 @@ func (v *view) oustingSymptom(i int) *symptom {
 	switch l.end.Reason {
 	case "noQuorum":
 		s.involved = nil
-	case "crashed", "frozen": // earlier faults only decided whom it hit
-		s.premise = func(x *suspect) bool { return x.At < l.elected.At && f.At == l.ended.At }
+	case "crashed", "frozen": // other faults only decided whom it hit
+		s.premise = func(x *suspect) bool {
+			few, _ := sides(x.Links, len(v.servers))
+			own := x.isolates(l.server) && x.At >= l.elected.At && (x.Code != "cut" || slices.Contains(few, l.server))
+			return !own && f.At == l.ended.At
+		}
 	}
 	s.from = min(s.from, f.At-1)
 	end := f.At

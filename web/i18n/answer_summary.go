@@ -92,7 +92,9 @@ func (p *Printer) advice(a *why.Answer) string {
 			}
 			steps = append(steps, p.steps(&c)...)
 			if c.Kind == why.Cause && a.Question != why.Vote && a.Question != why.Action {
-				key = "why.advice.fix"
+				if key = "why.advice.fix"; len(a.Causes) > 0 && a.Lead.At != 0 {
+					key = "why.advice.recover"
+				}
 			}
 		}
 	}
