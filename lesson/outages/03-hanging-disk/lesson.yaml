@@ -43,6 +43,42 @@ steps:
           - {do: write, key: x, value: "1"}
           - {until: 'reached("waits")', within: 1s}
 
+  # RobustIRC's library kept sending heartbeats. This step shows etcd's design for contrast.
+  - id: silent
+    figures:
+      timers: {kind: timers, before: 100ms, span: 500ms}
+    shows: [logs]
+    start:
+      engine: 2
+      seed: 24
+      servers: 3
+      config: {preVote: false, checkQuorum: true, waitForDisk: true}
+      actions:
+        - {at: 350000, do: disk, server: S1, write: 60000000}
+      until: 400000
+    goals:
+      - id: suspected
+        on: [timerFired]
+        if: event.timer == "election" && server("S1").up
+      - id: replaced
+        on: [commit]
+        after: [suspected]
+        if: event.reason == "counted" && event.server != "S1"
+    claims:
+      leads: {at: start, if: 'leader() == "S1" && all(servers, .up)'}
+      without: {at: replaced, if: 'event.on == 2 && server("S1").up'}
+    solution:
+      - {do: write, key: x, value: "1", to: S1}
+      - {until: 'reached("replaced")', within: 2s}
+    nearMisses:
+      - goal: suspected # an idle leader doesn't touch its disk
+        actions:
+          - {wait: 2s}
+      - goal: replaced # the election is still in progress
+        actions:
+          - {do: write, key: x, value: "1", to: S1}
+          - {until: 'reached("suspected")', within: 1s}
+
   # Two healthy disks of three.
   - id: prevented
     offers: [write]
@@ -83,39 +119,3 @@ steps:
         actions:
           - {do: write, key: x, value: "1"}
           - {until: 'reached("committed")', within: 1s}
-
-  # RobustIRC's library kept sending heartbeats. This step shows etcd's design for contrast.
-  - id: silent
-    figures:
-      timers: {kind: timers, before: 100ms, span: 500ms}
-    shows: [logs]
-    start:
-      engine: 2
-      seed: 24
-      servers: 3
-      config: {preVote: false, checkQuorum: true, waitForDisk: true}
-      actions:
-        - {at: 350000, do: disk, server: S1, write: 60000000}
-      until: 400000
-    goals:
-      - id: suspected
-        on: [timerFired]
-        if: event.timer == "election" && server("S1").up
-      - id: replaced
-        on: [commit]
-        after: [suspected]
-        if: event.reason == "counted" && event.server != "S1"
-    claims:
-      leads: {at: start, if: 'leader() == "S1" && all(servers, .up)'}
-      without: {at: replaced, if: 'event.on == 2 && server("S1").up'}
-    solution:
-      - {do: write, key: x, value: "1", to: S1}
-      - {until: 'reached("replaced")', within: 2s}
-    nearMisses:
-      - goal: suspected # an idle leader doesn't touch its disk
-        actions:
-          - {wait: 2s}
-      - goal: replaced # the election is still in progress
-        actions:
-          - {do: write, key: x, value: "1", to: S1}
-          - {until: 'reached("suspected")', within: 1s}
