@@ -122,7 +122,7 @@ test("a typed name is kept without pressing its button, and numeric answers stay
   assert.deepEqual(await page.locator(".question .result b").allInnerTexts(), ["1", "2", "3"]);
   assert.deepEqual(await page.locator(".question .votes").allInnerTexts(), ["0 votes", "1 vote", "0 votes"]);
   await page.getByRole("button", { name: words("ui.class.try") }).tap();
-  await page.getByRole("link", { name: words("ui.class.back") }).tap();
+  await page.waitForURL("**/class/*/s/*");
   await page.locator("span.name bdi", { hasText: "Ann" }).waitFor();
 });
 

@@ -97,6 +97,7 @@ test("a class: joined by code and by link, followed, tried out, shown with conse
   await teacher.page.locator("pg-poll .so-far", { hasText: "2 of 2 have answered" }).waitFor();
   assert.equal(await teacher.page.locator("pg-poll svg, pg-poll .count").count(), 0, "the hall doesn't see what was chosen");
   await teacher.page.locator("pg-poll button").getByText(words("ui.class.close"), { exact: true }).click();
+  await ann.page.getByRole("button", { name: words("ui.class.unfold"), exact: true }).tap(); // a phone keeps the lesson's card
   await ann.page.locator(".question .result").first().waitFor();
   const { server: winner } = await session.runTo("a leader", ({ servers }) => servers.find(({ role }) => role === "leader"));
   await teacher.page.locator("pg-poll li.right .option", { hasText: winner }).waitFor();
@@ -252,7 +253,7 @@ test("a student on a phone, in Chinese: a name, an answer, consent, a way to a c
   await room.tell(page, { question: { ...WINS, open: false, answer: 3, counts: [0, 2, 0, 1, 0], right: 1 } });
   assert.match(await page.locator(".question .right").innerText(), /S2 ✓ 正确答案\s+2 票/);
   assert.equal(await page.locator(".question .result").count(), 5);
-  assert.equal(await page.locator("pg-poll section, .question button:not(.hide)").count(), 0);
+  assert.equal(await page.locator("pg-poll section, .question button:not(.fold)").count(), 0);
 
   // Nothing of theirs is shown unless they say so, and no longer than they like.
   await room.tell(page, { wanted: true, mine: "mine", question: undefined });

@@ -44,7 +44,7 @@ export class ClassBar extends View {
   #before: Room | undefined;
   /** The question, and the stage it was at, that was last scrolled into view. On a phone, the bar scrolls. */
   #seen: string | undefined;
-  /** The stage of the question at which the student pressed Hide or Show. */
+  /** The question for which the student pressed Hide or Show, and whether it was open then. */
   #toggled: string | undefined;
   #news: readonly News[] = [];
   /** Whether the name field stays open although the server has a name. */
@@ -203,9 +203,9 @@ export class ClassBar extends View {
 
   #question(question: Question, { words: { t }, control, lesson }: Model): TemplateResult {
     const own = question.answer;
-    const stage = stageOf(question);
+    const stage = `${question.id} ${question.open}`;
     // A phone has room for the question or for a lesson's card. The card stays, unless the teacher is waiting for an answer.
-    const startsFolded = lesson !== undefined && (!question.open || (control && question.lesson !== undefined));
+    const startsFolded = lesson !== undefined && (question.open ? control && question.lesson !== undefined : matchMedia("(max-width: 699px)").matches);
     const folded = startsFolded !== (this.#toggled === stage);
     const toggle = (): void => {
       this.#toggled = this.#toggled === stage ? undefined : stage;
