@@ -147,11 +147,14 @@ func (t *Tracker) fire(e *sim.Event, id raft.NodeID, which raft.Timer) {
 	case s.parent != nil && s.parent.wait.Kind == Heartbeat:
 		s.parent = s.parent.parent // one wait, however many heartbeats it spans
 	}
-	if running.deadline < e.At && running.set != nil { // overdue, because the process was stopped
+	if running.deadline < e.At && running.set != nil { // overdue, because the process or manual mode held it up
 		s.at = max(running.deadline, running.set.at)
-		s = &step{parent: s, at: e.At, wait: Part{Kind: Disk, Server: id, Event: e.Seq}}
-		if server.thawed == e.At {
+		s = &step{parent: s, at: e.At, wait: Part{Kind: Command, Server: id, Event: e.Seq}}
+		switch e.At {
+		case server.thawed:
 			s.wait.Kind = Frozen
+		case server.disk.idle:
+			s.wait.Kind = Disk
 		}
 	}
 	t.begin(id, s)
