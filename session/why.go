@@ -137,7 +137,10 @@ func (q *WhyQuery) query(c *sim.Cluster, h *why.History) (query why.Query, err e
 	case q.Question == why.Action:
 		query.Action, err = sim.ParseAction([]byte(q.Command))
 	case q.Op == 0 && h != nil:
-		query.Operation, _ = h.OperationOf(q.Event)
+		var found bool
+		if query.Operation, found = h.OperationOf(q.Event); !found && q.Event != 0 && q.Question == why.Slow {
+			err = badQuestion("event %d isn't part of a client's read or write, or hasn't happened by that moment", q.Event)
+		}
 	}
 	return query, err
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -90,6 +91,34 @@ func TestWhyWriteWaits(t *testing.T) {
 		t.Errorf("%+v", a)
 	}
 	wantProblem(t, s.get(made.URL+"/why?ask=read&operation=1"), http.StatusBadRequest, "badRequest")
+}
+
+func TestWhySlowWrite(t *testing.T) {
+	s := newDefaultSite(t)
+	made := s.create(`{"scenario":{"version":1,"seed":1,"servers":3,"until":2000000,"actions":[{"at":0,"do":"timeout","server":"S1"},
+		{"at":300000,"do":"disk","server":"S3","write":120000},{"at":1000000,"do":"crash","server":"S2"},
+		{"at":1200000,"do":"write","key":"x","value":"1","to":"S1"}]}}`)
+	type row struct{ Label, Time string }
+	a := parse[struct {
+		Summary struct{ Lead string }
+		Causes  []struct{ Labels, Deeds []string }
+		TimeBar struct {
+			Rows    []row
+			Without *row
+		}
+		Replay struct{ Actions []json.RawMessage }
+	}](t, s.get(made.URL+"/why?ask=slow&operation=1&lang=zh").body)
+	if !strings.Contains(a.Summary.Lead, "S3 的磁盘") || !slices.Contains(a.TimeBar.Rows, row{"S3 写磁盘", "120 ms"}) || a.TimeBar.Without == nil {
+		t.Errorf("%+v", a)
+	}
+	if len(a.Causes) != 2 || len(a.Replay.Actions) != 1 || !slices.Equal(a.Causes[1].Deeds, []string{"重启 S2"}) || len(a.Causes[1].Labels) != 1 {
+		t.Errorf("%+v", a)
+	}
+	for _, query := range []string{"operation=2", "term=7", "server=S4", "event=1"} {
+		if got := s.get(made.URL + "/why?ask=slow&" + query); got.StatusCode != http.StatusBadRequest {
+			t.Errorf("%s: %d %s", query, got.StatusCode, got.body)
+		}
+	}
 }
 
 func TestWhyCitesEvents(t *testing.T) {

@@ -306,8 +306,8 @@ test("a slow write shows where the time went, marks its causes, and opens the ru
   const v = await visit(session.url);
   v.drive(session);
   const tookMs = async (): Promise<number> => {
-    const [{ invoked = 0, returned = 0 } = {}] = (await v.keyframe()).state.operations;
-    return Math.round((returned - invoked) / 1000);
+    const returned = (await v.keyframe()).state.operations[0]?.returned ?? 0;
+    return Math.round((returned - 1_200_000) / 1000);
   };
   await v.page.getByRole("button", { name: words("ui.cluster"), exact: true }).click();
   await v.page.getByRole("menuitem", { name: words("ui.whyNot.slow") }).click();

@@ -104,7 +104,7 @@ test("no two actions of the palette have the same name", () => {
 test("what only shows can do nothing, and says so", () => {
   const watching = allActions(acting({ control: false }));
   const free = watching.filter(({ why }) => why === undefined).map(({ verb }) => verb);
-  const asked = ["timeout", "leader", "change", "changes", "progress", "behind"].map((ask) => `why not ${ask}`);
+  const asked = ["timeout", "leader", "change", "changes", "progress", "behind", "slow"].map((ask) => `why not ${ask}`);
   assert.deepEqual(free.filter((verb) => !asked.includes(verb)), ["step back", "view table picture", "members", "options", "rules", "compare", "repeat run 1000 times seeds", "share", "embed", "help keys"]);
 });
 
