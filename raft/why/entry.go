@@ -119,7 +119,9 @@ func (v *view) tellCommit(a *Answer, e raft.Entry) (committed, displaced bool) {
 		a.cite("marked", c.facts(), c.event)
 		c = nil
 	} else if c != nil {
-		a.cite("committed", c.facts(), c.event)
+		f := c.facts()
+		f.Reason = codeIf(c.early, "early")
+		a.cite("committed", f, c.event)
 	} else if ok && same(v.paxos, &created.entry, &e) && !displaced {
 		a.cite("uncommitted", created.facts(), created.event)
 	}

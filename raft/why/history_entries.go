@@ -58,6 +58,7 @@ func (r record) facts() Facts {
 type commit struct {
 	record
 	applied bool
+	early   bool // it wasn't committed yet when it was marked
 	wrong   bool // the entry isn't committed in the paper's sense (§5.3, §5.4.2)
 }
 
@@ -208,6 +209,7 @@ func (h *History) accept(e *sim.Event) {
 func (h *History) commit(e *sim.Event, entry raft.Entry) {
 	if h.commitOf(entry) == nil {
 		c := commit{record: record{e.Server, entry, citation(e)}, wrong: h.doubted && !h.isCommitted(entry)}
+		c.early = c.wrong
 		if h.commits[entry.Index] = append(h.commits[entry.Index], c); c.wrong {
 			h.mistakes = append(h.mistakes, entry)
 		}

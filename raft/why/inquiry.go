@@ -33,6 +33,7 @@ type inquiry struct {
 	actual   int64                   // the size of the symptom in the real run
 	bound    int64                   // a replay is free of the symptom if it measures at most this
 	strict   int64                   // the bound for a set of suspects, which has to account for nearly all of the symptom
+	loose    int64                   // the bound for dropping a suspect from such a set
 	controls map[raft.Micros][]int64 // the sizes with nothing left out, by the time from which the random numbers differ
 }
 
@@ -44,8 +45,9 @@ type finding struct {
 	sizes []int64
 }
 
-// investigate returns the causes of a symptom, the most important first, and the replay without them.
-func (w *rewinder) investigate(s *symptom, path *critical.Path) ([]*suspect, *Replay) {
+// investigate returns the causes of a symptom, the most important first, and the replay without them. If the
+// symptom is known to be repairable, it only looks for suspects that are necessary: the repairs say the rest better.
+func (w *rewinder) investigate(s *symptom, path *critical.Path, repairable bool) ([]*suspect, *Replay) {
 	q := &inquiry{rewinder: w, symptom: s, path: path, controls: map[raft.Micros][]int64{}}
 	q.earliest = max(min(w.v.history.eventsBefore(s.until, maxChanged), s.since-w.v.leadUp(), s.from), 0)
 	near, far := q.lineUp()
@@ -62,13 +64,13 @@ func (w *rewinder) investigate(s *symptom, path *critical.Path) ([]*suspect, *Re
 		return nil, nil
 	}
 	f := q.each(near)
-	if !f.gone {
+	if !f.gone && !repairable {
 		f = q.together(near)
 	}
 	if !f.gone {
 		f = q.first(far)
 	}
-	if !f.gone && len(far) > 0 {
+	if !f.gone && !repairable && len(far) > 0 {
 		f = q.together(all)
 	}
 	if f.gone {
@@ -183,7 +185,7 @@ func (q *inquiry) calibrate(near, all []*suspect) bool {
 		limit = 3*q.tolerated + 2
 	}
 	actual, _, ok := q.replay(nil, q.from, 0, limit)
-	if q.actual, q.bound, q.strict = actual, q.tolerated, q.tolerated; !ok || actual <= q.tolerated || !q.wait {
+	if q.actual, q.bound, q.strict, q.loose = actual, q.tolerated, q.tolerated, max(q.tolerated, actual/2); !ok || actual <= q.tolerated || !q.wait {
 		return ok && actual > q.tolerated
 	}
 	for _, without := range [][]*suspect{near, all} {
@@ -201,6 +203,9 @@ func (q *inquiry) calibrate(near, all []*suspect) bool {
 		usual := max(sizes[1], q.tolerated)
 		if excess := actual - usual; excess > usual*2/5+1000 {
 			q.bound, q.strict = usual+excess*3/5, usual+max(excess/4, min(excess/2, usual/2))
+			if q.loose = q.bound; actual > limit { // to end it at all is enough
+				q.loose = actual * 9 / 10
+			}
 			// If the wait goes on, what caused it is what has made it last until now, if that's long enough to tell.
 			if so := int64(q.v.now-q.from) * 4 / 5; q.outcome.At == 0 && so > 2*(usual+int64(usualCommit)) {
 				q.bound, q.strict = min(q.bound, so), min(q.strict, so)
@@ -400,7 +405,14 @@ func (q *inquiry) first(among []*suspect) finding {
 // together handles suspects of different kinds that each suffice for the symptom, or that add up to it.
 func (q *inquiry) together(among []*suspect) finding {
 	f := q.shrink(among, q.strict)
-	doubtful := len(f.without) == 1 || slices.ContainsFunc(f.without, func(s *suspect) bool { return !q.isNear(s) })
+	for _, s := range slices.Backward(f.without) { // what only adds a little to a long wait isn't its cause
+		if rest := slices.DeleteFunc(slices.Clone(f.without), s.joins); q.loose > q.strict && len(rest) > 0 && len(rest) < len(f.without) {
+			if fewer := q.test(rest, replays, q.loose); fewer.gone {
+				f = fewer
+			}
+		}
+	}
+	doubtful := len(f.without) == 1 || q.outcome.Code == "churn" || slices.ContainsFunc(f.without, func(s *suspect) bool { return !q.isNear(s) })
 	if !f.gone || doubtful && !q.reliable(f.without) {
 		return finding{}
 	}

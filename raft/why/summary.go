@@ -56,8 +56,8 @@ func (v *view) summarize(a *Answer, s *symptom) {
 // already tested which faults keep it up. These are the causes unless replays find them, and perhaps more.
 func (v *view) blame(a *Answer, s *symptom, w *rewinder) *symptom {
 	faults, complete := v.standingFaults(a)
-	for tried := s; tried != nil && tried.measure != nil && v.recorded; tried = tried.otherwise {
-		if named, replay := w.investigate(tried, a.Path); replay != nil {
+	for tried := s; tried != nil && tried.measure != nil && v.recorded && (tried == s || !complete || s.outcome.At != 0); tried = tried.otherwise {
+		if named, replay := w.investigate(tried, a.Path, complete && s.outcome.At == 0); replay != nil {
 			s, a.Causes, a.Replay = tried, merged(named), replay
 			break
 		}

@@ -108,7 +108,7 @@ func (v *view) leaderSymptom(a *Answer) *symptom {
 		}
 		return v.changeSymptom()
 	}
-	s := &symptom{outcome: outcomeOf("noLeader", Facts{}), until: v.now, wait: true}
+	s := &symptom{outcome: outcomeOf("noLeader", Facts{}), from: v.now, until: v.now}
 	if leader != nil && leader.runs() {
 		s.outcome.Reason, s.outcome.Server, s.since = "unable", leader.id, v.now
 	} else if change := v.changeSymptom(); change != nil {
@@ -117,17 +117,13 @@ func (v *view) leaderSymptom(a *Answer) *symptom {
 	if i := slices.IndexFunc(a.Claims, func(c Claim) bool { return c.Code == "splitVote" }); i >= 0 {
 		s.outcome.Reason, s.outcome.Servers, s.outcome.Term = "split", a.Claims[i].Servers, a.Claims[i].Term
 	}
-	s.from = max(s.since, v.now-2*v.leadUp())
-	s.measure = func(r *rerun, limit int64) (without int64) {
-		step := v.leadUp() / 40
-		for at := v.now - (v.now-s.from)/step*step; without <= limit && !r.cutShort; at += step {
-			if r.advance(at, nil); !r.led() {
-				without += int64(step)
-			} else if at >= v.now {
-				break
-			}
-		}
-		return without
+	at := v.now
+	if a.Asks() { // the cluster is stuck, so the question isn't whether an election would have been over by now
+		at += 2 * v.leadUp()
+	}
+	s.measure = func(r *rerun, _ int64) int64 {
+		r.advance(at, nil)
+		return one(!r.led())
 	}
 	return s
 }
@@ -267,7 +263,7 @@ func (v *view) churnSymptom(a *Answer) *symptom {
 	s.from = max(first.elected.At, min(s.since, v.history.leaders[recent[0]].elected.At)-2*v.leadUp())
 	s.tolerated, s.measure = int64(len(recent)/3), countChanges(s.from, last+v.leadUp()/2)
 	if !a.Asks() {
-		s.outcome.At = last
+		s.outcome.At, s.otherwise = last, v.changeSymptom()
 	}
 	return s
 }
@@ -354,7 +350,7 @@ func (v *view) operationSymptom(o *operation, code string) *symptom {
 			start = found.Invoked
 		}
 		if !r.advance(start+raft.Micros(limit), func() bool { return found.Outcome != "" }) || found.Outcome == sim.OutcomeUnknown {
-			return max(min(int64(sim.OperationTimeout), limit), limit*one(found.Outcome == "")) + 1
+			return limit + 1
 		}
 		return int64(found.Returned - start)
 	}
@@ -423,9 +419,9 @@ func (r *rerun) stateOf(id raft.NodeID) *server {
 	return s
 }
 
-// awaitCommit measures how long it takes until a server, or any if id is None, has committed all that is in the
-// leader's log at a moment.
-func awaitCommit(moment raft.Micros, id raft.NodeID) func(*rerun, int64) int64 {
+// awaitCommit measures how long it takes until a server, or any if id is None, has committed all that any
+// server has at a moment. With whole, that includes the rest of the leader's log.
+func awaitCommit(moment raft.Micros, id raft.NodeID, whole bool) func(*rerun, int64) int64 {
 	return func(r *rerun, limit int64) int64 {
 		r.advance(moment, nil)
 		have := r.committed()
@@ -433,7 +429,7 @@ func awaitCommit(moment raft.Micros, id raft.NodeID) func(*rerun, int64) int64 {
 		switch leader := r.stateOf(newest(r.c)); {
 		case id == raft.None && !leader.up:
 			target++
-		case id == raft.None || r.led():
+		case id == raft.None || whole && r.led():
 			target = max(target, leader.lastIndex())
 		}
 		if id != raft.None {
@@ -481,7 +477,16 @@ func (v *view) lagSymptom(a *Answer, behind *server, lasts bool) *symptom {
 		}
 	}
 	s.since = max(s.since, s.from-usualCommit)
-	s.wait, s.tolerated, s.measure = true, int64(usual), awaitCommit(s.from, behind.id)
+	s.wait, s.tolerated, s.measure = true, int64(usual), awaitCommit(s.from, behind.id, behind.up)
+	if first := s.measure; !over { // catching up once isn't enough if something else holds it back by now
+		s.measure = func(r *rerun, limit int64) int64 {
+			size := first(r, limit)
+			if size <= limit && r.c.Now() < v.now {
+				size = max(size, awaitCommit(v.now, behind.id, behind.up)(r, limit))
+			}
+			return size
+		}
+	}
 	return s
 }
 
@@ -526,7 +531,7 @@ func (v *view) entrySymptom(a *Answer, index raft.Index, asked *server, code str
 	}
 	s.since = min(s.since, s.until)
 	s.from = s.since + min(usualCommit/2, s.until-s.since)
-	s.wait, s.tolerated, s.measure = true, int64(usualCommit), awaitCommit(s.from, raft.None)
+	s.wait, s.tolerated, s.measure = true, int64(usualCommit), awaitCommit(s.from, raft.None, true)
 	return s
 }
 
