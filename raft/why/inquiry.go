@@ -404,7 +404,8 @@ func (q *inquiry) first(among []*suspect) finding {
 
 // together handles suspects of different kinds that each suffice for the symptom, or that add up to it.
 func (q *inquiry) together(among []*suspect) finding {
-	f := q.shrink(among, q.strict)
+	// A change of membership that failed in the real run may succeed in a replay, and do harm only there.
+	f := q.shrink(slices.DeleteFunc(slices.Clone(among), func(s *suspect) bool { return s.Code == "membership" }), q.strict)
 	for _, s := range slices.Backward(f.without) { // what only adds a little to a long wait isn't its cause
 		if rest := slices.DeleteFunc(slices.Clone(f.without), s.joins); q.loose > q.strict && len(rest) > 0 && len(rest) < len(f.without) {
 			if fewer := q.test(rest, replays, q.loose); fewer.gone {

@@ -342,6 +342,15 @@ func TestTimeoutBelowRoundTrip(t *testing.T) {
 	}
 }
 
+func TestSlowElection(t *testing.T) {
+	for want, timeout := range map[string][2]raft.Micros{"2 s to 4 s": {2_000_000, 4_000_000}, "1000 ms to 1010 ms": {1_000_000, 1_010_000}} {
+		s := tell(t, 3, func(c *sim.Config) { c.ElectionTimeout = timeout }, "\n"+`3000 "crash","server":"S1"`, 20_000)
+		if a := s.ask(why.Query{Question: why.Slow}, want, "to elect"); a.Path == nil || len(a.Causes) != 1 {
+			t.Error(text(a))
+		}
+	}
+}
+
 func TestWaitingForTheDisk(t *testing.T) {
 	s := tell(t, 3, func(c *sim.Config) { c.WaitForDisk = true }, `
 		500 "disk","server":"S1","write":600000

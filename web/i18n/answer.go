@@ -135,6 +135,9 @@ func (p *Printer) claimFields(f *why.Facts) map[string]any {
 	fields["n"], fields["percent"] = f.Count, math.Round(f.Share*1000)/10
 	fields["at"], fields["in"], fields["span"] = p.moment(f.At), rounded(f.In), rounded(f.Span)
 	fields["longest"], fields["heartbeat"], fields["roundTrip"] = rounded(f.Longest), rounded(f.Heartbeat), rounded(f.RoundTrip)
+	if f.Longest > f.Span && p.duration(rounded(f.Span)) == p.duration(rounded(f.Longest)) { // a narrow range
+		fields["span"], fields["longest"] = milliseconds(f.Span)+" ms", milliseconds(f.Longest)+" ms"
+	}
 	fields["committed"], fields["commit"] = p.T("why.word.committed"), p.T("why.word.commit")
 	for name, index := range map[string]raft.Index{"entry": f.Index, "peerEntry": f.PeerIndex} {
 		fields[name] = p.T("why.word.entry", A("index", index))
