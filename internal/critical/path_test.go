@@ -127,6 +127,17 @@ func TestPaths(t *testing.T) {
 	}
 }
 
+// With jitter, a heartbeat often overtakes a batch and triggers the next one. The time still went into round trips.
+func TestHeartbeatsDontHideRoundTrips(t *testing.T) {
+	p := follow(t, `,"maxBatch":1,"maxInFlight":1`, `{"at":400000,"do":"crash","server":"S2"},{"at":500000,"do":"workload","clients":3,"rate":50},
+		{"at":2000000,"do":"workload","clients":0},{"at":2500000,"do":"network","jitter":10000},{"at":3000000,"do":"restart","server":"S2"}`, critical.Subject{Server: 2})
+	for _, part := range p.Parts {
+		if part.Kind == critical.Heartbeat && part.Span > p.Total/4 {
+			t.Errorf("got %s", describe(p.Parts...))
+		}
+	}
+}
+
 var runs = flag.Int("runs", 100, "number of random runs")
 
 // randomRun returns a run with random faults. Its network and disks keep their speed.

@@ -67,7 +67,7 @@ func (t *Tracker) observeMessage(e *sim.Event) {
 	case sim.Sent:
 		var sender *step
 		if from != raft.None {
-			sender = t.stepOf(e, from)
+			sender = t.servers[from].after(t.stepOf(e, from), to)
 		}
 		t.flights[m.ID] = flight{sender: sender}
 		if m.Dies != "" { // known now, although the heartbeat that repeats it may leave before it is reported
@@ -97,6 +97,16 @@ func (t *Tracker) observeMessage(e *sim.Event) {
 		delete(t.flights, m.ID)
 		t.begin(to, s)
 	}
+}
+
+// after returns the step that a message to a peer descends from. What a heartbeat carries depends on the peer's latest
+// progress, so the wait for the heartbeat only began then.
+func (s *server) after(sender *step, peer raft.NodeID) *step {
+	acked := s.acked[peer]
+	if sender.wait.Kind != Heartbeat || acked == nil || sender.parent != nil && sender.parent.at >= acked.at {
+		return sender
+	}
+	return &step{parent: acked, at: sender.at, wait: sender.wait}
 }
 
 func (t *Tracker) arrival(e *sim.Event) *step {

@@ -31,7 +31,8 @@ type server struct {
 	frozen    bool
 	slowClock bool
 	thawed    raft.Micros
-	written   *step // a write that completed while it was frozen
+	acked     [sim.MaxServers + 1]*step // on a Raft leader, each follower's latest acknowledgment of something new
+	written   *step                     // a write that completed while it was frozen
 }
 
 // Follow returns a Tracker for a subject. It must observe the run from the beginning.
@@ -106,6 +107,10 @@ func (t *Tracker) observeServer(e *sim.Event) {
 	case sim.Persisted:
 		if t.begin(id, s.disk.complete(e)); s.frozen {
 			s.written = t.current
+		}
+	case sim.Progressed:
+		if e.Fact.Reason == raft.ReasonAcked {
+			s.acked[e.Fact.Peer] = t.stepOf(e, id)
 		}
 	case sim.Frozen:
 		s.frozen = true

@@ -12,7 +12,7 @@ export function timeBar({ timeBar: bar, causes = [] }: Answer): TemplateResult |
   return html`
     <figure class="time-bar" ?data-blames=${causes.length > 0}>
       <figcaption>${title}</figcaption>
-      <ol>
+      <ol class="stages">
         ${rows.map((stage) => row(stage, stage.longest ? "longest" : ""))}
         ${without ? row(without, "without") : nothing}
       </ol>
