@@ -94,8 +94,9 @@ func (h *entryHistory) init(cfg *sim.Config) {
 		l := &h.logs[i+1]
 		l.entries = slices.Clone(s.Log)
 		if s.Snapshot != nil {
-			l.base = s.Snapshot.Index
+			l.base, h.confs[i+1] = s.Snapshot.Index, s.Snapshot.Conf
 		}
+		h.adopt(raft.NodeID(i+1), s.Log)
 	}
 }
 

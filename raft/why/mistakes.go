@@ -19,6 +19,8 @@ func (h *History) audit(e *sim.Event) {
 		return
 	case sim.ConfigChanged:
 		h.confs[e.Server] = raft.Conf{Voters: slices.Clone(e.Fact.Conf.Voters), Outgoing: slices.Clone(e.Fact.Conf.Outgoing)}
+	case sim.Forced:
+		h.adopt(e.Server, e.Entries)
 	case sim.Accepted:
 		if entry := slotOf(e); e.Paxos.OK && h.wasProposed(entry) {
 			h.accepted[position{entry.Index, entry.Term}] |= 1 << e.Server
@@ -38,6 +40,15 @@ func (h *History) audit(e *sim.Event) {
 		c.wrong = !h.isCommitted(entry)
 		return !c.wrong
 	})
+}
+
+// adopt notes the configuration that a server starts with, for which there is no event.
+func (h *entryHistory) adopt(id raft.NodeID, log []raft.Entry) {
+	for _, e := range log {
+		if conf, err := raft.DecodeConf(e.Data); e.Kind == raft.ConfEntry && err == nil {
+			h.confs[id] = conf
+		}
+	}
 }
 
 func (h *History) wasProposed(entry raft.Entry) bool {
