@@ -107,7 +107,7 @@ func (o *operation) observeMessage(t *Tracker, e *sim.Event) {
 		o.messages[e.Copy.ID] = a
 	case e.Kind == sim.Lost && e.Reason != "stopped":
 		a.lost = lossOf(e.At, e.Reason).reason
-	case a.handled != nil || e.Kind == sim.Lost: // a copy, or a reply that came too late
+	case a.handled != nil, e.Kind != sim.Queued && e.Kind != sim.Delivered: // not the first arrival of a request
 	case len(a.trip) == 0:
 		a.trip = []Part{Part{Kind: Network, Peer: a.to, Type: m.Type.String(), Event: e.Seq}.between(a.sent, e.At)}
 		if e.Kind == sim.Delivered {

@@ -94,6 +94,8 @@ func TestPaths(t *testing.T) {
 			"network S1 10, heartbeat S1 S3 cut 113, network S1 S3 10, network S3 S1 10, network S1 S3 10, disk S3 2, network S3 S1 10, network S1 10"},
 		{"frozen follower", "", onlyS3 + `{"at":1000000,"do":"freeze","server":"S3"},` + write + `,{"at":1100000,"do":"thaw","server":"S3"}`, first,
 			"network S1 10, network S1 S3 10, frozen S3 79, disk S3 2, network S3 S1 10, network S1 10"},
+		{"request held in manual mode", "", `{"at":1000000,"do":"manual","on":true},` + write + `,{"at":1020000,"do":"manual","on":false}`, first,
+			"network S1 29, network S1 S2 10, disk S2 2, network S2 S1 10, network S1 10"},
 		{"redirect", "", strings.Replace(write, "S1", "S2", 1), first,
 			"redirect S2 20, network S1 10, network S1 S2 10, disk S2 2, network S2 S1 10, network S1 10"},
 		{"crashed leader", "", `{"at":1000000,"do":"crash","server":"S1"},` + write, first,

@@ -1,6 +1,7 @@
 // Package whycheck verifies the answers of package why. It shares no code with that package: it reads an answer as
 // JSON, checks claims about the past against its own log of the run, claims about the present against the cluster, and
-// claims about the future and all advice by continuing the run.
+// claims about the future and all advice by continuing the run, and causes by replaying it. Each claim is defined by what a
+// reader would take its sentence to mean.
 package whycheck
 
 import (
@@ -19,8 +20,14 @@ type answer struct {
 		Take     int
 		Remedies []command
 	}
-	Goal   *goal
-	Within raft.Micros
+	Goal      *goal
+	Within    raft.Micros
+	Operation uint64
+	Path      *path
+
+	Lead, Principle *claim
+	Causes          []culprit
+	Replay          *replay
 }
 
 type claim struct {
@@ -74,6 +81,7 @@ type Run struct {
 	*sim.Cluster
 	paxos bool
 	past  log
+	given []sim.Action
 
 	// The untouched continuation of the run, which all answers about one moment share.
 	ahead    *sim.Cluster
@@ -90,6 +98,15 @@ func Start(cfg sim.Config, observe func(*sim.Event)) (*Run, error) {
 		observe(e)
 	})
 	return r, err
+}
+
+// Do gives a command, and remembers it for replays.
+func (r *Run) Do(a sim.Action) error {
+	err := r.Cluster.Do(a)
+	if err == nil {
+		r.given = append(r.given, a)
+	}
+	return err
 }
 
 // Report is the verdict on one answer.
@@ -122,7 +139,11 @@ func (r *Run) Check(text []byte) (Report, error) {
 		report.Unknown = report.Unknown || c.Kind == "unknown"
 		report.Advised = report.Advised || len(c.Remedies) > 0
 	}
-	report.FailedAdvice = r.follow(&a)
+	report.False = append(report.False, now.blames(&a)...)
+	if a.Path != nil && !r.took(a.Path, a.Operation) {
+		report.False = append(report.False, "the critical path")
+	}
+	report.FailedAdvice = slices.Concat(r.follow(&a), r.harms(&a))
 	return report, nil
 }
 
@@ -138,7 +159,7 @@ func (p *present) holds(a *answer, c *claim) bool {
 	case "present", "cause":
 		return p.is(c)
 	case "future":
-		return (c.At == 0 || c.In == c.At-p.Now()) && p.happens(c)
+		return (c.At == 0 || c.In == c.At-p.Now()) && p.happens(c) && (len(c.Remedies) == 0 || p.savesTime(a, c))
 	case "tested":
 		return c.Reason == "unreduced" || p.minimal(a, c)
 	case "rule":
@@ -149,86 +170,4 @@ func (p *present) holds(a *answer, c *claim) bool {
 		return !slices.ContainsFunc(a.Claims, func(other claim) bool { return other.Kind == "cause" })
 	}
 	return false
-}
-
-// follow tries every way to carry out an answer's advice, and returns those that are refused or don't work in time.
-func (r *Run) follow(a *answer) (failed []string) {
-	try := func(g *goal, commands []command, limit raft.Micros) {
-		if g == nil {
-			failed = append(failed, "advice without a goal")
-		} else if end := r.pursue(g, commands, limit, timing{}); !end.reached {
-			text, _ := json.Marshal(commands) // they came from JSON
-			failed = append(failed, fmt.Sprintf("%s doesn't reach %s within %d µs (%v)", text, g.Code, limit, end.refusal))
-		}
-	}
-	limit := a.Within
-	for _, c := range a.Claims {
-		if c.Kind == "tested" {
-			limit = c.In
-		}
-		if !c.Obstacle && len(c.Remedies) > 0 {
-			try(c.Goal, c.Remedies, c.In)
-		}
-	}
-	ways := [][]command{nil}
-	for _, o := range a.Obstacles {
-		var longer [][]command
-		for _, way := range ways {
-			for _, choice := range choices(o.Remedies, o.Take) {
-				longer = append(longer, slices.Concat(way, choice))
-			}
-		}
-		if ways = longer; len(o.Remedies) > 0 && o.Take == 0 || len(ways) == 0 {
-			return append(failed, "obstacle "+o.Code+" doesn't say how many remedies to take")
-		}
-	}
-	for _, way := range ways {
-		if len(way) > 0 {
-			try(a.Goal, way, limit)
-		}
-	}
-	return failed
-}
-
-// choices returns the ways to take n commands, in their order.
-func choices(from []command, n int) [][]command {
-	if n == 0 {
-		return [][]command{nil}
-	}
-	var all [][]command
-	for i := range from {
-		for _, rest := range choices(from[i+1:], n-1) {
-			all = append(all, slices.Concat(from[i:i+1], rest))
-		}
-	}
-	return all
-}
-
-// minimal reports whether every repair is needed: without it, at least one of the tested runs misses the goal.
-func (r *Run) minimal(a *answer, tested *claim) bool {
-	var steps [][]command
-	repairs := 0
-	for _, c := range a.Claims {
-		if !c.Obstacle {
-			continue
-		}
-		for i, remedy := range c.Remedies[:c.Take] {
-			if i > 0 && remedy.Do == "restart" && c.Remedies[i-1].Server == remedy.Server { // the second half of one repair
-				steps[len(steps)-1] = append(steps[len(steps)-1], remedy)
-			} else if steps = append(steps, []command{remedy}); c.Kind == "cause" {
-				repairs++
-			}
-		}
-	}
-	for skipped := range repairs {
-		rest := slices.Concat(slices.Delete(slices.Clone(steps), skipped, skipped+1)...)
-		works := true
-		for variant := 0; works && variant < len(tested.Delays); variant++ {
-			works = r.pursue(tested.Goal, rest, tested.Span, timing{variant, tested.Delays[variant]}).reached
-		}
-		if works {
-			return false
-		}
-	}
-	return len(steps) > 0
 }

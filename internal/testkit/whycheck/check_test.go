@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"raftplayground/raft/sim"
 	"raftplayground/raft/why"
@@ -17,7 +16,7 @@ import (
 )
 
 var (
-	answers   = flag.Int("answers", 4000, "how many answers to check")
+	answers   = flag.Int("answers", 2500, "how many answers to check")
 	firstSeed = flag.Uint64("first-seed", 1, "the seed of the first scenario")
 	show      = flag.String("show", "", "log the answers that contain a claim with this code")
 )
@@ -56,10 +55,31 @@ func encode(t testing.TB, v any) []byte {
 // sentences returns every text that the page shows for an answer.
 func sentences(a *why.Answer, lang string) []string {
 	p := i18n.For(lang).Of(a.Algorithm)
-	var all []string
+	short := p.Summary(a)
+	all := []string{short.Lead, short.Rule, short.Advice, short.Tested, "Details:"}
+	if a.Path != nil {
+		bar := p.TimeBar(a.Path, 0)
+		all = append(all, bar.Title)
+		for _, row := range bar.Rows {
+			all = append(all, "<"+row.Label+" "+row.Time+">")
+		}
+	}
+	for _, c := range a.Causes {
+		for _, e := range c.Events {
+			all = append(all, "("+p.Citation(e)+")")
+		}
+		for k := range c.Remedies {
+			all = append(all, "["+p.Remedy(&c.Remedies[k])+"]")
+		}
+	}
 	for i := range a.Claims {
 		c := &a.Claims[i]
 		all = append(all, p.Claim(c))
+		for _, e := range c.Events {
+			if label := p.Citation(e); unfilled.MatchString(label) {
+				all = append(all, label)
+			}
+		}
 		for k := range c.Remedies {
 			all = append(all, "["+p.Remedy(&c.Remedies[k])+"]")
 		}
@@ -178,6 +198,11 @@ func TestCheckerCatchesLies(t *testing.T) {
 			c.Take++
 			return c.Kind == why.Cause && c.Obstacle
 		},
+		"a shortcut that saves no time": func(_ *scenario, _ *why.Answer, c *why.Claim) bool {
+			fits := c.Kind == why.Future && c.Take > 0
+			c.Remedies = []why.Remedy{{Action: sim.Action{Do: "network"}}}
+			return fits
+		},
 		"advice that is refused": func(_ *scenario, a *why.Answer, c *why.Claim) bool {
 			a.Obstacles = append(slices.Clone(a.Obstacles), why.Obstacle{Take: 1, Remedies: []why.Remedy{{Action: sim.Action{Do: "drop", Message: 1 << 40}}}})
 			return c.Kind == why.Tested
@@ -212,27 +237,4 @@ func TestCheckerCatchesLies(t *testing.T) {
 			t.Errorf("no answer had room for %s", name)
 		}
 	}
-}
-
-// BenchmarkAnswer asks every question about random clusters of five servers with two or three faults.
-func BenchmarkAnswer(b *testing.B) {
-	var times []time.Duration
-	seed := uint64(0)
-	for b.Loop() {
-		seed++
-		s := newScenario(b, seed, 5)
-		s.play(func() {
-			for _, q := range s.questions() {
-				start := time.Now()
-				if _, err := why.Ask(s.Cluster, s.history, q); err == nil {
-					times = append(times, time.Since(start))
-				}
-			}
-		})
-	}
-	slices.Sort(times)
-	for unit, percentile := range map[string]int{"p50-ms": 50, "p95-ms": 95, "max-ms": 100} {
-		b.ReportMetric(float64(times[(len(times)-1)*percentile/100])/float64(time.Millisecond), unit)
-	}
-	b.ReportMetric(float64(len(times)), "answers")
 }

@@ -8,7 +8,8 @@ import (
 	"raftplayground/raft/sim"
 )
 
-const second raft.Micros = 1_000_000
+// patience is the longest that a reader would wait for a disk and still say that it works.
+const patience raft.Micros = 60_000_000
 
 // until returns the events of the untouched continuation of the run, up to and including a time.
 func (r *Run) until(at raft.Micros) log {
@@ -35,6 +36,9 @@ func (r *Run) happens(c *claim) bool {
 		end := r.pursue(c.Goal, nil, c.In, timing{})
 		return end.reached && end.at == c.At
 	case "stalls":
+		if c.Goal.Code == "leader" {
+			return !r.anyLeaderCommits(c.Goal.Span, r.Now()+c.Span)
+		}
 		return !r.pursue(c.Goal, nil, c.Span, timing{}).reached
 	case "overwritten":
 		return !r.pursue(c.Goal, nil, c.In, timing{}).reached && at(func(e *event) bool {
@@ -76,6 +80,58 @@ func (r *Run) happens(c *claim) bool {
 		return at(func(e *event) bool { return isStep(c, e) })
 	}
 	return false
+}
+
+// anyLeaderCommits reports whether, by a deadline, some server leads for a span and commits an entry in that time. A
+// leader that has nothing to commit is given a write.
+func (r *Run) anyLeaderCommits(span, deadline raft.Micros) bool {
+	ahead := r.until(deadline)
+	for id := raft.NodeID(1); int(id) <= r.Count(); id++ {
+		var starts []raft.Micros
+		if role, _, up := r.RoleOf(id); up && role == raft.Leader {
+			starts = append(starts, r.Now())
+		}
+		for i := range ahead {
+			if e := &ahead[i]; e.server == id && e.becomes(raft.Leader) {
+				starts = append(starts, e.at)
+			}
+		}
+		for _, start := range starts {
+			end := deadline
+			if down := ahead.first(func(e *event) bool { return e.server == id && e.at >= start && e.stepsDown() }); down != nil {
+				end = down.at - 1
+			}
+			if start+span <= end && commitsWrite(r.Cluster, id, start+span, end) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// hasQuorum reports whether a server can exchange messages with a majority of its voters.
+func hasQuorum(c *sim.Cluster, id raft.NodeID) bool {
+	s, up := c.StatusOf(id)
+	return up && !slices.ContainsFunc([][]raft.NodeID{s.Conf.Voters, s.Conf.Outgoing}, func(voters []raft.NodeID) bool {
+		n := count(voters, func(voter raft.NodeID) bool { return talk(c, id, voter) })
+		return n.Of > 0 && n.Have < n.Needed
+	})
+}
+
+// commitsWrite reports whether a leader that has lasted until a time then still commits something, before the end.
+func commitsWrite(from *sim.Cluster, id raft.NodeID, at, end raft.Micros) (committed bool) {
+	c := from.Clone(func(e *sim.Event) {
+		committed = committed || e.Server == id && e.At >= at && e.Reason == "counted" && (e.Kind == sim.Committed || e.Kind == sim.Chosen)
+	})
+	c.RunUntil(at)
+	if !hasQuorum(c, id) || c.Do(sim.Action{At: at, Do: "write", Key: "probe", Value: new("1"), To: id}) != nil {
+		return false
+	}
+	for !committed && c.Now() < end {
+		next, _ := c.Next()
+		c.RunUntil(min(next, end))
+	}
+	return committed
 }
 
 func isStep(c *claim, e *event) bool {
@@ -254,7 +310,7 @@ func (p *pursuit) hasLeader(next *raft.Micros) bool {
 		lacksMajority := slices.ContainsFunc([][]raft.NodeID{s.Conf.Voters, s.Conf.Outgoing}, func(voters []raft.NodeID) bool {
 			n := count(voters, func(voter raft.NodeID) bool {
 				_, own, _ := c.RoleOf(voter)
-				return talk(c, id, voter) && own <= number && diskDelay(c, voter) <= second
+				return talk(c, id, voter) && own <= number && diskDelay(c, voter) < patience
 			})
 			return n.Of > 0 && n.Have < n.Needed
 		})

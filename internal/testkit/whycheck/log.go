@@ -71,12 +71,15 @@ func detailsOf(e *sim.Event) *details {
 		d.cuts = [][2]raft.NodeID{{e.From, e.To}}
 	case e.Kind == sim.NetworkChanged && e.Reason == "partition":
 		d.cuts = e.Network.Cuts
+	case e.Kind == sim.DiskChanged:
+		d.Span = e.Write
 	case e.Kind == sim.Forced:
 		d.Entries = slices.Clone(e.Entries)
 	case e.Operation != nil:
 		d.operation, d.asked = *e.Operation, e.To
 	case e.Paxos != nil:
 		p := e.Paxos
+		d.Needed = p.Needed
 		d.Peer, d.Granted, d.Term, d.OwnTerm = p.Peer, p.OK, raft.Term(p.Ballot), raft.Term(p.Own)
 		if p.Entry.Slot != 0 {
 			d.Entries = []raft.Entry{{Index: raft.Index(p.Entry.Slot), Term: raft.Term(p.Entry.Ballot), Data: p.Entry.Data}}

@@ -2,7 +2,9 @@ package whycheck
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
+	"strings"
 
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -41,9 +43,19 @@ func (r *Run) happened(c *claim) bool {
 		return hits(first) && hits(last) && r.past.count(hits) >= c.Count
 	case "deposedBy":
 		return r.deposed(c)
+	case "transferAborted":
+		return last.is(sim.Transferring, c.Server) && last.reason == "aborted" && last.Peer == c.Peer
+	case "forced":
+		return last.is(sim.Forced, cmp.Or(c.Peer, c.Server))
 	case "campaigned":
+		if c.Reason == "toldLate" {
+			transfer := r.past.before(first).last(func(e *event) bool { return e.kind == sim.Transferring && e.Peer == c.Server })
+			if transfer == nil || transfer.reason != "aborted" {
+				return false
+			}
+		}
 		fired := r.past.before(last).last(func(e *event) bool { return e.is(sim.TimerFired, c.Server) && e.Timer == raft.ElectionTimer })
-		return last.becomes(raft.Candidate) && last.server == c.Server && last.Term == c.Term && fired == first && first.reason == c.Reason
+		return last.becomes(raft.Candidate) && last.server == c.Server && last.Term == c.Term && fired == first && first.reason == strings.TrimSuffix(c.Reason, "Late")
 	case "ousted":
 		if c.Reason == "crashed" || c.Reason == "frozen" {
 			role := r.past.before(last).last(func(e *event) bool { return e.is(sim.RoleChanged, c.Server) || e.is(sim.Crashed, c.Server) })
@@ -55,11 +67,17 @@ func (r *Run) happened(c *claim) bool {
 	case "vote":
 		return r.voted(c, last)
 	case "committed":
-		return r.matches(r.decided(last, c.Index), &c.facts) && last.server == c.Server && !r.everDecided(r.past.before(last), c)
+		if c.Reason == "early" {
+			return r.markedWrongly(c.Server, c.Index) && r.matches(r.marked(last, c.Index), &c.facts) && r.isCommitted(r.past, c.entry())
+		}
+		return r.matches(r.marked(last, c.Index), &c.facts) && last.server == c.Server && r.commitOf(r.past, c.entry()) == last
+	case "marked":
+		return r.matches(r.marked(last, c.Index), &c.facts) && last.server == c.Server && !r.isCommitted(r.past[:len(r.past.before(last))+1], c.entry())
 	case "uncommitted":
-		return creates(last) && last.server == c.Server && r.matches(last.entry(c.Index), &c.facts) && !r.everDecided(r.past, c)
+		return creates(last) && last.server == c.Server && r.matches(last.entry(c.Index), &c.facts) &&
+			!r.past.has(func(e *event) bool { return r.marksCommitted(e) && r.matches(e.entry(c.Index), &c.facts) })
 	case "displaced":
-		other := r.decided(last, c.Index)
+		other := r.marked(last, c.Index)
 		client, _ := decode(other)
 		return other != nil && !r.matches(other, &c.facts) && other.Term == c.PeerLogTerm &&
 			(c.Client == "" || c.Client == client && !bytes.Equal(other.Data, c.Data))
@@ -156,27 +174,8 @@ func (r *Run) voted(c *claim, e *event) bool {
 		(c.Reason != "logOlder" || e.OwnIndex == c.Index && e.OwnTerm == c.LogTerm && e.Index == c.PeerIndex && e.LogTerm == c.PeerLogTerm)
 }
 
-// decided returns the entry at an index that an event marks as committed, or nil. A Raft server applies it next.
-func (r *Run) decided(e *event, index raft.Index) *raft.Entry {
-	if e.kind == sim.Chosen {
-		return e.entry(index)
-	}
-	if r.paxos || e.kind != sim.Committed || e.Index < index {
-		return nil
-	}
-	applied := r.past.after(e).first(func(a *event) bool { return a.at > e.at || a.is(sim.Applied, e.server) && a.entry(index) != nil })
-	if applied == nil || applied.at > e.at {
-		return nil
-	}
-	return applied.entry(index)
-}
-
 func (r *Run) marksCommitted(e *event) bool {
 	return e.kind == sim.Chosen || e.kind == sim.Applied && !r.paxos
-}
-
-func (r *Run) everDecided(l log, c *claim) bool {
-	return l.has(func(e *event) bool { return r.marksCommitted(e) && r.matches(e.entry(c.Index), &c.facts) })
 }
 
 func (r *Run) removed(c *claim, e *event) bool {

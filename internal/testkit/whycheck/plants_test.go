@@ -181,7 +181,7 @@ var plants = []plant{
 		return slowDisk(d.ms(100, 600), pick(d, []raft.NodeID{2}, d.majority(), all(d))...)
 	}},
 	{"hung disk", []story{calm, bareMajority}, func(d dice) fault { return slowDisk(3_600_000_000, pick(d, []raft.NodeID{2}, d.majority())...) }},
-	{"slow clock", []story{failover}, func(d dice) fault { return drifts(0.5, all(d)[1:]...) }},
+	{"slow clock with a lease", []story{calm}, func(dice) fault { return drifts(0.5, 1) }},
 	{"slow leader clock", []story{calm}, func(d dice) fault { return drifts(0.5, 1) }},
 	{"fast clock", []story{calm}, func(d dice) fault { return drifts(2, d.follower()) }},
 	{"short timeouts", []story{calm, failover}, func(d dice) fault {
@@ -215,7 +215,7 @@ var plants = []plant{
 	}},
 	{"manual mode", []story{calm}, func(dice) fault { return changed(`manual`, "manual", `"on":true`, `"on":false`) }},
 	{"forced timeout", []story{calm}, func(d dice) fault {
-		return on(`timer|timeout|timed? out`, `"do":"timeout","server":"@"`, "", d.follower())
+		return on(`made S\d time out|forced`, `"do":"timeout","server":"@"`, "", d.follower())
 	}},
 	{"transfer", []story{calm}, func(d dice) fault { return on(`transfer|hand`, `"do":"transfer","to":"@"`, "", d.follower()) }},
 	{"removal", []story{calm}, func(d dice) fault {
@@ -229,6 +229,7 @@ var plants = []plant{
 type trial struct {
 	kind, name         string
 	temporary          bool
+	scripted           bool // commands deliver its messages by number, so any change derails it and waits can't be compared
 	config             sim.Config
 	planted, unrelated fault
 	commands           [3][]sim.Action // of the healthy run, the planted cause and the other fault
@@ -294,11 +295,17 @@ func newTrial(seed uint64) *trial {
 	return t
 }
 
-// enable adds the circumstances without which a cause is harmless. They cause no symptom by themselves.
+// enable adds the circumstances without which a cause is harmless. Symptoms that they have by themselves don't count.
 func (t *trial) enable(kind string, d dice) {
 	switch kind {
 	case "slow leader clock", "fast clock":
 		t.config.Heartbeat = d.ms(100, 130)
+	case "slow clock with a lease":
+		t.config.Algorithm, t.config.CheckQuorum, t.config.LeaderLease = sim.Raft, true, true
+		t.config.ElectionTimeout = [2]raft.Micros{800_000, 950_000}
+		t.add(healthy, 1_450_000, `"do":"partition","groups":[["S1"]]`)
+		t.add(healthy, 2_500_000, `"do":"write","key":"y","value":"1","to":"S2"`)
+		t.add(healthy, d.ms(2700, 2900), `"do":"read","key":"y","level":"lease","to":"S1"`)
 	case "waiting for the disk":
 		t.add(healthy, 500_000, slowDisk(d.ms(350, 450), 1).begin...)
 	}
@@ -341,11 +348,13 @@ func (t *trial) distract(d dice, at raft.Micros, tale story) {
 	if tale == calm {
 		choices = append(choices, down(id))
 	}
-	if id != other && tale != turmoil {
+	if id != other && tale != turmoil && !t.config.LeaderLease {
 		choices = append(choices, cut(id, true, other))
 	}
 	choices = slices.DeleteFunc(choices, func(f fault) bool {
-		return strings.HasPrefix(t.planted.words, f.words) || f.words == saysDisk && strings.Contains(t.planted.words, "disk")
+		// Stopping a server that the planted cause has hit would replace that cause.
+		replaces := (f.words == saysDown || f.words == saysFrozen) && slices.Contains(t.planted.servers, id)
+		return replaces || strings.HasPrefix(t.planted.words, f.words) || f.words == saysDisk && strings.Contains(t.planted.words, "disk")
 	})
 	t.unrelated = pick(d, choices...)
 	t.add(unrelated, at, t.unrelated.begin...)
@@ -364,6 +373,7 @@ func (t *trial) fromLesson(d dice) {
 	t.config.Broken, t.config.BrokenPaxos = raft.RuleSet{}, 0
 	for _, a := range run.Actions {
 		part := healthy
+		t.scripted = t.scripted || a.Do == "deliver"
 		if a.Do == "break" || a.Do == "mend" {
 			part = planted
 		}

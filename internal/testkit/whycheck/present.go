@@ -290,7 +290,7 @@ func (p *present) faults(c *claim, s, _ server) (holds, known bool) {
 	case "former":
 		holds = s.Former > 0
 	case "hung":
-		holds = p.each(c.Servers, func(s server) bool { return diskDelay(p.Cluster, s.Server) > second })
+		holds = p.each(c.Servers, func(s server) bool { return c.Span > 0 && diskDelay(p.Cluster, s.Server) >= c.Span })
 	case "slowDisk", "lateDisks":
 		holds = c.Span > sim.DefaultConfig().DiskWrite && p.each(c.Servers, func(s server) bool { return s.Disk.Write >= c.Span })
 	case "queue":
@@ -328,6 +328,8 @@ func (p *present) settings(c *claim, _, _ server) (holds, known bool) {
 		holds = slices.Contains(p.state.Broken, c.Rule)
 	case "manual":
 		holds = p.state.Manual
+	case "waitsForDisk":
+		holds = !p.none(func(s server) bool { return p.SettingsOf(s.Server).WaitForDisk })
 	case "unrest":
 		holds = !cfg.PreVote
 	case "leaseOff":

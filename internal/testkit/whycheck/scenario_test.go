@@ -228,6 +228,7 @@ func (s *scenario) questions() []why.Query {
 	all := []why.Query{
 		{Question: why.Leader}, {Question: why.Changes}, {Question: why.Change}, {Question: why.Progress},
 		{Question: why.Timeout, Server: s.server()},
+		oneOf(s, why.Query{Question: why.Slow}, why.Query{Question: why.Slow, Server: a}, why.Query{Question: why.Slow, Operation: s.lastOperation}),
 		{Question: why.Commit, Server: a, Index: index(a)},
 		{Question: why.Commit, Server: oneOf(s, raft.None, s.server()), Index: index(b)},
 		{Question: why.Behind, Server: s.server(), Index: oneOf(s, 0, 0, index(a))},

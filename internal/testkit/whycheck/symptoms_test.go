@@ -17,6 +17,9 @@ type symptom struct {
 	visible bool // large enough to be asked about
 	total   bool // it's gone only at size 0, not at half the size
 	queries []why.Query
+
+	// instance tells apart symptoms that have the same name, such as the changes that different leaders went through.
+	instance string
 }
 
 // chart watches a run for symptoms. It knows nothing about causes.
@@ -25,6 +28,7 @@ type chart struct {
 	wins       []win
 	led        raft.Micros // when a running server was last seen as the leader
 	leaders    map[raft.NodeID]bool
+	lastOusted raft.NodeID   // the leader that the latest change is about
 	commits    []raft.Micros // when each index was first committed
 	known      map[raft.NodeID]raft.Index
 	timerSet   map[raft.NodeID]raft.Micros
@@ -37,6 +41,7 @@ type chart struct {
 type win struct {
 	at, gap raft.Micros
 	term    raft.Term
+	server  raft.NodeID
 }
 
 type catchUp struct {
@@ -60,14 +65,17 @@ func (c *chart) observe(e *sim.Event) {
 		c.operations = slices.DeleteFunc(c.operations, func(o sim.Operation) bool { return o.ID == e.Operation.ID })
 		c.operations = append(c.operations, *e.Operation)
 	case sim.RoleChanged:
-		if delete(c.leaders, e.Server); f.Role == raft.Leader {
+		if c.end(e.Server); f.Role == raft.Leader {
+			if n := len(c.wins); n > 0 {
+				c.lastOusted = c.wins[n-1].server
+			}
 			if slices.ContainsFunc(c.wins, func(w win) bool { return w.term == f.Term }) {
 				c.found["two leaders"] = why.Query{Question: why.Change}
 			}
-			c.wins, c.leaders[e.Server] = append(c.wins, win{e.At, e.At - c.led, f.Term}), true
+			c.wins, c.leaders[e.Server] = append(c.wins, win{e.At, e.At - c.led, f.Term, e.Server}), true
 		}
 	case sim.Crashed, sim.Frozen:
-		delete(c.leaders, e.Server)
+		c.end(e.Server)
 		if e.Kind == sim.Crashed {
 			c.known[e.Server] = 0
 		}
@@ -97,6 +105,14 @@ func (c *chart) observe(e *sim.Event) {
 	case sim.Applied:
 		c.observeApply(e)
 	}
+}
+
+// end notes that a server isn't acting as the leader.
+func (c *chart) end(id raft.NodeID) {
+	if c.leaders[id] && c.wins[len(c.wins)-1].server == id {
+		c.lastOusted = id
+	}
+	delete(c.leaders, id)
 }
 
 func (c *chart) observeApply(e *sim.Event) {
@@ -141,7 +157,7 @@ func (c *chart) symptoms(cluster *sim.Cluster) map[string]symptom {
 		wait("no timeout", now-c.timerSet[2], 450_000, why.Query{Question: why.Timeout, Server: 2})
 	}
 	if n := len(c.wins); n > 1 {
-		all["leader change"] = symptom{size: 1, visible: true, total: true, queries: []why.Query{{Question: why.Change}}}
+		all["leader change"] = symptom{size: 1, visible: true, total: true, queries: []why.Query{{Question: why.Change}}, instance: c.lastOusted.String()}
 		all["leader changes"] = symptom{size: int64(n - 1), visible: n > 3 && now-c.wins[n-3].at < 3_000_000, queries: []why.Query{{Question: why.Changes}}}
 		wait("slow election", c.wins[n-1].gap, 600_000, why.Query{Question: why.Slow})
 	}

@@ -20,7 +20,7 @@ import (
 )
 
 var (
-	trials   = flag.Int("trials", 0, "how many runs with a planted cause to try")
+	trials   = flag.Int("trials", 128, "how many runs with a planted cause to try")
 	onlyKind = flag.String("kind", "", "plant only this kind of cause")
 	misses   = flag.Int("misses", 0, "log this many answers of each kind that miss the planted cause")
 )
@@ -75,8 +75,8 @@ func (t *trial) run(until raft.Micros, without int, variant uint64) *replay {
 // stay without the other fault. Of several with the same name, it returns only the largest.
 func (t *trial) dependent(real *replay) map[string]symptom {
 	left := maps.Clone(real.symptoms)
-	maps.DeleteFunc(left, func(_ string, s symptom) bool { return !s.visible })
-	for variant := uint64(0); variant < 4 && len(left) > 0; variant++ {
+	maps.DeleteFunc(left, func(_ string, s symptom) bool { return !s.visible || t.scripted && !s.total })
+	for variant := uint64(0); variant < 8 && len(left) > 0; variant++ {
 		other := t.run(real.Now(), planted, variant).symptoms
 		maps.DeleteFunc(left, func(name string, s symptom) bool {
 			return other[name].size > s.size/2 || s.total && other[name].size > 0
@@ -88,7 +88,7 @@ func (t *trial) dependent(real *replay) map[string]symptom {
 	other, largest := t.run(real.Now(), unrelated, 0).symptoms, map[string]symptom{}
 	for _, name := range slices.Sorted(maps.Keys(left)) {
 		family, _, _ := strings.Cut(name, "/")
-		if s := left[name]; 5*other[name].size >= 4*s.size && s.size > largest[family].size {
+		if s := left[name]; 5*other[name].size >= 4*s.size && other[name].instance == s.instance && s.size > largest[family].size {
 			largest[family] = s
 		}
 	}
@@ -178,7 +178,7 @@ func TestAnswersNameThePlantedCause(t *testing.T) {
 		}
 	})
 	if len(lengths) == 0 {
-		return
+		t.Fatal("no planted cause had a symptom")
 	}
 	var table strings.Builder
 	for _, key := range slices.Sorted(maps.Keys(scores)) {

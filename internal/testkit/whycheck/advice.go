@@ -1,0 +1,151 @@
+package whycheck
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"raftplayground/raft"
+	"raftplayground/raft/kv"
+	"raftplayground/raft/sim"
+)
+
+// follow tries every way to carry out an answer's advice, and returns those that are refused or don't work in time.
+func (r *Run) follow(a *answer) (failed []string) {
+	try := func(g *goal, commands []command, limit raft.Micros) {
+		if g == nil {
+			failed = append(failed, "advice without a goal")
+		} else if end := r.pursue(g, commands, limit, timing{}); !end.reached {
+			text, _ := json.Marshal(commands) // they came from JSON
+			failed = append(failed, fmt.Sprintf("%s doesn't reach %s within %d µs (%v)", text, g.Code, limit, end.refusal))
+		}
+	}
+	limit := a.Within
+	for _, c := range a.Claims {
+		if c.Kind == "tested" {
+			limit = c.In
+		}
+		if !c.Obstacle && len(c.Remedies) > 0 {
+			try(c.Goal, c.Remedies, c.In)
+		}
+	}
+	ways := [][]command{nil}
+	for _, o := range a.Obstacles {
+		var longer [][]command
+		for _, way := range ways {
+			for _, choice := range choices(o.Remedies, o.Take) {
+				longer = append(longer, slices.Concat(way, choice))
+			}
+		}
+		if ways = longer; len(o.Remedies) > 0 && o.Take == 0 || len(ways) == 0 {
+			return append(failed, "obstacle "+o.Code+" doesn't say how many remedies to take")
+		}
+	}
+	for _, way := range ways {
+		if len(way) > 0 {
+			try(a.Goal, way, limit)
+		}
+	}
+	return failed
+}
+
+// choices returns the ways to take n commands, in their order.
+func choices(from []command, n int) [][]command {
+	if n == 0 {
+		return [][]command{nil}
+	}
+	var all [][]command
+	for i := range from {
+		for _, rest := range choices(from[i+1:], n-1) {
+			all = append(all, slices.Concat(from[i:i+1], rest))
+		}
+	}
+	return all
+}
+
+// minimal reports whether every repair is needed: without it, at least one of the tested runs misses the goal.
+func (r *Run) minimal(a *answer, tested *claim) bool {
+	var steps [][]command
+	repairs := 0
+	for _, c := range a.Claims {
+		if !c.Obstacle {
+			continue
+		}
+		for i, remedy := range c.Remedies[:c.Take] {
+			if i > 0 && remedy.Do == "restart" && c.Remedies[i-1].Server == remedy.Server { // the second half of one repair
+				steps[len(steps)-1] = append(steps[len(steps)-1], remedy)
+			} else if steps = append(steps, []command{remedy}); c.Kind == "cause" {
+				repairs++
+			}
+		}
+	}
+	for skipped := range repairs {
+		rest := slices.Concat(slices.Delete(slices.Clone(steps), skipped, skipped+1)...)
+		works := true
+		for variant := 0; works && variant < len(tested.Delays); variant++ {
+			works = r.pursue(tested.Goal, rest, tested.Span, timing{variant, tested.Delays[variant]}).reached
+		}
+		if works {
+			return false
+		}
+	}
+	return len(steps) > 0
+}
+
+// savesTime reports whether skipping a wait gets to the goal sooner, by enough to show in a time rounded to milliseconds.
+func (r *Run) savesTime(a *answer, c *claim) bool {
+	g := cmp.Or(c.Goal, a.Goal)
+	if g == nil {
+		return false
+	}
+	skipped := r.pursue(g, c.Remedies[:c.Take], a.Within, timing{})
+	return skipped.reached && !r.pursue(g, nil, skipped.at-r.Now()+999, timing{}).reached
+}
+
+// harms returns the advice that would repeat a write which took effect, or overwrite a newer value.
+func (r *Run) harms(a *answer) (harmful []string) {
+	for _, c := range a.Claims {
+		for _, remedy := range c.Remedies {
+			if !slices.Contains([]string{"write", "cas", "delete"}, remedy.Do) {
+				continue
+			}
+			original := r.originalOf(a, &remedy)
+			if r.past.has(func(e *event) bool { return r.clashes(e, &remedy, original) }) {
+				harmful = append(harmful, fmt.Sprintf("%s %s repeats or overwrites a write that took effect", remedy.Do, remedy.Key))
+			}
+		}
+	}
+	return harmful
+}
+
+// originalOf returns the operation that a remedy sends again, or nil if the remedy is a new write.
+func (r *Run) originalOf(a *answer, remedy *command) *sim.Operation {
+	found := r.past.last(func(e *event) bool {
+		o := &e.operation
+		return e.kind == sim.Invoked && o.Key == remedy.Key && (o.ID == a.Operation || a.Operation == 0 && slices.ContainsFunc(a.Claims, func(c claim) bool {
+			return o.ID == c.Operation || carries(&raft.Entry{Data: c.Data}, o)
+		}))
+	})
+	if found == nil {
+		return nil
+	}
+	return &found.operation
+}
+
+// clashes reports whether an event applies the original of a remedy, or a newer write that the remedy would undo.
+func (r *Run) clashes(e *event, remedy *command, original *sim.Operation) bool {
+	if e.kind != sim.Applied || e.reason != "" {
+		return false
+	}
+	entry := &e.Entries[0]
+	_, applied := decode(entry)
+	undoes := remedy.Do == "delete" && applied.Op != kv.Delete || remedy.Do == "write" && *remedy.Value != applied.Value
+	if applied.Key != remedy.Key || !undoes && (original == nil || !carries(entry, original)) {
+		return false
+	}
+	isNewer := original == nil || r.past.has(func(i *event) bool {
+		return i.kind == sim.Invoked && i.operation.ID >= original.ID && carries(entry, &i.operation)
+	})
+	return isNewer && r.isCommitted(r.past, entry)
+}

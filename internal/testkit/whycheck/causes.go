@@ -1,0 +1,319 @@
+package whycheck
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+type culprit struct {
+	Code string
+	facts
+	Until    raft.Micros
+	Remedies []command
+}
+
+type replay struct {
+	From, Until, Took raft.Micros
+	Actions           []sim.Action
+	Config            *sim.Config
+}
+
+// verbs lists the commands that begin and end each kind of cause.
+func (c *culprit) verbs() []string {
+	switch c.Code {
+	case "down":
+		return []string{"crash", "wipe", "restart"}
+	case "wiped":
+		return []string{"wipe", "restart"}
+	case "frozen":
+		return []string{"freeze", "thaw"}
+	case "cut":
+		return []string{"cut", "partition", "heal", "healAll"}
+	case "loss", "lossy", "slow", "disorder":
+		return []string{"network"}
+	case "slowDisk":
+		return []string{"disk"}
+	case "hasty", "sluggish":
+		return []string{"drift"}
+	case "timing", "equal", "narrow", "limits", "overtaken", "option":
+		return []string{"configure"}
+	case "rule":
+		return []string{"break", "mend"}
+	case "forced":
+		return []string{"force"}
+	case "tampered":
+		return []string{"drop", "delay", "duplicate"}
+	case "membership":
+		return []string{"addServer", "removeServer", "promote", "demote", "joint"}
+	}
+	return []string{c.Code}
+}
+
+// involves reports whether a command begins or ends the cause.
+func (c *culprit) involves(a sim.Action) bool {
+	return slices.Contains(c.verbs(), a.Do) && a.Rule == c.Rule && (a.Server == raft.None || len(c.Servers) == 0 || slices.Contains(c.Servers, a.Server))
+}
+
+// rerun plays the real run up to a time, and other commands from then on. A variant other than 0 has different random
+// timers and delays after that time. refused lists the commands that were impossible.
+func (r *Run) rerun(cfg sim.Config, from raft.Micros, actions []sim.Action, until raft.Micros, variant int) (other *Run, refused []sim.Action) {
+	other, err := Start(cfg, func(*sim.Event) {})
+	if err != nil {
+		panic(err) // the real run has started
+	}
+	for _, a := range r.given {
+		if a.At < from && other.Do(a) != nil {
+			refused = append(refused, a)
+		}
+	}
+	if other.RunUntil(from); variant != 0 {
+		varied := new(sim.Foresight)
+		other.Cluster = varied.Of(other.Cluster, other.past.record)
+		varied.VaryTimers(variant)
+	}
+	for _, a := range actions {
+		if other.Do(a) != nil {
+			refused = append(refused, a)
+		}
+	}
+	other.RunUntil(until)
+	return other, refused
+}
+
+// blames verifies the short answer, and returns what is wrong with it.
+func (p *present) blames(a *answer) (wrong []string) {
+	for i := range a.Causes {
+		if c := &a.Causes[i]; !p.wasInForce(c) || slices.ContainsFunc(c.Remedies, func(cmd command) bool { return give(p.Clone(nil), cmd) != nil }) {
+			wrong = append(wrong, fmt.Sprintf("cause %d (%s) isn't as described", i, c.Code))
+		}
+	}
+	switch {
+	case a.Lead == nil:
+		return wrong
+	case a.Principle != nil && a.Principle.Reason != "broken" && slices.Contains(p.state.Broken, a.Principle.Rule):
+		return append(wrong, "the rule that it quotes is turned off")
+	case a.Lead.Kind != "outcome":
+		if !slices.ContainsFunc(a.Claims, func(c claim) bool { return c.Code == a.Lead.Code && c.Kind == a.Lead.Kind }) && !p.holds(a, a.Lead) {
+			wrong = append(wrong, "the lead is false")
+		}
+		return wrong
+	case !p.came(a.Lead):
+		return append(wrong, "the outcome ("+a.Lead.Code+") didn't happen")
+	case a.Replay != nil:
+		return append(wrong, p.confirm(a)...)
+	}
+	// Without a replay, each cause is the subject of a tested repair.
+	for _, c := range a.Causes {
+		if !c.isRepairedIn(a) {
+			wrong = append(wrong, "nothing tests the cause "+c.Code)
+		}
+	}
+	return wrong
+}
+
+// wasInForce reports whether each server and link of a cause was in that state right after one of the run's commands,
+// or at its start.
+func (r *Run) wasInForce(c *culprit) bool {
+	if slices.Contains([]string{"wiped", "forced", "timeout", "align", "transfer", "tampered", "membership", "workload"}, c.Code) {
+		return slices.ContainsFunc(r.given, func(a sim.Action) bool { return c.involves(a) && a.At == c.At })
+	}
+	var places []claim
+	for _, l := range c.Links {
+		places = append(places, claim{Code: c.Code, facts: facts{Links: [][2]raft.NodeID{l}}})
+	}
+	for _, id := range c.Servers {
+		if len(c.Links) == 0 {
+			places = append(places, claim{Code: c.Code, facts: facts{Server: id}})
+		}
+	}
+	if len(places) == 0 {
+		places = []claim{{Code: c.Code}}
+	}
+	cluster, err := sim.New(r.Config(), nil)
+	for i := 0; err == nil; i++ {
+		places = slices.DeleteFunc(places, func(place claim) bool { return int(place.Server) <= cluster.Count() && c.shows(cluster, &place) })
+		if len(places) == 0 || i == len(r.given) {
+			break
+		}
+		err = cluster.Do(r.given[i])
+	}
+	return len(places) == 0
+}
+
+// shows reports whether the cluster has the fault at one place. Of a fault at several, the numbers describe only one.
+func (c *culprit) shows(cluster *sim.Cluster, place *claim) bool {
+	id, cfg, single := place.Server, cluster.Settings(), len(c.Links) <= 1 && len(c.Servers) <= 1
+	network, cut := cfg.Network, false
+	if id != raft.None {
+		cfg = cluster.SettingsOf(id)
+	} else if len(place.Links) > 0 {
+		network, cut = cluster.LinkOf(place.Links[0][0], place.Links[0][1])
+	}
+	switch c.Code {
+	case "down":
+		_, _, up := cluster.RoleOf(id)
+		return !up
+	case "frozen":
+		return cluster.IsFrozen(id)
+	case "cut":
+		return cut
+	case "loss", "lossy":
+		return network.Loss > 0 && (network.Loss == c.Share || !single)
+	case "slow":
+		return network.Latency+network.Jitter == c.Longest || !single
+	case "disorder":
+		return network.Duplicate > 0 || network.Reorder > 0
+	case "slowDisk":
+		return cluster.DiskWriteOf(id) >= c.Span
+	case "hasty", "sluggish":
+		return cluster.State().Servers[id-1].Rate == c.Rate
+	case "timing", "equal", "narrow":
+		return cfg.ElectionTimeout == [2]raft.Micros{c.Span, c.Longest} && cfg.Heartbeat == c.Heartbeat || !single
+	case "limits":
+		return cfg.SnapshotChunk+cfg.MaxEntriesPerAppend+cfg.MaxInFlight > 0
+	case "overtaken":
+		return uint64(cfg.SnapshotEvery) == c.Count
+	case "clientTimeout":
+		return cfg.ClientTimeout == c.Span
+	case "sessions":
+		return uint64(cfg.Sessions) == c.Count
+	case "rule":
+		return slices.Contains(cluster.State().Broken, c.Rule)
+	case "manual":
+		return cluster.IsManual()
+	case "option":
+		on, known := map[string]bool{
+			"preVote": cfg.PreVote, "checkQuorum": cfg.CheckQuorum, "leaderLease": cfg.LeaderLease, "waitForDisk": cfg.WaitForDisk,
+			"emptyHeartbeats": cfg.EmptyHeartbeats, "manualLeave": cfg.ManualLeave,
+		}[c.Key]
+		return known && on == (c.Reason == "on") || c.Key == "clockDrift" && float64(cfg.ClockDrift)/1e6 == c.Share
+	}
+	return false
+}
+
+// confirm verifies an answer's replay. It must differ from the real run only in the causes, the outcome must be gone
+// or clearly smaller in it and not by luck, and each cause must make a difference.
+func (r *Run) confirm(a *answer) (wrong []string) {
+	shown, cfg := a.Replay, r.Config()
+	if other := shown.Config; other != nil {
+		other.Engine, other.Seed, other.Servers, other.Start = cfg.Engine, cfg.Seed, cfg.Servers, cfg.Start
+		cfg = *other
+	}
+	var real []sim.Action
+	for _, action := range r.given {
+		if action.At >= shown.From {
+			real = append(real, action)
+		}
+	}
+	end := max(shown.Until, cmp.Or(a.Lead.At, r.Now()))
+	other, refused := r.rerun(cfg, shown.From, shown.Actions, end, 0)
+	if len(refused) > 0 && shown.Config == nil {
+		return []string{"the replay has an impossible command: " + refused[0].Do}
+	}
+	if differs := r.undeclared(a, cfg, real); differs != "" {
+		wrong = append(wrong, "the replay also differs in "+differs)
+	}
+	m := measure{lead: a.Lead, real: r, from: shown.From, until: end}
+	m.blamesManual = slices.ContainsFunc(a.Causes, func(c culprit) bool { return c.Code == "manual" })
+	actual, measurable := m.of(r)
+	if !measurable || actual == 0 && a.Lead.At == 0 { // it's about to end by itself
+		return wrong
+	}
+	isGone := func(actions []sim.Action, variant int) bool {
+		run, _ := r.rerun(cfg, shown.From, actions, end, variant)
+		size, _ := m.of(run)
+		return 10*size <= 9*actual && size < actual
+	}
+	// These variants aren't the ones that the answer was tested with.
+	always := func(want bool, actions []sim.Action) bool {
+		return !slices.ContainsFunc([]int{101, 102, 103, 104, 105, 106}, func(variant int) bool { return isGone(actions, variant) != want })
+	}
+	switch size, _ := m.of(other); {
+	case !isGone(shown.Actions, 0):
+		return append(wrong, fmt.Sprintf("the outcome (%s) measures %d in the replay and %d in the run", a.Lead.Code, size, actual))
+	case shown.Took != 0 && size != int64(shown.Took):
+		return append(wrong, fmt.Sprintf("the wait takes %d µs in the replay, not %d", size, shown.Took))
+	case always(false, shown.Actions):
+		return append(wrong, "the outcome is gone from the replay only by luck")
+	}
+	// A cause is needed if leaving out only this cause helps, or if putting it back brings the outcome back. Faults can
+	// add up, so it may take one server of another cause as well, which doesn't do so alone.
+	matters := func(c *culprit) bool {
+		if without := c.mix(real, shown.Actions); isGone(without, 0) || !always(false, without) {
+			return true
+		}
+		contexts := [][]sim.Action{shown.Actions}
+		for _, other := range a.Causes {
+			for _, id := range other.Servers {
+				one := culprit{Code: other.Code, facts: facts{Servers: []raft.NodeID{id}}}
+				if context := one.mix(shown.Actions, real); len(other.Servers) > 1 && other.Code != c.Code && isGone(context, 0) {
+					contexts = append(contexts, context)
+				}
+			}
+		}
+		return slices.ContainsFunc(contexts, func(context []sim.Action) bool {
+			back := c.mix(context, real)
+			return !isGone(back, 0) || !always(true, back)
+		})
+	}
+	for i := range a.Causes {
+		if c := &a.Causes[i]; len(a.Causes) > 1 && shown.Config == nil && !c.isRepairedIn(a) && !matters(c) {
+			wrong = append(wrong, fmt.Sprintf("cause %d (%s) isn't necessary", i, c.Code))
+		}
+	}
+	return wrong
+}
+
+// isRepairedIn reports whether the answer's advice ends the cause. minimal verifies that each such repair is needed.
+func (c *culprit) isRepairedIn(a *answer) bool {
+	return slices.ContainsFunc(a.Claims, func(repair claim) bool {
+		return repair.Kind == "cause" && slices.ContainsFunc(repair.Remedies, func(cmd command) bool { return c.involves(cmd.Action) })
+	})
+}
+
+// mix returns the commands of one list, but with those of another where the cause is involved.
+func (c *culprit) mix(most, own []sim.Action) []sim.Action {
+	all := slices.DeleteFunc(slices.Clone(most), c.involves)
+	for _, a := range own {
+		if c.involves(a) {
+			all = append(all, a)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b sim.Action) int { return cmp.Compare(a.At, b.At) })
+	return all
+}
+
+// undeclared returns a command that the replay adds or leaves out, although it's possible and no cause involves it.
+func (r *Run) undeclared(a *answer, cfg sim.Config, real []sim.Action) string {
+	has := func(list []sim.Action, action sim.Action) bool {
+		return slices.ContainsFunc(list, func(o sim.Action) bool { return o.At == action.At && o.Do == action.Do && o.Server == action.Server })
+	}
+	declared := func(action sim.Action) bool {
+		return slices.ContainsFunc(a.Causes, func(c culprit) bool { return c.involves(action) })
+	}
+	for _, action := range a.Replay.Actions {
+		if !has(real, action) && !declared(action) {
+			return action.Do
+		}
+	}
+	for _, action := range real {
+		// A replay may stop giving commands once the outcome is decided. Requests after that make no difference.
+		isLate := (action.Do == "write" || action.Do == "read" || action.Do == "cas") && !slices.ContainsFunc(a.Replay.Actions, func(o sim.Action) bool { return o.At > action.At })
+		if isLate || action.At >= min(cmp.Or(a.Lead.At, r.Now()), a.Replay.Until) || has(a.Replay.Actions, action) || declared(action) {
+			continue
+		}
+		// Several commands can share an instant, so it must be possible both before and after the others.
+		possible := func(at raft.Micros) bool {
+			other, _ := r.rerun(cfg, a.Replay.From, slices.DeleteFunc(slices.Clone(a.Replay.Actions), func(o sim.Action) bool { return o.At > at }), action.At, 0)
+			return other.Do(action) == nil
+		}
+		if possible(action.At-1) && possible(action.At) {
+			return action.Do
+		}
+	}
+	return ""
+}

@@ -1,0 +1,54 @@
+package whycheck
+
+import (
+	"bytes"
+
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+func (f *facts) entry() *raft.Entry {
+	return &raft.Entry{Index: f.Index, Term: f.LogTerm, Data: f.Data}
+}
+
+// marked returns the entry at an index that an event marks as committed, rightly or not, or nil.
+func (r *Run) marked(e *event, index raft.Index) *raft.Entry {
+	if e.kind == sim.Chosen {
+		return e.entry(index)
+	}
+	if r.paxos || e.kind != sim.Committed || e.Index < index {
+		return nil
+	}
+	if stored := r.past.before(e).last(func(s *event) bool { return s.server == e.server && stores(s) && s.entry(index) != nil }); stored != nil {
+		return stored.entry(index)
+	}
+	// The entry has been there since the start of the run.
+	if applied := r.past.after(e).first(func(a *event) bool { return a.is(sim.Applied, e.server) && a.entry(index) != nil }); applied != nil {
+		return applied.entry(index)
+	}
+	return nil
+}
+
+func (r *Run) isCommitted(l log, entry *raft.Entry) bool { return r.commitOf(l, entry) != nil }
+
+// commitOf returns the event in which a server first finds that an entry is committed as the paper defines it (§5.3,
+// §5.4.2): the entry, or a later one in the same log, is on a majority and is from the leader's own term. In Multi-Paxos,
+// a majority has accepted the value with one ballot. The copies are counted here, whatever the leader believes.
+func (r *Run) commitOf(l log, entry *raft.Entry) *event {
+	return l.first(func(e *event) bool {
+		if e.kind != sim.Chosen && (e.kind != sim.Committed || e.reason != "counted" || e.OwnTerm != 0) {
+			return false
+		}
+		own := r.marked(e, entry.Index)
+		if own == nil || !bytes.Equal(own.Data, entry.Data) || !r.paxos && own.Term != entry.Term {
+			return false
+		}
+		index, holders := max(e.Index, entry.Index), map[raft.NodeID]bool{}
+		for _, s := range r.past.before(e) {
+			if stored := s.entry(index); stores(&s) && s.kind != sim.Chosen && stored != nil && stored.Term == e.Term || s.kind == sim.Installed && s.Index >= index {
+				holders[s.server] = true
+			}
+		}
+		return len(holders) >= max(e.Needed, e.Outgoing.Needed)
+	})
+}

@@ -1,0 +1,309 @@
+package whycheck
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+// came verifies the outcome that an answer opens with. Its At is 0 if it lasts.
+func (p *present) came(c *claim) bool {
+	at := func(match func(*event) bool) bool {
+		return p.past.has(func(e *event) bool { return e.at == c.At && match(e) })
+	}
+	o := p.operation(c.Operation)
+	switch c.Code {
+	case "noLeader":
+		if c.Reason == "unable" {
+			return p.server(c.Server).leads() && !commitsWrite(p.Cluster, c.Server, p.Now(), p.Now()+1_000_000)
+		}
+		return p.none(func(s server) bool {
+			return s.runs() && s.leads() && commitsWrite(p.Cluster, s.Server, p.Now(), p.Now()+1_000_000)
+		})
+	case "leaderChange":
+		return at(func(e *event) bool {
+			return e.server == c.Server && (e.stepsDown() || e.kind == sim.Crashed || e.kind == sim.Frozen) || e.becomes(raft.Leader)
+		})
+	case "churn":
+		wins, _ := p.recentWins(c.Span)
+		return uint64(len(wins)) == c.Count
+	case "unstable":
+		return p.until(p.Now() + patience).has(func(e *event) bool { return e.kind == sim.RoleChanged })
+	case "slowElection":
+		return at(func(e *event) bool { return e.becomes(raft.Leader) && e.server == c.Server && e.Term == c.Term })
+	case "slowOperation":
+		return o.Outcome != "" && o.Outcome != sim.OutcomeUnknown && o.Returned == c.At && c.Span >= o.Returned-o.Invoked
+	case "noReply":
+		return (o.Outcome == sim.OutcomeUnknown) == (c.Reason == "gaveUp") && (o.Outcome == "" || o.Outcome == sim.OutcomeUnknown)
+	case "expired":
+		return o.Outcome == sim.OutcomeExpired
+	case "staleRead":
+		return p.missedCommit(o)
+	case "repeated":
+		return p.effects(o) > 1
+	case "lagging":
+		return c.At != 0 || !p.none(func(s server) bool { return max(s.last(), s.CommitIndex) > p.server(c.Server).CommitIndex }) || !p.server(c.Server).runs()
+	case "slowCommit":
+		return c.Reason == "over" || p.none(func(s server) bool { return s.knows(c.Index) && p.matches(s.entry(c.Index), &c.facts) })
+	case "wrongCommit":
+		return p.markedWrongly(c.Server, c.Index)
+	case "lostEntry", "abandoned":
+		return at(func(e *event) bool { return e.server == c.Server || e.kind == sim.Forced })
+	case "refusedVote":
+		return at(func(e *event) bool { return refuses(e, c) })
+	case "noTimeout":
+		s := p.server(c.Server)
+		return s.Timers["election"].Deadline > p.Now() && c.Reason == "" || p.state.Manual || !s.runs() || !s.node.Campaigns
+	case "twoLeaders":
+		return c.Server != c.Peer && p.leadersOf(c.Term, c.Server, c.Peer) == 2
+	case "conflict":
+		return p.disagrees(c.Index)
+	}
+	return false
+}
+
+// leadersOf counts the servers that have won a term.
+func (r *Run) leadersOf(term raft.Term, among ...raft.NodeID) int {
+	return len(slices.DeleteFunc(slices.Clone(among), func(id raft.NodeID) bool {
+		return !r.past.has(func(e *event) bool { return e.server == id && e.becomes(raft.Leader) && e.Term == term })
+	}))
+}
+
+// disagrees reports whether two different entries were applied at an index.
+func (r *Run) disagrees(index raft.Index) bool {
+	applies := func(e *event) bool { return e.kind == sim.Applied && e.entry(index) != nil }
+	first := r.past.first(applies)
+	return first != nil && r.past.has(func(e *event) bool {
+		one := first.entry(index)
+		return applies(e) && !r.matches(e.entry(index), &facts{Index: index, LogTerm: one.Term, Data: one.Data})
+	})
+}
+
+func refuses(e *event, c *claim) bool {
+	return e.server == c.Server && e.Peer == c.Peer && !e.Granted && (e.kind == sim.Promised || e.reason == cmp.Or(c.Reason, e.reason) && (e.kind == sim.VoteDecided || e.kind == sim.Ignored))
+}
+
+// missedCommit reports whether a read's result lacks an entry that some server had marked as committed before it began.
+func (r *Run) missedCommit(o *sim.Operation) bool {
+	return o.Outcome == sim.OutcomeOK && r.past.has(func(e *event) bool { return e.at <= o.Invoked && r.marksCommitted(e) && e.Entries[0].Index > o.Index })
+}
+
+// effects counts the entries by which an operation took effect.
+func (r *Run) effects(o *sim.Operation) int64 {
+	indexes := map[raft.Index]bool{}
+	for _, e := range r.past {
+		if e.kind == sim.Applied && e.reason == "" && carries(&e.Entries[0], o) {
+			indexes[e.Entries[0].Index] = true
+		}
+	}
+	return int64(len(indexes))
+}
+
+func (r *Run) markedWrongly(id raft.NodeID, index raft.Index) bool {
+	return r.past.has(func(e *event) bool {
+		if e.server != id {
+			return false
+		}
+		entry := r.marked(e, index)
+		return entry != nil && !r.isCommitted(r.past[:len(r.past.before(e))+1], entry)
+	})
+}
+
+// measure gives an outcome a size that can be compared between the real run and a replay, which is the same before from.
+type measure struct {
+	lead         *claim
+	real         *Run
+	from, until  raft.Micros
+	blamesManual bool
+}
+
+const forever = math.MaxInt64 / 16
+
+func size(b bool) int64 {
+	if b {
+		return 1
+	}
+	return 0
+}
+
+// of returns a count, or the length of a wait. ok is false for an operation of the workload, which has no counterpart
+// in a replay, and for an outcome that has no size yet.
+func (m *measure) of(r *Run) (n int64, ok bool) {
+	c := m.lead
+	at := cmp.Or(c.At, m.real.Now())
+	between := func(from, to raft.Micros, match func(*event) bool) int64 {
+		return int64(r.past.count(func(e *event) bool { return e.at >= from && e.at <= to && match(e) }))
+	}
+	wins := func(e *event) bool { return e.becomes(raft.Leader) }
+	switch c.Code {
+	case "slowOperation", "noReply", "expired", "staleRead", "repeated":
+		return m.ofOperation(r)
+	case "noLeader":
+		return m.vacancy(r), true
+	case "twoLeaders":
+		return size(r.leadersOf(c.Term, c.Server, c.Peer) == 2), true
+	case "conflict":
+		return size(r.disagrees(c.Index)), true
+	case "leaderChange":
+		old := r.ledAt(at - 1)
+		return size(old == raft.None || between(at, at, func(e *event) bool {
+			return wins(e) || e.server == old && (e.stepsDown() || e.kind == sim.Crashed || e.kind == sim.Frozen)
+		}) > 0), true
+	case "churn":
+		return between(m.from, min(m.until, m.real.Now()), wins), true
+	case "slowElection":
+		won := r.past.first(func(e *event) bool { return e.at >= at-c.Span && wins(e) })
+		if won == nil {
+			return forever * size(r.ledAt(at) == raft.None), true
+		}
+		return int64(won.at - (at - c.Span)), true
+	case "lagging":
+		if c.At == 0 {
+			return m.wait(r, c.Server), true
+		}
+		return r.lagAt(c.Server, at-1), m.real.lagAt(c.Server, at-1) > int64(m.real.Settings().Heartbeat)*4
+	case "slowCommit":
+		if c.At == 0 {
+			return m.wait(r, raft.None), true
+		}
+		return r.lagAt(raft.None, at-1), m.real.lagAt(raft.None, at-1) > int64(m.real.Settings().Heartbeat)*4
+	case "wrongCommit":
+		return size(r.markedWrongly(c.Server, c.Index)), true
+	case "lostEntry", "abandoned":
+		return between(at, at, func(e *event) bool {
+			return e.kind == sim.Forced || e.server == c.Server && (e.kind == sim.Wiped || e.kind == sim.Installed || stores(e) && e.entry(c.Index) != nil ||
+				(e.kind == sim.Truncated || e.kind == sim.Crashed) && e.Index <= c.Index && r.past.before(e).has(func(s *event) bool { return s.server == c.Server && stores(s) && s.entry(c.Index) != nil }))
+		}), true
+	case "refusedVote":
+		return between(at, at, func(e *event) bool { return refuses(e, c) }), true
+	}
+	return 0, false
+}
+
+func (m *measure) ofOperation(r *Run) (int64, bool) {
+	real := m.real.operation(m.lead.Operation)
+	same := func(e *event) bool {
+		o := &e.operation
+		return e.kind == sim.Invoked && !o.Workload && o.Invoked == real.Invoked && o.Op == real.Op && o.Key == real.Key && o.Value == real.Value && o.Level == real.Level
+	}
+	invoked := r.past.first(same)
+	if real.Workload || m.real.past.count(same) != 1 || m.real.past.has(func(e *event) bool { return e.kind == sim.Waiting }) {
+		return 0, false
+	}
+	if invoked == nil {
+		return forever, true
+	}
+	o := r.operation(invoked.operation.ID)
+	switch m.lead.Code {
+	case "expired":
+		return size(o.Outcome == sim.OutcomeExpired), true
+	case "staleRead":
+		return size(r.missedCommit(o)), true
+	case "repeated":
+		return r.effects(o), true
+	}
+	if o.Outcome == "" {
+		if e := r.until(o.Invoked + patience/10).first(func(e *event) bool { return e.kind == sim.Returned && e.operation.ID == o.ID }); e != nil {
+			o = &e.operation
+		}
+	}
+	if o.Outcome == "" || o.Outcome == sim.OutcomeUnknown {
+		return forever, true
+	}
+	return int64(o.Returned - o.Invoked), true
+}
+
+// An outcome that lasts is measured by how much longer it would, in steps, up to a limit.
+const stride, outlook raft.Micros = 50_000, 4_000_000
+
+// onward returns a copy of a run in which time passes. Manual mode stays on only if it's what is being blamed.
+func (m *measure) onward(r *Run) *sim.Cluster {
+	c := r.Clone(nil)
+	if c.IsManual() && !m.blamesManual {
+		_ = give(c, command{sim.Action{Do: "manual", On: new(false)}}) // always possible in manual mode
+	}
+	return c
+}
+
+// vacancy returns how long it takes until a leader is in touch with a majority and, if that is the complaint, can commit.
+func (m *measure) vacancy(r *Run) int64 {
+	for c := m.onward(r); c.Now() < r.Now()+outlook; c.RunUntil(c.Now() + stride) {
+		for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
+			role, _, _ := c.RoleOf(id)
+			if role != raft.Leader || !hasQuorum(c, id) {
+				continue
+			}
+			if m.lead.Reason != "unable" && r != m.real && c.Now() == r.Now() || commitsWrite(c, id, c.Now(), c.Now()+outlook/4) {
+				return int64(c.Now() - r.Now())
+			}
+		}
+	}
+	return forever
+}
+
+// wait returns how long a server has waited and will wait until it knows all that is committed now. For None, it's the
+// wait until any server commits the index in question.
+func (m *measure) wait(r *Run, id raft.NodeID) int64 {
+	var target raft.Index
+	for _, e := range r.past {
+		if e.kind == sim.Committed {
+			target = max(target, e.Index)
+		}
+	}
+	if id == raft.None && target >= min(m.lead.Index, r.LastIndex()) {
+		return 0
+	} else if id == raft.None {
+		target = min(m.lead.Index, r.LastIndex())
+	}
+	for c := m.onward(r); c.Now() < r.Now()+outlook; c.RunUntil(c.Now() + stride/10) {
+		for other := raft.NodeID(1); int(other) <= c.Count(); other++ {
+			if s, up := c.StatusOf(other); up && s.CommitIndex >= target && cmp.Or(id, other) == other {
+				return r.lagAt(id, r.Now()) + int64(c.Now()-r.Now())
+			}
+		}
+	}
+	return forever
+}
+
+// ledAt returns the latest server to be elected by a time, if it was still a running leader then.
+func (r *Run) ledAt(at raft.Micros) raft.NodeID {
+	won := r.past.last(func(e *event) bool { return e.at <= at && e.becomes(raft.Leader) })
+	if won == nil {
+		return raft.None
+	}
+	end := r.past.after(won).last(func(e *event) bool {
+		return e.at <= at && e.server == won.server && slices.Contains([]sim.Kind{sim.RoleChanged, sim.Crashed, sim.Restarted, sim.Frozen, sim.Thawed}, e.kind)
+	})
+	if end != nil && end.kind != sim.Thawed {
+		return raft.None
+	}
+	return won.server
+}
+
+// lagAt returns for how long, at a time, a server had not known of an entry that another one had committed. For None,
+// it's how long the latest leader's oldest uncommitted entry had existed.
+func (r *Run) lagAt(id raft.NodeID, at raft.Micros) int64 {
+	var known raft.Index
+	for _, e := range r.past {
+		switch {
+		case e.at > at || e.server != id && id != raft.None:
+		case e.kind == sim.Committed:
+			known = max(known, e.Index)
+		case e.kind == sim.Crashed && id != raft.None:
+			known = 0
+		}
+	}
+	missing := r.past.first(func(e *event) bool {
+		if id == raft.None {
+			return creates(e) && e.server == r.ledAt(at) && e.entry(known+1) != nil
+		}
+		return e.kind == sim.Committed && e.Index > known
+	})
+	if missing == nil || missing.at > at {
+		return 0
+	}
+	return int64(at - missing.at)
+}

@@ -1,0 +1,87 @@
+package whycheck
+
+import (
+	"cmp"
+
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+type path struct {
+	Subject      string
+	Start, Total raft.Micros
+	Done         bool
+	Server       raft.NodeID
+	Term         raft.Term
+	Index        raft.Index
+	Parts        []part
+}
+
+type part struct {
+	Kind, Type   string
+	Server, Peer raft.NodeID
+	Span, At     raft.Micros
+	Count        int
+}
+
+// took verifies a critical path: it covers its subject from start to end, and each wait is possible. A path that ends
+// in the future is compared with the untouched continuation of the run.
+func (r *Run) took(p *path, operation uint64) bool {
+	end := p.Start + p.Total
+	all := r.past
+	if end > r.Now() {
+		all = append(all[:len(all):len(all)], r.until(end)...)
+	}
+	var sum raft.Micros
+	for _, w := range p.Parts {
+		if sum += w.Span; w.Span <= 0 || w.At < p.Start || !r.couldWait(all, &w, end) {
+			return false
+		}
+	}
+	endsWith := func(match func(*event) bool) bool {
+		return !p.Done || all.has(func(e *event) bool { return e.at == end && match(e) })
+	}
+	switch p.Subject {
+	case "election":
+		return sum == p.Total && endsWith(func(e *event) bool { return e.becomes(raft.Leader) && e.server == p.Server && e.Term == p.Term })
+	case "catchUp":
+		return sum == p.Total && endsWith(func(e *event) bool {
+			return e.server == p.Server && (e.kind == sim.Committed || e.kind == sim.Loaded || e.entry(p.Index) != nil)
+		})
+	}
+	isOwn := func(e *event) bool {
+		return e.operation.ID == cmp.Or(operation, e.operation.ID) && e.operation.Invoked == p.Start
+	}
+	return sum == p.Total && all.has(func(e *event) bool { return e.kind == sim.Invoked && isOwn(e) }) &&
+		endsWith(func(e *event) bool { return e.kind == sim.Returned && isOwn(e) })
+}
+
+func (r *Run) couldWait(all log, w *part, end raft.Micros) bool {
+	during := func(match func(*event) bool) bool {
+		return all.has(func(e *event) bool { return e.at > w.At && e.at <= end && match(e) })
+	}
+	switch w.Kind {
+	case "disk":
+		slowest := r.Config().DiskWrite
+		for _, e := range all {
+			if e.is(sim.DiskChanged, w.Server) {
+				slowest = max(slowest, e.Span)
+			}
+		}
+		return w.Span <= slowest*raft.Micros(w.Count) && during(func(e *event) bool { return e.is(sim.Persisted, w.Server) })
+	case "diskQueue":
+		return during(func(e *event) bool { return e.is(sim.Persisted, w.Server) })
+	case "frozen":
+		return during(func(e *event) bool { return e.is(sim.Thawed, w.Server) })
+	case "down":
+		return during(func(e *event) bool { return e.is(sim.Restarted, w.Server) })
+	case "network":
+		return during(func(e *event) bool {
+			return (e.kind == sim.Delivered || e.kind == sim.Queued) && e.name == w.Type &&
+				(w.Server == raft.None || e.from == w.Server.String()) && (w.Peer == raft.None || e.to == w.Peer.String())
+		})
+	case "electionTimer", "lostElection":
+		return during(func(e *event) bool { return e.is(sim.TimerFired, w.Server) || e.is(sim.RoleChanged, w.Server) })
+	}
+	return true
+}
