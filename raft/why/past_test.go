@@ -179,6 +179,13 @@ func TestEarlierFaultIsNotBlamedForWhoLeads(t *testing.T) {
 	s.blames(s.ask(why.Query{Question: why.Change}), "down "+leader.String())
 }
 
+func TestRejoiningServerDeposesLeader(t *testing.T) {
+	s := tell(t, 5, nil, `
+		1000 "partition","groups":[["S5"]]
+		9000 "healAll"`, 12000)
+	s.blames(s.ask(why.Query{Question: why.Change}, "raising its term", "PreVote"), "cut S5")
+}
+
 func TestAbortedTransfer(t *testing.T) {
 	s := tell(t, 3, func(c *sim.Config) { c.PreVote, c.CheckQuorum = true, true }, `
 		500 "freeze","server":"S3"

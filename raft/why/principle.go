@@ -1,6 +1,7 @@
 package why
 
 import (
+	"cmp"
 	"slices"
 
 	"raftplayground/raft"
@@ -27,6 +28,9 @@ func (v *view) principle(a *Answer, s *symptom) *Claim {
 	}
 	return nil
 }
+
+// defaultClientTimeout is what a sim.Config.ClientTimeout of 0 means.
+const defaultClientTimeout raft.Micros = 300_000
 
 // lesson chooses the principle of an answer.
 type lesson struct {
@@ -184,10 +188,18 @@ func (l *lesson) aboutLeaders(o *Claim) (string, Facts) {
 		return "checkQuorum", Facts{}
 	case how == "removed":
 		return "removal", Facts{}
+	case how == "disturbed" && !l.paxos && !l.cfg.PreVote && l.rejoined(o):
+		return "rejoin", Facts{}
 	case how == "asked", how == "disturbed" && l.blames("cut", "hasty", "membership"):
 		return "higherTerm", Facts{}
 	}
 	return "silence", Facts{}
+}
+
+// rejoined reports whether servers other than the leader were cut off until just before a change of leader.
+func (l *lesson) rejoined(o *Claim) bool {
+	c := l.cause("cut")
+	return c != nil && c.Until != 0 && c.Until <= o.At && len(c.Servers) > 0 && !slices.Contains(c.Servers, o.Server)
 }
 
 func (l *lesson) aboutCommits(o *Claim) (string, Facts) {
@@ -203,6 +215,7 @@ func (l *lesson) aboutCommits(o *Claim) (string, Facts) {
 	if c := l.cause("down", "frozen"); c != nil && op != nil && o.At == 0 {
 		timedOut = timedOut || slices.Contains(c.Servers, op.asked) && l.works(l.leading())
 	}
+	retry := Facts{Span: cmp.Or(l.cfg.ClientTimeout, defaultClientTimeout)}
 	read := op != nil && op.isRead() && !l.paxos
 	switch t := l.quorum(); {
 	case l.says("oldTerm", "early"), l.a.Code == "mismatch" && len(l.a.Causes) == 0:
@@ -211,13 +224,13 @@ func (l *lesson) aboutCommits(o *Claim) (string, Facts) {
 	case l.blames("transfer"):
 		return "transferPause", Facts{}
 	case l.blames("clientTimeout"):
-		return "retry", Facts{}
+		return "retry", retry
 	case l.blames("slowDisk") && !read:
 		return "durable", Facts{}
 	case elected && !l.a.Asks() && (len(l.a.Causes) > 0 || l.a.Path != nil && l.a.Path.Total > 3*usualCommit):
 		return "needsLeader", Facts{}
 	case timedOut && !l.a.Asks():
-		return "retry", Facts{}
+		return "retry", retry
 	case read:
 		if op.Level == sim.LevelLinearizable {
 			return "read", Facts{}

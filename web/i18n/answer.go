@@ -119,6 +119,7 @@ func variants(c *why.Claim) []string {
 		{"none", c.Count == 0},
 		{"now", c.In == 0},
 		{"once", c.Count == 1},
+		{"twice", c.Count == 2},
 		{"one", len(c.Servers) == 1},
 		{"self", slices.Equal(c.Servers, []raft.NodeID{c.Server})},
 	} {
