@@ -99,6 +99,11 @@ test("static exports", async (t) => {
       assert.equal(await page.getByRole("menuitem", { name: words("ui.class.teach") }).count(), 0);
       await why.click();
       await page.locator('dialog[open] .answer[data-code="blocked"]').waitFor();
+      await page.getByRole("button", { name: words("ui.whyNot.replay"), exact: true }).click();
+      await page.locator('pg-why .replay[data-status="shown"]').waitFor();
+      await page.locator('pg-ring [data-role="leader"][data-status="up"]').first().waitFor();
+      await page.getByRole("button", { name: words("ui.whyNot.replay.back") }).click();
+      await page.locator("pg-why .replay:not([data-status])").waitFor();
       await page.keyboard.press("Escape");
 
       await page.getByRole("button", { name: words("ui.cluster"), exact: true }).click();
