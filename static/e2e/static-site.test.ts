@@ -137,7 +137,7 @@ test("static exports", async (t) => {
       await finding.getByText("150–250 ms").waitFor();
       assert.match(page.url(), /\/raft\/experiments\/downtime\/\?spread=100&/);
       const [run] = await Promise.all([page.context().waitForEvent("page"), page.locator(".worst a").click()]);
-      await run.locator("dialog[open] .answer .claim").first().waitFor({ state: "attached" });
+      await run.locator("dialog[open] .answer .cause").waitFor();
       assert.match(new URL(run.url()).searchParams.get("page") ?? "", /^\/s\/\w+$/);
     }),
   );
