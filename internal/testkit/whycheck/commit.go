@@ -2,6 +2,7 @@ package whycheck
 
 import (
 	"bytes"
+	"slices"
 
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -29,26 +30,39 @@ func (r *Run) marked(e *event, index raft.Index) *raft.Entry {
 	return nil
 }
 
-func (r *Run) isCommitted(l log, entry *raft.Entry) bool { return r.commitOf(l, entry) != nil }
+// isCommitted reports whether an entry is committed by the end of a log. It may have been marked too early.
+func (r *Run) isCommitted(l log, entry *raft.Entry) bool {
+	return l.has(func(e *event) bool { return r.justifies(l, e, entry) })
+}
 
-// commitOf returns the event in which a server first finds that an entry is committed as the paper defines it (§5.3,
+// commitOf returns the event in which a server first rightly marks an entry as committed.
+func (r *Run) commitOf(l log, entry *raft.Entry) *event {
+	return l.first(func(e *event) bool { return r.justifies(l.before(e), e, entry) })
+}
+
+// justifies reports whether an event marks an entry, and a log shows it to be committed as the paper defines it (§5.3,
 // §5.4.2): the entry, or a later one in the same log, is on a majority and is from the leader's own term. In Multi-Paxos,
 // a majority has accepted the value with one ballot. The copies are counted here, whatever the leader believes.
-func (r *Run) commitOf(l log, entry *raft.Entry) *event {
-	return l.first(func(e *event) bool {
-		if e.kind != sim.Chosen && (e.kind != sim.Committed || e.reason != "counted" || e.OwnTerm != 0) {
-			return false
+func (r *Run) justifies(l log, e *event, entry *raft.Entry) bool {
+	if e.kind != sim.Chosen && (e.kind != sim.Committed || e.reason != "counted" || e.OwnTerm != 0) {
+		return false
+	}
+	own := r.marked(e, entry.Index)
+	if own == nil || !bytes.Equal(own.Data, entry.Data) || !r.paxos && own.Term != entry.Term {
+		return false
+	}
+	index, holders := max(e.Index, entry.Index), map[raft.NodeID]bool{}
+	for _, s := range l {
+		if stored := s.entry(index); stores(&s) && s.kind != sim.Chosen && stored != nil && stored.Term == e.Term || s.kind == sim.Installed && s.Index >= index {
+			holders[s.server] = true
 		}
-		own := r.marked(e, entry.Index)
-		if own == nil || !bytes.Equal(own.Data, entry.Data) || !r.paxos && own.Term != entry.Term {
-			return false
-		}
-		index, holders := max(e.Index, entry.Index), map[raft.NodeID]bool{}
-		for _, s := range r.past.before(e) {
-			if stored := s.entry(index); stores(&s) && s.kind != sim.Chosen && stored != nil && stored.Term == e.Term || s.kind == sim.Installed && s.Index >= index {
-				holders[s.server] = true
-			}
-		}
+	}
+	changed := r.past.before(e).last(func(c *event) bool { return c.is(sim.ConfigChanged, e.server) })
+	if changed == nil {
 		return len(holders) >= max(e.Needed, e.Outgoing.Needed)
+	}
+	return !slices.ContainsFunc([][]raft.NodeID{changed.Conf.Voters, changed.Conf.Outgoing}, func(voters []raft.NodeID) bool {
+		n := count(voters, func(id raft.NodeID) bool { return holders[id] })
+		return n.Of > 0 && n.Have < n.Needed
 	})
 }

@@ -62,7 +62,9 @@ func detailsOf(e *sim.Event) *details {
 	switch {
 	case e.Fact != nil:
 		d.Fact = *e.Fact
-		d.Entries = slices.Clone(d.Entries)
+		if d.Entries = slices.Clone(d.Entries); d.Conf != nil {
+			d.Conf = &raft.Conf{Voters: slices.Clone(d.Conf.Voters), Outgoing: slices.Clone(d.Conf.Outgoing)}
+		}
 	case e.Kind == sim.Applied:
 		d.Entries = []raft.Entry{*e.Entry}
 	case e.Kind == sim.Crashed:

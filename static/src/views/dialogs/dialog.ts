@@ -37,8 +37,10 @@ export abstract class Dialog extends View {
     this.again();
     const box = this.querySelector("dialog");
     this.#dock(wanted.docked === true || this.isBesideCluster);
-    if (wanted.docked === true) box?.show();
-    else box?.showModal();
+    if (wanted.docked === true) {
+      document.documentElement.dataset["docked"] = "modeless";
+      box?.show();
+    } else box?.showModal();
     this.querySelector<HTMLInputElement>("[data-first]")?.select?.();
   }
 
