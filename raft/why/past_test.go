@@ -186,6 +186,15 @@ func TestRejoiningServerDeposesLeader(t *testing.T) {
 	s.blames(s.ask(why.Query{Question: why.Change}, "raising its term", "PreVote"), "cut S5")
 }
 
+func TestManualModeDoesNotUnseatLeader(t *testing.T) {
+	s := tell(t, 3, nil, `
+		500 "write","key":"x","value":"1","to":"S1"
+		525 "manual","on":true`, 600)
+	if a := s.ask(why.Query{Question: why.Leader}, "Manual mode is on"); a.Lead.Code == "unstable" {
+		t.Error(text(a))
+	}
+}
+
 func TestAbortedTransfer(t *testing.T) {
 	s := tell(t, 3, func(c *sim.Config) { c.PreVote, c.CheckQuorum = true, true }, `
 		500 "freeze","server":"S3"

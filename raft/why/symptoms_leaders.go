@@ -160,6 +160,9 @@ func (v *view) churnSymptom(a *Answer) *symptom {
 	recent := v.recentChanges()
 	if len(recent) < 2 {
 		if a.Asks() && (len(recent) == 0 || a.Code != "steady") {
+			if !slices.ContainsFunc(a.Claims, func(c Claim) bool { return c.Code == "stepsDown" || c.Code == "disturbs" }) {
+				return nil // the leader stays, and the answer's claims say what holds it up
+			}
 			return &symptom{outcome: outcomeOf("unstable", Facts{})}
 		}
 		return v.changeSymptom()
