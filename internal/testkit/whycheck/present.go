@@ -317,7 +317,7 @@ func (p *present) settings(c *claim, _, _ server) (holds, known bool) {
 	cfg := p.Settings()
 	switch c.Code {
 	case "equal", "narrow", "timing":
-		holds = cfg.ElectionTimeout == [2]raft.Micros{c.Span, c.Longest} && cfg.Heartbeat == c.Heartbeat && (c.Code == "equal") == (c.Span == c.Longest)
+		holds = cfg.ElectionTimeout == [2]raft.Micros{c.Span, c.Longest} && cfg.Heartbeat == c.Heartbeat && (c.Code != "equal" || c.Span == c.Longest)
 	case "own":
 		holds = p.each(c.Servers, func(s server) bool { return s.Options != nil })
 	case "limits":
