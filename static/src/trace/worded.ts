@@ -1,13 +1,13 @@
 // Checks, for tests, that a finding can be put into words.
 
-import { en, zh } from "../words/catalogue";
-import { translator } from "../words/i18n";
+import type { Fields } from "./judge/finding";
 import type { Finding } from "./report";
 
-const languages = [translator(en, "en"), translator(zh, "zh-Hans")];
+type Language = { first(keys: readonly string[], fields: Fields): string | undefined };
 
 /** unworded lists the sentences of a finding, and the advice for its cause, that lack a text or a value in a language. */
-export function unworded({ kind, code, fields = {}, cause, notes = [] }: Finding): readonly string[] {
+export function unworded(finding: Finding, languages: readonly Language[]): readonly string[] {
+  const { kind, code, fields = {}, cause, notes = [] } = finding;
   const sentences = [
     { key: kind === "mistake" ? `mistake.${code}.what` : `contradiction.${code}`, fields },
     ...notes.map((note) => ({ key: `mistake.seen.${note.code}`, fields: note.fields })),

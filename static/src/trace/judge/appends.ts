@@ -6,6 +6,11 @@ import type { Told } from "./finding";
 import type { Log } from "./log";
 import type { Watch } from "./watch";
 
+/** isPlaceholder reports whether an entry is the blank one that many programs keep at index 0. */
+export function isPlaceholder(entry: Entry | undefined): boolean {
+  return entry !== undefined && entry.term <= 0 && entry.data === undefined;
+}
+
 export const appendDecisions: Watch = (cluster, court) => {
   if (!cluster.logs("log")) return {};
   /** By index, the entry that a leader appended there last. */
@@ -55,7 +60,7 @@ export const appendDecisions: Watch = (cluster, court) => {
     if (success === true) {
       const last = prevLogIndex + entries.length;
       const isDropped = entries.length > 0 && cluster.exact && follower.log.end < last && !cluster.logsDisagree;
-      if (isDropped && follower.appends.answeredBy(leader).length === 1)
+      if (isDropped && !isPlaceholder(entries[0]) && follower.appends.answeredBy(leader).length === 1)
         court.observe("entriesDropped", to, told, { leader, index: last, lastIndex: follower.log.end });
       return;
     }

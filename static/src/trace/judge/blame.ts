@@ -1,6 +1,6 @@
 // Decides which findings failed a test, by comparing them with the test's own message.
 
-import { saysTraffic } from "./failures";
+import { saysBadSnapshot, saysLateIndex, saysTraffic } from "./failures";
 import type { Diagnosis, Fall, Mistake } from "./finding";
 import { stallSections } from "./finding";
 
@@ -11,6 +11,8 @@ type Failure = {
   readonly says: RegExp;
   readonly mistakes: readonly Mistake[];
   readonly properties?: readonly string[];
+  /** A mistake listed here leads to the failure only by violating one of these properties first. */
+  readonly through?: { readonly [M in Mistake]?: readonly string[] };
 };
 
 const twoLeaders: readonly Mistake[] = [
@@ -18,15 +20,31 @@ const twoLeaders: readonly Mistake[] = [
   ...(["voteNotSaved", "termNotSaved", "forgetVote", "asksAsFollower"] as const),
 ];
 
+const badElection = ["electionSafety", "leaderCompleteness"];
+
 /** In each list, the mistakes that lead to the failure most directly come first. */
 const failures: readonly Failure[] = [
   { says: /^(?:panic|fatal error): (?!test timed out|all goroutines)/m, mistakes: ["panics"] },
   { says: saysTraffic, mistakes: ["tooMuchTraffic"] },
+  { says: saysBadSnapshot, mistakes: ["snapshotUnusable"] },
+  { says: saysLateIndex, mistakes: ["extraEntry", "entriesMisaligned", "entriesMisplaced"] },
   {
     says: /out of order/,
-    mistakes: ["applyBeforeSnapshot", "staleSnapshot", "appliedUnexpected", "noSnapshotSeen", "applyOutOfTurn"],
+    mistakes: [
+      "extraEntry",
+      "applyBeforeSnapshot",
+      "staleSnapshot",
+      "appliedUnexpected",
+      "noSnapshotSeen",
+      "applyOutOfTurn",
+    ],
   },
-  { says: /has \d+ .*leaders|expected no leader/, mistakes: twoLeaders, properties: ["electionSafety"] },
+  {
+    says: /has \d+ .*leaders|expected no leader/,
+    mistakes: twoLeaders,
+    properties: ["electionSafety"],
+    through: { forgetVote: ["voteOnce"] },
+  },
   { says: /committed without|but no majority/, mistakes: ["commitMinority", "appliesUncommitted"] },
   { says: /log size too large/i, mistakes: ["logNotTrimmed"] },
   {
@@ -56,6 +74,14 @@ const failures: readonly Failure[] = [
       ...twoLeaders,
     ],
     properties: ["stateMachineSafety"],
+    through: {
+      forgetVote: ["electionSafety"],
+      voteTwice: ["electionSafety"],
+      voteNotSaved: ["electionSafety"],
+      countLateVote: badElection,
+      voteOlderLog: badElection,
+      requestMisstatesLog: badElection,
+    },
   },
 ];
 
@@ -76,9 +102,12 @@ export function culpritsOf<Found extends Suspect>(found: readonly Found[], messa
   const failure = failures.find(({ says }) => says.test(message));
   if (failure === undefined) return stallOf(found, message);
   const violation = found.find(({ fall }) => failure.properties?.includes(fall?.property ?? ""));
-  const suspects = failure.mistakes.flatMap((code) =>
-    found.filter(({ diagnosis, at }) => diagnosis?.code === code && at <= (violation?.at ?? Infinity)),
-  );
+  const earlier = found.filter(({ at }) => at <= (violation?.at ?? Infinity));
+  const didHarm = (code: Mistake): boolean =>
+    failure.through?.[code]?.some((property) => earlier.some(({ fall }) => fall?.property === property)) ?? true;
+  const suspects = failure.mistakes
+    .filter(didHarm)
+    .flatMap((code) => earlier.filter(({ diagnosis }) => diagnosis?.code === code));
   // A mistake about the same entry, or else on the same server, is the likeliest.
   const { index = NaN, servers = [] } = violation?.fall ?? {};
   const mistake =
@@ -95,12 +124,16 @@ function stallOf<Found extends Suspect>(found: readonly Found[], message: string
     if (diagnosis === undefined) return 0;
     const { code, cause } = diagnosis;
     if (code === "applyLocked" || code === "stopsReplying" || code === "goesSilent") return 5;
+    // No follower accepts such a leader, so it also explains the elections that follow.
+    if (code === "appendMisstatesTerm" || cause?.code === "appendMisstatesTerm") return 4.5;
     // One needless election rarely fails a test, unless the leader is blocked for seconds.
     if (code === "needlessElection") return cause?.code === "waitsForReply" ? 1 : 0;
     if (code === "leaderUnseen" || code === "agreementUnseen" || code === "commandNotAppended") return 1;
     if (code === "lockedDuringCall") return 1;
     // The tester limits each of its waits, so a timeout may cut it off during a stall that would have ended.
     if (message.includes("test timed out") && cause === undefined && !churn.includes(code)) return 0;
+    // A follower that rejects what it should accept blocks agreement under any leader, however long that leader lasts.
+    if (code === "followerRejects" && cause?.code === "rejectsMatch" && !wantsLeader) return 3.5;
     if (code in stallSections) return electionStalls.includes(code) ? 4 : cause === undefined ? 2 : 3;
     return wantsLeader && (code === "eagerTimer" || code === "sameTimeouts") ? 1 : 0;
   };

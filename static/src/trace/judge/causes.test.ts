@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { en } from "../../words/catalogue";
+import { en, zh } from "../../words/catalogue";
+import { translator } from "../../words/i18n";
 import { Lab, reportOf } from "../lab";
 import type { Finding } from "../report";
 import { unworded } from "../worded";
@@ -14,12 +15,13 @@ type Run = (lab: Lab) => unknown;
 
 const noAgreement = "one(7) failed to reach agreement";
 const noLeader = "expected one leader, got none";
+const languages = [translator(en, "en"), translator(zh, "zh-Hans")];
 const seen = new Set<string>();
 
 function entryOf(run: Run, failure: string | undefined) {
   const lab = new Lab().startTraced("TestIt");
   run(lab);
-  const isFatal = /^(?:panic|apply error): /.test(failure ?? "");
+  const isFatal = /^(?:panic|apply error): |nil snapshot/.test(failure ?? "");
   const { text } = isFatal ? lab.print(failure ?? "", "exit status 2") : lab.end("TestIt", failure);
   return reportOf(text).entries[0] ?? assert.fail();
 }
@@ -34,7 +36,10 @@ function finds(name: string, failure: string | undefined, run: Run, ...want: rea
   test(name, () => {
     const { findings } = entryOf(run, failure);
     assert.deepEqual([...new Set(findings.map(brief))], want);
-    assert.deepEqual(findings.flatMap(unworded), []);
+    assert.deepEqual(
+      findings.flatMap((finding) => unworded(finding, languages)),
+      [],
+    );
     for (const { code, cause } of findings) seen.add(code).add(cause?.code ?? code);
   });
 }
@@ -808,6 +813,155 @@ test("a leader that is cut off is no reason to reset a timer", () => {
   }
   assert.deepEqual(reportOf(lab.end("TestIt").text).entries[0]?.findings.map(brief), ["eagerTimer"]);
 });
+
+// State that the messages contradict.
+
+const asksWithOldLog =
+  (voteGranted: boolean, ...then: readonly Fields[]): Run =>
+  (lab) => {
+    lab.cut(2);
+    replicated(lab).cut().say(2, { role: "candidate", term: 2, votedFor: 2 });
+    const voter = { role: "follower", term: 2, votedFor: 2 };
+    lab.call("RequestVote", 2, 1, { term: 2, ...last(0, 0) }, { voteGranted }, voter);
+    for (const change of then) lab.say(1, change);
+  };
+finds("votedFor is set, and the vote is granted", undefined, asksWithOldLog(true), "voteOlderLog");
+finds("votedFor is set, but the vote is refused", undefined, asksWithOldLog(false));
+finds("a vote that was never granted is cleared", undefined, asksWithOldLog(false, { votedFor: null }));
+finds(
+  "a refused candidate uses up the vote",
+  noLeader,
+  (lab) => {
+    lab.cut(2);
+    replicated(lab).say(0, { role: "follower", term: 2, votedFor: null }).cut().wait(1000);
+    const round = (term: number): void => {
+      refused(lab, 2, 1, term, last(0, 0), { votedFor: 2 });
+      refused(lab.wait(40 * term), 0, 1, term, last(1, 1), { votedFor: 2 });
+    };
+    lab.repeat(8, (i) => round(i + 3), 400);
+  },
+  "*splitVotes < voteWasted",
+);
+finds(
+  "rivals campaign without changing their role",
+  noLeader,
+  (lab) => {
+    const round = (term: number): void => {
+      lab.wait(40 * term);
+      for (const server of [1, 2]) lab.say(server, { role: "follower", term, votedFor: server });
+      for (const from of [1, 2])
+        lab.call("RequestVote", from, 3 - from, { term, ...last(0, 0) }, { voteGranted: false });
+    };
+    lab.cut(0).repeat(8, (i) => round(i + 1), 400);
+  },
+  "*splitVotes < timeoutsInStep",
+);
+
+finds("a RequestVote leaves after its sender has won", noAgreement, (lab) => {
+  lab
+    .cut(2)
+    .elect(0, 1)
+    .say(0, { log: [a] })
+    .cut();
+  lab.say(2, { role: "follower", term: 1, votedFor: null, log: [a] });
+  lab.call("RequestVote", 0, 2, { term: 1, ...last(0, 0) }, { voteGranted: false });
+});
+
+// Real mistakes that didn't fail the test.
+
+finds(
+  "a cleared vote that is never cast again doesn't explain a wrong apply",
+  "apply error: commit index=1 server=1 b != server=0 a",
+  (lab) => agreed(lab).say(2, { votedFor: null }),
+  "forgetVote",
+);
+finds(
+  "a follower rejects a matching log under one leader after another",
+  noAgreement,
+  (lab) => {
+    const reign = (term: number): void => {
+      lab.elect(0, term);
+      lab.repeat(3, () => lab.call("AppendEntries", 0, 1, { ...after(0, 0), term }, { success: false }));
+    };
+    lab.cut(2).repeat(10, (i) => reign(i + 1));
+  },
+  "*followerRejects < rejectsMatch",
+  "leaderCampaigns",
+);
+
+// Terms that only the messages show.
+
+finds(
+  "a voter that rightly refuses stays in its term",
+  noLeader,
+  (lab) => {
+    lab.cut(2);
+    agreed(lab).cut(0).wait(1000);
+    lab.repeat(8, (i) => refused(lab, 2, 1, i + 2, last(0, 0), { term: 1, votedFor: 0 }), 400);
+  },
+  "*votesDenied < voteIgnoresTerm",
+);
+
+test("without traced state, a voter's next campaign shows whether it adopted the term", () => {
+  const causeOf = (step: number): string | undefined => {
+    const lab = new Lab().print("=== RUN   TestIt");
+    for (const server of [0, 1, 2]) lab.say(server, { start: true, traced: true });
+    const ask = (from: number, term: number): Lab =>
+      lab.wait(200 + 7 * term).call("RequestVote", from, 3 - from, { term, ...last(0, 0) }, {});
+    lab.repeat(8, (i) => [ask(1, 1 + i * (1 + step)), ask(2, 1 + i * (1 + step) + step)]);
+    const [finding] = reportOf(lab.end("TestIt", noLeader).text).entries[0]?.findings ?? [];
+    return (finding ?? assert.fail()).cause?.code;
+  };
+  assert.equal(causeOf(0), "voteIgnoresTerm");
+  assert.equal(causeOf(1), undefined);
+});
+
+const sendsTerm =
+  (term: number): Run =>
+  (lab) => {
+    lab.elect(0, 1).elect(0, 2);
+    lab.repeat(3, () => lab.call("AppendEntries", 0, 1, { ...after(0, 0), term }, { success: false }));
+  };
+finds("a leader leaves the term out of its requests", noAgreement, sendsTerm(0), "*appendMisstatesTerm");
+finds("requests from a leader's earlier term leave late", noAgreement, sendsTerm(1));
+
+// More of the tester's own messages.
+
+const nilSnapshot = "2024/01/02 10:00:00 nil snapshot";
+const handsOver = (lab: Lab): Lab => agreed(lab).say(2, { apply: { index: 0, snapshot: true } });
+finds("a snapshot has no data", nilSnapshot, handsOver, "*snapshotUnusable");
+finds("the last snapshot is long past", nilSnapshot, (lab) => handsOver(lab).wait(500).append(0, 1, after(1)));
+
+test("the tester's fatal error fails the test, even if no exit status follows", () => {
+  const { text } = handsOver(new Lab().startTraced("TestIt")).print(nilSnapshot);
+  assert.equal(reportOf(text).entries[0]?.result, "failed");
+});
+
+const lateIndex = "got index 2 but expected 1";
+finds("a no-op takes index 1", lateIndex, (lab) => replicated(lab, [entry("noop"), entry("100")]), "*extraEntry");
+finds(
+  "a no-op at index 1 isn't applied",
+  "apply error: server 0 apply out of order 2",
+  (lab) => replicated(lab, [entry("noop"), entry("100")]),
+  "*extraEntry",
+);
+finds("the test's command has index 1", lateIndex, (lab) => replicated(lab, [entry("100"), entry("100")]));
+
+const panicIn = (position: number, ...calls: readonly string[]): string =>
+  [`panic: runtime error: index out of range [${position}]`, "", "goroutine 7 [running]:"]
+    .concat(calls.flatMap((call) => [`${call}(0x1)`, "\traft/raft.go:10 +0x1"]))
+    .join("\n");
+const restarts = (lab: Lab): Lab =>
+  replicated(lab, many(9)).say(1, { commit: 9, applied: 9 }).say(1, { crash: true }).say(1, { start: true });
+const inCommitLoop = panicIn(-8, "raft.(*Raft).commitLoop");
+finds("a restarted server reads from index 1", inCommitLoop, restarts, "*panics < restartsAtZero");
+finds("the restart is long past", inCommitLoop, (lab) => restarts(lab).wait(5000).append(0, 1), "*panics");
+finds(
+  "a leader sends its placeholder",
+  panicIn(-1, "raft.(*Raft).AppendEntries", "labrpc.(*Service).dispatch"),
+  (lab) => lab.elect(0, 1).call("AppendEntries", 0, 1, { ...after(0, -1), entries: [{ term: 0 }] }),
+  "*panics < sendsPlaceholder",
+);
 
 test("the catalog has no cause that isn't shown above or among the classic mistakes", () => {
   const codes = Object.keys(en).flatMap((key) => /^mistake\.(\w+)\.what$/.exec(key)?.[1] ?? []);

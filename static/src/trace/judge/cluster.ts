@@ -189,6 +189,7 @@ export class Cluster {
         const server = this.server(event.server);
         if (event.to > server.term && server.role === "leader") server.role = "follower"; // and it may not say so (§5.1)
         if (event.to < server.term) server.forgets();
+        server.voteBefore = server.votedFor;
         server.term = event.to;
         server.termLine = line;
         server.termAt = event.at;
@@ -290,7 +291,7 @@ export class Cluster {
   private sent(message: Message, inferred: boolean, request: Message | undefined): void {
     const { type, from, to, term, success, lastLogIndex, lastLogTerm = 0 } = message;
     const server = this.server(from);
-    server.shows(message);
+    server.shows(message, request);
     if (!inferred) this.covers(message, server);
     if (request?.term !== undefined && (success === true || type === "InstallSnapshotReply") && request.term >= server.term) {
       const index = request.lastIncludedIndex ?? (request.prevLogIndex ?? 0) + (request.entries?.length ?? 0);
@@ -300,7 +301,8 @@ export class Cluster {
     if (this.traced && type === "AppendEntries" && (term ?? 0) > server.term) this.says &= ~bits.term;
     if (type === "RequestVote" && term === server.term && (server.votedFor === from || !server.adopted)) {
       server.campaigned = term;
-      const log = server.heardLeader < server.termAt && this.logs("log") ? this.logOf(server) : undefined;
+      // A request can leave after its sender has won and appended entries. It was built before that.
+      const log = server.heardLeader < server.termAt && server.led < term && this.logs("log") ? this.logOf(server) : undefined;
       if (log !== undefined && log.lastTerm !== unknown) this.candidateLogs.set(message, log);
     }
     if (type === "AppendEntriesReply") {

@@ -105,7 +105,7 @@ export const termNeverFalls: Watch = (cluster, court) => ({
     const about = { servers: [server], term, earlier: disk.seq };
     if (term < disk.term) court.violation(event, "termNeverFalls", "diskTermFalls", { server, currentTerm: disk.term, term }, about);
     // A vote that changes does harm only if it is granted, which voteOnce judges. Some programs store the leader in votedFor.
-    else if (disk.votedFor !== undefined && hardState.votedFor === undefined) {
+    else if (disk.votedFor !== undefined && hardState.votedFor === undefined && !own.isVoteUncast) {
       if (begun < disk.seq) court.mistake("forgetVote", server, told, { votedFor: disk.votedFor, term });
       else court.mistake("voteNotSaved", server, told, { other: disk.votedFor, term });
     }

@@ -60,6 +60,54 @@ export const unexpectedApply: Inquiry = (cluster, { failure = "" }, court) => {
   };
 };
 
+export const saysBadSnapshot = /nil snapshot|snapshot decode(?:\(\))? error|snapshot doesn't match m\.SnapshotIndex/i;
+
+/** The tester exits within this time of reading a snapshot that it can't use. */
+const exitTime: Micros = 100_000;
+
+export const snapshotUnusable: Inquiry = (_, { failure = "" }, court) => {
+  const error = saysBadSnapshot.exec(failure)?.[0];
+  if (error === undefined) return {};
+  let last: { readonly server: ServerName; readonly told: Told } | undefined;
+  return {
+    loaded({ server }, told) {
+      last = { server, told };
+    },
+    end(at) {
+      // The tester also reads snapshots from the persister, and then no ApplyMsg is at fault.
+      if (last !== undefined && at - last.told.event.at <= exitTime)
+        court.mistake("snapshotUnusable", last.server, last.told, { error });
+    },
+  };
+};
+
+export const saysLateIndex = /got index [2-9] but expected 1\b/;
+/** What the tester says instead if the program doesn't apply its no-op. */
+const saysFirstSkipped = /apply out of order(?:, expected index 1, got)? 2\s*$/m;
+
+/** The tester's first command is a positive number, and must get index 1. A no-op entry (§8) takes that index. */
+export const extraEntry: Inquiry = (_, { failure = "" }, court) => {
+  if (!saysLateIndex.test(failure) && !saysFirstSkipped.test(failure)) return {};
+  /** The commands that leaders have sent, by index. */
+  const commands = new Map<number, string | undefined>();
+  let first: { readonly server: ServerName; readonly told: Told } | undefined;
+  const isTesters = (index: number): boolean => /^[1-9]\d*$/.test(commands.get(index) ?? "");
+  return {
+    sent({ message: { from, entries = [] } }, told) {
+      // A long request lists only the terms of its entries.
+      if (entries.length > 1 && entries.every(({ data }) => data === undefined)) return;
+      for (const { index, term, data } of entries) {
+        if (term > 0) commands.set(index, data?.value);
+        if (term > 0 && index === 1) first ??= { server: from, told };
+      }
+    },
+    end() {
+      const index = [...commands.keys()].find(isTesters) ?? 1;
+      if (first !== undefined && index > 1) court.mistake("extraEntry", first.server, first.told, { index });
+    },
+  };
+};
+
 export const saysTraffic = /too many (?:or few )?RPC|RPC counts? (?:aren't|too)/i;
 
 /** The labs allow a leader ten heartbeats a second. */

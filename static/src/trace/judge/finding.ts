@@ -132,13 +132,14 @@ export const stallSections = {
 } as const;
 
 /** The same for what a test's own message reports. */
-export const failureSections = { unexportedField: "", panics: "", tooMuchTraffic: "§5.3", appliedUnexpected: "Figure 2", logNotTrimmed: "§7", leaderUnseen: "", agreementUnseen: "", commandNotAppended: "Figure 2" } as const;
+export const failureSections = { unexportedField: "", panics: "", tooMuchTraffic: "§5.3", appliedUnexpected: "Figure 2", logNotTrimmed: "§7", leaderUnseen: "", agreementUnseen: "", commandNotAppended: "Figure 2", snapshotUnusable: "§7", extraEntry: "" } as const;
 
 /** The same for single decisions that differ from Figure 2. */
 export const decisionSections = {
   asksAsFollower: "§5.2",
   appendsAsFollower: "§5.2",
   staysLeader: "§5.1",
+  appendMisstatesTerm: "§5.1",
   requestMisstatesLog: "§5.4.1",
   voteKept: "§5.2",
   voteRefused: "§5.4.1",
@@ -168,12 +169,12 @@ export type Mistake = keyof typeof allSections;
 /** Cause is a mistake, or behavior that a correct Raft may have too, and that is only reported when it explains a finding. */
 export type Cause =
   | Mistake
-  | ("voteIgnoresTerm" | "timerResetByRefusal" | "timerStopped" | "exLeaderIdle" | "timeoutsAlike" | "timeoutsInStep" | "asksInTurn" | "electionsTooShort" | "campaignLeavesTimer")
+  | ("voteIgnoresTerm" | "voteWasted" | "timerResetByRefusal" | "timerStopped" | "exLeaderIdle" | "timeoutsAlike" | "timeoutsInStep" | "asksInTurn" | "electionsTooShort" | "campaignLeavesTimer")
   | ("waitsForReply" | "heartbeatIgnored" | "heartbeatsTooSlow" | "voteLeavesTimer" | "stepsDownInTerm" | "heartbeatsTooFast" | "entriesResent")
   | ("countsRejection" | "matchNotReset" | "matchAhead" | "matchNotUpdated" | "majorityNotCounted" | "minorityCounted" | "commitRuleSkipped")
   | ("rejectsMatch" | "nextIndexStuck" | "nextIndexCycles" | "snapshotNotSent" | "behindSnapshot" | "snapshotIgnored" | "snapshotNotCounted")
   | ("applyBlocks" | "lastEntryNotApplied" | "nothingOnApplyCh" | "appliedTwice" | "appliedFromStart" | "snapshotNotSaved" | "unsavedSnapshot" | "entrySkipped" | "notReloaded")
-  | ("backsUpPastStart" | "emptyLog" | "voteReadsPastLog" | "prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot");
+  | ("backsUpPastStart" | "emptyLog" | "voteReadsPastLog" | "prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot" | "restartsAtZero" | "sendsPlaceholder");
 
 /** These can slow a cluster down, but they never make it give a wrong answer. */
 export const performanceMistakes: readonly Mistake[] = ["slowBacktrack", "eagerTimer", "sameTimeouts", "shortTimeout"];
@@ -240,6 +241,11 @@ export class Court {
       if (one !== undefined) return noteOf(code, { server: one.server, ...one.fields }, one.told);
     }
     return undefined;
+  }
+
+  /** timesOf counts the stored observations of a code since an instant. */
+  timesOf(code: Cause, since: Micros): number {
+    return this.observed.get(code)?.filter(({ told }) => told.event.at >= since).length ?? 0;
   }
 
   /** reportObserved reports a decision that was observed at least so often, unless a finding already gives it as its cause. */

@@ -9,7 +9,7 @@ import { commitMinority, commitUnverified, countOldTerm, settled } from "./commi
 import { leaderCompleteness, stateMachineSafety } from "./decisions";
 import { durableBeforeReply } from "./durability";
 import { electionSafety, termNeverFalls, voteOnce } from "./elections";
-import { logNotTrimmed, tooMuchTraffic, unexpectedApply, unexportedField, unseenSuccess } from "./failures";
+import { extraEntry, logNotTrimmed, snapshotUnusable, tooMuchTraffic, unexpectedApply, unexportedField, unseenSuccess } from "./failures";
 import { Court } from "./finding";
 import type { Finding, Gap, Told, Unjudged } from "./finding";
 import { neverApplied } from "./liveness/apply";
@@ -23,11 +23,11 @@ import type { Trial } from "./liveness/probe";
 import { commitWithinLog, committedStays, leaderAppendOnly, logMatching, termsInOrder } from "./logs";
 import { panics } from "./panics";
 import { cutNoConflict, keepConflict, skipLogCheck, slowBacktrack } from "./replication";
-import { voteDecisions } from "./refusals";
+import { campaignsBehind, voteDecisions } from "./refusals";
 import { roleDecisions } from "./roles";
 import { applyBeforeSnapshot } from "./snapshots";
 import { applyLocked } from "./standstill";
-import { ignoreTerm, obeyOldLeader } from "./terms";
+import { appendMisstatesTerm, ignoreTerm, obeyOldLeader } from "./terms";
 import { eagerTimer, sameTimeouts, shortTimeout } from "./timers";
 import { unsavedState } from "./unsaved";
 import { countLateVote, countVotes, voteOlderLog } from "./votes";
@@ -36,7 +36,7 @@ import type { Sees, Watch } from "./watch";
 export type { Diagnosis, Fall, Finding, Mistake, Told, Unjudged } from "./finding";
 
 /** These see each event first, so that the others can give what they observe as a cause. */
-const decisions: readonly Watch[] = [roleDecisions, voteDecisions, appendDecisions];
+const decisions: readonly Watch[] = [roleDecisions, voteDecisions, campaignsBehind, appendDecisions, appendMisstatesTerm];
 
 const mistakes: readonly Watch[] = [
   ...[voteOlderLog, countVotes, countLateVote, ignoreTerm, obeyOldLeader, skipLogCheck, keepConflict, cutNoConflict, slowBacktrack, countOldTerm, commitUnverified],
@@ -46,7 +46,7 @@ const mistakes: readonly Watch[] = [
 const probes = [hangs, noLeader, leaderChurn, neverCommitted, neverCatchesUp, neverApplied];
 
 /** These look into what a failed test reported. */
-const inquiries = [unexportedField, panics, unexpectedApply, tooMuchTraffic, logNotTrimmed, unseenSuccess];
+const inquiries = [unexportedField, panics, unexpectedApply, snapshotUnusable, extraEntry, tooMuchTraffic, logNotTrimmed, unseenSuccess];
 
 /** Wrong decisions that a failed test reports even if they explain nothing, and how often each must be seen. */
 const unexplaining = { requestMisstatesLog: 1, voteKept: 2, voteRefused: 2, voteRefusedByLength: 1, voteForOldTerm: 1, ignoresReplyTerm: 1, staysCandidate: 3, appendMisstatesLog: 2, entriesMisaligned: 1, entriesMisplaced: 1, entriesDropped: 2, entryWrongTerm: 1, keepsTail: 1, followerAppends: 1, lockedDuringCall: 1, appliesWrongEntry: 1, appliesUncommitted: 1 } as const;

@@ -1,12 +1,16 @@
 // Explains a panic by its error, its stack, and the state that the trace ends in.
 
 import type { Message, Micros, ServerName } from "../../wire/protocol";
+import { isPlaceholder } from "./appends";
 import type { Inquiry } from "./failures";
 import type { Cause, Note, Told } from "./finding";
 import { noteOf } from "./finding";
 
 /** A request that makes its handler panic arrives this close to the end of the trace. */
 const lastMoments: Micros = 50_000;
+
+/** A restarted server learns of a commit within this time, even if a leader has to be elected first. */
+const firstCommit: Micros = 3_000_000;
 
 export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
   const error = /^(?:panic|fatal error): (?!test timed out|all goroutines)(.*?)(?: \[recovered.*)?$/m.exec(
@@ -19,13 +23,16 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
   const open = new Map<number, { readonly request: Message; readonly told: Told }>();
   /** By leader, the request that its last reply rejected. */
   const rejected = new Map<ServerName, { readonly request: Message; readonly told: Told }>();
+  /** By server, the last entry that it has applied in any of its lives, and its last restart. */
+  const reached = new Map<ServerName, number>();
+  const restarts = new Map<ServerName, Told>();
   let latest: { readonly server: ServerName; readonly told: Told } | undefined;
   const acts = ({ server }: { readonly server: ServerName }, told: Told): void => {
     if (!told.inferred) latest = { server, told };
   };
 
   const inHandler = (
-    { type, to: server, prevLogIndex, lastLogIndex }: Message,
+    { type, from, to: server, prevLogIndex, lastLogIndex, entries }: Message,
     told: Told,
   ): Note<Cause> | undefined => {
     const log = cluster.logOf(cluster.server(server));
@@ -33,6 +40,8 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
     const isOwnIndex = log !== undefined && (lastLogIndex ?? 0) > log.end && error.includes(`[${lastLogIndex}]`);
     if (isOwnIndex)
       return noteOf("voteReadsPastLog", { server, lastLogIndex: lastLogIndex ?? 0, lastIndex: log.end }, told);
+    if (isNegative && isPlaceholder(entries?.[0]))
+      return noteOf("sendsPlaceholder", { server: from, peer: server }, told);
     if (type !== "AppendEntries" || prevLogIndex === undefined || log === undefined || !isRange) return undefined;
     const fields = { server, prevLogIndex, lastIndex: log.end, snapshot };
     if (isNegative)
@@ -62,9 +71,28 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
       return (isNegative ? nextIndex < 1 : nextIndex > log.end + 1) ? [noteOf("nextOutOfRange", fields)] : [];
     });
   };
+  /** If lastApplied or commitIndex restarts at 0, subtracting the snapshot's index gives a position far below 0. */
+  const afterRestart = (at: Micros): readonly Note<Cause>[] => {
+    const below = Number(/[[:]-(\d+)/.exec(error)?.[1]);
+    if (!(below > 1) || !/appl[yi]|commit/i.test(frame.stack)) return [];
+    return [...restarts].flatMap(([server, told]) => {
+      const { up, appliedTold } = cluster.server(server);
+      const index = reached.get(server) ?? 0;
+      const fits = up && !appliedTold && below <= index + 1 && at - told.event.at <= firstCommit;
+      return fits ? [noteOf("restartsAtZero", { server, index, position: -below }, told)] : [];
+    });
+  };
 
   return {
-    ...{ role: acts, append: acts, commit: acts, apply: acts, progress: acts, restarted: acts, persisted: acts },
+    ...{ role: acts, append: acts, commit: acts, progress: acts, persisted: acts },
+    apply(event, told) {
+      reached.set(event.server, event.index);
+      acts(event, told);
+    },
+    restarted(event, told) {
+      restarts.set(event.server, told);
+      acts(event, told);
+    },
     delivered({ message: id, type, to }, told) {
       const request = cluster.message(id);
       if (request !== undefined && !type.endsWith("Reply") && !told.inferred) open.set(id, { request, told });
@@ -81,7 +109,7 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
       const handling = [...open.values()].filter(({ told }) => isInHandler && at - told.event.at <= lastMoments);
       const causes = isInHandler
         ? handling.flatMap(({ request, told }) => inHandler(request, told) ?? [])
-        : [...cluster.all].flatMap(({ name }) => outsideHandlers(name));
+        : [...[...cluster.all].flatMap(({ name }) => outsideHandlers(name)), ...afterRestart(at)];
       const [cause = error.endsWith("[-1]") && hasEmptyLog() ? noteOf("emptyLog", {}) : undefined] = causes;
       const only = handling.length === 1 ? handling[0] : undefined;
       const notes = [];

@@ -1,9 +1,10 @@
 // Compares each answer to a RequestVote with the one that Figure 2 requires.
 
-import type { Message, Micros } from "../../wire/protocol";
+import type { Message, Micros, ServerName } from "../../wire/protocol";
 import type { Cluster } from "./cluster";
-import type { Cause, Fields } from "./finding";
+import type { Cause, Fields, Told } from "./finding";
 import { unknown } from "./log";
+import type { Server } from "./server";
 import { endOf, isLogged, isOlder, lastOf } from "./votes";
 import type { Watch } from "./watch";
 
@@ -21,10 +22,12 @@ export function whyRefused(cluster: Cluster, request: Message, at: Micros): Refu
   if (voter.term > term) return "stale";
   const followsLeader = voter.role === "leader" || at - voter.heardLeader < stickiness;
   const { votedFor } = voter;
-  if (votedFor !== undefined && votedFor !== candidate && voter.term === term) {
-    const isKept = cluster.logs("role") && cluster.server(votedFor).campaigned < term;
-    return isKept ? { code: "voteKept", fields: { candidate, term, votedFor } } : "voted";
-  }
+  const hasVoted = votedFor !== undefined && votedFor !== candidate && voter.term === term;
+  if (hasVoted && isKept(cluster, voter, votedFor)) return { code: "voteKept", fields: { candidate, term, votedFor } };
+  if (hasVoted && !voter.isVoteUncast) return "voted";
+  // A higher term must be adopted even if the refusal is right. Only the tracer is sure to log it before the reply.
+  const ignoresTerm = { code: "voteIgnoresTerm", fields: { candidate, term, ownTerm: voter.term } } as const;
+  if (voter.term < term && cluster.traced && !followsLeader) return ignoresTerm;
 
   const log = cluster.logOf(voter);
   const before = voter.votesAsked.find(request)?.log;
@@ -35,10 +38,19 @@ export function whyRefused(cluster: Cluster, request: Message, at: Micros): Refu
   if (isOlder(last, log) || isOlder(last, before)) return "behind";
   if (isLogged(lastOf(request)) && isOlder(lastOf(request), log)) return misstated(request, last.index, last.term);
   if (followsLeader) return "unknown";
-  if (voter.term < term) return { code: "voteIgnoresTerm", fields: { candidate, term, ownTerm: voter.term } };
+  if (voter.term < term) return ignoresTerm;
+  if (hasVoted) return { code: "voteWasted", fields: { candidate, term, votedFor } };
   if (!cluster.logs("votedFor") || votedFor === candidate) return "unknown";
   const logs = { lastLogIndex: last.index, lastLogTerm: last.term, ownIndex: log.end, ownTerm: log.lastTerm };
   return { code: last.index < log.end ? "voteRefusedByLength" : "voteRefused", fields: { candidate, term, ...logs } };
+}
+
+/** isKept reports whether a vote is left over from an earlier term. Roles can't settle that: some candidates never change theirs. */
+function isKept(cluster: Cluster, voter: Server, votedFor: ServerName): boolean {
+  const { campaigned, askedIn } = cluster.server(votedFor);
+  if (!cluster.logs("role") || Math.max(campaigned, askedIn) >= voter.term) return false;
+  // A server that raises its own term and votes for itself is campaigning, even if it hasn't sent a request yet.
+  return votedFor !== voter.name || (voter.adopted && voter.voteBefore === votedFor);
 }
 
 function misstated(request: Message, index: number, term: number): Extract<Refusal, object> {
@@ -67,3 +79,31 @@ export const voteDecisions: Watch = (cluster, court) => ({
       court.observe("requestMisstatesLog", to, told, misstated(request, actual.end, actual.lastTerm).fields);
   },
 });
+
+/** A request leaves within this time of being built. */
+const sendingTime: Micros = 50_000;
+
+/** Where terms aren't logged, messages still show an ignored term: a server answers a RequestVote, and later campaigns in a term that is no higher. */
+export const campaignsBehind: Watch = (cluster, court) => {
+  if (!cluster.traced || cluster.logs("term")) return {};
+  /** By voter, the request with the highest term that it has answered. */
+  const answered = new Map<
+    ServerName,
+    { readonly candidate: ServerName; readonly term: number; readonly told: Told }
+  >();
+  return {
+    sent({ message: { type, from, to, term = 0 }, at }, told) {
+      const { askedIn, heardLeader, role } = cluster.server(from);
+      const highest = answered.get(from);
+      if (type === "RequestVoteReply") {
+        const asked = told.request?.term ?? 0;
+        if (asked > (highest?.term ?? 0) && role !== "leader" && at - heardLeader >= stickiness)
+          answered.set(from, { candidate: to, term: asked, told });
+      }
+      if (type !== "RequestVote" || highest === undefined || term <= askedIn || term > highest.term) return;
+      const fields = { candidate: highest.candidate, term: highest.term, ownTerm: term - 1 };
+      if (at - highest.told.event.at > sendingTime) court.observe("voteIgnoresTerm", from, highest.told, fields);
+    },
+    crashed: ({ server }) => answered.delete(server),
+  };
+};

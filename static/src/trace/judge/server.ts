@@ -28,6 +28,11 @@ export class Server {
   /** The highest term that it has received, and whether it took its own term from a message. */
   heardTerm = 0;
   adopted = false;
+  /** Its votedFor before it entered its term, and the last term for which it sent a RequestVote. */
+  voteBefore: ServerName | undefined;
+  askedIn = 0;
+  /** The last term in which it refused the very candidate that its votedFor named. */
+  private refusedIn = 0;
   /** When it last received a request from a current leader. */
   heardLeader = -Infinity;
   /** The last entry that it has acknowledged to the leader of a term. */
@@ -92,6 +97,11 @@ export class Server {
     return this.disk?.term === this.term ? this.disk.votedFor : undefined;
   }
 
+  /** Whether its replies contradict its votedFor: it refused that candidate, and has granted no vote in this term. */
+  get isVoteUncast(): boolean {
+    return this.refusedIn === this.term && this.shown.vote < this.term;
+  }
+
   /** acknowledgedIn is the last entry that it has acknowledged to the leader of a term. */
   acknowledgedIn(term: number): number {
     return this.acknowledged.term === term ? this.acknowledged.index : 0;
@@ -151,7 +161,9 @@ export class Server {
   }
 
   /** It sends a message. One that refuses something promises nothing. */
-  shows({ type, term = 0, voteGranted, success }: Message): void {
+  shows({ type, to, term = 0, voteGranted, success }: Message, request: Message | undefined): void {
+    if (type === "RequestVote") this.askedIn = Math.max(this.askedIn, term);
+    if (voteGranted === false && request?.term === this.term && this.votedFor === to) this.refusedIn = this.term;
     const votes = type === "RequestVote" || (type === "RequestVoteReply" && voteGranted === true);
     if (votes) this.shown.vote = Math.max(this.shown.vote, term);
     if (votes || type === "AppendEntries" || (type === "AppendEntriesReply" && success === true)) this.shown.term = Math.max(this.shown.term, term);

@@ -49,3 +49,22 @@ export const obeyOldLeader: Watch = (cluster, court) => ({
     court.mistake("obeyOldLeader", from, told, { leader: to, term: request.message.term ?? 0, ownTerm });
   },
 });
+
+/** Most AppendEntries carry an old term in which their sender never campaigned, so it isn't one that the sender once led (§5.1). */
+export const appendMisstatesTerm: Watch = (cluster, court) => {
+  if (!cluster.traced || !cluster.logs("term")) return {};
+  const campaigns = new Set<string>();
+  let [right, wrong] = [0, 0];
+  return {
+    sent({ message: { type, from, to: peer, term } }, told) {
+      if (type === "RequestVote") campaigns.add(`${from} ${term}`);
+      const { role, term: ownTerm } = cluster.server(from);
+      if (type !== "AppendEntries" || term === undefined || role !== "leader") return;
+      if (term >= ownTerm || campaigns.has(`${from} ${term}`)) right++;
+      else if (++wrong > right) court.observe("appendMisstatesTerm", from, told, { peer, term, ownTerm });
+    },
+    end() {
+      if (wrong > right) court.reportObserved("appendMisstatesTerm", enough);
+    },
+  };
+};

@@ -6,23 +6,39 @@ import type { Server } from "./server";
 import type { Watch } from "./watch";
 
 /** A server votes for a candidate whose log is older than its own (§5.4.1). */
-export const voteOlderLog: Watch = (cluster, court) => ({
-  vote(event, told) {
-    const { server, for: candidate, term, granted, preVote } = event;
-    if (!granted || preVote === true || candidate === server || told.inferred) return;
-    const { logTold, votesAsked, sureLog: log } = cluster.server(server);
-    if (!logTold || log.lastTerm < 0) return;
-    const requests = votesAsked.answeredBy(candidate).flatMap(({ message }) => (message.term === term ? [message] : []));
-    // The request may number entries differently, so the candidate's own log has the last word.
-    const actual = requests[0] && cluster.candidateLog(requests[0]);
-    if (actual !== undefined && !isOlder(endOf(actual), log)) return;
-    const logs = requests.map(lastOf).filter(isLogged);
-    const last = logs.length > 0 ? logs : lastOfCandidate(cluster.server(candidate), term);
-    const [one] = last;
-    if (one === undefined || !last.every((other) => isOlder(other, log))) return;
-    court.mistake("voteOlderLog", server, told, { candidate, term, lastLogTerm: one.term, lastLogIndex: one.index, ownTerm: log.lastTerm, ownIndex: log.end });
-  },
-});
+export const voteOlderLog: Watch = (cluster, court) => {
+  /** Some programs set votedFor and then refuse, so a vote waits here for its reply. The key is the voter and the candidate. */
+  const unanswered = new Map<string, () => void>();
+  return {
+    vote(event, told) {
+      const { server, for: candidate, term, granted, preVote } = event;
+      if (!granted || preVote === true || candidate === server || told.inferred) return;
+      const { logTold, votesAsked, sureLog: log } = cluster.server(server);
+      if (!logTold || log.lastTerm < 0) return;
+      const requests = votesAsked.answeredBy(candidate).flatMap(({ message }) => (message.term === term ? [message] : []));
+      // The request may number entries differently, so the candidate's own log has the last word.
+      const actual = requests[0] && cluster.candidateLog(requests[0]);
+      if (actual !== undefined && !isOlder(endOf(actual), log)) return;
+      const logs = requests.map(lastOf).filter(isLogged);
+      const last = logs.length > 0 ? logs : lastOfCandidate(cluster.server(candidate), term);
+      const [one] = last;
+      if (one === undefined || !last.every((other) => isOlder(other, log))) return;
+      const fields = { candidate, term, lastLogTerm: one.term, lastLogIndex: one.index, ownTerm: log.lastTerm, ownIndex: log.end };
+      const report = (): void => court.mistake("voteOlderLog", server, told, fields);
+      if (votesAsked.awaits(candidate)) unanswered.set(`${server} ${candidate}`, report);
+      else if (!cluster.traced) report();
+    },
+    sent({ message: { type, from, to, voteGranted } }) {
+      if (type !== "RequestVoteReply") return;
+      if (voteGranted ?? !cluster.traced) unanswered.get(`${from} ${to}`)?.();
+      unanswered.delete(`${from} ${to}`);
+    },
+    end() {
+      // A trace that was printed by hand may have no replies.
+      if (!cluster.traced) for (const report of unanswered.values()) report();
+    },
+  };
+};
 
 export type Last = { readonly term: number; readonly index: number };
 

@@ -35,8 +35,9 @@ const goResult = /^\s*--- (PASS|FAIL|SKIP): (\S+)(?: \(([\d.]+)s\))?/;
 const cargoResult = /^test (\S+) \.\.\. (ok|FAILED|ignored)\b/;
 /** What t.Fatal and t.Log print, and the newer labs' own fatal errors. */
 const message = /^(?:\s+[\w.-]+\.go:\d+: |Fatal: )/;
-/** What ends the whole process. The labs report a wrong apply with log.Fatal. */
-const crash = /^(?:panic: |fatal error: |(?:[\d/:. ]+(?:\S+\.go:\d+: )?)?apply error: )/;
+/** What ends the whole process. The labs report a wrong apply or an unusable snapshot with log.Fatal. */
+const crash =
+  /^(?:panic: |fatal error: |(?:[\d/:. ]+(?:\S+\.go:\d+: )?)?(?:apply error: |(?:nil snapshot|snapshot decode error)\s*$))/;
 /** How `go test` reports a process that failed. A build failure has no duration, and is not a failed test. */
 const exit = /^(?:exit status \d+$|signal: \w+|FAIL\s+\S+\s+[\d.]+s$)/;
 

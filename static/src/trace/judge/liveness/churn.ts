@@ -52,7 +52,7 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
     const { leader, at: elected, heard } = reign;
     const { at } = since.event;
     const wrong =
-      court.causeAmong(["stepsDownInTerm"], elected, [leader]) ??
+      court.causeAmong(["appendMisstatesTerm", "stepsDownInTerm"], elected, [leader]) ??
       (cluster.server(server).role === "candidate"
         ? court.causeAmong(["staysCandidate"], elected, [server])
         : undefined);
@@ -100,7 +100,8 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
       reign = { leader: server, term, at, ...known };
       reigns.push(reign);
     },
-    sent({ message: { type, from, to }, at }, told) {
+    sent({ message: { type, from, to, voteGranted }, at }, told) {
+      if (voteGranted === false && cluster.server(from).votedFor === to) voted.delete(from);
       if (type !== "AppendEntries" || told.inferred) return;
       let round = rounds.get(from);
       if (round === undefined || at - round.at > prompt) {

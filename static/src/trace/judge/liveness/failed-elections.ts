@@ -28,10 +28,11 @@ export type Election = {
 };
 
 /** The decisions that can cost a candidate its election, the most specific first. */
-const wrongDecisions: readonly Cause[] = [
-  ...(["requestMisstatesLog", "voteKept", "voteRefusedByLength", "voteIgnoresTerm", "voteRefused"] as const),
-  ...(["asksAsFollower", "campaignLeavesTimer", "eagerTimer"] as const),
+const wrongRefusals: readonly Cause[] = [
+  ...(["requestMisstatesLog", "voteKept", "voteWasted", "voteRefusedByLength"] as const),
+  ...(["voteIgnoresTerm", "voteRefused"] as const),
 ];
+const wrongCampaigns: readonly Cause[] = ["asksAsFollower", "campaignLeavesTimer", "eagerTimer"];
 
 /** Two servers that time out within this time of each other can't hear each other first. */
 const together: Micros = 10_000;
@@ -66,7 +67,7 @@ export class FailedElections {
 
   /** denied explains elections that reach a majority, but don't get its votes. */
   denied(): Explanation {
-    const wrong = this.#court.causeAmong(wrongDecisions, this.#since);
+    const wrong = this.#court.causeAmong(this.#wrongDecisions(), this.#since);
     if (wrong !== undefined && wrong.code !== "eagerTimer") return { cause: wrong };
     const winners = this.#possibleWinners();
     const idle = winners.map((server) => this.#whyIdle(server));
@@ -78,7 +79,7 @@ export class FailedElections {
 
   /** split explains elections in which several servers campaign in the same term. */
   split(): Explanation {
-    const wrong = this.#court.causeAmong([...wrongDecisions, "sameTimeouts"], this.#since) ?? this.#tooShort();
+    const wrong = this.#court.causeAmong([...this.#wrongDecisions(), "sameTimeouts"], this.#since) ?? this.#tooShort();
     if (wrong !== undefined) return { cause: wrong };
     // Candidates that can't win anyway may split their votes, while the server that could win stays idle.
     const denied = this.denied();
@@ -103,6 +104,11 @@ export class FailedElections {
     return cause === undefined ? { notes: [noteOf("requestsArrived", { requests, arrived })] } : { cause };
   }
 
+  /** One wrong refusal doesn't explain a long series of elections, so only those that are repeated count. */
+  #wrongDecisions(): readonly Cause[] {
+    return [...wrongRefusals.filter((code) => this.#court.timesOf(code, this.#since) >= 2), ...wrongCampaigns];
+  }
+
   #refusalNotes(): Note[] {
     const refusals = this.#all.flatMap(({ refusals }) => [...refusals.values()]);
     const notes = (["behind", "voted", "stale", "unknown"] as const).flatMap((reason) => {
@@ -110,7 +116,7 @@ export class FailedElections {
       const fields = { n: alike.length, refusals: refusals.length };
       return alike.length === 0 ? [] : [noteOf(`refused.${reason}`, fields, alike[0]?.told)];
     });
-    const isChecked = refusals.length > 0 && refusals.every(({ why }) => why !== "unknown");
+    const isChecked = refusals.length > 0 && refusals.every(({ why }) => typeof why === "string" && why !== "unknown");
     return isChecked ? [noteOf("refusalsRight", { n: refusals.length }), ...notes] : notes;
   }
 

@@ -38,6 +38,8 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
   /** Each server's latest change of state, and when leaders appended each entry. */
   const changed = new Map<ServerName, Told>();
   const appended = new Map<number, Micros>();
+  /** By follower, its rejections since it last accepted a request, whoever led. */
+  const streaks = new Map<ServerName, { readonly since: Told; readonly replies: number; readonly last: Exchange }>();
   let hasMessages = false;
   const change = ({ server }: { readonly server: ServerName }, told: Told): void => void changed.set(server, told);
 
@@ -90,6 +92,16 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
     const rejects = stall("followerRejects", since, { ...fields, prevLogIndex: rejected.request.prevLogIndex ?? 0 });
     return [{ ...rejects, ...whyRejected(cluster, court, rejections, since) }];
   };
+  /** If leaders keep changing, no single term shows the stall. Only wrong rejections count then, since backing up starts over. */
+  const acrossTerms = (at: Micros): readonly Stall[] =>
+    [...streaks].flatMap(([peer, { since, replies, last }]): readonly Stall[] => {
+      const until = last.told.event.at;
+      const waited = until - since.event.at;
+      const cause = court.causeAmong(["rejectsMatch"], at - patienceOf(trial), [peer]);
+      if (trial.failure === undefined || cause === undefined || replies < 3 || waited < longestTimeout) return [];
+      const fields = { peer, replies, waited, prevLogIndex: last.request.prevLogIndex ?? 0 };
+      return [{ code: "followerRejects", server: last.request.from, since, fields, cause }];
+    });
   const byLogs = (leader: Server, follower: Server, at: Micros): readonly Stall[] => {
     const since = changed.get(follower.name);
     const follows = follower.up && follower.role === "follower" && follower.term === leader.term;
@@ -117,6 +129,9 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
       if (leader.role !== "leader" || request.term !== leader.term || follower.term > leader.term) return;
       if (!isSnapshot && (request.prevLogIndex === undefined || reply.success === undefined)) return;
       hasMessages = true;
+      const streak = streaks.get(follower.name) ?? { since: told, replies: 0 };
+      if (reply.success !== false) streaks.delete(follower.name);
+      else streaks.set(follower.name, { ...streak, replies: streak.replies + 1, last: { request, reply, told } });
       let link = links.get(follower.name);
       if (link?.term !== leader.term) {
         link = {
@@ -165,10 +180,12 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
       const servers = [...cluster.all];
       const term = Math.max(...servers.map((server) => (server.role === "leader" ? server.term : 0)));
       const leader = servers.find((server) => server.role === "leader" && server.up && server.term === term);
-      if (leader === undefined || (!hasMessages && (trial.failure === undefined || !leader.logTold))) return [];
-      return servers.flatMap((other) =>
+      if (leader === undefined || (!hasMessages && (trial.failure === undefined || !leader.logTold)))
+        return acrossTerms(at);
+      const stalls = servers.flatMap((other) =>
         other === leader ? [] : (hasMessages ? byReplies : byLogs)(leader, other, at),
       );
+      return stalls.length > 0 ? stalls : acrossTerms(at);
     },
   };
 };

@@ -3,9 +3,13 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import { en, zh } from "../../../words/catalogue";
+import { translator } from "../../../words/i18n";
 import { Lab, reportOf } from "../../lab";
 import { unworded } from "../../worded";
 import { stallSections } from "../finding";
+
+const languages = [translator(en, "en"), translator(zh, "zh-Hans")];
 
 const seen = new Set<string>();
 
@@ -21,7 +25,7 @@ function finds(name: string, run: (lab: Lab) => unknown, ...codes: readonly stri
     assert.deepEqual([...new Set(found.map(({ code }) => code))], codes);
     for (const finding of found) {
       seen.add(finding.code);
-      assert.deepEqual(unworded(finding), []);
+      assert.deepEqual(unworded(finding, languages), []);
     }
     assert.deepEqual(
       findings().filter(({ code }) => code in stallSections),
