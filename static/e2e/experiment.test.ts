@@ -21,7 +21,7 @@ async function resultFor(page: Pick<Page, "locator">, range: string): Promise<vo
 
 async function opened(page: Page, action: () => Promise<void>): Promise<Page> {
   const [tab] = await Promise.all([page.context().waitForEvent("page"), action()]);
-  await tab.locator("dialog[open] .answer .claim").first().waitFor();
+  await tab.locator("dialog[open] .answer .cause").first().waitFor();
   return tab;
 }
 
