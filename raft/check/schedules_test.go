@@ -495,6 +495,8 @@ func (s *schedule) byHand() sim.Action {
 		return sim.Action{Do: "drop", Message: s.message()}
 	case k < 24:
 		return sim.Action{Do: "duplicate", Message: s.message()}
+	case k < 25:
+		return sim.Action{Do: "propose"}
 	case k < 26:
 		return sim.Action{Do: "beat", Server: s.server()}
 	case k < 27:

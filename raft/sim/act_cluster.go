@@ -11,9 +11,13 @@ import (
 // leading returns the leader of the highest term; nil if there is none.
 func (c *Cluster) leading() *server {
 	var best *server
+	var highest raft.Term
 	for _, s := range c.servers {
-		if s.up() && s.leads() && (best == nil || s.raft().Term() > best.raft().Term()) {
-			best = s
+		if !s.up() || !s.leads() {
+			continue
+		}
+		if _, term := s.replica.role(); best == nil || term > highest {
+			best, highest = s, term
 		}
 	}
 	return best

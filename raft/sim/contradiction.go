@@ -61,7 +61,7 @@ var sentences = map[string]string{
 	"diskVoteChanged": "{server}'s disk has a different vote for term {term} than the one that was written.",
 
 	"configUnreadable":  "{server} appends an unreadable configuration at index {index}: {error}.",
-	"configUncommitted": "{server} starts a configuration change in entry {index}, but the previous one in entry {beforeIndex} is not committed.",
+	"configUncommitted": "{server} starts a configuration change in entry {index} before marking the previous one in entry {beforeIndex} as committed.",
 	"majoritiesApart":   "Entry {index} changes the voters from {votersBefore:list} to {voters:list}. The old and new majorities might not overlap.",
 
 	"readUnexplained":        "No valid ordering of the operations on “{key}” explains why {client} read “{result}”.",

@@ -234,7 +234,7 @@ steps:
     hides: [messages, counts]
     figure: timers
     figures:
-      timers: {kind: timers, mark: none, before: 100ms, span: 3s, alone: true}
+      timers: {kind: timers, mark: none, before: 100ms, span: 3s}
     start: {engine: 2, seed: 8, servers: 3, config: {latency: 200000, jitter: 0}, until: 100000}
     ask:
       - {id: elects, on: [role], if: 'event.to == "leader" && !reached("outrun")'}
