@@ -297,7 +297,7 @@ func TestGuessingEarnsLittleAndKnowingEarnsEverything(t *testing.T) {
 		{"two lessons and a quiz, three attempts", append(week, "attempts", "3"), 40},
 		{"one exercise on every idea", everyIdea, 40},
 		// The worst case has only questions with three choices.
-		{"only fixed lists, three attempts", []string{"idea", "snapshots", "idea", "networks", "idea", "timing", "idea", "membership", "attempts", "3"}, 75},
+		{"only fixed lists, three attempts", []string{"idea", "snapshots", "idea", "networks", "idea", "timing", "idea", "membership", "attempts", "3"}, 40},
 	} {
 		h, r := gradedSite(t, lessons, nil).assignGraded(c.fields...), rand.New(rand.NewPCG(1, 2))
 		n, sum, highest, over := *scriptedStudents, 0, 0, 0
@@ -349,11 +349,11 @@ func TestGradedExerciseKeepsItsSeedAndAnswerSecret(t *testing.T) {
 
 func TestGradedAttemptsAreCountedOnceAcrossReplicas(t *testing.T) {
 	store := records.InMemory(slog.New(slog.DiscardHandler))
-	h := gradedSite(t, nil, store).assignGraded("idea", "snapshots", "exercises", "1", "attempts", "2")
+	h := gradedSite(t, nil, store).assignGraded("idea", "snapshots", "idea", "up-to-date", "exercises", "1", "attempts", "2")
 	ann := h.enroll("ann@example.edu")
 	elsewhere := ann
 	elsewhere.site = gradedSite(t, nil, store).site
-	const slot = "snapshots-1"
+	const slot, generated = "snapshots-1", "up-to-date-1"
 
 	h.wantStatus(ann.open(slot, 1), http.StatusConflict)
 	h.wantStatus(ann.answer(slot, 0, 0, "malformed"), http.StatusBadRequest)
@@ -375,12 +375,14 @@ func TestGradedAttemptsAreCountedOnceAcrossReplicas(t *testing.T) {
 
 	bob := h.enroll("2")
 	bob.giveUp(slot, 0)
-	bob.solve(slot, 0)
-	bob.wantPoints("0 of 1 point")
-	bob.solve(slot, 1)
-	bob.wantPoints("0.5 of 1 point")
-	h.wantStatus(bob.open(slot, 2), http.StatusConflict)
-	if table := h.get(h.results + "/grades.csv").body; !strings.Contains(table, "Student 2,2,,50,0.5,0,1,0.5,") {
+	h.wantStatus(bob.open(slot, 1), http.StatusConflict) // it has only three choices
+	bob.giveUp(generated, 0)
+	bob.solve(generated, 0)
+	bob.wantPoints("0 of 2 points")
+	bob.solve(generated, 1)
+	bob.wantPoints("0.5 of 2 points")
+	h.wantStatus(bob.open(generated, 2), http.StatusConflict)
+	if table := h.get(h.results + "/grades.csv").body; !strings.Contains(table, "Student 2,2,,25,0.5,0,2,0.5,") {
 		t.Errorf("the spreadsheet: %s", table)
 	}
 	again := elsewhere.submit(h.link, "name", "Ann", "identifier", "Ann@example.edu", "confirmed", "Ann@example.edu")

@@ -45,6 +45,14 @@ type Grading struct {
 // AttemptsAt returns how many attempts a question gets. The last remaining choice never earns anything.
 func (g Grading) AttemptsAt(step *lesson.Step) int { return max(1, min(g.Attempts, len(step.Ask)-1)) }
 
+// AttemptsIn returns how many attempts an exercise gets. With three choices, a second one would let guessing earn nearly half.
+func (g Grading) AttemptsIn(slot bank.Slot) int {
+	if slot.IsListed() {
+		return 1
+	}
+	return g.Attempts
+}
+
 // RubricOf returns what counts in a lesson as it is now.
 func (s Settings) RubricOf(l *lesson.Lesson) rubric.Rubric {
 	if !s.Grading.Correctness {
@@ -155,7 +163,7 @@ func (e Entry) Exercise(a *Assignment, slot bank.Slot) Item {
 	if i := slices.IndexFunc(tries, learner.Try.Solved); i >= 0 {
 		return earned(i, tries[i].Turns[len(tries[i].Turns)-1].At, a.DueFor(e.Student))
 	}
-	used, open := learner.OpenTry(tries, a.Grading.Attempts)
+	used, open := learner.OpenTry(tries, a.Grading.AttemptsIn(slot))
 	return unearned(used, !open)
 }
 

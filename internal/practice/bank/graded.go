@@ -15,7 +15,7 @@ import (
 
 const (
 	// maxListed is how many graded exercises an idea gets if it has only a fixed list of cases. The shortest lists have four
-	// cases, which is enough for two attempts at two exercises.
+	// cases.
 	maxListed = 2
 	// listDraws is how many seeds are drawn to put a list of cases in order. That finds nearly every case.
 	listDraws = 150
@@ -76,6 +76,12 @@ func (s Slot) Available() bool {
 	return err == nil && trains(kind, s.Level, s.Idea)
 }
 
+// IsListed reports whether the slot's exercises come from a fixed list of cases, each of which has three choices.
+func (s Slot) IsListed() bool {
+	kind, err := KindOf(practice.ID{Kind: s.Kind, Level: s.Level})
+	return err == nil && kind.Case != nil
+}
+
 // Draw returns a student's exercise for an attempt, counted from 0. Without the secret, no seed says anything about another. The
 // slot must be available.
 func (s Slot) Draw(secret, student string, attempt int) practice.ID {
@@ -93,7 +99,7 @@ func (s Slot) Draw(secret, student string, attempt int) practice.ID {
 			}
 		}
 	}
-	// The idea's slots and attempts take turns on one shuffled list, so that a student doesn't get a case that they have seen.
+	// The idea's slots take turns on one shuffled list, so that a student doesn't get a case that they have seen.
 	var ids []practice.ID
 	seen, position := map[string]bool{}, attempt*maxListed+s.N-1
 	for n, found := 0, 0; found < listDraws && len(ids) <= position; n++ {

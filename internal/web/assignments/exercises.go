@@ -56,8 +56,9 @@ func (h *Handlers) pupil(ctx context.Context, typed string) (p pupil, err error)
 
 // standing is how a student is doing on one exercise. It is Standing in static/src/practice/graded.ts.
 type standing struct {
-	Slot string `json:"slot"`
-	Idea string `json:"idea"` // its title
+	Slot     string `json:"slot"`
+	Idea     string `json:"idea"` // its title
+	Attempts int    `json:"attempts"`
 	// Used counts the finished attempts, and Open is set if there is another one, which is worth Worth.
 	Used   int     `json:"used"`
 	Open   bool    `json:"open"`
@@ -69,7 +70,8 @@ type standing struct {
 func (p pupil) standingOn(slot bank.Slot, words *i18n.Printer) standing {
 	item := p.Exercise(p.a, slot)
 	return standing{
-		Slot: slot.Key(), Idea: slot.Idea.Title(words), Used: item.Attempts, Open: !item.Score.Done(), Late: item.Score.Late > 0,
+		Slot: slot.Key(), Idea: slot.Idea.Title(words), Attempts: p.a.Grading.AttemptsIn(slot),
+		Used: item.Attempts, Open: !item.Score.Done(), Late: item.Score.Late > 0,
 		Worth: assignment.Points(assignment.Worth(item.Attempts)), Points: assignment.Points(item.Score.Reached + item.Score.Late),
 	}
 }
@@ -95,7 +97,7 @@ func (h *Handlers) ExercisesPage(w http.ResponseWriter, r *http.Request, a *assi
 		d.Embed = &ui.EmbedData{}
 	}
 	return h.site.Render(w, r, http.StatusOK, scriptedPage(d, "graded", map[string]any{
-		"code": code, "title": a.Title, "back": own, "attempts": a.Grading.Attempts, "exercises": all,
+		"code": code, "title": a.Title, "back": own, "exercises": all,
 	}))
 }
 
@@ -124,7 +126,7 @@ func (h *Handlers) Exercise(w http.ResponseWriter, r *http.Request) error {
 		return httpx.ErrNotFound
 	}
 	tries := p.Work.Exercises[in.Slot]
-	if next, open := learner.OpenTry(tries, p.a.Grading.Attempts); in.Attempt < 0 || in.Attempt >= len(tries) && (!open || in.Attempt != next) {
+	if next, open := learner.OpenTry(tries, p.a.Grading.AttemptsIn(slot)); in.Attempt < 0 || in.Attempt >= len(tries) && (!open || in.Attempt != next) {
 		return &problem.Problem{Status: http.StatusConflict, Code: "noAttempt"}
 	}
 	words := httpx.Printer(r)
@@ -133,7 +135,7 @@ func (h *Handlers) Exercise(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if in.Answer != nil {
-		if p.Work, err = h.submit(r.Context(), p, in, e, words); err != nil {
+		if p.Work, err = h.submit(r.Context(), p, slot, in, e, words); err != nil {
 			return err
 		}
 	}
@@ -150,7 +152,7 @@ func (h *Handlers) generate(ctx context.Context, id practice.ID, p *i18n.Printer
 	return bank.GenerateSecret(ctx, id, p)
 }
 
-func (h *Handlers) submit(ctx context.Context, p pupil, in exerciseRequest, e *practice.Exercise, words *i18n.Printer) (*learner.Record, error) {
+func (h *Handlers) submit(ctx context.Context, p pupil, slot bank.Slot, in exerciseRequest, e *practice.Exercise, words *i18n.Printer) (*learner.Record, error) {
 	answered := len(p.try(in).Turns)
 	switch {
 	case len(in.Answer) > maxAnswer:
@@ -165,7 +167,7 @@ func (h *Handlers) submit(ctx context.Context, p pupil, in exerciseRequest, e *p
 	if err != nil {
 		return nil, err
 	}
-	return h.store.Learners().Submit(ctx, p.Work.ID, p.a.Grading.Attempts, learner.Submission{
+	return h.store.Learners().Submit(ctx, p.Work.ID, p.a.Grading.AttemptsIn(slot), learner.Submission{
 		Slot: in.Slot, Try: in.Attempt, Turn: in.Turn, Exercise: e, Given: in.Answer, Mark: turn.Mark.Mark,
 	})
 }

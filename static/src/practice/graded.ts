@@ -14,6 +14,7 @@ import { Sitting } from "./sitting";
 type Standing = {
   readonly slot: string;
   readonly idea: string;
+  readonly attempts: number;
   readonly used: number;
   readonly open: boolean;
   readonly worth: number;
@@ -26,7 +27,6 @@ export type Homework = {
   readonly title: string;
   /** The path of the student's page. */
   readonly back: string;
-  readonly attempts: number;
   readonly exercises: readonly Standing[];
 };
 
@@ -82,9 +82,9 @@ export class Graded {
     if (takesFocus) this.#element.querySelector<HTMLElement>("h2")?.focus();
   }
 
-  #status({ open, used, points, late }: Standing): string {
+  #status({ open, attempts, used, points, late }: Standing): string {
     const { t } = this.#words;
-    if (open) return t("ui.practice.graded.left", { n: this.#homework.attempts - used });
+    if (open) return t("ui.practice.graded.left", { n: attempts - used });
     if (late === true) return t("ui.practice.graded.late");
     return points > 0 ? t("ui.practice.graded.right", { points: String(points) }) : t("ui.practice.graded.wrong");
   }
@@ -118,7 +118,7 @@ export class Graded {
   #header(): TemplateResult {
     const { t } = this.#words;
     const { position, attempt, worth } = this.#shown;
-    const n = Math.max(this.#homework.attempts, attempt + 1);
+    const n = Math.max(this.#standings[position]?.attempts ?? 0, attempt + 1);
     const counts = { i: attempt + 1, n, points: String(worth) };
     return html`<p class="where">
         <b>${t("ui.practice.exam.count", { i: position + 1, n: this.#standings.length })}</b>
