@@ -6,7 +6,7 @@ import (
 	"raftplayground/lesson"
 )
 
-// GradedStep is how a student who is graded on correctness stands in a step.
+// GradedStep is the progress in a step of a student who is graded on correctness.
 type GradedStep struct {
 	Question *GradedQuestion `json:"question,omitempty"`
 	// Solution is empty if the step has no task, or if looking at its solution costs nothing.
