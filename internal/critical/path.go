@@ -58,7 +58,7 @@ const (
 	Heartbeat     Kind = "heartbeat"     // Server sent nothing useful to Peer until a heartbeat or another request
 	ElectionTimer Kind = "electionTimer" // Server's election timer was running
 	LostElection  Kind = "lostElection"  // Server campaigned, failed, and waited for its timer again
-	ClientTimeout Kind = "clientTimeout" // the client waited in vain for Server
+	ClientTimeout Kind = "clientTimeout" // the client timed out waiting for Server
 	NoLeader      Kind = "noLeader"      // the client found no leader, and paused
 	Redirect      Kind = "redirect"      // the client asked Server, which named another server as the leader
 	Deposed       Kind = "deposed"       // Server held the request until it gave up on it
