@@ -132,8 +132,8 @@ func fieldsOf(v reflect.Value, except ...string) (fields []string) {
 	return fields
 }
 
-// describe returns an event with the names that a condition would use for its fields. began is the start of the step.
-func (e Event) describe(began raft.Micros) string {
+// describeEvent returns an event with the names that a condition would use for its fields. began is the start of the step.
+func describeEvent(e Event, began raft.Micros) string {
 	fields := strings.Join(fieldsOf(reflect.ValueOf(e), "kind", "at"), ", ")
 	return fmt.Sprintf("%s event at %.1f ms {%s}", e.Kind, float64(raft.Micros(e.At)-began)/1000, fields)
 }
@@ -193,7 +193,7 @@ func whyNotReached(s *Step, g *Goal, start *player) string {
 				}
 			}
 			if score == len(clauses) && len(g.After) > 0 {
-				tooEarly = event.describe(p.began)
+				tooEarly = describeEvent(event, p.began)
 				continue
 			}
 			if !p.results.all(g.After) {
@@ -205,7 +205,7 @@ func whyNotReached(s *Step, g *Goal, start *player) string {
 				i--
 			}
 			if i < maxSightings {
-				closest = slices.Insert(closest, i, sighting{score, append([]string{event.describe(p.began)}, reportAll(clauses, eval, m)...)})
+				closest = slices.Insert(closest, i, sighting{score, append([]string{describeEvent(event, p.began)}, reportAll(clauses, eval, m)...)})
 				closest = closest[:min(len(closest), maxSightings)]
 			}
 		}

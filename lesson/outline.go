@@ -62,7 +62,7 @@ func (l *Lesson) Outline(lang string) (string, error) {
 		}
 		for _, b := range script.beats {
 			if b.goal != nil {
-				line("reached", b.goal.ID+":", b.event.describe(d.Start.At))
+				line("reached", b.goal.ID+":", describeEvent(*b.event, d.Start.At))
 			}
 		}
 	}

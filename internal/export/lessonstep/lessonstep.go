@@ -31,13 +31,13 @@ func (o Obstacle) Error() string { return o.Advice(i18n.For(i18n.English)) }
 
 const (
 	// maxStart and maxEvents keep a step within the limits of package lesson.
-	maxStart  raft.Micros = 120_000_000
-	maxEvents             = 400_000
+	maxStart  = raft.Micros(120_000_000)
+	maxEvents = 400_000
 
 	// Goals are looked for only this far into a step. A learner has to press a button for every move.
-	maxLength raft.Micros = 60_000_000
-	maxMoves              = 50
-	maxGoals              = 100
+	maxLength = raft.Micros(60_000_000)
+	maxMoves  = 50
+	maxGoals  = 100
 
 	// minIdle is the least time for which the step is played without its moves.
 	minIdle raft.Micros = 1_000_000
