@@ -52,7 +52,7 @@ func Questions() []Question {
 }
 
 // Answer is a list of claims. Code and Facts summarize them for programs, and Obstacles repeats the claims about what
-// stands in the way, in the order in which their remedies must be applied.
+// blocks the goal, in the order in which their remedies must be applied.
 type Answer struct {
 	Question Question `json:"question"`
 	Code     string   `json:"code"`
@@ -68,7 +68,7 @@ type Answer struct {
 	Path *critical.Path `json:"path,omitempty"` // where the time went
 
 	Claims    []Claim     `json:"claims"`
-	Goal      *Goal       `json:"goal,omitempty"` // what the obstacles stand in the way of
+	Goal      *Goal       `json:"goal,omitempty"` // what the obstacles prevent
 	Obstacles []Obstacle  `json:"obstacles"`
 	Within    raft.Micros `json:"within,omitempty"` // how long it takes at most once the advice is followed; 0 if that has to happen right away
 	Anyway    raft.Micros `json:"anyway,omitempty"` // how long it takes at most if nothing is done

@@ -6,6 +6,7 @@ import (
 
 	"raftplayground/internal/critical"
 	"raftplayground/raft"
+	"raftplayground/raft/sim"
 )
 
 const (
@@ -134,29 +135,56 @@ func (q *inquiry) forkOf(without []*suspect) raft.Micros {
 	return fork
 }
 
-// replay measures the symptom in one replay, but stops once that exceeds a limit. ok is false if the work ran out.
-func (q *inquiry) replay(without []*suspect, fork raft.Micros, variant int, limit int64) (size int64, shown Replay, ok bool) {
+// begin starts a replay without some suspects, or returns nil if the work ran out. It also returns the replay's initial
+// configuration if that differs from the real one.
+func (q *inquiry) begin(without []*suspect, fork raft.Micros, variant int) (r *rerun, changed *sim.Config) {
 	from, ok := q.moment(max(min(fork, q.from), 0))
 	if !ok {
-		return 0, shown, false
+		return nil, nil
 	}
 	cfg := q.v.c.Config()
 	for _, s := range without {
 		if s.reset != nil {
 			s.reset(&cfg)
-			from.c, shown.Config = newCluster(cfg), &cfg
+			from.c, changed = newCluster(cfg), &cfg
 		}
 	}
-	r := q.start(&q.v.copy, from, q.until)
-	defer q.v.copy.Forget()
+	last := q.until
+	if q.outcome.At == 0 { // it lasts, so a replay that skipped the latest commands would differ in more than the suspects
+		last = q.v.now
+	}
+	r = q.start(&q.v.copy, from, last)
 	r.fork, r.without, r.variant = fork, without, variant
-	size = q.measure(r, limit)
+	return r, changed
+}
+
+// replay measures the symptom in one replay, but stops once that exceeds a limit. ok is false if the work ran out.
+func (q *inquiry) replay(without []*suspect, fork raft.Micros, variant int, limit int64) (size int64, shown Replay, ok bool) {
+	r, cfg := q.begin(without, fork, variant)
+	if r == nil {
+		return 0, shown, false
+	}
+	defer q.v.copy.Forget()
+	shown.Config, size = cfg, q.measure(r, limit)
 	if variant == 0 && size <= limit && len(without) > 0 {
 		r.see = nil
 		r.advance(q.until, nil) // to find out which of the remaining commands are still possible
 	}
 	shown.From, shown.Actions, shown.Until = fork, append(shown.Actions, r.given...), r.c.Now()
 	return size, shown, !r.cutShort
+}
+
+// convinces reports whether the replay that the reader can open is visibly free of the outcome.
+func (q *inquiry) convinces(without []*suspect, fork raft.Micros) bool {
+	if q.remains == nil {
+		return true
+	}
+	r, _ := q.begin(without, fork, 0)
+	if r == nil {
+		return false
+	}
+	defer q.v.copy.Forget()
+	return !q.remains(r) && !r.cutShort
 }
 
 // test replays the run without some suspects. The symptom must be gone from the first replay, which is the one that
@@ -166,7 +194,7 @@ func (q *inquiry) test(without []*suspect, runs int, bound int64) finding {
 	for variant := 0; variant < runs; variant++ {
 		size, shown, ok := q.replay(without, fork, variant, bound)
 		switch {
-		case !ok, size > bound && (variant == 0 || f.Recurred > 0):
+		case !ok, size > bound && (variant == 0 || f.Recurred > 0), variant == 0 && !q.convinces(without, fork):
 			return finding{}
 		case size > bound:
 			f.Recurred, runs = 1, runs+2
@@ -275,7 +303,15 @@ func (q *inquiry) each(among []*suspect) finding {
 	}
 	var named []*suspect
 	for _, f := range sure {
-		named = append(named, f.without...)
+		// No leader can commit in manual mode, whatever else has happened.
+		if s := f.without[0]; s.Code == "manual" && s.lasts() && q.outcome.Code == "noLeader" && q.outcome.Reason == "unable" {
+			return f
+		}
+		// Suspects of one kind are named as one cause, so leaving all of them out has to help too.
+		kin := slices.DeleteFunc(slices.Clone(named), func(s *suspect) bool { return !s.joins(f.without[0]) })
+		if len(kin) == 0 || q.test(append(kin, f.without...), replays, q.bound).gone {
+			named = append(named, f.without...)
+		}
 	}
 	limit := maxNamed
 	if q.undermines(named[0]) { // the rest only set the stage
@@ -314,9 +350,27 @@ func (q *inquiry) together(among []*suspect) finding {
 			}
 		}
 	}
+	f = q.dropMasked(f)
 	doubtful := len(f.without) == 1 || q.outcome.Code == "churn" || slices.ContainsFunc(f.without, func(s *suspect) bool { return !q.isNear(s) })
 	if !f.gone || doubtful && !q.reliable(f.without) {
 		return finding{}
+	}
+	return f
+}
+
+// dropMasked drops the suspects that only matter once the others are gone, and even then cause a clearly shorter wait.
+// They neither made the real wait longer nor could have caused it.
+func (q *inquiry) dropMasked(f finding) finding {
+	nearlyAll := q.actual * 9 / 10
+	for _, s := range slices.Backward(f.without) {
+		own := slices.DeleteFunc(slices.Clone(f.without), func(other *suspect) bool { return !s.joins(other) })
+		rest := slices.DeleteFunc(slices.Clone(f.without), s.joins)
+		if !q.wait || q.loose >= nearlyAll || len(own) == 0 || len(rest) == 0 || q.test(own, replays, nearlyAll).gone {
+			continue
+		}
+		if fewer := q.test(rest, replays, nearlyAll); fewer.gone {
+			f = fewer
+		}
 	}
 	return f
 }

@@ -12,7 +12,7 @@ import (
 	"raftplayground/raft/why"
 )
 
-// situations are what can stand in the way of a command, a read or an election. L is the leader, F1 and F2 are followers.
+// situations are what can block a command, a read or an election. L is the leader, F1 and F2 are followers.
 var situations = map[string][]string{
 	"nothing":                 nil,
 	"deposed":                 {`{"do":"partition","groups":[["L"]]}`, `{"do":"timeout","server":"F1"}`},

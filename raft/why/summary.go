@@ -80,7 +80,7 @@ func (v *view) blame(a *Answer, s *symptom, w *rewinder) *symptom {
 	return s
 }
 
-// accountFor reports whether an answer's causes include one of the faults that stand in the way, or if ending
+// accountFor reports whether an answer's causes include one of the faults that block the goal, or if ending
 // them would give the cluster a working leader too.
 func (v *view) accountFor(a *Answer, faults []Culprit) bool {
 	var undo []sim.Action

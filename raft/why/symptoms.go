@@ -25,6 +25,10 @@ type symptom struct {
 	timed     bool  // the wait is the one that the outcome reports
 	tolerated int64 // a size that needs no explanation
 
+	// remains advances a replay like measure, and reports whether it still has the outcome as the answer words it. The
+	// size can't always tell, because it has to suit replays with any timing. It may be nil.
+	remains func(r *rerun) bool
+
 	unsafe  bool                // the algorithm rules it out
 	lease   bool                // unless clocks or timeouts differ
 	premise func(*suspect) bool // the question takes these for granted

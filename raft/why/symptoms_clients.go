@@ -10,7 +10,7 @@ import (
 )
 
 // follow finds an operation in a replay, and returns where its progress is kept up to date. The workload's operations
-// differ from run to run, so its client's next one of the same kind stands in.
+// differ from run to run, so it follows the client's next operation of the same kind.
 func (r *rerun) follow(o *operation, pin bool, see func(*sim.Event)) *sim.Operation {
 	found, giving := new(sim.Operation), false
 	r.amend = func(position int, a *sim.Action) {

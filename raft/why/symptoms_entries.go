@@ -39,6 +39,16 @@ func (r *rerun) committed() (highest raft.Index) {
 	return highest
 }
 
+// committedBefore returns the highest index that a server had marked as committed before a time.
+func (h *History) committedBefore(at raft.Micros) (highest raft.Index) {
+	for index, all := range h.commits {
+		if len(all) > 0 && all[0].event.At < at {
+			highest = max(highest, index)
+		}
+	}
+	return highest
+}
+
 // stateOf returns a server of a replay. For a crashed server, it's the state on its disk.
 func (r *rerun) stateOf(id raft.NodeID) *server {
 	s := &server{id: id}
@@ -52,9 +62,18 @@ func (r *rerun) stateOf(id raft.NodeID) *server {
 // server has at a moment. With whole, that includes the rest of the leader's log.
 func awaitCommit(moment raft.Micros, id raft.NodeID, whole bool) func(*rerun, int64) int64 {
 	return func(r *rerun, limit int64) int64 {
+		// A restart resets a server's commit index, so the servers may all have forgotten how far the cluster had got.
+		target := r.v.history.committedBefore(min(r.c.Now(), r.fork))
+		r.see = func(e *sim.Event) {
+			if e.Kind == sim.Committed {
+				target = max(target, e.Fact.Index)
+			}
+		}
 		r.advance(moment, nil)
 		have := r.committed()
-		target := have
+		if target = max(target, have); id == raft.None {
+			target = have
+		}
 		switch leader := r.stateOf(newest(r.c)); {
 		case id == raft.None && !leader.up:
 			target++
@@ -161,7 +180,26 @@ func (v *view) entrySymptom(a *Answer, index raft.Index, asked *server, code str
 	s.since = min(s.since, s.until)
 	s.from = s.since + min(usualCommit/2, s.until-s.since)
 	s.wait, s.tolerated, s.measure = true, int64(usualCommit), awaitCommit(s.from, raft.None, true)
+	if s.outcome.At == 0 {
+		left := v.horizon(&Goal{})
+		if i := slices.IndexFunc(a.Claims, func(c Claim) bool { return c.Code == "reaches" }); i >= 0 {
+			left = a.Claims[i].At - v.now
+		}
+		s.remains = uncommitted(index, max(left/2, min(usualCommit, (v.now-s.since)/4)))
+	}
 	return s
+}
+
+// uncommitted reports whether the entry at an index, or the last one if the logs are shorter, is waiting to be committed
+// at the moment of the question and for some time after it. A replay may append that entry later than the real run did.
+func uncommitted(index raft.Index, span raft.Micros) func(*rerun) bool {
+	return func(r *rerun) bool {
+		r.advance(r.v.now, nil)
+		target := min(index, r.c.LastIndex())
+		done := r.committed() >= target
+		r.see = func(e *sim.Event) { done = done || learns(e, target) }
+		return !r.advance(r.v.now+span, func() bool { return done })
+	}
 }
 
 // forceSymptom is an entry that a forced recovery gave up.

@@ -137,17 +137,21 @@ func (v *view) oustingSymptom(i int) *symptom {
 	if c.aborted.exists() { // without the delay, the leader would have changed earlier
 		s.since, s.from = c.aborted.At-v.leadUp()/2, max(s.from, c.aborted.At+(c.fired.At-c.aborted.At)/2)
 	}
-	switch l.end.Reason {
-	case "noQuorum":
+	if l.end.Reason == "noQuorum" {
 		s.involved = nil
-	case "crashed", "frozen": // other faults only decided whom it hit
-		s.premise = func(x *suspect) bool {
-			few, _ := sides(x.Links, len(v.servers))
-			own := x.isolates(l.server) && x.At >= l.elected.At && (x.Code != "cut" || slices.Contains(few, l.server))
-			return !own && f.At == l.ended.At
-		}
 	}
 	s.from = min(s.from, f.At-1)
+	s.remains = func(r *rerun) bool { return countChanges(f.At-1, f.At)(r, 0) > 0 }
+	if (l.end.Reason == "crashed" || l.end.Reason == "frozen") && f.At == l.ended.At { // other faults only decided whom it hit
+		s.premise = func(x *suspect) bool {
+			few, _ := sides(x.Links, len(v.servers))
+			return !x.isolates(l.server) || x.At < l.elected.At || x.Code == "cut" && (f.Peer == raft.None || !slices.Contains(few, l.server))
+		}
+		if f.Peer == raft.None { // a partition could have had the leader replaced, but so far it has only stopped
+			s.measure = countChanges(s.from, f.At)
+			return s
+		}
+	}
 	end := f.At
 	if i+1 < len(leaders) {
 		end = min(max(end, leaders[i+1].elected.At), end+v.leadUp())

@@ -16,7 +16,7 @@ import (
 )
 
 var (
-	answers   = flag.Int("answers", 2500, "how many answers to check")
+	answers   = flag.Int("answers", 4000, "how many answers to check")
 	firstSeed = flag.Uint64("first-seed", 1, "the seed of the first scenario")
 	show      = flag.String("show", "", "log the answers that contain a claim with this code")
 )

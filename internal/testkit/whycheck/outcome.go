@@ -148,6 +148,14 @@ func (m *measure) of(r *Run) (n int64, ok bool) {
 	case "conflict":
 		return size(r.disagrees(c.Index)), true
 	case "leaderChange":
+		// If the answer says that a stopped leader was replaced, it isn't enough that a replay doesn't stop it.
+		stopped := m.real.past.has(func(e *event) bool {
+			return e.at == at && e.server == c.Server && (e.kind == sim.Crashed || e.kind == sim.Frozen)
+		})
+		next := m.real.past.first(func(e *event) bool { return e.at >= at && e.server == c.Peer && wins(e) })
+		if stopped && next != nil && between(m.from+1, min(next.at, m.until), func(e *event) bool { return wins(e) && e.server != c.Server }) > 0 {
+			return 1, true
+		}
 		old := r.ledAt(at - 1)
 		return size(old == raft.None || between(at, at, func(e *event) bool {
 			return wins(e) || e.server == old && (e.stepsDown() || e.kind == sim.Crashed || e.kind == sim.Frozen)
@@ -155,7 +163,8 @@ func (m *measure) of(r *Run) (n int64, ok bool) {
 	case "churn":
 		return between(m.from, min(m.until, m.real.Now()), wins), true
 	case "slowElection":
-		won := r.past.first(func(e *event) bool { return e.at >= at-c.Span && wins(e) })
+		// A replay with later commands runs on, but a later election isn't the one in question.
+		won := r.past.first(func(e *event) bool { return e.at >= at-c.Span && e.at <= m.until && wins(e) })
 		if won == nil {
 			return forever * size(r.ledAt(at) == raft.None), true
 		}
