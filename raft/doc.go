@@ -47,6 +47,7 @@
 //	transfer.go      leadership transfer (D §3.10)
 //
 //	replication.go   AppendEntries, on the leader and on the follower (§5.3)
+//	noop.go          proposing an entry without a command
 //	commit.go        committing entries (§5.3, §5.4.2)
 //	persistence.go   what must be on disk before a message is sent (Figure 2)
 //	ready.go         the work for the host

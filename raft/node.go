@@ -168,16 +168,6 @@ func (n *Node) Beat(now Micros) {
 // entry of another term is committed at that index, the command is lost. Propose fails with ErrNotLeader,
 // ErrTransferring or ErrFull. The Node keeps data, which must not be modified afterwards.
 func (n *Node) Propose(now Micros, data []byte) (Index, Term, error) {
-	return n.propose(now, Normal, data)
-}
-
-// ProposeNoOp is like Propose for an entry without a command. It costs the same messages and disk writes as any other entry.
-func (n *Node) ProposeNoOp(now Micros) error {
-	_, _, err := n.propose(now, NoOp, nil)
-	return err
-}
-
-func (n *Node) propose(now Micros, kind EntryKind, data []byte) (Index, Term, error) {
 	n.advance(now)
 	if !n.applies(RuleLeaderAppends, n.role == Leader) {
 		return 0, 0, ErrNotLeader
@@ -188,7 +178,7 @@ func (n *Node) propose(now Micros, kind EntryKind, data []byte) (Index, Term, er
 	if n.opt.MaxUncommitted > 0 && n.log.lastIndex()-n.commitIndex >= Index(n.opt.MaxUncommitted) {
 		return 0, 0, ErrFull
 	}
-	n.appendToOwnLog(RuleLeaderAppends, kind, data)
+	n.appendToOwnLog(RuleLeaderAppends, Normal, data)
 	return n.log.lastIndex(), n.currentTerm, nil
 }
 
