@@ -77,6 +77,7 @@ var raftChecks = checks{
 	sim.Restarted:     {(*watcher).diskSurvives},
 	sim.Wiped:         {(*watcher).diskSurvives},
 	sim.Forced:        {(*watcher).beginsAgain},
+	sim.Loaded:        {(*watcher).regains},
 	sim.Invoked:       {(*watcher).invoked},
 	sim.Returned:      {(*watcher).returned},
 }
@@ -106,8 +107,9 @@ func All() sim.Checker {
 type watcher struct {
 	checks   *checks // those of the algorithm that the run has
 	fallen   map[Property]bool
-	servers  []shadow // by id - 1
-	diskLost bool     // whether any server has lost its disk
+	servers  []shadow    // by id - 1
+	diskLost bool        // whether any server has lost its disk
+	forced   raft.NodeID // the server from which the latest new cluster was forced
 
 	leaders   []elected // by term
 	entries   seenEntries

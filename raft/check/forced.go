@@ -9,6 +9,7 @@ import (
 // here on only what this server has on its disk counts as decided.
 func (w *watcher) beginsAgain(e *sim.Event) *sim.Violation {
 	s := w.shadow(e.Server)
+	w.forced = e.Server
 	s.disk.hard, s.term, s.since = e.Hard, e.Hard.CurrentTerm, since{e.Seq, e.Seq, e.Seq, e.Seq, e.Seq}
 	s.disk.log.append(e.Entries)
 	s.disk.seq, s.log = e.Seq, s.disk.log.clipped()
@@ -23,6 +24,18 @@ func (w *watcher) beginsAgain(e *sim.Event) *sim.Violation {
 	w.applied.cut(e.FromIndex)
 	for _, o := range w.objects {
 		o.unsure = true // its last value may be one of those that are lost
+	}
+	return nil
+}
+
+// regains accepts the snapshot of a forced server, which can bring back entries that an earlier forced cluster gave up.
+func (w *watcher) regains(e *sim.Event) *sim.Violation {
+	if e.Server != w.forced || e.Snapshot == nil || e.Snapshot.Index <= w.applied.last() {
+		return nil
+	}
+	w.applied = ledger[application]{base: e.Snapshot.Index}
+	for _, o := range w.objects {
+		o.unsure = true
 	}
 	return nil
 }
