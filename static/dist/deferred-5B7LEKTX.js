@@ -1,1 +1,0 @@
-import{H as b,J as c,K as d}from"./chunk-6VSDBLHR.js";import{n as a}from"./chunk-ZV5I27LI.js";import"./chunk-AAP57Q3R.js";import"./chunk-M24VMNCS.js";export{b as backfill,c as explain,d as open,a as readBy};

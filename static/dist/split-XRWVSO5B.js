@@ -1,0 +1,1 @@
+import"./chunk-EFV4K4DC.js";import"./chunk-JZKH4AUQ.js";
