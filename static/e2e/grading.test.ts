@@ -107,7 +107,8 @@ test("a student in a sandboxed frame is graded on correctness, and the teacher r
   await button(frame, "ui.practice.exam.submit").click();
   const verdict = await marked(frame);
   await frame.goto(frame.url());
-  const status = verdict === "right" ? "Correct · Points: 1" : "1 attempt left";
+  // This exercise has three choices, so it allows one attempt although the assignment allows two.
+  const status = verdict === "right" ? "Correct · Points: 1" : "Wrong · No attempts left";
   assert.equal(await frame.locator(".results span").first().textContent(), status);
 
   await teacher.reload();
