@@ -2,6 +2,7 @@ package labtrace
 
 import (
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -12,7 +13,7 @@ import (
 const (
 	// startedVariable lists the servers of the current cluster that have started before.
 	startedVariable = "RAFT_TRACE_STARTED"
-	// markerVariable names an empty file that exists until the cluster's test ends.
+	// markerVariable names a file that exists until the cluster's test ends. It lists the shared conventions.
 	markerVariable = "RAFT_TRACE_MARKER"
 )
 
@@ -60,6 +61,31 @@ func hasEnded() bool {
 	}
 	_, err := os.Stat(name)
 	return os.IsNotExist(err)
+}
+
+// The conventions that only a server with no saved state can show.
+const (
+	onePastCommit  = "onePastCommit"
+	unreadableVote = "unreadableVote"
+)
+
+// share passes a convention on to the servers that will restart in new processes.
+func share(convention string) {
+	if file, err := os.OpenFile(os.Getenv(markerVariable), os.O_WRONLY|os.O_APPEND, 0); err == nil {
+		fmt.Fprintln(file, convention)
+		file.Close()
+	}
+}
+
+func isShared(convention string) bool {
+	file, err := os.Open(os.Getenv(markerVariable))
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	var text strings.Builder
+	_, err = io.Copy(&text, file)
+	return err == nil && strings.Contains(text.String(), convention)
 }
 
 // exitWithTester ends a server's process if the tester dies, as it does on a panic or a timeout. The server would

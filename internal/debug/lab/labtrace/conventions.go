@@ -10,6 +10,8 @@ type conventions struct {
 
 	roles            roleMeanings
 	isCommitRelative bool // whether commitIndex counts from the start of the slice
+	commitExcess     int  // 1 if commitIndex and leaderCommit point one past the last committed entry
+	appliesCommit    bool // whether a server has applied the entry at its commitIndex
 	hidesNoOps       bool // whether ApplyMsg numbers only the entries that have a command
 
 	// keepsHead is whether the log starts with a placeholder after a snapshot.
@@ -28,11 +30,12 @@ func (s *Server) learnConventions(term int) {
 	if !learned.isKnown {
 		learned.isZeroBased = s.isZeroBased()
 	}
-	if !learned.isKnown && term == 0 {
-		votedFor, _ := s.vote()
+	// Some students start in term 1, and some campaign inside Make.
+	if votedFor, _ := s.vote(); !learned.isKnown && (term == 0 || term == 1 && s.isNew && votedFor != s.me) {
 		learned.isKnown, learned.isVoteUnreadable, learned.counters = true, votedFor != none, countersOf(s.raft)
 	}
-	if learned.isVoteUnreadable {
+	if learned.isVoteUnreadable || isShared(unreadableVote) {
+		share(unreadableVote)
 		s.layout.votedFor = nil
 	}
 }

@@ -68,9 +68,13 @@ func (s *Server) doubt(by witness, distance int) {
 		warn("the log is not traced, because your messages and ApplyMsgs put its entries at other indexes; give each entry an Index field")
 		s.retract(unknownLog)
 	default:
-		warn("log indexes are not traced, because your messages number the entries differently than the tracer expected")
-		s.retract(unknownLog, unknownCommit, unknownIndexes)
+		s.retractIndexes()
 	}
+}
+
+func (s *Server) retractIndexes() {
+	warn("log indexes are not traced, because your messages number the entries differently than the tracer expected")
+	s.retract(unknownLog, unknownCommit, unknownIndexes)
 }
 
 // claim says that a command is at an index. An empty command claims nothing.
@@ -122,22 +126,4 @@ func (s *Server) checkCampaign(term, lastLogIndex int) int {
 		}
 	}
 	return paperIndex(lastLogIndex - bias.value)
-}
-
-// checkCommit is called with an index that the server treats as committed.
-func (s *Server) checkCommit(by witness, index int) {
-	// Between Lock and Unlock, commitIndex can be ahead of the trace.
-	if !s.observed || s.holder != 0 || s.layout == nil || s.layout.commit == nil || index < s.log.view.first {
-		return
-	}
-	if index <= s.state.commit {
-		s.commitDoubts &^= by
-	} else if s.commitDoubts |= by; s.commitDoubts.isSeveral() {
-		s.retractCommit()
-	}
-}
-
-func (s *Server) retractCommit() {
-	warn("commitIndex is not traced, because the value that the tracer read doesn't fit your messages and your log")
-	s.retract(unknownCommit)
 }

@@ -17,6 +17,7 @@ type style struct {
 	offset         string // "", "last" for the snapshot's last index, or "first" for the index after it
 	spare          string // "", "blank" for unused slots, or "stale" if truncation only lowers a counter
 	relativeCommit bool
+	commitExcess   int  // how far commitIndex and leaderCommit point past the last committed entry
 	sendsLength    bool // RequestVote has the last index plus 1
 	hidesCounter   bool // the counter has a name that says nothing
 }
@@ -112,6 +113,8 @@ func (p *program) store() {
 		p.rf.CommitIndex = p.commitsFrom
 	} else if p.relativeCommit {
 		p.rf.CommitIndex = p.commit - base
+	} else {
+		p.rf.CommitIndex += p.commitExcess
 	}
 }
 
@@ -152,7 +155,7 @@ type tracedLine struct {
 	Log           []entry
 	Snapshot      struct{ Index int }
 	Unknown       []string
-	Send          struct{ PrevLogIndex, LastLogIndex int }
+	Send          struct{ PrevLogIndex, LastLogIndex, LeaderCommit int }
 }
 
 // read takes in what has been traced since the last call, and returns the last line.
@@ -237,8 +240,10 @@ func (p *program) campaign(lastLogIndex int) int {
 
 // send sends the last entry, and returns the prevLogIndex that the trace shows.
 func (p *program) send(previous int) int {
-	p.call("AppendEntries", appendArgs{p.rf.CurrentTerm, p.own(previous), p.own(p.commit), p.log[len(p.log)-1:]})
-	return p.read().Send.PrevLogIndex
+	p.call("AppendEntries", appendArgs{p.rf.CurrentTerm, p.own(previous), p.own(p.commit) + p.commitExcess, p.log[len(p.log)-1:]})
+	sent := p.read().Send
+	p.compare(unknownIndexes, sent.LeaderCommit, p.commit)
+	return sent.PrevLogIndex
 }
 
 func (p *program) lead(commands string) {
@@ -283,7 +288,7 @@ func (p *program) live() {
 }
 
 func TestUsualStylesAreTracedExactly(t *testing.T) {
-	for _, numbering := range []style{{}, {sendsLength: true}, {relativeCommit: true}, {fromZero: true, commitsFrom: -1}} {
+	for _, numbering := range []style{{}, {sendsLength: true}, {relativeCommit: true}, {fromZero: true, commitsFrom: -1}, {commitsFrom: 1, commitExcess: 1}} {
 		for _, placeholder := range []string{"", "blank", "term", "entry"} {
 			for _, offset := range []string{"", "last"} {
 				for _, spare := range []string{"", "blank", "stale"} {

@@ -18,17 +18,17 @@ import (
 // that Go 1.15 has it: most labs until 2024 are built with that version.
 const inGo115 = `
 atomic.Load atomic.LoadInt32 atomic.LoadInt64 atomic.Store atomic.Value bytes.Equal bytes.NewReader
-crc32.ChecksumIEEE filepath.Join fmt.Fprintf fmt.Fprintln fmt.Sprint fmt.Sprintf gob.Decode gob.NewDecoder io.EOF
+crc32.ChecksumIEEE filepath.Join fmt.Fprintf fmt.Fprintln fmt.Sprint fmt.Sprintf gob.Decode gob.NewDecoder io.Copy io.EOF
 io.Writer json.Marshal os.Args os.Close os.Exit os.Getenv os.Getpid os.Getppid os.IsNotExist os.O_CREATE os.O_EXCL
-os.O_WRONLY os.OpenFile os.Remove os.Setenv os.Stat os.Stdout os.TempDir os.Unsetenv reflect.Anonymous reflect.Array
+os.O_APPEND os.O_WRONLY os.Open os.OpenFile os.Remove os.Setenv os.Stat os.Stdout os.TempDir os.Unsetenv reflect.Anonymous reflect.Array
 reflect.Bool reflect.CanAddr reflect.Chan reflect.Elem reflect.Field reflect.FieldByName reflect.Float
 reflect.Float32 reflect.Float64 reflect.Index reflect.Int reflect.Int32 reflect.Int64 reflect.Interface
 reflect.IsValid reflect.Kind reflect.Len reflect.Map reflect.Name reflect.NumField reflect.PkgPath reflect.Pointer
 reflect.Ptr reflect.Slice reflect.String reflect.Struct reflect.Type reflect.TypeOf reflect.Uint reflect.Uint32
 reflect.Uint64 reflect.Uint8 reflect.UnsafeAddr reflect.Value reflect.ValueOf regexp.MatchString regexp.MustCompile
 regexp.Regexp runtime.Stack sort.Search sort.Strings
-strconv.Itoa strconv.ParseInt strings.Contains strings.HasPrefix strings.HasSuffix
-strings.Join strings.LastIndex strings.ReplaceAll strings.Split strings.ToLower strings.ToValidUTF8 sync.Lock
+strconv.Itoa strconv.ParseInt strings.Builder strings.Contains strings.HasPrefix strings.HasSuffix
+strings.Join strings.LastIndex strings.ReplaceAll strings.Split strings.String strings.ToLower strings.ToValidUTF8 sync.Lock
 sync.Mutex sync.RWMutex sync.Unlock time.AfterFunc time.Millisecond time.Now time.Sleep time.Stop time.Timer
 time.UnixNano unsafe.Pointer
 `

@@ -21,7 +21,7 @@ type messageField struct {
 }
 
 const (
-	previousWord = `(?:prev?|previous)(?:log|entry)?\.?`
+	previousWord = `(?:leader)?(?:prev?|previous)(?:log|entry)?\.?`
 	lastWord     = `(?:candidate)?(?:last|latest)(?:log|entry)*\.?`
 )
 

@@ -46,6 +46,9 @@ func Calling(end interface{}, method *string, args interface{}) *RPC {
 	*method += fmt.Sprintf("#%d#%d", s.me, call.id)
 	message := describe(call.name, v)
 	call.term, _ = message["term"].(int)
+	if commit, ok := message["leaderCommit"].(int); ok {
+		message["leaderCommit"] = s.checkLeaderCommit(commit)
+	}
 	isSettled := s.holder == 0 || s.holder == caller
 	if call.name == requestVote {
 		s.asks(call.term)

@@ -17,6 +17,7 @@ type Persister interface {
 type Server struct {
 	me, size int
 	stopped  bool
+	isNew    bool // whether it started with an empty persister
 	raft     reflect.Value
 	layout   *layout // nil if the state can't be read
 	keep     []interface{}
@@ -63,7 +64,7 @@ func Starting(peers interface{}, me int, persister Persister, applyCh interface{
 	ends := reflect.ValueOf(peers)
 	s := &Server{me: me, size: ends.Len(), raftState: persister.ReadRaftState(), unknown: map[string]bool{}, handlers: map[int]bool{}}
 	snapshot := persister.ReadSnapshot()
-	s.hasSnapshot = len(snapshot) > 0
+	s.isNew, s.hasSnapshot = len(s.raftState) == 0, len(snapshot) > 0
 	mu.Lock()
 	defer mu.Unlock()
 	s.log.setSnapshot(snapshot)

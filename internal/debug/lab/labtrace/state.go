@@ -78,6 +78,7 @@ type state struct {
 	ownCommit              int // commitIndex as the student counts it
 	role                   string
 	next, match            string
+	isMatchOnePast         bool // whether matchIndex points one past the last matching entry
 }
 
 // observe traces what has changed. The caller must hold Raft's lock.
@@ -110,6 +111,9 @@ func (s *Server) observe() {
 	}
 	oldBase := s.log.placed.base
 	s.observeLog(changes)
+	if isFirst {
+		s.learnCommit()
+	}
 	if s.saved != nil {
 		changes["saved"], s.saved = s.saved, nil
 	}
@@ -147,7 +151,6 @@ func (s *Server) begin(term int) {
 	s.observed = true
 	s.state.votedFor = none
 	s.learnConventions(term)
-	s.state.ownCommit, _ = s.layout.commit.number(s.raft)
 	// A Raft that has never saved anything may be from before the persistence lab.
 	if len(s.raftState) > 0 {
 		s.saved = s.persistent()
@@ -178,36 +181,6 @@ func serverOrNull(server int) interface{} {
 		return nil
 	}
 	return server
-}
-
-// commitIndex reads commitIndex. oldBase is where the log began at the last observation.
-func (s *Server) commitIndex(oldBase int) (int, bool) {
-	own, ok := s.layout.commit.number(s.raft)
-	if !ok {
-		return 0, false
-	}
-	base := s.log.placed.base
-	// Some students count from the start of the slice, and adjust their indexes whenever they trim it.
-	if base > oldBase && own < s.state.ownCommit && own < s.log.placed.first-1 {
-		learned.isCommitRelative = true
-	}
-	// Without the log, that can't be told from a commitIndex that really decreases.
-	if own < s.state.ownCommit && s.log.snapshot.data != nil && !s.hasLog() {
-		s.retractCommit()
-	}
-	s.state.ownCommit = own
-	// A guess that puts commitIndex past the end of the log, or that depends on a misplaced log, is no evidence.
-	if learned.isCommitRelative && (s.unknown[unknownLog] || base+own > s.log.view.last()) {
-		s.retractCommit()
-	}
-	if s.unknown[unknownCommit] {
-		return 0, false
-	}
-	if learned.isCommitRelative {
-		return base + own, true
-	}
-	// A value from before the snapshot says nothing: it is either relative, or not restored after a restart.
-	return paperIndex(own), paperIndex(own) >= s.log.placed.first-1
 }
 
 // persistent describes the persistent state in memory, which is what a save at this moment stores.
