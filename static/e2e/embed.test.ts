@@ -290,15 +290,20 @@ test("the element out of view, as a module: it loads, begins, tells of goals and
   });
   assert.deepEqual(live, [3, "readOnly"]);
 
+  // The lesson's player loads only after the page has started the cluster, and must not undo that.
+  const played = v.page.locator("#lesson[data-played]").waitFor({ state: "attached" });
+  await v.page.route(/\/lesson-\w+\.js$/, (route) => played.then(() => route.continue()));
   await v.page.locator("#lesson").evaluate(async (element: RaftPlayground) => {
     await element.load({ lesson: "election", step: "first" });
     // What its question asks for comes true, too.
-    const reached = new Promise<void>((done) => element.addEventListener("goal", ({ detail }) => detail["goal"] === "asks" && done()));
+    element.addEventListener("goal", ({ detail }) => detail["goal"] === "asks" && element.toggleAttribute("data-reached", true));
     await element.play();
     await element.do({ do: "speed", x: 1 });
     element.scrollIntoView();
-    await reached;
+    element.toggleAttribute("data-played", true);
   });
+  await v.page.frameLocator("#lesson iframe").locator("body[data-exploring]").waitFor();
+  await v.page.locator("#lesson[data-reached]").waitFor();
 
   const violated = await v.page.locator("#pair").evaluate(async (element: RaftPlayground) => {
     await element.load({ servers: 2, seed: 7, paused: true });

@@ -44,10 +44,12 @@ class Session {
   #at = 0;
   #until: number | undefined;
 
-  constructor(deck: Deck, frame: Partial<Frame> = {}, saved: readonly Stop[] = []) {
+  constructor(deck: Deck, frame: Partial<Frame> = {}, saved: readonly Stop[] = [], { at = 0, isDriven = false } = {}) {
+    this.#at = at;
     const host = {
       cluster: () => this.cluster,
       send: async (command: Command) => this.#take(command),
+      isDriven: () => isDriven,
       changed: () => undefined,
       finished: () => void this.finished++,
     };
@@ -206,6 +208,13 @@ test("a saved trail is resumed, unless it names a card that no longer exists", a
   await first.press("next");
   assert.equal(await new Session(guided, {}, first.play.trail).press(), "card/1/0");
   assert.equal(await new Session({ ...guided, cards: [card("read", 0)] }, {}, first.play.trail).press(), "card/0/0");
+});
+
+test("a cluster that ran before the player started is rewound, unless the embedding page ran it", async () => {
+  const resumed = new Session(guided, {}, [], { at: 100 });
+  assert.deepEqual([await resumed.press(), resumed.cluster.at], ["card/0/0", 0]);
+  const driven = new Session(guided, {}, [], { at: 100, isDriven: true });
+  assert.deepEqual([await driven.press(), driven.sent], ["exploring/0/0", []]);
 });
 
 test("a step that Back opens starts at its last card, or at its task", async () => {

@@ -17,6 +17,8 @@ export type Host = {
   readonly cluster: () => Cluster;
   /** Resolves to whether the command took effect, once `cluster` shows its effect. */
   readonly send: (command: Command) => Promise<boolean>;
+  /** Whether the page that embeds the lesson has sent commands. It can do so before the player has loaded or is in view. */
+  readonly isDriven: () => boolean;
   readonly changed: () => void;
   /** Called when the learner moves on from the step's last card. */
   readonly finished: () => void;
@@ -228,7 +230,10 @@ export class Playthrough {
     this.#resetRound();
     if (this.#frame.startsAtEnd === true) this.#perform(() => this.#fastForward());
     else if (this.#trail.length === 1 && cluster.actions > this.#deck.start.actions) this.#takeOver();
-    else if (!this.#hasMovedInTask && (cluster.playing || !isAt(cluster, this.#expected))) this.#return(this.#trail);
+    else if (!this.#hasMovedInTask && (cluster.playing || !isAt(cluster, this.#expected))) {
+      if (this.#host.isDriven()) this.#takeOver();
+      else this.#return(this.#trail);
+    }
     this.#host.changed();
   }
 

@@ -179,6 +179,7 @@ export class Player extends PlayerBase {
       const host = {
         cluster: () => this.#cluster(),
         send: (command: Command) => this.#send(command),
+        isDriven: () => document.body.hasAttribute("data-driven"),
         changed: () => this.#changed(),
         finished: () => (isReview ? this.#reviewNext() : this.#open(lesson.steps[index + 1])),
       };
