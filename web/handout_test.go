@@ -41,8 +41,12 @@ func TestHandoutOfALessonWithExperiments(t *testing.T) {
 		}
 	}
 	_, step, _ := strings.Cut(s.get("/lessons/tuning?lang=en&print=worksheet").body, `id="spread"`)
-	if step, _, _ = strings.Cut(step, "</section>"); strings.Contains(step, `class="figure"`) || !strings.Contains(step, "chart appears") {
-		t.Error("a step about a chart must say where the chart is, and print no ring")
+	if step, _, _ = strings.Cut(step, "</section>"); strings.Contains(step, `class="figure"`) || !strings.Contains(step, "spread=150") {
+		t.Error("a question about a chart must print the curve from before the prediction, and no ring")
+	}
+	_, key, _ := strings.Cut(s.get("/lessons/tuning?lang=en&print=answers").body, `class="answers"`)
+	if !regexp.MustCompile(`<pg-experiment [^>]*spread=5[&"]`).MatchString(key) {
+		t.Error("the answer key lacks the result's curve")
 	}
 	link := regexp.MustCompile(`href="(/experiments/downtime\?[^"]+)"`).FindStringSubmatch(s.get("/lessons/tuning?print=worksheet").body)
 	if link == nil || s.get(html.UnescapeString(link[1])).StatusCode != http.StatusOK {

@@ -49,3 +49,18 @@ test("the learner predicts a curve, runs it, and asks Why? about one of its runs
   await v.page.keyboard.press("Escape");
   assert.equal((await learner.next()).kind, "act", "the lesson goes on after the dialog");
 });
+
+test("a handout prints once its charts are drawn", async ({ program, visit }) => {
+  const v = await visit(`${program.url}/teaching?lang=en`);
+  await v.page.addInitScript(() => {
+    window.print = () => {
+      const states = [...document.querySelectorAll<HTMLElement>("pg-experiment")].map(
+        ({ dataset }) => dataset["state"],
+      );
+      document.body.dataset["printed"] = states.join(" ");
+    };
+  });
+  await v.page.goto(`${program.url}/lessons/tuning?lang=en&print=worksheet#text`);
+  // The fourth question has no earlier curve, so its axes are empty.
+  assert.equal(await v.page.locator("body[data-printed]").getAttribute("data-printed"), "done done done paused done");
+});

@@ -161,7 +161,7 @@ test("static exports", async (t) => {
       await page.goto(`${site}/teaching/`, { waitUntil: "commit" });
       await page.locator(`html[lang="zh-Hans"] .print a[href*="/${OWN}?print=answers"]`).click();
       await page.locator("section.answers").waitFor({ state: "attached" });
-      await page.waitForFunction("prints > 0");
+      await page.waitForFunction(() => Reflect.get(window, "prints") > 0);
       await page.emulateMedia({ media: "print" });
       const [, printed = ""] = (await page.locator(".qr p").innerText()).split("\n");
       assert.equal(printed, `${site}/lessons/${OWN}?lang=zh`);

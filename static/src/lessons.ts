@@ -10,6 +10,7 @@ import { readProgress, told } from "./lesson/progress";
 import { localCode, syncAll } from "./lesson/saved";
 import { listAssignments, startInAssignment } from "./views/assignment-links";
 import { showProgress } from "./views/course-map";
+import { printHandout } from "./views/handout";
 import { connectSavedPage } from "./views/saved-page";
 
 function show(): void {
@@ -53,7 +54,7 @@ if (savedPage !== null) void connectSavedPage(savedPage);
 const resume = document.querySelector<HTMLAnchorElement>(".resume a");
 if (location.hash === "#continue" && resume !== null) location.replace(resume.href);
 for (const other of document.querySelectorAll<HTMLAnchorElement>("a[hreflang]")) other.hash = location.hash;
-if (document.querySelector("main[data-print]") !== null) addEventListener("load", () => print());
+if (document.querySelector("main[data-print]") !== null) addEventListener("load", () => void printHandout());
 else if (enrollments().length === 0) begin();
 else void refreshEnrollments().then(show).then(begin); // the teacher may have added this lesson since
 addEventListener("pageshow", show); // also where the page comes back from the browser's memory

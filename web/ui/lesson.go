@@ -59,7 +59,7 @@ type LessonStep struct {
 	Stars  string       `json:"stars,omitempty"` // what the second and the third star are for
 	Graded *GradedStep  `json:"graded,omitempty"`
 
-	experiment string      // the path of the experiment's own page, if the step has one
+	experiment *lesson.Experiment
 	takeaway   *LessonPart // the text about its result
 }
 
@@ -147,9 +147,7 @@ func linkTo(l lesson.Listing, p *i18n.Printer) *LessonLink {
 func stepOf(s *lesson.Step, text *lesson.StepText, p *i18n.Printer, html func(string) string) LessonStep {
 	step := LessonStep{ID: s.ID, Title: text.Title.Text, Text: html(text.Body), Fresh: s.Start != nil, Print: s.Fingerprint, Shows: s.Shows,
 		Ask: partsOf(s.Ask, text, html), Goals: partsOf(s.Goals, text, html), Hints: []string{}}
-	if e := s.Experiment; e != nil {
-		step.experiment = "/experiments/" + e.Name + "?" + e.Params
-	}
+	step.experiment = s.Experiment
 	if part := s.Takeaway(text); part != nil {
 		step.takeaway = &LessonPart{Label: part.Heading.Text, Said: html(part.Body)}
 	}
