@@ -14,6 +14,8 @@ type conventions struct {
 	appliesCommit    bool // whether a server has applied the entry at its commitIndex
 	hidesNoOps       bool // whether ApplyMsg numbers only the entries that have a command
 
+	voteStatus, appendStatus statusMeanings
+
 	// keepsHead is whether the log starts with a placeholder after a snapshot.
 	keepsHead struct{ is, known bool }
 	// lastLogIndex is how far every RequestVote so far has been from the end of its sender's log.

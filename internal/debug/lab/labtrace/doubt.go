@@ -93,7 +93,8 @@ func claimOf(m request) claim {
 	return claim{}
 }
 
-// checkClaim compares a claim with the traced log. A command that isn't in the log at all says nothing about indexes.
+// checkClaim compares a claim with the traced log. A command that isn't in the log at all says nothing about indexes,
+// but the slice may not be the log.
 func (s *Server) checkClaim(by witness, c claim) {
 	// A witness that has agreed with this placement of the log, and now disagrees, shows a bug and not a convention.
 	if c.command == "" || !s.hasLog() || s.log.agreed&by != 0 {
@@ -103,6 +104,11 @@ func (s *Server) checkClaim(by witness, c claim) {
 		s.log.agreed |= by
 	} else if ok {
 		s.doubt(by, c.index-index)
+	} else if s.log.agreed == 0 && s.holder == 0 && c.index >= s.log.view.first {
+		if s.log.missing |= by; s.log.missing.isSeveral() {
+			warn("the log is not traced, because the field " + s.layout.log.label + " lacks entries that the server uses")
+			s.retract(unknownLog)
+		}
 	}
 }
 

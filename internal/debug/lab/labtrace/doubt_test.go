@@ -404,3 +404,20 @@ func TestSavedSnapshot(t *testing.T) {
 	r.want(r.change(func() { SavingState(r.disk, []byte{2}) }), `{saved:{lastIndex:2,snapshot:2,term:1,votedFor:null}}`)
 	r.want(r.change(func() { Saving(r.disk, []byte{2}, nil) }), `{saved:{lastIndex:2,snapshot:0,term:1,votedFor:null}}`)
 }
+
+func TestSliceThatIsNotTheLog(t *testing.T) {
+	rf := &struct {
+		Mu          Mutex
+		CurrentTerm int
+		Log         map[int]plainEntry
+		Pending     []plainEntry
+	}{}
+	p := &program{rig: start(t, rf, &rf.Mu, &disk{})}
+	p.handle("AppendEntries", appendArgs{Term: 1, Entries: []plainEntry{a}}, &struct{ Success bool }{true}, func() {
+		p.change(func() { rf.CurrentTerm, rf.Log = 1, map[int]plainEntry{1: a} })
+	})
+	p.apply(1, a.Command)
+	if p.read(); !slices.Equal(p.unknown, []string{unknownLog}) {
+		t.Errorf("%v are unknown", p.unknown)
+	}
+}

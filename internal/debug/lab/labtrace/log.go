@@ -69,6 +69,7 @@ type logTracker struct {
 	placed          placedLog   // where the log was at the last observation, without its slice
 	usedEnd         int         // the index of the last slot that wasn't blank
 	agreed          witness     // who has confirmed this placement
+	missing         witness     // who has used an entry that isn't in the slice, before anyone confirmed it
 	hasBlankEntries bool        // whether a leader has sent blank entries, which are then not spare slots
 	offers          map[int]int // the terms of the snapshots that leaders have sent, by index
 	snapshot        struct {
@@ -236,7 +237,7 @@ func (s *Server) observeLog(line fields) {
 	old := s.log.view
 	from := s.firstChange(p)
 	if p.first != old.first || p.base != s.log.placed.base {
-		s.log.agreed = 0
+		s.log.agreed, s.log.missing = 0, 0
 	} else if term, _ := s.layout.term.number(s.raft); from <= old.last() && from <= p.last() && len(s.handlers) == 0 && p.termAt(from) == term {
 		s.doubt(byWriting, from-1-old.last())
 	}

@@ -114,18 +114,29 @@ func messageLayoutOf(t messageType) map[string]*field {
 	return found
 }
 
-// request is what an AppendEntries says about the log, in the student's numbering.
+// position names an entry, in the paper's numbering.
+type position struct{ index, term int }
+
+// request is what an AppendEntries says about the log.
 type request struct {
-	prevLogIndex int
+	prevLogIndex int // in the student's numbering
 	entries      []entry
+	end          position // the last entry that it carries or builds on; zero if unknown
 }
 
 func requestOf(args reflect.Value) request {
 	layout := messageLayoutOf(messageType{appendEntries, pointee(args.Type())})
 	var m request
 	m.prevLogIndex, _ = layout["prevLogIndex"].number(args)
-	if entries := layout["entries"].in(args); entries.IsValid() {
-		m.entries = entriesIn(entries)
+	entries := layout["entries"].in(args)
+	if !entries.IsValid() {
+		return m
+	}
+	m.entries = entriesIn(entries)
+	if count := len(m.entries); count > 0 {
+		m.end = position{paperIndex(m.prevLogIndex + count), m.entries[count-1].Term}
+	} else if term, ok := layout["prevLogTerm"].number(args); ok {
+		m.end = position{paperIndex(m.prevLogIndex), term}
 	}
 	return m
 }

@@ -58,11 +58,11 @@ func (s *Server) role(before state) string {
 	case meaning != "":
 	case r.current == follower || r.current == candidate || r.current == leader:
 		meaning = r.current
-	case isFirst && term == 0, s.handlers[s.holder] && !isFirst && (isNewTerm || r.current != previous) && !learned.roles.has(follower):
+	case isFirst && term == 0, s.handlers[s.holder] != nil && !isFirst && (isNewTerm || r.current != previous) && !learned.roles.has(follower):
 		meaning = follower
 	case campaigns && !isAnswered: // if replies arrived before the lock was released, the server may have won already
 		meaning = candidate
-	case !isSeen && before.role == candidate && !isNewTerm && isAnswered && !s.handlers[s.holder]:
+	case !isSeen && before.role == candidate && !isNewTerm && isAnswered && s.handlers[s.holder] == nil:
 		meaning = leader
 	}
 	if meaning != "" || r.hasChanged {

@@ -14,9 +14,11 @@ type RPC struct {
 	server   *Server
 	peer, id int64
 	name     string
-	term     int   // the request's, or 0 if unknown
-	handler  int   // the goroutine that handles it
-	claim    claim // that of an AppendEntries that is being handled
+	term     int      // the request's, or 0 if unknown
+	handler  int      // the goroutine that handles it
+	claim    claim    // that of an AppendEntries that is being handled
+	end      position // the last entry that such an AppendEntries carries or builds on
+	outcome  outcome
 }
 
 var (
@@ -115,9 +117,12 @@ func (r *RPC) Handling(args reflect.Value) {
 	mu.Lock()
 	defer mu.Unlock()
 	s := r.server
-	s.handlers[r.handler] = true
+	s.handlers[r.handler] = r
 	r.name = typeOf(r.name, indirect(args))
 	r.term, _ = messageLayoutOf(messageType{r.name, pointee(args.Type())})["term"].number(args)
+	if r.term > s.votes.heard[int(r.peer)] {
+		s.votes.heard[int(r.peer)] = r.term
+	}
 	if r.name == installSnapshot {
 		message := describe(r.name, args)
 		index, _ := message["lastIncludedIndex"].(int)
@@ -128,7 +133,7 @@ func (r *RPC) Handling(args reflect.Value) {
 	}
 	if r.name == appendEntries {
 		m := requestOf(args)
-		r.claim = claimOf(m)
+		r.claim, r.end = claimOf(m), m.end
 		s.log.hasBlankEntries = s.log.hasBlankEntries || m.hasBlankEntries()
 	}
 	r.receive(r.name)
@@ -144,6 +149,11 @@ func (r *RPC) Handled(reply reflect.Value) {
 	s := r.server
 	delete(s.handlers, r.handler)
 	message := describe(r.name+"Reply", reply)
+	if key := resultKeys[r.name]; key != "" && message[key] == nil {
+		if isAccepted, ok := r.result(reply); ok {
+			message[key] = isAccepted
+		}
+	}
 	if !s.observed && s.layout != nil && !s.isLockless && (message["voteGranted"] == true || message["success"] == true) {
 		s.isLockless = true
 		warn("Raft's state is not traced, because its handlers don't take its lock")

@@ -25,7 +25,7 @@ type Server struct {
 	holder   int          // the goroutine that holds Raft's lock, or 0
 	since    int64        // when the changes that are not traced yet began
 	replied  int64        // when the last reply arrived
-	handlers map[int]bool // the goroutines that are running an RPC handler
+	handlers map[int]*RPC // the RPCs that are being handled, by goroutine
 
 	// isLockless is set if one goroutine owns the state. It can then be read only while that goroutine is saving it.
 	isLockless bool
@@ -33,6 +33,7 @@ type Server struct {
 	observed bool
 	state    state
 	roles    roles
+	votes    votes
 	log      logTracker
 	applied  int // the index of the last entry that it has applied
 
@@ -62,7 +63,8 @@ func Starting(peers interface{}, me int, persister Persister, applyCh interface{
 		return nil
 	}
 	ends := reflect.ValueOf(peers)
-	s := &Server{me: me, size: ends.Len(), raftState: persister.ReadRaftState(), unknown: map[string]bool{}, handlers: map[int]bool{}}
+	s := &Server{me: me, size: ends.Len(), raftState: persister.ReadRaftState(), unknown: map[string]bool{}, handlers: map[int]*RPC{}}
+	s.votes.heard = map[int]int{}
 	snapshot := persister.ReadSnapshot()
 	s.isNew, s.hasSnapshot = len(s.raftState) == 0, len(snapshot) > 0
 	mu.Lock()

@@ -127,6 +127,10 @@ func (s *Server) observe() {
 		s.state.commit, results["commit"] = commit, commit
 	}
 	s.observeProgress(results)
+	s.checkVote(before)
+	if call := s.handlers[s.holder]; call != nil {
+		call.noteOutcome(before, changes["log"] != nil)
+	}
 	// A server that waits for replies while it holds the lock can win or commit only after they have arrived.
 	if s.replied > s.since && s.state.role == leader {
 		s.emit(s.since, changes)
