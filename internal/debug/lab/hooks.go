@@ -170,7 +170,8 @@ func hookTester(sources []*source) *source {
 	assignments := nodesIn[*ast.AssignStmt](f.Body)
 	i := slices.IndexFunc(assignments, func(a *ast.AssignStmt) bool {
 		call, ok := a.Rhs[0].(*ast.CallExpr)
-		return ok && f.textOf(call.Fun) == "Make" && len(call.Args) >= 4
+		// Some students rename Make.
+		return ok && len(call.Args) >= 4 && (f.textOf(call.Fun) == "Make" || f.textOf(call.Args[3]) == "applyCh")
 	})
 	if i < 0 {
 		return nil

@@ -206,6 +206,9 @@ func changedLines(before, after string) int {
 
 func TestLocks(t *testing.T) {
 	const declaration, literal = "mu        sync.Mutex", "&Raft{peers"
+	secondLock := func(body string) []string {
+		return []string{declaration, "logMu sync.Mutex\n\t" + declaration, "type VoteArgs", "func (rf *Raft) f() {\n" + body + "\n}\n\ntype VoteArgs"}
+	}
 	for name, test := range map[string]struct {
 		edits []string
 		lines int    // changed in the student's file
@@ -219,8 +222,14 @@ func TestLocks(t *testing.T) {
 		"in a Cond":      {edits: []string{"\treturn rf\n", "\t_ = sync.NewCond(&rf.mu)\n\treturn rf\n"}, lines: 3},
 		"wrapped":        {edits: []string{declaration, "mu loudLock", "type Entry", "type loudLock struct{ sync.Mutex }\n\ntype Entry"}, lines: 3},
 		"passed on":      {edits: []string{"\treturn rf\n", "\tvar _ *sync.Mutex = &rf.mu\n\treturn rf\n"}, note: "must stay a sync.Mutex (see raft/raft.go:"},
-		"two locks":      {edits: []string{declaration, "logMu sync.Mutex\n\t" + declaration}, note: "second lock, logMu"},
 		"none":           {edits: []string{declaration, "mu sync.Locker"}, note: "has no sync.Mutex"},
+
+		"a second lock for the log":        {edits: secondLock("rf.logMu.Lock(); defer rf.logMu.Unlock(); rf.Log[0].Term++"), note: "second lock, logMu"},
+		"a second lock around a call":      {edits: secondLock("rf.logMu.Lock(); rf.follow(1); rf.logMu.Unlock()"), note: "second lock, logMu"},
+		"a second lock with an early exit": {edits: secondLock("rf.logMu.Lock(); if rf.me > 0 { rf.logMu.Unlock(); return }; rf.Log = nil"), note: "second lock, logMu"},
+		"a second lock for something else": {edits: secondLock("rf.logMu.Lock(); rf.me++; rf.logMu.Unlock(); rf.Log = nil"), lines: 3},
+		"a second lock around the first":   {edits: secondLock("rf.logMu.Lock(); rf.campaign(); rf.logMu.Unlock()"), lines: 3},
+		"a second lock inside the first":   {edits: secondLock("rf.mu.Lock(); rf.logMu.Lock(); rf.Log = nil"), lines: 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			files := lab2023(t).replace(t, "raft/raft.go", test.edits...)
@@ -235,6 +244,22 @@ func TestLocks(t *testing.T) {
 			must(t, l.Remove)
 			wantContent(t, l, files)
 		})
+	}
+}
+
+func TestStateLockThatIsNotTheFirst(t *testing.T) {
+	l := checkout(t, lab2023(t).replace(t, "raft/raft.go", "mu        sync.Mutex", "applying sync.Mutex\n\tbig sync.Mutex", "rf.mu.", "rf.big."))
+	must(t, l.Install)
+	if text := contentOf(t, l)["raft/raft.go"]; !strings.Contains(text, "big tracedLock") {
+		t.Errorf("got\n%s", text)
+	}
+}
+
+func TestRenamedMake(t *testing.T) {
+	l := checkout(t, lab2023(t).replace(t, "raft/raft.go", "func Make(", "func NewRaft(").replace(t, "raft/config.go", "= Make(", "= NewRaft("))
+	must(t, l.Install)
+	if text := contentOf(t, l)["raft/config.go"]; !strings.Contains(text, "labtrace.Starting(ends, i, saved, applyCh)") {
+		t.Errorf("got\n%s", text)
 	}
 }
 
@@ -276,7 +301,7 @@ func TestErrorsChangeNothing(t *testing.T) {
 	}{
 		"raft/raft.go:1:1: expected 'package'":        {file: "raft/raft.go", edit: []string{"package", "pack"}},
 		"has no valid go.mod":                         {file: "go.mod", edit: []string{""}},
-		"can't find the tester's call of Make":        {file: "raft/config.go", edit: []string{"= Make(", "= makeMine("}},
+		"can't find the tester's call of Make":        {file: "raft/config.go", edit: []string{"= Make(ends, i, saved, applyCh)", "= makeMine(ends, i)"}},
 		"can't find Persister.Save":                   {file: "raft/persister.go", edit: []string{"Save(", "Store("}},
 		"can't find Network.Enable":                   {file: "labrpc/labrpc.go", edit: []string{"Enable(", "Open("}},
 		"put this statement on a separate line":       {file: "raft/config.go", edit: []string{"applyCh)\n\tgo", "applyCh); go"}},

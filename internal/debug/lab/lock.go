@@ -7,16 +7,11 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
-	"regexp"
 	"slices"
 	"strings"
 )
 
-var (
-	tracedLocks = map[string]string{"sync.Mutex": "tracedLock", "sync.RWMutex": "tracedRWLock"}
-	// stateLockName matches a second lock that probably guards some of what the tracer reads.
-	stateLockName = regexp.MustCompile(`(?i)log|entr|state|role|term|vote|commit|index|snap`)
-)
+var tracedLocks = map[string]string{"sync.Mutex": "tracedLock", "sync.RWMutex": "tracedRWLock"}
 
 // structField is a field of one of the student's structs.
 type structField struct {
@@ -41,13 +36,17 @@ func replaceLock(sources []*source) (reason string) {
 	if len(locks) == 0 {
 		return "Raft has no sync.Mutex or sync.RWMutex"
 	}
-	main := max(0, slices.IndexFunc(locks, func(f structField) bool { return f.name() == "mu" }))
-	lock := locks[main]
-	for i, other := range locks {
-		if i != main && stateLockName.MatchString(other.name()) {
-			return fmt.Sprintf("Raft has a second lock, %s, and reading its state under one lock could be a data race", other.name())
+	main := slices.IndexFunc(locks, func(f structField) bool { return f.name() == "mu" })
+	for i := 0; main < 0 && i < len(locks); i++ {
+		if rivalOf(sources, locks, i) == "" {
+			main = i
 		}
 	}
+	main = max(0, main)
+	if rival := rivalOf(sources, locks, main); rival != "" {
+		return fmt.Sprintf("Raft changes some of its state under a second lock, %s, and reading it under one lock could be a data race", rival)
+	}
+	lock := locks[main]
 	edits := map[*source][]edit{}
 	for _, s := range sources {
 		for _, node := range lockTypeUses(s, lock) {
