@@ -110,8 +110,22 @@ func messageLayoutOf(t messageType) map[string]*field {
 	if found["prevLogIndex"] == nil {
 		delete(found, "entries") // their indexes are unknown
 	}
+	// Without its entries, a request would pass for a heartbeat, and its reply would acknowledge too little.
+	if found["entries"] == nil && mayCarryEntries(t.args) {
+		delete(found, "prevLogIndex")
+		delete(found, "prevLogTerm")
+	}
 	messageLayouts[t] = found
 	return found
+}
+
+func mayCarryEntries(args reflect.Type) bool {
+	for _, f := range fieldsOf(args) {
+		if kind := pointee(f.typ).Kind(); kind == reflect.Slice || kind == reflect.Map || kind == reflect.Interface {
+			return true
+		}
+	}
+	return false
 }
 
 // position names an entry, in the paper's numbering.

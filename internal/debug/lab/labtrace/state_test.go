@@ -205,6 +205,14 @@ func TestMessages(t *testing.T) {
 			Anchor  int
 			Entries []plainEntry
 		}{4, []plainEntry{a}}, `other:{Anchor:4,Entries:[{term:1,command:101}]},to:1,type:AppendEntries`},
+		{"Raft.AppendEntries", struct {
+			LeaderPrevLogIndex int
+			Entries            []plainEntry
+		}{4, nil}, `entries:[],prevLogIndex:4,to:1,type:AppendEntries`},
+		{"Raft.AppendEntries", struct {
+			PrevLogIndex int
+			Compressed   []byte
+		}{4, []byte("abc")}, `other:{Compressed:3 bytes,PrevLogIndex:4},to:1,type:AppendEntries`},
 		{"Raft.InstallSnapshotRPC", struct {
 			Term     int
 			Snapshot snapshot
