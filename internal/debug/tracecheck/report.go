@@ -203,18 +203,21 @@ func (r *Report) WriteText(w io.Writer) error {
 	return err
 }
 
+// unexplained is the code of the finding that says how a failed test ended, if no other finding is tied to the failure.
+const unexplained = "unexplained"
+
 // writeFindings prints what failed the test, and then the rest. isNew keeps the same advice from being printed twice.
 func (t Test) writeFindings(b *strings.Builder, indent string, isNew func(string) bool) {
-	isExplained := len(t.Findings) > 0 && t.Findings[0].FailedTest
 	inner := indent
-	if isExplained {
-		inner += "  "
+	heading := func(key string) {
+		fmt.Fprintf(b, "%s%s:\n", indent, sentence(key, nil))
+		inner = indent + "  "
 	}
 	for i, f := range t.Findings {
-		if isExplained && i == 0 {
-			fmt.Fprintf(b, "%s%s:\n", indent, sentence("ui.trace.failedTest", nil))
-		} else if isExplained && !f.FailedTest && t.Findings[i-1].FailedTest {
-			fmt.Fprintf(b, "%s%s:\n", indent, sentence("ui.trace.alsoFound", nil))
+		if f.FailedTest && i == 0 {
+			heading("ui.trace.failedTest")
+		} else if i > 0 && !f.FailedTest && (t.Findings[i-1].FailedTest || t.Findings[i-1].Code == unexplained) {
+			heading("ui.trace.alsoFound")
 		}
 		fmt.Fprintf(b, "%s%s\n", inner, f)
 		for _, note := range f.Notes {
@@ -225,16 +228,12 @@ func (t Test) writeFindings(b *strings.Builder, indent string, isNew func(string
 		}
 		if isNew(f.Advice) {
 			fmt.Fprintf(b, "%s  %s\n", inner, sentence("ui.trace.fix", map[string]any{"text": f.Advice}))
-		} else if f.Advice == "" && f.Kind == Mistake {
+		} else if f.Advice == "" && f.Kind == Mistake && f.Code != unexplained {
 			fmt.Fprintf(b, "%s  %s\n", inner, sentence("ui.trace.noCause", nil))
 		}
 	}
-	switch {
-	case t.Result != "failed" || isExplained:
-	case len(t.Findings) == 0:
+	if t.Result == "failed" && len(t.Findings) == 0 {
 		fmt.Fprintf(b, "%s%s\n", indent, sentence("ui.trace.unexplained", nil))
-	default:
-		fmt.Fprintf(b, "%s%s\n", indent, sentence("ui.trace.unlinked", nil))
 	}
 }
 

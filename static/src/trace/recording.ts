@@ -152,9 +152,20 @@ export class Recording {
   /** conclude is for the end of the trace: something may show by its absence. */
   conclude(): void {
     this.concluded = true;
-    for (const { diagnosis } of this.#judge.end(this.end)) if (diagnosis !== undefined) this.#add({ diagnosis, line: diagnosis.line, at: diagnosis.at, seq: diagnosis.seq });
+    const { found } = this;
+    let ending: Found | undefined;
+    for (const { diagnosis } of this.#judge.end(this.end)) {
+      if (diagnosis?.code === "unexplained") ending = foundOf(diagnosis);
+      else if (diagnosis !== undefined) this.#add(foundOf(diagnosis));
+    }
     if (this.#failure === undefined) return;
-    for (const culprit of culpritsOf(this.found, this.#failure)) this.found[this.found.indexOf(culprit)] = { ...culprit, failedTest: true };
+    const culprits = culpritsOf(found, this.#failure, this.end, this.#judge.court);
+    for (const { fall, diagnosis } of culprits) {
+      // The instance that failed the test replaces the server's first one.
+      const i = found.findIndex((one) => one.fall === fall && one.diagnosis?.code === diagnosis?.code && one.diagnosis?.server === diagnosis?.server);
+      found[i < 0 ? found.length : i] = { ...(diagnosis === undefined ? (found[i] as Found) : foundOf(diagnosis)), failedTest: true };
+    }
+    if (culprits.length === 0 && ending !== undefined && (found.length > 0 || this.#traced)) found.push(ending);
   }
 
   /** from is a telling that begins before an instant, by at least so many moments that are kept. */
@@ -200,6 +211,10 @@ export class Recording {
     if (landmark !== undefined) this.landmarks[landmark].push(event.at);
     if (event.kind === "role" && event.to === "leader") this.leaders.push(event.at);
   }
+}
+
+function foundOf(diagnosis: Diagnosis): Found {
+  return { diagnosis, line: diagnosis.line, at: diagnosis.at, seq: diagnosis.seq };
 }
 
 export function landmarkOf(event: Event): Landmark | undefined {

@@ -75,7 +75,7 @@ test("a performance finding is only a warning if its test passed", () => {
   };
   assert.deepEqual(verdict(slow().end("TestSlow")), ["clean", "warnings", "slowBacktrack"]);
   assert.equal(reportOf(slow().end("TestSlow").text).headline.key, "ui.trace.verdict.warnings");
-  assert.deepEqual(verdict(slow().end("TestSlow", "too slow")), ["failed", "findings", "slowBacktrack"]);
+  assert.deepEqual(verdict(slow().end("TestSlow", "too slow")), ["failed", "findings", "unexplained"]);
   assert.deepEqual(verdict(slow()), ["failed", "findings", "slowBacktrack"]);
   const unsafe = slow().say(1, { role: "leader" }).end("TestSlow");
   assert.deepEqual(verdict(unsafe), ["failed", "findings", "slowBacktrack"]);

@@ -77,7 +77,8 @@ function entriesOf(parts: readonly Part[], tests: readonly Test[], live: boolean
   };
   parts.forEach(({ name, test, recording }, i) => {
     if (test !== undefined) addUntraced(tests.indexOf(test));
-    const { found, checked, concluded } = recording;
+    const { checked, concluded } = recording;
+    const found = recording.found.filter((one) => !isEnding(one));
     const isSerious = !found.every((one) => isWarning(one, test?.result));
     const settled = found.length > 0 ? "warnings" : checked ? "clean" : "unchecked";
     const check = isSerious ? "findings" : live || concluded ? settled : "checking";
@@ -85,6 +86,11 @@ function entriesOf(parts: readonly Part[], tests: readonly Test[], live: boolean
   });
   addUntraced(tests.length);
   return entries;
+}
+
+/** isEnding reports whether a finding only says how a failed test ended, because nothing explains the failure. */
+function isEnding({ diagnosis }: Found): boolean {
+  return diagnosis?.code === "unexplained";
 }
 
 /** Slowness is a warning if the test passed. So is a decision that differs from Figure 2, unless the test failed. */
@@ -101,7 +107,7 @@ export function firsts(found: readonly Found[]): readonly Found[] {
     const kind = diagnosis?.code ?? fall?.property ?? "";
     return !seen.has(kind) && seen.add(kind);
   });
-  const rank = ({ failedTest, diagnosis }: Found): number => (failedTest ? 0 : 2) + (diagnosis === undefined ? 1 : 0);
+  const rank = (one: Found): number => (one.failedTest || isEnding(one) ? 0 : 2) + (one.diagnosis ? 0 : 1);
   return first.sort((a, b) => rank(a) - rank(b) || a.at - b.at);
 }
 

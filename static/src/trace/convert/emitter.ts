@@ -40,6 +40,7 @@ export class Emitter {
   request: Message | undefined;
   locked = false;
   reloaded = false;
+  bare = false;
   saved: Saved | undefined;
 
   constructor(
@@ -86,6 +87,7 @@ export class Emitter {
       request: this.request,
       locked: this.locked,
       reloaded: this.reloaded,
+      bare: this.bare,
       saved: this.saved,
     };
     this.told.push(told);

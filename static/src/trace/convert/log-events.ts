@@ -174,8 +174,9 @@ export function emitApply(out: Emitter, one: Replica, apply: Row | undefined): v
   if (!isSnapshot && !isBlank) {
     // Where no messages are logged, a log that begins just before this entry is the only sign of a snapshot.
     out.guess = one.heard === undefined && index !== undefined && one.printed?.first === index - 1;
+    out.bare = apply["command"] === undefined;
     applyEntry(out, one, index ?? one.applied + 1, apply);
-    out.guess = false;
+    out.guess = out.bare = false;
     return;
   }
   const offered = one.requests.find(({ message }) => message.type === "InstallSnapshot")?.message.lastIncludedIndex;

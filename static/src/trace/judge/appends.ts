@@ -19,6 +19,8 @@ export const appendDecisions: Watch = (cluster, court) => {
   const commands = new Map<ServerName, (string | undefined)[]>();
   /** The highest commitIndex of any server. */
   let committed = 0;
+  /** The highest leaderCommit in any request. */
+  let announced = 0;
   /** placeOf finds a command that isn't at this index: next to it, or off by the length of the server's snapshot. */
   const placeOf = (server: ServerName, index: number, term: number, command?: string): number | undefined => {
     const isOtherTerm = term > 0 && written[index] !== undefined && written[index]?.term !== term;
@@ -56,7 +58,7 @@ export const appendDecisions: Watch = (cluster, court) => {
   const checkReply = (request: Message, success: boolean | undefined, told: Told): void => {
     const { from: leader, to, term, prevLogIndex, prevLogTerm = 0, entries = [] } = request;
     const follower = cluster.server(to);
-    if (prevLogIndex === undefined || term !== follower.term) return;
+    if (prevLogIndex === undefined || term !== follower.term || leader === to) return;
     if (success === true) {
       const last = prevLogIndex + entries.length;
       const isDropped = entries.length > 0 && cluster.exact && follower.log.end < last && !cluster.logsDisagree;
@@ -97,9 +99,10 @@ export const appendDecisions: Watch = (cluster, court) => {
       const requests = [...cluster.all].flatMap(({ name }) => appends.answeredBy(name));
       const last = entries.at(-1);
       // Nothing but Start can add a command that no leader has, while no request is open.
-      const isUnasked = cluster.exact && appends.isEmpty && heardLeader >= termAt && last?.term === term;
+      const isFollower = heardLeader >= termAt || term === 0;
+      const isUnasked = cluster.exact && appends.isEmpty && isFollower && last?.term === term;
       if (isUnasked && last.data !== undefined && written[last.index]?.data?.value !== last.data.value)
-        court.observe("followerAppends", server, told, { index: last.index, term });
+        court.observe("followerAppends", server, told, { index: last.index, term, command: last.data.value ?? "" });
       const [only] = requests.length === 1 ? requests : [];
       const covered = only?.message.entries?.at(-1);
       const stale = covered && entries.find(({ index }) => index === covered.index + 1);
@@ -114,17 +117,35 @@ export const appendDecisions: Watch = (cluster, court) => {
       );
       const [copy] = copies;
       if (copy !== undefined && copies.every(({ index }) => index !== last.index))
-        court.observe("entriesMisplaced", server, told, { index: last.index, sentIndex: copy.index });
+        court.observe("entriesMisplaced", server, told, {
+          index: last.index,
+          sentIndex: copy.index,
+          first: entries[0]?.index ?? 0,
+        });
     },
     sent({ message }, told) {
       if (told.inferred) return;
       if (message.type === "AppendEntriesReply" && told.request !== undefined)
         checkReply(told.request, message.success, told);
       if (message.type !== "AppendEntries") return;
-      const { role, term, log, logTold } = cluster.server(message.from);
-      if (role === "leader" && term === message.term && logTold) checkRequest(message, log, told);
+      const { role, term, log, logTold, commit } = cluster.server(message.from);
+      const { from, to: peer, leaderCommit: index = Infinity } = message;
+      announced = Math.max(announced, index);
+      if (role !== "leader" || term !== message.term || !logTold) return;
+      checkRequest(message, log, told);
+      if (cluster.exact && cluster.logs("commit") && !told.locked && index > committed && index === log.end)
+        court.observe("appendMisstatesCommit", from, told, { peer, index, commitIndex: commit });
     },
-    commit({ index }) {
+    truncate({ server, fromIndex: index }, told) {
+      const { appends, applied, snapshotDue, begun, since, log } = cluster.server(server);
+      const isCompacting = index > 1 && index === cluster.snapshotOf(server) + 1 && applied >= index - 1;
+      if (cluster.exact && isCompacting && appends.isEmpty && !snapshotDue && begun < since.log)
+        court.observe("snapshotDropsTail", server, told, { snapshot: index - 1, lastIndex: log.end });
+    },
+    commit({ server, index }, told) {
+      const isFollower = cluster.server(server).role !== "leader" && !told.inferred;
+      if (cluster.exact && isFollower && index > Math.max(announced, committed, cluster.snapshotOf(server)))
+        court.observe("commitsAhead", server, told, { index, leaderCommit: announced });
       committed = Math.max(committed, index);
     },
     apply({ server, index, term, data }, told) {

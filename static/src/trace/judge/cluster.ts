@@ -293,8 +293,9 @@ export class Cluster {
     const server = this.server(from);
     server.shows(message, request);
     if (!inferred) this.covers(message, server);
-    if (request?.term !== undefined && (success === true || type === "InstallSnapshotReply") && request.term >= server.term) {
-      const index = request.lastIncludedIndex ?? (request.prevLogIndex ?? 0) + (request.entries?.length ?? 0);
+    // A reply whose result isn't traced may be a yes, and a request whose position isn't traced may cover any entry.
+    if (request?.term !== undefined && success !== false && type !== "RequestVoteReply" && request.term >= server.term) {
+      const index = request.lastIncludedIndex ?? (request.prevLogIndex ?? Infinity) + (request.entries?.length ?? 0);
       if (index > server.acknowledgedIn(request.term)) server.acknowledged = { term: request.term, index };
     }
     // The tracer logs a term before any request that has it, so it must be reading some other field.

@@ -66,7 +66,11 @@ export const commitUnverified: Watch = (cluster, court) => ({
     if (leader === undefined || term <= 0 || term > own.term || leaderTerm <= 0 || term === leaderTerm || court.hasFallen("logMatching")) return;
     // If the request did cover this index, then the bound was right, and the entry should have been replaced.
     const requests = own.appends.answeredBy(leader.name);
-    if (requests.length > 0 && requests.every(({ message, unfounded }) => !unfounded && lastOf(message) >= index)) return;
+    if (requests.length > 0 && requests.every(({ message, unfounded }) => !unfounded && lastOf(message) >= index)) {
+      // The tester can stop at the wrong apply before the reply is traced.
+      if (cluster.exact) court.observe("keepConflict", server, told, { leader: leader.name, index, term: leaderTerm, ownTerm: term });
+      return;
+    }
     court[own.appends.mustRefuse ? "suspect" : "mistake"]("commitUnverified", server, told, { leader: leader.name, index, term, leaderTerm });
   },
 });

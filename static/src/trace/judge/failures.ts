@@ -2,6 +2,7 @@
 // too large, and a leader or an agreement that it can't see.
 
 import type { Micros, ServerName } from "../../wire/protocol";
+import { isInMake } from "../parse/tests";
 import type { Cluster } from "./cluster";
 import type { Cause, Court, Note, Told } from "./finding";
 import { noteOf, stallSections } from "./finding";
@@ -32,7 +33,9 @@ export const unexpectedApply: Inquiry = (cluster, { failure = "" }, court) => {
         return court.causeAmong(["unsavedSnapshot"], 0, [server]) ?? noteOf("snapshotNotSaved", fields);
     }
     if (index < expected) return noteOf("appliedTwice", fields);
-    return snapshotOffered < expected && cluster.traced ? noteOf("entrySkipped", fields) : undefined;
+    if (!cluster.traced) return undefined;
+    if (snapshotOffered < expected) return noteOf("entrySkipped", fields);
+    return index === snapshot + 1 ? noteOf("applyBeforeSnapshot", fields) : undefined;
   };
   return {
     restarted(event) {
@@ -81,7 +84,7 @@ export const snapshotUnusable: Inquiry = (_, { failure = "" }, court) => {
   };
 };
 
-export const saysLateIndex = /got index [2-9] but expected 1\b/;
+export const saysLateIndex = /got index (?:[2-9]|\d\d+) but expected 1\b/;
 /** What the tester says instead if the program doesn't apply its no-op. */
 const saysFirstSkipped = /apply out of order(?:, expected index 1, got)? 2\s*$/m;
 
@@ -103,7 +106,55 @@ export const extraEntry: Inquiry = (_, { failure = "" }, court) => {
     },
     end() {
       const index = [...commands.keys()].find(isTesters) ?? 1;
-      if (first !== undefined && index > 1) court.mistake("extraEntry", first.server, first.told, { index });
+      if (first !== undefined && index > 1 && court.timesOf("followerAppends", 0) === 0)
+        court.mistake("extraEntry", first.server, first.told, { index });
+    },
+  };
+};
+
+export const saysMissing = /cmd (\d+) missing in|wrong value \S+ committed for index \d+; expected (\d+)/;
+
+/** The tester looks for a command at the index that Start returned. If the leader applied it, that index was wrong. */
+export const indexNotReturned: Inquiry = (cluster, { failure = "" }, court) => {
+  const [, missing, command = missing] = saysMissing.exec(failure) ?? [];
+  if (command === undefined || !cluster.exact) return {};
+  let appended: { readonly server: ServerName; readonly index: number; readonly told: Told } | undefined;
+  /** Whether the entry may have been at the right index, until it was replaced or applied as another. */
+  let isDoubtful = false;
+  return {
+    append({ server, reason, entries }, told) {
+      const index = entries.find(({ data }) => data?.value === command)?.index;
+      if (reason === "leader" && index !== undefined) appended ??= { server, index, told };
+    },
+    truncate() {
+      isDoubtful = true;
+    },
+    apply({ index, data }) {
+      isDoubtful ||= index === appended?.index && data?.value !== command;
+    },
+    end() {
+      if (appended !== undefined && !isDoubtful)
+        court.mistake("indexNotReturned", appended.server, appended.told, { command, index: appended.index });
+    },
+  };
+};
+
+/** Make returns at once, so a test that has been waiting for it this long is stuck there. */
+const longestMake: Micros = 5_000_000;
+
+export const makeBlocks: Inquiry = (_, { failure = "", frame, duration }, court) => {
+  if (!failure.includes("test timed out") || frame === undefined || !isInMake(frame)) return {};
+  let last: { readonly server: ServerName; readonly told: Told } | undefined;
+  return {
+    term({ server }, told) {
+      last ??= { server, told };
+    },
+    restarted({ server }, told) {
+      last = { server, told };
+    },
+    end(at) {
+      if (last !== undefined && Math.max(at, duration) - last.told.event.at > longestMake)
+        court.mistake("makeBlocks", last.server, last.told, { name: frame.name, place: frame.place });
     },
   };
 };
@@ -228,8 +279,12 @@ export const unseenSuccess: Inquiry = (cluster, { failure = "" }, court) => {
         const before = at - (applies.get(name)?.told.event.at ?? Infinity);
         return before >= pollingTime && before <= agreementTime;
       };
-      if (own !== undefined && ended.reached.every(isTimely))
-        court.mistake("agreementUnseen", server, own.told, { command, index: own.index, have: ended.reached.length });
+      if (own === undefined || !ended.reached.every(isTimely)) return;
+      const fields = { command, index: own.index, have: ended.reached.length };
+      const cause = own.told.bare
+        ? noteOf("appliesOtherValue", { server, ...fields })
+        : court.causeAmong(["appliesWrongEntry"], own.told.event.at, [server]);
+      court.mistake("agreementUnseen", server, own.told, fields, { cause });
     },
   };
 };

@@ -19,6 +19,8 @@ export type Told = {
   readonly locked?: boolean;
   /** A server logs its log for the first time since it restarted. */
   readonly reloaded?: boolean;
+  /** An entry is applied, and the line shows no command. The event then has the one from the log. */
+  readonly bare?: boolean;
   /** What the server that logged this line has persisted, if the trace says. */
   readonly saved?: Saved | undefined;
 };
@@ -132,7 +134,7 @@ export const stallSections = {
 } as const;
 
 /** The same for what a test's own message reports. */
-export const failureSections = { unexportedField: "", panics: "", tooMuchTraffic: "§5.3", appliedUnexpected: "Figure 2", logNotTrimmed: "§7", leaderUnseen: "", agreementUnseen: "", commandNotAppended: "Figure 2", snapshotUnusable: "§7", extraEntry: "" } as const;
+export const failureSections = { unexportedField: "", panics: "", tooMuchTraffic: "§5.3", appliedUnexpected: "Figure 2", logNotTrimmed: "§7", leaderUnseen: "", agreementUnseen: "", commandNotAppended: "Figure 2", snapshotUnusable: "§7", extraEntry: "", indexNotReturned: "", makeBlocks: "", unexplained: "" } as const;
 
 /** The same for single decisions that differ from Figure 2. */
 export const decisionSections = {
@@ -157,6 +159,8 @@ export const decisionSections = {
   keepsTail: "§5.3",
   commitUnbounded: "§5.3",
   lowersCommit: "§5.3",
+  commitsAhead: "§5.3",
+  appendMisstatesCommit: "§5.3",
   appliesWrongEntry: "Figure 2",
   appliesUncommitted: "Figure 2",
   lockedDuringCall: "",
@@ -174,7 +178,9 @@ export type Cause =
   | ("countsRejection" | "matchNotReset" | "matchAhead" | "matchNotUpdated" | "majorityNotCounted" | "minorityCounted" | "commitRuleSkipped")
   | ("rejectsMatch" | "nextIndexStuck" | "nextIndexCycles" | "snapshotNotSent" | "behindSnapshot" | "snapshotIgnored" | "snapshotNotCounted")
   | ("applyBlocks" | "lastEntryNotApplied" | "nothingOnApplyCh" | "appliedTwice" | "appliedFromStart" | "snapshotNotSaved" | "unsavedSnapshot" | "entrySkipped" | "notReloaded")
-  | ("backsUpPastStart" | "emptyLog" | "voteReadsPastLog" | "prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot" | "restartsAtZero" | "sendsPlaceholder");
+  | ("backsUpPastStart" | "emptyLog" | "voteReadsPastLog" | "prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot" | "restartsAtZero" | "sendsPlaceholder")
+  | ("searchesPastStart" | "entriesPastLog" | "snapshotPastLog" | "snapshotOutdated" | "indexAsPosition" | "commitRuleReadsBelow" | "backsUpBelow" | "unlockedTwice")
+  | ("sendsToItself" | "snapshotDropsTail" | "appliesOtherValue");
 
 /** These can slow a cluster down, but they never make it give a wrong answer. */
 export const performanceMistakes: readonly Mistake[] = ["slowBacktrack", "eagerTimer", "sameTimeouts", "shortTimeout"];
@@ -182,7 +188,11 @@ export const performanceMistakes: readonly Mistake[] = ["slowBacktrack", "eagerT
 /** Who agrees to what has to be refused changes its log and its commitIndex by it before it answers. */
 const causes: readonly Mistake[] = ["obeyOldLeader", "heartbeatUnchecked", "skipLogCheck"];
 
-type Observed = { readonly server: ServerName; readonly told: Told; readonly fields: Fields };
+type Observed = { readonly server: ServerName; readonly told: Told; readonly fields: Fields; readonly explanation?: Explanation | undefined };
+
+function diagnosisOf(code: Mistake, { server, told: { event, line }, fields, explanation }: Observed): Diagnosis {
+  return { code, server, at: event.at, seq: event.seq, line, section: allSections[code], fields: { server, ...fields }, ...explanation };
+}
 
 /** Of each code, the first observation and the latest ones are stored. */
 const mostObserved = 24;
@@ -228,19 +238,24 @@ export class Court {
   }
 
   /** observe remembers a wrong decision without reporting it. It may explain a finding later. */
-  observe(code: Cause, server: ServerName, told: Told, fields: Fields): void {
+  observe(code: Cause, server: ServerName, told: Told, fields: Fields, explanation?: Explanation): void {
     const all = this.observed.get(code) ?? [];
-    if (all.push({ server, told, fields }) > mostObserved) all.splice(1, 1);
+    if (all.push({ server, told, fields, explanation }) > mostObserved) all.splice(1, 1);
     this.observed.set(code, all);
   }
 
-  /** causeAmong finds the first of the codes that was observed since an instant, on one of these servers or on any. */
-  causeAmong(codes: readonly Cause[], since: Micros, servers?: readonly ServerName[]): Note<Cause> | undefined {
+  /** causeAmong finds the first of the codes that was observed since an instant, on one of these servers or on any, and toward a peer or any. */
+  causeAmong(codes: readonly Cause[], since: Micros, servers?: readonly ServerName[], peer?: ServerName): Note<Cause> | undefined {
     for (const code of codes) {
-      const one = this.observed.get(code)?.find(({ server, told }) => told.event.at >= since && servers?.includes(server) !== false);
+      const one = this.observed.get(code)?.find(({ server, told, fields }) => told.event.at >= since && servers?.includes(server) !== false && (peer === undefined || fields["peer"] === peer));
       if (one !== undefined) return noteOf(code, { server: one.server, ...one.fields }, one.told);
     }
     return undefined;
+  }
+
+  /** instancesOf lists the stored observations of a mistake, whether or not they were reported. */
+  instancesOf(code: Mistake): readonly Diagnosis[] {
+    return (this.observed.get(code) ?? []).map((one) => diagnosisOf(code, one));
   }
 
   /** timesOf counts the stored observations of a code since an instant. */
@@ -256,13 +271,12 @@ export class Court {
   }
 
   mistake(code: Mistake, server: ServerName, told: Told, fields: Fields, explanation: Explanation = {}): void {
-    const { event, line } = told;
-    this.observe(code, server, told, fields);
+    this.observe(code, server, told, fields, explanation);
     if (causes.includes(code)) this.waiting.delete(server);
     const once = `${code} ${server}`;
     if (this.told.has(once)) return;
     this.told.add(once);
-    this.found.push({ diagnosis: { code, server, at: event.at, seq: event.seq, line, section: allSections[code], fields: { server, ...fields }, ...explanation } });
+    this.found.push({ diagnosis: diagnosisOf(code, { server, told, fields, explanation }) });
     if (explanation.cause !== undefined) this.blamed.add(explanation.cause.code);
   }
 

@@ -9,12 +9,13 @@ import { commitMinority, commitUnverified, countOldTerm, settled } from "./commi
 import { leaderCompleteness, stateMachineSafety } from "./decisions";
 import { durableBeforeReply } from "./durability";
 import { electionSafety, termNeverFalls, voteOnce } from "./elections";
-import { extraEntry, logNotTrimmed, snapshotUnusable, tooMuchTraffic, unexpectedApply, unexportedField, unseenSuccess } from "./failures";
+import { extraEntry, indexNotReturned, logNotTrimmed, makeBlocks, snapshotUnusable, tooMuchTraffic, unexpectedApply, unexportedField, unseenSuccess } from "./failures";
 import { Court } from "./finding";
 import type { Finding, Gap, Told, Unjudged } from "./finding";
 import { neverApplied } from "./liveness/apply";
 import { leaderChurn } from "./liveness/churn";
 import { neverCommitted } from "./liveness/commit";
+import { ending } from "./liveness/ending";
 import { neverCatchesUp } from "./liveness/follower";
 import { hangs } from "./liveness/hang";
 import { noLeader } from "./liveness/no-leader";
@@ -43,10 +44,10 @@ const mistakes: readonly Watch[] = [
   ...[commitMinority, eagerTimer, sameTimeouts, shortTimeout, applyLocked, applyBeforeSnapshot, unsavedState, settled],
 ];
 
-const probes = [hangs, noLeader, leaderChurn, neverCommitted, neverCatchesUp, neverApplied];
+const probes = [hangs, noLeader, leaderChurn, neverCommitted, neverCatchesUp, neverApplied, ending];
 
 /** These look into what a failed test reported. */
-const inquiries = [unexportedField, panics, unexpectedApply, snapshotUnusable, extraEntry, tooMuchTraffic, logNotTrimmed, unseenSuccess];
+const inquiries = [unexportedField, makeBlocks, indexNotReturned, panics, unexpectedApply, snapshotUnusable, extraEntry, tooMuchTraffic, logNotTrimmed, unseenSuccess];
 
 /** Wrong decisions that a failed test reports even if they explain nothing, and how often each must be seen. */
 const unexplaining = { requestMisstatesLog: 1, voteKept: 2, voteRefused: 2, voteRefusedByLength: 1, voteForOldTerm: 1, ignoresReplyTerm: 1, staysCandidate: 3, appendMisstatesLog: 2, entriesMisaligned: 1, entriesMisplaced: 1, entriesDropped: 2, entryWrongTerm: 1, keepsTail: 1, followerAppends: 1, lockedDuringCall: 1, appliesWrongEntry: 1, appliesUncommitted: 1 } as const;
@@ -95,7 +96,7 @@ type Look = (event: Told["event"], told: Told) => void;
 /** Judge takes the events of one cluster, in order, and says at once what each shows. */
 export class Judge {
   private readonly cluster: Cluster;
-  private readonly court = new Court();
+  readonly court = new Court();
   private readonly looks: { [K in Kind]?: Look[] } = {};
   /** The kinds of events that the trace has told. */
   private readonly kinds = new Set<Kind>();

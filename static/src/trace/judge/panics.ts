@@ -18,8 +18,20 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
   )?.[1];
   if (error === undefined || frame === undefined) return {};
   const isInHandler = frame.stack.includes("labrpc.(*Service)");
+  const isApplying = /appl[yi]/i.test(frame.stack);
   const isRange = error.includes("out of range");
   const isNegative = isRange && /[[:]-\d/.test(error);
+  const position = Number((isNegative ? /-\d+/ : /\d+/).exec(error)?.[0]);
+  /** Whether the position is where an entry, or one next to it, would be in the slice. Some helpers return -1 for any entry they lack. */
+  const isAt = (index: number, snapshot: number): boolean =>
+    position === -1 || Math.abs(index - snapshot - position) <= 1;
+  /** A position that is too high for the slice, but fits the log, is an index that nobody has converted. */
+  const unconverted = (server: ServerName): Note<Cause> | undefined => {
+    const { log, logTold } = cluster.server(server);
+    const snapshot = cluster.snapshotOf(server);
+    const fits = position >= snapshot && position <= log.end + 1 && position > log.end - snapshot + 1;
+    return isRange && logTold && fits ? noteOf("indexAsPosition", { server, position, snapshot }) : undefined;
+  };
   const open = new Map<number, { readonly request: Message; readonly told: Told }>();
   /** By leader, the request that its last reply rejected. */
   const rejected = new Map<ServerName, { readonly request: Message; readonly told: Told }>();
@@ -32,7 +44,7 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
   };
 
   const inHandler = (
-    { type, from, to: server, prevLogIndex, lastLogIndex, entries }: Message,
+    { type, from, to: server, prevLogIndex, prevLogTerm = 0, lastLogIndex, lastIncludedIndex, entries = [] }: Message,
     told: Told,
   ): Note<Cause> | undefined => {
     const log = cluster.logOf(cluster.server(server));
@@ -40,13 +52,26 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
     const isOwnIndex = log !== undefined && (lastLogIndex ?? 0) > log.end && error.includes(`[${lastLogIndex}]`);
     if (isOwnIndex)
       return noteOf("voteReadsPastLog", { server, lastLogIndex: lastLogIndex ?? 0, lastIndex: log.end }, told);
-    if (isNegative && isPlaceholder(entries?.[0]))
+    if (isNegative && isPlaceholder(entries[0]))
       return noteOf("sendsPlaceholder", { server: from, peer: server }, told);
+    const lastIndex = cluster.server(server).log.end;
+    if (isRange && lastIncludedIndex !== undefined && isAt(lastIncludedIndex, snapshot)) {
+      const fields = { server, index: lastIncludedIndex, lastIndex, snapshot };
+      if (isNegative && lastIncludedIndex <= snapshot) return noteOf("snapshotOutdated", fields, told);
+      if (!isNegative && cluster.exact && lastIncludedIndex > lastIndex) return noteOf("snapshotPastLog", fields, told);
+    }
     if (type !== "AppendEntries" || prevLogIndex === undefined || log === undefined || !isRange) return undefined;
-    const fields = { server, prevLogIndex, lastIndex: log.end, snapshot };
-    if (isNegative)
-      return snapshot > 0 && prevLogIndex <= snapshot ? noteOf("prevInSnapshot", fields, told) : undefined;
-    return prevLogIndex > log.end ? noteOf("prevPastLog", fields, told) : undefined;
+    const fields = { server, prevLogIndex, lastIndex, snapshot };
+    const isPrev = isAt(prevLogIndex, snapshot);
+    if (isNegative) {
+      if (snapshot > 0 && prevLogIndex <= snapshot) return isPrev ? noteOf("prevInSnapshot", fields, told) : undefined;
+      const conflicts = prevLogIndex <= lastIndex && !log.holds(prevLogIndex, prevLogTerm);
+      return conflicts && position === -1 ? noteOf("searchesPastStart", fields, told) : undefined;
+    }
+    if (prevLogIndex > lastIndex && isPrev) return noteOf("prevPastLog", fields, told);
+    const overruns = prevLogIndex + entries.length > lastIndex && position === lastIndex - snapshot + 1;
+    const isComparing = overruns && error.endsWith(`] with length ${position}`) && !isApplying;
+    return isComparing && prevLogIndex <= lastIndex ? noteOf("entriesPastLog", fields, told) : unconverted(server);
   };
   const hasEmptyLog = (): boolean =>
     /last/i.test(frame.name) && [...cluster.all].some(({ name, log }) => log.end === cluster.snapshotOf(name));
@@ -54,10 +79,10 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
     const { role, progress, log, logTold, applied, up, commit } = cluster.server(server);
     const snapshot = cluster.snapshotOf(server);
     if (!up || !isRange || !logTold) return [];
-    if (/appl(?:y|i)/i.test(frame.stack)) {
+    if (isApplying) {
       const unbounded =
         commit > log.end
-          ? court.causeAmong(["entriesDropped", "commitUnbounded", "cutNoConflict"], 0, [server])
+          ? court.causeAmong(["snapshotDropsTail", "entriesDropped", "commitUnbounded", "cutNoConflict"], 0, [server])
           : undefined;
       if (!isNegative) return unbounded === undefined ? [] : [unbounded];
       return applied < snapshot ? [noteOf("appliesInSnapshot", { server, snapshot })] : [];
@@ -67,20 +92,33 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
       return [noteOf("backsUpPastStart", { server, peer: last.request.to }, last.told)];
     return [...(role === "leader" ? progress : [])].flatMap(([peer, { nextIndex }]): readonly Note<Cause>[] => {
       const fields = { server, peer, nextIndex, snapshot, lastIndex: log.end };
+      if (!isAt(nextIndex - 1, snapshot)) return [];
       if (isNegative && snapshot > 0 && nextIndex <= snapshot) return [noteOf("nextInSnapshot", fields)];
       return (isNegative ? nextIndex < 1 : nextIndex > log.end + 1) ? [noteOf("nextOutOfRange", fields)] : [];
     });
   };
   /** If lastApplied or commitIndex restarts at 0, subtracting the snapshot's index gives a position far below 0. */
   const afterRestart = (at: Micros): readonly Note<Cause>[] => {
-    const below = Number(/[[:]-(\d+)/.exec(error)?.[1]);
-    if (!(below > 1) || !/appl[yi]|commit/i.test(frame.stack)) return [];
+    if (!isNegative || position === -1 || !/appl[yi]|commit/i.test(frame.stack)) return [];
     return [...restarts].flatMap(([server, told]) => {
       const { up, appliedTold } = cluster.server(server);
       const index = reached.get(server) ?? 0;
-      const fits = up && !appliedTold && below <= index + 1 && at - told.event.at <= firstCommit;
-      return fits ? [noteOf("restartsAtZero", { server, index, position: -below }, told)] : [];
+      const fits = up && !appliedTold && -position <= index + 1 && at - told.event.at <= firstCommit;
+      return fits ? [noteOf("restartsAtZero", { server, index, position }, told)] : [];
     });
+  };
+
+  /** The server that acted last is probably the one that panicked. */
+  const ofLatest = (server: ServerName, told: Told): Note<Cause> | undefined => {
+    const { event } = told;
+    const { role, since, begun } = cluster.server(server);
+    const isAcknowledged = event.kind === "progress" && event.reason === "acked" && role === "leader";
+    const isCommitting = /commit/i.test(frame.stack) || (since.commit < begun && cluster.snapshotOf(server) > 0);
+    if (isInHandler) return undefined;
+    if (!isNegative || isApplying) return unconverted(server);
+    if (isAcknowledged && isCommitting) return noteOf("commitRuleReadsBelow", { server, position }, told);
+    const last = rejected.get(server);
+    return last?.told === told ? noteOf("backsUpBelow", { server, peer: last.request.to, position }, told) : undefined;
   };
 
   return {
@@ -110,7 +148,11 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
       const causes = isInHandler
         ? handling.flatMap(({ request, told }) => inHandler(request, told) ?? [])
         : [...[...cluster.all].flatMap(({ name }) => outsideHandlers(name)), ...afterRestart(at)];
-      const [cause = error.endsWith("[-1]") && hasEmptyLog() ? noteOf("emptyLog", {}) : undefined] = causes;
+      if (latest === undefined) return;
+      const cause = /unlock of unlocked/i.test(error)
+        ? noteOf("unlockedTwice", {})
+        : (causes[0] ??
+          (error.endsWith("[-1]") && hasEmptyLog() ? noteOf("emptyLog", {}) : ofLatest(latest.server, latest.told)));
       const only = handling.length === 1 ? handling[0] : undefined;
       const notes = [];
       if (only !== undefined && cause === undefined) {
@@ -121,7 +163,6 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
         if (log !== undefined)
           notes.push(noteOf(snapshot > 0 ? "logAfterSnapshot" : "logEnds", { server, snapshot, lastIndex: log.end }));
       }
-      if (latest === undefined) return;
       const server = String(cause?.fields["server"] ?? only?.request.to ?? latest.server);
       court.mistake("panics", server, latest.told, { error, name: frame.name, place: frame.place }, { cause, notes });
     },

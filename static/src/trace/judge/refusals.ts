@@ -75,8 +75,12 @@ export const voteDecisions: Watch = (cluster, court) => ({
     // A request that overstates its log wins a vote that the log itself would not.
     const actual = cluster.candidateLog(request);
     if (actual === undefined || log === undefined || log !== cluster.server(from).log) return;
-    if (isOlder(endOf(actual), log) && isLogged(lastOf(request)) && !isOlder(lastOf(request), log))
+    if (!isOlder(endOf(actual), log) || !isLogged(lastOf(request))) return;
+    const fields = { lastLogIndex: actual.end, lastLogTerm: actual.lastTerm, ownIndex: log.end, ownTerm: log.lastTerm };
+    if (!isOlder(lastOf(request), log))
       court.observe("requestMisstatesLog", to, told, misstated(request, actual.end, actual.lastTerm).fields);
+    // voteOlderLog starts from votedFor, which some programs don't set when they grant a vote.
+    else if (cluster.exact) court.mistake("voteOlderLog", from, told, { candidate: to, term, ...fields });
   },
 });
 

@@ -52,7 +52,7 @@ export const cutNoConflict: Watch = (cluster, court) => ({
     // A request from another server that claims the same term can conflict with the entry.
     const isRival = ({ name }: Server): boolean => name !== leader.name && own.appends.answeredBy(name).some(({ message }) => message.term === own.term);
     if ([...cluster.all].some(isRival)) return;
-    court[own.appends.mustRefuse ? "suspect" : "mistake"]("cutNoConflict", server, told, { leader: leader.name, index, term });
+    court[own.appends.mustRefuse ? "suspect" : "mistake"]("cutNoConflict", server, told, { leader: leader.name, index, term, lastIndex: own.log.end });
   },
 });
 
@@ -97,8 +97,9 @@ export const slowBacktrack: Watch = (cluster, court) => {
     if (isSure) court.mistake("slowBacktrack", leader, told, { peer, from: way.from, to: next, steps: way.steps });
   };
   return {
-    sent({ message: { type, from, to, term = 0, prevLogIndex } }, told) {
+    sent({ message: { type, from, to, term = 0, prevLogIndex, entries } }, told) {
       if (type !== "AppendEntries" || prevLogIndex === undefined) return;
+      if (prevLogIndex === 0 && entries?.length === 0) return; // some heartbeats leave it out
       if (!sent) ways.clear();
       sent = true;
       tries(told, from, to, term, prevLogIndex + 1);

@@ -77,9 +77,9 @@ export const roleDecisions: Watch = (cluster, court) => {
       if (trips >= roundTrips) court.observe("ignoresReplyTerm", to, told, { peer, term, ownTerm });
     },
     role({ server, from, to, term }, told) {
-      const { termLine, led } = cluster.server(server);
+      const { termLine, led, appends } = cluster.server(server);
       if (from === "leader" && to === "follower" && led === term && termLine !== told.line && cluster.traced)
-        court.observe("stepsDownInTerm", server, told, { term });
+        court.observe(appends.awaits(server) ? "sendsToItself" : "stepsDownInTerm", server, told, { term });
     },
     term: settle,
     crashed: settle,

@@ -25,7 +25,7 @@ export const ignoreTerm: Watch = (cluster, court) => {
       }
       // Votes can be refused so on purpose, by who hears a leader; a leader is always followed.
       const higher = Math.min(...requests.map(({ message: request }) => request.term ?? 0));
-      if (type === "AppendEntriesReply" && higher > term && server.term < higher) court.mistake("ignoreTerm", from, told, { peer: to, term: higher, ownTerm: term });
+      if (type === "AppendEntriesReply" && higher > term && server.term < higher) court.mistake("ignoreTerm", from, told, { peer: to, term: higher, ownTerm: Math.max(term, server.term) });
     },
     delivered({ seq, message: id, type, from, to }: EventOf<"delivered">, { inferred, guess = false }) {
       if (inferred || guess || type !== "AppendEntriesReply") return;

@@ -14,13 +14,18 @@ export type Test = {
   readonly line: number | undefined;
   /** Whether `name` comes from the test runner, rather than from a title that the test printed. */
   named: boolean;
-  frame?: Frame;
+  frame?: Frame | undefined;
   /** A field that the labs' encoder has said it can't send or save, as "Type.field". */
   unexported?: string | undefined;
 };
 
 /** Frame is the innermost call in the program's own code on the stack of a Go panic. `stack` has the calls that led to it, too. */
 export type Frame = { readonly name: string; readonly place: string; stack: string };
+
+/** isInMake reports whether a stack is inside the labs' constructor, rather than in a goroutine that it started. */
+export function isInMake(frame: Frame | undefined): boolean {
+  return /\.Make[ (]/.test(frame?.stack ?? "");
+}
 
 const results: Readonly<Record<string, TestResult>> = {
   PASS: "passed",
@@ -121,11 +126,15 @@ export class Tests {
   /** A stack has two lines for each call: the function, and then its file. */
   #readStack(test: Test, call: string, line: string): void {
     const place = /^\s+\S*?([\w.-]+\.go:\d+)(?: \+0x|$)/.exec(line)?.[1];
-    if (line.startsWith("created by ") || (line.startsWith("goroutine ") && test.frame)) this.#panicked = undefined;
+    if (line.startsWith("created by ") || (line.startsWith("goroutine ") && test.frame)) {
+      // A timeout lists every goroutine. Only one that is still in Make says more than the trace does.
+      if (test.messages.at(-1)?.includes("test timed out") && !isInMake(test.frame)) test.frame = undefined;
+      else this.#panicked = undefined;
+    }
     // A test that times out is listed with its duration.
     const [, name, minutes = 0, seconds] = /^\s+(Test\S+) \((?:(\d+)m)?(\d+)s\)$/.exec(line) ?? [];
     if (name !== undefined) test.duration = (Number(minutes) * 60 + Number(seconds)) * 1e6;
-    if (place === undefined) return;
+    if (place === undefined || call.startsWith("created by ")) return;
     if (test.frame !== undefined) test.frame.stack += call.replace(/\([^(]*\)$/, " ");
     else if (!/^(?:panic\(|(?:runtime|testing|sync|reflect|log|internal)[./])|labtrace/.test(call)) {
       test.frame = { name: /([\w.]+)\([^(]*\)$/.exec(call)?.[1]?.replace(/^\./, "") ?? "", place, stack: call };

@@ -85,7 +85,7 @@ export class TraceBar extends View {
     const entry = verdict.entries.find(({ part }) => part === shown);
     const go = (at: Micros): boolean | void => this.do({ do: "seek", at });
     const isExplained = found.some(({ failedTest }) => failedTest);
-    const isUnexplained = entry?.result === "failed" && !isExplained && entry.check !== "checking";
+    const isUnexplained = entry?.result === "failed" && found.length === 0 && entry.check !== "checking";
     const limits = untold.map((gap) => words.first([`mistake.unjudged.${gap}`], {}));
     if (inferred > 0) limits.push(t("ui.trace.inferred", { n: inferred, events: words.number(events) }));
     const list = html`<details class="limits" ?open=${found.length === 0 && untold.includes("noSnapshotApplies")}>
@@ -97,7 +97,7 @@ export class TraceBar extends View {
         ${isExplained ? html`<h2>${t("ui.trace.failedTest")}</h2>` : nothing}
         ${entry?.messages.map((message) => html`<p><samp>${message}</samp></p>`)}
         ${listOf(ranked(found), words, go)}
-        ${isUnexplained ? html`<p>${t(found.length === 0 ? "ui.trace.unexplained" : "ui.trace.unlinked")}</p>` : nothing}
+        ${isUnexplained ? html`<p>${t("ui.trace.unexplained")}</p>` : nothing}
         ${limits.length === 0 ? nothing : list}
       </div>
     `;

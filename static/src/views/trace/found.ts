@@ -10,13 +10,14 @@ import type { Translator } from "../../words/i18n";
 
 type Go = (at: Micros) => void;
 
-/** listOf shows what failed the test, or else the first finding, and holds the rest. */
+/** listOf shows what failed the test, or how it ended, or else the first finding, and holds the rest. */
 export function listOf(found: readonly Found[], words: Translator, go: Go): TemplateResult {
+  const hasFailed = found[0]?.failedTest || found[0]?.diagnosis?.code === "unexplained";
   const leading = Math.max(1, found.filter(({ failedTest }) => failedTest).length);
   const others = found.slice(leading);
   return html`
     ${found.slice(0, leading).map((first) => html`<div class="finding">${toldOf(first, words, go)}</div>`)}
-    ${others.length === 0 ? nothing : html`<details><summary>${found[0]?.failedTest ? words.t("ui.trace.alsoFound") + words.t("ui.colon") : nothing}${words.t("ui.trace.more", { n: others.length })}</summary><ol>${others.map((other) => html`<li class="finding">${toldOf(other, words, go)}</li>`)}</ol></details>`}
+    ${others.length === 0 ? nothing : html`<details><summary>${hasFailed ? words.t("ui.trace.alsoFound") + words.t("ui.colon") : nothing}${words.t("ui.trace.more", { n: others.length })}</summary><ol>${others.map((other) => html`<li class="finding">${toldOf(other, words, go)}</li>`)}</ol></details>`}
   `;
 }
 
@@ -42,6 +43,6 @@ function toldOf({ fall, diagnosis, line, at }: Found, words: Translator, go: Go)
   return html`
     ${heading(first([`mistake.${code}.what`], fields), t(section === "" ? "ui.trace.where" : "ui.trace.diagnosis", { ...diagnosis }))}
     ${steps.length === 0 ? nothing : html`<ul class="evidence">${steps}</ul>`}
-    <p class=${advice === undefined ? "hint" : "do"}>${advice === undefined ? t("ui.trace.noCause") : t("ui.trace.fix", { text: advice })}</p>
+    ${code === "unexplained" ? nothing : html`<p class=${advice === undefined ? "hint" : "do"}>${advice === undefined ? t("ui.trace.noCause") : t("ui.trace.fix", { text: advice })}</p>`}
   `;
 }

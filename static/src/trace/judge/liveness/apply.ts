@@ -49,9 +49,9 @@ export const neverApplied: Probe = (cluster, trial, court) => {
     if (behind !== undefined && at - behind.event.at >= patienceOf(trial) && hasCommand(applied, commit)) {
       const fields = { commitIndex: commit, index: applied + 1, waited: at - behind.event.at };
       const isOneShort = applied > 0 && applied === commit - 1 && behind.event.kind === "apply";
-      const cause = isOneShort
-        ? noteOf("lastEntryNotApplied", { server, index: applied, commitIndex: commit })
-        : undefined;
+      const cause =
+        court.causeAmong(["appliesWrongEntry"], behind.event.at, [server]) ??
+        (isOneShort ? noteOf("lastEntryNotApplied", { server, index: applied, commitIndex: commit }) : undefined);
       return [{ code: "neverApplied", server, since: behind, fields, cause }];
     }
     if (unaware === undefined || unaware.replies < 3 || !hasCommand(applied, unaware.committed)) return [];

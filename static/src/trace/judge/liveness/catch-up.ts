@@ -11,16 +11,17 @@ export type Exchange = { readonly request: Message; readonly reply: Message; rea
 
 function wrongDecision(court: Court, { from, to }: Message, since: Told): Note<Cause> | undefined {
   return (
-    court.causeAmong(["appendMisstatesLog", "entriesMisaligned", "nextOutOfRange"], since.event.at, [from]) ??
+    court.causeAmong(["appendMisstatesLog", "entriesMisaligned", "nextOutOfRange"], since.event.at, [from], to) ??
     court.causeAmong(["rejectsMatch", "ignoreTerm", "entriesDropped"], since.event.at, [to])
   );
 }
 
 /** whyRejected explains the latest rejections, of which there is at least one. */
-export function whyRejected(cluster: Cluster, court: Court, rejections: readonly Exchange[], since: Told): Explanation {
+export function whyRejected(cluster: Cluster, court: Court, rejections: readonly Exchange[]): Explanation {
   const { request, told } = rejections.at(-1) as Exchange;
   const { from: server, to: peer, prevLogIndex = 0, prevLogTerm = 0 } = request;
-  const wrong = wrongDecision(court, request, since);
+  // A wrong decision that was not repeated can't be why the follower still rejects.
+  const wrong = wrongDecision(court, request, (rejections[0] as Exchange).told);
   if (wrong !== undefined) return { cause: wrong };
 
   const follower = cluster.server(peer);
@@ -38,6 +39,10 @@ export function whyRejected(cluster: Cluster, court: Court, rejections: readonly
   const snapshot = cluster.snapshotOf(server);
   const needsSnapshot = snapshot > 0 && !log.holds(snapshot, cluster.server(server).log.termAt(snapshot));
   if (needsSnapshot && low <= snapshot + 1) return { notes, cause: noteOf("snapshotNotSent", { ...fields, snapshot }) };
+  const { progress, termAt } = cluster.server(server);
+  const miscounted = court.causeAmong(["countsRejection", "matchAhead"], termAt, [server], peer);
+  // A leader doesn't back up past what it thinks the follower has.
+  if (miscounted !== undefined && progress.get(peer)?.matchIndex === low) return { notes, cause: miscounted };
   if (low === high) return { notes, cause: noteOf("nextIndexStuck", fields) };
   return { notes, cause: noteOf("nextIndexCycles", { ...fields, from: low, to: high }) };
 }

@@ -11,6 +11,7 @@ type Heartbeats = { last: Micros; count: number; longestGap: Micros };
 /** Round is the requests that a leader sends at about the same time. */
 type Round = {
   readonly at: Micros;
+  readonly isHeartbeat: boolean;
   readonly asked: Set<ServerName>;
   readonly unanswered: Map<ServerName, Told>;
 };
@@ -43,7 +44,7 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
   /** When each server last granted a vote. */
   const voted = new Map<ServerName, Micros>();
   const rounds = new Map<ServerName, Round>();
-  /** How long leaders lately paused after a round that everyone answered. */
+  /** How long leaders lately paused between heartbeats that everyone answered. New entries are sent sooner. */
   const intervals: Micros[] = [];
   /** The first pauses between any two rounds. */
   const pauses: Micros[] = [];
@@ -52,7 +53,7 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
     const { leader, at: elected, heard } = reign;
     const { at } = since.event;
     const wrong =
-      court.causeAmong(["appendMisstatesTerm", "stepsDownInTerm"], elected, [leader]) ??
+      court.causeAmong(["appendMisstatesTerm", "sendsToItself", "stepsDownInTerm"], elected, [leader]) ??
       (cluster.server(server).role === "candidate"
         ? court.causeAmong(["staysCandidate"], elected, [server])
         : undefined);
@@ -100,15 +101,17 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
       reign = { leader: server, term, at, ...known };
       reigns.push(reign);
     },
-    sent({ message: { type, from, to, voteGranted }, at }, told) {
+    sent({ message: { type, from, to, voteGranted, entries }, at }, told) {
       if (voteGranted === false && cluster.server(from).votedFor === to) voted.delete(from);
       if (type !== "AppendEntries" || told.inferred) return;
       let round = rounds.get(from);
       if (round === undefined || at - round.at > prompt) {
-        if (round?.unanswered.size === 0 && round.at >= (reign?.at ?? 0)) intervals.push(at - round.at);
+        const isHeartbeat = !entries?.length;
+        if (isHeartbeat && round?.isHeartbeat && round.unanswered.size === 0 && round.at >= (reign?.at ?? 0))
+          intervals.push(at - round.at);
         if (intervals.length > 16) intervals.shift();
         if (round !== undefined && round.at >= (reign?.at ?? 0) && pauses.length < 64) pauses.push(at - round.at);
-        round = { at, asked: new Set(), unanswered: new Map() };
+        round = { at, isHeartbeat, asked: new Set(), unanswered: new Map() };
         rounds.set(from, round);
       }
       round.asked.add(to);

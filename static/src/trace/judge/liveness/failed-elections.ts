@@ -28,11 +28,11 @@ export type Election = {
 };
 
 /** The decisions that can cost a candidate its election, the most specific first. */
-const wrongRefusals: readonly Cause[] = [
+const wrongVotes: readonly Cause[] = [
   ...(["requestMisstatesLog", "voteKept", "voteWasted", "voteRefusedByLength"] as const),
-  ...(["voteIgnoresTerm", "voteRefused"] as const),
+  ...(["voteIgnoresTerm", "voteRefused", "asksAsFollower"] as const),
 ];
-const wrongCampaigns: readonly Cause[] = ["asksAsFollower", "campaignLeavesTimer", "eagerTimer"];
+const wrongCampaigns: readonly Cause[] = ["campaignLeavesTimer", "eagerTimer"];
 
 /** Two servers that time out within this time of each other can't hear each other first. */
 const together: Micros = 10_000;
@@ -104,9 +104,12 @@ export class FailedElections {
     return cause === undefined ? { notes: [noteOf("requestsArrived", { requests, arrived })] } : { cause };
   }
 
-  /** One wrong refusal doesn't explain a long series of elections, so only those that are repeated count. */
+  /** One wrong refusal doesn't explain a long series of elections, so only those count that are repeated and go on. */
   #wrongDecisions(): readonly Cause[] {
-    return [...wrongRefusals.filter((code) => this.#court.timesOf(code, this.#since) >= 2), ...wrongCampaigns];
+    const middle = startOf(this.#all[this.#all.length >> 1] as Election);
+    const lasts = (code: Cause): boolean =>
+      this.#court.timesOf(code, this.#since) >= 2 && this.#court.timesOf(code, middle) > 0;
+    return [...wrongVotes.filter(lasts), ...wrongCampaigns];
   }
 
   #refusalNotes(): Note[] {

@@ -24,6 +24,15 @@ type Link = {
   backtrack: { readonly since: Told; replies: number; at: Micros; prevLogIndex: number } | undefined;
 };
 
+/** Streak is a follower's rejections since it last accepted a request. It continues when the leader changes. */
+type Streak = {
+  readonly since: Told;
+  readonly replies: number;
+  readonly last: Exchange[];
+  /** How many were for a request that a leader repeated. It is -Infinity once a leader has lowered prevLogIndex. */
+  readonly repeats: number;
+};
+
 /** A follower that goes this long without campaigning is hearing from its leader. */
 const longestTimeout: Micros = 3_000_000;
 
@@ -33,13 +42,22 @@ function isUpToDate(follower: Server, { log }: Server): boolean {
   return follower.logTold && follower.log.holds(log.end, log.lastTerm);
 }
 
+/** extended adds a rejection to a streak. Its last exchanges are those of the latest term. */
+function extended(streak: Streak | undefined, exchange: Exchange): Streak {
+  const { since = exchange.told, replies = 0, last = [], repeats = 0 } = streak ?? {};
+  const { term, prevLogIndex = 0 } = exchange.request;
+  const same = last.filter(({ request }) => request.term === term).slice(1 - maxExchanges);
+  const isLower = same.some(({ request }) => prevLogIndex < (request.prevLogIndex ?? 0));
+  const step = isLower ? -Infinity : Math.min(same.length, 1);
+  return { since, replies: replies + 1, last: [...same, exchange], repeats: repeats + step };
+}
+
 export const neverCatchesUp: Probe = (cluster, trial, court) => {
   const links = new Map<ServerName, Link>();
   /** Each server's latest change of state, and when leaders appended each entry. */
   const changed = new Map<ServerName, Told>();
   const appended = new Map<number, Micros>();
-  /** By follower, its rejections since it last accepted a request, whoever led. */
-  const streaks = new Map<ServerName, { readonly since: Told; readonly replies: number; readonly last: Exchange }>();
+  const streaks = new Map<ServerName, Streak>();
   let hasMessages = false;
   const change = ({ server }: { readonly server: ServerName }, told: Told): void => void changed.set(server, told);
 
@@ -49,7 +67,7 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
     const { since, replies, last: exchanges, matched, backtrack } = link;
     const last = exchanges.at(-1);
     const stall = (code: Stall["code"], since: Told, fields: Stall["fields"]): Stall => {
-      const common = { peer: follower.name, matched, lastIndex: leader.log.end };
+      const common = { peer: follower.name, term: leader.term, matched, lastIndex: leader.log.end };
       return { code, server: leader.name, since, fields: { ...common, ...fields } };
     };
     const lasts = (since: Told, until: Micros): boolean =>
@@ -58,7 +76,7 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
       // Backing up is progress, but a test doesn't wait forever.
       if (trial.failure === undefined || backtrack === undefined || !lasts(backtrack.since, backtrack.at)) return [];
       const { since, replies, prevLogIndex } = backtrack;
-      const cause = court.causeAmong(["slowBacktrack"], since.event.at, [leader.name]);
+      const cause = court.causeAmong(["slowBacktrack"], since.event.at, [leader.name], follower.name);
       const fields = { replies, prevLogIndex, waited: backtrack.at - since.event.at };
       return cause === undefined ? [] : [{ ...stall("stillBacktracking", since, fields), cause }];
     }
@@ -90,17 +108,20 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
       ];
     }
     const rejects = stall("followerRejects", since, { ...fields, prevLogIndex: rejected.request.prevLogIndex ?? 0 });
-    return [{ ...rejects, ...whyRejected(cluster, court, rejections, since) }];
+    return [{ ...rejects, ...whyRejected(cluster, court, rejections) }];
   };
-  /** If leaders keep changing, no single term shows the stall. Only wrong rejections count then, since backing up starts over. */
+  /** If leaders keep changing, no single term shows the stall. Backing up then starts over, so only a
+   *  wrong rejection counts, or leaders that never back up at all. */
   const acrossTerms = (at: Micros): readonly Stall[] =>
-    [...streaks].flatMap(([peer, { since, replies, last }]): readonly Stall[] => {
-      const until = last.told.event.at;
-      const waited = until - since.event.at;
-      const cause = court.causeAmong(["rejectsMatch"], at - patienceOf(trial), [peer]);
-      if (trial.failure === undefined || cause === undefined || replies < 3 || waited < longestTimeout) return [];
-      const fields = { peer, replies, waited, prevLogIndex: last.request.prevLogIndex ?? 0 };
-      return [{ code: "followerRejects", server: last.request.from, since, fields, cause }];
+    [...streaks].flatMap(([peer, { since, replies, last, repeats }]): readonly Stall[] => {
+      const { request, told } = last.at(-1) as Exchange;
+      const waited = told.event.at - since.event.at;
+      if (trial.failure === undefined || replies < 3 || waited < longestTimeout) return [];
+      const explanation = whyRejected(cluster, court, last);
+      const isWrong = explanation.cause?.code === "rejectsMatch" || repeats >= 5;
+      if (!isWrong || at - told.event.at > longestTimeout) return [];
+      const fields = { peer, replies, waited, prevLogIndex: request.prevLogIndex ?? 0 };
+      return [{ code: "followerRejects", server: request.from, since, fields, ...explanation }];
     });
   const byLogs = (leader: Server, follower: Server, at: Micros): readonly Stall[] => {
     const since = changed.get(follower.name);
@@ -122,16 +143,25 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
     },
     sent({ message: reply, at }, told) {
       const { request } = told;
-      if (request === undefined || request.type === "RequestVote") return;
+      if (request === undefined || request.type === "RequestVote" || request.from === reply.from) return;
       const leader = cluster.server(request.from);
       const follower = cluster.server(reply.from);
       const isSnapshot = request.type === "InstallSnapshot";
       if (leader.role !== "leader" || request.term !== leader.term || follower.term > leader.term) return;
       if (!isSnapshot && (request.prevLogIndex === undefined || reply.success === undefined)) return;
       hasMessages = true;
-      const streak = streaks.get(follower.name) ?? { since: told, replies: 0 };
-      if (reply.success !== false) streaks.delete(follower.name);
-      else streaks.set(follower.name, { ...streak, replies: streak.replies + 1, last: { request, reply, told } });
+      const previous = request.prevLogIndex ?? 0;
+      const covered = isSnapshot ? (request.lastIncludedIndex ?? 0) : previous + (request.entries?.length ?? 0);
+      const isRejected = !isSnapshot && reply.success === false;
+      // Some programs never set success for a heartbeat. That holds nothing up if the follower has all it needs.
+      const isIdle = covered === previous && (previous === 0 || previous >= leader.log.end);
+      if (isRejected && isIdle && isUpToDate(follower, leader) && follower.commit >= leader.commit) {
+        links.delete(follower.name);
+        streaks.delete(follower.name);
+        return;
+      }
+      if (isRejected) streaks.set(follower.name, extended(streaks.get(follower.name), { request, reply, told }));
+      else if (covered > 0 || isUpToDate(follower, leader)) streaks.delete(follower.name);
       let link = links.get(follower.name);
       if (link?.term !== leader.term) {
         link = {
@@ -145,9 +175,6 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
         };
         links.set(follower.name, link);
       }
-      const previous = request.prevLogIndex ?? 0;
-      const covered = isSnapshot ? (request.lastIncludedIndex ?? 0) : previous + (request.entries?.length ?? 0);
-      const isRejected = !isSnapshot && reply.success === false;
       const progresses = isRejected ? previous < link.lowest : covered > link.matched;
       if (isRejected) {
         link.lowest = Math.min(link.lowest, previous);
@@ -155,7 +182,7 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
         link.backtrack = { since, replies: replies + 1, at, prevLogIndex: previous };
       } else {
         link.matched = Math.max(link.matched, covered);
-        link.backtrack = undefined;
+        if (covered > 0) link.backtrack = undefined; // a heartbeat at index 0 always succeeds
       }
       // Heartbeats alone can't show whether the follower has the entries of earlier terms.
       const isNeeded = isRejected || isSnapshot || follower.logTold || leader.log.lastTerm === leader.term;

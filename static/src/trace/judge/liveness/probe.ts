@@ -59,7 +59,9 @@ export function watchesOf(probes: readonly Probe[], cluster: Cluster, trial: Tri
       // Whatever else is stuck follows from a server that hangs, so advice about it would mislead.
       const hangs = stalls.filter(({ code }) => code === "stopsReplying" || code === "goesSilent");
       const isLocked = [...cluster.all].some(({ name }) => court.hasNamed("applyLocked", name));
-      for (const { code, server, since, fields, cause, notes } of hangs.length > 0 || isLocked ? hangs : stalls) {
+      for (const stall of stalls) {
+        const { code, server, since, fields, cause, notes } = stall;
+        if ((hangs.length > 0 || isLocked) && !hangs.includes(stall) && code !== "unexplained") continue;
         const explanation = {
           cause: cause && { ...cause, fields: rounded(cause.fields) },
           notes: notes?.map((note) => ({ ...note, fields: rounded(note.fields) })),
