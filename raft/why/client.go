@@ -152,7 +152,7 @@ func (v *view) describeWait(a *Answer, o *operation) {
 	case !v.works(leader):
 		v.standing(a, leader)
 		if a.Code, a.Server, a.Term = "unproven", leader.id, leader.CurrentTerm; v.serves(leader) {
-			a.Code, a.Servers = "stuck", v.hungDisks(a, leader).Servers
+			a.Code, a.Servers = "stuck", v.sayHung(a, leader).Servers
 		}
 	case holder != nil && holder.leads() && holder.CurrentTerm < leader.CurrentTerm:
 		a.Index = e.Index

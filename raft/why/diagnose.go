@@ -55,8 +55,9 @@ func (s standard) repeats() bool { return len(s.delays) > 1 }
 type set []byte
 
 type verdict struct {
-	works bool
-	took  raft.Micros // in the slowest run
+	works   bool
+	took    raft.Micros // in the slowest run
+	repeats bool        // it failed because the write to be sent again took effect
 }
 
 // advise adds the causes that keep the cluster from a goal, with their repairs. It returns false if it finds none.
@@ -82,9 +83,22 @@ func (v *view) advise(a *Answer, g *Goal, then ...Claim) bool {
 				s, found = urgent, fewer
 			}
 		}
+		if s.suppresses(found) {
+			return false
+		}
 		s.report(a, found)
 		s.offerLongerTimeouts(a, found)
 		return true
+	}
+	return false
+}
+
+// suppresses reports whether a repair is only needed to keep a write from taking effect, so that it can be sent again.
+func (s *search) suppresses(found set) bool {
+	for i := range found {
+		if s.tried[string(slices.Delete(slices.Clone(found), i, i+1))].repeats {
+			return true
+		}
 	}
 	return false
 }
@@ -157,7 +171,7 @@ func (s *search) works(chosen set) bool {
 	for result.works = true; result.works && t.variant < len(s.delays); t.variant++ {
 		t.delay = s.delays[t.variant]
 		o := s.v.run(t)
-		result = verdict{o.status == reached, max(result.took, o.took)}
+		result = verdict{o.status == reached, max(result.took, o.took), o.repeats}
 		s.unsure = s.unsure || o.cutShort
 	}
 	s.tried[string(chosen)] = result

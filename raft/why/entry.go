@@ -293,7 +293,7 @@ func (v *view) describeEntry(a *Answer, e raft.Entry, holder *server) {
 	case !v.serves(leader):
 		a.Code = "unable"
 	case !v.works(leader):
-		hung := v.hungDisks(a, leader)
+		hung := v.sayHung(a, leader)
 		a.Code, a.Others, a.Span = "stuck", hung.Servers, hung.Span
 	case e.Term != leader.CurrentTerm:
 		a.Code, a.Rule = "oldTerm", raft.RuleCommitOwnTerm.String()

@@ -268,6 +268,11 @@ func (v *view) successors(leader *server) []raft.NodeID {
 	})
 }
 
+// ping is a write to a key that workloads never use, so that it doesn't overwrite anyone's data.
+func ping(to raft.NodeID) sim.Action {
+	return sim.Action{Do: "write", Key: "ping", Value: new("1"), To: to}
+}
+
 func (in *inventory) nudges(g *Goal) {
 	leader := in.leading()
 	if leader != nil && g.Code != goalRetry && g.Code != goalVote {
@@ -275,8 +280,7 @@ func (in *inventory) nudges(g *Goal) {
 		if !in.paxos && leader.lastTerm() != leader.CurrentTerm {
 			code = "noOwnEntry"
 		}
-		// A key that workloads never use, so that the advice doesn't overwrite anyone's data.
-		in.add(nudge, 0, code, Facts{Server: leader.id, Term: leader.CurrentTerm}, sim.Action{Do: "write", Key: "ping", Value: new("1"), To: leader.id})
+		in.add(nudge, 0, code, Facts{Server: leader.id, Term: leader.CurrentTerm}, ping(leader.id))
 	}
 	if leader != nil && (g.Code == goalPossible || g.Code == goalLease) {
 		for _, to := range in.successors(leader) {

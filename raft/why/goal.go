@@ -54,6 +54,7 @@ type watcher struct {
 	started uint64 // the operation that the last command started
 	changed bool   // something has happened that a goal about the state depends on
 	served  bool   // a leader has lasted and committed something, even if it can't keep that up
+	repeats bool   // a retry is missed because the original write took effect
 	reigns  [sim.MaxServers + 1]reign
 }
 
@@ -95,6 +96,7 @@ func (w *watcher) observe(e *sim.Event) {
 			e.Kind == sim.Installed && e.Fact.OwnIndex < w.Index)
 	case goalAnswer, goalRetry:
 		if w.observeClient(e); w.applies(e) && e.Reason == "" { // a retry would repeat the write
+			w.repeats = w.repeats || w.status == pending
 			w.decide(missed, raft.None)
 		}
 	case goalEffect:
@@ -203,6 +205,14 @@ func (w *watcher) check(c *sim.Cluster, deadline raft.Micros) raft.Micros {
 	return raft.Never
 }
 
+// worksOffQueue reports whether a majority follows the leader with disks that are busy, but not hung. A leader that has
+// just committed its entries with them is slow, not stuck.
+func (w *watcher) worksOffQueue(c *sim.Cluster, leader raft.NodeID, conf *raft.Conf) bool {
+	return majority(conf, func(id raft.NodeID) bool {
+		return follows(c, id, leader) && c.DiskWriteOf(id) <= w.v.horizon(w.Goal) && writeTime(c, id) < 60*second
+	}).Reached
+}
+
 func (w *watcher) checkReigns(c *sim.Cluster, changed bool, deadline raft.Micros) raft.Micros {
 	next, hope := raft.Never, c.Now()+w.Span <= deadline
 	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
@@ -224,7 +234,7 @@ func (w *watcher) checkReigns(c *sim.Cluster, changed bool, deadline raft.Micros
 				status, _ := w.v.statusOf(c, id)
 				r.conf = &status.Conf
 			}
-			if running(c, id) && canCommit(c, id, r.conf, w.v.horizon(w.Goal)) {
+			if running(c, id) && (canCommit(c, id, r.conf, w.v.horizon(w.Goal)) || r.commits && w.worksOffQueue(c, id, r.conf)) {
 				w.decide(reached, id)
 			}
 		}

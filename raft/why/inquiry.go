@@ -29,12 +29,17 @@ type inquiry struct {
 	*rewinder
 	*symptom
 	path     *critical.Path
-	earliest raft.Micros             // no replay differs from the real run before this time
-	actual   int64                   // the size of the symptom in the real run
-	bound    int64                   // a replay is free of the symptom if it measures at most this
-	strict   int64                   // the bound for a set of suspects, which has to account for nearly all of the symptom
-	loose    int64                   // the bound for dropping a suspect from such a set
-	controls map[raft.Micros][]int64 // the sizes with nothing left out, by the time from which the random numbers differ
+	earliest raft.Micros            // no replay differs from the real run before this time
+	actual   int64                  // the size of the symptom in the real run
+	bound    int64                  // a replay is free of the symptom if it measures at most this
+	strict   int64                  // the bound for a set of suspects, which has to account for nearly all of the symptom
+	loose    int64                  // the bound for dropping a suspect from such a set
+	controls map[controlKey][]int64 // the sizes with nothing left out
+}
+
+type controlKey struct {
+	fork  raft.Micros // from which the random numbers differ
+	limit int64
 }
 
 // finding is the result of the replays without a set of suspects.
@@ -48,12 +53,14 @@ type finding struct {
 // investigate returns the causes of a symptom, the most important first, and the replay without them. If the
 // symptom is known to be repairable, it only looks for suspects that are necessary: the repairs say the rest better.
 func (w *rewinder) investigate(s *symptom, path *critical.Path, repairable bool) ([]*suspect, *Replay) {
-	q := &inquiry{rewinder: w, symptom: s, path: path, controls: map[raft.Micros][]int64{}}
+	q := &inquiry{rewinder: w, symptom: s, path: path, controls: map[controlKey][]int64{}}
 	q.earliest = max(min(w.v.history.eventsBefore(s.until, maxChanged), s.since-w.v.leadUp(), s.from), 0)
 	near, far := q.lineUp()
+	q.noteUntested()
 	if len(near)+len(far) == 0 {
 		return nil, nil
 	}
+	defer func() { w.unfinished = w.unfinished || w.v.work > w.allowed || w.v.exhausted() }()
 	w.allowed = w.v.limit
 	if _, ok := w.moment(q.earliest); !ok {
 		return nil, nil
@@ -82,7 +89,7 @@ func (w *rewinder) investigate(s *symptom, path *critical.Path, repairable bool)
 // calibrate sets the bounds. A wait is a symptom only if it's clearly longer than in a run without faults, and a cause
 // has to account for a good part of the difference.
 func (q *inquiry) calibrate(near, all []*suspect) bool {
-	limit := int64(q.v.horizon(&Goal{}))
+	limit := int64(max(q.v.horizon(&Goal{}), sim.OperationTimeout+second))
 	if !q.wait {
 		limit = 3*q.tolerated + 2
 	}
@@ -171,7 +178,7 @@ func (q *inquiry) replay(without []*suspect, fork raft.Micros, variant int, limi
 		r.advance(q.until, nil) // to find out which of the remaining commands are still possible
 	}
 	shown.From, shown.Actions, shown.Until = fork, append(shown.Actions, r.given...), r.c.Now()
-	return size, shown, !r.cutShort
+	return size, shown, !r.cutShort && !q.v.exhausted()
 }
 
 // convinces reports whether the replay that the reader can open is visibly free of the outcome.
@@ -213,22 +220,26 @@ func (q *inquiry) test(without []*suspect, runs int, bound int64) finding {
 
 // control returns the sizes of the symptom in replays that leave the suspects in, but vary the random numbers as
 // those without them do. It returns nil if the work ran out.
-func (q *inquiry) control(without []*suspect, runs int) []int64 {
-	fork := q.forkOf(without)
-	for len(q.controls[fork]) < runs {
-		size, _, ok := q.replay(nil, fork, len(q.controls[fork])+1, q.actual)
+func (q *inquiry) control(without []*suspect, runs int, limit int64) []int64 {
+	key := controlKey{q.forkOf(without), limit}
+	for len(q.controls[key]) < runs {
+		size, _, ok := q.replay(nil, key.fork, len(q.controls[key])+1, limit)
 		if !ok {
 			return nil
 		}
-		q.controls[fork] = append(q.controls[fork], size)
+		q.controls[key] = append(q.controls[key], size)
 	}
-	return q.controls[fork][:runs]
+	return q.controls[key][:runs]
 }
 
 // reliable reports whether the symptom returns in every control.
 func (q *inquiry) reliable(without []*suspect) bool {
+	limit := q.actual
+	if q.wait { // the rest of a long wait would only use up the work
+		limit = q.bound
+	}
 	for runs := 1; runs < replays; runs++ {
-		if sizes := q.control(without, runs); sizes == nil || sizes[runs-1] <= q.bound {
+		if sizes := q.control(without, runs, limit); sizes == nil || sizes[runs-1] <= q.bound {
 			return false
 		}
 	}
@@ -244,11 +255,32 @@ func (q *inquiry) contrast(f finding) float64 {
 		}
 		return sum
 	}
-	with, without := mean(q.control(f.without, len(f.sizes)-1)), mean(f.sizes[1:])
+	with, without := mean(q.control(f.without, len(f.sizes)-1, q.actual)), mean(f.sizes[1:])
 	if q.wait || q.tolerated > 0 { // the real run may have been an unlucky one
 		return (with - without) / max(with, float64(q.actual)/2)
 	}
 	return (with - without) / float64(q.actual)
+}
+
+// unrestContrast is like contrast, but compares the unrest that the symptom came from.
+func (q *inquiry) unrestContrast(without []*suspect) float64 {
+	if q.unrest == nil {
+		return math.Inf(-1)
+	}
+	defer q.measuring(q.unrest)()
+	fork := q.forkOf(without)
+	mean := func(without []*suspect, first, runs int) (sum float64) {
+		for variant := first; variant < first+runs; variant++ {
+			size, _, _ := q.replay(without, fork, variant, 0)
+			sum += float64(size) / float64(runs)
+		}
+		return sum
+	}
+	actual, with, spared := mean(nil, 0, 1), mean(nil, 1, replays), mean(without, 1, replays)
+	if q.v.work > q.allowed || 2*spared >= with { // a smaller difference may be luck
+		return math.Inf(-1)
+	}
+	return (with - spared) / max(with, actual/2)
 }
 
 // byChance are the suspects that only do harm now and then.
@@ -286,7 +318,11 @@ func (q *inquiry) each(among []*suspect) finding {
 		if !f.gone {
 			continue
 		}
-		switch s, contrast := f.without[0], q.contrast(f); {
+		s, contrast := f.without[0], q.contrast(f)
+		if contrast <= 0.3 {
+			contrast = max(contrast, q.unrestContrast(f.without))
+		}
+		switch {
 		case contrast > 0.3:
 			sure = append(sure, f)
 		case q.wait && contrast < 0.15 && q.share(s) < 0.15 && !slices.Contains(byChance, s.Code): // the wait was bad luck
@@ -294,8 +330,12 @@ func (q *inquiry) each(among []*suspect) finding {
 			likeliest, most = f, contrast
 		}
 	}
-	// What the run started with has been harmless so far, so it can hardly be the whole story.
-	if likeliest.gone && !slices.ContainsFunc(sure, func(f finding) bool { return f.without[0].command != initial || q.undermines(f.without[0]) }) {
+	// What the run started with has been harmless so far, so it can hardly be the whole story. The same goes for what
+	// was there before the network became unreliable.
+	if likeliest.gone && !slices.ContainsFunc(sure, func(f finding) bool {
+		s, later := f.without[0], likeliest.without[0]
+		return q.undermines(s) || s.command != initial && (s.At >= later.At || later.Code != "lossy" && later.Code != "disorder")
+	}) {
 		sure = slices.Insert(sure, 0, likeliest)
 	}
 	if len(sure) == 0 {
@@ -304,7 +344,7 @@ func (q *inquiry) each(among []*suspect) finding {
 	var named []*suspect
 	for _, f := range sure {
 		// No leader can commit in manual mode, whatever else has happened.
-		if s := f.without[0]; s.Code == "manual" && s.lasts() && q.outcome.Code == "noLeader" && q.outcome.Reason == "unable" {
+		if s := f.without[0]; s.Code == "manual" && s.lasts() && q.outcome.Code == "noLeader" && q.outcome.Server != raft.None {
 			return f
 		}
 		// Suspects of one kind are named as one cause, so leaving all of them out has to help too.
@@ -350,7 +390,7 @@ func (q *inquiry) together(among []*suspect) finding {
 			}
 		}
 	}
-	f = q.dropMasked(f)
+	f = q.dropPreempted(q.dropMasked(f))
 	doubtful := len(f.without) == 1 || q.outcome.Code == "churn" || slices.ContainsFunc(f.without, func(s *suspect) bool { return !q.isNear(s) })
 	if !f.gone || doubtful && !q.reliable(f.without) {
 		return finding{}
@@ -370,6 +410,31 @@ func (q *inquiry) dropMasked(f finding) finding {
 		}
 		if fewer := q.test(rest, replays, nearlyAll); fewer.gone {
 			f = fewer
+		} else if q.test(rest, 1, nearlyAll).gone && !q.test(own, 1, nearlyAll).gone {
+			return finding{} // it makes a difference only with some random timers, and not with the run's own
+		}
+	}
+	return f
+}
+
+// measuring has the replays take another measure, until the function that it returns is called.
+func (q *inquiry) measuring(other func(*rerun, int64) int64) (restore func()) {
+	own := q.measure
+	q.measure = other
+	return func() { q.measure = own }
+}
+
+// dropPreempted drops the suspects that would have caused the symptom only later, had the others not come first.
+func (q *inquiry) dropPreempted(f finding) finding {
+	if q.asSoon == nil {
+		return f
+	}
+	defer q.measuring(q.asSoon)()
+	for _, s := range slices.Backward(f.without) {
+		if rest := slices.DeleteFunc(slices.Clone(f.without), s.joins); len(rest) > 0 && len(rest) < len(f.without) {
+			if fewer := q.test(rest, replays, q.bound); fewer.gone {
+				f = fewer
+			}
 		}
 	}
 	return f
@@ -420,7 +485,7 @@ func (q *inquiry) shrink(among []*suspect, bound int64) finding {
 // joins reports whether two suspects can be named as one cause.
 func (s *suspect) joins(other *suspect) bool {
 	return s.Code == other.Code && s.Rule == other.Rule && s.Key == other.Key && s.Reason == other.Reason && s.Rate == other.Rate &&
-		len(s.Servers) > 0 == (len(other.Servers) > 0) && len(s.Links) > 0 == (len(other.Links) > 0)
+		s.Share == other.Share && len(s.Servers) > 0 == (len(other.Servers) > 0) && len(s.Links) > 0 == (len(other.Links) > 0)
 }
 
 // merged returns one culprit for each kind of suspect, with the values of the first.
@@ -441,8 +506,11 @@ func merged(suspects []*suspect) []Culprit {
 		} else {
 			c.Until = max(c.Until, s.Until)
 		}
-		if s.Code == "slowDisk" {
+		switch s.Code {
+		case "slowDisk":
 			c.Span = min(c.Span, s.Span)
+		case "slow":
+			c.Longest = max(c.Longest, s.Longest)
 		}
 		if s.lasts() {
 			c.Remedies = append(c.Remedies, remedies(s.undo)...)

@@ -17,15 +17,40 @@ func (v *view) leadUp() raft.Micros {
 func (q *inquiry) lineUp() (near, far []*suspect) {
 	for _, s := range slices.Backward(q.v.history.suspects(q.v.c.Config(), q.until)) {
 		switch {
-		case !s.overlaps(q.earliest), s.reset != nil && q.earliest > 0, q.premise != nil && q.premise(s):
+		case q.isTooOld(s), q.premise != nil && q.premise(s):
 		case q.isNear(s):
 			near = append(near, s)
-		case s.Code != "timeout" && s.Code != "align" && s.Code != "transfer": // these only decided who the leader was
+		case !s.onlyPicksLeader():
 			far = append(far, s)
 		}
 	}
 	slices.SortStableFunc(near, func(a, b *suspect) int { return cmp.Compare(q.weight(b), q.weight(a)) })
 	return near, far
+}
+
+// isTooOld reports whether leaving a suspect out would take a replay from before the earliest time.
+func (q *inquiry) isTooOld(s *suspect) bool {
+	return !s.overlaps(q.earliest) || s.reset != nil && q.earliest > 0
+}
+
+// onlyPicksLeader reports whether all that a suspect does in the long run is to decide who the leader is.
+func (s *suspect) onlyPicksLeader() bool {
+	return s.Code == "timeout" || s.Code == "align" || s.Code == "transfer"
+}
+
+// noteUntested has the answer admit to the suspects that are too old to be tested, unless there is nothing to explain.
+func (q *inquiry) noteUntested() {
+	if q.wait && q.until-q.since <= 3*usualCommit {
+		return
+	}
+	old := slices.DeleteFunc(q.v.history.suspects(q.v.c.Config(), q.until), func(s *suspect) bool { return !q.isTooOld(s) || s.onlyPicksLeader() })
+	if len(old) == 0 {
+		return
+	}
+	q.untested = &Claim{Kind: Rule, Code: "untested", Facts: Facts{At: q.earliest}}
+	for _, s := range latest(old) {
+		q.untested.Events = append(q.untested.Events, s.Events...)
+	}
 }
 
 func (q *inquiry) isNear(s *suspect) bool {

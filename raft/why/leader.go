@@ -42,7 +42,7 @@ func (v *view) describeLeader(a *Answer, leader *server, f forecast) {
 	case f.prompt() && f.by != leader.id && !v.paxos:
 		a.Code, a.Servers = "coming", []raft.NodeID{f.by}
 	case v.serves(leader):
-		hung := v.hungDisks(a, leader)
+		hung := v.sayHung(a, leader)
 		a.Code, a.Servers, a.Span = "stuck", hung.Servers, hung.Span
 	default:
 		a.Code = v.pick("unable", "minority")
@@ -75,7 +75,13 @@ func (v *view) standing(a *Answer, leader *server) Facts {
 	return f
 }
 
-func (v *view) hungDisks(a *Answer, leader *server) Facts {
+func (v *view) sayHung(a *Answer, leader *server) Facts {
+	f := v.hungDisks(leader)
+	a.say(Present, "hung", f)
+	return f
+}
+
+func (v *view) hungDisks(leader *server) Facts {
 	f := Facts{Span: raft.Never}
 	f.Servers = v.where(func(s *server) bool {
 		return leader.Conf.IsVoter(s.id) && writeTime(v.c, s.id) > v.horizon(v.leaderGoal())
@@ -83,7 +89,6 @@ func (v *view) hungDisks(a *Answer, leader *server) Facts {
 	for _, id := range f.Servers {
 		f.Span = min(f.Span, writeTime(v.c, id))
 	}
-	a.say(Present, "hung", f)
 	return f
 }
 

@@ -19,6 +19,8 @@ func (h *History) audit(e *sim.Event) {
 		return
 	case sim.ConfigChanged:
 		h.confs[e.Server] = raft.Conf{Voters: slices.Clone(e.Fact.Conf.Voters), Outgoing: slices.Clone(e.Fact.Conf.Outgoing)}
+	case sim.Wiped:
+		h.confs[e.Server] = h.confs[raft.None] // the founders
 	case sim.Forced:
 		h.adopt(e.Server, e.Entries)
 	case sim.Accepted:

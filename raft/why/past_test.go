@@ -386,3 +386,49 @@ func TestOldFaultInLongRun(t *testing.T) {
 		t.Errorf("the answer took %d units of work in a run of %d events", work, s.c.Seq())
 	}
 }
+
+func TestFaultTooOldToTest(t *testing.T) {
+	s := tell(t, 3, nil, `
+		300 "disk","server":"S3","write":200000000
+		310 "write","key":"x","value":"1","to":"S1"
+		500 "disk","server":"S3","write":1000
+		199000 "crash","server":"S2"
+		200000 "write","key":"x","value":"2","to":"S1"`, 202_000)
+	s.blames(s.ask(why.Query{Question: why.Slow, Operation: 2}, "too far back to test"))
+}
+
+func TestInquiryThatRunsOutOfWork(t *testing.T) {
+	s := tell(t, 3, nil, `
+		300 "disk","server":"S3","write":120000
+		400 "crash","server":"S2"
+		900 "write","key":"x","value":"1","to":"S1"`, 1500)
+	s.blames(s.ask(why.Query{Question: why.Write, Operation: 1, Limit: 1000}, "weren't tested"))
+}
+
+// As in etcd issue 14501, whose author expected a slow follower to slow down writes.
+func TestSlowFollowerOutsideMajority(t *testing.T) {
+	s := tell(t, 3, nil, `
+		300 "disk","server":"S3","write":250000
+		500 "write","key":"x","value":"1","to":"S1"`, 1000)
+	for _, question := range []why.Question{why.Write, why.Slow} {
+		s.blames(s.ask(why.Query{Question: question, Operation: 1}, "S3's disk was slow (250 ms per write), but the write didn't wait for it", "fastest majority"))
+	}
+}
+
+func TestLeaderWithSlowDisksIsStillLeader(t *testing.T) {
+	s := tell(t, 3, nil, `
+		300 "crash","server":"S3"
+		400 "disk","server":"S2","write":1500000
+		500 "write","key":"x","value":"1","to":"S1"`, 1400)
+	s.blames(s.ask(why.Query{Question: why.Leader}, "S1 is still the leader"), "down S3", "slowDisk S2")
+	s.runUntil(3 * second)
+	s.blames(s.ask(why.Query{Question: why.Leader}, "S1, needs at least"), "down S3", "slowDisk S2")
+}
+
+func TestSlowLinksAreNamedWithTheLongestDelay(t *testing.T) {
+	s := tell(t, 3, nil, `
+		300 "network","from":"S1","to":"S2","latency":100000
+		300 "network","from":"S1","to":"S3","latency":80000
+		500 "write","key":"x","value":"1","to":"S1"`, 1000)
+	s.ask(why.Query{Question: why.Slow, Operation: 1}, "S1 → S2 and S1 → S3 (up to 110 ms per message)")
+}

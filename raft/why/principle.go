@@ -17,7 +17,7 @@ func (v *view) principle(a *Answer, s *symptom) *Claim {
 	}
 	l := lesson{view: v, a: a, symptom: s}
 	quoted := slices.IndexFunc(a.Claims, func(c Claim) bool {
-		return c.Kind == Rule && (c.Code == "rule" || len(a.Causes) == 0 || c.Reason == "staleRead")
+		return c.Kind == Rule && c.Code != "untested" && (c.Code == "rule" || len(a.Causes) == 0 || c.Reason == "staleRead")
 	})
 	if reason, f := l.choose(); reason != "" && (len(a.Causes) > 0 || quoted < 0) {
 		f.Reason = reason
@@ -65,6 +65,8 @@ func (l *lesson) choose() (string, Facts) {
 		return "tie", Facts{}
 	case l.blames("manual"):
 		return "manual", Facts{}
+	case l.says("bypassed") && len(l.state.Broken) == 0:
+		return "fastestMajority", Facts{}
 	case l.symptom == nil:
 		return "", Facts{}
 	case l.symptom.outcome.Code == "leaderChange" && l.a.Operation != 0:
@@ -73,7 +75,7 @@ func (l *lesson) choose() (string, Facts) {
 	switch o := &l.symptom.outcome; o.Code {
 	case "noLeader", "leaderChange", "churn", "unstable", "slowElection":
 		return l.aboutLeaders(o)
-	case "slowOperation", "noReply", "slowCommit":
+	case "slowOperation", "noReply", "slowCommit", "backlog":
 		return l.aboutCommits(o)
 	case "lagging":
 		return l.aboutFollowers(), Facts{}
@@ -169,9 +171,9 @@ func (l *lesson) aboutLeaders(o *Claim) (string, Facts) {
 		return "upToDate", Facts{}
 	case vacant && l.blames("slowDisk") && o.Reason == "":
 		return "durableVote", Facts{}
-	case o.Reason == "unable" && l.blames("slowDisk"):
+	case o.Code == "noLeader" && o.Server != raft.None && l.blames("slowDisk"):
 		return "durable", Facts{}
-	case vacant && (o.Reason == "unable" || (l.a.Asks() || o.Code == "slowElection") && l.blames("down", "frozen", "cut", "loss", "lossy")):
+	case vacant && (o.Code == "noLeader" && o.Server != raft.None || (l.a.Asks() || o.Code == "slowElection") && l.blames("down", "frozen", "cut", "loss", "lossy")):
 		if t := l.quorum(); t != nil {
 			return "majority", Facts{Tally: t}
 		}

@@ -91,6 +91,9 @@ type rewinder struct {
 	v       *view
 	moments map[raft.Micros]checkpoint // before the commands at these times
 	allowed int                        // the answer's work at which replays must stop
+
+	untested   *Claim // says which suspects were too old for the replays, or nil
+	unfinished bool   // the work ran out during an inquiry
 }
 
 // before returns the latest known cluster from which the run can be changed at a time. Its cluster is nil at the

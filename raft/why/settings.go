@@ -140,3 +140,13 @@ func changedBy(c sim.Config, a *sim.Action) sim.Config {
 	}
 	return c
 }
+
+// overlaid returns a command that also has the values of an earlier one, which may be nil, where it has none itself.
+func overlaid(earlier *sim.Action, a sim.Action) *sim.Action {
+	for i, own := 0, reflect.ValueOf(&a).Elem(); earlier != nil && i < own.NumField(); i++ {
+		if f := own.Field(i); f.Kind() == reflect.Pointer && f.IsNil() {
+			f.Set(reflect.ValueOf(earlier).Elem().Field(i))
+		}
+	}
+	return &a
+}

@@ -38,6 +38,24 @@ func (w *rewinder) trace(subject critical.Subject, since raft.Micros) *critical.
 	return nil
 }
 
+// tellBypassed names the slow disks that a write didn't wait for. Readers who have slowed a disk expect it to be the cause.
+func (v *view) tellBypassed(a *Answer, s *symptom) {
+	if s == nil || s.outcome.Code != "slowOperation" || s.outcome.Reason != "write" {
+		return
+	}
+	o := v.history.operations[s.outcome.Operation]
+	f := o.facts()
+	f.Span, f.Longest = o.Returned-o.Invoked, raft.Never
+	for _, x := range v.history.suspects(v.c.Config(), o.Invoked) {
+		if x.Code == "slowDisk" && x.Span > f.Span && (x.lasts() || x.Until > o.Returned) {
+			f.Servers, f.Longest = append(f.Servers, x.Servers...), min(f.Longest, x.Span)
+		}
+	}
+	if slices.Sort(f.Servers); len(f.Servers) > 0 && o.Outcome == sim.OutcomeOK {
+		a.cite("bypassed", f, o.invoked, o.returned)
+	}
+}
+
 // leaderOf returns the position of the leader of a term, or of the latest one for term 0. It returns -1 if there is none.
 func (h *History) leaderOf(term raft.Term) int {
 	for i, l := range slices.Backward(h.leaders) {

@@ -44,9 +44,15 @@ func (v *view) summarize(a *Answer, s *symptom) {
 	if s != nil {
 		s = v.blame(a, s, w)
 	}
+	if w.untested != nil && (len(a.Causes) == 0 || a.Replay != nil) {
+		a.add(*w.untested)
+	} else if w.unfinished && len(a.Causes) == 0 {
+		a.say(Rule, "untested", Facts{Reason: "budget"})
+	}
 	if len(a.Causes) > 0 {
 		a.Lead = &s.outcome
 	} else {
+		v.tellBypassed(a, s)
 		a.Lead = headline(a)
 	}
 	a.Principle = v.principle(a, s)
@@ -147,13 +153,18 @@ func sides(links [][2]raft.NodeID, servers int) (few, rest []raft.NodeID) {
 
 // headlines are the codes of the claims that can open an answer without causes, the most telling first.
 var headlines = []string{
-	"refused", "vote", "marked", "forced", "splitVote", "stale", "lagging", "answered", "snapshotLost", "removed", "deposed", "transferring",
+	"refused", "vote", "marked", "forced", "splitVote", "stale", "lagging", "bypassed", "answered", "snapshotLost", "removed", "deposed", "transferring",
 	"oldTerm", "displaced", "leaderLacks", "newerLog", "excluded", "current", "follows", "noLease", "early", "transferAborted", "ousted",
 	anyCause, "hung", "nonVoter", "down", "frozen", "manual", "gap", "unaware", "noEntry", "noLeader", "acknowledged", "elected",
 }
 
 // anyCause stands for the first obstacle that is a cause.
 const anyCause = ""
+
+// isFault reports whether a claim is an obstacle that says what is wrong, and not only what to do.
+func (c *Claim) isFault() bool {
+	return c.Kind == Cause && c.Obstacle && !slices.Contains([]string{"campaign", "mayLose", "lastResort"}, c.Code)
+}
 
 // headline returns the claim that opens an answer if no cause was found.
 func headline(a *Answer) *Claim {
@@ -166,7 +177,7 @@ func headline(a *Answer) *Claim {
 		slices.Reverse(claims)
 	}
 	for _, code := range headlines {
-		if i := slices.IndexFunc(claims, func(c Claim) bool { return c.Code == code || code == anyCause && c.Kind == Cause && c.Obstacle }); i >= 0 {
+		if i := slices.IndexFunc(claims, func(c Claim) bool { return c.Code == code || code == anyCause && c.isFault() }); i >= 0 {
 			lead = claims[i]
 			break
 		}

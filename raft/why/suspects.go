@@ -42,7 +42,8 @@ func (s *suspect) isolates(id raft.NodeID) bool {
 type lineup struct {
 	all     []*suspect
 	open    map[place]*suspect
-	cfg     sim.Config // the cluster's settings so far
+	cfg     sim.Config            // the cluster's settings so far
+	own     map[place]*sim.Action // the values that single servers and links have instead, by verb
 	servers int
 	cuts    [sim.MaxServers + 1][sim.MaxServers + 1]bool // only up to date for the open suspects
 	command int
@@ -51,7 +52,7 @@ type lineup struct {
 
 // suspects returns the suspects of a run up to and including a time, oldest first.
 func (h *History) suspects(first sim.Config, until raft.Micros) []*suspect {
-	l := lineup{open: map[place]*suspect{}, cfg: healthy, servers: first.Servers, command: initial}
+	l := lineup{open: map[place]*suspect{}, own: map[place]*sim.Action{}, cfg: healthy, servers: first.Servers, command: initial}
 	l.cfg.Algorithm = first.Algorithm
 	l.start(&first)
 	known := len(l.all)
@@ -233,11 +234,18 @@ func healing(links [][2]raft.NodeID) []sim.Action {
 
 func (l *lineup) configure(a *sim.Action) {
 	server := max(a.Server, a.From)
-	before, after := l.cfg, changedBy(l.cfg, a)
-	if server == raft.None {
-		l.cfg = after
+	before, here := l.cfg, place{a.Do, server, a.To}
+	if own := l.own[here]; own != nil {
+		before = changedBy(before, own)
 	}
-	if !slices.ContainsFunc(settings, func(s *setting) bool { return s.in(a) }) && server != raft.None { // back to the cluster's values
+	after := changedBy(before, a)
+	switch {
+	case server == raft.None:
+		l.cfg = after
+	case slices.ContainsFunc(settings, func(s *setting) bool { return s.in(a) }):
+		l.own[here] = overlaid(l.own[here], *a)
+	default: // back to the cluster's values
+		delete(l.own, here)
 		l.endAll(func(s *suspect) bool {
 			return s.setting != nil && s.setting.verb == a.Do && s.place.server == server && s.place.target == a.To
 		})

@@ -126,6 +126,9 @@ func (v *view) lagSymptom(a *Answer, behind *server, lasts bool) *symptom {
 	}
 	s.since = max(s.since, s.from-usualCommit)
 	s.wait, s.tolerated, s.measure = true, int64(usual), awaitCommit(s.from, behind.id, behind.up)
+	if over {
+		s.remains = stillBehind(behind.id, s.until-s.outcome.Span/2, s.until-1)
+	}
 	if first := s.measure; !over { // catching up once isn't enough if something else holds it back by now
 		s.measure = func(r *rerun, limit int64) int64 {
 			size := first(r, limit)
@@ -136,6 +139,20 @@ func (v *view) lagSymptom(a *Answer, behind *server, lasts bool) *symptom {
 		}
 	}
 	return s
+}
+
+// stillBehind reports whether a server, at a later time, doesn't know all that was committed at an earlier one.
+func stillBehind(id raft.NodeID, earlier, later raft.Micros) func(*rerun) bool {
+	return func(r *rerun) bool {
+		target := r.v.history.committedBefore(min(r.c.Now(), r.fork))
+		r.see = func(e *sim.Event) {
+			if e.Kind == sim.Committed && e.At <= earlier {
+				target = max(target, e.Fact.Index)
+			}
+		}
+		r.advance(later, nil)
+		return r.stateOf(id).CommitIndex < target
+	}
 }
 
 // comeback returns when a server was last restarted, thawed or reconnected before a time, or 0.
@@ -267,6 +284,7 @@ func (v *view) lossSymptom(a *Answer) *symptom {
 		s.involved = []raft.NodeID{id}
 	} else if ok {
 		s.since, s.from, end = created.event.At, min(created.event.At+2*usualCommit, (created.event.At+at)/2, s.from), at+v.leadUp()
+		s.unrest = countElections(s.from, end)
 	}
 	s.measure = func(r *rerun, _ int64) int64 {
 		r.advance(s.from, nil)

@@ -27,6 +27,46 @@ func (r *rerun) led() bool {
 	return up && canCommit(r.c, id, &status.Conf, r.v.horizon(r.v.leaderGoal()))
 }
 
+// commitsSoon reports whether a copy of a cluster commits anything within a time, once a leader is sent a write. A
+// leader can be in touch with a majority and still fail at this, or the other way around.
+func (v *view) commitsSoon(c *sim.Cluster, leader raft.NodeID, within raft.Micros) (committed bool) {
+	v.spend(v.copyCost(c))
+	events := 0
+	probe := v.probe.Of(c, func(e *sim.Event) {
+		events += v.eventCost(e)
+		committed = committed || e.Server == leader && counts(e)
+	})
+	defer v.probe.Forget()
+	write := ping(leader)
+	write.At = probe.Now()
+	_ = probe.Do(write) // it's only refused if the clients are busy with other requests
+	for end := write.At + within; !committed && probe.Now() < end && v.spend(stepCost(probe, events)); {
+		next, _ := probe.Next()
+		events = 0
+		probe.RunUntil(min(next, end))
+	}
+	return committed
+}
+
+// counts reports whether an event is a leader's own finding that a majority has an entry.
+func counts(e *sim.Event) bool {
+	return (e.Kind == sim.Committed || e.Kind == sim.Chosen) && e.Reason == "counted"
+}
+
+// hindrance describes a running leader that lacks a majority or working disks. It may commit something all the same,
+// because of replies in flight, a disk that is working off its queue, or another election.
+func (v *view) hindrance(leader *server) Facts {
+	f := Facts{Server: leader.id, Reason: "unable"}
+	switch {
+	case !v.commitsSoon(v.c, leader.id, v.promptly(&Goal{})) && !v.exhausted():
+	case v.serves(leader):
+		f.Reason, f.Span = "disks", v.hungDisks(leader).Span
+	default:
+		f.Reason = "minority"
+	}
+	return f
+}
+
 func (v *view) leaderSymptom(a *Answer) *symptom {
 	leader := v.leading()
 	if v.works(leader) {
@@ -40,12 +80,16 @@ func (v *view) leaderSymptom(a *Answer) *symptom {
 	}
 	s := &symptom{outcome: outcomeOf("noLeader", Facts{}), from: v.now, until: v.now}
 	if leader != nil && leader.runs() {
-		s.outcome.Reason, s.outcome.Server, s.since = "unable", leader.id, v.now
+		s.outcome.Facts, s.since = v.hindrance(leader), v.now
 	} else if change := v.changeSymptom(); change != nil {
 		s.since = change.since
 	}
 	if i := slices.IndexFunc(a.Claims, func(c Claim) bool { return c.Code == "splitVote" }); i >= 0 {
 		s.outcome.Reason, s.outcome.Servers, s.outcome.Term = "split", a.Claims[i].Servers, a.Claims[i].Term
+	}
+	if s.outcome.Server == raft.None {
+		s.from = max(v.now-2*v.leadUp(), 0)
+		s.unrest = timeWithoutLeader(s.from, v.now)
 	}
 	at := v.now
 	if a.Asks() { // the cluster is stuck, so the question isn't whether an election would have been over by now
@@ -53,9 +97,52 @@ func (v *view) leaderSymptom(a *Answer) *symptom {
 	}
 	s.measure = func(r *rerun, _ int64) int64 {
 		r.advance(at, nil)
-		return one(!r.led())
+		return one(!r.led() || s.outcome.Server != raft.None && !r.c.IsManual() && !v.commitsSoon(r.c, newest(r.c), second))
 	}
 	return s
+}
+
+// timeWithoutLeader samples a replay between two times, and measures how often it has no running leader.
+func timeWithoutLeader(from, to raft.Micros) func(*rerun, int64) int64 {
+	return func(r *rerun, _ int64) (vacant int64) {
+		for at := from; at <= to; at += max((to-from)/32, 1) {
+			r.advance(at, nil)
+			leader := newest(r.c)
+			vacant += one(leader == raft.None || !running(r.c, leader))
+		}
+		return vacant
+	}
+}
+
+// countElections measures how many elections a replay starts between two times.
+func countElections(from, to raft.Micros) func(*rerun, int64) int64 {
+	return func(r *rerun, _ int64) (started int64) {
+		r.see = func(e *sim.Event) {
+			started += one(e.Kind == sim.RoleChanged && e.At >= from && (e.Fact.Role == raft.Candidate || e.Fact.Role == raft.PreCandidate))
+		}
+		r.advance(to, nil)
+		return started
+	}
+}
+
+// backlogSymptom is a leader that stays, but takes long to commit the entries that it has or gets, or nil.
+func (v *view) backlogSymptom() *symptom {
+	leader := v.leading()
+	if !v.works(leader) {
+		return nil
+	}
+	f, isSlow := Facts{Server: leader.id}, false
+	if leader.CommitIndex < leader.lastIndex() {
+		f.Index = leader.lastIndex()
+		o := v.run(trial{goal: goalOf(goalCatchUp, leader, f.Index), limit: second})
+		isSlow = o.status != reached && !o.cutShort
+	} else {
+		isSlow = !v.commitsSoon(v.c, leader.id, second) && !v.exhausted()
+	}
+	if !isSlow {
+		return nil
+	}
+	return &symptom{outcome: outcomeOf("backlog", f)}
 }
 
 // splitBrainSymptom is a second leader in one term, if the latest leader is one.
@@ -151,6 +238,8 @@ func (v *view) oustingSymptom(i int) *symptom {
 			s.measure = countChanges(s.from, f.At)
 			return s
 		}
+	} else {
+		s.asSoon = countChanges(s.from, f.At+usualCommit)
 	}
 	end := f.At
 	if i+1 < len(leaders) {
@@ -165,7 +254,7 @@ func (v *view) churnSymptom(a *Answer) *symptom {
 	if len(recent) < 2 {
 		if a.Asks() && (len(recent) == 0 || a.Code != "steady") {
 			if !slices.ContainsFunc(a.Claims, func(c Claim) bool { return c.Code == "stepsDown" || c.Code == "disturbs" }) {
-				return nil // the leader stays, and the answer's claims say what holds it up
+				return v.backlogSymptom()
 			}
 			return &symptom{outcome: outcomeOf("unstable", Facts{})}
 		}
@@ -200,13 +289,14 @@ func (v *view) voteSymptom(paper ballotPaper) *symptom {
 		}
 		return one(r.advance(at+v.leadUp()/2, func() bool { return refused }))
 	}
+	s.unrest = countElections(s.from, at+v.leadUp())
 	if f.Reason != raft.ReasonLogOlder.String() {
 		return s
 	}
 	// Why the log was behind says more than why there was an election.
-	older := &symptom{outcome: s.outcome, since: at, from: at, until: at, involved: []raft.NodeID{f.Peer}, otherwise: s}
+	older := &symptom{outcome: s.outcome, since: at, from: s.from, until: at, involved: []raft.NodeID{f.Peer}, unrest: s.unrest, otherwise: s}
 	if created, ok := v.history.created[position{f.Index, f.LogTerm}]; ok {
-		older.since = min(at, created.event.At)
+		older.since, older.involved = min(at, created.event.At), append(older.involved, created.server)
 	}
 	older.measure = func(r *rerun, _ int64) int64 {
 		r.advance(at, nil)

@@ -107,6 +107,7 @@ type outcome struct {
 	by       raft.NodeID
 	reign    reign // of a leader that reached the goal
 	served   bool  // see watcher
+	repeats  bool  // see watcher
 	cutShort bool  // the work ran out first, so the outcome proves nothing beyond took
 }
 
@@ -178,7 +179,7 @@ func (r *runner) finish() outcome {
 			r.notes.decisive = r.notes.current // a goal about the state has no event of its own
 		}
 		if r.status != pending || r.c.Now() >= deadline {
-			return outcome{status: r.status, took: r.c.Now() - start, by: r.by, reign: r.reigns[r.by], served: r.served}
+			return outcome{status: r.status, took: r.c.Now() - start, by: r.by, reign: r.reigns[r.by], served: r.served, repeats: r.repeats}
 		}
 		if !r.step(min(wake, deadline)) {
 			return outcome{took: r.c.Now() - start, served: r.served, cutShort: true}

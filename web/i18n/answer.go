@@ -21,7 +21,7 @@ func (p *Printer) Answer(a *why.Answer) string {
 	sentences := []string{s.Lead, s.Rule, s.Advice}
 	for i := range a.Claims {
 		if c := &a.Claims[i]; !c.Obstacle {
-			if text := p.Of(a.Algorithm).Claim(c); !slices.Contains(sentences[:3], text) {
+			if text := p.Of(a.Algorithm).Claim(c); !slices.Contains(sentences[:2], text) && !strings.Contains(s.Advice, text) {
 				sentences = append(sentences, text)
 			}
 		}

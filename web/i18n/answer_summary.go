@@ -32,9 +32,12 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 			causes = append(causes, p.cause(&a.Causes[i], a.Lead))
 		}
 		s.Lead = capitalized(p.T("why.because", A("causes", p.clauses(causes)), A("outcome", s.Lead)))
-	} else if a.Question == why.Slow && a.Path != nil && len(a.Path.Parts) > 0 {
+	} else if a.Question == why.Slow && a.Path != nil && len(a.Path.Parts) > 0 && a.Lead.Code != "bypassed" {
 		longest := a.Path.Longest()
 		s.Lead = p.T("why.longest", A("total", p.TimeBar(a.Path, 0).Title), A("span", rounded(longest.Span)), A("wait", p.wait(&longest)))
+	}
+	if i := slices.IndexFunc(a.Claims, func(c why.Claim) bool { return c.Code == "untested" }); i >= 0 && len(a.Causes) == 0 {
+		s.Advice = p.sentences(s.Advice, p.Claim(&a.Claims[i]))
 	}
 	if a.Principle != nil {
 		s.Rule = p.Claim(a.Principle)

@@ -84,13 +84,24 @@ func (r *Run) minimal(a *answer, tested *claim) bool {
 		rest := slices.Concat(slices.Delete(slices.Clone(steps), skipped, skipped+1)...)
 		works := true
 		for variant := 0; works && variant < len(tested.Delays); variant++ {
-			works = r.pursue(tested.Goal, rest, tested.Span, timing{variant, tested.Delays[variant]}).reached
+			end := r.pursue(tested.Goal, rest, tested.Span, timing{variant, tested.Delays[variant]})
+			works = end.reached && (tested.Goal.Code != "leader" || !commitsNothing(end.c, tested.Span))
 		}
 		if works {
 			return false
 		}
 	}
 	return len(steps) > 0
+}
+
+// commitsNothing reports whether no leader of a cluster commits anything in a span, even if it's sent a write.
+func commitsNothing(c *sim.Cluster, span raft.Micros) bool {
+	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
+		if role, _, _ := c.RoleOf(id); role == raft.Leader && commitsWrite(c, id, c.Now(), c.Now()+span) {
+			return false
+		}
+	}
+	return true
 }
 
 // savesTime reports whether skipping a wait gets to the goal sooner, by enough to show in a time rounded to milliseconds.

@@ -52,13 +52,16 @@ func (r *Run) justifies(l log, e *event, entry *raft.Entry) bool {
 		return false
 	}
 	index, holders := max(e.Index, entry.Index), map[raft.NodeID]bool{}
+	last := r.marked(e, index)
 	for _, s := range l {
-		if stored := s.entry(index); stores(&s) && s.kind != sim.Chosen && stored != nil && stored.Term == e.Term || s.kind == sim.Installed && s.Index >= index {
+		stored := s.entry(index)
+		isCopy := stored != nil && stored.Term == e.Term && (last == nil || bytes.Equal(stored.Data, last.Data)) // a term can have two leaders
+		if stores(&s) && s.kind != sim.Chosen && isCopy || s.kind == sim.Installed && s.Index >= index {
 			holders[s.server] = true
 		}
 	}
-	changed := r.past.before(e).last(func(c *event) bool { return c.is(sim.ConfigChanged, e.server) })
-	if changed == nil {
+	changed := r.past.before(e).last(func(c *event) bool { return c.is(sim.ConfigChanged, e.server) || c.is(sim.Wiped, e.server) })
+	if changed == nil || changed.kind == sim.Wiped { // it has the configuration that the run started with
 		return len(holders) >= max(e.Needed, e.Outgoing.Needed)
 	}
 	return !slices.ContainsFunc([][]raft.NodeID{changed.Conf.Voters, changed.Conf.Outgoing}, func(voters []raft.NodeID) bool {

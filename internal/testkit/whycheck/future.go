@@ -158,6 +158,7 @@ type ending struct {
 	reached bool
 	at      raft.Micros
 	refusal error
+	c       *sim.Cluster // at the moment of reaching the goal
 }
 
 // pursuit is a continuation of the run that is examined after every instant.
@@ -210,7 +211,7 @@ func (r *Run) pursue(g *goal, commands []command, limit raft.Micros, t timing) e
 	for end := p.c.Now() + limit; ; {
 		next, _ := p.c.Next()
 		if p.seen || p.met(&next) {
-			return ending{reached: true, at: p.c.Now()}
+			return ending{reached: true, at: p.c.Now(), c: p.c}
 		}
 		if p.spoiled || p.c.Now() >= end {
 			return ending{}

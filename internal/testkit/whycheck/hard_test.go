@@ -25,6 +25,22 @@ func TestHardRuns(t *testing.T) {
 		"a leader that is cut off crashes":               900078,
 		"an earlier partition only decided who leads":    900100,
 		"manual mode begins when a partition has healed": 900114,
+		"a forced timeout comes before a rare heartbeat": 5000034,
+		"a leader commits while its disk queue grows":    5000037,
+		"a leader with a long disk queue still commits":  5000052,
+		"the replay's leader has only wiped followers":   6000035,
+		"a wipe prolongs a lag":                          6000055,
+		"a repair only keeps a write from taking effect": 6000084,
+		"a fault matters only with other timers":         6000129,
+		"the only advice is to start an election":        6000140,
+		"all servers restart during a lag":               6000223,
+		"the replay is behind for another reason":        6000231,
+		"two commands slow one link":                     6000242,
+		"a wiped server is cut off":                      6000301,
+		"a deposed leader is elected again":              6000312,
+		"a client outlasts very short timeouts":          6000324,
+		"a wipe undoes a change of membership":           6100199,
+		"an idle leader's disks are far behind":          6100373,
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScenario(t, seed, 0)
@@ -36,8 +52,11 @@ func TestHardRuns(t *testing.T) {
 		})
 	}
 	for name, seed := range map[string]uint64{
-		"another election follows the slow one":       700388,
-		"a command follows the last change of leader": 701076,
+		"another election follows the slow one":            700388,
+		"a command follows the last change of leader":      701076,
+		"the replay has a later election":                  5000228,
+		"two leaders of one term append different entries": 5000703,
+		"an election starts as the previous one ends":      6001009,
 	} {
 		t.Run(name, func(t *testing.T) {
 			eachQuestion(seed, 1, func(q question) {

@@ -17,12 +17,23 @@ func (p *present) came(c *claim) bool {
 	o := p.operation(c.Operation)
 	switch c.Code {
 	case "noLeader":
-		if c.Reason == "unable" {
-			return p.server(c.Server).leads() && !commitsWrite(p.Cluster, c.Server, p.Now(), p.Now()+1_000_000)
+		switch leader := p.server(c.Server); c.Reason {
+		case "unable":
+			return leader.leads() && !commitsWrite(p.Cluster, c.Server, p.Now(), p.Now()+1_000_000)
+		case "minority":
+			return leader.leads() && !p.isSupported(leader, func(server) bool { return true })
+		case "disks":
+			return leader.leads() && c.Span > 0 && !p.isSupported(leader, func(s server) bool { return diskDelay(p.Cluster, s.Server) < c.Span })
 		}
 		return p.none(func(s server) bool {
 			return s.runs() && s.leads() && commitsWrite(p.Cluster, s.Server, p.Now(), p.Now()+1_000_000)
 		})
+	case "backlog":
+		if c.Index == 0 {
+			return p.server(c.Server).leads() && !commitsWrite(p.Cluster, c.Server, p.Now(), p.Now()+1_000_000)
+		}
+		return p.server(c.Server).leads() && p.server(c.Server).last() >= c.Index &&
+			!p.pursue(&goal{Code: "catchUp", facts: c.facts}, nil, 1_000_000, timing{}).reached
 	case "leaderChange":
 		return at(func(e *event) bool {
 			return e.server == c.Server && (e.stepsDown() || e.kind == sim.Crashed || e.kind == sim.Frozen) || e.becomes(raft.Leader)
@@ -63,6 +74,17 @@ func (p *present) came(c *claim) bool {
 		return p.disagrees(c.Index)
 	}
 	return false
+}
+
+// isSupported reports whether a majority is in touch with a leader, hasn't moved on to a later term, and matches.
+func (p *present) isSupported(leader server, match func(server) bool) bool {
+	return !slices.ContainsFunc([][]raft.NodeID{leader.node.Conf.Voters, leader.node.Conf.Outgoing}, func(voters []raft.NodeID) bool {
+		n := count(voters, func(id raft.NodeID) bool {
+			s := p.server(id)
+			return talk(p.Cluster, leader.Server, id) && s.node.CurrentTerm <= leader.node.CurrentTerm && match(s)
+		})
+		return n.Of > 0 && n.Have < n.Needed
+	})
 }
 
 // leadersOf counts the servers that have won a term.
@@ -164,11 +186,23 @@ func (m *measure) of(r *Run) (n int64, ok bool) {
 		return between(m.from, min(m.until, m.real.Now()), wins), true
 	case "slowElection":
 		// A replay with later commands runs on, but a later election isn't the one in question.
-		won := r.past.first(func(e *event) bool { return e.at >= at-c.Span && e.at <= m.until && wins(e) })
-		if won == nil {
-			return forever * size(r.ledAt(at) == raft.None), true
+		start := at - c.Span
+		won := r.past.first(func(e *event) bool { return e.at > start && e.at <= m.until && wins(e) })
+		end := at
+		if won != nil {
+			end = won.at
 		}
-		return int64(won.at - (at - c.Span)), true
+		// Nobody waits for a new leader while the old one still commits.
+		served := r.past.last(func(e *event) bool { return e.at > start && e.at < end && e.reason == "counted" })
+		switch {
+		case won == nil && r.ledAt(at) != raft.None:
+			return 0, true
+		case served != nil:
+			return int64(end - served.at), true
+		case won == nil:
+			return forever, true
+		}
+		return int64(end - start), true
 	case "lagging":
 		if c.At == 0 {
 			return m.wait(r, c.Server), true
@@ -245,7 +279,7 @@ func (m *measure) vacancy(r *Run) int64 {
 			if role != raft.Leader || !hasQuorum(c, id) {
 				continue
 			}
-			if m.lead.Reason != "unable" && r != m.real && c.Now() == r.Now() || commitsWrite(c, id, c.Now(), c.Now()+outlook/4) {
+			if m.lead.Server == raft.None && r != m.real && c.Now() == r.Now() || commitsWrite(c, id, c.Now(), c.Now()+outlook/4) {
 				return int64(c.Now() - r.Now())
 			}
 		}
@@ -295,14 +329,17 @@ func (r *Run) ledAt(at raft.Micros) raft.NodeID {
 // lagAt returns for how long, at a time, a server had not known of an entry that another one had committed. For None,
 // it's how long the latest leader's oldest uncommitted entry had existed.
 func (r *Run) lagAt(id raft.NodeID, at raft.Micros) int64 {
-	var known raft.Index
+	var known, remembered raft.Index
+	since := at // a crash makes a server forget what it knew, but it wasn't behind on that until then
 	for _, e := range r.past {
 		switch {
 		case e.at > at || e.server != id && id != raft.None:
 		case e.kind == sim.Committed:
-			known = max(known, e.Index)
-		case e.kind == sim.Crashed && id != raft.None:
-			known = 0
+			if known, remembered = max(known, e.Index), max(remembered, e.Index); remembered == known {
+				since = at
+			}
+		case e.kind == sim.Crashed && id != raft.None && known > 0:
+			remembered, since = 0, min(since, e.at)
 		}
 	}
 	missing := r.past.first(func(e *event) bool {
@@ -311,8 +348,8 @@ func (r *Run) lagAt(id raft.NodeID, at raft.Micros) int64 {
 		}
 		return e.kind == sim.Committed && e.Index > known
 	})
-	if missing == nil || missing.at > at {
-		return 0
+	if missing != nil {
+		since = min(since, missing.at)
 	}
-	return int64(at - missing.at)
+	return int64(at - since)
 }

@@ -223,6 +223,9 @@ func (r *Run) happenedToOperation(c *claim, first, last *event) bool {
 	case "answered":
 		return last.kind == sim.Returned && last.operation.ID == o.ID && last.asked == c.Server && c.Span == o.Returned-o.Invoked &&
 			c.Value == o.Result && (c.Reason == o.Outcome || c.Reason == "read" && o.Op == "read" && o.Outcome == sim.OutcomeOK)
+	case "bypassed":
+		return o.Outcome == sim.OutcomeOK && c.Span == o.Returned-o.Invoked && c.Span < c.Longest && len(c.Servers) > 0 &&
+			!slices.ContainsFunc(c.Servers, func(id raft.NodeID) bool { return r.diskWriteAt(id, o.Invoked) < c.Longest })
 	case "appended":
 		e := last.entry(c.Index)
 		return creates(last) && last.server == c.Server && e != nil && e.Term == c.LogTerm && carries(e, o)
@@ -237,6 +240,14 @@ func (r *Run) happenedToOperation(c *claim, first, last *event) bool {
 		return r.sawCommits(c, o)
 	}
 	return r.traveled(c, o, last)
+}
+
+// diskWriteAt returns how long a server's disk took for a write at a time.
+func (r *Run) diskWriteAt(id raft.NodeID, at raft.Micros) raft.Micros {
+	if changed := r.past.last(func(e *event) bool { return e.at <= at && e.is(sim.DiskChanged, id) }); changed != nil {
+		return changed.Span
+	}
+	return r.Config().DiskWrite
 }
 
 // traveled verifies a claim about the messages of an operation's latest attempt.
