@@ -30,6 +30,9 @@ type Tie = (mistake: Facts, scene: Scene) => boolean;
 
 const second: Micros = 1_000_000;
 
+/** A mistake can show in a reply this long after the request has done its harm. */
+const sameRequest: Micros = 20_000;
+
 /** The finding is about the test's message itself. */
 const always: Tie = () => true;
 const onServer: Tie = ({ server, peer }, { servers }) => servers.includes(server) || servers.includes(peer);
@@ -51,7 +54,7 @@ const misleadsVoters: Tie = ({ server, at }, { falls }) =>
 const harms: Tie = ({ server, peer, at }, { falls }) =>
   falls.some((fall) => {
     const isSameServer = fall.servers?.some((name) => name === server || name === peer);
-    return fall.property !== "voteOnce" && Math.abs(fall.at - at) < (isSameServer ? second : second / 10);
+    return fall.property !== "voteOnce" && Math.abs(fall.at - at) < (isSameServer ? second : sameRequest);
   });
 
 /** Suspects are the mistakes that can lead to a failure, each with what would tie it to that failure. The first that is tied leads. */
@@ -116,7 +119,7 @@ const failures: readonly (readonly [says: RegExp, suspects: Suspects, property?:
       skipLogCheck: accepts,
       keepConflict: stores,
       ...outdatedWins,
-      countOldTerm: commits,
+      countOldTerm: (mistake, scene) => commits(mistake, scene) && scene.terms.some((term) => term > mistake.term),
       ignoreTerm: harms,
       obeyOldLeader: harms,
       appendsAsFollower: harms,
@@ -141,11 +144,14 @@ export function culpritsOf(found: readonly Suspect[], message: string, end: Micr
   const blame = (suspects: Suspects, fall?: Fall): readonly Suspect[] => {
     const scene = sceneOf(message, fall, falls, end);
     const isTied = (one: Diagnosis): boolean =>
-      one.at <= scene.at + second / 10 && suspects[one.code]?.({ ...one.fields, at: one.at } as Facts, scene) === true;
+      one.at <= scene.at + sameRequest && suspects[one.code]?.({ ...one.fields, at: one.at } as Facts, scene) === true;
     // Only a server's first mistake of a kind is among the findings, and a later one may be what did the harm.
-    const diagnosis = (Object.keys(suspects) as Mistake[])
+    const tied = (Object.keys(suspects) as Mistake[])
       .flatMap((code) => [...diagnoses.filter((one) => one.code === code), ...court.instancesOf(code)])
-      .find(isTied);
+      .filter(isTied);
+    // Once the logs are damaged, right decisions can look wrong. So a mistake from before then is the likelier cause.
+    const damaged = scene.falls.find(({ index }) => index !== undefined)?.at ?? Infinity;
+    const diagnosis = tied.find(({ at }) => at <= damaged + sameRequest) ?? tied[0];
     return [...(diagnosis ? [{ diagnosis }] : []), ...(fall ? [{ fall }] : [])];
   };
   const fatal = blame({ unexportedField: always, makeBlocks: always });
@@ -186,7 +192,9 @@ const churn = /^(?:churn|leaderChurn|leaderCampaigns)/;
 /** Any other failure is put down to a stall that lasted until the end. A hung server explains all other stalls. */
 function stallOf(diagnoses: readonly Diagnosis[], message: string): Diagnosis | undefined {
   const wantsLeader = /one leader|no leader/i.test(message);
-  const weightOf = ({ code, cause }: Diagnosis): number => {
+  const waits = diagnoses.map(({ code, fields }) => (code === "followerRejects" ? Number(fields["waited"]) : 0));
+  const longest = Math.max(0, ...waits);
+  const weightOf = ({ code, cause, fields }: Diagnosis): number => {
     if (code === "applyLocked" || code === "stopsReplying" || code === "goesSilent") return 5;
     // No follower accepts such a leader, so it also explains the elections that follow.
     if (code === "appendMisstatesTerm" || cause?.code === "appendMisstatesTerm") return 4.5;
@@ -198,7 +206,8 @@ function stallOf(diagnoses: readonly Diagnosis[], message: string): Diagnosis | 
     if (churn.test(code)) return cause === undefined ? 1.5 : 1.6;
     // The tester limits each of its waits, so a timeout may cut it off during a stall that would have ended.
     if (message.includes("test timed out") && cause === undefined) return 0;
-    if (electionStall.test(code)) return 4;
+    // Elections that fail only in the last moments don't explain a much longer wait.
+    if (electionStall.test(code)) return wantsLeader || Number(fields["waited"]) * 2 > longest ? 4 : 1.7;
     if (wantsLeader) return code === "eagerTimer" || code === "sameTimeouts" ? 1 : 0;
     return code in stallSections ? (cause === undefined ? 2 : 3) : 0;
   };

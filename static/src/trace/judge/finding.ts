@@ -179,7 +179,7 @@ export type Cause =
   | ("rejectsMatch" | "nextIndexStuck" | "nextIndexCycles" | "snapshotNotSent" | "behindSnapshot" | "snapshotIgnored" | "snapshotNotCounted")
   | ("applyBlocks" | "lastEntryNotApplied" | "nothingOnApplyCh" | "appliedTwice" | "appliedFromStart" | "snapshotNotSaved" | "unsavedSnapshot" | "entrySkipped" | "notReloaded")
   | ("backsUpPastStart" | "emptyLog" | "voteReadsPastLog" | "prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot" | "restartsAtZero" | "sendsPlaceholder")
-  | ("searchesPastStart" | "entriesPastLog" | "snapshotPastLog" | "snapshotOutdated" | "indexAsPosition" | "commitRuleReadsBelow" | "backsUpBelow" | "unlockedTwice")
+  | ("searchesPastStart" | "entriesPastLog" | "logPastEntries" | "snapshotPastLog" | "snapshotOutdated" | "indexAsPosition" | "commitRuleReadsBelow" | "backsUpBelow" | "unlockedTwice")
   | ("sendsToItself" | "snapshotDropsTail" | "appliesOtherValue");
 
 /** These can slow a cluster down, but they never make it give a wrong answer. */

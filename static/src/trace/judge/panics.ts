@@ -69,9 +69,12 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
       return conflicts && position === -1 ? noteOf("searchesPastStart", fields, told) : undefined;
     }
     if (prevLogIndex > lastIndex && isPrev) return noteOf("prevPastLog", fields, told);
-    const overruns = prevLogIndex + entries.length > lastIndex && position === lastIndex - snapshot + 1;
-    const isComparing = overruns && error.endsWith(`] with length ${position}`) && !isApplying;
-    return isComparing && prevLogIndex <= lastIndex ? noteOf("entriesPastLog", fields, told) : unconverted(server);
+    // A loop that compares the entries with the log has to stop at the end of the shorter one.
+    const surplus = prevLogIndex + entries.length - lastIndex;
+    const length = surplus > 0 ? lastIndex - snapshot + 1 : entries.length;
+    const isComparing = error.endsWith(`[${length}] with length ${length}`) && prevLogIndex <= lastIndex && !isApplying;
+    if (!isComparing || surplus === 0) return unconverted(server);
+    return noteOf(surplus > 0 ? "entriesPastLog" : "logPastEntries", fields, told);
   };
   const hasEmptyLog = (): boolean =>
     /last/i.test(frame.name) && [...cluster.all].some(({ name, log }) => log.end === cluster.snapshotOf(name));

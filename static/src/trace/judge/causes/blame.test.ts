@@ -154,3 +154,34 @@ test("if nothing is tied to the failure, the report begins with how the test end
   const state = { server: "S0", role: "leader", term: 1, lastIndex: 1, commitIndex: 1, applied: 1 };
   assert.deepEqual([findings[0]?.notes?.[0]?.fields, check], [state, "clean"]);
 });
+
+finds(
+  "a commit that only looks wrong after an old leader has damaged the log",
+  "apply error: commit index=1 server=1 a != server=2 x",
+  (lab) => {
+    lab
+      .elect(0, 1)
+      .cut(0)
+      .say(0, { log: [a] })
+      .elect(2, 2)
+      .say(2, { log: [x] })
+      .append(2, 2, { entries: [x] }, { log: [x] });
+    lab
+      .say(2, { commit: 1, ...applies(1, "x") })
+      .say(1, { commit: 1 })
+      .cut(2);
+    lab.call("AppendEntries", 0, 1, { ...after(0, 0), entries: [a] }, { term: 2, success: true }, { log: [a] });
+    lab
+      .wait(300)
+      .say(1, { log: [a, a] })
+      .elect(1, 3)
+      .say(1, { commit: 2 })
+      .append(1, 3, after(1))
+      .say(1, applies(1, "a"));
+  },
+  "*obeyOldLeader",
+  "*appliedDiffer",
+  "countOldTerm",
+  "committedRemoved",
+  "leaderLacks",
+);

@@ -228,3 +228,22 @@ finds(
   "goesSilent (lastReceived)",
 );
 finds("a goroutine that Make started blocks", dump("Make.func1"), restarts, "*goesSilent (lastReceived)");
+finds(
+  "the log is compared past the end of the entries",
+  inHandler("[1] with length 1"),
+  (lab) => hits(committed(lab), "AppendEntries", { ...after(0, 0), entries: [a] }),
+  "*panics < logPastEntries",
+);
+const twoUnanswered =
+  (ms: number) =>
+  (lab: Lab): Lab => {
+    lab.elect(0, 1).repeat(2, (i) => lab.call("RequestVote", i + 1, 0, { term: 0 }), 1);
+    return lab.wait(ms).say(1, { timer: true });
+  };
+finds(
+  "two requests stay unanswered until the end",
+  "no",
+  twoUnanswered(1500),
+  "*stopsReplying (lastReceived firstUnanswered)",
+);
+finds("two requests have only just arrived", "no", twoUnanswered(50));

@@ -1,7 +1,25 @@
 // Why a follower doesn't catch up, and what it stores.
 
+import assert from "node:assert/strict";
+import test from "node:test";
+
 import type { Fields, Run } from "./support.test";
-import { a, after, agreed, b, c, compacted, entry, finds, many, noAgreement, replicated } from "./support.test";
+import {
+  a,
+  after,
+  agreed,
+  b,
+  c,
+  compacted,
+  entry,
+  entryOf,
+  finds,
+  last,
+  many,
+  noAgreement,
+  refused,
+  replicated,
+} from "./support.test";
 
 // Catching up.
 
@@ -170,6 +188,22 @@ finds(
   shortTerms(3, 3),
   "*followerRejects < nextIndexStuck (rejected.short)",
   "leaderCampaigns",
+);
+test("elections that fail only at the end don't hide a longer stall", () => {
+  const { findings } = entryOf((lab) => {
+    shortTerms(3, 3)(lab);
+    lab.wait(1000).repeat(5, (i) => refused(lab, 2, 0, i + 20, last(0, 0)), 300);
+  }, noAgreement);
+  assert.deepEqual([findings[0]?.code, findings.some(({ code }) => code === "votesDenied")], ["followerRejects", true]);
+});
+finds(
+  "a wrong prevLogTerm makes the leader back up",
+  noAgreement,
+  (lab) => {
+    replicated(lab, many(20)).say(0, { commit: 20, applied: 20 });
+    lab.repeat(15, (i) => lab.call("AppendEntries", 0, 2, after(20 - i, 2), { success: false }));
+  },
+  "*stillBacktracking < appendMisstatesLog",
 );
 finds("no leader lasts long enough to back up", noAgreement, shortTerms(3, 3, 2), "*leaderCampaigns");
 finds(

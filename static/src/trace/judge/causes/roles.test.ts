@@ -154,3 +154,7 @@ finds(
   (lab) => lab.cut(2).elect(0, 1).cut().call("AppendEntries", 0, 2, after(0, 0), { term: 0, success: true }),
   "*ignoreTerm",
 );
+finds("the leader changes twice at the end of a long wait", "no", (lab) => {
+  lab.elect(0, 1).repeat(80, () => lab.append(0, 1));
+  lab.wait(400).elect(1, 2).append(1, 2).wait(400).elect(2, 3);
+});

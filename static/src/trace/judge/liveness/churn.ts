@@ -35,6 +35,9 @@ const prompt: Micros = 60_000;
 /** A leader that lasts this long is stable. */
 const stable: Micros = 4_000_000;
 
+/** The labs' tester waits at most this long for a leader or an agreement. */
+const longestWait: Micros = 10_000_000;
+
 export const leaderChurn: Probe = (cluster, trial, court) => {
   const reigns: Reign[] = [];
   let reign: Reign | undefined;
@@ -153,13 +156,16 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
       const changes = needlessChanges(reigns);
       const [first] = changes;
       const enough = trial.failure === undefined ? 4 : 2;
-      if (first === undefined || changes.length < enough || at - (reign?.at ?? 0) > stable) {
+      // A few changes in the last moments don't explain why the test has been waiting since the network last changed.
+      const waited = cluster.traced ? Math.min(at - cluster.rewired, longestWait) : 0;
+      const isBrief = ({ since }: Stall): boolean => waited > stable && (at - since.event.at) * 4 < waited;
+      if (first === undefined || isBrief(first) || changes.length < enough || at - (reign?.at ?? 0) > stable) {
         const last = reigns.flatMap(({ deposedBy }) => (deposedBy?.cause === undefined ? [] : [deposedBy])).at(-1);
         // A timer can run out just as a heartbeat arrives, and a busy machine can delay heartbeats for a while.
         const isChance =
           Number(last?.cause?.fields["waited"]) < prompt / 6 || last?.cause?.code === "heartbeatsTooSlow";
         if (last === undefined || isChance || !cluster.traced || trial.failure === undefined) return [];
-        return last.since.event.at < cluster.rewired ? [] : [{ ...last, code: "needlessElection" }];
+        return last.since.event.at < cluster.rewired || isBrief(last) ? [] : [{ ...last, code: "needlessElection" }];
       }
       const count = ({ code, cause }: Stall): number =>
         changes.filter((change) => change.code === code && change.cause?.code === cause?.code).length;

@@ -14,11 +14,13 @@ export const ending: Probe = (cluster, { failure }, court) => {
     stalls() {
       const running = [...cluster.all].filter(({ up }) => up);
       if (failure === undefined || last === undefined) return [];
-      const notes: Note[] = (cluster.exact ? running : []).map(({ name: server, role, term, log, commit, applied }) => {
+      const isKnown = cluster.exact && (["role", "term", "commit"] as const).every((what) => cluster.logs(what));
+      const notes: Note[] = (isKnown ? running : []).map(({ name: server, role, term, log, commit, applied }) => {
+        const reached = Math.max(applied, cluster.snapshotOf(server)); // a restarted service loads the snapshot itself
         const code = cluster.reachesMajority(server) ? "endState" : "endStateCutOff";
-        return noteOf(code, { server, role, term, lastIndex: log.end, commitIndex: commit, applied });
+        return noteOf(code, { server, role, term, lastIndex: log.end, commitIndex: commit, applied: reached });
       });
-      const isSafe = cluster.exact && !court.hasFallen("electionSafety") && !court.hasFallen("stateMachineSafety");
+      const isSafe = isKnown && !court.hasFallen("electionSafety") && !court.hasFallen("stateMachineSafety");
       if (isSafe) notes.push(noteOf("endsSafely", {}));
       return [{ code: "unexplained", server: running[0]?.name ?? "", since: last, fields: {}, notes }];
     },

@@ -76,7 +76,13 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
       // Backing up is progress, but a test doesn't wait forever.
       if (trial.failure === undefined || backtrack === undefined || !lasts(backtrack.since, backtrack.at)) return [];
       const { since, replies, prevLogIndex } = backtrack;
-      const cause = court.causeAmong(["slowBacktrack"], since.event.at, [leader.name], follower.name);
+      // A wrong prevLogTerm makes a leader back up past entries that match.
+      const cause = court.causeAmong(
+        ["appendMisstatesLog", "slowBacktrack"],
+        since.event.at,
+        [leader.name],
+        follower.name,
+      );
       const fields = { replies, prevLogIndex, waited: backtrack.at - since.event.at };
       return cause === undefined ? [] : [{ ...stall("stillBacktracking", since, fields), cause }];
     }

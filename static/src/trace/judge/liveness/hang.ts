@@ -12,6 +12,9 @@ type Waiting = { readonly since: Told; readonly type: string; requests: number; 
 /** Handlers that were already running can still reply this long after a server has begun to hang. */
 const handlingTime: Micros = 5_000;
 
+/** Even on a busy machine, a handler replies within this time. */
+const slowReply: Micros = 200_000;
+
 /** A call that blocks its server for this long costs an election. */
 const longCall: Micros = 300_000;
 
@@ -57,10 +60,12 @@ export const hangs: Probe = (cluster, trial, court) => {
     if (act.locked === true) return { notes, cause: noteOf("lockedDuringCall", { server, type, peer }, act) };
     return { notes: [noteOf("lastSent", { server, type, peer }, act), ...notes] };
   };
-  const unresponsive = (): readonly Stall[] =>
+  const unresponsive = (at: Micros): readonly Stall[] =>
     [...waiting].flatMap(([server, { since, type, requests, last }]): readonly Stall[] => {
-      const waited = last - since.event.at;
-      const isStuck = cluster.server(server).up && requests >= 3 && waited >= patienceOf(trial);
+      // The tracer shows every reply, so it also vouches for the time after the last request.
+      const isVouched = cluster.traced && trial.failure !== undefined && at - since.event.at >= slowReply;
+      const waited = (isVouched ? Math.max(at, trial.duration) : last) - since.event.at;
+      const isStuck = cluster.server(server).up && requests >= (isVouched ? 2 : 3) && waited >= patienceOf(trial);
       if (!isStuck || court.hasNamed("applyLocked", server)) return [];
       const explanation = explain(server, [noteOf("firstUnanswered", { server, type }, since)]);
       return [{ code: "stopsReplying", server, since, fields: { requests, waited }, ...explanation }];
@@ -97,7 +102,7 @@ export const hangs: Probe = (cluster, trial, court) => {
       waiting.set(to, open);
     },
     stalls(at) {
-      const stalls = unresponsive();
+      const stalls = unresponsive(at);
       return stalls.length > 0 ? stalls : silent(at);
     },
   };
