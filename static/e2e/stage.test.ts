@@ -21,7 +21,7 @@ async function openStep({ program, visit }: Stage, path: string, viewport: typeo
   const v = await visit(`${url}?lang=${lang}`, { viewport, reducedMotion: "reduce" });
   v.drive(new Session(url));
   await v.connection("open");
-  await v.page.locator(".card .press:visible").first().waitFor();
+  await v.page.locator("pg-player:not([data-busy]) .card .press:visible").first().waitFor();
   await v.page.locator("pg-logs .log-grid").first().waitFor({ state: "attached" });
   return v;
 }
@@ -31,7 +31,10 @@ async function show(page: Page, wanted: object): Promise<void> {
   const scene = { main: "ring", logs: true, terms: true, values: false, members: false, pointers: [], ...wanted };
   await page.evaluate(async (scene) => {
     const stage = document.querySelector(".lesson-stage");
-    delete document.body.dataset["figure"];
+    // The card's figure may still be loading, and would cover the stage when it arrives or is redrawn.
+    const hideFigure = (): void => document.body.removeAttribute("data-figure");
+    new MutationObserver(hideFigure).observe(document.body, { attributeFilter: ["data-figure"] });
+    hideFigure();
     stage?.setAttribute("data-main", scene.main);
     stage?.toggleAttribute("data-logs", scene.logs);
     document.dispatchEvent(new CustomEvent("pg-intent", { detail: { kind: "scene", scene } }));
