@@ -69,8 +69,8 @@ func TestFailureIsExplainedFirst(t *testing.T) {
 		name, text, cause string
 		want              []string
 	}{
-		{"with logs", trace, "voteRefused", []string{"no leader", "Why the test failed:", "No leader is elected", "Cause: S1 refuses S0", "line 10", "Fix: Decide", "Also found:", "cleared its vote"}},
-		{"without logs", strings.ReplaceAll(trace, `,"log":[]`, ""), "", []string{"No leader is elected", "For 5 of 5 refusals", "doesn't show which mistake", "Also found:"}},
+		{"with logs", trace, "voteRefused", []string{"no leader", "Why the test failed:", "No leader is elected", "Cause: S1 refuses S0", "line 10", "Fix: Decide", "Also found, but not shown to be the cause:", "cleared its vote"}},
+		{"without logs", strings.ReplaceAll(trace, `,"log":[]`, ""), "", []string{"No leader is elected", "For 5 of 5 refusals", "doesn't show which mistake", "Also found, but not shown to be the cause:"}},
 	} {
 		report, err := Check(t.Context(), []byte(c.text))
 		if err != nil {
@@ -91,6 +91,28 @@ func TestFailureIsExplainedFirst(t *testing.T) {
 		if cause := cmp.Or(f.Cause, &Note{}).Code; f.Code != "votesDenied" || !f.FailedTest || cause != c.cause || (f.Advice == "") != (cause == "") {
 			t.Errorf("%s: the first finding is %#v", c.name, f)
 		}
+	}
+}
+
+func TestUntiedMistakeDoesNotLead(t *testing.T) {
+	t.Parallel()
+	report, err := Check(t.Context(), []byte(`=== RUN   TestA
+{"t":0,"server":0,"start":true}
+{"t":1,"server":0,"role":"candidate","term":1,"votedFor":0}
+{"t":2,"server":0,"votedFor":null}
+    a_test.go:3: wrong answer
+--- FAIL: TestA (0.10s)
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var text strings.Builder
+	if err := report.WriteText(&text); err != nil {
+		t.Fatal(err)
+	}
+	lead, rest, _ := strings.Cut(text.String(), "Also found, but not shown to be the cause:")
+	if !strings.Contains(lead, "which mistake failed the test") || strings.Contains(lead, "Fix:") || !strings.Contains(rest, "cleared its vote") {
+		t.Errorf("got:\n%s", &text)
 	}
 }
 
