@@ -54,8 +54,11 @@ for (const [name, scene] of Object.entries(scenes)) {
 /** found gives the places of the controls with a server's menu, without, and with a dialog. */
 async function found({ page }: Visit, frame: Frame): Promise<readonly (readonly [string, Awaited<ReturnType<typeof controls>>])[]> {
   await frame.locator('html[data-connection="open"]').waitFor({ state: "attached" });
-  // A menu opens where its server is, and a lesson's player moves the ring when it arrives.
-  await frame.locator("pg-player:is([data-busy], :not([data-spot]))").waitFor({ state: "detached" });
+  // A menu opens where its server is, and a lesson's scripts move the ring when they arrive.
+  if ((await frame.locator("pg-player").count()) > 0) {
+    await frame.locator("pg-player[data-spot]:not([data-busy])").waitFor();
+    await frame.locator("pg-ring .ring.fitted").waitFor();
+  }
   await frame.evaluate(async () => {
     for (let drawn = 0; drawn < 3; drawn++) await new Promise(requestAnimationFrame);
   });
