@@ -149,7 +149,8 @@ test("on a small projector the lesson's text, its buttons and the question's sta
 test("students see their teacher's card in their own language, and can't read ahead", async ({ program, visit }) => {
   const { teach, follow } = await taught(program, { lesson: "one-leader", step: "crash" });
   const ann = await visit(`${follow}?lang=zh`, { viewport: { width: 360, height: 640 }, hasTouch: true });
-  const [teacher, student] = [new Learner((await visit(teach)).page), new Learner(ann.page)];
+  const { page } = await visit(teach);
+  const [teacher, student] = [new Learner(page), new Learner(ann.page)];
   await teacher.playUntil("predict");
   await student.sees("predict");
   assert.deepEqual(await student.layoutProblems(), []);
@@ -158,8 +159,22 @@ test("students see their teacher's card in their own language, and can't read ah
   assert.equal((await student.sees("verdict")).tone, "right", "the student's own pick is judged");
   await student.card.getByText(words("ui.player.right", {}, "zh")).waitFor();
   assert.equal(await student.card.locator("footer button, button.where").count(), 0);
+
+  // The socket brings the next step before the request for it returns. That must not reload the teacher's page.
+  await page.evaluate(() => {
+    const send = window.fetch;
+    window.fetch = async (...request) => {
+      const response = await send(...request);
+      if (!String(request[0]).endsWith("/lesson")) return response;
+      while (document.querySelector('pg-player[data-step="two"]') === null) await new Promise(requestAnimationFrame);
+      document.body.toggleAttribute("data-returned", true);
+      return response;
+    };
+  });
   await teacher.playUntil(({ step }) => step === "two");
   await student.sees("read", "two");
+  await teacher.next();
+  assert.equal(await page.locator("body[data-returned]").count(), 1);
 });
 
 test("a cluster that is shown no more leaves no past behind", async ({ program, visit }) => {
@@ -190,8 +205,9 @@ test("a cluster that is shown no more leaves no past behind", async ({ program, 
 });
 
 test("a class starts from the simple view, and stays in it", async ({ program, visit }) => {
-  const { page } = await visit(program.url, { viewport: { width: 1280, height: 720 } });
-  await page.locator("pg-next button").first().waitFor();
+  const v = await visit(program.url, { viewport: { width: 1280, height: 720 } });
+  const { page } = v;
+  await v.loaded();
   await page.locator(".site-menu summary").click();
   await page.getByRole("button", { name: words("ui.class.teach.menu") }).click();
   await page.locator('.room[data-role="teacher"]').waitFor();

@@ -456,6 +456,8 @@ export class Player extends PlayerBase {
   #open(step: Step | undefined): void {
     const { lesson } = this;
     if (step === undefined || lesson === undefined || this.#leaving) return;
+    // In a class, the socket can bring the new step before the request for it returns.
+    const restarts = step.id === this.dataset["step"];
     this.#leaving = true;
     this.again();
     void this.saver.flush().then(async (isSaved) => {
@@ -466,7 +468,7 @@ export class Player extends PlayerBase {
       }
       const stream = await openStep(lesson.name, step.id, told(this.progress, lesson.name), this.saver.code);
       // The player is set up for one session per step, so restarting a step needs a new page.
-      if (stream !== undefined && step.id === this.dataset["step"]) location.reload();
+      if (stream !== undefined && restarts) location.reload();
       else if (stream !== undefined) this.raise({ kind: "stream", stream });
     });
   }
