@@ -89,6 +89,7 @@ for (const [how, press] of [
     await press(tab(v, "ui.safety"));
     await v.page.locator('[data-property="electionSafety"][data-state="holds"]').waitFor();
     await v.act({ do: "seek", at: fell.at + 1000 });
+    await v.page.locator(`pg-transport[data-now="${fell.at + 1000}"]`).waitFor();
     await press(property.getByRole("button"));
     await v.page.locator(`pg-transport[data-now="${fell.at}"]`).waitFor();
     await v.page.locator("pg-spacetime canvas").first().waitFor();

@@ -102,6 +102,7 @@ export function suite(setting: Setting = {}): (name: string, body: (stage: Stage
         const { pathname } = new URL(readOnly ? viewUrl : session.url);
         const opened = await visit(`${through?.url ?? new URL(program.url).origin}${pathname}${lang === undefined ? "" : `?lang=${lang}`}`, options);
         opened.drive(session);
+        if (opened.scripted) await opened.loaded();
         return opened;
       };
       const still: Stage["still"] = async (options, shown) => {

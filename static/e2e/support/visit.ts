@@ -86,6 +86,11 @@ export class Visit {
     return this.leader(aboveTerm);
   }
 
+  /** Waits for the script with the menus and dialogs, which loads after the first picture. */
+  async loaded(): Promise<void> {
+    await this.page.waitForFunction(() => customElements.get("pg-menu") !== undefined);
+  }
+
   /** select selects a server by its digit, and waits until the inspector is about it. */
   async select(server: string): Promise<void> {
     await this.press(server.slice(1));
