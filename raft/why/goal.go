@@ -93,7 +93,7 @@ func (w *watcher) observe(e *sim.Event) {
 		got = own && (learns(e, w.Index) || stores(e, w.Index))
 	case goalSettle:
 		got = own && (learns(e, w.Index) || e.Kind == sim.Truncated && e.Fact.Index <= w.Index ||
-			e.Kind == sim.Installed && e.Fact.OwnIndex < w.Index)
+			e.Kind == sim.Installed && e.Fact.OwnIndex < w.Index || e.Kind == sim.Crashed && e.LastIndex < w.Index)
 	case goalAnswer, goalRetry:
 		if w.observeClient(e); w.applies(e) && e.Reason == "" { // a retry would repeat the write
 			w.repeats = w.repeats || w.status == pending

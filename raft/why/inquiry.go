@@ -383,12 +383,8 @@ func (q *inquiry) first(among []*suspect) finding {
 func (q *inquiry) together(among []*suspect) finding {
 	// A change of membership that failed in the real run may succeed in a replay, and do harm only there.
 	f := q.shrink(slices.DeleteFunc(slices.Clone(among), func(s *suspect) bool { return s.Code == "membership" }), q.strict)
-	for _, s := range slices.Backward(f.without) { // what only adds a little to a long wait isn't its cause
-		if rest := slices.DeleteFunc(slices.Clone(f.without), s.joins); q.loose > q.strict && len(rest) > 0 && len(rest) < len(f.without) {
-			if fewer := q.test(rest, replays, q.loose); fewer.gone {
-				f = fewer
-			}
-		}
+	if q.loose > q.strict { // what only adds a little to a long wait isn't its cause
+		f = q.dropKinds(f, q.loose)
 	}
 	f = q.dropPreempted(q.dropMasked(f))
 	doubtful := len(f.without) == 1 || q.outcome.Code == "churn" || slices.ContainsFunc(f.without, func(s *suspect) bool { return !q.isNear(s) })
@@ -410,8 +406,8 @@ func (q *inquiry) dropMasked(f finding) finding {
 		}
 		if fewer := q.test(rest, replays, nearlyAll); fewer.gone {
 			f = fewer
-		} else if q.test(rest, 1, nearlyAll).gone && !q.test(own, 1, nearlyAll).gone {
-			return finding{} // it makes a difference only with some random timers, and not with the run's own
+		} else if q.isUnproven(f, s, nearlyAll) {
+			return finding{}
 		}
 	}
 	return f
@@ -424,16 +420,33 @@ func (q *inquiry) measuring(other func(*rerun, int64) int64) (restore func()) {
 	return func() { q.measure = own }
 }
 
-// dropPreempted drops the suspects that would have caused the symptom only later, had the others not come first.
+// dropPreempted drops the suspects that would only have caused a later or shorter symptom, had the others not come first.
 func (q *inquiry) dropPreempted(f finding) finding {
-	if q.asSoon == nil {
+	if q.alike == nil {
 		return f
 	}
-	defer q.measuring(q.asSoon)()
-	for _, s := range slices.Backward(f.without) {
-		if rest := slices.DeleteFunc(slices.Clone(f.without), s.joins); len(rest) > 0 && len(rest) < len(f.without) {
-			if fewer := q.test(rest, replays, q.bound); fewer.gone {
-				f = fewer
+	defer q.measuring(q.alike)()
+	f = q.dropKinds(f, 0)
+	if slices.ContainsFunc(f.without, func(s *suspect) bool { return q.isUnproven(f, s, 0) }) {
+		return finding{}
+	}
+	return f
+}
+
+// isUnproven reports whether a kind of suspect makes a difference only with other random timers than the run's own.
+// The reader, who can only open the one replay, would find it needless.
+func (q *inquiry) isUnproven(f finding, s *suspect, bound int64) bool {
+	own := slices.DeleteFunc(slices.Clone(f.without), func(other *suspect) bool { return !s.joins(other) })
+	rest := slices.DeleteFunc(slices.Clone(f.without), s.joins)
+	return len(rest) > 0 && q.test(rest, 1, bound).gone && !q.test(own, 1, bound).gone
+}
+
+// dropKinds puts back one kind of suspect after another, as long as the replays stay within a bound.
+func (q *inquiry) dropKinds(f finding, bound int64) finding {
+	for i, s := range slices.Backward(f.without) {
+		if rest := slices.DeleteFunc(slices.Clone(f.without), s.joins); len(rest) > 0 && slices.IndexFunc(f.without, s.joins) == i {
+			if fewer := q.test(rest, replays, bound); fewer.gone {
+				return q.dropKinds(fewer, bound)
 			}
 		}
 	}
@@ -515,6 +528,14 @@ func merged(suspects []*suspect) []Culprit {
 		if s.lasts() {
 			c.Remedies = append(c.Remedies, remedies(s.undo)...)
 		}
+	}
+	for i, first := range firsts {
+		lasting := slices.DeleteFunc(slices.Clone(suspects), func(s *suspect) bool { return !s.joins(first) || !s.lasts() })
+		all[i].Partly = len(lasting) > 0 && (slices.ContainsFunc(all[i].Servers, func(id raft.NodeID) bool {
+			return !slices.ContainsFunc(lasting, func(s *suspect) bool { return slices.Contains(s.Servers, id) })
+		}) || slices.ContainsFunc(all[i].Links, func(link [2]raft.NodeID) bool {
+			return !slices.ContainsFunc(lasting, func(s *suspect) bool { return slices.Contains(s.Links, link) })
+		}))
 	}
 	return all
 }

@@ -432,3 +432,16 @@ func TestSlowLinksAreNamedWithTheLongestDelay(t *testing.T) {
 		500 "write","key":"x","value":"1","to":"S1"`, 1000)
 	s.ask(why.Query{Question: why.Slow, Operation: 1}, "S1 → S2 and S1 → S3 (up to 110 ms per message)")
 }
+
+func TestCauseThatHasPartlyEnded(t *testing.T) {
+	s := tell(t, 3, nil, `
+		400 "crash","server":"S2"
+		400 "crash","server":"S3"
+		500 "write","key":"x","value":"1","to":"S1"
+		1200 "disk","server":"S2","write":100000
+		1200 "restart","server":"S2"`, 1210)
+	a := s.ask(why.Query{Question: why.Commit, Server: 1, Index: 2})
+	if lead := i18n.For(i18n.English).Summary(&a).Lead; !a.Causes[0].Partly || strings.Contains(lead, "are down") {
+		t.Errorf("S2 is running again, but the answer says: %s", lead)
+	}
+}

@@ -14,6 +14,7 @@ type Culprit struct {
 	Code string `json:"code"`
 	Facts
 	Until    raft.Micros `json:"until,omitempty"`    // when it ended; 0 if it lasts, or was a single command
+	Partly   bool        `json:"partly,omitempty"`   // it lasts, but has ended at some of its servers or links
 	Remedies []Remedy    `json:"remedies,omitempty"` // commands that end it, if it lasts
 }
 

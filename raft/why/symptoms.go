@@ -29,8 +29,8 @@ type symptom struct {
 	// size can't always tell, because it has to suit replays with any timing. It may be nil.
 	remains func(r *rerun) bool
 
-	// asSoon is like measure, but ignores a symptom that arises clearly later than the real one. It may be nil.
-	asSoon func(r *rerun, limit int64) int64
+	// alike measures 0 for a symptom that arises later than the real one, or is clearly smaller. It may be nil.
+	alike func(r *rerun, limit int64) int64
 
 	// unrest measures the trouble that makes a symptom likely, such as the number of elections. If the symptom itself is
 	// rare, this tells a cause from a suspect that only shifts the random numbers. It may be nil.

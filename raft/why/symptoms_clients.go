@@ -33,6 +33,10 @@ func (r *rerun) follow(o *operation, pin bool, see func(*sim.Event)) *sim.Operat
 	return found
 }
 
+// isMissing reports whether a replay couldn't start an operation, for example because its server doesn't exist there.
+// Such a replay shows nothing about the cause.
+func (o *operation) isMissing(found *sim.Operation) bool { return found.ID == 0 && !o.Workload }
+
 func (v *view) operationSymptom(o *operation, code string) *symptom {
 	if o == nil {
 		return nil
@@ -65,7 +69,7 @@ func (v *view) operationSymptom(o *operation, code string) *symptom {
 		s.measure = func(r *rerun, _ int64) int64 {
 			found := r.follow(o, false, nil)
 			r.advance(s.until+v.leadUp(), func() bool { return found.Outcome != "" })
-			return one(found.Outcome == sim.OutcomeExpired)
+			return one(found.Outcome == sim.OutcomeExpired || o.isMissing(found))
 		}
 		return s
 	case o.Outcome == "":
@@ -79,7 +83,7 @@ func (v *view) operationSymptom(o *operation, code string) *symptom {
 	s.wait, s.timed = true, true
 	// A short delay can be lost in the noise, while the change of leader behind it has a clear cause.
 	if i := slices.IndexFunc(v.history.leaders, func(l leadership) bool { return l.elected.At >= s.since-2*usualCommit && l.elected.At <= s.until }); i > 0 && f.Span > 3*usualCommit {
-		s.otherwise = v.oustingSymptom(i - 1)
+		s.otherwise, s.unrest = v.oustingSymptom(i-1), countElections(s.since-v.leadUp(), s.until+v.leadUp())
 	}
 	s.measure = func(r *rerun, limit int64) int64 {
 		found := r.follow(o, true, nil)
@@ -116,7 +120,7 @@ func (v *view) staleSymptom(s *symptom, o *operation, code string) *symptom {
 			}
 		})
 		r.advance(s.until+v.leadUp(), func() bool { return found.Outcome != "" })
-		return one(found.Outcome == sim.OutcomeOK && found.Index < known)
+		return one(found.Outcome == sim.OutcomeOK && found.Index < known || o.isMissing(found))
 	}
 	return s
 }
@@ -137,7 +141,7 @@ func (v *view) repeatSymptom(s *symptom, o *operation) *symptom {
 			}
 		})
 		r.advance(s.until+v.leadUp(), nil)
-		return one(len(at) > 1)
+		return one(len(at) > 1 || o.isMissing(found))
 	}
 	return s
 }

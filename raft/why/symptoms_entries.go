@@ -127,7 +127,7 @@ func (v *view) lagSymptom(a *Answer, behind *server, lasts bool) *symptom {
 	s.since = max(s.since, s.from-usualCommit)
 	s.wait, s.tolerated, s.measure = true, int64(usual), awaitCommit(s.from, behind.id, behind.up)
 	if over {
-		s.remains = stillBehind(behind.id, s.until-s.outcome.Span/2, s.until-1)
+		s.remains = stillBehind(behind.id, s.until, s.outcome.Span)
 	}
 	if first := s.measure; !over { // catching up once isn't enough if something else holds it back by now
 		s.measure = func(r *rerun, limit int64) int64 {
@@ -138,20 +138,28 @@ func (v *view) lagSymptom(a *Answer, behind *server, lasts bool) *symptom {
 			return size
 		}
 	}
+	if s.outcome.Reason == "returned" { // its absence is why it had to catch up, so it's only the cause if nothing slowed it down
+		slowed := *s
+		slowed.premise, slowed.otherwise = func(x *suspect) bool { return x.isolates(behind.id) && !x.lasts() && x.Until <= s.from }, s
+		return &slowed
+	}
 	return s
 }
 
-// stillBehind reports whether a server, at a later time, doesn't know all that was committed at an earlier one.
-func stillBehind(id raft.NodeID, earlier, later raft.Micros) func(*rerun) bool {
+// stillBehind reports whether a server is behind for most of a real lag, up to its end.
+func stillBehind(id raft.NodeID, end, span raft.Micros) func(*rerun) bool {
 	return func(r *rerun) bool {
 		target := r.v.history.committedBefore(min(r.c.Now(), r.fork))
 		r.see = func(e *sim.Event) {
-			if e.Kind == sim.Committed && e.At <= earlier {
+			if e.Kind == sim.Committed && e.At <= end-span/2 {
 				target = max(target, e.Fact.Index)
 			}
 		}
-		r.advance(later, nil)
-		return r.stateOf(id).CommitIndex < target
+		isBehind := func(at raft.Micros) bool {
+			r.advance(at, nil)
+			return r.stateOf(id).CommitIndex < target
+		}
+		return isBehind(max(end-span*3/4, r.c.Now())) && isBehind(end-1)
 	}
 }
 

@@ -90,6 +90,9 @@ func (v *view) leaderSymptom(a *Answer) *symptom {
 	if s.outcome.Server == raft.None {
 		s.from = max(v.now-2*v.leadUp(), 0)
 		s.unrest = timeWithoutLeader(s.from, v.now)
+		if i := slices.IndexFunc(a.Claims, func(c Claim) bool { return c.Code == "wins" }); i >= 0 && !a.Asks() {
+			s.alike = staysVacant(v.now, v.now+a.Claims[i].In*9/10)
+		}
 	}
 	at := v.now
 	if a.Asks() { // the cluster is stuck, so the question isn't whether an election would have been over by now
@@ -100,6 +103,19 @@ func (v *view) leaderSymptom(a *Answer) *symptom {
 		return one(!r.led() || s.outcome.Server != raft.None && !r.c.IsManual() && !v.commitsSoon(r.c, newest(r.c), second))
 	}
 	return s
+}
+
+// staysVacant measures whether a replay has no leader in touch with a majority at one time, and none that works at another.
+func staysVacant(from, to raft.Micros) func(*rerun, int64) int64 {
+	return func(r *rerun, _ int64) int64 {
+		r.advance(from, nil)
+		leader := r.stateOf(newest(r.c))
+		if leader.up && majority(&leader.Conf, func(id raft.NodeID) bool { return connected(r.c, leader.id, id) }).Reached {
+			return 0
+		}
+		r.advance(to, nil)
+		return one(!r.led())
+	}
 }
 
 // timeWithoutLeader samples a replay between two times, and measures how often it has no running leader.
@@ -239,7 +255,7 @@ func (v *view) oustingSymptom(i int) *symptom {
 			return s
 		}
 	} else {
-		s.asSoon = countChanges(s.from, f.At+usualCommit)
+		s.alike, s.unrest = countChanges(s.from, f.At), countElections(s.from, f.At+v.leadUp())
 	}
 	end := f.At
 	if i+1 < len(leaders) {
@@ -267,6 +283,14 @@ func (v *view) churnSymptom(a *Answer) *symptom {
 	s.since, s.until = cmp.Or(first.ended.At, last), last
 	s.from = max(first.elected.At, min(s.since, v.history.leaders[recent[0]].elected.At)-2*v.leadUp())
 	s.tolerated, s.measure = int64(len(recent)/3), countChanges(s.from, last+v.leadUp()/2)
+	s.alike = func(r *rerun, _ int64) int64 {
+		won := 0
+		r.see = func(e *sim.Event) {
+			won += int(one(e.Kind == sim.RoleChanged && e.Fact.Role == raft.Leader && e.At > s.from))
+		}
+		r.advance(last+v.leadUp()/2, nil)
+		return one(2*won > len(recent))
+	}
 	if !a.Asks() {
 		s.outcome.At, s.otherwise = last, v.changeSymptom()
 	}

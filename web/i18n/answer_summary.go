@@ -75,7 +75,7 @@ func (p *Printer) cause(c *why.Culprit, outcome *why.Claim) string {
 		key += "." + c.Key
 	}
 	key = p.variant(key, &why.Claim{Facts: c.Facts})
-	if outcome.At == 0 && c.Until == 0 && p.has(key+".lasts") {
+	if outcome.At == 0 && c.Until == 0 && !c.Partly && p.has(key+".lasts") {
 		key += ".lasts"
 	}
 	return p.fill(key, fields)

@@ -14,8 +14,8 @@ import (
 func (r *Run) happened(c *claim) bool {
 	if c.Code == "neverRemoved" { // the only claim with no event to cite
 		return !r.past.has(func(e *event) bool {
-			got := e.entry(c.Index)
-			return e.server == c.Server && stores(e) && got != nil && (c.LogTerm == 0 || got.Term == c.LogTerm)
+			got := e.entry(c.Index) // term 0 only fills a gap
+			return e.server == c.Server && stores(e) && got != nil && got.Term != 0 && (c.LogTerm == 0 || got.Term == c.LogTerm)
 		})
 	}
 	if len(c.Events) == 0 {
