@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"go/ast"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,8 +14,7 @@ import (
 //
 // It only adds lines to the course's files, and the student's code doesn't depend on those lines. So the lab still
 // compiles if a pull or the grader replaces the course's files.
-func instrument(all files, module string, packages []string, hasProcesses bool) (notes []string, err error) {
-	importPath := module + "/" + tracePackage
+func instrument(all files, importPath string, packages []string, hasProcesses bool) (notes []string, err error) {
 	parsed := map[string][]*source{}
 	for _, dir := range append([]string{"labrpc", "tester1"}, packages...) {
 		if parsed[dir], err = parsePackage(all, dir); err != nil {
@@ -32,8 +32,9 @@ func instrument(all files, module string, packages []string, hasProcesses bool) 
 		}
 		hasTester = true
 		if !hookPersister(parsed[dir]) && !hasPersister {
-			return nil, unrecognized("Persister.Save", dir+"/persister.go or tester1/persister.go")
+			return nil, unrecognized("where Persister stores the Raft state", dir+"/persister.go or tester1/persister.go")
 		}
+		hookLeaderCheck(parsed[dir])
 		if err := checkNames(all, dir); err != nil {
 			return nil, err
 		}
@@ -143,20 +144,21 @@ func hookDispatch(sources []*source) bool {
 	return false
 }
 
-// hookPersister reports whether the package has a persister. Its methods have had different names over the years.
-func hookPersister(sources []*source) (found bool) {
-	for _, name := range []string{"Save", "SaveStateAndSnapshot", "SaveRaftState"} {
-		_, ok := hookTop(sources, "Persister", name, "labtrace.Saving(%s, %s, %s)")
-		if !ok {
-			_, ok = hookTop(sources, "Persister", name, "labtrace.SavingState(%s, %s)")
+// hookLeaderCheck hooks the place where GetState has told the tester that a server is the leader.
+func hookLeaderCheck(sources []*source) {
+	for _, s := range sources {
+		for _, branch := range nodesIn[*ast.IfStmt](s.tree) {
+			if branch.Init == nil {
+				continue
+			}
+			if match := leaderCheck.FindStringSubmatch(s.textOf(branch.Init)); match != nil && s.textOf(branch.Cond) == "leader" {
+				s.hookInside(branch.Body, "labtrace.FoundLeader(%s, term)", match[1])
+			}
 		}
-		found = found || ok
 	}
-	for _, name := range []string{"Copy", "Checkpoint"} {
-		hookTop(sources, "Persister", name, "labtrace.Crashing(%s)")
-	}
-	return found
 }
+
+var leaderCheck = regexp.MustCompile(`^term, leader := (?:cfg\.rafts|ts\.srvs)\[(\w+)\][.\w]*\.GetState\(\)$`)
 
 // hookTester hooks the tester's call of Make and its reads of the apply channel. It returns the tester's file, or nil.
 // Putting a channel of our own in between would be simpler, but its buffering would hide a common deadlock.
@@ -189,8 +191,34 @@ func hookTester(sources []*source) *source {
 			}
 		}
 	}
+	hookSelects(f.source)
 	return f.source
 }
+
+// hookSelects is for a tester that reads the apply channel in a select, and may handle the message in another function.
+func hookSelects(s *source) {
+	offers := slices.DeleteFunc(nodesIn[*ast.IfStmt](s.tree), func(branch *ast.IfStmt) bool {
+		return !snapshotOffer.MatchString(s.textOf(branch.Cond))
+	})
+	hook, found := "labtrace.Applied(applyCh, %s)", false
+	if strings.Contains(string(s.text), ".CondInstallSnapshot(") {
+		hook = "labtrace.AppliedCommand(applyCh, %s)"
+	}
+	for _, clause := range nodesIn[*ast.CommClause](s.tree) {
+		receive, ok := clause.Comm.(*ast.AssignStmt)
+		if ok && s.textOf(receive.Rhs[0]) == "<-applyCh" && s.textOf(receive.Lhs[0]) != "_" && len(clause.Body) > 0 {
+			s.hookBefore(clause.Body[0], hook, s.textOf(receive.Lhs[0]))
+			found = true
+		}
+	}
+	for i := 0; found && i < len(offers); i++ {
+		match := snapshotOffer.FindStringSubmatch(s.textOf(offers[i].Cond))
+		s.hookInside(offers[i].Body, "labtrace.Applied(%s, %s)", match[1], match[2])
+	}
+}
+
+// snapshotOffer matches the tester's call of CondInstallSnapshot, and captures the Raft and the ApplyMsg.
+var snapshotOffer = regexp.MustCompile(`^([\w.\[\]]+)\.CondInstallSnapshot\(\s*(\w+)\.SnapshotTerm\b`)
 
 // acceptingBlocks finds where the tester accepts an ApplyMsg. Until 2022, Raft could still turn down its own snapshot
 // in CondInstallSnapshot, and that is not a mistake.

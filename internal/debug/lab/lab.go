@@ -6,6 +6,7 @@ package lab
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -19,7 +20,7 @@ import (
 
 // Lab is a checkout of the labs.
 type Lab struct {
-	Root     string   // the directory with go.mod, normally src
+	Root     string   // the directory with labrpc, normally src
 	Packages []string // "raft" until 2024, "raft1" since 2025
 }
 
@@ -127,15 +128,33 @@ type Result struct {
 
 var moduleLine = regexp.MustCompile(`(?m)^\s*module\s+"?([^\s"]+)`)
 
+// importPath returns the import path of Root. Some students move go.mod to a directory above it.
+func (l *Lab) importPath() (string, error) {
+	for dir, below := l.Root, ""; ; dir, below = filepath.Dir(dir), path.Join(filepath.Base(dir), below) {
+		name := filepath.Join(dir, "go.mod")
+		text, err := os.ReadFile(name)
+		switch module := moduleLine.FindSubmatch(text); {
+		case module != nil:
+			return path.Join(string(module[1]), below), nil
+		case err == nil:
+			return "", fmt.Errorf("%s has no module line; restore the course's go.mod and try again", name)
+		case !errors.Is(err, fs.ErrNotExist):
+			return "", err
+		case dir == filepath.Dir(dir):
+			return "", fmt.Errorf(`found no go.mod in %s or above it, and tracing needs a Go module; `+
+				`run "go mod init 6.824" there, change imports such as "labrpc" or "../labrpc" to "6.824/labrpc", and try again`, l.Root)
+		}
+	}
+}
+
 // Install adds tracing, or updates it. If it returns an error, it has changed nothing.
 func (l *Lab) Install() (*Result, error) {
-	goMod, err := os.ReadFile(l.path("go.mod"))
-	module := moduleLine.FindSubmatch(goMod)
-	if err != nil || module == nil {
-		return nil, fmt.Errorf("%s has no valid go.mod; tracing needs the labs of 2021 or later", l.Root)
+	root, err := l.importPath()
+	if err != nil {
+		return nil, err
 	}
 	return l.change(func(all files) ([]string, error) {
-		return instrument(all, string(module[1]), l.Packages, l.hasProcesses())
+		return instrument(all, root+"/"+tracePackage, l.Packages, l.hasProcesses())
 	})
 }
 

@@ -263,6 +263,39 @@ func TestRenamedMake(t *testing.T) {
 	}
 }
 
+func TestEveryWriteToThePersisterIsHooked(t *testing.T) {
+	const hook = "labtrace.Saved(p, p.State, p.Snapshot) " + marker + "\n"
+	for name, test := range map[string]struct{ body, want string }{
+		"two assignments":      {"p.State = state\np.Snapshot = snapshot\n", "p.State = state\np.Snapshot = snapshot\n" + hook},
+		"an optional snapshot": {"p.State = state\nif snapshot != nil {\np.Snapshot = snapshot\n}\n", "p.State = state\n" + hook + "if snapshot != nil {\np.Snapshot = snapshot\n" + hook + "}\n"},
+		"in a case":            {"switch {\ndefault:\np.State = state\n}\n", "switch {\ndefault:\np.State = state\n" + hook + "}\n"},
+		"another struct":       {"other.State = state\n", "other.State = state\n"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			const method = "func (p *Persister) Mine(state, snapshot []byte) {\n"
+			files := lab2023(t)
+			files["raft/mine.go"] = "package raft\n\n" + method + test.body + "}\n"
+			l := checkout(t, files)
+			must(t, l.Install)
+			if text := contentOf(t, l)["raft/mine.go"]; !strings.HasSuffix(text, method+test.want+"}\n") {
+				t.Errorf("got\n%s", text)
+			}
+			must(t, l.Remove)
+			wantContent(t, l, files)
+		})
+	}
+}
+
+func TestLabWithoutAModule(t *testing.T) {
+	files := lab2023(t)
+	delete(files, "go.mod")
+	l := checkout(t, files)
+	if _, err := l.Install(); err == nil || !strings.Contains(err.Error(), `run "go mod init 6.824"`) {
+		t.Errorf("got error %v", err)
+	}
+	wantContent(t, l, files)
+}
+
 func TestRemoveKeepsLaterEdits(t *testing.T) {
 	edit := func(files tree) tree {
 		files["raft/new.go"] = "package raft\n\n// tracedLock is only mentioned here.\nfunc unfinished( {"
@@ -300,9 +333,9 @@ func TestErrorsChangeNothing(t *testing.T) {
 		installed bool
 	}{
 		"raft/raft.go:1:1: expected 'package'":        {file: "raft/raft.go", edit: []string{"package", "pack"}},
-		"has no valid go.mod":                         {file: "go.mod", edit: []string{""}},
+		"go.mod has no module line":                   {file: "go.mod", edit: []string{""}},
 		"can't find the tester's call of Make":        {file: "raft/config.go", edit: []string{"= Make(ends, i, saved, applyCh)", "= makeMine(ends, i)"}},
-		"can't find Persister.Save":                   {file: "raft/persister.go", edit: []string{"Save(", "Store("}},
+		"can't find where Persister stores":           {file: "raft/persister.go", edit: []string{"p.State, p.Snapshot = state, snapshot", "store(p, state, snapshot)"}},
 		"can't find Network.Enable":                   {file: "labrpc/labrpc.go", edit: []string{"Enable(", "Open("}},
 		"put this statement on a separate line":       {file: "raft/config.go", edit: []string{"applyCh)\n\tgo", "applyCh); go"}},
 		"raft/util.go uses the name tracedLock":       {file: "raft/util.go", edit: []string{"package raft\n\ntype tracedLock int\n"}},

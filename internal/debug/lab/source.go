@@ -155,15 +155,19 @@ func findFunction(sources []*source, receiver, name string) (function, bool) {
 	for _, s := range sources {
 		for _, decl := range s.tree.Decls {
 			f, ok := decl.(*ast.FuncDecl)
-			if !ok || f.Name.Name != name || f.Body == nil || (f.Recv == nil) != (receiver == "") {
+			if !ok || f.Name.Name != name || f.Body == nil {
 				continue
 			}
-			if f.Recv == nil || len(f.Recv.List) == 1 && strings.TrimPrefix(s.textOf(f.Recv.List[0].Type), "*") == receiver {
+			if f.Recv == nil && receiver == "" || (function{s, f}).isMethodOf(receiver) {
 				return function{s, f}, true
 			}
 		}
 	}
 	return function{}, false
+}
+
+func (f function) isMethodOf(receiver string) bool {
+	return f.Recv != nil && len(f.Recv.List) == 1 && strings.TrimPrefix(f.textOf(f.Recv.List[0].Type), "*") == receiver
 }
 
 // variables lists the names of the receiver and the parameters.
@@ -177,6 +181,22 @@ func (f function) variables() []any {
 		}
 	}
 	return names
+}
+
+// statementLists lists the bodies of all blocks and cases under root.
+func statementLists(root ast.Node) [][]ast.Stmt {
+	var lists [][]ast.Stmt
+	for node := range ast.Preorder(root) {
+		switch node := node.(type) {
+		case *ast.BlockStmt:
+			lists = append(lists, node.List)
+		case *ast.CaseClause:
+			lists = append(lists, node.Body)
+		case *ast.CommClause:
+			lists = append(lists, node.Body)
+		}
+	}
+	return lists
 }
 
 // nodesIn lists the nodes of one type under root.

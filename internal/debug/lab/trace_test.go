@@ -91,6 +91,67 @@ func TestTraceOfEachLayout(t *testing.T) {
 	}
 }
 
+func TestTraceOfARearrangedLab(t *testing.T) {
+	files := lab2021(t).
+		replace(t, "raft/persister.go", "SaveRaftState(", "Store(").
+		replace(t, "raft/raft.go", "rf.persister.SaveRaftState(state)", `if caller == "vote" {
+			rf.persister.State = state
+			return
+		}
+		rf.persister.Store(state)`,
+			"CondInstallSnapshot() bool", "CondInstallSnapshot(int) bool", "SnapshotIndex int", "SnapshotIndex, SnapshotTerm int", "false, 0}", "false, 0, 0}",
+			"func (rf *Raft) follow", "func (rf *Raft) GetState() (int, bool) { return 0, false }\n\nfunc (rf *Raft) follow").
+		replace(t, "raft/config.go", "rf *Raft }", "rf *Raft; rafts []*Raft }", "func drain(", "func unused(", "for m := range applyCh", "for m := range make(chan ApplyMsg)",
+			"CondInstallSnapshot()", "CondInstallSnapshot(0)", "go drain(", "go cfg.drain(")
+	files["raft/config.go"] += `
+func (cfg *config) drain(applyCh chan ApplyMsg) {
+	for {
+		select {
+		case m := <-applyCh:
+			cfg.apply(m)
+		}
+	}
+}
+
+func (cfg *config) apply(m ApplyMsg) {
+	if m.SnapshotValid {
+		if cfg.rf.CondInstallSnapshot(m.SnapshotTerm) {
+			return
+		}
+	}
+}
+
+func (cfg *config) checkOneLeader(i int) {
+	if term, leader := cfg.rafts[i].GetState(); leader {
+		_ = term
+	}
+}
+`
+	for name, text := range files {
+		files[name] = strings.ReplaceAll(text, `"course/`, `"course/src/`)
+	}
+	above := tree{"../go.mod": files["go.mod"]}
+	delete(files, "go.mod")
+	l := checkout(t, files)
+	above.writeTo(t, l.Root)
+	must(t, l.Install)
+	for _, want := range []string{"labtrace.FoundLeader(i, term)", "labtrace.Applied(cfg.rf, m)"} {
+		if !strings.Contains(contentOf(t, l)["raft/config.go"], want) {
+			t.Errorf("the tester lacks %s", want)
+		}
+	}
+	run := build(t, l)
+	output := run()
+	if codes := findingsOf(t, output); len(codes) > 0 || !strings.Contains(output, `"server":1,"apply":{"command":"c","index":3}}`) {
+		t.Errorf("a correct Raft has the findings %v in\n%s", codes, output)
+	}
+	if codes := findingsOf(t, run("FORGET=vote")); !slices.Contains(codes, "unsavedVote") {
+		t.Errorf("without persist in the vote handler, the findings are %v", codes)
+	}
+	must(t, l.Remove)
+	wantContent(t, l, files)
+}
+
 // The grader replaces the course's files, so a student who forgets to remove the tracing must still compile.
 func TestPassesWithTheOriginalCourseFiles(t *testing.T) {
 	files := lab2023(t)

@@ -9,11 +9,16 @@ var (
 	snapshotIndex = names(`snapshotindex`)
 )
 
-// Applied is called when the tester receives an ApplyMsg.
-func Applied(applyCh, message interface{}) {
+// Applied is called when the tester accepts an ApplyMsg. The source is the apply channel or the Raft.
+func Applied(source, message interface{}) { applied(source, message, true) }
+
+// AppliedCommand is Applied for a place where Raft can still turn down its own snapshot.
+func AppliedCommand(source, message interface{}) { applied(source, message, false) }
+
+func applied(source, message interface{}, acceptsSnapshot bool) {
 	mu.Lock()
 	defer mu.Unlock()
-	s := servers[keyOf(applyCh)]
+	s := servers[keyOf(source)]
 	if s == nil {
 		return
 	}
@@ -26,7 +31,7 @@ func Applied(applyCh, message interface{}) {
 	var apply fields
 	var c claim
 	var ok bool
-	if c.index, ok = snapshotIndex.find(all, isNumber).number(v); ok && isSet(snapshotValid) {
+	if c.index, ok = snapshotIndex.find(all, isNumber).number(v); ok && isSet(snapshotValid) && acceptsSnapshot {
 		apply = fields{"snapshot": true, "index": c.index}
 	} else if c.index, ok = commandIndex.find(all, isNumber).number(v); ok && isSet(commandValid) {
 		apply = fields{"index": c.index}

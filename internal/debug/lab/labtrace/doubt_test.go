@@ -401,8 +401,8 @@ func TestSavedSnapshot(t *testing.T) {
 	rf := &namedOffset{CurrentTerm: 1, VotedFor: -1, LastIncludedIndex: 2, LastIncludeTerm: 1, Log: []plainEntry{{Term: 1}}}
 	r := start(t, rf, &rf.Mu, &disk{[]byte{1}, encode(t, 2, snapshotCommands)})
 	r.change(func() {})
-	r.want(r.change(func() { SavingState(r.disk, []byte{2}) }), `{saved:{lastIndex:2,snapshot:2,term:1,votedFor:null}}`)
-	r.want(r.change(func() { Saving(r.disk, []byte{2}, nil) }), `{saved:{lastIndex:2,snapshot:0,term:1,votedFor:null}}`)
+	r.want(r.change(func() { Saved(r.disk, []byte{2}, r.disk.snapshot) }), `{saved:{lastIndex:2,snapshot:2,term:1,votedFor:null}}`)
+	r.want(r.change(func() { Saved(r.disk, []byte{2}, nil) }), `{saved:{lastIndex:2,snapshot:0,term:1,votedFor:null}}`)
 }
 
 func TestSliceThatIsNotTheLog(t *testing.T) {

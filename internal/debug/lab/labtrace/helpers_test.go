@@ -58,7 +58,7 @@ func (r *rig) change(f func()) string {
 
 func (r *rig) save(snapshot []byte) {
 	r.disk.state = append(r.disk.state, 1)
-	Saving(r.disk, r.disk.state, snapshot)
+	Saved(r.disk, r.disk.state, snapshot)
 }
 
 func (r *rig) call(method string, args interface{}) *RPC { return Calling(r.peers[1], &method, args) }

@@ -30,6 +30,9 @@ func names(expressions ...string) pattern {
 // nested lets a name be in a nested struct.
 const nested = `(?:.*\.)?`
 
+// copyOfState matches the fields of a struct that remembers earlier values, for example to skip needless saves.
+var copyOfState = regexp.MustCompile(`^(?:(?:last)?(?:persisted|saved)|prev(?:ious)?|old)(?:state)?\.`)
+
 // find returns the field that matches the first expression with any match. It returns nil if two fields match equally
 // well, because a wrong guess would make the checker accuse correct code.
 func (p pattern) find(all []field, fits func(reflect.Type) bool) *field {
@@ -39,6 +42,12 @@ func (p pattern) find(all []field, fits func(reflect.Type) bool) *field {
 			if fits(all[i].typ) && expression.MatchString(all[i].name) {
 				found = append(found, &all[i])
 			}
+		}
+		if len(found) == 2 && copyOfState.MatchString(found[0].name) != copyOfState.MatchString(found[1].name) {
+			if copyOfState.MatchString(found[0].name) {
+				return found[1]
+			}
+			return found[0]
 		}
 		if len(found) == 1 {
 			return found[0]

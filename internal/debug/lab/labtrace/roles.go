@@ -32,6 +32,8 @@ type roles struct {
 	hasChanged bool
 	asked      int // the latest term in which the server has asked for a vote
 	answered   int // the latest term in which a vote request has had a reply
+	led        int // the latest term in which the trace has shown it as the leader
+	sent       int // the latest term in which it has sent AppendEntries
 }
 
 // role returns the current role, and learns from it. A server is a follower in term 0 and after a handler has changed
@@ -103,6 +105,7 @@ func (s *Server) asks(term int) {
 
 // leads is called when a server sends AppendEntries in its current term. That explains a role that nothing else has.
 func (s *Server) leads() {
+	s.roles.sent = s.state.term
 	switch role := s.layout.role; {
 	case s.state.role == leader:
 	case role == nil:
@@ -111,14 +114,38 @@ func (s *Server) leads() {
 		learned.roles[s.roles.current] = leader
 		s.assume(leader)
 	case s.roles.isEnum && !s.roles.hasChanged && s.roles.asked == s.state.term:
-		warn("roles are not traced, because the field " + role.label + " stayed the same while the server won an election")
-		s.layout.role = nil
-		s.retract(unknownRole)
-		s.assume(leader)
+		s.dropRoleField("stayed the same while the server won an election")
+	}
+}
+
+// FoundLeader is called when GetState has told the tester that a server leads a term. If the server has also sent
+// AppendEntries in that term, it is the leader, whatever its role field says. Either sign alone could be a bug.
+func FoundLeader(server, term int) {
+	mu.Lock()
+	defer mu.Unlock()
+	for _, s := range servers {
+		// While the lock is held, the last observation may be out of date.
+		if s.me == server && s.holder == 0 && s.isCurrent(term) && s.layout.role != nil && s.roles.sent == term && s.roles.led < term {
+			s.dropRoleField("doesn't show the leader that GetState reports")
+		}
+	}
+}
+
+// dropRoleField is for a leader whose role field has turned out to mean something else.
+func (s *Server) dropRoleField(reason string) {
+	warn("roles are not traced, because the field " + s.layout.role.label + " " + reason)
+	s.layout.role = nil
+	s.retract(unknownRole)
+	s.assume(leader)
+}
+
+func (s *Server) setRole(role string) {
+	if s.state.role = role; role == leader {
+		s.roles.led = s.state.term
 	}
 }
 
 func (s *Server) assume(role string) {
-	s.state.role = role
+	s.setRole(role)
 	s.emit(now(), fields{"role": role})
 }

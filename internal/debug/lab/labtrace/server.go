@@ -150,15 +150,8 @@ func Crashing(persister Persister) {
 	}
 }
 
-// Saving is called when Raft saves its state and its snapshot. An empty snapshot erases the one in the persister.
-func Saving(persister Persister, raftState, snapshot []byte) {
-	saving(persister, raftState, snapshot, true)
-}
-
-// SavingState is called when Raft saves its state and leaves the snapshot alone, which was possible until 2022.
-func SavingState(persister Persister, raftState []byte) { saving(persister, raftState, nil, false) }
-
-func saving(persister Persister, raftState, snapshot []byte, replacesSnapshot bool) {
+// Saved is called with the persister's content whenever that has been written.
+func Saved(persister Persister, raftState, snapshot []byte) {
 	caller := goroutine()
 	mu.Lock()
 	defer mu.Unlock()
@@ -167,10 +160,8 @@ func saving(persister Persister, raftState, snapshot []byte, replacesSnapshot bo
 		return
 	}
 	hadSnapshot, oldIndex := s.hasSnapshot, s.log.snapshot.index
-	if replacesSnapshot {
-		s.hasSnapshot = len(snapshot) > 0
-		s.log.setSnapshot(snapshot)
-	}
+	s.hasSnapshot = len(snapshot) > 0
+	s.log.setSnapshot(snapshot)
 	// If the bytes are the same, whatever has changed in memory was not encoded.
 	if bytes.Equal(raftState, s.raftState) && !s.unsure && s.hasSnapshot == hadSnapshot && s.log.snapshot.index == oldIndex {
 		return

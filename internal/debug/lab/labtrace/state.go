@@ -9,6 +9,7 @@ import (
 // layout says where a Raft struct keeps the state of Figure 2. A nil field was not found.
 type layout struct {
 	term, votedFor, role, commit *field
+	voteTerm                     *field // the term of a vote that is a struct
 	next, match                  progress
 	log                          *field
 	snapshotIndex, snapshotTerm  *field
@@ -17,12 +18,14 @@ type layout struct {
 
 const (
 	indexWord    = `(?:index|idx)`
+	voteStruct   = nested + `voted?(?:for)?\.`
 	snapshotWord = `(?:last)?(?:snap(?:shot)?\.?(?:meta(?:data)?\.)?(?:last)?(?:included?)?|included?)(?:log|entry)?`
 )
 
 var (
 	stateTerm     = names(nested+`cur(?:r|rent)?term`, `term(?:id|num|no)?|myterm`, `\w*(?:state|persist\w*)\.term`)
-	stateVote     = names(nested+`voted?(?:for|to)(?:id)?`, nested+`vote`)
+	stateVote     = names(nested+`voted?(?:for|to)(?:id)?`, nested+`vote`, voteStruct+`(?:candidate(?:id)?|id|server|peer|for)`)
+	stateVoteTerm = names(voteStruct + `term`)
 	stateRole     = names(`role|state|status`, nested+`role`, nested+`(?:cur(?:r|rent)?|raft|node|server|peer|my)?(?:role|state|status|identity|mode)(?:type)?`)
 	stateLeads    = names(nested + `isleader`)
 	stateCommit   = names(nested+`commit(?:t?ed)?`+indexWord, nested+`(?:last|highest|max)?commit(?:t?ed)?(?:log)?(?:index|idx|id|length|len)?`)
@@ -31,8 +34,8 @@ var (
 	stateTrackers = names(`.*(?:peer|progress|track|follower|prs).*`)
 	stateLog      = names(`logs?`, nested+`(?:logs?|(?:log)?entr(?:ies|y|ys))`, `.*log.*`, `.*`)
 
-	stateSnapshotIndex = names(nested+`lastincluded?`+indexWord, nested+snapshotWord+indexWord)
-	stateSnapshotTerm  = names(nested+`lastincluded?term`, nested+snapshotWord+`term`)
+	stateSnapshotIndex = names(nested+`lastincluded?`+indexWord, nested+snapshotWord+indexWord, nested+`last(?:log)?`+indexWord+`(?:not)?included`)
+	stateSnapshotTerm  = names(nested+`lastincluded?term`, nested+snapshotWord+`term`, nested+`last(?:log)?term(?:not)?included`)
 )
 
 func layoutOf(raft reflect.Value) *layout {
@@ -40,6 +43,7 @@ func layoutOf(raft reflect.Value) *layout {
 	l := &layout{
 		term:          stateTerm.find(all, isNumber),
 		votedFor:      stateVote.find(all, isNumber),
+		voteTerm:      stateVoteTerm.find(all, isNumber),
 		role:          stateRole.find(all, func(t reflect.Type) bool { return isNumber(t) || t.Kind() == reflect.String }),
 		commit:        stateCommit.find(all, isNumber),
 		next:          progressOf(all, stateNext),
@@ -117,7 +121,7 @@ func (s *Server) observe() {
 	if s.saved != nil {
 		changes["saved"], s.saved = s.saved, nil
 	}
-	s.state.role = s.role(before)
+	s.setRole(s.role(before))
 	if s.state.role == leader && before.role != leader {
 		results["role"] = leader
 	} else if s.state.role != before.role || term != before.term {
@@ -173,6 +177,11 @@ func (s *Server) survive() {
 func (s *Server) vote() (int, bool) {
 	if s.layout.votedFor == nil {
 		return none, false
+	}
+	if votedIn, ok := s.layout.voteTerm.number(s.raft); ok {
+		if term, _ := s.layout.term.number(s.raft); votedIn < term {
+			return none, true
+		}
 	}
 	if votedFor, ok := s.layout.votedFor.number(s.raft); ok && votedFor >= 0 && votedFor < s.size {
 		return votedFor, true

@@ -75,6 +75,48 @@ func TestFieldThatIsNotTheRole(t *testing.T) {
 	}
 }
 
+func TestLeaderThatOnlyGetStateReports(t *testing.T) {
+	for name, test := range map[string]struct {
+		roles            []int // after the candidate's
+		sends, isUnknown bool
+	}{
+		"the field stays at candidate": {sends: true, isUnknown: true},
+		"GetState is the only sign":    {},
+		"the field shows the leader":   {roles: []int{0}, sends: true},
+		"it has stepped down since":    {roles: []int{0, 7}, sends: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, rf := startWithRole(t)
+			r.change(func() { rf.Role, rf.CurrentTerm, rf.VotedFor = 3, 1, 0 })
+			r.call("Raft.RequestVote", termOnly{1}).Returning()
+			for _, role := range test.roles {
+				r.change(func() { rf.Role = role })
+			}
+			if test.sends {
+				r.call("Raft.AppendEntries", termOnly{1})
+			}
+			r.take()
+			FoundLeader(1, 1)
+			FoundLeader(0, 2)
+			r.want(r.take(), "")
+			FoundLeader(0, 1)
+			if got := r.take(); strings.HasSuffix(got, "{unknown:[role]}\n{role:leader}") != test.isUnknown {
+				t.Errorf("got %s", got)
+			}
+		})
+	}
+}
+
+func TestCopyOfTheStateIsIgnored(t *testing.T) {
+	type durable struct{ CurrentTerm, VotedFor int }
+	rf := &struct {
+		Mu               Mutex
+		Persisted, State durable
+	}{State: durable{2, 1}}
+	r := start(t, rf, &rf.Mu, &disk{})
+	r.want(r.change(func() {}), `{role:follower,term:2,votedFor:1}`)
+}
+
 func TestReplyArrivesBeforeTheCandidateUnlocks(t *testing.T) {
 	r, rf := startWithRole(t)
 	r.change(func() {
@@ -143,7 +185,7 @@ func TestSaves(t *testing.T) {
 		rf.VotedFor = 2
 	}), `{role:follower,saved:{lastIndex:0,term:1,votedFor:null},term:1,votedFor:2}`)
 	// The same bytes again can't include the vote.
-	r.want(r.change(func() { Saving(r.disk, r.disk.state, nil) }), "")
+	r.want(r.change(func() { Saved(r.disk, r.disk.state, nil) }), "")
 	r.save(nil) // without the lock
 	r.want(r.take(), `{saved:null}`)
 }

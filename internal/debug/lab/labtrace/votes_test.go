@@ -30,6 +30,19 @@ func TestVotedForThatIsNeverCleared(t *testing.T) {
 	}
 }
 
+func TestVoteThatRecordsItsTerm(t *testing.T) {
+	type vote struct{ CandidateID, Term int }
+	rf := &struct {
+		Mu          Mutex
+		CurrentTerm int
+		Vote        vote
+	}{Vote: vote{-1, 0}}
+	r := start(t, rf, &rf.Mu, &disk{})
+	r.change(func() {})
+	r.want(r.change(func() { rf.CurrentTerm, rf.Vote = 1, vote{2, 1} }), `{role:follower,term:1,votedFor:2}`)
+	r.want(r.change(func() { rf.CurrentTerm = 2 }), `{role:follower,term:2,votedFor:null}`)
+}
+
 func TestZeroForNoVoteWhenTermsStartAtOne(t *testing.T) {
 	rf := &raftWithRole{CurrentTerm: 1}
 	r := start(t, &struct{}{}, &rf.Mu, &disk{})
