@@ -174,9 +174,8 @@ export function emitApply(out: Emitter, one: Replica, apply: Row | undefined): v
   if (!isSnapshot && !isBlank) {
     // Where no messages are logged, a log that begins just before this entry is the only sign of a snapshot.
     out.guess = one.heard === undefined && index !== undefined && one.printed?.first === index - 1;
-    out.bare = apply["command"] === undefined;
     applyEntry(out, one, index ?? one.applied + 1, apply);
-    out.guess = out.bare = false;
+    out.guess = false;
     return;
   }
   const offered = one.requests.find(({ message }) => message.type === "InstallSnapshot")?.message.lastIncludedIndex;
@@ -191,6 +190,7 @@ function applyEntry(out: Emitter, one: Replica, index: number, { command }: Row,
   const entry = known ? entryOf(one.log, index) : undefined;
   const content = command === undefined && entry !== undefined ? entry : commandOf(command);
   one.applied = index;
+  out.bare = command === undefined;
   out.happen({
     kind: "apply",
     server: one.name,
@@ -199,6 +199,7 @@ function applyEntry(out: Emitter, one: Replica, index: number, { command }: Row,
     type: "entry",
     ...(content.data === undefined ? {} : { data: content.data }),
   });
+  out.bare = false;
 }
 
 export function emitProgress(out: Emitter, one: Replica, next: unknown, match: unknown): void {

@@ -11,6 +11,11 @@ export function isPlaceholder(entry: Entry | undefined): boolean {
   return entry !== undefined && entry.term <= 0 && entry.data === undefined;
 }
 
+/** isBlank reports whether a request is a heartbeat at index 0. Every log matches there, so it verifies nothing. */
+export function isBlank({ type, prevLogIndex, entries }: Message): boolean {
+  return type === "AppendEntries" && prevLogIndex === 0 && entries?.length === 0;
+}
+
 export const appendDecisions: Watch = (cluster, court) => {
   if (!cluster.logs("log")) return {};
   /** By index, the entry that a leader appended there last. */
@@ -21,13 +26,13 @@ export const appendDecisions: Watch = (cluster, court) => {
   let committed = 0;
   /** The highest leaderCommit in any request. */
   let announced = 0;
-  /** placeOf finds a command that isn't at this index: next to it, or off by the length of the server's snapshot. */
+  /** placeOf finds a command that isn't at this index: next to it, off by the length of the server's snapshot, or next to be applied. */
   const placeOf = (server: ServerName, index: number, term: number, command?: string): number | undefined => {
     const isOtherTerm = term > 0 && written[index] !== undefined && written[index]?.term !== term;
     if (command === undefined || isOtherTerm || written[index]?.data?.value === command) return undefined;
     const snapshot = cluster.snapshotOf(server);
     const near = [0, snapshot, -snapshot].flatMap((base) => [0, 1, -1].map((offset) => index + base + offset));
-    return near.find((other) => written[other]?.data?.value === command);
+    return [...near, cluster.server(server).applied + 1].find((other) => written[other]?.data?.value === command);
   };
 
   const checkRequest = (request: Message, log: Log, told: Told): void => {

@@ -2,7 +2,7 @@
 // mistake is blamed only if it is tied to the test's failure: by its server, entry, term or time.
 
 import type { Micros } from "../../wire/protocol";
-import { saysBadSnapshot, saysLateIndex, saysMissing, saysTraffic } from "./failures";
+import { saysBadSnapshot, saysLateIndex, saysMissing, saysTraffic, saysWrongApply } from "./failures";
 import type { Court, Diagnosis, Fall, Mistake } from "./finding";
 import { stallSections } from "./finding";
 
@@ -99,9 +99,10 @@ const failures: readonly (readonly [says: RegExp, suspects: Suspects, property?:
     /committed without|but no majority/,
     { commitMinority: recent, appliesUncommitted: recent, appendMisstatesCommit: recent, commitsAhead: recent },
   ],
+  [/term is 0/, { zeroesTerm: recent }],
   [/log size too large/i, { logNotTrimmed: always }],
   [
-    /apply error|values do not match|commit index=/,
+    saysWrongApply,
     {
       // A server that has lost entries makes the right decisions of others look wrong.
       logNotSaved: loses,
@@ -109,6 +110,7 @@ const failures: readonly (readonly [says: RegExp, suspects: Suspects, property?:
       appliesWrongEntry: stores,
       appliesUncommitted: accepts,
       lowersTerm: harms,
+      zeroesTerm: harms,
       keepsTail: stores,
       entriesMisaligned: stores,
       entriesMisplaced: stores,
@@ -171,6 +173,7 @@ export function culpritsOf(found: readonly Suspect[], message: string, end: Micr
   const direct = blame({
     // The tester gives its command to the first server that takes it.
     followerAppends: ({ command }) => message.includes(`one(${command})`),
+    zeroesTerm: (mistake, scene) => message.includes("disagree on term") && recent(mistake, scene),
     ignoreTerm: (mistake, scene) => message.includes("disagree on term") && recent(mistake, scene),
   });
   return direct.length > 0 || stall === undefined ? direct : [{ diagnosis: stall }];

@@ -26,6 +26,8 @@ export type Untold = { readonly silent?: readonly ServerName[]; readonly restart
 
 export type Missing = Extract<Gap, "noTerms" | "noStarts" | "noPrevTerm" | "someArrivals" | "noSnapshotApplies" | "logsDisagree">;
 
+export const saysWrongLeader = /has \d+ .*leaders|expected no leader/;
+
 /** So many answers without a request are no chance: a server that ends can print one late. */
 const often = 3;
 
@@ -88,6 +90,16 @@ export class Cluster {
   /** Whether each server's log is known at every moment. */
   get exact(): boolean {
     return this.coverage.exact;
+  }
+
+  /** Whether no server can have an entry yet, because none has acted as leader. */
+  get isBeforeEntries(): boolean {
+    return this.traced && !this.coverage.appends && !this.coverage.logs;
+  }
+
+  /** isDoubtful reports whether a traced lab's leader is only inferred, and the test doesn't confirm it. A follower can send AppendEntries by mistake. */
+  isDoubtful({ inferred }: Told): boolean {
+    return inferred && this.traced && !saysWrongLeader.test(this.failure ?? "");
   }
 
   /** logs reports whether every server logs this part of its state. */

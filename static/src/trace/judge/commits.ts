@@ -1,6 +1,7 @@
 // Mistakes with what counts as committed.
 
 import type { Message } from "../../wire/protocol";
+import { isBlank } from "./appends";
 import { noteOf } from "./finding";
 import type { Told } from "./finding";
 import type { Log } from "./log";
@@ -71,7 +72,10 @@ export const commitUnverified: Watch = (cluster, court) => ({
       if (cluster.exact) court.observe("keepConflict", server, told, { leader: leader.name, index, term: leaderTerm, ownTerm: term });
       return;
     }
-    court[own.appends.mustRefuse ? "suspect" : "mistake"]("commitUnverified", server, told, { leader: leader.name, index, term, leaderTerm });
+    const fields = { leader: leader.name, index, term, leaderTerm };
+    if (own.appends.mustRefuse) return court.suspect("commitUnverified", server, told, fields);
+    const isUnverifiable = requests.length > 0 && requests.every(({ message }) => isBlank(message));
+    court.mistake("commitUnverified", server, told, fields, isUnverifiable ? { cause: noteOf("blankHeartbeat", { server: leader.name, peer: server }) } : {});
   },
 });
 

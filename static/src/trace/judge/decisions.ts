@@ -19,8 +19,8 @@ export const leaderCompleteness: Watch = (cluster, court) => {
     court.violation(event, "leaderCompleteness", "leaderLacks", fields, { servers: [leader.server, c.server], index, term: leader.term, earlier });
   };
   return {
-    role(event) {
-      if (event.to !== "leader") return;
+    role(event, told) {
+      if (event.to !== "leader" || cluster.isDoubtful(told)) return;
       const { server, term, seq } = event;
       const { log, logTold } = cluster.server(server);
       const leader = { term, server, seq, log, told: logTold };
@@ -79,10 +79,12 @@ type Applied = { readonly event: EventOf<"apply">; readonly term: number };
 export const stateMachineSafety: Watch = (cluster, court) => {
   const applied: (Applied | undefined)[] = []; // by index
   return {
-    apply(event) {
+    apply(event, { bare }) {
       const { server, index } = event;
-      const { logTold, log } = cluster.server(server);
-      const term = logTold || log.base >= index ? event.term : 0;
+      const { logTold, log, showsLog } = cluster.server(server);
+      // A log that is inferred from messages may be wrong, so only the command on the line itself counts.
+      if (!showsLog && bare === true) return;
+      const term = showsLog && (logTold || log.base >= index) ? event.term : 0;
       const first = applied[index];
       if (first === undefined) {
         applied[index] = { event, term };

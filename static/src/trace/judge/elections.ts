@@ -6,12 +6,12 @@ import { asksAsFollower } from "./roles";
 import type { Watch } from "./watch";
 
 /** At most one leader is elected in a term (§5.2). */
-export const electionSafety: Watch = (_, court) => {
+export const electionSafety: Watch = (cluster, court) => {
   const leaders = new Map<number, { readonly server: ServerName; readonly seq: number }>();
   return {
-    role(event, { guess }) {
+    role(event, told) {
       const { server, term } = event;
-      if (event.to !== "leader" || term === 0 || guess === true) return; // no line tells which
+      if (event.to !== "leader" || term === 0 || told.guess === true || cluster.isDoubtful(told)) return;
       const other = leaders.get(term);
       if (other !== undefined && other.server !== server) {
         const fields = { server, other: other.server, term };
@@ -93,6 +93,7 @@ export const termNeverFalls: Watch = (cluster, court) => ({
     court.violation(event, "termNeverFalls", "termFalls", { server, currentTerm, term }, { servers: [server], term, earlier: since.term });
     const isOffered = ({ name }: { readonly name: ServerName }): boolean => [...own.appends.answeredBy(name), ...own.votesAsked.answeredBy(name)].some(({ message }) => message.term === term);
     if (!own.mayRestart && [...cluster.all].some(isOffered)) court.mistake("lowersTerm", server, told, { term, currentTerm });
+    else if (cluster.traced && term === 0 && !(own.appends.isEmpty && own.votesAsked.isEmpty)) court.mistake("zeroesTerm", server, told, { currentTerm });
   },
   persisted(event, told) {
     const { server, hardState } = event;

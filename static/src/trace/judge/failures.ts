@@ -1,7 +1,7 @@
 // Looks into the failures that a test reports itself: an entry that it didn't expect, too many RPCs, a log that is
 // too large, and a leader or an agreement that it can't see.
 
-import type { Micros, ServerName } from "../../wire/protocol";
+import type { Message, Micros, ServerName } from "../../wire/protocol";
 import { isInMake } from "../parse/tests";
 import type { Cluster } from "./cluster";
 import type { Cause, Court, Note, Told } from "./finding";
@@ -62,6 +62,8 @@ export const unexpectedApply: Inquiry = (cluster, { failure = "" }, court) => {
     },
   };
 };
+
+export const saysWrongApply = /apply error|values do not match|commit index=/;
 
 export const saysBadSnapshot = /nil snapshot|snapshot decode(?:\(\))? error|snapshot doesn't match m\.SnapshotIndex/i;
 
@@ -172,11 +174,22 @@ export const tooMuchTraffic: Inquiry = (cluster, { failure = "" }, court) => {
   const counts = { appends: 0, votes: 0, entries: 0, resent: 0 };
   const beats = new Map<ServerName, Micros>();
   const acknowledged = new Map<ServerName, { readonly index: number; readonly at: Micros }[]>();
+  /** By follower, the request that its last reply accepted. */
+  const accepted = new Map<ServerName, Message | undefined>();
   const pauses: Micros[] = [];
   let first: { readonly server: ServerName; readonly told: Told } | undefined;
   return {
     role({ to }) {
       if (to === "leader") acknowledged.clear();
+    },
+    delivered({ message: id, type, from }) {
+      if (type !== "AppendEntriesReply") return;
+      accepted.set(from, cluster.message(id)?.success === true ? cluster.requestOf(id) : undefined);
+    },
+    progress({ server, peer, nextIndex, reason }, told) {
+      const request = accepted.get(peer);
+      if (reason !== "backtrack" || request?.from !== server || request.term !== cluster.server(server).term) return;
+      court.observe("successLowersNext", server, told, { peer, nextIndex, prevLogIndex: request.prevLogIndex ?? 0 });
     },
     sent({ message: { type, from, to, entries = [], success }, at }, told) {
       const index = success === true ? told.request?.entries?.at(-1)?.index : undefined;
@@ -200,7 +213,8 @@ export const tooMuchTraffic: Inquiry = (cluster, { failure = "" }, court) => {
       const pause = Math.round((pauses.sort((a, b) => a - b)[pauses.length >> 1] ?? Infinity) / 100) * 100;
       const isFast = pause < shortestPause;
       const fast = isFast ? noteOf("heartbeatsTooFast", { server: first.server, pause }) : undefined;
-      const resent = counts.resent > cluster.size ? court.causeAmong(["entriesResent"], 0) : undefined;
+      const why = court.timesOf("successLowersNext", 0) > cluster.size ? "successLowersNext" : "entriesResent";
+      const resent = counts.resent > cluster.size ? court.causeAmong([why], 0) : undefined;
       const notes = isFast || pause === Infinity ? [] : [noteOf("heartbeatPause", { pause })];
       const cause = /bytes/i.test(failure) ? (resent ?? fast) : fast;
       court.mistake("tooMuchTraffic", first.server, first.told, counts, { cause, notes });
@@ -208,13 +222,27 @@ export const tooMuchTraffic: Inquiry = (cluster, { failure = "" }, court) => {
   };
 };
 
-export const unexportedField: Inquiry = (_, { unexported: field }, court) => {
-  if (field === undefined) return {};
-  let isReported = false;
+/** An unexported field arrives as zero, which does no harm until it should have another value. */
+export const unexportedField: Inquiry = (_, { unexported = [] }, court) => {
+  if (unexported.length === 0) return {};
+  let hasEntries = false;
+  const isUsed = (field: string, { type, success, lastLogIndex = Infinity }: Message): boolean => {
+    if (/\.(?:conflict|x|first|next)/i.test(field)) return hasEntries && success === false;
+    if (/\.lastLog/i.test(field)) return hasEntries && type === "RequestVote" && lastLogIndex > 0;
+    if (/\.lastIncluded|snapshot\w*\./i.test(field)) return type === "InstallSnapshot";
+    return (
+      hasEntries ||
+      /(?:args|request|reply|response)\w*\.(?:(?:current|leader|candidate)?term|vote|success)/i.test(field)
+    );
+  };
   return {
+    append() {
+      hasEntries = true;
+    },
     sent({ message }, told) {
-      if (!isReported) court.mistake("unexportedField", message.from, told, { field });
-      isReported = true;
+      if (court.timesOf("unexportedField", 0) > 0) return;
+      const field = unexported.find((one) => isUsed(one, message));
+      if (field !== undefined) court.mistake("unexportedField", message.from, told, { field });
     },
   };
 };

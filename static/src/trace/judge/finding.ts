@@ -149,6 +149,7 @@ export const decisionSections = {
   voteForOldTerm: "§5.1",
   ignoresReplyTerm: "§5.1",
   lowersTerm: "§5.1",
+  zeroesTerm: "§5.1",
   staysCandidate: "§5.2",
   appendMisstatesLog: "§5.3",
   entriesMisaligned: "§5.3",
@@ -180,7 +181,7 @@ export type Cause =
   | ("applyBlocks" | "lastEntryNotApplied" | "nothingOnApplyCh" | "appliedTwice" | "appliedFromStart" | "snapshotNotSaved" | "unsavedSnapshot" | "entrySkipped" | "notReloaded")
   | ("backsUpPastStart" | "emptyLog" | "voteReadsPastLog" | "prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot" | "restartsAtZero" | "sendsPlaceholder")
   | ("searchesPastStart" | "entriesPastLog" | "logPastEntries" | "snapshotPastLog" | "snapshotOutdated" | "indexAsPosition" | "commitRuleReadsBelow" | "backsUpBelow" | "unlockedTwice")
-  | ("sendsToItself" | "snapshotDropsTail" | "appliesOtherValue");
+  | ("sendsToItself" | "snapshotDropsTail" | "appliesOtherValue" | "unsavedOrUnstored" | "stillRunning" | "successLowersNext" | "blankHeartbeat" | "rejectsAfterSnapshot" | "voteNotReplied");
 
 /** These can slow a cluster down, but they never make it give a wrong answer. */
 export const performanceMistakes: readonly Mistake[] = ["slowBacktrack", "eagerTimer", "sameTimeouts", "shortTimeout"];

@@ -19,8 +19,10 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
   if (error === undefined || frame === undefined) return {};
   const isInHandler = frame.stack.includes("labrpc.(*Service)");
   const isApplying = /appl[yi]/i.test(frame.stack);
-  const isRange = error.includes("out of range");
-  const isNegative = isRange && /[[:]-\d/.test(error);
+  // Many programs check their bounds themselves, and panic in their own words.
+  const isOwnCheck = !error.startsWith("runtime error") && /(?:^|[\s=:([])-\d/.test(error);
+  const isRange = isOwnCheck || error.includes("out of range");
+  const isNegative = isOwnCheck || (isRange && /[[:]-\d/.test(error));
   const position = Number((isNegative ? /-\d+/ : /\d+/).exec(error)?.[0]);
   /** Whether the position is where an entry, or one next to it, would be in the slice. Some helpers return -1 for any entry they lack. */
   const isAt = (index: number, snapshot: number): boolean =>
@@ -35,7 +37,7 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
   const open = new Map<number, { readonly request: Message; readonly told: Told }>();
   /** By leader, the request that its last reply rejected. */
   const rejected = new Map<ServerName, { readonly request: Message; readonly told: Told }>();
-  /** By server, the last entry that it has applied in any of its lives, and its last restart. */
+  /** By server, the last entry that it has applied in any of its lives, and its last restart if it has applied nothing since. */
   const reached = new Map<ServerName, number>();
   const restarts = new Map<ServerName, Told>();
   let latest: { readonly server: ServerName; readonly told: Told } | undefined;
@@ -101,14 +103,12 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
     });
   };
   /** If lastApplied or commitIndex restarts at 0, subtracting the snapshot's index gives a position far below 0. */
-  const afterRestart = (at: Micros): readonly Note<Cause>[] => {
-    if (!isNegative || position === -1 || !/appl[yi]|commit/i.test(frame.stack)) return [];
-    return [...restarts].flatMap(([server, told]) => {
-      const { up, appliedTold } = cluster.server(server);
-      const index = reached.get(server) ?? 0;
-      const fits = up && !appliedTold && -position <= index + 1 && at - told.event.at <= firstCommit;
-      return fits ? [noteOf("restartsAtZero", { server, index, position }, told)] : [];
-    });
+  const afterRestart = (server: ServerName, at: Micros): readonly Note<Cause>[] => {
+    const told = restarts.get(server);
+    if (told === undefined || !isNegative || position === -1 || !/appl[yi]|commit/i.test(frame.stack)) return [];
+    const index = Math.max(reached.get(server) ?? 0, cluster.snapshotOf(server));
+    const fits = cluster.server(server).up && -position <= index + 1 && at - told.event.at <= firstCommit;
+    return fits ? [noteOf("restartsAtZero", { server, index, position }, told)] : [];
   };
 
   /** The server that acted last is probably the one that panicked. */
@@ -128,6 +128,7 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
     ...{ role: acts, append: acts, commit: acts, progress: acts, persisted: acts },
     apply(event, told) {
       reached.set(event.server, event.index);
+      restarts.delete(event.server);
       acts(event, told);
     },
     restarted(event, told) {
@@ -148,14 +149,17 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
     },
     end(at) {
       const handling = [...open.values()].filter(({ told }) => isInHandler && at - told.event.at <= lastMoments);
+      if (latest === undefined) return;
+      const suspects = isInHandler ? handling.map(({ request }) => request.to) : [latest.server, ...restarts.keys()];
       const causes = isInHandler
         ? handling.flatMap(({ request, told }) => inHandler(request, told) ?? [])
-        : [...[...cluster.all].flatMap(({ name }) => outsideHandlers(name)), ...afterRestart(at)];
-      if (latest === undefined) return;
+        : [...cluster.all].flatMap(({ name }) => outsideHandlers(name));
+      causes.push(...suspects.flatMap((server) => afterRestart(server, at)));
       const cause = /unlock of unlocked/i.test(error)
         ? noteOf("unlockedTwice", {})
         : (causes[0] ??
-          (error.endsWith("[-1]") && hasEmptyLog() ? noteOf("emptyLog", {}) : ofLatest(latest.server, latest.told)));
+          (error.endsWith("[-1]") && hasEmptyLog() ? noteOf("emptyLog", {}) : ofLatest(latest.server, latest.told)) ??
+          court.causeAmong(["snapshotDropsTail"], at - lastMoments, [latest.server]));
       const only = handling.length === 1 ? handling[0] : undefined;
       const notes = [];
       if (only !== undefined && cause === undefined) {

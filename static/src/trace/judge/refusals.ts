@@ -3,7 +3,7 @@
 import type { Message, Micros, ServerName } from "../../wire/protocol";
 import type { Cluster } from "./cluster";
 import type { Cause, Fields, Told } from "./finding";
-import { unknown } from "./log";
+import { Log, unknown } from "./log";
 import type { Server } from "./server";
 import { endOf, isLogged, isOlder, lastOf } from "./votes";
 import type { Watch } from "./watch";
@@ -29,9 +29,10 @@ export function whyRefused(cluster: Cluster, request: Message, at: Micros): Refu
   const ignoresTerm = { code: "voteIgnoresTerm", fields: { candidate, term, ownTerm: voter.term } } as const;
   if (voter.term < term && cluster.traced && !followsLeader) return ignoresTerm;
 
-  const log = cluster.logOf(voter);
-  const before = voter.votesAsked.find(request)?.log;
-  const actual = cluster.candidateLog(request);
+  const empty = cluster.isBeforeEntries ? Log.empty : undefined;
+  const log = cluster.logOf(voter) ?? empty;
+  const before = voter.votesAsked.find(request)?.log ?? empty;
+  const actual = cluster.candidateLog(request) ?? empty;
   const last = actual === undefined ? lastOf(request) : endOf(actual);
   if (log === undefined || before === undefined || !isLogged(last)) return "unknown";
   if (log.lastTerm === unknown || before.lastTerm === unknown) return "unknown";
@@ -40,6 +41,8 @@ export function whyRefused(cluster: Cluster, request: Message, at: Micros): Refu
   if (followsLeader) return "unknown";
   if (voter.term < term) return ignoresTerm;
   if (hasVoted) return { code: "voteWasted", fields: { candidate, term, votedFor } };
+  if (votedFor === candidate && cluster.traced && voter.shown.vote < term)
+    return { code: "voteNotReplied", fields: { candidate, term } };
   if (!cluster.logs("votedFor") || votedFor === candidate) return "unknown";
   const logs = { lastLogIndex: last.index, lastLogTerm: last.term, ownIndex: log.end, ownTerm: log.lastTerm };
   return { code: last.index < log.end ? "voteRefusedByLength" : "voteRefused", fields: { candidate, term, ...logs } };

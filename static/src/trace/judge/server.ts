@@ -52,6 +52,8 @@ export class Server {
   /** Whether the log is known to be as it is here: the server tells it, or a candidate has said where its own ends. */
   private told = false;
   private placed = false;
+  /** Whether it has ever logged an entry itself. Otherwise its log is only inferred from messages. */
+  showsLog = false;
   /** Whether it tells what leaders change in its log; some programs tell only what their leaders append. */
   private tellsAsFollower = false;
   /** The last entry that has come to it since it told its log, or that it has sent; the last that it has confirmed and not told yet; and
@@ -124,7 +126,7 @@ export class Server {
     this.placed = false;
     this.told = !inferred;
     if (inferred) return;
-    this.trace.logs = true;
+    this.trace.logs = this.showsLog = true;
     this.shown.index = Math.min(this.shown.index, log.end);
     if (log.end >= this.offered) this.offered = 0;
     this.tellsAsFollower ||= this.role !== "leader";

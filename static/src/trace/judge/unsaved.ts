@@ -3,6 +3,7 @@
 
 import type { Message, ServerName } from "../../wire/protocol";
 import type { Saved, Told } from "./finding";
+import { noteOf } from "./finding";
 import type { Watch } from "./watch";
 
 /** A later term on disk supersedes any promise of an earlier one. */
@@ -11,6 +12,14 @@ function isSuperseded(saved: Saved, term: number): boolean {
 }
 
 export const unsavedState: Watch = (cluster, court) => {
+  /** Saves of a snapshot and the state at a restart don't show that the trace has the ordinary saves, which may take another path. */
+  let showsSaves = false;
+  const savedBy = (server: ServerName, { saved, inferred }: Told): Saved | undefined => {
+    if (saved === undefined || inferred) return undefined;
+    showsSaves ||=
+      !cluster.traced || (cluster.server(server).begun === 0 && !saved.snapshot && cluster.snapshotOf(server) === 0);
+    return showsSaves ? saved : undefined;
+  };
   const checkVote = (told: Told, saved: Saved, server: ServerName, candidate: ServerName, term: number): void => {
     // `disk` mirrors the logged votedFor. If that has changed, too, persisting it would not have helped.
     if (isSuperseded(saved, term) || cluster.server(server).disk?.votedFor !== candidate) return;
@@ -18,12 +27,13 @@ export const unsavedState: Watch = (cluster, court) => {
     court.mistake("unsavedVote", server, told, { candidate, term });
   };
   const checkEntry = (told: Told, saved: Saved, server: ServerName, index: number): void => {
-    const { log } = cluster.server(server);
+    const { log, showsLog } = cluster.server(server);
     const term = log.termAt(index);
     const { lastIndex = Infinity, lastTerm = Infinity } = saved;
     // An entry that isn't in memory either was not lost for want of a persist().
-    if (term > 0 && (lastIndex < index || lastTerm < Math.min(term, log.lastTerm)))
-      court.mistake("unsavedLog", server, told, { index });
+    if (term <= 0 || (lastIndex >= index && lastTerm >= Math.min(term, log.lastTerm))) return;
+    const cause = showsLog ? undefined : noteOf("unsavedOrUnstored", { server, index });
+    court.mistake("unsavedLog", server, told, { index }, { cause });
   };
   const checkAppend = (told: Told, saved: Saved, server: ServerName, { term = 0, entries }: Message): void => {
     if (isSuperseded(saved, term) || cluster.server(server).term !== term) return;
@@ -33,8 +43,9 @@ export const unsavedState: Watch = (cluster, court) => {
   };
   return {
     sent({ message: { type, from, to, voteGranted, success } }, told) {
-      const { saved, request } = told;
-      if (saved === undefined || request?.term === undefined || told.inferred) return;
+      const { request } = told;
+      const saved = savedBy(from, told);
+      if (saved === undefined || request?.term === undefined) return;
       if (type === "RequestVoteReply" && voteGranted === true) checkVote(told, saved, from, to, request.term);
       if (type === "AppendEntriesReply" && success === true) checkAppend(told, saved, from, request);
     },
@@ -44,12 +55,12 @@ export const unsavedState: Watch = (cluster, court) => {
     },
     // A server may send requests while it is still persisting. It must be done before it counts itself.
     role({ server, to, term }, told) {
-      if (to === "leader" && told.saved !== undefined && !told.inferred)
-        checkVote(told, told.saved, server, server, term);
+      const saved = savedBy(server, told);
+      if (to === "leader" && saved !== undefined) checkVote(told, saved, server, server, term);
     },
     commit({ server, index }, told) {
-      if (told.saved !== undefined && !told.inferred && cluster.server(server).role === "leader")
-        checkEntry(told, told.saved, server, index);
+      const saved = savedBy(server, told);
+      if (saved !== undefined && cluster.server(server).role === "leader") checkEntry(told, saved, server, index);
     },
   };
 };

@@ -1,6 +1,7 @@
 // Mistakes with votes: given to a candidate with an older log, or counted though they don't count.
 
 import type { Message, ServerName } from "../../wire/protocol";
+import type { Told } from "./finding";
 import type { Log } from "./log";
 import type { Server } from "./server";
 import type { Watch } from "./watch";
@@ -79,8 +80,29 @@ export const countVotes: Watch = (cluster, court) => {
     if (own?.term !== term) ballots.set(server, (own = { term, voters: new Set(), asked: new Set(), open: new Set(), now: new Set(), old: new Map() }));
     return own;
   };
+  const wins = (server: ServerName, term: number, told: Told, size = Infinity): void => {
+    const { voters, asked, open, now, old } = of(server);
+    const needed = cluster.majority(cluster.exact ? cluster.size : Math.min(size, voters.size + 1));
+    const votes = 1 + now.size;
+    const mayHave = ({ name, speaks }: Server): boolean =>
+      !now.has(name) && !answering.has(name) && (asked.has(name) || !arrivals || (open.has(name) && (answering.size === 0 || !speaks)));
+    const unknown = [...cluster.all].filter((one) => one.name !== server && mayHave(one)).length;
+    if (votes + unknown >= needed) return;
+    const stale = [...old].filter(([peer]) => !now.has(peer));
+    const [late] = stale;
+    // Stale votes explain the win only if they complete the majority.
+    if (late !== undefined && votes + unknown + stale.length >= needed) court.mistake("countOldVote", server, told, { peer: late[0], oldTerm: late[1], term, votes, needed });
+    else court.mistake("winMinority", server, told, { term, votes, needed });
+  };
+  const disputed = cluster.traced ? Number(/term (\d+) has \d+ .*leaders/.exec(cluster.failure ?? "")?.[1]) : NaN;
   return {
-    sent({ message: { type, from, to, voteGranted, term } }, { inferred, open = false }) {
+    sent({ message: { type, from, to, voteGranted, term } }, told) {
+      const { inferred, open = false } = told;
+      // The tracer learns the leader's role from a proper election. Without one, only the test and the heartbeats show who leads.
+      if (type === "AppendEntries" && term === disputed) {
+        const sender = cluster.server(from);
+        if (sender.role === "candidate" && sender.term === term) wins(from, term, told);
+      }
       if (type === "RequestVote") of(from).voters.add(to);
       if (type === "RequestVote" && open) of(from).open.add(to);
       if (type !== "RequestVoteReply") return;
@@ -102,19 +124,7 @@ export const countVotes: Watch = (cluster, court) => {
     role(event, told) {
       if (event.to !== "leader" || cluster.changed) return;
       if (event.from !== "candidate" && !(cluster.exact && cluster.logs("term"))) return;
-      const { server, term } = event;
-      const { voters, asked, open, now, old } = of(server);
-      const needed = cluster.majority(cluster.exact ? cluster.size : Math.min(event.voters ?? Infinity, voters.size + 1));
-      const votes = 1 + now.size;
-      const mayHave = ({ name, speaks }: Server): boolean =>
-        !now.has(name) && !answering.has(name) && (asked.has(name) || !arrivals || (open.has(name) && (answering.size === 0 || !speaks)));
-      const unknown = [...cluster.all].filter((one) => one.name !== server && mayHave(one)).length;
-      if (votes + unknown >= needed) return;
-      const stale = [...old].filter(([peer]) => !now.has(peer));
-      const [late] = stale;
-      // Stale votes explain the win only if they complete the majority.
-      if (late !== undefined && votes + unknown + stale.length >= needed) court.mistake("countOldVote", server, told, { peer: late[0], oldTerm: late[1], term, votes, needed });
-      else court.mistake("winMinority", server, told, { term, votes, needed });
+      if (!cluster.isDoubtful(told)) wins(event.server, event.term, told, event.voters);
     },
   };
 };

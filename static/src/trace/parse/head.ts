@@ -15,7 +15,7 @@ export type Head = {
   run: unknown;
   term: number | undefined;
   start: boolean;
-  /** Whether the line says that the server restarts within the same cluster. */
+  /** Whether the line says that the server restarts within the same cluster, or comes from a tracer that would say so. */
   restart: boolean;
   /** What the server says of itself: see inference.ts. */
   says: number;
@@ -48,7 +48,7 @@ export function readRow(head: Head, row: Row): void {
   head.run = row["run"];
   head.term = row["term"] !== undefined ? number(row["term"]) : undefined;
   head.start = row["start"] === true;
-  head.restart = row["restart"] === true;
+  head.restart = row["restart"] === true || row["traced"] === true;
   head.says = saysOf(row);
   head.ofCluster = row["note"] !== undefined || row["lost"] !== undefined || row["cuts"] !== undefined || row["network"] !== undefined || row["workload"] !== undefined;
   const passage = row["lost"] !== undefined ? "lost" : row["receive"] !== undefined ? "receive" : "send";
@@ -103,7 +103,7 @@ function field(head: Head, text: string, end: number): boolean {
   switch (text.charCodeAt(name)) {
     case 116: // t
       if (length === 1) return simple(text, end) && ((head.t = value), true);
-      if (length === 4 && text.startsWith("test", name)) return false;
+      if ((length === 4 && text.startsWith("test", name)) || (length === 6 && text.startsWith("traced", name))) return false;
       if (length === 4 && text.startsWith("term", name)) {
         head.says |= bits.term;
         return simple(text, end) && ((head.term = number(value)), true);

@@ -15,8 +15,10 @@ export type Test = {
   /** Whether `name` comes from the test runner, rather than from a title that the test printed. */
   named: boolean;
   frame?: Frame | undefined;
-  /** A field that the labs' encoder has said it can't send or save, as "Type.field". */
-  unexported?: string | undefined;
+  /** Where a goroutine was running the program's own code when the test timed out. */
+  running?: Frame | undefined;
+  /** The fields that the labs' encoder has said it can't send or save, as "Type.field". */
+  unexported?: readonly string[];
 };
 
 /** Frame is the innermost call in the program's own code on the stack of a Go panic. `stack` has the calls that led to it, too. */
@@ -50,6 +52,9 @@ const exit = /^(?:exit status \d+$|signal: \w+|FAIL\s+\S+\s+[\d.]+s$)/;
 const unexported =
   /^labgob error: lower-case field (\w*(?:term|vote|success|index|entries|command|commit)\w*) of (\w+)/i;
 
+const harness = /^(?:labrpc|labgob|config|persister|playground_lab)\b|_test\.go/;
+
+const maxFields = 30;
 const maxMessages = 3;
 const maxMessageLength = 500;
 
@@ -60,9 +65,11 @@ export class Tests {
   #early: string[] = [];
   #previousLine = "";
   /** The encoder complains only once, so its complaint holds for all later tests. */
-  #unexported: string | undefined;
+  #unexported: readonly string[] = [];
   /** The test that has panicked, until the stack of the panicking goroutine ends. */
   #panicked: Test | undefined;
+  /** Whether the goroutine whose stack is being read could run. */
+  #isRunning = false;
 
   begin(name: string, line: number | undefined, named = true): Test {
     const test: Test = { name, result: undefined, messages: this.#early, duration: undefined, line, named };
@@ -85,7 +92,7 @@ export class Tests {
     if (this.#panicked !== undefined) this.#readStack(this.#panicked, previous, line);
     const [, field, type] = unexported.exec(line) ?? [];
     if (field !== undefined && this.current !== undefined) {
-      this.#unexported = `${type}.${field}`;
+      this.#unexported = [...this.#unexported.slice(0, maxFields), `${type}.${field}`];
       this.current.unexported = this.#unexported;
     }
     const go = goResult.exec(line);
@@ -128,9 +135,15 @@ export class Tests {
     const place = /^\s+\S*?([\w.-]+\.go:\d+)(?: \+0x|$)/.exec(line)?.[1];
     if (line.startsWith("created by ") || (line.startsWith("goroutine ") && test.frame)) {
       // A timeout lists every goroutine. Only one that is still in Make says more than the trace does.
-      if (test.messages.at(-1)?.includes("test timed out") && !isInMake(test.frame)) test.frame = undefined;
-      else this.#panicked = undefined;
+      if (test.messages.at(-1)?.includes("test timed out") && !isInMake(test.frame)) {
+        if (this.#isRunning && test.frame?.stack.includes("(*Raft)") && !harness.test(test.frame.place))
+          test.running ??= test.frame;
+        test.frame = undefined;
+      } else this.#panicked = undefined;
     }
+    if (line.startsWith("goroutine ")) this.#isRunning = /\[runn(?:able|ing)/.test(line);
+    // A goroutine that has just woken up is runnable, too.
+    if (/^(?:time\.Sleep|sync\.|internal\/sync\.)/.test(line)) this.#isRunning = false;
     // A test that times out is listed with its duration.
     const [, name, minutes = 0, seconds] = /^\s+(Test\S+) \((?:(\d+)m)?(\d+)s\)$/.exec(line) ?? [];
     if (name !== undefined) test.duration = (Number(minutes) * 60 + Number(seconds)) * 1e6;

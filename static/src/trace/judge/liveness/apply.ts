@@ -2,6 +2,7 @@
 
 import type { Message, Micros, ServerName } from "../../../wire/protocol";
 import { applies } from "../../parse/inference";
+import { isBlank } from "../appends";
 import type { Told } from "../finding";
 import { noteOf } from "../finding";
 import type { Probe, Stall } from "./probe";
@@ -60,10 +61,11 @@ export const neverApplied: Probe = (cluster, trial, court) => {
     const waited = unaware.at - since.event.at;
     if (waited < patienceOf(trial) || at - unaware.at > patienceOf(trial)) return [];
     const fields = { leader, peer: server, leaderCommit, commitIndex: committed, index: applied + 1, replies, waited };
-    if (leaderCommit < committed) return [{ code: "commitNotSent", server: leader, since, fields }];
+    const blank = isBlank(request) ? noteOf("blankHeartbeat", { server: leader, peer: server }) : undefined;
+    if (leaderCommit < committed) return [{ code: "commitNotSent", server: leader, since, fields, cause: blank }];
     const cause = court.causeAmong(["entriesDropped", "heartbeatUnchecked", "skipLogCheck"], 0, [server]);
     const isMissing = cluster.exact && cluster.server(server).log.end <= own.commit;
-    return [{ code: "commitNotLearned", server, since, fields, cause: isMissing ? cause : undefined }];
+    return [{ code: "commitNotLearned", server, since, fields, cause: isMissing ? cause : blank }];
   };
 
   return {
@@ -98,7 +100,9 @@ export const neverApplied: Probe = (cluster, trial, court) => {
       const { request } = told;
       if (message.success !== true || request?.leaderCommit === undefined || request.prevLogIndex === undefined) return;
       const own = of(message.from);
-      const covered = request.prevLogIndex + (request.entries?.length ?? 0);
+      const covered = isBlank(request)
+        ? cluster.server(message.from).acknowledgedIn(request.term ?? 0)
+        : request.prevLogIndex + (request.entries?.length ?? 0);
       const committed = Math.min(covered, Math.max(request.leaderCommit, of(request.from).commit));
       if (committed <= own.commit || committed <= own.applied) return;
       own.unaware ??= { since: told, replies: 0, at, request, committed };

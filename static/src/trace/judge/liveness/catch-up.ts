@@ -50,15 +50,26 @@ export function whyRejected(cluster: Cluster, court: Court, rejections: readonly
 export function whySnapshotRepeats(
   cluster: Cluster,
   court: Court,
-  { request, told }: Exchange,
+  exchanges: readonly Exchange[],
   since: Told,
 ): Explanation {
+  const { request, told } = exchanges.filter((one) => one.request.type === "InstallSnapshot").at(-1) as Exchange;
   const { from: server, to: peer, lastIncludedIndex: snapshot } = request;
   const { log, logTold } = cluster.server(peer);
   const wrong = wrongDecision(court, request, since);
-  if (wrong !== undefined || snapshot === undefined || !(logTold || log.end >= snapshot)) return { cause: wrong };
+  if (wrong !== undefined || snapshot === undefined) return { cause: wrong };
   const fields = { server, peer, snapshot, lastIndex: log.end };
-  if (log.end < snapshot) return { cause: noteOf("snapshotIgnored", fields, told) };
+  if (logTold && log.end < snapshot) return { cause: noteOf("snapshotIgnored", fields, told) };
+  const rejection = exchanges.find(
+    ({ request: { prevLogIndex, prevLogTerm }, reply }, i) =>
+      reply.success === false &&
+      prevLogIndex === snapshot &&
+      prevLogTerm === request.lastIncludedTerm &&
+      exchanges[i - 1]?.request.lastIncludedIndex === snapshot,
+  );
+  if (rejection !== undefined) return { cause: noteOf("rejectsAfterSnapshot", fields, rejection.told) };
+  // An inferred log doesn't show whether the snapshot was installed.
+  if (!logTold && cluster.snapshotOf(peer) < snapshot) return {};
   const next = cluster.server(server).progress.get(peer)?.nextIndex;
   if (next !== undefined && next > snapshot) return { notes: [noteOf("snapshotInstalled", fields, told)] };
   return { cause: noteOf("snapshotNotCounted", fields, told) };

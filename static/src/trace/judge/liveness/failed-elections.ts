@@ -30,7 +30,7 @@ export type Election = {
 /** The decisions that can cost a candidate its election, the most specific first. */
 const wrongVotes: readonly Cause[] = [
   ...(["requestMisstatesLog", "voteKept", "voteWasted", "voteRefusedByLength"] as const),
-  ...(["voteIgnoresTerm", "voteRefused", "asksAsFollower"] as const),
+  ...(["voteIgnoresTerm", "voteRefused", "voteNotReplied", "asksAsFollower"] as const),
 ];
 const wrongCampaigns: readonly Cause[] = ["campaignLeavesTimer", "eagerTimer"];
 

@@ -91,9 +91,8 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
       waited: last.told.event.at - since.event.at,
       prevLogIndex: last.request.prevLogIndex ?? 0,
     };
-    const snapshot = exchanges.filter(({ request }) => request.type === "InstallSnapshot").at(-1);
-    if (snapshot !== undefined)
-      return [{ ...stall("snapshotRepeated", since, fields), ...whySnapshotRepeats(cluster, court, snapshot, since) }];
+    if (exchanges.some(({ request }) => request.type === "InstallSnapshot"))
+      return [{ ...stall("snapshotRepeated", since, fields), ...whySnapshotRepeats(cluster, court, exchanges, since) }];
     const rejections = exchanges.filter(({ reply }) => reply.success === false);
     const rejected = rejections.at(-1);
     if (rejected === undefined) {

@@ -1,4 +1,4 @@
-// A server does nothing at all any more. That is usually a deadlock.
+// A server does nothing at all any more. That is a deadlock, or an endless loop that holds the lock.
 
 import type { Micros, ServerName } from "../../../wire/protocol";
 import type { Explanation, Note, Told } from "../finding";
@@ -50,6 +50,8 @@ export const hangs: Probe = (cluster, trial, court) => {
     const isLast = apply?.event.kind === "apply" && apply.event.at >= (act?.event.at ?? 0) - handlingTime;
     if (isLast && cluster.traced && apply.event.index % 10 === 9 && cluster.snapshotOf(server) < apply.event.index)
       return { notes, cause: noteOf("applyBlocks", { server, index: apply.event.index }, apply) };
+    if (trial.running !== undefined && act?.locked !== true)
+      return { notes, cause: noteOf("stillRunning", { name: trial.running.name, place: trial.running.place }) };
     const reply = received.get(server);
     if (reply?.event.kind === "delivered") {
       const { type, from: peer } = reply.event;

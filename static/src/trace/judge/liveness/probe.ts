@@ -17,8 +17,10 @@ export type Trial = {
   readonly failure: string | undefined;
   /** Where the program panicked, if it did. */
   readonly frame?: Frame | undefined;
-  /** A field that never arrives, because it is not exported. */
-  readonly unexported?: string | undefined;
+  /** Where it was still running, if it timed out. */
+  readonly running?: Frame | undefined;
+  /** The fields that never arrive, because they are not exported. */
+  readonly unexported?: readonly string[] | undefined;
   /** How long the test ran, or 0. A cluster that hangs stops printing before its test ends. */
   readonly duration: Micros;
   readonly firstLine: number;
@@ -54,7 +56,7 @@ export function watchesOf(probes: readonly Probe[], cluster: Cluster, trial: Tri
     },
     end(at) {
       // The trace shows what was sent, not what arrived, so it would blame the receivers.
-      if (trial.unexported !== undefined && trial.failure !== undefined) return;
+      if (court.timesOf("unexportedField", 0) > 0) return;
       const stalls = beforeCrash !== undefined && at - beforeCrash.at <= cleanup ? beforeCrash.stalls : stallsAt(at);
       // Whatever else is stuck follows from a server that hangs, so advice about it would mislead.
       const hangs = stalls.filter(({ code }) => code === "stopsReplying" || code === "goesSilent");
