@@ -41,6 +41,9 @@ func TestVoteThatRecordsItsTerm(t *testing.T) {
 	r.change(func() {})
 	r.want(r.change(func() { rf.CurrentTerm, rf.Vote = 1, vote{2, 1} }), `{role:follower,term:1,votedFor:2}`)
 	r.want(r.change(func() { rf.CurrentTerm = 2 }), `{role:follower,term:2,votedFor:null}`)
+	if got := r.change(func() { rf.Vote = vote{1, 3} }); !strings.Contains(got, "unknown:[votedFor]") {
+		t.Errorf("a vote in a later term printed %s", got)
+	}
 }
 
 func TestZeroForNoVoteWhenTermsStartAtOne(t *testing.T) {
