@@ -76,7 +76,7 @@ export class Recording {
     const says = lines.says & ~this.#withdrawn;
     // A test that passed was not stuck. Free text leaves out too much to tell what never happened.
     const mayBeStuck = test?.result !== "passed" && !lines.isFreeText;
-    const trial = { says, failure: test?.result === "failed" ? test.messages.join("\n") : undefined, frame: test?.frame, running: test?.running, unexported: test?.unexported, duration: test?.duration ?? 0, firstLine: lines.numberOf(order.lines[0] ?? 0) };
+    const trial = { says, failure: test?.result === "failed" ? test.messages.join("\n") : undefined, frame: test?.frame, goroutines: [...(test?.goroutines?.values() ?? [])], unexported: test?.unexported, duration: test?.duration ?? 0, firstLine: lines.numberOf(order.lines[0] ?? 0) };
     const coverage = { silent: without(speaks), restarting: without(begins), snapshotsLogged: (says & appliesSnapshots) !== 0, failure: trial.failure };
     const mayHaveAborted = test?.result !== "passed" && (says & applies) !== 0;
     const state = { says: lines.isFreeText ? 0 : this.says.reduce((all, own) => all & own, says), traced: this.#traced, snapshotOf: (server: ServerName) => this.#telling.snapshotOf(server) };

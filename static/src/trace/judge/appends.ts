@@ -35,6 +35,19 @@ export const appendDecisions: Watch = (cluster, court) => {
     return [...near, cluster.server(server).applied + 1].find((other) => written[other]?.data?.value === command);
   };
 
+  /** Outside AppendEntries, only trimming or reloading the log can put an old entry at a new index. */
+  const isShifted = (server: ServerName, [first]: readonly Entry[], told: Told): boolean => {
+    const snapshot = cluster.snapshotOf(server);
+    if (snapshot === 0 || first?.index !== snapshot + 1 || !cluster.server(server).appends.isEmpty) return false;
+    const actual =
+      written[first.index]?.term === first.term
+        ? placeOf(server, first.index, first.term, first.data?.value)
+        : undefined;
+    if (actual !== undefined)
+      court.observe("snapshotShiftsLog", server, told, { index: first.index, actual, snapshot });
+    return actual !== undefined;
+  };
+
   const checkRequest = (request: Message, log: Log, told: Told): void => {
     const { from, to: peer, prevLogIndex, prevLogTerm, entries = [] } = request;
     if (prevLogIndex === undefined) return;
@@ -89,6 +102,7 @@ export const appendDecisions: Watch = (cluster, court) => {
         const own = commands.get(server) ?? [];
         commands.set(server, own);
         for (const { index, data } of entries) own[index] = data?.value;
+        if (isShifted(server, entries, told)) return;
       }
       if (reason === "leader") {
         for (const entry of entries) written[entry.index] = entry;
@@ -145,7 +159,7 @@ export const appendDecisions: Watch = (cluster, court) => {
       const { appends, applied, snapshotDue, begun, since, log } = cluster.server(server);
       const isCompacting = index > 1 && index === cluster.snapshotOf(server) + 1 && applied >= index - 1;
       if (cluster.exact && isCompacting && appends.isEmpty && !snapshotDue && begun < since.log)
-        court.observe("snapshotDropsTail", server, told, { snapshot: index - 1, lastIndex: log.end });
+        court.observe("snapshotDropsTail", server, told, { index, snapshot: index - 1, lastIndex: log.end });
     },
     commit({ server, index }, told) {
       const isFollower = cluster.server(server).role !== "leader" && !told.inferred;

@@ -100,12 +100,14 @@ const failures: readonly (readonly [says: RegExp, suspects: Suspects, property?:
     { commitMinority: recent, appliesUncommitted: recent, appendMisstatesCommit: recent, commitsAhead: recent },
   ],
   [/term is 0/, { zeroesTerm: recent }],
-  [/log size too large/i, { logNotTrimmed: always }],
+  [/log size too large/i, { logNotTrimmed: always, stateTooLarge: always }],
   [
     saysWrongApply,
     {
       // A server that has lost entries makes the right decisions of others look wrong.
       logNotSaved: loses,
+      snapshotShiftsLog: stores,
+      snapshotDropsTail: loses,
       followerAppends: stores,
       appliesWrongEntry: stores,
       appliesUncommitted: accepts,
@@ -173,7 +175,8 @@ export function culpritsOf(found: readonly Suspect[], message: string, end: Micr
   const direct = blame({
     // The tester gives its command to the first server that takes it.
     followerAppends: ({ command }) => message.includes(`one(${command})`),
-    zeroesTerm: (mistake, scene) => message.includes("disagree on term") && recent(mistake, scene),
+    zeroesTerm: (mistake, scene) => /disagree on term|one leader/.test(message) && recent(mistake, scene),
+    entriesDropped: (mistake, scene) => message.includes("reach agreement") && recent(mistake, scene),
     ignoreTerm: (mistake, scene) => message.includes("disagree on term") && recent(mistake, scene),
   });
   return direct.length > 0 || stall === undefined ? direct : [{ diagnosis: stall }];

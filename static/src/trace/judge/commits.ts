@@ -56,9 +56,8 @@ export const countOldTerm: Watch = (cluster, court) => {
 
 /** A follower takes an entry for committed that is not its leader's (§5.3): it went by the end of its log, not by what the leader's
  *  message had compared. */
-export const commitUnverified: Watch = (cluster, court) => ({
-  commit(event, told) {
-    const { server, index } = event;
+export const commitUnverified: Watch = (cluster, court) => {
+  const commit = ({ server, index }: { readonly server: string; readonly index: number }, told: Told): void => {
     const own = cluster.server(server);
     if (own.role === "leader" || !own.logTold || told.inferred) return;
     const term = own.log.termAt(index);
@@ -76,8 +75,16 @@ export const commitUnverified: Watch = (cluster, court) => ({
     if (own.appends.mustRefuse) return court.suspect("commitUnverified", server, told, fields);
     const isUnverifiable = requests.length > 0 && requests.every(({ message }) => isBlank(message));
     court.mistake("commitUnverified", server, told, fields, isUnverifiable ? { cause: noteOf("blankHeartbeat", { server: leader.name, peer: server }) } : {});
-  },
-});
+  };
+  return {
+    commit,
+    apply(event, told) {
+      // If a handler applies the wrong entry itself, the tester exits before the trace shows the commit.
+      const { commit: commitIndex, appends } = cluster.server(event.server);
+      if (cluster.exact && event.index > commitIndex && !appends.isEmpty && court.hasFallen("stateMachineSafety")) commit(event, told);
+    },
+  };
+};
 
 /** What was held back is told once the answer has shown no cause of it. It looks at answers after those who find causes. */
 export const settled: Watch = (_, court) => ({

@@ -94,6 +94,8 @@ export const stateMachineSafety: Watch = (cluster, court) => {
       const about = { servers: [other.server, server], index, term, earlier: other.seq };
       const fields = { server, other: other.server, index };
       const isKnown = first.term > 0 && term > 0;
+      // A handler can apply an entry that it has only just stored, before the trace shows its new log.
+      if (cluster.traced && cluster.server(server).mayDiffer(index) && !isOther(other, event)) return;
       if (isKnown && first.term !== term) court.violation(event, "stateMachineSafety", "appliedDiffer", { ...fields, term, otherTerm: first.term }, about);
       else if (!isOther(other, event)) return;
       else if (isKnown) court.violation(event, "stateMachineSafety", "appliedOther", { ...fields, term }, about);

@@ -247,6 +247,9 @@ export const unexportedField: Inquiry = (_, { unexported = [] }, court) => {
   };
 };
 
+/** This many of the tester's commands take well under the 2000 bytes that it allows. */
+const shortLog = 30;
+
 export const logNotTrimmed: Inquiry = (cluster, { failure = "" }, court) => {
   if (!cluster.exact || !/log size too large/i.test(failure)) return {};
   const applies = new Map<ServerName, { readonly index: number; readonly told: Told }>();
@@ -260,6 +263,10 @@ export const logNotTrimmed: Inquiry = (cluster, { failure = "" }, court) => {
         // The service asks for a snapshot after every tenth entry.
         if (index - snapshot > 12) court.mistake("logNotTrimmed", server, told, { index, kept: index - snapshot });
       }
+      const kept = Math.max(...[...cluster.all].map(({ name, log }) => log.end - cluster.snapshotOf(name)));
+      const [last] = applies;
+      if (last !== undefined && kept <= shortLog && court.timesOf("logNotTrimmed", 0) === 0)
+        court.mistake("stateTooLarge", last[0], last[1].told, { kept });
     },
   };
 };

@@ -134,7 +134,7 @@ export const stallSections = {
 } as const;
 
 /** The same for what a test's own message reports. */
-export const failureSections = { unexportedField: "", panics: "", tooMuchTraffic: "§5.3", appliedUnexpected: "Figure 2", logNotTrimmed: "§7", leaderUnseen: "", agreementUnseen: "", commandNotAppended: "Figure 2", snapshotUnusable: "§7", extraEntry: "", indexNotReturned: "", makeBlocks: "", unexplained: "" } as const;
+export const failureSections = { unexportedField: "", panics: "", tooMuchTraffic: "§5.3", appliedUnexpected: "Figure 2", logNotTrimmed: "§7", stateTooLarge: "§7", leaderUnseen: "", agreementUnseen: "", commandNotAppended: "Figure 2", snapshotUnusable: "§7", extraEntry: "", indexNotReturned: "", makeBlocks: "", unexplained: "" } as const;
 
 /** The same for single decisions that differ from Figure 2. */
 export const decisionSections = {
@@ -158,6 +158,8 @@ export const decisionSections = {
   entryWrongTerm: "§5.3",
   followerAppends: "§5.3",
   keepsTail: "§5.3",
+  snapshotShiftsLog: "§7",
+  snapshotDropsTail: "§7",
   commitUnbounded: "§5.3",
   lowersCommit: "§5.3",
   commitsAhead: "§5.3",
@@ -181,7 +183,7 @@ export type Cause =
   | ("applyBlocks" | "lastEntryNotApplied" | "nothingOnApplyCh" | "appliedTwice" | "appliedFromStart" | "snapshotNotSaved" | "unsavedSnapshot" | "entrySkipped" | "notReloaded")
   | ("backsUpPastStart" | "emptyLog" | "voteReadsPastLog" | "prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot" | "restartsAtZero" | "sendsPlaceholder")
   | ("searchesPastStart" | "entriesPastLog" | "logPastEntries" | "snapshotPastLog" | "snapshotOutdated" | "indexAsPosition" | "commitRuleReadsBelow" | "backsUpBelow" | "unlockedTwice")
-  | ("sendsToItself" | "snapshotDropsTail" | "appliesOtherValue" | "unsavedOrUnstored" | "stillRunning" | "successLowersNext" | "blankHeartbeat" | "rejectsAfterSnapshot" | "voteNotReplied");
+  | ("sendsToItself" | "appliesOtherValue" | "unsavedOrUnstored" | "stillRunning" | "successLowersNext" | "blankHeartbeat" | "rejectsAfterSnapshot" | "voteNotReplied");
 
 /** These can slow a cluster down, but they never make it give a wrong answer. */
 export const performanceMistakes: readonly Mistake[] = ["slowBacktrack", "eagerTimer", "sameTimeouts", "shortTimeout"];

@@ -87,7 +87,11 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
     if (isApplying) {
       const unbounded =
         commit > log.end
-          ? court.causeAmong(["snapshotDropsTail", "entriesDropped", "commitUnbounded", "cutNoConflict"], 0, [server])
+          ? court.causeAmong(
+              ["snapshotShiftsLog", "snapshotDropsTail", "entriesDropped", "commitUnbounded", "cutNoConflict"],
+              0,
+              [server],
+            )
           : undefined;
       if (!isNegative) return unbounded === undefined ? [] : [unbounded];
       return applied < snapshot ? [noteOf("appliesInSnapshot", { server, snapshot })] : [];
@@ -159,7 +163,7 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
         ? noteOf("unlockedTwice", {})
         : (causes[0] ??
           (error.endsWith("[-1]") && hasEmptyLog() ? noteOf("emptyLog", {}) : ofLatest(latest.server, latest.told)) ??
-          court.causeAmong(["snapshotDropsTail"], at - lastMoments, [latest.server]));
+          court.causeAmong(["snapshotShiftsLog", "snapshotDropsTail"], at - lastMoments, [latest.server]));
       const only = handling.length === 1 ? handling[0] : undefined;
       const notes = [];
       if (only !== undefined && cause === undefined) {

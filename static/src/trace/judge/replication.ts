@@ -49,6 +49,7 @@ export const cutNoConflict: Watch = (cluster, court) => ({
     const leader = leaderOf(cluster.all, own);
     if (own.begun > own.since.log || told.inferred || (own.mayRestart && !own.hasSaved("index", index))) return; // what it has found after its start
     if (!own.logTold || term === unknown || leader === undefined || leader.log.termAt(index) !== term) return;
+    if (court.causeAmong(["snapshotDropsTail"], event.at, [server]) !== undefined) return;
     // A request from another server that claims the same term can conflict with the entry.
     const isRival = ({ name }: Server): boolean => name !== leader.name && own.appends.answeredBy(name).some(({ message }) => message.term === own.term);
     if ([...cluster.all].some(isRival)) return;

@@ -15,14 +15,17 @@ export type Test = {
   /** Whether `name` comes from the test runner, rather than from a title that the test printed. */
   named: boolean;
   frame?: Frame | undefined;
-  /** Where a goroutine was running the program's own code when the test timed out. */
-  running?: Frame | undefined;
+  /** The goroutines that were in the program's own code when the test timed out, by their state and stack. */
+  goroutines?: Map<string, Goroutine>;
   /** The fields that the labs' encoder has said it can't send or save, as "Type.field". */
   unexported?: readonly string[];
 };
 
 /** Frame is the innermost call in the program's own code on the stack of a Go panic. `stack` has the calls that led to it, too. */
 export type Frame = { readonly name: string; readonly place: string; stack: string };
+
+/** Goroutine is one or more goroutines with the same stack. `state` is as Go prints it, such as "chan send". */
+export type Goroutine = Frame & { readonly state: string; readonly count: number };
 
 /** isInMake reports whether a stack is inside the labs' constructor, rather than in a goroutine that it started. */
 export function isInMake(frame: Frame | undefined): boolean {
@@ -68,8 +71,8 @@ export class Tests {
   #unexported: readonly string[] = [];
   /** The test that has panicked, until the stack of the panicking goroutine ends. */
   #panicked: Test | undefined;
-  /** Whether the goroutine whose stack is being read could run. */
-  #isRunning = false;
+  /** The state of the goroutine whose stack is being read. */
+  #state = "";
 
   begin(name: string, line: number | undefined, named = true): Test {
     const test: Test = { name, result: undefined, messages: this.#early, duration: undefined, line, named };
@@ -136,22 +139,36 @@ export class Tests {
     if (line.startsWith("created by ") || (line.startsWith("goroutine ") && test.frame)) {
       // A timeout lists every goroutine. Only one that is still in Make says more than the trace does.
       if (test.messages.at(-1)?.includes("test timed out") && !isInMake(test.frame)) {
-        if (this.#isRunning && test.frame?.stack.includes("(*Raft)") && !harness.test(test.frame.place))
-          test.running ??= test.frame;
+        this.#count(test);
         test.frame = undefined;
       } else this.#panicked = undefined;
     }
-    if (line.startsWith("goroutine ")) this.#isRunning = /\[runn(?:able|ing)/.test(line);
+    if (line.startsWith("goroutine ")) this.#state = /\[([^\],]*)/.exec(line)?.[1] ?? "";
     // A goroutine that has just woken up is runnable, too.
-    if (/^(?:time\.Sleep|sync\.|internal\/sync\.)/.test(line)) this.#isRunning = false;
+    if (this.#state.startsWith("runn") && /^(?:time\.Sleep|sync\.|internal\/sync\.)/.test(line)) this.#state = "";
     // A test that times out is listed with its duration.
     const [, name, minutes = 0, seconds] = /^\s+(Test\S+) \((?:(\d+)m)?(\d+)s\)$/.exec(line) ?? [];
     if (name !== undefined) test.duration = (Number(minutes) * 60 + Number(seconds)) * 1e6;
     if (place === undefined || call.startsWith("created by ")) return;
     if (test.frame !== undefined) test.frame.stack += call.replace(/\([^(]*\)$/, " ");
-    else if (!/^(?:panic\(|(?:runtime|testing|sync|reflect|log|internal)[./])|labtrace/.test(call)) {
-      test.frame = { name: /([\w.]+)\([^(]*\)$/.exec(call)?.[1]?.replace(/^\./, "") ?? "", place, stack: call };
+    else if (!/^(?:panic\(|(?:runtime|testing|sync|reflect|log|internal)[./])|labtrace|\(\*traced/.test(call)) {
+      test.frame = {
+        name: /([\w.]+)\([^(]*\)$/.exec(call)?.[1]?.replace(/^\./, "") ?? "",
+        place,
+        stack: call.replace(/\([^(]*\)$/, " "),
+      };
     }
+  }
+
+  #count(test: Test): void {
+    const { frame, goroutines = new Map<string, Goroutine>() } = test;
+    if (!frame?.stack.includes("(*Raft)") || harness.test(frame.place)) return;
+    const key = `${this.#state} ${frame.place} ${frame.stack.split(" ").length}`;
+    test.goroutines = goroutines.set(key, {
+      ...frame,
+      state: this.#state,
+      count: (goroutines.get(key)?.count ?? 0) + 1,
+    });
   }
 
   /** Whether a failed test already accounts for the exit status. */

@@ -116,7 +116,11 @@ const dump = (state: string, ...calls: readonly string[]): string =>
     .join("\n");
 const backUp = "lab/raft.(*Raft).backUp";
 finds("a loop never ends", dump("runnable", backUp), agreed, "*goesSilent < stillRunning");
-finds("a goroutine waits", dump("chan send", backUp), agreed, "*goesSilent");
+finds("a goroutine waits", dump("select", backUp), agreed, "*goesSilent");
+finds("a goroutine can't send", dump("chan send", backUp), agreed, "*goesSilent (blockedSending)");
+const locks = "lab/raft.(*Raft).lastIndex";
+finds("a helper takes the lock", dump("sync.Mutex.Lock", locks, backUp), agreed, "*goesSilent (blockedLocking)");
+finds("a goroutine queues for the lock", dump("sync.Mutex.Lock", locks), agreed, "*goesSilent");
 finds("a goroutine has just woken up", dump("runnable", "time.Sleep", backUp), agreed, "*goesSilent");
 
 // Heartbeats with prevLogIndex 0.
@@ -203,6 +207,65 @@ finds(
         lab.call("AppendEntries", 0, 2, { ...after(2), entries: [c] }, { success: false });
       }),
   "*snapshotRepeated < rejectsAfterSnapshot",
+);
+
+finds(
+  "trimming keeps one entry too many",
+  "apply error: commit index=3 server=1 b != server=0 c",
+  (lab) =>
+    committed(lab)
+      .say(0, { applied: 3 })
+      .say(1, { commit: 2, applied: 2 })
+      .say(1, { ...compacted(2), log: [b, c] })
+      .say(1, { commit: 3, ...applies(3, "b") }),
+  "*snapshotShiftsLog",
+  "*appliedOther",
+  "entriesDiffer",
+);
+finds(
+  "trimming drops an entry that is then replaced",
+  "apply error: commit index=3 server=1 x != server=0 c",
+  (lab) => {
+    committed(lab).say(0, { applied: 3 }).say(1, { commit: 2, applied: 2 }).say(1, compacted(2));
+    lab.say(1, applies(3, "x"));
+  },
+  "*snapshotDropsTail",
+  "*commandsDiffer",
+);
+finds(
+  "short logs take too much space",
+  "Log size too large",
+  (lab) => committed(lab, many(9)).say(0, { applied: 9 }).say(0, compacted(9)),
+  "*stateTooLarge",
+);
+/** S1 has a stale entry 1, and applies a command there while it handles the new leader's request. */
+const appliesInHandler =
+  (request: Fields, command: string): Run =>
+  (lab) => {
+    const log = [entry("x", 2)];
+    lab
+      .elect(1, 1)
+      .say(1, { log: [a] })
+      .cut(1)
+      .elect(0, 2);
+    lab
+      .say(0, { log })
+      .append(0, 2, { entries: log }, { log })
+      .say(0, { commit: 1, ...applies(1, "x") });
+    lab.cut().say(1, { role: "follower", term: 2, votedFor: null });
+    lab.call("AppendEntries", 0, 1, { ...request, term: 2, leaderCommit: 1 }, undefined, applies(1, command));
+  };
+finds(
+  "the tester exits before the trace shows a wrong commit",
+  "apply error: commit index=1 server=1 a != server=0 x",
+  appliesInHandler(after(1, 2), "a"),
+  "*commitUnverified",
+  "*appliedDiffer",
+);
+finds(
+  "a handler applies the right entry before the trace shows its log",
+  undefined,
+  appliesInHandler({ ...after(0, 0), entries: [entry("x", 2)] }, "x"),
 );
 
 // Votes.

@@ -29,6 +29,8 @@ export function whyRejected(cluster: Cluster, court: Court, rejections: readonly
   const fields = { server, peer, prevLogIndex, prevLogTerm, lastIndex: log?.end ?? 0 };
   const compacted = cluster.snapshotOf(peer);
   if (prevLogIndex < compacted) return { cause: noteOf("behindSnapshot", { ...fields, snapshot: compacted }, told) };
+  const misaligned = court.causeAmong(["entriesMisaligned"], cluster.server(server).termAt, [server], peer);
+  if (misaligned !== undefined) return { cause: misaligned };
   if (log === undefined || log.holds(prevLogIndex, prevLogTerm) || cluster.logsDisagree)
     return { notes: [noteOf("rejectionUnchecked", fields, told)] };
 

@@ -1,6 +1,7 @@
 // A server does nothing at all any more. That is a deadlock, or an endless loop that holds the lock.
 
 import type { Micros, ServerName } from "../../../wire/protocol";
+import type { Goroutine } from "../../parse/tests";
 import type { Explanation, Note, Told } from "../finding";
 import { noteOf } from "../finding";
 import type { Probe, Stall } from "./probe";
@@ -20,6 +21,20 @@ const longCall: Micros = 300_000;
 
 /** A leader sends something within this time, even if it waits for a call to a disconnected server. */
 const longestSilence: Micros = 8_000_000;
+
+/** A list of goroutines doesn't say which one holds a lock, so these are only the places where one usually does. */
+function suspectsAmong(goroutines: readonly Goroutine[]): readonly Note[] {
+  const callerOf = ({ stack }: Goroutine): string | undefined => /\(\*Raft\).*?\(\*Raft\)\.([\w.]+)/.exec(stack)?.[1];
+  const sending = goroutines.filter(({ state }) => state === "chan send");
+  // The goroutines that merely queue for the lock come in crowds.
+  const nested = goroutines.filter((one) => /Lock|semacquire/.test(one.state) && one.count === 1 && callerOf(one));
+  return [
+    ...sending.slice(0, 2).map(({ name, place }) => noteOf("blockedSending", { name, place })),
+    ...(sending.length > 0 ? [] : nested)
+      .slice(0, 2)
+      .map((one) => noteOf("blockedLocking", { name: one.name, place: one.place, caller: callerOf(one) ?? "" })),
+  ];
+}
 
 export const hangs: Probe = (cluster, trial, court) => {
   const waiting = new Map<ServerName, Waiting>();
@@ -50,17 +65,19 @@ export const hangs: Probe = (cluster, trial, court) => {
     const isLast = apply?.event.kind === "apply" && apply.event.at >= (act?.event.at ?? 0) - handlingTime;
     if (isLast && cluster.traced && apply.event.index % 10 === 9 && cluster.snapshotOf(server) < apply.event.index)
       return { notes, cause: noteOf("applyBlocks", { server, index: apply.event.index }, apply) };
-    if (trial.running !== undefined && act?.locked !== true)
-      return { notes, cause: noteOf("stillRunning", { name: trial.running.name, place: trial.running.place }) };
+    const running = trial.goroutines?.find(({ state }) => state.startsWith("runn"));
+    if (running !== undefined && act?.locked !== true)
+      return { notes, cause: noteOf("stillRunning", { name: running.name, place: running.place }) };
+    const later = [...notes, ...suspectsAmong(trial.goroutines ?? [])];
     const reply = received.get(server);
     if (reply?.event.kind === "delivered") {
       const { type, from: peer } = reply.event;
-      return { notes: [noteOf("lastReceived", { server, type, peer }, reply), ...notes] };
+      return { notes: [noteOf("lastReceived", { server, type, peer }, reply), ...later] };
     }
-    if (act?.event.kind !== "sent") return { notes };
+    if (act?.event.kind !== "sent") return { notes: later };
     const { type, to: peer } = act.event.message;
     if (act.locked === true) return { notes, cause: noteOf("lockedDuringCall", { server, type, peer }, act) };
-    return { notes: [noteOf("lastSent", { server, type, peer }, act), ...notes] };
+    return { notes: [noteOf("lastSent", { server, type, peer }, act), ...later] };
   };
   const unresponsive = (at: Micros): readonly Stall[] =>
     [...waiting].flatMap(([server, { since, type, requests, last }]): readonly Stall[] => {

@@ -4,7 +4,7 @@
 // reports a stall only with evidence that the servers involved could reach each other, and only if it never ended.
 
 import type { Micros, ServerName } from "../../../wire/protocol";
-import type { Frame } from "../../parse/tests";
+import type { Frame, Goroutine } from "../../parse/tests";
 import type { Cluster } from "../cluster";
 import type { Court, Explanation, Fields, Mistake, Told } from "../finding";
 import type { Sees } from "../watch";
@@ -17,8 +17,8 @@ export type Trial = {
   readonly failure: string | undefined;
   /** Where the program panicked, if it did. */
   readonly frame?: Frame | undefined;
-  /** Where it was still running, if it timed out. */
-  readonly running?: Frame | undefined;
+  /** Where its goroutines were, if it timed out. */
+  readonly goroutines?: readonly Goroutine[];
   /** The fields that never arrive, because they are not exported. */
   readonly unexported?: readonly string[] | undefined;
   /** How long the test ran, or 0. A cluster that hangs stops printing before its test ends. */
