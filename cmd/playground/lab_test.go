@@ -29,7 +29,7 @@ func TestLab(t *testing.T) {
 		}
 		write(name, text)
 	}
-	playground(t, nil, "lab", "install", dir).want(t, exitFailed, "no valid go.mod")
+	playground(t, nil, "lab", "install", dir).want(t, exitFailed, "found no go.mod")
 
 	write("go.mod", []byte("module course\n"))
 	t.Chdir(filepath.Join(dir, "src", "raft"))
