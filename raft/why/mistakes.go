@@ -73,11 +73,21 @@ func (h *History) isCommitted(entry raft.Entry) bool {
 		}
 		rest := l.entries[entry.Index-l.base-1:]
 		own := slices.IndexFunc(rest, func(e raft.Entry) bool { return e.Term == leader.term })
-		if own >= 0 && majority(&h.confs[leader.server], func(id raft.NodeID) bool { return h.logs[id].has(entry) && h.logs[id].has(rest[own]) }).Reached {
+		if own >= 0 && majority(&h.confs[leader.server], func(id raft.NodeID) bool { return h.stored(id, entry) && h.stored(id, rest[own]) }).Reached {
 			return true
 		}
 	}
 	return false
+}
+
+// stored reports whether a server has an entry, or had it until its disk was wiped. Its reply may still be in flight then,
+// and the leader is right to count it.
+func (h *History) stored(id raft.NodeID, entry raft.Entry) bool {
+	if h.logs[id].has(entry) {
+		return true
+	}
+	_, wiped := h.lastLoss(func(l *loss) bool { return l.server == id && l.how == "wiped" && same(false, &l.entry, &entry) })
+	return wiped
 }
 
 // has reports whether the log contains an entry, or a snapshot that covers its index.

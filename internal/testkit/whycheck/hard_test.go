@@ -52,6 +52,7 @@ func TestHardRuns(t *testing.T) {
 		"a cut adds an election only with other timers":   6400023,
 		"a freeze only hits the leader of the replay":     6500155,
 		"a wipe only shifts the random numbers":           6500002,
+		"a disk is wiped while its reply is in flight":    9000287,
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScenario(t, seed, 0)
