@@ -1,7 +1,7 @@
 // Converts `send`, `receive`, `lost` and `cuts` lines to events, and tracks the messages in flight.
 
 import type { EventOf, Flight, Message, Micros, ServerName } from "../../wire/protocol";
-import { all, receiving, sending, unsaid } from "../parse/inference";
+import { all, bits, receiving, sending, unsaid } from "../parse/inference";
 import { messageOf } from "../parse/message";
 import type { Row } from "../parse/row";
 import { nameOf, number, typeOf } from "../parse/row";
@@ -41,8 +41,8 @@ export class Traffic {
     const isReply = type.endsWith("Reply");
     const request = isReply ? answer(one, type, to, message["id"]) : undefined;
     const term = number(message["term"]) ?? (isReply ? termOfReply(one, message, to, request) : undefined);
-    // A reply is often logged after the lock is released. By then the server may be in a later term.
-    const isLate = request !== undefined && term !== undefined && term < one.term;
+    // A message is often logged after the lock is released. By then the server may be in a later term.
+    const isLate = (request !== undefined || (one.says & bits.term) !== 0) && term !== undefined && term < one.term;
     const row =
       (one.says & all) === all || isLate
         ? undefined

@@ -21,8 +21,10 @@ export const unexpectedApply: Inquiry = (cluster, { failure = "" }, court) => {
   /** The entries that the server has applied since it started, and whether it has handed over a snapshot. */
   const applied = new Set<number>();
   let hasLoaded = false;
+  /** The commands that other servers have applied. */
+  const commands = new Map<number, string | undefined>();
 
-  const causeOf = (): Note<Cause> | undefined => {
+  const causeOf = (command: string | undefined): Note<Cause> | undefined => {
     const { begun, applied: lastApplied, snapshotOffered } = cluster.server(server);
     const snapshot = cluster.snapshotOf(server);
     const expected = wanted === undefined ? lastApplied + 1 : Number(wanted);
@@ -34,6 +36,10 @@ export const unexpectedApply: Inquiry = (cluster, { failure = "" }, court) => {
     }
     if (index < expected) return noteOf("appliedTwice", fields);
     if (!cluster.traced) return undefined;
+    if (command !== undefined && command === commands.get(expected) && command !== commands.get(index))
+      return noteOf("appliesWrongEntry", { server, index, actual: expected });
+    // Unless the log is traced, the gap after a restart may be a snapshot that the service didn't find.
+    if (snapshotOffered < expected && !cluster.exact && begun > 0 && applied.size === 0) return undefined;
     if (snapshotOffered < expected) return noteOf("entrySkipped", fields);
     return index === snapshot + 1 ? noteOf("applyBeforeSnapshot", fields) : undefined;
   };
@@ -47,11 +53,11 @@ export const unexpectedApply: Inquiry = (cluster, { failure = "" }, court) => {
       hasLoaded ||= event.server === server;
     },
     apply(event, told) {
-      if (event.server !== server) return;
+      if (event.server !== server) return void commands.set(event.index, event.data?.value);
       // A program that hides no-ops from the service gives it other indexes than its own.
       const isFirstAfterRestart = wanted === "1" && applied.size === 0 && cluster.server(server).begun > 0;
       if ((event.index === index && told.line !== last?.told.line) || isFirstAfterRestart)
-        last = { told, cause: causeOf() };
+        last = { told, cause: causeOf(event.data?.value) };
       applied.add(event.index);
     },
     end() {

@@ -43,7 +43,9 @@ export function whyRefused(cluster: Cluster, request: Message, at: Micros): Refu
   if (hasVoted) return { code: "voteWasted", fields: { candidate, term, votedFor } };
   if (votedFor === candidate && cluster.traced && voter.shown.vote < term)
     return { code: "voteNotReplied", fields: { candidate, term } };
-  if (!cluster.logs("votedFor") || votedFor === candidate) return "unknown";
+  // The tracer shows every vote that is granted, even if it can't read votedFor.
+  const isUnspent = cluster.traced && cluster.logs("role") && voter.adopted && voter.campaigned < term;
+  if (!(cluster.logs("votedFor") || isUnspent) || votedFor === candidate) return "unknown";
   const logs = { lastLogIndex: last.index, lastLogTerm: last.term, ownIndex: log.end, ownTerm: log.lastTerm };
   return { code: last.index < log.end ? "voteRefusedByLength" : "voteRefused", fields: { candidate, term, ...logs } };
 }
@@ -74,7 +76,8 @@ export const voteDecisions: Watch = (cluster, court) => ({
     if (arrival === undefined) return;
     const { log, ownTerm } = arrival;
     const { term = Infinity } = request;
-    if (term < ownTerm) court.observe("voteForOldTerm", from, told, { candidate: to, term, ownTerm });
+    if (term < ownTerm && cluster.server(from).termTold)
+      court.observe("voteForOldTerm", from, told, { candidate: to, term, ownTerm });
     // A request that overstates its log wins a vote that the log itself would not.
     const actual = cluster.candidateLog(request);
     if (actual === undefined || log === undefined || log !== cluster.server(from).log) return;

@@ -46,6 +46,15 @@ finds("two logged commands still differ", undefined, overwritten("x"), "commands
 const twoSenders: Run = (lab) => unread(lab, "role").elect(0, 1).append(0, 1).append(1, 1);
 finds("a leader that is only inferred violates nothing", undefined, twoSenders);
 
+finds("a late request doesn't make its sender leader again", undefined, (lab) => {
+  unread(lab, "role")
+    .elect(0, 1)
+    .say(0, { log: [a] })
+    .elect(1, 2);
+  lab.call("AppendEntries", 0, 2, after(1), { success: false });
+  lab.say(1, { log: [entry("x", 2)] }).append(1, 2, { entries: [entry("x", 2)] }, { log: [entry("x", 2)] });
+});
+
 const allWin: Run = (lab) => {
   for (const server of [0, 1]) lab.say(server, { role: "candidate", term: 1, votedFor: server });
   for (const server of [0, 1]) lab.call("RequestVote", server, 1 - server, { term: 1 }, { voteGranted: false });
@@ -174,6 +183,12 @@ finds(
   (lab) => committed(lab, [a, b, c]).say(0, applies(3, "a")),
   "*appliedUnexpected < appliesWrongEntry",
 );
+finds(
+  "another server's apply shows the wrong CommandIndex",
+  "apply error: server 1 apply out of order 3",
+  (lab) => committed(unread(lab, "log")).say(0, applies(1, "a")).say(1, applies(3, "a")),
+  "*appliedUnexpected < appliesWrongEntry",
+);
 const restartsWithSnapshot = (lab: Lab, state: Fields = compacted(9)): Lab =>
   committed(lab, many(9))
     .say(1, { crash: true })
@@ -279,4 +294,10 @@ const refusals =
       400,
     );
 finds("logs are empty before the first leader", noLeader, refusals(false), "*votesDenied < voteRefused");
+finds(
+  "the replies show that a voter hasn't voted",
+  noLeader,
+  (lab) => refusals(false)(unread(lab, "votedFor")),
+  "*votesDenied < voteRefused",
+);
 finds("a voter records the vote that it refuses", noLeader, refusals(true), "*votesDenied < voteNotReplied");
