@@ -394,7 +394,8 @@ export class App {
     this.#contradiction = { violation: seq };
     if (violation.at !== (this.#moment.at ?? this.#store.state.now)) {
       this.#moment.look(violation.at);
-      this.#moment.go();
+      // The page can't look before the past that it has loaded, but the cluster can go there.
+      this.#moment.go(violation.at);
     }
     this.#moment.tell(seq);
   }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { keyframe } from "../run/fixtures";
+import { keyframe, state } from "../run/fixtures";
 import type { Recorded } from "../run/past";
 import { Store } from "../run/store";
 import type { Command } from "../wire/protocol";
@@ -50,6 +50,16 @@ test("play goes on from the moment looked at", () => {
   it.look(150);
   it.command({ do: "play" });
   assert.deepEqual(sent, [{ do: "seek", at: 150 }, { do: "play" }]);
+});
+
+test("the cluster can go to a moment before the past that the page has loaded", () => {
+  const { past } = new Store(keyframe({ seq: 3, state: state({ now: 300 }) }));
+  const sent: Command[] = [];
+  const it = new ShownMoment(() => ({ past, present: 300 }), { can: () => true, send: (command: Command) => sent.push(command) });
+  it.look(200);
+  assert.equal(it.at, 300);
+  it.go(200);
+  assert.deepEqual(sent, [{ do: "seek", at: 200 }]);
 });
 
 test("the page looks until the cluster has come, and does not ask twice", () => {

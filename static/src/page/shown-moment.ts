@@ -50,9 +50,9 @@ export class ShownMoment {
   }
 
   /** go takes the cluster to the moment looked at. Where that can't be, the page alone goes on looking. */
-  go(): void {
-    if (this.#at === undefined || this.#seeking !== undefined) return;
-    const command: Command = { do: "seek", at: this.#at };
+  go(at = this.#at): void {
+    if (at === undefined || this.#seeking !== undefined) return;
+    const command: Command = { do: "seek", at };
     if (this.#sender.can(command)) this.command(command);
   }
 
