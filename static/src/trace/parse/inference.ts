@@ -60,6 +60,8 @@ export function sending(message: Row, server: string, heard: Message | undefined
       const { first, log } = carried(message);
       return { role: "leader", term, first, log, commit: number(message["leaderCommit"]) };
     }
+    case "InstallSnapshot":
+      return { role: "leader", term };
     case "AppendEntriesReply": {
       if (message["success"] !== true || heard === undefined) return { term };
       const { entries = [], prevLogIndex = 0, leaderCommit = 0 } = heard;

@@ -55,6 +55,15 @@ finds("a late request doesn't make its sender leader again", undefined, (lab) =>
   lab.say(1, { log: [entry("x", 2)] }).append(1, 2, { entries: [entry("x", 2)] }, { log: [entry("x", 2)] });
 });
 
+test("a server that sends only snapshots has won its election", () => {
+  const snapshot = { term: 1, lastIncludedIndex: 2, lastIncludedTerm: 1 };
+  const run: Run = (lab) =>
+    unread(lab, "role", "log")
+      .campaign(0, 1)
+      .repeat(15, () => lab.call("InstallSnapshot", 0, 1, snapshot, {}));
+  assert.equal(entryOf(run, noAgreement).findings[0]?.code, "snapshotRepeated");
+});
+
 const allWin: Run = (lab) => {
   for (const server of [0, 1]) lab.say(server, { role: "candidate", term: 1, votedFor: server });
   for (const server of [0, 1]) lab.call("RequestVote", server, 1 - server, { term: 1 }, { voteGranted: false });

@@ -193,7 +193,7 @@ export const neverCatchesUp: Probe = (cluster, trial, court) => {
       const isNeeded = isRejected || isSnapshot || follower.logTold || leader.log.lastTerm === leader.term;
       if (
         progresses ||
-        (link.matched >= leader.log.end && !isRejected) ||
+        (link.matched >= leader.log.end && !isRejected && (leader.logTold || !isSnapshot)) ||
         !isNeeded ||
         (!isRejected && isUpToDate(follower, leader))
       ) {
