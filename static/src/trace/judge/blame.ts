@@ -160,7 +160,12 @@ export function culpritsOf(found: readonly Suspect[], message: string, end: Micr
   };
   const fatal = blame({ unexportedField: always, makeBlocks: always });
   if (fatal.length > 0) return fatal;
-  const [, suspects, property] = failures.find(([says]) => says.test(message)) ?? [];
+  // Students edit the tester's messages, but it still exits as soon as two servers apply different commands.
+  const endsInWrongApply = falls.some((fall) => fall.property === "stateMachineSafety" && end - fall.at < sameRequest);
+  const [, suspects, property] =
+    failures.find(([says]) => says.test(message)) ??
+    failures.find(([says]) => says === saysWrongApply && endsInWrongApply) ??
+    [];
   if (suspects !== undefined)
     return blame(
       suspects,

@@ -115,6 +115,31 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
     return fits ? [noteOf("restartsAtZero", { server, index, position }, told)] : [];
   };
 
+  /** A failed lookup can also end in a nil pointer or in the program's own words. Then only the state shows which index was missing. */
+  const byState = (
+    server: ServerName,
+    only: { readonly request: Message; readonly told: Told } | undefined,
+  ): Note<Cause> | undefined => {
+    const isLookup = error.includes("nil pointer") || (!error.startsWith("runtime error") && /\d/.test(error));
+    if (!cluster.exact || isRange || !isLookup || isApplying) return undefined;
+    const { role, progress, log } = cluster.server(server);
+    const snapshot = cluster.snapshotOf(server);
+    const fields = { server, snapshot, lastIndex: log.end };
+    if (isInHandler) {
+      const { prevLogIndex = NaN, term } = only?.request ?? {};
+      const code = prevLogIndex > log.end ? "prevPastLog" : prevLogIndex < snapshot ? "prevInSnapshot" : undefined;
+      return code && (term ?? 0) >= cluster.server(server).term
+        ? noteOf(code, { ...fields, prevLogIndex }, only?.told)
+        : undefined;
+    }
+    if (role !== "leader" || /snap|commit/i.test(frame.stack) || !/append|replic|beat/i.test(frame.stack))
+      return undefined;
+    const [peer, { nextIndex = 0 } = {}] =
+      [...progress].find(([, one]) => one.nextIndex <= snapshot || one.nextIndex > log.end + 1) ?? [];
+    const code = snapshot > 0 && nextIndex <= snapshot ? "nextInSnapshot" : "nextOutOfRange";
+    return peer === undefined ? undefined : noteOf(code, { ...fields, peer, nextIndex });
+  };
+
   /** The server that acted last is probably the one that panicked. */
   const ofLatest = (server: ServerName, told: Told): Note<Cause> | undefined => {
     const { event } = told;
@@ -159,12 +184,13 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
         ? handling.flatMap(({ request, told }) => inHandler(request, told) ?? [])
         : [...cluster.all].flatMap(({ name }) => outsideHandlers(name));
       causes.push(...suspects.flatMap((server) => afterRestart(server, at)));
+      const only = handling.length === 1 ? handling[0] : undefined;
       const cause = /unlock of unlocked/i.test(error)
         ? noteOf("unlockedTwice", {})
         : (causes[0] ??
           (error.endsWith("[-1]") && hasEmptyLog() ? noteOf("emptyLog", {}) : ofLatest(latest.server, latest.told)) ??
-          court.causeAmong(["snapshotShiftsLog", "snapshotDropsTail"], at - lastMoments, [latest.server]));
-      const only = handling.length === 1 ? handling[0] : undefined;
+          court.causeAmong(["snapshotShiftsLog", "snapshotDropsTail"], at - lastMoments, [latest.server]) ??
+          byState(only?.request.to ?? latest.server, only));
       const notes = [];
       if (only !== undefined && cause === undefined) {
         const { type, from: peer, to: server } = only.request;

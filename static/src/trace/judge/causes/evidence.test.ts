@@ -219,6 +219,22 @@ finds(
   restartsWithSnapshot,
   "*panics < appliesInSnapshot",
 );
+const nilPointer = "runtime error: invalid memory address or nil pointer dereference";
+const sendsFrom =
+  (nextIndex: number): Run =>
+  (lab) =>
+    committed(lab)
+      .say(0, { ...compacted(2), log: [c] })
+      .say(0, { nextIndex: [0, 3, nextIndex] });
+const inLeader = panic(nilPointer, "raft.(*Raft).replicate");
+finds("a leader looks up a compacted entry", inLeader, sendsFrom(2), "*panics < nextInSnapshot");
+finds("a nil pointer has nothing to do with nextIndex", inLeader, sendsFrom(3), "*panics");
+finds(
+  "a follower looks up an entry that it lacks",
+  panic(nilPointer, "raft.(*Raft).AppendEntries", "labrpc.(*Service).dispatch"),
+  (lab) => committed(lab.cut(2)).cut().call("AppendEntries", 0, 2, after(3)),
+  "*panics < prevPastLog",
+);
 finds(
   "a follower rejects what follows the snapshot that it was sent",
   noAgreement,
@@ -282,6 +298,13 @@ const appliesInHandler =
 finds(
   "the tester exits before the trace shows a wrong commit",
   "apply error: commit index=1 server=1 a != server=0 x",
+  appliesInHandler(after(1, 2), "a"),
+  "*commitUnverified",
+  "*appliedDiffer",
+);
+finds(
+  "the tester has its own words for a wrong apply",
+  "mismatch",
   appliesInHandler(after(1, 2), "a"),
   "*commitUnverified",
   "*appliedDiffer",
