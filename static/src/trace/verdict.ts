@@ -50,10 +50,10 @@ export function verdictOf(parts: readonly Part[], tests: readonly Test[], live =
   }
   if (failing > 0) return verdict("failed", checking > 0 ? "ui.trace.verdict.someSoFar" : "ui.trace.verdict.some");
   if (checking > 0) return verdict("checking", "ui.trace.verdict.checking");
-  // A process that exits, as with log.Fatal, prints no result for its test.
+  // A process that exits, as with log.Fatal, prints no result for its test. That is only a warning, because scripts rely on the exit status.
   const last = tests.at(-1);
   if (!live && clean + warned > 0 && last?.named && last.result === undefined)
-    return verdict("unchecked", "ui.trace.verdict.unfinished");
+    return verdict("clean", "ui.trace.verdict.unfinished");
   if (warned > 0) {
     return { outcome: "clean", headline: { key: "ui.trace.verdict.warnings", fields: { n: total, warned } }, entries };
   }

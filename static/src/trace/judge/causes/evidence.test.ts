@@ -97,11 +97,11 @@ finds(
   "unsavedLog < unsavedOrUnstored",
 );
 
-test("a test that never ends hasn't passed", () => {
+test("a test that never ends gets a warning, and the exit status of a clean trace", () => {
   const lab = agreed(new Lab().startTraced("TestIt")).print("12:00:00 the tester gives up");
   const { outcome, headline } = reportOf(lab.text);
-  assert.deepEqual([outcome, headline.key], ["unchecked", "ui.trace.verdict.unfinished"]);
-  assert.equal(reportOf(lab.end("TestIt").text).outcome, "clean");
+  assert.deepEqual([outcome, headline.key], ["clean", "ui.trace.verdict.unfinished"]);
+  assert.equal(reportOf(lab.end("TestIt").text).headline.key, "ui.trace.verdict.clean");
 });
 
 // Unexported fields.
