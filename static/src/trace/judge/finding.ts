@@ -183,7 +183,8 @@ export type Cause =
   | ("applyBlocks" | "lastEntryNotApplied" | "nothingOnApplyCh" | "appliedTwice" | "appliedFromStart" | "snapshotNotSaved" | "unsavedSnapshot" | "entrySkipped" | "notReloaded")
   | ("backsUpPastStart" | "emptyLog" | "voteReadsPastLog" | "prevPastLog" | "prevInSnapshot" | "nextInSnapshot" | "nextOutOfRange" | "appliesInSnapshot" | "restartsAtZero" | "sendsPlaceholder")
   | ("searchesPastStart" | "entriesPastLog" | "logPastEntries" | "snapshotPastLog" | "snapshotOutdated" | "indexAsPosition" | "commitRuleReadsBelow" | "backsUpBelow" | "unlockedTwice")
-  | ("sendsToItself" | "appliesOtherValue" | "unsavedOrUnstored" | "stillRunning" | "successLowersNext" | "blankHeartbeat" | "rejectsAfterSnapshot" | "voteNotReplied");
+  | ("sendsToItself" | "appliesOtherValue" | "unsavedOrUnstored" | "stillRunning" | "successLowersNext" | "blankHeartbeat" | "rejectsAfterSnapshot" | "voteNotReplied")
+  | ("leaderHangs" | "snapshotLeavesTimer" | "offsetNotRestored");
 
 /** These can slow a cluster down, but they never make it give a wrong answer. */
 export const performanceMistakes: readonly Mistake[] = ["slowBacktrack", "eagerTimer", "sameTimeouts", "shortTimeout"];

@@ -32,7 +32,8 @@ export const panics: Inquiry = (cluster, { failure = "", frame }, court) => {
     const { log, logTold } = cluster.server(server);
     const snapshot = cluster.snapshotOf(server);
     const fits = position >= snapshot && position <= log.end + 1 && position > log.end - snapshot + 1;
-    return isRange && logTold && fits ? noteOf("indexAsPosition", { server, position, snapshot }) : undefined;
+    const code = restarts.has(server) ? "offsetNotRestored" : "indexAsPosition";
+    return isRange && logTold && fits ? noteOf(code, { server, position, snapshot }) : undefined;
   };
   const open = new Map<number, { readonly request: Message; readonly told: Told }>();
   /** By leader, the request that its last reply rejected. */

@@ -74,6 +74,8 @@ export const countVotes: Watch = (cluster, court) => {
   const answering = new Set<ServerName>();
   /** Whether the trace tells when requests arrive. */
   let arrivals = false;
+  /** By candidate, a term in which it asked for votes before the trace showed that term. Those votes can't be counted. */
+  const early = new Map<ServerName, number>();
   const of = (server: ServerName): Ballots => {
     const { term } = cluster.server(server);
     let own = ballots.get(server);
@@ -87,7 +89,7 @@ export const countVotes: Watch = (cluster, court) => {
     const mayHave = ({ name, speaks }: Server): boolean =>
       !now.has(name) && !answering.has(name) && (asked.has(name) || !arrivals || (open.has(name) && (answering.size === 0 || !speaks)));
     const unknown = [...cluster.all].filter((one) => one.name !== server && mayHave(one)).length;
-    if (votes + unknown >= needed) return;
+    if (votes + unknown >= needed || early.get(server) === term) return;
     const stale = [...old].filter(([peer]) => !now.has(peer));
     const [late] = stale;
     // Stale votes explain the win only if they complete the majority.
@@ -104,6 +106,7 @@ export const countVotes: Watch = (cluster, court) => {
         if (sender.role === "candidate" && sender.term === term) wins(from, term, told);
       }
       if (type === "RequestVote") of(from).voters.add(to);
+      if (type === "RequestVote" && term !== undefined && term > cluster.server(from).term) early.set(from, term);
       if (type === "RequestVote" && open) of(from).open.add(to);
       if (type !== "RequestVoteReply") return;
       const own = of(to);

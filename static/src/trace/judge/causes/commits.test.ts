@@ -13,6 +13,16 @@ finds(
   "*neverCommitted < matchNotUpdated (ownTerm)",
 );
 finds(
+  "the leader hangs before it records the replies",
+  noAgreement,
+  (lab) =>
+    replicated(lab)
+      .say(0, progress(0, 0, 0))
+      .wait(1500)
+      .call("RequestVote", 1, 0, { term: 2 }),
+  "*neverCommitted < leaderHangs (ownTerm)",
+);
+finds(
   "matchIndex is right and isn't used",
   noAgreement,
   (lab) => idles(replicated(lab).say(0, progress(0, 1, 1))),

@@ -70,6 +70,12 @@ const allWin: Run = (lab) => {
   for (const server of [0, 1]) lab.call("AppendEntries", server, 2, after(0, 0));
 };
 finds("candidates lead without votes", "term 1 has 2 (>1) leaders", allWin, "*winMinority", "winMinority");
+finds("a candidate's new term is traced only when it wins", undefined, (lab) =>
+  lab
+    .say(0, { role: "candidate" })
+    .call("RequestVote", 0, 1, { term: 1 }, { term: 1, voteGranted: true }, { term: 1, votedFor: 0 })
+    .say(0, { role: "leader", term: 1, votedFor: 0 }),
+);
 test("two leaders aren't ruled out if the trace can't show a leader", () => {
   assert.deepEqual(entryOf(allWin, "no").findings[0]?.notes, []);
   assert.equal(entryOf(agreed, "no").findings[0]?.notes?.at(-1)?.code, "endsSafely");

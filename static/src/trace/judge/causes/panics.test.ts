@@ -183,6 +183,15 @@ finds(
   "*panics < indexAsPosition",
 );
 finds(
+  "a log index is used as a position after a restart",
+  inLeader("[10] with length 2"),
+  (lab) =>
+    withTail(lab, many(1, 10))
+      .say(0, { start: true, restart: true, traced: true })
+      .say(0, { term: 1, votedFor: 0, ...compacted(9), log: many(1, 10) }),
+  "*panics < offsetNotRestored",
+);
+finds(
   "Snapshot discards the whole log",
   panic("[1] with length 1", "raft.(*Raft).applier"),
   (lab) => withTail(lab, []),

@@ -86,6 +86,15 @@ const thenS1Wins =
   };
 finds("a heartbeat doesn't reset the timer", "no", thenS1Wins(beats(100), 40), "needlessElection < heartbeatIgnored");
 finds(
+  "a snapshot doesn't reset the timer",
+  "no",
+  thenS1Wins((lab) => {
+    beats(100)(lab);
+    lab.call("InstallSnapshot", 0, 1, { term: 1, lastIncludedIndex: 0, lastIncludedTerm: 0 }, {});
+  }, 40),
+  "needlessElection < snapshotLeavesTimer",
+);
+finds(
   "heartbeats are too rare",
   "no",
   (lab) => lab.repeat(4, (i) => lab.elect(i % 2, i + 1).repeat(3, () => lab.append(i % 2, i + 1), 350), 320),

@@ -6,7 +6,7 @@ import { noteOf } from "../finding";
 import type { Probe, Stall } from "./probe";
 
 /** Heartbeats is what a follower has received from the current leader. */
-type Heartbeats = { last: Micros; count: number; longestGap: Micros };
+type Heartbeats = { last: Micros; count: number; longestGap: Micros; endsWithSnapshot: boolean };
 
 /** Round is the requests that a leader sends at about the same time. */
 type Round = {
@@ -67,7 +67,11 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
       return noteOf("voteLeavesTimer", { server, leader, waited: at - (voted.get(server) ?? 0) }, since);
     const { count = 0, longestGap: pause = 0 } = beats ?? {};
     if (count > 0 && waited < Math.max(tooSoon, pause / 2))
-      return noteOf("heartbeatIgnored", { server, leader, waited }, since);
+      return noteOf(
+        beats?.endsWithSnapshot ? "snapshotLeavesTimer" : "heartbeatIgnored",
+        { server, leader, waited },
+        since,
+      );
     const round = rounds.get(leader);
     const [peer, request] = [...(round?.unanswered ?? [])][0] ?? [];
     const usual = quantile(intervals, 0.75) ?? Infinity;
@@ -89,7 +93,8 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
     const isBeating = beats !== undefined && beats.count > 2 && waited <= 1.5 * beats.longestGap;
     const symptom =
       isBeating || cause?.code === "heartbeatIgnored" ? "churnDespiteHeartbeats" : "churnWithoutHeartbeats";
-    const code = server === leader ? "leaderCampaigns" : arrivals ? symptom : "leaderChurn";
+    const isKnown = arrivals && cause?.code !== "snapshotLeavesTimer";
+    const code = server === leader ? "leaderCampaigns" : isKnown ? symptom : "leaderChurn";
     return { code, server, since, fields: { leader, term, waited }, cause };
   };
   const disturb = ({ server }: { readonly server: ServerName }): void => {
@@ -140,8 +145,10 @@ export const leaderChurn: Probe = (cluster, trial, court) => {
       if (inferred || from !== reign?.leader || (type !== "AppendEntries" && type !== "InstallSnapshot")) return;
       arrivals = true;
       const beats = reign.heard.get(to);
-      if (beats === undefined) reign.heard.set(to, { last: at, count: 1, longestGap: 0 });
+      const endsWithSnapshot = type === "InstallSnapshot";
+      if (beats === undefined) reign.heard.set(to, { last: at, count: 1, longestGap: 0, endsWithSnapshot });
       else {
+        beats.endsWithSnapshot = endsWithSnapshot;
         beats.longestGap = Math.max(beats.longestGap, at - beats.last);
         beats.last = at;
         beats.count++;

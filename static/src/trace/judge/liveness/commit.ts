@@ -33,6 +33,9 @@ export const neverCommitted: Probe = (cluster, trial) => {
   /** The highest index that any line shows to be committed. */
   let committed = 0;
   let logsMatchIndex = false;
+  /** By server, when it last sent anything, and when it last received a request. */
+  const spoke = new Map<ServerName, Micros>();
+  const asked = new Map<ServerName, Micros>();
 
   const copy = (kind: Kind, term: number, follower: ServerName, index: number, told: Told): void => {
     logged.add(kind);
@@ -64,6 +67,10 @@ export const neverCommitted: Probe = (cluster, trial) => {
   const explain = ({ leader: server, term, ended, copies }: Reign, kind: Kind, index: number): Explanation => {
     const notes = [noteOf("ownTerm", { index, term })];
     if (kind !== "received") return { notes: [...notes, noteOf("repliesUnseen", { server })] };
+    // A leader that can't get its lock records no replies, whatever its code would do with them.
+    const waited = (asked.get(server) ?? 0) - (spoke.get(server) ?? 0);
+    if (cluster.traced && ended === undefined && waited >= patienceOf(trial) / 2)
+      return { notes, cause: noteOf("leaderHangs", { server, waited }) };
     const { progress } = cluster.server(server);
     if (ended !== undefined || !(logsMatchIndex || (cluster.traced && progress.size > 0)))
       return { notes, cause: noteOf("commitRuleSkipped", { server, index }) };
@@ -104,6 +111,7 @@ export const neverCommitted: Probe = (cluster, trial) => {
       }
     },
     sent({ message, at }, told) {
+      spoke.set(message.from, at);
       if (message.success === true) acknowledge("sent", told.request, told);
       else if (message.leaderCommit !== undefined) {
         if (message.leaderCommit > committed) committed = message.leaderCommit;
@@ -111,7 +119,8 @@ export const neverCommitted: Probe = (cluster, trial) => {
         if (reign !== undefined) reign.announced = at;
       }
     },
-    delivered({ message: id, type }, told) {
+    delivered({ message: id, type, to, at }, told) {
+      if (!type.endsWith("Reply") && !told.inferred) asked.set(to, at);
       if (type !== "AppendEntriesReply" || told.inferred) return;
       if (cluster.message(id)?.success === true) acknowledge("received", cluster.requestOf(id), told);
     },
