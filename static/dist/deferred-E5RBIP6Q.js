@@ -1,1 +1,0 @@
-import{H as b,J as c,K as d}from"./chunk-ZKMOQEHK.js";import"./chunk-RPI2YSXO.js";import{n as a}from"./chunk-ZUXRNOHI.js";import"./chunk-JZKH4AUQ.js";export{b as backfill,c as explain,d as open,a as readBy};
