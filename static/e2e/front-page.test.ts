@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
+import { useOnce } from "./support/contexts";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
@@ -17,6 +18,21 @@ test("a new cluster waits for the first click, and its speed can be changed", as
   await v.stream.until("the page pauses", () => v.stream.sent.find((command) => command.do === "pause"));
   await v.paused();
   assert.ok((await v.keyframe()).state.servers.every(({ currentTerm }) => currentTerm === 0));
+  // The click can come before the first frame does. The page then knows only what it was served with.
+  useOnce(v.context);
+  await v.page.addInitScript(() => {
+    const held: (() => void)[] = [];
+    let isHeld = true;
+    addEventListener("click", () => {
+      isHeld = false;
+      for (const deliver of held.splice(0)) deliver();
+    });
+    window.WebSocket = class extends WebSocket {
+      override set onmessage(receive: (event: MessageEvent) => void) {
+        super.onmessage = (event) => (isHeld ? held.push(() => receive(event)) : receive(event));
+      }
+    };
+  });
   await v.page.reload();
   await v.connection("open");
   await v.button("ui.next.start").click();

@@ -86,6 +86,7 @@ export class App {
     this.#selected = boot.keyframe.state.servers[0]?.server ?? "S1";
     this.#travel = travelOf(boot.keyframe, {});
     this.#course = boot.keyframe.lesson;
+    this.#pace = boot.keyframe.pace === true;
     this.#connection = new Connection(
       {
         open: load.line ?? ((query) => openBy(boot.stream)(query)),
