@@ -15,6 +15,9 @@ const looking = (v: Visit): Locator => v.page.getByTestId("looking");
 
 /** there waits until the cluster itself is at a moment, and the page shows it. */
 async function there(v: Visit, at: number): Promise<void> {
+  // The page shows the moment first, as the past, and then takes the cluster there.
+  await v.page.locator(`pg-transport[data-now="${at}"]`).waitFor();
+  await v.stream.answers();
   await looking(v).waitFor({ state: "detached" });
   await v.page.locator(`pg-transport[data-now="${at}"]`).waitFor();
   assert.equal((await v.keyframe()).state.now, at);
