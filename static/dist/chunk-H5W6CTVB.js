@@ -1,4 +1,4 @@
-import{b as l,d as f,db as u,eb as m,fb as y}from"./chunk-S3W65S2B.js";function C(o,i,n,e){return x(i,n,e).map(({kind:a,icon:r,text:t,x:s,y:d,width:c})=>l`
+import{b as l,d as f,db as u,eb as m,fb as y}from"./chunk-PKBNOGIE.js";function C(o,i,n,e){return x(i,n,e).map(({kind:a,icon:r,text:t,x:s,y:d,width:c})=>l`
       <g class="badge" data-badge=${a} data-of=${o} transform="translate(${s} ${d}) scale(${e.grow})">
         <rect x=${-c/2} y="-9" width=${c} height="18" rx="9" />
         ${r===""?f:l`<path transform="translate(${10-c/2} 0)" d=${r} />`}

@@ -1,1 +1,0 @@
-import{H as b,J as c,K as d}from"./chunk-MBX4P3BM.js";import"./chunk-NXDMRRSA.js";import{n as a}from"./chunk-46RBAIYU.js";import"./chunk-S3W65S2B.js";export{b as backfill,c as explain,d as open,a as readBy};

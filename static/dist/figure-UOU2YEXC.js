@@ -1,0 +1,31 @@
+import{c}from"./chunk-EYFY3I4Q.js";import{p as y}from"./chunk-ABWDDUMF.js";import"./chunk-H5W6CTVB.js";import"./chunk-JXXINEVY.js";import{Da as x,a as u,ca as h,d,na as f,s as g}from"./chunk-PKBNOGIE.js";var v=[{title:"ui.figure.requestVote",carries:"ui.figure.requestVote.carries",rules:["refuseOldTermVote","voteOncePerTerm","logUpToDate"]},{title:"ui.figure.appendEntries",carries:"ui.figure.appendEntries.carries",rules:["refuseOldTermAppend","prevLogMatches","truncateOnConflict","replaceConflict","truncateTail","appendNew","learnCommit","commitVerified","ackVerified"]},{title:"ui.figure.all",rules:["applyCommitted","higherTerm","keepVoteInTerm"]},{title:"ui.figure.followers",rules:["heardLeader","electionTimeout","randomTimeouts"]},{title:"ui.figure.candidates",rules:["startElection","majorityWins","staleVoteReply","voteCountsOnce","leaderSeen","electionAgain"]},{title:"ui.figure.leaders",rules:["heartbeat","leaderAppends","backtrack","staleAppendReply","commitMajority","commitOwnTerm","noOpAtTermStart"]},{title:"ui.figure.snapshots",carries:"ui.figure.snapshots.carries",rules:["refuseOldSnapshot","snapshotChunks","snapshotDone","snapshotKeepsSuffix","snapshotReplacesLog","snapshotRetry"]},{title:"ui.figure.preVote",rules:["preVote","preVoteChangesNothing","preVoteWhileLed","preVoteAdoptsTerm","checkQuorum","voteWhileLed"]},{title:"ui.figure.transfer",rules:["transferStopsProposals","transferToCaughtUp","transferAborts"]},{title:"ui.figure.members",rules:["confOnAppend","oneVoterAtATime","oneChangeAtATime","ownTermBeforeChange","jointNeedsBoth","leaveJointCommitted","onlyVotersCount","onlyVotersCampaign","removedLeaderDoesNotCount","removedLeaderStepsDown"]},{title:"ui.figure.reads",rules:["readOwnTermFirst","readConfirmed","readRoundAfter","readApplied","leaseFromSend","leaseDrift","leaseVoidAtTransfer","exactlyOnce"]}],b=["durableVote","durableLog"],S=[{title:"ui.figure.prepare",rules:["ownBallots","oneProposer","majorityPromises","stalePromise"]},{title:"ui.figure.promise",rules:["promiseHigher","reportAccepted"]},{title:"ui.figure.accept",rules:["adoptHighest","fillGaps"]},{title:"ui.figure.accepted",rules:["acceptPromised"]},{title:"ui.figure.learn",rules:["majorityAccepts","staleAccepted","countOnce","applyInOrder"]}],w=["durablePromise","durableAccept"],C=400;function $(a,e,t,i){if(e?.rule!==void 0&&a.event(e.seq)?.kind!=="ruleSet")return e;let n=Math.min(e?.seq??t,t),s=(e===void 0?[]:A(a,e,t).flatMap(r=>c(r).length===0?[]:f(r,i)??[])).reduce((r,l)=>r===void 0||l.weight>=r.weight?l:r,void 0);if(s!==void 0)return s;for(let r=n;r>n-C;r--){let l=a.event(r);if(l===void 0)return;let p=c(l).length===0?void 0:f(l,i);if(p!==void 0&&p.weight>0)return p}}function T(a,e,t,i){let n=new Map;if(e?.rule===void 0)return n;n.set(e.rule,e);for(let o of A(a,e,t).reverse())for(let s of c(o)){let r=n.has(s)?void 0:f(o,i,s);r!==void 0&&n.set(s,r)}return n}function A(a,{seq:e,at:t},i){let n=e;for(;a.event(n-1)?.at===t;)n--;let o=[];for(let s=n;s<=Math.max(e,i);s++){let r=a.event(s);if(r?.at!==t)break;o.push(r)}return o}var m=class extends h{isRead=!0;#e;#t=new Map;#r;inputs(e){if(!this.#n)return[!1];let{past:t,narration:i,shown:n,words:o}=e,s=t.reached(n);return this.#e=$(t,i,s,o),this.#t=T(t,this.#e,s,o),[o,e.sections,e.state.broken,this.#e?.seq,this.#t.size,t.lineage,R(e,this.#e)]}view(e){if(!this.#n)return d;let{t}=e.words;return u`
+      <h2 id="figure-title" class="unseen">${t("ui.figure")}</h2>
+      <div class="scroll" data-scrolls tabindex="0" role="region" aria-labelledby="figure-title">
+        <div class="boxes">
+          ${this.#o(e)}
+          ${(e.state.algorithm===void 0?v:S).map(i=>this.#s(i,e))}
+        </div>
+      </div>
+    `}drawn(){if(this.#e?.seq===this.#r)return;this.#r=this.#e?.seq;let e=this.querySelector(".scroll"),t=this.querySelector('[aria-current="true"]');e!==null&&t!==null&&y(e,t)}get#n(){return this.parentElement?.dataset.tab==="figure"}#o(e){let{t}=e.words,i=R(e,this.#e),n=i===void 0?[]:O(i,e);return u`
+      <section>
+        <h3>${t("ui.figure.state",{server:i?.server??""})}</h3>
+        <dl class="values">
+          ${n.map(([o,s,r])=>u`<div><dt>${o} <span class="hint">${t(s)}</span></dt><dd>${r}</dd></div>`)}
+        </dl>
+        <ul>${(e.state.algorithm===void 0?b:w).map(o=>this.#i(o,e))}</ul>
+      </section>
+    `}#s({title:e,carries:t,rules:i},n){let{t:o}=n.words;return u`
+      <section>
+        <h3>${o(e)}</h3>
+        ${t===void 0?d:u`<p class="hint">${o(t)}</p>`}
+        <ul>${i.map(s=>this.#i(s,n))}</ul>
+      </section>
+    `}#i(e,{words:t,sections:i,state:n}){let o=t.first([`rule.${e}.text`],{});if(i[e]===void 0||o===void 0)return d;let s=n.broken.includes(e),r=this.#t.get(e);return u`
+      <li aria-current=${r!==void 0&&r===this.#e?"true":d} ?data-also=${r!==void 0&&r!==this.#e} data-broken=${s?"true":"false"}>
+        <button type="button" data-rule=${e} data-of=${r?.seq??d} @click=${x}>
+          <span class="text">${s?u`<s>${o}</s>`:o}</span>
+          <span class="hint">${i[e]}${s?u` <strong>${t.t("ui.rules.broken")}</strong>`:d}</span>
+          ${r===void 0?d:u`<span class="numbers ${r.tone}"><span class="at">${t.ms(Math.floor(r.at/1e3)*1e3)}</span> ${r.text}</span>`}
+        </button>
+      </li>
+    `}};function R({state:a,selected:e},t){let i=t?.server??e;return a.servers.find(({server:n})=>n===i)}function O(a,{state:e,words:{t}}){let{currentTerm:i,votedFor:n,commitIndex:o,lastApplied:s,peers:r,role:l}=a;if(e.algorithm!==void 0)return[[t("ui.inspector.term"),"ui.figure.persistent",t("ui.log.number",{term:i})],[t("ui.inspector.log"),"ui.figure.persistent",t("ui.inspector.entries",{n:g(a)})],[t("ui.inspector.commitIndex"),"ui.figure.volatile",String(o)],["lastApplied","ui.figure.volatile",String(s)]];let p=M=>Object.entries(r).map(([V,k])=>`${V} ${k[M]}`).join(t("ui.separator"));return[["currentTerm","ui.figure.persistent",String(i)],["votedFor","ui.figure.persistent",n??t("ui.none")],["log[]","ui.figure.persistent",t("ui.figure.upTo",{index:g(a)})],["commitIndex","ui.figure.volatile",String(o)],["lastApplied","ui.figure.volatile",String(s)],...l==="leader"?[["nextIndex[]","ui.figure.leader",p("nextIndex")],["matchIndex[]","ui.figure.leader",p("matchIndex")]]:[]]}customElements.define("pg-figure",m);

@@ -1,0 +1,1 @@
+import"./chunk-D3KQKFCD.js";import"./chunk-PKBNOGIE.js";
