@@ -107,7 +107,7 @@ func TestCompressedForWhoeverTakesIt(t *testing.T) {
 func TestPageIsSmall(t *testing.T) {
 	const mostAtFirst, mostLater, mostAsked = 56 << 10, 54 << 10, 12 << 10
 	larger := map[string]int{
-		"trace-worker.js": 66 << 10, // works beside the page, for whoever opens a file
+		"trace-worker.js": 66 << 10, // a worker that loads only when a trace is opened
 		"trace-check.js":  61 << 10, // runs on the command line; no page loads it
 		"experiment.js":   38 << 10, // includes uPlot; only pages that show an experiment load it
 		"practice.js":     24 << 10, // the practice pages' only script, with its own copy of lit-html and every kind's picture

@@ -53,7 +53,7 @@ func counts(e *sim.Event) bool {
 	return (e.Kind == sim.Committed || e.Kind == sim.Chosen) && e.Reason == "counted"
 }
 
-// hindrance describes a running leader that lacks a majority or working disks. It may commit something all the same,
+// hindrance describes a running leader that lacks a majority or working disks. It may still commit something,
 // because of replies in flight, a disk that is working off its queue, or another election.
 func (v *view) hindrance(leader *server) Facts {
 	f := Facts{Server: leader.id, Reason: "unable"}

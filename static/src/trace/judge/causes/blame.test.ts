@@ -46,7 +46,7 @@ finds(
 const differs = "apply error: commit index=1 server=2 x != server=0 a";
 const x = entry("x", 2);
 
-/** S2 lacks the committed entry 1, and S1 votes for it all the same, without setting votedFor. */
+/** S2 lacks the committed entry 1, but S1 still votes for S2, without setting votedFor. */
 function outdatedVote(lab: Lab, term: number): Lab {
   lab.say(2, { role: "candidate", term, votedFor: 2 });
   return lab.call("RequestVote", 2, 1, { term, ...last(0, 0) }, { voteGranted: true }, { term, votedFor: null });
