@@ -28,6 +28,7 @@ func (n *Node) learn(e Entry, why Reason, peer NodeID, by []NodeID) {
 // hold the chosen value, since there is one value for a ballot and a slot. It asks for the others.
 func (n *Node) onChosen(m *Message) {
 	n.hear(m.From, m.Ballot)
+	before := n.chosen
 	for _, e := range m.Entries {
 		n.learn(e, ReasonTold, m.From, nil)
 	}
@@ -39,7 +40,8 @@ func (n *Node) onChosen(m *Message) {
 		}
 		n.learn(next.Entry, ReasonAccepted, m.From, nil)
 	}
-	if len(m.Entries) == maxTold { // there may be more
+	// After a full reply there may be more. A duplicate must not ask too, or it would start a second stream of requests.
+	if len(m.Entries) == maxTold && (n.chosen > before || n.opt.EagerCatchUp) {
 		n.send(&Message{Kind: Ask, To: m.From, Ballot: m.Ballot, Slot: n.chosen + 1})
 	}
 }

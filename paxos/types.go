@@ -81,6 +81,9 @@ type Options struct {
 	MaxOpen int
 	// Broken are the rules that are turned off.
 	Broken RuleSet
+	// EagerCatchUp makes a lagging server ask for more values after every full reply, even after a duplicate. Each
+	// heartbeat then starts another stream of requests. The option exists so that old runs can be replayed.
+	EagerCatchUp bool
 }
 
 const defaultMaxOpen = 64

@@ -49,6 +49,11 @@ type Options struct {
 	// what it has begun to its end (§7). Otherwise a slow follower never catches up under steady writes.
 	NewestSnapshot bool
 
+	// EagerCatchUp makes a leader send a snapshot chunk for every reply, even for a duplicate, and a full window of
+	// entries after every probe. Catching up then takes quadratically many messages. The option exists so that old
+	// runs can be replayed.
+	EagerCatchUp bool
+
 	// ManualLeave makes this server, when it leads, keep every joint configuration until LeaveJoint is called. By
 	// default the leader leaves it as soon as it is committed. To decide this for a single change, whoever leads,
 	// use ConfChange.

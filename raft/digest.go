@@ -65,6 +65,8 @@ func (n *Node) appendHalfSent(b []byte) []byte {
 	for i := range n.leader.peers {
 		if p := &n.leader.peers[i]; p.state == Snapshotting && n.sentTo(p) != n.snapshot {
 			b = p.half.AppendDigest(b)
+		} else if p.window > 0 {
+			b = appendUints(b, uint64(p.id), uint64(p.window))
 		}
 	}
 	return b

@@ -25,6 +25,7 @@ type progress struct {
 	match   Index // last index known to be on the follower's disk
 	state   ProgressState
 	waiting bool      // for an answer or the next heartbeat; unused while replicating
+	window  Index     // while catching up: a lower limit than MaxInFlight, or 0; see slowStart
 	offset  uint64    // while snapshotting: how many bytes the follower has
 	sending Index     // while snapshotting: the last index in the snapshot
 	half    *Snapshot // while snapshotting: that snapshot, which the leader itself may have replaced since
@@ -105,7 +106,26 @@ func (n *Node) replicate() {
 // windowFull reports whether the limit of unacknowledged entries is reached. It does not apply to a follower
 // that is being probed, which has no entries in flight.
 func (n *Node) windowFull(p *progress) bool {
-	return p.state == Replicating && p.next-p.match > Index(n.opt.MaxInFlight)
+	return p.state == Replicating && (p.next-p.match > Index(n.opt.MaxInFlight) || p.window > 0 && p.next-p.match > p.window)
+}
+
+// initialWindow is how many entries a follower that is far behind gets before it must acknowledge some.
+const initialWindow = 64
+
+// slowStart widens the window of a follower that has acknowledged the entries up to index, as TCP does. If one
+// request overtakes another, the follower refuses all that follow, and the leader sends them again. A window that
+// grows only with the acknowledged entries keeps that waste proportional to the progress.
+func (n *Node) slowStart(p *progress, index Index) {
+	switch {
+	case n.opt.EagerCatchUp:
+	case p.state != Replicating:
+		p.window = initialWindow
+	case p.window > 0:
+		p.window += index - p.match
+	}
+	if index+p.window >= n.log.lastIndex() {
+		p.window = 0
+	}
 }
 
 // sendAppend sends AppendEntries with the next entries, possibly none. If the leader has already compacted
@@ -294,6 +314,7 @@ func (n *Node) acked(p *progress, index Index) {
 	if !grown && p.state == Replicating {
 		return
 	}
+	n.slowStart(p, max(p.match, index))
 	p.match = max(p.match, index)
 	p.next = max(p.next, p.match+1)
 	if p.state != Replicating {

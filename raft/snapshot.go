@@ -176,7 +176,8 @@ func (n *Node) keepSuffix(index Index) {
 }
 
 // installSnapshotReply continues with the next chunk or, after the last one, with the entries after the
-// snapshot.
+// snapshot. A duplicate or late reply sends nothing, because it would start a second stream of chunks. If a chunk
+// was really lost, the next heartbeat repeats it.
 func (n *Node) installSnapshotReply(m *Message) {
 	p := n.heardFrom(m)
 	switch {
@@ -185,7 +186,10 @@ func (n *Node) installSnapshotReply(m *Message) {
 		n.acked(p, m.Index)
 	case m.Offset > uint64(len(n.sentTo(p).Data)):
 	default:
+		advanced, restarted := m.Offset > p.offset, m.Offset == 0 && p.offset > 0
 		p.offset = m.Offset
-		n.sendSnapshot(p, false)
+		if advanced || restarted || n.opt.EagerCatchUp {
+			n.sendSnapshot(p, false)
+		}
 	}
 }

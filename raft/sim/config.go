@@ -212,7 +212,8 @@ func (c *Config) options() raft.Options {
 	return raft.Options{
 		ElectionTimeout: c.ElectionTimeout, Heartbeat: c.Heartbeat,
 		PreVote: c.PreVote, CheckQuorum: c.CheckQuorum, LeaderLease: c.LeaderLease, ClockDrift: c.ClockDrift,
-		EmptyHeartbeats: c.EmptyHeartbeats, ManualLeave: c.ManualLeave, NewestSnapshot: !c.Engine.finishesSnapshots(),
+		EmptyHeartbeats: c.EmptyHeartbeats, ManualLeave: c.ManualLeave,
+		NewestSnapshot: !c.Engine.finishesSnapshots(), EagerCatchUp: !c.Engine.pacesCatchUp(),
 		MaxEntriesPerAppend: c.MaxEntriesPerAppend, MaxInFlight: c.MaxInFlight, SnapshotChunk: c.SnapshotChunk, Broken: c.Broken,
 	}
 }

@@ -35,7 +35,10 @@ func (p *paxosReplica) found(seed uint64, tracer paxos.Tracer) (*paxos.Node, err
 
 func (p *paxosReplica) options() paxos.Options {
 	settings := p.s.settings()
-	return paxos.Options{ElectionTimeout: settings.ElectionTimeout, Heartbeat: settings.Heartbeat, MaxOpen: settings.MaxInFlight, Broken: settings.BrokenPaxos}
+	return paxos.Options{
+		ElectionTimeout: settings.ElectionTimeout, Heartbeat: settings.Heartbeat, MaxOpen: settings.MaxInFlight, Broken: settings.BrokenPaxos,
+		EagerCatchUp: !settings.Engine.pacesCatchUp(),
+	}
 }
 
 func (p *paxosReplica) configure() error { return p.Configure(p.s.now(), p.options()) }

@@ -11,13 +11,16 @@ import (
 type Engine int
 
 // EngineVersion is the engine of new runs. Tests in package persist hold a run of each engine to its hash.
-const EngineVersion = 2
+const EngineVersion = 3
 
 // finishesSnapshots: leaders send each snapshot that they have begun to its end.
 func (e Engine) finishesSnapshots() bool { return e >= 2 }
 
 // writesInTurn: a disk begins a write when the one before it has ended, and takes as long for it as it does then.
 func (e Engine) writesInTurn() bool { return e >= 2 }
+
+// pacesCatchUp: a lagging server gets more data only as it makes progress, and never because of a duplicate reply.
+func (e Engine) pacesCatchUp() bool { return e >= 3 }
 
 // Verbs returns the names of all actions in alphabetical order.
 func Verbs() []string { return slices.Sorted(maps.Keys(verbs)) }

@@ -202,9 +202,9 @@ func (p *randomUser) complete() bool {
 func leads(s sim.ServerState) bool { return s.Role == raft.Leader.String() }
 
 // absent reports whether the run lacks an action: leaveJoint is only possible if joint configurations are not left
-// automatically, and goal does not affect the cluster. The stored run of engine 2 predates demote and propose, so package sim pins their hashes.
+// automatically, and goal does not affect the cluster.
 func absent(verb string) bool {
-	return verb == "leaveJoint" || verb == sim.DoGoal || (verb == "demote" || verb == "propose") && sim.EngineVersion == 2
+	return verb == "leaveJoint" || verb == sim.DoGoal
 }
 
 func (p *randomUser) server() raft.NodeID { return raft.NodeID(p.Between(1, int64(p.cluster.Count()))) }
@@ -274,7 +274,7 @@ func (p *randomUser) action() sim.Action {
 	case "drift":
 		rate := float64(p.Between(90, 110)) / 100
 		a.Server, a.Rate = p.server(), &rate
-	case "align", "spread", "healAll", "leaveJoint":
+	case "align", "spread", "healAll", "leaveJoint", "propose":
 	default:
 		a.Server = p.server()
 	}
