@@ -54,6 +54,7 @@ func checkLab(ctx context.Context, args []string, env environment, stdout, stder
 		return err
 	})
 	count := flags.Uint("count", 0, "run each test `n` times; 0 checks only the rules (default: repeat for about 30 seconds)")
+	flags.BoolVar(&options.IsStrict, "strict", false, "treat warnings as failures, except for advice")
 	format := flags.String("format", "text", "`format` of the report: text or json")
 	flags.StringVar(&options.Lang, "lang", i18n.English, "`language` of the report: en or zh")
 	if err := flags.Parse(args); err != nil {

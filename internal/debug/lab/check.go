@@ -32,6 +32,8 @@ type Options struct {
 	Run *regexp.Regexp
 	// Count is how often each test is run. If it is negative, the tests are repeated for about half a minute.
 	Count int
+	// IsStrict makes the rules of level checklist.Strict fail instead of warn.
+	IsStrict bool
 	// Lang is the language of the report and of the progress.
 	Lang string
 	// Progress receives a short description of what Check is doing, possibly from several goroutines.
@@ -85,6 +87,7 @@ func (l *Lab) Check(ctx context.Context, options Options) (*Report, error) {
 	}
 	c.report.RulesSeconds = time.Since(start).Seconds()
 	for i := range c.report.Rules {
+		c.report.Rules[i].soften(c.IsStrict)
 		c.describe(&c.report.Rules[i])
 	}
 	c.RulesDone(c.report)

@@ -30,6 +30,10 @@ import (
 func (rf *Raft) ticker() {
 	for {
 		time.Sleep(time.Duration(300+rand.Intn(300)) * time.Millisecond)
+		done := make(chan bool, 1)
+		time.AfterFunc(time.Millisecond, func() { done <- true })
+		for len(done) == 0 { // a busy loop must not stop the clock
+		}
 		go rf.campaign()
 	}
 }

@@ -37,6 +37,8 @@ type CheckedRule struct {
 	TopicName   string `json:"topic"`
 	Requirement string `json:"requirement"`
 	Detail      string `json:"detail,omitempty"`
+
+	harm harm
 }
 
 // checkRules plays each rule's scenario after those that it needs. One fault then fails one rule, not all that rely on it.
@@ -66,6 +68,13 @@ func checkRules(rules []checklist.Rule, play func(checklist.Rule) checklist.Resu
 			return
 		}
 		r.Result = play(r.Rule)
+		if other := byID[r.Violates]; other != nil && other != r && (!mayOnlyWarn(r.Rule) || other.Outcome == checklist.Failed) {
+			if other.Outcome != checklist.Failed {
+				other.Result, other.Violates = r.Result, ""
+			}
+			r.Result = skippedFor(other.ID)
+		}
+		r.Violates = ""
 		// Without knowing whether a part is written, its other rules would blame code that doesn't exist yet.
 		if r.Outcome == checklist.NotChecked && slices.ContainsFunc(r.Steps, func(step string) bool { return strings.HasPrefix(step, "written if ") }) {
 			r.IsBlocking = true
@@ -77,6 +86,12 @@ func checkRules(rules []checklist.Rule, play func(checklist.Rule) checklist.Resu
 			r.Result = skippedFor(first)
 		} else {
 			crashes[fmt.Sprint(r.Reason)] = r.ID
+		}
+	}
+	// Rules that may only warn come last, so that they can't claim a crash that fails another rule.
+	for i := range checked {
+		if !mayOnlyWarn(checked[i].Rule) {
+			check(&checked[i])
 		}
 	}
 	for i := range checked {

@@ -69,7 +69,7 @@ func (r *Report) conclude() {
 // tally sums up rules, as in "5 passed, 1 failed".
 func (w wording) tally(rules []CheckedRule) string {
 	var parts []string
-	for _, outcome := range []string{checklist.Passed, checklist.Failed, checklist.Skipped, checklist.NotChecked, checklist.NotWritten} {
+	for _, outcome := range []string{checklist.Passed, checklist.Failed, checklist.Warning, checklist.Skipped, checklist.NotChecked, checklist.NotWritten} {
 		if n := count(rules, outcome); n > 0 {
 			parts = append(parts, w.say("lab.tally."+outcome, "n", n))
 		}
@@ -88,8 +88,15 @@ func groups(rules []CheckedRule, key func(CheckedRule) string) (split [][]Checke
 	return split
 }
 
-// WriteRules prints the checklist: a line for each topic, and then each failure.
+// WriteRules prints the checklist: the worst violation with its steps, the others in brief, and a line for each topic.
 func (r *Report) WriteRules(w io.Writer) {
+	violated := violations(r.Rules)
+	for i, rule := range violated {
+		r.writeViolation(w, rule, i == 0)
+	}
+	if len(violated) > 1 {
+		fmt.Fprintf(w, "%s\n\n", r.say("lab.report.ranked"))
+	}
 	for _, part := range groups(r.Rules, func(rule CheckedRule) string { return rule.Part }) {
 		name := r.say("lab.part." + part[0].Part)
 		if count(part, checklist.NotWritten) == len(part) {
@@ -101,6 +108,8 @@ func (r *Report) WriteRules(w io.Writer) {
 			mark := "-"
 			if count(topic, checklist.Failed) > 0 {
 				mark = "FAIL"
+			} else if count(topic, checklist.Warning) > 0 {
+				mark = "WARN"
 			} else if count(topic, checklist.Passed) == len(topic) {
 				mark = "ok"
 			}
@@ -111,9 +120,7 @@ func (r *Report) WriteRules(w io.Writer) {
 	var reasons []string
 	unchecked := map[string][]string{}
 	for _, rule := range r.Rules {
-		if rule.Outcome == checklist.Failed {
-			r.writeFailure(w, rule)
-		} else if rule.Outcome == checklist.NotChecked {
+		if rule.Outcome == checklist.NotChecked {
 			if unchecked[rule.Detail] = append(unchecked[rule.Detail], rule.ID); !slices.Contains(reasons, rule.Detail) {
 				reasons = append(reasons, rule.Detail)
 			}
@@ -136,8 +143,30 @@ func (r *Report) WriteRules(w io.Writer) {
 // shownSteps is how many steps of a failed scenario are printed with their messages, counting from the end.
 const shownSteps = 2
 
-func (r *Report) writeFailure(w io.Writer, rule CheckedRule) {
-	fmt.Fprintf(w, "\nFAIL %s (%s)\n", rule.Title, rule.ID)
+func (r *Report) writeViolation(w io.Writer, rule CheckedRule, inFull bool) {
+	mark, title, required := "FAIL", rule.Title, "lab.report.required"
+	if rule.Outcome == checklist.Warning {
+		mark = "WARN"
+	}
+	switch rule.harm {
+	case crashes: // possibly before the scenario got to its rule
+		title = r.say("lab.report.crashed")
+	case harmless:
+		required = "lab.report.advice"
+	}
+	fmt.Fprintf(w, "%s %s (%s)\n", mark, title, rule.ID)
+	if inFull {
+		writeSteps(w, rule)
+	}
+	writeWrapped(w, "  "+r.say("lab.report.yourCode"), rule.Detail)
+	writeWrapped(w, "  "+r.say(required), rule.Requirement)
+	if inFull {
+		writeWrapped(w, "  "+r.say("lab.report.lesson"), r.say("lab.report.openLesson", "path", rule.Lesson))
+	}
+	fmt.Fprintln(w)
+}
+
+func writeSteps(w io.Writer, rule CheckedRule) {
 	first := len(rule.Transcript)
 	for shown := 0; first > 0 && shown < shownSteps; {
 		if first--; len(rule.Transcript[first].Messages) > 0 {
@@ -152,9 +181,6 @@ func (r *Report) writeFailure(w io.Writer, rule CheckedRule) {
 			}
 		}
 	}
-	writeWrapped(w, "  "+r.say("lab.report.yourCode"), rule.Detail)
-	writeWrapped(w, "  "+r.say("lab.report.required"), rule.Requirement)
-	writeWrapped(w, "  "+r.say("lab.report.lesson"), r.say("lab.report.openLesson", "path", rule.Lesson))
 }
 
 // WriteTests prints what came of the lab's own tests.
@@ -189,5 +215,9 @@ func (r *Report) WriteTests(w io.Writer) {
 			fmt.Fprintf(w, "\n%s\n", r.say("lab.report.separate"))
 		}
 		fmt.Fprintf(w, "\n%s\n", r.say("lab.report.replay", "file", f.TraceFile))
+	}
+	if r.Outcome == tracecheck.Clean {
+		fmt.Fprintln(w)
+		writeWrapped(w, "", r.say("lab.report.unseen"))
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftplayground/internal/debug/lab/checklist"
@@ -44,8 +45,43 @@ func ` + ruleTest + `(t *testing.T) { labscript.Main(&labhost.Lab{T: t, Make: %s
 `
 )
 
-// virtualNames are the standard names that package labtime replaces.
-var virtualNames = []string{"sync.Mutex", "sync.RWMutex", "time.Now", "time.Since", "time.Until", "time.Sleep"}
+// replacedNames returns the qualified names in a file that package labtime replaces. Each maps to a type of the same
+// package, with which the file can keep its import in use.
+func replacedNames(file *ast.File) map[string]string {
+	replaced := map[string]string{}
+	for _, spec := range file.Imports {
+		imported, _ := strconv.Unquote(spec.Path.Value)
+		qualifier := strings.TrimPrefix(path.Base(imported), "go-")
+		names, use := []string{"Mutex", "RWMutex"}, "Mutex"
+		if imported == "time" {
+			names, use = []string{"Now", "Since", "Until", "Sleep"}, "Duration"
+		} else if imported != "sync" && qualifier != "deadlock" {
+			continue
+		}
+		if spec.Name != nil {
+			qualifier = spec.Name.Name
+		}
+		for _, name := range names {
+			replaced[qualifier+"."+name] = qualifier + "." + use
+		}
+	}
+	return replaced
+}
+
+// paceLoops gives each loop that has at most a condition a labtime.Pacer, because it may be a busy loop.
+func paceLoops(s *source) {
+	const init, post = "for labtimePace := labtime.Pacer(); ", "; labtimePace() "
+	for _, loop := range nodesIn[*ast.ForStmt](s.tree) {
+		start, body := s.offset(loop.For), s.offset(loop.Body.Lbrace)
+		switch {
+		case loop.Init != nil || loop.Post != nil:
+		case loop.Cond == nil:
+			s.edits = append(s.edits, edit{start, body, init + post})
+		default:
+			s.edits = append(s.edits, edit{start, s.offset(loop.Cond.Pos()), init}, edit{s.offset(loop.Cond.End()), body, post})
+		}
+	}
+}
 
 var packageClause = regexp.MustCompile(`(?m)^package\s+(\w+)`)
 
@@ -142,11 +178,15 @@ func (t *sourceTree) virtualize(s *source) (intercepts bool) {
 		s.edits = append(s.edits, edit{s.offset(pos), s.offset(pos), fmt.Sprintf(format, args...)})
 	}
 	stillUsed := map[string]string{}
+	replaced := replacedNames(s.tree)
 	for _, e := range nodesIn[*ast.SelectorExpr](s.tree) {
-		if name := s.textOf(e); slices.Contains(virtualNames, name) {
+		if use, ok := replaced[s.textOf(e)]; ok {
 			s.edits = append(s.edits, edit{s.offset(e.X.Pos()), s.offset(e.X.End()), "labtime"})
-			stillUsed[s.textOf(e.X)] = map[string]string{"sync": "sync.Locker", "time": "time.Duration"}[s.textOf(e.X)]
+			stillUsed[s.textOf(e.X)] = use
 		}
+	}
+	if path.Dir(s.name) == t.dir && !strings.HasSuffix(s.name, "_test.go") {
+		paceLoops(s)
 	}
 	for _, test := range testsIn(s) {
 		insert(test.Body.Lbrace+1, "labtime.Enter(%s, %s);", test.variables()[0], test.Name.Name)

@@ -39,6 +39,7 @@ func (w wording) text(texts ...checklist.Text) string {
 
 // describe fills in a rule's texts.
 func (w wording) describe(r *CheckedRule) {
+	r.harm = harmOf(r)
 	r.Title, r.Requirement = w.say("lab.rule."+r.ID+".title"), w.say("lab.rule."+r.ID+".required")
 	r.TopicName, r.Detail, r.Reason = w.say("lab.topic."+r.Topic), w.text(r.Reason), nil
 	for i, step := range r.Transcript {

@@ -22,7 +22,7 @@ func TestCatalogMatchesSourcesAndRules(t *testing.T) {
 			}
 		}
 	}
-	for _, outcome := range []string{checklist.Passed, checklist.Failed, checklist.Skipped, checklist.NotChecked, checklist.NotWritten} {
+	for _, outcome := range []string{checklist.Passed, checklist.Failed, checklist.Warning, checklist.Skipped, checklist.NotChecked, checklist.NotWritten} {
 		used["lab.tally."+outcome] = true
 	}
 	for _, rule := range Rules() {

@@ -18,13 +18,26 @@ type Rule struct {
 	Lesson string `json:"lesson"`
 	// Needs lists the rules that the scenario relies on.
 	Needs []string `json:"needs,omitempty"`
+	// Level is empty for a rule that simply passes or fails.
+	Level string   `json:"level,omitempty"`
 	Steps []string `json:"-"`
 }
+
+// The levels of a rule.
+const (
+	// Strict rules only warn unless the check is strict, so that adding one doesn't change an autograder's results.
+	Strict = "strict"
+	// Latent rules fail, but the student's own servers may never send what exposes the fault.
+	Latent = "latent"
+	// Advice always only warns, because safe code can violate it.
+	Advice = "advice"
+)
 
 // The outcomes of a rule.
 const (
 	Passed     = "passed"
 	Failed     = "failed"
+	Warning    = "warning"    // violated, but its level keeps it from failing the check
 	Skipped    = "skipped"    // a rule that it needs has failed
 	NotWritten = "notWritten" // the code has none of this part yet
 	NotChecked = "notChecked" // the scenario couldn't be set up, or its messages couldn't be read
@@ -37,6 +50,8 @@ type Result struct {
 	Reason Text `json:"reason,omitempty"`
 	// IsCrash is set if the code panicked or hung, at whichever step.
 	IsCrash bool `json:"crashed,omitempty"`
+	// Violates names another rule, if the scenario ran into a violation of that one instead of its own.
+	Violates string `json:"violates,omitempty"`
 	// IsBlocking is set if the reason for not checking the rule also holds for the rules that need it.
 	IsBlocking bool `json:"-"`
 	// Transcript holds the steps of a failed scenario, up to the failure.
@@ -97,6 +112,8 @@ func (r *Rule) add(line, key, value string) bool {
 		r.Steps = append(r.Steps, strings.TrimSpace(line))
 	case key == "lesson":
 		r.Lesson = "/lessons/" + value
+	case key == "level" && (value == Strict || value == Latent || value == Advice):
+		r.Level = value
 	case key == "needs":
 		r.Needs = strings.Fields(value)
 	default:

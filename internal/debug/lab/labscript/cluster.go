@@ -39,6 +39,9 @@ type cluster struct {
 	// campaigner is a server that started an election during the latest step that lets time pass.
 	campaigner *server
 	statuses   *voteStatuses
+	// hasUnsavedSnapshot is set if a call of Snapshot changed nothing in the persister.
+	hasUnsavedSnapshot bool
+	padding            int // how many unnamed commands come before command a
 
 	transcript []checklist.Step
 	update     func(checklist.Result)
@@ -60,8 +63,20 @@ type server struct {
 	knowsLeader bool
 	isSilent    bool // requests to it never return
 	hasNoOp     bool
-	highestTerm int // the highest that it has shown, also before a restart
-	stateSize   int // of its saved state before its latest snapshot
+	highestTerm int  // the highest that it has shown, also before a restart
+	stateSize   int  // of its saved state before its latest snapshot
+	hasAsked    bool // for a vote, since it started
+	// accepted is the most up-to-date entry that the server has acknowledged.
+	accepted position
+	// replies counts, for each peer, the replies in a row that have arrived during the current step.
+	replies map[int]int
+}
+
+type position struct{ index, term int }
+
+// isBehind compares the ends of two logs (§5.4.1).
+func (p position) isBehind(other position) bool {
+	return cmp.Or(cmp.Compare(p.term, other.term), cmp.Compare(p.index, other.index)) < 0
 }
 
 func (c *cluster) server(id int) *server {
@@ -75,7 +90,7 @@ func (c *cluster) server(id int) *server {
 
 func (c *cluster) restart(s *server) {
 	s.term()
-	*s = server{Server: s.Restart(), highestTerm: s.highestTerm}
+	*s = server{Server: s.Restart(), highestTerm: s.highestTerm, accepted: s.accepted}
 	s.campaignTerm = s.term()
 }
 
@@ -128,6 +143,7 @@ func (c *cluster) blank(id int) *labhost.Server {
 }
 
 func (c *cluster) note(s *server, r *labhost.Request) {
+	s.hasAsked = s.hasAsked || isVote(r)
 	if isVote(r) && *r.Term > s.campaignTerm {
 		s.campaignTerm, s.campaigns = *r.Term, append(s.campaigns, s.Clock)
 		if !s.mayCampaign && c.stray == nil {
@@ -212,6 +228,9 @@ func (c *cluster) deliver(r *labhost.Request) *labhost.Reply {
 	reply := to.Handle(r)
 	c.record(r, reply)
 	c.last, to.knowsLeader = exchange{r, reply}, to.knowsLeader || !isVote(r)
+	if end := acknowledged(r, reply); to.accepted.isBehind(end) {
+		to.accepted = end
+	}
 	c.collect(to)
 	if slices.ContainsFunc(to.pending, func(r *labhost.Request) bool { return !slices.Contains(paperRPCs, r.Type) }) && !to.leads() && len(to.campaigns) == 0 {
 		giveUp("lab.seen.followerRPCs")
@@ -223,8 +242,14 @@ var paperRPCs = []string{"RequestVote", "AppendEntries", "InstallSnapshot"}
 
 // finish passes a reply to the sender of the request.
 func (c *cluster) finish(r *labhost.Request, reply *labhost.Reply) {
+	s := c.servers[r.From.ID]
+	if reply == nil {
+		delete(s.replies, r.To)
+	} else if s.replies != nil {
+		s.replies[r.To]++
+	}
 	r.Return(reply)
-	c.collect(c.servers[r.From.ID])
+	c.collect(s)
 }
 
 // delay holds a request back. Its sender gives up on it, so that a leader that sends one request at a time goes on.

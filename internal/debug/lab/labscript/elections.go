@@ -20,8 +20,12 @@ func (c *cluster) timeOut(s *server) {
 		if len(s.pending) > 0 && len(s.campaigns) == 0 && !slices.Contains(paperRPCs, s.pending[0].Type) {
 			giveUp("lab.seen.unknownVoteRPC", "type", s.pending[0].Type)
 		}
+		what := checklist.Say("lab.seen.noTimeout", "server", s, "term", term, "duration", electionLimit)
+		if s.hasAsked && len(s.campaigns) == 0 && !s.knowsLeader && s.term() == s.campaignTerm { // it campaigned as it started
+			panic(violation{"retry-election", what})
+		}
 		_, lockers := s.BlockedPlaces()
-		panic(unmet(append(checklist.Say("lab.seen.noTimeout", "server", s, "term", term, "duration", electionLimit), lockers...)))
+		panic(unmet(append(what, lockers...)))
 	})
 }
 
@@ -71,7 +75,12 @@ func (c *cluster) elect(s *server, voters []*server) {
 			return
 		}
 	}
-	fail("lab.seen.neverElected", "server", s)
+	what := checklist.Say("lab.seen.neverElected", "server", s)
+	if r := c.last.request; r.LastLogIndex != nil && r.LastLogTerm != nil && (position{*r.LastLogIndex, *r.LastLogTerm}).isBehind(s.accepted) {
+		what = append(checklist.Say("lab.seen.hadAccepted", "server", s, "index", s.accepted.index, "term", s.accepted.term,
+			"lastIndex", *r.LastLogIndex, "lastTerm", *r.LastLogTerm), what...)
+	}
+	panic(unmet(what))
 }
 
 // isGranted reads the reply to the latest vote request.

@@ -12,6 +12,8 @@ import (
 // moment is how long a server gets to do something that it must not do.
 const moment = 500 * time.Millisecond
 
+const inOrder = "applied everything once and in order"
+
 // observations are the steps that look at replies, GetState, the apply channel and the persister.
 var observations = []step{
 	phrase("the vote is granted", func(c *cluster, _ words) {
@@ -129,7 +131,7 @@ var observations = []step{
 			}
 		}
 	}),
-	phrase("SERVERS applied everything once and in order", func(c *cluster, w words) {
+	phrase("SERVERS "+inOrder, func(c *cluster, w words) {
 		for _, s := range append([]*server{w.s}, w.others...) {
 			if c.runUntil(s, moment, func() bool { return s.Service.State().Disorder != nil }) {
 				panic(unmet(s.Service.State().Disorder))
@@ -154,7 +156,19 @@ var observations = []step{
 		}
 	}),
 	phrase("SERVER has saved a snapshot", func(c *cluster, w words) {
-		if !c.runUntil(w.s, callTimeout, func() bool { return len(w.s.SavedSnapshot()) > 0 }) {
+		if c.hasSavedSnapshot(w.s) {
+			return
+		}
+		if c.hasUnsavedSnapshot {
+			giveUp("lab.seen.snapshotDidNothing", "server", w.s)
+		}
+		fail("lab.seen.noSnapshot", "server", w.s)
+	}),
+	phrase("SERVER saves the snapshot now, or when it gets COMMANDS", func(c *cluster, w words) {
+		if c.hasSavedSnapshot(w.s) {
+			return
+		}
+		if c.submit(w.s, w.commands); !c.hasSavedSnapshot(w.s) {
 			fail("lab.seen.noSnapshot", "server", w.s)
 		}
 	}),
@@ -174,4 +188,8 @@ func notApplied(c *cluster, w words) {
 	if commands, ok := c.awaitApplied(w.s, moment, w.commands...); ok {
 		panic(unmet(hasApplied(w.s, commands)))
 	}
+}
+
+func (c *cluster) hasSavedSnapshot(s *server) bool {
+	return c.runUntil(s, callTimeout, func() bool { return len(s.SavedSnapshot()) > 0 })
 }

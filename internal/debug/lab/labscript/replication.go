@@ -16,6 +16,9 @@ import (
 
 func (c *cluster) submit(s *server, commands []int) {
 	for _, command := range commands {
+		for i := 0; command == firstCommand && i < c.padding; i++ {
+			s.Submit(firstCommand - c.padding + i)
+		}
 		index, isLeader := s.Submit(command)
 		reason := checklist.Say("lab.seen.refusedCommand", "command", nameOf(command), "server", s, "index", index, "isLeader", isLeader)
 		if index < 0 { // as in the skeleton
@@ -42,16 +45,49 @@ func leaderRequests(s *server, followers ...*server) func(*labhost.Request) bool
 // replicate connects a leader to some followers. A follower's clock runs only just after each request, so that the
 // follower can act on the request without timing out.
 func (c *cluster) replicate(s *server, followers []*server, duration time.Duration, pass func(*labhost.Request)) {
-	fits := leaderRequests(s, followers...)
+	fits, term, wasConnected := leaderRequests(s, followers...), s.term(), false
+	s.replies = map[int]int{}
+	duration += time.Duration(c.padding) * 2 * callTimeout // a leader may send one entry with each heartbeat
 	for start := s.Clock; s.Clock-start < duration; c.leap(s) {
 		for r := range s.taking(fits) {
 			pass(r)
 			c.tick(c.servers[r.To])
 		}
+		wasConnected = wasConnected || c.hearsMajority(s) && s.leads()
 	}
-	if !s.leads() {
-		fail("lab.seen.stoppedLeading", "server", s)
+	if s.leads() {
+		return
 	}
+	isDeposed := slices.ContainsFunc(c.servers, func(other *server) bool { return other != s && other.term() > term })
+	if wasConnected && c.hearsMajority(s) && !isDeposed {
+		panic(violation{"leader-stays", checklist.Say("lab.seen.abdicated", "server", s, "term", term)})
+	}
+	fail("lab.seen.stoppedLeading", "server", s)
+}
+
+// hearsMajority is false whenever CheckQuorum may make a leader step down (dissertation §6.2). The first reply doesn't
+// count, because the leader may have given up on a request from before the step.
+func (c *cluster) hearsMajority(s *server) bool {
+	heard := 1
+	for _, replies := range s.replies {
+		if replies > 1 {
+			heard++
+		}
+	}
+	return heard > c.size/2
+}
+
+// acknowledged returns the last entry that a reply confirms, or the zero position if there is none or it can't be read.
+func acknowledged(r *labhost.Request, reply *labhost.Reply) position {
+	switch {
+	case reply.Term != nil && *reply.Term > *r.Term, reply.Success != nil && !*reply.Success:
+	case r.Type == "InstallSnapshot" && r.LastIncludedIndex != nil && r.LastIncludedTerm != nil:
+		return position{*r.LastIncludedIndex, *r.LastIncludedTerm}
+	case reply.Success != nil && r.PrevLogIndex != nil && r.Entries != nil && len(*r.Entries) > 0:
+		entries := *r.Entries
+		return position{*r.PrevLogIndex + len(entries), entries[len(entries)-1].Term}
+	}
+	return position{}
 }
 
 func (c *cluster) exchange(r *labhost.Request) { c.finish(r, c.deliver(r)) }
@@ -153,4 +189,7 @@ func (c *cluster) snapshot(s *server, command int) {
 	s.stateSize = len(s.SavedState())
 	s.Service.Snapshot(indexes[command])
 	c.tick(s)
+	if len(s.SavedState()) == s.stateSize && len(s.SavedSnapshot()) == 0 {
+		c.hasUnsavedSnapshot = true
+	}
 }

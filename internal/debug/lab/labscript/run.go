@@ -20,6 +20,9 @@ import (
 // attempts is how often a scenario is tried if random timeouts keep it from being set up.
 const attempts = 4
 
+// longLog is how many extra commands a scenario submits if Snapshot saved nothing. Ignoring a short log is safe.
+const longLog = 30
+
 // Main plays the steps in the environment variable LAB_STEPS, and exits. It keeps the result so far in the file that
 // LAB_RESULT names, so that the transcript survives a panic in the student's code.
 func Main(lab *labhost.Lab) {
@@ -35,9 +38,13 @@ func Main(lab *labhost.Lab) {
 
 // Run plays a scenario. It calls update with the transcript whenever that grows.
 func Run(lab *labhost.Lab, steps []string, update func(checklist.Result)) (result checklist.Result) {
+	padding := 0
 	for range attempts {
-		c := &cluster{lab: lab, size: 3, update: update, indexes: map[int]int{}}
-		if result = c.play(steps); result.Outcome != checklist.NotChecked {
+		c := &cluster{lab: lab, size: 3, update: update, indexes: map[int]int{}, padding: padding}
+		result = c.play(steps)
+		if c.hasUnsavedSnapshot && padding == 0 && !result.IsCrash {
+			padding = longLog
+		} else if result.Outcome != checklist.NotChecked {
 			break
 		}
 	}
@@ -50,6 +57,11 @@ type (
 	unmet checklist.Text
 	// unjudgeable says why the scenario shows nothing about the rule.
 	unjudgeable checklist.Text
+	// violation says that the code broke the named rule, whichever rule the scenario is about.
+	violation struct {
+		rule string
+		what checklist.Text
+	}
 )
 
 func fail(key string, pairs ...any)   { panic(unmet(checklist.Say(key, pairs...))) }
@@ -65,8 +77,15 @@ func (c *cluster) play(steps []string) (result checklist.Result) {
 			result = checklist.Result{Outcome: checklist.Failed, Reason: checklist.Text(problem), IsCrash: true, Transcript: c.transcript}
 		case unjudgeable:
 			result = checklist.Result{Outcome: checklist.NotChecked, Reason: checklist.Text(problem)}
+		case violation:
+			result = checklist.Result{Outcome: checklist.Failed, Reason: problem.what, Violates: problem.rule, Transcript: c.transcript}
 		case unmet:
 			result = c.judge(line, checklist.Text(problem), strayBefore)
+			if result.Outcome == checklist.NotChecked && strings.Contains(strings.Join(steps, "\n"), inOrder) {
+				if disorder := c.disorder(); disorder != nil {
+					result = checklist.Result{Outcome: checklist.Failed, Reason: disorder, Transcript: c.transcript}
+				}
+			}
 		default:
 			panic(problem)
 		}
@@ -91,4 +110,17 @@ func (c *cluster) judge(line string, what, stray checklist.Text) checklist.Resul
 		return checklist.Result{Outcome: checklist.Failed, Reason: what, Transcript: c.transcript}
 	}
 	return checklist.Result{Outcome: checklist.NotChecked, Reason: append(checklist.Say("lab.seen.stoppedAt", "step", line), what...)}
+}
+
+// disorder lets the services finish, and describes a message that one got out of order. That is a fault in any run, even
+// in one that strayed from its scenario.
+func (c *cluster) disorder() checklist.Text {
+	for _, s := range c.servers {
+		s.Service.SlowDown(0)
+		s.Advance(moment)
+		if disorder := s.Service.State().Disorder; disorder != nil {
+			return disorder
+		}
+	}
+	return nil
 }

@@ -27,6 +27,23 @@ func Until(t time.Time) time.Duration { return t.Sub(Now()) }
 // Sleep replaces time.Sleep.
 func Sleep(d time.Duration) { time.Sleep(max(d, 0) + rand.N(1200*time.Microsecond)) }
 
+// maxIterations is how often a loop may repeat at one instant.
+const maxIterations = 1000
+
+// Pacer returns a function for a loop to call after each iteration. It sleeps if the loop would otherwise stop the clock.
+func Pacer() func() {
+	var instant time.Time
+	iterations := 0
+	return func() {
+		if now := time.Now(); !now.Equal(instant) {
+			instant, iterations = now, 0
+		}
+		if iterations++; iterations >= maxIterations {
+			time.Sleep(spinCost)
+		}
+	}
+}
+
 // Transmit takes the time that an RPC needs on a reliable network.
 func Transmit() { time.Sleep(rand.N(300 * time.Microsecond)) }
 
