@@ -46,7 +46,8 @@ export type Certainty = "logged" | "inferred" | "open";
 /** Example is a link to a lesson in which the same thing happens. */
 export type Example = Phrase<string> & { readonly path: string };
 
-export type Warning = "slowDisk" | "lateHeartbeat" | "slowApply" | "refused" | "lostConnection" | "timedOut" | "other";
+export type Warning =
+  "slowDisk" | "lateHeartbeat" | "slowApply" | "refused" | "lostConnection" | "timedOut" | "failedElections" | "other";
 
 export type Note =
   | "byClocks"
@@ -140,7 +141,9 @@ export type ClusterAccount = {
 
 export type Account = {
   readonly outcome: "clean" | "failed" | "unchecked";
-  readonly headline: Phrase<"changes" | "noChanges" | "noLeader" | "noElection" | "noWinner" | "twoLeaders">;
+  readonly headline: Phrase<
+    "changes" | "noChanges" | "noLeader" | "noElection" | "noWinner" | "unknownFormat" | "twoLeaders"
+  >;
   readonly clusters: readonly ClusterAccount[];
   /** The same run in our own trace format, if the input has messages to replay. */
   readonly replay: string | undefined;

@@ -24,7 +24,18 @@ const systems: Readonly<Record<Family, string>> = {
 };
 
 /** A log needs one of these to count. Other phrases, such as "took too long", appear in all kinds of output. */
-const telling = new Set(["role", "leader", "lostLeader", "timeout", "won", "quorumLost", "higherTerm", "vote"]);
+const telling = new Set([
+  "role",
+  "leader",
+  "lostLeader",
+  "timeout",
+  "won",
+  "quorumLost",
+  "higherTerm",
+  "vote",
+  "deposed",
+  "retry",
+]);
 
 export function clustersOf(files: readonly File[]): Cluster[] {
   const all = files.flatMap(({ entries }) => entries);
@@ -81,10 +92,11 @@ function serversOf(logs: readonly Log[], names: Names, family: Family): Server[]
     logsBy.set(server, [...(logsBy.get(server) ?? []), log]);
   }
   for (const [server, own] of logsBy) {
+    // A line that two files repeat is dropped from the log, but still belongs to this server.
+    for (const { entries } of own) for (const entry of entries) entry.server = server;
     server.entries = merged(own);
     for (const entry of server.entries) {
       const { fact } = entry;
-      entry.server = server;
       if (entry.family !== family && entry.family !== undefined) entry.fact = undefined;
       if (entry.fact === undefined || fact === undefined) continue;
       if (fact.name !== undefined && fact.name !== "default") server.name = fact.name;

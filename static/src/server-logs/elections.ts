@@ -105,6 +105,7 @@ function addIncumbent(elections: Election[], facts: readonly Entry[], servers: r
     if (first !== undefined && entry.index > first.entry.index) return;
     const isOwn =
       fact?.kind === "quorumLost" ||
+      fact?.kind === "deposed" ||
       fact?.kind === "transfer" ||
       (fact?.kind === "lateHeartbeat" && fact.duration !== undefined) ||
       (fact?.kind === "higherTerm" && family === "hashicorp");

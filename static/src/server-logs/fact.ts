@@ -24,6 +24,10 @@ export type Kind =
   /** A message from `peer` carries a higher term. */
   | "higherTerm"
   | "quorumLost"
+  /** The program around Raft notices that the server has stopped leading. */
+  | "deposed"
+  /** The server's own election timed out without a winner. */
+  | "retry"
   /** The leader hands over to `peer`, and the chosen server is asked to campaign. */
   | "transfer"
   | "timeoutNow"

@@ -110,7 +110,7 @@ export const hashicorpRules: readonly Rule[] = [
   ["emoved ourself", always("removed")],
   ["ailed to commit logs", always("diskError")],
   ["starting leadership transfer", (line) => ({ kind: "transfer", peer: fieldOf(line, "address") })],
-  ["Election timeout reached", always("context")],
+  ["Election timeout reached", always("retry")],
   ["pre-vote ", always("context")],
 
   // Consul and Nomad
@@ -127,11 +127,13 @@ export const hashicorpRules: readonly Rule[] = [
   ["server starting leave", () => shutdown],
   ["Starting Consul agent", always("start")],
   ["Starting Nomad agent", always("start")],
+  ["cluster leadership lost", always("deposed")],
   ["cluster leadership ", always("context")],
 
   // Vault
   ["Vault server configuration", always("start")],
   ["Vault shutdown triggered", () => shutdown],
+  ["leadership lost, stopping active", always("deposed")],
   ["marked as sealed", () => shutdown],
   ["stepping down from active operation", always("transfer")],
   [

@@ -35,7 +35,6 @@ export function warningsOf({ name: server, entries }: Server): Summary[] {
     const cited = firstOfEachPeer(lines);
     add(code, cited, { n: lines.length, servers: cited.map(({ peer }) => peer?.name ?? "") });
   }
-  const isOther = ({ fact, parsed }: Entry): boolean => fact === undefined && /^(?:warn|error)/.test(parsed.level);
-  add("other", entries.filter(isOther));
+  add("failedElections", entries.filter(is("retry")));
   return summaries;
 }

@@ -16,6 +16,7 @@ import { hasAllVoters, replayOf } from "./replay";
 import { sceneOf } from "./scene";
 import { spansOf } from "./spans";
 import { clockText, durationText } from "./time";
+import { frequentWarnings, quietCluster, unknownSystem } from "./uninterpreted";
 
 export class Importer {
   readonly #files: LogFile[] = [];
@@ -42,12 +43,21 @@ export class Importer {
     if (this.#files.some(({ isOtherOutput }) => isOtherOutput)) return undefined;
     const files = this.#files.map(({ entries }, i) => ({ name: unrotated(this.#names[i] || "log"), entries }));
     const found = clustersOf(files);
-    if (found.length === 0) return undefined;
     const all = files.flatMap(({ entries }) => entries);
+    const first = found[0] ?? quietCluster(all);
+    if (first === undefined) return undefined;
     const unassigned = all.filter(({ fact, family, server }) => family && fact?.kind !== "context" && !server).length;
     const ignored = this.#unread();
     if (unassigned > 0) ignored.push({ code: "unassigned", fields: { n: unassigned } });
-    const clusters = found.map((cluster, i) => this.#accountOf(cluster, i === 0 ? ignored : [], withLines));
+    const programs = new Set(all.flatMap(({ server, parsed }) => (server ? [parsed.program] : [])));
+    // A whole journal also has the warnings of unrelated programs.
+    const ownerless = all.filter(
+      ({ server, parsed }) => !server && (programs.size === 0 || programs.has(parsed.program)),
+    );
+    const clusters = [
+      this.#accountOf(first, withLines, ignored, ownerless),
+      ...found.slice(1).map((cluster) => this.#accountOf(cluster, withLines, [], [])),
+    ];
     const hasInfo = all.some(({ parsed, fact }) => parsed.level === "info" || fact?.kind === "role");
     return { ...verdictOf(clusters, hasInfo), clusters, replay: withLines ? replayOf(all, offsets) : undefined };
   }
@@ -60,13 +70,20 @@ export class Importer {
     return [{ code: "unread", fields: { n, where } }];
   }
 
-  #accountOf(cluster: Cluster, ignored: readonly Phrase<Limit>[], withLines: boolean): ClusterAccount {
+  #accountOf(
+    cluster: Cluster,
+    withLines: boolean,
+    ignored: readonly Phrase<Limit>[],
+    ownerless: readonly Entry[],
+  ): ClusterAccount {
     const { servers } = cluster;
     for (const server of servers) fillTerms(server);
     const shifts = alignClocks(servers);
     const entries = interleave(servers);
     const elections = electionsOf(entries, servers);
     const spans = spansOf(entries, servers, elections);
+    const ownerOf = ({ server, parsed, file }: Entry): string =>
+      server?.name ?? (parsed.source || this.#names[file] || "log");
     return {
       system: cluster.system,
       id: cluster.id ?? null,
@@ -83,6 +100,7 @@ export class Importer {
       })),
       warnings: servers
         .flatMap(warningsOf)
+        .concat(frequentWarnings(entries.concat(ownerless), ownerOf))
         .map(({ phrase, evidence }) => ({ ...phrase, evidence: evidence.map((entry) => this.#lineOf(entry)) })),
       limits: [...ignored, ...limitsOf(cluster, entries, shifts)],
       lines: withLines ? entries.filter(isShown).map((entry) => this.#lineOf(entry)) : [],
@@ -157,7 +175,10 @@ function verdictOf(clusters: readonly ClusterAccount[], hasInfo: boolean): Pick<
     changes.some(({ to }) => to !== null) ||
     clusters.some(({ servers }) => servers.some(({ state }) => state === "leader"));
   if (hasLeader) return { outcome: "clean", headline: { code: "noChanges", fields: {} } };
-  const code = changes.length > 0 ? "noWinner" : hasInfo ? "noElection" : "noLeader";
+  if (clusters[0]?.system === unknownSystem)
+    return { outcome: "unchecked", headline: { code: "unknownFormat", fields: {} } };
+  const hasRetries = clusters.some(({ warnings }) => warnings.some((warning) => warning.code === "failedElections"));
+  const code = changes.length > 0 || hasRetries ? "noWinner" : hasInfo ? "noElection" : "noLeader";
   return { outcome: "unchecked", headline: { code, fields: {} } };
 }
 

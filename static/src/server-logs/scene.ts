@@ -88,7 +88,9 @@ export function sceneOf(all: readonly Entry[], previous?: Election, next?: Elect
     const entry = log[i] as Entry;
     if (exit !== undefined && entry.time > Math.max(exit.time, next?.entry.time ?? 0) + 3 * lookback) break;
     own.push(entry);
-    if (exit === undefined && entry.fact !== undefined && isExit(entry)) exit = entry;
+    // Other lines that say "deposed" lag behind Raft's own, and may be about an earlier term.
+    const isDeposed = entry === previous?.entry && entry.fact?.kind === "deposed";
+    if (exit === undefined && entry.fact !== undefined && (isDeposed || isExit(entry))) exit = entry;
   }
 
   const campaign = campaignOf(between, next?.entry.server ?? between.filter(isCampaign).at(-1)?.server, next);

@@ -65,7 +65,7 @@ test("a leader that went on logging is never called down", () => {
   assert.equal(story(read(own, other)).at(-1), "c3>b2 5 unreachable");
 });
 
-test("warnings are summed up over the whole log, without requests that failed or only read", () => {
+test("warnings are summed up over the whole log, and failed requests and reads are not slow writes", () => {
   const sync = (second: number, took: string): string =>
     etcd(second, `W | wal: sync duration of ${took}, expected less`);
   const request = (text: string): string => etcd(61, `W | etcdserver: ${text} took too long (1.04s) to execute`);
@@ -75,7 +75,12 @@ test("warnings are summed up over the whole log, without requests that failed or
       request('request "put" with result "error:etcdserver: leader changed"') +
       request('request "put" with result "size:4"'),
   );
-  assert.deepEqual(warnings(account), ["slowDisk 2 2.7 s", "slowApply 1 1 s", "refused 1 ", "other 1 "]);
+  assert.deepEqual(warnings(account), [
+    "slowDisk 2 2.7 s",
+    "slowApply 1 1 s",
+    "refused 1 ",
+    ...Array(3).fill("other 1 "),
+  ]);
   assert.ok(!notes(last(account)).includes("warnings "));
 });
 
