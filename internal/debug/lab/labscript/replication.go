@@ -46,12 +46,18 @@ func leaderRequests(s *server, followers ...*server) func(*labhost.Request) bool
 // follower can act on the request without timing out.
 func (c *cluster) replicate(s *server, followers []*server, duration time.Duration, pass func(*labhost.Request)) {
 	fits, term, wasConnected := leaderRequests(s, followers...), s.term(), false
+	why := checklist.Say(stoppedLeading, "server", s)
 	s.replies = map[int]int{}
 	duration += time.Duration(c.padding) * 2 * callTimeout // a leader may send one entry with each heartbeat
 	for start := s.Clock; s.Clock-start < duration; c.leap(s) {
 		for r := range s.taking(fits) {
+			to := c.servers[r.To]
+			clock, campaigns := to.Clock, len(to.campaigns)
 			pass(r)
-			c.tick(c.servers[r.To])
+			blocked := to.Clock - clock
+			if c.tick(to); blocked > callTimeout && len(to.campaigns) > campaigns {
+				why = checklist.Say("lab.seen.handlerBlocked", "server", to, "type", r.Type, "duration", blocked.Round(tick))
+			}
 		}
 		wasConnected = wasConnected || c.hearsMajority(s) && s.leads()
 	}
@@ -62,8 +68,11 @@ func (c *cluster) replicate(s *server, followers []*server, duration time.Durati
 	if wasConnected && c.hearsMajority(s) && !isDeposed {
 		panic(violation{"leader-stays", checklist.Say("lab.seen.abdicated", "server", s, "term", term)})
 	}
-	fail("lab.seen.stoppedLeading", "server", s)
+	panic(unmet(why))
 }
+
+// stoppedLeading is no fault in itself: the scenario may have let a follower time out.
+const stoppedLeading = "lab.seen.stoppedLeading"
 
 // hearsMajority is false whenever CheckQuorum may make a leader step down (dissertation §6.2). The first reply doesn't
 // count, because the leader may have given up on a request from before the step.

@@ -106,7 +106,7 @@ func (c *cluster) judge(line string, what, stray checklist.Text) checklist.Resul
 		return checklist.Result{Outcome: checklist.NotWritten, Reason: what}
 	case stray != nil:
 		return checklist.Result{Outcome: checklist.NotChecked, Reason: stray}
-	case strings.HasPrefix(line, "expect "):
+	case strings.HasPrefix(line, "expect ") && what[0].Key != stoppedLeading:
 		return checklist.Result{Outcome: checklist.Failed, Reason: what, Transcript: c.transcript}
 	}
 	return checklist.Result{Outcome: checklist.NotChecked, Reason: append(checklist.Say("lab.seen.stoppedAt", "step", line), what...)}
