@@ -22,11 +22,15 @@ export function drawLinks({ state, words }: Model, on: Stage): readonly Template
         <title>${label}</title>
         <line class="reach" stroke-width=${on.fitted ? 44 : 2 * linkReach} x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y} />
         <line class="halo" x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y} />
-        ${latency === undefined ? svg`<line class="wire" x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y} />` : wave(line)}
-        ${cutMark(line, cut)}
+        ${wire(line, cut, latency !== undefined)}
       </g>
     `;
   });
+}
+
+export function wire(line: Segment, state: LinkState, isSlow = false): TemplateResult {
+  const { from, to } = line;
+  return svg`${isSlow ? wave(line) : svg`<line class="wire" x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y} />`}${cutMark(line, state)}`;
 }
 
 /** A slow link is wavy, so that it looks longer. */

@@ -1,4 +1,4 @@
-// One server on the ring: a disc in its role's color, its timer around it, and a candidate's votes around that.
+// What the ring shows of a server in a run: its term, its description for screen readers, and a candidate's votes.
 
 import { nothing, svg, type TemplateResult } from "lit-html";
 
@@ -7,6 +7,7 @@ import type { Server, ServerName } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { standingName } from "../../words/labels";
 import type { Model } from "../model";
+import { serverShape } from "../picture/server";
 import { opener } from "../shared/menu-opener";
 import { type RingFitter, type Standing, sceneOf } from "../stage/staging";
 import { widthOf } from "./boxes";
@@ -25,36 +26,19 @@ export function drawServer(model: Model, on: Stage, standing: Standing, fitter?:
   const name =
     term === "" || usual.startsWith(`${server.server} ${term}`) ? usual : describe(server, condition, words, term);
   const label = [name, ...((scene && fitter?.describe(server, model, scene)) ?? [])].join(words.t("ui.ring.comma"));
-  const menu = opener({ kind: "server", server: server.server });
-  return svg`
-    <g
-      class="server ${server.role} ${server.status} ${stale ? "stale" : ""}"
-      ?data-selected=${server.server === model.selected}
-      data-server=${server.server}
-      data-role=${server.role}
-      data-term=${server.currentTerm}
-      data-status=${server.status}
-      data-membership=${condition.membership}
-      transform="translate(${at.x} ${at.y})"
-      role="button"
-      tabindex="0"
-      aria-haspopup="menu"
-      aria-label=${label}
-      @click=${menu}
-      @keydown=${menu}
-      @contextmenu=${menu}
-    >
-      <circle class="halo" r=${on.radius + (small ? 4 : 8)} />
-      ${server.role === "leader" ? svg`<circle class="ripple" r=${on.radius} />` : nothing}
-      <circle class="track" r=${on.radius - (small ? 1 : 0)} />
-      <path class="timer" />
-      <circle class="disc" r=${inner} />
-      ${server.role === "leader" ? svg`<circle class="inner" r=${inner - 3.5} />` : nothing}
-      ${server.status === "crashed" ? svg`<path class="cracks" transform="scale(${inner / 36})" d="M-24-24L24 24M24-24L-24 24" />` : nothing}
-      ${isCandidate(server) && !on.fitted ? votes(server, electorate(server, model.state), on.radius + 8) : nothing}
-      <text class="name" y=${term === "" ? 6 : -1}>${server.server}</text> <text class="term" y=${small ? 12 : 15}>${term}</text>
-    </g>
-  `;
+  const look = {
+    name: server.server,
+    role: server.role,
+    status: server.status,
+    term: server.currentTerm,
+    membership: condition.membership,
+    selected: server.server === model.selected,
+    detail: term,
+    label,
+    stale,
+    around: isCandidate(server) && !on.fitted ? votes(server, electorate(server, model.state), on.radius + 8) : nothing,
+  };
+  return serverShape(look, { at, radius: on.radius, small }, opener({ kind: "server", server: server.server }));
 }
 
 /** Term 0 means that nothing has happened yet, so a newcomer's first picture has only names. */

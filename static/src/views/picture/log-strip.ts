@@ -1,0 +1,78 @@
+// The small log under a server on the ring. All servers share their columns, so a missing entry looks like a gap.
+
+import { nothing, svg, type TemplateResult } from "lit-html";
+import { keyed } from "lit-html/directives/keyed.js";
+
+import { termColour } from "../../words/labels";
+import { clipped, widthOf } from "../ring/boxes";
+import type { Point } from "../ring/geometry";
+
+export type LogEntry = {
+  /** It gives the color. An entry of term 0 is gray. */
+  readonly term: number;
+  /** The default is the term. */
+  readonly text?: string | undefined;
+  readonly committed?: boolean | undefined;
+  /** It was overwritten or deleted. */
+  readonly struck?: boolean | undefined;
+  readonly marked?: boolean | undefined;
+};
+
+export type StripColumn = { readonly index: number; readonly x: number; readonly width: number };
+
+/** A crowded ring only has room for bars without text or indexes. */
+export type Strip = { readonly columns: readonly StripColumn[]; readonly width: number; readonly labeled: boolean };
+
+export const stripHeight = { labeled: 33, bars: 11 };
+
+const gap = 3;
+const textSize = 12;
+
+/** The classes that give an entry its look, in a strip and in a table. */
+export function entryLook({ term, committed, struck, marked }: LogEntry): string {
+  return `${term > 0 ? termColour(term) : "t0"} ${committed ? "committed" : "uncommitted"}${struck ? " struck" : ""}${marked ? " marked" : ""}`;
+}
+
+/** fitStrip takes as many indexes up to `last` as fit in a width. `entriesAt` returns every server's entry at an index. */
+export function fitStrip(
+  [first, last]: readonly [number, number],
+  room: number,
+  entriesAt?: (index: number) => readonly (LogEntry | undefined)[],
+  widest = room,
+): Strip {
+  const fromRight: StripColumn[] = [];
+  let used = -gap;
+  for (let index = last; index >= first; index--) {
+    const texts = entriesAt?.(index).map((entry) => entry?.text ?? entry?.term ?? "");
+    const needs = texts ? Math.max(...[...new Set([index, ...texts])].map((text) => widthOf(`${text}`, textSize))) : 5;
+    const width = Math.min(widest, room, Math.ceil(needs) + (needs > 20 ? 6 : 3));
+    if (used + gap + width > room) break;
+    used += gap + width;
+    fromRight.push({ index, width, x: -used });
+  }
+  const columns = fromRight.reverse().map((column) => ({ ...column, x: column.x + used }));
+  return { columns, width: Math.max(0, used), labeled: entriesAt !== undefined };
+}
+
+/** `top` is the middle of the strip's upper edge. */
+export function logStrip(
+  server: string,
+  { columns, width: whole, labeled }: Strip,
+  top: Point,
+  entryAt: (index: number) => LogEntry | undefined,
+): TemplateResult {
+  const [height, corner] = labeled ? [20, 5] : [stripHeight.bars, 2.5];
+  const cell = ({ index, x, width }: StripColumn): TemplateResult => {
+    const entry = entryAt(index);
+    const text = entry && clipped(entry.text ?? `${entry.term || ""}`, textSize, width - 2);
+    // The key restarts the animation with which an entry arrives.
+    const box = keyed(entry?.term, svg`<rect width=${width} height=${height} rx=${corner} />`);
+    return svg`
+      <g class=${entry ? `tail-entry ${entryLook(entry)}` : "tail-gap"} data-at=${index} data-committed=${entry ? entry.committed === true : nothing} transform="translate(${x})">
+        ${box}
+        ${entry?.struck ? svg`<path d="M-2 ${height + 1}L${width + 2}-1" />` : nothing}
+        ${labeled ? svg`<text x=${width / 2} y="14">${text}</text> <text class="index" x=${width / 2} y="32">${index}</text>` : nothing}
+      </g>`;
+  };
+  return svg`<g class="log-tail" data-of=${server} transform="translate(${top.x - whole / 2} ${top.y})">${columns.map(cell)}</g>`;
+}

@@ -1,0 +1,59 @@
+// One server: a disc in its role's color, with a track for its timer. Every picture of a cluster draws it from plain data.
+
+import { html, nothing, svg, type TemplateResult } from "lit-html";
+
+import type { Role, Server } from "../../wire/protocol";
+import type { Point } from "../ring/geometry";
+
+export type ServerLook = {
+  readonly name: string;
+  /** A server whose role is unknown is an outline. */
+  readonly role?: Role | undefined;
+  readonly status?: Server["status"] | undefined;
+  /** The line below the name, such as "term 2". */
+  readonly detail?: string | undefined;
+  /** For screen readers. */
+  readonly label?: string | undefined;
+  readonly mark?: "accent" | "danger" | undefined;
+  /** Whether it still thinks it's the leader although a later term has one. */
+  readonly stale?: boolean | undefined;
+  readonly selected?: boolean;
+  readonly term?: number;
+  readonly membership?: string;
+  /** Drawn around the disc, such as a candidate's votes. */
+  readonly around?: unknown;
+};
+
+export type Seat = { readonly at: Point; readonly radius: number; readonly small: boolean };
+
+/** With `open`, the server is a menu button, and `open` gets its click, keydown and contextmenu events. */
+export function serverShape(
+  server: ServerLook,
+  { at, radius, small }: Seat,
+  open?: (event: Event) => void,
+): TemplateResult {
+  const { name, role, status = "up", detail = "" } = server;
+  const inner = radius - (small ? 4.5 : 8);
+  return svg`
+    <g class="server ${role ?? "learner"} ${status} ${server.stale ? "stale" : ""}" ?data-selected=${server.selected}
+      data-server=${name} data-role=${role ?? nothing} data-term=${server.term ?? nothing} data-status=${status}
+      data-membership=${server.membership ?? nothing} data-mark=${server.mark ?? nothing} transform="translate(${at.x} ${at.y})"
+      role=${open ? "button" : "img"} tabindex=${open ? 0 : nothing} aria-haspopup=${open ? "menu" : nothing}
+      aria-label=${server.label ?? name} @click=${open} @keydown=${open} @contextmenu=${open}>
+      <circle class="halo" r=${radius + (small ? 4 : 8)} />
+      ${role === "leader" ? svg`<circle class="ripple" r=${radius} />` : nothing}
+      <circle class="track" r=${radius - (small ? 1 : 0)} />
+      <path class="timer" />
+      <circle class="disc" r=${inner} />
+      ${role === "leader" ? svg`<circle class="inner" r=${inner - 3.5} />` : nothing}
+      ${status === "crashed" ? svg`<path class="cracks" transform="scale(${inner / 36})" d="M-24-24L24 24M24-24L-24 24" />` : nothing}
+      ${server.around}
+      <text class="name" y=${detail === "" ? 6 : -1}>${name}</text> <text class="term" y=${small ? 12 : 15}>${detail}</text>
+    </g>`;
+}
+
+/** A server on its own, next to text that describes it. */
+export function serverIcon(server: ServerLook): TemplateResult {
+  const seat = { at: { x: 0, y: 0 }, radius: 29, small: true };
+  return html`<svg class="server-icon ring small" viewBox="-30 -30 60 60" aria-hidden="true">${serverShape(server, seat)}</svg>`;
+}
