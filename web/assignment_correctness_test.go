@@ -200,7 +200,7 @@ func guess(r *rand.Rand, kind string, q practice.Question) any {
 	for _, f := range q.Fields {
 		given[f.Name] = f.Options[r.IntN(len(f.Options))].ID
 	}
-	switch strings.TrimSuffix(kind, "-v2") {
+	switch practice.FamilyOf(kind) {
 	case "break-it":
 		return map[string]any{"moves": []string{fmt.Sprint("restart S", 1+r.IntN(3))}}
 	case "possible-reads":

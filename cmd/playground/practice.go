@@ -18,7 +18,7 @@ const practiceUsage = `Usage: playground practice KIND [options]
        playground practice -list
 
 Prints exercises with their answers. A kind, level and seed give the same exercise on every machine and in every release.
-A name that ends in -v2 is the newer generator of that kind, which the practice pages use.
+A name that ends in -v2 or -v3 is a newer generator. The practice pages use the newest one.
 
 Examples:
   playground practice who-can-win

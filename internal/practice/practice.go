@@ -12,7 +12,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"raftplayground/raft"
@@ -73,7 +72,12 @@ type Kind struct {
 }
 
 // Family returns the kind's name without its version.
-func (k Kind) Family() string { return strings.TrimSuffix(k.Name, "-v"+strconv.Itoa(k.Since)) }
+func (k Kind) Family() string { return FamilyOf(k.Name) }
+
+// FamilyOf returns the name of a kind without its version.
+func FamilyOf(kind string) string {
+	return strings.TrimSuffix(strings.TrimRight(kind, "0123456789"), "-v")
+}
 
 // Title returns the kind's name for learners.
 func (k Kind) Title(p *i18n.Printer) string { return p.T("exercise.kind." + k.Family()) }

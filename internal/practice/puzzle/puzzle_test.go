@@ -216,7 +216,7 @@ func TestMarks(t *testing.T) {
 			turn := e.Turns[0]
 			q := turn.Question
 			texts := []string{q.Title, q.Prompt, q.Labels["before"], q.Labels["after"], e.Misconception.Text(p), e.Idea.Title(p)}
-			answers := strategies(strings.TrimSuffix(e.Kind, "-v2"), q)
+			answers := strategies(practice.FamilyOf(e.Kind), q)
 			answers["the right answer"] = turn.Answer
 			for name, answer := range answers {
 				mark, err := turn.Mark(encode(answer))

@@ -49,7 +49,7 @@ func Check(line []byte) error {
 		"who-can-win": checkWinners, "safe-entries": checkSafeEntries, "possible-logs": checkPossibleLogs,
 		"linearizable": checkHistory, "safe-change": checkChange, "paxos-value": checkBallots,
 		"break-it": checkSequence, "possible-reads": checkReads,
-	}[strings.TrimSuffix(e.Kind, "-v2")]
+	}[strings.TrimSuffix(strings.TrimRight(e.Kind, "0123456789"), "-v")]
 	switch {
 	case !ok:
 		return fmt.Errorf("there is no checker for the kind %q", e.Kind)
