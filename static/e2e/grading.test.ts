@@ -178,7 +178,7 @@ test("nothing is graded unseen in a short frame, and the teacher can grant a poi
   };
   for (const twice of [doubleClick, doubleTap]) {
     await lookAtChoices();
-    await frame.locator(".answer [aria-pressed]").first().tap();
+    await frame.locator(".exercise footer [aria-pressed]").first().tap();
     await submit.tap();
     await marked(frame);
     await next.scrollIntoViewIfNeeded();

@@ -14,7 +14,7 @@ const phone = { viewport: { width: 360, height: 640 }, hasTouch: true };
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
 async function fitsTheScreen(page: Page): Promise<void> {
-  const box = await page.locator(".answer .actions").boundingBox();
+  const box = await page.locator(".exercise footer .actions").boundingBox();
   assert.ok(box !== null && box.y + box.height <= 640, "the buttons are below the fold");
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
 }

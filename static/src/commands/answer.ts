@@ -10,7 +10,6 @@ import type { Question } from "./question";
 const command = (value: unknown): value is Command => typeof value === "object" && value !== null && "do" in value && typeof value.do === "string";
 
 const citation = record({ seq: number, at: number });
-export type Citation = Of<typeof citation>;
 
 const evidence = { events: list(citation), labels: list(text), remedies: list(command), deeds: list(text) };
 

@@ -1,18 +1,18 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
+import { button } from "../views/card";
 import { address, isExported } from "../wire/address";
 import type { Translator } from "../words/i18n";
 import type { Card } from "./api";
 
-/** A button. A disabled one stays focusable, so that a screen reader finds it. */
 export function press(label: string, action: () => void, look = "", disabled = false): TemplateResult {
   // The first click of a double click may have put another button under the mouse.
-  const click = ({ detail, pointerType }: PointerEvent): void => {
-    if (!disabled && (detail <= 1 || pointerType === "touch")) action();
-  };
-  return html`<button class="press ${look}" type="button" aria-disabled=${disabled ? "true" : nothing}
-    @click=${click}>${label}</button>`;
+  return button(
+    { label, press: action, disabled },
+    look,
+    ({ detail, pointerType }) => detail <= 1 || pointerType === "touch",
+  );
 }
 
 /** A button that selects an answer without submitting it. */

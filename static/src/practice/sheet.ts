@@ -3,6 +3,7 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
+import { card, type Tone, toneMark } from "../views/card";
 import type { Translator } from "../words/i18n";
 import type { ExerciseID, Mark } from "./api";
 import { familyOf } from "./api";
@@ -54,26 +55,21 @@ export function sheet(id: ExerciseID, marked: Turn, frame: Frame): TemplateResul
   </article>`;
 }
 
-/**
- * The contents of a frame. The card is in two parts on one background, because an answer can start in the picture, and the
- * keyboard has to get there before it reaches the button that submits.
- */
+/** The contents of a frame: the card, with the picture between its question and its answer. */
 export function framed(
   header: unknown,
   title: string,
-  text: unknown,
+  body: unknown,
   figure: unknown,
-  answer: unknown,
+  footer: unknown,
+  tone?: Tone,
 ): TemplateResult {
-  return html`<div class="card backdrop"></div>
-    <div class="ask"><header>${header}</header><h2 tabindex="-1">${title}</h2>${text}</div>
-    <div class="figure">${figure}</div>
-    <div class="answer">${answer}</div>`;
+  return card({ header, title, tone, body, figure: figure ?? nothing, footer });
 }
 
 function verdict(mark: Mark, isKey: boolean, { t }: Translator): TemplateResult {
   const { right, reason, rule, cost, belief, accepted, key } = mark;
-  const heading = html`<h3><i aria-hidden="true">${right ? "✓" : "✕"}</i>${t(right ? "ui.practice.right" : "ui.practice.wrong")}</h3>`;
+  const heading = html`<h3>${toneMark(right ? "right" : "wrong")}${t(right ? "ui.practice.right" : "ui.practice.wrong")}</h3>`;
   // A rule and its cost already say what the misconception would, and a phone has no room for all three.
   const asides = cost === undefined ? [rule, !isKey && belief && t("ui.practice.belief", { belief })] : [rule, cost];
   return html`<div class="marking" tabindex="-1">

@@ -147,7 +147,7 @@ export class Sitting {
     this.draw();
     this.#element.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
     // On a phone, a verdict can push the buttons off the screen, and a new question or a run starts with its picture.
-    const target = this.#element.querySelector(selector.endsWith("h2") ? selector.replace("h2", ".figure") : ".answer");
+    const target = this.#element.querySelector(selector.endsWith("h2") ? selector.replace("h2", ".figure") : "footer");
     if (parent === window) target?.scrollIntoView({ block: "nearest" });
   }
 

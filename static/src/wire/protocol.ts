@@ -78,7 +78,6 @@ const ground = record({ what: text, from: number }, { rule: text, server: text, 
 export type Ground = Of<typeof ground>;
 
 const hardState = record({ currentTerm: number }, { votedFor: text });
-export type HardState = Of<typeof hardState>;
 
 /** Who belongs to the cluster; while it is joint, votersOutgoing are the voters of the old configuration. */
 const configuration = record({ voters: list(text) }, { votersOutgoing: list(text), learners: list(text), learnersNext: list(text) });

@@ -6,7 +6,7 @@ import { html, nothing } from "lit-html";
 
 import { answered, bars, isOnQuestionCard, stepPoll } from "../../class/poll";
 import type { ClassCommand, Question, Teacher } from "../../wire/class";
-import type { Face } from "../lesson/card";
+import type { Face } from "../lesson/face";
 import type { StepContext } from "../lesson/step-faces";
 import type { Model } from "../model";
 import { barRow, inReadersLanguage, resultChip } from "./results";

@@ -2,7 +2,7 @@
 
 import { openExercises } from "../../lesson/closing-exercises";
 import { localHistory } from "../../lesson/saved-practice";
-import type { Face } from "./card";
+import type { Face } from "./face";
 import type { LessonContext } from "./lesson-faces";
 
 export class Exercises {

@@ -6,7 +6,8 @@ import type { html, nothing } from "lit-html";
 import { SeenChoices } from "../../browser/seen";
 import type { Lesson, Step } from "../../lesson/lesson";
 import type { Translator } from "../../words/i18n";
-import type { button, Face, Press } from "./card";
+import type { button, Press } from "../card";
+import type { Face } from "./face";
 
 /** This module loads on demand, so it gets what it shares with the page from the player instead of importing it. */
 type Host = {

@@ -11,8 +11,9 @@ import type { Progress } from "../../lesson/progress";
 import type { Review } from "../../lesson/review";
 import type { Saver } from "../../lesson/saver";
 import type { Translator } from "../../words/i18n";
-import type { Face, Press } from "./card";
-import { button } from "./card";
+import type { Press } from "../card";
+import { button } from "../card";
+import type { Face } from "./face";
 import { assignmentPath, frameLink, lessonLink, siteLink } from "./navigation";
 
 /** A card that is shown in place of the current one without moving the cluster. */

@@ -7,7 +7,7 @@ import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 import type { Deck, Framing } from "../../lesson/deck";
 import type { State } from "../../wire/protocol";
 import type { Model } from "../model";
-import type { Face } from "./card";
+import type { Face } from "./face";
 
 export type Head = Pick<Face, "title" | "tone" | "hides">;
 

@@ -17,13 +17,14 @@ import type { Source } from "../../lesson/saver";
 import { Saver } from "../../lesson/saver";
 import type { Pointer, Scene } from "../../lesson/scene";
 import { isWritten } from "../../run/logs";
+import type { Press } from "../card";
 import type { Model } from "../model";
 import { colorOf } from "../stage/colors";
 import { View } from "../view";
-import type { Face, Press } from "./card";
-import { card } from "./card";
 import { markControls, pressed } from "./controls-in-text";
 import { Exercises } from "./exercises";
+import type { Face } from "./face";
+import { lessonCard } from "./face";
 import { showFigure } from "./figure";
 import type { Cover, LessonContext } from "./lesson-faces";
 
@@ -112,7 +113,7 @@ export abstract class PlayerBase extends View {
     const contents = control
       ? () => this.setCover(this.cover?.kind === "contents" ? undefined : { kind: "contents" })
       : undefined;
-    return card(
+    return lessonCard(
       face,
       { lesson, step: index, done, contents, otherPicture: this.#otherPicture(face, current, words) },
       words,

@@ -25,11 +25,12 @@ import { packTrail, unpackTrail } from "../../lesson/trail";
 import { address, here } from "../../wire/address";
 import { checked } from "../../wire/json";
 import type { Command, Course } from "../../wire/protocol";
+import type { Press } from "../card";
+import { button, card } from "../card";
 import type { ClassBar } from "../class/bar";
 import type { Model } from "../model";
-import type { Face, Press, Tool } from "./card";
-import { button } from "./card";
 import { Certificate } from "./certificate";
+import type { Face, Tool } from "./face";
 import { followFigure } from "./figure";
 import type { Graded } from "./graded";
 import type { LessonContext } from "./lesson-faces";
@@ -528,10 +529,12 @@ function isSameCommand(a: Command, b: Command | undefined): boolean {
 /** The card of a session whose lesson or step has been removed. */
 function gone({ title }: Lesson, { words: { t } }: Model): TemplateResult {
   document.body.toggleAttribute("data-exploring", true);
-  return html`<section class="card" data-kind="gone">
-    <div class="body"><h2>${title}</h2><p class="prose changed">${t("ui.player.gone")}</p></div>
-    <footer>${siteLink("/lessons", t("ui.player.map"), "main")}</footer>
-  </section>`;
+  return card({
+    kind: "gone",
+    title,
+    body: html`<p class="prose changed">${t("ui.player.gone")}</p>`,
+    footer: siteLink("/lessons", t("ui.player.map"), "main"),
+  });
 }
 
 function changeNotice(lesson: Lesson, course: Course, { words: { t, list } }: Model): TemplateResult | typeof nothing {

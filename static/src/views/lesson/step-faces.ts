@@ -14,9 +14,11 @@ import { drawnStars, starsOf } from "../../lesson/progress";
 import type { Spot } from "../../lesson/spot";
 import { goalsReached, isSolved } from "../../lesson/task";
 import { commandLabel } from "../../words/command-label";
+import type { Press } from "../card";
+import { button } from "../card";
 import type { Model } from "../model";
-import type { Face, Item, Press } from "./card";
-import { button, checklist } from "./card";
+import type { Face, Item } from "./face";
+import { checklist } from "./face";
 import { answered, ownHeading, resultHeading } from "./outcomes";
 import { sketch } from "./plot";
 

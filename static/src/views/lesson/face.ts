@@ -1,4 +1,4 @@
-// The frame that every card of the lesson player shares: the lesson's title, the card's text, and a row of buttons.
+// What the lesson player puts on the card: the lesson's title, the card's text, and a row of buttons.
 
 import type { TemplateResult } from "lit-html";
 import { html, nothing, svg } from "lit-html";
@@ -6,16 +6,14 @@ import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 
 import type { Lesson } from "../../lesson/lesson";
 import type { Translator } from "../../words/i18n";
-
-export type Press = { readonly label: string; readonly press: () => void; readonly disabled?: boolean };
+import { button, card, type Press, type Tone } from "../card";
 
 /** What is on a card. */
 export type Face = {
   /** Identifies the kind of card for the style sheet. */
   readonly kind: string;
   readonly title: unknown;
-  /** Adds an icon to the title, so that color is not the only difference. */
-  readonly tone?: "right" | "wrong" | "missed" | "done" | "bad";
+  readonly tone?: Tone;
   /** What comes between the title and the text. */
   readonly lead?: unknown;
   /** What the picture leaves out while this card is shown. */
@@ -52,34 +50,19 @@ const icons = {
   skip: svg`<path d="m4 5 7 5-7 5zM15 5v10" />`,
 };
 
-const toneMarks = { right: "✓", wrong: "✕", missed: "!", done: "✓", bad: "!" };
-
-export function card(face: Face, heading: Heading, { t }: Translator): TemplateResult {
-  const { lang } = heading.lesson;
-  return html`
-    <section class="card" data-kind=${face.kind} data-tone=${face.tone ?? nothing} aria-label=${t("ui.player.card")}>
-      <header>${where(heading, t)}${heading.otherPicture === undefined ? nothing : button(heading.otherPicture, "plain picture")}</header>
-      <div class="body" aria-live="polite">
-        <h2 tabindex="-1">
-          ${face.tone === undefined ? nothing : html`<span class="tone" aria-hidden="true">${toneMarks[face.tone]}</span>`}
-          <span>${face.title}</span>
-        </h2>
-        ${face.lead ?? nothing}
-        ${face.text === undefined || face.text === "" ? nothing : html`<div class="prose" lang=${lang ?? nothing}>${unsafeHTML(face.text)}</div>`}
-        ${face.more ?? nothing}
-      </div>
-      <footer ?hidden=${!face.tools?.length && face.main === undefined && face.quiet === undefined}>
-        ${(face.tools ?? []).map(tool)}
-        ${face.main === undefined ? nothing : button(face.main, "main")}
-        ${face.quiet === undefined ? nothing : button(face.quiet, "quiet")}
-      </footer>
-    </section>
-  `;
-}
-
-export function button({ label, press, disabled = false }: Press, look = ""): TemplateResult {
-  return html`<button class="press ${look}" type="button" aria-disabled=${disabled ? "true" : nothing}
-    @click=${() => disabled || press()}>${label}</button>`;
+export function lessonCard(face: Face, heading: Heading, { t }: Translator): TemplateResult {
+  const { kind, title, tone, lead, text, more, tools = [], main, quiet } = face;
+  const prose = text && html`<div class="prose" lang=${heading.lesson.lang ?? nothing}>${unsafeHTML(text)}</div>`;
+  const buttons = html`${tools.map(tool)} ${main && button(main, "main")} ${quiet && button(quiet, "quiet")}`;
+  return card({
+    kind,
+    title,
+    tone,
+    label: t("ui.player.card"),
+    header: html`${where(heading, t)}${heading.otherPicture && button(heading.otherPicture, "plain picture")}`,
+    body: html` ${lead} ${prose} ${more}`,
+    footer: tools.length > 0 || main || quiet ? buttons : undefined,
+  });
 }
 
 function tool({ label, press, icon, disabled = false }: Tool): TemplateResult {

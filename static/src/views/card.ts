@@ -1,0 +1,57 @@
+// The card next to a picture, in the playground, lessons, practice and appeals. It draws plain data, and card.css styles it.
+
+import { html, nothing, type TemplateResult } from "lit-html";
+
+const toneMarks = { right: "✓", wrong: "✕", missed: "!", done: "✓", bad: "!" };
+
+/** It adds an icon to a title, so that color is not the only difference. */
+export type Tone = keyof typeof toneMarks;
+
+export type Card = {
+  readonly title: unknown;
+  readonly tone?: Tone | undefined;
+  /** Identifies the kind of card for style sheets. */
+  readonly kind?: string;
+  /** Makes the card a region whose body screen readers announce when it changes. */
+  readonly label?: string;
+  readonly header?: unknown;
+  readonly body?: unknown;
+  /** A picture in which an answer starts. The keyboard reaches it before the footer's buttons. */
+  readonly figure?: unknown;
+  readonly footer?: unknown;
+};
+
+export function card({ title, tone, kind, label, header, body, figure, footer }: Card): TemplateResult {
+  return html`<section class="card" data-kind=${kind ?? nothing} data-tone=${tone ?? nothing} aria-label=${label ?? nothing}>
+    <header>${header}</header>
+    <div class="body" aria-live=${label ? "polite" : nothing}>${cardTitle(title, tone)}${body}</div>
+    ${figure && html`<div class="figure">${figure}</div>`}
+    <footer ?hidden=${!footer}>${footer}</footer>
+  </section>`;
+}
+
+/** The playground's card arrives with the page, so its elements draw these parts one by one. */
+export function cardTitle(title: unknown, tone?: Tone): TemplateResult {
+  return html`<h2 tabindex="-1">${tone && toneMark(tone)}<span>${title}</span></h2>`;
+}
+
+export function toneMark(tone: Tone): TemplateResult {
+  return html`<span class="tone" data-mark=${tone} aria-hidden="true">${toneMarks[tone]}</span>`;
+}
+
+/** What has happened, oldest first. A look is a class that colors the line's dot, such as "vote" or "client". */
+export function storyLines(lines: readonly { readonly text: unknown; readonly look?: string }[]): TemplateResult {
+  return html`<ol class="story">${lines.map(({ text, look }) => html`<li class=${look ?? nothing}><span>${text}</span></li>`)}</ol>`;
+}
+
+export type Press = { readonly label: string; readonly press: () => void; readonly disabled?: boolean };
+
+/** A disabled button stays focusable, so that a screen reader finds it. `counts` can reject a click. */
+export function button(
+  { label, press, disabled }: Press,
+  look = "",
+  counts?: (click: PointerEvent) => boolean,
+): TemplateResult {
+  return html`<button class="press ${look}" type="button" aria-disabled=${disabled ? "true" : nothing}
+    @click=${(click: PointerEvent) => disabled || counts?.(click) === false || press()}>${label}</button>`;
+}
