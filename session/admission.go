@@ -27,6 +27,7 @@ type admission struct {
 	sessionRetry retryEstimator
 	viewerRetry  retryEstimator
 	warned       map[limitKey]Warning // the warnings that are in effect
+	scanDebt     int                  // the part of the last count of sessions that arrivals haven't paid for yet; see scanPerArrival
 }
 
 func newAdmission(limits Limits, log *slog.Logger, sessions *registry, overload *overloadDetector) *admission {

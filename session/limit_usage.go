@@ -60,8 +60,18 @@ func (ad *admission) warn(what limitKey, used, most int) {
 	}
 }
 
+// scanPerArrival is how many sessions a new one may cause to be counted, on average. Counting all of them for each
+// arrival would make a rush of visitors quadratic, just when the server is nearly full.
+const scanPerArrival = 100
+
 // warnOfSessions counts only sessions with viewers, since the others can be suspended. The caller holds mu.
 func (ad *admission) warnOfSessions(address string) {
+	if isNear(ad.sessions, ad.limits.Sessions) || address != "" && isNear(ad.perAddress[address], ad.limits.SessionsPerAddress) {
+		if ad.scanDebt -= scanPerArrival; ad.scanDebt > 0 {
+			return
+		}
+		ad.scanDebt = ad.sessions
+	}
 	used := ad.sessions
 	if isNear(used, ad.limits.Sessions) {
 		used = ad.watched("")
