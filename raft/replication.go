@@ -109,8 +109,8 @@ func (n *Node) windowFull(p *progress) bool {
 	return p.state == Replicating && (p.next-p.match > Index(n.opt.MaxInFlight) || p.window > 0 && p.next-p.match > p.window)
 }
 
-// initialWindow is how many entries a follower that is far behind gets before it must acknowledge some.
-const initialWindow = 64
+// initialRequests is how many full requests a follower that is far behind gets before it must acknowledge one.
+const initialRequests = 2
 
 // slowStart widens the window of a follower that has acknowledged the entries up to index, as TCP does. If one
 // request overtakes another, the follower refuses all that follow, and the leader sends them again. A window that
@@ -119,7 +119,7 @@ func (n *Node) slowStart(p *progress, index Index) {
 	switch {
 	case n.opt.EagerCatchUp:
 	case p.state != Replicating:
-		p.window = initialWindow
+		p.window = initialRequests * Index(n.opt.MaxEntriesPerAppend)
 	case p.window > 0:
 		p.window += index - p.match
 	}

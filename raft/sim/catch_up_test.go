@@ -25,6 +25,7 @@ func TestCatchingUpTakesLinearlyManyMessages(t *testing.T) {
 	for _, l := range []lag{
 		{name: "entries", config: `"maxBatch":2,"maxInFlight":16`, writes: 100},
 		{name: "entries with the default limits", config: `"maxBatch":0`, writes: 640, multiplied: true},
+		{name: "single entries", config: `"maxBatch":1`, writes: 15, multiplied: true},
 		{name: "snapshot", config: `"snapshotChunk":8`, writes: 20, snapshot: true, multiplied: true},
 		{name: "paxos", config: `"algorithm":"paxos"`, writes: 640, multiplied: true},
 	} {
