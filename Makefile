@@ -7,6 +7,9 @@ ifndef SIDE_BY_SIDE
 .NOTPARALLEL:
 endif
 
+# Where scripts/need-tools.sh installs Node.js if the system's is too old.
+export PATH := $(or $(XDG_CACHE_HOME),$(or $(HOME),/tmp)/.cache)/raft-playground/node/bin:$(PATH)
+
 # Compile as a release does, so that each package is compiled once for all of it. The race detector needs cgo.
 export CGO_ENABLED := 0
 export GOFLAGS += -trimpath
@@ -108,7 +111,7 @@ clean: ## remove npm packages and test output
 # The steps of make test, each of which can be run alone.
 
 .PHONY: setup
-setup: tools node-modules browsers ## install what the tests need: npm packages and, on Debian as root, Chromium and Firefox
+setup: browsers node-modules ## install what the tests need: npm packages and, on Debian as root, the browsers
 
 .PHONY: tools
 tools:
@@ -127,8 +130,7 @@ static/node_modules/.package-lock.json: static/package.json static/package-lock.
 
 .PHONY: browsers
 browsers:
-	@scripts/browser.sh chromium >/dev/null
-	@scripts/browser.sh firefox >/dev/null
+	@scripts/need-tools.sh browsers
 
 .PHONY: lint
 lint: check-format check-tidy vet check-cross staticcheck check-types ## formatting, vet, staticcheck, Biome and TypeScript type checks
@@ -136,7 +138,7 @@ lint: check-format check-tidy vet check-cross staticcheck check-types ## formatt
 .PHONY: check-format
 check-format:
 	$(call step,gofmt)
-	@files="$$(git ls-files --cached --others --exclude-standard '*.go' | grep -v '_templ\.go$$' | xargs -r gofmt -l)"; \
+	@files="$$(git ls-files --cached --others --exclude-standard '*.go' | grep -v '_templ\.go$$' | xargs gofmt -l)"; \
 	if [[ -n "$$files" ]]; then printf 'not formatted by gofmt:\n%s\n' "$$files" >&2; exit 1; fi
 
 .PHONY: check-tidy
@@ -209,12 +211,18 @@ test-unit: node-modules ## TypeScript's unit tests (ONLY=reducer for one file)
 	scripts/node.sh test src $(ONLY)
 
 .PHONY: test-browser
-test-browser: node-modules build build-race ## test the page in Chromium and Firefox against the real server (ONLY=network)
+test-browser: setup build build-race ## test the page in Chromium, Firefox and WebKit against the real server (ONLY=network, SHARD=1/2)
 	$(call step,browser tests)
 	$(in-browser) scripts/node.sh test e2e $(ONLY)
 
+.PHONY: test-times
+test-times: ## measure how long each file of browser tests takes, so that the processes get equal shares
+	rm -f static/.tests/times
+	PLAYGROUND_TIMES=.tests/times $(MAKE) test-browser
+	awk '{ sum[$$1] += $$2 } END { for (file in sum) print file, int(sum[file]) + 1 }' static/.tests/times | sort >static/e2e/seconds.txt
+
 .PHONY: test-release
-test-release: node-modules ## test a release archive and an install from a clone
+test-release: setup ## test a release archive and an install from a clone
 	$(call step,release tests)
 	$(in-browser) scripts/test-release.sh
 
@@ -237,7 +245,7 @@ build-race:
 
 .PHONY: fmt
 fmt: node-modules ## format Go and TypeScript
-	git ls-files --cached --others --exclude-standard '*.go' | grep -v '_templ\.go$$' | xargs -r gofmt -w
+	git ls-files --cached --others --exclude-standard '*.go' | grep -v '_templ\.go$$' | xargs gofmt -w
 	cd static && npm run --silent format
 
 # Aliases for scripts that use other names for these targets.

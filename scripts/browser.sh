@@ -1,13 +1,10 @@
 #!/usr/bin/env bash
-# Prints the path of a browser for the browser tests: $CHROMIUM or $FIREFOX if set, else the first one found. On Debian
-# as root it installs those that are missing, with the fonts for Chinese; elsewhere it says what to install.
+# Prints the path of a browser for the browser tests: $CHROMIUM or $FIREFOX if set, else the first one found.
 #
 #   browser.sh chromium         a whole Chromium
 #   browser.sh headless-shell   the same without what is around a page, which is faster; a whole one if there is none
 #   browser.sh firefox          the second engine
 set -euo pipefail
-
-packages=(chromium firefox-esr fonts-noto-cjk)
 
 main() {
   case ${1:-} in
@@ -15,9 +12,6 @@ main() {
     firefox) chosen FIREFOX ;;
     *) fail "usage: browser.sh chromium | headless-shell | firefox" ;;
   esac
-  if can_install && ! installed; then
-    install >&2
-  fi
   case $1 in
     headless-shell) command -v chromium-headless-shell || find_chromium ;;
     chromium) find_chromium ;;
@@ -37,12 +31,12 @@ chosen() {
 find_chromium() {
   command -v chromium || command -v chromium-browser || command -v google-chrome || command -v google-chrome-stable ||
     find_in /Applications/Chromium.app/Contents/MacOS/Chromium "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome" ||
-    fail "no Chromium found. Install it (Debian: apt-get install chromium fonts-noto-cjk; macOS: brew install --cask chromium) or set CHROMIUM to the path of one."
+    fail "no Chromium found. Run make setup, or set CHROMIUM to the path of one."
 }
 
 find_firefox() {
   command -v firefox-esr || command -v firefox || find_in /Applications/Firefox.app/Contents/MacOS/firefox ||
-    fail "no Firefox found. Install it (Debian: apt-get install firefox-esr; macOS: brew install --cask firefox) or set FIREFOX to the path of one."
+    fail "no Firefox found. Run make setup, or set FIREFOX to the path of one."
 }
 
 find_in() {
@@ -54,29 +48,6 @@ find_in() {
     fi
   done
   return 1
-}
-
-can_install() {
-  [[ $(id -u) == 0 && -f /etc/debian_version ]] && command -v apt-get >/dev/null
-}
-
-installed() {
-  [[ $(dpkg-query --show --showformat='${db:Status-Status}\n' "${packages[@]}" 2>/dev/null | grep -cx installed) == "${#packages[@]}" ]] &&
-    { command -v chromium-headless-shell >/dev/null || ! shell_known; }
-}
-
-# Not every Debian has it.
-shell_known() {
-  apt-cache show chromium-headless-shell >/dev/null 2>&1
-}
-
-install() {
-  apt-get update -qq
-  if shell_known; then
-    packages+=(chromium-headless-shell)
-  fi
-  echo "installing ${packages[*]}"
-  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${packages[@]}"
 }
 
 fail() {

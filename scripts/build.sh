@@ -4,7 +4,8 @@
 #
 #   build.sh FILE   for this system, or for GOOS and GOARCH; VERSION is what it says of itself (default: version.sh)
 set -euo pipefail
-file=$(realpath -m "${1:?usage: build.sh FILE}")
+file=${1:?usage: build.sh FILE}
+[[ $file == /* ]] || file=$PWD/$file
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 # The version names the commit. What Go would add to it depends on what else lies in the folder.

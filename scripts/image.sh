@@ -69,7 +69,7 @@ run_with_docker() {
     foreign) options=(--env PLAYGROUND_DATA=/data --mount type=tmpfs,destination=/data,tmpfs-mode=0755) ;;
   esac
   container=$(docker run --detach --read-only --cap-drop ALL --security-opt no-new-privileges \
-    --publish 127.0.0.1::8080 "${options[@]}" "$image")
+    --publish 127.0.0.1::8080 ${options[@]+"${options[@]}"} "$image")
 }
 
 find_port_with_docker() { port=$(docker port "$container" 8080/tcp | head -n 1 | sed 's/.*://'); }
@@ -108,8 +108,8 @@ build_with_buildah() {
   container=$(buildah --storage-driver vfs from --pull-never "$image")
   root=$(buildah --storage-driver vfs mount "$container")
   user=$(configured '{{.Docker.Config.User}}')
-  mapfile -t entrypoint < <(configured '{{range .Docker.Config.Entrypoint}}{{println .}}{{end}}')
-  mapfile -t health < <(configured '{{range .Docker.Config.Healthcheck.Test}}{{println .}}{{end}}')
+  read -r -a entrypoint < <(configured '{{range .Docker.Config.Entrypoint}}{{.}} {{end}}{{println}}')
+  read -r -a health < <(configured '{{range .Docker.Config.Healthcheck.Test}}{{.}} {{end}}{{println}}')
   [[ ${health[0]} == CMD ]] || fail "the health check of the image is not in exec form: ${health[*]}"
   [[ $(configured '{{range $path, $_ := .Docker.Config.Volumes}}{{println $path}}{{end}}') == /data ]] || fail "the image declares no volume /data"
   # What an engine does for a new volume: it takes over what the image has in its place.

@@ -1,32 +1,122 @@
 #!/usr/bin/env bash
-# Checks for the programs that building and testing need. On Debian as root it installs the missing ones, and elsewhere it
-# lists them and fails.
+# Checks for the programs that building and testing need. On Debian as root it installs the missing ones. Elsewhere it
+# lists all of them with the commands that install them, and fails.
 #
-#   need-tools.sh        what the generators and `make check` need
-#   need-tools.sh all    also the compilers of the examples, which `make test` runs
+#   need-tools.sh [GROUP...]   always what the generators and `make check` need, and also these groups:
+#                              browsers, integration (the examples' compilers and the proxies), or all
 set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")"
 
-# Each entry is a command and its Debian package. Go downloads the toolchain that go.mod asks for.
-needs=(go:golang-go git:git node:nodejs npm:npm "${CC:-cc}:gcc")
-if [[ ${1:-} == all ]]; then
-  needs+=(g++:g++ python3:python3 rustc:rustc javac:default-jdk-headless)
+# The Makefile puts this folder's bin first on PATH.
+private_node=${XDG_CACHE_HOME:-${HOME:-/tmp}/.cache}/raft-playground/node
+PATH=$private_node/bin:$PATH
+
+if [[ $(uname) == Darwin ]]; then
+  system=macos
+elif [[ -f /etc/debian_version ]]; then
+  system=debian
+else
+  system=other
 fi
 
-missing=()
-for need in "${needs[@]}"; do
-  command -v "${need%%:*}" >/dev/null || missing+=("${need##*:}")
-done
-
-if ((${#missing[@]})); then
-  if [[ $(id -u) != 0 || ! -f /etc/debian_version ]]; then
-    echo "Some programs are missing. On Debian, run: sudo apt-get install ${missing[*]}" >&2
-    exit 1
+main() {
+  survey "$@"
+  [[ -n $missing ]] || return 0
+  if [[ $system == debian && $(id -u) == 0 ]]; then
+    install_missing
+    survey "$@"
+    [[ -n $missing ]] || return 0
   fi
-  apt-get update -qq
-  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq ca-certificates "${missing[@]}"
-fi
-
-if (($(node --version | sed 's/^v\([0-9]*\).*/\1/') < 20)); then
-  echo "Node.js $(node --version) is too old. Install version 20 or newer." >&2
+  advise >&2
   exit 1
-fi
+}
+
+survey() {
+  missing='' apt='' brew=''
+  has go || lacks "Go 1.26" '' go
+  has git || lacks Git git git
+  has "${CC:-cc}" || lacks "a C compiler" "gcc libc6-dev" ''
+  has_node || lacks "Node.js 20.19 or later with npm" "$(debian_node)" node
+  if [[ " $* " =~ \ (all|browsers)\  ]]; then
+    has_browser chromium || lacks Chromium chromium google-chrome
+    has_browser firefox || lacks Firefox firefox-esr firefox
+    if [[ $system != macos ]]; then
+      has WebKitWebDriver || lacks WebKitWebDriver webkit2gtk-driver ''
+      has Xvfb || lacks Xvfb xvfb ''
+      [[ -n $(fc-list :lang=zh 2>/dev/null) ]] || lacks "a Chinese font" "fontconfig fonts-noto-cjk" ''
+    fi
+  fi
+  if [[ " $* " =~ \ (all|integration)\  ]]; then
+    has g++ || lacks g++ g++ ''
+    has python3 || lacks "Python 3" python3 python
+    has rustc || lacks Rust rustc rust
+    # macOS has a javac even without a JDK.
+    javac -version >/dev/null 2>&1 || lacks "a JDK" default-jdk-headless temurin
+    if [[ $system != debian ]]; then # on Debian, proxy.sh unpacks them without root
+      ./proxy.sh nginx >/dev/null 2>&1 || lacks nginx '' nginx
+      ./proxy.sh caddy >/dev/null 2>&1 || lacks Caddy '' caddy
+    fi
+  fi
+}
+
+# lacks NAME DEBIAN-PACKAGES HOMEBREW-PACKAGE
+lacks() {
+  missing=${missing:+$missing, }$1 apt=$apt${2:+ $2} brew=$brew${3:+ $3}
+}
+
+has() { command -v "$1" >/dev/null; }
+
+has_browser() { ./browser.sh "$1" >/dev/null 2>&1; }
+
+has_node() {
+  has npm && node -e 'const [a, b] = process.versions.node.split("."); process.exit(a * 1000 + Number(b) < 20019 ? 1 : 0)' 2>/dev/null
+}
+
+# debian_node prints the Node.js packages, if they are new enough. Debian 12 has version 18.
+debian_node() {
+  if grep -qsE '^(1[3-9]|[2-9][0-9])\.' /etc/debian_version; then echo nodejs npm; fi
+}
+
+install_missing() {
+  echo "Installing: $missing"
+  apt-get update -qq
+  # The headless shell is faster than a whole Chromium, but not every release has it.
+  if [[ $apt == *chromium* ]] && apt-cache show chromium-headless-shell >/dev/null 2>&1; then
+    apt="$apt chromium-headless-shell"
+  fi
+  # shellcheck disable=SC2086 # a list of packages
+  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends ca-certificates curl $apt
+  has_node || install_node || echo "Couldn't install Node.js in $private_node." >&2
+  hash -r
+}
+
+# install_node leaves the system's Node.js alone.
+install_node() {
+  rm -rf "$private_node"
+  if has micromamba; then
+    micromamba create --yes --quiet --prefix "$private_node" --channel conda-forge 'nodejs>=20.19,<21'
+    return
+  fi
+  local version=v20.20.2 arch
+  arch=$(dpkg --print-architecture)
+  mkdir -p "$private_node"
+  curl --fail --silent --show-error "https://nodejs.org/dist/$version/node-$version-linux-${arch/amd64/x64}.tar.gz" |
+    tar -xz --no-same-owner --strip-components 1 -C "$private_node"
+}
+
+advise() {
+  echo "These programs are missing: $missing."
+  case $system in
+    macos)
+      [[ $missing != *"C compiler"* && $missing != *g++* ]] || echo "Run: xcode-select --install"
+      [[ -z $brew ]] || echo "Run: brew install$brew"
+      return
+      ;;
+    debian) [[ -z $apt ]] || echo "Run: sudo apt-get update && sudo apt-get install$apt" ;;
+    other) echo "Install them with your system's package manager." ;;
+  esac
+  has go || echo "Install Go from https://go.dev/dl/."
+  has_node || [[ $apt == *nodejs* ]] || echo "Install Node.js from https://nodejs.org/en/download, because your system's package may be too old."
+}
+
+main "$@"

@@ -2,7 +2,7 @@
 # Runs TypeScript in Node, which can't by itself: bundles it first.
 #
 #   node.sh test FOLDER [NAME]   FOLDER's *.test.ts with Node's own test runner, or only NAME.test.ts; TESTS is an expression
-#                                that the names of tests have to match
+#                                that the names of tests have to match, and SHARD=1/2 runs the first of two halves
 #   node.sh run FILE             a program
 #
 # Paths are under static/, which is the working directory too. Packages stay outside the bundles, which is
@@ -11,16 +11,17 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../static"
 
 main() {
-  local verb=$1 what=$2 name=${3:-*} sources
+  local verb=$1 what=$2 name=${3:-*} sources=() file
   case $verb in
     test)
-      mapfile -t sources < <(find "$what" -name "$name.test.ts" | sort)
+      while read -r file; do sources+=("$file"); done < <(find "$what" -name "$name.test.ts" | sort)
       ((${#sources[@]})) || fail "static/$what holds no $name.test.ts"
       if ((${#sources[@]} > groups)); then group "${sources[@]}"; else bundle "$what" "${sources[@]}"; fi
-      mapfile -t sources < <(find "$out" -name '*.test.mjs' | sort)
+      sources=()
+      while read -r file; do sources+=("$file"); done < <(find "$out" -name '*.test.mjs' | sort)
       # Node would leave a core free, which of two is half the machine. One more than there are fills the time in which tests wait.
       exec node --enable-source-maps --test --test-concurrency="$(($(getconf _NPROCESSORS_ONLN) + 1))" --test-reporter=spec \
-        ${TESTS:+--test-name-pattern="$TESTS"} "${sources[@]}"
+        ${SHARD:+--test-shard="$SHARD"} ${TESTS:+--test-name-pattern="$TESTS"} "${sources[@]}"
       ;;
     run)
       bundle "$(dirname "$what")" "$what"
@@ -33,19 +34,19 @@ main() {
 # So many processes share the files: each that starts costs what a few tests do, a browser and a program of its own included.
 groups=6
 
-# group FILE... deals the files out, as much text to each, and bundles each group as one. Files whose suites ask for the same setting
-# follow each other, so that few processes need another browser or program.
+# group FILE... deals the files out, as many measured seconds to each group, and bundles each group as one. Files whose suites ask
+# for the same setting follow each other, so that few processes need another browser or program.
 group() {
-  local entries=.tests/groups.$$ all dealt=0 size file name
+  local entries=.tests/groups.$$ file
   mkdir -p "$entries"
-  all=$(cat "$@" | wc -c)
-  while read -r size file; do
-    name=group-$((dealt * groups / all))
-    # The file that plays the whole course is short but slow, so it gets its own process, which starts first.
-    if [[ $file == e2e/course.test.ts ]]; then name=course; fi
-    printf 'import "../../%s";\n' "$file" >>"$entries/$name.test.ts"
-    dealt=$((dealt + size))
-  done < <(for file in "$@"; do echo "$(grep -om 1 '\bsuite(.*' "$file" || echo none) $(wc -c <"$file") $file"; done | LC_ALL=C sort -r | awk '{ print $(NF - 1), $NF }')
+  for file in "$@"; do echo "$(grep -om 1 '= suite(.*' "$file" || echo none) $file"; done | LC_ALL=C sort -r |
+    awk -v groups="$groups" -v entries="$entries" '
+      NR == FNR { measured[$1] = $2; next }
+      { files[FNR] = $NF; total += seconds[FNR] = ($NF in measured) ? measured[$NF] : 20 }
+      END {
+        for (i = 1; i in files; dealt += seconds[i++])
+          printf "import \"../../%s\";\n", files[i] > (entries "/group-" int((dealt + seconds[i] / 2) * groups / total) ".test.ts")
+      }' e2e/seconds.txt -
   bundle "$entries" "$entries"/*.ts
   rm -r "$entries"
 }

@@ -11,11 +11,10 @@ unpacked=${XDG_CACHE_HOME:-${HOME:-/tmp}/.cache}/raft-playground/proxies
 main() {
   local name=${1:-}
   case $name in
-    nginx) program=usr/sbin/nginx ;;
-    caddy) program=usr/bin/caddy ;;
+    nginx) program=usr/sbin/nginx variable=NGINX ;;
+    caddy) program=usr/bin/caddy variable=CADDY ;;
     *) fail "usage: proxy.sh nginx | caddy" ;;
   esac
-  local variable=${name^^}
   if [[ -n ${!variable:-} ]]; then
     [[ -x ${!variable} ]] || fail "$variable=${!variable} is not an executable file"
     echo "${!variable}"
@@ -24,7 +23,7 @@ main() {
   PATH=$PATH:/usr/sbin command -v "$name" && return
   if [[ ! -x $unpacked/$program ]]; then
     if [[ ! -f /etc/debian_version ]] || ! command -v apt-get >/dev/null; then
-      echo "no $name found. Install it (Debian: apt-get install $name; macOS: brew install $name) or set $variable to the path of one." >&2
+      echo "no $name found. Install it, or set $variable to the path of one." >&2
       exit 3
     fi
     unpack "$name" >&2

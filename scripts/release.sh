@@ -6,7 +6,8 @@
 #
 # The same commit and the same Go give the same bytes. TO names another folder than dist.
 set -euo pipefail
-to=$(realpath -m "${TO:-$(dirname "${BASH_SOURCE[0]}")/../dist}")
+to=${TO:-$(dirname "${BASH_SOURCE[0]}")/../dist}
+[[ $to == /* ]] || to=$PWD/$to
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 systems=("$@")

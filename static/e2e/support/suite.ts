@@ -2,7 +2,7 @@
 // context that remembers nothing for each test, and the watch over all of them.
 
 import assert from "node:assert/strict";
-import { mkdir } from "node:fs/promises";
+import { appendFile, mkdir } from "node:fs/promises";
 import { after, test as nodeTest } from "node:test";
 import type { Browser, BrowserContextOptions } from "playwright-core";
 import { noViolationsAtTheEnd } from "./axe";
@@ -16,6 +16,9 @@ import { PATIENCE } from "./stream";
 import { Visit } from "./visit";
 
 const FAILURES = ".tests/failures";
+
+/** Where each test reports its duration, for `make test-times`. */
+const TIMES = process.env["PLAYGROUND_TIMES"];
 
 /** Only against a test that would never end: what it waits for has a limit each. */
 const LONGEST = 10 * PATIENCE;
@@ -89,8 +92,10 @@ function kept<K, T>(all: Map<K, Promise<T>>, key: K, make: () => Promise<T>): Pr
 
 /** suite gives the test function of a file. */
 export function suite(setting: Setting = {}): (name: string, body: (stage: Stage) => Promise<void>) => void {
+  const file = /e2e\/[\w-]+\.test\.ts/.exec(new Error().stack ?? "")?.[0];
   return (name, body) => {
     nodeTest(name, { timeout: LONGEST }, async () => {
+      const start = performance.now();
       const [program, contexts] = await Promise.all([programOf(setting), contextsOf(setting)]);
       const visits: Visit[] = [];
       const visit: Stage["visit"] = async (url = program.url, options) => {
@@ -125,6 +130,7 @@ export function suite(setting: Setting = {}): (name: string, body: (stage: Stage
         throw error;
       } finally {
         await Promise.all(visits.map((opened) => opened.close()));
+        if (TIMES !== undefined) await appendFile(TIMES, `${file} ${(performance.now() - start) / 1000}\n`);
       }
     });
   };
