@@ -1,0 +1,39 @@
+# Builds the archives and the container image from a tag, and attaches them to a draft release.
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
+  release:
+    needs: test
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the version comes from git describe
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: go.mod
+      - run: make release image
+      - name: Save the image for docker load
+        shell: bash
+        working-directory: dist
+        run: |
+          file="raft-playground-$GITHUB_REF_NAME-image.tar.gz"
+          docker save raft-playground | gzip >"$file"
+          sha256sum "$file" >>SHA256SUMS
+      - run: gh release create "$GITHUB_REF_NAME" dist/* --draft --verify-tag --generate-notes
+        env:
+          GH_TOKEN: ${{ github.token }}

@@ -1,0 +1,45 @@
+# The steps of `make test`, as parallel jobs.
+name: Test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-latest
+    # On Debian as root, the scripts install what the tests need.
+    container:
+      image: golang:1.26-trixie
+      options: --init --shm-size=2g
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: Lint and unit tests, targets: lint check-generated test-unit, tools: "" }
+          - { name: Go, targets: test-go, tools: integration }
+          - { name: "etcd, NATS and release", targets: test-etcd test-nats test-release, tools: all }
+          - { name: Browser 1, targets: test-browser SHARD=1/2, tools: all }
+          - { name: Browser 2, targets: test-browser SHARD=2/2, tools: all }
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # The checkout belongs to the runner's user, not to the container's.
+      - run: git config --global --add safe.directory '*'
+      - run: scripts/need-tools.sh ${{ matrix.tools }}
+      - run: make ${{ matrix.targets }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: screenshots-${{ strategy.job-index }}
+          path: static/.tests/failures
+          include-hidden-files: true
+          if-no-files-found: ignore
