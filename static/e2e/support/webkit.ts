@@ -17,7 +17,7 @@ export async function inWebKit(body: (driver: WebDriver) => Promise<void>): Prom
   });
   const [display] = await once(screen.stdout, "data", { signal: AbortSignal.timeout(PATIENCE) });
   const env = {
-    ...process.env,
+    ...(process.env as Record<string, string>),
     DISPLAY: `:${String(display).trim()}`,
     GDK_BACKEND: "x11",
     WEBKIT_DISABLE_COMPOSITING_MODE: "1",
