@@ -215,7 +215,7 @@ func (c *column) post(ctx context.Context, d delivery, s score, submitted time.T
 	if err != nil {
 		return err
 	}
-	canvas := map[string]any{"prioritize_non_tool_grade": true} // a grade that the teacher has typed stays
+	canvas := map[string]any{}
 	message := map[string]any{
 		"userId": d.User, "timestamp": d.Stamp.Format(timeLayout), "scoreGiven": s.Grade, "scoreMaximum": gradebook.MaxGrade,
 		"activityProgress": "InProgress", "gradingProgress": "FullyGraded", "https://canvas.instructure.com/lti/submission": canvas,

@@ -29,6 +29,9 @@ func TestGradesFollowTheWorkAndTheSettings(t *testing.T) {
 	s.wantGrades("ann", first) // Moodle would refuse a second score in the same second
 	s.after(minGap)
 	s.wantGrades("ann", first, second)
+	if shown := s.lms.Shown("1", "ann"); shown != float64(second) {
+		t.Fatalf("the gradebook shows %v, want %d", shown, second)
+	}
 
 	settings := week1()
 	settings.Due = time.Now().Add(-time.Hour)
@@ -315,7 +318,7 @@ func TestOnlyMarkedWorkIsSentWithTheTimeThatCounts(t *testing.T) {
 	s.settle()
 	s.wantGrades("ann", 20, 20)
 	for _, score := range s.lms.Scores("1", "ann") {
-		if at := score.Submission.At; at.IsZero() || at.After(settings.Due) || !score.Canvas.KeepTyped {
+		if at := score.Submission.At; at.IsZero() || at.After(settings.Due) {
 			t.Errorf("with the deadline %v, the platform got %+v", settings.Due, score)
 		}
 	}

@@ -22,7 +22,7 @@ type Score struct {
 		At time.Time `json:"submittedAt"`
 	} `json:"submission"`
 	Canvas struct {
-		KeepTyped bool `json:"prioritize_non_tool_grade"`
+		KeepAny bool `json:"prioritize_non_tool_grade"`
 	} `json:"https://canvas.instructure.com/lti/submission"`
 
 	// Replaced is the percentage that the gradebook showed before.
@@ -91,7 +91,10 @@ func (p *Platform) score(r *http.Request) (int, any) {
 		return http.StatusConflict, nil
 	}
 	s.Replaced = p.shown[key]
-	p.scores[key], p.shown[key] = append(p.scores[key], s), s.Percent()
+	p.scores[key] = append(p.scores[key], s)
+	if _, has := p.shown[key]; !has || !s.Canvas.KeepAny {
+		p.shown[key] = s.Percent()
+	}
 	return http.StatusOK, nil
 }
 
