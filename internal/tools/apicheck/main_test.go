@@ -17,7 +17,7 @@ var versionConstants = map[string][]string{
 	"raftplayground/raft/sim": {"EngineVersion", "ScenarioVersion"},
 }
 
-// The baseline is the API of commit 02e01d9c. If this test fails, restore
+// The baseline is the API of commit 805b07b8. If this test fails, restore
 // the old name, signature or value, and add what you need next to it. New constants go at the end of an iota list.
 func TestAPIIsBackwardCompatible(t *testing.T) {
 	data, err := os.ReadFile("testdata/baseline.zip")
