@@ -1,5 +1,6 @@
 // Package clusterfacts defines what it means that a server can reach another, that it has a majority, that a leader is
-// working, and that an election starts or ends. Every feature that shows or measures these facts uses this package, so
+// working, that an election starts or ends, and what became of a write.
+// Every feature that shows or measures these facts uses this package, so
 // that no two features disagree about one cluster. The checkers in raft/check and internal/testkit stay independent.
 package clusterfacts
 
@@ -91,6 +92,17 @@ func Follows(c *sim.Cluster, id, leader raft.NodeID) bool {
 // Serves reports whether a majority follows a leader. Such a leader is a working leader.
 func Serves(c *sim.Cluster, leader raft.NodeID, conf *raft.Conf) bool {
 	return Count(conf, func(id raft.NodeID) bool { return Follows(c, id, leader) }).Reached
+}
+
+// WorkingLeader returns the newest leader that a majority follows, or None during an outage.
+func WorkingLeader(c *sim.Cluster) (leader raft.NodeID) {
+	var newest raft.Term
+	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
+		if s, _ := c.StatusOf(id); s.Role == raft.Leader && s.CurrentTerm > newest && Serves(c, id, &s.Conf) {
+			leader, newest = id, s.CurrentTerm
+		}
+	}
+	return leader
 }
 
 // WriteTime returns how long a write that starts now takes to reach the server's disk.

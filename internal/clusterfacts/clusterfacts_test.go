@@ -2,6 +2,8 @@ package clusterfacts
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"testing"
 
 	"raftplayground/raft"
@@ -19,14 +21,47 @@ func give(t *testing.T, c *sim.Cluster, command string) error {
 	return c.Do(a)
 }
 
-func workingLeader(c *sim.Cluster) (leader raft.NodeID) {
-	var newest raft.Term
-	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
-		if s, _ := c.StatusOf(id); s.Role == raft.Leader && s.CurrentTerm > newest && Serves(c, id, &s.Conf) {
-			leader, newest = id, s.CurrentTerm
+func TestAJointConfigurationNeedsBothMajorities(t *testing.T) {
+	conf := raft.Conf{Voters: []raft.NodeID{3, 4, 5}, Outgoing: []raft.NodeID{1, 2, 3}}
+	for have, want := range map[string]bool{"S3 S4 S5": false, "S1 S2 S3": false, "S1 S4 S5": false, "S2 S3 S4": true} {
+		if got := Count(&conf, func(id raft.NodeID) bool { return strings.Contains(have, id.String()) }); got.Reached != want {
+			t.Errorf("%s: got %+v, want a majority: %v", have, got, want)
 		}
 	}
-	return leader
+}
+
+func TestTheFateOfAWriteToAnOldLeader(t *testing.T) {
+	var write Write
+	var fates []Fate
+	c, err := sim.New(sim.DefaultConfig(), func(e *sim.Event) {
+		if e.Kind == sim.Invoked {
+			write = FollowWrite(e.Operation)
+		}
+		write.Observe(e)
+		fates = append(fates, write.Fate)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var outage Outage
+	for _, command := range []string{
+		`{"do":"timeout","server":"S1"}`, `{"do":"partition","groups":[["S1","S2"],["S3","S4","S5"]]}`,
+		`{"do":"write","key":"x","value":"1","to":"S1"}`, `{"do":"healAll"}`,
+	} {
+		if err := give(t, c, command); err != nil {
+			t.Fatal(err)
+		}
+		for range 100 {
+			outage.Update(c.Now(), WorkingLeader(c))
+			c.RunUntil(c.Now() + 10_000)
+		}
+	}
+	if got, want := slices.Compact(fates), []Fate{"", Pending, Overwritten, Retried}; !slices.Equal(got, want) || write.Late {
+		t.Errorf("got the fates %q and %+v, want %q in time", got, write, want)
+	}
+	if want := (Outage{Over: true, Since: 1_000_000}); outage != want {
+		t.Errorf("got %+v, want %+v", outage, want)
+	}
 }
 
 func TestWhatTakesALeadersMajority(t *testing.T) {
@@ -53,7 +88,7 @@ func TestWhatTakesALeadersMajority(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if got := workingLeader(c) == 1; got != works {
+		if got := WorkingLeader(c) == 1; got != works {
 			t.Errorf("after %s, S1 is a working leader: %v", command, got)
 		}
 	}
@@ -84,7 +119,7 @@ func TestTrackerAgreesWithTheCluster(t *testing.T) {
 			for end := c.Now() + 300_000; c.Now() < end; {
 				next, _ := c.Next()
 				c.RunUntil(min(next, end))
-				if got, want := tracker.WorkingLeader(), workingLeader(c); got != want {
+				if got, want := tracker.WorkingLeader(), WorkingLeader(c); got != want {
 					t.Fatalf("seed %d, at %d µs: the tracker has %v as the working leader, want %v", seed, c.Now(), got, want)
 				}
 			}

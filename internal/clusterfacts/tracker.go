@@ -68,3 +68,17 @@ func (t *Tracker) WorkingLeader() (leader raft.NodeID) {
 	}
 	return leader
 }
+
+// Outage is a period without a working leader. The zero value describes a new cluster, which has never had one.
+type Outage struct {
+	Over  bool        // there is a working leader now
+	Since raft.Micros // when the latest outage began
+}
+
+// Update records who the working leader is, or None. Call it whenever that may have changed.
+func (o *Outage) Update(now raft.Micros, working raft.NodeID) {
+	if o.Over && working == raft.None {
+		o.Since = now
+	}
+	o.Over = working != raft.None
+}
