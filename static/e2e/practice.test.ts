@@ -49,7 +49,7 @@ test("a wrong answer gets its reason, a run that proves it, and a review on the 
   const { page } = await visit(`${program.url}/practice/who-can-win?level=2&seed=1`, phone);
   const winners = (await solutionOf(program, await exerciseOn(page))) as readonly string[];
   const loser = ["S1", "S2", "S3", "S4", "S5"].find((server) => !winners.includes(server));
-  await page.locator(`[data-server=${loser}] td[data-index="1"]`).tap();
+  await page.locator(`[data-row=${loser}] td[data-index="1"]`).tap();
   await button(page, "Check").tap();
   assert.equal(await marked(page), "wrong");
   assert.deepEqual(await page.locator("tr.wins th").allInnerTexts(), winners);
@@ -110,26 +110,43 @@ test("a history is linearized with the keyboard and the mouse", async ({ program
   assert.equal(await page.locator(".marking:focus").count(), 1);
 });
 
-test("a changed handler is broken by tapping, with each move's effect in view", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/practice/break-it?level=1&seed=2&version=2`, phone);
-  const { moves } = (await solutionOf(program, await exerciseOn(page))) as { moves: readonly string[] };
-  const status = page.locator(".missing");
-  for (const move of moves) {
-    const target = page.locator(`[data-move="${move}"]`);
-    await target.waitFor({ state: "attached" });
-    if (await target.isHidden()) await page.locator("li", { has: target }).locator(".opener").tap();
-    const [box, before] = [await status.boundingBox(), await status.innerText()];
-    assert.ok(box !== null && box.y + box.height <= 640, "the last move's effect is below the fold");
-    await target.tap();
-    await status.filter({ hasNotText: before }).waitFor();
+async function showsGoalAndButtons(page: Page): Promise<void> {
+  for (const part of ["h2", "pg-picture", ".actions"]) {
+    const box = await page.locator(`.exercise ${part}`).boundingBox();
+    assert.ok(box !== null && box.y >= 0 && box.y + box.height <= 640, `${part} is off the screen`);
   }
-  assert.match(await status.innerText(), /violates Election Safety/);
-  assert.deepEqual(await illegibleText(page), []);
-  await button(page, "Check").tap();
+}
+
+test("a beginner taps what the guide points at, and the puzzle ends by itself", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/practice/break-it?level=1&seed=2&version=2`, phone);
+  const pointed = page.locator("pg-picture :is([data-marked], [data-mark=accent])");
+  const [hint, verdict] = [page.locator(".play-status .callout"), page.locator(".marking")];
+  await hint.waitFor();
+  assert.equal(await button(page, "Check").count(), 0);
+  while (await verdict.isHidden()) {
+    const before = await hint.innerText();
+    await showsGoalAndButtons(page);
+    await pointed.tap();
+    if (await page.getByRole("menu").isVisible()) await page.locator("[data-hinted]").tap();
+    await hint.filter({ hasNotText: before }).or(verdict).waitFor();
+  }
   assert.equal(await marked(page), "right");
+  assert.match(await verdict.innerText(), /violates Election Safety/);
+  assert.deepEqual(await illegibleText(page), []);
+
+  // The second puzzle has no guide, and works by keyboard.
+  await page.goto(`${program.url}/practice/break-it?level=1&seed=3&version=2`);
+  await button(page, "Hint").waitFor();
+  await page.locator('.server[data-server="S2"]').press("Enter");
+  await page.keyboard.press("Enter");
+  await page.locator(".story li", { hasText: "S2" }).waitFor();
+  assert.equal(await page.locator(".server:focus").getAttribute("data-server"), "S2");
+  await noViolations(page, "with waiting messages");
+  await button(page, "Undo").press("Enter");
+  await page.locator(".story").waitFor({ state: "detached" });
 });
 
-test("a phone shows the goal below five servers, and all of a worked sequence", async ({ program, visit }) => {
+test("a phone shows the goal with five servers, and plays a solution from the start", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/practice/break-it?level=1&seed=28&version=2`, phone);
   await page.route(/api\/practice\/(exercise|solution)$/, (route) => {
     // The round draws its later exercises at random.
@@ -137,17 +154,19 @@ test("a phone shows the goal below five servers, and all of a worked sequence", 
     return route.continue({ postData: "after" in wanted ? { ...wanted, seed: 1 } : wanted });
   });
   await page.locator('[data-server="S5"]').waitFor();
+  await page.locator(".play-status .callout").waitFor();
+  await showsGoalAndButtons(page);
   assert.deepEqual(await illegibleText(page), []);
   for (const onward of ["Next exercise", "Show me an example"]) {
     await exerciseOn(page);
-    const row = page.locator(".sandbox-servers > li", { has: page.locator("[data-move]") }).first();
-    await row.locator(".opener").tap();
-    await row.locator("[data-move]").first().tap();
-    await button(page, "Check").tap();
+    await button(page, "Give up").tap();
+    await button(page, "Show the solution").tap();
+    assert.equal(await marked(page), "wrong");
+    await page.getByText(/^A solution · Step/).waitFor();
     await button(page, onward).tap();
   }
   await button(page, "Show the answer").tap();
-  await page.locator(".example .sandbox-steps li").first().waitFor();
+  await page.locator(".example .story li").first().waitFor();
   assert.deepEqual(await illegibleText(page), []);
 });
 
@@ -256,7 +275,7 @@ test("a teacher prints variants with their keys, and embeds an exercise", async 
   await button(page, "Show the exam").click();
   await button(page, "Print").waitFor();
   assert.equal(await page.locator(".paper:not([data-key]) .exercise").count(), 6);
-  assert.equal(await page.locator(".paper:not([data-key]) :is(.marking, :checked, .pointed, .wins)").count(), 0);
+  assert.equal(await page.locator(".paper:not([data-key]) :is(.marking, :checked, .marked, .wins)").count(), 0);
   assert.equal(await page.locator(".paper[data-key] .marking").count(), 6);
   assert.equal(await page.locator(".marking-table tbody td").filter({ hasText: /\S/ }).count(), 6);
   assert.equal(new URL(page.url()).searchParams.get("version"), "3");

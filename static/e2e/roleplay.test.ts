@@ -38,9 +38,9 @@ test("a follower that keeps a stale entry learns the rule and sees what breaks",
   await noViolationsInBothThemes(page, "with a verdict");
 
   await button(page, "See what breaks").tap();
-  await page.locator(".cluster [data-you]", { hasText: "S1" }).waitFor();
+  await page.locator('.cluster [data-server="S1"][aria-label*="you ·"]').waitFor();
   await page.getByText("You accept S2's message and delete what you had at index 3.").waitFor();
-  await page.locator(".watching[data-damage] .seat[data-harmed]").first().waitFor();
+  await page.locator(".watching[data-damage] .server[data-mark=danger]").first().waitFor();
   assert.deepEqual(await illegibleText(page), []);
   await noViolations(page, "with the damage");
 });

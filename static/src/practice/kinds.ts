@@ -32,6 +32,11 @@ const views: Readonly<Record<string, View>> = {
   lesson: lessonQuestion,
 };
 
+/** Whether the kind's own picture gives hints and plays the solution. */
+export function teachesItself(kind: string): boolean {
+  return viewOf(kind) === breakIt;
+}
+
 /** A page that stayed open through an update may meet a new kind. Its text and fields still work. */
 export function viewOf(kind: string): View {
   if (kind.startsWith("be-")) return beTheServer;

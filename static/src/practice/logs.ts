@@ -1,21 +1,12 @@
-// The picture of several servers' logs, in the notation of the lessons: an entry shows its term as a number and a
-// color, and is dashed until it is known to be committed.
+// Turns the logs of an exercise into the data of the playground's log table.
 
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
-
+import { type Cell as Entry, logTable, type Row } from "../views/picture/log";
 import type { Translator } from "../words/i18n";
-import { termColour } from "../words/labels";
 
-export type Cell = {
-  /** Classes: "committed", "pointed" (the reason is about it), "faded" or "deleted". */
-  readonly look?: string;
-  /** Read out after the entry's term, to say what the look shows. */
-  readonly label?: string;
-  /** Makes the entry a toggle button. */
-  readonly press?: (() => void) | undefined;
-  readonly pressed?: boolean;
-};
+/** The label is read out after the entry's term, to say what its look shows. */
+export type Cell = Partial<Entry>;
 
 export type LogRow = {
   readonly server: string;
@@ -49,43 +40,31 @@ export function logGrid(rows: readonly LogRow[], words: Translator, columns: Col
   const { t } = words;
   const indexes = Array.from({ length: Math.max(1, ...rows.map(({ terms }) => terms.length)) }, (_, i) => i + 1);
   const hasNotes = rows.some(({ note }) => note !== undefined);
-  const row = ({ server, terms, head, note, look = "", cell }: LogRow): TemplateResult => html`
-    <tr class=${look} data-server=${server}>
-      <th scope="row">${head ?? server}</th>
-      ${indexes.map(
-        (index) => html`<td class=${columns.look?.(index) ?? ""} data-index=${index}
-          @click=${() => columns.tap?.(server, index)}>${entry(server, index, terms[index - 1], cell?.(index), words)}</td>`,
-      )}
-      ${hasNotes ? html`<td class="note">${note ?? nothing}</td>` : nothing}
-    </tr>`;
+  const row = ({ server, terms, head, note, look, cell }: LogRow): Row => ({
+    server,
+    head,
+    look,
+    extras: [note],
+    cell: (index) => {
+      const term = terms[index - 1];
+      if (term === undefined) return undefined;
+      const own = cell?.(index);
+      const label = `${t("ui.practice.logs.entry", { server, index, term })} ${own?.label ?? ""}`.trim();
+      return { ...own, term, label, above: t("ui.practice.logs.term") };
+    },
+  });
+  const table = logTable({
+    label: t("ui.practice.logs"),
+    corner: columns.head?.(0) ?? t("ui.practice.logs.index"),
+    columns: indexes.map((index) => ({ index, head: columns.head?.(index), look: columns.look?.(index) })),
+    extras: hasNotes ? [{ head: columns.note, look: "note" }] : [],
+    rows: rows.map(row),
+    foot: columns.foot,
+    onCell: columns.tap,
+  });
   return html`<div class="term-logs" ?data-tall=${rows.length > 5} ?data-notes=${hasNotes} ?data-taps=${columns.tap !== undefined}
     .style=${`--columns: ${indexes.length}`}>
-    <table aria-label=${t("ui.practice.logs")}>
-      <thead><tr>
-        <th scope="col">${columns.head?.(0) ?? t("ui.practice.logs.index")}</th>
-        ${indexes.map((index) => html`<th scope="col" class=${columns.look?.(index) ?? ""}>${columns.head?.(index) ?? index}</th>`)}
-        ${hasNotes ? html`<th scope="col" class="note">${columns.note ?? nothing}</th>` : nothing}
-      </tr></thead>
-      <tbody>${rows.map(row)}</tbody>
-      ${columns.foot === undefined ? nothing : html`<tfoot>${columns.foot}</tfoot>`}
-    </table>
+    ${table}
     <p class="figure-key"><span>${t("ui.practice.logs.key")}</span>${columns.legend ?? nothing}</p>
   </div>`;
-}
-
-function entry(
-  server: string,
-  index: number,
-  term: number | undefined,
-  { look = "", label, press, pressed = false }: Cell = {},
-  { t }: Translator,
-): TemplateResult {
-  if (term === undefined) return html`<span class="no-entry"></span>`;
-  const classes = `term-entry ${termColour(term)} ${look}`;
-  const content = html`<small>${t("ui.practice.logs.term")}</small> <b>${term}</b>`;
-  if (press === undefined) {
-    return html`<span class=${classes} ?data-pressed=${pressed}>${content}${label === undefined ? nothing : html`<span class="unseen">${label}</span>`}</span>`;
-  }
-  return html`<button class=${classes} type="button" ?data-pressed=${pressed} aria-pressed=${String(pressed)}
-    aria-label=${`${t("ui.practice.logs.entry", { server, index, term })} ${label ?? ""}`.trim()} @click=${press}>${content}</button>`;
 }

@@ -10,6 +10,7 @@ import type { Exercise, Fresh, Wanted } from "./api";
 import { bankVersion, familyOf, fetchSolution, randomSeed } from "./api";
 import type { Journal } from "./journal";
 import { attemptOf } from "./journal";
+import { teachesItself } from "./kinds";
 import { cardLink, press, steps } from "./press";
 import { sheet } from "./sheet";
 import { isFinished, Sitting } from "./sitting";
@@ -203,7 +204,8 @@ export class Round {
       this.#showsHint = true;
       this.#sitting.draw();
     };
-    const offersHint = exercise !== undefined && !isFinished(exercise) && !this.#showsHint;
+    const offersHint =
+      exercise !== undefined && !isFinished(exercise) && !this.#showsHint && !teachesItself(exercise.id.kind);
     return html`${steps(this.#rights, length, this.#position)}
       <p class="where">${label(exercise)} · ${t("ui.practice.count", { i: this.#position + 1, n: length })}</p>
       ${offersHint ? press(t("ui.practice.hint"), showHint, "plain") : nothing}${exit?.()}`;

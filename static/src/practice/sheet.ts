@@ -4,7 +4,6 @@ import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
 import { card, type Tone, toneMark } from "../views/card";
-import type { Translator } from "../words/i18n";
 import type { ExerciseID, Mark } from "./api";
 import { familyOf } from "./api";
 import { fields, hasAllFields } from "./fields";
@@ -33,25 +32,25 @@ export function sheet(id: ExerciseID, marked: Turn, frame: Frame): TemplateResul
   const { question, mark, editable, words } = marked;
   // Without a right answer, the picture shows only the learner's.
   const turn = mark?.answer === null ? { ...marked, mark: undefined } : marked;
-  const parts = viewOf(id.kind)(turn);
+  const parts = viewOf(id.kind)({ ...turn, isKey: frame.isKey });
   // Every answer starts with a selection, so a stray click can't answer a question that the learner hasn't seen.
   const isPassed = frame.isPassed === true;
   const ready = isPassed || (turn.draft !== undefined && (parts.ready ?? hasAllFields(turn)));
   const check = press(
     frame.check ?? words.t("ui.practice.check"),
     () => frame.submit?.(isPassed ? null : (parts.answer ?? turn.draft)),
-    "main",
+    parts.check === "quiet" && !isPassed ? "" : "main",
     !ready,
   );
   const tone = mark === undefined || frame.isKey === true ? nothing : mark.right ? "right" : "wrong";
   const answer = html`${parts.hasFields === true ? nothing : fields(turn)}
-    ${editable ? parts.choices : nothing}
-    ${mark === undefined ? nothing : verdict(mark, frame.isKey === true, words)}
+    ${editable ? parts.choices : nothing}${parts.status}
+    ${mark === undefined ? nothing : verdict(mark, frame.isKey === true, turn)}
     <p class="aside missing" role="status" ?data-shown=${parts.hint !== undefined}>${parts.hint}</p>
     ${frame.notice ?? nothing}
-    <div class="actions">${frame.actions ?? nothing}${editable ? check : nothing}</div>`;
+    <div class="actions">${frame.actions ?? nothing}${parts.actions}${editable && parts.check !== "none" ? check : nothing}</div>`;
   return html`<article class="exercise frame" data-kind=${familyOf(id.kind)} data-id=${JSON.stringify(id)} data-tone=${tone}>
-    ${framed(frame.header, parts.title ?? question.title, html`<p class="prompt">${parts.prompt ?? question.prompt}</p>${frame.hint ?? nothing}`, parts.figure, answer)}
+    ${framed(frame.header, parts.title ?? question.title, html`<p class="prompt">${parts.prompt ?? question.prompt}</p>${parts.body}${frame.hint ?? nothing}`, parts.figure, answer, parts.tone)}
   </article>`;
 }
 
@@ -67,7 +66,7 @@ export function framed(
   return card({ header, title, tone, body, figure: figure ?? nothing, footer });
 }
 
-function verdict(mark: Mark, isKey: boolean, { t }: Translator): TemplateResult {
+function verdict(mark: Mark, isKey: boolean, { words: { t }, isPrinted }: Turn): TemplateResult {
   const { right, reason, rule, cost, belief, accepted, key } = mark;
   const heading = html`<h3>${toneMark(right ? "right" : "wrong")}${t(right ? "ui.practice.right" : "ui.practice.wrong")}</h3>`;
   // A rule and its cost already say what the misconception would, and a phone has no room for all three.
@@ -76,6 +75,6 @@ function verdict(mark: Mark, isKey: boolean, { t }: Translator): TemplateResult 
     ${isKey ? nothing : heading}
     ${reason === "" ? nothing : html`<p>${reason}</p>`}
     ${[...asides, accepted].filter((aside) => aside).map((aside) => html`<p class="aside">${aside}</p>`)}
-    ${isKey && key !== undefined && key.accepted.length > 1 ? html`<p>${t("ui.practice.print.accepted")}</p><ul class="accepted">${key.accepted.map((one) => html`<li>${one}</li>`)}</ul>` : nothing}
+    ${isPrinted && key !== undefined && key.accepted.length > 1 ? html`<p>${t("ui.practice.print.accepted")}</p><ul class="accepted">${key.accepted.map((one) => html`<li>${one}</li>`)}</ul>` : nothing}
   </div>`;
 }

@@ -7,6 +7,7 @@ import { keyed } from "lit-html/directives/keyed.js";
 import type { Translator } from "../words/i18n";
 import type { Exercise, Mark, Wanted } from "./api";
 import { fetchExercise, Refused } from "./api";
+import { teachesItself } from "./kinds";
 import { choice, press } from "./press";
 import { sheet } from "./sheet";
 import { Watch } from "./watch";
@@ -72,7 +73,6 @@ export class Sitting {
   passButton(): TemplateResult {
     const toggle = (): void => {
       this.#isPassed = !this.#isPassed;
-      this.#draft = undefined;
       this.draw();
     };
     return choice(this.#host.words.t("ui.practice.exam.pass"), this.#isPassed, toggle, "plain");
@@ -171,20 +171,23 @@ export class Sitting {
       exercise.length === 1
         ? nothing
         : html`<span class="turn">${t("ui.practice.turn", { i: this.#shown + 1, n: exercise.length })}</span>`;
+    // A view that waits for the server may call back after its question has gone.
+    const isOpen = (): boolean => this.#exercise?.turns[this.#shown] === turn;
+    const isUngraded = isExam === undefined && this.#host.fetch === undefined;
     const view = sheet(
       exercise.id,
       {
         question: turn.question,
-        draft: turn.mark === undefined ? this.#draft : turn.given,
+        draft: turn.mark === undefined ? (this.#isPassed ? undefined : this.#draft) : turn.given,
         mark,
         editable: turn.mark === undefined,
         setDraft: (draft) => {
-          // A view that waits for the server may call this after its question has gone.
-          if (this.#exercise?.turns[this.#shown] !== turn) return;
+          if (!isOpen()) return;
           this.#draft = draft;
           this.#isPassed = false;
           this.draw();
         },
+        ungraded: isUngraded ? { id: exercise.id, submit: (answer) => isOpen() && this.#submit(answer) } : undefined,
         words,
       },
       {
@@ -192,7 +195,7 @@ export class Sitting {
         actions: mark && html`${this.#watchButton(exercise, mark)}${this.#onward()}`,
         submit: (answer) => this.#submit(answer),
         isPassed: this.#isPassed,
-        hint: turn.mark === undefined ? this.#host.hint?.(exercise) : undefined,
+        hint: turn.mark === undefined && !teachesItself(exercise.id.kind) ? this.#host.hint?.(exercise) : undefined,
         notice: problem ?? notice?.(),
         check: isExam?.() === true ? t("ui.practice.exam.submit") : this.#host.check,
       },
@@ -206,7 +209,7 @@ export class Sitting {
   }
 
   #watchButton({ id }: Exercise, { witnesses = [], cost }: Mark): unknown {
-    if (witnesses.length === 0) return nothing;
+    if (witnesses.length === 0 || teachesItself(id.kind)) return nothing;
     const { words } = this.#host;
     const watch = (): void => {
       const leave = (): void => {

@@ -23,7 +23,7 @@ export type Story = {
   readonly chapters: readonly { readonly text: string; readonly frames: readonly Frame[] }[];
 };
 
-/** How long a message flies, in ms. practice-cluster.css has the same number. */
+/** How long a message flies, in ms. picture.css has the same number. */
 const flightMs = 700;
 
 /** Steps through a story. It goes on by itself until the learner picks a chapter. */

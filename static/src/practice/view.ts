@@ -2,8 +2,9 @@
 
 import type { TemplateResult } from "lit-html";
 
+import type { Tone } from "../views/card";
 import type { Translator } from "../words/i18n";
-import type { Mark, Question } from "./api";
+import type { ExerciseID, Mark, Question } from "./api";
 
 export type Turn = {
   readonly question: Question;
@@ -14,6 +15,11 @@ export type Turn = {
   readonly editable: boolean;
   readonly setDraft: (answer: unknown) => void;
   readonly words: Translator;
+  /** Set outside exams and graded attempts, where a view may give hints and submit the answer itself. */
+  readonly ungraded?: { readonly id: ExerciseID; readonly submit: (answer: unknown) => void } | undefined;
+  /** Set if the mark is shown to teach the answer. */
+  readonly isKey?: boolean | undefined;
+  readonly isPrinted?: boolean;
 };
 
 export type Parts = {
@@ -31,6 +37,15 @@ export type Parts = {
   readonly answer?: unknown;
   /** Controls that edit the draft and belong in the card, above the Check button. */
   readonly choices?: TemplateResult;
+  readonly tone?: Tone | undefined;
+  /** Follows the prompt. */
+  readonly body?: unknown;
+  /** Comes before the verdict. */
+  readonly status?: unknown;
+  /** Buttons in the row of the Check button. */
+  readonly actions?: unknown;
+  /** Plays down the Check button, or leaves it out. */
+  readonly check?: "quiet" | "none" | undefined;
 };
 
 export type View = (turn: Turn) => Parts;

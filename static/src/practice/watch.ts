@@ -7,7 +7,6 @@ import { keyed } from "lit-html/directives/keyed.js";
 import { Calls } from "../embed/calls";
 import type { RaftCommand } from "../embed/embed";
 import type { Translator } from "../words/i18n";
-import { acceptors } from "./acceptors";
 import type { ExerciseID, Witness } from "./api";
 import { familyOf, fetchWitness, pageLanguage } from "./api";
 import { cluster } from "./cluster";
@@ -114,8 +113,8 @@ export class Watch {
     const { t } = words;
     const { story, chapter, isLast } = teller;
     const { outcome, damage, chapters } = story;
-    const picture = { ...((this.#isPrefaced && story.own) || teller.picture), you: story.you };
-    const figure = story.paxos === true ? acceptors(picture, words) : cluster(picture, words);
+    const picture = { ...((this.#isPrefaced && story.own) || teller.picture), you: story.you, paxos: story.paxos };
+    const figure = cluster(picture, words);
     if (this.#isPrefaced) {
       const start = (): void => {
         this.#isPrefaced = false;

@@ -1,8 +1,9 @@
 // The puzzle "paxos-value": a row for each ballot, a column for each acceptor, and the new proposer's promises in the last row.
 
-import type { TemplateResult } from "lit-html";
-import { html, nothing } from "lit-html";
+import { html } from "lit-html";
 
+import { type Cell, entryBox, logTable } from "../../views/picture/log";
+import { valueColor } from "../cluster";
 import { serverName } from "../logs";
 import type { View } from "../view";
 import { highlightOf } from "./highlight";
@@ -27,37 +28,38 @@ export const paxosValue: View = (turn) => {
   ballots.sort((a, b) => Number(a) - Number(b));
   const isAsked = (position: number): boolean => proposer.promises.includes(serverName(position));
 
-  const cell = (ballot: string, { accepted }: Acceptor, position: number): TemplateResult => {
+  const look = (position: number): string => (isAsked(position) ? "picked" : "");
+
+  const cell = (ballot: string, position: number): Cell | undefined => {
+    const accepted = acceptors[position]?.accepted ?? [];
     const proposal = accepted.find((one) => one.ballot === ballot);
-    const isLatest = proposal === accepted[accepted.length - 1];
-    const isPointed = pointed.includes(ballot) && (servers.length === 0 || servers.includes(serverName(position)));
-    const content =
-      proposal === undefined
-        ? html`<span class="no-entry"></span>`
-        : html`<span class="term-entry ${valueLook(proposal.value)} ${isLatest ? "latest" : "replaced"} ${isPointed ? "pointed" : ""}">
-            <b>${proposal.value}</b>${isLatest ? nothing : html`<span class="unseen">${t("ui.practice.paxos.earlier")}</span>`}</span>`;
-    return html`<td class=${isAsked(position) ? "picked" : ""}>${content}</td>`;
+    if (proposal === undefined) return undefined;
+    const marked = pointed.includes(ballot) && (servers.length === 0 || servers.includes(serverName(position)));
+    const entry = { ...entryOf(proposal.value), marked };
+    if (proposal === accepted[accepted.length - 1]) return entry;
+    return { ...entry, look: "replaced", label: `${entry.label} ${t("ui.practice.paxos.earlier")}` };
   };
+  const table = logTable({
+    label: t("ui.practice.paxos"),
+    corner: html`<span class="unseen">${t("ui.practice.be.label.ballot")}</span>`,
+    columns: acceptors.map((_, i) => ({ index: i + 1, head: serverName(i), look: look(i) })),
+    rows: ballots.map((ballot) => ({
+      server: ballot,
+      head: t("ui.practice.paxos.ballot", { ballot }),
+      cell: (index) => cell(ballot, index - 1),
+    })),
+    foot: html`<tr class="promises"><th scope="row">${t("ui.practice.paxos.ballot", proposer)}</th>
+      ${acceptors.map((_, i) => html`<td class=${look(i)}>${t(isAsked(i) ? "ui.practice.paxos.promise" : "ui.practice.paxos.noPromise")}</td>`)}
+    </tr>`,
+  });
   const figure = html`<div class="term-logs ballots" .style=${`--columns: ${acceptors.length}`}>
     <p class="figure-key">${t("ui.practice.paxos.key")}</p>
-    <table aria-label=${t("ui.practice.paxos")}>
-      <thead><tr><td></td>${acceptors.map((_, i) => html`<th scope="col" class=${isAsked(i) ? "picked" : ""}>${serverName(i)}</th>`)}</tr></thead>
-      <tbody>
-        ${ballots.map(
-          (ballot) => html`<tr><th scope="row">${t("ui.practice.paxos.ballot", { ballot })}</th>
-            ${acceptors.map((acceptor, i) => cell(ballot, acceptor, i))}</tr>`,
-        )}
-        <tr class="promises"><th scope="row">${t("ui.practice.paxos.ballot", proposer)}</th>
-          ${acceptors.map((_, i) => html`<td class=${isAsked(i) ? "picked" : ""}>${t(isAsked(i) ? "ui.practice.paxos.promise" : "ui.practice.paxos.noPromise")}</td>`)}
-        </tr>
-      </tbody>
-    </table>
-    <p class="proposer">${t("ui.practice.paxos.proposer", proposer)}
-      <span class="term-entry latest ${valueLook(proposer.wants)}"><b>${proposer.wants}</b></span></p>
+    ${table}
+    <p class="proposer">${t("ui.practice.paxos.proposer", proposer)} ${entryBox(entryOf(proposer.wants))}</p>
   </div>`;
   return { figure };
 };
 
-function valueLook(value: string): string {
-  return `t${((value.charCodeAt(0) - 65) % 6) + 1}`;
+function entryOf(value: string): Cell {
+  return { term: valueColor(value), text: value, label: value, look: "latest" };
 }

@@ -2,6 +2,7 @@
 
 import { html, nothing } from "lit-html";
 
+import { serverIcon } from "../../views/picture/server";
 import { serverName } from "../logs";
 import type { View } from "../view";
 
@@ -24,8 +25,13 @@ export const safeChange: View = ({ question, words }) => {
   const names = Array.from({ length: servers }, (_, i) => serverName(i));
   const server = (name: string): unknown => {
     const role = down.includes(name) ? t("ui.practice.change.down") : name === leader ? t("role.leader") : nothing;
-    return html`<span class=${name === leader ? "leader" : "follower"} ?data-down=${down.includes(name)}
-      ?data-named=${(after ?? question.prompt).includes(name)}><b>${name}</b>${role}</span>`;
+    const icon = serverIcon({
+      name,
+      role: name === leader ? "leader" : "follower",
+      status: down.includes(name) ? "crashed" : "up",
+      mark: (after ?? question.prompt).includes(name) ? "accent" : undefined,
+    });
+    return html`<span>${icon}${role}</span>`;
   };
   // The text says all of this too.
   const cluster = html`<div class="server-row" aria-hidden="true">

@@ -23,7 +23,7 @@ function rowsOf(turn: Turn, cell: (server: string, index: number, term: number) 
         const own = cell(server, index, terms[index - 1] ?? 0);
         if (!entries.some((entry) => (entry.server ?? server) === server && entry.index === index)) return own;
         const label = `${own.label ?? ""} ${turn.words.t("ui.practice.logs.pointed")}`;
-        return { ...own, look: `${own.look ?? ""} pointed`, label };
+        return { ...own, marked: true, label };
       },
     };
   });
@@ -64,7 +64,7 @@ export const safeEntries: View = (turn) => {
   const isSafe = (index: number, term: number): boolean =>
     index <= (safe ?? 0) && 2 * logs.filter((log) => log[index - 1] === term).length > logs.length;
   const rows = rowsOf(turn, (_, index, term) =>
-    isSafe(index, term) ? { look: "committed", label: t("ui.practice.safe.safe") } : {},
+    isSafe(index, term) ? { committed: true, label: t("ui.practice.safe.safe") } : {},
   );
   const head = (
     index: number,

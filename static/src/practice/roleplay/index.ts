@@ -1,14 +1,13 @@
 // The picture of the exercises in which the learner plays a server. Their server is at the bottom, the message is on its link, and
-// the other servers show only what the learner's server knows about them. They form a ring in Raft, and columns in Paxos.
+// the other servers show only what the learner's server knows about them.
 
 import type { TemplateResult } from "lit-html";
-import { html, nothing } from "lit-html";
-
+import { html, nothing, svg } from "lit-html";
+import { serverIcon } from "../../views/picture/server";
 import type { Key } from "../../words/i18n";
-import { columnCenter } from "../acceptors";
 import type { Option } from "../api";
-import type { Point, Server } from "../cluster";
-import { disc, links, messageLook, placed, roleName } from "../cluster";
+import type { Server } from "../cluster";
+import { messageLook, roleName, serverLook } from "../cluster";
 import { groupName } from "../fields";
 import { choice } from "../press";
 import type { Parts, Turn } from "../view";
@@ -80,6 +79,9 @@ export function beTheServer(turn: Turn): Parts {
   };
 }
 
+/** In percent of the picture. */
+type Point = readonly [x: number, y: number];
+
 /** Where the other servers are, clockwise from the learner's. */
 function arc(count: number): readonly Point[] {
   if (count === 2)
@@ -100,40 +102,42 @@ function picture(stage: Stage): TemplateResult {
   const now = (ask === "save" ? scene.handled : ask === "restart" ? state : detail?.after) ?? state;
   const me: Server = { name: you, role: roles[now.role], term: now.currentTerm ?? 0 };
   const names = span(1, servers - 1).map((i) => `S${((Number(you.slice(1)) - 1 + i) % servers) + 1}`);
-  if (isPaxos) names.sort();
-  const points = isPaxos ? names.map((_, i): Point => [columnCenter(i, names.length), 0]) : arc(names.length);
+  const points = arc(names.length);
   const sender = names.indexOf(message?.from ?? "");
   const look = message === undefined ? "fault" : messageLook(message.type);
-  const reply = replies[detail?.answer.choice ?? ""];
+  const reply = detail && replies[stage.draft.choice ?? ""];
 
   const other = (name: string, i: number): TemplateResult => {
     const known = i === sender && message !== undefined ? senderOf(message) : { name };
     const note = own.notes?.(name);
     const caption =
       i === sender && reply !== undefined
-        ? html`<b class="pill replying ${look}">${t(reply)}</b>`
+        ? html`<b class="replying ${look}">${t(reply)}</b>`
         : (note ?? roleName(known, isPaxos, words));
-    return html`<li class="seat ${isPaxos ? "acceptor" : ""}" .style=${placed(points[i] ?? [0, 0])} aria-hidden=${caption === "" ? "true" : nothing}>
-      ${isPaxos ? html`<b>${name}</b>` : html`${disc(known, words)}<span class="unseen">${name}</span>`}
-      <span class="seat-caption ${note === undefined ? (known.role ?? "") : "counted"}">${isPaxos && caption === "" ? "?" : caption}</span>
+    const [x, y] = points[i] ?? [0, 0];
+    return html`<li .style=${`left: ${x}%; top: ${y}%`} aria-hidden=${caption === "" ? "true" : nothing}>
+      ${serverIcon(serverLook(known, isPaxos, words))}<span class="unseen">${name}</span>
+      <span class="seat-caption ${note === undefined ? (known.role ?? "") : "counted"}">${caption}</span>
     </li>`;
   };
+  const wire = ([x, y]: Point, i: number): TemplateResult =>
+    svg`<line class=${i === sender ? `lit ${look}` : ""} x1="${x}%" y1="${y}%" x2="50%" y2="100%" />`;
   const letter =
     message === undefined
       ? html`<p class="be-head">${t("ui.practice.be.crash")}</p>`
       : html`<p class="be-head">${t("ui.practice.be.message", message)}</p>
           ${isPaxos ? paxosMessage(stage, message) : raftMessage(stage, message)}`;
-  return html`<div class="be" data-ask=${ask} ?data-paxos=${isPaxos} .style=${`--columns: ${stage.columns.length}; --others: ${names.length}; --sender: ${(points[sender]?.[0] ?? 50) - 50}`}>
+  return html`<div class="be" data-ask=${ask} ?data-paxos=${isPaxos} .style=${`--columns: ${stage.columns.length}; --sender: ${(points[sender]?.[0] ?? 50) - 50}`}>
     <div class="be-ring">
       <div class="be-others">
-        ${links([...points, [50, 100]], (a, b) => (a === names.length && b === sender ? `lit ${look}` : ""))}
+        <svg class="wires" aria-hidden="true">${points.map(wire)}</svg>
         <ul>${names.map(other)}</ul>
       </div>
       <section class="be-event ${look}">${letter}</section>
     </div>
-    <section class="be-you ${isPaxos ? "acceptor" : ""}" ?data-you=${isPaxos}>
+    <section class="be-you">
       <p class="be-name"><b>${t("ui.practice.be.you", { you })}</b><span>${roleName(me, isPaxos, words)}</span></p>
-      ${isPaxos ? nothing : html`<span class="seat" data-you>${disc(me, words)}</span>`}
+      ${serverIcon({ ...serverLook(me, isPaxos, words), mark: "accent" })}
       <p class="be-facts">${own.beside}</p>
     </section>
     ${own.below === undefined ? nothing : html`<section class="be-own">${own.below}</section>`}

@@ -3,10 +3,9 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 import { live } from "lit-html/directives/live.js";
-
+import { type Cell, entryBox } from "../../views/picture/log";
 import type { Key, Translator } from "../../words/i18n";
 import { ballot } from "../../words/i18n";
-import { termColour } from "../../words/labels";
 import type { Answer, Detail, Item, Proposal, Scene, State } from "./scene";
 import { toggled } from "./scene";
 
@@ -101,22 +100,14 @@ export function indexes(stage: Stage): TemplateResult {
 export function entry(
   index: number,
   term: number,
-  look: string,
+  look: Partial<Cell>,
   { t }: Translator,
   press?: () => void,
 ): TemplateResult {
-  const label = t(look.includes("committed") ? "ui.practice.be.entry.committed" : "ui.practice.be.entry", {
-    index,
-    term,
-  });
-  const classes = `term-entry ${termColour(term)} ${look}`;
-  const content = html`<small>${t("ui.practice.logs.term")}</small> <b>${term}</b>`;
-  if (press === undefined) {
-    const said = look.includes("deleted") ? t("ui.practice.be.entry.deleted", { entry: label }) : label;
-    return html`<span class=${classes} role="img" aria-label=${said}>${content}</span>`;
-  }
-  return html`<button class=${classes} type="button" aria-pressed=${String(look.includes("deleted"))}
-    aria-label=${t("ui.practice.be.entry.delete", { entry: label })} @click=${press}>${content}</button>`;
+  const entry = t(look.committed ? "ui.practice.be.entry.committed" : "ui.practice.be.entry", { index, term });
+  const label =
+    press || look.struck ? t(press ? "ui.practice.be.entry.delete" : "ui.practice.be.entry.deleted", { entry }) : entry;
+  return entryBox({ ...look, term, label, above: t("ui.practice.logs.term"), pressed: look.struck, press });
 }
 
 type Pick = {

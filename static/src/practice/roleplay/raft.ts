@@ -3,6 +3,7 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
+import type { Cell } from "../../views/picture/log";
 import type { Own, Stage } from "./parts";
 import { entry, fact, facts, indexes, isDecisive, option, row, tally } from "./parts";
 import type { Message } from "./scene";
@@ -21,7 +22,7 @@ export function raftMessage(stage: Stage, message: Message): TemplateResult {
       // The request describes only the candidate's last entry, so the others are blank.
       const cell = (at: number): unknown =>
         at === index
-          ? entry(at, logTerm, isDecisive(stage, "last") ? "pointed" : "", words)
+          ? entry(at, logTerm, { marked: isDecisive(stage, "last") }, words)
           : at < index
             ? html`<span class="no-entry"></span>`
             : nothing;
@@ -34,7 +35,7 @@ export function raftMessage(stage: Stage, message: Message): TemplateResult {
       if (scene.ask === "role") return fields(fact("entries", `[${entries.join(" ")}]`, stage));
       const cell = (at: number): unknown => {
         const sent = entries[at - index - 1];
-        if (sent !== undefined) return entry(at, sent, "", words);
+        if (sent !== undefined) return entry(at, sent, {}, words);
         return at === index && at > 0
           ? html`<span class="be-previous" ?data-decisive=${isDecisive(stage, "previous")} aria-hidden="true"><small>${t("ui.practice.logs.term")}</small>${logTerm}?</span>`
           : nothing;
@@ -87,12 +88,12 @@ export function raftState(stage: Stage): Own {
   }
 }
 
-function lookOf(stage: Stage, index: number, committed: number): string {
+function lookOf(stage: Stage, index: number, committed: number): Partial<Cell> {
   const { state, message } = stage.scene;
-  const pointed =
+  const marked =
     (isDecisive(stage, "last") && index === state.log?.length) ||
     (isDecisive(stage, "previous") && index === message?.index);
-  return `${index <= committed ? "committed" : ""} ${pointed ? "pointed" : ""}`;
+  return { committed: index <= committed, marked };
 }
 
 function log(stage: Stage, terms: readonly number[] = [], committed = 0): TemplateResult {
@@ -111,7 +112,7 @@ function deletableLog(stage: Stage): TemplateResult {
   const cell = (index: number): unknown => {
     const term = terms[index - 1];
     if (term === undefined) return nothing;
-    const look = deleted.includes(index) ? "deleted" : lookOf(stage, index, commitIndex);
+    const look = deleted.includes(index) ? { struck: true } : lookOf(stage, index, commitIndex);
     const press = (): void => stage.change({ delete: toggled(draft.delete, index) });
     return entry(index, term, look, words, stage.editable ? press : undefined);
   };
@@ -120,7 +121,7 @@ function deletableLog(stage: Stage): TemplateResult {
     const term = after[index - 1];
     return term === undefined
       ? nothing
-      : entry(index, term, index <= (detail?.after.commitIndex ?? 0) ? "committed" : "", words);
+      : entry(index, term, { committed: index <= (detail?.after.commitIndex ?? 0) }, words);
   };
   return html`${indexes(stage)}${row(stage, t("ui.practice.be.log"), cell)}
     ${after.join() === terms.join() ? nothing : row(stage, t("ui.practice.be.afterward"), afterCell)}`;

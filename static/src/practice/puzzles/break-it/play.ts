@@ -1,0 +1,142 @@
+// Playing break-it. In practice it gives hints and ends by itself. An exam or a graded attempt has to be submitted.
+
+import { html, nothing } from "lit-html";
+
+import { recall, remember } from "../../../browser/storage";
+import { button, toneMark } from "../../../views/card";
+import { request } from "../../api";
+import { press } from "../../press";
+import type { Parts, Turn } from "../../view";
+import { Board } from "./board";
+import type { Game, Hint } from "./game";
+import { lastSteps } from "./replay";
+
+const guideKey = "break-it";
+/** A sandboxed frame can't store that. */
+let hasHadGuide = false;
+
+export class Play {
+  readonly #game: Game;
+  readonly #maxMoves: number;
+  readonly #board = new Board(() => this.#draw());
+  #turn: Turn;
+  /** A learner's first puzzle gives a hint before every move. */
+  #isGuided: boolean;
+  #isGivingUp = false;
+
+  constructor(game: Game, maxMoves: number, turn: Turn) {
+    this.#game = game;
+    this.#maxMoves = maxMoves;
+    this.#turn = turn;
+    this.#isGuided = turn.ungraded !== undefined && !hasHadGuide && recall(guideKey) === null;
+    if (this.#isGuided) void this.#advise();
+    else queueMicrotask(revealButtons);
+  }
+
+  parts(turn: Turn): Parts {
+    this.#turn = turn;
+    const { moves, progress, hint } = this.#game;
+    const isSolved = progress.violation !== undefined;
+    const canMove = !isSolved && progress.over !== true && moves.length < this.#maxMoves;
+    const play = (move: string): void => void this.#after(this.#game.play(move));
+    const other = (move: string): unknown =>
+      press(progress.labels[`move.${move}`] ?? move, () => play(move), move === hint?.move ? "hinted" : "");
+    const others = canMove ? (progress.position.moves ?? []) : [];
+    return {
+      figure: this.#board.view(progress, turn.words, canMove ? { play, hinted: hint?.move } : undefined),
+      status: html`<div class="play-status" aria-live="polite">${lastSteps(progress)}${this.#advice()}</div>
+        ${others.length === 0 ? nothing : html`<div class="choices">${others.map(other)}</div>`}`,
+      // If the solved puzzle couldn't be submitted, Check tries again.
+      actions: isSolved && turn.ungraded ? nothing : this.#actions(),
+      check: isSolved ? undefined : turn.ungraded ? "none" : "quiet",
+      tone: isSolved ? "right" : undefined,
+      ready: moves.length > 0,
+    };
+  }
+
+  #advice(): unknown {
+    const {
+      words: { t },
+      ungraded,
+    } = this.#turn;
+    const { moves, progress, hint, hasFailed } = this.#game;
+    const aside = (text: string): unknown => html`<p class="aside">${text}</p>`;
+    if (this.#isGivingUp) return html`<p class="callout warning">${t("ui.practice.break.giveUp.sure")}</p>`;
+    if (hasFailed) return html`<p class="problem">${t("ui.practice.failed")}</p>`;
+    if (progress.violation !== undefined) {
+      const next = ungraded ? nothing : t("ui.practice.break.submit");
+      return html`<p class="reached">${toneMark("right")}<span>${progress.violation} ${next}</span></p>`;
+    }
+    const how = moves.length === 0 ? aside(t("ui.practice.break.how")) : nothing;
+    if (hint !== undefined) return html`${how}<p class="callout">${hint.text}</p>`;
+    if (progress.over === true) return aside(t("ui.practice.break.over"));
+    if (moves.length >= this.#maxMoves) return aside(t("ui.practice.break.full", { n: this.#maxMoves }));
+    if (progress.notice !== undefined) return aside(progress.notice);
+    return ungraded || moves.length === 0 ? how : aside(t("ui.practice.break.notYet"));
+  }
+
+  #actions(): unknown {
+    const {
+      words: { t },
+      ungraded,
+    } = this.#turn;
+    const { moves, hint } = this.#game;
+    const goBack = (n: number): void => void this.#after(this.#game.show(moves.slice(0, -n)));
+    const n = hint?.undo ?? 1;
+    const label = n === 1 ? t("ui.practice.break.undo") : t("ui.practice.break.undoMany", { n });
+    const undo = button({ label, press: () => goBack(n), disabled: moves.length === 0 }, hint?.undo ? "hinted" : "");
+    const reset = press(t("ui.practice.break.reset"), () => goBack(moves.length), "", moves.length === 0);
+    if (ungraded === undefined) return [undo, reset];
+    const toggle = (): void => {
+      this.#isGivingUp = !this.#isGivingUp;
+      this.#draw();
+    };
+    // "Keep trying" takes the place and the focus of "Give up", so that a double tap loses nothing.
+    if (this.#isGivingUp) {
+      const giveUp = press(t("ui.practice.break.giveUp.yes"), () => ungraded.submit({ moves, gaveUp: true }));
+      return [nothing, nothing, giveUp, press(t("ui.practice.break.giveUp.no"), toggle)];
+    }
+    const help = this.#isGuided
+      ? press(t("ui.practice.break.unguided"), () => this.#endGuide())
+      : press(t("ui.practice.hint"), () => void this.#advise());
+    return [undo, this.#isGuided || n > 1 ? nothing : reset, help, press(t("ui.practice.break.giveUp"), toggle)];
+  }
+
+  async #after(change: Promise<boolean>): Promise<void> {
+    const hasMoved = await change;
+    const { moves, progress } = this.#game;
+    const { ungraded } = this.#turn;
+    this.#isGivingUp = false;
+    this.#draw();
+    revealButtons();
+    if (!hasMoved || ungraded === undefined) return;
+    if (progress.violation !== undefined) {
+      this.#endGuide();
+      ungraded.submit({ moves });
+    } else if (this.#isGuided) await this.#advise();
+  }
+
+  async #advise(): Promise<void> {
+    const { kind, level, seed } = this.#turn.ungraded?.id ?? {};
+    await this.#game.advise((moves) => request<Hint>("/api/practice/hint", { kind, level, seed, moves }));
+    this.#draw();
+    revealButtons();
+  }
+
+  #endGuide(): void {
+    hasHadGuide = true;
+    remember(guideKey, "guided");
+    this.#isGuided = false;
+    this.#game.hint = undefined;
+    this.#draw();
+  }
+
+  #draw(): void {
+    this.#turn.setDraft({ moves: this.#game.moves });
+  }
+}
+
+/** On a phone, five servers need the room of the site's header. An embed must not scroll the page around it. */
+function revealButtons(): void {
+  if (parent === window) document.querySelector('[data-kind="break-it"] footer')?.scrollIntoView({ block: "nearest" });
+}
