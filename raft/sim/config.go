@@ -2,6 +2,7 @@ package sim
 
 import (
 	"math"
+	"slices"
 
 	"raftplayground/paxos"
 	"raftplayground/raft"
@@ -52,6 +53,9 @@ type Config struct {
 	// Broken are the rules of the algorithm that are turned off on all servers.
 	Broken      raft.RuleSet  `json:"broken,omitzero"`
 	BrokenPaxos paxos.RuleSet `json:"brokenPaxos,omitzero"`
+
+	// Bug is a mistake that all servers make, or empty.
+	Bug Bug `json:"bug,omitempty"`
 
 	Network
 
@@ -137,6 +141,8 @@ func (c Config) Validate() error {
 		return wrong("snapshotEvery", "got %d, but must be between 0 (no automatic snapshots) and 1000000", c.SnapshotEvery)
 	case c.SnapshotChunk < 0 || c.SnapshotChunk > 1<<20:
 		return wrong("snapshotChunk", "got %d, but must be between 0 (the default) and 1048576", c.SnapshotChunk)
+	case c.Bug != "" && !slices.Contains(bugs, c.Bug):
+		return wrong("bug", "got %.40q, but must be one of %v", c.Bug, bugs)
 	case c.LeaderLease && !c.CheckQuorum:
 		return wrong("leaderLease", "requires checkQuorum")
 	case c.ClockDrift < 0 || c.ClockDrift >= 1_000_000:
@@ -172,6 +178,7 @@ func (c *Config) validateAlgorithm() error {
 		{"preVote", c.PreVote}, {"checkQuorum", c.CheckQuorum}, {"leaderLease", c.LeaderLease}, {"clockDrift", c.ClockDrift != 0},
 		{"emptyHeartbeats", c.EmptyHeartbeats}, {"manualLeave", c.ManualLeave}, {"snapshotEvery", c.SnapshotEvery != 0},
 		{"snapshotChunk", c.SnapshotChunk != 0}, {"maxBatch", c.MaxEntriesPerAppend != 0}, {"broken", !c.Broken.Empty()},
+		{"bug", c.Bug != ""},
 	} {
 		if option.set {
 			return wrong(option.name, "this option applies only to Raft; remove it from a Multi-Paxos cluster")

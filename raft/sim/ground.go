@@ -23,6 +23,7 @@ const (
 	GroundClocks  = "clocks"  // clocks differ more than leases allow
 	GroundStart   = "start"   // the run started with given disks
 	GroundOptions = "options" // servers have different options, and leases rely on equal ones
+	GroundBug     = "bug"     // the servers have a Bug
 )
 
 // firstGrounds records the grounds of the initial configuration. Rules that are turned off from the start are also reported as
@@ -39,6 +40,9 @@ func (c *Cluster) firstGrounds() {
 			c.ruleSet(r.String(), true)
 			c.emit(Event{Kind: RuleSet, PaxosRule: r, Reason: "broken"})
 		}
+	}
+	if c.cfg.Bug != "" {
+		c.wentWithout(Ground{What: GroundBug})
 	}
 	if c.cfg.Start != nil {
 		c.wentWithout(Ground{What: GroundStart})

@@ -50,6 +50,9 @@ func (c *Cluster) Hash() string {
 	if c.cfg.GroupLimit > 0 {
 		d.uint(uint64(c.cfg.GroupLimit))
 	}
+	if c.cfg.Bug != "" {
+		d.text(string(c.cfg.Bug))
+	}
 	if c.cfg.WaitForDisk {
 		d.text("waitForDisk")
 	}

@@ -79,7 +79,10 @@ func (r *raftReplica) found(seed uint64, tracer raft.Tracer) (*raft.Node, error)
 
 // receive passes a message from another server to the node. An invalid message would be a bug in the simulation.
 func (r *raftReplica) receive(message *Message) {
-	s, m := r.s, &message.Raft
+	s, m := r.s, r.heeded(&message.Raft)
+	if m == nil {
+		return
+	}
 	if err := r.Step(s.now(), m); err != nil {
 		v := Violation{Property: "possibleMessages", Servers: []raft.NodeID{m.From, m.To}, Term: m.Term, Index: m.Index}
 		s.c.violated(s.id, v.Contradicts("impossibleMessage", "server", s.id, "peer", m.From, "error", err.Error()))
@@ -117,7 +120,7 @@ func (r *raftReplica) carryOut() {
 	for _, read := range rd.Reads {
 		s.readDone(read)
 	}
-	if len(s.waiting) > 0 && r.Role() != raft.Leader {
+	if len(s.waiting) > 0 && r.Role() != raft.Leader && s.c.cfg.Bug != BugReplyByIndex {
 		s.dismiss()
 	}
 	every := raft.Index(s.c.cfg.SnapshotEvery)

@@ -27,7 +27,8 @@ type server struct {
 	machine *kv.Store
 	applied raft.Index
 	waiting []waitingClient
-	stall   *stall // state while frozen, else nil; see freeze.go
+	replied []clientOp // only with BugDedupOnReply; never changed in place
+	stall   *stall     // state while frozen, else nil; see freeze.go
 
 	timersSet [raft.QuorumTimer + 1]raft.Micros // when each timer was last set, in cluster time
 	fact      raft.Fact                         // lent to the observers, with times converted to cluster time
@@ -83,7 +84,7 @@ func (s *server) crash() {
 	status := s.replica.status()
 	lost, same := s.disk.compare(status.Snapshot, status.Log)
 	waiting := s.stall
-	s.replica, s.machine, s.applied, s.waiting, s.stall = s.newReplica(), nil, 0, nil, nil
+	s.replica, s.machine, s.applied, s.waiting, s.replied, s.stall = s.newReplica(), nil, 0, nil, nil, nil
 	s.c.wakeAt(s, raft.Never)
 	s.disk.crash()
 	s.c.emit(Event{Kind: Crashed, Server: s.id, Hard: s.disk.hard, LastIndex: s.disk.lastIndex(),
@@ -103,6 +104,9 @@ func (s *server) wipe() {
 
 // tick is called when the replica's deadline has come.
 func (s *server) tick() {
+	if s.keepsWaiting() {
+		return
+	}
 	s.replica.Tick(s.now())
 	s.replica.carryOut()
 }
@@ -156,7 +160,7 @@ func (s *server) apply(e *raft.Entry) {
 		if err != nil {
 			event.Reason = "malformed"
 		} else {
-			result = s.machine.Apply(uint64(e.Index), command)
+			result = s.execute(e, command)
 			event.Result = result.Value
 			switch {
 			case result.Again:
@@ -178,6 +182,8 @@ func (s *server) apply(e *raft.Entry) {
 		s.c.answer(s, w.op, ClientMessage{Outcome: OutcomeOK, Result: s.machine.Value(w.key), Index: s.applied})
 	case w.term == e.Term:
 		s.c.answer(s, w.op, ClientMessage{Outcome: result.Outcome.String(), Result: result.Value, Index: raft.Index(result.Index)})
+	case s.c.cfg.Bug == BugReplyByIndex:
+		s.c.answer(s, w.op, success(&s.c.clients[w.op.client-1].request, e.Index))
 	default:
 		s.c.answer(s, w.op, ClientMessage{Outcome: OutcomeNotLeader, Leader: s.replica.Leader()})
 	}
@@ -215,12 +221,19 @@ func (s *server) request(m *ClientMessage) {
 		s.read(m)
 		return
 	}
+	if s.repeatsReply(m) {
+		return
+	}
 	waiting, ok := s.replica.propose(m)
 	if !ok {
 		s.c.answer(s, m.clientOp, ClientMessage{Outcome: OutcomeNotLeader, Leader: s.replica.Leader()})
 		return
 	}
-	s.waiting = append(s.waiting, waiting)
+	if s.c.cfg.Bug == BugReplyOnAppend {
+		s.c.answer(s, m.clientOp, success(&m.clientRequest, waiting.index))
+	} else {
+		s.waiting = append(s.waiting, waiting)
+	}
 	s.replica.carryOut()
 }
 

@@ -1,0 +1,96 @@
+package sim
+
+import (
+	"slices"
+
+	"raftplayground/raft"
+	"raftplayground/raft/kv"
+)
+
+// Bug is a deliberate mistake in the code around the Raft core, for exercises. Unlike a broken rule, it lasts for the whole run.
+type Bug string
+
+const (
+	// BugReplyOnAppend tells a client that its command succeeded as soon as the leader has appended it.
+	BugReplyOnAppend Bug = "replyOnAppend"
+	// BugReplyByIndex tells a client that its command succeeded when any entry is applied at the command's index.
+	BugReplyByIndex Bug = "replyByIndex"
+	// BugDedupOnRequest looks for a duplicate when a request arrives, instead of when it is applied (dissertation §6.3).
+	BugDedupOnRequest Bug = "dedupOnRequest"
+	// BugDedupOnReply detects only the duplicates of commands that this server has replied to since it started.
+	BugDedupOnReply Bug = "dedupOnReply"
+	// BugCandidateWaits keeps a candidate from starting another election when its timer runs out (§5.2).
+	BugCandidateWaits Bug = "candidateWaits"
+	// BugIgnoreRejections makes a leader ignore a rejected AppendEntries of its own term (§5.3).
+	BugIgnoreRejections Bug = "ignoreRejections"
+	// BugKeepConflicts makes a follower ignore the leader's entries from the first conflict on (§5.3).
+	BugKeepConflicts Bug = "keepConflicts"
+)
+
+var bugs = []Bug{BugReplyOnAppend, BugReplyByIndex, BugDedupOnRequest, BugDedupOnReply, BugCandidateWaits, BugIgnoreRejections, BugKeepConflicts}
+
+// success is the reply to a command that is only assumed to have worked.
+func success(r *clientRequest, index raft.Index) ClientMessage {
+	return ClientMessage{Outcome: OutcomeOK, Result: r.Value, Index: index}
+}
+
+// repeatsReply answers a request that the leader has applied already, if that is where it looks for duplicates.
+func (s *server) repeatsReply(m *ClientMessage) bool {
+	if s.c.cfg.Bug != BugDedupOnRequest || !s.leads() {
+		return false
+	}
+	trial := s.machine.Clone()
+	trial.Forget(false)
+	result := trial.Apply(0, m.command())
+	if result.Again {
+		s.c.answer(s, m.clientOp, ClientMessage{Outcome: result.Outcome.String(), Result: result.Value, Index: raft.Index(result.Index)})
+	}
+	return result.Again
+}
+
+// execute applies a command, with as much duplicate detection as the bug leaves.
+func (s *server) execute(e *raft.Entry, command kv.Command) kv.Result {
+	switch s.c.cfg.Bug {
+	case BugDedupOnRequest:
+		s.machine.Forget(true)
+	case BugDedupOnReply:
+		op := clientOp{kv.ClientOf(command.Session), command.Serial}
+		s.machine.Forget(!slices.Contains(s.replied, op))
+		if slices.Contains(s.waiting, waitingClient{index: e.Index, term: e.Term, op: op}) {
+			s.replied = append(slices.DeleteFunc(slices.Clone(s.replied), func(o clientOp) bool { return o.client == op.client }), op)
+		}
+	}
+	return s.machine.Apply(uint64(e.Index), command)
+}
+
+// keepsWaiting restarts the election timer of a candidate that doesn't start another election.
+func (s *server) keepsWaiting() bool {
+	if s.c.cfg.Bug != BugCandidateWaits {
+		return false
+	}
+	role, _ := s.replica.role()
+	if role == raft.Candidate {
+		s.setElectionTimer(s.c.now + s.c.cfg.ElectionTimeout[1])
+	}
+	return role == raft.Candidate
+}
+
+// heeded returns the part of a message that the bug lets the core see, or nil.
+func (r *raftReplica) heeded(m *raft.Message) *raft.Message {
+	switch r.s.c.cfg.Bug {
+	case BugIgnoreRejections:
+		if _, term := r.role(); m.Kind == raft.AppendEntriesReply && !m.Success && m.Term == term {
+			return nil
+		}
+	case BugKeepConflicts:
+		log := r.status().Log
+		for i, e := range m.Entries {
+			if len(log) > 0 && log[0].Index <= e.Index && e.Index <= log[len(log)-1].Index && log[e.Index-log[0].Index].Term != e.Term {
+				part := *m
+				part.Entries = m.Entries[:i]
+				return &part
+			}
+		}
+	}
+	return m
+}
