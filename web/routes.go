@@ -127,6 +127,7 @@ func (h *handlers) coreRoutes(r router) {
 	r.With(anyOrigin, generate).Post("/api/practice/solution", h.practice.Solution)
 	r.With(anyOrigin, generate).Post("/api/practice/witness", h.practice.Witness)
 	r.With(anyOrigin, generate).Post("/api/practice/step", h.practice.Step)
+	r.With(anyOrigin, generate).Post("/api/practice/hint", h.practice.Hint)
 
 	// Certificates
 	r.With(anyOrigin).Get("/s/{id}/taken", load(h.byID, h.certificates.Attempt))

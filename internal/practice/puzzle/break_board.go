@@ -2,14 +2,17 @@ package puzzle
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"raftplayground/internal/practice"
+	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/check"
+	"raftplayground/raft/quorum"
 	"raftplayground/raft/sim"
 )
 
@@ -22,6 +25,9 @@ const (
 	doDuplicate = "duplicate"
 	doWrite     = opWrite
 	doRead      = opRead
+	doRetry     = "retry" // the newest write without a reply is sent again
+	doCrash     = "crash" // the server stays down, even when the network heals
+	doHeal      = "heal"
 
 	// These only occur in the setup.
 	doDrop    = "drop"    // one message
@@ -42,27 +48,34 @@ const (
 	lateWrite = hop / 4
 )
 
-// guarantees are the properties that a sequence may violate. The simulator also checks that each server follows the rules,
-// which a changed handler fails by definition.
-var guarantees = []check.Property{check.ElectionSafety, check.LogMatching, check.LeaderCompleteness, check.StateMachineSafety, check.Linearizability}
-
 // board is a stage on which a learner makes moves in a cluster that has a bug.
 type board struct {
 	*stage
 	bug   *bug
 	moves []string
-	// steps has a sentence for each move since begin. It is nil during the setup.
+	// steps has a sentence for each move since begin. It is nil during the setup and in a search.
 	steps []string
 	// busy is the server that handled the last move. Its disk write finishes before the next move, unless that move crashes it.
 	busy raft.NodeID
+	// saved is the server whose disk write finished last.
+	saved      raft.NodeID
+	operations []ClientCall
+	// inherited is the number of violations in the setup, which aren't the learner's doing.
+	inherited int
+	// healed is set once the cluster has run by itself, and stuck if it then committed nothing.
+	healed, stuck bool
+	// intents has the moves since the last clone.
+	intents []intent
 }
 
 // newBoard returns a board on which the setup has been played. Without buggy, the servers follow every rule.
 func newBoard(ctx context.Context, f *bug, buggy bool, setup []string, w words) (*board, error) {
 	cfg := clusterOf(f.servers)
 	cfg.DiskWrite, cfg.ClientTimeout, cfg.MaxEntriesPerAppend = 0, patience, f.batch
-	if buggy {
-		cfg.Broken = cfg.Broken.With(f.breaks)
+	if f.isPaxos() {
+		cfg.Algorithm, cfg.BrokenPaxos = sim.MultiPaxos, cfg.BrokenPaxos.Set(f.breaksPaxos, buggy)
+	} else if buggy {
+		cfg.Broken, cfg.Bug = cfg.Broken.With(f.breaks).With(f.alsoBreaks).Without(raft.NoRule), f.mistake
 	}
 	if f.savesLate() {
 		cfg.DiskWrite = lateWrite
@@ -72,17 +85,41 @@ func newBoard(ctx context.Context, f *bug, buggy bool, setup []string, w words) 
 		return nil, err
 	}
 	b := &board{stage: s, bug: f}
+	s.observe = b.record
 	for _, move := range setup {
 		b.play(move)
 	}
 	return b, b.err
 }
 
+func (b *board) record(e *sim.Event) {
+	switch e.Kind {
+	case sim.Persisted:
+		b.saved = e.Server
+	case sim.Invoked, sim.Returned:
+		if b.bug.goal == check.Linearizability {
+			b.recordOperation(e)
+		}
+	}
+}
+
+// clone returns a board for trying moves. It has no history, and describes nothing.
+func (b *board) clone() *board {
+	c, s := *b, *b.stage
+	c.stage, c.moves, c.steps, c.intents, c.operations = &s, nil, nil, nil, slices.Clone(b.operations)
+	s.actions, s.notes = nil, nil
+	s.cluster = b.cluster.Clone(func(e *sim.Event) {
+		s.meter.Observe(e)
+		c.record(e)
+	})
+	return &c
+}
+
 // begin ends the setup.
 func (b *board) begin() {
 	b.settle()
 	b.stage.begin()
-	b.steps = []string{}
+	b.steps, b.inherited = []string{}, len(b.cluster.Violations())
 }
 
 // settle finishes the disk writes of the last move, and lets the replies to clients arrive.
@@ -95,35 +132,54 @@ func (b *board) settle() {
 	}
 }
 
-// messages returns the messages between servers that are in flight, oldest first.
+// messages returns the messages between servers that are in flight, oldest first. Paxos is played without learners, so
+// announcements of a chosen value are left out.
 func (b *board) messages() []*sim.Message {
 	b.settle()
-	return slices.DeleteFunc(slices.Clone(b.cluster.InFlight()), func(m *sim.Message) bool { return !isBetweenServers(m) })
+	return slices.DeleteFunc(slices.Clone(b.cluster.InFlight()), func(m *sim.Message) bool {
+		return b.healed || !isBetweenServers(m) || m.Paxos != nil && m.Paxos.Kind == paxos.Chosen
+	})
 }
 
-// violation returns the first violation of a guarantee, or nil.
-func (b *board) violation() *sim.Violation {
-	for _, v := range b.cluster.Violations() {
-		if slices.Contains(guarantees, check.Property(v.Property)) {
-			return &v
+// violation returns what the simulator's checks have found, or nil. Of several violations, it prefers the goal and then the first.
+func (b *board) violation() (found *sim.Violation) {
+	if b.stuck {
+		return &sim.Violation{Property: string(progress)}
+	}
+	all := b.cluster.Violations()[b.inherited:]
+	for i := range all {
+		property := check.Property(all[i].Property)
+		if !slices.Contains(b.bug.restates, property) && (found == nil || property == b.bug.goal && !b.bug.original) {
+			found = &all[i]
 		}
 	}
-	return nil
+	return found
 }
 
 // serverMoves returns the verbs that a learner can use on a server.
 func (b *board) serverMoves(id raft.NodeID) []string {
-	status, _ := b.cluster.StatusOf(id)
-	if status.Role != raft.Leader {
-		return []string{doTimeout, doRestart}
+	f, verbs := b.bug, []string{}
+	offer := func(verb string, possible bool) {
+		if possible && !b.healed {
+			verbs = append(verbs, verb)
+		}
 	}
-	verbs := []string{doHeartbeat, doRestart}
-	if b.bug.goal == check.Linearizability && b.cluster.HasIdleClient() {
-		verbs = slices.Insert(verbs, 0, doRead)
+	status, up := b.cluster.StatusOf(id)
+	switch leads := status.Role == raft.Leader; {
+	case !up:
+	case f.isPaxos(): // the board has a single slot
+		offer(doTimeout, !leads && status.CommitIndex == 0)
+		offer(doWrite, leads && len(status.Log) == 0 && b.cluster.HasIdleClient())
+	case leads:
+		offer(doWrite, len(status.Log) < maxLog && b.cluster.HasIdleClient())
+		offer(doRetry, len(status.Log) <= maxLog && b.unanswered() != nil)
+		offer(doRead, f.goal == check.Linearizability && b.cluster.HasIdleClient())
+		offer(doHeartbeat, true)
+	default:
+		offer(doTimeout, status.Role != raft.Candidate || f.mistake != sim.BugCandidateWaits)
 	}
-	if len(status.Log) < maxLog && b.cluster.HasIdleClient() {
-		verbs = slices.Insert(verbs, 0, doWrite)
-	}
+	offer(doRestart, true)
+	offer(doCrash, up && f.goal == progress && len(b.running()) > quorum.Majority(f.servers))
 	return verbs
 }
 
@@ -140,7 +196,13 @@ func (b *board) play(move string) {
 	at := b.cluster.Now()
 	verb, rest, _ := strings.Cut(move, " ")
 	var step func() string
+	b.intents = append(b.intents, intent{move: move})
 	switch verb {
+	case doHeal:
+		if move == doHeal && b.canHeal() {
+			b.heal()
+			step = b.describeHealing
+		}
 	case doDeliver, doDuplicate, doDrop:
 		step = b.playMessage(verb, rest)
 	case doLose, doLearner, doVoters:
@@ -166,22 +228,38 @@ func (b *board) playServer(verb, name string) func() string {
 		return nil
 	}
 	b.busy = idOf(i)
+	key, args := verb, []any{"server", name}
 	switch verb {
 	case doTimeout:
 		b.on(sim.DoTimeout, b.busy)
 	case doHeartbeat:
 		b.on(sim.DoBeat, b.busy)
-	case doRestart:
+	case doCrash:
 		b.on(sim.DoCrash, b.busy)
+	case doRestart:
+		if b.isDown(b.busy) {
+			key = "start"
+		} else {
+			b.on(sim.DoCrash, b.busy)
+		}
 		b.on(sim.DoRestart, b.busy)
 	case doWrite:
 		b.writes++
-		b.arriveNow(b.request(sim.Action{Do: opWrite, Value: new(strconv.Itoa(b.writes)), To: b.busy}))
+		a := sim.Action{Do: opWrite, Value: new(strconv.Itoa(b.writes)), To: b.busy}
+		if b.bug.hasRetries() {
+			a.Do, a.Expect = sim.DoCAS, new(b.finalValue(b.busy))
+			key, args = "cas", append(args, "expect", shownValue(*a.Expect))
+		}
+		args = append(args, "value", b.writes)
+		b.arriveNow(b.request(a))
+	case doRetry:
+		args = append(args, "value", b.unanswered().Value)
+		b.resend(b.unanswered(), b.busy)
 	case doRead:
 		b.arriveNow(b.request(sim.Action{Do: opRead, To: b.busy}))
 	}
 	return func() string {
-		return b.words.text("break.step."+verb, "server", name, "term", b.term(idOf(i)), "value", b.writes, "index", len(b.log(idOf(i))))
+		return b.words.text(textsOf(b.bug.isPaxos())+"step."+key, append(args, "term", b.term(idOf(i)), "index", len(b.log(idOf(i))))...)
 	}
 }
 
@@ -196,15 +274,19 @@ func (b *board) playMessage(verb, id string) func() string {
 	if i < 0 || verb == doDrop && b.steps != nil {
 		return nil
 	}
-	m := all[i].Raft
-	before, _ := b.cluster.StatusOf(m.To)
+	m := envelopeOf(all[i])
+	b.intents[len(b.intents)-1].message = &m
+	var before Seat
+	if b.steps != nil {
+		before = b.seat(m.To)
+	}
 	if verb == doDeliver {
 		b.busy = m.To
 	} else {
 		b.wait(hop)
 	}
 	b.each(verb, []uint64{all[i].ID})
-	return func() string { return b.describeDelivery(verb, &m, &before) }
+	return func() string { return b.describeDelivery(verb, m, before) }
 }
 
 func (b *board) playSetup(verb, names string) func() string {
@@ -217,7 +299,7 @@ func (b *board) playSetup(verb, names string) func() string {
 		ids = append(ids, idOf(i))
 	}
 	switch {
-	case b.steps != nil:
+	case b.steps != nil || b.bug.goal == progress && verb != doLose:
 		return nil
 	case verb == doLose:
 		b.each(sim.DoDrop, b.inFlight(isBetweenServers))
@@ -231,43 +313,68 @@ func (b *board) playSetup(verb, names string) func() string {
 	return func() string { return "" }
 }
 
-// attempt plays a learner's moves, up to the first violation.
+// attempt plays a learner's moves until they reach the goal. After another violation, an impossible move only ends the sequence.
 func (b *board) attempt(moves []string) {
 	b.begin()
 	for _, move := range moves {
-		if b.violation() != nil {
+		if v := b.violation(); v != nil && v.Property == string(b.bug.goal) {
 			return
 		}
-		b.play(move)
+		if b.play(move); errors.Is(b.err, practice.ErrAnswer) && b.violation() != nil {
+			b.err = nil
+			return
+		}
 	}
 }
 
 // position returns what the learner sees. It finishes the last move.
 func (b *board) position() Position {
-	saving := raft.None
-	b.observe = func(e *sim.Event) {
-		if e.Kind == sim.Persisted && b.bug.savesLate() {
-			saving = e.Server
-		}
-	}
-	p := Position{Messages: []Envelope{}}
+	b.saved = raft.None
+	p := Position{Messages: []Envelope{}, Paxos: b.bug.isPaxos()}
 	for _, m := range b.messages() {
 		p.Messages = append(p.Messages, envelopeOf(m))
 	}
-	b.observe = nil
 	for _, id := range b.servers() {
-		s, _ := b.cluster.StatusOf(id)
-		seat := Seat{Name: id, Role: s.Role.String(), Term: int(s.CurrentTerm), VotedFor: s.VotedFor, Log: logs{b.log(id)}.terms()[0],
-			CommitIndex: int(s.CommitIndex), Votes: slices.Clone(s.Granted), Saving: id == saving, Moves: b.serverMoves(id)}
-		if b.bug.changesVoters() {
-			seat.Voters, seat.OldVoters = slices.Clone(s.Conf.Voters), slices.Clone(s.Conf.Outgoing)
-		}
-		p.Servers = append(p.Servers, seat)
+		p.Servers = append(p.Servers, b.seat(id))
+	}
+	if b.bug.showsClients() {
+		p.Operations = b.recentOperations()
+	}
+	if b.canHeal() {
+		p.Moves = []string{doHeal}
 	}
 	return p
 }
 
+func (b *board) seat(id raft.NodeID) Seat {
+	s, up := b.cluster.StatusOf(id)
+	role := s.Role.String()
+	if !up {
+		s, _ = b.cluster.StatusIfRestarted(id)
+		role = "crashed"
+	}
+	seat := Seat{Name: id, Role: role, Term: int(s.CurrentTerm), VotedFor: s.VotedFor, Log: []int{}, CommitIndex: int(s.CommitIndex),
+		Votes: slices.Clone(s.Granted), Saving: id == b.saved && b.bug.savesLate(), Moves: b.serverMoves(id)}
+	for _, e := range s.Log {
+		seat.Log = append(seat.Log, int(e.Term))
+		if b.bug.showsClients() || b.bug.isPaxos() {
+			seat.Values = append(seat.Values, commandIn(e.Data).Value)
+		}
+	}
+	if b.bug.changesVoters() {
+		seat.Voters, seat.OldVoters = slices.Clone(s.Conf.Voters), slices.Clone(s.Conf.Outgoing)
+	}
+	return seat
+}
+
 func envelopeOf(m *sim.Message) Envelope {
+	if p := m.Paxos; p != nil {
+		e := Envelope{ID: m.ID, Type: m.Type.String(), From: p.From, To: p.To, Term: int(p.Ballot), OK: p.OK}
+		if len(p.Entries) > 0 {
+			e.LogTerm, e.Value = int(p.Entries[0].Ballot), commandIn(p.Entries[0].Data).Value
+		}
+		return e
+	}
 	r := &m.Raft
 	e := Envelope{ID: m.ID, Type: m.Type.String(), From: r.From, To: r.To, Term: int(r.Term), OK: r.Success, Index: int(r.Index), LogTerm: int(r.LogTerm)}
 	for _, entry := range r.Entries {

@@ -2,8 +2,10 @@ package puzzle
 
 import (
 	"raftplayground/internal/practice"
+	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/check"
+	"raftplayground/raft/sim"
 )
 
 // The misconceptions that break-it shares with the kinds in which the learner plays a server, and its own.
@@ -17,16 +19,24 @@ const (
 	voteEndsWithRace  practice.Misconception = "vote-ends-with-election"
 )
 
-// bug is a change to a handler that makes Raft unsafe. Its texts are "exercise.break.NAME.*". No two bugs have the same aim.
+// bug is a change to a handler that makes a cluster fail. No two bugs have the same aim. Its texts are "exercise.break.NAME" and
+// those below it. "code" is the change as a diff, which must say exactly what the servers do.
 type bug struct {
 	name   string
 	levels [2]int // the first and the last level that has the bug
 	idea   practice.Idea
 	belief practice.Misconception
-	// code is the change, as a diff. It must say exactly what the core does without the rule.
-	code   []string
-	breaks raft.Rule
-	goal   check.Property
+
+	// The change turns off rules of Raft or one of Paxos, or is one of the simulator's bugs.
+	breaks, alsoBreaks raft.Rule
+	breaksPaxos        paxos.Rule
+	mistake            sim.Bug
+
+	goal check.Property
+	// restates lists the checks that only say that a server ran the changed code. The learner has to show the harm that follows.
+	restates []check.Property
+	// original marks the bug as version 2 generates it. See asInVersion2.
+	original bool
 
 	servers int
 	batch   int // the most entries in one AppendEntries, if that matters
@@ -34,9 +44,27 @@ type bug struct {
 	opening, solution func(*plan)
 }
 
-func (f *bug) savesLate() bool {
-	return f.breaks == raft.RuleDurableVote || f.breaks == raft.RuleDurableLog
+// asInVersion2 returns the bug as it ran and was judged when version 2 was released. Its seeds depend on that.
+func (f *bug) asInVersion2() *bug {
+	old := *f
+	old.original, old.alsoBreaks = true, raft.NoRule
+	old.restates = []check.Property{check.LeaderAppendOnly, check.CommittedStays, check.CommitWithinLog, check.TermsInOrder,
+		check.TermNeverFalls, check.VoteOnce, check.DurableBeforeReply, check.DiskSurvives, check.ConfigurationSafety, "possibleMessages"}
+	return &old
 }
+
+func (f *bug) savesLate() bool {
+	return f.breaks == raft.RuleDurableVote || f.breaks == raft.RuleDurableLog || f.breaksPaxos == paxos.RuleDurablePromise
+}
+
+func (f *bug) isPaxos() bool { return f.breaksPaxos != paxos.NoRule }
+
+// hasRetries reports whether clients can resend a write. Their writes are then compare-and-set, which shows a second execution.
+func (f *bug) hasRetries() bool {
+	return f.mistake == sim.BugDedupOnRequest || f.mistake == sim.BugDedupOnReply
+}
+
+func (f *bug) showsClients() bool { return f.goal == check.Linearizability && !f.original }
 
 func (f *bug) changesVoters() bool {
 	return f.idea == practice.Membership || f.idea == practice.JointConsensus
@@ -44,15 +72,15 @@ func (f *bug) changesVoters() bool {
 
 var everyLevel = [2]int{1, 3}
 
-// bugs lists the cases of break-it. A seed picks one by its position, so any edit to the list changes existing exercises.
-var bugs = []*bug{
+// raftBugs lists the cases of version 2. A seed picks one by its position, so any edit to the list changes existing exercises.
+var raftBugs = []*bug{
 	{name: "vote-twice", levels: basic, idea: practice.Elections, belief: secondVote,
-		code:   []string{" on RequestVote for currentTerm:", "-  if votedFor is another server: refuse", "   if my log is more up to date: refuse", "   grant"},
-		breaks: raft.RuleVoteOncePerTerm, goal: check.ElectionSafety, servers: 3,
+		restates: []check.Property{check.VoteOnce, check.TermNeverFalls},
+		breaks:   raft.RuleVoteOncePerTerm, goal: check.ElectionSafety, servers: 3,
 		solution: func(p *plan) { p.twoWinners(p.b, p.b) }},
 	{name: "clear-vote", levels: deep, idea: practice.Elections, belief: voteEndsWithRace,
-		code:   []string{" on AppendEntries for currentTerm:", "   become follower", "+  votedFor = none", "   check prevLogIndex, then append"},
-		breaks: raft.RuleKeepVoteInTerm, goal: check.ElectionSafety, servers: 3,
+		restates: []check.Property{check.VoteOnce, check.TermNeverFalls},
+		breaks:   raft.RuleKeepVoteInTerm, goal: check.ElectionSafety, servers: 3,
 		solution: func(p *plan) {
 			term := p.nextTerm(p.servers()...)
 			p.runAndPoll(p.a, term, p.b)
@@ -60,7 +88,6 @@ var bugs = []*bug{
 			p.runAndPoll(p.c, term, p.b)
 		}},
 	{name: "commit-alone", levels: easy, idea: practice.Replication, belief: newestLogIsSafe,
-		code:   []string{" on a write from a client:", "   append it, and send it to all", "-  commit when a majority has it", "+  commit at once"},
 		breaks: raft.RuleCommitMajority, goal: check.LeaderCompleteness, servers: 3,
 		opening: (*plan).steadyLeader,
 		solution: func(p *plan) {
@@ -68,8 +95,8 @@ var bugs = []*bug{
 			p.takeOver(p.b, p.c)
 		}},
 	{name: "no-consistency-check", levels: easy, idea: practice.LogRepair, belief: alwaysAppend,
-		code:   []string{" on AppendEntries for currentTerm:", "-  if log[prevLogIndex].term", "-     != prevLogTerm: reject", "   store entries after prevLogIndex"},
-		breaks: raft.RulePrevLogMatches, goal: check.LogMatching, servers: 3,
+		restates: []check.Property{check.DurableBeforeReply}, // it acknowledges what it should have rejected
+		breaks:   raft.RulePrevLogMatches, goal: check.LogMatching, servers: 3,
 		opening: (*plan).steadyLeader,
 		solution: func(p *plan) {
 			p.move(doWrite, p.a)
@@ -77,8 +104,8 @@ var bugs = []*bug{
 			p.pass(raft.AppendEntries, p.a, p.b)
 		}},
 	{name: "obey-old-leader", levels: deep, idea: practice.LogRepair, belief: oldTermCounts,
-		code:   []string{" on AppendEntries:", "-  if term < currentTerm: reject", "   check prevLogIndex, then append,", "   replacing entries that conflict"},
-		breaks: raft.RuleRefuseOldTermAppend, goal: check.LeaderCompleteness, servers: 3,
+		restates: []check.Property{check.DurableBeforeReply}, // it acknowledges what it should have rejected
+		breaks:   raft.RuleRefuseOldTermAppend, goal: check.LeaderCompleteness, servers: 3,
 		opening: (*plan).steadyLeader,
 		solution: func(p *plan) {
 			p.move(doWrite, p.a)
@@ -89,7 +116,6 @@ var bugs = []*bug{
 			p.takeOver(p.c, p.a)
 		}},
 	{name: "no-log-check", levels: basic, idea: practice.UpToDate, belief: anyServerCanWin,
-		code:   []string{" on RequestVote for currentTerm:", "   if votedFor is another server: refuse", "-  if my log is more up to date: refuse", "   grant"},
 		breaks: raft.RuleLogUpToDate, goal: check.LeaderCompleteness, servers: 3,
 		opening: (*plan).steadyLeader,
 		solution: func(p *plan) {
@@ -98,7 +124,6 @@ var bugs = []*bug{
 			p.takeOver(p.c, p.b)
 		}},
 	{name: "commit-old-terms", levels: deep, idea: practice.CommitRule, belief: majorityCommits,
-		code:   []string{" on AppendEntriesReply:", "   N = last index on a majority", "-  if log[N].term == currentTerm:", "     commitIndex = N"},
 		breaks: raft.RuleCommitOwnTerm, goal: check.LeaderCompleteness, servers: 3, batch: 1,
 		opening: (*plan).steadyLeader,
 		solution: func(p *plan) {
@@ -110,8 +135,8 @@ var bugs = []*bug{
 			p.takeOver(p.b, p.c)
 		}},
 	{name: "vote-before-saving", levels: deep, idea: practice.Persistence, belief: replyBeforeSaving,
-		code:   []string{" to grant a vote:", "-  save currentTerm and votedFor", "   reply", "+  save currentTerm and votedFor"},
-		breaks: raft.RuleDurableVote, goal: check.ElectionSafety, servers: 3,
+		restates: []check.Property{check.DurableBeforeReply, check.VoteOnce},
+		breaks:   raft.RuleDurableVote, goal: check.ElectionSafety, servers: 3,
 		solution: func(p *plan) {
 			term := p.nextTerm(p.servers()...)
 			p.runFor(p.a, term)
@@ -121,8 +146,8 @@ var bugs = []*bug{
 			p.move(doDeliver, p.replyFrom(p.b, p.a))
 		}},
 	{name: "ack-before-saving", levels: deep, idea: practice.Persistence, belief: othersMakeUpForLoss,
-		code:   []string{" to accept AppendEntries:", "-  save the new entries", "   reply", "+  save the new entries"},
-		breaks: raft.RuleDurableLog, goal: check.LeaderCompleteness, servers: 3,
+		restates: []check.Property{check.DurableBeforeReply},
+		breaks:   raft.RuleDurableLog, goal: check.LeaderCompleteness, servers: 3,
 		opening: (*plan).steadyLeader,
 		solution: func(p *plan) {
 			p.move(doWrite, p.a)
@@ -132,8 +157,7 @@ var bugs = []*bug{
 			p.takeOver(p.c, p.b)
 		}},
 	{name: "local-reads", levels: everyLevel, idea: practice.Reads, belief: leaderIsAuthority,
-		code:   []string{" on a read from a client:", "   if I'm not the leader: refuse", "-  confirm that with a majority", "   reply with the value of x"},
-		breaks: raft.RuleReadConfirmed, goal: check.Linearizability, servers: 3,
+		breaks: raft.RuleReadConfirmed, alsoBreaks: raft.RuleReadOwnTermFirst, goal: check.Linearizability, servers: 3,
 		opening: (*plan).steadyLeader,
 		solution: func(p *plan) {
 			p.takeOver(p.b, p.c)
@@ -143,8 +167,8 @@ var bugs = []*bug{
 			p.move(doRead, p.a)
 		}},
 	{name: "remove-two-at-once", levels: everyLevel, idea: practice.Membership, belief: majoritiesAlwaysMeet,
-		code:   []string{" on a request to change the voters:", "-  if 2 or more voters change:", "-    use a joint configuration", "   append the new configuration"},
-		breaks: raft.RuleOneVoterAtATime, goal: check.LeaderCompleteness, servers: 5,
+		restates: []check.Property{check.ConfigurationSafety},
+		breaks:   raft.RuleOneVoterAtATime, goal: check.LeaderCompleteness, servers: 5,
 		opening: func(p *plan) {
 			p.steadyLeader()
 			p.changeVoters(p.a, p.b, p.c)
@@ -154,7 +178,6 @@ var bugs = []*bug{
 			p.takeOver(p.d, p.c, p.e)
 		}},
 	{name: "one-joint-majority", levels: everyLevel, idea: practice.JointConsensus, belief: majoritiesAlwaysMeet,
-		code:   []string{" a quorum in a joint configuration is:", "-  a majority of the old voters", "-  and a majority of the new voters", "+  a majority of all of them together"},
 		breaks: raft.RuleJointNeedsBoth, goal: check.LeaderCompleteness, servers: 3,
 		opening: func(p *plan) {
 			p.steadyLeader()
@@ -172,7 +195,6 @@ var bugs = []*bug{
 			p.takeOver(p.b, p.c)
 		}},
 	{name: "count-replies", levels: everyLevel, idea: practice.Networks, belief: everyReplyCounts,
-		code:   []string{" on a granted vote for currentTerm:", "-  votes = votes ∪ {sender}", "+  votes = votes + 1", "   if 3 of 5 votes: become leader"},
 		breaks: raft.RuleVoteCountsOnce, goal: check.ElectionSafety, servers: 5,
 		solution: func(p *plan) {
 			term := p.nextTerm(p.servers()...)
@@ -184,7 +206,6 @@ var bugs = []*bug{
 			p.pass(raft.RequestVoteReply, p.b, p.a)
 		}},
 	{name: "count-old-votes", levels: everyLevel, idea: practice.Networks, belief: lateReplyCounts,
-		code:   []string{" on a granted vote, as a candidate:", "-  if term < currentTerm: ignore it", "   votes = votes ∪ {sender}", "   if 2 of 3 votes: become leader"},
 		breaks: raft.RuleStaleVoteReply, goal: check.ElectionSafety, servers: 3,
 		solution: func(p *plan) {
 			term := p.nextTerm(p.servers()...)
@@ -195,7 +216,6 @@ var bugs = []*bug{
 			p.move(doDeliver, p.replyFrom(p.b, p.a))
 		}},
 	{name: "always-truncate", levels: deep, idea: practice.Networks, belief: messagesArriveOnce,
-		code:   []string{" on AppendEntries with entries:", "-  delete from the first conflict on", "+  delete everything after prevLogIndex", "   append the entries"},
 		breaks: raft.RuleTruncateOnConflict, goal: check.LeaderCompleteness, servers: 3,
 		opening: (*plan).steadyLeader,
 		solution: func(p *plan) {
@@ -213,11 +233,9 @@ var bugs = []*bug{
 			p.takeOver(p.b, p.c)
 		}},
 	{name: "half-the-votes", levels: everyLevel, idea: practice.FaultTolerance, belief: halfIsEnough,
-		code:   []string{" on a granted vote for currentTerm:", "   votes = votes ∪ {sender}", "-  if 3 of 4 votes: become leader", "+  if 2 of 4 votes: become leader"},
 		breaks: raft.RuleMajorityWins, goal: check.ElectionSafety, servers: 4,
 		solution: func(p *plan) { p.twoWinners(p.b, p.d) }},
 	{name: "two-copies", levels: deep, idea: practice.FaultTolerance, belief: majoritiesAlwaysMeet,
-		code:   []string{" on AppendEntriesReply:", "-  N = last index on 3 of 5 servers", "+  N = last index on 2 of 5 servers", "   commit N if it's from currentTerm"},
 		breaks: raft.RuleCommitMajority, goal: check.LeaderCompleteness, servers: 5,
 		opening: (*plan).steadyLeader,
 		solution: func(p *plan) {

@@ -1,20 +1,26 @@
 package puzzle
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 
 	"raftplayground/internal/practice"
 	"raftplayground/internal/practice/story"
+	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
 )
 
-var breakIt = practice.Kind{Name: "break-it", Since: 2, Aims: bugAims(), Generate: generateBreakIt}
+var (
+	breakIt  = breakItKind("break-it", 2, raftBugs)
+	breakIt3 = breakItKind("break-it-v3", 3, bugs)
+)
 
 // solutionLengths are the fewest and the most moves in the solution of each level. A longer plan has its first moves made for the
 // learner.
@@ -23,34 +29,52 @@ var solutionLengths = [practice.Levels][2]int{{3, 5}, {5, 8}, {7, maxMoves / 2}}
 // maxWaiting is how many messages are in flight to one server at the start, besides those that the solution needs.
 const maxWaiting = 2
 
+// maxFrames limits the pictures of one move. A stuck cluster repeats the same messages for seconds.
+const maxFrames = 10
+
 func (f *bug) aim() practice.Aim { return practice.Aim{Idea: f.idea, Misconception: f.belief} }
 
-func bugAims() (all [practice.Levels][]practice.Aim) {
-	for _, f := range bugs {
+func breakItKind(name string, version int, cases []*bug) practice.Kind {
+	kind := practice.Kind{Name: name, Since: version}
+	for _, f := range cases {
 		for level := f.levels[0]; level <= f.levels[1]; level++ {
-			all[level-1] = append(all[level-1], f.aim())
+			kind.Aims[level-1] = append(kind.Aims[level-1], f.aim())
 		}
 	}
-	return all
+	kind.Generate = func(ctx context.Context, id practice.ID, aim practice.Aim, printer *i18n.Printer) ([]practice.Turn, error) {
+		c, err := newChallenge(ctx, version, id, aim, words{printer})
+		if err != nil {
+			return nil, err
+		}
+		turn, err := c.turn(ctx, words{printer})
+		return []practice.Turn{turn}, err
+	}
+	return kind
 }
 
 // challenge is a bug, the moves that lead to the starting position, and moves from there that violate the bug's goal.
 type challenge struct {
 	bug             *bug
 	setup, solution []string
+	start           Position
+	// original is the bug as in version 2, if the moves may have been made then.
+	original *bug
 }
 
-func generateBreakIt(ctx context.Context, id practice.ID, aim practice.Aim, printer *i18n.Printer) ([]practice.Turn, error) {
-	d, w := diceOf(id), words{printer}
-	f := bugs[slices.IndexFunc(bugs, func(f *bug) bool { return f.aim() == aim })]
+func newChallenge(ctx context.Context, version int, id practice.ID, aim practice.Aim, w words) (challenge, error) {
+	d, f := diceOf(id), bugs[slices.IndexFunc(bugs, func(f *bug) bool { return f.aim() == aim })]
+	var original *bug
+	if version == 2 {
+		original = f.asInVersion2()
+	}
 	for {
-		b, err := newBoard(ctx, f, true, nil, w)
+		b, err := newBoard(ctx, cmp.Or(original, f), true, nil, w)
 		if err != nil { // also when the budget is used up
-			return nil, err
+			return challenge{}, err
 		}
 		if c, ok := b.drawChallenge(id.Level, d); ok && c.prepare(ctx, id.Level, w) {
-			turn, err := c.turn(ctx, w)
-			return []practice.Turn{turn}, err
+			c.bug, c.original = f, original
+			return c, nil
 		}
 	}
 }
@@ -60,7 +84,15 @@ func (b *board) drawChallenge(level int, d dice) (c challenge, ok bool) {
 	f := b.bug
 	order := append(d.shuffled(f.servers), f.servers, f.servers+1)
 	p := &plan{b, d, idOf(order[0]), idOf(order[1]), idOf(order[2]), idOf(order[3]), idOf(order[4])}
-	p.earlierTerms(d.below(min(level+1, 3)))
+	if level == 1 || f.original {
+		p.earlierTerms(d.below(min(level+1, 3)))
+	} else { // these levels are graded, and a short past has so few variants that students could look them up
+		p.wander(d.below(4))
+		if f.idea != practice.JointConsensus { // its opening nearly fills the logs
+			p.earlierTerms(1)
+		}
+		p.wander(d.between(2, 4))
+	}
 	if f.opening != nil && p.err == nil {
 		f.opening(p)
 	}
@@ -77,8 +109,9 @@ func (b *board) drawChallenge(level int, d dice) (c challenge, ok bool) {
 
 	lengths := solutionLengths[level-1]
 	start := max(first, len(p.moves)-d.between(lengths[0], lengths[1]))
-	c = challenge{f, p.moves[:start], p.moves[start:]}
-	return c, len(c.solution) >= lengths[0]
+	c = challenge{bug: f, setup: p.moves[:start], solution: p.moves[start:]}
+	isRetry := func(move string) bool { return strings.HasPrefix(move, doRetry) }
+	return c, len(c.solution) >= lengths[0] && !slices.ContainsFunc(c.setup, isRetry)
 }
 
 // prepare drops the oldest messages that the solution doesn't need, so that the starting position fits on a phone. It reports
@@ -95,16 +128,19 @@ func (c *challenge) prepare(ctx context.Context, level int, w words) bool {
 		}
 	}
 	c.setup = slices.Clone(b.moves)
-	start := b.position()
+	c.start = b.position()
 	if len(c.setup) > maxSetup || b.logs().longest() >= maxLog {
 		return false
 	}
 	// The bug must not have acted yet. A change of voters is the exception, because it isn't one of the learner's moves.
 	if c.bug.idea != practice.Membership {
 		sound, err := newBoard(ctx, c.bug, false, c.setup, w)
-		if err != nil || !reflect.DeepEqual(start, sound.position()) {
+		if err != nil || !reflect.DeepEqual(c.start, sound.position()) {
 			return false
 		}
+	}
+	if c.bug.goal == progress {
+		return !b.isTrap(level > 1)
 	}
 	if level > 1 {
 		(&plan{board: b}).deliverAll()
@@ -123,61 +159,75 @@ func (c challenge) play(ctx context.Context, moves []string, w words) (*board, P
 		return nil, Progress{}, err
 	}
 	b.attempt(moves)
-	progress := Progress{Position: b.position(), Steps: b.steps}
-	progress.Labels = progress.labels(w)
-	if v := b.violation(); v != nil {
-		progress.Violation = b.describeViolation(v)
+	at := Progress{Position: b.position(), Over: b.healed}
+	if errors.Is(b.err, practice.ErrAnswer) && c.ranDifferently() {
+		return challenge{bug: c.original, setup: c.setup}.play(ctx, moves, w)
 	}
-	return b, progress, b.err
+	at.Steps, at.Labels = b.steps, at.labels(w)
+	if v := b.violation(); v != nil {
+		at.Violation, at.Harmed, at.HarmedAt = b.describeViolation(v), v.Servers, int(v.Index)
+	} else {
+		at.Notice = b.describeNotice()
+	}
+	return b, at, b.err
 }
+
+// ranDifferently reports whether a stored answer may come from servers that kept a rule which is now off. Its messages can have
+// other IDs, and it must keep its mark.
+func (c challenge) ranDifferently() bool { return c.original != nil && c.bug.alsoBreaks != raft.NoRule }
 
 func (c challenge) turn(ctx context.Context, w words) (practice.Turn, error) {
 	f := c.bug
-	_, start, err := c.play(ctx, nil, w)
-	if err != nil {
-		return practice.Turn{}, err
-	}
 	_, solved, err := c.play(ctx, c.solution, w)
 	if err != nil {
 		return practice.Turn{}, err
 	}
-	prompt := []string{w.text("break.goal." + string(f.goal))}
-	if f.savesLate() {
-		prompt = append(prompt, w.text("break.assume.savesLate"))
-	} else if f.batch == 1 {
-		prompt = append(prompt, w.text("break.assume.oneEntry"))
-	} else if f.changesVoters() {
-		prompt = append(prompt, w.text("break.assume.voters"))
-	}
+	labels := c.start.labels(w)
+	labels["goal"], labels["code"] = w.text("break.heading."+f.goalName()), w.code(f.name)
+	code := strings.Split(words{i18n.For(i18n.English)}.code(f.name), "\n")
 	question := practice.Question{
-		Title: w.text("break.title"), Prompt: w.sentences(prompt...), Labels: start.Labels,
-		Data: Sandbox{Bug: f.name, Setup: c.setup, Code: f.code, Goal: string(f.goal), MaxMoves: maxMoves, Start: start.Position},
+		Title: w.text("break.title"), Prompt: f.prompt(w), Labels: labels,
+		Data: Sandbox{Bug: f.name, Setup: c.setup, Code: code, Goal: string(f.goal), MaxMoves: maxMoves, Start: c.start},
 	}
 	mark := func(answer json.RawMessage) (practice.Mark, error) {
 		var given Sequence
 		if err := practice.DecodeAnswer(answer, &given, `{"moves":["timeout S1","deliver 12"]}`); err != nil {
 			return practice.Mark{}, err
 		}
-		if len(given.Moves) == 0 {
+		if len(given.Moves) == 0 && !given.GaveUp {
 			return practice.Mark{}, fmt.Errorf("%w: moves must have at least one move", practice.ErrAnswer)
 		}
 		_, end, err := c.play(ctx, given.Moves, w)
 		if err != nil {
 			return practice.Mark{}, err
 		}
-		why, own := w.text("break."+f.name), c.witness("watch.yourSequence", given.Moves, w)
+		played := c
+		if end.Violation == "" && c.ranDifferently() {
+			old := challenge{bug: c.original, setup: c.setup}
+			if _, then, err := old.play(ctx, given.Moves, w); err == nil && then.Violation != "" {
+				played, end = old, then
+			}
+		}
+		why, own := w.text("break."+f.name), played.witness("watch.yourSequence", given.Moves, w)
 		if end.Violation != "" {
 			return practice.Mark{Right: true, Reason: w.sentences(end.Violation, why), Accepted: w.text("break.accepted"),
 				Detail: Replayed{Progress: end}, Witnesses: []practice.Witness{own}}, nil
 		}
-		return practice.Mark{Reason: w.sentences(w.text("break.survived"), why),
-			Detail: Replayed{end, solved.Steps}, Witnesses: []practice.Witness{c.witness("watch.solution", c.solution, w), own}}, nil
+		wrong := practice.Mark{Reason: why, Detail: Replayed{end, solved.Steps, c.solution},
+			Witnesses: []practice.Witness{c.witness("watch.solution", c.solution, w)}}
+		if len(given.Moves) > 0 {
+			wrong.Witnesses = append(wrong.Witnesses, own)
+		}
+		if !given.GaveUp {
+			wrong.Reason = w.sentences(w.text("break.survived"), why)
+		}
+		return wrong, nil
 	}
-	return practice.Turn{Question: question, Answer: Sequence{c.solution, solved.Steps}, Mark: mark}, nil
+	return practice.Turn{Question: question, Answer: Sequence{Moves: c.solution, steps: solved.Steps, bug: f.name}, Mark: mark}, nil
 }
 
 func (c challenge) witness(caption string, moves []string, w words) practice.Witness {
-	return story.Drawn(practice.Witness{Caption: w.text(caption), Run: func(ctx context.Context) (practice.Run, error) {
+	drawn := practice.Witness{Caption: w.text(caption), Run: func(ctx context.Context) (practice.Run, error) {
 		b, end, err := c.play(ctx, moves, w)
 		if err != nil {
 			return practice.Run{}, err
@@ -188,7 +238,24 @@ func (c challenge) witness(caption string, moves []string, w words) practice.Wit
 			b.say(end.Violation)
 		}
 		return b.finish(claim)
-	}})
+	}}
+	drawn.Story = func(ctx context.Context) (any, error) {
+		run, err := drawn.Run(ctx)
+		if err != nil {
+			return nil, err
+		}
+		s, _, err := story.Of(ctx, run)
+		if err != nil {
+			return nil, err
+		}
+		for i, chapter := range s.Chapters {
+			if n := len(chapter.Frames); n > maxFrames {
+				s.Chapters[i].Frames = slices.Delete(chapter.Frames, maxFrames-1, n-1)
+			}
+		}
+		return s, nil
+	}
+	return drawn
 }
 
 // Step plays a learner's moves in a break-it exercise, without marking them. It takes the bug and the setup from the question's
@@ -199,9 +266,9 @@ func Step(ctx context.Context, bugName string, setup, moves []string, printer *i
 	if i < 0 || len(setup) > maxSetup {
 		return Progress{}, fmt.Errorf("%w: bug and setup must be those in the data of a break-it question", practice.ErrAnswer)
 	}
-	_, progress, err := challenge{bug: bugs[i], setup: setup}.play(ctx, moves, words{printer})
+	_, at, err := challenge{bug: bugs[i], original: bugs[i].asInVersion2(), setup: setup}.play(ctx, moves, words{printer})
 	if _, refused := errors.AsType[*sim.Refusal](err); refused {
 		err = fmt.Errorf("%w: %v", practice.ErrAnswer, err)
 	}
-	return progress, err
+	return at, err
 }

@@ -3,14 +3,17 @@ package puzzle_test
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/practice"
 	"raftplayground/internal/practice/puzzle"
 	"raftplayground/internal/testkit/practicecheck"
 	"raftplayground/raft/random"
+	"raftplayground/web/i18n"
 )
 
 func kindNamed(name string) practice.Kind {
@@ -24,7 +27,7 @@ func tap(t *testing.T, s puzzle.Sandbox, moves []string, limit int, choose func(
 		if err != nil {
 			t.Fatalf("%s after %v: %v", s.Bug, moves, err)
 		}
-		for _, text := range append(at.Steps, at.Violation, fmt.Sprint(at.Labels["S1"])) {
+		for _, text := range slices.AppendSeq(append(at.Steps, at.Violation, at.Notice), maps.Values(at.Labels)) {
 			if unfilled.MatchString(text) {
 				t.Errorf("%s after %v: %q", s.Bug, moves, text)
 			}
@@ -38,7 +41,8 @@ func tap(t *testing.T, s puzzle.Sandbox, moves []string, limit int, choose func(
 				others = append(others, fmt.Sprint(verb, " ", seat.Name))
 			}
 		}
-		if at.Violation != "" || len(moves) == s.MaxMoves {
+		others = append(others, at.Moves...)
+		if at.Violation != "" || at.Over || len(moves) == s.MaxMoves {
 			break
 		}
 		moves = append(slices.Clip(moves), choose(deliveries, others))
@@ -64,36 +68,186 @@ func markOf(t *testing.T, e *practice.Exercise, answer any) practice.Mark {
 	return mark
 }
 
-// Each sequence starts like the solution and goes on at random, so that some violate a guarantee in a way that nobody planned.
-func TestProofOfOtherSequences(t *testing.T) {
-	var right, all int
+// judged returns whether a sequence is marked right, after comparing that with the independent checker.
+func judged(t *testing.T, e *practice.Exercise, moves []string) bool {
+	t.Helper()
+	mark := markOf(t, e, puzzle.Sequence{Moves: moves})
+	run, err := mark.Witnesses[len(mark.Witnesses)-1].Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if damage, err := practicecheck.Damage(encode(run.Scenario)); err != nil || mark.Right != (len(damage) > 0) {
+		t.Errorf("%+v, %q: marked %t (%s), but the checker finds %v (error: %v)", e.ID, moves, mark.Right, mark.Reason, damage, err)
+	}
+	return mark.Right
+}
+
+// breakIts returns n exercises of each level in each version.
+func breakIts(t *testing.T, n int) (all []*practice.Exercise) {
 	for level := 1; level <= practice.Levels; level++ {
-		for _, e := range sample(t, kindNamed("break-it"), level)[:*exercises/practice.Levels] {
-			source, solution := e.Random("test"), e.Turns[0].Answer.(puzzle.Sequence).Moves
-			begun := solution[:source.Between(0, int64(len(solution)-1))]
-			moves := tap(t, e.Turns[0].Question.Data.(puzzle.Sandbox), begun, 8, atRandom(source))
-			mark := markOf(t, e, puzzle.Sequence{Moves: moves})
-			run, err := mark.Witnesses[len(mark.Witnesses)-1].Run(t.Context())
-			if err != nil {
-				t.Fatal(err)
-			}
-			if damage, err := practicecheck.Damage(encode(run.Scenario)); err != nil || mark.Right != (len(damage) > 0) {
-				t.Errorf("%+v, %q: marked %t (%s), but the checker finds %v (error: %v)", e.ID, moves, mark.Right, mark.Reason, damage, err)
-			}
-			if all++; mark.Right && !slices.Equal(moves, solution) {
-				right++
-			}
+		all = slices.Concat(all, sample(t, kindNamed("break-it"), level)[:n], sample(t, kindNamed("break-it-v3"), level)[:n])
+	}
+	return all
+}
+
+// stray starts like the solution and goes on at random, so that some sequences succeed in a way that nobody planned.
+func stray(t *testing.T, e *practice.Exercise, moves int) []string {
+	source, solution := e.Random("test"), e.Turns[0].Answer.(puzzle.Sequence).Moves
+	begun := solution[:source.Between(0, int64(len(solution)-1))]
+	return tap(t, e.Turns[0].Question.Data.(puzzle.Sandbox), begun, moves, atRandom(source))
+}
+
+func TestProofOfOtherSequences(t *testing.T) {
+	right, all := 0, breakIts(t, *exercises/6)
+	for i, e := range all {
+		if moves := stray(t, e, 4+i%12); judged(t, e, moves) && !slices.Equal(moves, e.Turns[0].Answer.(puzzle.Sequence).Moves) {
+			right++
 		}
 	}
-	t.Logf("%d of %d sequences were right without being the solution", right, all)
-	if right == 0 || right == all {
+	t.Logf("%d of %d sequences were right without being the solution", right, len(all))
+	if right == 0 || right == len(all) {
 		t.Error("the sequences don't test both marks")
+	}
+}
+
+// The hints search for a sequence from a random position. The checker must agree with its mark, and with the mark one move earlier.
+func TestProofOfHints(t *testing.T) {
+	var most budget.Units
+	undone, all := 0, breakIts(t, *exercises/20)
+	for i, e := range all {
+		moves := stray(t, e, []int{1, 2, 3, 1, 2, 3, 24}[i%7])
+		for asked := 0; ; asked++ {
+			ctx := budget.With(t.Context(), budget.Request)
+			hint, err := puzzle.Suggest(ctx, kindNamed(e.Kind), e.ID, moves, []*i18n.Printer{english, i18n.For(i18n.Chinese)}[i%2])
+			if err != nil || hint.Text == "" || unfilled.MatchString(hint.Text) || hint.Undo > 0 && asked > 0 {
+				t.Fatalf("%+v, hint %d after %q: %+v, error %v", e.ID, asked+1, moves, hint, err)
+			}
+			most = max(most, budget.From(ctx).Spent())
+			if hint.Undo > 0 {
+				moves, undone = moves[:len(moves)-hint.Undo], undone+1
+			} else if hint.Move != "" {
+				moves = append(slices.Clip(moves), hint.Move)
+			} else {
+				break
+			}
+		}
+		if !judged(t, e, moves) || len(moves) > 1 && judged(t, e, moves[:len(moves)-1]) {
+			t.Errorf("%+v: the hints end with %q", e.ID, moves)
+		}
+	}
+	t.Logf("%d of %d learners had to undo; the dearest hint used %d%% of a request's budget", undone, len(all), 100*most/budget.Request)
+	if undone == 0 || 2*undone > len(all) {
+		t.Error("some hints should undo, and most should go on from the learner's position")
+	}
+}
+
+// script plays moves in which "TYPE FROM TO" delivers the newest such message.
+func script(t *testing.T, s puzzle.Sandbox, lines string) (moves []string, at puzzle.Progress) {
+	t.Helper()
+	at.Position = s.Start
+	for line := range strings.SplitSeq(lines, ", ") {
+		move := line
+		for _, m := range at.Messages {
+			if line == fmt.Sprint(m.Type, " ", m.From, " ", m.To) {
+				move = fmt.Sprint("deliver ", m.ID)
+			}
+		}
+		moves = append(moves, move)
+		var err error
+		if at, err = puzzle.Step(t.Context(), s.Bug, s.Setup, moves, english); err != nil {
+			t.Fatalf("%s, %q: %v", s.Bug, moves, err)
+		}
+	}
+	return moves, at
+}
+
+func elect(candidate, voter string) string {
+	return fmt.Sprintf("timeout %[1]s, RequestVote %[1]s %[2]s, RequestVoteReply %[2]s %[1]s", candidate, voter)
+}
+
+func exchange(leader, follower string) string {
+	return fmt.Sprintf("AppendEntries %[1]s %[2]s, AppendEntriesReply %[2]s %[1]s", leader, follower)
+}
+
+func TestReleasedExercisesAcceptOtherViolations(t *testing.T) {
+	for _, c := range []struct {
+		level int
+		seed  uint64
+		lines []string
+		want  string
+	}{
+		{2, 30, []string{exchange("S3", "S1"), "AppendEntries S2 S3, AppendEntries S2 S1"}, "Leader Append-Only"},
+		{3, 120, []string{"write S1", exchange("S1", "S2"), elect("S2", "S3"), "read S2"}, "stale read"},
+	} {
+		e := generate(t, practice.ID{Kind: "break-it", Level: c.level, Seed: c.seed}, english)
+		moves, at := script(t, e.Turns[0].Question.Data.(puzzle.Sandbox), strings.Join(c.lines, ", "))
+		if !judged(t, e, moves) || !strings.Contains(at.Violation, c.want) {
+			t.Errorf("%+v: got %q after %q", e.ID, at.Violation, at.Steps)
+		}
+	}
+}
+
+// A change does what its code says and no more, so sequences that come close must fail.
+func TestChangesDoOnlyWhatTheyShow(t *testing.T) {
+	led := elect("S1", "S2") + ", " + exchange("S1", "S2")
+	inherited := led + ", write S1, AppendEntries S1 S2, " + elect("S2", "S1") + ", " + exchange("S2", "S1") + ", retry S2"
+	for _, c := range []struct {
+		bug    string
+		lines  []string
+		solved bool
+		says   string
+	}{
+		{"vote-twice", []string{elect("S1", "S2"), "timeout S3, RequestVote S3 S2"}, false, "votes for S1 and for S3"},
+		{"local-reads", []string{led, "write S1", exchange("S1", "S2"), "read S1"}, false, "The read returns 1."},
+		{"reply-before-commit", []string{led, "write S1, read S1", exchange("S1", "S2")}, true, "returned 0 after a client had been told that x = 1"},
+		{"dedup-on-request", []string{inherited}, false, "x = 1 gets “OK”"},
+		{"dedup-on-reply", []string{inherited, exchange("S2", "S1")}, true, "S2 ran it again"},
+		{"candidate-waits", []string{"timeout S1, timeout S2, heal"}, false, "S1 commits a new entry"},
+		{"candidate-waits", []string{"timeout S1, timeout S2, crash S3, heal"}, true, "2 of 3 servers are connected"},
+		{"keep-conflicts", []string{"timeout S1, timeout S2, crash S3, heal"}, false, "recovers"},
+		{"keep-conflicts", []string{led, "write S1", elect("S2", "S3"), "crash S3, heal"}, true, "S2 leads"},
+		{"ignore-rejections", []string{led, "write S1", elect("S2", "S3"), "crash S3, heal"}, false, "recovers"},
+	} {
+		_, at := script(t, puzzle.Sandbox{Bug: c.bug}, strings.Join(c.lines, ", "))
+		if said := at.Steps[len(at.Steps)-1] + at.Notice + at.Violation; c.solved != (at.Violation != "") || !strings.Contains(said, c.says) {
+			t.Errorf("%s after %q: %s", c.bug, c.lines, said)
+		}
+	}
+}
+
+func TestGivingUpShowsTheSolution(t *testing.T) {
+	e := sample(t, kindNamed("break-it-v3"), 1)[0]
+	mark := markOf(t, e, puzzle.Sequence{GaveUp: true})
+	if mark.Right || !judged(t, e, mark.Detail.(puzzle.Replayed).SolutionMoves) {
+		t.Errorf("got %+v", mark)
+	}
+}
+
+func TestEveryBugIsTranslated(t *testing.T) {
+	seen, chinese := map[string]bool{}, i18n.For(i18n.Chinese)
+	for _, e := range breakIts(t, hashed) {
+		s := e.Turns[0].Question.Data.(puzzle.Sandbox)
+		if seen[s.Bug] {
+			continue
+		}
+		seen[s.Bug] = true
+		turn := generate(t, e.ID, chinese).Turns[0]
+		code, sameSign := strings.Split(turn.Question.Labels["code"], "\n"), func(a, b string) bool { return a[0] == b[0] }
+		if code[0] == s.Code[0] || !slices.EqualFunc(code, s.Code, sameSign) {
+			t.Errorf("%s: %q is not a translation of %q", s.Bug, code, s.Code)
+		}
+		if text := fmt.Sprintln(turn.Question.Labels["goal"], turn.Question.Prompt, turn.AnswerKey(chinese), e.Misconception.Text(chinese)); strings.Contains(text, "exercise.") {
+			t.Errorf("%s: %s", s.Bug, text)
+		}
+	}
+	if len(seen) != 28 {
+		t.Errorf("the sample has %d bugs", len(seen))
 	}
 }
 
 func TestTappingWithoutAPlanFails(t *testing.T) {
 	for level := 2; level <= practice.Levels; level++ {
-		all, right := sample(t, kindNamed("break-it"), level)[:max(20, *exercises/30)], map[string]int{}
+		all, right := sample(t, kindNamed("break-it-v3"), level)[:max(20, *exercises/30)], map[string]int{}
 		for _, e := range all {
 			for name, choose := range map[string]func(deliveries, others []string) string{
 				"at random":      atRandom(e.Random("test")),
@@ -127,7 +281,7 @@ func TestSequencesCannotBeMemorized(t *testing.T) {
 	var tried, worked int
 	for level := 1; level <= practice.Levels; level++ {
 		remembered := map[string][]string{}
-		for _, e := range sample(t, kindNamed("break-it"), level) {
+		for _, e := range sample(t, kindNamed("break-it-v3"), level) {
 			s := e.Turns[0].Question.Data.(puzzle.Sandbox)
 			step := func(moves []string) puzzle.Progress {
 				at, _ := puzzle.Step(t.Context(), s.Bug, s.Setup, moves, english) // an impossible move leaves nothing to deliver
@@ -179,6 +333,13 @@ func TestStepRefusesBadInput(t *testing.T) {
 		{"vote-twice", nil, []string{"wipe S1"}},
 		{"vote-twice", nil, []string{"deliver 99"}},
 		{"vote-twice", nil, []string{""}},
+		{"vote-twice", nil, []string{"heal"}},
+		{"vote-twice", nil, []string{"crash S1"}},
+		{"keep-conflicts", nil, []string{"crash S1", "crash S2"}},
+		{"keep-conflicts", nil, []string{"heal", "restart S1"}},
+		{"candidate-waits", nil, []string{"timeout S1", "timeout S1"}},
+		{"dedup-on-reply", nil, []string{"retry S1"}},
+		{"adopt-last-value", []string{"learner S4"}, nil},
 	} {
 		if _, err := puzzle.Step(t.Context(), c.bug, c.setup, c.moves, english); !errors.Is(err, practice.ErrAnswer) {
 			t.Errorf("%.80v: got the error %v", c, err)

@@ -57,6 +57,9 @@ func (p *plan) runFor(id raft.NodeID, term raft.Term) {
 		p.move(doRestart, id)
 	}
 	for n := p.term(id); n < term; n++ {
+		if !slices.Contains(p.serverMoves(id), doTimeout) {
+			p.move(doRestart, id)
+		}
 		p.move(doTimeout, id)
 	}
 }
@@ -112,6 +115,10 @@ func (p *plan) changeVoters(voters ...raft.NodeID) {
 // earlierTerms plays some terms whose leaders reach only some of the followers. It ends without a leader.
 func (p *plan) earlierTerms(terms int) {
 	for range terms {
+		if p.bug.isPaxos() {
+			p.earlierBallots()
+			continue
+		}
 		winners := p.logs().winners()
 		leader := idOf(winners[p.dice.below(len(winners))])
 		p.lead(leader, 60)
@@ -121,7 +128,17 @@ func (p *plan) earlierTerms(terms int) {
 
 // lead elects a leader, which may take a write, and reaches each follower with a probability in percent.
 func (p *plan) lead(leader raft.NodeID, reach int) {
-	p.takeOver(leader, p.others(leader)...)
+	if p.bug.original {
+		p.takeOver(leader, p.others(leader)...)
+	} else { // every vote is cast before any is counted, so the election is the same with a bug in the counting
+		p.runFor(leader, p.nextTerm(p.servers()...))
+		for _, voter := range p.others(leader) {
+			p.pass(raft.RequestVote, leader, voter)
+		}
+		for _, voter := range p.others(leader) {
+			p.pass(raft.RequestVoteReply, voter, leader)
+		}
+	}
 	if p.leads(leader) && p.dice.percent(40) {
 		p.move(doWrite, leader)
 	}

@@ -1,13 +1,17 @@
 package puzzle
 
-import "raftplayground/raft"
+import (
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
 
 // Sandbox is the data of break-it.
 type Sandbox struct {
 	Bug string `json:"bug"`
 	// Setup lists the moves that lead from empty disks to Start.
 	Setup []string `json:"setup"`
-	// Code is the change to the handler. Each line starts with a space, a minus or a plus, as in a diff.
+	// Code is the change to the handler, in English. The label "code" has it translated.
+	// Each line starts with a space, a minus or a plus, as in a diff.
 	Code     []string `json:"code"`
 	Goal     string   `json:"goal"`
 	MaxMoves int      `json:"maxMoves"`
@@ -18,6 +22,27 @@ type Sandbox struct {
 type Position struct {
 	Servers  []Seat     `json:"servers"`
 	Messages []Envelope `json:"messages"`
+	// Paxos means that every term is a ballot, and that a log has only the accepted value.
+	Paxos bool `json:"paxos,omitempty"`
+	// Operations are the latest requests, if the bug is about clients.
+	Operations []ClientCall `json:"operations,omitempty"`
+	// Moves are those that need no server or message.
+	Moves []string `json:"moves,omitempty"`
+}
+
+// ClientCall is a client's request. Value is what it writes, or what it has read.
+type ClientCall struct {
+	ID     uint64      `json:"id"`
+	Op     string      `json:"op"`
+	Server raft.NodeID `json:"server"`
+	Value  string      `json:"value"`
+	// Expect is set if the write is a compare-and-set, and Failed if the reply says that x had another value.
+	Expect string `json:"expect,omitempty"`
+	Done   bool   `json:"done,omitempty"`
+	Failed bool   `json:"failed,omitempty"`
+
+	client            sim.Party
+	invoked, returned raft.Micros
 }
 
 // Seat is a server in a position.
@@ -29,6 +54,8 @@ type Seat struct {
 	Votes       []raft.NodeID `json:"votes,omitempty"`
 	Log         []int         `json:"log"`
 	CommitIndex int           `json:"commitIndex"`
+	// Values has the value that each entry writes, if the bug is about clients or Paxos.
+	Values []string `json:"values,omitempty"`
 	// Voters and OldVoters are the server's configuration, if the bug is about changing it.
 	Voters    []raft.NodeID `json:"voters,omitempty"`
 	OldVoters []raft.NodeID `json:"oldVoters,omitempty"`
@@ -49,12 +76,18 @@ type Envelope struct {
 	Index   int         `json:"index,omitempty"`
 	LogTerm int         `json:"logTerm,omitempty"`
 	Entries []int       `json:"entries,omitempty"`
+	// Value is the value in a message of Paxos, and LogTerm is then its ballot.
+	Value string `json:"value,omitempty"`
 }
 
 // Sequence is the answer to break-it.
 type Sequence struct {
 	Moves []string `json:"moves"`
+	// GaveUp allows an answer without moves.
+	GaveUp bool `json:"gaveUp,omitempty"`
+
 	steps []string
+	bug   string
 }
 
 // Progress is where some moves have led.
@@ -62,13 +95,30 @@ type Progress struct {
 	Position `json:"position"`
 	// Labels has the texts of the position, like those of the question.
 	Labels map[string]string `json:"labels"`
-	// Steps has a sentence for each move, up to the first violation.
+	// Steps has a sentence for each move.
 	Steps     []string `json:"steps"`
 	Violation string   `json:"violation,omitempty"`
+	// Harmed are the servers that show the violation, and HarmedAt is the index of the entry that does.
+	Harmed   []raft.NodeID `json:"harmed,omitempty"`
+	HarmedAt int           `json:"harmedAt,omitempty"`
+	// Notice says that the change has acted, but has done no harm yet.
+	Notice string `json:"notice,omitempty"`
+	// Over means that the network has healed, so no move is possible.
+	Over bool `json:"over,omitempty"`
 }
 
 // Replayed is the detail of a mark of break-it. Solution has the steps of a right answer if the learner's was wrong.
 type Replayed struct {
 	Progress
-	Solution []string `json:"solution,omitempty"`
+	Solution      []string `json:"solution,omitempty"`
+	SolutionMoves []string `json:"solutionMoves,omitempty"`
+}
+
+// Hint is a move to make next, or a number of moves to take back. It has neither if the exercise is solved.
+type Hint struct {
+	Text string `json:"text"`
+	Move string `json:"move,omitempty"`
+	Undo int    `json:"undo,omitempty"`
+	// Plan comes with a move, and names the essential events.
+	Plan string `json:"plan,omitempty"`
 }

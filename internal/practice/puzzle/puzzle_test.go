@@ -292,7 +292,7 @@ func everyAnswer(kind practice.Kind, turn practice.Turn) (all []any) {
 // learner who thinks that the change is safe has no sequence to give.
 func TestEveryMisconceptionFails(t *testing.T) {
 	for _, kind := range puzzle.Kinds() {
-		for level := 1; level <= practice.Levels && kind.Name != "break-it"; level++ {
+		for level := 1; level <= practice.Levels && kind.Family() != "break-it"; level++ {
 			for _, e := range sample(t, kind, level) {
 				if !slices.ContainsFunc(everyAnswer(kind, e.Turns[0]), func(answer any) bool {
 					mark := markOf(t, e, answer)
@@ -339,7 +339,7 @@ func TestMisconceptionsAreRecognized(t *testing.T) {
 // their answers, and say so.
 func TestKeysListEveryRightAnswer(t *testing.T) {
 	for _, kind := range puzzle.Kinds() {
-		for level := 1; level <= practice.Levels && kind.Name != "break-it" && kind.Name != "linearizable"; level++ {
+		for level := 1; level <= practice.Levels && kind.Family() != "break-it" && kind.Name != "linearizable"; level++ {
 			for _, e := range sample(t, kind, level) {
 				listed := map[string]bool{string(encode(e.Turns[0].Answer)): true}
 				for _, answer := range e.Turns[0].Accepted {

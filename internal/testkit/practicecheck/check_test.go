@@ -46,6 +46,7 @@ func TestRejectsTamperedExercises(t *testing.T) {
 		"linearizable":   {`{"linearizable":false}`, `{"linearizable":true,"points":[3,6,9,12,15]}`},
 		"safe-change":    {`{"verdict":"harmless"}`, `{"verdict":"slow"}`, `{"verdict":"unsafe"}`, `{"verdict":"impossible"}`},
 		"break-it":       {`{"moves":["timeout S1"]}`, `{"moves":[]}`},
+		"break-it-v3":    {`{"moves":["heal"]}`, `{"moves":[]}`},
 		"possible-reads": {`["a"]`, `["ab","abc"]`, `[]`},
 		"paxos-value":    {`{"chosen":"none","propose":"A"}`, `{"chosen":"A","propose":"A"}`, `{"chosen":"none","propose":"B"}`},
 	} {

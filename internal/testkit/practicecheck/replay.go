@@ -31,8 +31,8 @@ type witness struct {
 	before, after sim.State
 	facts         []fact
 	violated      []string
-	operations    []sim.Operation // in the order in which they started
-	ofClients     []uint64        // the messages to and from clients
+	operations    []sim.Operation      // in the order in which they started
+	ofClients     map[uint64]sim.Party // the receivers of the messages to and from clients
 }
 
 // fact is the part of an event that the checks need.
@@ -62,6 +62,7 @@ func (w *witness) replay() error {
 		}
 	}
 
+	w.ofClients = map[uint64]sim.Party{}
 	leaders := map[int]int{}
 	end, err := scenario.Run(func(e *sim.Event) { w.record(e, leaders) }, check.All())
 	if err != nil {
@@ -91,7 +92,7 @@ func (w *witness) record(e *sim.Event, leaders map[int]int) {
 	f := fact{at: e.At, server: int(e.Server)}
 	switch {
 	case e.Kind == sim.Sent && (isClient(e.Message.From) || isClient(e.Message.To)):
-		w.ofClients = append(w.ofClients, e.Message.ID)
+		w.ofClients[e.Message.ID] = e.Message.To
 	case e.Kind == sim.Invoked:
 		w.operations = append(w.operations, *e.Operation)
 	case e.Kind == sim.Returned:

@@ -1,0 +1,78 @@
+package puzzle
+
+import (
+	"slices"
+
+	"raftplayground/raft"
+	"raftplayground/raft/check"
+	"raftplayground/raft/sim"
+)
+
+const (
+	// progress is the goal of the bugs that are safe, but can keep a connected majority from committing.
+	progress check.Property = "progress"
+	// recovery is how long a healed cluster has to commit an entry. It is ten of the longest election timeouts.
+	recovery = 3000 * ms
+)
+
+func (b *board) canHeal() bool { return b.bug.goal == progress && !b.healed }
+
+func (b *board) isDown(id raft.NodeID) bool {
+	_, _, up := b.cluster.RoleOf(id)
+	return !up
+}
+
+func (b *board) running() []raft.NodeID { return slices.DeleteFunc(b.servers(), b.isDown) }
+
+func (b *board) newestLeader() (leader raft.NodeID) {
+	for _, id := range b.servers() {
+		if b.leads(id) && (leader == raft.None || b.term(id) > b.term(leader)) {
+			leader = id
+		}
+	}
+	return leader
+}
+
+// heal delivers the waiting messages, and lets the cluster run by itself until it commits a new entry or its time is up.
+func (b *board) heal() {
+	b.healed = true
+	for _, id := range b.servers() {
+		if b.leads(id) {
+			b.on(sim.DoBeat, id)
+		}
+	}
+	for range 3 { // a request, its reply, and the first heartbeat of a new leader
+		b.deliver(isBetweenServers)
+	}
+	// The timers ran out long ago. If they all fired at once, a split vote that the learner didn't cause would decide the outcome.
+	if len(slices.DeleteFunc(b.running(), b.leads)) > 1 {
+		b.do(sim.Action{Do: sim.DoSpread})
+	}
+	b.do(sim.Action{Do: sim.DoManual, On: new(false)})
+
+	var term raft.Term
+	var index raft.Index
+	for end := b.cluster.Now() + recovery; b.cluster.Now() < end && b.err == nil; b.wait(4 * hop) {
+		if leader := b.newestLeader(); leader != raft.None {
+			status, _ := b.cluster.StatusOf(leader)
+			if status.CurrentTerm != term {
+				term, index = status.CurrentTerm, raft.Index(len(status.Log)+1)
+				b.do(sim.Action{Do: sim.DoPropose})
+			} else if status.CommitIndex >= index {
+				return
+			}
+		}
+	}
+	b.stuck = b.err == nil
+}
+
+// isTrap reports whether healing the network right now leaves the cluster stuck, or does so after a single crash.
+func (b *board) isTrap(orAfterCrash bool) bool {
+	sticks := func(crashed ...raft.NodeID) bool {
+		trial := b.clone()
+		trial.on(sim.DoCrash, crashed...)
+		trial.play(doHeal)
+		return trial.stuck
+	}
+	return sticks() || orAfterCrash && slices.ContainsFunc(b.running(), func(id raft.NodeID) bool { return sticks(id) })
+}
