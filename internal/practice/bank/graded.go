@@ -48,15 +48,32 @@ func Slots(idea practice.Idea, count int) (slots []Slot) {
 	slices.SortStableFunc(fitting, func(a, b practice.Kind) int {
 		return cmp.Compare(len(misconceptions(b, idea)), len(misconceptions(a, idea)))
 	})
-	for i := range count {
+	var withBugs []Slot
+	for i := 0; len(slots)+len(withBugs) < count && i < count*len(fitting); i++ {
 		kind, levels := fitting[i%len(fitting)], []int{2 + i/len(fitting)%2, 2, 3, 1}
-		if kind.Case != nil { // the slots share one list, and level 3 has too few cases
+		// The slots share one list of cases or bugs, and level 3 may have only some of them.
+		if kind.Case != nil || takesBugsInTurn(kind) && !slices.Equal(aimsAt(kind, idea, 2), aimsAt(kind, idea, 3)) {
 			levels = levels[1:]
 		}
 		level := levels[slices.IndexFunc(levels, func(level int) bool { return kind.Trains(idea, level) })]
-		slots = append(slots, Slot{idea, i + 1, kind.Name, level})
+		if slot := (Slot{Idea: idea, Kind: kind.Name, Level: level}); !takesBugsInTurn(kind) {
+			slots = append(slots, slot)
+		} else if len(withBugs) < len(aimsAt(kind, idea, level)) {
+			withBugs = append(withBugs, slot)
+		}
+	}
+	slots = append(slots, withBugs...) // Draw needs their numbers to be consecutive
+	for i := range slots {
+		slots[i].N = i + 1
 	}
 	return slots
+}
+
+// takesBugsInTurn reports whether each of a student's slots has another bug. Assignments of version 2 keep their draws.
+func takesBugsInTurn(k practice.Kind) bool { return k.Family() == "break-it" && k.Since > 2 }
+
+func aimsAt(k practice.Kind, idea practice.Idea, level int) []practice.Aim {
+	return slices.DeleteFunc(slices.Clone(k.Aims[level-1]), func(aim practice.Aim) bool { return aim.Idea != idea })
 }
 
 func misconceptions(k practice.Kind, idea practice.Idea) map[practice.Misconception]bool {
@@ -92,8 +109,14 @@ func (s Slot) Draw(secret, student string, attempt int) practice.ID {
 		return id, kind.AimOf(id).Idea == s.Idea
 	}
 	if kind.Case == nil {
+		aims := aimsAt(kind, s.Idea, s.Level)
+		if takesBugsInTurn(kind) {
+			first, _ := draw(s.Level, string(s.Idea), 0)
+			i := (int(first.Seed%uint64(len(aims))) + s.N + attempt) % len(aims)
+			aims = aims[i : i+1]
+		}
 		for n := 0; ; n++ {
-			if id, ok := draw(s.Level, fmt.Sprint(s.Key(), " ", attempt), n); ok {
+			if id, _ := draw(s.Level, fmt.Sprint(s.Key(), " ", attempt), n); slices.Contains(aims, kind.AimOf(id)) {
 				return id
 			}
 		}

@@ -1,10 +1,12 @@
 package bank
 
 import (
+	"encoding/json"
 	"fmt"
 	"testing"
 
 	"raftplayground/internal/practice"
+	"raftplayground/web/i18n"
 )
 
 func TestAStudentGetsNoGradedExerciseTwice(t *testing.T) {
@@ -44,5 +46,42 @@ func TestEveryStudentGetsTheSameKindsAndLevels(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestAStudentGetsNoBugTwice(t *testing.T) {
+	for student := range 10 {
+		seen := map[practice.Aim]bool{}
+		for _, idea := range practice.Ideas() {
+			for _, slot := range Slots(idea, 5) {
+				if kind, _ := KindOf(practice.ID{Kind: slot.Kind, Level: slot.Level}); kind.Family() == "break-it" {
+					aim := kind.AimOf(slot.Draw("secret", fmt.Sprint(student), 0))
+					if seen[aim] || aim == kind.AimOf(slot.Draw("secret", fmt.Sprint(student), 1)) {
+						t.Errorf("student %d gets %v again in %s", student, aim, slot.Key())
+					}
+					seen[aim] = true
+				}
+			}
+		}
+		if len(seen) == 0 {
+			t.Fatal("no slot has break-it")
+		}
+	}
+}
+
+// The bugs about fault tolerance need the least history, so their positions are the most likely to repeat.
+func TestGradedPositionsRarelyRepeat(t *testing.T) {
+	const students = 100
+	slot, seen := Slots(practice.FaultTolerance, 1)[0], map[string]bool{}
+	for student := range students {
+		e, err := GenerateSecret(t.Context(), slot.Draw("secret", fmt.Sprint(student), 0), i18n.For(i18n.English))
+		if err != nil {
+			t.Fatal(err)
+		}
+		data, _ := json.Marshal(e.Turns[0].Question.Data)
+		seen[string(data)] = true
+	}
+	if len(seen) < students-1 {
+		t.Errorf("%d students got only %d different exercises", students, len(seen))
 	}
 }
