@@ -54,7 +54,7 @@ async function takeAssignment(stage: Stage, platform: LtiPlatform): Promise<void
 
   frame = await open("teacher");
   await frame.getByRole("link", { name: "Test student" }).waitFor();
-  while (!(await frame.locator("#gradebook").innerText()).includes("up to date")) {
+  while (!(await frame.locator("#gradebook").innerText()).includes("has accepted 1 grade")) {
     await frame.waitForTimeout(250);
     await frame.goto(frame.url());
   }

@@ -231,7 +231,7 @@ func (t *Tool) attach(ctx context.Context, act *activity, next link, settings as
 		return "", err
 	}
 	current, err := t.changeLink(ctx, act, func(stored *link) {
-		next.Platform, next.LineItem, next.ScoresOnly = stored.Platform, stored.LineItem, stored.ScoresOnly
+		next.Platform, next.LineItem, next.ScoresOnly, next.Product = stored.Platform, stored.LineItem, stored.ScoresOnly, stored.Product
 		*stored = next
 	})
 	switch {

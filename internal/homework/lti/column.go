@@ -1,6 +1,7 @@
 package lti
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -24,7 +25,10 @@ type column struct {
 	// shared means that another class sends grades to the same line item.
 	shared     bool
 	scoresOnly bool // see link
-	epoch      string
+	// scopesUnknown means that the last launch was under a release that didn't record scoresOnly.
+	scopesUnknown bool
+	product       product
+	epoch         string
 
 	mu sync.Mutex
 	// tokenErrors, by scope, keep a platform that is down from getting a request for each student.
@@ -35,7 +39,8 @@ func (t *Tool) columnOf(ctx context.Context, act *activity, own class) (*column,
 	epoch, err := t.epoch(ctx)
 	return &column{
 		tool: t, platformID: act.Platform, lineItem: act.LineItem, class: own, shared: len(act.current()) > 1, epoch: epoch,
-		scoresOnly: act.ScoresOnly, tokenErrors: map[string]error{},
+		scoresOnly: act.ScoresOnly, scopesUnknown: act.Product == unknownProduct && act.Created.IsZero(),
+		product: cmp.Or(act.Product, productAt(act.LineItem)), tokenErrors: map[string]error{},
 	}, err
 }
 
@@ -100,11 +105,12 @@ func (c *column) token(ctx context.Context, p *platform, scope string) (token st
 	}
 	token, err = c.tool.accessToken(ctx, p, scope)
 	if scope == resultScope && isDenial(err) {
-		if !strings.Contains(err.Error(), "invalid_scope") {
+		if strings.Contains(err.Error(), "invalid_scope") {
+			err = fmt.Errorf("%w: %w", errUnreadable, err)
+		} else {
 			// The platform may be rejecting the tool rather than the scope. Then no score must get through on an older token.
 			c.tool.tokens.Delete(tokenID{c.platformID, scoreScope})
 		}
-		err = fmt.Errorf("%w: %w", errUnreadable, err)
 	}
 	c.tokenErrors[scope] = err
 	c.throttle().observe("", err)
@@ -142,10 +148,11 @@ func isDenial(err error) bool {
 // errUnreadable means that the platform doesn't let the tool read grades.
 var errUnreadable = errors.New("the gradebook can't be read")
 
-var nextPage = regexp.MustCompile(`<([^>]*)>[^<]*rel="?next\b`)
+// nextPage also accepts Moodle's typographic quotes.
+var nextPage = regexp.MustCompile(`<([^>]*)>[^<]*rel=["“]?next\b`)
 
-// maxPages is enough for a full class at Canvas's smallest page size.
-const maxPages = gradebook.MaxRoster / 10
+// maxPages is enough for a full class and as many former students, at Canvas's smallest page size.
+const maxPages = 2 * gradebook.MaxRoster / 10
 
 // read returns the gradebook's percentages by user, for one user or, if user is empty, for all (Assignment and Grade Services,
 // section 3.3). It leaves out users who have no grade.
@@ -154,9 +161,16 @@ func (c *column) read(ctx context.Context, user string) (map[string]float64, err
 	if err != nil {
 		return nil, err
 	}
-	if user != "" {
-		address.RawQuery = strings.TrimPrefix(address.RawQuery+"&user_id="+url.QueryEscape(user), "&")
+	query := url.Values{}
+	switch {
+	case user != "" && c.product == canvas: // some versions filter if there is a user_id, but look up an LTI ID only in userId
+		query = url.Values{"user_id": {user}, "userId": {user}}
+	case user != "":
+		query.Set("user_id", user)
+	case c.product != moodle: // without a limit, Moodle sends all results, and Canvas only ten
+		query.Set("limit", "100")
 	}
+	address.RawQuery = strings.Trim(address.RawQuery+"&"+query.Encode(), "&")
 	grades := map[string]float64{}
 	r := request{what: "result service", url: address.String(), accept: "application/vnd.ims.lis.v2.resultcontainer+json"}
 	for page := range maxPages {
@@ -165,8 +179,11 @@ func (c *column) read(ctx context.Context, user string) (map[string]float64, err
 		if refusalIn(err).status == http.StatusUnauthorized { // the token may have been revoked
 			header, err = c.call(ctx, resultScope, user, r, &results)
 		}
+		if err == nil && results == nil {
+			err = refuse(Unreachable, "the result service didn't reply with a list")
+		}
 		// A platform that offers no result service may reply with anything. Asking anyway notices a new permission before the next launch.
-		if page == 0 && (isDenial(err) || err != nil && c.scoresOnly && refusalIn(err).retryAt.IsZero()) {
+		if page == 0 && (c.scopesUnknown && isDenial(err) || err != nil && c.scoresOnly && refusalIn(err).retryAt.IsZero()) {
 			err = fmt.Errorf("%w: %w", errUnreadable, err)
 		}
 		if err != nil {
@@ -179,7 +196,7 @@ func (c *column) read(ctx context.Context, user string) (map[string]float64, err
 		if _, found := grades[user]; next == nil || found {
 			return grades, nil
 		}
-		r.url = next[1]
+		r.url = strings.ReplaceAll(next[1], "&amp;", "&") // Moodle escapes the URL as if for HTML
 	}
 	return nil, refuse(Unreachable, "the result service has more than %d pages", maxPages)
 }
@@ -210,22 +227,29 @@ func (id *userID) UnmarshalJSON(text []byte) error {
 const timeLayout = "2006-01-02T15:04:05.000-07:00"
 
 // post calls the score service (Assignment and Grade Services, section 3.4). Only Tool.deliver may call it.
-func (c *column) post(ctx context.Context, d delivery, s score, submitted time.Time) error {
+func (c *column) post(ctx context.Context, d delivery, s score, submitted time.Time, probe bool) error {
 	address, err := c.service("scores")
 	if err != nil {
 		return err
 	}
-	canvas := map[string]any{}
+	extension := map[string]any{}
 	message := map[string]any{
 		"userId": d.User, "timestamp": d.Stamp.Format(timeLayout), "scoreGiven": s.Grade, "scoreMaximum": gradebook.MaxGrade,
-		"activityProgress": "InProgress", "gradingProgress": "FullyGraded", "https://canvas.instructure.com/lti/submission": canvas,
+		"activityProgress": "InProgress", "gradingProgress": "FullyGraded", "https://canvas.instructure.com/lti/submission": extension,
+	}
+	if probe {
+		extension["prioritize_non_tool_grade"] = true
+	}
+	if probe && s.Grade > 0 { // the real score follows
+		extension["new_submission"] = false
+		message["scoreGiven"], message["scoreMaximum"] = s.Grade*(probeMaximum/gradebook.MaxGrade), probeMaximum
 	}
 	if s.Done {
 		message["activityProgress"] = "Completed"
 	}
 	if !submitted.IsZero() { // Canvas decides by this time whether the work was late
 		at := submitted.UTC().Format(timeLayout)
-		message["submission"], canvas["submitted_at"] = map[string]string{"submittedAt": at}, at
+		message["submission"], extension["submitted_at"] = map[string]string{"submittedAt": at}, at
 	}
 	body, err := json.Marshal(message)
 	if err != nil {

@@ -48,6 +48,12 @@ type delivery struct {
 	Worked time.Time `json:"worked,omitzero"`
 	// Rebuilt means that the student had an earlier delivery, which is gone.
 	Rebuilt bool `json:"rebuilt,omitempty"`
+	// Replaces means that Sent didn't ask Canvas to keep an earlier score. See column.mayBeStuck.
+	Replaces bool `json:"replaces,omitempty"`
+	// Probed means that Canvas has accepted a probe since the last success.
+	Probed bool `json:"probed,omitempty"`
+	// Echo is the percentage that Moodle showed for Sent, after its multiplier and offset.
+	Echo *float64 `json:"echo,omitempty"`
 }
 
 // highest returns the highest grade that the platform may have from this delivery.
@@ -113,18 +119,18 @@ const (
 )
 
 // state compares a student's work with their delivery. It doesn't ask the platform, so it never returns Differs.
-func (t *Tool) state(d storedDelivery, e assignment.Entry, lineItem string) (State, score) {
-	s := score{e.Score.Grade(), e.Score.Done(), digest(lineItem)}
+func (c *column) state(d storedDelivery, e assignment.Entry) (State, score) {
+	s := score{e.Score.Grade(), e.Score.Done(), digest(c.lineItem)}
 	switch {
 	case e.Readable() && !e.Marked && d.highest() == 0:
 		return NotStarted, s
 	case e.Doubt != assignment.Known:
 		return Unknown, s
-	case d.Held != nil && d.Held.Grade == s.Grade:
-		if !t.isConfirmed(d.record.Key, *d.Held) {
+	case d.Held != nil && d.Held.Grade == s.Grade && (d.Held.Cause != Stuck || c.mayBeStuck(d.delivery)):
+		if !c.tool.isConfirmed(d.record.Key, *d.Held) {
 			return Held, s
 		}
-	case d.Attempts == 0 && d.Sent != nil && *d.Sent == s:
+	case d.Attempts == 0 && d.Sent != nil && *d.Sent == s && !c.mayBeStuck(d.delivery):
 		return Delivered, s
 	}
 	return Waiting, s

@@ -15,7 +15,8 @@ type link struct {
 	Platform string `json:"platform"`
 	LineItem string `json:"lineItem,omitempty"`
 	// ScoresOnly means that the last launch didn't offer the result service.
-	ScoresOnly bool `json:"scoresOnly,omitempty"`
+	ScoresOnly bool    `json:"scoresOnly,omitempty"`
+	Product    product `json:"product,omitempty"`
 	// Choice is the last value of choiceParameter that has been dealt with.
 	Choice string `json:"choice,omitempty"`
 	// Pending is Choice while that waits for a teacher, because it would lower grades.
@@ -116,7 +117,7 @@ func (t *Tool) openForTeacher(ctx context.Context, l *Launch, act *activity, ope
 
 // Moodle gives the same role to teachers who may edit a course and to those who may not. Only the former can start Deep Linking, so
 // that is recorded as proof.
-func (l *Launch) isMoodle() bool    { return strings.EqualFold(l.claims.Product.Family, "moodle") }
+func (l *Launch) isMoodle() bool    { return strings.EqualFold(l.claims.Product.Family, string(moodle)) }
 func (l *Launch) editorKey() string { return "lti.editor." + digest(l.course(), l.claims.Subject) }
 
 func (t *Tool) noteEditor(ctx context.Context, l *Launch) error {
@@ -160,6 +161,7 @@ func (t *Tool) resolve(ctx context.Context, l *Launch) (*activity, []openClass, 
 		}
 		if stored.Platform = l.platform.id(); l.lineItem() != "" {
 			stored.LineItem, stored.ScoresOnly = l.lineItem(), !slices.Contains(l.claims.Grades.Scopes, resultScope)
+			stored.Product = l.product()
 		}
 		return nil
 	})

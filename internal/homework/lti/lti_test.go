@@ -97,7 +97,7 @@ func newServerOn(t *testing.T, store *records.Store, entry func(*lms.Platform) s
 // replica returns another process with the same options. It shares nothing but the platform and the records.
 func (s server) replica(store *records.Store) server {
 	s.Tool = New(s.entries, store, assignment.NewStore(store, learner.NewStore(store), s.lessons), s.lessons)
-	s.now = s.lms.Now
+	s.now, s.surveyWait = s.lms.Now, time.Hour
 	s.sender = NewSender(s.Tool, quiet)
 	return s
 }

@@ -24,6 +24,16 @@ var semesters = flag.Int("semesters", 24, "how many random sequences TestNoGrade
 
 var users = []string{"ann", "bob"}
 
+var gradebooks = []struct {
+	product                    string
+	points, multiplier, offset float64
+	hidden                     bool
+}{
+	{lms.Canvas, 100, 1, 0, false}, {lms.Canvas, 7, 1, 0, false}, {lms.Canvas, 100, 1, 0, true},
+	{lms.Moodle, 7, 1, 0, false}, {lms.Moodle, 100, 0.5, 0, false}, {lms.Moodle, 7, 1, 15, false}, {lms.Moodle, 7, 0.8, -5, true},
+	{lms.Generic, 7, 1, 0, false},
+}
+
 // answered is a right answer that the server has acknowledged.
 type answered struct {
 	activity         int
@@ -57,7 +67,7 @@ func (m *semester) note(format string, args ...any) {
 func (m *semester) launch(i int, user, role string) (Destination, error) {
 	a, p := m.activities[i], &platform{m.entries[0].Registration, m.entries[0].Origins()}
 	c := claims{Type: resourceMessage, Name: user, Roles: []string{role}, Deployment: lms.Deployment, Custom: a.Custom}
-	c.Subject, c.Context.ID, c.Link.ID = user, a.Course, a.ID
+	c.Subject, c.Context.ID, c.Link.ID, c.Product.Family = user, a.Course, a.ID, m.lms.Product
 	c.Grades.Scopes, c.Grades.LineItem = []string{scoreScope, resultScope}, m.lms.URL+"/items/"+a.ID+"?type=1"
 	return m.Open(m.Context(), &Launch{p, c})
 }
@@ -191,13 +201,13 @@ func (m *semester) teacherActs() {
 		return
 	}
 	a, column := m.assignment(to), m.activities[i].ID
-	switch m.random.IntN(7) {
+	switch m.random.IntN(9) {
 	case 0:
 		spring := lms.Activity{Course: "course " + strconv.Itoa(len(m.activities)), ID: strconv.Itoa(len(m.activities) + 1), Custom: m.activities[i].Custom}
 		m.note("activity %d is copied with its grades", i)
 		m.activities = append(m.activities, spring)
 		for _, user := range users {
-			m.lms.Enter(spring.ID, user, m.lms.Shown(column, user))
+			m.lms.Copy(column, spring.ID, user)
 		}
 	case 1:
 		m.note("activity %d is reset", i)
@@ -217,6 +227,12 @@ func (m *semester) teacherActs() {
 	case 4:
 		m.note("all grades of activity %d are sent again", i)
 		m.sender.Resend(a.ID)
+	case 5, 6:
+		if !m.lms.HideResults || m.lms.Product == lms.Moodle { // otherwise nothing can protect a typed grade
+			user, grade := pick(m, users), pick(m, []float64{7, 47, 93})
+			m.note("the teacher types %v for %s in activity %d", grade, user, i)
+			m.lms.Enter(column, user, grade)
+		}
 	default:
 		for _, held := range m.confirm(to) {
 			d, err := load[delivery](m.Context(), m.records, deliveryKey(a.ID, held.Learner))
@@ -228,7 +244,7 @@ func (m *semester) teacherActs() {
 }
 
 func (m *semester) step() {
-	switch n := m.random.IntN(20); {
+	switch n := m.random.IntN(22); {
 	case n < 9:
 		m.work()
 	case n < 11:
@@ -237,6 +253,13 @@ func (m *semester) step() {
 		m.restore()
 	case n < 19:
 		m.teacherActs()
+	case n < 21:
+		status := pick(m, []int{200, 401, 403, 404, 500})
+		m.note("reads fail with status %d", status)
+		m.failReads(status)
+		defer m.lms.Intercept(nil)
+		m.work()
+		m.must(m.sender.audit(m.Context()))
 	default:
 		m.note("the platform is down")
 		m.lms.Intercept(lms.Down)
@@ -257,10 +280,10 @@ func (m *semester) checkNothingFell() {
 	for _, a := range m.activities {
 		for _, user := range users {
 			for _, score := range m.lms.Scores(a.ID, user) {
-				if score.Percent() < score.Replaced {
+				if score.After.Percent < score.Before.Percent || m.lms.Product != lms.Generic && score.Before.Typed && !score.After.Typed {
 					key := fmt.Sprint(a.ID, user, score.Percent())
 					if allowed[key]--; allowed[key] < 0 {
-						m.Fatalf("%s's grade in column %s fell from %v to %v", user, a.ID, score.Replaced, score.Percent())
+						m.Fatalf("%s's grade in column %s went from %+v to %+v", user, a.ID, score.Before, score.After)
 					}
 				}
 			}
@@ -301,7 +324,7 @@ func (m *semester) checkNothingIsLost() {
 		grade := a.Grade(*a.Student(work.ID), work, m.lessons.quizzes.All()).Score.Grade()
 		shown := slices.ContainsFunc(append(status.Held, status.Missing...), func(one Missing) bool { return one.Learner == work.ID && one.State != Waiting })
 		// Without the result service, a reset can't be noticed.
-		arrived := m.lms.Shown(m.activities[answer.activity].ID, answer.user) >= float64(grade) ||
+		arrived := m.lms.Shown(m.activities[answer.activity].ID, answer.user) >= min(float64(grade)*m.lms.Multiplier+m.lms.Offset, 100) ||
 			m.lms.HideResults && slices.Contains(m.lms.Grades(m.activities[answer.activity].ID, answer.user), grade)
 		if !arrived && !shown {
 			m.Fatalf("%d%% for %+v has neither arrived nor is shown: %+v", grade, answer, status)
@@ -330,7 +353,13 @@ func TestNoGradeFallsUnconfirmedAndNoneIsLost(t *testing.T) {
 					t.Log("\n" + strings.Join(m.story, "\n"))
 				}
 			}()
-			m.lms.HideResults, m.activities = seed%2 == 1, []lms.Activity{m.add(week1())}
+			on := gradebooks[int(seed)%len(gradebooks)]
+			m.note("the platform is %+v", on)
+			m.lms.Product, m.lms.Points, m.lms.Multiplier, m.lms.Offset = on.product, on.points, on.multiplier, on.offset
+			m.lms.HideResults, m.activities = on.hidden, []lms.Activity{m.add(week1())}
+			if on.product == lms.Canvas {
+				m.addOthers(100) // the students are on the second page
+			}
 			m.lms.ToolKeys = func() jose.JSONWebKeySet { return m.publishedKeys() }
 			m.backups = append(m.backups, m.backup())
 			for range 40 {

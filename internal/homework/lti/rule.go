@@ -14,7 +14,7 @@ import (
 
 // A grade on the platform never goes down unless a teacher confirms it. Every score passes through Tool.deliver, which enforces that.
 
-// A Cause is the likely reason why a grade is lower than the gradebook's.
+// A Cause is the likely reason why a grade is held.
 type Cause string
 
 // The causes of a Hold.
@@ -25,17 +25,22 @@ const (
 	Repaired Cause = "repaired" // the student's or the activity's records were lost or deleted, and then created again
 	Copied   Cause = "copied"   // the course or the activity is a copy
 	Reset    Cause = "reset"    // the teacher has started a new class
+	Typed    Cause = "typed"    // Foreign in Canvas, where a score would replace a typed grade
+	Stuck    Cause = "stuck"    // see column.mayBeStuck
+	Unread   Cause = "unread"   // the platform offers the result service, but has refused the request
 )
 
-// A Hold is a grade that would lower the gradebook's, or might.
+// A Hold is a grade that would lower the gradebook's or replace a typed one, or might.
 type Hold struct {
 	Grade int `json:"grade"`
 	// Over is the percentage in the gradebook. If Blind is set, it is unknown, and Over is the highest that it can be.
 	Over  float64 `json:"over"`
 	Blind bool    `json:"blind,omitempty"`
-	// Adjusted means that Over is the last score that was sent, because the gradebook shows less than that.
-	Adjusted bool  `json:"adjusted,omitempty"`
-	Cause    Cause `json:"cause"`
+	// Adjusted means that Over is the last score that was sent, because the gradebook adjusts scores.
+	Adjusted bool `json:"adjusted,omitempty"`
+	// Unsure means that Grade is held although it isn't below Over, which may have been typed or adjusted.
+	Unsure bool  `json:"unsure,omitempty"`
+	Cause  Cause `json:"cause"`
 }
 
 // A Confirmation lets a student's grade replace one of at most Over percent, once. It is void if either grade has changed since
@@ -49,33 +54,114 @@ type Confirmation struct {
 // tolerance absorbs the rounding of a platform that scales a grade to the activity's points and back, in percent.
 const tolerance = 0.01
 
-// judge returns why a grade must not be sent without a teacher's confirmation, or nil if it can't lower the gradebook's.
-func (c *column) judge(ctx context.Context, d delivery, e assignment.Entry, grade int) (*Hold, error) {
-	hold, doubt := Hold{Grade: grade, Over: float64(d.highest()), Cause: Regraded}, c.doubt(d)
-	switch grades, err := c.read(ctx, d.User); {
-	case err == nil && grades[d.User] > 0 && grades[d.User] < hold.Over-tolerance && d.highest() > d.Tried:
-		// Moodle reports a grade after its multiplier and offset, so a score above that grade can still lower it.
-		hold.Adjusted = true
-	case err == nil:
-		if math.Abs(grades[d.User]-hold.Over) > tolerance && grades[d.User] > 0 {
-			hold.Cause = Foreign
+func same(a, b float64) bool { return math.Abs(a-b) <= tolerance }
+
+// judge returns why a grade must not be sent without a teacher's confirmation, or else whether a probe must go first. If the platform
+// refuses the read, it returns both a hold and the error: a later read or the teacher can settle that.
+func (c *column) judge(ctx context.Context, d delivery, e assignment.Entry, grade int) (_ *Hold, probe bool, _ error) {
+	grades, err := c.read(ctx, d.User)
+	shown, has := grades[d.User]
+	unknown := func(cause Cause) *Hold {
+		return &Hold{Grade: grade, Over: gradebook.MaxGrade, Blind: true, Cause: cause}
+	}
+	stuck := c.mayBeStuck(d)
+	var hold Hold
+	switch {
+	case errors.Is(err, errUnreadable):
+		hold = c.recall(d)
+	case isDenial(err) && d.Held != nil && d.Held.Grade == grade:
+		return d.Held, false, err
+	case isDenial(err) && (d.Held == nil || d.Held.Cause == Unread):
+		return unknown(Unread), false, err
+	case isDenial(err):
+		hold = *d.Held
+		hold.Grade, hold.Unsure = grade, true
+		return &hold, false, err
+	case err != nil:
+		return nil, false, err
+	case c.product == canvas && (shown > typedAbove || stuck && shown > gradebook.MaxGrade+tolerance):
+		return unknown(Typed), false, nil
+	case !e.Marked && shown == 0: // the work is gone, and not even an empty gradebook gets a 0
+		hold = Hold{Over: float64(d.highest()), Cause: Regraded}
+	default:
+		hold = c.compare(d, grade, shown, has)
+	}
+	if lower := float64(grade) < hold.Over-tolerance; lower || hold.Unsure {
+		hold.Grade, hold.Unsure, hold.Cause = grade, !lower, cmp.Or(c.doubt(d), hold.Cause)
+		// New work on a restored record hides its age, but not an earlier hold.
+		if hold.Cause != Typed && (e.Restored || e.Active.Before(d.Worked) || d.Held != nil && d.Held.Cause == Restored) {
+			hold.Cause = Restored
 		}
-		if e.Marked || grades[d.User] > 0 { // otherwise the work is gone, and not even an empty gradebook gets a 0
-			hold.Over = max(grades[d.User], float64(d.Tried))
+		return &hold, false, nil
+	}
+	mayProbe := c.product == canvas && err == nil && !d.Probed
+	switch {
+	case !stuck, c.product != canvas && (d.Sent == nil || d.Sent.Grade != grade):
+		return nil, mayProbe && shown == 0, nil
+	case mayProbe && has && grade > 0:
+		return nil, true, nil
+	case has && grade == gradebook.MaxGrade: // this lowers nothing, even if the probe has missed a typed grade
+		return nil, false, nil
+	}
+	return unknown(Stuck), false, nil
+}
+
+// compare returns what a grade would replace, given what the result service shows.
+func (c *column) compare(d delivery, grade int, shown float64, has bool) Hold {
+	highest := float64(d.highest())
+	hold := Hold{Over: max(shown, float64(d.Tried)), Cause: Regraded}
+	ours := d.Sent != nil && same(shown, float64(d.Sent.Grade)) || d.Tried > 0 && same(shown, float64(d.Tried))
+	switch {
+	case !has:
+		return hold
+	case c.product == canvas, c.mayBeStuck(d):
+		if !ours && !same(shown, float64(grade)) {
+			return Hold{Over: shown, Unsure: true, Cause: Typed}
 		}
-	case !errors.Is(err, errUnreadable):
-		return nil, err
-	case doubt != "":
-		hold.Over, hold.Blind = gradebook.MaxGrade, true
+		return hold
+	case shown == 0:
+		return hold
+	case d.Echo != nil && same(shown, *d.Echo), shown < highest-tolerance && d.highest() > d.Tried:
+		// Moodle reports a grade after its multiplier and offset, so only scores can be compared with scores.
+		hold.Over, hold.Adjusted = highest, !same(shown, highest)
+	case !ours:
+		hold.Cause = Foreign
 	}
-	if float64(grade) >= hold.Over-tolerance {
-		return nil, nil
+	hold.Unsure = c.product == moodle && grade < gradebook.MaxGrade && c.mayHideHigherScore(d, shown)
+	return hold
+}
+
+// mayHideHigherScore reports whether a grade in Moodle may come from a score above both that grade and those in the delivery.
+func (c *column) mayHideHigherScore(d delivery, shown float64) bool {
+	if d.Echo == nil || d.Sent == nil || d.Sent.Grade == 0 { // nothing shows how the gradebook adjusts scores
+		return (c.doubt(d) != "" || shown > float64(d.highest())+tolerance) && (d.Echo == nil || !same(shown, *d.Echo))
 	}
-	// New work on a restored record hides its age, but not an earlier hold.
-	if hold.Cause = cmp.Or(doubt, hold.Cause); e.Restored || e.Active.Before(d.Worked) || d.Held != nil && d.Held.Cause == Restored {
-		hold.Cause = Restored
+	return shown > *d.Echo+tolerance && !same(*d.Echo, float64(d.Sent.Grade))
+}
+
+// recall is compare for a platform that doesn't let the tool read grades. What an earlier read has found still counts.
+func (c *column) recall(d delivery) Hold {
+	switch h := d.Held; {
+	case h != nil && (h.Cause == Typed || h.Unsure):
+		return Hold{Over: h.Over, Blind: h.Blind, Unsure: true, Cause: h.Cause}
+	case c.doubt(d) != "":
+		return Hold{Over: gradebook.MaxGrade, Blind: true}
+	case h != nil && !h.Blind && h.Over > float64(d.highest()):
+		return *h
 	}
-	return &hold, nil
+	return Hold{Over: float64(d.highest()), Cause: Regraded}
+}
+
+// echo returns what Moodle shows for the score that it has just accepted, or nil if that is unknown.
+func (c *column) echo(ctx context.Context, user string) *float64 {
+	if c.product != moodle || c.scoresOnly {
+		return nil
+	}
+	grades, _ := c.read(ctx, user) // without an echo, the next score may need a confirmation
+	if shown, has := grades[user]; has {
+		return &shown
+	}
+	return nil
 }
 
 // doubt says why a delivery may not know about a grade in the gradebook. It is empty if the delivery can be trusted.
@@ -95,7 +181,7 @@ func (c *column) doubt(d delivery) Cause {
 func (t *Tool) isConfirmed(key string, h Hold) bool {
 	stored, _ := t.confirmed.Load(key)
 	c, ok := stored.(Confirmation)
-	return ok && c.Grade == h.Grade && h.Over <= c.Over+tolerance
+	return ok && c.Grade == h.Grade && (same(h.Over, c.Over) || h.Over < c.Over && !h.Unsure && h.Cause != Typed)
 }
 
 // Confirm sends held grades soon. It ignores those of anyone who isn't a student of the assignment.
@@ -146,20 +232,20 @@ const (
 // then a replica with an older score, or an older view of the gradebook, loses the compare-and-swap or has the older timestamp.
 func (t *Tool) deliver(ctx context.Context, to *column, stored storedDelivery, e assignment.Entry, s score) (delivery, error) {
 	d, r := stored.delivery, stored.record
-	hold, failure := to.judge(ctx, d, e, s.Grade)
+	hold, probe, failure := to.judge(ctx, d, e, s.Grade)
 	if ctx.Err() != nil {
 		return d, ctx.Err()
 	}
 	d.Problem, d.Refused, d.Throttled = "", false, false
 	send := false
-	switch {
-	case failure != nil:
-		d.Attempts++
+	switch confirmed := hold != nil && t.isConfirmed(r.Key, *hold); {
+	case failure != nil && !confirmed:
+		d.Attempts, d.Held = d.Attempts+1, cmp.Or(hold, d.Held)
 		d.fail(failure, t.now())
-	case hold != nil && !t.isConfirmed(r.Key, *hold):
+	case hold != nil && !confirmed:
 		d.Held, d.Next = hold, time.Time{}
 	default:
-		send = true
+		send, d.Replaces = true, !to.mayBeStuck(d)
 		stamp := t.now().UTC().Truncate(time.Millisecond)
 		if earliest := d.Stamp.Add(minGap); stamp.Before(earliest) {
 			stamp = earliest
@@ -176,16 +262,22 @@ func (t *Tool) deliver(ctx context.Context, to *column, stored storedDelivery, e
 		return d, err
 	}
 
-	failure = to.post(ctx, d, s, e.Submitted)
-	if failure == nil {
+	failure = to.post(ctx, d, s, e.Submitted, probe)
+	probe = probe && s.Grade > 0 // a probe of 0 reveals nothing, so it stands for the score, and the next one is a probe again
+	var echo *float64
+	if failure == nil && !probe {
 		t.confirmed.Delete(r.Key)
+		echo = to.echo(ctx, d.User)
 	}
 	errSuperseded := errors.New("the student was removed, or a later attempt has started")
 	result, err := update(context.WithoutCancel(ctx), t.records, r.Key, time.Time{}, func(current *delivery) error {
 		switch {
 		case !current.Stamp.Equal(d.Stamp):
 			return errSuperseded
+		case failure == nil && probe:
+			current.Probed, current.Next = true, time.Time{}
 		case failure == nil:
+			current.Replaces, current.Probed, current.Echo = true, false, echo
 			current.Sent, current.Attempts, current.Tried, current.Next = &s, 0, 0, t.now().Add(minGap)
 		default:
 			if current.fail(failure, t.now()); current.Refused {
@@ -196,6 +288,13 @@ func (t *Tool) deliver(ctx context.Context, to *column, stored storedDelivery, e
 	})
 	if errors.Is(err, errSuperseded) {
 		return d, nil
+	}
+	if err != nil || failure != nil || !probe {
+		return result, err
+	}
+	again, err := t.deliveries(ctx, to.class.id, []learner.ID{e.Learner})
+	if next := again[e.Learner]; next.Probed && next.Stamp.Equal(d.Stamp) { // no other replica has sent a newer score
+		return t.deliver(ctx, to, next, e, s)
 	}
 	return result, err
 }

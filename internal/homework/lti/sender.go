@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -53,6 +55,7 @@ type Sender struct {
 	running map[string]bool                     // by assignment
 	sending map[string]bool                     // by delivery key
 	lanes   map[lane]chan struct{}
+	backlog map[string]map[learner.ID]Backlog // by assignment
 	workers sync.WaitGroup
 }
 
@@ -61,6 +64,7 @@ func NewSender(t *Tool, log *slog.Logger) *Sender {
 	s := &Sender{
 		tool: t, log: log, due: map[string]map[learner.ID]time.Time{}, effort: map[string]effort{},
 		running: map[string]bool{}, sending: map[string]bool{}, lanes: map[lane]chan struct{}{},
+		backlog: map[string]map[learner.ID]Backlog{},
 	}
 	t.records.Watch(func(ctx context.Context, r records.Record) {
 		if ctx.Value(enrolling{}) != nil {
@@ -132,6 +136,12 @@ func (s *Sender) warn(ctx context.Context, message string, args ...any) {
 }
 
 func (s *Sender) audit(ctx context.Context) error {
+	s.mu.Lock()
+	behind := slices.Collect(maps.Keys(s.backlog))
+	s.mu.Unlock()
+	for _, id := range behind { // another replica may have erased it
+		s.Retry(id)
+	}
 	for _, prefix := range []string{linkOfPrefix, classPrefix} { // either record may be lost
 		keys, err := s.tool.records.Keys(ctx, prefix)
 		if err != nil {
@@ -186,8 +196,13 @@ func (s *Sender) startDue(ctx context.Context) {
 }
 
 // send starts to deliver the grades of some students, or of all if ids is nil. It doesn't wait for the platform.
-func (s *Sender) send(ctx context.Context, assignmentID string, ids []learner.ID, try effort) error {
-	t := s.tool
+func (s *Sender) send(ctx context.Context, assignmentID string, ids []learner.ID, try effort) (err error) {
+	t, backlog := s.tool, map[learner.ID]Backlog{}
+	defer func() {
+		if err == nil {
+			s.noteBacklog(assignmentID, backlog, ids == nil)
+		}
+	}()
 	act, own, err := t.activityOf(ctx, assignmentID)
 	if act == nil {
 		return err
@@ -222,11 +237,12 @@ func (s *Sender) send(ctx context.Context, assignmentID string, ids []learner.ID
 	}
 	for _, e := range entries {
 		d, known := stored[e.Learner]
-		state, current := t.state(d, e, act.LineItem)
+		state, current := to.state(d, e)
+		backlog[e.Learner] = backlogOf(state, d.delivery)
 		if state == Delivered {
 			t.confirmed.Delete(d.record.Key)
 		}
-		wanted := state == Waiting || state == Held && try >= missing || state == Delivered && try == allAgain
+		wanted := state == Waiting || state == Held && (try >= missing || d.Problem != "") || state == Delivered && try == allAgain
 		mayHurry := try >= missing && d.Problem != "" && !d.Throttled || state == Delivered
 		switch {
 		case !known:
@@ -267,6 +283,7 @@ func (s *Sender) dispatch(ctx context.Context, to *column, d storedDelivery, e a
 			s.warn(ctx, "preparing grades for a course platform failed, will retry", "error", err)
 		case result.Problem != "":
 			next = result.Next
+			s.noteBacklog(to.class.id, map[learner.ID]Backlog{e.Learner: backlogOf(Waiting, result)}, false)
 			s.warn(ctx, "sending a grade to a course platform failed, will retry", "platform", originOf(to.lineItem), "error", result.Problem)
 		}
 		s.mu.Lock()

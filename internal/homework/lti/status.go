@@ -3,7 +3,6 @@ package lti
 import (
 	"context"
 	"errors"
-	"math"
 	"time"
 
 	"raftplayground/internal/homework/assignment"
@@ -16,12 +15,18 @@ type Status struct {
 	// Ended means that the activity has a later class, so no grades are sent.
 	Ended bool
 	// Unreadable means that the platform doesn't let the tool read the gradebook.
-	Unreadable      bool
+	Unreadable bool
+	// Reading means that the comparison with the gradebook isn't finished, and ReadProblem says why it has failed.
+	Reading     bool
+	ReadProblem string
+	// ReadAge is how long ago the gradebook was read.
+	ReadAge         time.Duration
 	Copied, Ignored bool // see link
 	Pending         *Pending
 	Others          []Other
-	Delivered       int
-	Held, Missing   []Missing
+	// Delivered counts the grades that the platform has accepted, and Verified those of them that the gradebook shows.
+	Delivered, Verified int
+	Held, Missing       []Missing
 }
 
 // Pending is content that a teacher has selected again, but that would lower grades. See Sender.Decide.
@@ -49,9 +54,6 @@ type Missing struct {
 	Refused bool
 }
 
-// statusTimeout is how long the results wait for the gradebook. Without it, they show what the platform has confirmed.
-const statusTimeout = 3 * time.Second
-
 // Status compares an assignment's results with the gradebook. It writes nothing.
 func (t *Tool) Status(ctx context.Context, a *assignment.Assignment, results *assignment.Results) (status Status, err error) {
 	act, own, err := t.activityOf(ctx, a.ID)
@@ -70,22 +72,37 @@ func (t *Tool) Status(ctx context.Context, a *assignment.Assignment, results *as
 	if err != nil {
 		return status, err
 	}
-	var shown map[string]float64
+	to, err := t.columnOf(ctx, act, own)
+	if err != nil {
+		return status, err
+	}
+	var read survey
 	if len(stored) > 0 {
-		to, err := t.columnOf(ctx, act, own)
-		if err != nil {
-			return status, err
+		switch s := to.survey(ctx); {
+		case s == nil:
+			status.Reading = true
+		case errors.Is(s.err, errUnreadable):
+			status.Unreadable = true
+		case s.err != nil:
+			status.ReadProblem = s.err.Error()
+		default:
+			read, status.ReadAge = *s, t.now().Sub(s.started)
 		}
-		shown, status.Unreadable = to.glance(ctx)
 	}
 	for _, e := range entriesOf(results) {
 		d, known := stored[e.Learner]
 		if !known {
 			d.Problem = "the student's ID on the platform can't be read, so the student must open the activity again"
 		}
-		state, s := t.state(d, e, act.LineItem)
+		state, s := to.state(d, e)
 		m := Missing{Entry: e, State: state, Problem: d.Problem, Refused: d.Refused}
-		if percent, has := shown[d.User]; state == Delivered && shown != nil && math.Abs(percent-float64(s.Grade)) > tolerance {
+		switch percent, has := read.grades[d.User]; {
+		case state != Delivered, read.grades == nil:
+		case same(percent, float64(s.Grade)):
+			status.Verified++
+		case d.Next.After(read.started.Add(minGap)): // the score arrived after the survey had started
+			status.Reading = true
+		default:
 			if m.State = Differs; has {
 				m.Shown = &percent
 			}
@@ -102,25 +119,6 @@ func (t *Tool) Status(ctx context.Context, a *assignment.Assignment, results *as
 		}
 	}
 	return status, nil
-}
-
-// glance reads the whole column, and returns nil if that fails or takes too long.
-func (c *column) glance(ctx context.Context) (shown map[string]float64, unreadable bool) {
-	ctx, cancel := context.WithTimeout(ctx, statusTimeout)
-	defer cancel()
-	var grades map[string]float64
-	done := make(chan error, 1)
-	go func() { // it may have to wait for another request's token, which ctx can't interrupt
-		var err error
-		grades, err = c.read(ctx, "")
-		done <- err
-	}()
-	select {
-	case err := <-done:
-		return grades, errors.Is(err, errUnreadable)
-	case <-ctx.Done():
-		return nil, false
-	}
 }
 
 func (t *Tool) pending(ctx context.Context, a *assignment.Assignment, id string) (*Pending, error) {

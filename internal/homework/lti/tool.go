@@ -32,9 +32,11 @@ type Tool struct {
 	library     assignment.Library
 	client      *http.Client
 	now         func() time.Time
+	surveyWait  time.Duration
 
 	keySets, throttles sync.Map // *keySet and *throttle, by platform ID
 	tokens             sync.Map // *accessToken, by tokenID
+	surveys            sync.Map // *survey, by line item
 	// confirmed holds each Confirmation, by delivery key, until its grade is sent. It isn't stored, so that a restore can't bring
 	// back a used one. After a restart, the teacher is asked again.
 	confirmed sync.Map
@@ -44,7 +46,7 @@ type Tool struct {
 
 // New returns a tool for the platforms that the operator has listed.
 func New(entries []Entry, r *records.Store, assignments *assignment.Store, library assignment.Library) *Tool {
-	return &Tool{entries: entries, records: r, assignments: assignments, library: library, client: newClient(), now: time.Now}
+	return &Tool{entries: entries, records: r, assignments: assignments, library: library, client: newClient(), now: time.Now, surveyWait: surveyWait}
 }
 
 // A Reason says what kind of request was refused, and so what the user can do about it.

@@ -1,9 +1,11 @@
 package lms
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
+	"math"
 	"net/http"
 	"slices"
 	"strconv"
@@ -22,23 +24,44 @@ type Score struct {
 		At time.Time `json:"submittedAt"`
 	} `json:"submission"`
 	Canvas struct {
-		KeepAny bool `json:"prioritize_non_tool_grade"`
+		KeepAny       bool      `json:"prioritize_non_tool_grade"`
+		NewSubmission *bool     `json:"new_submission"`
+		At            time.Time `json:"submitted_at"`
 	} `json:"https://canvas.instructure.com/lti/submission"`
 
-	// Replaced is the percentage that the gradebook showed before.
-	Replaced float64 `json:"-"`
+	// Before and After are what the teacher saw in the gradebook.
+	Before, After Grade `json:"-"`
 }
+
+// A Grade is a cell of the gradebook, as the teacher sees it.
+type Grade struct {
+	Percent        float64
+	Present, Typed bool
+	// Attempts and Submitted describe the submission in Canvas.
+	Attempts  int
+	Submitted time.Time
+}
+
+// entry is what the platform stores for a cell.
+type entry struct {
+	Grade // before Moodle's multiplier and offset
+	// result is Canvas's separate record for the result service. Only a score creates it.
+	result *result
+}
+
+type result struct{ score, maximum float64 }
+
+// The values of Platform.Product. Each follows the product's source code, which docs/reference/lti.md lists.
+const (
+	Generic = "" // stores every score, and has two results on a page
+	Canvas  = "canvas"
+	Moodle  = "moodle"
+)
 
 // Percent returns the score as a percentage.
 func (s Score) Percent() float64 { return 100 * *s.Given / s.Maximum }
 
 type cell struct{ activity, user string }
-
-const (
-	// points is what an activity is worth, so that results have another scale than scores.
-	points   = 7
-	pageSize = 2
-)
 
 // Scores returns the scores that the gradebook has accepted for a user, the oldest first.
 func (p *Platform) Scores(activity, user string) []Score {
@@ -55,79 +78,151 @@ func (p *Platform) Grades(activity, user string) (all []int) {
 	return all
 }
 
-// Shown returns the percentage in the gradebook, or 0 if there is none.
-func (p *Platform) Shown(activity, user string) float64 {
+// Cell returns what the teacher sees in the gradebook.
+func (p *Platform) Cell(activity, user string) Grade {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.shown[cell{activity, user}]
+	return p.shown(p.entries[cell{activity, user}])
 }
 
-// Enter puts a grade in the gradebook, as a teacher or the restore of a course does.
+// Shown returns the percentage in the gradebook, or 0 if there is none.
+func (p *Platform) Shown(activity, user string) float64 { return p.Cell(activity, user).Percent }
+
+func (p *Platform) shown(e entry) Grade {
+	if p.Product == Moodle && e.Present && !e.Typed {
+		e.Percent = min(max(e.Percent*p.Multiplier+p.Offset, 0), 100)
+	}
+	return e.Grade
+}
+
+// Enter types a grade into the gradebook. Moodle calls that an override.
 func (p *Platform) Enter(activity, user string, percent float64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.shown[cell{activity, user}] = percent
+	e := p.entries[cell{activity, user}]
+	if e.Percent, e.Present, e.Typed = percent, true, true; e.result != nil {
+		e.result = &result{percent * p.Points / 100, e.result.maximum}
+	}
+	p.entries[cell{activity, user}] = e
+}
+
+// Copy copies a user's grade to another activity, as the restore of a course does.
+func (p *Platform) Copy(from, to, user string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.entries[cell{to, user}] = p.entries[cell{from, user}]
 }
 
 // Reset empties an activity's column.
 func (p *Platform) Reset(activity string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	maps.DeleteFunc(p.shown, func(c cell, _ float64) bool { return c.activity == activity })
+	maps.DeleteFunc(p.entries, func(c cell, _ entry) bool { return c.activity == activity })
 }
 
+// score refuses a field that it doesn't act on, so that the tool can't start to send one unnoticed.
 func (p *Platform) score(r *http.Request) (int, any) {
 	var s Score
+	body := json.NewDecoder(r.Body)
+	body.DisallowUnknownFields()
 	switch {
 	case p.tokens[r.Header.Get("Authorization")] != scoreScope:
 		return http.StatusUnauthorized, nil
 	case r.Header.Get("Content-Type") != "application/vnd.ims.lis.v1.score+json", r.URL.RawQuery != "type=1",
-		json.NewDecoder(r.Body).Decode(&s) != nil, s.Given == nil, s.Maximum <= 0, s.GradingProgress != "FullyGraded",
+		body.Decode(&s) != nil, s.User == "", s.Timestamp.IsZero(), s.Given == nil, s.Maximum <= 0, s.GradingProgress != "FullyGraded",
 		!slices.Contains([]string{"InProgress", "Completed"}, s.ActivityProgress):
 		return http.StatusBadRequest, nil
 	}
-	key := cell{r.PathValue("activity"), s.User}
-	if earlier := p.scores[key]; len(earlier) > 0 && earlier[len(earlier)-1].Timestamp.Unix() >= s.Timestamp.Unix() {
-		return http.StatusConflict, nil
-	}
-	s.Replaced = p.shown[key]
-	p.scores[key] = append(p.scores[key], s)
-	if _, has := p.shown[key]; !has || !s.Canvas.KeepAny {
-		p.shown[key] = s.Percent()
-	}
-	return http.StatusOK, nil
+	return p.accept(cell{r.PathValue("activity"), s.User}, s), nil
 }
 
-// results rounds to five decimals like Moodle, and has pages like Canvas.
+// Receive takes a score as if a tool had sent it, and returns the HTTP status.
+func (p *Platform) Receive(activity string, s Score) int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.accept(cell{activity, s.User}, s)
+}
+
+func (p *Platform) accept(key cell, s Score) int {
+	var last time.Time
+	if earlier := p.scores[key]; len(earlier) > 0 {
+		last = earlier[len(earlier)-1].Timestamp
+	}
+	e := p.entries[key]
+	s.Before = p.shown(e)
+	keep := p.Product == Moodle && e.Typed
+	if p.Product == Canvas {
+		submitted := cmp.Or(s.Submission.At, s.Canvas.At, p.Now())
+		// Work is stamped with the real time, which may be ahead of a test's clock.
+		if s.Timestamp.Before(last) || min(submitted.Sub(p.Now()), time.Until(submitted)) > time.Minute {
+			return http.StatusBadRequest
+		}
+		if s.Canvas.NewSubmission == nil || *s.Canvas.NewSubmission {
+			e.Attempts, e.Submitted = e.Attempts+1, submitted
+		}
+		keep, e.result = s.Canvas.KeepAny && e.Present, &result{*s.Given, s.Maximum}
+	} else if last.Unix() >= s.Timestamp.Unix() {
+		return http.StatusConflict
+	}
+	if !keep {
+		e.Percent, e.Present, e.Typed = s.Percent(), true, false
+	}
+	s.After = p.shown(e)
+	p.scores[key], p.entries[key] = append(p.scores[key], s), e
+	return http.StatusOK
+}
+
+// reported returns what the result service says about a cell, or nil.
+func (p *Platform) reported(e entry) *result {
+	switch {
+	case p.Product == Canvas && e.result != nil && e.Typed: // Canvas takes the score for points if a person gave the grade
+		return &result{e.result.score * e.result.maximum / p.Points, e.result.maximum}
+	case p.Product == Canvas, !e.Present:
+		return e.result
+	}
+	return &result{math.Round(p.shown(e).Percent*p.Points*1e3) / 1e5, p.Points} // Moodle stores five decimals
+}
+
 func (p *Platform) results(w http.ResponseWriter, r *http.Request) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	query := r.URL.Query()
+	unknown := func(name string) bool {
+		return !slices.Contains([]string{"type", "user_id", "userId", "limit", "from"}, name)
+	}
 	switch {
 	case p.tokens[r.Header.Get("Authorization")] != resultScope:
 		w.WriteHeader(http.StatusUnauthorized)
 		return
-	case r.Header.Get("Accept") != "application/vnd.ims.lis.v2.resultcontainer+json", query.Get("type") != "1":
+	case r.Header.Get("Accept") != "application/vnd.ims.lis.v2.resultcontainer+json", query.Get("type") != "1",
+		slices.ContainsFunc(slices.Collect(maps.Keys(query)), unknown):
 		w.WriteHeader(http.StatusBadRequest)
 		return
 	}
+	limit, _ := strconv.Atoi(query.Get("limit")) // 0 if there is none
+	from, _ := strconv.Atoi(query.Get("from"))
+	wanted, size, link := query.Get("user_id"), 2, `<%s>; rel="first",<%[1]s&limit=%d&from=%d>; rel="next"`
+	switch p.Product {
+	case Canvas:
+		wanted, size = query.Get("userId"), min(cmp.Or(limit, 10), 100)
+	case Moodle:
+		size, link = cmp.Or(limit, len(p.entries)), `<%s>; rel=“first”, <%[1]s&amp;limit=%d&amp;from=%d>; rel=“next”`
+	}
 	var users []string
-	for c := range p.shown {
-		if c.activity == r.PathValue("activity") && (!query.Has("user_id") || query.Get("user_id") == c.user) {
+	for c, e := range p.entries {
+		if c.activity == r.PathValue("activity") && (!query.Has("user_id") || wanted == c.user) && p.reported(e) != nil {
 			users = append(users, c.user)
 		}
 	}
 	slices.Sort(users)
-	from, _ := strconv.Atoi(query.Get("from")) // 0 on the first page
-	if users = users[min(from, len(users)):]; len(users) > pageSize {
-		first := p.URL + r.URL.Path + "?type=1"
-		w.Header().Set("Link", fmt.Sprintf(`<%s>; rel="first",<%[1]s&from=%d>; rel="next"`, first, from+pageSize))
-		users = users[:pageSize]
+	if users = users[min(from, len(users)):]; len(users) > size {
+		w.Header().Set("Link", fmt.Sprintf(link, p.URL+r.URL.Path+"?type=1", size, from+size))
+		users = users[:size]
 	}
 	page := []Claims{}
 	for _, user := range users {
-		score := fmt.Sprintf("%.5f", p.shown[cell{r.PathValue("activity"), user}]*points/100)
-		page = append(page, Claims{"userId": user, "resultScore": json.Number(score), "resultMaximum": points})
+		one := p.reported(p.entries[cell{r.PathValue("activity"), user}])
+		page = append(page, Claims{"userId": user, "resultScore": one.score, "resultMaximum": one.maximum})
 	}
 	_ = json.NewEncoder(w).Encode(page) // the tool may have disconnected
 }

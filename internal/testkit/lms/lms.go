@@ -60,6 +60,12 @@ type Platform struct {
 	ToolKeys func() jose.JSONWebKeySet
 	// HideResults denies the tool the permission to read grades.
 	HideResults bool
+	// Product is Generic, Canvas or Moodle.
+	Product string
+	// Points is what an activity is worth. By default, results have another scale than scores.
+	Points float64
+	// Multiplier and Offset, which is in percent, adjust the grades in Moodle.
+	Multiplier, Offset float64
 
 	mu           sync.Mutex
 	key          jose.JSONWebKey
@@ -68,16 +74,16 @@ type Platform struct {
 	tokens       map[string]string // the scope, by Authorization header
 	used         map[string]bool
 	scores       map[cell][]Score
-	shown        map[cell]float64 // in percent
+	entries      map[cell]entry
 	registration Claims
 }
 
 // Start starts a platform that stops with the test.
 func Start(t testing.TB) *Platform {
 	p := &Platform{
-		Now: time.Now, key: Key(),
+		Now: time.Now, key: Key(), Points: 7, Multiplier: 1,
 		requests: map[string]int{}, tokens: map[string]string{}, used: map[string]bool{},
-		scores: map[cell][]Score{}, shown: map[cell]float64{},
+		scores: map[cell][]Score{}, entries: map[cell]entry{},
 	}
 	mux := http.NewServeMux()
 	for pattern, handle := range map[string]func(*http.Request) (int, any){
@@ -223,6 +229,7 @@ func (p *Platform) message(kind, course, user, role string) Claims {
 		"name": "Name of " + user, "email": user + "@example.edu",
 		Claim + "message_type": kind, Claim + "version": "1.3.0", Claim + "deployment_id": Deployment,
 		Claim + "roles": []string{role}, Claim + "context": Claims{"id": course},
+		Claim + "tool_platform": Claims{"product_family_code": p.Product},
 	}
 }
 

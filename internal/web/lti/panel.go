@@ -125,6 +125,22 @@ func isGone(m lti.Missing) bool    { return m.State == lti.Differs && m.Shown ==
 
 func (d panelData) any(is func(lti.Missing) bool) bool { return slices.ContainsFunc(d.Missing, is) }
 
+func isTyped(m lti.Missing) bool { return m.Hold.Cause == lti.Typed }
+
+func (d panelData) anyStuck() bool {
+	return slices.ContainsFunc(d.Held, func(m lti.Missing) bool { return m.Hold.Cause == lti.Stuck })
+}
+
+// untyped returns the held grades that one click may confirm. Replacing a typed grade takes a click of its own.
+func (d panelData) untyped() []lti.Missing { return slices.DeleteFunc(slices.Clone(d.Held), isTyped) }
+
+func (d panelData) confirmAll(n int) string {
+	if n < len(d.Held) {
+		return d.printer.T("ui.lti.held.untyped", i18n.A("n", n))
+	}
+	return d.printer.T("ui.lti.held.all", i18n.A("n", n))
+}
+
 func percent(value float64) string {
 	return strconv.FormatFloat(math.Round(value*100)/100, 'f', -1, 64)
 }
@@ -132,6 +148,7 @@ func percent(value float64) string {
 var causes = map[lti.Cause]string{
 	lti.Regraded: "ui.lti.held.regraded", lti.Foreign: "ui.lti.held.foreign", lti.Restored: "ui.lti.held.restored",
 	lti.Repaired: "ui.lti.held.repaired", lti.Copied: "ui.lti.held.copied", lti.Reset: "ui.lti.held.reset",
+	lti.Typed: "ui.lti.held.foreign", lti.Stuck: "ui.lti.held.stuck", lti.Unread: "ui.lti.held.unread",
 }
 
 // values returns both grades of a hold.
