@@ -127,6 +127,8 @@ var metrics = []metric{
 		values: ofReplicas(func(r *web.ReplicaFigures) float64 { return float64(r.Passed) })},
 	{name: "playground_taken_total", help: "Total number of clusters and classes that other replicas took over from this one.", kind: counter,
 		values: ofReplicas(func(r *web.ReplicaFigures) float64 { return float64(r.Lost) })},
+	{name: "playground_lti_grades", help: "Number of grades missing from a gradebook, by state: held (for a teacher), typed (held because a teacher typed another in Canvas) or undelivered.", label: "state", kind: gauge,
+		values: func(f *figures) map[string]float64 { return each(f.web.Grades) }},
 	{name: "playground_build_info", help: "Always 1. The label contains the program's version.", label: "version", kind: gauge,
 		values: func(f *figures) map[string]float64 { return map[string]float64{f.version: 1} }},
 }

@@ -34,7 +34,7 @@ func someSources(t *testing.T) Sources {
 			}
 		},
 		Web: func() web.Figures {
-			return web.Figures{Answers: map[string]uint64{"2xx": 5}, Refused: map[string]uint64{"viewers": 1}, Limits: []session.Shortage{{Limit: "classes", Used: 1, Max: 200}}, Replicas: &web.ReplicaFigures{Live: 3, InTouch: true, Passed: 8}}
+			return web.Figures{Grades: map[string]uint64{"held": 1}, Answers: map[string]uint64{"2xx": 5}, Refused: map[string]uint64{"viewers": 1}, Limits: []session.Shortage{{Limit: "classes", Used: 1, Max: 200}}, Replicas: &web.ReplicaFigures{Live: 3, InTouch: true, Passed: 8}}
 		},
 		Journals: disk, Data: t.TempDir(),
 	}

@@ -33,6 +33,10 @@ func (s *Server) addLTI() error {
 	group.Sender = lti.NewSender(group.Tool, s.log)
 	h.assignments.Confirmed = group.Sender.ConfirmChange
 	s.sendGrades, h.pages.Platforms = group.Sender.Start, true
+	s.countGrades = func() map[string]uint64 {
+		b := group.Sender.Backlog()
+		return map[string]uint64{"held": uint64(b.Held), "typed": uint64(b.Typed), "undelivered": uint64(b.Undelivered)}
+	}
 
 	// Platforms show assignments in a frame, so they are allowed to even if other sites aren't.
 	if ancestors := strings.Fields(s.options.FrameAncestors); len(ancestors) > 0 {

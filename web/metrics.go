@@ -7,6 +7,8 @@ type Figures struct {
 	Answers map[string]uint64  // responses other than streams, by status class, such as "2xx"
 	Refused map[string]uint64  // errors, by code
 	Limits  []session.Shortage // usage of the limits on classes and on the record store
+	// Grades counts the grades that aren't in a course platform's gradebook, by state. It is nil without LTI.
+	Grades map[string]uint64
 	// Replicas is nil without replicas.
 	Replicas *ReplicaFigures
 }
@@ -28,6 +30,9 @@ func (s *Server) limits() []session.Shortage {
 // Figures returns the current metrics.
 func (s *Server) Figures() Figures {
 	f := Figures{Answers: s.handlers.responses.Read(), Refused: s.handlers.errors.Counts(), Limits: s.limits()}
+	if s.countGrades != nil {
+		f.Grades = s.countGrades()
+	}
 	if s.forwarder != nil {
 		stats := s.forwarder.Stats()
 		f.Replicas = &ReplicaFigures{Live: stats.Live, InTouch: stats.HasLease, Passed: stats.Forwarded, Lost: stats.Lost}

@@ -26,7 +26,8 @@ type Server struct {
 	school      *classroom.School
 	records     *records.Store
 	assignments *assignment.Store
-	sendGrades  func() (stop func()) // nil unless LTI is on
+	sendGrades  func() (stop func())     // nil unless LTI is on
+	countGrades func() map[string]uint64 // likewise
 	hub         *wsconn.Hub
 	forwarder   *forward.Forwarder // nil without replicas
 	log         *slog.Logger

@@ -39,7 +39,7 @@ type dataOptions struct {
 }
 
 // copyData copies between a data directory and NATS.
-func copyData(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) int {
+func copyData(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) (exit int) {
 	o, err := parseDataOptions(args, env, stderr)
 	if err != nil {
 		if !errors.Is(err, flag.ErrHelp) {
@@ -51,6 +51,7 @@ func copyData(ctx context.Context, args []string, env environment, stdout, stder
 	defer stop()
 	log := slog.New(slog.NewTextHandler(stderr, nil))
 
+	defer keepOwner(o.dir, &exit, stderr)()
 	dir, code := openDirectory(o.dir, "Stop that server first, or use a copy of the directory", log, stderr)
 	if dir == nil {
 		return code
@@ -76,6 +77,17 @@ func copyData(ctx context.Context, args []string, env environment, stdout, stder
 		return exitFailed
 	}
 	return exitOK
+}
+
+// keepOwner returns a function that gives the server's user the files that a command has written as root.
+func keepOwner(dir string, exit *int, stderr io.Writer) func() {
+	restore := disk.KeepOwner(dir, "journals")
+	return func() {
+		if err := restore(); err != nil {
+			fmt.Fprintln(stderr, "playground:", err)
+			*exit = cmp.Or(*exit, exitFailed)
+		}
+	}
 }
 
 // openDirectory opens a data directory, or reports why it can't and returns the exit code.

@@ -77,6 +77,11 @@ func checkSettings(t *testing.T, file string, settings map[string]string) {
 
 func TestTheServiceOfSystemd(t *testing.T) {
 	checkSettings(t, "playground.service", serviceSettings(t))
+	all := serviceSettings(t)
+	for _, optional := range regexp.MustCompile(`#Environment=(\w+)=(.*)`).FindAllStringSubmatch(deployed(t, "playground.service"), -1) {
+		all[optional[1]] = optional[2]
+	}
+	checkSettings(t, "playground.service with its optional lines", all)
 	verify, err := exec.LookPath("systemd-analyze")
 	if err != nil {
 		return // no systemd, nobody who knows its files

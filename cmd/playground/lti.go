@@ -45,7 +45,7 @@ var ltiActions = map[string]ltiAction{
 }
 
 // maintainLTI changes the LTI records in a data directory or in NATS.
-func maintainLTI(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) int {
+func maintainLTI(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) (exit int) {
 	action, o, err := parseLTIOptions(args, env, stderr)
 	if err != nil {
 		if !errors.Is(err, flag.ErrHelp) {
@@ -63,6 +63,7 @@ func maintainLTI(ctx context.Context, args []string, env environment, stdout, st
 		defer disconnect()
 		store = cluster.Records
 	} else {
+		defer keepOwner(o.dir, &exit, stderr)()
 		dir, code := openDirectory(o.dir, "Stop that server first", log, stderr)
 		if dir == nil {
 			return code

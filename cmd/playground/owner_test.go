@@ -3,6 +3,7 @@
 package main
 
 import (
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -57,6 +58,19 @@ func TestADataDirectoryOfAnotherUser(t *testing.T) {
 		_, text, _ := strings.Cut(string(said), "playground: data directory")
 		if strings.Count(text, "\n") != 1 || !strings.Contains(text, path) || !strings.Contains(text, "chown -R 65532:65532 "+dir) {
 			t.Errorf("%s: it says %q, want one line with %s and what to do", dir, said, path)
+		}
+	}
+
+	for command, exit := range map[string]int{"lti restored": exitOK, "lti rotate-key": exitFailed} {
+		playground(t, nil, append(strings.Fields(command), "-data", restored)...).want(t, exit, "")
+		err := filepath.Walk(restored, func(path string, info fs.FileInfo, err error) error {
+			if err == nil && info.Sys().(*syscall.Stat_t).Uid != user {
+				t.Errorf("%s leaves %s to root", command, path)
+			}
+			return err
+		})
+		if err != nil {
+			t.Fatal(err)
 		}
 	}
 }

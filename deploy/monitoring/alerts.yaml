@@ -75,3 +75,26 @@ groups:
           action: >-
             Ask teachers to export their grades and delete finished assignments. New assignments are refused above 90%, and
             students can't save their work at 100%. Nothing is evicted. Without -data, the store is in memory and much smaller.
+
+      # Every replica counts all grades, so these take the maximum.
+      - alert: PlaygroundGradesUndelivered
+        expr: max(playground_lti_grades{state="undelivered"}) > 0
+        for: 2h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} grades can't be sent to a course platform."
+          action: >-
+            Search the log for "sending a grade to a course platform failed", which names the platform and its reason. If there is
+            no such entry, a lesson or a student's work is missing. Each assignment's results list the students. The server keeps retrying.
+
+      - alert: PlaygroundGradesHeld
+        expr: max(playground_lti_grades{state="held"}) > 0
+        for: 24h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} grades are waiting for a teacher's confirmation."
+          action: >-
+            Ask the teachers to open their activities and read the Gradebook section, especially after an upgrade or a restore.
+            If they choose to keep the gradebook's grades, raise this alert's threshold by that number.
