@@ -11,11 +11,15 @@ import (
 func TestHandouts(t *testing.T) {
 	s := embedSite(t, Options{})
 	const lesson = "/lessons/who-may-lead"
-	if page := s.get("/teaching").body; !strings.Contains(page, lesson+"?print=worksheet#text") || !strings.Contains(page, lesson+"?print=answers#text") {
+	if page := s.get("/teaching").body; !strings.Contains(page, lesson+"?print=worksheet&amp;part=1#text") || !strings.Contains(page, lesson+"?print=answers&amp;part=1#text") {
 		t.Error("the teachers' page has no Print links")
 	}
 	for mode, hasAnswers := range map[string]bool{"worksheet": false, "answers": true} {
 		page := s.get(lesson + "?lang=en&print=" + mode).body
+		const figure8 = `class="step" id="old-entry"`
+		if !strings.Contains(page, figure8) || strings.Contains(s.get(lesson+"?part=1&print="+mode).body, figure8) {
+			t.Errorf("%s: only a link from before the lesson was split must have its second half", mode)
+		}
 		for _, want := range []string{`class="qr"`, lesson + "?lang=en</p>", ">log index<"} {
 			if !strings.Contains(page, want) {
 				t.Errorf("%s lacks %s", mode, want)

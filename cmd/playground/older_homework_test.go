@@ -3,6 +3,7 @@
 package main
 
 import (
+	"encoding/csv"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -13,6 +14,8 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -107,6 +110,7 @@ func (c *child) checkHomework(want storedHomework) {
 	if got := c.page(want.Results + "/grades.csv?format=moodle-id"); got != want.Grades {
 		c.Errorf("the grades are\n%s\nwant\n%s", got, want.Grades)
 	}
+	c.checkSplitColumns(want)
 	if page := c.page(want.Results); strings.Contains(page, "data-changed") {
 		c.Error("the teacher is asked how to grade a lesson")
 	}
@@ -134,6 +138,27 @@ func (c *child) checkHomework(want storedHomework) {
 		c.saveCertificate(want.Progress, row[1], certificates)
 	}
 	checkCertificates(c.T, certificates)
+}
+
+// checkSplitColumns verifies that a lesson that was split after it was assigned has a column for each part, and one for both.
+func (c *child) checkSplitColumns(want storedHomework) {
+	rows, err := csv.NewReader(strings.NewReader(c.page(want.Results + "/grades.csv"))).ReadAll()
+	if err != nil {
+		c.Fatal(err)
+	}
+	note := slices.Index(rows[0], "Note")
+	if !strings.Contains(rows[0][note-1], "membership bug") {
+		return
+	}
+	number := func(cell string) int {
+		n, _ := strconv.Atoi(matchIn(cell, `(\d+)\)?$`)) // an empty cell counts as 0
+		return n
+	}
+	for _, row := range rows {
+		if len(row) != note+2 || number(row[note+1]) != number(row[note-2])+number(row[note-1]) {
+			c.Errorf("the last column isn't the sum of the lesson's parts: %q", row)
+		}
+	}
 }
 
 func (c *child) saveCertificate(progress, lesson, dir string) {

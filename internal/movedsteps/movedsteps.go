@@ -7,15 +7,17 @@ import "slices"
 type Move struct {
 	From, To string
 	Steps    []string
+	// Shared means that handout links and stored activities may use From to mean both lessons.
+	Shared bool `json:"-"`
 }
 
 // Moves lets links, assignments, saved progress and certificates follow the steps of a lesson that has been split.
-// If steps move again, add another line at the end, here and in static/src/lesson/moved.ts.
+// static/src/lesson/moved.ts has the same list. Split no more lessons: a released name must keep its meaning.
 var Moves = []Move{
 	{From: "members-change", To: "membership-bug", Steps: []string{"unfinished", "mistake", "own-entry-first"}},
-	{From: "who-may-lead", To: "committing-old-entries", Steps: []string{"two-leaders", "old-entry", "endings", "without", "complete"}},
-	{From: "crash-and-memory", To: "save-before-replying", Steps: []string{"i-have-it", "in-between", "without", "mended"}},
-	{From: "limits", To: "cap-and-flp", Steps: []string{"cap", "slow", "flp"}},
+	{From: "who-may-lead", To: "committing-old-entries", Steps: []string{"two-leaders", "old-entry", "endings", "without", "complete"}, Shared: true},
+	{From: "crash-and-memory", To: "save-before-replying", Steps: []string{"i-have-it", "in-between", "without", "mended"}, Shared: true},
+	{From: "limits", To: "cap-and-flp", Steps: []string{"cap", "slow", "flp"}, Shared: true},
 }
 
 // Home returns the name of the lesson that has a step now.
@@ -26,4 +28,17 @@ func Home(lesson, step string) string {
 		}
 	}
 	return lesson
+}
+
+// Sequel returns the lesson that a name may include besides its own, or "".
+func Sequel(lesson string) string {
+	if i := slices.IndexFunc(Moves, func(m Move) bool { return m.Shared && m.From == lesson }); i >= 0 {
+		return Moves[i].To
+	}
+	return ""
+}
+
+// IsSequel reports whether Sequel returns this lesson for some name.
+func IsSequel(lesson string) bool {
+	return slices.ContainsFunc(Moves, func(m Move) bool { return m.Shared && m.To == lesson })
 }

@@ -193,6 +193,7 @@ type LessonsData struct {
 	// Print is "worksheet" or "answers" if that page is a handout. RightAnswers has the id of each step's right answer.
 	Print        string
 	RightAnswers map[string]string
+	sequel       *sequel
 	// Problems are errors in an operator's lessons.
 	Problems []string
 	// Below is the address of the class's page that this page is below, so that lessons are started for the class; empty: no

@@ -41,9 +41,13 @@ func (s *Store) resolve(ctx context.Context, a *Assignment) error {
 		}
 		assigned = append(assigned, r)
 	}
-	a.Rubrics, a.Lessons = nil, nil
+	a.Rubrics, a.Lessons, a.Unsplit = nil, nil, nil
 	for _, r := range assigned {
-		for _, part := range s.split(r) {
+		parts := s.split(r)
+		if len(parts) > 1 {
+			a.Unsplit = append(a.Unsplit, r)
+		}
+		for _, part := range parts {
 			a.addRubric(part)
 		}
 	}
@@ -65,6 +69,16 @@ func (s *Store) split(r rubric.Rubric) []rubric.Rubric {
 		return []rubric.Rubric{r}
 	}
 	return parts
+}
+
+// UnsplitScore returns a readable entry's score in all parts of one of the rubrics in Unsplit.
+func (a *Assignment) UnsplitScore(e Entry, whole rubric.Rubric) (sum Score) {
+	for _, part := range whole.Split() {
+		if i := slices.Index(a.Lessons, part.Lesson); i >= 0 {
+			sum = sum.add(e.Lessons[i])
+		}
+	}
+	return sum
 }
 
 // addRubric adds a lesson or, if it is assigned already, those of the steps that it lacks.

@@ -103,6 +103,8 @@ func (s *scanner) lesson() *Lesson {
 		switch string(key) {
 		case "lastStep":
 			l.LastStep = string(s.text())
+		case "mirror":
+			l.Mirror = s.boolean()
 		case "steps":
 			for id := range s.members() {
 				l.Steps[string(id)] = s.step()

@@ -47,6 +47,8 @@ type Lesson struct {
 	Seen     time.Time `json:"seen,omitzero"`
 	// Seeds defines an enrolled learner's variant of the lesson.
 	Seeds map[string]uint64 `json:"seeds,omitempty"`
+	// Mirror means that the stored lesson has nothing but copies. See Record.mirrored.
+	Mirror bool `json:"mirror,omitempty"`
 }
 
 // Step is a learner's progress in one step.

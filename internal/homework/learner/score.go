@@ -2,6 +2,7 @@ package learner
 
 import (
 	"iter"
+	"maps"
 	"slices"
 	"time"
 
@@ -162,6 +163,7 @@ func (r *Record) NextStep(l *lesson.Lesson) *lesson.Step {
 // followMoves adds the work on steps that have moved to the lessons that have them now. The work also stays where it
 // was, for servers that still have the old lesson.
 func (r *Record) followMoves() {
+	maps.DeleteFunc(r.Lessons, func(_ string, l *Lesson) bool { return l != nil && l.Mirror })
 	for _, move := range movedsteps.Moves {
 		from := r.Lessons[move.From]
 		for _, id := range move.Steps {
@@ -171,4 +173,32 @@ func (r *Record) followMoves() {
 			r.moveGrants(move.From, move.To, id)
 		}
 	}
+}
+
+// mirrored returns the lessons as they are stored. A student's work on moved steps is repeated where they were, without its runs.
+// Otherwise a release from before the move would compute a lower grade, and send that to a gradebook.
+func (r *Record) mirrored() map[string]*Lesson {
+	all := maps.Clone(r.Lessons)
+	for _, move := range movedsteps.Moves {
+		to := r.Lessons[move.To]
+		if r.Group == "" || to == nil || !move.Shared {
+			continue
+		}
+		from := Lesson{Mirror: true}
+		if own := r.Lessons[move.From]; own != nil {
+			from = *own
+			from.Steps = maps.Clone(own.Steps)
+		}
+		for _, id := range move.Steps {
+			if to.Steps[id] != nil {
+				work := *to.Steps[id]
+				work.Runs = nil
+				delete(from.Steps, id) // the record's own step must not change
+				from.editStep(id).absorb(r.step(move.From, id))
+				from.Steps[id].absorb(&work)
+				all[move.From] = &from
+			}
+		}
+	}
+	return all
 }

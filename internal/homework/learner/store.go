@@ -90,7 +90,9 @@ func (v *stored) encodeInto(r *records.Record) (err error) {
 	default:
 		v.Version = formatVersion
 	}
-	r.Value, err = json.Marshal(v)
+	written := *v
+	written.Lessons = v.mirrored()
+	r.Value, err = json.Marshal(&written)
 	return err
 }
 

@@ -3,15 +3,57 @@ package lti
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
 	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/movedsteps"
 	"raftplayground/internal/store/records"
 )
 
 // maxUses bounds choice.Uses.
 const maxUses = 1000
+
+// loadChoice returns a choice with the lessons that the teacher meant, or an empty one. The releases before and after the split of
+// some lessons wrote the same record, so a name includes its sequel unless something shows that it was chosen after the split.
+func (t *Tool) loadChoice(ctx context.Context, id string) (choice, error) {
+	c, err := find[choice](ctx, t.records, choiceKey(id))
+	if err != nil || c.Split || c.Epoch != "" || slices.ContainsFunc(c.Settings.Lessons, movedsteps.IsSequel) {
+		return c, err
+	}
+	var whole []string
+	for _, name := range c.Settings.Lessons {
+		whole = append(whole, name)
+		if l, sequel := t.library.Lesson(name), movedsteps.Sequel(name); sequel != "" && l != nil && !l.IsOwn() {
+			whole = append(whole, sequel)
+		}
+	}
+	if len(whole) == len(c.Settings.Lessons) {
+		return c, nil
+	}
+	after, err := t.savedAfterSplit(ctx, choiceKey(id))
+	if !after {
+		c.Settings.Lessons, c.Widened = whole, true
+	}
+	return c, err
+}
+
+// savedAfterSplit reports whether a record is newer than one of a kind that only the releases since the split write.
+func (t *Tool) savedAfterSplit(ctx context.Context, key string) (bool, error) {
+	own, err := t.records.Get(ctx, key)
+	if err != nil {
+		return false, err
+	}
+	keys, err := t.records.Keys(ctx, "lti")
+	return slices.ContainsFunc(keys, func(key string) bool {
+		if !hasPrefix(key, classPrefix) && !hasPrefix(key, editorPrefix) {
+			return false
+		}
+		r, err := t.records.Get(ctx, key)
+		return err == nil && r.Saved.Before(own.Saved)
+	}), err
+}
 
 // applyChoice creates an activity's assignment or, if the teacher has chosen again, changes its settings.
 func (t *Tool) applyChoice(ctx context.Context, l *Launch, id, chosen string) error {
@@ -21,7 +63,7 @@ func (t *Tool) applyChoice(ctx context.Context, l *Launch, id, chosen string) er
 	if err != nil || act.Choice == chosen {
 		return err
 	}
-	c, err := find[choice](ctx, t.records, choiceKey(chosen))
+	c, err := t.loadChoice(ctx, chosen)
 	if err != nil || c.Course == "" { // the course comes from another server, so a teacher must choose again
 		return err
 	}
@@ -45,6 +87,7 @@ func (t *Tool) applyChoice(ctx context.Context, l *Launch, id, chosen string) er
 		if stored.Course == "" {
 			*stored = c
 		}
+		stored.Settings, stored.Split, stored.Widened = c.Settings, true, c.Widened
 		if stored.Uses == nil {
 			stored.Uses = map[string]string{}
 		}
@@ -62,7 +105,7 @@ func (t *Tool) createChosen(ctx context.Context, l *Launch, act *activity, chose
 	if err != nil {
 		return "", err
 	}
-	next := link{Choice: chosen, class: class{Round: act.round(), Epoch: c.Epoch}}
+	next := link{Choice: chosen, Widened: c.Widened, class: class{Round: act.round(), Epoch: c.Epoch}}
 	elsewhere, duplicate := l.course() != c.Course, c.Uses[l.course()] != ""
 	// With the deadline of last semester's course, or of last week's activity, all work would be late.
 	if next.Copied = elsewhere || duplicate && settings.Due.Before(t.now()); next.Copied {
@@ -107,7 +150,7 @@ func (s *Sender) Decide(ctx context.Context, a *assignment.Assignment, pending s
 	if act == nil || act.Key.ID() != a.ID || act.Pending != pending {
 		return err
 	}
-	c, err := find[choice](ctx, t.records, choiceKey(pending))
+	c, err := t.loadChoice(ctx, pending)
 	if apply && c.Course != "" {
 		if err = t.assignments.Change(ctx, a.ID, c.Settings); err == nil {
 			err = s.ConfirmChange(ctx, a)

@@ -27,6 +27,8 @@ type link struct {
 	Copied bool `json:"copied,omitempty"`
 	// Ignored means that Choice couldn't be applied, because it would have changed the kind of grading after students had joined.
 	Ignored bool `json:"ignored,omitempty"`
+	// Widened is that of the choice from which the assignment was made.
+	Widened bool `json:"widened,omitempty"`
 }
 
 const linkPrefix = "lti.link"
@@ -118,7 +120,9 @@ func (t *Tool) openForTeacher(ctx context.Context, l *Launch, act *activity, ope
 // Moodle gives the same role to teachers who may edit a course and to those who may not. Only the former can start Deep Linking, so
 // that is recorded as proof.
 func (l *Launch) isMoodle() bool    { return strings.EqualFold(l.claims.Product.Family, string(moodle)) }
-func (l *Launch) editorKey() string { return "lti.editor." + digest(l.course(), l.claims.Subject) }
+func (l *Launch) editorKey() string { return editorPrefix + "." + digest(l.course(), l.claims.Subject) }
+
+const editorPrefix = "lti.editor"
 
 func (t *Tool) noteEditor(ctx context.Context, l *Launch) error {
 	if !l.isMoodle() {

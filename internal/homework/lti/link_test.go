@@ -269,3 +269,25 @@ func TestOnlyEditingTeachersGetTheFullKey(t *testing.T) {
 		t.Errorf("a grader who sets up an activity gets the full key: %v", err)
 	}
 }
+
+func TestStoredActivityKeepsTheLessonsThatWereChosen(t *testing.T) {
+	for release, want := range map[string]int{"before the split": 2, "after the split": 1, "current": 1} {
+		s, settings := newServer(t), week1()
+		if settings.Lessons = []string{"limits"}; release == "after the split" {
+			s.open(s.add(week1()), "ann", lms.Learner)
+		}
+		activity := s.add(settings)
+		_, err := update(t.Context(), s.records, choiceKey(activity.Custom[choiceParameter].(string)), time.Time{}, func(c *choice) error {
+			c.Split = c.Split && release == "current"
+			return nil
+		})
+		s.must(err)
+		for _, activity.ID = range []string{"first", "copy"} {
+			to := s.open(activity, "teacher", lms.Instructor)
+			if got := s.assignment(to).Lessons; len(got) != want || s.status(to).Widened != (want == 2) {
+				t.Errorf("%s: the %s has %v", release, activity.ID, got)
+			}
+			s.must(s.assignments.Delete(t.Context(), to.Assignment))
+		}
+	}
+}

@@ -71,6 +71,10 @@ type choice struct {
 	Uses map[string]string `json:"uses,omitempty"`
 	// Epoch is the store's epoch when the teacher chose. After a restore, the choice may have had an assignment that is now lost.
 	Epoch string `json:"epoch,omitempty"`
+	// Split means that the names in Settings are those of the lessons since their split. See Tool.loadChoice.
+	Split bool `json:"split,omitempty"`
+	// Widened means that Settings has lessons that were added because of that split.
+	Widened bool `json:"widened,omitempty"`
 }
 
 const choicePrefix = "lti.choice"
@@ -93,7 +97,7 @@ func (t *Tool) DeepLink(ctx context.Context, s Setup, settings assignment.Settin
 	}
 	id := digest(rand.Text())
 	_, err = update(ctx, t.records, choiceKey(id), t.activityExpiry(), func(c *choice) error {
-		c.Settings, c.Course, c.Epoch = settings, s.Course, epoch
+		c.Settings, c.Course, c.Epoch, c.Split = settings, s.Course, epoch, true
 		return nil
 	})
 	if err != nil {

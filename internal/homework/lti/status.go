@@ -3,9 +3,11 @@ package lti
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"raftplayground/internal/homework/assignment"
+	"raftplayground/internal/movedsteps"
 )
 
 // Status is what a teacher needs to know about an assignment's connection to the gradebook.
@@ -20,10 +22,10 @@ type Status struct {
 	Reading     bool
 	ReadProblem string
 	// ReadAge is how long ago the gradebook was read.
-	ReadAge         time.Duration
-	Copied, Ignored bool // see link
-	Pending         *Pending
-	Others          []Other
+	ReadAge                  time.Duration
+	Copied, Ignored, Widened bool // see link
+	Pending                  *Pending
+	Others                   []Other
 	// Delivered counts the grades that the platform has accepted, and Verified those of them that the gradebook shows.
 	Delivered, Verified int
 	Held, Missing       []Missing
@@ -63,6 +65,7 @@ func (t *Tool) Status(ctx context.Context, a *assignment.Assignment, results *as
 	status = Status{Ungraded: act.LineItem == "", Ended: own.Round < act.round(), Others: t.others(ctx, act, a)}
 	if act.Key.ID() == a.ID {
 		status.Copied, status.Ignored = act.Copied, act.Ignored
+		status.Widened = act.Widened && slices.ContainsFunc(a.Lessons, movedsteps.IsSequel)
 		status.Pending, err = t.pending(ctx, a, act.Pending)
 	}
 	if err != nil || status.Ungraded || status.Ended {
@@ -122,7 +125,7 @@ func (t *Tool) Status(ctx context.Context, a *assignment.Assignment, results *as
 }
 
 func (t *Tool) pending(ctx context.Context, a *assignment.Assignment, id string) (*Pending, error) {
-	c, err := find[choice](ctx, t.records, choiceKey(id))
+	c, err := t.loadChoice(ctx, id)
 	if c.Course == "" {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/homework/gradebook"
+	"raftplayground/internal/homework/rubric"
 	"raftplayground/internal/text/spreadsheet"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/web/i18n"
@@ -95,17 +96,22 @@ func writeTable(w io.Writer, comma rune, p *i18n.Printer, a *assignment.Assignme
 	for _, part := range a.Parts() {
 		header = append(header, part.Title(p))
 	}
-	for _, r := range a.Rubrics {
-		if a.Grading.Correctness {
-			break
+	titles := func(rubrics []rubric.Rubric) (all []any) {
+		for _, r := range rubrics {
+			title := r.Lesson
+			if l := assignment.Find(results.Lessons, r.Lesson); l != nil {
+				title = l.Text(p.Lang()).Title.Text
+			}
+			all = append(all, p.T("ui.assignment.column.lesson", i18n.A("title", title), i18n.A("n", r.Total())))
 		}
-		title := r.Lesson
-		if l := assignment.Find(results.Lessons, r.Lesson); l != nil {
-			title = l.Text(p.Lang()).Title.Text
-		}
-		header = append(header, p.T("ui.assignment.column.lesson", i18n.A("title", title), i18n.A("n", r.Total())))
+		return all
 	}
-	table := [][]any{append(header, p.T("ui.assignment.column.note"))}
+	// A lesson that has been split keeps its old column. That comes last, so that the columns of its parts keep their positions.
+	var unsplit []rubric.Rubric
+	if !a.Grading.Correctness {
+		header, unsplit = append(header, titles(a.Rubrics)...), a.Unsplit
+	}
+	table := [][]any{slices.Concat(header, []any{p.T("ui.assignment.column.note")}, titles(unsplit))}
 	for _, row := range results.Rows {
 		cells := []any{row.Name, cmp.Or(row.ID, row.Login, row.CanvasID), row.Email, ""}
 		if row.Doubt() == assignment.Known {
@@ -120,7 +126,15 @@ func writeTable(w io.Writer, comma rune, p *i18n.Printer, a *assignment.Assignme
 		for len(cells) < len(header) {
 			cells = append(cells, "")
 		}
-		table = append(table, append(cells, noteOn(p, row)))
+		cells = append(cells, noteOn(p, row))
+		for _, whole := range unsplit {
+			var reached any = ""
+			if row.Best.Readable() {
+				reached = a.UnsplitScore(row.Best, whole).Reached
+			}
+			cells = append(cells, reached)
+		}
+		table = append(table, cells)
 	}
 	return spreadsheet.Write(w, comma, table)
 }

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strings"
 
+	"raftplayground/internal/movedsteps"
 	"raftplayground/internal/web/course"
 	"raftplayground/internal/web/drawing"
 	"raftplayground/internal/web/httpx"
@@ -81,16 +82,30 @@ func (h *Handlers) ShowUnder(w http.ResponseWriter, r *http.Request, prefix stri
 	switch d.Print = r.URL.Query().Get("print"); d.Print {
 	case "", "worksheet":
 	case "answers":
-		d.RightAnswers = map[string]string{}
-		for _, step := range l.Steps {
-			if right := l.RightAnswer(step); right != nil {
-				d.RightAnswers[step.ID] = right.ID
-			}
-		}
+		d.RightAnswers = rightAnswers(l)
 	default:
 		return httpx.BadParam("print", d.Print, "worksheet or answers")
 	}
+	if name := movedsteps.Sequel(l.Name); name != "" && d.Print != "" && !l.IsOwn() && r.URL.Query().Get("part") != "1" {
+		if sequel, page := h.Course.Lesson(name), d; sequel != nil { // the link may be from before the split
+			page.Figures, page.Path = h.figures.get(sequel, h.Log), strings.Replace(d.Path, "/lessons/"+l.Name, "/lessons/"+name, 1)
+			if d.RightAnswers != nil {
+				page.RightAnswers = rightAnswers(sequel)
+			}
+			d.AddSequel(page, h.Course.Text(sequel, d.Printer))
+		}
+	}
 	return h.render(w, r, ui.LessonPage(d, h.Course.Text(l, d.Printer)))
+}
+
+func rightAnswers(l *lesson.Lesson) map[string]string {
+	all := map[string]string{}
+	for _, step := range l.Steps {
+		if right := l.RightAnswer(step); right != nil {
+			all[step.ID] = right.ID
+		}
+	}
+	return all
 }
 
 // Text returns a lesson's current text, so that an open page can follow the author's edits.

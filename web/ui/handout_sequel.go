@@ -1,0 +1,27 @@
+package ui
+
+import "raftplayground/internal/movedsteps"
+
+type sequel struct {
+	page LessonsData
+	text LessonData
+}
+
+// AddSequel makes a handout continue with the second half of a lesson that has been split.
+func (d *LessonsData) AddSequel(page LessonsData, text LessonData) { d.sequel = &sequel{page, text} }
+
+// movedAway returns the steps of a lesson that are on another page.
+func (d LessonsData) movedAway(l LessonData) []movedsteps.Move {
+	if d.sequel != nil {
+		return nil
+	}
+	return movesFrom(l.Name)
+}
+
+// handoutPath returns the URL of the handout of just one lesson.
+func handoutPath(lesson, mode string) string {
+	if movedsteps.Sequel(lesson) != "" {
+		mode += "&part=1"
+	}
+	return "/lessons/" + lesson + "?print=" + mode + "#text"
+}
