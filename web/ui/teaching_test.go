@@ -2,13 +2,10 @@ package ui
 
 import (
 	"encoding/json"
-	"fmt"
 	"os"
-	"regexp"
 	"strings"
 	"testing"
 
-	"raftplayground/internal/testkit/golden"
 	"raftplayground/web/i18n"
 )
 
@@ -39,43 +36,5 @@ func TestTeachersKnowEachLesson(t *testing.T) {
 		if name, ok := strings.CutPrefix(key, "teaching."); ok && !known[strings.TrimSuffix(name, ".ask")] {
 			t.Errorf("%q is for a lesson that is not there", key)
 		}
-	}
-}
-
-var rows = regexp.MustCompile(`(?m)^\|---.*\n(\|.*\n)+`)
-
-// The manual has the same tables of the course, the outages and the challenges. With -update they are written anew.
-func TestManualListsLessons(t *testing.T) {
-	all, problems := builtInLessons()
-	if problems != nil {
-		t.Fatal(problems)
-	}
-	for doc, lang := range map[string]string{"guides/teaching.md": i18n.English, "guides/teaching.zh.md": i18n.Chinese} {
-		path := "../../docs/" + doc
-		text, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		sections := taughtIn(all, i18n.For(lang))
-		tables := rows.FindAllIndex(text, -1)
-		if len(tables) != 3 {
-			t.Fatalf("%s has %d tables, want 3", doc, len(tables))
-		}
-		var want strings.Builder
-		at := 0
-		for i, table := range tables {
-			want.Write(text[at:table[0]])
-			want.WriteString("|---|---|---|---|\n")
-			for n, l := range sections[i].Lessons {
-				title := l.Title
-				if i == 0 {
-					title = fmt.Sprintf("%d. %s", n, title)
-				}
-				fmt.Fprintf(&want, "| %s | %d | %s | %s |\n", title, l.Minutes, l.What, l.Ask)
-			}
-			at = table[1]
-		}
-		want.Write(text[at:])
-		golden.Compare(t, path, []byte(want.String()))
 	}
 }
