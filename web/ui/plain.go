@@ -16,6 +16,15 @@ type PlainData struct {
 	// Asset is the name of the page's own script and style sheet, without the extension.
 	Asset string
 	Embed *EmbedData // nil unless the page is an embed
+	// ForStudent is set on a page of a student's homework.
+	ForStudent bool
+}
+
+func (d PlainData) section() siteSection {
+	if d.ForStudent {
+		return inCourse
+	}
+	return plainSection(d.Path)
 }
 
 // At returns the URL of one of the playground's own paths, such as "/lessons", for templates in other packages.

@@ -3,6 +3,7 @@ package ui
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -28,6 +29,8 @@ type taught struct {
 	Minutes   int
 	What, Ask string
 	traced    bool // it is about a recording, so a class can't follow it
+	// number and part place a built-in lesson in the course. Only a part's first lesson has its title.
+	number, part string
 }
 
 // taughtSection is a section of the lessons' page, or the course, whose title is empty.
@@ -72,7 +75,14 @@ func taughtIn(all []*lesson.Lesson, p *i18n.Printer) []taughtSection {
 			sections = append(sections, taughtSection{Title: title})
 		}
 		last := &sections[len(sections)-1]
-		last.Lessons = append(last.Lessons, taughtOf(l, p))
+		t := taughtOf(l, p)
+		if l.Section == nil {
+			t.number = strconv.Itoa(len(last.Lessons)) + ". "
+			if l.Part != "" && (i == 0 || l.Part != all[i-1].Part) {
+				t.part = mapPart{ID: l.Part}.title(p)
+			}
+		}
+		last.Lessons = append(last.Lessons, t)
 	}
 	return sections
 }

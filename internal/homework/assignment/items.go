@@ -21,7 +21,7 @@ const maxGrantedAttempt = 10
 // Errors of Store.Grant.
 var (
 	ErrNoItem = errors.New("no such exercise, question or task in this assignment")
-	// ErrNoGrant means that the student has the whole point or, for an attempt, still has one left.
+	// ErrNoGrant means that the student has the whole point or, for an attempt, can still earn it.
 	ErrNoGrant = errors.New("there is nothing to grant")
 )
 
@@ -43,16 +43,29 @@ type Item struct {
 	marked time.Time
 	// counted is the attempt that earned the points, counted from 1.
 	counted int
-	// repeatable means that another attempt could be granted once none is left.
+	// repeatable means that another attempt could be granted if the point is lost.
 	repeatable bool
+	// lost means that the open attempt already has a wrong answer, and overdue that it would be late.
+	lost, overdue bool
 }
 
 // MayGrantPoint reports whether the student lacks some of the point.
 func (item Item) MayGrantPoint() bool { return item.Score.Reached < item.Score.Total }
 
-// MayGrantAttempt reports whether the student lacks some of the point, and has no attempt left.
+// MayGrantAttempt reports whether the student can no longer earn the whole point without a granted attempt.
 func (item Item) MayGrantAttempt() bool {
-	return item.MayGrantPoint() && item.repeatable && item.Next == 0 && item.Attempts < maxGrantedAttempt
+	return item.MayGrantPoint() && item.repeatable && (item.Next < Point || item.lost || item.overdue) && item.spent() < maxGrantedAttempt
+}
+
+// IsFinal reports whether only the point itself can be granted, because an attempt would show nothing new or is beyond the limit.
+func (item Item) IsFinal() bool { return !item.repeatable || item.spent() >= maxGrantedAttempt }
+
+// spent counts the attempts that are finished or lost.
+func (item Item) spent() int {
+	if item.lost {
+		return item.Attempts + 1
+	}
+	return item.Attempts
 }
 
 func isLate(at, due time.Time) bool { return !due.IsZero() && at.After(due) }
@@ -102,6 +115,7 @@ func (e Entry) settle(item Item, open bool, due time.Time) Item {
 		item.Score.Missed = Point - item.Score.Reached - item.Score.Late
 	case item.repeatable:
 		item.Next = e.worth(item.Key, item.Attempts)
+		item.overdue = isLate(time.Now(), due) && !e.Work.IsGrantedAttempt(item.Key, item.Attempts)
 	}
 	return item
 }
@@ -109,9 +123,11 @@ func (e Entry) settle(item Item, open bool, due time.Time) Item {
 // Exercise returns the student's result for an exercise. It needs the entry's Work, as do Question and Task.
 func (e Entry) Exercise(a *Assignment, slot bank.Slot) Item {
 	item, due := Item{Key: slot.Key(), Score: Score{Total: Point}, repeatable: true}, a.DueFor(e.Student)
-	for _, try := range e.Work.Exercises[item.Key] {
-		if try.Finished() {
+	for i, try := range e.Work.Exercises[item.Key] {
+		if e.Work.IsOver(item.Key, i) {
 			e.addAttempt(&item, try.Solved(), try.Ended(), due)
+		} else if try.Mistake() >= 0 {
+			item.lost = true
 		}
 	}
 	_, open := e.Work.OpenTry(item.Key, a.Grading.AttemptsIn(slot))
@@ -230,7 +246,7 @@ func (s *Store) Grant(ctx context.Context, a *Assignment, id learner.ID, key str
 	case err != nil:
 		return err
 	case attempt && item.MayGrantAttempt():
-		return s.learners.Grant(ctx, id, learner.Grant{Item: key, Attempt: item.Attempts + 1, Note: note})
+		return s.learners.Grant(ctx, id, learner.Grant{Item: key, Attempt: item.spent() + 1, Note: note})
 	case !attempt && item.MayGrantPoint():
 		return s.learners.Grant(ctx, id, learner.Grant{Item: key, Note: note})
 	case attempt && work.IsGrantedAttempt(key, item.Attempts), !attempt && item.Granted:

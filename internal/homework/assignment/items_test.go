@@ -153,3 +153,22 @@ func TestAnOlderCopyDoesNotUndoAGrantOrItsWithdrawal(t *testing.T) {
 	}
 	there.wantGrades(quizzes, 67)
 }
+
+func TestAttemptCanBeGrantedWheneverSomeOfThePointIsLost(t *testing.T) {
+	for name, lose := range map[string]func(class, learner.Code){
+		"stops after a wrong turn": func(c class, ann learner.Code) { c.answerTurn(ann, 0, false) },
+		"has half a point left":    func(c class, ann learner.Code) { c.try(ann, 0, false) },
+		"misses the deadline":      func(c class, _ learner.Code) { c.dueIn(-time.Hour) },
+	} {
+		c, _ := newGradedClass(t, records.InMemory(quiet))
+		ann, slot := c.join("Ann", "1"), c.current().Exercises[0]
+		lose(c, ann)
+		for range 2 { // a double click
+			c.must(c.Grant(t.Context(), c.current(), c.entry(ann).Learner, slot.Key(), true, ""))
+		}
+		c.try(ann, c.entry(ann).Exercise(c.current(), slot).Attempts, true)
+		if e := c.entry(ann); e.Exercises.Reached != Point || len(e.Work.Grants) != 1 {
+			t.Errorf("Ann %s, and gets %+v with the grants %+v", name, e.Exercises, e.Work.Grants)
+		}
+	}
+}

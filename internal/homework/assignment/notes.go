@@ -49,7 +49,7 @@ func FormatPoints(parts int) string { return strconv.FormatFloat(Points(parts), 
 
 // Text says what a student has earned for an exercise, a question or a task, and why.
 func (item Item) Text(p *i18n.Printer) string {
-	s, used := item.Score, i18n.A("n", item.Attempts)
+	s, used := item.Score, i18n.A("n", item.spent())
 	switch {
 	case item.Granted:
 		return p.T("ui.assignment.item.granted")
@@ -61,7 +61,7 @@ func (item Item) Text(p *i18n.Printer) string {
 		return p.T("ui.assignment.item.solved")
 	case s.Reached > 0:
 		return p.T("ui.assignment.item.right", i18n.A("n", item.counted), i18n.A("points", FormatPoints(s.Reached)))
-	case item.Attempts > 0:
+	case item.spent() > 0:
 		return p.T("ui.assignment.item.wrong", used)
 	}
 	return p.T("ui.assignment.step.open")

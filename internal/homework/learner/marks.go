@@ -46,12 +46,18 @@ func (t Try) Solved() bool { return t.Finished() && t.Mistake() < 0 }
 // Ended returns the time of the last answer.
 func (t Try) Ended() time.Time { return t.Turns[len(t.Turns)-1].At }
 
+// IsOver reports whether a stored attempt takes no more answers. Granting the next attempt ends one that is already lost.
+func (r *Record) IsOver(slot string, attempt int) bool {
+	try := r.Exercises[slot][attempt]
+	return try.Finished() || try.Mistake() >= 0 && r.IsGrantedAttempt(slot, attempt+1)
+}
+
 // OpenTry returns the index of the attempt at an exercise that takes the next answer, which is the number of tries for a new one.
 // ok is false if the exercise is solved or all attempts are used, unless the teacher has granted this attempt.
 func (r *Record) OpenTry(slot string, attempts int) (i int, ok bool) {
 	tries := r.Exercises[slot]
-	if i = slices.IndexFunc(tries, func(t Try) bool { return !t.Finished() }); i < 0 {
-		i = len(tries)
+	for i < len(tries) && r.IsOver(slot, i) {
+		i++
 	}
 	ok = i < attempts && !slices.ContainsFunc(tries, Try.Solved) || r.IsGrantedAttempt(slot, i)
 	return i, ok && r.GrantedPoint(slot) == nil

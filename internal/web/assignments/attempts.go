@@ -28,7 +28,7 @@ type attempt struct {
 	// Times has the time of each answer.
 	Times []time.Time `json:"times"`
 
-	right, finished, late bool
+	right, decided, late bool
 }
 
 // attemptsData is the data for attemptsPage.
@@ -108,7 +108,7 @@ func (h *Handlers) attemptsData(r *http.Request, p pupil, withKey bool) (d attem
 // exerciseAttempts leaves out the turns of an exercise that this release can't generate.
 func (h *Handlers) exerciseAttempts(ctx context.Context, tries []learner.Try, withKey bool, words *i18n.Printer) (all []attempt, err error) {
 	for _, try := range tries {
-		one := attempt{ID: withoutSeed(try.ID), Turns: []practice.TurnReply{}, right: try.Solved(), finished: try.Finished()}
+		one := attempt{ID: withoutSeed(try.ID), Turns: []practice.TurnReply{}, right: try.Solved(), decided: try.Finished() || try.Mistake() >= 0}
 		for _, turn := range try.Turns {
 			one.Times = append(one.Times, turn.At)
 		}
@@ -129,7 +129,7 @@ func (h *Handlers) questionAttempts(p pupil, of assignment.Subject, withKey bool
 	l := h.course.Lesson(of.Lesson)
 	answers, _ := p.Work.Answers(of.Lesson, of.Step.ID)
 	for _, answer := range answers {
-		one := attempt{ID: lessonQuestion, Turns: []practice.TurnReply{}, Times: []time.Time{answer.At}, right: answer.Pick == of.Step.Right[0], finished: true}
+		one := attempt{ID: lessonQuestion, Turns: []practice.TurnReply{}, Times: []time.Time{answer.At}, right: answer.Pick == of.Step.Right[0], decided: true}
 		if l != nil && l.Step(of.Step.ID) != nil && l.IsQuiz(l.Step(of.Step.ID)) {
 			turn := questionTurn(assignment.Mistake{Lesson: l, Step: l.Step(of.Step.ID), Pick: answer.Pick, Answer: of.Step.Right[0]}, words)
 			if !withKey && !one.right {
@@ -168,7 +168,7 @@ func (h *Handlers) Grant(w http.ResponseWriter, r *http.Request, a *assignment.A
 // status says how an attempt ended.
 func (one attempt) status(p *i18n.Printer) string {
 	switch {
-	case !one.finished:
+	case !one.decided:
 		return p.T("ui.assignment.attempts.unfinished")
 	case one.right && one.late:
 		return p.T("ui.assignment.item.late")

@@ -71,7 +71,7 @@ type standing struct {
 func (p pupil) standingOn(slot bank.Slot, words *i18n.Printer) standing {
 	item := p.Exercise(p.a, slot)
 	attempts := p.a.Grading.AttemptsIn(slot)
-	if p.Work.IsGrantedAttempt(item.Key, item.Attempts) {
+	if p.Work.IsGrantedAttempt(item.Key, item.Attempts) && (item.Attempts >= attempts || item.Score.Reached+item.Score.Late > 0) {
 		attempts = item.Attempts + 1
 	}
 	return standing{
@@ -137,6 +137,9 @@ func (h *Handlers) Exercise(w http.ResponseWriter, r *http.Request) error {
 	e, err := h.generate(r.Context(), p.a.ExerciseID(p.Work, slot, in.Attempt), words)
 	if err != nil {
 		return err
+	}
+	if in.Attempt < len(tries) && !tries[in.Attempt].Finished() && p.Work.IsOver(in.Slot, in.Attempt) { // a grant has ended it
+		return &problem.Problem{Status: http.StatusConflict, Code: "noAttempt"}
 	}
 	if in.Answer != nil {
 		if p.Work, err = h.submit(r.Context(), p, slot, in, e, words); err != nil {
