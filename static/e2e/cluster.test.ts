@@ -97,7 +97,7 @@ test("a new cluster is forced from a survivor once its price is known, and the l
   await v.dialog.getByRole("status").filter({ hasText: words("ui.members.force.loses", { server: survivor, from: "2", to: "2" }) }).waitFor();
   await v.dialog.getByRole("button", { name: words("ui.members.force.do", { server: survivor }) }).click();
   assert.equal((await v.stream.event("the new cluster", (e) => e.kind === "forced"))["lost"], 1);
-  await v.page.locator(`pg-logs [data-server="${leader}"][data-index="2"][data-conflict]`).and(v.page.locator(`[aria-label*="${words("ui.log.lost")}"]`)).waitFor();
+  await v.page.locator(`pg-logs [data-server="${leader}"][data-index="2"][data-conflict]`).and(v.page.locator(`[title*="${words("ui.log.lost")}"]`)).waitFor();
 });
 
 test("options are changed, and only those that were", async ({ still }) => {

@@ -38,9 +38,9 @@ for (const colorScheme of ["light", "dark"] as const) {
     assert.equal(await v.page.locator(`[data-server="${server}"] .inner`).count(), 1, "a leader's edge is double");
     assert.equal(await paint('[data-cut="both"] .wire', "stroke"), ink);
     assert.notEqual(await paint('[data-cut="both"] .wire', "stroke-dasharray"), "none", "a cut link is dotted");
-    assert.equal(await paint("pg-logs .entry.committed", "background-color"), ink);
-    assert.equal(await paint("pg-logs .entry.committed", "color"), canvas);
-    assert.equal(await paint("pg-logs .entry.uncommitted", "border-top-style"), "dashed");
+    assert.equal(await paint("pg-logs .log-entry.committed", "background-color"), ink);
+    assert.equal(await paint("pg-logs .log-entry.committed", "color"), canvas);
+    assert.equal(await paint("pg-logs .log-entry.uncommitted", "border-top-style"), "dashed");
     const [chosen, other] = [await paint('pg-inspector [aria-pressed="true"]', "background-color"), await paint('pg-inspector [aria-pressed="false"]', "background-color")];
     assert.notEqual(chosen, other, "what is chosen stands out");
 

@@ -61,7 +61,7 @@ test("an entry is dashed until it is committed", async ({ still }) => {
   for (let steps = 0; !appended() && steps < 100; steps++) {
     await v.step();
   }
-  const style = async (): Promise<string> => v.entry(server, "x=3").evaluate((cell) => getComputedStyle(cell).borderStyle);
+  const style = async (): Promise<string> => v.entry(server, "x=3").locator(".log-entry").evaluate((cell) => getComputedStyle(cell).borderStyle);
   assert.equal(await v.entry(server, "x=3").getAttribute("data-committed"), "false");
   assert.equal(await style(), "dashed");
   await v.play();

@@ -13,11 +13,11 @@ import { Logs } from "./views/log/logs";
 import { Announcements } from "./views/notices/announcements";
 import { StandingMarks } from "./views/notices/standing-conditions";
 import { badges } from "./views/ring/badges";
-import { drawLogTail } from "./views/ring/log-tail";
-import { placeLabels } from "./views/ring/message-details";
+import { drawLogTails } from "./views/ring/log-tail";
+import { Flights } from "./views/ring/messages";
 import { Partition } from "./views/ring/partition";
+import { turningPoints } from "./views/ring/turning-points";
 import { ViolationBanner } from "./views/rules/violation-banner";
-import { drawGlyph } from "./views/shared/glyph-shapes";
 import { Spacetime } from "./views/spacetime/diagram";
 import { Signs } from "./views/spacetime/legend";
 import { staging } from "./views/stage/staging";
@@ -79,9 +79,9 @@ const views = {
 for (const [name, view] of Object.entries(views)) customElements.define(name, view);
 Object.assign(staging, {
   badges,
-  logTail: drawLogTail,
-  glyph: drawGlyph,
-  details: placeLabels,
+  logTails: drawLogTails,
+  turningPoints,
+  flights: () => new Flights(),
   partition: () => new Partition(),
 });
 

@@ -56,7 +56,7 @@ func TestPageWithoutScript(t *testing.T) {
 
 func TestPageLogs(t *testing.T) {
 	logs := between(t, rendered(t, i18n.English), "<pg-logs>", "</pg-logs>")
-	for _, want := range []string{`class="entry t6 committed"`, `class="entry t1 uncommitted"`} {
+	for _, want := range []string{`class="log-entry t6 committed"`, `class="log-entry t1 uncommitted"`} {
 		if !strings.Contains(logs, want) {
 			t.Errorf("the logs lack %q:\n%s", want, logs)
 		}
@@ -79,11 +79,11 @@ func TestPageLogMarks(t *testing.T) {
 	}
 	html := regexp.MustCompile(`>\s+`).ReplaceAllString(b.String(), ">")
 	for _, want := range []string{
-		`<td class="snapshot" colspan="2" title="snapshot up to 2 (term 1), which replaces all entries through that index"><span class="text">snapshot up to 2</span>`,
-		`<td class="entry t3 committed applied" data-type="noop"`,
-		`<td class="entry t1 uncommitted" data-type="config"`,
-		`<td class="entry t2 uncommitted conflict" data-type="noop" title="Entry 4: no-op, term 2, not yet known to be committed, conflicts`,
-		`<span class="text" data-term="term 1" data-marks="▲">session</span>`, `<span class="text" data-term="term 2" data-marks="►">no-op</span>`,
+		`<td class="snapshot" colspan="2" title="snapshot up to 2 (term 1), which replaces all entries through that index"><div><span>snapshot up to 2</span>`,
+		`<span class="log-entry t3 committed applied"><small>term 3</small><b>no-op</b>`,
+		`<span class="log-entry t1 uncommitted"><small>term 1</small><b>conf</b>`,
+		`<td class="entry" data-type="noop" data-conflict title="Entry 4: no-op, term 2, not yet known to be committed, conflicts`,
+		`<small>term 1</small><b>session</b></span><span data-marks="▲">`, `<small>term 2</small><b>no-op</b></span><span data-marks="►">`,
 		"<td>snapshot up to 2 · no-op (term 3)</td>", "Cut links: S1 → S2 · S1 – S3",
 	} {
 		if !strings.Contains(html, want) {

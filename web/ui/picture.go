@@ -136,15 +136,12 @@ func (p picture) marks(s server, index int) string {
 
 // look returns the class of an entry's cell. The script uses the same.
 func (s server) look(e entry) string {
-	classes := []string{"entry", e.colour(), "uncommitted"}
+	classes := []string{"log-entry", e.colour(), "uncommitted"}
 	if s.committed(e) {
 		classes[2] = "committed"
 	}
 	if e.Index <= s.LastApplied {
 		classes = append(classes, "applied")
-	}
-	if s.conflicts(e) {
-		classes = append(classes, "conflict")
 	}
 	return strings.Join(classes, " ")
 }

@@ -2,7 +2,8 @@
 // tells it. Not a test: run by `make bench-browser`. The frames are first those of 9 servers, about 100 messages in flight and logs of more than
 // 200 entries; then those while the playhead is dragged through a history of 50,000 events. And how long
 // a trace of a million lines takes to open, and the frames while one drags through it. ONLY=first, ONLY=crowd, ONLY=scrub or ONLY=trace runs one
-// of the four, and ONLY=lesson times the cards of a lesson.
+// of the four, and ONLY=lesson times the cards of a lesson. BASELINE names another build: then each part runs three times with
+// both, in turns.
 
 import type { CDPSession, Page } from "playwright-core";
 import { launch } from "../support/chromium";
@@ -22,15 +23,26 @@ const FORCED = new Set(["UpdateLayoutTree", "Layout"]);
 /** So many messages are in flight, give or take some. */
 const FLYING = { least: 80, most: 140 };
 
-const program = await Playground.start("-commands-per-second", "1000");
+const flags = ["-commands-per-second", "1000"];
+const baseline = process.env["BASELINE"];
+const own = await Playground.start(...flags);
+const other = baseline ? await Playground.startOther(baseline, ...flags) : undefined;
+let program = own;
 const browser = await launch();
 try {
   const only = process.env["ONLY"] ?? "";
   console.log(`Chromium ${browser.version()}, 1440 x 900; milliseconds of the processor's time a frame`);
-  for (const [name, part] of Object.entries({ first, crowd, scrub, trace, lesson })) if (only === "" || only === name) await part();
+  for (const [name, part] of Object.entries({ first, crowd, scrub, trace, lesson })) {
+    if (only !== "" && only !== name) continue;
+    for (program of other ? [other, own, own, other, other, own] : [own]) {
+      if (other) console.log(program === own ? "THIS BUILD" : "BASELINE");
+      await part();
+    }
+  }
 } finally {
   await browser.close();
-  await program.stop();
+  await own.stop();
+  await other?.stop();
 }
 
 async function lesson(): Promise<void> {
@@ -127,6 +139,7 @@ async function scrub(): Promise<void> {
     await page.mouse.up();
     await page.getByTestId("looking").waitFor({ state: "detached" });
   }
+  await page.close();
 }
 
 /** trace opens a trace of a million lines, and drags through all of it. */

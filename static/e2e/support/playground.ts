@@ -41,6 +41,11 @@ export class Playground {
     return Playground.#run(process.env["PLAYGROUND_PROGRAM"], flags);
   }
 
+  /** startOther starts another build, to compare with. */
+  static startOther(program: string, ...flags: string[]): Promise<Playground> {
+    return Playground.#run(program, flags);
+  }
+
   /** startRaced is start with the race detector. */
   static startRaced(...flags: string[]): Promise<Playground> {
     return Playground.#run(process.env["PLAYGROUND_RACED"], flags);

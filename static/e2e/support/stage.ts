@@ -1,16 +1,22 @@
-// Measures a lesson's stage in the browser.
+// Measures the picture of a cluster in the browser.
 
 import type { Page } from "playwright-core";
 import { illegibleText } from "./legible";
 
 /** Lists illegible text, parts of the picture that overlap, and targets that are too small for a finger. */
 export async function stageProblems(page: Page): Promise<readonly string[]> {
-  return [...(await illegibleText(page, ".lesson-stage")), ...(await page.evaluate(crowding))];
+  return [...(await illegibleText(page, ".lesson-stage")), ...(await page.evaluate(crowding, ".lesson-stage"))];
+}
+
+/** Lists the parts of the playground's ring that overlap or are cut off, including the controls that lie over it. */
+export async function ringProblems(page: Page): Promise<readonly string[]> {
+  await page.evaluate(() => new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted))));
+  return page.evaluate(crowding, "pg-ring");
 }
 
 /** Runs in the page. Messages are left out of the overlaps, because on a short link there may be no free spot for one. */
-function crowding(): readonly string[] {
-  const stage = document.querySelector(".lesson-stage");
+function crowding(within: string): readonly string[] {
+  const stage = document.querySelector(within);
   if (stage === null) return ["there is no stage"];
   const all = (selector: string): readonly Element[] =>
     [...stage.querySelectorAll(selector)].filter(
@@ -20,22 +26,26 @@ function crowding(): readonly string[] {
   const problems: string[] = [];
   const frame = stage.getBoundingClientRect();
 
-  for (const one of all(".caption, .left, .track, .client, .pointer-label, table, .log-legend")) {
+  for (const one of all(".caption, .left, .track, [data-client], .log-tail, .pointer-label, table, .log-legend")) {
     const { left, right, top, bottom } = one.getBoundingClientRect();
     const out = Math.max(frame.left - left, right - frame.right, frame.top - top, bottom - frame.bottom);
     if (out > 1) problems.push(`${name(one)} is cut off`);
   }
-  for (const one of all(".server, .message > .reach, button, td[data-index]")) {
+  for (const one of all(".server, .lesson-stage .message > .reach, button, td[data-index]")) {
     const { width, height } = one.getBoundingClientRect();
     const isTarget = innerWidth < 700 && getComputedStyle(one).pointerEvents !== "none";
     if (isTarget && Math.min(width, height) < 43.5) problems.push(`${name(one)} is a target of ${width} × ${height}`);
   }
 
-  const things = all(".caption, .left, .track, .client > rect, .pointer-label, .cell, .head, .log-legend");
+  const things = [
+    ...all(".caption, .left, .track, [data-client] > rect, .pointer-label, .log-entry, .head, .log-legend"),
+    ...all(".log-tail, .legend summary, .legend[open] ul, pg-gestures .hint"),
+    ...document.querySelectorAll(".playground a.whole"),
+  ];
   for (const [i, a] of things.entries()) {
     for (const b of things.slice(i + 1)) {
       // A line of text is higher than its letters, so consecutive lines share a few pixels.
-      if (a.parentElement !== b.parentElement || a.matches(".pointer-label")) {
+      if (a.parentElement !== b.parentElement || a.matches(".pointer-label, .log-tail")) {
         if (overlap(a, b) > 3) problems.push(`${name(a)} overlaps ${name(b)}`);
       }
     }

@@ -19,11 +19,11 @@ import { StandingMarks } from "../views/notices/standing-conditions";
 import { badges } from "../views/ring/badges";
 import { Gestures } from "../views/ring/gestures";
 import { Legend } from "../views/ring/legend";
-import { drawLogTail } from "../views/ring/log-tail";
-import { placeLabels } from "../views/ring/message-details";
+import { drawLogTails } from "../views/ring/log-tail";
+import { Flights } from "../views/ring/messages";
 import { ViolationBanner } from "../views/rules/violation-banner";
 import { Terms, fetchGlossary, marker } from "../views/shared/glossary-tooltip";
-import { drawGlyph } from "../views/shared/glyph-shapes";
+import { turningPoints } from "../views/ring/turning-points";
 import { rove } from "../views/shared/roving-tabindex";
 import { staging } from "../views/stage/staging";
 import { ViewSwitch } from "../views/table/view-switch";
@@ -66,9 +66,9 @@ export async function explain(views: readonly View[], language: string): Promise
 }
 
 staging.badges = badges;
-staging.logTail = drawLogTail;
-staging.glyph = drawGlyph;
-staging.details = placeLabels;
+staging.logTails = drawLogTails;
+staging.turningPoints = turningPoints;
+staging.flights = () => new Flights();
 listen();
 if (document.getElementById("trace-open") === null && parent === window) takeDrops(({ files }) => void handOver([...files]));
 

@@ -5,7 +5,7 @@ import { keyed } from "lit-html/directives/keyed.js";
 
 import { termColour } from "../../words/labels";
 import { clipped, widthOf } from "../ring/boxes";
-import type { Point } from "../ring/geometry";
+import { type Point, type Size, stripHeight } from "../ring/geometry";
 
 export type LogEntry = {
   /** It gives the color. An entry of term 0 is gray. */
@@ -20,10 +20,8 @@ export type LogEntry = {
 
 export type StripColumn = { readonly index: number; readonly x: number; readonly width: number };
 
-/** A crowded ring only has room for bars without text or indexes. */
-export type Strip = { readonly columns: readonly StripColumn[]; readonly width: number; readonly labeled: boolean };
-
-export const stripHeight = { labeled: 33, bars: 11 };
+/** The height is one of `stripHeight`. */
+export type Strip = { readonly columns: readonly StripColumn[]; readonly width: number; readonly height: number };
 
 const gap = 3;
 const textSize = 12;
@@ -36,14 +34,14 @@ export function entryLook({ term, committed, struck, marked }: LogEntry): string
 /** fitStrip takes as many indexes up to `last` as fit in a width. `entriesAt` returns every server's entry at an index. */
 export function fitStrip(
   [first, last]: readonly [number, number],
-  room: number,
-  entriesAt?: (index: number) => readonly (LogEntry | undefined)[],
+  { width: room, height }: Size,
+  entriesAt: (index: number) => readonly (LogEntry | undefined)[],
   widest = room,
 ): Strip {
   const fromRight: StripColumn[] = [];
   let used = -gap;
   for (let index = last; index >= first; index--) {
-    const texts = entriesAt?.(index).map((entry) => entry?.text ?? entry?.term ?? "");
+    const texts = height > stripHeight.bars && entriesAt(index).map((entry) => entry?.text ?? entry?.term ?? "");
     const needs = texts ? Math.max(...[...new Set([index, ...texts])].map((text) => widthOf(`${text}`, textSize))) : 5;
     const width = Math.min(widest, room, Math.ceil(needs) + (needs > 20 ? 6 : 3));
     if (used + gap + width > room) break;
@@ -51,17 +49,18 @@ export function fitStrip(
     fromRight.push({ index, width, x: -used });
   }
   const columns = fromRight.reverse().map((column) => ({ ...column, x: column.x + used }));
-  return { columns, width: Math.max(0, used), labeled: entriesAt !== undefined };
+  return { columns, width: Math.max(0, used), height };
 }
 
 /** `top` is the middle of the strip's upper edge. */
 export function logStrip(
   server: string,
-  { columns, width: whole, labeled }: Strip,
+  { columns, width: whole, height: room }: Strip,
   top: Point,
   entryAt: (index: number) => LogEntry | undefined,
 ): TemplateResult {
-  const [height, corner] = labeled ? [20, 5] : [stripHeight.bars, 2.5];
+  const labeled = room > stripHeight.bars;
+  const [height, corner] = labeled ? [stripHeight.labeled, 5] : [stripHeight.bars, 2.5];
   const cell = ({ index, x, width }: StripColumn): TemplateResult => {
     const entry = entryAt(index);
     const text = entry && clipped(entry.text ?? `${entry.term || ""}`, textSize, width - 2);
@@ -71,7 +70,8 @@ export function logStrip(
       <g class=${entry ? `tail-entry ${entryLook(entry)}` : "tail-gap"} data-at=${index} data-committed=${entry ? entry.committed === true : nothing} transform="translate(${x})">
         ${box}
         ${entry?.struck ? svg`<path d="M-2 ${height + 1}L${width + 2}-1" />` : nothing}
-        ${labeled ? svg`<text x=${width / 2} y="14">${text}</text> <text class="index" x=${width / 2} y="32">${index}</text>` : nothing}
+        ${labeled ? svg`<text x=${width / 2} y="14">${text}</text>` : nothing}
+        ${room === stripHeight.indexed ? svg`<text class="index" x=${width / 2} y="32">${index}</text>` : nothing}
       </g>`;
   };
   return svg`<g class="log-tail" data-of=${server} transform="translate(${top.x - whole / 2} ${top.y})">${columns.map(cell)}</g>`;

@@ -1,9 +1,18 @@
 // Where everything goes in a ring that is drawn from plain data. No DOM: data and a size in, positions out.
 
 import { boxAround, widthOf } from "../ring/boxes";
-import { arrange, type Box, middle, type Point, type Size, type Stage, usualSeats } from "../ring/geometry";
+import {
+  arrange,
+  type Box,
+  middle,
+  type Point,
+  type Size,
+  type Stage,
+  stripHeight,
+  usualSeats,
+} from "../ring/geometry";
 import { centerOf, circle, depth, place, type Shape } from "../stage/placement";
-import { fitStrip, type LogEntry, type Strip, stripHeight } from "./log-strip";
+import { fitStrip, type LogEntry, type Strip } from "./log-strip";
 import { type MessageLook, pillWidth } from "./message";
 import type { ServerLook } from "./server";
 
@@ -52,10 +61,11 @@ export function layOut(cluster: Cluster, size: Size): Layout {
   const zoom = Math.max(1, Math.min(1.5, size.width / 440, size.height / 400));
   const room = boxAround(origin, size.width / zoom, size.height / zoom);
   const longest = Math.max(0, ...servers.map(({ log }) => log?.length ?? 0));
-  const strip = fitStrip([1, longest], 0.37 * Math.min(room.width, 520), (i) => servers.map(({ log }) => log?.[i - 1]));
+  const logRoom = { width: 0.37 * Math.min(room.width, 520), height: stripHeight.indexed };
+  const strip = fitStrip([1, longest], logRoom, (i) => servers.map(({ log }) => log?.[i - 1]));
   const on = seat(cluster, room, strip);
   const points = [...on.servers.values()];
-  const height = longest > 0 ? stripHeight.labeled : 0;
+  const height = longest > 0 ? stripHeight.indexed : 0;
   const logAt = ({ x, y }: Point): Box => ({ x: x - strip.width / 2, y: y + radius + 5, width: strip.width, height });
   const taken: Shape[] = [...points.map((at) => circle(at, radius + 2)), ...points.map(logAt)];
   const seated = servers.map((server, i): Seated => {
@@ -80,7 +90,7 @@ function seat({ servers, bottom }: Cluster, room: Box, strip: Strip): Stage {
   const seats = new Map([...usual].map(([name, angle]) => [name, angle + turn]));
   // There is room for two lines from the start, so that the servers stay put while captions come and go.
   const lines = Math.max(2, ...servers.map(({ captions }) => captions?.length ?? 0)) * lineHeight;
-  const below = radius + 9 + lines + (servers.some(({ log }) => log !== undefined) ? stripHeight.labeled : 0);
+  const below = radius + 9 + lines + (servers.some(({ log }) => log !== undefined) ? stripHeight.indexed : 0);
   // In a low picture, the caption of the top server goes next to it.
   const above = radius + 6 + (room.height >= 380 || (bottom !== undefined && names.length % 2 === 1) ? lines : 0);
   const height = Math.max(0, Math.min(room.height - above - below, 0.85 * room.width, 340));

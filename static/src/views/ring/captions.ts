@@ -1,22 +1,16 @@
 // The caption next to each server: its role, or how close it is to a majority.
 
-import { svg, type TemplateResult } from "lit-html";
-
 import { type Condition, conditionOf, electorate, isCandidate, isElecting, votesOf } from "../../run/condition";
 import { copiesAmong, holders } from "../../run/entries";
-import { isWritten, lastIndex } from "../../run/logs";
+import { lastIndex } from "../../run/logs";
 import { leading, majority, ofCluster } from "../../run/membership";
 import type { Micros, Server, ServerName, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { candidacy, standingName } from "../../words/labels";
 import type { Model } from "../model";
-import type { Standing } from "../stage/staging";
+import { type Standing, staging } from "../stage/staging";
 import { last, same } from "../view";
-import { boxAround, kept, widthOf } from "./boxes";
-import { type Box, hasRoomForLogs, logTailHeight, type Stage } from "./geometry";
-
-/** As in ring.css. */
-const captionSize = 13;
+import type { Stage } from "./geometry";
 
 /** Whether the servers wait for the next election, hold one, or have a leader. */
 type Phase = "waits" | "elects" | "led";
@@ -36,21 +30,20 @@ export class Standings {
   of(model: Model, on: Stage): readonly Standing[] {
     const { state, words } = model;
     const config = this.#config(state.servers, state.founders, state.broken);
-    const [phase, latestTerm, hasLogs] = [
-      phaseOf(state),
-      leading(state)?.currentTerm ?? 0,
-      hasRoomForLogs(on) && isWritten(state),
-    ];
+    const [phase, latestTerm] = [phaseOf(state), leading(state)?.currentTerm ?? 0];
+    // A lesson's cards tell what happened, or ask for it.
+    const turns = on.fitted ? undefined : staging.turningPoints?.(model);
     return state.servers.map((server) => {
       const stale = server.role === "leader" && server.currentTerm < latestTerm;
       // A Multi-Paxos leader's caption counts the other servers' copies.
       const others = state.algorithm !== undefined && server.role === "leader" ? state.servers : undefined;
-      const inputs = [on, server, config, words, state.diskWrite, state.broken, others, phase, stale, hasLogs];
+      const turn = turns?.get(server.server);
+      const inputs = [on, server, config, words, state.diskWrite, state.broken, others, phase, stale, turn?.caption];
       const known = this.#known.get(server.server);
       if (known !== undefined && same(inputs, known.inputs)) return known.standing;
       const condition = conditionOf(server, config, state);
-      const caption = captionOf(server, condition, model, phase, stale);
-      const made = { server, condition, stale, caption, ...placeCaption(server, caption, on, hasLogs) };
+      const caption = turn?.caption ?? captionOf(server, condition, model, phase, stale);
+      const made = { server, condition, stale, caption, turn, at: on.servers.get(server.server) ?? { x: 0, y: 0 } };
       const standing = known?.inputs[0] === on && same(looks(known.standing), looks(made)) ? known.standing : made;
       this.#known.set(server.server, { inputs, standing });
       return standing;
@@ -59,26 +52,11 @@ export class Standings {
 }
 
 /** looks lists all that the ring shows of a server, except for its timer. */
-function looks({ server, condition, caption, captionAt, stale }: Standing): readonly unknown[] {
+function looks({ server, condition, caption, stale }: Standing): readonly unknown[] {
   const { role, status, currentTerm, votes, log, commitIndex, chosen } = server;
   const { membership, slow, rate, inbox, handsTo, unsaved } = condition;
   const badges = [membership, slow, rate, inbox, handsTo, unsaved.entries, unsaved.vote];
-  return [caption, captionAt.y, stale, role, status, currentTerm, votes, log, commitIndex, chosen, ...badges];
-}
-
-/** Captions go outside the ring, where no message covers them. */
-function placeCaption(
-  server: Server,
-  text: string,
-  on: Stage,
-  hasLogs: boolean,
-): Pick<Standing, "at" | "captionAt" | "size"> {
-  const at = on.servers.get(server.server) ?? { x: 0, y: 0 };
-  const half = 0.53 * widthOf(text, captionSize); // it may be bold
-  const outward = Math.abs(at.x) < on.radius ? 0 : Math.sign(at.x) * Math.max(0, half - 0.6 * on.radius);
-  const rim = on.radius + (isCandidate(server) ? 16 : 9);
-  const y = at.y < 0 ? -rim : Math.max(rim, hasLogs ? on.radius + logTailHeight(on) + 8 : 0) + 11;
-  return { at, captionAt: { x: kept(at.x + outward, half, on.box), y: at.y + y }, size: captionSize };
+  return [caption, stale, role, status, currentTerm, votes, log, commitIndex, chosen, ...badges];
 }
 
 function captionOf(server: Server, { membership }: Condition, model: Model, phase: Phase, stale: boolean): string {
@@ -124,12 +102,4 @@ export function timeLeft({ role, status, timers }: Server, shown: Micros, { t }:
   const election = timers["election"];
   if (status !== "up" || role === "learner" || election === undefined) return "";
   return t("ui.ring.left", { left: 1_000 * Math.max(0, Math.ceil((election.deadline - shown) / 1_000)) });
-}
-
-export function drawCaption({ server, caption, captionAt: { x, y } }: Standing): TemplateResult {
-  return svg`<text class="caption ${server.role} ${server.status}" x=${x} y=${y}>${caption}</text><text class="left" x=${x} y=${y}></text>`;
-}
-
-export function captionBox({ caption, captionAt: { x, y }, size }: Standing): Box {
-  return boxAround({ x, y: y - size / 3 }, widthOf(caption, size), 1.3 * size);
 }

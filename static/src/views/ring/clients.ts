@@ -6,18 +6,23 @@ import type { Past } from "../../run/past";
 import type { Flight, Operation, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { asked } from "../../words/operation";
-import { clientPath, clientRadius, type Point, type Stage } from "./geometry";
+import { circle, depth } from "../stage/placement";
+import { last } from "../view";
+import { boxAround } from "./boxes";
+import { type Box, clientPath, clientRadius, logBox, type Point, type Stage } from "./geometry";
 
 /** A client stays after it has its reply. Only the many clients of a workload come and go. */
 export function clientsOf(state: State): readonly string[] {
   const known = state.operations.filter((o) => o.returned === undefined || !o.workload).map((o) => o.client);
-  const talking = state.messages.flatMap((m) => [m.from, m.to]).filter((name) => name.startsWith("C"));
+  const talking = ofClients(state)
+    .flatMap((m) => [m.from, m.to])
+    .filter((name) => name.startsWith("C"));
   return [...new Set([...known, ...talking])].sort();
 }
 
 /** ofClients returns the messages in flight to or from a client. */
 export function ofClients({ messages }: State): readonly Flight[] {
-  return messages.filter(({ type }) => type.startsWith("Client"));
+  return messages.filter(({ type }) => type === "ClientRequest" || type === "ClientReply");
 }
 
 /** How many events to search for the server that an idle client last talked to. */
@@ -53,11 +58,24 @@ export function latestOf({ operations }: State, client: string): Operation | und
   return operations.filter((o) => o.client === client).at(-1);
 }
 
-/** isCrowded reports whether a client's caption would run into a server or the caption above it. A lesson's scene leaves room. */
-function isCrowded({ x, y }: Point, { servers, radius, fitted }: Stage): boolean {
-  const near = (at: Point): boolean =>
-    Math.abs(at.x - x) < 64 && at.y > y && at.y - radius - 20 < y + clientRadius + 16;
-  return !fitted && [...servers.values()].some(near);
+/** The room for a client's caption, unless it would run into a server, its caption or log, or another client. */
+function captionRoom({ x, y }: Point, { servers, clients, radius, logs, box }: Stage): Box | undefined {
+  const room = { x: x < 0 ? x - clientRadius : x + clientRadius - 94, y: y + clientRadius + 3, width: 94, height: 13 };
+  const others = [
+    ...[...servers.values()].flatMap((at) => [circle(at, radius + 12), ...(logs ? [logBox(at, radius, logs)] : [])]),
+    ...[...clients.values()].map(clientBox),
+  ];
+  return depth(room, box) < room.height || others.some((shape) => depth(room, shape) > 0) ? undefined : room;
+}
+
+function clientBox(at: Point): Box {
+  return boxAround(at, 2 * clientRadius + 2, 2 * clientRadius - 4);
+}
+
+const captionRooms = last((on: Stage) => new Map([...on.clients].map(([name, at]) => [name, captionRoom(at, on)])));
+
+export function clientBoxes(on: Stage): readonly (Box | undefined)[] {
+  return [...[...on.clients.values()].map(clientBox), ...captionRooms(on).values()];
 }
 
 export function drawClient(name: string, at: Point, on: Stage, state: State, { t }: Translator): TemplateResult {
@@ -65,13 +83,15 @@ export function drawClient(name: string, at: Point, on: Stage, state: State, { t
   // A long caption ends at the client's outer edge, so that it stays in the picture.
   const [x, anchor] = asks.length < 7 ? [0, ""] : at.x < 0 ? [-clientRadius, "start"] : [clientRadius, "end"];
   // A request that has just left carries the same text, and would cover the caption.
-  const isSending = ofClients(state).some(({ from }) => from === name);
+  const isSending = state.messages.some(({ from }) => from === name);
+  // A lesson's scene leaves room.
+  const isCrowded = !on.fitted && captionRooms(on).get(name) === undefined;
   return svg`
     <g class="client" data-client=${name} transform="translate(${at.x} ${at.y})">
       <title>${t("ui.ring.client", { client: name, asks })}</title>
       <rect x=${-clientRadius} y=${-clientRadius + 3} width=${2 * clientRadius} height=${2 * clientRadius - 6} rx="7" />
       <text class="name" y="5">${name}</text>
-      <text class="caption ${anchor}" x=${x} y=${clientRadius + 14}>${isSending || isCrowded(at, on) ? "" : asks}</text>
+      <text class="caption ${anchor}" x=${x} y=${clientRadius + 14}>${isSending || isCrowded ? "" : asks}</text>
     </g>
   `;
 }

@@ -20,6 +20,10 @@ export type Stage = {
   readonly clients: ReadonlyMap<string, Point>;
   /** Whether it is fitted to a lesson's scene, which draws its own captions. */
   readonly fitted?: boolean;
+  /** The room for the end of its log under each server, if there is any. */
+  readonly logs?: Size | undefined;
+  /** A part of the picture that something else lies over. */
+  readonly covered?: Box;
 };
 
 /** Radius of a client's mark. */
@@ -41,52 +45,86 @@ export const messageReach = 22;
 const berth = 22;
 
 /** A lower ring, such as the one above a sheet on a phone, has no room for the ends of the logs. */
-const lowestWithLogs = 260;
+const lowestWithLogs = 240;
+
+/** A small log has text and indexes, only text, or neither. */
+export const stripHeight = { indexed: 33, labeled: 20, bars: 11 };
+
+/** The space between a server and its log. */
+export const logGap = 6;
+
+/** The sizes to try for the logs, best first. */
+const logSizes: readonly Size[] = [
+  { width: 152, height: stripHeight.indexed },
+  { width: 116, height: stripHeight.indexed },
+  { width: 116, height: stripHeight.labeled },
+  { width: 82, height: stripHeight.labeled },
+  { width: 41, height: stripHeight.bars },
+];
 
 /**
  * stage lays out a ring for the space that there is. A unit is never smaller than a CSS pixel, so text keeps its size on
  * a phone, and the servers get smaller and move closer together instead. Large type is for a projector.
+ * `corner` is how much of the top right corner is covered.
  */
-export function stage(servers: readonly ServerName[], clients: readonly string[], size: Size, seats?: Seats, large = false): Stage {
+export function stage(servers: readonly ServerName[], clients: readonly string[], size: Size, seats?: Seats, large = false, corner: Size = { width: 0, height: 0 }): Stage {
   const n = servers.length;
   const zoom = Math.max(1, Math.min(large ? 2 : 1.3, size.width / (large ? 440 : 560), size.height / (large ? 380 : 500)));
   const [width, height] = [size.width / zoom, size.height / zoom];
   const share = n <= 5 ? 0.1 : n <= 7 ? 0.082 : 0.068;
   const radius = Math.round(Math.max(n <= 7 && height >= lowestWithLogs ? 26 : 22, share * Math.min(width, height, 430)));
-  // A caption goes above the top server. The end of a log and a caption go below the bottom ones.
-  const [above, below] = height < lowestWithLogs ? [radius + 27, radius + 30] : [radius + 30, radius + 44];
-  const down = Math.max(0, Math.min(height - above - below, 0.95 * width, 400));
-  const across = Math.max(0, Math.min(width - 2 * radius - (width > 480 ? 110 : 44), Math.max(1.25 * down, 290)));
-  const box = { x: -width / 2, y: (below - above - height) / 2, width, height };
-  return arrange(servers, clients, seats, box, radius, { width: across, height: down });
+  for (let i = height < lowestWithLogs ? logSizes.length : Number(width < 480); ; i++) {
+    const logs = logSizes[i];
+    // A caption goes above the top server. The end of a log and a caption go below the bottom ones.
+    const caption = Math.max(3, Math.min(height < 340 ? 24 : 30, (height - 4 * radius - (n > 5 ? 40 : 10)) / 2));
+    const [above, below] = [radius + caption, radius + (logs ? logs.height + 23 : caption)];
+    const most = { width: width - Math.max(2 * radius + 20, (logs?.width ?? 0) + 4), height: Math.max(0, height - above - below) };
+    const down = Math.min(most.height, 0.95 * width, 400);
+    const across = Math.max(0, Math.min(most.width, width - 2 * radius - (width > 480 ? 110 : 44), Math.max(1.25 * down, 290, 48 * n)));
+    const places = onEllipse(servers, seats, { width: across, height: down });
+    if (!separate([...places.values()], radius, logs, most) && logs) continue;
+    const box = { x: -width / 2, y: (below - above - height) / 2, width, height };
+    const covered = { x: width / 2 - corner.width / zoom, y: box.y, width: corner.width / zoom, height: corner.height / zoom };
+    return seatClients(clients, { box, radius, servers: places, logs, covered }, { width: across, height: down });
+  }
 }
 
 /** arrange spreads the servers' centers over a size around the origin, and seats the clients around them. */
 export function arrange(servers: readonly ServerName[], clients: readonly string[], seats: Seats | undefined, box: Box, radius: number, ring: Size): Stage {
+  return seatClients(clients, { box, radius, servers: onEllipse(servers, seats, ring) }, ring);
+}
+
+type Movable = { x: number; y: number };
+
+function onEllipse(servers: readonly ServerName[], seats: Seats | undefined, ring: Size): ReadonlyMap<ServerName, Movable> {
   const angles = servers.map((name) => (seats ?? usualSeats(servers)).get(name) ?? 0);
   const [xs, ys] = [spread(angles.map(Math.cos), ring.width), spread(angles.map(Math.sin), ring.height)];
-  const places = new Map(servers.map((name, i) => [name, { x: xs[i] ?? 0, y: ys[i] ?? 0 }]));
-  const near = { width: Math.min(box.width, ring.width + 230), height: Math.min(box.height + 2 * Math.min(0, -box.y - box.height / 2), ring.height + 230) };
-  return { box, radius, servers: places, clients: seatClients(clients, [...places.values()], radius, near) };
+  return new Map(servers.map((name, i) => [name, { x: xs[i] ?? 0, y: ys[i] ?? 0 }]));
+}
+
+/** separate nudges servers apart, within a size, and reports whether they and their logs are then clear of each other. */
+function separate(places: readonly Movable[], radius: number, logs: Size | undefined, most: Size): boolean {
+  const touch = (x: number, y: number): boolean =>
+    Math.hypot(x, y) < 2 * radius + 8 ||
+    (logs !== undefined && y < 2 * radius + logGap + logs.height + 3 && x < (y < logs.height + 4 ? logs.width + 10 : logs.width / 2 + radius));
+  const within = (value: number, span: number): number => round(Math.max(-span / 2, Math.min(span / 2, value)));
+  // Smaller logs are better than a ring that is bent out of shape.
+  for (let steps = logs ? 150 / places.length : 80; steps > 0; steps--) {
+    const pushes = places.flatMap((a) => places.filter((b) => a !== b && touch(Math.abs(a.x - b.x), Math.abs(a.y - b.y))).map((b) => [a, direction(b, a)] as const));
+    if (pushes.length === 0) return true;
+    for (const [at, { x, y }] of pushes) [at.x, at.y] = [within(at.x + x, most.width), within(at.y + y, most.height)];
+  }
+  return false;
+}
+
+/** logBox is the room for the log of the server at a point. */
+export function logBox({ x, y }: Point, radius: number, logs: Size): Box {
+  return { x: x - logs.width / 2, y: y + radius + logGap, ...logs };
 }
 
 /** A small server has thinner lines and smaller text. */
 export function isSmall({ radius, fitted }: Stage): boolean {
   return fitted === true || radius < 36;
-}
-
-/** A lesson shows the logs in a picture of their own. */
-export function hasRoomForLogs({ box, fitted }: Stage): boolean {
-  return !fitted && box.height >= lowestWithLogs;
-}
-
-/** With more servers, there is no room between them for an entry's text. */
-export function hasLabeledLogs(on: Stage): boolean {
-  return on.servers.size <= 5;
-}
-
-export function logTailHeight(on: Stage): number {
-  return hasLabeledLogs(on) ? 20 : 11;
 }
 
 /** usualSeats spaces the servers evenly, clockwise from the top. Two sit side by side. */
@@ -104,12 +142,11 @@ function spread(values: readonly number[], length: number): readonly number[] {
 }
 
 /** Each client takes the first free spot along the edge, corners first. */
-function seatClients(
-  clients: readonly string[],
-  servers: readonly Point[],
-  radius: number,
-  { width, height }: Size,
-): ReadonlyMap<string, Point> {
+function seatClients(clients: readonly string[], on: Omit<Stage, "clients">, ring: Size): Stage {
+  const { box, radius, logs, covered } = on;
+  const servers = [...on.servers.values()];
+  const [width, height] = [Math.min(box.width, ring.width + 230), Math.min(box.height, -2 * box.y, ring.height + 230)];
+  const boxes = [...(logs ? servers.map((at) => logBox(at, radius, logs)) : []), ...(covered?.height ? [covered] : [])];
   const x = width / 2 - clientRadius - 5;
   const [top, bottom] = [clientRadius + 2 - height / 2, height / 2 - clientRadius - 19];
   const spots = [
@@ -117,6 +154,8 @@ function seatClients(
     ...[0.5, 0.25, 0.75].map((part) => ({ x, y: top + part * (bottom - top) })),
     ...[top, bottom].map((y) => ({ x: x - 56, y })),
     { x: 28, y: 0 },
+    { x, y: box.y + box.height - clientRadius },
+    ...[20, 0, 40].map((y) => ({ x: 0, y })),
   ].flatMap((spot) => [spot, { ...spot, x: -spot.x }]);
   const seated = new Map<string, Point>();
   for (const name of clients) {
@@ -124,6 +163,7 @@ function seatClients(
       Math.min(
         0,
         ...servers.map((at) => Math.hypot(at.x - spot.x, at.y - spot.y - 7) - radius - 34),
+        ...boxes.map(({ x, y, width, height }) => 3 * (Math.max(x - spot.x, spot.x - x - width, y - spot.y + 3, spot.y - y - height + 3) - clientRadius - 2)),
         ...[...seated.values()].map((at) => Math.hypot(at.x - spot.x, at.y - spot.y) - 56),
       );
     seated.set(
@@ -131,7 +171,7 @@ function seatClients(
       spots.reduce((best, spot) => (clearance(spot) > clearance(best) ? spot : best)),
     );
   }
-  return seated;
+  return { ...on, clients: seated };
 }
 
 /** place finds a server or a client on the stage. */
@@ -176,32 +216,49 @@ export type Drawn = {
 /** messageAt places a message in flight at the time shown. Without motion it stands in the middle of
  *  its way from departure to arrival. It is undefined if an end is not on the stage. */
 export function messageAt(on: Stage, message: Flight, shown: Micros, motion: boolean): Drawn | undefined {
-  const from = place(on, message.from);
-  const to = place(on, message.to);
+  const route = routeOf(on, message.from, message.to);
+  if (route === undefined) return undefined;
+  const { length, degrees } = route;
+  const { part, opacity } = progress(message, shown);
+  if (!motion) return { at: route.at(0.5), tail: route.at(0.42), opacity: opacity > 0 ? 1 : 0, way: length / 2, degrees };
+  return { at: route.at(part), tail: route.at(Math.max(0, part - 0.14)), opacity, way: part * length, degrees };
+}
+
+/** The way that all messages from one sender to one receiver take. */
+export type Route = { readonly at: (part: number) => Point; readonly length: number; readonly degrees: number; readonly bend: Point | undefined };
+
+/** Finding a client's curve is a search, and every frame needs it, so each stage keeps its routes. */
+const routes = new WeakMap<Stage, Record<string, Record<string, Route | undefined>>>();
+
+export function routeOf(on: Stage, from: string, to: string): Route | undefined {
+  let known = routes.get(on);
+  if (known === undefined) routes.set(on, (known = Object.create(null) as {}));
+  return ((known[from] ??= Object.create(null) as {})[to] ??= findRoute(on, from, to));
+}
+
+function findRoute(on: Stage, sender: string, receiver: string): Route | undefined {
+  const [from, to] = [place(on, sender), place(on, receiver)];
   if (from === undefined || to === undefined) return undefined;
-  const bend = bendOf(on, message.from, message.to);
+  const bend = bendOf(on, sender, receiver);
+  // Between close neighbors, the full berth would make a message fly backward.
+  const clear = Math.min(edge(on, sender), 0.45 * Math.hypot(to.x - from.x, to.y - from.y));
   // A client's message keeps to the drawn path, which runs from center to center.
-  const way = bend === undefined ? between(from, to, edge(on, message.from), edge(on, message.to)) : { from, to };
+  const way = bend === undefined ? between(from, to, clear, clear) : { from, to };
   const via = bend ?? middle(way).at;
   const skip = (end: Point, name: string): number => (bend === undefined ? 0 : Math.min(0.45, edge(on, name) / (2 * Math.hypot(via.x - end.x, via.y - end.y))));
-  const [start, stop] = [skip(from, message.from), 1 - skip(to, message.to)];
+  const [start, stop] = [skip(from, sender), 1 - skip(to, receiver)];
   const side = direction(from, to);
-  const aside = bend === undefined ? lane : 0;
-  const on_ = (part: number): Point => {
-    const { x, y } = curveAt(way.from, via, way.to, start + part * (stop - start));
-    return { x: round(x - side.y * aside), y: round(y + side.x * aside) };
-  };
-  const { part, opacity } = progress(message, shown);
-  const { degrees } = middle({ from, to });
-  const length = Math.hypot(way.to.x - way.from.x, way.to.y - way.from.y);
-  if (!motion) return { at: on_(0.5), tail: on_(0.42), opacity: opacity > 0 ? 1 : 0, way: length / 2, degrees };
-  return { at: on_(part), tail: on_(Math.max(0, part - 0.14)), opacity, way: part * length, degrees };
+  const [x, y, dx, dy] = [way.from.x - side.y * lane, way.from.y + side.x * lane, way.to.x - way.from.x, way.to.y - way.from.y];
+  const at = (part: number): Point => (bend === undefined ? { x: x + part * dx, y: y + part * dy } : curveAt(from, bend, to, start + part * (stop - start)));
+  return { at, length: Math.hypot(dx, dy), degrees: middle({ from, to }).degrees, bend };
 }
 
 /** curveAt is a point of a quadratic Bézier curve. */
 export function curveAt(from: Point, via: Point, to: Point, part: number): Point {
-  const at = (axis: "x" | "y"): number => (1 - part) ** 2 * from[axis] + 2 * part * (1 - part) * via[axis] + part ** 2 * to[axis];
-  return { x: at("x"), y: at("y") };
+  const a = (1 - part) * (1 - part);
+  const c = part * part;
+  const b = 1 - a - c;
+  return { x: a * from.x + b * via.x + c * to.x, y: a * from.y + b * via.y + c * to.y };
 }
 
 /** bendOf is the control point of the path between a client and a server; a link between servers has none. The path
@@ -228,7 +285,7 @@ export function bendOf(on: Stage, a: string, b: string): Point | undefined {
 
 /** clientPath is the SVG path between a client and a server. */
 export function clientPath(on: Stage, a: string, b: string): string {
-  const [from, via, to] = [place(on, a), bendOf(on, a, b), place(on, b)];
+  const [from, via, to] = [place(on, a), routeOf(on, a, b)?.bend, place(on, b)];
   return from && via && to ? `M${from.x} ${from.y}Q${via.x} ${via.y} ${to.x} ${to.y}` : "";
 }
 

@@ -11,7 +11,8 @@ import type { Command, State } from "../../wire/protocol";
 import type { Model } from "../model";
 import { View } from "../view";
 import { Pull } from "./drag";
-import { type Gesture, nextHint } from "./hints";
+import { stripHeight } from "./geometry";
+import { type Gesture, type Note, nextHint, noteOn } from "./hints";
 import { Hold } from "./hold";
 import { Ring } from "./ring";
 import { Slice } from "./slice";
@@ -64,6 +65,8 @@ export class Gestures extends View {
     const hint = this.#hint(model);
     if (!hint) return nothing;
     if (hint === "paused") return html`<p class="hint" data-hint=${hint}>${model.words.t("ui.gesture.paused")}</p>`;
+    if (hint === "clients" || hint === "noop")
+      return html`<p class="hint" data-hint=${hint}>${model.words.t(`ui.ring.note.${hint}`)}</p>`;
     const isTouch = matchMedia("(pointer: coarse)").matches;
     const key = isTouch ? (`ui.gesture.tap.${hint}` as const) : (`ui.gesture.click.${hint}` as const);
     return html`<p class="hint" data-hint=${hint}>${model.words.t(key)}</p>`;
@@ -76,9 +79,12 @@ export class Gestures extends View {
     }
   }
 
-  #hint(model: Model): Gesture | "paused" | undefined {
-    if (!this.#isFreePlay() || !this.#can({ do: "partition", groups: [] })) return undefined;
-    return this.#waitsForPlay ? "paused" : nextHint(model.state, this.#tried, !model.playing);
+  #hint(model: Model): Gesture | Note | "paused" | undefined {
+    const note = noteOn(model.state, (this.#ring?.layout?.logs?.height ?? 0) >= stripHeight.labeled);
+    if (!this.#isFreePlay() || !this.#can({ do: "partition", groups: [] })) return note;
+    if (this.#waitsForPlay) return "paused";
+    const gesture = nextHint(model.state, this.#tried, !model.playing);
+    return gesture === "heal" && note === "noop" ? gesture : (note ?? gesture);
   }
 
   #isFreePlay(): boolean {

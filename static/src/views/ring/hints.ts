@@ -1,5 +1,7 @@
-// Which gesture to suggest next.
+// The line under the ring: which gesture to suggest next, or what to explain.
 
+import { isWritten } from "../../run/logs";
+import { leading } from "../../run/membership";
 import type { State } from "../../wire/protocol";
 import { sidesOf } from "./sides";
 
@@ -17,4 +19,16 @@ export function nextHint(
   // Someone who pauses a cluster with messages in flight is probably after one of them.
   if (isPaused && messages.length > 0 && !tried.includes("message")) return "message";
   return [...fitting, "message" as const].find((gesture) => !tried.includes(gesture));
+}
+
+export type Note = "clients" | "noop";
+
+/** noteOn names what needs explaining: a client's request during a partition, or a no-op at the end of the small logs. */
+export function noteOn(state: State, showsLogs: boolean): Note | undefined {
+  const { servers, cuts, operations, algorithm } = state;
+  const names = servers.map(({ server }) => server);
+  const isAsking = cuts.length > 0 && operations.some(({ returned }) => returned === undefined);
+  if (isAsking && sidesOf(names, cuts).length > 0) return "clients";
+  const endsInNoop = algorithm === undefined && leading(state)?.log.at(-1)?.type === "noop";
+  return showsLogs && endsInNoop && isWritten(state) ? "noop" : undefined;
 }

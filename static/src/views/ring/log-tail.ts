@@ -1,41 +1,53 @@
-// The end of each server's log, under the server. An entry is dashed when it arrives, and turns solid once the server
-// knows that it's committed, as in the Logs panel.
+// The end of each server's log, under the server. All of them show the same range of indexes.
 
-import { nothing, svg, type TemplateResult } from "lit-html";
-import { repeat } from "lit-html/directives/repeat.js";
+import { guard } from "lit-html/directives/guard.js";
 
-import { isChosen } from "../../run/logs";
+import { entryAt } from "../../run/entries";
+import { baseOf, isChosen, lastIndex } from "../../run/logs";
 import type { Translator } from "../../words/i18n";
-import { entryText, termColour } from "../../words/labels";
+import { entryText } from "../../words/labels";
+import { fitStrip, type LogEntry, logStrip, type Strip } from "../picture/log-strip";
 import type { Standing } from "../stage/staging";
-import { clipped, kept, widthOf } from "./boxes";
-import { hasLabeledLogs, logTailHeight, type Stage } from "./geometry";
+import { logGap, type Size, type Stage } from "./geometry";
 
-const mostShown = 4;
-const gap = 3;
-/** The width of an entry without a label. */
-const narrow = 8;
+type Shown = Pick<Standing, "server" | "turn">;
 
-/** One entry has a label, if the ring has room for it: the newest, unless that is a no-op which would hide a write. */
-export function drawLogTail({ server, at }: Standing, on: Stage, words: Translator): TemplateResult | typeof nothing {
-  const entries = server.log.slice(-mostShown);
-  const labeled = entries.filter(({ type }) => type !== "noop").at(-1) ?? entries.at(-1);
-  if (labeled === undefined) return nothing;
-  const label = hasLabeledLogs(on) ? clipped(entryText(labeled, words), 12, 58) : "";
-  const wide = label === "" ? narrow : widthOf(label, 12) + 8;
-  const width = (entries.length - 1) * (narrow + gap) + wide;
-  const height = logTailHeight(on);
-  return svg`
-    <g class="log-tail ${server.status}" data-of=${server.server} transform="translate(${kept(at.x, width / 2 + 2, on.box) - width / 2} ${at.y + on.radius + 6})">
-      ${repeat(
-        entries,
-        ({ index, term }) => `${index} ${term}`,
-        (entry, i) => svg`
-          <g class="tail-entry ${termColour(entry.term)}" data-committed=${isChosen(server, entry.index)} transform="translate(${i * (narrow + gap) + (entry.index > labeled.index ? wide - narrow : 0)})">
-            <rect width=${entry === labeled ? wide : narrow} height=${height} rx=${entry === labeled && label ? 5 : 2.5} />
-            ${entry === labeled ? svg`<text x=${wide / 2} y=${height / 2 + 4}>${label}</text>` : nothing}
-          </g>`,
-      )}
-    </g>
-  `;
+const widestEntry = 62;
+
+export function drawLogTails(servers: readonly Standing[], on: Stage, words: Translator): unknown {
+  if (on.logs === undefined) return undefined;
+  const strip = tailColumns(servers, on.logs, words);
+  const columns = JSON.stringify(strip);
+  return servers.map((one) => {
+    const { server, log, commitIndex, chosen } = one.server;
+    const top = { x: one.at.x, y: one.at.y + on.radius + logGap };
+    return guard([on, words, columns, log, commitIndex, chosen, one.turn], () =>
+      logStrip(server, strip, top, (index) => tailEntry(one, index, words)),
+    );
+  });
+}
+
+/** The range ends with the longest log, or earlier if that would hide an entry that was just overwritten. */
+export function tailColumns(servers: readonly Shown[], room: Size, words: Translator): Strip {
+  const struck = servers.flatMap(({ turn }) => turn?.struck ?? []);
+  const indexes = struck.map(({ index }) => index);
+  // The no-ops before the first write would only puzzle a newcomer.
+  const starts = servers.map(({ server }) => baseOf(server) || server.log.find(({ type }) => type !== "noop")?.index);
+  const first = Math.min(...indexes, ...starts.map((index) => index ?? Infinity));
+  const entriesAt = (index: number): readonly (LogEntry | undefined)[] =>
+    servers.map((one) => tailEntry(one, index, words));
+  const upTo = (last: number): Strip => fitStrip([first, last], room, entriesAt, widestEntry);
+  const strip = upTo(Math.max(...indexes, ...servers.map(({ server }) => lastIndex(server))));
+  const pinned = (struck.find(({ type }) => type !== "noop") ?? struck[0])?.index;
+  return pinned === undefined || strip.columns.some(({ index }) => index === pinned) ? strip : upTo(pinned);
+}
+
+export function tailEntry({ server, turn }: Shown, index: number, words: Translator): LogEntry | undefined {
+  const struck = turn?.struck?.find((entry) => entry.index === index);
+  if (struck !== undefined) return { term: struck.term, text: entryText(struck, words), struck: true };
+  // An entry in the snapshot isn't missing.
+  if (index <= baseOf(server)) return { term: 0, text: "✓", committed: true };
+  const entry = entryAt(server, index);
+  if (entry === undefined || entry.type === "gap") return undefined;
+  return { term: entry.term, text: entryText(entry, words), committed: isChosen(server, index) };
 }

@@ -2,13 +2,13 @@
 
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
-import type { Label } from "../stage/staging";
 import { boxAround, widthOf } from "./boxes";
-import { type Box, clientRadius, type Stage } from "./geometry";
+import type { Box, Point, Stage } from "./geometry";
 import { labelHeight, placed } from "./label-placement";
-import { messageLabel } from "./message-label";
+import { messageLabel, widthFor } from "./message-label";
 import type { Stack } from "./message-stacks";
-import { fitsWords, pillWidth, wordFor } from "./messages";
+
+export type Label = { readonly text: string; readonly at: Point };
 
 /** The font size of a label, as in the style sheet. */
 const labelSize = 12;
@@ -20,8 +20,8 @@ export function placeLabels(
   model: Model,
   taken: readonly Box[],
 ): ReadonlyMap<Stack, Label> {
-  const { selected, words, state } = model;
-  const across = ({ front }: Stack): number => (fitsWords(state) ? pillWidth(wordFor(front, model)) : 25);
+  const { selected, words } = model;
+  const across = ({ front }: Stack): number => Math.max(25, widthFor(front, model));
   const texts = new Map(stacks.map((stack) => [stack, textOf(stack, words)]));
   const wishes = stacks.map((stack) => ({
     of: stack,
@@ -35,7 +35,6 @@ export function placeLabels(
     [
       ...taken,
       ...[...on.servers.values()].map((at) => boxAround(at, 2 * on.radius + 6, 2 * on.radius + 6)),
-      ...[...on.clients.values()].map((at) => boxAround(at, 2 * clientRadius, 2 * clientRadius)),
       ...stacks.map((stack) => boxAround(stack.at, across(stack), 23)),
     ],
     on.box,

@@ -1,10 +1,13 @@
 // What a message says, in few words, for a picture that stands still: its glyph tells the type already.
 
+import { entryAt } from "../../run/entries";
 import type { Message, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { entryText } from "../../words/labels";
 import { asked } from "../../words/operation";
-import { glyphOf } from "../shared/glyph";
+import type { Model } from "../model";
+import { type MessageLook, pillWidth } from "../picture/message";
+import { family, type Glyph, glyphOf, kindOf } from "../shared/glyph";
 
 /** spoken is what a message says in plain words, for somebody who knows none of their types; empty if it says nothing new, undefined if it comes too late to say anything. */
 export function spoken(message: Message, { state, words }: { readonly state: State; readonly words: Translator }): string | undefined {
@@ -60,7 +63,7 @@ function comesLate({ to, type, granted, index = 0 }: Message, { servers }: State
 function repeats({ id, from, to, type, entries, matchIndex, index }: Message, { servers, messages }: State): boolean {
   const last = entries?.at(-1);
   const receiver = servers.find(({ server }) => server === to);
-  const isThere = last !== undefined && receiver?.log.some(({ index, term }) => index === last.index && term === last.term) === true;
+  const isThere = last !== undefined && receiver !== undefined && entryAt(receiver, last.index)?.term === last.term;
   return isThere || messages.some((other) => other.id < id && other.from === from && other.to === to && other.type === type && other.matchIndex === matchIndex && other.index === index && other.entries?.at(-1)?.index === last?.index);
 }
 
@@ -107,4 +110,18 @@ export function messageLabel(message: Message, words: Pick<Translator, "t" | "fi
     default:
       return type;
   }
+}
+
+/** wordFor words every message, even a reply that comes too late to matter. It's empty for one that says nothing new. */
+export function wordFor(message: Message, model: Model): string {
+  return spoken(message, model) ?? (message.ballot === undefined ? model.words.t("ui.says.yes") : messageLabel(message, model.words));
+}
+
+export function lookOf(glyph: Glyph, text: string): MessageLook {
+  return { text, family: family(glyph), kind: kindOf(glyph) };
+}
+
+/** How wide a message is when it's worded. */
+export function widthFor(message: Message, model: Model): number {
+  return pillWidth(lookOf(glyphOf(message), wordFor(message, model)));
 }

@@ -1,8 +1,8 @@
 // The messages under way as the stage shows them: those that would hide each other on one link stand as one stack.
 
 import type { Flight, Micros } from "../../wire/protocol";
-import { messageAt } from "./geometry";
-import type { Drawn, Stage } from "./geometry";
+import { messageAt, routeOf } from "./geometry";
+import type { Drawn, Route, Stage } from "./geometry";
 
 export type Stack = Drawn & {
   /** The one that is ahead of the others, and stands for them. */
@@ -16,25 +16,33 @@ const legible = 14;
 
 /** traffic places the messages in flight at the time shown, in the order in which they were sent. */
 export function traffic(on: Stage, messages: readonly Flight[], shown: Micros, motion: boolean): readonly Stack[] {
-  const links = new Map<string, Stack[]>();
+  // This runs for every message in every frame, so it copies as little as it can.
+  const links = new Map<Route | undefined, Growing[]>();
+  const all: Growing[] = [];
   for (const front of messages) {
     const drawn = messageAt(on, front, shown, motion);
     if (drawn === undefined) continue;
-    const link = `${front.from}>${front.to}`;
-    const stack = { ...drawn, front, messages: [front] };
-    const there = links.get(link);
-    if (there === undefined) links.set(link, [stack]);
-    else there.push(stack);
+    const stack = { at: drawn.at, tail: drawn.tail, opacity: drawn.opacity, way: drawn.way, degrees: drawn.degrees, front, messages: [front] };
+    const route = routeOf(on, front.from, front.to);
+    if (!links.get(route)?.push(stack)) links.set(route, [stack]);
+    all.push(stack);
   }
-  const stacks = [...links.values()].flatMap((link) => (link.length === 1 ? link : stacked(link)));
-  return stacks.sort((a, b) => a.front.id - b.front.id);
+  links.forEach(merge);
+  return all.filter((stack) => stack.messages.length > 0);
 }
 
-function stacked(link: readonly Stack[]): readonly Stack[] {
-  const ahead = [...link].sort((a, b) => b.way - a.way || a.front.id - b.front.id);
-  return ahead.reduce<Stack[]>((stacks, next) => {
-    const last = stacks.at(-1);
-    if (last === undefined || last.way - next.way >= legible) return [...stacks, next];
-    return [...stacks.slice(0, -1), { ...last, messages: [...last.messages, ...next.messages], opacity: Math.max(last.opacity, next.opacity) }];
-  }, []);
+type Growing = Omit<Stack, "messages" | "opacity"> & { messages: Flight[]; opacity: number };
+
+/** merge moves each message of a link into the stack just ahead of it, if there is one. */
+function merge(link: Growing[]): void {
+  let ahead: Growing | undefined;
+  for (const next of link.sort((a, b) => b.way - a.way)) {
+    if (ahead === undefined || ahead.way - next.way >= legible) {
+      ahead = next;
+      continue;
+    }
+    ahead.messages.push(next.front);
+    ahead.opacity = Math.max(ahead.opacity, next.opacity);
+    next.messages = [];
+  }
 }

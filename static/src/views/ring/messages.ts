@@ -6,88 +6,103 @@ import type { TemplateResult } from "lit-html";
 import { contradiction, isAskedToWrite, isWritten } from "../../run/logs";
 import type { Message, State } from "../../wire/protocol";
 import type { Model } from "../model";
-import { entryCount, family, glyphOf, isReply } from "../shared/glyph";
+import { heading, pill, pillWidth } from "../picture/message";
+import { family, glyphOf } from "../shared/glyph";
 import type { Glyph } from "../shared/glyph";
 import { opener } from "../shared/menu-opener";
-import { staging } from "../stage/staging";
-import type { Label } from "../stage/staging";
+import { uncover } from "../stage/settle";
+import type { MessageDrawer } from "../stage/staging";
+import { same } from "../view";
 import { messageReach } from "./geometry";
-import type { Box, Point, Stage } from "./geometry";
-import { widthOf } from "./boxes";
-import { messageLabel, spoken } from "./message-label";
+import type { Box, Stage } from "./geometry";
+import { type Label, placeLabels } from "./message-details";
+import { lookOf, spoken, wordFor } from "./message-label";
 import { traffic } from "./message-stacks";
 import type { Stack } from "./message-stacks";
 
-/** What one stack stands in: all that it is made of is drawn anew only when one of its inputs is another one. */
-type Flying = { readonly glyph: Glyph; readonly place: SVGGElement; inputs: readonly unknown[]; transform: string; opacity: number; trail: Element | null; behind: Point };
-
-/** Size of the letters of a message that says what it is, as the style sheet has it. */
-const wordSize = 13;
+/** The element of one stack, and what was last drawn into it. */
+type Flying = {
+  readonly glyph: Glyph;
+  readonly place: SVGGElement;
+  /** Setting its numbers is cheaper than having an attribute parsed. */
+  readonly position: SVGTransform;
+  trail?: Element | null;
+  stack?: Stack | undefined;
+  text?: string | undefined;
+  behindX?: number;
+  behindY?: number;
+  frame?: number;
+};
 
 /** So many places of a kind wait for new messages at most. */
 const mostSpare = 20;
 
 /** Flights draws into one element what flies. A crowd moves in each frame, and little else about it changes: so each stack
  *  has a place of its own, which is moved as a whole. */
-export class Flights {
+export class Flights implements MessageDrawer {
   readonly #flying = new Map<number, Flying>();
   /** Places of messages that have arrived, by what they look like: to fill one anew costs much less than to make one. */
   readonly #spare = new Map<Glyph, Flying[]>();
   #held: Element | undefined;
   #look: Look = "plain";
+  #frame = 0;
+  #state: State | undefined;
+  #inputs: readonly unknown[] = [];
 
-  /** draw shows the messages of a moment; taken gives where labels must not stand, beside the servers and the messages. */
-  draw(group: Element, on: Stage, model: Model, taken: () => readonly Box[], settled?: readonly Stack[]): void {
+  draw(group: Element, on: Stage, model: Model, taken: readonly Box[], settled?: readonly Stack[]): void {
     if (group !== this.#held) {
       this.#flying.clear();
       this.#spare.clear();
     }
     this.#held = group;
     const { state, shown, motion } = model;
-    const stacks = settled ?? traffic(on, state.messages, shown, motion);
     const still = !model.playing || model.looking;
-    this.#look = !model.detailed || on.fitted ? "plain" : fitsWords(state) || staging.glyph === undefined ? "worded" : "glyphs";
-    const labels = still && this.#look !== "plain" ? staging.details?.(stacks, on, model, taken()) : undefined;
+    const moving = settled ?? traffic(on, state.messages, shown, motion);
+    const stacks = still && !settled ? uncover(moving, on, taken, model) : moving;
+    this.#look = !model.detailed || on.fitted ? "plain" : "worded";
+    const labels = still && this.#look !== "plain" ? placeLabels(stacks, on, model, taken) : undefined;
+    const inputs = [this.#look, still, motion, model.words, model.selectedMessage];
+    // While the clock runs, most messages only move.
+    const isStale = still || !same(inputs, this.#inputs);
+    const isReworded = isStale || state !== this.#state;
     const before = this.#flying.size;
-    stacks.forEach((stack, i) => this.#show(stack, still || !motion, labels?.get(stack), model, still ? i : undefined));
+    [this.#inputs, this.#state] = [inputs, state];
+    this.#frame++;
+    stacks.forEach((stack, i) => {
+      const flying = this.#flying.get(stack.front.id) ?? this.#add(stack.front);
+      const isOther = flying.stack === undefined || !same(flying.stack.messages, stack.messages);
+      const text = isReworded || isOther ? wording(stack.front, model, this.#look) : flying.text;
+      if (isStale || isOther || text !== flying.text) {
+        render(drawn(stack, still || !motion, labels?.get(stack), model, still ? i : undefined, { look: this.#look, text }), flying.place);
+        flying.trail ??= flying.place.querySelector(".trail");
+      }
+      move(flying, stack);
+      flying.text = text;
+      flying.frame = this.#frame;
+    });
     if (this.#flying.size === before && before === stacks.length) return;
-    const flying = new Set(stacks.map(({ front }) => front.id));
-    for (const [id, gone] of this.#flying) {
-      if (flying.has(id)) continue;
+    this.#flying.forEach((gone, id) => {
+      if (gone.frame === this.#frame) return;
       gone.place.remove();
       this.#flying.delete(id);
       const spare = this.#spare.get(gone.glyph) ?? [];
       if (spare.length === 0) this.#spare.set(gone.glyph, spare);
       if (spare.length < mostSpare) spare.push(gone);
-    }
+    });
     this.#order(group, stacks);
   }
 
-  #show(stack: Stack, pointed: boolean, label: Label | undefined, model: Model, number: number | undefined): void {
-    const { front, messages, at, tail, opacity } = stack;
-    const behind = { x: Math.round(tail.x - at.x), y: Math.round(tail.y - at.y) };
-    const ids = messages.map(({ id }) => id);
-    const selected = model.selectedMessage !== undefined && ids.includes(model.selectedMessage);
-    const others = number === undefined ? undefined : model.state.messages;
-    const style = { look: this.#look, text: wording(front, model, this.#look) };
-    const inputs = [front, ids.join(" "), selected, pointed, label?.text, label && label.at.x - at.x, label && label.at.y - at.y, number, others, model.words, style.look, style.text];
-    const known = this.#flying.get(front.id);
-    const glyph = glyphOf(front);
-    const flying = known ?? this.#spare.get(glyph)?.pop() ?? { glyph, place: document.createElementNS("http://www.w3.org/2000/svg", "g"), inputs: [], transform: "", opacity: 1, trail: null, behind: { x: 0, y: 0 } };
-    if (known === undefined) this.#flying.set(front.id, flying);
-    if (inputs.length !== flying.inputs.length || inputs.some((input, i) => input !== flying.inputs[i])) {
-      flying.inputs = inputs;
-      render(drawn(stack, pointed, label, model, number, style), flying.place);
-      flying.trail ??= flying.place.querySelector(".trail");
+  #add(message: Message): Flying {
+    const glyph = glyphOf(message);
+    let flying = this.#spare.get(glyph)?.pop();
+    if (flying === undefined) {
+      const place = document.createElementNS("http://www.w3.org/2000/svg", "g");
+      place.setAttribute("transform", "translate(0 0)");
+      flying = { glyph, place, position: place.transform.baseVal.getItem(0) };
     }
-    if (behind.x !== flying.behind.x || behind.y !== flying.behind.y) {
-      flying.behind = behind;
-      flying.trail?.setAttribute("x1", String(behind.x));
-      flying.trail?.setAttribute("y1", String(behind.y));
-    }
-    const transform = `translate(${at.x} ${at.y})`;
-    if (transform !== flying.transform) flying.place.setAttribute("transform", (flying.transform = transform));
-    if (opacity !== flying.opacity) flying.place.setAttribute("opacity", String((flying.opacity = opacity)));
+    flying.stack = undefined;
+    this.#flying.set(message.id, flying);
+    return flying;
   }
 
   /** In the order in which they were sent, which is that of the keys that lead from one to the next. */
@@ -102,34 +117,24 @@ export class Flights {
   }
 }
 
-/** Usually only the messages that matter have words. The detailed view words all of them, or uses glyphs in a crowd. */
-type Look = "plain" | "worded" | "glyphs";
+function move(flying: Flying, stack: Stack): void {
+  const { at, tail, opacity } = stack;
+  const x = Math.round(tail.x - at.x);
+  const y = Math.round(tail.y - at.y);
+  if (x !== flying.behindX) flying.trail?.setAttribute("x1", String((flying.behindX = x)));
+  if (y !== flying.behindY) flying.trail?.setAttribute("y1", String((flying.behindY = y)));
+  if (opacity !== flying.stack?.opacity) flying.place.setAttribute("opacity", String(opacity));
+  if (at.x !== flying.stack?.at.x || at.y !== flying.stack.at.y) flying.position.setTranslate(at.x, at.y);
+  flying.stack = stack;
+}
+
+/** Usually only the messages that matter have words. The detailed view words all of them. */
+type Look = "plain" | "worded";
 
 type Style = { readonly look: Look; readonly text: string | undefined };
 
-/** fitsWords reports whether the ring has room for messages that say what they are. */
-export function fitsWords({ servers, workload }: State): boolean {
-  return servers.length <= 7 && workload === undefined;
-}
-
 function wording(message: Message, model: Model, look: Look): string | undefined {
-  if (look === "glyphs") return undefined;
   return look === "plain" && model.lesson === undefined ? said(message, model) : wordFor(message, model);
-}
-
-/** wordFor words every message, even a reply that comes too late to matter. It's empty for one that says nothing new. */
-export function wordFor(message: Message, model: Model): string {
-  return spoken(message, model) ?? (message.ballot === undefined ? model.words.t("ui.says.yes") : messageLabel(message, model.words));
-}
-
-/** How far a pill reaches from its center in a direction. */
-function edgeAt(degrees: number, half: number): number {
-  const angle = (degrees * Math.PI) / 180;
-  return Math.round(Math.min(half / Math.abs(Math.cos(angle)), 15 / Math.abs(Math.sin(angle))));
-}
-
-export function pillWidth(text: string): number {
-  return text.length <= 1 ? 28 : widthOf(text, wordSize) * 1.08 + 10;
 }
 
 /** A message, or several alike. With a place among all of them it can be reached by keys: only while the cluster
@@ -141,20 +146,18 @@ function drawn(stack: Stack, pointed: boolean, label: Label | undefined, model: 
   const ids = messages.map(({ id }) => id);
   const menu = opener({ kind: "messages", messages: ids });
   const still = place !== undefined;
-  const half = look === "glyphs" ? 14 : pillWidth(text ?? "") / 2;
+  const shape = lookOf(glyph, text ?? "");
   return svg`
     <g class="message ${family(glyph)}" data-message=${front.id} data-type=${front.type} data-glyph=${glyph}
       data-stack=${n > 1 ? ids.join(" ") : nothing}
       ?data-selected=${ids.some((id) => id === model.selectedMessage)} @keydown=${menu} @contextmenu=${menu}>
       <line class="trail" visibility=${look === "plain" && text === undefined ? "hidden" : nothing} />
-      <circle class="reach" data-anchor r=${text || look === "glyphs" || model.lesson !== undefined ? messageReach : 13} role=${still ? "button" : nothing} aria-haspopup=${still ? "menu" : nothing}
+      <circle class="reach" data-anchor r=${text || model.lesson !== undefined ? messageReach : 13} role=${still ? "button" : nothing} aria-haspopup=${still ? "menu" : nothing}
         aria-label=${still ? nameOf(stack, model) : nothing} tabindex=${place === undefined ? nothing : place === 0 ? 0 : -1} />
       <g class="sign" aria-hidden="true">
-        ${look !== "glyphs"
-          ? drawWord(text, glyph)
-          : svg`${n > 1 ? svg`<g class="under" transform="translate(4 -4)">${staging.glyph?.(glyph, 0)}</g>` : nothing}${staging.glyph?.(glyph, entryCount(front))}`}
-        ${pointed && (look !== "plain" || text) ? svg`<path class="heading" transform="rotate(${degrees}) translate(${text === "" ? 6 : edgeAt(degrees, half)} 0)" d="M3-4.5L8 0 3 4.5" />` : nothing}
-        ${n > 1 ? svg`<g class="count" transform="translate(${half} -12)"><rect x="-10" y="-7" width="20" height="14" rx="7" /><text y="3.5">×${n}</text></g>` : nothing}
+        ${text === undefined ? nothing : pill(shape)}
+        ${pointed && (look !== "plain" || text) ? heading(shape, degrees) : nothing}
+        ${n > 1 ? svg`<g class="count" transform="translate(${pillWidth(shape) / 2} -12)"><rect x="-10" y="-7" width="20" height="14" rx="7" /><text y="3.5">×${n}</text></g>` : nothing}
       </g>
       ${label === undefined ? nothing : svg`<text class="label" aria-hidden="true" x=${label.at.x - at.x} y=${label.at.y - at.y + 4}>${label.text}</text>`}
     </g>
@@ -180,12 +183,4 @@ function nameOf({ front, messages }: Stack, { state, words: { t } }: Model): str
   const { type, from, to } = front;
   if (messages.length > 1) return t("ui.message.several", { n: messages.length, type, from, to });
   return t("ui.message.of", { i: state.messages.indexOf(front) + 1, n: state.messages.length, type, from, to });
-}
-
-/** A message that says what it asks, or answers, needs no legend. One that says nothing new is a dot. */
-export function drawWord(text: string | undefined, glyph: Glyph): TemplateResult | typeof nothing {
-  if (text === undefined) return nothing;
-  if (text === "") return svg`<circle class="filled" r="4" />`;
-  const width = pillWidth(text);
-  return svg`<rect class=${isReply(glyph) ? "hollow" : "filled"} x=${-width / 2} y="-12.5" width=${width} height="25" rx=${family(glyph) === "client" ? 4 : 12.5} /><text class="word ${isReply(glyph) ? "answer" : ""}" y="4.8">${text}</text>`;
 }

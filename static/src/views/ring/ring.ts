@@ -11,14 +11,14 @@ import type { State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { rove } from "../shared/roving-tabindex";
-import type { Annotations, PartitionDrawer, RingFitter, Standing } from "../stage/staging";
+import type { Annotations, MessageDrawer, PartitionDrawer, RingFitter } from "../stage/staging";
 import { sceneOf, staging } from "../stage/staging";
-import { last, View } from "../view";
-import { captionBox, drawCaption, phaseOf, Standings, timeLeft } from "./captions";
+import { last, same, View } from "../view";
+import { type Captions, drawCaption, placeCaptions } from "./caption-layout";
+import { phaseOf, Standings, timeLeft } from "./captions";
 import { clientPaths, clientsOf, drawClient, ofClients } from "./clients";
-import { hasRoomForLogs, isSmall, type Seats, type Size, type Stage, stage } from "./geometry";
+import { isSmall, type Seats, type Size, type Stage, stage } from "./geometry";
 import { drawLinks } from "./link";
-import { Flights } from "./messages";
 import { drawServer } from "./server";
 import { Timers } from "./timers";
 
@@ -34,20 +34,37 @@ export class Ring extends View {
   #requested: State["cuts"] | undefined;
   #pressed: Element | undefined;
   #drawnOn: Stage | undefined;
-  #servers: readonly Standing[] = [];
-  readonly #flights = new Flights();
+  #captions: Captions & { readonly inputs: unknown[] } = { boxes: [], taken: [], inputs: [] };
+  #corner: Size | undefined;
+  #flights: MessageDrawer | undefined;
   readonly #timers = new Timers();
   readonly #standings = new Standings();
   readonly #stage = last(
     (names: string, clients: string, seats: Seats | undefined, size: Size | undefined, scene: Scene | undefined) => {
       const all = [names.split(" "), clients.split(" ").filter(Boolean)] as const;
       if (scene && size && this.#fitter) return this.#fitter.stage(...all, seats, size, scene);
-      return stage(...all, size ?? usualSize, seats, document.documentElement.dataset["type"] !== undefined);
+      return stage(
+        ...all,
+        size ?? usualSize,
+        seats,
+        document.documentElement.dataset["type"] !== undefined,
+        this.#corner,
+      );
     },
   );
+  /** The template keeps these elements until the servers change in number or a scene draws the captions. */
+  readonly #parts = last((_servers: number, _captions: unknown) => ({
+    group: this.querySelector(".messages"),
+    arcs: [...this.querySelectorAll(".timer")],
+    countdowns: [...this.querySelectorAll(".left")],
+  }));
   readonly #observer = new ResizeObserver(([entry]) => {
     if (entry === undefined || entry.contentRect.height === 0) return;
     this.#size = entry.contentRect;
+    // An embed's link to the playground lies over the top right corner.
+    const [own, link] = [this.getBoundingClientRect(), document.querySelector("a.whole")?.getBoundingClientRect()];
+    const covers = link !== undefined && link.left < own.right && link.top < own.top + 24 && link.bottom > own.top;
+    this.#corner = covers ? { width: own.right - link.left, height: link.bottom - own.top } : undefined;
     this.again();
   });
 
@@ -66,7 +83,7 @@ export class Ring extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const { state, shown, looking, selected, selectedMessage, words, motion, playing, detailed, control } = model;
-    const loaded = [staging.partition, staging.details];
+    const loaded = [staging.partition, staging.flights];
     return [
       state,
       shown,
@@ -91,11 +108,17 @@ export class Ring extends View {
     const still = !model.playing || model.looking;
     const servers = this.#standings.of(model, on);
     const notes = scene && on.fitted ? this.#fitter?.annotate(model, scene, on, servers) : undefined;
-    const hasLogs = hasRoomForLogs(on) && isWritten(state);
+    const isStruck = servers.some(({ turn }) => turn?.struck);
+    const hasLogs = on.logs !== undefined && (isWritten(state) || isStruck);
+    const waits = phaseOf(state) === "waits";
+    const inputs = [on, hasLogs, waits, words, ...servers.map(({ server, caption }) => server.role + caption)];
+    if (notes === undefined && !same(inputs, this.#captions.inputs)) {
+      const countdown = waits ? words.t("ui.ring.left", { left: state.electionTimeout[1] }) : "";
+      this.#captions = { inputs, ...placeCaptions(servers, on, hasLogs, countdown) };
+    }
     const heal = state.cuts.length > 0 && whyNot({ do: "healAll" }, model) === undefined ? this.#heal : undefined;
     const talking = ofClients(state).map(({ id }) => id);
     this.#drawnOn = on;
-    this.#servers = servers;
     this.#notes = notes;
     return html`
       <svg
@@ -111,16 +134,16 @@ export class Ring extends View {
           ${guard([on, state.cuts, state.links, state.network, words], () => drawLinks(model, on))}
         </g>
         <path class="client-path" d=${guard([on, state.operations, model.past.firstSeq, talking.join()], () => clientPaths(on, state, model.past))} />
-        <g class="captions" aria-hidden="true">${notes?.under ?? guard([...servers], () => servers.map(drawCaption))}</g>
-        <g class="log-tails" aria-hidden="true">${guard([hasLogs, staging.logTail, ...servers], () => (hasLogs ? servers.map((one) => staging.logTail?.(one, on, words)) : nothing))}</g>
-        <g class="messages" role=${still ? "group" : nothing} aria-label=${still ? words.t("ui.message.all") : nothing}
+        <g class="captions" aria-hidden="true">${notes?.under ?? guard(inputs, () => servers.map((one, i) => drawCaption(one, this.#captions.boxes[i])))}</g>
+        <g class="log-tails" aria-hidden="true">${guard([hasLogs, staging.logTails, ...servers], () => (hasLogs ? staging.logTails?.(servers, on, words) : nothing))}</g>
+        <g class="messages ${isStruck ? "faded" : ""}" role=${still ? "group" : nothing} aria-label=${still ? words.t("ui.message.all") : nothing}
           aria-hidden=${still ? nothing : "true"} @keydown=${rove}></g>
         <g class="clients">
           ${guard([on, state.operations, words, talking.join()], () => [...on.clients].map(([name, at]) => drawClient(name, at, on, state, words)))}
         </g>
         ${state.waiting && svg`<g class="captions"><text class="caption" x=${box.x + box.width / 2} y=${box.y + box.height - 4}>${words.t("ui.ring.inLine", { n: state.waiting.length })}</text></g>`}
         <line class="pull" visibility="hidden" />
-        <g class="servers ${phaseOf(state) === "waits" ? "" : "decided"} ${state.cuts.length > 0 ? "split" : ""}">
+        <g class="servers ${waits ? "" : "decided"} ${state.cuts.length > 0 ? "split" : ""}">
           ${servers.map((one) => guard([one, one.server.server === model.selected, scene], () => drawServer(model, on, one, this.#fitter)))}
         </g>
         <g class="badges" aria-hidden="true">${guard([staging.badges, ...servers], () => servers.map(({ server, condition, at }) => staging.badges?.(server.server, condition, at, on)))}</g>
@@ -153,19 +176,19 @@ export class Ring extends View {
   /** Timers and messages move in every frame, so they bypass the template. */
   protected override drawn(model: Model): void {
     const { state, shown, words } = model;
-    // The browser caches these live collections.
-    const [group] = this.getElementsByClassName("messages");
-    const [arcs, countdowns] = [this.getElementsByClassName("timer"), this.getElementsByClassName("left")];
+    const { group, arcs, countdowns } = this.#parts(state.servers.length, this.#notes?.under);
     const on = this.#drawnOn;
-    if (on === undefined || group === undefined) return;
+    if (on === undefined || group === null) return;
     const waits = phaseOf(state) === "waits";
+    const now = performance.now();
     state.servers.forEach((server, i) => {
       const [arc, countdown] = [arcs[i], countdowns[i]];
-      if (arc !== undefined) this.#timers.draw(arc, server, on.radius - (isSmall(on) ? 1 : 0), model);
+      if (arc !== undefined) this.#timers.draw(arc, server, on.radius - (isSmall(on) ? 1 : 0), model, now);
       const text = waits ? timeLeft(server, shown, words) : "";
       if (countdown !== undefined && countdown.textContent !== text) countdown.textContent = text;
     });
-    this.#flights.draw(group, on, model, () => this.#servers.map(captionBox), this.#notes?.messages);
+    this.#flights ??= staging.flights?.();
+    this.#flights?.draw(group, on, model, this.#captions.taken, this.#notes?.messages);
   }
 
   readonly #heal = (): void => void this.do({ do: "healAll" });

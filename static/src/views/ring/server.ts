@@ -15,7 +15,7 @@ import { told } from "./condition-words";
 import { isSmall, type Stage } from "./geometry";
 
 export function drawServer(model: Model, on: Stage, standing: Standing, fitter?: RingFitter): TemplateResult {
-  const { server, at, condition, stale } = standing;
+  const { server, at, condition, stale, turn } = standing;
   const { words } = model;
   const small = isSmall(on);
   const inner = on.radius - (small ? 4.5 : 8);
@@ -25,7 +25,11 @@ export function drawServer(model: Model, on: Stage, standing: Standing, fitter?:
   const usual = describe(server, condition, words, "");
   const name =
     term === "" || usual.startsWith(`${server.server} ${term}`) ? usual : describe(server, condition, words, term);
-  const label = [name, ...((scene && fitter?.describe(server, model, scene)) ?? [])].join(words.t("ui.ring.comma"));
+  const label = [
+    name,
+    ...(turn ? [turn.caption] : []),
+    ...((scene && fitter?.describe(server, model, scene)) ?? []),
+  ].join(words.t("ui.ring.comma"));
   const look = {
     name: server.server,
     role: server.role,
@@ -36,6 +40,7 @@ export function drawServer(model: Model, on: Stage, standing: Standing, fitter?:
     detail: term,
     label,
     stale,
+    mark: turn && ("danger" as const),
     around: isCandidate(server) && !on.fitted ? votes(server, electorate(server, model.state), on.radius + 8) : nothing,
   };
   return serverShape(look, { at, radius: on.radius, small }, opener({ kind: "server", server: server.server }));

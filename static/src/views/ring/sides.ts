@@ -8,6 +8,7 @@ export type Sides = readonly (readonly ServerName[])[];
 
 /** sidesOf returns the groups of a complete partition, and none if any message can still cross. */
 export function sidesOf(servers: readonly ServerName[], cuts: State["cuts"]): Sides {
+  if (cuts.length === 0) return [];
   const all = groups(servers, cuts);
   const crossing = all.reduce((sum, side) => sum + side.length * (servers.length - side.length), 0);
   return all.flat().length === servers.length && crossing === cuts.length ? all : [];
@@ -48,7 +49,9 @@ export function crack(on: Stage, sides: Sides): string {
       : [];
   });
   const mean = (axis: "x" | "y"): number => gaps.reduce((sum, at) => sum + at[axis], 0) / gaps.length;
-  const center = { x: mean("x"), y: mean("y") };
+  // In a large ring, a straight line would graze the servers of a small side.
+  const pull = ring.length > 5 ? 0.5 : 1;
+  const center = { x: pull * mean("x"), y: pull * mean("y") };
   return gaps.map((gap) => zigzag(center, gap, 1.5 * on.radius)).join("");
 }
 

@@ -13,11 +13,10 @@ type Shown = { share: number; from: number; since: number };
 export class Timers {
   readonly #shown = new Map<ServerName, Shown>();
 
-  draw(element: Element, server: Server, radius: number, model: Model): void {
+  draw(element: Element, server: Server, radius: number, model: Model, now: number): void {
     const running = server.role === "leader" ? undefined : server.timers["election"];
     const left = running === undefined ? 0 : timerLeft(running, model.shown, model.state.electionTimeout[1]);
     const shown = this.#shown.get(server.server) ?? { share: left, from: left, since: -refillMs };
-    const now = performance.now();
     if (left > shown.share + 0.01 && now - shown.since >= refillMs)
       Object.assign(shown, { from: shown.share, since: now });
     // A paused picture isn't drawn again, so it must be exact at once.

@@ -101,6 +101,11 @@ export function isReply(glyph: Glyph): boolean {
   return ["✓", "✕", "→", "…"].includes(looks[glyph].letter);
 }
 
+/** A redirect is a refusal too: the server didn't do what the client asked. */
+export function kindOf(glyph: Glyph): "request" | "reply" | "refusal" {
+  return ["✕", "→"].includes(looks[glyph].letter) ? "refusal" : isReply(glyph) ? "reply" : "request";
+}
+
 export function family(glyph: Glyph): Family {
   return looks[glyph].family;
 }

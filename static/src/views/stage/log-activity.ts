@@ -6,9 +6,9 @@ import type { Scene } from "../../lesson/scene";
 import type { Flight, Server } from "../../wire/protocol";
 import { entryText } from "../../words/labels";
 import type { Model } from "../model";
-import { wordFor } from "../ring/messages";
+import { wordFor } from "../ring/message-label";
 import { sidesOf } from "../ring/sides";
-import { family, glyphOf, isReply } from "../shared/glyph";
+import { family, glyphOf, isReply, kindOf } from "../shared/glyph";
 import { shownMessages } from "./shown-messages";
 
 export function activity({ server }: Server, model: Model, scene: Scene): TemplateResult | typeof nothing {
@@ -29,7 +29,7 @@ export function activity({ server }: Server, model: Model, scene: Scene): Templa
   const glyph = glyphOf(message);
   const reply = isReply(glyph);
   return html`
-    <span class="flight ${family(glyph)} ${reply ? "reply" : ""}">${shortWord(message, model)}</span>
+    <span class="flight ${family(glyph)} ${kindOf(glyph)}">${shortWord(message, model)}</span>
     <span>${reply ? words.t("ui.stage.to", { name: message.to }) : words.t("ui.stage.from", { name: message.from })}</span>
   `;
 }

@@ -115,30 +115,26 @@ export function fitLogs(
     ...(isVoid ? [{ mark: html`<s>x=1</s>`, text: t("ui.log.noEffect") }] : []),
     ...(scene.terms && !hasNumbers ? [{ text: termKey }] : []),
   ];
-  const absentRows = absent.map(
-    (name) => html`<tr class="absent" data-row=${name}>
-      <th scope="row"><div class="head" data-pointed="server"><b>${name}</b> <span class="role">${t("ui.stage.absent")}</span></div></th>
-      ${columns.map(() => html`<td class="none"></td>`)}
-    </tr>`,
-  );
 
   return {
-    indexes: columns.map(({ index }) => index),
-    header: html`
-      <colgroup>
-        <col width=${headWidth} />
-        ${columns.map(({ width }, i) => html`<col width=${width} class=${skips(i) && i > 0 ? "skips" : ""} />`)}
-        ${extras.map(() => html`<col width=${extraWidth} />`)}
-      </colgroup>
-      <thead>
-        <tr>
-          <th scope="col"><span class="unseen">${t("ui.server")}</span></th>
-          ${columns.map(({ index }, i) => html`<th scope="col" data-pointed=${pointed.includes(index) ? "column" : nothing}>${heading(index, i)}</th>`)}
-          ${extras.map((extra) => html`<th scope="col"><span class=${extra === "activity" && isIdle ? "unseen" : nothing}>${t(extra === "values" ? "ui.log.applied" : "ui.stage.inFlight")}</span></th>`)}
-        </tr>
-      </thead>
-    `,
-    row: (server, cells) => {
+    columns: columns.map(({ index, width }, i) => ({
+      index,
+      width,
+      head: html`<span data-pointed=${pointed.includes(index) ? "column" : nothing}>${heading(index, i)}</span>`,
+      look: skips(i) && i > 0 ? "skips" : undefined,
+    })),
+    extras: extras.map((extra) => ({
+      width: extraWidth,
+      look: extra === "values" ? "applied-values" : "activity",
+      head: html`<span class=${extra === "activity" && isIdle ? "unseen" : nothing}>${t(extra === "values" ? "ui.log.applied" : "ui.stage.inFlight")}</span>`,
+    })),
+    absent: absent.map((server) => ({
+      server,
+      look: "absent",
+      head: html`<div class="head" data-pointed="server"><b>${server}</b> <span class="role">${t("ui.stage.absent")}</span></div>`,
+      cell: () => undefined,
+    })),
+    row: (server) => {
       const menu = opener({ kind: "server", server: server.server });
       const isPointed = scene.pointers.some((one) => one.kind === "server" && one.server === server.server);
       const mark = isPointed ? "server" : nothing;
@@ -148,36 +144,24 @@ export function fitLogs(
         alone && rowHeight < target
           ? html`<div class="head" data-pointed=${mark}>${text}</div>`
           : html`<button class="head" type="button" aria-haspopup="menu" data-pointed=${mark} @click=${menu} @contextmenu=${menu}>${text}</button>`;
-      return html`
-        <tr class="${server.status} ${server.role}" data-row=${server.server}>
-          <th scope="row">${head}</th>
-          ${cells}
-          ${extras.map((extra) =>
-            extra === "values"
-              ? html`<td class="applied-values">${values(server, rowHeight >= target ? 3 : 2).map((text) => html`<span>${text}</span>`)}</td>`
-              : html`<td class="activity">${activity(server, model, scene)}</td>`,
-          )}
-        </tr>
-        ${server === servers.at(-1) ? absentRows : nothing}
-      `;
+      const applied = values(server, rowHeight >= target ? 3 : 2).map((text) => html`<span>${text}</span>`);
+      return { head, extras: extras.map((extra) => (extra === "values" ? applied : activity(server, model, scene))) };
     },
     content: (entry) => {
-      if (entry.type === "gap") return html`<span>${entryText(entry, words)}</span>`;
+      if (entry.type === "gap") return { above: entryText(entry, words), text: "" };
       const { term } = entry;
       const number = t("ui.log.number", { term });
-      if (termsOnly) return html`<b>${number}</b>`;
-      if (rowHeight < 28) return html`<b>${entryText(entry, words)}</b>`;
+      if (termsOnly) return { text: number };
+      if (rowHeight < 28) return { text: entryText(entry, words) };
       const whole = t("ui.ring.term", { term });
       const width = columns.find(({ index }) => index === entry.index)?.width ?? 0;
       const lines = commandOf(entry, words).slice(0, rowHeight >= target || entry.type === "cas" ? 2 : 1);
       // A narrow cell has room for a short write, but not for the word no-op.
-      if (entry.type === "noop" && scene.terms && width < needs(entry.index) - 5) return html`<b>${number}</b>`;
+      if (entry.type === "noop" && scene.terms && width < needs(entry.index) - 5) return { text: number };
       // In a low row, a compare-and-set's condition takes the term's line.
       const hasRoom = rowHeight >= target || lines.length === 1;
-      return html`
-        ${scene.terms && hasRoom ? html`<span>${widthOf(whole, 11) * scale + 6 <= width ? whole : number}</span>` : nothing}
-        ${lines.map((line) => html`<b>${line}</b>`)}
-      `;
+      const above = widthOf(whole, 11) * scale + 6 <= width ? whole : number;
+      return { above: scene.terms && hasRoom ? above : undefined, text: lines.join("\n") };
     },
     legend: html`
       <p class="log-legend ${termColour(sampled)}" ?hidden=${legendLines === 0}>

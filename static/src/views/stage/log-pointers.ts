@@ -28,7 +28,7 @@ export function pointIntoLogs(host: HTMLElement, scene: Scene, { state, words }:
     return { x: x - origin.x, y: y - origin.y, width, height };
   };
   const room = { x: 0, y: 0, width: origin.width, height: origin.height };
-  const taken = [...host.querySelectorAll(".cell, .snapshot, .head, td > span, .log-alarm")].map(boxOf);
+  const taken = [...host.querySelectorAll(".log-entry, .snapshot, .head, td > span, .log-alarm")].map(boxOf);
   const headings = [...host.querySelectorAll("th[scope=col]")];
   const header = headings.map(boxOf);
   const add = (className: string, text = ""): HTMLElement =>

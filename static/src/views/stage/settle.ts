@@ -1,17 +1,18 @@
 // Where messages are drawn while a lesson is paused. A lesson often pauses at the instant when a server sends several,
 // and they would cover each other and the server. So each slides along its path to the nearest free spot.
 
+import { isWritten } from "../../run/logs";
 import type { Model } from "../model";
 import { boxAround } from "../ring/boxes";
-import { type Box, messageAt, progress, type Stage } from "../ring/geometry";
+import { type Box, logBox, messageAt, progress, type Stage } from "../ring/geometry";
+import { widthFor, wordFor } from "../ring/message-label";
 import type { Stack } from "../ring/message-stacks";
-import { pillWidth, wordFor } from "../ring/messages";
 import { depth, type Shape } from "./placement";
 
 /** boxOf is the room that a message's pill or dot takes. */
 export function boxOf({ at, front }: Pick<Stack, "at" | "front">, model: Model): Box {
   const text = wordFor(front, model);
-  return text === "" ? boxAround(at, 10, 10) : boxAround(at, pillWidth(text) + 2, 27);
+  return text === "" ? boxAround(at, 10, 10) : boxAround(at, widthFor(front, model) + 2, 27);
 }
 
 export function settle(
@@ -24,16 +25,30 @@ export function settle(
   return stacks.map((stack) => {
     const { front } = stack;
     const { part } = progress(front, model.shown);
+    const { width, height } = boxOf(stack, model);
     let best = { stack, cost: Infinity };
     // A message that gets lost must not be drawn past the point where it does.
     const steps = Array.from({ length: front.dies === undefined ? 21 : 11 }, (_, i) => i / 20);
     for (const other of [part, ...steps]) {
       const drawn = messageAt(on, { ...front, sent: 0, arrives: 1 }, other, true) ?? stack;
-      const box = boxOf({ at: drawn.at, front }, model);
+      const box = boxAround(drawn.at, width, height);
       const cost = taken.reduce((sum, shape) => sum + depth(box, shape), 0) + 8 * Math.abs(other - part);
       if (cost < best.cost) best = { stack: { ...stack, at: drawn.at, tail: drawn.tail }, cost };
     }
     taken.push(boxOf(best.stack, model));
     return best.stack;
   });
+}
+
+/** The playground only moves a message that would cover a small log, and leaves a crowd as it is. */
+export function uncover(stacks: readonly Stack[], on: Stage, taken: readonly Shape[], model: Model): readonly Stack[] {
+  const { logs, radius, servers } = on;
+  if (logs === undefined || stacks.length > 2 * servers.size || !isWritten(model.state)) return stacks;
+  const boxes = [...servers.values()].map((at) => logBox(at, radius, logs));
+  const covered = stacks.filter((stack) => {
+    const own = boxOf(stack, model);
+    return boxes.some((box) => depth(own, box) > 0);
+  });
+  const moved = settle(covered, on, taken, model);
+  return stacks.map((stack) => moved[covered.indexOf(stack)] ?? stack);
 }

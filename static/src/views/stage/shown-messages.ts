@@ -3,7 +3,7 @@
 import type { Scene } from "../../lesson/scene";
 import type { Flight } from "../../wire/protocol";
 import type { Model } from "../model";
-import { wordFor } from "../ring/messages";
+import { wordFor } from "../ring/message-label";
 import { family, glyphOf } from "../shared/glyph";
 
 /** A message that the card points to is never hidden. */

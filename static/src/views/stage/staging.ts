@@ -7,11 +7,14 @@ import type { Condition } from "../../run/condition";
 import type { Entry, Server, ServerName, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
+import type { Cell, Column, Extra, Row } from "../picture/log";
 import type { Box, Point, Seats, Size, Stage } from "../ring/geometry";
 import type { Stack } from "../ring/message-stacks";
-import type { Glyph } from "../shared/glyph";
 
 export type { Size };
+
+/** What has just happened to a server, and the entries that it lost. */
+export type TurningPoint = { readonly caption: string; readonly struck?: readonly Entry[] };
 
 /** A server and everything that the ring says about it. */
 export type Standing = {
@@ -19,8 +22,7 @@ export type Standing = {
   readonly at: Point;
   readonly condition: Condition;
   readonly caption: string;
-  readonly captionAt: Point;
-  readonly size: number;
+  readonly turn: TurningPoint | undefined;
   /** Whether it still thinks it's the leader although a later term has one. */
   readonly stale: boolean;
 };
@@ -50,12 +52,13 @@ export type RingFitter = {
 
 /** How the log table is laid out for a scene. It fits its box, so it never scrolls. */
 export type LogLayout = {
-  readonly indexes: readonly number[];
-  readonly header: TemplateResult;
+  readonly columns: readonly Column[];
+  readonly extras: readonly Extra[];
+  /** Rows for the servers that a card introduces before they exist. */
+  readonly absent: readonly Row[];
   readonly legend: TemplateResult;
-  /** Puts a row header and any extra columns around a server's cells. */
-  row(server: Server, cells: readonly unknown[]): unknown;
-  content(entry: Entry): TemplateResult;
+  row(server: Server): Pick<Row, "head" | "extras">;
+  content(entry: Entry): Pick<Cell, "above" | "text">;
   /** Sets sizes and places labels once the table is in the document. */
   finish(host: HTMLElement): void;
 };
@@ -69,14 +72,17 @@ export type PartitionDrawer = {
   draw(on: Stage, cuts: State["cuts"], words: Translator, heal: (() => void) | undefined): TemplateResult;
 };
 
-export type Label = { readonly text: string; readonly at: Point };
+export type MessageDrawer = {
+  /** `taken` is where labels must not go. A scene passes the places that it has `settled` on. */
+  draw(group: Element, on: Stage, model: Model, taken: readonly Box[], settled?: readonly Stack[]): void;
+};
 
 export const staging: {
   partition?: () => PartitionDrawer;
   badges?: (server: ServerName, condition: Condition, at: Point, on: Stage) => unknown;
-  logTail?: (server: Standing, on: Stage, words: Translator) => unknown;
-  glyph?: (glyph: Glyph, count: number) => TemplateResult;
-  details?: (stacks: readonly Stack[], on: Stage, model: Model, taken: readonly Box[]) => ReadonlyMap<Stack, Label>;
+  logTails?: (servers: readonly Standing[], on: Stage, words: Translator) => unknown;
+  turningPoints?: (model: Model) => ReadonlyMap<ServerName, TurningPoint>;
+  flights?: () => MessageDrawer;
   ring?: () => RingFitter;
   /** The entry at the focused index stays in view, for keyboard users. */
   logs?: (model: Model, scene: Scene, size: Size, focused: number | undefined) => LogLayout;
