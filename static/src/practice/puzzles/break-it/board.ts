@@ -54,15 +54,17 @@ export class Board {
         this.#open({ anchor, messages: messages.filter(({ id }) => ids.includes(id)) });
       else controls?.play(`deliver ${ids[0]}`);
     };
+    const isCrowded = servers.length > 3;
     const picture = ring({
       label: t("ui.practice.be.cluster"),
       servers: servers.map(server),
-      messages: messages.map(message),
-      several: (n) => t("ui.practice.break.waiting", { n }),
+      // Once something has broken, the picture is about the damage.
+      messages: progress.violation === undefined ? messages.map(message) : [],
+      several: isCrowded ? undefined : (n) => t("ui.practice.break.waiting", { n }),
       ...(controls && { onServer, onMessages }),
     });
     const requests = operations.map(({ id, done }) => html`<li ?data-done=${done}>${labels[`op.${id}`]}</li>`);
-    return html`<div class="cluster" ?data-paxos=${position.paxos} ?data-crowded=${servers.length > 3}>
+    return html`<div class="cluster" ?data-paxos=${position.paxos} ?data-crowded=${isCrowded}>
       ${picture}${controls && this.#menu && this.#menuView(this.#menu, progress, controls, words)}${logKey(position, words)}
       ${requests.length === 0 ? nothing : html`<ul class="requested" aria-label=${t("ui.practice.history")}>${requests}</ul>`}
     </div>`;

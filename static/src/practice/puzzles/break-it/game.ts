@@ -24,7 +24,7 @@ export type Progress = {
   /** No move is left, although nothing broke. */
   readonly over?: boolean;
 };
-export type Hint = { readonly text: string; readonly move?: string; readonly undo?: number };
+export type Hint = { readonly text: string; readonly move?: string; readonly undo?: number; readonly plan?: string };
 export type Moves = readonly string[];
 
 export class Game {
@@ -36,6 +36,8 @@ export class Game {
   moves = this.#wanted;
   progress: Progress;
   hint: Hint | undefined;
+  /** The idea behind the hints. It stays once the learner has had one. */
+  plan: string | undefined;
   hasFailed = false;
 
   constructor(start: Progress, step: (moves: Moves) => Promise<Progress>) {
@@ -71,6 +73,7 @@ export class Game {
     const hint = await ask(moves).catch(() => undefined);
     if (this.moves !== moves) return;
     this.hint = hint;
+    this.plan = hint?.plan ?? this.plan;
     this.hasFailed = hint === undefined;
   }
 }

@@ -34,7 +34,8 @@ export const breakIt: View = (turn) => {
     state = editable ? new Play(game, maxMoves, turn) : new Replay(game, turn);
     states.set(question, state);
   }
-  return { ...card, ...state.parts(turn) };
+  const parts = state.parts(turn);
+  return { ...card, ...parts, body: [card.body, parts.body] };
 };
 
 /** Nobody can open the messages on paper or on a slide, so they are listed. */

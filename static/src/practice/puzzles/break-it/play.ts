@@ -35,7 +35,7 @@ export class Play {
 
   parts(turn: Turn): Parts {
     this.#turn = turn;
-    const { moves, progress, hint } = this.#game;
+    const { moves, progress, hint, plan } = this.#game;
     const isSolved = progress.violation !== undefined;
     const canMove = !isSolved && progress.over !== true && moves.length < this.#maxMoves;
     const play = (move: string): void => void this.#after(this.#game.play(move));
@@ -44,6 +44,7 @@ export class Play {
     const others = canMove ? (progress.position.moves ?? []) : [];
     return {
       figure: this.#board.view(progress, turn.words, canMove ? { play, hinted: hint?.move } : undefined),
+      body: plan && html`<p class="aside">${plan}</p>`,
       status: html`<div class="play-status" aria-live="polite">${lastSteps(progress)}${this.#advice()}</div>
         ${others.length === 0 ? nothing : html`<div class="choices">${others.map(other)}</div>`}`,
       // If the solved puzzle couldn't be submitted, Check tries again.
