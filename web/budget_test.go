@@ -37,6 +37,8 @@ var cheapRoutes = []string{
 	"GET /api/practice",
 	"GET /api/practice/exam",
 	"GET /teaching",
+	"GET /teach",
+	"GET /course",
 	"GET /systems",
 	"GET /privacy",
 	"GET /licences",

@@ -286,3 +286,12 @@ func TestAssets(t *testing.T) {
 		t.Errorf("an old asset: %d", a.StatusCode)
 	}
 }
+
+func TestHeaderNamesWorkAsURLs(t *testing.T) {
+	s := newDefaultSite(t)
+	for path, want := range map[string]string{"/teach": "/teaching", "/course?lang=zh": "/lessons?lang=zh"} {
+		if got := s.get(path).Header.Get("Location"); got != want {
+			t.Errorf("%s leads to %q, want %q", path, got, want)
+		}
+	}
+}

@@ -103,6 +103,8 @@ func (h *handlers) coreRoutes(r router) {
 	r.Get("/lessons/{name}/trace", h.lessons.Trace)
 	r.Get("/lessons/{name}/trace.ndjson", h.lessons.TraceFile)
 	r.Get("/teaching", h.lessons.Teaching)
+	r.Get("/course", h.pages.Alias("/lessons"))
+	r.Get("/teach", h.pages.Alias("/teaching"))
 
 	// Experiments
 	runs := metered(problem.CheaperSettings)

@@ -66,10 +66,15 @@ func TestNewClusterOfAnAlgorithm(t *testing.T) {
 			t.Errorf("%s: the page has other words, or other rules", algorithm)
 		}
 	}
+	for fields, label := range map[string]string{"servers=9": "Raft · 9 servers", "servers=3&algorithm=paxos": "Paxos · 3 servers", "servers=7&system=etcd": "Raft · 7 servers"} {
+		if !strings.Contains(s.get(begin(fields).Header.Get("Location")).body, label) {
+			t.Errorf("%s: the page doesn't say %q", fields, label)
+		}
+	}
 	if both := begin("algorithm=both"); both.StatusCode != http.StatusSeeOther || !strings.HasSuffix(both.Header.Get("Location"), "/beside") {
 		t.Errorf("both: %d, to %q", both.StatusCode, both.Header.Get("Location"))
 	}
-	for _, wrong := range []string{"algorithm=zab", "algorithm=paxos&system=etcd"} {
+	for _, wrong := range []string{"algorithm=zab", "servers=0", "servers=10", "servers=many", "algorithm=paxos&system=etcd"} {
 		wantPage(t, begin(wrong), http.StatusBadRequest, "en")
 	}
 }

@@ -68,7 +68,7 @@ test("a new cluster, the lessons and every link of a lesson take the class along
   await goes(async () => page.getByRole("button", { name: words("ui.lessons.begin"), exact: true }).click());
   await ann.page.locator('pg-player[data-step="drift"]').waitFor();
 
-  await goes(async () => teacher.fromSiteMenu("ui.newCluster"));
+  await goes(async () => teacher.newCluster());
   await ann.page.locator("pg-player").waitFor({ state: "detached" });
   await page.reload();
   await at(teacher, teach);
@@ -110,7 +110,7 @@ test("a student whose browser keeps nothing gets clusters of their own all the s
     await page.waitForURL((url) => url.pathname.includes(`${follow}/s/`) && url.href !== before);
   };
   for (const from of ["the teacher's", "her own"]) {
-    await own(async () => ann.fromSiteMenu("ui.newCluster"));
+    await own(async () => ann.newCluster());
     await name.waitFor();
     assert.equal(await page.locator(".room .where", { hasText: words("ui.class.where.own") }).count(), 1, `from ${from}`);
   }
@@ -134,8 +134,8 @@ test("a student who begins something new stays in the class", async ({ program, 
     await page.waitForURL((url) => url.pathname.includes(`${follow}/s/`) && url.href !== before);
     await page.locator("span.name bdi", { hasText: "Ann" }).waitFor();
   };
-  await own(async () => ann.fromSiteMenu("ui.newCluster")); // from the teacher's
-  await own(async () => ann.fromSiteMenu("ui.newCluster")); // and from her own
+  await own(async () => ann.newCluster()); // from the teacher's
+  await own(async () => ann.newCluster()); // and from her own
   await page.locator(".lessons-link").tap();
   await page.waitForURL(`**${follow}/lessons`);
   await page.locator('.course a[href$="/one-leader"]').tap();

@@ -11,7 +11,7 @@ type Dialog = "members" | "options" | "rules";
 
 /** open opens a dialog by the menu of the cluster. */
 async function open(v: Visit, dialog: Dialog): Promise<void> {
-  await v.page.getByRole("button", { name: words("ui.cluster"), exact: true }).click();
+  await v.page.locator("[data-settings]").click();
   await v.page.getByRole("menuitem", { name: words(`ui.${dialog}`) }).click();
   await v.dialog.waitFor();
 }
@@ -151,7 +151,7 @@ test("waiting for the disk is turned on and off in the options", async ({ still 
 test("options are gone through and changed by keys alone, and Escape leaves them as they are", async ({ still }) => {
   const v = await still();
   const byKeys = async (): Promise<void> => {
-    await v.page.getByRole("button", { name: words("ui.cluster"), exact: true }).focus();
+    await v.page.locator("[data-settings]").focus();
     await v.press("Enter");
     await v.page.getByRole("menuitem", { name: words("ui.options") }).focus();
     await v.press("Enter");
@@ -239,7 +239,7 @@ test("the menu and its dialogs open by touch, and fit a phone", async ({ still }
   await v.act({ do: "manual", on: true });
   await v.page.locator("pg-manual li").first().waitFor();
   for (const dialog of ["members", "options", "rules"] as const) {
-    await v.page.getByRole("button", { name: words("ui.cluster"), exact: true }).tap();
+    await v.page.locator("[data-settings]").tap();
     await v.page.getByRole("menuitem", { name: words(`ui.${dialog}`) }).tap();
     await v.dialog.waitFor();
     const [page, window, hidden] = await v.page.evaluate(() => {
@@ -281,7 +281,7 @@ for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
     const v = await still({ colorScheme, reducedMotion: "reduce" }, { lang });
     await v.act({ do: "break", rule: "voteOncePerTerm" });
     for (const dialog of ["members", "options", "rules"] as const) {
-      await v.page.getByRole("button", { name: words("ui.cluster", {}, lang), exact: true }).click();
+      await v.page.locator("[data-settings]").click();
       await v.page.getByRole("menuitem", { name: words(`ui.${dialog}`, {}, lang) }).click();
       await v.dialog.waitFor();
       await noViolations(v.page, `with the dialog ${dialog}`);
@@ -311,3 +311,13 @@ function sent(v: Visit, verb: string): { readonly id: number; readonly do: strin
 async function at(v: Visit): Promise<string | undefined> {
   return v.page.evaluate(() => document.activeElement?.getAttribute("name") ?? undefined);
 }
+
+test("one membership change after another commits while the dialog stays open", async ({ led }) => {
+  const v = await led();
+  await v.leader();
+  await open(v, "members");
+  for (const server of ["S6", "S7"]) {
+    await v.button("ui.members.act", { server, what: words("ui.members.add") }).click();
+    await v.dialog.locator(`[data-member="${server}"][data-membership="voter"]`).waitFor();
+  }
+});

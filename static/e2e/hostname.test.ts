@@ -38,11 +38,10 @@ const SENDING: Readonly<Record<string, number>> = {
   "static/src/views/lesson/graded.ts": 1, // a graded answer, or a request for a solution (in grading.test.ts)
   "static/src/practice/api.ts": 1, // fetching and marking an exercise
   "web/ui/open.templ": 1, // a link to a moment
-  "web/ui/header.templ": 1, // New cluster
   "web/ui/start_class.templ": 1, // Teach a class, on the teachers' page
   "web/ui/teaching_export.templ": 1, // a SCORM package, which needs the engine (in the Go tests only)
-  "web/ui/systems.templ": 2, // a new cluster with another algorithm, or with the settings of a known system
-  "static/src/page/page-intents.ts": 1, // Teach a class
+  "web/ui/systems.templ": 1, // a new cluster with another algorithm, or with the settings of a known system
+  "static/src/browser/post.ts": 1, // starting a class or a new cluster, and restoring a run
   "static/src/embed/host.ts": 1, // what a page around an embed asks of it
   "static/src/views/lesson/certificate.ts": 1, // the certificate of what was reached
   "static/src/views/class/bar.ts": 1, // Try it yourself
@@ -73,10 +72,10 @@ async function submit(page: Page, selector: string): Promise<void> {
 test("a new cluster", async (stage) => {
   const v = await named(stage, "/");
   const first = v.page.url();
-  await submit(v.page, 'form[action="/new"] button');
+  await v.newCluster();
   await v.page.waitForURL((url) => url.pathname.startsWith("/s/") && url.href !== first);
   await v.connection("open");
-  for (const button of ['[value="paxos"]', ":not([name])"]) {
+  for (const button of ['[value="paxos"]', '[value="etcd"]']) {
     const before = v.page.url();
     await v.page.goto(address(stage.program, "/systems"));
     await v.page.locator(`form[action="/new"] button${button}`).click();
@@ -384,8 +383,8 @@ async function beginClass(page: Page): Promise<void> {
     await page.locator("pg-player[data-spot] button.where").click();
     return page.getByRole("button", { name: words("ui.player.teach") }).click();
   }
-  await page.locator("[data-settings]").click();
-  await page.getByRole("menuitem", { name: words("ui.class.teach") }).click();
+  await page.waitForFunction(() => customElements.get("pg-menu") !== undefined);
+  await submit(page, "[data-teach]");
 }
 
 /** pictured waits until the dialog's QR code is there, and gives its address. */

@@ -65,9 +65,10 @@ test("what is typed before the palette's script has come does nothing to the clu
 test("the palette opens by its button and a tap, and finds by the page's language and by English", async ({ still }) => {
   const v = await still({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }, { lang: "zh" });
   const crash = words("ui.menu.crash", { server: "S3" }, "zh");
+  await v.closeSheet();
   for (const typed of ["崩溃 s3", "crash s3"]) {
-    await v.page.getByRole("button", { name: words("ui.cluster", {}, "zh") }).tap();
-    await v.page.getByRole("menuitem", { name: words("ui.try.all", {}, "zh") }).tap();
+    await v.page.locator("pg-next .more").tap();
+    await v.page.getByRole("button", { name: words("ui.try.all", {}, "zh") }).tap();
     await v.dialog.getByRole("combobox").fill(typed);
     const option = v.dialog.getByRole("option", { name: crash });
     await option.waitFor();

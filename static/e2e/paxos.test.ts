@@ -8,7 +8,7 @@ const test = suite();
 
 test("a cluster with Multi-Paxos is begun from the page, and chooses a value", async ({ program, visit }) => {
   const v = await visit(`${program.url}/systems`);
-  await v.button("ui.systems.paxos").click();
+  await v.page.locator('button[value="paxos"]').click();
   await v.page.waitForURL((url) => url.pathname.startsWith("/s/"));
   await v.connection("open");
   await v.act({ do: "pause" });

@@ -71,7 +71,7 @@ for (const [how, press] of [
 for (const lang of ["en", "zh"] as const) {
   test(`every rule has its page (${lang})`, async ({ still }) => {
     const v = await still({ reducedMotion: "reduce" }, { lang });
-    await v.page.getByRole("button", { name: words("ui.cluster", {}, lang), exact: true }).click();
+    await v.page.locator("[data-settings]").click();
     await v.page.getByRole("menuitem", { name: words("ui.rules", {}, lang) }).click();
     await v.dialog.waitFor();
     const all = v.dialog.locator("li[data-rule]");
@@ -137,7 +137,7 @@ test("a rule opened from an event shows the branch that decided it, and else all
   );
   await v.leave();
 
-  await v.page.getByRole("button", { name: words("ui.cluster"), exact: true }).click();
+  await v.page.locator("[data-settings]").click();
   await v.page.getByRole("menuitem", { name: words("ui.rules") }).click();
   await v.dialog.locator('li[data-rule="logUpToDate"] button').click();
   const page = v.page.locator("pg-rule dialog[open]");
@@ -156,7 +156,7 @@ test("what fired before the page's own past is listed too, and leads there", asy
   await v.page.route(/\/events(\?.*)?$/, async (route) => (late ? route.abort() : route.continue()));
   await v.page.reload();
   await v.paused();
-  await v.page.getByRole("button", { name: words("ui.cluster"), exact: true }).click();
+  await v.page.locator("[data-settings]").click();
   await v.page.getByRole("menuitem", { name: words("ui.rules") }).click();
   late = false;
   await v.dialog.locator('li[data-rule="startElection"] button').click();
@@ -171,7 +171,7 @@ test("what fired before the page's own past is listed too, and leads there", asy
 
 test("switches are on while a rule is followed, and a rule whose switch would do nothing has none", async ({ still }) => {
   const v = await still();
-  await v.page.getByRole("button", { name: words("ui.cluster"), exact: true }).click();
+  await v.page.locator("[data-settings]").click();
   await v.page.getByRole("menuitem", { name: words("ui.rules") }).click();
   await v.dialog.locator('li[data-rule="logUpToDate"]', { hasText: words("ui.rules.ifBroken") }).waitFor();
   assert.equal(await v.dialog.locator("[role=switch]:not(:checked)").count(), 0);

@@ -45,16 +45,19 @@ test("a reload returns to the same cluster, and so does the front page", async (
   await v.server("S1", '[data-status="crashed"]').waitFor();
 });
 
-test("a new cluster is asked for by a button", async ({ visit }) => {
+test("the cluster's menu starts a new cluster of another size and algorithm", async ({ visit }) => {
   const v = await visit();
   await start(v);
   await v.press("1", "k");
   await v.server("S1", '[data-status="crashed"]').waitFor();
   const url = v.page.url();
-  await v.fromSiteMenu("ui.newCluster");
+  await v.page.getByRole("button", { name: "Raft · 5 servers" }).click();
+  for (const name of ["7", "Multi-Paxos"]) await v.page.getByRole("menuitemradio", { name }).click();
+  await v.item("ui.systems").click();
   await v.page.waitForURL((now) => now.href !== url);
   await v.connection("open");
-  assert.equal(await v.page.locator('pg-ring [data-status="up"]').count(), 5);
+  assert.equal(await v.page.locator('pg-ring [data-status="up"]').count(), 7);
+  await v.page.getByRole("button", { name: "Paxos · 7 servers" }).waitFor();
 });
 
 test("two windows on one cluster see the same", async ({ led, visit }) => {

@@ -19,6 +19,7 @@ async function shareDialog({ still }: Stage): Promise<Locator> {
   await v.page.locator('[data-dialog="share"]:visible').first().click();
   const dialog = v.page.locator("pg-share dialog[open]");
   await dialog.locator("input[name=moment]").waitFor();
+  await dialog.locator("[data-act=export]").click();
   return dialog;
 }
 

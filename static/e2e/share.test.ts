@@ -28,10 +28,12 @@ test("a link to this moment opens as a cluster of one's own, a short one too, an
   assert.equal(await v.page.evaluate(() => document.body.dataset["sent"]), url, "the phone's own sharing gets the link");
 
   // A finger moves the ends of the part that diagrams show.
+  await v.page.locator("pg-share [data-act=export]").tap();
   const diagram = v.page.locator('pg-share a[href*="sequence.mmd"]');
   assert.match((await diagram.getAttribute("href")) ?? "", /&from=0&to=400000$/, "at first all of the run");
   await v.page.locator("pg-share input[name=to]").tap({ position: { x: 100, y: 14 } });
   await v.page.locator('pg-share a[href*="sequence.mmd"]:not([href$="&to=400000"])').waitFor();
+  await v.page.locator("pg-share [data-act=link]").tap();
   await v.page.locator("pg-share [data-act=shorten]").tap();
   await v.page.waitForFunction((long) => document.querySelector<HTMLInputElement>("pg-share input[name=moment]")?.value !== long, url);
   const short = await field.inputValue();
@@ -67,6 +69,9 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
   assert.ok(control.length > 20);
   assert.ok(!(await dialog.innerHTML()).includes(control));
   assert.match(await dialog.locator("input[name=live]").inputValue(), /\/v\/[a-z2-7]{26}\?panels=timeline,events,state,logs$/);
+
+  await dialog.locator("[data-act=export]").click();
+  assert.ok(!(await dialog.innerHTML()).includes(control));
 
   // The clock is not this page's to stop, and what it shares stays the moment that was shown when the dialog opened.
   const then = await v.now();
@@ -116,12 +121,29 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
     found.push(await embed.locator("textarea").inputValue());
   }
   assert.ok(found.every((text) => text.includes("<iframe ") && !text.includes(control)), found.join("\n"));
-  assert.match(found.join("\n"), /\/embed\?servers=5&amp;seed=7"[^]*\/embed\?scenario=1\.[\w-]+"[^]*\/embed\/v\/[a-z2-7]{26}"/);
+  assert.match(found.join("\n"), /\/embed\?scenario=1\.[\w-]+"[^]*\/embed\?servers=5&amp;seed=7"[^]*\/embed\/v\/[a-z2-7]{26}"/);
   await embed.locator("select[name=target]").selectOption({ index: 1 });
   const view = new URL(v.page.url()).pathname.split("/").at(-1) ?? "";
   assert.ok((await embed.locator("textarea").inputValue()).includes(`<raft-playground view="${view}">`), "the element shows the live cluster, too");
   await embed.locator("select[name=target]").selectOption({ index: 2 });
   assert.match(await embed.locator("textarea").inputValue(), /^\[!\[.*embed\.svg/);
+});
+
+test("Embed previews this run with the live ring, readable on a phone, and the preview starts", async ({ still }) => {
+  const v = await still({ viewport: { width: 426, height: 900 } });
+  const { server } = await v.elect();
+  await v.act({ do: "crash", server });
+  await v.fromSiteMenu("ui.share");
+  await v.page.locator("pg-share [data-act=embed]").click();
+  const preview = v.page.frameLocator("pg-embed iframe");
+  const crashed = `pg-ring [data-server="${server}"][data-status="crashed"]`;
+  await preview.locator(`.poster ${crashed}`).waitFor();
+  await preview.locator("a.begin").click({ trial: true });
+  const sizes = await preview.locator(".poster .servers text").evaluateAll((all: SVGTextElement[]) => all.map((text) => parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0)));
+  assert.ok(sizes.length >= 5 && sizes.every((size) => size >= 11.5), sizes.join());
+  await preview.locator("a.begin").click();
+  await preview.locator(`.stage ${crashed}`).waitFor();
+  assert.equal(await preview.locator(".moves button:visible").count(), 4);
 });
 
 test("a run is saved as a lesson step with the goal that was chosen, or the dialog says why it can't be", async ({ still }) => {
@@ -130,6 +152,7 @@ test("a run is saved as a lesson step with the goal that was chosen, or the dial
   const chooseGoal = async (): Promise<void> => {
     await v.fromSiteMenu("ui.share", "en");
     await v.page.locator("pg-share input[name=moment]").waitFor();
+    await v.page.locator("pg-share [data-act=export]").click();
     await section.getByRole("button", { name: words("ui.lessonStep.choose") }).click();
   };
   await chooseGoal();

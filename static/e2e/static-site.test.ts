@@ -93,9 +93,7 @@ test("static exports", async (t) => {
       await page.locator('pg-transport[data-now="3000000"]').waitFor();
       assert.deepEqual(await stateOf(page), before);
 
-      await page.getByRole("button", { name: words("ui.cluster"), exact: true }).click();
-      await page.getByRole("menuitem", { name: words("ui.repeat") }).waitFor();
-      assert.equal(await page.getByRole("menuitem", { name: words("ui.class.teach") }).count(), 0);
+      assert.equal(await (await siteMenu(page)).locator("[data-teach]:visible").count(), 0);
       await page.keyboard.press("Escape");
       await page.getByRole("button", { name: words("ui.whyNot.leader") }).click();
       await page.locator('dialog[open] .answer[data-code="blocked"]').waitFor();
@@ -106,8 +104,8 @@ test("static exports", async (t) => {
       await page.locator("pg-why .replay:not([data-status])").waitFor();
       await page.keyboard.press("Escape");
 
-      await page.getByRole("button", { name: words("ui.cluster"), exact: true }).click();
-      await page.getByRole("menuitem", { name: words("ui.repeat") }).click();
+      await page.locator("pg-next .more").click();
+      await page.getByRole("button", { name: words("ui.repeat") }).click();
       const example = await page.locator('pg-repeat [data-outcome="leadership.none"] a').getAttribute("href");
       await page.keyboard.press("Escape");
       assert.ok(example?.startsWith(`${site}/open#`), example ?? "");
@@ -117,7 +115,8 @@ test("static exports", async (t) => {
       assert.equal(await page.locator("pg-share [data-act=shorten]:visible, pg-share input[name=live]").count(), 0);
       await page.keyboard.press("Escape");
 
-      await (await siteMenu(page)).getByRole("button", { name: words("ui.newCluster") }).click();
+      await page.locator("[data-settings]").click();
+      await page.getByRole("menuitem", { name: words("ui.systems") }).click();
       await page.locator('pg-ring [data-server="S1"][data-status="up"]').waitFor();
 
       await visiting(browser, {}, async (other) => {
@@ -182,6 +181,7 @@ test("static exports", async (t) => {
       await page.locator('pg-transport[data-now="1000000"]').waitFor();
       await page.getByRole("button", { name: words("ui.share"), exact: true }).click();
       const dialog = page.locator("pg-share dialog[open]");
+      await dialog.locator("[data-act=export]").click();
       const figure = await download(dialog.getByRole("link", { name: words("ui.share.figure.download") }));
       for (const picture of ["stage", "logs", "spacetime", "film"]) {
         await dialog.locator("select[name=picture]").selectOption(picture);

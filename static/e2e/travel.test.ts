@@ -117,7 +117,7 @@ test("commands are undone one after the other, by key and by button, until nothi
   await v.server(server, '[data-status="up"]').waitFor();
   await v.link("S1", "S2", '[data-cut="both"]').waitFor();
   known = v.stream.frames.length;
-  await v.button("ui.undo").click();
+  await v.button("ui.undo.write").click();
   await moved(v, known);
   assert.equal((await v.keyframe()).state.operations.length, 0);
   known = v.stream.frames.length;
@@ -163,4 +163,17 @@ test("a branch starts where the page looks, is named by what is done first, and 
   await v.frame();
   assert.ok((await v.now()) < now && (await v.now()) > there - 1, "the instants before are known");
   assert.deepEqual(asked, [], "nothing had to be fetched");
+});
+
+test("the time bar marks an action, undoes it by name, and leads back to the original run", async ({ still }) => {
+  const v = await still();
+  await v.press("a"); // no event says that the timers were aligned
+  await v.page.locator("pg-track .marks .fault").waitFor();
+  await v.press("2", "k");
+  await v.button("ui.undo.crash").click();
+  await v.page.getByText("Undone: S2 crashed.").waitFor();
+  await v.server("S2", '[data-status="up"]').waitFor();
+  await v.button("ui.undo.original").click();
+  await v.server("S2", '[data-status="crashed"]').waitFor();
+  await v.button("ui.undo.original").waitFor({ state: "detached" });
 });

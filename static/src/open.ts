@@ -1,8 +1,10 @@
-export {}; // a module of its own
-
 // The page that opens a link to a moment: what the link holds stands in the address's fragment, which no server has seen, or in
 // the form already. It is sent at once, unless the visitor came back here.
 
+import { backupOf, ownSession, restore } from "./run/backup";
+
+const [navigation] = performance.getEntriesByType("navigation");
+const back = navigation instanceof PerformanceNavigationTiming && navigation.type === "back_forward";
 const form = document.getElementById("open");
 const field = form?.querySelector("textarea");
 const said = form?.querySelector('[role="status"]');
@@ -13,10 +15,12 @@ if (form instanceof HTMLFormElement && field instanceof HTMLTextAreaElement) {
   if (panels !== null) form.append(Object.assign(document.createElement("input"), { type: "hidden", name: "panels", value: panels }));
   const held = location.hash.slice(1);
   if (held !== "") field.value = held;
-  const [navigation] = performance.getEntriesByType("navigation");
-  const back = navigation instanceof PerformanceNavigationTiming && navigation.type === "back_forward";
   form.addEventListener("submit", () => {
     if (said instanceof HTMLElement) said.textContent = form.dataset["wait"] ?? "";
   });
   if (field.value !== "" && !back) form.requestSubmit();
 }
+
+// The error page of a lost session runs this script too, because the browser may have a copy of the run.
+const lost = backupOf(ownSession());
+if (lost !== undefined && !back) restore(lost.id);

@@ -20,6 +20,7 @@ import { turningPoints } from "./views/ring/turning-points";
 import { ViolationBanner } from "./views/rules/violation-banner";
 import { Spacetime } from "./views/spacetime/diagram";
 import { Signs } from "./views/spacetime/legend";
+import { Track } from "./views/spacetime/track";
 import { staging } from "./views/stage/staging";
 
 const root = document.documentElement;
@@ -68,6 +69,7 @@ function loaders(line: PlaybackLine): Loaders {
 const views = {
   "pg-logs": Logs,
   "pg-spacetime": Spacetime,
+  "pg-track": Track,
   "pg-signs": Signs,
   "pg-standing": StandingMarks,
   "pg-events": Events,

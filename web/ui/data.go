@@ -110,6 +110,8 @@ type StillData struct {
 	Recorded int64
 	// Picture is the address of a picture of the recorded moment.
 	Picture string
+	// Keyframe is that moment as JSON. If it is set, the script draws the live ring in place of Picture.
+	Keyframe string
 }
 
 // ErrorData is the data for ErrorPage. The texts are already translated.
@@ -128,6 +130,8 @@ type ErrorData struct {
 	// Joins is set if the visitor looks for a class that does not exist: they can correct its Code.
 	Joins bool
 	Code  string
+	// Lost is set if the page is that of an unknown session, which the browser may be able to restore.
+	Lost bool
 }
 
 // OpenData is the data for OpenPage.

@@ -26,6 +26,8 @@ type headerData struct {
 	Live bool
 	// CanTeach is set if the visitor can start a class with the page's cluster.
 	CanTeach bool
+	// HasClusterMenu is set if the time bar can start a new cluster. The header then offers that only without JavaScript.
+	HasClusterMenu bool
 	// Reload is the page that the language link opens. It is empty unless the current page can't be requested again.
 	Reload string
 	// Tools are the page's own controls. Wide windows show them in the row, narrow ones in the menu.
@@ -68,5 +70,5 @@ func (h headerData) leaving() templ.Attributes {
 
 // header describes the header of a session's page.
 func (d PageData) header() headerData {
-	return headerData{Section: inPlayground, Class: d.classPage(), Live: true, CanTeach: d.Control && !d.ofClass(), Tools: shareButton(d.Printer)}
+	return headerData{Section: inPlayground, Class: d.classPage(), Live: true, HasClusterMenu: d.Lesson == nil, CanTeach: d.Control && !d.ofClass(), Tools: shareButton(d.Printer)}
 }

@@ -114,7 +114,7 @@ func TestPageLongLogs(t *testing.T) {
 
 func TestPageLanguages(t *testing.T) {
 	for lang, want := range map[string][]string{
-		i18n.English: {`<html lang="en">`, "New cluster", `href="?lang=zh" hreflang="zh-Hans" lang="zh-Hans"`},
+		i18n.English: {`<html lang="en">`, "Start a new cluster", `href="?lang=zh" hreflang="zh-Hans" lang="zh-Hans"`},
 		i18n.Chinese: {`<html lang="zh-Hans">`, "新集群", `href="?lang=en" hreflang="en" lang="en"`},
 	} {
 		html := rendered(t, lang)

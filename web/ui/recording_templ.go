@@ -121,7 +121,7 @@ func recordingPage(d RecordingData) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = panelSwitches(d.Printer, []string{"logs", "timeline", "events", "state"}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = panelSwitches(d.Printer, true).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -3,6 +3,7 @@ package ui
 import (
 	"github.com/a-h/templ"
 
+	"raftplayground/raft/sim"
 	"raftplayground/raft/systems"
 	"raftplayground/web/i18n"
 )
@@ -38,4 +39,13 @@ func settingsOf(s systems.System, p *i18n.Printer) []setting {
 		return append(all, setting{p.T("ui.systems.members"), p.T("ui.systems.members.joint"), p.T("ui.systems.members.joint.why")})
 	}
 	return append(all, setting{p.T("ui.systems.members"), p.T("ui.systems.members.one"), p.T("ui.systems.members.one.why")})
+}
+
+// setup is the label of the cluster's menu, such as "Raft · 5 servers".
+func (now picture) setup(p *i18n.Printer) string {
+	name := "Raft"
+	if now.Algorithm == sim.MultiPaxos {
+		name = "Paxos"
+	}
+	return p.T("ui.setup", i18n.A("name", name), i18n.A("n", len(now.Servers)))
 }

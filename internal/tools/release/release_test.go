@@ -73,8 +73,8 @@ func TestRelease(t *testing.T) {
 			t.Errorf("%s: the program is %+v", called, f)
 		}
 		for name, want := range map[string][]string{
-			"START HERE.txt": {"v1.2.3", "Double-click", "\"Teach a class with this cluster\"", "same network"},
-			"从这里开始.txt":      {"v1.2.3", "双击", "“用这个集群上课”", "同一个网络"},
+			"START HERE.txt": {"v1.2.3", "Double-click", "\"Start a class\"", "same network"},
+			"从这里开始.txt":      {"v1.2.3", "双击", "“开始上课”", "同一个网络"},
 			"LICENCES.txt":   {"=== github.com/a-h/templ ===", "=== lit-html ==="},
 		} {
 			text := string(files[name].content)

@@ -8,12 +8,13 @@ import (
 	"net/http"
 
 	"raftplayground/internal/web/httpx"
+	"raftplayground/internal/web/sessions"
 	"raftplayground/raft/sim"
 	"raftplayground/session"
 )
 
-// MaxScenarioBytes limits the body of a create request. It allows for thousands of actions or a long initial log.
-const MaxScenarioBytes = 512 << 10
+// MaxScenarioBytes limits the body of a create request.
+const MaxScenarioBytes = sessions.MaxScenarioBytes
 
 // Create creates a session and returns its URLs.
 func (h *Handlers) Create(w http.ResponseWriter, r *http.Request) error {

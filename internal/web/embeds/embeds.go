@@ -1,6 +1,6 @@
 // Package embeds serves clusters that are embedded in other sites' pages.
 //
-// An embed starts as a static image, without JavaScript or a session. Clicking it creates the session and redirects
+// An embed starts as a still picture, without a session. Clicking it creates the session and redirects
 // to a URL that contains the session ID. That way, the frame survives a reload without cookies, which browsers block
 // in frames.
 package embeds
@@ -66,7 +66,10 @@ func (h *Handlers) Embed(w http.ResponseWriter, r *http.Request) error {
 	}
 	if o.run != nil {
 		d.Servers, d.Recorded = o.run.Servers, int64(o.run.Until)
-		d.Picture = "/embed.svg?" + r.URL.Query().Encode()
+		if d.Keyframe = string(h.poster(r.Context(), o)); d.Keyframe != "" {
+			d.Picture = "/embed.svg?" + r.URL.Query().Encode()
+		}
+		d.Printer = printer.Of(o.run.Begin().Algorithm)
 	}
 	w.Header().Set("Cache-Control", "no-cache")
 	return h.Site.Render(w, r, http.StatusOK, ui.StillPage(d))

@@ -2,6 +2,7 @@ package embeds
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -35,8 +36,8 @@ func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
 	case o.run != nil:
 		servers = o.run.Servers
 		title = printer.T("ui.embed.recorded", i18n.A("n", servers), i18n.A("at", int64(o.run.Until)))
-		err := h.Drawing.Do(r.Context(), func() (err error) {
-			image, err = o.drawRun(r.Context(), style)
+		err := h.replay(r.Context(), o, func(ctx context.Context, cluster *sim.Cluster, run sim.Scenario) (err error) {
+			image, err = drawing.Stage(ctx, cluster, run.Breaks(), style)
 			return err
 		})
 		if errors.As(err, new(*session.LimitError)) {
@@ -55,30 +56,48 @@ func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// drawRun draws a recorded run at the embed's start time. It returns "" if that would take too much work, since the
-// server would repeat it for everyone who scrolls past.
-func (o *options) drawRun(ctx context.Context, style picture.Options) (string, error) {
+// poster returns the keyframe from which an embed's page draws a recorded run before it is started. It returns nil if the
+// run can't be replayed now. The page then shows an idle cluster, and starting it reports any error.
+func (h *Handlers) poster(ctx context.Context, o options) (keyframe json.RawMessage) {
+	_ = h.replay(ctx, o, func(ctx context.Context, cluster *sim.Cluster, _ sim.Scenario) error {
+		state, err := budget.From(ctx).State(cluster)
+		if err != nil {
+			return err
+		}
+		text, err := state.AppendJSON(nil)
+		if err == nil {
+			keyframe = fmt.Appendf(nil, `{"kind":"keyframe","epoch":"poster","seq":%d,"playing":false,"speed":1,"state":%s}`, cluster.Seq(), text)
+		}
+		return err
+	})
+	return keyframe
+}
+
+// replay calls draw with a recorded run at the embed's start time. It does nothing if that would take too much work, since
+// the server would repeat it for everyone who scrolls past.
+func (h *Handlers) replay(ctx context.Context, o options, draw func(context.Context, *sim.Cluster, sim.Scenario) error) error {
 	run := *o.run
 	if o.at != nil {
 		var err error
 		if run, err = drawing.Truncate(run, *o.at); err != nil {
-			return "", err
+			return err
 		}
 	}
 	if run.Until > maxStartTime {
-		return "", nil
+		return nil
 	}
-	ctx = budget.With(ctx, imageBudget)
-	cluster, err := budget.From(ctx).Run(&run, nil)
-	var image string
-	if err == nil {
-		image, err = drawing.Stage(ctx, cluster, run.Breaks(), style)
-	}
-	switch {
-	case err == nil || errors.Is(err, budget.ErrExceeded):
-		return image, nil
-	case ctx.Err() != nil:
-		return "", ctx.Err()
-	}
-	return "", fmt.Errorf("%w: %w", session.ErrScenario, err)
+	return h.Drawing.Do(ctx, func() error {
+		ctx := budget.With(ctx, imageBudget)
+		cluster, err := budget.From(ctx).Run(&run, nil)
+		if err == nil {
+			err = draw(ctx, cluster, run)
+		}
+		switch {
+		case err == nil || errors.Is(err, budget.ErrExceeded):
+			return nil
+		case ctx.Err() != nil:
+			return ctx.Err()
+		}
+		return fmt.Errorf("%w: %w", session.ErrScenario, err)
+	})
 }

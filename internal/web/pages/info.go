@@ -19,6 +19,11 @@ func (h *Handlers) SystemsUnder(w http.ResponseWriter, r *http.Request, prefix s
 	return h.renderInfo(w, r, ui.SystemsPage(httpx.Printer(r), prefix, systems.All()))
 }
 
+// Alias redirects to a page from the URL that people guess from its name in the header.
+func (h *Handlers) Alias(path string) httpx.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error { return h.Site.RedirectWithQuery(w, r, path) }
+}
+
 // Glossary shows the glossary.
 func (h *Handlers) Glossary(w http.ResponseWriter, r *http.Request) error {
 	return h.renderInfo(w, r, ui.GlossaryPage(httpx.Printer(r)))

@@ -4,6 +4,7 @@ package pages
 import (
 	"errors"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/go-chi/chi/v5"
@@ -80,8 +81,19 @@ func (h *Handlers) redirectToCurrent(w http.ResponseWriter, r *http.Request) (do
 	return false, err
 }
 
+// startPlayground creates the browser's playground. If that replaces a lost one, the URL tells the page's script, which may
+// have a copy of the lost run.
 func (h *Handlers) startPlayground(w http.ResponseWriter, r *http.Request) error {
-	return h.Starter.Start(w, r, session.Request{Address: httpx.ClientIP(r), Visit: true, Pace: true})
+	s, err := h.Starter.Create(w, r, session.Request{Address: httpx.ClientIP(r), Visit: true, Pace: true})
+	if err != nil {
+		return err
+	}
+	path := sessions.Path(r, s)
+	if lost := sessions.CurrentID(r); lost != "" && r.Method == http.MethodGet && strings.Contains(r.Header.Get("Accept"), "text/html") {
+		page, query, _ := strings.Cut(path, "?")
+		path = strings.TrimSuffix(page+"?lost="+lost+"&"+query, "&")
+	}
+	return h.Site.Redirect(w, r, path)
 }
 
 // NewCluster creates the cluster that a form describes, and redirects to it.
@@ -129,11 +141,17 @@ func (h *Handlers) View(w http.ResponseWriter, r *http.Request, s *session.Sessi
 }
 
 // Resume returns to an earlier session, and makes it the browser's current playground unless it has a lesson. If the
-// session no longer exists, Resume starts the lesson step that the form names, or else a new playground.
+// session no longer exists, Resume restores the form's scenario, or starts its lesson step, or else a new playground.
 func (h *Handlers) Resume(w http.ResponseWriter, r *http.Request) error {
-	r.Body = http.MaxBytesReader(w, r.Body, session.MaxCommandBytes)
+	r.Body = http.MaxBytesReader(w, r.Body, maxRestoreForm)
 	s, err := sessions.ByID(h.Sessions)(r)
 	if errors.Is(err, session.ErrUnknown) {
+		if err := r.ParseForm(); errors.As(err, new(*http.MaxBytesError)) {
+			return err
+		}
+		if r.PostForm.Has("scenario") {
+			return h.restore(w, r)
+		}
 		if r.PostFormValue("lesson") == "" {
 			return h.startPlayground(w, r)
 		}

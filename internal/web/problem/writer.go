@@ -92,6 +92,7 @@ func (pw *Writer) write(w http.ResponseWriter, r *http.Request, p *Problem) {
 		Detail:  p.Detail(printer),
 		Anyhow:  p.Payload,
 		Class:   class,
+		Lost:    p.Code == "noSession" && r.Method == http.MethodGet && strings.HasPrefix(r.URL.Path, "/s/"),
 		Joins:   p.Code == CodeNoClass,
 		Code:    cmp.Or(r.URL.Query().Get("code"), httpx.PathParam(r, "code")),
 	})

@@ -3,6 +3,7 @@ package sessions
 import (
 	"fmt"
 	"net/http"
+	"strconv"
 	"strings"
 
 	"raftplayground/internal/web/httpx"
@@ -11,14 +12,26 @@ import (
 	"raftplayground/session"
 )
 
+// MaxScenarioBytes limits a scenario in a request. It allows for thousands of actions or a long initial log.
+const MaxScenarioBytes = 512 << 10
+
 // BothAlgorithms is the form value that asks for Raft and Multi-Paxos side by side.
 const BothAlgorithms = "both"
 
-// ParseClusterForm parses the form for a new cluster, which may name an algorithm or a well-known system.
+// ParseClusterForm parses the form for a new cluster, which may name a size, and an algorithm or a well-known system.
 func ParseClusterForm(w http.ResponseWriter, r *http.Request) (session.Request, error) {
 	request := session.Request{Address: httpx.ClientIP(r), Pace: true}
 	if err := httpx.ParseForm(w, r); err != nil {
 		return request, err
+	}
+	if text := r.PostForm.Get("servers"); text != "" {
+		n, err := strconv.Atoi(text)
+		if err != nil || n < 1 || n > 9 {
+			return request, httpx.BadParam("servers", text, "1 to 9")
+		}
+		if n != sim.DefaultConfig().Servers { // a default cluster isn't stored until its first command
+			request.Servers = n
+		}
 	}
 	id := r.PostForm.Get("system")
 	switch algorithm := r.PostForm.Get("algorithm"); {

@@ -60,6 +60,11 @@ var panelList = regexp.MustCompile(`^[a-z,]{1,64}$`)
 
 // Redirect sends the browser to a session's page.
 func Redirect(site *httpx.Site, w http.ResponseWriter, r *http.Request, s *session.Session) error {
+	return site.Redirect(w, r, Path(r, s))
+}
+
+// Path returns the URL of a session's page.
+func Path(r *http.Request, s *session.Session) string {
 	path := "/s/" + s.ID()
 	// Preserve the panels that the link asked for. Older links name a view instead. See static/src/browser/panels.ts.
 	if panels := cmp.Or(r.PostForm.Get("panels"), r.URL.Query().Get("panels")); panelList.MatchString(panels) {
@@ -67,5 +72,5 @@ func Redirect(site *httpx.Site, w http.ResponseWriter, r *http.Request, s *sessi
 	} else if show := r.URL.Query().Get("show"); show == "quiet" || show == "everything" {
 		path += "?show=" + show
 	}
-	return site.Redirect(w, r, path)
+	return path
 }

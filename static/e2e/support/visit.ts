@@ -176,6 +176,18 @@ export class Visit {
     await (await this.siteMenu()).getByRole("button", { name: words(key, {}, lang) }).click();
   }
 
+  /** newCluster starts one from the cluster's menu. A lesson has no such menu, so there it goes through the header. */
+  async newCluster(): Promise<void> {
+    await this.page.locator("[data-settings], pg-player").waitFor();
+    if ((await this.page.locator("pg-player").count()) > 0) {
+      await (await this.siteMenu()).getByRole("link", { name: words("ui.systems") }).click();
+      return this.page.locator('button[value="raft"]').click();
+    }
+    await this.loaded();
+    await this.page.locator("[data-settings]").click();
+    await this.item("ui.systems").click();
+  }
+
   /** fromMore presses a button in the dialog behind the card's More…, named by its catalog key. */
   async fromMore(key: string, lang?: Lang): Promise<void> {
     await this.page.locator("pg-next .more").click();

@@ -1,8 +1,9 @@
 // Which panels are open next to the cluster. The choice is in the URL, so that links include it, and in this browser's storage.
 
+import { panelTable } from "./panel-table";
 import { recall, remember } from "./storage";
 
-export const panels = ["logs", "timeline", "events", "state", "rules"] as const;
+export const panels = panelTable.map(({ name }) => name);
 
 export type Panel = (typeof panels)[number];
 
@@ -45,9 +46,11 @@ export function withPanels(url: string, open: readonly Panel[]): string {
   return link.href.replace(/panels=[\w%]*/, decodeURIComponent);
 }
 
-/** showPanels tells the style sheets which panels to show. */
+/** showPanels tells the style sheets which panels to show, and which places of the layout they take. */
 export function showPanels(open: readonly Panel[]): void {
   const { dataset } = document.documentElement;
+  if ((dataset["panel"] ?? "") === open.join(" ")) return;
+  dataset["places"] = panelTable.flatMap(({ name, place }) => (open.includes(name) ? place : [])).join(" ");
   if (open.length === 0) delete dataset["panel"];
-  else if (dataset["panel"] !== open.join(" ")) dataset["panel"] = open.join(" ");
+  else dataset["panel"] = open.join(" ");
 }

@@ -47,7 +47,7 @@ export function experiments(now: Context): readonly Action[] {
       experiment("freeze", (leader) => each("freeze", [leader])),
       experiment("power", () => [...each("crash", running), ...each("restart", running)]),
       {
-        label: words.t("ui.try.rule"),
+        label: words.t("ui.rules"),
         what: words.t("ui.try.what.rule"),
         verb: "rule",
         why: undefined,

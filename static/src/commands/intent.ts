@@ -6,6 +6,7 @@ import type { Scene } from "../lesson/scene";
 import type { ClassCommand } from "../wire/class";
 import type { Command, Landmark, Micros, ServerName } from "../wire/protocol";
 import type { Question } from "./question";
+import type { Setup } from "./setup";
 import type { Subject } from "./subject";
 
 export type Dialog = "client" | "partition" | "network" | "links" | "members" | "options" | "rules" | "rule" | "compare" | "experiments" | "palette" | "help" | "why" | "repeat" | "share" | "embed" | "class-code" | "class-roster" | "class-ask";
@@ -43,6 +44,8 @@ export type Intent =
       readonly server?: ServerName;
       readonly link?: Way;
       readonly rule?: string;
+      /** The part of Share to show. */
+      readonly tab?: "link" | "export";
       /** The seq of the event that names the rule. */
       readonly event?: number;
       readonly question?: Question;
@@ -72,6 +75,9 @@ export type Intent =
   | { readonly kind: "teach" }
   /** To the choice of systems whose settings a new cluster can have. */
   | { readonly kind: "systems" }
+  /** Changes the choices for a new cluster in the open menu. */
+  | { readonly kind: "draft"; readonly setup: Setup }
+  | { readonly kind: "newCluster"; readonly setup: Setup }
   /** Shows the page in large type, or no more. */
   | { readonly kind: "large" }
   | { readonly kind: "reconnect" }

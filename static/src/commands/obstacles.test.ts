@@ -87,6 +87,7 @@ const workload = { clients: 2, rate: 1, reads: 0, level: "linearizable", keys: 3
 /** For each command the states that allow it, and those that don't with the reason. Every command has its place
  *  here, or the compiler says so. */
 const cases: Record<Command["do"], readonly (readonly [Command, State, RegExp?])[]> = {
+  propose: [[{ do: "propose" }, led()]],
   play: [[{ do: "play" }, led()]],
   pause: [[{ do: "pause" }, led()]],
   step: [[{ do: "step" }, led()]],

@@ -2,6 +2,7 @@
 // beforehand what the server would refuse: see raft/sim/act_*.go.
 
 import { linkState } from "../run/links";
+import { raftOnly } from "../wire/action-table";
 import type { Command, Landmark, Server, ServerName, State } from "../wire/protocol";
 import type { Args, Key, Translator } from "../words/i18n";
 import type { Reason } from "../words/refusal";
@@ -60,11 +61,8 @@ export function never(only: Standing["only"]): Reason {
   return [only?.length === 0 ? "trace.refusal.recorded" : "trace.refusal.attached"];
 }
 
-/** What Multi-Paxos does not know here: see raft/sim/algorithm.go. */
-const raftOnly = new Set<string>(["transfer", "addServer", "promote", "demote", "removeServer", "joint", "leaveJoint", "force", "snapshot"]);
-
 function isRafts(command: Command): boolean {
-  if (command.do !== "configure") return raftOnly.has(command.do);
+  if (command.do !== "configure") return raftOnly.includes(command.do);
   return Object.keys(command).some((option) => !["id", "do", "server", "electionTimeout", "heartbeat", "maxInFlight", "waitForDisk"].includes(option));
 }
 
@@ -87,6 +85,7 @@ export function refusal(command: Command, state: State): Reason | undefined {
     case "speed":
     case "pace":
     case "lesson":
+    case "propose": // no control sends it
       return undefined;
     case "timeout":
       return ofServer(state, command, (server) => notRunning(server, command) ?? leads(server, command));

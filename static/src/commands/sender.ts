@@ -30,6 +30,8 @@ export class Sender {
   readonly #sent = new Map<number, Command | undefined>();
   #pending: readonly Command[] = [];
   #last = 0;
+  /** The ID of the last command that the server accepted. */
+  accepted = 0;
   #notice: Notice | undefined;
   /** The command sent last when the notice was put up: only what was sent later makes it out of date. */
   #noticedAt = 0;
@@ -96,6 +98,7 @@ export class Sender {
   }
 
   answered(id: number): void {
+    this.accepted = id;
     if (this.#sent.delete(id) && id > this.#noticedAt) this.#notice = undefined;
   }
 

@@ -424,7 +424,10 @@ export class App {
     if (needs !== undefined && !this.#sender.may(needs)) return;
     const opened = this.#open(this.#scripts.open(wanted));
     // What is about a class is about no moment, and to play would close its question.
-    if (!wanted.dialog.startsWith("class-")) void this.#forms.during(opened);
+    if (wanted.dialog.startsWith("class-")) return;
+    // A membership change has to commit before the next one can start, so the clock runs behind that dialog.
+    if (wanted.dialog === "members") this.#forms.closed(false);
+    else void this.#forms.during(opened);
   }
 
   /** open waits for what is fetched to be opened, and says if it can't be had. */
@@ -537,6 +540,7 @@ export class App {
       notice: this.#sender.notice,
       motion: !this.#stillness.matches,
       pending: this.#sender.pending,
+      accepted: this.#sender.accepted,
       panels: this.#openPanels,
       detailed: this.#isDetailed,
     };

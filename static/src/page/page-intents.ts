@@ -1,22 +1,29 @@
 // Does what the page asks of itself: a class of its cluster, large type.
 
 import { isLarge, showKept, showLarge } from "../browser/large-type";
+import { post } from "../browser/post";
 import { intentEvent, raise } from "../commands/intent";
 import type { Intent } from "../commands/intent";
+import { setupForm } from "../commands/setup";
+import { backupOf, restore } from "../run/backup";
 
 /** listen carries out what views ask for, and what was chosen before. */
 export function listen(): void {
   const teach = (): void => post(`${location.pathname}/class`);
+  const systems = document.querySelector<HTMLElement>(".bar [data-systems]");
   showKept();
   document.querySelector("[data-teach]")?.addEventListener("click", teach);
   document.addEventListener(intentEvent, (event) => {
     if (!(event instanceof CustomEvent)) return;
-    const { kind } = event.detail as Intent;
+    const intent = event.detail as Intent;
+    const { kind } = intent;
     if (kind === "large") showLarge(!isLarge());
     if (kind === "teach") teach();
-    if (kind === "systems") document.querySelector<HTMLElement>(".bar [data-systems]")?.click();
+    if (kind === "systems") systems?.click();
+    if (kind === "newCluster") post(systems?.dataset["new"] ?? "", setupForm(intent.setup));
   });
   askLinkedQuestion();
+  restoreLostRun();
 }
 
 /** Opens Why? if the URL has a question, such as why=ask%3Dleader.
@@ -30,11 +37,12 @@ function askLinkedQuestion(): void {
   raise(document, { kind: "dialog", dialog: "why", question: { ...about, ask } });
 }
 
-/** post leaves this page for what the server answers. */
-function post(path: string): void {
-  const form = document.createElement("form");
-  form.method = "post";
-  form.action = path;
-  document.body.append(form);
-  form.submit();
+/** After a restart, the server replaces a lost playground with a new one, and names the lost one in the URL. */
+function restoreLostRun(): void {
+  const url = new URL(location.href);
+  const lost = url.searchParams.get("lost");
+  if (lost === null) return;
+  url.searchParams.delete("lost");
+  history.replaceState(history.state, "", url);
+  if (backupOf(lost) !== undefined) restore(lost);
 }

@@ -5,7 +5,6 @@ import { Transport } from "../views/controls/transport";
 import { Narration } from "../views/notices/narration";
 import { NoticeBoard } from "../views/notices/notice";
 import { Ring } from "../views/ring/ring";
-import { Track } from "../views/spacetime/track";
 import { App } from "./app";
 import { readBoot } from "./boot";
 import type { Loaders } from "./lazy-scripts";
@@ -17,7 +16,6 @@ export function start(load: Loaders, known?: unknown): void {
   customElements.define("pg-narration", Narration);
   customElements.define("pg-next", NextSteps);
   customElements.define("pg-transport", Transport);
-  customElements.define("pg-track", Track);
 
   const boot = readBoot(known ?? JSON.parse(document.getElementById("boot")?.textContent ?? "null"));
   if (boot === undefined) {

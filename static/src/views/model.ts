@@ -51,6 +51,8 @@ export type Model = Context & {
   readonly motion: boolean;
   /** The commands that were sent and not answered yet. It is the same array until they change. */
   readonly pending: readonly Command[];
+  /** The ID of the last command that the server accepted. */
+  readonly accepted?: number;
   /** The open panels. It is the same array until they change. */
   readonly panels: readonly Panel[];
   /** Whether sentences give terms and indexes, instead of the plain words for newcomers. */

@@ -1,6 +1,7 @@
 // What crosses the socket, as docs/reference/websocket.md has it: the types, and the check that a frame is of
 // them. An unknown kind or field is ignored; a known one of the wrong shape makes the frame an error.
 
+import type { ClusterAction } from "./action-table";
 import { flag, isObject, list, map, number, oneOf, pair, record, text } from "./json";
 import type { Check, Of } from "./json";
 
@@ -426,7 +427,7 @@ function malformed(why: string): Malformed {
 // Commands.
 
 export type Command =
-  | { readonly do: "play" | "pause" | "pace" | "step" | "stepBack" | "undo" | "healAll" }
+  | { readonly do: "play" | "pause" | "pace" | "step" | "stepBack" | "undo" }
   | { readonly do: "seek"; readonly at: Micros }
   | { readonly do: "branch"; readonly at?: Micros }
   | { readonly do: "switch"; readonly branch: number }
@@ -436,48 +437,10 @@ export type Command =
   | { readonly do: "card"; readonly card: string }
   | { readonly do: "jump"; readonly to: Landmark; readonly back?: boolean }
   | { readonly do: "speed"; readonly x: number }
-  | { readonly do: "timeout" | "beat" | "crash" | "restart" | "freeze" | "thaw" | "wipe" | "snapshot"; readonly server: ServerName }
-  | { readonly do: "disk"; readonly server: ServerName; readonly write: Micros; readonly flush?: boolean }
-  | { readonly do: "drift"; readonly server: ServerName; readonly rate: number }
-  | { readonly do: "align"; readonly servers?: readonly ServerName[] }
-  | { readonly do: "spread" }
-  | { readonly do: "cut"; readonly from: ServerName; readonly to: ServerName; readonly both?: boolean }
-  | { readonly do: "heal"; readonly from: ServerName; readonly to: ServerName }
-  | { readonly do: "partition"; readonly groups: readonly (readonly ServerName[])[] }
-  | {
-      readonly do: "network";
-      readonly latency?: Micros;
-      readonly jitter?: Micros;
-      readonly loss?: number;
-      readonly duplicate?: number;
-      readonly reorder?: number;
-      readonly from?: ServerName;
-      readonly to?: ServerName;
-    }
-  | { readonly do: "manual"; readonly on: boolean }
-  | { readonly do: "deliver" | "drop" | "duplicate"; readonly message: number }
-  | { readonly do: "delay"; readonly message: number; readonly by: Micros }
-  | ({ readonly do: "write"; readonly key: string; readonly value: string } & Asked)
-  | ({ readonly do: "cas"; readonly key: string; readonly expect: string; readonly value: string } & Asked)
-  | ({ readonly do: "delete"; readonly key: string } & Asked)
-  | ({ readonly do: "read"; readonly key: string; readonly level: Level } & Asked)
-  | { readonly do: "workload"; readonly clients: number; readonly rate?: number; readonly reads?: number; readonly level?: Level; readonly keys?: number }
-  | { readonly do: "to"; readonly server: ServerName }
-  | { readonly do: "wake"; readonly client: string }
-  | { readonly do: "transfer"; readonly to: ServerName }
-  | { readonly do: "addServer"; readonly server: ServerName; readonly learner?: boolean }
-  | { readonly do: "promote" | "demote" | "removeServer"; readonly server: ServerName }
-  | { readonly do: "force"; readonly server: ServerName; readonly lose?: boolean }
-  | { readonly do: "joint"; readonly servers: readonly ServerName[] }
-  | { readonly do: "leaveJoint" }
-  | ({ readonly do: "configure"; readonly server?: ServerName } & OwnOptions)
-  | { readonly do: "break" | "mend"; readonly rule: string };
+  | ClusterAction;
 
 /** What time can be moved to. */
 export type Landmark = "election" | "commit" | "fault" | "violation";
 
 /** How fresh what a read returns must be. */
-export type Level = "linearizable" | "lease" | "stale";
-
-/** Whom a client asks: absent, the one that it takes for the leader. */
-type Asked = { readonly to?: ServerName };
+export type Level = NonNullable<Extract<Command, { do: "read" }>["level"]>;

@@ -3,10 +3,10 @@
 // closes them.
 
 import { html, nothing, type TemplateResult } from "lit-html";
-
+import { clusterGroups } from "../../commands/cluster-menu";
 import type { Action, Group } from "../../commands/menus";
-import { clusterActions } from "../../commands/page-actions";
 import { quickActions } from "../../commands/quick-actions";
+import { type Setup, setupOf } from "../../commands/setup";
 import type { Subject } from "../../commands/subject";
 import { applicable, groupsOf, titleOf } from "../../commands/subject-menu";
 import { ahead } from "../../commands/text-search";
@@ -28,12 +28,14 @@ export class Menu extends View {
   #typed = { text: "", at: 0 };
   /** Whether More was pressed. */
   #isFull = false;
+  /** The choices for a new cluster, once they differ from the current one. */
+  #draft: Setup | undefined;
 
   /** open shows the menu next to its anchor, and moves the focus into it. */
   open(subject: Subject, anchor: Element): void {
     this.#box()?.hidePopover();
     this.#subject = subject;
-    this.#asked = undefined;
+    this.#asked = this.#draft = undefined;
     this.#isFull = false;
     this.#anchor = anchor;
     this.again();
@@ -87,7 +89,7 @@ export class Menu extends View {
   #full(subject: Subject, model: Model): TemplateResult {
     const all =
       subject.kind === "cluster"
-        ? [{ title: "", actions: clusterActions(model) }]
+        ? clusterGroups(this.#draft ?? setupOf(model.state), model.room !== undefined, model)
         : groupsOf(subject, model, this.#anchor);
     return html`
       <p class="about" aria-hidden="true">${titleOf(subject, model)}</p>
@@ -119,9 +121,9 @@ export class Menu extends View {
 
   /** A short action in a row, such as one of the values of a setting. */
   #choice(action: Action): TemplateResult {
-    const { label, name = label, why, chosen, mends } = action;
+    const { label, name = label, why, chosen, mends, intent } = action;
     return html`
-      <button class="chip small ${mends ? "cut" : ""}" type="button" tabindex="-1"
+      <button class="chip small ${mends ? "cut" : ""} ${intent.kind === "newCluster" ? "primary" : ""}" type="button" tabindex="-1"
         role=${chosen === undefined ? "menuitem" : "menuitemradio"} aria-checked=${chosen ?? nothing}
         aria-label=${name} aria-disabled=${why === undefined ? nothing : "true"} title=${why ?? name}
         @click=${() => this.#take(action)}>${label}</button>
@@ -129,7 +131,13 @@ export class Menu extends View {
   }
 
   #take(action: Action): void {
-    const { label, sure, why } = action;
+    const { label, sure, why, intent } = action;
+    if (intent.kind === "draft") {
+      this.#draft = intent.setup;
+      this.again();
+      this.#place();
+      return;
+    }
     if (sure !== undefined && why === undefined && this.#asked !== label) {
       this.#asked = label;
       this.again();
@@ -174,13 +182,20 @@ export class Menu extends View {
 
   /** enter places the open menu and focuses its first item. */
   #enter(): void {
+    this.#box()?.scrollTo(0, 0);
+    this.#place();
+    this.#items()[0]?.focus({ preventScroll: true });
+  }
+
+  #place(): void {
     const [box, anchor] = [this.#box(), this.#anchor];
     if (box === null || anchor === undefined) return;
     const isToolbar = box.classList.contains("quick");
-    box.scrollTop = 0;
     box.style.left = box.style.top = "";
     if (isToolbar || !matchMedia(sheet).matches) {
       const target = (anchor.querySelector("[data-anchor]") ?? anchor).getBoundingClientRect();
+      const log = anchor.closest("svg")?.querySelector(`.log-tail[data-of="${anchor.getAttribute("data-server")}"]`);
+      if (log) target.height = Math.max(target.bottom, log.getBoundingClientRect().bottom) - target.top;
       const ring = anchor.closest("pg-ring")?.getBoundingClientRect();
       const size = { width: box.offsetWidth, height: box.offsetHeight };
       const { x, y } = (isToolbar || ring === undefined ? toolbarAt : menuAt)(size, target, ring, {
@@ -190,7 +205,6 @@ export class Menu extends View {
       box.style.left = `${x}px`;
       box.style.top = `${y}px`;
     }
-    this.#items()[0]?.focus({ preventScroll: true });
   }
 
   #box(): HTMLElement | null {

@@ -1,4 +1,4 @@
-// pg-travel: ways through time other than playing. Undo, a branch from here, and jumps to what matters.
+// pg-travel: ways through time other than playing. A branch from here, and jumps to what matters.
 
 import { html } from "lit-html";
 import type { TemplateResult } from "lit-html";
@@ -6,7 +6,7 @@ import type { TemplateResult } from "lit-html";
 import { landmarkNames } from "../../commands/obstacles";
 import type { Command, Landmark } from "../../wire/protocol";
 import type { Model } from "../model";
-import { branchIcon, jumpBackIcon, jumpIcon, undoIcon } from "../shared/workspace-icons";
+import { branchIcon, jumpBackIcon, jumpIcon } from "../shared/workspace-icons";
 import { View } from "../view";
 
 const landmarks: readonly Landmark[] = ["election", "commit", "fault", "violation"];
@@ -26,7 +26,6 @@ export class TimeTravel extends View {
     const jump = (back: boolean): TemplateResult =>
       act(back ? jumpBackIcon : jumpIcon, { do: "jump", to: landmark }, t(back ? "ui.jump.back" : "ui.jump.on", { what }), back ? "[" : "]", () => this.raise({ kind: "jump", back }));
     return html`
-      ${act(undoIcon, { do: "undo" }, t("ui.undo"), "Ctrl Z")}
       ${act(branchIcon, { do: "branch" }, t("ui.branch.here"), "", () => this.do(this.#branch()))}
       <div class="jumps" role="group" aria-label=${t("ui.jump")}>
         ${jump(true)}

@@ -24,7 +24,7 @@ export class ExperimentsDialog extends Dialog {
       [
         opens("client", t("ui.client")),
         opens("partition", t("ui.partition")),
-        opens("repeat", t("ui.repeat")),
+        { ...opens("repeat", t("ui.repeat")), what: t("ui.repeat.what") },
         opens("palette", t("ui.try.all")),
       ],
       model,
@@ -32,7 +32,7 @@ export class ExperimentsDialog extends Dialog {
     return html`
       <div class="experiments">${experiments(model).map((action) => this.#card(action))}</div>
       <footer>
-        ${others.map(({ label, intent }) => chip({ label, look: "", press: () => this.#take(intent) }))}
+        ${others.map(({ label, what = "", intent }) => chip({ label, title: what, look: "", press: () => this.#take(intent) }))}
       </footer>
     `;
   }

@@ -26,6 +26,10 @@ export class MembersDialog extends Dialog {
     this.#of = this.#survivor = undefined;
   }
 
+  protected override inputs(model: Model): readonly unknown[] {
+    return [...super.inputs(model), model.playing];
+  }
+
   protected override content(model: Model): TemplateResult {
     const { state, words } = model;
     const { t } = words;
@@ -38,6 +42,7 @@ export class MembersDialog extends Dialog {
     const next = names.length < most ? [`S${names.length + 1}`] : [];
     return html`
       <div class="verdict">${this.#standing(now, model)}</div>
+      ${now.index > 0 && !now.committed && !model.playing ? this.act(t("ui.members.play"), { do: "play" }, model, { look: "primary" }) : nothing}
       <ul class="members" aria-label=${t("ui.members.list")}>
         ${[...names, ...next].map((name) => this.#row(name, names.includes(name), now, model))}
       </ul>

@@ -3,7 +3,8 @@
 
 import type { nothing, TemplateResult } from "lit-html";
 import { focusTakesKey } from "../../browser/focus";
-import { type Panel, showPanels } from "../../browser/panels";
+import { panelTable } from "../../browser/panel-table";
+import { showPanels } from "../../browser/panels";
 import { loadFormerRuleNames } from "../../commands/former-names";
 import type { Deck } from "../../lesson/deck";
 import { figureOf } from "../../lesson/figures";
@@ -167,8 +168,7 @@ export abstract class PlayerBase extends View {
 
   /** Opens the panels that a step asks for, and closes the others. */
   protected setPanels({ shows = [] }: Step): void {
-    const panels: Readonly<Record<string, Panel>> = { inside: "state", diagram: "timeline", events: "events" };
-    showPanels(shows.flatMap((part) => panels[part] ?? []));
+    showPanels(panelTable.flatMap(({ name, part }) => (shows.includes(part) ? name : [])));
   }
 
   /** The card's one picture, and the next that the learner can switch to. */

@@ -11,6 +11,9 @@ import { closeIcon } from "../shared/icons";
 import { View } from "../view";
 
 export class NoticeBoard extends View {
+  /** Draws the button that leads on from an ended cluster. It loads after the first picture. */
+  static wayOut: ((model: Model) => unknown) | undefined;
+
   protected override inputs(model: Model): readonly unknown[] {
     const { status, refusal, notice, words, looking, control, travel, room } = model;
     return [status, refusal, notice, words, looking, looking ? model.shown : 0, control, travel.branch, room?.ended];
@@ -20,10 +23,11 @@ export class NoticeBoard extends View {
     return html`<div role="status">${this.#line(model)}${this.#looking(model)}</div><div role="alert">${this.#refusal(model)}</div>`;
   }
 
-  #line({ status, refusal, words, room }: Model): TemplateResult | typeof nothing {
+  #line(model: Model): TemplateResult | typeof nothing {
+    const { status, refusal, words, room } = model;
     const { t } = words;
     if (status === "ended" && room?.ended === true) return nothing; // the class is over, which its bar says; the cluster is not
-    if (status === "ended") return html`<p class="notice bad" data-testid="banner"><span>${t("ui.banner.ended")}</span></p>`;
+    if (status === "ended") return html`<p class="notice bad" data-testid="banner"><span>${t("ui.banner.ended")}</span>${NoticeBoard.wayOut?.(model)}</p>`;
     if (status !== "lost") return nothing;
     const why = words.first([`ui.banner.refused.${refusal}`], {});
     return html`

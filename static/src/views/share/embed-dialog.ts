@@ -1,7 +1,8 @@
-// pg-embed: the text to paste into a page, so that what one sees stands there.
+// pg-embed: the code that embeds this run in a page, and a preview of the result.
 
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
+import { keyed } from "lit-html/directives/keyed.js";
 
 import { copy } from "../../browser/clipboard";
 import { address } from "../../wire/address";
@@ -11,10 +12,11 @@ import type { Wanted } from "../dialogs/dialog";
 import type { Model } from "../model";
 import { linkPath, momentOf, parseLink } from "./links";
 import type { MomentLink } from "./links";
-import { snippet, targets } from "./snippets";
+import { snippet, srcOf, stillOf, targets } from "./snippets";
 import type { Embedded, Target } from "./snippets";
+import { tabs } from "./tabs";
 
-const whats = ["lesson", "cluster", "moment", "live"] as const;
+const whats = ["lesson", "moment", "cluster", "live"] as const;
 
 const languages = { en: "English", zh: "中文" } as const;
 
@@ -27,20 +29,43 @@ type Choices = {
 };
 
 export class EmbedDialog extends Dialog {
-  protected override readonly called = "ui.embed";
+  protected override readonly called = "ui.share";
   #read: Read = async () => undefined;
   #link: MomentLink | undefined;
   #chosen: Choices = { what: "cluster", target: "html", controls: "all", lang: "auto", theme: "auto" };
   #done = "";
+  /** Counts the requests for a link, because only the last one is about the moment shown. */
+  #asked = 0;
 
   protected override prepare(_wanted: Wanted, read: Read): void {
     this.#read = read;
     this.#done = "";
-    this.#chosen = { ...this.#chosen, what: this.model?.lesson === undefined ? "cluster" : "lesson" };
+    this.#chosen = { ...this.#chosen, what: this.model?.lesson === undefined ? "moment" : "lesson" };
+    this.#link = undefined;
     void this.#ask();
   }
 
   protected override content(model: Model): TemplateResult {
+    const isWaiting = this.#chosen.what === "moment" && this.#link === undefined;
+    return html`
+      ${tabs("embed", model.words, (tab) => {
+        this.close();
+        if (tab !== "embed") this.raise({ kind: "dialog", dialog: "share", tab });
+      })}
+      ${isWaiting ? html`<p role="status">${model.words.t("ui.share.asking")}</p>` : html`<div class="embedding"><div>${this.#choices(model)}</div>${this.#preview(model)}</div>`}
+    `;
+  }
+
+  /** Each URL gets a new frame, because navigating a frame would add to the browser's history. */
+  #preview(model: Model): unknown {
+    const [it, title] = [this.#embedded(model), model.words.t("ui.embed.preview")];
+    // Without a choice, show the preview in this page's language.
+    const shown = { ...it, options: { lang: document.documentElement.lang.slice(0, 2), ...it.options } };
+    if (this.#chosen.target === "markdown") return html`<img class="preview" src=${stillOf(shown)} alt=${title} />`;
+    return keyed(srcOf(shown), html`<iframe class="preview" src=${srcOf(shown)} title=${title} height=${it.height}></iframe>`);
+  }
+
+  #choices(model: Model): TemplateResult {
     const { t, first } = model.words;
     const { target } = this.#chosen;
     const offered = whats.filter((what) => (what === "lesson" ? model.lesson !== undefined : what === "cluster" || (what === "live" ? this.#link?.viewUrl : this.#link) !== undefined));
@@ -53,8 +78,8 @@ export class EmbedDialog extends Dialog {
         ${this.#pick("lang", t("ui.language"), ["auto", "en", "zh"], (one) => (one === "auto" ? t("ui.embed.auto") : languages[one]))}
         ${this.#pick("theme", t("ui.theme"), ["auto", "light", "dark"], (one) => t(one === "auto" ? "ui.embed.auto" : `ui.share.${one}`))}
       </div>
-      <textarea class="snippet" name="snippet" readonly rows="5" spellcheck="false" aria-label=${t("ui.embed.snippet")} .value=${snippet(target, this.#embedded(model))}></textarea>
-      <p class="row"><button class="chip small" type="button" data-copy="snippet" @click=${() => void this.#copy(t)}>${t("ui.share.copy")}</button></p>
+      <textarea class="snippet" name="snippet" readonly rows="3" spellcheck="false" aria-label=${t("ui.embed.snippet")} .value=${snippet(target, this.#embedded(model))}></textarea>
+      <button class="press main" type="button" data-copy="snippet" @click=${() => void this.#copy(t)}>${t("ui.embed.copy")}</button>
       ${hint === undefined ? nothing : html`<p class="hint">${hint}</p>`}
       <p class="done" role="status">${this.#done}</p>
     `;
@@ -85,12 +110,18 @@ export class EmbedDialog extends Dialog {
 
   /** A moment that is too long for an address is kept by the server. */
   async #ask(): Promise<void> {
+    const asked = ++this.#asked;
     let link = parseLink(await this.#read(linkPath(momentOf(this.model))));
     if (link !== undefined && link.url === undefined) {
       const answer = await fetch(`${EmbedDialog.base}/${linkPath(link.at)}`, { method: "POST" }).then((response) => (response.ok ? response.text() : undefined), () => undefined);
       link = parseLink(answer);
     }
+    if (asked !== this.#asked) return;
     this.#link = link;
+    if (link === undefined && this.#chosen.what === "moment") {
+      this.#chosen = { ...this.#chosen, what: "cluster" };
+      this.#done = this.model?.words.t("ui.share.failed") ?? "";
+    }
     this.again();
   }
 

@@ -19,6 +19,7 @@ import { PictureSection } from "./picture-section";
 import { StepSection } from "./step-section";
 import { StretchLine } from "./stretch";
 import type { Stretch } from "./stretch";
+import { type Tab, tabs } from "./tabs";
 
 /** What each file is called, and what it is for. */
 const fileTexts: Readonly<Record<File, readonly [Key, Key]>> = {
@@ -48,8 +49,10 @@ export class ShareDialog extends Dialog {
   #asked = 0;
   /** What was done last, in words. */
   #done = "";
+  #tab: Tab = "link";
 
-  protected override prepare(_wanted: Wanted, read: Read): void {
+  protected override prepare({ tab = "link" }: Wanted, read: Read): void {
+    this.#tab = tab;
     this.#read = read;
     this.#done = "";
     this.#at = momentOf(this.model);
@@ -60,12 +63,29 @@ export class ShareDialog extends Dialog {
   }
 
   protected override content(model: Model): TemplateResult {
+    return html`
+      ${tabs(this.#tab, model.words, (tab) => this.#choose(tab))}
+      ${this.#tab === "link" ? [this.#moment(model), this.#live(model)] : this.#exports(model)}
+      <p class="done" role="status">${this.#done}</p>
+    `;
+  }
+
+  #choose(tab: Tab): void {
+    if (tab === "embed") {
+      this.close();
+      this.raise({ kind: "dialog", dialog: "embed" });
+      return;
+    }
+    this.#tab = tab;
+    this.#done = "";
+    this.again();
+  }
+
+  #exports(model: Model): TemplateResult {
     const { t } = model.words;
     const length = this.#length(model);
     const part = this.#stretch(model);
     return html`
-      ${this.#moment(model)}
-      ${this.#live(model)}
       <section>
         <h3>${t("ui.share.part")}</h3>
         <p class="hint">${t("ui.share.part.use")}</p>
@@ -106,15 +126,6 @@ export class ShareDialog extends Dialog {
           this.again();
         }} /> ${t("ui.share.heartbeats")}</label>
       </section>
-      <p class="row"><button class="chip small" type="button" data-act="embed" @click=${() => {
-        this.close();
-        this.raise({ kind: "dialog", dialog: "embed" });
-      }}>${t("ui.embed.this")}</button>
-        <button class="chip small" type="button" data-act="repeat" @click=${() => {
-          this.close();
-          this.raise({ kind: "dialog", dialog: "repeat" });
-        }}>${t("ui.repeat")}</button></p>
-      <p class="done" role="status">${this.#done}</p>
     `;
   }
 

@@ -4,7 +4,6 @@ import { svg } from "lit-html";
 
 import { icon } from "./icons";
 
-export const undoIcon = icon(svg`<path d="M6.5 8.5h6a4 4 0 0 1 0 8H8M9.5 5l-3.5 3.5L9.5 12" />`);
 export const branchIcon = icon(svg`<path d="M3 14h14M6 14c4 0 3-8 7-8h3M13.5 3.5L16.5 6l-3 2.5" />`);
 export const jumpIcon = icon(svg`<path d="M3 5l5 5-5 5M9 5l5 5-5 5M17 4v12" />`);
 export const jumpBackIcon = icon(svg`<path d="M17 5l-5 5 5 5M11 5l-5 5 5 5M3 4v12" />`);

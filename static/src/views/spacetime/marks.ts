@@ -1,27 +1,28 @@
-// What people look for on the line of a run: a mark for each election, each fault and each write.
+// What people look for on the line of a run: a mark for each election and each action.
 
 import { html } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import type { Past, Recorded } from "../../run/past";
-import type { Micros } from "../../wire/protocol";
+import type { Deed, Micros } from "../../wire/protocol";
 
 type Mark = { readonly at: Micros; readonly tone: "leader" | "fault" | "client" };
 
 /** Marks closer than this share of the line would cover each other. */
-const apart = 0.012;
+const apart = 0.006;
 
 export class Marks {
   #marks: Mark[] = [];
   #seen: { readonly past: Past | undefined; readonly lineage: number; readonly firstSeq: number; readonly seq: number } = { past: undefined, lineage: 0, firstSeq: 0, seq: 0 };
 
   /** on places the marks of a run on its line; part is how far along it an instant stands, from 0 to 1. */
-  on(past: Past, part: (at: Micros) => number): TemplateResult {
-    return html`<span class="marks" aria-hidden="true">${spread(this.#marked(past), part).map(({ at, tone }) => html`<i class=${tone} data-at=${(100 * part(at)).toFixed(1)}></i>`)}</span>`;
+  on(past: Past, part: (at: Micros) => number, actions: readonly Deed[] = []): TemplateResult {
+    const all = [...this.of(past), ...actions.map(markOf)].filter(({ at }) => part(at) >= 0 && part(at) <= 1).sort((a, b) => a.at - b.at);
+    return html`<span class="marks" aria-hidden="true">${spread(all, part).map(({ at, tone }) => html`<i class=${tone} data-at=${(100 * part(at)).toFixed(1)}></i>`)}</span>`;
   }
 
-  /** #marked goes through the events that are new, unless others took the place of those that were known. */
-  #marked(past: Past): readonly Mark[] {
+  /** of goes through the events that are new, unless others took the place of those that were known. */
+  of(past: Past): readonly Mark[] {
     const seen = this.#seen;
     const goesOn = seen.past === past && seen.lineage === past.lineage && seen.firstSeq === past.firstSeq;
     if (!goesOn) this.#marks = [];
@@ -40,6 +41,11 @@ export function place(root: ParentNode): void {
   for (const mark of root.querySelectorAll<HTMLElement>("[data-at]")) mark.style.left = `${mark.dataset["at"] ?? 0}%`;
 }
 
+function markOf({ at, key }: Deed): Mark {
+  return { at, tone: key === undefined ? "fault" : "client" };
+}
+
+/** Viewers, lessons and traces have no list of actions, so they rely on the events that actions cause. */
 function toneOf(event: Recorded): Mark["tone"] | undefined {
   switch (event.kind) {
     case "role":
@@ -47,7 +53,20 @@ function toneOf(event: Recorded): Mark["tone"] | undefined {
     case "crashed":
     case "restarted":
     case "link":
+    case "network":
+    case "frozen":
+    case "thawed":
+    case "wiped":
+    case "added":
+    case "delayed":
+    case "disk":
+    case "drift":
+    case "options":
+    case "ruleSet":
       return "fault";
+    case "lost":
+    case "timerFired":
+      return event.reason === "dropped" || event.reason === "forced" ? "fault" : undefined;
     case "invoke":
       return event.workload === true ? undefined : "client";
     default:
@@ -55,10 +74,12 @@ function toneOf(event: Recorded): Mark["tone"] | undefined {
   }
 }
 
-/** spread leaves out marks that would lie on others; the last of them stays. */
+/** spread leaves out a mark that would lie on the last one of its tone. */
 function spread(marks: readonly Mark[], part: (at: Micros) => number): readonly Mark[] {
-  return marks.filter(({ at }, i) => {
-    const next = marks[i + 1];
-    return next === undefined || part(next.at) - part(at) >= apart;
+  const last = { leader: -1, fault: -1, client: -1 };
+  return marks.filter(({ at, tone }) => {
+    if (part(at) - last[tone] < apart) return false;
+    last[tone] = part(at);
+    return true;
   });
 }

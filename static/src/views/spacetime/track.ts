@@ -1,10 +1,10 @@
-// pg-track: the whole run as one line, with a mark for each election, each fault and each write. Dragging along it shows that moment.
+// pg-track: the whole run as one line, with a mark for each election and each action. Dragging along it shows that moment.
 
 import { html } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import { latest } from "../../run/playhead";
-import type { Micros } from "../../wire/protocol";
+import type { Deed, Micros } from "../../wire/protocol";
 import type { Model } from "../model";
 import { View } from "../view";
 import { Marks, place } from "./marks";
@@ -15,6 +15,14 @@ const shortest: Micros = 1_000_000;
 export class Track extends View {
   override readonly isRead = true;
   readonly #marks = new Marks();
+  #actions: readonly Deed[] = [];
+  #played = 0;
+
+  /** mark adds a dot for each action. Some actions, such as aligning the timers, can't be recognized by their events. */
+  mark(actions: readonly Deed[]): void {
+    this.#actions = actions;
+    this.again();
+  }
 
   protected override inputs({ shown, present, past, words, status, control }: Model): readonly unknown[] {
     return [shown, present, past.lastSeq, past.lineage, words, status, control];
@@ -26,8 +34,9 @@ export class Track extends View {
     const length = latest(past, present) - first;
     const last = first + (only?.length === 0 ? Math.ceil((length + 1) / 1000) * 1000 : Math.max(shortest, 1.25 * length));
     const part = (at: Micros): number => (at - first) / (last - first);
+    this.#played = part(shown);
     return html`
-      ${this.#marks.on(past, part)}
+      ${this.#marks.on(past, part, this.#actions)}
       <input type="range" min=${first} max=${last} step="1000" .value=${String(shown)} aria-label=${words.t("ui.track")} aria-valuetext=${words.ms(shown)}
         @input=${(event: Event) => this.#look(event, true)} @change=${(event: Event) => this.#look(event, false)} />
       <span class="dots" aria-hidden="true">${(["leader", "fault", "client"] as const).map((tone) => html`<span class=${tone}>${words.t(`ui.track.${tone}`)}</span>`)}</span>
@@ -36,6 +45,7 @@ export class Track extends View {
 
   protected override drawn(): void {
     place(this);
+    this.querySelector("input")?.style.setProperty("--played", `${100 * this.#played}%`);
   }
 
   #look({ target }: Event, passing: boolean): void {

@@ -1,0 +1,59 @@
+// Package panels lists the panels that can be opened next to a cluster. The templates read this list, and
+// internal/tools/pagetables generates the script's and the style sheet's copies.
+package panels
+
+// Place is where a panel goes in a wide window. playground.css lays out each place.
+type Place string
+
+const (
+	Side      Place = "side"       // next to the cluster, as tall as its content
+	Column    Place = "column"     // next to the cluster, sharing the window's height
+	UnderCard Place = "under-card" // has room for one panel
+	Bottom    Place = "bottom"     // below the cluster; has room for one panel
+)
+
+// Panel describes one panel.
+type Panel struct {
+	// Name appears in URLs, and is the last part of the catalog key of the panel's title.
+	Name string
+	// Elements are the custom elements inside the panel.
+	Elements []string
+	Place    Place
+	// Action is the catalog key of the action that opens the panel. Lessons name the action by that text.
+	Action string
+	// Part is the name by which a lesson step shows the panel below its stage, if it can.
+	Part string
+	// Offline is set if exported figures have the panel.
+	Offline bool
+}
+
+// All has the panels in the order of their buttons.
+var All = []Panel{
+	{Name: "logs", Elements: []string{"pg-logs"}, Place: Side, Action: "ui.next.logs", Offline: true},
+	{Name: "timeline", Elements: []string{"pg-travel", "pg-spacetime"}, Place: Bottom, Action: "ui.next.diagram", Part: "diagram", Offline: true},
+	{Name: "events", Elements: []string{"pg-events"}, Place: UnderCard, Action: "ui.next.events", Part: "events", Offline: true},
+	{Name: "state", Elements: []string{"pg-inspector"}, Place: Column, Action: "ui.next.state", Part: "inside", Offline: true},
+	{Name: "rules", Elements: []string{"pg-safety", "pg-figure"}, Place: Column, Action: "ui.next.rules"},
+}
+
+// At returns the panels at the given places, in the order of the places.
+func At(places ...Place) (found []Panel) {
+	for _, place := range places {
+		for _, p := range All {
+			if p.Place == place {
+				found = append(found, p)
+			}
+		}
+	}
+	return found
+}
+
+// Parts returns the names by which lesson steps show panels.
+func Parts() (parts []string) {
+	for _, p := range At(Side, Column, Bottom, UnderCard) {
+		if p.Part != "" {
+			parts = append(parts, p.Part)
+		}
+	}
+	return parts
+}

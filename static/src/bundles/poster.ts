@@ -1,0 +1,24 @@
+// The poster of an embedded recording: the live ring at one moment, without a session.
+
+import "./deferred"; // draws the small logs and the badges
+
+import type { Loaders } from "../page/lazy-scripts";
+import type { Socket } from "../wire/connection";
+
+// The page's shortcuts have nothing to act on.
+addEventListener("keydown", (event) => event.stopPropagation(), { capture: true });
+
+export const withoutSession: Partial<Loaders> = {
+  line: () => {
+    const silent: Socket = { onopen: null, onmessage: null, onclose: null, send: () => {}, close: () => {} };
+    setTimeout(() => silent.onopen?.());
+    return silent;
+  },
+  embedded: () => Promise.reject(new Error("the embed hasn't started")),
+  deferred: async () => ({
+    open: () => undefined,
+    explain: async () => (texts) => texts,
+    readBy: () => async () => undefined,
+    backfill: async () => false,
+  }),
+};

@@ -1,0 +1,29 @@
+// The size, algorithm and preset of a cluster.
+
+import type { State } from "../wire/protocol";
+import { presetTable } from "./preset-table";
+
+export type Setup = {
+  readonly servers: number;
+  readonly algorithm: "raft" | "paxos" | "both";
+  /** A real system whose settings the cluster has. Only Raft has presets. */
+  readonly preset: (typeof presetTable)[number] | undefined;
+  /** Whether the menu lists the presets. */
+  readonly listsPresets?: boolean;
+};
+
+/** A run doesn't record its preset, but no two presets have the same timers. */
+export function setupOf({ servers, algorithm, electionTimeout, heartbeat }: State): Setup {
+  if (algorithm !== undefined) return { servers: servers.length, algorithm: "paxos", preset: undefined };
+  const own = [...electionTimeout, heartbeat].join();
+  return {
+    servers: servers.length,
+    algorithm: "raft",
+    preset: presetTable.find(({ timers }) => timers.join() === own),
+  };
+}
+
+/** setupForm returns the fields of POST /new. */
+export function setupForm({ servers, algorithm, preset }: Setup): Record<string, string> {
+  return { servers: String(servers), ...(preset === undefined ? { algorithm } : { system: preset.id }) };
+}

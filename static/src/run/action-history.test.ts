@@ -1,0 +1,39 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import type { Branch, Deed } from "../wire/protocol";
+import { ActionHistory } from "./action-history";
+
+const [write, cut, crash] = [
+  { at: 10, do: "write" },
+  { at: 20, do: "cut" },
+  { at: 20, do: "crash" },
+];
+const first: Branch = { id: 1, at: 0, end: 50 };
+
+function move(history: ActionHistory, until: number, actions: readonly Deed[], branch = first): ActionHistory {
+  history.update(JSON.stringify({ until, actions }), { branch: branch.id, branches: [first, branch] });
+  return history;
+}
+
+const played = (): ActionHistory => move(new ActionHistory(), 50, [write, cut, crash]);
+
+test("Undo names the last action before the moment, even between two actions of one instant", () => {
+  const history = played();
+  assert.deepEqual(
+    [5, 15, 20, 99].map((at) => history.lastAt(at)),
+    [undefined, write, crash, crash],
+  );
+  move(history, 20, [write, cut]);
+  assert.deepEqual([history.lastAt(20), history.lastAt(21)], [cut, crash]);
+  assert.deepEqual(history.all, [write, cut, crash], "rewinding keeps the later dots");
+});
+
+test("an action counts as undone only on a new branch that starts right before it, until the next action", () => {
+  const undo = { id: 2, at: 20, end: 20 };
+  const history = move(played(), 20, [write, cut], undo);
+  assert.deepEqual(history.undone, crash);
+  assert.equal(move(history, 30, [write, cut, write], undo).undone, undefined);
+  assert.equal(move(played(), 15, [write], { ...undo, at: 15 }).undone, undefined);
+  assert.equal(move(played(), 20, [write, crash], { ...undo, first: crash }).undone, undefined);
+});

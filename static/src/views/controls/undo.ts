@@ -1,0 +1,108 @@
+// pg-undo: the time bar's Undo button, and the way back from a branch. It fetches the run's scenario after each
+// change, which also provides the slider's dots and the browser's copy of the run.
+
+import { html, nothing, svg, type TemplateResult } from "lit-html";
+
+import { whyNot } from "../../commands/obstacles";
+import { ActionHistory } from "../../run/action-history";
+import { type Backup, backUp, ownSession } from "../../run/backup";
+import { isExported } from "../../wire/address";
+import { readBy } from "../../wire/request";
+import { deedName } from "../../words/branch-name";
+import type { Model } from "../model";
+import { icon } from "../shared/icons";
+import { Marks } from "../spacetime/marks";
+import type { Track } from "../spacetime/track";
+import { same, View } from "../view";
+
+const undoIcon = icon(svg`<path d="M6.5 8.5h6a4 4 0 0 1 0 8H8M9.5 5l-3.5 3.5L9.5 12" />`);
+
+const originalBranch = 1;
+
+/** The least time between two requests. It grows with the scenario, by a millisecond for each action. */
+const restMs = 150;
+
+export class Undo extends View {
+  override readonly isRead = true;
+  readonly #history = new ActionHistory();
+  readonly #marks = new Marks();
+  #fetchedFor: readonly unknown[] = [];
+  #isFetching = false;
+  #copy: Backup | undefined;
+
+  connectedCallback(): void {
+    document.addEventListener("visibilitychange", () => this.#save());
+  }
+
+  override draw(model: Model): void {
+    super.draw(model);
+    const { accepted, travel, playing, past, status, control } = model;
+    // The marks reveal what a script or another tab has done.
+    const changes = [accepted, playing ? travel.branch : travel, this.#marks.of(past).length, status];
+    if (this.#isFetching || same(changes, this.#fetchedFor)) return;
+    this.#fetchedFor = changes;
+    if (status === "open" && control) void this.#fetch(model);
+    else this.#save();
+  }
+
+  async #fetch({ stream = "", travel }: Model): Promise<void> {
+    this.#isFetching = true;
+    const scenario = await readBy(stream)("scenario");
+    const isCurrent = this.model?.travel.branch === travel.branch;
+    const actions = isCurrent ? this.#history.update(scenario, travel) : undefined;
+    if (scenario !== undefined && actions !== undefined) {
+      const [id, { branch = originalBranch }] = [ownSession(), travel];
+      const isWorthKeeping = id !== undefined && !isExported() && (actions > 0 || branch !== originalBranch);
+      this.#copy = isWorthKeeping ? { id, branch, actions, scenario, until: 0 } : undefined;
+      this.#save();
+      document.querySelector<Track>("pg-track")?.mark(this.#history.all);
+      this.again();
+    }
+    await new Promise((resolve) => setTimeout(resolve, restMs + this.#history.all.length));
+    this.#isFetching = false;
+    if (this.model !== undefined) this.draw(this.model);
+  }
+
+  #save(): void {
+    const [copy, model] = [this.#copy, this.model];
+    if (copy && model?.travel.branch === copy.branch) backUp({ ...copy, until: model.present });
+  }
+
+  protected override inputs({ shown, status, control, travel }: Model): readonly unknown[] {
+    return [this.#history.lastAt(shown), status, control, travel.branch];
+  }
+
+  protected override view(model: Model): TemplateResult {
+    const { words } = model;
+    const last = this.#history.lastAt(model.shown);
+    const label = words.first([`ui.undo.${last?.do}`], {}) ?? words.t("ui.undo.other");
+    const why = whyNot({ do: "undo" }, model) ?? (last ? undefined : words.t("ui.why.nothingDone"));
+    const title = why ?? (last && words.t("ui.undo.title", { what: deedName(last, words) }));
+    return html`
+      <button class="round" type="button" data-testid="undo" aria-label=${label} title=${title ?? nothing}
+        aria-disabled=${why === undefined ? nothing : "true"} @click=${() => this.do({ do: "undo" })}>${undoIcon}<span>${label}</span></button>
+      <div class="branched" role="status">${isBranched(model) ? this.#wayBack(model) : nothing}</div>
+    `;
+  }
+
+  #wayBack(model: Model): TemplateResult {
+    const { words } = model;
+    const { undone } = this.#history;
+    const press = (): void => {
+      this.do({ do: "switch", branch: originalBranch });
+      this.querySelector("button")?.focus(); // the pressed button is about to disappear
+    };
+    return html`
+      <span>${undone ? words.t("ui.undo.done", { what: deedName(undone, words) }) : words.t("ui.undo.branched")}</span>
+      <button class="chip small plain" type="button" @click=${press}>${words.t("ui.undo.original")}</button>
+    `;
+  }
+
+  protected override drawn(model: Model): void {
+    this.parentElement?.toggleAttribute("data-branched", isBranched(model));
+  }
+}
+
+function isBranched({ travel: { branch = originalBranch }, control }: Model): boolean {
+  return control && branch !== originalBranch;
+}
