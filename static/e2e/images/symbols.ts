@@ -38,7 +38,7 @@ export async function saveSymbols(studio: Studio): Promise<void> {
     ({ servers, messages }) => servers.every(({ commitIndex }) => commitIndex === 2) && messages.length === 0,
   );
   await closeUp("committed", '.log-tail[data-of="S4"]', 110, 42);
-  await closeUp("client", ".client", 110, 100);
+  await closeUp("client", "[data-client]", 110, 100);
 
   await session.act({ do: "cut", from: "S3", to: "S4", both: true });
   await closeUp("cut", '[data-cut="both"] .cut', 150, 56);
