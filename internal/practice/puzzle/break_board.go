@@ -60,6 +60,8 @@ type board struct {
 	// saved is the server whose disk write finished last.
 	saved      raft.NodeID
 	operations []ClientCall
+	// learned has the value that each server of Paxos last saw chosen.
+	learned [sim.MaxServers + 1]string
 	// inherited is the number of violations in the setup, which aren't the learner's doing.
 	inherited int
 	// healed is set once the cluster has run by itself, and stuck if it then committed nothing.
@@ -94,6 +96,8 @@ func newBoard(ctx context.Context, f *bug, buggy bool, setup []string, w words) 
 
 func (b *board) record(e *sim.Event) {
 	switch e.Kind {
+	case sim.Chosen:
+		b.learned[e.Server] = commandIn(e.Paxos.Entry.Data).Value
 	case sim.Persisted:
 		b.saved = e.Server
 	case sim.Invoked, sim.Returned:
@@ -359,6 +363,11 @@ func (b *board) seat(id raft.NodeID) Seat {
 		seat.Log = append(seat.Log, int(e.Term))
 		if b.bug.showsClients() || b.bug.isPaxos() {
 			seat.Values = append(seat.Values, commandIn(e.Data).Value)
+		}
+	}
+	if b.bug.isPaxos() && s.CommitIndex > 0 {
+		if seat.Chosen = b.learned[id]; seat.Chosen != seat.Values[0] {
+			seat.CommitIndex = 0
 		}
 	}
 	if b.bug.changesVoters() {

@@ -215,6 +215,14 @@ func TestChangesDoOnlyWhatTheyShow(t *testing.T) {
 	}
 }
 
+func TestAnAcceptedValueIsNotShownAsChosen(t *testing.T) {
+	_, at := script(t, puzzle.Sandbox{Bug: "promise-hides-value"}, "timeout S1, Prepare S1 S2, Promise S2 S1, write S1, Accept S1 S2, "+
+		"Accepted S2 S1, timeout S3, Prepare S3 S2, Promise S2 S3, write S3, Accept S3 S1")
+	if s := at.Servers[0]; s.Chosen != "1" || s.Values[0] != "2" || s.CommitIndex != 0 {
+		t.Errorf("S1 saw 1 chosen and then accepted 2, but is shown as %+v", s)
+	}
+}
+
 func TestGivingUpShowsTheSolution(t *testing.T) {
 	e := sample(t, kindNamed("break-it-v3"), 1)[0]
 	mark := markOf(t, e, puzzle.Sequence{GaveUp: true})

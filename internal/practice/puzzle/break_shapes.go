@@ -56,6 +56,8 @@ type Seat struct {
 	CommitIndex int           `json:"commitIndex"`
 	// Values has the value that each entry writes, if the bug is about clients or Paxos.
 	Values []string `json:"values,omitempty"`
+	// Chosen is the value that a proposer has learned. CommitIndex is 1 while that is also the value it has accepted.
+	Chosen string `json:"chosen,omitempty"`
 	// Voters and OldVoters are the server's configuration, if the bug is about changing it.
 	Voters    []raft.NodeID `json:"voters,omitempty"`
 	OldVoters []raft.NodeID `json:"oldVoters,omitempty"`

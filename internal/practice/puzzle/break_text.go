@@ -105,8 +105,8 @@ func (p Position) labels(w words) map[string]string {
 		switch {
 		case len(s.Votes) > 0:
 			facts = append(facts, w.text(own+"state.votes", "n", len(s.Votes)))
-		case p.Paxos && s.CommitIndex > 0:
-			facts = append(facts, w.text("break.paxos.state.chosen"))
+		case s.Chosen != "":
+			facts = append(facts, w.text("break.paxos.state.chosen", "value", s.Chosen))
 		case s.VotedFor != raft.None && s.Role != "leader":
 			facts = append(facts, w.text("break.state.voted", "server", s.VotedFor))
 		}
@@ -200,7 +200,7 @@ func paxosEffect(m Envelope, before, after Seat) string {
 		return "paxos.step.adopts"
 	case wins:
 		return "paxos.step.wins"
-	case after.CommitIndex > before.CommitIndex:
+	case after.Chosen != before.Chosen:
 		return "paxos.step.chooses"
 	case m.Type == "Prepare" && m.Term > before.Term:
 		return "paxos.step.promises"

@@ -228,9 +228,10 @@ func (ev *evidence) look(c *sim.Cluster) {
 	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
 		s, _ := c.StatusOf(id)
 		if c.Config().Algorithm == sim.MultiPaxos {
-			if s.CommitIndex > 0 {
+			if int(s.CommitIndex) > ev.applied[id] { // a value that the server accepts later isn't one that it has learned
 				ev.chosen[valueIn(s.Log[0].Data)] = true
 			}
+			ev.applied[id] = int(s.CommitIndex)
 			continue
 		}
 		var log []entry
