@@ -162,7 +162,7 @@ test("a branch starts where the page looks, is named by what is done first, and 
   await v.press("Home", "End", "ArrowLeft");
   await v.frame();
   assert.ok((await v.now()) < now && (await v.now()) > there - 1, "the instants before are known");
-  assert.deepEqual(asked, [], "nothing had to be fetched");
+  assert.deepEqual(asked.filter((url) => !url.endsWith("/scenario")), [], "only the list of actions had to be fetched");
 });
 
 test("the time bar marks an action, undoes it by name, and leads back to the original run", async ({ still }) => {
