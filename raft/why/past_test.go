@@ -292,7 +292,7 @@ func TestLongCatchUp(t *testing.T) {
 		500 "workload","clients":9,"rate":200
 		30000 "workload","clients":0
 		34000 "restart","server":"S2"`, 34500)
-	s.follow(s.ask(why.Query{Question: why.Behind, Server: 2}, "limits"))
+	s.follow(s.ask(why.Query{Question: why.Behind, Server: 2}, "batch limit is 1"))
 	if a := s.ask(why.Query{Question: why.Behind, Server: 2}); a.Code != "current" {
 		t.Errorf("after following the advice: %s", a.Code)
 	}
@@ -351,7 +351,7 @@ func TestTimeoutBelowRoundTrip(t *testing.T) {
 		500 "network","latency":200000,"jitter":50000
 		600 "crash","server":"S1"`, 5000)
 	a := s.ask(why.Query{Question: why.Leader}, "round trip takes about 450 ms", "150 ms to 300 ms", "use election timeouts of 1 s to 2 s")
-	longer := a.Claims[len(a.Claims)-1]
+	longer := a.Claims[slices.IndexFunc(a.Claims, func(c why.Claim) bool { return c.Code == "timing" })]
 	s.do(longer.Remedies[0].Action)
 	if s.runUntil(s.c.Now() + longer.In); !why.HasLeader(s.c) {
 		t.Error("longer timeouts don't help")

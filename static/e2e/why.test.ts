@@ -57,7 +57,7 @@ test("asked why there is no leader, the page says it, leads to what else is aske
   await asksForLeader(v);
   assert.match(await answered(v, "blocked"), /3 of 5 votes/);
   const down = v.dialog.locator('.obstacles [data-code="down"]');
-  assert.match(await v.dialog.locator(".cause").innerText(), /^S1, S2 and S3 are down/);
+  assert.match(await v.dialog.locator(".cause").innerText(), /^The cluster has had no working leader for .+\. S1, S2 and S3 are down/);
   assert.equal(await down.locator(".row").getByRole("button").count(), 3);
   await v.dialog.locator("summary").click();
   assert.equal(await v.dialog.locator(".reach li").count(), 5);
@@ -234,6 +234,8 @@ test("a write that waits says in the inspector who lacks its entry, and does wha
   await waits.waitFor({ state: "detached" });
   await v.page.locator(".operations .ask").click();
   assert.match(await answered(v, "answered"), /took effect/);
+  const lesson = await v.dialog.getByRole("link", { name: words("ui.whyNot.lesson") }).first().getAttribute("href");
+  assert.ok((await fetch(new URL(lesson ?? "/missing", v.page.url()))).ok, "why it is safe links to a lesson");
 });
 
 test("a step that is awaited can be taken right away", async ({ still }) => {

@@ -21,7 +21,7 @@ func (p *Printer) Answer(a *why.Answer) string {
 	sentences := []string{s.Lead, s.Rule, s.Advice}
 	for i := range a.Claims {
 		if c := &a.Claims[i]; !c.Obstacle {
-			if text := p.Of(a.Algorithm).Claim(c); !slices.Contains(sentences[:2], text) && !strings.Contains(s.Advice, text) {
+			if text := p.Of(a.Algorithm).Claim(c); !strings.Contains(s.Lead+s.Rule+s.Advice, text) {
 				sentences = append(sentences, text)
 			}
 		}
@@ -52,7 +52,8 @@ func (p *Printer) Claim(c *why.Claim) string {
 			sooner.In = max(c.In-g.Span, 0)
 			c, fields["in"] = &sooner, (sooner.In+999)/1000*1000
 		}
-		fields["goal"], fields["notGoal"] = p.fill("why.goal."+g.Code, own), p.fill("why.goal."+g.Code+".not", own)
+		goal := p.variant("why.goal."+g.Code, &why.Claim{Facts: g.Facts})
+		fields["goal"], fields["notGoal"] = p.fill(goal, own), p.fill(goal+".not", own)
 		if c.Code == "overwritten" || c.Code == "givesUp" {
 			fields["entry"], fields["client"] = own["entry"], own["client"]
 		}
@@ -222,7 +223,9 @@ func (p *Printer) Remedy(r *why.Remedy) string {
 		{"own", r.Server != raft.None},
 		{"lease", r.LeaderLease != nil},
 		{"snapshots", r.SnapshotEvery != nil},
-		{"limits", r.MaxInFlight != nil},
+		{"maxBatch", r.MaxBatch != nil},
+		{"maxInFlight", r.MaxInFlight != nil},
+		{"snapshotChunk", r.SnapshotChunk != nil},
 		{"preVote", r.PreVote != nil},
 		{"quorum", r.CheckQuorum != nil},
 		{"heartbeat", r.Heartbeat != nil},

@@ -13,7 +13,7 @@ import (
 
 // Summary is the short form of an answer. Every part but Lead may be empty.
 type Summary struct {
-	Lead   string `json:"lead"`             // the cause, in one sentence
+	Lead   string `json:"lead"`             // the outcome and its cause
 	Rule   string `json:"rule,omitempty"`   // the rule that connects the cause to the effect
 	Advice string `json:"advice,omitempty"` // what to do, or what happens next
 	Tested string `json:"tested,omitempty"` // how the cause was confirmed; it belongs with the details
@@ -49,8 +49,20 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 		}
 		s.Tested = p.T(key, A("from", p.moment(r.From)), A("runs", r.Runs))
 	}
-	s.Lead, s.Advice = spaced(s.Lead), spaced(s.Advice)
+	s.Lead = p.sentences(p.claims(a, "fate", "overwrote", "outage", "rivals"), spaced(s.Lead))
+	s.Rule = p.sentences(p.claims(a, "catchingUp", "reinstalls"), s.Rule, p.claims(a, "safe"))
+	s.Advice = p.sentences(spaced(s.Advice), p.claims(a, "rebuild"))
 	return s
+}
+
+// claims returns the text of an answer's claims with these codes.
+func (p *Printer) claims(a *why.Answer, codes ...string) (text string) {
+	for i := range a.Claims {
+		if c := &a.Claims[i]; slices.Contains(codes, c.Code) {
+			text = p.sentences(text, p.Claim(c))
+		}
+	}
+	return text
 }
 
 var unspaced = regexp.MustCompile(`(\p{Han})([A-Z])`)

@@ -96,6 +96,8 @@ func (p *present) blames(a *answer) (wrong []string) {
 		return wrong
 	case a.Principle != nil && a.Principle.Reason != "broken" && slices.Contains(p.state.Broken, a.Principle.Rule):
 		return append(wrong, "the rule that it quotes is turned off")
+	case a.Principle != nil && !p.fitsPrinciple(a.Principle):
+		return append(wrong, "the numbers in the rule are wrong")
 	case a.Lead.Kind != "outcome":
 		if !slices.ContainsFunc(a.Claims, func(c claim) bool { return c.Code == a.Lead.Code && c.Kind == a.Lead.Kind }) && !p.holds(a, a.Lead) {
 			wrong = append(wrong, "the lead is false")
@@ -174,7 +176,7 @@ func (c *culprit) shows(cluster *sim.Cluster, place *claim) bool {
 	case "timing", "equal", "narrow":
 		return cfg.ElectionTimeout == [2]raft.Micros{c.Span, c.Longest} && cfg.Heartbeat == c.Heartbeat || !single
 	case "limits":
-		return cfg.SnapshotChunk+cfg.MaxEntriesPerAppend+cfg.MaxInFlight > 0
+		return c.isLimitOf(&cfg) || !single && new(facts).isLimitOf(&cfg)
 	case "overtaken":
 		return uint64(cfg.SnapshotEvery) == c.Count
 	case "clientTimeout":

@@ -164,7 +164,7 @@ func (p *present) holds(a *answer, c *claim) bool {
 	case "tested":
 		return c.Reason == "unreduced" || p.minimal(a, c)
 	case "rule":
-		return !slices.Contains(p.state.Broken, c.Rule)
+		return !slices.Contains(p.state.Broken, c.Rule) && (c.Code != "safe" || len(p.state.Broken)+len(p.Violations()) == 0)
 	case "advice":
 		if c.Code == "moveLeader" {
 			return p.speedsUp(c)

@@ -193,6 +193,14 @@ func TestCheckerCatchesLies(t *testing.T) {
 			c.Code = "unrecoverable"
 			return fits
 		},
+		"an outage that is 1 µs longer": func(_ *scenario, _ *why.Answer, c *why.Claim) bool {
+			c.Span++
+			return c.Code == "outage" && c.Reason == ""
+		},
+		"a committed write called pending": func(_ *scenario, _ *why.Answer, c *why.Claim) bool {
+			c.Reason = "pending"
+			return c.Code == "fate" && c.Index > 0
+		},
 		"a frozen server called crashed": func(_ *scenario, _ *why.Answer, c *why.Claim) bool {
 			fits := c.Code == "frozen"
 			c.Code = "down"

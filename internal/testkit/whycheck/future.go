@@ -66,6 +66,8 @@ func (r *Run) happens(c *claim) bool {
 		return !within().has(func(e *event) bool { return e.becomes(raft.Leader) }) && within().count(campaigns) == c.Count
 	case "disturbs":
 		return within().count(func(e *event) bool { return campaigns(e) && e.server == c.Server }) == c.Count
+	case "reinstalls":
+		return within().count(func(e *event) bool { return e.is(sim.Installed, c.Server) }) == c.Count
 	case "observed":
 		return within().count(campaigns) == c.Count && within().count(func(e *event) bool { return e.kind == sim.Lost && e.reason != "stopped" }) == c.Lost
 	case "timer":
@@ -172,6 +174,7 @@ type pursuit struct {
 	seen     bool // an event has shown the goal
 	spoiled  bool // an event has ruled it out
 	terms    [sim.MaxServers + 1]term
+	commits  log // for a goal that moves
 }
 
 // term is a server's uninterrupted time as leader.
@@ -250,10 +253,22 @@ func (p *pursuit) observe(e *sim.Event) {
 			stored := event{kind: e.Kind, details: detailsOf(e)}
 			seen = stores(&stored) && stored.entry(p.Index) != nil
 		}
+	case sim.Committed:
+		if p.Reason == "moving" {
+			p.commits.record(e)
+			seen = p.closesGap(e, e.Fact.Index)
+		}
+	case sim.Loaded:
+		seen = p.Reason == "moving" && p.closesGap(e, e.Snapshot.Index)
 	case sim.Truncated:
 		seen = p.Code == "settle" && e.Server == p.Server && e.Fact.Index <= p.Index
 	}
 	p.seen = p.seen || seen && !p.spoiled
+}
+
+// closesGap reports whether the goal's server, on reaching an index, lacks only the most recent commits.
+func (p *pursuit) closesGap(e *sim.Event, index raft.Index) bool {
+	return e.Server == p.Server && index >= p.Index && !p.commits.has(func(c *event) bool { return c.Index > index && e.At-c.at >= p.Longest })
 }
 
 // met evaluates the goals that are about the state. It moves next forward if the goal may be met before then.
@@ -267,7 +282,7 @@ func (p *pursuit) met(next *raft.Micros) bool {
 		if at := slices.IndexFunc(s.Log, func(e raft.Entry) bool { return e.Index == p.Index }); p.LogTerm != 0 && at >= 0 && !p.matches(&s.Log[at], &p.facts) {
 			return false // the goal is about one entry, not about its index
 		}
-		return up && (s.CommitIndex >= p.Index || p.Code == "settle" && lastIndex(&s) < p.Index)
+		return up && p.Reason != "moving" && (s.CommitIndex >= p.Index || p.Code == "settle" && lastIndex(&s) < p.Index)
 	case "voter":
 		s, _ := c.StatusOf(p.Server)
 		return talk(c, p.Server, p.Server) && s.Campaigns

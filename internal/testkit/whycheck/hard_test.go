@@ -62,6 +62,8 @@ func TestHardRuns(t *testing.T) {
 		"the slow entry is the membership change itself":  31000225,
 		"a duplicate of a read arrives after the reply":   47000107,
 		"a leader commits before it knows of a majority":  58000274,
+		"a wipe only matters in one unlucky replay":       73000147,
+		"the replay's leaders never get to commit":        73000276,
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScenario(t, seed, 0)

@@ -48,6 +48,11 @@ func TestCheckerCatchesWrongCauses(t *testing.T) {
 			{"at":450000,"do":"crash","server":"S1"},{"at":451000,"do":"healAll"},{"at":1900000,"do":"restart","server":"S1"}`
 	)
 	slow := why.Query{Question: why.Slow, Operation: 1}
+	miscount := func(code string) func(*why.Answer) {
+		return func(a *why.Answer) {
+			a.Claims[slices.IndexFunc(a.Claims, func(c why.Claim) bool { return c.Code == code })].Count++
+		}
+	}
 	withoutDrift := func(a *why.Answer) {
 		a.Replay.Actions = slices.DeleteFunc(a.Replay.Actions, func(action sim.Action) bool { return action.Do == "drift" })
 		a.Replay.Took = 0
@@ -76,6 +81,10 @@ func TestCheckerCatchesWrongCauses(t *testing.T) {
 			stalls := why.Claim{Kind: why.Future, Code: "stalls", Facts: why.Facts{Span: 5_000_000}, Goal: &why.Goal{Code: "leader", Facts: why.Facts{Span: 600_000}}}
 			a.Claims = append(a.Claims, stalls)
 		}, "stalls"},
+		{"a wrong number of copies", slowDisks + `,{"at":600000,"do":"write","key":"x","value":"1","to":"S1"},
+			{"at":1700000,"do":"disk","server":"S2","write":1000,"flush":true}`, why.Query{Question: why.Write, Operation: 1}, miscount("skipped"), "skipped"},
+		{"a wrong cost of a forced recovery", `{"at":500000,"do":"crash","server":"S1"},{"at":500000,"do":"crash","server":"S2"}`,
+			why.Query{Question: why.Leader}, miscount("rebuild"), "rebuild"},
 		{"a wrongly marked entry called committed", wrongMark, why.Query{Question: why.Gone, Server: 1, Index: 2}, func(a *why.Answer) {
 			a.Claims[slices.IndexFunc(a.Claims, func(c why.Claim) bool { return c.Code == "marked" })].Code = "committed"
 		}, "past committed"},

@@ -26,6 +26,7 @@ func (r *Run) mechanism(c *claim, first, last *event) (holds, known bool) {
 		}), true
 	case "skipped":
 		return last.is(sim.Applied, c.Server) && last.reason == "again" && last.Entries[0].Index == c.Index && carries(&last.Entries[0], o) &&
+			uint64(r.copies(o, "again")) == c.Count &&
 			r.past.has(func(e *event) bool {
 				return e.kind == sim.Applied && e.entry(c.PeerIndex) != nil && carries(&e.Entries[0], o)
 			}), true

@@ -35,7 +35,7 @@ func (p *present) came(c *claim) bool {
 		return p.server(c.Server).leads() && p.server(c.Server).last() >= c.Index &&
 			!p.pursue(&goal{Code: "catchUp", facts: c.facts}, nil, 1_000_000, timing{}).reached
 	case "leaderChange":
-		return at(func(e *event) bool {
+		return (c.Peer == raft.None || p.replaced(c)) && at(func(e *event) bool {
 			return e.server == c.Server && (e.stepsDown() || e.kind == sim.Crashed || e.kind == sim.Frozen) || e.becomes(raft.Leader)
 		})
 	case "churn":
@@ -54,7 +54,7 @@ func (p *present) came(c *claim) bool {
 	case "staleRead":
 		return p.missedCommit(o)
 	case "repeated":
-		return p.effects(o) > 1
+		return c.Count > 1 && uint64(p.copies(o, "")) == c.Count
 	case "lagging":
 		return c.At != 0 || !p.none(func(s server) bool { return max(s.last(), s.CommitIndex) > p.server(c.Server).CommitIndex }) || !p.server(c.Server).runs()
 	case "slowCommit":
@@ -74,6 +74,18 @@ func (p *present) came(c *claim) bool {
 		return p.disagrees(c.Index)
 	}
 	return false
+}
+
+// replaced reports whether a leader's successor won a higher term, or won after that leader had stopped.
+func (r *Run) replaced(c *claim) bool {
+	won := r.past.first(func(e *event) bool { return e.at >= c.At && e.server == c.Peer && e.becomes(raft.Leader) })
+	if won == nil {
+		return false
+	}
+	old := r.past.before(won).last(func(e *event) bool {
+		return e.is(sim.RoleChanged, c.Server) || e.is(sim.Crashed, c.Server) || e.is(sim.Frozen, c.Server)
+	})
+	return old != nil && (!old.becomes(raft.Leader) || old.Term < won.Term)
 }
 
 // isSupported reports whether a majority is in touch with a leader, hasn't moved on to a later term, and matches.
@@ -113,11 +125,11 @@ func (r *Run) missedCommit(o *sim.Operation) bool {
 	return o.Outcome == sim.OutcomeOK && r.past.has(func(e *event) bool { return e.at <= o.Invoked && r.marksCommitted(e) && e.Entries[0].Index > o.Index })
 }
 
-// effects counts the entries by which an operation took effect.
-func (r *Run) effects(o *sim.Operation) int64 {
+// copies counts an operation's entries that were applied with a result: "" if they took effect, "again" if they were skipped.
+func (r *Run) copies(o *sim.Operation, result string) int64 {
 	indexes := map[raft.Index]bool{}
 	for _, e := range r.past {
-		if e.kind == sim.Applied && e.reason == "" && carries(&e.Entries[0], o) {
+		if e.kind == sim.Applied && e.reason == result && carries(&e.Entries[0], o) {
 			indexes[e.Entries[0].Index] = true
 		}
 	}
@@ -216,6 +228,16 @@ func (m *measure) of(r *Run) (n int64, ok bool) {
 	case "wrongCommit":
 		return size(r.markedWrongly(c.Server, c.Index)), true
 	case "lostEntry", "abandoned":
+		if c.Reason == "truncated" && !r.paxos { // it makes no difference when the entry is overwritten
+			overwrites := func(e *event) bool {
+				return e.is(sim.Truncated, c.Server) && e.Index <= c.Index && c.Index <= e.OwnIndex
+			}
+			since := m.from
+			if stored := m.real.past.last(func(e *event) bool { return e.at < at && e.server == c.Server && stores(e) && e.entry(c.Index) != nil }); stored != nil {
+				since = stored.at + 1
+			}
+			return size(between(since, m.until, overwrites) > 0), true
+		}
 		return between(at, at, func(e *event) bool {
 			return e.kind == sim.Forced || e.server == c.Server && (e.kind == sim.Wiped || e.kind == sim.Installed || stores(e) && e.entry(c.Index) != nil ||
 				(e.kind == sim.Truncated || e.kind == sim.Crashed) && e.Index <= c.Index && r.past.before(e).has(func(s *event) bool { return s.server == c.Server && stores(s) && s.entry(c.Index) != nil }))
@@ -246,7 +268,7 @@ func (m *measure) ofOperation(r *Run) (int64, bool) {
 	case "staleRead":
 		return size(r.missedCommit(o)), true
 	case "repeated":
-		return r.effects(o), true
+		return r.copies(o, ""), true
 	}
 	if o.Outcome == "" {
 		if e := r.until(o.Invoked + patience/10).first(func(e *event) bool { return e.kind == sim.Returned && e.operation.ID == o.ID }); e != nil {

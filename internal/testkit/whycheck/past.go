@@ -184,6 +184,9 @@ func (r *Run) marksCommitted(e *event) bool {
 
 func (r *Run) removed(c *claim, e *event) bool {
 	had := r.past.before(e).has(func(s *event) bool { return s.server == c.Server && stores(s) && r.matches(s.entry(c.Index), &c.facts) })
+	if start := r.Config().Start; start != nil && int(c.Server) <= len(start.Servers) {
+		had = had || slices.ContainsFunc(start.Servers[c.Server-1].Log, func(own raft.Entry) bool { return r.matches(&own, &c.facts) })
+	}
 	if !had || e.server != c.Server {
 		return false
 	}
@@ -238,6 +241,8 @@ func (r *Run) happenedToOperation(c *claim, first, last *event) bool {
 			return applies(last) && last.reason == "" && last.Entries[0].Index == c.Index && o.Outcome == sim.OutcomeUnknown && c.Span == last.at-o.Returned
 		}
 		return applies(last) && last.server == c.Server && last.Entries[0].Index == c.Index && last.reason == c.Reason
+	case "overwrote":
+		return r.overwrote(c, o, first, last)
 	case "notApplied":
 		return !r.past.has(applies)
 	case "fresh", "stale", "lagging":

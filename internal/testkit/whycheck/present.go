@@ -170,6 +170,19 @@ func (p *present) roles(c *claim, s, peer server) (holds, known bool) {
 			})
 	case "deposed":
 		holds = s.leads() && peer.leads() && s.CurrentTerm == c.Term && peer.CurrentTerm == c.PeerTerm && c.PeerTerm > c.Term
+	case "catchingUp":
+		lacks := func(other server) bool { return other.last() < s.CommitIndex }
+		holds = s.leads() && c.Have < c.Needed && p.each(c.Servers, lacks) && tallied(c, conf, func(id raft.NodeID) bool {
+			return talk(p.Cluster, c.Server, id) && p.server(id).CurrentTerm <= s.CurrentTerm && !lacks(p.server(id))
+		})
+	case "fate":
+		holds = p.hasFate(c)
+	case "outage":
+		holds = p.hasOutage(c)
+	case "rivals":
+		holds = len(c.Servers) > 1 && p.each(c.Servers, func(s server) bool { return s.leads() && s.CurrentTerm == c.Term })
+	case "rebuild":
+		holds = p.canRebuild(c)
 	case "transferring":
 		holds = s.Transfer == c.Peer
 	case "noLeader":
@@ -330,7 +343,7 @@ func (p *present) settings(c *claim, _, _ server) (holds, known bool) {
 	case "own":
 		holds = p.each(c.Servers, func(s server) bool { return s.Options != nil })
 	case "limits":
-		holds = cfg.SnapshotChunk+cfg.MaxEntriesPerAppend+cfg.MaxInFlight > 0
+		holds = c.isLimitOf(&cfg)
 	case "overtaken":
 		holds = uint64(cfg.SnapshotEvery) == c.Count
 	case "rule":
@@ -349,4 +362,12 @@ func (p *present) settings(c *claim, _, _ server) (holds, known bool) {
 		return false, false
 	}
 	return holds, true
+}
+
+func (f *facts) isLimitOf(cfg *sim.Config) bool {
+	limits := map[string]int{"maxBatch": cfg.MaxEntriesPerAppend, "maxInFlight": cfg.MaxInFlight, "snapshotChunk": cfg.SnapshotChunk}
+	if f.Reason == "" {
+		return cfg.SnapshotChunk+cfg.MaxEntriesPerAppend+cfg.MaxInFlight > 0
+	}
+	return f.Count > 0 && uint64(limits[f.Reason]) == f.Count
 }

@@ -140,3 +140,20 @@ func (p *present) isUnrecoverable(c *claim) bool {
 		return s.compacted() >= c.Index || s.entry(c.Index) != nil && (c.LogTerm == 0 || p.matches(s.entry(c.Index), &c.facts))
 	})
 }
+
+// canRebuild verifies that a majority has stopped, that a forced recovery ends the outage, and how many entries it loses.
+func (p *present) canRebuild(c *claim) bool {
+	s := p.server(c.Server)
+	if !s.runs() || isMajority(s.node.Conf, func(id raft.NodeID) bool { return p.server(id).runs() }) {
+		return false
+	}
+	force, lost := command{sim.Action{Do: "force", Server: c.Server, Lose: true}}, uint64(0)
+	if give(p.Clone(func(e *sim.Event) {
+		if e.Kind == sim.Forced {
+			lost = uint64(e.Lost)
+		}
+	}), force) != nil {
+		return c.Reason == "unsupported"
+	}
+	return c.Reason == "" && lost == c.Count && p.pursue(&goal{Code: "leader"}, []command{force}, p.longRun(), timing{}).reached
+}

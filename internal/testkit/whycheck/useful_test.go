@@ -142,8 +142,8 @@ func (s score) String() string {
 	return fmt.Sprintf("%5d of %5d  %5.1f%%", s.hits, s.asked, 100*float64(s.hits)/float64(max(s.asked, 1)))
 }
 
-// TestAnswersNameThePlantedCause reads the first sentence of each answer as a user would. It must name the cause that
-// was planted, and not the other fault. The checker also verifies every claim.
+// TestAnswersNameThePlantedCause reads the first sentence after each answer's result, as a user would. It must name the
+// cause that was planted, and not the other fault. The checker also verifies every claim.
 func TestAnswersNameThePlantedCause(t *testing.T) {
 	scores, english := map[string]score{}, i18n.For(i18n.English)
 	var lengths []int
@@ -166,7 +166,7 @@ func TestAnswersNameThePlantedCause(t *testing.T) {
 				t.Errorf("%v %s %v\n%s", problems, badText(&a), err, describe())
 			}
 		}
-		first := firstSentence(text)
+		first := firstSentence(english.Summary(&why.Answer{Question: a.Question, Algorithm: a.Algorithm, Lead: a.Lead, Causes: a.Causes, Path: a.Path}).Lead)
 		hit := q.planted.names(first) && !q.unrelated.names(first)
 		kind := "cause: " + q.kind
 		if s := scores[kind]; !hit && s.asked-s.hits < *misses {

@@ -21,6 +21,9 @@ func Find(v *view.View, a *answer.Answer, s *Symptom) *Symptom {
 	if s.subject != nil && a.Path == nil {
 		a.Path = Trace(v, *s.subject, s.Since)
 	}
+	if s.Outcome.Code == "lagging" && s.Outcome.At == 0 && a.Path != nil && a.Path.Done {
+		a.Path = nil // it's the path of an earlier catch-up
+	}
 	w := &rewinder{v: v, moments: map[raft.Micros]history.Checkpoint{}, allowed: v.Limit}
 	if s = blame(v, a, s, w); len(a.Causes) > 0 {
 		a.Lead = &s.Outcome
@@ -109,7 +112,7 @@ func standingFaults(v *view.View, a *answer.Answer) (standing []answer.Culprit, 
 		case c.Kind != answer.Cause, c.Goal.Code == answer.GoalLease, c.RoundTrip != 0 && !c.Obstacle:
 		case faults.TraitsOf(code).Plain:
 			fault := answer.Culprit{Code: code, Facts: c.Facts}
-			if fault.Reason = ""; code == "waitsForDisk" {
+			if code == "waitsForDisk" {
 				fault.Code, fault.Key, fault.Reason = "option", "waitForDisk", "on"
 			}
 			if len(c.Events) > 0 {

@@ -14,7 +14,7 @@ func (q *inquiry) each(among []*faults.Suspect) finding {
 	var sure, unsure []finding
 	var passed []*faults.Suspect
 	judge := func(f finding) {
-		if !f.gone {
+		if !f.gone || !q.passesControl(f) {
 			return
 		}
 		if passed = append(passed, f.without...); q.undermines(f.without[0]) || q.wait && q.share(f.without[0]) > mainShare || q.reliable(f.without) {
@@ -125,11 +125,31 @@ func (q *inquiry) together(among []*faults.Suspect) finding {
 		f = q.dropKinds(f, q.loose)
 	}
 	f = q.dropPreempted(q.dropMasked(f))
+	q.allowed += lastTestWork * int(countIf(f.gone))
 	doubtful := len(f.without) == 1 || q.Outcome.Code == "churn" || slices.ContainsFunc(f.without, func(s *faults.Suspect) bool { return !q.isNear(s) })
-	if !f.gone || doubtful && !q.reliable(f.without) {
+	if !f.gone || doubtful && !q.reliable(f.without) || !q.passesControl(f) || !q.needsEachKind(f) {
 		return finding{}
 	}
 	return f
+}
+
+// needsEachKind is the control for the members of a set. Putting back any one kind of suspect must bring the symptom back in
+// at least half of the replays. One failed replay keeps a suspect in the set, but that may have been luck.
+func (q *inquiry) needsEachKind(f finding) bool {
+	for i, s := range f.without {
+		rest := slices.DeleteFunc(slices.Clone(f.without), s.Joins)
+		if len(rest) == 0 || slices.IndexFunc(f.without, s.Joins) != i {
+			continue
+		}
+		for variant, returned := 0, 0; 2*returned < luckyReplays; variant++ {
+			size, _, ok := q.replay(rest, f.From, variant, q.strict)
+			if !ok || variant == luckyReplays {
+				return false
+			}
+			returned += int(countIf(size > q.strict))
+		}
+	}
+	return true
 }
 
 // dropMasked drops the suspects that only matter once the others are gone, and even then cause a clearly shorter wait.

@@ -18,7 +18,8 @@ import (
 //
 // Leaving anything out also shifts the random numbers, so a symptom can vanish by luck. Two things guard against
 // that. It must vanish in several replays with different random numbers. And as a control, the same replays are run
-// with the suspect left in: unless the symptom returns in all of those, the suspect needs other evidence.
+// with the suspect left in. The symptom must return in some of those, and unless it returns in all, the suspect needs
+// other evidence too.
 type inquiry struct {
 	*rewinder
 	*Symptom
@@ -42,6 +43,7 @@ type finding struct {
 	answer.Replay
 	gone  bool
 	sizes []int64
+	bound int64 // the largest size that counted as gone
 }
 
 // investigate returns the causes of a symptom, the most important first, and the replay without them. If the
@@ -167,6 +169,10 @@ func (q *inquiry) replay(without []*faults.Suspect, fork raft.Micros, variant in
 		return 0, shown, false
 	}
 	defer q.v.Copy.Forget()
+	if all := q.allowed; len(without) > 0 {
+		q.allowed = min(all, q.v.Work+replayWork)
+		defer func() { q.allowed, q.unfinished = all, q.unfinished || r.cutShort }()
+	}
 	shown.Config, size = cfg, q.measure(r, limit)
 	if variant == 0 && size <= limit && len(without) > 0 {
 		r.see = nil
@@ -192,7 +198,7 @@ func (q *inquiry) convinces(without []*faults.Suspect, fork raft.Micros) bool {
 // test replays the run without some suspects. The symptom must be gone from the first replay, which is the one that
 // the reader can open. One of the others may have it back by chance, at the price of two more.
 func (q *inquiry) test(without []*faults.Suspect, runs int, bound int64) finding {
-	f, fork := finding{without: without}, q.forkOf(without)
+	f, fork := finding{without: without, bound: bound}, q.forkOf(without)
 	for variant := 0; variant < runs; variant++ {
 		size, shown, ok := q.replay(without, fork, variant, bound)
 		switch {
@@ -227,14 +233,32 @@ func (q *inquiry) control(without []*faults.Suspect, runs int, limit int64) []in
 	return q.controls[key][:runs]
 }
 
+// passesControl reports whether other timings confirm a finding: they must have the symptom with the suspects and lack it
+// without them more often than it has recurred. Otherwise any change to the run would pass for a cause.
+func (q *inquiry) passesControl(f finding) bool {
+	bound, confirmed := f.bound, 0
+	for variant := 1; variant <= maxControls && confirmed <= f.Recurred; variant++ {
+		with := q.control(f.without, variant, bound)
+		switch {
+		case with == nil:
+			return false
+		case with[variant-1] <= bound:
+		case variant < len(f.sizes):
+			confirmed += int(countIf(f.sizes[variant] <= bound))
+		default:
+			if size, _, ok := q.replay(f.without, f.From, variant, bound); !ok || size > bound {
+				return false
+			}
+			confirmed++
+		}
+	}
+	return confirmed > f.Recurred
+}
+
 // reliable reports whether the symptom returns in every control.
 func (q *inquiry) reliable(without []*faults.Suspect) bool {
-	limit := q.actual
-	if q.wait { // the rest of a long wait would only use up the work
-		limit = q.bound
-	}
 	for runs := 1; runs < replays; runs++ {
-		if sizes := q.control(without, runs, limit); sizes == nil || sizes[runs-1] <= q.bound {
+		if sizes := q.control(without, runs, q.bound); sizes == nil || sizes[runs-1] <= q.bound {
 			return false
 		}
 	}

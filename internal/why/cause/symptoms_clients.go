@@ -131,10 +131,13 @@ func staleSymptom(v *view.View, s *Symptom, o *history.Operation, code string) *
 	return s
 }
 
-// repeatSymptom is a command that took effect twice.
+// repeatSymptom is a command that took effect more than once.
 func repeatSymptom(v *view.View, s *Symptom, o *history.Operation) *Symptom {
 	f := o.Facts()
 	f.At = o.Effects[1].Event.At
+	for _, e := range o.Effects {
+		f.Count += uint64(countIf(e.Outcome == ""))
+	}
 	s.Outcome, s.Until, s.Unsafe = outcomeOf("repeated", f), max(s.Until, f.At), true
 	s.measure = func(r *rerun, _ int64) int64 {
 		var found *sim.Operation

@@ -267,11 +267,14 @@ func lossSymptom(v *view.View, a *answer.Answer) *Symptom {
 	if found && c != nil {
 		s.Unsafe, s.otherwise = true, conflictSymptom(v, index)
 	}
-	end := at
+	end, decided := at, at
 	if created, ok := v.History.Created[history.Position{Index: index, Term: a.LogTerm}]; a.Code == "crashed" || a.Code == "wiped" {
 		s.involved = []raft.NodeID{id}
-	} else if ok {
-		s.Since, s.from, end = created.Event.At, min(created.Event.At+2*history.UsualCommit, (created.Event.At+at)/2, s.from), at+v.LeadUp()
+	} else {
+		if s.from, end, decided = 0, at+v.LeadUp(), at+v.Horizon(0); ok { // otherwise the run started with the entry
+			s.from = max(min(created.Event.At+2*history.UsualCommit, (created.Event.At+at)/2, at-1), 0)
+		}
+		s.Since = created.Event.At
 		s.unrest = countElections(s.from, end)
 	}
 	s.measure = func(r *rerun, _ int64) int64 {
@@ -283,8 +286,13 @@ func lossSymptom(v *view.View, a *answer.Answer) *Symptom {
 		r.see = func(e *sim.Event) {
 			replaced = replaced || e.Server == id && (e.Kind == sim.Wiped || e.Kind == sim.Truncated || e.Kind == sim.Installed && before.CommitIndex < before.LastIndex())
 		}
-		r.advance(end, nil)
+		r.advance(end, func() bool { return replaced })
 		after := r.stateOf(id)
+		// An entry that is still uncommitted may only be lost later.
+		for !replaced && !r.cutShort && after.CommitIndex < min(index, after.LastIndex()) && r.c.Now() < decided {
+			r.advance(r.c.Now()+v.LeadUp(), nil)
+			after = r.stateOf(id)
+		}
 		return countIf(replaced || after.LastIndex() < before.Base() ||
 			slices.ContainsFunc(had, func(e raft.Entry) bool { return e.Index > after.Base() && !v.Holds(after, e) }))
 	}

@@ -91,9 +91,7 @@ func LeaderSymptom(v *view.View, a *answer.Answer) *Symptom {
 			vacancy = first.In
 		}
 		vacant := staysVacant(v.Now, v.Now+percent(vacancy, nearlyAllPercent))
-		if s.remains = func(r *rerun) bool { return vacant(r, 0) > 0 }; !a.Asks() {
-			s.alike = vacant
-		}
+		s.alike, s.remains = vacant, func(r *rerun) bool { return vacant(r, 0) > 0 }
 	}
 	at := v.Now
 	if a.Asks() { // the cluster is stuck, so the question isn't whether an election would have been over by now
@@ -116,7 +114,13 @@ func staysVacant(from, to raft.Micros) func(*rerun, int64) int64 {
 		}
 		won := false
 		r.see = func(e *sim.Event) { won = won || clusterfacts.WinsElection(e) }
-		return countIf(!r.advance(to, func() bool { return won && r.led() }))
+		return countIf(!r.advance(to, func() bool {
+			if !won || !r.led() {
+				return false
+			}
+			won = false // a winner that is deposed before it can commit doesn't end the vacancy
+			return commitsSoon(r.v, r.c, clusterfacts.NewestLeader(r.c), backlogged)
+		}))
 	}
 }
 
@@ -167,27 +171,35 @@ func backlogSymptom(v *view.View) *Symptom {
 func splitBrainSymptom(v *view.View) *Symptom {
 	leaders := v.History.Leaders
 	for i := len(leaders) - 1; i >= max(len(leaders)-answer.MaxTold, 1); i-- {
-		second := &leaders[i]
-		k := slices.IndexFunc(leaders[:i], func(l history.Leadership) bool { return l.Term == second.Term && l.Server != second.Server })
-		if k < 0 || second.Elected.At < v.Now-v.Window() {
-			continue
+		if s := twoLeadersSymptom(v, i); s != nil && s.Until >= v.Now-v.Window() {
+			return s
 		}
-		f := answer.Facts{Server: leaders[k].Server, Peer: second.Server, Term: second.Term, At: second.Elected.At}
-		s := &Symptom{Outcome: outcomeOf("twoLeaders", f), Since: leaders[k].Elected.At, Until: f.At, Unsafe: true}
-		s.from = max(s.Since-v.LeadUp(), 0)
-		s.measure = func(r *rerun, _ int64) int64 {
-			winners, twice := map[raft.Term]raft.NodeID{}, false
-			r.see = func(e *sim.Event) {
-				if clusterfacts.WinsElection(e) {
-					twice = twice || cmp.Or(winners[e.Fact.Term], e.Server) != e.Server
-					winners[e.Fact.Term] = e.Server
-				}
-			}
-			return countIf(r.advance(s.Until+v.LeadUp(), func() bool { return twice }))
-		}
-		return s
 	}
 	return nil
+}
+
+// twoLeadersSymptom is the election at a position in the history if another server had won the same term, or else nil.
+func twoLeadersSymptom(v *view.View, i int) *Symptom {
+	leaders := v.History.Leaders
+	second := &leaders[i]
+	k := slices.IndexFunc(leaders[:i], func(l history.Leadership) bool { return l.Term == second.Term && l.Server != second.Server })
+	if k < 0 {
+		return nil
+	}
+	f := answer.Facts{Server: leaders[k].Server, Peer: second.Server, Term: second.Term, At: second.Elected.At}
+	s := &Symptom{Outcome: outcomeOf("twoLeaders", f), Since: leaders[k].Elected.At, Until: f.At, Unsafe: true}
+	s.from = max(s.Since-v.LeadUp(), 0)
+	s.measure = func(r *rerun, _ int64) int64 {
+		winners, twice := map[raft.Term]raft.NodeID{}, false
+		r.see = func(e *sim.Event) {
+			if clusterfacts.WinsElection(e) {
+				twice = twice || cmp.Or(winners[e.Fact.Term], e.Server) != e.Server
+				winners[e.Fact.Term] = e.Server
+			}
+		}
+		return countIf(r.advance(s.Until+v.LeadUp(), func() bool { return twice }))
+	}
+	return s
 }
 
 // countChanges measures how often a replay loses its leader between two times.
@@ -226,6 +238,9 @@ func oustingSymptom(v *view.View, i int) *Symptom {
 	s := &Symptom{involved: []raft.NodeID{l.Server}}
 	if i+1 < len(leaders) {
 		next := &leaders[i+1]
+		if next.Term <= l.Term && l.EndedBy(next.Elected.At) == next.Elected.At { // only a higher term replaces a leader
+			return twoLeadersSymptom(v, i+1)
+		}
 		if f.Peer = next.Server; f.Peer == f.Server {
 			f.Peer, f.Reason = raft.None, "again"
 		}

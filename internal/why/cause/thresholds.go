@@ -10,11 +10,13 @@ import (
 
 // Limits on the work.
 const (
-	// pastWork bounds the work of the replays that one answer may try, which keeps them to about 0.1 s of CPU time.
-	pastWork = 240_000
+	// pastWork bounds the work of the replays that one answer may try, which keeps them to a fraction of a second.
+	pastWork = 360_000
+	// replayWork bounds one replay. Leaving out a limit can flood the network, which must not starve the other suspects.
+	replayWork = pastWork / 4
 	// lastTestWork is added for the final test of several causes, so that what is known by then isn't lost for want of it.
 	lastTestWork = pastWork / 4
-	// maxChanged is about how many events of the past a replay changes, so that two dozen replays fit into pastWork. An
+	// maxChanged is about how many events of the past a replay changes, so that three dozen replays fit into pastWork. An
 	// older fault is ended there, not left out.
 	maxChanged = 10_000
 	// maxTested is how many suspects are tested one by one. The work would run out for more.
@@ -30,6 +32,8 @@ const (
 	replays = 4
 	// luckyReplays applies if the controls show that luck plays a part.
 	luckyReplays = 2 * replays
+	// maxControls is how many timings are tried to see a rare symptom again. One that comes in 1 run of 10 is found 9 times in 10.
+	maxControls = 24
 	// extraReplays is the price of one replay in which the outcome comes back.
 	extraReplays = 2
 )

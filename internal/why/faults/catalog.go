@@ -49,43 +49,41 @@ var catalog = []kind{
 		},
 		settings: []*setting{{
 			verb: "configure", name: "timing", relative: true,
-			move: func(to, from *sim.Action) { to.ElectionTimeout, to.Heartbeat = from.ElectionTimeout, from.Heartbeat },
+			move: func(to, from *sim.Action) { to.ElectionTimeout = from.ElectionTimeout },
 			describe: func(_ *sim.Action, before, c *sim.Config) (string, answer.Facts) {
-				f := TimingOf(c)
-				f.Reason = codeIf(c.ElectionTimeout == before.ElectionTimeout, "heartbeat")
-				return codeIf(f.Reason == "" || c.Heartbeat != before.Heartbeat, timingCode(c)), f
+				return codeIf(c.ElectionTimeout != before.ElectionTimeout, timingCode(c)), TimingOf(c)
+			},
+		}, {
+			verb: "configure", name: "heartbeat", relative: true,
+			move: func(to, from *sim.Action) { to.Heartbeat = from.Heartbeat },
+			describe: func(_ *sim.Action, before, c *sim.Config) (string, answer.Facts) {
+				return codeIf(c.Heartbeat != before.Heartbeat, "timing"), heartbeatOf(c)
 			},
 		}},
 		standing: func(in *inventory) {
 			cfg, usual := &in.Config, healthy
-			if cfg.ElectionTimeout == usual.ElectionTimeout && cfg.Heartbeat == usual.Heartbeat {
-				return
-			}
 			code, t := timingCode(cfg), Fault
 			if isGenerous(code, TimingOf(cfg)) {
 				t = Workaround // generous timeouts may be what a slow network needs
 			}
-			in.add(t, blameSettings, code, TimingOf(cfg), sim.Action{Do: sim.DoConfigure, ElectionTimeout: &usual.ElectionTimeout, Heartbeat: &usual.Heartbeat})
+			if cfg.Heartbeat != usual.Heartbeat {
+				in.add(Fault, blameSettings, "timing", heartbeatOf(cfg), sim.Action{Do: sim.DoConfigure, Heartbeat: &usual.Heartbeat})
+			}
+			if cfg.ElectionTimeout != usual.ElectionTimeout {
+				in.add(t, blameSettings, code, TimingOf(cfg), sim.Action{Do: sim.DoConfigure, ElectionTimeout: &usual.ElectionTimeout})
+			}
 		},
 	},
-	{ // Limits on batches, messages in flight and snapshot chunks.
-		codes: map[string]Traits{"limits": {Weight: slight, Plain: true}},
-		settings: []*setting{{
-			verb: "configure", name: "limits",
-			move: func(to, from *sim.Action) {
-				to.MaxBatch, to.MaxInFlight, to.SnapshotChunk = from.MaxBatch, from.MaxInFlight, from.SnapshotChunk
-			},
-			describe: func(_ *sim.Action, _, c *sim.Config) (string, answer.Facts) {
-				return codeIf(limited(c), "limits"), answer.Facts{}
-			},
-		}},
+	{ // Limits on batches, entries in flight and snapshot chunks.
+		codes:    map[string]Traits{"limits": {Weight: slight, Plain: true}},
+		settings: limits,
 		standing: func(in *inventory) {
-			reset := sim.Action{Do: sim.DoConfigure, MaxInFlight: new(0)}
-			if !in.Paxos {
-				reset.SnapshotChunk, reset.MaxBatch = new(0), new(0)
-			}
-			if limited(&in.Config) {
-				in.add(Fault, blameSettings, "limits", answer.Facts{}, reset)
+			for _, s := range limits {
+				if code, f := s.describe(valuesOf(&in.Config), nil, nil); code != "" {
+					reset := sim.Action{Do: sim.DoConfigure}
+					s.move(&reset, valuesOf(new(healthy)))
+					in.add(Fault, blameSettings, code, f, reset)
+				}
 			}
 		},
 	},

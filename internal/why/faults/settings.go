@@ -80,8 +80,27 @@ func TimingOf(c *sim.Config) answer.Facts {
 	return answer.Facts{Span: c.ElectionTimeout[0], Longest: c.ElectionTimeout[1], Heartbeat: c.Heartbeat}
 }
 
-func limited(c *sim.Config) bool {
-	return c.SnapshotChunk != 0 || c.MaxEntriesPerAppend != 0 || c.MaxInFlight != 0
+// heartbeatOf is TimingOf for a fault of the heartbeat interval alone.
+func heartbeatOf(c *sim.Config) answer.Facts {
+	f := TimingOf(c)
+	f.Reason = "heartbeat"
+	return f
+}
+
+// limits bound how much a leader sends at a time. Their default is 0.
+var limits = []*setting{
+	limit("maxBatch", func(a *sim.Action) **int { return &a.MaxBatch }),
+	limit("maxInFlight", func(a *sim.Action) **int { return &a.MaxInFlight }),
+	limit("snapshotChunk", func(a *sim.Action) **int { return &a.SnapshotChunk }),
+}
+
+func limit(name string, field func(*sim.Action) **int) *setting {
+	return &setting{"configure", name, false, func(to, from *sim.Action) { *field(to) = *field(from) },
+		func(a *sim.Action, _, _ *sim.Config) (string, answer.Facts) {
+			var value int
+			setIf(&value, *field(a))
+			return codeIf(value != 0, "limits"), answer.Facts{Reason: name, Count: uint64(value)}
+		}}
 }
 
 // valuesOf returns a command whose fields point into a configuration.

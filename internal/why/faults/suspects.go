@@ -98,7 +98,7 @@ func afterLoss(reason string) func(*Suspect, critical.Part) bool {
 
 // Joins reports whether two suspects can be named as one cause.
 func (s *Suspect) Joins(other *Suspect) bool {
-	return s.Code == other.Code && s.Rule == other.Rule && s.Key == other.Key && s.Reason == other.Reason && s.Rate == other.Rate &&
+	return s.Code == other.Code && s.Rule == other.Rule && s.Key == other.Key && (s.Reason == other.Reason || s.Code == "limits") && s.Rate == other.Rate &&
 		s.Share == other.Share && len(s.Servers) > 0 == (len(other.Servers) > 0) && len(s.Links) > 0 == (len(other.Links) > 0)
 }
 
@@ -123,6 +123,10 @@ func Merged(suspects []*Suspect) []answer.Culprit {
 		switch s.Code {
 		case "slowDisk":
 			c.Span = min(c.Span, s.Span)
+		case "limits":
+			if c.Reason != s.Reason { // several limits together
+				c.Reason, c.Count = "", 0
+			}
 		case "slow":
 			c.Longest = max(c.Longest, s.Longest)
 		}

@@ -43,7 +43,7 @@ type Operation struct {
 	Known   raft.Index  // the highest index that was marked as committed when the operation began
 	Placed  []Record    // the entries that leaders created for it
 	Effects []Effect
-	Skipped *Record // the first copy of its command that was applied after it had taken effect
+	Skipped []Record // the copies of its command that were applied after it had taken effect
 
 	// The latest attempt.
 	Asked    raft.NodeID
@@ -219,11 +219,10 @@ func (h *History) observeEffect(e *sim.Event) {
 	if o == nil || !IsCommand(e.Entry) {
 		return
 	}
-	switch r := (Record{e.Server, *e.Entry, citation(e)}); {
-	case e.Reason != "again":
+	if r := (Record{e.Server, *e.Entry, citation(e)}); e.Reason == "again" {
+		o.Skipped = append(slices.Clip(o.Skipped), r)
+	} else {
 		o.Effects = append(slices.Clip(o.Effects), Effect{r, e.Reason, e.Result})
-	case o.Skipped == nil:
-		o.Skipped = &r
 	}
 }
 

@@ -65,6 +65,7 @@ func Ask(c *sim.Cluster, h *history.History, q answer.Query) (answer.Answer, err
 		}
 		symptom = cause.Find(v, &a, symptom)
 		repair.OfferMove(v, &a)
+		repair.MentionRebuild(v, &a)
 		wording.Summarize(v, &a, symptom)
 	}
 	switch v.Report(); {

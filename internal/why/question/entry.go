@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 
+	"raftplayground/internal/clusterfacts"
 	"raftplayground/internal/why/answer"
 	"raftplayground/internal/why/history"
 	"raftplayground/internal/why/repair"
@@ -257,6 +258,7 @@ func describeEntry(v *view.View, a *answer.Answer, e raft.Entry, holder *view.Se
 		return
 	}
 	describeStanding(v, a, leader)
+	describeCatchingUp(v, a, leader)
 	a.Code, a.Server, a.Term, a.Rule = "counting", leader.ID, leader.CurrentTerm, countingRule(v, leader)
 	a.Others = v.Where(func(s *view.Server) bool { return conf.IsVoter(s.ID) && !slices.Contains(holders, s.ID) })
 	switch {
@@ -276,6 +278,19 @@ func describeEntry(v *view.View, a *answer.Answer, e raft.Entry, holder *view.Se
 		v.Quote(a, raft.RuleCommitOwnTerm)
 	default:
 		describeAcknowledged(v, a, leader, e.Index)
+	}
+}
+
+// describeCatchingUp names the voters that lack committed entries, if a Raft leader has no majority without them.
+func describeCatchingUp(v *view.View, a *answer.Answer, leader *view.Server) {
+	followers := func(behind bool) []raft.NodeID {
+		return v.Where(func(s *view.Server) bool {
+			return leader.Conf.IsVoter(s.ID) && clusterfacts.Follows(v.Cluster, s.ID, leader.ID) && behind == (s.LastIndex() < leader.CommitIndex)
+		})
+	}
+	f := answer.Facts{Server: leader.ID, Servers: followers(true)}.Counting(&leader.Conf, followers(false))
+	if !v.Paxos && v.Serves(leader) && f.Have < f.Needed {
+		a.Say(answer.Present, "catchingUp", f)
 	}
 }
 
@@ -333,7 +348,7 @@ func explainBehind(v *view.View, a *answer.Answer, s *view.Server, index raft.In
 			committed = index
 		}
 		a.Code = "behind"
-		catchUp(v, a, repair.GoalOf(answer.GoalCatchUp, s, committed))
+		catchUp(v, a, repair.KeepUpGoal(v, s, committed))
 	case next.Term != 0 && !v.Holds(s, next) && s.CommitIndex < index:
 		a.Code, a.Index = "lacks", index
 		catchUp(v, a, repair.GoalOf(answer.GoalStore, s, index))

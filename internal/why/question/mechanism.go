@@ -69,8 +69,10 @@ func tellSuccess(v *view.View, a *answer.Answer, o *history.Operation) {
 	case len(o.Effects) > 0:
 		tellDecision(v, a, o.Effects[0].Entry, o)
 	}
-	if r := o.Skipped; r != nil && !o.IsRead() && len(o.Effects) == 1 {
+	if len(o.Skipped) > 0 && !o.IsRead() && len(o.Effects) == 1 {
+		r := o.Skipped[0]
 		f := r.Facts()
+		f.Count = uint64(len(o.Skipped))
 		f.Client, f.Operation, f.PeerIndex, f.Rule = o.Client.String(), o.ID, o.Effects[0].Entry.Index, raft.RuleExactlyOnce.String()
 		a.Cite("skipped", f, r.Event)
 	}

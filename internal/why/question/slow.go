@@ -1,6 +1,7 @@
 package question
 
 import (
+	"raftplayground/internal/clusterfacts"
 	"raftplayground/internal/critical"
 	"raftplayground/internal/why/answer"
 	"raftplayground/internal/why/cause"
@@ -27,7 +28,7 @@ func explainSlow(v *view.View, a *answer.Answer, q *answer.Query) (s *cause.Symp
 			since = s.Since
 		}
 		a.Path = cause.Trace(v, critical.Subject{Server: q.Server}, since)
-	case i >= 0:
+	case i >= 0 && (q.Term != 0 || clusterfacts.WorkingLeader(v.Cluster) != raft.None): // otherwise the latest election is the one that is still needed
 		l, since := &v.History.Leaders[i], raft.Micros(0)
 		if i > 0 {
 			since = min(l.Campaign.Fired.At, v.History.Leaders[i-1].EndedBy(l.Elected.At))

@@ -47,6 +47,9 @@ func Predict(v *view.View, a *answer.Answer, f Forecast) {
 		a.Add(answer.Claim{Kind: answer.Future, Code: "givesUp", Facts: end, Goal: &g.Goal})
 	case f.took > 0:
 		a.Add(answer.Claim{Kind: answer.Future, Code: "stalls", Facts: answer.Facts{Span: f.took}, Goal: &g.Goal})
+		if n := f.installs[g.Server]; g.Code == answer.GoalCatchUp && n > 1 {
+			a.Say(answer.Future, "reinstalls", answer.Facts{Server: g.Server, Count: n, Span: f.took})
+		}
 	}
 }
 

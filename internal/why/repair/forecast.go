@@ -21,6 +21,7 @@ type notes struct {
 	v         *view.View
 	terms     [sim.MaxServers + 1]raft.Term
 	campaigns [sim.MaxServers + 1]uint64
+	installs  [sim.MaxServers + 1]uint64
 	Wins      int
 	lost      uint64
 	StepDown  *answer.Facts // the first one of the current leader
@@ -81,6 +82,8 @@ func (n *notes) observe(e *sim.Event, decisive bool) {
 		n.terms[e.Server], n.writes[e.Server] = e.Fact.Term, n.current
 	case sim.Appended, sim.Accepted, sim.VoteDecided:
 		n.writes[e.Server] = n.current
+	case sim.Installed:
+		n.installs[e.Server]++
 	case sim.RoleChanged:
 		n.observeRole(e)
 	}

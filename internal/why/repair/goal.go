@@ -2,6 +2,7 @@ package repair
 
 import (
 	"raftplayground/internal/why/answer"
+	"raftplayground/internal/why/faults"
 	"raftplayground/internal/why/history"
 	"raftplayground/internal/why/view"
 	"raftplayground/raft"
@@ -55,4 +56,17 @@ func ReplyGoal(v *view.View, o *history.Operation) *Target {
 // EffectGoal asks for a write to be applied.
 func EffectGoal(o *history.Operation) *Target {
 	return &Target{Goal: answer.Goal{Code: answer.GoalEffect, Facts: o.Facts()}, Writer: o.Client, Serial: o.Serial}
+}
+
+// KeepUpGoal asks for a server to reach an index. While a workload adds entries, that isn't enough: the server must also
+// know of every commit but the latest ones, which even a healthy follower hasn't heard of yet.
+func KeepUpGoal(v *view.View, s *view.Server, index raft.Index) *Target {
+	g := GoalOf(answer.GoalCatchUp, s, index)
+	if v.State.Workload != nil {
+		g.Reason, g.Longest = "moving", v.Config.Heartbeat+history.UsualCommit+faults.RoundTrip(v.Config.Network)
+		for i := range v.Servers {
+			g.Index = max(g.Index, v.Servers[i].CommitIndex)
+		}
+	}
+	return g
 }

@@ -31,6 +31,26 @@ type watcher struct {
 	served  bool   // a leader has lasted and committed something, even if it can't keep that up
 	repeats bool   // a retry is missed because the original write took effect
 	reigns  [sim.MaxServers + 1]reign
+
+	// For a moving goal: the commits that are too recent to count, and the highest index of the others.
+	recent []commit
+	due    raft.Index
+}
+
+type commit struct {
+	at    raft.Micros
+	index raft.Index
+}
+
+// movingIndex returns the index that a server has to reach as of an event. See KeepUpGoal.
+func (w *watcher) movingIndex(e *sim.Event) raft.Index {
+	if w.Longest != 0 && e.Kind == sim.Committed {
+		w.recent = append(w.recent, commit{e.At, e.Fact.Index})
+	}
+	for ; len(w.recent) > 0 && w.recent[0].at+w.Longest <= e.At; w.recent = w.recent[1:] {
+		w.due = max(w.due, w.recent[0].index)
+	}
+	return max(w.Index, w.due)
 }
 
 // reign is a server's time as leader on a copy.
@@ -60,8 +80,10 @@ func (w *watcher) observe(e *sim.Event) {
 		w.observeRival(e)
 		got = e.Kind == sim.Applied && e.Entry.Index == w.Index
 	case answer.GoalCatchUp:
-		if got = own && Learns(e, w.Index); w.LogTerm != 0 { // check compares the entry once the step is over
-			w.changed, got = w.changed || got, false
+		if index := w.movingIndex(e); w.LogTerm == 0 {
+			got = own && Learns(e, index)
+		} else { // check compares the entry once the step is over
+			w.changed = w.changed || own && Learns(e, index)
 			w.observeRival(e)
 		}
 	case answer.GoalStore:

@@ -20,6 +20,12 @@ func (v *View) Leading() *Server {
 	return best
 }
 
+// Rivals returns the leaders of the highest term that has any. More than one is a violation of Election Safety.
+func (v *View) Rivals() []raft.NodeID {
+	newest := v.Leading()
+	return v.Where(func(s *Server) bool { return s.Leads() && s.CurrentTerm == newest.CurrentTerm })
+}
+
 // Serves reports whether a majority follows the leader, which may be nil.
 func (v *View) Serves(leader *Server) bool {
 	return leader != nil && clusterfacts.Serves(v.Cluster, leader.ID, &leader.Conf)

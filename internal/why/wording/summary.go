@@ -20,6 +20,10 @@ func Summarize(v *view.View, a *answer.Answer, s *cause.Symptom) {
 		a.Lead = headline(a)
 	}
 	a.Principle = choosePrinciple(v, a, s)
+	tellResult(v, a)
+	if !slices.ContainsFunc(a.Claims, func(c answer.Claim) bool { return isFault(&c) }) { // otherwise the fix matters more
+		tellGuarantee(v, a)
+	}
 }
 
 // headlines are the codes of the claims that can open an answer without causes, the most telling first.

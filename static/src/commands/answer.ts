@@ -13,7 +13,7 @@ const citation = record({ seq: number, at: number });
 
 const evidence = { events: list(citation), labels: list(text), remedies: list(command), deeds: list(text) };
 
-const claim = record({ kind: text, code: text, text }, { ...evidence, obstacle: flag, lead: text });
+const claim = record({ kind: text, code: text, text }, { ...evidence, obstacle: flag, lead: text, key: text });
 export type Claim = Of<typeof claim>;
 
 const cause = record({ code: text }, { ...evidence, server: text, servers: list(text), links: list(pair(text)) });

@@ -10,6 +10,7 @@ import type { Answer, Cause, Claim, Replay } from "../../commands/answer";
 import type { Question } from "../../commands/question";
 import { whyNot } from "../../commands/obstacles";
 import { relatedQuestions, replayCommands, withSubject } from "../../commands/follow-ups";
+import { address, isExported } from "../../wire/address";
 import type { Command } from "../../wire/protocol";
 import type { Read } from "../../wire/request";
 import { headline } from "../../words/headline";
@@ -37,6 +38,11 @@ function isAboutTime({ question, claims, timeBar: bar }: Answer): boolean {
 /** Whether the short answer already says what a step is for, so that its buttons are enough. */
 function isSummarized({ kind, code, text }: Claim, { summary, causes = [] }: Answer): boolean {
   return text === summary.lead || text === summary.advice || (kind === "cause" && causes.some((cause) => cause.code === code));
+}
+
+/** The link opens a new tab, which keeps the run. An exported site may not have the lesson. */
+function lessonLink(name: string | undefined, label: string): TemplateResult | typeof nothing {
+  return isExported() ? nothing : html`<a href=${address(`/lessons/${name}`)} target="_blank">${label}</a>`;
 }
 
 /** momentOf identifies a moment of the run by its branch and its last event. */
@@ -132,10 +138,14 @@ export class WhyDialog extends Dialog {
     if (answer === "failed") return t(model.status !== "open" ? "ui.whyNot.lost" : this.#question.ask === "slow" ? "ui.whyNot.slow.none" : "ui.whyNot.failed");
     if (this.#replay?.status === "shown") return this.#replayed(answer, model);
     const { summary: { lead, rule = "", advice = "" } } = answer;
-    const [because, next] = model.marked([rule, advice]);
+    // The rule ends with the reasons why this is safe. Each gets its own paragraph, with a link to its lesson.
+    const guarantees = answer.claims.filter(({ code }) => code === "safe");
+    const principle = guarantees.reduce((rest, { text }) => rest.replace(text, ""), rule).trim();
+    const [because, next] = model.marked([principle, advice]);
     return html`
       <p class="cause">${lead}</p>
-      ${rule === "" ? nothing : html`<p>${because}</p>`}
+      ${principle === "" ? nothing : html`<p>${because}</p>`}
+      ${guarantees.map(({ text, key }) => html`<p>${text} ${lessonLink(key, t("ui.whyNot.lesson"))}</p>`)}
       ${isAboutTime(answer) ? timeBar(answer) : nothing}
       ${advice === "" ? nothing : html`<p>${next}</p>`}
     `;
@@ -190,7 +200,7 @@ export class WhyDialog extends Dialog {
   #details(answer: Answer, model: Model): TemplateResult {
     const { t } = model.words;
     const { question, claims, summary, reach } = answer;
-    const evidence = claims.filter((claim) => claim.remedies === undefined || isSummarized(claim, answer));
+    const evidence = claims.filter((claim) => (claim.remedies === undefined && claim.code !== "safe") || isSummarized(claim, answer));
     const isAboutMajority = question === "leader" || question === "commit" || question === "progress";
     const links = (answer.causes ?? []).flatMap((cause) => this.#links(cause));
     return html`

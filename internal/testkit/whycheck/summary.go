@@ -1,0 +1,114 @@
+package whycheck
+
+import (
+	"slices"
+
+	"raftplayground/raft"
+	"raftplayground/raft/kv"
+	"raftplayground/raft/sim"
+)
+
+// hasFate verifies what is said to have become of a write.
+func (r *Run) hasFate(c *claim) bool {
+	o := r.operation(c.Operation)
+	commit := r.past.first(func(e *event) bool { return r.marksCommitted(e) && carries(&e.Entries[0], o) })
+	if commit == nil {
+		return c.Reason == "pending" || c.Reason == "overwritten" && r.wasOverwritten(o)
+	}
+	first, own := r.past.first(func(e *event) bool { return creates(e) && carries(&e.Entries[0], o) }).Entries[0], commit.Entries[0]
+	retried := first.Index != own.Index || first.Term != own.Term
+	return own.Index == c.Index && map[string]bool{
+		"committed": true,
+		"retried":   retried,
+		"rewritten": retried && r.wasOverwritten(o),
+		"late":      o.Outcome == sim.OutcomeUnknown && commit.at >= o.Returned,
+		"noEffect":  r.copies(o, "") == 0,
+	}[c.Reason]
+}
+
+// wasOverwritten reports whether a server stored a write, and then gave it up for what a leader sent.
+func (r *Run) wasOverwritten(o *sim.Operation) bool {
+	return r.past.has(func(s *event) bool {
+		return stores(s) && slices.ContainsFunc(s.Entries, func(own raft.Entry) bool {
+			return carries(&own, o) && r.past.after(s).has(func(e *event) bool {
+				return e.server == s.server && (e.kind == sim.Truncated && e.Index <= own.Index ||
+					e.kind == sim.Installed && (e.Index >= own.Index || e.OwnIndex < own.Index) ||
+					stores(e) && e.entry(own.Index) != nil && !carries(e.entry(own.Index), o))
+			})
+		})
+	})
+}
+
+// overwrote verifies that the last change to a key before a write came from a request that was sent later.
+func (r *Run) overwrote(c *claim, o *sim.Operation, newer, own *event) bool {
+	if newer.kind != sim.Applied || own.kind != sim.Applied || own.reason != "" || !carries(&own.Entries[0], o) {
+		return false
+	}
+	var previous raft.Entry
+	for _, e := range r.past {
+		if e.kind == sim.Applied && e.reason == "" && e.Entries[0].Index > previous.Index && e.Entries[0].Index < own.Entries[0].Index {
+			if _, command := decode(&e.Entries[0]); command.Key == c.Key && command.Op != kv.Get {
+				previous = e.Entries[0]
+			}
+		}
+	}
+	return r.past.has(func(e *event) bool {
+		return e.kind == sim.Invoked && e.operation.ID > o.ID && e.operation.Value == c.Value && carries(&previous, &e.operation)
+	})
+}
+
+// hasOutage replays the run, and verifies when a majority last supported a leader.
+func (r *Run) hasOutage(c *claim) bool {
+	cluster, err := sim.New(r.Config(), nil)
+	if err != nil {
+		return false
+	}
+	var since raft.Micros
+	for left, led := r.given, false; ; {
+		next, _ := cluster.Next()
+		switch {
+		case len(left) > 0 && left[0].At < next:
+			_, left = cluster.Do(left[0]), left[1:] // the real run has accepted it
+		case next <= r.Now():
+			cluster.RunUntil(next)
+		default:
+			return !led && (c.Span == r.Now()-since || c.Reason == "longer" && c.Span < r.Now()-since)
+		}
+		if led {
+			since = cluster.Now()
+		}
+		led = isLed(cluster)
+	}
+}
+
+func isLed(c *sim.Cluster) bool {
+	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
+		if role, term, _ := c.RoleOf(id); role == raft.Leader {
+			if s, _ := c.StatusOf(id); isMajority(s.Conf, func(voter raft.NodeID) bool {
+				_, own, _ := c.RoleOf(voter)
+				return talk(c, id, voter) && own <= term
+			}) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func isMajority(conf raft.Conf, has func(raft.NodeID) bool) bool {
+	return !slices.ContainsFunc([][]raft.NodeID{conf.Voters, conf.Outgoing}, func(voters []raft.NodeID) bool {
+		n := count(voters, has)
+		return n.Of > 0 && n.Have < n.Needed
+	})
+}
+
+// fitsPrinciple verifies the counts in the rule of a short answer, and the election that it may describe.
+func (p *present) fitsPrinciple(c *claim) bool {
+	if c.Reason == "silence" && c.Server != raft.None {
+		wins := func(e *event) bool { return e.becomes(raft.Leader) }
+		won, first := p.past.last(wins), *c
+		first.Reason = "first"
+		return won.server == c.Server && won.Term == c.Term && p.wonWith(&first, won) && uint64(c.Term-p.past.before(won).last(wins).Term-1) == c.Count
+	}
+	return c.Of == 0 || c.Needed == c.Of/2+1 && !p.none(func(s server) bool { return len(s.node.Conf.Voters) == c.Of })
+}

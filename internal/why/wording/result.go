@@ -1,0 +1,74 @@
+package wording
+
+import (
+	"slices"
+
+	"raftplayground/internal/clusterfacts"
+	"raftplayground/internal/why/answer"
+	"raftplayground/internal/why/cause"
+	"raftplayground/internal/why/history"
+	"raftplayground/internal/why/view"
+	"raftplayground/raft/kv"
+)
+
+// tellResult adds the claims that come before the cause: what became of the write, or what is wrong with the leadership now.
+func tellResult(v *view.View, a *answer.Answer) {
+	if a.Question == answer.Write {
+		tellFate(v, a, v.History.Operations[a.Operation])
+	} else if slices.Contains([]answer.Question{answer.Leader, answer.Change, answer.Changes, answer.Progress}, a.Question) || a.Code == "leaderless" {
+		tellLeadership(v, a)
+	}
+}
+
+func tellLeadership(v *view.View, a *answer.Answer) {
+	if rivals := v.Rivals(); len(rivals) > 1 && a.Lead.Code != "twoLeaders" {
+		a.Say(answer.Present, "rivals", answer.Facts{Servers: rivals, Term: v.Leading().CurrentTerm})
+	}
+	if span, exact := cause.OutageSpan(v); span > 0 {
+		f := answer.Facts{Span: span}
+		if !exact {
+			f.Reason = "longer"
+		}
+		a.Say(answer.Present, "outage", f)
+	}
+}
+
+func tellFate(v *view.View, a *answer.Answer, o *history.Operation) {
+	if o.InLine() || !v.Cluster.IsSound() { // a commit may be wrong or lost then, which the other claims report
+		return
+	}
+	write, ok := cause.FateOf(v, o)
+	f := o.Facts()
+	switch f.Index, f.Reason = write.Index, string(write.Fate); {
+	case !ok, write.Fate == clusterfacts.Pending && !write.GaveUp: // the lead says that it's waiting
+		return
+	case len(o.Effects) > 0 && !o.TookEffect():
+		f.Reason = "noEffect"
+	case write.Late:
+		f.Reason = "late"
+	case write.Fate == clusterfacts.Retried && write.WasOverwritten:
+		f.Reason = "rewritten"
+	case write.Fate == clusterfacts.Committed && a.Lead.Code == "decided": // the lead says that it succeeded
+		return
+	}
+	a.Say(answer.Present, "fate", f)
+	if write.Late && o.TookEffect() {
+		tellOverwrote(v, a, o)
+	}
+}
+
+// tellOverwrote names the value that a write replaced, if that value was sent later.
+func tellOverwrote(v *view.View, a *answer.Answer, o *history.Operation) {
+	seq := func(o *history.Operation) uint64 { return o.Effects[0].Event.Seq }
+	var previous *history.Operation
+	for _, other := range v.History.Operations {
+		if other.Key == o.Key && !other.IsRead() && other.TookEffect() && seq(other) < seq(o) && (previous == nil || seq(other) > seq(previous)) {
+			previous = other
+		}
+	}
+	if previous != nil && previous.ID > o.ID && previous.Op != kv.Delete.String() && previous.Value != o.Value {
+		f := o.Facts()
+		f.Value = previous.Value
+		a.Cite("overwrote", f, previous.Effects[0].Event, o.Effects[0].Event)
+	}
+}
