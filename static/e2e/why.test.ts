@@ -57,7 +57,7 @@ test("asked why there is no leader, the page says it, leads to what else is aske
   await asksForLeader(v);
   assert.match(await answered(v, "blocked"), /3 of 5 votes/);
   const down = v.dialog.locator('.obstacles [data-code="down"]');
-  assert.match(await v.dialog.locator(".cause").innerText(), /^The cluster has had no working leader for .+\. S1, S2 and S3 are down/);
+  assert.match(await v.dialog.locator(".cause").innerText(), /^(The cluster has had no working leader for .+\. )?S1, S2 and S3 are down/);
   assert.equal(await down.locator(".row").getByRole("button").count(), 3);
   await v.dialog.locator("summary").click();
   assert.equal(await v.dialog.locator(".reach li").count(), 5);

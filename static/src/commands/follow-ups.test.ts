@@ -31,6 +31,7 @@ test("a replay with another initial configuration, or with very many commands, i
 
 test("Why was it slow? is about the last operation, or else about the last election", () => {
   assert.deepEqual(withSubject({ ask: "slow" }, [{ id: 3 }, { id: 4 }]), { ask: "slow", operation: 4 });
+  assert.deepEqual(withSubject({ ask: "slow" }, [{ id: 3 }], true), { ask: "slow", term: 0 });
   assert.deepEqual(withSubject({ ask: "slow" }, []), { ask: "slow", term: 0 });
   assert.deepEqual(withSubject({ ask: "slow", server: "S2" }, [{ id: 3 }]), { ask: "slow", server: "S2" });
 });

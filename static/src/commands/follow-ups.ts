@@ -10,11 +10,19 @@ export type Related = { readonly label: string; readonly question: Question };
 
 const election: Question = { ask: "slow", term: 0 };
 
-/** Without a subject, "Why was it slow?" is about the last operation, or else about the last election. */
-export function withSubject(question: Question, operations: readonly Pick<Operation, "id">[]): Question {
+/** Without a subject, "Why was it slow?" is about an ongoing outage, or else the last operation or election. */
+export function withSubject(
+  question: Question,
+  operations: readonly Pick<Operation, "id">[],
+  isOutage = false,
+): Question {
   if (question.ask !== "slow" || Object.keys(question).length > 1) return question;
   const last = operations.at(-1);
-  return last ? { ask: "slow", operation: last.id } : election;
+  return last && !isOutage ? { ask: "slow", operation: last.id } : election;
+}
+
+export function isLed(state: State): boolean {
+  return state.servers.some(({ role, status }) => role === "leader" && status === "up");
 }
 
 export function relatedQuestions(asked: Question, state: State, { t }: Pick<Translator, "t">): readonly Related[] {
@@ -26,9 +34,8 @@ export function relatedQuestions(asked: Question, state: State, { t }: Pick<Tran
     return [{ label: t("ui.whyNot.slow"), question: { ask: "slow", ...subject } }];
   }
   if (!runQuestions.some(({ question }) => question.ask === ask)) return [];
-  const isLed = state.servers.some(({ role, status }) => role === "leader" && status === "up");
   return runQuestions
-    .filter(({ question }) => question.ask !== ask && !(isLed && question.ask === "leader"))
+    .filter(({ question }) => question.ask !== ask && !(isLed(state) && question.ask === "leader"))
     .map(({ label, question }) => ({
       label: t(label),
       question: question.ask === "slow" && ask !== "progress" ? { ...subject, ...election } : question,

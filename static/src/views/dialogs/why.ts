@@ -9,7 +9,7 @@ import { parseAnswer, pathOf } from "../../commands/answer";
 import type { Answer, Cause, Claim, Replay } from "../../commands/answer";
 import type { Question } from "../../commands/question";
 import { whyNot } from "../../commands/obstacles";
-import { relatedQuestions, replayCommands, withSubject } from "../../commands/follow-ups";
+import { isLed, relatedQuestions, replayCommands, withSubject } from "../../commands/follow-ups";
 import { address, isExported } from "../../wire/address";
 import type { Command } from "../../wire/protocol";
 import type { Read } from "../../wire/request";
@@ -269,7 +269,7 @@ export class WhyDialog extends Dialog {
 
   #turnTo(question: Question, label?: string): void {
     this.#label = label;
-    this.#question = withSubject(question, this.model?.state.operations ?? []);
+    this.#question = withSubject(question, this.model?.state.operations ?? [], this.model !== undefined && !isLed(this.model.state));
     this.#answer = "asking";
     this.#replay = undefined;
     this.#redraw();
