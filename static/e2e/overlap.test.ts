@@ -77,7 +77,10 @@ test("on a phone, the old leader's entry is struck out, and no toolbar covers a 
   await v.runTo("the overwrite", ({ servers }) =>
     servers.some(({ server, log }) => server === old && log[2]?.data?.value !== "2"),
   );
-  await v.page.locator(`.log-tail[data-of="${old}"] .struck`, { hasText: "x=2" }).waitFor();
+  const struck = v.page.locator(`.log-tail[data-of="${old}"] .struck`, { hasText: "x=2" });
+  await struck.waitFor();
+  await v.page.reload();
+  await struck.waitFor();
   await v.page
     .locator(".caption", { hasText: words("ui.ring.overwritten", { text: "x=2" }) })
     .first()

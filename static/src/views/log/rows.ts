@@ -46,7 +46,7 @@ export class LogRows {
         look,
         // The panel follows the longest log, so one that ends a few columns earlier would look empty.
         head: lag < 3 ? name : html`<span data-lag=${lag} title=${words.t("ui.log.behind", { n: lag })}>${name}</span>`,
-        snapshot: snapshotOf(server, words),
+        snapshot: snapshotOf(server, words, layout === undefined),
         cell,
         marks: (index) => marksOf(name, leader, index === matchIndex, index === nextIndex, words),
         inputs: [name, columns, words, look, here, leader?.server, nextIndex, matchIndex, ...facts],
@@ -96,12 +96,14 @@ function panelContent(entry: Entry, words: Translator): Pick<Cell, "above" | "te
   return { above, text: entryLines(entry, words).join("\n") };
 }
 
-function snapshotOf({ snapshot }: Server, { t }: Translator): Row["snapshot"] {
+function snapshotOf({ snapshot }: Server, { t }: Translator, inPanel: boolean): Row["snapshot"] {
   if (snapshot === undefined) return undefined;
   const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
   // Term 0 stands for entries that a trace doesn't show.
   if (term === 0) return { index, look: "unknown", text: "?", label: t("ui.trace.unknownEntries", { index }) };
-  return { index, look: "", text: t("ui.log.snapshotShort", { index }), label: t("ui.log.snapshot", { index, term }) };
+  // One column of the panel has no room for the word.
+  const text = inPanel && index === 1 ? "≤ 1" : t("ui.log.snapshotShort", { index });
+  return { index, look: "", text, label: t("ui.log.snapshot", { index, term }) };
 }
 
 function marksOf(

@@ -96,6 +96,8 @@ export class Ring extends View {
       detailed,
       control,
       sceneOf(model),
+      // After a reload, the past arrives later than the state.
+      model.past.lineage,
       ...loaded,
     ];
   }
