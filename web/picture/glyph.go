@@ -179,6 +179,9 @@ func (c *canvas) colour(of family) string {
 // glyph draws a symbol around a point.
 func (c *canvas) glyph(g glyph, x, y float64) {
 	own := c.colour(g.family)
+	if g.sign == cross {
+		own = c.danger
+	}
 	c.at(x, y)
 	defer c.done()
 	if g.says != "" {

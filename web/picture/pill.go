@@ -3,6 +3,7 @@ package picture
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 
 	"raftplayground/paxos"
 	"raftplayground/raft"
@@ -14,7 +15,7 @@ import (
 const (
 	pillTextSize = 13
 	widestPill   = 76
-	// With more servers or with a workload, words would cover each other, so messages are glyphs, as on the page.
+	// With more servers or with a workload, words would cover each other, so messages are glyphs.
 	mostServersForWords = 7
 )
 
@@ -84,8 +85,15 @@ func (o *Options) entryLines(e *raft.Entry) (kind string, lines []string) {
 // width is how wide a symbol is.
 func (g glyph) width() float64 { return max(2*glyphRadius, 0.9*textWidth(g.says, pillTextSize)+12) }
 
-// pill draws a message with its words around the origin. Requests are filled, and replies are hollow.
+// pill draws a message with its words around the origin. Requests are filled, replies are hollow, and refusals are red
+// with pointed ends.
 func (c *canvas) pill(g glyph) {
+	if g.sign == cross {
+		outline := fmt.Sprintf("M-%.1[1]f-12.5H%.1[1]fl7 12.5-7 12.5H-%.1[1]fl-7-12.5z", g.width()/2-5)
+		c.path(outline, c.surface, c.danger, 2, "")
+		c.text(0, 4.8, pillTextSize, "middle", c.danger, true, g.says)
+		return
+	}
 	fill, stroke, ink := c.colour(g.family), c.surface, c.onColour
 	if g.reply {
 		fill, stroke, ink = stroke, fill, fill

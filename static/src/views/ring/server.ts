@@ -40,7 +40,8 @@ export function drawServer(model: Model, on: Stage, standing: Standing, fitter?:
     detail: term,
     label,
     stale,
-    mark: turn && ("danger" as const),
+    // A halo would blur a candidate's votes.
+    mark: turn && !isCandidate(server) ? ("danger" as const) : undefined,
     around: isCandidate(server) && !on.fitted ? votes(server, electorate(server, model.state), on.radius + 8) : nothing,
   };
   return serverShape(look, { at, radius: on.radius, small }, opener({ kind: "server", server: server.server }));
