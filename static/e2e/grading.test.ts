@@ -224,3 +224,32 @@ test("nothing is graded unseen in a short frame, and the teacher can grant a poi
   await frame.goto(own);
   await frame.locator("#corrections", { hasText: "The picture was cut off." }).waitFor();
 });
+
+test("an appeal shows the student's own dots, which the solution covers", async (stage) => {
+  const post = (url: string, form: string): Promise<Response> =>
+    fetch(url, { method: "POST", body: new URLSearchParams(form) });
+  const results = await post(
+    `${stage.program.url}/assignments`,
+    "title=Week+3&grading=correctness&exercises=5&idea=reads",
+  );
+  const link = /id="student-link"[^>]* value="([^"]*)"/.exec(await results.text())?.[1] ?? "";
+  const own = (await post(link, "name=Ann&identifier=1")).url;
+  for (let n = 1; n <= 5; n++) {
+    const ask = async (answer?: unknown) => {
+      const body = JSON.stringify({ code: own.split("/").pop(), slot: `reads-${n}`, answer });
+      const headers = { "Content-Type": "application/json" };
+      const reply = await fetch(`${stage.program.url}/api/assignments/exercise`, { method: "POST", headers, body });
+      return (await reply.json()).exercise;
+    };
+    const { id, turns } = await ask();
+    if (!id.kind.startsWith("linearizable")) continue;
+    const points: number[] = turns[0].question.data.operations.map(({ start }: { start: number }) => start);
+    await ask({ linearizable: true, points });
+    const { page } = await stage.visit(`${own}/attempts?item=reads-${n}`, phone);
+    await button(page, "ui.practice.graded.given").click();
+    for (const [i, point] of points.entries())
+      assert.equal(await page.locator(`[data-position="${i}"] input`).inputValue(), String(point));
+    return;
+  }
+  assert.fail("no history is graded");
+});

@@ -25,21 +25,32 @@ export function showAttempts(main: HTMLElement, attempts: readonly Attempt[], wo
   });
 }
 
-/** Marking adds the outcome to the picture, so a button takes it away again. */
-function showTurn(element: HTMLElement, attempt: Attempt, i: number, words: Translator, isAsAsked = false): void {
+type Shown = "marked" | "given" | "asked";
+
+/** Marking adds the outcome to the picture, which may cover the student's answer, so buttons take it away again. */
+function showTurn(element: HTMLElement, attempt: Attempt, i: number, words: Translator, shown: Shown = "marked"): void {
   const { id, turns, times } = attempt;
   const turn = turns[i];
   if (turn === undefined) return;
   const time = new Date(times[i] ?? "").toLocaleTimeString(document.documentElement.lang);
   const position = words.t("ui.practice.turn", { i: i + 1, n: turns.length });
-  const answered = isAsAsked ? { draft: undefined, mark: undefined } : { draft: turn.given, mark: turn.mark };
-  const toggle = (): void => showTurn(element, attempt, i, words, !isAsAsked);
+  const given = turn.given ?? undefined;
+  const answered = { draft: shown === "asked" ? undefined : given, mark: shown === "marked" ? turn.mark : undefined };
+  const toggle = (to: Shown, label: string): unknown =>
+    choice(label, shown === to, () => showTurn(element, attempt, i, words, shown === to ? "marked" : to));
   const view = sheet(
     id,
     { question: turn.question, ...answered, editable: false, setDraft: () => undefined, words },
     {
       header: turns.length === 1 ? nothing : html`<span class="turn">${position} · ${time}</span>`,
-      actions: choice(words.t("ui.practice.graded.asked"), isAsAsked, toggle),
+      notice:
+        given === undefined
+          ? html`<p><b>${words.t("ui.practice.graded.answer", { answer: words.t("ui.practice.exam.pass") })}</b></p>`
+          : nothing,
+      actions: [
+        toggle("asked", words.t("ui.practice.graded.asked")),
+        given === undefined ? nothing : toggle("given", words.t("ui.practice.graded.given")),
+      ],
     },
   );
   render(view, element);

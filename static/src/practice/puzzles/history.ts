@@ -23,8 +23,9 @@ export const linearizable: View = (turn) => {
   const { operations, span } = turn.question.data as History;
   const solution = mark?.right === false ? (mark.answer as Answer).points : undefined;
   const points = solution ?? (turn.draft as Answer | undefined)?.points ?? midpoints(operations);
+  const selected = (turn.draft as Answer | undefined)?.linearizable;
   // On paper, and where the reason is that no order works, the bars have no dots.
-  const hasDots = editable || (mark !== undefined && (mark.answer as Answer).linearizable);
+  const hasDots = editable || (mark === undefined ? selected === true : (mark.answer as Answer).linearizable);
   const order = effects(operations, points);
   const clients = [...new Set(operations.map(({ client }) => client))].sort();
   const pointed = highlightOf(turn).operations ?? [];
@@ -80,10 +81,12 @@ export const linearizable: View = (turn) => {
       <span>${t("ui.practice.history.time")}</span>
     </p>
   </div>`;
-  const selected = (turn.draft as Answer | undefined)?.linearizable;
   const select = (linearizable: boolean) => () => turn.setDraft({ linearizable, points });
+  const answer = t(selected ? "ui.practice.history.works" : "ui.practice.history.impossible");
+  const showsAnswer = !editable && selected !== undefined && mark?.right !== true;
   return {
     figure,
+    status: showsAnswer ? html`<p class="aside">${t("ui.practice.graded.answer", { answer })}</p>` : nothing,
     answer: selected === true ? { linearizable: true, points } : { linearizable: false },
     ready: true,
     choices: html`<div class="choices">
