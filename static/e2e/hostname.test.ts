@@ -38,6 +38,7 @@ const SENDING: Readonly<Record<string, number>> = {
   "static/src/views/lesson/graded.ts": 1, // a graded answer, or a request for a solution (in grading.test.ts)
   "static/src/practice/api.ts": 1, // fetching and marking an exercise
   "web/ui/open.templ": 1, // a link to a moment
+  "web/ui/header.templ": 1, // a student leaves a lesson for a new cluster (in class-ways.test.ts)
   "web/ui/start_class.templ": 1, // Teach a class, on the teachers' page
   "web/ui/teaching_export.templ": 1, // a SCORM package, which needs the engine (in the Go tests only)
   "web/ui/systems.templ": 1, // a new cluster with another algorithm, or with the settings of a known system

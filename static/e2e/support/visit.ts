@@ -180,6 +180,7 @@ export class Visit {
   async newCluster(): Promise<void> {
     await this.page.locator("[data-settings], pg-player").waitFor();
     if ((await this.page.locator("pg-player").count()) > 0) {
+      if (this.page.url().includes("/class/")) return this.fromSiteMenu("ui.systems");
       await (await this.siteMenu()).getByRole("link", { name: words("ui.systems") }).click();
       return this.page.locator('button[value="raft"]').click();
     }
