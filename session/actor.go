@@ -63,6 +63,9 @@ func (a *actor) seq() uint64 {
 func (a *actor) observe(e *sim.Event) {
 	a.viewers.record(e)
 	a.violations.observe(e)
+	if a.clock.pace.on && a.progress == nil { // a lesson has its own pauses
+		a.clock.pace.hold.observe(e)
+	}
 	if a.guidedRun() != nil {
 		a.progress.observeGoal(e)
 	}
@@ -102,6 +105,7 @@ func (a *actor) sendClock() {
 // showNewEpoch sends all viewers a keyframe in a new epoch, because the events they have seen don't lead to the present.
 func (a *actor) showNewEpoch() {
 	a.viewers.beginEpoch()
+	a.clock.pace.hold = hold{}
 	a.savePosition()
 	a.viewers.broadcastKeyframe(a.keyframe)
 	a.sendClock()

@@ -120,6 +120,7 @@ func (fc *forecaster) simulate(present *sim.Cluster, f *forecast, until time.Tim
 	c := foresight.Of(present, func(e *sim.Event) {
 		if e.Seq > f.seq {
 			events.add(e.Seq, e)
+			f.pace.hold.observe(e)
 		}
 	})
 	scale := fc.clock.scale

@@ -19,7 +19,8 @@ type spectator struct {
 	clocks   []heard
 	flights  []flight
 	roles    []role
-	returned bool // a client has its answer
+	first    map[string]raft.Micros // when each kind of event first happened
+	returned bool                   // a client has its answer
 }
 
 type heard struct {
@@ -39,7 +40,7 @@ type role struct {
 
 func spectate(t *testing.T, s *Session) *spectator {
 	t.Helper()
-	return &spectator{t: t, session: s, sub: subscribe(t, s, nil)}
+	return &spectator{t: t, session: s, sub: subscribe(t, s, nil), first: map[string]raft.Micros{}}
 }
 
 // watch receives frames until the condition holds. It fails if that takes too long.
@@ -68,6 +69,9 @@ func (s *spectator) hear(f frame) {
 			Kind              string
 			To, Message       any
 		}](s.t, raw)
+		if _, ok := s.first[e.Kind]; !ok {
+			s.first[e.Kind] = e.At
+		}
 		switch e.Kind {
 		case "role":
 			s.roles = append(s.roles, role{e.To, e.At})

@@ -21,6 +21,7 @@ type pacer struct {
 	visit   bool      // the viewer is a new visitor
 	floor   float64   // the lowest speed, which a lesson's run raises
 	changed time.Time // when the speed was changed last
+	hold    hold
 	next    time.Time // when to check the speed again, unless something happens before
 }
 
@@ -28,6 +29,8 @@ type pacer struct {
 // clusters that are shown together, the one in which most happens counts.
 func (p *pacer) steer(c *sim.Cluster, scale *timescale, now time.Time, others ...*sim.Cluster) bool {
 	target, until := paceOf(c, p.visit)
+	limit, end := p.hold.limit(c)
+	target, until = min(target, limit), min(until, end)
 	for _, other := range others {
 		speed, end := paceOf(other, p.visit)
 		target, until = min(target, speed), min(until, end)

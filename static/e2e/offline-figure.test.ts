@@ -65,7 +65,7 @@ test("a reader plays, scrubs and inspects a figure in Chromium", async () => {
 
     await page.locator(READY).fill("500000");
     await page.waitForSelector('pg-ring [data-server="S1"][data-role="follower"]');
-    await page.locator("pg-narration .sentence", { hasText: /S3/ }).waitFor();
+    await page.locator("pg-narration .narration", { hasText: /S3/ }).waitFor();
     await page.locator(leader("S3")).click();
     await page.locator("pg-inspector h2", { hasText: "S3" }).waitFor();
     assert.match(await page.locator("pg-inspector .facts").first().innerText(), /currentTerm\s+1\s+votedFor\s+S3/);

@@ -75,7 +75,7 @@ for (const [name, options, lang] of [
     assert.equal(await v.page.locator("pg-next .moves button").count(), 1);
     assert.equal(await openPanels(v), "");
     const { server, term } = await v.elect();
-    await says("led", { server });
+    await says("led", { leader: server });
     const first = await places();
 
     await step(v, "write").and(v.page.locator(".main")).click();
@@ -87,7 +87,7 @@ for (const [name, options, lang] of [
     ] as const) {
       await v.drawn();
       await v.runTo(kind, reached);
-      await says(kind, { server, what: "x = 1" });
+      await says(kind, { leader: server, what: "x = 1" });
       assert.equal(await places(), first, await v.page.locator("pg-narration").innerText());
     }
     await noViolations(v.page, "after a write");
@@ -105,6 +105,23 @@ for (const [name, options, lang] of [
     assert.equal(await places(), first, "after a split");
   });
 }
+
+test("a phone unfolds the story, which survives a reload and leads to each line's moment", async ({ still }) => {
+  const v = await still(phone);
+  const { server, term } = await v.elect();
+  await v.act({ do: "crash", server });
+  await v.elect(term);
+  const lines = v.page.locator("pg-narration li");
+  await lines.getByText("became the").waitFor({ state: "attached" });
+  const story = await lines.allTextContents();
+  await v.page.reload();
+  await lines.nth(story.length - 1).waitFor();
+  assert.deepEqual(await lines.allTextContents(), story);
+  assert.equal(await lines.first().isVisible(), false);
+  await v.page.locator("pg-narration .unfold").tap();
+  await lines.first().locator(".when").tap();
+  await headline(v, words("ui.headline.leaderless")).waitFor();
+});
 
 test("the card's question is answered in the card, and Play returns to what is happening", async ({ still }) => {
   const v = await still(phone);
@@ -175,7 +192,7 @@ test("on a phone a panel is a sheet that leaves the cluster and the moves in vie
     );
   }
   await v.page.locator('[data-opens="rules"]').tap();
-  await v.page.locator("pg-narration .sentence").waitFor();
+  await v.page.locator("pg-narration li").last().waitFor();
 });
 
 test("with every panel open, a large screen has room for the events and a server's state", async ({ still }) => {
@@ -200,9 +217,9 @@ test("with a broken rule it promises nothing that the rule would ensure", async 
   await v.act({ do: "break", rule: "voteOncePerTerm" });
   await v.page.getByTestId("broken").waitFor();
   const { server, term } = await v.elect();
-  const sentence = v.page.locator("pg-narration .sentence");
-  await sentence.filter({ hasText: `${server} wins term ${term} with 3 of 5 votes.` }).waitFor();
-  assert.doesNotMatch(await sentence.innerText(), /keeps the copies in sync/);
+  const story = v.page.locator("pg-narration .story");
+  await story.filter({ hasText: `${server} became the leader for term ${term}, with 3 of 5 votes.` }).waitFor();
+  assert.doesNotMatch(await story.innerText(), /keeps the copies in sync/);
 });
 
 test("an open form stops the clock, from one to the next, and it goes on when the last one is closed", async ({

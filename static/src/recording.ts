@@ -22,6 +22,7 @@ import { Spacetime } from "./views/spacetime/diagram";
 import { Signs } from "./views/spacetime/legend";
 import { Track } from "./views/spacetime/track";
 import { staging } from "./views/stage/staging";
+import { storyteller } from "./words/story";
 
 const root = document.documentElement;
 
@@ -44,6 +45,7 @@ function loaders(line: PlaybackLine): Loaders {
       open: (_views, asked) => inspect(asked),
       explain: async () => (texts) => texts,
       readBy: () => async () => undefined,
+      storyteller,
       backfill: async () => false,
     }),
     lesson: absent,

@@ -36,6 +36,7 @@ import type { View } from "../views/view";
 import type { Read } from "../wire/request";
 
 export { readBy } from "../wire/request";
+export { storyteller } from "../words/story";
 export { backfill } from "../run/backfill";
 
 customElements.define("pg-legend", Legend);

@@ -13,7 +13,7 @@ import { panelActions } from "./panel-actions";
 export function actionNamed(name: string, now: Context): Action | undefined {
   const all: Action = { label: now.words.t("ui.palette.open"), verb: "", intent: { kind: "dialog", dialog: "palette" }, why: undefined };
   const actions = moments(now)
-    .flatMap((moment) => [all, ...nextSteps(moment), ...panelActions([], now), ...allActions(moment)])
+    .flatMap((moment) => [all, ...nextSteps(moment, true), ...nextSteps(moment), ...panelActions([], now), ...allActions(moment)])
     .concat(joining(now));
   const [found] = [name, ...currentNames(name, now.words)].flatMap((label) =>
     actions.filter((action) => (action.name ?? action.label) === label),

@@ -2,10 +2,12 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { cutsBetween, server, state } from "../run/fixtures";
-import type { Server, State } from "../wire/protocol";
+import { Past } from "../run/past";
+import { reduce } from "../run/reducer";
+import type { Event, Server, State } from "../wire/protocol";
 import { en } from "../words/catalogue";
-import { headline } from "../words/headline";
 import { translator } from "../words/i18n";
+import { storyteller } from "../words/story";
 import { fittingQuestion } from "./fitting-question";
 
 const words = translator(en, "en");
@@ -16,87 +18,126 @@ const entry = { index: 2, term: 1, type: "write", data: { key: "x", value: "1", 
 const write = { id: 1, client: "C1", serial: 1, op: "write", key: "x", value: "1", invoked: 1000 };
 const leader = { role: "leader", log: [noop], commitIndex: 1 } as const;
 const crashed = { status: "crashed" } as const;
-/** Its own vote is still being written, so the election isn't over. */
 const candidate = { role: "candidate", currentTerm: 2 } as const;
 
-/** card returns the headline and the question. */
-function card(changes: Readonly<Record<string, Partial<Server>>>, more: Partial<State> = {}): string {
-  const servers = names.map((name) => server(name, { currentTerm: 1, ...changes[name] }));
-  const now = state({ founders: names, servers, ...more });
-  return `${headline(now, words)} | ${fittingQuestion(now, words)?.label ?? ""}`.replaceAll("\u00a0", " ");
+type Changes = Readonly<Record<string, Partial<Server>>>;
+
+function story(changes: Changes, more: Partial<State> = {}, ...events: readonly object[]) {
+  const servers = names.map((name) => server(name, { log: [noop], commitIndex: 1, ...changes[name] }));
+  let now = state({ founders: names, servers, ...more });
+  const past = new Past(now, 0);
+  for (const [i, fields] of events.entries()) {
+    const event = { seq: i + 1, at: 181_200 + i, ...fields } as Event;
+    past.add(event, now);
+    now = reduce(now, event);
+  }
+  return storyteller(words, true)(past, past.lastSeq, now);
 }
+
+/** card returns the headline and the question. */
+function card(...run: Parameters<typeof story>): string {
+  const { title, facts } = story(...run);
+  return `${title} | ${fittingQuestion(facts, words)?.label ?? ""}`.replaceAll("\u00a0", " ");
+}
+
+const operations = [write];
+const copying = { ...leader, log: [noop, entry] };
+const commit = { kind: "commit", reason: "counted", server: "S1", index: 2, on: ["S1", "S2", "S3"], voters: 5 };
+const reply = { kind: "return", id: 1, reason: "ok" };
 
 test("a new cluster has no question yet", () => {
   const fresh = Object.fromEntries(names.map((name) => [name, { currentTerm: 0 }]));
-  assert.equal(card(fresh), "5 servers need a leader | ");
+  assert.equal(card(fresh), "Raft: 5 servers need a leader | ");
 });
 
 test("without a leader, the card says why not and asks about it", () => {
-  assert.equal(card({ S1: crashed }), "There is no leader | Why is there no leader?");
+  assert.equal(card({ S1: crashed }), "There is no working leader | Why is there no leader?");
   assert.equal(card({ S3: candidate }), "S3 is asking for votes | Why is there no leader?");
   assert.equal(card({ S3: candidate, S4: candidate }), "Candidates are competing | Why is there no leader?");
   assert.equal(card({ S3: crashed }, { cuts }), "No group has a majority | Why is there no leader?");
 });
 
+test("a stalled cluster names a move only if that one move is enough", () => {
+  const ending = (changes: Changes, more = {}): string => story(changes, more).lines.at(-1)?.text ?? "";
+  assert.match(ending({ S1: crashed, S4: crashed }, { cuts }), /only 2 of 5 .* Restart S4 to fix that\.$/);
+  assert.match(ending({}, { cuts: cutsBetween(names, []) }), /only 1 of 5 .* Heal the network to fix that\.$/);
+  assert.match(ending({ S1: crashed, S2: crashed, S3: crashed, S4: crashed }), /work together\.$/);
+});
+
 test("the card follows a write from the client to the commit", () => {
-  const copying = { ...leader, log: [noop, entry] };
-  const committed = { ...copying, commitIndex: 2 };
-  const operations = [write];
-  assert.equal(card({ S1: leader }), "S1 is the leader | Why did S1 win?");
+  const S1 = copying;
   assert.equal(card({ S1: leader }, { operations }), "A client sent x = 1 | Why isn't x = 1 committed yet?");
-  assert.equal(card({ S1: copying }, { operations }), "S1 is copying x = 1 | Why isn't x = 1 committed yet?");
-  assert.equal(card({ S1: committed }, { operations }), "x = 1 is committed | What is C1 waiting for?");
-  const done = { operations: [{ ...write, returned: 181_200 }] };
-  assert.equal(card({ S1: committed }, done), "x = 1 is committed | Why did that take 180 ms?");
-  const later = { ...committed, log: [noop, entry, { ...noop, index: 3 }] };
-  assert.equal(card({ S1: later }, done), "S1 is the leader | Why did S1 win?");
-});
-
-test("a workload's requests don't change the card", () => {
-  const operations = [{ ...write, workload: true }];
-  assert.equal(card({ S1: leader }, { operations }), "S1 is the leader | Why did S1 win?");
-});
-
-test("a leader in a minority is stuck until the majority replaces it", () => {
-  assert.equal(card({ S1: leader }, { cuts }), "S1 has lost its majority | Why is nothing being committed?");
-  assert.equal(card({ S1: leader, S3: candidate }, { cuts }), "S3 is asking for votes | ");
+  assert.equal(card({ S1 }, { operations }), "S1 is copying x = 1 | Why isn't x = 1 committed yet?");
+  assert.equal(card({ S1 }, { operations }, commit), "x = 1 is committed | What is C1 waiting for?");
+  assert.equal(card({ S1 }, { operations }, commit, reply), "x = 1 is committed | Why did that take 180 ms?");
   assert.equal(
-    card({ S1: leader, S3: { ...leader, currentTerm: 2 } }, { cuts }),
-    "S3 is the new leader | Why did S3 win?",
+    card({ S1 }, { operations }, commit, reply, { kind: "frozen", server: "S2" }),
+    "S1 still has a majority | ",
+  );
+  assert.equal(
+    card({ S1 }, { operations }, { ...reply, reason: "unknown" }, commit),
+    "x = 1 was committed after its client gave up | What happened to my write?",
   );
 });
 
-test("a candidate in a minority is no news, but a server that misses a write is", () => {
-  const ahead = { ...leader, log: [noop, entry], commitIndex: 2 };
-  assert.equal(card({ S1: candidate, S3: ahead }, { cuts }), "The network is partitioned | Why isn't S1 catching up?");
+test("a workload's requests and a candidate in a minority don't change the card", () => {
+  assert.equal(card({ S1: leader }, { operations: [{ ...write, workload: true }] }), "S1 is the leader | ");
+  assert.equal(card({ S1: candidate, S3: leader }, { cuts }), "S3 is the leader | ");
+});
+
+test("a leader has lost its majority however its links are closed", () => {
+  const isolated = [...cutsBetween(names, [["S1"], names.slice(1)]), ["S2", "S3"], ["S3", "S2"]] as const;
+  assert.equal(card({ S1: leader }, { cuts: isolated }), "S1 has lost its majority | Why is nothing being committed?");
+  assert.equal(
+    card({ S1: leader }, { network: { ...state().network, loss: 1 } }),
+    "No group has a majority | Why is nothing being committed?",
+  );
 });
 
 test("two leaders in one term aren't mistaken for a change of leader", () => {
-  assert.equal(card({ S1: leader, S3: leader }), "Two leaders in the same term | ");
+  assert.equal(card({ S1: leader, S3: leader }), "Two leaders in the same term | Why are there two leaders?");
 });
 
-test("a split vote is called one, once every vote has been saved and counted", () => {
-  const voted = (name: string): Partial<Server> => ({
-    ...candidate,
-    votedFor: name,
-    disk: { ...server(name).disk, currentTerm: 2, votedFor: name },
-  });
-  const waiting = { disk: { ...server("S1").disk, currentTerm: 1 } };
-  const others = { S1: crashed, S2: waiting, S5: waiting };
-  const split = card({ ...others, S3: voted("S3"), S4: voted("S4") });
-  assert.equal(split, "A split vote: nobody won | Why is there no leader?");
-  const alone = card({ ...others, S3: voted("S3"), S4: waiting });
-  assert.equal(alone, "Nobody has won the election | Why is there no leader?");
+test("a split vote is called one once no candidate can win", () => {
+  const voted = (votedFor: string, role = {}): Partial<Server> => ({ ...role, currentTerm: 2, votedFor });
+  const servers = { S1: crashed, S2: voted("S3"), S3: voted("S3", candidate), S4: voted("S4", candidate) };
+  assert.match(card(servers), /^Candidates are competing/);
+  assert.equal(card({ ...servers, S5: voted("S4") }), "A split vote: nobody won | Why is there no leader?");
 });
 
-test("a write that only the old leader has is stuck there", () => {
-  const servers = { S1: { ...leader, log: [noop, entry] }, S3: { ...leader, currentTerm: 2 } };
-  assert.equal(card(servers, { cuts, operations: [write] }), "x = 1 is stuck on S1 | Why isn't x = 1 committed yet?");
+test("a write to the old leader is stuck, overwritten and retried", () => {
+  const servers = { S1: copying, S3: { ...leader, currentTerm: 2 } };
+  assert.equal(card(servers, { cuts }), "S3 replaced S1 as leader | Why doesn't S1 step down?");
+  assert.equal(card(servers, { cuts, operations }), "x = 1 is stuck on S1 | Why isn't x = 1 committed yet?");
+  const truncate = { kind: "truncate", server: "S1", fromIndex: 2 };
+  assert.equal(card(servers, { operations }, truncate), "x = 1 was overwritten | Why is that safe?");
+  const retry = [
+    { kind: "append", reason: "leader", server: "S3", index: 2, entries: [{ ...entry, term: 2 }] },
+    { ...commit, server: "S3" },
+  ];
+  assert.equal(
+    card(servers, { operations }, truncate, ...retry),
+    "x = 1 was overwritten, then retried | Could it be applied twice?",
+  );
+  assert.match(card(servers, { operations }, ...retry, truncate), /^Only the retry of x = 1 survived/);
 });
 
-test("the headline is about a follower's crash only if that came after the write", () => {
-  const S1 = { ...leader, log: [noop, entry], commitIndex: 2 };
-  const done = { operations: [{ ...write, returned: 181_200 }] };
-  assert.match(card({ S1, S2: { ...crashed, log: [noop, entry] } }, done), /^S2 is down/);
-  assert.match(card({ S1, S2: { ...crashed, log: [noop] } }, done), /^x = 1 is committed/);
+test("with a broken rule, a lost write isn't called safe", () => {
+  const run = [
+    { ...commit, on: ["S1"] },
+    { kind: "truncate", server: "S1", fromIndex: 2 },
+  ];
+  assert.equal(
+    card({ S1: copying }, { operations }, ...run),
+    "x = 1 was committed, but overwritten | What happened to my write?",
+  );
+  assert.match(story({ S1: copying }, { operations }, ...run).lines[0]?.text ?? "", /only 1 of 5 servers/);
+});
+
+test("a snapshot loop matters more than the election before it", () => {
+  const won = { kind: "role", server: "S1", from: "candidate", to: "leader", term: 1, votes: names, voters: 5 };
+  const installed = { kind: "installed", server: "S2", lastIncludedIndex: 1, config: { voters: names } };
+  const servers = { S1: { ...copying, commitIndex: 2 } };
+  assert.equal(card(servers, {}, won), "S1 is the leader | Why did S1 win?");
+  assert.equal(card(servers, {}, won, installed, installed), "S2 is behind | Why is S2 behind?");
 });

@@ -1,44 +1,73 @@
-// The question that the card offers: the one that a visitor most likely has at this moment.
+// The question that the card offers: the one that a visitor most likely has about the current story.
 
-import { lastIndex } from "../run/logs";
-import { leading } from "../run/membership";
-import { inMajority, situationOf } from "../run/situation";
-import type { State } from "../wire/protocol";
-import { requestText } from "../words/headline";
-import type { Translator } from "../words/i18n";
+import type { Story } from "../run/story/chronicle";
+import { lineOf } from "../run/story/plot";
+import type { Args, Key, Translator } from "../words/i18n";
+import { holes } from "../words/story";
 import type { Related } from "./follow-ups";
+import type { Question } from "./question";
 import { askOperation } from "./run-questions";
 
-export function fittingQuestion(state: State, { t }: Pick<Translator, "t">): Related | undefined {
-  const { kind, operation } = situationOf(state);
-  const leader = leading(state);
-  // The banner of the violation explains two leaders in one term.
-  if (kind === "untouched" || kind === "sameTerm") return undefined;
-  if (leader === undefined) return { label: t("ui.whyNot.leader"), question: { ask: "leader" } };
-  if (kind === "campaign" || kind === "race" || kind === "splitVote") return undefined;
-
-  const isStuck = kind === "stalled" || kind === "cutOff" || kind === "frozen";
-  const waiting = state.operations.find(({ returned, workload }) => returned === undefined && workload !== true);
-  if (waiting !== undefined) {
-    const isOpenWrite = waiting.op !== "read" && kind !== "committed";
-    const label = isOpenWrite ? t("ui.ask.committed", { what: requestText(waiting) }) : t("ui.whyNot.waits", waiting);
-    return { label, question: askOperation(waiting) };
+export function fittingQuestion(story: Story, words: Translator): Related | undefined {
+  const { headline } = story;
+  const { server = "" } = headline;
+  const request = headline.requests?.at(-1);
+  const ask = (key: Key, question: Question | undefined, more: Args = {}): Related | undefined =>
+    question && { label: words.t(key, { ...holes(headline, words), ...more }), question };
+  const aboutRequest = request && askOperation(request);
+  const winner = lineOf(story, "won", "wonJoint", "wonAgain")?.leader;
+  switch (headline.kind) {
+    case "sameTerm":
+      return ask("ui.ask.sameTerm", { ask: "leader" });
+    case "overwritten":
+      return ask("ui.ask.safe", aboutRequest);
+    case "overwrittenRetried":
+    case "overwrittenCopy":
+    case "retried":
+      return ask("ui.ask.twice", aboutRequest);
+    case "requested":
+    case "copying":
+    case "stranded":
+    case "uncommitted":
+      return ask("ui.ask.committed", aboutRequest);
+    case "lost":
+    case "late":
+    case "mismatch":
+      return ask("ui.whyNot.write", aboutRequest);
+    case "reading":
+    case "unanswered":
+    case "value":
+    case "noValue":
+    case "stale":
+      return ask("ui.whyNot.read", aboutRequest);
+    case "committed": {
+      if (request?.returned === undefined) return ask("ui.whyNot.waits", aboutRequest, { client: request?.client });
+      if (request.outcome !== "ok") return ask("ui.whyNot.write", aboutRequest);
+      const took = Math.round((request.returned - request.invoked) / 1000) * 1000;
+      return ask("ui.ask.took", { ask: "slow", operation: request.id }, { took });
+    }
+    case "stalled":
+    case "cutOff":
+    case "frozen":
+      return server ? ask("ui.whyNot.progress", { ask: "progress" }) : ask("ui.whyNot.leader", { ask: "leader" });
+    case "splitVote":
+    case "campaign":
+    case "race":
+    case "leaderless":
+      return ask("ui.whyNot.leader", { ask: "leader" });
+    case "twoLeaders":
+      return ask("ui.ask.oldLeader", { ask: "timeout", server });
+    case "unstable":
+      return ask("ui.whyNot.changes", { ask: "changes" });
+    case "behind":
+      return ask("ui.ask.behind", { ask: "behind", server });
+    case "steppedDown":
+      return ask("ui.whyNot.change", { ask: "change" });
+    case "led":
+    case "survived":
+    case "survivedCrash":
+      return winner === undefined ? undefined : ask("ui.ask.won", { ask: "change" }, { server: winner });
+    default:
+      return undefined;
   }
-  if (isStuck) return { label: t("ui.whyNot.progress"), question: { ask: "progress" } };
-
-  const able = inMajority(state);
-  const behind = state.servers.find(
-    (one) => (one.status !== "up" || !able.includes(one.server)) && lastIndex(one) < leader.commitIndex,
-  );
-  if (operation?.returned !== undefined) {
-    const took = Math.round((operation.returned - operation.invoked) / 1000) * 1000;
-    return { label: t("ui.ask.took", { took }), question: { ask: "slow", operation: operation.id } };
-  }
-  // Right after an election, the new leader is more surprising than the server that it replaced.
-  if (behind !== undefined && (kind === "partitioned" || leader.log.at(-1)?.type !== "noop")) {
-    return { label: t("ui.whyNot.behind", behind), question: { ask: "behind", server: behind.server } };
-  }
-  return kind === "partitioned" || kind === "down"
-    ? undefined
-    : { label: t("ui.ask.won", leader), question: { ask: "change" } };
 }

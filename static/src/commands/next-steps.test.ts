@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { cutsBetween, server, state } from "../run/fixtures";
-import type { Server } from "../wire/protocol";
+import type { LineKind } from "../run/story/plot";
+import type { Server, State } from "../wire/protocol";
 import { acting } from "./context-fixture";
 import { nextSteps, suggested } from "./next-steps";
 
@@ -27,7 +28,7 @@ test("afterward there are four moves, and each of them is possible", () => {
   const [leads, cuts] = [{ S2: { role: "leader" } } as const, cutsBetween(names, [["S1"], ["S2", "S3", "S4", "S5"]])];
   assert.equal(kinds({ S5: { role: "candidate" } }), "write crash timeout split");
   assert.equal(kinds(leads), "write crash timeout split");
-  assert.equal(kinds({ S1: { status: "crashed" } }), "write timeout restart split");
+  assert.equal(kinds({ S1: { status: "crashed" } }), "write crash restart split");
   assert.equal(kinds({ ...leads, S1: { status: "crashed" } }), "write crash restart split");
   assert.equal(kinds({ ...leads, S1: { status: "frozen" } }, cuts), "write crash restart heal");
 });
@@ -41,18 +42,24 @@ test("the server to time out can reach a majority, and doesn't change with the t
   }
 });
 
-test("a write is suggested first, then a crash, and never what has been tried", () => {
-  const suggests = (log: Server["log"], ...tried: readonly string[]): string | undefined => {
-    const servers = names.map((name) => server(name, { role: name === "S2" ? "leader" : "follower", log }));
-    const now = acting({ state: state({ founders: names, servers }) });
-    return suggested(nextSteps(now), tried, now.state);
+test("the tour leads from a write through a crash and a partition to the course", () => {
+  const next = (changes: Readonly<Record<string, Partial<Server>>>, cuts: State["cuts"], ...seen: readonly LineKind[]): string | undefined => {
+    const now = acting({ state: state({ founders: names, servers: names.map((name) => server(name, changes[name])), cuts }) });
+    const best = suggested({ seen }, now.state);
+    return nextSteps(now).find(({ kind }) => kind === best)?.label ?? best;
   };
-  const written = [noop, { index: 2, term: 1, type: "write", data: { key: "x", value: "1" } }] as const;
-  assert.equal(suggests([noop]), "write");
-  assert.equal(suggests([noop], "write"), undefined, "it is on its way");
-  assert.equal(suggests(written), "crash");
-  assert.equal(suggests(written, "crash"), "split");
-  assert.equal(suggests(written, "crash", "split"), undefined);
+  const [S1, S2, S3] = [{ status: "crashed" }, { role: "leader" }, { role: "leader", currentTerm: 2 }] as const;
+  const cuts = cutsBetween(names, [["S2"], ["S1", "S3", "S4", "S5"]]);
+  const all = ["write", "crashLeader", "splitLeader"] as const;
+  assert.equal(next({ S2 }, []), "Write x = 1");
+  assert.equal(next({ S2 }, [], "write"), "Crash the leader");
+  assert.equal(next({ S1 }, [], "write", "crashLeader"), undefined, "the election comes first");
+  assert.equal(next({ S1, S2 }, [], "write", "crashLeader"), "Split the network");
+  assert.equal(next({ S1, S2, S5: S1 }, [], "write", "crashLeader"), "Restart S1", "a split would stall the cluster");
+  assert.equal(next({ S1, S2 }, cuts, ...all), undefined);
+  assert.equal(next({ S1, S2, S3 }, cuts, ...all), "Write to the old leader");
+  assert.equal(next({ S1, S2: { ...S2, log: [{ ...noop, type: "write" }] }, S3 }, cuts, ...all), "Heal the network");
+  assert.equal(next({ S1, S3 }, [], ...all), "course");
 });
 
 test("under a leader it can be crashed, a value written and the network split so that the leader is in the smaller part", () => {
@@ -65,13 +72,12 @@ test("a stalled cluster suggests the restart that helps, whatever has been tried
   const cuts = cutsBetween(names, [["S1", "S2"], ["S3", "S4", "S5"]]);
   const servers = names.map((name) => server(name, { currentTerm: 2, status: ["S1", "S4"].includes(name) ? "crashed" : "up" }));
   const now = acting({ state: state({ founders: names, servers, cuts }) });
-  assert.equal(suggested(nextSteps(now), ["write", "crash", "split", "restart"], now.state), "restart");
+  assert.equal(suggested({ seen: ["write", "crash", "split", "restart"] }, now.state), "restart");
   assert.equal(nextSteps(now).find(({ kind }) => kind === "restart")?.label, "Restart S4");
 });
 
-test("what keeps a leader from saving anything is mended first", () => {
-  const cuts = cutsBetween(names, [["S1", "S2"], ["S3", "S4", "S5"]]);
-  const servers = names.map((name) => server(name, { ...timer(9), role: name === "S1" ? "leader" : "follower", status: name === "S2" ? "crashed" : "up" }));
-  const now = acting({ state: state({ founders: names, servers, cuts }) });
-  assert.equal(suggested(nextSteps(now), [], now.state), "heal");
+test("a split leaves the other side a majority, even if a server is down", () => {
+  const servers = names.map((name) => server(name, { role: name === "S2" ? "leader" : "follower", status: name === "S5" ? "crashed" : "up" }));
+  const split = nextSteps(acting({ state: state({ founders: names, servers }) })).at(-1);
+  assert.deepEqual(split?.intent, { kind: "command", command: { do: "partition", groups: [["S2"], ["S3", "S4", "S5", "S1"]] } });
 });

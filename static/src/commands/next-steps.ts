@@ -1,9 +1,9 @@
 // The moves that the card offers.
 
-import { isAskedToWrite, isWritten, lastIndex } from "../run/logs";
 import { leading } from "../run/membership";
-import { wayOut } from "../run/partitions";
-import { inMajority, isUntouched } from "../run/situation";
+import { oldLeader, reach, wayOut, workingLeader } from "../run/reach";
+import { isUntouched } from "../run/situation";
+import type { LineKind, Plot } from "../run/story/plot";
 import type { Command, Server, State } from "../wire/protocol";
 import type { Key } from "../words/i18n";
 import { type Action, does, offered } from "./action";
@@ -16,8 +16,9 @@ export type Kind = "timeout" | "crash" | "write" | "split" | "heal" | "restart";
 export type Step = Action & { readonly kind: Kind };
 
 /** nextSteps returns the card's buttons. Before the first election there is one, which starts it. After that there are up to
- *  four: a write, two moves on servers, and one on the network. */
-export function nextSteps(now: Context): readonly Step[] {
+ *  four: a write, two moves on servers, and one on the network. Each has a fixed place. The `basic` moves, which lessons use,
+ *  include neither a restart nor a write to an old leader. */
+export function nextSteps(now: Context, basic = false): readonly Step[] {
   const { state } = now;
   const step = (kind: Kind, label: Key, command: Command): Step => ({
     kind,
@@ -38,35 +39,48 @@ export function nextSteps(now: Context): readonly Step[] {
   const challenger = bestPlaced(state);
   const down = wayOut(state)?.revive ?? state.servers.find(({ status }) => status !== "up");
   const revive = down?.status === "frozen" ? "thaw" : "restart";
-  const crash = on("crash", leader ? "ui.next.crashLeader" : "ui.menu.crash", "crash", leader ?? challenger);
-  const timeout = on("timeout", "ui.next.timeout", "timeout", challenger);
-  const restart = on("restart", `ui.menu.${revive}`, revive, down);
-  // Once a server is down, a restart takes the place of the move that fits less.
-  const onServers = restart.length === 0 ? [...crash, ...timeout] : [...(leader ? crash : timeout), ...restart];
+  const old = basic ? undefined : oldLeader(state);
+  const write =
+    old && !hasOpenWrite(old)
+      ? step("write", "ui.next.writeOld", { ...request(state), to: old.server })
+      : step("write", "ui.next.write", request(state));
+  const victim = leader ?? challenger ?? state.servers[0];
+  const crash = on("crash", leader && !old ? "ui.next.crashLeader" : "ui.menu.crash", "crash", victim);
+  const restart = basic ? [] : on("restart", `ui.menu.${revive}`, revive, down);
+  const third = restart.length > 0 ? restart : on("timeout", "ui.next.timeout", "timeout", challenger);
   const onNetwork =
     state.cuts.length > 0
       ? step("heal", "ui.next.heal", { do: "healAll" })
       : step("split", "ui.next.split", { do: "partition", groups: sides(leader, state) });
-  return offered([step("write", "ui.next.write", request(state)), ...onServers, onNetwork], now);
+  return offered([write, ...crash, ...third, onNetwork], now);
 }
 
-/** After this many kinds of move, the visitor is ready for the course. */
-export const enough = 3;
+function hasOpenWrite({ log, commitIndex }: Server): boolean {
+  return log.some(({ index, type }) => index > commitIndex && type === "write");
+}
 
-/** suggested is the way out of a stall, or else the move that shows something new: first a write, then a fault. */
-export function suggested(steps: readonly Step[], tried: readonly string[], state: State): Kind | undefined {
+/** suggested is the way out of a stall, or else the next stop of the tour: an election, a write, a crash, a partition, a write
+ *  to the old leader, the repair and the course. Nothing is suggested while the last move is still playing out. */
+export function suggested({ seen }: Pick<Plot, "seen">, state: State): Kind | "course" | undefined {
   if (isUntouched(state)) return "timeout";
+  const isDown = state.servers.some(({ status }) => status !== "up");
+  const isSplit = state.cuts.length > 0;
   const stall = wayOut(state);
-  if (stall !== undefined) return stall.heal && stall.revive === undefined ? "heal" : "restart";
-  const leader = leading(state);
-  if (leader === undefined || tried.length >= enough) return undefined;
-  const isStuck = !inMajority(state).includes(leader.server);
-  const isCommitted = isWritten(state) && leader.commitIndex === lastIndex(leader);
-  if (!isStuck && isAskedToWrite(state) && !isCommitted) return undefined;
-  const faults: readonly Kind[] = isWritten(state) ? ["crash", "restart", "split", "heal"] : ["write"];
-  return (isStuck ? (["heal", "restart"] as const) : faults).find(
-    (kind) => !tried.includes(kind) && steps.some((step) => step.kind === kind && step.why === undefined),
-  );
+  if (stall) return isDown && (stall.revive || !stall.heal) ? "restart" : isSplit ? "heal" : undefined;
+  const leader = workingLeader(state);
+  if (leader === undefined) return undefined;
+  const did = (...kinds: readonly LineKind[]): boolean => kinds.some((kind) => seen.includes(kind));
+  const old = oldLeader(state);
+  if (old && isSplit && hasOpenWrite(old)) return "heal";
+  if (state.operations.some(({ returned, workload }) => returned === undefined && !workload)) return undefined;
+  if (old) return isSplit ? "write" : undefined;
+  if (!did("write", "writeOld")) return "write";
+  if (isSplit) return "heal";
+  if (did("crashLeader") && did("splitLeader")) return "course";
+  // Both faults take the leader away, so the others must be a majority without it.
+  const { have, all } = reach(state, leader);
+  if (2 * (have - 1) <= all) return isDown ? "restart" : "course";
+  return did("crashLeader") ? "split" : "crash";
 }
 
 /** byDeadline lists the servers whose election timers are running, starting with the one that runs out first. */
@@ -79,17 +93,19 @@ export function byDeadline({ servers }: Pick<State, "servers">): readonly Server
 /** bestPlaced is the server to time out, preferably one that can reach a majority. It doesn't depend on the timers, because
  *  the button's label would then change with every heartbeat. */
 function bestPlaced(state: State): Server | undefined {
-  const able = inMajority(state);
   const running = state.servers.filter(({ status, role }) => status === "up" && role !== "leader");
-  return running.find(({ server }) => able.includes(server)) ?? running[0];
+  return running.find((server) => reach(state, server).reached) ?? running[0];
 }
 
 /** sides leaves the leader in the largest possible minority, with its neighbors on the ring so that the two sides move apart
- *  without crossing. */
+ *  without crossing. It takes fewer neighbors if the other side needs them for a majority. */
 function sides(leader: Server | undefined, { servers }: State): string[][] {
   const names = servers.map(({ server }) => server);
   const at = leader === undefined ? 0 : servers.indexOf(leader);
   const around = [...names.slice(at), ...names.slice(0, at)];
-  const few = Math.max(1, Math.ceil(names.length / 2) - 1);
+  const running = (side: readonly string[]): number =>
+    servers.filter(({ server, status }) => status === "up" && side.includes(server)).length;
+  let few = Math.max(1, Math.ceil(names.length / 2) - 1);
+  while (few > 1 && 2 * running(around.slice(few)) <= names.length) few--;
   return [around.slice(0, few), around.slice(few)];
 }

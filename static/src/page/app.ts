@@ -29,6 +29,7 @@ import { askBy, openBy, systemTimers } from "../wire/socket";
 import { translator } from "../words/i18n";
 import type { Translator } from "../words/i18n";
 import { isOwn, narrate, Narrator, weight, worthTelling } from "../words/narration";
+import type { Storyteller } from "../words/story";
 import type { Boot } from "./boot";
 import { FormPause } from "./form-pause";
 import { shortcutsWanted, wireHelp } from "./help";
@@ -49,6 +50,7 @@ export class App {
   readonly #words: Translator;
   readonly #boot: Boot;
   readonly #narrator = new Narrator();
+  #storyteller: Storyteller | undefined;
   readonly #stillness = matchMedia("(prefers-reduced-motion: reduce)");
   #selected: ServerName;
   /** Whether the cluster stood still already when the last picture was drawn. */
@@ -114,7 +116,10 @@ export class App {
       waits: () => this.#narrator.waiting,
       model: (wall) => this.#advance(wall),
     });
-    this.#scripts = new LazyScripts(load, boot, this.#loop, () => this.#backfill());
+    this.#scripts = new LazyScripts(load, boot, this.#loop, ({ storyteller }) => {
+      this.#storyteller = storyteller(this.#words, this.#hasStory);
+      this.#backfill();
+    });
     this.#sayAgain(boot.keyframe);
   }
 
@@ -253,17 +258,12 @@ export class App {
   #tell(applied: readonly Recorded[]): void {
     this.#course = courseAfter(applied, this.#course);
     // A sentence costs more than to tell that nobody will see it.
-    const worth = this.#atRest ? applied : applied.filter((event) => event.kind !== "unknown" && weight(event) >= worthTelling && !this.#isDetour(event));
+    const worth = this.#atRest ? applied : applied.filter((event) => event.kind !== "unknown" && weight(event) >= worthTelling);
     const plainly = this.#speaksPlainly(this.#store.state);
     const told = worth.flatMap((event) => (plainly && isOwn(event, this.#store.past) ? [] : (narrate(event, this.#words, undefined, plainly) ?? [])));
     this.#narrator.tell(told, performance.now(), this.#atRest);
     void this.#host?.then((host) => host?.tell(applied));
     if (applied.length > 0) this.#moment.wentOn();
-  }
-
-  /** Of entries that overtake each other the later ones are refused, and sent again: it says nothing to who sees a first write. */
-  #isDetour(event: Recorded): boolean {
-    return event.kind === "refused" && event.reason === "gap" && !this.#isDetailed && this.#boot.lesson === undefined;
   }
 
   #statusChanged(status: Status): void {
@@ -300,9 +300,14 @@ export class App {
     return this.#boot.lesson === undefined && this.#openPanels.some((panel) => panel === "state" || panel === "events");
   }
 
+  /** Lessons and traces have a caption instead, which follows single events. */
+  get #hasStory(): boolean {
+    return this.#boot.lesson === undefined && !document.body.classList.contains("trace");
+  }
+
   /** The plain sentences are true only while no rule is broken. */
   #speaksPlainly({ broken }: State): boolean {
-    return !this.#isDetailed && broken.length === 0;
+    return !this.#hasStory && !this.#isDetailed && broken.length === 0;
   }
 
   // Intents.
@@ -505,7 +510,9 @@ export class App {
     const { past } = this.#store;
     const { at, told } = this.#moment;
     const state = at === undefined ? this.#store.state : past.stateAt(at);
-    const justDone = this.#narrator.current(wall, this.#clock.playing);
+    const latest = this.#narrator.current(wall, this.#clock.playing);
+    const isStill = !this.#clock.playing || at !== undefined;
+    const justDone = this.#hasStory && isStill && latest?.at !== state.now ? undefined : latest;
     return {
       state,
       shown: at ?? this.#clock.shown,
@@ -536,6 +543,8 @@ export class App {
       stream: this.#boot.stream,
       room: this.#scripts.room,
       narration: this.#moment.sentence(justDone, this.#words, this.#speaksPlainly(state)),
+      story: this.#storyteller?.(past, at === undefined ? this.#store.seq : past.reached(at), state),
+      captioned: !this.#hasStory || (isStill && this.#openPanels.some((panel) => panel !== "logs")),
       toldFor: this.#narrator.toldFor,
       notice: this.#sender.notice,
       motion: !this.#stillness.matches,

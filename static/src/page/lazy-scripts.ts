@@ -10,6 +10,7 @@ import type { View } from "../views/view";
 import type { Room } from "../wire/class";
 import type { Surroundings } from "../wire/connection";
 import type { Read, readBy } from "../wire/request";
+import type { storyteller } from "../words/story";
 import type { Boot } from "./boot";
 import type { RenderLoop } from "./render-loop";
 
@@ -40,6 +41,7 @@ type Deferred = {
   readonly explain: (views: readonly View[], language: string) => Promise<Model["marked"]>;
   readonly readBy: typeof readBy;
   readonly backfill: typeof backfill;
+  readonly storyteller: typeof storyteller;
 };
 
 type Classroom = { readonly told: (before: Room | undefined, frame: unknown) => Room | undefined };
@@ -50,7 +52,7 @@ export class LazyScripts {
   readonly #load: Loaders;
   readonly #boot: Boot;
   readonly #loop: RenderLoop;
-  readonly #came: () => void;
+  readonly #came: (deferred: Deferred) => void;
   #deferred: Promise<Deferred> | undefined;
   readonly #brought = new Set<string>();
   #backfilled: number | undefined;
@@ -59,7 +61,7 @@ export class LazyScripts {
   #marked: Model["marked"] = (texts) => texts;
 
   /** came is called when the script of menus and dialogs is there. */
-  constructor(load: Loaders, boot: Boot, loop: RenderLoop, came: () => void) {
+  constructor(load: Loaders, boot: Boot, loop: RenderLoop, came: (deferred: Deferred) => void) {
     this.#load = load;
     this.#boot = boot;
     this.#loop = loop;
@@ -144,8 +146,8 @@ export class LazyScripts {
   #fetch(): Promise<Deferred> {
     this.#deferred ??= this.#load.deferred().then(
       (deferred) => {
+        this.#came(deferred);
         this.#loop.gather();
-        this.#came();
         void this.#explain(deferred);
         return deferred;
       },

@@ -1,6 +1,6 @@
 // Which servers reach each other both ways, while links are cut, and what a group of them can decide by itself.
 
-import type { Server, ServerName, State } from "../wire/protocol";
+import type { ServerName, State } from "../wire/protocol";
 import { majority, ofCluster } from "./membership";
 
 /** groups gives the largest groups whose members all reach each other, both ways. A server that bridges two groups
@@ -22,24 +22,6 @@ export function deciding(group: readonly ServerName[], state: State): { readonly
   const among = (all: readonly ServerName[]): Voters => ({ have: all.filter((name) => running.includes(name)).length, all: all.length });
   const [now, old] = [among(voters), votersOutgoing.length === 0 ? undefined : among(votersOutgoing)];
   return { now, old, can: [now, old ?? now].every(({ have, all }) => have >= majority(all)) };
-}
-
-/** parts are the groups into which the network is split, or all servers as one, with what each can decide. */
-export function parts(state: State): readonly (ReturnType<typeof deciding> & { readonly part: readonly ServerName[] })[] {
-  const names = state.servers.map(({ server }) => server);
-  const apart = groups(names, state.cuts);
-  return (apart.length === 0 ? [names] : apart).map((part) => ({ part, ...deciding(part, state) }));
-}
-
-/** A single move that gives a stalled cluster a majority again: bringing this server back, healing the network, either or neither. */
-export type WayOut = { readonly revive: Server | undefined; readonly heal: boolean };
-
-/** wayOut is undefined unless the cluster is stalled, which means that no group of servers has a majority. */
-export function wayOut(state: State): WayOut | undefined {
-  const works = (changes: Partial<State>): boolean => parts({ ...state, ...changes }).some(({ can }) => can);
-  if (works({})) return undefined;
-  const worksWith = (back: Server): boolean => works({ servers: state.servers.map((one) => (one === back ? { ...one, status: "up" } : one)) });
-  return { revive: state.servers.find((one) => one.status !== "up" && worksWith(one)), heal: works({ cuts: [] }) };
 }
 
 /** The maximal cliques of a graph (Bron and Kerbosch); nine servers have few. */

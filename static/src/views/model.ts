@@ -9,6 +9,7 @@ import type { Past } from "../run/past";
 import type { Room } from "../wire/class";
 import type { Command, Course, Landmark, Micros, ServerName } from "../wire/protocol";
 import type { Sentence } from "../words/narration";
+import type { ToldStory } from "../words/story";
 
 export type Model = Context & {
   /** How far the cluster is; shown, unless a moment of the past is looked at. */
@@ -43,6 +44,10 @@ export type Model = Context & {
   readonly stream?: string;
   /** The class that this page is of, once it is told; undefined if it is of none. */
   readonly room: Room | undefined;
+  /** What the visitor's last action led to. Its script loads after the first picture. */
+  readonly story?: ToldStory | undefined;
+  /** Whether `narration` is shown. Next to a story, that's only while someone studies a still moment in a panel. */
+  readonly captioned?: boolean;
   readonly narration: Sentence | undefined;
   /** For how long that has been shown while time went on, in ms of wall time. */
   readonly toldFor: number;

@@ -30,6 +30,7 @@ import enServerLogs from "../../../web/i18n/locales/en/server-logs.json";
 import enShare from "../../../web/i18n/locales/en/share.json";
 import enSite from "../../../web/i18n/locales/en/site.json";
 import enStage from "../../../web/i18n/locales/en/stage.json";
+import enStory from "../../../web/i18n/locales/en/story.json";
 import enSystems from "../../../web/i18n/locales/en/systems.json";
 import enTrace from "../../../web/i18n/locales/en/trace.json";
 import enWhy from "../../../web/i18n/locales/en/why.json";
@@ -63,13 +64,14 @@ import zhServerLogs from "../../../web/i18n/locales/zh/server-logs.json";
 import zhShare from "../../../web/i18n/locales/zh/share.json";
 import zhSite from "../../../web/i18n/locales/zh/site.json";
 import zhStage from "../../../web/i18n/locales/zh/stage.json";
+import zhStory from "../../../web/i18n/locales/zh/story.json";
 import zhSystems from "../../../web/i18n/locales/zh/systems.json";
 import zhTrace from "../../../web/i18n/locales/zh/trace.json";
 import zhWhy from "../../../web/i18n/locales/zh/why.json";
 import zhWhyPanel from "../../../web/i18n/locales/zh/why-panel.json";
 
-export const en = { ...enActs, ...enAttach, ...enBudget, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enPractice, ...enPracticePuzzles, ...enPracticeRoleplay, ...enProgress, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enSystems, ...enTrace, ...enWhy, ...enWhyPanel };
-export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhPractice, ...zhPracticePuzzles, ...zhPracticeRoleplay, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhSystems, ...zhTrace, ...zhWhy, ...zhWhyPanel };
+export const en = { ...enActs, ...enAttach, ...enBudget, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enPractice, ...enPracticePuzzles, ...enPracticeRoleplay, ...enProgress, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enStory, ...enSystems, ...enTrace, ...enWhy, ...enWhyPanel };
+export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhPractice, ...zhPracticePuzzles, ...zhPracticeRoleplay, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhStory, ...zhSystems, ...zhTrace, ...zhWhy, ...zhWhyPanel };
 
 /** What stands in place of other texts, or beside them, where a cluster runs Multi-Paxos. */
 export const enPaxos = enPaxosOwn;

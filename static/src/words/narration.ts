@@ -194,7 +194,7 @@ export function weight(event: Event): number {
   }
 }
 
-function tone(event: Event): Tone {
+export function tone(event: Event): Tone {
   switch (event.kind) {
     case "violation":
       return "violation";

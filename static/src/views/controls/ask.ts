@@ -7,15 +7,13 @@ import type { Model } from "../model";
 import { View } from "../view";
 
 export class Ask extends View {
-  override readonly isRead = true;
-
-  protected override inputs({ state, words }: Model): readonly unknown[] {
-    return [state.servers, state.cuts, state.operations, words];
+  protected override inputs({ story, words }: Model): readonly unknown[] {
+    return [story, words];
   }
 
-  protected override view({ state, words, only }: Model): TemplateResult | typeof nothing {
+  protected override view({ story, words, only }: Model): TemplateResult | typeof nothing {
     // Only the simulator can answer, so another program's run has no questions.
-    const fitting = only === undefined ? fittingQuestion(state, words) : undefined;
+    const fitting = story && only === undefined ? fittingQuestion(story.facts, words) : undefined;
     if (fitting === undefined) return nothing;
     const { label, question } = fitting;
     const ask = (): void => this.raise({ kind: "dialog", dialog: "why", question, label });

@@ -2,18 +2,15 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
-import { recall, remember } from "../../browser/storage";
+import { recall } from "../../browser/storage";
 import { intentEvent } from "../../commands/intent";
-import { enough, nextSteps, type Step, suggested } from "../../commands/next-steps";
+import { nextSteps, type Step, suggested } from "../../commands/next-steps";
 import { isUntouched } from "../../run/situation";
 import { address, here } from "../../wire/address";
 import type { Model } from "../model";
 import { View } from "../view";
 
-const storageKey = "tried";
-
 export class NextSteps extends View {
-  #tried: readonly string[] = (recall(storageKey) ?? "").split(" ").filter(Boolean);
   readonly #hasProgress = recall("pg-lessons") !== null;
   /** The page pauses at most once, and never after the visitor has acted. */
   #mayPause = true;
@@ -33,28 +30,37 @@ export class NextSteps extends View {
     if (waitsForStart(model)) this.do({ do: "pause" });
   }
 
-  protected override inputs({ state, words, control, status, looking, travel, pending }: Model): readonly unknown[] {
+  protected override inputs({
+    state,
+    words,
+    control,
+    status,
+    looking,
+    travel,
+    pending,
+    story,
+  }: Model): readonly unknown[] {
     const { servers, cuts, operations } = state;
-    return [servers, cuts, operations, words, control, status, looking, travel.branch, pending, this.#tried];
+    return [servers, cuts, operations, words, control, status, looking, travel.branch, pending, story];
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
     if (!model.control) return nothing;
     const { t } = model.words;
     const steps = nextSteps(model);
-    const best = suggested(steps, this.#tried, model.state);
+    const best = suggested(model.story?.facts ?? { seen: [] }, model.state);
     const more = (): void => this.raise({ kind: "dialog", dialog: "experiments" });
     return html`
       <div class="moves" role="group" aria-label=${t("ui.next")}>${steps.map((step) => this.#step(step, step.kind === best, model))}</div>
       <button class="press plain more" type="button" ?data-early=${waitsForStart(model)} @click=${more}>${t("ui.next.more")}</button>
-      ${isOwnPlayground(model) ? this.#course(model) : nothing}
+      ${isOwnPlayground(model) ? this.#course(model, best === "course") : nothing}
     `;
   }
 
-  #course({ words: { t } }: Model): TemplateResult {
+  #course({ story, words: { t } }: Model, isBest: boolean): TemplateResult {
     const href = this.#hasProgress ? address("/lessons#continue") : this.dataset["lesson"];
     const label = t(this.#hasProgress ? "ui.next.course.continue" : "ui.next.course.start");
-    return html`<a class="press plain offer" ?data-ready=${this.#tried.length >= enough} href=${href}>${label}</a>`;
+    return html`<a class="press offer ${isBest ? "main" : "plain"}" ?data-finale=${isBest && story?.facts.lines[0]?.kind === "heal"} href=${href}>${label}</a>`;
   }
 
   #step(step: Step, isBest: boolean, { pending }: Model): TemplateResult {
@@ -67,10 +73,6 @@ export class NextSteps extends View {
   #take(step: Step): void {
     const isPossible = step.why === undefined;
     const starts = isPossible && this.model !== undefined && waitsForStart(this.model);
-    if (isPossible && !this.#tried.includes(step.kind)) {
-      this.#tried = [...this.#tried, step.kind];
-      remember(storageKey, this.#tried.join(" "));
-    }
     this.carryOut(step);
     if (starts) this.do({ do: "play" });
   }

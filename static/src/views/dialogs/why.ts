@@ -13,7 +13,6 @@ import { isLed, relatedQuestions, replayCommands, withSubject } from "../../comm
 import { address, isExported } from "../../wire/address";
 import type { Command } from "../../wire/protocol";
 import type { Read } from "../../wire/request";
-import { headline } from "../../words/headline";
 import type { Model } from "../model";
 import { chip } from "../shared/button";
 import { Dialog } from "./dialog";
@@ -152,9 +151,9 @@ export class WhyDialog extends Dialog {
   }
 
   /** The answer is about the original run, so the card describes the one on the screen instead. */
-  #replayed({ timeBar: bar }: Answer, { state, words }: Model): TemplateResult {
+  #replayed({ timeBar: bar }: Answer, { story, words }: Model): TemplateResult {
     return html`
-      <p class="cause">${headline(state, words)}</p>
+      <p class="cause">${story?.title}</p>
       ${bar?.without === undefined ? nothing : html`<p>${words.t("ui.whyNot.replay.took", bar.without)}</p>`}
     `;
   }

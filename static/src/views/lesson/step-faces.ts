@@ -232,7 +232,7 @@ function openGoal({ step, deck, cluster }: StepContext): Step["goals"][number] |
 function actionRow({ model, carryOut }: StepContext, offers?: readonly Move[]): TemplateResult {
   const { t } = model.words;
   const all = { intent: { kind: "dialog", dialog: "palette" }, why: undefined } as const;
-  const shortcuts = offers === undefined ? nextSteps(model).filter(({ kind }) => kind !== "restart") : [];
+  const shortcuts = offers === undefined ? nextSteps(model, true) : [];
   const open = (move: Move, { currentTarget: anchor }: Event): void => {
     if (anchor instanceof Element)
       carryOut({ intent: { kind: "menu", subject: { kind: "move", move }, anchor }, why: undefined });

@@ -7,13 +7,16 @@ import type { TemplateResult } from "lit-html";
 import { recall, remember } from "../../browser/storage";
 import { systemTimers } from "../../wire/socket";
 import { Announcer } from "../../words/announcer";
+import type { Sentence } from "../../words/narration";
+import type { ToldStory } from "../../words/story";
 import type { Model } from "../model";
-import { View } from "../view";
+import { last, View } from "../view";
 
 const place = "announcements";
 
 export class Announcements extends View {
   #text = "";
+  readonly #news = last(news);
   readonly #announcer = new Announcer(
     { now: () => performance.now(), wake: (action, ms) => systemTimers.set(action, ms), cancel: (timer) => systemTimers.clear(timer) },
     (text) => this.#say(text),
@@ -22,7 +25,8 @@ export class Announcements extends View {
 
   override draw(model: Model): void {
     super.draw(model);
-    if (model.narration !== undefined) this.#announcer.offer(model.narration, !model.playing || model.looking);
+    const sentence = model.captioned ? model.narration : this.#news(model.story);
+    if (sentence !== undefined) this.#announcer.offer(sentence, !model.playing || model.looking);
   }
 
   protected override view({ words: { t } }: Model): TemplateResult {
@@ -46,4 +50,12 @@ export class Announcements extends View {
     this.#text = text;
     this.again();
   }
+}
+
+/** The headline, the latest thing that happened, and how things stand. */
+function news(story: ToldStory | undefined): Sentence | undefined {
+  const latest = story?.facts.lines.at(-1)?.event;
+  if (story === undefined || latest === undefined) return undefined;
+  const texts = story.lines.slice(story.facts.lines.length - 1).map(({ text }) => text);
+  return { seq: latest.seq, at: latest.at, tone: "leader", weight: 0, text: [`${story.title}.`, ...texts].join(" ") };
 }

@@ -1,50 +1,91 @@
-// pg-narration: the card's headline, and the one sentence that says what just happened and why,
-// with the rule that decided it. A screen reader hears the same sentence: see announcements.ts.
+// pg-narration: the card's headline and its story. A lesson, a trace and a moment that is studied in a panel have a caption
+// about one event, with the rule that decided it. A screen reader hears the same: see announcements.ts.
 
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import { raise } from "../../commands/intent";
-import { isRecovery } from "../../run/recovery";
-import { headline } from "../../words/headline";
+import { byDeadline } from "../../commands/next-steps";
+import { isUntouched } from "../../run/situation";
 import type { Translator } from "../../words/i18n";
+import type { Sentence } from "../../words/narration";
+import type { ToldLine } from "../../words/story";
+import { cardTitle, storyLines } from "../card";
 import type { Model } from "../model";
 import { rove } from "../shared/roving-tabindex";
-import { last, View } from "../view";
-import { calmly } from "./calm-sentence";
+import { View } from "../view";
+
+/** After this many ms of play, a lesson's caption says how things stand instead of what happened. */
+const captionMs = 4_500;
 
 export class Narration extends View {
   /** A lesson's card has its own heading. */
   readonly #hasHeadline = this.closest(".card") !== null;
-  readonly #headline = last(headline);
 
   protected override inputs(model: Model): readonly unknown[] {
-    const { state, narration, words, marked, detailed } = model;
-    return [this.#hasHeadline && this.#headline(state, words), calmly(model, this.#hasHeadline) ?? narration, words, marked, detailed];
+    const caption = this.#caption(model);
+    return [model.story, caption?.seq, caption?.text, this.#opening(model), model.marked, model.detailed];
+  }
+
+  #caption({ captioned, narration, toldFor, looking }: Model): Sentence | undefined {
+    return captioned && (this.#hasHeadline || looking || toldFor < captionMs) ? narration : undefined;
+  }
+
+  /** The first screen can't wait for the story's script. */
+  #opening({ state, story, words: { t } }: Model): string | undefined {
+    if (!isUntouched(state) || story?.lines.length) return undefined;
+    const [first] = byDeadline(state);
+    // A lesson may ask who times out first.
+    if (first === undefined || !this.#hasHeadline) return t("ui.narration.start");
+    return t(state.servers.length === 1 ? "ui.story.single" : "ui.story.first", first);
   }
 
   protected override view(model: Model): TemplateResult {
-    const { state, words, sections, marked } = model;
-    const calm = calmly(model, this.#hasHeadline);
-    const told = calm === undefined ? model.narration : undefined;
-    const tone = told && isRecovery(model.past.event(told.seq)) ? "recovery" : told?.tone;
-    const [sentence] = marked([calm ?? told?.text ?? words.t("ui.narration.start")]);
+    const { state, story, words, sections, marked } = model;
+    const { t } = words;
+    const [caption, opening, lines] = [this.#caption(model), this.#opening(model), story?.lines ?? []];
+    const title = story?.title ?? (opening ? t("ui.headline.untouched", { n: state.servers.length }) : "…");
+    const sentence = caption?.text ?? opening ?? (this.#hasHeadline ? "" : title);
+    // Only the latest text explains its terms, so that the story stays easy to read.
+    const texts = [...lines.map(({ text }) => text), ...(sentence ? [sentence] : [])].map((text, i, all) => (i === all.length - 1 ? marked([text]) : text));
+    const cited = caption ?? lines.filter(({ event }) => event?.rule).at(-1)?.event;
+    const isOpen = this.hasAttribute("data-open");
     return html`
-      ${this.#hasHeadline ? html`<h2>${this.#headline(state, words)}</h2>` : nothing}
-      <div class="narration ${tone}" ?data-detailed=${model.detailed}>
-        <p class="sentence" @keydown=${rove}>${sentence}</p>
-        ${told?.rule === undefined ? nothing : ruleText(told.rule, words.t(model.detailed ? "ui.narration.rule" : "ui.narration.seeRule"), words, sections, told.seq)}
+      ${this.#hasHeadline ? cardTitle(title) : nothing}
+      <div class="narration" ?data-story=${lines.length > 0} ?data-detailed=${model.detailed && caption} @keydown=${rove}>
+        ${lines.length === 0 ? nothing : storyLines(lines.map((line, i) => ({ look: line.look, text: this.#line(line, texts[i], words) })))}
+        ${sentence && html`<p class="sentence">${texts.at(-1)}</p>`}
+        ${lines.length < 2 ? nothing : html`<button class="words unfold" type="button" aria-expanded=${isOpen} @click=${() => this.#unfold()}>${t(isOpen ? "ui.story.fewer" : "ui.story.all", { n: lines.length })}</button>`}
+        ${cited?.rule === undefined ? nothing : ruleText(cited.rule, t(model.detailed && caption ? "ui.narration.rule" : "ui.narration.seeRule"), words, sections, cited.seq)}
       </div>
     `;
   }
 
-  /** Shrinks a long sentence to fit the space reserved for it, so that nothing around it moves. */
+  /** The whole line can be clicked, but only its time is a button, because its terms are buttons too. */
+  #line({ event }: ToldLine, text: unknown, words: Translator): TemplateResult {
+    const press = ({ target }: Event): void => {
+      if ((target as Element).closest(".explains")) return;
+      if (this.querySelector("li")?.offsetHeight === 0) this.#unfold();
+      else if (event) this.raise({ kind: "look", at: event.at, seq: event.seq });
+    };
+    const at = Math.floor((event?.at ?? 0) / 1000) * 1000;
+    return html`<span @click=${press}>${text} ${event && html`<button class="when" type="button" aria-label=${words.t("ui.story.go", { at })}>${words.ms(at)}</button>`}</span>`;
+  }
+
+  #unfold(): void {
+    this.toggleAttribute("data-open");
+    this.again();
+  }
+
+  /** Shrinks a long text to fit the space reserved for it, so that nothing around it moves. A longer one scrolls. */
   protected override drawn(): void {
     const reserved = Number.parseFloat(getComputedStyle(this).minHeight);
+    const text = this.lastElementChild as Element;
     for (const scale of [1, 0.9, 0.8]) {
       this.style.setProperty("--fit", String(scale));
-      if (!(this.offsetHeight > reserved)) break;
+      if (!((this.offsetHeight > reserved + 1 && !this.hasAttribute("data-open")) || text.scrollHeight > text.clientHeight)) break;
     }
+    text.scrollTop = text.scrollHeight;
   }
 }
 

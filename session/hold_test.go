@@ -1,0 +1,45 @@
+package session
+
+import (
+	"testing"
+	"time"
+
+	"raftplayground/raft"
+)
+
+// lingers returns how long the 5 ms after a cluster time took on the wall.
+func (s *spectator) lingers(at raft.Micros) time.Duration { return s.wall(at + 5_000).Sub(s.wall(at)) }
+
+func TestAutoSpeedHoldsWhenAnEntryIsOverwritten(t *testing.T) {
+	paced(t, 7, func(s *spectator) {
+		for _, command := range []string{
+			`{"do":"timeout","server":"S1"}`, `{"do":"partition","groups":[["S1","S2"],["S3","S4","S5"]]}`,
+			`{"do":"write","key":"x","value":"1","to":"S1"}`, `{"do":"healAll"}`,
+		} {
+			mustDo(s.t, s.session, command)
+			s.watchFor(20 * time.Second)
+		}
+		if took := s.lingers(s.first["truncate"]); took < 2*time.Second || took > 2*holdTime {
+			s.t.Errorf("the overwritten entry is shown for %v", took)
+		}
+		if took := s.lingers(s.first["return"]); took > time.Second {
+			s.t.Errorf("the reply to the client is shown for %v", took)
+		}
+	})
+}
+
+func TestAutoSpeedHoldsOnASplitVote(t *testing.T) {
+	paced(t, 7, func(s *spectator) {
+		for _, server := range []string{"S1", "S2", "S3", "S4", "S5"} {
+			mustDo(s.t, s.session, `{"do":"timeout","server":"`+server+`"}`)
+		}
+		s.watchFor(10 * time.Second)
+		var counted raft.Micros
+		for _, f := range s.flights[:5*4*2] {
+			counted = max(counted, f.ends)
+		}
+		if took := s.lingers(counted); took < 2*time.Second {
+			s.t.Errorf("the split vote is shown for %v", took)
+		}
+	})
+}

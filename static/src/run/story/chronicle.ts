@@ -1,0 +1,62 @@
+// The story of any moment of a run. It depends only on the events up to that moment, not on how the page got there.
+
+import type { State } from "../../wire/protocol";
+import type { Past } from "../past";
+import { reduce } from "../reducer";
+import { followDeeds } from "./deeds";
+import { type Ending, endingOf } from "./ending";
+import { followLeadership } from "./leadership";
+import { noPlot, type Plot } from "./plot";
+import { followReplicas } from "./replicas";
+import { followRequests, requestsIn } from "./requests";
+
+export type Story = Plot & Ending;
+
+const threads = [followDeeds, followLeadership, followRequests, followReplicas];
+
+type Version = { readonly seq: number; readonly plot: Plot };
+
+/** Reads each event of one past once, and keeps every version of the plot, so that seeking replays nothing. */
+export class Chronicle {
+  readonly #past: Past;
+  readonly #lineage: number;
+  readonly #versions: Version[];
+  #seq: number;
+  #state: State;
+  #plot: Plot;
+
+  constructor(past: Past) {
+    this.#past = past;
+    this.#lineage = past.lineage;
+    this.#seq = past.firstSeq - 1;
+    this.#state = past.base;
+    this.#plot = { ...noPlot, requests: requestsIn(past.base) };
+    this.#versions = [{ seq: this.#seq, plot: this.#plot }];
+  }
+
+  /** False once the past has been rewritten, or has dropped events that weren't read yet. */
+  covers(past: Past): boolean {
+    return past.lineage === this.#lineage && past.firstSeq <= this.#seq + 1;
+  }
+
+  /** `state` is the state after the event `seq`. */
+  storyAfter(seq: number, state: State): Story {
+    this.#read(seq);
+    let i = this.#versions.length - 1;
+    while (i > 0 && (this.#versions[i]?.seq ?? 0) > seq) i--;
+    const plot = this.#versions[i]?.plot ?? this.#plot;
+    return { ...plot, ...endingOf(plot, state) };
+  }
+
+  #read(upTo: number): void {
+    while (this.#seq < upTo) {
+      const event = this.#past.event(++this.#seq);
+      if (event === undefined || event.kind === "unknown") continue;
+      const step = { event, before: this.#state, after: reduce(this.#state, event) };
+      const plot = threads.reduce((next, follow) => follow(next, step), this.#plot);
+      if (plot !== this.#plot) this.#versions.push({ seq: event.seq, plot });
+      [this.#state, this.#plot] = [step.after, plot];
+    }
+    while ((this.#versions[1]?.seq ?? Infinity) < this.#past.firstSeq) this.#versions.shift();
+  }
+}
