@@ -1,11 +1,11 @@
 // The moments that decide a story, which the state alone no longer shows: an entry was overwritten, a leader stepped down,
 // or the vote is split. They depend only on the run and the moment shown, so seeking gives the same picture as playing.
 
-import { electorate, votesOf } from "../../run/condition";
+import { votesOf } from "../../run/condition";
 import { entryAt } from "../../run/entries";
-import { majority } from "../../run/membership";
 import type { Past, Recorded } from "../../run/past";
-import type { Entry, Micros, Server, ServerName, State } from "../../wire/protocol";
+import { splitVote } from "../../run/situation";
+import type { Entry, Micros, ServerName, State } from "../../wire/protocol";
 import { entryText } from "../../words/labels";
 import type { Model } from "../model";
 import type { TurningPoint } from "../stage/staging";
@@ -27,7 +27,7 @@ let read = { lineage: 0, first: 0, last: 0, losses: [] as Loss[] };
 export function turningPoints(moment: Moment): ReadonlyMap<ServerName, TurningPoint> {
   const { state, words } = moment;
   const points = new Map<ServerName, TurningPoint>();
-  for (const one of splitCandidates(state)) {
+  for (const one of splitVote(state)) {
     points.set(one.server, { caption: words.t("ui.ring.splitVote", votesOf(one, state)) });
   }
   for (const { server, entries } of recentLosses(moment)) {
@@ -84,24 +84,4 @@ function lossIn(event: Recorded | undefined, past: Past): Loss | undefined {
 function isSame(a: Entry, b: Entry | undefined, { algorithm }: State): boolean {
   if (algorithm === undefined) return a.term === b?.term;
   return a.type === b?.type && JSON.stringify(a.data) === JSON.stringify(b.data);
-}
-
-/** The candidates of the latest term, if their votes together are a majority but none of them can still win (§5.2). */
-function splitCandidates(state: State): readonly Server[] {
-  const { servers, algorithm } = state;
-  const term = Math.max(...servers.map(({ currentTerm }) => currentTerm));
-  const inTerm = servers.filter(({ currentTerm }) => currentTerm === term);
-  const candidates = inTerm.filter(({ role, status }) => role === "candidate" && status === "up");
-  if (algorithm !== undefined || candidates.length < 2 || inTerm.some(({ role }) => role === "leader")) return [];
-  const isBlocked = (candidate: Server): boolean => {
-    const { voters } = electorate(candidate, state);
-    let [possible, cast] = [0, 0];
-    for (const voter of servers.filter(({ server }) => voters.includes(server))) {
-      const vote = voter.currentTerm === term ? voter.votedFor : undefined;
-      if (vote === undefined ? voter.status !== "crashed" : vote === candidate.server) possible++;
-      if (candidates.some(({ server }) => server === vote)) cast++;
-    }
-    return possible < majority(voters.length) && cast >= majority(voters.length);
-  };
-  return candidates.every(isBlocked) ? candidates : [];
 }
