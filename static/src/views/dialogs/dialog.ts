@@ -64,7 +64,7 @@ export abstract class Dialog extends View {
   #form(model: Model): TemplateResult {
     return html`
       <form method="dialog" autocomplete="off" @submit=${(event: SubmitEvent) => this.#submitted(event)}>
-        <header>
+        <header role="none">
           <h2 id="${this.localName}-title">${this.heading(model)}</h2>
           ${bare(closeIcon, model.words.t("ui.close"), () => this.close())}
         </header>
