@@ -128,7 +128,7 @@ test("a personal code: entered, used for a certificate and to continue, and dele
 
 test("an exercise: marked, and saved with a personal code", async (stage) => {
   const { page } = await named(stage, "/practice/who-can-win?level=1&seed=1");
-  await page.locator('[data-server=S1] td[data-index="1"]').click();
+  await page.locator('td[data-server=S1][data-index="1"]').click();
   const saved = page.waitForResponse((response) => response.url().endsWith("/api/progress/practice"));
   await page.getByRole("button", { name: "Check", exact: true }).click();
   await marked(page);
@@ -168,7 +168,7 @@ test("a class comes along to whatever its teacher begins, or ends for a second o
     await teacher.connection("open");
     assert.notEqual(await epoch(), before, "the class sees another cluster");
   };
-  await goes(pathname, `form[action="${pathname}/new"] button`);
+  await goes(`${pathname}/systems`, `form[action="${pathname}/new"] button`);
   await goes(`${pathname}/lessons/one-leader`, `form[action="${pathname}/lesson"] button`);
   const beside = async (): Promise<string> => new URL((await stage.program.still()).session.url).pathname;
   await goes(await beside(), `.class-way form[action="${pathname}/here"] button`);
@@ -181,10 +181,10 @@ test("a class comes along to whatever its teacher begins, or ends for a second o
   await goes("", `form[action="${pathname}/here"] button`);
 
   const student = await named(stage, follow);
-  for (const [from, button] of [[follow, `form[action="${follow}/new"] button`], [`${follow}/lessons/one-leader`, `form[action="${follow}/lesson"] button`]] as const) {
+  for (const [from, button] of [[follow, undefined], [`${follow}/lessons/one-leader`, `form[action="${follow}/lesson"] button`]] as const) {
     await student.page.goto(address(stage.program, from));
     if (from === follow) await student.page.locator(".room .name").waitFor();
-    await submit(student.page, button);
+    await (button === undefined ? student.newCluster() : submit(student.page, button));
     await student.page.waitForURL(`**${follow}/s/*`);
     await student.connection("open");
   }
