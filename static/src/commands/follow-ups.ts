@@ -1,5 +1,6 @@
 // Where an answer leads: to related questions, and to the run without its cause.
 
+import { workingLeader } from "../run/reach";
 import type { Command, Operation, State } from "../wire/protocol";
 import type { Translator } from "../words/i18n";
 import type { Replay } from "./answer";
@@ -22,7 +23,7 @@ export function withSubject(
 }
 
 export function isLed(state: State): boolean {
-  return state.servers.some(({ role, status }) => role === "leader" && status === "up");
+  return workingLeader(state) !== undefined;
 }
 
 export function relatedQuestions(asked: Question, state: State, { t }: Pick<Translator, "t">): readonly Related[] {

@@ -57,7 +57,8 @@ function roleChange(plot: Plot, event: EventOf<"role">, after: State): Plot {
     return say(plot, { kind: reason?.startsWith("higher") ? "steppedDown" : "left", server, event });
   }
   const candidate = serverOf(after, server);
-  const campaigns = event.to === "candidate" || event.to === "preCandidate";
+  // With PreVote, the timeout starts the first round, and the election follows without another one.
+  const campaigns = event.to === "preCandidate" || (event.to === "candidate" && event.from !== "preCandidate");
   if (!campaigns || candidate === undefined || hasWinner || plot.timedOut !== server) return plot;
   if (reach(after, candidate).reached) return say(plot, { kind: "campaign", servers: [server], event });
   // A candidate in a minority tries again and again, but only its first try is news.

@@ -49,18 +49,19 @@ export class NextSteps extends View {
     const { t } = model.words;
     const steps = nextSteps(model);
     const best = suggested(model.story?.facts ?? { seen: [] }, model.state);
+    const isFinale = best === "course" && isOwnPlayground(model) && model.story?.facts.lines[0]?.kind === "heal";
     const more = (): void => this.raise({ kind: "dialog", dialog: "experiments" });
     return html`
       <div class="moves" role="group" aria-label=${t("ui.next")}>${steps.map((step) => this.#step(step, step.kind === best, model))}</div>
-      <button class="press plain more" type="button" ?data-early=${waitsForStart(model)} @click=${more}>${t("ui.next.more")}</button>
-      ${isOwnPlayground(model) ? this.#course(model, best === "course") : nothing}
+      <button class="press plain more" type="button" ?data-early=${waitsForStart(model)} ?data-finale=${isFinale} @click=${more}>${t("ui.next.more")}</button>
+      ${isOwnPlayground(model) ? this.#course(model, best === "course", isFinale) : nothing}
     `;
   }
 
-  #course({ story, words: { t } }: Model, isBest: boolean): TemplateResult {
+  #course({ words: { t } }: Model, isBest: boolean, isFinale: boolean): TemplateResult {
     const href = this.#hasProgress ? address("/lessons#continue") : this.dataset["lesson"];
     const label = t(this.#hasProgress ? "ui.next.course.continue" : "ui.next.course.start");
-    return html`<a class="press offer ${isBest ? "main" : "plain"}" ?data-finale=${isBest && story?.facts.lines[0]?.kind === "heal"} href=${href}>${label}</a>`;
+    return html`<a class="press offer ${isBest ? "main" : "plain"}" ?data-finale=${isFinale} href=${href}>${label}</a>`;
   }
 
   #step(step: Step, isBest: boolean, { pending }: Model): TemplateResult {
