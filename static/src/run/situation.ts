@@ -23,14 +23,14 @@ export function splitVote(state: State): readonly Server[] {
   const term = Math.max(...all.map(({ currentTerm }) => currentTerm));
   const rivals = all.filter(({ currentTerm }) => currentTerm === term);
   const mayVote = (voter: Server, rival: Server): boolean =>
-    rival.votes.includes(voter.server) ||
+    (rival.currentTerm === term && rival.votes.includes(voter.server)) ||
     (voter.currentTerm === term && voter.votedFor !== undefined
       ? voter.votedFor === rival.server
       : connected(state, voter, rival));
-  const isOpen = state.servers.some(
-    (one) =>
-      one.currentTerm === term &&
-      (one.role === "leader" || (isCandidate(one) && tally(state, one, (voter) => mayVote(voter, one)).reached)),
-  );
-  return rivals.length < 2 || isOpen || state.broken.length > 0 ? [] : rivals;
+  // A server that hasn't heard of this term can still run in it.
+  const mayRun = (one: Server): boolean => one.currentTerm < term || (one.currentTerm === term && isCandidate(one));
+  const mayWin = (one: Server): boolean =>
+    (one.currentTerm === term && one.role === "leader") ||
+    (mayRun(one) && tally(state, one, (voter) => mayVote(voter, one)).reached);
+  return rivals.length < 2 || state.servers.some(mayWin) || state.broken.length > 0 ? [] : rivals;
 }

@@ -183,7 +183,11 @@ function outage(plot: Plot, state: State): Ending {
     );
   if (splitVote(state).length > 0) return end({ kind: "splitVote" }, { kind: "tryAgain" });
   // The loser of a split vote stays a candidate until it hears of the next election.
-  const servers = names(contenders(state).filter((one, _, all) => all.every(({ currentTerm }) => state.algorithm || currentTerm <= one.currentTerm)));
+  const servers = names(
+    contenders(state).filter((one, _, all) =>
+      all.every(({ currentTerm }) => state.algorithm || currentTerm <= one.currentTerm),
+    ),
+  );
   if (servers.length > 0) return end({ kind: servers.length === 1 ? "campaign" : "race", servers });
   const last = leading(state);
   if (last?.status === "frozen") return end({ kind: "frozen", server: last.server }, { kind: "waits" });

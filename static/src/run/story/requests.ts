@@ -41,7 +41,8 @@ export function requestsIn({ operations, servers, now }: State): readonly Reques
       const copies = (server: Server): readonly Entry[] => server.log.filter((entry) => carries(entry, operation));
       const [entry] = servers.flatMap((server) => copies(server).filter(({ index }) => isChosen(server, index)));
       // If the first entry is in a snapshot, this one is only a repeat.
-      if (entry && (operation.index === entry.index || !servers.some(({ snapshot }) => snapshot))) return [{ ...operation, fate: "committed", attempts: [entry], committed: { ...entry, at: now } }];
+      if (entry && (operation.index === entry.index || !servers.some(({ snapshot }) => snapshot)))
+        return [{ ...operation, fate: "committed", attempts: [entry], committed: { ...entry, at: now } }];
       const attempts = new Map(servers.flatMap(copies).map((copy) => [`${copy.index} ${copy.term}`, copy]));
       // A crash or a snapshot can hide that a write was committed.
       const isUnclear = servers.some(({ commitIndex, snapshot }) => commitIndex === 0 || snapshot);
