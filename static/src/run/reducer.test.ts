@@ -114,3 +114,9 @@ function frozen<T>(value: T): T {
   if (typeof value === "object" && value !== null) Object.values(value).forEach(frozen);
   return Object.freeze(value);
 }
+
+test("a granted pre-vote isn't recorded as a vote", () => {
+  const vote = { seq: 1, at: 1, kind: "vote", server: "S1", for: "S2", term: 2, granted: true } as const;
+  assert.equal(reduce(state(), vote).servers[0]?.votedFor, "S2");
+  assert.equal(reduce(state(), { ...vote, preVote: true }).servers[0]?.votedFor, undefined);
+});

@@ -32,7 +32,7 @@ function change(state: State, event: Event | Unknown): State {
     case "follow":
       return onServer(state, event.server, (s) => ({ ...s, leader: event.leader }));
     case "vote":
-      if (!event.granted) return state;
+      if (!event.granted || event.preVote === true) return state; // a pre-vote binds nobody (dissertation §9.6)
       return onServer(state, event.server, (s) => ({ ...s, votedFor: event.for }));
     case "tally":
       return onServer(state, event.server, (s) => ({ ...s, votes: event.votes }));
