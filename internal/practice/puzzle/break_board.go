@@ -60,14 +60,19 @@ type board struct {
 	// saved is the server whose disk write finished last.
 	saved      raft.NodeID
 	operations []ClientCall
-	// learned has the value that each server of Paxos last saw chosen.
-	learned [sim.MaxServers + 1]string
+	// choices lists what the proposers of Paxos have learned, oldest first.
+	choices []learnedValue
 	// inherited is the number of violations in the setup, which aren't the learner's doing.
 	inherited int
 	// healed is set once the cluster has run by itself, and stuck if it then committed nothing.
 	healed, stuck bool
 	// intents has the moves since the last clone.
 	intents []intent
+}
+
+type learnedValue struct {
+	server raft.NodeID
+	value  string
 }
 
 // newBoard returns a board on which the setup has been played. Without buggy, the servers follow every rule.
@@ -97,7 +102,7 @@ func newBoard(ctx context.Context, f *bug, buggy bool, setup []string, w words) 
 func (b *board) record(e *sim.Event) {
 	switch e.Kind {
 	case sim.Chosen:
-		b.learned[e.Server] = commandIn(e.Paxos.Entry.Data).Value
+		b.choices = append(slices.Clip(b.choices), learnedValue{e.Server, commandIn(e.Paxos.Entry.Data).Value})
 	case sim.Persisted:
 		b.saved = e.Server
 	case sim.Invoked, sim.Returned:
@@ -366,7 +371,12 @@ func (b *board) seat(id raft.NodeID) Seat {
 		}
 	}
 	if b.bug.isPaxos() && s.CommitIndex > 0 {
-		if seat.Chosen = b.learned[id]; seat.Chosen != seat.Values[0] {
+		for _, c := range b.choices {
+			if c.server == id {
+				seat.Chosen = c.value
+			}
+		}
+		if seat.Chosen != seat.Values[0] {
 			seat.CommitIndex = 0
 		}
 	}

@@ -135,7 +135,7 @@ func TestProofOfHints(t *testing.T) {
 			t.Errorf("%+v: the hints end with %q", e.ID, moves)
 		}
 	}
-	t.Logf("%d of %d learners had to undo; the dearest hint used %d%% of a request's budget", undone, len(all), 100*most/budget.Request)
+	t.Logf("%d of %d learners had to undo; the most expensive hint used %d%% of a request's budget", undone, len(all), 100*most/budget.Request)
 	if undone == 0 || 2*undone > len(all) {
 		t.Error("some hints should undo, and most should go on from the learner's position")
 	}
@@ -187,6 +187,14 @@ func TestReleasedExercisesAcceptOtherViolations(t *testing.T) {
 	}
 }
 
+// This answer was right at commit 805b07b8, where its first read waited. The read now returns at once, which shifts later IDs.
+func TestAStoredAnswerKeepsItsMark(t *testing.T) {
+	e := generate(t, practice.ID{Kind: "break-it", Level: 3, Seed: 120}, english)
+	if !judged(t, e, strings.Split("timeout S2, deliver 10, deliver 11, read S2, deliver 13, deliver 15, write S2, deliver 18, deliver 19, read S1", ", ")) {
+		t.Error("the answer is now wrong")
+	}
+}
+
 // A change does what its code says and no more, so sequences that come close must fail.
 func TestChangesDoOnlyWhatTheyShow(t *testing.T) {
 	led := elect("S1", "S2") + ", " + exchange("S1", "S2")
@@ -202,6 +210,9 @@ func TestChangesDoOnlyWhatTheyShow(t *testing.T) {
 		{"reply-before-commit", []string{led, "write S1, read S1", exchange("S1", "S2")}, true, "returned 0 after a client had been told that x = 1"},
 		{"dedup-on-request", []string{inherited}, false, "x = 1 gets “OK”"},
 		{"dedup-on-reply", []string{inherited, exchange("S2", "S1")}, true, "S2 ran it again"},
+		{"promise-before-saving", []string{"timeout S2"}, false, "S2 promises ballot 1.2, but"},
+		{"promise-hides-value", []string{"timeout S1, Prepare S1 S2, Promise S2 S1, write S1, Accept S1 S2, Accepted S2 S1",
+			"timeout S3, Prepare S3 S2, Promise S2 S3, write S3, Accept S3 S2, Accepted S2 S3"}, true, "S1 saw the value 1 chosen and S3 saw 2"},
 		{"candidate-waits", []string{"timeout S1, timeout S2, heal"}, false, "S1 commits a new entry"},
 		{"candidate-waits", []string{"timeout S1, timeout S2, crash S3, heal"}, true, "2 of 3 servers are connected"},
 		{"keep-conflicts", []string{"timeout S1, timeout S2, crash S3, heal"}, false, "recovers"},

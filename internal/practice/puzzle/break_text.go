@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/check"
 	"raftplayground/raft/sim"
@@ -236,6 +237,9 @@ func (b *board) describeViolation(v *sim.Violation) string {
 		} else if op.Op == opRead && missed.Done {
 			return w.text("break.violated.linearizability", "server", op.Server, "value", op.Value, "missed", missed.Value)
 		}
+	case check.OneValueASlot:
+		first, last := b.choices[0], b.choices[len(b.choices)-1]
+		return w.text("break.violated.oneValueASlot", "other", first.server, "otherValue", first.value, "server", last.server, "value", last.value)
 	case check.ElectionSafety:
 		return w.text("break.violated.electionSafety", "servers", sortedNames(v.Servers...), "term", v.Term)
 	}
@@ -259,6 +263,9 @@ func (b *board) describeNotice() string {
 func (w words) contradiction(v *sim.Violation) string {
 	var args []i18n.Arg
 	for _, field := range v.Fields {
+		if ballot, ok := field.Value.(paxos.Ballot); ok { // the catalog formats the number itself
+			field.Value = uint64(ballot)
+		}
 		args = append(args, i18n.A(field.Name, field.Value))
 	}
 	return w.printer.T("contradiction."+v.Code, args...)
