@@ -139,6 +139,12 @@ func (c *challenge) prepare(ctx context.Context, level int, w words) bool {
 			return false
 		}
 	}
+	// A plan that looks at the messages finishes a disk write, which its next move may lose when it is replayed.
+	if c.bug.savesLate() && !c.bug.original {
+		if _, end, err := c.play(ctx, c.solution, w); err != nil || end.Violation == "" {
+			return false
+		}
+	}
 	if c.bug.goal == progress {
 		return !b.isTrap(level > 1)
 	}

@@ -234,6 +234,11 @@ func TestAnAcceptedValueIsNotShownAsChosen(t *testing.T) {
 	}
 }
 
+// The first plan for this seed relies on a disk write that its own restart loses.
+func TestASolutionSurvivesItsReplay(t *testing.T) {
+	prove(t, generate(t, practice.ID{Kind: "break-it-v3", Level: 3, Seed: 6579}, english))
+}
+
 func TestGivingUpShowsTheSolution(t *testing.T) {
 	e := sample(t, kindNamed("break-it-v3"), 1)[0]
 	mark := markOf(t, e, puzzle.Sequence{GaveUp: true})
