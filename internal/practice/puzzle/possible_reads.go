@@ -26,11 +26,12 @@ var possibleReads = practice.Kind{
 		aims(practice.Reads, effectAtRequest, noReplyNoEffect, retriesAreHarmless, retriesAreHarmless, retriesAlwaysCount, retriesAlwaysCount),
 		aims(practice.Reads, retriesAreHarmless, retriesAlwaysCount, replyEndsRequest, replyEndsRequest, overlapAllowsAnyOf, overlapAllowsAnyOf),
 	},
-	Generate: generatePossibleReads,
+	Generate: readsGenerator(2),
 }
 
 // readBeliefs lists the misconceptions that believedValues knows, the most specific first.
 var readBeliefs = []practice.Misconception{
+	updateIsAtomic, casAlwaysWrites,
 	replyEndsRequest, retriesAreHarmless, retriesAlwaysCount, noReplyNoEffect, overlapAllowsAnyOf, anyOrderWillDo, effectAtRequest, effectAtReply,
 }
 
@@ -47,26 +48,39 @@ type Outcome struct {
 	Text string `json:"text"`
 }
 
-func generatePossibleReads(ctx context.Context, id practice.ID, aim practice.Aim, printer *i18n.Printer) ([]practice.Turn, error) {
-	d, w, meter := diceOf(id), words{printer}, budget.From(ctx)
-	for {
-		meter.Spend(planCost)
-		if err := meter.Err(); err != nil {
-			return nil, err
-		}
-		r := drawRequests(d, id.Level, aim.Misconception)
-		orderings := r.orderings(meter)
-		if r.offer(d, valuesOffered[id.Level-1], orderings, aim.Misconception, meter) {
+func readsGenerator(version int) func(context.Context, practice.ID, practice.Aim, *i18n.Printer) ([]practice.Turn, error) {
+	return func(ctx context.Context, id practice.ID, aim practice.Aim, printer *i18n.Printer) ([]practice.Turn, error) {
+		d, w, meter, m := diceOf(id), words{printer}, budget.From(ctx), aim.Misconception
+		for {
+			meter.Spend(planCost)
+			if err := meter.Err(); err != nil {
+				return nil, err
+			}
+			r, count := Requests{}, valuesOffered[id.Level-1]
+			if m == updateIsAtomic || m == casAlwaysWrites {
+				r, count = drawUpdates(d, id.Level, m)
+			} else {
+				r = drawRequests(d, version, id.Level, m)
+			}
+			orderings := r.orderings(meter)
+			if !r.offer(d, count, orderings, m, meter) {
+				continue
+			}
+			if sorted := slices.Clone(r.Values); version >= 3 { // in sorted order, the possible values tend to be in the middle
+				for i, at := range d.shuffled(count) {
+					r.Values[i] = sorted[at]
+				}
+			}
 			return []practice.Turn{r.turn(orderings, aim, meter, w)}, nil
 		}
 	}
 }
 
 // drawRequests returns some writes, perhaps a read with a known result, and the read in question. Each has its own client.
-func drawRequests(d dice, level int, m practice.Misconception) Requests {
+func drawRequests(d dice, version, level int, m practice.Misconception) Requests {
 	r := Requests{Initial: firstValue, DetectsDuplicates: m != retriesAreHarmless && m != replyEndsRequest}
 	writes := 2
-	if level == 3 || level == 2 && d.percent(50) {
+	if level == 3 || (level == 2 || version >= 3) && d.percent(50) {
 		writes = 3
 	}
 	for i := range writes {
@@ -170,6 +184,10 @@ func (r Requests) believedValues(m practice.Misconception, orderings map[string]
 			own.End, own.Retry, own.Pending = one.Start, 0, false
 		case m == effectAtReply, m == noReplyNoEffect && one.Pending:
 			own.Start, own.Retry = one.End, 0
+		case m == updateIsAtomic && one.writesBack():
+			own.Op = opAppend
+		case m == casAlwaysWrites && one.Op == opCAS:
+			own.Op = opPutBack
 		case m == retriesAreHarmless:
 			own.Retry = 0
 		case m == replyEndsRequest && one.Retry > 0 && !r.DetectsDuplicates:
@@ -212,6 +230,8 @@ func (r Requests) prompt(w words) string {
 	all := []string{w.text("reads.prompt", "value", r.Initial, "client", r.Requests[len(r.Requests)-1].Client)}
 	for _, one := range r.Requests {
 		switch {
+		case one.writesBack() && len(all) == 1:
+			all = append(all, w.text("reads.assume."+one.Op, "client", one.Client, "variable", one.Variable, "value", one.Value))
 		case one.Pending:
 			all = append(all, w.text("reads.assume.pending", "client", one.Client))
 		case one.Retry > 0 && r.DetectsDuplicates:
@@ -241,10 +261,10 @@ func (r Requests) outcomes(orderings map[string]ordering, w words) (all []Outcom
 }
 
 func (one Request) label(w words) string {
-	if one.Value == "" {
+	if one.Op == opRead && one.Value == "" {
 		return w.text("reads.op.asked")
 	}
-	return w.text("reads.op."+one.Op, "value", one.Value)
+	return w.text("reads.op."+one.Op, "value", one.Value, "variable", one.Variable)
 }
 
 func (r Requests) describe(o ordering, w words) string {
@@ -278,6 +298,8 @@ func (r Requests) explain(value string, o ordering, w words) string {
 			why, request = "again", e.request
 		} else if r.Requests[e.request].Pending {
 			why, request = "pending", e.request
+		} else if held, _ := heldBy(e.request, o.effects); r.Requests[e.request].writesBack() && held != e.found {
+			why, request = r.Requests[e.request].Op, e.request
 		}
 	}
 	return w.sentences(w.text("reads.possible", order...), w.text("reads.because."+why, "client", r.Requests[request].Client))

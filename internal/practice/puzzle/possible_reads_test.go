@@ -1,6 +1,7 @@
 package puzzle_test
 
 import (
+	"maps"
 	"slices"
 	"testing"
 
@@ -13,7 +14,7 @@ import (
 // Every possible value comes with an order, and the independent checker can follow it.
 func TestProofOfReadOrders(t *testing.T) {
 	for level := 1; level <= practice.Levels; level++ {
-		for _, e := range sample(t, kindNamed("possible-reads"), level) {
+		for _, e := range slices.Concat(sample(t, kindNamed("possible-reads"), level), sample(t, kindNamed("possible-reads-v3"), level)) {
 			line, err := bank.Record(t.Context(), e, false)
 			if err != nil {
 				t.Fatal(err)
@@ -31,5 +32,21 @@ func TestProofOfReadOrders(t *testing.T) {
 				t.Errorf("%+v shows orders for %v, but its answer is %v", e.ID, shown, e.Turns[0].Answer)
 			}
 		}
+	}
+}
+
+func TestEasyReadsCantBeAnsweredByPosition(t *testing.T) {
+	all, histories, patterns := sample(t, kindNamed("possible-reads-v3"), 1), map[string]bool{}, map[int]int{}
+	for _, e := range all {
+		data, pattern := e.Turns[0].Question.Data.(puzzle.Requests), 0
+		for _, value := range e.Turns[0].Answer.([]string) {
+			pattern |= 1 << slices.Index(data.Values, value)
+		}
+		histories[string(encode(data.Requests))] = true
+		patterns[pattern]++
+	}
+	most := slices.Max(slices.Collect(maps.Values(patterns)))
+	if t.Logf("%d exercises have %d histories, and the best boxes win %d", len(all), len(histories), most); len(histories) < 40 || 5*most > len(all) {
+		t.Fail()
 	}
 }

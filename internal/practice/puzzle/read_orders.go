@@ -25,14 +25,16 @@ type Requests struct {
 	Values []string `json:"values"`
 }
 
-// Request is a put, an append or a read of x, from the time when its client first sends it until the client gets a reply.
+// Request is an operation on x, from the time when its client first sends it until the client gets a reply.
 type Request struct {
 	Client string `json:"client"`
 	Op     string `json:"op"`
 	// Value is what a put or an append writes, or what a read returned. The read in question has none.
 	Value string `json:"value,omitempty"`
-	Start int    `json:"start"`
-	End   int    `json:"end"`
+	// Variable is where a read-modify-write client keeps the value that it has read.
+	Variable string `json:"variable,omitempty"`
+	Start    int    `json:"start"`
+	End      int    `json:"end"`
 	// Retry is when the client sent a second copy, or 0.
 	Retry int `json:"retry,omitempty"`
 	// Pending is set if no reply ever came.
@@ -44,6 +46,7 @@ type effect struct {
 	request     int
 	again       bool // the later of two copies
 	first, last int
+	found       string // what x held just before, once the effect is in an order
 }
 
 // A breach is the one thing that is wrong with an order.
@@ -58,13 +61,14 @@ type breachKind string
 const (
 	noBreach     breachKind = ""
 	appliedTwice breachKind = "twice"
+	forcedSwap   breachKind = "swap"
 	otherRead    breachKind = "otherRead"
 	staleRead    breachKind = "stale"
 	tooEarly     breachKind = "early"
 )
 
 // breachRanks orders the explanations of an impossible value, the most helpful first.
-var breachRanks = []breachKind{noBreach, appliedTwice, otherRead, staleRead, tooEarly}
+var breachRanks = []breachKind{noBreach, appliedTwice, forcedSwap, otherRead, staleRead, tooEarly}
 
 // ordering is the order of the effects up to the read in question.
 type ordering struct {
@@ -83,10 +87,10 @@ func (r Requests) effects() (all []effect) {
 		if one.Pending {
 			last = math.MaxInt
 		}
-		all = append(all, effect{i, false, one.Start, last})
+		all = append(all, effect{i, false, one.Start, last, ""})
 		// The reply proves that some copy took effect before it. The other copy can be delayed for any length of time.
 		if one.Retry > 0 {
-			all = append(all, effect{i, true, one.Retry, math.MaxInt})
+			all = append(all, effect{i, true, one.Retry, math.MaxInt, ""})
 		}
 	}
 	return all
@@ -118,7 +122,19 @@ func (r Requests) orderings(meter *budget.Meter) map[string]ordering {
 			if e.request == asked {
 				read = x
 			}
-			extend(append(done, e), slices.Delete(slices.Clone(rest), i, i+1), value, read, append(breaches, breach{})[0])
+			e.found = x
+			others := slices.Delete(slices.Clone(rest), i, i+1)
+			if one := r.Requests[e.request]; one.writesBack() {
+				switch held, ok := heldBy(e.request, done); {
+				case !ok:
+					continue
+				case one.Op == opPutBack || held == x:
+					value = held + one.Value
+				case len(breaches) == 0:
+					extend(append(done, e), others, held+one.Value, read, breach{kind: forcedSwap, request: e.request})
+				}
+			}
+			extend(append(done, e), others, value, read, append(breaches, breach{})[0])
 		}
 	}
 	extend(nil, r.effects(), r.Initial, "", breach{})

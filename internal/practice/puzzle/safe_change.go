@@ -47,16 +47,16 @@ type change struct {
 // changes lists the cases. A seed picks one by its position, so any edit to the list changes existing exercises.
 var changes = slices.Concat(electionChanges, logChanges, clusterChanges, paxosChanges)
 
-var safeChange = practice.Kind{Name: "safe-change", Aims: changeAims(), Generate: generateSafeChange, Case: caseOf}
+var safeChange = practice.Kind{Name: "safe-change", Aims: changeAims, Generate: generateSafeChange, Case: caseOf}
 
 // safeChange2 has the same cases. Its name tells a graded slot to draw them all from the slot's level.
-var safeChange2 = practice.Kind{Name: "safe-change-v2", Since: 2, Aims: changeAims(), Generate: generateSafeChange, Case: caseOf}
+var safeChange2 = practice.Kind{Name: "safe-change-v2", Since: 2, Aims: changeAims, Generate: generateSafeChange, Case: caseOf}
 
 func (c change) aim() practice.Aim { return practice.Aim{Idea: c.idea, Misconception: c.belief} }
 
 func (c change) isAt(level int) bool { return c.levels[0] <= level && level <= c.levels[1] }
 
-func changeAims() (all [practice.Levels][]practice.Aim) {
+var changeAims = func() (all [practice.Levels][]practice.Aim) {
 	for i := range all {
 		for _, c := range changes {
 			if c.isAt(i + 1) {
@@ -65,7 +65,7 @@ func changeAims() (all [practice.Levels][]practice.Aim) {
 		}
 	}
 	return all
-}
+}()
 
 func generateSafeChange(_ context.Context, id practice.ID, aim practice.Aim, printer *i18n.Printer) ([]practice.Turn, error) {
 	d := diceOf(id)
@@ -74,12 +74,17 @@ func generateSafeChange(_ context.Context, id practice.ID, aim practice.Aim, pri
 }
 
 func pickChange(d dice, level int, aim practice.Aim) change {
-	fitting := slices.DeleteFunc(slices.Clone(changes), func(c change) bool { return !c.isAt(level) || c.aim() != aim })
+	var fitting []change
+	for i := range changes {
+		if c := &changes[i]; c.isAt(level) && c.aim() == aim {
+			fitting = append(fitting, *c)
+		}
+	}
 	return fitting[d.below(len(fitting))]
 }
 
 func caseOf(id practice.ID) string {
-	return pickChange(diceOf(id), id.Level, practice.Kind{Aims: changeAims()}.AimOf(id)).name
+	return pickChange(diceOf(id), id.Level, practice.Kind{Aims: changeAims}.AimOf(id)).name
 }
 
 // turn returns the case's question, with the parts played by the servers in the given order.

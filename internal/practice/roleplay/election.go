@@ -116,6 +116,7 @@ func askRole(a *arrival) *decision {
 		yield.belief = oldTermCounts
 	case m.Type == "RequestVote":
 		d.is("role.rival", higherTerm)
+		yield.belief = anyRivalDeposes
 	case m.Type != "RequestVoteReply" || s.Role != "candidate":
 		return nil
 	case ignored:
@@ -128,6 +129,7 @@ func askRole(a *arrival) *decision {
 		d.is("role.refused", ruleOf(raft.RuleMajorityWins), "n", len(s.Votes))
 	case a.after.Role == "leader":
 		d.is("role.wins", ruleOf(raft.RuleMajorityWins))
+		stay.belief = everyReplyIsNeeded
 	case a.facts[sim.Tallied].Rule == raft.RuleVoteCountsOnce:
 		d.is("role.duplicate", ruleOf(raft.RuleVoteCountsOnce), "n", len(s.Votes))
 		win = mistake{witness: countVoteTwice, belief: everyReplyCounts}

@@ -40,8 +40,6 @@ func (d *decision) rulesToTry(given Answer) (sets [][]string) {
 		return sets
 	case AskLearn:
 		return [][]string{{"commitVerified"}}
-	case AskCommit:
-		return subsets([]string{"commitMajority", "commitOwnTerm", "staleAppendReply"})
 	case AskPrepare:
 		return [][]string{{"promiseHigher"}, {"promiseHigher", "reportAccepted"}}
 	case AskAccept:
@@ -74,7 +72,16 @@ func (d *decision) enactWith(t *trial, given Answer, rules []string) bool {
 		return now.Role.String() == given.Choice
 	case AskAppend:
 		return agreed && d.deletes(t, given.Delete, old)
-	case AskLearn, AskCommit:
+	case AskCommit:
+		// The leader acts as if its followers had confirmed the entry. No later commit can rest on that.
+		ack := raft.Message{Kind: raft.AppendEntriesReply, Success: true, Term: now.CurrentTerm, Index: raft.Index(given.Commit)}
+		for _, peer := range s.Peers {
+			if int(t.status(t.you).CommitIndex) < given.Commit {
+				t.whisper(peer.Server, sim.Message{Raft: ack}, "commitOwnTerm")
+			}
+		}
+		return int(t.status(t.you).CommitIndex) == given.Commit
+	case AskLearn:
 		return int(now.CommitIndex) == given.Commit
 	case AskProgress:
 		return slices.ContainsFunc(now.Peers, func(p raft.Progress) bool {
@@ -107,7 +114,7 @@ func (d *decision) enactWith(t *trial, given Answer, rules []string) bool {
 // find returns the scene's message.
 func (d *decision) find(t *trial) *sim.Message {
 	flights := t.InFlight()
-	return flights[slices.IndexFunc(flights, func(m *sim.Message) bool { return m.ID == d.arriving })]
+	return flights[slices.IndexFunc(flights, func(m *sim.Message) bool { return m.ID == t.arriving })]
 }
 
 // misread returns the scene's message as the learner's decision interprets it.
@@ -134,7 +141,7 @@ func (d *decision) misread(t *trial, given Answer) *sim.Message {
 		return m
 	}
 	forged := t.forge(from, read)
-	t.do(sim.Action{Do: sim.DoDrop, Message: d.arriving})
+	t.do(sim.Action{Do: sim.DoDrop, Message: t.arriving})
 	return forged
 }
 

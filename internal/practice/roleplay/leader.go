@@ -158,7 +158,7 @@ func askCommit(a *arrival) *decision {
 		case index < commit && d.situation == "commit.carries":
 			return mistake{delay: "commitLate", belief: oldEntriesNeverCommit}
 		case index < commit:
-			return mistake{delay: "commitLate"}
+			return mistake{delay: "commitLate", belief: everyReplyIsNeeded}
 		case len(holders(index)) >= majority:
 			return mistake{witness: commitOldTerm, belief: majorityMeansCommitted, rule: ownTerm, reason: say("commit.oldTerm", about(index)...)}
 		case ignored && index <= m.Index:

@@ -6,7 +6,10 @@ import (
 	"raftplayground/raft/sim"
 )
 
-var parts = []*part{&voter, &candidate, &follower, &leader, &restarted, &acceptor, &proposer, voter2, leader2, acceptor2, proposer2}
+var parts = []*part{
+	&voter, &candidate, &follower, &leader, &restarted, &acceptor, &proposer, voter2, leader2, acceptor2, proposer2,
+	voter3, candidate3, follower3, leader3, restarted3, acceptor3, proposer3,
+}
 
 var comparingLogs = []situation{"vote.longer", "vote.shorter", "vote.newer", "vote.older", "vote.newerButShorter", "vote.olderButLonger"}
 

@@ -182,7 +182,7 @@ func askChosen(a *arrival) *decision {
 		return a.miscount(d, chooseEarly, countAcceptedTwice, countStaleAccepted)
 	}
 	d.answer.Choice = "chosen"
-	d.is("chosen.majority", ruleOf(paxos.RuleMajorityAccepts), "value", s.Accepted.Value).judge = always(mistake{delay: "wait"})
+	d.is("chosen.majority", ruleOf(paxos.RuleMajorityAccepts), "value", s.Accepted.Value).judge = always(mistake{delay: "wait", belief: everyReplyIsNeeded})
 	return d
 }
 

@@ -8,7 +8,6 @@ import (
 	"raftplayground/internal/practice/story"
 	"raftplayground/raft"
 	"raftplayground/raft/check"
-	"raftplayground/raft/quorum"
 	"raftplayground/raft/random"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
@@ -74,7 +73,8 @@ func (t *trial) search() (best []move, found bool) {
 	return best, found
 }
 
-// improvise plays a few rounds in which one server campaigns or leads, and reaches only some of the others.
+// improvise plays a few rounds in which one server campaigns or leads, and reaches only a bare majority. Two majorities take
+// turns. They overlap as little as they can, because one correct server in both is usually enough to prevent the damage.
 func (t *trial) improvise(source *random.Source) (moves []move, damaged bool) {
 	below := func(n int) int { return int(source.Between(0, int64(n-1))) }
 	try := func(m move) {
@@ -82,53 +82,64 @@ func (t *trial) improvise(source *random.Source) (moves []move, damaged bool) {
 			moves = append(moves, m)
 		}
 	}
-	for range maxRounds {
-		var others []raft.NodeID
-		for id := range raft.NodeID(t.Count()) {
-			others = slices.Insert(others, below(len(others)+1), id+1)
+	var order []raft.NodeID
+	for id := range raft.NodeID(t.Count()) {
+		order = slices.Insert(order, below(len(order)+1), id+1)
+	}
+	middle := len(order) / 2
+	if you := slices.Index(order, t.you); source.Happens(0.5) {
+		order[you], order[middle] = order[middle], order[you]
+	}
+	sides := [][]raft.NodeID{order[:middle+1], order[middle:]}
+	for round := range 2 + below(maxRounds-1) {
+		side := sides[round%2]
+		active := slices.DeleteFunc(slices.Clone(side), func(id raft.NodeID) bool { return t.role(id) == raft.Follower })
+		if len(active) == 0 || source.Happens(0.3) {
+			active = side
 		}
-		active := slices.IndexFunc(others, func(id raft.NodeID) bool { return t.status(id).Role != raft.Follower })
-		if active < 0 || source.Happens(0.4) {
-			active = 0
-		}
-		by := others[active]
-		others = slices.Delete(others, active, active+1)
-		reached := others[:quorum.Majority(t.Count())-1+below(2)]
-		reach := func() {
-			for _, to := range reached {
-				try(move{talk, by, to})
+		by := active[below(len(active))]
+		reach := func(newerTerms bool) {
+			for _, to := range side {
+				if to == by {
+					continue
+				}
+				if try(move{agree, to, by}); newerTerms || t.term(to) <= t.term(by) {
+					try(move{talk, by, to})
+				}
 			}
 		}
-		for _, other := range others {
-			if source.Happens(0.3) {
-				try(move{verb(below(2)), other, by})
-			}
-			if source.Happens(0.15) {
-				try(move{late, by, other})
-			}
+		if source.Happens(0.3) {
+			try(move{late, order[below(len(order))], side[below(len(side))]})
 		}
-		if t.status(by).Role == raft.Leader && source.Happens(0.2) {
+		if t.role(by) == raft.Leader && source.Happens(0.15) {
 			try(move{verb: reboot, by: by})
 		}
-		if t.status(by).Role != raft.Follower {
-			reach()
+		if t.role(by) != raft.Follower {
+			reach(false)
+		} else if t.isPaxos && source.Happens(0.4) {
+			reach(true) // an Accept can get a value chosen after its proposer has given up
+			continue
+		}
+		// A rival in the learner's own term has to get there without hearing from the learner.
+		for n := 0; t.threatened == twoLeaders && t.term(by)+1 < t.term(t.you) && n < maxTerm; n++ {
+			try(move{verb: expire, by: by})
 		}
 		// A server that is behind learns the newest term from its first attempt.
-		for attempt := 0; attempt < 2 && t.status(by).Role != raft.Leader; attempt++ {
+		for attempt := 0; attempt < 2 && t.role(by) != raft.Leader; attempt++ {
 			try(move{verb: expire, by: by})
-			reach()
+			reach(true)
 		}
-		if t.isPaxos || source.Happens(0.4) {
+		if t.isPaxos || source.Happens(0.3) {
 			try(move{verb: submit, by: by})
 		}
-		if source.Happens(0.7) {
-			reach()
+		if source.Happens(0.85) {
+			reach(false)
 		}
 		if t.damage() != nil {
-			return moves, true
+			break
 		}
 	}
-	return nil, false
+	return moves, t.damage() != nil
 }
 
 // shorten leaves out every move that the damage doesn't need.

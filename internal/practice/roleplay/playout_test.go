@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -61,7 +62,9 @@ func TestMistakesPlayOut(t *testing.T) {
 				most = max(most, budget.From(ctx).Spent())
 				outcomes[fmt.Sprint(d.scene.Ask, " ", s.Outcome)]++
 				total[s.Outcome]++
-				all[s.Outcome]++
+				if part.since == 3 {
+					all[s.Outcome]++
+				}
 				checkStory(t, s, d)
 			})
 			for _, key := range slices.Sorted(maps.Keys(outcomes)) {
@@ -70,8 +73,8 @@ func TestMistakesPlayOut(t *testing.T) {
 			t.Logf("total: %v; at most %d%% of the budget", total, 100*most/budget.Request)
 		})
 	}
-	if all[story.Damaged] == 0 || all[story.Unharmed] == 0 {
-		t.Errorf("some mistakes must do damage, and some not: %v", all)
+	if t.Log("version 3:", all); all[story.Unharmed] == 0 || all[story.Damaged] <= all[story.Unharmed]+all[story.Inexact] {
+		t.Errorf("most mistakes must do damage, and some not: %v", all)
 	}
 }
 
@@ -110,6 +113,12 @@ func TestRightDecisionsDoNoDamage(t *testing.T) {
 				before, err := d.resume(budget.From(budget.With(t.Context(), budget.Units(*allowance/4))))
 				if err != nil {
 					t.Fatal(err)
+				}
+				if m := d.scene.Message; m != nil && !reflect.DeepEqual(messageOf(d.find(before)), m) {
+					t.Errorf("%v, %s: the replay has the message %+v instead of %+v", id, d.situation, messageOf(d.find(before)), m)
+				}
+				if state := d.past.state(before.Cluster); d.scene.Ask != AskBallot && !reflect.DeepEqual(state, d.scene.State) {
+					t.Errorf("%v, %s: the replay has the state %+v instead of %+v", id, d.situation, state, d.scene.State)
 				}
 				// Enacting is meant for saying yes, so a refusal is left to the core.
 				start := before.fork()

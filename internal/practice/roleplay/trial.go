@@ -20,6 +20,8 @@ type trial struct {
 	you     raft.NodeID
 	isPaxos bool
 	servers int
+	// arriving is the ID of the scene's message.
+	arriving uint64
 	// threatened is the property that the feedback on the mistake names.
 	threatened string
 	// accepted lists every Paxos proposal that any server has accepted.
@@ -37,19 +39,11 @@ type acceptance struct {
 	by raft.NodeID
 }
 
-// resume replays the learner's run up to a decision.
-func (d *decision) resume(meter *budget.Meter) (*trial, error) {
-	t := &trial{meter: meter, you: d.scene.You, isPaxos: d.past.isPaxos, servers: d.scene.Servers}
-	var err error
-	if t.Cluster, err = sim.New(d.past.Config(), t.observe, check.All()); err != nil {
-		return nil, err
-	}
-	for _, a := range d.past.actions {
-		if err := t.Do(a); err != nil {
-			return nil, err
-		}
-	}
-	return t, meter.Err()
+// newTrial returns the learner's run before its first action.
+func (d *decision) newTrial(meter *budget.Meter) (t *trial, err error) {
+	t = &trial{meter: meter, you: d.scene.You, isPaxos: d.past.isPaxos, servers: d.scene.Servers, arriving: d.arriving}
+	t.Cluster, err = sim.New(d.past.Config(), t.observe, check.All())
+	return t, err
 }
 
 func (t *trial) observe(e *sim.Event) {
@@ -100,6 +94,16 @@ func (t *trial) status(id raft.NodeID) raft.Status {
 	return status
 }
 
+func (t *trial) role(id raft.NodeID) raft.Role {
+	role, _, _ := t.RoleOf(id)
+	return role
+}
+
+func (t *trial) term(id raft.NodeID) raft.Term {
+	_, term, _ := t.RoleOf(id)
+	return term
+}
+
 // damage returns a violation of one of Figure 3's guarantees, or nil. The checkers also report every broken rule, which would
 // only repeat the mistake. So would Log Matching, unless it is what the feedback warned of.
 func (t *trial) damage() *sim.Violation {
@@ -123,7 +127,7 @@ func (t *trial) damage() *sim.Violation {
 type move struct {
 	verb verb
 	by   raft.NodeID
-	to   raft.NodeID // for talk and late
+	to   raft.NodeID // for talk, late and agree
 }
 
 type verb int
@@ -133,6 +137,8 @@ const (
 	talk verb = iota
 	// late is talk with the oldest message.
 	late
+	// agree delivers only a server's newest positive reply in the other one's current term.
+	agree
 	expire
 	submit
 	reboot
@@ -145,6 +151,16 @@ const maxReplies = 4 * maxEntries
 func (t *trial) play(m move) bool {
 	status := t.status(m.by)
 	switch m.verb {
+	case agree:
+		for _, reply := range slices.Backward(t.InFlight()) {
+			if reply.From != sim.Server(m.by) || reply.To != sim.Server(m.to) || !t.carries(reply) {
+				continue
+			}
+			if says := messageOf(reply); says.OK && max(says.Term, says.Ballot) == int(t.term(m.to)) {
+				return t.deliver(reply)
+			}
+		}
+		return false
 	case expire:
 		return status.Role != raft.Leader && t.do(sim.Action{Do: sim.DoTimeout, Server: m.by})
 	case reboot:

@@ -8,9 +8,19 @@ import (
 )
 
 type request struct {
-	Op, Value         string
-	Start, End, Retry int
-	Pending           bool
+	Op, Value, Variable string
+	Start, End, Retry   int
+	Pending             bool
+}
+
+// update applies one half of a read-modify-write. The variables are named u and v.
+func (r request) update(x *string, variables *[2]string) {
+	switch variable := &variables[r.Variable[0]-'u']; {
+	case r.Op == "get":
+		*variable = *x
+	case r.Op == "putBack", r.Op == "cas" && *x == *variable:
+		*x = *variable + r.Value
+	}
 }
 
 // checkReads plays the requests forward in time, and lets any copy that is on its way arrive at any moment.
@@ -34,6 +44,7 @@ type world struct {
 	now               int
 	x, result         string
 	traveling, served [8]int
+	variables         [2]string
 }
 
 func (e *exercise) explore(w world, seen map[world]bool, results map[string]bool) {
@@ -58,6 +69,8 @@ func (e *exercise) explore(w world, seen map[world]bool, results map[string]bool
 			next.x = r.Value
 		case r.Op == "append":
 			next.x += r.Value
+		case r.Variable != "":
+			r.update(&next.x, &next.variables)
 		case r.Value == "":
 			next.result = w.x
 		case r.Value != w.x:
@@ -84,6 +97,7 @@ func ReadOrder(line []byte, order []int, value string) error {
 	if err := json.Unmarshal(line, &e); err != nil {
 		return err
 	}
+	var variables [2]string
 	x, now, copies := e.Initial, 0, map[int]int{}
 	for _, i := range order {
 		r := e.Requests[i]
@@ -102,6 +116,8 @@ func ReadOrder(line []byte, order []int, value string) error {
 			x = r.Value
 		case r.Op == "append":
 			x += r.Value
+		case r.Variable != "":
+			r.update(&x, &variables)
 		case r.Value != "" && r.Value != x:
 			return fmt.Errorf("request %d reads %q in %v", i, x, order)
 		}

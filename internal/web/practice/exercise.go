@@ -40,6 +40,10 @@ type request struct {
 	// After is set, even if empty, to let the server pick the next exercise of a round. It lists the templates so far.
 	After         []string               `json:"after"`
 	Misconception practice.Misconception `json:"misconception"`
+	// Seen lists the fingerprints so far, and Studied the ideas whose lessons the learner has started.
+	Seen    []string        `json:"seen"`
+	Studied []practice.Idea `json:"studied"`
+	Missed  *miss           `json:"missed"`
 }
 
 // exerciseReply adds what a round needs. Only the hint is sent while a question is open, because the rest can give the answer away.
@@ -47,6 +51,7 @@ type exerciseReply struct {
 	practice.Reply
 	Hint          string                 `json:"hint"`
 	Template      string                 `json:"template,omitempty"`
+	Fingerprint   string                 `json:"fingerprint,omitempty"`
 	Misconception practice.Misconception `json:"misconception,omitempty"`
 	Card          *card                  `json:"card,omitempty"`
 }
@@ -55,6 +60,7 @@ func (h *Handlers) replyWith(e *practice.Exercise, turns []practice.TurnReply, p
 	last := len(turns) - 1
 	out := exerciseReply{Reply: practice.Reply{ID: e.ID, Idea: e.Idea, Length: len(e.Turns), Turns: turns}, Hint: hintFor(e, e.Turns[last], p)}
 	if turns[last].Mark != nil {
+		out.Fingerprint = fingerprintOf(e)
 		out.Template, out.Misconception, out.Card = templateOf(e), e.Misconception, h.cardFor(e.Idea, keyTurn(e).Situation, p)
 	}
 	return out

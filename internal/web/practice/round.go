@@ -15,21 +15,37 @@ import (
 // static/src/practice/schedule.ts decides the idea and the level.
 
 const (
-	// draws is how many IDs are compared without generating them, at the wanted level and at each of its neighbors.
-	draws = 48
-	// maxGenerated bounds the search for an exercise whose question differs from the last one.
-	maxGenerated = 6
+	// draws is how many IDs are compared at each level without generating them.
+	draws = 96
+	// maxGenerated bounds the search for an exercise that is new, and is about the learner's mistake.
+	maxGenerated = 16
 )
 
-// fresh returns the exercise that best follows the templates of the round so far.
-func (in request) fresh(ctx context.Context, p *i18n.Printer) (e *practice.Exercise, err error) {
-	ids := in.candidates()
+// fresh returns the exercise that best follows the round so far.
+func (in request) fresh(ctx context.Context, p *i18n.Printer) (best *practice.Exercise, err error) {
+	m, err := in.mistake(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	var lowest []int
+	ids := in.candidates(m)
 	for _, id := range ids[:min(len(ids), maxGenerated)] {
-		if e, err = in.generate(ctx, id, p); err != nil || !repeats(e, in.last()) {
+		e, err := in.generate(ctx, id, p)
+		if err != nil {
+			return nil, err
+		}
+		cost := []int{recency(in.Seen, fingerprintOf(e)), count(repeats(e, in.last()))}
+		if m != nil {
+			cost[1] = m.distanceTo(e)
+		}
+		if best == nil || slices.Compare(cost, lowest) < 0 {
+			best, lowest = e, cost
+		}
+		if slices.Max(cost) == 0 {
 			break
 		}
 	}
-	return e, err
+	return best, nil
 }
 
 func (in request) last() string {
@@ -39,46 +55,92 @@ func (in request) last() string {
 	return in.After[len(in.After)-1]
 }
 
-// candidates returns exercises that fit a valid request, the best one first.
-func (in request) candidates() []practice.ID {
-	type candidate struct {
-		id   practice.ID
-		cost []int
-	}
-	var all []candidate
-	count := func(is bool) int {
-		if is {
-			return 1
+// recency is 0 for something new, and highest for the last item of the list.
+func recency(list []string, item string) int {
+	for i, other := range slices.Backward(list) {
+		if other == item {
+			return i + 1
 		}
-		return 0
 	}
-	version := cmp.Or(in.Version, 1)
-	source := practice.ID{Seed: in.Seed}.Random("round")
-	for distance, level := range []int{in.Level, in.Level - 1, in.Level + 1} {
-		// Some ideas have only one or two templates at a level. A kind always has enough.
-		if distance > 0 && (in.Idea == "" || level < 1 || level > practice.Levels) {
-			continue
+	return 0
+}
+
+func count(is bool) int {
+	if is {
+		return 1
+	}
+	return 0
+}
+
+// candidates returns exercises that fit a valid request, the best one first. m is nil unless the last exercise was missed.
+func (in request) candidates(m *mistake) (ids []practice.ID) {
+	costs := map[practice.ID][]int{}
+	for _, id := range in.draw(m) {
+		ids, costs[id] = append(ids, id), in.plannedCost(id, m)
+	}
+	slices.SortStableFunc(ids, func(a, b practice.ID) int { return slices.Compare(costs[a], costs[b]) })
+	cases := map[string]bool{}
+	return slices.DeleteFunc(ids, func(id practice.ID) (isDuplicate bool) {
+		if kind, _ := bank.KindOf(id); kind.Case != nil {
+			name := kind.Case(id)
+			isDuplicate, cases[name] = cases[name], true
 		}
+		return isDuplicate
+	})
+}
+
+// draw returns random IDs of the wanted kind or idea. None is above the wanted level or, after a miss, above the missed one.
+func (in request) draw(m *mistake) (ids []practice.ID) {
+	version, source := cmp.Or(in.Version, 1), practice.ID{Seed: in.Seed}.Random("round")
+	seed := func() uint64 { return source.Uint64() & practice.MaxSeed }
+	highest := min(max(in.Level, 1), practice.Levels)
+	lowest := max(1, highest-count(in.Idea != "")) // some ideas have only one or two templates at a level
+	if m != nil {
+		lowest, highest = min(lowest, m.Level), m.Level
+	}
+	for level := lowest; level <= highest; level++ {
 		for range draws {
-			id := practice.ID{Kind: bank.NameIn(version, in.Kind), Level: level, Seed: source.Uint64() & practice.MaxSeed}
+			id := practice.ID{Kind: bank.NameIn(version, in.Kind), Level: level, Seed: seed()}
 			if in.Idea != "" {
 				id, _ = bank.Pick(version, practice.Idea(in.Idea), level, id.Seed)
 			}
-			kind, _ := bank.KindOf(id) // can't fail: the request is valid
-			template := plannedTemplate(kind, id)
-			uses := len(slices.DeleteFunc(slices.Clone(in.After), func(t string) bool { return !strings.HasPrefix(t, template) }))
-			misses := in.Misconception != "" && (kind.AimOf(id).Misconception != in.Misconception || !asksKey(id))
-			all = append(all, candidate{id, []int{
-				count(strings.HasPrefix(in.last(), template)), count(misses), uses, distance, count(strings.HasPrefix(in.last(), kind.Family()+"/")),
-			}})
+			ids = append(ids, id)
+			if m == nil || in.Idea == "" {
+				continue
+			}
+			// Picking by idea alone can pass over the missed kind.
+			id = practice.ID{Kind: bank.NameIn(version, practice.FamilyOf(m.Kind)), Level: level, Seed: seed()}
+			if kind, err := bank.KindOf(id); err == nil && string(kind.AimOf(id).Idea) == in.Idea {
+				ids = append(ids, id)
+			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b candidate) int { return slices.Compare(a.cost, b.cost) })
-	var ids []practice.ID
-	for _, c := range all {
-		ids = append(ids, c.id)
-	}
 	return ids
+}
+
+// plannedCost ranks an exercise by what is known without generating it. Earlier elements matter more.
+func (in request) plannedCost(id practice.ID, m *mistake) []int {
+	kind, _ := bank.KindOf(id) // can't fail: the request is valid
+	aim, template := kind.AimOf(id), plannedTemplate(kind, id)
+	aimsAt := func(belief practice.Misconception) bool {
+		return aim.Misconception == belief && (asksKey(id) || !strings.HasPrefix(kind.Name, "be-"))
+	}
+	isUnknown := !slices.Contains(examIdeas(), aim.Idea) && !slices.Contains(in.Studied, aim.Idea)
+	distance, sameCase := max(id.Level-in.Level, in.Level-id.Level), 0
+	if kind.Case != nil {
+		sameCase = recency(in.After, template)
+	}
+	if m != nil {
+		return []int{
+			count(isUnknown && aim.Idea != m.idea), sameCase, count(!aimsAt(m.belief)),
+			count(kind.Family() != practice.FamilyOf(m.Kind)), count(aim.Idea != m.idea), distance,
+		}
+	}
+	uses := len(slices.DeleteFunc(slices.Clone(in.After), func(t string) bool { return !strings.HasPrefix(t, template) }))
+	return []int{
+		count(isUnknown), sameCase, count(strings.HasPrefix(in.last(), template)), count(!aimsAt(in.Misconception)),
+		distance, uses, count(strings.HasPrefix(in.last(), kind.Family()+"/")),
+	}
 }
 
 // plannedTemplate names what an exercise has in common with those that differ only in names and numbers, as far as that is
