@@ -260,6 +260,14 @@ test("the exam hides its verdicts, survives a reload, and says what to revisit",
   await page.locator(".questions button").first().click();
   assert.equal(await marked(page), "wrong");
   await button(page, "Results").click();
+
+  await page.evaluate(() => {
+    const failed = localStorage.getItem("pg-exam") ?? "";
+    localStorage.setItem("pg-exam", failed.replace(/"right":false/g, '"right":true'));
+  });
+  await page.reload();
+  await page.getByRole("heading", { name: "You passed the exam!" }).waitFor();
+  assert.match((await page.locator(".result .main").getAttribute("href")) ?? "", /\/lessons#further$/);
   await button(page, "Take another exam").click();
   await at(1);
   assert.notDeepEqual(await exerciseOn(page), first);

@@ -24,9 +24,10 @@ type majorities struct {
 	elections elections
 }
 
-// A group says where one of the two sets comes from. Without Votes or Entry, the learner picks it.
+// A group says where one of the two sets comes from. Without Votes, Winner or Entry, the learner picks it.
 type group struct {
 	Votes  serverName   `yaml:"votes"`
+	Winner bool         `yaml:"winner"` // like Votes, for whichever server has won the latest election
 	Entry  raft.Index   `yaml:"entry"`
 	Term   raft.Term    `yaml:"term"`
 	Of     serverName   `yaml:"of"`
@@ -51,11 +52,15 @@ func (g *group) UnmarshalYAML(n *yaml.Node) error {
 	return n.Decode((*plain)(g))
 }
 
-func (g *group) picked() bool { return g.Votes == 0 && g.Entry == 0 }
+func (g *group) picked() bool { return !g.isElection() && g.Entry == 0 }
+
+func (g *group) isElection() bool { return g.Votes != 0 || g.Winner }
 
 func (f *majorities) Validate() error {
 	for _, g := range []*group{&f.First, &f.Second} {
 		switch {
+		case g.Winner && (g.Votes != 0 || g.Entry != 0 || g.Label != "" || g.Voters != nil):
+			return errors.New("winner describes the whole group; remove the group's other fields")
 		case g.Votes != 0 && g.Entry != 0:
 			return errors.New("a group is either a candidate's votes or an entry's copies; remove votes or entry")
 		case !g.picked() && (g.Label != "" || g.Voters != nil):
@@ -96,7 +101,7 @@ func (s *set) isMajority() bool        { return hasMajority(s.conf, s.members) }
 func (f *majorities) Draw(c *Canvas, m Moment) error {
 	servers := serversOf(m.Cluster)
 	isPaxos := m.Cluster.Config().Algorithm == sim.MultiPaxos
-	if isPaxos && (f.First.Votes != 0 || f.Second.Votes != 0) {
+	if isPaxos && (f.First.isElection() || f.Second.isElection()) {
 		return errors.New("votes counts a Raft election; for Paxos, use entry or let the learner pick")
 	}
 	a, b := f.set(c, &f.First, servers, isPaxos), f.set(c, &f.Second, servers, isPaxos)
@@ -123,12 +128,18 @@ func (f *majorities) Draw(c *Canvas, m Moment) error {
 }
 
 func (f *majorities) set(c *Canvas, g *group, servers []server, isPaxos bool) *set {
-	s := &set{conf: confOf(servers, raft.NodeID(cmp.Or(g.Of, g.Votes))), chip: "✓", picked: g.picked()}
+	candidate := raft.NodeID(g.Votes)
+	for _, e := range f.elections.all {
+		if g.Winner && e.won {
+			candidate = e.candidate
+		}
+	}
+	s := &set{conf: confOf(servers, cmp.Or(raft.NodeID(g.Of), candidate)), chip: "✓", picked: g.picked()}
 	switch {
-	case g.Votes != 0:
-		name := raft.NodeID(g.Votes).String()
+	case candidate != raft.None:
+		name := candidate.String()
 		s.label, s.chip = c.T("ui.draw.majorities.votes", "server", name), c.T("ui.draw.majorities.vote")
-		if e := f.elections.latest(raft.NodeID(g.Votes)); e != nil {
+		if e := f.elections.latest(candidate); e != nil {
 			s.conf, s.members, s.decided, s.term = e.conf, e.granted, e.won, e.term
 			if e.won {
 				s.members = e.counted

@@ -71,6 +71,8 @@ func TestQuorumFiguresDescribeTheRun(t *testing.T) {
 			counts: []Count{{0, 3}}, says: "Every copy has been overwritten."},
 		{name: "a broken rule separates the groups", figure: "{kind: majorities, first: {votes: S1}, second: {votes: S3}}", scenario: twoVotesWin,
 			counts: []Count{{2, 5}, {2, 5}}, says: split},
+		{name: "the winner is whoever won last", figure: "{kind: majorities, second: {winner: true}}", scenario: lostWrite,
+			counts: []Count{{2, 3}, {2, 3}}, says: "Votes for S2"},
 		{name: "the answer waits for the learner", figure: "{kind: majorities}", scenario: fiveServers,
 			counts: []Count{{3, 5}, {3, 5}}, says: "Both groups include S3.", omits: always},
 		{name: "separate groups are too small", figure: "{kind: majorities}", scenario: fiveServers, input: "123-45",

@@ -56,7 +56,7 @@ var follower3 = func() *part {
 	mismatch := trap{practice.LogRepair, alwaysAppend, "append.mismatch", twoLeadersBehind}
 	p := thirdVersion(follower, nil, nil, []trap{mismatch, mismatch})
 	p.servers = 5
-	return p.opening("learn.unverified", func(w *world) {
+	return p.opening("learn.uncommitted", busyLeader).opening("learn.unverified", func(w *world) {
 		if staleWithHeartbeat(w); w.random.Happens(0.5) {
 			w.restart(w.you) // the commit index starts over, so that the heartbeat advances it
 		}
@@ -106,6 +106,18 @@ func barelyCommitted(w *world) {
 	w.loseAll()
 	w.timeout(others[2])
 	stalemate(w)
+}
+
+// busyLeader sends the learner a new entry, often with the news that the one before it is committed.
+func busyLeader(w *world) {
+	leader := w.cast()[0]
+	w.open(leader)
+	w.write(leader)
+	w.exchange(leader, w.you, 2)
+	w.shielded = true
+	w.replicate(leader, w.cast())
+	w.loseAll()
+	w.write(leader)
 }
 
 // campaigning leaves the learner one vote short, with more replies on their way.

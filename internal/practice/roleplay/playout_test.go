@@ -159,9 +159,9 @@ func TestAnEarlyCommitIsToldInTheLearnersOwnRun(t *testing.T) {
 	})
 	want := []string{
 		"You commit your log through index 5.",
-		"S1 times out and starts an election for term 3.",
-		"S1's RequestVote reaches S3 and S4. S1 becomes the leader of term 3.",
-		"S5 committed entry 4, but S1 won term 3 without that entry. A leader overwrites whatever its own log doesn't have.",
+		"S4 times out and starts an election for term 3.",
+		"S4's RequestVote reaches S1 and S3. S4 becomes the leader of term 3.",
+		"S5 committed entry 4, but S4 won term 3 without that entry. A leader overwrites whatever its own log doesn't have.",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q", got)

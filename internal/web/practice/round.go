@@ -16,7 +16,7 @@ import (
 
 const (
 	// draws is how many IDs are compared at each level without generating them.
-	draws = 96
+	draws = 48
 	// maxGenerated bounds the search for an exercise that is new, and is about the learner's mistake.
 	maxGenerated = 16
 )
@@ -79,13 +79,13 @@ func (in request) candidates(m *mistake) (ids []practice.ID) {
 		ids, costs[id] = append(ids, id), in.plannedCost(id, m)
 	}
 	slices.SortStableFunc(ids, func(a, b practice.ID) int { return slices.Compare(costs[a], costs[b]) })
-	cases := map[string]bool{}
+	cases, isUnknown := map[string]bool{}, costs[ids[0]][0]
 	return slices.DeleteFunc(ids, func(id practice.ID) (isDuplicate bool) {
 		if kind, _ := bank.KindOf(id); kind.Case != nil {
 			name := kind.Case(id)
 			isDuplicate, cases[name] = cases[name], true
 		}
-		return isDuplicate
+		return isDuplicate || costs[id][0] > isUnknown
 	})
 }
 
@@ -105,26 +105,33 @@ func (in request) draw(m *mistake) (ids []practice.ID) {
 				id, _ = bank.Pick(version, practice.Idea(in.Idea), level, id.Seed)
 			}
 			ids = append(ids, id)
-			if m == nil || in.Idea == "" {
-				continue
-			}
-			// Picking by idea alone can pass over the missed kind.
-			id = practice.ID{Kind: bank.NameIn(version, practice.FamilyOf(m.Kind)), Level: level, Seed: seed()}
-			if kind, err := bank.KindOf(id); err == nil && string(kind.AimOf(id).Idea) == in.Idea {
-				ids = append(ids, id)
+		}
+		if m == nil {
+			continue
+		}
+		// Those draws can pass over the missed kind, or over a misconception that it seldom aims at.
+		id := practice.ID{Kind: bank.NameIn(version, cmp.Or(in.Kind, practice.FamilyOf(m.Kind))), Level: level}
+		kind, err := bank.KindOf(id)
+		for n, found := 0, 0; err == nil && n < maxGenerated*draws && found < maxGenerated; n++ {
+			id.Seed = seed()
+			if kind.AimOf(id).Idea == cmp.Or(practice.Idea(in.Idea), m.idea) && (m.belief == "" || aimsAt(kind, id, m.belief)) {
+				ids, found = append(ids, id), found+1
 			}
 		}
 	}
 	return ids
 }
 
-// plannedCost ranks an exercise by what is known without generating it. Earlier elements matter more.
+// aimsAt reports whether the single question of an exercise is sure to aim at a misconception. Only role-play has other turns.
+func aimsAt(kind practice.Kind, id practice.ID, belief practice.Misconception) bool {
+	return kind.AimOf(id).Misconception == belief && (asksKey(id) || !strings.HasPrefix(kind.Name, "be-"))
+}
+
+// plannedCost ranks an exercise by what is known without generating it. Earlier elements matter more. The first is set for an
+// idea from an optional lesson that the learner hasn't started, which is only asked if there is nothing else.
 func (in request) plannedCost(id practice.ID, m *mistake) []int {
 	kind, _ := bank.KindOf(id) // can't fail: the request is valid
 	aim, template := kind.AimOf(id), plannedTemplate(kind, id)
-	aimsAt := func(belief practice.Misconception) bool {
-		return aim.Misconception == belief && (asksKey(id) || !strings.HasPrefix(kind.Name, "be-"))
-	}
 	isUnknown := !slices.Contains(examIdeas(), aim.Idea) && !slices.Contains(in.Studied, aim.Idea)
 	distance, sameCase := max(id.Level-in.Level, in.Level-id.Level), 0
 	if kind.Case != nil {
@@ -132,13 +139,13 @@ func (in request) plannedCost(id practice.ID, m *mistake) []int {
 	}
 	if m != nil {
 		return []int{
-			count(isUnknown && aim.Idea != m.idea), sameCase, count(!aimsAt(m.belief)),
+			count(isUnknown && aim.Idea != m.idea), sameCase, count(!aimsAt(kind, id, m.belief)),
 			count(kind.Family() != practice.FamilyOf(m.Kind)), count(aim.Idea != m.idea), distance,
 		}
 	}
 	uses := len(slices.DeleteFunc(slices.Clone(in.After), func(t string) bool { return !strings.HasPrefix(t, template) }))
 	return []int{
-		count(isUnknown), sameCase, count(strings.HasPrefix(in.last(), template)), count(!aimsAt(in.Misconception)),
+		count(isUnknown), sameCase, count(strings.HasPrefix(in.last(), template)), count(!aimsAt(kind, id, in.Misconception)),
 		distance, uses, count(strings.HasPrefix(in.last(), kind.Family()+"/")),
 	}
 }

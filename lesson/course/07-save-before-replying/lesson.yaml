@@ -183,7 +183,7 @@ steps:
     offers: [rules, write, crash]
     figures:
       saved: {kind: tally, entry: 2, disk: true}
-      overlap: {kind: majorities, first: {entry: 2, term: 1}, second: {votes: S2}}
+      overlap: {kind: majorities, first: {entry: 2, term: 1}, second: {winner: true}}
     hides: [heartbeats, timers]
     start:
       engine: 2

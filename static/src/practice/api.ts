@@ -61,8 +61,10 @@ export type Exercise = {
   readonly length: number;
   readonly turns: readonly { readonly question: Question; readonly given?: unknown; readonly mark?: Mark }[];
   readonly hint?: string;
-  /** These three come with the last mark. Exercises with the same template differ only in names and numbers. */
+  /** These four come with the last mark. Exercises with the same template differ only in names and numbers. */
   readonly template?: string;
+  /** The same for exercises that differ only in the names of their servers. */
+  readonly fingerprint?: string;
   readonly misconception?: string;
   readonly card?: Card;
 };
@@ -75,6 +77,10 @@ export type Fresh = ({ readonly kind: string } | { readonly idea: string }) & {
   readonly level: number;
   readonly seed: number;
   readonly after: readonly string[];
+  readonly seen: readonly string[];
+  /** The ideas whose lessons the learner has started. */
+  readonly studied?: readonly string[];
+  readonly missed?: ExerciseID & { readonly answers: readonly unknown[] };
   readonly misconception?: string | undefined;
   readonly single: true;
 };

@@ -11,10 +11,11 @@ import { checked, list, number, record, text } from "../wire/json";
 import type { Translator } from "../words/i18n";
 import type { Catalog, Exercise, Idea, Wanted } from "./api";
 import { answer, exerciseID, familyOf, levels } from "./api";
+import type { Result } from "./follow-up";
+import { fresh, result } from "./follow-up";
 import { Journal } from "./journal";
 import { roundResult } from "./result";
-import type { Result } from "./round";
-import { fresh, Round, result } from "./round";
+import { Round } from "./round";
 import { attemptsOf, attemptsOn, dayOf, dueReview, isMastered, levelAfter, nextIdea, roundLength } from "./schedule";
 import { isFinished } from "./sitting";
 
@@ -23,6 +24,11 @@ const unfinished = record(
   { page: text, day: number, answers: list(answer) },
   { id: exerciseID, results: list(result), mastered: list(text) },
 );
+
+function isStudied({ lessons }: Idea): boolean {
+  const progress = localProgress();
+  return lessons.some(({ id }) => id in progress);
+}
 
 export class Drill {
   readonly #element: HTMLElement;
@@ -91,8 +97,6 @@ export class Drill {
   }
 
   #nextIdea(among: readonly Idea[]): Idea | undefined {
-    const progress = localProgress();
-    const isStudied = ({ lessons }: Idea): boolean => lessons.some(({ id }) => id in progress);
     return nextIdea(among, isStudied, this.#journal.history.attempts);
   }
 
@@ -112,9 +116,13 @@ export class Drill {
       (named.length === 0 || named.some(({ id }) => id === one.idea));
     const missed = fixed ? undefined : dueReview(attempts.filter(fits), Date.now(), results.length);
     if (missed !== undefined) {
-      return fresh(kind === undefined ? { idea: missed.idea } : { kind }, missed.level, results, missed.misconception);
+      const about = kind === undefined ? { idea: missed.idea } : { kind };
+      return { ...fresh(about, missed.level, results, missed.misconception), studied: [missed.idea] };
     }
-    if (kind !== undefined) return fresh({ kind }, fixed || levelAfter(attemptsOf(attempts, kind), levels), results);
+    if (kind !== undefined) {
+      const studied = this.#catalog.ideas.filter(isStudied).map(({ id }) => id);
+      return { ...fresh({ kind }, fixed || levelAfter(attemptsOf(attempts, kind), levels), results), studied };
+    }
     // A teacher who names several ideas wants them mixed.
     const { id = "", top = 1 } = named[results.length % named.length] ?? this.#courseIdea(results.length) ?? {};
     return fresh({ idea: id }, fixed || levelAfter(attemptsOn(attempts, id), top), results);

@@ -4,6 +4,7 @@ import type { TemplateResult } from "lit-html";
 import { html, nothing, render } from "lit-html";
 
 import { recall, remember } from "../browser/storage";
+import { localProgress } from "../lesson/saved";
 import { openExamKey, passMark } from "../lesson/saved-practice";
 import type { Of } from "../wire/json";
 import { checked, flag, list, number, record, text } from "../wire/json";
@@ -170,17 +171,27 @@ export class Exam {
     const advice = (idea: Idea): TemplateResult =>
       html`<li>${idea.card ? cardLink({ ...idea.card, title: idea.title }, this.#words) : idea.title}</li>`;
     const practice = `${pageURL("/practice/mix")}?${new URLSearchParams(weakest.map(({ id }) => ["idea", id]))}`;
-    const onward =
-      weakest.length > 0
-        ? html`<a class="press main" href=${practice}>${t("ui.practice.exam.practice")}</a>`
-        : html`<a class="press main" href=${pageURL("/lessons")}>${t("ui.practice.exam.further")}</a>`;
+    const link = (url: string, label: string, look = ""): TemplateResult =>
+      html`<a class="press ${look}" href=${url}>${label}</a>`;
+    const isPassed = score.right >= score.pass;
+    // A certificate is for a lesson, so there is none for a learner who went straight to the exam.
+    const certifies = this.#catalog.saves && Object.keys(localProgress()).length > 0;
+    const onward = isPassed
+      ? [
+          certifies ? link(pageURL("/progress"), t("ui.practice.exam.certificates"), "main") : nothing,
+          link(`${pageURL("/lessons")}#further`, t("ui.practice.exam.further"), certifies ? "" : "main"),
+        ]
+      : link(practice, t("ui.practice.exam.practice"), "main");
     return html`<section class="result frame" data-long>${framed(
       html`<p class="where">${t("ui.practice.exam")}</p>`,
-      t("ui.practice.result.score", score),
-      html`<p>${t(score.right >= score.pass ? "ui.practice.exam.passed" : "ui.practice.exam.failed", score)}</p>
-        <ul class="advice">${weakest.map(advice)}</ul>`,
+      t(isPassed ? "ui.practice.exam.passed" : "ui.practice.result.score", score),
+      isPassed
+        ? html`<p class="medal"><span aria-hidden="true">★</span>${t("ui.practice.result.score", score)}</p>
+            <p>${t("ui.practice.exam.next")}</p>`
+        : html`<p>${t("ui.practice.exam.failed", score)}</p><ul class="advice">${weakest.map(advice)}</ul>`,
       html`<p class="aside">${t("ui.practice.exam.review")}</p><ul class="idea-bars">${ideas.map(row)}</ul>`,
       html`<div class="actions stacked">${onward}${this.#startButton(t("ui.practice.exam.another"), "plain")}</div>`,
+      isPassed ? "right" : undefined,
     )}</section>`;
   }
 }

@@ -7,10 +7,11 @@ import type { Translator } from "../words/i18n";
 import type { Catalog, Wanted } from "./api";
 import { levels } from "./api";
 import { closingLength, nextRule, streakOf } from "./closing";
+import type { Result } from "./follow-up";
+import { fresh } from "./follow-up";
 import { Journal } from "./journal";
 import { press } from "./press";
-import type { Result } from "./round";
-import { fresh, Round } from "./round";
+import { Round } from "./round";
 import { attemptsOf, attemptsOn, levelAfter } from "./schedule";
 
 export function startLessonEnd(element: HTMLElement, catalog: Catalog, words: Translator, closing: Closing): void {

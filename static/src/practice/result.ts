@@ -6,8 +6,8 @@ import { html, nothing } from "lit-html";
 import type { History } from "../lesson/saved-practice";
 import type { Translator } from "../words/i18n";
 import type { Idea } from "./api";
+import type { Result } from "./follow-up";
 import { cardLink, pageURL, press, steps } from "./press";
-import type { Result } from "./round";
 import { attemptsOn, isMastered, levelAfter, stepsOf } from "./schedule";
 import { framed } from "./sheet";
 

@@ -3,20 +3,17 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing, render } from "lit-html";
 
-import type { Of } from "../wire/json";
-import { flag, record, text } from "../wire/json";
 import type { Translator } from "../words/i18n";
-import type { Exercise, Fresh, Wanted } from "./api";
-import { bankVersion, familyOf, fetchSolution, randomSeed } from "./api";
+import type { Exercise, Wanted } from "./api";
+import { fetchSolution } from "./api";
+import type { Result, Shown } from "./follow-up";
+import { followUp, fresh } from "./follow-up";
 import type { Journal } from "./journal";
 import { attemptOf } from "./journal";
 import { teachesItself } from "./kinds";
 import { cardLink, press, steps } from "./press";
 import { sheet } from "./sheet";
 import { isFinished, Sitting } from "./sitting";
-
-export const result = record({ idea: text, right: flag, template: text });
-export type Result = Of<typeof result>;
 
 /** What makes a round one of practice or the end of a lesson. */
 export type Plan = {
@@ -40,22 +37,12 @@ export type Plan = {
 
 const missesToTeach = 2;
 
-/** Asks the server for one question that doesn't repeat the round so far. */
-export function fresh(
-  about: { readonly kind: string } | { readonly idea: string },
-  level: number,
-  results: readonly Result[],
-  misconception?: string,
-): Fresh & { readonly version: number } {
-  const after = results.map(({ template }) => template);
-  return { ...about, level, after, misconception, seed: randomSeed(), single: true, version: bankVersion };
-}
-
 export class Round {
   readonly #element: HTMLElement;
   readonly #plan: Plan;
   readonly #sitting: Sitting;
   #results: readonly Result[];
+  readonly #shown: Shown[];
   /** The exercise on the screen, counted from 0, and how it was asked for. */
   #position = 0;
   #wanted: Wanted | undefined;
@@ -68,6 +55,7 @@ export class Round {
     this.#element = element;
     this.#plan = plan;
     this.#results = results;
+    this.#shown = [...results];
     this.#sitting = new Sitting(element, {
       words: plan.words,
       header: (exercise) => this.#header(exercise),
@@ -83,7 +71,8 @@ export class Round {
   }
 
   /** Opens an exercise, by default the next one, or finishes the round. */
-  open(wanted = this.#plan.next(this.#results), answers: readonly unknown[] = [], takesFocus = true): void {
+  open(planned = this.#plan.next(this.#results), answers: readonly unknown[] = [], takesFocus = true): void {
+    const wanted = planned && this.#following(planned);
     this.#position = this.#results.length;
     this.#wanted = wanted;
     if (wanted !== undefined) this.#sitting.open(wanted, answers, takesFocus);
@@ -107,10 +96,10 @@ export class Round {
       // A review counts for its misconception, even if the bank no longer has an exercise that aims at it.
       const reviewed = this.#wanted !== undefined && "after" in this.#wanted && this.#wanted.misconception;
       const attempt = { ...attemptOf(exercise), ...(reviewed && { misconception: reviewed }) };
-      this.#results = [
-        ...this.#results,
-        { idea: attempt.idea, right: attempt.right, template: exercise.template ?? "" },
-      ];
+      const { id, idea, template = "", fingerprint = "" } = exercise;
+      const missed = !attempt.right && { missed: { id, answers } };
+      this.#results = [...this.#results, { idea, right: attempt.right, template, fingerprint, ...missed }];
+      this.#shown.push(exercise);
       this.#showsHint = false;
       void this.#plan.journal.add({ attempts: [attempt] }).then((isSaved) => {
         if (isSaved === this.#isSaved) return;
@@ -132,15 +121,13 @@ export class Round {
       : this.#nextButton();
   }
 
-  /** The exercise that follows a worked example must not be the one that it has just solved. */
-  #nextButton(example?: Exercise): TemplateResult {
-    const { words, finishLabel, next } = this.#plan;
-    const open = (): void => {
-      const wanted = next(this.#results);
-      const solved = example?.template;
-      this.open(wanted && "after" in wanted && solved ? { ...wanted, after: [...wanted.after, solved] } : wanted);
-    };
-    return press(this.#isOver ? finishLabel : words.t("ui.practice.next"), open, "main");
+  #nextButton(): TemplateResult {
+    const { words, finishLabel } = this.#plan;
+    return press(this.#isOver ? finishLabel : words.t("ui.practice.next"), () => this.open(), "main");
+  }
+
+  #following(planned: Wanted): Wanted {
+    return followUp(planned, this.#results[this.#results.length - 1], this.#shown);
   }
 
   /** An exercise that the server refuses counts as a miss in the round, so that the round still ends, but isn't saved. */
@@ -152,14 +139,10 @@ export class Round {
     return press(this.#plan.words.t("ui.practice.next"), skip, "main");
   }
 
-  /** Shows an exercise like the missed one: first with the hint, and then with its answer. */
+  /** Shows an exercise about the same mistake: first with the hint, and then with its answer. */
   async #teach(missed: Exercise): Promise<void> {
     if (this.#isBusy) return;
-    const { id, idea, misconception } = missed;
-    const kind = familyOf(id.kind);
-    // Two exercises with the same case of safe-change would have the same text.
-    const wanted =
-      kind === "safe-change" ? fresh({ idea }, id.level, this.#results) : fresh({ kind }, id.level, [], misconception);
+    const wanted = this.#following(fresh({ kind: missed.id.kind }, missed.id.level, []));
     this.#isBusy = true;
     const example = await fetchSolution(wanted).catch(() => undefined);
     this.#isBusy = false;
@@ -167,6 +150,7 @@ export class Round {
     this.#showsHint = true;
     if (example === undefined) return this.open();
     this.close();
+    this.#shown.push(example);
     this.#drawExample(example, false);
   }
 
@@ -184,7 +168,7 @@ export class Round {
         hint: isSolved ? nothing : html`<p class="callout">${example.hint}</p>`,
         notice: isSolved ? cardLink(example.card, words) : nothing,
         actions: isSolved
-          ? this.#nextButton(example)
+          ? this.#nextButton()
           : press(t("ui.practice.example.solve"), () => this.#drawExample(example, true), "main"),
         isKey: true,
       },

@@ -8,7 +8,8 @@ import type { View } from "../view";
 /** These are the shapes in internal/practice/puzzle/read_orders.go and possible_reads.go. */
 type Request = {
   readonly client: string;
-  readonly op: "put" | "append" | "read";
+  readonly op: "put" | "append" | "read" | "get" | "putBack" | "cas";
+  readonly variable?: string;
   readonly value?: string;
   readonly start: number;
   readonly end: number;
@@ -18,16 +19,22 @@ type Request = {
 type Requests = { readonly requests: readonly Request[]; readonly span: number; readonly values: readonly string[] };
 type Outcome = { readonly value: string; readonly possible: boolean; readonly text: string };
 
+function nameOf({ op, value = "?", variable }: Request): string {
+  if (variable === undefined) return `${op} ${value}`;
+  return op === "get" ? `${variable} = read` : `${op === "cas" ? op : "put"} ${variable}+${value}`;
+}
+
 export const possibleReads: View = ({ question, draft, mark, editable, setDraft, words: { t } }) => {
   const { requests, span, values } = question.data as Requests;
   const picked = (draft ?? []) as readonly string[];
   const outcomes = mark?.detail as readonly Outcome[] | undefined;
   const percent = (time: number, of: number): string => `${(100 * time) / of}%`;
-  const lane = ({ client, op, value, start, end, retry, pending }: Request, i: number): TemplateResult => {
-    const look = value === undefined ? "asked" : op === "read" ? "known" : `t${i + 1}`;
+  const lane = (request: Request): TemplateResult => {
+    const { client, op, value, start, end, retry, pending } = request;
+    const look = op !== "read" ? `t${client.slice(1)}` : value === undefined ? "asked" : "known";
     const during =
       pending === true ? t("ui.practice.reads.pending", { start }) : t("ui.practice.history.during", { start, end });
-    return html`<li class=${look}><b>${client}</b><span class="request-name">${op} ${value ?? "?"}</span>
+    return html`<li class=${look}><b>${client}</b><span class="request-name">${nameOf(request)}</span>
       <span class="request-track">
         <span class="request-bar" ?data-pending=${pending} .style=${`left: ${percent(start - 1, span - 1)}; width: ${percent(end - start, span - 1)}`}>
           <span class="unseen">${during} ${retry === undefined ? nothing : t("ui.practice.reads.retried", { retry })}</span>
@@ -41,10 +48,12 @@ export const possibleReads: View = ({ question, draft, mark, editable, setDraft,
   };
   const option = (value: string): TemplateResult => {
     const [isPicked, outcome] = [picked.includes(value), outcomes?.find((one) => one.value === value)];
-    return html`<label class="option" ?data-picked=${isPicked && outcome === undefined} ?data-possible=${outcome?.possible}
-      ?data-mistaken=${draft !== undefined && outcome !== undefined && outcome.possible !== isPicked}>
+    const isMistaken = draft !== undefined && outcome !== undefined && outcome.possible !== isPicked;
+    const sign = isMistaken ? `✕ ${isPicked ? "" : t("ui.practice.reads.missed")}` : outcome?.possible ? "✓" : "";
+    return html`<label class="option" ?data-picked=${isPicked && outcome === undefined} ?data-possible=${outcome?.possible && !isMistaken}
+      ?data-mistaken=${isMistaken}>
       <input type="checkbox" value=${value} .checked=${isPicked} ?disabled=${!editable} @change=${() => toggle(value)} />
-      <b>${value}</b>${outcome === undefined ? nothing : html`<span>${outcome.possible ? "✓ " : ""}${outcome.text}</span>`}
+      <b>${value}</b>${outcome === undefined ? nothing : html`<span><strong>${sign}</strong> ${outcome.text}</span>`}
     </label>`;
   };
   const figure = html`<div class="requests" .style=${`--span: ${span - 1}`}>

@@ -16,7 +16,7 @@ import { disk } from "./parts";
 import { paxosMessage, paxosState } from "./paxos";
 import { raftMessage, raftState } from "./raft";
 import type { Answer, Detail, Message, Scene, State } from "./scene";
-import { columnsOf, isComplete, span, submitted } from "./scene";
+import { columnsOf, isComplete, span, stateAfter, submitted } from "./scene";
 
 const roles: Readonly<Record<State["role"], Server["role"]>> = {
   follower: "follower",
@@ -50,13 +50,17 @@ export function beTheServer(turn: Turn): Parts {
   const { question, mark, editable, words } = turn;
   const scene = question.data as Scene;
   const draft = (turn.draft as Answer | undefined) ?? {};
-  const detail = mark?.detail as Detail | undefined;
+  const right = mark?.detail as Detail | undefined;
+  const isWrong = right !== undefined && mark?.right === false && turn.draft !== undefined;
+  const detail = isWrong ? { ...right, after: stateAfter(scene, draft, right.after) } : right;
   const change = (part: Answer): void => turn.setDraft({ ...draft, ...part });
   const stage = {
     scene,
     columns: columnsOf(scene),
     draft,
     detail,
+    isWrong,
+    played: isWrong ? draft : (right?.answer ?? draft),
     editable,
     change,
     group: groupName(question),

@@ -16,6 +16,9 @@ export type Stage = {
   /** Empty on an unanswered printed page. */
   readonly draft: Answer;
   readonly detail: Detail | undefined;
+  readonly isWrong: boolean;
+  /** What the picture acts out: the learner's answer, or the right one if they gave up. */
+  readonly played: Answer;
   readonly editable: boolean;
   readonly change: (part: Answer) => void;
   /** Keeps this turn's radio groups apart from others on the page. */
@@ -79,7 +82,7 @@ function itemText(item: Item, state: State, words: Translator): string {
   }
 }
 
-/** The learner's variables. Once the turn is marked, they show what the right answer changes. */
+/** The learner's variables. Once the turn is marked, they show what the answer changes. */
 export function facts(stage: Stage, ...items: readonly Item[]): TemplateResult[] {
   const { scene, detail, words } = stage;
   const text = (item: Item, state: State): string => itemText(item, state, words);

@@ -78,7 +78,9 @@ export function raftState(stage: Stage): Own {
       const after = detail?.after;
       if (state.role !== "candidate" || after?.role === "follower") return { beside: term, below };
       const votes =
-        after?.role === "leader" ? [...(state.votes ?? []), message?.from] : (after?.votes ?? state.votes ?? []);
+        after?.role === "leader" && !stage.isWrong
+          ? [...(state.votes ?? []), message?.from]
+          : (after?.votes ?? state.votes ?? []);
       return {
         beside: [term, tally(stage, t("ui.practice.be.votes"), votes.length)],
         notes: (server) => (votes.includes(server) ? `✓ ${t("ui.practice.be.voted")}` : undefined),
@@ -108,7 +110,7 @@ function deletableLog(stage: Stage): TemplateResult {
   const { scene, draft, detail, words } = stage;
   const { t } = words;
   const { log: terms = [], commitIndex = 0 } = scene.state;
-  const deleted = (detail?.answer ?? draft).delete ?? [];
+  const deleted = stage.played.delete ?? [];
   const cell = (index: number): unknown => {
     const term = terms[index - 1];
     if (term === undefined) return nothing;
@@ -124,7 +126,7 @@ function deletableLog(stage: Stage): TemplateResult {
       : entry(index, term, { committed: index <= (detail?.after.commitIndex ?? 0) }, words);
   };
   return html`${indexes(stage)}${row(stage, t("ui.practice.be.log"), cell)}
-    ${after.join() === terms.join() ? nothing : row(stage, t("ui.practice.be.afterward"), afterCell)}`;
+    ${after.join() === terms.join() ? nothing : row(stage, t(stage.isWrong ? "ui.practice.be.shouldBe" : "ui.practice.be.afterward"), afterCell)}`;
 }
 
 /** A row of radio buttons under the log. */
@@ -139,7 +141,7 @@ function committableLog(stage: Stage): TemplateResult {
   const { scene, draft, detail, words } = stage;
   const terms = (scene.handled ?? scene.state).log ?? [];
   const before = scene.state.commitIndex ?? 0;
-  const committed = detail === undefined ? (draft.commit ?? before) : detail.answer.commit;
+  const committed = detail === undefined ? (draft.commit ?? before) : stage.played.commit;
   const copies = (detail?.after ?? scene.state).peers?.map(({ server, match }) => {
     const cell = (index: number): unknown =>
       index >= 1 && index <= terms.length ? html`<span class="be-copy" ?data-has=${index <= match}></span>` : nothing;
@@ -154,8 +156,8 @@ function progress(stage: Stage): Own {
   const { server = "", match = 0, next = 0 } = peers?.find((peer) => peer.server === scene.message?.from) ?? {};
   return {
     beside: [
-      fact(`matchIndex[${server}]`, match, stage, detail === undefined ? match : (detail.answer.match ?? 0)),
-      fact(`nextIndex[${server}]`, next, stage, detail?.answer.next),
+      fact(`matchIndex[${server}]`, match, stage, detail === undefined ? match : (stage.played.match ?? 0)),
+      fact(`nextIndex[${server}]`, next, stage, detail && stage.played.next),
     ],
     below: html`${log(stage, terms, commitIndex)}
       ${pointer(stage, "match", 0, terms.length)}${pointer(stage, "next", 1, terms.length + 1)}`,
