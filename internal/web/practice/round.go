@@ -112,9 +112,9 @@ func (in request) draw(m *mistake) (ids []practice.ID) {
 		// Those draws can pass over the missed kind, or over a misconception that it seldom aims at.
 		id := practice.ID{Kind: bank.NameIn(version, cmp.Or(in.Kind, practice.FamilyOf(m.Kind))), Level: level}
 		kind, err := bank.KindOf(id)
-		for n, found := 0, 0; err == nil && n < maxGenerated*draws && found < maxGenerated; n++ {
+		for n, found := 0, 0; err == nil && n < maxGenerated*draws && found < draws; n++ {
 			id.Seed = seed()
-			if kind.AimOf(id).Idea == cmp.Or(practice.Idea(in.Idea), m.idea) && (m.belief == "" || aimsAt(kind, id, m.belief)) {
+			if (in.Idea == "" || string(kind.AimOf(id).Idea) == in.Idea) && (m.belief == "" || aimsAt(kind, id, m.belief)) {
 				ids, found = append(ids, id), found+1
 			}
 		}
