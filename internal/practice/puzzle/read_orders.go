@@ -145,6 +145,8 @@ func (r Requests) orderings(meter *budget.Meter) map[string]ordering {
 func (r Requests) breaches(e effect, rest []effect, x string) (all []breach) {
 	one, isAsked := r.Requests[e.request], e.request == len(r.Requests)-1
 	if i := slices.IndexFunc(rest, func(other effect) bool { return other.last < e.first }); i >= 0 {
+		// An overtaken write explains a value better than an overtaken get.
+		i = max(i, slices.IndexFunc(rest, func(other effect) bool { return other.last < e.first && r.Requests[other.request].Op != opGet }))
 		kind := tooEarly
 		if isAsked {
 			kind = staleRead

@@ -114,12 +114,18 @@ func (in request) draw(m *mistake) (ids []practice.ID) {
 		kind, err := bank.KindOf(id)
 		for n, found := 0, 0; err == nil && n < maxGenerated*draws && found < draws; n++ {
 			id.Seed = seed()
-			if (in.Idea == "" || string(kind.AimOf(id).Idea) == in.Idea) && (m.belief == "" || aimsAt(kind, id, m.belief)) {
+			idea := kind.AimOf(id).Idea
+			if (string(idea) == in.Idea || in.Idea == "" && in.knows(idea, m)) && (m.belief == "" || aimsAt(kind, id, m.belief)) {
 				ids, found = append(ids, id), found+1
 			}
 		}
 	}
 	return ids
+}
+
+// knows is false for an idea from an optional lesson that the learner hasn't started, unless they have just missed it.
+func (in request) knows(idea practice.Idea, m *mistake) bool {
+	return slices.Contains(examIdeas(), idea) || slices.Contains(in.Studied, idea) || m != nil && idea == m.idea
 }
 
 // aimsAt reports whether the single question of an exercise is sure to aim at a misconception. Only role-play has other turns.
@@ -128,18 +134,18 @@ func aimsAt(kind practice.Kind, id practice.ID, belief practice.Misconception) b
 }
 
 // plannedCost ranks an exercise by what is known without generating it. Earlier elements matter more. The first is set for an
-// idea from an optional lesson that the learner hasn't started, which is only asked if there is nothing else.
+// idea that the learner doesn't know, which is only asked if there is nothing else.
 func (in request) plannedCost(id practice.ID, m *mistake) []int {
 	kind, _ := bank.KindOf(id) // can't fail: the request is valid
 	aim, template := kind.AimOf(id), plannedTemplate(kind, id)
-	isUnknown := !slices.Contains(examIdeas(), aim.Idea) && !slices.Contains(in.Studied, aim.Idea)
+	isUnknown := !in.knows(aim.Idea, m)
 	distance, sameCase := max(id.Level-in.Level, in.Level-id.Level), 0
 	if kind.Case != nil {
 		sameCase = recency(in.After, template)
 	}
 	if m != nil {
 		return []int{
-			count(isUnknown && aim.Idea != m.idea), sameCase, count(!aimsAt(kind, id, m.belief)),
+			count(isUnknown), sameCase, count(!aimsAt(kind, id, m.belief)),
 			count(kind.Family() != practice.FamilyOf(m.Kind)), count(aim.Idea != m.idea), distance,
 		}
 	}
