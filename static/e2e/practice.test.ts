@@ -148,7 +148,7 @@ test("a beginner taps what the guide points at, and the puzzle ends by itself", 
 
 test("a phone shows the goal with five servers, and plays a solution from the start", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/practice/break-it?level=1&seed=28&version=2`, phone);
-  await page.route(/api\/practice\/(exercise|solution)$/, (route) => {
+  await page.route(/api\/practice\/(exercise|solution)\?/, (route) => {
     // The round draws its later exercises at random.
     const wanted = route.request().postDataJSON();
     return route.continue({ postData: "after" in wanted ? { ...wanted, seed: 1 } : wanted });
@@ -168,6 +168,29 @@ test("a phone shows the goal with five servers, and plays a solution from the st
   await button(page, "Show the answer").tap();
   await page.locator(".example .story li").first().waitFor();
   assert.deepEqual(await illegibleText(page), []);
+});
+
+test("graded moves get no hint, have to be submitted, and are shown to the teacher", async ({ program, visit }) => {
+  const post = (url: string, form: string) => fetch(url, { method: "POST", body: new URLSearchParams(form) });
+  const results = await post(
+    `${program.url}/assignments`,
+    "title=Week+1&grading=correctness&exercises=3&idea=elections",
+  );
+  const link = /id="student-link"[^>]* value="([^"]*)"/.exec(await results.text())?.[1] ?? "";
+  const { page } = await visit(`${(await post(link, "name=Ann&identifier=1")).url}/exercises`, phone);
+  await page.locator(".results button").last().tap();
+  await page.locator('.server[data-server="S1"]').press("Enter");
+  await page.getByRole("menuitem").first().tap();
+  const move = await page.locator(".story li").innerText();
+  assert.deepEqual(await page.locator(".actions button").allInnerTexts(), ["Undo", "Start over", "Submit"]);
+  await button(page, "Submit").tap();
+  await marked(page);
+
+  await page.goto(results.url);
+  await page.getByRole("link", { name: "Ann" }).click();
+  await page.locator(".tasks a").last().click();
+  await marked(page);
+  assert.deepEqual(await page.locator(".listed li").allInnerTexts(), [move]);
 });
 
 test("a lesson ends with exercises until two in a row are right", async ({ program, visit }) => {

@@ -29,8 +29,8 @@ export class Play {
     this.#maxMoves = maxMoves;
     this.#turn = turn;
     this.#isGuided = turn.ungraded !== undefined && !hasHadGuide && recall(guideKey) === null;
-    if (this.#isGuided) void this.#advise();
-    else queueMicrotask(revealButtons);
+    if (this.#isGuided) void this.#advise().then(() => reveal(".handler-diff"));
+    else queueMicrotask(() => reveal("footer", ".handler-diff"));
   }
 
   parts(turn: Turn): Parts {
@@ -109,7 +109,7 @@ export class Play {
     const { ungraded } = this.#turn;
     this.#isGivingUp = false;
     this.#draw();
-    revealButtons();
+    reveal("footer");
     if (!hasMoved || ungraded === undefined) return;
     if (progress.violation !== undefined) {
       this.#endGuide();
@@ -121,7 +121,7 @@ export class Play {
     const { kind, level, seed } = this.#turn.ungraded?.id ?? {};
     await this.#game.advise((moves) => request<Hint>("/api/practice/hint", { kind, level, seed, moves }));
     this.#draw();
-    revealButtons();
+    reveal("footer");
   }
 
   #endGuide(): void {
@@ -137,7 +137,9 @@ export class Play {
   }
 }
 
-/** On a phone, five servers need the room of the site's header. An embed must not scroll the page around it. */
-function revealButtons(): void {
-  if (parent === window) document.querySelector('[data-kind="break-it"] footer')?.scrollIntoView({ block: "nearest" });
+/** A phone may not fit all the parts, and then the last one wins. An embed must not scroll the page around it. */
+function reveal(...parts: readonly string[]): void {
+  if (parent !== window) return;
+  for (const part of parts)
+    document.querySelector(`[data-kind="break-it"] ${part}`)?.scrollIntoView({ block: "nearest" });
 }
