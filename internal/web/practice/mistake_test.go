@@ -43,7 +43,7 @@ func TestAMissIsFollowedByANewExerciseOnThatMistake(t *testing.T) {
 			// The request keeps asking for its level, which the miss has to override.
 			in := request{Idea: string(idea), Level: 1 + int(n)%practice.Levels, Seed: 100*n + 10*uint64(i)}
 			missed := ask(t, &in)
-			for range 2 {
+			for misses := range 2 {
 				in.Missed, in.Level = missing(missed, "null"), practice.Levels
 				e := ask(t, &in)
 				if e.Level > missed.Level || e.Idea != idea || slices.Index(in.Seen, fingerprintOf(e)) < len(in.Seen)-1 {
@@ -53,9 +53,10 @@ func TestAMissIsFollowedByANewExerciseOnThatMistake(t *testing.T) {
 				if missed.Misconception == "" {
 					isRelated = decisionOf(e.Turns[0]) == decisionOf(missed.Turns[0])
 				}
-				// A list can run out of cases on a misconception.
 				isRelated = isRelated || e.Turns[0].Situation != "" && e.Turns[0].Situation == missed.Turns[0].Situation
-				if !isRelated && practice.FamilyOf(missed.Kind) != "safe-change" {
+				// A list can run out of cases on a misconception, and a situation out of scenes after two exercises.
+				asksTheSame := misses > 0 && e.Turns[0].Situation != "" && decisionOf(e.Turns[0]) == decisionOf(missed.Turns[0])
+				if !isRelated && !asksTheSame && practice.FamilyOf(missed.Kind) != "safe-change" {
 					t.Errorf("%s follows a miss of %s", templateOf(e), templateOf(missed))
 				}
 				all, related, missed = all+1, related+count(isRelated), e

@@ -19,6 +19,8 @@ const (
 	draws = 48
 	// maxGenerated bounds the search for an exercise that is new, and is about the learner's mistake.
 	maxGenerated = 16
+	// maxAlike leaves room in that search for other templates, because some have only a few different exercises.
+	maxAlike = 12
 )
 
 // fresh returns the exercise that best follows the round so far.
@@ -79,13 +81,15 @@ func (in request) candidates(m *mistake) (ids []practice.ID) {
 		ids, costs[id] = append(ids, id), in.plannedCost(id, m)
 	}
 	slices.SortStableFunc(ids, func(a, b practice.ID) int { return slices.Compare(costs[a], costs[b]) })
-	cases, isUnknown := map[string]bool{}, costs[ids[0]][0]
-	return slices.DeleteFunc(ids, func(id practice.ID) (isDuplicate bool) {
-		if kind, _ := bank.KindOf(id); kind.Case != nil {
-			name := kind.Case(id)
-			isDuplicate, cases[name] = cases[name], true
+	uses, isUnknown := map[string]int{}, costs[ids[0]][0]
+	return slices.DeleteFunc(ids, func(id practice.ID) bool {
+		kind, _ := bank.KindOf(id) // can't fail: the request is valid
+		template, limit := plannedTemplate(kind, id), maxAlike
+		if kind.Case != nil {
+			limit = 1
 		}
-		return isDuplicate || costs[id][0] > isUnknown
+		uses[template]++
+		return uses[template] > limit || costs[id][0] > isUnknown
 	})
 }
 
