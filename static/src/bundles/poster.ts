@@ -1,9 +1,8 @@
 // The poster of an embedded recording: the live ring at one moment, without a session.
 
-import "./deferred"; // draws the small logs and the badges
-
 import type { Loaders } from "../page/lazy-scripts";
 import type { Socket } from "../wire/connection";
+import { storyteller } from "./deferred"; // also draws the small logs and the badges
 
 // The page's shortcuts have nothing to act on.
 addEventListener("keydown", (event) => event.stopPropagation(), { capture: true });
@@ -20,5 +19,6 @@ export const withoutSession: Partial<Loaders> = {
     explain: async () => (texts) => texts,
     readBy: () => async () => undefined,
     backfill: async () => false,
+    storyteller,
   }),
 };
