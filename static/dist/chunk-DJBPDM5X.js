@@ -1,7 +1,0 @@
-import{Ia as y,Ja as m,Ka as x,Na as c,b as u,d as f}from"./chunk-CUIUZ4F4.js";function P(i,t,e,n){return g(t,e,n).map(({kind:r,icon:o,text:d,x:s,y:a,width:l})=>u`
-      <g class="badge" data-badge=${r} data-of=${i} transform="translate(${s} ${a})">
-        <rect x=${-l/2} y="-9" width=${l} height="18" rx="9" />
-        ${o===""?f:u`<path transform="translate(${10-l/2} 0)" d=${o} />`}
-        <text x=${o===""?0:8} y="4">${d}</text>
-      </g>
-    `)}function R(i,t,e){return g(i,t,e).flatMap(n=>n.kind==="unsaved"?[]:[y(n,n.width,18)])}function g(i,t,e){return $(i).map(n=>{let r=(n.icon===""?8:21)+(n.text===""?0:x(n.text,12.5)),[o,d]=c(e)?[n.x*(.6*e.radius+r/2),1.22*n.y*e.radius]:[n.x*e.radius,n.y*e.radius];return{...n,width:r,x:m(t.x+o,r/2+2,e.box),y:t.y+d}})}function $({membership:i,unsaved:t,slow:e,rate:n,inbox:r,handsTo:o}){let d=t.entries>0?`+${t.entries}`:t.vote?"…":"";return[d===""&&e===void 0?void 0:{kind:e===void 0?"unsaved":"disk",icon:M,text:[d,e===void 0?"":`${e/1e3} ms`].filter(Boolean).join(" · "),x:.8,y:.72},n===void 0?void 0:{kind:"clock",icon:h,text:`×${n}`,x:.8,y:-.78},r===0?void 0:{kind:"inbox",icon:B,text:String(r),x:-.8,y:-.78},o===void 0?void 0:{kind:"transfer",icon:k,text:o,x:0,y:-1.02},p[i]===void 0?void 0:{kind:i,icon:"",text:p[i],x:-.8,y:.72}].filter(a=>a!==void 0)}var p={joining:"+",leaving:"−"},k="M-5 0H4M0-4L4.5 0 0 4",M="M-4-3.5C-4-6 4-6 4-3.5V3.5C4 6-4 6-4 3.5zM-4-3.5C-4-1.5 4-1.5 4-3.5",h="M0-5A5 5 0 1 1-.01-5zM0-2.6V0L2 1.5",B="M-5.5-4H5.5V4H-5.5zM-5.5-4L0 .8 5.5-4";export{P as a,R as b};

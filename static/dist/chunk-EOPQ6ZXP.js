@@ -1,1 +1,0 @@
-function a(n,r){return r.first([`deed.${n.do}`],n)??n.do}function o({first:n},r){return n===void 0?r.t("ui.branch.unnamed"):r.t("ui.branch.name",{what:a(n,r),at:t(n.at)})}function u({at:n,end:r},e){return e.t("ui.branch.length",{length:t(r-n)})}function t(n){return Math.round(n/1e3)*1e3}export{a,o as b,u as c};

@@ -1,1 +1,0 @@
-import{p as b,r as c,s as d}from"./chunk-BHNLYT5F.js";import"./chunk-DJBPDM5X.js";import"./chunk-D37T2MT5.js";import{x as a}from"./chunk-QTPAJCK6.js";import"./chunk-CUIUZ4F4.js";export{b as backfill,c as explain,d as open,a as readBy};

@@ -1,0 +1,1 @@
+import"./chunk-CULVVHQU.js";import"./chunk-HYZUSBYM.js";import"./chunk-ZCFLNRB6.js";
