@@ -6,7 +6,7 @@ import (
 	"path"
 	"strings"
 
-	"raftplayground/internal/ondemand"
+	"raftplayground/internal/process/ondemand"
 )
 
 // sections are the folders of the built-in lessons, in the order of the lessons' page. A new one is named here and below, and holds en.md and

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"raftplayground/internal/budget"
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 	"raftplayground/lesson"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/notices"
+	"raftplayground/internal/process/notices"
 )
 
 func TestLicencesPage(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftplayground/internal/notices"
+	"raftplayground/internal/process/notices"
 )
 
 // printLicences gives the licences of what others have written and this program contains.

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"io/fs"
 
-	"raftplayground/internal/ondemand"
+	"raftplayground/internal/process/ondemand"
 )
 
 // The engine of an exported site downloads the places that the export has found, so it needs neither the source nor Go's parser.

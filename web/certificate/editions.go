@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftplayground/internal/homework/rubric"
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 	"raftplayground/lesson"
 	"raftplayground/raft"
 )

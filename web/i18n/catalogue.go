@@ -15,7 +15,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftplayground/internal/ondemand"
+	"raftplayground/internal/process/ondemand"
 	"raftplayground/paxos"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/internal/draw/routine"
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 	"raftplayground/lesson"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"

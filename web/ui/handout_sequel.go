@@ -1,6 +1,6 @@
 package ui
 
-import "raftplayground/internal/movedsteps"
+import "raftplayground/internal/store/movedsteps"
 
 type sequel struct {
 	page LessonsData

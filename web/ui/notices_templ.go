@@ -8,7 +8,7 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
-	"raftplayground/internal/notices"
+	"raftplayground/internal/process/notices"
 	"raftplayground/static"
 	"raftplayground/web/i18n"
 )

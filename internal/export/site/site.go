@@ -16,7 +16,7 @@ import (
 	"raftplayground/internal/experiment"
 	"raftplayground/internal/export/site/bundle"
 	"raftplayground/internal/export/site/engine"
-	"raftplayground/internal/ondemand"
+	"raftplayground/internal/process/ondemand"
 	"raftplayground/internal/text/usertext"
 	"raftplayground/internal/web/practice"
 	"raftplayground/lesson"

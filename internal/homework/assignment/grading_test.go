@@ -12,7 +12,7 @@ import (
 
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/homework/rubric"
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/store/storeerr"
 	"raftplayground/internal/testkit/quiz"

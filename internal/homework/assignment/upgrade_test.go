@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 	"raftplayground/internal/store/records"
 )
 

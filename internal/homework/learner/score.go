@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftplayground/internal/homework/rubric"
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 	"raftplayground/lesson"
 )
 

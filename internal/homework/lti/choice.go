@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"raftplayground/internal/homework/assignment"
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 	"raftplayground/internal/store/records"
 )
 

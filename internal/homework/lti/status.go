@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftplayground/internal/homework/assignment"
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 )
 
 // Status is what a teacher needs to know about an assignment's connection to the gradebook.

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"testing"
 
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 	"raftplayground/lesson"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"

@@ -3,7 +3,7 @@ package rubric
 import (
 	"slices"
 
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 )
 
 // Split returns one rubric for each lesson that has some of r's steps now. The first one is for r's own lesson.

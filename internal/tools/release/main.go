@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"raftplayground/internal/export/site/bundle"
-	"raftplayground/internal/notices"
+	"raftplayground/internal/process/notices"
 )
 
 func main() {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/lesson"
 	"raftplayground/session"

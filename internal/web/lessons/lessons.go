@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"strings"
 
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 	"raftplayground/internal/web/course"
 	"raftplayground/internal/web/drawing"
 	"raftplayground/internal/web/httpx"

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftplayground/internal/homework/learner"
-	"raftplayground/internal/movedsteps"
+	"raftplayground/internal/store/movedsteps"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/web/certificate"
 	"raftplayground/web/ui"

@@ -13,7 +13,7 @@ export type Config = {
   readonly runtime: string;
   /** An archive of the site's own lessons. */
   readonly lessons?: string;
-  /** The built-in lessons, catalogs and other files that the engine downloads on demand: see internal/ondemand. */
+  /** The built-in lessons, catalogs and other files that the engine downloads on demand: see internal/process/ondemand. */
   readonly archives: Readonly<Record<string, string>>;
 };
 

@@ -16,7 +16,7 @@ import (
 	"syscall/js"
 
 	"raftplayground/internal/export/site/engine"
-	"raftplayground/internal/ondemand"
+	"raftplayground/internal/process/ondemand"
 	"raftplayground/internal/web/practice"
 	"raftplayground/lesson"
 	"raftplayground/static"

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/notices"
+	"raftplayground/internal/process/notices"
 )
 
 func TestProgramNotices(t *testing.T) {
@@ -29,7 +29,7 @@ func TestProgramNotices(t *testing.T) {
 // Bundled code can only come from dependencies that are not for development. Which files are used is only known when the notices
 // are generated.
 func TestPageNotices(t *testing.T) {
-	content, err := os.ReadFile("../../../static/package.json")
+	content, err := os.ReadFile("../../../../static/package.json")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -92,6 +92,6 @@ func compare(t *testing.T, all []notices.Notice, want []string) {
 	slices.Sort(got)
 	slices.Sort(want)
 	if !slices.Equal(got, want) {
-		t.Errorf("notices of %q\nwant those of %q\nRun go generate ./internal/notices", got, want)
+		t.Errorf("notices of %q\nwant those of %q\nRun go generate ./internal/process/notices", got, want)
 	}
 }

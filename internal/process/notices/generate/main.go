@@ -27,7 +27,7 @@ func generate() error {
 	if err != nil {
 		return err
 	}
-	packages, err := bundled(filepath.Join("..", "..", "static"))
+	packages, err := bundled(filepath.Join("..", "..", "..", "static"))
 	if err != nil {
 		return err
 	}

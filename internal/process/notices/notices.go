@@ -9,7 +9,7 @@ import (
 	"io/fs"
 	"path"
 
-	"raftplayground/internal/ondemand"
+	"raftplayground/internal/process/ondemand"
 )
 
 //go:generate go run ./generate
