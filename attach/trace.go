@@ -18,7 +18,7 @@ import (
 // settling is how long a line waits for earlier ones: a server's own lines come through a pipe, some time after what they tell.
 const settling = 50 * time.Millisecond
 
-// trace tells what happens, in order of time. Its format is that of docs/guides/tracing.md. A nil trace tells nothing.
+// trace tells what happens, in order of time. Its format is that of docs/reference/traces.md. A nil trace tells nothing.
 type trace struct {
 	out   io.Writer
 	began time.Time
