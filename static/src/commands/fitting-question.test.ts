@@ -108,7 +108,7 @@ test("a split vote is called one once no candidate can win", () => {
 test("a write to the old leader is stuck, overwritten and retried", () => {
   const servers = { S1: copying, S3: { ...leader, currentTerm: 2 } };
   assert.equal(card(servers, { cuts }), "S3 replaced S1 as leader | Why doesn't S1 step down?");
-  assert.equal(card(servers, { cuts, operations }), "x = 1 is stuck on S1 | Why isn't x = 1 committed yet?");
+  assert.equal(card(servers, { cuts, operations }), "S1 can't commit x = 1 | Why isn't x = 1 committed yet?");
   const truncate = { kind: "truncate", server: "S1", fromIndex: 2 };
   assert.equal(card(servers, { operations }, truncate), "x = 1 was overwritten | Why is that safe?");
   const retry = [

@@ -215,9 +215,12 @@ function commit(plot: Plot, state: State, leader: Server): Ending | undefined {
   const servers = names(away(state, leader).filter((one) => !holds(one, request, state)));
   // A server with the first attempt would seem to contradict this remark.
   const isMissing = servers.length > 0 && request.fate !== "retried";
+  // The crashed leader's disk would read as the reason why the write survived.
+  const where = whereabouts(request, state);
+  const data = where?.kind === "onDisks" ? ({ ...where, kind: "everywhere" } as const) : where;
   return end(
     { kind, requests: all.filter((one) => kindOf(one) === kind) },
-    request.fate === "retried" ? undefined : whereabouts(request, state),
+    request.fate === "retried" ? undefined : data,
     isMissing ? { kind: "missing", servers, leader: leader.server, requests: [request] } : undefined,
   );
 }
