@@ -195,8 +195,14 @@ func TestEmbedPictures(t *testing.T) {
 		if strings.Contains(a.body, "{") || !strings.HasPrefix(a.body, "<svg ") {
 			t.Errorf("%s: %s", path, a.body)
 		}
+		width := parse[float64](t, regexp.MustCompile(`viewBox="0 0 (\d+)`).FindStringSubmatch(a.body)[1])
+		for _, size := range regexp.MustCompile(`font-size="(.+?)"`).FindAllStringSubmatch(a.body, -1) {
+			if px := parse[float64](t, size[1]) * 360 / width; px < 12 {
+				t.Errorf("%s has text of %.1f px on a phone", path, px)
+			}
+		}
 	}
-	if a := s.get("/embed.svg?servers=9"); strings.Count(a.body, "<circle") != 9 {
+	if a := s.get("/embed.svg?servers=9"); len(regexp.MustCompile(`>S\d</text>`).FindAllString(a.body, -1)) != 9 {
 		t.Error("not nine servers")
 	}
 	for lang, text := range map[string]string{"en": ">leader<", "zh": ">领导者<"} {

@@ -329,6 +329,8 @@ test("the element out of view, as a module: it loads, begins, tells of goals and
 
 alone("no server of a small frame's ring, nor what is said of it, is below the way to the whole page", async ({ program, visit }) => {
   const v = await visit(`${program.url}/embed?servers=5&seed=7&paused=1&at=230000&lang=en`, { viewport: { width: 320, height: 420 } });
+  const fills = await v.page.locator(".poster circle").evaluateAll((all) => all.map((one) => getComputedStyle(one).fill));
+  assert.ok(fills.length > 0 && !fills.includes("rgb(0, 0, 0)"), "the style sheet colors the poster");
   await v.page.locator("a.begin").click();
   await v.connection("open");
   await v.page.locator('pg-ring [data-role="leader"]').waitFor();

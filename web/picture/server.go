@@ -11,10 +11,7 @@ import (
 // server draws a server as the page does: a disc in its role's color, with its timer around it. The role is also
 // written on the disc, because an image may be printed in black and white.
 func (s *stage) server(of *sim.ServerState) {
-	at, look := s.places[of.Server-1], of.Role
-	if of.Status != sim.StatusUp {
-		look = of.Status
-	}
+	at, look := s.places[of.Server-1], lookOf(of)
 	s.show(lookWord(look))
 	ink := s.disc(look, at.x, at.y, s.radius)
 	s.timer(of, at)
@@ -22,6 +19,14 @@ func (s *stage) server(of *sim.ServerState) {
 	s.canvas.text(at.x, at.y-10, 18, "middle", ink, true, of.Server.String())
 	s.canvas.text(at.x, at.y+6, min(12, 12*2.2*s.radius/textWidth(role, 12)), "middle", ink, true, role)
 	s.canvas.text(at.x, at.y+22, 12, "middle", ink, false, s.o.Words.T("ui.picture.term", i18n.A("n", int64(of.CurrentTerm))))
+}
+
+// lookOf returns a server's role, or its status if it isn't running.
+func lookOf(server *sim.ServerState) string {
+	if server.Status != sim.StatusUp {
+		return server.Status
+	}
+	return server.Role
 }
 
 // lookWord returns the catalog key of a role, or of the status of a server that isn't running.

@@ -27,7 +27,4 @@ func (d StillData) servers() int { return cmp.Or(d.Servers, sim.DefaultConfig().
 // pageRing is the ring in pages that are drawn without JavaScript.
 var pageRing = ringsvg.Ring{RadiusX: 190, RadiusY: 140}
 
-// idleRing returns the SVG elements for a cluster that hasn't started.
-func idleRing(servers int) string { return pageRing.Idle(servers, ringsvg.Style{ServerRadius: 38}) }
-
 func number(x float64) string { return ringsvg.Coord(x) }

@@ -54,35 +54,23 @@ func (r Ring) Links(n int) []Link {
 	return links
 }
 
-// Style controls how Idle draws. The attributes are inserted as they are, so they must not contain user input. Leave
-// them empty in a page, where the style sheet applies.
-type Style struct {
-	ServerRadius                       float64
-	LinkAttrs, ServerAttrs, LabelAttrs string
-}
-
-// Idle returns the SVG elements for a cluster that hasn't started: its links, servers and their names.
-func (r Ring) Idle(n int, style Style) string {
+// Idle returns the SVG elements for a cluster that hasn't started: its links, servers and their names. If track isn't 0,
+// each server gets its timer's track, with that radius. The page's style sheet provides the colors.
+func (r Ring) Idle(n int, radius, track float64) string {
 	var b strings.Builder
 	for _, l := range r.Links(n) {
-		fmt.Fprintf(&b, `<line x1="%s" y1="%s" x2="%s" y2="%s"%s></line>`,
-			Coord(l.From.X), Coord(l.From.Y), Coord(l.To.X), Coord(l.To.Y), spaced(style.LinkAttrs))
+		fmt.Fprintf(&b, `<line x1="%s" y1="%s" x2="%s" y2="%s"></line>`, Coord(l.From.X), Coord(l.From.Y), Coord(l.To.X), Coord(l.To.Y))
 	}
-	baseline := style.ServerRadius * 0.19 // centers the label vertically
+	baseline := radius * 0.19 // centers the label vertically
 	for i, p := range r.Servers(n) {
-		fmt.Fprintf(&b, `<circle cx="%s" cy="%s" r="%s"%s></circle>`,
-			Coord(p.X), Coord(p.Y), Coord(style.ServerRadius), spaced(style.ServerAttrs))
-		fmt.Fprintf(&b, `<text x="%s" y="%s"%s>S%d</text>`, Coord(p.X), Coord(p.Y+baseline), spaced(style.LabelAttrs), i+1)
+		if track != 0 {
+			fmt.Fprintf(&b, `<circle class="track" cx="%s" cy="%s" r="%s"></circle>`, Coord(p.X), Coord(p.Y), Coord(track))
+		}
+		fmt.Fprintf(&b, `<circle cx="%s" cy="%s" r="%s"></circle>`, Coord(p.X), Coord(p.Y), Coord(radius))
+		fmt.Fprintf(&b, `<text x="%s" y="%s">S%d</text>`, Coord(p.X), Coord(p.Y+baseline), i+1)
 	}
 	return b.String()
 }
 
 // Coord formats a coordinate, rounded to a whole unit.
 func Coord(x float64) string { return strconv.Itoa(int(math.Round(x))) }
-
-func spaced(attrs string) string {
-	if attrs == "" {
-		return ""
-	}
-	return " " + attrs
-}

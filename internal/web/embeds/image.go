@@ -37,7 +37,9 @@ func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
 		servers = o.run.Servers
 		title = printer.T("ui.embed.recorded", i18n.A("n", servers), i18n.A("at", int64(o.run.Until)))
 		err := h.replay(r.Context(), o, func(ctx context.Context, cluster *sim.Cluster, run sim.Scenario) (err error) {
-			image, err = drawing.Stage(ctx, cluster, run.Breaks(), style)
+			if _, err = budget.From(ctx).State(cluster); err == nil {
+				image = picture.StillOf(cluster, run.Breaks(), title, printer.T("ui.embed.begin"), style)
+			}
 			return err
 		})
 		if errors.As(err, new(*session.LimitError)) {
