@@ -7,6 +7,7 @@ import { render } from "lit-html";
 import type { Opening } from "../commands/intent";
 import { handOver, takeDrops } from "../page/handover";
 import { listen } from "../page/page-intents";
+import { Chronicle } from "../run/story/chronicle";
 import { Ask } from "../views/controls/ask";
 import { ManualList } from "../views/controls/manual-choices";
 import { Menu } from "../views/controls/menu";
@@ -37,7 +38,7 @@ import type { Read } from "../wire/request";
 
 export { readBy } from "../wire/request";
 export { storyteller } from "../words/story";
-export { backfill } from "../run/backfill";
+export const { backfill } = Chronicle;
 
 customElements.define("pg-legend", Legend);
 customElements.define("pg-ask", Ask);

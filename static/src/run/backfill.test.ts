@@ -2,10 +2,11 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import type { Event } from "../wire/protocol";
-import { backfill } from "./backfill";
+import { backfill, eventsPerSlice } from "./backfill";
 import { server, state } from "./fixtures";
 import { eventsKept, Past } from "./past";
 import { reduce } from "./reducer";
+import { Chronicle } from "./story/chronicle";
 
 const events: readonly Event[] = [1, 2, 3, 4].map((seq) => ({ seq, at: seq * 1000, kind: "term", server: "S2", from: seq - 1, to: seq }));
 const lines = `${events.map((event) => JSON.stringify(event)).join("\n")}\n`;
@@ -63,4 +64,19 @@ test("nothing is asked for if nothing is missing, or more than is kept", async (
   const never = async (): Promise<string> => assert.fail("asked");
   assert.equal(await backfill(new Past(base, 0), never), false);
   assert.equal(await backfill(new Past({ ...base, now: 9 }, eventsKept + 1), never), false);
+});
+
+test("a long run is read in slices, along with its story", async (t) => {
+  const length = 2 * eventsPerSlice + 10;
+  const long = Array.from({ length }, (_, i): Event => ({ seq: i + 1, at: i + 1, kind: "frozen", server: "S2" }));
+  const end = long.reduce(reduce, base);
+  const past = new Past(end, length);
+  let hasYielded = false;
+  setTimeout(() => (hasYielded = true));
+  assert.ok(await Chronicle.backfill(past, told({ ...whole, events: long.map((event) => JSON.stringify(event)).join("\n") })));
+  assert.ok(hasYielded);
+  const expected = new Chronicle(past).storyAfter(length, end);
+  const reads = t.mock.method(past, "event");
+  assert.deepEqual(Chronicle.of(past).storyAfter(length, end), expected);
+  assert.deepEqual([expected.lines.length, reads.mock.callCount()], [1, 0]);
 });

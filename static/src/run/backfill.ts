@@ -4,11 +4,14 @@ import { checked, number, record } from "../wire/json";
 import type { Of } from "../wire/json";
 import { isState, parseEvents } from "../wire/protocol";
 import type { Read } from "../wire/request";
-import type { Past, Recorded } from "./past";
+import { Past } from "./past";
+
+/** A long run is read this many events at a time, so that the page keeps drawing. */
+export const eventsPerSlice = 2000;
 
 /** backfill puts the beginning of the run before a past that does not have it, unless the whole is more
- *  than a past keeps, or can't be had. It tells whether anything has changed. */
-export async function backfill(past: Past, read: Read): Promise<boolean> {
+ *  than a past keeps, or can't be had. It tells whether anything has changed. `onSlice` sees the beginning as it grows. */
+export async function backfill(past: Past, read: Read, onSlice?: (beginning: Past) => void): Promise<boolean> {
   if (past.known !== undefined) {
     const told = parseEvents((await read(`events?after=${past.known}`)) ?? "") ?? [];
     const between = told.filter(({ seq }) => seq < past.firstSeq);
@@ -18,9 +21,16 @@ export async function backfill(past: Past, read: Read): Promise<boolean> {
   const start = await readStart(read);
   const missing = past.firstSeq - 1 - (start?.seq ?? Infinity);
   if (start === undefined || missing < 0) return false;
-  const told: readonly Recorded[] = parseEvents((await read("events")) ?? "") ?? [];
-  const before = told.filter(({ seq }) => seq > start.seq && seq < past.firstSeq);
-  return before.length === missing && past.precede(start.state, before);
+  const lines = ((await read("events")) ?? "").split("\n");
+  const beginning = new Past(start.state, start.seq);
+  for (let i = 0; i < lines.length; i += eventsPerSlice) {
+    if (i > 0) await new Promise((resolve) => setTimeout(resolve));
+    if (past.firstSeq !== start.seq + missing + 1) return false; // the page has moved elsewhere meanwhile
+    const events = parseEvents(lines.slice(i, i + eventsPerSlice).join("\n")) ?? [];
+    beginning.extend(events.filter(({ seq }) => seq > start.seq && seq < past.firstSeq));
+    onSlice?.(beginning);
+  }
+  return past.precede(beginning);
 }
 
 const start = record({ seq: number, state: isState });

@@ -109,11 +109,15 @@ test("what came before is put before, if it leads there", () => {
   const late = new Past(whole.stateAfter(100), 100);
   run(late, 101, 300);
   assert.deepEqual([late.dropped, late.tooLong], [true, false], "what is missing was not let go");
-  const earlier = Array.from({ length: 100 }, (_, i) => event(i + 1));
-  assert.equal(late.precede(state(), earlier.slice(0, 99)), false, "one is missing");
-  assert.equal(late.precede(state({ cuts: [["S1", "S2"]] }), earlier), false, "it leads elsewhere");
+  const earlier = (base: State, length: number): Past => {
+    const past = new Past(base, 0);
+    run(past, 1, length);
+    return past;
+  };
+  assert.equal(late.precede(earlier(state(), 99)), false, "one is missing");
+  assert.equal(late.precede(earlier(state({ cuts: [["S1", "S2"]] }), 100)), false, "it leads elsewhere");
   assert.equal(late.firstSeq, 101);
-  assert.equal(late.precede(state(), earlier), true);
+  assert.equal(late.precede(earlier(state(), 100)), true);
   assert.deepEqual([late.firstSeq, late.lastSeq, late.first, late.dropped], [1, 300, 0, false]);
   assert.equal(term(late.stateAt(50_000)), 50);
   assert.equal(term(late.stateAt(250_000)), 250);

@@ -127,17 +127,23 @@ export class Past {
     const behind = this.#behind;
     if (behind === undefined) return false;
     const whole = behind.copy();
-    let state = behind.stateAfter(behind.lastSeq);
-    const take = (all: readonly Recorded[]): void => {
-      for (const event of all) {
-        whole.add(event, state);
-        state = reduce(state, event);
-      }
-    };
-    take(events);
-    if (whole.lastSeq !== this.#firstSeq - 1 || !sameMoment(state, this.base)) return false;
-    take(this.#blocks.flatMap((block) => block.events));
-    [this.#blocks, this.#firstSeq, this.#count] = [whole.#blocks, whole.#firstSeq, whole.#count];
+    whole.extend(events);
+    return this.#joinTo(whole);
+  }
+
+  /** extend adds the events that follow the last one. */
+  extend(events: readonly Recorded[]): void {
+    let state = this.stateAfter(this.lastSeq);
+    for (const event of events) {
+      this.add(event, state);
+      state = reduce(state, event);
+    }
+  }
+
+  #joinTo(earlier: Past): boolean {
+    if (earlier.lastSeq !== this.#firstSeq - 1 || !sameMoment(earlier.stateAfter(earlier.lastSeq), this.base)) return false;
+    earlier.extend(this.#blocks.flatMap((block) => block.events));
+    [this.#blocks, this.#firstSeq, this.#count] = [earlier.#blocks, earlier.#firstSeq, earlier.#count];
     this.#forget();
     return true;
   }
@@ -152,19 +158,11 @@ export class Past {
     return copy;
   }
 
-  /** precede puts events before the first, which follow the state `base` with which the run begins, if they lead to where
-   *  this past begins; if not, it changes nothing and returns false. */
-  precede(base: State, events: readonly Recorded[]): boolean {
-    const first = events[0]?.seq ?? this.#firstSeq;
-    if (first + events.length !== this.#firstSeq || !sameMoment(events.reduce(reduce, base), this.base)) return false;
-    const blocks = this.#blocks;
-    this.#startOver(base, first - 1);
-    this.#begins = first;
-    let state = base;
-    for (const event of [...events, ...blocks.flatMap((block) => block.events)]) {
-      this.add(event, state);
-      state = reduce(state, event);
-    }
+  /** precede puts the beginning of the run before this past, if it leads to where this past begins. Otherwise it changes
+   *  nothing and returns false. */
+  precede(beginning: Past): boolean {
+    if (!this.#joinTo(beginning.copy())) return false;
+    this.#begins = beginning.firstSeq;
     return true;
   }
 

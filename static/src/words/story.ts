@@ -23,7 +23,7 @@ export function storyteller(words: Translator, hasPlot: boolean): Storyteller {
   let chronicle: Chronicle | undefined;
   let last: { seq: number; ending: string; told: ToldStory } | undefined;
   return (past, seq, state) => {
-    if (!chronicle?.covers(past)) [chronicle, last] = [new Chronicle(past), undefined];
+    if (!chronicle?.covers(past)) [chronicle, last] = [Chronicle.of(past), undefined];
     if (last?.seq === seq) return last.told;
     const story = hasPlot ? chronicle.storyAfter(seq, state) : { ...noPlot, ...endingOf(noPlot, state), remarks: [] };
     const ending = JSON.stringify([story.headline, story.remarks]);

@@ -1,6 +1,8 @@
 // The story of any moment of a run. It depends only on the events up to that moment, not on how the page got there.
 
 import type { State } from "../../wire/protocol";
+import type { Read } from "../../wire/request";
+import { backfill } from "../backfill";
 import type { Past } from "../past";
 import { reduce } from "../reducer";
 import { followDeeds } from "./deeds";
@@ -16,10 +18,12 @@ const threads = [followDeeds, followLeadership, followRequests, followReplicas];
 
 type Version = { readonly seq: number; readonly plot: Plot };
 
+const prepared = new WeakMap<Past, Chronicle>();
+
 /** Reads each event of one past once, and keeps every version of the plot, so that seeking replays nothing. */
 export class Chronicle {
-  readonly #past: Past;
-  readonly #lineage: number;
+  #past: Past;
+  #lineage: number;
   readonly #versions: Version[];
   #seq: number;
   #state: State;
@@ -32,6 +36,25 @@ export class Chronicle {
     this.#state = past.base;
     this.#plot = { ...noPlot, requests: requestsIn(past.base) };
     this.#versions = [{ seq: this.#seq, plot: this.#plot }];
+  }
+
+  static of(past: Past): Chronicle {
+    const known = prepared.get(past);
+    return known?.covers(past) ? known : new Chronicle(past);
+  }
+
+  /** Backfills a past and reads each slice as it arrives. Reading a long run at once would stall a frame. */
+  static async backfill(past: Past, read: Read): Promise<boolean> {
+    let chronicle: Chronicle | undefined;
+    const found = await backfill(past, read, (beginning) => {
+      chronicle ??= new Chronicle(beginning);
+      chronicle.#read(beginning.lastSeq);
+    });
+    if (found && chronicle) {
+      [chronicle.#past, chronicle.#lineage] = [past, past.lineage];
+      prepared.set(past, chronicle);
+    }
+    return found;
   }
 
   /** False once the past has been rewritten, or has dropped events that weren't read yet. */
