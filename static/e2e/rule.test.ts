@@ -71,8 +71,8 @@ for (const [how, press] of [
 for (const lang of ["en", "zh"] as const) {
   test(`every rule has its page (${lang})`, async ({ still }) => {
     const v = await still({ reducedMotion: "reduce" }, { lang });
-    await v.page.locator("[data-settings]").click();
-    await v.page.getByRole("menuitem", { name: words("ui.rules", {}, lang) }).click();
+    await v.page.locator("pg-next .more").click();
+    await v.dialog.locator('[data-experiment="rule"]').click();
     await v.dialog.waitFor();
     const all = v.dialog.locator("li[data-rule]");
     const names = await all.evaluateAll((rows) => rows.map((row) => row.getAttribute("data-rule") ?? ""));
@@ -137,8 +137,8 @@ test("a rule opened from an event shows the branch that decided it, and else all
   );
   await v.leave();
 
-  await v.page.locator("[data-settings]").click();
-  await v.page.getByRole("menuitem", { name: words("ui.rules") }).click();
+  await v.page.locator("pg-next .more").click();
+  await v.dialog.locator('[data-experiment="rule"]').click();
   await v.dialog.locator('li[data-rule="logUpToDate"] button').click();
   const page = v.page.locator("pg-rule dialog[open]");
   await page.locator("mark").first().waitFor();
@@ -156,8 +156,8 @@ test("what fired before the page's own past is listed too, and leads there", asy
   await v.page.route(/\/events(\?.*)?$/, async (route) => (late ? route.abort() : route.continue()));
   await v.page.reload();
   await v.paused();
-  await v.page.locator("[data-settings]").click();
-  await v.page.getByRole("menuitem", { name: words("ui.rules") }).click();
+  await v.page.locator("pg-next .more").click();
+  await v.dialog.locator('[data-experiment="rule"]').click();
   late = false;
   await v.dialog.locator('li[data-rule="startElection"] button').click();
   const page = v.page.locator("pg-rule dialog[open]");
@@ -171,8 +171,8 @@ test("what fired before the page's own past is listed too, and leads there", asy
 
 test("switches are on while a rule is followed, and a rule whose switch would do nothing has none", async ({ still }) => {
   const v = await still();
-  await v.page.locator("[data-settings]").click();
-  await v.page.getByRole("menuitem", { name: words("ui.rules") }).click();
+  await v.page.locator("pg-next .more").click();
+  await v.dialog.locator('[data-experiment="rule"]').click();
   await v.dialog.locator('li[data-rule="logUpToDate"]', { hasText: words("ui.rules.ifBroken") }).waitFor();
   assert.equal(await v.dialog.locator("[role=switch]:not(:checked)").count(), 0);
   assert.equal(await v.dialog.locator("li[data-rule]:not(:has([role=switch]))").count(), 10);

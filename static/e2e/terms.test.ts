@@ -107,8 +107,8 @@ test("a term that comes under a pointer at rest has not been pointed at", async 
 
 test("the terms in the list of rules explain themselves, and are one stop of the Tab key", async ({ still }) => {
   const v = await withTerms(await still());
-  await v.page.locator("[data-settings]").click();
-  await v.page.getByRole("menuitem", { name: words("ui.rules") }).click();
+  await v.page.locator("pg-next .more").click();
+  await v.dialog.locator('[data-experiment="rule"]').click();
   const terms = v.dialog.locator(".rules .explains");
   await terms.first().waitFor();
   assert.ok((await terms.count()) > 60);

@@ -4,6 +4,7 @@ import test from "node:test";
 import { state } from "../run/fixtures";
 import { clusterGroups } from "./cluster-menu";
 import { acting } from "./context-fixture";
+import { experiments } from "./experiments";
 import { presetTable } from "./preset-table";
 import { setupForm, setupOf } from "./setup";
 
@@ -34,4 +35,13 @@ test("a new cluster keeps the choices that weren't changed", () => {
 test("a preset and Multi-Paxos replace each other", () => {
   assert.deepEqual(formAfter(state(), "3", "etcd", "Multi-Paxos"), { servers: "3", algorithm: "paxos" });
   assert.deepEqual(formAfter(state(), "3", "Multi-Paxos", "Others…", "TiKV"), { servers: "3", system: "tikv" });
+});
+
+test("the cluster's menu repeats nothing from More…", () => {
+  const more = experiments(acting()).map(({ label }) => label);
+  const actions = clusterGroups(setupOf(state()), false, acting()).flatMap((group) => group.actions);
+  assert.deepEqual(
+    actions.filter(({ label }) => more.includes(label)),
+    [],
+  );
 });

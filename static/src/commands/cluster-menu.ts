@@ -56,10 +56,15 @@ function settingActions(now: Context): readonly Action[] {
       action(t("ui.network"), opens("network"), { what: t("ui.network.purpose"), why: whyNot({ do: "network" }, now) }),
       action(t("ui.members"), opens("members"), { what: t("ui.members.what") }),
       action(t("ui.options"), opens("options"), { what: t("ui.options.what") }),
-      action(t("ui.rules"), opens("rules"), { what: t("ui.rules.what") }),
       does(t("ui.manual"), { do: "manual", on: !on }, now, { what: t("ui.manual.what"), on }),
       // A viewer's card has no "More…".
-      ...(now.control ? [] : [action(t("ui.repeat"), opens("repeat")), action(t("ui.try.all"), opens("palette"))]),
+      ...(now.control
+        ? []
+        : [
+            action(t("ui.rules"), opens("rules"), { what: t("ui.rules.what") }),
+            action(t("ui.repeat"), opens("repeat")),
+            action(t("ui.try.all"), opens("palette")),
+          ]),
     ],
     now,
   );
