@@ -65,6 +65,7 @@ type command struct {
 	at     raft.Micros   // for doSeek, and for doBranch unless `here` is set
 	here   bool          // for doBranch: at the present moment
 	branch timeline.ID   // for doSwitch
+	count  int           // for doUndo
 	step   string        // for doLesson
 	mark   timeline.Mark // for doJump
 	back   bool          // for doJump
@@ -108,8 +109,14 @@ func parseCommand(raw []byte) (command, *sim.Refusal) {
 		if err := json.Unmarshal(x, &cmd.speed); err != nil || cmd.speed < MinSpeed || cmd.speed > MaxSpeed {
 			return cmd, badCommand(`"x" must be a number from %v to %v, not %.40s`, MinSpeed, MaxSpeed, x)
 		}
-	case cmd.do == doPlay || cmd.do == doPause || cmd.do == doPace || cmd.do == doStep || cmd.do == doStepBack || cmd.do == doUndo:
+	case cmd.do == doPlay || cmd.do == doPause || cmd.do == doPace || cmd.do == doStep || cmd.do == doStepBack:
 		return cmd, onlyFields(cmd.do, fields)
+	case cmd.do == doUndo:
+		cmd.count = 1
+		if count, ok := fields["count"]; ok && (json.Unmarshal(count, &cmd.count) != nil || cmd.count < 1) {
+			return cmd, badCommand(`"count" must be a positive number of actions, not %.40s`, count)
+		}
+		return cmd, onlyFields(cmd.do, fields, "count")
 	case cmd.do == doSeek || cmd.do == doBranch || cmd.do == doSwitch || cmd.do == doJump:
 		return cmd, cmd.parseMove(fields)
 	case cmd.do == doRun || cmd.do == doRewind || cmd.do == doCard:

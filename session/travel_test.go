@@ -412,3 +412,19 @@ func (v *viewer) take(t *testing.T, f frame, truth seen) {
 		v.position.After = f.Seq + uint64(len(f.Events)) - 1
 	}
 }
+
+func TestUndoSeveralActions(t *testing.T) {
+	inLesson(t, "elect", func(t *testing.T, s *Session) {
+		for _, server := range []string{"S1", "S2", "S3"} {
+			mustDo(t, s, `{"do":"timeout","server":"`+server+`"}`)
+		}
+		wantRefusal(t, do(t, s, `{"do":"undo","count":0}`), CodeBadCommand)
+		wantRefusal(t, do(t, s, `{"do":"undo","count":"all"}`), CodeBadCommand)
+		wantRefusal(t, do(t, s, `{"do":"undo","count":4}`), CodeImpossible)
+		mustDo(t, s, `{"do":"undo","count":2}`)
+		f := keyframeOf(t, s)
+		if len(f.Branches) != 2 || f.State.Servers[0].Role != "candidate" || f.State.Servers[1].Role != "follower" {
+			t.Errorf("%d branches, servers %+v", len(f.Branches), f.State.Servers)
+		}
+	})
+}

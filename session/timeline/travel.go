@@ -89,12 +89,19 @@ func justBefore(p Position) Position {
 func (t *Timeline) Undo() error { return ScoutUndo(t).Move() }
 
 // ScoutUndo plans Undo.
-func ScoutUndo(t *Timeline) *Scout {
+func ScoutUndo(t *Timeline) *Scout { return ScoutUndoLast(t, 1) }
+
+// ScoutUndoLast plans to undo the last count actions, with a single new branch.
+func ScoutUndoLast(t *Timeline, count int) *Scout {
 	cur := &t.player.cur
 	if cur.applied == 0 {
 		return refused(refuse(CodeImpossible, "there is no earlier command to undo"))
 	}
-	return newScout(t, cur.branch(), Position{cur.timeOf(cur.applied - 1), cur.applied - 1}).thenFork()
+	if count < 1 || count > cur.applied {
+		return refused(refuse(CodeImpossible, "the number of actions to undo must be from 1 to %d, not %d", cur.applied, count))
+	}
+	first := cur.applied - count
+	return newScout(t, cur.branch(), Position{cur.timeOf(first), first}).thenFork()
 }
 
 // Jump moves to the next or the previous mark of a kind. Beyond the branch's end it simulates for a limited time. It

@@ -176,4 +176,11 @@ test("the time bar marks an action, undoes it by name, and leads back to the ori
   await v.button("ui.undo.original").click();
   await v.server("S2", '[data-status="crashed"]').waitFor();
   await v.button("ui.undo.original").waitFor({ state: "detached" });
+
+  await v.elect();
+  await v.button("ui.next.more").click();
+  await v.dialog.locator('[data-experiment="power"]:not([aria-disabled])').click();
+  await v.page.getByRole("button", { name: "Undo 8 actions" }).click();
+  await v.page.getByText("Undone: 8 actions, starting with “S1 crashed”.").waitFor();
+  await v.button("ui.undo.crash").waitFor();
 });

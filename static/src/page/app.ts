@@ -19,6 +19,7 @@ import { ShownClock } from "../run/clock";
 import { isWritten } from "../run/logs";
 import type { Recorded } from "../run/past";
 import { Store } from "../run/store";
+import type { Undo } from "../views/controls/undo";
 import type { Model } from "../views/model";
 import { opener } from "../views/shared/menu-opener";
 import type { ClassCommand } from "../wire/class";
@@ -312,7 +313,8 @@ export class App {
 
   // Intents.
 
-  #act(intent: Intent): void {
+  #act(asked: Intent): void {
+    const intent = document.querySelector<Element & Partial<Undo>>("pg-undo")?.amend?.(asked, this.#sender) ?? asked;
     if (isOfTheClock(intent)) this.#forms.release();
     switch (intent.kind) {
       case "command":

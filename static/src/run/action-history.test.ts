@@ -22,18 +22,31 @@ test("Undo names the last action before the moment, even between two actions of 
   const history = played();
   assert.deepEqual(
     [5, 15, 20, 99].map((at) => history.lastAt(at)),
-    [undefined, write, crash, crash],
+    [[], [write], [crash], [crash]],
   );
   move(history, 20, [write, cut]);
-  assert.deepEqual([history.lastAt(20), history.lastAt(21)], [cut, crash]);
+  assert.deepEqual([history.lastAt(20), history.lastAt(21)], [[cut], [crash]]);
   assert.deepEqual(history.all, [write, cut, crash], "rewinding keeps the later dots");
 });
 
 test("an action counts as undone only on a new branch that starts right before it, until the next action", () => {
   const undo = { id: 2, at: 20, end: 20 };
   const history = move(played(), 20, [write, cut], undo);
-  assert.deepEqual(history.undone, crash);
-  assert.equal(move(history, 30, [write, cut, write], undo).undone, undefined);
-  assert.equal(move(played(), 15, [write], { ...undo, at: 15 }).undone, undefined);
-  assert.equal(move(played(), 20, [write, crash], { ...undo, first: crash }).undone, undefined);
+  assert.deepEqual(history.undone, [crash]);
+  assert.deepEqual(move(history, 30, [write, cut, write], undo).undone, []);
+  assert.deepEqual(move(played(), 15, [write], { ...undo, at: 15 }).undone, []);
+  assert.deepEqual(move(played(), 20, [write, crash], { ...undo, first: crash }).undone, []);
+});
+
+test("the actions of one click are undone together, even if they arrive one by one", () => {
+  const restart = { at: 21, do: "restart" };
+  const later = { at: 21, do: "write" };
+  const history = move(new ActionHistory(), 20, [write, cut]);
+  history.expect([{ do: "pause" }, { do: "crash", server: "S1" }, { do: "restart", server: "S1" }, { do: "play" }]);
+  move(history, 20, [write, cut, crash]);
+  assert.deepEqual(move(history, 30, [write, cut, crash, restart, later]).lastAt(30), [later]);
+  move(history, 21, [write, cut, crash, restart], { id: 2, at: 21, end: 21 });
+  assert.deepEqual([history.undone, history.lastAt(21)], [[later], [crash, restart]]);
+  move(history, 20, [write, cut], { id: 3, at: 20, end: 20 });
+  assert.deepEqual([history.undone, history.lastAt(20)], [[crash, restart], [cut]]);
 });

@@ -2,17 +2,29 @@
 // the cluster is at, so the longest one is kept too.
 
 import { checked, list, number, type Of, record, text } from "../wire/json";
-import type { Deed, Micros, Travel } from "../wire/protocol";
+import type { Command, Deed, Micros, Travel } from "../wire/protocol";
 
 const isScenario = record({ until: number }, { actions: list(record({ at: number, do: text })) });
+
+/** The commands in a button's sequence that don't become actions. */
+const playback = ["pause", "play", "jump"];
 
 export class ActionHistory {
   #travel: Travel = {};
   #present: Of<typeof isScenario> = { until: 0 };
   /** Every known action of the branch, including those after the cluster's moment. */
   all: readonly Deed[] = [];
-  /** The action that was undone, until the next action or branch. */
-  undone: Deed | undefined;
+  /** The actions that were undone, until the next action or branch. */
+  undone: readonly Deed[] = [];
+  /** The commands of the last click, until they appear in a scenario. */
+  #expected: readonly string[] = [];
+  /** The actions that came from the same click as the action before them. */
+  readonly #joined = new Set<string>();
+
+  /** expect notes that one click is sending these commands. */
+  expect(commands: readonly Command[]): void {
+    this.#expected = commands.map((command) => command.do).filter((verb) => !playback.includes(verb));
+  }
 
   /** update takes a scenario, and returns its number of actions, or undefined if the text isn't one. */
   update(scenario: string | undefined, travel: Travel): number | undefined {
@@ -23,11 +35,15 @@ export class ActionHistory {
       const branch = travel.branches?.find(({ id }) => id === travel.branch);
       const isNew = this.#travel.branches?.every(({ id }) => id !== travel.branch);
       const left = this.all[actions.length];
-      this.undone = isNew && branch?.first === undefined && left?.at === branch?.at ? left : undefined;
+      const isUndo = isNew && branch?.first === undefined && left?.at === branch?.at;
+      this.undone = isUndo ? this.#clickFrom(actions.length) : [];
       this.all = actions;
+      this.#join(0);
     } else if (actions.length > this.all.length) {
-      this.undone = undefined;
+      const known = this.all.length;
+      this.undone = [];
       this.all = actions;
+      this.#join(known);
     }
     this.#travel = travel;
     this.#present = present;
@@ -35,8 +51,34 @@ export class ActionHistory {
   }
 
   /** lastAt is what Undo would undo. Several actions can share an instant, and the cluster can be between them. */
-  lastAt(shown: Micros): Deed | undefined {
-    if (shown === this.#present.until) return this.#present.actions?.at(-1);
-    return this.all.filter(({ at }) => at <= shown).at(-1);
+  lastAt(shown: Micros): readonly Deed[] {
+    const done =
+      shown === this.#present.until ? (this.#present.actions ?? []) : this.all.filter(({ at }) => at <= shown);
+    let first = done.length - 1;
+    while (this.#joined.has(this.#key(first))) first--;
+    return done.slice(first);
+  }
+
+  #clickFrom(first: number): readonly Deed[] {
+    let end = first + 1;
+    while (this.#joined.has(this.#key(end))) end++;
+    return this.all.slice(first, end);
+  }
+
+  /** Looks for the expected commands, the last of which must come after the `known` actions. */
+  #join(known: number): void {
+    const verbs = this.#expected;
+    for (let end = this.all.length; end > known; end--) {
+      const first = end - verbs.length;
+      if (verbs.some((verb, i) => this.all[first + i]?.do !== verb)) continue;
+      for (let i = first + 1; i < end; i++) this.#joined.add(this.#key(i));
+      this.#expected = [];
+      return;
+    }
+  }
+
+  /** Identifies an action on every branch that shares it. */
+  #key(index: number): string {
+    return JSON.stringify([index, this.all[index - 1], this.all[index]]);
   }
 }

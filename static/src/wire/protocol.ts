@@ -427,7 +427,8 @@ function malformed(why: string): Malformed {
 // Commands.
 
 export type Command =
-  | { readonly do: "play" | "pause" | "pace" | "step" | "stepBack" | "undo" }
+  | { readonly do: "play" | "pause" | "pace" | "step" | "stepBack" }
+  | { readonly do: "undo"; readonly count?: number }
   | { readonly do: "seek"; readonly at: Micros }
   | { readonly do: "branch"; readonly at?: Micros }
   | { readonly do: "switch"; readonly branch: number }

@@ -3,10 +3,13 @@
 
 import { html, nothing, svg, type TemplateResult } from "lit-html";
 
+import type { Intent } from "../../commands/intent";
 import { whyNot } from "../../commands/obstacles";
+import type { Sender } from "../../commands/sender";
 import { ActionHistory } from "../../run/action-history";
 import { type Backup, backUp, ownSession } from "../../run/backup";
 import { isExported } from "../../wire/address";
+import type { Deed } from "../../wire/protocol";
 import { readBy } from "../../wire/request";
 import { deedName } from "../../words/branch-name";
 import type { Model } from "../model";
@@ -28,6 +31,8 @@ export class Undo extends View {
   readonly #marks = new Marks();
   #fetchedFor: readonly unknown[] = [];
   #isFetching = false;
+  /** The ID of the last command that the history includes. */
+  #upTo: number | undefined;
   #copy: Backup | undefined;
 
   connectedCallback(): void {
@@ -45,12 +50,23 @@ export class Undo extends View {
     else this.#save();
   }
 
-  async #fetch({ stream = "", travel }: Model): Promise<void> {
+  /** amend sees each intent before the page acts on it, and extends an undo to all the actions of one click. */
+  amend(intent: Intent, { accepted, pending }: Sender): Intent {
+    if (intent.kind === "sequence") this.#history.expect(intent.commands);
+    if (intent.kind !== "command" || intent.command.do !== "undo") return intent;
+    // An outdated history could undo too much.
+    const isCurrent = accepted === this.#upTo && pending.length === 0;
+    const count = isCurrent && this.model ? this.#history.lastAt(this.model.shown).length : 1;
+    return count > 1 ? { ...intent, command: { do: "undo", count } } : intent;
+  }
+
+  async #fetch({ stream = "", travel, accepted }: Model): Promise<void> {
     this.#isFetching = true;
     const scenario = await readBy(stream)("scenario");
     const isCurrent = this.model?.travel.branch === travel.branch;
     const actions = isCurrent ? this.#history.update(scenario, travel) : undefined;
     if (scenario !== undefined && actions !== undefined) {
+      this.#upTo = accepted;
       const [id, { branch = originalBranch }] = [ownSession(), travel];
       const isWorthKeeping = id !== undefined && !isExported() && (actions > 0 || branch !== originalBranch);
       this.#copy = isWorthKeeping ? { id, branch, actions, scenario, until: 0 } : undefined;
@@ -69,17 +85,19 @@ export class Undo extends View {
   }
 
   protected override inputs({ shown, status, control, travel }: Model): readonly unknown[] {
-    return [this.#history.lastAt(shown), status, control, travel.branch];
+    return [this.#history.lastAt(shown).at(-1), status, control, travel.branch];
   }
 
   protected override view(model: Model): TemplateResult {
     const { words } = model;
-    const last = this.#history.lastAt(model.shown);
-    const label = words.first([`ui.undo.${last?.do}`], {}) ?? words.t("ui.undo.other");
-    const why = whyNot({ do: "undo" }, model) ?? (last ? undefined : words.t("ui.why.nothingDone"));
-    const title = why ?? (last && words.t("ui.undo.title", { what: deedName(last, words) }));
+    const deeds = this.#history.lastAt(model.shown);
+    const what = nameOf(deeds, model);
+    const kind = deeds.length > 1 ? "several" : deeds[0]?.do;
+    const label = words.first([`ui.undo.${kind}`], { n: deeds.length }) ?? words.t("ui.undo.other");
+    const why = whyNot({ do: "undo" }, model) ?? (what ? undefined : words.t("ui.why.nothingDone"));
+    const title = why ?? words.t("ui.undo.title", { what });
     return html`
-      <button class="round" type="button" data-testid="undo" aria-label=${label} title=${title ?? nothing}
+      <button class="round" type="button" data-testid="undo" aria-label=${label} title=${title}
         aria-disabled=${why === undefined ? nothing : "true"} @click=${() => this.do({ do: "undo" })}>${undoIcon}<span>${label}</span></button>
       <div class="branched" role="status">${isBranched(model) ? this.#wayBack(model) : nothing}</div>
     `;
@@ -87,13 +105,13 @@ export class Undo extends View {
 
   #wayBack(model: Model): TemplateResult {
     const { words } = model;
-    const { undone } = this.#history;
+    const what = nameOf(this.#history.undone, model);
     const press = (): void => {
       this.do({ do: "switch", branch: originalBranch });
       this.querySelector("button")?.focus(); // the pressed button is about to disappear
     };
     return html`
-      <span>${undone ? words.t("ui.undo.done", { what: deedName(undone, words) }) : words.t("ui.undo.branched")}</span>
+      <span>${what ? words.t("ui.undo.done", { what }) : words.t("ui.undo.branched")}</span>
       <button class="chip small plain" type="button" @click=${press}>${words.t("ui.undo.original")}</button>
     `;
   }
@@ -101,6 +119,11 @@ export class Undo extends View {
   protected override drawn(model: Model): void {
     this.parentElement?.toggleAttribute("data-branched", isBranched(model));
   }
+}
+
+function nameOf([first, ...rest]: readonly Deed[], { words }: Model): string {
+  const what = first ? deedName(first, words) : "";
+  return rest.length > 0 ? words.t("ui.undo.andMore", { what, n: rest.length + 1 }) : what;
 }
 
 function isBranched({ travel: { branch = originalBranch }, control }: Model): boolean {
