@@ -59,6 +59,10 @@ for (const [servers, lang] of [
     await page.goto(`${session.url}?lang=${lang}&show=everything`);
     await page.locator(".legend summary").waitFor();
     await check("panels", screens);
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.locator(".legend summary").click();
+    await page.locator("pg-ring[data-legend]").waitFor();
+    await check("legend", [{ width: 1440, height: 900 }, ...screens]);
     await page.goto(`${program.url}/embed${new URL(session.url).pathname}?lang=${lang}`);
     await page.locator("a.whole").waitFor();
     await check("embed", frames);

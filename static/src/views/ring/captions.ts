@@ -71,11 +71,11 @@ function captionOf(server: Server, { membership }: Condition, model: Model, phas
   if (server.role !== "leader") return phase === "led" ? role : "";
   // A lesson may ask which of two leaders is the old one.
   if (stale) return model.lesson === undefined ? words.t("ui.ring.oldLeader") : role;
-  return copies(server, state, words) ?? role;
+  return copies(server, model) ?? role;
 }
 
 /** copies says how far a leader's pending write has come. */
-function copies(leader: Server, state: State, { t }: Translator): string | undefined {
+function copies(leader: Server, { state, lesson, words: { t } }: Model): string | undefined {
   const { log, commitIndex } = leader;
   const { voters } = electorate(leader, state);
   if (state.algorithm !== undefined) {
@@ -87,7 +87,11 @@ function copies(leader: Server, state: State, { t }: Translator): string | undef
     return t(key, { index: open.index, copies: count, voters: voters.length });
   }
   if (log.at(-1)?.type !== "write" || commitIndex >= lastIndex(leader)) return undefined;
-  return t("ui.ring.copies", { copies: copiesAmong(voters, leader), voters: voters.length });
+  // A lesson's card has already said who leads.
+  return t(lesson === undefined ? "ui.ring.leaderCopies" : "ui.ring.copies", {
+    copies: copiesAmong(voters, leader),
+    voters: voters.length,
+  });
 }
 
 /** The usual tally leaves out the role, because two long labels would run into the servers on a phone. */

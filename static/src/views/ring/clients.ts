@@ -63,6 +63,9 @@ function captionRoom({ x, y }: Point, { servers, clients, radius, logs, box }: S
   const room = { x: x < 0 ? x - clientRadius : x + clientRadius - 94, y: y + clientRadius + 3, width: 94, height: 13 };
   const others = [
     ...[...servers.values()].flatMap((at) => [circle(at, radius + 12), ...(logs ? [logBox(at, radius, logs)] : [])]),
+    ...[...servers.values()]
+      .filter((at) => at.y < 0)
+      .map((at) => boxAround({ x: at.x, y: at.y - radius - 11 }, 2 * radius, 20)),
     ...[...clients.values()].map(clientBox),
   ];
   return depth(room, box) < room.height || others.some((shape) => depth(room, shape) > 0) ? undefined : room;

@@ -45,7 +45,7 @@ export const messageReach = 22;
 const berth = 22;
 
 /** A lower ring, such as the one above a sheet on a phone, has no room for the ends of the logs. */
-const lowestWithLogs = 240;
+const lowestWithLogs = 232;
 
 /** A small log has text and indexes, only text, or neither. */
 export const stripHeight = { indexed: 33, labeled: 20, bars: 11 };

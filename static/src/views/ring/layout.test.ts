@@ -42,6 +42,7 @@ test("servers, logs, captions and a client keep apart at every size, and the lea
   for (const [width, height] of [
     [360, 180],
     [360, 215],
+    [360, 236],
     [360, 250],
     [360, 280],
     [390, 470],
@@ -123,5 +124,19 @@ test("messages that wait on a phone cover nothing, and those of one link share a
       ...layout.messages.map(({ box }) => box),
     ];
     assert.ok(!collides(layout.on, boxes), `${n} servers`);
+  }
+});
+
+test("on a phone, a client's caption doesn't push a server's caption away", () => {
+  for (let height = 250; height < 400; height += 4) {
+    const on = stage(names(5), ["C1"], { width: 360, height });
+    const servers = [...on.servers].map(([name, at]) => ({
+      server: server(name),
+      at,
+      caption: "follower",
+      turn: undefined,
+    }));
+    const { boxes } = placeCaptions(servers, on, true, "");
+    assert.equal(boxes[1]?.y, boxes[4]?.y, `${height} high`);
   }
 });

@@ -34,6 +34,10 @@ export class Legend extends View {
       const look = lookOf(glyph, text);
       return html`<li><svg class="message ${look.family}" viewBox="-50 -14 100 28" aria-hidden="true">${pill(look)}</svg>${glyphName(glyph, words)}</li>`;
     });
-    return html`<details class="legend"><summary>${t("ui.legend")}</summary><ul tabindex="0">${items}</ul></details>`;
+    return html`<details class="legend" @toggle=${() => this.drawn()}><summary>${t("ui.legend")}</summary><ul tabindex="0">${items}</ul></details>`;
+  }
+
+  protected override drawn(): void {
+    this.parentElement?.toggleAttribute("data-legend", this.querySelector("[open]") !== null);
   }
 }

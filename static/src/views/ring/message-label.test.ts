@@ -35,3 +35,10 @@ test("a leader sends entries until they are answered: in plain words each says i
   const received = server("S2", { log: [{ index: 1, term: 1, type: "write" }] });
   assert.equal(says(sent(2), { messages: [sent(2)], servers: [server("S1"), received] }), "");
 });
+
+test("a leader says that it won only until its first entry is committed", () => {
+  const entries = [{ index: 1, term: 1, type: "noop" }, { index: 2, term: 1, type: "write", data: { key: "x", value: "1" } }] as const;
+  const says = (leaderCommit: number): string | undefined =>
+    spoken({ id: 1, type: "AppendEntries", from: "S1", to: "S2", entries, leaderCommit }, { state: state(), words: translator(en, "en") });
+  assert.deepEqual([0, 1].map(says), ["I won", "x=1"]);
+});

@@ -33,6 +33,8 @@ export function spoken(message: Message, { state, words }: { readonly state: Sta
       return "♥";
     case "entries":
       if (entry === undefined || repeats(message, state)) return "";
+      // Once the leader's first entry is committed, its election is old news.
+      if (entry.index <= (message.leaderCommit ?? 0)) return entryText(entries.find(({ type }) => type !== "noop") ?? entry, words);
       return entry.type === "noop" && entry.term !== message.prevLogTerm ? t("ui.says.leads") : entryText(entry, words);
     case "appendOk": // a heartbeat is answered, too; only a leader can tell the difference
       return matchIndex > (state.servers.find(({ server }) => server === to)?.peers[from]?.matchIndex ?? Infinity) && !repeats(message, state) ? t("ui.says.saved") : "";

@@ -32,7 +32,7 @@ function run(start: State, ...events: readonly object[]): (shown: number) => { c
     const points = turningPoints({ state: now, past, shown, words });
     const servers = now.servers.map((one) => ({ server: one, turn: points.get(one.server) }));
     const { columns } = tailColumns(servers, { width: 116, height: stripHeight.labeled }, words);
-    const rows = servers.map((one) => columns.map(({ index }) => tailEntry(one, index, words)));
+    const rows = servers.map((one) => columns.map(({ index }) => tailEntry(one, index, words, servers)));
     return {
       captions: [...points].map(([name, { caption }]) => `${name} ${caption}`),
       logs: rows.map((row) => row.map((entry) => (entry?.struck ? `~${entry.text}~` : (entry?.text ?? "_"))).join(" ")),
@@ -113,4 +113,15 @@ test("every kind of no is a refusal", () => {
     [],
   );
   assert.deepEqual([kindOf("voteGranted"), kindOf("appendOk"), kindOf("entries")], ["reply", "reply", "request"]);
+});
+
+test("a crashed server's entry is solid if another server knows that the same entry is committed", () => {
+  const all = [
+    server("S1", { log: [write(1), write(2, 2), write(3, 2)], commitIndex: 2 }),
+    server("S2", { log: [write(1), write(2, 2), write(3, 2)], commitIndex: 0, status: "crashed" }),
+    server("S3", { log: writes(3), commitIndex: 0, status: "crashed" }),
+    server("S4", { log: writes(1), commitIndex: 0 }),
+  ].map((server) => ({ server, turn: undefined }));
+  const solid = all.map((one) => [1, 2, 3].filter((index) => tailEntry(one, index, words, all)?.committed));
+  assert.deepEqual(solid, [[1, 2], [1, 2], [1], []]);
 });
