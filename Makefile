@@ -1,7 +1,7 @@
 # Run `make` with no arguments to list the targets.
 
-SHELL := bash
-.SHELLFLAGS := -eu -o pipefail -c
+# macOS has Make 3.81, which ignores .SHELLFLAGS.
+SHELL := /usr/bin/env bash -eu -o pipefail
 .DEFAULT_GOAL := help
 ifndef SIDE_BY_SIDE
 .NOTPARALLEL:

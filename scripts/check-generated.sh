@@ -14,9 +14,9 @@ main() {
   snapshot "$after"
   if ! diff --recursive --brief "$before" "$after" >/dev/null; then
     echo "go generate changes these files; it has done so, commit them:" >&2
-    # A bundle is one line of tens of kilobytes.
+    # A bundle is one line of tens of kilobytes. Unlike head, sed reads to the end, so nothing dies of SIGPIPE.
     (diff --recursive --unified --new-file "$before" "$after" || true) |
-      sed -e "s|$before/|before/|g" -e "s|$after/|after/|g" | cut -c 1-200 | head -n 120 >&2
+      sed -e "s|$before/|before/|g" -e "s|$after/|after/|g" | cut -c 1-200 | sed -n 1,120p >&2
     exit 1
   fi
 }

@@ -94,7 +94,7 @@ install_missing() {
 install_node() {
   rm -rf "$private_node"
   if has micromamba; then
-    micromamba create --yes --quiet --prefix "$private_node" --channel conda-forge 'nodejs>=20.19,<21'
+    micromamba create --yes --quiet --prefix "$private_node" --override-channels --channel conda-forge 'nodejs>=20.19,<21'
     return
   fi
   local version=v20.20.2 arch
