@@ -248,20 +248,20 @@ func (r *Run) confirm(a *answer) (wrong []string) {
 	// A cause is needed if leaving out only this cause helps, or if putting it back brings the outcome back. Faults can
 	// add up, so it may take one server of another cause as well, which doesn't do so alone.
 	matters := func(c *culprit) bool {
-		if without := c.mix(real, shown.Actions); isGone(without, 0) || !always(false, without) {
+		if without := c.mix(real, real, shown.Actions); isGone(without, 0) || !always(false, without) {
 			return true
 		}
 		contexts := [][]sim.Action{shown.Actions}
 		for _, other := range a.Causes {
 			for _, id := range other.Servers {
 				one := culprit{Code: other.Code, facts: facts{Servers: []raft.NodeID{id}}}
-				if context := one.mix(shown.Actions, real); len(other.Servers) > 1 && other.Code != c.Code && isGone(context, 0) {
+				if context := one.mix(real, shown.Actions, real); len(other.Servers) > 1 && other.Code != c.Code && isGone(context, 0) {
 					contexts = append(contexts, context)
 				}
 			}
 		}
 		return slices.ContainsFunc(contexts, func(context []sim.Action) bool {
-			back := c.mix(context, real)
+			back := c.mix(real, context, real)
 			return !isGone(back, 0) || !always(true, back)
 		})
 	}
@@ -280,14 +280,25 @@ func (c *culprit) isRepairedIn(a *answer) bool {
 	})
 }
 
-// mix returns the commands of one list, but with those of another where the cause is involved.
-func (c *culprit) mix(most, own []sim.Action) []sim.Action {
-	all := slices.DeleteFunc(slices.Clone(most), c.involves)
+// mix returns the commands of one list, but with those of another where the cause is involved. Commands at the same instant
+// keep their real order. All restarts stay, because one may also end another cause, and a needless one is refused.
+func (c *culprit) mix(real, most, own []sim.Action) []sim.Action {
+	left := slices.DeleteFunc(slices.Clone(most), c.involves)
 	for _, a := range own {
 		if c.involves(a) {
-			all = append(all, a)
+			left = append(left, a)
 		}
 	}
+	var ordered []sim.Action
+	for _, a := range real {
+		if i := slices.IndexFunc(left, func(o sim.Action) bool { return o.At == a.At && o.Do == a.Do && o.Server == a.Server }); i >= 0 {
+			ordered = append(ordered, left[i])
+			left = slices.Delete(left, i, i+1)
+		} else if a.Do == "restart" {
+			ordered = append(ordered, a)
+		}
+	}
+	all := slices.Concat(left, ordered)
 	slices.SortStableFunc(all, func(a, b sim.Action) int { return cmp.Compare(a.At, b.At) })
 	return all
 }

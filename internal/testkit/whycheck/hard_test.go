@@ -64,6 +64,12 @@ func TestHardRuns(t *testing.T) {
 		"a leader commits before it knows of a majority":  58000274,
 		"a wipe only matters in one unlucky replay":       73000147,
 		"the replay's leaders never get to commit":        73000276,
+		"a crash only delays an uncommitted entry":        84000148,
+		"a partition preempts a transfer":                 84000284,
+		"a wipe and a crash each have a restart":          84000361,
+		"a crash would have caused a shorter wait":        84000494,
+		"the replay is only slightly faster":              84000501,
+		"a timeout comes just before a disk hangs":        84000592,
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScenario(t, seed, 0)
@@ -81,6 +87,9 @@ func TestHardRuns(t *testing.T) {
 		"two leaders of one term append different entries": 5000703,
 		"an election starts as the previous one ends":      6001009,
 		"a slow link delays a server's catch-up":           6201450,
+		"a freeze delays commits, but not the follower":    5354,
+		"a leader reads on an expired lease":               84000095,
+		"a leader reads on an expired lease (2)":           84000159,
 	} {
 		t.Run(name, func(t *testing.T) {
 			eachQuestion(seed, 1, func(q question) {

@@ -13,7 +13,7 @@ func (r *Run) mechanism(c *claim, first, last *event) (holds, known bool) {
 	o := r.operation(c.Operation)
 	switch c.Code {
 	case "decided":
-		if c.Reason == "read" || c.Reason == "lease" {
+		if c.Reason == "read" || c.Reason == "lease" || c.Reason == "leaseOver" {
 			return r.provedRead(c, o, last), true
 		}
 		return r.countedCopies(c, last), true
@@ -74,7 +74,8 @@ func (r *Run) wonWith(c *claim, won *event) bool {
 // provedRead verifies that a leader confirmed a read in this way while the operation was in progress.
 func (r *Run) provedRead(c *claim, o *sim.Operation, e *event) bool {
 	return e.is(sim.ReadProven, c.Server) && e.Peer == c.Peer && o.Outcome == sim.OutcomeOK && o.Invoked <= e.at && e.at <= o.Returned &&
-		(c.Reason == "lease") == (e.reason == "lease") && (c.Reason != "lease" || o.Level == sim.LevelLease && c.Span < c.Longest) &&
+		(c.Reason != "read") == (e.reason == "lease") && (c.Reason == "read" || o.Level == sim.LevelLease && c.Span == e.Waited && c.Longest == e.Deadline) &&
+		(c.Reason == "lease") == (c.Span < c.Longest) &&
 		(c.Peer == raft.None || o.Index >= c.PeerIndex)
 }
 

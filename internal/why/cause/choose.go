@@ -124,7 +124,10 @@ func (q *inquiry) together(among []*faults.Suspect) finding {
 	if q.loose > q.strict { // what only adds a little to a long wait isn't its cause
 		f = q.dropKinds(f, q.loose)
 	}
-	f = q.dropPreempted(q.dropMasked(f))
+	if q.wait && q.loose < percent(q.actual, nearlyAllPercent) {
+		f = q.dropMasked(f, q.actual)
+	}
+	f = q.dropPreempted(f)
 	q.allowed += lastTestWork * int(countIf(f.gone))
 	doubtful := len(f.without) == 1 || q.Outcome.Code == "churn" || slices.ContainsFunc(f.without, func(s *faults.Suspect) bool { return !q.isNear(s) })
 	if !f.gone || doubtful && !q.reliable(f.without) || !q.passesControl(f) || !q.needsEachKind(f) {
@@ -137,9 +140,12 @@ func (q *inquiry) together(among []*faults.Suspect) finding {
 // at least half of the replays. One failed replay keeps a suspect in the set, but that may have been luck.
 func (q *inquiry) needsEachKind(f finding) bool {
 	for i, s := range f.without {
-		rest := slices.DeleteFunc(slices.Clone(f.without), s.Joins)
+		own, rest := f.split(s)
 		if len(rest) == 0 || slices.IndexFunc(f.without, s.Joins) != i {
 			continue
+		}
+		if !q.convinces(own, f.From) && q.convinces(rest, f.From) { // it would only have caused a similar outcome
+			return false
 		}
 		for variant, returned := 0, 0; 2*returned < luckyReplays; variant++ {
 			size, _, ok := q.replay(rest, f.From, variant, q.strict)
@@ -154,15 +160,15 @@ func (q *inquiry) needsEachKind(f finding) bool {
 
 // dropMasked drops the suspects that only matter once the others are gone, and even then cause a clearly shorter wait.
 // They neither made the real wait longer nor could have caused it.
-func (q *inquiry) dropMasked(f finding) finding {
-	nearlyAll := percent(q.actual, nearlyAllPercent)
+func (q *inquiry) dropMasked(f finding, actual int64) finding {
+	nearlyAll := percent(actual, nearlyAllPercent)
 	for _, s := range slices.Backward(f.without) {
-		own := slices.DeleteFunc(slices.Clone(f.without), func(other *faults.Suspect) bool { return !s.Joins(other) })
-		rest := slices.DeleteFunc(slices.Clone(f.without), s.Joins)
-		if !q.wait || q.loose >= nearlyAll || len(own) == 0 || len(rest) == 0 || q.test(own, replays, nearlyAll).gone {
+		own, rest := f.split(s)
+		if len(own) == 0 || len(rest) == 0 || q.test(own, replays, nearlyAll).gone {
 			continue
 		}
-		if fewer := q.test(rest, replays, nearlyAll); fewer.gone {
+		// So small a gain is within the noise, unless every replay shows it.
+		if fewer := q.test(rest, replays, nearlyAll); fewer.gone && fewer.Recurred == 0 {
 			f = fewer
 		} else if q.isUnproven(f, s, nearlyAll) {
 			return finding{}
@@ -171,11 +177,29 @@ func (q *inquiry) dropMasked(f finding) finding {
 	return f
 }
 
+// dropUnstated drops the suspects that only add to a part of the wait that the outcome doesn't state.
+func (q *inquiry) dropUnstated(f finding) finding {
+	if q.stated == nil || len(faults.Merged(f.without)) < 2 {
+		return f
+	}
+	defer q.measuring(q.stated)()
+	q.allowed += lastTestWork
+	actual, _, ok := q.replay(nil, q.from, 0, q.actual+int64(backlogged))
+	if !ok || actual == 0 {
+		return f
+	}
+	fewer := q.dropMasked(f, actual)
+	if fewer.gone && len(fewer.without) < len(f.without) && !q.passesControl(fewer) {
+		return finding{}
+	}
+	return fewer
+}
+
 // measuring has the replays take another measure, until the function that it returns is called.
 func (q *inquiry) measuring(other func(*rerun, int64) int64) (restore func()) {
-	own := q.measure
-	q.measure = other
-	return func() { q.measure = own }
+	own, controls := q.measure, q.controls
+	q.measure, q.controls = other, map[controlKey][]int64{}
+	return func() { q.measure, q.controls = own, controls }
 }
 
 // dropPreempted drops the suspects that would only have caused a later or shorter symptom, had the others not come first.
@@ -194,9 +218,18 @@ func (q *inquiry) dropPreempted(f finding) finding {
 // isUnproven reports whether a kind of suspect makes a difference only with other random timers than the run's own.
 // The reader, who can only open the one replay, would find it needless.
 func (q *inquiry) isUnproven(f finding, s *faults.Suspect, bound int64) bool {
-	own := slices.DeleteFunc(slices.Clone(f.without), func(other *faults.Suspect) bool { return !s.Joins(other) })
-	rest := slices.DeleteFunc(slices.Clone(f.without), s.Joins)
-	return len(rest) > 0 && q.test(rest, 1, bound).gone && !q.test(own, 1, bound).gone
+	own, rest := f.split(s)
+	if len(rest) == 0 {
+		return false
+	}
+	size, _, ok := q.replay(rest, q.forkOf(rest), 0, bound)
+	return ok && size <= bound && !q.test(own, 1, bound).gone
+}
+
+// split returns a finding's suspects of one kind, and the others.
+func (f finding) split(s *faults.Suspect) (own, rest []*faults.Suspect) {
+	own = slices.DeleteFunc(slices.Clone(f.without), func(other *faults.Suspect) bool { return !s.Joins(other) })
+	return own, slices.DeleteFunc(slices.Clone(f.without), s.Joins)
 }
 
 // dropKinds puts back one kind of suspect after another, as long as the replays stay within a bound.

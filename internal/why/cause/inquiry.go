@@ -76,7 +76,7 @@ func (w *rewinder) investigate(s *Symptom, path *critical.Path, repairable bool)
 	if !f.gone && !repairable && len(far) > 0 {
 		f = q.together(all)
 	}
-	if f.gone {
+	if f = q.dropUnstated(f); f.gone {
 		return f.without, &f.Replay
 	}
 	return nil, nil

@@ -35,6 +35,9 @@ type Symptom struct {
 	// alike measures 0 for a symptom that arises later than the real one, or is clearly smaller. It may be nil.
 	alike func(r *rerun, limit int64) int64
 
+	// stated measures only the part of a wait that the outcome states, if measure covers more. It may be nil.
+	stated func(r *rerun, limit int64) int64
+
 	// unrest measures the trouble that makes a symptom likely, such as the number of elections. If the symptom itself is
 	// rare, this tells a cause from a suspect that only shifts the random numbers. It may be nil.
 	unrest func(r *rerun, _ int64) int64

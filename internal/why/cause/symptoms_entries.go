@@ -106,6 +106,7 @@ func LagSymptom(v *view.View, a *answer.Answer, behind *view.Server, lasts bool)
 		s.remains = stillBehind(behind.ID, s.Until, s.Outcome.Span)
 	}
 	if first := s.measure; !over { // catching up once isn't enough if something else holds it back by now
+		s.stated = presentLag(behind.ID, max(lag.Crashed, v.Now-backlogged))
 		s.measure = func(r *rerun, limit int64) int64 {
 			size := first(r, limit)
 			if size <= limit && r.c.Now() < v.Now {
@@ -120,6 +121,34 @@ func LagSymptom(v *view.View, a *answer.Answer, behind *view.Server, lasts bool)
 		return &slowed
 	}
 	return s
+}
+
+// presentLag measures how long a server has lacked, since a time at the earliest, and will lack what is committed at the
+// moment of the question. Waiting for an entry that nobody has committed isn't being behind.
+func presentLag(id raft.NodeID, earliest raft.Micros) func(*rerun, int64) int64 {
+	return func(r *rerun, limit int64) int64 {
+		target, committed := r.v.History.CommittedBefore(min(r.c.Now(), r.fork)), map[raft.Index]raft.Micros{}
+		r.see = func(e *sim.Event) {
+			for ; e.Kind == sim.Committed && target < e.Fact.Index; target++ {
+				committed[target+1] = e.At
+			}
+		}
+		r.advance(r.v.Now, nil)
+		s := r.stateOf(id)
+		if s.Up && s.CommitIndex >= target {
+			return 0
+		}
+		since, replayed := committed[s.CommitIndex+1]
+		if real := r.v.History.Commits[s.CommitIndex+1]; !replayed && len(real) > 0 {
+			since = real[0].Event.At
+		}
+		since, done := max(since, earliest), false
+		r.see = func(e *sim.Event) { done = done || e.Server == id && repair.Learns(e, target) }
+		if !r.advance(max(since+raft.Micros(limit), r.v.Now), func() bool { return done }) {
+			return limit + 1
+		}
+		return int64(r.c.Now() - since)
+	}
 }
 
 // stillBehind reports whether a server is behind for most of a real lag, up to its end.

@@ -103,6 +103,9 @@ func (h *History) observeProof(e *sim.Event) {
 	case raft.ReasonLease: // in the same step as the request
 		if o := h.Operations[h.serving]; o != nil && o.awaitsProof(e.Server) {
 			d.reason, d.rule, d.age, d.duration = "lease", "", f.Waited, f.Deadline
+			if d.age >= d.duration { // only with a rule turned off
+				d.reason = "leaseOver"
+			}
 			o.Proof = d
 		}
 		return

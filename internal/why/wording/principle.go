@@ -95,7 +95,7 @@ func (l *chooser) aboutNormalCase() (string, answer.Facts) {
 	case lead == nil:
 	case lead.Code == "local":
 		return "local", answer.Facts{}
-	case lead.Code == "decided" && lead.Reason == "lease":
+	case lead.Code == "decided" && (lead.Reason == "lease" || lead.Reason == "leaseOver"):
 		return "lease", answer.Facts{}
 	case lead.Code == "answered" && lead.Reason == "mismatch":
 		return "compare", answer.Facts{}
