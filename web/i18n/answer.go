@@ -216,7 +216,9 @@ func (p *Printer) Remedy(r *why.Remedy) string {
 	}{
 		{"loss", r.Loss != nil},
 		{"latency", r.Latency != nil},
-		{"order", r.Reorder != nil},
+		{"jitter", r.Jitter != nil},
+		{"duplicate", r.Duplicate != nil},
+		{"reorder", r.Reorder != nil},
 		{"link", r.From != raft.None},
 		{"begin", r.Clients != nil && *r.Clients > 0},
 		{"on", r.On != nil && *r.On},

@@ -98,6 +98,8 @@ func (p *present) blames(a *answer) (wrong []string) {
 		return append(wrong, "the rule that it quotes is turned off")
 	case a.Principle != nil && !p.fitsPrinciple(a.Principle):
 		return append(wrong, "the numbers in the rule are wrong")
+	case a.Principle != nil && a.Principle.Code == "principle" && !p.fitsTimes(a):
+		return append(wrong, "the times in the rule are wrong")
 	case a.Lead.Kind != "outcome":
 		if !slices.ContainsFunc(a.Claims, func(c claim) bool { return c.Code == a.Lead.Code && c.Kind == a.Lead.Kind }) && !p.holds(a, a.Lead) {
 			wrong = append(wrong, "the lead is false")
@@ -166,9 +168,9 @@ func (c *culprit) shows(cluster *sim.Cluster, place *claim) bool {
 	case "loss", "lossy":
 		return network.Loss > 0 && (network.Loss == c.Share || !single)
 	case "slow":
-		return network.Latency+network.Jitter == c.Longest || !single
+		return c.isDelayOf(network) && (network.Latency+network.Jitter == c.Longest || !single)
 	case "disorder":
-		return network.Duplicate > 0 || network.Reorder > 0
+		return c.isDisorderOf(network)
 	case "slowDisk":
 		return cluster.DiskWriteOf(id) >= c.Span
 	case "hasty", "sluggish":

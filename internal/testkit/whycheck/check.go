@@ -55,6 +55,7 @@ type facts struct {
 	tally
 	Old                                     *tally
 	At, In, Span, Longest, Heartbeat        raft.Micros
+	RoundTrip                               raft.Micros
 	Rate, Share                             float64
 	Rule, Reason, Cause, Client, Key, Value string
 	Type                                    string

@@ -2,10 +2,12 @@ package whycheck_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"raftplayground/internal/testkit/whycheck"
 	"raftplayground/raft/why"
+	"raftplayground/web/i18n"
 )
 
 // Each of these runs tempts an answer to name a needless cause, or to offer a replay that still has the outcome. They
@@ -100,5 +102,22 @@ func TestHardRuns(t *testing.T) {
 				verify(t, q.Run, encode(t, a))
 			})
 		})
+	}
+}
+
+// One command changes two settings, and only one of them matters.
+func TestNetworkSettingsAreBlamedSingly(t *testing.T) {
+	for _, c := range []struct{ values, want, harmless string }{
+		{`"latency":100000,"jitter":11000`, "Set the latency", "jitter"},
+		{`"latency":11000,"jitter":120000`, "Set the jitter", "latency"},
+		{`"duplicate":0.01,"reorder":0.9`, "Stop reordering", "duplicat"},
+	} {
+		actions := `{"at":900000,"do":"network",` + c.values + `},{"at":1000000,"do":"write","key":"x","value":"1","to":"S1"}`
+		run, a := answerTo(t, actions, 2_500_000, why.Query{Question: why.Slow, Operation: 1})
+		report, err := run.Check(encode(t, a))
+		text := strings.Join(sentences(&a, i18n.English), " ")
+		if err != nil || len(report.False) > 0 || !strings.Contains(text, c.want) || strings.Contains(text+string(encode(t, a.Causes)), c.harmless) {
+			t.Errorf("%s: %v %v\n%s", c.values, report.False, err, text)
+		}
 	}
 }

@@ -124,3 +124,32 @@ func TestCheckerCatchesUnsafeAdvice(t *testing.T) {
 		t.Errorf("the checker accepts the write: %+v, %v", report, err)
 	}
 }
+
+func TestCheckerCatchesWrongTimesInRules(t *testing.T) {
+	const write = `{"at":1000000,"do":"write","key":"x","value":"1","to":"S2"}`
+	leader := why.Query{Question: why.Leader}
+	for _, c := range []struct {
+		rule, actions string
+		query         why.Query
+	}{
+		{"stays", write, leader},
+		{"heartbeat", `{"at":500000,"do":"configure","heartbeat":400000}`, leader},
+		{"roundTrip", `{"at":500000,"do":"network","latency":400000}`, leader},
+		{"roundTrip", `{"at":500000,"do":"crash","server":"S3"},{"at":500000,"do":"network","from":"S1","to":"S2","latency":400000}`, leader},
+		{"retry", `{"at":500000,"do":"freeze","server":"S2"},` + write, why.Query{Question: why.Slow, Operation: 1}},
+	} {
+		run, a := answerTo(t, c.actions, 2_500_000, c.query)
+		rule := a.Principle
+		if report, err := run.Check(encode(t, a)); err != nil || len(report.False) > 0 || rule == nil || rule.Reason != c.rule {
+			t.Fatalf("%s: the honest answer has the rule %+v, and gets %v, %v", c.rule, rule, report.False, err)
+		}
+		wrong := &rule.Span
+		if c.rule == "roundTrip" {
+			wrong = &rule.RoundTrip
+		}
+		*wrong++
+		if report, _ := run.Check(encode(t, a)); !slices.Contains(report.False, "the times in the rule are wrong") {
+			t.Errorf("the checker accepts %+v", rule)
+		}
+	}
+}

@@ -326,9 +326,9 @@ func (p *present) faults(c *claim, s, _ server) (holds, known bool) {
 	case "lossy":
 		holds = network.Loss == c.Share && c.Share > 0
 	case "slow", "slowAnswer", "latePromises":
-		holds = network.Latency+network.Jitter == c.Longest
+		holds = network.Latency+network.Jitter == c.Longest && c.isDelayOf(network)
 	case "disorder":
-		holds = network.Duplicate > 0 || network.Reorder > 0
+		holds = c.isDisorderOf(network)
 	default:
 		return false, false
 	}
@@ -362,6 +362,17 @@ func (p *present) settings(c *claim, _, _ server) (holds, known bool) {
 		return false, false
 	}
 	return holds, true
+}
+
+func (f *facts) isDelayOf(n sim.Network) bool {
+	if f.Reason == "jitter" {
+		return n.Jitter > sim.DefaultConfig().Jitter
+	}
+	return n.Latency > sim.DefaultConfig().Latency
+}
+
+func (f *facts) isDisorderOf(n sim.Network) bool {
+	return f.Reason == "duplicate" && n.Duplicate > 0 || f.Reason == "reorder" && n.Reorder > 0
 }
 
 func (f *facts) isLimitOf(cfg *sim.Config) bool {

@@ -1,6 +1,7 @@
 package whycheck
 
 import (
+	"cmp"
 	"slices"
 
 	"raftplayground/raft"
@@ -111,4 +112,65 @@ func (p *present) fitsPrinciple(c *claim) bool {
 		return won.server == c.Server && won.Term == c.Term && p.wonWith(&first, won) && uint64(c.Term-p.past.before(won).last(wins).Term-1) == c.Count
 	}
 	return c.Of == 0 || c.Needed == c.Of/2+1 && !p.none(func(s server) bool { return len(s.node.Conf.Voters) == c.Of })
+}
+
+// fitsTimes verifies the times in the rule of a short answer, and what its sentence concludes from them.
+func (p *present) fitsTimes(a *answer) bool {
+	c := a.Principle
+	timers := func(cfg sim.Config) bool {
+		return cfg.ElectionTimeout == [2]raft.Micros{c.Span, c.Longest} && cfg.Heartbeat == c.Heartbeat
+	}
+	switch c.Reason {
+	case "stays":
+		return p.none(func(s server) bool { return !timers(p.SettingsOf(s.Server)) })
+	case "heartbeat":
+		return 2*c.Heartbeat > c.Span && p.wasSet(a, timers)
+	case "roundTrip":
+		if len(c.Servers) > 0 {
+			return c.RoundTrip > c.Span && timers(p.SettingsOf(c.Servers[0])) && p.isTripToMajority(c.Servers[0], c.RoundTrip)
+		}
+		return c.RoundTrip > c.Span && p.wasSet(a, func(cfg sim.Config) bool { return timers(cfg) && 2*cfg.Latency+cfg.Jitter == c.RoundTrip })
+	case "placement":
+		return p.isTripToMajority(c.Server, c.RoundTrip)
+	case "backlog":
+		return p.is(&claim{Code: "queue", facts: c.facts})
+	case "retry":
+		return c.Span == cmp.Or(p.Settings().ClientTimeout, 300_000)
+	}
+	return c.Span+c.Longest+c.Heartbeat+c.RoundTrip == 0
+}
+
+// wasSet reports whether a server had matching settings at some moment between an answer's first cause and its outcome.
+func (r *Run) wasSet(a *answer, match func(sim.Config) bool) bool {
+	to := cmp.Or(a.Lead.At, r.Now())
+	from := to
+	for _, c := range a.Causes {
+		from = min(from, c.At)
+	}
+	cluster, err := sim.New(r.Config(), nil)
+	for i := 0; err == nil && cluster.Now() <= to; i++ {
+		last := i == len(r.given)
+		for id := raft.NodeID(1); int(id) <= cluster.Count(); id++ {
+			if (last || r.given[i].At > from) && match(cluster.SettingsOf(id)) {
+				return true
+			}
+		}
+		if last {
+			break
+		}
+		err = cluster.Do(r.given[i])
+	}
+	return false
+}
+
+// isTripToMajority reports whether a time is the shortest that covers the average round trips from a server to a majority.
+func (p *present) isTripToMajority(from raft.NodeID, trip raft.Micros) bool {
+	within := func(limit raft.Micros) bool {
+		return isMajority(p.server(from).node.Conf, func(id raft.NodeID) bool {
+			there, _ := p.LinkOf(from, id)
+			back, _ := p.LinkOf(id, from)
+			return id == from || talk(p.Cluster, from, id) && there.Latency+back.Latency+(there.Jitter+back.Jitter)/2 <= limit
+		})
+	}
+	return within(trip) && !within(trip-1)
 }

@@ -118,40 +118,17 @@ var catalog = []kind{
 			"lossy":    {Weight: upsets, Plain: true, ByChance: true, Unreliable: true, spoils: "unreachable", delays: afterLoss("loss")},
 			"disorder": {Plain: true, ByChance: true, Unreliable: true, delays: inTransit},
 		},
-		settings: []*setting{{
-			verb: "network", name: "slow",
-			move: func(to, from *sim.Action) { to.Latency, to.Jitter = from.Latency, from.Jitter },
-			describe: func(_ *sim.Action, _, c *sim.Config) (string, answer.Facts) {
-				return codeIf(c.Latency+c.Jitter > healthy.Latency+healthy.Jitter, "slow"), answer.Facts{Span: c.Latency, Longest: c.Latency + c.Jitter}
-			},
-		}, {
-			verb: "network", name: "loss",
-			move: func(to, from *sim.Action) { to.Loss = from.Loss },
-			describe: func(_ *sim.Action, _, c *sim.Config) (string, answer.Facts) {
-				return lossCode(c.Loss), answer.Facts{Share: c.Loss}
-			},
-		}, {
-			verb: "network", name: "disorder",
-			move: func(to, from *sim.Action) { to.Duplicate, to.Reorder = from.Duplicate, from.Reorder },
-			describe: func(_ *sim.Action, _, c *sim.Config) (string, answer.Facts) {
-				return codeIf(c.Duplicate > 0 || c.Reorder > 0, "disorder"), answer.Facts{}
-			},
-		}},
+		settings: network,
 		standing: func(in *inventory) {
+			blame := map[string]int{"loss": blameOutage, "lossy": blameLoss, "slow": blameDelay, "disorder": blameSettings}
 			in.eachNetwork(func(own, actual sim.Network, command sim.Action, links [][2]raft.NodeID) {
-				if fix, blame := command, blameLoss; own.Loss > 0 {
-					if fix.Loss = new(0.0); own.Loss == 1 {
-						blame = blameOutage
+				for _, s := range network {
+					if code, f := s.describe(valuesOf(&sim.Config{Network: own}), nil, &sim.Config{Network: actual}); code != "" {
+						fix := command
+						s.move(&fix, valuesOf(new(healthy)))
+						f.Links = links
+						in.add(Fault, blame[code], code, f, fix)
 					}
-					in.add(Fault, blame, lossCode(own.Loss), answer.Facts{Links: links, Share: own.Loss}, fix)
-				}
-				if fix := command; own.Latency > healthy.Latency || own.Jitter > healthy.Jitter {
-					fix.Latency, fix.Jitter = new(healthy.Latency), new(healthy.Jitter)
-					in.add(Fault, blameDelay, "slow", answer.Facts{Links: links, Span: actual.Latency, Longest: actual.Latency + actual.Jitter}, fix)
-				}
-				if fix := command; own.Duplicate > 0 || own.Reorder > 0 {
-					fix.Duplicate, fix.Reorder = new(0.0), new(0.0)
-					in.add(Fault, blameSettings, "disorder", answer.Facts{Links: links}, fix)
 				}
 			})
 		},

@@ -17,15 +17,14 @@ type lineup struct {
 	own     map[place]*sim.Action // the values that single servers and links have instead, by verb
 	servers int
 	cuts    [sim.MaxServers + 1][sim.MaxServers + 1]bool // only up to date for the open suspects
+	until   raft.Micros
 	command int
 	event   answer.Citation
 }
 
 // Suspects returns the suspects of a run up to and including a time, oldest first.
 func Suspects(h *history.History, first sim.Config, until raft.Micros) []*Suspect {
-	l := lineup{open: map[place]*Suspect{}, own: map[place]*sim.Action{}, cfg: healthy, servers: first.Servers, command: history.Initial}
-	l.cfg.Algorithm = first.Algorithm
-	l.start(&first)
+	l := newLineup(&first, until)
 	known := len(l.all)
 	for i := range h.Commands {
 		l.command, l.event = i, h.Commands[i].Event
@@ -36,7 +35,21 @@ func Suspects(h *history.History, first sim.Config, until raft.Micros) []*Suspec
 	return l.all[:known] // later commands only say when these ended
 }
 
-func (l *lineup) start(first *sim.Config) {
+// SettingsAt returns the settings that a server, or the cluster for None, had at a time.
+func SettingsAt(h *history.History, first sim.Config, at raft.Micros, id raft.NodeID) sim.Config {
+	l := newLineup(&first, at)
+	for i := 0; i < len(h.Commands) && h.Commands[i].At <= at; i++ {
+		l.observe(&h.Commands[i].Action)
+	}
+	if own := l.own[place{name: sim.DoConfigure, server: id}]; own != nil {
+		return changedBy(l.cfg, own)
+	}
+	return l.cfg
+}
+
+func newLineup(first *sim.Config, until raft.Micros) *lineup {
+	l := &lineup{open: map[place]*Suspect{}, own: map[place]*sim.Action{}, cfg: healthy, servers: first.Servers, until: until, command: history.Initial}
+	l.cfg.Algorithm = first.Algorithm
 	if first.Start != nil {
 		l.servers = len(first.Start.Servers)
 		for i, s := range first.Start.Servers {
@@ -60,6 +73,7 @@ func (l *lineup) start(first *sim.Config) {
 			k.start(l, first)
 		}
 	}
+	return l
 }
 
 func (l *lineup) begin(p place, code string, f answer.Facts, undo ...sim.Action) *Suspect {
@@ -156,10 +170,14 @@ func (l *lineup) configure(a *sim.Action) {
 		})
 	}
 	for _, s := range settings {
+		p := place{s.name, server, a.To}
 		if !s.in(a) {
+			// Latency and jitter both report the longest delay, which either of them can raise.
+			if open := l.open[p]; open != nil && open.Code == "slow" && a.At <= l.until && after.Latency+after.Jitter > open.Longest {
+				open.Span, open.Longest = after.Latency, after.Latency+after.Jitter
+			}
 			continue
 		}
-		p := place{s.name, server, a.To}
 		code, f := s.describe(a, &before, &after)
 		if code == "" {
 			if server != raft.None || !s.relative {

@@ -103,6 +103,34 @@ func limit(name string, field func(*sim.Action) **int) *setting {
 		}}
 }
 
+// network has the settings of the whole network or of one link.
+var network = []*setting{
+	delay("latency", func(a *sim.Action) **raft.Micros { return &a.Latency }),
+	delay("jitter", func(a *sim.Action) **raft.Micros { return &a.Jitter }),
+	{"network", "loss", false, func(to, from *sim.Action) { to.Loss = from.Loss },
+		func(a *sim.Action, _, _ *sim.Config) (string, answer.Facts) {
+			return lossCode(*a.Loss), answer.Facts{Share: *a.Loss}
+		}},
+	disorder("duplicate", func(a *sim.Action) **float64 { return &a.Duplicate }),
+	disorder("reorder", func(a *sim.Action) **float64 { return &a.Reorder }),
+}
+
+func delay(name string, field func(*sim.Action) **raft.Micros) *setting {
+	usual := **field(valuesOf(new(healthy)))
+	return &setting{"network", name, false, func(to, from *sim.Action) { *field(to) = *field(from) },
+		func(a *sim.Action, _, c *sim.Config) (string, answer.Facts) {
+			f := answer.Facts{Reason: codeIf(name == "jitter", name), Span: c.Latency, Longest: c.Latency + c.Jitter}
+			return codeIf(**field(a) > usual && f.Longest > healthy.Latency+healthy.Jitter, "slow"), f
+		}}
+}
+
+func disorder(name string, field func(*sim.Action) **float64) *setting {
+	return &setting{"network", name, false, func(to, from *sim.Action) { *field(to) = *field(from) },
+		func(a *sim.Action, _, _ *sim.Config) (string, answer.Facts) {
+			return codeIf(**field(a) > 0, "disorder"), answer.Facts{Reason: name}
+		}}
+}
+
 // valuesOf returns a command whose fields point into a configuration.
 func valuesOf(c *sim.Config) *sim.Action {
 	a := &sim.Action{

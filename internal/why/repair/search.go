@@ -54,7 +54,7 @@ func (s standard) forgivesDelay() bool { return slices.Max(s.delays) > 0 }
 func (s standard) repeats() bool { return len(s.delays) > 1 }
 
 // set holds indexes into search.repairs, in the order in which the repairs are made.
-type set []byte
+type set []rune
 
 type verdict struct {
 	reaches bool
@@ -195,7 +195,7 @@ func (s *search) matching(match func(*faults.Repair) bool) set {
 	var all set
 	for i := range s.repairs {
 		if match(&s.repairs[i]) {
-			all = append(all, byte(i))
+			all = append(all, rune(i))
 		}
 	}
 	return all
@@ -269,7 +269,7 @@ func (s *search) accepted(all set) set {
 // chance, an unrelated repair can seem to help.
 func (s *search) likeliestFirst(harmless set) set {
 	ordered := slices.Clone(harmless)
-	slices.SortStableFunc(ordered, func(a, b byte) int { return s.repairs[b].Blame - s.repairs[a].Blame })
+	slices.SortStableFunc(ordered, func(a, b rune) int { return s.repairs[b].Blame - s.repairs[a].Blame })
 	return ordered
 }
 
@@ -308,7 +308,7 @@ func (s *search) reduce(chosen set, passes func(set) bool) set {
 	for shrunk := true; shrunk; {
 		shrunk = false
 		for _, i := range slices.Backward(s.likeliestFirst(chosen)) {
-			fewer := slices.DeleteFunc(slices.Clone(chosen), func(other byte) bool { return other == i })
+			fewer := slices.DeleteFunc(slices.Clone(chosen), func(other rune) bool { return other == i })
 			if len(fewer)+len(s.then) > 0 && passes(fewer) {
 				chosen, shrunk = fewer, true
 			}

@@ -173,16 +173,24 @@ func (l *chooser) choose() (string, answer.Facts) {
 	return "", answer.Facts{}
 }
 
-// timing returns the timeouts and the round trip under which the outcome arose, as far as the causes tell.
+// timing returns the timeouts and the round trip at the last moment when the causes acted together on the outcome.
 func (l *chooser) timing() answer.Facts {
-	f := faults.TimingOf(&l.Config)
-	if c := l.cause("timing", "equal", "narrow"); c != nil {
-		f = answer.Facts{Span: c.Span, Longest: c.Longest, Heartbeat: c.Heartbeat}
+	at, id := cmp.Or(l.symptom.Outcome.At, l.Now), raft.None
+	timers := l.cause("timing", "equal", "narrow")
+	if timers != nil && len(timers.Servers) > 0 {
+		id = timers.Servers[0]
 	}
-	f.RoundTrip = faults.RoundTrip(l.Config.Network)
-	if c := l.cause("slow"); c != nil && len(c.Links) == 0 {
-		f.RoundTrip = c.Span + c.Longest
+	for _, c := range []*answer.Culprit{timers, l.cause("slow")} {
+		if c != nil && c.Until != 0 {
+			at = min(at, c.Until-1)
+		}
 	}
+	cfg := l.Config
+	if l.Recorded {
+		cfg = faults.SettingsAt(l.History, l.Cluster.Config(), at, id)
+	}
+	f := faults.TimingOf(&cfg)
+	f.RoundTrip = faults.RoundTrip(cfg.Network)
 	return f
 }
 
