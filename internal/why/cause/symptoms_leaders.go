@@ -261,6 +261,10 @@ func oustingSymptom(v *view.View, i int) *Symptom {
 		s.involved = nil
 	}
 	s.from = min(s.from, f.At-1)
+	end := f.At
+	if i+1 < len(leaders) {
+		end = min(max(end, leaders[i+1].Elected.At), end+v.LeadUp())
+	}
 	s.remains = func(r *rerun) bool { return countChanges(f.At-1, f.At)(r, 0) > 0 }
 	if (l.End.Reason == "crashed" || l.End.Reason == "frozen") && f.At == l.Ended.At { // other faults only decided whom it hit
 		s.premise = func(x *faults.Suspect) bool {
@@ -271,12 +275,10 @@ func oustingSymptom(v *view.View, i int) *Symptom {
 			s.measure = countChanges(s.from, f.At)
 			return s
 		}
+		// The outcome is that the leader was replaced, and not only that it stopped.
+		s.remains = func(r *rerun) bool { return countChanges(f.At-1, end+v.LeadUp()/2)(r, 0) > 0 }
 	} else {
 		s.alike, s.unrest = countChanges(s.from, f.At), countElections(s.from, f.At+v.LeadUp())
-	}
-	end := f.At
-	if i+1 < len(leaders) {
-		end = min(max(end, leaders[i+1].Elected.At), end+v.LeadUp())
 	}
 	s.measure = countChanges(s.from, end+v.LeadUp()/2)
 	return s
