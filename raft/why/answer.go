@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"raftplayground/internal/critical"
 	"raftplayground/internal/why/answer"
+	"raftplayground/internal/why/critical"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )

@@ -3,7 +3,7 @@ package i18n
 import (
 	"cmp"
 
-	"raftplayground/internal/critical"
+	"raftplayground/internal/why/critical"
 	"raftplayground/raft"
 )
 

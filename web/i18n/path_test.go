@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftplayground/internal/critical"
+	"raftplayground/internal/why/critical"
 )
 
 func TestRoundedTimesAddUp(t *testing.T) {

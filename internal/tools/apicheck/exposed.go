@@ -61,6 +61,20 @@ func exposedTypes(api []*types.Package) map[*types.Package][]string {
 	return exposed
 }
 
+// followMoves gives the internal packages of a baseline their new paths. Programs can't import them, so a move breaks
+// nothing as long as their types keep their members.
+func followMoves(baseline []*types.Package, moved map[string]string) {
+	for p := range exposedTypes(baseline) {
+		if path, ok := moved[p.Path()]; ok {
+			old := p.Scope()
+			*p = *types.NewPackage(path, p.Name()) // in place, because the types point to it
+			for _, name := range old.Names() {
+				p.Scope().Insert(old.Lookup(name))
+			}
+		}
+	}
+}
+
 // isAbout reports whether a message of apidiff, such as "(*T).M: removed" or "T.F: removed", is about one of the types.
 func isAbout(message string, names []string) bool {
 	words := strings.FieldsFunc(message, func(r rune) bool { return strings.ContainsRune("(*).:", r) })

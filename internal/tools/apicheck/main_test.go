@@ -17,6 +17,9 @@ var versionConstants = map[string][]string{
 	"raftplayground/raft/sim": {"EngineVersion", "ScenarioVersion"},
 }
 
+// movedPackages maps the baseline's internal packages to their current paths.
+var movedPackages = map[string]string{"raftplayground/internal/critical": "raftplayground/internal/why/critical"}
+
 // The baseline is the API of commit 805b07b8. If this test fails, restore
 // the old name, signature or value, and add what you need next to it. New constants go at the end of an iota list.
 func TestAPIIsBackwardCompatible(t *testing.T) {
@@ -35,6 +38,7 @@ func TestAPIIsBackwardCompatible(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	followMoves(baseline, movedPackages)
 	changes := breakingChanges(baseline, current)
 	for path, names := range versionConstants {
 		for _, name := range names {
@@ -96,13 +100,13 @@ func TestBreakingChanges(t *testing.T) {
 
 func TestInternalTypesInTheAPIKeepTheirMembers(t *testing.T) {
 	const hidden = "package q\ntype Shown struct{ Field int }\nfunc (*Shown) Method() {}\ntype Private struct{ Other int }\n"
-	version := func(old, new string) []*types.Package {
+	version := func(dir, old, new string) []*types.Package {
 		return loadFiles(t, map[string]string{
-			"p/p.go":          "package p\nimport \"m/internal/q\"\ntype T struct { All []*q.Shown; one q.Private }",
-			"internal/q/q.go": strings.Replace(hidden, old, new, 1),
+			"p/p.go":      "package p\nimport \"m/" + dir + "\"\ntype T struct { All []*q.Shown; one q.Private }",
+			dir + "/q.go": strings.Replace(hidden, old, new, 1),
 		})
 	}
-	data, err := encode(version("", ""))
+	data, err := encode(version("internal/q", "", ""))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -115,9 +119,13 @@ func TestInternalTypesInTheAPIKeepTheirMembers(t *testing.T) {
 		"Method": "m/internal/q: (*Shown).Method: removed",
 		"Other":  "",
 	} {
-		if got := strings.Join(breakingChanges(baseline, version(old, "Renamed")), "\n"); got != want {
+		if got := strings.Join(breakingChanges(baseline, version("internal/q", old, "Renamed")), "\n"); got != want {
 			t.Errorf("renaming %s: got %q, want %q", old, got, want)
 		}
+	}
+	followMoves(baseline, map[string]string{"m/internal/q": "m/internal/r/q"})
+	if got := breakingChanges(baseline, version("internal/r/q", "Field", "Renamed")); !slices.Equal(got, []string{"m/internal/r/q: Shown.Field: removed"}) {
+		t.Errorf("renaming a field in a moved package: got %q", got)
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"raftplayground/internal/clusterfacts"
-	"raftplayground/internal/critical"
+	"raftplayground/internal/why/critical"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )

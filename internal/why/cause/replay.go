@@ -1,8 +1,8 @@
 package cause
 
 import (
-	"raftplayground/internal/critical"
 	"raftplayground/internal/why/answer"
+	"raftplayground/internal/why/critical"
 	"raftplayground/internal/why/faults"
 	"raftplayground/internal/why/history"
 	"raftplayground/internal/why/view"

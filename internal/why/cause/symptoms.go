@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"raftplayground/internal/critical"
 	"raftplayground/internal/why/answer"
+	"raftplayground/internal/why/critical"
 	"raftplayground/internal/why/faults"
 	"raftplayground/internal/why/view"
 	"raftplayground/raft"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"raftplayground/internal/critical"
+	"raftplayground/internal/why/critical"
 	"raftplayground/internal/why/faults"
 	"raftplayground/internal/why/history"
 	"raftplayground/internal/why/view"

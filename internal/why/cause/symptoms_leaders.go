@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"raftplayground/internal/clusterfacts"
-	"raftplayground/internal/critical"
 	"raftplayground/internal/why/answer"
+	"raftplayground/internal/why/critical"
 	"raftplayground/internal/why/faults"
 	"raftplayground/internal/why/history"
 	"raftplayground/internal/why/repair"

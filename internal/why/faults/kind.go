@@ -7,8 +7,8 @@ import (
 	"maps"
 	"slices"
 
-	"raftplayground/internal/critical"
 	"raftplayground/internal/why/answer"
+	"raftplayground/internal/why/critical"
 	"raftplayground/internal/why/view"
 	"raftplayground/raft/sim"
 )

@@ -3,8 +3,8 @@ package faults
 import (
 	"slices"
 
-	"raftplayground/internal/critical"
 	"raftplayground/internal/why/answer"
+	"raftplayground/internal/why/critical"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )

@@ -2,9 +2,9 @@ package question
 
 import (
 	"raftplayground/internal/clusterfacts"
-	"raftplayground/internal/critical"
 	"raftplayground/internal/why/answer"
 	"raftplayground/internal/why/cause"
+	"raftplayground/internal/why/critical"
 	"raftplayground/internal/why/view"
 	"raftplayground/raft"
 )

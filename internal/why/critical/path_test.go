@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplayground/internal/critical"
+	"raftplayground/internal/why/critical"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )

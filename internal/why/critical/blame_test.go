@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftplayground/internal/critical"
+	"raftplayground/internal/why/critical"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
