@@ -95,7 +95,7 @@ func TestEmbedOfCostlyRunGetsThePlainPicture(t *testing.T) {
 	s := newDefaultSite(t)
 	for until, plain := range map[int]bool{400_000: false, 60_000_000: true} {
 		a := s.get("/embed.svg?scenario=" + packText(t, scenarioText(stormConfig, until)))
-		if a.StatusCode != http.StatusOK || strings.Contains(a.body, i18n.For(i18n.English).T("ui.embed.begin")) != plain {
+		if a.StatusCode != http.StatusOK || strings.Contains(a.body, i18n.For(i18n.English).T("role.follower")) == plain {
 			t.Errorf("until %d: status %d, %.300s", until, a.StatusCode, a.body)
 		}
 	}

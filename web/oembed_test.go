@@ -205,7 +205,7 @@ func TestEmbedPictures(t *testing.T) {
 	if a := s.get("/embed.svg?servers=9"); len(regexp.MustCompile(`>S\d</text>`).FindAllString(a.body, -1)) != 9 {
 		t.Error("not nine servers")
 	}
-	for lang, text := range map[string]string{"en": ">leader<", "zh": ">领导者<"} {
+	for lang, text := range map[string]string{"en": ">crashed<", "zh": ">已崩溃<"} {
 		if a := s.get("/embed.svg?lang=" + lang + "&scenario=" + payload); !strings.Contains(a.body, text) {
 			t.Errorf("%s: it does not show the moment: %s", lang, a.body)
 		}
