@@ -100,7 +100,7 @@ test("static exports", async (t) => {
       await page.getByRole("button", { name: words("ui.whyNot.replay"), exact: true }).click();
       await page.locator('pg-why .replay[data-status="shown"]').waitFor();
       await page.locator('pg-ring [data-role="leader"][data-status="up"]').first().waitFor();
-      await page.getByRole("button", { name: words("ui.whyNot.replay.back") }).click();
+      await page.locator("pg-why").getByRole("button", { name: words("ui.whyNot.replay.back") }).click();
       await page.locator("pg-why .replay:not([data-status])").waitFor();
       await page.keyboard.press("Escape");
 
