@@ -30,6 +30,15 @@ func CheckFiles(ctx context.Context, files []File) (*Report, error) {
 	if report != nil || err != nil {
 		return report, err
 	}
+	text, err := readFiles(files)
+	if err != nil {
+		return nil, err
+	}
+	return Check(ctx, text)
+}
+
+// readFiles joins the files, and copies what isn't trace data to their Other writers.
+func readFiles(files []File) ([]byte, error) {
 	var text []byte
 	for _, file := range files {
 		r, err := file.Open()
@@ -45,7 +54,7 @@ func CheckFiles(ctx context.Context, files []File) (*Report, error) {
 		}
 		text = append(text, more...)
 	}
-	return Check(ctx, text)
+	return text, nil
 }
 
 // eachChunk calls visit with the file's text, in whole lines of about chunkSize bytes in all.
@@ -107,6 +116,12 @@ func checkLogs(ctx context.Context, files []File) (*Report, error) {
 	}
 	if raw == nil {
 		return nil, nil
+	}
+	// A log in an unknown format may be a test's output, which a pipeline expects to see.
+	if raw.Headline.Code == "unknownFormat" {
+		if _, err := readFiles(files); err != nil {
+			return nil, err
+		}
 	}
 	return raw.describe(), nil
 }
