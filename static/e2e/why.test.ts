@@ -339,6 +339,7 @@ test("a slow write shows where the time went, marks its causes, and opens the ru
   await v.dialog.locator('.replay[data-status="shown"]').waitFor();
   await v.server("S2", '[data-status="up"]').waitFor();
   assert.equal(await tookMs(), without);
+  await v.dialog.locator(".cause", { hasText: "committed" }).waitFor(); // the page fetches the new branch's past first
   assert.match(await v.dialog.locator(".answer").innerText(), new RegExp(`^x.=.2 is committed\\s+In this run, it took ${without} ms`));
   assert.equal(await marked.count(), 0);
   await v.press("Enter");

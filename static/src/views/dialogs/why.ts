@@ -101,7 +101,7 @@ export class WhyDialog extends Dialog {
   }
 
   protected override inputs(model: Model): readonly unknown[] {
-    return [...super.inputs(model), model.playing];
+    return [...super.inputs(model), model.playing, model.story];
   }
 
   protected override heading({ words }: Model): string {
