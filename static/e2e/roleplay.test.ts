@@ -34,7 +34,7 @@ test("a follower that keeps a stale entry learns the rule and sees what breaks",
   await button(page, "Check").tap();
   assert.equal(await marked(page), "wrong");
   assert.match(await page.locator(".marking").innerText(), /delete everything after it too.*This mistake is unsafe/s);
-  assert.equal(await page.getByRole("img", { name: /, deleted$/ }).count(), 2);
+  assert.equal(await page.getByRole("img", { name: /, deleted$/ }).count(), 1, "what the learner deleted");
   await noViolationsInBothThemes(page, "with a verdict");
 
   await button(page, "See what breaks").tap();

@@ -126,5 +126,5 @@ export function entryBox(cell: Cell): TemplateResult {
   const look = `log-entry ${entryLook(cell)} ${cell.look ?? ""}`;
   return press === undefined
     ? html`<span class=${look} ?data-pressed=${pressed} role="img" aria-label=${label}><small>${above}</small><b>${text}</b></span>`
-    : html`<button class=${look} type="button" ?data-pressed=${pressed} aria-pressed=${pressed} aria-label=${label} @click=${press}><small>${above}</small><b>${text}</b></button>`;
+    : html`<button class=${look} type="button" ?data-pressed=${pressed} aria-pressed=${pressed} aria-label=${label} @click=${press}><small>${above}</small> <b>${text}</b></button>`;
 }
