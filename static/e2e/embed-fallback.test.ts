@@ -1,13 +1,14 @@
 // <raft-playground> in a course page whose playground can't be reached.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { after, before } from "node:test";
 import type { Browser, Page } from "playwright-core";
 import { words } from "./support/catalogue";
 import { launch } from "./support/chromium";
 import { coursePage } from "./support/course-page";
 import { Playground } from "./support/playground";
 import { PATIENCE } from "./support/stream";
+import { test } from "./support/timed";
 
 let program: Playground;
 let browser: Browser;

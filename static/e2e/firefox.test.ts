@@ -1,13 +1,14 @@
 // What the playground is for, in a second engine.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { after, before } from "node:test";
 import type { Browser, Page } from "puppeteer-core";
 import { coursePage } from "./support/course-page";
 import { launchFirefox, troublesOf } from "./support/firefox";
 import { Playground } from "./support/playground";
 import { painted, readable } from "./support/readable";
 import { PATIENCE } from "./support/stream";
+import { test } from "./support/timed";
 
 const LEADER = 'pg-ring [data-role="leader"][data-status="up"]';
 

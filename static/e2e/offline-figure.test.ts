@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, before } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { noViolations } from "./support/axe";
@@ -14,6 +14,7 @@ import { exportFigure, partitioned } from "./support/figure";
 import { launchFirefox, troublesOf } from "./support/firefox";
 import { painted, readable } from "./support/readable";
 import { PATIENCE } from "./support/stream";
+import { test } from "./support/timed";
 
 const READY = 'html[data-connection="open"] pg-track input';
 const leader = (server: string): string => `pg-ring [data-server="${server}"][data-role="leader"]`;

@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Frame, Locator, Page } from "playwright-core";
 import { noViolations } from "./support/axe";
@@ -18,6 +17,7 @@ import { Learner, pressObviousButton } from "./support/learner";
 import { siteMenu } from "./support/site-menu";
 import { StaticHost } from "./support/static-host";
 import { PATIENCE } from "./support/stream";
+import { test } from "./support/timed";
 
 const OPEN = 'html[data-connection="open"]';
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
 import { Playground } from "./support/playground";
 import { painted, readable } from "./support/readable";
+import { test } from "./support/timed";
 import { inWebKit } from "./support/webkit";
 
 const skip = process.platform !== "linux" && "WebKitGTK runs only on Linux";

@@ -2,8 +2,8 @@
 // context that remembers nothing for each test, and the watch over all of them.
 
 import assert from "node:assert/strict";
-import { appendFile, mkdir } from "node:fs/promises";
-import { after, test as nodeTest } from "node:test";
+import { mkdir } from "node:fs/promises";
+import { after } from "node:test";
 import type { Browser, BrowserContextOptions } from "playwright-core";
 import { noViolationsAtTheEnd } from "./axe";
 import type { Lang } from "./catalogue";
@@ -13,12 +13,10 @@ import { isNewKind, isNewPage } from "./news";
 import { type Cluster, type Made, Playground } from "./playground";
 import type { Wire } from "./proxy";
 import { PATIENCE } from "./stream";
+import { test as nodeTest } from "./timed";
 import { Visit } from "./visit";
 
 const FAILURES = ".tests/failures";
-
-/** Where each test reports its duration, for `make test-times`. */
-const TIMES = process.env["PLAYGROUND_TIMES"];
 
 /** Only against a test that would never end: what it waits for has a limit each. */
 const LONGEST = 10 * PATIENCE;
@@ -92,10 +90,8 @@ function kept<K, T>(all: Map<K, Promise<T>>, key: K, make: () => Promise<T>): Pr
 
 /** suite gives the test function of a file. */
 export function suite(setting: Setting = {}): (name: string, body: (stage: Stage) => Promise<void>) => void {
-  const file = /e2e\/[\w-]+\.test\.ts/.exec(new Error().stack ?? "")?.[0];
   return (name, body) => {
     nodeTest(name, { timeout: LONGEST }, async () => {
-      const start = performance.now();
       const [program, contexts] = await Promise.all([programOf(setting), contextsOf(setting)]);
       const visits: Visit[] = [];
       const visit: Stage["visit"] = async (url = program.url, options) => {
@@ -130,7 +126,6 @@ export function suite(setting: Setting = {}): (name: string, body: (stage: Stage
         throw error;
       } finally {
         await Promise.all(visits.map((opened) => opened.close()));
-        if (TIMES !== undefined) await appendFile(TIMES, `${file} ${(performance.now() - start) / 1000}\n`);
       }
     });
   };
