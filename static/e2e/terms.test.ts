@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { noViolations } from "./support/axe";
-import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
