@@ -1,1 +1,0 @@
-import{A as c,C as d,D as e,f as a}from"./chunk-4OTBSPQ6.js";import"./chunk-DS2CMJEV.js";import"./chunk-HYZUSBYM.js";import{w as b}from"./chunk-PIAKSGBG.js";import"./chunk-ZCFLNRB6.js";export{c as backfill,d as explain,e as open,b as readBy,a as storyteller};

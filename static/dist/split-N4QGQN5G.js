@@ -1,1 +1,0 @@
-import"./chunk-CULVVHQU.js";import"./chunk-HYZUSBYM.js";import"./chunk-ZCFLNRB6.js";
