@@ -2,7 +2,6 @@ package whycheck
 
 import (
 	"bytes"
-	"slices"
 
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -64,8 +63,5 @@ func (r *Run) justifies(l log, e *event, entry *raft.Entry) bool {
 	if changed == nil || changed.kind == sim.Wiped { // it has the configuration that the run started with
 		return len(holders) >= max(e.Needed, e.Outgoing.Needed)
 	}
-	return !slices.ContainsFunc([][]raft.NodeID{changed.Conf.Voters, changed.Conf.Outgoing}, func(voters []raft.NodeID) bool {
-		n := count(voters, func(id raft.NodeID) bool { return holders[id] })
-		return n.Of > 0 && n.Have < n.Needed
-	})
+	return isMajority(*changed.Conf, func(id raft.NodeID) bool { return holders[id] })
 }

@@ -114,10 +114,7 @@ func (r *Run) anyLeaderCommits(span, deadline raft.Micros) bool {
 // hasQuorum reports whether a server can exchange messages with a majority of its voters.
 func hasQuorum(c *sim.Cluster, id raft.NodeID) bool {
 	s, up := c.StatusOf(id)
-	return up && !slices.ContainsFunc([][]raft.NodeID{s.Conf.Voters, s.Conf.Outgoing}, func(voters []raft.NodeID) bool {
-		n := count(voters, func(voter raft.NodeID) bool { return talk(c, id, voter) })
-		return n.Of > 0 && n.Have < n.Needed
-	})
+	return up && isMajority(s.Conf, func(voter raft.NodeID) bool { return talk(c, id, voter) })
 }
 
 // commitsWrite reports whether a leader that has lasted until a time then still commits something, before the end.
@@ -326,14 +323,11 @@ func (p *pursuit) hasLeader(next *raft.Micros) bool {
 			continue
 		}
 		s, _ := c.StatusOf(id)
-		lacksMajority := slices.ContainsFunc([][]raft.NodeID{s.Conf.Voters, s.Conf.Outgoing}, func(voters []raft.NodeID) bool {
-			n := count(voters, func(voter raft.NodeID) bool {
-				_, own, _ := c.RoleOf(voter)
-				return talk(c, id, voter) && own <= number && diskDelay(c, voter) < patience
-			})
-			return n.Of > 0 && n.Have < n.Needed
+		supported := isMajority(s.Conf, func(voter raft.NodeID) bool {
+			_, own, _ := c.RoleOf(voter)
+			return talk(c, id, voter) && own <= number && diskDelay(c, voter) < patience
 		})
-		if !lacksMajority && s.CommitIndex >= t.backlog {
+		if supported && s.CommitIndex >= t.backlog {
 			return true
 		}
 	}

@@ -90,12 +90,9 @@ func (r *Run) replaced(c *claim) bool {
 
 // isSupported reports whether a majority is in touch with a leader, hasn't moved on to a later term, and matches.
 func (p *present) isSupported(leader server, match func(server) bool) bool {
-	return !slices.ContainsFunc([][]raft.NodeID{leader.node.Conf.Voters, leader.node.Conf.Outgoing}, func(voters []raft.NodeID) bool {
-		n := count(voters, func(id raft.NodeID) bool {
-			s := p.server(id)
-			return talk(p.Cluster, leader.Server, id) && s.node.CurrentTerm <= leader.node.CurrentTerm && match(s)
-		})
-		return n.Of > 0 && n.Have < n.Needed
+	return isMajority(leader.node.Conf, func(id raft.NodeID) bool {
+		s := p.server(id)
+		return talk(p.Cluster, leader.Server, id) && s.node.CurrentTerm <= leader.node.CurrentTerm && match(s)
 	})
 }
 

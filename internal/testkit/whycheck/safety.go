@@ -144,7 +144,7 @@ func (p *present) isUnrecoverable(c *claim) bool {
 // canRebuild verifies that a majority has stopped, that a forced recovery ends the outage, and how many entries it loses.
 func (p *present) canRebuild(c *claim) bool {
 	s := p.server(c.Server)
-	if !s.runs() || isMajority(s.node.Conf, func(id raft.NodeID) bool { return p.server(id).runs() }) {
+	if !s.runs() || len(s.node.Conf.Voters) == 0 || isMajority(s.node.Conf, func(id raft.NodeID) bool { return p.server(id).runs() }) {
 		return false
 	}
 	force, lost := command{sim.Action{Do: "force", Server: c.Server, Lose: true}}, uint64(0)

@@ -96,8 +96,9 @@ func isLed(c *sim.Cluster) bool {
 	return false
 }
 
+// isMajority is false without voters: a new server that elects itself before it has a configuration commits nothing.
 func isMajority(conf raft.Conf, has func(raft.NodeID) bool) bool {
-	return !slices.ContainsFunc([][]raft.NodeID{conf.Voters, conf.Outgoing}, func(voters []raft.NodeID) bool {
+	return len(conf.Voters) > 0 && !slices.ContainsFunc([][]raft.NodeID{conf.Voters, conf.Outgoing}, func(voters []raft.NodeID) bool {
 		n := count(voters, has)
 		return n.Of > 0 && n.Have < n.Needed
 	})
