@@ -42,10 +42,10 @@ func settingsOf(s systems.System, p *i18n.Printer) []setting {
 }
 
 // setup is the label of the cluster's menu, such as "Raft · 5 servers".
-func (now picture) setup(p *i18n.Printer) string {
+func (p picture) setup(printer *i18n.Printer) string {
 	name := "Raft"
-	if now.Algorithm == sim.MultiPaxos {
+	if p.Algorithm == sim.MultiPaxos {
 		name = "Paxos"
 	}
-	return p.T("ui.setup", i18n.A("name", name), i18n.A("n", len(now.Servers)))
+	return printer.T("ui.setup", i18n.A("name", name), i18n.A("n", len(p.Servers)))
 }
