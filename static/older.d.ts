@@ -27,6 +27,10 @@ declare function structuredClone<T>(value: T): T;
 
 // It does no harm where it does nothing.
 
+interface ErrorOptions {
+  cause?: unknown;
+}
+
 interface HTMLIFrameElement {
   loading: "eager" | "lazy";
 }

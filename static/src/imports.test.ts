@@ -25,6 +25,7 @@ const folders = [
   "site", // an exported site, which runs the server in a worker, and SCORM packages
   "page", // the page at work: it hears the server and the views, and draws
   "exported-figure", // plays the run that an exported figure holds, without a server
+  "build", // Build your own Raft: the editor, and the simulator that checks a learner's code
   "bundles", // what is fetched after the first picture, a file for each script
   ".", // the scripts that pages load: see generate.go
 ];

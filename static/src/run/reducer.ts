@@ -298,7 +298,7 @@ function only<T>(all: Readonly<Record<string, T>>, names: readonly string[]): Re
 }
 
 /** A server that has just been added: nothing on its disk, and no voter as far as it knows. */
-function newcomer(server: ServerName, write: Micros): Server {
+export function newcomer(server: ServerName, write: Micros): Server {
   return {
     ...{ server, status: "up", role: "learner", currentTerm: 0, commitIndex: 0, lastApplied: 0 },
     ...{ log: [], votes: [], peers: {}, timers: {}, rate: 1, inbox: [], machine: {}, disk: { currentTerm: 0, lastIndex: 0, write } },

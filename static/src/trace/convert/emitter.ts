@@ -115,7 +115,7 @@ export class Emitter {
   }
 }
 
-function restOf(founders: readonly ServerName[]): State {
+export function restOf(founders: readonly ServerName[]): State {
   return {
     ...{
       now: 0,

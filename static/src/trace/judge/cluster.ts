@@ -20,6 +20,8 @@ export type Untold = { readonly silent?: readonly ServerName[]; readonly restart
   readonly says?: number;
   /** Whether the lab tracer wrote the trace, so that no change of state, message, apply or cut is missing. */
   readonly traced?: boolean;
+  /** Whether the events come from a simulation, which knows every log at every moment. */
+  readonly exact?: boolean;
   /** The last index in a server's snapshot, or 0. */
   readonly snapshotOf?: (server: ServerName) => number;
 };
@@ -63,7 +65,7 @@ export class Cluster {
     this.traced = traced;
     this.snapshotOf = snapshotOf;
     // A test that passed is checked only against what its messages confirm, in case the tracer has misread a log.
-    this.coverage.exact = traced && failure !== undefined && this.logs("log");
+    this.coverage.exact = untold.exact ?? (traced && failure !== undefined && this.logs("log"));
     this.mayHaveAborted = mayHaveAborted;
     this.snapshotsLogged = snapshotsLogged;
     this.failure = failure;

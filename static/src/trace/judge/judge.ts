@@ -69,6 +69,9 @@ const properties: readonly Watch[] = [
   linearizability,
 ];
 
+/** The properties that need neither disks nor clients. */
+export const replicaProperties = properties.filter((watch) => watch !== durableBeforeReply && watch !== linearizability);
+
 /** What the trace must tell for each property: one of these kinds. Some it never tells. */
 const unjudged: readonly (readonly [property: string, why: Gap, ...needs: readonly Kind[]])[] = [
   ["leaderAppendOnly", "noLogs", "append"],
@@ -108,9 +111,9 @@ export class Judge {
   checked = false;
 
   /** With a trial, the judge also looks for the reason why the cluster was stuck at the end. */
-  constructor(readonly servers: readonly ServerName[], untold: Untold = {}, trial?: Trial) {
+  constructor(readonly servers: readonly ServerName[], untold: Untold = {}, trial?: Trial, watches = [...decisions, ...properties, ...mistakes]) {
     this.cluster = new Cluster(servers, untold);
-    for (const watch of [...decisions, ...properties, ...mistakes]) this.add(watch(this.cluster, this.court));
+    for (const watch of watches) this.add(watch(this.cluster, this.court));
     if (trial !== undefined) for (const sees of watchesOf(probes, this.cluster, trial, this.court)) this.add(sees);
     if (trial?.failure === undefined) return;
     for (const inquiry of inquiries) this.add(inquiry(this.cluster, trial, this.court));

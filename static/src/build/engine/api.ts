@@ -1,0 +1,57 @@
+// Version 1 of the API that a learner's code is written against. See docs/guides/build.md.
+
+export const apiVersion = 1;
+
+/** The comment with which a file names its version. */
+export const apiHeader = /^\/\/ Raft Playground API (\d+)/m;
+
+/** Each handler, with its parameters after `server`. */
+export const handlers = {
+  onStart: ["saved"],
+  onElectionTimeout: [],
+  onRequestVote: ["request"],
+  onRequestVoteReply: ["reply", "request"],
+  onHeartbeatTimeout: [],
+  onAppendEntries: ["request"],
+  onAppendEntriesReply: ["reply", "request"],
+  onClientRequest: ["command"],
+} as const;
+
+export type Handler = keyof typeof handlers;
+
+/** Figure 2's fields. A message may have others. */
+export const messageFields = {
+  RequestVote: ["term", "lastLogIndex", "lastLogTerm"],
+  RequestVoteReply: ["term", "voteGranted"],
+  AppendEntries: ["term", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit"],
+  AppendEntriesReply: ["term", "success"],
+} as const;
+
+export type MessageType = keyof typeof messageFields;
+
+export type LogEntry = { readonly term: number; readonly command?: unknown };
+
+export type Body = {
+  readonly type: MessageType;
+  readonly from: string;
+  readonly term: number;
+  readonly voteGranted?: boolean;
+  readonly success?: boolean;
+  readonly prevLogIndex?: number;
+  readonly entries?: readonly LogEntry[];
+};
+
+export const limits = {
+  /** In the file. */
+  characters: 100_000,
+  /** In one call of a handler. */
+  statements: 100_000,
+  sends: 200,
+  logLines: 20,
+  /** In one message, or one call of save. */
+  values: 10_000,
+  /** In one run. */
+  entries: 1_000,
+  inFlight: 1_000,
+  calls: 30_000,
+} as const;

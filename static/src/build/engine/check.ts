@@ -1,0 +1,118 @@
+// Checks a learner's code: the last failure first, then the scenarios, then a seeded search. The functions yield after
+// each run, so that the worker can drop a check when the code changes.
+
+import type { Problem } from "./failure";
+import { type Move, randomMoves } from "./moves";
+import { type Plan, playPlan } from "./plan";
+import type { Program } from "./program";
+import { Random } from "./random";
+import { sizeOf } from "./scenario";
+import { hasReached, scenariosOf } from "./stages";
+import { World } from "./world";
+
+export type Counterexample = { readonly plan: Plan; readonly problem: Problem };
+export type Pass = { readonly scenarios: number; readonly runs: number };
+
+/** In statements: see Program.work. */
+const budgets = { elections: 8_000_000, logs: 30_000_000, harm: 1_000_000, shorter: 3_000_000, shrinking: 5_000_000 };
+
+/** This many moves are easy to follow. */
+const shortEnough = 12;
+
+/** `effort` multiplies the search's budget. */
+export function* check(
+  program: Program,
+  stage: number,
+  last?: Plan,
+  effort = 1,
+): Generator<void, Counterexample | Pass> {
+  const again = last?.stage === stage && retry(program, last);
+  if (again) return yield* shrink(program, again);
+  const scenarios = scenariosOf(stage);
+  for (const scenario of scenarios) {
+    const found = retry(program, { stage, size: sizeOf(scenario), seed: 0, scenario, moves: [], calms: false });
+    if (found) return (yield* findHarm(program, found)) ?? found;
+    yield;
+  }
+  const end = program.work + effort * (hasReached(stage, "repair") ? budgets.logs : budgets.elections);
+  let runs = 0;
+  while (program.work < end) {
+    const seed = ++runs;
+    // Scenarios end in states that chance seldom reaches, so some runs start there.
+    const isSequel = hasReached(stage, "repair") && seed > 100 && seed % 5 === 0;
+    const scenario = isSequel ? scenarios[(seed / 5) % scenarios.length] : undefined;
+    const size = scenario ? sizeOf(scenario) : seed % 3 === 0 ? 5 : 3;
+    const length = hasReached(stage, "repair") && seed > 30 && !isSequel ? 40 * size : 50;
+    const found = explore(program, { stage, size, seed, scenario, moves: [], calms: seed % 4 === 1 }, length, seed);
+    if (found) return yield* findShorter(program, yield* shrink(program, found));
+    yield;
+  }
+  return { scenarios: scenarios.length, runs };
+}
+
+function retry(program: Program, plan: Plan): Counterexample | undefined {
+  const problem = playPlan(plan, new World(program, plan.size, plan.seed));
+  return problem && { plan, problem };
+}
+
+function explore(program: Program, plan: Plan, length: number, seed: number): Counterexample | undefined {
+  const world = new World(program, plan.size, plan.seed);
+  const moves: Move[] = [];
+  function* drawn(): Generator<Move> {
+    for (const move of randomMoves(world, plan.stage, new Random(seed << 8))) {
+      if (moves.length === length) return;
+      moves.push(move);
+      yield move;
+    }
+  }
+  const problem = playPlan(plan, world, drawn());
+  return problem && { plan: { ...plan, moves }, problem };
+}
+
+/** Shrinking can't remove servers or part of a scenario, so small new runs may tell the same failure more briefly. */
+function* findShorter(program: Program, found: Counterexample): Generator<void, Counterexample> {
+  const lengthOf = ({ plan }: Counterexample): number => plan.moves.length + (plan.scenario ? 2 * shortEnough : 0);
+  const end = program.work + budgets.shorter;
+  let best = found;
+  for (let seed = 1; program.work < end && lengthOf(best) > shortEnough; seed++) {
+    const other = explore(program, { ...found.plan, size: 3, scenario: undefined }, 60, -seed);
+    const short = other?.problem.code === found.problem.code ? yield* shrink(program, other) : best;
+    if (lengthOf(short) < lengthOf(best)) best = short;
+    yield;
+  }
+  return best;
+}
+
+/** The broken rules that can lead to a safety violation. */
+const dangerous = ["leads", "voteGranted", "appliedEarly", "changedTerm"];
+
+/** Continues a failed scenario until a safety property is violated, to show why its rule matters. */
+function* findHarm(program: Program, { plan, problem }: Counterexample): Generator<void, Counterexample | undefined> {
+  if (problem.kind !== "rule" || !dangerous.includes(problem.code)) return undefined;
+  const end = program.work + budgets.harm;
+  for (let seed = 1; program.work < end; seed++) {
+    const found = explore(program, plan, 25, seed);
+    const short = found?.problem.kind === "safety" ? yield* shrink(program, found) : undefined;
+    if (short && short.plan.moves.length <= shortEnough) return short;
+    yield;
+  }
+  return undefined;
+}
+
+/** Removes moves for as long as the run fails in the same way. */
+function* shrink(program: Program, found: Counterexample): Generator<void, Counterexample> {
+  const end = program.work + budgets.shrinking;
+  let best = found;
+  for (let before = Infinity; best.plan.moves.length < before; ) {
+    before = best.plan.moves.length;
+    for (const count of [before, 32, 8, 3, 2, 1].filter((n) => n > 0 && n <= before)) {
+      for (let i = best.plan.moves.length - count; i >= 0 && program.work < end; i -= count > 3 ? count : 1) {
+        const moves = best.plan.moves.filter((_, j) => j < i || j >= i + count);
+        const shorter = retry(program, { ...best.plan, moves });
+        if (shorter?.problem.code === found.problem.code) best = shorter;
+        yield;
+      }
+    }
+  }
+  return best;
+}

@@ -1,0 +1,87 @@
+// Values that leave a server: they are copied, checked and printed.
+
+import { type Body, type LogEntry, limits, type MessageType, messageFields } from "./api";
+import { fail } from "./failure";
+
+const maxDepth = 20;
+
+let valuesLeft = 0;
+
+/** Copies plain data. structuredClone would take most of a search's time. */
+export function copy<T>(value: T): T {
+  valuesLeft = limits.values;
+  return copyPart(value, 0) as T;
+}
+
+function copyPart(value: unknown, depth: number): unknown {
+  if (--valuesLeft < 0 || depth > maxDepth) fail("error", "tooLarge", { n: limits.values });
+  if (value === null || (typeof value !== "object" && typeof value !== "function")) return value;
+  if (Array.isArray(value)) {
+    const items: unknown[] = [];
+    for (let i = 0; i < value.length; i++) items.push(copyPart(value[i], depth + 1));
+    return items;
+  }
+  if (typeof value === "function" || value instanceof Set || value instanceof Map)
+    fail("error", "notData", { value: show(value) });
+  const fields: Record<string, unknown> = {};
+  for (const key in value) fields[key] = copyPart((value as Record<string, unknown>)[key], depth + 1);
+  return fields;
+}
+
+export function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) >= 0;
+}
+
+export function isEntry(value: unknown): value is LogEntry {
+  return isCount((value as LogEntry | undefined)?.term);
+}
+
+/** Clients send strings, so anything else is a no-op. */
+export function commandOf({ command }: LogEntry): string | undefined {
+  return typeof command === "string" ? command : undefined;
+}
+
+export function reject(name: string, value: unknown, wanted: string): never {
+  fail("error", wanted, { name, value: show(value) });
+}
+
+/** Checks a message and returns its copy. Early stages leave out the fields about the log. */
+export function seal(message: unknown, type: MessageType, from: string): Body {
+  if (typeof message !== "object" || message === null) reject(type, message, "needsObject");
+  const body = copy(message) as Record<string, unknown>;
+  for (const field of messageFields[type]) {
+    const value = body[field];
+    if (field === "voteGranted" || field === "success") {
+      if (typeof value !== "boolean") reject(`${type}.${field}`, value, "needsBoolean");
+    } else if (field === "entries") {
+      if (value !== undefined && !(Array.isArray(value) && value.every(isEntry)))
+        reject(`${type}.${field}`, value, "needsEntries");
+    } else if (!Number.isSafeInteger(value) && (value !== undefined || field === "term"))
+      reject(`${type}.${field}`, value, "needsInteger");
+  }
+  body["type"] = type;
+  body["from"] = from;
+  return body as Body;
+}
+
+const maxItems = 12;
+const maxText = 300;
+
+/** A value as JavaScript would write it. A long list keeps its end, where a log changes. */
+export function show(value: unknown, depth = 0): string {
+  if (typeof value === "string") return JSON.stringify(value.slice(0, maxText));
+  if (typeof value === "function") return "function";
+  if (typeof value !== "object" || value === null) return String(value);
+  if (depth > 2) return "…";
+  const join = <T>(items: readonly T[], text: (item: T) => string): string =>
+    (items.length > maxItems ? "…, " : "") + items.slice(-maxItems).map(text).join(", ");
+  const inner = (item: unknown): string => show(item, depth + 1);
+  if (Array.isArray(value)) return `[${join(value, inner)}]`;
+  if (value instanceof Set) return `Set {${join([...value], inner)}}`;
+  const pairs: [unknown, unknown][] = value instanceof Map ? [...value] : Object.entries(value);
+  return `${value instanceof Map ? "Map " : ""}{${join(pairs, ([key, item]) => `${String(key)}: ${inner(item)}`)}}`;
+}
+
+export function logLine(values: readonly unknown[]): string {
+  return values.map((value) => (typeof value === "string" ? value.slice(0, maxText) : show(value))).join(" ");
+}

@@ -1,0 +1,147 @@
+// The actions of a scenario. They deliver only what the learner's code has sent, and allow for any way of batching it.
+
+import type { MessageType } from "./api";
+import { fail, stop } from "./failure";
+import type { Envelope } from "./recorder";
+import type { Replica } from "./replica";
+import { heartbeat, type World } from "./world";
+
+/** The part of an exchange that stays in flight. */
+export type Delay = "request" | "reply" | undefined;
+
+/** Enough to back up over the longest conflict, and then copy the log, at one entry in each request. */
+const maxRounds = 100;
+
+/** A leader may skip heartbeats while it waits for a reply, but not for longer than an election timeout. */
+const maxSilence = 6;
+
+export class Director {
+  /** The latest exchange. */
+  request: Envelope | undefined;
+  reply: Envelope | undefined;
+  delayed: Envelope | undefined;
+
+  /** Before the stage about commits, an entry counts as applied once it is stored. */
+  constructor(
+    readonly world: World,
+    readonly commits: boolean,
+  ) {}
+
+  /** The clients' commands in a server's log, up to an index. */
+  stored(server: Replica, upTo = Infinity): string[] {
+    const commands = server.log.slice(0, upTo).map(({ data }) => data?.value ?? "");
+    return commands.filter((command) => this.world.commands.has(command));
+  }
+
+  applied(server: Replica): string[] {
+    return this.stored(server, this.commits ? server.applied : Infinity);
+  }
+
+  timeOut(server: Replica): void {
+    if (server.role === "leader") throw stop;
+    this.world.fire(server);
+  }
+
+  ask(candidate: Replica, voter: Replica, delay?: Delay): void {
+    const request = this.pending(candidate, voter, "RequestVote").pop();
+    if (request === undefined) fail("rule", "noVoteRequest", { server: candidate.name, peer: voter.name });
+    this.exchange(request, delay);
+  }
+
+  elect(candidate: Replica, voters: readonly Replica[]): void {
+    const leads = (): boolean => candidate.role === "leader";
+    // A former leader first has to learn that its term is over.
+    for (const voter of voters) if (leads()) this.beat(candidate, voter);
+    do this.timeOut(candidate);
+    while (voters.some(({ term }) => term >= candidate.term) && candidate.effects.sends.length > 0 && !this.#isLate);
+    for (const voter of voters) this.ask(candidate, voter);
+    if (!leads()) fail("rule", "notLeader", { server: candidate.name });
+  }
+
+  get #isLate(): boolean {
+    return this.world.now > 1000 * heartbeat;
+  }
+
+  beat(leader: Replica, follower: Replica, delay?: Delay): void {
+    this.#dropBacklog(leader, follower);
+    this.exchange(this.#nextAppend(leader, follower), delay);
+  }
+
+  send(leader: Replica, command: string, follower: Replica, delay?: Delay): void {
+    this.#dropBacklog(leader, follower);
+    for (let round = 0; round < maxRounds; round++) {
+      const request = this.#nextAppend(leader, follower);
+      const isHeld = delay === "request" && request.body.entries?.some((entry) => entry.command === command);
+      const earlier = this.delayed;
+      this.exchange(request, isHeld ? "request" : "reply");
+      const hasArrived = this.stored(follower).includes(command);
+      if (isHeld || (hasArrived && delay === "reply")) return;
+      this.delayed = earlier;
+      if (this.reply) this.world.deliver(this.reply);
+      if (hasArrived) return;
+    }
+    throw stop;
+  }
+
+  /** Goes on until the followers have applied the leader's log, or the same requests keep repeating. */
+  replicate(leader: Replica, followers: readonly Replica[]): void {
+    for (const follower of followers) this.#dropBacklog(leader, follower);
+    const seen = new Map<string, number>();
+    const isDone = (one: Replica): boolean =>
+      one.log.length >= leader.log.length &&
+      one.log[leader.log.length - 1]?.term === leader.log[leader.log.length - 1]?.term &&
+      `${this.applied(one)}` === `${this.stored(leader)}`;
+    for (let round = 0; round < maxRounds; round++) {
+      let requests = "";
+      for (const follower of followers) {
+        if (leader.role !== "leader") return;
+        this.exchange(this.#nextAppend(leader, follower));
+        requests += this.#progress(leader, follower);
+      }
+      const isIdle = followers.every((follower) => this.pending(leader, follower, "AppendEntries").length === 0);
+      seen.set(requests, (seen.get(requests) ?? 0) + (isIdle ? 1 : 0.25));
+      if ([leader, ...followers].every(isDone) || (seen.get(requests) ?? 0) > maxSilence) return;
+    }
+  }
+
+  #progress(leader: Replica, follower: Replica): string {
+    const { prevLogIndex, entries } = this.request?.body ?? {};
+    return `${[prevLogIndex, entries?.length, follower.log.length, follower.applied, leader.applied]};`;
+  }
+
+  exchange(request: Envelope, delay?: Delay): void {
+    if (delay === "request") this.delayed = request;
+    else {
+      const isStale = request.body.term < this.world.server(request.to).term;
+      this.request = request;
+      this.reply = this.world.deliver(request);
+      // Ignoring a stale request is as safe as losing the reply, but the rest of the scenario no longer applies.
+      if (isStale && this.reply === undefined) throw stop;
+      if (delay === "reply") this.delayed = this.reply;
+      else if (this.reply) this.world.deliver(this.reply);
+    }
+  }
+
+  pending(from: Replica, to: Replica, type: MessageType): Envelope[] {
+    return this.world.network.filter(
+      (one) => one !== this.delayed && one.to === to.name && one.body.from === from.name && one.body.type === type,
+    );
+  }
+
+  /** Keeps only what the leader sent in the latest step. */
+  #dropBacklog(leader: Replica, follower: Replica): void {
+    for (const one of this.pending(leader, follower, "AppendEntries"))
+      if (one.sent < this.world.now) this.world.remove(one);
+  }
+
+  #nextAppend(leader: Replica, follower: Replica): Envelope {
+    for (let beats = 0; ; beats++) {
+      const [request] = this.pending(leader, follower, "AppendEntries");
+      if (request !== undefined) return request;
+      if (leader.role !== "leader" || beats > maxSilence)
+        fail("rule", "noHeartbeat", { server: leader.name, peer: follower.name });
+      if (beats > 0) this.world.tick(heartbeat);
+      this.world.fire(leader);
+    }
+  }
+}

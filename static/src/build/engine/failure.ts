@@ -1,0 +1,34 @@
+// What ends a run early.
+
+export type Fields = Readonly<Record<string, string | number>>;
+
+export type Problem = {
+  /** The code couldn't run, violated a safety property, broke a scenario's rule, or made no progress. */
+  readonly kind: "error" | "safety" | "rule" | "stall";
+  /** The end of its catalog key. */
+  readonly code: string;
+  readonly fields: Fields;
+  readonly line?: number;
+};
+
+/** This isn't an Error, because shrinking throws thousands, and their stack traces would be slow. */
+export class Failure {
+  constructor(readonly problem: Problem) {}
+}
+
+export function fail(kind: Problem["kind"], code: string, fields: Fields = {}): never {
+  throw new Failure({ kind, code, fields });
+}
+
+/** Thrown to end a script without a verdict. */
+export const stop = Symbol("stop");
+
+export function attempt(script: () => void): Problem | undefined {
+  try {
+    script();
+  } catch (thrown) {
+    if (thrown instanceof Failure) return thrown.problem;
+    if (thrown !== stop) throw thrown;
+  }
+  return undefined;
+}

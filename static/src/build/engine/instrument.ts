@@ -1,0 +1,57 @@
+// Rewrites a learner's code to report each statement. Counting them stops an endless loop at the same point on every
+// machine, and gives an error's line without parsing each browser's stack traces.
+
+import { type AnyNode, parse } from "acorn";
+import { fullAncestor } from "acorn-walk";
+import MagicString from "magic-string";
+
+import { Failure } from "./failure";
+
+/** The function that the rewritten code calls with a line number. It returns its second argument. */
+export const marker = "__line";
+
+const blocks = ["Program", "BlockStatement", "SwitchCase", "StaticBlock"];
+
+export function instrument(source: string): string {
+  const text = new MagicString(source);
+  // Children are visited first, so a parent's text goes around theirs.
+  const wrap = ({ start, end }: AnyNode, before: string, after: string): unknown =>
+    text.prependRight(start, before).appendLeft(end, after);
+  fullAncestor(parseStrictly(source), (node, _, ancestors) => {
+    const parent = ancestors[ancestors.length - 2];
+    const line = node.loc?.start.line ?? 1;
+    const mark = ` ${marker}(${line}`;
+    if (isUnsupported(node)) throw new Failure({ kind: "error", code: "unsupported", fields: {}, line });
+    // After a helper returns, an error belongs to its caller's line again.
+    if (node.type === "CallExpression" && node.callee.type === "Identifier" && !node.optional)
+      wrap(node, `${mark},`, ")");
+    if (node.type === "BlockStatement") text.appendLeft(node.start + 1, `${mark});`);
+    else if (parent?.type === "ArrowFunctionExpression" && parent.body === node) wrap(node, `(${mark}),`, ")");
+    else if (node.type.endsWith("Statement") || node.type === "VariableDeclaration") {
+      if (blocks.includes(parent?.type ?? "")) wrap(node, `${mark});`, "");
+      else if (parent?.type !== "LabeledStatement" && (node.type !== "VariableDeclaration" || isBody(node, parent)))
+        wrap(node, `{${mark});`, "}");
+    }
+  });
+  return text.toString();
+}
+
+function isBody(node: AnyNode, parent: AnyNode | undefined): boolean {
+  return parent !== undefined && "body" in parent && parent.body === node;
+}
+
+function isUnsupported(node: AnyNode): boolean {
+  if (node.type === "Identifier") return node.name === "eval" || node.name === marker;
+  return /^(Import|Export|Await)/.test(node.type) || ("async" in node && node.async);
+}
+
+/** Modules are strict, and reject a function that is declared twice, where a script would silently use the last one. */
+function parseStrictly(source: string): AnyNode {
+  try {
+    return parse(source, { ecmaVersion: "latest", sourceType: "module", locations: true, allowHashBang: false });
+  } catch (error) {
+    const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
+    const fields = { message: message.replace(/ \(\d+:\d+\)$/, "") };
+    throw new Failure({ kind: "error", code: "syntax", fields, line: loc?.line ?? 1 });
+  }
+}

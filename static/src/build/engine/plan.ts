@@ -1,0 +1,36 @@
+// A run as plain data. The same plan and the same code always give the same run.
+
+import { attempt, Failure, type Problem } from "./failure";
+import { type Move, makeMove } from "./moves";
+import { expectProgress } from "./progress";
+import { playScenario } from "./scenario";
+import { hasReached } from "./stages";
+import type { World } from "./world";
+
+export type Plan = {
+  readonly stage: number;
+  readonly size: number;
+  readonly seed: number;
+  /** The scenario is played first, and then the moves. */
+  readonly scenario?: string | undefined;
+  readonly moves: readonly Move[];
+  /** Whether the faults stop at the end, and the cluster has to make progress. */
+  readonly calms: boolean;
+};
+
+/** After a scenario's rule is broken, the moves may show what harm that does. `moves` replaces the plan's own. */
+export function playPlan(plan: Plan, world: World, moves: Iterable<Move> = plan.moves): Problem | undefined {
+  const { scenario, stage } = plan;
+  let broken: Problem | undefined;
+  const problem = attempt(() => {
+    world.start();
+    if (scenario !== undefined) broken = attempt(() => playScenario(scenario, world, hasReached(stage, "commit")));
+    if (broken && broken.kind !== "rule") throw new Failure(broken);
+    if (broken && plan.moves.length > 0)
+      world.recorder?.note(world.now, "broken", { ...broken.fields, code: broken.code });
+    if (world.isTimed) return;
+    for (const move of moves) makeMove(world, move);
+    if (plan.calms) expectProgress(world, stage);
+  });
+  return problem ?? broken;
+}

@@ -1,0 +1,54 @@
+// Checks that a cluster makes progress once the faults stop, so that code that does nothing can't pass.
+
+import type { Micros } from "../../wire/protocol";
+import { fail } from "./failure";
+import type { Replica } from "./replica";
+import { hasReached } from "./stages";
+import { electionTimeout, heartbeat, type World } from "./world";
+
+/** At least 16 elections. */
+const electionPatience: Micros = 5_000_000;
+
+export function expectProgress(world: World, stage: number): void {
+  if (!hasReached(stage, "win")) return;
+  world.tick();
+  world.recorder?.note(world.now, "calm");
+  const isFollowed = ({ term }: Replica): boolean => world.servers.every((one) => one.term === term);
+  const hasLeader = (): boolean =>
+    world.leader !== undefined && (!hasReached(stage, "heartbeat") || isFollowed(world.leader));
+  // A server's timer can run out just before the first heartbeat arrives, so a leader has to last for a while.
+  const end = world.now + electionPatience;
+  do {
+    if (world.now > end || !world.runFor(end - world.now, hasLeader))
+      fail("stall", "noLeader", { waited: electionPatience });
+    if (!hasReached(stage, "heartbeat")) return;
+  } while (world.runFor(2 * heartbeat, () => !hasLeader()));
+  if (hasReached(stage, "replicate")) expectAgreement(world, hasReached(stage, "commit"));
+  else expectStableLeader(world);
+}
+
+/** Fails if the leader is challenged within some time, or before `isDone`. */
+export function expectStableLeader(world: World, time = 2 * electionTimeout[1], isDone?: () => boolean): void {
+  const { leader } = world;
+  if (leader === undefined) return;
+  const { term, name } = leader;
+  const rival = (): Replica | undefined => world.servers.find((one) => one.term > term);
+  world.runFor(time, () => leader.role !== "leader" || rival() !== undefined || isDone?.() === true);
+  if (leader.role !== "leader") fail("stall", "resigned", { server: name });
+  const server = rival()?.name;
+  if (server !== undefined) fail("stall", "needlessElection", { server, leader: name });
+}
+
+function expectAgreement(world: World, commits: boolean): void {
+  const [leader, command] = [world.leader as Replica, world.nextCommand()];
+  world.write(leader, command);
+  const indexOn = ({ log }: Replica): number => log.findIndex(({ data }) => data?.value === command) + 1;
+  const servers = [leader, ...world.servers];
+  const lacking = (): Replica | undefined => servers.find((one) => indexOn(one) === 0);
+  const waiting = (): Replica | undefined => servers.find((one) => commits && one.applied < indexOn(one));
+  // The slowest correct leader backs up, copies and commits one entry per heartbeat.
+  const waited = (20 + 4 * leader.log.length) * heartbeat;
+  expectStableLeader(world, waited, () => !lacking() && !waiting());
+  const server = (lacking() ?? waiting())?.name;
+  if (server !== undefined) fail("stall", lacking() ? "neverStored" : "neverApplied", { server, command, waited });
+}

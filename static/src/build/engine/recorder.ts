@@ -1,0 +1,212 @@
+// Records a run that will be shown: the playground's events for the picture, and the steps for the story.
+
+import type { Event, Message, Micros } from "../../wire/protocol";
+import type { Body, Handler } from "./api";
+import { show } from "./data";
+import type { Fields } from "./failure";
+import { latency } from "./initial-state";
+import type { Output } from "./program";
+import { type Change, type Replica, wireEntry } from "./replica";
+
+export type Envelope = {
+  readonly id: number;
+  readonly to: string;
+  readonly body: Body;
+  /** What a reply answers. */
+  readonly request: Body | undefined;
+  readonly sent: Micros;
+  due: Micros;
+};
+
+/** One call of a handler. */
+export type Call = Output & {
+  readonly at: Micros;
+  readonly server: string;
+  readonly handler: Handler;
+  /** The server's term before the call. */
+  readonly term: number;
+  readonly message: Message | undefined;
+  readonly isDuplicate: boolean;
+  /** The arguments after `server`, printed. */
+  readonly inputs: readonly string[];
+  readonly events: Change[];
+  /** What the handler changed, called and returned, written as code. */
+  readonly effects: string[];
+  /** The server's fields afterward. */
+  readonly state: string[];
+  /** Changes that the picture doesn't show, but that often cause a failure later. */
+  readonly bookkeeping: Partial<Record<"votedFor" | "nextIndex" | "matchIndex", string>>;
+  /** Whether it granted the vote or accepted the entries, if it replied. */
+  agrees?: boolean | undefined;
+};
+
+/** Something that was done to the cluster. */
+export type Note = { readonly at: Micros; readonly note: string; readonly fields: Fields };
+
+export type Step = Call | Note;
+
+type Stamped = Change & { readonly at: Micros };
+type Timer = { at: Micros; kind: "timerSet"; server: string; timer: string; deadline: Micros };
+type Arrival = { readonly at: Micros; readonly lost: string | undefined };
+
+/** The copies of a message get IDs that are this far apart. */
+const copyStride = 1_000_000;
+
+const constants = ["id", "peers", "clusterSize"];
+
+export class Recorder {
+  readonly steps: Step[] = [];
+  readonly #events: Stamped[] = [];
+  readonly #flights = new Map<Envelope, { readonly isTimed: boolean; readonly arrivals: Arrival[] }>();
+  readonly #timers = new Map<Replica, Timer>();
+  readonly #voters = new Map<string, string[]>();
+  #arriving: Envelope | undefined;
+  #call: Call | undefined;
+  #progressBefore: readonly string[] = [];
+  #before = new Map<string, string>();
+
+  add(at: Micros, change: Change): void {
+    this.#events.push({ ...change, at });
+    this.#call?.events.push(change);
+  }
+
+  note(at: Micros, note: string, fields: Fields = {}): void {
+    this.steps.push({ at, note, fields });
+  }
+
+  begin(at: Micros, server: Replica, handler: Handler, input: unknown, request: Body | undefined): Output {
+    const envelope = this.#arriving;
+    this.#arriving = undefined;
+    this.#before = printed(server);
+    this.#progressBefore = progressFields.map((field) => progressOf(server, field, envelope?.body.from));
+    this.#call = {
+      ...{ at, server: server.name, handler, term: server.term, message: envelope && wireMessage(envelope) },
+      isDuplicate: envelope !== undefined && this.#flights.get(envelope)?.arrivals.length !== 1,
+      inputs: [input, request].filter((one) => one !== undefined).map((one) => show(one)),
+      ...{ events: [], effects: [], state: [], bookkeeping: {}, lines: new Set(), logs: [] },
+    };
+    this.steps.push(this.#call);
+    return this.#call;
+  }
+
+  end(server: Replica): void {
+    const call = this.#call as Call;
+    this.#call = undefined;
+    const { sends, applies, reply, resetsTimer, saves } = server.effects;
+    for (const [name, value] of printed(server)) {
+      const before = this.#before.get(name);
+      if (value !== "function" && !constants.includes(name)) call.state.push(`${name}: ${value}`);
+      if (value !== before) call.effects.push(`${name}: ${before} → ${value}`);
+    }
+    if (resetsTimer) call.effects.push("resetElectionTimer()");
+    if (saves) call.effects.push(`save(${show(server.saved)})`);
+    if (applies.length > 0) call.effects.push(`apply(${show(applies).slice(1, -1)})`);
+    for (const { to, body } of sends.slice(0, 8)) {
+      const { from: _, ...fields } = body;
+      call.effects.push(`send("${to}", ${show(fields)})`);
+    }
+    if (reply !== undefined) {
+      const { from: _, type, ...fields } = reply;
+      call.effects.push(`return ${show(fields)}`);
+      call.agrees = type === "RequestVoteReply" ? reply.voteGranted : reply.success;
+    }
+    this.#addBookkeeping(call, server);
+    this.#addVotes(call, server);
+  }
+
+  #addBookkeeping({ bookkeeping, message, term, agrees }: Call, server: Replica): void {
+    const vote = show(server.memory["votedFor"]);
+    const hasVoted = agrees && message?.type === "RequestVote";
+    if (vote !== this.#before.get("votedFor") && term === server.term && !hasVoted) bookkeeping.votedFor = vote;
+    if (message?.type !== "AppendEntriesReply") return;
+    for (const [i, field] of progressFields.entries()) {
+      const value = progressOf(server, field, message.from);
+      if (value !== this.#progressBefore[i]) bookkeeping[field] = value;
+    }
+  }
+
+  /** The ring shows a server's vote, and the votes that have reached a candidate, however the code counts them. */
+  #addVotes({ at, server, message }: Call, { term, role, log, memory }: Replica): void {
+    const { votedFor } = memory;
+    const vote = typeof votedFor === "string" && /^S\d$/.test(votedFor) ? { votedFor } : undefined;
+    if (vote && (this.#before.get("votedFor") !== show(votedFor) || this.#before.get("currentTerm") !== show(term)))
+      this.add(at, { kind: "vote", server, for: vote.votedFor, term, granted: true });
+    this.add(at, { kind: "persisted", server, hardState: { currentTerm: term, ...vote }, lastIndex: log.length });
+    if (role !== "candidate") return;
+    const earlier = this.#voters.get(`${server} ${term}`) ?? (votedFor === server ? [server] : []);
+    const votes = [...new Set([...earlier, ...(message?.voteGranted && message.term === term ? [message.from] : [])])];
+    this.#voters.set(`${server} ${term}`, votes);
+    this.add(at, { kind: "tally", server, peer: votes[votes.length - 1] ?? server, granted: true, votes });
+  }
+
+  timerSet(replica: Replica, at: Micros): void {
+    const { name: server, role, deadline } = replica;
+    const [old, timer] = [this.#timers.get(replica), role === "leader" ? "heartbeat" : "election"];
+    if (old !== undefined) outlast(old, at);
+    if (old && old.timer !== timer) this.#events.push({ at, kind: "timerStopped", server, timer: old.timer });
+    const event: Timer = { at, kind: "timerSet", server, timer, deadline };
+    this.#timers.set(replica, event);
+    this.#events.push(event);
+  }
+
+  /** A script decides when a timer runs out, so the picture learns its deadline in hindsight. */
+  timerEnds(replica: Replica, at: Micros): void {
+    const timer = this.#timers.get(replica);
+    if (timer !== undefined) timer.deadline = at;
+  }
+
+  departure(envelope: Envelope, isTimed: boolean): void {
+    this.#flights.set(envelope, { isTimed, arrivals: [] });
+  }
+
+  arrival(envelope: Envelope, at: Micros, lost?: string): void {
+    this.#flights.get(envelope)?.arrivals.push({ at, lost });
+    this.#arriving = lost === undefined ? envelope : undefined;
+  }
+
+  /** Returns all events up to a time. A message that the script never delivered is drawn as lost. */
+  events(end: Micros): Event[] {
+    for (const timer of this.#timers.values()) outlast(timer, end);
+    const events = [...this.#events];
+    for (const [envelope, { isTimed, arrivals }] of this.#flights) {
+      const { sent, due } = envelope;
+      const isPending = isTimed || sent + latency / 2 > end;
+      const fallback = isPending ? { at: Math.max(due, end + 1) } : { at: sent + latency / 2, lost: "loss" };
+      for (const [i, { at, lost }] of (arrivals.length > 0 ? arrivals : [fallback]).entries()) {
+        const message = { ...wireMessage(envelope), id: envelope.id + i * copyStride };
+        const passage = { at, message: message.id, type: message.type, from: message.from, to: message.to };
+        const fate = lost === "loss" || lost === "cut" ? { dies: at } : { arrives: lost ? Math.max(at, due) : at };
+        events.push({ at: sent, kind: "sent", message, ...fate });
+        if (at <= end)
+          events.push(lost ? { kind: "lost", reason: lost, ...passage } : { kind: "delivered", ...passage });
+      }
+    }
+    return events.sort((a, b) => a.at - b.at).map((event, i) => ({ ...event, seq: i + 1 }) as Event);
+  }
+}
+
+/** Stretches a timer that a script kept from running out. */
+function outlast(timer: Timer, at: Micros): void {
+  if (timer.deadline < at - latency / 2) timer.deadline = at + 5 * latency;
+}
+
+const progressFields = ["nextIndex", "matchIndex"] as const;
+
+function progressOf({ memory }: Replica, field: string, peer = ""): string {
+  const all = memory[field];
+  return show(all instanceof Map ? all.get(peer) : (all as Record<string, unknown> | undefined)?.[peer]);
+}
+
+function printed({ memory }: Replica): Map<string, string> {
+  return new Map(Object.entries(memory).map(([name, value]) => [name, show(value)]));
+}
+
+function wireMessage({ id, to, body, request }: Envelope): Message {
+  const { type, from, term, voteGranted = false, success = false } = body;
+  const message = { id, type, from, to, term };
+  if (type === "RequestVote") return message;
+  if (type === "RequestVoteReply") return { ...message, voteGranted };
+  const { prevLogIndex = 0, entries = [] } = request ?? body;
+  if (type === "AppendEntriesReply") return { ...message, success, matchIndex: prevLogIndex + entries.length };
+  return { ...message, prevLogIndex, entries: entries.map((entry, i) => wireEntry(entry, prevLogIndex + i + 1)) };
+}

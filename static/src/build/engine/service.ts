@@ -1,0 +1,48 @@
+// What the page can ask of the worker. Every request gets one answer, and a long check takes several requests.
+
+import type { Handler } from "./api";
+import { type Counterexample, check, type Pass } from "./check";
+import { Failure, type Problem } from "./failure";
+import type { Plan } from "./plan";
+import { Program } from "./program";
+import { type Action, type Replay, replay } from "./replay";
+
+export type Request =
+  | { readonly do: "check"; readonly source: string; readonly stage: number; readonly last: Plan | undefined }
+  | { readonly do: "continue" }
+  | { readonly do: "replay"; readonly source: string; readonly plan: Plan; readonly actions: readonly Action[] };
+
+/** An empty answer means that the check isn't finished. A problem without a plan kept the code from running. */
+export type Answer = Partial<Counterexample & { readonly pass: Pass; readonly run: Replay }>;
+
+/** The work that is done for one request, in statements. */
+const slice = 500_000;
+
+export class Service {
+  onCall: ((handler: Handler) => void) | undefined;
+  #check: { readonly program: Program; readonly steps: ReturnType<typeof check> } | undefined;
+
+  answer(request: Request): Answer {
+    try {
+      if (request.do === "continue") return this.#continue();
+      const program = new Program(request.source);
+      program.onCall = this.onCall;
+      if (request.do === "replay") return { run: replay(program, request.plan, request.actions) };
+      this.#check = { program, steps: check(program, request.stage, request.last) };
+      return this.#continue();
+    } catch (thrown) {
+      const other: Problem = { kind: "error", code: "crash", fields: { message: String(thrown) } };
+      return { problem: thrown instanceof Failure ? thrown.problem : other };
+    }
+  }
+
+  #continue(): Answer {
+    if (this.#check === undefined) throw new Error("no check is running");
+    const { program, steps } = this.#check;
+    for (const end = program.work + slice; program.work < end; ) {
+      const { done, value } = steps.next();
+      if (done) return "plan" in value ? value : { pass: value };
+    }
+    return {};
+  }
+}
