@@ -22,7 +22,7 @@ package static
 
 // Classic scripts: those that block the first paint, workers, and code that runs outside our pages.
 //go:generate bundle --format=iife src/theme.ts src/assignment.ts src/recording.ts src/recording-loader.ts
-//go:generate bundle --format=iife src/trace-worker.ts src/trace-check.ts src/logs-worker.ts src/logs-check.ts
+//go:generate bundle --format=iife src/trace-worker.ts src/trace-check.ts src/logs-worker.ts src/logs-check.ts src/build-worker.ts
 //go:generate bundle --format=iife embed=src/embed/element.ts still=src/embed/still.ts
 //go:generate bundle --format=iife site=src/site/loader.ts site-worker=src/site/worker.ts scorm=src/site/launch.ts
 
@@ -30,7 +30,7 @@ package static
 //go:generate bundle css/app.css css/deferred.css css/player.css css/class.css css/large.css css/older.css css/footer.css
 //go:generate bundle css/lessons.css css/systems.css css/assignment.css css/experiment.css css/experiment-pages.css css/cluster.css
 //go:generate bundle css/embed.css css/share.css css/repeat.css css/trace.css css/server-logs.css css/beside.css css/example.css
-//go:generate bundle css/teaching.css css/practice.css css/recording.css css/lesson-figure.css
+//go:generate bundle css/teaching.css css/practice.css css/recording.css css/lesson-figure.css css/build.css
 //go:generate bundle css/site.css css/scorm.css css/certificate.css
 
 //go:generate cp src/example.js .tests/dist/example.js

@@ -47,6 +47,7 @@ var cheapRoutes = []string{
 	"GET /m/{name}",
 	"GET /oembed",
 	"GET /code/{rule}",
+	"GET /build",
 	"GET /trace",
 	"GET /trace/{key}",
 	"GET /trace/{key}/source",

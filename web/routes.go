@@ -150,6 +150,7 @@ func (h *handlers) coreRoutes(r router) {
 	r.Get("/example", h.embeds.Example)
 
 	// Traces
+	r.Get("/build", h.pages.Build)
 	r.Get("/trace", h.traces.Viewer)
 	r.Get("/trace/{key}", h.traces.Show)
 	r.ws.Get("/trace/{key}/source", h.traces.Data)

@@ -30,6 +30,12 @@ test("Firefox draws a cluster whose servers can be read, and sees it elect a lea
   });
 });
 
+test("Firefox runs a learner's code", async () => {
+  await opened(`${program.url}/build?lang=en`, async (page) => {
+    await page.waitForSelector("pg-build-run .call ::-p-text(onElectionTimeout)");
+  });
+});
+
 test("a lesson begins in Firefox by its form", async () => {
   await opened(`${program.url}/lessons/election?lang=en#text`, async (page) => {
     await Promise.all([page.waitForNavigation(), page.click('form[action$="/lessons/election"] button')]);

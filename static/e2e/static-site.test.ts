@@ -5,7 +5,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Frame, Locator, Page } from "playwright-core";
+import { ours } from "../src/build/fixtures";
 import { noViolations } from "./support/axe";
+import { paste } from "./support/build";
 import { words } from "./support/catalogue";
 import { launch } from "./support/chromium";
 import { coursePage } from "./support/course-page";
@@ -59,6 +61,14 @@ test("static exports", async (t) => {
       }),
   );
 
+  await t.test("a learner's code is checked", () =>
+    visiting(browser, {}, async (page) => {
+      await page.goto(`${site}/lessons/`);
+      await page.getByRole("link", { name: words("build.title") }).click();
+      assert.match(await paste(page, ours(1)), /passes stage 1/);
+    }),
+  );
+
   await t.test("a teacher's own lesson plays to its end in Firefox", async () => {
     const firefox = await launchFirefox();
     try {
@@ -100,7 +110,10 @@ test("static exports", async (t) => {
       await page.getByRole("button", { name: words("ui.whyNot.replay"), exact: true }).click();
       await page.locator('pg-why .replay[data-status="shown"]').waitFor();
       await page.locator('pg-ring [data-role="leader"][data-status="up"]').first().waitFor();
-      await page.locator("pg-why").getByRole("button", { name: words("ui.whyNot.replay.back") }).click();
+      await page
+        .locator("pg-why")
+        .getByRole("button", { name: words("ui.whyNot.replay.back") })
+        .click();
       await page.locator("pg-why .replay:not([data-status])").waitFor();
       await page.keyboard.press("Escape");
 

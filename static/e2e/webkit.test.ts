@@ -6,7 +6,7 @@ import { inWebKit } from "./support/webkit";
 
 const skip = process.platform !== "linux" && "WebKitGTK runs only on Linux";
 
-test("WebKit draws a cluster, and shows a new leader after a crash", { skip }, async (t) => {
+test("WebKit draws a cluster, shows a new leader after a crash, and runs a learner's code", { skip }, async (t) => {
   const program = await Playground.start();
   t.after(() => program.stop());
   const { session } = await program.led();
@@ -23,5 +23,7 @@ test("WebKit draws a cluster, and shows a new leader after a crash", { skip }, a
     await find('pg-ring [data-status="crashed"]');
     await find('pg-ring [data-role="leader"][data-status="up"]');
     assert.deepEqual(await driver.executeScript("return errors"), []);
+    await driver.get(`${program.url}/build`);
+    await find("pg-build-run .call");
   });
 });

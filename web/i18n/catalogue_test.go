@@ -185,6 +185,7 @@ func TestKeysMatchSources(t *testing.T) {
 			if _, ok := printers[English].texts[name]; !ok {
 				t.Errorf("%q is a plain text of no event", key)
 			}
+		case "build": // built from stages and failures: see static/src/build/story.test.ts
 		case "command": // built from the commands in lessons: see static/src/words/command-label.test.ts
 		case "exercise": // built from kinds and cases: see internal/practice
 		case "experiment": // built from the experiments: see internal/experiment/report

@@ -79,7 +79,7 @@ func (s *Site) unknown(name string) error {
 
 // Whole returns the files of the whole playground.
 func (s *Site) Whole(ctx context.Context, b *bundle.Bundle) (Files, error) {
-	pages := []string{"/", "/lessons", "/teaching", "/glossary", "/systems", "/trace", "/open", "/embed", "/licences"}
+	pages := []string{"/", "/lessons", "/teaching", "/glossary", "/systems", "/build", "/trace", "/open", "/embed", "/licences"}
 	pages = append(pages, practice.Paths()...)
 	pages = append(pages, "/experiments")
 	for _, e := range experiment.All() {

@@ -188,7 +188,7 @@ func (h *Handlers) register(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	h.Log.Info("registered with a course platform", "issuer", issuer)
-	allow(w, "script-src", closeScript.source())
+	httpx.Allow(w, "script-src", closeScript.source())
 	return h.Site.Render(w, r, http.StatusOK, registeredPage(httpx.Printer(r)))
 }
 
@@ -214,7 +214,7 @@ func (h *Handlers) setup(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	allow(w, "script-src", submitScript.source())
-	allow(w, "form-action", setup.Origins...)
+	httpx.Allow(w, "script-src", submitScript.source())
+	httpx.Allow(w, "form-action", setup.Origins...)
 	return h.Site.Render(w, r, http.StatusOK, returnPage(httpx.Printer(r), setup.ReturnURL, message))
 }

@@ -1,12 +1,9 @@
 package lti
 
 import (
-	"crypto/sha256"
-	"encoding/base64"
-	"net/http"
-	"strings"
-
 	"github.com/a-h/templ"
+
+	"raftplayground/internal/web/httpx"
 )
 
 // script is a line of JavaScript that a page allows by its hash.
@@ -18,15 +15,6 @@ const (
 	closeScript script = `(opener||parent).postMessage({subject:"org.imsglobal.lti.close"},"*")`
 )
 
-func (s script) source() string {
-	sum := sha256.Sum256([]byte(s))
-	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
-}
+func (s script) source() string { return httpx.ScriptHash(string(s)) }
 
 func (s script) element() templ.Component { return templ.Raw("<script>" + string(s) + "</script>") }
-
-// allow adds sources to a directive of this response's Content-Security-Policy.
-func allow(w http.ResponseWriter, directive string, sources ...string) {
-	const header = "Content-Security-Policy"
-	w.Header().Set(header, strings.Replace(w.Header().Get(header), directive, directive+" "+strings.Join(sources, " "), 1))
-}

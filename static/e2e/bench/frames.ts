@@ -8,6 +8,7 @@
 import type { CDPSession, Page } from "playwright-core";
 import { launch } from "../support/chromium";
 import { Playground, type Session } from "../support/playground";
+import { timeBuild } from "./build";
 import { timeLesson } from "./lesson";
 import { openLongTrace } from "./trace";
 
@@ -32,7 +33,7 @@ const browser = await launch();
 try {
   const only = process.env["ONLY"] ?? "";
   console.log(`Chromium ${browser.version()}, 1440 x 900; milliseconds of the processor's time a frame`);
-  for (const [name, part] of Object.entries({ first, crowd, scrub, trace, lesson })) {
+  for (const [name, part] of Object.entries({ first, crowd, scrub, trace, lesson, build })) {
     if (only !== "" && only !== name) continue;
     for (program of other ? [other, own, own, other, other, own] : [own]) {
       if (other) console.log(program === own ? "THIS BUILD" : "BASELINE");
@@ -43,6 +44,10 @@ try {
   await browser.close();
   await own.stop();
   await other?.stop();
+}
+
+function build(): Promise<void> {
+  return timeBuild(browser, program.url);
 }
 
 async function lesson(): Promise<void> {

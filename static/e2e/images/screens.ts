@@ -1,6 +1,8 @@
 // The main screens, for the manual.
 
 import type { Page } from "playwright-core";
+import { mistakes } from "../../src/build/fixtures";
+import { openStage, paste } from "../support/build";
 import { Learner } from "../support/learner";
 import type { State } from "../support/stream";
 import { open, reach, type Studio, save } from "./studio";
@@ -25,6 +27,17 @@ export async function saveScreens(studio: Studio): Promise<void> {
     await shoot(name, page);
     await page.close();
   }
+
+  const build = await open(studio, `${studio.program.url}/build`, {
+    reducedMotion: "reduce",
+    viewport: { width: 1440, height: 860 },
+  });
+  await openStage(build, 7);
+  await paste(build, mistakes["commits old entries (Figure 8)"]);
+  await build.locator(".story button", { hasText: "committed" }).first().click();
+  await build.locator(".cm-line.ran", { hasText: "commit(server, index);" }).waitFor();
+  await shoot("build", build);
+  await build.close();
 
   const lesson = await open(studio, `${studio.program.url}/lessons/one-leader`);
   await new Learner(lesson).playUntil(({ step, kind }) => step === "crash" && kind === "predict");

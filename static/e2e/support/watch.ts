@@ -59,7 +59,7 @@ export class Watch {
 
   #requested(url: string): void {
     const { host, protocol, pathname } = new URL(url);
-    if (host !== this.#host && protocol !== "data:") {
+    if (host !== this.#host && protocol !== "data:" && protocol !== "blob:") {
       this.#note(`request to another host: ${url}`);
     }
     if (host === this.#program.host && !`${pathname}/`.startsWith(this.#program.pathname.replace(/\/?$/, "/"))) {

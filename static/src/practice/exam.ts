@@ -179,7 +179,8 @@ export class Exam {
     const onward = isPassed
       ? [
           certifies ? link(pageURL("/progress"), t("ui.practice.exam.certificates"), "main") : nothing,
-          link(`${pageURL("/lessons")}#further`, t("ui.practice.exam.further"), certifies ? "" : "main"),
+          link(pageURL("/build"), t("ui.practice.exam.build"), certifies ? "" : "main"),
+          link(`${pageURL("/lessons")}#further`, t("ui.practice.exam.further")),
         ]
       : link(practice, t("ui.practice.exam.practice"), "main");
     return html`<section class="result frame" data-long>${framed(

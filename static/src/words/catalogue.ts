@@ -4,6 +4,7 @@
 import enActs from "../../../web/i18n/locales/en/acts.json";
 import enAttach from "../../../web/i18n/locales/en/attach.json";
 import enBudget from "../../../web/i18n/locales/en/budget.json";
+import enBuild from "../../../web/i18n/locales/en/build.json";
 import enClass from "../../../web/i18n/locales/en/class.json";
 import enCluster from "../../../web/i18n/locales/en/cluster.json";
 import enCore from "../../../web/i18n/locales/en/core.json";
@@ -38,6 +39,7 @@ import enWhyPanel from "../../../web/i18n/locales/en/why-panel.json";
 import zhActs from "../../../web/i18n/locales/zh/acts.json";
 import zhAttach from "../../../web/i18n/locales/zh/attach.json";
 import zhBudget from "../../../web/i18n/locales/zh/budget.json";
+import zhBuild from "../../../web/i18n/locales/zh/build.json";
 import zhClass from "../../../web/i18n/locales/zh/class.json";
 import zhCluster from "../../../web/i18n/locales/zh/cluster.json";
 import zhCore from "../../../web/i18n/locales/zh/core.json";
@@ -70,8 +72,8 @@ import zhTrace from "../../../web/i18n/locales/zh/trace.json";
 import zhWhy from "../../../web/i18n/locales/zh/why.json";
 import zhWhyPanel from "../../../web/i18n/locales/zh/why-panel.json";
 
-export const en = { ...enActs, ...enAttach, ...enBudget, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enPractice, ...enPracticePuzzles, ...enPracticeRoleplay, ...enProgress, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enStory, ...enSystems, ...enTrace, ...enWhy, ...enWhyPanel };
-export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhPractice, ...zhPracticePuzzles, ...zhPracticeRoleplay, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhStory, ...zhSystems, ...zhTrace, ...zhWhy, ...zhWhyPanel };
+export const en = { ...enActs, ...enAttach, ...enBudget, ...enBuild, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enPractice, ...enPracticePuzzles, ...enPracticeRoleplay, ...enProgress, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enStory, ...enSystems, ...enTrace, ...enWhy, ...enWhyPanel };
+export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhBuild, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhPractice, ...zhPracticePuzzles, ...zhPracticeRoleplay, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhStory, ...zhSystems, ...zhTrace, ...zhWhy, ...zhWhyPanel };
 
 /** What stands in place of other texts, or beside them, where a cluster runs Multi-Paxos. */
 export const enPaxos = enPaxosOwn;

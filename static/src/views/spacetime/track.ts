@@ -32,7 +32,7 @@ export class Track extends View {
     const first = past.dropped ? past.first : 0;
     // A recording fills the line. A live run leaves room to go on, so that one sees time pass.
     const length = latest(past, present) - first;
-    const last = first + (only?.length === 0 ? Math.ceil((length + 1) / 1000) * 1000 : Math.max(shortest, 1.25 * length));
+    const last = first + (only?.length === 0 || document.body.id === "build" ? Math.ceil((length + 1) / 1000) * 1000 : Math.max(shortest, 1.25 * length));
     const part = (at: Micros): number => (at - first) / (last - first);
     this.#played = part(shown);
     return html`

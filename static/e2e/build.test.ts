@@ -1,0 +1,113 @@
+// Build your own Raft. The checker itself is tested in src/build.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import type { Page } from "playwright-core";
+import { edited, mistakes, ours, verdictOf } from "../src/build/fixtures";
+import { noViolationsInBothThemes } from "./support/axe";
+import { openStage, paste, verdict } from "./support/build";
+import { type Lang, words } from "./support/catalogue";
+import { suite } from "./support/suite";
+
+const test = suite({ quiet: true });
+
+const still = { reducedMotion: "reduce", viewport: { width: 1440, height: 900 } } as const;
+
+const press = (page: Page, key: string, lang?: Lang) =>
+  page.getByRole("button", { name: words(key, {}, lang), exact: true }).click();
+
+const inHandler = (body: string) => `function onElectionTimeout(server) {\n${body}\n}`;
+
+test("a learner passes a stage, inspects a failure, and acts on their cluster", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/lessons`, still);
+  await page.getByRole("link", { name: words("build.title") }).click();
+  assert.match(await verdict(page), /didn't become a candidate/);
+  await page.locator(".cm-content").press("ControlOrMeta+End");
+  await page.keyboard.type("server.res");
+  await page.getByRole("option", { name: /resetElectionTimer/ }).waitFor();
+  assert.match(await paste(page, ours(1)), /passes stage 1/);
+  await page.getByText(`${verdictOf(ours(1), 1).pass?.runs.toLocaleString("en")} random runs`).waitFor();
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  assert.match(await verdict(page), /didn't return a reply/);
+
+  await openStage(page, 7);
+  const logging = edited(
+    "const peer = reply.from;",
+    'const peer = reply.from; console.log("<b>", peer);',
+    mistakes["commits old entries (Figure 8)"],
+  );
+  assert.match(await paste(page, logging), /S1 committed entry 1, but S3 won/);
+  await page.locator(".story button", { hasText: "committed" }).first().click();
+  await page.locator(".call", { hasText: /S1 ran onAppendEntriesReply.*<b> S2.*commitIndex: 0 → 1/s }).waitFor();
+  await page.locator(".cm-line.ran", { hasText: "commit(server, index);" }).waitFor();
+  await noViolationsInBothThemes(page, "with a failure");
+
+  await page.locator('pg-ring [data-server="S1"][data-role="leader"]').click();
+  await page.getByRole("menuitem", { name: words("ui.menu.crash", { server: "S1" }) }).click();
+  await page.locator('pg-ring [data-server="S1"][data-status="crashed"]').waitFor();
+  await page.locator("pg-track input").press("Home");
+  await page.locator('pg-ring [data-server="S1"][data-status="up"][data-term="0"]').waitFor();
+});
+
+test("code can't hang the page, share state, or reach the network or the site's storage", async ({
+  program,
+  visit,
+}) => {
+  const { page, watch } = await visit(`${program.url}/build`, still);
+  await verdict(page);
+  watch.expect(/Content Security Policy/);
+  const reached = await page.workers()[0]?.evaluate(
+    async (url) => {
+      const scope = globalThis as unknown as { importScripts(url: string): void };
+      const tries = [() => fetch(url, { mode: "no-cors" }), () => scope.importScripts(url), () => indexedDB.open("x")];
+      return [origin, ...(await Promise.allSettled(tries.map(async (one) => one()))).map(({ status }) => status)];
+    },
+    `${program.url}${await page.locator("main").getAttribute("data-worker")}`,
+  );
+  assert.deepEqual(reached, ["null", "rejected", "rejected", "rejected"]);
+  assert.match(await paste(page, inHandler("Array.prototype.shared = 1")), /not extensible/);
+  assert.equal(
+    await page
+      .locator(".cm-lintRange-error")
+      .allInnerTexts()
+      .then((all) => all.join("")),
+    "Array.prototype.shared = 1",
+  );
+  assert.match(await paste(page, inHandler('/(a+)+b/.test("a".repeat(99))')), /onElectionTimeout stopped responding/);
+  await page.reload();
+  await page.getByText(words("build.status.held")).waitFor();
+  assert.equal(await page.locator("iframe").count(), 0);
+  assert.match(await paste(page, inHandler("for (;;) {}")), /endless loop/);
+});
+
+test("work survives a second tab, our code and a download (a phone, in Chinese)", async ({ program, visit }) => {
+  const { page, context } = await visit(`${program.url}/build?lang=zh`, {
+    ...still,
+    viewport: { width: 360, height: 640 },
+  });
+  const shows = (tab: Page, text: string) => tab.locator(".cm-content", { hasText: text }).waitFor();
+  await paste(page, "// 第一");
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await shows(other, "第一");
+  await paste(other, "// 第二");
+  await shows(page, "第二");
+  await other.close();
+
+  for (const key of ["drawer.hint", "hint.more", "hint.code", "hint.take", "drawer.file"])
+    await press(page, `build.${key}`, "zh");
+  await shows(page, "candidate");
+  await page.getByRole("button", { name: /恢复.*（1 行）/ }).click();
+  const [download] = await Promise.all([page.waitForEvent("download"), press(page, "build.file.download", "zh")]);
+  assert.equal(await readFile(await download.path(), "utf8"), "// Raft Playground API 1\n// 第二");
+  await paste(page, "// 第三");
+  await page.locator('input[type="file"]').setInputFiles(await download.path());
+  await shows(page, "第二");
+
+  await press(page, "build.tab.picture", "zh");
+  await page.locator('pg-ring [data-server="S5"]').waitFor();
+  assert.equal(await page.locator(".cm-content").isVisible(), false);
+  assert.ok(await page.evaluate(() => document.body.scrollWidth <= innerWidth));
+});

@@ -1,0 +1,82 @@
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import test from "node:test";
+
+import { Program } from "./engine/program";
+import { playScenario, sizeOf } from "./engine/scenario";
+import { hasReached, scenariosOf, stages } from "./engine/stages";
+import { World } from "./engine/world";
+import { edited, mistakes, oneEntry, ours, verdictOf } from "./fixtures";
+
+for (let stage = 1; stage <= stages.length; stage++) {
+  test(`stage ${stage} fails the code of the stage before, and passes its own and the final code`, () => {
+    assert.ok(verdictOf(ours(stage - 1), stage).problem);
+    assert.ok(verdictOf("", stage).problem);
+    assert.equal(verdictOf(ours(stage), stage).problem, undefined);
+    assert.equal(verdictOf(ours(), stage, 0.1).problem, undefined);
+  });
+
+  test(`our code plays every scenario of stage ${stage} to its end`, () => {
+    for (const name of scenariosOf(stage)) {
+      const world = new World(new Program(ours(stage)), sizeOf(name), 0);
+      world.start();
+      assert.doesNotThrow(() => playScenario(name, world, hasReached(stage, "commit")), name);
+    }
+  });
+}
+
+for (const [name, source] of Object.entries(mistakes)) {
+  test(`a Raft that ${name} fails, and always in the same way`, () => {
+    const verdict = verdictOf(source);
+    assert.ok(verdict.problem);
+    assert.deepEqual(verdictOf(source), verdict);
+  });
+}
+
+test("Figure 8 ends with a leader that lacks a committed entry", () => {
+  assert.equal(verdictOf(mistakes["commits old entries (Figure 8)"]).problem?.code, "leaderLacks");
+});
+
+test("a failure of the search is shrunk, and is tried first after an edit", () => {
+  const source = edited("Math.max(server.matchIndex[peer] + 1, request.prevLogIndex)", "server.nextIndex[peer] - 1");
+  const { plan } = verdictOf(source);
+  assert.ok(plan && plan.moves.length > 0 && plan.moves.length <= 16, JSON.stringify(plan));
+  assert.equal(verdictOf(source, 8, 0).problem, undefined);
+  assert.deepEqual(verdictOf(source, 8, 0, plan).plan, plan);
+  assert.equal(verdictOf(ours(), 8, 0, plan).problem, undefined);
+});
+
+const variants = {
+  "appends a no-op": edited(
+    '= "leader";',
+    '= "leader"; server.log.push({ term: server.currentTerm }); persist(server);',
+  ),
+  "ignores stale requests": edited(
+    "if (request.term < term) return { term, success: false }",
+    "if (request.term < term) return",
+  ),
+  "resets its timer on any higher term": edited(
+    "server.votedFor = null;",
+    "server.votedFor = null; server.resetElectionTimer();",
+  ),
+  "backs up to the start and sends single entries": oneEntry,
+  "commits old entries that all servers have": edited("if (copies >", "if (copies === server.clusterSize || copies >"),
+  "keeps its votes in a top-level variable": `let votes;${ours().replaceAll("server.votes", "votes")}`,
+};
+
+for (const [name, source] of Object.entries(variants)) {
+  test(`a Raft that ${name} passes`, () => assert.equal(verdictOf(source, 8, 0.3).problem, undefined));
+}
+
+// Language models wrote these from the page alone. Each line is one version, with the verdict that it should get.
+const folder = "src/build/testdata";
+for (const file of readdirSync(folder)) {
+  test(`every version of the solution ${file} keeps its verdict`, () => {
+    const lines = readFileSync(`${folder}/${file}`, "utf8").trim().split("\n");
+    for (const [i, line] of lines.entries()) {
+      const { stage, passes, code } = JSON.parse(line);
+      const { problem } = verdictOf(code, stage, passes && i < lines.length - 1 ? 0.03 : 1);
+      assert.equal(problem === undefined, passes, `line ${i + 1}: ${JSON.stringify(problem)}`);
+    }
+  });
+}

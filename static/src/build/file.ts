@@ -1,0 +1,21 @@
+// The learner's code as a file.
+
+import { saveBlob } from "../browser/download";
+import { Encoding } from "../trace/parse/encoding";
+import { apiHeader, apiVersion, limits } from "./engine/api";
+
+export function download(code: string): void {
+  const header = apiHeader.test(code) ? "" : `// Raft Playground API ${apiVersion}\n`;
+  saveBlob(new Blob([header, code], { type: "text/javascript" }), "raft.js");
+}
+
+/** Returns undefined if the file is empty, too large or not text. */
+export async function readCode(file: Blob): Promise<string | undefined> {
+  if (file.size > 4 * limits.characters) return undefined;
+  const bytes = new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)));
+  let code = new Encoding().text(bytes, true);
+  // Editors on Windows still save in the system's code page.
+  for (const legacy of ["gb18030", "windows-1252"])
+    if (code.includes("\uFFFD")) code = new TextDecoder(legacy).decode(bytes);
+  return code.trim() === "" || code.includes("\0") || code.length > limits.characters ? undefined : code;
+}

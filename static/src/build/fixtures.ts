@@ -1,0 +1,56 @@
+// For tests and benchmarks: our solution with classic mistakes in it.
+
+import { en } from "../words/catalogue";
+import { translator } from "../words/i18n";
+import { check } from "./engine/check";
+import type { Plan } from "./engine/plan";
+import { Program } from "./engine/program";
+import type { Answer } from "./engine/service";
+import { solution } from "./solution";
+
+export function ours(stage = 8): string {
+  return solution(stage, translator(en, "en"));
+}
+
+export function edited(right: string, wrong: string, source = ours()): string {
+  if (!source.includes(right)) throw new Error(`the solution has no ${right}`);
+  return source.replace(right, wrong);
+}
+
+export function verdictOf(source: string, stage = 8, effort = 1, last?: Plan): Answer {
+  const steps = check(new Program(source), stage, last, effort);
+  for (;;) {
+    const { done, value } = steps.next();
+    if (done) return "plan" in value ? value : { pass: value };
+  }
+}
+
+/** A correct leader whose requests can end before a follower's stale entries. */
+export const oneEntry = edited(
+  "slice(prevLogIndex + 1)",
+  "slice(prevLogIndex + 1, prevLogIndex + 2)",
+  edited("+ 1, request.prevLogIndex)", "+ 1, 1)"),
+);
+
+export const mistakes = {
+  "votes twice": edited("server.votedFor === null ||", "true ||"),
+  "doesn't save its vote": edited("save({ currentTerm, votedFor,", "save({ currentTerm,"),
+  "doesn't record its own vote": edited("server.votedFor = server.id", "server.votedFor = null"),
+  "clears its vote on a heartbeat": edited("let index =", "server.votedFor = null; let index ="),
+  "counts old votes": edited('"candidate" || request.term !== server.currentTerm', '"candidate"'),
+  "counts a vote twice": edited("votes.add(reply.from)", "votes.add({})"),
+  "doesn't compare logs": edited("isUpToDate(server, request) &&", ""),
+  "prefers the longer log": edited("if (request.lastLogTerm !== lastTerm)", "if (false)"),
+  "accepts an old leader": edited("if (request.term < term)", "if (false)"),
+  "ignores prevLogTerm": edited("server.log[index]?.term !== request.prevLogTerm", "!server.log[index]"),
+  "always truncates": edited("for (const entry", "server.log.length = index + 1; for (const entry"),
+  "commits unchecked entries": edited(
+    "request.leaderCommit, index",
+    "request.leaderCommit, lastIndex(server)",
+    oneEntry,
+  ),
+  "takes matchIndex from its own log": edited("request.prevLogIndex + request.entries.length", "lastIndex(server)"),
+  "believes old replies": edited('"leader" || request.term !== server.currentTerm', '"leader"'),
+  "commits old entries (Figure 8)": edited(" && server.log[index].term === server.currentTerm", ""),
+  "doesn't reset matchIndex": edited("matchIndex[peer] = 0", "matchIndex[peer] ??= 0"),
+};

@@ -1,0 +1,100 @@
+// Shows a run of the learner's code in the playground's picture, and branches it when the learner acts on the cluster.
+
+import { raise } from "../commands/intent";
+import { PlaybackLine } from "../exported-figure/playback-line";
+import { playback } from "../exported-figure/run";
+import type { Command, Micros } from "../wire/protocol";
+import type { Translator } from "../words/i18n";
+import type { Problem } from "./engine/failure";
+import { initialState, latency } from "./engine/initial-state";
+import type { Plan } from "./engine/plan";
+import type { Action, Replay } from "./engine/replay";
+import type { Answer, Request } from "./engine/service";
+
+/** The playground's commands that work on this cluster. */
+export const gestures = [
+  "timeout",
+  "beat",
+  "crash",
+  "restart",
+  "write",
+  "cut",
+  "heal",
+  "partition",
+  "healAll",
+  "drop",
+  "delay",
+];
+
+export type Script = { readonly source: string; readonly plan: Plan; readonly actions: readonly Action[] };
+export type Shown = Script & { readonly run: Replay };
+
+/** Each action replays the run from its start, so its length is limited. */
+const longestRun: Micros = 20_000_000;
+
+/** A failure plays its last steps in about this many seconds. */
+const [shownSteps, shownSeconds] = [16, 6];
+
+export class Player {
+  readonly line: PlaybackLine;
+  shown: Shown | undefined;
+  readonly #ask: (request: Request & { readonly source: string }) => Promise<Answer>;
+  readonly #words: Translator;
+  readonly #onChange: (problem: Problem | undefined) => void;
+
+  constructor(
+    ask: (request: Request & { readonly source: string }) => Promise<Answer>,
+    words: Translator,
+    onChange: (problem: Problem | undefined) => void,
+  ) {
+    this.#ask = ask;
+    this.#words = words;
+    this.#onChange = onChange;
+    const idle = playback({ state: initialState(5), seq: 0, end: 0, events: [] });
+    this.line = new PlaybackLine(idle, (command, at) => this.#act(command, Math.floor(at)));
+  }
+
+  /** Starts five servers with no script. */
+  playFreely(source: string, stage: number): Promise<void> {
+    const plan = { stage, size: 5, seed: 2, moves: [], calms: false };
+    return this.show({ source, plan, actions: [{ at: 0, command: { do: "play" } }] });
+  }
+
+  /** A failure that is like the one before opens at its end, so that the picture stays still while the learner types. */
+  async show(script: Script): Promise<void> {
+    const { run, problem } = await this.#ask({ do: "replay", ...script });
+    if (run !== undefined) {
+      const action = script.actions.at(-1);
+      const isNew = run.end !== this.shown?.run.end || run.problem?.code !== this.shown.run.problem?.code;
+      const moves = !matchMedia("(prefers-reduced-motion: reduce)").matches;
+      const speed: Command = { do: "speed", x: (shownSteps * latency) / 1e6 / shownSeconds };
+      const start = Math.max(0, run.end - shownSteps * latency);
+      this.shown = { ...script, run };
+      // An action takes effect a few microseconds after its time.
+      const after = action && Math.min(run.end, action.at + 10);
+      if (after === run.end || (!action && !(isNew && moves))) this.line.show(playback(run), run.end, []);
+      else if (after === undefined) this.line.show(playback(run), start, [speed, { do: "play" }]);
+      else
+        this.line.show(
+          playback(run),
+          after,
+          script.actions.length > 1 ? [{ do: "play" }] : [{ do: "pace" }, { do: "play" }],
+        );
+    }
+    this.#onChange(problem);
+  }
+
+  #act(command: Command, at: Micros): Promise<void> | undefined {
+    if (this.shown === undefined) return undefined;
+    const { source, plan, actions, run } = this.shown;
+    const goesOn = command.do === "play" && at >= run.end && actions.length > 0 && run.problem === undefined;
+    if (!goesOn && !gestures.includes(command.do)) return undefined;
+    const earlier = actions.filter((action) => action.at < at);
+    if (at <= longestRun) return this.show({ source, plan, actions: [...earlier, { at, command }] });
+    // The acknowledgment would dismiss the notice.
+    setTimeout(() =>
+      raise(document.body, { kind: "why", text: this.#words.t("build.play.limit", { n: longestRun / 1e6 }) }),
+    );
+    return Promise.resolve();
+  }
+}

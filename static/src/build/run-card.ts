@@ -1,0 +1,132 @@
+// pg-build-run: the card under the picture. It has the verdict, the run's story, and what the selected step did.
+
+import { html, nothing, type TemplateResult } from "lit-html";
+
+import { type Intent, intentEvent } from "../commands/intent";
+import { nextSteps } from "../commands/next-steps";
+import { request } from "../commands/sequences";
+import { button, card, type Press, storyLines, type Tone } from "../views/card";
+import type { Model } from "../views/model";
+import { last, View } from "../views/view";
+import type { Micros } from "../wire/protocol";
+import type { Translator } from "../words/i18n";
+import { handlers } from "./engine/api";
+import type { Call, Step } from "./engine/recorder";
+import { prose } from "./reference";
+import type { StoryLine } from "./story";
+
+export type Report = {
+  /** The default is the playground's headline, which says who leads. */
+  readonly title?: string;
+  readonly tone?: Tone | undefined;
+  readonly text?: string | undefined;
+  readonly steps: readonly Step[];
+  readonly lines: readonly StoryLine[];
+  /** Whether the learner drives the cluster. The story then grows as time passes. */
+  readonly isPlay: boolean;
+  readonly action?: Press | undefined;
+};
+
+export class RunCard extends View {
+  onCall: (call: Call | undefined) => void = () => {};
+  /** `opens` is true if the learner asked to see the code. */
+  onPick: (call: Call, opens: boolean) => void = () => {};
+  #report: Report | undefined;
+  readonly #calls = last((steps: readonly Step[] = []) => steps.filter((step) => "handler" in step).reverse());
+
+  set report(report: Report) {
+    this.#report = report;
+    this.again();
+  }
+
+  connectedCallback(): void {
+    const intercept = (event: Event): void => {
+      if (this.model && this.#standIn((event as CustomEvent<Intent>).detail, this.model)) event.stopPropagation();
+    };
+    addEventListener(intentEvent, intercept, { capture: true });
+  }
+
+  /** This page has none of the playground's panels, so the selected step takes their place. */
+  #standIn(intent: Intent, { shown, state, words }: Model): boolean {
+    const calls = this.#calls(this.#report?.steps);
+    if (intent.kind === "panel" && intent.server) {
+      this.#pick(calls.find(({ at, server }) => at <= shown && server === intent.server)?.at ?? shown);
+    } else if (intent.kind === "selectMessage") {
+      this.#pick(state.messages.find(({ id }) => id === intent.message)?.sent ?? shown);
+    } else if (intent.kind === "dialog" && intent.dialog === "client") {
+      this.do({ ...request(state), ...(intent.server && { to: intent.server }) });
+    } else if (intent.kind === "dialog" ? !["links", "partition"].includes(intent.dialog) : intent.kind === "panel") {
+      this.raise({ kind: "why", text: words.t("trace.refusal.attached") });
+    } else return false;
+    return true;
+  }
+
+  #callAt(time: Micros): Call | undefined {
+    return this.#calls(this.#report?.steps).find(({ at }) => at <= time);
+  }
+
+  #linesUpTo(time: Micros): readonly StoryLine[] {
+    return this.#report?.lines.filter(({ at }) => at <= time) ?? [];
+  }
+
+  /** While time passes, heartbeats would make the details flicker, so they follow the story. */
+  #selected({ shown, playing }: Model): Call | undefined {
+    return this.#callAt(playing ? (this.#linesUpTo(shown).at(-1)?.at ?? 0) : shown);
+  }
+
+  protected override inputs(model: Model): readonly unknown[] {
+    const { shown, status, looking, story, state } = model;
+    return [this.#selected(model), this.#linesUpTo(shown).length, status, looking, story?.title, state.cuts];
+  }
+
+  protected override view(model: Model): TemplateResult | typeof nothing {
+    if (this.#report === undefined) return nothing;
+    const { title, tone, text, isPlay, action } = this.#report;
+    const [reached, call] = [this.#linesUpTo(model.shown), this.#selected(model)];
+    const lines = (isPlay ? reached : this.#report.lines).map((line) => ({
+      look: line.look,
+      text: html`<button type="button" aria-current=${line === reached.at(-1) ? "step" : nothing}
+        @click=${() => this.#pick(line.at)}>${prose(line.text)}</button>`,
+    }));
+    const moves = (isPlay ? nextSteps(model) : []).map((step) =>
+      button({ label: step.label, press: () => this.carryOut(step), disabled: step.why !== undefined }),
+    );
+    return card({
+      title: prose(title ?? model.story?.title),
+      tone,
+      body: html`${text && html`<p>${prose(text)}</p>`}
+        <div class="columns">${storyLines(lines)}${call && this.#details(call, model.words)}</div>`,
+      footer: (action || isPlay) && [moves, action && button(action, "plain")],
+    });
+  }
+
+  #details(call: Call, { t }: Translator): TemplateResult {
+    const { handler, inputs, effects, logs } = call;
+    const group = (title: string, items: readonly string[]): unknown =>
+      items.length === 0 ? nothing : html`<dt>${title}</dt>${items.map((item) => html`<dd>${item}</dd>`)}`;
+    const named = inputs.map((value, i) => `${handlers[handler][i]} = ${value}`);
+    return html`<div class="call" role="group" aria-label=${t("build.call")} tabindex="0">
+      <button type="button" @click=${() => this.onPick(call, true)}>${prose(t("build.call.title", call))}</button>
+      <dl>
+        ${group("console.log", logs)}${group(t("build.call.inputs"), named)}
+        ${group(t("build.call.effects"), effects.length > 0 ? effects : [t("build.call.nothing")])}
+        ${group(t("build.call.state"), call.state)}
+      </dl>
+    </div>`;
+  }
+
+  #pick(at: Micros): void {
+    this.raise({ kind: "look", at });
+    this.raise({ kind: "go" });
+    const call = this.#callAt(at);
+    if (call !== undefined) this.onPick(call, false);
+  }
+
+  protected override drawn(model: Model): void {
+    this.onCall(this.#selected(model));
+    const [list, item] = [this.querySelector("ol"), this.querySelector("[aria-current]")?.closest("li")];
+    if (!list || !item) return;
+    const lowest = item.offsetTop + item.offsetHeight - list.clientHeight;
+    list.scrollTop = Math.min(item.offsetTop, Math.max(list.scrollTop, lowest));
+  }
+}

@@ -1,0 +1,22 @@
+// Our code for each stage. In solution.txt, a line that ends with @5 appears from stage 5 on, and one with @0-0 only in
+// the starter file. A comment such as {onStart} comes from the catalog.
+
+import type { Translator } from "../words/i18n";
+import template from "./solution.txt";
+
+export type SolutionLine = { readonly text: string; readonly isNew: boolean };
+
+export function solutionLines(stage: number, { first }: Translator): readonly SolutionLine[] {
+  return template.split(/\r?\n/).flatMap((line) => {
+    const [, code = "", from = 0, to = Infinity] = /^(.*?)(?: @(\d)(?:-(\d))?)?$/.exec(line) ?? [];
+    const text = code.replace(/\/\/ \{(\w+)\}/, (_, name: string) => `// ${first([`build.api.${name}`], {})}`);
+    return Number(from) <= stage && stage <= Number(to) ? [{ text, isNew: Number(from) === stage }] : [];
+  });
+}
+
+/** Stage 0 is the starter file. */
+export function solution(stage: number, words: Translator): string {
+  return solutionLines(stage, words)
+    .map(({ text }) => text)
+    .join("\n");
+}

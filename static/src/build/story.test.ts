@@ -1,0 +1,94 @@
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import test from "node:test";
+
+import enLab from "../../../web/i18n/locales/en/lab.json";
+import { reduce } from "../run/reducer";
+import { type Command, checkFrame } from "../wire/protocol";
+import { en, zh } from "../words/catalogue";
+import { translator } from "../words/i18n";
+import { Program } from "./engine/program";
+import { type Replay, replay } from "./engine/replay";
+import { scenariosOf, stages } from "./engine/stages";
+import { mistakes, ours, verdictOf } from "./fixtures";
+import { headline, requirement, story } from "./story";
+
+const english = translator({ ...en, ...enLab }, "en");
+
+const stateAt = (run: Replay, time: number) => run.events.filter(({ at }) => at <= time).reduce(reduce, run.state);
+
+/** The picture is built from events, so it is compared with the variables of the code itself. */
+function assertTrue(run: Replay): void {
+  assert.equal(checkFrame({ kind: "events", epoch: "", seq: 1, now: run.end, events: run.events }).kind, "events");
+  for (const { at, text } of story(run.steps, run.problem, english)) {
+    const call = run.steps.find((step) => step.at === at);
+    if (!call || "note" in call || (run.problem?.kind === "error" && call === run.steps.at(-1))) continue;
+    const shown = stateAt(run, at).servers.find(({ server }) => server === call.server);
+    const has = (field: string) => assert.ok(call.state.includes(field), `${text} ${field}`);
+    has(`role: "${shown?.role}"`);
+    has(`currentTerm: ${shown?.currentTerm}`);
+    for (const [, role, term] of text.matchAll(/became \w+ (\w+) \w+ term (\d+)/g))
+      assert.deepEqual([role, Number(term)], [shown?.role, shown?.currentTerm], text);
+    for (const [, index] of text.matchAll(/committed up to index (\d+)/g)) has(`commitIndex: ${index}`);
+    for (const [, field, peer, value] of text.matchAll(/set (\w+)\[(S\d)\] to (-?\w+)/g))
+      assert.match(call.state.join("\n"), new RegExp(`^${field}: .*${peer}: ${value}\\b`, "m"), text);
+    if (/voted for/.test(text)) assert.match(call.effects.join(), /return .*voteGranted: true/, text);
+    if (/rejected the/.test(text)) assert.match(call.effects.join(), /return .*: false/, text);
+  }
+  for (const words of [english, translator(zh, "zh")]) {
+    const texts = story(run.steps, run.problem, words).map(({ text }) => text);
+    if (run.problem) texts.push(headline(run.problem, words));
+    assert.doesNotMatch(texts.join("\n"), /\{[a-z][\w:]*\}|\b(story|rule|stall|error|note)\.\w/);
+  }
+}
+
+test("each failure replays as it was found, and its story is true", () => {
+  const written = readdirSync("src/build/testdata")
+    .flatMap((file) => readFileSync(`src/build/testdata/${file}`, "utf8").trim().split("\n"))
+    .map((line) => JSON.parse(line));
+  const failing = [
+    ...written.filter(({ passes }) => !passes),
+    ...Object.values(mistakes).map((code) => ({ code, stage: 8 })),
+    ...stages.map((_, i) => ({ code: ours(i), stage: i + 1 })),
+  ];
+  for (const { code, stage } of failing) {
+    const { plan, problem } = verdictOf(code, stage);
+    const run = replay(new Program(code), plan ?? assert.fail(code));
+    assert.deepEqual(run.problem, problem);
+    assertTrue(run);
+  }
+});
+
+test("a write to a leader that is cut off is overwritten, and an action leaves the past as it was", () => {
+  const commands: Command[] = [
+    { do: "timeout", server: "S1" },
+    { do: "partition", groups: [["S1"], ["S2", "S3", "S4", "S5"]] },
+    { do: "write", key: "x", value: "1", to: "S1" },
+    { do: "write", key: "x", value: "1" },
+    { do: "healAll" },
+    { do: "crash", server: "S1" },
+    { do: "restart", server: "S1" },
+  ];
+  const actions = commands.map((command, i) => ({ at: i * 600_000, command }));
+  const plan = { stage: 8, size: 5, seed: 2, moves: [], calms: false };
+  const run = replay(new Program(ours()), plan, actions);
+  const logsAt = (time: number) =>
+    stateAt(run, time).servers.map(({ log }) => log.map(({ data }) => data?.value).join());
+  assert.deepEqual(logsAt(2_300_000), ["a", "b", "b", "b", "b"]);
+  assert.deepEqual(logsAt(run.end), ["b", "b", "b", "b", "b"]);
+  assertTrue(run);
+  const shorter = replay(new Program(ours()), plan, actions.slice(0, 4));
+  assert.deepEqual(stateAt(shorter, 2_300_000), stateAt(run, 2_300_000));
+});
+
+test("every stage has its texts and its lesson, and every scenario its rule", () => {
+  const lessons = ["course", "rules"].flatMap((folder) => readdirSync(`../lesson/${folder}`));
+  for (const { name, lesson } of stages) {
+    for (const part of ["title", "task", "hint1", "hint2"]) assert.ok(`build.stage.${name}.${part}` in en);
+    assert.ok(
+      lessons.some((folder) => folder.replace(/^\d+-/, "") === lesson),
+      lesson,
+    );
+  }
+  for (const name of scenariosOf(stages.length)) assert.match(requirement(name, english) ?? "", /§|Figure/, name);
+});

@@ -1,0 +1,255 @@
+// The page's controller: it saves each edit, checks the code, and hands the result to the two cards and the picture.
+
+import type { Translator } from "../words/i18n";
+import { Editor } from "./editor";
+import { limits } from "./engine/api";
+import type { Problem } from "./engine/failure";
+import type { Plan } from "./engine/plan";
+import type { Answer, Request } from "./engine/service";
+import { stages } from "./engine/stages";
+import { download, readCode } from "./file";
+import { Player } from "./player";
+import type { Report, RunCard } from "./run-card";
+import { Sandbox } from "./sandbox";
+import { Saved, workKey } from "./saved";
+import { solution } from "./solution";
+import { headline, requirement, story } from "./story";
+import { type Status, TaskCard } from "./task-card";
+
+/** A check starts this long after the last keystroke. */
+const pauseMs = 400;
+
+export class Workshop {
+  readonly player: Player;
+  readonly #words: Translator;
+  readonly #saved = new Saved();
+  readonly #sandbox: Sandbox;
+  readonly #editor: Editor;
+  readonly #taskCard: TaskCard;
+  readonly #runCard: RunCard;
+  #stage: number;
+  #passed: readonly number[];
+  #verdict: Answer = {};
+  #lastFailure: Plan | undefined;
+  /** Code is held if it may have killed the tab, and stale if another tab wrote it. */
+  #state: "checking" | "done" | "held" | "stale" = "checking";
+  #notice: string | undefined;
+  #isSaved = true;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #running: { readonly source: string } | undefined;
+
+  constructor(main: HTMLElement, words: Translator) {
+    const work = this.#saved.load();
+    this.#words = words;
+    this.#stage = work && stages[work.stage - 1] ? work.stage : 1;
+    this.#passed = work?.passed ?? [];
+    this.#sandbox = new Sandbox(main.dataset["frame"] ?? "", main.dataset["worker"] ?? "");
+    this.#editor = new Editor(work?.code ?? solution(0, words), words, () => this.#changed(pauseMs));
+    this.player = new Player(
+      (request) => this.#ask(request),
+      words,
+      (problem) => this.#report(problem),
+    );
+    this.#taskCard = new TaskCard(main.querySelector("#task") as HTMLElement, this.#editor.element, words, {
+      go: (stage) => this.#go(stage),
+      takeOurs: () => this.#replace(solution(this.#stage, words)),
+      download: () => download(this.#editor.code),
+      open: (file) => void this.#open(file),
+      restore: (code) => this.#replace(code),
+      versions: () => this.#saved.versions(),
+    });
+    this.#runCard = main.querySelector("pg-build-run") as RunCard;
+    this.#runCard.onCall = (call) =>
+      this.#editor.showRan(call && this.player.shown?.source === this.#editor.code ? call.lines : []);
+    this.#runCard.onPick = ({ handler }, opens) => this.#reveal(this.#editor.lineOf(handler), opens);
+    this.#listen();
+    this.#resume();
+  }
+
+  #listen(): void {
+    addEventListener("storage", ({ key }) => key === workKey && this.#follow());
+    addEventListener("pageshow", ({ persisted }) => persisted && this.#isSaved && location.reload());
+    addEventListener("focus", () => this.#state === "stale" && this.#resume());
+    addEventListener("pagehide", () => this.#running && this.#saved.markRunning(this.#running.source, false));
+    addEventListener("beforeunload", (event) => this.#isSaved || event.preventDefault());
+    // On other pages, a dropped file opens as a trace.
+    const drop = (event: DragEvent): void => {
+      const file = event.dataTransfer?.files[0];
+      if (file === undefined) return;
+      event.preventDefault();
+      event.stopPropagation();
+      void this.#open(file);
+    };
+    addEventListener("drop", drop, { capture: true });
+    for (const tab of document.querySelectorAll<HTMLElement>("[data-shows]"))
+      tab.addEventListener("click", () => showTab(tab.dataset["shows"] ?? ""));
+  }
+
+  /** Takes over another tab's edit, but doesn't run it until this tab is used. */
+  #follow(): void {
+    const work = this.#isSaved ? this.#saved.load() : undefined;
+    if (work === undefined) return;
+    this.#passed = work.passed;
+    if (work.code !== this.#editor.code) {
+      clearTimeout(this.#timer);
+      [this.#editor.code, this.#state] = [work.code, "stale"];
+    }
+    this.#draw();
+  }
+
+  #resume(): void {
+    if (!this.#saved.wasRunning(this.#editor.code)) void this.#check();
+    else {
+      this.#state = "held";
+      this.#draw();
+    }
+  }
+
+  #go(stage: number): void {
+    this.#stage = stage;
+    this.#changed(0);
+    document.querySelector<HTMLElement>("#task h2")?.focus();
+    this.#reveal(this.#editor.lineOf(stages[stage - 1]?.handler ?? ""), false);
+  }
+
+  async #open(file: File): Promise<void> {
+    const code = await readCode(file);
+    if (code !== undefined) return this.#replace(code);
+    this.#notice = this.#words.t("build.file.unreadable", { name: file.name, n: limits.characters });
+    this.#draw();
+  }
+
+  #replace(code: string): void {
+    const isKept = this.#saved.keep(this.#editor.code);
+    if (!isKept) download(this.#editor.code);
+    this.#editor.code = code;
+    this.#changed(0, this.#words.t(isKept ? "build.file.kept" : "build.file.downloaded"));
+  }
+
+  #changed(delay: number, notice?: string): void {
+    this.#notice = notice;
+    this.#save();
+    clearTimeout(this.#timer);
+    if (this.#state !== "held" || !this.#saved.wasRunning(this.#editor.code)) {
+      this.#state = "checking";
+      this.#timer = setTimeout(() => void this.#check(), delay);
+    }
+    this.#draw();
+  }
+
+  #save(): void {
+    this.#isSaved = this.#saved.save({ code: this.#editor.code, stage: this.#stage, passed: this.#passed });
+  }
+
+  async #ask(request: Request & { readonly source: string }): Promise<Answer> {
+    this.#running = request;
+    this.#saved.markRunning(request.source, true);
+    const answer = await this.#sandbox.ask(request);
+    if (this.#running === request) {
+      this.#running = undefined;
+      this.#saved.markRunning(request.source, answer.problem?.code === "stuck");
+    }
+    return answer;
+  }
+
+  async #check(): Promise<void> {
+    const [source, stage] = [this.#editor.code, this.#stage];
+    const isCurrent = (): boolean => source === this.#editor.code && stage === this.#stage;
+    this.#state = "checking";
+    this.#draw();
+    const verdict = await this.#ask({ do: "check", source, stage, last: this.#lastFailure });
+    if (!isCurrent() || !(verdict.pass || verdict.problem)) return;
+    this.#verdict = verdict;
+    this.#lastFailure = verdict.plan ?? this.#lastFailure;
+    if (verdict.pass && !this.#passed.includes(stage)) {
+      this.#passed = [...this.#passed, stage];
+      this.#save();
+    }
+    await this.#showVerdict(source);
+    if (isCurrent()) this.#state = "done";
+    this.#draw();
+  }
+
+  async #showVerdict(source: string): Promise<void> {
+    const { pass, plan, problem } = this.#verdict;
+    if (pass) await this.player.playFreely(source, this.#stage);
+    else if (plan) await this.player.show({ source, plan, actions: [] });
+    else this.#report(problem);
+  }
+
+  /** Fills the card under the picture. `obstacle` is a problem that kept the code from running. */
+  #report(obstacle: Problem | undefined): void {
+    const [words, { t }, { pass }] = [this.#words, this.#words, this.#verdict];
+    const shown = obstacle ? undefined : this.player.shown;
+    const problem = obstacle ?? shown?.run.problem;
+    const { source = this.#editor.code, actions = [], plan, run } = shown ?? {};
+    const steps = run?.steps ?? [];
+    const isPlay = actions.length > 0;
+    const since = actions.filter(({ command }) => command.do !== "play").at(-1)?.at ?? 0;
+    const lines = story(problem ? steps : steps.filter(({ at }) => at > since), problem, words);
+    const breaksRule =
+      !isPlay && (!plan?.moves.length || steps.some((step) => "note" in step && step.note === "broken"));
+    const isFinished = this.#stage === stages.length;
+    let head: Pick<Report, "title" | "tone" | "text"> = { text: t("build.play.how") };
+    if (problem) {
+      const rule = breaksRule && problem.kind !== "error" ? requirement(plan?.scenario, words) : undefined;
+      const text = rule ?? words.first([`build.advice.${problem.code}`], {});
+      head = { title: headline(problem, words), tone: "wrong", text };
+    } else if (pass && since === 0) {
+      const title = t(isFinished ? "build.pass.all" : "build.pass", { stage: this.#stage });
+      head = { title, tone: "right", text: t("build.pass.runs", { n: pass.scenarios, runs: words.number(pass.runs) }) };
+    }
+    const action = isPlay
+      ? { label: t(pass ? "build.play.again" : "build.play.back"), press: () => void this.#showVerdict(source) }
+      : shown && { label: t("build.play"), press: () => void this.player.playFreely(source, this.#stage) };
+    this.#runCard.report = { ...head, steps, lines, isPlay, action };
+    if (source === this.#editor.code)
+      this.#editor.showError(problem && this.#lineOf(problem), head.title?.replaceAll("`", "") ?? "");
+  }
+
+  /** An error that shows only after a handler has returned belongs to that handler. */
+  #lineOf({ kind, line, fields }: Problem): number | undefined {
+    return line ?? (kind === "error" ? this.#editor.lineOf(String(fields["handler"])) : undefined);
+  }
+
+  #reveal(line: number | undefined, focuses: boolean): void {
+    if (focuses) showTab("code");
+    this.#editor.reveal(line, focuses);
+  }
+
+  #draw(): void {
+    const notice = this.#isSaved ? this.#notice : this.#words.t("build.file.unsaved");
+    document.body.dataset["state"] = this.#state;
+    this.#taskCard.draw({ stage: this.#stage, passed: this.#passed, status: this.#status(), notice });
+  }
+
+  #status(): Status {
+    const [{ t }, { problem }, stage] = [this.#words, this.#verdict, this.#stage];
+    if (this.#state === "checking") return { text: t("build.status.checking") };
+    const run = { label: t("build.status.run"), press: () => void this.#check() };
+    if (this.#state !== "done") return { text: t(`build.status.${this.#state}`), action: run };
+    if (problem !== undefined) {
+      const line = this.#lineOf(problem);
+      const action = line
+        ? { label: t("build.status.line", { line }), press: () => this.#reveal(line, true) }
+        : undefined;
+      return {
+        text: headline(problem, this.#words),
+        tone: "wrong",
+        action: problem.code === "noWorker" ? run : action,
+      };
+    }
+    const action =
+      stage < stages.length
+        ? { label: t("build.next"), press: () => this.#go(stage + 1) }
+        : { label: t("build.file.download"), press: () => download(this.#editor.code) };
+    return { text: t("build.pass", { stage }), tone: "right", action };
+  }
+}
+
+/** A phone shows either the code or the picture. */
+function showTab(name: string): void {
+  document.body.dataset["tab"] = name;
+  for (const tab of document.querySelectorAll<HTMLElement>("[data-shows]"))
+    tab.setAttribute("aria-pressed", String(tab.dataset["shows"] === name));
+}
