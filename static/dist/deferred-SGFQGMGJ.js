@@ -1,1 +1,0 @@
-import{C as c,D as d,E as e,h as a}from"./chunk-D4FSWBR7.js";import"./chunk-CW4Q2EGR.js";import"./chunk-KF746LOG.js";import{w as b}from"./chunk-KAS6DIDE.js";import"./chunk-PBZQA6IA.js";export{c as backfill,d as explain,e as open,b as readBy,a as storyteller};

@@ -1,0 +1,1 @@
+import"./chunk-CQOZECWT.js";import"./chunk-6PKMJMNV.js";import"./chunk-TU7X4PMS.js";
