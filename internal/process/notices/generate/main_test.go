@@ -2,7 +2,6 @@ package main
 
 import (
 	"encoding/json"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -29,15 +28,22 @@ func TestProgramNotices(t *testing.T) {
 // Bundled code can only come from dependencies that are not for development. Which files are used is only known when the notices
 // are generated.
 func TestPageNotices(t *testing.T) {
-	content, err := os.ReadFile("../../../../static/package.json")
+	content, err := os.ReadFile("../../../../static/package-lock.json")
 	if err != nil {
 		t.Fatal(err)
 	}
-	var manifest struct{ Dependencies map[string]string }
-	if err := json.Unmarshal(content, &manifest); err != nil {
+	var lock struct{ Packages map[string]struct{ Dev bool } }
+	if err := json.Unmarshal(content, &lock); err != nil {
 		t.Fatal(err)
 	}
-	compare(t, notices.Page(), slices.Collect(maps.Keys(manifest.Dependencies)))
+	unused := []string{"@types/trusted-types", "@codemirror/streamparser"} // no code of theirs is bundled
+	var want []string
+	for path, p := range lock.Packages {
+		if name, ok := strings.CutPrefix(path, "node_modules/"); ok && !p.Dev && !slices.Contains(unused, name) {
+			want = append(want, name)
+		}
+	}
+	compare(t, notices.Page(), want)
 }
 
 // If a file in the standard library names an author other than the Go authors, the notices must include them.
