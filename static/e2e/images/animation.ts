@@ -16,7 +16,7 @@ const haste = 1.5;
 type Frame = { readonly png: Buffer; readonly delay: number };
 
 export async function recordPlayground(studio: Studio): Promise<void> {
-  const page = await open(studio, studio.program.url, { viewport: { width: 1040, height: 580 } });
+  const page = await open(studio, studio.program.url, { viewport: { width: 1040, height: 660 } });
   const frames: Frame[] = [];
   const rest = async (): Promise<void> => void frames.push({ png: await page.screenshot(), delay: 150 });
   const filmUntil = async (selector: string): Promise<void> => {

@@ -65,6 +65,7 @@ export async function saveScreens(studio: Studio): Promise<void> {
   await shoot("panels", panels);
   await panels.close();
 
+  await until(({ servers }) => servers.every(({ commitIndex }) => commitIndex === 2));
   await session.act({ do: "crash", server: "S1" });
   await session.act({
     do: "partition",
