@@ -46,8 +46,9 @@ try {
   await other?.stop();
 }
 
-function build(): Promise<void> {
-  return timeBuild(browser, program.url);
+async function build(): Promise<void> {
+  const quick = await launch({ compiles: true });
+  await timeBuild(quick, program.url).finally(() => quick.close());
 }
 
 async function lesson(): Promise<void> {
@@ -101,6 +102,7 @@ async function crowd(): Promise<void> {
   await session.act({ do: "seek", at: 9_000_000 });
   await session.act({ do: "speed", x: 0.1 });
   const page = await open(session);
+  await page.locator('pg-spacetime [role="slider"][aria-valuemin="0"]').waitFor(); // the past has loaded
   const before = await measure(session);
   await session.act({ do: "play" });
   const frames = await traced(page, async () => page.waitForTimeout(TRACED));

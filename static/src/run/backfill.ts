@@ -7,7 +7,7 @@ import type { Read } from "../wire/request";
 import { Past } from "./past";
 
 /** A long run is read this many events at a time, so that the page keeps drawing. */
-export const eventsPerSlice = 2000;
+export const eventsPerSlice = 500;
 
 /** backfill puts the beginning of the run before a past that does not have it, unless the whole is more
  *  than a past keeps, or can't be had. It tells whether anything has changed. `onSlice` sees the beginning as it grows. */
