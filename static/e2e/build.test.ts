@@ -38,7 +38,7 @@ test("a learner passes a stage, inspects a failure, and acts on their cluster", 
     'const peer = reply.from; console.log("<b>", peer);',
     mistakes["commits old entries (Figure 8)"],
   );
-  assert.match(await paste(page, logging), /S1 committed entry 1, but S3 won/);
+  assert.match(await paste(page, logging), /Entry 1 was committed in term 3, but S3 won/);
   await page.locator(".story button", { hasText: "committed" }).first().click();
   await page.locator(".call", { hasText: /S1 ran onAppendEntriesReply.*<b> S2.*commitIndex: 0 → 1/s }).waitFor();
   await page.locator(".cm-line.ran", { hasText: "commit(server, index);" }).waitFor();

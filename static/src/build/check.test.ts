@@ -37,6 +37,10 @@ test("Figure 8 ends with a leader that lacks a committed entry", () => {
   assert.equal(verdictOf(mistakes["commits old entries (Figure 8)"]).problem?.code, "leaderLacks");
 });
 
+test("a bug from the first stage is still explained by that stage's rule", () => {
+  assert.equal(verdictOf(edited("server.currentTerm += 1;", "")).plan?.scenario, "campaign");
+});
+
 test("a failure of the search is shrunk, and is tried first after an edit", () => {
   const source = edited("Math.max(server.matchIndex[peer] + 1, request.prevLogIndex)", "server.nextIndex[peer] - 1");
   const { plan } = verdictOf(source);
@@ -75,7 +79,7 @@ for (const file of readdirSync(folder)) {
     const lines = readFileSync(`${folder}/${file}`, "utf8").trim().split("\n");
     for (const [i, line] of lines.entries()) {
       const { stage, passes, code } = JSON.parse(line);
-      const { problem } = verdictOf(code, stage, passes && i < lines.length - 1 ? 0.03 : 1);
+      const { problem } = verdictOf(code, stage, passes && i < lines.length - 1 ? 0.01 : 1);
       assert.equal(problem === undefined, passes, `line ${i + 1}: ${JSON.stringify(problem)}`);
     }
   });

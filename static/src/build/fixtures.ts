@@ -3,6 +3,7 @@
 import { en } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import { check } from "./engine/check";
+import { attempt } from "./engine/failure";
 import type { Plan } from "./engine/plan";
 import { Program } from "./engine/program";
 import type { Answer } from "./engine/service";
@@ -18,6 +19,8 @@ export function edited(right: string, wrong: string, source = ours()): string {
 }
 
 export function verdictOf(source: string, stage = 8, effort = 1, last?: Plan): Answer {
+  const problem = attempt(() => new Program(source));
+  if (problem) return { problem };
   const steps = check(new Program(source), stage, last, effort);
   for (;;) {
     const { done, value } = steps.next();

@@ -18,6 +18,7 @@ for (const [body, code, line] of [
   ["const f = (n) => n && f(n - 1) + f(n - 1); f(60)", "endless", 2],
   ["const f = () => f() + 1; f()", "endless", 2],
   ["server.log[one()].term", "exception", 2],
+  ["const m = {\nterm: server.log[1].term }", "exception", 3],
   ["throw null", "exception", 2],
   ["votes = 1", "exception", 2],
   ["globalThis.votes = 1", "exception", 2],
@@ -81,7 +82,7 @@ test("instrumented code means the same", () => {
     switch (f(1).x) { case 1: out.push("one"); default: out.push("more") }
     class A { static n = f(4).x; m() {return(f)(5).x} }
     function* h() { yield 6 }
-    console.log(out.join(), A.n, new A().m(), ...h()) // the end`;
+    console.log("%s %d", out.join(), A.n, new A().m(), ...h()) // the end`;
   assert.equal(logsOf(source)[0], "1,3,2,o,i,one,more 4 5 6");
 });
 

@@ -7,6 +7,7 @@ import { nextSteps } from "../commands/next-steps";
 import { request } from "../commands/sequences";
 import { button, card, type Press, storyLines, type Tone } from "../views/card";
 import type { Model } from "../views/model";
+import type { Track } from "../views/spacetime/track";
 import { last, View } from "../views/view";
 import type { Micros } from "../wire/protocol";
 import type { Translator } from "../words/i18n";
@@ -36,6 +37,8 @@ export class RunCard extends View {
 
   set report(report: Report) {
     this.#report = report;
+    const writes = this.#calls(report.steps).filter(({ handler }) => handler === "onClientRequest");
+    document.querySelector<Track>("pg-track")?.mark(writes.map(({ at }) => ({ at, do: "write" })));
     this.again();
   }
 
@@ -69,9 +72,11 @@ export class RunCard extends View {
     return this.#report?.lines.filter(({ at }) => at <= time) ?? [];
   }
 
-  /** While time passes, heartbeats would make the details flicker, so they follow the story. */
+  /** While time passes, heartbeats would make the details flicker, so they follow the story. So does the end. */
   #selected({ shown, playing }: Model): Call | undefined {
-    return this.#callAt(playing ? (this.#linesUpTo(shown).at(-1)?.at ?? 0) : shown);
+    const followsStory = playing || shown > (this.#report?.steps.at(-1)?.at ?? 0);
+    const call = this.#callAt(followsStory ? (this.#linesUpTo(shown).at(-1)?.at ?? 0) : shown);
+    return call?.at === 0 && call.logs.length + call.effects.length === 0 ? undefined : call;
   }
 
   protected override inputs(model: Model): readonly unknown[] {
@@ -85,7 +90,7 @@ export class RunCard extends View {
     const [reached, call] = [this.#linesUpTo(model.shown), this.#selected(model)];
     const lines = (isPlay ? reached : this.#report.lines).map((line) => ({
       look: line.look,
-      text: html`<button type="button" aria-current=${line === reached.at(-1) ? "step" : nothing}
+      text: html`<button type="button" aria-current=${line === reached.at(-1) && line.at >= (call?.at ?? 0) ? "step" : nothing}
         @click=${() => this.#pick(line.at)}>${prose(line.text)}</button>`,
     }));
     const moves = (isPlay ? nextSteps(model) : []).map((step) =>

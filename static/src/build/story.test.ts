@@ -53,6 +53,7 @@ test("each failure replays as it was found, and its story is true", () => {
   ];
   for (const { code, stage } of failing) {
     const { plan, problem } = verdictOf(code, stage);
+    if (problem?.code === "syntax") continue;
     const run = replay(new Program(code), plan ?? assert.fail(code));
     assert.deepEqual(run.problem, problem);
     assertTrue(run);

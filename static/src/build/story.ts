@@ -26,6 +26,14 @@ export function requirement(scenario: string | undefined, { t, first }: Translat
   return rule && t("build.required", { rule });
 }
 
+/** Where to look, for a failure that isn't about one scenario's rule. */
+export function advice({ code, fields }: Problem, source: string, { first }: Translator): string | undefined {
+  const message = String(fields["message"]);
+  const cause = /not defined|undeclared|find variable/.test(message) ? "name" : /undefined/.test(message) && "index";
+  const sortsText = code === "leaderLacks" && source.includes(".sort()");
+  return first([`build.advice.${sortsText ? "sort" : cause || code}`], {});
+}
+
 /** Leaves out the steps that change nothing, except the last one of a failure. */
 export function story(steps: readonly Step[], problem: Problem | undefined, words: Translator): readonly StoryLine[] {
   const lines: StoryLine[] = [];
@@ -47,12 +55,12 @@ export function story(steps: readonly Step[], problem: Problem | undefined, word
     const deeds = deedsOf(step, words);
     const isCause = message === undefined && handler !== "onHeartbeatTimeout" && at > 0;
     const isCounted = message?.type === "RequestVoteReply" && step.state.includes('role: "candidate"');
-    const isOdd = step.isDuplicate || (message?.term ?? Infinity) < step.term;
+    const isOdd = step.isDuplicate || (step.isLate && endsBadly) || (message?.term ?? Infinity) < step.term;
     const isLast = endsBadly && (next === undefined || next.at === at) && at > 0;
     if (deeds.length > 0 || isCause || isCounted || isOdd || isLast) {
       const text = sentence([triggerOf(step, timeouts, words), ...deeds], words);
       const look = handler === "onClientRequest" ? "client" : /Vote|Election/.test(handler) ? "vote" : "append";
-      if (!lines.slice(-4).some((line) => line.text === text) || isLast) lines.push({ at, text, look });
+      if (!lines.slice(-4).some((line) => line.text === text) || endsBadly) lines.push({ at, text, look });
     }
     timeouts = 0;
   }
@@ -73,10 +81,10 @@ function triggerOf(call: Call, n: number, words: Translator): string {
   const { type, voteGranted, success, entries } = message;
   const kind = entries?.length === 0 ? "heartbeat" : (voteGranted ?? success) === false ? `${type}.no` : type;
   const what = say(words, `story.${kind}`, message);
-  return say(words, isDuplicate ? "story.gotAgain" : "story.got", { server, what });
+  return say(words, isDuplicate ? "story.gotAgain" : call.isLate ? "story.gotLate" : "story.got", { server, what });
 }
 
-function deedsOf({ events, message, agrees, bookkeeping, term }: Call, words: Translator): readonly string[] {
+function deedsOf({ events, message, agrees, bookkeeping, term, handler }: Call, words: Translator): readonly string[] {
   const changesRole = events.some(({ kind }) => kind === "role");
   const names = (entries: readonly { readonly data?: { readonly value?: string } }[]): string =>
     entries.map(({ data }) => data?.value ?? words.t("ui.log.noop")).join(", ");
@@ -107,6 +115,7 @@ function deedsOf({ events, message, agrees, bookkeeping, term }: Call, words: Tr
     .concat(events.flatMap(deed));
   const applied = events.flatMap((event) => (event.kind === "apply" ? [event] : []));
   if (applied.length > 0) deeds.push(say(words, "story.apply", { what: names(applied) }));
+  if (handler === "onClientRequest" && deeds.length === 0) deeds.push(say(words, "story.ignored"));
   if (agrees === false) deeds.push(say(words, "story.refused"));
   else if (agrees && message?.type === "RequestVote") deeds.push(say(words, "story.voted", message));
   return deeds;

@@ -13,7 +13,7 @@ import type { Report, RunCard } from "./run-card";
 import { Sandbox } from "./sandbox";
 import { Saved, workKey } from "./saved";
 import { solution } from "./solution";
-import { headline, requirement, story } from "./story";
+import { advice, headline, requirement, story } from "./story";
 import { type Status, TaskCard } from "./task-card";
 
 /** A check starts this long after the last keystroke. */
@@ -193,7 +193,7 @@ export class Workshop {
     let head: Pick<Report, "title" | "tone" | "text"> = { text: t("build.play.how") };
     if (problem) {
       const rule = breaksRule && problem.kind !== "error" ? requirement(plan?.scenario, words) : undefined;
-      const text = rule ?? words.first([`build.advice.${problem.code}`], {});
+      const text = rule ?? advice(problem, source, words);
       head = { title: headline(problem, words), tone: "wrong", text };
     } else if (pass && since === 0) {
       const title = t(isFinished ? "build.pass.all" : "build.pass", { stage: this.#stage });

@@ -23,6 +23,7 @@ function copyPart(value: unknown, depth: number): unknown {
   }
   if (typeof value === "function" || value instanceof Set || value instanceof Map)
     fail("error", "notData", { value: show(value) });
+  if ("toJSON" in value && typeof value.toJSON === "function") return copyPart(value.toJSON(), depth + 1);
   const fields: Record<string, unknown> = {};
   for (const key in value) fields[key] = copyPart((value as Record<string, unknown>)[key], depth + 1);
   return fields;
@@ -83,5 +84,8 @@ export function show(value: unknown, depth = 0): string {
 }
 
 export function logLine(values: readonly unknown[]): string {
-  return values.map((value) => (typeof value === "string" ? value.slice(0, maxText) : show(value))).join(" ");
+  const [format = "", ...rest] = values.map((value) =>
+    typeof value === "string" ? value.slice(0, maxText) : show(value),
+  );
+  return [format.replace(/%[sdioO]/g, (specifier) => rest.shift() ?? specifier), ...rest].join(" ");
 }

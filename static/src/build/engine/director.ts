@@ -10,7 +10,10 @@ import { heartbeat, type World } from "./world";
 export type Delay = "request" | "reply" | undefined;
 
 /** Enough to back up over the longest conflict, and then copy the log, at one entry in each request. */
-const maxRounds = 100;
+const maxRounds = 500;
+
+/** A leader may wait this many heartbeats, or over a second, before it repeats a lost request. */
+const maxRepeats = 24;
 
 /** A leader may skip heartbeats while it waits for a reply, but not for longer than an election timeout. */
 const maxSilence = 6;
@@ -52,14 +55,10 @@ export class Director {
     const leads = (): boolean => candidate.role === "leader";
     // A former leader first has to learn that its term is over.
     for (const voter of voters) if (leads()) this.beat(candidate, voter);
-    do this.timeOut(candidate);
-    while (voters.some(({ term }) => term >= candidate.term) && candidate.effects.sends.length > 0 && !this.#isLate);
+    const termsBehind = Math.max(0, ...voters.map(({ term }) => term - candidate.term));
+    for (let i = 0; i <= Math.min(termsBehind, maxRepeats); i++) this.timeOut(candidate);
     for (const voter of voters) this.ask(candidate, voter);
     if (!leads()) fail("rule", "notLeader", { server: candidate.name });
-  }
-
-  get #isLate(): boolean {
-    return this.world.now > 1000 * heartbeat;
   }
 
   beat(leader: Replica, follower: Replica, delay?: Delay): void {
@@ -92,15 +91,19 @@ export class Director {
       one.log[leader.log.length - 1]?.term === leader.log[leader.log.length - 1]?.term &&
       `${this.applied(one)}` === `${this.stored(leader)}`;
     for (let round = 0; round < maxRounds; round++) {
+      const isWaiting = (follower: Replica): boolean => this.pending(leader, follower, "AppendEntries").length > 0;
+      // A heartbeat could supersede the requests in flight, so it waits for them, unless they never end.
+      const beats = !followers.some(isWaiting) || round % 20 === 19;
       let requests = "";
-      for (const follower of followers) {
+      for (const follower of beats ? followers : followers.filter(isWaiting)) {
         if (leader.role !== "leader") return;
         this.exchange(this.#nextAppend(leader, follower));
         requests += this.#progress(leader, follower);
       }
-      const isIdle = followers.every((follower) => this.pending(leader, follower, "AppendEntries").length === 0);
-      seen.set(requests, (seen.get(requests) ?? 0) + (isIdle ? 1 : 0.25));
-      if ([leader, ...followers].every(isDone) || (seen.get(requests) ?? 0) > maxSilence) return;
+      const repeats = (seen.get(requests) ?? 0) + (beats ? 1 : 0.25);
+      seen.set(requests, repeats);
+      if ([leader, ...followers].every(isDone) || repeats > maxRepeats) return;
+      if (beats && repeats > 3) this.world.tick(heartbeat);
     }
   }
 

@@ -19,9 +19,17 @@ export function replacedGlobals(outside: Surroundings): Record<string, unknown> 
   const now = (): number => outside.now();
   const log = (...values: readonly unknown[]): void => outside.log(values);
   const math = { ...Object.getOwnPropertyDescriptors(Math), random: { value: (): number => outside.random() } };
+  class SimulatedDate extends Number {
+    constructor(ms = now()) {
+      super(ms);
+    }
+    getTime(): number {
+      return this.valueOf();
+    }
+  }
   return Object.assign(replaced, {
     Math: freeze(Object.create(null, math)),
-    Date: freeze({ now }),
+    Date: freeze(Object.assign(SimulatedDate, { now })),
     performance: freeze({ now }),
     console: freeze({ log, info: log, debug: log, warn: log, error: log }),
   });

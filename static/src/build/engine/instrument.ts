@@ -25,6 +25,14 @@ export function instrument(source: string): string {
     // After a helper returns, an error belongs to its caller's line again.
     if (node.type === "CallExpression" && node.callee.type === "Identifier" && !node.optional)
       wrap(node, `${mark},`, ")");
+    // A message is often written with one field on each line.
+    if (node.type === "ObjectExpression" && node.loc?.end.line !== line) {
+      for (const field of node.properties) {
+        if (field.type === "Property" && field.value.type === "MemberExpression")
+          wrap(field.value, `(${marker}(${field.loc?.start.line}),`, ")");
+      }
+      wrap(node, `${mark},`, ")");
+    }
     if (node.type === "BlockStatement") text.appendLeft(node.start + 1, `${mark});`);
     else if (parent?.type === "ArrowFunctionExpression" && parent.body === node) wrap(node, `(${mark}),`, ")");
     else if (node.type.endsWith("Statement") || node.type === "VariableDeclaration") {

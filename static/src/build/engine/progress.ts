@@ -46,8 +46,8 @@ function expectAgreement(world: World, commits: boolean): void {
   const servers = [leader, ...world.servers];
   const lacking = (): Replica | undefined => servers.find((one) => indexOn(one) === 0);
   const waiting = (): Replica | undefined => servers.find((one) => commits && one.applied < indexOn(one));
-  // The slowest correct leader backs up, copies and commits one entry per heartbeat.
-  const waited = (20 + 4 * leader.log.length) * heartbeat;
+  // The slowest correct leader waits to retry, and then backs up, copies and commits one entry at a time.
+  const waited = (40 + 6 * leader.log.length) * heartbeat;
   expectStableLeader(world, waited, () => !lacking() && !waiting());
   const server = (lacking() ?? waiting())?.name;
   if (server !== undefined) fail("stall", lacking() ? "neverStored" : "neverApplied", { server, command, waited });

@@ -27,6 +27,8 @@ export type Call = Output & {
   readonly term: number;
   readonly message: Message | undefined;
   readonly isDuplicate: boolean;
+  /** Whether a newer message on the same link arrived first. */
+  readonly isLate: boolean;
   /** The arguments after `server`, printed. */
   readonly inputs: readonly string[];
   readonly events: Change[];
@@ -60,6 +62,7 @@ export class Recorder {
   readonly #flights = new Map<Envelope, { readonly isTimed: boolean; readonly arrivals: Arrival[] }>();
   readonly #timers = new Map<Replica, Timer>();
   readonly #voters = new Map<string, string[]>();
+  readonly #newestOnLink = new Map<string, number>();
   #arriving: Envelope | undefined;
   #call: Call | undefined;
   #progressBefore: readonly string[] = [];
@@ -79,7 +82,11 @@ export class Recorder {
     this.#arriving = undefined;
     this.#before = printed(server);
     this.#progressBefore = progressFields.map((field) => progressOf(server, field, envelope?.body.from));
+    const link = `${envelope?.body.from} ${server.name}`;
+    const isLate = (envelope?.id ?? 0) < (this.#newestOnLink.get(link) ?? 0);
+    if (envelope && !isLate) this.#newestOnLink.set(link, envelope.id);
     this.#call = {
+      isLate,
       ...{ at, server: server.name, handler, term: server.term, message: envelope && wireMessage(envelope) },
       isDuplicate: envelope !== undefined && this.#flights.get(envelope)?.arrivals.length !== 1,
       inputs: [input, request].filter((one) => one !== undefined).map((one) => show(one)),

@@ -50,7 +50,8 @@ export const stages = [
     lesson: "committing-old-entries",
     scenarios: `commit followers-apply commit-with-majority no-commit-without-majority shorter-log older-log newer-log
       refused-candidates-term figure-8 commit-own-term commit-earlier-terms lower-leader-commit no-commit-on-mismatch
-      reset-progress count-what-was-sent count-what-was-checked duplicate-acknowledgment old-acknowledgment`,
+      reset-progress count-what-was-sent count-what-was-checked duplicate-acknowledgment old-acknowledgment
+      old-heartbeat-reply`,
   },
   {
     name: "restart",
