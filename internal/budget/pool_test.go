@@ -149,6 +149,7 @@ func TestSharedSlotLetsOthersIn(t *testing.T) {
 				t.Errorf("%d of %d others were served: %v", served, i, meter.Err())
 			}
 		}
+		synctest.Wait() // the last of the others may still be releasing its slot
 		if release(); len(pool.shared) != 0 {
 			t.Error("the slot wasn't released")
 		}
