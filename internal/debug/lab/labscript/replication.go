@@ -7,7 +7,6 @@ import (
 	"maps"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"raftplayground/internal/debug/lab/checklist"
@@ -130,21 +129,29 @@ func entriesOf(r *labhost.Request) []labhost.Entry {
 }
 
 // request returns the leader's next request of a kind: "a heartbeat", "a snapshot", or a command's name. Requests that
-// come before it are delivered, because the leader may need their replies first.
-func (c *cluster) request(s, to *server, kind string) *labhost.Request {
+// come before it are delivered, because the leader may need their replies first. With overtakes, that stops as soon as the
+// leader has sent it: a leader that pipelines sends from several goroutines, whose order would decide what the follower has.
+func (c *cluster) request(s, to *server, kind string, overtakes bool) *labhost.Request {
 	fits := leaderRequests(s, to)
-	for start, n := s.Clock, 0; n < 100; n++ {
-		r := c.next(s, patience-(s.Clock-start), fits)
-		switch {
-		case r == nil:
-			n = 100
-		case kind == "a heartbeat", kind == "a snapshot" && r.Type == "InstallSnapshot":
-			return r
-		case !strings.HasPrefix(kind, "a ") && r.Type != "InstallSnapshot" && r.Carries(commandsIn(kind)[0]):
-			return r
-		default:
-			c.exchange(r)
+	isWanted := func(r *labhost.Request) bool {
+		switch kind {
+		case "a heartbeat":
+			return fits(r)
+		case "a snapshot":
+			return fits(r) && r.Type == "InstallSnapshot"
 		}
+		return fits(r) && r.Type != "InstallSnapshot" && r.Carries(commandsIn(kind)[0])
+	}
+	hasSent := func() bool { return slices.ContainsFunc(s.pending, fits) }
+	for start, n := s.Clock, 0; n < 100 && c.runUntil(s, patience-(s.Clock-start), hasSent); n++ {
+		if overtakes && slices.ContainsFunc(s.pending, isWanted) {
+			return s.take(isWanted)
+		}
+		r := s.take(fits)
+		if isWanted(r) {
+			return r
+		}
+		c.exchange(r)
 	}
 	key := map[string]string{"a heartbeat": "lab.seen.sentNoHeartbeat", "a snapshot": "lab.seen.sentNoSnapshot"}[kind]
 	fail(cmp.Or(key, "lab.seen.sentNoCommand"), "from", s, "duration", patience, "command", kind, "to", to)

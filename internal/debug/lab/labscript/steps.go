@@ -116,12 +116,12 @@ var actions = []step{
 			c.finish(r, reply)
 		})
 	}),
-	phrase("SERVER sends KIND to SERVER", func(c *cluster, w words) { c.exchange(c.request(w.s, w.others[0], w.kind)) }),
+	phrase("SERVER sends KIND to SERVER", func(c *cluster, w words) { c.exchange(c.request(w.s, w.others[0], w.kind, false)) }),
 	phrase("SERVER sends KIND to SERVER, but the request is delayed", func(c *cluster, w words) {
-		c.delay(c.request(w.s, w.others[0], w.kind))
+		c.delay(c.request(w.s, w.others[0], w.kind, true))
 	}),
 	phrase("SERVER sends KIND to SERVER, but the reply is delayed", func(c *cluster, w words) {
-		r := c.request(w.s, w.others[0], w.kind)
+		r := c.request(w.s, w.others[0], w.kind, false)
 		c.delayed = exchange{r, c.deliver(r)}
 	}),
 	phrase("SERVER's requests so far are lost", func(c *cluster, w words) {
