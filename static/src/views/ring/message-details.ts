@@ -1,17 +1,30 @@
-// The details that the detailed view writes next to each message while the clock is paused.
+// Which messages have room for their words while the clock is paused, and for the details of the detailed view.
 
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { boxAround, widthOf } from "./boxes";
 import type { Box, Point, Stage } from "./geometry";
-import { labelHeight, placed } from "./label-placement";
+import { labelHeight, overlap, placed } from "./label-placement";
 import { messageLabel, widthFor } from "./message-label";
-import type { Stack } from "./message-stacks";
+import { isCrowd, type Stack } from "./message-stacks";
 
 export type Label = { readonly text: string; readonly at: Point };
 
 /** The font size of a label, as in the style sheet. */
 const labelSize = 12;
+
+/** crowdedOut picks the messages of a crowd that are drawn as dots, because their words would cover other words. */
+export function crowdedOut(stacks: readonly Stack[], on: Stage, widthAcross: (stack: Stack) => number): ReadonlySet<Stack> {
+  const dots = new Set<Stack>();
+  if (!isCrowd(stacks, on)) return dots;
+  const taken = [...on.servers.values()].map((at) => boxAround(at, 1.5 * on.radius, 1.5 * on.radius));
+  for (const stack of stacks) {
+    const box = boxAround(stack.at, widthAcross(stack), 25);
+    if (taken.some((other) => overlap(box, other))) dots.add(stack);
+    else taken.push(box);
+  }
+  return dots;
+}
 
 /** placeLabels leaves out the labels that don't fit. The selected server's messages choose first. */
 export function placeLabels(
@@ -19,9 +32,10 @@ export function placeLabels(
   on: Stage,
   model: Model,
   taken: readonly Box[],
+  dots: ReadonlySet<Stack>,
 ): ReadonlyMap<Stack, Label> {
   const { selected, words } = model;
-  const across = ({ front }: Stack): number => Math.max(25, widthFor(front, model));
+  const across = (stack: Stack): number => (dots.has(stack) ? 25 : Math.max(25, widthFor(stack.front, model)));
   const texts = new Map(stacks.map((stack) => [stack, textOf(stack, words)]));
   const wishes = stacks.map((stack) => ({
     of: stack,
@@ -35,7 +49,7 @@ export function placeLabels(
     [
       ...taken,
       ...[...on.servers.values()].map((at) => boxAround(at, 2 * on.radius + 6, 2 * on.radius + 6)),
-      ...stacks.map((stack) => boxAround(stack.at, across(stack), 23)),
+      ...stacks.map((stack) => (dots.has(stack) ? boxAround(stack.at, 10, 10) : boxAround(stack.at, across(stack), 23))),
     ],
     on.box,
     labelHeight,

@@ -31,6 +31,11 @@ export function traffic(on: Stage, messages: readonly Flight[], shown: Micros, m
   return all.filter((stack) => stack.messages.length > 0);
 }
 
+/** A crowd has too many messages to find a free spot for each. */
+export function isCrowd(stacks: readonly Stack[], { servers }: Stage): boolean {
+  return stacks.length > 2 * servers.size;
+}
+
 type Growing = Omit<Stack, "messages" | "opacity"> & { messages: Flight[]; opacity: number };
 
 /** merge moves each message of a link into the stack just ahead of it, if there is one. */

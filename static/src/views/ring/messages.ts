@@ -15,7 +15,7 @@ import type { MessageDrawer } from "../stage/staging";
 import { same } from "../view";
 import { messageReach } from "./geometry";
 import type { Box, Stage } from "./geometry";
-import { type Label, placeLabels } from "./message-details";
+import { crowdedOut, type Label, placeLabels } from "./message-details";
 import { lookOf, spoken, wordFor } from "./message-label";
 import { traffic } from "./message-stacks";
 import type { Stack } from "./message-stacks";
@@ -60,7 +60,9 @@ export class Flights implements MessageDrawer {
     const moving = settled ?? traffic(on, state.messages, shown, motion);
     const stacks = still && !settled ? uncover(moving, on, taken, model) : moving;
     this.#look = !model.detailed || on.fitted ? "plain" : "worded";
-    const labels = still && this.#look !== "plain" ? placeLabels(stacks, on, model, taken) : undefined;
+    const across = ({ front }: Stack): number => pillWidth(lookOf(glyphOf(front), wording(front, model, this.#look) ?? ""));
+    const dots = still && !settled ? crowdedOut(stacks, on, across) : undefined;
+    const labels = still && this.#look !== "plain" ? placeLabels(stacks, on, model, taken, dots ?? new Set()) : undefined;
     const inputs = [this.#look, still, motion, model.words, model.selectedMessage];
     // While the clock runs, most messages only move.
     const isStale = still || !same(inputs, this.#inputs);
@@ -71,7 +73,8 @@ export class Flights implements MessageDrawer {
     stacks.forEach((stack, i) => {
       const flying = this.#flying.get(stack.front.id) ?? this.#add(stack.front);
       const isOther = flying.stack === undefined || !same(flying.stack.messages, stack.messages);
-      const text = isReworded || isOther ? wording(stack.front, model, this.#look) : flying.text;
+      const word = isReworded || isOther ? wording(stack.front, model, this.#look) : flying.text;
+      const text = word && dots?.has(stack) ? "" : word;
       if (isStale || isOther || text !== flying.text) {
         render(drawn(stack, still || !motion, labels?.get(stack), model, still ? i : undefined, { look: this.#look, text }), flying.place);
         flying.trail ??= flying.place.querySelector(".trail");

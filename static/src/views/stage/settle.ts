@@ -6,7 +6,7 @@ import type { Model } from "../model";
 import { boxAround } from "../ring/boxes";
 import { type Box, logBox, messageAt, progress, type Stage } from "../ring/geometry";
 import { widthFor, wordFor } from "../ring/message-label";
-import type { Stack } from "../ring/message-stacks";
+import { isCrowd, type Stack } from "../ring/message-stacks";
 import { depth, type Shape } from "./placement";
 
 /** boxOf is the room that a message's pill or dot takes. */
@@ -43,7 +43,7 @@ export function settle(
 /** The playground only moves a message that would cover a small log, and leaves a crowd as it is. */
 export function uncover(stacks: readonly Stack[], on: Stage, taken: readonly Shape[], model: Model): readonly Stack[] {
   const { logs, radius, servers } = on;
-  if (logs === undefined || stacks.length > 2 * servers.size || !isWritten(model.state)) return stacks;
+  if (logs === undefined || isCrowd(stacks, on) || !isWritten(model.state)) return stacks;
   const boxes = [...servers.values()].map((at) => logBox(at, radius, logs));
   const covered = stacks.filter((stack) => {
     const own = boxOf(stack, model);
