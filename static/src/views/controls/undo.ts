@@ -9,7 +9,7 @@ import type { Sender } from "../../commands/sender";
 import { ActionHistory } from "../../run/action-history";
 import { type Backup, backUp, ownSession } from "../../run/backup";
 import { isExported } from "../../wire/address";
-import type { Deed } from "../../wire/protocol";
+import type { Deed, Micros } from "../../wire/protocol";
 import { readBy } from "../../wire/request";
 import { deedName } from "../../words/branch-name";
 import type { Model } from "../model";
@@ -51,13 +51,17 @@ export class Undo extends View {
   }
 
   /** amend sees each intent before the page acts on it, and extends an undo to all the actions of one click. */
-  amend(intent: Intent, { accepted, pending }: Sender): Intent {
+  amend(intent: Intent, sender: Sender): Intent {
     if (intent.kind === "sequence") this.#history.expect(intent.commands);
     if (intent.kind !== "command" || intent.command.do !== "undo") return intent;
-    // An outdated history could undo too much.
-    const isCurrent = accepted === this.#upTo && pending.length === 0;
-    const count = isCurrent && this.model ? this.#history.lastAt(this.model.shown).length : 1;
+    const count = this.model ? this.#undoable(this.model.shown, sender).length : 1;
     return count > 1 ? { ...intent, command: { do: "undo", count } } : intent;
+  }
+
+  /** What the button names and undoes. An outdated history could undo too much, so then it is a single action. */
+  #undoable(shown: Micros, { accepted, pending }: Pick<Model, "accepted" | "pending">): readonly Deed[] {
+    const deeds = this.#history.lastAt(shown);
+    return accepted === this.#upTo && pending.length === 0 ? deeds : deeds.slice(-1);
   }
 
   async #fetch({ stream = "", travel, accepted }: Model): Promise<void> {
@@ -84,13 +88,14 @@ export class Undo extends View {
     if (copy && model?.travel.branch === copy.branch) backUp({ ...copy, until: model.present });
   }
 
-  protected override inputs({ shown, status, control, travel }: Model): readonly unknown[] {
-    return [this.#history.lastAt(shown).at(-1), status, control, travel.branch];
+  protected override inputs(model: Model): readonly unknown[] {
+    const deeds = this.#undoable(model.shown, model);
+    return [deeds.at(-1), deeds.length, model.status, model.control, model.travel.branch];
   }
 
   protected override view(model: Model): TemplateResult {
     const { words } = model;
-    const deeds = this.#history.lastAt(model.shown);
+    const deeds = this.#undoable(model.shown, model);
     const what = nameOf(deeds, model);
     const kind = deeds.length > 1 ? "several" : deeds[0]?.do;
     const label = words.first([`ui.undo.${kind}`], { n: deeds.length }) ?? words.t("ui.undo.other");
