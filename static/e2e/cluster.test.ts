@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { noViolations } from "./support/axe";
-import { words } from "./support/catalogue";
+import { type Lang, words } from "./support/catalogue";
 import type { State } from "./support/stream";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
@@ -9,10 +9,16 @@ const test = suite();
 
 type Dialog = "members" | "options" | "rules";
 
-/** open opens a dialog by the menu of the cluster. */
-async function open(v: Visit, dialog: Dialog): Promise<void> {
-  await v.page.locator("[data-settings]").click();
-  await v.page.getByRole("menuitem", { name: words(`ui.${dialog}`) }).click();
+/** The rules are an experiment under More. A viewer has no More, and finds them in the cluster's menu with the rest. */
+async function open(v: Visit, dialog: Dialog, how: "click" | "tap" = "click", lang?: Lang): Promise<void> {
+  if (dialog === "rules" && (await v.page.locator("pg-next .more").isVisible())) {
+    await v.page.locator("pg-next .more")[how]();
+    await v.dialog.locator('[data-experiment="rule"]')[how]();
+    await v.dialog.locator("[data-rule]").first().waitFor();
+    return;
+  }
+  await v.page.locator("[data-settings]")[how]();
+  await v.page.getByRole("menuitem", { name: words(`ui.${dialog}`, {}, lang) })[how]();
   await v.dialog.waitFor();
 }
 
@@ -235,13 +241,14 @@ test("a rule is sought, broken, seen to be, and mended", async ({ still }) => {
 
 test("the menu and its dialogs open by touch, and fit a phone", async ({ still }) => {
   const v = await still({ viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true });
+  // A phone offers More after the first election, and while no panel is open.
+  await v.elect();
+  await v.closeSheet();
   await v.act({ do: "break", rule: "voteOncePerTerm" });
   await v.act({ do: "manual", on: true });
   await v.page.locator("pg-manual li").first().waitFor();
   for (const dialog of ["members", "options", "rules"] as const) {
-    await v.page.locator("[data-settings]").tap();
-    await v.page.getByRole("menuitem", { name: words(`ui.${dialog}`) }).tap();
-    await v.dialog.waitFor();
+    await open(v, dialog, "tap");
     const [page, window, hidden] = await v.page.evaluate(() => {
       const box = document.querySelector("dialog[open]");
       return [document.documentElement.scrollWidth, innerWidth, box === null ? 1 : box.scrollWidth - box.clientWidth] as const;
@@ -281,9 +288,7 @@ for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
     const v = await still({ colorScheme, reducedMotion: "reduce" }, { lang });
     await v.act({ do: "break", rule: "voteOncePerTerm" });
     for (const dialog of ["members", "options", "rules"] as const) {
-      await v.page.locator("[data-settings]").click();
-      await v.page.getByRole("menuitem", { name: words(`ui.${dialog}`, {}, lang) }).click();
-      await v.dialog.waitFor();
+      await open(v, dialog, "click", lang);
       await noViolations(v.page, `with the dialog ${dialog}`);
       await v.leave();
     }

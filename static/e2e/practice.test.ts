@@ -290,7 +290,8 @@ test("the exam hides its verdicts, survives a reload, and says what to revisit",
   });
   await page.reload();
   await page.getByRole("heading", { name: "You passed the exam!" }).waitFor();
-  assert.match((await page.locator(".result .main").getAttribute("href")) ?? "", /\/lessons#further$/);
+  assert.equal(await page.locator(".result .main").getAttribute("href"), "/build");
+  assert.equal(await page.locator('.result a[href$="/lessons#further"]').count(), 1);
   await button(page, "Take another exam").click();
   await at(1);
   assert.notDeepEqual(await exerciseOn(page), first);
