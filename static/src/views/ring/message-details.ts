@@ -14,7 +14,11 @@ export type Label = { readonly text: string; readonly at: Point };
 const labelSize = 12;
 
 /** crowdedOut picks the messages of a crowd that are drawn as dots, because their words would cover other words. */
-export function crowdedOut(stacks: readonly Stack[], on: Stage, widthAcross: (stack: Stack) => number): ReadonlySet<Stack> {
+export function crowdedOut(
+  stacks: readonly Stack[],
+  on: Stage,
+  widthAcross: (stack: Stack) => number,
+): ReadonlySet<Stack> {
   const dots = new Set<Stack>();
   if (!isCrowd(stacks, on)) return dots;
   const taken = [...on.servers.values()].map((at) => boxAround(at, 1.5 * on.radius, 1.5 * on.radius));
@@ -49,7 +53,9 @@ export function placeLabels(
     [
       ...taken,
       ...[...on.servers.values()].map((at) => boxAround(at, 2 * on.radius + 6, 2 * on.radius + 6)),
-      ...stacks.map((stack) => (dots.has(stack) ? boxAround(stack.at, 10, 10) : boxAround(stack.at, across(stack), 23))),
+      ...stacks.map((stack) =>
+        dots.has(stack) ? boxAround(stack.at, 10, 10) : boxAround(stack.at, across(stack), 23),
+      ),
     ],
     on.box,
     labelHeight,
