@@ -60,11 +60,15 @@ test("the program shows what comes from another, and a long run is dragged throu
   const url = await shown([...sampleOf({ lines: 30_000 })].join("\n"));
   const v = await visit(url, { viewport: { width: 390, height: 844 } });
   const whole = v.page.getByRole("slider", { name: words("ui.trace.whole") });
-  await whole.waitFor();
+  // The verdict moves the slider, and the run opens at its end, in the second leader's term.
+  await v.page.locator('pg-trace .verdict:not([data-outcome="checking"])').waitFor();
+  await v.page.locator('pg-ring [data-server="S2"][data-role="leader"]').waitFor();
   const box = (await whole.boundingBox()) ?? assert.fail();
   await v.page.mouse.move(box.x + box.width - 8, box.y + box.height / 2);
   await v.page.mouse.down();
-  for (const part of [0.8, 0.6, 0.4, 0.2, 0.01]) await v.page.mouse.move(box.x + box.width * part, box.y + box.height / 2);
+  for (const part of [0.8, 0.6, 0.4, 0.2]) await v.page.mouse.move(box.x + box.width * part, box.y + box.height / 2);
+  await v.page.locator('pg-ring [data-server="S1"][data-role="leader"]').waitFor();
+  await v.page.mouse.move(box.x, box.y + box.height / 2);
   await v.page.locator('pg-ring [data-server="S1"]:not([data-role="leader"])').waitFor();
   await v.page.mouse.up();
   await noViolations(v.page, "in a long trace");

@@ -112,7 +112,9 @@ export class Reader {
     const failing = this.#verdict.entries.find((entry) => isFailing(entry) && entry.part !== undefined)?.part;
     const busy = this.#parts.findIndex(({ lines, recording }) => lines > fewLines * recording.servers.length);
     const part = this.#untold ? 0 : (failing ?? Math.max(0, busy));
-    const at = this.#untold ? 0 : this.#findingAt(part);
+    // The end of a run is only known once all of it has been checked.
+    const recording = this.#parts[part]?.recording;
+    const at = this.#untold ? 0 : (this.#findingAt(part) ?? (recording?.done ? recording.rest : undefined));
     if (this.#opened === `${part} ${at}`) return;
     this.#opened = `${part} ${at}`;
     this.#open(part, at);

@@ -117,6 +117,24 @@ test("the verdict is not clean before checking ends, and the page then moves to 
   assert.deepEqual([reader.summary.shown, steered.summary.shown], [1, 0]);
 });
 
+test("a clean run that was opened before checking ended moves on to its end", () => {
+  let now = 0;
+  const reader = new Reader({
+    send: (frames) => {
+      now = (frames.at(-1) as { now: number }).now;
+    },
+  });
+  reader.take([...sampleOf({ lines: 6_000 })].join("\n"));
+  reader.end();
+  reader.work();
+  reader.show();
+  const early = now;
+  while (!reader.done) reader.work();
+  reader.show();
+  assert.ok(early < now, `it stayed at ${early}`);
+  assert.equal(now, reader.summary.end);
+});
+
 test("a failed test is opened, even if its trace shows nothing", () => {
   const lab = good(new Lab().start("TestGood")).end("TestGood");
   const reader = read(good(lab.start("TestBad")).end("TestBad", "no").text);
