@@ -37,6 +37,7 @@ type Request struct {
 // Create creates a session, paused before its first election until the first viewer subscribes. It returns a
 // *LimitError, ErrNotKept, ErrDraining, or an error that wraps ErrInvalid and says what is invalid.
 func (m *Manager) Create(r Request) (*Session, error) {
+	m.overload.awaitTurn(m.ctx)
 	if err := m.admission.acquireSession(r.Address); err != nil {
 		return nil, err
 	}

@@ -1,10 +1,12 @@
 package session
 
 import (
+	"context"
 	"log/slog"
 	"sync"
 	"time"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/process/stats"
 )
 
@@ -18,15 +20,25 @@ const (
 	retryBusy  = 10 * time.Second
 )
 
+// Starting a cluster costs as much CPU time as playing one for about 15 seconds, so a rush of visitors can overload a server
+// that has room for all of them. New sessions therefore wait while the playing ones begin to lag.
+const (
+	earlyLag   = maxLag / 8      // a tick with more lag holds back new sessions
+	calmTime   = maxLag / 2      // for this long
+	maxArrival = 5 * time.Second // the longest that a new session waits
+)
+
 // overloadDetector tracks whether the server keeps up with its clusters.
 type overloadDetector struct {
 	log  *slog.Logger
 	lags stats.Times
+	door budget.Slots // a single slot, so that new sessions wait in the order of their arrival
 
 	mu          sync.Mutex
 	windowStart time.Time
 	ticks, late int
-	behind      bool // the result of the last window
+	behind      bool      // the result of the last window
+	calmAt      time.Time // new sessions wait until then
 }
 
 // record counts one tick, and logs when the server enters or leaves the overloaded state.
@@ -50,6 +62,9 @@ func (d *overloadDetector) count(lag time.Duration) (changed bool) {
 		d.windowStart, d.ticks, d.late, d.behind = time.Now(), 0, 0, behind
 	}
 	d.ticks++
+	if lag > earlyLag {
+		d.calmAt = time.Now().Add(calmTime)
+	}
 	if lag > maxLag {
 		d.late++
 	}
@@ -61,4 +76,24 @@ func (d *overloadDetector) overloaded() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.behind && time.Since(d.windowStart) < 3*lagWindow
+}
+
+// awaitTurn delays a new session until the playing ones are on time. It returns early if the server is overloaded, so that
+// admission can refuse the session at once.
+func (d *overloadDetector) awaitTurn(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, maxArrival)
+	defer cancel()
+	if d.door.Acquire(ctx) != nil {
+		return
+	}
+	defer d.door.Release()
+	for wait := d.untilCalm(); wait > 0 && !d.overloaded() && ctx.Err() == nil; wait = d.untilCalm() {
+		time.Sleep(wait)
+	}
+}
+
+func (d *overloadDetector) untilCalm() time.Duration {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return time.Until(d.calmAt)
 }

@@ -39,3 +39,32 @@ func TestNewcomersWaitWhileClustersAreLate(t *testing.T) {
 		create(t, m, Request{})
 	})
 }
+
+func TestARushOfNewSessionsYieldsToPlayingOnes(t *testing.T) {
+	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
+		// waited returns how long a new session waits while every tick has the given lag for some time.
+		waited := func(lag, lasting time.Duration) time.Duration {
+			start, done := time.Now(), make(chan struct{})
+			m.overload.record(lag)
+			go func() {
+				defer close(done)
+				for time.Since(start) < lasting {
+					time.Sleep(calmTime / 2)
+					m.overload.record(lag)
+				}
+			}()
+			create(t, m, Request{})
+			defer func() { <-done }()
+			return time.Since(start)
+		}
+		if got := waited(earlyLag, time.Second); got != 0 {
+			t.Errorf("with ticks on time, a new session waited %v", got)
+		}
+		if got := waited(2*earlyLag, time.Second); got != time.Second+calmTime {
+			t.Errorf("with a second of lag, a new session waited %v", got)
+		}
+		if got := waited(2*earlyLag, time.Minute); got < maxArrival || got > maxArrival+calmTime {
+			t.Errorf("with lasting lag, a new session waited %v", got)
+		}
+	})
+}
