@@ -9,15 +9,17 @@ import (
 )
 
 // The simulation is deterministic, so the server knows what a cluster will do next. Viewers that opt in receive one
-// forecast every two seconds, with the coming events and speeds, instead of a frame for each event. A command cancels the rest of
+// forecast every three seconds, with the coming events and speeds, instead of a frame for each event. A command cancels the rest of
 // the forecast.
 const (
-	forecastTime      = 2400 * time.Millisecond // how far ahead a forecast reaches
-	forecastMargin    = 400 * time.Millisecond  // how long before its end it is extended, to allow for network and server lag
-	maxForecastEvents = 1024                    // per frame
-	minForecastTime   = 2 * forecastMargin      // a forecast that is shorter isn't worth sending
-	forecastBackoff   = 5 * time.Second         // how long to wait after that
-	maxCatchUp        = forecastTime / 2        // how much shorter the forecast of a late tick can be
+	forecastTime = 4500 * time.Millisecond // how far ahead a forecast reaches
+	// forecastMargin is how long before its end a forecast is extended. It covers network and server lag, above all a garbage
+	// collection on a full server, which delays ticks by up to a second.
+	forecastMargin    = 1500 * time.Millisecond
+	maxForecastEvents = 2048                                  // per frame
+	minForecastTime   = forecastMargin + 400*time.Millisecond // a forecast that is shorter isn't worth sending
+	forecastBackoff   = 5 * time.Second                       // how long to wait after that
+	maxCatchUp        = forecastTime / 2                      // how much shorter the forecast of a late tick can be
 )
 
 // forecaster sends forecasts to a session's viewers.
@@ -123,10 +125,7 @@ func (fc *forecaster) simulate(present *sim.Cluster, f *forecast, until time.Tim
 			f.pace.hold.observe(e)
 		}
 	})
-	scale := fc.clock.scale
-	if last := len(f.scales) - 1; last >= 0 {
-		scale = f.scales[last]
-	}
+	scale := fc.lastScale(f)
 	c.RunUntil(scale.clusterTime(f.end))
 	for f.end.Before(until) && len(events.ends) < maxForecastEvents && int(c.LastIndex()) < fc.maxEntries {
 		at := until
@@ -145,6 +144,14 @@ func (fc *forecaster) simulate(present *sim.Cluster, f *forecast, until time.Tim
 		f.seq = events.first + uint64(len(events.ends)) - 1
 	}
 	return events
+}
+
+// lastScale returns the timescale at the end of a forecast.
+func (fc *forecaster) lastScale(f *forecast) timescale {
+	if last := len(f.scales) - 1; last >= 0 {
+		return f.scales[last]
+	}
+	return fc.clock.scale
 }
 
 // repeat returns the rest of the current forecast as one frame, for a viewer that has just joined.
@@ -181,7 +188,11 @@ func (fc *forecaster) frame(present *sim.Cluster, events batch, scales []timesca
 		fields = strconv.AppendFloat(fields, s.speed, 'f', -1, 64)
 		fields = append(fields, ']')
 	}
-	frame, _ := eventsFrameAnd(fc.viewers.epoch, present.Now(), append(fields, ']'), chunk{events.first, events.data, events.ends})
+	fields = append(fields, ']')
+	if f := fc.current; f != nil {
+		fields = appendInt(append(fields, `,"until":`...), int64(fc.lastScale(f).clusterTime(f.end)))
+	}
+	frame, _ := eventsFrameAnd(fc.viewers.epoch, present.Now(), fields, chunk{events.first, events.data, events.ends})
 	events.reset()
 	return frame
 }

@@ -83,7 +83,7 @@ func TestForecastsComeTrue(t *testing.T) {
 
 func TestLateForecastsKeepTheirSchedule(t *testing.T) {
 	const period = forecastTime - forecastMargin
-	for _, late := range []time.Duration{forecastMargin / 2, 2 * forecastMargin} {
+	for _, late := range []time.Duration{forecastMargin / 2, (forecastMargin + maxCatchUp) / 2} {
 		inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
 			s := create(t, m, Request{Visit: true, Pace: true})
 			v := watchAhead(t, s, Position{})
@@ -150,6 +150,34 @@ func TestViewersOfBothKinds(t *testing.T) {
 		time.Sleep(time.Second)
 		if back.check(t, s, "one that comes back"); back.first != now.Seq {
 			t.Errorf("it came back after %d, and got a keyframe of %d", now.Seq, back.first)
+		}
+	})
+}
+
+// The page's clock runs up to a forecast's end without another frame, so the next one must arrive before that, and add nothing to it.
+func TestAForecastSaysHowFarItReaches(t *testing.T) {
+	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
+		v := watchAhead(t, create(t, m, Request{Visit: true, Pace: true}), Position{})
+		defer v.Close()
+		time.Sleep(time.Minute)
+		var last frame
+		for !v.empty() {
+			f := next(t, v.Subscriber)
+			if f.Kind != "events" || last.Until == 0 && f.Until == 0 {
+				continue
+			}
+			if last.Until != 0 && f.Now >= last.Until || f.Until <= last.Until {
+				t.Errorf("at %d, a forecast until %d follows one until %d", f.Now, f.Until, last.Until)
+			}
+			for _, raw := range f.Events {
+				if at := decode[event](t, raw).At; at <= last.Until || at > f.Until {
+					t.Errorf("the forecast from %d until %d has an event at %d", last.Until, f.Until, at)
+				}
+			}
+			last = f
+		}
+		if last.Until == 0 {
+			t.Error("there was no forecast")
 		}
 	})
 }

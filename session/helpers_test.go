@@ -71,6 +71,7 @@ type frame struct {
 	Playing bool              `json:"playing"`
 	Speed   float64           `json:"speed"`
 	Now     int64             `json:"now"`
+	Until   int64             `json:"until"`
 	Events  []json.RawMessage `json:"events"`
 	State   *state            `json:"state"`
 	ID      *int64            `json:"id"`

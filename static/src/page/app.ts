@@ -40,9 +40,6 @@ import { OpenPanels } from "./open-panels";
 import { RenderLoop } from "./render-loop";
 import { ShownMoment } from "./shown-moment";
 
-/** After this long without a sign of life the picture stands still; the loop may rest too. */
-const restMs = 2_000;
-
 export class App {
   readonly #load: Loaders;
   readonly #store: Store;
@@ -71,7 +68,6 @@ export class App {
   #saidAgain = false;
   /** Whether the focus was last put with a pointer: Space then still means play and pause. */
   #pointed = false;
-  #heardAt = 0;
   #ask: ReturnType<typeof askBy>;
   readonly #sender: Sender;
   readonly #moment: ShownMoment;
@@ -176,7 +172,6 @@ export class App {
 
   #receive(frame: Frame): void {
     const wall = performance.now();
-    this.#heardAt = wall;
     switch (frame.kind) {
       case "keyframe":
         // A class has gone on to another lesson, or another algorithm: this page has the texts of the one before.
@@ -195,7 +190,7 @@ export class App {
           this.#connection.open(undefined);
           return;
         }
-        this.#clock.hear(frame.now, wall, frame.speeds);
+        this.#clock.hear(frame.now, wall, frame.speeds, frame.until);
         break;
       case "clock":
         this.#pace = frame.pace === true;
@@ -488,7 +483,7 @@ export class App {
 
   /** flows tells whether time goes on by itself. */
   #flows(wall: number): boolean {
-    return this.#clock.playing && wall - this.#heardAt < restMs;
+    return this.#clock.moves(wall);
   }
 
   /** advance brings the shown time to the wall's; it gives what there is to draw. */

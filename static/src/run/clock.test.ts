@@ -113,6 +113,18 @@ test("it follows the speeds that were foretold, until others are", () => {
   assert.ok(clock.shown < 67_000, `${clock.shown} µs, and what was foretold last is void`);
 });
 
+test("it runs evenly from one forecast to the next, and stops at the end of the last", () => {
+  const clock = new ShownClock();
+  clock.set(true, 0.1, 0, 0);
+  for (let wall = 0; wall <= 12_000; wall += 20) {
+    if (wall <= 6000 && wall % 3000 === 0) clock.hear(100 * wall, wall, [], 100 * (wall + 4500));
+    const shown = clock.tick(wall);
+    assert.equal(clock.moves(wall), wall < 11_000, `at ${wall} ms`);
+    if (wall > 2000 && wall < 10_400) assert.ok(Math.abs(shown - 100 * (wall - lagMs)) < 2000, `${shown} µs at ${wall} ms`);
+  }
+  assert.equal(clock.shown, 1_050_000);
+});
+
 test("a jump moves it both ways", () => {
   const clock = new ShownClock();
   clock.jump(90_000, 0);

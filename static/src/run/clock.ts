@@ -7,7 +7,7 @@ import type { Micros } from "../wire/protocol";
 /** How far behind the server the picture runs, in milliseconds of wall time. */
 export const lagMs = 100;
 
-/** While playing the server speaks at least once a second. After this long without a word, stop. */
+/** While playing, the server sends a frame at least once a second, unless it has sent a forecast. After this long, stop. */
 const trustMs = 1500;
 
 /** Farther behind than this, catch up with a jump: gliding would take too long. */
@@ -23,6 +23,8 @@ export class ShownClock {
   /** How the server went on from what is shown, so that the picture changes its speed at the same moments of the run. */
   #way: readonly [Stretch, ...Stretch[]] = [{ now: 0, ms: 0, speed: 1 }];
   #known: Micros = 0;
+  /** The end of the last forecast. The events up to it are known, so the clock can run there without another frame. */
+  #until: Micros = 0;
   #heardAt = 0;
   #playing = false;
   #shown: Micros = 0;
@@ -43,8 +45,9 @@ export class ShownClock {
   }
 
   /** hear takes a `now` of the server's, received at wall (in ms, of any steady clock), and the speeds that it foretells. */
-  hear(now: Micros, wall: number, speeds: readonly (readonly [Micros, number])[] = []): void {
+  hear(now: Micros, wall: number, speeds: readonly (readonly [Micros, number])[] = [], until = now): void {
     this.#known = now;
+    this.#until = until;
     this.#heardAt = wall;
     if (!this.#playing) this.#shown = now;
     this.#way = [this.#way[0], ...this.#way.slice(1).filter((s) => s.now <= now)];
@@ -66,7 +69,7 @@ export class ShownClock {
 
   /** jump shows now at once, without gliding there. */
   jump(now: Micros, wall: number): void {
-    this.#known = now;
+    this.#known = this.#until = now;
     this.#heardAt = wall;
     this.#shown = now;
     this.#tickedAt = wall;
@@ -80,8 +83,18 @@ export class ShownClock {
     return this.#shown;
   }
 
+  /** moves reports whether the picture can still change without another frame from the server. */
+  moves(wall: number): boolean {
+    return this.#playing && wall - this.#heardAt < this.#trustedMs + easeMs + lagMs;
+  }
+
+  /** How long the clock may run after the last frame. */
+  get #trustedMs(): number {
+    return Math.max(trustMs, this.#msAt(this.#until) - this.#msAt(this.#known));
+  }
+
   #follow(passed: number, wall: number): Micros {
-    const reachedMs = this.#msAt(this.#known) + Math.min(wall - this.#heardAt, trustMs);
+    const reachedMs = this.#msAt(this.#known) + Math.min(wall - this.#heardAt, this.#trustedMs);
     const shownMs = this.#msAt(this.#shown);
     const behindMs = reachedMs - shownMs - lagMs;
     if (behindMs > jumpMs) return this.#nowAt(reachedMs - lagMs);

@@ -343,6 +343,8 @@ export type Events = {
   readonly events: readonly (Event | Unknown)[];
   /** How fast it will go on, and from which instant, while nothing is done. */
   readonly speeds?: readonly (readonly [Micros, number])[];
+  /** The instant up to which the events of a forecast are complete. */
+  readonly until?: Micros;
 };
 export type Clock = Travel & { readonly kind: "clock"; readonly playing: boolean; readonly speed: number; readonly pace?: boolean; readonly now: Micros };
 export type Ack = { readonly kind: "ack"; readonly id: number; readonly seq: number };
@@ -357,7 +359,7 @@ export type Frame = Keyframe | Events | Clock | Ack | Refused | Told | { readonl
 export type Malformed = { readonly kind: "malformed"; readonly why: string };
 
 const isKeyframe = record({ epoch: text, seq: number, playing: flag, speed: number, state: isState }, { ...travel, run: text, pace: flag });
-const isEvents = record({ epoch: text, seq: number, now: number, events: list((_): _ is unknown => true) }, { speeds: list(pair(number)) });
+const isEvents = record({ epoch: text, seq: number, now: number, events: list((_): _ is unknown => true) }, { speeds: list(pair(number)), until: number });
 const isClock = record({ playing: flag, speed: number, now: number }, { ...travel, pace: flag });
 const isAck = record({ id: number, seq: number });
 const isRefused = record({ code: text, reason: text }, { id: number, cause: text, server: text, peer: text, count: number, key: text, client: text });
