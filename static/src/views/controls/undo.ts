@@ -9,7 +9,7 @@ import type { Sender } from "../../commands/sender";
 import { ActionHistory } from "../../run/action-history";
 import { type Backup, backUp, ownSession } from "../../run/backup";
 import { isExported } from "../../wire/address";
-import type { Deed, Micros } from "../../wire/protocol";
+import type { Deed } from "../../wire/protocol";
 import { readBy } from "../../wire/request";
 import { deedName } from "../../words/branch-name";
 import type { Model } from "../model";
@@ -33,6 +33,8 @@ export class Undo extends View {
   #isFetching = false;
   /** The ID of the last command that the history includes. */
   #upTo: number | undefined;
+  /** Known from the first intent on. The model can be a few frames behind it, and a scenario can arrive meanwhile. */
+  #sender: Sender | undefined;
   #copy: Backup | undefined;
 
   connectedCallback(): void {
@@ -52,15 +54,17 @@ export class Undo extends View {
 
   /** amend sees each intent before the page acts on it, and extends an undo to all the actions of one click. */
   amend(intent: Intent, sender: Sender): Intent {
+    this.#sender = sender;
     if (intent.kind === "sequence") this.#history.expect(intent.commands);
     if (intent.kind !== "command" || intent.command.do !== "undo") return intent;
-    const count = this.model ? this.#undoable(this.model.shown, sender).length : 1;
+    const count = this.model ? this.#undoable(this.model).length : 1;
     return count > 1 ? { ...intent, command: { do: "undo", count } } : intent;
   }
 
   /** What the button names and undoes. An outdated history could undo too much, so then it is a single action. */
-  #undoable(shown: Micros, { accepted, pending }: Pick<Model, "accepted" | "pending">): readonly Deed[] {
-    const deeds = this.#history.lastAt(shown);
+  #undoable(model: Model): readonly Deed[] {
+    const { accepted, pending } = this.#sender ?? model;
+    const deeds = this.#history.lastAt(model.shown);
     return accepted === this.#upTo && pending.length === 0 ? deeds : deeds.slice(-1);
   }
 
@@ -89,13 +93,13 @@ export class Undo extends View {
   }
 
   protected override inputs(model: Model): readonly unknown[] {
-    const deeds = this.#undoable(model.shown, model);
+    const deeds = this.#undoable(model);
     return [deeds.at(-1), deeds.length, model.status, model.control, model.travel.branch];
   }
 
   protected override view(model: Model): TemplateResult {
     const { words } = model;
-    const deeds = this.#undoable(model.shown, model);
+    const deeds = this.#undoable(model);
     const what = nameOf(deeds, model);
     const kind = deeds.length > 1 ? "several" : deeds[0]?.do;
     const label = words.first([`ui.undo.${kind}`], { n: deeds.length }) ?? words.t("ui.undo.other");
