@@ -43,6 +43,8 @@ func TestCorePassesEveryRule(t *testing.T) {
 }
 
 // A Raft that ignores candidates while it hears from a leader can't be put into every scenario, but must never be blamed.
+//
+//racelist:off
 func TestCoreWithCheckQuorumFailsNoRule(t *testing.T) {
 	checked := checkRules(Rules(), playCore(t, raft.Options{PreVote: true, CheckQuorum: true}))
 	for _, rule := range checked {

@@ -95,6 +95,9 @@ type campaignsOnce struct{}
 func (campaignsOnce) RequestVote(*coreVoteArgs, *coreReply) {}
 func (campaignsOnce) GetState() (int, bool)                 { return 1, false }
 
+// TestCorePassesEveryRule plays the same scenarios under the race detector.
+//
+//racelist:off
 func TestFailuresNameTheRuleThatWasViolated(t *testing.T) {
 	for quirk, want := range map[string]string{
 		"ignores short logs": "", "abdicates": "leader-stays", "resets an empty log": "restart-with-empty-log", "campaigns once": "retry-election",
