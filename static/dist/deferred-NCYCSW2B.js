@@ -1,1 +1,0 @@
-import{C as c,D as d,E as e,h as a}from"./chunk-BROWST3V.js";import"./chunk-JVHDCSYK.js";import"./chunk-6PKMJMNV.js";import{w as b}from"./chunk-6D45CBMD.js";import"./chunk-TU7X4PMS.js";export{c as backfill,d as explain,e as open,b as readBy,a as storyteller};
