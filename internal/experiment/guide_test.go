@@ -9,7 +9,7 @@ import (
 )
 
 // The two narrowest ranges take seconds to compute, but any change to the setup or the engine shows up in these as well.
-func TestBenchmarksPageQuotesCurrentFigure16Results(t *testing.T) {
+func TestReferenceQuotesCurrentFigure16Results(t *testing.T) {
 	raw, err := os.ReadFile("../../docs/reference/experiments.md")
 	if err != nil {
 		t.Fatal(err)
