@@ -65,7 +65,7 @@ func NewManager(limits Limits, log *slog.Logger) *Manager {
 		limits:   limits,
 		log:      log,
 		registry: newRegistry(),
-		overload: &overloadDetector{log: log, door: make(budget.Slots, 1)},
+		overload: &overloadDetector{log: log, queue: make(budget.Slots, 1)},
 		cpu:      cpu,
 		scouting: cpu.NewPool(),
 		resuming: cpu.NewPool(),

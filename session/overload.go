@@ -30,9 +30,9 @@ const (
 
 // overloadDetector tracks whether the server keeps up with its clusters.
 type overloadDetector struct {
-	log  *slog.Logger
-	lags stats.Times
-	door budget.Slots // a single slot, so that new sessions wait in the order of their arrival
+	log   *slog.Logger
+	lags  stats.Times
+	queue budget.Slots // a single slot, so that new sessions wait in the order of their arrival
 
 	mu          sync.Mutex
 	windowStart time.Time
@@ -83,10 +83,10 @@ func (d *overloadDetector) overloaded() bool {
 func (d *overloadDetector) awaitTurn(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, maxArrival)
 	defer cancel()
-	if d.door.Acquire(ctx) != nil {
+	if d.queue.Acquire(ctx) != nil {
 		return
 	}
-	defer d.door.Release()
+	defer d.queue.Release()
 	for wait := d.untilCalm(); wait > 0 && !d.overloaded() && ctx.Err() == nil; wait = d.untilCalm() {
 		time.Sleep(wait)
 	}
