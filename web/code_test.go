@@ -2,6 +2,7 @@ package web
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -26,6 +27,11 @@ func TestCodeOfRule(t *testing.T) {
 		got := parse[code](t, a.body)
 		if a.StatusCode != http.StatusOK || got.Rule != r.String() || got.Section != r.Section() || len(got.Places) == 0 {
 			t.Fatalf("%v: %d %s", r, a.StatusCode, a.body)
+		}
+		for _, p := range got.Places {
+			if len(p.Lit) == 0 || slices.Min(p.Lit) < p.First || slices.Max(p.Lit) >= p.First+len(p.Lines) {
+				t.Errorf("%v highlights lines %v of the %d that start at %s:%d", r, p.Lit, len(p.Lines), p.File, p.First)
+			}
 		}
 	}
 	for _, r := range paxos.Rules() {

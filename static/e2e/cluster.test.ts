@@ -132,26 +132,15 @@ test("one server gets options of its own by its menu, and gives them up", async 
   const v = await still();
   await v.choose("S2", "ui.menu.options");
   await v.dialog.getByLabel(words("ui.options.preVote")).check();
+  await v.dialog.getByLabel(words("ui.options.waitForDisk")).check();
   await press(v, "ui.options.do");
   const own = await v.stream.event("its options", (e) => e.kind === "serverOptions");
-  assert.deepEqual([own.server, own["options"]], ["S2", { preVote: true }]);
+  assert.deepEqual([own.server, own["options"]], ["S2", { preVote: true, waitForDisk: true }]);
   await v.drawn();
   await v.choose("S2", "ui.menu.options");
-  assert.ok(await v.dialog.getByLabel(words("ui.options.preVote")).isChecked());
+  for (const option of ["preVote", "waitForDisk"]) assert.ok(await v.dialog.getByLabel(words(`ui.options.${option}`)).isChecked(), option);
   await press(v, "ui.options.follow");
   await v.stream.event("the cluster's options", (e) => e.kind === "serverOptions" && e.reason === "followed");
-});
-
-test("waiting for the disk is turned on and off in the options", async ({ still }) => {
-  const v = await still();
-  for (const waitForDisk of [true, false]) {
-    await v.choose("S2", "ui.menu.options");
-    await v.dialog.getByLabel(words("ui.options.waitForDisk")).setChecked(waitForDisk);
-    await press(v, "ui.options.do");
-    const want = JSON.stringify({ waitForDisk });
-    await v.stream.event(want, (e) => e.kind === "serverOptions" && JSON.stringify(e["options"]) === want);
-    await v.drawn();
-  }
 });
 
 test("options are gone through and changed by keys alone, and Escape leaves them as they are", async ({ still }) => {

@@ -68,34 +68,6 @@ for (const [how, press] of [
   });
 }
 
-for (const lang of ["en", "zh"] as const) {
-  test(`every rule has its page (${lang})`, async ({ still }) => {
-    const v = await still({ reducedMotion: "reduce" }, { lang });
-    await v.page.locator("pg-next .more").click();
-    await v.dialog.locator('[data-experiment="rule"]').click();
-    await v.dialog.waitFor();
-    const all = v.dialog.locator("li[data-rule]");
-    const names = await all.evaluateAll((rows) => rows.map((row) => row.getAttribute("data-rule") ?? ""));
-    assert.ok(names.length > 60);
-    for (const rule of names) {
-      // In the page: that many answers from the browser would take half a minute.
-      const missing = await v.page.evaluate(async ([rule, text]) => {
-        document.querySelector<HTMLElement>(`dialog[open] li[data-rule="${rule}"] button`)?.click();
-        const whole = (): boolean => {
-          const page = document.querySelector("pg-rule dialog[open]");
-          return page?.querySelector("mark") != null && page.textContent?.includes(text) === true;
-        };
-        for (let i = 0; i < 600 && !whole(); i++) await new Promise(requestAnimationFrame);
-        return !whole();
-      }, [rule, words(`rule.${rule}.without`, {}, lang)] as const);
-      assert.equal(missing, false, rule);
-      await v.page.keyboard.press("Escape");
-      await v.page.waitForFunction(() => document.querySelector("pg-rule dialog[open]") === null);
-      await v.drawn();
-    }
-  });
-}
-
 for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
   test(`axe finds nothing on the page of a rule, and it fits a phone (${colorScheme}, ${lang})`, async ({ still }) => {
     const v = await still({ viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true, colorScheme, reducedMotion: "reduce" }, { lang });

@@ -41,6 +41,14 @@ test("what is entered for one server is compared with its own options, and sent 
   assert.deepEqual(configureCommand(fields({ heartbeat: "20" }), own, "S1"), { do: "configure", preVote: false, server: "S1" });
 });
 
+test("waiting for the disk is turned on and off for one server", () => {
+  for (const waitForDisk of [true, false]) {
+    const before = state({ servers: [server("S2", { options: waitForDisk ? {} : { waitForDisk: true } })] });
+    const form = fields(waitForDisk ? { waitForDisk: "on" } : {});
+    assert.deepEqual(configureCommand(form, before, "S2"), { do: "configure", waitForDisk, server: "S2" });
+  }
+});
+
 test("a form about Multi-Paxos lacks Raft's options, and changes none of them", () => {
   const form: Fields = { get: (name) => new Map(Object.entries({ low: "150", high: "300", heartbeat: "20", maxInFlight: "2" })).get(name) ?? null };
   const paxos = state({ algorithm: "paxos", options: { ...now.options, snapshotEvery: 0 } });

@@ -31,6 +31,16 @@ test("rules are found in the page's language", () => {
   assert.equal(rule?.rule, "voteOncePerTerm");
 });
 
+test("every rule is listed with what happens without it, in both languages", () => {
+  const names = Object.keys(en).flatMap((key) => /^rule\.(\w+)\.name$/.exec(key)?.slice(1) ?? []);
+  const all = Object.fromEntries(names.map((rule) => [rule, "§5"]));
+  for (const language of [words, translator(zh, "zh-Hans")]) {
+    const listed = rulesOf(all, "", [], language);
+    assert.ok(listed.length > 60);
+    assert.deepEqual(listed.filter(({ text, without }) => text === "" || without === ""), []);
+  }
+});
+
 test("every rule that can be turned off says what servers do without it", () => {
   const rules = Object.keys(en).flatMap((key) => /^rule\.(\w+)\.name$/.exec(key)?.slice(1) ?? []);
   assert.deepEqual(rules.filter((rule) => hasSwitch(rule, []) !== `rule.${rule}.broken` in en), []);
