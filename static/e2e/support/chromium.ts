@@ -8,7 +8,7 @@ import { PATIENCE } from "./stream";
  * which takes a quarter of the time off the tests. Whole, it also is what only a whole browser is, such as strict with cookies.
  * One that compiles runs a script as fast as people's browsers do, once it has run for a while.
  */
-export async function launch({ whole = false, compiles = false } = {}): Promise<Browser> {
+export async function launch({ whole = false, compiles = false, optimizesWasm = true } = {}): Promise<Browser> {
   const found = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
   const executablePath = whole ? found : (process.env["CHROMIUM_HEADLESS_SHELL"] ?? found);
   return chromium.launch({
@@ -21,6 +21,8 @@ export async function launch({ whole = false, compiles = false } = {}): Promise<
       // Two browsers share two cores: threads that help the page's own only take turns with it.
       // What a test runs is run too seldom to be worth compiling twice.
       ...(compiles ? [] : ["--js-flags=--single-threaded --no-opt --no-maglev"]),
+      // Each page compiles the exported site's engine again, and is closed before an optimized copy would pay off.
+      ...(optimizesWasm ? [] : ["--js-flags=--liftoff-only"]),
       "--disable-quic",
       "--no-first-run",
       "--disable-background-networking",
