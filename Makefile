@@ -22,6 +22,8 @@ race := -race -gcflags=modernc.org/...=-race=false
 test-flags := -count=1 -timeout=45m -vet=off
 # Tests that need more than Go (Python, Rust, a JDK, g++, nginx, Caddy) have this build tag.
 with-integration := GOFLAGS="$(GOFLAGS) -tags=integration"
+# With Go's default, staticcheck and the simulations would spend a fifth to a third of their time collecting garbage.
+seldom-collected := GOGC=400 GOMEMLIMIT=3GiB
 
 step = @printf '\n== %s\n' "$(1)"
 
@@ -167,9 +169,6 @@ staticcheck:
 	cd test/etcd && $(with-integration) $(seldom-collected) "$$(go -C ../.. tool -n staticcheck)" ./...
 	cd test/nats && $(with-integration) $(seldom-collected) "$$(go -C ../.. tool -n staticcheck)" ./...
 
-# A fifth of its time would go to collecting garbage, where there is memory enough.
-seldom-collected = GOGC=400 GOMEMLIMIT=3GiB
-
 .PHONY: check-types
 check-types: node-modules
 	$(call step,TypeScript lint and types)
@@ -185,7 +184,7 @@ check-generated: node-modules ## regenerate; fail if that changes anything
 .PHONY: test-go
 test-go: ## Go tests; those that start goroutines run under the race detector (PKG=./raft/...)
 	$(call step,Go tests)
-	@export $(with-integration); go run ./internal/tools/racelist $(PKG) | { set -f; failed=0; while read -r args; do \
+	@export $(with-integration) $(seldom-collected); go run ./internal/tools/racelist $(PKG) | { set -f; failed=0; while read -r args; do \
 		if [[ $$args == -race* ]]; then $(with-cgo) go test $(test-flags) $(race) $$args; else go test $(test-flags) $$args; fi </dev/null || failed=1; \
 	done; exit $$failed; }
 

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"runtime"
+	"runtime/debug"
 	"runtime/metrics"
 	"slices"
 	"strings"
@@ -165,6 +166,8 @@ func (w *heapWatcher) Err() error {
 }
 
 func TestRostersStayWithinTheBudget(t *testing.T) {
+	// The peak includes garbage, so measure it with the default GOGC, as the server runs.
+	defer debug.SetGCPercent(debug.SetGCPercent(100))
 	for name, test := range costlyRosters(t) {
 		runtime.GC()
 		raw, ctx := []byte(test.file), &heapWatcher{Context: budget.With(t.Context(), budget.Request)}
