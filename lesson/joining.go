@@ -34,11 +34,13 @@ func isJoinable(cards []Card, i int) bool {
 		return false
 	}
 	before, act, after := cards[i-1], cards[i], cards[i+1]
+	if act.Kind != ActCard || act.Rewind != nil || before.Kind == ActCard || before.At != act.At || before.Plot != "" {
+		return false
+	}
 	// While the clock runs, the picture is that of the next card, which may not show what this one points to.
 	points := slices.ContainsFunc(act.passage.pointers, func(p pointer) bool { return p.kind != "server" })
 	isReadInTime := runSeconds(after.At-act.At) >= max(1, float64(wordsIn(act.HTML))/skimmedPerSecond)
 	// A question has already said what is about to be done, and a button can name a single action.
 	isAnnounced := act.HTML == "" && (before.Kind == PredictCard || len(act.Actions) == 1)
-	return act.Kind == ActCard && act.Rewind == nil && before.Kind != ActCard && before.At == act.At && before.Plot == "" &&
-		(isAnnounced || !points && briefLimit.fits(act.HTML) && isReadInTime)
+	return isAnnounced || !points && briefLimit.fits(act.HTML) && isReadInTime
 }

@@ -97,6 +97,9 @@ type stepCache struct {
 
 	seedsOnce sync.Once
 	seeds     []uint64
+
+	secondsOnce sync.Once
+	seconds     float64
 }
 
 // Parts are the parts of the page that a step can show: beside the stage the logs, a look inside a server, the diagram of space and

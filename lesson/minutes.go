@@ -31,9 +31,13 @@ func (l *Lesson) Minutes() int {
 	text := l.Text("en")
 	seconds := toRead(text.Summary...) + toRead(text.OpeningCards()...)
 	for _, s := range l.Steps {
-		if d, err := l.Deck(s, "en"); err == nil { // otherwise the step can't be played
-			seconds += l.stepSeconds(s, d)
-		}
+		// Every list of lessons asks, and building a deck reads its cards in all languages.
+		s.cache.secondsOnce.Do(func() {
+			if d, err := l.Deck(s, "en"); err == nil { // otherwise the step can't be played
+				s.cache.seconds = l.stepSeconds(s, d)
+			}
+		})
+		seconds += s.cache.seconds
 	}
 	if l.Exercises != nil || l.Part != "" && !l.IsOwn() {
 		seconds += closingExercises * toExercise
