@@ -113,6 +113,16 @@ func TestSessionKeepsItsLesson(t *testing.T) {
 	}
 }
 
+func TestUnknownLessonOrStep(t *testing.T) {
+	s := embedSite(t, Options{})
+	if a := s.get("/lessons/none", "Accept", "text/html"); a.StatusCode != http.StatusNotFound || !strings.Contains(a.body, "<h1>") {
+		t.Errorf("an unknown lesson should get an error page: %d %.200s", a.StatusCode, a.body)
+	}
+	if a := s.post("/lessons/election", url.Values{"step": {"none"}}); a.StatusCode != http.StatusBadRequest || s.sessionsMade() > 0 {
+		t.Errorf("an unknown step: status %d, and %d sessions were created", a.StatusCode, s.sessionsMade())
+	}
+}
+
 // A lesson's page has the figures of its hand-out, but not the answers.
 func TestLessonHandOut(t *testing.T) {
 	s := embedSite(t, Options{})

@@ -62,7 +62,7 @@ test("the sentence of the moment is there in the other language too", async ({ s
 });
 
 test("the browser's language is taken until the visitor chooses another, and the choice is remembered", async ({ program, visit }) => {
-  const v = await visit(program.url, { locale: "zh-CN" });
+  const v = await visit(program.url, { locale: "zh-TW" });
   await v.page.locator('html[lang="zh-Hans"]').waitFor();
   await v.page.getByRole("link", { name: "English" }).click();
   await v.page.locator('html[lang="en"]').waitFor();

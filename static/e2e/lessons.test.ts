@@ -6,15 +6,6 @@ import { suite } from "./support/suite";
 
 const test = suite({ quiet: true });
 
-test("a lesson that is not there says so, and a step that is not there begins nothing", async ({ program, visit }) => {
-  const v = await visit(`${program.url}/lessons`);
-  const none = await v.page.request.get(`${program.url}/lessons/none`, { headers: { accept: "text/html" } });
-  assert.equal(none.status(), 404);
-  assert.match(await none.text(), /<h1>/);
-  const answer = await v.page.request.post(`${program.url}/lessons/election`, { form: { step: "none" }, maxRedirects: 0 });
-  assert.equal(answer.status(), 400);
-});
-
 test("opening a lesson starts it, and one Back in the browser leaves it, even from a later step", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/lessons`);
   const learner = new Learner(page);

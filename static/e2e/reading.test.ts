@@ -63,11 +63,6 @@ test("switching the language keeps the cluster, and is remembered", async ({ pro
   await v.page.locator('html[lang="zh-Hans"]').waitFor();
 });
 
-test("a browser that asks for Chinese gets Chinese", async ({ visit }) => {
-  const v = await visit(undefined, { locale: "zh-TW" });
-  await v.page.locator('html[lang="zh-Hans"]').waitFor();
-});
-
 test("the theme is chosen by a button, and remembered", async ({ visit }) => {
   const v = await visit(undefined, { colorScheme: "light" });
   const background = async (): Promise<string> => v.page.evaluate(() => getComputedStyle(document.body).backgroundColor);
