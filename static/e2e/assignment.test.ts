@@ -11,7 +11,10 @@ import { Learner } from "./support/learner";
 import type { Stage } from "./support/suite";
 import { suite } from "./support/suite";
 
-const test = suite({ whole: true, flags: ["-base-path", "/raft/"] });
+const flags = ["-base-path", "/raft/"];
+/** Only a whole browser blocks the cookies of a frame on another site, but its windows are slow to open. */
+const framed = suite({ whole: true, flags });
+const test = suite({ flags });
 
 const phone = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true };
 
@@ -92,7 +95,7 @@ async function download(page: Page, key: string): Promise<string> {
   return readFile(await file.path(), "utf8");
 }
 
-test("a teacher assigns lessons, a student does one in a course page, and the grade is exported", async (stage) => {
+framed("a teacher assigns lessons, a student does one in a course page, and the grade is exported", async (stage) => {
   const teacher = await createAssignment(stage, ["one-leader", "one-vote"]);
   await expand(teacher, "roster.none");
   const roster = Buffer.from("Name;Student ID\r\n王芳;007\r\nZoë Müller;008\r\n");

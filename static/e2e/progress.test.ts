@@ -9,7 +9,10 @@ import { Learner } from "./support/learner";
 import type { Stage } from "./support/suite";
 import { suite } from "./support/suite";
 
-const test = suite({ whole: true, flags: ["-base-path", "/raft/"] });
+const flags = ["-base-path", "/raft/"];
+/** Only a whole browser blocks the cookies of a frame on another site, but its windows are slow to open. */
+const framed = suite({ whole: true, flags });
+const test = suite({ flags });
 
 const phone = { viewport: { width: 360, height: 640 } };
 const moodleSandbox = 'sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"';
@@ -81,7 +84,7 @@ test("a personal link brings the course map to another browser", async ({ progra
 });
 
 for (const sandbox of ["", moodleSandbox]) {
-  test(`an embedded lesson is continued by code and handed in (${sandbox || "plain frame"})`, async (stage) => {
+  framed(`an embedded lesson is continued by code and handed in (${sandbox || "plain frame"})`, async (stage) => {
     const before = new Learner((await embedded(stage, sandbox)).frame);
     const { step: firstStep } = await before.settled();
     assert.deepEqual(await before.layoutProblems(), []);
