@@ -119,7 +119,7 @@ func TestBelowAPath(t *testing.T) {
 		see(http.MethodGet, base+path, "", http.StatusOK)
 	}
 	see(http.MethodGet, base+"/class?code="+class.Code, "", http.StatusSeeOther)
-	see(http.MethodGet, base+"/class/"+strings.ToLower(class.Code), "", http.StatusSeeOther)
+	see(http.MethodGet, base+"/class/"+strings.ToLower(class.Code[:3]+"-"+class.Code[3:]), "", http.StatusSeeOther)
 	see(http.MethodPost, base+"/teach/"+id+"/new", "", http.StatusSeeOther, form...)
 }
 

@@ -264,6 +264,9 @@ func TestSecondClass(t *testing.T) {
 // Every endpoint accepts any spelling of a code, but each page has one canonical address.
 func TestCodeSpellings(t *testing.T) {
 	c := newClass(t, Options{}, "")
+	for c.code == strings.ToLower(c.code) { // a random code can be all digits, which have no lowercase spelling
+		c = newClass(t, Options{}, "")
+	}
 	wide := strings.Map(func(r rune) rune { return r + '！' - '!' }, strings.ToLower(c.code[:3])+"-"+c.code[3:])
 	_, is := c.join()
 	own := strings.TrimPrefix(c.ownCluster(is.Me), "/class/"+c.code)
