@@ -10,12 +10,13 @@ endif
 # Where scripts/need-tools.sh installs Node.js if the system's is too old.
 export PATH := $(or $(XDG_CACHE_HOME),$(or $(HOME),/tmp)/.cache)/raft-playground/node/bin:$(PATH)
 
-# Compile as a release does, so that each package is compiled once for all of it. The race detector needs cgo.
+# Every step compiles with the same flags, so that each package is compiled once. No test needs a debugger's tables, which are slow
+# to generate. The race detector needs cgo.
 export CGO_ENABLED := 0
-export GOFLAGS += -trimpath
+export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
 with-cgo := CGO_ENABLED=1
 # QuickJS is single-threaded C that was translated to Go. Instrumenting it for the race detector would slow it down many times over.
-race := -race -gcflags=modernc.org/...=-race=false
+race := -race '-gcflags=modernc.org/...=-race=false -dwarf=false'
 
 # Many tests build the program or read files in a subprocess, which Go's test cache can't see, so never reuse a result.
 # Vet is a separate step.
@@ -82,11 +83,12 @@ bench-browser: setup build ## run the Chromium benchmarks: first load on a slow 
 
 .PHONY: image
 image: ## build the container image and check that it serves (IMAGE=name)
-	scripts/image.sh
+	GOFLAGS= scripts/image.sh
 
 .PHONY: release
 release: ## build release archives for Windows, macOS and Linux
-	scripts/release.sh
+	@# A program records its compiler flags, and a release has the same bytes with or without Make.
+	GOFLAGS= scripts/release.sh
 
 .PHONY: screenshots
 screenshots: setup build ## regenerate the images of the README, the manual and link previews (needs ImageMagick)
@@ -162,12 +164,16 @@ check-cross:
 	$(call step,type check for Windows, macOS and Linux)
 	$(with-integration) go run ./internal/tools/crosscheck windows darwin linux
 
+STATICCHECK := $(CURDIR)/static/.tests/staticcheck
+
 .PHONY: staticcheck
 staticcheck:
 	$(call step,staticcheck)
-	$(with-integration) $(seldom-collected) go tool staticcheck ./...
-	cd test/etcd && $(with-integration) $(seldom-collected) "$$(go -C ../.. tool -n staticcheck)" ./...
-	cd test/nats && $(with-integration) $(seldom-collected) "$$(go -C ../.. tool -n staticcheck)" ./...
+	@# go tool ignores the compiler flags, so it would compile the standard library again.
+	go build -o "$(STATICCHECK)" honnef.co/go/tools/cmd/staticcheck
+	$(with-integration) $(seldom-collected) "$(STATICCHECK)" ./...
+	cd test/etcd && $(with-integration) $(seldom-collected) "$(STATICCHECK)" ./...
+	cd test/nats && $(with-integration) $(seldom-collected) "$(STATICCHECK)" ./...
 
 .PHONY: check-types
 check-types: node-modules

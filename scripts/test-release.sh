@@ -18,7 +18,7 @@ main() {
 
   git clone --quiet --depth 1 "file://$PWD" "$work/clone"
   # As for a release, so that what was compiled for it counts, and no path leads back to the clone.
-  GOFLAGS=-trimpath CGO_ENABLED=0 GOBIN=$work/bin go -C "$work/clone" install ./cmd/playground
+  CGO_ENABLED=0 GOBIN=$work/bin go -C "$work/clone" install -trimpath ./cmd/playground
   rm -rf "$work/clone"
   try "$work/bin/playground"
 }
