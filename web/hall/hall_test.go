@@ -23,15 +23,19 @@ import (
 // seats is the number of people behind one address.
 const seats = 300
 
-// pages is how many steps everybody begins: together ten times as many clusters as one address may have.
-const pages = 35
-
 // With the default limits, everybody goes through the lessons at the same pace. Each step with its own cluster is started and
 // watched while the page of the previous step stays open.
 // It runs in simulated time, because on a busy machine the server would detect real lag and reject new clusters.
-func TestLectureHall(t *testing.T) { synctest.Test(t, testLectureHall) }
+// In 35 steps, the hall starts ten times as many clusters as one address may have.
+//
+//racelist:off
+func TestLectureHall(t *testing.T) { synctest.Test(t, func(t *testing.T) { attend(t, 35) }) }
 
-func testLectureHall(t *testing.T) {
+// The race detector makes a hall nine times slower. Five steps already go past the address's limit.
+func TestLectureHallHasNoRace(t *testing.T) { synctest.Test(t, func(t *testing.T) { attend(t, 5) }) }
+
+// attend takes everybody through the given number of steps.
+func attend(t *testing.T, pages int) {
 	library, err := lesson.NewLibrary(nil, lesson.Options{}, nil)
 	if err != nil {
 		t.Fatal(err)
