@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"raftplayground/internal/store/records"
-	"raftplayground/lesson"
 	"raftplayground/session"
 	"raftplayground/web/i18n"
 )
@@ -28,7 +27,7 @@ type homework struct {
 
 func newHomework(t *testing.T, options Options, fields ...string) homework {
 	t.Helper()
-	library, err := lesson.NewLibrary(nil, lesson.Options{}, slog.New(slog.DiscardHandler))
+	library, err := builtIn()
 	if err != nil {
 		t.Fatal(err)
 	}

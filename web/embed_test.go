@@ -11,11 +11,12 @@ import (
 	"raftplayground/lesson"
 	"raftplayground/session"
 	"raftplayground/static"
+	"raftplayground/web/i18n"
 )
 
 // builtIn has the lessons of the program, read once for all tests.
 var builtIn = sync.OnceValues(func() (*lesson.Library, error) {
-	return lesson.NewLibrary(nil, lesson.Options{}, slog.New(slog.DiscardHandler))
+	return lesson.NewLibrary(nil, lesson.Options{Term: i18n.IsTerm}, slog.New(slog.DiscardHandler))
 })
 
 func embedSite(t *testing.T, options Options) *site {

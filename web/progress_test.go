@@ -13,7 +13,6 @@ import (
 
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/store/records"
-	"raftplayground/lesson"
 	"raftplayground/session"
 )
 
@@ -50,7 +49,7 @@ func (s *site) solveAs(code learner.Code) string {
 
 func TestAssignmentCountsOnlyItsStudentsOwnSessions(t *testing.T) {
 	quiet := slog.New(slog.DiscardHandler)
-	library, err := lesson.NewLibrary(nil, lesson.Options{}, quiet)
+	library, err := builtIn()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"html"
-	"log/slog"
 	"net/http"
 	"slices"
 	"strings"
@@ -14,13 +13,12 @@ import (
 	"raftplayground/raft/sim"
 	"raftplayground/session"
 	"raftplayground/web/certificate"
-	"raftplayground/web/i18n"
 )
 
 // courseSite returns a site with the course.
 func courseSite(t *testing.T) (*site, *lesson.Library) {
 	t.Helper()
-	library, err := lesson.NewLibrary(nil, lesson.Options{Term: i18n.IsTerm}, slog.New(slog.DiscardHandler))
+	library, err := builtIn()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,16 +11,14 @@ import (
 	"time"
 
 	"raftplayground/classroom/register"
-	"raftplayground/lesson"
 	"raftplayground/session"
 	"raftplayground/session/journal"
-	"raftplayground/web/i18n"
 )
 
 // persistentSite returns a site that stores everything in a directory and in a journal, as after a start of the program.
 func persistentSite(t *testing.T, dir string, j journal.Journal) *site {
 	t.Helper()
-	library, err := lesson.NewLibrary(nil, lesson.Options{Term: i18n.IsTerm}, slog.New(slog.DiscardHandler))
+	library, err := builtIn()
 	if err != nil {
 		t.Fatal(err)
 	}
