@@ -9,7 +9,7 @@
 // behind it have their own tests.
 //
 // A test with the directive //racelist:off in its comment never runs under the race detector. Use it for a test that measures
-// memory, or that spends its time in one goroutine.
+// memory, that spends its time in one goroutine, or that has a shorter version for the race detector.
 package main
 
 import (
