@@ -208,7 +208,10 @@ test-etcd: ## compare our Raft core with etcd's
 test-nats: ## test multi-replica mode against real NATS servers
 	$(call step,multi-replica tests)
 	@# -race is in GOFLAGS so that it also applies to the server that these tests build.
-	cd test/nats && $(with-cgo) GOFLAGS="$(GOFLAGS) -tags=integration $(race)" go test $(test-flags) ./...
+	@# The NATS servers run inside the tests and have a race of their own, so their code isn't instrumented. The detector has
+	@# to see their atomic operations, so intrinsics are off, and so is inlining, because crypto/subtle needs its intrinsics.
+	cd test/nats && $(with-cgo) GOFLAGS="$(GOFLAGS) -tags=integration $(race)" go test $(test-flags) \
+		'-gcflags=github.com/nats-io/nats-server/...=-race=false -d=ssa/intrinsics/off -l -dwarf=false' ./...
 
 .PHONY: test-unit
 test-unit: node-modules ## TypeScript's unit tests (ONLY=reducer for one file)
