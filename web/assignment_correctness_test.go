@@ -34,7 +34,7 @@ var scriptedStudents = flag.Int("students", 3, "how many scripted students of ea
 
 // gradedLessons returns some built-in lessons, and a teacher's quiz whose questions have three choices and two.
 func gradedLessons(t *testing.T) quiz.Library {
-	builtIn, err := lesson.NewLibrary(nil, lesson.Options{}, slog.New(slog.DiscardHandler))
+	library, err := builtIn()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,7 +54,7 @@ steps:
 	}
 	all := quiz.Library{"quorums": own}
 	for _, name := range []string{"election", "replication", "two-leaders"} {
-		all[name] = builtIn.Lesson(name)
+		all[name] = library.Lesson(name)
 	}
 	return all
 }
