@@ -10,8 +10,8 @@ endif
 # Where scripts/need-tools.sh installs Node.js if the system's is too old.
 export PATH := $(or $(XDG_CACHE_HOME),$(or $(HOME),/tmp)/.cache)/raft-playground/node/bin:$(PATH)
 
-# Every step compiles with the same flags, so that each package is compiled once. No test needs a debugger's tables, which are slow
-# to generate. The race detector needs cgo.
+# Every step compiles with the same flags, so that each package is compiled once. No test needs DWARF debug information, which is
+# slow to generate. The race detector needs cgo.
 export CGO_ENABLED := 0
 export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
 with-cgo := CGO_ENABLED=1
@@ -87,7 +87,7 @@ image: ## build the container image and check that it serves (IMAGE=name)
 
 .PHONY: release
 release: ## build release archives for Windows, macOS and Linux
-	@# A program records its compiler flags, and a release has the same bytes with or without Make.
+	@# Go records compiler flags in the binary. Clear ours, so that a release is identical with or without Make.
 	GOFLAGS= scripts/release.sh
 
 .PHONY: screenshots
@@ -208,8 +208,8 @@ test-etcd: ## compare our Raft core with etcd's
 test-nats: ## test multi-replica mode against real NATS servers
 	$(call step,multi-replica tests)
 	@# -race is in GOFLAGS so that it also applies to the server that these tests build.
-	@# The NATS servers run inside the tests and have a race of their own, so their code isn't instrumented. The detector has
-	@# to see their atomic operations, so intrinsics are off, and so is inlining, because crypto/subtle needs its intrinsics.
+	@# The NATS server runs in the test process and has a data race of its own (in 2.15.3), so its code isn't instrumented.
+	@# Intrinsics are off so that the detector still sees its atomic operations. Inlining is off because crypto/subtle needs intrinsics.
 	cd test/nats && $(with-cgo) GOFLAGS="$(GOFLAGS) -tags=integration $(race)" go test $(test-flags) \
 		'-gcflags=github.com/nats-io/nats-server/...=-race=false -d=ssa/intrinsics/off -l -dwarf=false' ./...
 

@@ -31,7 +31,7 @@ func (l *Lesson) Minutes() int {
 	text := l.Text("en")
 	seconds := toRead(text.Summary...) + toRead(text.OpeningCards()...)
 	for _, s := range l.Steps {
-		// Every list of lessons asks, and building a deck reads its cards in all languages.
+		// Cached, because every list of lessons shows the duration, and building a deck is slow.
 		s.cache.secondsOnce.Do(func() {
 			if d, err := l.Deck(s, "en"); err == nil { // otherwise the step can't be played
 				s.cache.seconds = l.stepSeconds(s, d)

@@ -17,7 +17,7 @@ main() {
   (cd "$work" && env -i unpacked/playground export site -o site)
 
   git clone --quiet --depth 1 "file://$PWD" "$work/clone"
-  # As for a release, so that what was compiled for it counts, and no path leads back to the clone.
+  # Use the release's flags, to reuse its compiled packages and keep the clone's path out of the binary.
   CGO_ENABLED=0 GOBIN=$work/bin go -C "$work/clone" install -trimpath ./cmd/playground
   rm -rf "$work/clone"
   try "$work/bin/playground"

@@ -31,11 +31,11 @@ const seats = 300
 //racelist:off
 func TestLectureHall(t *testing.T) { synctest.Test(t, func(t *testing.T) { attend(t, 35) }) }
 
-// The race detector makes a hall nine times slower. Five steps already go past the address's limit.
+// The race detector makes this test about nine times slower, so it runs only five steps, which already exceed the per-address limit.
 func TestLectureHallHasNoRace(t *testing.T) { synctest.Test(t, func(t *testing.T) { attend(t, 5) }) }
 
 // attend takes everybody through the given number of steps.
-func attend(t *testing.T, pages int) {
+func attend(t *testing.T, wantSteps int) {
 	library, err := lesson.NewLibrary(nil, lesson.Options{}, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -45,13 +45,13 @@ func attend(t *testing.T, pages int) {
 	steps := 0
 	for _, l := range library.All() {
 		for _, step := range l.Steps {
-			if l.StartStep(step) == step && steps < pages {
+			if l.StartStep(step) == step && steps < wantSteps {
 				steps++
 				h.all(func(p *person) error { return p.goTo(http.MethodPost, "/lessons/"+l.Name, "step="+step.ID) })
 			}
 		}
 	}
-	if steps < pages {
+	if steps < wantSteps {
 		t.Errorf("%d steps: this tests too little", steps)
 	}
 	h.all(func(p *person) error { return p.ask(http.MethodPost, p.at+"/link", http.StatusCreated) })
