@@ -1,7 +1,6 @@
 package assignment
 
 import (
-	"crypto/rand"
 	"slices"
 
 	"raftplayground/internal/homework/learner"
@@ -73,53 +72,13 @@ func (s Settings) RubricOf(l *lesson.Lesson) rubric.Rubric {
 	return r
 }
 
-// slots returns the exercises that the settings ask for, in the order of the course. The lessons count as teaching the ideas
-// in taught, too.
-func (s Settings) slots(library Library, taught ...practice.Idea) (all []bank.Slot) {
-	ideas := s.Grading.Ideas
-	if len(ideas) == 0 {
-		ideas = taught
-		for _, name := range s.Lessons {
-			if l := library.Lesson(name); l != nil {
-				ideas = slices.Concat(ideas, practice.IdeasOf(l.Name), practice.IdeasOf(l.Practices))
-			}
-		}
-	}
-	for _, idea := range practice.Ideas() {
-		if s.Grading.Correctness && slices.Contains(ideas, idea) {
-			all = append(all, bank.Slots(idea, s.Grading.PerIdea)...)
-		}
-	}
-	return all
-}
-
 // CountsNothing reports whether an assignment with these settings would have nothing to grade on correctness.
 func (s Settings) CountsNothing(library Library) bool {
-	return s.Grading.Correctness && len(s.slots(library)) == 0 && !slices.ContainsFunc(s.Lessons, func(name string) bool {
+	hasSlots := func(idea practice.Idea) bool { return len(bank.Slots(idea, s.Grading.PerIdea)) > 0 }
+	return s.Grading.Correctness && !slices.ContainsFunc(s.ideas(library), hasSlots) && !slices.ContainsFunc(s.Lessons, func(name string) bool {
 		l := library.Lesson(name)
 		return l == nil || len(s.RubricOf(l).Steps) > 0
 	})
-}
-
-// assignExercises follows the settings. Slots that stay keep their kind, unless this release no longer has it.
-func (s *Store) assignExercises(a *Assignment, before Settings) {
-	// A lesson that has been split teaches fewer ideas than when it was assigned, and students may have points for the others.
-	var taught []practice.Idea
-	isRemoved := func(lesson string) bool { return !slices.Contains(a.Lessons, lesson) }
-	if len(before.Grading.Ideas) == 0 && !slices.ContainsFunc(before.Lessons, isRemoved) {
-		for _, slot := range a.Exercises {
-			taught = append(taught, slot.Idea)
-		}
-	}
-	slots := a.slots(s.library, taught...)
-	for i := range slots {
-		if kept, ok := a.Slot(slots[i].Key()); ok && kept.Available() {
-			slots[i] = kept
-		}
-	}
-	if a.Exercises = slots; a.Secret == "" && len(slots) > 0 {
-		a.Secret = rand.Text()
-	}
 }
 
 // Slot returns the exercise with this key.

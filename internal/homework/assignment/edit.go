@@ -109,7 +109,7 @@ func (s *Store) countLowered(ctx context.Context, before *Assignment, change fun
 func (s *Store) Preview(current *Assignment, settings Settings) *Assignment {
 	a := &Assignment{}
 	if current != nil && current.Grading.Correctness == settings.Grading.Correctness {
-		a.Rubrics, a.Exercises = current.Rubrics, current.Exercises
+		a.Settings, a.Rubrics, a.Exercises = current.Settings, current.Rubrics, current.Exercises
 	}
 	s.assign(a, settings)
 	return a
