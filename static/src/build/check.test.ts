@@ -37,6 +37,12 @@ test("Figure 8 ends with a leader that lacks a committed entry", () => {
   assert.equal(verdictOf(mistakes["commits old entries (Figure 8)"]).problem?.code, "leaderLacks");
 });
 
+test("applying even one entry past commitIndex is reported as that", () => {
+  const source = edited("command });", "command }); server.apply(++server.lastApplied);");
+  const { code, fields } = verdictOf(source, 7).problem ?? assert.fail();
+  assert.deepEqual([code, fields["index"], fields["commitIndex"]], ["appliedTooSoon", 1, 0]);
+});
+
 test("a bug from the first stage is still explained by that stage's rule", () => {
   assert.equal(verdictOf(edited("server.currentTerm += 1;", "")).plan?.scenario, "campaign");
 });
