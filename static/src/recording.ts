@@ -1,5 +1,7 @@
 // The script of an exported figure: the page's own views, playing a recorded run. It loads nothing else.
 
+import "./views/ring/later";
+
 import { type Opening, raise } from "./commands/intent";
 import { followTheme } from "./embed/page-theme";
 import { PlaybackLine } from "./exported-figure/playback-line";
@@ -12,11 +14,7 @@ import { MessageFacts } from "./views/inspector/message";
 import { Logs } from "./views/log/logs";
 import { Announcements } from "./views/notices/announcements";
 import { StandingMarks } from "./views/notices/standing-conditions";
-import { badges } from "./views/ring/badges";
-import { drawLogTails } from "./views/ring/log-tail";
-import { Flights } from "./views/ring/messages";
 import { Partition } from "./views/ring/partition";
-import { turningPoints } from "./views/ring/turning-points";
 import { ViolationBanner } from "./views/rules/violation-banner";
 import { Spacetime } from "./views/spacetime/diagram";
 import { Signs } from "./views/spacetime/legend";
@@ -81,13 +79,7 @@ const views = {
   "pg-inspector": Inspector,
 };
 for (const [name, view] of Object.entries(views)) customElements.define(name, view);
-Object.assign(staging, {
-  badges,
-  logTails: drawLogTails,
-  turningPoints,
-  flights: () => new Flights(),
-  partition: () => new Partition(),
-});
+staging.partition = () => new Partition();
 
 root.dataset["script"] = "";
 followTheme();

@@ -1,6 +1,7 @@
 // What the first picture does without: menus, notices and the palette. A file of its own, fetched right after it.
 
 import "../page/start"; // all that is there already stays in one file: see static/generate.go
+import "../views/ring/later";
 
 import { render } from "lit-html";
 
@@ -21,17 +22,12 @@ import type { Model } from "../views/model";
 import { Announcements } from "../views/notices/announcements";
 import { NoticeBoard } from "../views/notices/notice";
 import { StandingMarks } from "../views/notices/standing-conditions";
-import { badges } from "../views/ring/badges";
 import { Gestures } from "../views/ring/gestures";
 import { Legend } from "../views/ring/legend";
-import { drawLogTails } from "../views/ring/log-tail";
-import { Flights } from "../views/ring/messages";
 import { ViolationBanner } from "../views/rules/violation-banner";
 import { Terms, fetchGlossary, marker } from "../views/shared/glossary-tooltip";
-import { turningPoints } from "../views/ring/turning-points";
 import { rove } from "../views/shared/roving-tabindex";
 import { Track } from "../views/spacetime/track";
-import { staging } from "../views/stage/staging";
 import { ViewSwitch } from "../views/table/view-switch";
 import type { View } from "../views/view";
 import type { Read } from "../wire/request";
@@ -76,10 +72,6 @@ export async function explain(views: readonly View[], language: string): Promise
   return marked;
 }
 
-staging.badges = badges;
-staging.logTails = drawLogTails;
-staging.turningPoints = turningPoints;
-staging.flights = () => new Flights();
 listen();
 if (document.getElementById("trace-open") === null && parent === window) takeDrops(({ files }) => void handOver([...files]));
 

@@ -19,6 +19,8 @@ export type Intent =
   /** To the class that this page is of. */
   | { readonly kind: "class"; readonly command: ClassCommand }
   | { readonly kind: "select"; readonly server: ServerName }
+  /** Shows only what a server knows, or everything again. With `plain`, the ring leaves out the reason. */
+  | { readonly kind: "viewpoint"; readonly server: ServerName | undefined; readonly plain?: boolean }
   /** Several commands, of which each but the first is possible only after those before it. */
   | { readonly kind: "sequence"; readonly commands: readonly [Command, ...Command[]] }
   /** Opens the menu of what was clicked, beside it. */

@@ -51,6 +51,7 @@ export class App {
   #storyteller: Storyteller | undefined;
   readonly #stillness = matchMedia("(prefers-reduced-motion: reduce)");
   #selected: ServerName;
+  #viewpoint: Extract<Intent, { kind: "viewpoint" }> | undefined;
   /** Whether the cluster stood still already when the last picture was drawn. */
   #atRest = false;
   #travel: Travel;
@@ -341,6 +342,9 @@ export class App {
       case "select":
         this.#selected = intent.server;
         break;
+      case "viewpoint":
+        this.#viewpoint = intent;
+        break;
       case "sequence":
         this.#sender.sequence(intent.commands);
         break;
@@ -507,6 +511,7 @@ export class App {
     const { past } = this.#store;
     const { at, told } = this.#moment;
     const state = at === undefined ? this.#store.state : past.stateAt(at);
+    const seq = at === undefined ? this.#store.seq : past.reached(at);
     const latest = this.#narrator.current(wall, this.#clock.playing);
     const isStill = !this.#clock.playing || at !== undefined;
     const justDone = this.#hasStory && isStill && latest?.at !== state.now ? undefined : latest;
@@ -517,6 +522,10 @@ export class App {
       looking: at !== undefined,
       told,
       past,
+      seq,
+      hasStory: this.#hasStory,
+      viewpoint: state.servers.find(({ server }) => server === this.#viewpoint?.server)?.server,
+      plain: this.#viewpoint?.plain,
       travel: this.#travel,
       landmark: this.#landmark,
       playing: this.#clock.playing,
@@ -540,7 +549,7 @@ export class App {
       stream: this.#boot.stream,
       room: this.#scripts.room,
       narration: this.#moment.sentence(justDone, this.#words, this.#speaksPlainly(state)),
-      story: this.#storyteller?.(past, at === undefined ? this.#store.seq : past.reached(at), state),
+      story: this.#storyteller?.(past, seq, state),
       captioned: !this.#hasStory || (isStill && this.#openPanels.some((panel) => panel !== "logs")),
       toldFor: this.#narrator.toldFor,
       notice: this.#sender.notice,

@@ -88,11 +88,12 @@ export function membership({ voters, votersOutgoing = [], learners = [], learner
 function ahead(a: Server, b: Server): boolean {
   if ((a.role === "leader") !== (b.role === "leader")) return a.role === "leader";
   if (a.role === "leader") return a.currentTerm > b.currentTerm;
-  const [x, y] = [last(a), last(b)];
+  const [x, y] = [lastEntry(a), lastEntry(b)];
   return x.term !== y.term ? x.term > y.term : x.index > y.index;
 }
 
-function last({ log, snapshot }: Server): { readonly term: number; readonly index: number } {
+/** The end of a log, which elections compare (§5.4.1). */
+export function lastEntry({ log, snapshot }: Server): { readonly term: number; readonly index: number } {
   return log.at(-1) ?? { term: snapshot?.lastIncludedTerm ?? 0, index: snapshot?.lastIncludedIndex ?? 0 };
 }
 

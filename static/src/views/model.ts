@@ -17,6 +17,14 @@ export type Model = Context & {
   /** The event that is told, if one was chosen. */
   readonly told: number | undefined;
   readonly past: Past;
+  /** The last event that `state` includes. */
+  readonly seq: number;
+  /** False in lessons and traces, which explain a run in their own way. */
+  readonly hasStory: boolean;
+  /** The ring shows only what this server knows. */
+  readonly viewpoint?: ServerName | undefined;
+  /** The ring leaves out the reason. */
+  readonly plain?: boolean | undefined;
   /** What a jump goes to. */
   readonly landmark: Landmark;
   /** Why there is no line, as the code of a refusal, if that is known. */
