@@ -45,9 +45,18 @@ func TestWorstFailureComesFirst(t *testing.T) {
 	for _, match := range regexp.MustCompile(`(?m)^(?:FAIL|WARN) .*\((.*)\)$`).FindAllStringSubmatch(text, -1) {
 		order = append(order, match[1])
 	}
-	if strings.Join(order, " ") != "outdated-snapshot-call late-heartbeat old-vote random-timeouts commit-what-matches slow-reply" ||
-		!strings.HasPrefix(text, "FAIL The code crashes") || strings.Count(text, "S0 restarts") != 1 || strings.Contains(text, "-race") {
-		t.Errorf("got\n%s", text)
+	const want = "outdated-snapshot-call late-heartbeat old-vote random-timeouts commit-what-matches slow-reply"
+	if got := strings.Join(order, " "); got != want {
+		t.Errorf("the rules are listed as %q, want %q", got, want)
+	}
+	if !strings.HasPrefix(text, "FAIL The code crashes") {
+		t.Errorf("the report doesn't start with the crash:\n%s", text)
+	}
+	if got := strings.Count(text, "S0 restarts"); got != 1 {
+		t.Errorf("the report shows the steps of %d failures, want only the worst one:\n%s", got, text)
+	}
+	if strings.Contains(text, "-race") {
+		t.Errorf("the report suggests the race detector although rules still fail:\n%s", text)
 	}
 }
 
