@@ -1,7 +1,6 @@
 package session
 
 import (
-	"slices"
 	"time"
 
 	"raftplayground/internal/clusterfacts"
@@ -76,7 +75,7 @@ func (h *hold) turn(kind turns, at raft.Micros) {
 
 // limit returns the highest speed now, and the cluster time at which that limit ends.
 func (h *hold) limit(c *sim.Cluster) (speed float64, until raft.Micros) {
-	if h.candidates > 1 && h.used&splitVote == 0 && isSplit(c, h.term) {
+	if h.candidates > 1 && h.used&splitVote == 0 && len(clusterfacts.SplitVote(c)) > 0 {
 		h.turn(splitVote, c.Now())
 	}
 	if h.used != 0 {
@@ -87,21 +86,4 @@ func (h *hold) limit(c *sim.Cluster) (speed float64, until raft.Micros) {
 		}
 	}
 	return MaxSpeed, raft.Never
-}
-
-// isSplit reports whether all votes of a term are in, and several candidates that could have won are left (§5.2).
-func isSplit(c *sim.Cluster, term raft.Term) bool {
-	if slices.ContainsFunc(c.InFlight(), func(m *sim.Message) bool { _, ok := candidateOf(m); return ok && m.Dies == "" }) {
-		return false
-	}
-	rivals := 0
-	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
-		if c.DiskBusyUntil(id) > c.Now() { // a vote is still being saved
-			return false
-		}
-		if s, _ := c.StatusOf(id); s.Role == raft.Candidate && s.CurrentTerm == term && clusterfacts.Reach(c, id, &s.Conf).Reached {
-			rivals++
-		}
-	}
-	return rivals > 1
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftplayground/raft"
+	"raftplayground/raft/sim"
 )
 
 // lingers returns how long the 5 ms after a cluster time took on the wall.
@@ -34,12 +35,30 @@ func TestAutoSpeedHoldsOnASplitVote(t *testing.T) {
 			mustDo(s.t, s.session, `{"do":"timeout","server":"`+server+`"}`)
 		}
 		s.watchFor(10 * time.Second)
-		var counted raft.Micros
-		for _, f := range s.flights[:5*4*2] {
-			counted = max(counted, f.ends)
-		}
-		if took := s.lingers(counted); took < 2*time.Second {
+		if took := s.lingers(s.first["vote"]); took < 2*time.Second {
 			s.t.Errorf("the split vote is shown for %v", took)
 		}
 	})
+}
+
+func TestHoldOnAWriteToAnOldLeader(t *testing.T) {
+	for _, algorithm := range []sim.Algorithm{sim.Raft, sim.MultiPaxos} {
+		for to, wantHold := range map[raft.NodeID]bool{1: true, 3: false} {
+			value := "1"
+			run := sim.Scenario{Version: 1, Seed: 7, Servers: 5, Config: sim.DefaultConfig(), Until: 300_000, Actions: []sim.Action{
+				{Do: "timeout", Server: 1},
+				{At: 100_000, Do: "partition", Groups: [][]raft.NodeID{{1, 2}, {3, 4, 5}}},
+				{At: 130_000, Do: "timeout", Server: 3},
+				{At: 250_000, Do: "write", Key: "x", Value: &value, To: to},
+			}}
+			run.Config.Algorithm = algorithm
+			var h hold
+			if _, err := run.Run(h.observe); err != nil {
+				t.Fatal(err)
+			}
+			if held := h.used == strandedWrite && h.at > 250_000; held != wantHold {
+				t.Errorf("%v, write to %v: held = %v, want %v", algorithm, to, held, wantHold)
+			}
+		}
+	}
 }

@@ -50,6 +50,7 @@ type moment struct {
 	Seq     uint64          `json:"seq"`
 	Action  json.RawMessage `json:"action,omitempty"`
 	Leader  raft.NodeID     `json:"leader,omitempty"`
+	Split   []raft.NodeID   `json:"split,omitempty"`
 	Servers []server        `json:"servers"`
 	Writes  []write         `json:"writes,omitempty"`
 }
@@ -228,6 +229,7 @@ func (r *run) observe(e *sim.Event) {
 func (r *run) note(action json.RawMessage) {
 	c := r.cluster
 	m := moment{Seq: c.Seq(), Action: action, Leader: clusterfacts.WorkingLeader(c), Writes: slices.Clone(r.writes)}
+	m.Split = clusterfacts.SplitVote(c)
 	states := c.State().Servers
 	for i := range r.writes {
 		m.Writes[i].Holders = r.writes[i].holders(states, c.Settings().Algorithm)

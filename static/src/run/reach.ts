@@ -5,7 +5,7 @@ import type { Server, ServerName, State } from "../wire/protocol";
 import { inForce, majority, ofHighestTerm } from "./membership";
 
 /** A link that loses every message is as closed as a cut one. */
-function isOpen({ cuts, links, network }: State, from: ServerName, to: ServerName): boolean {
+export function isOpen({ cuts, links, network }: State, from: ServerName, to: ServerName): boolean {
   const loss = links.find((link) => link.from === from && link.to === to)?.loss ?? network.loss;
   return loss < 1 && !cuts.some(([a, b]) => a === from && b === to);
 }

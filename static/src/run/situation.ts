@@ -2,7 +2,8 @@
 
 import type { Server, State } from "../wire/protocol";
 import { isCandidate } from "./condition";
-import { connected, reach, tally } from "./reach";
+import { inForce } from "./membership";
+import { connected, isOpen, reach, tally } from "./reach";
 
 /** isUntouched reports whether nothing has happened yet: no election, and no fault. */
 export function isUntouched({ servers, cuts }: State): boolean {
@@ -17,7 +18,8 @@ export function contenders(state: State): readonly Server[] {
   return state.servers.filter((one) => isCandidate(one) && reach(state, one).reached);
 }
 
-/** The candidates of one term, if the votes cast leave none of them a majority (§5.2). Paxos ballots are never shared. */
+/** The candidates of the latest election, once every voter that they reach has entered its term and the votes cast leave
+ *  nobody a majority (§5.2). This is Go's clusterfacts.SplitVote, and words/story.test.ts checks that the two agree. */
 export function splitVote(state: State): readonly Server[] {
   // A candidate whose timer runs out in this very instant is leaving its term.
   const all = contenders(state).filter(
@@ -25,19 +27,22 @@ export function splitVote(state: State): readonly Server[] {
   );
   const term = Math.max(...all.map(({ currentTerm }) => currentTerm));
   const rivals = all.filter(({ currentTerm }) => currentTerm === term);
-  // A request that is already in flight can outlive its link.
-  const isAsked = (voter: Server, rival: Server): boolean =>
-    voter.status === "up" &&
-    state.messages.some(({ from, to, dies }) => from === rival.server && to === voter.server && dies === undefined);
+  if (rivals.length < 2 || state.broken.length > 0) return [];
+  const awaits = (rival: Server): boolean =>
+    state.servers.some(
+      (one) =>
+        one.currentTerm < term && connected(state, one, rival) && inForce(rival, state).voters.includes(one.server),
+    );
   const mayVote = (voter: Server, rival: Server): boolean =>
     (rival.currentTerm === term && rival.votes.includes(voter.server)) ||
     (voter.currentTerm === term && voter.votedFor !== undefined
       ? voter.votedFor === rival.server
-      : connected(state, voter, rival) || isAsked(voter, rival));
+      : voter.status === "up" && (voter === rival || isOpen(state, voter.server, rival.server)));
   // A server that hasn't heard of this term can still run in it.
-  const mayRun = (one: Server): boolean => one.currentTerm < term || (one.currentTerm === term && isCandidate(one));
+  const mayRun = (one: Server): boolean =>
+    one.status !== "crashed" && (one.currentTerm < term || (one.currentTerm === term && one.role === "candidate"));
   const mayWin = (one: Server): boolean =>
     (one.currentTerm === term && one.role === "leader") ||
     (mayRun(one) && tally(state, one, (voter) => mayVote(voter, one)).reached);
-  return rivals.length < 2 || state.servers.some(mayWin) || state.broken.length > 0 ? [] : rivals;
+  return rivals.some(awaits) || state.servers.some(mayWin) ? [] : rivals;
 }

@@ -9,6 +9,7 @@ import test from "node:test";
 import { Past } from "../run/past";
 import { reach, workingLeader } from "../run/reach";
 import { reduce } from "../run/reducer";
+import { splitVote } from "../run/situation";
 import type { Headline, Remark } from "../run/story/ending";
 import type { Claim, Line, LineKind } from "../run/story/plot";
 import type { Event, Operation, State } from "../wire/protocol";
@@ -23,7 +24,7 @@ type Server = Record<"Name" | "Role", string> &
 type Write = Operation &
   Record<"WasOverwritten" | "GaveUp" | "Late", boolean> & { Fate: string; Index: number; Holders: string[] };
 type Action = { do: string; server?: string; to?: string; groups?: string[][]; loss?: number };
-type Moment = { seq: number; action?: Action; leader?: string; servers: Server[]; writes?: Write[] };
+type Moment = { seq: number; action?: Action; leader?: string; split?: string[]; servers: Server[]; writes?: Write[] };
 type Run = { seed: number; start: State; events: Event[]; moments: Moment[] };
 
 /** `chapter` runs from just before the last action to now. `later` runs from now to the next action. */
@@ -267,6 +268,7 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
     told.push(story);
     const where = (): string => `seed ${run.seed}, event ${now.seq} ${now.action?.do ?? ""}: ${textOf(story)}`;
     report("working leader", workingLeader(state)?.server === now.leader, where);
+    report("split vote", String(splitVote(state).map(({ server }) => server)) === String(now.split ?? []), where);
     report(
       "reach",
       state.servers.every((one, n) => reach(state, one).reached === now.servers[n]?.Reach.Reached),
