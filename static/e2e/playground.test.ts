@@ -119,7 +119,7 @@ test("a phone unfolds the story, which survives a reload and leads to each line'
   assert.deepEqual(await lines.allTextContents(), story);
   assert.equal(await lines.first().isVisible(), false);
   await v.page.locator("pg-narration .unfold").tap();
-  await lines.first().locator(".when").tap();
+  await lines.first().locator("span span").tap();
   await headline(v, words("ui.headline.leaderless")).waitFor();
 });
 
@@ -275,9 +275,10 @@ test("after several elections the logs still follow what is written, in whole co
 });
 
 test("a rule gives the reason first and the citation last", async ({ still }) => {
-  const v = await still(phone);
+  const v = await still();
+  await v.open("timeline");
   await v.elect();
-  await v.page.locator('pg-narration [data-rule="majorityWins"]').tap();
+  await v.page.locator('pg-narration [data-rule="majorityWins"]').click();
   await v.dialog.locator('[data-part="reason"]', { hasText: words("ui.reason.majorityWins") }).waitFor();
   await v.dialog.getByRole("img", { name: words("ui.overlap") }).waitFor();
   const parts = await v.dialog

@@ -5,7 +5,6 @@ import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import { raise } from "../../commands/intent";
-import { byDeadline } from "../../commands/next-steps";
 import { isUntouched } from "../../run/situation";
 import type { Translator } from "../../words/i18n";
 import type { Sentence } from "../../words/narration";
@@ -34,10 +33,7 @@ export class Narration extends View {
   /** The first screen can't wait for the story's script. */
   #opening({ state, story, words: { t } }: Model): string | undefined {
     if (!isUntouched(state) || story?.lines.length) return undefined;
-    const [first] = byDeadline(state);
-    // A lesson may ask who times out first.
-    if (first === undefined || !this.#hasHeadline) return t("ui.narration.start");
-    return t(state.servers.length === 1 ? "ui.story.single" : "ui.story.first", first);
+    return t(this.#hasHeadline && state.servers.length > 1 ? "ui.story.first" : "ui.narration.start");
   }
 
   protected override view(model: Model): TemplateResult {
@@ -48,7 +44,6 @@ export class Narration extends View {
     const sentence = caption?.text ?? opening ?? (this.#hasHeadline ? "" : title);
     // Only the latest text explains its terms, so that the story stays easy to read.
     const texts = [...lines.map(({ text }) => text), ...(sentence ? [sentence] : [])].map((text, i, all) => (i === all.length - 1 ? marked([text]) : text));
-    const cited = caption ?? lines.filter(({ event }) => event?.rule).at(-1)?.event;
     const isOpen = this.hasAttribute("data-open");
     return html`
       ${this.#hasHeadline ? cardTitle(title) : nothing}
@@ -56,12 +51,12 @@ export class Narration extends View {
         ${lines.length === 0 ? nothing : storyLines(lines.map((line, i) => ({ look: line.look, text: this.#line(line, texts[i], words) })))}
         ${sentence && html`<p class="sentence">${texts.at(-1)}</p>`}
         ${lines.length < 2 ? nothing : html`<button class="words unfold" type="button" aria-expanded=${isOpen} @click=${() => this.#unfold()}>${t(isOpen ? "ui.story.fewer" : "ui.story.all", { n: lines.length })}</button>`}
-        ${cited?.rule === undefined ? nothing : ruleText(cited.rule, t(model.detailed && caption ? "ui.narration.rule" : "ui.narration.seeRule"), words, sections, cited.seq)}
+        ${caption?.rule === undefined ? nothing : ruleText(caption.rule, t(model.detailed ? "ui.narration.rule" : "ui.narration.seeRule"), words, sections, caption.seq)}
       </div>
     `;
   }
 
-  /** The whole line can be clicked, but only its time is a button, because its terms are buttons too. */
+  /** The whole line can be clicked, but only the arrow at its end is a button, because its terms are buttons too. */
   #line({ event }: ToldLine, text: unknown, words: Translator): TemplateResult {
     const press = ({ target }: Event): void => {
       if ((target as Element).closest(".explains")) return;
@@ -69,7 +64,7 @@ export class Narration extends View {
       else if (event) this.raise({ kind: "look", at: event.at, seq: event.seq });
     };
     const at = Math.floor((event?.at ?? 0) / 1000) * 1000;
-    return html`<span @click=${press}>${text} ${event && html`<button class="when" type="button" aria-label=${words.t("ui.story.go", { at })}>${words.ms(at)}</button>`}</span>`;
+    return html`<span @click=${press}>${text}${event && html`<button class="when" type="button" aria-label=${words.t("ui.story.go", { at })}></button>`}</span>`;
   }
 
   #unfold(): void {
