@@ -30,6 +30,8 @@ export type RingMessage = MessageLook & {
   /** For screen readers. */
   readonly label: string;
   readonly marked?: boolean | undefined;
+  /** Its term is older than its receiver's. */
+  readonly faded?: boolean | undefined;
   /** It crosses its link once, when its id is new, instead of waiting there. */
   readonly flies?: boolean | undefined;
 };
@@ -40,7 +42,7 @@ export type Cluster = {
   /** The server that sits at the bottom. Otherwise the first one sits at the top. */
   readonly bottom?: string | undefined;
   /** The text of the one pill for several messages with the same sender and receiver. */
-  readonly several?: ((count: number) => string) | undefined;
+  readonly several?: ((count: number, ids: readonly number[]) => string) | undefined;
 };
 
 export type Seated = { readonly server: RingServer; readonly at: Point; readonly caption: Box; readonly log: Box };
@@ -105,9 +107,10 @@ function pills({ messages = [], several }: Cluster): readonly (RingMessage & Pic
     if (all[0] !== first) return [];
     const ids = all.map(({ id }) => id);
     if (all.length === 1) return [{ ...first, ids }];
-    const text = several?.(all.length) ?? `×${all.length}`;
+    const text = several?.(all.length, ids) ?? `×${all.length}`;
     const label = `${text}: ${all.map((one) => one.label).join("; ")}`;
-    return [{ ...first, ids, text, label, kind: undefined, marked: all.some(({ marked }) => marked) }];
+    const faded = all.every((one) => one.faded);
+    return [{ ...first, ids, text, label, faded, kind: undefined, marked: all.some(({ marked }) => marked) }];
   });
 }
 

@@ -97,7 +97,7 @@ function message(one: Waiting, on: Stage, { onMessages }: Ring): TemplateResult 
   const width = Math.max(44, one.box.width + 10);
   return svg`
     <g class="message ${one.family} ${one.flies ? "flies" : ""}" data-message=${one.id} data-from=${one.from} data-to=${one.to}
-      ?data-marked=${one.marked} .style=${style.join(";")} role=${press ? "button" : "img"} tabindex=${press ? 0 : nothing}
+      ?data-marked=${one.marked} ?data-faded=${one.faded} .style=${style.join(";")} role=${press ? "button" : "img"} tabindex=${press ? 0 : nothing}
       aria-label=${one.label} @click=${press} @keydown=${press} @contextmenu=${press}>
       <rect class="reach" x=${-width / 2} y="-18" width=${width} height="36" rx="18" />
       ${pill(one)}${heading(one, one.degrees)}
