@@ -22,19 +22,18 @@ test("a server is frozen and thawed, its disk slowed and its clock hurried, by i
 
   await v.server("S2").click();
   await v.more();
-  assert.equal(await present(v), "1 ms, ×1");
-  await v.page.getByRole("menuitemradio", { name: words("ui.menu.diskWriteOf", { ...on, write: "10 ms" }) }).click();
+  assert.ok((await v.page.locator("[role^=menuitem]").count()) <= 10);
+  await v.item("ui.menu.rest", on).click();
+  await v.page.keyboard.type("disk");
+  assert.equal(await v.dialog.getByRole("combobox").inputValue(), "S2 disk");
+  await v.page.getByRole("option", { name: words("ui.menu.diskWriteOf", { ...on, write: "10 ms" }) }).click();
   const disk = await v.stream.event("a slower disk", (e) => e.kind === "disk");
   assert.deepEqual([disk.server, disk["write"]], ["S2", 10_000]);
-  await v.server("S2").click();
-  await v.more();
-  await v.page.getByRole("menuitemradio", { name: words("ui.menu.clockRateOf", { ...on, rate: "2" }) }).click();
+  await v.choose("S2", "ui.menu.clockRateOf", { ...on, rate: "2" });
   const drift = await v.stream.event("a faster clock", (e) => e.kind === "drift");
   assert.deepEqual([drift.server, drift["rate"]], ["S2", 2]);
-  await v.drawn();
-  await v.server("S2").click();
-  await v.more();
-  assert.equal(await present(v), "10 ms, ×2");
+  await v.page.locator('.badge[data-of="S2"]', { hasText: "10 ms" }).waitFor();
+  await v.page.locator('.badge[data-of="S2"]', { hasText: "×2" }).waitFor();
 });
 
 test("leadership is handed over, a snapshot taken and a server removed, by their menus", async ({ still }) => {
@@ -86,8 +85,8 @@ test("the right button opens the same menu, in which arrow keys, Home, End and l
   await v.press("ArrowUp");
   await focused(v, words("ui.menu.crash", { server: "S2" }));
   await v.press("End");
-  await focused(v, words("ui.whyNot.leader"));
-  await v.press("Home", "ArrowDown", "ArrowDown", "Enter");
+  await focused(v, words("ui.menu.rest", { server: "S2" }));
+  await v.press("Home", "ArrowDown", "ArrowDown", "ArrowDown", "Enter");
   await v.server("S2", '[data-status="crashed"]').waitFor();
 });
 
@@ -302,10 +301,6 @@ test("a notice stands until a command given after it takes effect", async ({ sti
   await v.press("s");
   await v.page.getByTestId("notice").waitFor({ state: "detached" });
 });
-
-async function present(v: Visit): Promise<string> {
-  return (await v.page.getByRole("menu").locator('[aria-checked="true"]').allTextContents()).join(", ");
-}
 
 async function focused(v: Visit, label: string): Promise<void> {
   await v.page.waitForFunction((text) => (document.activeElement?.ariaLabel ?? document.activeElement?.textContent)?.includes(text), label);

@@ -22,6 +22,7 @@ const load: Loaders = {
     events: () => import("./bundles/events"),
     state: () => import("./bundles/state"),
     rules: () => import("./bundles/rules"),
+    argument: () => import("./bundles/argument"),
     split: () => import("./bundles/split"),
     rule: () => import("./bundles/rule"),
     table: () => import("./bundles/table"),

@@ -1,6 +1,7 @@
 // The script of an exported figure: the page's own views, playing a recorded run. It loads nothing else.
 
 import "./views/ring/later";
+import "./views/ring/later-argument";
 
 import { type Opening, raise } from "./commands/intent";
 import { followTheme } from "./embed/page-theme";
@@ -53,6 +54,7 @@ function loaders(line: PlaybackLine): Loaders {
     share: absent,
     embedded: absent,
     late: {
+      argument: loaded,
       dialogs: loaded,
       rule: loaded,
       split: loaded,

@@ -33,11 +33,11 @@ export async function saveSymbols(studio: Studio): Promise<void> {
 
   await session.act({ do: "write", key: "x", value: "1", to: "S4" });
   await until(({ servers }) => servers[3]?.log.length === 2);
-  await closeUp("uncommitted", '.log-tail[data-of="S4"] rect', 110, 28);
+  await closeUp("uncommitted", '.log-tail[data-of="S4"] .tail-entry:not(.sliver) rect', 110, 28);
   await until(
     ({ servers, messages }) => servers.every(({ commitIndex }) => commitIndex === 2) && messages.length === 0,
   );
-  await closeUp("committed", '.log-tail[data-of="S4"] rect', 110, 28);
+  await closeUp("committed", '.log-tail[data-of="S4"] .tail-entry:not(.sliver) rect', 110, 28);
   await closeUp("client", "[data-client]", 110, 100);
 
   await session.act({ do: "cut", from: "S3", to: "S4", both: true });

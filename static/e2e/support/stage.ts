@@ -39,7 +39,7 @@ function crowding(within: string): readonly string[] {
 
   const things = [
     ...all(".caption, .left, .track, [data-client] > rect, .pointer-label, .log-entry, .head, .log-legend"),
-    ...all(".log-tail, .legend summary, .legend[open] ul, pg-gestures .hint"),
+    ...all(".reason-label rect, .log-tail, .legend summary, .legend[open] ul, pg-gestures .hint"),
     ...document.querySelectorAll(".playground a.whole"),
   ];
   for (const [i, a] of things.entries()) {

@@ -148,7 +148,10 @@ export class Visit {
     const wanted = this.page.getByRole("menu").getByRole("menuitem", { name: words(item, holes) });
     await this.page.getByRole("menu").waitFor();
     if (!(await wanted.isVisible())) await this.more();
-    await wanted.click();
+    if (await wanted.isVisible()) return wanted.click();
+    await this.item("ui.menu.rest", { server }).click();
+    await this.dialog.getByRole("combobox").fill(words(item, holes));
+    await this.dialog.getByRole("option", { name: words(item, holes) }).first().click();
   }
 
   /** more goes from the open toolbar to the full menu. */

@@ -17,6 +17,8 @@ export type Context = {
   readonly control: boolean;
   /** The commands that can change the run, if it is another program's. */
   readonly only?: readonly string[] | undefined;
+  /** False in lessons, traces and side-by-side runs, which explain a run in their own way. */
+  readonly hasStory?: boolean;
   readonly words: Translator;
   /** Where the paper states each rule, by the rule's name on the wire. */
   readonly sections: Readonly<Record<string, string>>;

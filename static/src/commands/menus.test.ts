@@ -45,7 +45,7 @@ test("a disk can be made to hang, and every way out of the hang also finishes th
 test("another program's run offers nothing that can't be done to it", () => {
   const crashes = acting({ state: led, only: ["crash", "write"] });
   const subject = { kind: "server", server: "S2" } as const;
-  assert.deepEqual(verbs(groupsOf(subject, { ...crashes, past: new Past(led, 0) }, undefined)), ["panel", "crash", "dialog"]);
+  assert.deepEqual(verbs(groupsOf(subject, { ...crashes, past: new Past(led, 0) }, undefined)), ["panel", "crash", "dialog", "dialog"]);
   assert.deepEqual(nextSteps(crashes).map(({ kind }) => kind), ["write", "crash"]);
   const cable = groupsOf({ kind: "link", a: "S1", b: "S2" }, { ...acting({ state: led, only: ["cut", "heal", "network"] }), past: new Past(led, 0) }, undefined);
   assert.deepEqual(verbs(cable), ["cut", "cut", "cut", "heal"]);

@@ -38,7 +38,7 @@ export function asksFor(operation: Operation, { words: { t } }: Pick<Context, "w
   return [asks(t("ui.whyNot.waits", { client: operation.client }), askOperation(operation))];
 }
 
-/** serverGroups is what can be done to a server. */
+/** serverGroups is all that can be done to a server. Its menu shows a part: see server-menu.ts. */
 export function serverGroups(name: ServerName, now: Context): readonly Group[] {
   const { state, words: { t } } = now;
   const server = named(state, name);
@@ -51,6 +51,7 @@ export function serverGroups(name: ServerName, now: Context): readonly Group[] {
       title: t("ui.menu.process"),
       actions: [
         { label: t("ui.next.inside", on), verb: "inspect state", intent: { kind: "panel", panel: "state", ...on }, why: undefined },
+        ...(now.hasStory && now.only === undefined ? [seeAs(name, now)] : []),
         does(t("ui.menu.timeout", on), { do: "timeout", ...on }, now, { key: "E" }),
         ...(server.role === "leader" ? [does(t("ui.menu.beat", on), { do: "beat", ...on }, now)] : []),
         server.status === "crashed"
@@ -118,6 +119,10 @@ export function serverGroups(name: ServerName, now: Context): readonly Group[] {
       ],
     },
   ];
+}
+
+function seeAs(server: ServerName, { words }: Context): Action {
+  return { label: words.t("ui.viewpoint.enter", { server }), verb: "see view knows", intent: { kind: "viewpoint", server }, why: undefined };
 }
 
 function memberActions({ server: name }: Server, now: Context): readonly Action[] {

@@ -4,13 +4,14 @@ import type { Past } from "../run/past";
 import { roleName } from "../words/labels";
 import type { Context } from "./context";
 import { entryGroups } from "./entry-menu";
-import { linkGroups, messageGroups, offered, serverGroups, stackGroups } from "./menus";
+import { linkGroups, messageGroups, offered, stackGroups } from "./menus";
 import type { Group } from "./menus";
 import { moveGroups } from "./moves";
 import { named } from "./obstacles";
+import { serverMenu } from "./server-menu";
 import type { Subject } from "./subject";
 
-/** groupsOf is all that can be done to it; a stack of messages leads to the menu of each, beside the anchor. */
+/** groupsOf is what its menu offers; a stack of messages leads to the menu of each, beside the anchor. */
 export function groupsOf(subject: Subject, model: Context & { readonly past: Past }, anchor: Element | undefined): readonly Group[] {
   const groups = all(subject, model, anchor).map((group) => ({ ...group, actions: offered(group.actions, model) }));
   return groups.filter(({ actions, facts }) => actions.length > 0 || facts !== undefined);
@@ -26,7 +27,7 @@ export function applicable(groups: readonly Group[]): readonly Group[] {
 function all(subject: Subject, model: Context & { readonly past: Past }, anchor: Element | undefined): readonly Group[] {
   switch (subject.kind) {
     case "server":
-      return serverGroups(subject.server, model);
+      return serverMenu(subject.server, model);
     case "messages": {
       const [message, ...others] = subject.messages;
       if (message === undefined) return [];

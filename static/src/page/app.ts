@@ -523,7 +523,7 @@ export class App {
       told,
       past,
       seq,
-      hasStory: this.#hasStory,
+      hasStory: this.#hasStory && this.#boot.beside === undefined,
       viewpoint: state.servers.find(({ server }) => server === this.#viewpoint?.server)?.server,
       plain: this.#viewpoint?.plain,
       travel: this.#travel,

@@ -33,7 +33,7 @@ export type Loaders = {
   /** What an embed's page tells the page around it. */
   readonly embedded: () => Promise<{ readonly Host: new (stream: () => string) => Host }>;
   /** Elements that the page does without until they are asked for. */
-  readonly late: Readonly<Record<Panel | "dialogs" | "rule" | "split" | "table", () => Promise<unknown>>>;
+  readonly late: Readonly<Record<Panel | "argument" | "dialogs" | "rule" | "split" | "table", () => Promise<unknown>>>;
 };
 
 type Deferred = {

@@ -2,7 +2,6 @@
 // up to that moment, so seeking gives the same reason as playing.
 
 import type { Entry, EventOf, Micros, Server, ServerName, State } from "../wire/protocol";
-import { isCandidate } from "./condition";
 import { entryAt, holders } from "./entries";
 import { inForce, lastEntry } from "./membership";
 import type { Past, Recorded } from "./past";
@@ -155,9 +154,9 @@ function stillHolds(reason: Overlap | ComparedLogs, state: State): boolean {
     const isSafe = state.broken.length === 0 && state.violations.length === 0;
     return isSafe && named(state, reason.leader)?.role === "leader";
   }
-  const [voter, candidate] = [named(state, reason.voter), named(state, reason.candidate)];
-  if (!voter || !candidate || !isCandidate(candidate)) return false;
-  return lastEntry(voter).index === reason.own.index && lastEntry(candidate).index === reason.offered.index;
+  const endsAt = (name: ServerName, { index, term }: ComparedLogs["own"]): boolean =>
+    state.servers.some((one) => one.server === name && lastEntry(one).index === index && lastEntry(one).term === term);
+  return endsAt(reason.voter, reason.own) && endsAt(reason.candidate, reason.offered);
 }
 
 // Sides that are too small.
@@ -178,7 +177,8 @@ function sameReach(a: State, b: State): boolean {
   return a.servers.every((one, i) => {
     const other = b.servers[i] ?? one;
     if (one.status !== other.status || one.role !== other.role) return false;
-    return inForce(one, a).voters === inForce(other, b).voters;
+    const [before, after] = [inForce(one, a).voters, inForce(other, b).voters];
+    return before === after || before.length + after.length === 0;
   });
 }
 

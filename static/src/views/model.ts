@@ -19,8 +19,6 @@ export type Model = Context & {
   readonly past: Past;
   /** The last event that `state` includes. */
   readonly seq: number;
-  /** False in lessons and traces, which explain a run in their own way. */
-  readonly hasStory: boolean;
   /** The ring shows only what this server knows. */
   readonly viewpoint?: ServerName | undefined;
   /** The ring leaves out the reason. */

@@ -9,7 +9,7 @@ import { pageActions } from "../../commands/page-actions";
 import { allActions, found } from "../../commands/palette";
 import { panelActions } from "../../commands/panel-actions";
 import { here } from "../../wire/address";
-import { Dialog } from "../dialogs/dialog";
+import { Dialog, type Wanted } from "../dialogs/dialog";
 import type { Model } from "../model";
 
 /** More than anybody reads: who seeks one beyond types a letter more. */
@@ -18,12 +18,14 @@ const most = 60;
 export class Palette extends Dialog {
   protected override readonly called = "ui.palette";
   #typed = "";
+  /** What the field holds when it opens. */
+  #start = "";
   #chosen = 0;
   /** The action that waits to be taken a second time, by its name. */
   #asked: string | undefined;
 
-  protected override prepare(): void {
-    this.#typed = "";
+  protected override prepare({ server }: Wanted): void {
+    this.#typed = this.#start = server === undefined ? "" : `${server} `;
     this.#chosen = 0;
     this.#asked = undefined;
   }
@@ -35,7 +37,7 @@ export class Palette extends Dialog {
     return html`
       <input class="search" type="text" role="combobox" autofocus aria-label=${t("ui.palette.seek")} placeholder=${t("ui.palette.seek")}
         aria-expanded="true" aria-controls="palette-list" aria-autocomplete="list" aria-activedescendant=${all.length === 0 ? nothing : `palette-${chosen}`}
-        spellcheck="false" @input=${(event: Event) => this.#type(event)} @keydown=${(event: KeyboardEvent) => this.#pressed(event)} />
+        .value=${this.#start} spellcheck="false" @input=${(event: Event) => this.#type(event)} @keydown=${(event: KeyboardEvent) => this.#pressed(event)} />
       <div class="finds" id="palette-list" role="listbox" aria-label=${t("ui.palette")}>
         ${all.map((action, i) => this.#option(action, i, i === chosen))}
       </div>

@@ -16,15 +16,24 @@ export type LogEntry = {
   /** It was overwritten or deleted. */
   readonly struck?: boolean | undefined;
   readonly marked?: boolean | undefined;
+  /** A no-op has no text, and is only a sliver. */
+  readonly sliver?: boolean | undefined;
 };
 
-export type StripColumn = { readonly index: number; readonly x: number; readonly width: number };
+export type StripColumn = {
+  readonly index: number;
+  readonly x: number;
+  readonly width: number;
+  /** The column is a mark for the entries from its index up to the next column. */
+  readonly hides?: boolean;
+};
 
 /** The height is one of `stripHeight`. */
 export type Strip = { readonly columns: readonly StripColumn[]; readonly width: number; readonly height: number };
 
 const gap = 3;
-const textSize = 12;
+export const textSize = 12;
+export const sliverWidth = 4;
 
 /** The classes that give an entry its look, in a strip and in a table. */
 export function entryLook({ term, committed, struck, marked }: LogEntry): string {
@@ -36,14 +45,13 @@ export function fitStrip(
   [first, last]: readonly [number, number],
   { width: room, height }: Size,
   entriesAt: (index: number) => readonly (LogEntry | undefined)[],
-  widest = room,
 ): Strip {
   const fromRight: StripColumn[] = [];
   let used = -gap;
   for (let index = last; index >= first; index--) {
     const texts = height > stripHeight.bars && entriesAt(index).map((entry) => entry?.text ?? entry?.term ?? "");
     const needs = texts ? Math.max(...[...new Set([index, ...texts])].map((text) => widthOf(`${text}`, textSize))) : 5;
-    const width = Math.min(widest, room, Math.ceil(needs) + (needs > 20 ? 6 : 3));
+    const width = Math.min(room, Math.ceil(needs) + (needs > 20 ? 6 : 3));
     if (used + gap + width > room) break;
     used += gap + width;
     fromRight.push({ index, width, x: -used });
@@ -61,17 +69,20 @@ export function logStrip(
 ): TemplateResult {
   const labeled = room > stripHeight.bars;
   const [height, corner] = labeled ? [stripHeight.labeled, 5] : [stripHeight.bars, 2.5];
-  const cell = ({ index, x, width }: StripColumn): TemplateResult => {
+  const cell = (column: StripColumn): TemplateResult | undefined => {
+    const { index, x } = column;
     const entry = entryAt(index);
+    if (column.hides) return entry && svg`<path class="tail-hidden" d="M${x + 1} ${height / 2}h0m3 0h0m3 0h0" />`;
+    const width = entry?.sliver ? sliverWidth : column.width;
     const text = entry && clipped(entry.text ?? `${entry.term || ""}`, textSize, width - 2);
     // The key restarts the animation with which an entry arrives.
-    const box = keyed(entry?.term, svg`<rect width=${width} height=${height} rx=${corner} />`);
+    const box = keyed(entry?.term, svg`<rect width=${width} height=${height} rx=${Math.min(corner, width / 2)} />`);
     return svg`
-      <g class=${entry ? `tail-entry ${entryLook(entry)}` : "tail-gap"} data-at=${index} data-committed=${entry ? entry.committed === true : nothing} transform="translate(${x})">
+      <g class=${entry ? `tail-entry ${entryLook(entry)}${entry.sliver ? " sliver" : ""}` : "tail-gap"} data-at=${index} data-committed=${entry ? entry.committed === true : nothing} transform="translate(${x})">
         ${box}
         ${entry?.struck ? svg`<path d="M-2 ${height + 1}L${width + 2}-1" />` : nothing}
-        ${labeled ? svg`<text x=${width / 2} y="14">${text}</text>` : nothing}
-        ${room === stripHeight.indexed ? svg`<text class="index" x=${width / 2} y="32">${index}</text>` : nothing}
+        ${labeled && width > sliverWidth ? svg`<text x=${width / 2} y="14">${text}</text>` : nothing}
+        ${room === stripHeight.indexed && width > sliverWidth ? svg`<text class="index" x=${width / 2} y="32">${index}</text>` : nothing}
       </g>`;
   };
   return svg`<g class="log-tail" data-of=${server} transform="translate(${top.x - whole / 2} ${top.y})">${columns.map(cell)}</g>`;

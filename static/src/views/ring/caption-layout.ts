@@ -18,11 +18,17 @@ type Captioned = Pick<Standing, "server" | "at" | "caption" | "turn">;
 export type Captions = { readonly boxes: readonly (Box | undefined)[]; readonly taken: readonly Shape[] };
 
 /** `countdown` is the longest text that may take the place of an empty caption. */
-export function placeCaptions(servers: readonly Captioned[], on: Stage, hasLogs: boolean, countdown: string): Captions {
+export function placeCaptions(
+  servers: readonly Captioned[],
+  on: Stage,
+  hasLogs: boolean,
+  countdown: string,
+  reserved: readonly Box[] = [],
+): Captions {
   const { radius, box: room } = on;
   const disc = ({ at, server }: Captioned): Shape => circle(at, radius + (isCandidate(server) ? 9 : 3));
   const log = ({ at }: Captioned): Box | undefined => (hasLogs ? on.logs && logBox(at, radius, on.logs) : undefined);
-  const taken = [...servers.map(disc), ...servers.map(log), ...clientBoxes(on), on.covered].filter(
+  const taken = [...servers.map(disc), ...servers.map(log), ...clientBoxes(on), on.covered, ...reserved].filter(
     (one) => one !== undefined,
   );
   const boxes: (Box | undefined)[] = [];
@@ -51,7 +57,7 @@ export function placeCaptions(servers: readonly Captioned[], on: Stage, hasLogs:
 }
 
 /** Where there isn't room for all, "follower" is the first to go. */
-function weight({ server, turn }: Captioned): number {
+export function weight({ server, turn }: Captioned): number {
   return turn ? 2 : Number(server.role !== "follower" || server.status !== "up");
 }
 

@@ -59,7 +59,13 @@ function looks({ server, condition, caption, stale }: Standing): readonly unknow
   return [caption, stale, role, status, currentTerm, votes, log, commitIndex, chosen, ...badges];
 }
 
-function captionOf(server: Server, { membership }: Condition, model: Model, phase: Phase, stale: boolean): string {
+export function captionOf(
+  server: Server,
+  { membership }: Condition,
+  model: Model,
+  phase: Phase,
+  stale: boolean,
+): string {
   const { state, words } = model;
   if (server.status !== "up") return words.t(`ui.status.${server.status}`);
   const role = standingName(server.role, membership, words);

@@ -20,6 +20,8 @@ export type Stage = {
   readonly clients: ReadonlyMap<string, Point>;
   /** Whether it is fitted to a lesson's scene, which draws its own captions. */
   readonly fitted?: boolean;
+  /** Whether the servers are on their way to other seats. */
+  readonly moving?: boolean;
   /** The room for the end of its log under each server, if there is any. */
   readonly logs?: Size | undefined;
   /** A part of the picture that something else lies over. */
@@ -58,6 +60,7 @@ const logSizes: readonly Size[] = [
   { width: 152, height: stripHeight.indexed },
   { width: 116, height: stripHeight.indexed },
   { width: 116, height: stripHeight.labeled },
+  { width: 100, height: stripHeight.labeled },
   { width: 82, height: stripHeight.labeled },
   { width: 41, height: stripHeight.bars },
 ];

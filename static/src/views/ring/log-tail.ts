@@ -1,23 +1,25 @@
-// The end of each server's log, under the server. All of them show the same range of indexes.
+// Each server's log, under the server. All of them show the same indexes.
 
 import { guard } from "lit-html/directives/guard.js";
 
 import { entryAt } from "../../run/entries";
-import { baseOf, isChosen, lastIndex } from "../../run/logs";
-import type { Server } from "../../wire/protocol";
+import { baseOf, isChosen } from "../../run/logs";
+import type { Entry, Server } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { entryText } from "../../words/labels";
-import { fitStrip, type LogEntry, logStrip, type Strip } from "../picture/log-strip";
+import { type LogEntry, logStrip } from "../picture/log-strip";
 import type { Standing } from "../stage/staging";
-import { logGap, type Size, type Stage } from "./geometry";
+import { logGap, type Stage } from "./geometry";
+import { type Shown, tailColumns } from "./tail-columns";
 
-type Shown = Pick<Standing, "server" | "turn">;
-
-const widestEntry = 62;
-
-export function drawLogTails(servers: readonly Standing[], on: Stage, words: Translator): unknown {
+export function drawLogTails(
+  servers: readonly Standing[],
+  on: Stage,
+  words: Translator,
+  pinned?: readonly number[],
+): unknown {
   if (on.logs === undefined) return undefined;
-  const strip = tailColumns(servers, on.logs, words);
+  const strip = tailColumns(servers, on.logs, words, pinned);
   const columns = JSON.stringify(strip);
   return servers.map((one) => {
     const { server, log } = one.server;
@@ -29,21 +31,6 @@ export function drawLogTails(servers: readonly Standing[], on: Stage, words: Tra
   });
 }
 
-/** The range ends with the longest log, or earlier if that would hide an entry that was just overwritten. */
-export function tailColumns(servers: readonly Shown[], room: Size, words: Translator): Strip {
-  const struck = servers.flatMap(({ turn }) => turn?.struck ?? []);
-  const indexes = struck.map(({ index }) => index);
-  // The no-ops before the first write would only puzzle a newcomer.
-  const starts = servers.map(({ server }) => baseOf(server) || server.log.find(({ type }) => type !== "noop")?.index);
-  const first = Math.min(...indexes, ...starts.map((index) => index ?? Infinity));
-  const entriesAt = (index: number): readonly (LogEntry | undefined)[] =>
-    servers.map((one) => tailEntry(one, index, words, servers));
-  const upTo = (last: number): Strip => fitStrip([first, last], room, entriesAt, widestEntry);
-  const strip = upTo(Math.max(...indexes, ...servers.map(({ server }) => lastIndex(server))));
-  const pinned = (struck.find(({ type }) => type !== "noop") ?? struck[0])?.index;
-  return pinned === undefined || strip.columns.some(({ index }) => index === pinned) ? strip : upTo(pinned);
-}
-
 export function tailEntry(
   { server, turn }: Shown,
   index: number,
@@ -51,12 +38,17 @@ export function tailEntry(
   all: readonly Shown[],
 ): LogEntry | undefined {
   const struck = turn?.struck?.find((entry) => entry.index === index);
-  if (struck !== undefined) return { term: struck.term, text: entryText(struck, words), struck: true };
+  if (struck !== undefined) return { ...contentOf(struck, words), struck: true };
   // An entry in the snapshot isn't missing.
   if (index <= baseOf(server)) return { term: 0, text: "✓", committed: true };
   const entry = entryAt(server, index);
   if (entry === undefined || entry.type === "gap") return undefined;
-  return { term: entry.term, text: entryText(entry, words), committed: isSolid(server, index, all) };
+  return { ...contentOf(entry, words), committed: isSolid(server, index, all) };
+}
+
+function contentOf(entry: Entry, words: Translator): LogEntry {
+  const { term, type } = entry;
+  return type === "noop" ? { term, sliver: true } : { term, text: entryText(entry, words) };
 }
 
 /** A crash erases the commit index, but a dashed entry would look as if the crash had put it at risk. */

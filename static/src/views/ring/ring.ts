@@ -7,12 +7,13 @@ import { whyNot } from "../../commands/obstacles";
 import type { Scene } from "../../lesson/scene";
 import { isWritten } from "../../run/logs";
 import { ofHighestTerm } from "../../run/membership";
+import { isUntouched } from "../../run/situation";
 import type { State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { rove } from "../shared/roving-tabindex";
-import type { Annotations, MessageDrawer, PartitionDrawer, RingFitter } from "../stage/staging";
-import { sceneOf, staging } from "../stage/staging";
+import type { Annotations, Arguer, MessageDrawer, PartitionDrawer, RingFitter } from "../stage/staging";
+import { isArgued, sceneOf, staging } from "../stage/staging";
 import { last, same, View } from "../view";
 import { type Captions, drawCaption, placeCaptions } from "./caption-layout";
 import { phaseOf, Standings, timeLeft } from "./captions";
@@ -28,6 +29,8 @@ const usualSize: Size = { width: 720, height: 480 };
 export class Ring extends View {
   #size: Size | undefined;
   #fitter: RingFitter | undefined;
+  #arguer: Arguer | undefined;
+  #argumentFor: string | undefined;
   #notes: Annotations | undefined;
   #partition: PartitionDrawer | undefined;
   /** The cuts for which the code that draws them was last requested. */
@@ -43,17 +46,11 @@ export class Ring extends View {
     (names: string, clients: string, seats: Seats | undefined, size: Size | undefined, scene: Scene | undefined) => {
       const all = [names.split(" "), clients.split(" ").filter(Boolean)] as const;
       if (scene && size && this.#fitter) return this.#fitter.stage(...all, seats, size, scene);
-      return stage(
-        ...all,
-        size ?? usualSize,
-        seats,
-        document.documentElement.dataset["type"] !== undefined,
-        this.#corner,
-      );
+      return stage(...all, size ?? usualSize, seats, isLarge(), this.#corner);
     },
   );
-  /** The template keeps these elements until the servers change in number or a scene draws the captions. */
-  readonly #parts = last((_servers: number, _captions: unknown) => ({
+  /** The template keeps these elements until the servers change in number, or the kind of picture does. */
+  readonly #parts = last((_servers: number, _captions: unknown, _isHidden: boolean) => ({
     group: this.querySelector(".messages"),
     arcs: [...this.querySelectorAll(".timer")],
     countdowns: [...this.querySelectorAll(".left")],
@@ -83,7 +80,7 @@ export class Ring extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const { state, shown, looking, selected, selectedMessage, words, motion, playing, detailed, control } = model;
-    const loaded = [staging.partition, staging.flights];
+    const loaded = [staging.partition, staging.flights, staging.argument];
     return [
       state,
       shown,
@@ -96,6 +93,8 @@ export class Ring extends View {
       detailed,
       control,
       sceneOf(model),
+      model.viewpoint,
+      model.plain,
       // After a reload, the past arrives later than the state.
       model.past.lineage,
       ...loaded,
@@ -103,6 +102,22 @@ export class Ring extends View {
   }
 
   protected override view(model: Model): TemplateResult {
+    this.#requestArgument(model);
+    const inside = model.viewpoint && staging.viewpoint?.(model, this.#size ?? usualSize, isLarge());
+    if (inside) this.#drawnOn = undefined;
+    return html`${inside || this.#whole(model)}<pg-legend></pg-legend><pg-gestures></pg-gestures>`;
+  }
+
+  /** After a failed download, choosing a server's view tries again. */
+  #requestArgument(model: Model): void {
+    const purpose = model.viewpoint ?? "reason";
+    if (staging.argument || purpose === this.#argumentFor || !isArgued(model)) return;
+    if (model.viewpoint === undefined && isUntouched(model.state)) return;
+    this.#argumentFor = purpose;
+    this.raise({ kind: "fetch", element: "argument" });
+  }
+
+  #whole(model: Model): TemplateResult {
     const { state, words } = model;
     const scene = sceneOf(model);
     const on = this.#arrange(model, scene);
@@ -113,10 +128,19 @@ export class Ring extends View {
     const isStruck = servers.some(({ turn }) => turn?.struck);
     const hasLogs = on.logs !== undefined && (isWritten(state) || isStruck);
     const waits = phaseOf(state) === "waits";
-    const inputs = [on, hasLogs, waits, words, ...servers.map(({ server, caption }) => server.role + caption)];
+    this.#arguer ??= staging.argument?.();
+    const argument = isArgued(model) ? this.#arguer?.draw(model, on, servers, hasLogs) : undefined;
+    const inputs = [
+      on,
+      hasLogs,
+      waits,
+      words,
+      argument?.taken,
+      ...servers.map(({ server, caption }) => server.role + caption),
+    ];
     if (notes === undefined && !same(inputs, this.#captions.inputs)) {
       const countdown = waits ? words.t("ui.ring.left", { left: state.electionTimeout[1] }) : "";
-      this.#captions = { inputs, ...placeCaptions(servers, on, hasLogs, countdown) };
+      this.#captions = { inputs, ...placeCaptions(servers, on, hasLogs, countdown, argument?.taken) };
     }
     const heal = state.cuts.length > 0 && whyNot({ do: "healAll" }, model) === undefined ? this.#heal : undefined;
     const talking = ofClients(state).map(({ id }) => id);
@@ -131,13 +155,14 @@ export class Ring extends View {
         @pointerdown=${this.#press}
         @click=${this.#clicked}
       >
+        ${argument?.bands}
         ${this.#partition?.draw(on, state.cuts, words, heal)}
         <g class="links" role="group" aria-label=${words.t("ui.link.all")} @keydown=${rove}>
           ${guard([on, state.cuts, state.links, state.network, words], () => drawLinks(model, on))}
         </g>
         <path class="client-path" d=${guard([on, state.operations, model.past.firstSeq, talking.join()], () => clientPaths(on, state, model.past))} />
         <g class="captions" aria-hidden="true">${notes?.under ?? guard(inputs, () => servers.map((one, i) => drawCaption(one, this.#captions.boxes[i])))}</g>
-        <g class="log-tails" aria-hidden="true">${guard([hasLogs, staging.logTails, ...servers], () => (hasLogs ? staging.logTails?.(servers, on, words) : nothing))}</g>
+        <g class="log-tails" aria-hidden="true">${guard([hasLogs, staging.logTails, argument?.pinned, ...servers], () => (hasLogs ? staging.logTails?.(servers, on, words, argument?.pinned) : nothing))}</g>
         <g class="messages ${isStruck ? "faded" : ""}" role=${still ? "group" : nothing} aria-label=${still ? words.t("ui.message.all") : nothing}
           aria-hidden=${still ? nothing : "true"} @keydown=${rove}></g>
         <g class="clients">
@@ -148,11 +173,10 @@ export class Ring extends View {
         <g class="servers ${waits ? "" : "decided"} ${state.cuts.length > 0 ? "split" : ""}">
           ${servers.map((one) => guard([one, one.server.server === model.selected, scene], () => drawServer(model, on, one, this.#fitter)))}
         </g>
+        ${argument?.labels}${argument?.values}
         <g class="badges" aria-hidden="true">${guard([staging.badges, ...servers], () => servers.map(({ server, condition, at }) => staging.badges?.(server.server, condition, at, on)))}</g>
         <g class="pointers" aria-hidden="true">${notes?.over}</g>
       </svg>
-      <pg-legend></pg-legend>
-      <pg-gestures></pg-gestures>
     `;
   }
 
@@ -178,7 +202,7 @@ export class Ring extends View {
   /** Timers and messages move in every frame, so they bypass the template. */
   protected override drawn(model: Model): void {
     const { state, shown, words } = model;
-    const { group, arcs, countdowns } = this.#parts(state.servers.length, this.#notes?.under);
+    const { group, arcs, countdowns } = this.#parts(state.servers.length, this.#notes?.under, !this.#drawnOn);
     const on = this.#drawnOn;
     if (on === undefined || group === null) return;
     const waits = phaseOf(state) === "waits";
@@ -213,6 +237,10 @@ export class Ring extends View {
       this.raise({ kind: "menu", subject: { kind: "messages", messages }, anchor: pressed });
     },
   };
+}
+
+function isLarge(): boolean {
+  return document.documentElement.dataset["type"] !== undefined;
 }
 
 function summary(state: State, words: Translator): string {

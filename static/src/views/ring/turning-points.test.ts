@@ -9,7 +9,8 @@ import { translator } from "../../words/i18n";
 import { kindOf } from "../shared/glyph";
 import { stripHeight } from "./geometry";
 import { noteOn } from "./hints";
-import { tailColumns, tailEntry } from "./log-tail";
+import { tailEntry } from "./log-tail";
+import { tailColumns } from "./tail-columns";
 import { turningPoints } from "./turning-points";
 
 const words = translator(en, "en");
@@ -32,10 +33,14 @@ function run(start: State, ...events: readonly object[]): (shown: number) => { c
     const points = turningPoints({ state: now, past, shown, words });
     const servers = now.servers.map((one) => ({ server: one, turn: points.get(one.server) }));
     const { columns } = tailColumns(servers, { width: 116, height: stripHeight.labeled }, words);
-    const rows = servers.map((one) => columns.map(({ index }) => tailEntry(one, index, words, servers)));
+    const rows = servers.map((one) =>
+      columns.map(({ index, hides }) => (hides ? { text: "…", struck: false } : tailEntry(one, index, words, servers))),
+    );
     return {
       captions: [...points].map(([name, { caption }]) => `${name} ${caption}`),
-      logs: rows.map((row) => row.map((entry) => (entry?.struck ? `~${entry.text}~` : (entry?.text ?? "_"))).join(" ")),
+      logs: rows.map((row) =>
+        row.map((entry) => (entry?.struck ? `~${entry.text}~` : entry ? (entry.text ?? "|") : "_")).join(" "),
+      ),
     };
   };
 }
@@ -46,12 +51,12 @@ const cluster = (...all: readonly Partial<Server>[]): State =>
 test("the small logs share their indexes, so a lagging server has a gap and one with a snapshot has none", () => {
   const snapshot = { lastIncludedIndex: 5, lastIncludedTerm: 1, config: { voters: [] } };
   const { logs } = run(cluster({ log: writes(6) }, { log: writes(5) }, { snapshot, log: [write(6)] }))(0);
-  assert.deepEqual(logs, ["x=4 x=5 x=6", "x=4 x=5 _", "✓ ✓ x=6"]);
+  assert.deepEqual(logs, ["… x=4 x=5 x=6", "… x=4 x=5 _", "… ✓ ✓ x=6"]);
 });
 
-test("the first write shows no no-op, and a later no-op is explained", () => {
+test("a no-op is a sliver, and is explained once it follows a write", () => {
   const first = cluster({ role: "leader", log: [noop(1), write(2)] }, { log: [noop(1)] });
-  assert.deepEqual(run(first)(0).logs, ["x=2", "_"]);
+  assert.deepEqual(run(first)(0).logs, ["| x=2", "| _"]);
   assert.equal(noteOn(first, true), undefined);
   assert.equal(noteOn(cluster({ role: "leader", log: [write(1), noop(2)] }), true), "noop");
 });
@@ -76,7 +81,7 @@ test("a step down and an overwrite show for a moment, whichever way that moment 
       assert.deepEqual(at(to).captions, captions, `from ${from} to ${to}`);
     }
   }
-  assert.deepEqual(at(120_000).logs, ["~x=9~", "x=1"]);
+  assert.deepEqual(at(120_000).logs, ["~x=9~ … x=7 x=8", "x=1 … x=7 x=8"]);
 });
 
 test("Multi-Paxos overwrites a slot only by accepting another value", () => {

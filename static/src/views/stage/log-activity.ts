@@ -3,28 +3,22 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import type { Scene } from "../../lesson/scene";
-import type { Flight, Server } from "../../wire/protocol";
+import { reach } from "../../run/reach";
+import type { Flight, Server, State } from "../../wire/protocol";
 import { entryText } from "../../words/labels";
 import type { Model } from "../model";
 import { wordFor } from "../ring/message-label";
-import { sidesOf } from "../ring/sides";
 import { family, glyphOf, isReply, kindOf } from "../shared/glyph";
 import { shownMessages } from "./shown-messages";
 
-export function activity({ server }: Server, model: Model, scene: Scene): TemplateResult | typeof nothing {
+export function activity(row: Server, model: Model, scene: Scene): TemplateResult | typeof nothing {
   const { state, words } = model;
   // A leader talks to everyone, so a request is shown at its receiver and a reply at its sender.
-  const own = shownMessages(model, scene).filter((one) => (isReply(glyphOf(one)) ? one.from : one.to) === server);
+  const own = shownMessages(model, scene).filter((one) => (isReply(glyphOf(one)) ? one.from : one.to) === row.server);
   const spoken = own.filter((one) => one.dies === undefined && wordFor(one, model) !== "");
   const message = spoken.find((one) => glyphOf(one) !== "heartbeat") ?? spoken[0];
   if (message === undefined) {
-    const sides = sidesOf(
-      state.servers.map((one) => one.server),
-      state.cuts,
-    );
-    const side = sides.find((names) => names.includes(server));
-    const isCutOff = side !== undefined && 2 * side.length <= state.servers.length;
-    return isCutOff ? html`<span class="cut-off">${words.t("ui.stage.cutOff")}</span>` : nothing;
+    return isCutOff(row, state) ? html`<span class="cut-off">${words.t("ui.stage.cutOff")}</span>` : nothing;
   }
   const glyph = glyphOf(message);
   const reply = isReply(glyph);
@@ -32,6 +26,13 @@ export function activity({ server }: Server, model: Model, scene: Scene): Templa
     <span class="flight ${family(glyph)} ${kindOf(glyph)}">${shortWord(message, model)}</span>
     <span>${reply ? words.t("ui.stage.to", { name: message.to }) : words.t("ui.stage.from", { name: message.from })}</span>
   `;
+}
+
+/** Whether the network alone keeps a server from a majority of its voters. A crash isn't a cut. */
+export function isCutOff(server: Server, state: State): boolean {
+  const running = (one: Server): Server => ({ ...one, status: "up" });
+  const { all, reached } = reach({ ...state, servers: state.servers.map(running) }, running(server));
+  return all > 0 && !reached;
 }
 
 /** Next to the logs, a message that carries an entry reads like that entry's cell. */

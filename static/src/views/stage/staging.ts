@@ -77,10 +77,25 @@ export type MessageDrawer = {
   draw(group: Element, on: Stage, model: Model, taken: readonly Box[], settled?: readonly Stack[]): void;
 };
 
+/** The applied values and the reason. */
+export type Argument = {
+  readonly values: unknown;
+  readonly bands?: unknown;
+  readonly labels?: unknown;
+  /** Where captions must not go. */
+  readonly taken: readonly Box[];
+  /** The indexes that the small logs must show. */
+  readonly pinned: readonly number[];
+};
+
+export type Arguer = { draw(model: Model, on: Stage, servers: readonly Standing[], hasLogs: boolean): Argument };
+
 export const staging: {
+  argument?: () => Arguer;
+  viewpoint?: (model: Model, size: Size, isLarge: boolean) => TemplateResult | undefined;
   partition?: () => PartitionDrawer;
   badges?: (server: ServerName, condition: Condition, at: Point, on: Stage) => unknown;
-  logTails?: (servers: readonly Standing[], on: Stage, words: Translator) => unknown;
+  logTails?: (servers: readonly Standing[], on: Stage, words: Translator, pinned?: readonly number[]) => unknown;
   turningPoints?: (model: Model) => ReadonlyMap<ServerName, TurningPoint>;
   flights?: () => MessageDrawer;
   ring?: () => RingFitter;
@@ -91,6 +106,11 @@ export const staging: {
   /** With two algorithms side by side, the last index in any log of either, so that their columns line up. */
   sharedEnd?: number;
 } = {};
+
+/** Lessons explain their own pictures, and another program's run may not follow Raft's reasoning. */
+export function isArgued(model: Model): boolean {
+  return model.hasStory === true && !model.only?.length && sceneOf(model) === undefined;
+}
 
 export function sceneOf(model: Model): Scene | undefined {
   return staging.ring && (model.scene ?? staging.scene);
