@@ -95,6 +95,7 @@ func TestCoursePlatformFromRegistrationToGradebook(t *testing.T) {
 	platform.ToolKeys = func() jose.JSONWebKeySet { return keys }
 
 	setup := launch(platform.DeepLink("fall", "teacher", lms.Instructor))
+	one.wantText(one.get(setup), http.StatusOK, "ui.lti.column.canvas")
 	one.wantText(one.submit(setup, "title", "Week 1"), http.StatusUnprocessableEntity, "ui.assignment.invalid.lessons")
 	chosen := one.submit(setup, "title", "Week 1", "lesson", "quiz")
 	if policy := chosen.Header.Get("Content-Security-Policy"); !strings.Contains(policy, "form-action "+platform.URL+" 'self'") {

@@ -145,14 +145,14 @@ var identifierLabels = map[assignment.IdentifyBy]string{
 	assignment.ByEmail:  "ui.assignment.identifier.email",
 }
 
-// zones returns the UTC offsets that are in use, in minutes.
-func zones() []int {
-	all := []int{-570, -210, -150, 210, 270, 330, 345, 390, 525, 570, 630, 765, 825}
+// zones returns the UTC offsets that are in use and the selected one, in minutes.
+func zones(selected int) []int {
+	all := []int{selected, -570, -210, -150, 210, 270, 330, 345, 390, 525, 570, 630, 765, 825}
 	for hour := -12; hour <= 14; hour++ {
 		all = append(all, 60*hour)
 	}
 	slices.Sort(all)
-	return all
+	return slices.Compact(all)
 }
 
 func zoneName(minutes int) string {

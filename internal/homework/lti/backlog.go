@@ -19,7 +19,7 @@ func backlogOf(state State, d delivery) (b Backlog) {
 	case state == NotStarted, state == Delivered:
 	case state == Unknown, d.Problem != "", d.User == "":
 		b.Undelivered = 1
-	case state == Held && d.Held.Cause == Typed:
+	case state == Held && d.Held.Cause.IsManual():
 		b.Typed = 1
 	case state == Held:
 		b.Held = 1

@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -154,9 +153,9 @@ var nextPage = regexp.MustCompile(`<([^>]*)>[^<]*rel=["“]?next\b`)
 // maxPages is enough for a full class and as many former students, at Canvas's smallest page size.
 const maxPages = 2 * gradebook.MaxRoster / 10
 
-// read returns the gradebook's percentages by user, for one user or, if user is empty, for all (Assignment and Grade Services,
-// section 3.3). It leaves out users who have no grade.
-func (c *column) read(ctx context.Context, user string) (map[string]float64, error) {
+// read returns the gradebook's results by user, for one user or, if user is empty, for all (Assignment and Grade Services,
+// section 3.3). A user who has no grade has an empty result, or none.
+func (c *column) read(ctx context.Context, user string) (map[string]result, error) {
 	address, err := c.service("results")
 	if err != nil {
 		return nil, err
@@ -171,7 +170,7 @@ func (c *column) read(ctx context.Context, user string) (map[string]float64, err
 		query.Set("limit", "100")
 	}
 	address.RawQuery = strings.Trim(address.RawQuery+"&"+query.Encode(), "&")
-	grades := map[string]float64{}
+	grades := map[string]result{}
 	r := request{what: "result service", url: address.String(), accept: "application/vnd.ims.lis.v2.resultcontainer+json"}
 	for page := range maxPages {
 		var results []result
@@ -189,8 +188,8 @@ func (c *column) read(ctx context.Context, user string) (map[string]float64, err
 		if err != nil {
 			return nil, err
 		}
-		for _, one := range slices.DeleteFunc(results, func(one result) bool { return one.Score == nil }) {
-			grades[string(one.User)] = one.percent()
+		for _, one := range results {
+			grades[string(one.User)] = one
 		}
 		next := nextPage.FindStringSubmatch(strings.Join(header.Values("Link"), ","))
 		if _, found := grades[user]; next == nil || found {
@@ -205,13 +204,18 @@ type result struct {
 	User    userID   `json:"userId"`
 	Score   *float64 `json:"resultScore"`
 	Maximum float64  `json:"resultMaximum"`
+	// Graded is Moodle's addition, so another platform may give it another type.
+	Graded any `json:"timestamp"`
 }
 
-func (r result) percent() float64 {
-	if r.Maximum <= 0 { // it defaults to 1
-		return gradebook.MaxGrade * *r.Score
+func (r result) percent() (_ float64, has bool) {
+	switch {
+	case r.Score == nil:
+		return 0, false
+	case r.Maximum <= 0: // it defaults to 1
+		return gradebook.MaxGrade * *r.Score, true
 	}
-	return gradebook.MaxGrade * *r.Score / r.Maximum
+	return gradebook.MaxGrade * *r.Score / r.Maximum, true
 }
 
 // userID should be a string, but Moodle passes on whatever type its database driver returns.
@@ -227,7 +231,7 @@ func (id *userID) UnmarshalJSON(text []byte) error {
 const timeLayout = "2006-01-02T15:04:05.000-07:00"
 
 // post calls the score service (Assignment and Grade Services, section 3.4). Only Tool.deliver may call it.
-func (c *column) post(ctx context.Context, d delivery, s score, submitted time.Time, probe bool) error {
+func (c *column) post(ctx context.Context, d delivery, s score, submitted time.Time, probe, confirmed bool) error {
 	address, err := c.service("scores")
 	if err != nil {
 		return err
@@ -237,12 +241,13 @@ func (c *column) post(ctx context.Context, d delivery, s score, submitted time.T
 		"userId": d.User, "timestamp": d.Stamp.Format(timeLayout), "scoreGiven": s.Grade, "scoreMaximum": gradebook.MaxGrade,
 		"activityProgress": "InProgress", "gradingProgress": "FullyGraded", "https://canvas.instructure.com/lti/submission": extension,
 	}
-	if probe {
+	// A 0 has no reason to replace anything that the probe has missed.
+	if probe || d.Probed && s.Grade == 0 && !confirmed {
 		extension["prioritize_non_tool_grade"] = true
 	}
-	if probe && s.Grade > 0 { // the real score follows
-		extension["new_submission"] = false
-		message["scoreGiven"], message["scoreMaximum"] = s.Grade*(probeMaximum/gradebook.MaxGrade), probeMaximum
+	if probe { // the real score follows
+		extension["new_submission"], extension["preserve_score"] = false, true
+		message["scoreGiven"], message["scoreMaximum"] = probeFor(s.Grade)
 	}
 	if s.Done {
 		message["activityProgress"] = "Completed"

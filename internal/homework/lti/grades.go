@@ -29,6 +29,8 @@ type delivery struct {
 	Sent *score `json:"sent,omitempty"`
 	// Stamp is the timestamp of the last attempt. Platforms ignore older ones, so a delayed request can't undo a newer grade.
 	Stamp time.Time `json:"stamp,omitzero"`
+	// SentStamp saves the timestamp of Sent during later attempts. See sentStamp.
+	SentStamp time.Time `json:"sentStamp,omitzero"`
 	// Attempts counts the attempts since the last success. While it isn't 0, the platform may have any of their scores.
 	Attempts int `json:"attempts,omitempty"`
 	// Next is the earliest time for another attempt. It also keeps other replicas from sending at the same time.
@@ -54,6 +56,14 @@ type delivery struct {
 	Probed bool `json:"probed,omitempty"`
 	// Echo is the percentage that Moodle showed for Sent, after its multiplier and offset.
 	Echo *float64 `json:"echo,omitempty"`
+}
+
+// sentStamp returns the timestamp of Sent, or the zero time if it is unknown.
+func (d delivery) sentStamp() time.Time {
+	if d.Attempts == 0 {
+		return d.Stamp
+	}
+	return d.SentStamp
 }
 
 // highest returns the highest grade that the platform may have from this delivery.

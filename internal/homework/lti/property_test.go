@@ -201,7 +201,7 @@ func (m *semester) teacherActs() {
 		return
 	}
 	a, column := m.assignment(to), m.activities[i].ID
-	switch m.random.IntN(9) {
+	switch m.random.IntN(10) {
 	case 0:
 		spring := lms.Activity{Course: "course " + strconv.Itoa(len(m.activities)), ID: strconv.Itoa(len(m.activities) + 1), Custom: m.activities[i].Custom}
 		m.note("activity %d is copied with its grades", i)
@@ -232,6 +232,12 @@ func (m *semester) teacherActs() {
 			user, grade := pick(m, users), pick(m, []float64{7, 47, 93})
 			m.note("the teacher types %v for %s in activity %d", grade, user, i)
 			m.lms.Enter(column, user, grade)
+		}
+	case 7:
+		if m.lms.Product == lms.Canvas && !m.lms.HideResults {
+			user := pick(m, users)
+			m.note("the teacher excuses %s in activity %d", user, i)
+			m.lms.Excuse(column, user)
 		}
 	default:
 		for _, held := range m.confirm(to) {

@@ -26,9 +26,13 @@ const (
 	Copied   Cause = "copied"   // the course or the activity is a copy
 	Reset    Cause = "reset"    // the teacher has started a new class
 	Typed    Cause = "typed"    // Foreign in Canvas, where a score would replace a typed grade
+	Cleared  Cause = "cleared"  // see column.isCleared
 	Stuck    Cause = "stuck"    // see column.mayBeStuck
 	Unread   Cause = "unread"   // the platform offers the result service, but has refused the request
 )
+
+// IsManual reports whether a teacher seems to have decided the student's grade in the gradebook.
+func (c Cause) IsManual() bool { return c == Typed || c == Cleared }
 
 // A Hold is a grade that would lower the gradebook's or replace a typed one, or might.
 type Hold struct {
@@ -60,7 +64,7 @@ func same(a, b float64) bool { return math.Abs(a-b) <= tolerance }
 // refuses the read, it returns both a hold and the error: a later read or the teacher can settle that.
 func (c *column) judge(ctx context.Context, d delivery, e assignment.Entry, grade int) (_ *Hold, probe bool, _ error) {
 	grades, err := c.read(ctx, d.User)
-	shown, has := grades[d.User]
+	shown, has := grades[d.User].percent()
 	unknown := func(cause Cause) *Hold {
 		return &Hold{Grade: grade, Over: gradebook.MaxGrade, Blind: true, Cause: cause}
 	}
@@ -81,6 +85,10 @@ func (c *column) judge(ctx context.Context, d delivery, e assignment.Entry, grad
 		return nil, false, err
 	case c.product == canvas && (shown > typedAbove || stuck && shown > gradebook.MaxGrade+tolerance):
 		return unknown(Typed), false, nil
+	case c.isCleared(d, grades[d.User]):
+		return &Hold{Grade: grade, Unsure: true, Cause: Cleared}, false, nil
+	case c.isRescaled(d, grades[d.User]):
+		hold = Hold{Over: float64(d.highest()), Adjusted: true, Cause: Regraded}
 	case !e.Marked && shown == 0: // the work is gone, and not even an empty gradebook gets a 0
 		hold = Hold{Over: float64(d.highest()), Cause: Regraded}
 	default:
@@ -89,7 +97,7 @@ func (c *column) judge(ctx context.Context, d delivery, e assignment.Entry, grad
 	if lower := float64(grade) < hold.Over-tolerance; lower || hold.Unsure {
 		hold.Grade, hold.Unsure, hold.Cause = grade, !lower, cmp.Or(c.doubt(d), hold.Cause)
 		// New work on a restored record hides its age, but not an earlier hold.
-		if hold.Cause != Typed && (e.Restored || e.Active.Before(d.Worked) || d.Held != nil && d.Held.Cause == Restored) {
+		if !hold.Cause.IsManual() && (e.Restored || e.Active.Before(d.Worked) || d.Held != nil && d.Held.Cause == Restored) {
 			hold.Cause = Restored
 		}
 		return &hold, false, nil
@@ -115,7 +123,7 @@ func (c *column) compare(d delivery, grade int, shown float64, has bool) Hold {
 	case !has:
 		return hold
 	case c.product == canvas, c.mayBeStuck(d):
-		if !ours && !same(shown, float64(grade)) {
+		if probedZero := shown > 0 && same(shown, 0); !ours && !probedZero && !same(shown, float64(grade)) {
 			return Hold{Over: shown, Unsure: true, Cause: Typed}
 		}
 		return hold
@@ -158,7 +166,7 @@ func (c *column) echo(ctx context.Context, user string) *float64 {
 		return nil
 	}
 	grades, _ := c.read(ctx, user) // without an echo, the next score may need a confirmation
-	if shown, has := grades[user]; has {
+	if shown, has := grades[user].percent(); has {
 		return &shown
 	}
 	return nil
@@ -236,7 +244,7 @@ func (t *Tool) deliver(ctx context.Context, to *column, stored storedDelivery, e
 	if ctx.Err() != nil {
 		return d, ctx.Err()
 	}
-	d.Problem, d.Refused, d.Throttled = "", false, false
+	d.Problem, d.Refused, d.Throttled, d.SentStamp = "", false, false, d.sentStamp()
 	send := false
 	switch confirmed := hold != nil && t.isConfirmed(r.Key, *hold); {
 	case failure != nil && !confirmed:
@@ -262,8 +270,7 @@ func (t *Tool) deliver(ctx context.Context, to *column, stored storedDelivery, e
 		return d, err
 	}
 
-	failure = to.post(ctx, d, s, e.Submitted, probe)
-	probe = probe && s.Grade > 0 // a probe of 0 reveals nothing, so it stands for the score, and the next one is a probe again
+	failure = to.post(ctx, d, s, e.Submitted, probe, hold != nil)
 	var echo *float64
 	if failure == nil && !probe {
 		t.confirmed.Delete(r.Key)

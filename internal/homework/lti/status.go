@@ -18,6 +18,10 @@ type Status struct {
 	Ended bool
 	// Unreadable means that the platform doesn't let the tool read the gradebook.
 	Unreadable bool
+	// Opaque means that the platform reports the scores that it got, and not the grades that it made of them. Canvas does that.
+	Opaque bool
+	// Rescaled means that some grades can't be compared until they are sent again. See column.isRescaled.
+	Rescaled bool
 	// Reading means that the comparison with the gradebook isn't finished, and ReadProblem says why it has failed.
 	Reading     bool
 	ReadProblem string
@@ -79,6 +83,7 @@ func (t *Tool) Status(ctx context.Context, a *assignment.Assignment, results *as
 	if err != nil {
 		return status, err
 	}
+	status.Opaque = to.product == canvas
 	var read survey
 	if len(stored) > 0 {
 		switch s := to.survey(ctx); {
@@ -99,10 +104,14 @@ func (t *Tool) Status(ctx context.Context, a *assignment.Assignment, results *as
 		}
 		state, s := to.state(d, e)
 		m := Missing{Entry: e, State: state, Problem: d.Problem, Refused: d.Refused}
-		switch percent, has := read.grades[d.User]; {
+		switch percent, has := read.grades[d.User].percent(); {
 		case state != Delivered, read.grades == nil:
-		case same(percent, float64(s.Grade)):
-			status.Verified++
+		case to.isRescaled(d.delivery, read.grades[d.User]):
+			status.Rescaled = true
+		case has && same(percent, float64(s.Grade)):
+			if !status.Opaque {
+				status.Verified++
+			}
 		case d.Next.After(read.started.Add(minGap)): // the score arrived after the survey had started
 			status.Reading = true
 		default:

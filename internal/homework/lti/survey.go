@@ -16,7 +16,7 @@ const (
 type survey struct {
 	started time.Time
 	done    chan struct{}
-	grades  map[string]float64
+	grades  map[string]result
 	err     error
 }
 

@@ -25,6 +25,7 @@ type Score struct {
 	} `json:"submission"`
 	Canvas struct {
 		KeepAny       bool      `json:"prioritize_non_tool_grade"`
+		Preserve      bool      `json:"preserve_score"`
 		NewSubmission *bool     `json:"new_submission"`
 		At            time.Time `json:"submitted_at"`
 	} `json:"https://canvas.instructure.com/lti/submission"`
@@ -35,7 +36,8 @@ type Score struct {
 
 // A Grade is a cell of the gradebook, as the teacher sees it.
 type Grade struct {
-	Percent        float64
+	Percent float64
+	// Typed without Present is an excusal in Canvas, and an empty override in Moodle.
 	Present, Typed bool
 	// Attempts and Submitted describe the submission in Canvas.
 	Attempts  int
@@ -47,11 +49,20 @@ type entry struct {
 	Grade // before Moodle's multiplier and offset
 	// result is Canvas's separate record for the result service. Only a score creates it.
 	result *result
+	// graded and points are Moodle's timemodified and rawgrademax, which only a score or an override updates.
+	graded time.Time
+	points float64
 }
 
-type result struct{ score, maximum float64 }
+type result struct {
+	score, maximum float64
+	empty          bool
+}
 
-// The values of Platform.Product. Each follows the product's source code, which docs/reference/lti.md lists.
+// The values of Platform.Product. Each follows the product's source code:
+//   - instructure/canvas-lms: scores_controller.rb (018d0a35), results_controller.rb (0248d667), gradebook_services.rb (005e9087),
+//     lti/result.rb (260fc3ef), abstract_assignment.rb (026bcd1a) and submission.rb
+//   - moodle/moodle: gradebookservices.php (1fde9dea), scores.php (45079d79), results.php (2c709bbb) and grade_item.php (01fd426b)
 const (
 	Generic = "" // stores every score, and has two results on a page
 	Canvas  = "canvas"
@@ -91,6 +102,9 @@ func (p *Platform) Shown(activity, user string) float64 { return p.Cell(activity
 func (p *Platform) shown(e entry) Grade {
 	if p.Product == Moodle && e.Present && !e.Typed {
 		e.Percent = min(max(e.Percent*p.Multiplier+p.Offset, 0), 100)
+		if p.Scale {
+			e.Percent = 100 * max(math.Round(e.Percent*p.Points/100), 1) / p.Points
+		}
 	}
 	return e.Grade
 }
@@ -101,9 +115,36 @@ func (p *Platform) Enter(activity, user string, percent float64) {
 	defer p.mu.Unlock()
 	e := p.entries[cell{activity, user}]
 	if e.Percent, e.Present, e.Typed = percent, true, true; e.result != nil {
-		e.result = &result{percent * p.Points / 100, e.result.maximum}
+		e.result = &result{score: percent * p.Points / 100, maximum: e.result.maximum}
 	}
+	e.graded, e.points = p.Now(), p.Points
 	p.entries[cell{activity, user}] = e
+}
+
+// Excuse types EX into Canvas's gradebook, or overrides a grade in Moodle with an empty one.
+func (p *Platform) Excuse(activity, user string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	e := p.entries[cell{activity, user}]
+	if e.result != nil && e.Present { // the result follows only a change of the score
+		e.result = &result{maximum: e.result.maximum, empty: true}
+	}
+	e.Percent, e.Present, e.Typed = 0, false, true
+	p.entries[cell{activity, user}] = e
+}
+
+// SetPoints changes what the activities are worth. Moodle rescales the grades that aren't overridden. Canvas keeps each student's
+// points, and names the teacher as their grader.
+func (p *Platform) SetPoints(points float64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for key, e := range p.entries {
+		if e.Present && (p.Product == Canvas || e.Typed) {
+			e.Percent, e.Typed = e.Percent*p.Points/points, true
+			p.entries[key] = e
+		}
+	}
+	p.Points = points
 }
 
 // Copy copies a user's grade to another activity, as the restore of a course does.
@@ -157,15 +198,24 @@ func (p *Platform) accept(key cell, s Score) int {
 		if s.Timestamp.Before(last) || min(submitted.Sub(p.Now()), time.Until(submitted)) > time.Minute {
 			return http.StatusBadRequest
 		}
-		if s.Canvas.NewSubmission == nil || *s.Canvas.NewSubmission {
+		submits := s.Canvas.NewSubmission == nil || *s.Canvas.NewSubmission
+		if p.Locked || submits && p.MaxAttempts > 0 && e.Attempts >= p.MaxAttempts {
+			return http.StatusUnprocessableEntity
+		}
+		if submits {
 			e.Attempts, e.Submitted = e.Attempts+1, submitted
 		}
-		keep, e.result = s.Canvas.KeepAny && e.Present, &result{*s.Given, s.Maximum}
+		keep, e.result = s.Canvas.Preserve || s.Canvas.KeepAny && e.Present, &result{score: *s.Given, maximum: s.Maximum}
 	} else if last.Unix() >= s.Timestamp.Unix() {
 		return http.StatusConflict
+	} else if p.Locked {
+		return http.StatusInternalServerError
 	}
-	if !keep {
-		e.Percent, e.Present, e.Typed = s.Percent(), true, false
+	if e.points = p.Points; !keep {
+		e.Percent, e.Present, e.Typed, e.graded = max(s.Percent()-p.LatePenalty, 0), true, false, s.Timestamp
+		if p.PassFail && *s.Given > 0 {
+			e.Percent = 100
+		}
 	}
 	s.After = p.shown(e)
 	p.scores[key], p.entries[key] = append(p.scores[key], s), e
@@ -176,11 +226,11 @@ func (p *Platform) accept(key cell, s Score) int {
 func (p *Platform) reported(e entry) *result {
 	switch {
 	case p.Product == Canvas && e.result != nil && e.Typed: // Canvas takes the score for points if a person gave the grade
-		return &result{e.result.score * e.result.maximum / p.Points, e.result.maximum}
+		return &result{e.result.score * e.result.maximum / p.Points, e.result.maximum, e.result.empty}
 	case p.Product == Canvas, !e.Present:
 		return e.result
 	}
-	return &result{math.Round(p.shown(e).Percent*p.Points*1e3) / 1e5, p.Points} // Moodle stores five decimals
+	return &result{score: math.Round(p.shown(e).Percent*p.Points*1e3) / 1e5, maximum: e.points} // Moodle stores five decimals
 }
 
 func (p *Platform) results(w http.ResponseWriter, r *http.Request) {
@@ -221,8 +271,16 @@ func (p *Platform) results(w http.ResponseWriter, r *http.Request) {
 	}
 	page := []Claims{}
 	for _, user := range users {
-		one := p.reported(p.entries[cell{r.PathValue("activity"), user}])
-		page = append(page, Claims{"userId": user, "resultScore": one.score, "resultMaximum": one.maximum})
+		e := p.entries[cell{r.PathValue("activity"), user}]
+		one := p.reported(e)
+		row := Claims{"userId": user, "resultMaximum": one.maximum}
+		if !one.empty {
+			row["resultScore"] = one.score
+		}
+		if p.Product == Moodle {
+			row["timestamp"] = e.graded.Format(time.RFC3339)
+		}
+		page = append(page, row)
 	}
 	_ = json.NewEncoder(w).Encode(page) // the tool may have disconnected
 }

@@ -66,6 +66,15 @@ type Platform struct {
 	Points float64
 	// Multiplier and Offset, which is in percent, adjust the grades in Moodle.
 	Multiplier, Offset float64
+	// Scale makes Moodle grade on a scale that has as many items as Points.
+	Scale bool
+	// PassFail is Canvas's Complete/Incomplete. LatePenalty is the percentage that its late policy deducts from each score.
+	PassFail    bool
+	LatePenalty float64
+	// MaxAttempts limits the submissions in Canvas, unless it is 0.
+	MaxAttempts int
+	// Locked makes the column refuse scores: it is locked in Moodle, or unpublished in Canvas.
+	Locked bool
 
 	mu           sync.Mutex
 	key          jose.JSONWebKey

@@ -125,13 +125,13 @@ func isGone(m lti.Missing) bool    { return m.State == lti.Differs && m.Shown ==
 
 func (d panelData) any(is func(lti.Missing) bool) bool { return slices.ContainsFunc(d.Missing, is) }
 
-func isTyped(m lti.Missing) bool { return m.Hold.Cause == lti.Typed }
+func isTyped(m lti.Missing) bool { return m.Hold.Cause.IsManual() }
 
 func (d panelData) anyStuck() bool {
 	return slices.ContainsFunc(d.Held, func(m lti.Missing) bool { return m.Hold.Cause == lti.Stuck })
 }
 
-// untyped returns the held grades that one click may confirm. Replacing a typed grade takes a click of its own.
+// untyped returns the held grades that one click may confirm. Replacing a typed grade or an excusal takes a click of its own.
 func (d panelData) untyped() []lti.Missing { return slices.DeleteFunc(slices.Clone(d.Held), isTyped) }
 
 func (d panelData) confirmAll(n int) string {
@@ -148,13 +148,15 @@ func percent(value float64) string {
 var causes = map[lti.Cause]string{
 	lti.Regraded: "ui.lti.held.regraded", lti.Foreign: "ui.lti.held.foreign", lti.Restored: "ui.lti.held.restored",
 	lti.Repaired: "ui.lti.held.repaired", lti.Copied: "ui.lti.held.copied", lti.Reset: "ui.lti.held.reset",
-	lti.Typed: "ui.lti.held.foreign", lti.Stuck: "ui.lti.held.stuck", lti.Unread: "ui.lti.held.unread",
+	lti.Typed: "ui.lti.held.typed", lti.Cleared: "ui.lti.held.cleared", lti.Stuck: "ui.lti.held.stuck", lti.Unread: "ui.lti.held.unread",
 }
 
 // values returns both grades of a hold.
 func (d panelData) values(h lti.Hold) string {
 	grade, old := i18n.A("grade", h.Grade), i18n.A("old", percent(h.Over))
 	switch {
+	case h.Cause == lti.Cleared:
+		return d.printer.T("ui.lti.held.empty", grade)
 	case h.Blind:
 		return d.printer.T("ui.lti.held.blind", grade)
 	case h.Adjusted:
