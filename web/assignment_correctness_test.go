@@ -551,3 +551,20 @@ func TestPlatformAssignmentTakesNoTypedNamesOrCodes(t *testing.T) {
 		}
 	}
 }
+
+func TestListShowsHowFarAnOpenAttemptHasGot(t *testing.T) {
+	s := gradedSite(t, gradedLessons(t), records.InMemory(slog.New(slog.DiscardHandler))).assignGraded("idea", "elections", "exercises", "5").enroll("1")
+	for _, slot := range s.stored().Exercises {
+		if steps := len(s.secret(slot.Key(), 0).Turns); steps > 1 {
+			s.answer(slot.Key(), 0, 0, nil)
+			if got := s.find(s.page+"/exercises", `"answered":1,"steps":(\d+)`); got != strconv.Itoa(steps) {
+				t.Errorf("the list says %s steps, want %d", got, steps)
+			}
+			if s.giveUp(slot.Key(), 0); strings.Contains(s.get(s.page+"/exercises").body, `"answered"`) {
+				t.Error("a finished attempt is still in progress")
+			}
+			return
+		}
+	}
+	t.Fatal("no exercise has several steps")
+}

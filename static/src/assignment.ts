@@ -71,10 +71,14 @@ function wireTimeZone(zone: HTMLSelectElement): void {
   const date = zone.form?.querySelector<HTMLInputElement>('[name="date"]');
   const time = zone.form?.querySelector<HTMLInputElement>('[name="time"]');
   if (!date || !time) return;
-  let chosenByHand = false;
-  const update = (): void => {
+  const localOffset = (): string => {
     const due = new Date(`${date.value}T${time.value === "" ? "23:59" : time.value}`);
-    const offset = String(-(Number.isNaN(due.getTime()) ? new Date() : due).getTimezoneOffset());
+    return String(-(Number.isNaN(due.getTime()) ? new Date() : due).getTimezoneOffset());
+  };
+  // A deadline that was saved in another zone stays in that zone.
+  let chosenByHand = date.value !== "" && zone.value !== localOffset();
+  const update = (): void => {
+    const offset = localOffset();
     if (!chosenByHand && [...zone.options].some(({ value }) => value === offset)) zone.value = offset;
   };
   zone.addEventListener("change", () => {

@@ -917,7 +917,7 @@ func exerciseResults(d StudentResultData) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		for i, slot := range a.Exercises {
+		for i, slot := range d.Entry.Slots(a) {
 			item := d.Entry.Exercise(a, slot)
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 82, "<li><div><p><a href=\"")
 			if templ_7745c5c3_Err != nil {

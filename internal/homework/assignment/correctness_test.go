@@ -7,6 +7,7 @@ import (
 
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/practice"
+	"raftplayground/internal/practice/bank"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/testkit/quiz"
 	"raftplayground/lesson"
@@ -27,10 +28,15 @@ func newGradedClass(t *testing.T, r *records.Store) (class, quiz.Library) {
 // try stores a marked attempt at the exercise, without generating it.
 func (c class) try(code learner.Code, attempt int, right bool) {
 	c.Helper()
+	c.tryAt(code, c.current().Exercises[0], attempt, right)
+}
+
+func (c class) tryAt(code learner.Code, slot bank.Slot, attempt int, right bool) {
+	c.Helper()
 	a, work := c.current(), c.entry(code).Work
-	e := &practice.Exercise{ID: a.ExerciseID(work, a.Exercises[0], attempt), Turns: make([]practice.Turn, 1)}
+	e := &practice.Exercise{ID: a.ExerciseID(work, slot, attempt), Turns: make([]practice.Turn, 1)}
 	_, err := c.learners.Submit(c.Context(), work.ID, a.Grading.Attempts, learner.Submission{
-		Slot: a.Exercises[0].Key(), Try: attempt, Exercise: e, Given: []byte(`"a\"b"`), Mark: practice.Mark{Right: right},
+		Slot: slot.Key(), Try: attempt, Exercise: e, Given: []byte(`"a\"b"`), Mark: practice.Mark{Right: right},
 	})
 	c.must(err)
 }

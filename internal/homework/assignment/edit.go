@@ -25,6 +25,8 @@ func (s *Store) edit(ctx context.Context, id string, change func(*Assignment) er
 		}
 		if slices.Equal(a.Lessons, lessons) && reflect.DeepEqual(a.Rubrics, rubrics) && a.Grading.Correctness == before.Grading.Correctness {
 			a.Lessons, a.Rubrics = before.Lessons, before.Rubrics
+		} else {
+			s.rejoin(&a.Assignment)
 		}
 		a.Edited = time.Now()
 		return nil

@@ -55,3 +55,45 @@ func TestEditingKeepsTheExercisesThatAnotherReleaseChose(t *testing.T) {
 		}
 	}
 }
+
+func TestDroppedExerciseCountsForThoseWhoGainByIt(t *testing.T) {
+	c := newOlderClass(t)
+	slots := c.current().Exercises
+	kept, dropped := slots[:3], slots[3]
+	ann, bob, cyd, dan := c.join("Ann", "1"), c.join("Bob", "2"), c.join("Cyd", "3"), c.join("Dan", "4")
+	c.tryAt(ann, dropped, 0, true)
+	for _, slot := range kept {
+		c.tryAt(bob, slot, 0, true)
+		c.tryAt(cyd, slot, 0, true)
+	}
+	c.tryAt(cyd, dropped, 0, false)
+	c.tryAt(cyd, dropped, 1, true)
+	c.must(c.Grant(t.Context(), c.current(), c.entry(dan).Learner, dropped.Key(), false, ""))
+	c.wantGrades(nil, 25, 75, 88, 25)
+
+	c.must(c.update(t.Context(), c.key.ID(), func(a *storedAssignment) error {
+		a.Exercises = kept
+		return nil
+	}))
+	c.wantGrades(nil, 25, 100, 100, 25)
+	if item, of, err := c.entry(ann).Item(c.current(), dropped.Key()); err != nil || item.Score.Reached != Point || of.number != 4 {
+		t.Errorf("reviewing the exercise gives %+v, %+v, %v", item, of, err)
+	}
+
+	settings := c.current().Settings
+	settings.Grading.PerIdea = 2
+	c.must(c.Change(t.Context(), c.key.ID(), settings))
+	c.wantGrades(nil, 0, 100, 100, 0)
+}
+
+func TestEditingAddsNoIdeaThatALessonHasGained(t *testing.T) {
+	c, quizzes := newGradedClass(t, records.InMemory(quiet))
+	settings := c.current().Settings
+	settings.Grading.Ideas = nil
+	c.must(c.Change(t.Context(), c.key.ID(), settings))
+	quizzes["quiz"].Practices, settings.Title = "one-leader", "Week one"
+	c.must(c.Change(t.Context(), c.key.ID(), settings))
+	if got, fresh := c.current().Exercises, c.Preview(nil, settings).Exercises; len(got) > 0 || len(fresh) == 0 {
+		t.Errorf("the assignment has %v, and a new one would have %v", got, fresh)
+	}
+}

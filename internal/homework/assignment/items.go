@@ -184,12 +184,15 @@ type Subject struct {
 	Lesson string
 	Step   rubric.Step
 	IsTask bool
+	number int // of the exercise, in the student's list
 }
 
 // Item returns the student's result for the point with this key, or ErrNoItem.
 func (e Entry) Item(a *Assignment, key string) (item Item, of Subject, err error) {
-	if slot, ok := a.Slot(key); ok {
-		return e.Exercise(a, slot), Subject{Slot: &slot}, nil
+	for i, slot := range e.Slots(a) {
+		if slot.Key() == key {
+			return e.Exercise(a, slot), Subject{Slot: &slot, number: i + 1}, nil
+		}
 	}
 	for _, r := range a.Rubrics {
 		for _, step := range r.Steps {
@@ -234,6 +237,7 @@ func (a *Assignment) gradeCorrectness(e *Entry, lessons []*lesson.Lesson) {
 		}
 	}
 	e.Score = e.Exercises.add(e.Questions).add(e.Tasks)
+	a.countDropped(e)
 }
 
 // Grant gives a student the point for an item or, if attempt is set, another attempt at it. Repeating a grant changes nothing.

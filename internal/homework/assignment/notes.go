@@ -1,6 +1,7 @@
 package assignment
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -135,7 +136,7 @@ func (a *Assignment) Columns(e Entry) (scores []Score) {
 // Title names an exercise or a step. lessons are those of the assignment's lessons that still exist.
 func (s Subject) Title(p *i18n.Printer, a *Assignment, lessons []*lesson.Lesson) string {
 	if s.Slot != nil {
-		return p.T("ui.assignment.attempts.exercise", i18n.A("n", slices.Index(a.Exercises, *s.Slot)+1), i18n.A("idea", s.Slot.Idea.Title(p)))
+		return p.T("ui.assignment.attempts.exercise", i18n.A("n", cmp.Or(s.number, slices.Index(a.Exercises, *s.Slot)+1)), i18n.A("idea", s.Slot.Idea.Title(p)))
 	}
 	if l := Find(lessons, s.Lesson); l != nil && l.Step(s.Step.ID) != nil {
 		return l.Text(p.Lang()).Steps[s.Step.ID].Title.Text

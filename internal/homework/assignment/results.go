@@ -12,6 +12,7 @@ import (
 
 	"raftplayground/internal/homework/gradebook"
 	"raftplayground/internal/homework/learner"
+	"raftplayground/internal/practice/bank"
 	"raftplayground/internal/store/records"
 	"raftplayground/lesson"
 )
@@ -76,7 +77,8 @@ type Entry struct {
 	// Restored is set if the student's record was restored from a copy, and the grade may be too low because of that.
 	Restored bool
 
-	trail trail
+	trail   trail
+	dropped []bank.Slot // see countDropped
 }
 
 // Readable reports whether the entry has scores.

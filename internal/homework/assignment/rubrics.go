@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"reflect"
 	"slices"
 
 	"raftplayground/internal/homework/rubric"
@@ -69,6 +70,18 @@ func (s *Store) split(r rubric.Rubric) []rubric.Rubric {
 		return []rubric.Rubric{r}
 	}
 	return parts
+}
+
+// rejoin undoes the splits of resolve where a change has left all parts alone, so that the whole lesson keeps its column.
+func (s *Store) rejoin(a *Assignment) {
+	for _, whole := range a.Unsplit {
+		parts := s.split(whole)
+		from := slices.Index(a.Lessons, parts[0].Lesson)
+		if to := from + len(parts); from >= 0 && to <= len(a.Rubrics) && reflect.DeepEqual(a.Rubrics[from:to], parts) {
+			a.Lessons = slices.Replace(slices.Clone(a.Lessons), from, to, whole.Lesson)
+			a.Rubrics = slices.Replace(slices.Clone(a.Rubrics), from, to, whole)
+		}
+	}
 }
 
 // UnsplitScore returns a readable entry's score in all parts of one of the rubrics in Unsplit.

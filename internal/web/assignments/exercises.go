@@ -66,6 +66,9 @@ type standing struct {
 	Late   bool    `json:"late,omitempty"`
 	// Granted is set if the teacher has given the point.
 	Granted bool `json:"granted,omitempty"`
+	// Answered of the open attempt's Steps have an answer. Both are 0 before its first answer.
+	Answered int `json:"answered,omitempty"`
+	Steps    int `json:"steps,omitempty"`
 }
 
 func (p pupil) standingOn(slot bank.Slot, words *i18n.Printer) standing {
@@ -74,9 +77,10 @@ func (p pupil) standingOn(slot bank.Slot, words *i18n.Printer) standing {
 	if p.Work.IsGrantedAttempt(item.Key, item.Attempts) && (item.Attempts >= attempts || item.Score.Reached+item.Score.Late > 0) {
 		attempts = item.Attempts + 1
 	}
+	open := p.try(exerciseRequest{Slot: item.Key, Attempt: item.Attempts})
 	return standing{
 		Slot: item.Key, Idea: slot.Idea.Title(words), Attempts: attempts, Granted: item.Granted,
-		Used: item.Attempts, Open: item.Next > 0, Late: item.Score.Late > 0,
+		Used: item.Attempts, Open: item.Next > 0, Late: item.Score.Late > 0, Answered: len(open.Turns), Steps: open.Length,
 		Worth: assignment.Points(item.Next), Points: assignment.Points(item.Score.Reached + item.Score.Late),
 	}
 }
@@ -94,7 +98,7 @@ func (h *Handlers) ExercisesPage(w http.ResponseWriter, r *http.Request, a *assi
 		return h.site.Redirect(w, r, own)
 	}
 	var all []standing
-	for _, slot := range a.Exercises {
+	for _, slot := range p.Slots(a) {
 		all = append(all, p.standingOn(slot, page.Printer))
 	}
 	content := map[string]any{"code": code, "title": a.Title, "back": own, "exercises": all, "attempts": page.Path("/" + string(code) + "/attempts")}
@@ -125,11 +129,11 @@ func (h *Handlers) Exercise(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	slot, ok := p.a.Slot(in.Slot)
-	if !ok || !slot.Available() {
+	_, of, err := p.Item(p.a, in.Slot)
+	if err != nil || of.Slot == nil || !of.Slot.Available() {
 		return httpx.ErrNotFound
 	}
-	tries := p.Work.Exercises[in.Slot]
+	slot, tries := *of.Slot, p.Work.Exercises[in.Slot]
 	if next, open := p.Work.OpenTry(in.Slot, p.a.Grading.AttemptsIn(slot)); in.Attempt < 0 || in.Attempt >= len(tries) && (!open || in.Attempt != next) {
 		return &problem.Problem{Status: http.StatusConflict, Code: "noAttempt"}
 	}

@@ -69,11 +69,11 @@ func reject(r *http.Request, form *ui.AssignmentForm, field, key string, args ..
 
 // readSettings reads a parsed form. The settings are valid unless the returned form has an error. A lesson that is
 // already assigned can stay even if it is gone from the server.
-func (h *Handlers) readSettings(r *http.Request, current assignment.Settings) (ui.AssignmentForm, assignment.Settings) {
+func (h *Handlers) readSettings(r *http.Request, current *assignment.Assignment) (ui.AssignmentForm, assignment.Settings) {
 	values := r.PostForm
 	form := ui.AssignmentForm{
 		Title: usertext.Line(values.Get("title"), assignment.MaxTitle), IdentifyBy: assignment.IdentifyBy(values.Get("identify")),
-		Grading: formOf(current).Grading,
+		Grading: formOf(current.Settings).Grading,
 	}
 	if _, known := invalidIdentifier[form.IdentifyBy]; !known {
 		form.IdentifyBy = assignment.ByEither
@@ -88,6 +88,7 @@ func (h *Handlers) readSettings(r *http.Request, current assignment.Settings) (u
 			form.Lessons = append(form.Lessons, name)
 		}
 	}
+	h.keepOrder(form.Lessons, current.Lessons)
 	if values.Has("grading") {
 		readGrading(r, &form)
 	}
@@ -97,11 +98,33 @@ func (h *Handlers) readSettings(r *http.Request, current assignment.Settings) (u
 	} else if len(form.Lessons) == 0 {
 		reject(r, &form, "lesson", "ui.assignment.invalid.lessons")
 	}
-	if settings.CountsNothing(h.course) {
+	if settings.CountsNothing(h.course) && len(h.store.Preview(current, settings).Parts()) == 0 {
 		reject(r, &form, "grading", "ui.assignment.invalid.nothing")
 	}
 	settings.Due = readDeadline(r, &form)
 	return form, settings
+}
+
+// keepOrder puts the lessons that stay assigned back in their order, which is also that of the spreadsheet's columns. The form
+// can't express an order: it always lists missing lessons, then the teacher's own, and then the course. Only a program sends another.
+func (h *Handlers) keepOrder(chosen, assigned []string) {
+	all := h.course.All()
+	position := func(name string) int {
+		l := assignment.Find(all, name)
+		if l == nil || l.IsOwn() {
+			return slices.Index(all, l)
+		}
+		return len(all) + slices.Index(all, l)
+	}
+	if !slices.IsSortedFunc(chosen, func(a, b string) int { return position(a) - position(b) }) {
+		return
+	}
+	staying := slices.DeleteFunc(slices.Clone(assigned), func(name string) bool { return !slices.Contains(chosen, name) })
+	for i, name := range chosen {
+		if slices.Contains(assigned, name) {
+			chosen[i], staying = staying[0], staying[1:]
+		}
+	}
 }
 
 func readGrading(r *http.Request, form *ui.AssignmentForm) {

@@ -33,7 +33,7 @@ func (h *Handlers) readNew(w http.ResponseWriter, r *http.Request, d ui.Assignme
 	if err := httpx.ParseFormUpTo(w, r, maxSettings); err != nil {
 		return nil, err
 	}
-	form, settings := h.readSettings(r, assignment.Settings{Platform: d.Platform})
+	form, settings := h.readSettings(r, &assignment.Assignment{Settings: assignment.Settings{Platform: d.Platform}})
 	if r.PostForm.Has("preview") {
 		return nil, h.writeComposition(w, r, form, nil)
 	}
@@ -107,7 +107,7 @@ func (h *Handlers) ChangeSettings(w http.ResponseWriter, r *http.Request, a *ass
 	if err := httpx.ParseFormUpTo(w, r, maxSettings); err != nil {
 		return err
 	}
-	form, settings := h.readSettings(r, a.Settings)
+	form, settings := h.readSettings(r, a)
 	if r.PostForm.Has("preview") {
 		return h.writeComposition(w, r, form, a)
 	}
