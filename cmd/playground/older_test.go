@@ -54,11 +54,13 @@ type storedData struct {
 	Classes  map[string]shown          // by the path of the teacher's or the students' page
 	Homework *storedHomework           `json:",omitempty"`
 	Course   *storedCourse             `json:",omitempty"`
+	// Assignments has a student's page for each further assignment, by the path of its results.
+	Assignments map[string]string `json:",omitempty"`
 }
 
 // Each directory in testdata/older was written by the commit that it is named after. Its clusters, branches, lessons,
 // short links and classes must open at the same moment with the same hash, and the clusters must accept commands. Its
-// assignments, progress and certificates must keep their grades, and a course platform must still reach them.
+// assignments, progress and certificates must keep their grades, also when edited, and a course platform must still reach them.
 func TestDataFromOlderVersionsOpens(t *testing.T) {
 	if *recordWith != "" {
 		recordData(t, *recordWith, filepath.Join("testdata", "older", filepath.Base(*recordWith)))
@@ -91,10 +93,15 @@ func TestDataFromOlderVersionsOpens(t *testing.T) {
 			defer c.kill()
 			if want.Course != nil {
 				connected{c, platform}.checkCourse(*want.Course)
+				c.checkEdits(want.Course.Results, want.Course.Student)
 			}
 			c.checkStoredData(want)
 			if want.Homework != nil {
 				c.checkHomework(*want.Homework)
+				c.checkEdits(want.Homework.Results, want.Homework.Unfinished)
+			}
+			for results, student := range want.Assignments {
+				c.checkEdits(results, student)
 			}
 			checkCertificates(t, filepath.Join(fixture, "certificates"))
 		})
@@ -154,7 +161,7 @@ func recordData(t *testing.T, program, fixture string) {
 		},
 		`{"lesson":"election"}`: {`{"do":"seek","at":2000000}`},
 	}
-	want := storedData{map[string]shown{}, map[string]map[string]any{}, map[string]string{}, map[string]shown{}, nil, nil}
+	want := storedData{map[string]shown{}, map[string]map[string]any{}, map[string]string{}, map[string]shown{}, nil, nil, nil}
 	for request, commands := range runs {
 		var created struct{ ID string }
 		older.ask(http.MethodPost, "/api/sessions", request, &created)
@@ -180,6 +187,7 @@ func recordData(t *testing.T, program, fixture string) {
 	journals := filepath.Join(dir, "journals", "*.jsonl")
 	wanted, _ := filepath.Glob(journals) // the pattern is valid
 	want.Homework = older.recordHomework(filepath.Join(fixture, "certificates"))
+	want.Assignments = older.recordAssignments()
 	older.end()
 	// The homework took a session for each step. The records don't depend on them.
 	files, _ := filepath.Glob(filepath.Join(dir, "journals", "*"))

@@ -1,0 +1,90 @@
+//go:build unix
+
+package main
+
+import (
+	"html"
+	"maps"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+)
+
+// recordAssignments creates assignments whose exercises and columns depend most on the version: with the ideas that have few
+// exercises, and with lessons that have been split and aren't in the order of the course.
+func (c *child) recordAssignments() map[string]string {
+	lessons, students := []string{"limits", "crash-and-memory", "who-may-lead"}, map[string]string{}
+	for _, form := range []url.Values{
+		{"grading": {"correctness"}, "exercises": {"5"}, "idea": {"fault-tolerance", "networks", "snapshots"}},
+		{"grading": {"correctness"}, "exercises": {"5"}, "lesson": lessons},
+		{"lesson": lessons},
+	} {
+		form.Set("title", "Week 3")
+		results, page := c.submit("/assignments", form)
+		link := "/a/" + matchIn(page, `id="student-link"[^>]*/a/(\w+)"`)
+		students[results], _ = c.submit(link, url.Values{"name": {"Student"}, "identifier": {"1"}})
+	}
+	return students
+}
+
+// settingsOn returns what a browser would send for an untouched settings form.
+func settingsOn(page string) url.Values {
+	page = matchIn(page, `(?s)<form id="settings"(.*?)</form>`)
+	form := url.Values{"lowers": {"0"}}
+	for _, input := range regexp.MustCompile(`<input [^>]*>`).FindAllString(page, -1) {
+		if matchIn(input, `type="(checkbox|radio)"`) == "" || strings.Contains(input, " checked") {
+			form.Add(matchIn(input, `name="(\w+)"`), html.UnescapeString(matchIn(input, `value="([^"]*)"`)))
+		}
+	}
+	for _, list := range regexp.MustCompile(`(?s)<select name="(\w+)".*?</select>`).FindAllStringSubmatch(page, -1) {
+		form.Add(list[1], matchIn(list[0], `value="([^"]*)" selected`)+matchIn(list[0], `<option selected>([^<]*)`))
+	}
+	return form
+}
+
+// checkEdits changes each field of an assignment's form alone, and changes it back. The student's exercises and the spreadsheet,
+// with its columns and grades, may differ only while a field asks for more work.
+func (c *child) checkEdits(results, student string) {
+	slots := func() []string {
+		return regexp.MustCompile(`"slot":"[^"]*"`).FindAllString(c.page(student+"/exercises"), -1)
+	}
+	wantSlots, wantTable := slots(), c.page(results+"/grades.csv")
+	save := func(what string, form url.Values, addsWork bool) {
+		if addsWork {
+			form.Del("lowers")
+		}
+		c.submit(results+"/settings", form)
+		got, table := slots(), c.page(results+"/grades.csv")
+		if addsWork {
+			got = slices.DeleteFunc(got, func(slot string) bool { return !slices.Contains(wantSlots, slot) })
+		}
+		if !slices.Equal(got, wantSlots) || !addsWork && table != wantTable {
+			c.Fatalf("%s: got %v and\n%s\nwant %v and\n%s", what, got, table, wantSlots, wantTable)
+		}
+	}
+	page := c.page(results + "/settings")
+	original := settingsOn(page)
+	more := settingsOn(regexp.MustCompile(`value="(replication|networks)"`).ReplaceAllString(page, "$0 checked"))
+	save("no change", original, false)
+	edits := url.Values{
+		"title": {"Renamed"}, "identify": {"email"}, "attempts": {"3"}, "solutions": {"off"}, "exercises": {"5"},
+		"date": {time.Now().AddDate(1, 0, 0).Format(time.DateOnly)}, "time": {"08:00"}, "zone": {"480"},
+		"lesson": more["lesson"], "idea": more["idea"],
+	}
+	for field := range original {
+		if !edits.Has(field) && field != "lowers" && field != "grading" { // the grading is fixed once a student has joined
+			c.Errorf("add an edit for the field %s", field)
+		}
+	}
+	if !original.Has("idea") { // the first idea would replace those of the lessons
+		edits.Del("idea")
+	}
+	for _, field := range slices.Sorted(maps.Keys(edits)) {
+		form := maps.Clone(original)
+		form[field] = edits[field]
+		save("changing "+field, form, field == "lesson" || field == "idea" || field == "exercises")
+		save("restoring "+field, original, false)
+	}
+}
