@@ -107,3 +107,13 @@ func TestNewMaximumInMoodleHoldsOnlyLowerScores(t *testing.T) {
 		s.wantHeld(ann, Hold{Over: 40, Adjusted: true, Cause: Regraded})
 	}
 }
+
+func TestCanvasIsProbedAgainAfterAHold(t *testing.T) {
+	s, ann := newCourse(t, lms.Canvas)
+	for n := range 2 {
+		s.lms.Reset("1")
+		s.lms.Enter("1", "ann", 47)
+		s.solve(ann, n)
+		s.wantShown(47)
+	}
+}

@@ -20,7 +20,7 @@ import (
 	"raftplayground/internal/testkit/lms"
 )
 
-var semesters = flag.Int("semesters", 24, "how many random sequences TestNoGradeFallsUnconfirmedAndNoneIsLost plays")
+var semesters = flag.Int("semesters", 40, "how many random sequences TestNoGradeFallsUnconfirmedAndNoneIsLost plays")
 
 var users = []string{"ann", "bob"}
 

@@ -252,6 +252,7 @@ func (t *Tool) deliver(ctx context.Context, to *column, stored storedDelivery, e
 		d.fail(failure, t.now())
 	case hold != nil && !confirmed:
 		d.Held, d.Next = hold, time.Time{}
+		d.Probed = d.Probed && to.mayBeStuck(d) // the probe's result may be gone by the time that the hold ends
 	default:
 		send, d.Replaces = true, !to.mayBeStuck(d)
 		stamp := t.now().UTC().Truncate(time.Millisecond)

@@ -223,6 +223,8 @@ func (s *Sender) send(ctx context.Context, assignmentID string, ids []learner.ID
 	// A student who is relisted or merged changes the assignment, which schedules another pass.
 	if err := t.reconcile(ctx, a, stored); err != nil {
 		s.warn(ctx, "repairing the students of a course platform failed, will retry", "error", err)
+	} else if len(stored) > len(a.Students) { // a merged student's delivery has changed since it was read
+		s.schedule(a.ID, everyone, time.Time{})
 	}
 	if act.LineItem == "" || own.Round < act.round() {
 		return nil
