@@ -67,7 +67,7 @@ test("code can't hang the page, share state, or reach the network or the site's 
     `${program.url}${await page.locator("main").getAttribute("data-worker")}`,
   );
   assert.deepEqual(reached, ["null", "rejected", "rejected", "rejected"]);
-  assert.match(await paste(page, inHandler("Array.prototype.shared = 1")), /not extensible/);
+  assert.match(await paste(page, inHandler("Array.prototype.shared = 1")), /Changing Array isn't supported/);
   assert.equal(
     await page
       .locator(".cm-lintRange-error")
@@ -80,6 +80,15 @@ test("code can't hang the page, share state, or reach the network or the site's 
   await page.getByText(words("build.status.held")).waitFor();
   assert.equal(await page.locator("iframe").count(), 0);
   assert.match(await paste(page, inHandler("for (;;) {}")), /endless loop/);
+
+  // An edit ends a check that is stuck in a handler, and another tab doesn't take that check for a crash.
+  const frame = await page.locator("iframe").elementHandle();
+  await page.keyboard.insertText(';/(a+)+b/.test("a".repeat(99))');
+  await page.waitForFunction(() => sessionStorage.getItem("pg-build-running"));
+  assert.equal(await page.evaluate(() => localStorage.getItem("pg-build-running")), null);
+  await page.keyboard.insertText("@");
+  assert.equal(await frame?.evaluate((node) => node.isConnected), false);
+  assert.match(await verdict(page), /Syntax error/);
 });
 
 test("work survives a second tab, our code and a download (a phone, in Chinese)", async ({ program, visit }) => {

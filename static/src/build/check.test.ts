@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
 
 import { Program } from "./engine/program";
-import { playScenario, sizeOf } from "./engine/scenario";
-import { hasReached, scenariosOf, stages } from "./engine/stages";
+import { phraseOf, playScenario, sizeOf } from "./engine/scenario";
+import { extrasOf, hasReached, scenariosOf, stages } from "./engine/stages";
 import { World } from "./engine/world";
-import { edited, mistakes, oneEntry, ours, verdictOf } from "./fixtures";
+import { checksQuorum, edited, mistakes, oneEntry, ours, rewritten, verdictOf } from "./fixtures";
 
 for (let stage = 1; stage <= stages.length; stage++) {
   test(`stage ${stage} fails the code of the stage before, and passes its own and the final code`, () => {
@@ -17,7 +17,7 @@ for (let stage = 1; stage <= stages.length; stage++) {
   });
 
   test(`our code plays every scenario of stage ${stage} to its end`, () => {
-    for (const name of scenariosOf(stage)) {
+    for (const name of [...scenariosOf(stage), ...extrasOf(stage, "long"), ...extrasOf(stage, "warnings")]) {
       const world = new World(new Program(ours(stage)), sizeOf(name), 0);
       world.start();
       assert.doesNotThrow(() => playScenario(name, world, hasReached(stage, "commit")), name);
@@ -48,7 +48,10 @@ test("a bug from the first stage is still explained by that stage's rule", () =>
 });
 
 test("a failure of the search is shrunk, and is tried first after an edit", () => {
-  const source = edited("Math.max(server.matchIndex[peer] + 1, request.prevLogIndex)", "server.nextIndex[peer] - 1");
+  const source = edited(
+    "const peer = reply.from;",
+    "const peer = reply.from; if (server.clusterSize === 4 && !reply.success) throw 1;",
+  );
   const { plan } = verdictOf(source);
   assert.ok(plan && plan.moves.length > 0 && plan.moves.length <= 16, JSON.stringify(plan));
   assert.equal(verdictOf(source, 8, 0).problem, undefined);
@@ -56,7 +59,55 @@ test("a failure of the search is shrunk, and is tried first after an edit", () =
   assert.equal(verdictOf(ours(), 8, 0, plan).problem, undefined);
 });
 
+test("a scenario's line must be known as a whole", () => {
+  assert.ok(phraseOf("expect S1 asks S2 for a vote, but the reply is delayed"));
+  for (const line of [
+    "S1 asks S2 for a vote, but the reply is lost",
+    "S3 replicates to S1, but its requests carry no entries",
+    "unless S1 restarts",
+  ])
+    assert.throws(() => phraseOf(line), /unknown step/);
+});
+
+test("a no-op doesn't need log repair before the stage that asks for it", () => {
+  const source = edited(
+    "    onHeartbeatTimeout(server);",
+    "server.log.push({ term: server.currentTerm }); onHeartbeatTimeout(server);",
+    ours(5),
+  );
+  assert.equal(verdictOf(source, 5, 0.3).problem, undefined);
+});
+
+test("each safe departure from Figure 2 passes with its own warning", () => {
+  const resets = (when: string): string =>
+    edited("if (voteGranted)", `if (${when}) server.resetElectionTimer(); if (voteGranted)`);
+  const departures: Record<string, string> = {
+    "second-candidate-no-reset": resets("server.votedFor && request.term === server.currentTerm"),
+    "old-candidate-no-reset": resets("request.term < server.currentTerm"),
+    "refusal-no-reset": resets("!isUpToDate(server, request)"),
+    "first-heartbeat": edited("    onHeartbeatTimeout(server);", ""),
+    "two-of-four": edited("copies >", "copies >="),
+  };
+  for (const name of extrasOf(stages.length, "warnings"))
+    assert.deepEqual(verdictOf(departures[name] ?? "", 8, 0).pass?.warnings, [name]);
+});
+
 const variants = {
+  "steps down when it hears from nobody": checksQuorum,
+  "ignores candidates just after a heartbeat (§6)": rewritten(
+    ours(),
+    "observeTerm(server, request.term);",
+    "if (Date.now() - server.heardAt < 150) return; observeTerm(server, request.term);",
+    "let index =",
+    "server.heardAt = Date.now(); let index =",
+  ),
+  "wraps its commands, and uses Figure 2's names for the sender": rewritten(
+    ours().replaceAll("request.from", "request.candidateId"),
+    "command });",
+    "command: { by: server.id, op: command } });",
+    "let index =",
+    "if (request.leaderId !== request.from) return; let index =",
+  ),
   "appends a no-op": edited(
     '= "leader";',
     '= "leader"; server.log.push({ term: server.currentTerm }); persist(server);',

@@ -35,6 +35,22 @@ export const oneEntry = edited(
   edited("+ 1, request.prevLogIndex)", "+ 1, 1)"),
 );
 
+/** Applies several edits, each given as the right text and then the wrong one. */
+export function rewritten(source: string, ...[right, wrong = "", ...rest]: readonly string[]): string {
+  return right === undefined ? source : rewritten(edited(right, wrong, source), ...rest);
+}
+
+/** Steps down after some heartbeats without a reply, as etcd's CheckQuorum does. */
+export const checksQuorum = rewritten(
+  ours(),
+  "function onHeartbeatTimeout(server) {",
+  'function onHeartbeatTimeout(server) { if (Date.now() - server.heardAt > 3000) { server.role = "follower"; return; }',
+  '= "leader";',
+  '= "leader"; server.heardAt = Date.now();',
+  "const peer = reply.from;",
+  "const peer = reply.from; server.heardAt = Date.now();",
+);
+
 export const mistakes = {
   "votes twice": edited("server.votedFor === null ||", "true ||"),
   "doesn't save its vote": edited("save({ currentTerm, votedFor,", "save({ currentTerm,"),
@@ -56,4 +72,23 @@ export const mistakes = {
   "believes old replies": edited('"leader" || request.term !== server.currentTerm', '"leader"'),
   "commits old entries (Figure 8)": edited(" && server.log[index].term === server.currentTerm", ""),
   "doesn't reset matchIndex": edited("matchIndex[peer] = 0", "matchIndex[peer] ??= 0"),
+  "wins with half the votes": edited("votes.size >", "votes.size >="),
+  "frees its vote after a quiet period": edited(
+    '"follower"; return;',
+    '"follower"; server.votedFor = null; return;',
+    checksQuorum,
+  ),
+  "backs up at most 100 entries": edited(
+    "+ 1, request.prevLogIndex)",
+    "+ 1, request.prevLogIndex, lastIndex(server) - 100)",
+  ),
+  "commits past a batch of 64": rewritten(
+    ours(),
+    "slice(prevLogIndex + 1)",
+    "slice(prevLogIndex + 1, prevLogIndex + 65)",
+    "+ 1, request.prevLogIndex)",
+    "+ 1, server.nextIndex[peer] - 1)",
+    "request.leaderCommit, index",
+    "request.leaderCommit, lastIndex(server)",
+  ),
 };

@@ -81,7 +81,7 @@ export class Player {
           script.actions.length > 1 ? [{ do: "play" }] : [{ do: "pace" }, { do: "play" }],
         );
     }
-    this.#onChange(problem);
+    if (run || problem) this.#onChange(problem);
   }
 
   #act(command: Command, at: Micros): Promise<void> | undefined {

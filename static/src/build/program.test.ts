@@ -21,9 +21,9 @@ for (const [body, code, line] of [
   ["const m = {\nterm: server.log[1].term }", "exception", 3],
   ["throw null", "exception", 2],
   ["votes = 1", "exception", 2],
-  ["globalThis.votes = 1", "exception", 2],
-  ["Math.votes = 1", "exception", 2],
-  ["setTimeout(one)", "exception", 2],
+  ["fetch(1)", "unavailable", 2],
+  ["Math.votes = 1", "builtIn", 2],
+  ["setTimeout(one)", "noTimers", 2],
   [`for (;;) ${ask} })`, "manySends", 2],
   [`${ask}, server })`, "notData", 2],
   [`const a = []; a.push(a); ${ask}, a })`, "tooLarge", 2],
@@ -87,7 +87,8 @@ test("instrumented code means the same", () => {
 });
 
 test("each start has fresh variables, and only a copy of what was saved survives", () => {
-  const source = `let starts = 0;
+  const source = `let starts = globalThis.starts ?? 0;
+    globalThis.starts = 1;
     function onStart(server, saved) {
       console.log(++starts, server.own, saved);
       server.save(server.own = [1]);

@@ -20,13 +20,17 @@ export type Report = {
   /** The default is the playground's headline, which says who leads. */
   readonly title?: string;
   readonly tone?: Tone | undefined;
-  readonly text?: string | undefined;
+  readonly texts: readonly string[];
+  readonly warning?: string | undefined;
   readonly steps: readonly Step[];
   readonly lines: readonly StoryLine[];
   /** Whether the learner drives the cluster. The story then grows as time passes. */
   readonly isPlay: boolean;
   readonly action?: Press | undefined;
 };
+
+/** While the learner drives the cluster, the story keeps this many of its latest lines. */
+const playedLines = 40;
 
 export class RunCard extends View {
   onCall: (call: Call | undefined) => void = () => {};
@@ -38,7 +42,7 @@ export class RunCard extends View {
   set report(report: Report) {
     this.#report = report;
     const writes = this.#calls(report.steps).filter(({ handler }) => handler === "onClientRequest");
-    document.querySelector<Track>("pg-track")?.mark(writes.map(({ at }) => ({ at, do: "write" })));
+    document.querySelector<Track>("pg-track")?.mark(writes.map(({ at }) => ({ at, do: "write", key: "x" })));
     this.again();
   }
 
@@ -72,10 +76,12 @@ export class RunCard extends View {
     return this.#report?.lines.filter(({ at }) => at <= time) ?? [];
   }
 
-  /** While time passes, heartbeats would make the details flicker, so they follow the story. So does the end. */
+  /** While time passes, heartbeats would make the details flicker, so they follow the story. At the end, they show the cause. */
   #selected({ shown, playing }: Model): Call | undefined {
-    const followsStory = playing || shown > (this.#report?.steps.at(-1)?.at ?? 0);
-    const call = this.#callAt(followsStory ? (this.#linesUpTo(shown).at(-1)?.at ?? 0) : shown);
+    const isOver = shown > (this.#report?.steps.at(-1)?.at ?? 0);
+    const lines = this.#linesUpTo(shown);
+    const line = (isOver && lines.find(({ look }) => look === "cause")) || lines.at(-1);
+    const call = this.#callAt(playing || isOver ? (line?.at ?? 0) : shown);
     return call?.at === 0 && call.logs.length + call.effects.length === 0 ? undefined : call;
   }
 
@@ -86,12 +92,13 @@ export class RunCard extends View {
 
   protected override view(model: Model): TemplateResult | typeof nothing {
     if (this.#report === undefined) return nothing;
-    const { title, tone, text, isPlay, action } = this.#report;
+    const { title, tone, texts, warning, isPlay, action } = this.#report;
     const [reached, call] = [this.#linesUpTo(model.shown), this.#selected(model)];
-    const lines = (isPlay ? reached : this.#report.lines).map((line) => ({
+    const current = reached.find(({ at, look }) => look === "cause" && at === call?.at) ?? reached.at(-1);
+    const lines = (isPlay ? reached.slice(-playedLines) : this.#report.lines).map((line) => ({
       look: line.look,
-      text: html`<button type="button" aria-current=${line === reached.at(-1) && line.at >= (call?.at ?? 0) ? "step" : nothing}
-        @click=${() => this.#pick(line.at)}>${prose(line.text)}</button>`,
+      text: html`<button type="button" aria-current=${line === current && line.at >= (call?.at ?? 0) ? "step" : nothing}
+        @click=${() => this.#pick(line.at)}>${line.look === "cause" ? html`<strong>${model.words.t("build.story.cause")}</strong> ` : nothing}${prose(line.text)}</button>`,
     }));
     const moves = (isPlay ? nextSteps(model) : []).map((step) =>
       button({ label: step.label, press: () => this.carryOut(step), disabled: step.why !== undefined }),
@@ -99,7 +106,8 @@ export class RunCard extends View {
     return card({
       title: prose(title ?? model.story?.title),
       tone,
-      body: html`${text && html`<p>${prose(text)}</p>`}
+      body: html`${texts.map((text) => html`<p>${prose(text)}</p>`)}
+        ${warning && html`<p class="callout warning">${prose(warning)}</p>`}
         <div class="columns">${storyLines(lines)}${call && this.#details(call, model.words)}</div>`,
       footer: (action || isPlay) && [moves, action && button(action, "plain")],
     });

@@ -4,7 +4,7 @@
 
 import type { Answer, Request } from "./engine/service";
 
-/** Loops are stopped by counting, so only something like a regular expression can be silent for this long. */
+/** An answer normally takes a few hundredths of a second. Loops are stopped by counting, but built-ins can be slow. */
 const patienceMs = 4_000;
 const startupMs = 30_000;
 
@@ -14,34 +14,50 @@ export class Sandbox {
   #script: string | undefined;
   #frame: HTMLIFrameElement | undefined;
   #port: MessagePort | undefined;
-  #handler = "";
+  /** The milliseconds that each handler took during a second try. */
+  readonly #times = new Map<string, number>();
   #queue: Promise<unknown> = Promise.resolve();
-  #latest: Request | undefined;
+  /** How often the requests have been canceled. */
+  #epoch = 0;
+  #interrupt: (() => void) | undefined;
 
   constructor(frameDocument: string, workerURL: string) {
     this.#document = frameDocument;
     this.#workerURL = workerURL;
   }
 
-  /** Requests run one at a time. A check ends with an empty answer if a newer one is waiting. */
+  /** Requests run one at a time. */
   ask(request: Request): Promise<Answer> {
-    if (request.do === "check") this.#latest = request;
-    const failed = (code: string): Answer => ({ problem: { kind: "error", code, fields: { handler: this.#handler } } });
-    // A second try reports each call, which is slow, but tells a stuck handler from a busy device.
+    const epoch = this.#epoch;
+    const failed = (code: string): Answer => {
+      const handler = [...this.#times].sort((a, b) => b[1] - a[1])[0]?.[0] ?? "onStart";
+      return { problem: { kind: "error", code, fields: { handler } } };
+    };
+    // The device may only have been busy. A second try waits longer, and reports each call to find the slow handler.
     const answer = this.#queue
-      .then(async () => (await this.#finish(request, false)) ?? (await this.#finish(request, true)) ?? failed("stuck"))
+      .then(
+        async () =>
+          (await this.#finish(request, epoch, false)) ?? (await this.#finish(request, epoch, true)) ?? failed("stuck"),
+      )
       .catch(() => failed("noWorker"));
     this.#queue = answer;
     return answer;
   }
 
+  /** Ends all requests with an empty answer, even in the middle of a handler. */
+  cancel(): void {
+    this.#epoch++;
+    if (this.#port !== undefined) this.#interrupt?.();
+  }
+
   /** Returns undefined if the worker hangs. */
-  async #finish(request: Request, announces: boolean): Promise<Answer | undefined> {
-    for (let next = request; request.do !== "check" || request === this.#latest; next = { do: "continue" }) {
-      this.#port ??= await this.#start();
+  async #finish(request: Request, epoch: number, announces: boolean): Promise<Answer | undefined> {
+    if (epoch === this.#epoch) this.#port ??= await this.#start();
+    this.#times.clear();
+    for (let next = request; this.#port && epoch === this.#epoch; next = { do: "continue" }) {
       this.#port.postMessage({ ...next, announces });
-      const answer = await this.#receive(this.#port, patienceMs);
-      if (answer === undefined || Object.keys(answer).length > 0) return answer;
+      const answer = await this.#receive(this.#port, announces ? 2 * patienceMs : patienceMs);
+      if (epoch === this.#epoch && (answer === undefined || Object.keys(answer).length > 0)) return answer;
     }
     return {};
   }
@@ -61,23 +77,26 @@ export class Sandbox {
 
   #receive(port: MessagePort, ms: number): Promise<Answer | undefined> {
     return new Promise((resolve) => {
-      let isAlive = false;
-      const watchdog = setInterval(() => {
-        if (!isAlive) {
-          clearInterval(watchdog);
+      let [running, since] = ["", 0];
+      const clock = (next: string): void => {
+        if (running) this.#times.set(running, (this.#times.get(running) ?? 0) + performance.now() - since);
+        [running, since] = [next, performance.now()];
+      };
+      const end = (answer?: Answer): void => {
+        clock("");
+        clearTimeout(watchdog);
+        port.onmessage = null;
+        this.#interrupt = undefined;
+        if (answer === undefined) {
           this.#frame?.remove(); // also ends its worker
           this.#port = undefined;
-          resolve(undefined);
         }
-        isAlive = false;
-      }, ms);
-      port.onmessage = ({ data }: MessageEvent<Answer | string>): void => {
-        if (typeof data === "string") [this.#handler, isAlive] = [data, true];
-        else {
-          clearInterval(watchdog);
-          resolve(data);
-        }
+        resolve(answer);
       };
+      const watchdog = setTimeout(() => end(), ms);
+      this.#interrupt = end;
+      port.onmessage = ({ data }: MessageEvent<Answer | string>): void =>
+        typeof data === "string" ? clock(data) : end(data);
     });
   }
 }

@@ -9,9 +9,9 @@ import { en, zh } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import { Program } from "./engine/program";
 import { type Replay, replay } from "./engine/replay";
-import { scenariosOf, stages } from "./engine/stages";
+import { extrasOf, scenariosOf, stages } from "./engine/stages";
 import { mistakes, ours, verdictOf } from "./fixtures";
-import { headline, requirement, story } from "./story";
+import { advice, headline, requirement, story } from "./story";
 
 const english = translator({ ...en, ...enLab }, "en");
 
@@ -20,7 +20,7 @@ const stateAt = (run: Replay, time: number) => run.events.filter(({ at }) => at 
 /** The picture is built from events, so it is compared with the variables of the code itself. */
 function assertTrue(run: Replay): void {
   assert.equal(checkFrame({ kind: "events", epoch: "", seq: 1, now: run.end, events: run.events }).kind, "events");
-  for (const { at, text } of story(run.steps, run.problem, english)) {
+  for (const { at, text } of story(run, english)) {
     const call = run.steps.find((step) => step.at === at);
     if (!call || "note" in call || (run.problem?.kind === "error" && call === run.steps.at(-1))) continue;
     const shown = stateAt(run, at).servers.find(({ server }) => server === call.server);
@@ -36,9 +36,9 @@ function assertTrue(run: Replay): void {
     if (/rejected the/.test(text)) assert.match(call.effects.join(), /return .*: false/, text);
   }
   for (const words of [english, translator(zh, "zh")]) {
-    const texts = story(run.steps, run.problem, words).map(({ text }) => text);
-    if (run.problem) texts.push(headline(run.problem, words));
-    assert.doesNotMatch(texts.join("\n"), /\{[a-z][\w:]*\}|\b(story|rule|stall|error|note)\.\w/);
+    const texts = story(run, words).map(({ text }) => text);
+    if (run.problem) texts.push(headline(run.problem, words), ...advice(run.problem, words, run));
+    assert.doesNotMatch(texts.join("\n"), /\{[a-z][\w:]*\}|\b(story|rule|stall|error|note|cause)\.\w/);
   }
 }
 
@@ -91,5 +91,6 @@ test("every stage has its texts and its lesson, and every scenario its rule", ()
       lesson,
     );
   }
-  for (const name of scenariosOf(stages.length)) assert.match(requirement(name, english) ?? "", /§|Figure/, name);
+  for (const name of [...scenariosOf(stages.length), ...extrasOf(stages.length, "long")])
+    assert.match(requirement(name, english) ?? "", /§|Figure/, name);
 });

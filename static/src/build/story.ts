@@ -3,8 +3,11 @@
 
 import type { Micros } from "../wire/protocol";
 import type { Args, Translator } from "../words/i18n";
-import type { Problem } from "./engine/failure";
+import type { Cause } from "./engine/causes/cause";
+import { headlineKeys, isLagging, type Problem } from "./engine/failure";
+import type { Plan } from "./engine/plan";
 import type { Call, Step } from "./engine/recorder";
+import type { Replay } from "./engine/replay";
 import type { Change } from "./engine/replica";
 
 export type StoryLine = { readonly at: Micros; readonly text: string; readonly look: string };
@@ -16,9 +19,8 @@ function say({ first }: Translator, key: string, args: Args = {}): string {
   return first([`build.${key}`], args) ?? key;
 }
 
-export function headline({ kind, code, fields }: Problem, words: Translator): string {
-  if (kind !== "safety") return say(words, `${kind}.${code}`, fields);
-  return words.first([`build.safety.${code}`, `contradiction.${code}`], fields) ?? code;
+export function headline(problem: Problem, words: Translator): string {
+  return words.first(headlineKeys(problem), problem.fields) ?? problem.code;
 }
 
 export function requirement(scenario: string | undefined, { t, first }: Translator): string | undefined {
@@ -26,20 +28,33 @@ export function requirement(scenario: string | undefined, { t, first }: Translat
   return rule && t("build.required", { rule });
 }
 
-/** Where to look, for a failure that isn't about one scenario's rule. */
-export function advice({ code, fields }: Problem, source: string, { first }: Translator): string | undefined {
-  const message = String(fields["message"]);
-  const cause = /not defined|undeclared|find variable/.test(message) ? "name" : /undefined/.test(message) && "index";
-  const sortsText = code === "leaderLacks" && source.includes(".sort()");
-  return first([`build.advice.${sortsText ? "sort" : cause || code}`], {});
+export function causeText({ code, fields }: Cause, words: Translator): string {
+  return say(words, `cause.${code}`, fields);
 }
 
-/** Leaves out the steps that change nothing, except the last one of a failure. */
-export function story(steps: readonly Step[], problem: Problem | undefined, words: Translator): readonly StoryLine[] {
+/** The paragraphs under a failure's headline: its causes, the rule that its scenario tests, or else where to look. */
+export function advice(problem: Problem, words: Translator, run?: Replay, plan?: Plan): readonly string[] {
+  const { causes = [], steps = [] } = run ?? {};
+  const texts = causes.map((cause) => causeText(cause, words));
+  const isScripted = !plan?.moves.length || steps.some((step) => "note" in step && step.note === "broken");
+  // Any bug can cause an error or a safety violation in a scenario that is about something else.
+  const fitsRule =
+    problem.kind !== "error" && (causes.length === 0 || (problem.kind === "rule" && !isLagging(problem)));
+  const rule = isScripted && fitsRule ? requirement(plan?.scenario, words) : undefined;
+  const kind = problem.code === "exception" ? problem.fields["type"] : problem.code;
+  const hint = causes.length === 0 || kind === "ReferenceError" ? words.first([`build.advice.${kind}`], {}) : undefined;
+  return [...texts, rule, hint].filter((text) => text !== undefined);
+}
+
+/** Leaves out the steps that change nothing, unless they explain the failure. */
+export function story(
+  { steps, problem, causes }: Pick<Replay, "steps" | "problem" | "causes">,
+  words: Translator,
+): readonly StoryLine[] {
   const lines: StoryLine[] = [];
-  // These failures are about something that never happened.
-  const endsBadly = problem && problem.kind !== "stall" && !["wrongLog", "wrongApplied"].includes(problem.code);
-  let timeouts = 0;
+  const endsBadly = problem && problem.kind !== "stall" && !isLagging(problem);
+  const useless = problem && isLagging(problem) ? lastExchange(steps, problem) : [];
+  let repeats: Call[] = [];
   for (const [i, step] of steps.entries()) {
     const { at } = step;
     const next = steps[i + 1];
@@ -49,25 +64,77 @@ export function story(steps: readonly Step[], problem: Problem | undefined, word
       lines.push({ at, text: say(words, key, step.fields), look: isBroken ? "violation" : "fault" });
       continue;
     }
-    const { handler, server, message } = step;
-    if (handler === "onElectionTimeout") timeouts++;
-    if (timeouts > 0 && next && "handler" in next && next.handler === handler && next.server === server) continue;
-    const deeds = deedsOf(step, words);
-    const isCause = message === undefined && handler !== "onHeartbeatTimeout" && at > 0;
+    const { handler, message } = step;
+    const isWrong = at > 0 && causes.some((cause) => cause.at === at);
+    repeats.push(step);
+    if (!isWrong && isRepeatedBy(step, next)) continue;
+    const deeds = [...deedsOf(merged(step, repeats), words)];
+    if (deeds.length === 0 && useless.includes(step) && handler === "onAppendEntries")
+      deeds.push(say(words, "story.nothingNew"));
+    const isTrigger = message === undefined && handler !== "onHeartbeatTimeout" && at > 0;
     const isCounted = message?.type === "RequestVoteReply" && step.state.includes('role: "candidate"');
     const isOdd = step.isDuplicate || (step.isLate && endsBadly) || (message?.term ?? Infinity) < step.term;
     const isLast = endsBadly && (next === undefined || next.at === at) && at > 0;
-    if (deeds.length > 0 || isCause || isCounted || isOdd || isLast) {
-      const text = sentence([triggerOf(step, timeouts, words), ...deeds], words);
-      const look = handler === "onClientRequest" ? "client" : /Vote|Election/.test(handler) ? "vote" : "append";
-      if (!lines.slice(-4).some((line) => line.text === text) || endsBadly) lines.push({ at, text, look });
+    const isNeeded = isWrong || isLast || useless.includes(step);
+    if (deeds.length > 0 || isTrigger || isCounted || isOdd || isNeeded) {
+      const text = sentence([triggerOf(step, repeats.length, words), ...deeds], words);
+      const isNew = !lines.slice(endsBadly ? -1 : -4).some((line) => line.text === text);
+      if (isNew || isNeeded) lines.push({ at, text, look: isWrong ? "cause" : lookOf(step) });
     }
-    timeouts = 0;
+    repeats = [];
   }
-  const cut = lines[maxLines / 2];
-  const n = lines.length - maxLines;
-  if (cut && n > 1) lines.splice(maxLines / 2, n, { at: cut.at, text: say(words, "note.skipped", { n }), look: "" });
-  return lines;
+  return problem ? shortened(lines, words) : lines;
+}
+
+function lookOf({ handler }: Call): string {
+  return handler === "onClientRequest" ? "client" : /Vote|Election/.test(handler) ? "vote" : "append";
+}
+
+/** A series of timeouts, or of commands that are simply stored, gets one line. */
+function isRepeatedBy(call: Call, next: Step | undefined): boolean {
+  if (next === undefined || "note" in next || next.handler !== call.handler || next.server !== call.server)
+    return false;
+  const onlyStores = ({ events }: Call): boolean => events.length === 1 && events[0]?.kind === "append";
+  return call.handler === "onElectionTimeout" || (call.handler === "onClientRequest" && [call, next].every(onlyStores));
+}
+
+function merged(last: Call, series: readonly Call[]): Call {
+  const appends = series.flatMap(({ events }) => events.filter((event) => event.kind === "append"));
+  const [first] = appends;
+  return first && series.length > 1
+    ? { ...last, events: [{ ...first, entries: appends.flatMap(({ entries }) => entries) }] }
+    : last;
+}
+
+/** The last AppendEntries to or from the server that lags, and its reply. */
+function lastExchange(steps: readonly Step[], { fields }: Problem): readonly Call[] {
+  const calls = steps
+    .filter((step) => "handler" in step)
+    .filter(({ message }) => message && [message.from, message.to].includes(String(fields["server"])));
+  const reply = calls.filter(({ handler }) => handler === "onAppendEntriesReply").at(-1);
+  const request = calls
+    .filter(({ handler, at }) => handler === "onAppendEntries" && at < (reply?.at ?? Infinity))
+    .at(-1);
+  return [request, reply].filter((call) => call !== undefined);
+}
+
+/** Keeps the start, the end, and the steps that lead up to a cause. */
+function shortened(lines: readonly StoryLine[], words: Translator): readonly StoryLine[] {
+  const kept: StoryLine[] = [];
+  let skipped: StoryLine[] = [];
+  for (const [i, line] of lines.entries()) {
+    const isNearCause = lines.slice(i, i + 4).some(({ look }) => look === "cause");
+    if (i >= maxLines / 2 && i < lines.length - maxLines / 2 && !isNearCause) {
+      skipped.push(line);
+      continue;
+    }
+    const [first, second] = skipped;
+    if (first)
+      kept.push(second ? { at: first.at, text: say(words, "note.skipped", { n: skipped.length }), look: "" } : first);
+    kept.push(line);
+    skipped = [];
+  }
+  return kept;
 }
 
 function sentence(clauses: readonly string[], { t }: Translator): string {
@@ -77,6 +144,7 @@ function sentence(clauses: readonly string[], { t }: Translator): string {
 
 function triggerOf(call: Call, n: number, words: Translator): string {
   const { handler, server, message, isDuplicate, inputs } = call;
+  if (handler === "onClientRequest" && n > 1) return say(words, "story.commands", { server, n });
   if (message === undefined) return say(words, `story.${handler}`, { server, n, command: inputs[0]?.slice(1, -1) });
   const { type, voteGranted, success, entries } = message;
   const kind = entries?.length === 0 ? "heartbeat" : (voteGranted ?? success) === false ? `${type}.no` : type;
@@ -84,10 +152,15 @@ function triggerOf(call: Call, n: number, words: Translator): string {
   return say(words, isDuplicate ? "story.gotAgain" : call.isLate ? "story.gotLate" : "story.got", { server, what });
 }
 
-function deedsOf({ events, message, agrees, bookkeeping, term, handler }: Call, words: Translator): readonly string[] {
+function deedsOf(
+  { events, message, agrees, bookkeeping, term, handler, keptFrom }: Call,
+  words: Translator,
+): readonly string[] {
   const changesRole = events.some(({ kind }) => kind === "role");
-  const names = (entries: readonly { readonly data?: { readonly value?: string } }[]): string =>
-    entries.map(({ data }) => data?.value ?? words.t("ui.log.noop")).join(", ");
+  const names = (entries: readonly { readonly data?: { readonly value?: string } }[]): string => {
+    const all = entries.map(({ data }) => data?.value ?? words.t("ui.log.noop"));
+    return (all.length > 8 ? [...all.slice(0, 3), "…", all.at(-1)] : all).join(", ");
+  };
   const deed = (event: Change): readonly string[] => {
     switch (event.kind) {
       case "term":
@@ -96,9 +169,15 @@ function deedsOf({ events, message, agrees, bookkeeping, term, handler }: Call, 
       case "role":
         return [say(words, `story.${event.to}`, event)];
       case "truncate":
+        return keptFrom ? [] : [say(words, "story.truncate", event)];
       case "commit":
-        return [say(words, `story.${event.kind}`, event)];
+        return [say(words, "story.commit", event)];
       case "append":
+        if (keptFrom)
+          return [
+            say(words, "story.overwrite", { ...event, what: names(event.entries.slice(0, keptFrom - event.index)) }),
+            say(words, "story.kept", { index: keptFrom }),
+          ];
         return [say(words, "story.append", { ...event, what: names(event.entries) })];
       default:
         return [];

@@ -3,6 +3,7 @@
 import type { Translator } from "../words/i18n";
 import { Editor } from "./editor";
 import { limits } from "./engine/api";
+import type { Cause } from "./engine/causes/cause";
 import type { Problem } from "./engine/failure";
 import type { Plan } from "./engine/plan";
 import type { Answer, Request } from "./engine/service";
@@ -13,16 +14,20 @@ import type { Report, RunCard } from "./run-card";
 import { Sandbox } from "./sandbox";
 import { Saved, workKey } from "./saved";
 import { solution } from "./solution";
-import { advice, headline, requirement, story } from "./story";
+import { advice, causeText, headline, story } from "./story";
 import { type Status, TaskCard } from "./task-card";
 
 /** A check starts this long after the last keystroke. */
 const pauseMs = 400;
+/** A check that takes this long gets a message. */
+const slowMs = 10_000;
 
 export class Workshop {
   readonly player: Player;
   readonly #words: Translator;
   readonly #saved = new Saved();
+  /** Only this tab sees its mark, or another would mistake a running check for a crash. */
+  readonly #tab = new Saved(() => sessionStorage);
   readonly #sandbox: Sandbox;
   readonly #editor: Editor;
   readonly #taskCard: TaskCard;
@@ -30,11 +35,13 @@ export class Workshop {
   #stage: number;
   #passed: readonly number[];
   #verdict: Answer = {};
+  #cause: Cause | undefined;
   #lastFailure: Plan | undefined;
   /** Code is held if it may have killed the tab, and stale if another tab wrote it. */
   #state: "checking" | "done" | "held" | "stale" = "checking";
   #notice: string | undefined;
   #isSaved = true;
+  #isSlow = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #running: { readonly source: string } | undefined;
 
@@ -70,7 +77,7 @@ export class Workshop {
     addEventListener("storage", ({ key }) => key === workKey && this.#follow());
     addEventListener("pageshow", ({ persisted }) => persisted && this.#isSaved && location.reload());
     addEventListener("focus", () => this.#state === "stale" && this.#resume());
-    addEventListener("pagehide", () => this.#running && this.#saved.markRunning(this.#running.source, false));
+    addEventListener("pagehide", () => this.#running && this.#tab.markRunning(this.#running.source, false));
     addEventListener("beforeunload", (event) => this.#isSaved || event.preventDefault());
     // On other pages, a dropped file opens as a trace.
     const drop = (event: DragEvent): void => {
@@ -92,13 +99,14 @@ export class Workshop {
     this.#passed = work.passed;
     if (work.code !== this.#editor.code) {
       clearTimeout(this.#timer);
+      this.#sandbox.cancel();
       [this.#editor.code, this.#state] = [work.code, "stale"];
     }
     this.#draw();
   }
 
   #resume(): void {
-    if (!this.#saved.wasRunning(this.#editor.code)) void this.#check();
+    if (!this.#tab.wasRunning(this.#editor.code)) void this.#check();
     else {
       this.#state = "held";
       this.#draw();
@@ -129,8 +137,9 @@ export class Workshop {
   #changed(delay: number, notice?: string): void {
     this.#notice = notice;
     this.#save();
+    this.#sandbox.cancel();
     clearTimeout(this.#timer);
-    if (this.#state !== "held" || !this.#saved.wasRunning(this.#editor.code)) {
+    if (this.#state !== "held" || !this.#tab.wasRunning(this.#editor.code)) {
       this.#state = "checking";
       this.#timer = setTimeout(() => void this.#check(), delay);
     }
@@ -143,11 +152,11 @@ export class Workshop {
 
   async #ask(request: Request & { readonly source: string }): Promise<Answer> {
     this.#running = request;
-    this.#saved.markRunning(request.source, true);
+    this.#tab.markRunning(request.source, true);
     const answer = await this.#sandbox.ask(request);
     if (this.#running === request) {
       this.#running = undefined;
-      this.#saved.markRunning(request.source, answer.problem?.code === "stuck");
+      this.#tab.markRunning(request.source, answer.problem?.code === "stuck");
     }
     return answer;
   }
@@ -157,12 +166,19 @@ export class Workshop {
     const isCurrent = (): boolean => source === this.#editor.code && stage === this.#stage;
     this.#state = "checking";
     this.#draw();
+    const slow = setTimeout(() => {
+      this.#isSlow = true;
+      this.#draw();
+    }, slowMs);
     const verdict = await this.#ask({ do: "check", source, stage, last: this.#lastFailure });
+    clearTimeout(slow);
+    this.#isSlow = false;
     if (!isCurrent() || !(verdict.pass || verdict.problem)) return;
     this.#verdict = verdict;
     this.#lastFailure = verdict.plan ?? this.#lastFailure;
-    if (verdict.pass && !this.#passed.includes(stage)) {
-      this.#passed = [...this.#passed, stage];
+    if (verdict.pass) {
+      // A stage repeats the checks of those before it.
+      this.#passed = [...new Set([...this.#passed, ...Array.from({ length: stage }, (_, i) => i + 1)])];
       this.#save();
     }
     await this.#showVerdict(source);
@@ -183,32 +199,43 @@ export class Workshop {
     const shown = obstacle ? undefined : this.player.shown;
     const problem = obstacle ?? shown?.run.problem;
     const { source = this.#editor.code, actions = [], plan, run } = shown ?? {};
-    const steps = run?.steps ?? [];
+    const { steps = [], causes = [] } = run ?? {};
     const isPlay = actions.length > 0;
     const since = actions.filter(({ command }) => command.do !== "play").at(-1)?.at ?? 0;
-    const lines = story(problem ? steps : steps.filter(({ at }) => at > since), problem, words);
-    const breaksRule =
-      !isPlay && (!plan?.moves.length || steps.some((step) => "note" in step && step.note === "broken"));
+    const lines = story({ steps: problem ? steps : steps.filter(({ at }) => at > since), problem, causes }, words);
     const isFinished = this.#stage === stages.length;
-    let head: Pick<Report, "title" | "tone" | "text"> = { text: t("build.play.how") };
+    let head: Pick<Report, "title" | "tone" | "texts" | "warning"> = { texts: [t("build.play.how")] };
     if (problem) {
-      const rule = breaksRule && problem.kind !== "error" ? requirement(plan?.scenario, words) : undefined;
-      const text = rule ?? advice(problem, source, words);
-      head = { title: headline(problem, words), tone: "wrong", text };
+      head = {
+        title: headline(problem, words),
+        tone: "wrong",
+        texts: advice(problem, words, run, isPlay ? undefined : plan),
+      };
     } else if (pass && since === 0) {
       const title = t(isFinished ? "build.pass.all" : "build.pass", { stage: this.#stage });
-      head = { title, tone: "right", text: t("build.pass.runs", { n: pass.scenarios, runs: words.number(pass.runs) }) };
+      head = {
+        title,
+        tone: "right",
+        texts: [t("build.pass.runs", { n: pass.scenarios, runs: words.number(pass.runs) })],
+        warning: words.first(
+          pass.warnings.map((name) => `build.warning.${name}`),
+          {},
+        ),
+      };
     }
     const action = isPlay
       ? { label: t(pass ? "build.play.again" : "build.play.back"), press: () => void this.#showVerdict(source) }
       : shown && { label: t("build.play"), press: () => void this.player.playFreely(source, this.#stage) };
     this.#runCard.report = { ...head, steps, lines, isPlay, action };
+    const message = causes.length > 0 ? head.texts[0] : head.title;
     if (source === this.#editor.code)
-      this.#editor.showError(problem && this.#lineOf(problem), head.title?.replaceAll("`", "") ?? "");
+      this.#editor.showError(problem && this.#lineOf(problem, causes[0]), message?.replaceAll("`", "") ?? "");
+    if (!isPlay) this.#cause = causes[0];
   }
 
-  /** An error that shows only after a handler has returned belongs to that handler. */
-  #lineOf({ kind, line, fields }: Problem): number | undefined {
+  /** A wrong step, or an error that shows only after a handler has returned, belongs to that handler. */
+  #lineOf({ kind, line, fields }: Problem, cause: Cause | undefined): number | undefined {
+    if (cause) return cause.line ?? this.#editor.lineOf(cause.handler);
     return line ?? (kind === "error" ? this.#editor.lineOf(String(fields["handler"])) : undefined);
   }
 
@@ -225,16 +252,17 @@ export class Workshop {
 
   #status(): Status {
     const [{ t }, { problem }, stage] = [this.#words, this.#verdict, this.#stage];
-    if (this.#state === "checking") return { text: t("build.status.checking") };
+    if (this.#state === "checking") return { text: t(this.#isSlow ? "build.status.slow" : "build.status.checking") };
     const run = { label: t("build.status.run"), press: () => void this.#check() };
     if (this.#state !== "done") return { text: t(`build.status.${this.#state}`), action: run };
     if (problem !== undefined) {
-      const line = this.#lineOf(problem);
+      const line = this.#lineOf(problem, this.#cause);
       const action = line
         ? { label: t("build.status.line", { line }), press: () => this.#reveal(line, true) }
         : undefined;
       return {
-        text: headline(problem, this.#words),
+        // A misspelled name is more useful than the failure that it led to.
+        text: this.#cause?.line ? causeText(this.#cause, this.#words) : headline(problem, this.#words),
         tone: "wrong",
         action: problem.code === "noWorker" ? run : action,
       };
@@ -243,7 +271,11 @@ export class Workshop {
       stage < stages.length
         ? { label: t("build.next"), press: () => this.#go(stage + 1) }
         : { label: t("build.file.download"), press: () => download(this.#editor.code) };
-    return { text: t("build.pass", { stage }), tone: "right", action };
+    return {
+      text: t(this.#verdict.pass?.warnings.length ? "build.status.warned" : "build.pass", { stage }),
+      tone: "right",
+      action,
+    };
   }
 }
 

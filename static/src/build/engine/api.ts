@@ -38,6 +38,12 @@ export type Body = {
   readonly voteGranted?: boolean;
   readonly success?: boolean;
   readonly prevLogIndex?: number;
+  readonly prevLogTerm?: number;
+  readonly lastLogIndex?: number;
+  readonly lastLogTerm?: number;
+  readonly leaderCommit?: number;
+  readonly candidateId?: unknown;
+  readonly leaderId?: unknown;
   readonly entries?: readonly LogEntry[];
 };
 
@@ -46,7 +52,7 @@ export const limits = {
   characters: 100_000,
   /** In one call of a handler. */
   statements: 100_000,
-  sends: 200,
+  sends: 500,
   logLines: 20,
   /** In one message, or one call of save. */
   values: 10_000,

@@ -2,19 +2,29 @@
 // each run, so that the worker can drop a check when the code changes.
 
 import type { Problem } from "./failure";
-import { type Move, randomMoves } from "./moves";
+import { type Mix, type Move, randomMoves } from "./moves";
 import { type Plan, playPlan } from "./plan";
 import type { Program } from "./program";
 import { Random } from "./random";
 import { sizeOf } from "./scenario";
-import { hasReached, scenariosOf } from "./stages";
+import { extrasOf, hasReached, scenariosOf } from "./stages";
 import { World } from "./world";
 
 export type Counterexample = { readonly plan: Plan; readonly problem: Problem };
-export type Pass = { readonly scenarios: number; readonly runs: number };
+export type Pass = { readonly scenarios: number; readonly runs: number; readonly warnings: readonly string[] };
 
 /** In statements: see Program.work. */
-const budgets = { elections: 8_000_000, logs: 30_000_000, harm: 1_000_000, shorter: 3_000_000, shrinking: 5_000_000 };
+const budgets = {
+  first: 1_000_000,
+  plain: 14_000_000,
+  long: 7_000_000,
+  harm: 1_000_000,
+  shorter: 3_000_000,
+  shrinking: 5_000_000,
+};
+
+/** Runs without conflicting logs have fewer states, and need only this share of the budget. */
+const earlyShare = 0.25;
 
 /** This many moves are easy to follow. */
 const shortEnough = 12;
@@ -28,26 +38,62 @@ export function* check(
 ): Generator<void, Counterexample | Pass> {
   const again = last?.stage === stage && retry(program, last);
   if (again) return yield* shrink(program, again);
-  const scenarios = scenariosOf(stage);
-  for (const scenario of scenarios) {
-    const found = retry(program, { stage, size: sizeOf(scenario), seed: 0, scenario, moves: [], calms: false });
-    if (found) return (yield* findHarm(program, found)) ?? found;
-    yield;
+  const verdict = yield* search(program, stage, effort);
+  return "plan" in verdict ? yield* simplify(program, verdict) : verdict;
+}
+
+/** Decides whether the code passes a stage. */
+export function* search(program: Program, stage: number, effort = 1): Generator<void, Counterexample | Pass> {
+  const [short, long] = [scenariosOf(stage), extrasOf(stage, "long")];
+  const runs = { plain: 0, long: 0 };
+  function* scripted(scenarios: readonly string[]): Generator<Counterexample | undefined> {
+    for (const scenario of scenarios) yield retry(program, scenarioPlan(stage, scenario));
   }
-  const end = program.work + effort * (hasReached(stage, "repair") ? budgets.logs : budgets.elections);
-  let runs = 0;
-  while (program.work < end) {
-    const seed = ++runs;
-    // Scenarios end in states that chance seldom reaches, so some runs start there.
-    const isSequel = hasReached(stage, "repair") && seed > 100 && seed % 5 === 0;
-    const scenario = isSequel ? scenarios[(seed / 5) % scenarios.length] : undefined;
-    const size = scenario ? sizeOf(scenario) : seed % 3 === 0 ? 5 : 3;
-    const length = hasReached(stage, "repair") && seed > 30 && !isSequel ? 40 * size : 50;
-    const found = explore(program, { stage, size, seed, scenario, moves: [], calms: seed % 4 === 1 }, length, seed);
-    if (found) return yield* findShorter(program, yield* shrink(program, found));
-    yield;
+  function* random(mix: Mix, budget: number): Generator<Counterexample | undefined> {
+    const end = program.work + effort * budget * (hasReached(stage, "repair") ? 1 : earlyShare);
+    while (program.work < end) yield randomRun(program, stage, mix, ++runs[mix]);
   }
-  return { scenarios: scenarios.length, runs };
+  const phases = [
+    scripted(short),
+    random("plain", budgets.first),
+    scripted(long),
+    random("long", budgets.long),
+    random("plain", budgets.plain),
+  ];
+  for (const phase of phases) {
+    for (const found of phase) {
+      if (found) return found;
+      yield;
+    }
+  }
+  const warnings = extrasOf(stage, "warnings").filter(
+    (name) => retry(program, scenarioPlan(stage, name))?.problem.kind === "rule",
+  );
+  return { scenarios: short.length + long.length, runs: runs.plain + runs.long, warnings };
+}
+
+/** Looks for the run that shows a failure best. */
+export function* simplify(program: Program, found: Counterexample): Generator<void, Counterexample> {
+  const { stage, scenario = "", moves } = found.plan;
+  if (moves.length === 0 && scenariosOf(stage).includes(scenario)) return (yield* findHarm(program, found)) ?? found;
+  return yield* findShorter(program, yield* shrink(program, found));
+}
+
+function scenarioPlan(stage: number, scenario: string): Plan {
+  return { stage, size: sizeOf(scenario), seed: 0, scenario, moves: [], calms: false };
+}
+
+const sizes = [5, 3, 3, 5, 3, 3, 4];
+
+function randomRun(program: Program, stage: number, mix: Mix, seed: number): Counterexample | undefined {
+  // Scenarios end in states that chance seldom reaches, so some runs start there.
+  const starts = hasReached(stage, "repair") && seed > 100 && seed % 5 === 0 ? scenariosOf(stage) : [];
+  const scenario = starts[(seed / 5) % starts.length];
+  const size = scenario ? sizeOf(scenario) : (sizes[seed % sizes.length] ?? 3);
+  const length = hasReached(stage, "repair") && seed > 30 && !scenario ? 40 * size : 50;
+  const found = explore(program, { stage, size, seed, scenario, mix, moves: [], calms: seed % 4 === 1 }, length, seed);
+  // Correct code can need more messages for a long log than a run allows.
+  return mix === "long" && found?.problem.code === "flood" ? undefined : found;
 }
 
 function retry(program: Program, plan: Plan): Counterexample | undefined {
@@ -59,7 +105,7 @@ function explore(program: Program, plan: Plan, length: number, seed: number): Co
   const world = new World(program, plan.size, plan.seed);
   const moves: Move[] = [];
   function* drawn(): Generator<Move> {
-    for (const move of randomMoves(world, plan.stage, new Random(seed << 8))) {
+    for (const move of randomMoves(world, plan.stage, plan.mix ?? "plain", new Random(seed << 8))) {
       if (moves.length === length) return;
       moves.push(move);
       yield move;
@@ -112,6 +158,17 @@ function* shrink(program: Program, found: Counterexample): Generator<void, Count
         if (shorter?.problem.code === found.problem.code) best = shorter;
         yield;
       }
+    }
+  }
+  for (const [i, move] of best.plan.moves.entries()) {
+    if (!("n" in move)) continue;
+    for (let n = 1; n < move.n && program.work < end; n *= 2) {
+      const moves = best.plan.moves.map((other, j) => (j === i ? { ...move, n } : other));
+      const smaller = retry(program, { ...best.plan, moves });
+      yield;
+      if (smaller?.problem.code !== found.problem.code) continue;
+      best = smaller;
+      break;
     }
   }
   return best;

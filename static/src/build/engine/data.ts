@@ -7,10 +7,15 @@ const maxDepth = 20;
 
 let valuesLeft = 0;
 
+/** With long logs, copying is most of a search's work. */
+export const copied = { values: 0 };
+
 /** Copies plain data. structuredClone would take most of a search's time. */
 export function copy<T>(value: T): T {
   valuesLeft = limits.values;
-  return copyPart(value, 0) as T;
+  const result = copyPart(value, 0) as T;
+  copied.values += limits.values - valuesLeft;
+  return result;
 }
 
 function copyPart(value: unknown, depth: number): unknown {
@@ -21,11 +26,18 @@ function copyPart(value: unknown, depth: number): unknown {
     for (let i = 0; i < value.length; i++) items.push(copyPart(value[i], depth + 1));
     return items;
   }
-  if (typeof value === "function" || value instanceof Set || value instanceof Map)
-    fail("error", "notData", { value: show(value) });
+  if (typeof value === "function") fail("error", "notData", { value: show(value) });
+  if (Symbol.iterator in value) {
+    if (value instanceof Set) return new Set(copyPart([...value], depth) as unknown[]);
+    if (value instanceof Map) return new Map(copyPart([...value], depth) as [unknown, unknown][]);
+  }
   if ("toJSON" in value && typeof value.toJSON === "function") return copyPart(value.toJSON(), depth + 1);
-  const fields: Record<string, unknown> = {};
-  for (const key in value) fields[key] = copyPart((value as Record<string, unknown>)[key], depth + 1);
+  const fields: Record<string, unknown> = { ...value };
+  for (const key in fields) {
+    const field = fields[key];
+    if (typeof field === "object" || typeof field === "function") fields[key] = copyPart(field, depth + 1);
+    else valuesLeft--;
+  }
   return fields;
 }
 
@@ -37,9 +49,12 @@ export function isEntry(value: unknown): value is LogEntry {
   return isCount((value as LogEntry | undefined)?.term);
 }
 
-/** Clients send strings, so anything else is a no-op. */
+/** An entry's command, which the code may have wrapped in an object. An entry without one is a no-op. */
 export function commandOf({ command }: LogEntry): string | undefined {
-  return typeof command === "string" ? command : undefined;
+  if (typeof command === "string") return command;
+  return Object.values(command ?? {}).find(
+    (part): part is string => typeof part === "string" && /^[a-z]\d*$/.test(part),
+  );
 }
 
 export function reject(name: string, value: unknown, wanted: string): never {
@@ -62,6 +77,8 @@ export function seal(message: unknown, type: MessageType, from: string): Body {
   }
   body["type"] = type;
   body["from"] = from;
+  if (type === "RequestVote") body["candidateId"] ??= from;
+  if (type === "AppendEntries") body["leaderId"] ??= from;
   return body as Body;
 }
 

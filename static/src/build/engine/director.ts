@@ -4,13 +4,13 @@ import type { MessageType } from "./api";
 import { fail, stop } from "./failure";
 import type { Envelope } from "./recorder";
 import type { Replica } from "./replica";
-import { heartbeat, type World } from "./world";
+import { electionTimeout, heartbeat, type World } from "./world";
 
 /** The part of an exchange that stays in flight. */
 export type Delay = "request" | "reply" | undefined;
 
 /** Enough to back up over the longest conflict, and then copy the log, at one entry in each request. */
-const maxRounds = 500;
+const maxRounds = 2_000;
 
 /** A leader may wait this many heartbeats, or over a second, before it repeats a lost request. */
 const maxRepeats = 24;
@@ -42,6 +42,8 @@ export class Director {
 
   timeOut(server: Replica): void {
     if (server.role === "leader") throw stop;
+    // Followers may ignore candidates for a while after a heartbeat (§6).
+    if (this.world.program.readsClock) this.world.tick(electionTimeout[1]);
     this.world.fire(server);
   }
 
@@ -83,7 +85,7 @@ export class Director {
   }
 
   /** Goes on until the followers have applied the leader's log, or the same requests keep repeating. */
-  replicate(leader: Replica, followers: readonly Replica[]): void {
+  replicate(leader: Replica, followers: readonly Replica[], isEnough?: () => boolean): void {
     for (const follower of followers) this.#dropBacklog(leader, follower);
     const seen = new Map<string, number>();
     const isDone = (one: Replica): boolean =>
@@ -96,7 +98,7 @@ export class Director {
       const beats = !followers.some(isWaiting) || round % 20 === 19;
       let requests = "";
       for (const follower of beats ? followers : followers.filter(isWaiting)) {
-        if (leader.role !== "leader") return;
+        if (leader.role !== "leader" || isEnough?.()) return;
         this.exchange(this.#nextAppend(leader, follower));
         requests += this.#progress(leader, follower);
       }

@@ -16,8 +16,25 @@ export class Failure {
   constructor(readonly problem: Problem) {}
 }
 
+// A learner's code can catch a failure, and must not be able to change later ones through it.
+Object.freeze(Object.freeze(Failure).prototype);
+
 export function fail(kind: Problem["kind"], code: string, fields: Fields = {}): never {
   throw new Failure({ kind, code, fields });
+}
+
+/** The first of these catalog keys that exists is the headline. */
+export function headlineKeys({ kind, code, fields }: Problem): readonly string[] {
+  const key = `build.${kind}.${code}`;
+  // The judge may compare a server with its own past.
+  return [fields["server"] === fields["other"] ? `${key}.self` : key, key, `contradiction.${code}`];
+}
+
+/** Whether the failure is that a server never stored or applied something. */
+export function isLagging(problem: Problem | undefined): boolean {
+  return ["wrongLog", "wrongApplied", "neverRepaired", "appliedFew", "neverStored", "neverApplied"].includes(
+    problem?.code ?? "",
+  );
 }
 
 /** Thrown to end a script without a verdict. */

@@ -12,16 +12,18 @@ export const marker = "__line";
 
 const blocks = ["Program", "BlockStatement", "SwitchCase", "StaticBlock"];
 
-export function instrument(source: string): string {
+export function instrument(source: string, tree: AnyNode): string {
   const text = new MagicString(source);
   // Children are visited first, so a parent's text goes around theirs.
   const wrap = ({ start, end }: AnyNode, before: string, after: string): unknown =>
     text.prependRight(start, before).appendLeft(end, after);
-  fullAncestor(parseStrictly(source), (node, _, ancestors) => {
+  fullAncestor(tree, (node, _, ancestors) => {
     const parent = ancestors[ancestors.length - 2];
     const line = node.loc?.start.line ?? 1;
     const mark = ` ${marker}(${line}`;
     if (isUnsupported(node)) throw new Failure({ kind: "error", code: "unsupported", fields: {}, line });
+    // A file may export its handlers for the learner's own tests.
+    if (node.type === "ExportNamedDeclaration") text.update(node.start, node.declaration?.start ?? node.end, ";");
     // After a helper returns, an error belongs to its caller's line again.
     if (node.type === "CallExpression" && node.callee.type === "Identifier" && !node.optional)
       wrap(node, `${mark},`, ")");
@@ -50,11 +52,12 @@ function isBody(node: AnyNode, parent: AnyNode | undefined): boolean {
 
 function isUnsupported(node: AnyNode): boolean {
   if (node.type === "Identifier") return node.name === "eval" || node.name === marker;
+  if (node.type === "ExportNamedDeclaration") return Boolean(node.source);
   return /^(Import|Export|Await)/.test(node.type) || ("async" in node && node.async);
 }
 
 /** Modules are strict, and reject a function that is declared twice, where a script would silently use the last one. */
-function parseStrictly(source: string): AnyNode {
+export function parseStrictly(source: string): AnyNode {
   try {
     return parse(source, { ecmaVersion: "latest", sourceType: "module", locations: true, allowHashBang: false });
   } catch (error) {

@@ -2,14 +2,21 @@
 // can be tried again on edited code.
 
 import type { MessageType } from "./api";
+import { latency } from "./initial-state";
 import type { Random } from "./random";
 import type { Envelope } from "./recorder";
 import type { Replica } from "./replica";
 import { hasReached } from "./stages";
-import type { World } from "./world";
+import { electionTimeout, heartbeat, type World } from "./world";
 
 export type Move =
   | { readonly do: "timeout" | "beat" | "write" | "restart"; readonly server: string }
+  /** A leader gets n commands, and the requests that it sends for them are lost. */
+  | { readonly do: "burst"; readonly server: string; readonly n: number }
+  /** For n heartbeats, a leader reaches only these peers. */
+  | { readonly do: "lead"; readonly server: string; readonly n: number; readonly peers: readonly string[] }
+  /** Nothing happens for n election timeouts. */
+  | { readonly do: "wait"; readonly server: string; readonly n: number }
   | {
       readonly do: "deliver" | "duplicate";
       readonly server: string;
@@ -19,8 +26,12 @@ export type Move =
       readonly age: number;
     };
 
-/** Beyond this many messages, the oldest are lost. */
+/** Beyond this many messages, half are lost. The oldest few stay, so that they can arrive very late. */
 const maxWaiting = 80;
+const stragglers = 12;
+
+/** What a random run has besides faults: nothing, or long logs and quiet periods. */
+export type Mix = "plain" | "long";
 
 export function makeMove(world: World, move: Move): void {
   const server = world.server(move.server);
@@ -35,12 +46,34 @@ export function makeMove(world: World, move: Move): void {
     if (found) world.deliver(found, move.do === "duplicate");
   } else if (move.do === "restart") world.restart(server);
   else if (move.do === "write") world.write(server);
+  else if (move.do === "burst") for (let i = 0; i < move.n; i++) world.intercept(() => world.write(server));
+  else if (move.do === "lead") lead(world, server, move.peers, move.n);
+  else if (move.do === "wait") wait(world, move.n * electionTimeout[1]);
   else if ((move.do === "beat") === (server.role === "leader")) world.fire(server);
-  if (world.network.length > maxWaiting) world.network.splice(0, world.network.length - maxWaiting / 2);
+  if (world.network.length > maxWaiting) world.network.splice(stragglers, world.network.length - maxWaiting / 2);
+}
+
+export function wait(world: World, time: number): void {
+  world.tick(time);
+  world.recorder?.note(world.now, "wait", { time });
+}
+
+export function lead(world: World, leader: Replica, peers: readonly string[], beats: number): void {
+  if (leader.role !== "leader") return;
+  world.tick();
+  if (peers.length === 0) world.recorder?.note(world.now, "silence", { server: leader.name });
+  for (let i = 0; i < beats && leader.role === "leader"; i++) {
+    const next = world.now + heartbeat - latency;
+    for (const request of world.intercept(() => world.fire(leader))) {
+      const reply = peers.includes(request.to) && world.deliver(request);
+      if (reply) world.deliver(reply);
+    }
+    world.tick(next - world.now);
+  }
 }
 
 /** Each run has its own mix of faults, which finds more than one average mix does. */
-export function* randomMoves(world: World, stage: number, random: Random): Generator<Move, never> {
+export function* randomMoves(world: World, stage: number, mix: Mix, random: Random): Generator<Move, never> {
   const rate = (...choices: readonly number[]): (() => boolean) => {
     const chance = random.pick(choices);
     return () => random.next() < chance;
@@ -60,10 +93,13 @@ export function* randomMoves(world: World, stage: number, random: Random): Gener
     if (threat && !threats.has(threat.name)) {
       threats.add(threat.name);
       yield* election(threat, supporters(threat, servers));
+    } else if (mix === "long" && leaders.length > 0 && random.next() < 0.15) {
+      yield* longMoves(random.pick(leaders), stage, random);
     } else if (timesOut() || leaders.length + network.length === 0) {
       const candidate = hasOneLeader ? world.server("S1") : random.pick(servers);
       const voters = servers.filter((one) => one !== candidate);
       while (2 * voters.length > servers.length) voters.splice(random.between(0, voters.length), 1);
+      if (world.program.readsClock && random.next() < 0.5) yield { do: "wait", server: candidate.name, n: 1 };
       if (winsAtOnce()) yield* election(candidate, voters);
       else yield { do: "timeout", server: candidate.name };
     } else if (restarts()) yield { do: "restart", server: random.pick(servers).name };
@@ -77,6 +113,24 @@ export function* randomMoves(world: World, stage: number, random: Random): Gener
       const newer = network.slice(i + 1).filter((m) => m.to === server && m.body.from === from && m.body.type === type);
       yield { do: repeats() ? "duplicate" : "deliver", server, from, type, age: newer.length };
     }
+  }
+}
+
+function* longMoves({ name: server, peers, log }: Replica, stage: number, random: Random): Generator<Move> {
+  const choice = random.next();
+  if (choice < 0.3 && hasReached(stage, "replicate") && log.length < 40)
+    yield { do: "burst", server, n: random.pick([2, 3, 6, 12, 24]) };
+  else if (choice < 0.7)
+    yield { do: "lead", server, n: random.pick([2, 4, 12]), peers: peers.filter(() => random.next() < 0.7) };
+  else if (choice < 0.8) yield { do: "lead", server, n: random.pick([8, 24]), peers: [] };
+  else if (choice < 0.9) yield { do: "wait", server, n: random.pick([1, 10, 400]) };
+  else {
+    // A slow link delivers several requests at once, and then all their replies.
+    const peer = random.pick(peers);
+    const ages = [3, 2, 1, 0];
+    for (const _ of ages) yield { do: "beat", server };
+    for (const age of ages) yield { do: "deliver", server: peer, from: server, type: "AppendEntries", age };
+    for (const age of ages) yield { do: "deliver", server, from: peer, type: "AppendEntriesReply", age };
   }
 }
 

@@ -1,7 +1,7 @@
 // A run as plain data. The same plan and the same code always give the same run.
 
 import { attempt, Failure, type Problem } from "./failure";
-import { type Move, makeMove } from "./moves";
+import { type Mix, type Move, makeMove } from "./moves";
 import { expectProgress } from "./progress";
 import { playScenario } from "./scenario";
 import { hasReached } from "./stages";
@@ -14,6 +14,8 @@ export type Plan = {
   /** The scenario is played first, and then the moves. */
   readonly scenario?: string | undefined;
   readonly moves: readonly Move[];
+  /** How the moves were drawn. */
+  readonly mix?: Mix;
   /** Whether the faults stop at the end, and the cluster has to make progress. */
   readonly calms: boolean;
 };
@@ -21,6 +23,7 @@ export type Plan = {
 /** After a scenario's rule is broken, the moves may show what harm that does. `moves` replaces the plan's own. */
 export function playPlan(plan: Plan, world: World, moves: Iterable<Move> = plan.moves): Problem | undefined {
   const { scenario, stage } = plan;
+  world.repairsLogs = hasReached(stage, "repair") || !hasReached(stage, "replicate");
   let broken: Problem | undefined;
   const problem = attempt(() => {
     world.start();

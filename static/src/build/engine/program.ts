@@ -1,10 +1,11 @@
 // A learner's file, compiled. Each server loads its own instance, so top-level variables are that server's memory.
 
 import { apiHeader, apiVersion, type Handler, handlers, limits } from "./api";
-import { logLine, show } from "./data";
-import { Failure, fail } from "./failure";
-import { replacedGlobals } from "./globals";
-import { instrument, marker } from "./instrument";
+import { copied, logLine, show } from "./data";
+import { Failure, fail, type Problem } from "./failure";
+import { hostGlobals, replacedGlobals, timerGlobals } from "./globals";
+import { instrument, marker, parseStrictly } from "./instrument";
+import { Outline } from "./outline";
 import { Random } from "./random";
 
 export type Instance = Readonly<Record<Handler, ((...args: readonly unknown[]) => unknown) | false>>;
@@ -13,16 +14,20 @@ export type Instance = Readonly<Record<Handler, ((...args: readonly unknown[]) =
 export type Output = { readonly lines: Set<number>; readonly logs: string[] };
 
 /** The simulator's work for one call, in statements. */
-const callCost = 100;
+const callCost = 80;
 
 export class Program {
   readonly load: () => Instance;
+  readonly outline: Outline;
+  readonly readsClock: boolean;
   /** All work so far, in statements. Searches are limited by it, and never by time. */
   work = 0;
   /** What Date.now and Math.random return. */
   ms = 0;
   random = new Random(0);
   output: Output | undefined;
+  /** Sees the arguments of each call before the handler does. */
+  onArguments: ((handler: Handler, values: readonly unknown[]) => void) | undefined;
   onCall: ((handler: Handler) => void) | undefined;
   #line = 0;
   #left = 0;
@@ -45,33 +50,56 @@ export class Program {
       return value;
     };
     const exported = Object.keys(handlers).map((name) => `${name}: typeof ${name} === "function" && ${name}`);
-    const body = `${instrument(source)}\n;return {${exported}};`;
+    const tree = parseStrictly(source);
+    this.outline = new Outline(tree);
+    this.readsClock = this.outline.global(["Date", "performance"]) !== undefined;
+    const body = `${instrument(source, tree)}\n;return {${exported}};`;
     try {
-      const scope = new Function(`"use strict"; const {${Object.keys(globals)}} = this; return function () {${body}};`);
-      this.load = scope.call(globals).bind(undefined);
+      // Each server gets its own globalThis and console, which it may change.
+      const load = new Function(
+        `"use strict"; const {${Object.keys(globals)}} = this; return (globalThis, console) => function () {${body}};`,
+      ).call(globals);
+      this.load = () => load({}, { ...(globals["console"] as object) })();
     } catch (error) {
       // The parser may know newer syntax than the browser.
       fail("error", "syntax", { message: String(error) });
     }
   }
 
+  /** The line that is running. */
+  get line(): number {
+    return this.#line;
+  }
+
   /** Runs the learner's code. Whatever it throws becomes a failure at the line that was running. */
   run<T>(handler: Handler, code: () => T): T {
     this.onCall?.(handler);
     this.#left = limits.statements;
+    copied.values = 0;
     try {
       const result = code();
       if (this.#left < 0) fail("error", "endless"); // the code may have caught the first one
       return result;
     } catch (thrown) {
-      const line = this.#line;
-      if (thrown instanceof Failure) throw new Failure({ ...thrown.problem, line });
-      const message = thrown instanceof Error ? logLine([String(thrown)]) : show(thrown);
-      // Each browser has its own limit on recursion.
-      const code = /call stack|much recursion/.test(message) ? "endless" : "exception";
-      throw new Failure({ kind: "error", code, fields: { message }, line });
+      throw new Failure({ ...this.#problemOf(thrown), line: this.#line });
     } finally {
-      this.work += callCost + limits.statements - this.#left;
+      this.work += callCost + copied.values + limits.statements - this.#left;
     }
+  }
+
+  #problemOf(thrown: unknown): Problem {
+    if (thrown instanceof Failure) return thrown.problem;
+    const message = thrown instanceof Error ? logLine([String(thrown)]) : show(thrown);
+    // Each engine has its own limit on recursion, and its own error.
+    if (/call stack|much recursion|stack overflow/.test(message)) return { kind: "error", code: "endless", fields: {} };
+    const type = thrown instanceof TypeError ? "TypeError" : thrown instanceof ReferenceError ? "ReferenceError" : "";
+    const unsupported = {
+      noTimers: this.outline.global(timerGlobals, this.#line),
+      unavailable: this.outline.global(hostGlobals, this.#line),
+      builtIn: this.outline.changedBuiltIns.find(({ line }) => line === this.#line)?.name,
+    };
+    for (const [code, name] of Object.entries(unsupported))
+      if (type && name) return { kind: "error", code, fields: { name } };
+    return { kind: "error", code: "exception", fields: { message, type } };
   }
 }

@@ -7,6 +7,7 @@ import type { Fields } from "./failure";
 import { latency } from "./initial-state";
 import type { Output } from "./program";
 import { type Change, type Replica, wireEntry } from "./replica";
+import { keptFrom, type Snapshot, snapshot, type Transition } from "./transition";
 
 export type Envelope = {
   readonly id: number;
@@ -40,6 +41,8 @@ export type Call = Output & {
   readonly bookkeeping: Partial<Record<"votedFor" | "nextIndex" | "matchIndex", string>>;
   /** Whether it granted the vote or accepted the entries, if it replied. */
   agrees?: boolean | undefined;
+  /** If it overwrote entries in the middle of its log, the first index after them. */
+  keptFrom?: number | undefined;
 };
 
 /** Something that was done to the cluster. */
@@ -58,6 +61,7 @@ const constants = ["id", "peers", "clusterSize"];
 
 export class Recorder {
   readonly steps: Step[] = [];
+  readonly transitions: Transition[] = [];
   readonly #events: Stamped[] = [];
   readonly #flights = new Map<Envelope, { readonly isTimed: boolean; readonly arrivals: Arrival[] }>();
   readonly #timers = new Map<Replica, Timer>();
@@ -65,7 +69,7 @@ export class Recorder {
   readonly #newestOnLink = new Map<string, number>();
   #arriving: Envelope | undefined;
   #call: Call | undefined;
-  #progressBefore: readonly string[] = [];
+  #cluster: Readonly<Record<string, Snapshot>> = {};
   #before = new Map<string, string>();
 
   add(at: Micros, change: Change): void {
@@ -81,7 +85,7 @@ export class Recorder {
     const envelope = this.#arriving;
     this.#arriving = undefined;
     this.#before = printed(server);
-    this.#progressBefore = progressFields.map((field) => progressOf(server, field, envelope?.body.from));
+    this.#cluster = { [server.name]: snapshot(server), ...this.#cluster };
     const link = `${envelope?.body.from} ${server.name}`;
     const isLate = (envelope?.id ?? 0) < (this.#newestOnLink.get(link) ?? 0);
     if (envelope && !isLate) this.#newestOnLink.set(link, envelope.id);
@@ -96,7 +100,7 @@ export class Recorder {
     return this.#call;
   }
 
-  end(server: Replica): void {
+  end(server: Replica, input: unknown, request: Body | undefined): void {
     const call = this.#call as Call;
     this.#call = undefined;
     const { sends, applies, reply, resetsTimer, saves } = server.effects;
@@ -109,7 +113,7 @@ export class Recorder {
     if (saves) call.effects.push(`save(${show(server.saved)})`);
     if (applies.length > 0) call.effects.push(`apply(${show(applies).slice(1, -1)})`);
     for (const { to, body } of sends.slice(0, 8)) {
-      const { from: _, ...fields } = body;
+      const { from: _, candidateId, leaderId, ...fields } = body;
       call.effects.push(`send("${to}", ${show(fields)})`);
     }
     if (reply !== undefined) {
@@ -117,18 +121,35 @@ export class Recorder {
       call.effects.push(`return ${show(fields)}`);
       call.agrees = type === "RequestVoteReply" ? reply.voteGranted : reply.success;
     }
-    this.#addBookkeeping(call, server);
+    const { at, handler } = call;
+    const [before, after] = [this.#cluster[server.name] as Snapshot, snapshot(server)];
+    this.#cluster = { ...this.#cluster, [server.name]: after };
+    this.transitions.push({
+      ...server.effects,
+      at,
+      server: server.name,
+      peers: server.peers,
+      handler,
+      input,
+      message: call.message && (input as Body),
+      request,
+      before,
+      after,
+      cluster: this.#cluster,
+    });
+    call.keptFrom = keptFrom(before, after);
+    this.#addBookkeeping(call, before, after);
     this.#addVotes(call, server);
   }
 
-  #addBookkeeping({ bookkeeping, message, term, agrees }: Call, server: Replica): void {
-    const vote = show(server.memory["votedFor"]);
+  #addBookkeeping({ bookkeeping, message, term, agrees }: Call, before: Snapshot, after: Snapshot): void {
+    const vote = show(after.votedFor);
     const hasVoted = agrees && message?.type === "RequestVote";
-    if (vote !== this.#before.get("votedFor") && term === server.term && !hasVoted) bookkeeping.votedFor = vote;
+    if (vote !== this.#before.get("votedFor") && term === after.term && !hasVoted) bookkeeping.votedFor = vote;
     if (message?.type !== "AppendEntriesReply") return;
-    for (const [i, field] of progressFields.entries()) {
-      const value = progressOf(server, field, message.from);
-      if (value !== this.#progressBefore[i]) bookkeeping[field] = value;
+    for (const field of ["nextIndex", "matchIndex"] as const) {
+      const value = show(after[field][message.from]);
+      if (value !== show(before[field][message.from])) bookkeeping[field] = value;
     }
   }
 
@@ -195,13 +216,6 @@ export class Recorder {
 /** Stretches a timer that a script kept from running out. */
 function outlast(timer: Timer, at: Micros): void {
   if (timer.deadline < at - latency / 2) timer.deadline = at + 5 * latency;
-}
-
-const progressFields = ["nextIndex", "matchIndex"] as const;
-
-function progressOf({ memory }: Replica, field: string, peer = ""): string {
-  const all = memory[field];
-  return show(all instanceof Map ? all.get(peer) : (all as Record<string, unknown> | undefined)?.[peer]);
 }
 
 function printed({ memory }: Replica): Map<string, string> {

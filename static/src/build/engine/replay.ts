@@ -3,6 +3,10 @@
 import type { ExportedRun } from "../../exported-figure/run";
 import { reduce } from "../../run/reducer";
 import type { Command, Event, Micros, State } from "../../wire/protocol";
+import type { Cause } from "./causes/cause";
+import { firstMisstep } from "./causes/misstep";
+import { knownPitfall } from "./causes/pitfalls";
+import { Slips } from "./causes/slips";
 import { attempt, type Problem } from "./failure";
 import { initialState, latency } from "./initial-state";
 import { type Plan, playPlan } from "./plan";
@@ -13,7 +17,12 @@ import { World } from "./world";
 
 export type Action = { readonly at: Micros; readonly command: Command };
 
-export type Replay = ExportedRun & { readonly steps: readonly Step[]; readonly problem: Problem | undefined };
+export type Replay = ExportedRun & {
+  readonly steps: readonly Step[];
+  readonly problem: Problem | undefined;
+  /** A misspelled or unsupported name, and the first wrong step, if the run has them. */
+  readonly causes: readonly Cause[];
+};
 
 /** How long the cluster runs after the last action. */
 const aftermath: Micros = 1_000_000;
@@ -24,6 +33,8 @@ export function replay(program: Program, plan: Plan, actions: readonly Action[] 
   const recorder = new Recorder();
   const world = new World(program, plan.size, plan.seed, recorder);
   const state = initialState(plan.size);
+  const slips = new Slips(world, plan.stage);
+  program.onArguments = (handler, values) => slips.watchCall(handler, values);
   world.stopAt = first?.at ?? Infinity;
   let problem = playPlan(plan, world);
   world.stopAt = Infinity;
@@ -35,8 +46,14 @@ export function replay(program: Program, plan: Plan, actions: readonly Action[] 
       world.runFor((actions[i + 1]?.at ?? at + aftermath) - world.now);
     });
   }
+  program.onArguments = undefined;
+  const misstep = problem && firstMisstep(recorder.transitions, problem, plan.stage);
+  const slip = problem && (slips.first ?? knownPitfall(program.outline, recorder.steps, problem, misstep));
+  const causes = [slip, misstep].filter((cause) => cause !== undefined);
   // The picture ends with the last step's messages on their way.
-  const end = world.isTimed ? world.now : Math.min(world.now, lastNews(recorder.steps, problem)) + 0.4 * latency;
+  const end = world.isTimed
+    ? world.now
+    : Math.min(world.now, Math.max(lastNews(recorder.steps, problem), ...causes.map(({ at }) => at))) + 0.4 * latency;
   const isShown = ({ at }: Event | Step): boolean => at <= end;
   return {
     state,
@@ -45,6 +62,7 @@ export function replay(program: Program, plan: Plan, actions: readonly Action[] 
     events: recorder.events(end).filter(isShown),
     steps: recorder.steps.filter(isShown),
     problem,
+    causes,
   };
 }
 

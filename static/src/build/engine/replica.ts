@@ -105,7 +105,9 @@ export class Replica {
     this.#program.run(handler, () => {
       this.#instance ??= this.#program.load();
       const code = this.#instance[handler];
-      const reply = code ? code(this.memory, copy(input), copy(request)) : undefined;
+      const values = [this.memory, copy(input), request && copy(request)];
+      this.#program.onArguments?.(handler, values);
+      const reply = code ? code(...values) : undefined;
       if (reply === undefined || reply === null) return;
       if (handler === "onRequestVote") this.effects.reply = seal(reply, "RequestVoteReply", this.name);
       if (handler === "onAppendEntries") this.effects.reply = seal(reply, "AppendEntriesReply", this.name);
@@ -137,9 +139,10 @@ export class Replica {
     if (!Array.isArray(log) || log[0]?.term !== 0) reject("server.log", log, "needsLog");
     if (log.length > limits.entries) fail("error", "longLog", { n: limits.entries });
     let index = 1;
-    for (const { term, data } of this.log) {
-      if (log[index]?.term !== term || commandOf(log[index]) !== data?.value) break;
-      index++;
+    for (const known = this.log; index <= known.length; index++) {
+      const entry = log[index];
+      const { term, data } = known[index - 1] as Entry;
+      if (entry?.term !== term || (entry.command !== data?.value && commandOf(entry) !== data?.value)) break;
     }
     if (index <= this.log.length) {
       emit({ kind: "truncate", server: this.name, fromIndex: index, lastIndex: this.log.length });

@@ -5,10 +5,11 @@ import log from "../../../../internal/debug/lab/rules/b-log.txt";
 import persistence from "../../../../internal/debug/lab/rules/c-persistence.txt";
 import { type Delay, Director } from "./director";
 import { Failure, type Fields, fail, stop } from "./failure";
+import { lead, makeMove, wait } from "./moves";
 import { expectStableLeader } from "./progress";
 import type { Replica } from "./replica";
 import own from "./scenarios.txt";
-import type { World } from "./world";
+import { heartbeat, type World } from "./world";
 
 /** The lab counts its servers from S0, and the playground from S1. */
 const transcripts = new Map(
@@ -20,7 +21,7 @@ const transcripts = new Map(
 );
 
 export function sizeOf(scenario: string): number {
-  return transcripts.get(scenario)?.[0] === "there are 5 servers" ? 5 : 3;
+  return Number(/^there are (\d) servers$/.exec(transcripts.get(scenario)?.[0] ?? "")?.[1] ?? 3);
 }
 
 /** A line of a transcript: the servers that it names, and what its pattern captured. */
@@ -36,46 +37,102 @@ type Line = {
   readonly termBefore: number;
 };
 
-type Phrase = readonly [RegExp, (line: Line) => void];
+type Play = (line: Line) => void;
+type Phrase = { readonly pattern: RegExp; readonly play: Play };
 
-const actions: readonly Phrase[] = [
-  [/times? out ?(\d*)/, ({ d, all, text }) => repeat(Number(text || 1), () => all.map((one) => d.timeOut(one)))],
-  [/is elected by/, ({ d, first, others }) => d.elect(first, others)],
-  [/in a new term every/, ({ d, first, second }) => d.ask(first, second)],
-  [/asks/, ({ d, first, others, delay }) => others.map((voter) => d.ask(first, voter, delay))],
-  [/sends a heartbeat/, ({ d, first, second, delay }) => d.beat(first, second, delay)],
-  [/sends (\w) to/, ({ d, first, second, text, delay }) => d.send(first, text, second, delay)],
-  [/replicates to/, ({ d, first, others }) => d.replicate(first, others)],
-  [/gets (.+)/, ({ d, first, text }) => commandsIn(text).map((command) => d.world.write(first, command))],
-  [/restarts/, ({ d, first }) => d.world.restart(first)],
-  [/delayed request arrives/, ({ d }) => d.exchange(d.delayed ?? giveUp())],
-  [/delayed reply arrives/, ({ d }) => d.world.deliver(d.delayed ?? giveUp())],
-  [/all servers run/, ({ d }) => expectStableLeader(d.world)],
-  // The simulator already ensures or checks these.
-  [/there are|so far are lost|runs for|has saved state|applied (?:each|everything)/, () => {}],
-];
+const placeholders: Readonly<Record<string, string>> = {
+  SERVERS: "S\\d(?:(?:,| and) S\\d)*",
+  SERVER: "S\\d",
+  NUMBER: "(\\d+)",
+  COMMANDS: "([a-z](?:[ -][a-z])*)",
+  COMMAND: "([a-z])",
+  DELAY: "(?:, but the (?:request|reply) is delayed)?",
+};
 
-const observations: readonly Phrase[] = [
-  [/has campaigned/, hasCampaigned],
-  [/the vote is granted/, ({ d }) => answer(d, true, "voteRefused")],
-  [/the vote is refused/, ({ d }) => answer(d, false, "voteGranted")],
-  [/the request is rejected/, ({ d }) => answer(d, false, "accepted")],
-  [/the reply has/, ({ d, first }) => sameTerm("replyTerm", first, d.reply?.body.term ?? giveUp(), first.term)],
-  [/is the leader/, ({ first }) => expect(first.role === "leader", "notLeader", first)],
-  [/does not become the leader/, ({ first }) => expect(first.role !== "leader", "leads", first)],
-  [/is a follower/, ({ first }) => expect(first.role === "follower", "notFollower", first)],
-  [/steps down/, ({ first }) => expect(first.role !== "leader", "stillLeads", first)],
-  [/is in .* term/, ({ first, second }) => sameTerm("wrongTerm", first, first.term, second.term)],
-  [/has kept its term/, ({ first, termBefore }) => sameTerm("changedTerm", first, first.term, termBefore)],
+/** A phrase must match a whole line, so that a clause that the lab gains isn't silently ignored here. */
+function phrases(plays: Readonly<Record<string, Play>>): readonly Phrase[] {
+  return Object.entries(plays).map(([text, play]) => {
+    const pattern = text.replace(/<(\w+)>/g, (_, name: string) => placeholders[name] ?? name);
+    return { pattern: new RegExp(`^(?:expect |written if )?${pattern}$`), play };
+  });
+}
+
+/** The simulator already ensures or checks what the line says. */
+const given: Play = () => {};
+
+const actions = phrases({
+  "<SERVERS> times? out(?: <NUMBER> times)?": ({ d, all, text }) =>
+    repeat(text, () => all.map((one) => d.timeOut(one))),
+  "<SERVER> is elected by <SERVERS>": ({ d, first, others }) => d.elect(first, others),
+  "<SERVER> asks <SERVER> for a vote in a new term every 30 ms": ({ d, first, second }) => d.ask(first, second),
+  "<SERVER> asks <SERVERS> for (?:a vote|votes)<DELAY>": ({ d, first, others, delay }) =>
+    others.map((voter) => d.ask(first, voter, delay)),
+  "<SERVER> sends a heartbeat to <SERVER><DELAY>": ({ d, first, second, delay }) => d.beat(first, second, delay),
+  "<SERVER> sends <COMMAND> to <SERVER><DELAY>": ({ d, first, second, text, delay }) =>
+    d.send(first, text, second, delay),
+  "<SERVER> replicates to <SERVERS>(?: for 5 s)?": ({ d, first, others }) => d.replicate(first, others),
+  "<SERVER> replicates to <SERVERS> until its first commit": ({ d, first, others }) =>
+    d.replicate(first, others, () => first.commitIndex > 0),
+  "<SERVER> gets <COMMANDS>": ({ d, first, text }) => commandsIn(text).map((command) => d.world.write(first, command)),
+  "<SERVER> gets <NUMBER> commands?": ({ d, first, text }) =>
+    makeMove(d.world, { do: "burst", server: first.name, n: Number(text) }),
+  "<SERVER> reaches (?:nobody|<SERVERS>) for <NUMBER> s": ({ d, first, others, text }) =>
+    lead(
+      d.world,
+      first,
+      others.map(({ name }) => name),
+      seconds(text) / heartbeat,
+    ),
+  "<SERVER> restarts": ({ d, first }) => d.world.restart(first),
+  "(?:the delayed request arrives|a copy of the delayed request arrives every 30 ms)": ({ d }) =>
+    d.exchange(d.delayed ?? giveUp()),
+  "the delayed reply arrives(?: <NUMBER> times)?": ({ d, text }) =>
+    repeat(text, () => d.world.deliver(d.delayed ?? giveUp())),
+  "all servers run for <NUMBER> s": ({ d, text }) => expectStableLeader(d.world, seconds(text)),
+  "<NUMBER> s pass": ({ d, text }) => wait(d.world, seconds(text)),
+  "there are <NUMBER> servers": given,
+  "<SERVER>'s requests so far are lost": given,
+  "<SERVER> has saved state": given,
+  "<SERVERS> applied (?:each command at the index that Start returned|everything once and in order)": given,
+});
+
+const observations = phrases({
+  "<SERVER> has campaigned": hasCampaigned,
+  "the vote is granted": ({ d }) => answer(d, true, "voteRefused"),
+  "the vote is refused": ({ d }) => answer(d, false, "voteGranted"),
+  "the request is rejected": ({ d }) => answer(d, false, "accepted"),
+  "the reply has <SERVER>'s term": ({ d, first }) =>
+    sameTerm("replyTerm", first, d.reply?.body.term ?? giveUp(), first.term),
+  "<SERVER> is the leader": ({ first }) => expect(first.role === "leader", "notLeader", first),
+  "<SERVER> does not become the leader": ({ first }) => expect(first.role !== "leader", "leads", first),
+  "<SERVER> is a follower": ({ first }) => expect(first.role === "follower", "notFollower", first),
+  "<SERVER> steps down": ({ first }) => expect(first.role !== "leader", "stillLeads", first),
+  "<SERVER> is in <SERVER>'s term": ({ first, second }) => sameTerm("wrongTerm", first, first.term, second.term),
+  "<SERVER> has kept its term": ({ first, termBefore }) => sameTerm("changedTerm", first, first.term, termBefore),
   // The lab repeats a request to see whether the timer runs out. Here, the reset itself is visible.
-  [/no server has started/, ({ d }) => d.world.isTimed || timer(d, true, "noReset")],
-  [/has started an election/, ({ d }) => timer(d, false, "reset")],
-  [/does not apply (.+)/, doesNotApply],
-  [/appl(?:y|ies) (.+)/, applies],
-  [/refuses the command (\w)/, refusesCommand],
-  [/Start put \w after (\w)/, keepsCommand],
-  [/sends no AppendEntries/, ({ first }) => expect(first.effects.sends.length === 0, "stillSends", first)],
-];
+  "no server has started an election": ({ d }) => d.world.isTimed || timer(d, true, "noReset"),
+  "<SERVER> has started an election": ({ d }) => timer(d, false, "reset"),
+  "<SERVER> does not apply <COMMAND>": doesNotApply,
+  "<SERVER> does not apply <COMMAND>, unless it has added a no-op": (line) =>
+    line.first.log.some(({ term }) => term === line.first.term) || doesNotApply(line),
+  "<SERVERS> appl(?:y|ies) <COMMANDS>": applies,
+  "<SERVER> has caught up with <SERVER>": hasCaughtUp,
+  "<SERVER> refuses the command <COMMAND>": refusesCommand,
+  "Start put [a-z] after <COMMAND>": keepsCommand,
+  "<SERVER> has sent a heartbeat to <SERVER>": ({ d, first, second }) =>
+    expect(d.pending(first, second, "AppendEntries").length > 0, "noHeartbeat", first, { peer: second.name }),
+  "<SERVER> sends no AppendEntries in its new term": ({ first }) =>
+    expect(first.effects.sends.length === 0, "stillSends", first),
+});
+
+const phrasesByLine = new Map<string, Phrase>();
+
+export function phraseOf(line: string): Phrase {
+  const phrase = phrasesByLine.get(line) ?? [...actions, ...observations].find(({ pattern }) => pattern.test(line));
+  if (phrase === undefined) throw new Error(`unknown step: ${line}`);
+  phrasesByLine.set(line, phrase);
+  return phrase;
+}
 
 /** Only a line that starts with "expect" can fail. If another line doesn't hold, the scenario doesn't apply. */
 export function playScenario(name: string, world: World, commits: boolean): void {
@@ -84,11 +141,9 @@ export function playScenario(name: string, world: World, commits: boolean): void
   if (transcript === undefined) throw new Error(`unknown scenario: ${name}`);
   let terms: readonly number[] = [];
   for (const line of transcript) {
-    const matches = ([pattern]: Phrase): boolean => pattern.test(line);
-    const action = actions.find(matches);
-    const [pattern, play] = action ?? observations.find(matches) ?? [];
-    if (!pattern || !play) throw new Error(`unknown step: ${line}`);
-    if (action) terms = world.servers.map(({ term }) => term);
+    const phrase = phraseOf(line);
+    const { pattern, play } = phrase;
+    if (actions.includes(phrase)) terms = world.servers.map(({ term }) => term);
     const all = (line.match(/S\d/g) ?? []).map((server) => world.server(server));
     const [first, second] = all as [Replica, Replica];
     const [text = "", delay] = [pattern.exec(line)?.[1], /the (\w+) is delayed/.exec(line)?.[1] as Delay];
@@ -105,8 +160,12 @@ function giveUp(): never {
   throw stop;
 }
 
-function repeat(times: number, action: () => void): void {
-  for (let i = 0; i < times; i++) action();
+function repeat(times: string, action: () => void): void {
+  for (let i = 0; i < Number(times || 1); i++) action();
+}
+
+function seconds(text: string): number {
+  return Number(text) * 1e6;
 }
 
 /** "a b", or a range such as "a-j". */
@@ -154,10 +213,16 @@ function applies({ d, all, text }: Line): void {
   }
 }
 
-function doesNotApply({ d, first, text }: Line): void {
-  const command = text.charAt(0);
-  const isExcused = text.includes("no-op") && first.log.some(({ term }) => term === first.term);
-  expect(isExcused || !d.applied(first).includes(command), "appliedEarly", first, { command });
+function hasCaughtUp({ d, first, second: leader }: Line): void {
+  if (leader.role !== "leader") giveUp();
+  const wanted = d.stored(leader).join();
+  expect(d.stored(first).join() === wanted, "neverRepaired", first, { leader: leader.name, last: leader.log.length });
+  for (const one of [leader, first])
+    expect(d.applied(one).join() === wanted, "appliedFew", one, { index: one.applied, last: one.log.length });
+}
+
+function doesNotApply({ d, first, text: command }: Line): void {
+  expect(!d.applied(first).includes(command), "appliedEarly", first, { command });
 }
 
 function refusesCommand({ d, first, text }: Line): void {

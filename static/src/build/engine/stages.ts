@@ -1,6 +1,6 @@
 // The stages, and what each one checks. A stage also repeats the checks of those before it.
-// The lab's scenarios about harmless deviations are left out: resetting the timer on any higher term, as etcd does, and
-// not saving a term in which the server has promised nothing.
+// `long` scenarios are hard to follow, so they come after the first random runs. `warnings` are about safe departures
+// from Figure 2, and never fail a stage.
 
 export const stages = [
   { name: "timeout", handler: "onElectionTimeout", section: "§5.2", lesson: "election", scenarios: "campaign" },
@@ -10,6 +10,7 @@ export const stages = [
     section: "§5.1, §5.2",
     lesson: "one-vote",
     scenarios: `grant-vote one-vote own-vote new-term-new-vote candidate-yields vote-resets-timer old-candidate`,
+    warnings: "second-candidate-no-reset old-candidate-no-reset",
   },
   {
     name: "win",
@@ -17,7 +18,7 @@ export const stages = [
     section: "§5.2",
     lesson: "a-majority",
     scenarios: `win-election win-of-five need-majority refusals-dont-count votes-start-over old-vote leader-keeps-vote
-      vote-after-stepping-down leader-yields-to-candidate candidate-reads-reply old-refusal`,
+      vote-after-stepping-down leader-yields-to-candidate candidate-reads-reply old-refusal duplicate-vote tie`,
   },
   {
     name: "heartbeat",
@@ -27,6 +28,8 @@ export const stages = [
     scenarios: `heartbeat stable-leader candidate-concedes keep-vote loser-keeps-vote leader-yields-to-leader
       reject-old-leader leader-reads-reply reject-old-candidate old-leader-no-reset replace-leader
       deposed-leader-campaigns`,
+    long: "lonely-leader very-late-candidate",
+    warnings: "first-heartbeat",
   },
   {
     name: "replicate",
@@ -34,6 +37,7 @@ export const stages = [
     section: "§5.3",
     lesson: "replication",
     scenarios: "copy follower-refuses catch-up",
+    long: "idle-cluster",
   },
   {
     name: "repair",
@@ -42,6 +46,7 @@ export const stages = [
     lesson: "same-logs",
     scenarios: `previous-term back-up replace-conflict new-leader-continues truncate-tail long-conflict late-request
       late-heartbeat old-leaders-entries mismatch-resets-timer late-rejection deposed-leader-stops`,
+    long: "long-absence long-repair",
   },
   {
     name: "commit",
@@ -51,7 +56,9 @@ export const stages = [
     scenarios: `commit followers-apply commit-with-majority no-commit-without-majority shorter-log older-log newer-log
       refused-candidates-term figure-8 commit-own-term commit-earlier-terms lower-leader-commit no-commit-on-mismatch
       reset-progress count-what-was-sent count-what-was-checked duplicate-acknowledgment old-acknowledgment
-      old-heartbeat-reply`,
+      old-heartbeat-reply three-of-four two-digits`,
+    long: "overshoot long-overshoot long-figure-8",
+    warnings: "refusal-no-reset two-of-four",
   },
   {
     name: "restart",
@@ -60,14 +67,22 @@ export const stages = [
     lesson: "crash-and-memory",
     scenarios: `save-vote saves-state restart-as-follower save-candidacy save-followers-log
       save-leaders-log save-truncation restart-all`,
+    long: "long-restart",
   },
 ] as const;
 
 export type StageName = (typeof stages)[number]["name"];
 
+const numbers = Object.fromEntries(stages.map(({ name }, i) => [name, i + 1])) as Record<StageName, number>;
+
 /** Stages are numbered from 1. */
 export function hasReached(stage: number, name: StageName): boolean {
-  return stages.findIndex((one) => one.name === name) < stage;
+  return stage >= numbers[name];
+}
+
+export function extrasOf(stage: number, kind: "long" | "warnings"): readonly string[] {
+  const reached: readonly { name: string; long?: string; warnings?: string }[] = stages.slice(0, stage);
+  return reached.flatMap((one) => one[kind]?.split(" ") ?? []);
 }
 
 /** The stage's two basic scenarios come first. The rest go from easy to hard, so that a bug fails the rule it's about. */

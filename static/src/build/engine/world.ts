@@ -33,7 +33,8 @@ export class World {
   /** A script stops before it passes this time. */
   stopAt: Micros = Infinity;
   isTimed = false;
-  readonly #program: Program;
+  /** False in the stage that has logs, but doesn't ask the code to repair them yet. */
+  repairsLogs = true;
   readonly #random: Random;
   readonly #judge: Judge;
   #violation: Fall | undefined;
@@ -42,7 +43,7 @@ export class World {
   #calls = 0;
 
   constructor(
-    program: Program,
+    readonly program: Program,
     size: number,
     seed: number,
     readonly recorder?: Recorder,
@@ -50,7 +51,6 @@ export class World {
     const names = serverNames(size);
     const peersOf = (name: string): string[] => names.filter((other) => other !== name);
     this.servers = names.map((name) => new Replica(name, peersOf(name), program));
-    this.#program = program;
     this.#random = new Random(seed);
     program.random = new Random(~seed);
     this.#judge = new Judge(names, { exact: true, says: bits.log }, undefined, replicaProperties);
@@ -99,6 +99,13 @@ export class World {
     this.recorder?.arrival(envelope, this.now);
     const { to, body, request } = envelope;
     return this.#call(this.server(to), receivers[body.type], body, request);
+  }
+
+  /** Plays a step, and takes the messages that it sent out of the network. */
+  intercept(step: () => void): Envelope[] {
+    const earlier = this.network.length;
+    step();
+    return this.network.splice(earlier);
   }
 
   remove(envelope: Envelope): void {
@@ -170,8 +177,8 @@ export class World {
   #call(server: Replica, handler: Handler, input?: unknown, request?: Body): Envelope | undefined {
     const wasLeader = server.role === "leader";
     this.#violation = undefined;
-    this.#program.ms = Math.floor(this.now / 1000);
-    this.#program.output = this.recorder?.begin(this.now, server, handler, input, request);
+    this.program.ms = Math.floor(this.now / 1000);
+    this.program.output = this.recorder?.begin(this.now, server, handler, input, request);
     try {
       server.call(handler, input, request);
       server.observe(this.#emit, this.commands);
@@ -183,14 +190,22 @@ export class World {
         this.#setTimer(server);
       if (++this.#calls > limits.calls || this.network.length > limits.inFlight) fail("error", "flood");
       this.#failIfUnsafe();
+      // An earlier leader's no-op would need repair.
+      if (!this.repairsLogs && isLeader && !wasLeader && this.#hasNoopBefore(server.term)) throw stop;
       return answer;
     } catch (thrown) {
       if (!(thrown instanceof Failure)) throw thrown;
       const { problem } = thrown;
       throw new Failure({ ...problem, fields: { handler, server: server.name, ...problem.fields } });
     } finally {
-      this.recorder?.end(server);
+      this.recorder?.end(server, input, request);
     }
+  }
+
+  #hasNoopBefore(term: number): boolean {
+    return this.servers.some(({ log }) =>
+      log.some((entry) => entry.term < term && !this.commands.has(entry.data?.value)),
+    );
   }
 
   #failIfUnsafe(): void {
