@@ -23,6 +23,13 @@ test("what happened before the page was opened is put before what it knows", asy
   assert.equal(past.stateAt(1500).servers[1]?.currentTerm, 1);
 });
 
+test("a jump before the beginning has arrived still gets the whole past", async () => {
+  const past = new Past(events.slice(0, 1).reduce(reduce, base), 1);
+  past.resume(events.slice(0, 3).reduce(reduce, base), 3, true);
+  assert.equal(await backfill(past, told({ ...whole, "events?after=1": lines.slice(lines.indexOf("\n")) })), true);
+  assert.deepEqual([past.firstSeq, past.lastSeq], [1, 3]);
+});
+
 test("a run that began with full disks, and some events, has its past too", async () => {
   const past = later();
   const first = { ...reduce({ ...base, servers: [server("S1", { currentTerm: 9 }), server("S2")] }, events[0]!), now: 0 };

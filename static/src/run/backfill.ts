@@ -15,7 +15,11 @@ export async function backfill(past: Past, read: Read, onSlice?: (beginning: Pas
   if (past.known !== undefined) {
     const told = parseEvents((await read(`events?after=${past.known}`)) ?? "") ?? [];
     const between = told.filter(({ seq }) => seq < past.firstSeq);
-    if (past.bridge(between)) return true;
+    if (past.bridge(between)) {
+      // After two quick jumps, the part that was known may itself lack the beginning.
+      await backfill(past, read, onSlice);
+      return true;
+    }
   }
   if (past.whole || past.tooLong) return false;
   const start = await readStart(read);
