@@ -1,6 +1,6 @@
 // pg-ring: the servers in a ring, the links between them, the clients around them and the messages in flight.
 
-import { html, nothing, svg, type TemplateResult } from "lit-html";
+import { html, noChange, nothing, svg, type TemplateResult } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
 
 import { whyNot } from "../../commands/obstacles";
@@ -31,6 +31,7 @@ export class Ring extends View {
   #fitter: RingFitter | undefined;
   #arguer: Arguer | undefined;
   #argumentFor: string | undefined;
+  #rendered: readonly unknown[] = [];
   #notes: Annotations | undefined;
   #partition: PartitionDrawer | undefined;
   /** The cuts for which the code that draws them was last requested. */
@@ -79,11 +80,14 @@ export class Ring extends View {
   }
 
   protected override inputs(model: Model): readonly unknown[] {
-    const { state, shown, looking, selected, selectedMessage, words, motion, playing, detailed, control } = model;
+    return [model.shown, ...this.#inputsBesidesTime(model)];
+  }
+
+  #inputsBesidesTime(model: Model): readonly unknown[] {
+    const { state, looking, selected, selectedMessage, words, motion, playing, detailed, control } = model;
     const loaded = [staging.partition, staging.flights, staging.argument];
     return [
       state,
-      shown,
       looking,
       selected,
       selectedMessage,
@@ -117,13 +121,18 @@ export class Ring extends View {
     this.raise({ kind: "fetch", element: "argument" });
   }
 
-  #whole(model: Model): TemplateResult {
+  #whole(model: Model): TemplateResult | typeof noChange {
     const { state, words } = model;
     const scene = sceneOf(model);
     const on = this.#arrange(model, scene);
     const { box } = on;
     const still = !model.playing || model.looking;
     const servers = this.#standings.of(model, on);
+    const heal = state.cuts.length > 0 && whyNot({ do: "healAll" }, model) === undefined ? this.#heal : undefined;
+    // Between two events only timers and messages move, and they aren't in the template. A scene's notes follow them.
+    const rendered = [...this.#inputsBesidesTime(model), heal, ...servers];
+    if (scene === undefined && on === this.#drawnOn && same(rendered, this.#rendered)) return noChange;
+    this.#rendered = rendered;
     const notes = scene && on.fitted ? this.#fitter?.annotate(model, scene, on, servers) : undefined;
     const isStruck = servers.some(({ turn }) => turn?.struck);
     const hasLogs = on.logs !== undefined && (isWritten(state) || isStruck);
@@ -142,7 +151,6 @@ export class Ring extends View {
       const countdown = waits ? words.t("ui.ring.left", { left: state.electionTimeout[1] }) : "";
       this.#captions = { inputs, ...placeCaptions(servers, on, hasLogs, countdown, argument?.taken) };
     }
-    const heal = state.cuts.length > 0 && whyNot({ do: "healAll" }, model) === undefined ? this.#heal : undefined;
     const talking = ofClients(state).map(({ id }) => id);
     this.#drawnOn = on;
     this.#notes = notes;
