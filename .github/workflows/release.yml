@@ -25,7 +25,9 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          # The latest patch release. go.mod names the oldest one, which has no security fixes.
+          go-version: "1.26"
+          check-latest: true
       - run: make release image
       - name: Save the image for docker load
         shell: bash

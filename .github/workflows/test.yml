@@ -18,6 +18,9 @@ jobs:
     container:
       image: golang:1.26-trixie
       options: --init --shm-size=2g
+    # Firefox refuses to run as root in another user's home. The runner would override this in container.env.
+    env:
+      HOME: /root
     timeout-minutes: 60
     strategy:
       fail-fast: false
@@ -37,7 +40,7 @@ jobs:
       - run: scripts/need-tools.sh ${{ matrix.tools }}
       - run: make ${{ matrix.targets }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: screenshots-${{ strategy.job-index }}
           path: static/.tests/failures
