@@ -37,7 +37,8 @@ test("static exports", async (t) => {
   await exportWith("site", "-o", join(root, BASE), "-lessons", "../lesson/sample");
   const host = await StaticHost.start(root);
   t.after(() => host.stop());
-  const browser = await launch({ compiles: true, optimizesWasm: false });
+  // Unlike the headless shell, a visitor's browser loads icons and restricts the storage of frames.
+  const browser = await launch({ whole: true, partitionsStorage: true, compiles: true, optimizesWasm: false });
   t.after(() => browser.close());
   // A host name over plain HTTP is not a secure context, so the site can't depend on one.
   const site = `http://pages.test:${host.port}${encodeURI(BASE)}`;

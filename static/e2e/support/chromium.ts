@@ -4,11 +4,30 @@ import { type Browser, chromium } from "playwright-core";
 import { PATIENCE } from "./stream";
 
 /**
+ * Playwright turns off storage partitioning, which leaves another site's frames without any storage. Turning it back
+ * on means replacing Playwright's list of disabled features, so this repeats those that the tests depend on.
+ */
+const withPartitioning = `--disable-features=${[
+  // These upgrade URLs or contact other hosts.
+  "HttpsUpgrades",
+  "HttpsFirstBalancedModeAutoEnable",
+  "MediaRouter",
+  "OptimizationHints",
+  "NetworkTimeServiceQuerying",
+  "AimEnabled",
+  "PreconnectToSearch",
+  // These make automation unreliable.
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "DestroyProfileOnBrowserClose",
+  "PaintHolding",
+].join()}`;
+
+/**
  * launch starts a Chromium that talks to no one but the pages it is sent to: without what is around a page, if there is such a one,
  * which takes a quarter of the time off the tests. Whole, it also is what only a whole browser is, such as strict with cookies.
  * One that compiles runs a script as fast as people's browsers do, once it has run for a while.
  */
-export async function launch({ whole = false, compiles = false, optimizesWasm = true } = {}): Promise<Browser> {
+export async function launch({ whole = false, compiles = false, optimizesWasm = true, partitionsStorage = false } = {}): Promise<Browser> {
   const found = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
   const executablePath = whole ? found : (process.env["CHROMIUM_HEADLESS_SHELL"] ?? found);
   return chromium.launch({
@@ -23,6 +42,7 @@ export async function launch({ whole = false, compiles = false, optimizesWasm = 
       ...(compiles ? [] : ["--js-flags=--single-threaded --no-opt --no-maglev"]),
       // Each page compiles the exported site's engine again, and is closed before an optimized copy would pay off.
       ...(optimizesWasm ? [] : ["--js-flags=--liftoff-only"]),
+      ...(partitionsStorage ? [withPartitioning] : []),
       "--disable-quic",
       "--no-first-run",
       "--disable-background-networking",

@@ -23,6 +23,7 @@ function start(texts: DOMStringMap): void {
     switchLanguage(url, wanted);
     return;
   }
+  pinIcon();
   const site = url.searchParams.has(fromDirectory) ? { ...found, index: "" } : found;
   url.searchParams.delete(fromDirectory);
   if (lang !== "en" && origin !== "null") {
@@ -34,6 +35,12 @@ function start(texts: DOMStringMap): void {
   const engine = new Engine(setup, cookies, new Status(texts));
   connectToEngine(site, engine);
   new Pages(site, engine, page, inPlatform ? "scorm" : "site").open().catch(console.error);
+}
+
+/** Chromium resolves the icon's relative URL again when the history API changes the page's path. */
+function pinIcon(): void {
+  const icon = document.querySelector<HTMLLinkElement>("link[rel=icon]");
+  icon?.setAttribute("href", icon.href);
 }
 
 /** Tells the file of the other language that the URL named a directory. */
