@@ -126,6 +126,22 @@ test("a typed name is kept without pressing its button, and numeric answers stay
   await page.locator("span.name bdi", { hasText: "Ann" }).waitFor();
 });
 
+test("in a lesson, Close and play closes the poll and shows who wins, and the lesson goes on from its card", async ({ program, visit }) => {
+  const { url } = await fetch(`${program.url}/teach`, { method: "POST", body: new URLSearchParams({ lesson: "election" }) });
+  const teacher = await visit(url);
+  const projector = new Learner(teacher.page);
+  await projector.next();
+  const spot = await teacher.page.locator("pg-player").getAttribute("data-spot");
+  await teacher.button("ui.class.wins").click();
+  await teacher.button("ui.class.closePlay").click();
+  await teacher.page.locator("pg-poll .poll-bars").waitFor();
+  await teacher.playing();
+  await new Session(url).act({ do: "speed", x: 1 });
+  await teacher.page.locator("pg-poll li.right").waitFor();
+  await projector.card.locator(".main").click();
+  await teacher.page.locator(`pg-player[data-spot="${spot}"]`).waitFor();
+});
+
 test("a student who works alone is told each time the class moves on", async ({ program, visit }) => {
   const { teach, follow } = await taughtStep(program, "crash");
   const moveTo = (step: string): Promise<Response> =>

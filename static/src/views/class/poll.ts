@@ -71,10 +71,16 @@ export class Poll extends View {
       <p class="so-far" role="status">${t("ui.class.answered.of", { n: answered(question), of: Math.max(followers, answered(question)) })}</p>
       <p class="hint">${t("ui.class.hidden")}</p>
       <p class="row">
-        ${canPlay ? html`<button class="chip primary" type="button" @click=${() => this.raise({ kind: "command", command: { do: "play" } })}>${t("ui.class.closePlay")}</button>` : nothing}
+        ${canPlay ? html`<button class="chip primary" type="button" @click=${() => this.#closeAndPlay()}>${t("ui.class.closePlay")}</button>` : nothing}
         <button class=${canPlay ? "chip" : "chip primary"} type="button" @click=${() => this.raise({ kind: "class", command: { do: "close" } })}>${t("ui.class.close")}</button>
       </p>
     `;
+  }
+
+  /** A lesson treats a single play command as Next, and its next card could replace the poll. A sequence reaches the cluster. */
+  #closeAndPlay(): void {
+    this.raise({ kind: "class", command: { do: "close" } });
+    this.raise({ kind: "sequence", commands: [{ do: "play" }] });
   }
 
   #closed(question: Question, t: Model["words"]["t"]): TemplateResult {
