@@ -29,8 +29,10 @@ func (c *Class) Practise(ctx context.Context, from *session.Position, token stri
 		return nil, err
 	}
 	s := seat.student
+	lost := c.lostSession(s, own)
 	c.mu.Lock()
-	if s.session == "" && c.roster.bySession(own.ID()) == nil { // The session is new, or a restart lost track of it.
+	// The session is new, or a restart lost track of it, or it replaces a lost one.
+	if (s.session == "" || s.session == lost) && c.roster.bySession(own.ID()) == nil {
 		s.session = own.ID()
 		c.conns.notifyStudent(s)
 	}
@@ -44,6 +46,20 @@ func (c *Class) Practise(ctx context.Context, from *session.Position, token stri
 		return nil, err
 	}
 	return seat, nil
+}
+
+// lostSession returns the ID of a student's session if that session no longer exists, and "" otherwise.
+func (c *Class) lostSession(s *student, opened *session.Session) string {
+	c.mu.Lock()
+	id := s.session
+	c.mu.Unlock()
+	if id == "" || id == opened.ID() {
+		return ""
+	}
+	if _, err := c.school.sessions.Find(id); !isGone(err) {
+		return ""
+	}
+	return id
 }
 
 // HasRoom returns the error that Follow and Practise would currently return for the student with this token, or nil.

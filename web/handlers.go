@@ -90,7 +90,7 @@ func newCoreHandlers(manager *session.Manager, hub *wsconn.Hub, o Options, log *
 	drawLimit := drawing.NewLimiter(manager.NewPool())
 
 	h.pages = &pages.Handlers{
-		Site: site, Sessions: manager, Starter: h.starter, Page: h.page,
+		Site: site, Sessions: manager, Starter: h.starter, Page: h.page, ResolveStep: h.course.ResolveStep,
 		DeletesUnused: manager.DeletesUnused, LogsIPs: o.AddressesLogged,
 	}
 	h.api = &api.Handlers{Site: site, Sessions: manager, Log: log}

@@ -1,8 +1,11 @@
 package web
 
 import (
+	"encoding/base64"
+	"html"
 	"net/http"
 	"net/url"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -35,6 +38,18 @@ func TestBrowserRestoresALostRun(t *testing.T) {
 	if got := restore(before, copied, "").Header.Get("Location"); got != path {
 		t.Errorf("a session that still exists was replaced by %s", got)
 	}
+
+	long := scenarioAfter(`{"do":"seek","at":60000000}`, `{"do":"crash","server":"S3"}`)
+	refused := restore(after, long, "")
+	wantPage(t, refused, http.StatusUnprocessableEntity, "en")
+	link := regexp.MustCompile(`download="scenario.json" href="data:application/json;base64,([^"]+)"`).FindStringSubmatch(refused.body)
+	if link == nil {
+		t.Fatalf("the page for a run that is too long offers no file: %s", refused.body)
+	}
+	if file, err := base64.StdEncoding.DecodeString(html.UnescapeString(link[1])); err != nil || string(file) != strings.TrimSpace(long) {
+		t.Errorf("the file is %s (%v), want %s", file, err, long)
+	}
+
 	wantPage(t, restore(after, copied[:40], ""), http.StatusUnprocessableEntity, "en")
 	wantPage(t, restore(after, copied, "soon"), http.StatusBadRequest, "en")
 	wantPage(t, restore(after, copied+strings.Repeat(" ", 512<<10), ""), http.StatusRequestEntityTooLarge, "en")

@@ -218,34 +218,6 @@ test("a server that is killed comes back with the cluster, and the page goes on 
   }
 });
 
-test("without -data, the browser restores its run after a restart: by the notice, a reload or its old URL", async ({ visit }) => {
-  let server = await Playground.start();
-  try {
-    const v = await visit(server.url);
-    v.watch.expect(...BROKEN_LINE, /404/);
-    await v.connection("open");
-    await v.act({ do: "pause" });
-    await v.elect();
-    await v.press("5", "k");
-    await v.button("ui.undo.crash").waitFor();
-    const [first, { state }] = [v.page.url(), await v.keyframe()];
-    const byNotice = async (): Promise<void> => {
-      await v.page.evaluate(() => dispatchEvent(new Event("online"))); // skips the wait before the next try
-      await v.button("ui.banner.restore").click();
-    };
-    for (const comeBack of [byNotice, () => v.page.reload({ waitUntil: "commit" }), () => v.page.goto(first, { waitUntil: "commit" })]) {
-      const lost = v.page.url();
-      await server.kill();
-      server = await Playground.start("-addr", new URL(server.url).host);
-      await comeBack();
-      await v.page.waitForFunction((old) => location.href !== old && document.querySelector('[data-testid="undo"]:not([aria-disabled])'), lost);
-      assert.equal((await v.keyframe()).state.hash, state.hash);
-    }
-  } finally {
-    await server.stop();
-  }
-});
-
 test("a class comes back with its server, also to a student whose page is there before the teacher's", async ({ visit }) => {
   const data = await mkdtemp(join(tmpdir(), "playground-"));
   const killed = await Playground.start("-data", data);

@@ -8,6 +8,7 @@ import { standingIn } from "./lesson/course-map";
 import { enrollments, refreshEnrollments } from "./lesson/enrollments";
 import { readProgress, told } from "./lesson/progress";
 import { localCode, syncAll } from "./lesson/saved";
+import { backupOf, ownSession } from "./run/backup";
 import { listAssignments, startInAssignment } from "./views/assignment-links";
 import { showProgress } from "./views/course-map";
 import { printHandout } from "./views/handout";
@@ -33,7 +34,8 @@ function begin(): void {
     const add = (name: string, value: string): void => form.append(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
     // A link such as /lessons/election?step=majority opens that step, wherever the learner left off.
     const linked = new URLSearchParams(location.search).get("step") ?? "";
-    const isLinked = tasks.split(" ").some((task) => task.startsWith(`${linked}:`));
+    const hasStep = (id: string): boolean => tasks.split(" ").some((task) => task.startsWith(`${id}:`));
+    const isLinked = hasStep(linked);
     if (isLinked) add("step", linked);
     // The server knows where a student continues an assignment.
     if (startInAssignment(lesson) || isLinked) return form.submit();
@@ -42,9 +44,11 @@ function begin(): void {
       form.action = begun;
       add("lesson", lesson);
     }
-    // If the lesson's cluster is gone, a new one starts at the first step that isn't done.
+    // If the lesson's cluster is gone, a new one starts at the same step, or else at the first step that isn't done.
     const { done, next } = standingIn(readProgress(recall("pg-lessons")), { name: lesson, tasks });
-    if (done > 0 && next !== undefined) add("step", next);
+    const left = backupOf(ownSession(begun ?? ""))?.step?.step;
+    if (left !== undefined && hasStep(left)) add("step", left);
+    else if (done > 0 && next !== undefined) add("step", next);
     form.submit();
   } else document.addEventListener("visibilitychange", begin, { once: true });
 }

@@ -22,5 +22,5 @@ if (form instanceof HTMLFormElement && field instanceof HTMLTextAreaElement) {
 }
 
 // The error page of a lost session runs this script too, because the browser may have a copy of the run.
-const lost = backupOf(ownSession());
-if (lost !== undefined && !back) restore(lost.id);
+const lost = ownSession();
+if (lost !== undefined && backupOf(lost) !== undefined && !back) void restore(lost);

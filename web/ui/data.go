@@ -132,6 +132,8 @@ type ErrorData struct {
 	Code  string
 	// Lost is set if the page is that of an unknown session, which the browser may be able to restore.
 	Lost bool
+	// RunFile is the scenario of a run that is too long to open. The page offers it for download.
+	RunFile string
 }
 
 // OpenData is the data for OpenPage.

@@ -43,6 +43,17 @@ func (c *Course) ForLearner(r *http.Request, l *lesson.Lesson, code string, requ
 	return c.Personalize(r, l, code, request)
 }
 
+// ResolveStep completes the request for a step from a parsed form: it finds the lesson that has the step now, and adds
+// the form's learner. Creating the session reports an unknown lesson.
+func (c *Course) ResolveStep(r *http.Request, request *session.Request) error {
+	l := c.WithStep(c.Lesson(request.Lesson), request.Step)
+	if l == nil {
+		return nil
+	}
+	request.Lesson = l.Name
+	return c.ForLearner(r, l, r.PostForm.Get("learner"), request)
+}
+
 // All returns the lessons in order.
 func (c *Course) All() []*lesson.Lesson {
 	if c.Library == nil {

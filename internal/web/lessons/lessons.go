@@ -132,9 +132,8 @@ func (h *Handlers) Start(w http.ResponseWriter, r *http.Request) error {
 	if err := httpx.ParseForm(w, r); err != nil {
 		return err
 	}
-	l = h.Course.WithStep(l, r.PostForm.Get("step"))
 	request := sessions.StepRequest(r, l.Name)
-	if err := h.Course.ForLearner(r, l, r.PostForm.Get("learner"), &request); err != nil {
+	if err := h.Course.ResolveStep(r, &request); err != nil {
 		return err
 	}
 	if h.Course.RedirectToTrace(w, r, request) {

@@ -62,7 +62,7 @@ func (h *Handlers) Open(w http.ResponseWriter, r *http.Request) error {
 			p.Payload = payload
 			return p
 		}
-		return err
+		return problem.WithRunFile(err, run)
 	}
 	return sessions.Redirect(h.Site, w, r, s)
 }

@@ -22,6 +22,8 @@ type Handlers struct {
 	Starter   *sessions.Starter
 	Page      *sessions.Page
 	ClassLink httpx.ClassLink
+	// ResolveStep adds the form's learner to the request for a lesson step.
+	ResolveStep func(*http.Request, *session.Request) error
 	// Forward retries a failed request on a replica that can serve it, and reports whether it did. It may be nil.
 	Forward func(http.ResponseWriter, *http.Request, error) bool
 
@@ -138,41 +140,6 @@ func (h *Handlers) View(w http.ResponseWriter, r *http.Request, s *session.Sessi
 	return h.Page.Render(w, r, s, ui.PageData{
 		Stream: r.URL.Path + "/stream", Class: h.ClassLink.For(r, nil), Unfolding: h.Site.LinkPreview(w, r),
 	})
-}
-
-// Resume returns to an earlier session, and makes it the browser's current playground unless it has a lesson. If the
-// session no longer exists, Resume restores the form's scenario, or starts its lesson step, or else a new playground.
-func (h *Handlers) Resume(w http.ResponseWriter, r *http.Request) error {
-	r.Body = http.MaxBytesReader(w, r.Body, maxRestoreForm)
-	s, err := sessions.ByID(h.Sessions)(r)
-	if errors.Is(err, session.ErrUnknown) {
-		if err := r.ParseForm(); errors.As(err, new(*http.MaxBytesError)) {
-			return err
-		}
-		if r.PostForm.Has("scenario") {
-			return h.restore(w, r)
-		}
-		if r.PostFormValue("lesson") == "" {
-			return h.startPlayground(w, r)
-		}
-		request, err := sessions.ParseStepForm(w, r)
-		if err != nil {
-			return err
-		}
-		return h.Starter.Start(w, r, request)
-	}
-	if err != nil {
-		return err
-	}
-	l, err := s.Lesson(r.Context())
-	if err != nil {
-		return err
-	}
-	if l == nil {
-		h.Starter.SetCurrent(w, r, s)
-		_, _ = s.Do(r.Context(), []byte(`{"do":"play"}`)) // a resumed session starts out paused
-	}
-	return sessions.Redirect(h.Site, w, r, s)
 }
 
 // SideBySide shows a session next to its counterpart: the same seed, faults and writes under the other consensus

@@ -23,6 +23,7 @@ type Problem struct {
 	Args       []i18n.Arg    // for the placeholders in the texts
 	PreferPage bool          // send browsers a translated page, even from an API route
 	Payload    string        // for CodeHashMismatch: the encoded run, which the visitor can choose to open anyway
+	RunFile    string        // a scenario that the error page offers for download
 }
 
 // Codes that other packages check for.

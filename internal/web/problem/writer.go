@@ -91,8 +91,9 @@ func (pw *Writer) write(w http.ResponseWriter, r *http.Request, p *Problem) {
 		Title:   p.Title(printer),
 		Detail:  p.Detail(printer),
 		Anyhow:  p.Payload,
+		RunFile: p.RunFile,
 		Class:   class,
-		Lost:    p.Code == "noSession" && r.Method == http.MethodGet && strings.HasPrefix(r.URL.Path, "/s/"),
+		Lost:    p.Code == "noSession" && r.Method == http.MethodGet,
 		Joins:   p.Code == CodeNoClass,
 		Code:    cmp.Or(r.URL.Query().Get("code"), httpx.PathParam(r, "code")),
 	})

@@ -1,6 +1,7 @@
 // A learner's progress on the server, and this browser's copy of it. docs/reference/lessons.md describes the requests.
 
 import { recall, remember } from "../browser/storage";
+import { forgetSteps } from "../run/backup";
 import { address } from "../wire/address";
 import type { Of } from "../wire/json";
 import { checked, flag, list, map, oneOf, record, text } from "../wire/json";
@@ -156,6 +157,7 @@ export async function syncAll(wanted = localCode()): Promise<boolean> {
 
 /** Removes the learner from this browser, including the links to their lessons' clusters. */
 export function forgetLearner(): void {
+  forgetSteps();
   try {
     for (const key of Object.keys(localStorage)) {
       if ([codeKey, runsKey, progressKey, ...practiceKeys].includes(key) || /^pg-(cluster|trail) /.test(key))

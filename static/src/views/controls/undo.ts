@@ -6,9 +6,10 @@ import { html, nothing, svg, type TemplateResult } from "lit-html";
 import type { Intent } from "../../commands/intent";
 import { whyNot } from "../../commands/obstacles";
 import type { Sender } from "../../commands/sender";
+import { isOfClass } from "../../lesson/step-links";
 import { ActionHistory } from "../../run/action-history";
-import { type Backup, backUp, ownSession } from "../../run/backup";
-import { isExported } from "../../wire/address";
+import { backUp, extendBackup, ownSession, type Run } from "../../run/backup";
+import { here, isExported } from "../../wire/address";
 import type { Deed } from "../../wire/protocol";
 import { readBy } from "../../wire/request";
 import { deedName } from "../../words/branch-name";
@@ -25,6 +26,19 @@ const originalBranch = 1;
 /** The least time between two requests. It grows with the scenario, by a millisecond for each action. */
 const restMs = 150;
 
+/** A teacher's page can show a student's run, and doesn't know whose it is until it has heard from the class. */
+function showsOwnRun({ room }: Model): boolean {
+  return !here().startsWith("/teach/") || room?.shown === "teacher";
+}
+
+/** Returns the run if it is worth a backup. An untouched run is, if the user needs it to get back to their class. */
+function copyOf(model: Model, scenario: string, actions: number): Run | undefined {
+  const [id, { branch = originalBranch }] = [ownSession(), model.travel];
+  if (id === undefined || isExported() || !showsOwnRun(model)) return undefined;
+  if (actions === 0 && branch === originalBranch && !isOfClass(here())) return undefined;
+  return { id, branch, actions, scenario, seed: model.state.seed ?? 0, until: model.present };
+}
+
 export class Undo extends View {
   override readonly isRead = true;
   readonly #history = new ActionHistory();
@@ -35,7 +49,7 @@ export class Undo extends View {
   #upTo: number | undefined;
   /** Known from the first intent on. The model can be a few frames behind it, and a scenario can arrive meanwhile. */
   #sender: Sender | undefined;
-  #copy: Backup | undefined;
+  #copy: Run | undefined;
 
   connectedCallback(): void {
     document.addEventListener("visibilitychange", () => this.#save());
@@ -45,7 +59,13 @@ export class Undo extends View {
     super.draw(model);
     const { accepted, travel, playing, past, status, control } = model;
     // The marks reveal what a script or another tab has done.
-    const changes = [accepted, playing ? travel.branch : travel, this.#marks.of(past).length, status];
+    const changes = [
+      accepted,
+      playing ? travel.branch : travel,
+      this.#marks.of(past).length,
+      status,
+      showsOwnRun(model),
+    ];
     if (this.#isFetching || same(changes, this.#fetchedFor)) return;
     this.#fetchedFor = changes;
     if (status === "open" && control) void this.#fetch(model);
@@ -68,17 +88,16 @@ export class Undo extends View {
     return accepted === this.#upTo && pending.length === 0 ? deeds : deeds.slice(-1);
   }
 
-  async #fetch({ stream = "", travel, accepted }: Model): Promise<void> {
+  async #fetch(model: Model): Promise<void> {
+    const { stream = "", travel, accepted } = model;
     this.#isFetching = true;
     const scenario = await readBy(stream)("scenario");
     const isCurrent = this.model?.travel.branch === travel.branch;
     const actions = isCurrent ? this.#history.update(scenario, travel) : undefined;
     if (scenario !== undefined && actions !== undefined) {
       this.#upTo = accepted;
-      const [id, { branch = originalBranch }] = [ownSession(), travel];
-      const isWorthKeeping = id !== undefined && !isExported() && (actions > 0 || branch !== originalBranch);
-      this.#copy = isWorthKeeping ? { id, branch, actions, scenario, until: 0 } : undefined;
-      this.#save();
+      this.#copy = showsOwnRun(model) && this.model ? copyOf(this.model, scenario, actions) : undefined;
+      if (this.#copy !== undefined) backUp(this.#copy);
       document.querySelector<Track>("pg-track")?.mark(this.#history.all);
       this.again();
     }
@@ -89,7 +108,8 @@ export class Undo extends View {
 
   #save(): void {
     const [copy, model] = [this.#copy, this.model];
-    if (copy && model?.travel.branch === copy.branch) backUp({ ...copy, until: model.present });
+    if (copy && model?.travel.branch === copy.branch && showsOwnRun(model))
+      extendBackup({ ...copy, until: model.present });
   }
 
   protected override inputs(model: Model): readonly unknown[] {

@@ -21,8 +21,10 @@ import { Review, trailToQuestion } from "../../lesson/review";
 import type { Source } from "../../lesson/saver";
 import type { Spot } from "../../lesson/spot";
 import { parseSpot, spotName } from "../../lesson/spot";
+import { isOfClass } from "../../lesson/step-links";
 import { packTrail, unpackTrail } from "../../lesson/trail";
-import { address, here } from "../../wire/address";
+import { backUpStep } from "../../run/backup";
+import { address, here, isExported } from "../../wire/address";
 import { checked } from "../../wire/json";
 import type { Command, Course } from "../../wire/protocol";
 import type { Press } from "../card";
@@ -49,6 +51,7 @@ export class Player extends PlayerBase {
   #version = "";
   /** The last card that viewers were told of. */
   #announced = "";
+  #backedUp = "";
   /** Whether the page is on its way to another step's cluster. */
   #leaving = false;
   #algorithm: string | undefined;
@@ -165,7 +168,7 @@ export class Player extends PlayerBase {
   }
 
   /** Starts a playthrough when the step changes, and saves what the learner has reached. */
-  #follow({ lesson, step, deck }: Current, course: Course, { control }: Model): void {
+  #follow({ lesson, step, deck }: Current, course: Course, { control, status, room }: Model): void {
     if (this.dataset["step"] !== step.id) {
       this.dataset["step"] = step.id;
       this.cover = undefined;
@@ -206,6 +209,18 @@ export class Player extends PlayerBase {
     const reached = [...(own ?? []).filter((goal) => !goal.startsWith("star-")), ...earned];
     this.saver.note(course.before ?? {});
     this.saver.follow(step.id, reached, course.here?.join());
+    const showsStudent = room?.role === "teacher" && room.shown !== "teacher";
+    if (status === "open" && !this.#leaving && !showsStudent && !isExported()) this.#backUp(lesson, step);
+  }
+
+  /** Notes how to restart the step for the same learner, once the server has named them. */
+  #backUp({ name }: Lesson, step: Step): void {
+    const learner = isOfClass(here()) ? "" : this.saver.code;
+    if (learner === undefined) return;
+    const fields = { lesson: name, step: step.id, reached: told(this.progress, name), learner };
+    const summary = JSON.stringify(fields);
+    if (summary !== this.#backedUp) backUpStep(here(), fields);
+    this.#backedUp = summary;
   }
 
   async #loadGraded(): Promise<void> {
