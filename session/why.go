@@ -36,7 +36,7 @@ type WhyResult struct {
 
 // These questions are about the past, so they always replay the whole run. The others only do that, to cite events, if
 // the run has at most maxCitedEvents. Otherwise they start from a checkpoint and say nothing about the past.
-var aboutThePast = []why.Question{why.Vote, why.Gone, why.Read, why.Write, why.Changes, why.Change, why.Progress, why.Slow}
+var aboutThePast = []why.Question{why.Vote, why.Gone, why.Read, why.Write, why.Changes, why.Change, why.Progress, why.Slow, why.Violation}
 
 const maxCitedEvents = 500_000
 

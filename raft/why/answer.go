@@ -41,6 +41,8 @@ const (
 	Change = Question(answer.Change)
 	// Slow: why did this operation, catch-up or election take so long?
 	Slow = Question(answer.Slow)
+	// Violation: why was a safety property violated?
+	Violation = Question(answer.Violation)
 )
 
 // Questions lists them.
@@ -56,10 +58,11 @@ type Answer struct {
 	Facts
 
 	// The short answer. If there are Causes, Lead is the outcome that they led to. Otherwise it's the claim that says
-	// the most. Principle is the rule that connects cause and outcome.
+	// the most. Principle is the fact that decided the outcome, and Lesson names a lesson about it.
 	Lead      *Claim    `json:"lead,omitempty"`
 	Causes    []Culprit `json:"causes,omitempty"`
 	Principle *Claim    `json:"principle,omitempty"`
+	Lesson    string    `json:"lesson,omitempty"`
 	Replay    *Replay   `json:"replay,omitempty"` // nil if the causes were confirmed by repairing them, as in Claims
 
 	Path *critical.Path `json:"path,omitempty"` // where the time went

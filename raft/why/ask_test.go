@@ -101,7 +101,7 @@ func TestStories(t *testing.T) {
 			`+300000 {"do":"wipe","server":"S2"}`, `+0 {"do":"crash","server":"S1"}`, `+0 {"do":"restart","server":"S2"}`, `+0 {"do":"restart","server":"S3"}`,
 			`+0 {"do":"timeout","server":"S3"}`, "+100000", `+0 {"do":"write","key":"y","value":"2","to":"S3"}`, "+300000"}, entry(2), []string{"committed", "removed", "displaced"}},
 		{"a returning server is about to depose the leader", three, ledByS1(`+0 {"do":"partition","groups":[["S3"]]}`, `+2000000 {"do":"healAll"}`),
-			why.Query{Question: why.Changes}, []string{"stepsDown", "wins", "note"}},
+			why.Query{Question: why.Changes}, []string{"stepsDown", "wins"}},
 		{"a link comes and goes", three, ledByS1(slices.Repeat([]string{`+600000 {"do":"partition","groups":[["S3"]]}`, `+600000 {"do":"healAll"}`}, 4)...),
 			why.Query{Question: why.Changes}, []string{"changes", "outages"}},
 		{"a snapshot is wiped", three, ledByS1(`+0 {"do":"snapshot","server":"S3"}`, `+50000 {"do":"wipe","server":"S3"}`),

@@ -183,7 +183,7 @@ func TestRejoiningServerDeposesLeader(t *testing.T) {
 	s := tell(t, 5, nil, `
 		1000 "partition","groups":[["S5"]]
 		9000 "healAll"`, 12000)
-	s.blames(s.ask(why.Query{Question: why.Change}, "raising its term", "PreVote"), "cut S5")
+	s.blames(s.ask(why.Query{Question: why.Change}, "S5 timed out and reached term", "PreVote"), "cut S5")
 }
 
 func TestManualModeDoesNotUnseatLeader(t *testing.T) {
@@ -321,7 +321,7 @@ func TestNoNeedlessRepairs(t *testing.T) {
 	if steps := advised(s.ask(why.Query{Question: why.Vote, Event: s.vote})); len(steps) != 1 || steps[0].Do != "timeout" {
 		t.Errorf("advice: %s", text(steps))
 	}
-	s.ask(why.Query{Question: why.Leader}, "the vote is split between S2 and S3", "only once per term")
+	s.ask(why.Query{Question: why.Leader}, "the vote is split between S2 and S3", "split between S2 and S3")
 }
 
 func TestPaxosLeaderMayBeBehind(t *testing.T) {
@@ -330,8 +330,8 @@ func TestPaxosLeaderMayBeBehind(t *testing.T) {
 		400 "write","key":"x","value":"1","to":"S1"
 		1000 "restart","server":"S3"
 		1000 "timeout","server":"S3"`, 1500)
-	s.blames(s.ask(why.Query{Question: why.Change}, "only on the ballot"), "timeout S3")
-	s.ask(why.Query{Question: why.Vote, Event: s.vote}, "only on the ballot")
+	s.blames(s.ask(why.Query{Question: why.Change}, "S3 replaced S1"), "timeout S3")
+	s.ask(why.Query{Question: why.Vote, Event: s.vote}, "gave S3 its promise")
 }
 
 func TestSlowDisksStillCommit(t *testing.T) {
@@ -371,7 +371,7 @@ func TestWaitingForTheDisk(t *testing.T) {
 	s := tell(t, 3, func(c *sim.Config) { c.WaitForDisk = true }, `
 		500 "disk","server":"S1","write":600000
 		600 "write","key":"x","value":"1","to":"S1"`, 2000)
-	s.blames(s.ask(why.Query{Question: why.Change}, "not even heartbeats"), "slowDisk S1", "option")
+	s.blames(s.ask(why.Query{Question: why.Change}, "wait for their disks"), "slowDisk S1", "option")
 }
 
 // The work of an answer depends on how long its outcome took, not on how long the run is.
@@ -411,7 +411,7 @@ func TestSlowFollowerOutsideMajority(t *testing.T) {
 		300 "disk","server":"S3","write":250000
 		500 "write","key":"x","value":"1","to":"S1"`, 1000)
 	for _, question := range []why.Question{why.Write, why.Slow} {
-		s.blames(s.ask(why.Query{Question: question, Operation: 1}, "S3's disk was slow (250 ms per write), but the write didn't wait for it", "fastest majority"))
+		s.blames(s.ask(why.Query{Question: question, Operation: 1}, "S3's disk was slow (250 ms per write), but the write didn't wait for it", "S1 and S2 had stored it"))
 	}
 }
 

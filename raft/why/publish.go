@@ -20,7 +20,7 @@ func publishAnswer(a answer.Answer) Answer {
 	published := Answer{
 		Question: Question(a.Question), Code: a.Code, Facts: publishFacts(a.Facts), Algorithm: a.Algorithm,
 		Lead: optional(a.Lead, publishClaim), Causes: each(a.Causes, publishCulprit), Principle: optional(a.Principle, publishClaim),
-		Replay: (*Replay)(a.Replay), Path: a.Path,
+		Replay: (*Replay)(a.Replay), Path: a.Path, Lesson: a.Lesson,
 		Claims: each(a.Claims, publishClaim), Goal: optional(a.Goal, publishGoal), Within: a.Within, Anyway: a.Anyway, Note: a.Note,
 	}
 	for _, c := range published.Claims {

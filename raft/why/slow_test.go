@@ -13,6 +13,7 @@ func slowMoments() []*moment {
 			steps: []string{first, `+100000 {"do":"crash","server":"S2"}`, write, `+1000000 {"do":"restart","server":"S2"}`, "+500000"}},
 		{name: "slow: an election", config: three, ask: asking(why.Query{Question: why.Slow}), code: "elected",
 			steps: []string{first, `+100000 {"do":"configure","electionTimeout":[2000000,4000000]}`, `+200000 {"do":"crash","server":"S1"}`, "+5000000"}},
+		{name: "violation: none", config: three, steps: []string{"+1000"}, ask: asking(why.Query{Question: why.Violation}), code: "none"},
 		{name: "slow: no election yet", config: three, steps: []string{"+1000"}, ask: asking(why.Query{Question: why.Slow}), code: "leaderless"},
 	}
 }

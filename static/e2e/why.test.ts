@@ -235,7 +235,7 @@ test("a write that waits says in the inspector who lacks its entry, and does wha
   await v.page.locator(".operations .ask").click();
   assert.match(await answered(v, "answered"), /took effect/);
   const lesson = await v.dialog.getByRole("link", { name: words("ui.whyNot.lesson") }).first().getAttribute("href");
-  assert.ok((await fetch(new URL(lesson ?? "/missing", v.page.url()))).ok, "why it is safe links to a lesson");
+  assert.ok((await fetch(new URL(lesson ?? "/missing", v.page.url()))).ok, "the answer links to a lesson");
 });
 
 test("a step that is awaited can be taken right away", async ({ still }) => {

@@ -68,9 +68,6 @@ func (p *Printer) Claim(c *why.Claim) string {
 	if c.Code == "rule" && c.Kind == why.Rule {
 		return p.T("why.rule", A("text", p.T("rule."+c.Rule+".text")))
 	}
-	if c.Reason == "broken" && c.Kind == why.Rule {
-		return p.T("why.rule.broken", A("text", p.T("rule."+c.Rule+".text")))
-	}
 	key := p.variant("why.claim."+cmp.Or(synonyms[c.Code], c.Code), c)
 	if c.Kind == why.Outcome {
 		return p.fill(p.variant("why.outcome."+c.Code, c), fields)
@@ -98,6 +95,7 @@ func (p *Printer) variant(key string, c *why.Claim) string {
 // synonyms are the codes that share the text of another code.
 var synonyms = map[string]string{
 	"latePromises": "slow", "slowAnswer": "slow", "lateDisks": "slowDisk", "mayLose": "campaign", "leaseVoid": "handOver", "readRule": "rule",
+	"ruleOff": "rule",
 }
 
 // hangs is the time from which a slow disk is called hung.
@@ -150,6 +148,9 @@ func (p *Printer) claimFields(f *why.Facts) map[string]any {
 	}
 	for name, term := range map[string]raft.Term{"ownTerm": f.Term, "otherTerm": f.PeerTerm, "entryTerm": f.LogTerm} {
 		fields[name] = p.T("why.word.term", A("term", uint64(term)))
+	}
+	if fields["counted"] = ""; f.Tally != nil && f.Have > 0 && f.Have == len(f.Servers) {
+		fields["counted"] = p.fill("why.counted", fields)
 	}
 	var links []string
 	for _, l := range f.Links {

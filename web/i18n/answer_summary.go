@@ -13,8 +13,9 @@ import (
 
 // Summary is the short form of an answer. Every part but Lead may be empty.
 type Summary struct {
-	Lead   string `json:"lead"`             // the outcome and its cause
-	Rule   string `json:"rule,omitempty"`   // the rule that connects the cause to the effect
+	Lead   string `json:"lead"`             // what matters most, and then the outcome and its cause
+	Cause  string `json:"cause,omitempty"`  // only the causes, as a clause
+	Rule   string `json:"rule,omitempty"`   // the fact that decided the outcome
 	Advice string `json:"advice,omitempty"` // what to do, or what happens next
 	Tested string `json:"tested,omitempty"` // how the cause was confirmed; it belongs with the details
 }
@@ -31,8 +32,9 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 		for i := range a.Causes {
 			causes = append(causes, p.cause(&a.Causes[i], a.Lead))
 		}
-		s.Lead = capitalized(p.T("why.because", A("causes", p.clauses(causes)), A("outcome", s.Lead)))
-	} else if a.Question == why.Slow && a.Path != nil && len(a.Path.Parts) > 0 && a.Lead.Code != "bypassed" {
+		s.Cause = spaced(p.clauses(causes))
+		s.Lead = capitalized(p.T("why.because", A("causes", s.Cause), A("outcome", s.Lead)))
+	} else if a.Question == why.Slow && a.Path != nil && len(a.Path.Parts) > 0 && a.Lead.Code != "bypassed" && (a.Path.Done || a.Lead.Code != "lag") {
 		longest := a.Path.Longest()
 		s.Lead = p.T("why.longest", A("total", p.TimeBar(a.Path, 0).Title), A("span", rounded(longest.Span)), A("wait", p.wait(&longest)))
 	}
@@ -40,25 +42,33 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 		s.Advice = p.sentences(s.Advice, p.Claim(&a.Claims[i]))
 	}
 	if a.Principle != nil {
-		s.Rule = p.Claim(a.Principle)
+		if s.Rule = p.Claim(a.Principle); answersQuestion(a) {
+			s.Lead, s.Rule = p.sentences(s.Rule, s.Lead), ""
+		}
 	}
-	if r := a.Replay; r != nil {
+	if r := a.Replay; r != nil && r.Runs > 1 {
 		key := "why.replayed"
 		if r.Recurred > 0 {
 			key += ".mostly"
 		}
 		s.Tested = p.T(key, A("from", p.moment(r.From)), A("runs", r.Runs))
 	}
-	s.Lead = p.sentences(p.claims(a, "fate", "overwrote", "outage", "rivals"), spaced(s.Lead))
-	s.Rule = p.sentences(p.claims(a, "catchingUp", "reinstalls"), s.Rule, p.claims(a, "safe"))
+	s.Lead = p.sentences(p.claims(a, "violated", "ruleOff", "fate", "overwrote", "outage", "rivals"), spaced(s.Lead))
+	s.Rule = p.sentences(p.claims(a, "catchingUp", "reinstalls"), s.Rule)
 	s.Advice = p.sentences(spaced(s.Advice), p.claims(a, "rebuild"))
 	return s
 }
 
-// claims returns the text of an answer's claims with these codes.
+// answersQuestion reports whether the deciding fact is what was asked about, and the cause only its background.
+func answersQuestion(a *why.Answer) bool {
+	return len(a.Causes) > 0 && a.Question != why.Slow && a.Lead.Code != "staleRead" &&
+		slices.Contains([]string{"vote", "skipped", "local", "adopted", "decided", "answered"}, a.Principle.Code)
+}
+
+// claims returns the text of an answer's claims with these codes, other than the opening claim.
 func (p *Printer) claims(a *why.Answer, codes ...string) (text string) {
 	for i := range a.Claims {
-		if c := &a.Claims[i]; slices.Contains(codes, c.Code) {
+		if c := &a.Claims[i]; slices.Contains(codes, c.Code) && c.Code != a.Lead.Code {
 			text = p.sentences(text, p.Claim(c))
 		}
 	}
@@ -121,16 +131,17 @@ func (p *Printer) advice(a *why.Answer) string {
 	case len(steps) > 0:
 		return p.T(key, A("steps", p.inOrder(steps)))
 	}
-	if i := slices.IndexFunc(a.Claims, func(c why.Claim) bool { return c.Code == "moveLeader" || c.Code == "unrecoverable" }); i >= 0 {
+	if i := slices.IndexFunc(a.Claims, func(c why.Claim) bool {
+		return c.Code == "moveLeader" || c.Code == "preVote" || c.Code == "unrecoverable"
+	}); i >= 0 {
 		return p.Claim(&a.Claims[i])
 	}
-	if r := a.Replay; r != nil && r.Took > 0 && a.Lead.At != 0 {
+	if r := a.Replay; r != nil && r.Took > 0 && a.Lead.At != 0 && a.Question == why.Slow {
 		return p.T("why.advice.without", A("took", rounded(r.Took)))
 	}
-	for _, codes := range [][]string{{"wins", "reaches", "overwritten", "givesUp", "unknown", "saidAgain"}, {"stays"}} {
-		if i := slices.IndexFunc(a.Claims, func(c why.Claim) bool { return slices.Contains(codes, c.Code) }); i >= 0 && a.Claims[i].Code != a.Lead.Code {
-			return p.Claim(&a.Claims[i])
-		}
+	next := []string{"wins", "reaches", "overwritten", "givesUp", "unknown", "saidAgain"}
+	if i := slices.IndexFunc(a.Claims, func(c why.Claim) bool { return slices.Contains(next, c.Code) }); i >= 0 && a.Claims[i].Code != a.Lead.Code {
+		return p.Claim(&a.Claims[i])
 	}
 	return ""
 }

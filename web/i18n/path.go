@@ -36,11 +36,15 @@ func (p *Printer) TimeBar(path *critical.Path, without raft.Micros) TimeBar {
 		return Stage{Label: label, Time: p.units((to+unit/2)/unit-(from+unit/2)/unit, unit), Start: float64(from) / total, Share: float64(to-from) / total}
 	}
 	key := "why.path.title." + path.Subject
+	if path.After != "" {
+		key += ".after"
+	}
 	if !path.Done {
 		key += ".open"
 	}
 	term := p.T("why.word.term", A("term", uint64(path.Term)))
-	bar := TimeBar{Title: p.T(key, A("server", path.Server), A("term", term), A("total", row("", 0, path.Total).Time)), Rows: []Stage{}}
+	after := p.T("why.path.after." + path.After)
+	bar := TimeBar{Title: p.T(key, A("after", after), A("server", path.Server), A("term", term), A("total", row("", 0, path.Total).Time)), Rows: []Stage{}}
 	var from, longest raft.Micros
 	for _, part := range path.Parts {
 		longest = max(longest, part.Span)

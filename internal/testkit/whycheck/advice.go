@@ -26,7 +26,7 @@ func (r *Run) follow(a *answer) (failed []string) {
 		if c.Kind == "tested" {
 			limit = c.In
 		}
-		if !c.Obstacle && len(c.Remedies) > 0 && c.Code != "moveLeader" { // that one has its own test, speedsUp
+		if !c.Obstacle && len(c.Remedies) > 0 && c.Code != "moveLeader" && c.Code != "preVote" { // isAdvice tests those
 			try(c.Goal, c.Remedies, c.In)
 		}
 	}
@@ -40,6 +40,43 @@ func (r *Run) follow(a *answer) (failed []string) {
 		}
 	}
 	return failed
+}
+
+// isAdvice verifies that a piece of advice offers the command that its sentence describes. follow tests whether it helps.
+func (p *present) isAdvice(c *claim) bool {
+	if len(c.Remedies) == 0 {
+		return false
+	}
+	switch cmd := c.Remedies[0]; c.Code {
+	case "moveLeader":
+		return p.speedsUp(c)
+	case "preVote":
+		return cmd.PreVote != nil && *cmd.PreVote && !p.Settings().PreVote && p.wouldStay(c)
+	case "readRule":
+		return cmd.Do == "mend" && slices.Contains(p.state.Broken, c.Rule)
+	case "readAgain":
+		return cmd.Do == "read" && cmd.Level == ""
+	case "again":
+		return slices.Contains([]string{"write", "cas", "delete"}, cmd.Do)
+	case "compareAgain":
+		return cmd.Do == "cas"
+	case "askAgain", "timer":
+		return cmd.Do == "timeout" && cmd.Server == c.Server && (c.Code == "timer") == (c.Reason == "forced")
+	case "hears":
+		return cmd.Do == "transfer" && cmd.To == c.Server
+	}
+	return c.Code == "first"
+}
+
+// wouldStay verifies that a leader which the run lost is kept by a replay with the claim's remedy.
+func (r *Run) wouldStay(c *claim) bool {
+	remedy, end := c.Remedies[0].Action, c.At+c.Span
+	remedy.At = c.At
+	later := slices.DeleteFunc(slices.Clone(r.given), func(a sim.Action) bool { return a.At < c.At || a.At > end })
+	other, _ := r.rerun(r.Config(), c.At, append([]sim.Action{remedy}, later...), end, 0)
+	_, term, _ := other.RoleOf(c.Server)
+	return other.ledAt(end) == c.Server && term == c.Term &&
+		r.past.has(func(e *event) bool { return e.at > c.At && e.at <= end && e.server == c.Server && e.stepsDown() })
 }
 
 // ways returns every way to remove all of an answer's obstacles.

@@ -13,6 +13,7 @@ type culprit struct {
 	Code string
 	facts
 	Until    raft.Micros
+	Partly   bool
 	Remedies []command
 }
 
@@ -87,21 +88,17 @@ func (r *Run) rerun(cfg sim.Config, from raft.Micros, actions []sim.Action, unti
 // blames verifies the short answer, and returns what is wrong with it.
 func (p *present) blames(a *answer) (wrong []string) {
 	for i := range a.Causes {
-		if c := &a.Causes[i]; !p.wasInForce(c) || slices.ContainsFunc(c.Remedies, func(cmd command) bool { return give(p.Clone(nil), cmd) != nil }) {
+		if c := &a.Causes[i]; !p.isDescribed(a, c) || slices.ContainsFunc(c.Remedies, func(cmd command) bool { return give(p.Clone(nil), cmd) != nil }) {
 			wrong = append(wrong, fmt.Sprintf("cause %d (%s) isn't as described", i, c.Code))
 		}
 	}
 	switch {
 	case a.Lead == nil:
 		return wrong
-	case a.Principle != nil && a.Principle.Reason != "broken" && slices.Contains(p.state.Broken, a.Principle.Rule):
-		return append(wrong, "the rule that it quotes is turned off")
-	case a.Principle != nil && !p.fitsPrinciple(a.Principle):
-		return append(wrong, "the numbers in the rule are wrong")
-	case a.Principle != nil && a.Principle.Code == "principle" && !p.fitsTimes(a):
-		return append(wrong, "the times in the rule are wrong")
+	case a.Principle != nil && !p.holds(a, a.Principle):
+		return append(wrong, "the deciding fact is false")
 	case a.Lead.Kind != "outcome":
-		if !slices.ContainsFunc(a.Claims, func(c claim) bool { return c.Code == a.Lead.Code && c.Kind == a.Lead.Kind }) && !p.holds(a, a.Lead) {
+		if !p.holds(a, a.Lead) {
 			wrong = append(wrong, "the lead is false")
 		}
 		return wrong
@@ -119,12 +116,45 @@ func (p *present) blames(a *answer) (wrong []string) {
 	return wrong
 }
 
-// wasInForce reports whether each server and link of a cause was in that state right after one of the run's commands,
-// or at its start.
-func (r *Run) wasInForce(c *culprit) bool {
-	if slices.Contains([]string{"wiped", "forced", "timeout", "align", "transfer", "tampered", "membership", "workload"}, c.Code) {
-		return slices.ContainsFunc(r.given, func(a sim.Action) bool { return c.involves(a) && a.At == c.At })
+// isDescribed verifies the clause that names a cause: what it was, its tense, and the two sides of a partition.
+func (p *present) isDescribed(a *answer, c *culprit) bool {
+	for _, one := range c.Servers {
+		for _, other := range c.Others {
+			if !slices.Contains(c.Links, [2]raft.NodeID{one, other}) || !slices.Contains(c.Links, [2]raft.NodeID{other, one}) {
+				return false
+			}
+		}
 	}
+	lasts := a.Lead != nil && a.Lead.At == 0 && c.Until == 0 && !c.Partly && !c.isCommand()
+	if lasts && slices.ContainsFunc(c.places(), func(place claim) bool { return !c.shows(p.Cluster, &place) }) {
+		return false
+	}
+	given := func(verb string) bool {
+		return slices.ContainsFunc(p.given, func(cmd sim.Action) bool { return cmd.Do == verb && cmd.At == c.At && c.involves(cmd) })
+	}
+	switch c.Code {
+	case "membership", "tampered":
+		return given(c.Reason)
+	case "down":
+		return p.wasInForce(c) && (c.Reason == "" || c.Reason == "crashed" && given("crash"))
+	case "transfer":
+		aborts := func(e *event) bool {
+			return e.kind == sim.Transferring && e.reason == "aborted" && slices.Contains(c.Servers, e.Peer)
+		}
+		return given("transfer") && (c.Reason == "" || c.Reason == "late" && p.past.has(aborts))
+	case "timing":
+		return p.wasInForce(c) && slices.Contains([]string{"", "heartbeat"}, c.Reason) // it only selects the number to show
+	}
+	return p.wasInForce(c)
+}
+
+// isCommand reports whether the cause is something that was done, and not a state.
+func (c *culprit) isCommand() bool {
+	return slices.Contains([]string{"wiped", "forced", "timeout", "align", "transfer", "tampered", "membership", "workload"}, c.Code)
+}
+
+// places returns each link or server of a cause, or else the whole cluster.
+func (c *culprit) places() []claim {
 	var places []claim
 	for _, l := range c.Links {
 		places = append(places, claim{Code: c.Code, facts: facts{Links: [][2]raft.NodeID{l}}})
@@ -137,6 +167,16 @@ func (r *Run) wasInForce(c *culprit) bool {
 	if len(places) == 0 {
 		places = []claim{{Code: c.Code}}
 	}
+	return places
+}
+
+// wasInForce reports whether each server and link of a cause was in that state right after one of the run's commands,
+// or at its start.
+func (r *Run) wasInForce(c *culprit) bool {
+	if c.isCommand() {
+		return slices.ContainsFunc(r.given, func(a sim.Action) bool { return c.involves(a) && a.At == c.At })
+	}
+	places := c.places()
 	cluster, err := sim.New(r.Config(), nil)
 	for i := 0; err == nil; i++ {
 		places = slices.DeleteFunc(places, func(place claim) bool { return int(place.Server) <= cluster.Count() && c.shows(cluster, &place) })
@@ -176,7 +216,10 @@ func (c *culprit) shows(cluster *sim.Cluster, place *claim) bool {
 	case "hasty", "sluggish":
 		return cluster.State().Servers[id-1].Rate == c.Rate
 	case "timing", "equal", "narrow":
-		return cfg.ElectionTimeout == [2]raft.Micros{c.Span, c.Longest} && cfg.Heartbeat == c.Heartbeat || !single
+		if c.Reason == "heartbeat" {
+			return cfg.Heartbeat == c.Heartbeat || !single
+		}
+		return cfg.ElectionTimeout == [2]raft.Micros{c.Span, c.Longest} || !single
 	case "limits":
 		return c.isLimitOf(&cfg) || !single && new(facts).isLimitOf(&cfg)
 	case "overtaken":

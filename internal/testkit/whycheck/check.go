@@ -163,16 +163,13 @@ func (p *present) holds(a *answer, c *claim) bool {
 	case "future":
 		return (c.At == 0 || c.In == c.At-p.Now()) && p.happens(c) && (len(c.Remedies) == 0 || p.savesTime(a, c))
 	case "tested":
-		return c.Reason == "unreduced" || p.minimal(a, c)
+		return c.Code == "fixed" && (c.Reason == "unreduced" || (c.Reason == "urgent") == (slices.Max(c.Delays) == 0) && p.minimal(a, c))
 	case "rule":
-		return !slices.Contains(p.state.Broken, c.Rule) && (c.Code != "safe" || len(p.state.Broken)+len(p.Violations()) == 0)
+		return p.isRemark(a, c)
 	case "advice":
-		if c.Code == "moveLeader" {
-			return p.speedsUp(c)
-		}
-		return len(c.Remedies) > 0 && (c.Rule == "" || slices.Contains(p.state.Broken, c.Rule))
+		return p.isAdvice(c)
 	case "unknown":
-		return !slices.ContainsFunc(a.Claims, func(other claim) bool { return other.Kind == "cause" })
+		return c.Code == "unknown" && (c.Reason == "harmful") == (c.Key != "") && !slices.ContainsFunc(a.Claims, func(other claim) bool { return other.Kind == "cause" })
 	}
 	return false
 }

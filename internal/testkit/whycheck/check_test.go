@@ -11,12 +11,15 @@ import (
 	"testing"
 
 	"raftplayground/raft/sim"
+	"raftplayground/raft/systems"
 	"raftplayground/raft/why"
 	"raftplayground/web/i18n"
 )
 
+const usualAnswers = 4000
+
 var (
-	answers   = flag.Int("answers", 4000, "how many answers to check")
+	answers   = flag.Int("answers", usualAnswers, "how many answers to check")
 	firstSeed = flag.Uint64("first-seed", 1, "the seed of the first scenario")
 	show      = flag.String("show", "", "log the answers that contain a claim with this code")
 )
@@ -105,9 +108,13 @@ func badText(a *why.Answer) string {
 // TestRandomAnswers asks every question about random clusters with two or three faults, and verifies each claim.
 func TestRandomAnswers(t *testing.T) {
 	var total struct{ answers, claims, wrong, advised, failed, stuck, unknown, badTexts int }
-	asked, complaints := map[string]int{}, 0
+	asked, complaints, texts := map[string]int{}, 0, allTexts()
 	for seed := *firstSeed; total.answers < *answers; seed++ {
-		s := newScenario(t, seed, 0)
+		var presets []systems.System
+		if seed%8 == 0 {
+			presets = systems.All()
+		}
+		s := newScenario(t, seed, 0, presets...)
 		s.play(func() {
 			before := s.Hash()
 			for _, a := range s.ask() {
@@ -120,6 +127,7 @@ func TestRandomAnswers(t *testing.T) {
 					total.badTexts++
 					problems = append(problems, "bad text: "+text)
 				}
+				texts.evaluate(t, s.Run, &a.Answer)
 				total.answers++
 				total.claims += report.Claims
 				total.wrong += len(report.False)
@@ -144,6 +152,9 @@ func TestRandomAnswers(t *testing.T) {
 		})
 	}
 	t.Logf("%+v", total)
+	if *firstSeed == 1 && *answers >= usualAnswers { // another sample would need other rare runs
+		t.Run("every text has a condition", texts.finish)
+	}
 	if total.unknown*50 >= total.stuck {
 		t.Errorf("the cause is unknown in %d of %d stuck situations, want under 2%%", total.unknown, total.stuck)
 	}

@@ -71,15 +71,17 @@ func (r *Run) happens(c *claim) bool {
 	case "observed":
 		return within().count(campaigns) == c.Count && within().count(func(e *event) bool { return e.kind == sim.Lost && e.reason != "stopped" }) == c.Lost
 	case "timer":
-		return at(func(e *event) bool {
+		fires := func(e *event) bool {
 			return e.is(sim.TimerFired, c.Server) && e.Timer == raft.ElectionTimer && e.reason == "expired"
-		})
+		}
+		return at(fires) && r.until(c.At-1).has(fires) == (c.Reason == "later")
 	case "patience":
 		return at(func(e *event) bool {
 			return e.kind == sim.Retried && e.operation.Client.String() == c.Client && e.asked == c.Server
 		})
 	case "underway":
-		return at(func(e *event) bool { return isStep(c, e) })
+		step := func(e *event) bool { return isStep(c, e) }
+		return at(step) && (c.Reason != "heartbeat" || !r.until(c.At-1).has(step))
 	}
 	return false
 }
@@ -144,6 +146,9 @@ func isStep(c *claim, e *event) bool {
 		from = c.Client
 	case "reply":
 		from, to = to, c.Client
+	case "sending":
+	default:
+		return false
 	}
 	return e.kind == kind && e.from == from && e.to == to && e.name == c.Type && (kind == sim.Sent || e.id == c.Message)
 }

@@ -126,17 +126,14 @@ func TestCheckerCatchesUnsafeAdvice(t *testing.T) {
 }
 
 func TestCheckerCatchesWrongTimesInRules(t *testing.T) {
-	const write = `{"at":1000000,"do":"write","key":"x","value":"1","to":"S2"}`
 	leader := why.Query{Question: why.Leader}
 	for _, c := range []struct {
 		rule, actions string
 		query         why.Query
 	}{
-		{"stays", write, leader},
 		{"heartbeat", `{"at":500000,"do":"configure","heartbeat":400000}`, leader},
 		{"roundTrip", `{"at":500000,"do":"network","latency":400000}`, leader},
 		{"roundTrip", `{"at":500000,"do":"crash","server":"S3"},{"at":500000,"do":"network","from":"S1","to":"S2","latency":400000}`, leader},
-		{"retry", `{"at":500000,"do":"freeze","server":"S2"},` + write, why.Query{Question: why.Slow, Operation: 1}},
 	} {
 		run, a := answerTo(t, c.actions, 2_500_000, c.query)
 		rule := a.Principle
@@ -148,7 +145,7 @@ func TestCheckerCatchesWrongTimesInRules(t *testing.T) {
 			wrong = &rule.RoundTrip
 		}
 		*wrong++
-		if report, _ := run.Check(encode(t, a)); !slices.Contains(report.False, "the times in the rule are wrong") {
+		if report, _ := run.Check(encode(t, a)); !slices.Contains(report.False, "the deciding fact is false") {
 			t.Errorf("the checker accepts %+v", rule)
 		}
 	}

@@ -49,6 +49,9 @@ func (l *log) record(e *sim.Event) {
 		return
 	}
 	own := event{seq: e.Seq, at: e.At, kind: e.Kind, server: e.Server, reason: e.Reason, details: nothing, message: noMessage}
+	if e.Kind == sim.ViolationFound {
+		own.reason = e.Violation.Property
+	}
 	if m := e.Message; m != nil {
 		own.message = &message{m.ID, m.Type.String(), m.From.String(), m.To.String(), m.Client.Serial(), m.Client.Outcome, m.Client.Leader, m.Raft.Read, m.Raft.Index, m.Raft.Success}
 	} else if e.Kind != sim.Persisted {

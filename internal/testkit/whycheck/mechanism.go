@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftplayground/raft"
+	"raftplayground/raft/kv"
 	"raftplayground/raft/sim"
 )
 
@@ -16,7 +17,9 @@ func (r *Run) mechanism(c *claim, first, last *event) (holds, known bool) {
 		if c.Reason == "read" || c.Reason == "lease" || c.Reason == "leaseOver" {
 			return r.provedRead(c, o, last), true
 		}
-		return r.countedCopies(c, last), true
+		_, command := decode(c.entry())
+		fits := map[string]bool{"counted": true, "inherited": !r.paxos, "logged": command.Op == kv.Get}
+		return fits[c.Reason] && r.countedCopies(c, last), true
 	case "local":
 		reply := r.past.before(last).last(func(e *event) bool {
 			return e.kind == sim.Sent && e.name == "ClientReply" && e.to == c.Client && e.from == c.Server.String()
@@ -68,7 +71,7 @@ func (r *Run) wonWith(c *claim, won *event) bool {
 	first := before.first(func(e *event) bool { return e.becomes(raft.Candidate) && e.Term == c.Term })
 	fired := before.last(func(e *event) bool { return e.is(sim.TimerFired, c.Server) && e.Timer == raft.ElectionTimer })
 	return c.Needed == c.Of/2+1 && c.Have >= c.Needed && c.Have == len(c.Servers) && !slices.ContainsFunc(c.Servers, func(id raft.NodeID) bool { return !voted(id) }) &&
-		(c.Reason != "first" || first.server == c.Server) && (c.Reason != "forced" || fired.reason == "forced")
+		map[string]bool{"first": first.server == c.Server && fired.reason == "expired", "forced": fired.reason == "forced", "won": fired.reason == "expired"}[c.Reason]
 }
 
 // provedRead verifies that a leader confirmed a read in this way while the operation was in progress.

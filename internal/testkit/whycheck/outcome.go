@@ -20,6 +20,8 @@ func (p *present) came(c *claim) bool {
 		switch leader := p.server(c.Server); c.Reason {
 		case "unable":
 			return leader.leads() && !commitsWrite(p.Cluster, c.Server, p.Now(), p.Now()+1_000_000)
+		case "split":
+			return p.is(&claim{Code: "splitVote", facts: c.facts}) && p.is(&claim{Code: "noLeader"})
 		case "minority":
 			return leader.leads() && !p.isSupported(leader, func(server) bool { return true })
 		case "disks":
@@ -35,7 +37,8 @@ func (p *present) came(c *claim) bool {
 		return p.server(c.Server).leads() && p.server(c.Server).last() >= c.Index &&
 			!p.pursue(&goal{Code: "catchUp", facts: c.facts}, nil, 1_000_000, timing{}).reached
 	case "leaderChange":
-		return (c.Peer == raft.None || p.replaced(c)) && at(func(e *event) bool {
+		next := p.past.first(func(e *event) bool { return e.at >= c.At && e.becomes(raft.Leader) })
+		return (c.Reason == "" || c.Reason == "again" && next != nil && next.server == c.Server) && (c.Peer == raft.None || p.replaced(c)) && at(func(e *event) bool {
 			return e.server == c.Server && (e.stepsDown() || e.kind == sim.Crashed || e.kind == sim.Frozen) || e.becomes(raft.Leader)
 		})
 	case "churn":
@@ -46,34 +49,83 @@ func (p *present) came(c *claim) bool {
 	case "slowElection":
 		return at(func(e *event) bool { return e.becomes(raft.Leader) && e.server == c.Server && e.Term == c.Term })
 	case "slowOperation":
-		return o.Outcome != "" && o.Outcome != sim.OutcomeUnknown && o.Returned == c.At && c.Span >= o.Returned-o.Invoked
+		return o.Outcome != "" && o.Outcome != sim.OutcomeUnknown && o.Returned == c.At && c.Span >= o.Returned-o.Invoked &&
+			(c.Reason == "read") == (o.Op == "read")
 	case "noReply":
 		return (o.Outcome == sim.OutcomeUnknown) == (c.Reason == "gaveUp") && (o.Outcome == "" || o.Outcome == sim.OutcomeUnknown)
 	case "expired":
 		return o.Outcome == sim.OutcomeExpired
 	case "staleRead":
-		return p.missedCommit(o)
+		return p.missedCommit(o) && (c.Reason == "lagging") != p.past.has(func(e *event) bool {
+			if e.at > o.Invoked || !p.marksCommitted(e) {
+				return false
+			}
+			_, command := decode(&e.Entries[0])
+			return e.Entries[0].Index > o.Index && command.Key == o.Key
+		})
+	case "violated":
+		return at(func(e *event) bool { return e.kind == sim.ViolationFound && e.reason == c.Key })
 	case "repeated":
+		if c.Reason == "mismatch" {
+			return p.copies(o, "") == 1 && at(func(e *event) bool { return e.kind == sim.Applied && e.reason == c.Reason && carries(&e.Entries[0], o) })
+		}
 		return c.Count > 1 && uint64(p.copies(o, "")) == c.Count
 	case "lagging":
-		return c.At != 0 || !p.none(func(s server) bool { return max(s.last(), s.CommitIndex) > p.server(c.Server).CommitIndex }) || !p.server(c.Server).runs()
+		if c.At != 0 || c.Reason != "" {
+			return p.caughtUp(c)
+		}
+		return !p.none(func(s server) bool { return max(s.last(), s.CommitIndex) > p.server(c.Server).CommitIndex }) || !p.server(c.Server).runs()
 	case "slowCommit":
-		return c.Reason == "over" || p.none(func(s server) bool { return s.knows(c.Index) && p.matches(s.entry(c.Index), &c.facts) })
+		switch c.Reason {
+		case "over":
+			return at(func(e *event) bool { return p.matches(p.marked(e, c.Index), &c.facts) }) &&
+				p.past.has(func(e *event) bool { return e.at == c.At-c.Span && creates(e) && e.entry(c.Index) != nil })
+		case "displaced":
+			return at(func(e *event) bool { return p.marked(e, c.Index) != nil && !p.matches(p.marked(e, c.Index), &c.facts) })
+		}
+		return p.none(func(s server) bool { return s.knows(c.Index) && p.matches(s.entry(c.Index), &c.facts) })
 	case "wrongCommit":
 		return p.markedWrongly(c.Server, c.Index)
-	case "lostEntry", "abandoned":
-		return at(func(e *event) bool { return e.server == c.Server || e.kind == sim.Forced })
+	case "abandoned":
+		return at(func(e *event) bool { return e.kind == sim.Forced })
+	case "lostEntry":
+		return at(func(e *event) bool { return e.server == c.Server && p.loses(e, c) })
 	case "refusedVote":
 		return at(func(e *event) bool { return refuses(e, c) })
 	case "noTimeout":
 		s := p.server(c.Server)
-		return s.Timers["election"].Deadline > p.Now() && c.Reason == "" || p.state.Manual || !s.runs() || !s.node.Campaigns
+		return s.Timers["election"].Deadline > p.Now() && c.Reason == "" || c.Reason == "unable" && (p.state.Manual || !s.runs() || !s.node.Campaigns)
 	case "twoLeaders":
 		return c.Server != c.Peer && p.leadersOf(c.Term, c.Server, c.Peer) == 2
 	case "conflict":
 		return p.disagrees(c.Index)
 	}
 	return false
+}
+
+// caughtUp verifies both ends of a lag that is over. It began with a commit elsewhere, or with a command that let the server back.
+func (r *Run) caughtUp(c *claim) bool {
+	start := c.At - c.Span
+	return r.past.has(func(e *event) bool {
+		return e.at == c.At && (e.is(sim.Committed, c.Server) || e.is(sim.Loaded, c.Server))
+	}) &&
+		map[string]bool{
+			"over":     r.past.has(func(e *event) bool { return e.at == start && (e.kind == sim.Committed || e.kind == sim.Chosen) }),
+			"returned": slices.ContainsFunc(r.given, func(a sim.Action) bool { return a.At == start }),
+		}[c.Reason]
+}
+
+// loses reports whether an event removes an entry in the way that a claim says.
+func (r *Run) loses(e *event, c *claim) bool {
+	truncates := e.kind == sim.Truncated && e.Index <= c.Index && c.Index <= e.OwnIndex
+	switch c.Reason {
+	case "truncated":
+		return truncates || r.paxos && stores(e) && e.entry(c.Index) != nil
+	case "committed":
+		had := r.past.before(e).last(func(s *event) bool { return s.server == c.Server && stores(s) && s.entry(c.Index) != nil })
+		return truncates && had != nil && r.isCommitted(r.past, had.entry(c.Index))
+	}
+	return e.kind.String() == c.Reason
 }
 
 // replaced reports whether a leader's successor won a higher term, or won after that leader had stopped.
@@ -174,6 +226,8 @@ func (m *measure) of(r *Run) (n int64, ok bool) {
 		return m.ofOperation(r)
 	case "noLeader":
 		return m.vacancy(r), true
+	case "violated":
+		return size(r.past.has(func(e *event) bool { return e.kind == sim.ViolationFound && e.reason == c.Key })), true
 	case "twoLeaders":
 		return size(r.leadersOf(c.Term, c.Server, c.Peer) == 2), true
 	case "conflict":
@@ -265,7 +319,7 @@ func (m *measure) ofOperation(r *Run) (int64, bool) {
 	case "staleRead":
 		return size(r.missedCommit(o)), true
 	case "repeated":
-		return r.copies(o, ""), true
+		return r.copies(o, "") + r.copies(o, "mismatch"), true
 	}
 	if o.Outcome == "" {
 		if e := r.until(o.Invoked + patience/10).first(func(e *event) bool { return e.kind == sim.Returned && e.operation.ID == o.ID }); e != nil {

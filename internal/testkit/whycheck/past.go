@@ -35,6 +35,19 @@ func (r *Run) happened(c *claim) bool {
 	case "onlyLeader":
 		return r.past.count(func(e *event) bool { return e.becomes(raft.Leader) }) == 1 && last.becomes(raft.Leader) && last.server == c.Server &&
 			(c.Reason == "" || r.wonWith(c, last))
+	case "violated":
+		return last.kind == sim.ViolationFound && last.reason == c.Key
+	case "unseated":
+		fired := r.past.before(first).last(func(e *event) bool { return e.is(sim.TimerFired, c.Server) && e.Timer == raft.ElectionTimer })
+		return first.becomes(raft.Candidate) && first.server == c.Server && first.Term == c.Term && fired.reason == "expired" &&
+			steppedDown(r.past, last, &claim{facts: facts{Server: c.Peer, Peer: last.Peer, PeerTerm: c.Term, Reason: "higherTerm"}})
+	case "lag":
+		marks := func(e *event) bool { return r.marked(e, c.Index) != nil }
+		own, _ := r.StatusOf(c.Server)
+		return r.past.first(marks) == last && c.Span == r.Now()-last.at && own.CommitIndex < c.Index
+	case "installed":
+		return last.is(sim.Installed, c.Server) && last.Index == c.Index &&
+			r.past.before(last).has(func(e *event) bool { return e.kind == sim.SnapshotTaken && e.Index == c.Index })
 	case "elected":
 		return last.becomes(raft.Leader) && last.server == c.Server && last.Term == c.Term
 	case "changes":
@@ -319,6 +332,8 @@ func (r *Run) sawCommits(c *claim, o *sim.Operation) bool {
 	}
 	switch {
 	case o.Outcome != sim.OutcomeOK || o.Index != c.Index:
+		return false
+	case c.Code != "fresh" && c.Reason != "marked" && (c.Reason != "" || !missed(func(e *raft.Entry, _ string) bool { return e.Index == c.PeerIndex && r.isCommitted(r.past, e) })):
 		return false
 	case c.Code == "fresh":
 		return !missed(func(*raft.Entry, string) bool { return true })

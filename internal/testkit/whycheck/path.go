@@ -2,26 +2,27 @@ package whycheck
 
 import (
 	"cmp"
+	"slices"
 
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
 
 type path struct {
-	Subject      string
-	Start, Total raft.Micros
-	Done         bool
-	Server       raft.NodeID
-	Term         raft.Term
-	Index        raft.Index
-	Parts        []part
+	Subject, After string
+	Start, Total   raft.Micros
+	Done           bool
+	Server         raft.NodeID
+	Term           raft.Term
+	Index          raft.Index
+	Parts          []part
 }
 
 type part struct {
-	Kind, Type   string
-	Server, Peer raft.NodeID
-	Span, At     raft.Micros
-	Count        int
+	Kind, Type, Reason string
+	Server, Peer       raft.NodeID
+	Span, At           raft.Micros
+	Count              int
 }
 
 // took verifies a critical path: it covers its subject from start to end, and each wait is possible. A path that ends
@@ -34,7 +35,7 @@ func (r *Run) took(p *path, operation uint64) bool {
 	}
 	var sum raft.Micros
 	for _, w := range p.Parts {
-		if sum += w.Span; w.Span <= 0 || w.At < p.Start || !r.couldWait(all, &w, end) {
+		if sum += w.Span; w.Span <= 0 || w.At < p.Start || !r.couldWait(all, &w, end) || !w.hasReason(all, end) {
 			return false
 		}
 	}
@@ -45,7 +46,14 @@ func (r *Run) took(p *path, operation uint64) bool {
 	case "election":
 		return sum == p.Total && endsWith(func(e *event) bool { return e.becomes(raft.Leader) && e.server == p.Server && e.Term == p.Term })
 	case "catchUp":
-		return sum == p.Total && endsWith(func(e *event) bool {
+		starts := all.has(func(e *event) bool {
+			return e.at == p.Start && map[string]bool{
+				"":              e.kind == sim.Committed,
+				"healed":        e.kind == sim.LinkChanged || e.kind == sim.NetworkChanged,
+				e.kind.String(): e.server == p.Server,
+			}[p.After]
+		})
+		return sum == p.Total && starts && endsWith(func(e *event) bool {
 			return e.server == p.Server && (e.kind == sim.Committed || e.kind == sim.Loaded || e.entry(p.Index) != nil)
 		})
 	}
@@ -82,6 +90,39 @@ func (r *Run) couldWait(all log, w *part, end raft.Micros) bool {
 		})
 	case "electionTimer", "lostElection":
 		return during(func(e *event) bool { return e.is(sim.TimerFired, w.Server) || e.is(sim.RoleChanged, w.Server) })
+	case "heartbeat":
+		return during(func(e *event) bool { return e.kind == sim.Sent && e.from == w.Server.String() })
+	case "clientTimeout", "noLeader", "redirect", "deposed":
+		return during(func(e *event) bool { return e.kind == sim.Retried || e.kind == sim.Returned || e.name == "ClientReply" })
+	case "command":
+		return slices.ContainsFunc(r.given, func(a sim.Action) bool { return a.At > w.At && a.At <= end })
 	}
-	return true
+	return w.Kind == "pending"
+}
+
+// signs has, for each reason of a wait, an event that must have happened by its end.
+var signs = map[string]func(*part, *event) bool{
+	"loss":        func(w *part, e *event) bool { return e.kind == sim.Lost && w.involves(e) },
+	"cut":         func(w *part, e *event) bool { return e.kind == sim.Lost && e.reason == "cut" && w.involves(e) },
+	"down":        func(w *part, e *event) bool { return e.is(sim.Crashed, cmp.Or(w.Peer, w.Server)) },
+	"frozen":      func(w *part, e *event) bool { return e.is(sim.Frozen, cmp.Or(w.Peer, w.Server)) },
+	"slowClock":   func(w *part, e *event) bool { return e.is(sim.DriftChanged, w.Server) },
+	"split":       func(w *part, e *event) bool { return e.becomes(raft.Candidate) && e.server != w.Server },
+	"outbid":      func(w *part, e *event) bool { return e.kind == sim.TermChanged && e.server != w.Server },
+	"log":         func(w *part, e *event) bool { return e.reason == "logOlder" && e.Peer == w.Server },
+	"led":         func(w *part, e *event) bool { return e.reason == "led" && e.Peer == w.Server },
+	"unreachable": func(w *part, e *event) bool { return (e.kind == sim.Lost || e.kind == sim.Queued) && w.involves(e) },
+	"late":        func(w *part, e *event) bool { return e.kind == sim.Sent && w.involves(e) },
+	"uncommitted": func(w *part, e *event) bool {
+		return e.kind == sim.Delivered && e.name == "ClientRequest" && w.involves(e)
+	},
+}
+
+func (w *part) involves(e *event) bool {
+	return e.from == w.Server.String() || e.to == w.Server.String()
+}
+
+func (w *part) hasReason(all log, end raft.Micros) bool {
+	sign := signs[w.Reason]
+	return w.Reason == "" || sign != nil && all.has(func(e *event) bool { return e.at <= end && sign(w, e) })
 }

@@ -118,6 +118,9 @@ func count(voters []raft.NodeID, has func(raft.NodeID) bool) tally {
 
 // tallied reports whether a claim counts the matching voters of a configuration correctly.
 func tallied(c *claim, conf raft.Conf, has func(raft.NodeID) bool) bool {
+	if c.Code != "catchingUp" && (len(c.Servers) != c.Have || count(c.Servers, has).Have != c.Have) { // it names the ones it counted
+		return false
+	}
 	if len(conf.Outgoing) == 0 {
 		return c.Old == nil && c.tally == count(conf.Voters, has)
 	}
@@ -209,7 +212,7 @@ func (p *present) roles(c *claim, s, peer server) (holds, known bool) {
 			s = peer
 		}
 		holds = p.none(func(other server) bool { return other.newer(s) }) && !s.node.Conf.IsVoter(c.Server) &&
-			slices.Contains(s.node.Conf.Members(), c.Server) == (c.Reason == "learner")
+			c.Reason == map[bool]string{true: "learner", false: "outsider"}[slices.Contains(s.node.Conf.Members(), c.Server)]
 	case "outsider":
 		holds = peer.leads() && !slices.Contains(peer.node.Conf.Members(), c.Server)
 	case "learner":
@@ -253,6 +256,10 @@ func (p *present) logs(c *claim, s, peer server) (holds, known bool) {
 			!slices.ContainsFunc(p.state.Operations, func(o sim.Operation) bool { return o.Outcome == "" && o.Op != "read" })
 	case "noEntry":
 		holds = c.Server != raft.None && lacksIndex(s) || p.none(func(s server) bool { return !lacksIndex(s) })
+	case "discarded":
+		holds = peer.leads() && s.last()+1 == c.Index && peer.compacted() >= c.Index && peer.entry(c.Index) == nil
+	case "noViolation":
+		holds = len(p.Violations()) == 0
 	case "holds":
 		holds = has(s)
 	case "compacted":
@@ -292,7 +299,7 @@ func (p *present) logs(c *claim, s, peer server) (holds, known bool) {
 		holds = s.leads() && s.CurrentTerm == c.Term && term != c.Term
 	case "forgotten":
 		holds = peer.leads() && peer.Peers[c.Server].MatchIndex == c.PeerIndex && s.last() == c.Index && c.Index < c.PeerIndex &&
-			(c.Reason != "wiped" || len(c.Events) > 0 && p.past.event(c.Events[0].Seq).is(sim.Wiped, c.Server))
+			(c.Reason == "" || c.Reason == "wiped" && len(c.Events) > 0 && p.past.event(c.Events[0].Seq).is(sim.Wiped, c.Server))
 	default:
 		return false, false
 	}
@@ -339,14 +346,15 @@ func (p *present) settings(c *claim, _, _ server) (holds, known bool) {
 	cfg := p.Settings()
 	switch c.Code {
 	case "equal", "narrow", "timing":
-		holds = cfg.ElectionTimeout == [2]raft.Micros{c.Span, c.Longest} && cfg.Heartbeat == c.Heartbeat && (c.Code != "equal" || c.Span == c.Longest)
+		holds = cfg.ElectionTimeout == [2]raft.Micros{c.Span, c.Longest} && cfg.Heartbeat == c.Heartbeat && (c.Code != "equal" || c.Span == c.Longest) &&
+			(c.Reason != "roundTrip" || c.RoundTrip == 2*cfg.Latency+cfg.Jitter && c.RoundTrip > c.Span)
 	case "own":
 		holds = p.each(c.Servers, func(s server) bool { return s.Options != nil })
 	case "limits":
 		holds = c.isLimitOf(&cfg)
 	case "overtaken":
 		holds = uint64(cfg.SnapshotEvery) == c.Count
-	case "rule":
+	case "rule", "ruleOff":
 		holds = slices.Contains(p.state.Broken, c.Rule)
 	case "manual":
 		holds = p.state.Manual

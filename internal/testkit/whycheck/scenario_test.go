@@ -9,6 +9,7 @@ import (
 	"raftplayground/raft"
 	"raftplayground/raft/random"
 	"raftplayground/raft/sim"
+	"raftplayground/raft/systems"
 	"raftplayground/raft/why"
 )
 
@@ -28,8 +29,8 @@ type scenario struct {
 
 func oneOf[T any](s *scenario, all ...T) T { return all[s.r.Between(0, int64(len(all)-1))] }
 
-// newScenario starts a cluster. With servers == 0, its size is random too.
-func newScenario(t testing.TB, seed uint64, servers int) *scenario {
+// newScenario starts a cluster. With servers == 0, its size is random too. It gets the settings of one of the presets, if any.
+func newScenario(t testing.TB, seed uint64, servers int, presets ...systems.System) *scenario {
 	s := &scenario{t: t, r: random.Source(seed), paxos: seed%3 == 0}
 	cfg := sim.DefaultConfig()
 	if cfg.Seed, cfg.Servers = seed, servers; servers == 0 {
@@ -43,6 +44,11 @@ func newScenario(t testing.TB, seed uint64, servers int) *scenario {
 		cfg.SnapshotEvery, cfg.SnapshotChunk = oneOf(s, 0, 0, 0, 3), oneOf(s, 0, 0, 0, 16)
 	}
 	cfg.Sessions = oneOf(s, 0, 0, 0, 0, 2)
+	if len(presets) > 0 && !s.paxos {
+		p := oneOf(s, presets...)
+		cfg.ElectionTimeout, cfg.Heartbeat, cfg.PreVote, cfg.CheckQuorum, cfg.LeaderLease = p.ElectionTimeout, p.Heartbeat, p.PreVote, p.CheckQuorum, p.Lease
+		defer s.do(`{"do":"timeout","server":"S1"}`) // or the faults would come before the first election
+	}
 	s.history = why.NewHistory(cfg)
 	var err error
 	if s.Run, err = whycheck.Start(cfg, s.observe); err != nil {
@@ -226,7 +232,7 @@ func (s *scenario) questions() []why.Query {
 	}
 	a, b := s.victim(), s.server()
 	all := []why.Query{
-		{Question: why.Leader}, {Question: why.Changes}, {Question: why.Change}, {Question: why.Progress},
+		{Question: why.Leader}, {Question: why.Changes}, {Question: why.Change}, {Question: why.Progress}, {Question: why.Violation},
 		{Question: why.Timeout, Server: s.server()},
 		oneOf(s, why.Query{Question: why.Slow}, why.Query{Question: why.Slow, Server: a}, why.Query{Question: why.Slow, Operation: s.lastOperation}),
 		{Question: why.Commit, Server: a, Index: index(a)},

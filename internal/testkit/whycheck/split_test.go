@@ -31,7 +31,7 @@ func TestCheckerVerifiesSplitVotes(t *testing.T) {
 		t.Errorf("a true claim gets %+v, %v", report, err)
 	}
 	do("restart", 5)
-	if report, err := run.Check(encode(t, a)); err != nil || len(report.False) != 1 {
+	if report, err := run.Check(encode(t, a)); err != nil || !slices.Contains(report.False, "claim 0 (present splitVote)") {
 		t.Errorf("with two votes left, the claim gets %+v, %v", report, err)
 	}
 }

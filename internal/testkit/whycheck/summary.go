@@ -73,7 +73,7 @@ func (r *Run) hasOutage(c *claim) bool {
 		case next <= r.Now():
 			cluster.RunUntil(next)
 		default:
-			return !led && (c.Span == r.Now()-since || c.Reason == "longer" && c.Span < r.Now()-since)
+			return !led && (c.Reason == "" && c.Span == r.Now()-since || c.Reason == "longer" && c.Span <= r.Now()-since)
 		}
 		if led {
 			since = cluster.Now()
@@ -104,26 +104,36 @@ func isMajority(conf raft.Conf, has func(raft.NodeID) bool) bool {
 	})
 }
 
-// fitsPrinciple verifies the counts in the rule of a short answer, and the election that it may describe.
-func (p *present) fitsPrinciple(c *claim) bool {
-	if c.Reason == "silence" && c.Server != raft.None {
-		wins := func(e *event) bool { return e.becomes(raft.Leader) }
-		won, first := p.past.last(wins), *c
-		first.Reason = "first"
-		return won.server == c.Server && won.Term == c.Term && p.wonWith(&first, won) && uint64(c.Term-p.past.before(won).last(wins).Term-1) == c.Count
+// isRemark verifies a claim of the kind "rule".
+func (p *present) isRemark(a *answer, c *claim) bool {
+	switch c.Code {
+	case "rule":
+		return !slices.Contains(p.state.Broken, c.Rule)
+	case "principle":
+		return p.fitsPrinciple(a, c)
+	case "untested":
+		return c.Reason == "budget" && len(a.Causes) == 0 || c.Reason == "" && c.At > 0 && (len(c.Events) == 0 || c.Events[0].At < c.At)
+	case "note":
+		if c.Reason == "leaderTimer" {
+			return p.none(func(s server) bool { return s.leads() && s.node.Election.Deadline != raft.Never })
+		}
+		return (c.Reason == "confOnAppend" || c.Reason == "removal") && !slices.Contains(p.state.Broken, "confOnAppend")
 	}
-	return c.Of == 0 || c.Needed == c.Of/2+1 && !p.none(func(s server) bool { return len(s.node.Conf.Voters) == c.Of })
+	return false
 }
 
-// fitsTimes verifies the times in the rule of a short answer, and what its sentence concludes from them.
-func (p *present) fitsTimes(a *answer) bool {
-	c := a.Principle
+// fitsPrinciple verifies the election or the times that a short answer gives as its deciding fact.
+func (p *present) fitsPrinciple(a *answer, c *claim) bool {
 	timers := func(cfg sim.Config) bool {
 		return cfg.ElectionTimeout == [2]raft.Micros{c.Span, c.Longest} && cfg.Heartbeat == c.Heartbeat
 	}
 	switch c.Reason {
-	case "stays":
-		return p.none(func(s server) bool { return !timers(p.SettingsOf(s.Server)) })
+	case "silence":
+		wins := func(e *event) bool { return e.becomes(raft.Leader) }
+		won, first := p.past.last(wins), *c
+		first.Reason = "first"
+		return won != nil && won.server == c.Server && won.Term == c.Term && p.wonWith(&first, won) &&
+			uint64(c.Term-p.past.before(won).last(wins).Term-1) == c.Count
 	case "heartbeat":
 		return 2*c.Heartbeat > c.Span && p.wasSet(a, timers)
 	case "roundTrip":
@@ -132,13 +142,9 @@ func (p *present) fitsTimes(a *answer) bool {
 		}
 		return c.RoundTrip > c.Span && p.wasSet(a, func(cfg sim.Config) bool { return timers(cfg) && 2*cfg.Latency+cfg.Jitter == c.RoundTrip })
 	case "placement":
-		return p.isTripToMajority(c.Server, c.RoundTrip)
-	case "backlog":
-		return p.is(&claim{Code: "queue", facts: c.facts})
-	case "retry":
-		return c.Span == cmp.Or(p.Settings().ClientTimeout, 300_000)
+		return p.server(c.Server).leads() && p.isTripToMajority(c.Server, c.RoundTrip)
 	}
-	return c.Span+c.Longest+c.Heartbeat+c.RoundTrip == 0
+	return false
 }
 
 // wasSet reports whether a server had matching settings at some moment between an answer's first cause and its outcome.

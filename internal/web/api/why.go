@@ -71,7 +71,7 @@ func parseQuestion(r *http.Request) (session.WhyQuery, error) {
 func checkComplete(q *session.WhyQuery) error {
 	var missing string
 	switch q.Question {
-	case why.Leader, why.Changes, why.Change, why.Progress, why.Slow:
+	case why.Leader, why.Changes, why.Change, why.Progress, why.Slow, why.Violation:
 	case why.Commit:
 		if q.Index == 0 {
 			missing = "index"

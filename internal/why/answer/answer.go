@@ -19,10 +19,11 @@ type Answer struct {
 	Facts
 
 	// The short answer. If there are Causes, Lead is the outcome that they led to. Otherwise it's the claim that says
-	// the most. Principle is the rule that connects cause and outcome.
+	// the most. Principle is the fact that decided the outcome, and Lesson names a lesson about it.
 	Lead      *Claim
 	Causes    []Culprit
 	Principle *Claim
+	Lesson    string
 	Replay    *Replay // nil if the causes were confirmed by repairing them, as in Claims
 
 	Path *critical.Path // where the time went

@@ -127,3 +127,9 @@ func (f Facts) Counting(conf *raft.Conf, ids []raft.NodeID) Facts {
 	f.Tally, f.Old = &m.Tally, m.Old
 	return f
 }
+
+// Naming lists the voters that the facts have counted, given the servers that were counted.
+func (f Facts) Naming(conf *raft.Conf, ids []raft.NodeID) Facts {
+	f.Servers = slices.DeleteFunc(slices.Sorted(slices.Values(ids)), func(id raft.NodeID) bool { return !slices.Contains(conf.Voters, id) })
+	return f
+}

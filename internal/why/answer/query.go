@@ -52,9 +52,11 @@ const (
 	Change Question = "change"
 	// Slow: why did this operation, catch-up or election take so long?
 	Slow Question = "slow"
+	// Violation: why was a safety property violated?
+	Violation Question = "violation"
 )
 
 // Questions lists them.
 func Questions() []Question {
-	return []Question{Leader, Commit, Timeout, Vote, Gone, Read, Write, Changes, Progress, Action, Behind, Change, Slow}
+	return []Question{Leader, Commit, Timeout, Vote, Gone, Read, Write, Changes, Progress, Action, Behind, Change, Slow, Violation}
 }

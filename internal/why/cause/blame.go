@@ -33,6 +33,7 @@ func Find(v *view.View, a *answer.Answer, s *Symptom) *Symptom {
 	} else if w.unfinished && len(a.Causes) == 0 {
 		a.Say(answer.Rule, "untested", answer.Facts{Reason: "budget"})
 	}
+	w.offerPreVote(a)
 	return s
 }
 
@@ -40,6 +41,10 @@ func Find(v *view.View, a *answer.Answer, s *Symptom) *Symptom {
 // already tested which faults keep it up. These are the causes unless replays find them, and perhaps more.
 func blame(v *view.View, a *answer.Answer, s *Symptom, w *rewinder) *Symptom {
 	standing, complete := standingFaults(v, a)
+	if s.Outcome.Code == "violated" {
+		named, replay := w.investigateViolation(s)
+		a.Causes, a.Replay = faults.Merged(named), replay
+	}
 	for tried := s; tried != nil && tried.measure != nil && v.Recorded && (tried == s || !complete || s.Outcome.At != 0); tried = tried.otherwise {
 		if named, replay := w.investigate(tried, a.Path, complete && s.Outcome.At == 0); replay != nil {
 			s, a.Causes, a.Replay = tried, faults.Merged(named), replay
@@ -55,6 +60,12 @@ func blame(v *view.View, a *answer.Answer, s *Symptom, w *rewinder) *Symptom {
 		switch {
 		case c.Code == "cut":
 			c.Servers, c.Others = faults.Sides(c.Links, len(v.Servers))
+			isOther := func(l [2]raft.NodeID) bool { return !slices.Contains(c.Links, l) }
+			if len(c.Remedies) > 1 && !slices.ContainsFunc(v.State.Cuts, isOther) {
+				c.Remedies = answer.Remedies([]sim.Action{{Do: sim.DoHealAll}})
+			}
+		case c.Code == "wiped" && s.Outcome.Code == "violated": // a restart doesn't bring the data back
+			c.Remedies = nil
 		case c.Code == "down" && a.Replay != nil && c.At > 0 && c.At >= s.Since-v.LeadUp() && !(c.Until == 0 && s.Outcome.At == 0 && a.Asks()):
 			c.Reason = "crashed"
 		case c.Code == "transfer" && slices.ContainsFunc(a.Claims, func(said answer.Claim) bool { return said.Code == "transferAborted" }):

@@ -142,7 +142,9 @@ func (r *rerun) branch() {
 			}
 		}
 	}
-	r.memory.VaryTimers(r.variant)
+	if r.variant != 0 {
+		r.memory.VaryTimers(r.variant)
+	}
 }
 
 // repeat gives one of the run's commands, less the suspects in it.
@@ -174,8 +176,8 @@ func (w *rewinder) review(from, to raft.Micros, watch func(*sim.Cluster) func(*s
 	var see func(*sim.Event)
 	seq, violations := r.c.Seq(), w.v.History.Violations
 	r.see = func(e *sim.Event) {
-		for seq++; len(violations) > 0 && violations[0] <= seq; violations = violations[1:] {
-			if violations[0] == seq && e.Kind != sim.ViolationFound {
+		for seq++; len(violations) > 0 && violations[0].Event.Seq <= seq; violations = violations[1:] {
+			if violations[0].Event.Seq == seq && e.Kind != sim.ViolationFound {
 				seq++
 			}
 		}

@@ -67,6 +67,8 @@ func SymptomOf(v *view.View, a *answer.Answer, q *answer.Query) *Symptom {
 		question, code = map[string]answer.Question{"leader": answer.Leader, "changes": answer.Changes, "entry": answer.Commit, "write": answer.Write}[code], a.Reason
 	}
 	switch {
+	case question == answer.Violation:
+		return violationSymptom(v.History.LastViolation())
 	case (question == answer.Leader || question == answer.Changes) && len(v.Rivals()) > 1 && v.Recorded && !a.Asks():
 		return twoLeadersSymptom(v, v.History.LeaderOf(v.Leading().CurrentTerm))
 	case question == answer.Leader || code == "leaderless" && question != answer.Commit:

@@ -9,6 +9,8 @@ import (
 	"raftplayground/internal/why/history"
 	"raftplayground/internal/why/view"
 	"raftplayground/raft"
+	"raftplayground/raft/check"
+	"raftplayground/raft/kv"
 	"raftplayground/raft/sim"
 )
 
@@ -63,11 +65,16 @@ func OperationSymptom(v *view.View, o *history.Operation, code string) *Symptom 
 			return mistakeSymptom(v, c)
 		}
 	}
+	wrongReply := slices.IndexFunc(v.History.Violations, func(x history.Violation) bool {
+		return x.Property == string(check.Linearizability) && x.Event.Seq == o.Ended.Seq+1
+	})
 	switch {
 	case code == "stale" || code == "lagging":
 		return staleSymptom(v, s, o, code)
-	case len(o.Effects) > 1 && o.Effects[0].Outcome == "" && o.Effects[1].Outcome == "":
+	case len(o.Effects) > 1 && o.Effects[0].Outcome == "" && ran(o.Effects[1].Outcome):
 		return repeatSymptom(v, s, o)
+	case wrongReply >= 0 && code != "":
+		return violationSymptom(&v.History.Violations[wrongReply])
 	case o.Outcome == sim.OutcomeExpired:
 		s.Outcome, s.Unsafe = outcomeOf("expired", f), true
 		s.measure = func(r *rerun, _ int64) int64 {
@@ -119,7 +126,7 @@ func staleSymptom(v *view.View, s *Symptom, o *history.Operation, code string) *
 	s.from = max(s.from-v.LeadUp(), 0)
 	s.measure = func(r *rerun, _ int64) int64 {
 		var found *sim.Operation
-		known := r.committed()
+		known := max(r.committed(), v.History.CommittedBefore(min(r.c.Now(), r.fork))) // servers may have forgotten it
 		found = r.follow(o, false, func(e *sim.Event) {
 			if e.Kind == sim.Committed && found.ID == 0 {
 				known = max(known, e.Fact.Index)
@@ -131,19 +138,25 @@ func staleSymptom(v *view.View, s *Symptom, o *history.Operation, code string) *
 	return s
 }
 
-// repeatSymptom is a command that took effect more than once.
+// ran reports whether a state machine executed a command, given the result of applying it.
+func ran(result string) bool { return result == "" || result == kv.Mismatch.String() }
+
+// repeatSymptom is a command that ran again after it had taken effect.
 func repeatSymptom(v *view.View, s *Symptom, o *history.Operation) *Symptom {
 	f := o.Facts()
 	f.At = o.Effects[1].Event.At
 	for _, e := range o.Effects {
 		f.Count += uint64(countIf(e.Outcome == ""))
 	}
+	if f.Count == 1 {
+		f.Reason = kv.Mismatch.String()
+	}
 	s.Outcome, s.Until, s.Unsafe = outcomeOf("repeated", f), max(s.Until, f.At), true
 	s.measure = func(r *rerun, _ int64) int64 {
 		var found *sim.Operation
 		at := map[raft.Index]bool{}
 		found = r.follow(o, false, func(e *sim.Event) {
-			if e.Kind == sim.Applied && e.Reason == "" {
+			if e.Kind == sim.Applied && ran(e.Reason) {
 				if c, ok := history.CommandOf(e.Entry); ok && c.Serial == found.Serial && history.ClientOf(c) == found.Client {
 					at[e.Entry.Index] = true
 				}

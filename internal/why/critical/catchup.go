@@ -29,6 +29,7 @@ func (p position) reaches(goal position) bool {
 // episode is a time in which the server had to reach a position.
 type episode struct {
 	start    raft.Micros
+	after    string // see Path
 	goal     position
 	progress *step // the latest one in which it came closer
 	done     bool
@@ -60,16 +61,17 @@ func (c *catchUp) observe(t *Tracker, e *sim.Event) {
 		c.own = position{last: e.LastIndex}
 	case own && e.Kind == sim.Wiped:
 		c.own = position{}
-	case own && (e.Kind == sim.Restarted || e.Kind == sim.Thawed || e.Kind == sim.Added),
-		e.Kind == sim.LinkChanged && e.Reason == "healed" && (e.From == c.server || e.To == c.server):
-		c.returned(e.At)
+	case own && (e.Kind == sim.Restarted || e.Kind == sim.Thawed || e.Kind == sim.Added):
+		c.returned(e.At, e.Kind.String())
+	case e.Kind == sim.LinkChanged && e.Reason == "healed" && (e.From == c.server || e.To == c.server):
+		c.returned(e.At, "healed")
 	case e.Kind == sim.LinkChanged && (e.From == c.server || e.To == c.server):
 		c.cut++
 	case e.Kind == sim.NetworkChanged:
 		before := c.cut
 		c.countCuts(e.Network.Cuts)
 		if c.cut < before && e.Reason != "changed" {
-			c.returned(e.At)
+			c.returned(e.At, "healed")
 		}
 	}
 }
@@ -99,9 +101,9 @@ func (c *catchUp) countCuts(cuts [][2]raft.NodeID) {
 	}
 }
 
-func (c *catchUp) returned(at raft.Micros) {
+func (c *catchUp) returned(at raft.Micros, after string) {
 	if !c.own.reaches(c.cluster) {
-		c.comeback = &episode{start: at, goal: c.cluster}
+		c.comeback = &episode{start: at, after: after, goal: c.cluster}
 	}
 }
 
@@ -143,5 +145,5 @@ func (c *catchUp) path(t *Tracker) (Path, bool) {
 		reached = ep.progress.at
 	}
 	parts := append(ep.progress.since(ep.start), Part{Kind: Pending, Server: c.server}.between(reached, end))
-	return Path{Subject: CatchUp, Start: ep.start, Done: ep.done, Server: c.server, Index: max(ep.goal.last, ep.goal.committed)}.finish(parts, end), true
+	return Path{Subject: CatchUp, Start: ep.start, After: ep.after, Done: ep.done, Server: c.server, Index: max(ep.goal.last, ep.goal.committed)}.finish(parts, end), true
 }

@@ -39,6 +39,7 @@ type Path struct {
 	Server  raft.NodeID `json:"server,omitempty"` // that replied, won or caught up
 	Term    raft.Term   `json:"term,omitempty"`   // of an election
 	Index   raft.Index  `json:"index,omitempty"`  // that a catch-up has to reach
+	After   string      `json:"after,omitempty"`  // the return that a catch-up starts with: restarted, thawed, added or healed
 	Parts   []Part      `json:"parts"`
 
 	// Grouped means that the path was too long to list in order, so equal parts were added up.

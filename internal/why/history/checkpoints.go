@@ -15,7 +15,23 @@ type runHistory struct {
 	Commands    []command
 	Checkpoints []Checkpoint
 	times       []raft.Micros // of every timeEvery-th event
-	Violations  []uint64      // the events that a replay lacks, because it runs without checkers
+	Violations  []Violation   // a replay lacks these events, because it runs without checkers
+}
+
+// Violation is a checker's finding that a safety property doesn't hold.
+type Violation struct {
+	Property string
+	Event    answer.Citation
+}
+
+func (x *Violation) Facts() answer.Facts { return answer.Facts{Key: x.Property, At: x.Event.At} }
+
+// LastViolation returns the latest violation, or nil.
+func (h *runHistory) LastViolation() *Violation {
+	if len(h.Violations) == 0 {
+		return nil
+	}
+	return &h.Violations[len(h.Violations)-1]
 }
 
 type command struct {
@@ -48,7 +64,7 @@ func (h *runHistory) observe(e *sim.Event) {
 		h.times = append(h.times, e.At)
 	}
 	if e.Kind == sim.ViolationFound {
-		h.Violations = append(h.Violations, e.Seq)
+		h.Violations = append(h.Violations, Violation{e.Violation.Property, citation(e)})
 	}
 }
 

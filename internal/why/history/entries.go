@@ -40,6 +40,8 @@ type lag struct {
 	Known        raft.Index // its highest commit index so far
 	Crashed      raft.Micros
 	Since, Until raft.Micros // the latest time in which it was far behind
+	Installed    Record      // its latest snapshot from a leader; the entry holds only the last index
+	Missed       lostMessage // the latest message with entries that the network lost on the way to it
 }
 
 // Position identifies an entry.
@@ -239,6 +241,7 @@ func (h *History) commit(e *sim.Event, entry raft.Entry) {
 // install loses the entries that a leader's snapshot neither contains nor leaves in the log.
 func (h *History) install(e *sim.Event, l *shadowLog) {
 	f := e.Fact
+	h.Lags[e.Server].Installed = Record{e.Server, raft.Entry{Index: f.Index}, citation(e)}
 	var gone []raft.Entry
 	for _, old := range l.entries {
 		_, displaced := h.Displacing(old)

@@ -5,6 +5,7 @@ import (
 
 	"raftplayground/internal/clusterfacts"
 	"raftplayground/internal/why/answer"
+	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -92,6 +93,9 @@ func (h *History) observeLink(e *sim.Event) {
 		h.silence[from][to] = lostMessage{}
 	case e.Kind == sim.Lost:
 		h.silence[from][to] = lostMessage{from, m.Type, e.Reason, citation(e)}
+		if (e.Reason == "cut" || e.Reason == "loss") && (len(m.Raft.Entries) > 0 || m.Paxos != nil && m.Paxos.Kind == paxos.Accept) {
+			h.Lags[to].Missed = h.silence[from][to]
+		}
 	}
 }
 

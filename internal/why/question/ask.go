@@ -54,6 +54,8 @@ func Ask(c *sim.Cluster, h *history.History, q answer.Query) (answer.Answer, err
 		explainBehind(v, &a, v.Server(q.Server), q.Index)
 	case answer.Action:
 		explainAction(v, &a, q.Action)
+	case answer.Violation:
+		explainViolation(v, &a)
 	case answer.Slow:
 		symptom, exists = explainSlow(v, &a, &q)
 	default:
@@ -75,6 +77,20 @@ func Ask(c *sim.Cluster, h *history.History, q answer.Query) (answer.Answer, err
 		return answer.Answer{}, v.Err
 	}
 	return a, nil
+}
+
+func explainViolation(v *view.View, a *answer.Answer) {
+	switch x, found := v.History.LastViolation(), v.Cluster.Violations(); {
+	case x != nil:
+		a.Code, a.Facts = "violated", x.Facts()
+		a.Cite("violated", a.Facts, x.Event)
+	case len(found) > 0: // there is no history to cite
+		a.Code, a.Key = "violated", found[len(found)-1].Property
+		a.Say(answer.Present, "violated", a.Facts)
+	default:
+		a.Code = "none"
+		a.Say(answer.Present, "noViolation", answer.Facts{})
+	}
 }
 
 // ErrNoSubject means that the server, event or operation in a query doesn't exist.

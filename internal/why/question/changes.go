@@ -13,7 +13,7 @@ import (
 
 func explainChanges(v *view.View, a *answer.Answer) {
 	leader, leaders := v.Leading(), v.History.Leaders
-	f := repair.Foresee(v, repair.StableGoal(v))
+	f := repair.ForeseeStability(v)
 	if leader == nil && len(leaders) == 0 || !v.Works(leader) && f.Wins == 0 {
 		explainLeader(v, a)
 		a.Code, a.Facts = "leaderless", answer.Facts{}
@@ -45,9 +45,6 @@ func explainChanges(v *view.View, a *answer.Answer) {
 		a.Code, a.Server = "disturbed", culprit
 		if !v.Paxos {
 			a.Rule = raft.RuleHigherTerm.String()
-		}
-		if !v.Paxos && !v.Cluster.SettingsOf(culprit).PreVote && !slices.ContainsFunc(a.Claims, func(c answer.Claim) bool { return c.Code == "unrest" }) {
-			a.Say(answer.Rule, "note", answer.Facts{Reason: "preVote"})
 		}
 	default:
 		a.Code = "unsteady"
@@ -143,6 +140,16 @@ func tellChanges(v *view.View, a *answer.Answer, count int) {
 	}
 	slices.SortStableFunc(story.Claims, func(a, b answer.Claim) int { return answer.BySeq(a.Events[0], b.Events[0]) })
 	a.Claims = append(a.Claims, slices.CompactFunc(story.Claims, func(a, b answer.Claim) bool { return a.Events[0] == b.Events[0] })...)
+	if last >= 0 {
+		tellUnseated(a, &leaders[last])
+	}
+}
+
+// tellUnseated names the server whose timeout raised the term that made a leader step down.
+func tellUnseated(a *answer.Answer, l *history.Leadership) {
+	if c := l.Deposing; c.Reason == "expired" && c.Server != l.Server {
+		a.Cite("unseated", answer.Facts{Server: c.Server, Term: c.Term, Peer: l.Server}, c.Started, l.Ended)
+	}
 }
 
 func tellCampaign(a *answer.Answer, c history.Campaign) {
@@ -184,5 +191,5 @@ func explainLastChange(v *view.View, a *answer.Answer) {
 	tellFailedTransfer(v, a)
 	a.Code = v.CauseOfChange(last)
 	a.Facts = answer.Facts{Server: leaders[last].Server, Term: leaders[last].Term, Count: uint64(len(recent)), Span: v.Window()}
-	repair.Resolve(v, a, repair.Foresee(v, repair.StableGoal(v)))
+	repair.Resolve(v, a, repair.ForeseeStability(v))
 }

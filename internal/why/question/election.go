@@ -22,8 +22,8 @@ func explainTimeout(v *view.View, a *answer.Answer, s *view.Server) {
 			describeDeposed(v, a, s, leader)
 		} else {
 			a.Code = "leads"
-			describeStanding(v, a, s)
 		}
+		describeStanding(v, a, s)
 		a.Say(answer.Rule, "note", answer.Facts{Reason: "leaderTimer"})
 		return
 	}

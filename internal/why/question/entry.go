@@ -161,6 +161,7 @@ func explainSpread(v *view.View, a *answer.Answer, e raft.Entry, s *view.Server,
 			a.Say(answer.Present, "unaware", known)
 		}
 	}
+	tellSnapshot(v, a, s)
 	catchUp(v, a, repair.GoalOf(answer.GoalCatchUp, s, e.Index))
 }
 
@@ -201,7 +202,6 @@ func needsLeader(v *view.View, a *answer.Answer, id raft.NodeID) bool {
 		f.Peer = raft.None
 	}
 	a.Say(answer.Present, "excluded", f)
-	a.Say(answer.Rule, "note", answer.Facts{Reason: "membership"})
 	repair.Resolve(v, a, repair.Foresee(v, repair.LeaderGoal(v)))
 	return true
 }
@@ -251,9 +251,7 @@ func describeEntry(v *view.View, a *answer.Answer, e raft.Entry, holder *view.Se
 	if !v.Holds(leader, e) {
 		a.Code, a.Peer, a.PeerTerm, a.PeerLog = "doomed", leader.ID, leader.CurrentTerm, leader.Term(e.Index)
 		if leader.Base() < e.Index {
-			lacks := answer.About(leader.ID, e)
-			lacks.Term = leader.CurrentTerm
-			a.Say(answer.Present, "leaderLacks", lacks)
+			describeLeaderLacks(a, leader, e)
 		}
 		return
 	}
@@ -281,6 +279,12 @@ func describeEntry(v *view.View, a *answer.Answer, e raft.Entry, holder *view.Se
 	}
 }
 
+func describeLeaderLacks(a *answer.Answer, leader *view.Server, e raft.Entry) {
+	f := answer.About(leader.ID, e)
+	f.Term = leader.CurrentTerm
+	a.Say(answer.Present, "leaderLacks", f)
+}
+
 // describeCatchingUp names the voters that lack committed entries, if a Raft leader has no majority without them.
 func describeCatchingUp(v *view.View, a *answer.Answer, leader *view.Server) {
 	followers := func(behind bool) []raft.NodeID {
@@ -302,61 +306,5 @@ func describeAcknowledged(v *view.View, a *answer.Answer, leader *view.Server, i
 	})
 	a.Others = v.Where(func(s *view.Server) bool { return leader.Conf.IsVoter(s.ID) && !slices.Contains(a.Servers, s.ID) })
 	a.Facts = a.Counting(&leader.Conf, a.Servers)
-	a.Say(answer.Present, "acknowledged", answer.Facts{Server: leader.ID, Index: index, Tally: a.Tally, Old: a.Old})
-}
-
-// explainBehind explains why a server hasn't caught up: to an index, or to the rest of the cluster if that is 0.
-func explainBehind(v *view.View, a *answer.Answer, s *view.Server, index raft.Index) {
-	ahead, leader := s, v.Leading()
-	for i := range v.Servers {
-		if other := &v.Servers[i]; other.Up && other.CommitIndex > ahead.CommitIndex {
-			ahead = other
-		}
-	}
-	if leader != nil && leader.CommitIndex >= ahead.CommitIndex {
-		ahead = leader
-	}
-	committed := ahead.CommitIndex
-	if index > 0 {
-		committed = min(committed, index)
-	} else if leader != nil {
-		index = leader.LastIndex()
-	}
-	position := func(s *view.Server) {
-		a.Say(answer.Present, "position", answer.Facts{Server: s.ID, Index: s.LastIndex(), PeerIndex: s.CommitIndex})
-	}
-	if s.Up {
-		position(s)
-	} else {
-		a.Say(answer.Present, "down", answer.Facts{Servers: []raft.NodeID{s.ID}})
-	}
-	if ahead != s {
-		position(ahead)
-	}
-	a.Facts = answer.Facts{Server: s.ID, Index: committed}
-	if ahead != s {
-		a.Peer = ahead.ID
-	}
-	var next raft.Entry
-	if leader != nil {
-		next, _ = leader.Entry(index)
-	}
-	switch {
-	case committed > 0 && (!s.Up || s.CommitIndex < committed):
-		// A follower that the majority depends on holds back the leader's commit index too, however much it lacks.
-		if next.Term != 0 && v.Works(leader) && leader.LastTerm() == leader.CurrentTerm && s != leader && s.LastIndex() < index {
-			committed = index
-		}
-		a.Code = "behind"
-		catchUp(v, a, repair.KeepUpGoal(v, s, committed))
-	case next.Term != 0 && !v.Holds(s, next) && s.CommitIndex < index:
-		a.Code, a.Index = "lacks", index
-		catchUp(v, a, repair.GoalOf(answer.GoalStore, s, index))
-	case leader == nil || leader.Frozen:
-		explainLeader(v, a)
-		a.Code, a.Facts = "leaderless", answer.Facts{Server: s.ID}
-	default:
-		a.Code = "current"
-		a.Say(answer.Present, "current", answer.Facts{Server: s.ID, Index: committed})
-	}
+	a.Say(answer.Present, "acknowledged", answer.Facts{Server: leader.ID, Index: index, Tally: a.Tally, Old: a.Old}.Naming(&leader.Conf, a.Servers))
 }

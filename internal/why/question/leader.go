@@ -63,7 +63,7 @@ func describeStanding(v *view.View, a *answer.Answer, leader *view.Server) answe
 	if !leader.Conf.IsVoter(leader.ID) {
 		f.Reason = "removed"
 	}
-	a.Say(answer.Present, "leads", f)
+	a.Say(answer.Present, "leads", f.Naming(&leader.Conf, followers))
 	f.Reason = ""
 	return f
 }
@@ -115,7 +115,7 @@ func describeVacancy(v *view.View, a *answer.Answer, f repair.Forecast) {
 	voters := v.Where(func(s *view.Server) bool { return best.Conf.IsVoter(s.ID) && v.Grants(s, best) })
 	a.Facts = answer.Facts{Server: best.ID, Term: best.CurrentTerm, Others: view.Without(voters, best.ID)}.Counting(&best.Conf, voters)
 	if f.Status != repair.Reached {
-		a.Say(answer.Present, "votes", a.Facts)
+		a.Say(answer.Present, "votes", a.Naming(&best.Conf, voters))
 	} else {
 		describeSplitVote(v, a)
 	}
@@ -179,7 +179,7 @@ func describeNewerLog(v *view.View, a *answer.Answer, s, than *view.Server) answ
 // describeElection describes the election that a server has in progress, if any.
 func describeElection(v *view.View, a *answer.Answer, s *view.Server) {
 	if code := map[raft.Role]string{raft.Candidate: "election", raft.PreCandidate: "preElection"}[s.Role]; s.Up && code != "" {
-		f := answer.Facts{Server: s.ID, Term: s.CurrentTerm}.Counting(&s.Conf, s.Granted)
+		f := answer.Facts{Server: s.ID, Term: s.CurrentTerm}.Counting(&s.Conf, s.Granted).Naming(&s.Conf, s.Granted)
 		a.Add(answer.Claim{Kind: answer.Present, Code: code, Facts: f, Obstacle: true})
 	}
 }
@@ -212,6 +212,6 @@ func explainProgress(v *view.View, a *answer.Answer) {
 }
 
 func keepsChanging(v *view.View) bool {
-	f := repair.Foresee(v, repair.StableGoal(v))
+	f := repair.ForeseeStability(v)
 	return !f.Prompt() && f.Wins > 1
 }

@@ -18,7 +18,6 @@ func describeRead(v *view.View, a *answer.Answer, o *history.Operation, talk sim
 	a.Code, a.Reason, a.Peer = "asking", o.Reason, o.Previous
 	describeNotRunning(v, a, asked)
 	if o.Level == sim.LevelStale {
-		a.Say(answer.Rule, "note", answer.Facts{Reason: "staleRead"})
 		return
 	}
 	held := talk.Awaited && asked.Runs()
@@ -113,12 +112,17 @@ func describeFreshness(v *view.View, a *answer.Answer, o *history.Operation) {
 	if !v.Paxos {
 		a.Rule = raft.RuleReadConfirmed.String()
 	}
+	if o.Level != sim.LevelStale {
+		a.Reason = cmp.Or(o.Level, sim.LevelLinearizable)
+	}
+	if leader := v.Leading(); !v.Cluster.IsSound() && leader != nil && leader.Base() < f.PeerIndex && !v.Holds(leader, missed.Entry) {
+		describeLeaderLacks(a, leader, missed.Entry) // so another read would miss it too
+		return
+	}
 	if o.Level == sim.LevelStale {
-		a.Say(answer.Rule, "note", answer.Facts{Reason: "staleRead"})
 		adviseRetry(v, a, o)
 		return
 	}
-	a.Reason = cmp.Or(o.Level, sim.LevelLinearizable)
 	var restore []answer.Claim
 	for _, rule := range readRules {
 		if v.Config.Broken.Has(rule) {

@@ -92,7 +92,7 @@ func Await(v *view.View, a *answer.Answer, f Forecast) {
 	a.Goal, a.Within = &f.Target.Goal, margin(v, f.took)
 	offered := false
 	for _, step := range steps {
-		if step == nil {
+		if step == nil || step == laterStep {
 			continue
 		}
 		claim := *step

@@ -37,7 +37,13 @@ type notes struct {
 	first    *answer.Claim // behind the first election that was won
 	decisive *answer.Claim // behind the event that reached the goal
 	decided  bool
+
+	sent  [sim.MaxServers + 1][sim.MaxServers + 1]bool // the links that have carried a message
+	fired [sim.MaxServers + 1]bool                     // the election timers that have run out
 }
+
+// laterStep stands for a step that others of its kind come before. A reader would take it for the next one.
+var laterStep = new(answer.Claim)
 
 // Foresee runs a copy of the cluster without intervening.
 func Foresee(v *view.View, g *Target) Forecast {
@@ -46,6 +52,19 @@ func Foresee(v *view.View, g *Target) Forecast {
 		n.leader = leader.ID
 	}
 	return Forecast{g, Run(v, Trial{Target: g, Limit: v.Horizon(g.Span), notes: n}), n}
+}
+
+// ForeseeStability looks for a leader that lasts. If leaders have kept changing, the next one may outlast the usual span by luck,
+// so it has to last longer.
+func ForeseeStability(v *view.View) Forecast {
+	f := Foresee(v, StableGoal(v))
+	if !f.Prompt() || len(v.RecentChanges()) < 2 {
+		return f
+	}
+	if longer := Foresee(v, Aim(answer.GoalLeader, answer.Facts{Span: luckySpans * v.StableSpan()})); !longer.Prompt() && !longer.CutShort {
+		return longer
+	}
+	return f
 }
 
 // Prompt reports whether the goal is reached by itself soon enough that nothing needs fixing.
@@ -67,6 +86,10 @@ func (n *notes) observe(e *sim.Event, decisive bool) {
 	case sim.TimerFired:
 		if e.Fact.Timer == raft.ElectionTimer && e.Reason == "expired" {
 			n.current = n.step(e, "timer", answer.Facts{Server: e.Server}, sim.Action{Do: sim.DoTimeout, Server: e.Server})
+			if n.fired[e.Server] {
+				n.current.Reason = "later"
+			}
+			n.fired[e.Server] = true
 		}
 	case sim.Retried:
 		if e.Reason == "timeout" || e.Reason == "noLeader" {
@@ -96,8 +119,13 @@ func (n *notes) observeSent(e *sim.Event) {
 	m := e.Message
 	root := n.current
 	from, fromServer := m.From.Node()
-	if to, toServer := m.To.Node(); root == nil && fromServer && toServer {
-		root = n.step(e, "underway", answer.Facts{Server: to, Peer: from, Type: m.Type.String(), Reason: "heartbeat"})
+	if to, toServer := m.To.Node(); fromServer && toServer {
+		if root == nil && n.sent[from][to] {
+			root = laterStep
+		} else if root == nil {
+			root = n.step(e, "underway", answer.Facts{Server: to, Peer: from, Type: m.Type.String(), Reason: "heartbeat"})
+		}
+		n.sent[from][to] = true
 	}
 	n.messages[m.ID] = root
 }

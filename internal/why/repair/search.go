@@ -3,6 +3,7 @@
 package repair
 
 import (
+	"math"
 	"slices"
 
 	"raftplayground/internal/why/answer"
@@ -105,21 +106,11 @@ func (s *search) suppresses(found set) bool {
 	return false
 }
 
-// offerLongerTimeouts adds the alternative to repairing a network or disks that are too slow for the election
+// offerLongerTimeouts adds the alternative to repairing a network or disks that are too slow or lossy for the election
 // timeout: a timeout that is long enough for them (§5.6).
 func (s *search) offerLongerTimeouts(a *answer.Answer, found set) {
 	v, cfg := s.v, &s.v.Config
-	needed := 2 * (cfg.Latency + cfg.Jitter)
-	for _, i := range found {
-		switch r := &s.repairs[i]; r.Code {
-		case "slowDisk":
-			needed = max(needed, 2*(cfg.Latency+cfg.Jitter+r.Span))
-		case "slow":
-			needed = max(needed, 2*r.Longest)
-		default:
-			return
-		}
-	}
+	needed := s.longestSilence(found)
 	low := (2*needed + timeoutStep - 1) / timeoutStep * timeoutStep
 	if len(found) == 0 || s.then != nil || needed <= cfg.ElectionTimeout[0] || low > longestTimeout {
 		return
@@ -139,6 +130,32 @@ func (s *search) offerLongerTimeouts(a *answer.Answer, found set) {
 	if Harm(v, []sim.Action{longer}, 0) == "" {
 		a.Add(claim)
 	}
+}
+
+// longestSilence returns how long a server may have to wait for a message if a set of repairs isn't made, or 0 if patience can't
+// replace them.
+func (s *search) longestSilence(found set) raft.Micros {
+	cfg := &s.v.Config
+	tolerable := []string{"slowDisk", "slow"}
+	if s.goal.Code == answer.GoalLeader {
+		tolerable = append(tolerable, "lossy", "unrest")
+	}
+	if slices.ContainsFunc(found, func(i rune) bool { return !slices.Contains(tolerable, s.repairs[i].Code) }) {
+		return 0
+	}
+	longest := 2 * (cfg.Latency + cfg.Jitter)
+	for i, r := range s.repairs {
+		switch chosen := slices.Contains(found, rune(i)); {
+		case r.Code == "slowDisk" && chosen:
+			longest = max(longest, 2*(cfg.Latency+cfg.Jitter+r.Span))
+		case r.Code == "slow" && chosen:
+			longest = max(longest, 2*r.Longest)
+		case r.Code == "lossy" && s.goal.Code == answer.GoalLeader:
+			heartbeats := math.Log(allHeartbeatsLost) / math.Log(r.Share)
+			longest = max(longest, raft.Micros(min(heartbeats*float64(cfg.Heartbeat), float64(longestTimeout))))
+		}
+	}
+	return longest
 }
 
 // eventually reports whether the goal is reached without any repair, however slowly.

@@ -35,6 +35,10 @@ const (
 	shortestSaving, shortcutShare = 1000, 20
 	// hungQueue is the backlog from which a disk counts as hung even though it still completes writes.
 	hungQueue = 60 * view.Second
+	// After repeated changes, a leader has to last for luckySpans of the usual span.
+	luckySpans = 4
+	// On a lossy link, a suggested timeout covers so many heartbeats that all of them are lost with at most this probability.
+	allHeartbeatsLost = 1e-6
 	// A suggested election timeout is a multiple of timeoutStep. Nobody would accept one above longestTimeout.
 	timeoutStep, longestTimeout = 100_000, 30 * view.Second
 )

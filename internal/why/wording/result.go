@@ -8,11 +8,17 @@ import (
 	"raftplayground/internal/why/cause"
 	"raftplayground/internal/why/history"
 	"raftplayground/internal/why/view"
+	"raftplayground/raft"
 	"raftplayground/raft/kv"
 )
 
-// tellResult adds the claims that come before the cause: what became of the write, or what is wrong with the leadership now.
+// tellResult adds the claims that come before the cause: a violation, the rules that are off, and then what became of the
+// write or what is wrong with the leadership now.
 func tellResult(v *view.View, a *answer.Answer) {
+	if a.Question == answer.Action {
+		return
+	}
+	tellBreaches(v, a)
 	if a.Question == answer.Write {
 		tellFate(v, a, v.History.Operations[a.Operation])
 	} else if slices.Contains([]answer.Question{answer.Leader, answer.Change, answer.Changes, answer.Progress}, a.Question) || a.Code == "leaderless" {
@@ -20,11 +26,28 @@ func tellResult(v *view.View, a *answer.Answer) {
 	}
 }
 
+// tellBreaches names a recent violation and the rules that are off, unless the opening sentence does.
+func tellBreaches(v *view.View, a *answer.Answer) {
+	if x := v.History.LastViolation(); x != nil && x.Event.At >= v.Now-v.Window() && a.Lead.Code != "violated" {
+		a.Cite("violated", x.Facts(), x.Event)
+	}
+	for _, rule := range v.State.Broken[:min(len(v.State.Broken), answer.MaxTold)] {
+		blamed := slices.ContainsFunc(a.Causes, func(c answer.Culprit) bool { return c.Rule == rule })
+		if !blamed && (a.Lead.Code != "rule" || a.Lead.Rule != rule) && a.Lead.Code != "violated" {
+			a.Say(answer.Present, "ruleOff", answer.Facts{Rule: rule})
+		}
+	}
+}
+
 func tellLeadership(v *view.View, a *answer.Answer) {
 	if rivals := v.Rivals(); len(rivals) > 1 && a.Lead.Code != "twoLeaders" {
 		a.Say(answer.Present, "rivals", answer.Facts{Servers: rivals, Term: v.Leading().CurrentTerm})
 	}
-	if span, exact := cause.OutageSpan(v); span > 0 {
+	var usual raft.Micros
+	if a.Lead.Code == "leaderChange" || a.Lead.Code == "churn" { // every change of leader has a short outage
+		usual = v.LeadUp()
+	}
+	if span, exact := cause.OutageSpan(v); span > usual {
 		f := answer.Facts{Span: span}
 		if !exact {
 			f.Reason = "longer"
@@ -38,7 +61,7 @@ func tellFate(v *view.View, a *answer.Answer, o *history.Operation) {
 		return
 	}
 	write, ok := cause.FateOf(v, o)
-	f := o.Facts()
+	f, counted := o.Facts(), a.Principle != nil && isNamed(a.Principle, "decided.counted")
 	switch f.Index, f.Reason = write.Index, string(write.Fate); {
 	case !ok, write.Fate == clusterfacts.Pending && !write.GaveUp: // the lead says that it's waiting
 		return
@@ -48,8 +71,11 @@ func tellFate(v *view.View, a *answer.Answer, o *history.Operation) {
 		f.Reason = "late"
 	case write.Fate == clusterfacts.Retried && write.WasOverwritten:
 		f.Reason = "rewritten"
-	case write.Fate == clusterfacts.Committed && a.Lead.Code == "decided": // the lead says that it succeeded
+	case write.Fate == clusterfacts.Committed && (a.Lead.Code == "decided" || counted): // that claim says that it succeeded
 		return
+	}
+	if counted { // the fate says more
+		a.Principle = nil
 	}
 	a.Say(answer.Present, "fate", f)
 	if write.Late && o.TookEffect() {

@@ -1,4 +1,4 @@
-// Package wording chooses what the short answer says: its opening claim, and the rule behind it. Package web/i18n turns
+// Package wording chooses what the short answer says: its opening claim, the deciding fact and a lesson. Package web/i18n turns
 // those into sentences.
 package wording
 
@@ -13,7 +13,7 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Summarize adds the short answer: its opening claim, and the rule behind it. s is nil if nothing went wrong.
+// Summarize adds the short answer. s is nil if nothing went wrong.
 func Summarize(v *view.View, a *answer.Answer, s *cause.Symptom) {
 	if len(a.Causes) == 0 {
 		tellBypassed(v, a, s)
@@ -21,17 +21,15 @@ func Summarize(v *view.View, a *answer.Answer, s *cause.Symptom) {
 	}
 	a.Principle = choosePrinciple(v, a, s)
 	tellResult(v, a)
-	if !slices.ContainsFunc(a.Claims, func(c answer.Claim) bool { return isFault(&c) }) { // otherwise the fix matters more
-		tellGuarantee(v, a)
-	}
+	a.Lesson = chooseLesson(v, a)
 }
 
 // headlines are the codes of the claims that can open an answer without causes, the most telling first.
 var headlines = []string{
-	"refused", "vote", "marked", "forced", "splitVote", "stale", "lagging", "bypassed", "skipped", "local", "splitBallots", anyMechanism, "answered",
+	"violated", "refused", "vote", "marked", "forced", "splitVote", "stale", "lagging", "bypassed", "skipped", "local", "splitBallots", anyMechanism, "answered",
 	"snapshotLost", "removed", "deposed", "transferring",
 	"oldTerm", "displaced", "leaderLacks", "newerLog", "excluded", "current", "follows", "noLease", "early", "transferFailed", "transferAborted", "ousted",
-	anyCause, "hung", "nonVoter", "down", "frozen", "manual", "gap", "unaware", "noEntry", "noLeader", "acknowledged", "elected",
+	anyCause, "hung", "nonVoter", "down", "frozen", "manual", "gap", "lag", "unaware", "noEntry", "noLeader", "acknowledged", "elected",
 }
 
 const (
@@ -63,10 +61,38 @@ func headline(a *answer.Answer) *answer.Claim {
 			break
 		}
 	}
-	if lead.Obstacle, lead.Take, lead.Remedies = false, 0, nil; lead.Kind == answer.Cause {
-		lead.Kind, lead.Goal = answer.Present, nil
+	return statement(lead)
+}
+
+// statement returns a copy of a claim without its advice.
+func statement(c answer.Claim) *answer.Claim {
+	if c.Obstacle, c.Take, c.Remedies = false, 0, nil; c.Kind == answer.Cause {
+		c.Kind, c.Goal = answer.Present, nil
 	}
-	return &lead
+	return &c
+}
+
+// minority names the claim that a leader has too little support.
+const minority = "leads.minority"
+
+// isNamed reports whether a name is a claim's code, or its code and reason.
+func isNamed(c *answer.Claim, name string) bool {
+	if name == minority && c.Code == "leads" {
+		return c.Have < c.Needed || c.Old != nil && c.Old.Have < c.Old.Needed
+	}
+	return name == c.Code || name == c.Code+"."+c.Reason
+}
+
+// pick returns the latest claim for the first name that has one, or nil.
+func pick(a *answer.Answer, names ...string) *answer.Claim {
+	for _, name := range names {
+		for _, c := range slices.Backward(a.Claims) {
+			if isNamed(&c, name) {
+				return statement(c)
+			}
+		}
+	}
+	return nil
 }
 
 // tellBypassed names the slow disks that a write didn't wait for. Readers who have slowed a disk expect it to be the cause.

@@ -13,7 +13,7 @@ const citation = record({ seq: number, at: number });
 
 const evidence = { events: list(citation), labels: list(text), remedies: list(command), deeds: list(text) };
 
-const claim = record({ kind: text, code: text, text }, { ...evidence, obstacle: flag, lead: text, key: text });
+const claim = record({ kind: text, code: text, text }, { ...evidence, obstacle: flag, lead: text, take: number });
 export type Claim = Of<typeof claim>;
 
 const cause = record({ code: text }, { ...evidence, server: text, servers: list(text), links: list(pair(text)) });
@@ -35,11 +35,11 @@ const answer = record(
     code: text,
     moment: number,
     paused: flag,
-    summary: record({ lead: text }, { rule: text, advice: text, tested: text }),
+    summary: record({ lead: text }, { cause: text, rule: text, advice: text, tested: text }),
     claims: list(claim),
     reach: list(record({ server: text, text })),
   },
-  { causes: list(cause), timeBar, replay },
+  { causes: list(cause), timeBar, replay, lesson: text, lead: record({ code: text }) },
 );
 export type Answer = Of<typeof answer>;
 

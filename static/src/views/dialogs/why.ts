@@ -1,4 +1,4 @@
-// pg-why: the server's answer to a question. It opens with the cause, the rule and what to do, and keeps the evidence under
+// pg-why: the server's answer to a question. It opens with the cause, the deciding fact and what to do, and keeps the evidence under
 // Details. In the playground it takes the card's place. It asks again when the paused cluster changes, and closes when it plays.
 
 import { html, nothing } from "lit-html";
@@ -41,7 +41,7 @@ function isSummarized({ kind, code, text }: Claim, { summary, causes = [] }: Ans
 
 /** The link opens a new tab, which keeps the run. An exported site may not have the lesson. */
 function lessonLink(name: string | undefined, label: string): TemplateResult | typeof nothing {
-  return isExported() ? nothing : html`<a href=${address(`/lessons/${name}`)} target="_blank">${label}</a>`;
+  return name === undefined || isExported() ? nothing : html`<p><a href=${address(`/lessons/${name}`)} target="_blank">${label}</a></p>`;
 }
 
 /** momentOf identifies a moment of the run by its branch and its last event. */
@@ -137,16 +137,13 @@ export class WhyDialog extends Dialog {
     if (answer === "failed") return t(model.status !== "open" ? "ui.whyNot.lost" : this.#question.ask === "slow" ? "ui.whyNot.slow.none" : "ui.whyNot.failed");
     if (this.#replay?.status === "shown") return this.#replayed(answer, model);
     const { summary: { lead, rule = "", advice = "" } } = answer;
-    // The rule ends with the reasons why this is safe. Each gets its own paragraph, with a link to its lesson.
-    const guarantees = answer.claims.filter(({ code }) => code === "safe");
-    const principle = guarantees.reduce((rest, { text }) => rest.replace(text, ""), rule).trim();
-    const [because, next] = model.marked([principle, advice]);
+    const [because, next] = model.marked([rule, advice]);
     return html`
       <p class="cause">${lead}</p>
-      ${principle === "" ? nothing : html`<p>${because}</p>`}
-      ${guarantees.map(({ text, key }) => html`<p>${text} ${lessonLink(key, t("ui.whyNot.lesson"))}</p>`)}
+      ${rule === "" ? nothing : html`<p>${because}</p>`}
       ${isAboutTime(answer) ? timeBar(answer) : nothing}
       ${advice === "" ? nothing : html`<p>${next}</p>`}
+      ${lessonLink(answer.lesson, t("ui.whyNot.lesson"))}
     `;
   }
 
@@ -199,7 +196,7 @@ export class WhyDialog extends Dialog {
   #details(answer: Answer, model: Model): TemplateResult {
     const { t } = model.words;
     const { question, claims, summary, reach } = answer;
-    const evidence = claims.filter((claim) => (claim.remedies === undefined && claim.code !== "safe") || isSummarized(claim, answer));
+    const evidence = claims.filter((claim) => claim.remedies === undefined || isSummarized(claim, answer));
     const isAboutMajority = question === "leader" || question === "commit" || question === "progress";
     const links = (answer.causes ?? []).flatMap((cause) => this.#links(cause));
     return html`

@@ -1,0 +1,186 @@
+package whycheck_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftplayground/internal/testkit/whycheck"
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+	"raftplayground/raft/why"
+)
+
+const writeX = `"write","key":"x","value":"1","to":"S1"`
+
+var (
+	aboutLeader   = why.Query{Question: why.Leader}
+	aboutChange   = why.Query{Question: why.Change}
+	aboutChanges  = why.Query{Question: why.Changes}
+	aboutProgress = why.Query{Question: why.Progress}
+	aboutWrite    = why.Query{Question: why.Write, Operation: 1}
+	aboutS3       = why.Query{Question: why.Behind, Server: 3}
+)
+
+// rareRuns have three servers, and S1 leads first. Each line of a script is a time in ms and a command.
+var rareRuns = []struct {
+	query   why.Query
+	untilMs raft.Micros
+	script  string
+}{
+	{why.Query{Question: why.Commit, Server: 1, Index: 2}, 1500, `
+		200 "crash","server":"S3"
+		300 ` + writeX + `
+		600 "force","server":"S3","lose":true`},
+	{aboutProgress, 1060, `
+		200 "crash","server":"S3"
+		300 ` + writeX + `
+		900 "crash","server":"S2"
+		950 ` + writeX + `
+		1055 "restart","server":"S3"`},
+	{why.Query{Question: why.Read, Operation: 1}, 750, `
+		0 "break","rule":"noOpAtTermStart"
+		700 "read","key":"x","to":"S1"`},
+	{aboutLeader, 1500, `
+		200 "configure","electionTimeout":[150000,150000]
+		500 "crash","server":"S1"
+		600 "timeout","server":"S2"
+		600 "timeout","server":"S3"`},
+	{aboutLeader, 1000, `
+		500 "configure","electionTimeout":[300000,600000]
+		500 "crash","server":"S1"
+		530 "align"`},
+	{aboutChanges, 4000, `
+		200 "configure","heartbeat":130000
+		200 "drift","server":"S2","rate":2
+		200 "demote","server":"S3"`},
+	{why.Query{Question: why.Write, Operation: 20}, 301, strings.Repeat("\n300 "+writeX, 20)},
+	{why.Query{Question: why.Action, Action: sim.Action{Do: "addServer", Server: 4}}, 1000, `
+		200 "configure","manualLeave":true
+		300 "joint","servers":["S1","S2"]`},
+	{why.Query{Question: why.Timeout, Server: 3}, 1000, `
+		300 "demote","server":"S3"`},
+	{why.Query{Question: why.Commit, Server: 1, Index: 2}, 400, `
+		200 "break","rule":"commitMajority"
+		290 "partition","groups":[["S1"]]
+		300 ` + writeX},
+	{why.Query{Question: why.Slow, Operation: 1}, 2000, `
+		200 "network","from":"S2","to":"S1","latency":100000
+		200 "network","from":"S3","to":"S1","latency":100000
+		1000 ` + writeX},
+	{aboutS3, 3000, `
+		100 "configure","snapshotEvery":8,"snapshotChunk":8
+		100 "workload","clients":3,"rate":40,"keys":20
+		100 "crash","server":"S3"
+		1500 "restart","server":"S3"`},
+	{aboutWrite, 5000, `
+		100 "configure","electionTimeout":[9000000,10000000]
+		500 "network","latency":4000000
+		500 ` + writeX + `
+		3510 "network","latency":10000
+		3600 "write","key":"x","value":"2","to":"S1"`},
+	{aboutProgress, 1600, `
+		500 "crash","server":"S2"
+		500 "disk","server":"S3","write":2000000
+		600 ` + writeX + `
+		700 "disk","server":"S3","write":1000`},
+	{aboutChanges, 1500, `
+		500 "disk","server":"S2","write":4000000
+		500 "disk","server":"S3","write":4000000
+		600 ` + writeX},
+	{aboutLeader, 200, twoLeaders},
+	{aboutProgress, 200, twoLeaders},
+	{why.Query{Question: why.Gone, Server: 3, Index: 1}, 1000, `
+		500 "snapshot","server":"S3"
+		600 "wipe","server":"S3"`},
+	{aboutChange, 2000, `
+		500 "network","from":"S1","to":"S3","latency":170000
+		500 "transfer","to":"S3"
+		500 "network","from":"S1","to":"S3","latency":10000`},
+	{aboutChange, 2000, `
+		400 "crash","server":"S3"
+		700 "transfer","to":"S3"`},
+	{aboutProgress, 1500, `
+		200 "configure","waitForDisk":true
+		300 "crash","server":"S3"
+		300 "disk","server":"S1","write":200000
+		300 "workload","clients":1,"rate":10`},
+	{aboutWrite, 1000, `
+		300 "freeze","server":"S1"
+		300 ` + writeX + `
+		370 "thaw","server":"S1"`},
+	{aboutWrite, 1500, `
+		0 "network","jitter":0
+		0 "break","rule":"exactlyOnce"
+		500 "cas","key":"x","expect":"","value":"1","to":"S1"
+		535 "drop","message":LATEST`},
+	{aboutWrite, 1500, `
+		500 ` + writeX + `
+		500 "drop","message":LATEST`},
+	{why.Query{Question: why.Slow, Operation: 1}, 1500, `
+		300 "workload","clients":20,"rate":1000
+		300 ` + writeX},
+}
+
+const twoLeaders = `
+	0 "break","rule":"voteOncePerTerm"
+	0 "cut","from":"S1","to":"S3","both":true
+	0 "timeout","server":"S3"`
+
+// eachRareAnswer visits answers whose texts the usual sample of random runs lacks.
+func eachRareAnswer(t *testing.T, visit func(*whycheck.Run, *why.Answer)) {
+	ask := func(r *whycheck.Run, h *why.History, q why.Query) {
+		a, err := why.Ask(r.Cluster, h, q)
+		if err != nil {
+			t.Fatal(err)
+		}
+		visit(r, &a)
+	}
+	for _, rare := range rareRuns {
+		r, h := playScript(t, rare.script)
+		r.RunUntil(rare.untilMs * 1000)
+		ask(r, h, rare.query)
+	}
+	for _, seed := range []uint64{16, 95, 112, 116, 126, 128, 138} {
+		s := newScenario(t, seed, 0)
+		s.play(func() {
+			for _, a := range s.ask() {
+				visit(s.Run, &a.Answer)
+			}
+		})
+	}
+	for _, seed := range []uint64{14, 16, 25, 41, 43, 51, 86, 87, 95} {
+		eachQuestion(seed, 1, func(q question) { ask(q.Run, q.history, q.query) })
+	}
+}
+
+// playScript gives a script's commands. LATEST stands for the latest message to or from a client.
+func playScript(t *testing.T, script string) (*whycheck.Run, *why.History) {
+	cfg := sim.DefaultConfig()
+	cfg.Servers = 3
+	history, latest := why.NewHistory(cfg), uint64(0)
+	r, err := whycheck.Start(cfg, func(e *sim.Event) {
+		if history.Observe(e); e.Kind == sim.Sent && (e.Message.Type == sim.ClientRequest || e.Message.Type == sim.ClientReply) {
+			latest = e.Message.ID
+		}
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(`0 "timeout","server":"S1"` + script) {
+		var ms int64
+		var command string
+		if _, err := fmt.Sscan(line, &ms, &command); err != nil {
+			t.Fatal(err)
+		}
+		r.RunUntil(raft.Micros(ms * 1000))
+		a, err := sim.ParseAction([]byte(`{"do":` + strings.ReplaceAll(command, "LATEST", fmt.Sprint(latest)) + `}`))
+		if a.At = r.Now(); err == nil {
+			err = r.Do(a)
+		}
+		if err != nil {
+			t.Errorf("%s: %v", line, err)
+		}
+	}
+	return r, history
+}

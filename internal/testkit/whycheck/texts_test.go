@@ -1,0 +1,125 @@
+package whycheck_test
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplayground/internal/testkit/whycheck"
+	"raftplayground/raft/sim"
+	"raftplayground/raft/why"
+	"raftplayground/web/i18n"
+)
+
+// A text's key is why.FAMILY.CODE, followed by a reason and by forms. A form follows from facts that the condition of the code
+// covers, such as the number of servers. The checker also verifies the tense ("lasts") and the sides of a partition ("apart").
+var forms = strings.Fields("joint unparsed anywhere alone link apart own hung command empty none now once twice one self lasts not ClientRequest ClientReply")
+
+// frames are the texts, or groups of texts, that state nothing of their own. They join or label statements, or introduce
+// commands, all of which the checker carries out.
+var frames = strings.Fields(`because longest and comma then counted joint alternative rule word time event take remedy refusal
+	advice.fix advice.recover advice.can advice.either advice.steps advice.without advice.restart advice.thaw advice.disk
+	path.title path.after path.times path.under path.without`)
+
+// unchecked are the texts that appear only under Details, or that describe the search and not the run.
+var unchecked = strings.Fields("reach replayed claim.untested claim.unknown.budget claim.fixed.unreduced claim.note.confOnAppend claim.note.removal")
+
+// unproven is the set of texts, as FAMILY.CODE or FAMILY.CODE.REASON, whose condition hasn't been seen to hold yet.
+type unproven map[string]bool
+
+func allTexts() unproven {
+	all := unproven{}
+	for _, algorithm := range []sim.Algorithm{sim.Raft, sim.MultiPaxos} {
+		for key := range i18n.For(i18n.English).Of(algorithm).MessagesOf("why.") {
+			covers := func(group string) bool { return strings.HasPrefix(key+".", "why."+group+".") }
+			if slices.ContainsFunc(frames, covers) || slices.ContainsFunc(unchecked, covers) {
+				continue
+			}
+			parts := strings.Split(key, ".")[1:]
+			for len(parts) > 2 && slices.Contains(forms, parts[len(parts)-1]) {
+				parts = parts[:len(parts)-1]
+			}
+			all[strings.Join(parts, ".")] = true
+		}
+	}
+	return all
+}
+
+// evaluate removes the texts that an answer shows to have a condition. The checker rejects a code that it doesn't know, so a
+// code has a condition if a statement with it passes. A reason has one if the verdict depends on it.
+func (u unproven) evaluate(t *testing.T, r *whycheck.Run, a *why.Answer) {
+	whole := encode(t, a)
+	try := func(family, code string, statement any) {
+		var fields map[string]any
+		if err := json.Unmarshal(encode(t, statement), &fields); err != nil {
+			t.Fatal(err)
+		}
+		holdsWith := func(field, value string) bool {
+			changed := maps.Clone(fields)
+			changed[field] = value
+			return r.Holds(whole, family, encode(t, changed))
+		}
+		own, _ := fields["reason"].(string)
+		for text := range u {
+			reason, ok := strings.CutPrefix(text+".", family+"."+code+".")
+			if !ok || !holdsWith("reason", own) {
+				continue
+			}
+			field, other := "reason", strings.TrimSuffix(reason, ".")
+			switch {
+			case other == "":
+				field, other = map[bool]string{false: "code", true: "kind"}[family == "path"], "madeUp"
+			case code == "option":
+				field, other = "key", strings.TrimSuffix(other, ".off")
+			}
+			if fields[field] == other || holdsWith(field, other) {
+				other = "madeUp"
+			}
+			if !holdsWith(field, other) {
+				delete(u, text)
+			}
+		}
+	}
+	for _, c := range a.Claims {
+		try("claim", c.Code, c)
+		if g := c.Goal; g != nil && (c.Code == "reaches" || c.Code == "fixed") { // the checker has to see the goal reached
+			name := strings.TrimSuffix("goal."+g.Code+"."+g.Reason, ".")
+			if u[name] && passes(t, r, a) {
+				delete(u, name)
+			}
+		}
+	}
+	for _, c := range a.Causes {
+		try("cause", c.Code, c)
+		try("outcome", a.Lead.Code, a.Lead)
+	}
+	first := cmp.Or(a.Principle, &a.Claims[0])
+	try("claim", first.Code, first)
+	for i := 0; a.Path != nil && i < len(a.Path.Parts); i++ {
+		try("path", string(a.Path.Parts[i].Kind), a.Path.Parts[i])
+	}
+}
+
+func passes(t *testing.T, r *whycheck.Run, a *why.Answer) bool {
+	report, err := r.Check(encode(t, a))
+	if problems := slices.Concat(report.False, report.FailedAdvice); err != nil || len(problems) > 0 {
+		t.Errorf("%v %v\n%s", problems, err, encode(t, a))
+		return false
+	}
+	return true
+}
+
+// finish evaluates the texts that a random sample misses, and fails if any is left.
+func (u unproven) finish(t *testing.T) {
+	eachRareAnswer(t, func(r *whycheck.Run, a *why.Answer) {
+		if passes(t, r, a) {
+			u.evaluate(t, r, a)
+		}
+	})
+	if len(u) > 0 {
+		t.Errorf("these texts need a condition in the checker, and a run in rare_test.go that shows them: %v", slices.Sorted(maps.Keys(u)))
+	}
+}
