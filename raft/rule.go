@@ -163,6 +163,16 @@ func (r Rule) Without() string {
 	return strings.TrimSuffix(without, ".") + " (" + inWords(property) + ")."
 }
 
+// Breakable reports whether servers act differently if the rule is turned off. The other rules only name a step of the algorithm.
+func (r Rule) Breakable() bool {
+	switch r {
+	case RuleElectionTimeout, RuleStartElection, RuleElectionAgain, RuleLeaderSeen, RulePreVote,
+		RuleHeartbeat, RuleLeaderAppends, RuleAppendNew, RuleApplyCommitted:
+		return false
+	}
+	return true
+}
+
 // Protects returns the property that is violated if the rule is ignored, by its name on the wire: a property of
 // Figure 3, an additional one that is checked, or liveness. It is empty if no violation is known.
 func (r Rule) Protects() string {
@@ -276,8 +286,8 @@ func (n *Node) permits(r Rule, holds bool) bool {
 // rule is broken.
 func (n *Node) ignores(r Rule) bool { return n.permits(r, false) }
 
-// applies reports a rule that triggers an action, and returns whether it does so now. If the rule is broken,
-// the caller omits the action.
+// applies reports a rule that triggers an action, and returns whether it does so now. It's up to the caller
+// what breaking the rule changes: see Breakable.
 func (n *Node) applies(r Rule, holds bool) bool {
 	if n.watched {
 		n.report(r, holds)

@@ -6,6 +6,7 @@ import (
 
 	"golang.org/x/time/rate"
 
+	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
 
@@ -39,7 +40,18 @@ func (a *actor) do(cmd command) Reply {
 	if refusal == nil {
 		a.ensureStored()
 	}
-	return Reply{ID: cmd.id, Seq: a.seq(), Refusal: refusal}
+	return Reply{ID: cmd.id, Seq: a.seq(), Refusal: refusal, Warning: warningAbout(&cmd.action)}
+}
+
+// warningAbout warns of a command that has no effect. Refusing it would break scripts and stored runs that have it.
+func warningAbout(action *sim.Action) string {
+	if action.Do != sim.DoBreak {
+		return ""
+	}
+	if rule, ok := raft.RuleNamed(action.Rule); !ok || rule.Breakable() {
+		return ""
+	}
+	return fmt.Sprintf("servers still follow the rule %q, which can't be turned off; use configure or manual to change when they act", action.Rule)
 }
 
 func (a *actor) try(cmd command) *sim.Refusal {

@@ -16,6 +16,7 @@ type Reply struct {
 	ID      json.RawMessage // the command's id; nil if it had none or it could not be read
 	Seq     uint64          // of the command's last event, if it was executed
 	Refusal *sim.Refusal    // nil if it was executed
+	Warning string          // why a command that was executed may not do what its sender expects
 }
 
 // AppendJSON appends the reply as a frame.
@@ -27,6 +28,9 @@ func (r Reply) AppendJSON(b []byte) []byte {
 	b = appendID(b, r.ID)
 	b = append(b, `,"seq":`...)
 	b = appendUint(b, r.Seq)
+	if r.Warning != "" {
+		b = appendString(append(b, `,"warning":`...), r.Warning)
+	}
 	return append(b, '}')
 }
 
