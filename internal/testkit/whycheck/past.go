@@ -257,7 +257,7 @@ func (r *Run) happenedToOperation(c *claim, first, last *event) bool {
 	case "overwrote":
 		return r.overwrote(c, o, first, last)
 	case "notApplied":
-		return !r.past.has(applies)
+		return !r.past.has(func(e *event) bool { return applies(e) && e.reason != "again" })
 	case "fresh", "stale", "lagging":
 		return r.sawCommits(c, o)
 	}

@@ -50,10 +50,12 @@ var rareRuns = []struct {
 		500 "configure","electionTimeout":[300000,600000]
 		500 "crash","server":"S1"
 		530 "align"`},
-	{aboutChanges, 4000, `
-		200 "configure","heartbeat":130000
+	{aboutLeader, 1500, `
+		200 "configure","electionTimeout":[1000000,2000000]
 		200 "drift","server":"S2","rate":2
-		200 "demote","server":"S3"`},
+		300 "crash","server":"S3"
+		300 "network","from":"S2","to":"S1","latency":990000
+		300 "timeout","server":"S2"`},
 	{why.Query{Question: why.Write, Operation: 20}, 301, strings.Repeat("\n300 "+writeX, 20)},
 	{why.Query{Question: why.Action, Action: sim.Action{Do: "addServer", Server: 4}}, 1000, `
 		200 "configure","manualLeave":true
@@ -73,12 +75,10 @@ var rareRuns = []struct {
 		100 "workload","clients":3,"rate":40,"keys":20
 		100 "crash","server":"S3"
 		1500 "restart","server":"S3"`},
-	{aboutWrite, 5000, `
-		100 "configure","electionTimeout":[9000000,10000000]
-		500 "network","latency":4000000
-		500 ` + writeX + `
-		3510 "network","latency":10000
-		3600 "write","key":"x","value":"2","to":"S1"`},
+	{aboutWrite, 5000, delayedWrite + `
+		3400 "write","key":"x","value":"2","to":"S1"`},
+	{aboutWrite, 5000, delayedWrite + `
+		3600 "write","key":"x","value":"2","to":"S1"`}, // from the same client, so the first write is skipped
 	{aboutProgress, 1600, `
 		500 "crash","server":"S2"
 		500 "disk","server":"S3","write":2000000
@@ -100,11 +100,10 @@ var rareRuns = []struct {
 	{aboutChange, 2000, `
 		400 "crash","server":"S3"
 		700 "transfer","to":"S3"`},
-	{aboutProgress, 1500, `
-		200 "configure","waitForDisk":true
-		300 "crash","server":"S3"
-		300 "disk","server":"S1","write":200000
-		300 "workload","clients":1,"rate":10`},
+	{aboutS3, 1500, `
+		200 "configure","waitForDisk":true,"preVote":true
+		300 "disk","server":"S3","write":400000
+		300 "workload","clients":2,"rate":30`},
 	{aboutWrite, 1000, `
 		300 "freeze","server":"S1"
 		300 ` + writeX + `
@@ -117,10 +116,15 @@ var rareRuns = []struct {
 	{aboutWrite, 1500, `
 		500 ` + writeX + `
 		500 "drop","message":LATEST`},
-	{why.Query{Question: why.Slow, Operation: 1}, 1500, `
-		300 "workload","clients":20,"rate":1000
-		300 ` + writeX},
+	{why.Query{Question: why.Write}, 1000, `
+		300 "workload","clients":8,"rate":8` + strings.Repeat("\n301 "+writeX, 6)},
 }
+
+const delayedWrite = `
+	100 "configure","electionTimeout":[9000000,10000000]
+	500 "network","latency":4000000
+	500 ` + writeX + `
+	3300 "network","latency":10000`
 
 const twoLeaders = `
 	0 "break","rule":"voteOncePerTerm"
@@ -132,14 +136,27 @@ func eachRareAnswer(t *testing.T, visit func(*whycheck.Run, *why.Answer)) {
 	ask := func(r *whycheck.Run, h *why.History, q why.Query) {
 		a, err := why.Ask(r.Cluster, h, q)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("%+v: %v", q, err)
 		}
 		visit(r, &a)
 	}
 	for _, rare := range rareRuns {
-		r, h := playScript(t, rare.script)
+		r, h := playScript(t, sim.Raft, rare.script)
+		if rare.query.Question == why.Write && rare.query.Operation == 0 { // the script's last, which waits for a client
+			rare.query.Operation, _ = h.OperationOf(r.Seq())
+		}
 		r.RunUntil(rare.untilMs * 1000)
 		ask(r, h, rare.query)
+	}
+	r, h := playScript(t, sim.MultiPaxos, `
+		200 "configure","heartbeat":1000000,"electionTimeout":[3000000,4000000]
+		400 "cut","from":"S1","to":"S3"
+		400 `+writeX+`
+		500 "healAll"
+		500 `+writeX)
+	for r.Now() < 600_000 { // S3 learns of the second value before the first
+		r.RunUntil(r.Now() + 10_000)
+		ask(r, h, why.Query{Question: why.Commit, Server: 3, Index: 2})
 	}
 	for _, seed := range []uint64{16, 95, 112, 116, 126, 128, 138} {
 		s := newScenario(t, seed, 0)
@@ -155,9 +172,9 @@ func eachRareAnswer(t *testing.T, visit func(*whycheck.Run, *why.Answer)) {
 }
 
 // playScript gives a script's commands. LATEST stands for the latest message to or from a client.
-func playScript(t *testing.T, script string) (*whycheck.Run, *why.History) {
+func playScript(t *testing.T, algorithm sim.Algorithm, script string) (*whycheck.Run, *why.History) {
 	cfg := sim.DefaultConfig()
-	cfg.Servers = 3
+	cfg.Servers, cfg.Algorithm = 3, algorithm
 	history, latest := why.NewHistory(cfg), uint64(0)
 	r, err := whycheck.Start(cfg, func(e *sim.Event) {
 		if history.Observe(e); e.Kind == sim.Sent && (e.Message.Type == sim.ClientRequest || e.Message.Type == sim.ClientReply) {

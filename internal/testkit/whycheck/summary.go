@@ -22,7 +22,7 @@ func (r *Run) hasFate(c *claim) bool {
 		"committed": true,
 		"retried":   retried,
 		"rewritten": retried && r.wasOverwritten(o),
-		"late":      o.Outcome == sim.OutcomeUnknown && commit.at >= o.Returned,
+		"late":      o.Outcome == sim.OutcomeUnknown && commit.at >= o.Returned && (r.copies(o, "") > 0 || r.copies(o, "again") == 0),
 		"noEffect":  r.copies(o, "") == 0,
 	}[c.Reason]
 }

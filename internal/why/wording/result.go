@@ -31,7 +31,11 @@ func tellBreaches(v *view.View, a *answer.Answer) {
 	if x := v.History.LastViolation(); x != nil && x.Event.At >= v.Now-v.Window() && a.Lead.Code != "violated" {
 		a.Cite("violated", x.Facts(), x.Event)
 	}
-	for _, rule := range v.State.Broken[:min(len(v.State.Broken), answer.MaxTold)] {
+	ignored := slices.DeleteFunc(slices.Clone(v.State.Broken), func(name string) bool {
+		rule, ok := raft.RuleNamed(name)
+		return ok && !v.Paxos && !rule.Breakable()
+	})
+	for _, rule := range ignored[:min(len(ignored), answer.MaxTold)] {
 		blamed := slices.ContainsFunc(a.Causes, func(c answer.Culprit) bool { return c.Rule == rule })
 		if !blamed && (a.Lead.Code != "rule" || a.Lead.Rule != rule) && a.Lead.Code != "violated" {
 			a.Say(answer.Present, "ruleOff", answer.Facts{Rule: rule})
@@ -65,7 +69,7 @@ func tellFate(v *view.View, a *answer.Answer, o *history.Operation) {
 	switch f.Index, f.Reason = write.Index, string(write.Fate); {
 	case !ok, write.Fate == clusterfacts.Pending && !write.GaveUp: // the lead says that it's waiting
 		return
-	case len(o.Effects) > 0 && !o.TookEffect():
+	case len(o.Effects)+len(o.Skipped) > 0 && !o.TookEffect(): // servers skip a command that its client's next one has overtaken
 		f.Reason = "noEffect"
 	case write.Late:
 		f.Reason = "late"
