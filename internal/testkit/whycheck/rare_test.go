@@ -100,10 +100,11 @@ var rareRuns = []struct {
 	{aboutChange, 2000, `
 		400 "crash","server":"S3"
 		700 "transfer","to":"S3"`},
-	{aboutS3, 1500, `
-		200 "configure","waitForDisk":true,"preVote":true
-		300 "disk","server":"S3","write":400000
-		300 "workload","clients":2,"rate":30`},
+	{aboutChanges, 310, `
+		200 "configure","waitForDisk":true
+		300 "disk","server":"S1","write":175000
+		300 "crash","server":"S3"
+		300 "workload","clients":1,"rate":1`},
 	{aboutWrite, 1000, `
 		300 "freeze","server":"S1"
 		300 ` + writeX + `
