@@ -141,6 +141,8 @@ type Cluster struct {
 // LogWarning is one kind of warning in one server's log.
 type LogWarning struct {
 	Statement
+	Advice   string    `json:"advice,omitempty"`
+	Example  *Example  `json:"example"`
 	Evidence []LogLine `json:"evidence"`
 }
 
@@ -220,7 +222,11 @@ func (a *account) describe() *Report {
 			cluster.Limits[i].describe("limit")
 		}
 		for i := range cluster.Warnings {
-			cluster.Warnings[i].describe("warning")
+			warning := &cluster.Warnings[i]
+			warning.describe("warning")
+			if warning.Advice = warning.advice("hint"); warning.Example != nil {
+				warning.Example.describe("example")
+			}
 		}
 		for i := range cluster.Changes {
 			change := &cluster.Changes[i]
@@ -230,10 +236,7 @@ func (a *account) describe() *Report {
 			if change.Example != nil {
 				change.Example.describe("example")
 			}
-			key := logKeys + "advice." + change.Cause.Code
-			if advice := sentence(key, change.Cause.Fields); advice != key {
-				change.Advice = advice
-			}
+			change.Advice = change.Cause.advice("advice")
 			for j := range change.Notes {
 				change.Notes[j].describe("note")
 			}
@@ -265,10 +268,7 @@ func (c Cluster) writeText(b *strings.Builder) {
 			fmt.Fprintf(b, "    %s\n", note.Message)
 		}
 		writeEvidence(b, change.Evidence)
-		if example := change.Example; example != nil && !advised[example.Code] {
-			advised[example.Code] = true
-			fmt.Fprintf(b, "    %s: %s\n", example.Message, sentence("ui.trace.logs.open", map[string]any{"path": example.Path}))
-		}
+		change.Example.writeOnce(b, advised)
 	}
 	for _, rivals := range c.Rivals {
 		fmt.Fprintf(b, "\nTwo leaders in term %d\n", rivals.Term)
@@ -279,13 +279,35 @@ func (c Cluster) writeText(b *strings.Builder) {
 	}
 	for _, warning := range c.Warnings {
 		fmt.Fprintf(b, "    %s\n", warning.Message)
+		if warning.Advice != "" && !advised[warning.Advice] {
+			advised[warning.Advice] = true
+			fmt.Fprintf(b, "    %s\n", warning.Advice)
+		}
 		writeEvidence(b, warning.Evidence)
+		warning.Example.writeOnce(b, advised)
 	}
 	fmt.Fprintf(b, "\n%s:\n", sentence(logKeys+"limits", nil))
 	for _, limit := range c.Limits {
 		fmt.Fprintf(b, "    %s\n", limit.Message)
 	}
 	fmt.Fprintln(b)
+}
+
+// advice returns the text for a statement's code in a group of the catalog, or "" if there is none.
+func (s *Statement) advice(group string) string {
+	key := logKeys + group + "." + s.Code
+	if text := sentence(key, s.Fields); text != key {
+		return text
+	}
+	return ""
+}
+
+// writeOnce prints the link to a lesson unless the report already has it. e may be nil.
+func (e *Example) writeOnce(w io.Writer, written map[string]bool) {
+	if e != nil && !written[e.Code] {
+		written[e.Code] = true
+		fmt.Fprintf(w, "    %s: %s\n", e.Message, sentence("ui.trace.logs.open", map[string]any{"path": e.Path}))
+	}
 }
 
 func (s Server) String() string {

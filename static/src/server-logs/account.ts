@@ -37,6 +37,7 @@ export type Cause =
   | "noAnswer"
   | "noMajority"
   | "votesRefused"
+  | "splitVote"
   | "campaign"
   | "unknown";
 
@@ -47,7 +48,34 @@ export type Certainty = "logged" | "inferred" | "open";
 export type Example = Phrase<string> & { readonly path: string };
 
 export type Warning =
-  "slowDisk" | "lateHeartbeat" | "slowApply" | "refused" | "lostConnection" | "timedOut" | "failedElections" | "other";
+  | "slowDisk"
+  | "lateHeartbeat"
+  | "slowApply"
+  | "refused"
+  | "lostConnection"
+  | "timedOut"
+  | "failedElections"
+  | "unreached"
+  | "staleLog"
+  | "alreadyVoted"
+  | "hasLeader"
+  | "denied"
+  | "noPeers"
+  | "notVoter"
+  | "lateMessage"
+  | "missedTick"
+  | "diskError"
+  | "clockDrift"
+  | "start"
+  | "shutdown"
+  | "crash"
+  | "removed"
+  | "transfer"
+  | "quorumLost"
+  | "timeout"
+  | "election"
+  | "other"
+  | "unlisted";
 
 export type Note =
   | "byClocks"
@@ -133,7 +161,10 @@ export type ClusterAccount = {
   /** Two servers that each logged winning the same term. */
   readonly rivals: readonly { readonly term: number; readonly evidence: readonly Line[] }[];
   /** What the servers warned of anywhere in their logs. */
-  readonly warnings: readonly (Phrase<Warning> & { readonly evidence: readonly Line[] })[];
+  readonly warnings: readonly (Phrase<Warning> & {
+    readonly example: Example | null;
+    readonly evidence: readonly Line[];
+  })[];
   readonly limits: readonly Phrase<Limit>[];
   /** For the page only: Raft's lines and all warnings, in order. */
   readonly lines: readonly Line[];

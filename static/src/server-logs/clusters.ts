@@ -35,6 +35,14 @@ const telling = new Set([
   "vote",
   "deposed",
   "retry",
+  "staleLog",
+  "alreadyVoted",
+  "rival",
+  "denied",
+  "hasLeader",
+  "lateMessage",
+  "noPeers",
+  "notVoter",
 ]);
 
 export function clustersOf(files: readonly File[]): Cluster[] {

@@ -1,6 +1,6 @@
 // How sure each cause is, and which lesson shows the same thing happening.
 
-import type { Cause, Certainty, Example } from "./account";
+import type { Cause, Certainty, Example, Warning } from "./account";
 
 const examples = {
   election: "election",
@@ -13,6 +13,7 @@ const examples = {
   transfer: "slow-leader",
   removal: "members-change",
   noMajority: "election",
+  split: "four-questions",
   behind: "who-may-lead",
 } as const;
 
@@ -45,15 +46,28 @@ const diagnoses: Readonly<Record<Cause, readonly [Certainty, (keyof typeof examp
   noAnswer: ["open", "noMajority"],
   noMajority: ["inferred", "noMajority"],
   votesRefused: ["inferred", "behind"],
+  splitVote: ["inferred", "split"],
   campaign: ["open", "election"],
   unknown: ["open"],
 };
 
 export const certaintyOf = (cause: Cause): Certainty => diagnoses[cause][0];
 
-export function exampleOf(cause: Cause): Example | null {
-  const [, code] = diagnoses[cause];
+const warningExamples: Readonly<Partial<Record<Warning, keyof typeof examples>>> = {
+  slowDisk: "disk",
+  lateHeartbeat: "disk",
+  staleLog: "behind",
+  alreadyVoted: "split",
+  quorumLost: "quorum",
+  timeout: "unheard",
+};
+
+function linkTo(code: keyof typeof examples | undefined): Example | null {
   return code === undefined ? null : { code, fields: {}, path: `/lessons/${examples[code]}` };
 }
+
+export const exampleOf = (cause: Cause): Example | null => linkTo(diagnoses[cause][1]);
+
+export const exampleOfWarning = (warning: Warning): Example | null => linkTo(warningExamples[warning]);
 
 export const causes = Object.keys(diagnoses) as readonly Cause[];

@@ -98,7 +98,9 @@ const library: readonly Rule[] = [
   rule(
     " rejected Msg",
     "ID POSITION rejected \\w+ from ID POSITION",
-    ([self, term, index, peer, itsTerm, itsIndex]) => {
+    ([self, term, index, peer, itsTerm, itsIndex], message) => {
+      const vote = /vote: (\w+)\] rejected MsgVote/.exec(message)?.[1] ?? "0";
+      if (vote !== "0" && vote !== peer) return { kind: vote === self ? "rival" : "alreadyVoted", self, peer };
       const behind = Number(term) - Number(itsTerm) || Number(index) - Number(itsIndex);
       return { kind: behind > 0 ? "staleLog" : "context", self, peer };
     },

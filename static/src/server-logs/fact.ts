@@ -36,6 +36,12 @@ export type Kind =
   | "voteReceived"
   /** The server refuses to vote for `peer`, whose log is behind its own. */
   | "staleLog"
+  /** The server refuses `peer` because it has voted in that term: for another server, or as a rival, for itself. */
+  | "alreadyVoted"
+  | "rival"
+  /** The server doesn't campaign, because its configuration is empty or gives it no vote. */
+  | "noPeers"
+  | "notVoter"
   /** `peer` replies to the server's request for a vote or a pre-vote. */
   | "granted"
   | "denied"

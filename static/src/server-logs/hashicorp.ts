@@ -49,6 +49,7 @@ function entering(role: LoggedRole, field: string): (line: Parsed) => Fact {
 function timeout(line: Parsed): Fact {
   const address =
     fieldOf(line, "last-leader-addr") ?? fieldOf(line, "last-leader") ?? find(/from "([^"]+)"/, line.message);
+  if (line.message.includes("stable configuration")) return { kind: "notVoter" };
   const kind = line.message.includes("starting election") ? "timeout" : "context";
   return { kind, peer: address, members: [{ id: fieldOf(line, "last-leader-id"), address }] };
 }
@@ -101,7 +102,9 @@ export const hashicorpRules: readonly Rule[] = [
   ["ailed to AppendEntries to", about("unreachable", "peer")],
   ["has newer term, stopping", (line) => ({ ...about("higherTerm", "peer")(line), via: "reply" })],
   ["ew leader elected, stepping down", () => ({ kind: "higherTerm", via: "leader" })],
-  ["since our last ", about("staleLog", "candidate")],
+  ["since our last ", (line) => (line.message.includes("vote") ? about("staleLog", "candidate")(line) : undefined)],
+  ["no known peers", (line) => (line.message.includes("election") ? { kind: "noPeers" } : undefined)],
+  ["stable configuration", (line) => (line.message.includes("election") ? { kind: "notVoter" } : undefined)],
   ["since we have a leader", leaderKnown],
   ["pipelining replication", about("context", "peer")],
   ["added peer, starting", (line) => ({ kind: "context", peer: fieldOf(line, "peer") })],

@@ -1,40 +1,146 @@
-// Sums up the warnings of whole logs. A disk that stalled an hour before an election is still the first suspect.
+// Sums up the recognized lines of whole logs, so that none vanishes for want of a leader change. A disk that stalled an hour
+// before an election is still the first suspect.
 
-import type { Phrase, Warning } from "./account";
-import type { Entry, Server } from "./fact";
-import { is } from "./scene";
-import { firstOfEachPeer } from "./symptoms";
+import type { Change, Phrase, Warning } from "./account";
+import { displayText, fieldOf } from "./entry";
+import type { Entry, Kind } from "./fact";
+import { margin } from "./scene";
 import { clockText, durationText } from "./time";
 
 export type Summary = { readonly phrase: Phrase<Warning>; readonly evidence: readonly Entry[] };
 
-const timed = ["slowDisk", "lateHeartbeat", "slowApply"] as const;
+/** When a leader change accounts for a line: never, if it quotes the line, or if the line is from its time. */
+type Covered = "never" | "quoted" | "during";
+
+/** The warning that counts each kind of line, in the order of the report. */
+const counted: Readonly<Record<Exclude<Kind, "context" | "traffic">, readonly [Warning, Covered]>> = {
+  noPeers: ["noPeers", "never"],
+  notVoter: ["notVoter", "never"],
+  diskError: ["diskError", "never"],
+  slowDisk: ["slowDisk", "never"],
+  lateHeartbeat: ["lateHeartbeat", "never"],
+  slowApply: ["slowApply", "never"],
+  retry: ["failedElections", "never"],
+  unreachable: ["unreached", "never"],
+  staleLog: ["staleLog", "never"],
+  hasLeader: ["hasLeader", "never"],
+  clockDrift: ["clockDrift", "never"],
+  crash: ["crash", "quoted"],
+  removed: ["removed", "quoted"],
+  shutdown: ["shutdown", "quoted"],
+  start: ["start", "quoted"],
+  quorumLost: ["quorumLost", "quoted"],
+  transfer: ["transfer", "quoted"],
+  lateMessage: ["lateMessage", "quoted"],
+  alreadyVoted: ["alreadyVoted", "quoted"],
+  rival: ["alreadyVoted", "quoted"],
+  timeoutNow: ["transfer", "during"],
+  denied: ["denied", "during"],
+  timeout: ["timeout", "during"],
+  lostLeader: ["election", "during"],
+  higherTerm: ["election", "during"],
+  deposed: ["election", "during"],
+  role: ["election", "during"],
+  won: ["election", "during"],
+  leader: ["election", "during"],
+  vote: ["election", "during"],
+  voteReceived: ["election", "during"],
+  granted: ["election", "during"],
+};
+const order = Object.keys(counted);
+
 const failures = { refused: "refused", closed: "lostConnection", timeout: "timedOut" } as const;
+
+/** The warnings whose sentences have each optional field. */
+const needs = {
+  servers: /^(?:refused|lostConnection|timedOut|staleLog|alreadyVoted|hasLeader|denied|lateMessage|clockDrift)$/,
+  duration: /^(?:slowDisk|lateHeartbeat|slowApply|clockDrift)$/,
+  text: /^(?:other|unreached|crash)$/,
+};
 
 /** How many lines are cited for one kind of warning. */
 const maxEvidence = 3;
 
-export function warningsOf({ name: server, entries }: Server): Summary[] {
-  const summaries: Summary[] = [];
-  const add = (code: Warning, lines: readonly Entry[], fields: Phrase<Warning>["fields"] = {}): void => {
-    const [first] = lines;
-    if (first === undefined) return;
-    const time = first.stamp === undefined ? "?" : clockText(first.stamp);
-    const evidence = lines.slice(0, maxEvidence).sort((a, b) => a.index - b.index);
-    summaries.push({ phrase: { code, fields: { server, n: lines.length, time, ...fields } }, evidence });
+const ruleOf = ({ fact, event }: Entry): readonly [Warning, Covered] | undefined =>
+  fact === undefined || event !== undefined || fact.kind === "context" || fact.kind === "traffic"
+    ? undefined
+    : counted[fact.kind];
+const lengthOf = (entry?: Entry): number => entry?.fact?.duration ?? 0;
+const peerOf = ({ peer, fact }: Entry): string => peer?.name ?? fact?.peer ?? "?";
+
+/** uncovered returns the recognized lines that no leader change accounts for. `entries` must be in the order of time. */
+export function uncovered(entries: readonly Entry[], changes: readonly Change[], quoted: ReadonlySet<Entry>): Entry[] {
+  const periods = changes.map(({ evidence, at, to }) => ({
+    from: (evidence[0]?.at ?? at) - margin,
+    until: to === null ? Infinity : (evidence.at(-1)?.at ?? at) + margin,
+  }));
+  let next = 0;
+  return entries.filter((entry) => {
+    const covered = ruleOf(entry)?.[1];
+    if (covered === undefined || (covered !== "never" && quoted.has(entry))) return false;
+    while (entry.time > (periods[next]?.until ?? Infinity)) next++;
+    return covered !== "during" || entry.time < (periods[next]?.from ?? Infinity);
+  });
+}
+
+function warningOf(entry: Entry): Warning {
+  const { kind, failure, peer } = entry.fact ?? {};
+  if (failure !== undefined && peer !== undefined) return failures[failure];
+  if (kind === "lateHeartbeat" && lengthOf(entry) === 0) return "missedTick";
+  return ruleOf(entry)?.[0] ?? "other";
+}
+
+/** warningsOf counts one server's recognized lines by what they mean. */
+export function warningsOf(server: string, entries: readonly Entry[]): Summary[] {
+  const rank = ([first]: readonly Entry[]): number => order.indexOf(first?.fact?.kind ?? "");
+  return groupBy(entries, warningOf)
+    .sort(([, a], [, b]) => rank(a) - rank(b))
+    .map(([code, lines]) => {
+      // An error that no rule classifies, such as a bad certificate, is worth quoting.
+      const sorted = code === "unreached" ? byMessage(lines).flat() : lines.sort((a, b) => lengthOf(b) - lengthOf(a));
+      const firsts = groupBy(sorted, peerOf).flatMap(([, own]) => own.slice(0, 1));
+      return summaryOf(code, server, sorted, lines[0]?.fact?.peer === undefined ? sorted : firsts);
+    });
+}
+
+/** summaryOf describes lines by the first of them. */
+export function summaryOf(
+  code: Warning,
+  server: string,
+  lines: readonly Entry[],
+  cited: readonly Entry[] = lines,
+): Summary {
+  const [first] = lines;
+  const fields: Record<string, string | number | readonly string[]> = {
+    server,
+    n: lines.length,
+    time: first?.stamp === undefined ? "?" : clockText(first.stamp),
   };
-  const lengthOf = (entry?: Entry): number => entry?.fact?.duration ?? 0;
-  for (const kind of timed) {
-    const lines = entries.filter((entry) => is(kind)(entry) && lengthOf(entry) > 0);
-    lines.sort((a, b) => lengthOf(b) - lengthOf(a));
-    add(kind, lines, { duration: durationText(lengthOf(lines[0])) });
+  if (needs.servers.test(code)) fields["servers"] = [...new Set(lines.map(peerOf))];
+  if (needs.duration.test(code)) fields["duration"] = lengthOf(first) > 0 ? durationText(lengthOf(first)) : "?";
+  if (first !== undefined && needs.text.test(code)) fields["text"] = gistOf(first);
+  return { phrase: { code, fields }, evidence: cited.slice(0, maxEvidence).sort((a, b) => a.index - b.index) };
+}
+
+/** byMessage groups lines that say the same, the largest group first. */
+export function byMessage(entries: readonly Entry[]): Entry[][] {
+  return groupBy(entries, gistOf)
+    .map(([, lines]) => lines)
+    .sort((a, b) => b.length - a.length);
+}
+
+/** gistOf is a message without the IDs, addresses and numbers that differ between its occurrences. */
+function gistOf({ parsed }: Entry): string {
+  const error = parsed.fields === undefined ? undefined : fieldOf(parsed, "error");
+  const text = displayText({ message: [parsed.message, error].filter(Boolean).join(": "), fields: undefined });
+  return text.replace(/\b(?:\d|[a-f]+\d)(?:[\w.:µ-]*\w)?/g, "…");
+}
+
+export function groupBy<Key>(entries: readonly Entry[], keyOf: (entry: Entry) => Key): [Key, Entry[]][] {
+  const groups = new Map<Key, Entry[]>();
+  for (const entry of entries) {
+    const key = keyOf(entry);
+    if (!groups.get(key)?.push(entry)) groups.set(key, [entry]);
   }
-  const failed = entries.filter(({ fact, peer }) => fact?.failure !== undefined && peer !== undefined);
-  for (const [failure, code] of Object.entries(failures)) {
-    const lines = failed.filter(({ fact }) => fact?.failure === failure);
-    const cited = firstOfEachPeer(lines);
-    add(code, cited, { n: lines.length, servers: cited.map(({ peer }) => peer?.name ?? "") });
-  }
-  add("failedElections", entries.filter(is("retry")));
-  return summaries;
+  return [...groups];
 }

@@ -5,12 +5,12 @@ import { explain } from "./causes";
 import { alignClocks, fillTerms, interleave } from "./clocks";
 import type { Cluster } from "./clusters";
 import { clustersOf } from "./clusters";
-import { certaintyOf, exampleOf } from "./diagnoses";
+import { certaintyOf, exampleOf, exampleOfWarning } from "./diagnoses";
 import type { Election } from "./elections";
 import { electionsOf, rivalsOf } from "./elections";
 import { displayText } from "./entry";
 import type { Entry, Server, StateEvent } from "./fact";
-import { warningsOf } from "./health";
+import { groupBy, uncovered, warningsOf } from "./health";
 import { LogFile } from "./log-file";
 import { hasAllVoters, replayOf } from "./replay";
 import { sceneOf } from "./scene";
@@ -46,7 +46,8 @@ export class Importer {
     const all = files.flatMap(({ entries }) => entries);
     const first = found[0] ?? quietCluster(all);
     if (first === undefined) return undefined;
-    const unassigned = all.filter(({ fact, family, server }) => family && fact?.kind !== "context" && !server).length;
+    const mixed = files.flatMap(({ entries }) => (entries.some(({ server }) => server) ? entries : []));
+    const unassigned = mixed.filter(({ fact, family, server }) => family && fact?.kind !== "context" && !server).length;
     const ignored = this.#unread();
     if (unassigned > 0) ignored.push({ code: "unassigned", fields: { n: unassigned } });
     const programs = new Set(all.flatMap(({ server, parsed }) => (server ? [parsed.program] : [])));
@@ -84,6 +85,15 @@ export class Importer {
     const spans = spansOf(entries, servers, elections);
     const ownerOf = ({ server, parsed, file }: Entry): string =>
       server?.name ?? (parsed.source || this.#names[file] || "log");
+    const quoted = new Set<Entry>();
+    const changes = [...elections, undefined].flatMap(
+      (next, i) => this.#changeOf(entries, quoted, elections[i - 1], next) ?? [],
+    );
+    const recognized = uncovered(entries, changes, quoted).concat(uncovered(ownerless, [], quoted));
+    const warnings = [
+      ...groupBy(recognized, ownerOf).flatMap(([name, own]) => warningsOf(name, own)),
+      ...groupBy(entries.concat(ownerless), ownerOf).flatMap(([name, own]) => frequentWarnings(name, own)),
+    ];
     return {
       system: cluster.system,
       id: cluster.id ?? null,
@@ -93,26 +103,29 @@ export class Importer {
         const { id, name } = server;
         return { id, name, hasLog: server.entries.length > 0, state, term, spans: withLines ? own : [] };
       }),
-      changes: [...elections, undefined].flatMap((next, i) => this.#changeOf(entries, elections[i - 1], next) ?? []),
+      changes,
       rivals: rivalsOf(elections).map((pair) => ({
         term: pair[0].term ?? 0,
         evidence: pair.map(({ entry }) => this.#lineOf(entry)),
       })),
-      warnings: servers
-        .flatMap(warningsOf)
-        .concat(frequentWarnings(entries.concat(ownerless), ownerOf))
-        .map(({ phrase, evidence }) => ({ ...phrase, evidence: evidence.map((entry) => this.#lineOf(entry)) })),
+      warnings: warnings.map(({ phrase, evidence }) => ({
+        ...phrase,
+        example: exampleOfWarning(phrase.code),
+        evidence: evidence.map((entry) => this.#lineOf(entry)),
+      })),
       limits: [...ignored, ...limitsOf(cluster, entries, shifts)],
       lines: withLines ? entries.filter(isShown).map((entry) => this.#lineOf(entry)) : [],
     };
   }
 
-  #changeOf(entries: readonly Entry[], previous?: Election, next?: Election): Change | undefined {
+  /** It adds the evidence to `quoted`. */
+  #changeOf(entries: readonly Entry[], quoted: Set<Entry>, previous?: Election, next?: Election): Change | undefined {
     // The line that reports the loss of the first leader belongs to the next change.
     if (previous === undefined && next?.earlier && next.term === undefined) return undefined;
     const scene = sceneOf(entries, previous, next);
     if (scene === undefined) return undefined;
     const { cause, notes, evidence } = explain(scene);
+    for (const entry of evidence) quoted.add(entry);
     const { time, at } = this.#lineOf(next?.entry ?? scene.start);
     const [from, to] = [String(cause.fields["from"]) || null, next?.leader.name ?? null];
     return {

@@ -55,6 +55,12 @@ export function failedCampaign({ next, previous, campaign }: Scene): Verdict | u
     return [code, [first, ...firsts, rounds.at(-1)], { peer: first.server?.name ?? "", duration, servers }];
   };
   const [denied, failed] = [others.filter(is("denied")), others.filter(({ fact }) => fact?.failure !== undefined)];
+  const roundStart = rounds.filter(({ index }) => index < (denied.at(-1)?.index ?? Infinity)).at(-1)?.index ?? 0;
+  const roundEnd = rounds.find(({ index }) => index > roundStart)?.index ?? Infinity;
+  const round = others.filter(({ index }) => index > roundStart && index < roundEnd);
+  const rivals = firstOfEachPeer(round.filter(is("rival")));
+  const isRival = ({ peer }: Entry): boolean => rivals.some((rival) => rival.peer === peer);
+  if (rivals.length > 0 && round.filter(is("denied")).every(isRival)) return verdict("splitVote", rivals);
   if (denied.length > 0) return verdict("votesRefused", denied);
   if (failed.length > 0) return verdict("noMajority", failed);
   // hashicorp/raft logs replies only at debug level, so their absence proves nothing there.

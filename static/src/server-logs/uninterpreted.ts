@@ -1,11 +1,11 @@
 // The warnings and errors that no rule explains. The cause of an outage is often among the most frequent ones.
 
 import type { Cluster } from "./clusters";
-import { displayText, fieldOf, textOf } from "./entry";
+import { textOf } from "./entry";
 import type { Entry } from "./fact";
 import { productOf } from "./hashicorp";
 import type { Summary } from "./health";
-import { clockText } from "./time";
+import { byMessage, summaryOf } from "./health";
 
 /** How many different messages are listed for one server. */
 const maxMessages = 5;
@@ -14,41 +14,17 @@ const maxMessages = 5;
 const trouble =
   /\b(?:fail|error|warn|mismatch|ignored|refus|reject|denied|cannot|could not|unable|invalid|expired|exceed|corrupt|no space|timed out)/i;
 
-function isUninterpreted({ fact, peer, event, parsed: { level, message } }: Entry): boolean {
-  const isUnexplained = fact?.kind === "unreachable" && (fact.failure === undefined || peer === undefined);
-  if (event !== undefined || !(fact === undefined || isUnexplained || /^(?:context|crash)$/.test(fact.kind)))
-    return false;
+function isUninterpreted({ fact, event, parsed: { level, message } }: Entry): boolean {
+  if (event !== undefined || (fact !== undefined && fact.kind !== "context")) return false;
   return level === "" ? trouble.test(message) : /^(?:warn|err|fatal|panic|crit)/.test(level);
 }
 
-/** gistOf is a message without the IDs, addresses and numbers that differ between its occurrences. */
-function gistOf({ parsed }: Entry): string {
-  const error = parsed.fields === undefined ? undefined : fieldOf(parsed, "error");
-  const text = displayText({ message: [parsed.message, error].filter(Boolean).join(": "), fields: undefined });
-  return text.replace(/\b(?:\d|[a-f]+\d)(?:[\w.:µ-]*\w)?/g, "…");
-}
-
-function groupBy(entries: readonly Entry[], keyOf: (entry: Entry) => string): [string, Entry[]][] {
-  const groups = new Map<string, Entry[]>();
-  for (const entry of entries) {
-    const key = keyOf(entry);
-    if (!groups.get(key)?.push(entry)) groups.set(key, [entry]);
-  }
-  return [...groups];
-}
-
-/** frequentWarnings counts each server's most frequent messages, and quotes the first line of each. */
-export function frequentWarnings(entries: readonly Entry[], serverOf: (entry: Entry) => string): Summary[] {
-  return groupBy(entries.filter(isUninterpreted), serverOf).flatMap(([server, own]) =>
-    groupBy(own, gistOf)
-      .sort(([, a], [, b]) => b.length - a.length)
-      .slice(0, maxMessages)
-      .map(([text, lines]): Summary => {
-        const stamp = lines[0]?.stamp;
-        const fields = { server, text, n: lines.length, time: stamp === undefined ? "?" : clockText(stamp) };
-        return { phrase: { code: "other", fields }, evidence: lines.slice(0, 1) };
-      }),
-  );
+/** frequentWarnings counts a server's most frequent messages, quotes the first line of each, and counts the rest together. */
+export function frequentWarnings(server: string, entries: readonly Entry[]): Summary[] {
+  const groups = byMessage(entries.filter(isUninterpreted));
+  const listed = groups.slice(0, maxMessages).map((lines) => summaryOf("other", server, lines, lines.slice(0, 1)));
+  const rest = groups.slice(maxMessages).flat();
+  return rest.length === 0 ? listed : [...listed, summaryOf("unlisted", server, rest)];
 }
 
 /** The system of a log whose program isn't known. */

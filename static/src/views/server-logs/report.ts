@@ -86,11 +86,11 @@ export class LogReport {
       <h3 class="rivals">${t("ui.trace.logs.headline.twoLeaders", { term, servers: evidence.map((line) => line.server) })}</h3>
       ${this.#evidence(evidence)}
     `;
-    const warning = ({ code, fields, evidence }: ClusterAccount["warnings"][number]): TemplateResult => html`
+    const warning = ({ code, fields, example, evidence }: ClusterAccount["warnings"][number]): TemplateResult => html`
       <li data-warning=${code}>
         <details>
           <summary>${first([`ui.trace.logs.warning.${code}`], fields)}</summary>
-          <div class="body">${this.#evidence(evidence)}</div>
+          <div class="body">${paragraph(first([`ui.trace.logs.hint.${code}`], fields))}${this.#example(example)}${this.#evidence(evidence)}</div>
         </details>
       </li>
     `;
@@ -161,15 +161,21 @@ export class LogReport {
     return html`
       <div class="body">
         <p data-certainty=${certainty.code}>${first([`ui.trace.logs.certainty.${certainty.code}`], {})}</p>
-        ${advice === undefined ? nothing : html`<p>${advice}</p>`}
+        ${paragraph(advice)}
         ${notes.length === 0 ? nothing : html`<ul>${notes.map(({ code, fields }) => html`<li>${first([`ui.trace.logs.note.${code}`], fields)}</li>`)}</ul>`}
-        ${example === null ? nothing : html`<p><a href=${address(example.path)} target="_blank">${first([`ui.trace.logs.example.${example.code}`], {})}</a></p>`}
+        ${this.#example(example)}
         <h4>${t("ui.trace.logs.evidence")}</h4>
         ${this.#evidence(evidence)}
         ${change.time === "" ? nothing : lanes(cluster.servers, [from - padding, to + padding], this.#words, at)}
         ${this.#context(change, cluster)}
       </div>
     `;
+  }
+
+  #example(example: Change["example"]): TemplateResult | typeof nothing {
+    if (example === null) return nothing;
+    const label = this.#words.first([`ui.trace.logs.example.${example.code}`], {});
+    return html`<p><a href=${address(example.path)} target="_blank">${label}</a></p>`;
   }
 
   #where({ file, line }: Line): string {
@@ -224,3 +230,7 @@ export class LogReport {
 }
 
 const timeOfDay = ({ time }: Line): string => time.slice(time.indexOf(" ") + 1);
+
+function paragraph(text: string | undefined): TemplateResult | typeof nothing {
+  return text === undefined ? nothing : html`<p>${text}</p>`;
+}

@@ -1,0 +1,57 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { LogFile } from "./log-file";
+import { read, sample, stories, story } from "./samples";
+
+const log = (...lines: string[]): string =>
+  lines.map((text, i) => `2026-01-01T10:00:${10 + i}.000Z ${text}\n`).join("");
+
+test("a line that explains no leader change is counted", () => {
+  for (const [code, line] of [
+    ["staleLog", "[WARN] raft: Rejecting vote request from 192.0.2.1:8300 since our last index is greater (740, 712)"],
+    ["hasLeader", "[WARN] raft: Rejecting vote request from 192.0.2.1:8300 since we have a leader: 192.0.2.2:8300"],
+    ["noPeers", "[WARN] raft: EnableSingleNode disabled, and no known peers. Aborting election."],
+    ["notVoter", "[WARN] raft: not part of stable configuration, aborting election"],
+    ["diskError", "[ERR] raft: Failed to commit logs: no space left"],
+    ["missedTick", "W | raft: a1 A tick missed to fire. Node blocks too long!"],
+    [
+      "alreadyVoted",
+      "I | raft: a1 [logterm: 2, index: 9, vote: c3] rejected MsgVote from b2 [logterm: 2, index: 9] at term 3",
+    ],
+  ] as const) {
+    const { warnings = [], limits = [] } = read(log(line, line, line))?.clusters[0] ?? {};
+    assert.deepEqual(
+      warnings.map((warning) => [warning.code, warning.fields["n"]]),
+      [[code, 3]],
+    );
+    assert.ok(!limits.some((limit) => limit.code === "unassigned"), code);
+  }
+});
+
+test("every recognized line of the samples is quoted by a report about that line alone", () => {
+  let tried = 0;
+  for (const text of Object.keys(stories).flatMap(sample)) {
+    const [file, lines] = [new LogFile(0), text.split("\n")];
+    file.add(text);
+    file.end();
+    for (const { fact, line, stamp } of file.entries) {
+      if (fact === undefined || fact.kind === "context" || stamp === undefined) continue;
+      const { changes = [], warnings = [] } = read(`${lines[line - 1]}\n`)?.clusters[0] ?? {};
+      assert.ok(
+        [...changes, ...warnings].some(({ evidence }) => evidence.length > 0),
+        lines[line - 1],
+      );
+      tried++;
+    }
+  }
+  assert.ok(tried > 500, `only ${tried} lines`);
+});
+
+test("the vote was split only if those who refused were candidates too", () => {
+  const rival = (id: string): string =>
+    `I | raft: a1 [logterm: 2, index: 9, vote: a1] rejected MsgVote from ${id} [logterm: 2, index: 8] at term 3`;
+  const refusals = ["b2", "c3"].map((id) => `I | raft: a1 received MsgVoteResp rejection from ${id} at term 3`);
+  const campaign = "I | raft: a1 became candidate at term 3";
+  assert.deepEqual(story(read(log(campaign, rival("b2"), rival("c3"), ...refusals))), ["?>? ? splitVote"]);
+  assert.deepEqual(story(read(log(campaign, rival("b2"), ...refusals))), ["?>? ? votesRefused"]);
+});
