@@ -2,6 +2,7 @@
 
 import { copy } from "./browser/clipboard";
 import { codeWithMoreWork, forgetLink, rememberLink, storedLinks } from "./lesson/enrollments";
+import { forgetSteps } from "./run/backup";
 
 function rememberLinks(): void {
   for (const { dataset } of document.querySelectorAll<HTMLElement>("[data-remember]")) {
@@ -14,6 +15,7 @@ function rememberLinks(): void {
     if (element instanceof HTMLAnchorElement) {
       element.addEventListener("click", () => {
         forgetLink(slot);
+        forgetSteps();
       });
     } else forgetLink(slot);
   }
