@@ -69,11 +69,15 @@ export function logStrip(
 ): TemplateResult {
   const labeled = room > stripHeight.bars;
   const [height, corner] = labeled ? [stripHeight.labeled, 5] : [stripHeight.bars, 2.5];
+  // After a sliver in a wide column, the rest of the log moves up.
+  let saved = 0;
   const cell = (column: StripColumn): TemplateResult | undefined => {
-    const { index, x } = column;
+    const { index } = column;
+    const x = column.x - saved;
     const entry = entryAt(index);
     if (column.hides) return entry && svg`<path class="tail-hidden" d="M${x + 1} ${height / 2}h0m3 0h0m3 0h0" />`;
     const width = entry?.sliver ? sliverWidth : column.width;
+    saved += column.width - width;
     const text = entry && clipped(entry.text ?? `${entry.term || ""}`, textSize, width - 2);
     // The key restarts the animation with which an entry arrives.
     const box = keyed(entry?.term, svg`<rect width=${width} height=${height} rx=${Math.min(corner, width / 2)} />`);
@@ -85,5 +89,5 @@ export function logStrip(
         ${room === stripHeight.indexed && width > sliverWidth ? svg`<text class="index" x=${width / 2} y="32">${index}</text>` : nothing}
       </g>`;
   };
-  return svg`<g class="log-tail" data-of=${server} transform="translate(${top.x - whole / 2} ${top.y})">${columns.map(cell)}</g>`;
+  return svg`<g class="log-tail" data-of=${server} ?data-partial=${columns.some(({ hides }) => hides)} transform="translate(${top.x - whole / 2} ${top.y})">${columns.map(cell)}</g>`;
 }

@@ -12,6 +12,7 @@ import { last, same } from "../view";
 import { placeCaptions, weight } from "./caption-layout";
 import type { Box, Stage } from "./geometry";
 import { drawBands, drawLabel, groupsOf, indexesOf, placeLabels } from "./reason-figure";
+import { tailColumns } from "./tail-columns";
 import { drawValue, placeTags, shownKey, tagWidth, type Value, valuesOf } from "./values";
 
 export class ArgumentDrawer {
@@ -21,6 +22,10 @@ export class ArgumentDrawer {
     reasonAt(past, seq, state),
   );
   readonly #width = last(tagWidth);
+  /** In steps, so that the labels don't move with every entry. */
+  readonly #logWidth = last((on: Stage, reason: Reason, words: Translator, ...servers: readonly Standing[]) =>
+    on.logs ? 20 * Math.ceil(tailColumns(servers, on.logs, words, indexesOf(reason)).width / 20) : 0,
+  );
   readonly #tags = last(placeTags);
 
   draw(model: Model, on: Stage, servers: readonly Standing[], hasLogs: boolean): Argument {
@@ -29,9 +34,10 @@ export class ArgumentDrawer {
     const tags = values.length === 0 ? undefined : this.#tags(on, this.#width(values));
     // Labels would jump around while the servers move.
     const reason = model.plain || on.moving ? undefined : this.#reason(past, past.lineage, model.seq, state);
-    const inputs = [on, tags, reason, words, hasLogs, ...(reason ? servers.map(weight) : [])];
+    const logs = reason && hasLogs ? this.#logWidth(on, reason, words, ...servers) : 0;
+    const inputs = [on, tags, reason, words, logs, ...(reason ? servers.map(weight) : [])];
     if (this.#figure === undefined || !same(inputs, this.#figure.inputs)) {
-      this.#figure = { inputs, ...figure(reason, on, servers, hasLogs, [...(tags?.values() ?? [])], words) };
+      this.#figure = { inputs, ...figure(reason, on, servers, logs, [...(tags?.values() ?? [])], words) };
     }
     const tag = (one: Value): unknown =>
       guard([tags, one.server, one.text, one.look], () => drawValue(one, tags?.get(one.server)));
@@ -42,7 +48,7 @@ export class ArgumentDrawer {
     const inputs: unknown[] = [state.operations];
     for (const { machine, lastApplied, status } of state.servers) inputs.push(machine, lastApplied, status);
     if (!same(inputs, this.#applied.inputs)) {
-      this.#applied = { inputs, values: valuesOf(state.servers, shownKey(state)) };
+      this.#applied = { inputs, values: valuesOf(state, shownKey(state)) };
     }
     return this.#applied.values;
   }
@@ -52,7 +58,7 @@ function figure(
   reason: Reason | undefined,
   on: Stage,
   servers: readonly Standing[],
-  hasLogs: boolean,
+  logWidth: number,
   tags: readonly Box[],
   words: Translator,
 ): Omit<Argument, "values"> {
@@ -60,11 +66,12 @@ function figure(
   // A label may take the place of "follower", but not of "leader" or "crashed".
   const notable = servers.map((one) => (weight(one) > 0 ? one : { ...one, caption: "" }));
   const groups = groupsOf(reason, words);
-  const labels = placeLabels(groups, on, placeCaptions(notable, on, hasLogs, "", tags).taken);
+  const logs = on.logs && { ...on.logs, width: Math.min(on.logs.width, logWidth) };
+  const labels = placeLabels(groups, on, placeCaptions(notable, { ...on, logs }, logWidth > 0, "", tags).taken);
   return {
     taken: [...tags, ...labels.map(({ box }) => box)],
     pinned: indexesOf(reason),
-    bands: guard([labels], () => drawBands(reason, groups, on)),
-    labels: guard([labels], () => labels.map((label) => drawLabel(label, on, words))),
+    bands: guard([labels], () => drawBands(reason, labels, on)),
+    labels: guard([labels], () => labels.map((label) => drawLabel(label, words))),
   };
 }

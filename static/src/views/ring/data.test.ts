@@ -12,7 +12,7 @@ import { circle, depth } from "../stage/placement";
 import { placeCaptions } from "./caption-layout";
 import { logBox, stage, stripHeight } from "./geometry";
 import { tailEntry } from "./log-tail";
-import { groupsOf, placeLabels } from "./reason-figure";
+import { groupsOf, nearestServer, placeLabels } from "./reason-figure";
 import { tailColumns } from "./tail-columns";
 import { placeTags, shownKey, valuesOf } from "./values";
 
@@ -67,13 +67,18 @@ test("an entry looks committed only up to the server's commit index", () => {
 test("applied values agree, lag or differ, and a crashed server has none", () => {
   const tags = (...all: readonly Partial<Server>[]): string[] => {
     const servers = all.map((one, i) => server(`S${i + 1}`, one));
-    return valuesOf(servers, shownKey(state({ servers }))).map(({ text, look }) => `${text} ${look}`);
+    return valuesOf(state({ servers }), shownKey(state({ servers }))).map(({ text, look }) => `${text} ${look}`);
   };
   const has = (x: string, lastApplied: number): Partial<Server> => ({ machine: { a: "0", x }, lastApplied });
   assert.deepEqual(tags({}, {}), []);
   assert.deepEqual(tags(has("1", 3), has("1", 2), { status: "crashed" }), ["x: 1 current", "x: 1 current"]);
   assert.deepEqual(tags(has("2", 3), has("1", 2), {}), ["x: 2 current", "x: 1 lags", "x: – lags"]);
   assert.deepEqual(tags(has("2", 3), has("1", 3)), ["x: 2 differs", "x: 1 differs"]);
+  const [old, replaced] = [logOf("2"), logOf("|3").map((entry) => ({ ...entry, term: 2 }))];
+  assert.deepEqual(tags({ ...has("2", 1), log: old }, { ...has("3", 2), log: replaced }), [
+    "x: 2 differs",
+    "x: 3 differs",
+  ]);
 });
 
 test("a row is cut off if the network keeps it from a majority of voters", () => {
@@ -84,7 +89,9 @@ test("a row is cut off if the network keeps it from a majority of voters", () =>
   };
   const cuts = cutsBetween(all, [all.slice(0, 2), all.slice(2)]);
   assert.deepEqual(cutOff({ cuts }), ["S1", "S2"]);
-  assert.deepEqual(cutOff({ cuts, founders: names(3) }), ["S3"]);
+  assert.deepEqual(cutOff({ cuts, founders: names(3) }), ["S3", "S4", "S5"]);
+  const star = all.slice(1).map((name) => ["S1", name]);
+  assert.deepEqual(cutOff({ cuts: cutsBetween(all, star) }), []);
   assert.deepEqual(cutOff({ links: all.slice(1).map((to) => ({ from: "S1", to, loss: 1 })) }), ["S1"]);
   assert.deepEqual(cutOff({ servers: all.map((name, i) => server(name, { status: i ? "crashed" : "up" })) }), []);
 });
@@ -114,14 +121,21 @@ test("values and a reason's labels find room, whichever servers take part", () =
       const servers = [...on.servers].map(([name, at]) => {
         return { server: server(name), at, caption: name === leader ? "leader" : "", turn: undefined };
       });
-      const { taken } = placeCaptions(servers, on, true, "", [...tags.values()]);
+      // The logs of the tour: a write between two no-ops.
+      const logs = on.logs && { ...on.logs, width: 40 };
+      const { taken } = placeCaptions(servers, { ...on, logs }, true, "", [...tags.values()]);
       const reasons: readonly Reason[] = [
         { kind: "overlap", at: 0, entry, stored, voted, leader },
         { kind: "minority", side: [leader], have: 1, all: n },
         { kind: "logs", at: 0, voter, candidate: leader, own: { index: 3, term: 1 }, offered: entry },
       ];
       for (const groups of reasons.flatMap((one) => [groupsOf(one, words), groupsOf(one, translator(zh, "zh"))])) {
-        for (const { box, text } of placeLabels(groups, on, taken)) {
+        for (const { box, text, servers } of placeLabels(groups, on, taken)) {
+          // A label either names its server, or is nearest to one of its own. Nine servers on a phone
+          // can leave no such spot, so there only its line points to the server.
+          const hasRoom = n < 9 || width > 360;
+          if (hasRoom && !servers.some((name) => text.startsWith(name) || name === nearestServer(box, on)))
+            problems.add(`${n} in ${width}: ${text} is misplaced`);
           if (taken.some((shape) => depth(box, shape) > 3)) problems.add(`${n} in ${width}: ${text}`);
         }
       }

@@ -9,7 +9,7 @@ import { entryText } from "../../words/labels";
 import { centerOf, circle, depth, nearest, type Placed, place, type Shape } from "../stage/placement";
 import { outline } from "./areas";
 import { clipped, widthOf } from "./boxes";
-import { between, isSmall, type Point, type Size, type Stage } from "./geometry";
+import { type Box, between, isSmall, type Point, type Size, type Stage } from "./geometry";
 
 export type Group = {
   readonly look: "stored" | "voted" | "both" | "short";
@@ -39,10 +39,14 @@ export function groupsOf(reason: Reason, words: Translator): readonly Group[] {
       // The lengths matter only if the last terms are equal (§5.4.1).
       const key = reason.own.term === reason.offered.term ? "ui.ring.reason.lastIndex" : "ui.ring.reason.lastTerm";
       return [
-        { look: "stored", text: t("ui.ring.reason.denies", { end: t(key, reason.own) }), servers: [reason.voter] },
+        {
+          look: "stored",
+          text: t("ui.ring.reason.denies", { server: reason.voter, end: t(key, reason.own) }),
+          servers: [reason.voter],
+        },
         {
           look: "short",
-          text: t("ui.ring.reason.behind", { end: t(key, reason.offered) }),
+          text: t("ui.ring.reason.behind", { server: reason.candidate, end: t(key, reason.offered) }),
           servers: [reason.candidate],
         },
       ];
@@ -63,26 +67,38 @@ export function placeLabels(groups: readonly Group[], on: Stage, fixed: readonly
   const room = { ...on.box, x: on.box.x + 2, width: on.box.width - 4 };
   return groups.flatMap((group) => {
     const members = [...on.servers].filter(([name]) => group.servers.includes(name));
-    const spotsWithin = (distance: number): Spot[] =>
+    const strangers = [...on.servers].flatMap(([name, at]) =>
+      group.servers.includes(name) ? [] : [circle(at, on.radius + 16)],
+    );
+    const spotsWithin = (distance: number, avoided: readonly Shape[]): Spot[] =>
       wrappings(group.text).flatMap((lines) =>
         members.map(([name, target]) => {
           const disc = circle(target, on.radius + 9);
-          const box = place(sizeOf(lines, on), disc, Math.atan2(target.y, target.x), taken, room, distance);
+          const box = place(sizeOf(lines, on), disc, Math.atan2(target.y, target.x), avoided, room, distance);
           const covered = taken.reduce((sum, shape) => sum + depth(box, shape), 0);
           // Messages fly inside the ring.
           const isInside = Math.hypot(centerOf(box).x, centerOf(box).y) < Math.hypot(target.x, target.y);
           const cost =
             box.gap + 50 * covered + 8 * lines.length + (shared.includes(name) ? 50 : 0) + (isInside ? 15 : 0);
-          return { label: { ...group, lines, box, target }, cost };
+          return {
+            label: { ...group, lines, box, target },
+            cost: cost + (group.servers.includes(nearestServer(box, on)) ? 0 : 300),
+          };
         }),
       );
-    const near = spotsWithin(24);
-    const spots = near.some(({ label }) => !label.box.covers) ? near : spotsWithin(Infinity);
+    const near = spotsWithin(12, [...taken, ...strangers]);
+    const spots = near.some(({ cost }) => cost < 100) ? near : [...near, ...spotsWithin(85, taken)];
     const label = spots.sort((a, b) => a.cost - b.cost)[0]?.label;
     if (label === undefined) return [];
     taken.push({ ...label.box, y: label.box.y - 2, height: label.box.height + 4 });
     return [label];
   });
+}
+
+/** A label reads as belonging to this server. */
+export function nearestServer(box: Box, { servers }: Stage): ServerName {
+  const distance = (at: Point): number => Math.hypot(nearest(box, at).x - at.x, nearest(box, at).y - at.y);
+  return [...servers].reduce((a, b) => (distance(b[1]) < distance(a[1]) ? b : a))[0];
 }
 
 /** A label takes one line, or breaks after its colon or before its last word. */
@@ -95,19 +111,22 @@ function wrappings(text: string): readonly (readonly string[])[] {
 function sizeOf(lines: readonly string[], on: Stage): Size {
   const font = isSmall(on) ? 12 : 15;
   // The estimate is generous for long English text.
-  const widths = lines.map((line) => widthOf(line, font) + (/^[ -~]{15}/.test(line) ? -4 : 6));
+  const widths = lines.map((line) => widthOf(line, font) + (/^[ -~]{15}/.test(line) ? 2 : 8));
   return { width: Math.max(...widths), height: (1.15 * lines.length + 0.45) * font };
 }
 
 /** Each group also has its own kind of outline, so that color isn't the only difference. */
-export function drawBands(reason: Reason, groups: readonly Group[], on: Stage): TemplateResult {
+export function drawBands(reason: Reason, labels: readonly Label[], on: Stage): TemplateResult {
   const step = isSmall(on) ? 4.5 : 7;
-  const bands = [...groups].reverse().map(({ look, servers }) => {
+  const bands = [...labels].reverse().map(({ look, servers, box, target }) => {
     const radius = on.radius + (look === "stored" || look === "both" ? step : 2 * step);
+    const inner = { x: box.x + 6, y: box.y + 6, width: box.width - 12, height: box.height - 12 };
+    const { from, to } = between(nearest(inner, target), target, 0, radius);
     const places = servers.flatMap((name) => on.servers.get(name) ?? []);
     return svg`
         <g data-look=${look} data-servers=${servers.join(" ")}>
           <g class="band">${look === "both" ? nothing : band(servers, on, radius)}</g>
+          <path d="M${from.x} ${from.y}L${to.x} ${to.y}" />
           ${places.map(({ x, y }) => svg`<circle class="outline" cx=${x} cy=${y} r=${radius} />`)}
         </g>`;
   });
@@ -130,17 +149,10 @@ function band(servers: readonly ServerName[], on: Stage, radius: number): readon
     });
 }
 
-export function drawLabel(
-  { look, text, servers, lines, box, target }: Label,
-  on: Stage,
-  words: Translator,
-): TemplateResult {
+export function drawLabel({ look, text, servers, lines, box }: Label, words: Translator): TemplateResult {
   const { x, y } = centerOf(box);
-  const inner = { x: box.x + 6, y: box.y + 6, width: box.width - 12, height: box.height - 12 };
-  const { from, to } = between(nearest(inner, target), target, 0, on.radius + 4);
   return svg`
     <g class="reason-label" data-look=${look} role="img" aria-label=${words.t("ui.stage.labelOf", { name: words.list(servers), label: text })}>
-      <path d="M${from.x} ${from.y}L${to.x} ${to.y}" />
       <rect x=${box.x} y=${box.y} width=${box.width} height=${box.height} rx="6" />
       ${lines.map((line, i) => svg`<text x=${x} y=${y} dy="${0.35 + 1.15 * (i - (lines.length - 1) / 2)}em">${line}</text>`)}
     </g>`;

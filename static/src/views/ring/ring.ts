@@ -170,7 +170,7 @@ export class Ring extends View {
         </g>
         <path class="client-path" d=${guard([on, state.operations, model.past.firstSeq, talking.join()], () => clientPaths(on, state, model.past))} />
         <g class="captions" aria-hidden="true">${notes?.under ?? guard(inputs, () => servers.map((one, i) => drawCaption(one, this.#captions.boxes[i])))}</g>
-        <g class="log-tails" aria-hidden="true">${guard([hasLogs, staging.logTails, argument?.pinned, ...servers], () => (hasLogs ? staging.logTails?.(servers, on, words, argument?.pinned) : nothing))}</g>
+        <g class="log-tails" ?data-brief=${isArgued(model) && !model.detailed} aria-hidden="true">${guard([hasLogs, staging.logTails, argument?.pinned, ...servers], () => (hasLogs ? staging.logTails?.(servers, on, words, argument?.pinned) : nothing))}</g>
         <g class="messages ${isStruck ? "faded" : ""}" role=${still ? "group" : nothing} aria-label=${still ? words.t("ui.message.all") : nothing}
           aria-hidden=${still ? nothing : "true"} @keydown=${rove}></g>
         <g class="clients">

@@ -2,6 +2,7 @@
 
 import { svg, type TemplateResult } from "lit-html";
 
+import { contradiction } from "../../run/logs";
 import type { Server, ServerName, State } from "../../wire/protocol";
 import { centerOf, circle, depth, type Shape } from "../stage/placement";
 import { boxAround, clipped, kept, widthOf } from "./boxes";
@@ -11,7 +12,7 @@ import { type Box, isSmall, logBox, type Stage } from "./geometry";
 export type Value = {
   readonly server: ServerName;
   readonly text: string;
-  /** A copy differs if another server got another value from as many entries, which Raft rules out (§5.4.3). */
+  /** Copies differ if their servers applied different entries, which Raft rules out (§5.4.3). */
   readonly look: "current" | "lags" | "differs";
 };
 
@@ -26,17 +27,23 @@ export function shownKey({ operations, servers }: Pick<State, "operations" | "se
 }
 
 /** A crashed server has no value, because its state machine was in memory. */
-export function valuesOf(servers: readonly Server[], key: string | undefined): readonly Value[] {
+export function valuesOf({ servers, algorithm }: State, key: string | undefined): readonly Value[] {
   if (key === undefined) return [];
   const running = servers.filter(({ status }) => status !== "crashed");
   const applied = ({ machine }: Server): string | undefined => (Object.hasOwn(machine, key) ? machine[key] : undefined);
   const furthest = Math.max(...running.map(({ lastApplied }) => lastApplied));
+  const diverge = (a: Server, b: Server): boolean => {
+    if (a.lastApplied === b.lastApplied) return true;
+    const shared = Math.min(a.lastApplied, b.lastApplied);
+    // In Multi-Paxos, the same value can have different ballots.
+    return algorithm === undefined && contradiction(a, b, shared - 1, shared) !== undefined;
+  };
   const name = clipped(key, 12, widestTag / 2);
   return running.map((one) => {
     const value = applied(one);
-    const disagreesAt = (index: number): boolean =>
-      running.some((other) => other.lastApplied === index && applied(other) !== value);
-    const look = disagreesAt(one.lastApplied) ? "differs" : disagreesAt(furthest) ? "lags" : "current";
+    const others = running.filter((other) => applied(other) !== value);
+    const lags = others.some(({ lastApplied }) => lastApplied === furthest);
+    const look = others.some((other) => diverge(one, other)) ? "differs" : lags ? "lags" : "current";
     return { server: one.server, text: `${name}: ${value ?? "–"}`, look };
   });
 }

@@ -48,7 +48,7 @@ export function drawViewpoint(model: Model, size: Size, isLarge: boolean): Templ
   const caption = isProposer ? words.t("role.leader") : captionOf(self, condition, alone, "led", false);
   const standing: Standing = { server: self, at, condition, caption, stale: false, turn: undefined };
   const key = self.log.filter(({ data }) => data?.key !== undefined).at(-1)?.data?.key;
-  const values = valuesOf([self], key ?? shownKey({ operations: [], servers: [self] }));
+  const values = valuesOf(alone.state, key ?? shownKey({ operations: [], servers: [self] }));
   const tag = tagsOf(on, tagWidth(values)).get(self.server);
   const others = [...on.servers].filter(([name]) => name !== self.server);
   const seats = [standing, ...others.map(([, place]) => ({ ...standing, at: place, caption: "" }))];
@@ -67,7 +67,7 @@ export function drawViewpoint(model: Model, size: Size, isLarge: boolean): Templ
   return html`
     <svg class="ring viewpoint ${isSmall(on) ? "small" : ""}" viewBox="${box.x} ${box.y} ${box.width} ${box.height}" role="group" aria-label=${title}>
       ${others.map(wire)}${others.map(other)}
-      <g class="captions" aria-hidden="true">${drawCaption(standing, captionBox)}${drawLogTails([standing], on, words)}</g>
+      <g class="captions" ?data-brief=${!model.detailed} aria-hidden="true">${drawCaption(standing, captionBox)}${drawLogTails([standing], on, words)}</g>
       ${drawServer(alone, on, standing)}
       <g class="server ${self.role} ${self.status}" transform="translate(${at.x} ${at.y})"><path class="timer" d=${timerPath ?? nothing} /></g>
       ${values.map((value) => drawValue(value, tag))}

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import type { Scene } from "../../lesson/scene";
-import { reach } from "../../run/reach";
+import { connected, reach } from "../../run/reach";
 import type { Flight, Server, State } from "../../wire/protocol";
 import { entryText } from "../../words/labels";
 import type { Model } from "../model";
@@ -28,11 +28,11 @@ export function activity(row: Server, model: Model, scene: Scene): TemplateResul
   `;
 }
 
-/** Whether the network alone keeps a server from a majority of its voters. A crash isn't a cut. */
+/** Whether the network alone keeps a server from every server that has a majority. A crash isn't a cut. */
 export function isCutOff(server: Server, state: State): boolean {
   const running = (one: Server): Server => ({ ...one, status: "up" });
-  const { all, reached } = reach({ ...state, servers: state.servers.map(running) }, running(server));
-  return all > 0 && !reached;
+  const revived = { ...state, servers: state.servers.map(running) };
+  return !revived.servers.some((one) => connected(revived, running(server), one) && reach(revived, one).reached);
 }
 
 /** Next to the logs, a message that carries an entry reads like that entry's cell. */
