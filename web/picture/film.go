@@ -35,17 +35,18 @@ func Film(run *sim.Scenario, from raft.Micros, o Options) (string, error) {
 // FilmContext is like Film. It also fails when ctx ends or the server's work budget in ctx is used up.
 func FilmContext(ctx context.Context, run *sim.Scenario, from raft.Micros, o Options) (string, error) {
 	meter := budget.From(ctx)
-	moments, err := moments(meter, run, from)
+	turns, err := turnsOf(meter, run, from)
 	if err != nil {
 		return "", err
 	}
 	o.Words = o.Words.Of(run.Config.Algorithm)
-	reel, err := film(meter, run, moments, o)
+	reel, err := film(meter, run, moments(turns, from, run.Until, filmFrames), o)
 	if err != nil {
 		return "", err
 	}
-	reel.thin()
-	return reel.draw(run.Breaks(), &o), nil
+	reel.thin(nil)
+	captions := chooseCaptions(reel.told, reel.frames)
+	return reel.draw(captions, schedule(captions), run.Breaks(), &o), nil
 }
 
 // Measures of a film in pixels.
@@ -56,6 +57,7 @@ const (
 	filmLogsWidth  = logNames + filmLogColumns*cellWidth + logRoles
 	captionSize    = 22
 	captionLine    = 29
+	captionLines   = 9 // enough for a story's longest caption
 )
 
 // frame is one moment of a film.
@@ -76,8 +78,8 @@ type reel struct {
 	logKey   []keyItem
 }
 
-// thin leaves out frames until the film fits MaxFilm. The last frame stays.
-func (r *reel) thin() {
+// thin leaves out frames until the film fits MaxFilm. The last frame stays, and so do those at the given times.
+func (r *reel) thin(keep []raft.Micros) {
 	for {
 		size := 0
 		for i, f := range r.frames {
@@ -85,24 +87,27 @@ func (r *reel) thin() {
 				size += len(f.logs)
 			}
 		}
-		if size <= MaxFilm-MaxFilm/8 || len(r.frames) == 1 { // the rest is for the captions and the legend
+		if size <= MaxFilm-MaxFilm/8 { // the rest is for the captions and the legend
 			return
 		}
 		var fewer []frame
-		for i := (len(r.frames) - 1) % 2; i < len(r.frames); i += 2 {
-			fewer = append(fewer, r.frames[i])
+		for i, f := range r.frames {
+			if (len(r.frames)-1-i)%2 == 0 || slices.Contains(keep, f.at) {
+				fewer = append(fewer, f)
+			}
+		}
+		if len(fewer) == len(r.frames) {
+			return
 		}
 		r.frames = fewer
 	}
 }
 
-func (r *reel) draw(broken raft.RuleSet, o *Options) string {
+func (r *reel) draw(captions []*caption, starts []float64, broken raft.RuleSet, o *Options) string {
 	width := float64(filmRingWidth)
 	if r.written {
 		width += filmLogsWidth
 	}
-	captions := chooseCaptions(r.told, r.frames)
-	starts := schedule(captions)
 	body := &canvas{palette: o.palette()}
 	body.track(starts, func(i int) string { return r.frames[i].ring })
 	if r.written {
@@ -114,7 +119,7 @@ func (r *reel) draw(broken raft.RuleSet, o *Options) string {
 			return ""
 		}
 		c := &canvas{palette: body.palette}
-		for j, line := range wrap(captions[i].text, captionSize, width-30, 4) {
+		for j, line := range wrap(captions[i].text, captionSize, width-30, captionLines) {
 			c.text(width/2, filmRingHeight+22+float64(j)*captionLine, captionSize, "middle", c.palette.text, false, line)
 			lines = max(lines, j+1)
 		}
@@ -175,24 +180,34 @@ func (c *canvas) track(starts []float64, layer func(frame int) string) {
 	}
 }
 
-// moments returns the times of the frames.
-func moments(meter *budget.Meter, run *sim.Scenario, from raft.Micros) ([]raft.Micros, error) {
-	type part struct{ from, to raft.Micros }
-	parts := []part{{from, run.Until}}
+// turnsOf returns the times of a run's turns. It returns none if the range is short enough to show whole.
+func turnsOf(meter *budget.Meter, run *sim.Scenario, from raft.Micros) (turns []raft.Micros, err error) {
 	if run.Until-from > filmed {
-		parts = nil
-		if _, err := meter.Run(run, func(e *sim.Event) {
-			if e.At < from || !isTurn(e) {
-				return
+		_, err = meter.Run(run, func(e *sim.Event) {
+			if isTurn(e) {
+				turns = append(turns, e.At)
 			}
-			next := part{max(from, e.At-aroundTurn), min(run.Until, e.At+aroundTurn)}
+		})
+	}
+	return turns, err
+}
+
+// moments returns the times of the frames.
+func moments(turns []raft.Micros, from, until raft.Micros, frames int) []raft.Micros {
+	type part struct{ from, to raft.Micros }
+	parts := []part{{from, until}}
+	if until-from > filmed {
+		parts = nil
+		for _, at := range turns {
+			if at < from || at > until {
+				continue
+			}
+			next := part{max(from, at-aroundTurn), min(until, at+aroundTurn)}
 			if last := len(parts) - 1; last >= 0 && parts[last].to >= next.from {
 				parts[last].to = next.to
 			} else {
 				parts = append(parts, next)
 			}
-		}); err != nil {
-			return nil, err
 		}
 	}
 	length := raft.Micros(0)
@@ -204,11 +219,11 @@ func moments(meter *budget.Meter, run *sim.Scenario, from raft.Micros) ([]raft.M
 		}
 	}
 	if len(parts) == 0 { // nothing but heartbeats
-		parts, length = []part{{run.Until - filmed, run.Until}}, filmed
+		parts, length = []part{{until - filmed, until}}, filmed
 	}
 	var all []raft.Micros
-	for i := range raft.Micros(filmFrames) {
-		at := length * i / filmFrames
+	for i := range raft.Micros(frames) {
+		at := length * i / raft.Micros(frames)
 		for _, p := range parts {
 			if at <= p.to-p.from {
 				all = append(all, p.from+at)
@@ -217,7 +232,7 @@ func moments(meter *budget.Meter, run *sim.Scenario, from raft.Micros) ([]raft.M
 			at -= p.to - p.from
 		}
 	}
-	return append(all, parts[len(parts)-1].to), nil
+	return append(all, parts[len(parts)-1].to)
 }
 
 // isTurn reports whether an event is one that people look for: of an election, a fault, or something that they did.

@@ -21,9 +21,10 @@ var dark = palette{
 	term1: "#77aadd", term2: "#ee88bb", term3: "#66cc77", term4: "#ddbb44", term5: "#55c5da", term6: "#f0957f",
 }
 
-// themed takes the colors of the logs from the page that the picture is part of.
+// themed takes its colors from the page that the picture is part of.
 var themed = palette{
 	surface2: "var(--surface-2)", edge: "var(--edge)", text: "var(--text)", muted: "var(--muted)", leader: "var(--leader)", onColour: "var(--on-colour)",
+	line: "var(--line)", follower: "var(--follower)", candidate: "var(--candidate)", danger: "var(--danger)",
 	term1: "var(--term-1)", term2: "var(--term-2)", term3: "var(--term-3)", term4: "var(--term-4)", term5: "var(--term-5)", term6: "var(--term-6)",
 }
 

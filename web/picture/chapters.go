@@ -1,0 +1,51 @@
+package picture
+
+import (
+	"context"
+	"math"
+	"slices"
+
+	"raftplayground/internal/budget"
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+// Chapter is a part of a run with one caption. It starts where the previous chapter ends.
+type Chapter struct {
+	Until   raft.Micros
+	Caption string
+}
+
+// ChapterFilm is like FilmContext, but plays the given chapters and pauses after each. It needs at least one chapter.
+func ChapterFilm(ctx context.Context, run *sim.Scenario, from raft.Micros, chapters []Chapter, o Options) (string, error) {
+	meter := budget.From(ctx)
+	turns, err := turnsOf(meter, run, from)
+	if err != nil {
+		return "", err
+	}
+	var times, ends []raft.Micros
+	for _, c := range chapters {
+		times = append(append(times, moments(turns, from, c.Until, filmFrames/len(chapters))...), c.Until)
+		from, ends = c.Until+1, append(ends, c.Until)
+	}
+	o.Words = o.Words.Of(run.Config.Algorithm)
+	reel, err := film(meter, run, slices.Compact(times), o)
+	if err != nil {
+		return "", err
+	}
+	reel.thin(ends)
+
+	const lettersPerSecond, shortestPause = 30, 1.5
+	var captions []*caption
+	starts := []float64{0}
+	for i, f := range reel.frames {
+		chapter, isEnd := slices.BinarySearch(ends, f.at)
+		text, seconds := chapters[chapter].Caption, filmSeconds/float64(len(reel.frames))
+		if isEnd {
+			seconds += max(shortestPause, float64(letters(text))/lettersPerSecond)
+		}
+		captions, starts = append(captions, &caption{text: text}), append(starts, starts[i]+seconds)
+	}
+	starts[len(captions)] = math.Ceil(starts[len(captions)])
+	return reel.draw(captions, starts, run.Breaks(), &o), nil
+}
