@@ -31,6 +31,7 @@ import (
 	"raftplayground/internal/web/ratelimit"
 	"raftplayground/internal/web/repeats"
 	"raftplayground/internal/web/sessions"
+	"raftplayground/internal/web/stories"
 	"raftplayground/internal/web/streams"
 	"raftplayground/internal/web/traces"
 	"raftplayground/session"
@@ -62,6 +63,7 @@ type handlers struct {
 	practice     *practice.Handlers
 	exports      *exports.Handlers
 	links        *links.Handlers
+	stories      *stories.Handlers
 	repeats      *repeats.Handlers
 	certificates *certificates.Handlers
 	traces       *traces.Handlers
@@ -96,14 +98,15 @@ func newCoreHandlers(manager *session.Manager, hub *wsconn.Hub, o Options, log *
 	h.api = &api.Handlers{Site: site, Sessions: manager, Log: log}
 	h.streams = &streams.Handlers{Hub: hub, Origins: o.Origins, Draining: manager.Draining, Hints: h.hints, Log: log}
 	h.lessons = &lessons.Handlers{Site: site, Course: h.course, Starter: h.starter, Drawing: drawLimit, Log: log}
+	h.links = &links.Handlers{Site: site, Sessions: manager, Store: o.Links, Limits: links.NewLimits(), Log: log}
+	h.stories = &stories.Handlers{Site: site, Sessions: manager, Links: o.Links, Save: h.links.Save, Drawing: drawLimit}
 	h.embeds = &embeds.Handlers{
 		Site: site, Course: h.course, Sessions: manager, Page: h.page, Links: o.Links, Drawing: drawLimit,
-		Classify: h.errors.Classify, Experiment: experiments.DescribeLink,
+		Classify: h.errors.Classify, Experiment: experiments.DescribeLink, Stories: h.stories,
 	}
 	h.experiments = experiments.New(site, manager, h.batch)
 	h.practice = &practice.Handlers{Site: site, Course: h.course, Slots: manager.NewPool()}
 	h.exports = &exports.Handlers{Log: log}
-	h.links = &links.Handlers{Site: site, Sessions: manager, Store: o.Links, Limits: links.NewLimits(), Log: log}
 	h.repeats = &repeats.Handlers{Site: site, Batch: h.batch}
 	h.certificates = &certificates.Handlers{Site: site, Course: h.course, Slots: manager.NewPool(), Hints: h.hints}
 	h.traces = &traces.Handlers{Site: site}

@@ -140,6 +140,17 @@ func (h *handlers) coreRoutes(r router) {
 	r.With(r.sameSite).Post("/open", h.links.Open)
 	r.Get("/m/{name}", h.links.OpenShortPage)
 
+	// Stories
+	record := metered(problem.ShorterRange)
+	r.Get("/intro", h.stories.Essay)
+	r.Get("/story", h.stories.Page)
+	r.With(r.sameSite).Post("/story", h.stories.Edit)
+	r.With(anyOrigin).Get("/api/story", h.stories.File)
+	r.With(anyOrigin, record).Post("/api/story", h.stories.Create)
+	r.With(anyOrigin, record).Get("/api/story/recording", h.stories.Recording)
+	r.With(anyOrigin, record).Get("/api/story/figure.html", h.stories.Figure)
+	r.With(anyOrigin, record).Get("/api/story/film.svg", h.stories.Animation)
+
 	// Embeds
 	r.Get("/embed", h.embeds.Embed)
 	r.Get("/embed/{name}", h.embeds.Embed)

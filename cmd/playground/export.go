@@ -9,7 +9,7 @@ import (
 // exports are the subcommands of `playground export`, in the order of the help.
 func exports() []command {
 	return []command{
-		{"figure", "write a recorded run as one HTML file that plays offline", exportFigure},
+		{"figure", "write a story as one HTML file that plays offline", exportFigure},
 		{"site", "write the playground and the course as files for any static host", exportSite},
 		{"scorm", "package lessons as SCORM 1.2 for a course platform", exportScorm},
 	}

@@ -11,15 +11,16 @@ import (
 	"time"
 
 	"raftplayground/internal/export/figure"
+	"raftplayground/internal/export/story"
 	"raftplayground/raft"
 	"raftplayground/web/i18n"
 )
 
-const figureUsage = `Usage: playground export figure SCENARIO.json -o FILE.html [options]
+const figureUsage = `Usage: playground export figure STORY.json -o FILE.html [options]
 
-Writes a recorded run as one HTML file. Readers can play it, scrub through it and inspect servers and
-messages, without a server or a network connection. To get a scenario, click Share in the playground
-and download "Scenario (JSON)".
+Writes a story as one HTML file. Readers go through its chapters without a server or a network
+connection. To get a story file, click Share in the playground. A scenario works too: each of its
+actions starts a chapter.
 
 Options:
 `
@@ -37,18 +38,21 @@ func exportFigure(ctx context.Context, args []string, _ environment, stdout, std
 	if err != nil {
 		return parseFailed(err)
 	}
-	run, err := runOptions{path: o.scenario}.scenario()
+	s, err := readStory(o.scenario)
 	if err != nil {
 		fmt.Fprintln(stderr, "playground:", err)
 		return exitUnusable
 	}
-	page, err := figure.HTML(ctx, run, figure.Options{
-		Words: i18n.For(o.lang), Theme: o.theme, Title: o.title,
-		From: raft.Micros(o.from.Microseconds()), To: raft.Micros(o.until.Microseconds()),
-	})
+	if o.title != "" {
+		s.Title = story.Text{English: o.title}
+	}
+	var page []byte
+	if s, err = s.Between(raft.Micros(o.from.Microseconds()), raft.Micros(o.until.Microseconds())); err == nil {
+		page, err = figure.HTML(ctx, s, i18n.For(o.lang), o.theme)
+	}
 	if err != nil {
 		fmt.Fprintf(stderr, "playground: %s: %v\n", o.scenario, err)
-		if errors.Is(err, figure.ErrRange) {
+		if errors.Is(err, story.ErrRange) {
 			fmt.Fprintln(stderr, "Use -from and -until to choose the time range.")
 		}
 		return exitUnusable
@@ -90,7 +94,7 @@ func parseFigure(args []string, stderr io.Writer) (o figureOptions, err error) {
 	}
 	switch {
 	case len(files) != 1 || files[0] == "":
-		return o, complain(stderr, "export figure: specify one scenario file, as in: playground export figure scenario.json -o figure.html")
+		return o, complain(stderr, "export figure: specify one scenario file or story file, as in: playground export figure story.json -o figure.html")
 	case o.out == "":
 		return o, complain(stderr, "export figure: specify the file to write, as in: -o figure.html")
 	case sameFile(files[0], o.out):
@@ -102,6 +106,18 @@ func parseFigure(args []string, stderr io.Writer) (o figureOptions, err error) {
 	}
 	o.scenario = files[0]
 	return o, nil
+}
+
+func readStory(path string) (story.Story, error) {
+	raw, err := os.ReadFile(path)
+	if err != nil {
+		return story.Story{}, err
+	}
+	s, err := story.ParseFile(raw)
+	if err != nil {
+		return s, fmt.Errorf("%s: %w", path, err)
+	}
+	return s, nil
 }
 
 func sameFile(a, b string) bool {

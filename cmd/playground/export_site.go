@@ -71,6 +71,7 @@ func exportFailed(stderr io.Writer, code int, err error) int {
 func exportSite(ctx context.Context, args []string, _ environment, stdout, stderr io.Writer) int {
 	var o siteOptions
 	flags := o.flags("site", "-o DIR [options]\n\nWrites the playground and the course as files for any static host.", "`directory` to write to", stderr)
+	stories := flags.String("stories", "", "`directory` with your story files; NAME.json becomes the page embed/story/NAME/")
 	if err := flags.Parse(args); err != nil {
 		return parseFailed(err)
 	}
@@ -78,6 +79,11 @@ func exportSite(ctx context.Context, args []string, _ environment, stdout, stder
 		return exportFailed(stderr, exitUnusable, errors.New("name the output directory with -o, for example: playground export site -o public"))
 	}
 	content, err := o.load()
+	if err == nil && *stories != "" {
+		if err = content.AddStories(ctx, os.DirFS(*stories)); err != nil {
+			err = fmt.Errorf("%s: %w", *stories, err)
+		}
+	}
 	if err != nil {
 		return exportFailed(stderr, exitUnusable, err)
 	}

@@ -8,23 +8,14 @@ import (
 	"io/fs"
 	"os"
 
-	"raftplayground/internal/text/textfile"
+	"raftplayground/internal/export/story"
 	"raftplayground/raft/sim"
 )
 
-// parseScenarioFile reads a scenario in any encoding that editors commonly save.
+// parseScenarioFile reads a scenario, or the scenario of a story.
 func parseScenarioFile(raw []byte) (sim.Scenario, error) {
-	text, err := textfile.Decode(raw)
-	if err != nil {
-		return sim.Scenario{}, err
-	}
-	s, err := sim.ParseScenario(text)
-	if err != nil {
-		if plain, err := sim.ParseScenario(textfile.Plain(text, false)); err == nil {
-			return plain, nil
-		}
-	}
-	return s, err
+	s, err := story.ParseFile(raw)
+	return s.Scenario, err
 }
 
 // createScenarioFile writes a scenario to a new file. It fails with fs.ErrExist instead of overwriting one.

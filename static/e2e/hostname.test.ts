@@ -256,6 +256,7 @@ test("a link to a moment, short and long, and one whose run ends differently her
   v.drive(session);
   await v.paused();
   await v.page.locator("header .tools [data-dialog=share]").click();
+  await v.page.locator("pg-share [data-act=link]").click();
   const field = v.page.locator("pg-share input[name=moment]");
   await field.waitFor();
   const long = await field.inputValue();

@@ -8,15 +8,14 @@ import { after, before } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { noViolations } from "./support/axe";
-import { words } from "./support/catalogue";
 import { launch } from "./support/chromium";
-import { exportFigure, partitioned } from "./support/figure";
+import { exportFigure, partitioned, toNextChapter } from "./support/figure";
 import { launchFirefox, troublesOf } from "./support/firefox";
 import { painted, readable } from "./support/readable";
 import { PATIENCE } from "./support/stream";
 import { test } from "./support/timed";
 
-const READY = 'html[data-connection="open"] pg-track input';
+const READY = "#player pg-ring svg";
 const leader = (server: string): string => `pg-ring [data-server="${server}"][data-role="leader"]`;
 
 const dir = mkdtempSync(join(tmpdir(), "figure-"));
@@ -52,64 +51,45 @@ async function opened(url: string, options: BrowserContextOptions, body: (page: 
   }
 }
 
-test("a reader plays, scrubs and inspects a figure in Chromium", async () => {
-  await opened(whole, {}, async (page) => {
-    await page.waitForSelector(READY);
+test("a reader goes through a figure in Chromium, and prints it", async () => {
+  await opened(whole, { reducedMotion: "reduce" }, async (page) => {
+    await page.waitForSelector(leader("S3"));
     readable(await page.evaluate(painted), 5);
-    await page.locator("pg-transport .pace").selectOption("1");
-    await page.getByTestId("play").click();
-    await page.waitForSelector('pg-transport[data-now="1300000"]');
+    assert.equal(await page.locator(".try").count(), 0, "there is no server for a live cluster");
+    const captions: string[] = [];
+    do captions.push(await page.locator("#player [role=status]").innerText());
+    while (await toNextChapter(page));
     await page.waitForSelector(leader("S1"));
-    const copies = page.locator("pg-logs .entry", { hasText: "z=007" });
-    await copies.nth(2).waitFor({ state: "attached" });
-    assert.equal(await copies.count(), 3);
-
-    await page.locator(READY).fill("500000");
-    await page.waitForSelector('pg-ring [data-server="S1"][data-role="follower"]');
-    await page.locator("pg-narration .narration", { hasText: /S3/ }).waitFor();
-    await page.locator(leader("S3")).click();
-    await page.locator("pg-inspector h2", { hasText: "S3" }).waitFor();
-    assert.match(await page.locator("pg-inspector .facts").first().innerText(), /currentTerm\s+1\s+votedFor\s+S3/);
-    await noViolations(page, "with the inspector open");
-
-    await page.click('[data-opens="timeline"]');
-    await page.locator("pg-spacetime canvas").first().waitFor();
-    await page.click('[data-opens="events"]');
-    await page.locator("pg-events [data-row]").first().waitFor();
+    assert.equal(captions.length, 5);
+    assert.match(captions[4] ?? "", /007/);
     assert.doesNotMatch(await page.locator("body").innerText(), /\bui\.\w+/);
+    await noViolations(page, "at the last chapter");
 
-    await page.keyboard.press("k");
-    await page.getByText(words("trace.refusal.recorded")).first().waitFor();
+    await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    await page.emulateMedia({ media: "print" });
+    assert.deepEqual(await page.locator("figcaption:visible").allInnerTexts(), captions);
+    assert.equal(await page.locator("svg.ring:visible").count(), 5);
   });
 });
 
-test("a figure of a time range starts there, also when it is played again", async () => {
+test("a figure of a time range has only those chapters, and plays them", async () => {
   const url = urlOf("part", partitioned, "-from", "900ms", "-until", "1.2s", "-lang", "zh");
   await opened(url, { viewport: { width: 360, height: 640 } }, async (page) => {
-    await page.waitForSelector(READY);
-    await page.waitForSelector('pg-transport[data-now="900000"]');
-    await page.getByTestId("back").click();
-    await page.locator(READY).fill("1150000");
+    assert.deepEqual([await toNextChapter(page), await toNextChapter(page)], [true, false]);
     await page.waitForSelector(leader("S1"));
-    assert.match(await page.locator("pg-narration").innerText(), /\p{Script=Han}/u);
-    await page.locator("pg-transport .pace").selectOption("1");
-    await page.getByTestId("play").click();
-    await page.waitForSelector('pg-transport[data-now="1200000"]');
-    await page.locator("pg-transport .pace").selectOption("0.002");
-    await page.getByTestId("play").click();
-    await page.waitForSelector('pg-transport[data-now^="9"]');
+    assert.match(await page.locator("[data-current]").innerText(), /\p{Script=Han}/u);
     assert.equal(await page.evaluate(() => document.body.scrollWidth), 360);
   });
 });
 
-test("without JavaScript a figure is a still image", async () => {
+test("without JavaScript a figure is pictures with captions", async () => {
   await opened(whole, { javaScriptEnabled: false }, async (page) => {
-    await page.locator("#still svg").waitFor();
-    await page.getByText(words("ui.picture.needsScript")).waitFor();
+    assert.equal(await page.locator("#still svg:visible").count(), 5);
+    await page.locator("figcaption", { hasText: "A partition cuts S3 and S4 off" }).waitFor();
   });
 });
 
-test("a reader plays and inspects a figure in Firefox", async () => {
+test("a reader plays a figure in Firefox", async () => {
   const firefox = await launchFirefox();
   try {
     const page = await firefox.newPage();
@@ -122,11 +102,8 @@ test("a reader plays and inspects a figure in Firefox", async () => {
     await page.waitForSelector(READY);
     assert.equal(await page.evaluate(() => navigator.onLine), false);
     readable(await page.evaluate(painted), 5);
-    await page.select("pg-transport .pace", "1");
-    await page.click('[data-testid="play"]');
-    await page.waitForSelector('pg-transport[data-now="1300000"]');
-    await page.click('[data-opens="state"]');
-    await page.waitForSelector("pg-inspector .badge.leader");
+    await page.click("#player .next");
+    await page.waitForSelector("#player:not([data-playing]) .tail-entry");
     assert.deepEqual([...troubles, ...requested], []);
   } finally {
     await firefox.close();

@@ -18,7 +18,7 @@ async function shareDialog({ still }: Stage): Promise<Locator> {
   await v.elect();
   await v.page.locator('[data-dialog="share"]:visible').first().click();
   const dialog = v.page.locator("pg-share dialog[open]");
-  await dialog.locator("input[name=moment]").waitFor();
+  await dialog.locator("input[name=title]").waitFor();
   await dialog.locator("[data-act=export]").click();
   return dialog;
 }
@@ -62,8 +62,6 @@ test("Share saves a figure that plays offline, and the logs", async (stage) => {
     return join(dir, "raft-figure.html");
   };
   await fromDisk(dialog.page(), save, async (page) => {
-    await page.locator('html[data-connection="open"] pg-transport .pace').selectOption("1");
-    await page.getByTestId("play").click();
     await page.waitForSelector('pg-ring [data-role="leader"]');
   });
 });

@@ -18,6 +18,7 @@ test("a link to this moment opens as a cluster of one's own, a short one too, an
     Object.defineProperty(navigator, "canShare", { value: () => true });
   });
   await v.fromSiteMenu("ui.share", "zh");
+  await v.page.locator("pg-share [data-act=link]").tap();
   const field = v.page.locator("pg-share input[name=moment]");
   await field.waitFor();
   const url = await field.inputValue();
@@ -64,6 +65,9 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
   await v.page.keyboard.type("share");
   await v.page.keyboard.press("Enter");
   const dialog = v.page.locator("pg-share dialog[open]");
+  await dialog.locator("[data-copy=story]:enabled").waitFor();
+  assert.ok(!(await dialog.innerHTML()).includes(v.control.split("/").at(-1) ?? ""));
+  await dialog.locator("[data-act=link]").click();
   await dialog.locator("input[name=live]").waitFor();
   const control = v.control.split("/").at(-1) ?? "none";
   assert.ok(control.length > 20);
@@ -135,6 +139,7 @@ test("Embed previews this run with the live ring, readable on a phone, and the p
   await v.act({ do: "crash", server });
   await v.fromSiteMenu("ui.share");
   await v.page.locator("pg-share [data-act=embed]").click();
+  await v.page.locator("pg-embed select[name=what]").selectOption("moment");
   const preview = v.page.frameLocator("pg-embed iframe");
   const crashed = `pg-ring [data-server="${server}"][data-status="crashed"]`;
   await preview.locator(`.poster ${crashed}`).waitFor();
@@ -151,6 +156,7 @@ test("a run is saved as a lesson step with the goal that was chosen, or the dial
   const section = v.page.locator("pg-share .lesson-step");
   const chooseGoal = async (): Promise<void> => {
     await v.fromSiteMenu("ui.share", "en");
+    await v.page.locator("pg-share [data-act=link]").click();
     await v.page.locator("pg-share input[name=moment]").waitFor();
     await v.page.locator("pg-share [data-act=export]").click();
     await section.getByRole("button", { name: words("ui.lessonStep.choose") }).click();

@@ -1,7 +1,7 @@
 // The exported site and the SCORM package, behind a plain file server. They share this file so that they share one engine build.
 
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Frame, Locator, Page } from "playwright-core";
@@ -34,7 +34,9 @@ const TRACED = "find-the-bug";
 
 test("static exports", async (t) => {
   const root = scratchPath("www");
-  await exportWith("site", "-o", join(root, BASE), "-lessons", "../lesson/sample");
+  const stories = scratchPath("stories");
+  cpSync("../internal/export/essay/intro-terms.json", join(stories, "my-story.json"));
+  await exportWith("site", "-o", join(root, BASE), "-stories", stories, "-lessons", "../lesson/sample");
   const host = await StaticHost.start(root);
   t.after(() => host.stop());
   // Unlike the headless shell, a visitor's browser loads icons and restricts the storage of frames.
@@ -60,6 +62,30 @@ test("static exports", async (t) => {
         assert.equal(await learner.card.getByText(/证书/).count(), 0);
         assert.match(page.url(), /\/raft\/lessons\/one-leader\/\?page=\/s\/\w+$/);
       }),
+  );
+
+  await t.test("the essay plays without the engine, which then runs a reader's cluster and an author's copy", () =>
+    visiting(browser, { locale: "zh-CN" }, async (page) => {
+      const requested: string[] = [];
+      page.on("request", (request) => requested.push(request.url()));
+      await page.goto(`${site}/intro/`, { waitUntil: "commit" });
+      await page.locator('html[lang="zh-Hans"] iframe').first().scrollIntoViewIfNeeded();
+      const story = page.frameLocator("iframe").first();
+      await story.locator("#player [data-current]", { hasText: "三台服务器" }).waitFor();
+      assert.deepEqual(
+        requested.filter((url) => url.endsWith(".bin")),
+        [],
+      );
+      await story.locator(".try").click();
+      await story.frameLocator("iframe").locator(OPEN).waitFor();
+
+      await page.goto(`${site}/embed/story/my-story/?lang=en`);
+      await page.locator("#player [data-current]", { hasText: "S3 won the first election" }).waitFor();
+      await page.goto(`${site}/story/?story=intro-terms&lang=en`);
+      await story.locator("#player [data-current]").waitFor();
+      await page.getByRole("button", { name: words("ui.storyPage.edit") }).click();
+      assert.equal(await page.locator("pg-share [name=title]").inputValue(), "The higher term wins");
+    }),
   );
 
   await t.test("a learner's code is checked", () =>
@@ -125,6 +151,7 @@ test("static exports", async (t) => {
       assert.ok(example?.startsWith(`${site}/open#`), example ?? "");
 
       await page.getByRole("button", { name: words("ui.share"), exact: true }).click();
+      await page.locator("pg-share [data-act=link]").click();
       const link = await page.locator("pg-share input[name=moment]").inputValue();
       assert.equal(await page.locator("pg-share [data-act=shorten]:visible, pg-share input[name=live]").count(), 0);
       await page.keyboard.press("Escape");

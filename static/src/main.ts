@@ -25,6 +25,7 @@ const load: Loaders = {
     argument: () => import("./bundles/argument"),
     split: () => import("./bundles/split"),
     rule: () => import("./bundles/rule"),
+    chapters: () => import("./bundles/chapters"),
     table: () => import("./bundles/table"),
   },
 };

@@ -1,31 +1,41 @@
-// The only uncompressed script of an exported figure: it unpacks and starts the rest (see internal/export/figure). If a
-// browser can't do that, the figure's still image stays.
+// Starts the story player. An embed downloads it once the frame is in view, and an offline figure unpacks it from its own
+// file (see internal/export/figure). If that fails, the chapters appear as stills.
 
-type Payload = { readonly style: string; readonly script: string };
+import { followTheme } from "./embed/page-theme";
+
+const root = document.documentElement;
+const { player, source } = document.currentScript?.dataset ?? {};
+
+const showStills = (): void => root.removeAttribute("data-script");
+
+function run(script: Partial<HTMLScriptElement>, recording: Promise<unknown>): void {
+  recording.catch(showStills);
+  document.head.append(Object.assign(document.createElement("script"), script, { recording, onerror: showStills }));
+}
+
+function downloadInView(src: string, url: string): void {
+  const observer = new IntersectionObserver((entries) => {
+    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+    observer.disconnect();
+    const recording = fetch(url).then((response) => (response.ok ? response.json() : Promise.reject(response.status)));
+    run({ src }, recording);
+  });
+  addEventListener("DOMContentLoaded", () => observer.observe(document.body));
+  parent.postMessage({ type: "raft.server", reachable: true }, "*");
+}
 
 async function unpack(): Promise<void> {
-  const packed = document.getElementById("payload");
-  const views = document.querySelector<HTMLTemplateElement>("template#views");
-  const still = document.getElementById("still");
-  if (packed === null || views === null || still === null || !("DecompressionStream" in window)) return;
   const { DecompressionStream } = window as unknown as {
     DecompressionStream: new (format: "gzip") => TransformStream<Uint8Array, Uint8Array>;
   };
-  still.hidden = true;
-  try {
-    const bytes = Uint8Array.from(atob(packed.textContent ?? ""), (c) => c.charCodeAt(0));
-    const stream = new Response(bytes).body?.pipeThrough(new DecompressionStream("gzip"));
-    const text = await new Response(stream).text();
-    const { style, script } = JSON.parse(text) as Payload;
-    packed.textContent = text; // the script reads the run from here
-    document.head.append(Object.assign(document.createElement("style"), { textContent: style }));
-    still.replaceWith(views.content);
-    document.body.append(Object.assign(document.createElement("script"), { textContent: script }));
-  } finally {
-    still.hidden = false;
-  }
+  const bytes = Uint8Array.from(atob(document.getElementById("payload")?.textContent ?? ""), (c) => c.charCodeAt(0));
+  const stream = new Response(bytes).body?.pipeThrough(new DecompressionStream("gzip"));
+  const { script, recording } = (await new Response(stream).json()) as { script: string; recording: unknown };
+  run({ textContent: script }, Promise.resolve(recording));
 }
 
-void unpack();
-
-export {};
+root.dataset["script"] = "";
+root.toggleAttribute("data-framed", parent !== window);
+followTheme();
+if (player && source) downloadInView(player, source);
+else unpack().catch(showStills);

@@ -19,9 +19,9 @@ type RecordingData struct {
 	Printer *i18n.Printer
 	// Theme is auto, light or dark. Title may be empty.
 	Theme, Title string
-	// Payload is the script, the styles and the run, compressed and in base64.
+	// Payload is the script and the run, compressed and in base64.
 	Payload string
-	// Still is an SVG image for browsers that can't run the script.
+	// Still is the HTML or SVG for browsers that can't run the script.
 	Still string
 }
 
@@ -31,7 +31,7 @@ func RecordingPage(d RecordingData) templ.Component { return recordingPage(d) }
 // RecordingBoot returns the data for a figure's script, without the run.
 func RecordingBoot(p *i18n.Printer, a sim.Algorithm) (json.RawMessage, error) {
 	d := PageData{Printer: p.Of(a), Control: true, algorithm: a}
-	raw, err := d.Printer.MessagesWith("trace.refusal.")
+	raw, err := d.Printer.MessagesWith("ui.storyPage.")
 	if err != nil {
 		return nil, err
 	}

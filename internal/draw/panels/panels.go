@@ -23,16 +23,14 @@ type Panel struct {
 	Action string
 	// Part is the name by which a lesson step shows the panel below its stage, if it can.
 	Part string
-	// Offline is set if exported figures have the panel.
-	Offline bool
 }
 
 // All has the panels in the order of their buttons.
 var All = []Panel{
-	{Name: "logs", Elements: []string{"pg-logs"}, Place: Side, Action: "ui.next.logs", Offline: true},
-	{Name: "timeline", Elements: []string{"pg-travel", "pg-spacetime"}, Place: Bottom, Action: "ui.next.diagram", Part: "diagram", Offline: true},
-	{Name: "events", Elements: []string{"pg-events"}, Place: UnderCard, Action: "ui.next.events", Part: "events", Offline: true},
-	{Name: "state", Elements: []string{"pg-inspector"}, Place: Column, Action: "ui.next.state", Part: "inside", Offline: true},
+	{Name: "logs", Elements: []string{"pg-logs"}, Place: Side, Action: "ui.next.logs"},
+	{Name: "timeline", Elements: []string{"pg-travel", "pg-spacetime"}, Place: Bottom, Action: "ui.next.diagram", Part: "diagram"},
+	{Name: "events", Elements: []string{"pg-events"}, Place: UnderCard, Action: "ui.next.events", Part: "events"},
+	{Name: "state", Elements: []string{"pg-inspector"}, Place: Column, Action: "ui.next.state", Part: "inside"},
 	{Name: "rules", Elements: []string{"pg-safety", "pg-figure"}, Place: Column, Action: "ui.next.rules"},
 }
 

@@ -14,6 +14,7 @@ import (
 	"sync"
 
 	"raftplayground/internal/experiment"
+	"raftplayground/internal/export/essay"
 	"raftplayground/internal/export/site/bundle"
 	"raftplayground/internal/export/site/engine"
 	"raftplayground/internal/process/ondemand"
@@ -29,6 +30,8 @@ type Site struct {
 	version string
 	own     *recordingFS // nil without lessons of the user's own
 	library *lesson.Library
+	// stories are the user's own, by name, each encoded for a link.
+	stories map[string]string
 }
 
 // Load reads the user's own lessons, which may be nil. It returns lesson.Problems if any of them is invalid.
@@ -79,7 +82,7 @@ func (s *Site) unknown(name string) error {
 
 // Whole returns the files of the whole playground.
 func (s *Site) Whole(ctx context.Context, b *bundle.Bundle) (Files, error) {
-	pages := []string{"/", "/lessons", "/teaching", "/glossary", "/systems", "/build", "/trace", "/open", "/embed", "/licences"}
+	pages := []string{"/", "/lessons", "/teaching", "/glossary", "/systems", "/build", "/trace", "/open", "/embed", "/licences", "/story", essay.Path}
 	pages = append(pages, practice.Paths()...)
 	pages = append(pages, "/experiments")
 	for _, e := range experiment.All() {
@@ -151,6 +154,11 @@ func (s *Site) files(ctx context.Context, b *bundle.Bundle, pages, resources []s
 		return nil, err
 	}
 	files := Files{}
+	if slices.Contains(pages, essay.Path) {
+		if rendered, err = s.addStories(ctx, e, files, rendered); err != nil {
+			return nil, err
+		}
+	}
 	for _, listed := range s.library.Listings() {
 		l := listed.Load()
 		for key, image := range l.Images { // an img element can't ask the engine

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"sort"
 	"time"
 
@@ -54,4 +55,24 @@ func Truncate(run sim.Scenario, at raft.Micros) (sim.Scenario, error) {
 	run.Actions = run.Actions[:sort.Search(len(run.Actions), func(i int) bool { return run.Actions[i].At > at })]
 	run.Until, run.Hash = at, ""
 	return run, nil
+}
+
+// ParseOptions reads an image's language, theme and legend from a request.
+func ParseOptions(r *http.Request) (picture.Options, error) {
+	o := picture.Options{Words: httpx.Printer(r)}
+	switch theme := r.URL.Query().Get("theme"); theme {
+	case "", "light":
+	case "dark":
+		o.Dark = true
+	default:
+		return o, httpx.BadParam("theme", theme, "light or dark")
+	}
+	switch legend := r.URL.Query().Get("legend"); legend {
+	case "", "1":
+	case "0":
+		o.NoLegend = true
+	default:
+		return o, httpx.BadParam("legend", legend, "0 or 1")
+	}
+	return o, nil
 }

@@ -6,10 +6,12 @@
 package embeds
 
 import (
+	"context"
 	"net/http"
 	"net/url"
 	"strings"
 
+	"raftplayground/internal/export/story"
 	"raftplayground/internal/web/course"
 	"raftplayground/internal/web/drawing"
 	"raftplayground/internal/web/httpx"
@@ -30,6 +32,10 @@ type Handlers struct {
 		sessions.Store
 		sessions.Creator
 	}
+	Stories interface {
+		Load(ctx context.Context, ref string) (story.Story, error)
+		Embed(http.ResponseWriter, *http.Request) error
+	}
 	Page      *sessions.Page
 	Links     moment.Links
 	Drawing   *drawing.Limiter
@@ -42,6 +48,9 @@ type Handlers struct {
 
 // Embed shows an embed's static image or, if the query has "begin", starts the embed.
 func (h *Handlers) Embed(w http.ResponseWriter, r *http.Request) error {
+	if query := r.URL.Query(); r.URL.Path == "/embed" && showsStory(query) && !query.Has("begin") {
+		return h.Stories.Embed(w, r)
+	}
 	o, err := h.optionsFromRequest(r)
 	if err != nil {
 		return err

@@ -1,6 +1,7 @@
 package embeds
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -36,6 +37,9 @@ func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
 	case o.run != nil:
 		servers = o.run.Servers
 		title = printer.T("ui.embed.recorded", i18n.A("n", servers), i18n.A("at", int64(o.run.Until)))
+		if o.story != nil {
+			title = cmp.Or(o.story.Title.In(printer), printer.T("ui.title"))
+		}
 		err := h.replay(r.Context(), o, func(ctx context.Context, cluster *sim.Cluster, run sim.Scenario) (err error) {
 			if _, err = budget.From(ctx).State(cluster); err == nil {
 				image = picture.StillOf(cluster, run.Breaks(), title, printer.T("ui.embed.begin"), style)

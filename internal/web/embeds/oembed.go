@@ -1,6 +1,7 @@
 package embeds
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"html"
@@ -27,6 +28,7 @@ type size struct{ width, height int }
 
 var (
 	clusterSize    = size{640, 480}
+	storySize      = size{640, 560}
 	lessonSize     = size{860, 560}
 	experimentSize = size{860, ui.ExperimentHeight}
 )
@@ -123,7 +125,7 @@ func (h *Handlers) frameFor(r *http.Request, text string) (frame, error) {
 			return frame{}, httpx.ErrNotFound
 		}
 		return h.embedFrame(r, "", params)
-	case "embed":
+	case "embed", "story":
 		params := httpx.EmbedParams(u.Query())
 		if view, ok := strings.CutPrefix(name, "v/"); ok {
 			return h.viewFrame(r, view, appearanceParams(params))
@@ -177,6 +179,9 @@ func (h *Handlers) embedFrame(r *http.Request, name string, params url.Values) (
 	switch {
 	case err != nil:
 		return frame{}, h.notEmbeddable(err)
+	case o.story != nil:
+		p := printerFor(params)
+		return frame{cmp.Or(o.story.Title.In(p), p.T("ui.title")), httpx.WithQuery("/embed", params), storySize}, nil
 	case l == nil:
 		return frame{printerFor(params).T("ui.title"), httpx.WithQuery("/embed", params), clusterSize}, nil
 	case o.step != "" && o.lesson.Step(o.step) == nil:

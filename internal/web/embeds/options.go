@@ -10,6 +10,8 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
+	"raftplayground/internal/export/story"
+	"raftplayground/internal/web/drawing"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/problem"
 	"raftplayground/lesson"
@@ -34,7 +36,8 @@ type options struct {
 	seed       *uint64      // nil for a random seed
 	at         *raft.Micros // start time; defaults to shortly before the first election
 	run        *sim.Scenario
-	speed      float64 // 0 adapts the speed to what is happening
+	story      *story.Story // run is then its scenario, up to the start time
+	speed      float64      // 0 adapts the speed to what is happening
 	paused     bool
 	appearance ui.EmbedData
 }
@@ -90,7 +93,11 @@ func (h *Handlers) parseOptions(ctx context.Context, l *lesson.Lesson, query url
 		}
 		o.seed = &seed
 	}
-	if text := query.Get("at"); text != "" {
+	if o.lesson == nil && showsStory(query) {
+		if err := h.loadStory(ctx, query, &o); err != nil {
+			return o, err
+		}
+	} else if text := query.Get("at"); text != "" {
 		at, err := strconv.ParseInt(text, 10, 64)
 		if err != nil || at < 0 || raft.Micros(at) > maxStartTime {
 			return o, httpx.BadParam("at", text, fmt.Sprintf("a simulated time in µs, from 0 to %d", maxStartTime))
@@ -113,6 +120,31 @@ func (h *Handlers) parseOptions(ctx context.Context, l *lesson.Lesson, query url
 		return o, httpx.BadParam("paused", text, "0 or 1")
 	}
 	return o, nil
+}
+
+// showsStory reports whether a URL embeds a story. Next to another cluster's options, "story" is ignored like any parameter
+// that an embedding site adds.
+func showsStory(query url.Values) bool {
+	return query.Get("story") != "" && query.Get("scenario")+query.Get("servers")+query.Get("seed") == ""
+}
+
+// loadStory sets the run that a reader takes over: the story's, up to "at" or the end of the first chapter.
+func (h *Handlers) loadStory(ctx context.Context, query url.Values, o *options) error {
+	s, err := h.Stories.Load(ctx, query.Get("story"))
+	if err != nil {
+		return err
+	}
+	at := s.Chapters[0].Until
+	if text := query.Get("at"); text != "" {
+		given, err := strconv.ParseUint(text, 10, 63)
+		if err != nil {
+			return httpx.BadParam("at", text, "a simulated time in µs")
+		}
+		at = raft.Micros(given)
+	}
+	run, err := drawing.Truncate(s.Scenario, at)
+	o.story, o.run = &s, &run
+	return err
 }
 
 // loadRun returns the run for a "scenario" parameter, which is either an encoded run or the name of a short link.
@@ -157,7 +189,7 @@ func (o *options) apply(ctx context.Context, s *session.Session) error {
 	switch {
 	case o.paused:
 		commands = append(commands, map[string]any{"do": "pause"})
-	case o.at != nil && o.run == nil: // a recorded run stays paused until the visitor plays it
+	case o.story != nil, o.at != nil && o.run == nil: // a recorded run stays paused until the visitor plays it
 		commands = append(commands, map[string]any{"do": "play"})
 	}
 	for i, command := range commands {

@@ -69,20 +69,9 @@ func parseSubject(r *http.Request, s *session.Session) (subject, error) {
 type drawFunc func(r *http.Request, run subject, o picture.Options) (string, error)
 
 func serveImage(w http.ResponseWriter, r *http.Request, s *session.Session, name string, draw drawFunc) error {
-	o := picture.Options{Words: httpx.Printer(r)}
-	switch theme := r.URL.Query().Get("theme"); theme {
-	case "", "light":
-	case "dark":
-		o.Dark = true
-	default:
-		return httpx.BadParam("theme", theme, "light or dark")
-	}
-	switch legend := r.URL.Query().Get("legend"); legend {
-	case "", "1":
-	case "0":
-		o.NoLegend = true
-	default:
-		return httpx.BadParam("legend", legend, "0 or 1")
+	o, err := drawing.ParseOptions(r)
+	if err != nil {
+		return err
 	}
 	run, err := parseSubject(r, s)
 	if err != nil {

@@ -29,7 +29,7 @@ func (s *Site) LinkPreviewWith(w http.ResponseWriter, r *http.Request, additiona
 // EmbedParams returns only the query parameters that an embed understands, so that arbitrary input isn't echoed.
 func EmbedParams(query url.Values) url.Values {
 	params := url.Values{}
-	for _, name := range []string{"servers", "seed", "at", "paused", "speed", "scenario", "step", "controls", "theme"} {
+	for _, name := range []string{"servers", "seed", "at", "paused", "speed", "scenario", "story", "step", "controls", "theme"} {
 		if value := query.Get(name); value != "" {
 			params.Set(name, value)
 		}

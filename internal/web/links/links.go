@@ -110,8 +110,18 @@ func (h *Handlers) Shorten(w http.ResponseWriter, r *http.Request, s *session.Se
 	if err != nil {
 		return err
 	}
-	if err := h.Limits.take(httpx.ClientIP(r)); err != nil {
+	name, err := h.Save(r, payload)
+	if err != nil {
 		return err
+	}
+	link.URL = h.Site.BaseURL(r) + "/m/" + name
+	return httpx.JSON(w, http.StatusCreated, link)
+}
+
+// Save stores an encoded run or story within the rate limits, and returns its short name.
+func (h *Handlers) Save(r *http.Request, payload string) (string, error) {
+	if err := h.Limits.take(httpx.ClientIP(r)); err != nil {
+		return "", err
 	}
 	name, err := h.Store.Put(r.Context(), payload)
 	if err != nil {
@@ -119,10 +129,9 @@ func (h *Handlers) Shorten(w http.ResponseWriter, r *http.Request, s *session.Se
 			h.Log.Error("failed to store a link", "error", err, "cure", hints.StorageFix(h.Site.Replicated))
 			err = fmt.Errorf("%w: %w", problem.ErrNotStored, err)
 		}
-		return err
+		return "", err
 	}
-	link.URL = h.Site.BaseURL(r) + "/m/" + name
-	return httpx.JSON(w, http.StatusCreated, link)
+	return name, nil
 }
 
 func (h *Handlers) encode(r *http.Request, s *session.Session) (payload string, link Link, err error) {

@@ -3,6 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Frame, Page } from "playwright-core";
 
 /** S3 leads term 1 until a partition strands it with S4. S1 then wins term 3. */
 export const partitioned = {
@@ -32,4 +33,13 @@ export function exportFigure(dir: string, name: string, scenario: object, ...fla
   writeFileSync(source, JSON.stringify(scenario));
   execFileSync(process.env["PLAYGROUND_PROGRAM"] ?? "", ["export", "figure", source, "-o", figure, ...flags]);
   return figure;
+}
+
+/** Presses Next in a story and waits for the chapter's end. Returns false if the story was already over. */
+export async function toNextChapter(story: Page | Frame): Promise<boolean> {
+  await story.waitForSelector("#player .next");
+  if ((await story.locator("#player .next.main").count()) === 0) return false;
+  await story.click("#player .next");
+  await story.waitForSelector("#player:not([data-playing])");
+  return true;
 }

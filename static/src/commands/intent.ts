@@ -47,7 +47,7 @@ export type Intent =
       readonly link?: Way;
       readonly rule?: string;
       /** The part of Share to show. */
-      readonly tab?: "link" | "export";
+      readonly tab?: "story" | "link" | "export";
       /** The seq of the event that names the rule. */
       readonly event?: number;
       readonly question?: Question;

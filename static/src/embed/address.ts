@@ -3,7 +3,7 @@
 import type { RaftOptions } from "./embed";
 
 /** Options of /embed that are of the same name; those of how it looks hold whatever is shown. */
-export const options = ["step", "scenario", "servers", "seed", "at", "speed", "paused", "controls", "lang", "theme"] as const;
+export const options = ["step", "scenario", "story", "servers", "seed", "at", "speed", "paused", "controls", "lang", "theme"] as const;
 
 const looks: ReadonlySet<string> = new Set(["speed", "paused", "controls", "lang", "theme"]);
 

@@ -121,7 +121,7 @@ class Element extends (inBrowser ? HTMLElement : (Object as unknown as typeof HT
     if (sandbox === null) this.#frame.removeAttribute("sandbox");
     else this.#frame.setAttribute("sandbox", sandbox || "allow-scripts allow-popups allow-popups-to-escape-sandbox");
     this.#frame.src = playground + addressOf(value, begin);
-    this.#heightAt = (width) => elementHeightFor(width, value("lesson") !== undefined, value("controls"));
+    this.#heightAt = (width) => elementHeightFor(width, (value("lesson") ?? value("story")) !== undefined, value("controls"));
     this.#fit();
   }
 

@@ -1,4 +1,4 @@
-// A recorded run of the simulator, as an exported figure holds it (see internal/export/figure), in the form that Host plays.
+// A recorded run, in the form that Host plays.
 
 import type { Recorded } from "../run/past";
 import type { Playable, Teller } from "../trace/host";

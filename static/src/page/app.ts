@@ -21,6 +21,7 @@ import type { Recorded } from "../run/past";
 import { Store } from "../run/store";
 import type { Undo } from "../views/controls/undo";
 import type { Model } from "../views/model";
+import { pager } from "../views/notices/narration";
 import { opener } from "../views/shared/menu-opener";
 import type { ClassCommand } from "../wire/class";
 import { Connection } from "../wire/connection";
@@ -475,6 +476,7 @@ export class App {
     event.preventDefault();
     // Some browsers press the button in focus when Space comes up again.
     event.target?.addEventListener("keyup", (up) => up.preventDefault(), { once: true });
+    if (pager()?.press?.(event.key)) return;
     raise(document.body, intent); // so that a lesson can take it first
   }
 

@@ -33,7 +33,7 @@ export type Loaders = {
   /** What an embed's page tells the page around it. */
   readonly embedded: () => Promise<{ readonly Host: new (stream: () => string) => Host }>;
   /** Elements that the page does without until they are asked for. */
-  readonly late: Readonly<Record<Panel | "argument" | "dialogs" | "rule" | "split" | "table", () => Promise<unknown>>>;
+  readonly late: Readonly<Record<Panel | "argument" | "chapters" | "dialogs" | "rule" | "split" | "table", () => Promise<unknown>>>;
 };
 
 type Deferred = {
@@ -149,6 +149,7 @@ export class LazyScripts {
         this.#came(deferred);
         this.#loop.gather();
         void this.#explain(deferred);
+        if (document.querySelector("pg-chapters")) this.bring("chapters").catch(() => undefined);
         return deferred;
       },
       (error: unknown) => {

@@ -50,11 +50,16 @@ export class OpenPanels {
   }
 
   /** update returns the open panels, as the same array until they change. A compact page may have no switches, so
-   *  its first write opens the logs. */
+   *  its first write opens the logs. A story's live cluster keeps the story's picture. */
   update(isWritten: boolean): readonly Panel[] {
     const root = document.documentElement;
     if (!this.#inLesson) {
-      const suggestsLogs = this.#isCompact && this.#chosen === undefined && isWritten && this.#roomy.matches;
+      const suggestsLogs =
+        this.#isCompact &&
+        this.#chosen === undefined &&
+        isWritten &&
+        this.#roomy.matches &&
+        window.name !== "raft-story";
       showPanels(suggestsLogs ? ["logs"] : (this.#chosen ?? []).slice(this.#fitsOne ? -1 : 0));
     }
     this.#open = this.#read(root.dataset["panel"] ?? "");

@@ -108,7 +108,9 @@ export class Pages {
     if (submitter instanceof HTMLButtonElement && submitter.name !== "") fields.append(submitter.name, submitter.value);
     if (form.method === "get") location.assign(urlOf(this.#site, `${pathOf(target)}?${fields}`));
     else if (!this.#busy) {
-      this.#request("POST", target, fields).then((reply) => this.#show(reply, submitter !== null), console.error);
+      // A browser sends no fragment, and carries it over a redirect.
+      const [path = target, hash] = target.split(/(?=#)/);
+      this.#request("POST", path, fields).then((reply) => this.#show(reply, submitter !== null, hash), console.error);
     }
     return true;
   }
@@ -168,7 +170,7 @@ function pathOf(target: string): string {
 }
 
 function needsEngine(page: string, query: URLSearchParams): boolean {
-  if (page.startsWith("/embed")) return query.has("begin");
+  if (page.startsWith("/embed")) return query.has("begin") || query.has("story");
   if (/^\/(experiments|practice)/.test(page)) return false; // the page's script reads the query
   const others = new URLSearchParams(query);
   for (const name of ["lang", "show"]) others.delete(name);

@@ -40,7 +40,9 @@ export class Chronicle {
 
   static of(past: Past): Chronicle {
     const known = prepared.get(past);
-    return known?.covers(past) ? known : new Chronicle(past);
+    const chronicle = known?.covers(past) ? known : new Chronicle(past);
+    prepared.set(past, chronicle);
+    return chronicle;
   }
 
   /** Backfills a past and reads each slice as it arrives. Reading a long run at once would stall a frame. */
@@ -69,6 +71,13 @@ export class Chronicle {
     while (i > 0 && (this.#versions[i]?.seq ?? 0) > seq) i--;
     const plot = this.#versions[i]?.plot ?? this.#plot;
     return { ...plot, ...endingOf(plot, state) };
+  }
+
+  /** The plot just before each action, and the latest one. */
+  finalPlots(): readonly Plot[] {
+    this.#read(this.#past.lastSeq);
+    const plots = this.#versions.map(({ plot }) => plot);
+    return plots.filter(({ acted }, i) => i === plots.length - 1 || plots[i + 1]?.acted !== acted);
   }
 
   #read(upTo: number): void {

@@ -6,16 +6,21 @@ import type { TemplateResult } from "lit-html";
 
 import { raise } from "../../commands/intent";
 import { isUntouched } from "../../run/situation";
+import { address } from "../../wire/address";
 import type { Translator } from "../../words/i18n";
 import type { Sentence } from "../../words/narration";
 import type { ToldLine } from "../../words/story";
 import { cardTitle, storyLines } from "../card";
 import type { Model } from "../model";
 import { rove } from "../shared/roving-tabindex";
+import type { Chapters } from "../story/chapters";
 import { View } from "../view";
 
 /** After this many ms of play, a lesson's caption says how things stand instead of what happened. */
 const captionMs = 4_500;
+
+/** Back and Next, on the pages that have them. Their script loads later. */
+export const pager = (): Partial<Chapters> | null => document.querySelector<Chapters>("pg-chapters");
 
 export class Narration extends View {
   /** A lesson's card has its own heading. */
@@ -23,7 +28,7 @@ export class Narration extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const caption = this.#caption(model);
-    return [model.story, caption?.seq, caption?.text, this.#opening(model), model.marked, model.detailed];
+    return [model.story, caption?.seq, caption?.text, this.#opening(model), model.marked, model.detailed, model.past.lineage];
   }
 
   #caption({ captioned, narration, toldFor, looking }: Model): Sentence | undefined {
@@ -44,13 +49,16 @@ export class Narration extends View {
     const sentence = caption?.text ?? opening ?? (this.#hasHeadline ? "" : title);
     // Only the latest text explains its terms, so that the story stays easy to read.
     const texts = [...lines.map(({ text }) => text), ...(sentence ? [sentence] : [])].map((text, i, all) => (i === all.length - 1 ? marked([text]) : text));
+    const later = pager()?.laterLines?.(model) ?? [];
     const isOpen = this.hasAttribute("data-open");
     return html`
       ${this.#hasHeadline ? cardTitle(title) : nothing}
       <div class="narration" ?data-story=${lines.length > 0} ?data-detailed=${model.detailed && caption} @keydown=${rove}>
         ${lines.length === 0 ? nothing : storyLines(lines.map((line, i) => ({ look: line.look, text: this.#line(line, texts[i], words) })))}
+        ${later.length === 0 ? nothing : storyLines(later.map((line) => ({ look: `${line.look} later`, text: this.#line(line, line.text, words) })))}
         ${sentence && html`<p class="sentence">${texts.at(-1)}</p>`}
-        ${lines.length < 2 ? nothing : html`<button class="words unfold" type="button" aria-expanded=${isOpen} @click=${() => this.#unfold()}>${t(isOpen ? "ui.story.fewer" : "ui.story.all", { n: lines.length })}</button>`}
+        ${opening && pager() && html`<a class="essay" href=${address("/intro")}>${t("ui.essay")}</a>`}
+        ${lines.length + later.length < 2 ? nothing : html`<button class="words unfold" type="button" aria-expanded=${isOpen} @click=${() => this.#unfold()}>${t(isOpen ? "ui.story.fewer" : "ui.story.all", { n: lines.length + later.length })}</button>`}
         ${caption?.rule === undefined ? nothing : ruleText(caption.rule, t(model.detailed ? "ui.narration.rule" : "ui.narration.seeRule"), words, sections, caption.seq)}
       </div>
     `;
@@ -61,7 +69,7 @@ export class Narration extends View {
     const press = ({ target }: Event): void => {
       if ((target as Element).closest(".explains")) return;
       if (this.querySelector("li")?.offsetHeight === 0) this.#unfold();
-      else if (event) this.raise({ kind: "look", at: event.at, seq: event.seq });
+      else if (event && !pager()?.open?.(event.at)) this.raise({ kind: "look", at: event.at, seq: event.seq });
     };
     const at = Math.floor((event?.at ?? 0) / 1000) * 1000;
     return html`<span @click=${press}>${text}${event && html`<button class="when" type="button" aria-label=${words.t("ui.story.go", { at })}></button>`}</span>`;
@@ -80,7 +88,7 @@ export class Narration extends View {
       this.style.setProperty("--fit", String(scale));
       if (!((this.offsetHeight > reserved + 1 && !this.hasAttribute("data-open")) || text.scrollHeight > text.clientHeight)) break;
     }
-    text.scrollTop = text.scrollHeight;
+    text.scrollTop = text.scrollHeight - text.clientHeight - (this.querySelector(".story + .story")?.clientHeight ?? 0);
   }
 }
 

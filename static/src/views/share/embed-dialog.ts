@@ -7,16 +7,18 @@ import { keyed } from "lit-html/directives/keyed.js";
 import { copy } from "../../browser/clipboard";
 import { address } from "../../wire/address";
 import type { Read } from "../../wire/request";
+import { pageLanguage, textIn } from "../../wire/story";
 import { Dialog } from "../dialogs/dialog";
 import type { Wanted } from "../dialogs/dialog";
 import type { Model } from "../model";
 import { linkPath, momentOf, parseLink } from "./links";
 import type { MomentLink } from "./links";
+import { draft, loadRun, published } from "./shared-story";
 import { snippet, srcOf, stillOf, targets } from "./snippets";
 import type { Embedded, Target } from "./snippets";
 import { tabs } from "./tabs";
 
-const whats = ["lesson", "moment", "cluster", "live"] as const;
+const whats = ["lesson", "story", "moment", "cluster", "live"] as const;
 
 const languages = { en: "English", zh: "中文" } as const;
 
@@ -32,6 +34,7 @@ export class EmbedDialog extends Dialog {
   protected override readonly called = "ui.share";
   #read: Read = async () => undefined;
   #link: MomentLink | undefined;
+  #story: string | undefined;
   #chosen: Choices = { what: "cluster", target: "html", controls: "all", lang: "auto", theme: "auto" };
   #done = "";
   /** Counts the requests for a link, because only the last one is about the moment shown. */
@@ -40,13 +43,13 @@ export class EmbedDialog extends Dialog {
   protected override prepare(_wanted: Wanted, read: Read): void {
     this.#read = read;
     this.#done = "";
-    this.#chosen = { ...this.#chosen, what: this.model?.lesson === undefined ? "moment" : "lesson" };
-    this.#link = undefined;
+    this.#chosen = { ...this.#chosen, what: this.model?.lesson === undefined ? "story" : "lesson" };
+    this.#link = this.#story = undefined;
     void this.#ask();
   }
 
   protected override content(model: Model): TemplateResult {
-    const isWaiting = this.#chosen.what === "moment" && this.#link === undefined;
+    const isWaiting = this.#chosen.what === "story" && this.#story === undefined;
     return html`
       ${tabs("embed", model.words, (tab) => {
         this.close();
@@ -68,13 +71,13 @@ export class EmbedDialog extends Dialog {
   #choices(model: Model): TemplateResult {
     const { t, first } = model.words;
     const { target } = this.#chosen;
-    const offered = whats.filter((what) => (what === "lesson" ? model.lesson !== undefined : what === "cluster" || (what === "live" ? this.#link?.viewUrl : this.#link) !== undefined));
+    const offered = whats.filter((what) => (what === "lesson" ? model.lesson !== undefined : what === "cluster" || (what === "story" ? this.#story : what === "live" ? this.#link?.viewUrl : this.#link) !== undefined));
     const hint = first([`ui.embed.hint.${target}`], {});
     return html`
       <div class="fields">
         ${this.#pick("what", t("ui.share.what"), offered, (one) => t(`ui.embed.what.${one}`))}
         ${this.#pick("target", t("ui.embed.for"), targets, (one) => t(`ui.embed.for.${one}`))}
-        ${this.#pick("controls", t("ui.embed.controls"), ["all", "play", "none"], (one) => t(`ui.embed.controls.${one}`))}
+        ${this.#chosen.what === "story" ? nothing : this.#pick("controls", t("ui.embed.controls"), ["all", "play", "none"], (one) => t(`ui.embed.controls.${one}`))}
         ${this.#pick("lang", t("ui.language"), ["auto", "en", "zh"], (one) => (one === "auto" ? t("ui.embed.auto") : languages[one]))}
         ${this.#pick("theme", t("ui.theme"), ["auto", "light", "dark"], (one) => t(one === "auto" ? "ui.embed.auto" : `ui.share.${one}`))}
       </div>
@@ -92,6 +95,10 @@ export class EmbedDialog extends Dialog {
     switch (what) {
       case "lesson":
         return { ...common, path: `/embed/${lesson?.name ?? ""}`, title: lesson?.title ?? common.title, height: 560, options: { ...(course === undefined ? {} : { step: course.step }), ...look } };
+      case "story": {
+        const { controls: _controls, ...rest } = look;
+        return { ...common, path: "/embed", title: textIn(draft.title, pageLanguage()) || common.title, height: 560, options: { story: this.#story ?? "", ...rest } };
+      }
       case "cluster":
         return { ...common, path: "/embed", options: { servers: String(state.founders.length), seed: String(state.seed), ...look } };
       case "moment":
@@ -116,11 +123,12 @@ export class EmbedDialog extends Dialog {
       const answer = await fetch(`${EmbedDialog.base}/${linkPath(link.at)}`, { method: "POST" }).then((response) => (response.ok ? response.text() : undefined), () => undefined);
       link = parseLink(answer);
     }
+    const story = this.model && (await loadRun(this.model, this.#read)) ? (await published()).story : undefined;
     if (asked !== this.#asked) return;
-    this.#link = link;
-    if (link === undefined && this.#chosen.what === "moment") {
-      this.#chosen = { ...this.#chosen, what: "cluster" };
-      this.#done = this.model?.words.t("ui.share.failed") ?? "";
+    [this.#link, this.#story] = [link, story];
+    if (story === undefined && this.#chosen.what === "story") {
+      this.#chosen = { ...this.#chosen, what: link === undefined ? "cluster" : "moment" };
+      this.#done = this.model?.words.t("ui.share.story.failed") ?? "";
     }
     this.again();
   }

@@ -50,16 +50,16 @@ export type Picture = {
   readonly heartbeats?: boolean;
 };
 
+/** filmQuery selects the look of a story's animation. */
+export function filmQuery({ theme, legend }: Picture): string {
+  return `&theme=${theme}${legend === false ? "&legend=0" : ""}`;
+}
+
 /** pictureUrl is where a picture is had, of a moment or of a part of the run. */
 export function pictureUrl(base: string, { picture, lang, theme, legend, heartbeats }: Picture, at: Micros, { from, to }: Stretch): string {
   const when = picture === "stage" || picture === "logs" ? { at: String(at) } : { from: String(from), at: String(to) };
   const look = { ...(legend === false ? { legend: "0" } : {}), ...(heartbeats && picture === "spacetime" ? { heartbeats: "1" } : {}) };
   return `${base}/${picture}.svg?${new URLSearchParams({ lang, theme, ...look, ...when }).toString()}`;
-}
-
-/** figureUrl is the URL of the offline figure for a time range. */
-export function figureUrl(base: string, lang: Picture["lang"], { from, to }: Stretch): string {
-  return `${base}/figure.html?download=1&lang=${lang}&from=${from}&at=${to}`;
 }
 
 const pictureNames = { stage: "servers", logs: "logs", spacetime: "timeline", film: "animation" } as const;

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from "lit-html";
 
 import { type Download, failureOf, saveBlob } from "../../browser/download";
 import { save } from "../../browser/png";
+import { pageLanguage } from "../../wire/story";
 import type { Translator } from "../../words/i18n";
 import { canEncodeWebm, encodeGif, encodeWebm } from "./film-encoders";
 import { readFilm } from "./film-frames";
@@ -12,7 +13,8 @@ import { type Picture, pictureName, pictures, themes } from "./links";
 /** What the section needs from its dialog. */
 export type Surroundings = {
   readonly t: Translator["t"];
-  readonly url: (picture: Picture) => string;
+  /** Undefined while the picture isn't available. */
+  readonly url: (picture: Picture) => string | undefined;
   readonly pick: <V extends string>(
     name: string,
     label: string,
@@ -42,7 +44,7 @@ export class PictureSection {
 
   view(around: Surroundings): TemplateResult {
     const { t, url, download } = around;
-    const picture = this.#picture;
+    const picture = this.#chosen;
     const pick = <K extends "picture" | "lang" | "theme">(
       name: K,
       label: string,
@@ -55,7 +57,7 @@ export class PictureSection {
         <h3>${t("ui.share.picture")}</h3>
         <div class="fields long">
           ${pick("picture", t("ui.share.what"), pictures, (one) => t(`ui.share.${one}`))}
-          ${pick("lang", t("ui.language"), ["en", "zh"], (one) => (one === "en" ? "English" : "中文"))}
+          ${picture.picture === "film" ? nothing : pick("lang", t("ui.language"), ["en", "zh"], (one) => (one === "en" ? "English" : "中文"))}
           ${pick("theme", t("ui.theme"), themes, (one) => t(`ui.share.${one}`))}
         </div>
         <p class="row">
@@ -66,14 +68,19 @@ export class PictureSection {
               : nothing
           }
         </p>
-        <p class="row">
-          <a class="chip small" href=${url(picture)} download=${pictureName(picture, "svg")} @click=${download}>SVG</a>
+        <p class="row" ?hidden=${url(picture) === undefined}>
+          <a class="chip small" href=${url(picture) ?? nothing} download=${pictureName(picture, "svg")} @click=${download}>SVG</a>
           ${formats.map((format) => this.#button(formatNames[format], () => void this.#save(format, around)))}
           ${this.#job === undefined ? nothing : this.#button(t("ui.share.cancel"), () => this.#finish("", around))}
         </p>
         <p class="done" role="status" aria-busy=${String(this.#job !== undefined)}>${this.#status}</p>
       </section>
     `;
+  }
+
+  /** The animation has the card's captions, which are in the page's language. */
+  get #chosen(): Picture {
+    return this.#picture.picture === "film" ? { ...this.#picture, lang: pageLanguage() } : this.#picture;
   }
 
   #set(change: Partial<Picture>): void {
@@ -94,7 +101,7 @@ export class PictureSection {
 
   async #save(format: Format, around: Surroundings): Promise<void> {
     const { t, redraw } = around;
-    const [url, name, job] = [around.url(this.#picture), pictureName(this.#picture, format), {}];
+    const [url, name, job] = [around.url(this.#chosen) ?? "", pictureName(this.#chosen, format), {}];
     this.#job = job;
     const progress = (done: number): void => {
       if (this.#job !== job) throw new Error("canceled");

@@ -2,21 +2,26 @@
 
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
+import { keyed } from "lit-html/directives/keyed.js";
 
 import { copy } from "../../browser/clipboard";
 import { download } from "../../browser/download";
+import { address } from "../../wire/address";
 import type { Micros } from "../../wire/protocol";
 import type { Read } from "../../wire/request";
+import { type Published, pageLanguage as language } from "../../wire/story";
 import type { Key } from "../../words/i18n";
 import { Dialog } from "../dialogs/dialog";
 import type { Wanted } from "../dialogs/dialog";
 import { withPanels } from "../../browser/panels";
 import type { Model } from "../model";
 import { place } from "../spacetime/marks";
-import { figureUrl, fileUrl, files, linkPath, momentOf, parseLink, pictureUrl } from "./links";
-import type { File, MomentLink, Picture } from "./links";
+import { fileUrl, files, filmQuery, linkPath, momentOf, parseLink, pictureUrl } from "./links";
+import type { File, MomentLink } from "./links";
 import { PictureSection } from "./picture-section";
+import { draft, loadRun, published, publishedWithCaptions } from "./shared-story";
 import { StepSection } from "./step-section";
+import { storySection } from "./story-section";
 import { StretchLine } from "./stretch";
 import type { Stretch } from "./stretch";
 import { type Tab, tabs } from "./tabs";
@@ -30,6 +35,9 @@ const fileTexts: Readonly<Record<File, readonly [Key, Key]>> = {
   "porcupine.html": ["ui.share.file.porcupine", "ui.share.file.porcupine.use"],
 };
 
+/** The story's link and preview follow once the author has stopped typing for this long. */
+const typingMs = 600;
+
 export class ShareDialog extends Dialog {
   protected override readonly called = "ui.share";
   /** Where the session is, without a slash at the end. */
@@ -41,7 +49,7 @@ export class ShareDialog extends Dialog {
   #at: Micros | undefined;
   readonly #pictures = new PictureSection();
   readonly #step = new StepSection();
-  /** The part of the run that films and diagrams show; undefined: all of it. */
+  /** The part of the run that diagrams show; undefined: all of it. */
   #part: Stretch | undefined;
   #heartbeats = false;
   readonly #line = new StretchLine();
@@ -49,9 +57,15 @@ export class ShareDialog extends Dialog {
   #asked = 0;
   /** What was done last, in words. */
   #done = "";
-  #tab: Tab = "link";
+  #tab: Tab = "story";
+  #hasRun = false;
+  /** The story's link, and the one for its animation. They are undefined while a newer one is on its way. */
+  #story: Published | undefined;
+  #captioned: Published | undefined;
+  #previewed: string | undefined;
+  #publishing: ReturnType<typeof setTimeout> | undefined;
 
-  protected override prepare({ tab = "link" }: Wanted, read: Read): void {
+  protected override prepare({ tab = "story" }: Wanted, read: Read): void {
     this.#tab = tab;
     this.#read = read;
     this.#done = "";
@@ -60,12 +74,75 @@ export class ShareDialog extends Dialog {
     this.#step.reset();
     this.#pictures.reset({ lang: language(), theme: dark() ? "dark" : "light" });
     void this.#ask();
+    void this.#loadStory();
+  }
+
+  async #loadStory(): Promise<void> {
+    clearTimeout(this.#publishing);
+    this.#story = this.#captioned = this.#previewed = this.#publishing = undefined;
+    this.#hasRun = false;
+    this.#hasRun = this.model !== undefined && (await loadRun(this.model, this.#read));
+    if (this.#hasRun) this.#publish(0);
+    else this.#story = {};
+    this.again();
+  }
+
+  #publish(delay: number, short = false): void {
+    clearTimeout(this.#publishing);
+    this.#story = this.#captioned = undefined;
+    const timer = setTimeout(async () => {
+      const story = await published(short);
+      const captioned = this.#tab === "export" ? await publishedWithCaptions() : undefined;
+      if (timer !== this.#publishing) return;
+      const chapter = draft.chosen.findIndex((row) => row === draft.lastEdited);
+      [this.#story, this.#captioned] = [story, captioned];
+      this.#previewed = story.story && address(`/embed?story=${story.story}&lang=${language()}&theme=${dark() ? "dark" : "light"}#${chapter}`);
+      this.again();
+    }, delay);
+    this.#publishing = timer;
+    this.again();
+  }
+
+  /** Each URL gets a new frame, because navigating a frame would add to the browser's history. */
+  #editor(model: Model): TemplateResult {
+    const { t } = model.words;
+    const src = this.#previewed;
+    return html`
+      <section>
+        ${this.#address("story", t("ui.share.story.link"), this.#story?.url ?? "", t)}
+        <p class="row">
+          <button class="chip small needs-server" type="button" ?disabled=${!this.#story?.story} @click=${() => this.#publish(0, true)}>${t("ui.share.shorten")}</button>
+          ${this.#storyFile("", t("ui.share.story.download"), t)}
+          <a class="chip small" href=${address("/story")} target="_blank">${t("ui.share.story.open")}</a>
+        </p>
+        ${this.#storyProblem(t)}
+      </section>
+      <div class="embedding">
+        ${this.#hasRun ? storySection(draft, model, () => this.#publish(typingMs)) : nothing}
+        ${src && keyed(src, html`<iframe class="preview" src=${src} title=${t("ui.embed.preview")} height="560"></iframe>`)}
+      </div>
+    `;
+  }
+
+  #storyUrl(path: string, link = this.#story): string | undefined {
+    return link?.story && address(`/api/story${path}?story=${link.story}&lang=${language()}`);
+  }
+
+  #storyFile(path: string, label: string, t: Model["words"]["t"]): TemplateResult {
+    const url = this.#storyUrl(path);
+    if (url === undefined) return html`<button class="chip small" type="button" disabled>${label}</button>`;
+    return html`<a class="chip small" href="${url}&download=1" download @click=${(e: MouseEvent) => void this.#download(e, t)}>${label}</a>`;
+  }
+
+  #storyProblem(t: Model["words"]["t"]): TemplateResult | typeof nothing {
+    if (this.#story === undefined || this.#story.story !== undefined) return nothing;
+    return html`<p role="alert">${t("ui.share.story.failed")} <span lang="en">${this.#story.detail}</span></p>`;
   }
 
   protected override content(model: Model): TemplateResult {
     return html`
       ${tabs(this.#tab, model.words, (tab) => this.#choose(tab))}
-      ${this.#tab === "link" ? [this.#moment(model), this.#live(model)] : this.#exports(model)}
+      ${this.#tab === "story" ? this.#editor(model) : this.#tab === "link" ? [this.#moment(model), this.#live(model)] : this.#exports(model)}
       <p class="done" role="status">${this.#done}</p>
     `;
   }
@@ -78,6 +155,7 @@ export class ShareDialog extends Dialog {
     }
     this.#tab = tab;
     this.#done = "";
+    if (tab === "export" && this.#hasRun) this.#publish(0);
     this.again();
   }
 
@@ -85,7 +163,14 @@ export class ShareDialog extends Dialog {
     const { t } = model.words;
     const length = this.#length(model);
     const part = this.#stretch(model);
+    const film = this.#captioned && this.#storyUrl("/film.svg", this.#captioned);
     return html`
+      <section>
+        <h3>${t("ui.share.figure")}</h3>
+        <p class="hint">${t("ui.share.figure.use")}</p>
+        <p class="row">${this.#storyFile("/figure.html", t("ui.share.figure.download"), t)}</p>
+        ${this.#storyProblem(t)}
+      </section>
       <section>
         <h3>${t("ui.share.part")}</h3>
         <p class="hint">${t("ui.share.part.use")}</p>
@@ -94,15 +179,9 @@ export class ShareDialog extends Dialog {
           this.again();
         })}
       </section>
-      <section>
-        <h3>${t("ui.share.figure")}</h3>
-        <p class="hint">${t("ui.share.figure.use")}</p>
-        <p class="row"><a class="chip small" href=${figureUrl(ShareDialog.base, language(), part)} download
-          @click=${(e: MouseEvent) => void this.#download(e, t)}>${t("ui.share.figure.download")}</a></p>
-      </section>
       ${this.#pictures.view({
         t,
-        url: (picture) => pictureUrl(ShareDialog.base, picture, length, part),
+        url: (picture) => (picture.picture === "film" ? film && film + filmQuery(picture) : pictureUrl(ShareDialog.base, picture, length, part)),
         pick: (...field) => this.pick(...field),
         download: (click) => void this.#download(click, t),
         redraw: () => this.again(),
@@ -130,6 +209,7 @@ export class ShareDialog extends Dialog {
   }
 
   protected override drawn(): void {
+    this.dataset["tab"] = this.#tab;
     place(this);
   }
 
@@ -173,12 +253,12 @@ export class ShareDialog extends Dialog {
 
   #address(name: string, label: string, link: string, t: Model["words"]["t"]): TemplateResult {
     const { panels = [], lesson } = this.model ?? {};
-    const url = panels.length === 0 || lesson !== undefined ? link : withPanels(link, panels);
+    const url = panels.length === 0 || lesson !== undefined || name === "story" ? link : withPanels(link, panels);
     return html`
       <p class="address">
         <input name=${name} readonly aria-label=${label} .value=${url} @focus=${(event: FocusEvent) => event.target instanceof HTMLInputElement && event.target.select()} />
-        <button class="chip small" type="button" data-copy=${name} @click=${() => void this.#copy(name, url, t)}>${t("ui.share.copy")}</button>
-        ${canSend() ? html`<button class="chip small" type="button" data-send=${name} aria-label=${`${t("ui.share.send")}: ${label}`} @click=${() => void this.#send(url)}>${t("ui.share.send")}</button>` : nothing}
+        <button class="chip small" type="button" data-copy=${name} ?disabled=${link === ""} @click=${() => void this.#copy(name, url, t)}>${t("ui.share.copy")}</button>
+        ${canSend() ? html`<button class="chip small" type="button" data-send=${name} ?disabled=${link === ""} aria-label=${`${t("ui.share.send")}: ${label}`} @click=${() => void this.#send(url)}>${t("ui.share.send")}</button>` : nothing}
       </p>
     `;
   }
@@ -191,7 +271,7 @@ export class ShareDialog extends Dialog {
     this.#link = link ?? "failed";
     this.#at = link?.at ?? this.#at;
     this.again();
-    this.querySelector<HTMLElement>("[data-copy], [data-act=shorten]")?.focus();
+    if (this.#tab === "link") this.querySelector<HTMLElement>("[data-copy], [data-act=shorten]")?.focus();
   }
 
   async #shorten(t: Model["words"]["t"]): Promise<void> {
@@ -226,10 +306,6 @@ export class ShareDialog extends Dialog {
     this.again();
     if (result !== "saved") requestAnimationFrame(() => this.querySelector(".done:not(section *)")?.scrollIntoView({ block: "nearest" }));
   }
-}
-
-function language(): Picture["lang"] {
-  return document.documentElement.lang.startsWith("zh") ? "zh" : "en";
 }
 
 /** canSend tells whether the device has ways of its own to share, and this page may use them: a frame often may not. */

@@ -20,7 +20,7 @@ function read(text: string, name: string): Readonly<Record<string, string>> {
 }
 
 test("an iframe has the address and the title, whatever is in them", () => {
-  for (const target of ["html", "mdbook", "moodle", "canvas"] as const) {
+  for (const target of ["html", "canvas"] as const) {
     const frame = read(snippet(target, nasty), "iframe");
     assert.equal(frame["src"], srcOf(nasty));
     assert.equal(frame["title"], nasty.title);
@@ -65,7 +65,7 @@ test("JSX and Python hold the strings as they are", () => {
   assert.equal(JSON.parse(title), nasty.title);
   const [, address = ""] = /^from IPython\.display import IFrame\nIFrame\((".*"), width="100%", height=480\)$/.exec(snippet("jupyter", nasty)) ?? [];
   assert.equal(JSON.parse(address), srcOf(nasty));
-  assert.equal(new Set(targets.map((target) => snippet(target, lesson))).size, targets.length - 4, "four of them take what HTML takes");
+  assert.equal(new Set(targets.map((target) => snippet(target, lesson))).size, targets.length, "platforms with the same snippet share one choice");
 });
 
 test("the documentation shows what the dialog gives, and every option", () => {

@@ -2,7 +2,7 @@
 
 import { isExported } from "../../wire/address";
 
-export const targets = ["html", "element", "markdown", "docusaurus", "vitepress", "mkdocs", "mdbook", "reveal", "jupyter", "moodle", "canvas"] as const;
+export const targets = ["html", "element", "markdown", "docusaurus", "reveal", "jupyter", "canvas"] as const;
 export type Target = (typeof targets)[number];
 
 /** What is embedded: a path below the playground's address, its options, and how it is called. */
@@ -33,10 +33,6 @@ export function snippet(target: Target, it: Embedded): string {
   const src = srcOf(it);
   switch (target) {
     case "html":
-    case "vitepress":
-    case "mkdocs":
-    case "mdbook":
-    case "moodle":
       return `<iframe src="${html(src)}" title="${html(it.title)}" width="100%" height="${it.height}" style="border:0" loading="lazy" sandbox="${sandbox()}"></iframe>`;
     case "reveal": // it loads data-src when its slide comes
       return `<iframe data-src="${html(src)}" title="${html(it.title)}" width="100%" height="${it.height}" style="border:0" sandbox="${sandbox()}"></iframe>`;

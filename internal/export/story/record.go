@@ -1,0 +1,193 @@
+package story
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftplayground/internal/budget"
+	"raftplayground/internal/clusterfacts"
+	"raftplayground/paxos"
+	"raftplayground/raft"
+	"raftplayground/raft/check"
+	"raftplayground/raft/sim"
+	"raftplayground/web/i18n"
+	"raftplayground/web/picture"
+	"raftplayground/web/ui"
+)
+
+// MaxEvents is how many events a recording can hold. The page remembers no more: see eventsKept in static/src/run/past.ts.
+const MaxEvents = 50_000
+
+// ErrTooLong means that the chapters have more than MaxEvents events. It matches ErrRange too.
+var ErrTooLong = fmt.Errorf("%w: a story holds at most %d events", ErrRange, MaxEvents)
+
+// Stills are a story for readers without JavaScript.
+type Stills struct {
+	Title string
+	// Warning names the rules that are turned off, so that nobody mistakes the run for correct Raft.
+	Warning  string
+	Chapters []Still
+}
+
+// Still is the end of a chapter. Picture is SVG.
+type Still struct{ Picture, Caption string }
+
+// recording is what the player reads: see Recording in static/src/exported-figure/player.ts.
+type recording struct {
+	Boot     json.RawMessage   `json:"boot"`
+	From     raft.Micros       `json:"from"`
+	Chapters []Chapter         `json:"chapters"`
+	State    json.RawMessage   `json:"state"` // before the first event
+	Seq      uint64            `json:"seq"`   // of the last event that State includes
+	Events   []json.RawMessage `json:"events"`
+}
+
+// Record replays a result of Between within the budget of ctx. It returns the stills, and the JSON that the player reads.
+func (s Story) Record(ctx context.Context, words *i18n.Printer) (Stills, []byte, error) {
+	words = words.Of(s.Scenario.Config.Algorithm)
+	// The card and the overlap refer to earlier writes, so the recording includes the whole past if that fits.
+	r, err := s.replay(budget.From(ctx), words, 0)
+	if errors.Is(err, ErrTooLong) && s.From > 0 {
+		r, err = s.replay(budget.From(ctx), words, s.From)
+	}
+	if err == nil {
+		r.Boot, err = ui.RecordingBoot(words, s.Scenario.Config.Algorithm)
+	}
+	if err != nil {
+		return Stills{}, nil, err
+	}
+	data, err := json.Marshal(r.recording)
+	return Stills{cmp.Or(s.Title.In(words), words.T("ui.title")), warning(s.Scenario, s.end(), words), r.stills}, data, err
+}
+
+// warning names the rules that a run turns off by the given time.
+func warning(run sim.Scenario, until raft.Micros, words *i18n.Printer) string {
+	run.Actions = slices.DeleteFunc(slices.Clone(run.Actions), func(a sim.Action) bool { return a.At > until })
+	rules, inPaxos := run.Breaks().Names(), run.BreaksPaxos()
+	for _, rule := range paxos.Rules() {
+		if inPaxos.Has(rule) {
+			rules = append(rules, rule.String())
+		}
+	}
+	if len(rules) == 0 {
+		return ""
+	}
+	for i, rule := range rules {
+		rules[i] = "“" + words.T("rule."+rule+".name") + "”"
+	}
+	return words.T("ui.run.broken", i18n.A("rules", rules))
+}
+
+type recorder struct {
+	recording
+	stills  []Still
+	meter   *budget.Meter
+	words   *i18n.Printer
+	cluster *sim.Cluster
+	actions []sim.Action
+	next    int // the first action that hasn't run
+	// The card is a script, so a still's caption quotes two events of its chapter instead.
+	action, outcome string
+}
+
+// replay records the events from start on.
+func (s Story) replay(meter *budget.Meter, words *i18n.Printer, start raft.Micros) (r *recorder, err error) {
+	run := s.Scenario
+	r = &recorder{recording: recording{From: s.From, Chapters: s.Chapters}, meter: meter, words: words, actions: run.Actions}
+	if r.cluster, err = meter.NewCluster(run.Begin(), r.observe, check.All()); err != nil {
+		return nil, err
+	}
+	if err := r.advance(start - 1); err != nil {
+		return nil, err
+	}
+	state, err := meter.State(r.cluster)
+	if err == nil {
+		r.State, err = json.Marshal(&state)
+	}
+	if err != nil {
+		return nil, err
+	}
+	r.Seq, r.Events = r.cluster.Seq(), []json.RawMessage{}
+	for i, c := range s.Chapters {
+		if err := r.play(c); err != nil {
+			return nil, fmt.Errorf("chapter %d: %w", i+1, err)
+		}
+	}
+	if s.end() == run.Until && run.Hash != "" && r.cluster.Hash() != run.Hash {
+		return nil, fmt.Errorf("%w: expected %s, got %s", sim.ErrHash, run.Hash, r.cluster.Hash())
+	}
+	return r, nil
+}
+
+func (r *recorder) play(c Chapter) error {
+	r.action, r.outcome = "", ""
+	if err := r.advance(c.Until); err != nil {
+		return err
+	}
+	state, err := r.meter.State(r.cluster)
+	if err != nil {
+		return err
+	}
+	viewer := raft.NodeID(1 + slices.IndexFunc(state.Servers, func(s sim.ServerState) bool { return s.Server.String() == c.Show }))
+	still := Still{Caption: cmp.Or(c.Caption.In(r.words), strings.TrimSpace(r.action+" "+r.outcome))}
+	switch {
+	case strings.HasPrefix(c.Show, "S") && viewer == raft.None:
+		return fmt.Errorf(`"show" is %s, but the cluster has only %d servers`, c.Show, len(state.Servers))
+	case c.Show == "logs":
+		still.Picture = picture.InlineLogs(&state, r.words)
+	default:
+		still.Picture = picture.InlineRing(&state, viewer, r.words)
+	}
+	r.stills = append(r.stills, still)
+	return nil
+}
+
+// advance runs a second at a time, so that a run of hours fails at once.
+func (r *recorder) advance(until raft.Micros) error {
+	for now := r.cluster.Now() - 1; now < until; {
+		now = min(now+1_000_000, until)
+		for ; r.next < len(r.actions) && r.actions[r.next].At <= now; r.next++ {
+			a := r.actions[r.next]
+			if err := r.meter.Do(r.cluster, a); err != nil {
+				return fmt.Errorf("action %d (%s at %d): %w", r.next+1, a.Do, a.At, err)
+			}
+		}
+		if err := r.meter.RunUntil(r.cluster, now); err != nil {
+			return err
+		}
+		if len(r.Events) > MaxEvents {
+			return fmt.Errorf("%w, and this one has more by %s; choose a shorter part of the run", ErrTooLong, seconds(now))
+		}
+	}
+	return nil
+}
+
+// sentenceCost is the cost of finding and filling in an event's sentence.
+const sentenceCost = 100
+
+func (r *recorder) observe(e *sim.Event) {
+	if r.Events == nil || len(r.Events) > MaxEvents {
+		return
+	}
+	line := e.AppendJSON(nil)
+	r.meter.Spend(4 * budget.Encoding(line))
+	r.Events = append(r.Events, line)
+	switch {
+	case e.At < r.From:
+	case e.Action != nil:
+		r.action, r.outcome = r.sentence(e), ""
+	case clusterfacts.WinsElection(e), e.Kind == sim.Truncated, e.Kind == sim.ViolationFound, e.Kind == sim.Returned && !e.Operation.Workload:
+		r.outcome = r.sentence(e)
+	}
+}
+
+func (r *recorder) sentence(e *sim.Event) string {
+	r.meter.Spend(sentenceCost)
+	text, _ := r.words.Sentence(e)
+	return text
+}

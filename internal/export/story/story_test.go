@@ -1,0 +1,214 @@
+package story
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplayground/internal/budget"
+	"raftplayground/raft"
+	"raftplayground/raft/check"
+	"raftplayground/raft/sim"
+	"raftplayground/web/i18n"
+)
+
+const handwritten = `{
+"story": 1,
+"title": {"en": "A crash", "zh": "崩溃"},
+"chapters": [
+  {"until": 399999, "caption": "S3 leads."},
+  {"until": 900000, "show": "S2"}],
+"scenario": {"version": 1, "engine": 3, "seed": 7,
+  "actions": [{"at": 400000, "do": "crash", "server": "S3"}]}}`
+
+func parsed(t *testing.T, text string) Story {
+	t.Helper()
+	s, err := ParseFile([]byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func scenario(t *testing.T, fields string) Story {
+	t.Helper()
+	return parsed(t, `{"version":1,"engine":2,"seed":7,`+fields+`}`)
+}
+
+func record(ctx context.Context, s Story, from, to raft.Micros) (rec recording, err error) {
+	if s, err = s.Between(from, to); err != nil {
+		return rec, err
+	}
+	_, data, err := s.Record(ctx, i18n.For(i18n.English))
+	if err == nil {
+		err = json.Unmarshal(data, &rec)
+	}
+	return rec, err
+}
+
+func TestALinkKeepsItsStory(t *testing.T) {
+	for _, text := range []string{handwritten, "\ufeff" + strings.ReplaceAll(handwritten, "\n", "\r\n")} {
+		payload, err := PackFile(t.Context(), []byte(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := Unpack(t.Context(), payload)
+		if want := parsed(t, handwritten); err != nil || !slices.Equal(s.Chapters, want.Chapters) {
+			t.Fatalf("chapters %v (%v), want %v", s.Chapters, err, want.Chapters)
+		}
+		stills, _, err := s.Record(t.Context(), i18n.For(i18n.Chinese))
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := stills.Title + "|" + stills.Chapters[0].Caption + "|" + stills.Chapters[1].Caption
+		if want := "崩溃|S3 leads.|S3 崩溃"; !strings.HasPrefix(got, want) {
+			t.Errorf("texts %q, want them to start with %q", got, want)
+		}
+	}
+}
+
+func TestErrorsSayWhatToFix(t *testing.T) {
+	for _, c := range []struct{ old, new, want string }{
+		{`"story": 1,`, ``, `add "story": 1`},
+		{`"story": 1`, `"story": 2`, "supports only version 1"},
+		{`"caption"`, `"captoin"`, "line 5"},
+		{`"zh"`, `"fr"`, `{"en":"…","zh":"…"}`},
+		{`A crash`, strings.Repeat("长", MaxTitle+1), "shorten it to 80"},
+		{`S3 leads.`, strings.Repeat("a", MaxCaption+1), "chapter 1: the caption has 241 characters"},
+		{`900000`, `5`, "chapter 2"},
+		{`"S2"`, `"timeline"`, "reason, ring, logs"},
+		{`"S2"`, `"S7"`, "only 5 servers"},
+		{`"crash"`, `"haunt"`, "line 8"},
+		{`"crash"`, `"restart"`, "action 1"},
+		{`"chapters": [`, `"chapters": [` + strings.Repeat("{},", MaxChapters), "the limit is 40"},
+	} {
+		_, err := PackFile(t.Context(), []byte(strings.Replace(handwritten, c.old, c.new, 1)))
+		if err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("with %.20s: %v, want %q", c.new, err, c.want)
+		}
+	}
+}
+
+func TestADamagedFileIsRefusedOrMakesAWorkingLink(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 500 {
+		const replacements = `-019 "{}[],`
+		raw := []byte(handwritten)
+		raw[random.IntN(len(raw))] = replacements[random.IntN(len(replacements))]
+		if payload, err := PackFile(t.Context(), raw); err == nil {
+			if _, err := Unpack(t.Context(), payload); err != nil {
+				t.Errorf("%s: %v", raw, err)
+			}
+		}
+	}
+}
+
+func TestEachActionStartsAChapter(t *testing.T) {
+	s := scenario(t, `"until":900`)
+	for _, at := range []raft.Micros{0, 300, 300, 500} {
+		s.Scenario.Actions = append(s.Scenario.Actions, sim.Action{At: at})
+	}
+	if got, _ := s.Between(0, 0); !slices.Equal(got.Chapters, []Chapter{{Until: 299}, {Until: 499}, {Until: 900}}) {
+		t.Errorf("chapters %v", got.Chapters)
+	}
+	for at := range raft.Micros(100) {
+		s.Scenario.Actions = append(s.Scenario.Actions, sim.Action{At: 600 + at})
+	}
+	if got, _ := s.Between(0, 0); got.validate() != nil || got.end() != 900 {
+		t.Errorf("with many actions: %v, chapters %v", got.validate(), got.Chapters)
+	}
+}
+
+func TestRecordingHoldsExactlyTheEventsOfTheRun(t *testing.T) {
+	s := scenario(t, `"servers":5,"until":200000000,"actions":[
+		{"at":0,"do":"timeout","server":"S2"},
+		{"at":400000,"do":"write","key":"007","value":"12345678901234567890"},
+		{"at":600000,"do":"network","loss":0.05},
+		{"at":199000000,"do":"write","key":"余额 S1","value":"\":-1.50e3"}]`)
+	for _, c := range []struct {
+		from, to raft.Micros
+		first    string
+	}{
+		{500_000, 900_000, `"timerFired"`},     // the past fits, so it is included
+		{199_000_000, 199_500_000, `"invoke"`}, // an action at the very start is part of the story
+	} {
+		rec, err := record(t.Context(), s, c.from, c.to)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var events []string
+		if _, err = s.Scenario.Run(func(e *sim.Event) {
+			if e.Seq > rec.Seq && e.At <= c.to {
+				events = append(events, string(e.AppendJSON(nil)))
+			}
+		}, check.All()); err != nil {
+			t.Fatal(err)
+		}
+		if !slices.EqualFunc(rec.Events, events, func(got json.RawMessage, want string) bool { return string(got) == want }) {
+			t.Errorf("from %d: the recording's events differ from the run's %d", c.from, len(events))
+		}
+		if !strings.Contains(events[0], c.first) {
+			t.Errorf("from %d: starts with %s, want %s", c.from, events[0], c.first)
+		}
+	}
+}
+
+func TestABusyRunFitsTheRequestBudget(t *testing.T) {
+	s := scenario(t, `"servers":5,"until":20000000,"actions":[{"at":700000,"do":"workload","clients":9,"rate":90}]`)
+	for _, part := range [][2]raft.Micros{{0, 10_000_000}, {10_700_000, 20_000_000}} {
+		rec, err := record(budget.With(t.Context(), budget.Request), s, part[0], part[1])
+		if err != nil {
+			t.Fatal(err)
+		}
+		if n := len(rec.Events); n < MaxEvents*9/10 {
+			t.Errorf("the run has only %d events, so it doesn't test the limit", n)
+		}
+	}
+}
+
+func TestRefusals(t *testing.T) {
+	short := scenario(t, `"servers":5,"until":1000000`)
+	changed := short
+	changed.Scenario.Hash = strings.Repeat("0", 32)
+	for name, c := range map[string]struct {
+		ctx      context.Context
+		story    Story
+		from, to raft.Micros
+		want     error
+	}{
+		"past the end":    {t.Context(), short, 0, 2_000_000, ErrRange},
+		"backward":        {t.Context(), short, 600_000, 500_000, ErrRange},
+		"negative":        {t.Context(), short, -1, 0, ErrRange},
+		"too many events": {t.Context(), scenario(t, `"servers":9,"until":3600000000`), 0, 0, ErrTooLong},
+		"another hash":    {t.Context(), changed, 0, 0, sim.ErrHash},
+		"over budget":     {budget.With(t.Context(), 1000), short, 0, 0, budget.ErrExceeded},
+	} {
+		if _, err := record(c.ctx, c.story, c.from, c.to); !errors.Is(err, c.want) {
+			t.Errorf("%s: %v, want %v", name, err, c.want)
+		}
+	}
+}
+
+func TestOnlyRulesThatTheChaptersBreakAreNamed(t *testing.T) {
+	s, words := scenario(t, `"actions":[{"at":500,"do":"break","rule":"commitMajority"}]`), i18n.For(i18n.English)
+	if got := warning(s.Scenario, 499, words); got != "" {
+		t.Errorf("before the action: %q", got)
+	}
+	if got := warning(s.Scenario, 500, words); !strings.Contains(got, words.T("rule.commitMajority.name")) {
+		t.Errorf("after the action: %q", got)
+	}
+}
+
+func TestTheEditorHasTheSameLimits(t *testing.T) {
+	script, err := os.ReadFile("../../../static/src/wire/story.ts")
+	want := fmt.Sprintf("{ chapters: %d, title: %d, caption: %d }", MaxChapters, MaxTitle, MaxCaption)
+	if !strings.Contains(string(script), want) {
+		t.Errorf("story.ts lacks %s (%v)", want, err)
+	}
+}

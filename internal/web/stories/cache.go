@@ -1,0 +1,100 @@
+package stories
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"errors"
+	"sync"
+
+	"raftplayground/internal/export/essay"
+	"raftplayground/internal/export/story"
+	"raftplayground/web/i18n"
+)
+
+// cacheBytes holds several hundred stories of the usual size.
+const cacheBytes = 32 << 20
+
+// recorded is a story in one language, ready to send.
+type recorded struct {
+	story.Stills
+	gzipped []byte
+	// byAuthor is set if it has text that doesn't come from this site.
+	byAuthor bool
+	size     int
+}
+
+// cache evicts arbitrary entries. That costs a popular story one more replay, so tracking use isn't worth it.
+type cache struct {
+	mu      sync.Mutex
+	entries map[string]*recorded
+	size    int
+}
+
+func (c *cache) get(key string) *recorded {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.entries[key]
+}
+
+func (c *cache) put(key string, r *recorded) {
+	r.size = len(key) + len(r.gzipped)
+	for _, still := range r.Chapters {
+		r.size += len(still.Picture) + len(still.Caption)
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.entries == nil {
+		c.entries = map[string]*recorded{}
+	}
+	if c.entries[key] != nil {
+		return
+	}
+	c.size += r.size
+	for other, evicted := range c.entries {
+		if c.size <= cacheBytes {
+			break
+		}
+		c.size -= evicted.size
+		delete(c.entries, other)
+	}
+	c.entries[key] = r
+}
+
+// recorded replays a story, unless it is cached.
+func (h *Handlers) recorded(ctx context.Context, ref string, words *i18n.Printer) (*recorded, error) {
+	key := words.Lang() + " " + ref
+	r := h.cache.get(key)
+	if r != nil {
+		return r, nil
+	}
+	s, err := h.Load(ctx, ref)
+	if err != nil {
+		return nil, err
+	}
+	err = h.inSlot(ctx, func() error {
+		// A class opens a link all at once, and an earlier reader may have finished during the wait.
+		if r = h.cache.get(key); r != nil {
+			return nil
+		}
+		stills, data, err := s.Record(ctx, words)
+		if err != nil {
+			return err
+		}
+		var packed bytes.Buffer
+		zip := gzip.NewWriter(&packed)
+		_, err = zip.Write(data)
+		if err := errors.Join(err, zip.Close()); err != nil {
+			return err
+		}
+		r = &recorded{Stills: stills, gzipped: bytes.Clone(packed.Bytes()), byAuthor: s.HasOwnText() && essay.Story(ref) == nil}
+		h.cache.put(key, r)
+		return nil
+	})
+	return r, err
+}
+
+// inSlot waits for a turn to replay a story.
+func (h *Handlers) inSlot(ctx context.Context, replay func() error) error {
+	return h.Drawing.Do(ctx, func() error { return invalid(replay()) })
+}

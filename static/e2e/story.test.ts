@@ -1,0 +1,125 @@
+// A run as a story: presenting it in the playground, sharing it, and reading it in a frame.
+
+import assert from "node:assert/strict";
+import type { Frame, Page } from "playwright-core";
+import { words } from "./support/catalogue";
+import { toNextChapter } from "./support/figure";
+import { illegibleText } from "./support/legible";
+import { type Stage, suite } from "./support/suite";
+import type { Visit } from "./support/visit";
+
+const test = suite({ quiet: true });
+
+const calm = { reducedMotion: "reduce" } as const;
+const caption = "#player [data-current]";
+
+/** S3 wins the first election, commits a write and crashes. */
+async function prepared({ still }: Stage): Promise<Visit> {
+  const v = await still({ viewport: { width: 1280, height: 800 } });
+  await v.act({ do: "seek", at: 400_000 });
+  await v.act({ do: "write", key: "x", value: "1" });
+  await v.act({ do: "seek", at: 600_000 });
+  await v.act({ do: "crash", server: "S3" });
+  await v.act({ do: "seek", at: 1_500_000 });
+  await v.passes(1_500_000);
+  await v.page.locator('pg-chapters [aria-label="Chapter 3 of 3"]').waitFor();
+  return v;
+}
+
+async function frameIn(page: Page | Frame, index = 0): Promise<Frame> {
+  const element = page.locator("iframe").nth(index);
+  await element.scrollIntoViewIfNeeded();
+  return (await (await element.elementHandle())?.contentFrame()) ?? assert.fail("no frame");
+}
+
+test("a lecturer goes through a run with a remote, and later lines stay on the card", async (stage) => {
+  const { page } = await prepared(stage);
+  const restsAt = (at: number) => page.locator(`html:not([data-looking]) [data-now="${at}"]`).waitFor();
+  await page.locator("pg-chapters i").nth(1).click();
+  await restsAt(400_000);
+  const later = page.locator("pg-narration .later");
+  const first = await later.first().innerText();
+  await page.keyboard.press("PageDown");
+  await page.locator("html:not([data-looking]) pg-narration li:not(.later)", { hasText: first }).waitFor();
+  await page.keyboard.press("ArrowLeft");
+  await restsAt(400_000);
+  await later.last().locator("> span").click();
+  await later.first().waitFor({ state: "detached" });
+  await page.keyboard.press("ArrowRight");
+  await restsAt(600_000);
+  await page.locator('pg-ring [data-server="S3"][data-status="crashed"]').waitFor();
+});
+
+test("an author shares a rewound run, a reader takes it over, and the author edits it again", async (stage) => {
+  const v = await prepared(stage);
+  await v.act({ do: "seek", at: 450_000 });
+  await v.page.reload();
+  await v.loaded();
+  await v.page.locator('[data-dialog="share"]:visible').first().click();
+  const dialog = v.page.locator("pg-share");
+  await dialog.locator("[name=story-from]").selectOption("1");
+  await dialog.locator("[name=title]").fill("A <crash>");
+  await dialog.getByLabel("Caption of chapter 2").fill("My <b>own</b> words");
+  await dialog.getByLabel("Picture of chapter 2").selectOption("logs");
+  await dialog.locator("[data-copy=story]:enabled").waitFor();
+
+  const { page } = await stage.visit(await dialog.locator("[name=story]").inputValue(), calm);
+  const story = await frameIn(page);
+  assert.equal(await story.locator(caption).innerText(), "My <b>own</b> words");
+  assert.equal(await story.locator("h1").innerText(), "A <crash>");
+  await story.getByText(words("ui.storyPage.byAuthor")).waitFor();
+  await story.locator("pg-logs table").waitFor();
+  assert.equal(await story.locator("pg-ring").isVisible(), false);
+  await page.keyboard.press("ArrowRight");
+  await story.locator(caption, { hasText: /^S3 crashed/ }).waitFor();
+
+  await story.getByRole("button", { name: words("ui.storyPage.try") }).click();
+  const live = await frameIn(story);
+  await live.locator('html[data-connection="open"] pg-ring [data-server="S3"][data-status="crashed"]').waitFor();
+  await live.locator(".moves button").first().waitFor();
+  await story.getByRole("button", { name: words("ui.storyPage.return") }).click();
+  await story.locator(caption, { hasText: /^S3 crashed/ }).waitFor();
+
+  await page.getByRole("button", { name: words("ui.storyPage.edit") }).click();
+  assert.equal(await page.getByLabel("Caption of chapter 2").inputValue(), "My <b>own</b> words");
+  assert.equal(await page.locator("[name=story-from] option").count(), 3);
+  await page.locator("pg-share [data-act=embed]").click();
+  assert.match(await page.locator("pg-embed textarea").inputValue(), /embed\?story=1\..* title="A &lt;crash&gt;"/);
+});
+
+test("a story file opens, and a faulty one says what to fix", async ({ visit, program }) => {
+  const { page, watch } = await visit(new URL("/story", program.url).href);
+  const choose = (until: number) => {
+    const buffer = Buffer.from(JSON.stringify({ story: 1, chapters: [{ until }], scenario: { version: 1, seed: 7 } }));
+    return page.locator("#story-file").setInputFiles({ name: "story.json", mimeType: "application/json", buffer });
+  };
+  watch.expect(/422/);
+  await choose(0);
+  await page.getByText(/chapter 1: "until" is 0/).waitFor();
+  await choose(400_000);
+  await page.frameLocator("iframe").locator(caption, { hasText: "S3" }).waitFor();
+});
+
+for (const lang of ["en", "zh"]) {
+  test(`every chapter of the essay fits 312 px and keeps its height (${lang})`, async ({ visit, program }) => {
+    const viewport = { width: 344, height: 640 };
+    const { page } = await visit(new URL(`/intro?lang=${lang}`, program.url).href, { ...calm, viewport });
+    assert.equal(await page.locator("iframe").count(), 7);
+    assert.equal(await page.frameLocator("iframe").first().locator("#player").count(), 0, "it isn't in view yet");
+    for (let i = 0; i < 7; i++) {
+      const story = await frameIn(page, i);
+      const layouts = new Set<string>();
+      do {
+        await story.locator("#player pg-ring svg").waitFor();
+        assert.deepEqual(await illegibleText(story, "#player"), [], await story.locator(caption).innerText());
+        const { scrollWidth, scrollHeight } = await story.evaluate(() => {
+          const { scrollWidth, scrollHeight } = document.documentElement;
+          return { scrollWidth, scrollHeight };
+        });
+        assert.deepEqual([scrollWidth, scrollHeight], [312, 560]);
+        layouts.add(String((await story.locator("#player .picture").boundingBox())?.height));
+      } while (await toNextChapter(story));
+      assert.equal(layouts.size, 1);
+    }
+  });
+}

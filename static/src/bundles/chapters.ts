@@ -1,0 +1,11 @@
+// Back and Next on the playground's card, loaded after the menus.
+
+import "./deferred"; // keeps what is already loaded in its own files: see static/generate.go
+
+import { raise } from "../commands/intent";
+import { Chapters } from "../views/story/chapters";
+
+customElements.define("pg-chapters", Chapters);
+
+// An author has come from a story's page to edit the story.
+if (location.hash.startsWith("#story=")) raise(document.body, { kind: "dialog", dialog: "share" });

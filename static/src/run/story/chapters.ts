@@ -1,0 +1,26 @@
+// A run in chapters. Each action starts one, and each line on its card is a turning point.
+
+import type { Micros } from "../../wire/protocol";
+import type { Past } from "../past";
+import { Chronicle } from "./chronicle";
+import type { Line } from "./plot";
+
+export type RunChapter = { readonly from: Micros; readonly lines: readonly Line[] };
+
+/** What happened before the first action is a chapter too, unless the card had nothing to say about it. */
+export function chaptersOf(past: Past): readonly RunChapter[] {
+  return Chronicle.of(past)
+    .finalPlots()
+    .filter(({ lines }) => lines.length > 0)
+    .map(({ acted = 0, lines }) => ({ from: Math.max(acted, past.first), lines }));
+}
+
+/** The index of the chapter that includes a moment, or -1 before the first. */
+export function chapterAt(chapters: readonly RunChapter[], at: Micros): number {
+  return chapters.filter(({ from }) => from <= at).length - 1;
+}
+
+/** The times of all turning points, in order. */
+export function turnsOf(chapters: readonly RunChapter[]): readonly Micros[] {
+  return [...new Set(chapters.flatMap(({ lines }) => lines.map(({ event }) => event.at)))].sort((a, b) => a - b);
+}

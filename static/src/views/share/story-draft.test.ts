@@ -1,0 +1,86 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { golden, goldens } from "../../run/goldens";
+import { Past } from "../../run/past";
+import { chaptersOf, turnsOf } from "../../run/story/chapters";
+import { limits } from "../../wire/story";
+import { captionOf, captionText } from "../../words/caption";
+import { en, zh } from "../../words/catalogue";
+import { translator } from "../../words/i18n";
+import { storyteller } from "../../words/story";
+import { legsOf, momentAfter } from "../story/playback";
+import { retyped, StoryDraft } from "./story-draft";
+
+const english = translator(en, "en");
+
+const pasts = goldens.map((name) => {
+  const [first, ...rest] = golden(name);
+  assert.ok(first && "state" in first);
+  const events = rest.flatMap((line) => ("event" in line ? [line.event] : []));
+  const past = new Past(first.state, (events[0]?.seq ?? 1) - 1);
+  past.extend(events);
+  return past;
+});
+
+function draftOf(past: Past): StoryDraft {
+  const draft = new StoryDraft();
+  draft.follow({ until: past.last }, past, english);
+  return draft;
+}
+
+const long = pasts.find((past) => draftOf(past).rows.length >= 4) ?? assert.fail("no run has four chapters");
+
+test("a chapter's caption is the card at its end, fits the limit, and doesn't blame the reader", () => {
+  for (const words of [english, translator(zh, "zh-Hans")]) {
+    for (const past of pasts) {
+      for (const { from, until } of draftOf(past).rows) {
+        assert.ok(from < until);
+        const caption = captionOf(past, from, until, words);
+        const card = storyteller(words, true)(past.copy(), past.reached(until), past.stateAt(until));
+        assert.ok(caption.headline.startsWith(card.title));
+        assert.ok(caption.detail === "" || card.lines.some(({ text }) => text === caption.detail));
+        assert.ok(captionText(caption).length <= limits.caption);
+        assert.doesNotMatch(captionText(caption), /\bYou |[{}]|undefined/);
+      }
+    }
+  }
+});
+
+test("playback only moves forward, stays before its turning point, and ends within nine seconds", () => {
+  for (const past of pasts) {
+    let at = past.first;
+    for (const turn of turnsOf(chaptersOf(past))) {
+      const legs = legsOf(past, at, turn);
+      for (let ms = 0; ms <= 9_100; ms += 100) {
+        const next = momentAfter(legs, ms) ?? turn;
+        assert.ok(at <= next && next <= turn);
+        at = next;
+      }
+      assert.equal(at, turn);
+    }
+  }
+});
+
+test("a story that is opened again is saved as it was, also if its chapters are handwritten", () => {
+  const start = draftOf(long).rows[1]?.from ?? 0;
+  const chapters = [
+    { until: start + 50, show: "S2", caption: { en: "One", zh: "一" } },
+    { until: start + 90, show: undefined, caption: undefined },
+  ];
+  const file = { story: 1, title: "Mine", from: start + 10, chapters, scenario: { until: long.last } } as const;
+  const draft = new StoryDraft();
+  draft.open(file);
+  draft.follow(file.scenario, long, english);
+  assert.deepEqual(draft.file(), file);
+  assert.ok(draft.rows.length > 4, "the run's other chapters can be chosen too");
+  assert.deepEqual(
+    draft.file("zh").chapters.map(({ caption }) => caption),
+    ["一", captionText(captionOf(long, start + 51, start + 90, english))],
+  );
+});
+
+test("retyping a caption keeps its translation, also if the field is emptied first", () => {
+  assert.deepEqual(retyped(retyped({ en: "One", zh: "一" }, "", "en"), "Two", "en"), { en: "Two", zh: "一" });
+  assert.equal(retyped("One", " ", "en"), undefined);
+});

@@ -1,0 +1,22 @@
+// What the playground's card and the story player share: the bar of chapters, and the keys that move along it.
+
+import { html, type TemplateResult } from "lit-html";
+
+import type { Translator } from "../../words/i18n";
+
+/** Presentation remotes send Page Up and Page Down. */
+export const directions: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
+
+/** Clicking a chapter is a shortcut for the mouse. Back and Next reach every chapter too. */
+export function progress(
+  current: number,
+  all: number,
+  { t }: Translator,
+  open: (index: number) => void,
+): TemplateResult {
+  const segment = (_: unknown, i: number): TemplateResult =>
+    html`<i ?data-reached=${i <= current} @click=${() => open(i)}></i>`;
+  return html`<div class="chapter-bar" role="img" aria-label=${t("ui.chapters.position", { chapter: Math.max(current, 0) + 1, all })}>
+    ${Array.from({ length: all }, segment)}
+  </div>`;
+}

@@ -1,0 +1,68 @@
+package web
+
+import (
+	"encoding/json"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+)
+
+const storyFile = `{"story":1,"title":"<b>Crash</b>","chapters":[{"until":399999,"caption":"<i>Calm</i>"},{"until":900000}],
+	"scenario":{"version":1,"engine":3,"seed":7,"actions":[{"at":400000,"do":"crash","server":"S3"}]}}`
+
+func TestAStoryIsServedInEveryForm(t *testing.T) {
+	s := newDefaultSite(t)
+	for _, create := range []string{"/api/story", "/api/story?short"} {
+		var link struct{ Story, URL string }
+		a := s.ask(nil, http.MethodPost, create, storyFile)
+		if err := json.Unmarshal([]byte(a.body), &link); err != nil || (len(link.Story) == 16) != strings.HasSuffix(create, "short") {
+			t.Fatalf("%s: %s (%v)", create, a.body, err)
+		}
+		for path, wants := range map[string][]string{
+			"/story":                 {"&lt;b&gt;Crash", "/embed?story=" + link.Story},
+			"/embed":                 {"&lt;b&gt;Crash", "&lt;i&gt;Calm", "S3 crashes.", "link&#39;s author"},
+			"/embed.svg":             {"&lt;b&gt;Crash"},
+			"/api/story":             {`"until": 399999`},
+			"/api/story/recording":   {`"kind":"crashed"`},
+			"/api/story/figure.html": {"&lt;i&gt;Calm"},
+			"/api/story/film.svg":    {"<animate", "&lt;i&gt;Calm", "S3 crashes."},
+		} {
+			a := s.get(path + "?story=" + link.Story)
+			for _, want := range wants {
+				if a.StatusCode != http.StatusOK || !strings.Contains(a.body, want) {
+					t.Errorf("%s: status %d, and no %q in %.300s", path, a.StatusCode, want, a.body)
+				}
+			}
+			if strings.Contains(a.body, "<b>Crash") || strings.Contains(a.body, "<i>Calm") {
+				t.Errorf("%s has the author's markup", path)
+			}
+		}
+		if a := s.get("/oembed?url=" + url.QueryEscape(link.URL)); !strings.Contains(a.body, "/embed?story="+link.Story) {
+			t.Errorf("oEmbed: %s", a.body)
+		}
+	}
+}
+
+func TestAReaderTakesOverWithoutTheLaterActions(t *testing.T) {
+	s := newDefaultSite(t)
+	started := s.get("/embed?story=intro-terms&begin=1&paused=1&at=850000").Header.Get("Location")
+	session, _, _ := strings.Cut(strings.TrimPrefix(started, "/embed"), "?")
+	run := s.get(session + "/scenario?branch=1").body
+	if !strings.Contains(run, "freeze") || strings.Contains(run, "thaw") || !strings.Contains(run, "850000") {
+		t.Errorf("the reader's run is %s", run)
+	}
+}
+
+func TestBadStories(t *testing.T) {
+	s := newDefaultSite(t)
+	wantProblem(t, s.ask(nil, http.MethodPost, "/api/story", strings.Replace(storyFile, "crash", "restart", 1)), http.StatusUnprocessableEntity, "story")
+	for _, query := range []string{"story=1.cut", "story=aaaaaaaaaaaaaaaa", "story=intro-terms&theme=blue", "story=intro-terms&begin=1&at=99999999"} {
+		if a := s.get("/embed?" + query); a.StatusCode/100 != 4 {
+			t.Errorf("%s: status %d", query, a.StatusCode)
+		}
+	}
+	if a := s.get("/embed?servers=3&story=of-the-host-page"); a.StatusCode != http.StatusOK {
+		t.Errorf("an embed to which its site adds a parameter: status %d", a.StatusCode)
+	}
+}
