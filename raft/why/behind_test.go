@@ -14,7 +14,7 @@ func TestLagCountsFromTheCommit(t *testing.T) {
 		505 "cut","from":"S1","to":"S3"
 		600 "heal","from":"S1","to":"S3"`, 601)
 	for _, question := range []why.Question{why.Behind, why.Slow} {
-		a := s.ask(why.Query{Question: question, Server: 3}, "S3 has been behind for", "lost on a cut link")
+		a := s.ask(why.Query{Question: question, Server: 3}, "ms ago, and S3 hasn't caught up", "lost on a cut link")
 		if title := i18n.For(i18n.English).TimeBar(a.Path, 0).Title; a.Lead.Span < 30_000 || !strings.HasSuffix(title, "after its link was healed") {
 			t.Errorf("the lag is %d µs, and the chart says %q", a.Lead.Span, title)
 		}

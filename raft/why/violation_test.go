@@ -1,6 +1,7 @@
 package why_test
 
 import (
+	"strings"
 	"testing"
 
 	"raftplayground/raft/sim"
@@ -57,4 +58,9 @@ func TestRuleThatIsOffIsNamed(t *testing.T) {
 	for _, q := range []why.Query{{Question: why.Change}, {Question: why.Leader}, {Question: why.Timeout, Server: 1}} {
 		s.ask(q, "is turned off")
 	}
+}
+
+func TestComparisonWithALostWriteNamesTheWipes(t *testing.T) {
+	s := tell(t, 3, nil, strings.Replace(lostCommit, `"read"`, `"cas","expect":"1","value":"2"`, 1), 4000)
+	s.ask(why.Query{Question: why.Write, Operation: 2}, "S2 and S3 were wiped, so the guarantee “Linearizability”")
 }

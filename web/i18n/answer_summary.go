@@ -61,7 +61,7 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 
 // answersQuestion reports whether the deciding fact is what was asked about, and the cause only its background.
 func answersQuestion(a *why.Answer) bool {
-	return len(a.Causes) > 0 && a.Question != why.Slow && a.Lead.Code != "staleRead" &&
+	return len(a.Causes) > 0 && a.Question != why.Slow && a.Lead.Code != "staleRead" && a.Lead.Code != "violated" &&
 		slices.Contains([]string{"vote", "skipped", "local", "adopted", "decided", "answered"}, a.Principle.Code)
 }
 

@@ -110,7 +110,9 @@ func (r *Run) caughtUp(c *claim) bool {
 		return e.at == c.At && (e.is(sim.Committed, c.Server) || e.is(sim.Loaded, c.Server))
 	}) &&
 		map[string]bool{
-			"over":     r.past.has(func(e *event) bool { return e.at == start && (e.kind == sim.Committed || e.kind == sim.Chosen) }),
+			"over": r.past.has(func(e *event) bool {
+				return e.at == start && (e.kind == sim.Committed || e.kind == sim.Chosen || e.is(sim.Added, c.Server))
+			}),
 			"returned": slices.ContainsFunc(r.given, func(a sim.Action) bool { return a.At == start }),
 		}[c.Reason]
 }

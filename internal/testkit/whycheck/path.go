@@ -94,6 +94,8 @@ func (r *Run) couldWait(all log, w *part, end raft.Micros) bool {
 		return during(func(e *event) bool { return e.kind == sim.Sent && e.from == w.Server.String() })
 	case "clientTimeout", "noLeader", "redirect", "deposed":
 		return during(func(e *event) bool { return e.kind == sim.Retried || e.kind == sim.Returned || e.name == "ClientReply" })
+	case "quorumCheck":
+		return during(func(e *event) bool { return e.server == w.Server && e.stepsDown() && e.reason == "noQuorum" })
 	case "command":
 		return slices.ContainsFunc(r.given, func(a sim.Action) bool { return a.At > w.At && a.At <= end })
 	}

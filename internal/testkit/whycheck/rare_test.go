@@ -159,7 +159,7 @@ func eachRareAnswer(t *testing.T, visit func(*whycheck.Run, *why.Answer)) {
 		r.RunUntil(r.Now() + 10_000)
 		ask(r, h, why.Query{Question: why.Commit, Server: 3, Index: 2})
 	}
-	for _, seed := range []uint64{16, 95, 112, 116, 126, 128, 138} {
+	for _, seed := range []uint64{16, 95, 112, 116, 126, 128, 138, 96000070} {
 		s := newScenario(t, seed, 0)
 		s.play(func() {
 			for _, a := range s.ask() {

@@ -63,6 +63,7 @@ const (
 	NoLeader      Kind = "noLeader"      // the client found no leader, and paused
 	Redirect      Kind = "redirect"      // the client asked Server, which named another server as the leader
 	Deposed       Kind = "deposed"       // Server held the request until it gave up on it
+	QuorumCheck   Kind = "quorumCheck"   // Server stayed the leader until it noticed that it had no majority
 	Command       Kind = "command"       // nothing advanced until a command of the user
 	Pending       Kind = "pending"       // the wait that hasn't ended yet
 )

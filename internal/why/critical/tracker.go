@@ -150,6 +150,9 @@ func (t *Tracker) observeServer(e *sim.Event) {
 	default:
 		s.disk.observeChange(e, t.stepOf(e, id))
 		t.observeVote(e)
+		if e.Kind == sim.RoleChanged && e.Fact.Reason == raft.ReasonNoQuorum && t.current.wait.Kind == Command {
+			t.current.wait.Kind = QuorumCheck // the expiry of its timer is not an event
+		}
 	}
 }
 

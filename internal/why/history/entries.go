@@ -39,6 +39,7 @@ type entryHistory struct {
 type lag struct {
 	Known        raft.Index // its highest commit index so far
 	Crashed      raft.Micros
+	added        raft.Micros // it can't have been behind before it existed
 	Since, Until raft.Micros // the latest time in which it was far behind
 	Installed    Record      // its latest snapshot from a leader; the entry holds only the last index
 	Missed       lostMessage // the latest message with entries that the network lost on the way to it
@@ -157,6 +158,8 @@ func (h *History) observeLog(e *sim.Event) {
 		}
 		l.committed = e.Fact.Index
 		h.learn(e, e.Fact.Index)
+	case sim.Added:
+		h.Lags[e.Server].added = e.At
 	case sim.Loaded:
 		h.learn(e, e.Snapshot.Index)
 	case sim.Applied:
@@ -188,8 +191,8 @@ func (h *History) learn(e *sim.Event, index raft.Index) {
 	if index <= l.Known {
 		return
 	}
-	if next := h.Commits[l.Known+1]; len(next) > 0 && e.At-next[0].Event.At > 2*(UsualCommit+Healthy.Heartbeat) {
-		if since := next[0].Event.At; since > l.Until {
+	if next := h.Commits[l.Known+1]; len(next) > 0 && e.At-max(next[0].Event.At, l.added) > 2*(UsualCommit+Healthy.Heartbeat) {
+		if since := max(next[0].Event.At, l.added); since > l.Until {
 			l.Since = since
 		}
 		l.Until = e.At

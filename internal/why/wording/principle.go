@@ -18,6 +18,9 @@ func choosePrinciple(v *view.View, a *answer.Answer, s *cause.Symptom) *answer.C
 	reason, f := l.aboutTimes()
 	if reason == "" {
 		if c := l.decidingClaim(); c != nil {
+			if c.Code == "forgotten" && l.blames("wiped") { // the cause already names the wipe
+				c.Reason = ""
+			}
 			return c
 		}
 		if reason, f = "silence", l.winner(); f.Server == raft.None {
@@ -37,6 +40,7 @@ var deciding = map[string][]string{
 	"slowOperation": {"skipped", "local", "adopted", "decided", "answered.mismatch"},
 	"noReply":       {"deposed", "queue", "oldTerm", "early", minority, "transferring", "acknowledged"},
 	"slowCommit":    {"splitBallots", "adopted", "decided", "queue", "oldTerm", "leaderLacks", minority, "acknowledged"},
+	"violated":      {"answered"},
 	"backlog":       {"queue"},
 	"lagging":       {"forgotten", "former", "discarded", "installed"},
 	"staleRead":     {"leaderLacks", "local", "decided.lease", "decided.leaseOver"},
