@@ -100,6 +100,8 @@ func TestBadPracticeRequestsSayWhatToDo(t *testing.T) {
 		{"/api/practice/exercise", `{` + valid + `,"answers":[null,null]}`, "2 answers"},
 		{"/api/practice/witness", `{` + valid + `}`, "at least one answer"},
 		{"/api/practice/witness", `{` + valid + `,"answers":[null],"witness":99}`, "counted from 0"},
+		{"/api/practice/exercise", `{"kind":"break-it","level":1,"rung":"top"}`, "decide, help or alone"},
+		{"/api/practice/step", `{"bug":"vote-twice","moves":["deliver 9"],"original":true}`, "possible at that point"},
 		{"/api/practice/hint", `{` + valid + `}`, "only break-it"},
 		{"/api/practice/hint", `{"kind":"break-it-v3","level":1,"seed":1,"moves":["deliver 999"]}`, "possible at that point"},
 		{"/api/practice/hint", `{"kind":"break-it-v3","level":2,"seed":9223372036854775809}`, "the seed must be"}, // a graded seed

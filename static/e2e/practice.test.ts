@@ -118,7 +118,7 @@ async function showsGoalAndButtons(page: Page): Promise<void> {
 }
 
 test("a beginner taps what the guide points at, and the puzzle ends by itself", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/practice/break-it?level=1&seed=2&version=2`, phone);
+  const { page } = await visit(`${program.url}/practice/break-it`, phone);
   const pointed = page.locator("pg-picture :is([data-marked], [data-mark=accent])");
   const [hint, verdict] = [page.locator(".play-status .callout"), page.locator(".marking")];
   await hint.waitFor();
@@ -134,6 +134,12 @@ test("a beginner taps what the guide points at, and the puzzle ends by itself", 
   assert.match(await verdict.innerText(), /violates Election Safety/);
   assert.deepEqual(await illegibleText(page), []);
 
+  await button(page, "Why did that work?").tap();
+  await page.getByRole("button", { name: /^1\. / }).tap();
+  await page.getByText("Step 1 goes the same way. The first difference is step 4.").waitFor();
+  await page.getByText("Original code · Step").waitFor();
+  await showsGoalAndButtons(page);
+
   // The second puzzle has no guide, and works by keyboard.
   await page.goto(`${program.url}/practice/break-it?level=1&seed=3&version=2`);
   await button(page, "Hint").waitFor();
@@ -148,25 +154,20 @@ test("a beginner taps what the guide points at, and the puzzle ends by itself", 
 
 test("a phone shows the goal with five servers, and plays a solution from the start", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/practice/break-it?level=1&seed=28&version=2`, phone);
-  await page.route(/api\/practice\/(exercise|solution)\?/, (route) => {
-    // The round draws its later exercises at random.
-    const wanted = route.request().postDataJSON();
-    return route.continue({ postData: "after" in wanted ? { ...wanted, seed: 1 } : wanted });
-  });
   await page.locator('[data-server="S5"]').waitFor();
+  await button(page, "Hint").tap();
   await page.locator(".play-status .callout").waitFor();
   await showsGoalAndButtons(page);
   assert.deepEqual(await illegibleText(page), []);
-  for (const onward of ["Next exercise", "Show me an example"]) {
-    await exerciseOn(page);
-    await button(page, "Give up").tap();
-    await button(page, "Show the solution").tap();
-    assert.equal(await marked(page), "wrong");
-    await page.getByText(/^A solution · Step/).waitFor();
-    await button(page, onward).tap();
-  }
-  await button(page, "Show the answer").tap();
-  await page.locator(".example .story li").first().waitFor();
+  await page.reload();
+  await page.getByText("1 of 5 · With help").waitFor();
+  await button(page, "Give up").tap();
+  await button(page, "Show the solution").tap();
+  assert.equal(await marked(page), "wrong");
+  await page.getByText(/^A solution · Step/).waitFor();
+  await page.locator(".story li").first().waitFor();
+  const next = await button(page, "Next exercise").boundingBox();
+  assert.ok(next !== null && next.y + next.height <= 640, "Next is off the screen");
   assert.deepEqual(await illegibleText(page), []);
 });
 

@@ -36,6 +36,17 @@ type Attempt struct {
 	At    int64  `json:"at"`
 	// Misconception is what the question aimed at, if anything. Reviews are planned by it.
 	Misconception string `json:"misconception,omitempty"`
+	// Bug is set for break-it, and Rung if the learner only judged the change or had help.
+	Bug  string `json:"bug,omitempty"`
+	Rung string `json:"rung,omitempty"`
+}
+
+// quota names the attempts that share a limit. Lower rungs earn no mastery, so they must not push out the attempts that did.
+func (a Attempt) quota() string {
+	if a.Rung != "" {
+		return a.Idea + "/rung"
+	}
+	return a.Idea
 }
 
 // An Exam is the result of a final exam.
@@ -55,11 +66,11 @@ func (p Practice) Merged(other Practice) Practice {
 	})
 	remaining := map[string]int{}
 	for _, a := range attempts {
-		remaining[a.Idea]++
+		remaining[a.quota()]++
 	}
 	recent := []Attempt{}
 	for _, a := range attempts {
-		if remaining[a.Idea]--; remaining[a.Idea] < attemptsPerIdea {
+		if remaining[a.quota()]--; remaining[a.quota()] < attemptsPerIdea {
 			recent = append(recent, a)
 		}
 	}

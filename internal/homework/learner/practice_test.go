@@ -90,3 +90,14 @@ func TestMuchPracticeOnOneIdeaKeepsOthers(t *testing.T) {
 		t.Errorf("got %+v", got)
 	}
 }
+
+func TestHelpDoesNotPushOutWhatEarnedMastery(t *testing.T) {
+	p := Practice{Attempts: []Attempt{attemptAt(0, "paxos")}}
+	for at := range int64(attemptsPerIdea + 10) {
+		p.Attempts = append(p.Attempts, Attempt{Kind: "break-it-v3", Idea: "paxos", At: at + 1, Bug: "adopt-last-value", Rung: "help"})
+	}
+	got := savePractice(t, NewStore(records.InMemory(slog.New(slog.DiscardHandler))), NewCode(), p).Attempts
+	if !reflect.DeepEqual(got, append(p.Attempts[:1:1], p.Attempts[11:]...)) {
+		t.Errorf("got %+v", got)
+	}
+}

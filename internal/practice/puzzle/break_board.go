@@ -64,8 +64,13 @@ type board struct {
 	choices []learnedValue
 	// inherited is the number of violations in the setup, which aren't the learner's doing.
 	inherited int
+	// inheritedMiss is the near miss at the start, which isn't theirs either.
+	inheritedMiss string
+	evidence      *evidence
 	// healed is set once the cluster has run by itself, and stuck if it then committed nothing.
 	healed, stuck bool
+	// recovered says why it didn't get stuck.
+	recovered string
 	// intents has the moves since the last clone.
 	intents []intent
 }
@@ -91,7 +96,7 @@ func newBoard(ctx context.Context, f *bug, buggy bool, setup []string, w words) 
 	if err != nil {
 		return nil, err
 	}
-	b := &board{stage: s, bug: f}
+	b := &board{stage: s, bug: f, evidence: newEvidence()}
 	s.observe = b.record
 	for _, move := range setup {
 		b.play(move)
@@ -103,6 +108,8 @@ func (b *board) record(e *sim.Event) {
 	switch e.Kind {
 	case sim.Chosen:
 		b.choices = append(slices.Clip(b.choices), learnedValue{e.Server, commandIn(e.Paxos.Entry.Data).Value})
+	case sim.Applied:
+		b.evidence.noteApplied(e)
 	case sim.Persisted:
 		b.saved = e.Server
 	case sim.Invoked, sim.Returned:
@@ -116,7 +123,7 @@ func (b *board) record(e *sim.Event) {
 func (b *board) clone() *board {
 	c, s := *b, *b.stage
 	c.stage, c.moves, c.steps, c.intents, c.operations = &s, nil, nil, nil, slices.Clone(b.operations)
-	s.actions, s.notes = nil, nil
+	s.actions, s.notes, c.evidence = nil, nil, nil
 	s.cluster = b.cluster.Clone(func(e *sim.Event) {
 		s.meter.Observe(e)
 		c.record(e)
@@ -129,13 +136,15 @@ func (b *board) begin() {
 	b.settle()
 	b.stage.begin()
 	b.steps, b.inherited = []string{}, len(b.cluster.Violations())
+	b.inheritedMiss = b.nearMiss()
 }
 
 // settle finishes the disk writes of the last move, and lets the replies to clients arrive.
 func (b *board) settle() {
 	if b.busy != raft.None {
-		b.busy = raft.None
 		b.wait(hop)
+		b.noteBacking(b.busy)
+		b.busy = raft.None
 		b.each(sim.DoDeliver, b.inFlight(isReplyToClient))
 		b.wait(ms) // a request in the next move starts after those replies
 	}
@@ -225,9 +234,12 @@ func (b *board) play(move string) {
 	}
 	b.moves = append(b.moves, move)
 	if b.steps != nil {
-		text := step()
-		b.steps, b.notes = append(b.steps, text), append(b.notes, practice.Note{At: at, Text: text})
+		b.addStep(at, step())
 	}
+}
+
+func (b *board) addStep(at raft.Micros, text string) {
+	b.steps, b.notes = append(b.steps, text), append(b.notes, practice.Note{At: at, Text: text})
 }
 
 // playServer, playMessage and playSetup return a function that describes the move, or nil if the move is impossible.
@@ -353,6 +365,18 @@ func (b *board) position() Position {
 		p.Moves = []string{doHeal}
 	}
 	return p
+}
+
+// progress returns the position with its texts.
+func (b *board) progress() Progress {
+	at := Progress{Position: b.focused(b.position()), Over: b.healed}
+	at.Steps, at.Labels = b.steps, at.labels(b.words)
+	if v := b.violation(); v != nil {
+		at.Violation, at.Harmed, at.HarmedAt = b.describeViolation(v), v.Servers, int(v.Index)
+	} else {
+		at.Notice = b.describeNotice()
+	}
+	return at
 }
 
 func (b *board) seat(id raft.NodeID) Seat {

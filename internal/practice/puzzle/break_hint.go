@@ -67,11 +67,34 @@ func Suggest(ctx context.Context, kind practice.Kind, id practice.ID, moves []st
 	if err := b.meter.Err(); err != nil {
 		return Hint{}, err
 	}
+	hint := Hint{Plan: w.text("break.hint.plan", "plan", w.text("break."+c.bug.name+".brief")), Reason: w.text("break." + c.bug.name)}
 	if undo > 0 {
-		return Hint{Text: w.text("break.hint.undo", "n", undo), Undo: undo}, nil
+		hint.Text, hint.Undo = w.text("break.hint.undo", "n", undo), undo
+		return hint, nil
 	}
-	return Hint{Text: b.describeIntent(route[0]), Move: route[0].move,
-		Plan: w.text("break.hint.plan", "plan", w.text("break."+c.bug.name+".brief"))}, nil
+	hint.Text, hint.Move = b.describeIntent(route[0]), route[0].move
+	if purpose := b.purposeOf(route[0]); purpose != "" {
+		hint.Text = w.sentences(purpose, hint.Text)
+	}
+	return hint, nil
+}
+
+// purposeOf gives the reason for a move in a double vote, which is everyone's first puzzle. Otherwise it returns "".
+func (b *board) purposeOf(in intent) string {
+	switch m := in.message; {
+	case b.bug.breaks != raft.RuleVoteOncePerTerm:
+	case strings.HasPrefix(in.move, doTimeout):
+		return b.words.text("break.purpose.rival")
+	case m == nil:
+	case m.name() == "vote":
+		return b.words.text("break.purpose.count", "candidate", m.To)
+	case m.name() == "RequestVote":
+		if voter := b.seat(m.To); voter.Term == m.Term && voter.VotedFor != raft.None && voter.VotedFor != m.From {
+			return b.words.text("break.purpose.again", "server", m.To, "other", voter.VotedFor)
+		}
+		return b.words.text("break.purpose.ask", "candidate", m.From)
+	}
+	return ""
 }
 
 func (b *board) describeIntent(in intent) string {

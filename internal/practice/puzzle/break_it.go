@@ -62,7 +62,7 @@ type challenge struct {
 }
 
 func newChallenge(ctx context.Context, version int, id practice.ID, aim practice.Aim, w words) (challenge, error) {
-	d, f := diceOf(id), bugs[slices.IndexFunc(bugs, func(f *bug) bool { return f.aim() == aim })]
+	d, f := diceOf(id), bugWith(aim)
 	var original *bug
 	if version == 2 {
 		original = f.asInVersion2()
@@ -128,14 +128,17 @@ func (c *challenge) prepare(ctx context.Context, level int, w words) bool {
 		}
 	}
 	c.setup = slices.Clone(b.moves)
-	c.start = b.position()
+	start := b.position()
+	if c.start = b.focused(start); level == 1 && len(start.Servers) > 3 {
+		c.spareUnused()
+	}
 	if len(c.setup) > maxSetup || b.logs().longest() >= maxLog {
 		return false
 	}
 	// The bug must not have acted yet. A change of voters is the exception, because it isn't one of the learner's moves.
 	if c.bug.idea != practice.Membership {
 		sound, err := newBoard(ctx, c.bug, false, c.setup, w)
-		if err != nil || !reflect.DeepEqual(c.start, sound.position()) {
+		if err != nil || !reflect.DeepEqual(start, sound.position()) {
 			return false
 		}
 	}
@@ -165,16 +168,10 @@ func (c challenge) play(ctx context.Context, moves []string, w words) (*board, P
 		return nil, Progress{}, err
 	}
 	b.attempt(moves)
-	at := Progress{Position: b.position(), Over: b.healed}
 	if errors.Is(b.err, practice.ErrAnswer) && c.ranDifferently() {
 		return challenge{bug: c.original, setup: c.setup}.play(ctx, moves, w)
 	}
-	at.Steps, at.Labels = b.steps, at.labels(w)
-	if v := b.violation(); v != nil {
-		at.Violation, at.Harmed, at.HarmedAt = b.describeViolation(v), v.Servers, int(v.Index)
-	} else {
-		at.Notice = b.describeNotice()
-	}
+	at := b.progress()
 	return b, at, b.err
 }
 
@@ -268,13 +265,30 @@ func (c challenge) witness(caption string, moves []string, w words) practice.Wit
 // data instead of an ID, so it also serves graded exercises, whose seeds are secret. Bad input gives an error that wraps
 // practice.ErrAnswer.
 func Step(ctx context.Context, bugName string, setup, moves []string, printer *i18n.Printer) (Progress, error) {
-	i := slices.IndexFunc(bugs, func(f *bug) bool { return f.name == bugName })
-	if i < 0 || len(setup) > maxSetup {
-		return Progress{}, fmt.Errorf("%w: bug and setup must be those in the data of a break-it question", practice.ErrAnswer)
+	_, at, err := playNamed(ctx, bugName, setup, moves, words{printer})
+	return at, refusedAsBadInput(err)
+}
+
+// StepOriginal is like Step, but repeats the moves on servers that don't have the bug, and reports which of them go differently.
+func StepOriginal(ctx context.Context, bugName string, setup, moves []string, printer *i18n.Printer) (Progress, error) {
+	b, at, err := playNamed(ctx, bugName, setup, moves, words{printer})
+	if err == nil {
+		at, err = onOriginal(ctx, b, len(setup))
 	}
-	_, at, err := challenge{bug: bugs[i], original: bugs[i].asInVersion2(), setup: setup}.play(ctx, moves, words{printer})
+	return at, refusedAsBadInput(err)
+}
+
+func playNamed(ctx context.Context, bugName string, setup, moves []string, w words) (*board, Progress, error) {
+	f := bugNamed(bugName)
+	if f == nil || len(setup) > maxSetup {
+		return nil, Progress{}, fmt.Errorf("%w: bug and setup must be those in the data of a break-it question", practice.ErrAnswer)
+	}
+	return challenge{bug: f, original: f.asInVersion2(), setup: setup}.play(ctx, moves, w)
+}
+
+func refusedAsBadInput(err error) error {
 	if _, refused := errors.AsType[*sim.Refusal](err); refused {
-		err = fmt.Errorf("%w: %v", practice.ErrAnswer, err)
+		return fmt.Errorf("%w: %v", practice.ErrAnswer, err)
 	}
-	return at, err
+	return err
 }

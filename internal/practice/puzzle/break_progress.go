@@ -1,6 +1,7 @@
 package puzzle
 
 import (
+	"cmp"
 	"slices"
 
 	"raftplayground/raft"
@@ -35,6 +36,10 @@ func (b *board) newestLeader() (leader raft.NodeID) {
 
 // heal delivers the waiting messages, and lets the cluster run by itself until it commits a new entry or its time is up.
 func (b *board) heal() {
+	var before Position
+	if b.steps != nil {
+		before = b.focused(b.position())
+	}
 	b.healed = true
 	for _, id := range b.servers() {
 		if b.leads(id) {
@@ -59,11 +64,38 @@ func (b *board) heal() {
 				term, index = status.CurrentTerm, raft.Index(len(status.Log)+1)
 				b.do(sim.Action{Do: sim.DoPropose})
 			} else if status.CommitIndex >= index {
+				if b.steps != nil {
+					b.recovered = b.explainRecovery(before, status)
+				}
 				return
 			}
 		}
 	}
 	b.stuck = b.err == nil
+}
+
+// explainRecovery says why the bug didn't stop the newest leader, whose status is given, from committing.
+func (b *board) explainRecovery(before Position, status raft.Status) string {
+	leader, term := before.Servers[b.newestLeader()-1], int(status.CurrentTerm)
+	helper := slices.MaxFunc(status.Peers, func(p, q raft.Progress) int { return cmp.Compare(p.MatchIndex, q.MatchIndex) }).ID
+	say := func(key string, args ...any) string {
+		return b.words.text("break.recovery."+key, append(args, "leader", leader.Name, "follower", helper, "term", term)...)
+	}
+	switch {
+	case b.bug.mistake == sim.BugKeepConflicts:
+		return say("noConflict")
+	case b.bug.mistake == sim.BugCandidateWaits && leader.Term < term:
+		return say("timedOut")
+	case b.bug.mistake == sim.BugCandidateWaits:
+		return say("won")
+	case leader.Role != "leader" || leader.Term < term:
+		return say("elected")
+	}
+	next := int(leader.peers[slices.IndexFunc(leader.peers, func(p raft.Progress) bool { return p.ID == helper })].NextIndex)
+	if own := before.Servers[helper-1].Log; len(own) < next-1 || !slices.Equal(own[:next-1], leader.Log[:next-1]) {
+		return say("inFlight", "next", next)
+	}
+	return say("noGap", "next", next)
 }
 
 // isTrap reports whether healing the network right now leaves the cluster stuck, or does so after a single crash.

@@ -65,6 +65,9 @@ type Seat struct {
 	Saving bool `json:"saving,omitempty"`
 	// Moves are the verbs that apply to the server.
 	Moves []string `json:"moves"`
+
+	// peers is set for a leader whose nextIndex decides the puzzle.
+	peers []raft.Progress
 }
 
 // Envelope is a message in flight. Index and LogTerm are as in raft.Message.
@@ -80,6 +83,8 @@ type Envelope struct {
 	Entries []int       `json:"entries,omitempty"`
 	// Value is the value in a message of Paxos, and LogTerm is then its ballot.
 	Value string `json:"value,omitempty"`
+
+	isSpare bool
 }
 
 // Sequence is the answer to break-it.
@@ -103,10 +108,12 @@ type Progress struct {
 	// Harmed are the servers that show the violation, and HarmedAt is the index of the entry that does.
 	Harmed   []raft.NodeID `json:"harmed,omitempty"`
 	HarmedAt int           `json:"harmedAt,omitempty"`
-	// Notice says that the change has acted, but has done no harm yet.
+	// Notice says what has gone wrong short of the goal and what remains, or why the cluster recovered.
 	Notice string `json:"notice,omitempty"`
 	// Over means that the network has healed, so no move is possible.
 	Over bool `json:"over,omitempty"`
+	// Differs lists the steps that go differently on the original code, counted from 1. Step 0 is the setup.
+	Differs []int `json:"differs,omitempty"`
 }
 
 // Replayed is the detail of a mark of break-it. Solution has the steps of a right answer if the learner's was wrong.
@@ -121,6 +128,7 @@ type Hint struct {
 	Text string `json:"text"`
 	Move string `json:"move,omitempty"`
 	Undo int    `json:"undo,omitempty"`
-	// Plan comes with a move, and names the essential events.
-	Plan string `json:"plan,omitempty"`
+	// Plan names the essential events, and Reason says why they do damage.
+	Plan   string `json:"plan,omitempty"`
+	Reason string `json:"reason,omitempty"`
 }

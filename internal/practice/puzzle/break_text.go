@@ -73,7 +73,7 @@ func (m Envelope) phrase(w words) string {
 }
 
 // labels returns the texts of each message under "ID", "ID.content" and "ID.short", the state of each server under its name, each
-// operation under "op.ID", and the buttons under "move.VERB".
+// operation under "op.ID", and the buttons under "move.VERB". A message that the puzzle can do without also has "ID.spare".
 func (p Position) labels(w words) map[string]string {
 	all, own := map[string]string{}, textsOf(p.Paxos)
 	for _, verb := range []string{doHeartbeat, doRestart, doRead, doRetry, doCrash, doHeal, doDeliver, doDuplicate} {
@@ -100,6 +100,9 @@ func (p Position) labels(w words) map[string]string {
 		all[fmt.Sprint(m.ID)] = w.text("break.message."+m.name(), "from", m.From)
 		all[fmt.Sprint(m.ID, ".content")] = w.text("break.content."+content, args...)
 		all[fmt.Sprint(m.ID, ".short")] = w.text("break.short."+short, args...)
+		if m.isSpare {
+			all[fmt.Sprint(m.ID, ".spare")] = w.text("break.spare")
+		}
 	}
 	for _, s := range p.Servers {
 		var facts []string
@@ -110,6 +113,9 @@ func (p Position) labels(w words) map[string]string {
 			facts = append(facts, w.text("break.paxos.state.chosen", "value", s.Chosen))
 		case s.VotedFor != raft.None && s.Role != "leader":
 			facts = append(facts, w.text("break.state.voted", "server", s.VotedFor))
+		}
+		for _, peer := range s.peers {
+			facts = append(facts, fmt.Sprintf("nextIndex[%v]=%d", peer.ID, peer.NextIndex))
 		}
 		if s.Saving {
 			facts = append(facts, w.text("break.state.saving"))
@@ -208,7 +214,7 @@ func paxosEffect(m Envelope, before, after Seat) string {
 	case m.Type == "Accept" && m.Term >= before.Term:
 		return "paxos.step.accepts"
 	case m.Type == "Prepare" || m.Type == "Accept":
-		return "step.refuses"
+		return "paxos.step.refuses"
 	case after.Role != before.Role:
 		return "paxos.step.givesUp"
 	}
@@ -247,16 +253,6 @@ func (b *board) describeViolation(v *sim.Violation) string {
 		return w.text("break.violated.logMatching", "servers", sortedNames(v.Servers...), "term", v.Term, "index", v.Index)
 	}
 	return w.text("break.violated", "property", w.printer.T("property."+v.Property+".name"), "what", w.contradiction(v))
-}
-
-// describeNotice reports the latest check that failed without doing harm, if any.
-func (b *board) describeNotice() string {
-	all := b.cluster.Violations()[b.inherited:]
-	// Unless the bug is about saving, a sentence about the disk would mislead.
-	if len(all) == 0 || all[len(all)-1].Property == string(check.DurableBeforeReply) && !b.bug.savesLate() {
-		return ""
-	}
-	return b.words.sentences(b.words.contradiction(&all[len(all)-1]), b.words.text("break.notice"))
 }
 
 // contradiction returns the sentence that the playground has for a violation.

@@ -122,11 +122,8 @@ func (c change) turn(order []int, w words) practice.Turn {
 	}
 
 	mark := func(answer json.RawMessage) (practice.Mark, error) {
-		var given ChangeAnswer
-		if err := practice.DecodeAnswer(answer, &given, `{"verdict":"unsafe"}`); err != nil {
-			return practice.Mark{}, err
-		}
-		if err := checkOption(q.Fields[0], given.Verdict); err != nil {
+		given, err := verdictIn(answer, q.Fields[0])
+		if err != nil {
 			return practice.Mark{}, err
 		}
 		mark := practice.Mark{Right: given.Verdict == c.verdict || c.borderline && given.Verdict != unsafe, Reason: text("reason")}
@@ -147,6 +144,13 @@ func (c change) turn(order []int, w words) practice.Turn {
 		turn.Accepted = []any{ChangeAnswer{harmless}, ChangeAnswer{slow}}
 	}
 	return turn
+}
+
+func verdictIn(answer json.RawMessage, f practice.Field) (given ChangeAnswer, err error) {
+	if err := practice.DecodeAnswer(answer, &given, `{"verdict":"unsafe"}`); err != nil {
+		return given, err
+	}
+	return given, checkOption(f, given.Verdict)
 }
 
 func (c change) isPaxos() bool { return c.idea == practice.Paxos || c.idea == practice.MultiPaxos }

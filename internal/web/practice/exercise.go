@@ -10,6 +10,7 @@ import (
 
 	"raftplayground/internal/practice"
 	"raftplayground/internal/practice/bank"
+	"raftplayground/internal/practice/puzzle"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/raft"
 	"raftplayground/web/i18n"
@@ -44,9 +45,12 @@ type request struct {
 	Seen    []string        `json:"seen"`
 	Studied []practice.Idea `json:"studied"`
 	Missed  *miss           `json:"missed"`
+	// Rung says how to ask an exercise of break-it. With After, Ladder lets the server choose the rung.
+	Rung   string  `json:"rung"`
+	Ladder *ladder `json:"ladder"`
 }
 
-// exerciseReply adds what a round needs. Only the hint is sent while a question is open, because the rest can give the answer away.
+// exerciseReply adds what a round needs. Template to Card can give the answer away, so they only come with the last mark.
 type exerciseReply struct {
 	practice.Reply
 	Hint          string                 `json:"hint"`
@@ -54,11 +58,19 @@ type exerciseReply struct {
 	Fingerprint   string                 `json:"fingerprint,omitempty"`
 	Misconception practice.Misconception `json:"misconception,omitempty"`
 	Card          *card                  `json:"card,omitempty"`
+
+	// These are for break-it. Guided marks the first puzzle, and Introduction is the lesson about the same bug.
+	Bug          string `json:"bug,omitempty"`
+	Rung         string `json:"rung,omitempty"`
+	Guided       bool   `json:"guided,omitempty"`
+	Introduction *card  `json:"introduction,omitempty"`
 }
 
-func (h *Handlers) replyWith(e *practice.Exercise, turns []practice.TurnReply, p *i18n.Printer) exerciseReply {
+func (h *Handlers) replyWith(in request, e *practice.Exercise, turns []practice.TurnReply, p *i18n.Printer) exerciseReply {
 	last := len(turns) - 1
 	out := exerciseReply{Reply: practice.Reply{ID: e.ID, Idea: e.Idea, Length: len(e.Turns), Turns: turns}, Hint: hintFor(e, e.Turns[last], p)}
+	out.Bug, out.Rung = bugOf(e.ID), in.rungOf(e.ID)
+	out.Guided, out.Introduction = out.Rung == help && e.ID == puzzle.FirstPuzzle, h.cardAt(bugLessons[out.Bug], p)
 	if turns[last].Mark != nil {
 		out.Fingerprint = fingerprintOf(e)
 		out.Template, out.Misconception, out.Card = templateOf(e), e.Misconception, h.cardFor(e.Idea, keyTurn(e).Situation, p)
@@ -76,14 +88,14 @@ func (h *Handlers) Exercise(w http.ResponseWriter, r *http.Request) error {
 		if len(turns) < len(e.Turns) {
 			turns = append(turns, practice.TurnReply{Question: e.Turns[len(turns)].Question})
 		}
-		return h.replyWith(e, turns, httpx.Printer(r)), nil
+		return h.replyWith(in, e, turns, httpx.Printer(r)), nil
 	})
 }
 
 // Solution returns the turn that an exercise is about with its right answer, for paper and answer keys. The other turns are
 // left out, because on paper a later one would reveal the answer to an earlier one.
 func (h *Handlers) Solution(w http.ResponseWriter, r *http.Request) error {
-	return h.reply(w, r, func(_ request, e *practice.Exercise) (any, error) {
+	return h.reply(w, r, func(in request, e *practice.Exercise) (any, error) {
 		turn := keyTurn(e)
 		e.Turns = []practice.Turn{turn}
 		answer, err := json.Marshal(turn.Answer)
@@ -92,7 +104,7 @@ func (h *Handlers) Solution(w http.ResponseWriter, r *http.Request) error {
 		}
 		solved, err := turn.Marked(answer, httpx.Printer(r))
 		solved.Mark.Key = new(turn.AnswerKey(httpx.Printer(r)))
-		return h.replyWith(e, []practice.TurnReply{solved}, httpx.Printer(r)), err
+		return h.replyWith(in, e, []practice.TurnReply{solved}, httpx.Printer(r)), err
 	})
 }
 
@@ -171,7 +183,7 @@ func (h *Handlers) reply(w http.ResponseWriter, r *http.Request, build func(requ
 
 func (in request) id() (practice.ID, error) {
 	version := cmp.Or(in.Version, 1)
-	id := practice.ID{Kind: bank.NameIn(version, in.Kind), Level: in.Level, Seed: in.Seed}
+	id := practice.ID{Kind: kindFor(version, in.Kind, in.Seed), Level: in.Level, Seed: in.Seed}
 	if version < 1 || version > bank.Version {
 		return id, badRequest(fmt.Errorf(`"version" is %d, but must be from 1 to %d`, version, bank.Version))
 	}
@@ -194,7 +206,7 @@ func (in request) id() (practice.ID, error) {
 	if _, err := bank.KindOf(id); err != nil {
 		return id, badRequest(err)
 	}
-	return id, nil
+	return id, in.checkRungs()
 }
 
 func markAll(e *practice.Exercise, answers []json.RawMessage, p *i18n.Printer) ([]practice.TurnReply, error) {

@@ -56,7 +56,8 @@ func TestAMissIsFollowedByANewExerciseOnThatMistake(t *testing.T) {
 				isRelated = isRelated || e.Turns[0].Situation != "" && e.Turns[0].Situation == missed.Turns[0].Situation
 				// A list can run out of cases on a misconception, and a situation out of scenes after two exercises.
 				asksTheSame := misses > 0 && e.Turns[0].Situation != "" && decisionOf(e.Turns[0]) == decisionOf(missed.Turns[0])
-				if !isRelated && !asksTheSame && practice.FamilyOf(missed.Kind) != "safe-change" {
+				hasHadBugTwice := in.appearances(bugOf(missed.ID)) == maxPerBug
+				if !isRelated && !asksTheSame && !hasHadBugTwice && practice.FamilyOf(missed.Kind) != "safe-change" {
 					t.Errorf("%s follows a miss of %s", templateOf(e), templateOf(missed))
 				}
 				all, related, missed = all+1, related+count(isRelated), e

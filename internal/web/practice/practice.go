@@ -35,9 +35,13 @@ type Handlers struct {
 
 // Paths returns the paths of all pages, for an exported site to render in advance.
 func Paths() []string {
-	paths := []string{"/practice", "/practice/exam", "/practice/teaching", "/practice/print", "/practice/" + mixed, "/embed/practice/" + mixed}
+	paths := []string{"/practice", "/practice/exam", "/practice/teaching", "/practice/print"}
+	names := []string{mixed, anyRole}
 	for _, kind := range bank.Kinds() {
-		paths = append(paths, "/practice/"+kind.Family(), "/embed/practice/"+kind.Family())
+		names = append(names, kind.Family())
+	}
+	for _, name := range names {
+		paths = append(paths, "/practice/"+name, "/embed/practice/"+name)
 	}
 	return paths
 }
@@ -163,6 +167,8 @@ func (h *Handlers) drill(w http.ResponseWriter, r *http.Request, embed *ui.Embed
 	title := p.T("ui.practice.title")
 	if kind, err := bank.KindOf(practice.ID{Kind: name, Level: 1}); err == nil && name == kind.Family() {
 		title = kind.Title(p)
+	} else if name == anyRole {
+		title = p.T("ui.practice.anyRole")
 	} else if name != mixed {
 		return httpx.ErrNotFound
 	}

@@ -7,6 +7,7 @@ import (
 
 	"raftplayground/internal/practice"
 	"raftplayground/internal/practice/bank"
+	"raftplayground/internal/practice/puzzle"
 	"raftplayground/internal/practice/roleplay"
 	"raftplayground/lesson"
 	"raftplayground/web/i18n"
@@ -47,6 +48,25 @@ var situationSteps = []struct{ prefix, step string }{
 	{"accept.", "paxos/outbid"},
 }
 
+// bugLessons names the lesson that breaks the same rule as a bug of break-it.
+var bugLessons = map[string]string{
+	"vote-twice":           "one-vote",
+	"half-the-votes":       "a-majority",
+	"count-replies":        "each-vote-once",
+	"no-log-check":         "no-older-log",
+	"commit-alone":         "on-a-majority",
+	"two-copies":           "on-a-majority",
+	"keep-conflicts":       "replace-what-conflicts",
+	"vote-before-saving":   "remember-the-vote",
+	"one-joint-majority":   "both-majorities",
+	"always-truncate":      "late-messages",
+	"count-old-votes":      "old-votes",
+	"obey-old-leader":      "old-orders",
+	"clear-vote":           "keep-the-vote",
+	"no-consistency-check": "no-gaps",
+	"remove-two-at-once":   "one-at-a-time",
+}
+
 // card is a link to a step of a lesson. Title is the lesson's.
 type card struct {
 	Path  string `json:"path"`
@@ -62,19 +82,24 @@ func (h *Handlers) cardFor(idea practice.Idea, situation string, p *i18n.Printer
 			break
 		}
 	}
-	name, step, _ := strings.Cut(place, "/")
+	return h.cardAt(place, p)
+}
+
+// cardAt takes a lesson's name, optionally followed by a slash and a step.
+func (h *Handlers) cardAt(place string, p *i18n.Printer) *card {
+	name, _, _ := strings.Cut(place, "/")
 	listings := h.Course.Listings()
 	i := slices.IndexFunc(listings, func(l lesson.Listing) bool { return l.Name == name })
 	if i < 0 {
 		return nil
 	}
-	return &card{"/lessons/" + name + "?step=" + step, listings[i].Title(p.Lang())}
+	return &card{"/lessons/" + strings.Replace(place, "/", "?step=", 1), listings[i].Title(p.Lang())}
 }
 
 // hintFor says how to think about a question, without looking at its data.
 func hintFor(e *practice.Exercise, turn practice.Turn, p *i18n.Printer) string {
 	kind, _ := bank.KindOf(e.ID) // can't fail: the exercise has been generated
-	if kind.Family() == "safe-change" {
+	if _, isVerdict := turn.Question.Data.(puzzle.Change); isVerdict {
 		return p.T("exercise.hint.idea." + string(e.Idea))
 	}
 	return p.T("exercise.hint." + cmp.Or(decisionOf(turn), kind.Family()))

@@ -8,6 +8,7 @@ import (
 
 	"raftplayground/internal/practice"
 	"raftplayground/internal/practice/bank"
+	"raftplayground/internal/practice/puzzle"
 	"raftplayground/web/i18n"
 )
 
@@ -25,6 +26,9 @@ const (
 
 // fresh returns the exercise that best follows the round so far.
 func (in request) fresh(ctx context.Context, p *i18n.Printer) (best *practice.Exercise, err error) {
+	if id, ok := in.climb(); ok {
+		return in.generate(ctx, id, p)
+	}
 	m, err := in.mistake(ctx, p)
 	if err != nil {
 		return nil, err
@@ -32,7 +36,7 @@ func (in request) fresh(ctx context.Context, p *i18n.Printer) (best *practice.Ex
 	var lowest []int
 	ids := in.candidates(m)
 	for _, id := range ids[:min(len(ids), maxGenerated)] {
-		e, err := in.generate(ctx, id, p)
+		e, err := in.generate(ctx, in.orFirstPuzzle(id), p)
 		if err != nil {
 			return nil, err
 		}
@@ -81,7 +85,7 @@ func (in request) candidates(m *mistake) (ids []practice.ID) {
 		ids, costs[id] = append(ids, id), in.plannedCost(id, m)
 	}
 	slices.SortStableFunc(ids, func(a, b practice.ID) int { return slices.Compare(costs[a], costs[b]) })
-	uses, isUnknown := map[string]int{}, costs[ids[0]][0]
+	uses, least := map[string]int{}, costs[ids[0]][0]
 	return slices.DeleteFunc(ids, func(id practice.ID) bool {
 		kind, _ := bank.KindOf(id) // can't fail: the request is valid
 		template, limit := plannedTemplate(kind, id), maxAlike
@@ -89,7 +93,7 @@ func (in request) candidates(m *mistake) (ids []practice.ID) {
 			limit = 1
 		}
 		uses[template]++
-		return uses[template] > limit || costs[id][0] > isUnknown
+		return uses[template] > limit || costs[id][0] > least
 	})
 }
 
@@ -104,7 +108,8 @@ func (in request) draw(m *mistake) (ids []practice.ID) {
 	}
 	for level := lowest; level <= highest; level++ {
 		for range draws {
-			id := practice.ID{Kind: bank.NameIn(version, in.Kind), Level: level, Seed: seed()}
+			id := practice.ID{Level: level, Seed: seed()}
+			id.Kind = kindFor(version, in.Kind, id.Seed)
 			if in.Idea != "" {
 				id, _ = bank.Pick(version, practice.Idea(in.Idea), level, id.Seed)
 			}
@@ -134,29 +139,29 @@ func (in request) knows(idea practice.Idea, m *mistake) bool {
 
 // aimsAt reports whether the single question of an exercise is sure to aim at a misconception. Only role-play has other turns.
 func aimsAt(kind practice.Kind, id practice.ID, belief practice.Misconception) bool {
-	return kind.AimOf(id).Misconception == belief && (asksKey(id) || !strings.HasPrefix(kind.Name, "be-"))
+	return kind.AimOf(id).Misconception == belief && (asksKey(id) || !isRole(kind.Name))
 }
 
 // plannedCost ranks an exercise by what is known without generating it. Earlier elements matter more. The first is set for an
-// idea that the learner doesn't know, which is only asked if there is nothing else.
+// idea that the learner doesn't know or a bug that the round has had, which are only asked if there is nothing else.
 func (in request) plannedCost(id practice.ID, m *mistake) []int {
 	kind, _ := bank.KindOf(id) // can't fail: the request is valid
 	aim, template := kind.AimOf(id), plannedTemplate(kind, id)
-	isUnknown := !in.knows(aim.Idea, m)
+	unfit := count(!in.knows(aim.Idea, m)) + 2*count(in.isWornOut(template))
 	distance, sameCase := max(id.Level-in.Level, in.Level-id.Level), 0
 	if kind.Case != nil {
 		sameCase = recency(in.After, template)
 	}
 	if m != nil {
 		return []int{
-			count(isUnknown), sameCase, count(!aimsAt(kind, id, m.belief)),
+			unfit, sameCase, count(!aimsAt(kind, id, m.belief)),
 			count(kind.Family() != practice.FamilyOf(m.Kind)), count(aim.Idea != m.idea), distance,
 		}
 	}
 	uses := len(slices.DeleteFunc(slices.Clone(in.After), func(t string) bool { return !strings.HasPrefix(t, template) }))
 	return []int{
-		count(isUnknown), sameCase, count(strings.HasPrefix(in.last(), template)), count(!aimsAt(kind, id, in.Misconception)),
-		distance, uses, count(strings.HasPrefix(in.last(), kind.Family()+"/")),
+		unfit, sameCase, count(strings.HasPrefix(in.last(), template)), count(!aimsAt(kind, id, in.Misconception)),
+		distance, uses, count(strings.HasPrefix(in.last(), kind.Family()+"/")), in.placeInCourse(id, aim.Idea),
 	}
 }
 
@@ -166,7 +171,7 @@ func plannedTemplate(kind practice.Kind, id practice.ID) string {
 	if kind.Case != nil {
 		return kind.Family() + "/" + kind.Case(id) + "/"
 	}
-	return kind.Family() + "/" + string(kind.AimOf(id).Misconception) + "/"
+	return kind.Family() + "/" + cmp.Or(puzzle.BugOf(kind, id), string(kind.AimOf(id).Misconception)) + "/"
 }
 
 // templateOf is plannedTemplate, followed by the situation if the exercise is a single decision.
@@ -188,9 +193,12 @@ func repeats(e *practice.Exercise, template string) bool {
 // always were, answers that are never a trap, such as "Become leader", would never be right.
 func asksKey(id practice.ID) bool { return id.Random("single").Uint64()%2 == 0 }
 
-// generate returns an exercise, with only one of its turns if the request asks for that.
+// generate returns an exercise, with only one of its turns or as a verdict if the request asks for that.
 func (in request) generate(ctx context.Context, id practice.ID, p *i18n.Printer) (*practice.Exercise, error) {
 	e, err := bank.Generate(ctx, id, p)
+	if err == nil && in.rungOf(id) == decide {
+		e.Turns = []practice.Turn{puzzle.Verdict(e, p)}
+	}
 	if err != nil || !in.Single || len(e.Turns) == 1 {
 		return e, err
 	}

@@ -16,8 +16,13 @@ func (h *Handlers) Step(w http.ResponseWriter, r *http.Request) error {
 		Bug   string   `json:"bug"`
 		Setup []string `json:"setup"`
 		Moves []string `json:"moves"`
+		// Original repeats the moves on servers without the bug.
+		Original bool `json:"original"`
 	}
 	return h.playMoves(w, r, &in, func() (any, error) {
+		if in.Original {
+			return puzzle.StepOriginal(r.Context(), in.Bug, in.Setup, in.Moves, httpx.Printer(r))
+		}
 		return puzzle.Step(r.Context(), in.Bug, in.Setup, in.Moves, httpx.Printer(r))
 	})
 }

@@ -35,9 +35,10 @@ func (h *Handlers) SyncPractice(w http.ResponseWriter, r *http.Request) error {
 	}
 	// Ideas and lessons that this server doesn't have are ignored, which also bounds the record's size.
 	ideas := practice.Ideas()
+	isMalformed := func(optional string) bool { return optional != "" && !kindName.MatchString(optional) }
 	in.Practice.Attempts = slices.DeleteFunc(in.Practice.Attempts, func(a learner.Attempt) bool {
 		return !slices.Contains(ideas, practice.Idea(a.Idea)) || !kindName.MatchString(a.Kind) ||
-			a.Misconception != "" && !kindName.MatchString(a.Misconception)
+			slices.ContainsFunc([]string{a.Misconception, a.Bug, a.Rung}, isMalformed)
 	})
 	lessons := map[string]bool{}
 	for _, l := range h.Course.Listings() {

@@ -3,7 +3,12 @@
 import type { Frame, Page } from "playwright-core";
 import type { Playground } from "./playground";
 
-export type ExerciseID = { readonly kind: string; readonly level: number; readonly seed: number };
+export type ExerciseID = {
+  readonly kind: string;
+  readonly level: number;
+  readonly seed: number;
+  readonly rung?: string;
+};
 
 /** Waits for an exercise that hasn't been marked. */
 export async function exerciseOn(page: Page): Promise<ExerciseID> {

@@ -17,10 +17,10 @@ const maxExams = 20;
 /** In ms. */
 const timeout = 20_000;
 
-/** `at` is in ms since 1970. */
+/** `at` is in ms since 1970. Break-it has a `bug`, and a `rung` if the learner only judged the change or had help. */
 const attempt = record(
   { kind: text, level: number, seed: number, idea: text, right: flag, at: number },
-  { misconception: text },
+  { misconception: text, bug: text, rung: text },
 );
 export type Attempt = Of<typeof attempt>;
 
@@ -48,9 +48,11 @@ export function isEmpty({ attempts, exams, lessons }: History): boolean {
 export function merged(a: History, b: Partial<History>): History {
   const attempts = inOrder([...a.attempts, ...(b.attempts ?? [])], ({ kind, level, seed }) => [kind, level, seed]);
   const newer = new Map<string, number>();
-  const recent = attempts.reverse().filter(({ idea }) => {
-    newer.set(idea, (newer.get(idea) ?? 0) + 1);
-    return (newer.get(idea) ?? 0) <= attemptsPerIdea;
+  const recent = attempts.reverse().filter(({ idea, rung }) => {
+    // Lower rungs earn no mastery, so they must not push out the attempts that did.
+    const quota = rung === undefined ? idea : `${idea}/rung`;
+    newer.set(quota, (newer.get(quota) ?? 0) + 1);
+    return (newer.get(quota) ?? 0) <= attemptsPerIdea;
   });
   return {
     attempts: recent.reverse(),

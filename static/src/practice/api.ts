@@ -16,8 +16,15 @@ export function familyOf(kind: string): string {
   return kind.replace(/-v\d+$/, "");
 }
 
-/** With `single`, an exercise that has several decisions asks only one of them. */
-export const exerciseID = record({ kind: text, level: number, seed: number }, { single: flag });
+/** Stands for all the kinds in which the learner plays a server. */
+export const anyRole = "be-the-server";
+
+export function belongsTo(kind: string, family: string): boolean {
+  return family === anyRole ? kind.startsWith("be-") : familyOf(kind) === familyOf(family);
+}
+
+/** With `single`, an exercise that has several decisions asks only one of them. ladder.ts explains `rung`. */
+export const exerciseID = record({ kind: text, level: number, seed: number }, { single: flag, rung: text });
 export type ExerciseID = Of<typeof exerciseID>;
 
 /** Only the server knows what shape an answer must have. */
@@ -67,6 +74,17 @@ export type Exercise = {
   readonly fingerprint?: string;
   readonly misconception?: string;
   readonly card?: Card;
+  /** These three are for break-it. The introduction is the lesson about the same bug. */
+  readonly bug?: string;
+  readonly guided?: boolean;
+  readonly introduction?: Card;
+};
+
+/** How far the learner is with break-it. It is ladder in internal/web/practice. */
+export type Ladder = {
+  readonly first: boolean;
+  readonly rungs: Readonly<Record<string, string>>;
+  readonly bug?: string | undefined;
 };
 
 /** A link to the step of a lesson that explains something. `title` is the lesson's. */
@@ -82,6 +100,7 @@ export type Fresh = ({ readonly kind: string } | { readonly idea: string }) & {
   readonly studied?: readonly string[];
   readonly missed?: ExerciseID & { readonly answers: readonly unknown[] };
   readonly misconception?: string | undefined;
+  readonly ladder?: Ladder;
   readonly single: true;
 };
 
@@ -130,8 +149,11 @@ export function fetchCatalog(): Promise<Catalog> {
 
 /** Marks the answers so far. The reply has no answer to a turn that is still open. */
 export async function fetchExercise(wanted: Wanted, answers: readonly unknown[] = []): Promise<Exercise> {
-  const exercise = await request<Exercise>("/api/practice/exercise", { ...wanted, answers });
-  return wanted.single === true ? { ...exercise, id: { ...exercise.id, single: true } } : exercise;
+  const { rung, ...exercise } = await request<Exercise & { rung?: string }>("/api/practice/exercise", {
+    ...wanted,
+    answers,
+  });
+  return { ...exercise, id: { ...exercise.id, ...(wanted.single && { single: true }), ...(rung && { rung }) } };
 }
 
 export function fetchSolution(wanted: Wanted): Promise<Exercise> {

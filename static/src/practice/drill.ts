@@ -10,10 +10,11 @@ import { address } from "../wire/address";
 import { checked, list, number, record, text } from "../wire/json";
 import type { Translator } from "../words/i18n";
 import type { Catalog, Exercise, Idea, Wanted } from "./api";
-import { answer, exerciseID, familyOf, levels } from "./api";
+import { answer, anyRole, belongsTo, exerciseID, levels } from "./api";
 import type { Result } from "./follow-up";
 import { fresh, result } from "./follow-up";
 import { Journal } from "./journal";
+import { ladderOf, unfinishedBug } from "./ladder";
 import { roundResult } from "./result";
 import { Round } from "./round";
 import { attemptsOf, attemptsOn, dayOf, dueReview, isMastered, levelAfter, nextIdea, roundLength } from "./schedule";
@@ -45,7 +46,7 @@ export class Drill {
     this.#element = element;
     this.#catalog = catalog;
     this.#words = words;
-    this.#kind = catalog.kinds.find(({ id }) => id === element.dataset["kind"])?.id;
+    this.#kind = [anyRole, ...catalog.kinds.map(({ id }) => id)].find((id) => id === element.dataset["kind"]);
     this.#journal = new Journal(catalog.saves);
   }
 
@@ -112,12 +113,14 @@ export class Drill {
     const { attempts } = this.#journal.history;
     const [kind, named, fixed] = [this.#kind, this.#named, Number(this.#query.get("level"))];
     const fits = (one: Attempt): boolean =>
-      familyOf(one.kind) === (kind ?? familyOf(one.kind)) &&
-      (named.length === 0 || named.some(({ id }) => id === one.idea));
+      belongsTo(one.kind, kind ?? one.kind) && (named.length === 0 || named.some(({ id }) => id === one.idea));
     const missed = fixed ? undefined : dueReview(attempts.filter(fits), Date.now(), results.length);
-    if (missed !== undefined) {
-      const about = kind === undefined ? { idea: missed.idea } : { kind };
-      return { ...fresh(about, missed.level, results, missed.misconception), studied: [missed.idea] };
+    const earlier = missed ?? unfinishedBug(attempts.filter(fits), results);
+    if (earlier !== undefined) {
+      const { idea, level, bug } = earlier;
+      const about = kind === undefined ? { idea } : { kind };
+      const ladder = ladderOf(attempts, results.some((one) => one.bug === bug) ? undefined : bug);
+      return { ...fresh(about, fixed || level, results, missed?.misconception), studied: [idea], ladder };
     }
     if (kind !== undefined) {
       const studied = this.#catalog.ideas.filter(isStudied).map(({ id }) => id);

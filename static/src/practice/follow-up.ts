@@ -7,7 +7,7 @@ import { answer, bankVersion, exerciseID, familyOf, randomSeed } from "./api";
 
 export const result = record(
   { idea: text, right: flag, template: text },
-  { fingerprint: text, missed: record({ id: exerciseID, answers: list(answer) }) },
+  { fingerprint: text, bug: text, rung: text, missed: record({ id: exerciseID, answers: list(answer) }) },
 );
 export type Result = Of<typeof result>;
 

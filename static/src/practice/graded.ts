@@ -23,6 +23,9 @@ type Standing = {
   readonly late?: boolean;
   /** Set if the teacher has given the point. */
   readonly granted?: boolean;
+  /** How many of the open attempt's steps are answered. Both are missing before its first answer. */
+  readonly answered?: number;
+  readonly steps?: number;
 };
 
 export type Homework = {
@@ -99,8 +102,9 @@ export class Graded {
     if (takesFocus) this.#element.querySelector<HTMLElement>("h2")?.focus();
   }
 
-  #status({ open, attempts, used, points, late, granted }: Standing): string {
+  #status({ open, attempts, used, points, late, granted, answered = 0, steps = 0 }: Standing): string {
     const { t } = this.#words;
+    if (open && answered > 0) return t("ui.practice.graded.started", { i: answered, total: steps });
     if (open) return t("ui.practice.graded.left", { n: attempts - used });
     if (granted === true) return t("ui.practice.graded.granted");
     if (late === true) return t("ui.practice.graded.late");

@@ -11,8 +11,8 @@ export function isSolved({ turns }: Exercise): boolean {
 
 /** A finished exercise as the history stores it. */
 export function attemptOf(exercise: Exercise): Attempt {
-  const { id, idea, misconception } = exercise;
-  const { kind, level, seed } = id;
+  const { id, idea, misconception, bug } = exercise;
+  const { kind, level, seed, rung } = id;
   return {
     kind,
     level,
@@ -21,6 +21,8 @@ export function attemptOf(exercise: Exercise): Attempt {
     right: isSolved(exercise),
     at: Date.now(),
     ...(misconception && { misconception }),
+    ...(bug && { bug }),
+    ...(rung && { rung }),
   };
 }
 

@@ -3,7 +3,7 @@
 import { html } from "lit-html";
 
 import { address } from "../wire/address";
-import { familyOf } from "./api";
+import { type ExerciseID, familyOf } from "./api";
 import { paxosValue } from "./puzzles/ballots";
 import { breakIt } from "./puzzles/break-it";
 import { safeChange } from "./puzzles/change";
@@ -33,12 +33,13 @@ const views: Readonly<Record<string, View>> = {
 };
 
 /** Whether the kind's own picture gives hints and plays the solution. */
-export function teachesItself(kind: string): boolean {
-  return viewOf(kind) === breakIt;
+export function teachesItself(id: ExerciseID): boolean {
+  return viewOf(id) === breakIt;
 }
 
 /** A page that stayed open through an update may meet a new kind. Its text and fields still work. */
-export function viewOf(kind: string): View {
+export function viewOf({ kind, rung }: ExerciseID): View {
+  if (rung === "decide") return safeChange;
   if (kind.startsWith("be-")) return beTheServer;
   return views[familyOf(kind)] ?? (() => ({ figure: html`` }));
 }

@@ -10,6 +10,7 @@ import { closingLength, nextRule, streakOf } from "./closing";
 import type { Result } from "./follow-up";
 import { fresh } from "./follow-up";
 import { Journal } from "./journal";
+import { isUnaided } from "./ladder";
 import { press } from "./press";
 import { Round } from "./round";
 import { attemptsOf, attemptsOn, levelAfter } from "./schedule";
@@ -18,7 +19,7 @@ export function startLessonEnd(element: HTMLElement, catalog: Catalog, words: Tr
   const { t } = words;
   const rules = closing.rules.filter(({ idea }) => idea === undefined || catalog.ideas.some(({ id }) => id === idea));
   const journal = new Journal(catalog.saves, closing.guest);
-  const rightsOf = (results: readonly Result[]): boolean[] => results.map(({ right }) => right);
+  const rightsOf = (results: readonly Result[]): boolean[] => results.map(isUnaided);
 
   const next = (results: readonly Result[]): Wanted | undefined => {
     const rule = nextRule(rules, rightsOf(results));
@@ -45,7 +46,7 @@ export function startLessonEnd(element: HTMLElement, catalog: Catalog, words: Tr
     closing: (results) => {
       const rights = rightsOf(results);
       if (rights.length === 0) return nothing;
-      const score = { right: rights.filter((right) => right).length, n: rights.length };
+      const score = { right: results.filter(({ right }) => right).length, n: rights.length };
       const isPassed = streakOf(rights) >= Math.min(2, rights.length);
       return html`<p class="aside outcome">${t(isPassed ? "ui.practice.lesson.passed" : "ui.practice.lesson.ended", score)}</p>`;
     },

@@ -3,7 +3,7 @@ import { html, nothing } from "lit-html";
 
 import { button } from "../views/card";
 import { address, isExported } from "../wire/address";
-import type { Translator } from "../words/i18n";
+import type { Key, Translator } from "../words/i18n";
 import type { Card } from "./api";
 
 export function press(label: string, action: () => void, look = "", disabled = false): TemplateResult {
@@ -21,10 +21,15 @@ export function choice(label: string, isSelected: boolean, select: () => void, l
 }
 
 /** A link to the step of a lesson. It opens a new tab, so that the round stays as it is. */
-export function cardLink(card: Card | undefined, { t }: Translator, look = "plain"): unknown {
+export function cardLink(
+  card: Card | undefined,
+  { t }: Translator,
+  look = "plain",
+  label: Key = "ui.practice.reread",
+): unknown {
   if (card === undefined) return nothing;
   const [path = "", query] = card.path.split("?");
-  return html`<a class="press ${look}" href="${pageURL(path)}?${query}" target="_blank">${t("ui.practice.reread", card)}</a>`;
+  return html`<a class="press ${look}" href="${pageURL(path)}${query ? `?${query}` : ""}" target="_blank">${t(label, card)}</a>`;
 }
 
 /** The URL of a page. A static host may serve a page only under its file's name. */

@@ -49,10 +49,13 @@ export function roundResult(words: Translator, ending: Ending): TemplateResult {
   const step = nextStep(ending);
   const isNew = (idea: Idea): boolean => isMastered(attempts, idea) && !masteredBefore.includes(idea.id);
   const news = ideas.filter(isNew).map(({ title }) => t("ui.practice.quoted", { title }));
+  const helped = results.filter((one) => one.right && one.rung === "help").length;
   const text = [
     news.length > 0 ? t("ui.practice.result.mastered", { ideas: words.list(news) }) : "",
     step.to === "lesson" ? t("ui.practice.result.reread") : "",
-    t(right === results.length ? "ui.practice.result.perfect" : "ui.practice.result.review"),
+    helped > 0 ? t("ui.practice.result.helped", { n: helped }) : "",
+    right < results.length ? t("ui.practice.result.review") : "",
+    right === results.length && helped === 0 ? t("ui.practice.result.perfect") : "",
   ];
   const another = (look: string): TemplateResult => press(t("ui.practice.result.again"), again, look);
   const link = (url: string, label: string): TemplateResult => html`<a class="press main" href=${url}>${label}</a>`;

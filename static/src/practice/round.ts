@@ -3,7 +3,7 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing, render } from "lit-html";
 
-import type { Translator } from "../words/i18n";
+import type { Key, Translator } from "../words/i18n";
 import type { Exercise, Wanted } from "./api";
 import { fetchSolution } from "./api";
 import type { Result, Shown } from "./follow-up";
@@ -11,6 +11,7 @@ import { followUp, fresh } from "./follow-up";
 import type { Journal } from "./journal";
 import { attemptOf } from "./journal";
 import { teachesItself } from "./kinds";
+import { climbing } from "./ladder";
 import { cardLink, press, steps } from "./press";
 import { sheet } from "./sheet";
 import { isFinished, Sitting } from "./sitting";
@@ -36,6 +37,7 @@ export type Plan = {
 };
 
 const missesToTeach = 2;
+const rungNames: Readonly<Record<string, Key>> = { decide: "ui.practice.rung.decide", help: "ui.practice.rung.help" };
 
 export class Round {
   readonly #element: HTMLElement;
@@ -64,6 +66,7 @@ export class Round {
       opened: (exercise, answers) => plan.changed?.(this.#results, exercise, answers),
       answered: (exercise, answers) => this.#answered(exercise, answers),
       notice: () => [
+        this.#lessonLink(),
         this.#isOver ? plan.closing?.(this.#results) : nothing,
         this.#isSaved ? nothing : html`<p class="aside">${t("ui.practice.unsaved")}</p>`,
       ],
@@ -72,7 +75,9 @@ export class Round {
 
   /** Opens an exercise, by default the next one, or finishes the round. */
   open(planned = this.#plan.next(this.#results), answers: readonly unknown[] = [], takesFocus = true): void {
-    const wanted = planned && this.#following(planned);
+    const wanted =
+      planned &&
+      climbing(this.#following(planned), this.#results[this.#results.length - 1], this.#plan.journal.history.attempts);
     this.#position = this.#results.length;
     this.#wanted = wanted;
     if (wanted !== undefined) this.#sitting.open(wanted, answers, takesFocus);
@@ -95,10 +100,11 @@ export class Round {
     if (isFinished(exercise)) {
       // A review counts for its misconception, even if the bank no longer has an exercise that aims at it.
       const reviewed = this.#wanted !== undefined && "after" in this.#wanted && this.#wanted.misconception;
-      const attempt = { ...attemptOf(exercise), ...(reviewed && { misconception: reviewed }) };
-      const { id, idea, template = "", fingerprint = "" } = exercise;
-      const missed = !attempt.right && { missed: { id, answers } };
-      this.#results = [...this.#results, { idea, right: attempt.right, template, fingerprint, ...missed }];
+      const { id, idea, template = "", fingerprint = "", bug } = exercise;
+      const attempt = { ...attemptOf(exercise), ...(reviewed && !bug && { misconception: reviewed }) };
+      // A bug's ladder takes the place of the follow-up to a miss.
+      const more = bug ? { bug, ...(id.rung && { rung: id.rung }) } : !attempt.right && { missed: { id, answers } };
+      this.#results = [...this.#results, { idea, right: attempt.right, template, fingerprint, ...more }];
       this.#shown.push(exercise);
       this.#showsHint = false;
       void this.#plan.journal.add({ attempts: [attempt] }).then((isSaved) => {
@@ -115,10 +121,20 @@ export class Round {
     const { exercise } = this.#sitting;
     if (exercise === undefined) return this.#skipRefused();
     const misses = this.#results.filter(({ right }) => !right).length;
-    const teaches = this.#results[this.#position]?.right === false && misses % missesToTeach === 0;
+    const teaches = this.#results[this.#position]?.missed !== undefined && misses % missesToTeach === 0;
     return teaches
       ? press(t("ui.practice.example.open"), () => void this.#teach(exercise), "main")
       : this.#nextButton();
+  }
+
+  /** A bug has no worked example, because giving up plays its solution. */
+  #lessonLink(): unknown {
+    const { exercise } = this.#sitting;
+    const isMissed = this.#results[this.#position]?.right === false;
+    if (exercise?.bug === undefined || !(isMissed || exercise.id.rung === "decide")) return nothing;
+    if (exercise.introduction)
+      return cardLink(exercise.introduction, this.#plan.words, "plain", "ui.practice.introduction");
+    return isMissed ? cardLink(exercise.card, this.#plan.words) : nothing;
   }
 
   #nextButton(): TemplateResult {
@@ -189,9 +205,10 @@ export class Round {
       this.#sitting.draw();
     };
     const offersHint =
-      exercise !== undefined && !isFinished(exercise) && !this.#showsHint && !teachesItself(exercise.id.kind);
+      exercise !== undefined && !isFinished(exercise) && !this.#showsHint && !teachesItself(exercise.id);
+    const rung = exercise?.bug && ` · ${t(rungNames[exercise.id.rung ?? ""] ?? "ui.practice.rung.alone")}`;
     return html`${steps(this.#rights, length, this.#position)}
-      <p class="where">${label(exercise)} · ${t("ui.practice.count", { i: this.#position + 1, n: length })}</p>
+      <p class="where">${label(exercise)} · ${t("ui.practice.count", { i: this.#position + 1, n: length })}${rung}</p>
       ${offersHint ? press(t("ui.practice.hint"), showHint, "plain") : nothing}${exit?.()}`;
   }
 }

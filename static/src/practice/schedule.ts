@@ -1,7 +1,7 @@
 // Decides what to ask next, and what the learner has mastered. Everything is a pure function of their attempts.
 
 import type { Attempt } from "../lesson/saved-practice";
-import { familyOf } from "./api";
+import { belongsTo } from "./api";
 
 type Idea = { readonly id: string; readonly top: number };
 export type Status = "new" | "learning" | "due" | "mastered";
@@ -43,17 +43,22 @@ export function reviews(attempts: readonly Attempt[]): readonly Review[] {
   return [...open.values()].map(({ missed, due }) => ({ missed, due })).sort((a, b) => a.due - b.due);
 }
 
-/** A learner who has seen an exercise may just remember its answer, so only first attempts show what they know. */
-function firstAttempts(attempts: readonly Attempt[]): readonly Attempt[] {
+/**
+ * The attempts that show what a learner knows. They may just remember an exercise that they have seen, and a success on a lower
+ * rung of a bug's ladder counts neither for nor against them.
+ */
+function counted(attempts: readonly Attempt[]): readonly Attempt[] {
   const seen = new Set<string>();
-  return attempts.filter((attempt) => !seen.has(keyOf(attempt)) && seen.add(keyOf(attempt)));
+  return attempts
+    .filter((attempt) => !seen.has(keyOf(attempt)) && seen.add(keyOf(attempt)))
+    .filter(({ right, rung }) => !right || rung === undefined);
 }
 
 /** Goes up after two right answers in a row and down after a wrong one, which settles where about 70% are right. */
 export function levelAfter(attempts: readonly Attempt[], top: number): number {
   let level = 1;
   let rights = 0;
-  for (const attempt of firstAttempts(attempts)) {
+  for (const attempt of counted(attempts)) {
     rights = attempt.right ? rights + 1 : 0;
     // An exam asks above the learner's level. Such an exercise can only raise it.
     if (attempt.right) level = Math.max(level, attempt.level);
@@ -69,11 +74,11 @@ export function attemptsOn(attempts: readonly Attempt[], idea: string): readonly
 }
 
 export function attemptsOf(attempts: readonly Attempt[], kind: string): readonly Attempt[] {
-  return attempts.filter((attempt) => familyOf(attempt.kind) === familyOf(kind));
+  return attempts.filter((attempt) => belongsTo(attempt.kind, kind));
 }
 
 export function isMastered(attempts: readonly Attempt[], { id, top }: Idea): boolean {
-  const last = firstAttempts(attemptsOn(attempts, id)).slice(-rightsToMaster);
+  const last = counted(attemptsOn(attempts, id)).slice(-rightsToMaster);
   return last.length === rightsToMaster && last.every(({ right }) => right) && last.some(({ level }) => level >= top);
 }
 

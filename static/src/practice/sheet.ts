@@ -32,7 +32,7 @@ export function sheet(id: ExerciseID, marked: Turn, frame: Frame): TemplateResul
   const { question, mark, editable, words } = marked;
   // Without a right answer, the picture shows only the learner's.
   const turn = mark?.answer === null ? { ...marked, mark: undefined } : marked;
-  const parts = viewOf(id.kind)({ ...turn, isKey: frame.isKey });
+  const parts = viewOf(id)({ ...turn, level: id.level, isKey: frame.isKey });
   // Every answer starts with a selection, so a stray click can't answer a question that the learner hasn't seen.
   const isPassed = frame.isPassed === true;
   const ready = isPassed || (turn.draft !== undefined && (parts.ready ?? hasAllFields(turn)));
@@ -45,11 +45,11 @@ export function sheet(id: ExerciseID, marked: Turn, frame: Frame): TemplateResul
   const tone = mark === undefined || frame.isKey === true ? nothing : mark.right ? "right" : "wrong";
   const answer = html`${parts.hasFields === true ? nothing : fields(turn)}
     ${editable ? parts.choices : nothing}${parts.status}
-    ${mark === undefined ? nothing : verdict(mark, frame.isKey === true, turn)}
+    ${mark === undefined || parts.hidesVerdict ? nothing : verdict(mark, frame.isKey === true, turn)}
     <p class="aside missing" role="status" ?data-shown=${parts.hint !== undefined}>${parts.hint}</p>
     ${frame.notice ?? nothing}
-    <div class="actions">${frame.actions ?? nothing}${parts.actions}${editable && parts.check !== "none" ? check : nothing}</div>`;
-  return html`<article class="exercise frame" data-kind=${familyOf(id.kind)} data-id=${JSON.stringify(id)} data-tone=${tone}>
+    <div class="actions">${parts.holdsOn ? nothing : frame.actions}${parts.actions}${editable && parts.check !== "none" ? check : nothing}</div>`;
+  return html`<article class="exercise frame" data-kind=${id.rung === "decide" ? "safe-change" : familyOf(id.kind)} data-id=${JSON.stringify(id)} data-tone=${tone}>
     ${framed(frame.header, parts.title ?? question.title, html`<p class="prompt">${parts.prompt ?? question.prompt}</p>${parts.body}${frame.hint ?? nothing}`, parts.figure, answer, parts.tone)}
   </article>`;
 }
@@ -66,9 +66,10 @@ export function framed(
   return card({ header, title, tone, body, figure: figure ?? nothing, footer });
 }
 
-function verdict(mark: Mark, isKey: boolean, { words: { t }, isPrinted }: Turn): TemplateResult {
+function verdict(mark: Mark, isKey: boolean, { words: { t }, isPrinted, ungraded }: Turn): TemplateResult {
   const { right, reason, rule, cost, belief, accepted, key } = mark;
-  const heading = html`<h3>${toneMark(right ? "right" : "wrong")}${t(right ? "ui.practice.right" : "ui.practice.wrong")}</h3>`;
+  const success = ungraded?.id.rung === "help" ? "ui.practice.helped" : "ui.practice.right";
+  const heading = html`<h3>${toneMark(right ? "right" : "wrong")}${t(right ? success : "ui.practice.wrong")}</h3>`;
   // A rule and its cost already say what the misconception would, and a phone has no room for all three.
   const asides = cost === undefined ? [rule, !isKey && belief && t("ui.practice.belief", { belief })] : [rule, cost];
   return html`<div class="marking" tabindex="-1">

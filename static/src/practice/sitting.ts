@@ -187,7 +187,14 @@ export class Sitting {
           this.#isPassed = false;
           this.draw();
         },
-        ungraded: isUngraded ? { id: exercise.id, submit: (answer) => isOpen() && this.#submit(answer) } : undefined,
+        ungraded: isUngraded
+          ? {
+              id: exercise.id,
+              isGuided: exercise.guided === true,
+              helped: () => isOpen() && this.#helped(exercise),
+              submit: (answer) => isOpen() && this.#submit(answer),
+            }
+          : undefined,
         words,
       },
       {
@@ -195,12 +202,19 @@ export class Sitting {
         actions: mark && html`${this.#watchButton(exercise, mark)}${this.#onward()}`,
         submit: (answer) => this.#submit(answer),
         isPassed: this.#isPassed,
-        hint: turn.mark === undefined && !teachesItself(exercise.id.kind) ? this.#host.hint?.(exercise) : undefined,
+        hint: turn.mark === undefined && !teachesItself(exercise.id) ? this.#host.hint?.(exercise) : undefined,
         notice: problem ?? notice?.(),
         check: isExam?.() === true ? t("ui.practice.exam.submit") : this.#host.check,
       },
     );
-    return keyed(`${JSON.stringify(exercise.id)} ${this.#shown}`, view);
+    const { kind, level, seed } = exercise.id;
+    return keyed(`${kind} ${level} ${seed} ${this.#shown}`, view);
+  }
+
+  /** The host remembers the new rung, so that a reload doesn't make a hint free. */
+  #helped(exercise: Exercise): void {
+    this.#exercise = { ...exercise, id: { ...exercise.id, rung: "help" } };
+    this.#host.opened?.(this.#exercise, []);
   }
 
   #onward(): TemplateResult {
@@ -209,7 +223,7 @@ export class Sitting {
   }
 
   #watchButton({ id }: Exercise, { witnesses = [], cost }: Mark): unknown {
-    if (witnesses.length === 0 || teachesItself(id.kind)) return nothing;
+    if (witnesses.length === 0 || teachesItself(id)) return nothing;
     const { words } = this.#host;
     const watch = (): void => {
       const leave = (): void => {

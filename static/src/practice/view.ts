@@ -6,6 +6,15 @@ import type { Tone } from "../views/card";
 import type { Translator } from "../words/i18n";
 import type { ExerciseID, Mark, Question } from "./api";
 
+type Ungraded = {
+  readonly id: ExerciseID;
+  readonly submit: (answer: unknown) => void;
+  /** Set if every move should get a hint. */
+  readonly isGuided: boolean;
+  /** Reports that the learner has had a hint. */
+  readonly helped: () => void;
+};
+
 export type Turn = {
   readonly question: Question;
   /** The answer that the learner is building, or has given. It is undefined until they touch something. */
@@ -16,10 +25,11 @@ export type Turn = {
   readonly setDraft: (answer: unknown) => void;
   readonly words: Translator;
   /** Set outside exams and graded attempts, where a view may give hints and submit the answer itself. */
-  readonly ungraded?: { readonly id: ExerciseID; readonly submit: (answer: unknown) => void } | undefined;
+  readonly ungraded?: Ungraded | undefined;
   /** Set if the mark is shown to teach the answer. */
   readonly isKey?: boolean | undefined;
   readonly isPrinted?: boolean;
+  readonly level?: number;
 };
 
 export type Parts = {
@@ -44,6 +54,9 @@ export type Parts = {
   readonly status?: unknown;
   /** Buttons in the row of the Check button. */
   readonly actions?: unknown;
+  /** A view that goes on after the mark can take away the verdict, and hold back the page's buttons. */
+  readonly hidesVerdict?: boolean;
+  readonly holdsOn?: boolean;
   /** Plays down the Check button, or leaves it out. */
   readonly check?: "quiet" | "none" | undefined;
 };

@@ -5,6 +5,7 @@ import { html, nothing } from "lit-html";
 import { serverIcon } from "../../views/picture/server";
 import { serverName } from "../logs";
 import type { View } from "../view";
+import { diff } from "./diff";
 
 type Change = {
   readonly servers: number;
@@ -16,7 +17,7 @@ type Change = {
 export const safeChange: View = ({ question, words }) => {
   const { t } = words;
   const { servers, leader, down = [], cutOff = [] } = question.data as Change;
-  const { before, after } = question.labels ?? {};
+  const { before, after, code } = question.labels ?? {};
   const change = html`<div class="rule-change">
     <p class="before"><b>${t("ui.practice.change.before")}</b>${before}</p>
     <i aria-hidden="true">↓</i>
@@ -38,5 +39,5 @@ export const safeChange: View = ({ question, words }) => {
     ${cutOff.length === 0 ? nothing : html`${cutOff.map(server)}<i>${t("ui.practice.change.cut")}</i>`}
     ${names.filter((name) => !cutOff.includes(name)).map(server)}
   </div>`;
-  return { figure: html`${before === undefined ? nothing : change}${cluster}` };
+  return { figure: html`${code && diff(code.split("\n"), words)}${before === undefined ? nothing : change}${cluster}` };
 };

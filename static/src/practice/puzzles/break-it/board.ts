@@ -5,8 +5,9 @@ import { html, nothing, type TemplateResult } from "lit-html";
 import { toolbarAt } from "../../../views/controls/menu-placement";
 import { type RingMessage, type RingServer, ring } from "../../../views/picture/ring";
 import { rove } from "../../../views/shared/roving-tabindex";
-import type { Translator } from "../../../words/i18n";
-import { logKey, ringMessage, ringServer } from "../../cluster";
+import { ballot, type Translator } from "../../../words/i18n";
+import { ringMessage, ringServer } from "../../cluster";
+import type { Turn } from "../../view";
 import type { Envelope, Progress, Seat } from "./game";
 
 /** A server's moves and the messages that wait for it, or only some messages. */
@@ -24,7 +25,7 @@ export class Board {
   }
 
   /** Without controls, it is only a picture. */
-  view(progress: Progress, words: Translator, controls?: Controls): TemplateResult {
+  view(progress: Progress, { words, level, question, isPrinted }: Turn, controls?: Controls): TemplateResult {
     const { t } = words;
     const { position, labels } = progress;
     const { servers, messages, operations = [] } = position;
@@ -40,8 +41,26 @@ export class Board {
     const message = (one: Envelope): RingMessage => {
       const drawn = ringMessage(one, one.id, words);
       const text = labels[`${one.id}.short`] ?? drawn.text;
-      return { ...drawn, text, label: `${text}: ${describe(one, progress)}`, marked: String(one.id) === target };
+      return {
+        ...drawn,
+        text,
+        label: `${text}: ${describe(one, progress)}`,
+        marked: String(one.id) === target,
+        faded: servers.some(({ name, term = 0 }) => name === one.to && term > one.term),
+      };
     };
+    const isSpare = ({ id }: Envelope): boolean =>
+      String(id) !== target && (`${id}.spare` in labels || `${id}.spare` in (question.labels ?? {}));
+    const drawn = level === 1 && !isPrinted ? messages.filter((one) => !isSpare(one)) : messages;
+    const several = (n: number, ids: readonly number[]): string => {
+      const all = messages.filter(({ id }) => ids.includes(id)).map(({ term }) => term);
+      const ends = [...new Set([Math.min(...all), Math.max(...all)])];
+      const terms = ends.map((term) => (position.paxos ? ballot(term) : t("ui.practice.break.term", { term })));
+      return t("ui.practice.break.waiting.terms", { n, terms: terms.join("–") });
+    };
+    const hidden = controls ? messages.length - drawn.length : 0;
+    const key = html`<p class="figure-key">${t(position.paxos ? "ui.practice.be.key.paxos" : "ui.practice.break.key")}
+      ${hidden === 0 ? nothing : t("ui.practice.break.hidden", { n: hidden })}</p>`;
     const onServer = (name: string, anchor: Element): void =>
       this.#open({
         anchor,
@@ -59,13 +78,13 @@ export class Board {
       label: t("ui.practice.be.cluster"),
       servers: servers.map(server),
       // Once something has broken, the picture is about the damage.
-      messages: progress.violation === undefined ? messages.map(message) : [],
-      several: isCrowded ? undefined : (n) => t("ui.practice.break.waiting", { n }),
+      messages: progress.violation === undefined ? drawn.map(message) : [],
+      several,
       ...(controls && { onServer, onMessages }),
     });
     const requests = operations.map(({ id, done }) => html`<li ?data-done=${done}>${labels[`op.${id}`]}</li>`);
     return html`<div class="cluster" ?data-paxos=${position.paxos} ?data-crowded=${isCrowded}>
-      ${picture}${controls && this.#menu && this.#menuView(this.#menu, progress, controls, words)}${logKey(position, words)}
+      ${picture}${controls && this.#menu && this.#menuView(this.#menu, progress, controls, words)}${key}
       ${requests.length === 0 ? nothing : html`<ul class="requested" aria-label=${t("ui.practice.history")}>${requests}</ul>`}
     </div>`;
   }

@@ -48,3 +48,12 @@ test("a hint is only shown in the position that it is about", async () => {
   await Promise.all([game.advise(ask), game.show([])]);
   assert.equal(game.hint, undefined);
 });
+
+test("a hint gives the plan and its reason before it gives a move", async () => {
+  const { game } = start();
+  const ask = async () => ({ text: "Do a.", move: "a", plan: "plan", reason: "reason" });
+  await Promise.all([game.advise(ask), game.advise(ask)]);
+  assert.deepEqual([game.plan, game.hint], ["plan", { text: "reason" }]);
+  await game.advise(ask);
+  assert.equal(game.hint?.move, "a");
+});

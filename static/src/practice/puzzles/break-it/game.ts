@@ -4,7 +4,7 @@ import type { Message, Server } from "../../cluster";
 
 /** These are the shapes in internal/practice/puzzle/break_shapes.go. */
 export type Seat = Server & { readonly commitIndex: number; readonly moves: readonly string[] };
-export type Envelope = Message & { readonly id: number };
+export type Envelope = Message & { readonly id: number; readonly term: number };
 export type Position = {
   readonly servers: readonly Seat[];
   readonly messages: readonly Envelope[];
@@ -23,8 +23,16 @@ export type Progress = {
   readonly notice?: string;
   /** No move is left, although nothing broke. */
   readonly over?: boolean;
+  /** On the original code, the steps that go differently, counted from 1. Step 0 is the setup. */
+  readonly differs?: readonly number[];
 };
-export type Hint = { readonly text: string; readonly move?: string; readonly undo?: number; readonly plan?: string };
+export type Hint = {
+  readonly text: string;
+  readonly move?: string;
+  readonly undo?: number;
+  readonly plan?: string;
+  readonly reason?: string;
+};
 export type Moves = readonly string[];
 
 export class Game {
@@ -68,11 +76,13 @@ export class Game {
     return this.#wanted === this.moves && this.show([...this.moves, move]);
   }
 
-  async advise(ask: (moves: Moves) => Promise<Hint>): Promise<void> {
+  /** The first hint is only the plan and its reason, unless the learner is being guided. */
+  async advise(ask: (moves: Moves) => Promise<Hint>, isGuided = false): Promise<void> {
     const { moves } = this;
+    const givesMove = isGuided || this.plan !== undefined;
     const hint = await ask(moves).catch(() => undefined);
     if (this.moves !== moves) return;
-    this.hint = hint;
+    this.hint = givesMove || hint?.reason === undefined ? hint : { text: hint.reason };
     this.plan = hint?.plan ?? this.plan;
     this.hasFailed = hint === undefined;
   }

@@ -2,7 +2,6 @@
 
 import { html, nothing } from "lit-html";
 
-import { recall, remember } from "../../../browser/storage";
 import { button, toneMark } from "../../../views/card";
 import { request } from "../../api";
 import { press } from "../../press";
@@ -10,10 +9,6 @@ import type { Parts, Turn } from "../../view";
 import { Board } from "./board";
 import type { Game, Hint } from "./game";
 import { lastSteps } from "./replay";
-
-const guideKey = "break-it";
-/** A sandboxed frame can't store that. */
-let hasHadGuide = false;
 
 export class Play {
   readonly #game: Game;
@@ -28,8 +23,8 @@ export class Play {
     this.#game = game;
     this.#maxMoves = maxMoves;
     this.#turn = turn;
-    this.#isGuided = turn.ungraded !== undefined && !hasHadGuide && recall(guideKey) === null;
-    if (this.#isGuided) void this.#advise().then(() => reveal(".handler-diff"));
+    this.#isGuided = turn.ungraded?.isGuided === true;
+    if (turn.ungraded?.id.rung === "help") void this.#advise().then(() => reveal(".handler-diff"));
     else queueMicrotask(() => reveal("footer", ".handler-diff"));
   }
 
@@ -43,7 +38,7 @@ export class Play {
       press(progress.labels[`move.${move}`] ?? move, () => play(move), move === hint?.move ? "hinted" : "");
     const others = canMove ? (progress.position.moves ?? []) : [];
     return {
-      figure: this.#board.view(progress, turn.words, canMove ? { play, hinted: hint?.move } : undefined),
+      figure: this.#board.view(progress, turn, canMove ? { play, hinted: hint?.move } : undefined),
       body: plan && html`<p class="aside">${plan}</p>`,
       status: html`<div class="play-status" aria-live="polite">${lastSteps(progress)}${this.#advice()}</div>
         ${others.length === 0 ? nothing : html`<div class="choices">${others.map(other)}</div>`}`,
@@ -68,11 +63,13 @@ export class Play {
       const next = ungraded ? nothing : t("ui.practice.break.submit");
       return html`<p class="reached">${toneMark("right")}<span>${progress.violation} ${next}</span></p>`;
     }
-    const how = moves.length === 0 ? aside(t("ui.practice.break.how")) : nothing;
+    const how =
+      moves.length === 0 && (this.#isGuided || hint === undefined) ? aside(t("ui.practice.break.how")) : nothing;
     if (hint !== undefined) return html`${how}<p class="callout">${hint.text}</p>`;
-    if (progress.over === true) return aside(t("ui.practice.break.over"));
+    const notice = progress.notice && html`<p class="callout warning">${progress.notice}</p>`;
+    if (progress.over === true) return [notice, aside(t("ui.practice.break.over"))];
     if (moves.length >= this.#maxMoves) return aside(t("ui.practice.break.full", { n: this.#maxMoves }));
-    if (progress.notice !== undefined) return aside(progress.notice);
+    if (notice) return notice;
     return ungraded || moves.length === 0 ? how : aside(t("ui.practice.break.notYet"));
   }
 
@@ -119,14 +116,16 @@ export class Play {
 
   async #advise(): Promise<void> {
     const { kind, level, seed } = this.#turn.ungraded?.id ?? {};
-    await this.#game.advise((moves) => request<Hint>("/api/practice/hint", { kind, level, seed, moves }));
+    await this.#game.advise(
+      (moves) => request<Hint>("/api/practice/hint", { kind, level, seed, moves }),
+      this.#isGuided,
+    );
+    if (this.#game.plan !== undefined) this.#turn.ungraded?.helped();
     this.#draw();
     reveal("footer");
   }
 
   #endGuide(): void {
-    hasHadGuide = true;
-    remember(guideKey, "guided");
     this.#isGuided = false;
     this.#game.hint = undefined;
     this.#draw();
@@ -138,7 +137,7 @@ export class Play {
 }
 
 /** A phone may not fit all the parts, and then the last one wins. An embed must not scroll the page around it. */
-function reveal(...parts: readonly string[]): void {
+export function reveal(...parts: readonly string[]): void {
   if (parent !== window) return;
   for (const part of parts)
     document.querySelector(`[data-kind="break-it"] ${part}`)?.scrollIntoView({ block: "nearest" });

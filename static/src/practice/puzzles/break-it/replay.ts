@@ -15,6 +15,9 @@ type Replayed = Progress & { readonly solution?: readonly string[]; readonly sol
 
 type Sequence = { readonly moves: Moves; steps: readonly string[] };
 
+/** The learner's moves on the original code. `changed` has the steps as they went with the change. */
+type Original = Sequence & { readonly changed: readonly string[] };
+
 /** A part of a template that redraws itself. The pages that show a marked answer draw it only once. */
 class Live extends AsyncDirective {
   #view = (): unknown => nothing;
@@ -43,17 +46,19 @@ export class Replay {
   readonly #board = new Board(() => this.#draw());
   readonly #own: Sequence;
   readonly #solution: Sequence | undefined;
+  readonly #original: Original | undefined;
   #shown: Sequence;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(game: Game, turn: Turn) {
+  constructor(game: Game, turn: Turn, original?: Original) {
     const detail = turn.mark?.detail as Replayed | undefined;
     const moves = (turn.draft as { readonly moves?: Moves } | null | undefined)?.moves ?? [];
     this.#game = game;
     this.#turn = turn;
-    this.#own = this.#shown = { moves, steps: detail?.steps ?? [] };
+    this.#original = original;
+    this.#own = this.#shown = original ?? { moves, steps: detail?.steps ?? [] };
     this.#solution = detail?.solutionMoves && { moves: detail.solutionMoves, steps: detail.solution ?? [] };
-    const taught = turn.isKey ? (this.#solution ?? this.#own) : turn.ungraded && this.#solution;
+    const taught = turn.isKey || original ? (this.#solution ?? this.#own) : turn.ungraded && this.#solution;
     if (taught && !turn.isPrinted) void this.#go(taught, 0, true);
     else {
       // If the teacher has turned off solutions, the answer comes without its position and its steps.
@@ -65,10 +70,10 @@ export class Replay {
   }
 
   parts(): Parts {
-    const { words, mark, isKey, isPrinted } = this.#turn;
+    const { mark, isKey, isPrinted } = this.#turn;
     if (isPrinted) return { figure: html`${this.#list()}` };
     return {
-      figure: html`${live(this.#parts, () => [this.#board.view(this.#game.progress, words), this.#list()])}`,
+      figure: html`${live(this.#parts, () => [this.#board.view(this.#game.progress, this.#turn), this.#list()])}`,
       status: html`${live(this.#parts, () => this.#controls())}`,
       tone: mark?.right && !isKey ? "right" : undefined,
     };
@@ -76,6 +81,7 @@ export class Replay {
 
   #name(sequence: Sequence): string {
     const { words, isKey, mark } = this.#turn;
+    if (this.#original) return words.t("ui.practice.break.why.original");
     const isSolution = sequence !== this.#own || (isKey && mark?.right);
     return words.t(isSolution ? "ui.practice.break.solution" : "ui.practice.break.steps");
   }
@@ -90,11 +96,9 @@ export class Replay {
   }
 
   #controls(): unknown {
-    const { words, ungraded, mark } = this.#turn;
+    const { words, mark } = this.#turn;
     const { t } = words;
     const { moves, progress, hasFailed } = this.#game;
-    // The learner has just made these moves, and the verdict needs the room.
-    if (ungraded && mark?.right) return nothing;
     const shown = this.#shown;
     const [i, n] = [moves.length, shown.steps.length];
     const other = shown === this.#own ? this.#solution : this.#own;
@@ -104,7 +108,7 @@ export class Replay {
         : press(t("ui.practice.watch.replay"), () => void this.#go(shown, 0, true), "", n === 0);
     return html`<div class="play-status" aria-live="polite">
         <b>${this.#name(shown)} · ${t("ui.practice.story.step", { i, n })}</b>
-        ${lastSteps(progress)}
+        ${lastSteps(progress)}${this.#contrast()}
         ${progress.violation && !mark?.reason.includes(progress.violation) ? html`<b>${progress.violation}</b>` : nothing}
         ${hasFailed ? html`<p class="problem">${t("ui.practice.failed")}</p>` : nothing}
       </div>
@@ -112,6 +116,16 @@ export class Replay {
         ${button({ label: t("ui.practice.story.previous"), press: () => void this.#go(shown, i - 1), disabled: i === 0 })}${forth}
         ${other?.moves.length ? press(this.#name(other), () => void this.#go(other, 0, true), "plain") : nothing}
       </div>`;
+  }
+
+  #contrast(): unknown {
+    if (this.#original === undefined) return nothing;
+    const { t } = this.#turn.words;
+    const { steps, differs = [], violation } = this.#game.progress;
+    const step = differs.includes(steps.length) && this.#original.changed[steps.length - 1];
+    const isSafe = steps.length === this.#original.steps.length && violation === undefined;
+    return html`${step ? html`<p class="callout warning">${t("ui.practice.break.why.changed", { step })}</p>` : nothing}
+      ${isSafe ? html`<b>${t("ui.practice.break.why.safe")}</b>` : nothing}`;
   }
 
   /** Shows the position after some moves. It goes on by itself until the learner picks a step or leaves. */
@@ -122,7 +136,8 @@ export class Replay {
     this.#draw();
     const isWatched = [...this.#parts].some(({ isConnected }) => isConnected);
     if (!isShown || !goesOn || !isWatched || count >= sequence.steps.length) return;
-    const seconds = Math.max(1.5, readingTime(sequence.steps[count - 1]));
+    const sentences = this.#game.progress.differs?.includes(count) ? 2 : 1;
+    const seconds = Math.max(1.5, sentences * readingTime(sequence.steps[count - 1]));
     this.#timer = setTimeout(() => void this.#go(sequence, count + 1, true), 1000 * seconds);
   }
 
