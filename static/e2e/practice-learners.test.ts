@@ -64,6 +64,7 @@ async function answer(page: Page, style: Style, rung: string, { verdict, moves =
 /** Returns what the learner was asked, and the text of the round's result. */
 async function round(page: Page, style: Style): Promise<{ asked: Asked[]; result: string }> {
   const asked: Asked[] = [];
+  if (await page.locator(".result").isVisible()) await press(page, "Another round");
   for (let i = 0; i < 5; i++) {
     const id = await exerciseOn(page);
     const reply = await fetch(new URL("/api/practice/solution", page.url()), {
@@ -83,7 +84,6 @@ async function round(page: Page, style: Style): Promise<{ asked: Asked[]; result
   }
   for (const { bug } of asked) assert.ok(asked.filter((one) => one.bug === bug).length <= 2, `${bug} came too often`);
   const result = await page.locator(".result").innerText();
-  await press(page, "Another round");
   return { asked, result };
 }
 
