@@ -15,17 +15,27 @@ const (
 	anyRivalDeposes    practice.Misconception = "any-rival-deposes"
 )
 
-// thirdVersion returns a copy of a part with more traps at each level.
-func thirdVersion(p part, more ...[]trap) *part {
+// thirdVersion returns a copy of a part, to which traps can be added.
+func thirdVersion(p part) *part {
 	p.name, p.since = practice.FamilyOf(p.name)+"-v3", 3
-	for level, traps := range more {
-		p.traps[level] = slices.Concat(p.traps[level], traps)
+	for i, traps := range p.traps {
+		p.traps[i] = slices.Clone(traps)
 	}
 	return &p
 }
 
+// weights says how many chances a trap has of being picked at each level.
+type weights struct{ level1, level2, level3 int }
+
+// add appends a trap. A seed picks a trap by its position, so the order of the calls must not change.
+func (p *part) add(t trap, w weights) {
+	for i, weight := range []int{w.level1, w.level2, w.level3} {
+		p.traps[i] = append(p.traps[i], slices.Repeat([]trap{t}, weight)...)
+	}
+}
+
 // opening replaces the prelude of every trap about a situation. The part must be from thirdVersion.
-func (p *part) opening(s situation, prelude func(*world)) *part {
+func (p *part) opening(s situation, prelude func(*world)) {
 	for _, traps := range p.traps {
 		for i := range traps {
 			if traps[i].situation == s {
@@ -33,54 +43,71 @@ func (p *part) opening(s situation, prelude func(*world)) *part {
 			}
 		}
 	}
-	return p
 }
 
 var voter3 = func() *part {
-	voted := trap{practice.Elections, secondVote, "vote.voted", stalemate}
-	return thirdVersion(*voter2,
-		[]trap{{practice.UpToDate, longerLogWins, "vote.newerButShorter", staleVoter}}, []trap{voted, voted}, []trap{voted},
-	).opening("vote.voted", closeRace).opening("vote.shorter", barelyCommitted)
+	p := thirdVersion(*voter2)
+	p.add(trap{practice.UpToDate, longerLogWins, "vote.newerButShorter", staleVoter}, weights{level1: 1})
+	p.add(trap{practice.Elections, secondVote, "vote.voted", stalemate}, weights{level2: 2, level3: 1})
+	p.opening("vote.voted", closeRace)
+	p.opening("vote.shorter", barelyCommitted)
+	return p
 }()
 
 var candidate3 = func() *part {
-	wins := trap{practice.Elections, everyReplyIsNeeded, "role.wins", campaigning}
-	rival := trap{practice.Elections, anyRivalDeposes, "role.rival", challenged}
-	old := trap{practice.Elections, oldTermCounts, "role.oldLeader", challenged}
-	lost := trap{practice.Elections, onlyHigherTermsCount, "role.leaderSeen", lostRace}
-	return thirdVersion(candidate, []trap{wins, rival, lost}, []trap{wins, wins, wins, rival, old}, []trap{wins, wins, rival, old, lost})
+	p := thirdVersion(candidate)
+	p.add(trap{practice.Elections, everyReplyIsNeeded, "role.wins", campaigning}, weights{level1: 1, level2: 3, level3: 2})
+	p.add(trap{practice.Elections, anyRivalDeposes, "role.rival", challenged}, weights{level1: 1, level2: 1, level3: 1})
+	p.add(trap{practice.Elections, oldTermCounts, "role.oldLeader", challenged}, weights{level2: 1, level3: 1})
+	p.add(trap{practice.Elections, onlyHigherTermsCount, "role.leaderSeen", lostRace}, weights{level1: 1, level3: 1})
+	return p
 }()
 
 // follower3 has five servers. With three, an entry on the leader and the learner is already on a majority.
 var follower3 = func() *part {
-	mismatch := trap{practice.LogRepair, alwaysAppend, "append.mismatch", twoLeadersBehind}
-	p := thirdVersion(follower, nil, nil, []trap{mismatch, mismatch})
+	p := thirdVersion(follower)
+	p.add(trap{practice.LogRepair, alwaysAppend, "append.mismatch", twoLeadersBehind}, weights{level3: 2})
 	p.servers = 5
-	return p.opening("learn.uncommitted", busyLeader).opening("learn.unverified", func(w *world) {
-		if staleWithHeartbeat(w); w.random.Happens(0.5) {
+	p.opening("learn.uncommitted", busyLeader)
+	p.opening("learn.unverified", func(w *world) {
+		staleWithHeartbeat(w)
+		if w.random.Happens(0.5) {
 			w.restart(w.you) // the commit index starts over, so that the heartbeat advances it
 		}
 	})
+	return p
 }()
 
-var leader3 = thirdVersion(*leader2, []trap{{practice.Replication, everyReplyIsNeeded, "commit.majority", steadyLead}})
+var leader3 = func() *part {
+	p := thirdVersion(*leader2)
+	p.add(trap{practice.Replication, everyReplyIsNeeded, "commit.majority", steadyLead}, weights{level1: 1})
+	return p
+}()
 
-var restarted3 = thirdVersion(restarted,
-	[]trap{{practice.Persistence, replyBeforeSaving, "save.entries", nil}},
-	[]trap{{practice.Persistence, replyBeforeSaving, "save.termAndVote", nil}},
-	[]trap{{practice.Persistence, replyBeforeSaving, "save.termAndVote", nil}, {practice.Persistence, saveEverything, "save.entriesAndCommit", nil}},
-)
+var restarted3 = func() *part {
+	p := thirdVersion(restarted)
+	p.add(trap{practice.Persistence, replyBeforeSaving, "save.entries", nil}, weights{level1: 1})
+	p.add(trap{practice.Persistence, replyBeforeSaving, "save.termAndVote", nil}, weights{level2: 1, level3: 1})
+	p.add(trap{practice.Persistence, saveEverything, "save.entriesAndCommit", nil}, weights{level3: 1})
+	return p
+}()
 
 var acceptor3 = func() *part {
-	prepare := trap{practice.Paxos, promiseIsNotBinding, "prepare.lower", nil}
-	accept := trap{practice.Paxos, promiseIsNotBinding, "accept.lower", nil}
-	return thirdVersion(*acceptor2, []trap{{practice.Paxos, acceptorKeepsValue, "accept.replace", outvoted}}, []trap{prepare}, []trap{accept}).
-		opening("prepare.lower", outbid).opening("accept.lower", outbid).opening("prepare.report", onlyWitness)
+	p := thirdVersion(*acceptor2)
+	p.add(trap{practice.Paxos, acceptorKeepsValue, "accept.replace", outvoted}, weights{level1: 1})
+	p.add(trap{practice.Paxos, promiseIsNotBinding, "prepare.lower", nil}, weights{level2: 1})
+	p.add(trap{practice.Paxos, promiseIsNotBinding, "accept.lower", nil}, weights{level3: 1})
+	p.opening("prepare.lower", outbid)
+	p.opening("accept.lower", outbid)
+	p.opening("prepare.report", onlyWitness)
+	return p
 }()
 
 var proposer3 = func() *part {
-	chosen := []trap{{practice.Paxos, everyReplyIsNeeded, "chosen.majority", unopposed}}
-	return thirdVersion(*proposer2, chosen, chosen, chosen).opening("chosen.short", unopposed)
+	p := thirdVersion(*proposer2)
+	p.add(trap{practice.Paxos, everyReplyIsNeeded, "chosen.majority", unopposed}, weights{level1: 1, level2: 1, level3: 1})
+	p.opening("chosen.short", unopposed)
+	return p
 }()
 
 // closeRace has two candidates in one term, of which the first has the learner's vote.
