@@ -65,6 +65,7 @@ var lessonIdeas = map[string][]Idea{
 	"paxos":                  {Paxos},
 	"multi-paxos":            {MultiPaxos},
 	"relatives":              {Reads, FaultTolerance},
+	"weaker-reads":           {Reads},
 	"find-the-bug":           {Elections, LogRepair, CommitRule, Persistence},
 }
 
