@@ -192,7 +192,7 @@ func (p *Printer) Take(o *why.Obstacle) string {
 	switch n := len(o.Remedies); {
 	case n == 0:
 		return ""
-	case o.At > 0:
+	case o.At > 0 && o.Code != "preVote": // its time is in the past
 		return p.T("why.take.now")
 	case n == 1:
 		return p.T("why.take.one")
