@@ -51,6 +51,28 @@ test("a learner passes a stage, inspects a failure, and acts on their cluster", 
   await page.locator('pg-ring [data-server="S1"][data-status="up"][data-term="0"]').waitFor();
 });
 
+test("finishing shows the storm and the metrics, and the course page the progress", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/build`, { ...still, viewport: { width: 1280, height: 720 } });
+  await openStage(page, 10);
+  await page.locator(".cm-line", { hasText: "function onRead(" }).waitFor();
+  assert.match(await paste(page, ours(9)), /Ann wrote x = 2 and was told OK/);
+  await page.locator(".story [aria-current]", { hasText: words("build.story.cause") }).waitFor();
+  const heightOf = async (selector: string) => (await page.locator(selector).boundingBox())?.height ?? 0;
+  assert.ok((await heightOf(".story")) > 300);
+  await press(page, "build.drawer.api");
+  assert.ok((await heightOf(".cm-editor")) > 350);
+  assert.ok(await page.locator(".drawer").evaluate((api) => api.scrollHeight <= api.clientHeight));
+  await press(page, "build.drawer.api");
+
+  assert.match(await paste(page, ours(10)), /passes stage 10/);
+  await page.getByText(/survived this storm: 8 crashes/).waitFor();
+  await page.getByRole("row", { name: /repair a long log 131 131/ }).waitFor();
+  await noViolationsInBothThemes(page, "when finished");
+  const n = await page.locator("#task nav button").count();
+  await page.goto(`${program.url}/lessons`);
+  await page.getByText(words("build.progress", { done: n, n })).waitFor();
+});
+
 test("code can't hang the page, share state, or reach the network or the site's storage", async ({
   program,
   visit,

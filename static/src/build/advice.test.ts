@@ -13,7 +13,7 @@ import { replay } from "./engine/replay";
 import { sizeOf } from "./engine/scenario";
 import { scenariosOf } from "./engine/stages";
 import { World } from "./engine/world";
-import { mistakes, ours, rewritten, verdictOf } from "./fixtures";
+import { mistakes, ours, readIndex, rewritten, verdictOf } from "./fixtures";
 import { advice, headline, story } from "./story";
 
 const english = translator(en, "en");
@@ -22,6 +22,9 @@ type Bug = { readonly stage: number; readonly source: string };
 
 const bug = (stage: number, ...edits: readonly string[]): Bug => ({ stage, source: rewritten(ours(stage), ...edits) });
 const classic = (name: keyof typeof mistakes): Bug => ({ stage: 8, source: mistakes[name] });
+const readBug = (...edits: readonly string[]): Bug => ({ stage: 10, source: rewritten(readIndex, ...edits) });
+const beforeAppend = (code: string): Bug =>
+  bug(9, "  propose(server, request);", `if (server.role !== "leader") return; ${code}; propose(server, request);`);
 
 function explain({ stage, source }: Bug) {
   const { plan, problem = assert.fail("the code passed") } = verdictOf(source, stage);
@@ -139,6 +142,52 @@ const causes: readonly (readonly [string, string, Bug, RegExp?])[] = [
   ["commitMinority", "onAppendEntriesReply", bug(7, "copies = 1", "copies = 2"), /only 2 of 5/],
   ["commitOldTerm", "onAppendEntriesReply", classic("commits old entries (Figure 8)")],
   ["notSaved", "onClientRequest", bug(8, "command });\n  persist(server);", "command });"), /`log`/],
+  ["answeredEarly", "onWrite", beforeAppend('server.respond(request, "OK")')],
+  [
+    "answeredOther",
+    "onAppendEntries",
+    bug(
+      9,
+      "request });",
+      "request }); server.waiting = { ...server.waiting, [lastIndex(server)]: request };",
+      'respond(request, "OK")',
+      'respond(server.waiting?.[server.lastApplied] ?? request, "OK")',
+    ),
+  ],
+  [
+    "readUncommitted",
+    "onRead",
+    beforeAppend("if (request.seq === 1 && lastIndex(server) === 0) server.data[request.key] = request.value"),
+  ],
+  ["appliedTwice", "onAppendEntriesReply", bug(9, "seq > (", "seq >= ("), /x=1 .* index 1 and again at 3/],
+  ["appliedTwice", "onAppendEntriesReply", bug(10, "seq > (", "seq !== (")],
+  ["notExecuted", "onAppendEntries", bug(9, "if (request) ", 'if (request && server.role === "leader") ')],
+  [
+    "readTooSoon",
+    "onAppendEntriesReply",
+    readBug(
+      "{ request, round",
+      "{ request, value: server.data[request.key], round",
+      "server.data[read.request.key]",
+      "read.value",
+    ),
+  ],
+  [
+    "readAtFollower",
+    "onRead",
+    readBug("([server.id]) });", "([server.id]) }); else server.respond(request, server.data[request.key]);"),
+  ],
+  ["readDeposed", "onRead", { stage: 10, source: ours(9) }],
+  ["readDeposed", "onAppendEntriesReply", readBug("request.round >= read.round", "true")],
+  ["readDeposed", "onAppendEntriesReply", readBug("acks.add(peer)", "acks.add({})")],
+  ["readBehind", "onAppendEntriesReply", readBug(" || server.log[server.lastApplied].term < server.currentTerm", "")],
+  ["retryUnanswered", "onWrite", beforeAppend("if (request.seq <= server.lastSeq[request.client]) return")],
+  [
+    "writeDropped",
+    "onWrite",
+    beforeAppend("if (server.latest === request.value) return; server.latest = request.value"),
+  ],
+  ["needsOwnEntry", "onRead", readBug("server.log.push({ term: server.currentTerm });", "")],
   ["notRestored", "onStart", classic("doesn't save its vote"), /`votedFor`/],
 ];
 
@@ -156,6 +205,8 @@ const hints: Readonly<Record<string, Bug>> = {
   ReferenceError: bug(1, "server.id", "id"),
   TypeError: bug(1, "server.id", "server.log[1].term"),
   leaderLacks: { stage: 6, source: mistakes["doesn't compare logs"] },
+  writeUnanswered: bug(9, 'server.respond(request, "OK");', ""),
+  readUnanswered: bug(9, "server.respond(request, server.data[request.key])", ""),
   neverRepaired: classic("backs up at most 100 entries"),
   neverStored: bug(5, "  let index =", "if (server.clusterSize === 4) return; let index ="),
   neverApplied: bug(7, "  while (", 'if (server.clusterSize !== 4 || server.id !== "S4") while ('),

@@ -13,12 +13,13 @@ for (let stage = 1; stage <= stages.length; stage++) {
     assert.ok(verdictOf(ours(stage - 1), stage).problem);
     assert.ok(verdictOf("", stage).problem);
     assert.equal(verdictOf(ours(stage), stage).problem, undefined);
-    assert.equal(verdictOf(ours(), stage, 0.1).problem, undefined);
+    assert.equal(verdictOf(ours(stages.length), stage, 0.1).problem, undefined);
   });
 
   test(`our code plays every scenario of stage ${stage} to its end`, () => {
     for (const name of [...scenariosOf(stage), ...extrasOf(stage, "long"), ...extrasOf(stage, "warnings")]) {
       const world = new World(new Program(ours(stage)), sizeOf(name), 0);
+      world.clients.readsAnywhere = hasReached(stage, "reads");
       world.start();
       assert.doesNotThrow(() => playScenario(name, world, hasReached(stage, "commit")), name);
     }

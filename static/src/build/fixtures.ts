@@ -51,6 +51,24 @@ export const checksQuorum = rewritten(
   "const peer = reply.from; server.heardAt = Date.now();",
 );
 
+/** Serves reads by checking with a majority, as in §8. */
+export const readIndex = rewritten(
+  ours(9),
+  '= "leader";',
+  '= "leader"; server.reads = []; server.round = 0; server.log.push({ term: server.currentTerm }); persist(server);',
+  "leaderCommit:",
+  "round: server.round, leaderCommit:",
+  'if (server.role === "leader") server.respond(request, server.data[request.key]);',
+  'if (server.role === "leader") server.reads.push({ request, round: ++server.round, acks: new Set([server.id]) });',
+  "const peer = reply.from;",
+  `const peer = reply.from;
+  server.reads = server.reads.filter((read) => {
+    if (request.round >= read.round) read.acks.add(peer);
+    if (read.acks.size <= server.clusterSize / 2 || server.log[server.lastApplied].term < server.currentTerm) return true;
+    server.respond(read.request, server.data[read.request.key]);
+  });`,
+);
+
 export const mistakes = {
   "votes twice": edited("server.votedFor === null ||", "true ||"),
   "doesn't save its vote": edited("save({ currentTerm, votedFor,", "save({ currentTerm,"),

@@ -35,6 +35,8 @@ const longestRun: Micros = 20_000_000;
 /** A failure plays its last steps in about this many seconds. */
 const [shownSteps, shownSeconds] = [16, 6];
 
+const stormSpeed = 0.25;
+
 export class Player {
   readonly line: PlaybackLine;
   shown: Shown | undefined;
@@ -72,7 +74,9 @@ export class Player {
       this.shown = { ...script, run };
       // An action takes effect a few microseconds after its time.
       const after = action && Math.min(run.end, action.at + 10);
-      if (after === run.end || (!action && !(isNew && moves))) this.line.show(playback(run), run.end, []);
+      if (!action && script.plan.isStorm && !run.problem && moves)
+        this.line.show(playback(run), 0, [{ do: "speed", x: stormSpeed }, { do: "play" }]);
+      else if (after === run.end || (!action && !(isNew && moves))) this.line.show(playback(run), run.end, []);
       else if (after === undefined) this.line.show(playback(run), start, [speed, { do: "play" }]);
       else
         this.line.show(

@@ -18,6 +18,7 @@ const members = [
   ["resetElectionTimer()"],
   ["apply(index)"],
   ["save(data)"],
+  ["respond(request, result)"],
 ] as const;
 
 function nameOf(member: string): string {
@@ -48,7 +49,7 @@ export function completions({ first }: Translator): CompletionSource {
     server: members.flatMap((row) =>
       row.map((member) => ({ label: nameOf(member), detail: member.replace(/^\w+/, ""), info: about(row[0]) })),
     ),
-    request: fields("from", ...RequestVote, ...AppendEntries),
+    request: fields("from", ...RequestVote, ...AppendEntries, "client", "seq", "key", "value"),
     reply: fields("from", ...RequestVoteReply, ...AppendEntriesReply),
   };
   return (context) => {

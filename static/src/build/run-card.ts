@@ -12,7 +12,8 @@ import { last, View } from "../views/view";
 import type { Micros } from "../wire/protocol";
 import type { Translator } from "../words/i18n";
 import { handlers } from "./engine/api";
-import type { Call, Step } from "./engine/recorder";
+import { type Call, isFromClient, type Step } from "./engine/recorder";
+import { type Finale, finaleView } from "./finale";
 import { prose } from "./reference";
 import type { StoryLine } from "./story";
 
@@ -22,6 +23,7 @@ export type Report = {
   readonly tone?: Tone | undefined;
   readonly texts: readonly string[];
   readonly warning?: string | undefined;
+  readonly finale?: Finale | undefined;
   readonly steps: readonly Step[];
   readonly lines: readonly StoryLine[];
   /** Whether the learner drives the cluster. The story then grows as time passes. */
@@ -41,7 +43,7 @@ export class RunCard extends View {
 
   set report(report: Report) {
     this.#report = report;
-    const writes = this.#calls(report.steps).filter(({ handler }) => handler === "onClientRequest");
+    const writes = report.finale ? [] : this.#calls(report.steps).filter(isFromClient);
     document.querySelector<Track>("pg-track")?.mark(writes.map(({ at }) => ({ at, do: "write", key: "x" })));
     this.again();
   }
@@ -92,10 +94,10 @@ export class RunCard extends View {
 
   protected override view(model: Model): TemplateResult | typeof nothing {
     if (this.#report === undefined) return nothing;
-    const { title, tone, texts, warning, isPlay, action } = this.#report;
+    const { title, tone, texts, warning, finale, isPlay, action } = this.#report;
     const [reached, call] = [this.#linesUpTo(model.shown), this.#selected(model)];
     const current = reached.find(({ at, look }) => look === "cause" && at === call?.at) ?? reached.at(-1);
-    const lines = (isPlay ? reached.slice(-playedLines) : this.#report.lines).map((line) => ({
+    const lines = (isPlay || finale ? reached.slice(-playedLines) : this.#report.lines).map((line) => ({
       look: line.look,
       text: html`<button type="button" aria-current=${line === current && line.at >= (call?.at ?? 0) ? "step" : nothing}
         @click=${() => this.#pick(line.at)}>${line.look === "cause" ? html`<strong>${model.words.t("build.story.cause")}</strong> ` : nothing}${prose(line.text)}</button>`,
@@ -106,7 +108,7 @@ export class RunCard extends View {
     return card({
       title: prose(title ?? model.story?.title),
       tone,
-      body: html`${texts.map((text) => html`<p>${prose(text)}</p>`)}
+      body: html`${finale && finaleView(finale, model.words)}${texts.map((text) => html`<p>${prose(text)}</p>`)}
         ${warning && html`<p class="callout warning">${prose(warning)}</p>`}
         <div class="columns">${storyLines(lines)}${call && this.#details(call, model.words)}</div>`,
       footer: (action || isPlay) && [moves, action && button(action, "plain")],

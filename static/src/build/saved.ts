@@ -1,10 +1,10 @@
 // A learner's work in the browser's storage. See docs/reference/formats.md.
 
+import { workKey } from "../lesson/build-progress";
 import { list, number, type Of, record, text } from "../wire/json";
 
 const formatVersion = 1;
 
-export const workKey = "pg-build";
 /** Each earlier version has its own key, so two tabs can't overwrite each other's. */
 const versionPrefix = "pg-build-version-";
 const runningKey = "pg-build-running";

@@ -2,13 +2,14 @@
 // the starter file. A comment such as {onStart} comes from the catalog.
 
 import type { Translator } from "../words/i18n";
+import { hasReached } from "./engine/stages";
 import template from "./solution.txt";
 
 export type SolutionLine = { readonly text: string; readonly isNew: boolean };
 
 export function solutionLines(stage: number, { first }: Translator): readonly SolutionLine[] {
   return template.split(/\r?\n/).flatMap((line) => {
-    const [, code = "", from = 0, to = Infinity] = /^(.*?)(?: @(\d)(?:-(\d))?)?$/.exec(line) ?? [];
+    const [, code = "", from = 0, to = Infinity] = /^(.*?)(?: @(\d+)(?:-(\d+))?)?$/.exec(line) ?? [];
     const text = code.replace(/\/\/ \{(\w+)\}/, (_, name: string) => `// ${first([`build.api.${name}`], {})}`);
     return Number(from) <= stage && stage <= Number(to) ? [{ text, isNew: Number(from) === stage }] : [];
   });
@@ -19,4 +20,12 @@ export function solution(stage: number, words: Translator): string {
   return solutionLines(stage, words)
     .map(({ text }) => text)
     .join("\n");
+}
+
+/** The empty handlers that a stage needs and the starter file doesn't have. */
+export function stubsFor(stage: number, code: string, { t }: Translator): string {
+  const missing = (["onWrite", "onRead"] as const).filter(
+    (name) => hasReached(stage, "clients") && !code.includes(name),
+  );
+  return missing.map((name) => `\n// ${t(`build.api.${name}`)}\nfunction ${name}(server, request) {\n}\n`).join("");
 }

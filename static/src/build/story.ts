@@ -6,7 +6,7 @@ import type { Args, Translator } from "../words/i18n";
 import type { Cause } from "./engine/causes/cause";
 import { headlineKeys, isLagging, type Problem } from "./engine/failure";
 import type { Plan } from "./engine/plan";
-import type { Call, Step } from "./engine/recorder";
+import { type Call, isFromClient, type Step } from "./engine/recorder";
 import type { Replay } from "./engine/replay";
 import type { Change } from "./engine/replica";
 
@@ -52,7 +52,7 @@ export function story(
   words: Translator,
 ): readonly StoryLine[] {
   const lines: StoryLine[] = [];
-  const endsBadly = problem && problem.kind !== "stall" && !isLagging(problem);
+  const endsBadly = problem && problem.kind !== "stall" && !isLagging(problem) && !problem.code.endsWith("Unanswered");
   const useless = problem && isLagging(problem) ? lastExchange(steps, problem) : [];
   let repeats: Call[] = [];
   for (const [i, step] of steps.entries()) {
@@ -86,8 +86,12 @@ export function story(
   return problem ? shortened(lines, words) : lines;
 }
 
-function lookOf({ handler }: Call): string {
-  return handler === "onClientRequest" ? "client" : /Vote|Election/.test(handler) ? "vote" : "append";
+function lookOf(call: Call): string {
+  return isFromClient(call) || call.answers.length > 0
+    ? "client"
+    : /Vote|Election/.test(call.handler)
+      ? "vote"
+      : "append";
 }
 
 /** A series of timeouts, or of commands that are simply stored, gets one line. */
@@ -144,6 +148,10 @@ function sentence(clauses: readonly string[], { t }: Translator): string {
 
 function triggerOf(call: Call, n: number, words: Translator): string {
   const { handler, server, message, isDuplicate, inputs } = call;
+  if (call.clientRequest) {
+    const what = say(words, `story.${handler}`, call.clientRequest);
+    return say(words, call.isLate ? "story.gotCopy" : isDuplicate ? "story.gotRetry" : "story.got", { server, what });
+  }
   if (handler === "onClientRequest" && n > 1) return say(words, "story.commands", { server, n });
   if (message === undefined) return say(words, `story.${handler}`, { server, n, command: inputs[0]?.slice(1, -1) });
   const { type, voteGranted, success, entries } = message;
@@ -153,7 +161,7 @@ function triggerOf(call: Call, n: number, words: Translator): string {
 }
 
 function deedsOf(
-  { events, message, agrees, bookkeeping, term, handler, keptFrom }: Call,
+  { events, message, agrees, bookkeeping, term, handler, keptFrom, answers }: Call,
   words: Translator,
 ): readonly string[] {
   const changesRole = events.some(({ kind }) => kind === "role");
@@ -195,6 +203,8 @@ function deedsOf(
   const applied = events.flatMap((event) => (event.kind === "apply" ? [event] : []));
   if (applied.length > 0) deeds.push(say(words, "story.apply", { what: names(applied) }));
   if (handler === "onClientRequest" && deeds.length === 0) deeds.push(say(words, "story.ignored"));
+  for (const { request, result, isLost } of answers)
+    deeds.push(say(words, isLost ? "story.answerLost" : "story.answer", { ...request, result }));
   if (agrees === false) deeds.push(say(words, "story.refused"));
   else if (agrees && message?.type === "RequestVote") deeds.push(say(words, "story.voted", message));
   return deeds;

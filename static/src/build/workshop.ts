@@ -1,19 +1,21 @@
 // The page's controller: it saves each edit, checks the code, and hands the result to the two cards and the picture.
 
+import { workKey } from "../lesson/build-progress";
 import type { Translator } from "../words/i18n";
 import { Editor } from "./editor";
 import { limits } from "./engine/api";
 import type { Cause } from "./engine/causes/cause";
 import type { Problem } from "./engine/failure";
-import type { Plan } from "./engine/plan";
+import { type Plan, stormPlan } from "./engine/plan";
 import type { Answer, Request } from "./engine/service";
-import { stages } from "./engine/stages";
+import { hasReached, lastRaftStage, stages } from "./engine/stages";
 import { download, readCode } from "./file";
+import type { Finale } from "./finale";
 import { Player } from "./player";
 import type { Report, RunCard } from "./run-card";
 import { Sandbox } from "./sandbox";
-import { Saved, workKey } from "./saved";
-import { solution } from "./solution";
+import { Saved } from "./saved";
+import { solution, stubsFor } from "./solution";
 import { advice, causeText, headline, story } from "./story";
 import { type Status, TaskCard } from "./task-card";
 
@@ -36,6 +38,7 @@ export class Workshop {
   #passed: readonly number[];
   #verdict: Answer = {};
   #cause: Cause | undefined;
+  #finale: Finale | undefined;
   #lastFailure: Plan | undefined;
   /** Code is held if it may have killed the tab, and stale if another tab wrote it. */
   #state: "checking" | "done" | "held" | "stale" = "checking";
@@ -115,6 +118,8 @@ export class Workshop {
 
   #go(stage: number): void {
     this.#stage = stage;
+    const stubs = stubsFor(stage, this.#editor.code, this.#words);
+    if (stubs) this.#editor.code += stubs;
     this.#changed(0);
     document.querySelector<HTMLElement>("#task h2")?.focus();
     this.#reveal(this.#editor.lineOf(stages[stage - 1]?.handler ?? ""), false);
@@ -171,10 +176,12 @@ export class Workshop {
       this.#draw();
     }, slowMs);
     const verdict = await this.#ask({ do: "check", source, stage, last: this.#lastFailure });
+    const finale = verdict.pass && (await this.#measure(source, stage));
     clearTimeout(slow);
     this.#isSlow = false;
     if (!isCurrent() || !(verdict.pass || verdict.problem)) return;
     this.#verdict = verdict;
+    this.#finale = finale;
     this.#lastFailure = verdict.plan ?? this.#lastFailure;
     if (verdict.pass) {
       // A stage repeats the checks of those before it.
@@ -186,9 +193,18 @@ export class Workshop {
     this.#draw();
   }
 
+  /** Two stages are occasions: the last of Raft, and the last of all. */
+  async #measure(source: string, stage: number): Promise<Finale | undefined> {
+    if (stage !== lastRaftStage && stage !== stages.length) return undefined;
+    const { metrics: yours } = await this.#ask({ do: "measure", source, stage });
+    const ours = yours && (await this.#ask({ do: "measure", source: solution(stage, this.#words), stage })).metrics;
+    return yours && ours && { yours, ours, hasClients: hasReached(stage, "clients") };
+  }
+
   async #showVerdict(source: string): Promise<void> {
     const { pass, plan, problem } = this.#verdict;
-    if (pass) await this.player.playFreely(source, this.#stage);
+    if (this.#finale) await this.player.show({ source, plan: stormPlan(this.#stage), actions: [] });
+    else if (pass) await this.player.playFreely(source, this.#stage);
     else if (plan) await this.player.show({ source, plan, actions: [] });
     else this.#report(problem);
   }
@@ -203,8 +219,7 @@ export class Workshop {
     const isPlay = actions.length > 0;
     const since = actions.filter(({ command }) => command.do !== "play").at(-1)?.at ?? 0;
     const lines = story({ steps: problem ? steps : steps.filter(({ at }) => at > since), problem, causes }, words);
-    const isFinished = this.#stage === stages.length;
-    let head: Pick<Report, "title" | "tone" | "texts" | "warning"> = { texts: [t("build.play.how")] };
+    let head: Pick<Report, "title" | "tone" | "texts" | "warning" | "finale"> = { texts: [t("build.play.how")] };
     if (problem) {
       head = {
         title: headline(problem, words),
@@ -212,10 +227,14 @@ export class Workshop {
         texts: advice(problem, words, run, isPlay ? undefined : plan),
       };
     } else if (pass && since === 0) {
-      const title = t(isFinished ? "build.pass.all" : "build.pass", { stage: this.#stage });
+      const finale = isPlay ? undefined : this.#finale;
+      const title = finale
+        ? t(finale.hasClients ? "build.pass.database" : "build.pass.all")
+        : t("build.pass", { stage: this.#stage });
       head = {
         title,
         tone: "right",
+        finale,
         texts: [t("build.pass.runs", { n: pass.scenarios, runs: words.number(pass.runs) })],
         warning: words.first(
           pass.warnings.map((name) => `build.warning.${name}`),

@@ -1,5 +1,6 @@
 // Adds this browser's progress to the course page that the server wrote.
 
+import { stagesPassed } from "../lesson/build-progress";
 import { exam, isComplete, type Listed, nextLesson, standingIn, withExam } from "../lesson/course-map";
 import { drawnStars, of, type Progress, starsOf } from "../lesson/progress";
 import { localHistory, passMark } from "../lesson/saved-practice";
@@ -12,6 +13,8 @@ export function showProgress(inLessons: Progress): void {
   const progress = withExam(inLessons, best !== undefined && best.right >= passMark(best.total));
   for (const row of rows("a.lesson")) markRow(row, progress);
   if (best !== undefined) tell(document.querySelector(".exam .hint"), { right: best.right, n: best.total });
+  const done = stagesPassed();
+  if (done > 0) tell(document.querySelector(".build .hint"), { done });
   const course = rows("#course a.lesson");
   if (!course.some(({ name }) => name in progress)) return;
   const next = nextLesson(progress, course);

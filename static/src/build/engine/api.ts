@@ -1,4 +1,5 @@
-// Version 1 of the API that a learner's code is written against. See docs/guides/build.md.
+// The API that a learner's code is written against. It may grow, but what it has must keep its meaning.
+// See docs/guides/build.md.
 
 export const apiVersion = 1;
 
@@ -15,6 +16,8 @@ export const handlers = {
   onAppendEntries: ["request"],
   onAppendEntriesReply: ["reply", "request"],
   onClientRequest: ["command"],
+  onWrite: ["request"],
+  onRead: ["request"],
 } as const;
 
 export type Handler = keyof typeof handlers;
@@ -30,6 +33,14 @@ export const messageFields = {
 export type MessageType = keyof typeof messageFields;
 
 export type LogEntry = { readonly term: number; readonly command?: unknown };
+
+/** A read has no value. */
+export type ClientRequest = {
+  readonly client: string;
+  readonly seq: number;
+  readonly key: string;
+  readonly value?: number;
+};
 
 export type Body = {
   readonly type: MessageType;

@@ -3,11 +3,11 @@
 
 import type { Problem } from "./failure";
 import { type Mix, type Move, randomMoves } from "./moves";
-import { type Plan, playPlan } from "./plan";
+import { type Plan, playPlan, stormPlan } from "./plan";
 import type { Program } from "./program";
 import { Random } from "./random";
 import { sizeOf } from "./scenario";
-import { extrasOf, hasReached, scenariosOf } from "./stages";
+import { extrasOf, hasReached, lastRaftStage, scenariosOf, stages } from "./stages";
 import { World } from "./world";
 
 export type Counterexample = { readonly plan: Plan; readonly problem: Problem };
@@ -17,6 +17,7 @@ export type Pass = { readonly scenarios: number; readonly runs: number; readonly
 const budgets = {
   first: 1_000_000,
   plain: 14_000_000,
+  clients: 7_000_000,
   long: 7_000_000,
   harm: 1_000_000,
   shorter: 3_000_000,
@@ -42,10 +43,24 @@ export function* check(
   return "plan" in verdict ? yield* simplify(program, verdict) : verdict;
 }
 
+/** Finds the last stage that the code passes, and its failure in the next. Failing is quick, so this counts down. */
+export function* grade(
+  program: Program,
+  effort = 1,
+): Generator<void, { readonly passed: number } & Partial<Counterexample>> {
+  let [passed, failure]: [number, Counterexample | undefined] = [stages.length, undefined];
+  for (; passed > 0; passed--) {
+    const verdict = yield* search(program, passed, effort);
+    if (!("plan" in verdict)) break;
+    failure = verdict;
+  }
+  return { passed, ...(failure && (yield* simplify(program, failure))) };
+}
+
 /** Decides whether the code passes a stage. */
-export function* search(program: Program, stage: number, effort = 1): Generator<void, Counterexample | Pass> {
+function* search(program: Program, stage: number, effort = 1): Generator<void, Counterexample | Pass> {
   const [short, long] = [scenariosOf(stage), extrasOf(stage, "long")];
-  const runs = { plain: 0, long: 0 };
+  const runs = { plain: 0, long: 0, clients: 0 };
   function* scripted(scenarios: readonly string[]): Generator<Counterexample | undefined> {
     for (const scenario of scenarios) yield retry(program, scenarioPlan(stage, scenario));
   }
@@ -53,12 +68,17 @@ export function* search(program: Program, stage: number, effort = 1): Generator<
     const end = program.work + effort * budget * (hasReached(stage, "repair") ? 1 : earlyShare);
     while (program.work < end) yield randomRun(program, stage, mix, ++runs[mix]);
   }
+  function* storms(): Generator<Counterexample | undefined> {
+    for (let one = lastRaftStage; one <= stage; one++) yield retry(program, { ...stormPlan(one), stage });
+  }
   const phases = [
     scripted(short),
     random("plain", budgets.first),
     scripted(long),
+    random("clients", hasReached(stage, "clients") ? budgets.clients : 0),
     random("long", budgets.long),
     random("plain", budgets.plain),
+    storms(),
   ];
   for (const phase of phases) {
     for (const found of phase) {
@@ -69,11 +89,11 @@ export function* search(program: Program, stage: number, effort = 1): Generator<
   const warnings = extrasOf(stage, "warnings").filter(
     (name) => retry(program, scenarioPlan(stage, name))?.problem.kind === "rule",
   );
-  return { scenarios: short.length + long.length, runs: runs.plain + runs.long, warnings };
+  return { scenarios: short.length + long.length, runs: runs.plain + runs.long + runs.clients, warnings };
 }
 
 /** Looks for the run that shows a failure best. */
-export function* simplify(program: Program, found: Counterexample): Generator<void, Counterexample> {
+function* simplify(program: Program, found: Counterexample): Generator<void, Counterexample> {
   const { stage, scenario = "", moves } = found.plan;
   if (moves.length === 0 && scenariosOf(stage).includes(scenario)) return (yield* findHarm(program, found)) ?? found;
   return yield* findShorter(program, yield* shrink(program, found));
@@ -87,13 +107,16 @@ const sizes = [5, 3, 3, 5, 3, 3, 4];
 
 function randomRun(program: Program, stage: number, mix: Mix, seed: number): Counterexample | undefined {
   // Scenarios end in states that chance seldom reaches, so some runs start there.
-  const starts = hasReached(stage, "repair") && seed > 100 && seed % 5 === 0 ? scenariosOf(stage) : [];
+  const starts =
+    hasReached(stage, "repair") && seed > 100 && seed % 5 === 0
+      ? scenariosOf(mix === "clients" ? stage : Math.min(stage, lastRaftStage))
+      : [];
   const scenario = starts[(seed / 5) % starts.length];
   const size = scenario ? sizeOf(scenario) : (sizes[seed % sizes.length] ?? 3);
   const length = hasReached(stage, "repair") && seed > 30 && !scenario ? 40 * size : 50;
   const found = explore(program, { stage, size, seed, scenario, mix, moves: [], calms: seed % 4 === 1 }, length, seed);
   // Correct code can need more messages for a long log than a run allows.
-  return mix === "long" && found?.problem.code === "flood" ? undefined : found;
+  return mix !== "plain" && found?.problem.code === "flood" ? undefined : found;
 }
 
 function retry(program: Program, plan: Plan): Counterexample | undefined {
@@ -117,11 +140,12 @@ function explore(program: Program, plan: Plan, length: number, seed: number): Co
 
 /** Shrinking can't remove servers or part of a scenario, so small new runs may tell the same failure more briefly. */
 function* findShorter(program: Program, found: Counterexample): Generator<void, Counterexample> {
-  const lengthOf = ({ plan }: Counterexample): number => plan.moves.length + (plan.scenario ? 2 * shortEnough : 0);
+  const lengthOf = ({ plan }: Counterexample): number =>
+    plan.moves.length + (plan.scenario || plan.isStorm ? 2 * shortEnough : 0);
   const end = program.work + budgets.shorter;
   let best = found;
   for (let seed = 1; program.work < end && lengthOf(best) > shortEnough; seed++) {
-    const other = explore(program, { ...found.plan, size: 3, scenario: undefined }, 60, -seed);
+    const other = explore(program, { ...found.plan, size: 3, scenario: undefined, isStorm: false }, 60, -seed);
     const short = other?.problem.code === found.problem.code ? yield* shrink(program, other) : best;
     if (lengthOf(short) < lengthOf(best)) best = short;
     yield;

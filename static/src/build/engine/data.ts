@@ -1,6 +1,6 @@
 // Values that leave a server: they are copied, checked and printed.
 
-import { type Body, type LogEntry, limits, type MessageType, messageFields } from "./api";
+import { type Body, type ClientRequest, type LogEntry, limits, type MessageType, messageFields } from "./api";
 import { fail } from "./failure";
 
 const maxDepth = 20;
@@ -49,12 +49,27 @@ export function isEntry(value: unknown): value is LogEntry {
   return isCount((value as LogEntry | undefined)?.term);
 }
 
-/** An entry's command, which the code may have wrapped in an object. An entry without one is a no-op. */
-export function commandOf({ command }: LogEntry): string | undefined {
+/** An entry's command or client request, which the code may have wrapped in an object. Any other entry is a no-op. */
+export function commandOf(entry: LogEntry): string | undefined {
+  const { command } = entry;
   if (typeof command === "string") return command;
-  return Object.values(command ?? {}).find(
-    (part): part is string => typeof part === "string" && /^[a-z]\d*$/.test(part),
-  );
+  const isCommand = (part: unknown): part is string => typeof part === "string" && /^[a-z]\d*$/.test(part);
+  return requestIn(entry, 2) ?? Object.values(command ?? {}).find(isCommand);
+}
+
+function requestIn(value: unknown, depth: number): string | undefined {
+  if (typeof value !== "object" || value === null || depth < 0) return undefined;
+  if ("key" in value && (value.key === "x" || value.key === "y")) return labelOf(value as ClientRequest);
+  for (const part of Object.values(value)) {
+    const label = requestIn(part, depth - 1);
+    if (label) return label;
+  }
+  return undefined;
+}
+
+/** How a request looks in a log. Each write has a value of its own. */
+export function labelOf({ key, value }: ClientRequest): string {
+  return typeof value === "number" ? `${key}=${value}` : `${key}?`;
 }
 
 export function reject(name: string, value: unknown, wanted: string): never {

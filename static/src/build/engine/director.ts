@@ -109,6 +109,19 @@ export class Director {
     }
   }
 
+  /** Gives a leader the rounds that it needs to answer. It may drop a read until it is ready, so readers retry. */
+  serve(leader: Replica, followers: readonly Replica[]): void {
+    const { clients } = this.world;
+    for (let round = 0; round < maxSilence; round++) {
+      this.replicate(leader, followers);
+      if (leader.role !== "leader") throw stop;
+      const waiting = [...clients.waiting.values()].filter(({ sentTo }) => sentTo.get(leader.name));
+      if (waiting.length === 0) return;
+      if (round !== 2) this.world.tick(heartbeat);
+      else for (const { op, request } of waiting) if (op === "read") clients.retry(request.client, leader);
+    }
+  }
+
   #progress(leader: Replica, follower: Replica): string {
     const { prevLogIndex, entries } = this.request?.body ?? {};
     return `${[prevLogIndex, entries?.length, follower.log.length, follower.applied, leader.applied]};`;

@@ -27,7 +27,12 @@ export function fail(kind: Problem["kind"], code: string, fields: Fields = {}): 
 export function headlineKeys({ kind, code, fields }: Problem): readonly string[] {
   const key = `build.${kind}.${code}`;
   // The judge may compare a server with its own past.
-  return [fields["server"] === fields["other"] ? `${key}.self` : key, key, `contradiction.${code}`];
+  return [
+    fields["server"] === fields["other"] ? `${key}.self` : key,
+    key,
+    `build.rule.${code}`,
+    `contradiction.${code}`,
+  ];
 }
 
 /** Whether the failure is that a server never stored or applied something. */

@@ -2,6 +2,7 @@
 // can be tried again on edited code.
 
 import type { MessageType } from "./api";
+import { clientNames, type Operation } from "./clients";
 import { latency } from "./initial-state";
 import type { Random } from "./random";
 import type { Envelope } from "./recorder";
@@ -11,6 +12,15 @@ import { electionTimeout, heartbeat, type World } from "./world";
 
 export type Move =
   | { readonly do: "timeout" | "beat" | "write" | "restart"; readonly server: string }
+  | {
+      readonly do: "ask";
+      readonly server: string;
+      readonly client: string;
+      readonly op: Operation["op"];
+      readonly key: string;
+      readonly losesAnswer: boolean;
+    }
+  | { readonly do: "echo"; readonly server: string; readonly client: string; readonly seq: number }
   /** A leader gets n commands, and the requests that it sends for them are lost. */
   | { readonly do: "burst"; readonly server: string; readonly n: number }
   /** For n heartbeats, a leader reaches only these peers. */
@@ -30,8 +40,8 @@ export type Move =
 const maxWaiting = 80;
 const stragglers = 12;
 
-/** What a random run has besides faults: nothing, or long logs and quiet periods. */
-export type Mix = "plain" | "long";
+/** What a random run has besides faults: single commands, long logs and quiet periods, or writes and reads. */
+export type Mix = "plain" | "long" | "clients";
 
 export function makeMove(world: World, move: Move): void {
   const server = world.server(move.server);
@@ -46,6 +56,8 @@ export function makeMove(world: World, move: Move): void {
     if (found) world.deliver(found, move.do === "duplicate");
   } else if (move.do === "restart") world.restart(server);
   else if (move.do === "write") world.write(server);
+  else if (move.do === "ask") world.clients.ask(move.client, server, move.op, move.key, move.losesAnswer);
+  else if (move.do === "echo") world.clients.echo(move.client, server, move.seq);
   else if (move.do === "burst") for (let i = 0; i < move.n; i++) world.intercept(() => world.write(server));
   else if (move.do === "lead") lead(world, server, move.peers, move.n);
   else if (move.do === "wait") wait(world, move.n * electionTimeout[1]);
@@ -80,7 +92,7 @@ export function* randomMoves(world: World, stage: number, mix: Mix, random: Rand
   };
   const timesOut = rate(0.02, 0.05, 0.12);
   const restarts = hasReached(stage, "restart") ? rate(0, 0.02, 0.06) : rate(0);
-  const writes = hasReached(stage, "replicate") ? rate(0.2, 0.4, 0.6) : rate(0);
+  const writes = hasReached(stage, "replicate") && mix !== "clients" ? rate(0.2, 0.4, 0.6) : rate(0);
   const [isLate, repeats, winsAtOnce] = [rate(0.02, 0.1, 0.4), rate(0, 0.1, 0.3), rate(0, 0.5, 0.9)];
   // Until logs can be repaired, the leader must not change.
   const hasOneLeader = hasReached(stage, "replicate") && !hasReached(stage, "repair");
@@ -95,6 +107,8 @@ export function* randomMoves(world: World, stage: number, mix: Mix, random: Rand
       yield* election(threat, supporters(threat, servers));
     } else if (mix === "long" && leaders.length > 0 && random.next() < 0.15) {
       yield* longMoves(random.pick(leaders), stage, random);
+    } else if (mix === "clients" && leaders.length > 0 && random.next() < 0.35) {
+      yield clientMove(random.pick(random.next() < 0.1 ? servers : leaders), random);
     } else if (timesOut() || leaders.length + network.length === 0) {
       const candidate = hasOneLeader ? world.server("S1") : random.pick(servers);
       const voters = servers.filter((one) => one !== candidate);
@@ -132,6 +146,15 @@ function* longMoves({ name: server, peers, log }: Replica, stage: number, random
     for (const age of ages) yield { do: "deliver", server: peer, from: server, type: "AppendEntries", age };
     for (const age of ages) yield { do: "deliver", server, from: peer, type: "AppendEntriesReply", age };
   }
+}
+
+function clientMove({ name: server, peers }: Replica, random: Random): Move {
+  const [choice, client] = [random.next(), random.pick(clientNames)];
+  if (choice < 0.25)
+    return { do: "lead", server, n: random.pick([1, 3]), peers: peers.filter(() => random.next() < 0.7) };
+  if (choice < 0.35) return { do: "echo", server, client, seq: random.between(1, 4) };
+  const key = random.next() < 0.85 ? "x" : "y";
+  return { do: "ask", server, client, op: choice < 0.65 ? "write" : "read", key, losesAnswer: random.next() < 0.15 };
 }
 
 function* election(candidate: Replica, voters: readonly Replica[]): Generator<Move> {

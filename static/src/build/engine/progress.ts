@@ -1,6 +1,7 @@
 // Checks that a cluster makes progress once the faults stop, so that code that does nothing can't pass.
 
 import type { Micros } from "../../wire/protocol";
+import { clientNames, type Operation } from "./clients";
 import { fail } from "./failure";
 import type { Replica } from "./replica";
 import { hasReached } from "./stages";
@@ -23,8 +24,32 @@ export function expectProgress(world: World, stage: number): void {
       fail("stall", "noLeader", { waited: electionPatience });
     if (!hasReached(stage, "heartbeat")) return;
   } while (world.runFor(2 * heartbeat, () => !hasLeader()));
+  const hasClients = world.clients.history.length > 0;
+  // The first answers must not depend on another client's write.
+  if (hasClients) expectAnswers(world);
   if (hasReached(stage, "replicate")) expectAgreement(world, hasReached(stage, "commit"));
   else expectStableLeader(world);
+  if (hasClients) expectAnswers(world);
+}
+
+/** The slowest correct leader waits to retry, and then backs up, copies and commits one entry at a time. */
+function patienceWith(leader: Replica): Micros {
+  return (40 + 6 * leader.log.length) * heartbeat;
+}
+
+/** Every client finishes its request, or reads. */
+function expectAnswers(world: World): void {
+  const { clients } = world;
+  const leader = world.leader as Replica;
+  const unanswered = (): Operation | undefined =>
+    [...clients.waiting.values()].find(({ op }) => op === "write" || clients.readsAnywhere);
+  for (const [i, client] of clientNames.entries()) clients.ask(client, leader, "read", i === 2 ? "y" : "x");
+  for (let tries = 0; tries < 3 && unanswered(); tries++) {
+    if (tries > 0) for (const client of clientNames) clients.retry(client, leader);
+    expectStableLeader(world, patienceWith(leader), () => !unanswered());
+  }
+  const left = unanswered();
+  if (left) fail("stall", `${left.op}Unanswered`, { server: leader.name, ...left.request });
 }
 
 /** Fails if the leader is challenged within some time, or before `isDone`. */
@@ -46,8 +71,7 @@ function expectAgreement(world: World, commits: boolean): void {
   const servers = [leader, ...world.servers];
   const lacking = (): Replica | undefined => servers.find((one) => indexOn(one) === 0);
   const waiting = (): Replica | undefined => servers.find((one) => commits && one.applied < indexOn(one));
-  // The slowest correct leader waits to retry, and then backs up, copies and commits one entry at a time.
-  const waited = (40 + 6 * leader.log.length) * heartbeat;
+  const waited = patienceWith(leader);
   expectStableLeader(world, waited, () => !lacking() && !waiting());
   const server = (lacking() ?? waiting())?.name;
   if (server !== undefined) fail("stall", lacking() ? "neverStored" : "neverApplied", { server, command, waited });

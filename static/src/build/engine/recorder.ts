@@ -1,7 +1,8 @@
 // Records a run that will be shown: the playground's events for the picture, and the steps for the story.
 
 import type { Event, Message, Micros } from "../../wire/protocol";
-import type { Body, Handler } from "./api";
+import type { Body, ClientRequest, Handler } from "./api";
+import type { ClientAnswer } from "./clients";
 import { show } from "./data";
 import type { Fields } from "./failure";
 import { latency } from "./initial-state";
@@ -27,8 +28,10 @@ export type Call = Output & {
   /** The server's term before the call. */
   readonly term: number;
   readonly message: Message | undefined;
+  readonly clientRequest: ClientRequest | undefined;
+  readonly answers: ClientAnswer[];
   readonly isDuplicate: boolean;
-  /** Whether a newer message on the same link arrived first. */
+  /** Whether a newer message on the same link arrived first, or a client already has its answer. */
   readonly isLate: boolean;
   /** The arguments after `server`, printed. */
   readonly inputs: readonly string[];
@@ -44,6 +47,10 @@ export type Call = Output & {
   /** If it overwrote entries in the middle of its log, the first index after them. */
   keptFrom?: number | undefined;
 };
+
+export function isFromClient({ handler, clientRequest }: Call): boolean {
+  return handler === "onClientRequest" || clientRequest !== undefined;
+}
 
 /** Something that was done to the cluster. */
 export type Note = { readonly at: Micros; readonly note: string; readonly fields: Fields };
@@ -67,6 +74,8 @@ export class Recorder {
   readonly #timers = new Map<Replica, Timer>();
   readonly #voters = new Map<string, string[]>();
   readonly #newestOnLink = new Map<string, number>();
+  /** Whether each request that has reached a server has been answered. */
+  readonly #requests = new Map<unknown, boolean>();
   #arriving: Envelope | undefined;
   #call: Call | undefined;
   #cluster: Readonly<Record<string, Snapshot>> = {};
@@ -81,6 +90,11 @@ export class Recorder {
     this.steps.push({ at, note, fields });
   }
 
+  answer(answer: ClientAnswer): void {
+    this.#call?.answers.push(answer);
+    this.#requests.set(answer.request, !answer.isLost);
+  }
+
   begin(at: Micros, server: Replica, handler: Handler, input: unknown, request: Body | undefined): Output {
     const envelope = this.#arriving;
     this.#arriving = undefined;
@@ -89,10 +103,15 @@ export class Recorder {
     const link = `${envelope?.body.from} ${server.name}`;
     const isLate = (envelope?.id ?? 0) < (this.#newestOnLink.get(link) ?? 0);
     if (envelope && !isLate) this.#newestOnLink.set(link, envelope.id);
+    const clientRequest = handler === "onWrite" || handler === "onRead" ? (input as ClientRequest) : undefined;
+    const isAnswered = this.#requests.get(clientRequest);
+    if (clientRequest) this.#requests.set(clientRequest, isAnswered ?? false);
     this.#call = {
-      isLate,
+      clientRequest,
+      answers: [],
+      isLate: isAnswered ?? isLate,
       ...{ at, server: server.name, handler, term: server.term, message: envelope && wireMessage(envelope) },
-      isDuplicate: envelope !== undefined && this.#flights.get(envelope)?.arrivals.length !== 1,
+      isDuplicate: envelope ? this.#flights.get(envelope)?.arrivals.length !== 1 : isAnswered !== undefined,
       inputs: [input, request].filter((one) => one !== undefined).map((one) => show(one)),
       ...{ events: [], effects: [], state: [], bookkeeping: {}, lines: new Set(), logs: [] },
     };
@@ -112,6 +131,8 @@ export class Recorder {
     if (resetsTimer) call.effects.push("resetElectionTimer()");
     if (saves) call.effects.push(`save(${show(server.saved)})`);
     if (applies.length > 0) call.effects.push(`apply(${show(applies).slice(1, -1)})`);
+    for (const { client, seq, result } of server.effects.responses.slice(-8))
+      call.effects.push(`respond(${show({ client, seq })}, ${show(result)})`);
     for (const { to, body } of sends.slice(0, 8)) {
       const { from: _, candidateId, leaderId, ...fields } = body;
       call.effects.push(`send("${to}", ${show(fields)})`);
@@ -126,6 +147,7 @@ export class Recorder {
     this.#cluster = { ...this.#cluster, [server.name]: after };
     this.transitions.push({
       ...server.effects,
+      answers: call.answers,
       at,
       server: server.name,
       peers: server.peers,

@@ -1,8 +1,8 @@
 // Plays a plan for the picture. The learner's first action takes over from the plan, and timers decide from then on.
 
 import type { ExportedRun } from "../../exported-figure/run";
-import { reduce } from "../../run/reducer";
-import type { Command, Event, Micros, State } from "../../wire/protocol";
+import type { Command, Event, Micros } from "../../wire/protocol";
+import { act } from "./act";
 import type { Cause } from "./causes/cause";
 import { firstMisstep } from "./causes/misstep";
 import { knownPitfall } from "./causes/pitfalls";
@@ -11,8 +11,7 @@ import { attempt, type Problem } from "./failure";
 import { initialState, latency } from "./initial-state";
 import { type Plan, playPlan } from "./plan";
 import type { Program } from "./program";
-import { Recorder, type Step } from "./recorder";
-import type { Change } from "./replica";
+import { isFromClient, Recorder, type Step } from "./recorder";
 import { World } from "./world";
 
 export type Action = { readonly at: Micros; readonly command: Command };
@@ -38,11 +37,12 @@ export function replay(program: Program, plan: Plan, actions: readonly Action[] 
   world.stopAt = first?.at ?? Infinity;
   let problem = playPlan(plan, world);
   world.stopAt = Infinity;
+  world.lossRate = 0;
   if (first && planned && !world.isTimed) takeOver(world, first.at, planned);
   for (const [i, { at, command }] of actions.entries()) {
     attempt(() => world.runFor(at - world.now));
     problem = attempt(() => {
-      act(world, recorder, command, state);
+      act(world, command);
       world.runFor((actions[i + 1]?.at ?? at + aftermath) - world.now);
     });
   }
@@ -68,8 +68,8 @@ export function replay(program: Program, plan: Plan, actions: readonly Action[] 
 
 /** A scenario gives replication many rounds. Once they change nothing, two are enough to watch. */
 function lastNews(steps: readonly Step[], problem: Problem | undefined): Micros {
-  if (problem?.code !== "wrongLog" && problem?.code !== "wrongApplied") return Infinity;
-  const news = steps.filter((step) => "note" in step || step.events.length > 0 || step.handler === "onClientRequest");
+  if (!["wrongLog", "wrongApplied", "writeUnanswered", "readUnanswered"].includes(problem?.code ?? "")) return Infinity;
+  const news = steps.filter((step) => "note" in step || step.events.length > 0 || isFromClient(step));
   return (news[news.length - 1]?.at ?? 0) + 10 * latency;
 }
 
@@ -79,54 +79,4 @@ function takeOver(world: World, at: Micros, planned: readonly Event[]): void {
   for (const envelope of world.network) envelope.due = arrivals.get(envelope.id) ?? 0;
   world.now = Math.max(world.now, at);
   world.release(world.network.filter(({ due }) => due > at));
-}
-
-function act(world: World, recorder: Recorder, command: Command, state: State): void {
-  const rewire = (change: Change): void => {
-    world.tick();
-    world.cuts = reduce({ ...state, cuts: world.cuts }, change as Event).cuts;
-    recorder.add(world.now, change);
-  };
-  switch (command.do) {
-    case "timeout":
-    case "beat":
-      world.fire(world.server(command.server));
-      break;
-    case "crash":
-    case "restart":
-      world[command.do](world.server(command.server));
-      break;
-    case "write": {
-      const server = command.to ? world.server(command.to) : (world.leader ?? world.servers.find(({ isUp }) => isUp));
-      if (server?.isUp) world.write(server);
-      break;
-    }
-    case "cut":
-    case "heal": {
-      const { do: reason, from, to } = command;
-      rewire({ kind: "link", reason, from, to, both: command.do === "heal" || command.both === true });
-      recorder.note(world.now, reason, { from, to });
-      break;
-    }
-    case "partition":
-    case "healAll": {
-      const groups = command.do === "partition" ? command.groups : [state.founders];
-      const pairs = state.founders.flatMap((a) => world.server(a).peers.map((b) => [a, b] as const));
-      const cuts = pairs.filter((pair) => !groups.some((group) => pair.every((name) => group.includes(name))));
-      rewire({ kind: "network", reason: cuts.length > 0 ? "partition" : "healed", ...state.network, cuts, groups });
-      recorder.note(world.now, command.do, { groups: groups.map((group) => `{${group.join(", ")}}`).join(" ") });
-      break;
-    }
-    case "drop":
-    case "delay": {
-      const envelope = world.network.find(({ id }) => id === command.message);
-      if (envelope === undefined) break;
-      world.tick();
-      if (command.do === "drop") world.lose(envelope, "dropped");
-      else envelope.due += command.by;
-      recorder.note(world.now, command.do, { from: envelope.body.from, to: envelope.to });
-      break;
-    }
-    default: // "play" only lets time pass
-  }
 }

@@ -1,7 +1,7 @@
 // One server that runs a learner's code: the object that its handlers get, and the events that their changes amount to.
 
 import type { Entry, Event, Micros, Role } from "../../wire/protocol";
-import { type Body, type Handler, type LogEntry, limits } from "./api";
+import { type Body, type ClientRequest, type Handler, type LogEntry, limits } from "./api";
 import { commandOf, copy, isCount, isEntry, reject, seal, show } from "./data";
 import { fail } from "./failure";
 import type { Instance, Program } from "./program";
@@ -11,7 +11,15 @@ type Unstamped<E> = E extends unknown ? Omit<E, "seq" | "at"> : never;
 /** An event without its time and number. */
 export type Change = Unstamped<Event>;
 
+export type Response = {
+  readonly client: string;
+  readonly seq: number;
+  readonly result: unknown;
+  readonly line: number;
+};
+
 export type Effects = {
+  readonly responses: Response[];
   readonly sends: { readonly to: string; readonly body: Body }[];
   readonly applies: number[];
   reply: Body | undefined;
@@ -25,7 +33,7 @@ export function wireEntry(entry: LogEntry, index: number): Entry {
 }
 
 function noEffects(): Effects {
-  return { sends: [], applies: [], reply: undefined, resetsTimer: false, saves: false };
+  return { responses: [], sends: [], applies: [], reply: undefined, resetsTimer: false, saves: false };
 }
 
 export class Replica {
@@ -45,6 +53,8 @@ export class Replica {
   applied = 0;
 
   readonly #program: Program;
+  /** The entries whose command had to be searched for, which is too slow to repeat after every call. */
+  readonly #wrappers: unknown[] = [];
   #instance: Instance | undefined;
   #disk: unknown = null;
 
@@ -87,6 +97,11 @@ export class Replica {
       apply: (index: unknown): void => {
         if (!isCount(index)) reject("server.apply(index)", index, "needsCount");
         this.effects.applies.push(index);
+      },
+      respond: (request: Partial<ClientRequest> | undefined, result: unknown): void => {
+        const { client, seq } = request ?? {};
+        if (typeof client !== "string" || !isCount(seq)) reject("server.respond", request, "needsRequest");
+        this.effects.responses.push({ client, seq, result, line: this.#program.line });
       },
       save: (data: unknown): void => {
         if (data === undefined) reject("server.save(data)", data, "needsObject");
@@ -142,11 +157,15 @@ export class Replica {
     for (const known = this.log; index <= known.length; index++) {
       const entry = log[index];
       const { term, data } = known[index - 1] as Entry;
-      if (entry?.term !== term || (entry.command !== data?.value && commandOf(entry) !== data?.value)) break;
+      if (entry?.term !== term) break;
+      if (entry.command === data?.value || entry === this.#wrappers[index]) continue;
+      if (commandOf(entry) !== data?.value) break;
+      this.#wrappers[index] = entry;
     }
     if (index <= this.log.length) {
       emit({ kind: "truncate", server: this.name, fromIndex: index, lastIndex: this.log.length });
       this.log.length = index - 1;
+      this.#wrappers.length = 0;
     }
     if (index === log.length) return;
     const entries: Entry[] = [];

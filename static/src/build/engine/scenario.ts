@@ -3,6 +3,8 @@
 import elections from "../../../../internal/debug/lab/rules/a-elections.txt";
 import log from "../../../../internal/debug/lab/rules/b-log.txt";
 import persistence from "../../../../internal/debug/lab/rules/c-persistence.txt";
+import { clientNames } from "./clients";
+import database from "./database.txt";
 import { type Delay, Director } from "./director";
 import { Failure, type Fields, fail, stop } from "./failure";
 import { lead, makeMove, wait } from "./moves";
@@ -13,7 +15,7 @@ import { heartbeat, type World } from "./world";
 
 /** The lab counts its servers from S0, and the playground from S1. */
 const transcripts = new Map(
-  [elections, log, persistence, own]
+  [elections, log, persistence, own, database]
     .join("\n")
     .replace(/\bS(\d)/g, (_, n: string) => `S${Number(n) + 1}`)
     .split(/^rule: /m)
@@ -31,6 +33,7 @@ type Line = {
   readonly first: Replica;
   readonly second: Replica;
   readonly others: readonly Replica[];
+  readonly client: string;
   readonly text: string;
   readonly delay: Delay;
   /** The term of the first server before the latest action. */
@@ -46,6 +49,7 @@ const placeholders: Readonly<Record<string, string>> = {
   NUMBER: "(\\d+)",
   COMMANDS: "([a-z](?:[ -][a-z])*)",
   COMMAND: "([a-z])",
+  CLIENT: `(?:${clientNames.join("|")})`,
   DELAY: "(?:, but the (?:request|reply) is delayed)?",
 };
 
@@ -83,6 +87,23 @@ const actions = phrases({
       others.map(({ name }) => name),
       seconds(text) / heartbeat,
     ),
+  "<CLIENT> writes ([xy]) at <SERVER>": ({ d, client, first, text }) =>
+    d.world.clients.ask(client, first, "write", text),
+  "<CLIENT> writes ([xy]) at <SERVER>, but the answer is lost": ({ d, client, first, text }) =>
+    d.world.clients.ask(client, first, "write", text, true),
+  "<CLIENT> makes <NUMBER> writes at <SERVERS>": ({ d, client, first, others, text }) =>
+    repeat(text, () => {
+      d.world.clients.ask(client, first, "write", "x");
+      d.serve(first, others);
+    }),
+  "<CLIENT> reads ([xy]) at <SERVER>": ({ d, client, first, text }) => d.world.clients.ask(client, first, "read", text),
+  "<CLIENT> retries at <SERVER>": ({ d, client, first }) => d.world.clients.retry(client, first),
+  "a late copy of <CLIENT>'s request <NUMBER> reaches <SERVER>": ({ d, client, first, text }) =>
+    d.world.clients.echo(client, first, Number(text)),
+  "<SERVER> serves with <SERVERS>": ({ d, first, others }) => d.serve(first, others),
+  "<SERVER> replicates to <SERVERS> until <CLIENT> has an answer": ({ d, client, first, others }) =>
+    d.replicate(first, others, () => !d.world.clients.waiting.has(client)),
+  "<SERVER> times out at once": ({ d, first }) => d.world.fire(first),
   "<SERVER> restarts": ({ d, first }) => d.world.restart(first),
   "(?:the delayed request arrives|a copy of the delayed request arrives every 30 ms)": ({ d }) =>
     d.exchange(d.delayed ?? giveUp()),
@@ -97,6 +118,7 @@ const actions = phrases({
 });
 
 const observations = phrases({
+  "<CLIENT> has an answer from <SERVER>": hasAnswer,
   "<SERVER> has campaigned": hasCampaigned,
   "the vote is granted": ({ d }) => answer(d, true, "voteRefused"),
   "the vote is refused": ({ d }) => answer(d, false, "voteGranted"),
@@ -147,9 +169,10 @@ export function playScenario(name: string, world: World, commits: boolean): void
     const all = (line.match(/S\d/g) ?? []).map((server) => world.server(server));
     const [first, second] = all as [Replica, Replica];
     const [text = "", delay] = [pattern.exec(line)?.[1], /the (\w+) is delayed/.exec(line)?.[1] as Delay];
+    const client = clientNames.find((one) => line.includes(one)) ?? "";
     const termBefore = terms[world.servers.indexOf(first)] ?? 0;
     try {
-      play({ d, all, first, second, others: all.slice(1), text, delay, termBefore });
+      play({ d, all, first, second, others: all.slice(1), client, text, delay, termBefore });
     } catch (thrown) {
       throw thrown instanceof Failure && thrown.problem.kind === "rule" && !line.startsWith("expect") ? stop : thrown;
     }
@@ -211,6 +234,11 @@ function applies({ d, all, text }: Line): void {
     expect(stored === wanted, "wrongLog", server, { found: stored, wanted });
     expect(false, "wrongApplied", server, { found: applied, wanted });
   }
+}
+
+function hasAnswer({ d, client, first }: Line): void {
+  const operation = d.world.clients.waiting.get(client);
+  if (operation) expect(false, `${operation.op}Unanswered`, first, { ...operation.request });
 }
 
 function hasCaughtUp({ d, first, second: leader }: Line): void {

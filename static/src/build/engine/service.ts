@@ -1,34 +1,56 @@
-// What the page can ask of the worker. Every request gets one answer, and a long check takes several requests.
+// What the page and `playground build check` can ask of the worker.
+// Every request gets one answer, and a long check takes several requests.
 
 import type { Handler } from "./api";
-import { type Counterexample, check, type Pass } from "./check";
-import { Failure, type Problem } from "./failure";
+import { type Counterexample, check, grade, type Pass } from "./check";
+import { Failure, headlineKeys, type Problem } from "./failure";
+import { type Metrics, measure } from "./metrics";
 import type { Plan } from "./plan";
 import { Program } from "./program";
 import { type Action, type Replay, replay } from "./replay";
 
 export type Request =
   | { readonly do: "check"; readonly source: string; readonly stage: number; readonly last: Plan | undefined }
+  | { readonly do: "grade"; readonly source: string; readonly effort: number }
   | { readonly do: "continue" }
+  | { readonly do: "measure"; readonly source: string; readonly stage: number }
   | { readonly do: "replay"; readonly source: string; readonly plan: Plan; readonly actions: readonly Action[] };
 
 /** An empty answer means that the check isn't finished. A problem without a plan kept the code from running. */
-export type Answer = Partial<Counterexample & { readonly pass: Pass; readonly run: Replay }>;
+export type Answer = Partial<
+  Counterexample & {
+    readonly pass: Pass;
+    readonly run: Replay;
+    readonly metrics: Metrics;
+    /** The last stage that graded code passes. */
+    readonly passed: number;
+    /** The catalog keys of the problem's headline. */
+    readonly keys: readonly string[];
+  }
+>;
 
 /** The work that is done for one request, in statements. */
 const slice = 500_000;
 
 export class Service {
   onCall: ((handler: Handler) => void) | undefined;
-  #check: { readonly program: Program; readonly steps: ReturnType<typeof check> } | undefined;
+  #check: { readonly program: Program; readonly steps: ReturnType<typeof check | typeof grade> } | undefined;
 
   answer(request: Request): Answer {
+    const answer = this.#carryOut(request);
+    return answer.problem ? { ...answer, keys: headlineKeys(answer.problem) } : answer;
+  }
+
+  #carryOut(request: Request): Answer {
     try {
       if (request.do === "continue") return this.#continue();
       const program = new Program(request.source);
       program.onCall = this.onCall;
       if (request.do === "replay") return { run: replay(program, request.plan, request.actions) };
-      this.#check = { program, steps: check(program, request.stage, request.last) };
+      if (request.do === "measure") return { metrics: measure(program, request.stage) };
+      const steps =
+        request.do === "grade" ? grade(program, request.effort) : check(program, request.stage, request.last);
+      this.#check = { program, steps };
       return this.#continue();
     } catch (thrown) {
       const other: Problem = { kind: "error", code: "crash", fields: { message: String(thrown) } };
@@ -41,7 +63,7 @@ export class Service {
     const { program, steps } = this.#check;
     for (const end = program.work + slice; program.work < end; ) {
       const { done, value } = steps.next();
-      if (done) return "plan" in value ? value : { pass: value };
+      if (done) return "runs" in value ? { pass: value } : value;
     }
     return {};
   }

@@ -69,11 +69,30 @@ export const stages = [
       save-leaders-log save-truncation restart-all`,
     long: "long-restart",
   },
+  {
+    name: "clients",
+    handler: "onWrite",
+    section: "§8",
+    lesson: "clients",
+    scenarios: `write-and-read several-clients new-leader-has-data overwritten-write lost-answer retry-at-new-leader
+      retry-before-commit late-write data-after-restart`,
+    long: "very-late-write",
+  },
+  {
+    name: "reads",
+    handler: "onRead",
+    section: "§8",
+    lesson: "first-read",
+    scenarios: "deposed-read first-read follower-read old-confirmation minority-read lease read-after-restart",
+  },
 ] as const;
 
 export type StageName = (typeof stages)[number]["name"];
 
 const numbers = Object.fromEntries(stages.map(({ name }, i) => [name, i + 1])) as Record<StageName, number>;
+
+/** This stage completes Raft. Those after it build a database. */
+export const lastRaftStage = numbers.restart;
 
 /** Stages are numbered from 1. */
 export function hasReached(stage: number, name: StageName): boolean {

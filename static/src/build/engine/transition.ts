@@ -2,6 +2,7 @@
 
 import type { Entry, Micros } from "../../wire/protocol";
 import type { Body, Handler } from "./api";
+import type { ClientAnswer } from "./clients";
 import type { Effects, Replica } from "./replica";
 
 export type Snapshot = {
@@ -23,6 +24,7 @@ export type Transition = Effects & {
   readonly server: string;
   readonly peers: readonly string[];
   readonly handler: Handler;
+  readonly answers: readonly ClientAnswer[];
   readonly input: unknown;
   readonly message: Body | undefined;
   /** What the message answers, if it is a reply. */

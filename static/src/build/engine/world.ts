@@ -4,7 +4,8 @@
 import { type Fall, Judge, replicaProperties } from "../../trace/judge/judge";
 import { bits } from "../../trace/parse/inference";
 import type { Event, Micros } from "../../wire/protocol";
-import { type Body, type Handler, limits } from "./api";
+import { type Body, type ClientRequest, type Handler, limits } from "./api";
+import { Clients } from "./clients";
 import { Failure, type Fields, fail, stop } from "./failure";
 import { latency, serverNames } from "./initial-state";
 import type { Program } from "./program";
@@ -26,6 +27,11 @@ export class World {
   readonly servers: readonly Replica[];
   /** Every command that a client has sent. */
   readonly commands = new Set<unknown>();
+  readonly clients: Clients = new Clients(this);
+  highestCommit = 0;
+  readonly counts = { sent: 0, lost: 0, crashes: 0, partitions: 0, elections: 0 };
+  /** The share of messages that are lost while timers decide. */
+  lossRate = 0;
   /** The messages in flight, oldest first. */
   network: Envelope[] = [];
   cuts: readonly (readonly [string, string])[] = [];
@@ -39,7 +45,6 @@ export class World {
   readonly #judge: Judge;
   #violation: Fall | undefined;
   #events = 0;
-  #messages = 0;
   #calls = 0;
 
   constructor(
@@ -84,6 +89,11 @@ export class World {
     this.#call(server, "onClientRequest", command);
   }
 
+  request(server: Replica, request: ClientRequest): void {
+    this.tick();
+    this.#call(server, request.value === undefined ? "onRead" : "onWrite", request);
+  }
+
   /** Commands are a, b, c and so on, which fit in the ring's small logs. */
   nextCommand(): string {
     for (let n = this.commands.size; ; n++) {
@@ -114,6 +124,7 @@ export class World {
   }
 
   lose(envelope: Envelope, reason: string): void {
+    this.counts.lost++;
     this.remove(envelope);
     this.recorder?.arrival(envelope, this.now, reason);
   }
@@ -121,6 +132,7 @@ export class World {
   crash(server: Replica): void {
     this.tick();
     this.recorder?.note(this.now, "crash", { server: server.name });
+    this.counts.crashes++;
     this.#setUp(server, false);
     server.forget();
   }
@@ -164,6 +176,7 @@ export class World {
       if (next === undefined) return false;
       if (next instanceof Replica) this.fire(next);
       else if (this.#isCut(next.body.from, next.to)) this.lose(next, "cut");
+      else if (this.lossRate > 0 && this.#random.next() < this.lossRate) this.lose(next, "loss");
       else if (this.server(next.to).isUp) this.deliver(next);
       else this.lose(next, "down");
     }
@@ -190,6 +203,9 @@ export class World {
         this.#setTimer(server);
       if (++this.#calls > limits.calls || this.network.length > limits.inFlight) fail("error", "flood");
       this.#failIfUnsafe();
+      if (server.commitIndex > this.highestCommit) this.highestCommit = server.commitIndex;
+      if (isLeader && !wasLeader) this.counts.elections++;
+      for (const response of server.effects.responses) this.clients.receive(server, response);
       // An earlier leader's no-op would need repair.
       if (!this.repairsLogs && isLeader && !wasLeader && this.#hasNoopBefore(server.term)) throw stop;
       return answer;
@@ -223,7 +239,7 @@ export class World {
   #send(to: string, body: Body, request: Body | undefined): Envelope {
     const { type, from } = body;
     const delay = this.#isCut(from, to) ? latency / 2 : this.#random.between(0.9 * latency, 1.1 * latency);
-    const envelope = { id: ++this.#messages, to, body, request, sent: this.now, due: this.now + delay };
+    const envelope = { id: ++this.counts.sent, to, body, request, sent: this.now, due: this.now + delay };
     this.network.push(envelope);
     this.recorder?.departure(envelope, this.isTimed);
     // The judge sees every log, so it needs messages only to count votes.

@@ -3,6 +3,7 @@
 import type { Problem } from "../failure";
 import type { Transition } from "../transition";
 import type { Cause, Rule } from "./cause";
+import * as database from "./database";
 import * as elections from "./elections";
 import * as logs from "./logs";
 
@@ -35,7 +36,9 @@ function rulesFor({ kind, code, fields }: Problem): readonly Rule[] {
 }
 
 export function firstMisstep(steps: readonly Transition[], problem: Problem, stage: number): Cause | undefined {
-  const rules = rulesFor(problem);
+  const isAboutClient = problem.kind !== "error" && "client" in problem.fields && database.showsWrites(steps);
+  const isWrongAnswer = isAboutClient && problem.kind === "safety";
+  const rules = [...rulesFor(problem), ...(isWrongAnswer ? [database.answersAfterCommit] : [])];
   const earlier: Transition[] = [];
   for (const step of steps) {
     const isCutShort = problem.kind === "error" && earlier.length === steps.length - 1;
@@ -46,5 +49,6 @@ export function firstMisstep(steps: readonly Transition[], problem: Problem, sta
     }
     earlier.push(step);
   }
-  return undefined;
+  if (isWrongAnswer) return database.whyStale(steps, problem);
+  return isAboutClient ? database.whyUnanswered(steps, problem) : undefined;
 }

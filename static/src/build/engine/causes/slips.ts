@@ -30,6 +30,8 @@ const synonyms = [
   ["from", "sender", "id", "peer"],
   ["leaderCommit", "commitIndex"],
   ["save", "persist"],
+  ["respond", "reply", "answer"],
+  ["seq", "serial", "sequence", "requestId"],
 ];
 
 /** The name that differs least from a wrong one: by a typo, by an added or missing part, or as a synonym. */
@@ -122,7 +124,13 @@ export class Slips {
   #read(owner: string, name: string, present: readonly string[]): void {
     const { fieldsRead, fieldsWritten } = this.#program.outline;
     // The checker reads these objects too, and an index past the end isn't a name.
-    if (!fieldsRead.has(name) || !/^[a-z_]/i.test(name) || (owner === "entry" && name === "command")) return;
+    if (
+      !fieldsRead.has(name) ||
+      !/^[a-z_]/i.test(name) ||
+      (owner === "entry" && name === "command") ||
+      (owner === "request" && name === "value")
+    )
+      return;
     const expected = (messageFields as Record<string, readonly string[]>)[owner];
     const right = nearest(name, present);
     if (expected?.includes(name)) {
