@@ -44,6 +44,7 @@ func commands() []command {
 		{"attach", "run your own Raft implementation as a cluster and check it for linearizability", attachProgram},
 		{"trace", "view or check a trace of your own Raft, or the logs of etcd and others", showTrace},
 		{"lab", "check your Raft from the MIT 6.824/6.5840 labs, or add tracing to it", instrumentLab},
+		{"build", "check students' files from Build your own Raft", checkBuilds},
 		{"load", "load-test a server on this machine", measureLoad},
 		{"lesson", "create, check and preview lessons, or verify certificates", lessons},
 		{"practice", "print exercises with their answers", printExercises},

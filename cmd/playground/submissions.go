@@ -133,7 +133,7 @@ func (w submissionWalker) nested(f submission) {
 	case archive == nil:
 		w.visit(submission{Name: f.Name, Err: damaged(err)})
 	case len(archive.File) > maxNestedFiles:
-		w.visit(submission{Name: f.Name, Err: fmt.Errorf("the ZIP archive has more than %d files; extract the certificates first", maxNestedFiles)})
+		w.visit(submission{Name: f.Name, Err: fmt.Errorf("the ZIP archive has more than %d files; extract it first", maxNestedFiles)})
 	default:
 		w.archive(f.Name, archive, true)
 	}

@@ -1,7 +1,11 @@
 // Build your own Raft. The checker itself is tested in src/build.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { execFile } from "node:child_process";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
 import type { Page } from "playwright-core";
 import { edited, mistakes, ours, verdictOf } from "../src/build/fixtures";
 import { noViolationsInBothThemes } from "./support/axe";
@@ -68,7 +72,7 @@ test("finishing shows the storm and the metrics, and the course page the progres
   await page.getByText(/survived this storm: 8 crashes/).waitFor();
   await page.getByRole("row", { name: /repair a long log 131 131/ }).waitFor();
   await noViolationsInBothThemes(page, "when finished");
-  const n = await page.locator("#task nav button").count();
+  const n = String(await page.locator("#task nav button").count());
   await page.goto(`${program.url}/lessons`);
   await page.getByText(words("build.progress", { done: n, n })).waitFor();
 });
@@ -141,4 +145,22 @@ test("work survives a second tab, our code and a download (a phone, in Chinese)"
   await page.locator('pg-ring [data-server="S5"]').waitFor();
   assert.equal(await page.locator(".cm-content").isVisible(), false);
   assert.ok(await page.evaluate(() => document.body.scrollWidth <= innerWidth));
+});
+
+test("the command line gives the page's verdict", async ({ program, visit }) => {
+  const code = edited("votes.add(reply.from)", "votes.add({})", ours(10));
+  const { page } = await visit(`${program.url}/build`, still);
+  await openStage(page, 2);
+  assert.match(await paste(page, code), /passes stage 2/);
+  const failure = (await openStage(page, 3)).split("\n").at(-1);
+  const folder = await mkdtemp(join(tmpdir(), "build-"));
+  try {
+    await writeFile(join(folder, "raft.js"), code);
+    const { stdout } = await promisify(execFile)(process.env["PLAYGROUND_PROGRAM"] ?? "", ["build", "check", "."], {
+      cwd: folder,
+    });
+    assert.equal(stdout, `raft.js: passed stage 2. Stage 3: ${failure}\n`);
+  } finally {
+    await rm(folder, { recursive: true });
+  }
 });

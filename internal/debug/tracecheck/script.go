@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 
+	"raftplayground/internal/debug/jsengine"
 	"raftplayground/static"
 )
 
@@ -12,21 +13,23 @@ import (
 const chunkSize = 256 << 10
 
 // script is a bundle from static/dist that is running in the engine.
-type script struct{ *engine }
+type script struct{ engine *jsengine.Engine }
 
 func load(bundle string) (script, error) {
-	e, err := newEngine(static.Text(bundle))
+	e, err := jsengine.New(static.Text(bundle), 0)
 	if err != nil {
 		return script{}, fmt.Errorf("can't start the checker: %w", err)
 	}
 	return script{e}, nil
 }
 
+func (s script) close() { s.engine.Close() }
+
 func (s script) call(ctx context.Context, function string, args ...any) (any, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	result, err := s.engine.call(function, args...)
+	result, err := s.engine.Call(function, args...)
 	if err != nil {
 		return nil, fmt.Errorf("the checker failed: %w", err)
 	}

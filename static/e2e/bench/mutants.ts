@@ -42,14 +42,14 @@ const folder = "src/build/testdata";
 const counts = { caught: 0, survived: 0 };
 for (const file of readdirSync(folder)) {
   const last = readFileSync(`${folder}/${file}`, "utf8").trim().split("\n").at(-1);
-  const { code } = JSON.parse(last ?? "") as { readonly code: string };
+  const { code, stage } = JSON.parse(last ?? "") as { readonly code: string; readonly stage: number };
   const text = ({ start, end }: AnyNode): string => code.slice(start, end);
   const brief = (source: string): string => source.replace(/\s+/g, " ").slice(0, 100);
   let n = 0;
   full(parse(code, { ecmaVersion: "latest", locations: true }), (node) => {
     for (const replacement of replacements(node, text)) {
       if (n++ % parts !== part - 1) continue;
-      const { problem, plan } = verdictOf(code.slice(0, node.start) + replacement + code.slice(node.end));
+      const { problem, plan } = verdictOf(code.slice(0, node.start) + replacement + code.slice(node.end), stage);
       counts[problem ? "caught" : "survived"]++;
       const verdict = problem ? `${problem.kind}.${problem.code} in ${plan?.scenario ?? "the search"}` : "SURVIVED";
       console.log(`${file}:${node.loc?.start.line}\t${verdict}\t${brief(text(node))} ⇒ ${brief(replacement)}`);

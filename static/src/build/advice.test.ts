@@ -187,6 +187,17 @@ const causes: readonly (readonly [string, string, Bug, RegExp?])[] = [
     "onWrite",
     beforeAppend("if (server.latest === request.value) return; server.latest = request.value"),
   ],
+  [
+    "retryForgotten",
+    "onWrite",
+    bug(
+      9,
+      "  propose(server, request);",
+      "server.parked = server.log.slice(server.lastApplied + 1).some((one) => one.request?.value === request.value); propose(server, request);",
+      'server.respond(request, "OK")',
+      'if (!server.parked) server.respond(request, "OK")',
+    ),
+  ],
   ["needsOwnEntry", "onRead", readBug("server.log.push({ term: server.currentTerm });", "")],
   ["notRestored", "onStart", classic("doesn't save its vote"), /`votedFor`/],
 ];
@@ -204,7 +215,7 @@ const hints: Readonly<Record<string, Bug>> = {
   syntax: bug(1, "const peer of", "peer := range"),
   ReferenceError: bug(1, "server.id", "id"),
   TypeError: bug(1, "server.id", "server.log[1].term"),
-  leaderLacks: { stage: 6, source: mistakes["doesn't compare logs"] },
+  leaderLacks: bug(7, "isUpToDate(server, request) &&", "", "lastLogIndex: lastIndex(server),", ""),
   writeUnanswered: bug(9, 'server.respond(request, "OK");', ""),
   readUnanswered: bug(9, "server.respond(request, server.data[request.key])", ""),
   neverRepaired: classic("backs up at most 100 entries"),

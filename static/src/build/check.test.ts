@@ -48,6 +48,11 @@ test("a bug from the first stage is still explained by that stage's rule", () =>
   assert.equal(verdictOf(edited("server.currentTerm += 1;", "")).plan?.scenario, "campaign");
 });
 
+test("a mistake in a later stage's code doesn't cost the stage before", () => {
+  assert.ok(verdictOf(mistakes["counts old votes"], 2, 0.2).pass);
+  assert.ok(verdictOf(mistakes["doesn't compare logs"], 6, 0.1).pass);
+});
+
 test("a failure of the search is shrunk, and is tried first after an edit", () => {
   const source = edited(
     "const peer = reply.from;",

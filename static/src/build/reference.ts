@@ -37,7 +37,7 @@ export function reference({ t, first }: Translator): TemplateResult {
   return html`
     <dl>${members.map((names) => row(`server.${names.join(", .")}`, about(names[0])))}</dl>
     <dl>${Object.entries(handlers).map(([name, rest]) => row(`${name}(${["server", ...rest].join(", ")})`, about(name)))}</dl>
-    <dl>${Object.entries(messageFields).map(([type, fields]) => row(type, `\`{ ${type.endsWith("Reply") ? "" : "type, "}${fields.join(", ")} }\``))}</dl>
+    <dl>${Object.entries(messageFields).map(([type, fields]) => row(type, `\`{ ${type.endsWith("Reply") ? "" : "type, "}${fields.join(", ")} }\``))}${row(t("build.api.clientRequest"), t("build.api.clientRequest.fields"))}</dl>
     <p>${prose(t("build.api.notes"))}</p>`;
 }
 

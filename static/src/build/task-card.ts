@@ -80,6 +80,7 @@ export class TaskCard {
       footer: html`<p role="status" data-tone=${status.tone ?? nothing}>${status.tone && toneMark(status.tone)}<span>${prose(status.text)}</span></p>
         ${status.action && button(status.action, status.tone === "right" ? "main" : "")}`,
     });
+    this.#element.dataset["drawer"] = this.#drawer ?? "";
     render(view, this.#element);
   }
 

@@ -7,7 +7,7 @@ import { type Plan, playPlan, stormPlan } from "./plan";
 import type { Program } from "./program";
 import { Random } from "./random";
 import { sizeOf } from "./scenario";
-import { extrasOf, hasReached, lastRaftStage, scenariosOf, stages } from "./stages";
+import { extrasOf, hasReached, isPremature, lastRaftStage, scenariosOf, stages } from "./stages";
 import { World } from "./world";
 
 export type Counterexample = { readonly plan: Plan; readonly problem: Problem };
@@ -44,13 +44,10 @@ export function* check(
 }
 
 /** Finds the last stage that the code passes, and its failure in the next. Failing is quick, so this counts down. */
-export function* grade(
-  program: Program,
-  effort = 1,
-): Generator<void, { readonly passed: number } & Partial<Counterexample>> {
+export function* grade(program: Program): Generator<void, { readonly passed: number } & Partial<Counterexample>> {
   let [passed, failure]: [number, Counterexample | undefined] = [stages.length, undefined];
   for (; passed > 0; passed--) {
-    const verdict = yield* search(program, passed, effort);
+    const verdict = yield* search(program, passed);
     if (!("plan" in verdict)) break;
     failure = verdict;
   }
@@ -115,6 +112,7 @@ function randomRun(program: Program, stage: number, mix: Mix, seed: number): Cou
   const size = scenario ? sizeOf(scenario) : (sizes[seed % sizes.length] ?? 3);
   const length = hasReached(stage, "repair") && seed > 30 && !scenario ? 40 * size : 50;
   const found = explore(program, { stage, size, seed, scenario, mix, moves: [], calms: seed % 4 === 1 }, length, seed);
+  if (found && isPremature(found.problem.code, stage)) return undefined;
   // Correct code can need more messages for a long log than a run allows.
   return mix !== "plain" && found?.problem.code === "flood" ? undefined : found;
 }

@@ -10,7 +10,7 @@ import { electionTimeout, heartbeat, type World } from "./world";
 export type Delay = "request" | "reply" | undefined;
 
 /** Enough to back up over the longest conflict, and then copy the log, at one entry in each request. */
-const maxRounds = 2_000;
+const maxRounds = ({ log }: Replica): number => 300 + 8 * log.length;
 
 /** A leader may wait this many heartbeats, or over a second, before it repeats a lost request. */
 const maxRepeats = 24;
@@ -70,7 +70,7 @@ export class Director {
 
   send(leader: Replica, command: string, follower: Replica, delay?: Delay): void {
     this.#dropBacklog(leader, follower);
-    for (let round = 0; round < maxRounds; round++) {
+    for (let round = 0; round < maxRounds(leader); round++) {
       const request = this.#nextAppend(leader, follower);
       const isHeld = delay === "request" && request.body.entries?.some((entry) => entry.command === command);
       const earlier = this.delayed;
@@ -92,7 +92,7 @@ export class Director {
       one.log.length >= leader.log.length &&
       one.log[leader.log.length - 1]?.term === leader.log[leader.log.length - 1]?.term &&
       `${this.applied(one)}` === `${this.stored(leader)}`;
-    for (let round = 0; round < maxRounds; round++) {
+    for (let round = 0; round < maxRounds(leader); round++) {
       const isWaiting = (follower: Replica): boolean => this.pending(leader, follower, "AppendEntries").length > 0;
       // A heartbeat could supersede the requests in flight, so it waits for them, unless they never end.
       const beats = !followers.some(isWaiting) || round % 20 === 19;

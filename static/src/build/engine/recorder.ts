@@ -71,6 +71,8 @@ export class Recorder {
   readonly transitions: Transition[] = [];
   readonly #events: Stamped[] = [];
   readonly #flights = new Map<Envelope, { readonly isTimed: boolean; readonly arrivals: Arrival[] }>();
+  /** Each server's fields after its latest call, printed. */
+  readonly #fields = new Map<Replica, Map<string, string>>();
   readonly #timers = new Map<Replica, Timer>();
   readonly #voters = new Map<string, string[]>();
   readonly #newestOnLink = new Map<string, number>();
@@ -98,7 +100,7 @@ export class Recorder {
   begin(at: Micros, server: Replica, handler: Handler, input: unknown, request: Body | undefined): Output {
     const envelope = this.#arriving;
     this.#arriving = undefined;
-    this.#before = printed(server);
+    this.#before = (handler !== "onStart" && this.#fields.get(server)) || printed(server);
     this.#cluster = { [server.name]: snapshot(server), ...this.#cluster };
     const link = `${envelope?.body.from} ${server.name}`;
     const isLate = (envelope?.id ?? 0) < (this.#newestOnLink.get(link) ?? 0);
@@ -123,7 +125,9 @@ export class Recorder {
     const call = this.#call as Call;
     this.#call = undefined;
     const { sends, applies, reply, resetsTimer, saves } = server.effects;
-    for (const [name, value] of printed(server)) {
+    const fields = printed(server);
+    this.#fields.set(server, fields);
+    for (const [name, value] of fields) {
       const before = this.#before.get(name);
       if (value !== "function" && !constants.includes(name)) call.state.push(`${name}: ${value}`);
       if (value !== before) call.effects.push(`${name}: ${before} → ${value}`);
@@ -167,7 +171,7 @@ export class Recorder {
   #addBookkeeping({ bookkeeping, message, term, agrees }: Call, before: Snapshot, after: Snapshot): void {
     const vote = show(after.votedFor);
     const hasVoted = agrees && message?.type === "RequestVote";
-    if (vote !== this.#before.get("votedFor") && term === after.term && !hasVoted) bookkeeping.votedFor = vote;
+    if (vote !== show(before.votedFor) && term === after.term && !hasVoted) bookkeeping.votedFor = vote;
     if (message?.type !== "AppendEntriesReply") return;
     for (const field of ["nextIndex", "matchIndex"] as const) {
       const value = show(after[field][message.from]);

@@ -97,6 +97,8 @@ const actions = phrases({
       d.serve(first, others);
     }),
   "<CLIENT> reads ([xy]) at <SERVER>": ({ d, client, first, text }) => d.world.clients.ask(client, first, "read", text),
+  "<CLIENT> reads ([xy]) at <SERVER>, but the answer is lost": ({ d, client, first, text }) =>
+    d.world.clients.ask(client, first, "read", text, true),
   "<CLIENT> retries at <SERVER>": ({ d, client, first }) => d.world.clients.retry(client, first),
   "a late copy of <CLIENT>'s request <NUMBER> reaches <SERVER>": ({ d, client, first, text }) =>
     d.world.clients.echo(client, first, Number(text)),

@@ -11,7 +11,7 @@ import { type Action, type Replay, replay } from "./replay";
 
 export type Request =
   | { readonly do: "check"; readonly source: string; readonly stage: number; readonly last: Plan | undefined }
-  | { readonly do: "grade"; readonly source: string; readonly effort: number }
+  | { readonly do: "grade"; readonly source: string }
   | { readonly do: "continue" }
   | { readonly do: "measure"; readonly source: string; readonly stage: number }
   | { readonly do: "replay"; readonly source: string; readonly plan: Plan; readonly actions: readonly Action[] };
@@ -48,8 +48,7 @@ export class Service {
       program.onCall = this.onCall;
       if (request.do === "replay") return { run: replay(program, request.plan, request.actions) };
       if (request.do === "measure") return { metrics: measure(program, request.stage) };
-      const steps =
-        request.do === "grade" ? grade(program, request.effort) : check(program, request.stage, request.last);
+      const steps = request.do === "grade" ? grade(program) : check(program, request.stage, request.last);
       this.#check = { program, steps };
       return this.#continue();
     } catch (thrown) {

@@ -83,7 +83,8 @@ export const stages = [
     handler: "onRead",
     section: "§8",
     lesson: "first-read",
-    scenarios: "deposed-read first-read follower-read old-confirmation minority-read lease read-after-restart",
+    scenarios:
+      "deposed-read first-read follower-read old-confirmation retried-read minority-read lease read-after-restart",
   },
 ] as const;
 
@@ -108,4 +109,19 @@ export function extrasOf(stage: number, kind: "long" | "warnings"): readonly str
 export function scenariosOf(stage: number): readonly string[] {
   const lists = stages.slice(0, stage).map(({ scenarios }) => scenarios.split(/\s+/));
   return [...new Set([...(lists[stage - 1] ?? []).slice(0, 2), ...lists.flat()])];
+}
+
+/** The stage that asks for the code behind each of these failures. */
+const askedFor: Readonly<Record<string, StageName>> = {
+  votedTwice: "vote",
+  twoLeaders: "win",
+  leaderLacks: "commit",
+  appliedDiffer: "commit",
+  committedRemoved: "commit",
+  commitBeyondLog: "commit",
+};
+
+/** Random runs also reach the code for later stages, whose mistakes shouldn't cost an earlier one. */
+export function isPremature(code: string, stage: number): boolean {
+  return !hasReached(stage, askedFor[code] ?? "timeout");
 }

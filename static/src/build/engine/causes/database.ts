@@ -67,5 +67,7 @@ export function whyUnanswered(steps: readonly Transition[], { code, fields }: Pr
   if (isWrite && labels(asked.before, asked.before.applied).includes(label))
     return blame(asked, "retryUnanswered", about);
   if (isWrite && !labels(end).includes(label)) return blame(asked, "writeDropped", about);
+  if (isWrite && labels(asked.before).includes(label) && labels(end, end.applied).includes(label))
+    return blame(asked, "retryForgotten", about);
   return end.commitIndex < end.last && termAt(end, end.last) !== end.term ? blame(asked, "needsOwnEntry") : undefined;
 }

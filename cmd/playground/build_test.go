@@ -1,0 +1,58 @@
+package main
+
+import (
+	"encoding/csv"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// A pass takes seconds, so static/e2e/build.test.ts has the only one, and compares it with the page.
+func TestBuildCheckReportsEachFile(t *testing.T) {
+	cases := map[string]struct{ code, stage, problem string }{
+		"syntax.js":    {"\nlet x = ;", "0", "Line 2: Syntax error"},
+		"utf16.js.txt": {"\xff\xfe/\x00/\x00", "0", "S1 timed out, but didn't become a candidate."},
+		"loop.js":      {"for (;;);", "0", "endless loop"},
+		"recursion.js": {"const f = () => f() + 1; f()", "0", "endless loop or recursion"},
+		"host.js":      {"throw [typeof std, typeof os, typeof fetch, typeof require, typeof ask].join()", "0", strings.Repeat("undefined,", 4) + "undefined"},
+		"memory.js":    {"new Uint8Array(3e8)", "", "more than 256 MB"},
+		"large.js":     {strings.Repeat(" ", 400_001), "", "too large"},
+		"broken.zip":   {"PK", "", "can't be read"},
+		"report.pdf":   {},
+	}
+	dir := t.TempDir()
+	for name, c := range cases {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(c.code), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	r := playground(t, nil, "build", "check", dir, "-format", "csv")
+	r.want(t, exitFailed, "report.pdf, which isn't a .js file")
+	r.want(t, exitFailed, "[8/8]")
+	rows, err := csv.NewReader(strings.NewReader(r.stdout)).ReadAll()
+	if err != nil || len(rows) != 9 {
+		t.Fatalf("got %q and %v, want a header and 8 rows", rows, err)
+	}
+	for _, row := range rows[1:] {
+		if c := cases[filepath.Base(row[0])]; row[1] != c.stage || !strings.Contains(row[2], c.problem) {
+			t.Errorf("got %q, want stage %q and %q", row, c.stage, c.problem)
+		}
+	}
+}
+
+func TestBuildCheckGivesUpOnSlowCode(t *testing.T) {
+	file := writeScenario(t, `/(a+)+b/.test("a".repeat(99))`)
+	r := playground(t, nil, "build", "check", "-timeout", "500ms", "-lang", "zh", file)
+	r.want(t, exitFailed, "")
+	if !strings.Contains(r.stdout, "未能检查：no result after 500ms") {
+		t.Errorf("stdout is %q", r.stdout)
+	}
+}
+
+func TestBuildCheckExplainsWrongArguments(t *testing.T) {
+	playground(t, nil, "build", "raft.js").want(t, exitUnusable, `specify "check"`)
+	playground(t, nil, "build", "check", "-format", "xml", "raft.js").want(t, exitUnusable, "text or csv")
+	playground(t, nil, "build", "check", "missing.js").want(t, exitUnusable, "missing.js")
+	playground(t, nil, "build", "check", t.TempDir()).want(t, exitUnusable, "no .js files")
+}
