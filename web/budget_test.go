@@ -149,6 +149,7 @@ var delegatingRoutes = []string{
 	"POST /teach",
 	"POST /open",
 	"POST /story",
+	"GET /counterexamples/{rule}",
 	"POST /lessons/{name}",
 	"POST /api/sessions",
 	"POST /api/classes",

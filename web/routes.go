@@ -70,6 +70,7 @@ func (h *handlers) coreRoutes(r router) {
 	r.Get("/s/{id}", h.pages.Session)
 	r.With(r.sameSite).Post("/s/{id}", h.pages.Resume)
 	r.Get("/v/{id}", load(h.byView, h.pages.View))
+	r.Get("/counterexamples/{rule}", h.pages.Counterexample)
 	r.Get("/systems", h.pages.Systems)
 	r.Get("/glossary", h.pages.Glossary)
 	r.With(anyOrigin).Get("/glossary.json", h.pages.GlossaryJSON)

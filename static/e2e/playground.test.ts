@@ -76,6 +76,7 @@ for (const [name, options, lang] of [
     assert.equal(await openPanels(v), "");
     const { server, term } = await v.elect();
     await says("led", { leader: server });
+    await v.step(); // a visitor who steps through the run keeps the clock stopped
     const first = await places();
 
     await step(v, "write").and(v.page.locator(".main")).click();
@@ -212,14 +213,25 @@ test("with every panel open, a large screen has room for the events and a server
   await noViolations(v.page, "with every panel");
 });
 
-test("with a broken rule it promises nothing that the rule would ensure", async ({ still }) => {
+test("a surprise ends on its cause, and the repair resumes the clock", async ({ still }) => {
+  const v = await still(phone);
+  await v.elect();
+  for (const server of ["S1", "S2", "S3"]) await v.act({ do: "crash", server });
+  await v.page.locator("pg-narration li", { hasText: "Cause: S1, S2 and S3 are down" }).waitFor();
+  await step(v, "repair").and(v.page.locator(".main")).tap();
+  await v.stream.event("a restart", ({ kind }) => kind === "restarted");
+  await v.playing();
+});
+
+test("a broken rule leads to a run in which it fails", async ({ still }) => {
   const v = await still();
   await v.act({ do: "break", rule: "voteOncePerTerm" });
-  await v.page.getByTestId("broken").waitFor();
-  const { server, term } = await v.elect();
-  const story = v.page.locator("pg-narration .story");
-  await story.filter({ hasText: `${server} became the leader for term ${term}, with 3 of 5 votes.` }).waitFor();
-  assert.doesNotMatch(await story.innerText(), /keeps the copies in sync/);
+  await v.elect();
+  await headline(v, words("ui.headline.ruleOff")).waitFor();
+  const [shown] = await Promise.all([v.context.waitForEvent("page"), step(v, "fail").click()]);
+  await shown.locator("pg-narration h2", { hasText: words("ui.headline.sameTerm") }).waitFor();
+  await shown.locator("pg-next .main", { hasText: words("ui.next.mend") }).waitFor();
+  await shown.close();
 });
 
 test("an open form stops the clock, from one to the next, and it goes on when the last one is closed", async ({

@@ -1,27 +1,40 @@
-// Command storyfacts plays seeded runs with random faults, and prints one line of JSON for each: its events, and what
+// Command storyfacts plays the experiments in experiments.json and seeded runs with random faults.
+// It prints one line of JSON for each: its events, and what
 // clusterfacts says after each instant. static/src/words/story.test.ts checks the page's stories against them.
 package main
 
 import (
+	_ "embed"
 	"encoding/json"
 	"flag"
-	"fmt"
 	"log"
+	"maps"
 	"os"
 	"slices"
 
 	"raftplayground/internal/clusterfacts"
 	"raftplayground/raft"
+	safety "raftplayground/raft/check"
 	"raftplayground/raft/kv"
 	"raftplayground/raft/random"
 	"raftplayground/raft/sim"
 )
+
+//go:embed experiments.json
+var experiments []byte
 
 func main() {
 	first := flag.Uint64("seed", 0, "the first seed")
 	runs := flag.Uint64("runs", 1, "the number of runs")
 	flag.Parse()
 	out := json.NewEncoder(os.Stdout)
+	var byName map[string]json.RawMessage
+	check(json.Unmarshal(experiments, &byName))
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		scenario, err := sim.ParseScenario(byName[name])
+		check(err)
+		check(out.Encode(replay(name, scenario)))
+	}
 	for seed := *first; seed < *first+*runs; seed++ {
 		check(out.Encode(play(seed)))
 	}
@@ -34,12 +47,13 @@ func check(err error) {
 }
 
 type run struct {
-	Seed    uint64            `json:"seed"`
+	Name    string            `json:"name"`
 	Start   sim.State         `json:"start"`
 	Events  []json.RawMessage `json:"events"`
 	Moments []moment          `json:"moments"`
 
 	cluster *sim.Cluster
+	seed    uint64
 	dice    random.Source
 	writes  []write
 	changed bool
@@ -48,6 +62,8 @@ type run struct {
 // A moment has the facts after an action, or after all events of an instant.
 type moment struct {
 	Seq     uint64          `json:"seq"`
+	At      raft.Micros     `json:"at"`
+	Sound   bool            `json:"sound"` // no rule or assumption has been broken
 	Action  json.RawMessage `json:"action,omitempty"`
 	Leader  raft.NodeID     `json:"leader,omitempty"`
 	Split   []raft.NodeID   `json:"split,omitempty"`
@@ -56,24 +72,33 @@ type moment struct {
 }
 
 type server struct {
-	Name      raft.NodeID
-	Role      string
-	Term      raft.Term
-	Up        bool
-	Frozen    bool
-	Last      raft.Index
-	Commit    raft.Index
-	Reach     clusterfacts.Majority
-	Followers int
-	Connected bool // to the working leader
+	Name                 raft.NodeID
+	Role                 string
+	Term                 raft.Term
+	Up                   bool
+	Frozen               bool
+	Last                 raft.Index
+	Commit               raft.Index
+	Reach                clusterfacts.Majority
+	LastTerm             raft.Term
+	Saved                raft.Index
+	Match                raft.Index // as the working leader has it
+	Voters, Learners     []raft.NodeID
+	Hears                []raft.NodeID
+	PreVote, CheckQuorum bool
+	Delay                raft.Micros // of its disk and its links to the working leader
+	Followers            int
+	Connected            bool // to the working leader
 }
 
 type write struct {
 	sim.Operation
 	clusterfacts.Write
-	Holders []raft.NodeID
+	Holders   []raft.NodeID
+	WorstCase string `json:",omitempty"`
 
-	term raft.Term // of the committed entry
+	term  raft.Term // of the committed entry
+	tried string    // the situation that WorstCase is about
 }
 
 // holders searches the logs for the committed entry or, before the commit, for any entry of the write.
@@ -98,93 +123,27 @@ func compacted(s *sim.ServerState) raft.Index {
 	return s.Snapshot.LastIncludedIndex
 }
 
-func play(seed uint64) *run {
-	r := &run{Seed: seed, dice: random.Source(seed)}
-	cfg := sim.DefaultConfig()
-	cfg.Seed, cfg.Servers = seed, []int{5, 3, 5, 4, 5, 7, 5}[seed%7]
-	if seed%3 == 2 {
-		cfg.Algorithm = sim.MultiPaxos
-	}
-	c, err := sim.New(cfg, r.observe)
+func start(name string, cfg sim.Config) *run {
+	r := &run{Name: name}
+	c, err := sim.New(cfg, r.observe, safety.All())
 	check(err)
 	r.cluster, r.Start, r.Events = c, c.State(), nil
-	r.wait(400_000)
-	if seed%10 < 3 {
-		r.demonstrate()
-	}
-	for range 10 {
-		r.do(r.randomCommand())
-		r.wait([]raft.Micros{0, 15_000, 30_000, 100_000, 450_000}[r.pick(5)])
-	}
-	if slices.ContainsFunc(r.writes, func(w write) bool { return w.Outcome == "" }) && seed%4 == 0 {
-		r.wait(sim.OperationTimeout + 300_000)
-	}
-	r.do(`{"do":"healAll"}`)
-	for id := 1; id <= c.Count(); id++ {
-		r.do(fmt.Sprintf(`{"do":"restart","server":"S%d"}`, id))
-	}
-	r.wait(500_000)
+	r.note(nil)
 	return r
 }
 
-// demonstrate cuts off the leader, writes to it and heals the network, which random commands would rarely do.
-func (r *run) demonstrate() {
-	leader := max(clusterfacts.NewestLeader(r.cluster), 1)
-	r.do(r.partition(leader, 2-int(r.Seed%2)))
-	r.wait(500_000)
-	r.do(fmt.Sprintf(`{"do":"write","key":"x","value":"2","to":"%v"}`, leader))
-	r.wait(raft.Micros(100_000 + r.Seed%10*250_000))
-	r.do(`{"do":"healAll"}`)
-	r.wait(400_000)
-}
-
-func (r *run) pick(n int) int { return int(r.dice.Between(0, int64(n-1))) }
-
-func (r *run) partition(first raft.NodeID, size int) string {
-	var ring []raft.NodeID
-	for i := range r.cluster.Count() {
-		ring = append(ring, raft.NodeID((int(first)-1+i)%r.cluster.Count()+1))
+func replay(name string, scenario sim.Scenario) *run {
+	r := start(name, scenario.Begin())
+	for _, a := range scenario.Actions {
+		r.wait(a.At - r.cluster.Now())
+		check(r.cluster.Do(a))
+		command, err := json.Marshal(a)
+		check(err)
+		r.note(command)
 	}
-	groups, err := json.Marshal([][]raft.NodeID{ring[:size], ring[size:]})
-	check(err)
-	return fmt.Sprintf(`{"do":"partition","groups":%s}`, groups)
-}
-
-func (r *run) randomCommand() string {
-	c := r.cluster
-	other := raft.NodeID(r.pick(c.Count()) + 1)
-	target := clusterfacts.NewestLeader(c)
-	if target == raft.None || r.pick(2) == 0 {
-		target = raft.NodeID(r.pick(c.Count()) + 1)
-	}
-	on := func(verb string) string { return fmt.Sprintf(`{"do":%q,"server":"%v"}`, verb, target) }
-	message := uint64(1)
-	if flights := c.InFlight(); len(flights) > 0 {
-		message = uint64(flights[r.pick(len(flights))].ID)
-	}
-	write := fmt.Sprintf(`{"do":"write","key":"x","value":"%d","to":"%v"}`, len(r.writes)+3, target)
-	common := []string{
-		write, write, write, on("crash"), on("restart"), on("timeout"), r.partition(target, 1+r.pick(2)), `{"do":"healAll"}`,
-		fmt.Sprintf(`{"do":"drop","message":%d}`, message),
-	}
-	rare := []string{
-		on("freeze"), on("thaw"), on("snapshot"), on("removeServer"), on("demote"), `{"do":"align"}`,
-		fmt.Sprintf(`{"do":"addServer","server":"S%d"}`, c.Count()+1),
-		`{"do":"joint","servers":["S1","S2","S3"]}`,
-		fmt.Sprintf(`{"do":"transfer","to":"%v"}`, other),
-		fmt.Sprintf(`{"do":"cut","from":"%v","to":"%v","both":%v}`, target, other, r.pick(2) == 0),
-		fmt.Sprintf(`{"do":"network","from":"%v","to":"%v","loss":1}`, target, other),
-		fmt.Sprintf(`{"do":"network","loss":%v}`, []float64{0, 0.2, 1}[r.pick(3)]),
-		fmt.Sprintf(`{"do":"disk","server":"%v","write":80000}`, target),
-		fmt.Sprintf(`{"do":"read","key":"x","to":"%v"}`, target),
-		fmt.Sprintf(`{"do":"read","key":"x","level":"stale","to":"%v"}`, other),
-		`{"do":"cas","key":"x","expect":"3","value":"0"}`,
-		`{"do":"configure","preVote":true,"checkQuorum":true}`, `{"do":"configure","snapshotEvery":2}`,
-	}
-	if r.pick(3) == 0 {
-		return rare[r.pick(len(rare))]
-	}
-	return common[r.pick(len(common))]
+	r.wait(scenario.Until - r.cluster.Now())
+	r.note(nil)
+	return r
 }
 
 // do skips a command that is impossible now.
@@ -228,12 +187,15 @@ func (r *run) observe(e *sim.Event) {
 
 func (r *run) note(action json.RawMessage) {
 	c := r.cluster
-	m := moment{Seq: c.Seq(), Action: action, Leader: clusterfacts.WorkingLeader(c), Writes: slices.Clone(r.writes)}
+	m := moment{Seq: c.Seq(), At: c.Now(), Sound: c.IsSound(), Action: action, Leader: clusterfacts.WorkingLeader(c)}
 	m.Split = clusterfacts.SplitVote(c)
 	states := c.State().Servers
 	for i := range r.writes {
-		m.Writes[i].Holders = r.writes[i].holders(states, c.Settings().Algorithm)
+		w := &r.writes[i]
+		w.Holders = w.holders(states, c.Settings().Algorithm)
+		w.tryToLose(c, states)
 	}
+	m.Writes = slices.Clone(r.writes)
 	for i, state := range states {
 		id := raft.NodeID(i + 1)
 		status, up := c.StatusOf(id)
@@ -244,6 +206,22 @@ func (r *run) note(action json.RawMessage) {
 			Followers: clusterfacts.Count(&status.Conf, func(v raft.NodeID) bool { return clusterfacts.Follows(c, v, id) }).Have,
 		}
 		s.Last = compacted(&state) + raft.Index(len(state.Log))
+		s.Saved, s.Voters, s.Learners = state.Disk.LastIndex, status.Conf.Voters, status.Conf.Learners
+		s.PreVote, s.CheckQuorum = c.SettingsOf(id).PreVote, c.SettingsOf(id).CheckQuorum
+		if n := len(state.Log); n > 0 {
+			s.LastTerm = state.Log[n-1].Term
+		} else if state.Snapshot != nil {
+			s.LastTerm = state.Snapshot.LastIncludedTerm
+		}
+		for _, other := range states {
+			if other.Server == id || clusterfacts.Open(c, other.Server, id) {
+				s.Hears = append(s.Hears, other.Server)
+			}
+		}
+		if m.Leader != raft.None {
+			s.Match = states[m.Leader-1].Peers[id].MatchIndex
+			s.Delay = state.Disk.Write + clusterfacts.RoundTrip(c, id, m.Leader)
+		}
 		m.Servers = append(m.Servers, s)
 	}
 	r.Moments, r.changed = append(r.Moments, m), false

@@ -1,4 +1,4 @@
-// Command pagetables generates the front end's copies of Go's tables of commands, panels and presets.
+// Command pagetables generates the front end's copies of Go's tables of commands, panels, presets and rules.
 package main
 
 //go:generate go run .
@@ -11,6 +11,7 @@ import (
 	"reflect"
 	"strings"
 
+	"raftplayground/internal/counterexample"
 	"raftplayground/internal/draw/panels"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -36,6 +37,7 @@ func files() map[string]string {
 		"src/wire/action-table.ts":     script(actionType(), raftOnly()),
 		"src/browser/panel-table.ts":   script(panelTable()),
 		"src/commands/preset-table.ts": script(presetTable()),
+		"src/commands/rule-table.ts":   script(safetyRules()),
 		"css/panel-table.css":          panelStyles(),
 	}
 }
@@ -104,6 +106,11 @@ func raftOnly() string {
 	}
 	list, _ := json.Marshal(names)
 	return "export const raftOnly: readonly string[] = " + string(list)
+}
+
+func safetyRules() string {
+	list, _ := json.Marshal(counterexample.Rules())
+	return "export const rulesWithCounterexample: readonly string[] = " + string(list)
 }
 
 func panelTable() string {

@@ -37,7 +37,7 @@ function story(changes: Changes, more: Partial<State> = {}, ...events: readonly 
 /** card returns the headline and the question. */
 function card(...run: Parameters<typeof story>): string {
   const { title, facts } = story(...run);
-  return `${title} | ${fittingQuestion(facts, words)?.label ?? ""}`.replaceAll("\u00a0", " ");
+  return `${title} | ${fittingQuestion(facts)?.ask ?? ""}`.replaceAll("\u00a0", " ");
 }
 
 const operations = [write];
@@ -51,32 +51,25 @@ test("a new cluster has no question yet", () => {
 });
 
 test("without a leader, the card says why not and asks about it", () => {
-  assert.equal(card({ S1: crashed }), "There is no working leader | Why is there no leader?");
-  assert.equal(card({ S3: candidate }), "S3 is asking for votes | Why is there no leader?");
-  assert.equal(card({ S3: candidate, S4: candidate }), "Candidates are competing | Why is there no leader?");
-  assert.equal(card({ S3: crashed }, { cuts }), "No group has a majority | Why is there no leader?");
-});
-
-test("a stalled cluster names a move only if that one move is enough", () => {
-  const ending = (changes: Changes, more = {}): string => story(changes, more).lines.at(-1)?.text ?? "";
-  assert.match(ending({ S1: crashed, S4: crashed }, { cuts }), /only 2 of 5 .* Restart S4 to fix that\.$/);
-  assert.match(ending({}, { cuts: cutsBetween(names, []) }), /only 1 of 5 .* Heal the network to fix that\.$/);
-  assert.match(ending({ S1: crashed, S2: crashed, S3: crashed, S4: crashed }), /work together\.$/);
+  assert.equal(card({ S1: crashed }), "There is no working leader | leader");
+  assert.equal(card({ S3: candidate }), "S3 is asking for votes | leader");
+  assert.equal(card({ S3: candidate, S4: candidate }), "Candidates are competing | leader");
+  assert.equal(card({ S3: crashed }, { cuts }), "No group has a majority | leader");
 });
 
 test("the card follows a write from the client to the commit", () => {
   const S1 = copying;
-  assert.equal(card({ S1: leader }, { operations }), "A client sent x = 1 | Why isn't x = 1 committed yet?");
-  assert.equal(card({ S1 }, { operations }), "S1 is copying x = 1 | Why isn't x = 1 committed yet?");
-  assert.equal(card({ S1 }, { operations }, commit), "x = 1 is committed | What is C1 waiting for?");
-  assert.equal(card({ S1 }, { operations }, commit, reply), "x = 1 is committed | Why did that take 180 ms?");
+  assert.equal(card({ S1: leader }, { operations }), "A client sent x = 1 | write");
+  assert.equal(card({ S1 }, { operations }), "S1 is copying x = 1 | write");
+  assert.equal(card({ S1 }, { operations }, commit), "x = 1 is committed | write");
+  assert.equal(card({ S1 }, { operations }, commit, reply), "x = 1 is committed | slow");
   assert.equal(
     card({ S1 }, { operations }, commit, reply, { kind: "frozen", server: "S2" }),
     "S1 still has a majority | ",
   );
   assert.equal(
     card({ S1 }, { operations }, { ...reply, reason: "unknown" }, commit),
-    "x = 1 was committed after its client gave up | What happened to my write?",
+    "x = 1 was committed after its client gave up | write",
   );
 });
 
@@ -87,39 +80,36 @@ test("a workload's requests and a candidate in a minority don't change the card"
 
 test("a leader has lost its majority however its links are closed", () => {
   const isolated = [...cutsBetween(names, [["S1"], names.slice(1)]), ["S2", "S3"], ["S3", "S2"]] as const;
-  assert.equal(card({ S1: leader }, { cuts: isolated }), "S1 has lost its majority | Why is nothing being committed?");
-  assert.equal(
-    card({ S1: leader }, { network: { ...state().network, loss: 1 } }),
-    "No group has a majority | Why is nothing being committed?",
-  );
+  assert.equal(card({ S1: leader }, { cuts: isolated }), "S1 has lost its majority | leader");
+  assert.equal(card({ S1: leader }, { network: { ...state().network, loss: 1 } }), "No group has a majority | leader");
 });
 
 test("two leaders in one term aren't mistaken for a change of leader", () => {
-  assert.equal(card({ S1: leader, S3: leader }), "Two leaders in the same term | Why are there two leaders?");
+  assert.equal(card({ S1: leader, S3: leader }), "Two leaders in the same term | ");
 });
 
 test("a split vote is called one once no candidate can win", () => {
   const voted = (votedFor: string, role = {}): Partial<Server> => ({ ...role, currentTerm: 2, votedFor });
   const servers = { S1: crashed, S2: voted("S3"), S3: voted("S3", candidate), S4: voted("S4", candidate) };
   assert.match(card(servers), /^Candidates are competing/);
-  assert.equal(card({ ...servers, S5: voted("S4") }), "A split vote: nobody won | Why is there no leader?");
+  assert.equal(card({ ...servers, S5: voted("S4") }), "A split vote: nobody won | leader");
 });
 
 test("a write to the old leader is stuck, overwritten and retried", () => {
   const servers = { S1: copying, S3: { ...leader, currentTerm: 2 } };
-  assert.equal(card(servers, { cuts }), "S3 replaced S1 as leader | Why doesn't S1 step down?");
-  assert.equal(card(servers, { cuts, operations }), "S1 can't commit x = 1 | Why isn't x = 1 committed yet?");
+  assert.equal(card(servers, { cuts }), "S3 replaced S1 as leader | timeout");
+  assert.equal(card(servers, { cuts, operations }), "S1 can't commit x = 1 | write");
   const truncate = { kind: "truncate", server: "S1", fromIndex: 2 };
-  assert.equal(card(servers, { operations }, truncate), "x = 1 was overwritten | Why is that safe?");
+  assert.equal(card(servers, { operations }, truncate), "x = 1 was overwritten | write");
   const retry = [
     { kind: "append", reason: "leader", server: "S3", index: 2, entries: [{ ...entry, term: 2 }] },
     { ...commit, server: "S3" },
   ];
   assert.equal(
     card(servers, { operations }, truncate, ...retry),
-    "x = 1 was overwritten, then retried | Could it be applied twice?",
+    "x = 1 was overwritten, but a retry succeeded | write",
   );
-  assert.match(card(servers, { operations }, ...retry, truncate), /^Only the retry of x = 1 survived/);
+  assert.match(card(servers, { operations }, ...retry, truncate), /^x = 1 was overwritten, but a retry succeeded/);
 });
 
 test("with a broken rule, a lost write isn't called safe", () => {
@@ -128,8 +118,8 @@ test("with a broken rule, a lost write isn't called safe", () => {
     { kind: "truncate", server: "S1", fromIndex: 2 },
   ];
   assert.equal(
-    card({ S1: copying }, { operations }, ...run),
-    "x = 1 was committed, but overwritten | What happened to my write?",
+    card({ S1: copying }, { operations, broken: ["commitMajority"] }, ...run),
+    "The committed x = 1 was lost | write",
   );
   assert.match(story({ S1: copying }, { operations }, ...run).lines[0]?.text ?? "", /only 1 of 5 servers/);
 });
@@ -138,6 +128,6 @@ test("a snapshot loop matters more than the election before it", () => {
   const won = { kind: "role", server: "S1", from: "candidate", to: "leader", term: 1, votes: names, voters: 5 };
   const installed = { kind: "installed", server: "S2", lastIncludedIndex: 1, config: { voters: names } };
   const servers = { S1: { ...copying, commitIndex: 2 } };
-  assert.equal(card(servers, {}, won), "S1 is the leader | Why did S1 win?");
-  assert.equal(card(servers, {}, won, installed, installed), "S2 is behind | Why is S2 behind?");
+  assert.equal(card(servers, {}, won), "S1 is the leader | change");
+  assert.equal(card(servers, {}, won, installed, installed), "S2 is behind | behind");
 });

@@ -1,73 +1,42 @@
-// The question that the card offers: the one that a visitor most likely has about the current story.
+// The question behind a story's ending. Its answer has the cause of a surprise, and the details that the card links to.
 
 import type { Story } from "../run/story/chronicle";
 import { lineOf } from "../run/story/plot";
-import type { Args, Key, Translator } from "../words/i18n";
-import { holes } from "../words/story";
-import type { Related } from "./follow-ups";
 import type { Question } from "./question";
 import { askOperation } from "./run-questions";
 
-export function fittingQuestion(story: Story, words: Translator): Related | undefined {
-  const { headline } = story;
-  const { server = "" } = headline;
-  const request = headline.requests?.at(-1);
-  const ask = (key: Key, question: Question | undefined, more: Args = {}): Related | undefined =>
-    question && { label: words.t(key, { ...holes(headline, words), ...more }), question };
-  const aboutRequest = request && askOperation(request);
-  const winner = lineOf(story, "won", "wonJoint", "wonAgain")?.leader;
-  switch (headline.kind) {
+export function fittingQuestion(story: Story): Question | undefined {
+  const { kind, server = "", requests } = story.headline;
+  const request = requests?.at(-1);
+  switch (kind) {
+    case "violation":
     case "sameTerm":
-      return ask("ui.ask.sameTerm", { ask: "leader" });
-    case "overwritten":
-      return ask("ui.ask.safe", aboutRequest);
-    case "overwrittenRetried":
-    case "overwrittenCopy":
-    case "retried":
-      return ask("ui.ask.twice", aboutRequest);
-    case "requested":
-    case "copying":
-    case "stranded":
-    case "uncommitted":
-      return ask("ui.ask.committed", aboutRequest);
+    case "leaderLacks":
+    case "appliedTwice":
     case "lost":
-    case "late":
-    case "mismatch":
-      return ask("ui.whyNot.write", aboutRequest);
-    case "reading":
-    case "unanswered":
-    case "value":
-    case "noValue":
-    case "stale":
-      return ask("ui.whyNot.read", aboutRequest);
-    case "committed": {
-      if (request?.returned === undefined) return ask("ui.whyNot.waits", aboutRequest, { client: request?.client });
-      if (request.outcome !== "ok") return ask("ui.whyNot.write", aboutRequest);
-      const took = Math.round((request.returned - request.invoked) / 1000) * 1000;
-      return ask("ui.ask.took", { ask: "slow", operation: request.id }, { took });
-    }
+      if (story.isSurprise) return { ask: "violation" };
+      break;
+    case "committed":
+    case "slow":
+      if (request?.outcome === "ok") return { ask: "slow", operation: request.id };
+      break;
     case "stalled":
     case "cutOff":
-    case "frozen":
-      return server ? ask("ui.whyNot.progress", { ask: "progress" }) : ask("ui.whyNot.leader", { ask: "leader" });
+    case "noWinner":
     case "splitVote":
     case "campaign":
-    case "race":
     case "leaderless":
-      return ask("ui.whyNot.leader", { ask: "leader" });
+      return { ask: "leader" };
     case "twoLeaders":
-      return ask("ui.ask.oldLeader", { ask: "timeout", server });
+      return { ask: "timeout", server };
     case "unstable":
-      return ask("ui.whyNot.changes", { ask: "changes" });
+      return { ask: "changes" };
     case "behind":
-      return ask("ui.ask.behind", { ask: "behind", server });
-    case "steppedDown":
-      return ask("ui.whyNot.change", { ask: "change" });
-    case "led":
-    case "survived":
+      return { ask: "behind", server };
+    case "unseated":
     case "survivedCrash":
-      return winner === undefined ? undefined : ask("ui.ask.won", { ask: "change" }, { server: winner });
-    default:
-      return undefined;
+      return { ask: "change" };
   }
+  if (request) return askOperation(request);
+  return lineOf(story, "won", "wonJoint", "steppedDown") && { ask: "change" };
 }

@@ -54,10 +54,12 @@ test("the tour leads from a write through a crash and a partition to the course"
   assert.equal(next({ S2 }, []), "Write x = 1");
   assert.equal(next({ S2 }, [], "write"), "Crash the leader");
   assert.equal(next({ S1 }, [], "write", "crashLeader"), undefined, "the election comes first");
-  assert.equal(next({ S1, S2 }, [], "write", "crashLeader"), "Split the network");
+  const holding = { S1, S2: { ...S2, machine: { x: "1" } } };
+  assert.equal(next(holding, [], "write", "crashLeader"), "read");
+  assert.equal(next(holding, [], "write", "crashLeader", "read"), "Split the network");
   assert.equal(next({ S1, S2, S5: S1 }, [], "write", "crashLeader"), "Restart S1", "a split would stall the cluster");
   assert.equal(next({ S1, S2 }, cuts, ...all), undefined);
-  assert.equal(next({ S1, S2, S3 }, cuts, ...all), "Write to the old leader");
+  assert.equal(next({ S1, S2, S3 }, cuts, ...all), "Write to old leader");
   assert.equal(next({ S1, S2: { ...S2, log: [{ ...noop, type: "write" }] }, S3 }, cuts, ...all), "Heal the network");
   assert.equal(next({ S1, S3 }, [], ...all), "course");
 });

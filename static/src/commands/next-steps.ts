@@ -6,12 +6,13 @@ import { isUntouched } from "../run/situation";
 import type { LineKind, Plot } from "../run/story/plot";
 import type { Command, Server, State } from "../wire/protocol";
 import type { Key } from "../words/i18n";
+import type { ToldStory } from "../words/story";
 import { type Action, does, offered } from "./action";
 import type { Context } from "./context";
 import { request } from "./sequences";
 
 /** What a move does, whichever server it names. */
-export type Kind = "timeout" | "crash" | "write" | "split" | "heal" | "restart";
+export type Kind = "timeout" | "crash" | "write" | "split" | "heal" | "restart" | "read" | "viewpoint" | "repair";
 
 export type Step = Action & { readonly kind: Kind };
 
@@ -55,12 +56,53 @@ export function nextSteps(now: Context, basic = false): readonly Step[] {
   return offered([write, ...crash, ...third, onNetwork], now);
 }
 
+/** A move that opens another page. */
+export type Link = { readonly kind: "fail"; readonly label: string; readonly path: string };
+
+export type Moves = { readonly steps: readonly (Step | Link)[]; readonly best: Kind | "fail" | "course" | undefined };
+
+/** cardMoves adapts the usual moves to the story. A move that the story calls for takes the place of a usual one. */
+export function cardMoves(now: Context, story: ToldStory | undefined, viewpoint?: string): Moves {
+  const {
+    state,
+    words: { t },
+  } = now;
+  const steps: (Step | Link)[] = [...nextSteps(now)];
+  const place = (at: number, step: Step | Link): void => void steps.splice(at, 1, step);
+  const server = story && now.only === undefined ? oldLeader(state)?.server : undefined;
+  if (server !== undefined) {
+    const label = t(viewpoint ? "ui.viewpoint.leave" : "ui.viewpoint.enter", { server });
+    const intent = { kind: "viewpoint", server: viewpoint ? undefined : server } as const;
+    place(1, { kind: "viewpoint", label, verb: "viewpoint", intent, why: undefined });
+  }
+  const move = story?.move;
+  if (move && "path" in move) {
+    place(2, { kind: "fail", ...move });
+    return { steps, best: "fail" };
+  }
+  if (move) {
+    const { label, commands } = move;
+    const [first] = commands;
+    if (commands.length === 1 && first.do === "healAll") return { steps, best: "heal" };
+    place(2, { ...does(label, first, now), kind: "repair", intent: { kind: "sequence", commands } });
+    return { steps, best: "repair" };
+  }
+  const best = suggested(story?.facts ?? { seen: [] }, state);
+  // The tour waits while something is wrong.
+  if (story?.facts.isSurprise && best !== "heal" && best !== "restart") return { steps, best: undefined };
+  if (best === "read") {
+    const read = { do: "read", key: "x", to: workingLeader(state)?.server ?? "" } as const;
+    place(0, { kind: "read", ...does(t("ui.next.read", read), read, now) });
+  }
+  return { steps, best };
+}
+
 function hasOpenWrite({ log, commitIndex }: Server): boolean {
   return log.some(({ index, type }) => index > commitIndex && type === "write");
 }
 
-/** suggested is the way out of a stall, or else the next stop of the tour: an election, a write, a crash, a partition, a write
- *  to the old leader, the repair and the course. Nothing is suggested while the last move is still playing out. */
+/** suggested is the way out of a stall, or else the next stop of the tour: an election, a write, a crash, a read, a partition, a
+ *  write to the old leader, the repair and the course. Nothing is suggested while the last move is still playing out. */
 export function suggested({ seen }: Pick<Plot, "seen">, state: State): Kind | "course" | undefined {
   if (isUntouched(state)) return "timeout";
   const isDown = state.servers.some(({ status }) => status !== "up");
@@ -77,6 +119,7 @@ export function suggested({ seen }: Pick<Plot, "seen">, state: State): Kind | "c
   if (!did("write", "writeOld")) return "write";
   if (isSplit) return "heal";
   if (did("crashLeader") && did("splitLeader")) return "course";
+  if (did("crashLeader") && !did("read") && leader.machine["x"] !== undefined) return "read";
   // Both faults take the leader away, so the others must be a majority without it.
   const { have, all } = reach(state, leader);
   if (2 * (have - 1) <= all) return isDown ? "restart" : "course";

@@ -15,6 +15,8 @@ test("a request goes to the leader of the highest term, with a value of its own"
   assert.deepEqual(request(two), { do: "write", key: "x", value: "1", to: "S2" });
   const asked = state({ operations: [{ id: 7, client: "C1", serial: 1, op: "read", key: "x", value: "", invoked: 0 }] });
   assert.deepEqual(request(asked), { do: "write", key: "x", value: "8" });
+  const readBack = state({ operations: [{ id: 6, client: "C1", serial: 1, op: "write", key: "x", value: "1", invoked: 0 }, ...asked.operations] });
+  assert.equal(request(readBack).value, "2");
   const numbers = state({ operations: [{ id: 70, client: "C1", serial: 1, op: "write", key: "3", value: "5", invoked: 0 }] });
   assert.deepEqual(request(numbers), { do: "write", key: "3", value: "6" }, "another program's clients use numbers");
 });

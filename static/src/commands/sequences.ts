@@ -10,7 +10,9 @@ import type { Intent } from "./intent";
 export function request(state: State): Command & { readonly do: "write" } {
   const { id: last = 0, key = "" } = state.operations.at(-1) ?? {};
   const isNumber = /^\d+$/.test(key);
-  const next = isNumber ? Math.max(0, ...state.operations.map(({ value }) => Number(value) || 0)) : last;
+  // Reads use up IDs too, but the values should count 1, 2, 3.
+  const written = Number(state.operations.filter(({ op, workload }) => op === "write" && !workload).at(-1)?.value);
+  const next = isNumber ? Math.max(0, ...state.operations.map(({ value }) => Number(value) || 0)) : Number.isSafeInteger(written) ? written : last;
   const leader = leading(state);
   return { do: "write", key: isNumber ? key : "x", value: String(next + 1), ...(leader === undefined ? {} : { to: leader.server }) };
 }

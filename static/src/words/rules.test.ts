@@ -51,3 +51,8 @@ test("one or two broken rules are named, more are counted", () => {
   assert.equal(brokenRules(["ofTheFuture", "readApplied"], words), "Broken on purpose: servers ignore “ofTheFuture”, servers serve reads before applying entries.");
   assert.equal(brokenRules(["logUpToDate", "readApplied", "voteOncePerTerm"], words), "Broken rules: 3.");
 });
+
+test("the key rules come before earlier sections", () => {
+  const listed = rulesOf({ higherTerm: "§5.1", readConfirmed: "§8", voteOncePerTerm: "§5.2" }, "", [], words);
+  assert.deepEqual(listed.map(({ rule }) => rule), ["voteOncePerTerm", "readConfirmed", "higherTerm"]);
+});

@@ -44,8 +44,14 @@ export function brokenClause(rule: string, { t, first }: Translator): string {
   return first([`rule.${rule}.broken`], {}) ?? t("ui.rules.quoted", { name: first([`rule.${rule}.name`], {}) ?? rule });
 }
 
-/** rulesOf lists the rules that are about what is sought: all its words occur. Those broken are on top, and else they
- *  stand as in the paper, then as in the dissertation. */
+/** The rules whose absence teaches most: five of Raft, and five of Multi-Paxos. */
+const keyRules: readonly string[] = [
+  ...["voteOncePerTerm", "logUpToDate", "commitMajority", "durableVote", "readConfirmed"],
+  ...["majorityPromises", "adoptHighest", "acceptPromised", "majorityAccepts", "durableAccept"],
+];
+
+/** rulesOf lists the rules that are about what is sought: all its words occur. Broken rules come first, then the key rules,
+ *  and then the others in the order of the paper and the dissertation. */
 export function rulesOf(sections: Readonly<Record<string, string>>, sought: string, broken: readonly string[], { first }: Translator): readonly Rule[] {
   const all = Object.entries(sections).map(([rule, section]) => ({
     rule,
@@ -59,6 +65,6 @@ export function rulesOf(sections: Readonly<Record<string, string>>, sought: stri
     const content = Object.values(rule).join(" ").toLowerCase();
     return wanted.every((word) => content.includes(word));
   });
-  const last = ({ rule }: Rule): number => (broken.includes(rule) ? 0 : 1);
+  const last = ({ rule }: Rule): number => (broken.includes(rule) ? -1 : keyRules.includes(rule) ? keyRules.indexOf(rule) : keyRules.length);
   return found.sort((a, b) => last(a) - last(b) || a.section.localeCompare(b.section, "en", { numeric: true }));
 }

@@ -4,16 +4,28 @@ import type { Past } from "../run/past";
 import { isRecovery } from "../run/recovery";
 import { Chronicle, type Story } from "../run/story/chronicle";
 import { endingOf } from "../run/story/ending";
-import { type Claim, type Line, noPlot } from "../run/story/plot";
-import type { Event, Operation, State } from "../wire/protocol";
+import { type Change, type Claim, type Line, noPlot } from "../run/story/plot";
+import type { Command, Event, Operation, State } from "../wire/protocol";
 import type { Args, Key, Translator } from "./i18n";
-import { narrate, tone } from "./narration";
+import { contradicts, narrate, tone } from "./narration";
 import { asked } from "./operation";
 
 /** The last line has no event if it says how things stand. `look` is the class that colors its dot. */
 export type ToldLine = { readonly text: string; readonly look: string; readonly event?: Event };
 
-export type ToldStory = { readonly facts: Story; readonly title: string; readonly lines: readonly ToldLine[] };
+export type ToldStory = {
+  readonly facts: Story;
+  readonly title: string;
+  readonly lines: readonly ToldLine[];
+  /** The move that follows from the ending. commands/explanation.ts adds it. */
+  readonly move?: Move | undefined;
+};
+
+/** A repair, or the path of a run in which a broken rule does harm. */
+export type Move = { readonly label: string } & (
+  | { readonly commands: readonly [Command, ...Command[]] }
+  | { readonly path: string }
+);
 
 /** Returns the story after an event. It stays the same object until its text changes. */
 export type Storyteller = (past: Past, seq: number, state: State) => ToldStory;
@@ -25,8 +37,10 @@ export function storyteller(words: Translator, hasPlot: boolean): Storyteller {
   return (past, seq, state) => {
     if (!chronicle?.covers(past)) [chronicle, last] = [Chronicle.of(past), undefined];
     if (last?.seq === seq) return last.told;
-    const story = hasPlot ? chronicle.storyAfter(seq, state) : { ...noPlot, ...endingOf(noPlot, state), remarks: [] };
-    const ending = JSON.stringify([story.headline, story.remarks]);
+    const story = hasPlot
+      ? chronicle.storyAfter(seq, state)
+      : { ...noPlot, ...endingOf(noPlot, state), remarks: [], isSurprise: false };
+    const ending = JSON.stringify([story.headline, story.remarks, story.isSurprise]);
     const same = last?.ending === ending && last.told.facts.lines === story.lines ? last.told : undefined;
     last = { seq, ending, told: same ?? tell(story, state, words) };
     return last.told;
@@ -41,15 +55,20 @@ export function tell(facts: Story, state: State, words: Translator): ToldStory {
   const sentences = remarks.map((remark) =>
     phrase(remark, words, `ui.story.now.${remark.kind}`, `ui.story.now.${remark.kind}Plural`),
   );
-  // Chinese puts no space between sentences.
-  if (sentences.length > 0) lines.push({ text: sentences.join(" ").replaceAll("。 ", "。"), look: "now" });
+  if (sentences.length > 0) lines.push({ text: paragraph(sentences), look: "now" });
   return { facts, title, lines };
+}
+
+/** Chinese puts no space between sentences. */
+export function paragraph(sentences: readonly (string | undefined)[]): string {
+  return sentences.filter(Boolean).join(" ").replaceAll("。 ", "。");
 }
 
 function tellLine(line: Line, words: Translator): ToldLine {
   const { kind, event } = line;
+  if (event.kind === "violation") return { text: contradicts(event, words), event, look: "fault" };
   const text =
-    kind === "event" || kind === "violation"
+    kind === "event" || kind === "violation" || kind === "aborted"
       ? (narrate(event, words)?.text ?? "")
       : phrase(line, words, `ui.story.${kind}`, `ui.story.${kind}Plural`);
   if (kind.startsWith("overwritten") || kind === "stranded") return { text, event, look: "fault" };
@@ -62,11 +81,34 @@ function phrase(claim: Claim, words: Translator, key: Key, plural: string): stri
   return words.first(subjects > 1 ? [plural, key] : [key], holes(claim, words)) ?? key;
 }
 
-export function holes(claim: Claim, { list, t }: Translator): Args {
-  const { requests = [], times, all } = claim;
+function holes(claim: Claim, words: Translator): Args {
+  const { list, t, first } = words;
+  const { requests = [], times, all, result, took, rule, changes, violation } = claim;
   const texts = [...new Set(requests.map(requestText))];
-  const what = texts.length > 3 ? t("ui.story.many", { what: texts[0], n: texts.length - 1 }) : list(texts);
-  return { ...claim, what, n: times ?? all };
+  return {
+    ...claim,
+    what: texts.length > 3 ? t("ui.story.many", { what: texts[0], n: texts.length - 1 }) : list(texts),
+    n: times ?? all,
+    result: result || "∅",
+    took: took && Math.round(took / 1000) * 1000,
+    without: rule && first([`rule.${rule}.without`], {}),
+    changes: changes?.map((change) => changeText(change, words)).join(t("ui.ring.comma")),
+    property: violation?.property,
+    detail: violation && contradicts(violation, words),
+  };
+}
+
+const shares = ["loss", "duplicate", "reorder"];
+const spans = ["latency", "jitter", "heartbeat"];
+
+/** A setting has the name of its field in the form, without the unit or the explanation that follows there. */
+function changeText([name, value]: Change, { t, first, ms, number }: Translator): string {
+  const field =
+    name === "electionTimeout" ? t("ui.mark.timeout") : first([`ui.network.${name}`, `ui.options.${name}`], {});
+  const label = (field ?? name).replace(/ ?[(（:：].*/, "") + t("ui.colon");
+  if (typeof value === "boolean") return label + t(value ? "ui.story.on" : "ui.story.off");
+  if (typeof value !== "number") return label + [...new Set(value)].map(ms).join("–");
+  return label + (shares.includes(name) ? `${number(value * 100)}%` : spans.includes(name) ? ms(value) : number(value));
 }
 
 /** A request as the buttons write it: "x = 2". Its spaces don't break. */

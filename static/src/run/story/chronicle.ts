@@ -6,15 +6,18 @@ import { backfill } from "../backfill";
 import type { Past } from "../past";
 import { reduce } from "../reducer";
 import { followDeeds } from "./deeds";
-import { type Ending, endingOf } from "./ending";
+import { endingOf } from "./ending";
+import type { Ending } from "./ending-kinds";
 import { followLeadership } from "./leadership";
 import { noPlot, type Plot } from "./plot";
+import { followReads } from "./reads";
 import { followReplicas } from "./replicas";
 import { followRequests, requestsIn } from "./requests";
+import { followSafety } from "./safety";
 
 export type Story = Plot & Ending;
 
-const threads = [followDeeds, followLeadership, followRequests, followReplicas];
+const threads = [followDeeds, followLeadership, followReads, followRequests, followReplicas, followSafety];
 
 type Version = { readonly seq: number; readonly plot: Plot };
 
@@ -34,7 +37,7 @@ export class Chronicle {
     this.#lineage = past.lineage;
     this.#seq = past.firstSeq - 1;
     this.#state = past.base;
-    this.#plot = { ...noPlot, requests: requestsIn(past.base) };
+    this.#plot = { ...noPlot, requests: requestsIn(past.base), isUnsafe: past.base.broken.length > 0 };
     this.#versions = [{ seq: this.#seq, plot: this.#plot }];
   }
 

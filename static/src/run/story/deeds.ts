@@ -5,15 +5,18 @@ import { baseOf } from "../logs";
 import { inForce, isJoint, membership } from "../membership";
 import { oldLeader, workingLeader } from "../reach";
 import type { Deed } from "./line-kinds";
-import { type Claim, type Plot, type Step, say, serverOf } from "./plot";
+import { type Change, type Claim, newChapter, type Plot, type Step, say, serverOf } from "./plot";
 
 export function followDeeds(plot: Plot, step: Step): Plot {
   const deed = deedOf(plot, step);
   if (deed === undefined) return plot;
   const { event } = step;
   const story =
-    plot.acted === event.at ? plot : { ...plot, lines: [], acted: event.at, ledBy: workingLeader(step.before)?.server };
-  return say(story, { ...deed, event, isDeed: true });
+    plot.acted === event.at
+      ? plot
+      : { ...plot, ...newChapter, acted: event.at, ledBy: workingLeader(step.before)?.server };
+  // A request doesn't change why elections fail.
+  return say(deed.requests ? story : { ...story, defeats: {} }, { ...deed, event, isDeed: true });
 }
 
 const asEvent = { kind: "event" } as const;
@@ -26,7 +29,7 @@ function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undef
         servers: [event.server],
       };
     case "restarted":
-      return { kind: "restart", servers: [event.server] };
+      return { kind: event.lastIndex > 0 ? "restart" : "restartEmpty", servers: [event.server] };
     case "frozen":
       return { kind: "freeze", servers: [event.server] };
     case "thawed":
@@ -36,12 +39,9 @@ function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undef
         ? { kind: "timeout", servers: [event.server] }
         : undefined;
     case "network":
-      return networkChange(event, before);
-    case "lost": {
-      if (event.reason !== "dropped") return undefined;
-      const hasEntries = before.messages.some(({ id, entries }) => id === event.message && entries?.length);
-      return { kind: hasEntries ? "dropEntry" : "drop", servers: [event.to] };
-    }
+      return networkChange(event, before, after);
+    case "lost":
+      return event.reason === "dropped" ? { kind: "drop", servers: [event.to] } : undefined;
     case "sent": {
       const request = plot.requests.at(-1);
       if (!request?.isNew) return undefined;
@@ -63,16 +63,27 @@ function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undef
     case "duplicated":
       return [after.network, ...after.links].some(({ duplicate }) => duplicate) ? undefined : asEvent;
     case "delayed":
+      if (after.manual) return undefined;
       return before.messages.some(({ id, arrives }) => id === event.message && arrives) ? asEvent : undefined;
+    case "options": {
+      const [was, is] = [before, after].map(({ options, electionTimeout, heartbeat }) => ({
+        waitForDisk: false,
+        ...options,
+        electionTimeout,
+        heartbeat,
+      }));
+      return settings(was, is);
+    }
+    case "serverOptions":
+      return settings(serverOf(before, event.server)?.options, event.options, event.server);
+    case "manual": // Turning it off lets the same story play on.
+      return after.manual ? asEvent : undefined;
     case "wiped":
     case "forced":
     case "disk":
     case "drift":
     case "link":
-    case "options":
-    case "serverOptions":
     case "ruleSet":
-    case "manual":
     case "workload":
     case "contact":
     case "waiting":
@@ -82,15 +93,28 @@ function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undef
   }
 }
 
-function networkChange(event: EventOf<"network">, before: State): Claim<Deed> {
-  const { reason, groups = [], loss, from, to } = event;
-  const [was, is] = [before, event].map(
-    ({ links }) => links?.find((link) => link.from === from && link.to === to)?.loss,
+/** `owner` is the server or link that the settings belong to. */
+function settings(was: object = {}, is: object = {}, owner?: string): Claim<Deed> {
+  const changes: Change[] = Object.entries(is).filter(
+    ([name, value]) => String(value) !== String(Reflect.get(was, name)),
   );
-  if (to && is !== undefined && is !== was)
-    return { kind: "linkLoss", server: from, servers: [to], have: Math.round(is * 1000) / 10 };
+  if (changes.length === 0) return asEvent;
+  return owner ? { kind: "settingsOf", servers: [owner], changes } : { kind: "settings", changes };
+}
+
+function networkChange(event: EventOf<"network">, before: State, after: State): Claim<Deed> {
+  const { reason, groups = [], from, to } = event;
   if (reason === "healed") return { kind: "heal" };
-  if (loss !== before.network.loss) return { kind: "loss", have: Math.round(loss * 1000) / 10 };
+  if (reason === "changed") return settings(before.network, after.network);
+  if (reason === "link") {
+    const [was, is] = [before, after].map(({ network, links }) => ({
+      ...network,
+      ...links.find((link) => link.from === from && link.to === to),
+      from,
+      to,
+    }));
+    return settings(was, is, `${from} → ${to}`);
+  }
   const [few = [], rest = [], ...more] = [...groups].sort((a, b) => a.length - b.length);
   const isClean = more.length === 0 && rest.length > 0 && !few.some((name) => rest.includes(name));
   if (reason !== "partition" || !isClean || few.length + rest.length !== before.servers.length) return asEvent;

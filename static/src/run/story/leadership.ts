@@ -3,64 +3,157 @@
 import type { EventOf, Server, State } from "../../wire/protocol";
 import { isCandidate } from "../condition";
 import { lastIndex } from "../logs";
-import { connected, reach, tally } from "../reach";
+import { inForce, membership } from "../membership";
+import { connected, reach, tally, workingLeader } from "../reach";
 import { splitVote } from "../situation";
-import { lineOf, names, type Plot, type Step, say, sayAgain, serverOf } from "./plot";
+import { lineOf, names, type Plot, type Step, say, sayAgain, serverOf, type Unseating, unsay } from "./plot";
 
-export function followLeadership(plot: Plot, { event, after }: Step): Plot {
+export function followLeadership(plot: Plot, { event, before, after }: Step): Plot {
   switch (event.kind) {
     case "timerFired":
-      return event.timer === "election"
-        ? { ...plot, timedOut: event.reason === "expired" ? event.server : undefined }
-        : plot;
+      return event.timer === "election" ? timeOut(plot, event, after) : plot;
     case "role":
-      return roleChange(plot, event, after);
-    case "vote": {
-      if (lineOf(plot, "won", "wonJoint")) return plot;
-      if (event.reason === "logOlder" && isOutdated(serverOf(after, event.for), after))
-        return say(plot, { kind: "denied", servers: [event.for], event });
-      const rivals = splitVote(after);
-      const term = rivals[0]?.currentTerm;
-      if (term === undefined || term === lineOf(plot, "splitVote")?.term) return plot;
-      return sayAgain(plot, { kind: "splitVote", servers: names(rivals), term, event });
+      if (event.to === "leader") return win(plot, event);
+      if (event.to === "candidate" || event.to === "preCandidate") return campaign(plot, event, after);
+      return event.from === "leader" ? stepDown(plot, event, before) : plot;
+    case "follow": {
+      const { server } = event;
+      if (plot.isolated[server] === undefined) return plot;
+      const spared =
+        plot.isolated[server] === "preCandidate" ? [...new Set([...plot.spared, server])].sort() : plot.spared;
+      return { ...plot, spared, isolated: { ...plot.isolated, [server]: undefined } };
     }
-    case "violation":
-      return say(plot, { kind: "violation", event });
+    case "vote":
+      return event.reason === "led" ? turnDown(plot, event, event.for, after) : vote(plot, event, after);
+    case "ignored":
+      return event.reason === "led" ? turnDown(plot, event, event.peer, after) : plot;
+    case "transfer":
+      return event.reason === "aborted" ? say(plot, { kind: "aborted", event }) : plot;
+    case "crashed":
+      return plot.won?.server === event.server && serverOf(before, event.server)?.role === "leader"
+        ? { ...plot, leaderCrashed: event.at }
+        : plot;
     default:
       return plot;
   }
 }
 
+function hasWinner(plot: Plot): boolean {
+  return plot.winners.length > 0;
+}
+
+function timeOut(plot: Plot, { server, reason }: EventOf<"timerFired">, state: State): Plot {
+  if (reason !== "expired") return { ...plot, timedOut: undefined };
+  const one = serverOf(state, server);
+  const isDefeat = one && isCandidate(one) && reach(state, one).reached && !workingLeader(state);
+  const defeats = isDefeat ? { ...plot.defeats, [server]: (plot.defeats[server] ?? 0) + 1 } : plot.defeats;
+  return { ...plot, timedOut: server, defeats };
+}
+
+/** With PreVote or CheckQuorum, a server that has a leader turns candidates down (dissertation §4.2.3, §9.6). */
+function turnDown(plot: Plot, event: Step["event"], candidate: string, state: State): Plot {
+  const leader = workingLeader(state)?.server;
+  const result = event.kind === "vote" ? "PreVote" : "CheckQuorum";
+  return leader && !hasWinner(plot) ? say(plot, { kind: "stillLed", result, servers: [candidate], event }) : plot;
+}
+
+function vote(plot: Plot, event: EventOf<"vote">, state: State): Plot {
+  if (hasWinner(plot)) return plot;
+  if (event.reason === "logOlder" && isOutdated(serverOf(state, event.for), state))
+    return say(plot, { kind: "denied", servers: [event.for], event });
+  const rivals = splitVote(state);
+  const term = rivals[0]?.currentTerm;
+  if (term === undefined || term === lineOf(plot, "splitVote")?.term) return plot;
+  return sayAgain(plot, { kind: "splitVote", servers: names(rivals), term, event });
+}
+
 /** Whether too few of the voters that a candidate reaches would accept its log (§5.4.1). */
 function isOutdated(candidate: Server | undefined, state: State): boolean {
-  if (candidate === undefined || !isCandidate(candidate)) return false;
+  if (candidate === undefined || !isCandidate(candidate) || !reach(state, candidate).reached) return false;
+  if (state.algorithm || state.broken.some((rule) => ["logUpToDate", "majorityWins"].includes(rule))) return false;
   const lastTerm = ({ log, snapshot }: Server): number => log.at(-1)?.term ?? snapshot?.lastIncludedTerm ?? 0;
   const accepts = (voter: Server): boolean =>
-    connected(state, voter, candidate) &&
-    (lastTerm(voter) - lastTerm(candidate) || lastIndex(voter) - lastIndex(candidate)) <= 0;
+    (voter.currentTerm === candidate.currentTerm && voter.votedFor === candidate.server) ||
+    (connected(state, voter, candidate) &&
+      (lastTerm(voter) - lastTerm(candidate) || lastIndex(voter) - lastIndex(candidate)) <= 0);
   return !tally(state, candidate, accepts).reached;
 }
 
-function roleChange(plot: Plot, event: EventOf<"role">, after: State): Plot {
-  const { server, term, reason } = event;
-  const hasWinner = lineOf(plot, "won", "wonJoint") !== undefined;
-  if (event.to === "leader") {
-    const won = { leader: server, term, event };
-    if (hasWinner) return sayAgain(plot, { kind: "wonAgain", ...won });
-    if (event.outgoing !== undefined) return say(plot, { kind: "wonJoint", ...won });
-    return say(plot, { kind: "won", have: event.votes?.length, all: event.voters, ...won });
+function win(plot: Plot, event: EventOf<"role">): Plot {
+  const { server, term } = event;
+  const won = term >= (plot.won?.term ?? 0) ? event : (plot.won ?? event);
+  const next = {
+    ...plot,
+    won,
+    winners: [...new Set([...plot.winners, server])],
+    defeats: {},
+    leaderCrashed: undefined,
+    isolated: { ...plot.isolated, [server]: undefined },
+  };
+  const about = { leader: server, term, event };
+  // Once the leadership keeps changing, one line counts the changes, and the first election's details no longer matter.
+  if (hasWinner(plot) && term !== plot.won?.term)
+    return sayAgain(unsay(next, "denied", "splitVote", "futile"), { kind: "wonAgain", ...about });
+  const first = { ...next, replacedCrash: plot.leaderCrashed };
+  if (event.outgoing !== undefined) return say(first, { kind: "wonJoint", ...about });
+  return say(first, { kind: "won", have: event.votes?.length, all: event.voters, ...about });
+}
+
+function campaign(plot: Plot, event: EventOf<"role">, state: State): Plot {
+  const { server, term } = event;
+  const candidate = serverOf(state, server);
+  if (candidate === undefined) return plot;
+  const isReal = event.to === "candidate";
+  const { reached } = reach(state, candidate);
+  const stage = isReal ? "candidate" : (plot.isolated[server] ?? "preCandidate");
+  const next: Plot = {
+    ...plot,
+    timedOut: undefined,
+    ran: isReal ? { ...plot.ran, [server]: term } : plot.ran,
+    isolated: reached ? plot.isolated : { ...plot.isolated, [server]: stage },
+  };
+  if (plot.timedOut !== server || hasWinner(plot)) return next;
+  // Candidates try again and again, but only the first tries are news.
+  if (!reached) return event.from === "follower" ? say(next, { kind: "futile", servers: [server], event }) : next;
+  const earlier = lineOf(plot, "campaign");
+  return earlier && earlier !== plot.lines.at(-1) ? next : say(next, { kind: "campaign", servers: [server], event });
+}
+
+function stepDown(plot: Plot, event: EventOf<"role">, state: State): Plot {
+  const { server, term, reason, peer } = event;
+  const isOutranked = reason?.startsWith("higher");
+  const unseated = isOutranked ? unseating(plot, event, state) : undefined;
+  const next = unseated ? { ...plot, unseated } : plot;
+  if (lineOf(plot, "wonAgain") || (unseated?.times ?? 0) > 1) return next;
+  if (isOutranked) {
+    const said = say(next, { kind: "steppedDown", server, servers: peer ? [peer] : [], term, event });
+    const isHopeless =
+      unseated && unseated.because !== "removed" && isOutdated(serverOf(state, unseated.server), state);
+    return isHopeless ? say(said, { kind: "denied", servers: [unseated.server], event }) : said;
   }
-  // Once the leadership keeps changing, one line counts the changes.
-  if (lineOf(plot, "wonAgain")) return plot;
-  if (event.from === "leader") {
-    if (reason === "noQuorum") return say(plot, { kind: "noQuorum", server, event });
-    return say(plot, { kind: reason?.startsWith("higher") ? "steppedDown" : "left", server, event });
-  }
-  const candidate = serverOf(after, server);
-  // With PreVote, the timeout starts the first round, and the election follows without another one.
-  const campaigns = event.to === "preCandidate" || (event.to === "candidate" && event.from !== "preCandidate");
-  if (!campaigns || candidate === undefined || hasWinner || plot.timedOut !== server) return plot;
-  if (reach(after, candidate).reached) return say(plot, { kind: "campaign", servers: [server], event });
-  // A candidate in a minority tries again and again, but only its first try is news.
-  return event.from === "follower" ? say(plot, { kind: "futile", servers: [server], event }) : plot;
+  if (reason === "noQuorum") return say(next, { kind: "noQuorum", server, event });
+  return reason === "removed" || reason === "conf" ? say(next, { kind: "left", server, event }) : next;
+}
+
+/** A leader isn't unseated if it has been replaced already, has just been out of touch, or is handing over. */
+function unseating(
+  plot: Plot,
+  { server: name, peer = "", term }: EventOf<"role">,
+  state: State,
+): Unseating | undefined {
+  const leader = serverOf(state, name);
+  const wasWorking = plot.ledBy === name || plot.winners.includes(name);
+  if (!leader || !wasWorking || !reach(state, leader).reached) return undefined;
+  // The peer may only have passed the term on. A Multi-Paxos event doesn't have the higher ballot.
+  const least = state.algorithm ? (plot.ran[name] ?? 0) + 1 : term;
+  const later = Object.entries(plot.ran)
+    .filter(([, ran]) => ran >= least)
+    .sort(([, a], [, b]) => a - b);
+  const [server, ran = term] = later.find(([one]) => one === peer) ?? later[0] ?? [];
+  const rival = serverOf(state, server);
+  if (!server || !rival || leader.transfer === server) return undefined;
+  const isOutside = (viewer: Server): boolean => membership(inForce(viewer, state), server) === "outside";
+  const raised = plot.isolated[server] === "candidate" ? "raised" : undefined;
+  const because = isOutside(leader) && !isOutside(rival) ? "removed" : raised;
+  return { server, leader: name, term: state.algorithm ? ran : term, because, times: (plot.unseated?.times ?? 0) + 1 };
 }

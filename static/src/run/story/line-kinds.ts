@@ -1,4 +1,4 @@
-// The kinds of line that a story can have. Each has a text in the catalogs, and a check in words/story.test.ts.
+// The kinds of line that a story can have. Each has a text in the catalogs, and a condition in words/story-conditions.ts.
 
 /** "event" is told in the event's own sentence. */
 export type Deed =
@@ -6,16 +6,16 @@ export type Deed =
   | "crash"
   | "crashLeader"
   | "restart"
+  | "restartEmpty"
   | "freeze"
   | "thaw"
   | "timeout"
   | "split"
   | "splitLeader"
   | "heal"
-  | "loss"
-  | "linkLoss"
+  | "settings"
+  | "settingsOf"
   | "drop"
-  | "dropEntry"
   | "write"
   | "writeOld"
   | "read"
@@ -27,6 +27,8 @@ export type LeadershipLine =
   | "campaign"
   | "futile"
   | "denied"
+  | "stillLed"
+  | "aborted"
   | "splitVote"
   | "won"
   | "wonJoint"
@@ -47,7 +49,6 @@ export type RequestLine =
   | "inherited"
   | "retried"
   | "overwritten"
-  | "overwrittenFew"
   | "overwrittenCopy"
   | "overwrittenCommitted"
   | "repaired"
@@ -55,9 +56,8 @@ export type RequestLine =
   | "appliedTwice"
   | "gaveUp"
   | "expired"
-  | "mismatch"
-  | "value"
-  | "noValue"
-  | "stale";
+  | "mismatch";
 
-export type ReplicaLine = "gap" | "overtaken" | "snapshot" | "caughtUp" | "members";
+export type ReadLine = "readBlocked" | "readConfirmed" | "readLease" | "readLocal" | "stale";
+
+export type ReplicaLine = "gap" | "snapshot" | "caughtUp" | "members";

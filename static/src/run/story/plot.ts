@@ -1,8 +1,8 @@
 // A plot is what the story remembers of a run: the lines since the visitor's last action, and what is still at stake.
 // It is immutable, so the plot of every moment can be kept.
 
-import type { Entry, Event, Micros, Operation, Server, ServerName, State } from "../../wire/protocol";
-import type { Deed, LeadershipLine, ReplicaLine, RequestLine } from "./line-kinds";
+import type { Entry, Event, EventOf, Micros, Operation, Server, ServerName, State } from "../../wire/protocol";
+import type { Deed, LeadershipLine, ReadLine, ReplicaLine, RequestLine } from "./line-kinds";
 
 /** A statement as data, so that tests can check it. words/story.ts turns it into a sentence. */
 export type Claim<Kind extends string = string> = {
@@ -15,11 +15,18 @@ export type Claim<Kind extends string = string> = {
   readonly all?: number | undefined;
   readonly term?: number;
   readonly result?: string | undefined;
+  readonly rule?: string | undefined;
+  readonly took?: Micros;
+  readonly changes?: readonly Change[];
+  readonly violation?: EventOf<"violation">;
   /** How often it has happened since the last action. */
   readonly times?: number;
 };
 
-export type LineKind = Deed | LeadershipLine | RequestLine | ReplicaLine;
+/** A setting, by its name in commands, and its new value. */
+export type Change = readonly [name: string, value: boolean | number | readonly number[]];
+
+export type LineKind = Deed | LeadershipLine | RequestLine | ReadLine | ReplicaLine;
 export type Line = Claim<LineKind> & { readonly event: Event; readonly isDeed?: boolean };
 
 export type Position = Pick<Entry, "index" | "term">;
@@ -29,15 +36,52 @@ export type Request = Operation & {
   readonly fate: "pending" | "overwritten" | "committed" | "retried";
   /** The entries that leaders created for it. */
   readonly attempts: readonly Position[];
-  readonly committed?: Position & { readonly at: Micros };
+  readonly committed?: Position & { readonly at: Micros; readonly on?: readonly ServerName[] | undefined };
   /** The visitor has just made it, and the next event says where it goes. */
   readonly isNew?: boolean;
-  /** How many servers had it just before the first one overwrote it. */
-  readonly copiesWhenOverwritten?: number;
+  readonly wasOverwritten?: boolean;
+  /** The server that the client tried last. */
+  readonly sentTo?: ServerName | undefined;
+  /** How a leader made sure that the read is fresh. */
+  readonly proof?: { readonly leader: ServerName; readonly isLease: boolean } | undefined;
 };
 
-export type Plot = {
+/** `server` started the election that made a working `leader` step down. */
+export type Unseating = {
+  readonly server: ServerName;
+  readonly leader: ServerName;
+  readonly term: number;
+  readonly times: number;
+  readonly because: "removed" | "raised" | undefined;
+};
+
+/** The part of the plot that each action resets. */
+type Chapter = {
   readonly lines: readonly Line[];
+  /** The servers that have won an election in it. */
+  readonly winners: readonly ServerName[];
+  readonly unseated: Unseating | undefined;
+  /** The servers that came back from a minority without a higher term, thanks to PreVote. */
+  readonly spared: readonly ServerName[];
+  /** The committed writes that a forced recovery left behind. */
+  readonly abandoned: readonly Request[];
+  /** When the leader crashed that this chapter's first winner replaced. */
+  readonly replacedCrash: Micros | undefined;
+  /** The longest that a workload's request took, and how many got no result. */
+  readonly load: { readonly took: Micros; readonly failed: number };
+};
+
+export const newChapter: Chapter = {
+  lines: [],
+  winners: [],
+  unseated: undefined,
+  spared: [],
+  abandoned: [],
+  replacedCrash: undefined,
+  load: { took: 0, failed: 0 },
+};
+
+export type Plot = Chapter & {
   /** When the visitor last acted. */
   readonly acted?: Micros;
   /** The working leader just before that. */
@@ -49,9 +93,22 @@ export type Plot = {
   readonly lagging: readonly { readonly server: ServerName; readonly index: number }[];
   /** The server whose election timer has just run out. */
   readonly timedOut?: ServerName | undefined;
+  /** The latest election that was won. */
+  readonly won?: EventOf<"role">;
+  /** When its winner crashed. */
+  readonly leaderCrashed?: Micros | undefined;
+  /** The term in which each server last ran for leader. */
+  readonly ran: Readonly<Record<ServerName, number>>;
+  /** How far a server got that timed out in a minority, until it follows a leader again. */
+  readonly isolated: Readonly<Record<ServerName, "preCandidate" | "candidate" | undefined>>;
+  /** How many elections each server has lost since the last win or fault, although it could reach a majority. */
+  readonly defeats: Readonly<Record<ServerName, number>>;
+  /** A rule has been off or a disk lost, so the algorithm's guarantees no longer apply. */
+  readonly isUnsafe?: boolean;
+  readonly wiped?: readonly ServerName[];
 };
 
-export const noPlot: Plot = { lines: [], seen: [], requests: [], lagging: [] };
+export const noPlot: Plot = { ...newChapter, seen: [], requests: [], lagging: [], ran: {}, isolated: {}, defeats: {} };
 
 /** An event, with the states on both sides of it. */
 export type Step = { readonly event: Event; readonly before: State; readonly after: State };
@@ -72,27 +129,39 @@ export function lineOf({ lines }: Pick<Plot, "lines">, ...kinds: readonly LineKi
 /** Only a flood of actions or writes gets this far. The first line and the latest ones stay. */
 const maxLines = 12;
 
-/** Adds a line. If an earlier one says the same about other servers or other writes, that line is extended instead. */
+/** Nothing follows from these lines, so one can move past later lines to include another server. */
+const movable = /^(overwritten|repaired|caughtUp|futile|denied)/;
+
+/** Adds a line, or extends one that says the same about other servers or writes. The extended line is only true from
+ *  now on, so it goes last. Actions at one instant keep the event that starts their story. */
 export function say(plot: Plot, line: Line): Plot {
-  const earlier = (line.isDeed ? plot.lines.slice(-1) : plot.lines).find((one) => canMerge(one, line));
-  if (earlier === undefined) {
-    const lines = [...plot.lines, line];
-    if (lines.length > maxLines) lines.splice(1, 1);
-    return { ...plot, lines, seen: [...new Set([...plot.seen, line.kind])] };
+  const earlier = (line.isDeed ? plot.lines.slice(-1) : plot.lines).filter((one) => canMerge(one, line)).at(-1);
+  if (earlier !== undefined) {
+    const servers = [...new Set([...(earlier.servers ?? []), ...(line.servers ?? [])])].sort();
+    const known = earlier.requests ?? [];
+    const requests = [...known, ...(line.requests ?? []).filter(({ id }) => !known.some((one) => one.id === id))];
+    if (servers.length === (earlier.servers?.length ?? 0) && requests.length === known.length) return plot;
+    if (earlier === plot.lines.at(-1) || movable.test(line.kind)) {
+      const extended = { ...(line.isDeed ? earlier : line), servers, requests };
+      return { ...plot, lines: [...plot.lines.filter((one) => one !== earlier), extended] };
+    }
   }
-  const servers = [...new Set([...(earlier.servers ?? []), ...(line.servers ?? [])])].sort();
-  const known = earlier.requests ?? [];
-  const requests = [...known, ...(line.requests ?? []).filter(({ id }) => !known.some((one) => one.id === id))];
-  if (servers.length === (earlier.servers?.length ?? 0) && requests.length === known.length) return plot;
-  return { ...plot, lines: plot.lines.map((one) => (one === earlier ? { ...one, servers, requests } : one)) };
+  const lines = [...plot.lines, line];
+  if (lines.length > maxLines) lines.splice(1, 1);
+  return { ...plot, lines, seen: [...new Set([...plot.seen, line.kind])] };
+}
+
+/** Removes the lines of these kinds. */
+export function unsay(plot: Plot, ...kinds: readonly LineKind[]): Plot {
+  return { ...plot, lines: plot.lines.filter(({ kind }) => !kinds.includes(kind)) };
 }
 
 function canMerge(a: Line, b: Line): boolean {
   const ids = ({ requests = [] }: Line): string => requests.map(({ id }) => id).join();
   return (
-    !["event", "split", "splitLeader", "members"].includes(a.kind) &&
+    !["event", "split", "splitLeader", "members", "settings", "settingsOf", "violation"].includes(a.kind) &&
     (["kind", "server", "leader", "have", "all", "term", "result"] as const).every((field) => a[field] === b[field]) &&
-    (ids(a) === ids(b) || String(a.servers ?? []) === String(b.servers ?? []))
+    (ids(a) === ids(b) || (a.result === undefined && String(a.servers ?? []) === String(b.servers ?? [])))
   );
 }
 
@@ -101,4 +170,14 @@ export function sayAgain(plot: Plot, line: Line): Plot {
   const earlier = plot.lines.find(({ kind, server }) => kind === line.kind && server === line.server);
   const lines = plot.lines.filter((one) => one !== earlier);
   return say({ ...plot, lines }, { ...line, times: (earlier?.times ?? 0) + 1 });
+}
+
+export function update(plot: Plot, { id }: Request, changes: Partial<Request>): Plot {
+  return { ...plot, requests: plot.requests.map((one) => (one.id === id ? { ...one, ...changes } : one)) };
+}
+
+/** The current state of the requests that this story has such lines about. */
+export function told({ lines, requests }: Plot, ...kinds: readonly LineKind[]): readonly Request[] {
+  const ids = lines.flatMap((line) => (kinds.includes(line.kind) ? (line.requests ?? []) : [])).map(({ id }) => id);
+  return requests.filter(({ id }) => ids.includes(id));
 }

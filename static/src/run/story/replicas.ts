@@ -1,6 +1,6 @@
 // What happens to the other servers: who falls behind, who catches up, and who joins or leaves.
 
-import type { Event, EventOf, Server, State } from "../../wire/protocol";
+import type { Event, Server, State } from "../../wire/protocol";
 import { baseOf } from "../logs";
 import { isJoint } from "../membership";
 import { connected, workingLeader } from "../reach";
@@ -39,7 +39,9 @@ export function followReplicas(plot: Plot, step: Step): Plot {
       return index && to && from?.role === "leader" && !hasUpTo(to, from, index, after) ? lag(plot, to, index) : plot;
     }
     case "refused":
-      return event.reason === "gap" ? gap(plot, event, after) : plot;
+      return event.reason === "gap" && lineOf(plot, "drop")?.servers?.includes(event.server)
+        ? say(plot, { kind: "gap", servers: [event.server], event })
+        : plot;
     case "installed":
       return catchUp(sayAgain(plot, { kind: "snapshot", server: event.server, event }), event, after);
     case "append":
@@ -75,20 +77,6 @@ function rejoin(plot: Plot, { before, after }: Step): Plot {
   };
   const behind = after.servers.filter((one) => wasAway(one) && !hasUpTo(one, furthest, index, after));
   return behind.reduce((next, one) => lag(next, one, index), plot);
-}
-
-function gap(plot: Plot, event: EventOf<"refused">, { messages }: State): Plot {
-  const { server, peer, prevLogIndex } = event;
-  if (lineOf(plot, "dropEntry")?.servers?.includes(server)) return say(plot, { kind: "gap", servers: [server], event });
-  // Delays vary, so a healthy network causes rejections too. They would look like a failure of the visitor's write.
-  const isOvertaken = messages.some(
-    ({ from, to, entries, arrives }) =>
-      from === peer && to === server && arrives && entries?.some(({ index }) => index === prevLogIndex),
-  );
-  const isCopying = lineOf(plot, "appended")?.requests?.some(({ id }) =>
-    plot.requests.some((one) => one.id === id && !one.committed),
-  );
-  return isOvertaken && isCopying ? say(plot, { kind: "overtaken", servers: [server], event }) : plot;
 }
 
 function catchUp(

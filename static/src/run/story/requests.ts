@@ -1,10 +1,10 @@
-// What happens to each of the visitor's reads and writes. A workload's requests come too fast to follow.
+// What happens to each of the visitor's requests. A workload's come too fast to follow, so they are only counted.
 
 import type { Entry, Event, EventOf, Operation, Server, State } from "../../wire/protocol";
 import { baseOf, isChosen } from "../logs";
 import { reach } from "../reach";
 import type { RequestLine } from "./line-kinds";
-import { lineOf, type Plot, type Request, type Step, say, serverOf } from "./plot";
+import { type Plot, type Request, type Step, say, serverOf, told, update } from "./plot";
 
 /** Beyond this many requests, the oldest finished one is forgotten. */
 const requestsKept = 32;
@@ -52,10 +52,6 @@ export function requestsIn({ operations, servers, now }: State): readonly Reques
     });
 }
 
-function update(plot: Plot, { id }: Request, changes: Partial<Request>): Plot {
-  return { ...plot, requests: plot.requests.map((one) => (one.id === id ? { ...one, ...changes } : one)) };
-}
-
 function writeIn({ requests }: Plot, entry: Entry | undefined): Request | undefined {
   return entry && requests.find((one) => one.op !== "read" && carries(entry, one));
 }
@@ -73,7 +69,7 @@ export function followRequests(plot: Plot, step: Step): Plot {
     }
     case "sent": {
       const request = plot.requests.at(-1);
-      return request?.isNew ? update(plot, request, { isNew: false }) : plot;
+      return request?.isNew ? update(plot, request, { isNew: false, sentTo: event.message.to }) : plot;
     }
     case "append":
     case "propose":
@@ -87,18 +83,18 @@ export function followRequests(plot: Plot, step: Step): Plot {
     case "accept":
     case "chosen": {
       const [old, now] = [before, after].map((state) => entryAt(serverOf(state, event.server), event.index));
-      const next = old && writeIn(plot, old) !== writeIn(plot, now) ? overwrite(plot, [old], event, before) : plot;
+      const next = old && writeIn(plot, old) !== writeIn(plot, now) ? overwrite(plot, [old], event) : plot;
       return event.kind === "chosen" && event.entries[0] ? commit(next, event.entries[0], event, event.ballot) : next;
     }
     case "truncate": {
       const gone = serverOf(before, event.server)?.log.filter(({ index }) => index >= event.fromIndex) ?? [];
-      if (gone.some((entry) => writeIn(plot, entry))) return overwrite(plot, gone, event, before);
+      if (gone.some((entry) => writeIn(plot, entry))) return overwrite(plot, gone, event);
       return say(plot, { kind: "repaired", servers: [event.server], event });
     }
     case "installed": {
       // The snapshot may include a write that is committed.
       const gone = serverOf(before, event.server)?.log.filter((entry) => !writeIn(plot, entry)?.committed);
-      return overwrite(plot, gone ?? [], event, before);
+      return overwrite(plot, gone ?? [], event);
     }
     case "apply": {
       const request = writeIn(plot, event);
@@ -111,12 +107,13 @@ export function followRequests(plot: Plot, step: Step): Plot {
     case "retry":
       return retry(plot, event);
     case "return":
-      return finish(plot, event);
-    case "forced":
+      return event.workload ? count(plot, event, before) : finish(plot, event);
+    case "forced": {
+      const survivor = serverOf(after, event.server);
       // The new cluster reuses the indexes of the entries that it lost.
-      return event.reason === "lost"
-        ? { ...plot, requests: plot.requests.filter(({ committed }) => !committed) }
-        : plot;
+      const abandoned = plot.requests.filter((one) => one.committed && survivor && !holds(survivor, one, after));
+      return { ...plot, abandoned, requests: plot.requests.filter((one) => !abandoned.includes(one)) };
+    }
     default:
       return plot;
   }
@@ -147,7 +144,7 @@ function commit(
   const isRetry = retries.some(({ index, term }) => index === entry.index && term <= entry.term);
   const next = update(plot, request, {
     fate: isRetry ? "retried" : "committed",
-    committed: { ...entry, at: event.at },
+    committed: { ...entry, at: event.at, on: event.on },
   });
   const about = { leader: event.server, requests: [request], event };
   if (isRetry) return say(next, { kind: "retried", ...about });
@@ -157,57 +154,47 @@ function commit(
   return say(next, { kind: 2 * have > all ? "committed" : "committedShort", have, all, ...about });
 }
 
-function overwrite(plot: Plot, gone: readonly Entry[], event: Event & { server: string }, before: State): Plot {
+function overwrite(plot: Plot, gone: readonly Entry[], event: Event & { server: string }): Plot {
   const lost = plot.requests.filter((one) => gone.some((entry) => writeIn(plot, entry) === one));
-  const spread = (one: Request): number =>
-    one.copiesWhenOverwritten ?? before.servers.filter((server) => holds(server, one, before)).length;
-  const all = before.servers.length;
   const kindOf = (one: Request): RequestLine => {
     const { committed } = one;
-    if (committed === undefined) return 2 * spread(one) <= all ? "overwrittenFew" : "overwritten";
+    if (committed === undefined) return "overwritten";
     const isThatEntry = gone.some(({ index, term }) => index === committed.index && term === committed.term);
     return isThatEntry ? "overwrittenCommitted" : "overwrittenCopy";
   };
   let next = plot;
   for (const one of lost)
-    next = update(next, one, { copiesWhenOverwritten: spread(one), fate: one.committed ? one.fate : "overwritten" });
+    next = update(next, one, { wasOverwritten: true, fate: one.committed ? one.fate : "overwritten" });
   for (const kind of new Set(lost.map(kindOf))) {
     const requests = lost.filter((one) => kindOf(one) === kind);
-    next = say(next, { kind, servers: [event.server], requests, have: Math.max(...requests.map(spread)), all, event });
+    next = say(next, { kind, servers: [event.server], requests, event });
   }
-  // A follower's copy may go first, but the old leader loses its own only after it steps down.
-  const [loss, last] = next.lines.slice(-2);
-  const isSwapped = last?.kind === "steppedDown" && last.server === event.server && loss && !plot.lines.includes(loss);
-  return isSwapped ? { ...next, lines: [...next.lines.slice(0, -2), last, { ...loss, event }] } : next;
+  return next;
 }
 
 function retry(plot: Plot, event: EventOf<"retry">): Plot {
   const request = plot.requests.find(({ id }) => id === event.id);
   if (request === undefined || request.committed || event.reason === "registered") return plot;
+  const next = update(plot, request, { sentTo: event.peer, proof: undefined });
   // Only the story of the request itself has room for its search for the leader.
-  if (
-    request.invoked !== plot.acted ||
-    lineOf(plot, "retry", "redirected")?.requests?.some(({ id }) => id === event.id)
-  )
-    return plot;
-  return say(plot, { kind: event.reason === "timeout" ? "retry" : "redirected", requests: [request], event });
+  if (request.invoked !== plot.acted || told(plot, "retry", "redirected", "readBlocked").includes(request)) return next;
+  const kind = event.reason === "timeout" ? "retry" : "redirected";
+  return say(next, { kind, server: request.sentTo, requests: [request], event });
 }
 
 function finish(plot: Plot, event: EventOf<"return">): Plot {
   const request = plot.requests.find(({ id }) => id === event.id);
   if (request === undefined) return plot;
-  const { reason: outcome = "ok", result, index = 0 } = event;
+  const { reason: outcome = "ok" } = event;
   const next = update(plot, request, { returned: event.at, outcome });
   const about = { requests: [request], event };
   if (outcome === "unknown") return say(next, { kind: "gaveUp", ...about });
-  if (outcome === "mismatch" || outcome === "expired") return say(next, { kind: outcome, ...about });
-  if (request.op !== "read") return next;
-  const read = say(next, { kind: result ? "value" : "noValue", result, ...about });
-  const missed = newest(
-    plot.requests.filter(
-      (one) => one.key === request.key && one.outcome === "ok" && (one.returned ?? 0) <= request.invoked,
-    ),
-  );
-  const isStale = missed?.committed && missed.committed.index > index && missed.value !== (result ?? "");
-  return isStale ? say(read, { kind: "stale", requests: [missed], event }) : read;
+  return outcome === "mismatch" || outcome === "expired" ? say(next, { kind: outcome, ...about }) : next;
+}
+
+function count(plot: Plot, { id, at, reason }: EventOf<"return">, { operations }: State): Plot {
+  const { load } = plot;
+  if (reason === "unknown" || reason === "expired") return { ...plot, load: { ...load, failed: load.failed + 1 } };
+  const took = at - (operations.find((one) => one.id === id)?.invoked ?? at);
+  return took > load.took ? { ...plot, load: { ...load, took } } : plot;
 }

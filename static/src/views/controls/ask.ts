@@ -1,4 +1,4 @@
-// pg-ask: the card's question.
+// pg-ask: the card's link to the details.
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
@@ -13,10 +13,9 @@ export class Ask extends View {
 
   protected override view({ story, words, only }: Model): TemplateResult | typeof nothing {
     // Only the simulator can answer, so another program's run has no questions.
-    const fitting = story && only === undefined ? fittingQuestion(story.facts, words) : undefined;
-    if (fitting === undefined) return nothing;
-    const { label, question } = fitting;
-    const ask = (): void => this.raise({ kind: "dialog", dialog: "why", question, label });
-    return html`<button class="press plain" type="button" data-ask=${question.ask} @click=${ask}>${label}</button>`;
+    const question = story && only === undefined ? fittingQuestion(story.facts) : undefined;
+    if (question === undefined) return nothing;
+    const ask = (): void => this.raise({ kind: "dialog", dialog: "why", question });
+    return html`<button class="press plain" type="button" data-ask=${question.ask} @click=${ask}>${words.t("ui.story.why")}</button>`;
   }
 }

@@ -8,6 +8,7 @@ import type { Choice } from "../../commands/manual-choices";
 import { whyNot } from "../../commands/obstacles";
 import type { Key } from "../../words/i18n";
 import type { Model } from "../model";
+import { isChoosing } from "../notices/standing-conditions";
 import { closeIcon } from "../shared/icons";
 import { View } from "../view";
 
@@ -26,13 +27,13 @@ export class ManualList extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const { state, words, control, status, looking } = model;
-    if (state.manual !== true) return [false];
+    if (!isChoosing(model)) return [false];
     return [state.messages, state.servers, state.operations, state.workload, words, control, status, looking, this.#at];
   }
 
   protected override view(model: Model): TemplateResult {
     const { state, words } = model;
-    if (state.manual !== true) return html``;
+    if (!isChoosing(model)) return html``;
     const { t } = words;
     const all = choices(state).filter(({ do: verb }) => verb !== "drop");
     this.#at = Math.max(0, Math.min(this.#at, all.length - 1));

@@ -3,8 +3,8 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import { recall } from "../../browser/storage";
-import { intentEvent } from "../../commands/intent";
-import { nextSteps, type Step, suggested } from "../../commands/next-steps";
+import { type Intent, intentEvent } from "../../commands/intent";
+import { cardMoves, type Link, type Step } from "../../commands/next-steps";
 import { isUntouched } from "../../run/situation";
 import { address, here } from "../../wire/address";
 import type { Model } from "../model";
@@ -14,12 +14,18 @@ export class NextSteps extends View {
   readonly #hasProgress = recall("pg-lessons") !== null;
   /** The page pauses at most once, and never after the visitor has acted. */
   #mayPause = true;
+  /** Whether the visitor stopped the clock, as opposed to an undo, a link or the page itself. */
+  #isHeld = false;
 
   connectedCallback(): void {
-    const acted = (): void => {
+    document.addEventListener(intentEvent, (event) => {
       this.#mayPause = false;
-    };
-    document.addEventListener(intentEvent, acted, { once: true });
+      const intent = (event as CustomEvent<Intent>).detail;
+      if (event.target === this) return;
+      if (intent.kind === "back") this.#isHeld = true;
+      const commands = intent.kind === "command" ? [intent.command] : intent.kind === "sequence" ? intent.commands : [];
+      for (const { do: verb } of commands) if (["pause", "step", "play"].includes(verb)) this.#isHeld = verb !== "play";
+    });
   }
 
   /** The server starts a new cluster as soon as someone looks. The page pauses it again, so the visitor can read first. */
@@ -39,16 +45,16 @@ export class NextSteps extends View {
     travel,
     pending,
     story,
+    viewpoint,
   }: Model): readonly unknown[] {
     const { servers, cuts, operations } = state;
-    return [servers, cuts, operations, words, control, status, looking, travel.branch, pending, story];
+    return [servers, cuts, operations, words, control, status, looking, travel.branch, pending, story, viewpoint];
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
     if (!model.control) return nothing;
     const { t } = model.words;
-    const steps = nextSteps(model);
-    const best = suggested(model.story?.facts ?? { seen: [] }, model.state);
+    const { steps, best } = cardMoves(model, model.story, model.viewpoint);
     const isFinale = best === "course" && isOwnPlayground(model) && model.story?.facts.lines[0]?.kind === "heal";
     const more = (): void => this.raise({ kind: "dialog", dialog: "experiments" });
     return html`
@@ -64,7 +70,10 @@ export class NextSteps extends View {
     return html`<a class="press offer ${isBest ? "main" : "plain"}" ?data-finale=${isFinale} href=${href}>${label}</a>`;
   }
 
-  #step(step: Step, isBest: boolean, { pending }: Model): TemplateResult {
+  #step(step: Step | Link, isBest: boolean, { pending }: Model): TemplateResult {
+    // A new tab keeps the visitor's run.
+    if (step.kind === "fail")
+      return html`<a class="press main" data-step="fail" href=${address(step.path)} target="_blank" rel="nofollow">${step.label}</a>`;
     const { kind, label, why, intent } = step;
     const isSent = intent.kind === "command" && pending.some((command) => command.do === intent.command.do);
     return html`<button class="press ${isBest ? "main" : ""}" type="button" data-step=${kind} ?data-sent=${isSent} title=${why ?? nothing}
@@ -72,10 +81,14 @@ export class NextSteps extends View {
   }
 
   #take(step: Step): void {
-    const isPossible = step.why === undefined;
-    const starts = isPossible && this.model !== undefined && waitsForStart(this.model);
+    const resumes = step.why === undefined && step.kind !== "viewpoint" && this.model && this.#resumes(this.model);
     this.carryOut(step);
-    if (starts) this.do({ do: "play" });
+    if (resumes) this.do({ do: "play" });
+  }
+
+  /** Playing would close a class's open question. */
+  #resumes(model: Model): boolean {
+    return waitsForStart(model) || (!model.playing && !this.#isHeld && !model.room?.question?.open);
   }
 }
 

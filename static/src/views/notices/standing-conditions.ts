@@ -12,7 +12,7 @@ import { View } from "../view";
 export class StandingMarks extends View {
   protected override inputs(model: Model): readonly unknown[] {
     const { state, words, control, status, looking } = model;
-    return [state.manual, state.workload, state.broken, words, control, status, looking];
+    return [isChoosing(model), state.workload, state.broken, words, control, status, looking];
   }
 
   protected override view(model: Model): TemplateResult {
@@ -30,7 +30,7 @@ export class StandingMarks extends View {
 
   #manual(model: Model): TemplateResult | typeof nothing {
     const { t } = model.words;
-    if (model.state.manual !== true) return nothing;
+    if (!isChoosing(model)) return nothing;
     return html`
       <p class="standing" data-testid="manual">
         <span>${t("ui.manual.standing")}</span>
@@ -61,6 +61,11 @@ export class StandingMarks extends View {
       </p>
     `;
   }
+}
+
+/** Whether manual mode waits for the visitor. It doesn't while a recorded run plays that has over a second left. */
+export function isChoosing({ state, hasStory, playing, speed, present, travel: { end = 0 } }: Model): boolean {
+  return state.manual === true && !(hasStory && playing && end - present > speed * 1_000_000);
 }
 
 function toList(): void {

@@ -1,0 +1,66 @@
+// Ends a story on the cause that the server found, and chooses the move that follows from it.
+
+import type { Remark } from "../run/story/ending-kinds";
+import type { Command, State } from "../wire/protocol";
+import type { Translator } from "../words/i18n";
+import { type Move, paragraph, type ToldStory } from "../words/story";
+import type { Answer } from "./answer";
+import { rulesWithCounterexample } from "./rule-table";
+
+type Repair = { readonly command: Command; readonly label: string };
+
+/** These remarks already say how the cause led to the outcome. Those with a code also name that cause. */
+const mechanisms: Partial<Record<Remark, string>> = {
+  raised: "cut",
+  removed: "membership",
+  wasOff: "rule",
+  wiped: "wiped",
+  forgotten: "",
+  tooFew: "",
+  cutOff: "",
+  atRisk: "",
+};
+
+/** A phone's button fits a label of this many letters. A Chinese character is as wide as two. */
+const buttonWidth = 22;
+
+/** Without an answer, the story keeps its own ending. */
+export function explained(story: ToldStory, answer: Answer | undefined, state: State, words: Translator): ToldStory {
+  const { t } = words;
+  const aboutRule = ruleMove(state, words);
+  const [first, ...rest] = answer && !aboutRule ? repairsIn(answer) : [];
+  const steps = first && [first, ...rest].map(({ label }) => label).join(t("ui.ring.comma"));
+  const fits = steps !== undefined && steps.replace(/\p{Script=Han}/gu, "..").length <= buttonWidth;
+  const repair: Move | undefined = first && {
+    label: fits ? steps : t("ui.next.fix"),
+    commands: [first.command, ...rest.map(({ command }) => command)],
+  };
+  const { cause, rule } = answer?.summary ?? {};
+  const told = story.facts.remarks.flatMap(({ kind }) => mechanisms[kind] ?? []);
+  const isNews = answer?.causes?.some(({ code }, i) => i > 0 || !told.includes(code));
+  const text = paragraph([
+    cause && isNews ? t("ui.story.cause", { cause }) : undefined,
+    cause && told.length === 0 ? rule : undefined,
+    steps && !fits ? t("ui.story.fix", { steps }) : undefined,
+  ]);
+  return { ...story, lines: text ? [...story.lines, { text, look: "now" }] : story.lines, move: aboutRule ?? repair };
+}
+
+function ruleMove({ broken, violations }: State, { t }: Translator): Move | undefined {
+  const [first, ...rest] = broken.map((rule): Command => ({ do: "mend", rule }));
+  if (first && violations.length > 0) return { label: t("ui.next.mend"), commands: [first, ...rest] };
+  const rule = broken.find((one) => rulesWithCounterexample.includes(one));
+  return rule === undefined ? undefined : { label: t("ui.next.fail"), path: `/counterexamples/${rule}` };
+}
+
+/** The steps that the server tested together, or else its first alternative, or else what ends the causes. */
+function repairsIn({ claims, causes = [] }: Answer): readonly Repair[] {
+  const offers = claims.filter(({ kind, remedies }) => kind !== "future" && remedies !== undefined);
+  const steps = offers.filter(({ obstacle }) => obstacle);
+  const sources = [steps, offers.slice(0, 1), causes].find(({ length }) => length > 0) ?? [];
+  return sources.flatMap((source) => {
+    const { remedies = [], deeds = [] } = source;
+    const needed = "take" in source ? remedies.slice(0, source.take) : remedies;
+    return needed.map((command, i) => ({ command, label: deeds[i] ?? command.do }));
+  });
+}

@@ -1,0 +1,123 @@
+// Endings about the leader and its followers.
+
+import type { Server, State } from "../../wire/protocol";
+import { isCandidate } from "../condition";
+import { lastIndex } from "../logs";
+import { inForce, leading, membership } from "../membership";
+import { connected, reach, wayOut } from "../reach";
+import { contenders, splitVote } from "../situation";
+import { awaited } from "./ending-data";
+import { type Ending, end, isOverdue, type Remark, surprise } from "./ending-kinds";
+import { type Claim, lineOf, names, type Plot, serverOf } from "./plot";
+import { joint, kept, majority, members, obstacles, prospects, stored, workload } from "./remarks";
+import { hasUpTo } from "./replicas";
+import { holds, newest } from "./requests";
+import { needsMajority } from "./safety";
+
+/** One or two lost elections can be bad luck. */
+const manyDefeats = 3;
+
+/** Elections that nobody asked for, or that nobody wins. */
+export function unrest(plot: Plot, state: State, leader: Server | undefined): Ending | undefined {
+  const { unseated } = plot;
+  const keepsFailing = !leader && Object.values(plot.defeats).some((count) => count >= manyDefeats);
+  if (!keepsFailing && !unseated) return undefined;
+  const open = awaited(plot);
+  const data = open && open.op !== "read" ? prospects(plot, open, state) : (workload(plot) ?? stored(plot, state));
+  const waits = leader ? undefined : ({ kind: "waits" } as const);
+  if (keepsFailing || !unseated) return surprise(end({ kind: "noWinner" }, data, waits));
+  const { server, term, times, because } = unseated;
+  const rival = serverOf(state, server);
+  const knowsItLeft = rival && membership(inForce(rival, state), server) === "outside";
+  const how = because && !knowsItLeft ? { kind: because, server, term } : undefined;
+  if (times > 1) return surprise(end({ kind: "unstable", times }, how ?? data, waits));
+  const wasAsked = lineOf(plot, "timeout")?.servers?.includes(server);
+  return surprise(end({ kind: "unseated", server, leader: unseated.leader }, how ?? data, waits), !wasAsked);
+}
+
+export function outage(plot: Plot, state: State): Ending {
+  const blocks = obstacles(state);
+  const last = leading(state);
+  if (wayOut(state)) {
+    const stall = end({ kind: "stalled", server: last?.server }, ...blocks, stored(plot, state));
+    return surprise(stall, needsMajority(state));
+  }
+  if (splitVote(state).length > 0) return end({ kind: "splitVote" }, { kind: "waits" });
+  // The loser of a split vote stays a candidate until it hears of the next election.
+  const running = contenders(state).filter((one, _, all) =>
+    all.every(({ currentTerm }) => state.algorithm || currentTerm <= one.currentTerm),
+  );
+  if (running.length > 0) return end({ kind: "campaign", servers: names(running) });
+  const isLong = isOverdue(plot.acted, state);
+  if (last?.status !== "up" || reach(state, last).reached)
+    return surprise(end({ kind: "leaderless" }, { kind: "waits" }), isLong);
+  const cutOff = { kind: "cutOff", server: last.server, ...reach(state, last) } as const;
+  return blocks.length > 0 ? surprise(end(cutOff, ...blocks)) : surprise(end(cutOff, cutOff), isLong);
+}
+
+/** A follower that the leader reaches, and that stays behind anyway. */
+export function lag(plot: Plot, state: State, leader: Server): Ending | undefined {
+  const committed = newest(plot.requests)?.committed;
+  const isLong = isOverdue(Math.max(plot.acted ?? 0, committed?.at ?? 0, plot.won?.at ?? 0), state);
+  for (const one of members(state, leader)) {
+    if (!connected(state, one, leader) || hasUpTo(one, leader, leader.commitIndex, state)) continue;
+    const about = { server: one.server, leader: leader.server };
+    const headline = { kind: "behind", ...about } as const;
+    if (!state.algorithm && (leader.peers[one.server]?.matchIndex ?? 0) > lastIndex(one))
+      return surprise(end(headline, { kind: "forgotten", ...about }));
+    const loops = plot.lines.some(
+      ({ kind, server, times = 0 }) => kind === "snapshot" && server === one.server && times > 1,
+    );
+    const isBack = plot.lagging.some(({ server }) => server === one.server);
+    const lacksWrite = committed && !hasUpTo(one, leader, committed.index, state);
+    if (loops || (isLong && (isBack || lacksWrite))) return surprise(end(headline, stored(plot, state)));
+    if (isBack && !lineOf(plot, "committed", "won")) return end(headline);
+  }
+  return undefined;
+}
+
+export function routine(plot: Plot, state: State, leader: Server): Ending {
+  const about = { leader: leader.server };
+  const load = workload(plot);
+  const data = load ?? stored(plot, state);
+  const old = state.servers.find(({ role, currentTerm }) => role === "leader" && currentTerm < leader.currentTerm);
+  if (old !== undefined) {
+    const both = { kind: "twoLeaders", server: old.server, term: leader.currentTerm, ...about } as const;
+    return end(both, load, both);
+  }
+  const without = majority(state, leader);
+  const { voters, learners = [] } = inForce(leader, state);
+  if (lineOf(plot, "members")) {
+    const learner = learners.length > 0 ? ({ kind: "learner", servers: learners } as const) : undefined;
+    return end({ kind: "members", all: voters.length }, learner ?? without ?? data);
+  }
+  const request = state.workload ? undefined : newest(plot.requests);
+  if (request?.committed && request.committed.at <= (plot.replacedCrash ?? -1) && holds(leader, request, state))
+    return end({ kind: "survivedCrash", requests: [request] }, kept(plot, request, state, leader) ?? data);
+  const leads = { kind: "leads", ...about } as const;
+  if (lineOf(plot, "won", "wonJoint", "wonAgain") || plot.ledBy !== leader.server)
+    return end({ kind: "led", ...about }, data ?? (plot.ledBy === undefined ? without : undefined) ?? leads);
+  const terms = minorityTerms(plot, state);
+  const servers = lineOf(plot, "caughtUp")?.servers;
+  if (servers) return end({ kind: "caughtUp", servers }, terms ?? data);
+  if (without) return end({ kind: "degraded", ...about }, without, terms ?? load);
+  return end({ kind: "stillLed", ...about }, terms ?? joint(leader, state) ?? load ?? steady(plot, state) ?? data);
+}
+
+/** Why a worse network, disk or clock hasn't cost the leader its office. */
+function steady({ lines, acted }: Plot, state: State): Claim<Remark> | undefined {
+  const isQuiet = lines.every(
+    ({ kind, event }) => kind.startsWith("settings") || ["disk", "drift"].includes(event.kind),
+  );
+  const allFollow = state.servers.length > 1 && !state.servers.some(isCandidate);
+  return isQuiet && allFollow && isOverdue(acted, state) ? { kind: "steady" } : undefined;
+}
+
+/** What timing out in a minority does to a server's term (dissertation §9.6). */
+function minorityTerms({ spared, isolated, ran }: Plot, { servers }: State): Claim<Remark> | undefined {
+  const running = servers.filter(({ server, role }) => isolated[server] === role);
+  const [server] = names(running.filter(({ role }) => role === "candidate"));
+  if (server) return { kind: "raised", server, term: ran[server] ?? 0 };
+  const calm = spared.length > 0 ? spared : names(running);
+  return calm.length > 0 ? { kind: "preVote", servers: calm } : undefined;
+}

@@ -1,0 +1,96 @@
+// What an ending can say. Each kind has a text in the catalogs, and a condition in words/story-conditions.ts.
+
+import type { Micros, State } from "../../wire/protocol";
+import type { Claim } from "./plot";
+
+export type Headline =
+  | "untouched"
+  | "violation"
+  | "sameTerm"
+  | "lost"
+  | "leaderLacks"
+  | "appliedTwice"
+  | "ruleOff"
+  | "overwritten"
+  | "overwrittenRetried"
+  | "requested"
+  | "reading"
+  | "copying"
+  | "stranded"
+  | "uncommitted"
+  | "committed"
+  | "slow"
+  | "late"
+  | "mismatch"
+  | "value"
+  | "noValue"
+  | "stale"
+  | "unanswered"
+  | "stalled"
+  | "noWinner"
+  | "splitVote"
+  | "campaign"
+  | "cutOff"
+  | "leaderless"
+  | "twoLeaders"
+  | "unseated"
+  | "unstable"
+  | "survivedCrash"
+  | "behind"
+  | "caughtUp"
+  | "members"
+  | "degraded"
+  | "led"
+  | "stillLed";
+
+export type Remark =
+  | "violated"
+  | "wasOff"
+  | "wiped"
+  | "ruleOff"
+  | "lowered"
+  | "unopposed"
+  | "tooFew"
+  | "cutOff"
+  | "heard"
+  | "waits"
+  | "twoLeaders"
+  | "raised"
+  | "removed"
+  | "preVote"
+  | "joint"
+  | "learner"
+  | "onlyOn"
+  | "atRisk"
+  | "willKeep"
+  | "nowhere"
+  | "unconfirmed"
+  | "stored"
+  | "bypassed"
+  | "kept"
+  | "forgotten"
+  | "workload"
+  | "workloadFailed"
+  | "steady"
+  | "majority"
+  | "leads";
+
+export type Ending = {
+  readonly headline: Claim<Headline>;
+  readonly remarks: readonly Claim<Remark>[];
+  /** Whether it has a cause that is worth asking the server for. Ordinary behavior has none. */
+  readonly isSurprise?: boolean;
+};
+
+export function end(headline: Claim<Headline>, ...remarks: readonly (Claim<Remark> | undefined)[]): Ending {
+  return { headline, remarks: remarks.filter((remark) => remark !== undefined) };
+}
+
+export function surprise(ending: Ending, isSurprise = true): Ending {
+  return { ...ending, isSurprise };
+}
+
+/** A healthy cluster gets over anything within two election timeouts, even with a split vote. */
+export function isOverdue(since: Micros | undefined, { now, electionTimeout, manual }: State): boolean {
+  return !manual && now - (since ?? 0) > 2 * electionTimeout[1];
+}

@@ -1,0 +1,381 @@
+// For story.test.ts: the condition under which each text of the card is true, in terms of the facts that
+// internal/testkit/storyfacts prints. It shares no logic with run/story.
+
+import type { Headline, Remark } from "../run/story/ending-kinds";
+import type { Claim, LineKind } from "../run/story/plot";
+import type { Event, EventOf, Operation, State } from "../wire/protocol";
+
+type Tally = { Have: number; Of: number; Needed: number };
+type Server = Record<"Name" | "Role", string> &
+  Record<"Term" | "Last" | "Commit" | "Followers" | "LastTerm" | "Saved" | "Match" | "Delay", number> &
+  Record<"Voters" | "Learners" | "Hears", string[] | null> &
+  Record<"Up" | "Frozen" | "Connected" | "PreVote" | "CheckQuorum", boolean> & {
+    Reach: Tally & { Old: Tally | null; Reached: boolean };
+  };
+type Write = Operation &
+  Record<"WasOverwritten" | "GaveUp" | "Late", boolean> & {
+    Fate: string;
+    Index: number;
+    Holders: string[];
+    WorstCase?: string;
+  };
+type Action = { do: string; server?: string; to?: string; groups?: string[][]; from?: string; rule?: string };
+type Moment = {
+  seq: number;
+  at: number;
+  sound: boolean;
+  action?: Action;
+  leader?: string;
+  split?: string[];
+  servers: Server[];
+  writes?: Write[];
+};
+export type Run = { name: string; start: State; events: Event[]; moments: Moment[] };
+
+/** `chapter` runs from just before the last action to now. `later` runs from now to the next action. */
+type Facts = { now: Moment; before: Moment; chapter: Moment[]; later: Moment[]; events: Event[]; run: Run };
+
+type Verdicts<Kind extends string> = Record<Kind, () => unknown>;
+
+/** What must be true for each kind of statement. The types make a new kind need a check. */
+export function verdicts(claim: Claim, { now, before, chapter, later, events, run }: Facts) {
+  const named = (name: string | undefined, at = now): Server => at.servers.find(({ Name }) => Name === name) as Server;
+  const [server, leader] = [named(claim.server), named(claim.leader)];
+  const each = (holds: (one: Server) => unknown): boolean => (claim.servers ?? []).every((name) => holds(named(name)));
+  const writes = (holds: (one: Write) => unknown, at = now): boolean =>
+    (claim.requests ?? []).every(({ id }) => holds(at.writes?.[id - 1] as Write));
+  const did = (...verbs: string[]): boolean => verbs.includes(now.action?.do ?? "");
+  const didTo =
+    (...verbs: string[]) =>
+    (): boolean =>
+      did(...verbs) && each(({ Name }) => Name === now.action?.server);
+  const counts = ({ Reach }: Server): boolean =>
+    [Reach, Reach.Old].some((one) => one?.Have === claim.have && one?.Of === claim.all);
+  const matches =
+    (fields: object) =>
+    (event: Event): boolean =>
+      Object.entries(fields).every(([key, value]) => Reflect.get(event, key) === value);
+  const happened = (fields: object): boolean => events.some(matches(fields));
+  /** The events of a kind from `seq` until now. */
+  const since = <K extends Event["kind"]>(seq: number, kind: K, fields = {}): EventOf<K>[] =>
+    run.events.filter(
+      (one) => one.kind === kind && one.seq > seq && one.seq <= now.seq && matches(fields)(one),
+    ) as EventOf<K>[];
+  const began = chapter[0]?.seq ?? 0;
+  const ever = (holds: (then: Moment) => unknown): boolean =>
+    run.moments.some((then) => then.seq <= now.seq && holds(then));
+  const wonSince = (): EventOf<"role">[] => since(began, "role", { to: "leader" });
+  const runs = ({ Role }: Server): boolean => /candidate/i.test(Role);
+  const works = (): boolean => now.leader === claim.leader;
+  const isOut = (): boolean => now.leader === undefined;
+  const isStalled = (): boolean => !now.servers.some(({ Reach }) => Reach.Reached);
+  const isOpen = (): boolean => writes(({ Index }) => Index === 0);
+  const fate = (name: string): boolean => writes(({ Fate }) => Fate === name);
+  const outcome = (name: string) => (): boolean => writes((one) => one.outcome === name);
+  const has = (name = ""): boolean => writes(({ Holders }) => Holders.includes(name));
+  const wins = (): boolean =>
+    leader.Role === "leader" && leader.Term === claim.term && named(claim.leader, before).Role !== "leader";
+  const resigns = (): boolean => server.Role !== "leader" && named(claim.server, before).Role === "leader";
+  const commits = (): boolean => fate("committed") && writes((one) => !one?.Index, before) && has(claim.leader);
+  const splits = (): unknown =>
+    did("partition") &&
+    now.servers.every(({ Name, Hears }) =>
+      Hears?.every((other) => claim.servers?.includes(Name) === claim.servers?.includes(other)),
+    );
+  const sends = (): boolean => (now.action?.to ?? claim.server) === claim.server;
+  const reads = (): boolean => writes((one) => one.outcome === "ok" && (one.result ?? "") === (claim.result ?? ""));
+  const isCutOff = (): boolean => server.Role === "leader" && !server.Reach.Reached && counts(server);
+  const twoLeaders = (): boolean => works() && server.Role === "leader" && server.Term < leader.Term;
+  const survives = (): boolean => has(now.leader) && writes(({ Index }) => Index > 0);
+  const nobodyWins = (
+    term = Math.max(
+      ...now.servers.filter((one) => one.Role === "candidate" && one.Reach.Reached).map(({ Term }) => Term),
+    ),
+  ): boolean =>
+    now.servers.filter((one) => runs(one) && one.Term === term).length > 1 &&
+    !later.some(({ servers }) => servers.some(({ Role, Term }) => Role === "leader" && Term === term));
+  const isStale = (): unknown =>
+    now.writes?.some(
+      (read) =>
+        read.op === "read" &&
+        read.outcome === "ok" &&
+        now.writes?.some(({ Index, returned = Infinity }) => returned <= read.invoked && Index > (read.index ?? 0)),
+    );
+  const stored = (): boolean =>
+    writes(({ Index, Holders }) => Index > 0 && Holders.length === claim.have) && claim.all === now.servers.length;
+  const isOff = (rule: string | undefined): boolean =>
+    (since(0, "ruleSet", { rule }).at(-1)?.reason ?? (run.start.broken.includes(rule ?? "") && "broken")) === "broken";
+  const isViolated = (): boolean =>
+    since(0, "violation", { seq: claim.violation?.seq, property: claim.violation?.property }).length > 0;
+  const sets = (): unknown =>
+    claim.changes?.every(([name, value]) => String(Reflect.get(now.action ?? {}, name)) === String(value));
+  const holdersAre = (): boolean => isOpen() && writes(({ Holders }) => String(Holders) === String(claim.servers));
+  const traffic = ({ client, serial }: Write, type: string) =>
+    since(0, "sent").filter(
+      ({ message }) => message.type === type && message.client === client && message.serial === serial,
+    );
+  const wasAsked = (): boolean =>
+    writes((one) => traffic(one, "ClientRequest").some(({ message }) => message.to === claim.server));
+  const replied = (outcome: string): boolean =>
+    writes((one) =>
+      traffic(one, "ClientReply").some(({ message }) => message.from === claim.server && message.outcome === outcome),
+    );
+  const isProven = (reason: string | undefined): boolean =>
+    writes(({ invoked }) =>
+      since(0, "readProven", { server: claim.leader ?? claim.server, reason }).some(({ at }) => at >= invoked),
+    );
+  const isRepeated = (): boolean =>
+    writes(({ client, serial, Index }) =>
+      since(began, "apply", { reason: undefined }).some(
+        ({ data, index }) => data?.client === client && data.serial === serial && index > Index,
+      ),
+    );
+  const ousters = (): EventOf<"role">[] =>
+    since(began, "role", { from: "leader" }).filter(({ reason }) => reason?.startsWith("higher"));
+  const ranAlone = (name: string | undefined, role: RegExp): boolean =>
+    ever((then) => role.test(named(name, then)?.Role ?? "") && !named(name, then).Reach.Reached);
+  const loadEnded = (): Write[] =>
+    since(began, "return", { workload: true }).map(({ id }) => now.writes?.[id - 1] as Write);
+  const hasFailed = ({ outcome }: Write): boolean => outcome === "unknown" || outcome === "expired";
+
+  const lines: Verdicts<LineKind> = {
+    event: () => now.action,
+    crash: didTo("crash", "wipe", "force"),
+    crashLeader: () => lines.crash() && before.leader === now.action?.server,
+    restart: () => didTo("restart", "force")() && each(({ Last }) => Last > 0),
+    freeze: didTo("freeze"),
+    thaw: didTo("thaw"),
+    timeout: didTo("timeout"),
+    split: splits,
+    splitLeader: () => splits() && before.leader === claim.leader,
+    heal: () => did("healAll"),
+    drop: () => did("drop"),
+    write: () => did("write", "cas", "delete") && sends(),
+    writeOld: () => did("write", "cas") && sends() && server.Role === "leader" && server.Term < named(now.leader).Term,
+    read: () => did("read") && sends(),
+    add: () => did("joint") || didTo("addServer")(),
+    remove: () => did("joint") || didTo("removeServer")(),
+    reconfigure: () => did("joint", "demote"),
+    campaign: () =>
+      each((one) => one.Reach.Reached && happened({ kind: "timerFired", server: one.Name, reason: "expired" })),
+    futile: () => each((one) => !one.Reach.Reached && happened({ kind: "timerFired", server: one.Name })),
+    denied: () =>
+      each(
+        (one) =>
+          now.servers.some(({ LastTerm, Last }) => (LastTerm - one.LastTerm || Last - one.Last) > 0) &&
+          !later.some((then) => named(one.Name, then).Role === "leader" && named(one.Name, then).Term === one.Term),
+      ),
+    splitVote: () => nobodyWins(claim.term) && each(runs),
+    won: () => wins() && claim.all === leader.Reach.Of && claim.have === wonSince().at(-1)?.votes?.length,
+    wonJoint: () => wins() && named(claim.leader, before).Reach.Old,
+    wonAgain: () =>
+      wins() &&
+      (claim.times === wonSince().length - 1 || new Set(wonSince().map(({ term }) => term)).size < wonSince().length),
+    steppedDown: () =>
+      resigns() &&
+      (run.start.algorithm ||
+        each(({ Name }) => happened({ kind: "term", server: claim.server, peer: Name, to: claim.term }))),
+    noQuorum: () => resigns() && server.CheckQuorum && happened({ reason: "noQuorum" }),
+    left: () => resigns() && !server.Voters?.includes(server.Name),
+    appended: () => has(claim.leader) && leader.Reach.Reached,
+    stranded: () => has(claim.leader) && !leader.Reach.Reached && counts(leader),
+    retry: () => isOpen() && wasAsked() && happened({ kind: "retry", reason: "timeout" }),
+    redirected: () => isOpen() && replied("notLeader") && happened({ kind: "retry" }),
+    committed: () =>
+      commits() &&
+      2 * (claim.have ?? 0) > (claim.all ?? 0) &&
+      writes(({ id }) => ever((then) => (then.writes?.[id - 1]?.Holders.length ?? 0) >= (claim.have ?? Infinity))),
+    committedJoint: () => commits() && named(claim.leader, before).Reach.Old,
+    inherited: () =>
+      commits() &&
+      run.moments.some(
+        (then) =>
+          then.seq < now.seq &&
+          then.servers.some((one) => one.Name === claim.leader && (one.Role !== "leader" || one.Term < leader.Term)) &&
+          writes((one) => one?.Holders.length, then),
+      ),
+    retried: () => fate("retried") && has(claim.leader),
+    overwritten: () => writes((one) => !one?.Index, before) && writes((one) => one.WasOverwritten),
+    overwrittenCopy: () => writes((one) => one.WasOverwritten && one.Index > 0),
+    repaired: () => each(({ Name }) => happened({ kind: "truncate", server: Name })),
+    duplicate: () => writes(({ Index }) => Index > 0) && happened({ kind: "apply", reason: "again" }),
+    gaveUp: () => writes(({ GaveUp }) => GaveUp),
+    mismatch: outcome("mismatch"),
+    stale: isStale,
+    gap: () =>
+      each(({ Name }) => happened({ kind: "refused", server: Name })) &&
+      chapter.some(({ action }) => action?.do === "drop"),
+    snapshot: () => happened({ kind: "installed", server: claim.server }),
+    caughtUp: () => each(({ Last }) => Last >= named(now.leader ?? before.leader).Commit),
+    members: () => now.servers.some(({ Reach }) => Reach.Of === claim.all && Reach.Needed === claim.have && !Reach.Old),
+    violation: () => happened({ kind: "violation" }),
+    committedShort: () => commits() && !now.sound && 2 * (claim.have ?? 0) <= leader.Reach.Of,
+    overwrittenCommitted: () =>
+      !now.sound && each(({ Name }) => writes(({ Index, Holders }) => Index > 0 && !Holders.includes(Name))),
+    appliedTwice: isRepeated,
+    expired: outcome("expired"),
+    restartEmpty: () => didTo("restart")() && each(({ Last }) => Last === 0),
+    settings: () => sets() && !now.action?.server && !now.action?.to,
+    settingsOf: () =>
+      sets() && String(claim.servers) === (now.action?.server ?? `${now.action?.from} → ${now.action?.to}`),
+    stillLed: () =>
+      now.servers.some((one) => Reflect.get(one, claim.result ?? "")) &&
+      each(({ Name }) => happened({ reason: "led", for: Name }) || happened({ reason: "led", peer: Name })),
+    aborted: () => happened({ kind: "transfer", reason: "aborted" }),
+    readBlocked: () => wasAsked() && server.Role === "leader" && !server.Reach.Reached && !replied("ok"),
+    readConfirmed: () =>
+      reads() &&
+      replied("ok") &&
+      (run.start.algorithm ? writes(({ level }) => level !== "stale") : isProven(undefined)),
+    readLease: () => reads() && replied("ok") && isProven("lease"),
+    readLocal: () => reads() && replied("ok") && (writes(({ level }) => level === "stale") || isOff("readConfirmed")),
+  };
+  const headlines: Verdicts<Headline> = {
+    untouched: () => now.servers.every(({ Term }) => Term === 0),
+    sameTerm: () =>
+      now.servers.some((a) =>
+        now.servers.some((b) => a !== b && a.Role === "leader" && b.Role === "leader" && a.Term === b.Term),
+      ),
+    violation: isViolated,
+    lost: () =>
+      writes(
+        ({ Index, Holders }) =>
+          Index > 0 && (Holders.length === 0 || since(began, "forced").some(({ server }) => !Holders.includes(server))),
+      ),
+    overwritten: () => fate("overwritten"),
+    overwrittenRetried: () => fate("retried") && writes((one) => one.WasOverwritten),
+    requested: () => isOpen() && writes((one) => !one.outcome && one.Holders.length === 0),
+    reading: () => writes((one) => one.op === "read" && !one.outcome),
+    copying: () => works() && isOpen() && has(now.leader),
+    stranded: () => isOpen() && has(claim.server) && !server.Reach.Reached && !has(now.leader),
+    uncommitted: isOpen,
+    committed: () => writes(({ Index, Late }) => Index > 0 && !Late),
+    late: () => writes(({ Late }) => Late),
+    mismatch: () => outcome("mismatch")() || outcome("expired")(),
+    value: reads,
+    noValue: reads,
+    stale: isStale,
+    unanswered: outcome("unknown"),
+    stalled: isStalled,
+    splitVote: () => isOut() && nobodyWins(),
+    campaign: () => isOut() && each((one) => runs(one) && one.Reach.Reached),
+    cutOff: () => isOut() && isCutOff(),
+    leaderless: isOut,
+    twoLeaders,
+    unstable: () => ousters().length >= (claim.times ?? Infinity),
+    survivedCrash: () =>
+      survives() &&
+      writes(({ invoked }) =>
+        run.moments.some(
+          ({ seq, at, action }, i) =>
+            seq <= now.seq &&
+            at >= invoked &&
+            /crash|wipe/.test(action?.do ?? "") &&
+            named(action?.server, run.moments[i - 1]).Role === "leader",
+        ),
+      ),
+    behind: () => works() && server.Commit < leader.Commit,
+    caughtUp: () =>
+      each(({ Name, Last }) =>
+        chapter.some((then) => then.leader && Last >= named(then.leader, then).Commit && named(Name, then)),
+      ),
+    members: () => named(now.leader).Reach.Of === claim.all,
+    degraded: () => works() && each(({ Connected }) => !Connected) && chapter[0]?.leader === now.leader,
+    led: works,
+    stillLed: () => works() && chapter.every((then) => named(claim.leader, then).Role === "leader"),
+    leaderLacks: () => works() && !isOpen() && !has(claim.leader),
+    appliedTwice: isRepeated,
+    ruleOff: () => since(0, "violation").length === 0 && since(0, "ruleSet").some(({ rule }) => isOff(rule)),
+    slow: () =>
+      writes(
+        ({ id, invoked }) =>
+          run.moments.find((then) => then.writes?.[id - 1]?.Index)?.at === invoked + (claim.took ?? 0),
+      ),
+    noWinner: () =>
+      isOut() &&
+      since(since(0, "role", { to: "leader" }).at(-1)?.seq ?? 0, "timerFired", { timer: "election" }).length >= 3,
+    unseated: () =>
+      claim.server !== claim.leader &&
+      ousters().some(
+        ({ server: name, term }) =>
+          name === claim.leader &&
+          since(0, "role", { server: claim.server, to: "candidate" }).some((ran) =>
+            run.start.algorithm ? ran.term > term : ran.term === term,
+          ),
+      ),
+  };
+  const remarks: Verdicts<Remark> = {
+    tooFew: () => isStalled() && (claim.have === 0 || now.servers.some(counts)),
+    cutOff: isCutOff,
+    waits: isOut,
+    twoLeaders: () => twoLeaders() && claim.term === leader.Term,
+    onlyOn: holdersAre,
+    nowhere: () => writes(({ Holders }) => Holders.length === 0),
+    unconfirmed: () => isOpen() && writes((one) => one.outcome !== "ok"),
+    stored,
+    kept: () =>
+      works() &&
+      survives() &&
+      now.sound &&
+      writes(
+        ({ Holders }) =>
+          Holders.length >= leader.Reach.Needed &&
+          wonSince()
+            .at(-1)
+            ?.votes?.some((name) => Holders.includes(name)),
+      ),
+    majority: () =>
+      works() &&
+      claim.have === leader.Followers &&
+      claim.all === leader.Reach.Of &&
+      each(({ Connected }) => !Connected),
+    leads: () => works() && since(0, "violation").length === 0,
+    violated: isViolated,
+    wasOff: () => since(0, "ruleSet", { rule: claim.rule, reason: "broken" }).length > 0,
+    wiped: () => each(({ Name }) => ever(({ action }) => action?.do === "wipe" && action.server === Name)),
+    ruleOff: () => isOff(claim.rule),
+    lowered: () =>
+      isOff(claim.rule) &&
+      claim.have === Math.max(1, (claim.all ?? 0) >> 1) &&
+      now.servers.some(({ Reach }) => Reach.Of === claim.all),
+    unopposed: () =>
+      String(since(0, "role", { to: "candidate", term: claim.term }).map((ran) => ran.server)) === claim.leader,
+    heard: () =>
+      isOut() &&
+      server.Role === "leader" &&
+      now.servers.every((one) => !one.Up || one.Frozen || (one.Hears?.includes(server.Name) && !runs(one))),
+    raised: () =>
+      ranAlone(claim.server, /^candidate/) &&
+      since(0, "role", { server: claim.server, to: "candidate", term: claim.term }).length > 0,
+    removed: () =>
+      (server.Voters?.includes(server.Name) || server.Reach.Old) &&
+      chapter.some((then) => then.servers.some((one) => one.Role === "leader" && !one.Voters?.includes(server.Name))),
+    preVote: () => each(({ Name, Term }) => ranAlone(Name, /^pre/) && Term <= named(now.leader).Term),
+    joint: () => leader.Reach.Old,
+    learner: () => String(named(now.leader).Learners) === String(claim.servers),
+    atRisk: () =>
+      holdersAre() &&
+      writes(({ WorstCase, Holders }) => WorstCase === "lost" && 2 * Holders.length <= now.servers.length),
+    willKeep: () =>
+      remarks.unconfirmed() &&
+      each(({ Name }) => has(Name)) &&
+      2 * (claim.servers?.length ?? 0) > now.servers.length &&
+      writes(({ WorstCase }) => WorstCase === "kept"),
+    bypassed: () =>
+      each(({ Delay }) =>
+        writes(({ id, invoked }) => ever((then) => then.writes?.[id - 1]?.Index && then.at < invoked + Delay)),
+      ),
+    forgotten: () =>
+      works() &&
+      server.Match > server.Last &&
+      later.every(
+        (then) => named(claim.server, then).Match !== server.Match || named(claim.server, then).Last === server.Last,
+      ),
+    workload: () =>
+      claim.took === Math.max(...loadEnded().map(({ invoked, returned = 0 }) => returned - invoked)) &&
+      now.writes?.every(({ op, outcome, Holders }) => op === "read" || outcome !== "ok" || Holders.length > 0),
+    workloadFailed: () => claim.times === loadEnded().filter(hasFailed).length,
+    steady: () => since(began, "timerFired", { timer: "election" }).length === 0,
+  };
+  return { lines, headlines, remarks };
+}
