@@ -10,6 +10,7 @@ if (!("popover" in HTMLElement.prototype)) await (await import("./browser/polyfi
 const load: Loaders = {
   deferred: () => import("./bundles/deferred"),
   lesson: () => Promise.all([import("./bundles/lesson"), import("./bundles/stage")]),
+  explainer: () => import("./bundles/explainer"),
   beside: () => import("./bundles/beside"),
   class: () => import("./bundles/class"),
   share: () => import("./bundles/share"),
@@ -17,6 +18,7 @@ const load: Loaders = {
   embedded: () => import("./bundles/embedded"),
   late: {
     dialogs: () => import("./bundles/dialogs"),
+    unusual: () => import("./bundles/unusual"),
     logs: () => import("./bundles/logs"),
     timeline: () => import("./bundles/timeline"),
     events: () => import("./bundles/events"),

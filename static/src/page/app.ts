@@ -57,6 +57,7 @@ export class App {
   #atRest = false;
   #travel: Travel;
   #pace = false;
+  #wasUnusual = false;
   #course: Course | undefined;
   #scene: Scene | undefined;
   /** What the lesson player waits for, by the id of its command. */
@@ -499,7 +500,11 @@ export class App {
     const panels = this.#panels.update(isWritten(this.#store.state));
     if (panels !== this.#openPanels) for (const panel of panels) void this.#open(this.#scripts.bring(panel));
     this.#openPanels = panels;
-    const model = this.#model(wall);
+    const model = this.#scripts.explained(this.#model(wall));
+    const { manual, broken, violations } = model.state;
+    const isUnusual = manual === true || broken.length + violations.length > 0;
+    if (isUnusual && !this.#wasUnusual) void this.#open(this.#scripts.bring("unusual"));
+    this.#wasUnusual = isUnusual;
     const { dataset } = document.documentElement;
     document.documentElement.toggleAttribute("data-looking", model.looking);
     document.documentElement.toggleAttribute("data-written", this.#scene?.logs ?? isWritten(model.state));

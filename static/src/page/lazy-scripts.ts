@@ -12,6 +12,7 @@ import type { Surroundings } from "../wire/connection";
 import type { Read, readBy } from "../wire/request";
 import type { storyteller } from "../words/story";
 import type { Boot } from "./boot";
+import type { Explainer } from "./explainer";
 import type { RenderLoop } from "./render-loop";
 
 /** Loaders fetch the scripts that the first picture does without. */
@@ -22,6 +23,8 @@ export type Loaders = {
   readonly deferred: () => Promise<Deferred>;
   /** The guide of a lesson. */
   readonly lesson: () => Promise<unknown>;
+  /** The cause and the repair at the end of a story. */
+  readonly explainer: () => Promise<{ readonly explainer: (stream: () => string, redraw: () => void) => Explainer }>;
   /** The other algorithm, on a second stage. */
   readonly beside: () => Promise<{ readonly showBeside: (boot: Boot) => void }>;
   /** The bar, the question and the dialogs of a class. */
@@ -33,7 +36,7 @@ export type Loaders = {
   /** What an embed's page tells the page around it. */
   readonly embedded: () => Promise<{ readonly Host: new (stream: () => string) => Host }>;
   /** Elements that the page does without until they are asked for. */
-  readonly late: Readonly<Record<Panel | "argument" | "chapters" | "dialogs" | "rule" | "split" | "table", () => Promise<unknown>>>;
+  readonly late: Readonly<Record<Panel | "argument" | "chapters" | "dialogs" | "unusual" | "rule" | "split" | "table", () => Promise<unknown>>>;
 };
 
 type Deferred = {
@@ -57,6 +60,7 @@ export class LazyScripts {
   readonly #brought = new Set<string>();
   #backfilled: number | undefined;
   #classroom: Promise<Classroom> | undefined;
+  #explainer: Explainer | "requested" | undefined;
   #room: Room | undefined;
   #marked: Model["marked"] = (texts) => texts;
 
@@ -136,6 +140,17 @@ export class LazyScripts {
         (found) => found && this.#loop.wake(),
         () => (this.#backfilled = undefined), // whatever needs it next tries again
       );
+  }
+
+  /** Ends the story on its cause. That script loads at the first surprise or broken rule, and the card works without it. */
+  explained(model: Model): Model {
+    if (typeof this.#explainer === "object") return { ...model, story: this.#explainer.storyOf(model) };
+    if (this.#explainer === undefined && model.hasStory && (model.story?.facts.isSurprise || model.state.broken.length > 0)) {
+      this.#explainer = "requested";
+      const redraw = (): void => this.#loop.wake();
+      this.#load.explainer().then(({ explainer }) => (this.#explainer = explainer(() => this.#boot.stream, redraw))).then(redraw, () => undefined);
+    }
+    return model;
   }
 
   /** forget makes backfill ask anew, of another run. */
