@@ -9,17 +9,16 @@ import { rulesWithCounterexample } from "./rule-table";
 
 type Repair = { readonly command: Command; readonly label: string };
 
-/** These remarks already say how the cause led to the outcome. Those with a code also name that cause. */
-const mechanisms: Partial<Record<Remark, string>> = {
+/** These remarks already name a cause. */
+const namedCauses: Partial<Record<Remark, string>> = {
   raised: "cut",
   removed: "membership",
   wasOff: "rule",
   wiped: "wiped",
-  forgotten: "",
-  tooFew: "",
-  cutOff: "",
-  atRisk: "",
 };
+
+/** These facts compare settings, so they stay true while time plays on. The story's lines tell the others. */
+const lastingFacts = ["roundTrip", "heartbeat", "placement"];
 
 /** A phone's button fits a label of this many letters. A Chinese character is as wide as two. */
 const buttonWidth = 22;
@@ -36,11 +35,11 @@ export function explained(story: ToldStory, answer: Answer | undefined, state: S
     commands: [first.command, ...rest.map(({ command }) => command)],
   };
   const { cause, rule } = answer?.summary ?? {};
-  const told = story.facts.remarks.flatMap(({ kind }) => mechanisms[kind] ?? []);
+  const told = story.facts.remarks.flatMap(({ kind }) => namedCauses[kind] ?? []);
   const isNews = answer?.causes?.some(({ code }, i) => i > 0 || !told.includes(code));
   const text = paragraph([
     cause && isNews ? t("ui.story.cause", { cause }) : undefined,
-    cause && told.length === 0 ? rule : undefined,
+    answer?.principle?.code === "principle" && lastingFacts.includes(answer.principle.reason ?? "") ? rule : undefined,
     steps && !fits ? t("ui.story.fix", { steps }) : undefined,
   ]);
   return { ...story, lines: text ? [...story.lines, { text, look: "now" }] : story.lines, move: aboutRule ?? repair };

@@ -54,11 +54,11 @@ export class Explainer {
   }
 
   async #ask(): Promise<void> {
-    const key = this.#wanted?.key;
-    if (key === undefined || this.#isAsking) return;
+    if (this.#wanted === undefined || this.#isAsking) return;
+    const { key, path } = this.#wanted;
     this.#isAsking = true;
     await this.#around.settle();
-    if (this.#wanted?.key === key) this.#answers.set(key, parseAnswer(await this.#around.read(this.#wanted.path)));
+    if (this.#wanted?.key === key) this.#answers.set(key, parseAnswer(await this.#around.read(path)));
     this.#isAsking = false;
     this.#around.redraw();
   }

@@ -233,6 +233,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
   const headlines: Verdicts<Headline> = {
     untouched: () => now.servers.every(({ Term }) => Term === 0),
     sameTerm: () =>
+      since(0, "violation", { code: "twoLeaders" }).length > 0 ||
       now.servers.some((a) =>
         now.servers.some((b) => a !== b && a.Role === "leader" && b.Role === "leader" && a.Term === b.Term),
       ),

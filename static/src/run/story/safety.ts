@@ -28,7 +28,10 @@ export function harm(plot: Plot, state: State): Ending | undefined {
   const violation = gravest(state);
   const loss = lossOf(plot, state);
   const terms = state.servers.filter(({ role }) => role === "leader").map(({ currentTerm }) => currentTerm);
-  const rivalry = new Set(terms).size < terms.length ? ({ kind: "sameTerm" } as const) : undefined;
+  const rivalry =
+    new Set(terms).size < terms.length || violation?.property === "electionSafety"
+      ? ({ kind: "sameTerm" } as const)
+      : undefined;
   const requests = lineOf(plot, "appliedTwice")?.requests?.slice(-1);
   const repeat = requests && ({ kind: "appliedTwice", requests } as const);
   const headline = loss ?? rivalry ?? repeat ?? (violation && { kind: "violation", violation });
