@@ -3,7 +3,7 @@
 import type { State } from "../../wire/protocol";
 import { inForce, leading } from "../membership";
 import { workingLeader } from "../reach";
-import { causes, type Violation } from "../violation";
+import { causes, latest, type Violation } from "../violation";
 import { type Ending, end, type Remark, surprise } from "./ending-kinds";
 import { type Claim, lineOf, type Plot, type Step, say, unsay } from "./plot";
 import { holds, newest } from "./requests";
@@ -13,7 +13,7 @@ const guarantees = ["electionSafety", "leaderCompleteness", "stateMachineSafety"
 
 /** One violation tends to cause many more, so the story tells the first that matters. */
 function gravest({ violations }: State): Violation | undefined {
-  return violations.find(({ property }) => guarantees.includes(property)) ?? violations[0];
+  return violations.find(({ property }) => guarantees.includes(property)) ?? latest(violations.filter(({ at }) => at === violations[0]?.at));
 }
 
 export function followSafety(plot: Plot, { event, after }: Step): Plot {
