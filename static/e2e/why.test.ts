@@ -26,7 +26,7 @@ async function crashed(v: Visit, ...servers: readonly string[]): Promise<void> {
 
 /** asksForLeader presses the card's question. */
 async function asksForLeader(v: Visit): Promise<void> {
-  await v.page.locator("pg-ask").getByRole("button", { name: words("ui.whyNot.leader") }).click();
+  await v.page.locator("pg-ask").getByRole("button", { name: words("ui.story.why") }).click();
 }
 
 test("on a phone, opening a panel closes the answer that would hide it", async ({ still }) => {
@@ -324,7 +324,7 @@ test("a slow write shows where the time went, marks its causes, and opens the ru
     const returned = (await v.keyframe()).state.operations[0]?.returned ?? 0;
     return Math.round((returned - 1_200_000) / 1000);
   };
-  await v.button("ui.ask.took", { took: `${await tookMs()} ms` }).click();
+  await v.page.locator('pg-ask [data-ask="slow"]').click();
   await answered(v, "answered");
   assert.match(await v.dialog.locator(".cause").innerText(), /^S3's disk was slow/);
   assert.match(await v.dialog.locator(".time-bar .longest").innerText(), /^S3 writes to disk\s+120 ms/);

@@ -39,7 +39,7 @@ const answer = record(
     claims: list(claim),
     reach: list(record({ server: text, text })),
   },
-  { causes: list(cause), timeBar, replay, lesson: text, lead: record({ code: text }) },
+  { causes: list(cause), timeBar, replay, lesson: text, principle: record({ code: text }, { reason: text }) },
 );
 export type Answer = Of<typeof answer>;
 
