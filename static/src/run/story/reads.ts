@@ -36,7 +36,7 @@ function answer(plot: Plot, read: Request, event: EventOf<"return">, { algorithm
   // Multi-Paxos puts a read in the log instead.
   const isConfirmed = algorithm ? read.level !== "stale" : proof !== undefined;
   const kind = proof?.isLease ? "readLease" : isConfirmed ? "readConfirmed" : "readLocal";
-  const next = say(plot, { kind, server, leader: proof?.leader, result, requests: [read], event });
+  const next = say(plot, { kind, server, leader: proof?.leader ?? server, result, requests: [read], event });
   const missed = newest(
     plot.requests.filter((one) => one.key === read.key && one.outcome === "ok" && (one.returned ?? 0) <= read.invoked),
   );
