@@ -20,7 +20,6 @@ import { Language } from "../views/header/language";
 import type { Model } from "../views/model";
 import { Announcements } from "../views/notices/announcements";
 import { NoticeBoard } from "../views/notices/notice";
-import { StandingMarks } from "../views/notices/standing-conditions";
 import { Gestures } from "../views/ring/gestures";
 import { Legend } from "../views/ring/legend";
 import { Terms, fetchGlossary, marker } from "../views/shared/glossary-tooltip";
@@ -36,7 +35,6 @@ export const { backfill } = Chronicle;
 
 customElements.define("pg-legend", Legend);
 customElements.define("pg-ask", Ask);
-customElements.define("pg-standing", StandingMarks);
 customElements.define("pg-announcer", Announcements);
 customElements.define("pg-language", Language);
 customElements.define("pg-terms", Terms);

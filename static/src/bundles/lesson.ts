@@ -2,7 +2,10 @@
 
 import "../page/start"; // all that is there already stays in its files: see static/generate.go
 
+import { lateMenus } from "../commands/late-menus";
+import { moveGroups } from "../commands/moves";
 import { Player } from "../views/lesson/player";
 import { TracePlayer } from "../views/lesson/trace-player";
 
+lateMenus.move = moveGroups;
 customElements.define("pg-player", document.querySelector("pg-player[data-source]") === null ? Player : TracePlayer);

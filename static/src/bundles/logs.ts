@@ -2,6 +2,9 @@
 
 import "./deferred"; // keeps what is already loaded in its own files: see static/generate.go
 
+import { entryGroups } from "../commands/entry-menu";
+import { lateMenus } from "../commands/late-menus";
 import { Logs } from "../views/log/logs";
 
+lateMenus.entry = entryGroups;
 customElements.define("pg-logs", Logs);

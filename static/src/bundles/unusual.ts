@@ -1,9 +1,11 @@
-// What only an unusual run needs. It is fetched in manual mode, or once a rule is off or a property is violated.
+// What only an unusual run needs: one with manual mode, a workload, a broken rule or a violation.
 
 import "./deferred"; // all that is there already stays in its files: see static/generate.go
 
 import { ManualList } from "../views/controls/manual-choices";
+import { StandingMarks } from "../views/notices/standing-conditions";
 import { ViolationBanner } from "../views/rules/violation-banner";
 
 customElements.define("pg-manual", ManualList);
+customElements.define("pg-standing", StandingMarks);
 customElements.define("pg-violation", ViolationBanner);

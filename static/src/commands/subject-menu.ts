@@ -3,10 +3,9 @@
 import type { Past } from "../run/past";
 import { roleName } from "../words/labels";
 import type { Context } from "./context";
-import { entryGroups } from "./entry-menu";
+import { lateMenus } from "./late-menus";
 import { linkGroups, messageGroups, offered, stackGroups } from "./menus";
 import type { Group } from "./menus";
-import { moveGroups } from "./moves";
 import { named } from "./obstacles";
 import { serverMenu } from "./server-menu";
 import type { Subject } from "./subject";
@@ -36,9 +35,9 @@ function all(subject: Subject, model: Context & { readonly past: Past }, anchor:
     case "link":
       return linkGroups(subject.a, subject.b, model);
     case "entry":
-      return entryGroups(subject.server, subject.index, model);
+      return lateMenus.entry?.(subject.server, subject.index, model) ?? [];
     case "move":
-      return moveGroups(subject.move, anchor, model);
+      return lateMenus.move?.(subject.move, anchor, model) ?? [];
     case "cluster":
       return [];
   }

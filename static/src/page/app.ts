@@ -501,8 +501,8 @@ export class App {
     if (panels !== this.#openPanels) for (const panel of panels) void this.#open(this.#scripts.bring(panel));
     this.#openPanels = panels;
     const model = this.#scripts.explained(this.#model(wall));
-    const { manual, broken, violations } = model.state;
-    const isUnusual = manual === true || broken.length + violations.length > 0;
+    const { manual, workload, broken, violations } = model.state;
+    const isUnusual = manual === true || workload !== undefined || broken.length + violations.length > 0;
     if (isUnusual && !this.#wasUnusual) void this.#open(this.#scripts.bring("unusual"));
     this.#wasUnusual = isUnusual;
     const { dataset } = document.documentElement;
