@@ -10,6 +10,8 @@ export interface RaftOptions {
   step?: string;
   /** A recorded run: what stands behind the # of a link to a moment, or the name in a short one. */
   scenario?: string;
+  /** A story: the part of its link after "story=". */
+  story?: string;
   /** 1 to 9. */
   servers?: number;
   /** 0 to 2^53-1. */

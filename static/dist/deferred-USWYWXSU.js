@@ -1,1 +1,0 @@
-import{C as c,D as d,E as e,h as a}from"./chunk-V7HXBLU3.js";import"./chunk-Q5MAAYS5.js";import"./chunk-AVIXEQ4P.js";import{w as b}from"./chunk-5AAON4UA.js";import"./chunk-CZ4U5TGV.js";export{c as backfill,d as explain,e as open,b as readBy,a as storyteller};
