@@ -54,7 +54,7 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
   const v = await prepared(stage);
   await v.act({ do: "seek", at: 450_000 });
   await v.page.reload();
-  await v.loaded();
+  await v.page.locator('pg-chapters [aria-label="Chapter 2 of 3"]').waitFor();
   await v.page.locator('[data-dialog="share"]:visible').first().click();
   const dialog = v.page.locator("pg-share");
   await dialog.locator("[name=story-from]").selectOption("1");

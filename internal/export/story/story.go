@@ -32,6 +32,9 @@ const (
 	MaxCaption  = 240
 )
 
+// oneDay is the longest scenario. A crashed cluster has no events, so no other limit would end its replay.
+const oneDay raft.Micros = 24 * 3600 * 1e6
+
 // ErrRange means that a story can't show the time range that was asked for.
 var ErrRange = errors.New("unusable time range")
 
@@ -145,6 +148,8 @@ func (s Story) validate() error {
 		switch n := c.Caption.length(); {
 		case c.Until <= start:
 			return fmt.Errorf(`chapter %d: "until" is %d; set it to a simulated time in µs after the chapter's start, %d`, i+1, c.Until, start)
+		case c.Until > oneDay:
+			return fmt.Errorf(`chapter %d: "until" is %d, but a run can last at most %d µs (one day)`, i+1, c.Until, oneDay)
 		case c.Until > s.Scenario.Until:
 			return fmt.Errorf(`chapter %d: "until" is %d, but the scenario ends at %d; remove its "hash" to extend it`, i+1, c.Until, s.Scenario.Until)
 		case n > MaxCaption:

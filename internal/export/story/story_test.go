@@ -82,6 +82,7 @@ func TestErrorsSayWhatToFix(t *testing.T) {
 		{`A crash`, strings.Repeat("长", MaxTitle+1), "shorten it to 80"},
 		{`S3 leads.`, strings.Repeat("a", MaxCaption+1), "chapter 1: the caption has 241 characters"},
 		{`900000`, `5`, "chapter 2"},
+		{`900000`, `9000000000000000`, "one day"},
 		{`"S2"`, `"timeline"`, "reason, ring, logs"},
 		{`"S2"`, `"S7"`, "only 5 servers"},
 		{`"crash"`, `"haunt"`, "line 8"},

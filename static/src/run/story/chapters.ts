@@ -1,7 +1,8 @@
 // A run in chapters. Each action starts one, and each line on its card is a turning point.
 
-import type { Micros } from "../../wire/protocol";
-import type { Past } from "../past";
+import { type Micros, parseEvents } from "../../wire/protocol";
+import type { Read } from "../../wire/request";
+import { eventsKept, type Past } from "../past";
 import { Chronicle } from "./chronicle";
 import type { Line } from "./plot";
 
@@ -23,4 +24,12 @@ export function chapterAt(chapters: readonly RunChapter[], at: Micros): number {
 /** The times of all turning points, in order. */
 export function turnsOf(chapters: readonly RunChapter[]): readonly Micros[] {
   return [...new Set(chapters.flatMap(({ lines }) => lines.map(({ event }) => event.at)))].sort((a, b) => a - b);
+}
+
+/** A page that was opened after a rewind hasn't seen the later chapters. This adds them, as far as the past has room. */
+export async function loadLaterChapters(past: Past, branch: number, read: Read): Promise<void> {
+  const { lineage, lastSeq, firstSeq } = past;
+  const later = parseEvents((await read(`events?branch=${branch}&after=${lastSeq}`)) ?? "") ?? [];
+  if (past.lineage === lineage)
+    past.extend(later.filter(({ seq }) => seq > past.lastSeq && seq < firstSeq + eventsKept));
 }

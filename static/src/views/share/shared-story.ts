@@ -1,9 +1,9 @@
 // Keeps the draft and its link up to date for all tabs of the Share dialog.
 
 import { backfill } from "../../run/backfill";
+import { loadLaterChapters } from "../../run/story/chapters";
 import { address } from "../../wire/address";
 import { checked, number, record } from "../../wire/json";
-import { parseEvents } from "../../wire/protocol";
 import type { Read } from "../../wire/request";
 import { type Published, pageLanguage, publish, type StoryFile } from "../../wire/story";
 import type { Model } from "../model";
@@ -18,13 +18,12 @@ let latest: { readonly file: string; readonly answer: Promise<Published> } | und
 export async function loadRun({ past: known, travel, words }: Model, read: Read): Promise<boolean> {
   reopening ??= reopen();
   await reopening;
-  const branch = `branch=${travel.branch ?? 0}`;
-  const scenario = checked(await read(`scenario?${branch}`), record({ until: number }));
+  const branch = travel.branch ?? 0;
+  const scenario = checked(await read(`scenario?branch=${branch}`), record({ until: number }));
   if (scenario === undefined) return false;
   const past = known.copy();
   await backfill(past, read);
-  const later = parseEvents((await read(`events?${branch}&after=${past.lastSeq}`)) ?? "") ?? [];
-  past.extend(later.filter(({ at }) => at <= scenario.until));
+  await loadLaterChapters(past, branch, read);
   draft.follow(scenario, past, words);
   return true;
 }

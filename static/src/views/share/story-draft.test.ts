@@ -84,3 +84,9 @@ test("retyping a caption keeps its translation, also if the field is emptied fir
   assert.deepEqual(retyped(retyped({ en: "One", zh: "一" }, "", "en"), "Two", "en"), { en: "Two", zh: "一" });
   assert.equal(retyped("One", " ", "en"), undefined);
 });
+
+test("a long idle end is left out", () => {
+  const draft = new StoryDraft();
+  draft.follow({ until: long.last + 600_000_000 }, long, english);
+  assert.ok((draft.file().chapters.at(-1)?.until ?? Infinity) <= long.last + 3_000_000);
+});

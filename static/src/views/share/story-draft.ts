@@ -1,7 +1,7 @@
 // The story that an author is editing: the run's chapters, and what the author has changed about them.
 
 import type { Past } from "../../run/past";
-import { chaptersOf } from "../../run/story/chapters";
+import { chaptersOf, turnsOf } from "../../run/story/chapters";
 import type { Micros } from "../../wire/protocol";
 import { type Chapter, type Language, limits, type StoryFile, type Text, textIn } from "../../wire/story";
 import { captionOf, captionText } from "../../words/caption";
@@ -10,6 +10,9 @@ import type { Translator } from "../../words/i18n";
 export type Row = { readonly from: Micros; readonly until: Micros };
 
 type Edit = Omit<Chapter, "until">;
+
+/** A cluster may have idled for minutes since its last turning point, which would only fill the recording. */
+const longestEnding: Micros = 3_000_000;
 
 export class StoryDraft {
   title: Text | undefined;
@@ -43,7 +46,9 @@ export class StoryDraft {
     // A chapter has to last, and an action at the very end hasn't led to anything yet.
     const lasting = all.filter((from, i) => from + 1 < Math.min(all[i + 1] ?? Infinity, scenario.until));
     const starts = lasting.length > 0 ? lasting : [past.first];
-    this.rows = starts.map((from, i) => ({ from, until: (starts[i + 1] ?? scenario.until + 1) - 1 }));
+    const lastTurn = Math.max(turnsOf(chaptersOf(past)).at(-1) ?? past.first, this.#opened.at(-1)?.until ?? 0);
+    const end = Math.min(scenario.until, lastTurn + longestEnding);
+    this.rows = starts.map((from, i) => ({ from, until: (starts[i + 1] ?? end + 1) - 1 }));
     this.#scenario = scenario;
     const texts = new Map<Row, string>();
     this.#cardText = (row) => {

@@ -3,8 +3,9 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import { intentEvent } from "../../commands/intent";
-import { chapterAt, chaptersOf, type RunChapter, turnsOf } from "../../run/story/chapters";
+import { chapterAt, chaptersOf, loadLaterChapters, type RunChapter, turnsOf } from "../../run/story/chapters";
 import type { Micros } from "../../wire/protocol";
+import { readBy } from "../../wire/request";
 import { type ToldLine, tell } from "../../words/story";
 import type { Model } from "../model";
 import { View } from "../view";
@@ -16,6 +17,8 @@ export class Chapters extends View {
   #chapters: readonly RunChapter[] = [];
   /** The moment that was asked for. The model follows a frame or a round trip later. */
   #wanted: Micros | undefined;
+  /** The lineage of the past whose later chapters were last requested. */
+  #completed: number | undefined;
   readonly #playback = new Playback((at, passing) => {
     this.#wanted = at;
     document.documentElement.toggleAttribute("data-presenting", true);
@@ -30,6 +33,15 @@ export class Chapters extends View {
       this.#wanted = undefined;
       document.documentElement.removeAttribute("data-presenting");
     });
+  }
+
+  override draw(model: Model): void {
+    super.draw(model);
+    const { past, present, playing, control, stream = "", travel } = model;
+    const lacksLater = past.whole && past.last <= present && present < (travel.end ?? 0);
+    if (!control || playing || !lacksLater || this.#completed === past.lineage) return;
+    this.#completed = past.lineage;
+    void loadLaterChapters(past, travel.branch ?? 0, readBy(stream)).then(() => this.again());
   }
 
   /** Returns whether the key was used. While a panel shows single events, the keys keep stepping through those. */
