@@ -18,7 +18,8 @@ export async function timeBuild(browser: Browser, url: string): Promise<void> {
   };
   for (const code of Object.values(mistakes)) await paste(page, code);
   await report("edit to counterexample", "verdicts");
-  for (let i = 0; i < 5; i++) await paste(page, `${ours()}// ${i}`);
+  await openStage(page, 10);
+  for (let i = 0; i < 5; i++) await paste(page, `${ours(10)}// ${i}`);
   await report("edit to full pass", "verdicts");
   // Each pause is long enough for a check to start, so the next word is typed while it runs.
   for (let i = 0; i < 10; i++) {

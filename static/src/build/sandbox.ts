@@ -54,9 +54,11 @@ export class Sandbox {
   async #finish(request: Request, epoch: number, announces: boolean): Promise<Answer | undefined> {
     if (epoch === this.#epoch) this.#port ??= await this.#start();
     this.#times.clear();
+    // Only a check comes in slices. A phone may need seconds to record a whole storm.
+    const patience = request.do === "check" ? patienceMs : 4 * patienceMs;
     for (let next = request; this.#port && epoch === this.#epoch; next = { do: "continue" }) {
       this.#port.postMessage({ ...next, announces });
-      const answer = await this.#receive(this.#port, announces ? 2 * patienceMs : patienceMs);
+      const answer = await this.#receive(this.#port, announces ? 2 * patience : patience);
       if (epoch === this.#epoch && (answer === undefined || Object.keys(answer).length > 0)) return answer;
     }
     return {};

@@ -12,10 +12,14 @@ export const copied = { values: 0 };
 
 /** Copies plain data. structuredClone would take most of a search's time. */
 export function copy<T>(value: T): T {
-  valuesLeft = limits.values;
-  const result = copyPart(value, 0) as T;
+  const result = copyUncounted(value);
   copied.values += limits.values - valuesLeft;
   return result;
+}
+
+export function copyUncounted<T>(value: T): T {
+  valuesLeft = limits.values;
+  return copyPart(value, 0) as T;
 }
 
 function copyPart(value: unknown, depth: number): unknown {

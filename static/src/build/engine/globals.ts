@@ -1,7 +1,7 @@
 // The globals that a learner's code sees. They are read-only, so servers can't share state through them.
 // Keeping the code away from the network and the page is the job of ../sandbox.ts.
 
-import { copy } from "./data";
+import { copyUncounted } from "./data";
 
 const errors = [
   "Error",
@@ -70,7 +70,7 @@ export function replacedGlobals(outside: Surroundings): Record<string, unknown> 
     }
   }
   // The command line's engine has no structuredClone.
-  const clone = (realm["structuredClone"] ?? copy) as typeof copy;
+  const clone = (realm["structuredClone"] ?? copyUncounted) as typeof copyUncounted;
   return Object.assign(replaced, {
     Math: freeze(Object.create(null, math)),
     Date: freeze(SimulatedDate),

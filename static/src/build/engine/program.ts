@@ -13,8 +13,11 @@ export type Instance = Readonly<Record<Handler, ((...args: readonly unknown[]) =
 /** What a call did, for the learner to inspect. */
 export type Output = { readonly lines: Set<number>; readonly logs: string[] };
 
-/** The simulator's work for one call, in statements. */
-const callCost = 80;
+/** The work of an ordinary call, in statements. */
+const callCost = 100;
+
+/** Engines differ in how often sort() compares. Counting statements in blocks keeps that from moving a search's end. */
+const block = 500;
 
 export class Program {
   readonly load: () => Instance;
@@ -83,7 +86,7 @@ export class Program {
     } catch (thrown) {
       throw new Failure({ ...this.#problemOf(thrown), line: this.#line });
     } finally {
-      this.work += callCost + copied.values + limits.statements - this.#left;
+      this.work += callCost + copied.values + block * Math.floor((limits.statements - this.#left) / block);
     }
   }
 
