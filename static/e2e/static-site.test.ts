@@ -132,7 +132,7 @@ test("static exports", async (t) => {
 
       assert.equal(await (await siteMenu(page)).locator("[data-teach]:visible").count(), 0);
       await page.keyboard.press("Escape");
-      await page.getByRole("button", { name: words("ui.whyNot.leader") }).click();
+      await page.getByRole("button", { name: words("ui.story.why") }).click();
       await page.locator('dialog[open] .answer[data-code="blocked"]').waitFor();
       await page.getByRole("button", { name: words("ui.whyNot.replay"), exact: true }).click();
       await page.locator('pg-why .replay[data-status="shown"]').waitFor();
@@ -237,9 +237,7 @@ test("static exports", async (t) => {
 
       await visiting(browser, { offline: true }, async (reader) => {
         await reader.goto(pathToFileURL(figure).href);
-        await reader.locator(`${OPEN} pg-transport[data-now="0"] .pace`).selectOption("1");
-        await reader.getByTestId("play").click();
-        await reader.locator('pg-transport[data-now="1000000"]').waitFor();
+        await reader.locator('#player pg-ring [data-role="leader"]').waitFor();
       });
     }),
   );

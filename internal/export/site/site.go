@@ -158,6 +158,11 @@ func (s *Site) files(ctx context.Context, b *bundle.Bundle, pages, resources []s
 		if rendered, err = s.addStories(ctx, e, files, rendered); err != nil {
 			return nil, err
 		}
+		for _, p := range rendered {
+			if !slices.Contains(pages, p.path) {
+				pages = append(pages, p.path)
+			}
+		}
 	}
 	for _, listed := range s.library.Listings() {
 		l := listed.Load()

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"raftplayground/internal/export/essay"
@@ -50,8 +51,8 @@ func (s *Site) addStories(ctx context.Context, e *engine.Engine, files Files, pa
 	for _, name := range essay.Stories() {
 		refs[name] = name
 	}
-	for name, ref := range refs {
-		embeds, err := render(ctx, e, []string{"/embed?story=" + ref})
+	for _, name := range slices.Sorted(maps.Keys(refs)) {
+		embeds, err := render(ctx, e, []string{"/embed?story=" + refs[name]})
 		if err != nil {
 			return nil, err
 		}

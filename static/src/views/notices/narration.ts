@@ -6,7 +6,7 @@ import type { TemplateResult } from "lit-html";
 
 import { raise } from "../../commands/intent";
 import { isUntouched } from "../../run/situation";
-import { address } from "../../wire/address";
+import { address, here } from "../../wire/address";
 import type { Translator } from "../../words/i18n";
 import type { Sentence } from "../../words/narration";
 import type { ToldLine } from "../../words/story";
@@ -57,7 +57,7 @@ export class Narration extends View {
         ${lines.length === 0 ? nothing : storyLines(lines.map((line, i) => ({ look: line.look, text: this.#line(line, texts[i], words) })))}
         ${later.length === 0 ? nothing : storyLines(later.map((line) => ({ look: `${line.look} later`, text: this.#line(line, line.text, words) })))}
         ${sentence && html`<p class="sentence">${texts.at(-1)}</p>`}
-        ${opening && pager() && html`<a class="essay" href=${address("/intro")}>${t("ui.essay")}</a>`}
+        ${opening && pager() && here().startsWith("/s/") ? html`<a class="essay" href=${address("/intro")}>${t("ui.essay")}</a>` : nothing}
         ${lines.length + later.length < 2 ? nothing : html`<button class="words unfold" type="button" aria-expanded=${isOpen} @click=${() => this.#unfold()}>${t(isOpen ? "ui.story.fewer" : "ui.story.all", { n: lines.length + later.length })}</button>`}
         ${caption?.rule === undefined ? nothing : ruleText(caption.rule, t(model.detailed ? "ui.narration.rule" : "ui.narration.seeRule"), words, sections, caption.seq)}
       </div>
