@@ -72,23 +72,24 @@ type moment struct {
 }
 
 type server struct {
-	Name                 raft.NodeID
-	Role                 string
-	Term                 raft.Term
-	Up                   bool
-	Frozen               bool
-	Last                 raft.Index
-	Commit               raft.Index
-	Reach                clusterfacts.Majority
-	LastTerm             raft.Term
-	Saved                raft.Index
-	Match                raft.Index // as the working leader has it
-	Voters, Learners     []raft.NodeID
-	Hears                []raft.NodeID
-	PreVote, CheckQuorum bool
-	Delay                raft.Micros // of its disk and its links to the working leader
-	Followers            int
-	Connected            bool // to the working leader
+	Name                       raft.NodeID
+	Role                       string
+	Term                       raft.Term
+	Up                         bool
+	Frozen                     bool
+	Last                       raft.Index
+	Commit                     raft.Index
+	Reach                      clusterfacts.Majority
+	LastTerm                   raft.Term
+	Saved                      raft.Index
+	Match                      raft.Index // as the working leader has it
+	ConfIndex                  raft.Index
+	Voters, Learners, Outgoing []raft.NodeID
+	Hears                      []raft.NodeID
+	PreVote, CheckQuorum       bool
+	Delay                      raft.Micros // of its disk and its links to the working leader
+	Followers                  int
+	Connected                  bool // to the working leader
 }
 
 type write struct {
@@ -171,6 +172,7 @@ func (r *run) observe(e *sim.Event) {
 	r.Events = append(r.Events, e.AppendJSON(nil))
 	routine := []sim.Kind{sim.TimerSet, sim.TimerFired, sim.Sent, sim.Delivered, sim.Lost, sim.Queued, sim.Progressed, sim.Persisted}
 	r.changed = r.changed || !slices.Contains(routine, e.Kind)
+	r.changed = r.changed || e.Kind == sim.TimerFired && e.Fact.Timer == raft.ElectionTimer
 	if e.Kind == sim.Invoked {
 		r.writes = append(r.writes, write{Write: clusterfacts.FollowWrite(e.Operation)})
 	}
@@ -192,6 +194,11 @@ func (r *run) note(action json.RawMessage) {
 	states := c.State().Servers
 	for i := range r.writes {
 		w := &r.writes[i]
+		for _, s := range states { // A leader that waits for its disk commits an entry before it applies it.
+			if index := w.Write.Index; w.term == 0 && index > compacted(&s) && index <= s.CommitIndex {
+				w.term = s.Log[index-compacted(&s)-1].Term
+			}
+		}
 		w.Holders = w.holders(states, c.Settings().Algorithm)
 		w.tryToLose(c, states)
 	}
@@ -207,6 +214,7 @@ func (r *run) note(action json.RawMessage) {
 		}
 		s.Last = compacted(&state) + raft.Index(len(state.Log))
 		s.Saved, s.Voters, s.Learners = state.Disk.LastIndex, status.Conf.Voters, status.Conf.Learners
+		s.ConfIndex, s.Outgoing = status.ConfIndex, status.Conf.Outgoing
 		s.PreVote, s.CheckQuorum = c.SettingsOf(id).PreVote, c.SettingsOf(id).CheckQuorum
 		if n := len(state.Log); n > 0 {
 			s.LastTerm = state.Log[n-1].Term

@@ -65,7 +65,7 @@ test("the card follows a write from the client to the commit", () => {
   assert.equal(card({ S1 }, { operations }, commit, reply), "x = 1 is committed | slow");
   assert.equal(
     card({ S1 }, { operations }, commit, reply, { kind: "frozen", server: "S2" }),
-    "S1 still has a majority | ",
+    "S1 is still the leader | ",
   );
   assert.equal(
     card({ S1 }, { operations }, { ...reply, reason: "unknown" }, commit),

@@ -6,7 +6,7 @@ import { isUntouched } from "../run/situation";
 import type { LineKind, Plot } from "../run/story/plot";
 import type { Command, Server, State } from "../wire/protocol";
 import type { Key } from "../words/i18n";
-import type { ToldStory } from "../words/story";
+import type { Move, ToldStory } from "../words/story";
 import { type Action, does, offered } from "./action";
 import type { Context } from "./context";
 import { request } from "./sequences";
@@ -38,7 +38,8 @@ export function nextSteps(now: Context, basic = false): readonly Step[] {
 
   const leader = leading(state);
   const challenger = bestPlaced(state);
-  const down = wayOut(state)?.revive ?? state.servers.find(({ status }) => status !== "up");
+  const down =
+    wayOut(state)?.revive ?? state.servers.find(({ status, former }) => status !== "up" && former === undefined);
   const revive = down?.status === "frozen" ? "thaw" : "restart";
   const old = basic ? undefined : oldLeader(state);
   const write =
@@ -75,7 +76,8 @@ export function cardMoves(now: Context, story: ToldStory | undefined, viewpoint?
     const intent = { kind: "viewpoint", server: viewpoint ? undefined : server } as const;
     place(1, { kind: "viewpoint", label, verb: "viewpoint", intent, why: undefined });
   }
-  const move = story?.move;
+  const finish: Move = { label: t("ui.members.leaveJoint"), commands: [{ do: "leaveJoint" }] };
+  const move = story?.facts.headline.kind === "halfway" ? finish : story?.move;
   if (move && "path" in move) {
     place(2, { kind: "fail", ...move });
     return { steps, best: "fail" };
@@ -136,7 +138,9 @@ export function byDeadline({ servers }: Pick<State, "servers">): readonly Server
 /** bestPlaced is the server to time out, preferably one that can reach a majority. It doesn't depend on the timers, because
  *  the button's label would then change with every heartbeat. */
 function bestPlaced(state: State): Server | undefined {
-  const running = state.servers.filter(({ status, role }) => status === "up" && role !== "leader");
+  const running = state.servers.filter(
+    ({ status, role }) => status === "up" && role !== "leader" && role !== "learner",
+  );
   return running.find((server) => reach(state, server).reached) ?? running[0];
 }
 

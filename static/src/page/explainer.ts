@@ -45,7 +45,10 @@ export class Explainer {
         question,
       ]);
     const isNew = key && status === "open" && !this.#answers.has(key);
-    this.#wanted = isNew ? { key, path: pathOf(question, this.#around.lang, { ...now, looking: true }) } : undefined;
+    // The page's clock can run past the end of the branch, but the latest event can't.
+    this.#wanted = isNew
+      ? { key, path: pathOf(question, this.#around.lang, { ...now, looking: true, shown: state.now }) }
+      : undefined;
     void this.#ask();
     const answer = key ? this.#answers.get(key) : undefined;
     if (this.#last?.story !== story || this.#last.answer !== answer)

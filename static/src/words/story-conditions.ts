@@ -7,8 +7,8 @@ import type { Event, EventOf, Operation, State } from "../wire/protocol";
 
 type Tally = { Have: number; Of: number; Needed: number };
 type Server = Record<"Name" | "Role", string> &
-  Record<"Term" | "Last" | "Commit" | "Followers" | "LastTerm" | "Saved" | "Match" | "Delay", number> &
-  Record<"Voters" | "Learners" | "Hears", string[] | null> &
+  Record<"Term" | "Last" | "Commit" | "Followers" | "LastTerm" | "Saved" | "ConfIndex" | "Match" | "Delay", number> &
+  Record<"Voters" | "Learners" | "Outgoing" | "Hears", string[] | null> &
   Record<"Up" | "Frozen" | "Connected" | "PreVote" | "CheckQuorum", boolean> & {
     Reach: Tally & { Old: Tally | null; Reached: boolean };
   };
@@ -45,10 +45,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
   const writes = (holds: (one: Write) => unknown, at = now): boolean =>
     (claim.requests ?? []).every(({ id }) => holds(at.writes?.[id - 1] as Write));
   const did = (...verbs: string[]): boolean => verbs.includes(now.action?.do ?? "");
-  const didTo =
-    (...verbs: string[]) =>
-    (): boolean =>
-      did(...verbs) && each(({ Name }) => Name === now.action?.server);
+  const didTo = (verb: string) => (): boolean => did(verb) && each(({ Name }) => Name === now.action?.server);
   const counts = ({ Reach }: Server): boolean =>
     [Reach, Reach.Old].some((one) => one?.Have === claim.have && one?.Of === claim.all);
   const matches =
@@ -101,8 +98,13 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
         read.outcome === "ok" &&
         now.writes?.some(({ Index, returned = Infinity }) => returned <= read.invoked && Index > (read.index ?? 0)),
     );
+  const { Voters, Learners, Outgoing } = named(now.leader) ?? {};
+  const members = now.servers
+    .map(({ Name }) => Name)
+    .filter((name) => !now.leader || [Voters, Learners, Outgoing].flat().includes(name));
   const stored = (): boolean =>
-    writes(({ Index, Holders }) => Index > 0 && Holders.length === claim.have) && claim.all === now.servers.length;
+    claim.all === members.length &&
+    writes(({ Index, Holders }) => Index > 0 && Holders.filter((name) => members.includes(name)).length === claim.have);
   const isOff = (rule: string | undefined): boolean =>
     (since(0, "ruleSet", { rule }).at(-1)?.reason ?? (run.start.broken.includes(rule ?? "") && "broken")) === "broken";
   const isViolated = (): boolean =>
@@ -139,10 +141,10 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
   const hasFailed = ({ outcome }: Write): boolean => outcome === "unknown" || outcome === "expired";
 
   const lines: Verdicts<LineKind> = {
-    event: () => now.action,
-    crash: didTo("crash", "wipe", "force"),
-    crashLeader: () => lines.crash() && before.leader === now.action?.server,
-    restart: () => didTo("restart", "force")() && each(({ Last }) => Last > 0),
+    event: () => now.action ?? happened({ kind: "snapshot", server: claim.server }),
+    crash: () => claim.servers?.length === 0 || didTo("crash")(),
+    crashLeader: () => didTo("crash")() && (claim.servers?.length === 0 || before.leader === now.action?.server),
+    restart: () => didTo("restart")() && each(({ Last }) => Last > 0),
     freeze: didTo("freeze"),
     thaw: didTo("thaw"),
     timeout: didTo("timeout"),
@@ -155,7 +157,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     read: () => did("read") && sends(),
     add: () => did("joint") || didTo("addServer")(),
     remove: () => did("joint") || didTo("removeServer")(),
-    reconfigure: () => did("joint", "demote"),
+    reconfigure: () => did("joint", "demote", "promote", "leaveJoint"),
     campaign: () =>
       each((one) => one.Reach.Reached && happened({ kind: "timerFired", server: one.Name, reason: "expired" })),
     futile: () => each((one) => !one.Reach.Reached && happened({ kind: "timerFired", server: one.Name })),
@@ -221,7 +223,9 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     stillLed: () =>
       now.servers.some((one) => Reflect.get(one, claim.result ?? "")) &&
       each(({ Name }) => happened({ reason: "led", for: Name }) || happened({ reason: "led", peer: Name })),
-    aborted: () => happened({ kind: "transfer", reason: "aborted" }),
+    aborted: () =>
+      leader.Role === "leader" &&
+      happened({ kind: "transfer", reason: "aborted", server: claim.leader, peer: claim.server }),
     readBlocked: () => wasAsked() && server.Role === "leader" && !server.Reach.Reached && !replied("ok"),
     readConfirmed: () =>
       reads() &&
@@ -229,6 +233,11 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       (run.start.algorithm ? writes(({ level }) => level !== "stale") : isProven(undefined)),
     readLease: () => reads() && replied("ok") && isProven("lease"),
     readLocal: () => reads() && replied("ok") && (writes(({ level }) => level === "stale") || isOff("readConfirmed")),
+    align: () => did("align"),
+    absent: () =>
+      since(0, "crashed", { server: claim.server }).some(
+        ({ seq }) => seq > (since(0, "role", { to: "leader", server: claim.server }).at(-1)?.seq ?? Infinity),
+      ),
   };
   const headlines: Verdicts<Headline> = {
     untouched: () => now.servers.every(({ Term }) => Term === 0),
@@ -254,7 +263,6 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     late: () => writes(({ Late }) => Late),
     mismatch: () => outcome("mismatch")() || outcome("expired")(),
     value: reads,
-    noValue: reads,
     stale: isStale,
     unanswered: outcome("unknown"),
     stalled: isStalled,
@@ -281,7 +289,6 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
         chapter.some((then) => then.leader && Last >= named(then.leader, then).Commit && named(Name, then)),
       ),
     members: () => named(now.leader).Reach.Of === claim.all,
-    degraded: () => works() && each(({ Connected }) => !Connected) && chapter[0]?.leader === now.leader,
     led: works,
     stillLed: () => works() && chapter.every((then) => named(claim.leader, then).Role === "leader"),
     leaderLacks: () => works() && !isOpen() && !has(claim.leader),
@@ -304,6 +311,9 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
             run.start.algorithm ? ran.term > term : ran.term === term,
           ),
       ),
+    aborted: () =>
+      server.Role !== "leader" && since(began, "transfer", { reason: "aborted", peer: claim.server }).length > 0,
+    halfway: () => later.every((then) => named(now.leader, then).Reach.Old),
   };
   const remarks: Verdicts<Remark> = {
     tooFew: () => isStalled() && (claim.have === 0 || now.servers.some(counts)),
@@ -353,7 +363,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       chapter.some((then) => then.servers.some((one) => one.Role === "leader" && !one.Voters?.includes(server.Name))),
     preVote: () => each(({ Name, Term }) => ranAlone(Name, /^pre/) && Term <= named(now.leader).Term),
     joint: () => leader.Reach.Old,
-    learner: () => String(named(now.leader).Learners) === String(claim.servers),
+    learner: () => ever((then) => then.servers.some((one) => String(one.Learners) === String(claim.servers))),
     atRisk: () =>
       holdersAre() &&
       writes(({ WorstCase, Holders }) => WorstCase === "lost" && 2 * Holders.length <= now.servers.length),
@@ -376,7 +386,24 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       claim.took === Math.max(...loadEnded().map(({ invoked, returned = 0 }) => returned - invoked)) &&
       now.writes?.every(({ op, outcome, Holders }) => op === "read" || outcome !== "ok" || Holders.length > 0),
     workloadFailed: () => claim.times === loadEnded().filter(hasFailed).length,
-    steady: () => since(began, "timerFired", { timer: "election" }).length === 0,
+    steady: () =>
+      since(began, "timerFired", { timer: "election" }).every((fired) => named(fired.server).Role === "learner"),
+    deaf: () =>
+      ousters().some((one) => !server.Hears?.includes(one.server)) &&
+      since(0, "timerFired", { server: claim.server }).length > 0,
+    settled: () => works() && members.every((name) => named(name).Connected),
+    unsaved: () => server.Saved < server.Last,
+    pending: () =>
+      String(server.Voters) === String(claim.servers) &&
+      !ever((then) => then.servers.some((one) => one.ConfIndex === server.ConfIndex && one.Commit >= one.ConfIndex)),
+    copies: () =>
+      writes(
+        (one) =>
+          traffic(one, "ClientRequest").length > 1 &&
+          [...since(0, "append", { reason: "leader" }), ...since(0, "propose")].filter(
+            ({ entries: [entry] }) => entry?.data?.client === one.client && entry.data.serial === one.serial,
+          ).length > 1,
+      ),
   };
   return { lines, headlines, remarks };
 }

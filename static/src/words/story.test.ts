@@ -61,8 +61,8 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
       where,
     );
 
-    // Moving the timers has no event of its own.
-    if (now.action && now.action.do !== "align") {
+    // Aligning the timers has no event of its own, so it can go unnoticed right after another action.
+    if (now.action && (now.action.do !== "align" || story.facts.acted === state.now)) {
       if (state.now !== acted) [began, acted] = [Math.max(0, i - 1), state.now];
       report("an action starts a story", story.facts.lines[0]?.event.at === acted, where);
     }

@@ -68,7 +68,7 @@ function tellLine(line: Line, words: Translator): ToldLine {
   const { kind, event } = line;
   if (event.kind === "violation") return { text: contradicts(event, words), event, look: "fault" };
   const text =
-    kind === "event" || kind === "violation" || kind === "aborted"
+    kind === "event" || kind === "violation"
       ? (narrate(event, words)?.text ?? "")
       : phrase(line, words, `ui.story.${kind}`, `ui.story.${kind}Plural`);
   if (kind.startsWith("overwritten") || kind === "stranded") return { text, event, look: "fault" };

@@ -5,7 +5,7 @@ import { baseOf } from "../logs";
 import { inForce, isJoint, membership } from "../membership";
 import { oldLeader, workingLeader } from "../reach";
 import type { Deed } from "./line-kinds";
-import { type Change, type Claim, newChapter, type Plot, type Step, say, serverOf } from "./plot";
+import { type Change, type Claim, names, newChapter, type Plot, type Step, say, serverOf } from "./plot";
 
 export function followDeeds(plot: Plot, step: Step): Plot {
   const deed = deedOf(plot, step);
@@ -15,8 +15,17 @@ export function followDeeds(plot: Plot, step: Step): Plot {
     plot.acted === event.at
       ? plot
       : { ...plot, ...newChapter, acted: event.at, ledBy: workingLeader(step.before)?.server };
+  // Wiping a disk or forcing a new cluster stops a server first, which the visitor didn't ask for.
+  const own = event.kind === "wiped" || event.kind === "forced" ? withoutCrash(story, event.server) : story;
   // A request doesn't change why elections fail.
-  return say(deed.requests ? story : { ...story, defeats: {} }, { ...deed, event, isDeed: true });
+  return say(deed.requests ? own : { ...own, defeats: {} }, { ...deed, event, isDeed: true });
+}
+
+function withoutCrash(plot: Plot, server: string): Plot {
+  const last = plot.lines.at(-1);
+  if (last?.event.kind !== "crashed") return plot;
+  const servers = last.servers?.filter((one) => one !== server) ?? [];
+  return { ...plot, lines: [...plot.lines.slice(0, -1), ...(servers.length > 0 ? [{ ...last, servers }] : [])] };
 }
 
 const asEvent = { kind: "event" } as const;
@@ -29,6 +38,7 @@ function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undef
         servers: [event.server],
       };
     case "restarted":
+      if (plot.acted === event.at && plot.lines.at(-1)?.event.kind === "forced") return undefined;
       return { kind: event.lastIndex > 0 ? "restart" : "restartEmpty", servers: [event.server] };
     case "frozen":
       return { kind: "freeze", servers: [event.server] };
@@ -38,6 +48,16 @@ function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undef
       return event.reason === "forced" && event.timer === "election"
         ? { kind: "timeout", servers: [event.server] }
         : undefined;
+    case "timerSet": {
+      // Aligning has no event of its own. Any other timer is set by a rule, or after another event of that instant.
+      const isUnprompted =
+        before.now < event.at ||
+        (plot.lines.at(-1)?.kind === "align" && plot.acted === event.at) ||
+        !(after.algorithm || plot.isUnsafe);
+      if (event.timer !== "election" || event.rule || !isUnprompted) return undefined;
+      const servers = names(after.servers.filter(({ timers }) => timers["election"]?.deadline === event.deadline));
+      return servers.length > 1 ? { kind: "align", servers } : undefined;
+    }
     case "network":
       return networkChange(event, before, after);
     case "lost":
@@ -126,8 +146,8 @@ function networkChange(event: EventOf<"network">, before: State, after: State): 
 function memberChange({ server, entries }: EventOf<"append">, before: State): Claim<Deed> | undefined {
   const leader = serverOf(before, server);
   const old = leader && inForce(leader, before);
-  // Leaving a joint configuration finishes the same change.
-  if (old === undefined || isJoint(old)) return undefined;
+  // Leaving a joint configuration finishes the same change, unless that takes a command.
+  if (old === undefined || (isJoint(old) && !before.options.manualLeave)) return undefined;
   const { voters = [], learners = [], learnersNext = [] } = entries[0]?.data ?? {};
   const members = [...voters, ...learners, ...learnersNext];
   const added = members.filter((name) => membership(old, name) === "outside");

@@ -9,7 +9,7 @@ import { contenders, splitVote } from "../situation";
 import { awaited } from "./ending-data";
 import { type Ending, end, isOverdue, type Remark, surprise } from "./ending-kinds";
 import { type Claim, lineOf, names, type Plot, serverOf } from "./plot";
-import { joint, kept, majority, members, obstacles, prospects, stored, workload } from "./remarks";
+import { joint, kept, majority, members, obstacles, prospects, stored, twoLeaders, voters, workload } from "./remarks";
 import { hasUpTo } from "./replicas";
 import { holds, newest } from "./requests";
 import { needsMajority } from "./safety";
@@ -25,21 +25,23 @@ export function unrest(plot: Plot, state: State, leader: Server | undefined): En
   const open = awaited(plot);
   const data = open && open.op !== "read" ? prospects(plot, open, state) : (workload(plot) ?? stored(plot, state));
   const waits = leader ? undefined : ({ kind: "waits" } as const);
-  if (keepsFailing || !unseated) return surprise(end({ kind: "noWinner" }, data, waits));
+  if (keepsFailing || !unseated) return surprise(end({ kind: "noWinner" }, voters(plot, state) ?? data, waits));
   const { server, term, times, because } = unseated;
   const rival = serverOf(state, server);
   const knowsItLeft = rival && membership(inForce(rival, state), server) === "outside";
   const how = because && !knowsItLeft ? { kind: because, server, term } : undefined;
-  if (times > 1) return surprise(end({ kind: "unstable", times }, how ?? data, waits));
+  const reachesAll = because === "deaf" && leader && ({ kind: "settled", leader: leader.server } as const);
+  const since = leader ? (majority(state, leader) ?? (reachesAll || undefined)) : waits;
+  if (times > 1) return surprise(end({ kind: "unstable", times }, how ?? data, since));
   const wasAsked = lineOf(plot, "timeout")?.servers?.includes(server);
-  return surprise(end({ kind: "unseated", server, leader: unseated.leader }, how ?? data, waits), !wasAsked);
+  return surprise(end({ kind: "unseated", server, leader: unseated.leader }, how ?? data, since), !wasAsked);
 }
 
 export function outage(plot: Plot, state: State): Ending {
   const blocks = obstacles(state);
   const last = leading(state);
   if (wayOut(state)) {
-    const stall = end({ kind: "stalled", server: last?.server }, ...blocks, stored(plot, state));
+    const stall = end({ kind: "stalled", server: last?.server }, ...blocks, voters(plot, state) ?? stored(plot, state));
     return surprise(stall, needsMajority(state));
   }
   if (splitVote(state).length > 0) return end({ kind: "splitVote" }, { kind: "waits" });
@@ -80,37 +82,42 @@ export function routine(plot: Plot, state: State, leader: Server): Ending {
   const about = { leader: leader.server };
   const load = workload(plot);
   const data = load ?? stored(plot, state);
-  const old = state.servers.find(({ role, currentTerm }) => role === "leader" && currentTerm < leader.currentTerm);
-  if (old !== undefined) {
-    const both = { kind: "twoLeaders", server: old.server, term: leader.currentTerm, ...about } as const;
-    return end(both, load, both);
-  }
+  const both = twoLeaders(state, leader);
+  if (both) return end(both, load, both);
   const without = majority(state, leader);
-  const { voters, learners = [] } = inForce(leader, state);
-  if (lineOf(plot, "members")) {
-    const learner = learners.length > 0 ? ({ kind: "learner", servers: learners } as const) : undefined;
-    return end({ kind: "members", all: voters.length }, learner ?? without ?? data);
-  }
+  const config = inForce(leader, state);
+  const changing = joint(leader, state);
+  const aborted = lineOf(plot, "aborted");
+  if (aborted && plot.winners.length === 0) return end({ kind: "aborted", server: aborted.server }, without);
+  if (changing && config.committed && state.options.manualLeave) return end({ kind: "halfway" }, changing);
+  if (lineOf(plot, "members"))
+    return end({ kind: "members", all: config.voters.length }, voters(plot, state) ?? without ?? data);
+  // It goes without saying that a leader which has just crashed is missing.
+  const others = String(without?.servers) === String(lineOf(plot, "crashLeader")?.servers) ? undefined : without;
   const request = state.workload ? undefined : newest(plot.requests);
   if (request?.committed && request.committed.at <= (plot.replacedCrash ?? -1) && holds(leader, request, state))
-    return end({ kind: "survivedCrash", requests: [request] }, kept(plot, request, state, leader) ?? data);
+    return end({ kind: "survivedCrash", requests: [request] }, others, kept(plot, request, state, leader) ?? data);
   const leads = { kind: "leads", ...about } as const;
   if (lineOf(plot, "won", "wonJoint", "wonAgain") || plot.ledBy !== leader.server)
-    return end({ kind: "led", ...about }, data ?? (plot.ledBy === undefined ? without : undefined) ?? leads);
+    return end(
+      { kind: "led", ...about },
+      others,
+      (others && minorityTerms(plot, state)) ?? load ?? steady(plot, state) ?? data ?? (others ? undefined : leads),
+    );
   const terms = minorityTerms(plot, state);
   const servers = lineOf(plot, "caughtUp")?.servers;
-  if (servers) return end({ kind: "caughtUp", servers }, terms ?? data);
-  if (without) return end({ kind: "degraded", ...about }, without, terms ?? load);
-  return end({ kind: "stillLed", ...about }, terms ?? joint(leader, state) ?? load ?? steady(plot, state) ?? data);
+  if (servers) return end({ kind: "caughtUp", servers }, without, terms ?? data);
+  if (without) return end({ kind: "stillLed", ...about }, without, terms ?? load);
+  return end({ kind: "stillLed", ...about }, terms ?? changing ?? load ?? steady(plot, state) ?? data);
 }
 
-/** Why a worse network, disk or clock hasn't cost the leader its office. */
-function steady({ lines, acted }: Plot, state: State): Claim<Remark> | undefined {
-  const isQuiet = lines.every(
-    ({ kind, event }) => kind.startsWith("settings") || ["disk", "drift"].includes(event.kind),
+/** Why a fault or a setting hasn't led to an election. */
+function steady({ lines, acted = Infinity }: Plot, state: State): Claim<Remark> | undefined {
+  const isQuiet = lines.every(({ event }) =>
+    /^(network|link|options|serverOptions|disk|drift|thawed)$/.test(event.kind),
   );
-  const allFollow = state.servers.length > 1 && !state.servers.some(isCandidate);
-  return isQuiet && allFollow && isOverdue(acted, state) ? { kind: "steady" } : undefined;
+  const allFollow = state.servers.length > 1 && !state.manual && !state.servers.some(isCandidate);
+  return isQuiet && allFollow && state.now - acted > state.electionTimeout[1] ? { kind: "steady" } : undefined;
 }
 
 /** What timing out in a minority does to a server's term (dissertation §9.6). */

@@ -1,11 +1,11 @@
 // Endings about the visitor's reads and writes.
 
 import type { Server, State } from "../../wire/protocol";
-import { connected, oldLeader, reach } from "../reach";
+import { connected, reach } from "../reach";
 import { type Ending, end, isOverdue, type Remark, surprise } from "./ending-kinds";
 import { type Claim, lineOf, names, type Plot, type Request, told } from "./plot";
-import { holders, joint, majority, members, obstacles, prospects, stored } from "./remarks";
-import { newest } from "./requests";
+import { holders, joint, majority, members, obstacles, prospects, stored, twoLeaders, voters } from "./remarks";
+import { carries, newest } from "./requests";
 import { needsMajority } from "./safety";
 
 /** With the default settings, a write is committed sooner than this, even after a redirect. */
@@ -13,7 +13,7 @@ const slowCommit = 130_000;
 
 export function overwrite(plot: Plot): Ending | undefined {
   const all = told(plot, "overwritten", "overwrittenCopy");
-  const requests = all.filter(({ fate }) => fate === "overwritten");
+  const requests = all.filter(({ fate }) => fate === "overwritten").slice(-1);
   if (requests.length > 0) return end({ kind: "overwritten", requests }, { kind: "unconfirmed", requests });
   const retried = all.filter(({ fate }) => fate === "retried").slice(-1);
   return retried.length > 0 ? end({ kind: "overwrittenRetried", requests: retried }) : undefined;
@@ -43,18 +43,34 @@ export function openRequest(plot: Plot, state: State, leader: Server | undefined
     return stuck(end({ kind: "requested", requests }));
   const alone = copies.find((one) => one.role === "leader" && !reach(state, one).reached && needsMajority(state));
   const headline = { kind: alone ? "stranded" : "uncommitted", server: alone?.server, requests } as const;
-  return stuck(end(headline, ...blocks, prospects(plot, request, state)));
+  const isRepeated = copies.some(({ log }) => log.filter((entry) => carries(entry, request)).length > 1);
+  const context = leader
+    ? isRepeated || !lineOf(plot, "writeOld")
+      ? twoLeaders(state, leader)
+      : undefined
+    : voters(plot, state);
+  return stuck(
+    end(
+      headline,
+      ...blocks,
+      context,
+      prospects(plot, request, state),
+      isRepeated ? { kind: "copies", requests } : undefined,
+    ),
+  );
 }
 
-export function answer(plot: Plot): Ending | undefined {
+export function answer(plot: Plot, state: State, leader: Server | undefined): Ending | undefined {
+  const apart = leader && state.cuts.length > 0 ? (twoLeaders(state, leader) ?? majority(state, leader)) : undefined;
   const stale = lineOf(plot, "stale");
   const reads = told(plot, "readConfirmed", "readLease", "readLocal");
-  if (stale) return end({ kind: "stale", requests: reads.filter(({ returned }) => returned === stale.event.at) });
+  if (stale)
+    return end({ kind: "stale", requests: reads.filter(({ returned }) => returned === stale.event.at) }, apart);
   const line = lineOf(plot, "readConfirmed", "readLease", "readLocal", "mismatch", "expired");
   if (line === undefined) return undefined;
   const { result, requests = [] } = line;
-  const kind = result === undefined ? "mismatch" : result === "" ? "noValue" : "value";
-  return end({ kind, requests: requests.slice(-1), result });
+  const kind = result === undefined ? "mismatch" : "value";
+  return end({ kind, requests: requests.slice(-1), result }, lineOf(plot, "readBlocked") ? undefined : apart);
 }
 
 export function commit(plot: Plot, state: State, leader: Server): Ending | undefined {
@@ -62,10 +78,12 @@ export function commit(plot: Plot, state: State, leader: Server): Ending | undef
   if (request?.committed === undefined) return undefined;
   const { invoked, committed, outcome, returned = 0 } = request;
   const requests = [request];
-  const old = oldLeader(state);
-  const rest = old
-    ? ({ kind: "twoLeaders", server: old.server, leader: leader.server, term: leader.currentTerm } as const)
-    : (joint(leader, state) ?? majority(state, leader) ?? bypassed(request, state, leader) ?? stored(plot, state));
+  const rest =
+    twoLeaders(state, leader) ??
+    joint(leader, state) ??
+    majority(state, leader) ??
+    bypassed(request, state, leader) ??
+    stored(plot, state);
   if (outcome === "unknown" && returned <= committed.at) return end({ kind: "late", requests }, rest);
   if (told(plot, "inherited").includes(request) && invoked <= (plot.replacedCrash ?? -1))
     return end({ kind: "survivedCrash", requests }, stored(plot, state));

@@ -25,7 +25,8 @@ export function endingOf(plot: Plot, state: State): Ending {
 /** Lost data and lasting trouble come before what the visitor asked for, and routine comes last. */
 function outcome(plot: Plot, state: State): Ending {
   const leader = workingLeader(state);
-  const news = overwrite(plot) ?? unrest(plot, state, leader) ?? openRequest(plot, state, leader) ?? answer(plot);
+  const news =
+    overwrite(plot) ?? unrest(plot, state, leader) ?? openRequest(plot, state, leader) ?? answer(plot, state, leader);
   if (news) return news;
   if (leader === undefined) return outage(plot, state);
   return lag(plot, state, leader) ?? commit(plot, state, leader) ?? routine(plot, state, leader);

@@ -4,7 +4,7 @@ import type { EventOf, Server, State } from "../../wire/protocol";
 import { isCandidate } from "../condition";
 import { lastIndex } from "../logs";
 import { inForce, membership } from "../membership";
-import { connected, reach, tally, workingLeader } from "../reach";
+import { connected, isOpen, reach, tally, workingLeader } from "../reach";
 import { splitVote } from "../situation";
 import { lineOf, names, type Plot, type Step, say, sayAgain, serverOf, type Unseating, unsay } from "./plot";
 
@@ -28,7 +28,9 @@ export function followLeadership(plot: Plot, { event, before, after }: Step): Pl
     case "ignored":
       return event.reason === "led" ? turnDown(plot, event, event.peer, after) : plot;
     case "transfer":
-      return event.reason === "aborted" ? say(plot, { kind: "aborted", event }) : plot;
+      return event.reason === "aborted"
+        ? say(plot, { kind: "aborted", server: event.peer, leader: event.server, event })
+        : plot;
     case "crashed":
       return plot.won?.server === event.server && serverOf(before, event.server)?.role === "leader"
         ? { ...plot, leaderCrashed: event.at }
@@ -42,19 +44,27 @@ function hasWinner(plot: Plot): boolean {
   return plot.winners.length > 0;
 }
 
-function timeOut(plot: Plot, { server, reason }: EventOf<"timerFired">, state: State): Plot {
+function timeOut(plot: Plot, event: EventOf<"timerFired">, state: State): Plot {
+  const { server, reason } = event;
   if (reason !== "expired") return { ...plot, timedOut: undefined };
   const one = serverOf(state, server);
   const isDefeat = one && isCandidate(one) && reach(state, one).reached && !workingLeader(state);
   const defeats = isDefeat ? { ...plot.defeats, [server]: (plot.defeats[server] ?? 0) + 1 } : plot.defeats;
-  return { ...plot, timedOut: server, defeats };
+  const next = { ...plot, timedOut: server, defeats };
+  // Otherwise the visitor's latest action would seem to have caused this election.
+  const isUnexplained =
+    plot.leaderCrashed !== undefined &&
+    !plot.lines.some(({ kind, servers }) => kind.startsWith("crash") && servers?.includes(plot.won?.server ?? ""));
+  return isUnexplained ? say(next, { kind: "absent", server: plot.won?.server, event }) : next;
 }
 
 /** With PreVote or CheckQuorum, a server that has a leader turns candidates down (dissertation §4.2.3, §9.6). */
 function turnDown(plot: Plot, event: Step["event"], candidate: string, state: State): Plot {
   const leader = workingLeader(state)?.server;
   const result = event.kind === "vote" ? "PreVote" : "CheckQuorum";
-  return leader && !hasWinner(plot) ? say(plot, { kind: "stillLed", result, servers: [candidate], event }) : plot;
+  return leader && (!hasWinner(plot) || plot.isolated[candidate])
+    ? say(plot, { kind: "stillLed", result, servers: [candidate], event })
+    : plot;
 }
 
 function vote(plot: Plot, event: EventOf<"vote">, state: State): Plot {
@@ -154,6 +164,6 @@ function unseating(
   if (!server || !rival || leader.transfer === server) return undefined;
   const isOutside = (viewer: Server): boolean => membership(inForce(viewer, state), server) === "outside";
   const raised = plot.isolated[server] === "candidate" ? "raised" : undefined;
-  const because = isOutside(leader) && !isOutside(rival) ? "removed" : raised;
+  const because = isOutside(leader) && !isOutside(rival) ? "removed" : isOpen(state, name, server) ? raised : "deaf";
   return { server, leader: name, term: state.algorithm ? ran : term, because, times: (plot.unseated?.times ?? 0) + 1 };
 }

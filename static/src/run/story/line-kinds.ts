@@ -10,6 +10,7 @@ export type Deed =
   | "freeze"
   | "thaw"
   | "timeout"
+  | "align"
   | "split"
   | "splitLeader"
   | "heal"
@@ -24,6 +25,7 @@ export type Deed =
   | "reconfigure";
 
 export type LeadershipLine =
+  | "absent"
   | "campaign"
   | "futile"
   | "denied"

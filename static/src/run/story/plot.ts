@@ -52,7 +52,7 @@ export type Unseating = {
   readonly leader: ServerName;
   readonly term: number;
   readonly times: number;
-  readonly because: "removed" | "raised" | undefined;
+  readonly because: "removed" | "deaf" | "raised" | undefined;
 };
 
 /** The part of the plot that each action resets. */
@@ -97,6 +97,8 @@ export type Plot = Chapter & {
   readonly won?: EventOf<"role">;
   /** When its winner crashed. */
   readonly leaderCrashed?: Micros | undefined;
+  /** The index of the latest committed configuration. A crash erases that from the state. */
+  readonly configIndex?: number;
   /** The term in which each server last ran for leader. */
   readonly ran: Readonly<Record<ServerName, number>>;
   /** How far a server got that timed out in a minority, until it follows a leader again. */

@@ -1,7 +1,7 @@
 // Sentences that several endings share. Each function returns nothing if its sentence isn't true or isn't news.
 
 import type { Server, State } from "../../wire/protocol";
-import { inForce, isJoint, leading, membership } from "../membership";
+import { inForce, isJoint, leading, membership, ofCluster } from "../membership";
 import { connected, follows, isOpen, reach, tally, wayOut, workingLeader } from "../reach";
 import type { Remark } from "./ending-kinds";
 import { type Claim, names, type Plot, type Request } from "./plot";
@@ -18,7 +18,14 @@ export function holders(request: Request, state: State): readonly Server[] {
 export function stored({ requests }: Plot, state: State): Said {
   const request = newest(requests);
   if (request === undefined || state.workload) return undefined;
-  return { kind: "stored", have: holders(request, state).length, all: state.servers.length, requests: [request] };
+  const leader = workingLeader(state);
+  const all = leader ? members(state, leader) : state.servers;
+  const copies = all.filter((one) => holds(one, request, state));
+  const waiting = copies.find(
+    ({ disk }) => disk.write > state.heartbeat && disk.lastIndex < (request.committed?.index ?? 0),
+  );
+  if (waiting) return { kind: "unsaved", server: waiting.server };
+  return { kind: "stored", have: copies.length, all: all.length, requests: [request] };
 }
 
 /** Where an uncommitted write is, and whether a change of leader can lose it (§5.4). */
@@ -58,6 +65,22 @@ export function obstacles(state: State): readonly Claim<Remark>[] {
 
 export function joint(leader: Server, state: State): Said {
   return isJoint(inForce(leader, state)) ? { kind: "joint", leader: leader.server } : undefined;
+}
+
+/** Why the servers that count toward a majority aren't simply those in the picture (dissertation §4.1, §4.2.1). */
+export function voters({ won, configIndex = 0, isUnsafe }: Plot, state: State): Said {
+  const { index, voters: servers, learners = [] } = ofCluster(state);
+  if (learners.length > 0) return { kind: "learner", servers: learners };
+  const server = state.servers.find((one) => one.status === "up" && inForce(one, state).index === index);
+  if (!server || !won || isUnsafe || index <= Math.max(configIndex, server.commitIndex)) return undefined;
+  return joint(server, state) ? undefined : { kind: "pending", server: server.server, servers };
+}
+
+/** That a replaced leader doesn't know it yet. */
+export function twoLeaders({ servers }: State, leader: Server): Claim<"twoLeaders"> | undefined {
+  const term = leader.currentTerm;
+  const old = servers.find(({ role, currentTerm }) => role === "leader" && currentTerm < term);
+  return old && { kind: "twoLeaders", server: old.server, leader: leader.server, term };
 }
 
 export function members(state: State, leader: Server): readonly Server[] {

@@ -42,6 +42,11 @@ export function followReplicas(plot: Plot, step: Step): Plot {
       return event.reason === "gap" && lineOf(plot, "drop")?.servers?.includes(event.server)
         ? say(plot, { kind: "gap", servers: [event.server], event })
         : plot;
+    case "snapshot": {
+      // The leader's automatic snapshots explain why the logs shrink.
+      const isNews = plot.lines.at(-1)?.event !== event && workingLeader(after)?.server === event.server;
+      return isNews && !after.workload ? sayAgain(plot, { kind: "event", server: event.server, event }) : plot;
+    }
     case "installed":
       return catchUp(sayAgain(plot, { kind: "snapshot", server: event.server, event }), event, after);
     case "append":
@@ -53,10 +58,12 @@ export function followReplicas(plot: Plot, step: Step): Plot {
       if (event.reason !== "counted" || leader === undefined) return plot;
       const known = Math.max(...before.servers.map(({ commitIndex }) => commitIndex));
       const entries = leader.log.slice(Math.max(0, known - baseOf(leader)), event.index - baseOf(leader));
-      const config = entries.filter(({ type }) => type === "config").at(-1)?.data;
-      if (!config?.voters || isJoint({ voters: [], ...config })) return plot;
+      const { data: config, index: configIndex = 0 } = entries.filter(({ type }) => type === "config").at(-1) ?? {};
+      if (!config?.voters || configIndex === plot.configIndex) return plot;
+      const next = { ...plot, configIndex };
+      if (isJoint({ voters: [], ...config })) return next;
       const all = config.voters.length;
-      return say(plot, { kind: "members", servers: config.voters, have: Math.floor(all / 2) + 1, all, event });
+      return say(next, { kind: "members", servers: config.voters, have: Math.floor(all / 2) + 1, all, event });
     }
     default:
       return plot;

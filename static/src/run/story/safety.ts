@@ -3,7 +3,7 @@
 import type { State } from "../../wire/protocol";
 import { inForce, leading } from "../membership";
 import { workingLeader } from "../reach";
-import { causes, latest, type Violation } from "../violation";
+import type { Violation } from "../violation";
 import { type Ending, end, type Remark, surprise } from "./ending-kinds";
 import { type Claim, lineOf, type Plot, type Step, say, unsay } from "./plot";
 import { holds, newest } from "./requests";
@@ -13,7 +13,10 @@ const guarantees = ["electionSafety", "leaderCompleteness", "stateMachineSafety"
 
 /** One violation tends to cause many more, so the story tells the first that matters. */
 function gravest({ violations }: State): Violation | undefined {
-  return violations.find(({ property }) => guarantees.includes(property)) ?? latest(violations.filter(({ at }) => at === violations[0]?.at));
+  return (
+    violations.find(({ property }) => guarantees.includes(property)) ??
+    violations.filter(({ at }) => at === violations[0]?.at).at(-1)
+  );
 }
 
 export function followSafety(plot: Plot, { event, after }: Step): Plot {
@@ -54,8 +57,8 @@ function lossOf(plot: Plot, state: State): Ending["headline"] | undefined {
 }
 
 /** What the run went without. Only the server's replay can confirm that it was the cause. */
-function groundOf(plot: Plot, violation: Violation): Claim<Remark> | undefined {
-  const ground = causes(violation)[0]?.ground;
+function groundOf(plot: Plot, { grounds = [] }: Violation): Claim<Remark> | undefined {
+  const ground = grounds.find(({ prevents }) => prevents) ?? grounds[0];
   if (ground?.what === "rule") return { kind: "wasOff", rule: ground.rule };
   return ground?.what === "wiped" ? wiped(plot) : undefined;
 }
