@@ -21,7 +21,6 @@ import type { Model } from "../views/model";
 import { Announcements } from "../views/notices/announcements";
 import { NoticeBoard } from "../views/notices/notice";
 import { Gestures } from "../views/ring/gestures";
-import { Legend } from "../views/ring/legend";
 import { Terms, fetchGlossary, marker } from "../views/shared/glossary-tooltip";
 import { rove } from "../views/shared/roving-tabindex";
 import { Track } from "../views/spacetime/track";
@@ -33,7 +32,6 @@ export { readBy } from "../wire/request";
 export { storyteller } from "../words/story";
 export const { backfill } = Chronicle;
 
-customElements.define("pg-legend", Legend);
 customElements.define("pg-ask", Ask);
 customElements.define("pg-announcer", Announcements);
 customElements.define("pg-language", Language);

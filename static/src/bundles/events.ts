@@ -1,6 +1,7 @@
 // The Events panel, loaded when it is first opened.
 
 import "./deferred"; // keeps what is already loaded in its own files: see static/generate.go
+import "./legend";
 
 import { Events } from "../views/events/events";
 

@@ -1,6 +1,7 @@
 // The State panel, loaded when it is first opened.
 
 import "./deferred"; // keeps what is already loaded in its own files: see static/generate.go
+import "./legend";
 
 import { Inspector } from "../views/inspector/inspector";
 import { MessageFacts } from "../views/inspector/message";
