@@ -1,6 +1,7 @@
 package session
 
 import (
+	"slices"
 	"time"
 
 	"raftplayground/internal/clusterfacts"
@@ -75,7 +76,7 @@ func (h *hold) turn(kind turns, at raft.Micros) {
 
 // limit returns the highest speed now, and the cluster time at which that limit ends.
 func (h *hold) limit(c *sim.Cluster) (speed float64, until raft.Micros) {
-	if h.candidates > 1 && h.used&splitVote == 0 && len(clusterfacts.SplitVote(c)) > 0 {
+	if h.candidates > 1 && h.used&splitVote == 0 && !votesAreMoving(c) && len(clusterfacts.SplitVote(c)) > 0 {
 		h.turn(splitVote, c.Now())
 	}
 	if h.used != 0 {
@@ -86,4 +87,14 @@ func (h *hold) limit(c *sim.Cluster) (speed float64, until raft.Micros) {
 		}
 	}
 	return MaxSpeed, raft.Never
+}
+
+// votesAreMoving delays the hold on a split vote, which would otherwise freeze the last votes in midair.
+func votesAreMoving(c *sim.Cluster) bool {
+	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
+		if c.DiskBusyUntil(id) > c.Now() { // a vote is still being saved
+			return true
+		}
+	}
+	return slices.ContainsFunc(c.InFlight(), func(m *sim.Message) bool { _, ok := candidateOf(m); return ok && m.Dies == "" })
 }
