@@ -161,6 +161,7 @@ test("a panel loads when it is opened, and is remembered and shared", async ({ s
   assert.equal(await openPanels(v), "events timeline");
 
   await v.button("ui.share").click();
+  await v.dialog.locator("[data-act=link]").click();
   const link = await v.dialog.getByRole("textbox", { name: words("ui.share.moment") }).inputValue();
   const friend = await visit(link);
   await friend.page.waitForURL("**/s/*");
