@@ -51,6 +51,9 @@ export function obstacles(state: State): readonly Claim<Remark>[] {
   const leader = leading(state);
   const both = leader && joint(leader, state);
   if (wayOut(state)) {
+    // With every server running, the picture still shows a leader, so the remark is about that leader.
+    if (leader && !both && state.servers.every(({ status }) => status === "up"))
+      return [{ kind: "cutOff", server: leader.server, ...reach(state, leader) }];
     const members = state.servers.map((one) => reach(state, one)).filter(({ all }) => all > 0);
     const [best] = members.sort((a, b) => b.have - a.have || b.all - a.all);
     return best ? [...(both ? [both] : []), { kind: "tooFew", have: best.have, all: best.all }] : [];
