@@ -1,1 +1,0 @@
-import{t as o}from"./chunk-S2IZBWTZ.js";function a(e){return o.of(e).finalPlots().filter(({lines:r})=>r.length>0).map(({acted:r=0,lines:t})=>({from:Math.max(r,e.first),lines:t}))}function p(e,r){return e.filter(({from:t})=>t<=r).length-1}function i(e){return[...new Set(e.flatMap(({lines:r})=>r.map(({event:t})=>t.at)))].sort((r,t)=>r-t)}export{a,p as b,i as c};

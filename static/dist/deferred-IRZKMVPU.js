@@ -1,1 +1,0 @@
-import{F as b,I as c,J as d,K as e}from"./chunk-S2IZBWTZ.js";import"./chunk-X7W5TKZV.js";import"./chunk-O3KLHMRR.js";import{I as a}from"./chunk-UF6BHVHF.js";import"./chunk-5IDAQFWA.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};

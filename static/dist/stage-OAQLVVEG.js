@@ -1,1 +1,0 @@
-import"./chunk-WVUHPOQS.js";import"./chunk-TPK3YQJU.js";import"./chunk-XC2RUC2H.js";import"./chunk-Q47EGRAX.js";import"./chunk-X7W5TKZV.js";import"./chunk-O3KLHMRR.js";import"./chunk-KEVN6SNS.js";import"./chunk-5IDAQFWA.js";
