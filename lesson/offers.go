@@ -7,7 +7,7 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// moves lists the kinds of move that a task can offer. The player has a menu for each (static/src/commands/moves.ts).
+// moves lists the kinds of move that a task can offer. The player has a menu for each (static/src/commands/menus/moves.ts).
 var moves = vocabulary{"kind of move", strings.Fields(
 	"crash timeout freeze partition link message write read members transfer snapshot disk clock options rules")}
 

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import { type Intent, intentEvent } from "../commands/intent";
-import { nextSteps } from "../commands/next-steps";
+import { nextSteps } from "../commands/menus/next-steps";
 import { request } from "../commands/sequences";
 import { button, card, type Press, storyLines, type Tone } from "../views/card";
 import type { Model } from "../views/model";

@@ -2,8 +2,8 @@
 
 import "../page/start"; // all that is there already stays in its files: see static/generate.go
 
-import { lateMenus } from "../commands/late-menus";
-import { moveGroups } from "../commands/moves";
+import { lateMenus } from "../commands/menus/late-menus";
+import { moveGroups } from "../commands/menus/moves";
 import { Player } from "../views/lesson/player";
 import { TracePlayer } from "../views/lesson/trace-player";
 

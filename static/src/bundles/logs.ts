@@ -2,8 +2,8 @@
 
 import "./deferred"; // keeps what is already loaded in its own files: see static/generate.go
 
-import { entryGroups } from "../commands/entry-menu";
-import { lateMenus } from "../commands/late-menus";
+import { entryGroups } from "../commands/menus/entry-menu";
+import { lateMenus } from "../commands/menus/late-menus";
 import { Logs } from "../views/log/logs";
 
 lateMenus.entry = entryGroups;

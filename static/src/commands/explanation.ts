@@ -4,7 +4,7 @@ import type { Remark } from "../run/story/ending-kinds";
 import type { Command, State } from "../wire/protocol";
 import type { Translator } from "../words/i18n";
 import { type Move, paragraph, type ToldStory } from "../words/story";
-import type { Answer } from "./answer";
+import type { Answer } from "./questions/answer";
 import { rulesWithCounterexample } from "./rule-table";
 
 type Repair = { readonly command: Command; readonly label: string };

@@ -5,7 +5,7 @@ import type { Panel } from "../browser/panels";
 import type { Scene } from "../lesson/scene";
 import type { ClassCommand } from "../wire/class";
 import type { Command, Landmark, Micros, ServerName } from "../wire/protocol";
-import type { Question } from "./question";
+import type { Question } from "./questions/question";
 import type { Setup } from "./setup";
 import type { Subject } from "./subject";
 

@@ -3,7 +3,7 @@ import test from "node:test";
 import { setImmediate } from "node:timers/promises";
 
 import { acting } from "../commands/context-fixture";
-import { cardMoves } from "../commands/next-steps";
+import { cardMoves } from "../commands/menus/next-steps";
 import { server, state } from "../run/fixtures";
 import { Past } from "../run/past";
 import type { State } from "../wire/protocol";

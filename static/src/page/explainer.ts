@@ -1,9 +1,9 @@
 // Asks the server for the cause of each surprise, once, and adds the answer to the story.
 
-import { type Answer, parseAnswer, pathOf } from "../commands/answer";
 import type { Context } from "../commands/context";
 import { explained } from "../commands/explanation";
-import { fittingQuestion } from "../commands/fitting-question";
+import { type Answer, parseAnswer, pathOf } from "../commands/questions/answer";
+import { fittingQuestion } from "../commands/questions/fitting-question";
 import type { Read } from "../wire/request";
 import type { ToldStory } from "../words/story";
 

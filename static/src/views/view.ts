@@ -7,7 +7,7 @@ import type { TemplateResult, nothing } from "lit-html";
 import type { Panel } from "../browser/panels";
 import { raise } from "../commands/intent";
 import type { Intent } from "../commands/intent";
-import type { Action } from "../commands/menus";
+import type { Action } from "../commands/menus/menus";
 import { whyNot } from "../commands/obstacles";
 import type { Command } from "../wire/protocol";
 import type { Model } from "./model";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import type { Answer } from "../../commands/answer";
+import type { Answer } from "../../commands/questions/answer";
 import { server, state as stateWith } from "../../run/fixtures";
 import type { Room, Teacher } from "../../wire/class";
 import { hindranceOf, isPast, situationOf, waits } from "./election-question";

@@ -1,7 +1,7 @@
 // What keeps "Who wins?" from being answered: a leader that stands well, or a cluster that can elect nobody. The server judges that,
 // as for "Why is there no leader?".
 
-import type { Answer } from "../../commands/answer";
+import type { Answer } from "../../commands/questions/answer";
 import { leading } from "../../run/membership";
 import type { Question, Room } from "../../wire/class";
 import type { ServerName, State } from "../../wire/protocol";

@@ -5,7 +5,7 @@ import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import { answered, bars, separateQuestion } from "../../class/poll";
-import { parseAnswer, pathOf } from "../../commands/answer";
+import { parseAnswer, pathOf } from "../../commands/questions/answer";
 import { here } from "../../wire/address";
 import type { Question, Teacher } from "../../wire/class";
 import { readBy } from "../../wire/request";

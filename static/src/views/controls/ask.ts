@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
-import { fittingQuestion } from "../../commands/fitting-question";
+import { fittingQuestion } from "../../commands/questions/fitting-question";
 import type { Model } from "../model";
 import { View } from "../view";
 

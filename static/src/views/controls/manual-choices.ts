@@ -3,8 +3,8 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
-import { choices, told } from "../../commands/manual-choices";
-import type { Choice } from "../../commands/manual-choices";
+import { choices, told } from "../../commands/menus/manual-choices";
+import type { Choice } from "../../commands/menus/manual-choices";
 import { whyNot } from "../../commands/obstacles";
 import type { Key } from "../../words/i18n";
 import type { Model } from "../model";

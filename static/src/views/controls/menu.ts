@@ -3,13 +3,13 @@
 // closes them.
 
 import { html, nothing, type TemplateResult } from "lit-html";
-import { clusterGroups } from "../../commands/cluster-menu";
-import type { Action, Group } from "../../commands/menus";
-import { quickActions } from "../../commands/quick-actions";
+import { clusterGroups } from "../../commands/menus/cluster-menu";
+import type { Action, Group } from "../../commands/menus/menus";
+import { quickActions } from "../../commands/menus/quick-actions";
+import { applicable, groupsOf, titleOf } from "../../commands/menus/subject-menu";
+import { ahead } from "../../commands/menus/text-search";
 import { type Setup, setupOf } from "../../commands/setup";
 import type { Subject } from "../../commands/subject";
-import { applicable, groupsOf, titleOf } from "../../commands/subject-menu";
-import { ahead } from "../../commands/text-search";
 import type { Model } from "../model";
 import { View } from "../view";
 import { menuAt, toolbarAt } from "./menu-placement";

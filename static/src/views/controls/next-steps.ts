@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from "lit-html";
 
 import { recall } from "../../browser/storage";
 import { type Intent, intentEvent } from "../../commands/intent";
-import { cardMoves, type Link, type Step } from "../../commands/next-steps";
+import { cardMoves, type Link, type Step } from "../../commands/menus/next-steps";
 import { isUntouched } from "../../run/situation";
 import { address, here } from "../../wire/address";
 import type { Model } from "../model";

@@ -4,10 +4,10 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
-import type { Action } from "../../commands/menus";
-import { pageActions } from "../../commands/page-actions";
-import { allActions, found } from "../../commands/palette";
-import { panelActions } from "../../commands/panel-actions";
+import type { Action } from "../../commands/menus/menus";
+import { pageActions } from "../../commands/menus/page-actions";
+import { allActions, found } from "../../commands/menus/palette";
+import { panelActions } from "../../commands/menus/panel-actions";
 import { here } from "../../wire/address";
 import { Dialog, type Wanted } from "../dialogs/dialog";
 import type { Model } from "../model";

@@ -3,8 +3,8 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
-import { clientCommand, doings, leastRate, levels, longestKey, longestValue, mostClients, mostKeys, mostRate } from "../../commands/client-form";
-import type { Doing } from "../../commands/client-form";
+import { clientCommand, doings, leastRate, levels, longestKey, longestValue, mostClients, mostKeys, mostRate } from "../../commands/forms/client-form";
+import type { Doing } from "../../commands/forms/client-form";
 import { whyNot } from "../../commands/obstacles";
 import type { ServerName } from "../../wire/protocol";
 import { workloadText } from "../../words/workload";

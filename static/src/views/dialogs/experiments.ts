@@ -1,10 +1,9 @@
 // pg-experiments: six things to try next, and the ways to all other actions.
 
 import { html, nothing, type TemplateResult } from "lit-html";
-
-import { experiments } from "../../commands/experiments";
 import type { Intent, Dialog as Name } from "../../commands/intent";
-import { type Action, offered } from "../../commands/menus";
+import { experiments } from "../../commands/menus/experiments";
+import { type Action, offered } from "../../commands/menus/menus";
 import type { Model } from "../model";
 import { chip } from "../shared/button";
 import { Dialog } from "./dialog";

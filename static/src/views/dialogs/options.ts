@@ -3,7 +3,7 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
-import { configureCommand, leastMs, mostMs, numbers, settingsOf } from "../../commands/options-form";
+import { configureCommand, leastMs, mostMs, numbers, settingsOf } from "../../commands/forms/options-form";
 import type { Options, ServerName } from "../../wire/protocol";
 import type { Model } from "../model";
 import { Dialog, numberField } from "./dialog";

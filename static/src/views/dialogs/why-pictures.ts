@@ -3,7 +3,7 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
-import type { Answer, Cause, TimeBar } from "../../commands/answer";
+import type { Answer, Cause, TimeBar } from "../../commands/questions/answer";
 
 /** The longest wait is drawn as a fault only if the answer blames one. */
 export function timeBar({ timeBar: bar, causes = [] }: Answer): TemplateResult | typeof nothing {

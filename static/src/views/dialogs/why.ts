@@ -5,11 +5,11 @@ import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import { narrow } from "../../browser/panels";
-import { parseAnswer, pathOf } from "../../commands/answer";
-import type { Answer, Cause, Claim, Replay } from "../../commands/answer";
-import type { Question } from "../../commands/question";
+import { parseAnswer, pathOf } from "../../commands/questions/answer";
+import type { Answer, Cause, Claim, Replay } from "../../commands/questions/answer";
+import type { Question } from "../../commands/questions/question";
 import { whyNot } from "../../commands/obstacles";
-import { isLed, relatedQuestions, replayCommands, withSubject } from "../../commands/follow-ups";
+import { isLed, relatedQuestions, replayCommands, withSubject } from "../../commands/questions/follow-ups";
 import { address, isExported } from "../../wire/address";
 import type { Command } from "../../wire/protocol";
 import type { Read } from "../../wire/request";

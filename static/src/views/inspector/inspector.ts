@@ -5,7 +5,7 @@ import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import { named, obstacle } from "../../commands/obstacles";
-import { askOperation } from "../../commands/run-questions";
+import { askOperation } from "../../commands/questions/run-questions";
 import type { Past } from "../../run/past";
 import { changedOf, lastMoment } from "../../run/server-fields";
 import type { Moment } from "../../run/server-fields";

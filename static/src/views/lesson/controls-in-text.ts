@@ -1,8 +1,8 @@
 // The names of controls in a lesson's text, which can be pressed there; so can a value that is to be written.
 
-import { actionNamed } from "../../commands/control-names";
-import { does } from "../../commands/menus";
-import type { Action } from "../../commands/menus";
+import { actionNamed } from "../../commands/names/control-names";
+import { does } from "../../commands/menus/menus";
+import type { Action } from "../../commands/menus/menus";
 import type { Model } from "../model";
 
 /** markControls makes buttons of the names in a guide's text. */

@@ -5,7 +5,7 @@ import type { nothing, TemplateResult } from "lit-html";
 import { focusTakesKey } from "../../browser/focus";
 import { panelTable } from "../../browser/panel-table";
 import { showPanels } from "../../browser/panels";
-import { loadFormerRuleNames } from "../../commands/former-names";
+import { loadFormerRuleNames } from "../../commands/names/former-names";
 import type { Deck } from "../../lesson/deck";
 import { figureOf } from "../../lesson/figures";
 import type { Lesson, Step } from "../../lesson/lesson";

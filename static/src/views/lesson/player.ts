@@ -6,7 +6,7 @@ import { html, nothing } from "lit-html";
 import { recall, remember } from "../../browser/storage";
 import type { Intent } from "../../commands/intent";
 import { intentEvent } from "../../commands/intent";
-import { canTeach } from "../../commands/page-actions";
+import { canTeach } from "../../commands/menus/page-actions";
 import { changesOf } from "../../lesson/changes";
 import { forgetCluster, keepCluster } from "../../lesson/clusters";
 import { allCards } from "../../lesson/deck";

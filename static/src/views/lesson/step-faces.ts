@@ -3,8 +3,8 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
-import type { Action } from "../../commands/menus";
-import { nextSteps } from "../../commands/next-steps";
+import type { Action } from "../../commands/menus/menus";
+import { nextSteps } from "../../commands/menus/next-steps";
 import type { Card, Deck, Move } from "../../lesson/deck";
 import { allCards, indexAfter, movesOf } from "../../lesson/deck";
 import type { Step } from "../../lesson/lesson";

@@ -3,8 +3,8 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
-import { askWhyNot } from "../../commands/question";
-import type { Question } from "../../commands/question";
+import { askWhyNot } from "../../commands/questions/question";
+import type { Question } from "../../commands/questions/question";
 import type { Model } from "../model";
 import { bare } from "../shared/button";
 import { closeIcon } from "../shared/icons";

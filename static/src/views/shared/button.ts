@@ -5,7 +5,7 @@ import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import { raise } from "../../commands/intent";
-import type { Question } from "../../commands/question";
+import type { Question } from "../../commands/questions/question";
 import type { Translator } from "../../words/i18n";
 
 export type Button = {

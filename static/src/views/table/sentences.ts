@@ -1,7 +1,7 @@
 // The picture in words: what the table says of the network and of the messages under way. What it says of a server
 // beside its fields is run/condition.ts's business.
 
-import { told } from "../../commands/manual-choices";
+import { told } from "../../commands/menus/manual-choices";
 import { linkState } from "../../run/links";
 import { groups } from "../../run/partitions";
 import type { Flight, Link, Micros, Server, ServerName, State } from "../../wire/protocol";

@@ -5,7 +5,7 @@ import { html, nothing, svg } from "lit-html";
 import type { TemplateResult } from "lit-html";
 import { repeat } from "lit-html/directives/repeat.js";
 
-import { askOperation } from "../../commands/run-questions";
+import { askOperation } from "../../commands/questions/run-questions";
 import type { Subject } from "../../commands/subject";
 import { conditionOf } from "../../run/condition";
 import { lastIndex } from "../../run/logs";

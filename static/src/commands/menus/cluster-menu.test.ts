@@ -1,0 +1,47 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { state } from "../../run/fixtures";
+import { acting } from "../context-fixture";
+import { presetTable } from "../preset-table";
+import { setupForm, setupOf } from "../setup";
+import { clusterGroups } from "./cluster-menu";
+import { experiments } from "./experiments";
+
+function formAfter(from: ReturnType<typeof state>, ...labels: readonly string[]): Record<string, string> {
+  let setup = setupOf(from);
+  for (const label of [...labels, "Start a new cluster"]) {
+    const actions = clusterGroups(setup, false, acting()).flatMap((group) => group.actions);
+    const intent = actions.find((action) => action.label === label)?.intent;
+    assert.ok(intent !== undefined && "setup" in intent, label);
+    setup = intent.setup;
+  }
+  return setupForm(setup);
+}
+
+test("a new cluster keeps the choices that weren't changed", () => {
+  assert.deepEqual(formAfter({ ...state(), algorithm: "paxos" }, "9"), { servers: "9", algorithm: "paxos" });
+  for (const {
+    id,
+    timers: [low, high, heartbeat],
+  } of presetTable) {
+    assert.deepEqual(formAfter({ ...state(), electionTimeout: [low, high], heartbeat }, "7"), {
+      servers: "7",
+      system: id,
+    });
+  }
+});
+
+test("a preset and Multi-Paxos replace each other", () => {
+  assert.deepEqual(formAfter(state(), "3", "etcd", "Multi-Paxos"), { servers: "3", algorithm: "paxos" });
+  assert.deepEqual(formAfter(state(), "3", "Multi-Paxos", "Others…", "TiKV"), { servers: "3", system: "tikv" });
+});
+
+test("the cluster's menu repeats nothing from More…", () => {
+  const more = experiments(acting()).map(({ label }) => label);
+  const actions = clusterGroups(setupOf(state()), false, acting()).flatMap((group) => group.actions);
+  assert.deepEqual(
+    actions.filter(({ label }) => more.includes(label)),
+    [],
+  );
+});

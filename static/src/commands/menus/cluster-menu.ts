@@ -1,0 +1,71 @@
+// The menu behind "Raft · 5 servers". It sets up a new cluster, or changes the settings of this one.
+
+import { type Action, does, offered } from "../action";
+import type { Context } from "../context";
+import type { Dialog, Intent } from "../intent";
+import { whyNot } from "../obstacles";
+import { presetTable } from "../preset-table";
+import type { Setup } from "../setup";
+import type { Group } from "./menus";
+
+/** `draft` is what has been chosen for the new cluster so far. A class can't watch two algorithms at once. */
+export function clusterGroups(draft: Setup, inClass: boolean, now: Context): readonly Group[] {
+  const settings = { title: now.words.t("ui.setup.change"), actions: settingActions(now) };
+  return now.only === undefined ? [...setupGroups(draft, inClass, now), settings] : [settings];
+}
+
+function action(label: string, intent: Intent, more: Partial<Action> = {}): Action {
+  return { label, verb: "", intent, why: undefined, ...more };
+}
+
+function setupGroups(draft: Setup, inClass: boolean, { words: { t } }: Context): readonly Group[] {
+  const choice = (label: string, change: Partial<Setup>, more: Partial<Action>): Action =>
+    action(label, { kind: "draft", setup: { ...draft, ...change } }, more);
+  const sizes = [...new Set([3, 5, 7, 9, draft.servers])]
+    .sort()
+    .map((servers) => choice(String(servers), { servers }, { chosen: servers === draft.servers }));
+  const algorithms = (["raft", "paxos", "both"] as const)
+    .filter((algorithm) => algorithm !== "both" || !inClass)
+    .map((algorithm) => {
+      const preset = algorithm === "raft" ? draft.preset : undefined;
+      return choice(t(`ui.setup.${algorithm}`), { algorithm, preset }, { chosen: algorithm === draft.algorithm });
+    });
+  const presets = [undefined, ...presetTable]
+    .filter((preset, i) => draft.listsPresets || i < 3 || preset === draft.preset)
+    .map((preset) => {
+      const algorithm = preset === undefined ? draft.algorithm : "raft";
+      return choice(preset?.name ?? t("ui.setup.default"), { preset, algorithm }, { chosen: preset === draft.preset });
+    });
+  const more = draft.listsPresets
+    ? action(t("ui.setup.compare"), { kind: "systems" })
+    : choice(t("ui.setup.others"), { listsPresets: true }, {});
+  return [
+    { title: t("ui.setup.servers"), row: true, actions: sizes },
+    { title: t("ui.setup.algorithm"), row: true, actions: algorithms },
+    { title: t("ui.setup.preset"), row: true, actions: [...presets, more] },
+    { title: "", row: true, actions: [action(t("ui.systems"), { kind: "newCluster", setup: draft })] },
+  ];
+}
+
+function settingActions(now: Context): readonly Action[] {
+  const { t } = now.words;
+  const opens = (dialog: Dialog): Intent => ({ kind: "dialog", dialog });
+  const on = now.state.manual === true;
+  return offered(
+    [
+      action(t("ui.network"), opens("network"), { what: t("ui.network.purpose"), why: whyNot({ do: "network" }, now) }),
+      action(t("ui.members"), opens("members"), { what: t("ui.members.what") }),
+      action(t("ui.options"), opens("options"), { what: t("ui.options.what") }),
+      does(t("ui.manual"), { do: "manual", on: !on }, now, { what: t("ui.manual.what"), on }),
+      // A viewer's card has no "More…".
+      ...(now.control
+        ? []
+        : [
+            action(t("ui.rules"), opens("rules"), { what: t("ui.rules.what") }),
+            action(t("ui.repeat"), opens("repeat")),
+            action(t("ui.try.all"), opens("palette")),
+          ]),
+    ],
+    now,
+  );
+}

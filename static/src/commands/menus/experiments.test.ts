@@ -1,0 +1,40 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { server, state } from "../../run/fixtures";
+import { acting } from "../context-fixture";
+import { experiments } from "./experiments";
+
+function offeredTo(size: number, leader: string | undefined) {
+  const founders = Array.from({ length: size }, (_, i) => `S${i + 1}`);
+  const servers = founders.map((name) => server(name, { role: name === leader ? "leader" : "follower" }));
+  return experiments(acting({ state: state({ founders, servers }) }));
+}
+
+test("losing the majority leaves one server too few, whatever the cluster's size", () => {
+  for (const size of [3, 4, 5, 6, 9]) {
+    const intent = offeredTo(size, "S2").find(({ verb }) => verb === "majority")?.intent;
+    assert.ok(intent?.kind === "sequence");
+    const crashed = intent.commands.flatMap((command) => (command.do === "crash" ? [command.server] : []));
+    assert.equal(size - crashed.length, Math.floor(size / 2), `${size} servers`);
+    assert.ok(!crashed.includes("S2"));
+  }
+});
+
+test("without a leader there are still six experiments, and those that need one say so", () => {
+  const all = offeredTo(5, undefined);
+  assert.equal(all.length, 6);
+  assert.deepEqual(
+    all.filter(({ why }) => why === undefined).map(({ verb }) => verb),
+    ["rule"],
+  );
+});
+
+test("a split vote times out every follower at one moment, so that each votes for itself", () => {
+  const intent = offeredTo(4, "S2").find(({ verb }) => verb === "splitVote")?.intent;
+  assert.ok(intent?.kind === "sequence");
+  assert.deepEqual(
+    intent.commands.map((command) => Object.values(command).join(" ")),
+    ["pause", "crash S2", "timeout S1", "timeout S3", "timeout S4", "play"],
+  );
+});

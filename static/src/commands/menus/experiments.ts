@@ -1,0 +1,59 @@
+// The six experiments that "More…" offers in the card.
+
+import { leading } from "../../run/membership";
+import type { Command, Server } from "../../wire/protocol";
+import type { Context } from "../context";
+import { whyNot } from "../obstacles";
+import { request } from "../sequences";
+import { type Action, offered } from "./menus";
+
+type Name = "splitVote" | "race" | "majority" | "isolate" | "freeze" | "power";
+
+/** experiments gives actions that each set up a situation and start the clock. `what` asks what will happen. */
+export function experiments(now: Context): readonly Action[] {
+  const { state, words } = now;
+  const leader = leading(state);
+  const running = state.servers.filter(({ status }) => status === "up");
+  const followers = running.filter(({ role }) => role !== "leader");
+  const each = (verb: "crash" | "restart" | "timeout" | "freeze", servers: readonly Server[]): readonly Command[] =>
+    servers.map(({ server }) => ({ do: verb, server }));
+
+  const experiment = (name: Name, script: (leader: Server) => readonly Command[]): Action => {
+    const [first, ...rest] = leader === undefined || followers.length < 2 ? [] : script(leader);
+    const about = { label: words.t(`ui.try.${name}`), what: words.t(`ui.try.what.${name}`), verb: name };
+    if (first === undefined) {
+      const why = words.t("ui.try.tooFew");
+      return { ...about, why, intent: { kind: "why", text: why } };
+    }
+    const why = [first, ...rest.filter((command) => command.do !== "restart")]
+      .map((one) => whyNot(one, now))
+      .find(Boolean);
+    return { ...about, why, intent: { kind: "sequence", commands: [{ do: "pause" }, first, ...rest, { do: "play" }] } };
+  };
+
+  // With the leader, this many followers are one short of a majority.
+  const tooFew = Math.floor(state.servers.length / 2) - 1;
+  const isolated = followers.at(-1)?.server;
+  const names = state.servers.map(({ server }) => server);
+  const groups = [names.filter((name) => name === isolated), names.filter((name) => name !== isolated)];
+  return offered(
+    [
+      // Multi-Paxos has no split votes, and PreVote makes them a matter of chance.
+      state.algorithm === undefined && !state.options.preVote
+        ? experiment("splitVote", (leader) => [...each("crash", [leader]), ...each("timeout", followers)])
+        : experiment("race", (leader) => [...each("crash", [leader]), ...each("timeout", followers.slice(0, 2))]),
+      experiment("majority", () => [...each("crash", followers.slice(tooFew)), request(state)]),
+      experiment("isolate", () => [{ do: "partition", groups }, request(state)]),
+      experiment("freeze", (leader) => each("freeze", [leader])),
+      experiment("power", () => [...each("crash", running), ...each("restart", running)]),
+      {
+        label: words.t("ui.rules"),
+        what: words.t("ui.try.what.rule"),
+        verb: "rule",
+        why: undefined,
+        intent: { kind: "dialog", dialog: "rules" },
+      },
+    ],
+    now,
+  );
+}

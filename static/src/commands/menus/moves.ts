@@ -1,0 +1,67 @@
+// The kinds of move that a task can offer. Each is a menu in which the learner picks the target. See lesson/offers.go.
+
+import type { Move } from "../../lesson/deck";
+import type { Command } from "../../wire/protocol";
+import type { Context } from "../context";
+import type { Dialog } from "../intent";
+import type { Action, Group } from "./menus";
+import { serverGroups, stackGroups } from "./menus";
+import { allActions } from "./palette";
+
+/** The commands and dialogs of each kind of move. */
+const moves: Readonly<Record<Move, readonly (Command["do"] | `${Dialog}…`)[]>> = {
+  crash: ["crash", "restart"],
+  timeout: ["timeout", "align"],
+  freeze: ["freeze", "thaw"],
+  partition: ["partition", "healAll", "partition…"],
+  link: ["cut", "heal", "healAll"],
+  message: ["drop", "deliver", "duplicate", "delay"],
+  write: ["write", "client…"],
+  read: ["read"],
+  members: ["addServer", "promote", "demote", "removeServer", "leaveJoint", "members…"],
+  transfer: ["transfer"],
+  snapshot: ["snapshot"],
+  disk: ["disk", "wipe"],
+  clock: ["drift"],
+  options: ["configure", "options…"],
+  rules: ["mend", "rules…"],
+};
+
+export function moveGroups(move: Move, anchor: Element | undefined, now: Context): readonly Group[] {
+  const { state, words } = now;
+  if (move === "message") {
+    const ids = state.messages.map(({ id }) => id);
+    if (ids.length === 0) return [{ title: "", facts: [words.t("ui.player.noMessages")], actions: [] }];
+    return anchor === undefined ? [] : stackGroups(ids, anchor, now);
+  }
+  const kinds: readonly string[] = moves[move];
+  const belongs = ({ intent }: Action): boolean =>
+    intent.kind === "command"
+      ? kinds.includes(intent.command.do)
+      : intent.kind === "dialog" && intent.server === undefined && kinds.includes(`${intent.dialog}…`);
+  // An action on the leader is listed twice, and its later name says which server that is.
+  const named = allActions(now).filter(belongs);
+  const actions = named.filter((one, i) => !named.slice(i + 1).some((later) => isSame(later, one)));
+  // A list of every link or every clock speed would be too long, so each server gets a row.
+  if (move === "link" || move === "clock") {
+    const rows = state.servers.flatMap(({ server }) =>
+      serverGroups(server, now)
+        .filter((group) => group.row === true && group.actions.some(belongs))
+        .map((group) => ({ ...group, title: `${server} · ${group.title}` })),
+    );
+    const all = actions.filter(({ intent }) => intent.kind === "command" && intent.command.do === "healAll");
+    return [...rows, { title: "", actions: all }];
+  }
+  // If nothing is possible, the disabled items say why.
+  const possible = actions.filter(({ why }) => why === undefined);
+  const listed = (possible.length > 0 ? possible : actions).map(({ key: _, ...action }) => ({
+    ...action,
+    label: action.name ?? action.label,
+  }));
+  const opensDialog = ({ intent }: Action): number => Number(intent.kind === "dialog");
+  return [{ title: "", actions: listed.sort((a, b) => opensDialog(a) - opensDialog(b)) }];
+}
+
+function isSame(a: Action, b: Action): boolean {
+  return JSON.stringify(a.intent) === JSON.stringify(b.intent);
+}

@@ -1,0 +1,85 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { cutsBetween, server, state } from "../../run/fixtures";
+import type { LineKind } from "../../run/story/plot";
+import type { Server, State } from "../../wire/protocol";
+import { acting } from "../context-fixture";
+import { nextSteps, suggested } from "./next-steps";
+
+const names = ["S1", "S2", "S3", "S4", "S5"];
+const timer = (deadline: number): Partial<Server> => ({ timers: { election: { set: 0, deadline } } });
+
+const noop = { index: 1, term: 1, type: "noop" } as const;
+
+/** The kinds of the buttons, with those that are impossible in parentheses. */
+function kinds(changes: Readonly<Record<string, Partial<Server>>>, cuts = state().cuts): string {
+  const servers = names.map((name, i) => server(name, { ...timer(200_000 - 10_000 * i), currentTerm: 1, ...changes[name] }));
+  return nextSteps(acting({ state: state({ founders: names, servers, cuts }) })).map(({ kind, why }) => (why === undefined ? kind : `(${kind})`)).join(" ");
+}
+
+test("before the first election there is one button, which times out the server that is due first", () => {
+  const servers = names.map((name, i) => server(name, { ...timer(200_000 - 10_000 * i), currentTerm: 0 }));
+  const steps = nextSteps(acting({ state: state({ founders: names, servers }) }));
+  assert.deepEqual(steps.map(({ intent }) => intent), [{ kind: "command", command: { do: "timeout", server: "S5" } }]);
+});
+
+test("afterward there are four moves, and each of them is possible", () => {
+  const [leads, cuts] = [{ S2: { role: "leader" } } as const, cutsBetween(names, [["S1"], ["S2", "S3", "S4", "S5"]])];
+  assert.equal(kinds({ S5: { role: "candidate" } }), "write crash timeout split");
+  assert.equal(kinds(leads), "write crash timeout split");
+  assert.equal(kinds({ S1: { status: "crashed" } }), "write crash restart split");
+  assert.equal(kinds({ ...leads, S1: { status: "crashed" } }), "write crash restart split");
+  assert.equal(kinds({ ...leads, S1: { status: "frozen" } }, cuts), "write crash restart heal");
+});
+
+test("the server to time out can reach a majority, and doesn't change with the timers", () => {
+  const cuts = cutsBetween(names, [["S1", "S2"], ["S3", "S4", "S5"]]);
+  for (const sign of [1, -1]) {
+    const servers = names.map((name, i) => server(name, { ...timer(200_000 + sign * i), role: i === 0 ? "leader" : "follower" }));
+    const steps = nextSteps(acting({ state: state({ founders: names, servers, cuts }) }));
+    assert.equal(steps.find(({ kind }) => kind === "timeout")?.label, "Time out S3");
+  }
+});
+
+test("the tour leads from a write through a crash and a partition to the course", () => {
+  const next = (changes: Readonly<Record<string, Partial<Server>>>, cuts: State["cuts"], ...seen: readonly LineKind[]): string | undefined => {
+    const now = acting({ state: state({ founders: names, servers: names.map((name) => server(name, changes[name])), cuts }) });
+    const best = suggested({ seen }, now.state);
+    return nextSteps(now).find(({ kind }) => kind === best)?.label ?? best;
+  };
+  const [S1, S2, S3] = [{ status: "crashed" }, { role: "leader" }, { role: "leader", currentTerm: 2 }] as const;
+  const cuts = cutsBetween(names, [["S2"], ["S1", "S3", "S4", "S5"]]);
+  const all = ["write", "crashLeader", "splitLeader"] as const;
+  assert.equal(next({ S2 }, []), "Write x = 1");
+  assert.equal(next({ S2 }, [], "write"), "Crash the leader");
+  assert.equal(next({ S1 }, [], "write", "crashLeader"), undefined, "the election comes first");
+  const holding = { S1, S2: { ...S2, machine: { x: "1" } } };
+  assert.equal(next(holding, [], "write", "crashLeader"), "read");
+  assert.equal(next(holding, [], "write", "crashLeader", "read"), "Split the network");
+  assert.equal(next({ S1, S2, S5: S1 }, [], "write", "crashLeader"), "Restart S1", "a split would stall the cluster");
+  assert.equal(next({ S1, S2 }, cuts, ...all), undefined);
+  assert.equal(next({ S1, S2, S3 }, cuts, ...all), "Write to old leader");
+  assert.equal(next({ S1, S2: { ...S2, log: [{ ...noop, type: "write" }] }, S3 }, cuts, ...all), "Heal the network");
+  assert.equal(next({ S1, S3 }, [], ...all), "course");
+});
+
+test("under a leader it can be crashed, a value written and the network split so that the leader is in the smaller part", () => {
+  const servers = names.map((name) => server(name, { role: name === "S2" ? "leader" : "follower" }));
+  const split = nextSteps(acting({ state: state({ founders: names, servers }) })).at(-1);
+  assert.deepEqual(split?.intent, { kind: "command", command: { do: "partition", groups: [["S2", "S3"], ["S4", "S5", "S1"]] } });
+});
+
+test("a stalled cluster suggests the restart that helps, whatever has been tried", () => {
+  const cuts = cutsBetween(names, [["S1", "S2"], ["S3", "S4", "S5"]]);
+  const servers = names.map((name) => server(name, { currentTerm: 2, status: ["S1", "S4"].includes(name) ? "crashed" : "up" }));
+  const now = acting({ state: state({ founders: names, servers, cuts }) });
+  assert.equal(suggested({ seen: ["write", "crash", "split", "restart"] }, now.state), "restart");
+  assert.equal(nextSteps(now).find(({ kind }) => kind === "restart")?.label, "Restart S4");
+});
+
+test("a split leaves the other side a majority, even if a server is down", () => {
+  const servers = names.map((name) => server(name, { role: name === "S2" ? "leader" : "follower", status: name === "S5" ? "crashed" : "up" }));
+  const split = nextSteps(acting({ state: state({ founders: names, servers }) })).at(-1);
+  assert.deepEqual(split?.intent, { kind: "command", command: { do: "partition", groups: [["S2"], ["S3", "S4", "S5", "S1"]] } });
+});

@@ -1,0 +1,23 @@
+// The palette's actions for the page itself, such as large type and a class.
+
+import { isExported } from "../../wire/address";
+import type { Translator } from "../../words/i18n";
+import type { Action } from "./menus";
+
+/** pageActions lists them for a page at a path; control: whether its visitor may act on the cluster. */
+export function pageActions({ t }: Translator, path: string, control: boolean): readonly Action[] {
+  const large: Action = { label: t("ui.class.large"), verb: "large type projector", intent: { kind: "large" }, why: undefined };
+  const teach: Action = { label: t("ui.class.teach.menu"), verb: "teach class students", intent: { kind: "teach" }, why: undefined };
+  const systems: Action = { label: t("ui.systems"), verb: `new size multi-paxos etcd consul kafka ${t("ui.setup.keywords")}`, intent: { kind: "systems" }, why: undefined };
+  return [large, ...(canBegin(path, control) ? [systems] : []), ...(canTeach(path, control) ? [teach] : [])];
+}
+
+/** canBegin tells whether a page leads to other clusters: an embed shows one and nothing else. */
+function canBegin(path: string, control: boolean): boolean {
+  return control && !path.startsWith("/embed");
+}
+
+/** canTeach tells whether a class can be made of what a page shows: a cluster of its visitor's own that is in none yet. */
+export function canTeach(path: string, control: boolean): boolean {
+  return control && path.startsWith("/s/") && !isExported();
+}

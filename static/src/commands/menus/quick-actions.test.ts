@@ -1,0 +1,53 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { server, state } from "../../run/fixtures";
+import type { State } from "../../wire/protocol";
+import { acting } from "../context-fixture";
+import { serverGroups } from "./menus";
+import { quickActions } from "./quick-actions";
+import { applicable } from "./subject-menu";
+
+const servers = [server("S1", { role: "leader" }), server("S2"), server("S3", { status: "crashed" })];
+const cluster = (cuts: State["cuts"] = []) => acting({ state: state({ founders: ["S1", "S2", "S3"], servers, cuts }) });
+const toolbar = (name: string, now = cluster()) => quickActions({ kind: "server", server: name }, now) ?? [];
+const labels = (name: string, now = cluster()) => toolbar(name, now).map(({ label }) => label);
+const both = (a: string, b: string): State["cuts"] => [
+  [a, b],
+  [b, a],
+];
+
+test("a server's toolbar has only what applies to it", () => {
+  assert.deepEqual(labels("S1"), ["Write", "Crash", "Cut off"]);
+  assert.deepEqual(labels("S2"), ["Time out", "Crash", "Cut off"]);
+  assert.deepEqual(labels("S3"), ["Restart", "Cut off"]);
+  assert.deepEqual(labels("S2", { ...cluster(), control: false }), []);
+});
+
+test("cutting off and reconnecting a server leave the other links as they are", () => {
+  const intent = (name: string, cuts: State["cuts"]) => toolbar(name, cluster(cuts)).at(-1)?.intent;
+  assert.deepEqual(intent("S1", []), { kind: "command", command: { do: "partition", groups: [["S1"], ["S2", "S3"]] } });
+  assert.deepEqual(intent("S1", [...both("S1", "S2"), ...both("S1", "S3")]), {
+    kind: "command",
+    command: { do: "healAll" },
+  });
+  assert.deepEqual(intent("S1", both("S2", "S3")), {
+    kind: "sequence",
+    commands: ["S2", "S3"].map((to) => ({ do: "cut", from: "S1", to, both: true })),
+  });
+  assert.deepEqual(intent("S1", [...both("S1", "S2"), ...both("S1", "S3"), ...both("S2", "S3")]), {
+    kind: "sequence",
+    commands: ["S2", "S3"].map((to) => ({ do: "heal", from: "S1", to })),
+  });
+});
+
+test("a full menu leaves out what doesn't apply, and says why if that is everything", () => {
+  const all = serverGroups("S3", cluster());
+  const offered = applicable(all).flatMap(({ actions }) => actions.map(({ label }) => label));
+  assert.ok(offered.includes("Restart S3") && !offered.includes("Freeze S3"));
+  const impossible = all.map((group) => ({ ...group, actions: group.actions.filter(({ why }) => why !== undefined) }));
+  assert.deepEqual(
+    applicable(impossible).map(({ actions }) => actions.length),
+    [1],
+  );
+});

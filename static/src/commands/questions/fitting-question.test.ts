@@ -1,0 +1,133 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { cutsBetween, server, state } from "../../run/fixtures";
+import { Past } from "../../run/past";
+import { reduce } from "../../run/reducer";
+import type { Event, Server, State } from "../../wire/protocol";
+import { en } from "../../words/catalogue";
+import { translator } from "../../words/i18n";
+import { storyteller } from "../../words/story";
+import { fittingQuestion } from "./fitting-question";
+
+const words = translator(en, "en");
+const names = ["S1", "S2", "S3", "S4", "S5"];
+const cuts = cutsBetween(names, [names.slice(0, 2), names.slice(2)]);
+const noop = { index: 1, term: 1, type: "noop" } as const;
+const entry = { index: 2, term: 1, type: "write", data: { key: "x", value: "1", client: "C1", serial: 1 } } as const;
+const write = { id: 1, client: "C1", serial: 1, op: "write", key: "x", value: "1", invoked: 1000 };
+const leader = { role: "leader", log: [noop], commitIndex: 1 } as const;
+const crashed = { status: "crashed" } as const;
+const candidate = { role: "candidate", currentTerm: 2 } as const;
+
+type Changes = Readonly<Record<string, Partial<Server>>>;
+
+function story(changes: Changes, more: Partial<State> = {}, ...events: readonly object[]) {
+  const servers = names.map((name) => server(name, { log: [noop], commitIndex: 1, ...changes[name] }));
+  let now = state({ founders: names, servers, ...more });
+  const past = new Past(now, 0);
+  for (const [i, fields] of events.entries()) {
+    const event = { seq: i + 1, at: 181_200 + i, ...fields } as Event;
+    past.add(event, now);
+    now = reduce(now, event);
+  }
+  return storyteller(words, true)(past, past.lastSeq, now);
+}
+
+/** card returns the headline and the question. */
+function card(...run: Parameters<typeof story>): string {
+  const { title, facts } = story(...run);
+  return `${title} | ${fittingQuestion(facts)?.ask ?? ""}`.replaceAll("\u00a0", " ");
+}
+
+const operations = [write];
+const copying = { ...leader, log: [noop, entry] };
+const commit = { kind: "commit", reason: "counted", server: "S1", index: 2, on: ["S1", "S2", "S3"], voters: 5 };
+const reply = { kind: "return", id: 1, reason: "ok" };
+
+test("a new cluster has no question yet", () => {
+  const fresh = Object.fromEntries(names.map((name) => [name, { currentTerm: 0 }]));
+  assert.equal(card(fresh), "Raft: 5 servers need a leader | ");
+});
+
+test("without a leader, the card says why not and asks about it", () => {
+  assert.equal(card({ S1: crashed }), "There is no working leader | leader");
+  assert.equal(card({ S3: candidate }), "S3 is asking for votes | leader");
+  assert.equal(card({ S3: candidate, S4: candidate }), "Candidates are competing | leader");
+  assert.equal(card({ S3: crashed }, { cuts }), "No group has a majority | leader");
+});
+
+test("the card follows a write from the client to the commit", () => {
+  const S1 = copying;
+  assert.equal(card({ S1: leader }, { operations }), "A client sent x = 1 | write");
+  assert.equal(card({ S1 }, { operations }), "S1 is copying x = 1 | write");
+  assert.equal(card({ S1 }, { operations }, commit), "x = 1 is committed | write");
+  assert.equal(card({ S1 }, { operations }, commit, reply), "x = 1 is committed | slow");
+  assert.equal(
+    card({ S1 }, { operations }, commit, reply, { kind: "frozen", server: "S2" }),
+    "S1 is still the leader | ",
+  );
+  assert.equal(
+    card({ S1 }, { operations }, { ...reply, reason: "unknown" }, commit),
+    "x = 1 was committed after its client gave up | write",
+  );
+});
+
+test("a workload's requests and a candidate in a minority don't change the card", () => {
+  assert.equal(card({ S1: leader }, { operations: [{ ...write, workload: true }] }), "S1 is the leader | ");
+  assert.equal(card({ S1: candidate, S3: leader }, { cuts }), "S3 is the leader | ");
+});
+
+test("a leader has lost its majority however its links are closed", () => {
+  const isolated = [...cutsBetween(names, [["S1"], names.slice(1)]), ["S2", "S3"], ["S3", "S2"]] as const;
+  assert.equal(card({ S1: leader }, { cuts: isolated }), "S1 has lost its majority | leader");
+  assert.equal(card({ S1: leader }, { network: { ...state().network, loss: 1 } }), "No group has a majority | leader");
+});
+
+test("two leaders in one term aren't mistaken for a change of leader", () => {
+  assert.equal(card({ S1: leader, S3: leader }), "Two leaders in the same term | ");
+});
+
+test("a split vote is called one once no candidate can win", () => {
+  const voted = (votedFor: string, role = {}): Partial<Server> => ({ ...role, currentTerm: 2, votedFor });
+  const servers = { S1: crashed, S2: voted("S3"), S3: voted("S3", candidate), S4: voted("S4", candidate) };
+  assert.match(card(servers), /^Candidates are competing/);
+  assert.equal(card({ ...servers, S5: voted("S4") }), "A split vote: nobody won | leader");
+});
+
+test("a write to the old leader is stuck, overwritten and retried", () => {
+  const servers = { S1: copying, S3: { ...leader, currentTerm: 2 } };
+  assert.equal(card(servers, { cuts }), "S3 replaced S1 as leader | timeout");
+  assert.equal(card(servers, { cuts, operations }), "S1 can't commit x = 1 | write");
+  const truncate = { kind: "truncate", server: "S1", fromIndex: 2 };
+  assert.equal(card(servers, { operations }, truncate), "x = 1 was overwritten | write");
+  const retry = [
+    { kind: "append", reason: "leader", server: "S3", index: 2, entries: [{ ...entry, term: 2 }] },
+    { ...commit, server: "S3" },
+  ];
+  assert.equal(
+    card(servers, { operations }, truncate, ...retry),
+    "x = 1 was overwritten, but a retry succeeded | write",
+  );
+  assert.match(card(servers, { operations }, ...retry, truncate), /^x = 1 was overwritten, but a retry succeeded/);
+});
+
+test("with a broken rule, a lost write isn't called safe", () => {
+  const run = [
+    { ...commit, on: ["S1"] },
+    { kind: "truncate", server: "S1", fromIndex: 2 },
+  ];
+  assert.equal(
+    card({ S1: copying }, { operations, broken: ["commitMajority"] }, ...run),
+    "The committed x = 1 was lost | write",
+  );
+  assert.match(story({ S1: copying }, { operations }, ...run).lines[0]?.text ?? "", /only 1 of 5 servers/);
+});
+
+test("a snapshot loop matters more than the election before it", () => {
+  const won = { kind: "role", server: "S1", from: "candidate", to: "leader", term: 1, votes: names, voters: 5 };
+  const installed = { kind: "installed", server: "S2", lastIncludedIndex: 1, config: { voters: names } };
+  const servers = { S1: { ...copying, commitIndex: 2 } };
+  assert.equal(card(servers, {}, won), "S1 is the leader | change");
+  assert.equal(card(servers, {}, won, installed, installed), "S2 is behind | behind");
+});

@@ -1,0 +1,42 @@
+// The question behind a story's ending. Its answer has the cause of a surprise, and the details that the card links to.
+
+import type { Story } from "../../run/story/chronicle";
+import { lineOf } from "../../run/story/plot";
+import type { Question } from "./question";
+import { askOperation } from "./run-questions";
+
+export function fittingQuestion(story: Story): Question | undefined {
+  const { kind, server = "", requests } = story.headline;
+  const request = requests?.at(-1);
+  switch (kind) {
+    case "violation":
+    case "sameTerm":
+    case "leaderLacks":
+    case "appliedTwice":
+    case "lost":
+      if (story.isSurprise) return { ask: "violation" };
+      break;
+    case "committed":
+    case "slow":
+      if (request?.outcome === "ok") return { ask: "slow", operation: request.id };
+      break;
+    case "stalled":
+    case "cutOff":
+    case "noWinner":
+    case "splitVote":
+    case "campaign":
+    case "leaderless":
+      return { ask: "leader" };
+    case "twoLeaders":
+      return { ask: "timeout", server };
+    case "unstable":
+      return { ask: "changes" };
+    case "behind":
+      return { ask: "behind", server };
+    case "unseated":
+    case "survivedCrash":
+      return { ask: "change" };
+  }
+  if (request) return askOperation(request);
+  return lineOf(story, "won", "wonJoint", "steppedDown") && { ask: "change" };
+}
