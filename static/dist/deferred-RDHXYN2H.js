@@ -1,1 +1,0 @@
-import{C as b,F as c,G as d,H as e}from"./chunk-BA3PBPRL.js";import"./chunk-672XKRTY.js";import"./chunk-V42OFAMB.js";import{I as a}from"./chunk-HAW37NTH.js";import"./chunk-OZ4H3LJN.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};

@@ -1,1 +1,0 @@
-import"./chunk-4XTESRX6.js";import"./chunk-TPK3YQJU.js";import"./chunk-DGPGLCEJ.js";import"./chunk-VFM34N25.js";import"./chunk-672XKRTY.js";import"./chunk-V42OFAMB.js";import"./chunk-BGCVKMBS.js";import"./chunk-OZ4H3LJN.js";
