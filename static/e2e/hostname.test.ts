@@ -49,6 +49,8 @@ const SENDING: Readonly<Record<string, number>> = {
   "static/src/views/share/embed-dialog.ts": 1, // a moment that is too long for an address
   "static/src/views/lesson/navigation.ts": 2, // another step or another lesson: alone, for a class, or as its student
   "static/src/views/share/share-dialog.ts": 1, // a short link
+  "static/src/wire/story.ts": 1, // a story's link
+  "static/src/run/backup.ts": 1, // restoring a run (under a host name in restore.test.ts)
 };
 
 test("the tests of this file know every form and every request that sends something", async () => {
@@ -83,6 +85,13 @@ test("a new cluster", async (stage) => {
     await v.page.waitForURL((url) => url.pathname.startsWith("/s/") && url.href !== before);
     await v.connection("open");
   }
+});
+
+test("a story is edited and gets a new link", async (stage) => {
+  const { page } = await named(stage, "/story?story=intro-terms");
+  await submit(page, "main form button");
+  await page.locator("pg-share [data-copy=story]:enabled").waitFor();
+  assert.ok((await page.inputValue("pg-share [name=story]")).startsWith(address(stage.program, "/story?story=1.")));
 });
 
 test("a class from the teachers' page", async (stage) => {

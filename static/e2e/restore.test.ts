@@ -113,6 +113,15 @@ test("the notice, a reload, the home page and an old URL all restore the latest 
   await tab.close();
 });
 
+test("a run is restored under a host name, over plain HTTP", "memory", async (server) => {
+  const v = await server.visit(`http://class.test:${new URL(server.url).port}/`);
+  await crashS5(v);
+  const lost = v.page.url();
+  await server.restart();
+  await byNotice(v.page, "ui.banner.restore");
+  await replaced(v.page, lost, '[data-server="S5"][data-status="crashed"]');
+});
+
 test("a restarted step still counts for the student's assignment, also in an embed", "disk", async (server) => {
   const lesson = "two-leaders";
   const results = await (await submit(`${server.url}/assignments`, { title: "Week 1", lesson })).text();
