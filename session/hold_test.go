@@ -35,7 +35,11 @@ func TestAutoSpeedHoldsOnASplitVote(t *testing.T) {
 			mustDo(s.t, s.session, `{"do":"timeout","server":"`+server+`"}`)
 		}
 		s.watchFor(10 * time.Second)
-		if took := s.lingers(s.first["vote"]); took < 2*time.Second {
+		var counted raft.Micros
+		for _, f := range s.flights[:5*4*2] {
+			counted = max(counted, f.ends)
+		}
+		if took := s.lingers(counted); took < 2*time.Second {
 			s.t.Errorf("the split vote is shown for %v", took)
 		}
 	})
