@@ -20,7 +20,7 @@ export class OpenPanels {
   readonly #roomy = matchMedia("(min-width: 560px), (min-height: 600px)");
   /** A lesson's steps choose its panels. */
   readonly #inLesson = document.body.id === "player";
-  /** Embeds and exported figures have room for one panel, and remember nothing. */
+  /** Embeds have room for one panel, and remember nothing. */
   readonly #isCompact = document.body.classList.contains("compact");
   readonly #isTrace = document.body.classList.contains("trace");
   /** Undefined until the visitor has chosen. */

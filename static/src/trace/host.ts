@@ -34,7 +34,7 @@ export type Teller = Pick<Telling, "seq" | "told" | "state"> & {
   tell(count: number, falls: Falls): readonly { readonly event: Recorded }[];
 };
 
-/** What a host plays: a trace, or the run in an exported figure. */
+/** What a host plays: a trace, or a run of a learner's code. */
 export type Playable = Pick<Recording, "end" | "seq" | "told" | "latency" | "landmarks" | "again"> & {
   from(at: Micros, before: number): Teller;
   /** When a run of the simulator starts. Such a run knows its timers, and the page always gets all of it. */
