@@ -1,0 +1,145 @@
+package ranges
+
+import (
+	"slices"
+
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+const (
+	// plannerDelay is how long the servers must be unchanged before the planner starts a move, since a server that has just
+	// failed may be back soon. Real systems wait for minutes.
+	plannerDelay = 2 * second
+	// plannerRound is the time between the planner's steps. It starts at most one move in each round.
+	plannerRound = 100 * millisecond
+)
+
+// planner replaces lost copies, and spreads copies and leaders over the servers. It sees every range and never fails, but it
+// changes a range only through that range's leader.
+type planner struct {
+	startsAt raft.Micros
+	idle     bool // it has nothing to do until a server or a row changes
+}
+
+// move replaces one copy of a range. The zero value is no move.
+type move struct{ from, to raft.NodeID }
+
+// load counts copies or leaders by server.
+type load [MaxServers + 1]int
+
+func (l *load) of(id raft.NodeID) int { return l[id] }
+
+func (w *World) plan() {
+	if w.planner.idle {
+		return
+	}
+	isRound, moving := w.now%plannerRound == 0, false
+	for _, g := range w.groups {
+		if w.reaches(g) && (g.move != move{} || g.row.Moving != 0) {
+			if moving = true; isRound {
+				w.advance(g)
+			}
+		}
+	}
+	if moving && !isRound {
+		return
+	}
+	mayStart := isRound && w.now >= w.planner.startsAt
+	if g, m := w.nextMove(); g != nil {
+		if mayStart {
+			g.move = m
+			w.advance(g)
+		}
+	} else if g, to := w.nextLeader(); g == nil {
+		w.planner.idle = !moving
+	} else if mayStart && !moving && !slices.ContainsFunc(w.groups, (*group).electing) {
+		g.try(sim.Action{Do: sim.DoTransfer, To: to})
+	}
+}
+
+// reaches reports whether a range has a majority on the planner's side of the network.
+func (w *World) reaches(g *group) bool { return !g.row.Stopped && g.row.Live&w.servers.healthy() != 0 }
+
+// repairs reports whether the planner is replacing a lost copy of a range, or is about to.
+func (w *World) repairs(g *group) bool {
+	healthy := w.servers.healthy()
+	return w.reaches(g) && (g.row.Lost != 0 && healthy&^g.row.Live != 0 || (w.servers.Present &^ healthy).has(g.move.from))
+}
+
+// nextMove returns the most useful move, or a nil group. Repairs come first, then the placement policy, then balance. Every move
+// improves one of these without harming an earlier one, so the planner comes to rest.
+func (w *World) nextMove() (best *group, m move) {
+	var copies load
+	for _, g := range w.groups {
+		for id := range (g.conf.now&^SetOf(g.move.from) | SetOf(g.move.to)).each {
+			copies[id]++
+		}
+	}
+	healthy := w.servers.healthy()
+	bestGain := [3]int{0, 0, 1} // a difference of one copy would only move to the other server
+	for _, g := range w.groups {
+		if !w.reaches(g) || g.move != (move{}) || g.row.Moving != 0 {
+			continue
+		}
+		misfit := w.run.Settings.Placement.misfit(g.index, w.servers.Present)
+		before := misfit(g.conf.now)
+		for from := range g.conf.now.each {
+			for to := range (healthy &^ g.conf.now).each {
+				gain := [3]int{(SetOf(from) &^ healthy).len(), before - misfit(g.conf.now^SetOf(from, to)), copies[from] - copies[to]}
+				if slices.Compare(gain[:], bestGain[:]) > 0 {
+					best, m, bestGain = g, move{from, to}, gain
+				}
+			}
+		}
+		w.meter.Spend(planCost)
+	}
+	return best, m
+}
+
+// nextLeader returns a range with a follower that leads at least two ranges fewer than the leader does, or nil.
+func (w *World) nextLeader() (*group, raft.NodeID) {
+	leads := w.leads()
+	for _, g := range w.groups {
+		if w.servers.healthy().has(g.row.Leader) {
+			if to := lowest(g.row.Live, leads.of)[0]; leads[g.row.Leader]-leads[to] > 1 {
+				return g, to
+			}
+		}
+	}
+	return nil, raft.None
+}
+
+func (w *World) leads() (leads load) {
+	for _, g := range w.groups {
+		leads[g.row.Leader]++
+	}
+	return leads
+}
+
+// advance takes the next step of a move: it adds a learner (dissertation §4.2.1), and once that has caught up, swaps the two
+// servers in a joint configuration (§6). The step follows from the leader's configuration, so the next round repeats a step
+// that the leader refused or a crash undid.
+func (w *World) advance(g *group) {
+	status, ok := g.cluster.StatusOf(g.row.Leader)
+	if !ok || status.Conf.Joint() || status.ConfIndex > status.CommitIndex {
+		return
+	}
+	if !g.conf.now.has(g.move.from) || g.conf.now.has(g.move.to) || !w.servers.healthy().has(g.move.to) {
+		g.move = move{} // it is done, or its target has failed
+	}
+	m := g.move
+	caughtUp := func(p raft.Progress) bool { return p.ID == m.to && p.MatchIndex >= status.ConfIndex }
+	switch abandoned := g.conf.learners &^ SetOf(m.to); {
+	case abandoned != 0:
+		g.try(sim.Action{Do: sim.DoRemoveServer, Server: abandoned.ids()[0]})
+	case m == move{}:
+	case !g.conf.learners.has(m.to):
+		g.try(sim.Action{Do: sim.DoAddServer, Server: m.to, Learner: true})
+	case m.from == g.row.Leader: // removing the leader would cost an election timeout
+		leads := w.leads()
+		g.try(sim.Action{Do: sim.DoTransfer, To: lowest(g.row.Live&^SetOf(m.from), leads.of)[0]})
+	case slices.ContainsFunc(status.Peers, caughtUp):
+		g.try(sim.Action{Do: sim.DoJoint, Servers: (g.conf.now ^ SetOf(m.from, m.to)).ids()})
+	}
+}

@@ -1,0 +1,126 @@
+package ranges
+
+import (
+	"context"
+	"slices"
+
+	"raftplayground/raft"
+)
+
+const (
+	// restAfter is how long nothing must happen before a recording ends. It covers the messages that are still in flight.
+	restAfter = 200 * millisecond
+	// MaxEnd is when a recording ends even if clients are still queuing for a lock.
+	MaxEnd = MaxTime + 20*second
+)
+
+// Recording is what the page plays. static/src/ranges/api.ts has the same types.
+type Recording struct {
+	Names  []string    `json:"names"` // of the ranges
+	Frames []Frame     `json:"frames"`
+	End    raft.Micros `json:"end"` // after this, nothing changes without another action
+}
+
+// Frame has what has changed since the previous frame. The first frame has everything.
+type Frame struct {
+	At      raft.Micros      `json:"at"`
+	Servers *Servers         `json:"servers,omitempty"`
+	Shares  *[MaxServers]int `json:"shares,omitempty"`
+	Planner *raft.Micros     `json:"planner,omitempty"` // when the planner starts its work; 0 if it has none
+	Bank    *Bank            `json:"bank,omitempty"`
+	Rows    map[int]Row      `json:"rows,omitempty"`
+	Card    *Card            `json:"card,omitempty"`
+}
+
+// Bank is the state of the accounts and transfers.
+type Bank struct {
+	Shown    bool       `json:"shown"` // the card is about money, or a balance is locked
+	Accounts [2]Account `json:"accounts"`
+	Transfer int        `json:"transfer,omitempty"` // the one that the card is about
+	Decision string     `json:"decision,omitempty"` // its stored decision
+	Running  int        `json:"running,omitempty"`  // a transfer whose client can be crashed
+}
+
+// Account is the committed value of an account.
+type Account struct {
+	Key      string `json:"key"`
+	Range    int    `json:"range"`
+	Amount   int    `json:"amount"`
+	Next     int    `json:"next"`
+	LockedBy int    `json:"lockedBy,omitempty"`
+}
+
+func (w *World) bank() Bank {
+	bank := Bank{Shown: w.chapter.action.isAboutMoney() || w.chapter.action.Rule != ""}
+	for i, key := range accounts {
+		b := w.committedBalance(key)
+		if bank.Accounts[i] = (Account{Key: key, Range: w.groupOf(key).index, Amount: b.amount, Next: b.next}); b.locked {
+			bank.Accounts[i].LockedBy, bank.Shown = b.transfer, true
+		}
+	}
+	if t := w.chapter.transfer; t != nil && !t.private {
+		bank.Transfer, bank.Decision = t.id, t.decision
+	}
+	if t := w.runningTransfer(); t != nil {
+		bank.Running = t.id
+	}
+	return bank
+}
+
+// Record replays a run until it comes to rest, and returns its frames from a time on.
+func Record(ctx context.Context, run Run, from raft.Micros) (Recording, error) {
+	w, err := New(ctx, run)
+	if err == nil {
+		err = w.RunUntil(min(from, MaxEnd))
+	}
+	if err != nil {
+		return Recording{}, err
+	}
+	r := Recording{Names: run.Settings.names(), End: w.now}
+	shown := Frame{Rows: map[int]Row{}}
+	for err == nil && w.now <= min(r.End+restAfter, MaxEnd) {
+		frame, changed := w.changesSince(&shown)
+		if changed {
+			r.Frames = append(r.Frames, frame)
+		}
+		if changed || w.busy() {
+			r.End = w.now
+		}
+		taken := w.taken
+		if err = w.RunUntil(w.now + Tick); w.taken > taken {
+			r.End = w.now // even an action that changes nothing is part of the recording
+		}
+	}
+	return r, err
+}
+
+// changesSince returns what differs from the state that has been shown, and updates that state.
+func (w *World) changesSince(shown *Frame) (f Frame, changed bool) {
+	planner := w.planner.startsAt
+	if w.planner.idle {
+		planner = 0
+	}
+	f = Frame{
+		At: w.now, Servers: update(&shown.Servers, w.servers), Shares: update(&shown.Shares, w.shares()),
+		Planner: update(&shown.Planner, planner), Bank: update(&shown.Bank, w.bank()), Rows: map[int]Row{},
+	}
+	for i, g := range w.groups {
+		if shown.Rows[i] != g.row {
+			f.Rows[i], shown.Rows[i] = g.row, g.row
+		}
+	}
+	if c, old := w.card(), shown.Card; old == nil || c.Title != old.Title || c.Focus != old.Focus || !slices.Equal(c.Lines, old.Lines) {
+		f.Card, shown.Card = &c, &c
+	}
+	w.meter.Spend(frameCost)
+	return f, f.Servers != nil || f.Planner != nil || f.Bank != nil || len(f.Rows) > 0 || f.Card != nil
+}
+
+// update stores a value, and returns nil if it was stored already.
+func update[T comparable](stored **T, value T) *T {
+	if *stored != nil && **stored == value {
+		return nil
+	}
+	*stored = new(value)
+	return *stored
+}

@@ -1,0 +1,175 @@
+package ranges
+
+import (
+	"fmt"
+
+	"raftplayground/raft/sim"
+)
+
+// A transfer is two-phase commit, built from compare-and-swap as in Percolator (Peng and Dabek, 2010). Its client locks both
+// balances, stores one decision in the first account's range, and unlocks. The first decision to be stored is final.
+
+// Rules that the user can break.
+const (
+	ruleAsk   = "askForDecision" // if broken, a reader assumes that an old lock's transfer was aborted
+	ruleStore = "storeDecision"  // if broken, the decision of a new transfer exists only in its client's memory
+)
+
+const (
+	committed = "committed"
+	aborted   = "aborted"
+)
+
+const (
+	// stepPause follows each of a transfer's steps, so that the user can cause a crash between any two.
+	stepPause = 100 * millisecond
+	// lockTimeout is how long a reader waits for a lock to go away. An undisturbed transfer takes less.
+	lockTimeout = second
+)
+
+type transfer struct {
+	*client
+	id       int
+	from, to string
+	amount   int
+	private  bool // it doesn't store its decision
+	locks    map[string]balance
+	crashed  bool
+
+	// What has become of it, for the picture and the card.
+	decision string
+	changed  int // the number of balances that have their new amount
+}
+
+func (w *World) startTransfer(a Action) {
+	t := &transfer{
+		client: w.newClient(), id: len(w.transfers) + 1, from: accounts[0], to: accounts[1], amount: a.Amount,
+		private: w.broken[ruleStore], locks: map[string]balance{},
+	}
+	if a.From != t.from {
+		t.from, t.to = t.to, t.from
+	}
+	w.transfers = append(w.transfers, t)
+	w.chapter.transfer = t
+	t.lock(accounts[:]) // always in this order, so that two transfers can't wait for each other
+}
+
+func (w *World) crashClient(id int) error {
+	if id > len(w.transfers) || !w.transfers[id-1].running() {
+		return fmt.Errorf("transfer %d isn't in progress at %d µs; crash its client at another time", id, w.now)
+	}
+	t := w.transfers[id-1]
+	t.next, t.crashed = nil, true
+	w.tell(Line{Says: "crashClient", Transfer: id})
+	return nil
+}
+
+func (t *transfer) lock(keys []string) {
+	if len(keys) == 0 {
+		t.decide(committed)
+		return
+	}
+	key := keys[0]
+	t.readBalance(key, func(b balance) {
+		if b.locked {
+			t.decide(aborted)
+			return
+		}
+		lock := balance{amount: b.amount, locked: true, next: b.amount + t.amount, transfer: t.id}
+		if key == t.from {
+			lock.next = b.amount - t.amount
+		}
+		tell := func() { t.w.tell(Line{Says: "locked", Transfer: t.id, Key: key, Range: t.w.groupOf(key).name}) }
+		t.swap(key, b.String(), lock.String(), tell, func(now string) {
+			if now == lock.String() {
+				t.locks[key], keys = lock, keys[1:]
+			}
+			t.sleep(stepPause, func() { t.lock(keys) })
+		})
+	})
+}
+
+func (t *transfer) decide(wish string) {
+	if !t.private {
+		t.propose(t, wish, "stored."+wish, func(decision string) { t.release(decision, t.from, t.to) })
+		return
+	}
+	t.decision = wish
+	t.w.tell(Line{Says: "private", Transfer: t.id})
+	t.release(wish, t.from, t.to)
+}
+
+func (t *transfer) release(decision string, keys ...string) {
+	if len(keys) == 0 {
+		return
+	}
+	rest := func() { t.release(decision, keys[1:]...) }
+	if lock, ok := t.locks[keys[0]]; ok {
+		t.sleep(stepPause, func() { t.unlock(keys[0], lock, decision, "unlocked", rest) })
+	} else {
+		rest()
+	}
+}
+
+// decisionKey starts like the first account, which puts it in the same range.
+func decisionKey(id int) string { return fmt.Sprintf("%s/T%d", accounts[0], id) }
+
+// propose stores a decision unless there is one already, and passes on the one that counts.
+func (c *client) propose(t *transfer, wish, says string, then func(decision string)) {
+	c.swap(decisionKey(t.id), "", wish, func() {
+		t.decision = wish
+		c.w.tell(Line{Says: says, Transfer: t.id, Range: c.w.groupOf(accounts[0]).name})
+	}, then)
+}
+
+// unlock replaces a lock with the amount that the decision calls for, unless someone else already has.
+func (c *client) unlock(key string, lock balance, decision, says string, then func()) {
+	after := balance{amount: lock.amount, transfer: lock.transfer}
+	if decision == committed {
+		after.amount = lock.next
+	}
+	c.swap(key, lock.String(), after.String(), func() {
+		if decision == committed {
+			c.w.transfers[lock.transfer-1].changed++
+		}
+		c.w.tell(Line{Says: says, Transfer: lock.transfer, Key: key, Amount: after.amount})
+	}, func(string) { then() })
+}
+
+// readBalance reads an account, and resolves any lock that outlasts the timeout. It passes on a locked balance only if nobody
+// knows the decision.
+func (c *client) readBalance(key string, then func(balance)) {
+	var seen balance
+	var read func()
+	read = func() {
+		c.insist(sim.Action{Do: sim.DoRead, Key: key}, nil, func(reply *sim.Operation) {
+			switch b := parseBalance(reply.Result); {
+			case !b.locked:
+				then(b)
+			case b != seen:
+				seen = b
+				c.w.tell(Line{Says: "found", Transfer: b.transfer, Key: key})
+				c.sleep(lockTimeout, read)
+			default:
+				c.resolve(key, b, read, func() { then(b) })
+			}
+		})
+	}
+	read()
+}
+
+func (c *client) resolve(key string, lock balance, retry, giveUp func()) {
+	switch owner := c.w.transfers[lock.transfer-1]; {
+	case c.w.broken[ruleAsk]:
+		c.unlock(key, lock, aborted, "guessed", retry)
+	case !owner.private: // one compare-and-swap both looks up the decision and races to abort
+		c.propose(owner, aborted, "raced", func(decision string) { c.unlock(key, lock, decision, "resolved."+decision, retry) })
+	case owner.running():
+		c.await(func() bool { return !owner.running() }, retry)
+	case owner.crashed:
+		c.w.tell(Line{Says: "blocked", Transfer: owner.id, Key: key})
+		giveUp()
+	default: // the owner unlocked the balance after this client read it
+		retry()
+	}
+}
