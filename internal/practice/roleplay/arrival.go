@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/drive"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -43,20 +44,19 @@ func (w *world) rehearse(m *sim.Message) *arrival {
 			}
 		}
 	})
-	deliver := func(m *sim.Message) bool { return c.Do(sim.Action{Do: sim.DoDeliver, Message: m.ID}) == nil }
-	deliver(m)
+	c.Deliver(m)
 	if status, _ := c.StatusOf(w.you); w.isPaxos && len(status.Log) == 0 && status.Role == raft.Leader {
-		write(c, w.you, deliver) // the core proposes a value of its own only when a client asks
+		c.Deliver(c.Request(writeTo(w.you, valueOf(w.you)))) // the core proposes a value of its own only when a client asks
 	}
 	then := *w
 	then.inbox = append(slices.Clip(w.inbox), a.Message)
-	a.after = then.state(c)
+	a.after = then.state(c.Cluster)
 	return a
 }
 
-func (w *world) copy(observe func(*sim.Event)) *sim.Cluster {
+func (w *world) copy(observe func(*sim.Event)) drive.Driver {
 	w.meter.Spend(copyCost)
-	return w.Clone(func(e *sim.Event) {
+	return w.Fork(func(e *sim.Event) {
 		w.meter.Spend(budget.Event)
 		observe(e)
 	})

@@ -47,8 +47,8 @@ func (d *decision) causes(meter *budget.Meter) (causes []tracedAction, err error
 	if err != nil {
 		return nil, err
 	}
-	all := make([]tracedAction, len(d.past.actions))
-	for i, a := range d.past.actions {
+	all := make([]tracedAction, len(d.past.Actions))
+	for i, a := range d.past.Actions {
 		if all[i], err = t.trace(a); err != nil {
 			return nil, err
 		}
@@ -66,11 +66,9 @@ func (d *decision) causes(meter *budget.Meter) (causes []tracedAction, err error
 }
 
 func (t *trial) trace(a sim.Action) (tracedAction, error) {
-	s, before := tracedAction{action: a, at: sim.Server(a.Server)}, t.newest()
-	for _, m := range t.InFlight() {
-		if a.Do == sim.DoDeliver && m.ID == a.Message {
-			s.at = m.To
-		}
+	s, before := tracedAction{action: a, at: sim.Server(a.Server)}, t.NewestID()
+	if m := t.Message(a.Message); m != nil && a.Do == sim.DoDeliver {
+		s.at = m.To
 	}
 	err := t.Do(a)
 	for _, m := range t.InFlight() {

@@ -125,7 +125,7 @@ func (d *director) available() []cue {
 			d.offer(d.crash(d.world), 0)
 		}
 	}
-	d.cues = slices.DeleteFunc(d.cues, func(c cue) bool { return c.message != 0 && d.find(c.message) == nil })
+	d.cues = slices.DeleteFunc(d.cues, func(c cue) bool { return c.message != 0 && d.Message(c.message) == nil })
 	for _, m := range d.InFlight() {
 		if m.ID <= d.rehearsed || m.To != sim.Server(d.you) || !d.inPlay(m) || !slices.Contains(d.hears, m.Type.String()) {
 			continue
@@ -175,9 +175,9 @@ func (d *director) take(c cue) {
 		return
 	}
 	if d.random.Happens(0.5) {
-		d.do(sim.Action{Do: sim.DoDuplicate, Message: c.message})
+		d.Try(sim.Action{Do: sim.DoDuplicate, Message: c.message})
 	}
-	d.deliver(d.find(c.message))
+	d.deliver(d.Message(c.message))
 	if d.isPaxos {
 		d.write(d.you)
 	}

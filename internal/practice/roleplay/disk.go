@@ -94,8 +94,8 @@ func askRestart(w *world) *decision {
 		return nil
 	}
 	c := w.copy(func(*sim.Event) {})
-	restart(c, w.you)
-	d.after = w.state(c)
+	c.Reboot(w.you)
+	d.after = w.state(c.Cluster)
 	lost := differences(d.scene.Items, &d.scene.State, &d.after)
 	d.answer.Keep = slices.DeleteFunc(slices.Clone(d.scene.Items), func(name string) bool { return slices.Contains(lost, name) })
 	d.judge = d.judgeDisk

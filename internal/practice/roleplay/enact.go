@@ -57,8 +57,8 @@ func (d *decision) enactWith(t *trial, given Answer, rules []string) bool {
 	old.Log = slices.Clone(old.Log)
 	var reply *sim.Message
 	if d.arriving != 0 {
-		sent := t.newest()
-		t.ignoring(rules, func() { t.deliver(d.misread(t, given)) })
+		sent := t.NewestID()
+		t.ignoring(rules, func() { t.Deliver(d.misread(t, given)) })
 		if reply = t.between(t.you, d.scene.Message.From, false); reply != nil && reply.ID <= sent {
 			reply = nil
 		}
@@ -111,16 +111,10 @@ func (d *decision) enactWith(t *trial, given Answer, rules []string) bool {
 	}
 }
 
-// find returns the scene's message.
-func (d *decision) find(t *trial) *sim.Message {
-	flights := t.InFlight()
-	return flights[slices.IndexFunc(flights, func(m *sim.Message) bool { return m.ID == t.arriving })]
-}
-
 // misread returns the scene's message as the learner's decision interprets it.
 func (d *decision) misread(t *trial, given Answer) *sim.Message {
 	s, from := &d.scene.State, d.scene.Message.From
-	m := d.find(t)
+	m := t.Message(t.arriving)
 	term, ballot := raft.Term(s.CurrentTerm), paxos.Ballot(s.Promised)
 	var read sim.Message
 	switch ask := d.scene.Ask; {
@@ -141,7 +135,7 @@ func (d *decision) misread(t *trial, given Answer) *sim.Message {
 		return m
 	}
 	forged := t.forge(from, read)
-	t.do(sim.Action{Do: sim.DoDrop, Message: t.arriving})
+	t.Try(sim.Action{Do: sim.DoDrop, Message: t.arriving})
 	return forged
 }
 
@@ -178,22 +172,21 @@ func (d *decision) deletes(t *trial, indexes []int, old raft.Status) bool {
 
 func (t *trial) ignoring(rules []string, step func()) {
 	for _, rule := range rules {
-		t.do(sim.Action{Do: sim.DoBreak, Rule: rule})
+		t.Try(sim.Action{Do: sim.DoBreak, Rule: rule})
 	}
 	step()
 	for _, rule := range rules {
-		t.do(sim.Action{Do: sim.DoMend, Rule: rule})
+		t.Try(sim.Action{Do: sim.DoMend, Rule: rule})
 	}
 }
 
 // forge puts a message to the learner's server in flight. The simulator has no action for that, so it overwrites a duplicate.
 // It returns nil if there is nothing to duplicate.
 func (t *trial) forge(from raft.NodeID, content sim.Message) *sim.Message {
-	if !t.do(sim.Action{Do: sim.DoDuplicate, Message: t.newest()}) {
+	if !t.Try(sim.Action{Do: sim.DoDuplicate, Message: t.NewestID()}) {
 		return nil
 	}
-	flights := t.InFlight()
-	m := flights[len(flights)-1]
+	m := t.Message(t.NewestID())
 	*m = sim.Message{ID: m.ID, Sent: m.Sent, Ends: m.Ends, From: sim.Server(from), To: sim.Server(t.you), Raft: content.Raft, Paxos: content.Paxos}
 	name := m.Raft.Kind.String()
 	if p := m.Paxos; p != nil {
@@ -210,15 +203,15 @@ func (t *trial) forge(from raft.NodeID, content sim.Message) *sim.Message {
 // whisper changes the learner's state with a message that nobody sent, and loses the reply.
 func (t *trial) whisper(from raft.NodeID, content sim.Message, rules ...string) {
 	if m := t.forge(from, content); m != nil {
-		t.unheard(func() { t.ignoring(rules, func() { t.deliver(m) }) })
+		t.unheard(func() { t.ignoring(rules, func() { t.Deliver(m) }) })
 	}
 }
 
 // unheard loses the messages that a step sends.
 func (t *trial) unheard(step func()) {
-	before := t.newest()
-	for step(); t.newest() > before; {
-		t.do(sim.Action{Do: sim.DoDrop, Message: t.newest()})
+	before := t.NewestID()
+	for step(); t.NewestID() > before; {
+		t.Try(sim.Action{Do: sim.DoDrop, Message: t.NewestID()})
 	}
 }
 
@@ -242,8 +235,8 @@ func (t *trial) remember(kept []string, now, old raft.Status) bool {
 		return old
 	}
 	term, vote, log := keeps("currentTerm", "promised").CurrentTerm, keeps("votedFor").VotedFor, slices.Clone(keeps("log", "accepted").Log)
-	t.do(sim.Action{Do: sim.DoWipe, Server: t.you})
-	t.do(sim.Action{Do: sim.DoRestart, Server: t.you})
+	t.Try(sim.Action{Do: sim.DoWipe, Server: t.you})
+	t.Try(sim.Action{Do: sim.DoRestart, Server: t.you})
 	if t.isPaxos {
 		if len(log) > 0 {
 			e := paxos.Entry{Slot: 1, Ballot: paxos.Ballot(log[0].Term), Kind: paxos.Command, Data: log[0].Data}

@@ -58,7 +58,7 @@ func (d *decision) film(p *i18n.Printer, given Answer, before, start *trial, mov
 		}
 		first := story.Frame{Servers: s.Last().Servers}
 		chapter := story.Chapter{Frames: []story.Frame{first}}
-		t.saw = func() { chapter.Add(t.camera.Shoot(t.Cluster)) }
+		t.After = func() { chapter.Add(t.camera.Shoot(t.Cluster)) }
 		t.replay(moves[:length])
 		last := chapter.Frames[len(chapter.Frames)-1]
 		chapter.Text = n.join(append([]string{n.cause(moves[:length], chapter.Frames)}, n.effects(first.Servers, last.Servers)...))

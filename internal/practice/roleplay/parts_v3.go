@@ -159,7 +159,7 @@ func campaigning(w *world) {
 func challenged(w *world) {
 	others := w.cast()
 	w.open(others[0])
-	w.do(sim.Action{Do: sim.DoBeat, Server: others[0]})
+	w.Try(sim.Action{Do: sim.DoBeat, Server: others[0]})
 	w.timeout(others[1])
 	w.win(w.you, others[2:])
 }

@@ -194,8 +194,8 @@ func askBallot(w *world) *decision {
 		return nil
 	}
 	c := w.copy(func(*sim.Event) {})
-	restart(c, w.you)
-	*s = w.state(c)
+	c.Reboot(w.you)
+	*s = w.state(c.Cluster)
 	s.Role = "preparing" // about to be
 	if c.Do(sim.Action{Do: sim.DoTimeout, Server: w.you}) != nil {
 		return nil

@@ -103,7 +103,7 @@ func (t *trial) improvise(source *random.Source) (moves []move, damaged bool) {
 				if to == by {
 					continue
 				}
-				if try(move{agree, to, by}); newerTerms || t.term(to) <= t.term(by) {
+				if try(move{agree, to, by}); newerTerms || t.Term(to) <= t.Term(by) {
 					try(move{talk, by, to})
 				}
 			}
@@ -121,7 +121,7 @@ func (t *trial) improvise(source *random.Source) (moves []move, damaged bool) {
 			continue
 		}
 		// A rival in the learner's own term has to get there without hearing from the learner.
-		for n := 0; t.threatened == twoLeaders && t.term(by)+1 < t.term(t.you) && n < maxTerm; n++ {
+		for n := 0; t.threatened == twoLeaders && t.Term(by)+1 < t.Term(t.you) && n < maxTerm; n++ {
 			try(move{verb: expire, by: by})
 		}
 		// A server that is behind learns the newest term from its first attempt.

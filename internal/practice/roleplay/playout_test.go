@@ -114,8 +114,8 @@ func TestRightDecisionsDoNoDamage(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if m := d.scene.Message; m != nil && !reflect.DeepEqual(messageOf(d.find(before)), m) {
-					t.Errorf("%v, %s: the replay has the message %+v instead of %+v", id, d.situation, messageOf(d.find(before)), m)
+				if m := d.scene.Message; m != nil && !reflect.DeepEqual(messageOf(before.Message(before.arriving)), m) {
+					t.Errorf("%v, %s: the replay has the message %+v instead of %+v", id, d.situation, messageOf(before.Message(before.arriving)), m)
 				}
 				if state := d.past.state(before.Cluster); d.scene.Ask != AskBallot && !reflect.DeepEqual(state, d.scene.State) {
 					t.Errorf("%v, %s: the replay has the state %+v instead of %+v", id, d.situation, state, d.scene.State)
@@ -123,7 +123,7 @@ func TestRightDecisionsDoNoDamage(t *testing.T) {
 				// Enacting is meant for saying yes, so a refusal is left to the core.
 				start := before.fork()
 				if slices.Contains([]string{"refuse", "reject", "wait"}, d.answer.Choice) || d.scene.Ask == AskRole {
-					start.deliver(d.find(start))
+					start.Deliver(start.Message(start.arriving))
 				} else if start = d.enact(before, d.answer); start == nil {
 					return
 				}

@@ -27,12 +27,12 @@ func (w *world) except(ids ...raft.NodeID) []raft.NodeID {
 
 // win lets a server campaign among these voters only.
 func (w *world) win(id raft.NodeID, voters []raft.NodeID) {
-	if w.leads(id) {
+	if w.Leads(id) {
 		w.restart(id)
 	}
 	w.timeout(id)
 	for _, voter := range voters {
-		if voter != id && !w.leads(id) {
+		if voter != id && !w.Leads(id) {
 			w.exchange(id, voter, 2)
 		}
 	}
@@ -40,7 +40,7 @@ func (w *world) win(id raft.NodeID, voters []raft.NodeID) {
 
 // replicate brings these followers up to date.
 func (w *world) replicate(leader raft.NodeID, followers []raft.NodeID) {
-	w.do(sim.Action{Do: sim.DoBeat, Server: leader})
+	w.Try(sim.Action{Do: sim.DoBeat, Server: leader})
 	for _, follower := range followers {
 		if follower != leader {
 			w.exchange(leader, follower, 2*maxEntries)
@@ -50,7 +50,7 @@ func (w *world) replicate(leader raft.NodeID, followers []raft.NodeID) {
 
 func (w *world) loseAll() {
 	for flights := w.InFlight(); len(flights) > 0; flights = w.InFlight() {
-		w.do(sim.Action{Do: sim.DoDrop, Message: flights[0].ID})
+		w.Try(sim.Action{Do: sim.DoDrop, Message: flights[0].ID})
 	}
 }
 
@@ -95,7 +95,7 @@ func (w *world) depose(stale raft.NodeID, entries int) raft.NodeID {
 	w.timeout(successor)
 	w.send(successor, stale) // it learns of the new term, but its vote isn't counted
 	for _, voter := range w.except(stale, successor) {
-		if !w.leads(successor) {
+		if !w.Leads(successor) {
 			w.exchange(successor, voter, 2)
 		}
 	}
@@ -132,13 +132,13 @@ func twoLeadersBehind(w *world) {
 
 func staleWithHeartbeat(w *world) {
 	on := true
-	w.do(sim.Action{Do: sim.DoConfigure, EmptyHeartbeats: &on})
+	w.Try(sim.Action{Do: sim.DoConfigure, EmptyHeartbeats: &on})
 	successor := w.depose(w.you, w.among(1, 2, 3))
 	w.shielded = true
 	for _, follower := range w.except(w.you, successor) {
 		w.exchange(successor, follower, 2)
 	}
-	w.do(sim.Action{Do: sim.DoBeat, Server: successor})
+	w.Try(sim.Action{Do: sim.DoBeat, Server: successor})
 }
 
 // lostRace lets another candidate win the learner's term.
@@ -189,7 +189,7 @@ func takeOver(w *world) {
 // figure8 sends one entry at a time, so that an old entry can reach a majority before the new leader's no-op does.
 func figure8(w *world) {
 	one := 1
-	w.do(sim.Action{Do: sim.DoConfigure, MaxBatch: &one})
+	w.Try(sim.Action{Do: sim.DoConfigure, MaxBatch: &one})
 	takeOver(w)
 	for _, follower := range w.cast()[:2] {
 		w.exchange(w.you, follower, w.among(2, 3, 4))
@@ -215,7 +215,7 @@ func (w *world) duel(group []raft.NodeID, second raft.NodeID) {
 	w.loseAll()
 	w.timeout(second)
 	for _, acceptor := range w.except(append(group, second)...) {
-		if !w.leads(second) {
+		if !w.Leads(second) {
 			w.exchange(second, acceptor, 2)
 		}
 	}

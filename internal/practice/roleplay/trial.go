@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/drive"
 	"raftplayground/internal/practice/story"
 	"raftplayground/paxos"
 	"raftplayground/raft"
@@ -15,7 +16,7 @@ import (
 
 // trial is a continuation of the learner's run, watched by the safety checkers.
 type trial struct {
-	*sim.Cluster
+	drive.Driver
 	meter   *budget.Meter
 	you     raft.NodeID
 	isPaxos bool
@@ -29,8 +30,7 @@ type trial struct {
 	// chosen lists the different values that a majority has accepted in one ballot, or that a proposer has called chosen.
 	chosen []string
 	writes int
-	// saw is called after each step of a trial that is being filmed.
-	saw    func()
+	// camera only sees events while the trial is being filmed, which is when After is set.
 	camera story.Camera
 }
 
@@ -48,7 +48,7 @@ func (d *decision) newTrial(meter *budget.Meter) (t *trial, err error) {
 
 func (t *trial) observe(e *sim.Event) {
 	t.meter.Spend(budget.Event)
-	if t.saw != nil {
+	if t.After != nil {
 		t.camera.Observe(e)
 	}
 	f := e.Paxos
@@ -73,20 +73,8 @@ func (t *trial) observe(e *sim.Event) {
 func (t *trial) fork() *trial {
 	t.meter.Spend(copyCost)
 	other := *t
-	other.Cluster = t.Clone(other.observe)
+	other.Driver = t.Fork(other.observe)
 	return &other
-}
-
-func (t *trial) do(a sim.Action) bool {
-	done := t.Do(a) == nil
-	if done && t.saw != nil {
-		t.saw()
-	}
-	return done
-}
-
-func (t *trial) deliver(m *sim.Message) bool {
-	return t.do(sim.Action{Do: sim.DoDeliver, Message: m.ID})
 }
 
 func (t *trial) status(id raft.NodeID) raft.Status {
@@ -97,11 +85,6 @@ func (t *trial) status(id raft.NodeID) raft.Status {
 func (t *trial) role(id raft.NodeID) raft.Role {
 	role, _, _ := t.RoleOf(id)
 	return role
-}
-
-func (t *trial) term(id raft.NodeID) raft.Term {
-	_, term, _ := t.RoleOf(id)
-	return term
 }
 
 // damage returns a violation of one of Figure 3's guarantees, or nil. The checkers also report every broken rule, which would
@@ -156,31 +139,31 @@ func (t *trial) play(m move) bool {
 			if reply.From != sim.Server(m.by) || reply.To != sim.Server(m.to) || !t.carries(reply) {
 				continue
 			}
-			if says := messageOf(reply); says.OK && max(says.Term, says.Ballot) == int(t.term(m.to)) {
-				return t.deliver(reply)
+			if says := messageOf(reply); says.OK && max(says.Term, says.Ballot) == int(t.Term(m.to)) {
+				return t.Deliver(reply)
 			}
 		}
 		return false
 	case expire:
-		return status.Role != raft.Leader && t.do(sim.Action{Do: sim.DoTimeout, Server: m.by})
+		return status.Role != raft.Leader && t.Try(sim.Action{Do: sim.DoTimeout, Server: m.by})
 	case reboot:
-		return t.do(sim.Action{Do: sim.DoCrash, Server: m.by}) && t.do(sim.Action{Do: sim.DoRestart, Server: m.by})
+		return t.Reboot(m.by)
 	case submit:
 		full := len(status.Log) > maxEntries || t.isPaxos && len(status.Log) > 0
 		return status.Role == raft.Leader && !full && t.submit(m.by)
 	}
 	next := t.between(m.by, m.to, m.verb == late)
 	if m.verb == talk && status.Role == raft.Leader && !t.isPaxos {
-		t.do(sim.Action{Do: sim.DoBeat, Server: m.by})
+		t.Try(sim.Action{Do: sim.DoBeat, Server: m.by})
 		next = t.between(m.by, m.to, false)
 	}
 	if next == nil {
 		return false
 	}
 	for n := 0; next != nil && n < maxReplies && t.damage() == nil; n++ {
-		before := t.newest()
+		before := t.NewestID()
 		from, to := next.To, next.From
-		t.deliver(next)
+		t.Deliver(next)
 		next = nil
 		for _, reply := range t.InFlight() {
 			if reply.ID > before && reply.From == from && reply.To == to && t.carries(reply) {
@@ -193,25 +176,10 @@ func (t *trial) play(m move) bool {
 
 // submit has a client write a value that nobody has used yet.
 func (t *trial) submit(id raft.NodeID) bool {
-	for _, m := range slices.Clone(t.InFlight()) {
-		if m.Type == sim.ClientReply {
-			t.deliver(m)
-		}
-	}
+	t.AnswerClients()
 	value := string(rune('p' + t.writes%8))
 	t.writes++
-	if !t.HasIdleClient() || t.Do(sim.Action{Do: sim.DoWrite, Key: "x", Value: &value, To: id}) != nil {
-		return false
-	}
-	flights := t.InFlight()
-	return t.deliver(flights[len(flights)-1])
-}
-
-func (t *trial) newest() uint64 {
-	if flights := t.InFlight(); len(flights) > 0 {
-		return flights[len(flights)-1].ID
-	}
-	return 0
+	return t.Deliver(t.Request(writeTo(id, value)))
 }
 
 // carries keeps Paxos to single-decree messages about the first slot.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/drive"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/kv"
@@ -18,8 +19,9 @@ const (
 )
 
 // world is a simulated cluster in manual mode, in which the learner plays one server. Every server follows every rule.
+// Disks are instant here, so an action's writes are complete afterward.
 type world struct {
-	*sim.Cluster
+	drive.Driver
 	meter   *budget.Meter
 	random  *random.Source
 	you     raft.NodeID
@@ -33,9 +35,6 @@ type world struct {
 	neverProposes bool
 	// changes counts the messages and events that have reached the learner's server.
 	changes int
-
-	// actions are all that have happened, so that the run can be continued from any decision.
-	actions []sim.Action
 
 	// A Paxos server's status leaves these out.
 	ballots []int      // that the learner has used
@@ -54,18 +53,13 @@ func newWorld(meter *budget.Meter, source *random.Source, algorithm sim.Algorith
 		cfg.MaxEntriesPerAppend, cfg.EmptyHeartbeats = w.among(1, 1, 2, 3), source.Happens(0.3)
 	}
 	var err error
-	if w.Cluster, err = meter.NewCluster(cfg, w.record); err != nil {
+	if w.Cluster, err = meter.NewCluster(cfg, nil); err != nil {
 		return nil, err
 	}
+	w.Records = true // so that the run can be continued from any decision
 	w.you = w.anyone()
 	on := true
-	return w, w.Do(sim.Action{Do: sim.DoManual, On: &on})
-}
-
-func (w *world) record(e *sim.Event) {
-	if e.Action != nil {
-		w.actions = append(w.actions, *e.Action)
-	}
+	return w, w.Act(sim.Action{Do: sim.DoManual, On: &on})
 }
 
 func (w *world) below(n int) int { return int(w.random.Between(0, int64(n-1))) }
@@ -86,24 +80,7 @@ func (w *world) others(id raft.NodeID) []raft.NodeID {
 	return all
 }
 
-func (w *world) leads(id raft.NodeID) bool {
-	role, _, _ := w.RoleOf(id)
-	return role == raft.Leader
-}
-
-// do reports whether the action was possible. Disks are instant here, so its writes are complete afterward.
-func (w *world) do(a sim.Action) bool { return w.Do(a) == nil }
-
-// find returns a message in flight, or nil.
-func (w *world) find(id uint64) *sim.Message {
-	for _, m := range w.InFlight() {
-		if m.ID == id {
-			return m
-		}
-	}
-	return nil
-}
-
+// deliver also tracks what reaches the learner, so use it instead of Deliver.
 func (w *world) deliver(m *sim.Message) bool {
 	if m.To == sim.Server(w.you) {
 		w.changes++
@@ -111,7 +88,7 @@ func (w *world) deliver(m *sim.Message) bool {
 			w.inbox = append(w.inbox, messageOf(m))
 		}
 	}
-	return w.do(sim.Action{Do: sim.DoDeliver, Message: m.ID})
+	return w.Deliver(m)
 }
 
 // timeout starts an election or a new ballot.
@@ -120,7 +97,7 @@ func (w *world) timeout(id raft.NodeID) bool {
 	if w.isPaxos {
 		term = raft.Term(paxos.Ballot(term).Round())
 	}
-	if role == raft.Leader || term >= maxTerm || id == w.you && w.neverProposes || !w.do(sim.Action{Do: sim.DoTimeout, Server: id}) {
+	if role == raft.Leader || term >= maxTerm || id == w.you && w.neverProposes || !w.Try(sim.Action{Do: sim.DoTimeout, Server: id}) {
 		return false
 	}
 	if id == w.you {
@@ -137,13 +114,7 @@ func (w *world) restart(id raft.NodeID) {
 	if id == w.you {
 		w.changes++
 	}
-	restart(w.Cluster, id)
-}
-
-func restart(c *sim.Cluster, id raft.NodeID) {
-	// Neither can fail, because every server is running.
-	_ = c.Do(sim.Action{Do: sim.DoCrash, Server: id})
-	_ = c.Do(sim.Action{Do: sim.DoRestart, Server: id})
+	w.Reboot(id)
 }
 
 // valueOf returns the value that a server's clients write.
@@ -155,16 +126,12 @@ func (w *world) write(id raft.NodeID) bool {
 	if status.Role != raft.Leader || len(status.Log) >= maxEntries || w.isPaxos && len(status.Log) > 0 {
 		return false
 	}
-	return write(w.Cluster, id, w.deliver)
+	request := w.Request(writeTo(id, valueOf(id)))
+	return request != nil && w.deliver(request)
 }
 
-func write(c *sim.Cluster, id raft.NodeID, deliver func(*sim.Message) bool) bool {
-	value := valueOf(id)
-	if !c.HasIdleClient() || c.Do(sim.Action{Do: sim.DoWrite, Key: "x", Value: &value, To: id}) != nil {
-		return false
-	}
-	flights := c.InFlight()
-	return deliver(flights[len(flights)-1])
+func writeTo(id raft.NodeID, value string) sim.Action {
+	return sim.Action{Do: sim.DoWrite, Key: "x", Value: &value, To: id}
 }
 
 // inPlay reports whether a message between servers may be delivered. Nobody hears that a Paxos value is chosen, and only the
@@ -202,7 +169,7 @@ func (w *world) elect(id raft.NodeID, reach float64) {
 		return
 	}
 	for _, other := range w.others(id) {
-		if !w.leads(id) && w.random.Happens(reach) {
+		if !w.Leads(id) && w.random.Happens(reach) {
 			w.exchange(id, other, w.among(1, 2, 2, 2, 2, 2))
 		}
 	}
@@ -214,7 +181,7 @@ func (w *world) elect(id raft.NodeID, reach float64) {
 // spread lets some servers hear from a leader or candidate.
 func (w *world) spread(id raft.NodeID, reach float64) {
 	if w.random.Happens(0.5) {
-		w.do(sim.Action{Do: sim.DoBeat, Server: id})
+		w.Try(sim.Action{Do: sim.DoBeat, Server: id})
 	}
 	for _, other := range w.others(id) {
 		if w.random.Happens(reach) {
@@ -243,7 +210,7 @@ func (w *world) prune() {
 		yours = slices.Delete(yours, i, i+1)
 	}
 	for _, id := range append(lost, others[:max(0, len(others)-toOthers)]...) {
-		w.do(sim.Action{Do: sim.DoDrop, Message: id})
+		w.Try(sim.Action{Do: sim.DoDrop, Message: id})
 	}
 }
 
