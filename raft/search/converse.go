@@ -102,7 +102,7 @@ func (h *hunter) another(a raft.NodeID) raft.NodeID {
 func (h *hunter) anyLeader() (raft.NodeID, bool) {
 	var leaders []raft.NodeID
 	for id := raft.NodeID(1); int(id) <= h.p.c.Count(); id++ {
-		if h.leads(id) {
+		if h.p.c.Leads(id) {
 			leaders = append(leaders, id)
 		}
 	}
@@ -112,14 +112,9 @@ func (h *hunter) anyLeader() (raft.NodeID, bool) {
 	return leaders[h.r.Between(0, int64(len(leaders)-1))], true
 }
 
-func (h *hunter) leads(id raft.NodeID) bool {
-	s, ok := h.p.c.StatusOf(id)
-	return ok && s.Role == raft.Leader
-}
-
 // elect lets a server campaign. What a leader may do only later, a new leader is asked for at once, now and then.
 func (h *hunter) elect(a raft.NodeID) {
-	for span := h.p.untilMayExpire(a); span > 0 && !h.leads(a) && len(h.p.Harm()) == 0; span = h.p.untilMayExpire(a) {
+	for span := h.p.untilMayExpire(a); span > 0 && !h.p.c.Leads(a) && len(h.p.Harm()) == 0; span = h.p.untilMayExpire(a) {
 		h.wait(span/1_000*1_000 + 1_000) // longer, if its clock is slow
 	}
 	if !h.play(Step{Verb: Timeout, Server: a}) {
@@ -130,7 +125,7 @@ func (h *hunter) elect(a raft.NodeID) {
 			h.exchange(a, b, int(h.among(1, 2, 2, 4, 8)))
 		}
 	}
-	if h.leads(a) && h.r.Happens(h.haste) {
+	if h.p.c.Leads(a) && h.r.Happens(h.haste) {
 		h.act(a)
 	}
 }

@@ -299,7 +299,7 @@ func (h *hunter) byLeader(s Step) (Step, bool) {
 	start := h.r.Between(0, int64(len(h.active)-1))
 	for i := range h.active {
 		id := h.active[(int(start)+i)%len(h.active)]
-		if status, ok := h.p.c.StatusOf(id); ok && status.Role == raft.Leader {
+		if h.p.c.Leads(id) {
 			s.Server = id
 			return s, true
 		}

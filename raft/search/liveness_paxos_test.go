@@ -37,7 +37,7 @@ func TestPaxosStuckWithoutTheRule(t *testing.T) {
 					l.do(sim.Action{Do: "crash", Server: 1})
 				}
 				l.release()
-				if took, goes := progress(l.c, s.among); goes == broken {
+				if took, goes := progress(l.Cluster(), s.among); goes == broken {
 					t.Errorf("it goes on: %v, after %d µs", goes, took)
 				}
 				if harm := l.Harm(); len(harm) > 0 {

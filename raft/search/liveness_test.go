@@ -292,7 +292,7 @@ func (l *lab) play(text string) {
 
 func (l *lab) do(a sim.Action) {
 	l.Helper()
-	if err := l.Player.do(a); err != nil {
+	if err := l.Player.Do(a); err != nil {
 		l.Fatalf("%s: %v", a.Do, err)
 	}
 }
@@ -339,7 +339,7 @@ func TestStuckWithoutTheRule(t *testing.T) {
 				if s.goes != nil {
 					goes = s.goes(l)
 				} else {
-					_, goes = progress(l.c, s.among)
+					_, goes = progress(l.Cluster(), s.among)
 				}
 				if goes != (rule == raft.NoRule) {
 					t.Errorf("it goes on: %v", goes)

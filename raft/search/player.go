@@ -3,6 +3,7 @@ package search
 import (
 	"slices"
 
+	"raftplayground/internal/drive"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/check"
@@ -36,9 +37,8 @@ func PaxosConfig(servers int, broken ...paxos.Rule) sim.Config {
 
 // Player carries out steps in a cluster in manual mode.
 type Player struct {
-	c       *sim.Cluster
-	actions []sim.Action
-	writes  int
+	c      drive.Driver
+	writes int
 }
 
 // key is what all the clients write and read.
@@ -50,36 +50,29 @@ func NewPlayer(cfg sim.Config, observe func(*sim.Event)) (*Player, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Player{c: c}
+	p := &Player{c: drive.Driver{Cluster: c, Records: true}}
 	on := true
-	if err := p.do(sim.Action{Do: sim.DoManual, On: &on}); err != nil {
+	if err := p.Do(sim.Action{Do: sim.DoManual, On: &on}); err != nil {
 		return nil, err
 	}
 	return p, nil
 }
 
 // Cluster is where the steps are carried out.
-func (p *Player) Cluster() *sim.Cluster { return p.c }
+func (p *Player) Cluster() *sim.Cluster { return p.c.Cluster }
 
 // Clone copies the Player with its cluster; the copy's events go to observe.
 func (p *Player) Clone(observe func(*sim.Event)) *Player {
-	return &Player{c: p.c.Clone(observe), actions: slices.Clip(p.actions), writes: p.writes}
+	c := p.c.Fork(observe)
+	c.Actions, c.Records = slices.Clip(p.c.Actions), true
+	return &Player{c: c, writes: p.writes}
 }
 
 // Scenario is the run so far.
-func (p *Player) Scenario() sim.Scenario { return p.c.Scenario(p.actions) }
+func (p *Player) Scenario() sim.Scenario { return p.c.Scenario(p.c.Actions) }
 
 // Do performs an action that the notation has no step for, such as breaking a rule. No time passes.
-func (p *Player) Do(a sim.Action) error { return p.do(a) }
-
-func (p *Player) do(a sim.Action) error {
-	a.At = p.c.Now()
-	if err := p.c.Do(a); err != nil {
-		return err
-	}
-	p.actions = append(p.actions, a)
-	return nil
-}
+func (p *Player) Do(a sim.Action) error { return p.c.Act(a) }
 
 // Play carries out one step; it is false, and nothing but the time has changed, if the step is impossible.
 func (p *Player) Play(s Step) bool {
@@ -92,7 +85,7 @@ func (p *Player) Play(s Step) bool {
 		p.c.RunUntil(p.c.Now() + pace)
 	}
 	done := p.carryOut(s)
-	p.answerClients()
+	p.c.AnswerClients() // the clients' own network is not what is tried out
 	return done
 }
 
@@ -109,7 +102,7 @@ var harm = []string{
 const ExactlyOnce = "exactlyOnce"
 
 // Harm names the properties of harm that have fallen, the first one first.
-func (p *Player) Harm() []string { return harmed(p.c) }
+func (p *Player) Harm() []string { return harmed(p.c.Cluster) }
 
 // fallen says whether a property has fallen, of harm or not.
 func (p *Player) fallen(property string) bool {
@@ -145,27 +138,27 @@ func (p *Player) PlayAll(steps []Step) (taken int, passed []int) {
 func (p *Player) carryOut(s Step) bool {
 	switch s.Verb {
 	case Timeout:
-		return p.mayExpire(s.Server) && p.do(sim.Action{Do: sim.DoTimeout, Server: s.Server}) == nil
+		return p.mayExpire(s.Server) && p.c.Try(sim.Action{Do: sim.DoTimeout, Server: s.Server})
 	case Beat:
-		return p.do(sim.Action{Do: sim.DoBeat, Server: s.Server}) == nil
+		return p.c.Try(sim.Action{Do: sim.DoBeat, Server: s.Server})
 	case Crash, Restart:
-		return p.crash(s)
+		return p.c.Reboot(s.Server)
 	case Propose:
 		return p.propose(s)
 	case Again:
-		return p.deliver(p.requestTo(s.Server), false)
+		return p.c.Deliver(p.c.Oldest(func(m *sim.Message) bool { return m.Type == sim.ClientRequest && m.To == sim.Server(s.Server) }))
 	case ReadAt:
 		return p.read(s, sim.LevelLinearizable)
 	case LeaseRead:
 		return p.read(s, sim.LevelLease)
 	case Snapshot:
-		return p.do(sim.Action{Do: sim.DoSnapshot, Server: s.Server}) == nil
+		return p.c.Try(sim.Action{Do: sim.DoSnapshot, Server: s.Server})
 	case Change:
 		return p.change(s)
 	case Transfer:
-		return p.leads(s.Server) && p.do(sim.Action{Do: sim.DoTransfer, To: s.To}) == nil
+		return p.leads(s.Server) && p.c.Try(sim.Action{Do: sim.DoTransfer, To: s.To})
 	case Drift:
-		return p.do(sim.Action{Do: sim.DoDrift, Server: s.Server, Rate: &s.Rate}) == nil
+		return p.c.Try(sim.Action{Do: sim.DoDrift, Server: s.Server, Rate: &s.Rate})
 	case Deliver:
 		return p.deliver(p.find(s), s.Keep)
 	}
@@ -187,37 +180,27 @@ func (p *Player) untilMayExpire(id raft.NodeID) raft.Micros {
 	return status.Election.Set + o.ElectionTimeout[0] - now
 }
 
-func (p *Player) crash(s Step) bool {
-	if p.do(sim.Action{Do: sim.DoCrash, Server: s.Server}) != nil {
-		return false
-	}
-	return p.do(sim.Action{Do: sim.DoRestart, Server: s.Server}) == nil
-}
-
 // leads says whether a server leads, and no other leads a later term: the cluster's actions go to that one.
 func (p *Player) leads(id raft.NodeID) bool {
-	status, ok := p.c.StatusOf(id)
-	if !ok || status.Role != raft.Leader {
-		return false
-	}
 	for other := raft.NodeID(1); int(other) <= p.c.Count(); other++ {
-		if o, ok := p.c.StatusOf(other); ok && o.Role == raft.Leader && o.CurrentTerm > status.CurrentTerm {
+		if p.c.Leads(other) && p.c.Term(other) > p.c.Term(id) {
 			return false
 		}
 	}
-	return true
+	return p.c.Leads(id)
 }
 
 func (p *Player) propose(s Step) bool {
-	if status, ok := p.c.StatusOf(s.Server); !ok || status.Role != raft.Leader {
+	if !p.c.Leads(s.Server) {
 		return false
 	}
 	value := string(rune('a' + p.writes%26))
-	if !p.c.HasIdleClient() || p.do(sim.Action{Do: sim.DoWrite, Key: key, Value: &value, To: s.Server}) != nil {
+	request := p.c.Request(sim.Action{Do: sim.DoWrite, Key: key, Value: &value, To: s.Server})
+	if request == nil {
 		return false
 	}
 	p.writes++
-	return p.deliver(p.lastID(), s.Keep)
+	return p.deliver(request, s.Keep)
 }
 
 func (p *Player) read(s Step, level string) bool {
@@ -225,31 +208,10 @@ func (p *Player) read(s Step, level string) bool {
 	if !ok || status.Leader == raft.None {
 		return false
 	}
-	if !p.c.HasIdleClient() || p.do(sim.Action{Do: sim.DoRead, Key: key, Level: level, To: s.Server}) != nil {
-		return false
-	}
-	return p.deliver(p.lastID(), false)
+	return p.c.Deliver(p.c.Request(sim.Action{Do: sim.DoRead, Key: key, Level: level, To: s.Server}))
 }
 
-// lastID is the message sent last; 0 if none is under way.
-func (p *Player) lastID() uint64 {
-	flights := p.c.InFlight()
-	if len(flights) == 0 {
-		return 0
-	}
-	return flights[len(flights)-1].ID
-}
-
-func (p *Player) requestTo(id raft.NodeID) uint64 {
-	for _, m := range p.c.InFlight() {
-		if m.Type == sim.ClientRequest && m.To == sim.Server(id) {
-			return m.ID
-		}
-	}
-	return 0
-}
-
-func (p *Player) find(s Step) uint64 {
+func (p *Player) find(s Step) *sim.Message {
 	nth := s.Nth
 	flights := p.c.InFlight()
 	for i := range flights {
@@ -258,33 +220,18 @@ func (p *Player) find(s Step) uint64 {
 			continue
 		}
 		if nth == 0 {
-			return m.ID
+			return m
 		}
 		nth--
 	}
-	return 0
+	return nil
 }
 
-func (p *Player) deliver(id uint64, keep bool) bool {
-	if id == 0 {
+func (p *Player) deliver(m *sim.Message, keep bool) bool {
+	if m != nil && keep && !p.c.Try(sim.Action{Do: sim.DoDuplicate, Message: m.ID}) {
 		return false
 	}
-	if keep && p.do(sim.Action{Do: sim.DoDuplicate, Message: id}) != nil {
-		return false
-	}
-	return p.do(sim.Action{Do: sim.DoDeliver, Message: id}) == nil
-}
-
-// answerClients lets every answer to a client arrive: the clients' own network is not what is tried out.
-func (p *Player) answerClients() {
-	for i := 0; i < len(p.c.InFlight()); {
-		if m := p.c.InFlight()[i]; m.Type == sim.ClientReply {
-			p.deliver(m.ID, false)
-			i = 0
-		} else {
-			i++
-		}
-	}
+	return p.c.Deliver(m)
 }
 
 // change finds the action that leads from the leader's configuration to the step's.
@@ -295,24 +242,24 @@ func (p *Player) change(s Step) bool {
 	status, _ := p.c.StatusOf(s.Server)
 	now, to := status.Conf, s.Conf
 	if now.Joint() {
-		return slices.Equal(now.Voters, to.Voters) && p.do(sim.Action{Do: sim.DoLeaveJoint}) == nil
+		return slices.Equal(now.Voters, to.Voters) && p.c.Try(sim.Action{Do: sim.DoLeaveJoint})
 	}
 	if to.Joint() {
-		return slices.Equal(now.Voters, to.Outgoing) && p.do(sim.Action{Do: sim.DoJoint, Servers: to.Voters}) == nil
+		return slices.Equal(now.Voters, to.Outgoing) && p.c.Try(sim.Action{Do: sim.DoJoint, Servers: to.Voters})
 	}
 	in, out := missing(to.Voters, now.Voters), missing(now.Voters, to.Voters)
 	learners, gone := missing(to.Learners, now.Learners), missing(now.Members(), to.Members())
 	switch {
 	case len(in)+len(out) > 1:
-		return p.do(sim.Action{Do: sim.DoJoint, Servers: to.Voters}) == nil
+		return p.c.Try(sim.Action{Do: sim.DoJoint, Servers: to.Voters})
 	case len(in) == 1 && slices.Contains(now.Learners, in[0]):
-		return p.do(sim.Action{Do: sim.DoPromote, Server: in[0]}) == nil
+		return p.c.Try(sim.Action{Do: sim.DoPromote, Server: in[0]})
 	case len(in) == 1:
-		return p.do(sim.Action{Do: sim.DoAddServer, Server: in[0]}) == nil
+		return p.c.Try(sim.Action{Do: sim.DoAddServer, Server: in[0]})
 	case len(gone) == 1:
-		return p.do(sim.Action{Do: sim.DoRemoveServer, Server: gone[0]}) == nil
+		return p.c.Try(sim.Action{Do: sim.DoRemoveServer, Server: gone[0]})
 	case len(learners) == 1:
-		return p.do(sim.Action{Do: sim.DoAddServer, Server: learners[0], Learner: true}) == nil
+		return p.c.Try(sim.Action{Do: sim.DoAddServer, Server: learners[0], Learner: true})
 	}
 	return false
 }
