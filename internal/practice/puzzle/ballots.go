@@ -65,7 +65,7 @@ func paxosClusterOf(servers int) sim.Config {
 	return cfg
 }
 
-func (s *stage) ballot(id raft.NodeID) paxos.Ballot { return paxos.Ballot(s.term(id)) }
+func (s *stage) ballot(id raft.NodeID) paxos.Ballot { return paxos.Ballot(s.cluster.Term(id)) }
 
 // outbid has a proposer send a Prepare whose round is higher than any so far.
 func (s *stage) outbid(proposer raft.NodeID) {
@@ -88,7 +88,7 @@ func (s *stage) prepare(proposer raft.NodeID, promisers ...raft.NodeID) {
 // propose delivers the promises. If they report nothing, a client supplies the value that the proposer wants.
 func (s *stage) propose(r round) {
 	s.hear(r.proposer, r.promisers...)
-	s.expect(s.leads(r.proposer), "a majority of promises")
+	s.expect(s.cluster.Leads(r.proposer), "a majority of promises")
 	if status, _ := s.cluster.StatusOf(r.proposer); len(status.Log) == 0 {
 		s.writeValue(r.proposer, r.wants)
 	}

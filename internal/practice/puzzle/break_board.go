@@ -123,8 +123,8 @@ func (b *board) record(e *sim.Event) {
 func (b *board) clone() *board {
 	c, s := *b, *b.stage
 	c.stage, c.moves, c.steps, c.intents, c.operations = &s, nil, nil, nil, slices.Clone(b.operations)
-	s.actions, s.notes, c.evidence = nil, nil, nil
-	s.cluster = b.cluster.Clone(func(e *sim.Event) {
+	s.notes, c.evidence = nil, nil
+	s.cluster = b.cluster.Fork(func(e *sim.Event) {
 		s.meter.Observe(e)
 		c.record(e)
 	})
@@ -280,7 +280,7 @@ func (b *board) playServer(verb, name string) func() string {
 		b.arriveNow(b.request(sim.Action{Do: opRead, To: b.busy}))
 	}
 	return func() string {
-		return b.words.text(textsOf(b.bug.isPaxos())+"step."+key, append(args, "term", b.term(idOf(i)), "index", len(b.log(idOf(i))))...)
+		return b.words.text(textsOf(b.bug.isPaxos())+"step."+key, append(args, "term", b.cluster.Term(idOf(i)), "index", len(b.log(idOf(i))))...)
 	}
 }
 

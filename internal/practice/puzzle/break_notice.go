@@ -136,7 +136,7 @@ func (b *board) missingWrite() string {
 		status, _ := b.cluster.StatusOf(id)
 		index := 1 + slices.IndexFunc(status.Log, func(e raft.Entry) bool { return commandIn(e.Data).Value == last.Value })
 		isStored = isStored || index > 0
-		servesReads := id == b.newestLeader() || b.leads(id) && b.bug.breaks == raft.RuleReadConfirmed
+		servesReads := id == b.newestLeader() || b.cluster.Leads(id) && b.bug.breaks == raft.RuleReadConfirmed
 		// A leader that confirms its reads applies the entries that it has inherited first.
 		if servesReads && (index == 0 || index > int(status.LastApplied) && b.bug.breaks == raft.RuleReadConfirmed) {
 			behind = id
@@ -180,11 +180,11 @@ func (b *board) doubtfulLeader() string {
 		return ""
 	}
 	// A vote that was lost in a crash isn't in the evidence.
-	votes := len(b.evidence.backers[bid{b.term(leader), leader.String()}])
+	votes := len(b.evidence.backers[bid{b.cluster.Term(leader), leader.String()}])
 	if votes < quorum.Majority(b.bug.servers) && !b.bug.savesLate() {
-		return b.words.text("break.near.fewVotes", "server", leader, "term", b.term(leader), "votes", votes, "all", b.bug.servers)
+		return b.words.text("break.near.fewVotes", "server", leader, "term", b.cluster.Term(leader), "votes", votes, "all", b.bug.servers)
 	}
-	if i := slices.IndexFunc(b.others(leader), b.leads); i >= 0 {
+	if i := slices.IndexFunc(b.others(leader), b.cluster.Leads); i >= 0 {
 		return b.words.text("break.near.twoTerms", "servers", sortedNames(leader, b.others(leader)[i]))
 	}
 	return ""

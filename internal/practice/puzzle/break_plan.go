@@ -27,7 +27,7 @@ func (p *plan) move(verb string, subject any) {
 // sent returns the IDs of the messages of one type from one server to another in the sender's current term, oldest first.
 func (p *plan) sent(kind raft.MessageKind, from, to raft.NodeID) (ids []uint64) {
 	for _, m := range p.messages() {
-		if r := &m.Raft; r.Kind == kind && r.From == from && r.To == to && r.Term == p.term(from) {
+		if r := &m.Raft; r.Kind == kind && r.From == from && r.To == to && r.Term == p.cluster.Term(from) {
 			ids = append(ids, m.ID)
 		}
 	}
@@ -46,17 +46,17 @@ func (p *plan) pass(kind raft.MessageKind, from, to raft.NodeID) {
 // nextTerm returns the first term that none of the servers has reached.
 func (p *plan) nextTerm(servers ...raft.NodeID) (term raft.Term) {
 	for _, id := range servers {
-		term = max(term, p.term(id)+1)
+		term = max(term, p.cluster.Term(id)+1)
 	}
 	return term
 }
 
 // runFor has a server time out until it is a candidate in a term.
 func (p *plan) runFor(id raft.NodeID, term raft.Term) {
-	if p.leads(id) {
+	if p.cluster.Leads(id) {
 		p.move(doRestart, id)
 	}
-	for n := p.term(id); n < term; n++ {
+	for n := p.cluster.Term(id); n < term; n++ {
 		if !slices.Contains(p.serverMoves(id), doTimeout) {
 			p.move(doRestart, id)
 		}
@@ -139,7 +139,7 @@ func (p *plan) lead(leader raft.NodeID, reach int) {
 			p.pass(raft.RequestVoteReply, voter, leader)
 		}
 	}
-	if p.leads(leader) && p.dice.percent(40) {
+	if p.cluster.Leads(leader) && p.dice.percent(40) {
 		p.move(doWrite, leader)
 	}
 	for _, follower := range p.others(leader) {
@@ -147,7 +147,7 @@ func (p *plan) lead(leader raft.NodeID, reach int) {
 			p.copyAll(leader, follower)
 		}
 	}
-	p.expect(p.leads(leader), "a leader")
+	p.expect(p.cluster.Leads(leader), "a leader")
 	p.play(doLose)
 }
 

@@ -27,7 +27,7 @@ func (b *board) running() []raft.NodeID { return slices.DeleteFunc(b.servers(), 
 
 func (b *board) newestLeader() (leader raft.NodeID) {
 	for _, id := range b.servers() {
-		if b.leads(id) && (leader == raft.None || b.term(id) > b.term(leader)) {
+		if b.cluster.Leads(id) && (leader == raft.None || b.cluster.Term(id) > b.cluster.Term(leader)) {
 			leader = id
 		}
 	}
@@ -42,7 +42,7 @@ func (b *board) heal() {
 	}
 	b.healed = true
 	for _, id := range b.servers() {
-		if b.leads(id) {
+		if b.cluster.Leads(id) {
 			b.on(sim.DoBeat, id)
 		}
 	}
@@ -50,7 +50,7 @@ func (b *board) heal() {
 		b.deliver(isBetweenServers)
 	}
 	// The timers ran out long ago. If they all fired at once, a split vote that the learner didn't cause would decide the outcome.
-	if len(slices.DeleteFunc(b.running(), b.leads)) > 1 {
+	if len(slices.DeleteFunc(b.running(), b.cluster.Leads)) > 1 {
 		b.do(sim.Action{Do: sim.DoSpread})
 	}
 	b.do(sim.Action{Do: sim.DoManual, On: new(false)})

@@ -135,10 +135,10 @@ func (s *stage) reign(r reign) {
 // campaign runs an election in which every server hears from the candidate.
 func (s *stage) campaign(candidate int) {
 	id, before := idOf(candidate), s.logs()
-	s.note("note.campaigns", "server", id, "term", s.term(id)+1)
+	s.note("note.campaigns", "server", id, "term", s.cluster.Term(id)+1)
 	s.elect(id, s.others(id)...)
-	if s.leads(id) {
-		s.note("note.wins", "server", id, "term", s.term(id), "voters", namesOf(before.supporters(candidate)))
+	if s.cluster.Leads(id) {
+		s.note("note.wins", "server", id, "term", s.cluster.Term(id), "voters", namesOf(before.supporters(candidate)))
 	} else {
 		s.note("note.loses", "server", id, "refusers", namesOf(before.refusers(before[candidate])))
 	}
@@ -146,5 +146,5 @@ func (s *stage) campaign(candidate int) {
 
 func (s *stage) win(candidate int) {
 	s.campaign(candidate)
-	s.expect(s.leads(idOf(candidate)), "a new leader")
+	s.expect(s.cluster.Leads(idOf(candidate)), "a new leader")
 }

@@ -59,27 +59,27 @@ func (s *scene) startWithLearners() {
 
 // run has a candidate ask some voters in its next term.
 func (s *scene) run(candidate raft.NodeID, voters ...raft.NodeID) {
-	s.note("note.asks", "server", candidate, "term", s.term(candidate)+1, "voters", sortedNames(voters...))
+	s.note("note.asks", "server", candidate, "term", s.cluster.Term(candidate)+1, "voters", sortedNames(voters...))
 	s.elect(candidate, voters...)
 	s.result(candidate)
 }
 
 func (s *scene) result(candidate raft.NodeID) {
 	key := "note.noMajority"
-	if s.leads(candidate) {
+	if s.cluster.Leads(candidate) {
 		key = "note.elected"
 	}
-	s.note(key, "server", candidate, "term", s.term(candidate))
+	s.note(key, "server", candidate, "term", s.cluster.Term(candidate))
 }
 
 // rerun is run in a term that is higher than any so far. Everything in flight is lost first.
 func (s *scene) rerun(candidate raft.NodeID, voters ...raft.NodeID) {
 	s.lose()
-	if s.leads(candidate) {
+	if s.cluster.Leads(candidate) {
 		s.note("note.restarts", "server", candidate)
 		s.reboot(candidate)
 	}
-	for s.err == nil && slices.ContainsFunc(s.servers(), func(id raft.NodeID) bool { return s.term(id) > s.term(candidate) }) {
+	for s.err == nil && slices.ContainsFunc(s.servers(), func(id raft.NodeID) bool { return s.cluster.Term(id) > s.cluster.Term(candidate) }) {
 		s.on(sim.DoTimeout, candidate)
 		s.lose()
 	}
@@ -103,7 +103,7 @@ func (s *scene) get(from raft.NodeID, level string) {
 func (s *scene) sync(leader raft.NodeID, followers ...raft.NodeID) {
 	s.note("note.sync", "server", leader, "followers", sortedNames(followers...))
 	s.talk(leader, followers...)
-	if s.leads(leader) {
+	if s.cluster.Leads(leader) {
 		s.on(sim.DoBeat, leader)
 		s.talk(leader, followers...)
 	}
@@ -191,7 +191,7 @@ func (s *scene) settle(leader raft.NodeID) {
 // phase1 gets promises for a ballot that is higher than any so far. Everything in flight is lost first.
 func (s *scene) phase1(proposer raft.NodeID, promisers ...raft.NodeID) {
 	s.lose()
-	if s.leads(proposer) {
+	if s.cluster.Leads(proposer) {
 		s.reboot(proposer)
 	}
 	s.note("note.phase1", "server", proposer, "acceptors", sortedNames(promisers...))
@@ -201,7 +201,7 @@ func (s *scene) phase1(proposer raft.NodeID, promisers ...raft.NodeID) {
 
 // offer gives a proposer a value for the first slot, unless it had to adopt one.
 func (s *scene) offer(proposer raft.NodeID, value string) {
-	if !s.leads(proposer) {
+	if !s.cluster.Leads(proposer) {
 		return
 	}
 	if s.accepted(proposer) == "" {
@@ -211,7 +211,7 @@ func (s *scene) offer(proposer raft.NodeID, value string) {
 }
 
 func (s *scene) phase2(proposer raft.NodeID, acceptors ...raft.NodeID) {
-	if !s.leads(proposer) {
+	if !s.cluster.Leads(proposer) {
 		return
 	}
 	s.note("note.phase2", "server", proposer, "acceptors", sortedNames(acceptors...))

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/drive"
 	"raftplayground/internal/practice"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -27,15 +28,14 @@ const (
 type stage struct {
 	words   words
 	meter   *budget.Meter
-	cluster *sim.Cluster
+	cluster drive.Driver // act on it only through do, which charges the meter
 	observe func(*sim.Event)
 	err     error
 
-	actions []sim.Action
-	notes   []practice.Note
-	from    raft.Micros // where a viewer should start
-	held    []uint64    // messages that stay in flight until they are released
-	writes  int
+	notes  []practice.Note
+	from   raft.Micros // where a viewer should start
+	held   []uint64    // messages that stay in flight until they are released
+	writes int
 }
 
 func clusterOf(servers int) sim.Config {
@@ -47,7 +47,7 @@ func clusterOf(servers int) sim.Config {
 func newStage(ctx context.Context, cfg sim.Config, w words, checkers ...sim.Checker) (*stage, error) {
 	s := &stage{words: w, meter: budget.From(ctx)}
 	var err error
-	s.cluster, err = s.meter.NewCluster(cfg, func(e *sim.Event) {
+	s.cluster.Cluster, err = s.meter.NewCluster(cfg, func(e *sim.Event) {
 		if s.observe != nil {
 			s.observe(e)
 		}
@@ -74,7 +74,7 @@ func witness(caption string, cfg sim.Config, w words, claim Claim, script func(*
 // finish ends the stage's run, and returns it for a viewer.
 func (s *stage) finish(claim Claim) (practice.Run, error) {
 	s.wait(hop)
-	return practice.Run{Scenario: s.cluster.Scenario(s.actions), From: s.from, At: s.cluster.Now(), Notes: s.notes, Claim: claim}, s.err
+	return practice.Run{Scenario: s.cluster.Scenario(s.cluster.Actions), From: s.from, At: s.cluster.Now(), Notes: s.notes, Claim: claim}, s.err
 }
 
 func (s *stage) do(a sim.Action) {
@@ -82,11 +82,11 @@ func (s *stage) do(a sim.Action) {
 		return
 	}
 	a.At = s.cluster.Now()
-	if err := s.meter.Do(s.cluster, a); err != nil {
+	if err := s.meter.Do(s.cluster.Cluster, a); err != nil {
 		s.err = fmt.Errorf("%s: %w", a.Do, err)
 		return
 	}
-	s.actions = append(s.actions, a)
+	s.cluster.Actions = append(s.cluster.Actions, a)
 }
 
 // on performs an action that only needs a server, such as "crash", on each of the servers.
@@ -98,7 +98,7 @@ func (s *stage) on(verb string, servers ...raft.NodeID) {
 
 func (s *stage) wait(d raft.Micros) {
 	if s.err == nil {
-		s.err = s.meter.RunUntil(s.cluster, s.cluster.Now()+d)
+		s.err = s.meter.RunUntil(s.cluster.Cluster, s.cluster.Now()+d)
 	}
 }
 
@@ -250,16 +250,6 @@ func (s *stage) servers() []raft.NodeID {
 
 func (s *stage) others(id raft.NodeID) []raft.NodeID {
 	return slices.DeleteFunc(s.servers(), func(other raft.NodeID) bool { return other == id })
-}
-
-func (s *stage) leads(id raft.NodeID) bool {
-	role, _, up := s.cluster.RoleOf(id)
-	return up && role == raft.Leader
-}
-
-func (s *stage) term(id raft.NodeID) raft.Term {
-	_, term, _ := s.cluster.RoleOf(id)
-	return term
 }
 
 // log returns the terms in a running Raft server's log.
