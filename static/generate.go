@@ -18,7 +18,7 @@ package static
 //go:generate bundle app=src/main.ts --splitting --chunk-names=[name]-[hash] --format=esm
 
 // Modules of single pages and features.
-//go:generate bundle --format=esm src/lessons.ts src/server-logs.ts src/math.ts src/experiment.ts src/practice.ts src/open.ts src/cluster.ts src/stories.ts
+//go:generate bundle --format=esm src/lessons.ts src/server-logs.ts src/math.ts src/experiment.ts src/practice.ts src/open.ts src/cluster.ts src/stories.ts src/ranges.ts
 
 // Classic scripts: those that block the first paint, workers, and code that runs outside our pages.
 //go:generate bundle --format=iife src/theme.ts src/assignment.ts src/recording.ts src/recording-loader.ts
@@ -31,7 +31,7 @@ package static
 //go:generate bundle css/lessons.css css/systems.css css/assignment.css css/experiment.css css/experiment-pages.css css/cluster.css
 //go:generate bundle css/embed.css css/share.css css/repeat.css css/trace.css css/server-logs.css css/beside.css css/example.css
 //go:generate bundle css/teaching.css css/practice.css css/recording.css css/lesson-figure.css css/build.css
-//go:generate bundle css/site.css css/scorm.css css/certificate.css css/stories.css
+//go:generate bundle css/site.css css/scorm.css css/certificate.css css/stories.css css/ranges.css
 
 //go:generate cp src/example.js .tests/dist/example.js
 //go:generate cp src/embed/embed.d.ts .tests/dist/embed.d.ts

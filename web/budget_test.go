@@ -28,6 +28,8 @@ var cheapRoutes = []string{
 	"GET /experiments/{name}",
 	"GET /embed/experiments/{name}",
 	"GET /api/experiments/{name}",
+	"GET /ranges",
+	"GET /embed/ranges/view",
 	"GET /practice",
 	"GET /practice/exam",
 	"GET /practice/teaching",

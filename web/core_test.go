@@ -17,6 +17,7 @@ var features = map[string][]string{
 	"homework":    {"internal/homework", "internal/web/assignments", "internal/web/lti", "internal/web/progress"},
 	"classes":     {"classroom", "web/hall", "internal/web/classes"},
 	"experiments": {"hunt", "internal/experiment", "internal/web/experiments", "internal/web/repeats"},
+	"ranges":      {"internal/ranges", "internal/web/ranges"},
 	"exports":     {"raft/export", "web/picture", "internal/export", "internal/web/drawing", "internal/web/embeds", "internal/web/exports", "internal/web/stories"},
 	"debugger":    {"attach", "web/attached", "internal/debug", "internal/web/traces"},
 }

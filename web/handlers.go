@@ -28,6 +28,7 @@ import (
 	"raftplayground/internal/web/practice"
 	"raftplayground/internal/web/problem"
 	"raftplayground/internal/web/progress"
+	"raftplayground/internal/web/ranges"
 	"raftplayground/internal/web/ratelimit"
 	"raftplayground/internal/web/repeats"
 	"raftplayground/internal/web/sessions"
@@ -60,6 +61,7 @@ type handlers struct {
 	lessons      *lessons.Handlers
 	embeds       *embeds.Handlers
 	experiments  *experiments.Handlers
+	ranges       *ranges.Handlers
 	practice     *practice.Handlers
 	exports      *exports.Handlers
 	links        *links.Handlers
@@ -105,6 +107,7 @@ func newCoreHandlers(manager *session.Manager, hub *wsconn.Hub, o Options, log *
 		Classify: h.errors.Classify, Experiment: experiments.DescribeLink, Stories: h.stories,
 	}
 	h.experiments = experiments.New(site, manager, h.batch)
+	h.ranges = &ranges.Handlers{Site: site, Sessions: manager, Slots: manager.NewPool()}
 	h.practice = &practice.Handlers{Site: site, Course: h.course, Slots: manager.NewPool()}
 	h.exports = &exports.Handlers{Log: log}
 	h.repeats = &repeats.Handlers{Site: site, Batch: h.batch}

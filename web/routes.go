@@ -116,6 +116,13 @@ func (h *handlers) coreRoutes(r router) {
 	r.With(anyOrigin).Get("/api/experiments/{name}", h.experiments.Definition)
 	r.With(anyOrigin, runs).Get("/api/experiments/{name}/results", h.experiments.Results)
 
+	// Ranges
+	r.Get("/ranges", h.ranges.Page)
+	r.Get("/embed/ranges/view", h.ranges.Embed)
+	r.With(runs).Get("/ranges/ring", h.ranges.Ring)
+	r.With(anyOrigin, runs).Get("/api/ranges", h.ranges.Record)
+	r.With(anyOrigin, runs).Post("/api/ranges", h.ranges.Record)
+
 	// Practice
 	generate := metered(problem.OtherExercise)
 	r.Get("/practice", h.practice.Overview)

@@ -11,7 +11,7 @@ type client struct {
 	ready   func() bool
 	next    func() // nil once the client has finished or crashed
 	wakesAt raft.Micros
-	needs   *group // the range whose reply it is waiting for, or nil
+	needs   *group // the range whose reply it insists on, or nil
 }
 
 func (w *World) newClient() *client {
@@ -40,13 +40,9 @@ func (c *client) sleep(span raft.Micros, then func()) {
 // ask sends an operation to the range of its key. Its outcome is unknown if no reply arrives within sim.OperationTimeout.
 func (c *client) ask(a sim.Action, onEffect func(), then func(*sim.Operation)) {
 	g := c.w.groupOf(a.Key)
-	c.needs = g
 	c.await(g.cluster.HasIdleClient, func() {
 		r := g.send(a, onEffect)
-		c.await(func() bool { return r.reply != nil }, func() {
-			c.needs = nil
-			then(r.reply)
-		})
+		c.await(func() bool { return r.reply != nil }, func() { then(r.reply) })
 	})
 }
 
@@ -57,7 +53,7 @@ func (c *client) insist(a sim.Action, onEffect func(), then func(*sim.Operation)
 	c.needs = g
 	c.await(func() bool { return g.row.Leader != raft.None }, func() {
 		c.ask(a, onEffect, func(reply *sim.Operation) {
-			if reply.Outcome == sim.OutcomeUnknown {
+			if c.needs = nil; reply.Outcome == sim.OutcomeUnknown {
 				c.insist(a, onEffect, then)
 			} else {
 				then(reply)

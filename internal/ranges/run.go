@@ -32,7 +32,7 @@ const (
 const (
 	MaxRanges  = 24
 	MaxActions = 100
-	MaxTime    = 180 * second // of the last action
+	MaxTime    = 120 * second // of the last action
 	MaxValue   = 20           // characters
 	KeyPattern = "[a-z][a-z0-9]{0,11}"
 

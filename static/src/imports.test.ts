@@ -20,6 +20,7 @@ const folders = [
   "commands", // what can be done, whether it is possible now, and by which menu, key or form
   "views", // the elements of the page, a folder for each part of it
   "experiment", // the element that runs and plots an experiment, and its pages
+  "ranges", // the page with many Raft groups
   "embed", // the playground in other people's pages: the element there, and what the two pages tell each other
   "practice", // exercises: their pictures, the order in which they come, and their pages
   "site", // an exported site, which runs the server in a worker, and SCORM packages

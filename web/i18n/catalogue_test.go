@@ -192,6 +192,7 @@ func TestKeysMatchSources(t *testing.T) {
 		case "glossary": // built from the list of terms: see glossary_test.go
 		case "lab": // built from rules and steps: see internal/debug/lab/wording_test.go
 		case "mistake": // built from what the judge of traces finds: see static/src/trace/judge/mistakes.test.ts
+		case "ranges": // built from the card's statements: see internal/ranges/card_test.go
 		case "repeat": // built from outcomes: see internal/experiment/repeat/report
 		case "teaching": // built from the names of lessons: see web/ui/teaching_test.go
 		case "contradiction", "deed", "event", "fired", "property", "refusal", "role", "rule", "system", "timer", "why": // built from values of the simulation: see below

@@ -36,6 +36,9 @@ type headerData struct {
 
 // plainSection returns the section of a page that PlainPage frames. The pages of exercises that aren't for learners are a teacher's.
 func plainSection(path string) siteSection {
+	if path == "/ranges" {
+		return inPlayground
+	}
 	if path == "/intro" || path == "/story" {
 		return inCourse
 	}

@@ -84,7 +84,7 @@ func (s *Site) unknown(name string) error {
 func (s *Site) Whole(ctx context.Context, b *bundle.Bundle) (Files, error) {
 	pages := []string{"/", "/lessons", "/teaching", "/glossary", "/systems", "/build", "/trace", "/open", "/embed", "/licences", "/story", essay.Path}
 	pages = append(pages, practice.Paths()...)
-	pages = append(pages, "/experiments")
+	pages = append(pages, "/ranges", "/embed/ranges/view", "/experiments")
 	for _, e := range experiment.All() {
 		pages = append(pages, "/experiments/"+e.Name, "/embed/experiments/"+e.Name)
 	}

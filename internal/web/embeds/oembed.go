@@ -11,8 +11,10 @@ import (
 	"net/url"
 	"strings"
 
+	"raftplayground/internal/ranges"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/problem"
+	rangespage "raftplayground/internal/web/ranges"
 	"raftplayground/session"
 	"raftplayground/static"
 	"raftplayground/web/i18n"
@@ -118,6 +120,8 @@ func (h *Handlers) frameFor(r *http.Request, text string) (frame, error) {
 		return h.lessonFrame(name, appearanceParams(u.Query()))
 	case "experiments":
 		return h.experimentFrame(name, u.Query())
+	case "ranges":
+		return h.rangesFrame(r, u.Query())
 	case "m":
 		params := appearanceParams(u.Query())
 		params.Set("scenario", name)
@@ -132,6 +136,9 @@ func (h *Handlers) frameFor(r *http.Request, text string) (frame, error) {
 		}
 		if experiment, ok := strings.CutPrefix(name, "experiments/"); ok {
 			return h.experimentFrame(experiment, u.Query())
+		}
+		if name == "ranges/view" {
+			return h.rangesFrame(r, u.Query())
 		}
 		return h.embedFrame(r, name, params)
 	}
@@ -167,6 +174,17 @@ func (h *Handlers) experimentFrame(name string, query url.Values) (frame, error)
 	}
 	maps.Copy(params, settings)
 	return frame{title, httpx.WithQuery("/embed/experiments/"+name, params), experimentSize}, nil
+}
+
+func (h *Handlers) rangesFrame(r *http.Request, query url.Values) (frame, error) {
+	if query.Has("run") {
+		if _, err := ranges.ParseLink(r.Context(), query.Get("run")); err != nil {
+			return frame{}, httpx.ErrNotFound
+		}
+	}
+	params := appearanceParams(query)
+	maps.Copy(params, rangespage.Moment(query))
+	return frame{printerFor(params).T("ranges.title"), httpx.WithQuery(rangespage.EmbedPath, params), size{860, rangespage.EmbedHeight}}, nil
 }
 
 // embedFrame returns the frame for /embed/{name}, or for /embed if name is empty. It fails if that URL is invalid.

@@ -77,6 +77,8 @@ export type Intent =
   | { readonly kind: "teach" }
   /** To the choice of systems whose settings a new cluster can have. */
   | { readonly kind: "systems" }
+  /** Opens the page with many Raft groups. */
+  | { readonly kind: "ranges" }
   /** Changes the choices for a new cluster in the open menu. */
   | { readonly kind: "draft"; readonly setup: Setup }
   | { readonly kind: "newCluster"; readonly setup: Setup }

@@ -20,6 +20,7 @@ export function listen(): void {
     if (kind === "large") showLarge(!isLarge());
     if (kind === "teach") teach();
     if (kind === "systems") systems?.click();
+    if (kind === "ranges") document.querySelector<HTMLElement>(".bar [data-ranges]")?.click();
     if (kind === "newCluster") post(systems?.dataset["new"] ?? "", setupForm(intent.setup));
   });
   askLinkedQuestion();

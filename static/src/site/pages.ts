@@ -171,7 +171,7 @@ function pathOf(target: string): string {
 
 function needsEngine(page: string, query: URLSearchParams): boolean {
   if (page.startsWith("/embed")) return query.has("begin") || query.has("story");
-  if (/^\/(experiments|practice)/.test(page)) return false; // the page's script reads the query
+  if (/^\/(experiments|practice|ranges)/.test(page)) return false; // the page's script reads the query
   const others = new URLSearchParams(query);
   for (const name of ["lang", "show"]) others.delete(name);
   return page === "/" || others.toString() !== "";

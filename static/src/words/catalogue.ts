@@ -23,6 +23,7 @@ import enPractice from "../../../web/i18n/locales/en/practice.json";
 import enPracticePuzzles from "../../../web/i18n/locales/en/practice-puzzles.json";
 import enPracticeRoleplay from "../../../web/i18n/locales/en/practice-roleplay.json";
 import enProgress from "../../../web/i18n/locales/en/progress.json";
+import enRanges from "../../../web/i18n/locales/en/ranges.json";
 import enReasons from "../../../web/i18n/locales/en/reasons.json";
 import enRecord from "../../../web/i18n/locales/en/record.json";
 import enRepeat from "../../../web/i18n/locales/en/repeat.json";
@@ -58,6 +59,7 @@ import zhPractice from "../../../web/i18n/locales/zh/practice.json";
 import zhPracticePuzzles from "../../../web/i18n/locales/zh/practice-puzzles.json";
 import zhPracticeRoleplay from "../../../web/i18n/locales/zh/practice-roleplay.json";
 import zhProgress from "../../../web/i18n/locales/zh/progress.json";
+import zhRanges from "../../../web/i18n/locales/zh/ranges.json";
 import zhReasons from "../../../web/i18n/locales/zh/reasons.json";
 import zhRecord from "../../../web/i18n/locales/zh/record.json";
 import zhRepeat from "../../../web/i18n/locales/zh/repeat.json";
@@ -72,8 +74,8 @@ import zhTrace from "../../../web/i18n/locales/zh/trace.json";
 import zhWhy from "../../../web/i18n/locales/zh/why.json";
 import zhWhyPanel from "../../../web/i18n/locales/zh/why-panel.json";
 
-export const en = { ...enActs, ...enAttach, ...enBudget, ...enBuild, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enPractice, ...enPracticePuzzles, ...enPracticeRoleplay, ...enProgress, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enStory, ...enSystems, ...enTrace, ...enWhy, ...enWhyPanel };
-export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhBuild, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhPractice, ...zhPracticePuzzles, ...zhPracticeRoleplay, ...zhProgress, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhStory, ...zhSystems, ...zhTrace, ...zhWhy, ...zhWhyPanel };
+export const en = { ...enActs, ...enAttach, ...enBudget, ...enBuild, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enPractice, ...enPracticePuzzles, ...enPracticeRoleplay, ...enProgress, ...enRanges, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enStory, ...enSystems, ...enTrace, ...enWhy, ...enWhyPanel };
+export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhBuild, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhPractice, ...zhPracticePuzzles, ...zhPracticeRoleplay, ...zhProgress, ...zhRanges, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhStory, ...zhSystems, ...zhTrace, ...zhWhy, ...zhWhyPanel };
 
 /** What stands in place of other texts, or beside them, where a cluster runs Multi-Paxos. */
 export const enPaxos = enPaxosOwn;

@@ -40,7 +40,7 @@ function setupGroups(draft: Setup, inClass: boolean, { words: { t } }: Context):
     ? action(t("ui.setup.compare"), { kind: "systems" })
     : choice(t("ui.setup.others"), { listsPresets: true }, {});
   return [
-    { title: t("ui.setup.servers"), row: true, actions: sizes },
+    { title: t("ui.setup.servers"), row: true, actions: [...sizes, action(t("ui.setup.ranges"), { kind: "ranges" })] },
     { title: t("ui.setup.algorithm"), row: true, actions: algorithms },
     { title: t("ui.setup.preset"), row: true, actions: [...presets, more] },
     { title: "", row: true, actions: [action(t("ui.systems"), { kind: "newCluster", setup: draft })] },

@@ -1,7 +1,7 @@
 // pg-undo: the time bar's Undo button, and the way back from a branch. It fetches the run's scenario after each
 // change, which also provides the slider's dots and the browser's copy of the run.
 
-import { html, nothing, svg, type TemplateResult } from "lit-html";
+import { html, nothing, type TemplateResult } from "lit-html";
 
 import type { Intent } from "../../commands/intent";
 import { whyNot } from "../../commands/obstacles";
@@ -14,12 +14,10 @@ import type { Deed } from "../../wire/protocol";
 import { readBy } from "../../wire/request";
 import { deedName } from "../../words/branch-name";
 import type { Model } from "../model";
-import { icon } from "../shared/icons";
+import { undoIcon } from "../shared/icons";
 import { Marks } from "../spacetime/marks";
 import type { Track } from "../spacetime/track";
 import { same, View } from "../view";
-
-const undoIcon = icon(svg`<path d="M6.5 8.5h6a4 4 0 0 1 0 8H8M9.5 5l-3.5 3.5L9.5 12" />`);
 
 const originalBranch = 1;
 

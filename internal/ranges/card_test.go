@@ -1,0 +1,292 @@
+package ranges
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplayground/internal/clusterfacts"
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+	"raftplayground/web/i18n"
+)
+
+// The conditions rely on the user's actions, on the witness, and on the rows, which TestRowsPredictWhatTheRangesDo checks.
+func (r *trial) conditions() map[string]func(Line) bool {
+	rows, names, s := r.Rows(), r.run.Settings.names(), r.run.Settings
+	var last Action
+	present, down, cut, transfers := firstServers(s.Servers), Set(0), Set(0), []Action{{}}
+	for _, last = range r.run.Actions {
+		switch last.Do {
+		case DoAdd:
+			present |= last.Servers
+		case DoCrash, DoRestart:
+			down ^= last.Servers
+		case DoCut, DoHeal:
+			cut ^= last.Servers
+		case DoTransfer:
+			transfers = append(transfers, last)
+		}
+	}
+	working := present &^ down &^ cut
+	var used Set
+	everywhere := present
+	for _, row := range rows {
+		used, everywhere = used|row.Live, everywhere&row.Live
+	}
+
+	did := func(want Action) bool {
+		return slices.ContainsFunc(r.run.Actions, func(a Action) bool { a.At = 0; return a == want })
+	}
+	deed := func(l Line) bool { return did(Action{Do: l.Says, Servers: l.Servers, Transfer: l.Transfer}) }
+	switched := func(l Line) bool { return l.Says == "title."+last.Do+"."+last.Rule }
+	named := func(l Line) Row { return rows[slices.Index(names, l.Range)] }
+	counts := func(match func(was, is Row) bool) func(Line) bool {
+		return func(l Line) bool {
+			var found []string
+			for i := range rows {
+				if match(r.before[i], rows[i]) {
+					found = append(found, names[i])
+				}
+			}
+			return len(found) == l.N && slices.Contains(found, l.Range)
+		}
+	}
+	stopped := counts(func(_, is Row) bool { return is.Stopped })
+	reachable := func(is Row) bool { return 2*(is.Live&working).len() > s.Copies }
+	holds := func(name, key string) bool { return name[0] <= key[0] && key[0] <= name[len(name)-1] }
+	replied := func(key string, match func(sim.Operation) bool) bool {
+		return slices.ContainsFunc(r.replies, func(op sim.Operation) bool { return op.Key == key && match(op) })
+	}
+	answered := func(l Line, outcome, result string) bool {
+		return l.Key == last.Key && replied(l.Key, func(op sim.Operation) bool {
+			return op.Invoked >= last.At && op.Op == last.Do && op.Value == last.Value && op.Outcome == outcome && op.Result == result
+		})
+	}
+	pending := func(l Line) bool {
+		return l.Says == "title."+last.Do && l.Key == last.Key && l.Value == last.Value &&
+			!replied(l.Key, func(op sim.Operation) bool {
+				return op.Invoked == last.At && op.Op == last.Do && op.Value == last.Value
+			})
+	}
+	isLock := func(value string, l Line) bool {
+		return strings.Contains(value, "→") && strings.HasSuffix(value, fmt.Sprint("@T", l.Transfer))
+	}
+	locks := strings.Count(r.value("cash")+r.value("savings"), "→")
+	sum := r.worth("cash") + r.worth("savings")
+	decision := func(l Line) string { return r.value(fmt.Sprint("cash/T", l.Transfer)) }
+	decided := func(want string) func(Line) bool {
+		return func(l Line) bool { return decision(l) == want && holds(l.Range, "cash") }
+	}
+	// unlocks returns by how much the transfer changed an account, by the amount that it left.
+	unlocks := func(l Line, key string) map[int]int {
+		changes := map[int]int{}
+		for i, value := range r.history[key][1:] {
+			if lock := r.history[key][i]; isLock(lock, l) {
+				changes[parseBalance(value).amount] = parseBalance(value).amount - parseBalance(lock).amount
+			}
+		}
+		return changes
+	}
+	unlocked := func(l Line, changed bool) bool {
+		change, ok := unlocks(l, l.Key)[l.Amount]
+		return ok && (change != 0) == changed
+	}
+	moved := func(l Line, amount int) bool {
+		return !slices.ContainsFunc(accounts[:], func(key string) bool {
+			left := amount
+			if key == transfers[l.Transfer].From {
+				left = -amount
+			}
+			for _, change := range unlocks(l, key) {
+				left -= change
+			}
+			return left != 0
+		})
+	}
+	crashed := func(l Line) bool { return did(Action{Do: DoCrashClient, Transfer: l.Transfer}) }
+	private := func(l Line) bool { return did(Action{Do: DoBreak, Rule: ruleStore}) && decision(l) == "" }
+	// plans reports whether a copy of the run goes on to change a row in this way, or has just done so.
+	plans := func(match func(was, is Row) bool) bool {
+		w, _ := New(r.t.Context(), r.run)
+		_ = w.RunUntil(r.now - 2*plannerRound)
+		for w.now < r.now+3*second {
+			was := w.Rows()
+			_ = w.RunUntil(w.now + Tick)
+			for i, is := range w.Rows() {
+				if match(was[i], is) {
+					return true
+				}
+			}
+		}
+		return false
+	}
+
+	return map[string]func(Line) bool{
+		"title.unused":     func(l Line) bool { return l.Have == used.len() && l.Of == present.len() && l.Have < l.Of },
+		"title.bottleneck": func(Line) bool { return everywhere != 0 },
+		"title.shared":     func(l Line) bool { return used == present && l.Of == present.len() && everywhere == 0 },
+		"title.majority": func(l Line) bool {
+			return l.N == s.Ranges && !slices.ContainsFunc(rows, func(is Row) bool { return is.Stopped })
+		},
+		"title.stopped":       stopped,
+		"title.stoppedAnyway": func(l Line) bool { return stopped(l) && l.Have == (present&^down).len() && l.Of == present.len() },
+		"start":               func(l Line) bool { return l.N == len(rows) && l.Of == rows[0].copies().len() },
+		"crash":               deed, "restart": deed, "cut": deed, "heal": deed, "add": deed, "crashClient": deed,
+		"resumed": counts(func(was, is Row) bool { return was.Stopped && !is.Stopped }),
+		"lostLeader": counts(func(was, is Row) bool {
+			return (last.Servers &^ working &^ is.Live).has(was.Leader) && is.Leader != was.Leader
+		}),
+		"inside":   counts(func(_, is Row) bool { return 2*(is.Live&cut).len() > s.Copies }),
+		"weakened": counts(func(_, is Row) bool { return reachable(is) && is.Live.len() < s.Copies }),
+		"noRoom":   counts(func(_, is Row) bool { return reachable(is) && is.Live.len() < s.Copies && is.Live == working }),
+		"repaired": counts(func(was, is Row) bool {
+			return reachable(is) && (is.Live&working).len() > (was.copies()&working).len()
+		}),
+		"moved": counts(func(was, is Row) bool {
+			return reachable(is) && is.copies() != was.copies() && (is.Live&working).len() <= (was.copies()&working).len()
+		}),
+		"repairing": func(Line) bool { return plans(func(was, is Row) bool { return was.Lost&^is.copies() != 0 }) },
+		"balancing": func(Line) bool {
+			return plans(func(was, is Row) bool {
+				return was.Moving != is.Moving || working.has(was.Leader) && is.Leader != was.Leader
+			})
+		},
+		"minority": func(l Line) bool {
+			return named(l).Stopped && l.Have == named(l).Live.len() && l.Of == s.Copies && l.Have < l.N && 2*l.N == l.Of+1
+		},
+		"noRepair": func(l Line) bool { return named(l).Stopped },
+
+		"belongs":       func(l Line) bool { return holds(l.Range, l.Key) },
+		"title.write":   pending,
+		"title.read":    pending,
+		"title.written": func(l Line) bool { return l.Value == last.Value && slices.Contains(r.history[l.Key], l.Value) },
+		"title.value":   func(l Line) bool { return answered(l, sim.OutcomeOK, l.Value) },
+		"title.empty":   func(l Line) bool { return answered(l, sim.OutcomeOK, "") },
+		"title.noReply": func(l Line) bool { return answered(l, sim.OutcomeUnknown, "") },
+
+		"title.break.askForDecision": switched, "title.mend.askForDecision": switched,
+		"title.break.storeDecision": switched, "title.mend.storeDecision": switched,
+		"title.transfer": func(l Line) bool {
+			a := transfers[l.Transfer]
+			return !crashed(l) && a.Amount == l.Amount && a.From == l.Key && isAccount(l.Value) && l.Value != l.Key
+		},
+		"title.stuck":       func(l Line) bool { return named(l).Stopped && (holds(l.Range, "cash") || holds(l.Range, "savings")) },
+		"title.locked":      func(l Line) bool { return l.N == locks && strings.Contains(r.value(l.Key), "→") },
+		"title.wrongTotal":  func(l Line) bool { return locks == 0 && l.Amount == sum && sum != 100 && l.Of == 100 },
+		"title.total":       func(l Line) bool { return locks == 0 && l.Amount == sum },
+		"title.unchanged":   func(l Line) bool { return moved(l, 0) },
+		"title.outlived":    func(l Line) bool { return moved(l, transfers[l.Transfer].Amount) && crashed(l) },
+		"title.transferred": func(l Line) bool { return moved(l, transfers[l.Transfer].Amount) },
+		"locked": func(l Line) bool {
+			return holds(l.Range, l.Key) && slices.ContainsFunc(r.history[l.Key], func(value string) bool { return isLock(value, l) })
+		},
+		"stored.committed":   decided("committed"),
+		"stored.aborted":     decided("aborted"),
+		"raced":              decided("aborted"),
+		"private":            private,
+		"unlocked":           func(l Line) bool { return unlocked(l, true) || unlocked(l, false) },
+		"resolved.committed": func(l Line) bool { return decision(l) == "committed" && unlocked(l, true) },
+		"resolved.aborted":   func(l Line) bool { return decision(l) == "aborted" && unlocked(l, false) },
+		"guessed":            func(l Line) bool { return did(Action{Do: DoBreak, Rule: ruleAsk}) && unlocked(l, false) },
+		"blocked":            func(l Line) bool { return private(l) && crashed(l) },
+		"found": func(l Line) bool {
+			return replied(l.Key, func(op sim.Operation) bool { return op.Op == "read" && isLock(op.Result, l) })
+		},
+		"balance": func(l Line) bool {
+			return replied(l.Key, func(op sim.Operation) bool {
+				return op.Op == "read" && strings.HasPrefix(op.Result+"@", fmt.Sprint(l.Amount, "@"))
+			})
+		},
+	}
+}
+
+func TestEveryStatementOnTheCardIsTrue(t *testing.T) {
+	said, all := map[string]int{}, 0
+	for seed := range seeds(600) {
+		r := randomTrial(t, seed)
+		var shown Card
+		r.eachTick = func() {
+			card := r.card()
+			if reflect.DeepEqual(card, shown) {
+				return
+			}
+			shown = card
+			conditions := r.conditions()
+			for _, line := range append([]Line{card.Title}, card.Lines...) {
+				if holds := conditions[line.Says]; holds == nil || !holds(line) {
+					r.fatalf("false: %+v", line)
+				}
+				said[line.Says]++
+				all++
+			}
+		}
+		for range 12 {
+			if r.disturb(); r.rnd.Happens(0.3) {
+				r.rest()
+			}
+			if r.rnd.Happens(0.1) {
+				r.do(Action{Do: pick(&r.rnd, DoBreak, DoMend), Rule: pick(&r.rnd, ruleAsk, ruleStore)})
+			}
+		}
+	}
+	t.Logf("%d statements of %d kinds", all, len(said))
+	texts := i18n.For(i18n.English).MessagesOf("ranges.card.")
+	for key := range texts {
+		if said[strings.TrimPrefix(key, "ranges.card.")] == 0 {
+			t.Errorf("no run says %s", key)
+		}
+	}
+	if len(said) != len(texts) {
+		t.Errorf("the card says %d things, but the catalog has %d", len(said), len(texts))
+	}
+}
+
+func TestRowsPredictWhatTheRangesDo(t *testing.T) {
+	stops := 0
+	for seed := range seeds(200) {
+		r := randomTrial(t, seed)
+		r.eachTick = func() {
+			for _, g := range r.groups {
+				if row := g.row; row.copies().len() != r.run.Settings.Copies || row.Stopped != (row.Live.len() < row.Lost.len()) ||
+					row.Leader != clusterfacts.WorkingLeader(g.cluster) || row.Live&r.servers.Down != 0 {
+					r.fatalf("range %s has an impossible row", g.name)
+				}
+			}
+		}
+		for range 10 {
+			r.disturb()
+			r.wait(3 * Tick) // a crashed leader's last messages can still complete a membership change
+			w, err := New(t.Context(), r.run)
+			if err != nil || w.RunUntil(r.now) != nil || !slices.Equal(w.Rows(), r.Rows()) {
+				r.fatalf("the run doesn't replay: %v", err)
+			}
+			for _, g := range w.groups {
+				if g.row.Leader != raft.None && g.row.Lost == 0 {
+					continue
+				}
+				if commits(g.cluster) == g.row.Stopped {
+					r.fatalf("range %s: stopped is %t, but a write shows the opposite", g.name, g.row.Stopped)
+				}
+				if g.row.Stopped {
+					stops++
+				}
+			}
+		}
+	}
+	if stops == 0 {
+		t.Error("no range ever stopped")
+	}
+}
+
+// commits reports whether a cluster commits a write once it has had time for elections.
+func commits(c *sim.Cluster) (ok bool) {
+	c = c.Clone(func(e *sim.Event) {
+		ok = ok || e.Kind == sim.Returned && e.Operation.Key == "probe" && e.Operation.Outcome == sim.OutcomeOK
+	})
+	_ = c.Do(sim.Action{At: c.Now() + second, Do: sim.DoWrite, Key: "probe", Value: new("1")})
+	c.RunUntil(c.Now() + sim.OperationTimeout)
+	return ok
+}

@@ -1,0 +1,40 @@
+// The script of the page with many Raft groups.
+
+import { html, render } from "lit-html";
+
+import { give } from "./browser/polyfills";
+import { type Boot, replay } from "./ranges/api";
+import { Page } from "./ranges/page";
+import { Player } from "./ranges/player";
+import { button, card } from "./views/card";
+import { translator } from "./words/i18n";
+
+const main = document.querySelector("main") as HTMLElement;
+const boot = JSON.parse(document.getElementById("ranges-boot")?.textContent ?? "") as Boot;
+const words = translator(boot.words, document.documentElement.lang);
+
+async function start(): Promise<void> {
+  const { t } = words;
+  const say = (text: string, footer?: unknown): unknown =>
+    render(
+      html`<div class="frame">${card({ title: t("ranges.title"), body: html`<p role="status">${text}</p>`, footer })}</div>`,
+      main,
+    );
+  say(t("ranges.about"));
+  const query = new URLSearchParams(location.search);
+  const asked = await replay(query.get("run") ?? boot.tour[0].run, 0);
+  const recording = asked === "refused" ? await replay(boot.tour[0].run, 0) : asked;
+  if (typeof recording === "string") {
+    say(t("ranges.error.failed"), button({ label: t("ranges.retry"), press: start }, "main"));
+    return;
+  }
+  const player = new Player(recording, replay, boot.limits);
+  const page = new Page(main, player, boot, words);
+  const at = Number.parseInt(query.get("at") ?? "", 10);
+  if (asked === "refused") player.error = "link";
+  player.onChange = () => page.draw();
+  player.seek(at >= 0 ? at : recording.end);
+}
+
+if (!("popover" in HTMLElement.prototype)) await give();
+await start();

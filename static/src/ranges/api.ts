@@ -1,0 +1,111 @@
+// The server's types, as in internal/ranges, and the request that replays a run.
+
+import { address } from "../wire/address";
+import type { Micros } from "../wire/protocol";
+import type { Messages } from "../words/i18n";
+
+export type Servers = readonly string[];
+
+export const zones: Readonly<Record<string, Servers>> = {
+  A: ["S1", "S2", "S3"],
+  B: ["S4", "S5", "S6"],
+  C: ["S7", "S8", "S9"],
+};
+
+export const placements = ["random", "zones", "groups"] as const;
+export const rules = ["askForDecision", "storeDecision"] as const;
+
+export type Settings = {
+  readonly servers: number;
+  readonly ranges: number;
+  readonly copies: number;
+  readonly placement: string;
+};
+
+export type Action =
+  | { readonly do: "crash" | "restart" | "cut" | "heal" | "add"; readonly servers: Servers }
+  | { readonly do: "write"; readonly key: string; readonly value: string }
+  | { readonly do: "read"; readonly key: string }
+  | { readonly do: "transfer"; readonly from: string; readonly amount: number }
+  | { readonly do: "crashClient"; readonly transfer: number }
+  | { readonly do: "break" | "mend"; readonly rule: (typeof rules)[number] };
+
+export type Run = {
+  readonly version: number;
+  readonly seed: number;
+  readonly settings: Settings;
+  readonly actions: readonly (Action & { readonly at: Micros })[];
+};
+
+export type Row = {
+  readonly leader?: string;
+  readonly stopped?: boolean;
+  readonly live: Servers;
+  readonly lost?: Servers;
+  readonly moving?: Servers;
+};
+
+export type Account = {
+  readonly key: string;
+  readonly range: number;
+  readonly amount: number;
+  readonly next: number;
+  readonly lockedBy?: number;
+};
+
+/** A statement of the card. Its other fields fill the placeholders of its text. */
+export type Line = { readonly says: string; readonly [placeholder: string]: unknown };
+
+/** Everything that the page shows from a time until the next moment. */
+export type Moment = {
+  readonly at: Micros;
+  readonly servers: { readonly present: Servers; readonly down: Servers; readonly cut: Servers };
+  readonly shares: readonly number[];
+  /** When the planner starts its work, or 0. */
+  readonly planner: Micros;
+  readonly bank: {
+    readonly shown: boolean;
+    readonly accounts: readonly [Account, Account];
+    readonly transfer?: number;
+    readonly decision?: "committed" | "aborted";
+    readonly running?: number;
+  };
+  readonly rows: Readonly<Record<number, Row>>;
+  readonly card: { readonly title: Line; readonly lines?: readonly Line[]; readonly focus: number };
+};
+
+export type Recording = {
+  readonly run: Run;
+  readonly link: string;
+  readonly names: readonly string[];
+  /** Each later frame has only what has changed. */
+  readonly frames: readonly [Moment, ...Partial<Moment>[]];
+  readonly end: Micros;
+};
+
+export type Step = { readonly move: string; readonly run: Run; readonly pause?: Micros };
+
+export type Limits = Readonly<Record<"tick" | "time" | "actions" | "ranges" | "value", number> & { key: string }>;
+
+export type Boot = {
+  readonly words: Messages;
+  readonly tour: readonly [Step, ...Step[]];
+  readonly limits: Limits;
+  readonly embed: { readonly path: string; readonly height: number };
+};
+
+export type Replay = (run: Run | string, from: Micros) => Promise<Recording | "refused" | "failed">;
+
+/** Replays a run or a link. The body has no content type, which saves a sandboxed embed the preflight request. */
+export const replay: Replay = async (run, from) => {
+  const url = address(`/api/ranges?from=${from}`);
+  try {
+    const response = await (typeof run === "string"
+      ? fetch(`${url}&run=${encodeURIComponent(run)}`)
+      : fetch(url, { method: "POST", body: JSON.stringify(run) }));
+    if (response.ok) return (await response.json()) as Recording;
+    return [400, 413, 422].includes(response.status) ? "refused" : "failed";
+  } catch {
+    return "failed";
+  }
+};

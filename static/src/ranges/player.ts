@@ -1,0 +1,167 @@
+// Plays the recording of a run, and has the server record it again after each action. It has no clock or document of its own.
+
+import type { Micros } from "../wire/protocol";
+import type { Action, Limits, Moment, Recording, Replay, Run } from "./api";
+
+/** A recording whose frames are complete. */
+type Tape = Omit<Recording, "frames"> & { readonly moments: readonly Moment[] };
+
+/** At auto speed, playback waits this long after each step of a transfer, so that the reader can interfere. */
+const holdMs = 1300;
+
+export class Player {
+  tape: Tape;
+  now: Micros = 0;
+  playing = false;
+  loading = false;
+  /** Simulated seconds per second, or 0 for auto speed. */
+  speed = 0;
+  error: "limit" | "failed" | "link" | undefined;
+  onChange: () => void = () => {};
+
+  readonly #replay: Replay;
+  readonly #limits: Limits;
+  readonly #earlier: { readonly tape: Tape; readonly now: Micros }[] = [];
+  /** Whether the user stopped the clock. An action then doesn't start it. */
+  #isHeld = false;
+  #pause: Micros = Infinity;
+  #holdMs = 0;
+
+  constructor(recording: Recording, replay: Replay, limits: Limits) {
+    this.tape = tapeOf(recording, []);
+    this.#replay = replay;
+    this.#limits = limits;
+  }
+
+  get moment(): Moment {
+    return this.tape.moments.reduce((found, moment) => (moment.at <= this.now ? moment : found));
+  }
+
+  /** The actions that have taken effect by the time shown. */
+  get taken(): Run["actions"] {
+    return this.tape.run.actions.filter(({ at }) => at <= this.#tick);
+  }
+
+  get canUndo(): boolean {
+    return this.#earlier.length + this.tape.run.actions.length > 0;
+  }
+
+  get #tick(): Micros {
+    return this.now - (this.now % this.#limits.tick);
+  }
+
+  /** Takes an action in the next tick, in place of all later ones. */
+  async act(action: Action): Promise<void> {
+    const at = this.#tick + this.#limits.tick;
+    const actions = [...this.taken, { at, ...action }];
+    if (at > this.#limits.time || actions.length > this.#limits.actions) this.error = "limit";
+    else await this.#change({ ...this.tape.run, actions }, at, Infinity);
+    this.onChange();
+  }
+
+  /** Plays another run from its first new action, or from its last one if it has none. */
+  async show(run: Run, pause: Micros = Infinity): Promise<void> {
+    const old = this.tape.run;
+    const first = run.actions.find((action, i) => !same(action, old.actions[i]));
+    this.#isHeld = false;
+    await this.#change(run, ((sameStart(run, old) ? first : undefined) ?? run.actions.at(-1))?.at ?? 0, pause);
+    this.onChange();
+  }
+
+  /** Returns to the run and the time before the latest change. A run from a link loses its last action. */
+  async undo(): Promise<void> {
+    if (this.loading) return;
+    const { run } = this.tape;
+    const [earlier, last] = [this.#earlier.pop(), run.actions.at(-1)];
+    this.error = undefined;
+    if (earlier) {
+      this.tape = earlier.tape;
+      this.seek(earlier.now);
+    } else if (last && (await this.#load({ ...run, actions: run.actions.slice(0, -1) }))) {
+      this.seek(last.at - this.#limits.tick);
+    }
+    this.onChange();
+  }
+
+  seek(at: Micros): void {
+    this.now = Math.max(0, Math.min(at, this.tape.end));
+    this.playing = false;
+    this.onChange();
+  }
+
+  /** Goes to the next or the previous change. */
+  step(direction: 1 | -1): void {
+    const times = this.tape.moments.map(({ at }) => at).filter((at) => direction * (at - this.now) > 0);
+    this.#isHeld = true;
+    this.seek(times.at(direction > 0 ? 0 : -1) ?? direction * Infinity);
+  }
+
+  /** At the end of the run, Play repeats it from the start. */
+  toggle(): void {
+    this.#isHeld = this.playing;
+    this.playing = !this.playing;
+    if (this.now >= this.#pause) this.#pause = Infinity;
+    if (this.playing && this.now >= this.tape.end) this.now = 0;
+    this.onChange();
+  }
+
+  /** Lets some milliseconds of real time pass. */
+  advance(ms: number): void {
+    if (!this.playing || this.loading) return;
+    this.#holdMs -= ms;
+    if (this.#holdMs > 0) return;
+    const { card, rows } = this.moment;
+    const stop = Math.min(this.#pause, this.tape.end);
+    const isLively = Object.values(rows).some((row) => !row.stopped && (row.moving || !row.leader));
+    const to = Math.min(stop, this.now + Math.round(ms * 1000 * (this.speed || (isLively ? 0.25 : 0.7))));
+    const news = this.tape.moments.find(
+      (next) => next.at > this.now && next.at <= to && next.bank.shown && !same(next.card.lines, card.lines),
+    );
+    if (news && this.speed === 0) [this.now, this.#holdMs] = [news.at, holdMs];
+    else this.now = to;
+    this.playing = this.now < stop;
+    this.onChange();
+  }
+
+  async #change(run: Run, at: Micros, pause: Micros): Promise<void> {
+    const earlier = { tape: this.tape, now: this.now };
+    if (this.loading || !(await this.#load(run))) return;
+    this.#earlier.push(earlier);
+    [this.now, this.#pause, this.#holdMs, this.playing] = [at, pause, 0, !this.#isHeld];
+  }
+
+  async #load(run: Run): Promise<boolean> {
+    const from = firstDifference(run, this.tape.run);
+    [this.loading, this.error] = [true, undefined];
+    this.onChange();
+    const recording = await this.#replay(run, from);
+    this.loading = false;
+    if (typeof recording === "string") this.error = "failed";
+    else this.tape = tapeOf(recording, this.tape.moments);
+    return this.error === undefined;
+  }
+}
+
+export function same(a: unknown, b: unknown): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
+}
+
+function sameStart(a: Run, b: Run): boolean {
+  return a.seed === b.seed && same(a.settings, b.settings);
+}
+
+/** The frames before this time needn't be sent again. A run that only lost actions may end earlier, so it needs them all. */
+function firstDifference(run: Run, old: Run): Micros {
+  const i = run.actions.findIndex((action, k) => !same(action, old.actions[k]));
+  return sameStart(run, old) ? Math.min(run.actions[i]?.at ?? 0, old.actions[i]?.at ?? Infinity) : 0;
+}
+
+function tapeOf({ frames, ...rest }: Recording, known: readonly Moment[]): Tape {
+  let [moment] = frames;
+  const moments = known.filter(({ at }) => at < moment.at);
+  for (const frame of frames) {
+    moment = { ...moment, ...frame, rows: { ...moment.rows, ...frame.rows } };
+    moments.push(moment);
+  }
+  return { ...rest, moments };
+}
