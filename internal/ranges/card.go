@@ -147,7 +147,8 @@ func (w *World) moneyCard() Card {
 	case running != nil:
 		card.Title = Line{Says: "title.transfer", Transfer: running.id, Amount: running.amount, Key: running.from, Value: running.to}
 	case len(locked) > 0:
-		card.Title, card.Focus = Line{Says: "title.locked", N: len(locked), Key: locked[0]}, w.groupOf(locked[0]).index
+		key := locked[len(locked)-1]
+		card.Title, card.Focus = Line{Says: "title.locked", N: len(locked), Key: key}, w.groupOf(key).index
 	case sum != total:
 		card.Title = Line{Says: "title.wrongTotal", Amount: sum, Of: total}
 	case t == nil || t.changed == 1: // two wrong guesses can cancel out
@@ -155,9 +156,9 @@ func (w *World) moneyCard() Card {
 	case t.changed == 0:
 		card.Title = Line{Says: "title.unchanged", Transfer: t.id}
 	case t.crashed:
-		card.Title = Line{Says: "title.outlived", Transfer: t.id}
+		card.Title = Line{Says: "title.outlived", Transfer: t.id, Amount: sum}
 	default:
-		card.Title = Line{Says: "title.transferred", Transfer: t.id}
+		card.Title = Line{Says: "title.transferred", Transfer: t.id, Amount: sum}
 	}
 	card.Lines = card.Lines[max(0, len(card.Lines)-maxLines):]
 	return card

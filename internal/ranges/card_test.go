@@ -178,8 +178,8 @@ func (r *trial) conditions() map[string]func(Line) bool {
 		"title.wrongTotal":  func(l Line) bool { return locks == 0 && l.Amount == sum && sum != 100 && l.Of == 100 },
 		"title.total":       func(l Line) bool { return locks == 0 && l.Amount == sum },
 		"title.unchanged":   func(l Line) bool { return moved(l, 0) },
-		"title.outlived":    func(l Line) bool { return moved(l, transfers[l.Transfer].Amount) && crashed(l) },
-		"title.transferred": func(l Line) bool { return moved(l, transfers[l.Transfer].Amount) },
+		"title.outlived":    func(l Line) bool { return moved(l, transfers[l.Transfer].Amount) && l.Amount == sum && crashed(l) },
+		"title.transferred": func(l Line) bool { return moved(l, transfers[l.Transfer].Amount) && l.Amount == sum },
 		"locked": func(l Line) bool {
 			return holds(l.Range, l.Key) && slices.ContainsFunc(r.history[l.Key], func(value string) bool { return isLock(value, l) })
 		},

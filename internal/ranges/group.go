@@ -56,7 +56,7 @@ func groupConfig(seed uint64, copies Set, values map[string]string) sim.Config {
 		ElectionTimeout: [2]raft.Micros{150 * millisecond, 300 * millisecond}, Heartbeat: 50 * millisecond,
 		Network:   sim.Network{Latency: 10 * millisecond, Jitter: 10 * millisecond},
 		DiskWrite: millisecond, ClientTimeout: 150 * millisecond,
-		// A server that was replaced while it was down would otherwise disrupt the group (dissertation §4.2.3).
+		// A server that was cut off or has just been removed would otherwise disrupt the group (dissertation §4.2.3, §9.6).
 		PreVote: true, CheckQuorum: true,
 	}
 }

@@ -13,6 +13,9 @@ const (
 	plannerDelay = 2 * second
 	// plannerRound is the time between the planner's steps. It starts at most one move in each round.
 	plannerRound = 100 * millisecond
+	// retired is the election timeout of a removed copy, which never learns of its removal and would campaign forever. Real
+	// systems delete the copy and keep a tombstone. Wiping it without one would be unsafe, because it would forget its vote.
+	retired = 1000 * second
 )
 
 // planner replaces lost copies, and spreads copies and leaders over the servers. It sees every range and never fails, but it
@@ -125,6 +128,9 @@ func (w *World) advance(g *group) {
 	if !ok || status.Conf.Joint() || status.ConfIndex > status.CommitIndex {
 		return
 	}
+	if from := g.move.from; from != raft.None && !g.conf.now.has(from) {
+		g.try(sim.Action{Do: sim.DoConfigure, Server: from, ElectionTimeout: &[2]raft.Micros{retired, retired}})
+	}
 	if !g.conf.now.has(g.move.from) || g.conf.now.has(g.move.to) || !w.servers.healthy().has(g.move.to) {
 		g.move = move{} // it is done, or its target has failed
 	}
@@ -140,6 +146,7 @@ func (w *World) advance(g *group) {
 		leads := w.leads()
 		g.try(sim.Action{Do: sim.DoTransfer, To: lowest(g.row.Live&^SetOf(m.from), leads.of)[0]})
 	case slices.ContainsFunc(status.Peers, caughtUp):
+		g.try(sim.Action{Do: sim.DoConfigure, Server: m.to}) // restores the timeout of a retired copy
 		g.try(sim.Action{Do: sim.DoJoint, Servers: (g.conf.now ^ SetOf(m.from, m.to)).ids()})
 	}
 }

@@ -81,15 +81,12 @@ func Record(ctx context.Context, run Run, from raft.Micros) (Recording, error) {
 	for err == nil && w.now <= min(r.End+restAfter, MaxEnd) {
 		frame, changed := w.changesSince(&shown)
 		if changed {
-			r.Frames = append(r.Frames, frame)
+			r.Frames, r.End = append(r.Frames, frame), w.now
 		}
-		if changed || w.busy() {
-			r.End = w.now
+		if w.busy() {
+			r.End = min(w.now+Tick, MaxEnd)
 		}
-		taken := w.taken
-		if err = w.RunUntil(w.now + Tick); w.taken > taken {
-			r.End = w.now // even an action that changes nothing is part of the recording
-		}
+		err = w.RunUntil(w.now + Tick)
 	}
 	return r, err
 }

@@ -48,7 +48,8 @@ export class Card {
       title: text(title),
       tone: /stopped|stuck|wrongTotal|noReply/.test(title.says) ? "bad" : undefined,
       header: step >= 0 ? progress(step, this.#tour.length, this.#words, (index) => this.#open(index)) : nothing,
-      body: storyLines(lines.map((line) => ({ text: text(line), look: look(line) }))),
+      body: html`${storyLines(lines.map((line) => ({ text: text(line), look: look(line) })))}
+        ${tape.run.actions.length === 0 ? html`<p class="hint">${t("ranges.hint")}</p>` : nothing}`,
       footer: html`<pg-ask><a class="press plain" href=${ringLink} target="_blank" rel="nofollow">${t("ranges.ring", { range: tape.names[focus] })}</a></pg-ask>
         <pg-next>
           <div class="moves" role="group" aria-label=${t("ui.next")}>${this.#moves(step)}</div>

@@ -41,7 +41,8 @@ export function grid(
       </tr>
     </thead>
     ${Object.values(moment.rows).map(
-      (row, i) => html`<tbody ?data-stopped=${row.stopped} ?data-focus=${i === moment.card.focus}>
+      (row, i) => html`<tbody ?data-stopped=${row.stopped} ?data-focus=${i === moment.card.focus}
+        ?data-pinned=${moment.bank.shown && moment.bank.accounts.some(({ range }) => range === i)}>
         <tr>
           <th scope="row"><a class="range" href=${controls.ringLink(i)} target="_blank" rel="nofollow"
             title=${t("ranges.ring", { range: names[i] })}>${names[i]}</a></th>
