@@ -73,6 +73,12 @@ func TestExperimentRunsOpenAtTheirMoment(t *testing.T) {
 		if err != nil || opened.StatusCode != http.StatusSeeOther || len(opened.Cookies()) > 0 || target.Query().Get("lang") != "zh" {
 			t.Fatalf("%s: status %d, headers %v: %s", e.Name, opened.StatusCode, opened.Header, opened.body)
 		}
+		if want.Ranges != nil {
+			if want.Ranges.Set("lang", "zh"); target.Path != "/ranges" || target.RawQuery != want.Ranges.Encode() {
+				t.Errorf("%s: got %v, want /ranges with %v", e.Name, target, want.Ranges)
+			}
+			continue
+		}
 		var why struct {
 			Question, Text string
 			Moment         raft.Micros

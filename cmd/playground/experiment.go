@@ -208,6 +208,11 @@ func (o *experimentOptions) printLink(ctx context.Context, stdout, stderr io.Wri
 	if err != nil {
 		return err
 	}
+	if replay.Ranges != nil {
+		fmt.Fprintln(stderr, "Start playground serve and open this link.")
+		_, err = fmt.Fprintln(stdout, o.url+"/ranges?"+replay.Ranges.Encode())
+		return err
+	}
 	payload, err := moment.Pack(replay.Scenario)
 	if err != nil {
 		return err

@@ -71,6 +71,15 @@ func TestExperimentRunOpensAsScenarioAndLink(t *testing.T) {
 	}
 }
 
+func TestExperimentWithRangesLinksToTheirPage(t *testing.T) {
+	link := playground(t, nil, "experiment", "stopped-ranges", "-link", "54", "-url", "https://example.org/raft")
+	if link.want(t, exitOK, ""); !strings.HasPrefix(link.stdout, "https://example.org/raft/ranges?at=2000000&run=1.") {
+		t.Errorf("got link %q", link.stdout)
+	}
+	file := playground(t, nil, "experiment", "stopped-ranges", "-scenario", "54")
+	playground(t, nil, "run", writeScenario(t, file.stdout)).want(t, exitOK, "")
+}
+
 func TestExperimentExplainsBadArguments(t *testing.T) {
 	for args, want := range map[string]string{
 		"":                             "specify an experiment",

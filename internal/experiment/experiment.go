@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftplayground/internal/ranges"
 	"raftplayground/internal/text/usertext"
 )
 
@@ -25,6 +26,8 @@ const (
 	CDF Plot = "cdf"
 	// Curve plots the median value at each of the experiment's settings.
 	Curve Plot = "curve"
+	// Chance plots the share of runs whose value is above 0 at each setting. The values are counts.
+	Chance Plot = "chance"
 )
 
 // Units of parameters and axes.
@@ -58,6 +61,7 @@ type Experiment struct {
 	texts    string // the catalog group with its setup; empty: the experiment's name
 	labels   string // the catalog group with the names of its series; empty: the experiment's name
 	plan     func(*trial) plan
+	database func(*trial) ranges.Run // replaces plan if a run has many ranges
 	findings func(*Result) []Phrase
 }
 
@@ -119,10 +123,13 @@ func (e *Experiment) Setup() Phrase { return phrase(cmp.Or(e.texts, e.Name) + ".
 // HigherIsBetter reports whether the worst run is the one with the lowest value.
 func (e *Experiment) HigherIsBetter() bool { return e.Measured().Name == availability.Name }
 
-// Measured returns the axis that shows the runs' values.
+// Measured returns the quantity that each run measures.
 func (e *Experiment) Measured() Axis {
-	if e.Plot == CDF {
+	switch e.Plot {
+	case CDF:
 		return e.X
+	case Chance:
+		return Axis{Name: e.Y.Name}
 	}
 	return e.Y
 }
@@ -140,7 +147,7 @@ var shareOfRuns = Axis{Name: "share", Unit: Percent}
 
 // All returns the experiments in the order in which to present them.
 func All() []*Experiment {
-	return []*Experiment{downtime, commitLatency, throughput, packetLoss, flappingLink, regions, figure16Top, figure16Bottom}
+	return []*Experiment{downtime, commitLatency, throughput, packetLoss, flappingLink, regions, stoppedRanges, figure16Top, figure16Bottom}
 }
 
 // ErrUnknown means that there is no experiment with the requested name.

@@ -61,7 +61,7 @@ func findings(r *Result) []Phrase {
 		for _, g := range s.Groups {
 			all = append(all, g.sorted...)
 		}
-		g := summarize(all, e.Measured())
+		g := summarize(all, e)
 		if fallBack {
 			found = append(found, phrase("extremes", "series", e.SeriesLabel(s.Name), "min", g.Percentile(0), "max", g.Percentile(100)))
 		}

@@ -13,7 +13,7 @@ func groupOf(values ...float64) Group {
 	for run, value := range values {
 		points = append(points, Point{Run: run, Value: value})
 	}
-	return summarize(points, downtimeAxis)
+	return summarize(points, downtime)
 }
 
 func TestCompareNeedsEnoughEvidence(t *testing.T) {

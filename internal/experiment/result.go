@@ -41,6 +41,8 @@ type Group struct {
 	MedianRun int     `json:"medianRun"`
 	WorstRun  int     `json:"worstRun"` // the slowest or least available run
 
+	Chance *Proportion `json:"chance,omitempty"` // only for that kind of plot
+
 	unit   string
 	sorted []Point
 }
@@ -60,7 +62,7 @@ func (r Request) Summarize(points []Point) Result {
 		series := Series{Name: name, Groups: []Group{}}
 		for g := i; g < len(byGroup); g += len(r.Series) {
 			if len(byGroup[g]) > 0 {
-				series.Groups = append(series.Groups, summarize(byGroup[g], e.Measured()))
+				series.Groups = append(series.Groups, summarize(byGroup[g], e))
 			}
 		}
 		result.Series = append(result.Series, series)
@@ -70,9 +72,9 @@ func (r Request) Summarize(points []Point) Result {
 }
 
 // summarize sorts the points and computes their statistics.
-func summarize(points []Point, measured Axis) Group {
+func summarize(points []Point, e *Experiment) Group {
 	slices.SortFunc(points, func(a, b Point) int { return cmp.Or(cmp.Compare(a.Value, b.Value), cmp.Compare(a.Run, b.Run)) })
-	g := Group{Setting: points[0].Setting, Runs: len(points), unit: measured.Unit, sorted: points}
+	g := Group{Setting: points[0].Setting, Runs: len(points), unit: e.Measured().Unit, sorted: points}
 	xs := make([]float64, len(points))
 	for i, p := range points {
 		xs[i] = p.X
@@ -86,8 +88,11 @@ func summarize(points []Point, measured Axis) Group {
 	g.Min, g.P10, g.Median = g.Percentile(0).Value, g.Percentile(10).Value, g.Percentile(50).Value
 	g.P90, g.P99, g.Max = g.Percentile(90).Value, g.Percentile(99).Value, g.Percentile(100).Value
 	g.MedianRun, g.WorstRun = points[g.rank(50)].Run, points[g.rank(100)].Run
-	if measured.Name == availability.Name {
+	if e.HigherIsBetter() {
 		g.WorstRun = points[0].Run
+	}
+	if e.Plot == Chance {
+		g.Chance = proportion(g.Runs-g.equalFrom(0, 0), g.Runs)
 	}
 	return g
 }

@@ -71,18 +71,31 @@ func (r Request) simulate(ctx context.Context, first int, more func(runs, events
 	if first < 0 {
 		return nil, r.noSuchRun(first)
 	}
-	meter := budget.From(ctx)
 	var points []Point
 	for run, events := first, 0; run < r.Runs && more(len(points), events); run++ {
 		t := r.trial(run)
-		d, reading, err := t.simulate(meter)
+		reading, work, err := t.measure(ctx)
 		if err != nil {
 			return points, err
 		}
 		points = append(points, t.point(reading))
-		events += setupEvents + int(d.cluster.Seq())
+		events += work
 	}
 	return points, nil
+}
+
+// measure simulates a run, and also returns its share of a batch.
+func (t *trial) measure(ctx context.Context) (r reading, events int, err error) {
+	if t.Experiment.database != nil {
+		run := t.Experiment.database(t)
+		_, r, err = t.awaitLeaders(ctx, run)
+		return r, rangeEvents * run.Settings.Ranges, err
+	}
+	d, r, err := t.simulate(budget.From(ctx))
+	if err != nil {
+		return r, 0, err
+	}
+	return r, setupEvents + int(d.cluster.Seq()), nil
 }
 
 func (r Request) noSuchRun(run int) error {
@@ -95,6 +108,10 @@ type Replay struct {
 	Scenario sim.Scenario
 	At       raft.Micros // the moment that best explains the measurement
 	Why      url.Values  // the Why? question to ask at that moment, as a query
+
+	// Ranges replaces Why if the run has many ranges. It is the query with which /ranges shows the run at that moment. Scenario is
+	// then the first range that stopped, or else the first range.
+	Ranges url.Values
 }
 
 // epilogue is how long a scenario continues after its measurement, so that a viewer sees how the run turns out.
@@ -106,6 +123,9 @@ func (r Request) Replay(ctx context.Context, run int) (Replay, error) {
 		return Replay{}, r.noSuchRun(run)
 	}
 	t := r.trial(run)
+	if r.Experiment.database != nil {
+		return t.replayDatabase(ctx)
+	}
 	d, reading, err := t.simulate(budget.From(ctx))
 	if err != nil {
 		return Replay{}, err

@@ -40,7 +40,7 @@ func CSV(w io.Writer, r experiment.Result) error {
 	e := r.Request.Experiment
 	row := func(run, series, setting, x, value, censored string) []string {
 		cells := []string{run, series}
-		if e.Plot == experiment.Curve {
+		if e.Plot != experiment.CDF {
 			cells = append(cells, setting)
 		}
 		if measuresX(e) {

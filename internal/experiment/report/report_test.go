@@ -5,6 +5,7 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"encoding/xml"
+	"errors"
 	"fmt"
 	"net/url"
 	"regexp"
@@ -106,7 +107,7 @@ func TestEveryResultCanBeWrittenInEveryFormat(t *testing.T) {
 }
 
 func TestEveryCatalogTextIsUsed(t *testing.T) {
-	used := map[string]bool{"experiment.over": true, "experiment.credit": true, "experiment.published": true}
+	used := map[string]bool{"experiment.over": true, "experiment.credit": true, "experiment.published": true, "experiment.intervals": true}
 	var note func(any)
 	note = func(value any) {
 		switch v := value.(type) {
@@ -171,6 +172,28 @@ func TestTableShowsTheBadTail(t *testing.T) {
 	} {
 		var got strings.Builder
 		if err := Text(&got, english, r); err != nil || !regexp.MustCompile(want).MatchString(got.String()) {
+			t.Errorf("no %s in:\n%s", want, got.String())
+		}
+	}
+}
+
+func TestChancesAreSharesOfRuns(t *testing.T) {
+	values := make([]float64, 40)
+	values[6], values[16], values[36], values[17] = 1, 2, 1, 4 // runs with 12 ranges
+	r := invented(t, "stopped-ranges", "series=random,groups&crashes=3", values...)
+	var got strings.Builder
+	if err := errors.Join(Text(&got, english, r), CSV(&got, r), SVG(&got, english, r)); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{
+		`With 12 ranges and 3 of 9 servers down, some range stops in 3 of 4 runs with random placement and 1 of 4 runs with fixed groups\.`,
+		`runs +chance +95% interval +worst run\n`,
+		`random +12 +4 +75\.0 +30\.1–95\.4 +16\n`,
+		`run,series,ranges,stopped,censored\n`,
+		`\n17,groups,12,4,false\n`,
+		fmt.Sprintf(`cy="%.1f"`, bottom-0.75*(bottom-top)),
+	} {
+		if !regexp.MustCompile(want).MatchString(got.String()) {
 			t.Errorf("no %s in:\n%s", want, got.String())
 		}
 	}

@@ -63,6 +63,9 @@ func SVG(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 		c.ring(right+28, y, "#555")
 		c.Text(right+48, y+4, `text-anchor="start"`, p.T("experiment.published"))
 	}
+	if e.Plot == experiment.Chance {
+		c.Text(right+14, float64(top+12+24*len(r.Series)), `font-size="11" fill="#555"`, p.T("experiment.intervals"))
+	}
 	if d.Source != nil {
 		c.Text(left, height-8, `font-size="11" fill="#555"`, credit(p, d.Source))
 	}
@@ -90,6 +93,8 @@ func scales(r experiment.Result) (x, y scale) {
 		return logarithmic(low, high), linear(100)
 	case e.Plot == experiment.CDF:
 		return linear(high), linear(100)
+	case e.Plot == experiment.Chance:
+		return discrete(e.Settings), linear(100)
 	case e.X.Log && low >= 1 && narrowest >= 1 && high > low && widest > narrowest:
 		return logarithmic(narrowest, widest), logarithmic(low, high)
 	case measuresX(e):
@@ -155,13 +160,18 @@ func (c *canvas) bars(s experiment.Series, stroke, color string, offset float64)
 	}
 }
 
-// curve connects the medians, and draws a bar from the 10th to the 90th percentile at each.
+// curve connects the medians, and draws a bar from the 10th to the 90th percentile at each. For chances, the bars are the
+// confidence intervals.
 func (c *canvas) curve(s experiment.Series, stroke, color string) {
 	var line []string
 	for _, g := range s.Groups {
-		x, y := c.x.at(g.X), c.y.at(g.Median)
+		low, middle, high := g.P10, g.Median, g.P90
+		if g.Chance != nil {
+			low, middle, high = g.Chance.Low, g.Chance.Percent, g.Chance.High
+		}
+		x, y := c.x.at(g.X), c.y.at(middle)
 		line = append(line, fmt.Sprintf("%.1f,%.1f", x, y))
-		fmt.Fprintf(c, `<path d="M%.1f %.1fV%.1f" stroke="%s" stroke-width="5" opacity="0.2"/>`+"\n", x, c.y.at(g.P10), c.y.at(g.P90), color)
+		fmt.Fprintf(c, `<path d="M%.1f %.1fV%.1f" stroke="%s" stroke-width="5" opacity="0.2"/>`+"\n", x, c.y.at(low), c.y.at(high), color)
 		fmt.Fprintf(c, `<circle cx="%.1f" cy="%.1f" r="3" fill="%s"/>`+"\n", x, y, color)
 	}
 	fmt.Fprintf(c, `<polyline points="%s" %s/>`+"\n", strings.Join(line, " "), stroke)

@@ -28,7 +28,7 @@ func Text(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 	table := tabwriter.NewWriter(&out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	row := func(series, setting, x string, statistics ...string) {
 		cells := []string{series}
-		if e.Plot == experiment.Curve {
+		if e.Plot != experiment.CDF {
 			cells = append(cells, setting)
 		}
 		if measuresX(e) {
@@ -36,12 +36,11 @@ func Text(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 		}
 		fmt.Fprintln(table, strings.Join(append(cells, statistics...), "\t")+"\t")
 	}
-	tail := tailPercent(r)
-	row("series", column(settingAxis(e)), e.X.Unit, "runs", "min", "median", "mean", fmt.Sprint("p", tail), "max", "worst run")
+	headings, cells := statisticsOf(r)
+	row("series", column(settingAxis(e)), e.X.Unit, headings...)
 	for _, s := range r.Series {
 		for _, g := range s.Groups {
-			row(s.Name, settingName(e, g.Setting), fmt.Sprintf("%.0f", g.X), fmt.Sprint(g.Runs), cell(g.Percentile(0)), cell(g.Percentile(50)),
-				cell(g.Average()), tailCell(g, tail), cell(g.Percentile(100)), fmt.Sprint(g.WorstRun))
+			row(s.Name, settingName(e, g.Setting), fmt.Sprintf("%.0f", g.X), cells(g)...)
 		}
 	}
 	_ = table.Flush() // a strings.Builder doesn't fail
@@ -52,6 +51,23 @@ func Text(w io.Writer, p *i18n.Printer, r experiment.Result) error {
 	}
 	_, err := io.WriteString(w, out.String())
 	return err
+}
+
+// statisticsOf returns the columns that describe a group.
+func statisticsOf(r experiment.Result) (headings []string, cells func(experiment.Group) []string) {
+	if r.Request.Experiment.Plot == experiment.Chance {
+		return []string{"runs", "chance", "95% interval", "worst run"}, func(g experiment.Group) []string {
+			c := g.Chance
+			return []string{fmt.Sprint(g.Runs), fmt.Sprintf("%.1f", c.Percent), fmt.Sprintf("%.1f–%.1f", c.Low, c.High), fmt.Sprint(g.WorstRun)}
+		}
+	}
+	tail := tailPercent(r)
+	return []string{"runs", "min", "median", "mean", fmt.Sprint("p", tail), "max", "worst run"}, func(g experiment.Group) []string {
+		return []string{
+			fmt.Sprint(g.Runs), cell(g.Percentile(0)), cell(g.Percentile(50)), cell(g.Average()), tailCell(g, tail), cell(g.Percentile(100)),
+			fmt.Sprint(g.WorstRun),
+		}
+	}
 }
 
 // tailPercent returns the percentile that describes the bad end of a result. The 99th needs 100 runs to differ from the maximum.

@@ -17,6 +17,7 @@ import (
 
 // OpenRun creates a session from one run, paused at the moment that explains its measurement, and redirects to it with Why?
 // open. It is a GET, so that sandboxed embeds can link to it. The browser's current playground doesn't change.
+// A run with many ranges opens on their page instead, which needs no session.
 func (h *Handlers) OpenRun(w http.ResponseWriter, r *http.Request) error {
 	request, err := parseLink(chi.URLParam(r, "name"), r.URL.Query())
 	if err != nil {
@@ -34,6 +35,9 @@ func (h *Handlers) OpenRun(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	if replay.Ranges != nil {
+		return h.redirect(w, r, "/ranges", replay.Ranges)
+	}
 	s, err := h.sessions.Create(session.Request{
 		Scenario: &replay.Scenario, Address: httpx.ClientIP(r), Pace: true, Context: r.Context(),
 	})
@@ -47,11 +51,15 @@ func (h *Handlers) OpenRun(w http.ResponseWriter, r *http.Request) error {
 	if reply.Refusal != nil {
 		return reply.Refusal
 	}
-	query := url.Values{"why": {replay.Why.Encode()}}
+	return h.redirect(w, r, "/s/"+s.ID(), url.Values{"why": {replay.Why.Encode()}})
+}
+
+// redirect keeps the language that the request chose.
+func (h *Handlers) redirect(w http.ResponseWriter, r *http.Request, path string, query url.Values) error {
 	if lang, ok := i18n.Chosen(r); ok {
 		query.Set("lang", lang)
 	}
-	return h.site.Redirect(w, r, httpx.WithQuery("/s/"+s.ID(), query))
+	return h.site.Redirect(w, r, httpx.WithQuery(path, query))
 }
 
 func (h *Handlers) replay(ctx context.Context, request experiment.Request, run int) (experiment.Replay, error) {

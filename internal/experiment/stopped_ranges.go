@@ -1,0 +1,100 @@
+package experiment
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"raftplayground/internal/ranges"
+	"raftplayground/internal/text/linktext"
+	"raftplayground/raft"
+)
+
+const (
+	// rangesCrashAt is when the servers crash. Every range has its first leader by then.
+	rangesCrashAt = 100 * millisecond
+	// rangesLimit leaves time for several split votes, but ends before the planner starts to move copies.
+	rangesLimit = 1900 * millisecond
+	// rangeEvents is roughly the work of one range in a run, in events.
+	rangeEvents = 600
+	// quotedRanges is the setting that the sentence is about.
+	quotedRanges = 12
+)
+
+var stoppedRanges = &Experiment{
+	Name: "stopped-ranges", Plot: Chance, Runs: 1500,
+	Params:  []Param{{Name: "crashes", Min: 1, Max: 4, Step: 1, Default: 2}},
+	Series:  []string{string(ranges.AtRandom), string(ranges.AcrossZones), string(ranges.InGroups)},
+	Setting: "ranges", Settings: []float64{1, 3, 6, quotedRanges, 24},
+	X: Axis{Name: "ranges"}, Y: Axis{Name: "stopped", Unit: Percent},
+	database: planStoppedRanges, findings: stoppedRangesFindings,
+}
+
+func planStoppedRanges(t *trial) ranges.Run {
+	run := ranges.Run{
+		Version: ranges.Version, Seed: t.random.Uint64() & MaxSeed,
+		Settings: ranges.Settings{Servers: ranges.MaxServers, Ranges: int(t.setting), Copies: 3, Placement: ranges.Placement(t.series)},
+	}
+	var crashed []raft.NodeID
+	for len(crashed) < int(t.number("crashes")) {
+		if id := raft.NodeID(t.random.Between(1, ranges.MaxServers)); !slices.Contains(crashed, id) {
+			crashed = append(crashed, id)
+		}
+	}
+	run.Actions = []ranges.Action{{At: rangesCrashAt, Do: ranges.DoCrash, Servers: ranges.SetOf(crashed...)}}
+	return run
+}
+
+func lacksLeader(row ranges.Row) bool { return row.Leader == raft.None }
+
+// awaitLeaders simulates past the crash, until every range has a leader or the time is up. It counts the ranges that have none.
+func (t *trial) awaitLeaders(ctx context.Context, run ranges.Run) (*ranges.World, reading, error) {
+	w, err := ranges.New(ctx, run)
+	for now := rangesCrashAt; err == nil; now += 10 * ranges.Tick {
+		if err = w.RunUntil(now); err != nil {
+			break
+		}
+		r := reading{moment: now}
+		for _, row := range w.Rows() {
+			if lacksLeader(row) {
+				r.value++
+			}
+		}
+		if r.value == 0 || now >= rangesCrashAt+rangesLimit {
+			return w, r, nil
+		}
+	}
+	return nil, reading{}, fmt.Errorf("run %d: %w", t.run, err)
+}
+
+func (t *trial) replayDatabase(ctx context.Context) (Replay, error) {
+	run := t.Experiment.database(t)
+	w, r, err := t.awaitLeaders(ctx, run)
+	if err != nil {
+		return Replay{}, err
+	}
+	raw, err := json.Marshal(run)
+	if err != nil {
+		return Replay{}, err
+	}
+	payload, err := linktext.Encode(raw)
+	if err != nil {
+		return Replay{}, err
+	}
+	return Replay{
+		Point: t.point(r), Scenario: w.Scenario(max(slices.IndexFunc(w.Rows(), lacksLeader), 0)), At: r.moment,
+		Ranges: url.Values{"run": {payload}, "at": {strconv.FormatInt(int64(r.moment), 10)}},
+	}, nil
+}
+
+func stoppedRangesFindings(r *Result) []Phrase {
+	var shares []Phrase
+	for _, series := range r.Request.Series {
+		g := r.group(series, quotedRanges)
+		shares = append(shares, phrase("stopped-ranges.result."+series, "hits", g.Chance.Hits, "runs", g.Runs))
+	}
+	return []Phrase{phrase("stopped-ranges.result", "ranges", quotedRanges, "crashes", int(r.Request.number("crashes")), "shares", shares)}
+}
