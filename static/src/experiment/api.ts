@@ -25,7 +25,7 @@ export type Param = Labeled & {
 export type Experiment = {
   readonly name: string;
   readonly title: string;
-  readonly plot: "cdf" | "curve";
+  readonly plot: "cdf" | "curve" | "chance";
   readonly runs: number;
   readonly x: Axis;
   readonly y: Axis;
@@ -66,6 +66,8 @@ export type Group = {
   readonly median: number;
   readonly medianRun: number;
   readonly worstRun: number;
+  /** The share of runs whose value is above 0, with its 95% confidence interval. Only a plot of chances has it. */
+  readonly chance?: { readonly percent: number; readonly low: number; readonly high: number };
 };
 
 export type Result = {

@@ -79,3 +79,16 @@ test("a curve can ask for logarithmic axes", () => {
     y: { min: 18, max: 4000, log: true },
   });
 });
+
+test("a plot of chances draws shares with their intervals, and no single runs", () => {
+  const chance = { percent: 50, low: 9, high: 91 };
+  const groups = [[{ setting: 12, x: 12, runs: 2, median: 0, medianRun: 0, worstRun: 2, chance }]];
+  const result = { ...resultOf([0, 0, 4]), groups };
+  const [curve] = curvesOf({ experiment: { ...cdf.experiment, plot: "chance" } }, result);
+  assert.deepEqual(curve?.targets, [{ x: 12, y: 50, run: result.runs[2] }]);
+  assert.deepEqual(
+    curve?.intervals.map(({ y }) => y),
+    [9, 91],
+  );
+  assert.deepEqual(curve?.dots, []);
+});

@@ -12,7 +12,7 @@ export type Curve = {
   readonly line: readonly Spot[];
   /** Takes the place of the line when the x axis has categories, because nothing lies between them. */
   readonly bars: readonly Spot[];
-  /** The medians, which the plot labels with their values. */
+  /** The medians or chances, which the plot labels with their values. */
   readonly medians: readonly Spot[];
   /** Where the series' symbol is drawn. */
   readonly symbols: readonly Spot[];
@@ -20,11 +20,22 @@ export type Curve = {
   readonly dots: readonly Spot[];
   /** All runs that can be clicked. */
   readonly targets: readonly Spot[];
+  /** The lower and upper end of each confidence interval, in turn. */
+  readonly intervals: readonly Place[];
   /** What the experiment's source measured. */
   readonly published: readonly Place[];
 };
 
-export const emptyCurve: Curve = { line: [], bars: [], medians: [], symbols: [], dots: [], targets: [], published: [] };
+export const emptyCurve: Curve = {
+  line: [],
+  bars: [],
+  medians: [],
+  symbols: [],
+  dots: [],
+  targets: [],
+  intervals: [],
+  published: [],
+};
 
 /** A distribution has dots for this many of its slowest runs. Dots for the others would hide the line's dash pattern. */
 const tailLength = 20;
@@ -58,7 +69,10 @@ export function curvesOf({ experiment, settings = [] }: Layout, result: Result):
       const published = experiment.published?.[name]?.map(({ share, value }) => ({ x: value, y: share })) ?? [];
       return { ...distribution(runs, fastest, (place + 1) / (included.length + 1)), medians, published };
     }
-    const curve = throughMedians(runs, groups, result, (place - (included.length - 1) / 2) * spacing);
+    const offset = (place - (included.length - 1) / 2) * spacing;
+    // Confidence intervals are wider than dots, and need more room to stay apart.
+    if (experiment.plot === "chance") return throughChances(groups, result, 2 * offset);
+    const curve = throughMedians(runs, groups, result, offset);
     return hasBars ? { ...curve, line: [], bars: curve.line } : curve;
   });
 }
@@ -82,6 +96,18 @@ function throughMedians(runs: readonly Run[], groups: readonly Group[], result: 
   });
   const dots = runs.map((run) => ({ x: run.x + offset, y: run.value, run }));
   return { ...emptyCurve, line, medians: line, symbols: line, dots, targets: [...line, ...dots] };
+}
+
+/** A single run has no place on an axis of chances, so each point stands for its group's worst run. */
+function throughChances(groups: readonly Group[], result: Result, offset: number): Curve {
+  const line = groups.flatMap(({ x, chance, worstRun }) => {
+    const run = result.runs[worstRun];
+    return run && chance ? [{ x: x + offset, y: chance.percent, run }] : [];
+  });
+  const intervals = groups.flatMap(({ x, chance }) =>
+    chance ? [chance.low, chance.high].map((y) => ({ x: x + offset, y })) : [],
+  );
+  return { ...emptyCurve, line, medians: line, symbols: line, targets: line, intervals };
 }
 
 /** Returns the worst run of the series that aren't hidden. */

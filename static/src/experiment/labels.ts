@@ -53,8 +53,13 @@ export class Labels {
   /** Returns what a run measured. */
   value({ value, censored }: Pick<Run, "value" | "censored">): string {
     const { plot, x, y } = this.#experiment;
+    if (plot === "chance") return this.t("ui.experiments.stopped", { value });
     const text = this.#quantity(value, (plot === "cdf" ? x : y).unit);
     return censored ? this.t("ui.experiments.censored", { value: text }) : text;
+  }
+
+  percent(value: number): string {
+    return this.#quantity(value, "%");
   }
 
   /** Returns the label of a distribution's median. */
@@ -64,9 +69,9 @@ export class Labels {
   }
 
   /** Returns a run's series, position and value. */
-  run(run: Run): string {
+  run(run: Run, value = this.value(run)): string {
     const { plot, x } = this.#experiment;
-    const args = { series: this.series(run.series), value: this.value(run) };
+    const args = { series: this.series(run.series), value };
     if (plot === "cdf") return this.t("ui.experiments.run", args);
     return this.t("ui.experiments.run.at", { ...args, label: x.label, x: this.x(run.x) });
   }

@@ -237,7 +237,13 @@ export class Plot {
       const paths = (chart: uPlot) => ({ [part]: barsPath(chart, spots(this.#picture)), flags: 0 });
       return { spots, options: { [part]: color, alpha: 0.55, paths } };
     };
+    const intervals = (series: number): Layer => {
+      const spots = of("current", series, "intervals");
+      const paths = (chart: uPlot) => ({ stroke: pairsPath(chart, spots(this.#picture)), flags: 0 });
+      return { spots, options: { stroke: () => this.#color(styleOf(series).color), width: 3, alpha: 0.5, paths } };
+    };
     return [
+      ...each(intervals),
       ...each((i) => bars(i, "previous")),
       ...each((i) => bars(i, "current")),
       ...each((i) => line(i, "previous", 1.25, 0.55)),
@@ -273,6 +279,12 @@ function onCanvas(chart: uPlot, { x, y }: Place): [number, number] {
 function linePath(chart: uPlot, spots: readonly Place[]): Path2D {
   const path = new Path2D();
   for (const spot of spots) path.lineTo(...onCanvas(chart, spot));
+  return path;
+}
+
+function pairsPath(chart: uPlot, ends: readonly Place[]): Path2D {
+  const path = new Path2D();
+  for (const [i, end] of ends.entries()) path[i % 2 === 0 ? "moveTo" : "lineTo"](...onCanvas(chart, end));
   return path;
 }
 

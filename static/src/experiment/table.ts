@@ -22,12 +22,16 @@ export function resultTable(definition: Definition, result: Result, labels: Labe
     const ranks = percentiles.map((percent) => Math.ceil((percent / 100) * sorted.length));
     return ranks.map((rank) => cell(rank < sorted.length ? sorted[rank - 1]?.run : undefined));
   };
+  const typical = ({ chance, medianRun }: Group): TemplateResult =>
+    chance === undefined
+      ? cell(medianRun)
+      : html`<td>${labels.percent(chance.percent)}</td><td>${labels.number(chance.low)}–${labels.percent(chance.high)}</td>`;
   const row = (series: number, group: Group): TemplateResult => html`
     <tr>
       <th scope="row">${labels.series(series)}</th>
       ${setting ? html`<th scope="row">${labels.number(group.setting)} ${setting.unit}</th>` : nothing}
       ${isCDF ? nothing : html`<th scope="row">${labels.x(group.x)}</th>`}
-      ${cell(group.medianRun)} ${isCDF ? tail(series) : nothing} ${cell(group.worstRun)}
+      ${typical(group)} ${isCDF ? tail(series) : nothing} ${cell(group.worstRun)}
       <td>${labels.number(group.runs)}</td>
     </tr>
   `;
@@ -35,7 +39,9 @@ export function resultTable(definition: Definition, result: Result, labels: Labe
     labels.t("ui.experiments.table.series"),
     ...(setting ? [setting.label] : []),
     ...(isCDF ? [] : [x.label]),
-    labels.t("ui.experiments.table.median"),
+    ...(plot === "chance"
+      ? [labels.t("ui.experiments.table.chance"), labels.t("ui.experiments.table.interval")]
+      : [labels.t("ui.experiments.table.median")]),
     ...(isCDF ? percentiles.map((percent) => labels.t("ui.experiments.table.percentile", { percent })) : []),
     labels.t("ui.experiments.table.worst"),
     labels.t("ui.experiments.table.runs"),

@@ -138,12 +138,15 @@ export class Widget {
   }
 
   #tooltip(): TemplateResult | typeof nothing {
-    const [run, result] = [this.#hit?.spot.run, this.#runner.current];
-    if (run === undefined || result === undefined) return nothing;
+    const [spot, result] = [this.#hit?.spot, this.#runner.current];
+    if (spot === undefined || result === undefined) return nothing;
+    const { run, y } = spot;
+    const isChance = this.#experiment.plot === "chance";
+    const label = isChance ? this.#labels.run(run, this.#labels.percent(y)) : this.#labels.run(run);
     return html`
       <a class="run-tip" tabindex="-1" target="_blank" rel="noopener nofollow"
         href=${runURL(this.#experiment.name, result.query, run.run)}>
-        <span><b>${this.#labels.run(run)}</b> ${this.#labels.t("ui.experiments.run.open")}</span>
+        <span><b>${label}</b> ${this.#labels.t(isChance ? "ui.experiments.run.openWorst" : "ui.experiments.run.open")}</span>
       </a>
     `;
   }
@@ -243,14 +246,15 @@ export class Widget {
     const run = worstRun(result, higherIsBetter, this.#hidden);
     if (run === undefined) return nothing;
     const { t } = this.#labels;
+    const isChance = this.#experiment.plot === "chance";
     return html`
       <p class="worst">
         <a class="chip primary" href=${runURL(this.#experiment.name, result.query, run.run)} target="_blank"
-          rel="noopener nofollow">${t(higherIsBetter ? "ui.experiments.openWorst" : "ui.experiments.openSlowest")}</a>
+          rel="noopener nofollow">${t(higherIsBetter || isChance ? "ui.experiments.openWorst" : "ui.experiments.openSlowest")}</a>
         <span>${this.#labels.run(run)}</span>
       </p>
       <p class="hint">
-        ${t("ui.experiments.count", { count: this.#labels.number(result.runs.length) })}
+        ${t(isChance ? "ui.experiments.chances" : "ui.experiments.count", { count: this.#labels.number(result.runs.length) })}
         ${this.#experiment.plot === "curve" ? t(this.#experiment.x.categories ? "ui.experiments.bars" : "ui.experiments.medians") : nothing}
       </p>
     `;
