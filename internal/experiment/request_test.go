@@ -8,8 +8,8 @@ import (
 
 func TestEverySliderPositionSurvivesItsQuery(t *testing.T) {
 	for _, e := range setups() {
-		if n := len(e.Params); n < 1 || n > 4 {
-			t.Errorf("%s has %d sliders, want one to four", e.Name, n)
+		if n := len(e.Params); n < 2 || n > 4 {
+			t.Errorf("%s has %d sliders, want two to four", e.Name, n)
 		}
 		for _, p := range e.Params {
 			hasDefault := false

@@ -162,18 +162,14 @@ func TestBudgetEndsARequestWithItsFinishedRuns(t *testing.T) {
 	}
 }
 
-func TestDefaultsFitTheirBudget(t *testing.T) {
+func TestDefaultsFitIntoOneRequest(t *testing.T) {
 	for _, e := range All() {
 		r := request(t, e.Name)
 		if r.Runs%r.groups() != 0 {
 			t.Errorf("%s: %d runs don't divide evenly among %d groups", e.Name, r.Runs, r.groups())
 		}
-		limit := budget.Request
-		if e.Plot == Chance {
-			limit *= 3 // a share needs more runs than a median
-		}
 		const fraction = 5
-		if _, err := r.Range(budget.With(t.Context(), limit/fraction), 0, r.Runs/fraction); err != nil {
+		if _, err := r.Range(budget.With(t.Context(), budget.Request/fraction), 0, r.Runs/fraction); err != nil {
 			t.Errorf("%s: %v", e.Name, err)
 		}
 	}

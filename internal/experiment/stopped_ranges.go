@@ -2,14 +2,12 @@ package experiment
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/url"
 	"slices"
 	"strconv"
 
 	"raftplayground/internal/ranges"
-	"raftplayground/internal/text/linktext"
 	"raftplayground/raft"
 )
 
@@ -25,10 +23,10 @@ const (
 )
 
 var stoppedRanges = &Experiment{
-	Name: "stopped-ranges", Plot: Chance, Runs: 1500,
-	Params:  []Param{{Name: "crashes", Min: 1, Max: 4, Step: 1, Default: 2}},
+	Name: "stopped-ranges", Plot: Chance, Runs: 900,
+	Params:  []Param{{Name: "crashes", Min: 1, Max: 4, Step: 1, Default: 2}, {Name: "servers", Min: 6, Max: ranges.MaxServers, Step: 3, Default: ranges.MaxServers}},
 	Series:  []string{string(ranges.AtRandom), string(ranges.AcrossZones), string(ranges.InGroups)},
-	Setting: "ranges", Settings: []float64{1, 3, 6, quotedRanges, 24},
+	Setting: "ranges", Settings: []float64{1, 3, 6, quotedRanges},
 	X: Axis{Name: "ranges"}, Y: Axis{Name: "stopped", Unit: Percent},
 	database: planStoppedRanges, findings: stoppedRangesFindings,
 }
@@ -36,11 +34,12 @@ var stoppedRanges = &Experiment{
 func planStoppedRanges(t *trial) ranges.Run {
 	run := ranges.Run{
 		Version: ranges.Version, Seed: t.random.Uint64() & MaxSeed,
-		Settings: ranges.Settings{Servers: ranges.MaxServers, Ranges: int(t.setting), Copies: 3, Placement: ranges.Placement(t.series)},
+		Settings: ranges.Settings{Servers: int(t.number("servers")), Ranges: int(t.setting), Copies: 3, Placement: ranges.Placement(t.series)},
 	}
+	present := run.Settings.FirstServers()
 	var crashed []raft.NodeID
 	for len(crashed) < int(t.number("crashes")) {
-		if id := raft.NodeID(t.random.Between(1, ranges.MaxServers)); !slices.Contains(crashed, id) {
+		if id := raft.NodeID(t.random.Between(1, ranges.MaxServers)); present&ranges.SetOf(id) != 0 && !slices.Contains(crashed, id) {
 			crashed = append(crashed, id)
 		}
 	}
@@ -76,11 +75,7 @@ func (t *trial) replayDatabase(ctx context.Context) (Replay, error) {
 	if err != nil {
 		return Replay{}, err
 	}
-	raw, err := json.Marshal(run)
-	if err != nil {
-		return Replay{}, err
-	}
-	payload, err := linktext.Encode(raw)
+	payload, err := run.Link()
 	if err != nil {
 		return Replay{}, err
 	}
@@ -96,5 +91,6 @@ func stoppedRangesFindings(r *Result) []Phrase {
 		g := r.group(series, quotedRanges)
 		shares = append(shares, phrase("stopped-ranges.result."+series, "hits", g.Chance.Hits, "runs", g.Runs))
 	}
-	return []Phrase{phrase("stopped-ranges.result", "ranges", quotedRanges, "crashes", int(r.Request.number("crashes")), "shares", shares)}
+	crashes, servers := int(r.Request.number("crashes")), int(r.Request.number("servers"))
+	return []Phrase{phrase("stopped-ranges.result", "ranges", quotedRanges, "crashes", crashes, "servers", servers, "shares", shares)}
 }

@@ -67,7 +67,7 @@ func TestExactlyTheRangesWithoutAMajorityStop(t *testing.T) {
 		}
 	}
 	for crashes := 1; crashes <= 4; crashes++ {
-		r := result(t, fmt.Sprintf("stopped-ranges?runs=30&crashes=%d&seed=%[1]d", crashes))
+		r := result(t, fmt.Sprintf("stopped-ranges?runs=30&crashes=%d&seed=%[1]d&servers=%d", crashes, 9-3*(crashes%2)))
 		for _, p := range r.Points {
 			replay, err := r.Request.Replay(t.Context(), p.Run)
 			must(err)

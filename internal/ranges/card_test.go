@@ -17,7 +17,7 @@ import (
 func (r *trial) conditions() map[string]func(Line) bool {
 	rows, names, s := r.Rows(), r.run.Settings.names(), r.run.Settings
 	var last Action
-	present, down, cut, transfers := firstServers(s.Servers), Set(0), Set(0), []Action{{}}
+	present, down, cut, transfers := s.FirstServers(), Set(0), Set(0), []Action{{}}
 	for _, last = range r.run.Actions {
 		switch last.Do {
 		case DoAdd:

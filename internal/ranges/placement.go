@@ -44,7 +44,7 @@ func crowding(copies Set) (sum int) {
 
 // place draws a range's first copies, one by one, from the servers that suit the policy best.
 func (s Settings) place(index int, rnd *random.Source) (copies Set) {
-	present := firstServers(s.Servers)
+	present := s.FirstServers()
 	misfit := s.Placement.misfit(index, present)
 	for range s.Copies {
 		best := lowest(present&^copies, func(id raft.NodeID) int { return misfit(copies | SetOf(id)) })

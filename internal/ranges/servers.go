@@ -57,8 +57,10 @@ type Servers struct {
 	Cut     Set `json:"cut"`
 }
 
-// firstServers fills the zones evenly.
-func firstServers(n int) Set { return SetOf([]raft.NodeID{1, 4, 7, 2, 5, 8, 3, 6, 9}[:n]...) }
+// FirstServers returns the servers at the start. They fill the zones evenly.
+func (s Settings) FirstServers() Set {
+	return SetOf([]raft.NodeID{1, 4, 7, 2, 5, 8, 3, 6, 9}[:s.Servers]...)
+}
 
 // healthy returns the servers that the planner can reach.
 func (s Servers) healthy() Set { return s.Present &^ s.Down &^ s.Cut }

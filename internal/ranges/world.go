@@ -43,7 +43,7 @@ func New(ctx context.Context, run Run, checkers ...sim.Checker) (*World, error) 
 		return nil, err
 	}
 	w := &World{
-		run: run, meter: budget.From(ctx), servers: Servers{Present: firstServers(run.Settings.Servers)},
+		run: run, meter: budget.From(ctx), servers: Servers{Present: run.Settings.FirstServers()},
 		planner: planner{startsAt: plannerDelay}, broken: map[string]bool{}, chapter: &chapter{},
 	}
 	rnd := random.Source(run.Seed)

@@ -163,12 +163,11 @@ test("a link with older parameters shows their sliders, and a plain link the cur
 });
 
 test("stopped ranges are shown as chances, and their runs lead to the page of ranges", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/experiments/stopped-ranges?runs=60&crashes=1`);
+  const { page } = await visit(`${program.url}/experiments/stopped-ranges?runs=48&crashes=1`);
   await resultFor(page, "1 of 9 servers down, some range stops in 0 of 4 runs");
   await page.getByText(words("ui.experiments.table"), { exact: true }).click();
   assert.match(await page.locator(".run-table tbody tr").first().innerText(), /0%\s+0–49%\s+0 stopped\s+4/);
   assert.doesNotMatch(await page.locator("pg-experiment").innerText(), /median|percentile|slowest/i);
-  const link = new URL((await page.locator(".worst a").getAttribute("href")) ?? "", page.url());
-  const { headers } = await fetch(link, { redirect: "manual" });
-  assert.match(headers.get("location") ?? "", /^\/raft\/ranges\?at=\d+&lang=en&run=1\./);
+  const [run] = await Promise.all([page.context().waitForEvent("page"), page.locator(".worst a").click()]);
+  await run.getByRole("heading", { name: /still has a majority/ }).waitFor();
 });

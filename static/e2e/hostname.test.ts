@@ -37,6 +37,7 @@ const SENDING: Readonly<Record<string, number>> = {
   "static/src/lesson/saved-practice.ts": 1, // saving practice
   "static/src/views/lesson/graded.ts": 1, // a graded answer, or a request for a solution (in grading.test.ts)
   "static/src/practice/api.ts": 1, // fetching and marking an exercise
+  "static/src/ranges/api.ts": 1, // replaying a run of many ranges
   "web/ui/open.templ": 1, // a link to a moment
   "web/ui/header.templ": 1, // a student leaves a lesson for a new cluster (in class-ways.test.ts)
   "web/ui/start_class.templ": 1, // Teach a class, on the teachers' page
@@ -85,6 +86,11 @@ test("a new cluster", async (stage) => {
     await v.page.waitForURL((url) => url.pathname.startsWith("/s/") && url.href !== before);
     await v.connection("open");
   }
+});
+
+test("a run of many ranges is replayed", async (stage) => {
+  const { page } = await named(stage, "/ranges");
+  await page.locator("table.ranges").waitFor();
 });
 
 test("a story is edited and gets a new link", async (stage) => {

@@ -182,6 +182,25 @@ test("static exports", async (t) => {
     }),
   );
 
+  await t.test("ranges open from the cluster's menu, survive a reload, and lead to the ring", () =>
+    visiting(browser, {}, async (page) => {
+      await page.goto(`${site}/`);
+      await page.locator('html[data-connection="open"] [data-settings]').click();
+      await page.getByRole("menuitem", { name: "Many Raft groups" }).click();
+      await page.locator(".ranges-page .chapter-bar i").nth(4).click();
+      await page.waitForURL(/\/raft\/ranges\/\?run=/);
+      await page.reload();
+      await page.getByRole("heading", { name: "range d–f has stopped" }).waitFor();
+      const [ring] = await Promise.all([page.context().waitForEvent("page"), page.locator("pg-ask a").click()]);
+      await ring.getByText("S2 and S5 are down").first().waitFor();
+      await page.goto(`${site}/embed/ranges/view/${new URL(page.url()).search}&lang=zh`);
+      await page.getByRole("heading", { name: "分片 d–f" }).waitFor();
+      await page.goto(`${site}/experiments/stopped-ranges/?runs=12&crashes=4`);
+      const [worst] = await Promise.all([page.context().waitForEvent("page"), page.locator(".worst a").click()]);
+      await worst.locator('thead [data-server="down"]').nth(3).waitFor();
+    }),
+  );
+
   await t.test("an exercise is marked, plays its run, and counts on the overview", () =>
     visiting(browser, {}, async (page) => {
       await page.goto(`${site}/practice/who-can-win/?level=2&seed=1`);

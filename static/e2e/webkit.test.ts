@@ -25,5 +25,9 @@ test("WebKit draws a cluster, shows a new leader after a crash, and runs a learn
     assert.deepEqual(await driver.executeScript("return errors"), []);
     await driver.get(`${program.url}/build`);
     await find("pg-build-run .call");
+    await driver.get(`${program.url}/ranges`);
+    await find(".machine").click();
+    await find(".menu .item").click();
+    await find('[data-server="down"]');
   });
 });

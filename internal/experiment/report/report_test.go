@@ -178,8 +178,8 @@ func TestTableShowsTheBadTail(t *testing.T) {
 }
 
 func TestChancesAreSharesOfRuns(t *testing.T) {
-	values := make([]float64, 40)
-	values[6], values[16], values[36], values[17] = 1, 2, 1, 4 // runs with 12 ranges
+	values := make([]float64, 32)
+	values[6], values[14], values[30], values[15] = 1, 2, 1, 4 // runs with 12 ranges
 	r := invented(t, "stopped-ranges", "series=random,groups&crashes=3", values...)
 	var got strings.Builder
 	if err := errors.Join(Text(&got, english, r), CSV(&got, r), SVG(&got, english, r)); err != nil {
@@ -188,9 +188,9 @@ func TestChancesAreSharesOfRuns(t *testing.T) {
 	for _, want := range []string{
 		`With 12 ranges and 3 of 9 servers down, some range stops in 3 of 4 runs with random placement and 1 of 4 runs with fixed groups\.`,
 		`runs +chance +95% interval +worst run\n`,
-		`random +12 +4 +75\.0 +30\.1–95\.4 +16\n`,
+		`random +12 +4 +75\.0 +30\.1–95\.4 +14\n`,
 		`run,series,ranges,stopped,censored\n`,
-		`\n17,groups,12,4,false\n`,
+		`\n15,groups,12,4,false\n`,
 		fmt.Sprintf(`cy="%.1f"`, bottom-0.75*(bottom-top)),
 	} {
 		if !regexp.MustCompile(want).MatchString(got.String()) {

@@ -28,6 +28,12 @@ export async function saveScreens(studio: Studio): Promise<void> {
     await page.close();
   }
 
+  const ranges = await open(studio, `${studio.program.url}/ranges`);
+  await ranges.locator(".chapter-bar i").nth(4).click();
+  await ranges.locator('[data-state="still"] [data-stopped]').waitFor();
+  await shoot("ranges", ranges);
+  await ranges.close();
+
   const build = await open(studio, `${studio.program.url}/build`, {
     reducedMotion: "reduce",
     viewport: { width: 1440, height: 860 },

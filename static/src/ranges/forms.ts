@@ -73,7 +73,7 @@ export function clientForm(player: Player, limits: Limits, { t }: Translator): F
       <div class="row">
         ${accounts.map((from) => html`<button class="press" value=${from}>${t("ranges.transfer", { from, amount: transferAmount })}</button>`)}
       </div>
-      ${rules.map((rule) => html`<button class="press" role="switch" aria-checked=${isBroken(rule)} value=${rule}>${t(`ranges.rule.${rule}`)}<span class="toggle"></span></button>`)}`,
+      ${rules.map((rule) => html`<label class="switch"><button class="toggle" role="switch" aria-checked=${isBroken(rule)} value=${rule}></button>${t(`ranges.rule.${rule}`)}</label>`)}`,
     submit: (field, button) => {
       const action = actionOf(field, button);
       if (typeof action === "string") return action;

@@ -1,6 +1,6 @@
 // The moves that the card offers.
 
-import { leading } from "../../run/membership";
+import { leading, membership, ofCluster } from "../../run/membership";
 import { oldLeader, reach, wayOut, workingLeader } from "../../run/reach";
 import { isUntouched } from "../../run/situation";
 import type { LineKind, Plot } from "../../run/story/plot";
@@ -139,7 +139,8 @@ export function byDeadline({ servers }: Pick<State, "servers">): readonly Server
  *  the button's label would then change with every heartbeat. */
 function bestPlaced(state: State): Server | undefined {
   const running = state.servers.filter(
-    ({ status, role }) => status === "up" && role !== "leader" && role !== "learner",
+    ({ server, status, role }) =>
+      status === "up" && role !== "leader" && role !== "learner" && membership(ofCluster(state), server) !== "outside",
   );
   return running.find((server) => reach(state, server).reached) ?? running[0];
 }

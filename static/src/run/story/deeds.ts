@@ -2,7 +2,7 @@
 
 import type { EventOf, State } from "../../wire/protocol";
 import { baseOf } from "../logs";
-import { inForce, isJoint, membership } from "../membership";
+import { inForce, isJoint, membership, ofCluster } from "../membership";
 import { oldLeader, workingLeader } from "../reach";
 import type { Deed } from "./line-kinds";
 import { type Change, type Claim, names, newChapter, type Plot, type Step, say, serverOf } from "./plot";
@@ -95,6 +95,8 @@ function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undef
       return settings(was, is);
     }
     case "serverOptions":
+      // The story of a membership change goes on if the removed server is then told to stay quiet, as in a range.
+      if (membership(ofCluster(before), event.server) === "outside") return undefined;
       return settings(serverOf(before, event.server)?.options, event.options, event.server);
     case "manual": // Turning it off lets the same story play on.
       return after.manual ? asEvent : undefined;

@@ -69,11 +69,11 @@ export function captionOf(
   const { state, words } = model;
   if (server.status !== "up") return words.t(`ui.status.${server.status}`);
   const role = standingName(server.role, membership, words);
-  if (server.role === "learner" && membership === "outside") return role;
+  if (membership === "outside" && (phase === "waits" || (server.role !== "leader" && !isCandidate(server))))
+    return words.t("ui.member.outside");
   if (phase === "waits") return ""; // timeLeft takes its place
   // A candidate's own vote counts once it is on its disk.
   if (isCandidate(server)) return server.votes.length === 0 ? role : tally(server, state, words);
-  if (server.role === "follower" && membership === "outside") return words.t("ui.member.outside");
   if (server.role !== "leader") return phase === "led" ? role : "";
   // A lesson may ask which of two leaders is the old one.
   if (stale) return model.lesson === undefined ? words.t("ui.ring.oldLeader") : role;

@@ -6,7 +6,7 @@ import { guard } from "lit-html/directives/guard.js";
 import { whyNot } from "../../commands/obstacles";
 import type { Scene } from "../../lesson/scene";
 import { isWritten } from "../../run/logs";
-import { ofHighestTerm } from "../../run/membership";
+import { membership, ofCluster, ofHighestTerm } from "../../run/membership";
 import { isUntouched } from "../../run/situation";
 import type { State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
@@ -213,12 +213,12 @@ export class Ring extends View {
     const { group, arcs, countdowns } = this.#parts(state.servers.length, this.#notes?.under, !this.#drawnOn);
     const on = this.#drawnOn;
     if (on === undefined || group === null) return;
-    const waits = phaseOf(state) === "waits";
+    const waiting = phaseOf(state) === "waits" && ofCluster(state);
     const now = performance.now();
     state.servers.forEach((server, i) => {
       const [arc, countdown] = [arcs[i], countdowns[i]];
       if (arc !== undefined) this.#timers.draw(arc, server, on.radius - (isSmall(on) ? 1 : 0), model, now);
-      const text = waits ? timeLeft(server, shown, words) : "";
+      const text = waiting && membership(waiting, server.server) !== "outside" ? timeLeft(server, shown, words) : "";
       if (countdown !== undefined && countdown.textContent !== text) countdown.textContent = text;
     });
     this.#flights ??= staging.flights?.();

@@ -26,10 +26,12 @@ export function shownKey({ operations, servers }: Pick<State, "operations" | "se
   return servers.flatMap(({ machine }) => Object.keys(machine)).sort()[0];
 }
 
-/** A crashed server has no value, because its state machine was in memory. */
+/** A crashed server has no value, because its state machine was in memory. Nor has one that has yet to join. */
 export function valuesOf({ servers, algorithm }: State, key: string | undefined): readonly Value[] {
   if (key === undefined) return [];
-  const running = servers.filter(({ status }) => status !== "crashed");
+  const running = servers.filter(
+    ({ status, role, currentTerm }) => status !== "crashed" && (role !== "learner" || currentTerm > 0),
+  );
   const applied = ({ machine }: Server): string | undefined => (Object.hasOwn(machine, key) ? machine[key] : undefined);
   const furthest = Math.max(...running.map(({ lastApplied }) => lastApplied));
   const diverge = (a: Server, b: Server): boolean => {

@@ -1,0 +1,183 @@
+// The page with many Raft groups. internal/ranges tests what happens in a run, and src/ranges how it is played.
+
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
+import { noViolations, noViolationsInBothThemes } from "./support/axe";
+import { words } from "./support/catalogue";
+import { coursePage } from "./support/course-page";
+import { illegibleText, screens } from "./support/legible";
+import { suite } from "./support/suite";
+
+// A base path catches every URL that bypasses address().
+const test = suite({ flags: ["-base-path", "/raft"] });
+
+type Root = Pick<Page, "locator" | "getByRole">;
+
+const STILL = 'main[data-state="still"]';
+
+const says = (root: Root, text: string) => root.locator(`${STILL} .card`).getByText(text).waitFor();
+const press = (root: Root, name: string) => root.getByRole("button", { name, exact: true }).click();
+const hurry = (root: Root) => root.locator(".pace").selectOption("5");
+
+async function openStep(page: Page, step: number, text: string): Promise<void> {
+  await hurry(page);
+  await page.locator(".chapter-bar i").nth(step).click();
+  await says(page, text);
+}
+
+test("the cluster's menu, the course and a lesson lead to the page", async ({ program, still }) => {
+  const { page } = await still();
+  await page.locator("[data-settings]").click();
+  await page.getByRole("menuitem", { name: words("ui.setup.ranges") }).click();
+  await says(page, "3 of 9 servers do all the work");
+  for (const path of ["/lessons", "/lessons/relatives#text"]) {
+    await page.goto(program.url + path);
+    await page.locator('main a[href^="/raft/ranges"]').waitFor({ state: "attached" });
+  }
+});
+
+for (const [lang, screen] of [
+  ["en", "phone"],
+  ["zh", "phone"],
+  ["en", "desktop"],
+] as const) {
+  test(`the highlighted moves lead to the end (${lang}, ${screen})`, async ({ program, visit }) => {
+    const { page } = await visit(`${program.url}/ranges?lang=${lang}`, screens[screen]);
+    await hurry(page);
+    for (let step = 0; step <= 12; step++) {
+      await page.locator(`${STILL} [data-reached]`).nth(step).waitFor();
+      assert.doesNotMatch(await page.locator("main").innerText(), /[{}]|ranges\.\w|undefined/);
+      assert.deepEqual(await illegibleText(page, ".card"), [], `step ${step}`);
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
+      if (screen === "desktop" && [4, 8].includes(step)) await noViolationsInBothThemes(page, `step ${step}`);
+      if (step < 12) await page.locator(".moves .main").click();
+    }
+    for (const lock of await page.locator("[data-locked]").all()) {
+      const isOnTop = await lock.evaluate((one) => {
+        const { x, y } = one.getBoundingClientRect();
+        return document.elementFromPoint(x + 8, y + 8) === one;
+      });
+      assert.ok(isOnTop, "both locked balances are in view");
+    }
+    assert.equal(await page.locator("[data-locked]").count(), 2);
+    await page.locator('a.main[href^="/raft/experiments/stopped-ranges"]').waitFor();
+  });
+}
+
+test("the keyboard stops a range, and a screen reader can count its copies", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/ranges`);
+  await says(page, "3 of 9");
+  await page.keyboard.press("ArrowRight"); // holds the clock
+  await page.getByRole("button", { name: "S2", exact: true }).press("Enter");
+  await noViolations(page, "with the toolbar");
+  await page.keyboard.press("Enter");
+  await page.locator(':focus[aria-label="S2, crashed"]').waitFor();
+  await page.getByRole("button", { name: "Zone B" }).press("Enter");
+  await page.keyboard.press("ArrowRight");
+  await page.keyboard.press("Enter");
+  await page.locator("[aria-live=polite]").getByText("Range a–z has stopped").waitFor();
+  await page.getByRole("row", { name: "a–z lost lost follower 1 of 3 (stopped)" }).waitFor();
+  await page.keyboard.press("Control+z");
+  await says(page, "You crashed S2.");
+});
+
+test("a range opens on the ring, where only its members count", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/ranges`);
+  const open = async (name: string): Promise<Page> =>
+    (
+      await Promise.all([page.context().waitForEvent("page"), page.getByRole("link", { name, exact: true }).click()])
+    )[0];
+  await openStep(page, 2, "copied 3 ranges");
+  const repaired = await open("a–c");
+  await repaired.locator(".story").getByText("S1, S6 and S9").first().waitFor();
+  await repaired.locator(".applied-value").first().waitFor();
+  assert.equal(await repaired.locator(".applied-value").count(), 3);
+  await repaired.close();
+
+  await openStep(page, 4, "range d–f has stopped");
+  const stopped = await open("d–f");
+  await stopped.getByText("S2 and S5 are down").first().waitFor();
+  assert.equal(await stopped.locator("pg-ring text").getByText("ms left").count(), 1);
+  assert.equal(await stopped.locator('[data-step="crash"]').innerText(), "Crash S8");
+  await stopped.locator("pg-ask button").click();
+  await stopped
+    .locator("dialog[open] .answer")
+    .getByText(/S2 and S5/)
+    .first()
+    .waitFor();
+  await stopped.close();
+});
+
+test("the forms say what is wrong, and what is typed stays text", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/ranges`, screens.phone);
+  await hurry(page);
+  await page.locator("[data-settings]").click();
+  await page.locator("[name=servers]").selectOption("3");
+  await page.locator("[name=copies]").selectOption("5");
+  await press(page, "Start");
+  await page.getByText(words("ranges.setup.fewServers")).waitFor();
+  await page.locator("[name=copies]").selectOption("3");
+  await page.locator("[name=ranges]").selectOption("4");
+  await press(page, "Start");
+  await says(page, "stores every write");
+  await press(page, "Add S2");
+  await says(page, "moved copies of 2 ranges");
+  assert.deepEqual(await page.locator(".share:visible").allInnerTexts(), ["50", "50", "100", "100"]);
+  assert.deepEqual(await illegibleText(page), []);
+
+  await press(page, "More…");
+  await page.locator("[name=key]").fill("苹果");
+  await page.locator("[name=value]").fill("<b>{key}</b>");
+  await page.keyboard.press("Enter");
+  await page.getByText(words("ranges.key.invalid")).waitFor();
+  await noViolations(page, "with the dialog");
+  await page.locator("[name=key]").fill("Kiwi ");
+  await page.keyboard.press("Enter");
+  await says(page, "kiwi = <b>{key}</b> is committed");
+  await press(page, "More…");
+  await page.getByText(words("ranges.rule.askForDecision")).click();
+  await says(page, "Readers now guess");
+  await press(page, "More…");
+  await page.getByRole("switch", { name: words("ranges.rule.askForDecision"), checked: true }).waitFor();
+  await press(page, "Read");
+  await says(page, "read kiwi = <b>{key}</b>");
+});
+
+test("a link, the other language and a sandboxed embed show the same moment", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/ranges`);
+  await openStep(page, 8, "unlocked cash at 40");
+  await press(page, "Share");
+  const [link, code] = [
+    await page.locator("[name=link]").inputValue(),
+    await page.locator("[name=embed]").inputValue(),
+  ];
+  await page.goto(link);
+  await says(page, "is moving 10");
+  await page.locator(".bar a[hreflang]:visible").click();
+  await says(page, "两阶段提交");
+  await coursePage(code, async (url) => {
+    const course = await visit(url);
+    course.watch.expect(/request to another host/);
+    const frame = course.page.frameLocator("iframe[sandbox]");
+    await press(frame, "Crash the client");
+    await says(frame, "still locked");
+    await hurry(frame);
+    await press(frame, "More…");
+    await frame.locator("[name=key]").fill("savings");
+    await press(frame, "Read");
+    await says(frame, "outlived its client");
+    await course.page.close();
+  });
+});
+
+test("a damaged link and a lost connection say what to do", async ({ program, visit }) => {
+  const { page, watch } = await visit(`${program.url}/lessons`);
+  watch.expect(/422|ERR_FAILED/);
+  await page.goto(`${program.url}/ranges?run=1.abc`);
+  await page.getByRole("alert").getByText(words("ranges.error.link")).waitFor();
+  await page.route("**/api/ranges*", (route) => route.abort(), { times: 1 });
+  await press(page, "Use 9 ranges");
+  await page.getByRole("alert").getByText(words("ranges.error.failed")).waitFor();
+  await press(page, "Use 9 ranges");
+  await says(page, "share the work");
+});

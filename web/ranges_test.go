@@ -1,0 +1,52 @@
+package web
+
+import (
+	"encoding/json"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"raftplayground/internal/ranges"
+)
+
+func TestRangesReplayFromABodyOrALink(t *testing.T) {
+	s, run := newDefaultSite(t), ranges.Tour()[4].Run
+	file, _ := json.MarshalIndent(run, "", "  ")
+	link, _ := run.Link()
+	posted := s.ask(nil, "POST", "/api/ranges", "\ufeff"+strings.ReplaceAll(string(file), "\n", "\r\n"))
+	if linked := s.ask(nil, "GET", "/api/ranges?run="+link, ""); posted.body != linked.body || !strings.Contains(posted.body, `"stopped":true`) {
+		t.Fatalf("got %.300s and %.300s", posted.body, linked.body)
+	}
+
+	world, _ := ranges.New(t.Context(), run)
+	_ = world.RunUntil(7_000_000)
+	ring, _ := url.Parse(s.ask(nil, "GET", "/ranges/ring?range=1&at=7000000&lang=zh&run="+link, "").Header.Get("Location"))
+	var opened struct{ Hash string }
+	if s.getJSON(ring.Path+"/scenario", &opened); opened.Hash != world.Scenario(1).Hash || ring.RawQuery != "lang=zh" {
+		t.Errorf("%v has hash %s", ring, opened.Hash)
+	}
+
+	var embed struct{ HTML string }
+	discovery, _, _ := strings.Cut(s.ask(nil, "GET", "/ranges?at=5&run="+link, "").Header.Get("Link"), ">")
+	if s.getJSON(discovery[strings.Index(discovery, "/oembed"):], &embed); !strings.Contains(embed.HTML, "/embed/ranges/view?at=5&amp;run="+link) {
+		t.Errorf("got %s", embed.HTML)
+	}
+
+	for _, c := range []struct {
+		method, path, body string
+		status             int
+		says               string
+	}{
+		{"POST", "/api/ranges", `{"version":2}`, http.StatusBadRequest, "only version 1"},
+		{"POST", "/api/ranges", strings.Replace(string(file), "crash", "heal", 1), http.StatusBadRequest, "action 1"},
+		{"POST", "/api/ranges", strings.Repeat(" ", 65<<10), http.StatusRequestEntityTooLarge, "65536"},
+		{"GET", "/api/ranges?run=" + link[:40], "", http.StatusUnprocessableEntity, "incomplete"},
+		{"GET", "/api/ranges?from=140000001&run=" + link, "", http.StatusBadRequest, "0 to 140000000"},
+		{"GET", "/ranges/ring?range=9&run=" + link, "", http.StatusBadRequest, "0 to 8"},
+	} {
+		if got := s.ask(nil, c.method, c.path, c.body); got.StatusCode != c.status || !strings.Contains(got.body, c.says) {
+			t.Errorf("%s %.50s: got %d, %.300s", c.method, c.path, got.StatusCode, got.body)
+		}
+	}
+}
