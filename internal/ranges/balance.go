@@ -15,7 +15,7 @@ const total = 100
 
 func isAccount(key string) bool { return slices.Contains(accounts[:], key) }
 
-// balance is the value of an account: "50" at the start, "50→40@T1" while transfer 1 has locked it, and "40@T1" afterward. The
+// balance is the value of an account: "50" at the start, "lock(50,40)@T1" while transfer 1 has locked it, and "40@T1" afterward. The
 // transfer's number remains, so that a delayed compare-and-swap fails even if the amount is the same again.
 type balance struct {
 	amount   int
@@ -27,7 +27,7 @@ type balance struct {
 func (b balance) String() string {
 	switch {
 	case b.locked:
-		return fmt.Sprintf("%d→%d@T%d", b.amount, b.next, b.transfer)
+		return fmt.Sprintf("lock(%d,%d)@T%d", b.amount, b.next, b.transfer)
 	case b.transfer > 0:
 		return fmt.Sprintf("%d@T%d", b.amount, b.transfer)
 	}
@@ -43,7 +43,7 @@ func parseBalance(value string) balance {
 		return n
 	}
 	amounts, id, _ := strings.Cut(value, "@T")
-	amount, next, locked := strings.Cut(amounts, "→")
+	amount, next, locked := strings.Cut(strings.Trim(amounts, "lock()"), ",")
 	return balance{number(amount), locked, number(next), number(id)}
 }
 

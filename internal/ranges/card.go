@@ -25,11 +25,12 @@ type Line struct {
 	Key      string `json:"key,omitempty"`
 	Value    string `json:"value,omitempty"`
 	Transfer int    `json:"transfer,omitempty"`
+	By       int    `json:"by,omitempty"` // the transfer whose client acted, or 0 for the user's read
 	Amount   int    `json:"amount,omitempty"`
 }
 
 // maxLines is how many of a transfer's latest steps the card shows.
-const maxLines = 5
+const maxLines = 8
 
 // chapter is what the card remembers since the action that began it.
 type chapter struct {
@@ -188,6 +189,11 @@ func (w *World) serversCard() Card {
 		card.Lines = []Line{{Says: "start", N: len(w.groups), Of: w.run.Settings.Copies}}
 	} else {
 		card.Lines = []Line{{Says: a.Do, Servers: a.Servers}}
+		isZone := slices.ContainsFunc(zones, func(zone Set) bool { return zone&w.servers.Present == a.Servers })
+		if isZone && a.Servers.len() > 1 && (a.Do == DoCrash || a.Do == DoCut) &&
+			!slices.ContainsFunc(before, func(row Row) bool { return (row.copies() & a.Servers).len() != 1 }) {
+			card.Lines = append(card.Lines, Line{Says: "onePerZone"})
+		}
 		add("resumed", func(g *group) bool { return before[g.index].Stopped && !g.row.Stopped })
 		add("lostLeader", func(g *group) bool {
 			old := before[g.index].Leader
@@ -224,16 +230,15 @@ func (w *World) workTitle() Line {
 	if w.servers.healthy() != w.servers.Present {
 		return Line{Says: "title.majority", N: len(w.groups)}
 	}
-	var used Set
+	used, inAll := Set(0), w.servers.Present
 	for _, g := range w.groups {
-		used |= g.row.Live
+		used, inAll = used|g.row.Live, inAll&g.row.Live
 	}
 	if used != w.servers.Present {
 		return Line{Says: "title.unused", Have: used.len(), Of: w.servers.Present.len()}
 	}
-	shares := w.shares()
-	if slices.Max(shares[:]) == 100 {
-		return Line{Says: "title.bottleneck"}
+	if inAll != 0 {
+		return Line{Says: "title.bottleneck", Servers: inAll, N: inAll.len()}
 	}
 	return Line{Says: "title.shared", Of: used.len()}
 }

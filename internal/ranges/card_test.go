@@ -72,9 +72,9 @@ func (r *trial) conditions() map[string]func(Line) bool {
 			})
 	}
 	isLock := func(value string, l Line) bool {
-		return strings.Contains(value, "→") && strings.HasSuffix(value, fmt.Sprint("@T", l.Transfer))
+		return strings.Contains(value, "lock") && strings.HasSuffix(value, fmt.Sprint("@T", l.Transfer))
 	}
-	locks := strings.Count(r.value("cash")+r.value("savings"), "→")
+	locks := strings.Count(r.value("cash")+r.value("savings"), "lock")
 	sum := r.worth("cash") + r.worth("savings")
 	decision := func(l Line) string { return r.value(fmt.Sprint("cash/T", l.Transfer)) }
 	decided := func(want string) func(Line) bool {
@@ -106,6 +106,10 @@ func (r *trial) conditions() map[string]func(Line) bool {
 			return left != 0
 		})
 	}
+	hasLocked := func(l Line, key string) bool {
+		return slices.ContainsFunc(r.history[key], func(value string) bool { return isLock(value, l) })
+	}
+	lockedBoth := func(l Line) bool { return hasLocked(l, "cash") && hasLocked(l, "savings") }
 	crashed := func(l Line) bool { return did(Action{Do: DoCrashClient, Transfer: l.Transfer}) }
 	private := func(l Line) bool { return did(Action{Do: DoBreak, Rule: ruleStore}) && decision(l) == "" }
 	// plans reports whether a copy of the run goes on to change a row in this way, or has just done so.
@@ -126,7 +130,7 @@ func (r *trial) conditions() map[string]func(Line) bool {
 
 	return map[string]func(Line) bool{
 		"title.unused":     func(l Line) bool { return l.Have == used.len() && l.Of == present.len() && l.Have < l.Of },
-		"title.bottleneck": func(Line) bool { return everywhere != 0 },
+		"title.bottleneck": func(l Line) bool { return l.Servers == everywhere && l.N == everywhere.len() },
 		"title.shared":     func(l Line) bool { return used == present && l.Of == present.len() && everywhere == 0 },
 		"title.majority": func(l Line) bool {
 			return l.N == s.Ranges && !slices.ContainsFunc(rows, func(is Row) bool { return is.Stopped })
@@ -157,6 +161,10 @@ func (r *trial) conditions() map[string]func(Line) bool {
 		"minority": func(l Line) bool {
 			return named(l).Stopped && l.Have == named(l).Live.len() && l.Of == s.Copies && l.Have < l.N && 2*l.N == l.Of+1
 		},
+		"onePerZone": func(Line) bool {
+			zone := zones[(last.Servers.ids()[0]-1)/3]
+			return last.Servers == zone&present && counts(func(was, _ Row) bool { return (was.copies() & zone).len() == 1 })(Line{N: s.Ranges, Range: names[0]})
+		},
 		"noRepair": func(l Line) bool { return named(l).Stopped },
 
 		"belongs":       func(l Line) bool { return holds(l.Range, l.Key) },
@@ -174,26 +182,31 @@ func (r *trial) conditions() map[string]func(Line) bool {
 			return !crashed(l) && a.Amount == l.Amount && a.From == l.Key && isAccount(l.Value) && l.Value != l.Key
 		},
 		"title.stuck":       func(l Line) bool { return named(l).Stopped && (holds(l.Range, "cash") || holds(l.Range, "savings")) },
-		"title.locked":      func(l Line) bool { return l.N == locks && strings.Contains(r.value(l.Key), "→") },
+		"title.locked":      func(l Line) bool { return l.N == locks && strings.Contains(r.value(l.Key), "lock") },
 		"title.wrongTotal":  func(l Line) bool { return locks == 0 && l.Amount == sum && sum != 100 && l.Of == 100 },
 		"title.total":       func(l Line) bool { return locks == 0 && l.Amount == sum },
 		"title.unchanged":   func(l Line) bool { return moved(l, 0) },
 		"title.outlived":    func(l Line) bool { return moved(l, transfers[l.Transfer].Amount) && l.Amount == sum && crashed(l) },
 		"title.transferred": func(l Line) bool { return moved(l, transfers[l.Transfer].Amount) && l.Amount == sum },
 		"locked": func(l Line) bool {
-			return holds(l.Range, l.Key) && slices.ContainsFunc(r.history[l.Key], func(value string) bool { return isLock(value, l) })
+			return holds(l.Range, l.Key) && hasLocked(l, l.Key)
 		},
-		"stored.committed":   decided("committed"),
-		"stored.aborted":     decided("aborted"),
-		"raced":              decided("aborted"),
-		"private":            private,
+		"stored.committed":  decided("committed"),
+		"stored.aborted":    decided("aborted"),
+		"raced":             decided("aborted"),
+		"private.committed": func(l Line) bool { return private(l) && lockedBoth(l) },
+		"private.aborted":   func(l Line) bool { return private(l) && !lockedBoth(l) && moved(l, 0) },
+		"apart": func(Line) bool {
+			return !slices.ContainsFunc(names, func(name string) bool { return holds(name, "cash") && holds(name, "savings") })
+		},
 		"unlocked":           func(l Line) bool { return unlocked(l, true) || unlocked(l, false) },
 		"resolved.committed": func(l Line) bool { return decision(l) == "committed" && unlocked(l, true) },
 		"resolved.aborted":   func(l Line) bool { return decision(l) == "aborted" && unlocked(l, false) },
 		"guessed":            func(l Line) bool { return did(Action{Do: DoBreak, Rule: ruleAsk}) && unlocked(l, false) },
 		"blocked":            func(l Line) bool { return private(l) && crashed(l) },
 		"found": func(l Line) bool {
-			return replied(l.Key, func(op sim.Operation) bool { return op.Op == "read" && isLock(op.Result, l) })
+			return (l.By > 0 && l.By < len(transfers) || did(Action{Do: DoRead, Key: l.Key})) &&
+				replied(l.Key, func(op sim.Operation) bool { return op.Op == "read" && isLock(op.Result, l) })
 		},
 		"balance": func(l Line) bool {
 			return replied(l.Key, func(op sim.Operation) bool {
@@ -286,7 +299,8 @@ func commits(c *sim.Cluster) (ok bool) {
 	c = c.Clone(func(e *sim.Event) {
 		ok = ok || e.Kind == sim.Returned && e.Operation.Key == "probe" && e.Operation.Outcome == sim.OutcomeOK
 	})
-	_ = c.Do(sim.Action{At: c.Now() + second, Do: sim.DoWrite, Key: "probe", Value: new("1")})
+	c.RunUntil(c.Now() + 3*second)
+	_ = c.Do(sim.Action{Do: sim.DoWrite, To: clusterfacts.NewestLeader(c), Key: "probe", Value: new("1")})
 	c.RunUntil(c.Now() + sim.OperationTimeout)
 	return ok
 }

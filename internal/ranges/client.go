@@ -8,6 +8,7 @@ import (
 // client is a program that uses the database. Each of its steps names the next one, so a crash is a step that is never taken.
 type client struct {
 	w       *World
+	id      int // of its transfer, or 0
 	ready   func() bool
 	next    func() // nil once the client has finished or crashed
 	wakesAt raft.Micros
@@ -37,10 +38,11 @@ func (c *client) sleep(span raft.Micros, then func()) {
 	c.await(func() bool { return c.w.now >= c.wakesAt }, then)
 }
 
-// ask sends an operation to the range of its key. Its outcome is unknown if no reply arrives within sim.OperationTimeout.
+// ask sends an operation to the range of its key. Its outcome is unknown if no reply arrives within sim.OperationTimeout. It
+// waits for an election to end, because a retired copy can send a searching client back to a crashed leader again and again.
 func (c *client) ask(a sim.Action, onEffect func(), then func(*sim.Operation)) {
 	g := c.w.groupOf(a.Key)
-	c.await(g.cluster.HasIdleClient, func() {
+	c.await(func() bool { return !g.electing() && g.cluster.HasIdleClient() }, func() {
 		r := g.send(a, onEffect)
 		c.await(func() bool { return r.reply != nil }, func() { then(r.reply) })
 	})

@@ -22,8 +22,12 @@ const (
 // changes a range only through that range's leader.
 type planner struct {
 	startsAt raft.Micros
-	idle     bool // it has nothing to do until a server or a row changes
+	idle     bool // it has nothing to do
+	waits    bool // it has nothing to do before startsAt
 }
+
+// wake makes the planner look again, because a row has changed.
+func (p *planner) wake() { p.idle, p.waits = false, false }
 
 // move replaces one copy of a range. The zero value is no move.
 type move struct{ from, to raft.NodeID }
@@ -34,7 +38,7 @@ type load [MaxServers + 1]int
 func (l *load) of(id raft.NodeID) int { return l[id] }
 
 func (w *World) plan() {
-	if w.planner.idle {
+	if w.planner.idle || w.planner.waits && w.now < w.planner.startsAt {
 		return
 	}
 	isRound, moving := w.now%plannerRound == 0, false
@@ -45,7 +49,7 @@ func (w *World) plan() {
 			}
 		}
 	}
-	if moving && !isRound {
+	if w.planner.waits = !moving; moving && !isRound {
 		return
 	}
 	mayStart := isRound && w.now >= w.planner.startsAt

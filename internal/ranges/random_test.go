@@ -208,7 +208,7 @@ func (r *trial) violations() map[string]bool {
 		c := r.groupOf(key).cluster
 		return c.ValueOf(clusterfacts.WorkingLeader(c), key)
 	}
-	locked := strings.Contains(stored("cash")+stored("savings"), "→")
+	locked := strings.Contains(stored("cash")+stored("savings"), "lock")
 	violated("lock", locked || len(r.clients) > 0)
 	violated("total", !locked && parseBalance(stored("cash")).amount+parseBalance(stored("savings")).amount != 100)
 	cash := 50

@@ -43,9 +43,9 @@ func (v voters) bestRow(parts []Set) Row {
 	return best
 }
 
-// refresh updates the row. parts are the running servers in each part of the network.
-func (g *group) refresh(parts []Set) {
-	leader := clusterfacts.WorkingLeader(g.cluster)
+// refresh updates the row, and reports whether it changed. parts are the running servers in each part of the network.
+func (g *group) refresh(parts []Set) bool {
+	before, leader := g.row, clusterfacts.WorkingLeader(g.cluster)
 	head := leader
 	if head == raft.None {
 		head = g.electable()
@@ -60,6 +60,7 @@ func (g *group) refresh(parts []Set) {
 		g.row = g.joint.bestRow(parts) // the leader failed before the others learned that the joint configuration had ended
 	}
 	g.row.Leader, g.row.Stopped, g.stale = leader, head == raft.None, false
+	return g.row != before
 }
 
 // electable returns a server that can reach a majority whose logs are no more up to date than its own (§5.4.1), or None.

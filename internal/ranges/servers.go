@@ -93,7 +93,7 @@ func (w *World) changeServers(a Action) error {
 		w.islands = slices.DeleteFunc(w.islands, func(island Set) bool { return island == 0 })
 		w.partition()
 	}
-	w.planner.startsAt = w.now + plannerDelay
+	w.planner = planner{startsAt: w.now + plannerDelay}
 	return nil
 }
 

@@ -27,7 +27,7 @@ func inEnglish(l Line) string {
 	}
 	return i18n.For(i18n.English).Fill("ranges.card."+l.Says, map[string]any{
 		"n": l.N, "have": l.Have, "of": l.Of, "servers": servers, "range": l.Range, "key": l.Key, "value": l.Value,
-		"transfer": l.Transfer, "amount": l.Amount,
+		"transfer": l.Transfer, "amount": l.Amount, "who": "A reader",
 	})
 }
 

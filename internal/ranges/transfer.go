@@ -29,7 +29,6 @@ const (
 
 type transfer struct {
 	*client
-	id       int
 	from, to string
 	amount   int
 	private  bool // it doesn't store its decision
@@ -43,14 +42,17 @@ type transfer struct {
 
 func (w *World) startTransfer(a Action) {
 	t := &transfer{
-		client: w.newClient(), id: len(w.transfers) + 1, from: accounts[0], to: accounts[1], amount: a.Amount,
+		client: w.newClient(), from: accounts[0], to: accounts[1], amount: a.Amount,
 		private: w.broken[ruleStore], locks: map[string]balance{},
 	}
 	if a.From != t.from {
 		t.from, t.to = t.to, t.from
 	}
 	w.transfers = append(w.transfers, t)
-	w.chapter.transfer = t
+	t.id, w.chapter.transfer = len(w.transfers), t
+	if t.id == 1 && len(w.groups) > 1 {
+		w.tell(Line{Says: "apart"})
+	}
 	t.lock(accounts[:]) // always in this order, so that two transfers can't wait for each other
 }
 
@@ -95,7 +97,7 @@ func (t *transfer) decide(wish string) {
 		return
 	}
 	t.decision = wish
-	t.w.tell(Line{Says: "private", Transfer: t.id})
+	t.w.tell(Line{Says: "private." + wish, Transfer: t.id})
 	t.release(wish, t.from, t.to)
 }
 
@@ -118,7 +120,7 @@ func decisionKey(id int) string { return fmt.Sprintf("%s/T%d", accounts[0], id) 
 func (c *client) propose(t *transfer, wish, says string, then func(decision string)) {
 	c.swap(decisionKey(t.id), "", wish, func() {
 		t.decision = wish
-		c.w.tell(Line{Says: says, Transfer: t.id, Range: c.w.groupOf(accounts[0]).name})
+		c.w.tell(Line{Says: says, By: c.id, Transfer: t.id, Range: c.w.groupOf(accounts[0]).name})
 	}, then)
 }
 
@@ -132,7 +134,7 @@ func (c *client) unlock(key string, lock balance, decision, says string, then fu
 		if decision == committed {
 			c.w.transfers[lock.transfer-1].changed++
 		}
-		c.w.tell(Line{Says: says, Transfer: lock.transfer, Key: key, Amount: after.amount})
+		c.w.tell(Line{Says: says, By: c.id, Transfer: lock.transfer, Key: key, Amount: after.amount})
 	}, func(string) { then() })
 }
 
@@ -148,7 +150,7 @@ func (c *client) readBalance(key string, then func(balance)) {
 				then(b)
 			case b != seen:
 				seen = b
-				c.w.tell(Line{Says: "found", Transfer: b.transfer, Key: key})
+				c.w.tell(Line{Says: "found", By: c.id, Transfer: b.transfer, Key: key})
 				c.sleep(lockTimeout, read)
 			default:
 				c.resolve(key, b, read, func() { then(b) })
@@ -167,7 +169,7 @@ func (c *client) resolve(key string, lock balance, retry, giveUp func()) {
 	case owner.running():
 		c.await(func() bool { return !owner.running() }, retry)
 	case owner.crashed:
-		c.w.tell(Line{Says: "blocked", Transfer: owner.id, Key: key})
+		c.w.tell(Line{Says: "blocked", By: c.id, Transfer: owner.id, Key: key})
 		giveUp()
 	default: // the owner unlocked the balance after this client read it
 		retry()

@@ -129,7 +129,6 @@ func (w *World) perform(a Action) error {
 	case DoBreak, DoMend:
 		w.broken[a.Rule] = a.Do == DoBreak
 	default:
-		w.planner.idle = false
 		return w.changeServers(a)
 	}
 	return nil
@@ -141,9 +140,8 @@ func (w *World) refresh() {
 		parts = append(parts, island&^w.servers.Down)
 	}
 	for _, g := range w.groups {
-		if before := g.row; g.stale {
-			g.refresh(parts)
-			w.planner.idle = w.planner.idle && g.row == before
+		if g.stale && g.refresh(parts) {
+			w.planner.wake()
 		}
 	}
 }

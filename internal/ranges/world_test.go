@@ -178,6 +178,19 @@ func TestTransferSurvivesACrashAtEveryTick(t *testing.T) {
 	}
 }
 
+func TestWriteFindsTheNewLeaderAmongRetiredCopies(t *testing.T) {
+	for seed := range seeds(40) {
+		r := newTrial(t, seed, Settings{3, 6, 3, AtRandom})
+		r.on(SetOf(2, 3, 5, 6, 8, 9), DoAdd)
+		r.rest()
+		r.on(SetOf(r.groupOf("a").row.Leader), DoCrash)
+		r.do(Action{Do: DoWrite, Key: "a", Value: "1"})
+		if r.rest(); r.card().Title.Says != "title.written" {
+			r.fatalf("got %+v", r.card())
+		}
+	}
+}
+
 func TestAccountsAreInDifferentRanges(t *testing.T) {
 	for n := 2; n <= MaxRanges; n++ {
 		if s := (Settings{Ranges: n}); s.rangeOf("cash") == s.rangeOf("savings") || slices.Contains(s.names(), "") {

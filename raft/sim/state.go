@@ -53,6 +53,7 @@ type ServerState struct {
 	Options     *OwnOptions               `json:"options,omitempty"` // nil: the cluster's
 	Disk        DiskState                 `json:"disk"`
 	Former      raft.Index                `json:"former,omitempty"` // its disk belongs to the cluster before a forced one, which lacks the entries from here on
+	Joined      bool                      `json:"joined,omitempty"` // as in ServerStart
 	Inbox       []uint64                  `json:"inbox"`            // ids of the messages that wait for a frozen server, in order
 	Machine     map[string]string         `json:"machine"`
 
@@ -164,6 +165,7 @@ func (s *server) state() ServerState {
 		Disk:    DiskState{s.disk.hard.CurrentTerm, s.disk.hard.VotedFor, s.disk.lastIndex(), s.disk.write},
 		Rate:    s.clock.share(),
 		Former:  s.former,
+		Joined:  s.c.initial.Start != nil && int(s.id) <= s.c.initial.Servers && s.c.initial.Start.Servers[s.id-1].Joined,
 		Inbox:   s.inbox(),
 		Machine: map[string]string{},
 	}

@@ -60,7 +60,7 @@ for (const [lang, screen] of [
       assert.ok(isOnTop, "both locked balances are in view");
     }
     assert.equal(await page.locator("[data-locked]").count(), 2);
-    await page.locator('a.main[href^="/raft/experiments/stopped-ranges"]').waitFor();
+    await page.locator('.moves a[href^="/raft/experiments/stopped-ranges"]').waitFor();
   });
 }
 
@@ -76,9 +76,11 @@ test("the keyboard stops a range, and a screen reader can count its copies", asy
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Enter");
   await page.locator("[aria-live=polite]").getByText("Range a–z has stopped").waitFor();
-  await page.getByRole("row", { name: "a–z lost lost follower 1 of 3 (stopped)" }).waitFor();
+  await page.getByRole("row", { name: "a–z unreachable unreachable follower 1 of 3 (stopped)" }).waitFor();
   await page.keyboard.press("Control+z");
   await says(page, "You crashed S2.");
+  await page.getByRole("button", { name: "Back to the tour" }).press("Enter");
+  await page.locator(".moves .main:focus").waitFor();
 });
 
 test("a range opens on the ring, where only its members count", async ({ program, visit }) => {
@@ -87,9 +89,9 @@ test("a range opens on the ring, where only its members count", async ({ program
     (
       await Promise.all([page.context().waitForEvent("page"), page.getByRole("link", { name, exact: true }).click()])
     )[0];
-  await openStep(page, 2, "copied 3 ranges");
+  await openStep(page, 2, "copies in 3 ranges");
   const repaired = await open("a–c");
-  await repaired.locator(".story").getByText("S1, S6 and S9").first().waitFor();
+  await repaired.locator(".story").getByText("The membership change was committed").first().waitFor();
   await repaired.locator(".applied-value").first().waitFor();
   assert.equal(await repaired.locator(".applied-value").count(), 3);
   await repaired.close();
@@ -99,6 +101,7 @@ test("a range opens on the ring, where only its members count", async ({ program
   await stopped.getByText("S2 and S5 are down").first().waitFor();
   assert.equal(await stopped.locator("pg-ring text").getByText("ms left").count(), 1);
   assert.equal(await stopped.locator('[data-step="crash"]').innerText(), "Crash S8");
+  await stopped.getByText("only 1 of 3 voters").first().waitFor();
   await stopped.locator("pg-ask button").click();
   await stopped
     .locator("dialog[open] .answer")
@@ -119,7 +122,7 @@ test("the forms say what is wrong, and what is typed stays text", async ({ progr
   await page.locator("[name=copies]").selectOption("3");
   await page.locator("[name=ranges]").selectOption("4");
   await press(page, "Start");
-  await says(page, "stores every write");
+  await says(page, "each store every write");
   await press(page, "Add S2");
   await says(page, "moved copies of 2 ranges");
   assert.deepEqual(await page.locator(".share:visible").allInnerTexts(), ["50", "50", "100", "100"]);
@@ -145,7 +148,7 @@ test("the forms say what is wrong, and what is typed stays text", async ({ progr
 
 test("a link, the other language and a sandboxed embed show the same moment", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/ranges`);
-  await openStep(page, 8, "unlocked cash at 40");
+  await openStep(page, 8, "set cash to 40");
   await press(page, "Share");
   const [link, code] = [
     await page.locator("[name=link]").inputValue(),
@@ -165,7 +168,7 @@ test("a link, the other language and a sandboxed embed show the same moment", as
     await press(frame, "More…");
     await frame.locator("[name=key]").fill("savings");
     await press(frame, "Read");
-    await says(frame, "outlived its client");
+    await says(frame, "survived the crash");
     await course.page.close();
   });
 });

@@ -9,7 +9,6 @@ import (
 	"raftplayground/internal/ranges"
 	"raftplayground/internal/text/textfile"
 	"raftplayground/internal/web/httpx"
-	"raftplayground/internal/web/sessions"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/session"
@@ -67,7 +66,7 @@ func (h *Handlers) Ring(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return sessions.Redirect(h.Site, w, r, s)
+	return h.Site.Redirect(w, r, "/s/"+s.ID()+"?lang="+httpx.Printer(r).Lang())
 }
 
 func (h *Handlers) scenario(r *http.Request, run ranges.Run, index int, at raft.Micros) (*sim.Scenario, error) {

@@ -231,9 +231,9 @@ function hasEmptyDisk({ disk }: Server): boolean {
 }
 
 /** A snapshot also holds the configuration as of then; a server that has just joined may not know it. */
-function hasApplied({ server, lastApplied, log, snapshot }: Server, state: State): boolean {
+function hasApplied({ server, lastApplied, log, snapshot, joined }: Server, state: State): boolean {
   if (lastApplied <= (snapshot?.lastIncludedIndex ?? 0)) return false;
-  const known = snapshot !== undefined || state.founders.includes(server);
+  const known = snapshot !== undefined || (state.founders.includes(server) && !joined);
   return known || log.some(({ type, index }) => type === "config" && index <= lastApplied);
 }
 

@@ -30,14 +30,16 @@ export class Card {
     this.#words = words;
   }
 
-  view(ringLink: string, more: () => void): TemplateResult {
+  view(ringLink: string, more: () => void, setUp: () => void): TemplateResult {
     const { t } = this.#words;
     const { moment, tape } = this.#player;
     const { title, lines = [], focus } = moment.card;
     const step = this.#tour.findIndex(({ run }) => same(run, tape.run));
     if (step >= 0) this.#reached = step;
+    const who = (line: Line): string => t(line["by"] ? "ranges.client" : "ranges.reader", line);
     // The server leaves out zeros.
-    const text = (line: Line): string => t(`ranges.card.${line.says}` as Key, { have: 0, amount: 0, ...line });
+    const text = (line: Line): string =>
+      t(`ranges.card.${line.says}` as Key, { have: 0, amount: 0, who: who(line), ...line });
     const look = ({ says }: Line): string => Object.keys(looks).find((name) => looks[name]?.test(says)) ?? "";
     const resume = {
       label: t(this.#reached < 0 ? "ranges.tour.start" : "ranges.resumeTour"),
@@ -48,17 +50,17 @@ export class Card {
       title: text(title),
       tone: /stopped|stuck|wrongTotal|noReply/.test(title.says) ? "bad" : undefined,
       header: step >= 0 ? progress(step, this.#tour.length, this.#words, (index) => this.#open(index)) : nothing,
-      body: html`${storyLines(lines.map((line) => ({ text: text(line), look: look(line) })))}
-        ${tape.run.actions.length === 0 ? html`<p class="hint">${t("ranges.hint")}</p>` : nothing}`,
+      body: html`<div class="lines" tabindex="0"><div>${storyLines(lines.map((line) => ({ text: text(line), look: look(line) })))}
+        ${tape.run.actions.length === 0 ? html`<p class="hint">${t("ranges.hint")}</p>` : nothing}</div></div>`,
       footer: html`<pg-ask><a class="press plain" href=${ringLink} target="_blank" rel="nofollow">${t("ranges.ring", { range: tape.names[focus] })}</a></pg-ask>
         <pg-next>
-          <div class="moves" role="group" aria-label=${t("ui.next")}>${this.#moves(step)}</div>
+          <div class="moves" role="group" aria-label=${t("ui.next")}>${this.#moves(step, setUp)}</div>
           ${button({ label: t("ui.next.more"), press: more }, "plain")}${step < 0 ? button(resume, "plain") : nothing}
         </pg-next>`,
     });
   }
 
-  #moves(step: number): TemplateResult[] {
+  #moves(step: number, setUp: () => void): TemplateResult[] {
     const { t } = this.#words;
     const player = this.#player;
     const { moment, tape, taken } = player;
@@ -74,7 +76,10 @@ export class Card {
     if (label) moves.unshift(button({ label, press: () => this.#open(step + 1) }, look));
     else if (step >= 0) {
       const href = address(`/experiments/stopped-ranges?lang=${document.documentElement.lang.slice(0, 2)}`);
-      moves.push(html`<a class="press ${look}" href=${href} target="_blank">${t("ranges.experiment")}</a>`);
+      return [
+        button({ label: t("ranges.own"), press: setUp }, look),
+        html`<a class="press" href=${href} target="_blank">${t("ranges.experiment")}</a>`,
+      ];
     }
     return moves.slice(0, 4);
   }

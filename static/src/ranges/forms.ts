@@ -48,11 +48,10 @@ export function setupForm(player: Player, limits: Limits, { t }: Translator): Fo
 export function clientForm(player: Player, limits: Limits, { t }: Translator): Form {
   const accounts = player.moment.bank.accounts.map(({ key }) => key);
   const latest = [...player.taken].reverse();
-  const isBroken = (rule: string): boolean => latest.find((one) => "rule" in one && one.rule === rule)?.do === "break";
   const actionOf = (field: (name: string) => string, button: string): Action | string => {
     const rule = rules.find((one) => one === button);
     const [key, value] = [field("key").normalize("NFKC").trim().toLowerCase(), field("value").trim()];
-    if (rule) return { do: isBroken(rule) ? "mend" : "break", rule };
+    if (rule) return { do: player.broken.includes(rule) ? "mend" : "break", rule };
     if (accounts.includes(button)) return { do: "transfer", from: button, amount: transferAmount };
     if (!new RegExp(`^${limits.key}$`).test(key)) return t("ranges.key.invalid");
     if (button === "read") return { do: "read", key };
@@ -73,7 +72,7 @@ export function clientForm(player: Player, limits: Limits, { t }: Translator): F
       <div class="row">
         ${accounts.map((from) => html`<button class="press" value=${from}>${t("ranges.transfer", { from, amount: transferAmount })}</button>`)}
       </div>
-      ${rules.map((rule) => html`<label class="switch"><button class="toggle" role="switch" aria-checked=${isBroken(rule)} value=${rule}></button>${t(`ranges.rule.${rule}`)}</label>`)}`,
+      ${rules.map((rule) => html`<label class="switch"><button class="toggle" role="switch" aria-checked=${player.broken.includes(rule)} value=${rule}></button>${t(`ranges.rule.${rule}`)}</label>`)}`,
     submit: (field, button) => {
       const action = actionOf(field, button);
       if (typeof action === "string") return action;

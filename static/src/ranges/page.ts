@@ -39,7 +39,9 @@ export class Page {
 
   draw(): void {
     const { playing, loading, moment } = this.#player;
+    const focused = document.activeElement;
     render(this.#view(moment), this.#main);
+    if (!focused?.isConnected) this.#main.querySelector<HTMLElement>(".moves button")?.focus({ preventScroll: true });
     this.#main.dataset["state"] = loading ? "loading" : playing ? "playing" : "still";
     if (moment.card !== this.#revealed) this.#reveal();
     this.#revealed = moment.card;
@@ -74,9 +76,10 @@ export class Page {
     const shown = [moment, tape, loading, playing || now];
     const wait = ((moment.planner - now) / 1e6).toFixed(1);
     return html`<div class="frame">
-        ${guard(shown, () => this.#card.view(controls.ringLink(moment.card.focus), more))}
+        ${guard(shown, () => this.#card.view(controls.ringLink(moment.card.focus), more, this.#setUp))}
         <section class="database" aria-label=${t("ui.region.stage")}>
           <div role="alert">${error ? html`<p class="callout error">${t(`ranges.error.${error}`, { actions: limits.actions, seconds: limits.time / 1e6 })}</p>` : nothing}</div>
+          ${player.broken.map((rule) => html`<button class="chip small cut" type="button" aria-haspopup="dialog" @click=${more}>${t(`ranges.rule.${rule}`)}</button>`)}
           <div class="rows">${guard(shown, () => grid(moment, tape.names, controls, words))}</div>
           <footer>
             ${moment.planner > now ? html`<p class="countdown">${t("ranges.planner", { seconds: wait })}</p>` : nothing}${legend(words)}
@@ -86,8 +89,10 @@ export class Page {
       ${timeBar(player, this.#switches(), words)}`;
   }
 
+  readonly #setUp = (): void => openDialog(setupForm(this.#player, this.#boot.limits, this.#words), this.#words);
+
   #switches(): TemplateResult {
-    const [player, words, { limits, embed }] = [this.#player, this.#words, this.#boot];
+    const [player, words, { embed }] = [this.#player, this.#words, this.#boot];
     const { t } = words;
     const { ranges: n, copies } = player.tape.run.settings;
     const share = (): void => {
@@ -100,7 +105,7 @@ export class Page {
         ? html`<a class="chip plain" href=${this.#link("/ranges", { lang: this.#lang })} target="_blank">${t("ranges.fullPage")}</a>`
         : html`<button type="button" aria-haspopup="dialog" @click=${share}>${t("ui.share")}</button>`
     }
-      <button type="button" aria-haspopup="dialog" data-settings @click=${() => openDialog(setupForm(player, limits, words), words)}>
+      <button type="button" aria-haspopup="dialog" data-settings @click=${this.#setUp}>
         ${t("ranges.setup", { servers: player.moment.servers.present.length, n, copies })}
       </button>`;
   }

@@ -79,7 +79,7 @@ test("auto speed shows each step of a transfer for over a second, and stops at t
   const shownMs = [0, 0, 0, 0, 0, 0];
   for (player.toggle(); player.playing; player.advance(50)) {
     const { bank, card } = player.moment;
-    const steps = card.lines?.length ?? 0;
+    const steps = (card.lines?.length ?? 0) - 1;
     if (bank.running) shownMs[steps] = (shownMs[steps] ?? 0) + 50;
   }
   assert.ok(Math.min(...shownMs) > 1000, String(shownMs));

@@ -1,7 +1,7 @@
 // Plays the recording of a run, and has the server record it again after each action. It has no clock or document of its own.
 
 import type { Micros } from "../wire/protocol";
-import type { Action, Limits, Moment, Recording, Replay, Run } from "./api";
+import { type Action, type Limits, type Moment, type Recording, type Replay, type Run, rules } from "./api";
 
 /** A recording whose frames are complete. */
 type Tape = Omit<Recording, "frames"> & { readonly moments: readonly Moment[] };
@@ -40,6 +40,13 @@ export class Player {
   /** The actions that have taken effect by the time shown. */
   get taken(): Run["actions"] {
     return this.tape.run.actions.filter(({ at }) => at <= this.#tick);
+  }
+
+  /** The rules of two-phase commit that are turned off at the time shown. */
+  get broken(): readonly (typeof rules)[number][] {
+    return rules.filter(
+      (rule) => this.taken.filter((one) => "rule" in one && one.rule === rule).at(-1)?.do === "break",
+    );
   }
 
   get canUndo(): boolean {
@@ -128,6 +135,7 @@ export class Player {
     if (this.loading || !(await this.#load(run))) return;
     this.#earlier.push(earlier);
     [this.now, this.#pause, this.#holdMs, this.playing] = [at, pause, 0, !this.#isHeld];
+    if (this.speed === 0 && this.moment.bank.shown) this.#holdMs = holdMs;
   }
 
   async #load(run: Run): Promise<boolean> {

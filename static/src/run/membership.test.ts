@@ -50,3 +50,7 @@ test("the leader's configuration is the cluster's; without a leader, that of the
 test("a majority is more than half", () => {
   assert.deepEqual([1, 2, 3, 4, 5, 9].map(majority), [1, 2, 2, 3, 3, 5]);
 });
+
+test("a server that joined knows no voters, even if it has a founder's name", () => {
+  assert.deepEqual(inForce(server("S1", { joined: true }), state()).voters, []);
+});

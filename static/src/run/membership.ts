@@ -25,7 +25,7 @@ export function inForce(server: Server, state: Circumstances): InForce {
   if (server.snapshot !== undefined) {
     return { ...server.snapshot.config, index: server.snapshot.lastIncludedIndex, committed: true };
   }
-  return { voters: state.founders.includes(server.server) ? state.founders : [], index: 0, committed: true };
+  return { voters: state.founders.includes(server.server) && !server.joined ? state.founders : [], index: 0, committed: true };
 }
 
 const found = new WeakMap<readonly Entry[], readonly Entry[]>();

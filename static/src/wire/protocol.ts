@@ -241,7 +241,7 @@ const server = record(
     inbox: list(number),
     machine: map(text),
   },
-  { votedFor: text, leader: text, transfer: text, snapshot, options: ownOptions, former: number, chosen: list(number) },
+  { votedFor: text, leader: text, transfer: text, snapshot, options: ownOptions, former: number, joined: flag, chosen: list(number) },
 );
 export type Server = Of<typeof server>;
 

@@ -39,7 +39,8 @@ export function nextSteps(now: Context, basic = false): readonly Step[] {
   const leader = leading(state);
   const challenger = bestPlaced(state);
   const down =
-    wayOut(state)?.revive ?? state.servers.find(({ status, former }) => status !== "up" && former === undefined);
+    wayOut(state)?.revive ??
+    [...members(state), ...state.servers].find(({ status, former }) => status !== "up" && former === undefined);
   const revive = down?.status === "frozen" ? "thaw" : "restart";
   const old = basic ? undefined : oldLeader(state);
   const write =
@@ -138,9 +139,8 @@ export function byDeadline({ servers }: Pick<State, "servers">): readonly Server
 /** bestPlaced is the server to time out, preferably one that can reach a majority. It doesn't depend on the timers, because
  *  the button's label would then change with every heartbeat. */
 function bestPlaced(state: State): Server | undefined {
-  const running = state.servers.filter(
-    ({ server, status, role }) =>
-      status === "up" && role !== "leader" && role !== "learner" && membership(ofCluster(state), server) !== "outside",
+  const running = members(state).filter(
+    ({ status, role }) => status === "up" && role !== "leader" && role !== "learner",
   );
   return running.find((server) => reach(state, server).reached) ?? running[0];
 }
@@ -156,4 +156,8 @@ function sides(leader: Server | undefined, { servers }: State): string[][] {
   let few = Math.max(1, Math.ceil(names.length / 2) - 1);
   while (few > 1 && 2 * running(around.slice(few)) <= names.length) few--;
   return [around.slice(0, few), around.slice(few)];
+}
+
+function members(state: State): readonly Server[] {
+  return state.servers.filter(({ server }) => membership(ofCluster(state), server) !== "outside");
 }
