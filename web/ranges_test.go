@@ -20,8 +20,8 @@ func TestRangesReplayFromABodyOrALink(t *testing.T) {
 	}
 
 	world, _ := ranges.New(t.Context(), run)
-	_ = world.RunUntil(7_000_000)
-	ring, _ := url.Parse(s.ask(nil, "GET", "/ranges/ring?range=1&at=7000000&lang=zh&run="+link, "").Header.Get("Location"))
+	_ = world.RunUntil(9_000_000)
+	ring, _ := url.Parse(s.ask(nil, "GET", "/ranges/ring?range=1&at=9000000&lang=zh&run="+link, "").Header.Get("Location"))
 	var opened struct{ Hash string }
 	if s.getJSON(ring.Path+"/scenario", &opened); opened.Hash != world.Scenario(1).Hash || ring.RawQuery != "lang=zh" {
 		t.Errorf("%v has hash %s", ring, opened.Hash)

@@ -98,7 +98,10 @@ func Serves(c *sim.Cluster, leader raft.NodeID, conf *raft.Conf) bool {
 func WorkingLeader(c *sim.Cluster) (leader raft.NodeID) {
 	var newest raft.Term
 	for id := raft.NodeID(1); int(id) <= c.Count(); id++ {
-		if s, _ := c.StatusOf(id); s.Role == raft.Leader && s.CurrentTerm > newest && Serves(c, id, &s.Conf) {
+		if role, _, _ := c.RoleOf(id); role != raft.Leader {
+			continue // a whole status costs much more
+		}
+		if s, _ := c.StatusOf(id); s.CurrentTerm > newest && Serves(c, id, &s.Conf) {
 			leader, newest = id, s.CurrentTerm
 		}
 	}

@@ -14,7 +14,7 @@ import (
 const (
 	// rangesCrashAt is when the servers crash. Every range has its first leader by then.
 	rangesCrashAt = 100 * millisecond
-	// rangesLimit leaves time for several split votes, but ends before the planner starts to move copies.
+	// rangesLimit leaves time for a split vote or two, but ends before the planner starts to move copies.
 	rangesLimit = 1900 * millisecond
 	// rangeEvents is roughly the work of one range in a run, in events.
 	rangeEvents = 600
@@ -49,6 +49,9 @@ func planStoppedRanges(t *trial) ranges.Run {
 
 func lacksLeader(row ranges.Row) bool { return row.Leader == raft.None }
 
+// electing extends the limit, so that a rare series of split votes doesn't count as a stopped range.
+func electing(row ranges.Row) bool { return lacksLeader(row) && !row.Stopped }
+
 // awaitLeaders simulates past the crash, until every range has a leader or the time is up. It counts the ranges that have none.
 func (t *trial) awaitLeaders(ctx context.Context, run ranges.Run) (*ranges.World, reading, error) {
 	w, err := ranges.New(ctx, run)
@@ -62,7 +65,7 @@ func (t *trial) awaitLeaders(ctx context.Context, run ranges.Run) (*ranges.World
 				r.value++
 			}
 		}
-		if r.value == 0 || now >= rangesCrashAt+rangesLimit {
+		if r.value == 0 || now >= rangesCrashAt+rangesLimit && !slices.ContainsFunc(w.Rows(), electing) {
 			return w, r, nil
 		}
 	}

@@ -103,6 +103,13 @@ func TestExactlyTheRangesWithoutAMajorityStop(t *testing.T) {
 	}
 }
 
+func TestSplitVotesAreNotAnOutage(t *testing.T) {
+	replay, err := request(t, "stopped-ranges?crashes=1&runs=6000").Replay(t.Context(), 5180)
+	if err != nil || replay.Point.Value != 0 || replay.At <= rangesCrashAt+rangesLimit {
+		t.Errorf("got %+v at %d, error %v", replay.Point, replay.At, err)
+	}
+}
+
 func TestStoppedRangesChargeTheBudget(t *testing.T) {
 	points, err := request(t, "stopped-ranges").Run(budget.With(t.Context(), 100_000), nil)
 	if !errors.Is(err, budget.ErrExceeded) || len(points) == 0 {

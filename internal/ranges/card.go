@@ -203,9 +203,9 @@ func (w *World) serversCard() Card {
 	add("inside", func(g *group) bool { return !g.row.Stopped && !w.reaches(g) })
 	switch {
 	case w.planner.idle && a.Do != "":
-		replaced := func(g *group) Set { return before[g.index].copies() &^ g.row.copies() }
-		add("moved", func(g *group) bool { return w.reaches(g) && replaced(g) != 0 && replaced(g)&^healthy == 0 })
-		add("repaired", func(g *group) bool { return w.reaches(g) && replaced(g)&^healthy != 0 })
+		gained := func(g *group) bool { return g.row.Live.len() > (before[g.index].copies() & healthy).len() }
+		add("moved", func(g *group) bool { return w.reaches(g) && !gained(g) && g.row.copies() != before[g.index].copies() })
+		add("repaired", func(g *group) bool { return w.reaches(g) && gained(g) })
 		add("noRoom", func(g *group) bool { return w.reaches(g) && g.row.Lost != 0 })
 	case w.planner.idle:
 	case w.now < w.planner.startsAt:

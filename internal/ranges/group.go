@@ -53,7 +53,8 @@ func groupConfig(seed uint64, copies Set, values map[string]string) sim.Config {
 	}
 	return sim.Config{
 		Engine: 3, Seed: seed, Servers: MaxServers, Start: start,
-		ElectionTimeout: [2]raft.Micros{150 * millisecond, 300 * millisecond}, Heartbeat: 50 * millisecond,
+		// Twice the playground's usual times, because heartbeats are most of the work of many groups.
+		ElectionTimeout: [2]raft.Micros{300 * millisecond, 600 * millisecond}, Heartbeat: 100 * millisecond,
 		Network:   sim.Network{Latency: 10 * millisecond, Jitter: 10 * millisecond},
 		DiskWrite: millisecond, ClientTimeout: 150 * millisecond,
 		// A server that was cut off or has just been removed would otherwise disrupt the group (dissertation §4.2.3, §9.6).

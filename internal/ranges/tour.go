@@ -31,23 +31,23 @@ func Tour() []Step {
 	run.Settings.Ranges = 9
 	step("split")
 	step("crashOne", at(500, Action{Do: DoCrash, Servers: SetOf(2)}))
-	step("restartOne", at(3000, Action{Do: DoRestart, Servers: SetOf(2)}))
-	step("crashTwo", at(6000, Action{Do: DoCrash, Servers: SetOf(2, 5)}))
-	step("restartTwo", at(9000, Action{Do: DoRestart, Servers: SetOf(2, 5)}))
-	step("crashZone", at(12000, Action{Do: DoCrash, Servers: zones[2]}))
-	step("restartZone", at(15500, Action{Do: DoRestart, Servers: zones[2]}))
+	step("restartOne", at(4000, Action{Do: DoRestart, Servers: SetOf(2)}))
+	step("crashTwo", at(7500, Action{Do: DoCrash, Servers: SetOf(2, 5)}))
+	step("restartTwo", at(11000, Action{Do: DoRestart, Servers: SetOf(2, 5)}))
+	step("crashZone", at(14500, Action{Do: DoCrash, Servers: zones[2]}))
+	step("restartZone", at(18000, Action{Do: DoRestart, Servers: zones[2]}))
 
 	beforeTransfer := run
-	transfer := at(19000, Action{Do: DoTransfer, From: accounts[0], Amount: 10})
-	crash := at(19720, Action{Do: DoCrashClient, Transfer: 1}) // between the two unlocks
-	read := at(20000, Action{Do: DoRead, Key: accounts[1]})
+	transfer := at(22000, Action{Do: DoTransfer, From: accounts[0], Amount: 10})
+	crash := at(22720, Action{Do: DoCrashClient, Transfer: 1}) // between the two unlocks
+	read := at(23000, Action{Do: DoRead, Key: accounts[1]})
 	step("transfer", transfer)
 	steps[len(steps)-1].Pause = crash.At - Tick
 	step("crashClient", crash)
 	step("read", read)
 	run = beforeTransfer
-	step("guess", at(18900, Action{Do: DoBreak, Rule: ruleAsk}), transfer, crash, read)
+	step("guess", at(21900, Action{Do: DoBreak, Rule: ruleAsk}), transfer, crash, read)
 	run = beforeTransfer
-	step("private", at(18900, Action{Do: DoBreak, Rule: ruleStore}), transfer, at(19500, crash), read)
+	step("private", at(21900, Action{Do: DoBreak, Rule: ruleStore}), transfer, at(22500, crash), read)
 	return steps
 }

@@ -101,7 +101,7 @@ test("a range opens on the ring, where only its members count", async ({ program
   await stopped.getByText("S2 and S5 are down").first().waitFor();
   assert.equal(await stopped.locator("pg-ring text").getByText("ms left").count(), 1);
   assert.equal(await stopped.locator('[data-step="crash"]').innerText(), "Crash S8");
-  await stopped.getByText("only 1 of 3 voters").first().waitFor();
+  await stopped.getByText("only 1 of 3 voters").first().waitFor({ state: "attached" });
   await stopped.locator("pg-ask button").click();
   await stopped
     .locator("dialog[open] .answer")

@@ -41,14 +41,13 @@ export function grid(
       </tr>
     </thead>
     ${Object.values(moment.rows).map(
-      (row, i) => html`<tbody ?data-stopped=${row.stopped} ?data-focus=${i === moment.card.focus}
-        ?data-pinned=${moment.bank.shown && moment.bank.accounts.some(({ range }) => range === i)}>
+      (row, i) => html`<tbody ?data-stopped=${row.stopped} ?data-focus=${i === moment.card.focus}>
         <tr>
           <th scope="row"><a class="range" href=${controls.ringLink(i)} target="_blank" rel="nofollow"
             title=${t("ranges.ring", { range: names[i] })}>${names[i]}</a></th>
           ${cells(row, moment, words)}${count(row, words)}
         </tr>
-        ${ledger(i, moment, words)}
+        ${ledger(i, names[i], moment, words)}
       </tbody>`,
     )}
     <tfoot>
@@ -97,11 +96,16 @@ function count({ leader, stopped, live, lost = [], moving }: Row, { t }: Transla
 }
 
 /** The balances and the decision that a range stores. */
-function ledger(range: number, { bank }: Moment, { t }: Translator): TemplateResult | typeof nothing {
+function ledger(
+  range: number,
+  name: string | undefined,
+  { bank }: Moment,
+  { t }: Translator,
+): TemplateResult | typeof nothing {
   const accounts = bank.accounts.filter((account) => account.range === range);
   if (!bank.shown || accounts.length === 0) return nothing;
   const decision = range === bank.accounts[0].range ? bank.decision : undefined;
-  return html`<tr class="ledger"><td></td><td colspan="10">
+  return html`<tr class="ledger"><th scope="row">${name}</th><td colspan="10">
     ${accounts.map((one) => html`<span ?data-locked=${one.lockedBy}>${t(one.lockedBy ? "ranges.account.locked" : "ranges.account", one)}</span>`)}
     ${decision && html`<span class="leader">${t(`ranges.decision.${decision}`, bank)}</span>`}
   </td></tr>`;

@@ -144,7 +144,8 @@ export class Page {
       this.#main.querySelector(part)?.getBoundingClientRect(),
     );
     if (!head || !focus || !foot) return;
-    const hidden = Math.min(0, focus.top - head.bottom) || Math.max(0, focus.bottom - foot.top);
+    const pinned = this.#main.querySelector(".ledger")?.clientHeight ?? 0;
+    const hidden = Math.min(0, focus.top - head.bottom - pinned) || Math.max(0, focus.bottom - foot.top + pinned);
     this.#main.querySelector(".rows")?.scrollBy(0, hidden);
   }
 
