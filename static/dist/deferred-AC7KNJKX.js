@@ -1,1 +1,0 @@
-import{C as b,F as c,G as d,H as e}from"./chunk-TGVNIMJG.js";import"./chunk-U5ZAE6XP.js";import"./chunk-GJT6KIP3.js";import{I as a}from"./chunk-673KG7IZ.js";import"./chunk-7LNWNNPZ.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};

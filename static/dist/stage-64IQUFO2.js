@@ -1,1 +1,0 @@
-import"./chunk-QW4JGIY4.js";import"./chunk-TPK3YQJU.js";import"./chunk-HZGD45VB.js";import"./chunk-3FAP2PES.js";import"./chunk-U5ZAE6XP.js";import"./chunk-GJT6KIP3.js";import"./chunk-JOT3ROJG.js";import"./chunk-7LNWNNPZ.js";
