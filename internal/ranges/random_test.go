@@ -146,8 +146,8 @@ func (r *trial) rest() {
 // disturb takes a random action. The waits put the next one into a transfer, an election or one of the planner's moves.
 func (r *trial) disturb() {
 	rnd, s := &r.rnd, r.servers
-	one := func() Set { return SetOf(pick(rnd, s.Present.ids()...)) }
-	target := s.Present & pick(rnd, one(), one()|one(), pick(rnd, zones...), SetOf(r.groupOf(pick(rnd, accounts[:]...)).row.Leader))
+	server := func() raft.NodeID { return pick(rnd, s.Present.ids()...) }
+	target := s.Present & pick(rnd, SetOf(server()), SetOf(server(), server()), pick(rnd, zones...), SetOf(r.groupOf(pick(rnd, accounts[:]...)).row.Leader))
 	key := pick(rnd, "apple", "kiwi", "yam")
 	switch n := rnd.Between(0, 17); {
 	case n < 3:
