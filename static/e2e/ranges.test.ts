@@ -92,6 +92,7 @@ test("a range opens on the ring, where only its members count", async ({ program
   await openStep(page, 2, "copies in 3 ranges");
   const repaired = await open("a–c");
   await repaired.locator(".story").getByText("The membership change was committed").first().waitFor();
+  assert.doesNotMatch(await repaired.locator(".story").first().innerText(), /You /);
   await repaired.locator(".applied-value").first().waitFor();
   assert.equal(await repaired.locator(".applied-value").count(), 3);
   await repaired.close();
@@ -109,6 +110,18 @@ test("a range opens on the ring, where only its members count", async ({ program
     .first()
     .waitFor();
   await stopped.close();
+});
+
+test("after a move of your own and a reload, the tour continues where you left it", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/ranges`);
+  await openStep(page, 4, "range d–f has stopped");
+  await press(page, "Write d = 1");
+  await page.getByRole("button", { name: "Back to the tour" }).waitFor();
+  await page.reload();
+  await hurry(page);
+  await press(page, "Back to the tour");
+  await says(page, "range d–f has stopped");
+  assert.equal(await page.locator(".moves .main").innerText(), "Restart S2 and S5");
 });
 
 test("the forms say what is wrong, and what is typed stays text", async ({ program, visit }) => {

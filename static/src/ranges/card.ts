@@ -22,12 +22,17 @@ export class Card {
   readonly #tour: readonly Step[];
   readonly #words: Translator;
   /** The step of the tour that was shown last, or -1. */
-  #reached = -1;
+  #reached: number;
 
   constructor(player: Player, tour: readonly Step[], words: Translator) {
     this.#player = player;
     this.#tour = tour;
     this.#words = words;
+    // After a reload, the run itself shows where the reader left the tour.
+    const { run } = player.tape;
+    this.#reached = tour
+      .map((step) => same(step.run, { ...run, actions: run.actions.slice(0, step.run.actions.length) }))
+      .lastIndexOf(true);
   }
 
   view(ringLink: string, more: () => void, setUp: () => void): TemplateResult {
