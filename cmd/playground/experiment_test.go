@@ -72,11 +72,12 @@ func TestExperimentRunOpensAsScenarioAndLink(t *testing.T) {
 }
 
 func TestExperimentWithRangesLinksToTheirPage(t *testing.T) {
-	link := playground(t, nil, "experiment", "stopped-ranges", "-link", "54", "-url", "https://example.org/raft")
+	const stopped = "46" // a range stops in this run, so it lasts until the time limit
+	link := playground(t, nil, "experiment", "stopped-ranges", "-link", stopped, "-url", "https://example.org/raft")
 	if link.want(t, exitOK, ""); !strings.HasPrefix(link.stdout, "https://example.org/raft/ranges?at=2000000&run=1.") {
 		t.Errorf("got link %q", link.stdout)
 	}
-	file := playground(t, nil, "experiment", "stopped-ranges", "-scenario", "54")
+	file := playground(t, nil, "experiment", "stopped-ranges", "-scenario", stopped)
 	playground(t, nil, "run", writeScenario(t, file.stdout)).want(t, exitOK, "")
 }
 

@@ -4,9 +4,9 @@ import { suite } from "./support/suite";
 
 const test = suite();
 
-test("a link is cut and healed by a click and by keys, and the cluster split and healed by clicks", async ({ led }) => {
-  const v = await led();
-  await v.leader();
+test("a link is cut and healed by a click and by keys, and the cluster split and healed by clicks", async ({ still }) => {
+  // Pointing at a message in flight would hold it on top of the link.
+  const v = await still();
   await v.link("S2", "S3").click();
   await v.item("ui.menu.cut", { server: "S2", other: "S3" }).click();
   await v.link("S2", "S3", '[data-cut="both"]').waitFor();
