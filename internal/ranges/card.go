@@ -129,8 +129,10 @@ func (w *World) runningTransfer() *transfer {
 }
 
 func (w *World) moneyCard() Card {
-	card := Card{Lines: slices.Clip(w.chapter.steps), Focus: w.groupOf(accounts[0]).index}
-	for _, step := range slices.Backward(card.Lines) {
+	// This runs on every tick, and frames keep their cards, so a card must not copy the whole history.
+	steps := w.chapter.steps
+	card := Card{Lines: slices.Clip(steps[max(0, len(steps)-maxLines):]), Focus: w.groupOf(accounts[0]).index}
+	for _, step := range slices.Backward(steps) {
 		if step.Key != "" {
 			card.Focus = w.groupOf(step.Key).index
 		}
