@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"raftplayground/internal/budget"
-	"raftplayground/internal/clusterfacts"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/check"
@@ -91,8 +90,7 @@ type recorder struct {
 	cluster *sim.Cluster
 	actions []sim.Action
 	next    int // the first action that hasn't run
-	// The card is a script, so a still's caption quotes two events of its chapter instead.
-	action, outcome string
+	summary summary
 }
 
 // replay records the events from start on.
@@ -125,7 +123,7 @@ func (s Story) replay(meter *budget.Meter, words *i18n.Printer, start raft.Micro
 }
 
 func (r *recorder) play(c Chapter) error {
-	r.action, r.outcome = "", ""
+	r.summary = summary{}
 	if err := r.advance(c.Until); err != nil {
 		return err
 	}
@@ -134,7 +132,7 @@ func (r *recorder) play(c Chapter) error {
 		return err
 	}
 	viewer := raft.NodeID(1 + slices.IndexFunc(state.Servers, func(s sim.ServerState) bool { return s.Server.String() == c.Show }))
-	still := Still{Caption: cmp.Or(c.Caption.In(r.words), strings.TrimSpace(r.action+" "+r.outcome))}
+	still := Still{Caption: cmp.Or(c.Caption.In(r.words), r.caption())}
 	switch {
 	case strings.HasPrefix(c.Show, "S") && viewer == raft.None:
 		return fmt.Errorf(`"show" is %s, but the cluster has only %d servers`, c.Show, len(state.Servers))
@@ -167,9 +165,6 @@ func (r *recorder) advance(until raft.Micros) error {
 	return nil
 }
 
-// sentenceCost is the cost of finding and filling in an event's sentence.
-const sentenceCost = 100
-
 func (r *recorder) observe(e *sim.Event) {
 	if r.Events == nil || len(r.Events) > MaxEvents {
 		return
@@ -177,17 +172,7 @@ func (r *recorder) observe(e *sim.Event) {
 	line := e.AppendJSON(nil)
 	r.meter.Spend(4 * budget.Encoding(line))
 	r.Events = append(r.Events, line)
-	switch {
-	case e.At < r.From:
-	case e.Action != nil:
-		r.action, r.outcome = r.sentence(e), ""
-	case clusterfacts.WinsElection(e), e.Kind == sim.Truncated, e.Kind == sim.ViolationFound, e.Kind == sim.Returned && !e.Operation.Workload:
-		r.outcome = r.sentence(e)
+	if e.At >= r.From {
+		r.summarize(e)
 	}
-}
-
-func (r *recorder) sentence(e *sim.Event) string {
-	r.meter.Spend(sentenceCost)
-	text, _ := r.words.Sentence(e)
-	return text
 }

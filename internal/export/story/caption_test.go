@@ -1,0 +1,33 @@
+package story
+
+import (
+	"regexp"
+	"testing"
+
+	"raftplayground/web/i18n"
+)
+
+func TestDefaultCaptionsBlameNoSingleServerForASplitVote(t *testing.T) {
+	const actions = `{"at":148007,"do":"timeout","server":"S5"},{"at":231975,"do":"crash","server":"S5"},
+		{"at":231975,"do":"timeout","server":"S1"},{"at":231975,"do":"timeout","server":"S2"},
+		{"at":231975,"do":"timeout","server":"S3"},{"at":231975,"do":"timeout","server":"S4"}`
+	const together = `S1, S2, S3 and S4 are forced to time out at the same moment\. `
+	for chapters, want := range map[string]string{
+		`{"until":200000}`:                  `^S5 is forced to time out[^S]*S5 wins term 1`,
+		`{"until":200000},{"until":571582}`: `^S5 crashes[^S]*` + together + `S\d wins term 3`,
+		`{"until":200000},{"until":300000}`: `^S5 crashes[^S]*` + together + `S1, S2, S3 and S4 have split the votes`,
+	} {
+		s := parsed(t, `{"story":1,"chapters":[`+chapters+`],"scenario":{"version":1,"engine":3,"seed":8541335070877040,"actions":[`+actions+`]}}`)
+		s, err := s.Between(0, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		stills, _, err := s.Record(t.Context(), i18n.For(i18n.English))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := stills.Chapters[len(stills.Chapters)-1].Caption; !regexp.MustCompile(want).MatchString(got) {
+			t.Errorf("chapters %s: caption %q, want %s", chapters, got, want)
+		}
+	}
+}
