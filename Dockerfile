@@ -1,7 +1,9 @@
 # The image contains a static binary, its WebAssembly engine, root certificates and an empty /data volume. The program writes only to /data,
 # so it can run unprivileged with a read-only root file system. See docs/operating/deploying.md.
 
-FROM --platform=$BUILDPLATFORM golang:1.26 AS build
+# With buildx, the compiler runs natively and cross-compiles. The classic builder leaves BUILDPLATFORM, TARGETOS and TARGETARCH
+# empty, and reads "linux" as its own architecture. A default in an ARG line would also override the value from buildx.
+FROM --platform=${BUILDPLATFORM:-linux} golang:1.26 AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download

@@ -55,6 +55,23 @@ func image(t *testing.T) (port, volume, user string) {
 	return said("EXPOSE"), said("VOLUME"), said("USER")
 }
 
+// Docker's classic builder has no predefined arguments, and rejects the flags and here-documents that BuildKit added.
+func TestDockerfileNeedsNoBuildKit(t *testing.T) {
+	text, err := os.ReadFile(filepath.Join("..", "..", "Dockerfile"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for why, pattern := range map[string]string{
+		"the classic builder gets an empty platform": `FROM --platform=\$(\w+|\{\w+\})`,
+		"the classic builder rejects it":             `RUN --|(COPY|ADD) .*--(chmod|link|parents|exclude)|(RUN|COPY) .*<<`,
+		"it overrides the platform from buildx":      `ARG (BUILD|TARGET)\w+=`,
+	} {
+		if found := regexp.MustCompile(`(?m)^(` + pattern + `)`).Find(text); found != nil {
+			t.Errorf("%s: %s", found, why)
+		}
+	}
+}
+
 // checkSettings fails unless the program takes these variables of its environment.
 func checkSettings(t *testing.T, file string, settings map[string]string) {
 	t.Helper()
