@@ -74,10 +74,20 @@ func TestCertificateFromSession(t *testing.T) {
 		}
 		do(`{"do":"step"}`)
 	}
-	reached := taken()
+	reached, response := taken(), s.get("/s/"+made.ID+"/taken").body
 	do(`{"do":"undo"}`)
 	if left := taken(); len(left.Goals) > 0 || left.Of != reached.Of {
 		t.Errorf("before that, of the same session: %+v", left)
+	}
+
+	// The response of "taken" is accepted unchanged, but the goals that it claims prove nothing.
+	for run, status := range map[string]int{
+		response: http.StatusOK,
+		strings.Replace(s.get("/s/"+made.ID+"/taken").body, `"goals":[]`, `"goals":["`+reached.Goals[0]+`"]`, 1): http.StatusBadRequest,
+	} {
+		if a := s.ask(nil, http.MethodPost, "/api/certificate", `{"name":"Ada","lesson":"one-leader","runs":[`+run+`]}`); a.StatusCode != status {
+			t.Errorf("status %d, want %d: %.300s", a.StatusCode, status, a.body)
+		}
 	}
 
 	a := s.ask(nil, http.MethodPost, "/api/certificate?lang=zh", certificateRequest(t, " <b>李安娜\u202e ", "one-leader", taken(), reached))

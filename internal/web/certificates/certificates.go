@@ -34,6 +34,13 @@ type Handlers struct {
 	Hints  *hints.Logger
 }
 
+// takenRun is a run with what its session reports about it.
+type takenRun struct {
+	Lesson string   `json:"lesson"`
+	Goals  []string `json:"goals"`
+	certificate.Run
+}
+
 // Attempt returns the run of a session's current step, in the form that certificates contain.
 func (h *Handlers) Attempt(w http.ResponseWriter, r *http.Request, s *session.Session) error {
 	a, err := s.Attempt(r.Context())
@@ -46,25 +53,25 @@ func (h *Handlers) Attempt(w http.ResponseWriter, r *http.Request, s *session.Se
 	}
 	run := certificate.Run{Step: a.Step, Began: a.Began, Done: a.Done, Of: a.Of, Run: payload}
 	w.Header().Set("Cache-Control", "no-store")
-	return httpx.JSON(w, http.StatusOK, struct {
-		Lesson string   `json:"lesson"`
-		Goals  []string `json:"goals"`
-		certificate.Run
-	}{a.Lesson, append([]string{}, a.Goals...), run})
+	return httpx.JSON(w, http.StatusOK, takenRun{a.Lesson, append([]string{}, a.Goals...), run})
 }
 
 // Issue creates a certificate from the runs that a browser has stored. It certifies only what replaying them proves.
 func (h *Handlers) Issue(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
-		Name   string            `json:"name"`
-		Lesson string            `json:"lesson"`
-		Zone   int               `json:"zone"` // the learner's offset from UTC, in minutes
-		Runs   []certificate.Run `json:"runs"`
+		Name   string     `json:"name"`
+		Lesson string     `json:"lesson"`
+		Zone   int        `json:"zone"` // the learner's offset from UTC, in minutes
+		Runs   []takenRun `json:"runs"`
 	}
 	if err := httpx.DecodeJSON(http.MaxBytesReader(w, r.Body, certificate.MaxData), &in); err != nil {
 		return err
 	}
-	return h.Certify(w, r, in.Name, in.Lesson, "", in.Zone, in.Runs)
+	runs := make([]certificate.Run, len(in.Runs))
+	for i, taken := range in.Runs {
+		runs[i] = taken.Run
+	}
+	return h.Certify(w, r, in.Name, in.Lesson, "", in.Zone, runs)
 }
 
 // Certify replays runs and writes their certificate as a download. zone is the learner's offset from UTC, in minutes.
