@@ -44,6 +44,24 @@ func TestAStoryIsServedInEveryForm(t *testing.T) {
 	}
 }
 
+func TestLaterReadersOfAStoryNeedNoSlot(t *testing.T) {
+	s := newDefaultSite(t)
+	bodies := map[string]string{}
+	for _, path := range []string{"recording?", "figure.html?", "film.svg?", "film.svg?lang=zh&", "film.svg?theme=dark&"} {
+		a := s.get("/api/story/" + path + "story=intro-crash")
+		if other, same := bodies[a.body]; same || !strings.Contains(a.Header.Get("Cache-Control"), "max-age") {
+			t.Errorf("%s: Cache-Control is %q; same body as %q", path, a.Header.Get("Cache-Control"), other)
+		}
+		bodies[a.body] = path
+	}
+	s.server.handlers.stories.Drawing = nil // a replay would panic
+	for body, path := range bodies {
+		if path != "figure.html?" && s.get("/api/story/"+path+"story=intro-crash").body != body {
+			t.Errorf("%s differs for the second reader", path)
+		}
+	}
+}
+
 func TestAReaderTakesOverWithoutTheLaterActions(t *testing.T) {
 	s := newDefaultSite(t)
 	started := s.get("/embed?story=intro-terms&begin=1&paused=1&at=850000").Header.Get("Location")

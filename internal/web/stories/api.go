@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"encoding/json"
+	"fmt"
 	"io"
 	"net/http"
 	"strings"
@@ -54,25 +55,31 @@ func (h *Handlers) File(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// Recording returns what the player plays. It is the same for every reader of a language, so any cache may keep it.
+// cacheControl is for what is the same for every reader of a language, so that any cache may keep it.
+const cacheControl = "public, max-age=86400"
+
+// Recording returns what the player plays.
 func (h *Handlers) Recording(w http.ResponseWriter, r *http.Request) error {
-	p := httpx.Printer(r)
-	recorded, err := h.recorded(r.Context(), refOf(r), p)
+	recorded, err := h.recorded(r.Context(), refOf(r), httpx.Printer(r))
 	if err != nil {
 		return err
 	}
-	var body io.Reader = bytes.NewReader(recorded.gzipped)
+	return recorded.serve(w, r, "application/json")
+}
+
+func (rec *recorded) serve(w http.ResponseWriter, r *http.Request, contentType string) (err error) {
+	var body io.Reader = bytes.NewReader(rec.gzipped)
 	if strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") {
 		w.Header().Set("Content-Encoding", "gzip")
 	} else if body, err = gzip.NewReader(body); err != nil {
 		return err
 	}
-	if r.URL.Query().Get("lang") != p.Lang() {
+	if r.URL.Query().Get("lang") != httpx.Printer(r).Lang() {
 		httpx.VaryByLanguage(w)
 	}
 	w.Header().Add("Vary", "Accept-Encoding")
-	w.Header().Set("Content-Type", "application/json")
-	w.Header().Set("Cache-Control", "public, max-age=86400")
+	w.Header().Set("Content-Type", contentType)
+	w.Header().Set("Cache-Control", cacheControl)
 	_, _ = io.Copy(w, body) // the client may have disconnected
 	return nil
 }
@@ -83,6 +90,7 @@ func (h *Handlers) Figure(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	w.Header().Set("Cache-Control", cacheControl) // an error response replaces it
 	return drawing.ServeFigure(w, r, s, h.inSlot)
 }
 
@@ -92,30 +100,26 @@ func (h *Handlers) Animation(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	s, err := h.Load(r.Context(), refOf(r))
+	stills, err := h.recorded(r.Context(), refOf(r), o.Words)
 	if err != nil {
 		return err
 	}
-	recorded, err := h.recorded(r.Context(), refOf(r), o.Words)
-	if err != nil {
-		return err
-	}
-	var chapters []picture.Chapter
-	for i, c := range s.Chapters {
-		chapters = append(chapters, picture.Chapter{Until: c.Until, Caption: recorded.Chapters[i].Caption})
-	}
-	var image string
-	err = h.inSlot(r.Context(), func() error {
-		run, err := drawing.Truncate(s.Scenario, chapters[len(chapters)-1].Until)
-		if err == nil {
-			image, err = picture.ChapterFilm(r.Context(), &run, s.From, chapters, o)
+	key := fmt.Sprintf("film %s %t %t %s", o.Words.Lang(), o.Dark, o.NoLegend, refOf(r))
+	film, err := h.cached(r.Context(), key, refOf(r), func(s story.Story) (*recorded, error) {
+		var chapters []picture.Chapter
+		for i, c := range s.Chapters {
+			chapters = append(chapters, picture.Chapter{Until: c.Until, Caption: stills.Chapters[i].Caption})
 		}
-		return err
+		run, err := drawing.Truncate(s.Scenario, chapters[len(chapters)-1].Until)
+		if err != nil {
+			return nil, err
+		}
+		image, err := picture.ChapterFilm(r.Context(), &run, s.From, chapters, o)
+		return &recorded{gzipped: compress([]byte(image))}, err
 	})
 	if err != nil {
 		return err
 	}
 	httpx.Download(w, r, "film.svg")
-	httpx.SVG(w, image)
-	return nil
+	return film.serve(w, r, "image/svg+xml; charset=utf-8")
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
-	"errors"
 	"sync"
 
 	"raftplayground/internal/export/essay"
@@ -15,7 +14,7 @@ import (
 // cacheBytes holds several hundred stories of the usual size.
 const cacheBytes = 32 << 20
 
-// recorded is a story in one language, ready to send.
+// recorded is a story's recording or animation in one language, ready to send.
 type recorded struct {
 	story.Stills
 	gzipped []byte
@@ -64,6 +63,17 @@ func (c *cache) put(key string, r *recorded) {
 // recorded replays a story, unless it is cached.
 func (h *Handlers) recorded(ctx context.Context, ref string, words *i18n.Printer) (*recorded, error) {
 	key := words.Lang() + " " + ref
+	return h.cached(ctx, key, ref, func(s story.Story) (*recorded, error) {
+		stills, data, err := s.Record(ctx, words)
+		if err != nil {
+			return nil, err
+		}
+		return &recorded{Stills: stills, gzipped: compress(data), byAuthor: s.HasOwnText() && essay.Story(ref) == nil}, nil
+	})
+}
+
+// cached returns the cache's entry for a key. If there is none, it calls replay in a slot.
+func (h *Handlers) cached(ctx context.Context, key, ref string, replay func(story.Story) (*recorded, error)) (*recorded, error) {
 	r := h.cache.get(key)
 	if r != nil {
 		return r, nil
@@ -77,21 +87,20 @@ func (h *Handlers) recorded(ctx context.Context, ref string, words *i18n.Printer
 		if r = h.cache.get(key); r != nil {
 			return nil
 		}
-		stills, data, err := s.Record(ctx, words)
-		if err != nil {
-			return err
+		if r, err = replay(s); err == nil {
+			h.cache.put(key, r)
 		}
-		var packed bytes.Buffer
-		zip := gzip.NewWriter(&packed)
-		_, err = zip.Write(data)
-		if err := errors.Join(err, zip.Close()); err != nil {
-			return err
-		}
-		r = &recorded{Stills: stills, gzipped: bytes.Clone(packed.Bytes()), byAuthor: s.HasOwnText() && essay.Story(ref) == nil}
-		h.cache.put(key, r)
-		return nil
+		return err
 	})
 	return r, err
+}
+
+func compress(data []byte) []byte {
+	var packed bytes.Buffer
+	zip := gzip.NewWriter(&packed)
+	_, _ = zip.Write(data) // writing to memory can't fail
+	_ = zip.Close()
+	return bytes.Clone(packed.Bytes())
 }
 
 // inSlot waits for a turn to replay a story.
