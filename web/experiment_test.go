@@ -149,10 +149,8 @@ func TestOnlyAnExperimentsEmbedCanBeFramed(t *testing.T) {
 func TestOEmbedKeepsAnExperimentsSettings(t *testing.T) {
 	s := newDefaultSite(t)
 	for _, page := range []string{"/experiments/downtime", "/embed/experiments/downtime"} {
-		discovery := s.ask(nil, "GET", page+"?spread=50&theme=dark&other=1", "").Header.Get("Link")
-		endpoint, _, _ := strings.Cut(strings.TrimPrefix(discovery, "<"), ">")
 		var got struct{ HTML string }
-		s.getJSON(endpoint, &got)
+		s.getJSON(s.discover(page+"?spread=50&theme=dark&other=1"), &got)
 		if want := s.url + `/embed/experiments/downtime?spread=50&theme=dark"`; !strings.Contains(html.UnescapeString(got.HTML), want) {
 			t.Errorf("%s: got %s, want %s", page, got.HTML, want)
 		}

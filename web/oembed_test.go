@@ -3,6 +3,8 @@ package web
 import (
 	"encoding/json"
 	"encoding/xml"
+	"fmt"
+	"html"
 	"image/png"
 	"net/http"
 	"net/url"
@@ -11,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftplayground/internal/ranges"
 	"raftplayground/session"
 	"raftplayground/web/moment"
 )
@@ -105,10 +108,10 @@ func TestOEmbed(t *testing.T) {
 	for page, has := range map[string]bool{made.ViewURL: true, s.url + "/lessons/election?lang=zh": true, s.url + "/lessons/election": true, kept.URL: true, made.URL: false, s.url + "/open": false} {
 		a := s.get(page, "Accept", "text/html")
 		want := s.url + "/oembed?" + strings.ReplaceAll(url.Values{"url": {page}, "format": {"json"}}.Encode(), "&", "&amp;")
-		if strings.Contains(a.body, `type="application/json+oembed" href="`+want) != has || strings.Contains(a.Header.Get("Link"), "json+oembed") != has {
-			t.Errorf("%s: it says where its oEmbed is: %v, want %v; %s", page, !has, has, a.Header.Get("Link"))
+		if strings.Contains(a.body, `type="application/json+oembed" href="`+want) != has {
+			t.Errorf("%s: it says where its oEmbed is: %v, want %v", page, !has, has)
 		}
-		plain, _, _ := strings.Cut(page, "?")
+		plain := page
 		if page == made.URL { // it redirects others to the front page, whose preview is shown
 			plain, has = s.url+"/", true
 		}
@@ -127,6 +130,33 @@ func TestOEmbed(t *testing.T) {
 	size, err := png.DecodeConfig(card)
 	if err != nil || size.Width != cardWidth || size.Height != cardHeight {
 		t.Errorf("the picture has %dx%d: %v", size.Width, size.Height, err)
+	}
+}
+
+// discover returns the oEmbed URL in a page's head.
+func (s *site) discover(page string) string {
+	s.t.Helper()
+	found := regexp.MustCompile(`json\+oembed" href="([^"]*)"`).FindStringSubmatch(s.get(page).body)
+	if found == nil {
+		s.t.Fatalf("%s doesn't link to its oEmbed", page)
+	}
+	return html.UnescapeString(found[1])
+}
+
+// Some sites take a link's preview from og:url. Proxies reject long response headers, so those must not repeat the link.
+func TestPreviewKeepsWhatALinkShows(t *testing.T) {
+	s := newDefaultSite(t)
+	run, _ := ranges.Tour()[4].Run.Link()
+	for _, page := range []string{
+		"/story?story=intro-crash", "/ranges?run=" + run, "/embed/ranges/view?run=" + run, "/embed?seed=7654321", "/experiments/downtime?spread=50",
+	} {
+		a := s.get(page + "&other=1")
+		if !strings.Contains(a.body, `property="og:url" content="`+s.url+page+`"`) {
+			t.Errorf("og:url of %s names another page", page)
+		}
+		if headers := fmt.Sprint(a.Header); strings.Contains(headers, "oembed") {
+			t.Errorf("the headers of %s repeat the link: %s", page, headers)
+		}
 	}
 }
 

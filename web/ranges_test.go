@@ -28,8 +28,7 @@ func TestRangesReplayFromABodyOrALink(t *testing.T) {
 	}
 
 	var embed struct{ HTML string }
-	discovery, _, _ := strings.Cut(s.ask(nil, "GET", "/ranges?at=5&run="+link, "").Header.Get("Link"), ">")
-	if s.getJSON(discovery[strings.Index(discovery, "/oembed"):], &embed); !strings.Contains(embed.HTML, "/embed/ranges/view?at=5&amp;run="+link) {
+	if s.getJSON(s.discover("/ranges?at=5&run="+link), &embed); !strings.Contains(embed.HTML, "/embed/ranges/view?at=5&amp;run="+link) {
 		t.Errorf("got %s", embed.HTML)
 	}
 
@@ -47,6 +46,21 @@ func TestRangesReplayFromABodyOrALink(t *testing.T) {
 	} {
 		if got := s.ask(nil, c.method, c.path, c.body); got.StatusCode != c.status || !strings.Contains(got.body, c.says) {
 			t.Errorf("%s %.50s: got %d, %.300s", c.method, c.path, got.StatusCode, got.body)
+		}
+	}
+}
+
+func TestRangesPageHasOnlyItsTextsAndCanBeReused(t *testing.T) {
+	s := newDefaultSite(t)
+	page := s.get("/ranges")
+	for key, want := range map[string]bool{"ranges.title": true, "ui.close": true, "ui.inspector.": false, "event.": false} {
+		if strings.Contains(page.body, `"`+key) != want {
+			t.Errorf("the page has %s: %v, want %v", key, !want, want)
+		}
+	}
+	for path, want := range map[string]int{"/ranges": http.StatusNotModified, "/ranges?lang=zh": http.StatusOK} {
+		if a := s.get(path, "If-None-Match", page.Header.Get("ETag")); a.StatusCode != want {
+			t.Errorf("%s: status %d, want %d", path, a.StatusCode, want)
 		}
 	}
 }

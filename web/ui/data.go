@@ -22,6 +22,8 @@ import (
 type Unfolding struct {
 	// Base is this server's address, as in "https://playground.example"; Path is the page's own.
 	Base, Path string
+	// Query selects what the page shows, such as "?story=intro-crash". Some sites take the preview from Base+Path+Query.
+	Query string
 	// OEmbed is the address of the page's oEmbed; empty if it has none.
 	OEmbed string
 }

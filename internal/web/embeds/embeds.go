@@ -63,7 +63,7 @@ func (h *Handlers) Embed(w http.ResponseWriter, r *http.Request) error {
 	begin := r.URL.Query()
 	begin.Set("begin", "1")
 	d := ui.StillData{
-		Unfolding: h.Site.LinkPreview(w, r), Printer: printer, Embed: o.appearance,
+		Unfolding: h.Site.LinkPreview(r), Printer: printer, Embed: o.appearance,
 		Begin: "?" + begin.Encode(), Servers: o.servers,
 	}
 	if o.lesson != nil {

@@ -65,7 +65,7 @@ func (h *Handlers) render(w http.ResponseWriter, r *http.Request, embed *ui.Embe
 	p, e := httpx.Printer(r), request.Experiment
 	return h.site.Render(w, r, http.StatusOK, ui.ExperimentPage(ui.ExperimentData{
 		Printer: p, Experiment: summaryOf(p, e), Embed: embed, Definition: definitionOf(p, e), Accepts: acceptedKeys(e),
-		Unfolding: h.site.LinkPreviewWith(w, r, settingsIn(e, r.URL.Query())),
+		Unfolding: h.site.LinkPreviewWith(r, settingsIn(e, r.URL.Query())),
 	}))
 }
 

@@ -1,7 +1,6 @@
 package httpx
 
 import (
-	"fmt"
 	"maps"
 	"net/http"
 	"net/url"
@@ -10,20 +9,19 @@ import (
 	"raftplayground/web/ui"
 )
 
-// LinkPreview returns the Open Graph and oEmbed metadata for the current page. It also sets the oEmbed discovery link
-// as a header, for clients that don't parse the HTML.
-func (s *Site) LinkPreview(w http.ResponseWriter, r *http.Request) ui.Unfolding {
-	return s.LinkPreviewWith(w, r, nil)
+// LinkPreview returns the Open Graph and oEmbed metadata for the current page. It isn't repeated in a Link header,
+// because a URL can contain a whole run, and proxies reject long response headers.
+func (s *Site) LinkPreview(r *http.Request) ui.Unfolding {
+	return s.LinkPreviewWith(r, nil)
 }
 
 // LinkPreviewWith is LinkPreview for a page whose embed takes additional parameters.
-func (s *Site) LinkPreviewWith(w http.ResponseWriter, r *http.Request, additional url.Values) ui.Unfolding {
+func (s *Site) LinkPreviewWith(r *http.Request, additional url.Values) ui.Unfolding {
 	base, params := s.BaseURL(r), EmbedParams(r.URL.Query())
 	maps.Copy(params, additional)
 	page := WithQuery(r.URL.Path, params)
 	oembed := base + "/oembed?" + url.Values{"url": {base + page}, "format": {"json"}}.Encode()
-	w.Header().Add("Link", fmt.Sprintf(`<%s>; rel="alternate"; type="application/json+oembed"`, oembed))
-	return ui.Unfolding{Base: base, Path: r.URL.Path, OEmbed: oembed}
+	return ui.Unfolding{Base: base, Path: r.URL.Path, Query: WithQuery("", params), OEmbed: oembed}
 }
 
 // EmbedParams returns only the query parameters that an embed understands, so that arbitrary input isn't echoed.

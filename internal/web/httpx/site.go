@@ -3,10 +3,12 @@ package httpx
 import (
 	"bytes"
 	"context"
+	"crypto/sha256"
 	"fmt"
 	"io"
 	"net/http"
 	"strconv"
+	"strings"
 
 	"raftplayground/session"
 	"raftplayground/web/ui"
@@ -63,7 +65,8 @@ type Component interface {
 	Render(ctx context.Context, w io.Writer) error
 }
 
-// Render writes a page. It buffers the HTML, so that an error never leaves a partial page.
+// Render writes a page. It buffers the HTML, so that an error never leaves a partial page. A page with
+// "Cache-Control: no-cache" gets an ETag, so that a browser can reuse its copy.
 func (s *Site) Render(w http.ResponseWriter, r *http.Request, status int, page Component) error {
 	ctx := ui.Below(ui.WithLinks(r.Context(), s.FooterLinks), s.BasePath)
 	if s.Replicated {
@@ -73,9 +76,18 @@ func (s *Site) Render(w http.ResponseWriter, r *http.Request, status int, page C
 	if err := page.Render(ctx, &body); err != nil {
 		return fmt.Errorf("rendering a page: %w", err)
 	}
+	VaryByLanguage(w)
+	if status == http.StatusOK && r.Method != http.MethodPost && w.Header().Get("Cache-Control") == "no-cache" {
+		sum := sha256.Sum256(body.Bytes())
+		tag := fmt.Sprintf(`"%x"`, sum[:8])
+		w.Header().Set("ETag", "W/"+tag) // weak, because the page may be compressed
+		if strings.Contains(r.Header.Get("If-None-Match"), tag) {
+			w.WriteHeader(http.StatusNotModified)
+			return nil
+		}
+	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Content-Length", strconv.Itoa(body.Len()))
-	VaryByLanguage(w)
 	w.WriteHeader(status)
 	_, _ = body.WriteTo(w) // the client may have disconnected
 	return nil

@@ -77,7 +77,7 @@ func (h *Handlers) ShowUnder(w http.ResponseWriter, r *http.Request, prefix stri
 	d := h.pageData(r, prefix)
 	d.Printer, d.Figures = course.Printer(r, l), h.figures.get(l, h.Log)
 	if prefix == "" { // class URLs are private
-		d.Unfolding = h.Site.LinkPreview(w, r)
+		d.Unfolding = h.Site.LinkPreview(r)
 	}
 	switch d.Print = r.URL.Query().Get("print"); d.Print {
 	case "", "worksheet":

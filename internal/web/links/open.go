@@ -33,7 +33,7 @@ func (h *Handlers) OpenShortPage(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return problem.InvalidRun(err)
 	}
-	d := ui.OpenData{Printer: httpx.Printer(r), Payload: payload, Unfolding: h.Site.LinkPreview(w, r), Run: &run}
+	d := ui.OpenData{Printer: httpx.Printer(r), Payload: payload, Unfolding: h.Site.LinkPreview(r), Run: &run}
 	return h.Site.Render(w, r, http.StatusOK, ui.OpenPage(d))
 }
 

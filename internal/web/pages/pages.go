@@ -138,7 +138,7 @@ func (h *Handlers) Session(w http.ResponseWriter, r *http.Request) error {
 func (h *Handlers) View(w http.ResponseWriter, r *http.Request, s *session.Session) error {
 	h.Site.RememberLanguage(w, r)
 	return h.Page.Render(w, r, s, ui.PageData{
-		Stream: r.URL.Path + "/stream", Class: h.ClassLink.For(r, nil), Unfolding: h.Site.LinkPreview(w, r),
+		Stream: r.URL.Path + "/stream", Class: h.ClassLink.For(r, nil), Unfolding: h.Site.LinkPreview(r),
 	})
 }
 

@@ -7,11 +7,15 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"regexp"
+	"slices"
+	"sync"
 
 	"raftplayground/internal/budget"
 	"raftplayground/internal/ranges"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/sessions"
+	"raftplayground/static"
 	"raftplayground/web/i18n"
 	"raftplayground/web/ui"
 )
@@ -47,8 +51,9 @@ func (h *Handlers) Embed(w http.ResponseWriter, r *http.Request) error {
 
 func (h *Handlers) render(w http.ResponseWriter, r *http.Request, embed *ui.EmbedData) error {
 	p := httpx.Printer(r)
+	w.Header().Set("Cache-Control", "no-cache")
 	return h.Site.Render(w, r, http.StatusOK, page(ui.PlainData{
-		Unfolding: h.Site.LinkPreviewWith(w, r, Moment(r.URL.Query())), Printer: p,
+		Unfolding: h.Site.LinkPreviewWith(r, Moment(r.URL.Query())), Printer: p,
 		Title: p.T("ranges.title"), Description: p.T("ranges.about"), Asset: "ranges", Embed: embed,
 	}))
 }
@@ -60,9 +65,18 @@ func Moment(query url.Values) url.Values {
 	return query
 }
 
+// sharedTexts returns the keys that the script borrows from other pages. Of a key that it computes, that is the fixed prefix.
+var sharedTexts = sync.OnceValue(func() []string {
+	keys := regexp.MustCompile(`\bui\.[\w.]+|\brole\.`).FindAllString(static.Text("ranges.js"), -1)
+	return slices.Compact(slices.Sorted(slices.Values(keys)))
+})
+
 // boot is what the script needs at the start. See Boot in static/src/ranges/api.ts.
 func boot(p *i18n.Printer) map[string]any {
-	words, _ := p.MessagesWith("ranges.") // strings can always be encoded
+	words := p.MessagesOf("ranges.")
+	for _, prefix := range sharedTexts() {
+		maps.Copy(words, p.MessagesOf(prefix))
+	}
 	return map[string]any{
 		"words": words, "tour": ranges.Tour(), "embed": map[string]any{"path": EmbedPath, "height": EmbedHeight},
 		"limits": map[string]any{

@@ -79,8 +79,7 @@ func (h *Handlers) Page(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	d.Title, d.Unfolding = cmp.Or(s.Title.In(d.Printer), d.Printer.T("ui.share.story")), h.Site.LinkPreview(w, r)
-	w.Header().Del("Link") // it repeats the story, and proxies reject long response headers
+	d.Title, d.Unfolding = cmp.Or(s.Title.In(d.Printer), d.Printer.T("ui.share.story")), h.Site.LinkPreview(r)
 	w.Header().Set("X-Robots-Tag", "noindex")
 	return h.Site.Render(w, r, http.StatusOK, linkPage(d, "?story="+url.QueryEscape(refOf(r))))
 }
