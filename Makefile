@@ -32,6 +32,7 @@ ARGS ?=
 BENCH ?= .
 PKG ?= ./...
 ONLY ?=
+PORT ?= 8080
 FOLDER ?= $(CURDIR)/static/.tests/looks
 
 .PHONY: help
@@ -41,6 +42,10 @@ help: ## list the targets
 .PHONY: run
 run: ## serve the playground on http://localhost:8080 (ARGS="-addr :9000" for other options)
 	go run ./cmd/playground $(ARGS)
+
+.PHONY: dev
+dev: build-dev static/.tests/templ ## serve on http://localhost:8080, and reload the page when you save a file (PORT=9000, ARGS=...)
+	@PORT="$(PORT)" ARGS="$(ARGS)" exec scripts/dev.sh
 
 .PHONY: test
 test: ## install what the tests need, then run everything that CI runs
@@ -156,6 +161,7 @@ check-tidy:
 vet:
 	$(call step,go vet)
 	$(with-integration) go vet ./...
+	go vet -tags=dev ./static
 	cd test/etcd && $(with-integration) go vet ./...
 	cd test/nats && $(with-integration) go vet ./...
 
@@ -223,6 +229,12 @@ test-browser: setup build build-race ## test the page in Chromium, Firefox and W
 	$(call step,browser tests)
 	$(in-browser) scripts/node.sh test e2e $(ONLY)
 
+.PHONY: test-dev
+test-dev: RACED = $(DEV_PROGRAM)
+test-dev: PROGRAM = $(DEV_PROGRAM)
+test-dev: build-dev ## run browser tests against the development build, which a change to TypeScript or CSS doesn't recompile (ONLY=network)
+	$(in-browser) scripts/node.sh test e2e $(ONLY)
+
 .PHONY: test-times
 test-times: ## measure how long each file of browser tests takes, so that the processes get equal shares
 	rm -f static/.tests/times
@@ -250,6 +262,21 @@ build: ## build the server as static/.tests/playground
 build-race:
 	$(call step,build with the race detector)
 	$(with-cgo) go build $(race) -o "$(RACED)" ./cmd/playground
+
+# The development build reads the bundles from static/.tests/assets (static/disk.go).
+DEV_PROGRAM := $(PROGRAM)-dev
+
+.PHONY: build-dev dev-program
+build-dev: node-modules dev-program
+	scripts/node.sh run bundle.ts dev
+
+dev-program:
+	go build -tags=dev -buildvcs=false -o "$(DEV_PROGRAM)" ./cmd/playground
+
+# Only `make dev` needs templ's command, so its dependencies stay out of go.mod.
+static/.tests/templ: go.mod
+	GOBIN="$(CURDIR)/static/.tests" go install "github.com/a-h/templ/cmd/templ@$$(go list -m -f '{{.Version}}' github.com/a-h/templ)"
+	@touch $@
 
 .PHONY: fmt
 fmt: node-modules ## format Go and TypeScript

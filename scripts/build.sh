@@ -10,4 +10,5 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 # The version names the commit. What Go would add to it depends on what else lies in the folder.
 export CGO_ENABLED=0
-exec go build -trimpath -buildvcs=false -ldflags "-s -w -X main.release=${VERSION:-$(scripts/version.sh)}" -o "$file" ./cmd/playground
+# -tags overrides GOFLAGS, so that a release never has the tag "dev", which serves files from the disk.
+exec go build -tags= -trimpath -buildvcs=false -ldflags "-s -w -X main.release=${VERSION:-$(scripts/version.sh)}" -o "$file" ./cmd/playground

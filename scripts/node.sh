@@ -3,7 +3,7 @@
 #
 #   node.sh test FOLDER [NAME]   FOLDER's *.test.ts with Node's own test runner, or only NAME.test.ts; TESTS is an expression
 #                                that the names of tests have to match, and SHARD=1/2 runs the first of two halves
-#   node.sh run FILE             a program
+#   node.sh run FILE [ARG...]    a program
 #
 # Paths are under static/, which is the working directory too. Packages stay outside the bundles, which is
 # why these lie beside node_modules.
@@ -25,9 +25,9 @@ main() {
       ;;
     run)
       bundle "$(dirname "$what")" "$what"
-      exec node --enable-source-maps "$out/$(basename "$what" .ts).mjs"
+      exec node --enable-source-maps "$out/$(basename "$what" .ts).mjs" "${@:3}"
       ;;
-    *) fail "usage: node.sh test FOLDER [NAME] | run FILE" ;;
+    *) fail "usage: node.sh test FOLDER [NAME] | run FILE [ARG...]" ;;
   esac
 }
 

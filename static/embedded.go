@@ -1,4 +1,4 @@
-//go:build !js
+//go:build !dev && !js
 
 package static
 
@@ -11,6 +11,15 @@ import (
 //
 //go:embed dist icons
 var FS embed.FS
+
+// assets returns the embedded files by name.
+var assets = sync.OnceValue(func() map[string]asset {
+	loaded, err := load(FS)
+	if err != nil {
+		panic(err) // The files are part of the binary: a build that lacks them can't be used.
+	}
+	return loaded
+})
 
 var manifest = sync.OnceValue(func() Manifest { return manifestOf(assets()) })
 

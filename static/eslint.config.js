@@ -6,7 +6,7 @@ import css from "@eslint/css";
 /** The year of these browsers. */
 export const OLDEST = 2021;
 
-/** esbuild writes it as they read it: see generate.go. */
+/** esbuild writes it as they read it: see bundle.ts. */
 const lowered = { selectors: ["nesting"], properties: ["appearance", "print-color-adjust", "user-select"] };
 
 /** Without it the page is whole and readable. */

@@ -5,6 +5,8 @@ import "embed"
 // FS is empty in the WebAssembly engine, because the static host serves the files.
 var FS embed.FS
 
+func assets() map[string]asset { return nil }
+
 var (
 	manifest func() Manifest
 	content  func(name string) []byte

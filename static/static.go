@@ -129,9 +129,6 @@ type asset struct {
 	gzipped   func() []byte // compresses the file when it is first requested
 }
 
-// assets returns the embedded files by name.
-var assets = sync.OnceValue(func() map[string]asset { return mustLoad(FS) })
-
 // Manifest is what a program needs to link to the files without containing them.
 type Manifest struct {
 	// Version names the folder of all files. They share one, because the scripts import each other by relative paths.
@@ -163,14 +160,6 @@ func versionOf(files map[string]asset) string {
 		fmt.Fprintf(all, "%s %x\n", name, sum)
 	}
 	return hex.EncodeToString(all.Sum(nil)[:6])
-}
-
-func mustLoad(files fs.FS) map[string]asset {
-	loaded, err := load(files)
-	if err != nil {
-		panic(err) // The files are part of the binary: a build that lacks them can't be used.
-	}
-	return loaded
 }
 
 func load(files fs.FS) (map[string]asset, error) {

@@ -219,7 +219,7 @@ func TestBundlesAreForTheBrowsersThatREADMEPromises(t *testing.T) {
 		return found[1:]
 	}
 	promised := read("../README.md", `Chrome and Edge (\d+), Firefox (\d+), Safari (\d+)`)
-	if target := read("generate.go", `--target=chrome(\d+),firefox(\d+),safari(\d+)`); !slices.Equal(target, promised) {
+	if target := read("bundle.ts", `target: \["chrome(\d+)", "firefox(\d+)", "safari(\d+)"\]`); !slices.Equal(target, promised) {
 		t.Errorf("bundles are for %v, promised are %v", target, promised)
 	}
 }

@@ -28,7 +28,7 @@ const folders = [
   "exported-figure", // plays the run that an exported figure holds, without a server
   "build", // Build your own Raft: the editor, and the simulator that checks a learner's code
   "bundles", // what is fetched after the first picture, a file for each script
-  ".", // the scripts that pages load: see generate.go
+  ".", // the scripts that pages load: see bundle.ts
 ];
 
 const files = readdirSync("src", { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".ts"));

@@ -1,5 +1,5 @@
 // The page's script. Whatever is fetched after the first picture is imported here and nowhere else: so files import each other
-// in one direction only. Each import() becomes a file of its own: see static/generate.go.
+// in one direction only. Each import() becomes a file of its own: see static/bundle.ts.
 
 import type { Loaders } from "./page/lazy-scripts";
 import { start } from "./page/start";

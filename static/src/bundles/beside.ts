@@ -1,6 +1,6 @@
 // Raft and Multi-Paxos side by side, loaded on the pages that show both.
 
-import "./deferred"; // keeps what is already loaded in its own files: see static/generate.go
+import "./deferred"; // keeps what is already loaded in its own files: see static/bundle.ts
 import "./stage";
 
 import type { Boot } from "../page/boot";

@@ -1,6 +1,6 @@
 // Build your own Raft: an editor next to the playground's picture.
 
-import "./deferred"; // keeps what is already loaded in its files: see static/generate.go
+import "./deferred"; // keeps what is already loaded in its files: see static/bundle.ts
 
 import { initialState } from "../build/engine/initial-state";
 import { gestures } from "../build/player";

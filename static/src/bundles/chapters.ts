@@ -1,6 +1,6 @@
 // Back and Next on the playground's card, loaded after the menus.
 
-import "./deferred"; // keeps what is already loaded in its own files: see static/generate.go
+import "./deferred"; // keeps what is already loaded in its own files: see static/bundle.ts
 
 import { raise } from "../commands/intent";
 import { Chapters } from "../views/story/chapters";

@@ -1,7 +1,7 @@
 // A page of a class: its bar, its question, the teacher's dialogs. A file of its own, fetched when a class is told of.
 
 import { here } from "../wire/address";
-import "./deferred"; // all that is there already stays in its files: see static/generate.go
+import "./deferred"; // all that is there already stays in its files: see static/bundle.ts
 
 import { keepWithin } from "../class/course-links";
 import { keepWay, remember } from "../class/identity";

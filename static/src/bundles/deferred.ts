@@ -1,6 +1,6 @@
 // What the first picture does without: menus, notices and the palette. A file of its own, fetched right after it.
 
-import "../page/start"; // all that is there already stays in one file: see static/generate.go
+import "../page/start"; // all that is there already stays in one file: see static/bundle.ts
 import "../views/ring/later";
 
 import { render } from "lit-html";

@@ -1,6 +1,6 @@
 // The dialogs that change or explain the cluster, loaded when one of them is opened.
 
-import "./deferred"; // keeps what is already loaded in its own files: see static/generate.go
+import "./deferred"; // keeps what is already loaded in its own files: see static/bundle.ts
 
 import { ClientDialog } from "../views/dialogs/client";
 import { LinksDialog } from "../views/dialogs/links";

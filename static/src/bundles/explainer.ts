@@ -1,6 +1,6 @@
 // The cause and the repair at the end of a story, fetched at the first surprise or broken rule.
 
-import "./deferred"; // all that is there already stays in its files: see static/generate.go
+import "./deferred"; // all that is there already stays in its files: see static/bundle.ts
 
 import { Explainer } from "../page/explainer";
 import { readBy } from "../wire/request";

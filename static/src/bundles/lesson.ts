@@ -1,6 +1,6 @@
 // The lesson player, fetched on the pages of a lesson: about a cluster, or about a trace.
 
-import "../page/start"; // all that is there already stays in its files: see static/generate.go
+import "../page/start"; // all that is there already stays in its files: see static/bundle.ts
 
 import { lateMenus } from "../commands/menus/late-menus";
 import { moveGroups } from "../commands/menus/moves";

@@ -1,6 +1,6 @@
 // "Run this 1,000 times", loaded when it is first opened.
 
-import "./deferred"; // keeps what is already loaded in its own files: see static/generate.go
+import "./deferred"; // keeps what is already loaded in its own files: see static/bundle.ts
 
 import { RepeatDialog } from "../views/dialogs/repeat";
 

@@ -1,6 +1,6 @@
 // The dialogs about rules and the front page's experiments, fetched when one is opened.
 
-import "./deferred"; // all that is there already stays in its files: see static/generate.go
+import "./deferred"; // all that is there already stays in its files: see static/bundle.ts
 
 import { ExperimentsDialog } from "../views/dialogs/experiments";
 import { RuleDialog } from "../views/rules/rule-dialog";

@@ -1,7 +1,7 @@
 // The dialogs by which a run is given away. A file of its own, fetched when one of them is opened for the first time.
 
 import { address } from "../wire/address";
-import "./deferred"; // all that is there already stays in its files: see static/generate.go
+import "./deferred"; // all that is there already stays in its files: see static/bundle.ts
 
 import type { Boot } from "../page/boot";
 import { EmbedDialog } from "../views/share/embed-dialog";

@@ -1,6 +1,6 @@
 // Fits the ring and the logs to a scene. It's loaded on the pages that have a .lesson-stage.
 
-import "./split"; // keeps what is already loaded in its own files: see static/generate.go
+import "./split"; // keeps what is already loaded in its own files: see static/bundle.ts
 
 import { fitLogs } from "../views/stage/log-layout";
 import { RingNotes } from "../views/stage/ring-notes";

@@ -1,6 +1,6 @@
 // The Timeline panel, loaded when it is first opened.
 
-import "./deferred"; // keeps what is already loaded in its own files: see static/generate.go
+import "./deferred"; // keeps what is already loaded in its own files: see static/bundle.ts
 
 import { TimeTravel } from "../views/controls/time-travel";
 import { Branches } from "../views/spacetime/branches";

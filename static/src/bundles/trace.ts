@@ -1,6 +1,6 @@
 // The page for traces: a file is chosen, dropped or pasted, read in a worker, and shown as any run.
 
-import "./deferred"; // all that is there already stays in its files: see static/generate.go
+import "./deferred"; // all that is there already stays in its files: see static/bundle.ts
 
 import { droppedFiles } from "../page/folders";
 import { handedOver, handOver, takeDrops } from "../page/handover";

@@ -1,6 +1,6 @@
 // What only an unusual run needs: one with manual mode, a workload, a broken rule or a violation.
 
-import "./deferred"; // all that is there already stays in its files: see static/generate.go
+import "./deferred"; // all that is there already stays in its files: see static/bundle.ts
 
 import { ManualList } from "../views/controls/manual-choices";
 import { StandingMarks } from "../views/notices/standing-conditions";

@@ -28,7 +28,7 @@ export class FigureStage {
   /** Buttons that were pressed while a drawing was on its way. */
   readonly #queued: Element[] = [];
 
-  /** Importing `fetchDrawings` here would split the script of the first picture: see static/generate.go. */
+  /** Importing `fetchDrawings` here would split the script of the first picture: see static/bundle.ts. */
   constructor(fetch: typeof fetchDrawings) {
     this.#fetchDrawings = fetch;
     const style = element("link", "");

@@ -1,0 +1,42 @@
+#!/usr/bin/env bash
+# `make dev`: serves the playground, and reloads the open page when a source file is saved. esbuild watches TypeScript and CSS.
+# templ watches everything else, restarts the server when needed, and runs the proxy that reloads the page.
+#
+#   PORT   the port to open in the browser; the server behind the proxy uses the next one
+#   ARGS   more options for the server
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+root=$(pwd -P)
+server=127.0.0.1:$((PORT + 1))
+
+watch() {
+  # The server runs in this folder. templ looks up a template's text by the path of its source file, which -trimpath makes
+  # relative to the module's name.
+  TEMPL_DEV_MODE_ROOT=$(mktemp -d)
+  export TEMPL_DEV_MODE_ROOT
+  ln -s "$root" "$TEMPL_DEV_MODE_ROOT/$(go list -m)"
+
+  trap 'kill -INT ${templ:-} 2>/dev/null || true; kill ${esbuild:-} 2>/dev/null || true; wait; rm -r "$TEMPL_DEV_MODE_ROOT"' EXIT
+  scripts/node.sh run bundle.ts dev "http://127.0.0.1:$PORT/_templ/reload/events" &
+  esbuild=$!
+  static/.tests/templ generate -watch -include-version=false -log-level=warn -open-browser=false \
+    -watch-pattern='\.(go|templ|json|yaml|md|txt)$' \
+    -ignore-pattern='_test\.go$|/testdata/|^\Q'"$root"'\E/(docs/|static/(src|e2e)/|[A-Z]+\.md$)' \
+    -cmd="scripts/dev.sh serve" -proxy="http://$server" -proxyport="$PORT" &
+  templ=$!
+  wait "$templ"
+}
+
+serve() {
+  make --no-print-directory --silent dev-program
+  cd "$TEMPL_DEV_MODE_ROOT"
+  echo "Raft Playground, with live reloading: http://localhost:$PORT/"
+  # The server would print its own URL, which bypasses the proxy.
+  # shellcheck disable=SC2086 # a list of options
+  exec "$root/static/.tests/playground-dev" serve -addr "$server" -log-level warn ${ARGS:-} >/dev/null
+}
+
+case ${1:-} in
+  serve) serve ;;
+  *) watch ;;
+esac

@@ -1,0 +1,188 @@
+// Bundles the scripts and style sheets with esbuild.
+//
+//   bundle.ts dist        writes dist, which is committed and embedded in the program (go generate)
+//   bundle.ts dev [URL]   writes .tests/assets, which a program built with the tag "dev" reads from the disk. With a URL, it keeps
+//                         watching the sources, and posts to the URL after each change (make dev).
+
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { type BuildContext, type BuildOptions, build, context, type OutputFile, type Plugin } from "esbuild";
+
+const common = {
+  bundle: true,
+  // The oldest supported browsers. esbuild lowers newer syntax. src/browser/polyfills.ts and css/older.css add what else they lack.
+  target: ["chrome96", "firefox95", "safari15"],
+  minify: true,
+  legalComments: "eof",
+  charset: "utf8",
+  loader: { ".woff2": "file" },
+  entryNames: "[name]",
+  assetNames: "[name]",
+  logLevel: "warning",
+  outdir: "dist",
+  write: false,
+} satisfies BuildOptions;
+
+const bundles: BuildOptions[] = [
+  // The main script is split into what the first paint needs (app.js), what follows it (deferred-*.js), what is loaded on demand
+  // (the other files in src/bundles), and what these share (chunk-*.js). esbuild makes a chunk of each set of modules that the same
+  // entry points reach. So each later entry point imports the earlier one as a whole, which avoids many small chunks.
+  { format: "esm", splitting: true, chunkNames: "[name]-[hash]", entryPoints: { app: "src/main.ts" } },
+  // Modules of single pages and features.
+  {
+    format: "esm",
+    entryPoints: [
+      "src/cluster.ts",
+      "src/experiment.ts",
+      "src/lessons.ts",
+      "src/math.ts",
+      "src/open.ts",
+      "src/practice.ts",
+      "src/ranges.ts",
+      "src/server-logs.ts",
+      "src/stories.ts",
+    ],
+  },
+  // Classic scripts: those that block the first paint, workers, and code that runs outside our pages.
+  {
+    format: "iife",
+    entryPoints: {
+      assignment: "src/assignment.ts",
+      "build-worker": "src/build-worker.ts",
+      embed: "src/embed/element.ts",
+      "logs-check": "src/logs-check.ts",
+      "logs-worker": "src/logs-worker.ts",
+      recording: "src/recording.ts",
+      "recording-loader": "src/recording-loader.ts",
+      scorm: "src/site/launch.ts",
+      site: "src/site/loader.ts",
+      "site-worker": "src/site/worker.ts",
+      still: "src/embed/still.ts",
+      theme: "src/theme.ts",
+      "trace-check": "src/trace-check.ts",
+      "trace-worker": "src/trace-worker.ts",
+    },
+  },
+  {
+    entryPoints: [
+      "css/app.css",
+      "css/assignment.css",
+      "css/beside.css",
+      "css/build.css",
+      "css/certificate.css",
+      "css/class.css",
+      "css/cluster.css",
+      "css/deferred.css",
+      "css/embed.css",
+      "css/example.css",
+      "css/experiment.css",
+      "css/experiment-pages.css",
+      "css/footer.css",
+      "css/large.css",
+      "css/lesson-figure.css",
+      "css/lessons.css",
+      "css/older.css",
+      "css/player.css",
+      "css/practice.css",
+      "css/ranges.css",
+      "css/recording.css",
+      "css/repeat.css",
+      "css/scorm.css",
+      "css/server-logs.css",
+      "css/share.css",
+      "css/site.css",
+      "css/stories.css",
+      "css/systems.css",
+      "css/teaching.css",
+      "css/trace.css",
+    ],
+  },
+  // People read these, so they aren't minified.
+  { loader: { ".js": "copy", ".ts": "copy" }, entryPoints: ["src/example.js", "src/embed/embed.d.ts"] },
+];
+
+/** A release embeds the icons from their own folder. */
+const icons: BuildOptions = { loader: { ".png": "copy", ".svg": "copy" }, entryPoints: ["icons/*"] };
+
+/** Makes a folder contain exactly these files, and reports whether that changed it. */
+function publish(folder: string, files: readonly OutputFile[]): boolean {
+  mkdirSync(folder, { recursive: true });
+  const wanted = new Map(files.map(({ path, contents }) => [join(folder, basename(path)), contents]));
+  const changed = [...wanted].filter(([path, contents]) => !existsSync(path) || !readFileSync(path).equals(contents));
+  for (const [path, contents] of changed) {
+    // With a rename, the server never reads half a file, and the folder's modification time shows the change (disk.go).
+    const draft = `.tests/draft.${process.pid}`;
+    writeFileSync(draft, contents);
+    renameSync(draft, path);
+  }
+  for (const name of readdirSync(folder)) {
+    if (!wanted.has(join(folder, name))) rmSync(join(folder, name));
+  }
+  return changed.length > 0;
+}
+
+/** If a bundle fails, the folder stays as it was. */
+async function buildOnce(folder: string, all: readonly BuildOptions[]): Promise<void> {
+  const results = await Promise.all(all.map((options) => build({ ...common, ...options, write: false })));
+  const files = results.flatMap(({ outputFiles }) => outputFiles);
+  publish(folder, files);
+}
+
+type Watched = {
+  context?: BuildContext;
+  running: boolean;
+  startedAt: number;
+  inputs: string[];
+  /** Missing while the bundle has errors. */
+  files?: OutputFile[] | undefined;
+};
+
+function isOutdated({ inputs, startedAt }: Watched): boolean {
+  return inputs.some((path) => {
+    const savedAt = Math.floor(statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0);
+    return startedAt < savedAt && savedAt <= Date.now();
+  });
+}
+
+async function watch(folder: string, all: readonly BuildOptions[], reloadUrl: string): Promise<void> {
+  const watched = all.map((): Watched => ({ running: true, startedAt: 0, inputs: [] }));
+
+  // Each of esbuild's watchers notices a saved file at a different time. The page should reload once, after the last of them.
+  const finish = (): void => {
+    for (const one of watched.filter((one) => !one.running && isOutdated(one))) {
+      one.running = true;
+      one.context?.rebuild().catch(() => undefined); // esbuild prints the errors
+    }
+    if (watched.some(({ running, files }) => running || files === undefined)) return;
+    const files = watched.flatMap((one) => one.files ?? []);
+    if (!publish(folder, files)) return;
+    console.log("The bundles changed. Reloading the page.");
+    fetch(reloadUrl, { method: "POST" }).catch((error) => console.error(`Couldn't reload the page: ${error}`));
+  };
+
+  for (const [i, one] of watched.entries()) {
+    const track: Plugin = {
+      name: "track",
+      setup({ onStart, onEnd }) {
+        onStart(() => {
+          one.running = true;
+          one.startedAt = Date.now();
+        });
+        onEnd(({ errors, metafile, outputFiles }) => {
+          one.running = false;
+          one.files = errors.length === 0 ? outputFiles : undefined;
+          if (metafile !== undefined) one.inputs = Object.keys(metafile.inputs);
+          setImmediate(finish);
+        });
+      },
+    };
+    one.context = await context({ ...common, ...all[i], metafile: true, plugins: [track] });
+    await one.context.watch();
+  }
+}
+
+const [mode, reloadUrl] = process.argv.slice(2);
+if (mode === "dist") await buildOnce("dist", bundles);
+else if (mode !== "dev") throw new Error("usage: bundle.ts dist | dev [URL]");
+else if (reloadUrl === undefined) await buildOnce(".tests/assets", [...bundles, icons]);
+else await watch(".tests/assets", [...bundles, icons], reloadUrl);
