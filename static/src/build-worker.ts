@@ -13,11 +13,22 @@ if (!("at" in Array.prototype)) {
 }
 freezeBuiltIns();
 
+/** In statements: see Program.work. */
+const workPerLap = 250_000;
+
 self.onmessage = ({ ports: [port] }): void => {
   if (port === undefined) return;
   const service = new Service();
+  let [announces, laps] = [false, 0];
+  service.onCall = (handler, work) => {
+    if (announces) port.postMessage(handler);
+    // One long run on a busy device must not look like a handler that hangs.
+    const lap = Math.floor(work / workPerLap);
+    if (lap !== laps) port.postMessage(lap);
+    laps = lap;
+  };
   port.onmessage = ({ data }: MessageEvent<Request & { readonly announces: boolean }>): void => {
-    service.onCall = data.announces ? (handler) => port.postMessage(handler) : undefined;
+    announces = data.announces;
     port.postMessage(service.answer(data));
   };
   port.postMessage({});

@@ -135,6 +135,60 @@ for (const [name, source] of Object.entries(variants)) {
   test(`a Raft that ${name} passes`, () => assert.equal(verdictOf(source, 8, 0.3).problem, undefined));
 }
 
+const resend = "+ 1, request.prevLogIndex);";
+const sendsAhead = rewritten(
+  ours(),
+  "function onHeartbeatTimeout(server) {\n  for (const peer of server.peers) {",
+  "function onHeartbeatTimeout(server, peers = server.peers) { for (const peer of peers) {",
+  "commitIndex,\n    });",
+  "commitIndex }); server.nextIndex[peer] = server.log.length;",
+  resend,
+  `${resend} onHeartbeatTimeout(server, [peer]);`,
+);
+
+/** Each of these is correct, and runs into a different budget. */
+const slowLeaders = {
+  "starts backing up again with each heartbeat": sendsAhead,
+  "sends to every peer after each rejection": edited(
+    resend,
+    `${resend} onHeartbeatTimeout(server); onHeartbeatTimeout(server);`,
+  ),
+  "backs up once in 15 rejections": edited(
+    "  } else {",
+    "} else if ((server[peer] = (server[peer] ?? 0) + 1) % 15 === 0) {",
+  ),
+  "sends each entry in a request of its own": rewritten(
+    ours(),
+    "const prevLogIndex = server.nextIndex[peer] - 1;",
+    `const first = server.nextIndex[peer] - 1, end = Math.max(first + 1, lastIndex(server));
+    for (let prevLogIndex = first; prevLogIndex < end; prevLogIndex++)`,
+    "slice(prevLogIndex + 1)",
+    "slice(prevLogIndex + 1, prevLogIndex + 2)",
+    "persist(server);\n  onHeartbeatTimeout(server);",
+    "persist(server);",
+    resend,
+    "+ 1, Math.min(server.nextIndex[peer], request.prevLogIndex));",
+  ),
+  "scans its log for each entry": edited(
+    "index += 1;",
+    "index += 1; for (const old of server.log) { old.term; old.term; }",
+  ),
+};
+
+for (const [name, source] of Object.entries(slowLeaders)) {
+  test(`a slow leader that ${name} passes`, () => assert.equal(verdictOf(source, 8, 0.1).problem, undefined));
+}
+
+test("running out of rounds is a warning while the leader makes progress, and a failure once it doesn't", () => {
+  assert.deepEqual(verdictOf(sendsAhead, 6, 0).pass?.warnings, ["slow"]);
+  const circles = "+ 1, request.prevLogIndex > lastIndex(server) - 100 ? request.prevLogIndex : server.log.length);";
+  assert.equal(verdictOf(edited(resend, circles), 6, 0).problem?.code, "neverRepaired");
+  const repeats = "+ 1, server.nextIndex[peer]); onHeartbeatTimeout(server); onHeartbeatTimeout(server);";
+  assert.ok(verdictOf(edited(resend, repeats), 6, 0).problem);
+  const echoes = edited("const peer = reply.from;", "const peer = reply.from; onHeartbeatTimeout(server);");
+  assert.equal(verdictOf(echoes, 6, 0).problem?.code, "flood");
+});
+
 // Language models wrote these from the page alone. Each line is one version, with the verdict that it should get.
 const folder = "src/build/testdata";
 for (const file of readdirSync(folder)) {

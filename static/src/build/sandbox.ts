@@ -4,7 +4,7 @@
 
 import type { Answer, Request } from "./engine/service";
 
-/** An answer normally takes a few hundredths of a second. Loops are stopped by counting, but built-ins can be slow. */
+/** The worker normally reports every few hundredths of a second. Loops are stopped by counting, but built-ins can be slow. */
 const patienceMs = 4_000;
 const startupMs = 30_000;
 
@@ -95,10 +95,16 @@ export class Sandbox {
         }
         resolve(answer);
       };
-      const watchdog = setTimeout(() => end(), ms);
+      let watchdog = setTimeout(() => end(), ms);
       this.#interrupt = end;
-      port.onmessage = ({ data }: MessageEvent<Answer | string>): void =>
-        typeof data === "string" ? clock(data) : end(data);
+      port.onmessage = ({ data }: MessageEvent<Answer | string | number>): void => {
+        if (typeof data === "string") clock(data);
+        else if (typeof data === "object") end(data);
+        else {
+          clearTimeout(watchdog);
+          watchdog = setTimeout(() => end(), ms);
+        }
+      };
     });
   }
 }

@@ -61,7 +61,7 @@ export type Body = {
 export const limits = {
   /** In the file. */
   characters: 100_000,
-  /** In one call of a handler. */
+  /** In one call of a handler. The first two grow with the log. */
   statements: 100_000,
   sends: 500,
   logLines: 20,

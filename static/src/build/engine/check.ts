@@ -58,15 +58,22 @@ export function* grade(program: Program): Generator<void, { readonly passed: num
 function* search(program: Program, stage: number, effort = 1): Generator<void, Counterexample | Pass> {
   const [short, long] = [scenariosOf(stage), extrasOf(stage, "long")];
   const runs = { plain: 0, long: 0, clients: 0 };
+  let isSlow = false;
+  function play(plan: Plan): Counterexample | undefined {
+    const world = new World(program, plan.size, plan.seed);
+    const problem = playPlan(plan, world);
+    isSlow ||= world.ranOut;
+    return problem && { plan, problem };
+  }
   function* scripted(scenarios: readonly string[]): Generator<Counterexample | undefined> {
-    for (const scenario of scenarios) yield retry(program, scenarioPlan(stage, scenario));
+    for (const scenario of scenarios) yield play(scenarioPlan(stage, scenario));
   }
   function* random(mix: Mix, budget: number): Generator<Counterexample | undefined> {
     const end = program.work + effort * budget * (hasReached(stage, "repair") ? 1 : earlyShare);
     while (program.work < end) yield randomRun(program, stage, mix, ++runs[mix]);
   }
   function* storms(): Generator<Counterexample | undefined> {
-    for (let one = lastRaftStage; one <= stage; one++) yield retry(program, { ...stormPlan(one), stage });
+    for (let one = lastRaftStage; one <= stage; one++) yield play({ ...stormPlan(one), stage });
   }
   const phases = [
     scripted(short),
@@ -86,6 +93,7 @@ function* search(program: Program, stage: number, effort = 1): Generator<void, C
   const warnings = extrasOf(stage, "warnings").filter(
     (name) => retry(program, scenarioPlan(stage, name))?.problem.kind === "rule",
   );
+  if (isSlow) warnings.push("slow");
   return { scenarios: short.length + long.length, runs: runs.plain + runs.long + runs.clients, warnings };
 }
 

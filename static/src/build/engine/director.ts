@@ -9,7 +9,7 @@ import { electionTimeout, heartbeat, type World } from "./world";
 /** The part of an exchange that stays in flight. */
 export type Delay = "request" | "reply" | undefined;
 
-/** Enough to back up over the longest conflict, and then copy the log, at one entry in each request. */
+/** Enough for most leaders to back up over the longest conflict, and then copy the log, one entry at a time. */
 const maxRounds = ({ log }: Replica): number => 300 + 8 * log.length;
 
 /** A leader may wait this many heartbeats, or over a second, before it repeats a lost request. */
@@ -17,6 +17,9 @@ const maxRepeats = 24;
 
 /** A leader may skip heartbeats while it waits for a reply, but not for longer than an election timeout. */
 const maxSilence = 6;
+
+/** Beyond this many requests in flight, copies are lost, or they would crowd out the requests that are new. */
+const maxBacklog = 32;
 
 export class Director {
   /** The latest exchange. */
@@ -80,6 +83,7 @@ export class Director {
       this.delayed = earlier;
       if (this.reply) this.world.deliver(this.reply);
       if (hasArrived) return;
+      this.#dropCopies(leader);
     }
     throw stop;
   }
@@ -92,7 +96,10 @@ export class Director {
       one.log.length >= leader.log.length &&
       one.log[leader.log.length - 1]?.term === leader.log[leader.log.length - 1]?.term &&
       `${this.applied(one)}` === `${this.stored(leader)}`;
+    const { headway } = this.world;
+    let latestStep = 0;
     for (let round = 0; round < maxRounds(leader); round++) {
+      const { steps } = headway;
       const isWaiting = (follower: Replica): boolean => this.pending(leader, follower, "AppendEntries").length > 0;
       // A heartbeat could supersede the requests in flight, so it waits for them, unless they never end.
       const beats = !followers.some(isWaiting) || round % 20 === 19;
@@ -102,22 +109,32 @@ export class Director {
         this.exchange(this.#nextAppend(leader, follower));
         requests += this.#progress(leader, follower);
       }
+      this.#dropCopies(leader);
+      if (headway.steps > steps) {
+        latestStep = round;
+        seen.clear();
+      }
       const repeats = (seen.get(requests) ?? 0) + (beats ? 1 : 0.25);
       seen.set(requests, repeats);
       if ([leader, ...followers].every(isDone) || repeats > maxRepeats) return;
       if (beats && repeats > 3) this.world.tick(heartbeat);
     }
+    if (latestStep < maxRounds(leader) / 2) return;
+    this.world.ranOut = true;
+    throw stop;
   }
 
   /** Gives a leader the rounds that it needs to answer. It may drop a read until it is ready, so readers retry. */
   serve(leader: Replica, followers: readonly Replica[]): void {
-    const { clients } = this.world;
-    for (let round = 0; round < maxSilence; round++) {
+    const { clients, headway } = this.world;
+    for (let [round, end] = [0, maxSilence]; round < end; round++) {
+      const { steps } = headway;
       this.replicate(leader, followers);
+      if (headway.steps > steps) end = round + maxSilence;
       if (leader.role !== "leader") throw stop;
       const waiting = [...clients.waiting.values()].filter(({ sentTo }) => sentTo.get(leader.name));
       if (waiting.length === 0) return;
-      if (round !== 2) this.world.tick(heartbeat);
+      if (round % maxSilence !== 2) this.world.tick(heartbeat);
       else for (const { op, request } of waiting) if (op === "read") clients.retry(request.client, leader);
     }
   }
@@ -150,6 +167,17 @@ export class Director {
   #dropBacklog(leader: Replica, follower: Replica): void {
     for (const one of this.pending(leader, follower, "AppendEntries"))
       if (one.sent < this.world.now) this.world.remove(one);
+  }
+
+  #dropCopies(leader: Replica): void {
+    const backlog = leader.peers.flatMap((peer) => this.pending(leader, this.world.server(peer), "AppendEntries"));
+    if (backlog.length <= maxBacklog) return;
+    const spans = new Set<string>();
+    for (const one of backlog) {
+      const span = `${one.to} ${one.body.prevLogIndex} ${one.body.entries?.length}`;
+      if (spans.has(span)) this.world.remove(one);
+      spans.add(span);
+    }
   }
 
   #nextAppend(leader: Replica, follower: Replica): Envelope {

@@ -44,13 +44,17 @@ export function playPlan(plan: Plan, world: World, moves: Iterable<Move> = plan.
   const problem = attempt(() => {
     world.start();
     if (scenario !== undefined) broken = attempt(() => playScenario(scenario, world, hasReached(stage, "commit")));
-    if (broken && broken.kind !== "rule") throw new Failure(broken);
+    if (broken && broken.kind !== "rule") {
+      const fatal = new Failure(broken);
+      broken = undefined;
+      throw fatal;
+    }
     if (broken && plan.moves.length > 0)
       world.recorder?.note(world.now, "broken", { ...broken.fields, code: broken.code });
-    if (world.isTimed) return;
+    if (world.isTimed || world.ranOut) return;
     if (plan.isStorm) playStorm(world, plan.mix === "clients");
     for (const move of moves) makeMove(world, move);
     if (plan.calms) expectProgress(world, stage);
   });
-  return problem ?? broken;
+  return (world.ranOut && problem?.code === "flood" ? undefined : problem) ?? broken;
 }

@@ -31,7 +31,7 @@ export class Program {
   output: Output | undefined;
   /** Sees the arguments of each call before the handler does. */
   onArguments: ((handler: Handler, values: readonly unknown[]) => void) | undefined;
-  onCall: ((handler: Handler) => void) | undefined;
+  onCall: ((handler: Handler, work: number) => void) | undefined;
   #line = 0;
   #left = 0;
 
@@ -74,10 +74,12 @@ export class Program {
     return this.#line;
   }
 
-  /** Runs the learner's code. Whatever it throws becomes a failure at the line that was running. */
-  run<T>(handler: Handler, code: () => T): T {
-    this.onCall?.(handler);
-    this.#left = limits.statements;
+  /** Runs the learner's code on some entries. Whatever it throws becomes a failure at the line that was running. */
+  run<T>(handler: Handler, entries: number, code: () => T): T {
+    this.onCall?.(handler, this.work);
+    // A loop over the log inside another is slow, but not endless.
+    const allowed = limits.statements + 20 * entries ** 2;
+    this.#left = allowed;
     copied.values = 0;
     try {
       const result = code();
@@ -86,7 +88,7 @@ export class Program {
     } catch (thrown) {
       throw new Failure({ ...this.#problemOf(thrown), line: this.#line });
     } finally {
-      this.work += callCost + copied.values + block * Math.floor((limits.statements - this.#left) / block);
+      this.work += callCost + copied.values + block * Math.floor((allowed - this.#left) / block);
     }
   }
 

@@ -32,9 +32,15 @@ export function expectProgress(world: World, stage: number): void {
   if (hasClients) expectAnswers(world);
 }
 
-/** The slowest correct leader waits to retry, and then backs up, copies and commits one entry at a time. */
-function patienceWith(leader: Replica): Micros {
-  return (40 + 6 * leader.log.length) * heartbeat;
+/** Waits for `isDone` for as long as the leader makes progress, and returns how long that was. */
+function waitFor(world: World, leader: Replica, isDone: () => boolean): Micros {
+  const patience = (40 + 6 * leader.log.length) * heartbeat;
+  let periods = 0;
+  for (let steps = -1; steps < world.headway.steps && (periods === 0 || !isDone()); periods++) {
+    steps = world.headway.steps;
+    expectStableLeader(world, patience, isDone);
+  }
+  return periods * patience;
 }
 
 /** Every client finishes its request, or reads. */
@@ -46,7 +52,7 @@ function expectAnswers(world: World): void {
   for (const [i, client] of clientNames.entries()) clients.ask(client, leader, "read", i === 2 ? "y" : "x");
   for (let tries = 0; tries < 3 && unanswered(); tries++) {
     if (tries > 0) for (const client of clientNames) clients.retry(client, leader);
-    expectStableLeader(world, patienceWith(leader), () => !unanswered());
+    waitFor(world, leader, () => !unanswered());
   }
   const left = unanswered();
   if (left) fail("stall", `${left.op}Unanswered`, { server: leader.name, ...left.request });
@@ -71,8 +77,7 @@ function expectAgreement(world: World, commits: boolean): void {
   const servers = [leader, ...world.servers];
   const lacking = (): Replica | undefined => servers.find((one) => indexOn(one) === 0);
   const waiting = (): Replica | undefined => servers.find((one) => commits && one.applied < indexOn(one));
-  const waited = patienceWith(leader);
-  expectStableLeader(world, waited, () => !lacking() && !waiting());
+  const waited = waitFor(world, leader, () => !lacking() && !waiting());
   const server = (lacking() ?? waiting())?.name;
   if (server !== undefined) fail("stall", lacking() ? "neverStored" : "neverApplied", { server, command, waited });
 }

@@ -88,8 +88,10 @@ export class Replica {
         if (!this.peers.includes(to)) fail("error", "notPeer", { value: show(to) });
         const type = request?.type;
         if (type !== "RequestVote" && type !== "AppendEntries") reject("request.type", type, "needsType");
-        if (this.effects.sends.push({ to, body: seal(request, type, this.name) }) > limits.sends)
-          fail("error", "manySends", { n: limits.sends });
+        // A leader may send each entry in a request of its own.
+        const n = limits.sends + this.peers.length * this.log.length;
+        if (this.effects.sends.push({ to, body: seal(request, type, this.name) }) > n)
+          fail("error", "manySends", { n });
       },
       resetElectionTimer: (): void => {
         this.effects.resetsTimer = true;
@@ -117,7 +119,8 @@ export class Replica {
 
   call(handler: Handler, input: unknown, request: Body | undefined): void {
     this.effects = noEffects();
-    this.#program.run(handler, () => {
+    const received = handler === "onAppendEntries" ? ((input as Body).entries?.length ?? 0) : 0;
+    this.#program.run(handler, Math.min(this.log.length + received, limits.entries), () => {
       this.#instance ??= this.#program.load();
       const code = this.#instance[handler];
       const values = [this.memory, copy(input), request && copy(request)];

@@ -1,7 +1,6 @@
 // What the page and `playground build check` can ask of the worker.
 // Every request gets one answer, and a long check takes several requests.
 
-import type { Handler } from "./api";
 import { type Counterexample, check, grade, type Pass } from "./check";
 import { Failure, headlineKeys, type Problem } from "./failure";
 import { type Metrics, measure } from "./metrics";
@@ -33,7 +32,7 @@ export type Answer = Partial<
 const slice = 500_000;
 
 export class Service {
-  onCall: ((handler: Handler) => void) | undefined;
+  onCall: Program["onCall"];
   #check: { readonly program: Program; readonly steps: ReturnType<typeof check | typeof grade> } | undefined;
 
   answer(request: Request): Answer {

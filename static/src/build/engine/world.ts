@@ -7,6 +7,7 @@ import type { Event, Micros } from "../../wire/protocol";
 import { type Body, type ClientRequest, type Handler, limits } from "./api";
 import { Clients } from "./clients";
 import { Failure, type Fields, fail, stop } from "./failure";
+import { Headway, lagsBehind } from "./headway";
 import { latency, serverNames } from "./initial-state";
 import type { Program } from "./program";
 import { Random } from "./random";
@@ -28,6 +29,9 @@ export class World {
   /** Every command that a client has sent. */
   readonly commands = new Set<unknown>();
   readonly clients: Clients = new Clients(this);
+  readonly headway = new Headway();
+  /** Whether the run was cut short while the leader was still making progress. */
+  ranOut = false;
   highestCommit = 0;
   readonly counts = { sent: 0, lost: 0, crashes: 0, partitions: 0, elections: 0 };
   /** The share of messages that are lost while timers decide. */
@@ -46,6 +50,7 @@ export class World {
   #violation: Fall | undefined;
   #events = 0;
   #calls = 0;
+  #callsAtHeadway = -Infinity;
 
   constructor(
     readonly program: Program,
@@ -201,8 +206,10 @@ export class World {
       const isLeader = server.role === "leader";
       if (input === undefined || handler === "onStart" || isLeader !== wasLeader || (resetsTimer && !isLeader))
         this.#setTimer(server);
-      if (++this.#calls > limits.calls || this.network.length > limits.inFlight) fail("error", "flood");
+      this.#calls++;
       this.#failIfUnsafe();
+      if (this.headway.watch(server, input)) this.#callsAtHeadway = this.#calls;
+      if (this.#calls > limits.calls || this.network.length > limits.inFlight) this.#overflow();
       if (server.commitIndex > this.highestCommit) this.highestCommit = server.commitIndex;
       if (isLeader && !wasLeader) this.counts.elections++;
       for (const response of server.effects.responses) this.clients.receive(server, response);
@@ -216,6 +223,14 @@ export class World {
     } finally {
       this.recorder?.end(server, input, request);
     }
+  }
+
+  /** Many messages are a flood, unless they are bringing a server up to date. */
+  #overflow(): never {
+    const { leader } = this;
+    const isBehind = leader !== undefined && this.servers.some((one) => lagsBehind(one, leader));
+    this.ranOut = isBehind && this.#calls - this.#callsAtHeadway < limits.calls / 4;
+    fail("error", "flood");
   }
 
   #hasNoopBefore(term: number): boolean {
