@@ -54,6 +54,7 @@ type storedData struct {
 	Classes  map[string]shown          // by the path of the teacher's or the students' page
 	Homework *storedHomework           `json:",omitempty"`
 	Course   *storedCourse             `json:",omitempty"`
+	Shared   *storedShared             `json:",omitempty"`
 	// Assignments has a student's page for each further assignment, by the path of its results.
 	Assignments map[string]string `json:",omitempty"`
 }
@@ -61,6 +62,7 @@ type storedData struct {
 // Each directory in testdata/older was written by the commit that it is named after. Its clusters, branches, lessons,
 // short links and classes must open at the same moment with the same hash, and the clusters must accept commands. Its
 // assignments, progress and certificates must keep their grades, also when edited, and a course platform must still reach them.
+// Its stories and ranges links must replay to the same hashes, and its practice must keep its rungs.
 func TestDataFromOlderVersionsOpens(t *testing.T) {
 	if *recordWith != "" {
 		recordData(t, *recordWith, filepath.Join("testdata", "older", filepath.Base(*recordWith)))
@@ -99,6 +101,9 @@ func TestDataFromOlderVersionsOpens(t *testing.T) {
 			if want.Homework != nil {
 				c.checkHomework(*want.Homework)
 				c.checkEdits(want.Homework.Results, want.Homework.Unfinished)
+			}
+			if want.Shared != nil {
+				c.checkShared(*want.Shared)
 			}
 			for results, student := range want.Assignments {
 				c.checkEdits(results, student)
@@ -161,7 +166,7 @@ func recordData(t *testing.T, program, fixture string) {
 		},
 		`{"lesson":"election"}`: {`{"do":"seek","at":2000000}`},
 	}
-	want := storedData{map[string]shown{}, map[string]map[string]any{}, map[string]string{}, map[string]shown{}, nil, nil, nil}
+	want := storedData{map[string]shown{}, map[string]map[string]any{}, map[string]string{}, map[string]shown{}, nil, nil, nil, nil}
 	for request, commands := range runs {
 		var created struct{ ID string }
 		older.ask(http.MethodPost, "/api/sessions", request, &created)
@@ -188,6 +193,7 @@ func recordData(t *testing.T, program, fixture string) {
 	wanted, _ := filepath.Glob(journals) // the pattern is valid
 	want.Homework = older.recordHomework(filepath.Join(fixture, "certificates"))
 	want.Assignments = older.recordAssignments()
+	want.Shared = older.recordShared()
 	older.end()
 	// The homework took a session for each step. The records don't depend on them.
 	files, _ := filepath.Glob(filepath.Join(dir, "journals", "*"))

@@ -1,0 +1,119 @@
+//go:build unix
+
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"reflect"
+	"strings"
+)
+
+// storedShared describes the stories, the ranges link and the practice that a version wrote.
+type storedShared struct {
+	Stories  map[string]string // the hash of each story's run, by the value of its "story" parameter
+	Ranges   string            // the value of the "run" parameter
+	Hashes   []string          // of each range at the end of that run
+	Code     string            // the learner's personal code
+	Attempts []map[string]any
+}
+
+const (
+	sharedStory = `{"story":1,"title":{"en":"The leader crashes","zh":"领导者崩溃"},"from":400000,
+		"chapters":[{"until":599999,"show":"logs","caption":"Every server has stored x = 1."},{"until":900000,"show":"S2"},{"until":1500000}],
+		"scenario":{"version":1,"engine":3,"seed":7,"actions":[
+			{"at":400000,"do":"write","key":"x","value":"1"},{"at":600000,"do":"crash","server":"S3"},{"at":610000,"do":"write","key":"x","value":"2"}]}}`
+
+	// sharedRanges has every kind of action, and leaves the planner time to move copies.
+	sharedRanges = `{"version":1,"seed":10163,"settings":{"servers":8,"ranges":4,"copies":3,"placement":"zones"},"actions":[
+		{"at":500000,"do":"write","key":"kiwi","value":"猕猴桃"},{"at":900000,"do":"transfer","from":"cash","amount":10},
+		{"at":1200000,"do":"crashClient","transfer":1},{"at":1500000,"do":"crash","servers":["S1"]},{"at":2000000,"do":"read","key":"cash"},
+		{"at":6000000,"do":"cut","servers":["S4","S5","S6"]},{"at":6100000,"do":"write","key":"yam","value":"1"},{"at":7000000,"do":"restart","servers":["S1"]},
+		{"at":9000000,"do":"heal","servers":["S4","S5","S6"]},{"at":9500000,"do":"add","servers":["S9"]},{"at":10000000,"do":"break","rule":"askForDecision"},
+		{"at":10100000,"do":"transfer","from":"savings","amount":5},{"at":13000000,"do":"mend","rule":"askForDecision"}]}`
+
+	sharedAttempts = `[
+		{"kind":"break-it-v3","level":1,"seed":1,"idea":"elections","right":true,"at":1798500000000,"bug":"double-vote","rung":"decide"},
+		{"kind":"break-it-v3","level":1,"seed":2,"idea":"elections","right":true,"at":1798500060000,"bug":"double-vote","rung":"help"},
+		{"kind":"break-it-v3","level":1,"seed":3,"idea":"elections","right":false,"at":1798500120000,"bug":"double-vote"}]`
+)
+
+// hashAfter returns the hash of the session that a request creates.
+func (c *child) hashAfter(path, contentType string) string {
+	c.Helper()
+	session, _ := c.visit(path, contentType, "")
+	return c.shown(session).State.Hash
+}
+
+func (c *child) storyHash(ref string) string {
+	return c.hashAfter("/story?story="+ref, "application/x-www-form-urlencoded")
+}
+
+func (c *child) rangeHashes(link string) (hashes []string) {
+	for i := range 4 {
+		hashes = append(hashes, c.hashAfter(fmt.Sprintf("/ranges/ring?at=16000000&range=%d&run=%s", i, link), ""))
+	}
+	return hashes
+}
+
+// savePractice adds attempts to a learner's record, and returns all of its attempts.
+func (c *child) savePractice(code, attempts string) []map[string]any {
+	c.Helper()
+	var reply struct {
+		Saved    bool
+		Practice struct{ Attempts []map[string]any }
+	}
+	if c.ask(http.MethodPost, "/api/progress/practice", `{"code":"`+code+`","practice":{"attempts":`+attempts+`}}`, &reply); !reply.Saved {
+		c.Fatal("the practice wasn't saved")
+	}
+	return reply.Practice.Attempts
+}
+
+func (c *child) recordShared() *storedShared {
+	s := &storedShared{Stories: map[string]string{}, Code: "P7KM-2QXF-9RTD-HB4W"}
+	for _, path := range []string{"/api/story", "/api/story?short"} {
+		var link struct{ Story string }
+		c.ask(http.MethodPost, path, sharedStory, &link)
+		s.Stories[link.Story] = c.storyHash(link.Story)
+	}
+	var recording struct{ Link string }
+	c.ask(http.MethodPost, "/api/ranges", sharedRanges, &recording)
+	s.Ranges, s.Hashes = recording.Link, c.rangeHashes(recording.Link)
+	s.Attempts = c.savePractice(s.Code, sharedAttempts)
+	return s
+}
+
+func (c *child) checkShared(want storedShared) {
+	var original, opened struct {
+		Title    any
+		From     int
+		Chapters []map[string]any
+	}
+	if err := json.Unmarshal([]byte(sharedStory), &original); err != nil {
+		c.Fatal(err)
+	}
+	for ref, hash := range want.Stories {
+		opened.Title, opened.Chapters = nil, nil
+		if c.ask(http.MethodGet, "/api/story?story="+ref, "", &opened); !reflect.DeepEqual(opened, original) {
+			c.Errorf("story %.20s: got %+v, want %+v", ref, opened, original)
+		}
+		if got := c.storyHash(ref); got != hash {
+			c.Errorf("story %.20s: got hash %s, want %s", ref, got, hash)
+		}
+		if !strings.Contains(c.page("/embed?story="+ref), "Every server has stored x = 1.") {
+			c.Errorf("story %.20s: the embed lacks the caption", ref)
+		}
+	}
+
+	c.page("/api/ranges?run=" + want.Ranges)
+	if got := c.rangeHashes(want.Ranges); !reflect.DeepEqual(got, want.Hashes) {
+		c.Errorf("the ranges have the hashes %s, want %s", got, want.Hashes)
+	}
+
+	// Saving rewrites the record, and an attempt that lost its rung would earn mastery.
+	got := c.savePractice(want.Code, `[{"kind":"who-can-win","level":1,"seed":4,"idea":"elections","right":true,"at":1798500180000}]`)
+	if n := len(want.Attempts); len(got) != n+1 || !reflect.DeepEqual(got[:n], want.Attempts) {
+		c.Errorf("after one more attempt, the practice is %v, want it to start with %v", got, want.Attempts)
+	}
+}
