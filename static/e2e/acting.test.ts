@@ -90,7 +90,7 @@ test("the right button opens the same menu, in which arrow keys, Home, End and l
   await v.server("S2", '[data-status="crashed"]').waitFor();
 });
 
-test("on a phone a server's menu is a sheet that scrolls, and every item can be tapped", async ({ still }) => {
+test("on a phone a server's menu is a sheet that scrolls, and every item and link can be tapped", async ({ still }) => {
   const v = await still(phone);
   await v.server("S2").tap();
   await v.more();
@@ -101,6 +101,8 @@ test("on a phone a server's menu is a sheet that scrolls, and every item can be 
   await last.scrollIntoViewIfNeeded();
   await v.item("ui.menu.crash", { server: "S2" }).tap();
   await v.server("S2", '[data-status="crashed"]').waitFor();
+  await v.link("S1", "S2").tap();
+  await v.item("ui.menu.cut", { server: "S1", other: "S2" }).waitFor();
 });
 
 test("a link is cut one way by keys, and gets values of its own", async ({ still }) => {
@@ -126,16 +128,6 @@ test("a link is cut one way by keys, and gets values of its own", async ({ still
   await v.more();
   await v.item("ui.menu.follow", { from: "S3", to: "S1" }).click();
   await v.stream.event("the network's again", (e) => e.kind === "network" && e.reason === "followed");
-});
-
-test("a link is cut and healed by tapping", async ({ still }) => {
-  const v = await still(phone);
-  await v.link("S1", "S2").tap();
-  await v.item("ui.menu.cut", { server: "S1", other: "S2" }).tap();
-  await v.link("S1", "S2", '[data-cut="both"]').waitFor();
-  await v.link("S1", "S2").tap();
-  await v.item("ui.menu.heal", { server: "S1", other: "S2" }).tap();
-  await v.link("S1", "S2", '[data-cut="open"]').waitFor();
 });
 
 test("dragging from one server to another cuts the link; Escape and empty space do not", async ({ still }) => {

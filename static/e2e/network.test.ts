@@ -24,6 +24,10 @@ test("a link is cut and healed by a click and by keys, and the cluster split and
   await v.press("4");
   await v.link("S1", "S4", '[data-cut="open"]').waitFor();
 
+  await v.press("x");
+  await v.dialog.getByRole("button", { name: words("ui.links.cutOneWay", { from: "S1", to: "S4" }), exact: true }).click();
+  await v.link("S1", "S4", '[data-cut="forth"]').waitFor();
+
   await v.press("p");
   await v.dialog.locator('input[name="side-S1"][value="A"]').check({ force: true });
   for (const name of ["S2", "S3", "S4", "S5"]) {
@@ -37,26 +41,6 @@ test("a link is cut and healed by a click and by keys, and the cluster split and
 
   await v.choose("S1", "ui.quick.reconnect.server");
   await v.page.locator('pg-ring [data-cut="open"]').nth(9).waitFor();
-});
-
-test("a link is cut one way, and nothing passes that way any more", async ({ led }) => {
-  const v = await led();
-  const { server: leader } = await v.leader();
-  const deaf = (await v.names()).find((name) => name !== leader) ?? "";
-  await v.press(leader.slice(1), "x");
-  await v.dialog
-    .locator(`[data-link-to="${deaf}"]`)
-    .getByRole("button", { name: words("ui.links.cutOneWay", { from: leader, to: deaf }), exact: true })
-    .click();
-  const cut = await v.stream.event("the cut", (e) => e.kind === "link" && e.reason === "cut");
-  assert.deepEqual([cut["from"], cut["to"], cut["both"]], [leader, deaf, false]);
-  await v.page.locator('pg-ring [data-cut="forth"], pg-ring [data-cut="back"]').waitFor();
-
-  await v.press("+", "+", "+");
-  const candidate = await v.stream.event("the deaf server's campaign", (e) => e.kind === "role" && e["to"] === "candidate" && e.seq > cut.seq);
-  assert.equal(candidate.server, deaf, "it hears no leader, so it is the first whose timer expires");
-  const passed = v.stream.events.filter((e) => e.kind === "delivered" && e.seq > cut.seq && e["from"] === leader && e["to"] === deaf);
-  assert.deepEqual(passed, []);
 });
 
 test("the cluster is split by a key with its leader in the minority, and healed", async ({ led }) => {

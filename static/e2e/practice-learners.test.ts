@@ -1,4 +1,4 @@
-// Three learners play rounds of break-it. The page and the server each decide a part of what they are asked.
+// Two learners play rounds of break-it. The page and the server each decide a part of what they are asked.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
@@ -93,16 +93,6 @@ function outline(asked: readonly Asked[]): string {
   return asked.map(({ bug, rung }) => `${String.fromCharCode(65 + bugs.indexOf(bug))} ${rung}`).join(", ");
 }
 
-test("a learner who always gives up steps down, and moves on to other bugs", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/practice`);
-  await begin(page, program.url);
-  const { asked, result } = await round(page, "gives up");
-  assert.equal(outline(asked), "A help, A decide, B decide, B help, C decide");
-  assert.equal(asked[0]?.bug, "vote-twice");
-  assert.match(asked[0].told, /Introduction: /);
-  assert.doesNotMatch(result, /mastered/i);
-});
-
 test("a learner who copies hints masters nothing, and gets the same bugs again", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/practice`);
   await begin(page, program.url);
@@ -117,7 +107,11 @@ test("a learner who copies hints masters nothing, and gets the same bugs again",
 test("a learner who improves climbs to the top rung, and masters an idea there", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/practice`);
   await begin(page, program.url);
-  const rounds = [await round(page, "gives up")];
+  const first = await round(page, "gives up");
+  assert.equal(outline(first.asked), "A help, A decide, B decide, B help, C decide");
+  assert.match(first.asked[0]?.told ?? "", /Introduction: /);
+  assert.doesNotMatch(first.result, /mastered/i);
+  const rounds = [first];
   while (!rounds.some(({ result }) => result.includes("You've mastered"))) {
     assert.ok(rounds.length < 8, "nothing is mastered");
     rounds.push(await round(page, "solves"));

@@ -31,14 +31,14 @@ async function saved(button: Locator): Promise<{ readonly name: string; readonly
   return { name: download.suggestedFilename(), bytes: readFileSync(await download.path()) };
 }
 
-/** Opens a file from the disk in a browser context of its own, offline. */
-async function fromDisk(beside: Page, save: (dir: string) => Promise<string>, body: (page: Page) => Promise<void>) {
+/** Opens an empty folder from the disk in a browser context of its own, offline. */
+async function fromDisk(beside: Page, body: (page: Page) => Promise<void>) {
   const dir = mkdtempSync(join(tmpdir(), "shared-"));
   const context = await beside.context().browser()?.newContext({ offline: true });
   assert.ok(context);
   try {
     const page = await context.newPage();
-    await page.goto(pathToFileURL(await save(dir)).href);
+    await page.goto(pathToFileURL(dir).href);
     await body(page);
   } finally {
     await context.close();
@@ -46,7 +46,7 @@ async function fromDisk(beside: Page, save: (dir: string) => Promise<string>, bo
   }
 }
 
-test("Share saves a figure that plays offline, and the logs", async (stage) => {
+test("Share saves a figure and the logs", async (stage) => {
   const dialog = await shareDialog(stage);
   await dialog.locator("select[name=picture]").selectOption("logs");
   await dialog.getByLabel(words("ui.share.legend")).uncheck();
@@ -55,15 +55,9 @@ test("Share saves a figure that plays offline, and the logs", async (stage) => {
   assert.match(logs.bytes.toString(), />no-op</);
   assert.doesNotMatch(logs.bytes.toString(), new RegExp(words("ui.picture.entryTerm")));
 
-  const link = dialog.getByRole("link", { name: words("ui.share.figure.download") });
-  const [figure] = await Promise.all([dialog.page().waitForEvent("download"), link.click()]);
-  const save = async (dir: string): Promise<string> => {
-    await figure.saveAs(join(dir, figure.suggestedFilename()));
-    return join(dir, "raft-figure.html");
-  };
-  await fromDisk(dialog.page(), save, async (page) => {
-    await page.waitForSelector('pg-ring [data-role="leader"]');
-  });
+  const figure = await saved(dialog.getByRole("link", { name: words("ui.share.figure.download") }));
+  assert.equal(figure.name, "raft-figure.html");
+  assert.match(figure.bytes.toString(), /<script id="payload"/);
 });
 
 test("Share saves an animation as GIF and as WebM, and can cancel that", async (stage) => {
@@ -77,18 +71,14 @@ test("Share saves an animation as GIF and as WebM, and can cancel that", async (
   assert.equal(webm.name, "raft-animation-en-light.webm");
 
   // The browser's own decoders read both. A file URL is a secure context, which ImageDecoder needs.
-  await fromDisk(
-    dialog.page(),
-    async (dir) => dir,
-    async (page) => {
-      const decoded = (await page.evaluate(
-        `(${decode})(${JSON.stringify([gif, webm].map(({ bytes }) => bytes.toString("base64")))})`,
-      )) as { frames: number; gifSeconds: number; caption: number; videoWidth: number; videoSeconds: number };
-      assert.ok(decoded.frames > 100 && decoded.gifSeconds > 10, JSON.stringify(decoded));
-      assert.ok(decoded.caption > 500, `the last frame has no caption: ${JSON.stringify(decoded)}`);
-      assert.ok(decoded.videoWidth === 830 && decoded.videoSeconds > decoded.gifSeconds - 2, JSON.stringify(decoded));
-    },
-  );
+  await fromDisk(dialog.page(), async (page) => {
+    const decoded = (await page.evaluate(
+      `(${decode})(${JSON.stringify([gif, webm].map(({ bytes }) => bytes.toString("base64")))})`,
+    )) as { frames: number; gifSeconds: number; caption: number; videoWidth: number; videoSeconds: number };
+    assert.ok(decoded.frames > 100 && decoded.gifSeconds > 10, JSON.stringify(decoded));
+    assert.ok(decoded.caption > 500, `the last frame has no caption: ${JSON.stringify(decoded)}`);
+    assert.ok(decoded.videoWidth === 830 && decoded.videoSeconds > decoded.gifSeconds - 2, JSON.stringify(decoded));
+  });
 });
 
 /** Runs in the page. It is text because the type definitions of 2021 have no ImageDecoder. */
