@@ -126,6 +126,40 @@ func TestEachActionStartsAChapter(t *testing.T) {
 	}
 }
 
+func TestARangeThatStartsAtAChaptersEndLeavesThatChapterOut(t *testing.T) {
+	s := parsed(t, handwritten)
+	first, second := s.Chapters[0], s.Chapters[1]
+	for from, want := range map[raft.Micros][]Chapter{first.Until - 1: {first, second}, first.Until: {second}} {
+		if got, err := s.Between(from, 0); err != nil || !slices.Equal(got.Chapters, want) {
+			t.Errorf("from %d: chapters %v (%v), want %v", from, got.Chapters, err, want)
+		}
+	}
+}
+
+func TestAStillShowsWhatItsChapterAsksFor(t *testing.T) {
+	var writes []string
+	for i, key := range []string{"x", "a", "b", "c", "d"} {
+		writes = append(writes, fmt.Sprintf(`{"at": %d, "do": "write", "key": %q, "value": "1"}`, 400_000+i*100_000, key))
+	}
+	pictures := make(map[string]string)
+	for _, show := range []string{"ring", "logs", "S2"} {
+		s := parsed(t, fmt.Sprintf(`{"story": 1, "chapters": [{"until": 1000000, "show": %q}],
+			"scenario": {"version": 1, "engine": 3, "seed": 7, "actions": [%s]}}`, show, strings.Join(writes, ",")))
+		stills, _, err := s.Record(t.Context(), i18n.For(i18n.English))
+		if err != nil {
+			t.Fatal(err)
+		}
+		picture := stills.Chapters[0].Picture
+		if other, ok := pictures[picture]; ok {
+			t.Errorf("%q and %q give the same picture", show, other)
+		}
+		pictures[picture] = show
+		if got := strings.Count(picture, ">x=1<"); show == "logs" && got != 5 {
+			t.Errorf("the logs show x=1 on %d servers, want 5", got)
+		}
+	}
+}
+
 func TestRecordingHoldsExactlyTheEventsOfTheRun(t *testing.T) {
 	s := scenario(t, `"servers":5,"until":200000000,"actions":[
 		{"at":0,"do":"timeout","server":"S2"},

@@ -51,6 +51,16 @@ test("an action in the past replaces the future, and Undo brings it back", async
   assert.deepEqual([player.tape, player.now, player.playing], [before, 1_504_000, false]);
 });
 
+test("showing another run drops every frame after the first action that it lacks", async () => {
+  const { player } = start(Infinity);
+  const [transfer, crash] = recording.run.actions;
+  assert.ok(transfer && crash);
+  const hasCrash = (): boolean => player.tape.moments.some(({ servers }) => servers.down?.includes("S1"));
+  assert.ok(hasCrash());
+  await player.show({ ...recording.run, actions: [transfer, { at: crash.at + 500_000, ...read }] });
+  assert.equal(hasCrash(), false);
+});
+
 test("Undo in a run from a link removes its actions one by one", async () => {
   const { player, server } = start(Infinity);
   await player.undo();

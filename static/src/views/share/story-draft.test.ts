@@ -47,6 +47,21 @@ test("a chapter's caption is the card at its end, fits the limit, and doesn't bl
   }
 });
 
+test("a caption names the crash that starts its chapter, but not one from before the chapter", () => {
+  let crashes = 0;
+  for (const past of pasts) {
+    for (const { from } of draftOf(past).rows) {
+      const crash = past.event(past.reached(from) + 1);
+      if (crash?.kind !== "crashed") continue;
+      crashes++;
+      const named = new RegExp(`${crash.server} crash`);
+      assert.match(captionOf(past, from, crash.at + 2, english).action, named);
+      assert.doesNotMatch(captionOf(past, crash.at + 1, crash.at + 2, english).action, named);
+    }
+  }
+  assert.ok(crashes > 0, "no chapter starts with a crash");
+});
+
 test("playback only moves forward, stays before its turning point, and ends within nine seconds", () => {
   for (const past of pasts) {
     let at = past.first;
