@@ -32,7 +32,7 @@ func TestLanguagesHaveSameKeysAndPlaceholders(t *testing.T) {
 				t.Errorf("%s: %q is missing", lang, key)
 				continue
 			}
-			// The form for exactly one may omit the number, so placeholders are compared per text, not per form.
+			// A form may omit a placeholder that the other form has, so placeholders are compared per text.
 			if want, got := holesOf(text), holesOf(translated); !maps.Equal(want, got) {
 				t.Errorf("%s: %q has holes %v, English has %v", lang, key, got, want)
 			}
@@ -115,6 +115,10 @@ func holesOf(t text) map[placeholder]bool {
 			form = after
 		}
 	}
+	// n selects the form, whether or not the text shows it: "Both balances" is better than "The 2 balances".
+	if t.One != "" {
+		holes[placeholder{"n", ""}] = true
+	}
 	return holes
 }
 
@@ -124,9 +128,6 @@ func TestPlaceholderFormats(t *testing.T) {
 			if !slices.Contains([]string{"", "ms", "list", "count", "groups", "smallest", "about", "property", "role", "rule", "time", "timer", "ballot"}, h.format) {
 				t.Errorf("%q: format %q", key, h.format)
 			}
-		}
-		if text.One != "" && !holesOf(text)[placeholder{"n", ""}] {
-			t.Errorf("%q has two forms, but nothing to count", key)
 		}
 	}
 }
