@@ -33,7 +33,9 @@ func TestAJointConfigurationNeedsBothMajorities(t *testing.T) {
 func TestTheFateOfAWriteToAnOldLeader(t *testing.T) {
 	var write Write
 	var fates []Fate
-	c, err := sim.New(sim.DefaultConfig(), func(e *sim.Event) {
+	cfg := sim.DefaultConfig()
+	cfg.ClientTimeout = 2_000_000 // so that the client still waits for S1 when the network heals
+	c, err := sim.New(cfg, func(e *sim.Event) {
 		if e.Kind == sim.Invoked {
 			write = FollowWrite(e.Operation)
 		}

@@ -50,6 +50,7 @@ func (r Request) trial(run int) *trial {
 // config returns the default configuration with the run's seed and algorithm.
 func (t *trial) config() sim.Config {
 	cfg := sim.DefaultConfig()
+	cfg.Engine = 3 // fixed, so that a link to an experiment keeps its results
 	cfg.Seed = t.random.Uint64() & MaxSeed
 	if t.series == seriesPaxos {
 		cfg.Algorithm = sim.MultiPaxos

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"unicode/utf8"
 
+	"raftplayground/raft"
 	"raftplayground/raft/kv"
 )
 
@@ -59,17 +60,21 @@ func (c *Cluster) operate(a *Action, r clientRequest) error {
 	if err := validateTexts(r.Key, r.Value, r.Expect); err != nil {
 		return bad("texts", "%s: %v", a.Do, err)
 	}
+	if a.Pinned && a.To == raft.None {
+		return bad("nameless", `%s: "pinned" requires "to"; specify a server, such as "S1"`, a.Do)
+	}
 	if c.load.Clients == maxClients {
 		return impossible("workloadClients", maxClients)
 	}
 	if cl := c.idleClient(); cl != nil {
+		cl.pinned = a.Pinned
 		cl.start(r, a.To, false)
 		return nil
 	}
 	if len(c.line) == maxWaiting {
 		return impossible("clientsBusy", maxWaiting)
 	}
-	c.wait(r, a.To)
+	c.wait(r, a.To, a.Pinned)
 	return nil
 }
 

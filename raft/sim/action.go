@@ -18,6 +18,7 @@ type Action struct {
 	Server    raft.NodeID     `json:"server,omitempty"`
 	From      raft.NodeID     `json:"from,omitempty"`
 	To        raft.NodeID     `json:"to,omitempty"`
+	Pinned    bool            `json:"pinned,omitempty"`
 	Both      bool            `json:"both,omitempty"`
 	Groups    [][]raft.NodeID `json:"groups,omitempty"`
 	Latency   *raft.Micros    `json:"latency,omitempty"`
@@ -106,10 +107,10 @@ var verbs = map[string]verb{
 	DoDelay:     {required: []string{"message", "by"}, apply: (*Cluster).doDelay},
 
 	// Clients: act_client.go.
-	DoWrite:    {required: []string{"key", "value"}, optional: []string{"to"}, apply: (*Cluster).doWrite},
-	DoCAS:      {required: []string{"key", "expect", "value"}, optional: []string{"to"}, apply: (*Cluster).doCAS},
-	DoDelete:   {required: []string{"key"}, optional: []string{"to"}, apply: (*Cluster).doDelete},
-	DoRead:     {required: []string{"key"}, optional: []string{"level", "to"}, apply: (*Cluster).doRead},
+	DoWrite:    {required: []string{"key", "value"}, optional: []string{"to", "pinned"}, apply: (*Cluster).doWrite},
+	DoCAS:      {required: []string{"key", "expect", "value"}, optional: []string{"to", "pinned"}, apply: (*Cluster).doCAS},
+	DoDelete:   {required: []string{"key"}, optional: []string{"to", "pinned"}, apply: (*Cluster).doDelete},
+	DoRead:     {required: []string{"key"}, optional: []string{"level", "to", "pinned"}, apply: (*Cluster).doRead},
 	DoWorkload: {required: []string{"clients"}, optional: []string{"rate", "reads", "level", "keys"}, apply: (*Cluster).doWorkload},
 
 	DoTo:   {required: []string{"server"}, apply: (*Cluster).doTo},

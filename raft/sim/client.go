@@ -9,8 +9,8 @@ import (
 	"raftplayground/raft/kv"
 )
 
-// Clients run one operation at a time. A client looks for the leader and retries when it gets no answer. After operationTimeout
-// it gives up without knowing whether the operation took effect.
+// Clients run one operation at a time. A client looks for the leader and retries when it gets no answer. Once operationTimeout
+// has passed and it has tried every server, it gives up without knowing whether the operation took effect.
 const (
 	maxClients = 9
 
@@ -33,6 +33,8 @@ type client struct {
 	request    clientRequest
 	asked      raft.NodeID
 	lastChosen raft.NodeID // the last server that it chose itself, not because another one named it as the leader
+	passed     int         // how many servers it has moved on from in this operation
+	pinned     bool        // it sends this operation once, and only to the server that the user named
 	noLeader   bool        // it knows that there is no leader, and pauses
 	hops       int         // consecutive redirects
 	waitID     uint64      // id of the current wait; earlier ones are void
@@ -168,7 +170,12 @@ func (cl *client) ask(to raft.NodeID) {
 }
 
 // timeout returns how long the client waits for a reply before it retries with another server.
-func (cl *client) timeout() raft.Micros { return cmp.Or(cl.c.cfg.ClientTimeout, clientTimeout) }
+func (cl *client) timeout() raft.Micros {
+	if cl.pinned {
+		return operationTimeout
+	}
+	return cmp.Or(cl.c.cfg.ClientTimeout, clientTimeout)
+}
 
 func (cl *client) pause(span raft.Micros) {
 	cl.waitID++
@@ -200,21 +207,40 @@ func (cl *client) waited(wait uint64) {
 	if !cl.busy || wait != cl.waitID {
 		return
 	}
-	if cl.c.now-cl.op.Invoked >= operationTimeout {
+	if !cl.persists(cl.c.now) {
 		cl.done(OutcomeUnknown, "")
 		return
 	}
 	why := "timeout"
 	if cl.noLeader {
 		why = "noLeader"
-	} else {
-		cl.lastChosen = cl.asked
 	}
 	cl.leader, cl.hops = raft.None, 0
-	// Continue after the server that the client chose itself, not after one that was named as the leader: two removed servers
-	// with outdated information could otherwise redirect the client to each other forever.
-	cl.lastChosen = cl.lastChosen%raft.NodeID(len(cl.c.servers)) + 1
+	cl.lastChosen, cl.passed = cl.nextServer()
 	cl.retry(cl.lastChosen, why)
+}
+
+// nextServer returns the server to ask when the current wait ends, and how many servers the client has moved on from by then.
+// It continues after the server that it chose itself, not after one that was named as the leader. Otherwise a follower of a
+// cut-off leader would send it back to that leader forever.
+func (cl *client) nextServer() (next raft.NodeID, passed int) {
+	after := func(id raft.NodeID) raft.NodeID { return id%raft.NodeID(len(cl.c.servers)) + 1 }
+	switch everyServer := cl.c.cfg.Engine.triesEveryServer(); {
+	case !everyServer && cl.noLeader:
+		return after(cl.lastChosen), 0
+	case !everyServer:
+		return after(cl.asked), 0
+	case !cl.noLeader && after(cl.lastChosen) == cl.asked: // that server has just failed to reply
+		return after(cl.asked), cl.passed + 2
+	}
+	return after(cl.lastChosen), cl.passed + 1
+}
+
+// persists reports whether the client retries, instead of giving up, if its current wait ends at this time.
+func (cl *client) persists(at raft.Micros) bool {
+	_, passed := cl.nextServer()
+	hasUntried := cl.c.cfg.Engine.triesEveryServer() && passed < len(cl.c.servers)
+	return !cl.pinned && (at-cl.op.Invoked < operationTimeout || hasUntried)
 }
 
 func (cl *client) retry(to raft.NodeID, why string) {
@@ -240,6 +266,8 @@ func (cl *client) reply(m *Message) {
 		}
 		cl.op.Index = m.Client.Index
 		cl.done(m.Client.Outcome, m.Client.Result)
+	case cl.pinned: // a leader that steps down sends this reply too, and its entry may still be committed
+		cl.done(OutcomeUnknown, "")
 	case leader != raft.None && leader != cl.asked && cl.hops < len(cl.c.servers):
 		cl.leader = leader
 		cl.hops++
@@ -265,7 +293,7 @@ func (cl *client) done(outcome, result string) {
 	if cl.opening { // it gave up before
 		cl.opening, cl.serial = false, cl.serial+1
 	}
-	cl.busy, cl.hops = false, 0
+	cl.busy, cl.pinned, cl.hops, cl.passed = false, false, 0, 0
 	cl.op.Returned, cl.op.Outcome, cl.op.Result = cl.c.now, outcome, result
 	cl.c.ops.update(cl.op)
 	cl.emit(Returned, outcome)

@@ -218,7 +218,7 @@ func (d *digest) client(cl *client) {
 	d.time(cl.op.Invoked)
 	d.uint(uint64(cl.asked))
 	d.uint(uint64(cl.lastChosen))
-	d.uint(bit(cl.noLeader) | uint64(cl.hops)<<1)
+	d.uint(bit(cl.noLeader) | uint64(cl.hops)<<1 | bit(cl.pinned)<<8 | uint64(cl.passed)<<9) // one number, so that older runs keep their hashes
 	d.uint(cl.waitID)
 }
 

@@ -43,7 +43,8 @@ func (c *Cluster) LinkOf(from, to raft.NodeID) (values Network, cut bool) {
 	return *c.net.on(Server(from), Server(to)), c.net.cut[from][to]
 }
 
-// OperationTimeout is how long a client keeps retrying an operation before it gives up.
+// OperationTimeout is how long a client keeps retrying an operation before it gives up. It takes longer if it has
+// not tried every server by then.
 const OperationTimeout = operationTimeout
 
 // Conversation is the state of a waiting client's exchange with the server that it asked last. Its messages are valid until the
@@ -68,7 +69,7 @@ func (c *Cluster) ConversationOf(of Party) (with Conversation, ok bool) {
 		return with, false
 	}
 	cl := c.clients[n-1]
-	with = Conversation{Told: cl.noLeader, Waits: cl.timeout(), AsksOn: raft.Never, GivesUp: raft.Never, Persists: c.now < cl.op.Invoked+operationTimeout}
+	with = Conversation{Told: cl.noLeader, Waits: cl.timeout(), AsksOn: raft.Never, GivesUp: raft.Never, Persists: cl.persists(c.now)}
 	s, op := c.server(cl.asked), clientOp{cl.id, cl.serial}
 	for _, m := range c.net.flights {
 		switch {
@@ -93,7 +94,9 @@ func (c *Cluster) ConversationOf(of Party) (with Conversation, ok bool) {
 			break
 		}
 	}
-	if with.AsksOn >= with.GivesUp {
+	if cl.persists(with.AsksOn) {
+		with.GivesUp = max(with.GivesUp, with.AsksOn)
+	} else {
 		with.AsksOn, with.GivesUp = raft.Never, with.AsksOn
 	}
 	return with, true

@@ -15,6 +15,7 @@ type waitingOperation struct {
 	id      uint64
 	request clientRequest
 	to      raft.NodeID // the server that the client asks first; None lets it choose
+	pinned  bool        // the client asks no other server
 }
 
 // WaitingState is an operation in the line as views see it. It has the id that it keeps when a client starts it.
@@ -28,9 +29,9 @@ type WaitingState struct {
 }
 
 // wait puts an operation at the end of the line.
-func (c *Cluster) wait(r clientRequest, to raft.NodeID) {
+func (c *Cluster) wait(r clientRequest, to raft.NodeID, pinned bool) {
 	c.ops.count++
-	c.line = append(c.line, waitingOperation{c.ops.count, r, to})
+	c.line = append(c.line, waitingOperation{c.ops.count, r, to, pinned})
 	e := c.newFullEvent(Waiting)
 	e.Operation = &Operation{ID: c.ops.count, Op: r.Op.String(), Key: r.Key, Value: r.Value, Expect: r.Expect, Level: r.Level}
 	c.tell()
@@ -46,6 +47,7 @@ func (c *Cluster) serveLine() {
 		}
 		next := c.line[0]
 		c.line = slices.Delete(c.line, 0, 1)
+		cl.pinned = next.pinned
 		cl.begin(next.id, next.request, next.to, false)
 	}
 }
@@ -70,6 +72,6 @@ func (d *digest) line(c *Cluster) {
 		w := &c.line[i]
 		d.uint(w.id)
 		d.request(&w.request)
-		d.uint(uint64(w.to))
+		d.uint(uint64(w.to) | bit(w.pinned)<<8)
 	}
 }

@@ -67,7 +67,9 @@ func TestLineInManualMode(t *testing.T) {
 	if line := b.Waiting(); len(line) != 2 {
 		t.Fatalf("in line: %+v", line)
 	}
-	b.wake(4) // it gives up
+	for range 5 { // it gives up after trying every server
+		b.wake(4)
+	}
 	invoked := b.clientEvents("invoke", 0)
 	if last := invoked[len(invoked)-1]; len(invoked) != 10 || last.ID != 10 || last.Client != "C4" || b.last().Type != sim.ClientRequest {
 		t.Fatalf("after wake C4: %+v", last)

@@ -107,7 +107,9 @@ func TestDueTurnComesAfterManualMode(t *testing.T) {
 	b.do(workload(1, 0.001, 0))
 	b.manual(true)
 	b.RunUntil(b.Now() + 3_000_000)
-	b.wake(1) // it gives up
+	for range 5 { // it gives up after trying every server
+		b.wake(1)
+	}
 	if n, returned := len(b.clientEvents("invoke", 0)), len(b.clientEvents("return", 0)); n != 1 || returned != 1 {
 		t.Fatalf("%d operations have begun, %d returned", n, returned)
 	}

@@ -11,7 +11,7 @@ import (
 type Engine int
 
 // EngineVersion is the engine of new runs. Tests in package persist hold a run of each engine to its hash.
-const EngineVersion = 3
+const EngineVersion = 4
 
 // finishesSnapshots: leaders send each snapshot that they have begun to its end.
 func (e Engine) finishesSnapshots() bool { return e >= 2 }
@@ -21,6 +21,9 @@ func (e Engine) writesInTurn() bool { return e >= 2 }
 
 // pacesCatchUp: a lagging server gets more data only as it makes progress, and never because of a duplicate reply.
 func (e Engine) pacesCatchUp() bool { return e >= 3 }
+
+// triesEveryServer: a client asks the servers in turn, wherever they redirect it, and asks all of them before it gives up.
+func (e Engine) triesEveryServer() bool { return e >= 4 }
 
 // Verbs returns the names of all actions in alphabetical order.
 func Verbs() []string { return slices.Sorted(maps.Keys(verbs)) }

@@ -415,8 +415,9 @@ func TestSlowFollowerOutsideMajority(t *testing.T) {
 	}
 }
 
+// Engine 3's client returns to S1 often enough to fill S2's disk queue.
 func TestLeaderWithSlowDisksIsStillLeader(t *testing.T) {
-	s := tell(t, 3, nil, `
+	s := tell(t, 3, func(c *sim.Config) { c.Engine = 3 }, `
 		300 "crash","server":"S3"
 		400 "disk","server":"S2","write":1500000
 		500 "write","key":"x","value":"1","to":"S1"`, 1400)
@@ -452,5 +453,5 @@ func TestALeaderOnTheSmallSideOfAPartition(t *testing.T) {
 		1650 "timeout","server":"S2"
 		1840 "partition","groups":[["S2","S3"]]
 		1900 "write","key":"x","value":"2"`, 2080)
-	s.blames(s.ask(why.Query{Question: why.Write, Operation: 1}, "To fix this, heal the network."), "cut S2 S3")
+	s.blames(s.ask(why.Query{Question: why.Write, Operation: 1}, "S2 still thinks it's the leader", "C1 gets its reply"), "cut S2 S3")
 }

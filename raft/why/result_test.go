@@ -40,9 +40,9 @@ func TestShortAnswersReportTheResult(t *testing.T) {
 		"an old leader": {3, nil, isolated, 2000, why.Query{Question: why.Timeout, Server: 1}, []string{"S1 still thinks", "1 of 3 voters (S1)"}},
 		"a write to an old leader": {3, nil, isolated + `
 			1500 "healAll"`, 2000, write, []string{"The write was overwritten, but C1's retry", "S1 was cut off"}},
-		"a late write": {3, func(c *sim.Config) { c.ClientTimeout = 3 * second }, `
+		"a late write": {3, nil, `
 			500 "network","latency":4000000
-			500 "write","key":"x","value":"old","to":"S1"
+			500 "write","key":"x","value":"old","to":"S1","pinned":true
 			500 "network","latency":10000
 			1000 "write","key":"x","value":"new","to":"S1"`, 5000, write, []string{"The write succeeded after all", "overwrote x = new"}},
 		"a new voter": {1, nil, newVoter, 2500, why.Query{Question: why.Progress}, []string{"", "2 of 2 voters, so the leader needs S2"}},

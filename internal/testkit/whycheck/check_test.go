@@ -114,7 +114,7 @@ func TestRandomAnswers(t *testing.T) {
 		if seed%8 == 0 {
 			presets = systems.All()
 		}
-		s := newScenario(t, seed, 0, presets...)
+		s := newScenario(t, sim.EngineVersion, seed, 0, presets...)
 		s.play(func() {
 			before := s.Hash()
 			for _, a := range s.ask() {
@@ -238,7 +238,7 @@ func TestCheckerCatchesLies(t *testing.T) {
 	}
 	told := map[string]int{}
 	for seed := uint64(1); seed <= 8; seed++ {
-		s := newScenario(t, seed, 3)
+		s := newScenario(t, sim.EngineVersion, seed, 3)
 		s.play(func() {
 			for _, honest := range s.ask() {
 				for name, lie := range lies {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftplayground/raft/sim"
 	"raftplayground/raft/why"
 	"raftplayground/web/i18n"
 )
@@ -27,7 +28,7 @@ func BenchmarkPlanted(b *testing.B) {
 	var times []time.Duration
 	english := i18n.For(i18n.English)
 	for seed := *firstSeed; b.Loop(); seed++ {
-		eachQuestion(seed, 1, func(q question) {
+		eachQuestion(sim.EngineVersion, seed, 1, func(q question) {
 			run := q.Scenario(q.actions)
 			run.Hash = ""
 			start, history := cpuTime(b), why.NewHistory(run.Begin())
@@ -48,7 +49,7 @@ func BenchmarkPlanted(b *testing.B) {
 func BenchmarkAnswer(b *testing.B) {
 	var times []time.Duration
 	for seed := *firstSeed; b.Loop(); seed++ {
-		s := newScenario(b, seed, 5)
+		s := newScenario(b, sim.EngineVersion, seed, 5)
 		s.play(func() {
 			for _, q := range s.questions() {
 				start := cpuTime(b)

@@ -10,6 +10,9 @@ import (
 	"raftplayground/web/i18n"
 )
 
+// foundWith is the engine with which the listed seeds give the runs that they were chosen for.
+const foundWith = 3
+
 // Each of these runs tempts an answer to name a needless cause, or to offer a replay that still has the outcome. They
 // are too rare for the random samples to cover.
 func TestHardRuns(t *testing.T) {
@@ -74,7 +77,7 @@ func TestHardRuns(t *testing.T) {
 		"a timeout comes just before a disk hangs":        84000592,
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScenario(t, seed, 0)
+			s := newScenario(t, foundWith, seed, 0)
 			s.play(func() {
 				for _, a := range s.ask() {
 					verify(t, s.Run, a.json)
@@ -95,7 +98,7 @@ func TestHardRuns(t *testing.T) {
 		"a leader reads on an expired lease (2)":           84000159,
 	} {
 		t.Run(name, func(t *testing.T) {
-			eachQuestion(seed, 1, func(q question) {
+			eachQuestion(foundWith, seed, 1, func(q question) {
 				a, err := why.Ask(q.Cluster, q.history, q.query)
 				if err != nil {
 					t.Fatal(err)

@@ -110,7 +110,7 @@ func TestCheckerCatchesWrongCauses(t *testing.T) {
 
 // The write makes S2's commit index reach 2, but with another entry than the one that S1 has applied there.
 func TestCheckerCatchesUnsafeAdvice(t *testing.T) {
-	s := newScenario(t, 1, 3)
+	s := newScenario(t, sim.EngineVersion, 1, 3)
 	for _, command := range []string{
 		`"timeout","server":"S1"`, `"write","key":"x","value":"1"`, `"crash","server":"S1"`, `"wipe","server":"S2"`, `"wipe","server":"S3"`,
 		`"restart","server":"S2"`, `"restart","server":"S3"`, `"timeout","server":"S2"`,

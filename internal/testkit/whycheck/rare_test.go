@@ -88,6 +88,10 @@ var rareRuns = []struct {
 		500 "disk","server":"S2","write":4000000
 		500 "disk","server":"S3","write":4000000
 		600 ` + writeX},
+	{why.Query{Question: why.Gone, Server: 1, Index: 2, Term: 1}, 2500, `
+		500 "partition","groups":[["S1"]]
+		510 ` + writeX + `
+		2000 "healAll"`},
 	{aboutLeader, 200, twoLeaders},
 	{aboutProgress, 200, twoLeaders},
 	{why.Query{Question: why.Gone, Server: 3, Index: 1}, 1000, `
@@ -160,7 +164,7 @@ func eachRareAnswer(t *testing.T, visit func(*whycheck.Run, *why.Answer)) {
 		ask(r, h, why.Query{Question: why.Commit, Server: 3, Index: 2})
 	}
 	for _, seed := range []uint64{16, 95, 112, 116, 126, 128, 138, 96000070} {
-		s := newScenario(t, seed, 0)
+		s := newScenario(t, foundWith, seed, 0)
 		s.play(func() {
 			for _, a := range s.ask() {
 				visit(s.Run, &a.Answer)
@@ -168,7 +172,7 @@ func eachRareAnswer(t *testing.T, visit func(*whycheck.Run, *why.Answer)) {
 		})
 	}
 	for _, seed := range []uint64{14, 16, 25, 41, 43, 51, 86, 87, 95} {
-		eachQuestion(seed, 1, func(q question) { ask(q.Run, q.history, q.query) })
+		eachQuestion(foundWith, seed, 1, func(q question) { ask(q.Run, q.history, q.query) })
 	}
 }
 

@@ -30,10 +30,10 @@ type scenario struct {
 func oneOf[T any](s *scenario, all ...T) T { return all[s.r.Between(0, int64(len(all)-1))] }
 
 // newScenario starts a cluster. With servers == 0, its size is random too. It gets the settings of one of the presets, if any.
-func newScenario(t testing.TB, seed uint64, servers int, presets ...systems.System) *scenario {
+func newScenario(t testing.TB, engine sim.Engine, seed uint64, servers int, presets ...systems.System) *scenario {
 	s := &scenario{t: t, r: random.Source(seed), paxos: seed%3 == 0}
 	cfg := sim.DefaultConfig()
-	if cfg.Seed, cfg.Servers = seed, servers; servers == 0 {
+	if cfg.Engine, cfg.Seed, cfg.Servers = engine, seed, servers; servers == 0 {
 		cfg.Servers = oneOf(s, 1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5, 5, 5, 7)
 	}
 	if s.paxos {

@@ -106,9 +106,10 @@ type question struct {
 }
 
 // eachQuestion plants causes, and visits the questions about their symptoms.
-func eachQuestion(first uint64, n int, visit func(question)) {
+func eachQuestion(engine sim.Engine, first uint64, n int, visit func(question)) {
 	for seed := first; seed < first+uint64(n); seed++ {
 		t := newTrial(seed)
+		t.config.Engine = min(t.config.Engine, engine) // a lesson has its own
 		for i, at := range t.moments {
 			real := t.run(at, -1, 0)
 			symptoms := t.dependent(real)
@@ -147,7 +148,7 @@ func (s score) String() string {
 func TestAnswersNameThePlantedCause(t *testing.T) {
 	scores, english := map[string]score{}, i18n.For(i18n.English)
 	var lengths []int
-	eachQuestion(*firstSeed, *trials, func(q question) {
+	eachQuestion(sim.EngineVersion, *firstSeed, *trials, func(q question) {
 		a, err := why.Ask(q.Cluster, q.history, q.query)
 		text := "(" + fmt.Sprint(err) + ")"
 		if err == nil {

@@ -33,7 +33,8 @@ func OfferMove(v *view.View, a *answer.Answer) {
 	f := answer.Facts{Server: leader.ID, Peer: to, In: v.LeaderSpan()}
 	for variant := range placementRuns {
 		before, after := commitTime(v, nil, leader.ID, variant), commitTime(v, move, to, variant)
-		if before == raft.Never || after == raft.Never || after > before*worthwhilePercent/100 {
+		// If a commit still takes seconds, clients time out and move on, so they gain nothing.
+		if before == raft.Never || after > view.Second || after > before*worthwhilePercent/100 {
 			return
 		}
 		if variant == 0 {

@@ -45,7 +45,7 @@ export function nextSteps(now: Context, basic = false): readonly Step[] {
   const old = basic ? undefined : oldLeader(state);
   const write =
     old && !hasOpenWrite(old)
-      ? step("write", "ui.next.writeOld", { ...request(state), to: old.server })
+      ? step("write", "ui.next.writeOld", { ...request(state), to: old.server, pinned: true })
       : step("write", "ui.next.write", request(state));
   const victim = leader ?? challenger ?? state.servers[0];
   const crash = on("crash", leader && !old ? "ui.next.crashLeader" : "ui.menu.crash", "crash", victim);

@@ -24,6 +24,20 @@ test("a server's toolbar has only what applies to it", () => {
   assert.deepEqual(labels("S2", { ...cluster(), control: false }), []);
 });
 
+test("in free play, a write to an old leader stays there", () => {
+  const rivals = [
+    server("S1", { role: "leader", currentTerm: 1 }),
+    server("S2", { role: "leader", currentTerm: 2 }),
+    server("S3"),
+  ];
+  const now = acting({ state: state({ founders: ["S1", "S2", "S3"], servers: rivals }) });
+  const write = (name: string, hasStory: boolean) => toolbar(name, { ...now, hasStory })[0]?.intent;
+  const command = { do: "write", key: "x", value: "1" };
+  assert.deepEqual(write("S1", true), { kind: "command", command: { ...command, to: "S1", pinned: true } });
+  assert.deepEqual(write("S1", false), { kind: "command", command: { ...command, to: "S1" } });
+  assert.deepEqual(write("S2", true), { kind: "command", command: { ...command, to: "S2" } });
+});
+
 test("cutting off and reconnecting a server leave the other links as they are", () => {
   const intent = (name: string, cuts: State["cuts"]) => toolbar(name, cluster(cuts)).at(-1)?.intent;
   assert.deepEqual(intent("S1", []), { kind: "command", command: { do: "partition", groups: [["S1"], ["S2", "S3"]] } });

@@ -1,6 +1,7 @@
 // The few actions in the toolbar next to a server, a link or a message. Its last button opens the full menu.
 
 import { linkState } from "../../run/links";
+import { oldLeader } from "../../run/reach";
 import type { Command, ServerName } from "../../wire/protocol";
 import { type Action, does } from "../action";
 import type { Context } from "../context";
@@ -58,10 +59,18 @@ function ofServer(server: ServerName, now: Context): readonly Action[] {
     : reached.map((to) => ({ do: "cut", from: server, to, both: true }));
   const [first = whole, ...rest] = hasOtherCuts ? each : [];
   // A leader can't time out, and an old leader is the most interesting place to send a write.
-  const write = { ...request(state), to: server };
+  // In free play, the write stays there. A lesson may be about the client that moves on.
+  const stays = now.hasStory === true && oldLeader(state)?.server === server;
+  const write = { ...request(state), to: server, ...(stays && { pinned: true }) };
   const leads = state.servers.some((one) => one.server === server && one.role === "leader" && one.status === "up");
   return [
-    ...(leads ? [does(words.t("ui.quick.write"), write, now, { name: words.t("ui.quick.write.to", write) })] : []),
+    ...(leads
+      ? [
+          does(words.t("ui.quick.write"), write, now, {
+            name: words.t("ui.quick.write.to", { ...request(state), to: server }),
+          }),
+        ]
+      : []),
     ...verbs,
     does(words.t(isCutOff ? "ui.quick.reconnect" : "ui.quick.cutOff"), first, now, {
       name: words.t(isCutOff ? "ui.quick.reconnect.server" : "ui.quick.cutOff.server", { server }),
