@@ -43,8 +43,12 @@ func standards(v *view.View, g *Target) []standard {
 	if g.unaided != 0 { // advice has to save real time
 		prompt = min(prompt, g.Span+(g.unaided-g.Span)*worthwhilePercent/100)
 	}
+	delays := []raft.Micros{0, late / quickReader, late}
+	if len(v.State.Broken) > 0 { // without one of the rules, luck decides more of the elections
+		delays = slices.Repeat(delays, 2)
+	}
 	return []standard{
-		{min(soon, prompt), []raft.Micros{0, late / quickReader, late}},
+		{min(soon, prompt), delays},
 		{prompt, []raft.Micros{0, 0, 0}},
 		{v.Horizon(g.Span), []raft.Micros{0}},
 	}
