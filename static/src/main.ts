@@ -24,7 +24,6 @@ const load: Loaders = {
     events: () => import("./bundles/events"),
     state: () => import("./bundles/state"),
     rules: () => import("./bundles/rules"),
-    argument: () => import("./bundles/argument"),
     split: () => import("./bundles/split"),
     rule: () => import("./bundles/rule"),
     chapters: () => import("./bundles/chapters"),

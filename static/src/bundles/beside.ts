@@ -17,9 +17,7 @@ export function showBeside(boot: Boot): void {
   const box = document.querySelector(".lesson-stage");
   if (box === null) return;
   if (boot.lesson === undefined) {
-    staging.scene = { main: "logs", logs: true, terms: true, values: false, members: false, pointers: [] };
-    box.setAttribute("data-main", "logs");
-    box.toggleAttribute("data-logs", true);
+    staging.scene = { main: "ring", logs: true, terms: true, values: false, members: false, pointers: [] };
   }
   const run = new OtherRun(() => {
     const stream = boot.stream.replace(/stream$/, "beside/stream");
@@ -28,7 +26,6 @@ export function showBeside(boot: Boot): void {
   });
   const view = new Beside();
   view.show(run, translator({ ...boot.messages, ...boot.beside }, boot.htmlLang), () => boot.stream);
-  staging.sharedEnd = 0;
   box.toggleAttribute("data-beside", true);
   box.append(view);
 }

@@ -1,4 +1,4 @@
-// What the first picture does without: menus, notices and the palette. A file of its own, fetched right after it.
+// What the first picture does without: the table, menus, notices and the palette. A file of its own, fetched right after it.
 
 import "../page/start"; // all that is there already stays in one file: see static/bundle.ts
 import "../views/ring/later";
@@ -6,6 +6,8 @@ import "../views/ring/later";
 import { render } from "lit-html";
 
 import type { Opening } from "../commands/intent";
+import { entryGroups } from "../commands/menus/entry-menu";
+import { lateMenus } from "../commands/menus/late-menus";
 import { handOver, takeDrops } from "../page/handover";
 import { listen } from "../page/page-intents";
 import { Chronicle } from "../run/story/chronicle";
@@ -17,6 +19,7 @@ import { SetupLabel } from "../views/controls/setup-label";
 import { Undo } from "../views/controls/undo";
 import { Dialog } from "../views/dialogs/dialog";
 import { Language } from "../views/header/language";
+import { Stored } from "../views/log/stored";
 import type { Model } from "../views/model";
 import { Announcements } from "../views/notices/announcements";
 import { NoticeBoard } from "../views/notices/notice";
@@ -40,8 +43,10 @@ customElements.define("pg-views", ViewSwitch);
 customElements.define("pg-menu", Menu);
 customElements.define("pg-gestures", Gestures);
 customElements.define("pg-setup", SetupLabel);
+customElements.define("pg-stored", Stored);
 customElements.define("pg-track", Track);
 customElements.define("pg-undo", Undo);
+lateMenus.entry = entryGroups;
 NoticeBoard.wayOut = wayOut;
 
 /** The page's dialogs stand at its end, wherever they are opened from. */

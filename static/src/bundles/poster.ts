@@ -2,7 +2,7 @@
 
 import type { Loaders } from "../page/lazy-scripts";
 import type { Socket } from "../wire/connection";
-import { storyteller } from "./deferred"; // also draws the small logs and the badges
+import { storyteller } from "./deferred"; // also draws the table and the badges
 
 // The page's shortcuts have nothing to act on.
 addEventListener("keydown", (event) => event.stopPropagation(), { capture: true });

@@ -1,26 +1,18 @@
-// The picture of a story: the playground's own ring and log table, drawn for one moment of a recording.
+// The picture of a story: the playground's own ring and table, drawn for one moment of a recording.
 
-import type { Scene } from "../lesson/scene";
 import type { Past } from "../run/past";
-import { Logs } from "../views/log/logs";
+import { Stored } from "../views/log/stored";
 import type { Model } from "../views/model";
 import "../views/ring/later";
-import "../views/ring/later-argument";
 import { Partition } from "../views/ring/partition";
 import { Ring } from "../views/ring/ring";
-import { fitLogs } from "../views/stage/log-layout";
-import { RingNotes } from "../views/stage/ring-notes";
 import { staging } from "../views/stage/staging";
 import type { Micros } from "../wire/protocol";
 import type { Translator } from "../words/i18n";
 
 customElements.define("pg-ring", Ring);
-customElements.define("pg-logs", Logs);
+customElements.define("pg-stored", Stored);
 staging.partition = () => new Partition();
-staging.ring = () => new RingNotes();
-staging.logs = (model, scene, size) => fitLogs(model, scene, size, undefined, false);
-
-const logsScene: Scene = { main: "logs", logs: true, terms: true, values: true, members: false, pointers: [] };
 
 /** The parts of a model that are about a live session. */
 const withoutSession = {
@@ -53,7 +45,7 @@ const withoutSession = {
 
 export class Picture {
   readonly ring = new Ring();
-  readonly logs = new Logs();
+  readonly table = new Stored();
   readonly #past: Past;
   readonly #words: Translator;
 
@@ -78,8 +70,8 @@ export class Picture {
       viewpoint: state.servers.find(({ server }) => server === show)?.server,
       plain: show === "ring",
     };
-    [this.ring.hidden, this.logs.hidden] = [show === "logs", show !== "logs"];
+    this.table.isMain = show === "logs";
     this.ring.draw(model);
-    this.logs.draw({ ...model, scene: logsScene });
+    this.table.draw(model);
   }
 }

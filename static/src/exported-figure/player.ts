@@ -149,7 +149,7 @@ export class Player {
       ${progress(this.#index, this.#pages.length, this.#words, (i) => this.#open(i, true))}
       <figure>
         <div class="picture" role="img" aria-label=${still.querySelector("desc")?.textContent ?? ""}>
-          <div inert>${this.#picture.ring}${this.#picture.logs}</div>
+          <div class="cluster-picture" inert>${this.#picture.ring}${this.#picture.table}</div>
         </div>
         <figcaption>
           ${this.#pages.map((page, i) => captionView(page.caption, i === this.#index))}

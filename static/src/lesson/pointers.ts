@@ -45,17 +45,16 @@ export function distinct(
   return [...labels].flatMap(([target, label]) => parsePointer(target, label) ?? []);
 }
 
-export type Picture = "figure" | Scene["main"];
+export type Picture = "figure" | "cluster";
 
 /** The pictures that a card can show, one at a time. Its own comes first. A task's moves are made on the cluster, so it starts there. */
-export function picturesOf({ main, logs }: Scene, figure: Choice | undefined, isTask: boolean): readonly Picture[] {
-  const cluster: Picture[] = logs ? [main, main === "ring" ? "logs" : "ring"] : [main];
-  if (figure === undefined) return cluster;
+export function picturesOf(figure: Choice | undefined, isTask: boolean): readonly Picture[] {
+  if (figure === undefined) return ["cluster"];
   if (figure.alone) return ["figure"];
-  return isTask ? [...cluster, "figure"] : ["figure", ...cluster];
+  return isTask ? ["cluster", "figure"] : ["figure", "cluster"];
 }
 
-/** `written` says whether a client has written anything. A step that doesn't choose shows the logs from then on. */
+/** `written` says whether a client has written anything. The table is shown from then on. */
 export function sceneOf(
   { shows }: Step,
   { hides = [] }: Pick<Deck, "hides">,
@@ -64,14 +63,14 @@ export function sceneOf(
 ): Scene {
   const has = (part: string): boolean => shows?.includes(part) ?? false;
   const pointsAt = (...kinds: readonly string[]): boolean => pointers.some(({ kind }) => kinds.includes(kind));
-  const unspecified = shows === undefined || (shows.length === 1 && has("terms"));
   const inLogs = pointsAt("entry") || (has("logs") && !pointsAt("link", "message", "client"));
   return {
     main: inLogs ? "logs" : "ring",
-    logs: has("logs") || pointsAt("entry") || (unspecified && written),
+    logs: has("logs") || pointsAt("entry") || has("values") || has("members") || written,
     terms: !hides.includes("terms"),
     values: has("values"),
     members: has("members"),
+    roles: has("roles"),
     hides,
     pointers,
   };

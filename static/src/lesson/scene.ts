@@ -12,15 +12,19 @@ export type Pointer = { readonly label?: string } & (
 );
 
 export type Scene = {
-  /** The view of the cluster that the card is about. */
+  /** The part of the picture that the card is about. It gets more of the room. */
   readonly main: "ring" | "logs";
-  /** Whether the learner can switch to the logs. */
+  /** Whether the table is shown. */
   readonly logs: boolean;
   readonly terms: boolean;
-  /** Whether each server shows the values that it has applied. */
+  /** Whether the table shows several keys, and not only the one that was last used. */
   readonly values: boolean;
   /** Whether each server shows who it thinks the voters are. */
   readonly members: boolean;
+  /** Whether followers have a label too. */
+  readonly roles?: boolean;
+  /** Whether a question is open, which the picture must not answer. */
+  readonly asks?: boolean;
   /** What else the picture leaves out: "messages", "heartbeats", "timers", "counts" or "clients". */
   readonly hides?: readonly string[];
   readonly pointers: readonly Pointer[];

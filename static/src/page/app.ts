@@ -16,7 +16,6 @@ import type { Course } from "../lesson/course";
 import type { Scene } from "../lesson/scene";
 import { travelOf } from "../run/branches";
 import { ShownClock } from "../run/clock";
-import { isWritten } from "../run/logs";
 import type { Recorded } from "../run/past";
 import { Store } from "../run/store";
 import type { Undo } from "../views/controls/undo";
@@ -497,7 +496,7 @@ export class App {
   #advance(wall: number): Model {
     this.#store.advance(this.#clock.tick(wall));
     this.#atRest = !this.#clock.playing;
-    const panels = this.#panels.update(isWritten(this.#store.state));
+    const panels = this.#panels.update();
     if (panels !== this.#openPanels) for (const panel of panels) void this.#open(this.#scripts.bring(panel));
     this.#openPanels = panels;
     const model = this.#scripts.explained(this.#model(wall));
@@ -507,7 +506,6 @@ export class App {
     this.#wasUnusual = isUnusual;
     const { dataset } = document.documentElement;
     document.documentElement.toggleAttribute("data-looking", model.looking);
-    document.documentElement.toggleAttribute("data-written", this.#scene?.logs ?? isWritten(model.state));
     document.documentElement.toggleAttribute("data-terms", this.#scene?.terms ?? false);
     const seq = String(this.#store.seq);
     if (dataset["seq"] !== seq) dataset["seq"] = seq;

@@ -36,7 +36,7 @@ export type Loaders = {
   /** What an embed's page tells the page around it. */
   readonly embedded: () => Promise<{ readonly Host: new (stream: () => string) => Host }>;
   /** Elements that the page does without until they are asked for. */
-  readonly late: Readonly<Record<Panel | "argument" | "chapters" | "dialogs" | "unusual" | "rule" | "split" | "table", () => Promise<unknown>>>;
+  readonly late: Readonly<Record<Panel | "chapters" | "dialogs" | "unusual" | "rule" | "split" | "table", () => Promise<unknown>>>;
 };
 
 type Deferred = {
@@ -80,8 +80,6 @@ export class LazyScripts {
   /** A page of a lesson shows it as soon as its script is there; what the server wrote stands until then. */
   async guide(): Promise<void> {
     const { lesson, beside } = this.#boot;
-    // Lessons and exercises show the logs without opening their panel.
-    if (document.body.matches("#player, .embed")) this.bring("logs").catch(() => undefined);
     if (lesson === undefined && beside === undefined) return;
     const [other] = await Promise.all([beside && this.#load.beside(), lesson && this.#load.lesson()]);
     other?.showBeside(this.#boot);

@@ -16,8 +16,6 @@ import { last } from "../views/view";
 
 export class OpenPanels {
   readonly #narrow = matchMedia(narrow);
-  /** Whether a compact page has room for the logs next to or below the ring. */
-  readonly #roomy = matchMedia("(min-width: 560px), (min-height: 600px)");
   /** A lesson's steps choose its panels. */
   readonly #inLesson = document.body.id === "player";
   /** Embeds have room for one panel, and remember nothing. */
@@ -37,7 +35,7 @@ export class OpenPanels {
 
   /** wire makes the buttons work. `resized` is called when the number of panels that fit has changed. */
   wire(resized: () => void): void {
-    for (const query of [this.#narrow, this.#roomy]) query.addEventListener("change", resized);
+    this.#narrow.addEventListener("change", resized);
     for (const button of document.querySelectorAll<HTMLElement>("[data-opens], [data-closes]")) {
       const { opens, closes = "" } = button.dataset;
       const [panel] = parsePanels(opens ?? closes);
@@ -49,19 +47,10 @@ export class OpenPanels {
     }
   }
 
-  /** update returns the open panels, as the same array until they change. A compact page may have no switches, so
-   *  its first write opens the logs. A story's live cluster keeps the story's picture. */
-  update(isWritten: boolean): readonly Panel[] {
+  /** update returns the open panels, as the same array until they change. */
+  update(): readonly Panel[] {
     const root = document.documentElement;
-    if (!this.#inLesson) {
-      const suggestsLogs =
-        this.#isCompact &&
-        this.#chosen === undefined &&
-        isWritten &&
-        this.#roomy.matches &&
-        window.name !== "raft-story";
-      showPanels(suggestsLogs ? ["logs"] : (this.#chosen ?? []).slice(this.#fitsOne ? -1 : 0));
-    }
+    if (!this.#inLesson) showPanels((this.#chosen ?? []).slice(this.#fitsOne ? -1 : 0));
     this.#open = this.#read(root.dataset["panel"] ?? "");
     return this.#open;
   }

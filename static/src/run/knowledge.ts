@@ -1,19 +1,22 @@
 // What one server can know: its own state, and the last message that it received from each of the others.
 
 import type { Message, Micros, Server, ServerName, State } from "../wire/protocol";
+import { inForce, membership } from "./membership";
 import type { Past } from "./past";
 
 export type Heard = { readonly at: Micros; readonly message: Pick<Message, "type"> & Partial<Message> };
 
 export type Knowledge = {
   readonly self: Server;
+  /** The servers that it knows of, itself included. */
+  readonly names: readonly ServerName[];
   /** A crash erases this, like the rest of the server's memory. */
   readonly heard: ReadonlyMap<ServerName, Heard>;
   /** False if the server may have received messages before the oldest event that is kept. */
   readonly isComplete: boolean;
 };
 
-type Memory = Omit<Knowledge, "self">;
+type Memory = Omit<Knowledge, "self" | "names">;
 
 /** While the run plays, only the events since the last call are read. */
 let last: (Memory & { readonly lineage: number; readonly server: ServerName; readonly seq: number }) | undefined;
@@ -27,7 +30,10 @@ export function knowledgeOf(past: Past, seq: number, state: State, server: Serve
   const before = known.seq >= start.seq && known.seq <= seq ? known : start;
   const memory = remember(past, server, before, seq);
   last = { ...memory, lineage: past.lineage, server, seq };
-  return { self, ...memory };
+  const config = inForce(self, state);
+  const isKnown = (name: ServerName): boolean =>
+    name === server || memory.heard.has(name) || membership(config, name) !== "outside";
+  return { self, names: state.servers.map((one) => one.server).filter(isKnown), ...memory };
 }
 
 function remember(past: Past, server: ServerName, before: Memory & { readonly seq: number }, upTo: number): Memory {

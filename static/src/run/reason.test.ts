@@ -3,11 +3,14 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import test from "node:test";
+import { isDeepStrictEqual } from "node:util";
 
-import type { Event, Message, Server, State } from "../wire/protocol";
+import type { Entry, Event, Message, Server, State } from "../wire/protocol";
+import { type Copies, copiesOf, pendingWrite } from "./copies";
 import { type Heard, knowledgeOf } from "./knowledge";
+import { type Overwritten, overwrittenSince } from "./losses";
 import { Past } from "./past";
-import { type ComparedLogs, type Minority, type Overlap, type Reason, reasonAt } from "./reason";
+import { argumentAt, type ComparedLogs, type Minority, minorityIn, type Overlap } from "./reason";
 import { reduce } from "./reducer";
 
 type Run = { readonly seed: number; readonly start: State; readonly events: readonly Event[] };
@@ -44,7 +47,7 @@ function named({ servers }: State, name: string): Server {
   return servers.find(({ server }) => server === name) as Server;
 }
 
-function checkOverlap({ entry, stored, voted, leader }: Overlap, { state, received }: Moment, run: Run): void {
+function checkOverlap({ entry, stored, voted, leader, all }: Overlap, { state, received }: Moment, run: Run): void {
   const term = named(state, leader).currentTerm;
   for (const voter of voted.filter((name) => name !== leader)) {
     const replies = received.filter((one) => one.type === "RequestVoteReply" && one.from === voter);
@@ -52,19 +55,29 @@ function checkOverlap({ entry, stored, voted, leader }: Overlap, { state, receiv
   }
   const commit = run.events.find((event) => event.kind === "commit" && event.index >= entry.index);
   assert.ok(commit?.kind === "commit" && commit.at <= state.now);
-  assert.ok(stored.length >= (commit.needed ?? Infinity));
-  for (const name of stored.filter((one) => one !== commit.server)) {
-    const replies = received.filter(({ from, to }) => from === name && to === commit.server);
-    assert.ok(replies.some((one) => (one.matchIndex ?? one.lastIncludedIndex ?? 0) >= entry.index));
-  }
-  const shared = stored.filter((name) => voted.includes(name));
-  assert.notEqual(shared.length, 0);
-  for (const { log, snapshot } of [leader, ...shared].map((name) => named(state, name))) {
-    if ((snapshot?.lastIncludedIndex ?? 0) >= entry.index) continue;
-    assert.deepEqual(
-      log.find(({ index }) => index === entry.index),
-      entry,
-    );
+  assert.ok(2 * stored.length > all && 2 * voted.length > all && stored.length < all);
+  assert.ok(stored.includes(leader) && stored.some((name) => voted.includes(name)));
+  assert.ok(stored.every((name) => has(named(state, name), entry)));
+}
+
+function has({ log, snapshot }: Server, { index, term }: Pick<Entry, "index" | "term">): boolean {
+  return (snapshot?.lastIncludedIndex ?? 0) >= index || log.some((one) => one.index === index && one.term === term);
+}
+
+/** With the copies that it needs or awaits, the entry is the running leader's own, and isn't committed yet. */
+function checkCopies(copies: Copies, { state }: Moment): void {
+  const { index, term, have, all, status } = copies;
+  const holders = state.servers.filter(({ log }) => log.some((one) => one.index === index && one.term === term));
+  assert.ok(have <= holders.length && (all < state.servers.length || have === holders.length));
+  if (status === "uncommitted") return;
+  assert.equal(status, 2 * have > all ? "awaits" : "needs");
+  assert.ok(holders.some((one) => one.role === "leader" && one.currentTerm === term && one.commitIndex < index));
+}
+
+function checkOverwritten({ entry, servers }: Overwritten, { past, event, state }: Moment): void {
+  for (const name of servers) {
+    const had = ({ log }: Server): boolean => log.some((one) => isDeepStrictEqual(one, entry));
+    assert.ok(had(named(past.stateAt(event.at - 1), name)) && !had(named(state, name)));
   }
 }
 
@@ -89,22 +102,27 @@ function checkMinority({ side, have, all, leader }: Minority, state: State): voi
 }
 
 test("a reason names the servers that really stored, voted or are cut off, however the moment is reached", (t) => {
-  const counts = { overlap: 0, minority: 0, logs: 0 };
+  const counts = { overlap: 0, minority: 0, logs: 0, copies: 0, overwritten: 0 };
   for (const run of runs) {
-    const changes: (Moment & { reason: Reason | undefined })[] = [];
+    const changes: (Moment & { reason: Overlap | ComparedLogs | undefined })[] = [];
     for (const moment of play(run)) {
       const { past, event, state } = moment;
-      const reason = reasonAt(past, event.seq, state);
-      if (reason?.kind === "minority") checkMinority(reason, state);
+      const [minority, write] = [minorityIn(state), pendingWrite(state)];
+      const copies = write && copiesOf(write, false, state);
+      const lost = event.kind === "truncate" ? overwrittenSince(past, event.seq, state, event.at) : undefined;
+      if (minority) checkMinority(minority, state);
+      if (copies) checkCopies(copies, moment);
+      if (lost) checkOverwritten(lost, moment);
+      const reason = argumentAt(past, event.seq, state);
+      for (const one of [minority, copies, lost, reason]) if (one !== undefined) counts[one.kind]++;
+      if (reason?.kind === "overlap") checkOverlap(reason, moment, run);
       if (reason === changes.at(-1)?.reason) continue;
       changes.push({ ...moment, reason });
-      if (reason !== undefined) counts[reason.kind]++;
-      if (reason?.kind === "overlap") checkOverlap(reason, moment, run);
       if (reason?.kind === "logs") checkLogs(reason, run);
     }
     const reloaded = changes[0]?.past.copy() as Past;
     for (const { event, state, reason } of changes.reverse()) {
-      assert.deepEqual(reasonAt(reloaded, event.seq, state), reason, `seed ${run.seed}, event ${event.seq}`);
+      assert.deepEqual(argumentAt(reloaded, event.seq, state), reason, `seed ${run.seed}, event ${event.seq}`);
     }
   }
   t.diagnostic(JSON.stringify(counts));

@@ -3,17 +3,22 @@
 
 import type { Entry, EventOf, Micros, Server, ServerName, State } from "../wire/protocol";
 import { entryAt, holders } from "./entries";
-import { inForce, lastEntry } from "./membership";
+import { inForce, isJoint, lastEntry, majority } from "./membership";
 import type { Past, Recorded } from "./past";
 import { connected, reach } from "./reach";
 
-/** The majority that committed a write shares a server with the one that elected the leader (§5.4.3). */
+/**
+ * The majority that has a committed write shares a server with the one that elected the leader (§5.4.3). That only matters
+ * if some running server lacks the write, and the logs only show it until the new leader copies the write further.
+ */
 export type Overlap = {
   readonly kind: "overlap";
   readonly at: Micros;
   readonly entry: Entry;
   readonly stored: readonly ServerName[];
   readonly voted: readonly ServerName[];
+  /** The number of voters. */
+  readonly all: number;
   readonly leader: ServerName;
 };
 
@@ -36,14 +41,10 @@ export type ComparedLogs = {
   readonly offered: Pick<Entry, "index" | "term">;
 };
 
-export type Reason = Overlap | Minority | ComparedLogs;
-
 /** `state` is the state after the event `seq`. The result stays the same object while nothing about it changes. */
-export function reasonAt(past: Past, seq: number, state: State): Reason | undefined {
-  const { minority, isUrgent } = shortage(state);
-  if (isUrgent) return minority;
+export function argumentAt(past: Past, seq: number, state: State): Overlap | ComparedLogs | undefined {
   const argued = latestArgument(past, seq);
-  return argued !== undefined && stillHolds(argued, state) ? argued : minority;
+  return argued !== undefined && stillHolds(argued, state) ? argued : undefined;
 }
 
 function named({ servers }: State, name: ServerName): Server | undefined {
@@ -131,12 +132,16 @@ function overlap(win: EventOf<"role">, commits: readonly EventOf<"commit">[], pa
   const commit = earlier.find(({ index }) => index >= entry.index) ?? furthest;
   if (commit.broken || entryAt(committer(commit), entry.index)?.term !== entry.term) return undefined;
 
-  const [stored, voted] = [[...(commit.on ?? [])].sort(), [...(win.votes ?? [])].sort()];
-  const shared = stored.filter((name) => voted.includes(name));
+  const state = past.stateAfter(win.seq);
+  const config = inForce(named(state, win.server) as Server, state);
+  const stored = holders(entry, state).filter((name) => config.voters.includes(name));
+  const voted = [...(win.votes ?? [])].sort();
+  const lacks = ({ server, status }: Server): boolean =>
+    status === "up" && config.voters.includes(server) && !stored.includes(server);
   // After membership changes or a wiped disk, the overlap may not be what saved the write.
-  const holding = holders(entry, past.stateAfter(win.seq));
-  if (shared.length === 0 || ![win.server, ...shared].every((name) => holding.includes(name))) return undefined;
-  return { kind: "overlap", at: win.at, entry, stored, voted, leader: win.server };
+  const isMajority = !isJoint(config) && stored.length >= majority(config.voters.length);
+  if (!isMajority || !stored.includes(win.server) || !state.servers.some(lacks)) return undefined;
+  return { kind: "overlap", at: win.at, entry, stored, voted, all: config.voters.length, leader: win.server };
 }
 
 function comparedLogs(vote: EventOf<"vote">, past: Past): ComparedLogs | undefined {
@@ -152,7 +157,10 @@ function comparedLogs(vote: EventOf<"vote">, past: Past): ComparedLogs | undefin
 function stillHolds(reason: Overlap | ComparedLogs, state: State): boolean {
   if (reason.kind === "overlap") {
     const isSafe = state.broken.length === 0 && state.violations.length === 0;
-    return isSafe && named(state, reason.leader)?.role === "leader";
+    const leader = named(state, reason.leader);
+    if (!isSafe || leader?.role !== "leader") return false;
+    const { voters } = inForce(leader, state);
+    return holders(reason.entry, state).filter((name) => voters.includes(name)).length === reason.stored.length;
   }
   const endsAt = (name: ServerName, { index, term }: ComparedLogs["own"]): boolean =>
     state.servers.some((one) => one.server === name && lastEntry(one).index === index && lastEntry(one).term === term);
@@ -161,38 +169,17 @@ function stillHolds(reason: Overlap | ComparedLogs, state: State): boolean {
 
 // Sides that are too small.
 
-/** It's urgent if it blocks a leader or the whole cluster. */
-type Shortage = { readonly minority?: Minority | undefined; readonly isUrgent?: boolean };
-
-let known: { readonly state: State; readonly shortage: Shortage } | undefined;
-
-function shortage(state: State): Shortage {
-  if (known === undefined || !sameReach(known.state, state)) known = { state, shortage: findShortage(state) };
-  return known.shortage;
-}
-
-function sameReach(a: State, b: State): boolean {
-  if (a.cuts !== b.cuts || a.links !== b.links || a.network !== b.network) return false;
-  if (a.servers.length !== b.servers.length) return false;
-  return a.servers.every((one, i) => {
-    const other = b.servers[i] ?? one;
-    if (one.status !== other.status || one.role !== other.role) return false;
-    const [before, after] = [inForce(one, a).voters, inForce(other, b).voters];
-    return before === after || before.length + after.length === 0;
-  });
-}
-
-function findShortage(state: State): Shortage {
+/** The voters around a leader that has no majority, or else the largest group that can't join one. */
+export function minorityIn(state: State): Minority | undefined {
   const running = state.servers.filter(({ status }) => status === "up");
   const able = running.filter((one) => reach(state, one).reached);
   const short = running.filter((one) => !able.includes(one));
   const leader = short.find(({ role }) => role === "leader");
-  if (leader !== undefined) return { minority: minorityOf(leader, state), isUrgent: true };
-  const [minority] = short
+  if (leader !== undefined) return minorityOf(leader, state);
+  return short
     .filter((one) => one.role !== "learner" && !able.some((other) => connected(state, one, other)))
     .flatMap((one) => minorityOf(one, state) ?? [])
-    .sort((a, b) => b.have - a.have);
-  return { minority, isUrgent: able.length === 0 };
+    .sort((a, b) => b.have - a.have)[0];
 }
 
 function minorityOf(server: Server, state: State): Minority | undefined {

@@ -19,9 +19,9 @@ export type Model = Context & {
   readonly past: Past;
   /** The last event that `state` includes. */
   readonly seq: number;
-  /** The ring shows only what this server knows. */
+  /** The picture shows only what this server knows. */
   readonly viewpoint?: ServerName | undefined;
-  /** The ring leaves out the reason. */
+  /** The table leaves out the reason. */
   readonly plain?: boolean | undefined;
   /** What a jump goes to. */
   readonly landmark: Landmark;

@@ -33,7 +33,6 @@ export type Current = { readonly lesson: Lesson; readonly step: Step; readonly d
 
 type Staged = {
   readonly scene: Scene;
-  readonly both: boolean;
   readonly figure: string | undefined;
   readonly next: Picture | undefined;
 };
@@ -88,11 +87,6 @@ export abstract class PlayerBase extends View {
   /** Whether an experiment's plot is the card's picture. */
   protected showsPlot(): boolean {
     return false;
-  }
-
-  /** Someone who works unaided needs both the servers and their logs, if there is room. */
-  protected isUnaided({ kind }: Face): boolean {
-    return kind === "task" || kind === "exploring";
   }
 
   protected show(own: Face, current: Current, model: Model): TemplateResult | typeof nothing {
@@ -181,14 +175,11 @@ export abstract class PlayerBase extends View {
     const own = { ...sceneOf(step, { hides }, pointersIn(text), written), ...free };
     const isFree = ["exploring", "summary"].includes(face.kind) || this.showsPlot();
     const figure = isFree ? undefined : figureOf(deck, text);
-    const both = own.logs && this.isUnaided(face);
-    const showsBoth = both && document.querySelector(".lesson-stage[data-wide]") !== null;
-    const pictures = picturesOf({ ...own, logs: own.logs && !showsBoth }, figure, face.kind === "task");
-    const [shown = own.main, next = shown] = [0, 1].map((n) => pictures[(this.#switches + n) % pictures.length]);
+    const pictures = picturesOf(figure, face.kind === "task");
+    const [shown, next = shown] = [0, 1].map((n) => pictures[(this.#switches + n) % pictures.length]);
     const pointers = upcoming === undefined ? own.pointers : [];
     return {
-      scene: { ...own, pointers, main: shown === "figure" ? own.main : shown },
-      both,
+      scene: { ...own, pointers, asks: document.body.hasAttribute("data-asks") },
       figure: shown === "figure" ? figure?.name : undefined,
       next: next === shown ? undefined : next,
     };
@@ -206,13 +197,11 @@ export abstract class PlayerBase extends View {
 
   #setStage(model: Model): void {
     if (this.#face === undefined || this.#current === undefined) return;
-    const { scene, both, figure } = this.#stageFor(this.#face, this.#current);
+    const { scene, figure } = this.#stageFor(this.#face, this.#current);
     showFigure(figure, scene.pointers, model);
     const stage = document.querySelector<HTMLElement>(".lesson-stage");
-    stage?.toggleAttribute("data-logs", both);
     if (JSON.stringify(scene) === JSON.stringify(this.#scene)) return;
     this.#scene = scene;
-    stage?.setAttribute("data-main", scene.main);
     stage?.setAttribute("data-hides", scene.hides?.join(" ") ?? "");
     this.raise({ kind: "scene", scene });
   }

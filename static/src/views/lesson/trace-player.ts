@@ -62,11 +62,6 @@ export class TracePlayer extends PlayerBase {
     return { code: new URLSearchParams(location.search).get("learner") ?? undefined };
   }
 
-  /** The answer to a question has to be found in the trace, too. */
-  protected override isUnaided({ kind }: Face): boolean {
-    return kind === "task" || kind === "predict";
-  }
-
   #enter(lesson: Lesson, id: string): void {
     const step = lesson.steps.find((one) => one.id === id);
     this.#step = this.dataset["step"] = id;

@@ -1,120 +1,154 @@
-// Turns a run's servers into the rows of the log table.
+// Turns a run's servers into the rows of the table.
 
 import { html } from "lit-html";
 
 import { entryAt } from "../../run/entries";
 import { ineffective } from "../../run/ineffective";
-import { conflicts, isChosen, lastIndex } from "../../run/logs";
-import { ofHighestTerm } from "../../run/membership";
-import type { Entry, Server, ServerName } from "../../wire/protocol";
+import { isChosen } from "../../run/logs";
+import type { Entry, Server, ServerName, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
-import { entryLines, entryText } from "../../words/labels";
+import { entryText } from "../../words/labels";
 import type { Model } from "../model";
-import type { Cell, Column, Marks, Row } from "../picture/log";
-import type { LogLayout } from "../stage/staging";
-import { last } from "../view";
-import type { Place } from "./cursor";
+import { type Cell, type Column, type Extra, type Row, serverChip } from "../picture/log";
+import { boldWidth, clipped } from "../ring/boxes";
+import { isStale } from "../ring/standings";
+import { sceneOf } from "../stage/staging";
+import { contentOf, type Style } from "./cells";
+import { type Marks, mostHeadings, sideHeading, sidesIn } from "./marks";
+import { valuesOf } from "./values";
 
-export type LogRow = Row & { readonly hasConflict: boolean; readonly hasVoid: boolean };
+/** A column after the entries. */
+export type Fact = Extra & { readonly width: number; readonly of: (server: Server) => unknown };
 
-export class LogRows {
-  /** A cell stays the same object while its facts do, so the table skips it. */
-  readonly #cells = new WeakMap<Entry, Map<ServerName, typeof cellOf>>();
+export type Sheet = {
+  readonly columns: readonly Column[];
+  readonly facts: readonly Fact[];
+  readonly style: Style;
+  readonly marks: Marks;
+  readonly countsSides: boolean;
+  /** The first index at which each log conflicts with the leader's. */
+  readonly conflicts: ReadonlyMap<ServerName, number>;
+};
 
-  /** Without a lesson's layout, the rows also show what the leader knows of each log. */
-  of(model: Model, columns: readonly Column[], cursor: Place | undefined, layout?: LogLayout): readonly LogRow[] {
-    const { state, words } = model;
-    const [diverges, longest] = [conflicts(state), Math.max(...state.servers.map(lastIndex))];
-    const leader = layout ? undefined : ofHighestTerm(state.servers);
-    return state.servers.map((server) => {
-      const { server: name, log, snapshot, commitIndex, chosen, lastApplied, former = Infinity } = server;
-      const [voids, conflict] = [ineffective(server, state, model.past), diverges.get(name) ?? Infinity];
-      const look = `${server.status} ${server.role} ${name === model.selected ? "selected" : ""}`;
-      const lag = longest - lastIndex(server);
-      const cell = (index: number): Cell | undefined => {
-        const entry = entryAt(server, index);
-        if (entry === undefined) return undefined;
-        const progress = !isChosen(server, index) ? "" : index <= lastApplied ? "Applied" : "Committed";
-        const fate = index >= former ? "lost" : index >= conflict ? "conflicts" : undefined;
-        return this.#cellOf(entry, name)(name, entry, progress, fate, voids.includes(index), words, layout);
-      };
-      const facts = [log, snapshot, commitIndex, chosen, lastApplied, former, conflict, voids.join(), lag];
-      const { nextIndex, matchIndex } = leader?.peers[name] ?? {};
-      const here = cursor?.server === name && cursor.index;
-      return {
-        server: name,
-        look,
-        // The panel follows the longest log, so one that ends a few columns earlier would look empty.
-        head: lag < 3 ? name : html`<span data-lag=${lag} title=${words.t("ui.log.behind", { n: lag })}>${name}</span>`,
-        snapshot: snapshotOf(server, words, layout === undefined),
-        cell,
-        marks: (index) => marksOf(name, leader, index === matchIndex, index === nextIndex, words),
-        inputs: [name, columns, words, look, here, leader?.server, nextIndex, matchIndex, ...facts],
-        hasConflict: conflict < Infinity,
-        hasVoid: voids.length > 0,
-        ...layout?.row(server),
-      };
-    });
-  }
-
-  #cellOf(entry: Entry, server: ServerName): typeof cellOf {
-    const copies = this.#cells.get(entry) ?? new Map<ServerName, typeof cellOf>();
-    const make = copies.get(server) ?? last(cellOf);
-    this.#cells.set(entry, copies.set(server, make));
-    return make;
-  }
+/** During a partition, the rows of each side are together. */
+export function rowsOf(model: Model, sheet: Sheet): readonly Row[] {
+  const { state, words } = model;
+  const sides = sidesIn(state);
+  if (sides.length === 0) return state.servers.map((server) => rowOf(server, model, sheet));
+  const hasHeadings = sides.length <= mostHeadings && sceneOf(model) === undefined && model.hasStory === true;
+  return sides.flatMap((side, i) => {
+    const heading = hasHeadings ? sideHeading(side, sheet.countsSides, state, words) : undefined;
+    const servers = state.servers.filter(({ server }) => side.includes(server));
+    return servers.map((one, n) => ({ ...rowOf(one, model, sheet), ...(n === 0 && { heading, isCut: i > 0 }) }));
+  });
 }
 
-function cellOf(
-  server: ServerName,
-  entry: Entry,
-  progress: "" | "Committed" | "Applied",
-  fate: "lost" | "conflicts" | undefined,
-  isVoid: boolean,
-  words: Translator,
-  layout: LogLayout | undefined,
-): Cell {
+export function rowOf(server: Server, model: Model, { columns, facts, style, marks, conflicts }: Sheet): Row {
+  const { state, words } = model;
   const { t } = words;
-  const { index, term, type } = entry;
-  const isGap = type === "gap";
-  const what = t(`ui.log.cell${isGap ? "Gap" : progress}`, { server, index, term, text: entryText(entry, words) });
+  const { server: name, role, status, lastApplied, former = Infinity } = server;
+  const voids = ineffective(server, state, model.past);
+  const cell = (index: number): Cell | undefined => {
+    const entry = entryAt(server, index);
+    if (entry === undefined) return undefined;
+    const { term, type } = entry;
+    const committed = type !== "gap" && isSolid(server, index, state);
+    const progress = type === "gap" ? "Gap" : !committed ? "" : index <= lastApplied ? "Applied" : "Committed";
+    const fate = index >= former ? "lost" : index >= (conflicts.get(name) ?? Infinity) ? "conflicts" : undefined;
+    const isVoid = voids.includes(index);
+    const what = t(`ui.log.cell${progress}`, { server: name, index, term, text: entryText(entry, words) });
+    const marked = isFramed(entry, name, marks);
+    return {
+      term,
+      type,
+      committed,
+      marked,
+      label: [what, isVoid && t("ui.log.noEffect"), fate && t(`ui.log.${fate}`)]
+        .filter(Boolean)
+        .join(t("ui.ring.comma")),
+      conflict: fate !== undefined,
+      look: `${progress === "Applied" ? "applied" : ""} ${isVoid ? "void" : ""}`,
+      ...contentOf(entry, style, matters(entry, name, marks, state), words),
+    };
+  };
   return {
-    term,
-    type,
-    label: [what, isVoid && t("ui.log.noEffect"), fate && t(`ui.log.${fate}`)].filter(Boolean).join(t("ui.ring.comma")),
-    committed: !isGap && progress !== "",
-    conflict: fate !== undefined,
-    look: `${progress === "Applied" ? "applied" : ""} ${isVoid ? "void" : ""}`,
-    ...(layout?.content(entry) ?? (isGap ? { text: "" } : panelContent(entry, words))),
+    server: name,
+    look: `${status} ${role} ${marks.shaded?.includes(name) ? "shaded" : ""}`,
+    head: serverChip({ name, role, status, stale: isStale(server, state, sceneOf(model)) }),
+    snapshot: snapshotOf(server, columns, words),
+    cell,
+    extras: facts.map((fact) => fact.of(server)),
   };
 }
 
-/** A panel's cell has room for "term 12". A ballot or a longer term is only a number. */
-function panelContent(entry: Entry, words: Translator): Pick<Cell, "above" | "text"> {
-  const whole = words.t("ui.ring.term", entry);
-  const above = whole.length <= 7 && !whole.includes(".") ? whole : words.t("ui.log.number", entry);
-  return { above, text: entryLines(entry, words).join("\n") };
+/** An entry matters if something points at it, or if another log has a different entry there. */
+export function matters(entry: Entry, server: ServerName, marks: Marks, { servers }: State): boolean {
+  const differs = (other: Server): boolean => (entryAt(other, entry.index)?.term ?? entry.term) !== entry.term;
+  return isFramed(entry, server, marks) || servers.some(differs);
 }
 
-function snapshotOf({ snapshot }: Server, { t }: Translator, inPanel: boolean): Row["snapshot"] {
+function isFramed({ index, term }: Entry, server: ServerName, { framed = [] }: Marks): boolean {
+  return framed.some((one) => one.index === index && (one.server ?? server) === server && (one.term ?? term) === term);
+}
+
+/** A crash erases the commit index, but a dashed entry would look as if the crash had put it at risk. */
+function isSolid(server: Server, index: number, { servers }: State): boolean {
+  if (isChosen(server, index)) return true;
+  const term = server.status === "crashed" ? entryAt(server, index)?.term : undefined;
+  return term !== undefined && servers.some((other) => isChosen(other, index) && entryAt(other, index)?.term === term);
+}
+
+function snapshotOf({ snapshot }: Server, columns: readonly Column[], { t }: Translator): Row["snapshot"] {
   if (snapshot === undefined) return undefined;
   const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
   // Term 0 stands for entries that a trace doesn't show.
   if (term === 0) return { index, look: "unknown", text: "?", label: t("ui.trace.unknownEntries", { index }) };
-  // One column of the panel has no room for the word.
-  const text = inPanel && index === 1 ? "≤ 1" : t("ui.log.snapshotShort", { index });
+  const room = columns.reduce((sum, one) => sum + (one.index <= index ? (one.width ?? 0) : 0), 0);
+  const texts = [t("ui.log.snapshotShort", { index }), t("ui.stage.snapshot"), `≤ ${index}`];
+  const text = texts.find((one) => boldWidth(one, 12) + 14 <= room) ?? "";
   return { index, look: "", text, label: t("ui.log.snapshot", { index, term }) };
 }
 
-function marksOf(
-  server: ServerName,
-  leader: Server | undefined,
-  match: boolean,
-  next: boolean,
-  { t }: Translator,
-): Marks | undefined {
-  if (!match && !next) return undefined;
-  const of = { leader: leader?.server, server };
-  const label = [match && t("ui.log.match", of), next && t("ui.log.next", of)].filter(Boolean).join(t("ui.ring.comma"));
-  return { signs: `${match ? "▲" : ""}${next ? "►" : ""}`, label };
+/** A value that is too long for its column ends in an ellipsis, and its tooltip has all of it. */
+export function valueFact(state: State, key: string, isLarge: boolean, { t }: Translator): Fact {
+  const values = valuesOf(state, key);
+  const name = clipped(key, 12, 60);
+  const texts = [...values.values()].map(({ text }) => text);
+  const isShort = texts.every(({ length }) => length <= 3);
+  const needed = Math.max(
+    boldWidth(name, 12) + (isLarge ? 16 : 0),
+    ...texts.map((text) => boldWidth(text, isShort && isLarge ? 24 : 15)),
+  );
+  return {
+    // In steps, so that the column stays put while the values change.
+    width: Math.min(96, Math.max(isLarge ? 60 : 36, 12 * Math.ceil(needed / 12) + 12)),
+    look: `value ${isShort ? "short" : ""}`,
+    head: isLarge
+      ? t("ui.log.valueOf", { key: name })
+      : html`<span title=${t("ui.log.valueOf", { key })}>${name}</span>`,
+    of: ({ server }) => {
+      const { text, look } = values.get(server) ?? {};
+      return text === undefined
+        ? undefined
+        : html`<span class="applied-value" data-of=${server} data-look=${look} title=${text}>${text}</span>`;
+    },
+  };
+}
+
+export function tickFacts({ ticks }: Marks, isLarge: boolean, { t }: Translator): readonly Fact[] {
+  if (ticks === undefined) return [];
+  const head = isLarge ? t("ui.log.votedFor", ticks) : t("ui.log.voted");
+  return [
+    {
+      width: isLarge ? 56 : 44,
+      look: "tick vote",
+      head,
+      of: ({ server }) => (ticks.servers.includes(server) ? "✓" : ""),
+    },
+  ];
+}
+
+/** The table's own class for a column that a reason is about. */
+export function lookOf(index: number, { column }: Marks): string | undefined {
+  return index === column?.index ? `band ${column.look}` : undefined;
 }

@@ -3,22 +3,13 @@
 import { nothing, svg, type TemplateResult } from "lit-html";
 import { keyed } from "lit-html/directives/keyed.js";
 
-import { termColour } from "../../words/labels";
 import { clipped, widthOf } from "../ring/boxes";
-import { type Point, type Size, stripHeight } from "../ring/geometry";
+import type { Point, Size } from "../ring/geometry";
+import { entryLook, type LogEntry } from "./log";
 
-export type LogEntry = {
-  /** It gives the color. An entry of term 0 is gray. */
-  readonly term: number;
-  /** The default is the term. */
-  readonly text?: string | undefined;
-  readonly committed?: boolean | undefined;
-  /** It was overwritten or deleted. */
-  readonly struck?: boolean | undefined;
-  readonly marked?: boolean | undefined;
-  /** A no-op has no text, and is only a sliver. */
-  readonly sliver?: boolean | undefined;
-};
+export const stripHeight = { indexed: 33, labeled: 20, bars: 11 };
+
+export type { LogEntry };
 
 export type StripColumn = {
   readonly index: number;
@@ -34,11 +25,6 @@ export type Strip = { readonly columns: readonly StripColumn[]; readonly width: 
 const gap = 3;
 export const textSize = 12;
 export const sliverWidth = 4;
-
-/** The classes that give an entry its look, in a strip and in a table. */
-export function entryLook({ term, committed, struck, marked }: LogEntry): string {
-  return `${term > 0 ? termColour(term) : "t0"} ${committed ? "committed" : "uncommitted"}${struck ? " struck" : ""}${marked ? " marked" : ""}`;
-}
 
 /** fitStrip takes as many indexes up to `last` as fit in a width. `entriesAt` returns every server's entry at an index. */
 export function fitStrip(

@@ -1,15 +1,30 @@
 // Logs as a table, from plain data: a row for each server and a column for each index. An entry has its term's color,
-// and is dashed until it's known to be committed.
+// and is dashed until it's known to be committed. This is the only way that a log is drawn.
 
 import { html, nothing, type TemplateResult } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
+import { repeat } from "lit-html/directives/repeat.js";
 
-import { entryLook, type LogEntry } from "./log-strip";
+import { termColour } from "../../words/labels";
+import type { ServerLook } from "./server";
+
+export type LogEntry = {
+  /** It gives the color. An entry of term 0 is gray. */
+  readonly term: number;
+  /** The default is the term. */
+  readonly text?: string | undefined;
+  readonly committed?: boolean | undefined;
+  /** It was overwritten or deleted. */
+  readonly struck?: boolean | undefined;
+  readonly marked?: boolean | undefined;
+  /** A no-op has no text, and is only a sliver. */
+  readonly sliver?: boolean | undefined;
+};
 
 export type Cell = LogEntry & {
   /** For screen readers, and the tooltip. */
   readonly label: string;
-  /** A small line above the text. */
+  /** A line above the text. In a small table, it comes before the text. */
   readonly above?: string | undefined;
   /** Classes for the entry's box. */
   readonly look?: string | undefined;
@@ -23,31 +38,40 @@ export type Cell = LogEntry & {
 /** Signs in the corner of a cell, and what they mean. */
 export type Marks = { readonly signs: string; readonly label: string };
 
+/** The count of one side of a partition. */
+export type SideHeading = { readonly text: string; readonly look?: string };
+
 export type Row = {
   readonly server: string;
   /** Replaces the server's name. */
   readonly head?: unknown;
+  /** Starts a side of a partition. A line separates a side that `isCut` from the one above it. */
+  readonly heading?: SideHeading | undefined;
+  readonly isCut?: boolean;
+  /** Takes the place of the entries. */
+  readonly note?: string;
   readonly look?: string | undefined;
   readonly extras?: readonly unknown[] | undefined;
   /** One block stands for all entries up to its index. */
   readonly snapshot?:
     | { readonly index: number; readonly text: string; readonly label: string; readonly look: string }
     | undefined;
-  /** A cell that is the same object as last time isn't drawn again. */
   readonly cell: (index: number) => Cell | undefined;
   readonly marks?: (index: number) => Marks | undefined;
-  /** If given, the row is only drawn again when one of these changes. */
-  readonly inputs?: unknown[];
 };
 
 export type Extra = { readonly head?: unknown; readonly look?: string | undefined; readonly width?: number };
-export type Column = Extra & { readonly index: number };
+/** A column that `hides` is a mark for the entries from its index up to the next column. */
+export type Column = Extra & { readonly index: number; readonly hides?: boolean };
 
 export type LogTable = {
   readonly label: string;
+  /** "small" gives each entry one line. */
   readonly look?: string | undefined;
   readonly corner: unknown;
   readonly columns: readonly Column[];
+  /** Whether spare width goes between the entries and the columns after them. */
+  readonly fills?: boolean;
   /** Columns after the entries. */
   readonly extras?: readonly Extra[] | undefined;
   readonly rows: readonly Row[];
@@ -75,19 +99,25 @@ export function logTable(table: LogTable): TemplateResult {
       aria-colcount=${window ? window.columns + 1 : nothing} @click=${report} @keydown=${inGrid} @focusin=${inGrid} @contextmenu=${inGrid}>
       <thead><tr>
         <th scope="col">${table.corner}</th>
-        ${spacer(window?.before)}${guard([columns], () => columns.map(head))}${spacer(window?.after)}${extras.map(head)}
+        ${spacer(window?.before)}${columns.map(head)}${spacer(window?.after)}${table.fills ? filler : nothing}${extras.map(head)}
       </tr></thead>
-      <tbody>${table.rows.map((row) => guard(row.inputs ?? [row], () => drawRow(row, table)))}</tbody>
+      <tbody>${repeat(
+        table.rows,
+        ({ server }) => server,
+        (row) => drawRow(row, table),
+      )}</tbody>
       ${foot && html`<tfoot>${foot}</tfoot>`}
     </table>`;
 }
+
+const filler = html`<td class="fill" aria-hidden="true"></td>`;
 
 function spacer(width = 0): TemplateResult | typeof nothing {
   return width > 0 ? html`<td class="gap" aria-hidden="true" .style=${`min-width: ${width}px`}></td>` : nothing;
 }
 
-function drawRow(row: Row, { columns, extras = [], window, grid }: LogTable): TemplateResult {
-  const { server, snapshot } = row;
+function drawRow(row: Row, { columns, extras = [], fills, window, grid }: LogTable): TemplateResult {
+  const { server, snapshot, heading, note } = row;
   const cursor = grid?.cursor?.server === server ? grid.cursor.index : undefined;
   const tabindex = (index: number): number | typeof nothing => (grid ? (index === cursor ? 0 : -1) : nothing);
   const popup = grid ? "menu" : nothing;
@@ -95,29 +125,50 @@ function drawRow(row: Row, { columns, extras = [], window, grid }: LogTable): Te
   const block =
     snapshot && own.length < columns.length
       ? html`<td class="snapshot ${snapshot.look}" colspan=${columns.length - own.length} tabindex=${tabindex(snapshot.index)}
-          aria-haspopup=${popup} aria-colindex=${(columns[0]?.index ?? 1) + 1} aria-label=${snapshot.label} title=${snapshot.label}
+          aria-haspopup=${popup} aria-colindex=${window ? (columns[0]?.index ?? 1) + 1 : nothing} aria-label=${snapshot.label} title=${snapshot.label}
           data-server=${server} data-index=${snapshot.index}><div><span>${snapshot.text}</span></div></td>`
       : nothing;
-  const cells = own.map(({ index, look }) => {
+  const cells = own.map(({ index, look, hides }) => {
     const [cell, marks] = [row.cell(index), row.marks?.(index)];
-    return guard([server, index, look, cell, marks?.label, index === cursor], () => {
+    if (hides) return html`<td class="hides" data-hides=${index}>${cell && "…"}</td>`;
+    // A cell's label says all that it shows, apart from its size and its marks.
+    const looks = cell?.press
+      ? [cell]
+      : [cell?.label, cell?.above, cell?.text, cell?.look, cell && entryLook(cell), cell?.pressed];
+    return guard([index, look, marks?.label, index === cursor, popup, ...looks], () => {
       const signs =
         marks &&
         html`<span data-marks=${marks.signs} role="img" aria-label=${marks.label} title=${marks.label}></span>`;
       if (cell === undefined) {
         return html`<td class="none ${look}" tabindex=${tabindex(index)} data-of=${server} data-empty=${index}>${signs}</td>`;
       }
-      return html`<td class="entry ${look}" tabindex=${tabindex(index)} aria-haspopup=${popup} aria-colindex=${index + 1}
-        title=${grid ? cell.label : nothing} data-server=${server} data-index=${index} data-type=${cell.type ?? nothing} data-term=${cell.term}
+      return html`<td class="entry ${look}" tabindex=${tabindex(index)} aria-haspopup=${popup} aria-colindex=${window ? index + 1 : nothing}
+        title=${cell.press ? nothing : cell.label} data-server=${server} data-index=${index} data-type=${cell.type ?? nothing} data-term=${cell.term}
         data-committed=${cell.committed === true} ?data-conflict=${cell.conflict}>${entryBox(cell)}${signs}</td>`;
     });
   });
+  const span = columns.length + extras.length + [window?.before, window?.after, fills].filter(Boolean).length;
+  const facts = extras.map(({ look }, i) => html`<td class=${look ?? nothing}>${row.extras?.[i]}</td>`);
+  const content =
+    note === undefined
+      ? html`${spacer(window?.before)}${block}${cells}${spacer(window?.after)}${fills ? filler : nothing}${facts}`
+      : html`<td class="told" colspan=${span}><span>${note}</span></td>`;
   return html`
-    <tr class=${row.look ?? nothing} data-row=${server}>
-      <th scope="row">${row.head ?? server}</th>
-      ${spacer(window?.before)}${block}${cells}${spacer(window?.after)}
-      ${extras.map(({ look }, i) => html`<td class=${look ?? nothing}>${row.extras?.[i]}</td>`)}
+    ${heading && html`<tr class="log-side ${row.isCut ? "cut-off" : ""}"><td colspan=${span + 1}><b class=${heading.look ?? nothing}>${heading.text}</b></td></tr>`}
+    <tr class="${row.look} ${row.isCut && !heading ? "cut-off" : ""}" data-row=${server}>
+      <th scope="row">${row.head ?? server}</th>${content}
     </tr>`;
+}
+
+/** The name at the start of a row looks like its server on the ring. */
+export function serverChip({ name, role, status = "up", stale }: ServerLook): TemplateResult {
+  return html`<b class="server-chip ${role ?? "learner"} ${status} ${stale ? "stale" : ""}">${name}</b>`;
+}
+
+/** The classes that give an entry its look. */
+export function entryLook({ term, committed, struck, marked, sliver }: LogEntry): string {
+  const flags = Object.entries({ struck, marked, sliver }).flatMap(([name, isSet]) => (isSet ? [name] : []));
+  return [term > 0 ? termColour(term) : "t0", committed ? "committed" : "uncommitted", ...flags].join(" ");
 }
 
 /** One entry, in a table or on its own. */
@@ -125,6 +176,6 @@ export function entryBox(cell: Cell): TemplateResult {
   const { label, above, text = cell.term, pressed = false, press } = cell;
   const look = `log-entry ${entryLook(cell)} ${cell.look ?? ""}`;
   return press === undefined
-    ? html`<span class=${look} ?data-pressed=${pressed} role="img" aria-label=${label}><small>${above}</small><b>${text}</b></span>`
+    ? html`<span class=${look} ?data-pressed=${pressed} role="img" aria-label=${label}><small>${above}</small> <b>${text}</b></span>`
     : html`<button class=${look} type="button" ?data-pressed=${pressed} aria-pressed=${pressed} aria-label=${label} @click=${press}><small>${above}</small> <b>${text}</b></button>`;
 }

@@ -1,18 +1,9 @@
 // Where everything goes in a ring that is drawn from plain data. No DOM: data and a size in, positions out.
 
 import { boxAround, widthOf } from "../ring/boxes";
-import {
-  arrange,
-  type Box,
-  middle,
-  type Point,
-  type Size,
-  type Stage,
-  stripHeight,
-  usualSeats,
-} from "../ring/geometry";
+import { arrange, type Box, middle, type Point, type Size, type Stage, usualSeats } from "../ring/geometry";
 import { centerOf, circle, depth, place, type Shape } from "../stage/placement";
-import { fitStrip, type LogEntry, type Strip } from "./log-strip";
+import { fitStrip, type LogEntry, type Strip, stripHeight } from "./log-strip";
 import { type MessageLook, pillWidth } from "./message";
 import type { ServerLook } from "./server";
 

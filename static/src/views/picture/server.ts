@@ -3,7 +3,8 @@
 import { html, nothing, svg, type TemplateResult } from "lit-html";
 
 import type { Role, Server } from "../../wire/protocol";
-import type { Point } from "../ring/geometry";
+import { boldWidth } from "../ring/boxes";
+import { isSmall, labelBox, type Point } from "../ring/geometry";
 
 export type ServerLook = {
   readonly name: string;
@@ -48,7 +49,24 @@ export function serverShape(
       ${role === "leader" ? svg`<circle class="inner" r=${inner - 3.5} />` : nothing}
       ${status === "crashed" ? svg`<path class="cracks" transform="scale(${inner / 36})" d="M-24-24L24 24M24-24L-24 24" />` : nothing}
       ${server.around}
-      <text class="name" y=${detail === "" ? 6 : -1}>${name}</text> <text class="term" y=${small ? 12 : 15}>${detail}</text>
+      <text class="name" y=${detail === "" ? 6 : small ? -2.5 : -3}>${name}</text> <text class="term" y=${small ? 11 : 15}>${detail}</text>
+    </g>`;
+}
+
+/** A server's one label. `look` is its role's class, followed by "hollow" for a role that it can't really play. */
+export type ServerLabel = { readonly text: string; readonly look: string };
+
+export function labelWidth(text: string, radius: number): number {
+  return Math.ceil(isSmall({ radius }) ? boldWidth(text, 12) + 8 : boldWidth(text, 13) + 16);
+}
+
+/** Draw the labels after all servers, so that no neighbor covers one. */
+export function serverLabel(name: string, { text, look }: ServerLabel, at: Point, radius: number): TemplateResult {
+  const { x, y, width, height } = labelBox(at, radius, labelWidth(text, radius));
+  return svg`
+    <g class="server-label ${look}" data-caption=${name}>
+      <rect x=${x} y=${y} width=${width} height=${height} rx=${height / 2} />
+      <text class="caption" x=${at.x} y=${y + height / 2} dy="0.35em">${text}</text>
     </g>`;
 }
 

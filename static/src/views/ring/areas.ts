@@ -32,7 +32,7 @@ export type Piece = { readonly to: Point; readonly via?: Point };
 export function outline(members: readonly ServerName[], on: Stage): readonly Piece[] {
   const centres = members.flatMap((name) => on.servers.get(name) ?? []).sort((a, b) => Math.atan2(a.y, a.x) - Math.atan2(b.y, b.x));
   const strangers = [...on.servers].flatMap(([name, at]) => (members.includes(name) ? [] : [at]));
-  const clearance = 2 * on.radius + (on.fitted ? 0 : rimOf(on) + 3);
+  const clearance = 2 * on.radius + rimOf(on) + 3;
   return [...centres, ...centres.slice(0, 1)].map((to, i, all) => {
     const from = all[i - 1] ?? to;
     const free = strangers.every((at) => distance(at, from, to) > clearance);

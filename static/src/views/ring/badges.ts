@@ -45,11 +45,11 @@ function listed({ membership, unsaved, slow, rate, inbox, handsTo }: Condition):
   const all: readonly (Badge | undefined)[] = [
     waiting === "" && slow === undefined
       ? undefined
-      : { kind: slow === undefined ? "unsaved" : "disk", icon: barrel, text: [waiting, slow === undefined ? "" : `${slow / 1000} ms`].filter(Boolean).join(" · "), x: 0.8, y: 0.72 },
+      : { kind: slow === undefined ? "unsaved" : "disk", icon: barrel, text: [waiting, slow === undefined ? "" : `${slow / 1000} ms`].filter(Boolean).join(" · "), x: 1.1, y: 0.2 },
     rate === undefined ? undefined : { kind: "clock", icon: clock, text: `×${rate}`, x: 0.8, y: -0.78 },
     inbox === 0 ? undefined : { kind: "inbox", icon: envelope, text: String(inbox), x: -0.8, y: -0.78 },
     handsTo === undefined ? undefined : { kind: "transfer", icon: arrow, text: handsTo, x: 0, y: -1.02 },
-    signs[membership] === undefined ? undefined : { kind: membership, icon: "", text: signs[membership], x: -0.8, y: 0.72 },
+    signs[membership] === undefined ? undefined : { kind: membership, icon: "", text: signs[membership], x: -1.1, y: 0.2 },
   ];
   return all.filter((badge) => badge !== undefined);
 }

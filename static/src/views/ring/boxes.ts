@@ -19,6 +19,16 @@ export function widthOf(text: string, size: number): number {
   );
 }
 
+/** boldWidth is a closer estimate, for bold text whose box should fit it snugly. */
+export function boldWidth(text: string, size: number): number {
+  const share = (character: string): number => {
+    if (character > "\u2e7f" || /[mwMW…∅%@]/.test(character)) return 1;
+    if (/[ iljI.,:]/.test(character)) return 0.28;
+    return /[frt/1-]/.test(character) ? 0.44 : /[a-z]/.test(character) ? 0.61 : 0.69;
+  };
+  return size * [...text].reduce((sum, character) => sum + share(character), 0);
+}
+
 /** Shortens a text to a width, as widthOf estimates it. */
 export function clipped(text: string, size: number, width: number): string {
   if (widthOf(text, size) <= width) return text;

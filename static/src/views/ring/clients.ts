@@ -9,7 +9,7 @@ import { asked } from "../../words/operation";
 import { circle, depth } from "../stage/placement";
 import { last } from "../view";
 import { boxAround } from "./boxes";
-import { type Box, clientPath, clientRadius, logBox, type Point, type Stage } from "./geometry";
+import { type Box, clientPath, clientRadius, labelBox, labelRoom, type Point, type Stage } from "./geometry";
 
 /** A client stays after it has its reply. Only the many clients of a workload come and go. */
 export function clientsOf(state: State): readonly string[] {
@@ -58,14 +58,15 @@ export function latestOf({ operations }: State, client: string): Operation | und
   return operations.filter((o) => o.client === client).at(-1);
 }
 
-/** The room for a client's caption, unless it would run into a server, its caption or log, or another client. */
-function captionRoom({ x, y }: Point, { servers, clients, radius, logs, box }: Stage): Box | undefined {
+/** The room for a client's caption, unless it would run into a server, its label or another client. */
+function captionRoom({ x, y }: Point, on: Stage): Box | undefined {
+  const { servers, clients, radius, box } = on;
   const room = { x: x < 0 ? x - clientRadius : x + clientRadius - 94, y: y + clientRadius + 3, width: 94, height: 13 };
   const others = [
-    ...[...servers.values()].flatMap((at) => [circle(at, radius + 12), ...(logs ? [logBox(at, radius, logs)] : [])]),
-    ...[...servers.values()]
-      .filter((at) => at.y < 0)
-      .map((at) => boxAround({ x: at.x, y: at.y - radius - 11 }, 2 * radius, 20)),
+    ...[...servers.values()].flatMap((at) => [
+      circle(at, radius + 8),
+      labelBox(at, radius, Math.min(120, labelRoom(on, at))),
+    ]),
     ...[...clients.values()].map(clientBox),
   ];
   return depth(room, box) < room.height || others.some((shape) => depth(room, shape) > 0) ? undefined : room;
@@ -84,11 +85,10 @@ export function clientBoxes(on: Stage): readonly (Box | undefined)[] {
 export function drawClient(name: string, at: Point, on: Stage, state: State, { t }: Translator): TemplateResult {
   const asks = clientCaption(latestOf(state, name));
   // A long caption ends at the client's outer edge, so that it stays in the picture.
-  const [x, anchor] = asks.length < 7 ? [0, ""] : at.x < 0 ? [-clientRadius, "start"] : [clientRadius, "end"];
+  const [x, anchor] = asks.length < 6 ? [0, ""] : at.x < 0 ? [-clientRadius, "start"] : [clientRadius, "end"];
   // A request that has just left carries the same text, and would cover the caption.
   const isSending = state.messages.some(({ from }) => from === name);
-  // A lesson's scene leaves room.
-  const isCrowded = !on.fitted && captionRooms(on).get(name) === undefined;
+  const isCrowded = captionRooms(on).get(name) === undefined;
   return svg`
     <g class="client" data-client=${name} transform="translate(${at.x} ${at.y})">
       <title>${t("ui.ring.client", { client: name, asks })}</title>

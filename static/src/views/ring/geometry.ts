@@ -18,18 +18,12 @@ export type Stage = {
   readonly radius: number;
   readonly servers: ReadonlyMap<ServerName, Point>;
   readonly clients: ReadonlyMap<string, Point>;
-  /** Whether it is fitted to a lesson's scene, which draws its own captions. */
-  readonly fitted?: boolean;
-  /** Whether the servers are on their way to other seats. */
-  readonly moving?: boolean;
-  /** The room for the end of its log under each server, if there is any. */
-  readonly logs?: Size | undefined;
   /** A part of the picture that something else lies over. */
   readonly covered?: Box;
 };
 
 /** Radius of a client's mark. */
-export const clientRadius = 22;
+export const clientRadius = 17;
 
 /** Where on its way a message stands that waits to be picked: clear of its sender and of the others there. */
 const picked = 0.34;
@@ -46,24 +40,8 @@ export const messageReach = 22;
 /** How far from a server's ring a message appears and ends, so that its label is clear of the server. */
 const berth = 22;
 
-/** A lower ring, such as the one above a sheet on a phone, has no room for the ends of the logs. */
-const lowestWithLogs = 232;
-
-/** A small log has text and indexes, only text, or neither. */
-export const stripHeight = { indexed: 33, labeled: 20, bars: 11 };
-
-/** The space between a server and its log. */
-export const logGap = 6;
-
-/** The sizes to try for the logs, best first. */
-const logSizes: readonly Size[] = [
-  { width: 152, height: stripHeight.indexed },
-  { width: 116, height: stripHeight.indexed },
-  { width: 116, height: stripHeight.labeled },
-  { width: 100, height: stripHeight.labeled },
-  { width: 82, height: stripHeight.labeled },
-  { width: 41, height: stripHeight.bars },
-];
+/** Every label has a form that fits in this width. */
+export const shortLabel = 68;
 
 /**
  * stage lays out a ring for the space that there is. A unit is never smaller than a CSS pixel, so text keeps its size on
@@ -75,21 +53,19 @@ export function stage(servers: readonly ServerName[], clients: readonly string[]
   const zoom = Math.max(1, Math.min(large ? 2 : 1.3, size.width / (large ? 440 : 560), size.height / (large ? 380 : 500)));
   const [width, height] = [size.width / zoom, size.height / zoom];
   const share = n <= 5 ? 0.1 : n <= 7 ? 0.082 : 0.068;
-  const radius = Math.round(Math.max(n <= 7 && height >= lowestWithLogs ? 26 : 22, share * Math.min(width, height, 430)));
-  for (let i = height < lowestWithLogs ? logSizes.length : Number(width < 480); ; i++) {
-    const logs = logSizes[i];
-    // A caption goes above the top server. The end of a log and a caption go below the bottom ones.
-    const caption = Math.max(3, Math.min(height < 340 ? 24 : 30, (height - 4 * radius - (n > 5 ? 40 : 10)) / 2));
-    const [above, below] = [radius + caption, radius + (logs ? logs.height + 23 : caption)];
-    const most = { width: width - Math.max(2 * radius + 20, (logs?.width ?? 0) + 4), height: Math.max(0, height - above - below) };
-    const down = Math.min(most.height, 0.95 * width, 400);
-    const across = Math.max(0, Math.min(most.width, width - 2 * radius - (width > 480 ? 110 : 44), Math.max(1.25 * down, 290, 48 * n)));
-    const places = onEllipse(servers, seats, { width: across, height: down });
-    if (!separate([...places.values()], radius, logs, most) && logs) continue;
-    const box = { x: -width / 2, y: (below - above - height) / 2, width, height };
-    const covered = { x: width / 2 - corner.width / zoom, y: box.y, width: corner.width / zoom, height: corner.height / zoom };
-    return seatClients(clients, { box, radius, servers: places, logs, covered }, { width: across, height: down });
-  }
+  const least = height < 160 ? 20 : n <= 5 || (n <= 7 && height >= 230) ? 26 : height < 230 ? 20 : 22;
+  const radius = Math.round(Math.max(least, share * Math.min(width, height, 430)));
+  // Around a server are a candidate's votes, and below it is its label.
+  const margin = Math.min(24, Math.max(0, (height - 200) / 10));
+  const [above, below] = [radius + 6 + margin, radius + 13 + margin];
+  const most = { width: Math.max(0, width - Math.max(2 * radius + 24, shortLabel + 4)), height: Math.max(0, height - above - below) };
+  const down = Math.min(most.height, Math.max(0.95 * (most.width - margin), 32 * n), 400);
+  const across = Math.min(most.width - margin, Math.max(1.05 * down, Math.min(250, 46 * n + 40), 32 * n));
+  const places = onEllipse(servers, seats, { width: across, height: down });
+  separate([...places.values()], radius, most);
+  const box = { x: -width / 2, y: (below - above - height) / 2, width, height };
+  const covered = { x: width / 2 - corner.width / zoom, y: box.y, width: corner.width / zoom, height: corner.height / zoom };
+  return seatClients(clients, { box, radius, servers: places, covered }, { width: across, height: down });
 }
 
 /** arrange spreads the servers' centers over a size around the origin, and seats the clients around them. */
@@ -105,29 +81,41 @@ function onEllipse(servers: readonly ServerName[], seats: Seats | undefined, rin
   return new Map(servers.map((name, i) => [name, { x: xs[i] ?? 0, y: ys[i] ?? 0 }]));
 }
 
-/** separate nudges servers apart, within a size, and reports whether they and their logs are then clear of each other. */
-function separate(places: readonly Movable[], radius: number, logs: Size | undefined, most: Size): boolean {
+/** separate nudges servers apart, within a size, until they and their labels are clear of each other. */
+function separate(places: readonly Movable[], radius: number, most: Size): void {
   const touch = (x: number, y: number): boolean =>
-    Math.hypot(x, y) < 2 * radius + 8 ||
-    (logs !== undefined && y < 2 * radius + logGap + logs.height + 3 && x < (y < logs.height + 4 ? logs.width + 10 : logs.width / 2 + radius));
+    Math.hypot(x, y) < 2 * radius + 6 || (y < 2 * radius + 11 && x < shortLabel / 2 + 0.7 * radius) || (y < 18 && x < shortLabel + 2);
   const within = (value: number, span: number): number => round(Math.max(-span / 2, Math.min(span / 2, value)));
-  // Smaller logs are better than a ring that is bent out of shape.
-  for (let steps = logs ? 150 / places.length : 80; steps > 0; steps--) {
+  for (let steps = 80; steps > 0; steps--) {
     const pushes = places.flatMap((a) => places.filter((b) => a !== b && touch(Math.abs(a.x - b.x), Math.abs(a.y - b.y))).map((b) => [a, direction(b, a)] as const));
-    if (pushes.length === 0) return true;
+    if (pushes.length === 0) return;
     for (const [at, { x, y }] of pushes) [at.x, at.y] = [within(at.x + x, most.width), within(at.y + y, most.height)];
   }
-  return false;
-}
-
-/** logBox is the room for the log of the server at a point. */
-export function logBox({ x, y }: Point, radius: number, logs: Size): Box {
-  return { x: x - logs.width / 2, y: y + radius + logGap, ...logs };
 }
 
 /** A small server has thinner lines and smaller text. */
-export function isSmall({ radius, fitted }: Stage): boolean {
-  return fitted === true || radius < 36;
+export function isSmall({ radius }: Pick<Stage, "radius">): boolean {
+  return radius < 36;
+}
+
+/** labelBox is the one place for a server's label: across the bottom of its timer. */
+export function labelBox({ x, y }: Point, radius: number, width: number): Box {
+  const height = isSmall({ radius }) ? 16 : 22;
+  return { x: x - width / 2, y: y + radius - (isSmall({ radius }) ? 5 : 13), width, height };
+}
+
+/** labelRoom is how wide a server's label can be, even if all other labels are as wide as they can be. */
+export function labelRoom({ box, radius, servers, clients }: Stage, at: Point): number {
+  const label = labelBox(at, radius, 0);
+  const toEdge = 2 * Math.min(at.x - box.x, box.x + box.width - at.x) - 2;
+  const reaches = (other: Point, half: number): boolean => other.y + half > label.y && other.y - half < label.y + label.height;
+  const toServer = (other: Point): number => {
+    const apart = Math.abs(other.x - at.x);
+    if (Math.abs(other.y - at.y) < label.height) return apart - 2;
+    return reaches(other, radius) ? 2 * (apart - radius) : Infinity;
+  };
+  const toClient = (other: Point): number => (reaches(other, clientRadius) ? 2 * (Math.abs(other.x - at.x) - clientRadius) : Infinity);
+  return Math.min(toEdge, ...[...servers.values()].filter((other) => other !== at).map(toServer), ...[...clients.values()].map(toClient));
 }
 
 /** usualSeats spaces the servers evenly, clockwise from the top. Two sit side by side. */
@@ -146,28 +134,29 @@ function spread(values: readonly number[], length: number): readonly number[] {
 
 /** Each client takes the first free spot along the edge, corners first. */
 function seatClients(clients: readonly string[], on: Omit<Stage, "clients">, ring: Size): Stage {
-  const { box, radius, logs, covered } = on;
+  const { box, radius, covered } = on;
   const servers = [...on.servers.values()];
   const [width, height] = [Math.min(box.width, ring.width + 230), Math.min(box.height, -2 * box.y, ring.height + 230)];
-  const boxes = [...(logs ? servers.map((at) => logBox(at, radius, logs)) : []), ...(covered?.height ? [covered] : [])];
+  const boxes = [...servers.map((at) => labelBox(at, radius, shortLabel)), ...(covered?.height ? [covered] : [])];
   const x = width / 2 - clientRadius - 5;
   const [top, bottom] = [clientRadius + 2 - height / 2, height / 2 - clientRadius - 19];
   const spots = [
     ...[top, bottom].map((y) => ({ x, y })),
     ...[0.5, 0.25, 0.75].map((part) => ({ x, y: top + part * (bottom - top) })),
-    ...[top, bottom].map((y) => ({ x: x - 56, y })),
-    { x: 28, y: 0 },
+    ...[top, bottom].map((y) => ({ x: x - 2 * clientRadius - 12, y })),
+    { x: 0, y: 0 },
+    { x: 2 * clientRadius + 12, y: 0 },
     { x, y: box.y + box.height - clientRadius },
-    ...[20, 0, 40].map((y) => ({ x: 0, y })),
+    ...[20, 40].map((y) => ({ x: 0, y })),
   ].flatMap((spot) => [spot, { ...spot, x: -spot.x }]);
   const seated = new Map<string, Point>();
   for (const name of clients) {
     const clearance = (spot: Point): number =>
       Math.min(
         0,
-        ...servers.map((at) => Math.hypot(at.x - spot.x, at.y - spot.y - 7) - radius - 34),
+        ...servers.map((at) => Math.hypot(at.x - spot.x, at.y - spot.y - 7) - radius - clientRadius - 12),
         ...boxes.map(({ x, y, width, height }) => 3 * (Math.max(x - spot.x, spot.x - x - width, y - spot.y + 3, spot.y - y - height + 3) - clientRadius - 2)),
-        ...[...seated.values()].map((at) => Math.hypot(at.x - spot.x, at.y - spot.y) - 56),
+        ...[...seated.values()].map((at) => Math.hypot(at.x - spot.x, at.y - spot.y) - 2 * clientRadius - 12),
       );
     seated.set(
       name,

@@ -11,7 +11,6 @@ import type { Command, State } from "../../wire/protocol";
 import type { Model } from "../model";
 import { View } from "../view";
 import { Pull } from "./drag";
-import { stripHeight } from "./geometry";
 import { type Gesture, type Note, nextHint, noteOn } from "./hints";
 import { Hold } from "./hold";
 import { Ring } from "./ring";
@@ -80,7 +79,7 @@ export class Gestures extends View {
   }
 
   #hint(model: Model): Gesture | Note | "paused" | undefined {
-    const note = noteOn(model.state, (this.#ring?.layout?.logs?.height ?? 0) >= stripHeight.labeled);
+    const note = noteOn(model.state);
     if (!this.#isFreePlay() || !this.#can({ do: "partition", groups: [] })) return note;
     if (this.#waitsForPlay) return "paused";
     const gesture = nextHint(model.state, this.#tried, !model.playing);

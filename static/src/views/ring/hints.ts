@@ -23,12 +23,12 @@ export function nextHint(
 
 export type Note = "clients" | "noop";
 
-/** noteOn names what needs explaining: a client's request during a partition, or a no-op at the end of the small logs. */
-export function noteOn(state: State, showsLogs: boolean): Note | undefined {
+/** noteOn names what needs explaining: a client's request during a partition, or a no-op at the end of the logs. */
+export function noteOn(state: State): Note | undefined {
   const { servers, cuts, operations, algorithm } = state;
   const names = servers.map(({ server }) => server);
   const isAsking = cuts.length > 0 && operations.some(({ returned }) => returned === undefined);
   if (isAsking && sidesOf(names, cuts).length > 0) return "clients";
   const endsInNoop = algorithm === undefined && leading(state)?.log.at(-1)?.type === "noop";
-  return showsLogs && endsInNoop && isWritten(state) ? "noop" : undefined;
+  return endsInNoop && isWritten(state) ? "noop" : undefined;
 }

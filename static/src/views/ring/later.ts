@@ -2,11 +2,11 @@
 
 import { staging } from "../stage/staging";
 import { badges } from "./badges";
-import { drawLogTails } from "./log-tail";
 import { Flights } from "./messages";
 import { turningPoints } from "./turning-points";
+import { drawViewpoint } from "./viewpoint";
 
 staging.badges = badges;
-staging.logTails = drawLogTails;
 staging.turningPoints = turningPoints;
 staging.flights = () => new Flights();
+staging.viewpoint = drawViewpoint;

@@ -1,13 +1,19 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { server } from "../../run/fixtures";
+import { server, state } from "../../run/fixtures";
+import type { Server } from "../../wire/protocol";
+import { en, zh } from "../../words/catalogue";
+import { translator } from "../../words/i18n";
+import { smallestRing } from "../log/fit";
+import type { Model } from "../model";
 import { layOut } from "../picture/ring-layout";
+import { labelWidth } from "../picture/server";
 import { circle, depth } from "../stage/placement";
 import { boxAround } from "./boxes";
-import { placeCaptions } from "./caption-layout";
-import { type Box, logBox, type Stage, stage, stripHeight } from "./geometry";
+import { type Box, clientRadius, labelBox, type Stage, shortLabel, stage } from "./geometry";
 import { seats } from "./sides";
+import { Standings } from "./standings";
 
 const names = (n: number): string[] => Array.from({ length: n }, (_, i) => `S${i + 1}`);
 
@@ -37,56 +43,63 @@ function* stages(n: number, width: number, height: number): Generator<readonly [
   }
 }
 
-test("servers, logs, captions and a client keep apart at every size, and the leader keeps its caption", () => {
+test("at every size, each server can have a label that covers no name, no other label and no client", () => {
   const problems: string[] = [];
-  for (const [width, height] of [
-    [360, 180],
-    [360, 215],
-    [360, 236],
-    [360, 250],
-    [360, 280],
-    [390, 470],
-    [520, 300],
-    [800, 260],
-    [660, 440],
-    [1450, 900],
-  ] as const) {
-    for (let n = 1; n <= 9; n++) {
-      for (const [name, on] of stages(n, width, height)) {
-        const servers = [...on.servers].map(([name, at], i) => {
-          const role = i === 0 ? "leader" : "follower";
-          return { server: server(name, { role }), at, caption: role, turn: undefined };
-        });
-        const { boxes } = placeCaptions(servers, on, true, "");
-        const logs = servers.map(({ at }) => on.logs && logBox(at, on.radius, on.logs));
-        const clients = [...on.clients.values()].map((at) => boxAround(at, 44, 38));
-        if (
-          collides(
-            on,
-            [...boxes, ...logs, ...clients].filter((box) => box !== undefined),
-          )
-        )
-          problems.push(name);
-        if (boxes[0] === undefined) problems.push(`${name}: no caption`);
-      }
+  for (let n = 1; n <= 9; n++) {
+    const least = smallestRing(n);
+    const sizes = [
+      [least.width, 300],
+      [312, least.height],
+      [360, least.height],
+      [360, 180],
+      [360, 215],
+      [360, 236],
+      [360, 280],
+      [390, 470],
+      [520, 300],
+      [800, 260],
+      [660, 440],
+      [1450, 900],
+    ] as const;
+    for (const [name, on] of sizes.flatMap(([width, height]) => [...stages(n, width, height)])) {
+      const places = [...on.servers.values()];
+      const labels = places.map((at) => labelBox(at, on.radius, shortLabel));
+      const clients = [...on.clients.values()].map((at) => boxAround(at, 2 * clientRadius, 2 * clientRadius - 6));
+      const texts = places.map((at) => boxAround(at, 1.4 * on.radius, 28));
+      const boxes = [...labels, ...clients, ...texts];
+      const covers = boxes.some((box, i) => boxes.slice(i + 1).some((other) => depth(box, other) > 1));
+      if (covers || collides(on, clients) || labels.some((box) => depth(box, on.box) < box.height - 1))
+        problems.push(name);
     }
   }
   assert.deepEqual(problems, []);
 });
 
-test("on a phone, five servers have labeled logs and room for a turning point under every partition", () => {
-  const problems: string[] = [];
-  for (const [name, on] of [...stages(5, 360, 250), ...stages(5, 360, 280)]) {
-    if ((on.logs?.height ?? 0) < stripHeight.labeled) problems.push(name);
-    for (let i = 0; i < 5; i++) {
-      const servers = [...on.servers].map(([name, at], j) => {
-        const turn = i === j ? { caption: "x=2 overwritten" } : undefined;
-        return { server: server(name), at, caption: turn?.caption ?? "follower", turn };
-      });
-      if (placeCaptions(servers, on, true, "").boxes[i] === undefined) problems.push(`${name}: S${i + 1}`);
-    }
+test("a follower has no label, and every other label has a form that fits a crowded ring", () => {
+  const config = { index: 1, term: 1, type: "config", data: { voters: names(7), learners: ["S8"] } };
+  const roles: readonly Partial<Server>[] = [
+    { role: "leader", currentTerm: 2 },
+    { role: "leader" },
+    { role: "candidate", votes: ["S3", "S4"] },
+    {},
+    { role: "preCandidate", votes: ["S5"] },
+    { status: "crashed" },
+    { role: "learner", log: [] },
+    { role: "learner" },
+    { role: "learner", log: [] },
+  ];
+  const now = state({ servers: roles.map((one, i) => server(`S${i + 1}`, { log: [config], ...one })) });
+  const labels = (words: Model["words"], width: number): (string | undefined)[] => {
+    const on = stage(names(9), [], { width, height: width / 2 });
+    return new Standings().of({ state: now, words } as Model, on).map(({ label }) => label?.text);
+  };
+  assert.deepEqual(labels(translator(en, "en"), 1400).slice(0, 4), ["leader", "old leader", "2 of 7 votes", undefined]);
+  // The others already count S7, although it doesn't know that yet.
+  assert.deepEqual(labels(translator(en, "en"), 1400).slice(5), ["crashed", "joining", "learner", "not a member"]);
+  for (const words of [translator(en, "en"), translator(zh, "zh")]) {
+    const tooWide = labels(words, 80).filter((text = "") => labelWidth(text, 20) > shortLabel);
+    assert.deepEqual(tooWide, []);
   }
-  assert.deepEqual(problems, []);
 });
 
 test("messages that wait on a phone cover nothing, and those of one link share a pill", () => {
@@ -124,19 +137,5 @@ test("messages that wait on a phone cover nothing, and those of one link share a
       ...layout.messages.map(({ box }) => box),
     ];
     assert.ok(!collides(layout.on, boxes), `${n} servers`);
-  }
-});
-
-test("on a phone, a client's caption doesn't push a server's caption away", () => {
-  for (let height = 250; height < 400; height += 4) {
-    const on = stage(names(5), ["C1"], { width: 360, height });
-    const servers = [...on.servers].map(([name, at]) => ({
-      server: server(name),
-      at,
-      caption: "follower",
-      turn: undefined,
-    }));
-    const { boxes } = placeCaptions(servers, on, true, "");
-    assert.equal(boxes[1]?.y, boxes[4]?.y, `${height} high`);
   }
 });

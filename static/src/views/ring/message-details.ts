@@ -52,7 +52,6 @@ export function placeLabels(
     wishes,
     [
       ...taken,
-      ...[...on.servers.values()].map((at) => boxAround(at, 2 * on.radius + 6, 2 * on.radius + 6)),
       ...stacks.map((stack) =>
         dots.has(stack) ? boxAround(stack.at, 10, 10) : boxAround(stack.at, across(stack), 23),
       ),

@@ -1,7 +1,8 @@
 // What a message says, in few words, for a picture that stands still: its glyph tells the type already.
 
 import { entryAt } from "../../run/entries";
-import type { Message, State } from "../../wire/protocol";
+import type { Past } from "../../run/past";
+import type { Flight, Message, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { entryText } from "../../words/labels";
 import { asked } from "../../words/operation";
@@ -10,10 +11,11 @@ import { type MessageLook, pillWidth } from "../picture/message";
 import { family, type Glyph, glyphOf, kindOf } from "../shared/glyph";
 
 /** spoken is what a message says in plain words, for somebody who knows none of their types; empty if it says nothing new, undefined if it comes too late to say anything. */
-export function spoken(message: Message, { state, words }: { readonly state: State; readonly words: Translator }): string | undefined {
+export function spoken(message: Message, { state, words, past }: { readonly state: State; readonly words: Translator; readonly past?: Past }): string | undefined {
   const { t } = words;
   const { from, to, entries = [], matchIndex = 0 } = message;
   const [entry] = entries;
+  if (past !== undefined && isResentToCrashed(message, state, past)) return "";
   const proposal = proposalLabel(message, words);
   if (proposal !== undefined) return comesLate(message, state) ? undefined : repeats(message, state) ? "" : proposal;
   switch (glyphOf(message)) {
@@ -45,6 +47,17 @@ export function spoken(message: Message, { state, words }: { readonly state: Sta
     default:
       return messageLabel(message, words);
   }
+}
+
+/** A leader never stops sending a crashed server what it lacks. Only the first try, when the entry is new, says anything. */
+function isResentToCrashed(message: Message & Partial<Flight>, { servers }: State, past: Past): boolean {
+  const { from, to, sent, entries = [] } = message;
+  if (sent === undefined || !servers.some(({ server, status }) => server === to && status === "crashed")) return false;
+  if (entries.length === 0) return message.type === "InstallSnapshot";
+  for (let seq = past.reached(sent), event = past.event(seq); event?.at === sent; event = past.event(--seq)) {
+    if ((event.kind === "append" || event.kind === "propose") && event.server === from) return false;
+  }
+  return true;
 }
 
 /** proposalLabel is what a message of Multi-Paxos asks or answers; undefined for any other, and for a heartbeat. */

@@ -11,14 +11,15 @@ import { family, glyphOf } from "../shared/glyph";
 import type { Glyph } from "../shared/glyph";
 import { opener } from "../shared/menu-opener";
 import { uncover } from "../stage/settle";
-import type { MessageDrawer } from "../stage/staging";
+import type { MessageDrawer, Standing } from "../stage/staging";
 import { same } from "../view";
 import { messageReach } from "./geometry";
-import type { Box, Stage } from "./geometry";
+import type { Stage } from "./geometry";
 import { crowdedOut, type Label, placeLabels } from "./message-details";
 import { lookOf, spoken, wordFor } from "./message-label";
 import { traffic } from "./message-stacks";
 import type { Stack } from "./message-stacks";
+import { obstacles } from "./obstacles";
 
 /** The element of one stack, and what was last drawn into it. */
 type Flying = {
@@ -49,7 +50,7 @@ export class Flights implements MessageDrawer {
   #state: State | undefined;
   #inputs: readonly unknown[] = [];
 
-  draw(group: Element, on: Stage, model: Model, taken: readonly Box[], settled?: readonly Stack[]): void {
+  draw(group: Element, on: Stage, model: Model, servers: readonly Standing[], settled?: readonly Stack[]): void {
     if (group !== this.#held) {
       this.#flying.clear();
       this.#spare.clear();
@@ -58,8 +59,9 @@ export class Flights implements MessageDrawer {
     const { state, shown, motion } = model;
     const still = !model.playing || model.looking;
     const moving = settled ?? traffic(on, state.messages, shown, motion);
+    const taken = still ? obstacles(on, servers) : [];
     const stacks = still && !settled ? uncover(moving, on, taken, model) : moving;
-    this.#look = !model.detailed || on.fitted ? "plain" : "worded";
+    this.#look = !model.detailed || settled ? "plain" : "worded";
     const across = ({ front }: Stack): number => pillWidth(lookOf(glyphOf(front), wording(front, model, this.#look) ?? ""));
     const dots = still && !settled ? crowdedOut(stacks, on, across) : undefined;
     const labels = still && this.#look !== "plain" ? placeLabels(stacks, on, model, taken, dots ?? new Set()) : undefined;

@@ -46,7 +46,7 @@ export class Partition implements PartitionDrawer {
       const { x, y } = start.servers.get(name) ?? at;
       return [name, { x: at.x + (x - at.x) * left ** 2, y: at.y + (y - at.y) * left ** 2 }] as const;
     });
-    return { ...to, servers: new Map(between), moving: true };
+    return { ...to, servers: new Map(between) };
   }
 
   readonly draw = last((on: Stage, cuts: State["cuts"], { t }: Translator, heal: (() => void) | undefined) => {

@@ -4,23 +4,20 @@ import { html, noChange, nothing, svg, type TemplateResult } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
 
 import { whyNot } from "../../commands/obstacles";
-import type { Scene } from "../../lesson/scene";
-import { isWritten } from "../../run/logs";
-import { membership, ofCluster, ofHighestTerm } from "../../run/membership";
-import { isUntouched } from "../../run/situation";
+import { ofHighestTerm } from "../../run/membership";
 import type { State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
+import { serverLabel } from "../picture/server";
 import { rove } from "../shared/roving-tabindex";
-import type { Annotations, Arguer, MessageDrawer, PartitionDrawer, RingFitter } from "../stage/staging";
-import { isArgued, sceneOf, staging } from "../stage/staging";
+import type { Annotations, Annotator, MessageDrawer, PartitionDrawer, Standing } from "../stage/staging";
+import { sceneOf, staging } from "../stage/staging";
 import { last, same, View } from "../view";
-import { type Captions, drawCaption, placeCaptions } from "./caption-layout";
-import { phaseOf, Standings, timeLeft } from "./captions";
 import { clientPaths, clientsOf, drawClient, ofClients } from "./clients";
 import { isSmall, type Seats, type Size, type Stage, stage } from "./geometry";
 import { drawLinks } from "./link";
 import { drawServer } from "./server";
+import { phaseOf, Standings } from "./standings";
 import { Timers } from "./timers";
 
 /** The size to assume until the element has been measured. */
@@ -28,9 +25,7 @@ const usualSize: Size = { width: 720, height: 480 };
 
 export class Ring extends View {
   #size: Size | undefined;
-  #fitter: RingFitter | undefined;
-  #arguer: Arguer | undefined;
-  #argumentFor: string | undefined;
+  #annotator: Annotator | undefined;
   #rendered: readonly unknown[] = [];
   #notes: Annotations | undefined;
   #partition: PartitionDrawer | undefined;
@@ -38,23 +33,18 @@ export class Ring extends View {
   #requested: State["cuts"] | undefined;
   #pressed: Element | undefined;
   #drawnOn: Stage | undefined;
-  #captions: Captions & { readonly inputs: unknown[] } = { boxes: [], taken: [], inputs: [] };
+  #servers: readonly Standing[] = [];
   #corner: Size | undefined;
   #flights: MessageDrawer | undefined;
   readonly #timers = new Timers();
   readonly #standings = new Standings();
-  readonly #stage = last(
-    (names: string, clients: string, seats: Seats | undefined, size: Size | undefined, scene: Scene | undefined) => {
-      const all = [names.split(" "), clients.split(" ").filter(Boolean)] as const;
-      if (scene && size && this.#fitter) return this.#fitter.stage(...all, seats, size, scene);
-      return stage(...all, size ?? usualSize, seats, isLarge(), this.#corner);
-    },
+  readonly #stage = last((names: string, clients: string, seats: Seats | undefined, size: Size | undefined) =>
+    stage(names.split(" "), clients.split(" ").filter(Boolean), size ?? usualSize, seats, isLarge(), this.#corner),
   );
   /** The template keeps these elements until the servers change in number, or the kind of picture does. */
-  readonly #parts = last((_servers: number, _captions: unknown, _isHidden: boolean) => ({
+  readonly #parts = last((_servers: number, _isHidden: boolean) => ({
     group: this.querySelector(".messages"),
     arcs: [...this.querySelectorAll(".timer")],
-    countdowns: [...this.querySelectorAll(".left")],
   }));
   readonly #observer = new ResizeObserver(([entry]) => {
     if (entry === undefined || entry.contentRect.height === 0) return;
@@ -85,7 +75,7 @@ export class Ring extends View {
 
   #inputsBesidesTime(model: Model): readonly unknown[] {
     const { state, looking, selected, selectedMessage, words, motion, playing, detailed, control } = model;
-    const loaded = [staging.partition, staging.flights, staging.argument];
+    const loaded = [staging.partition, staging.flights];
     return [
       state,
       looking,
@@ -98,7 +88,6 @@ export class Ring extends View {
       control,
       sceneOf(model),
       model.viewpoint,
-      model.plain,
       // After a reload, the past arrives later than the state.
       model.past.lineage,
       ...loaded,
@@ -106,25 +95,15 @@ export class Ring extends View {
   }
 
   protected override view(model: Model): TemplateResult {
-    this.#requestArgument(model);
     const inside = model.viewpoint && staging.viewpoint?.(model, this.#size ?? usualSize, isLarge());
     if (inside) this.#drawnOn = undefined;
     return html`${inside || this.#whole(model)}<pg-legend></pg-legend><pg-gestures></pg-gestures>`;
   }
 
-  /** After a failed download, choosing a server's view tries again. */
-  #requestArgument(model: Model): void {
-    const purpose = model.viewpoint ?? "reason";
-    if (staging.argument || purpose === this.#argumentFor || !isArgued(model)) return;
-    if (model.viewpoint === undefined && isUntouched(model.state)) return;
-    this.#argumentFor = purpose;
-    this.raise({ kind: "fetch", element: "argument" });
-  }
-
   #whole(model: Model): TemplateResult | typeof noChange {
     const { state, words } = model;
     const scene = sceneOf(model);
-    const on = this.#arrange(model, scene);
+    const on = this.#arrange(model);
     const { box } = on;
     const still = !model.playing || model.looking;
     const servers = this.#standings.of(model, on);
@@ -133,96 +112,69 @@ export class Ring extends View {
     const rendered = [...this.#inputsBesidesTime(model), heal, ...servers];
     if (scene === undefined && on === this.#drawnOn && same(rendered, this.#rendered)) return noChange;
     this.#rendered = rendered;
-    const notes = scene && on.fitted ? this.#fitter?.annotate(model, scene, on, servers) : undefined;
-    const isStruck = servers.some(({ turn }) => turn?.struck);
-    const hasLogs = on.logs !== undefined && (isWritten(state) || isStruck);
-    const waits = phaseOf(state) === "waits";
-    this.#arguer ??= staging.argument?.();
-    const argument = isArgued(model) ? this.#arguer?.draw(model, on, servers, hasLogs) : undefined;
-    const inputs = [
-      on,
-      hasLogs,
-      waits,
-      words,
-      argument?.taken,
-      ...servers.map(({ server, caption }) => server.role + caption),
-    ];
-    if (notes === undefined && !same(inputs, this.#captions.inputs)) {
-      const countdown = waits ? words.t("ui.ring.left", { left: state.electionTimeout[1] }) : "";
-      this.#captions = { inputs, ...placeCaptions(servers, on, hasLogs, countdown, argument?.taken) };
-    }
+    this.#annotator ??= staging.ring?.();
+    const notes = scene && this.#annotator?.annotate(model, scene, on, servers);
+    this.#servers = servers;
     const talking = ofClients(state).map(({ id }) => id);
     this.#drawnOn = on;
     this.#notes = notes;
     return html`
       <svg
-        class="ring ${on.fitted ? "fitted" : ""} ${isSmall(on) ? "small" : ""} ${model.detailed ? "detailed" : ""}"
+        class="ring ${scene ? "annotated" : ""} ${isSmall(on) ? "small" : ""} ${model.detailed ? "detailed" : ""}"
         viewBox="${box.x} ${box.y} ${box.width} ${box.height}"
         role="group"
         aria-label=${summary(state, words)}
         @pointerdown=${this.#press}
         @click=${this.#clicked}
       >
-        ${argument?.bands}
         ${this.#partition?.draw(on, state.cuts, words, heal)}
         <g class="links" role="group" aria-label=${words.t("ui.link.all")} @keydown=${rove}>
           ${guard([on, state.cuts, state.links, state.network, words], () => drawLinks(model, on))}
         </g>
         <path class="client-path" d=${guard([on, state.operations, model.past.firstSeq, talking.join()], () => clientPaths(on, state, model.past))} />
-        <g class="captions" aria-hidden="true">${notes?.under ?? guard(inputs, () => servers.map((one, i) => drawCaption(one, this.#captions.boxes[i])))}</g>
-        <g class="log-tails" ?data-brief=${isArgued(model) && !model.detailed} aria-hidden="true">${guard([hasLogs, staging.logTails, argument?.pinned, ...servers], () => (hasLogs ? staging.logTails?.(servers, on, words, argument?.pinned) : nothing))}</g>
-        <g class="messages ${isStruck ? "faded" : ""}" role=${still ? "group" : nothing} aria-label=${still ? words.t("ui.message.all") : nothing}
+        <g class="captions" aria-hidden="true">${notes?.under}</g>
+        <g class="messages" role=${still ? "group" : nothing} aria-label=${still ? words.t("ui.message.all") : nothing}
           aria-hidden=${still ? nothing : "true"} @keydown=${rove}></g>
         <g class="clients">
           ${guard([on, state.operations, words, talking.join()], () => [...on.clients].map(([name, at]) => drawClient(name, at, on, state, words)))}
         </g>
         ${state.waiting && svg`<g class="captions"><text class="caption" x=${box.x + box.width / 2} y=${box.y + box.height - 4}>${words.t("ui.ring.inLine", { n: state.waiting.length })}</text></g>`}
         <line class="pull" visibility="hidden" />
-        <g class="servers ${waits ? "" : "decided"} ${state.cuts.length > 0 ? "split" : ""}">
-          ${servers.map((one) => guard([one, one.server.server === model.selected, scene], () => drawServer(model, on, one, this.#fitter)))}
+        <g class="servers ${phaseOf(state) === "waits" ? "" : "decided"} ${state.cuts.length > 0 ? "split" : ""}">
+          ${servers.map((one) => guard([one, one.server.server === model.selected, scene], () => drawServer(model, on, one)))}
         </g>
-        ${argument?.labels}${argument?.values}
+        <g class="server-labels" aria-hidden="true">${servers.map((one) => guard([one], () => one.label && serverLabel(one.server.server, one.label, one.at, on.radius)))}</g>
         <g class="badges" aria-hidden="true">${guard([staging.badges, ...servers], () => servers.map(({ server, condition, at }) => staging.badges?.(server.server, condition, at, on)))}</g>
         <g class="pointers" aria-hidden="true">${notes?.over}</g>
       </svg>
     `;
   }
 
-  #arrange({ state, motion }: Model, scene: Scene | undefined): Stage {
+  #arrange({ state, motion }: Model): Stage {
     const names = state.servers.map(({ server }) => server).join(" ");
-    this.#fitter ??= staging.ring?.();
     this.#partition ??= staging.partition?.();
     const partition = this.#partition;
     if (partition === undefined && state.cuts.length > 0 && this.#requested !== state.cuts) {
       this.#requested = state.cuts;
       this.raise({ kind: "fetch", element: "split" });
     }
-    const seated = this.#stage(
-      names,
-      clientsOf(state).join(" "),
-      partition?.seats(names, state.cuts),
-      this.#size,
-      scene,
-    );
+    const seated = this.#stage(names, clientsOf(state).join(" "), partition?.seats(names, state.cuts), this.#size);
     return partition?.glide(motion ? this.#drawnOn : undefined, seated, state.cuts, () => this.again()) ?? seated;
   }
 
   /** Timers and messages move in every frame, so they bypass the template. */
   protected override drawn(model: Model): void {
-    const { state, shown, words } = model;
-    const { group, arcs, countdowns } = this.#parts(state.servers.length, this.#notes?.under, !this.#drawnOn);
+    const { servers } = model.state;
     const on = this.#drawnOn;
+    const { group, arcs } = this.#parts(servers.length, on === undefined);
     if (on === undefined || group === null) return;
-    const waiting = phaseOf(state) === "waits" && ofCluster(state);
     const now = performance.now();
-    state.servers.forEach((server, i) => {
-      const [arc, countdown] = [arcs[i], countdowns[i]];
+    servers.forEach((server, i) => {
+      const arc = arcs[i];
       if (arc !== undefined) this.#timers.draw(arc, server, on.radius - (isSmall(on) ? 1 : 0), model, now);
-      const text = waiting && membership(waiting, server.server) !== "outside" ? timeLeft(server, shown, words) : "";
-      if (countdown !== undefined && countdown.textContent !== text) countdown.textContent = text;
     });
     this.#flights ??= staging.flights?.();
-    this.#flights?.draw(group, on, model, this.#captions.taken, this.#notes?.messages);
+    this.#flights?.draw(group, on, model, this.#servers, this.#notes?.messages);
   }
 
   readonly #heal = (): void => void this.do({ do: "healAll" });

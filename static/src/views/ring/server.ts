@@ -9,27 +9,22 @@ import { standingName } from "../../words/labels";
 import type { Model } from "../model";
 import { serverShape } from "../picture/server";
 import { opener } from "../shared/menu-opener";
-import { type RingFitter, type Standing, sceneOf } from "../stage/staging";
+import { hidesCounts, type Standing, sceneOf } from "../stage/staging";
 import { widthOf } from "./boxes";
 import { told } from "./condition-words";
 import { isSmall, type Stage } from "./geometry";
 
-export function drawServer(model: Model, on: Stage, standing: Standing, fitter?: RingFitter): TemplateResult {
+export function drawServer(model: Model, on: Stage, standing: Standing): TemplateResult {
   const { server, at, condition, stale, turn } = standing;
   const { words } = model;
   const small = isSmall(on);
-  const inner = on.radius - (small ? 4.5 : 8);
-  const scene = on.fitted ? sceneOf(model) : undefined;
-  const term = scene ? (fitter?.term(server, model, scene, on) ?? "") : termOf(server, inner, words);
+  const scene = sceneOf(model);
+  const term = scene?.terms === false ? "" : termOf(server.currentTerm, on.radius - (small ? 4.5 : 8), words);
   // For voice control, the name starts with the visible text.
   const usual = describe(server, condition, words, "");
   const name =
     term === "" || usual.startsWith(`${server.server} ${term}`) ? usual : describe(server, condition, words, term);
-  const label = [
-    name,
-    ...(turn ? [turn.caption] : []),
-    ...((scene && fitter?.describe(server, model, scene)) ?? []),
-  ].join(words.t("ui.ring.comma"));
+  const label = [name, ...(turn ? [turn[0]] : [])].join(words.t("ui.ring.comma"));
   const look = {
     name: server.server,
     role: server.role,
@@ -42,13 +37,16 @@ export function drawServer(model: Model, on: Stage, standing: Standing, fitter?:
     stale,
     // A halo would blur a candidate's votes.
     mark: turn && !isCandidate(server) ? ("danger" as const) : undefined,
-    around: isCandidate(server) && !on.fitted ? votes(server, electorate(server, model.state), on.radius + 8) : nothing,
+    around:
+      isCandidate(server) && !hidesCounts(scene)
+        ? votes(server, electorate(server, model.state), on.radius + (small ? 4 : 8))
+        : nothing,
   };
   return serverShape(look, { at, radius: on.radius, small }, opener({ kind: "server", server: server.server }));
 }
 
 /** Term 0 means that nothing has happened yet, so a newcomer's first picture has only names. */
-function termOf({ currentTerm: term }: Server, radius: number, { t }: Translator): string {
+export function termOf(term: number, radius: number, { t }: Translator): string {
   if (term === 0) return "";
   const text = t("ui.ring.term", { term });
   return widthOf(text, 10) > 1.8 * radius ? t("ui.log.number", { term }) : text;
@@ -69,17 +67,20 @@ function describe(server: Server, condition: Condition, words: Translator, visib
 
 /** A joint configuration needs two majorities (§6), so the old voters get a second circle. */
 function votes(server: Server, { voters, outgoing = [] }: Electorate, radius: number): readonly TemplateResult[] {
-  return [...ballots(server, voters, radius, "new"), ...ballots(server, outgoing, radius + 6, "old")];
+  return [...ballots(server, voters, radius, "new"), ...ballots(server, outgoing, radius + 5, "old")];
 }
 
-/** One segment for each voter. Votes fill them clockwise as they arrive, so a majority is more than half the circle. */
+/** In degrees. The rest of the circle is behind the label. */
+const ballotArc = 260;
+
+/** One segment for each voter. Votes fill them clockwise as they arrive, so a majority reaches past the top. */
 function ballots(server: Server, voters: readonly ServerName[], radius: number, half: "new" | "old"): TemplateResult[] {
   const granted = server.votes.filter((voter) => voters.includes(voter));
   const ordered = [...granted, ...voters.filter((voter) => !granted.includes(voter))];
-  const step = 360 / voters.length;
+  const step = ballotArc / voters.length;
   return ordered.map(
     (voter, i) =>
       svg`<circle class="ballot" data-vote=${voter} data-half=${half} data-in=${i < granted.length} r=${radius}
-        pathLength="360" stroke-dasharray="${step - 14} 360" transform="rotate(${i * step - 83})" />`,
+        pathLength="360" stroke-dasharray="${step - 12} 360" transform="rotate(${i * step - 84 - ballotArc / 2})" />`,
   );
 }

@@ -4,14 +4,13 @@ import { html, nothing, type TemplateResult } from "lit-html";
 
 import { type Intent, intentEvent } from "../../commands/intent";
 import type { Scene } from "../../lesson/scene";
-import { lastIndex } from "../../run/logs";
 import type { OtherRun } from "../../run/other-run";
 import type { State } from "../../wire/protocol";
 import { deedName } from "../../words/branch-name";
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { last, same, View } from "../view";
-import { sceneOf, staging } from "./staging";
+import { sceneOf } from "./staging";
 
 export class Beside extends View {
   #source: { readonly run: OtherRun; readonly words: Translator; readonly stream: () => string } | undefined;
@@ -47,8 +46,7 @@ export class Beside extends View {
       <h2 class="own">${own}</h2>
       <section aria-label=${other}>
         <h2 class="other">${other}</h2>
-        <pg-ring ?hidden=${this.#state === undefined}></pg-ring>
-        <pg-logs ?hidden=${this.#state === undefined}></pg-logs>
+        <div class="cluster-picture" ?hidden=${this.#state === undefined}><pg-ring></pg-ring><pg-stored></pg-stored></div>
       </section>
       <p class="both ${skipped === undefined ? "" : "differs"}" role="status">
         ${skipped === undefined ? t("ui.stage.bothSides") : t("ui.stage.oneSide", { name: own, what: deedName(skipped, model.words) })}
@@ -59,13 +57,9 @@ export class Beside extends View {
   protected override drawn(model: Model): void {
     const [state, source] = [this.#state, this.#source];
     if (state === undefined || source === undefined) return;
-    staging.sharedEnd = Math.max(...[...state.servers, ...model.state.servers].map(lastIndex));
     const scene = this.#scene(sceneOf(model));
     const other = { ...model, state, words: source.words, scene, selectedMessage: undefined };
-    for (const view of this.querySelectorAll("pg-ring, pg-logs")) if (view instanceof View) view.draw(other);
-    // Both tables get the same columns, so the page's own may have to change with this one.
-    const own = this.parentElement?.querySelector(":scope > pg-logs");
-    if (own instanceof View) own.draw(model);
+    for (const view of this.querySelectorAll("pg-ring, pg-stored")) if (view instanceof View) view.draw(other);
   }
 
   /** Servers and links are the same on both sides, so their menus work from either. Entries and messages are not. */

@@ -1,8 +1,7 @@
 // Finds room for a piece of text next to the object that it's about.
 
 import { boxAround, kept } from "../ring/boxes";
-import type { Box, Point } from "../ring/geometry";
-import type { Size } from "./staging";
+import type { Box, Point, Size } from "../ring/geometry";
 
 /** Something that text must not cover. A round one is the circle inside its box. */
 export type Shape = Box & { readonly round?: boolean };

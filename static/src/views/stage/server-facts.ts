@@ -1,45 +1,26 @@
-// What a scene says about a server besides its role: its applied values, its voters, and its tallies.
+// What a scene says about a server besides its role: its voters, its tallies, and a violation that it is part of.
 
-import type { Scene } from "../../lesson/scene";
 import { isCandidate } from "../../run/condition";
 import { copiesAmong } from "../../run/entries";
-import { inForce, isJoint, type Membership, majority } from "../../run/membership";
+import { inForce, isJoint, majority } from "../../run/membership";
 import type { Configuration, Server, ServerName, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
-import { standingName } from "../../words/labels";
 
-export type Line = { readonly text: string; readonly kind: string };
+export type Line = { readonly text: string; readonly look: string };
 
-/** shownRole names a running server's role. A new voter acts as a learner until it gets a configuration, but it isn't one. */
-export function shownRole(server: Server, membership: Membership, state: State, words: Translator): string {
-  const isJoining = membership === "voter" && inForce(server, state).voters.length === 0;
-  return isJoining ? words.t("ui.stage.joining") : standingName(server.role, membership, words);
+/** Lists servers briefly. Three or more consecutive ones are a range, such as S1–S3. */
+export function ranges(names: readonly ServerName[]): string {
+  const has = (name: ServerName, offset: number): boolean => names.includes(`S${Number(name.slice(1)) + offset}`);
+  const parts = [...names].sort().map((name) => (has(name, -1) && has(name, 1) ? "–" : name));
+  return parts.join(" ").replace(/( –)+ /g, "–");
 }
 
-/** values lists the state machine, which holds only what the server has applied. */
-export function values({ machine, status }: Server, most: number): readonly string[] {
-  if (status === "crashed") return [];
-  const all = Object.entries(machine)
-    .sort(([a], [b]) => a.localeCompare(b))
-    .map(([key, value]) => shorten(`${key}=${value}`, 9));
-  return all.length > most ? [...all.slice(0, most - 1), "…"] : all;
-}
-
-export function shorten(text: string, most: number): string {
-  return text.length > most ? `${text.slice(0, most - 1)}…` : text;
-}
-
-/** voterLines spells out a configuration. Three or more consecutive servers are a range, such as S1–S3. */
+/** voterLines spells out a configuration. */
 export function voterLines(config: Partial<Configuration>, { t }: Translator): readonly string[] {
   const { voters = [], votersOutgoing = [], learners = [] } = config;
-  const of = (names: readonly ServerName[]): { servers: string } => {
-    const has = (name: ServerName, offset: number): boolean => names.includes(`S${Number(name.slice(1)) + offset}`);
-    const parts = [...names].sort().map((name) => (has(name, -1) && has(name, 1) ? "–" : name));
-    return { servers: parts.join(" ").replace(/( –)+ /g, "–") };
-  };
+  const of = (names: readonly ServerName[]): { servers: string } => ({ servers: ranges(names) });
   if (votersOutgoing.length > 0)
     return [t("ui.stage.oldVoters", of(votersOutgoing)), t("ui.stage.newVoters", of(voters))];
-  if (voters.length === 0) return [t("ui.stage.noVoters")];
   return [t("ui.stage.voters", of(voters)), ...(learners.length > 0 ? [t("ui.stage.learners", of(learners))] : [])];
 }
 
@@ -55,7 +36,10 @@ export function tallies(server: Server, state: State, { t }: Translator): readon
   return halves.map(([key, voters]) => {
     const have = leads ? copiesAmong(voters, server) : voters.filter((name) => server.votes.includes(name)).length;
     const enough = have >= majority(voters.length);
-    return { text: `${t(key, { have, all: voters.length })} ${enough ? "✓" : "✕"}`, kind: enough ? "enough" : "short" };
+    return {
+      text: `${t(key, { have, all: voters.length })} ${enough ? "✓" : "✕"}`,
+      look: enough ? "leader" : "violation",
+    };
   });
 }
 
@@ -66,19 +50,4 @@ export function violationOf(
 ): { text: string; servers: readonly ServerName[] } | undefined {
   const latest = violations.at(-1);
   return latest && { text: t("ui.stage.violated", latest), servers: latest.servers ?? [] };
-}
-
-/** facts are the lines that the scene adds to every server. */
-export function facts(server: Server, state: State, scene: Scene, words: Translator): readonly Line[] {
-  const { learners: _, ...config } = inForce(server, state);
-  const voters = scene.members ? voterLines(config, words) : [];
-  const applied = scene.values && server.status !== "crashed" ? [values(server, 3).join(" ")] : [];
-  const isBehind = server.log.some(({ index, type }) => index > server.lastApplied && type === "write");
-  const empty = words.t(isBehind ? "ui.stage.notApplied" : "ui.stage.noValues");
-  return [
-    ...voters.map((text) => ({ text, kind: "voters" })),
-    ...applied.map((text) =>
-      text === "" ? { text: empty, kind: "" } : { text, kind: text.includes(" ") ? "values" : "value" },
-    ),
-  ];
 }

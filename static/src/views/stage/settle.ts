@@ -1,10 +1,9 @@
 // Where messages are drawn while a lesson is paused. A lesson often pauses at the instant when a server sends several,
 // and they would cover each other and the server. So each slides along its path to the nearest free spot.
 
-import { isWritten } from "../../run/logs";
 import type { Model } from "../model";
 import { boxAround } from "../ring/boxes";
-import { type Box, logBox, messageAt, progress, type Stage } from "../ring/geometry";
+import { type Box, messageAt, progress, type Stage } from "../ring/geometry";
 import { widthFor, wordFor } from "../ring/message-label";
 import { isCrowd, type Stack } from "../ring/message-stacks";
 import { depth, type Shape } from "./placement";
@@ -40,15 +39,10 @@ export function settle(
   });
 }
 
-/** The playground only moves a message that would cover a small log, and leaves a crowd as it is. */
+/** The playground only moves a message that would cover a server or its label, and leaves a crowd as it is. */
 export function uncover(stacks: readonly Stack[], on: Stage, taken: readonly Shape[], model: Model): readonly Stack[] {
-  const { logs, radius, servers } = on;
-  if (logs === undefined || isCrowd(stacks, on) || !isWritten(model.state)) return stacks;
-  const boxes = [...servers.values()].map((at) => logBox(at, radius, logs));
-  const covered = stacks.filter((stack) => {
-    const own = boxOf(stack, model);
-    return boxes.some((box) => depth(own, box) > 0);
-  });
-  const moved = settle(covered, on, taken, model);
-  return stacks.map((stack) => moved[covered.indexOf(stack)] ?? stack);
+  if (isCrowd(stacks, on)) return stacks;
+  const covering = stacks.filter((stack) => taken.some((shape) => depth(boxOf(stack, model), shape) > 0));
+  const moved = settle(covering, on, taken, model);
+  return stacks.map((stack) => moved[covering.indexOf(stack)] ?? stack);
 }

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import type { Scene } from "../../lesson/scene";
 import { cutsBetween, server, state } from "../../run/fixtures";
 import type { Entry, State } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
@@ -9,14 +8,11 @@ import { translator } from "../../words/i18n";
 import { bendOf, curveAt, type Point, stage } from "../ring/geometry";
 import { crack, seats, sidesOf } from "../ring/sides";
 import { colorOf } from "./colors";
-import { fitColumns } from "./log-columns";
 import { circle, depth, place } from "./placement";
-import { fitRing } from "./ring-layout";
-import { shownRole, tallies } from "./server-facts";
+import { tallies } from "./server-facts";
 
 const names = (n: number): string[] => Array.from({ length: n }, (_, i) => `S${i + 1}`);
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
-const scene: Scene = { main: "ring", logs: false, terms: true, values: false, members: false, pointers: [] };
 const log = (...terms: readonly number[]): Entry[] => terms.map((term, i) => ({ index: i + 1, term, type: "write" }));
 const withLogs = (...logs: readonly Entry[][]): State =>
   state({ servers: logs.map((entries, i) => server(`S${i + 1}`, { log: entries })) });
@@ -37,7 +33,7 @@ test("on a phone, servers keep apart and inside under every partition, and each 
       const seated = seats(names(n), sides);
       const order = [...seated.keys()].map((name) => one.includes(name));
       assert.equal(order.filter((side, i) => side !== order.at(i - 1)).length, 2, `${one} of ${n}`);
-      const on = fitRing(names(n), [], seated, { width: 360, height: 300 }, scene);
+      const on = stage(names(n), [], { width: 360, height: 300 }, seated);
       assert.doesNotMatch(crack(on, sides), /NaN|^$/);
       const places = [...on.servers.values()];
       for (const [i, a] of places.entries()) {
@@ -50,7 +46,7 @@ test("on a phone, servers keep apart and inside under every partition, and each 
 
 test("a client's path passes behind no other server", () => {
   for (const n of [3, 5]) {
-    const phone = fitRing(names(n), ["C1", "C2"], undefined, { width: 360, height: 300 }, scene);
+    const phone = stage(names(n), ["C1", "C2"], { width: 360, height: 300 });
     for (const on of [phone, stage(names(n), ["C1", "C2"], { width: 860, height: 480 })]) {
       for (const [client, from] of on.clients) {
         for (const [name, to] of on.servers) {
@@ -77,27 +73,6 @@ test("a label leaves its preferred side if that is taken or outside the picture"
   assert.ok(box.x + box.width <= room.width);
 });
 
-test("a long log keeps its pointed entries and its end", () => {
-  const columns = fitColumns(withLogs(log(...Array(40).fill(1))), 230, [3, 20], () => 0);
-  assert.deepEqual(
-    columns.map(({ index }) => index),
-    [2, 3, 20, 40],
-  );
-  assert.ok(columns.reduce((sum, { width }) => sum + width, 0) <= 230);
-});
-
-test("a short log next to a long one doesn't look empty", () => {
-  const columns = fitColumns(withLogs(log(...Array(40).fill(1)), log(1, 1)), 230, [], () => 0);
-  assert.deepEqual(
-    columns.map(({ index }) => index),
-    [2, 38, 39, 40],
-  );
-});
-
-test("a log of many terms is shown whole", () => {
-  assert.equal(fitColumns(withLogs(log(1, 1, 1, 4, 4, 5, 5, 6, 6, 6)), 230, [], () => 0).length, 10);
-});
-
 test("an entry has the color of the term that most of its copies have", () => {
   const figure8 = withLogs(log(1, 2), log(1, 2), log(1, 3));
   assert.equal(colorOf({ kind: "entry", index: 2 }, figure8), "var(--term-2)");
@@ -114,11 +89,4 @@ test("a candidate in a joint configuration has two tallies", () => {
     lines.map(({ text }) => text),
     ["old: 1 of 3 votes ✕", "new: 3 of 5 votes ✓"],
   );
-});
-
-test("a new voter that has no configuration yet isn't called a learner", () => {
-  const added = server("S4", { role: "learner", log: [] });
-  const now = state({ servers: [added], founders: names(3) });
-  assert.equal(shownRole(added, "voter", now, translator(en, "en")), "joining");
-  assert.equal(shownRole(added, "learner", now, translator(en, "en")), "learner");
 });

@@ -33,6 +33,7 @@ export class ViewSwitch extends View {
     const [ring, table] = [document.querySelector<HTMLElement>("pg-ring"), document.querySelector<HTMLElement>("pg-table")];
     if (ring === null || table === null || ring.hidden === this.#table) return;
     [ring.hidden, table.hidden] = [this.#table, !this.#table];
+    ring.parentElement?.toggleAttribute("hidden", this.#table);
     if (this.#table) this.raise({ kind: "fetch", element: "table" });
   }
 

@@ -1,0 +1,56 @@
+// What the box of an entry says, and how wide that makes it.
+
+import type { Entry } from "../../wire/protocol";
+import type { Translator } from "../../words/i18n";
+import { entryLines, entryText } from "../../words/labels";
+import type { Cell } from "../picture/log";
+import { boldWidth } from "../ring/boxes";
+import { ranges, voterLines } from "../stage/server-facts";
+
+export type Style = {
+  readonly isLarge: boolean;
+  /**
+   * Large entries show their term unless terms are `hidden`. Small ones show it where terms `decide` the outcome. With
+   * `all`, so do no-ops, and with `only`, entries show nothing else.
+   */
+  readonly terms: "hidden" | "quiet" | "decide" | "all" | "only";
+};
+
+export type Content = Pick<Cell, "above" | "text" | "sliver">;
+
+/** A no-op is a sliver, unless it `matters`. */
+export function contentOf(entry: Entry, { isLarge, terms }: Style, matters: boolean, words: Translator): Content {
+  const { t } = words;
+  if (entry.type === "gap") return { text: "", sliver: !matters };
+  const short = t("ui.log.shortTerm", entry);
+  if (terms === "only") return { text: short };
+  if (entry.type === "noop" && terms !== "all" && !matters) return { text: "", sliver: true };
+  if (!isLarge) {
+    const text = entry.type === "config" ? configText(entry, words) : entryText(entry, words);
+    if (terms !== "decide" && terms !== "all") return { text };
+    return entry.type === "noop" ? { text: short } : { above: short, text };
+  }
+  const { voters = [], votersOutgoing = [], learners = [] } = entry.data ?? {};
+  const isConfig = entry.type === "config" && voters.length > 0;
+  const [first = "", second] = isConfig
+    ? voterLines({ voters, votersOutgoing, learners }, words)
+    : entryLines(entry, words);
+  // A compare-and-set's condition takes the line of the term.
+  if (second !== undefined) return { above: first, text: second };
+  return { above: terms === "hidden" ? undefined : t("ui.ring.term", entry), text: first };
+}
+
+function configText(entry: Entry, words: Translator): string {
+  const { voters = [], votersOutgoing = [], learners = [] } = entry.data ?? {};
+  if (voters.length === 0) return entryText(entry, words);
+  if (votersOutgoing.length > 0) return `${ranges(votersOutgoing)} + ${ranges(voters)}`;
+  return learners.length > 0 ? `${ranges(voters)} (${ranges(learners)})` : ranges(voters);
+}
+
+/** The width of the column that an entry needs. The sizes are those of log-table.css. A longer text ends in an ellipsis. */
+export function widthOf({ above = "", text = "", sliver }: Content, { isLarge, terms }: Style): number {
+  if (sliver) return isLarge ? 24 : 16;
+  if (terms === "only") return Math.ceil(boldWidth(text, isLarge ? 15 : 12)) + (isLarge ? 12 : 7);
+  if (isLarge) return Math.min(136, Math.ceil(Math.max(44, boldWidth(above, 12), boldWidth(text, 15))) + 18);
+  return Math.min(132, Math.ceil(boldWidth(`${above && `${above} `}${text}`, 12)) + (text.length < 3 ? 10 : 18));
+}

@@ -1,0 +1,161 @@
+// What the table marks, and the lines under it: a reason, or what a lesson's card points at.
+
+import type { Pointer, Scene } from "../../lesson/scene";
+import { majority } from "../../run/membership";
+import { reach } from "../../run/reach";
+import type { ServerName, State } from "../../wire/protocol";
+import type { Translator } from "../../words/i18n";
+import { entryText } from "../../words/labels";
+import type { SideHeading } from "../picture/log";
+import { clipped } from "../ring/boxes";
+import { type Sides, sidesOf } from "../ring/sides";
+import { termOf } from "../stage/colors";
+import { tallies, violationOf } from "../stage/server-facts";
+import { hidesCounts } from "../stage/staging";
+import type { Reason } from "./topics";
+
+/** `look` is a class that gives a color. With an index, the line is centered under that column. */
+export type Line = { readonly text: string; readonly look: string; readonly index?: number | undefined };
+
+/** Without a server, every copy of the entry. Without a term, whichever entry is there. */
+export type Framed = {
+  readonly index: number;
+  readonly server?: ServerName | undefined;
+  readonly term?: number | undefined;
+};
+
+export type Marks = {
+  readonly lines: readonly Line[];
+  readonly column?: { readonly index: number; readonly look: string };
+  readonly framed?: readonly Framed[];
+  readonly shaded?: readonly ServerName[];
+  /** A column of check marks after the values. */
+  readonly ticks?: { readonly servers: readonly ServerName[]; readonly leader: ServerName; readonly count: string };
+  /** A sentence that only a large table has room for. */
+  readonly note?: string;
+  readonly needsTerms?: boolean;
+};
+
+export function reasonMarks(reason: Reason | undefined, state: State, { t }: Translator): Marks {
+  switch (reason?.kind) {
+    case undefined:
+      return { lines: [] };
+    case "copies": {
+      const { index, term, have, all, status } = reason;
+      const count = t(all < state.servers.length ? "ui.log.voterCount" : "ui.log.count", { have, all });
+      const text = t(`ui.log.copies.${status}`, { count, needed: majority(all) });
+      const needsTerms = status === "uncommitted" && state.servers.some(({ currentTerm }) => currentTerm > term);
+      return { lines: [{ text, look: "copied", index }], column: { index, look: "copied" }, needsTerms };
+    }
+    case "overlap": {
+      const { entry, stored, voted, leader, all } = reason;
+      const count = ({ length }: readonly ServerName[]): string => t("ui.log.count", { have: length, all });
+      return {
+        lines: [{ text: count(stored), look: "copied", index: entry.index }],
+        column: { index: entry.index, look: "copied" },
+        ticks: { servers: voted, leader, count: count(voted) },
+        shaded: stored.filter((name) => voted.includes(name)),
+        note: t("ui.log.inBoth"),
+      };
+    }
+    case "logs": {
+      const { voter, candidate, own, offered } = reason;
+      // The lengths matter only if the last terms are equal (§5.4.1).
+      const key = own.term === offered.term ? "ui.log.longer" : "ui.log.newer";
+      return {
+        lines: [{ text: t(key, { voter, candidate, own, offered }), look: "vote" }],
+        framed: [
+          { server: voter, index: own.index },
+          { server: candidate, index: offered.index },
+        ],
+        shaded: [voter, candidate],
+        needsTerms: true,
+      };
+    }
+    case "overwritten": {
+      const { entry, servers } = reason;
+      const { index } = entry;
+      const what = clipped(entryText(entry, { t }), 12, 90);
+      const text = t(servers.length > 2 ? "ui.log.overwrittenOnMany" : "ui.log.overwritten", {
+        what,
+        servers,
+        have: servers.length,
+      });
+      const framed = servers.map((server) => ({ server, index }));
+      return {
+        lines: [{ text, look: "violation", index }],
+        column: { index, look: "violation" },
+        framed,
+        needsTerms: true,
+      };
+    }
+    case "minority":
+      // The sides of a partition have their own counts.
+      if (sidesIn(state).length > 0) return { lines: [] };
+      return { lines: [{ text: t("ui.log.minority", reason), look: "violation" }], shaded: reason.side };
+  }
+}
+
+/** With the ring folded away, the table is `alone`, and also carries the labels of servers. */
+export function sceneMarks(own: Marks, scene: Scene, state: State, words: Translator, alone: boolean): Marks {
+  const { t } = words;
+  const entries = scene.pointers.filter((pointer) => pointer.kind === "entry");
+  const servers = scene.pointers.filter((pointer) => pointer.kind === "server");
+  const lineOf = (pointer: Extract<Pointer, { kind: "entry" | "server" }>): readonly Line[] => {
+    const { server: name, label } = pointer;
+    if (!label) return [];
+    const text = name === undefined ? label : t("ui.stage.labelOf", { name, label });
+    return [{ text, look: "pointer-label", index: pointer.kind === "entry" ? pointer.index : undefined }];
+  };
+  const labels = [...entries, ...(alone ? servers : [])].flatMap(lineOf);
+  const counted = hidesCounts(scene)
+    ? []
+    : state.servers.map((one) => [one.server, tallies(one, state, words)] as const);
+  const [name, both] = counted.find(([, halves]) => halves.length > 0) ?? [];
+  const joint = both?.map(({ text, look }) => ({ text: t("ui.stage.labelOf", { name, label: text }), look }));
+  const violation = alone && scene.terms ? violationOf(state, words) : undefined;
+  const counts = joint ? { lines: joint } : labels.length > 0 ? { lines: [] } : own;
+  return {
+    ...counts,
+    lines: [...labels, ...counts.lines, ...(violation ? [{ text: violation.text, look: "violation" }] : [])],
+    // In Multi-Paxos, copies of one value can have different ballots.
+    framed: entries.map((one) => ({ ...one, term: state.algorithm ? undefined : termOf(one, state) })),
+    shaded: servers.map(({ server }) => server),
+  };
+}
+
+export function sidesIn({ servers, cuts }: State): Sides {
+  return sidesOf(
+    servers.map(({ server }) => server),
+    cuts,
+  );
+}
+
+/** With more sides, headings would take more room than the logs. */
+export const mostHeadings = 3;
+
+/** Counts the running voters of a side. A side that isn't counted keeps the room for it, so that no row moves. */
+export function sideHeading(
+  side: readonly ServerName[],
+  isCounted: boolean,
+  state: State,
+  { t }: Translator,
+): SideHeading {
+  const members = state.servers.filter(({ server }) => side.includes(server));
+  const [best] = members
+    .filter(({ status }) => status === "up")
+    .map((one) => reach(state, one))
+    .filter(({ all }) => all > 0)
+    .sort((a, b) => Number(b.reached) - Number(a.reached) || b.have - a.have);
+  if (!isCounted || best === undefined) return { text: "" };
+  const { have, all, reached } = best;
+  const isPartial = members.some(({ status }) => status !== "up");
+  const count = t(isPartial ? "ui.log.runningCount" : have < side.length ? "ui.log.voterCount" : "ui.log.count", {
+    have,
+    all,
+  });
+  return {
+    text: t(reached ? "ui.log.majoritySide" : "ui.log.minoritySide", { count }),
+    look: reached ? "leader" : "violation",
+  };
+}

@@ -1,0 +1,191 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import type { Scene } from "../../lesson/scene";
+import { cutsBetween, server, state } from "../../run/fixtures";
+import { Past } from "../../run/past";
+import { noPlot } from "../../run/story/plot";
+import type { Entry, Event, Server, State } from "../../wire/protocol";
+import { en } from "../../words/catalogue";
+import { translator } from "../../words/i18n";
+import type { Model } from "../model";
+import { RingNotes } from "../stage/ring-notes";
+import { staging } from "../stage/staging";
+import { widthOfAll } from "./columns";
+import { fitTable, smallestRing } from "./fit";
+import { fitSheet, nameWidth, subjectOf } from "./sheet";
+import { shownKey, valuesOf } from "./values";
+
+staging.ring = () => new RingNotes();
+
+const words = translator(en, "en");
+const names = (n: number): string[] => Array.from({ length: n }, (_, i) => `S${i + 1}`);
+const scene: Scene = { main: "logs", logs: true, terms: true, values: false, members: false, pointers: [] };
+
+/** Each digit is the term of a write whose value is its index, and "|" is a no-op of term 1. */
+function log(terms: string): Entry[] {
+  return [...terms].map((term, i) =>
+    term === "|"
+      ? { index: i + 1, term: 1, type: "noop" }
+      : { index: i + 1, term: Number(term), type: "write", data: { key: "x", value: `${i + 1}` } },
+  );
+}
+
+function cluster(...all: readonly Partial<Server>[]): State {
+  return state({ servers: all.map((one, i) => server(`S${i + 1}`, one)), founders: names(all.length) });
+}
+
+function modelOf(now: State, more: object = {}): Model {
+  return { state: now, past: new Past(now, 0), seq: 0, shown: now.now, words, hasStory: true, ...more } as Model;
+}
+
+/** A card whose headline is of this kind. */
+function saying(kind: string, more: object = {}): object {
+  return { story: { facts: { ...noPlot, headline: { kind, ...more }, remarks: [], ...more } } };
+}
+
+/** A small table as text. "…" marks hidden entries, "_" is a missing entry, "|" a sliver and "[…]" a framed entry. */
+function table(model: Model, width = 260): string[] {
+  const subject = subjectOf(model, false);
+  const sheet = fitSheet(subject, { place: "below", width, row: 24, isLarge: false, isCard: false });
+  assert.ok(nameWidth(false) + widthOfAll(sheet.columns) + widthOfAll(sheet.facts) <= width);
+  const rows = subject.rows(sheet).flatMap((row) => {
+    const cells = sheet.columns.map(({ index, hides }) => {
+      const cell = row.cell(index);
+      if (index <= (row.snapshot?.index ?? 0)) return "✓";
+      if (cell === undefined) return "_";
+      const text = hides ? "…" : cell.sliver ? "|" : [cell.above, cell.text].filter(Boolean).join(":");
+      return cell.marked ? `[${text}]` : text;
+    });
+    return [...(row.heading ? [`(${row.heading.text})`] : []), `${row.server} ${row.note ?? cells.join(" ")}`];
+  });
+  return [...rows, ...subject.marks.lines.map(({ text }) => text)];
+}
+
+test("entries are aligned by index, so a lagging server has a gap and one with a snapshot has none", () => {
+  const snapshot = { lastIncludedIndex: 2, lastIncludedTerm: 1, config: { voters: [] } };
+  const now = cluster({ log: log("|11") }, { log: log("|") }, { snapshot, log: log("|11").slice(2) });
+  assert.deepEqual(table(modelOf(now)), ["S1 | x=2 x=3", "S2 | _ _", "S3 ✓ ✓ x=3"]);
+});
+
+test("a long log keeps its newest entries, and marks those that are hidden", () => {
+  const now = cluster({ log: log("1".repeat(40)) }, { log: log("11") }, {});
+  assert.deepEqual(table(modelOf(now)), ["S1 … x=37 x=38 x=39 x=40", "S2 … _ _ _ _", "S3 _ _ _ _ _"]);
+});
+
+test("no-ops don't push the last write out of view", () => {
+  assert.match(table(modelOf(cluster({ log: log(`|1${"|".repeat(15)}`) })))[0] ?? "", /^S1 \| x=2 … (\| ?)+$/);
+});
+
+test("the first conflict stays in view, and then small entries show their terms", () => {
+  const now = cluster({ role: "leader", currentTerm: 2, log: log(`11${"2".repeat(30)}`) }, { log: log("1111") });
+  assert.deepEqual(table(modelOf(now, saying("led"))), ["S1 … T2:x=3 … T2:x=32", "S2 … T1:x=3 … _"]);
+});
+
+test("a lesson keeps what its card points at and the end of each log, or else shows the whole pattern of terms", () => {
+  const pointers = [{ kind: "entry", index: 20, server: "S1", label: "this one" }];
+  const long = cluster({ log: log("1".repeat(40)) }, { log: log("11") });
+  assert.deepEqual(table(modelOf(long, { scene: { ...scene, pointers } })), [
+    "S1 … x=2 … [x=20] … x=40",
+    "S2 … x=2 _ _ _ _",
+    "S1: this one",
+  ]);
+  assert.deepEqual(table(modelOf(cluster({ log: log("1114455") }), { scene })), ["S1 T1 T1 T1 T4 T4 T5 T5"]);
+});
+
+test("a crashed server's entry is solid if another server knows that the same entry is committed", () => {
+  const now = cluster(
+    { log: log("122"), commitIndex: 2 },
+    { log: log("122"), status: "crashed" },
+    { log: log("111"), status: "crashed" },
+    { log: log("1") },
+  );
+  const subject = subjectOf(modelOf(now), false);
+  const rows = subject.rows(fitSheet(subject, fitTable({ width: 1000, height: 700 }, 4, 1, false)));
+  const solid = rows.map((row) => [1, 2, 3].filter((index) => row.cell(index)?.committed));
+  assert.deepEqual(solid, [[1, 2], [1, 2], [1], []]);
+});
+
+test("a count of copies says what a commit needs only if copies can commit the entry, unlike in Figure 8", () => {
+  const count = (currentTerm: number, copies: number): string | undefined => {
+    const followers = [2, 3, 4, 5].map((n) => ({ log: log(n <= copies ? "12" : "1") }));
+    const now = cluster({ role: "leader", currentTerm, log: log("12"), commitIndex: 1 }, ...followers);
+    const requests = [{ id: 1, attempts: [{ index: 2, term: 2 }] }];
+    return table(modelOf(now, saying("copying", { requests })))[5];
+  };
+  assert.deepEqual(
+    [count(2, 2), count(2, 3), count(4, 2), count(4, 3)],
+    ["2 of 5, needs 3", "3 of 5, awaiting replies", "2 of 5, not committed", "3 of 5, not committed"],
+  );
+});
+
+test("the sides of a partition are counted only while the card discusses them, and no row moves", () => {
+  const all = cluster({ log: log("1") }, {}, { status: "crashed" }, {}, {});
+  const now = { ...all, cuts: cutsBetween(names(5), [["S2"], ["S1", "S3", "S4", "S5"]]) };
+  const rows = (first: string, second: string): string[] => [first, "S1 x=1", "S3 _", "S4 _", "S5 _", second, "S2 _"];
+  assert.deepEqual(
+    table(modelOf(now, saying("cutOff"))),
+    rows("(3 of 5 running: a majority)", "(1 of 5: no majority)"),
+  );
+  assert.deepEqual(table(modelOf(now, saying("value"))), rows("()", "()"));
+});
+
+test("an overwritten entry is named while the card discusses it, and briefly where there is no card", () => {
+  const past = new Past(cluster({ log: log("1") }, { log: log("2") }), 0);
+  const events = [
+    { kind: "truncate", fromIndex: 1 },
+    { kind: "append", index: 1, entries: log("2") },
+  ];
+  for (const [i, event] of events.entries()) {
+    past.add({ seq: i + 1, at: 100_000, server: "S1", ...event } as Event, past.stateAfter(i));
+  }
+  const at = (shown: number, more: object): string[] =>
+    table(modelOf(past.stateAfter(2), { past, seq: 2, shown, ...more }));
+  const named = ["S1 [T2:x=1]", "S2 T2:x=1", "x=1 was overwritten on S1"];
+  const plain = ["S1 x=1", "S2 x=1"];
+  assert.deepEqual([at(900_000, saying("overwritten")), at(100_000, saying("led"))], [named, plain]);
+  assert.deepEqual([at(140_000, { hasStory: false }), at(140_001, { hasStory: false })], [named, plain]);
+});
+
+test("a server sees only its own row, and what the others have confirmed", () => {
+  const peers = { S2: { nextIndex: 2, matchIndex: 1 }, S3: { nextIndex: 2, matchIndex: 0 } } as Server["peers"];
+  const now = cluster({ role: "leader", log: log("11"), peers }, { log: log("1222") }, { log: log("1222") });
+  const cut = { ...now, cuts: cutsBetween(names(3), [["S1"], ["S2", "S3"]]) };
+  assert.deepEqual(table(modelOf(cut, { viewpoint: "S1" })), [
+    "S1 x=1 x=2",
+    "S2 confirmed entries up to 1",
+    "S3 no message",
+  ]);
+});
+
+test("applied values agree, lag or differ, and a crashed server has none", () => {
+  const values = (...all: readonly Partial<Server>[]): string[] => {
+    const now = cluster(...all);
+    return [...valuesOf(now, shownKey(now) ?? "").values()].map(({ text, look }) => `${text} ${look}`);
+  };
+  const has = (x: string, lastApplied: number): Partial<Server> => ({ machine: { a: "0", x }, lastApplied });
+  assert.deepEqual(values(has("1", 3), has("1", 2), { status: "crashed" }), ["1 current", "1 current"]);
+  assert.deepEqual(values(has("2", 3), has("1", 2), {}), ["2 current", "1 lags", "– lags"]);
+  assert.deepEqual(values(has("2", 3), has("1", 3)), ["2 differs", "1 differs"]);
+  assert.deepEqual(values({ ...has("2", 1), log: log("1") }, { ...has("3", 2), log: log("22") }), [
+    "2 differs",
+    "3 differs",
+  ]);
+});
+
+test("the table leaves the ring its room, or else one of them folds", () => {
+  const places = new Set<string>();
+  for (let width = 312; width <= 1500; width += 44) {
+    for (let height = 180; height <= 900; height += 24) {
+      for (const rows of [3, 5, 9]) {
+        const [fit, ring] = [fitTable({ width, height }, rows, 1, false), smallestRing(rows)];
+        const own = rows * fit.row + 32;
+        places.add(fit.place);
+        assert.ok(fit.row >= 16 && own <= height && fit.width <= width);
+        if (fit.place === "beside") assert.ok(width - fit.width >= ring.width);
+        if (fit.place === "below") assert.ok(height - own >= ring.height);
+      }
+    }
+  }
+  assert.equal(places.size, 3);
+});

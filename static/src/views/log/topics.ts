@@ -1,0 +1,69 @@
+// Which reason the table draws: the one that the card discusses.
+
+import { type Copies, copiesOf, pendingWrite } from "../../run/copies";
+import { briefly, type Overwritten, overwrittenSince } from "../../run/losses";
+import { argumentAt, type ComparedLogs, type Minority, minorityIn, type Overlap } from "../../run/reason";
+import type { Story } from "../../run/story/chronicle";
+import type { Claim } from "../../run/story/plot";
+import type { State } from "../../wire/protocol";
+import type { Model } from "../model";
+import { hidesCounts, sceneOf } from "../stage/staging";
+
+export type Reason = Overwritten | Overlap | ComparedLogs | Copies | Minority;
+
+type Topic = Reason["kind"];
+
+/** The kinds of the card's sentences that discuss each reason. */
+const sentences: Readonly<Record<Topic, readonly string[]>> = {
+  overwritten: ["overwritten", "overwrittenRetried", "overwrittenCommitted", "unconfirmed", "repaired", "lost"],
+  overlap: ["kept"],
+  logs: ["denied"],
+  copies: ["copying", "stranded", "uncommitted", "log", "appended", "committed", "atRisk", "willKeep", "onlyOn"],
+  minority: ["split", "splitLeader", "tooFew", "cutOff", "heard", "majority", "twoLeaders", "stranded", "futile"],
+};
+
+export type Discussion = {
+  readonly reason: Reason | undefined;
+  /** Whether the sides of a partition are counted. */
+  readonly countsSides: boolean;
+};
+
+export function discussionOf(model: Model): Discussion {
+  const { state, past, seq, shown, story } = model;
+  const scene = sceneOf(model);
+  const pending = (): Copies | undefined => {
+    const write = pendingWrite(state);
+    return write && copiesOf(write, false, state);
+  };
+  const lost = (): Overwritten | undefined => overwrittenSince(past, seq, state, shown - briefly);
+  if (model.plain) return { reason: undefined, countsSides: false };
+  // A lesson's cards point at what they discuss.
+  if (scene) return { reason: hidesCounts(scene) ? undefined : pending(), countsSides: false };
+  // Another program's run may not follow Raft's reasoning.
+  if (!model.hasStory || model.only?.length) return { reason: lost(), countsSides: false };
+  if (story) return discussedIn(story.facts, model);
+  // A story's author asked for the reason, whichever it is.
+  return { reason: argumentAt(past, seq, state) ?? lost() ?? pending() ?? minorityIn(state), countsSides: true };
+}
+
+export function discussedIn(story: Story, { past, seq, state }: Pick<Model, "past" | "seq" | "state">): Discussion {
+  const claims: readonly Claim[] = [story.headline, ...story.remarks, ...story.lines.slice(-1)];
+  const about = (topic: Topic): Claim | undefined => claims.find(({ kind }) => sentences[topic].includes(kind));
+  const argument = argumentAt(past, seq, state);
+  const write = about("copies");
+  const reason =
+    (about("overwritten") && overwrittenSince(past, seq, state, story.acted ?? 0)) ??
+    (argument && about(argument.kind) && argument) ??
+    (write && copiesIn(write, story, state)) ??
+    (about("minority") && minorityIn(state));
+  return { reason, countsSides: about("minority") !== undefined };
+}
+
+function copiesIn(claim: Claim, { requests }: Story, state: State): Copies | undefined {
+  const request = requests.find(({ id }) => id === claim.requests?.at(-1)?.id);
+  if (request?.committed === undefined) {
+    return request?.attempts.flatMap((entry) => copiesOf(entry, false, state) ?? []).at(-1);
+  }
+  // In Multi-Paxos, the copies of a chosen value can have different ballots.
+  return state.algorithm === undefined ? copiesOf(request.committed, true, state) : undefined;
+}
