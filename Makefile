@@ -48,13 +48,32 @@ dev: build-dev static/.tests/templ ## serve on http://localhost:8080, and reload
 	@PORT="$(PORT)" ARGS="$(ARGS)" exec scripts/dev.sh
 
 .PHONY: test
-test: ## install what the tests need, then run everything that CI runs
+test: ## Go and unit tests, linters, type checks, and one Chromium test per feature
+	@scripts/need-tools.sh chromium
+	@$(side-by-side) vet-main node-modules check-format
+	@$(MAKE) --no-print-directory check-generated build
+	@$(side-by-side) $(GO_TESTS) test-smoke staticcheck-main test-unit check-types
+	$(call step,make test passed)
+
+# `make test` runs the Go tests without the race detector, which needs a C compiler. As a part of test-all, it leaves the tests that
+# need the detector to test-rest, so that none runs twice.
+GO_TESTS := test-go-basic
+
+.PHONY: test-all
+test-all: ## everything that CI runs: make test, the race detector, the modules in test/, all browser tests and the release
 	@scripts/need-tools.sh all
-	@$(side-by-side) vet setup check-format check-tidy
-	@$(MAKE) --no-print-directory check-generated build build-race
-	@$(side-by-side) test-nats test-background
-	@$(side-by-side) test-browser test-go test-release
+	@$(MAKE) --no-print-directory test GO_TESTS=test-go-sequential; $(call elapsed,part 1 of 2 (test))
+	@$(MAKE) --no-print-directory test-rest; $(call elapsed,part 2 of 2 (test-rest))
 	$(call step,all checks passed)
+
+elapsed = printf '\n== %s took %d min %d s\n' "$(1)" $$((SECONDS / 60)) $$((SECONDS % 60))
+
+.PHONY: test-rest
+test-rest: ## only what test-all adds to make test
+	@scripts/need-tools.sh all
+	@$(side-by-side) build-race check-tidy
+	@$(side-by-side) test-nats test-background
+	@$(side-by-side) test-browser-rest test-go-rest test-release
 
 # Runs two steps at a time, the longest first: tests wait for clocks and browsers, installing for the network and the disk, and meanwhile
 # the other step computes. What several steps need is compiled before them, or each would compile it. The output of a step appears
@@ -65,7 +84,7 @@ side-by-side = $(MAKE) --no-print-directory --jobs=2 $(if $(filter output-sync,$
 # run next to steps that wait for no clock, and those get the lowest priority.
 .PHONY: test-background
 test-background:
-	@nice -n 19 $(side-by-side) staticcheck test-etcd test-unit check-cross check-types
+	@nice -n 19 $(side-by-side) staticcheck-modules test-etcd vet-modules check-cross
 
 .PHONY: check
 check: node-modules ## quick checks for daily work: fewer random seeds, and no browsers, race detector or integration tests
@@ -117,7 +136,7 @@ screenshots-cards: setup build ## save the picture of every lesson card without 
 clean: ## remove npm packages and test output
 	rm -rf static/node_modules static/.tests
 
-# The steps of make test, each of which can be run alone.
+# The steps of test and test-all, each of which can be run alone.
 
 .PHONY: setup
 setup: browsers node-modules ## install what the tests need: npm packages and, on Debian as root, the browsers
@@ -157,11 +176,17 @@ check-tidy:
 	cd test/etcd && go mod tidy -diff
 	cd test/nats && go mod tidy -diff
 
-.PHONY: vet
-vet:
+# The modules in test/ depend on etcd and the NATS server, which make test doesn't download.
+.PHONY: vet vet-main vet-modules
+vet: vet-main vet-modules
+
+vet-main:
 	$(call step,go vet)
 	$(with-integration) go vet ./...
 	go vet -tags=dev ./static
+
+vet-modules:
+	$(call step,go vet in test/)
 	cd test/etcd && $(with-integration) go vet ./...
 	cd test/nats && $(with-integration) go vet ./...
 
@@ -172,12 +197,19 @@ check-cross:
 
 STATICCHECK := $(CURDIR)/static/.tests/staticcheck
 
-.PHONY: staticcheck
-staticcheck:
-	$(call step,staticcheck)
-	@# go tool ignores the compiler flags, so it would compile the standard library again.
+.PHONY: staticcheck staticcheck-program staticcheck-main staticcheck-modules
+staticcheck: staticcheck-main staticcheck-modules
+
+# go tool ignores the compiler flags, so it would compile the standard library again.
+staticcheck-program:
 	go build -o "$(STATICCHECK)" honnef.co/go/tools/cmd/staticcheck
+
+staticcheck-main: staticcheck-program
+	$(call step,staticcheck)
 	$(with-integration) $(seldom-collected) "$(STATICCHECK)" ./...
+
+staticcheck-modules: staticcheck-program
+	$(call step,staticcheck in test/)
 	cd test/etcd && $(with-integration) $(seldom-collected) "$(STATICCHECK)" ./...
 	cd test/nats && $(with-integration) $(seldom-collected) "$(STATICCHECK)" ./...
 
@@ -193,11 +225,27 @@ check-generated: node-modules ## regenerate; fail if that changes anything
 	$(call step,generated files are up to date)
 	scripts/check-generated.sh
 
-.PHONY: test-go
+.PHONY: test-go test-go-sequential test-go-rest test-go-basic
 test-go: ## Go tests; those that start goroutines run under the race detector (PKG=./raft/...)
 	$(call step,Go tests)
-	@export $(with-integration) $(seldom-collected); go run ./internal/tools/racelist $(PKG) | { set -f; failed=0; while read -r args; do \
-		if [[ $$args == -race* ]]; then $(with-cgo) go test $(test-flags) $(race) $$args; else go test $(test-flags) $$args; fi </dev/null || failed=1; \
+	@$(call go-tests,sequential rest)
+
+test-go-sequential:
+	$(call step,Go tests that need no race detector)
+	@$(call go-tests,sequential)
+
+test-go-rest:
+	$(call step,Go tests that need the race detector or other languages)
+	@$(call go-tests,rest)
+
+test-go-basic:
+	$(call step,Go tests)
+	$(seldom-collected) go test $(test-flags) $(PKG)
+
+# Runs the commands from racelist that belong to the given groups. Each command is in exactly one group.
+go-tests = export $(seldom-collected); $(with-integration) go run ./internal/tools/racelist $(PKG) | { set -f; failed=0; while read -r args; do \
+		case "$$args" in -race* | -tags=*) group=rest ;; *) group=sequential ;; esac; [[ "$(1)" == *$$group* ]] || continue; \
+		if [[ $$args == -race* ]]; then $(with-cgo) $(with-integration) go test $(test-flags) $(race) $$args; else go test $(test-flags) $$args; fi </dev/null || failed=1; \
 	done; exit $$failed; }
 
 .PHONY: test-quick
@@ -229,6 +277,15 @@ test-browser: setup build build-race ## test the page in Chromium, Firefox and W
 	$(call step,browser tests)
 	$(in-browser) scripts/node.sh test e2e $(ONLY)
 
+.PHONY: test-smoke test-browser-rest
+test-smoke: node-modules build ## one Chromium test per feature: those with @smoke in their name
+	$(call step,browser smoke tests)
+	$(in-chromium) SMOKE=only scripts/node.sh test e2e
+
+test-browser-rest: setup build build-race
+	$(call step,the other browser tests)
+	$(in-browser) SMOKE=skip scripts/node.sh test e2e
+
 .PHONY: test-dev
 test-dev: RACED = $(DEV_PROGRAM)
 test-dev: PROGRAM = $(DEV_PROGRAM)
@@ -251,7 +308,8 @@ test-release: setup ## test a release archive and an install from a clone
 PROGRAM := $(CURDIR)/static/.tests/playground
 RACED := $(PROGRAM)-raced
 # The headless shell is looked up before CHROMIUM is set, because browser.sh uses that variable for both.
-in-browser = CHROMIUM_HEADLESS_SHELL="$$(scripts/browser.sh headless-shell)" CHROMIUM="$$(scripts/browser.sh chromium)" FIREFOX="$$(scripts/browser.sh firefox)" PLAYGROUND_PROGRAM="$(PROGRAM)" PLAYGROUND_RACED="$(RACED)"
+in-chromium = CHROMIUM_HEADLESS_SHELL="$$(scripts/browser.sh headless-shell)" CHROMIUM="$$(scripts/browser.sh chromium)" PLAYGROUND_PROGRAM="$(PROGRAM)"
+in-browser = $(in-chromium) FIREFOX="$$(scripts/browser.sh firefox)" PLAYGROUND_RACED="$(RACED)"
 
 .PHONY: build
 build: ## build the server as static/.tests/playground

@@ -3,7 +3,8 @@
 # lists all of them with the commands that install them, and fails.
 #
 #   need-tools.sh [GROUP...]   always what the generators and `make check` need, and also these groups:
-#                              browsers, integration (the examples' compilers and the proxies), or all
+#                              chromium (`make test`), browsers (all three), integration (the examples' compilers and
+#                              the proxies), or all
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 
@@ -35,10 +36,14 @@ survey() {
   missing='' apt='' brew=''
   has go || lacks "Go 1.26" '' go
   has git || lacks Git git git
-  has "${CC:-cc}" || lacks "a C compiler" "gcc libc6-dev" ''
   has_node || lacks "Node.js 20.19 or later with npm" "$(debian_node)" node
-  if [[ " $* " =~ \ (all|browsers)\  ]]; then
+  if [[ " $* " =~ \ (all|browsers|integration)\  ]]; then # these use the race detector
+    has "${CC:-cc}" || lacks "a C compiler" "gcc libc6-dev" ''
+  fi
+  if [[ " $* " =~ \ (all|browsers|chromium)\  ]]; then
     has_browser chromium || lacks Chromium chromium google-chrome
+  fi
+  if [[ " $* " =~ \ (all|browsers)\  ]]; then
     has_browser firefox || lacks Firefox firefox-esr firefox
     if [[ $system != macos ]]; then
       has WebKitWebDriver || lacks WebKitWebDriver webkit2gtk-driver ''

@@ -2,7 +2,8 @@
 # Runs TypeScript in Node, which can't by itself: bundles it first.
 #
 #   node.sh test FOLDER [NAME]   FOLDER's *.test.ts with Node's own test runner, or only NAME.test.ts; TESTS is an expression
-#                                that the names of tests have to match, and SHARD=1/2 runs the first of two halves
+#                                that the names of tests have to match, and SHARD=1/2 runs the first of two halves.
+#                                SMOKE=only and SMOKE=skip divide the browser tests: see e2e/support/timed.ts
 #   node.sh run FILE [ARG...]    a program
 #
 # Paths are under static/, which is the working directory too. Packages stay outside the bundles, which is
@@ -14,7 +15,9 @@ main() {
   local verb=$1 what=$2 name=${3:-*} sources=() file
   case $verb in
     test)
-      while read -r file; do sources+=("$file"); done < <(find "$what" -name "$name.test.ts" | sort)
+      while read -r file; do
+        if [[ ${SMOKE:-} != only ]] || grep -q @smoke "$file"; then sources+=("$file"); fi
+      done < <(find "$what" -name "$name.test.ts" | sort)
       ((${#sources[@]})) || fail "static/$what holds no $name.test.ts"
       if ((${#sources[@]} > groups)); then group "${sources[@]}"; else bundle "$what" "${sources[@]}"; fi
       sources=()
@@ -33,6 +36,7 @@ main() {
 
 # So many processes share the files: each that starts costs what a few tests do, a browser and a program of its own included.
 groups=6
+[[ ${SMOKE:-} != only ]] || groups=3
 
 # group FILE... deals the files out, as many measured seconds to each group, and bundles each group as one. Files whose suites ask
 # for the same setting follow each other, so that few processes need another browser or program.
@@ -40,9 +44,9 @@ group() {
   local entries=.tests/groups.$$ file
   mkdir -p "$entries"
   for file in "$@"; do echo "$(grep -om 1 '= suite(.*' "$file" || echo none) $file"; done | LC_ALL=C sort -r |
-    awk -v groups="$groups" -v entries="$entries" '
+    awk -v smoke="${SMOKE:-}" -v groups="$groups" -v entries="$entries" '
       NR == FNR { measured[$1] = $2; next }
-      { files[FNR] = $NF; total += seconds[FNR] = ($NF in measured) ? measured[$NF] : 20 }
+      { files[FNR] = $NF; total += seconds[FNR] = (smoke != "only" && $NF in measured) ? measured[$NF] : 20 }
       END {
         for (i = 1; i in files; dealt += seconds[i++])
           printf "import \"../../%s\";\n", files[i] > (entries "/group-" int((dealt + seconds[i] / 2) * groups / total) ".test.ts")

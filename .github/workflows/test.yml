@@ -1,4 +1,4 @@
-# The steps of `make test`, as parallel jobs.
+# The steps of `make test-all`, as parallel jobs.
 name: Test
 
 on:
@@ -26,11 +26,12 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { name: Lint and unit tests, targets: lint check-generated test-unit, tools: "" }
-          - { name: Go, targets: test-go, tools: integration }
+          - { name: make test, targets: test GO_TESTS=test-go-sequential, tools: chromium }
+          - { name: Race detector and integration, targets: test-go-rest, tools: integration }
+          - { name: Linters for other systems and modules, targets: check-tidy check-cross vet-modules staticcheck-modules, tools: "" }
           - { name: "etcd, NATS and release", targets: test-etcd test-nats test-release, tools: all }
-          - { name: Browser 1, targets: test-browser SHARD=1/2, tools: all }
-          - { name: Browser 2, targets: test-browser SHARD=2/2, tools: all }
+          - { name: Browser 1, targets: test-browser-rest SHARD=1/2, tools: all }
+          - { name: Browser 2, targets: test-browser-rest SHARD=2/2, tools: all }
     steps:
       - uses: actions/checkout@v5
         with:

@@ -22,7 +22,7 @@ const press = (page: Page, key: string, lang?: Lang) =>
 
 const inHandler = (body: string) => `function onElectionTimeout(server) {\n${body}\n}`;
 
-test("a learner passes a stage, inspects a failure, and acts on their cluster", async ({ program, visit }) => {
+test("a learner passes a stage, inspects a failure, and acts on their cluster @smoke", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/lessons`, still);
   await page.getByRole("link", { name: words("build.title") }).click();
   assert.match(await verdict(page), /didn't become a candidate/);

@@ -31,7 +31,7 @@ async function led(v: Visit): Promise<string> {
 
 const press = async (v: Visit, key: string): Promise<void> => v.dialog.getByRole("button", { name: words(key), exact: true }).click();
 
-test("servers are added, promoted, and removed", async ({ still }) => {
+test("servers are added, promoted, and removed @smoke", async ({ still }) => {
   const v = await still({}, { servers: 3 });
   await led(v);
   await open(v, "members");

@@ -7,7 +7,7 @@ const test = suite();
 /** A vote is on disk before it is answered: a write at the candidate, one at the voter, of 1 ms each. */
 const DISK = 2_000;
 
-test("a leader is elected by one click, crashed by another, and another is elected, in the time that the time-outs allow", async ({ visit }) => {
+test("a leader is elected by one click, crashed by another, and another is elected, in the time that the time-outs allow @smoke", async ({ visit }) => {
   const v = await visit();
   await v.button("ui.next.start").click();
   const first = await v.leader();

@@ -44,7 +44,7 @@ async function showsFallback(page: Page): Promise<void> {
   assert.equal(await page.locator("iframe").isVisible(), false);
 }
 
-test("the fallback replaces the frame if the browser has the script but the server is down", async () => {
+test("the fallback replaces the frame if the browser has the script but the server is down @smoke", async () => {
   await opened('seed="7"', ({ pathname, search }) => `${pathname}${search}` !== "/embed.js", showsFallback);
 });
 

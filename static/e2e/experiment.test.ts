@@ -38,7 +38,10 @@ test("the course page leads to the experiments", async ({ program, visit }) => {
   await v.page.locator('.questions a[href="/raft/experiments/downtime"]').waitFor();
 });
 
-test("a slider reruns the experiment, keeps the previous curve and updates the link", async ({ program, visit }) => {
+test("a slider reruns the experiment, keeps the previous curve and updates the link @smoke", async ({
+  program,
+  visit,
+}) => {
   const { page } = await visit(program.url + DOWNTIME);
   await resultFor(page, "150–300 ms");
   await page.locator("input[name=spread]").fill("50");

@@ -51,7 +51,7 @@ async function opened(url: string, options: BrowserContextOptions, body: (page: 
   }
 }
 
-test("a reader goes through a figure in Chromium, and prints it", async () => {
+test("a reader goes through a figure in Chromium, and prints it @smoke", async () => {
   await opened(whole, { reducedMotion: "reduce" }, async (page) => {
     await page.waitForSelector(leader("S3"));
     readable(await page.evaluate(painted), 5);

@@ -35,7 +35,7 @@ async function open(
   return { v, learner };
 }
 
-test("the lesson runs the clock, and pauses it at the event that the next card is about", async (stage) => {
+test("the lesson runs the clock, and pauses it at the event that the next card is about @smoke", async (stage) => {
   const { v, learner } = await open(stage, "committing-old-entries", "old-entry");
   await learner.playUntil("predict");
   const start = await learner.now();

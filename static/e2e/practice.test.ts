@@ -42,7 +42,7 @@ async function numberSeeds(page: Page): Promise<void> {
   });
 }
 
-test("a wrong answer gets its reason, a run that proves it, and a review on the next day", async ({
+test("a wrong answer gets its reason, a run that proves it, and a review on the next day @smoke", async ({
   program,
   visit,
 }) => {

@@ -64,7 +64,7 @@ for (const [lang, screen] of [
   });
 }
 
-test("the keyboard stops a range, and a screen reader can count its copies", async ({ program, visit }) => {
+test("the keyboard stops a range, and a screen reader can count its copies @smoke", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/ranges`);
   await says(page, "3 of 9");
   await page.keyboard.press("ArrowRight"); // holds the clock

@@ -13,7 +13,9 @@ import { suite } from "./support/suite";
 
 const test = suite();
 
-test("server logs from the command line, the file picker and a paste explain each leader change", async ({ visit }) => {
+test("server logs from the command line, the file picker and a paste explain each leader change @smoke", async ({
+  visit,
+}) => {
   const files = (name: string, server: string): string[] => [1, 2, 3].map((n) => `${folder}/${name}/${server}${n}.log`);
   const program = spawn(process.env["PLAYGROUND_PROGRAM"] ?? "", [
     "trace",

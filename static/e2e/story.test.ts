@@ -50,7 +50,7 @@ test("a lecturer goes through a run with a remote, and later lines stay on the c
   await page.locator('pg-ring [data-server="S3"][data-status="crashed"]').waitFor();
 });
 
-test("an author shares a rewound run, a reader takes it over, and the author edits it again", async (stage) => {
+test("an author shares a rewound run, a reader takes it over, and the author edits it again @smoke", async (stage) => {
   const v = await prepared(stage);
   await v.act({ do: "seek", at: 450_000 });
   await v.page.reload();

@@ -14,7 +14,7 @@ async function saved(page: Page): Promise<string> {
   return readFile(await file.path(), "utf8");
 }
 
-test("the teacher saves who was there, also after the class", async ({ program, visit }) => {
+test("the teacher saves who was there, also after the class @smoke", async ({ program, visit }) => {
   const made = await fetch(`${program.url}/api/sessions`, { method: "POST" });
   const { id } = (await made.json()) as { id: string };
   const opened = await fetch(`${program.url}/api/classes`, { method: "POST", body: JSON.stringify({ session: id }) });

@@ -25,7 +25,7 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   await page.dispatchEvent("body", "drop", { dataTransfer: carried });
 }
 
-test("a trace dropped on a session's page opens at the first fall, and is sent to nobody", async ({ still }) => {
+test("a trace dropped on a session's page opens at the first fall, and is sent to nobody @smoke", async ({ still }) => {
   const v = await still();
   await v.page.locator("pg-events").waitFor({ state: "attached" });
   await v.page.locator("pg-menu").waitFor({ state: "attached" });

@@ -34,7 +34,7 @@ test("back by a key and by the button, instant by instant; what came after is st
   await v.server(server, '[data-role="leader"]').waitFor();
 });
 
-test("what is done in the past makes a branch, and each branch is a way to it", async ({ still }) => {
+test("what is done in the past makes a branch, and each branch is a way to it @smoke", async ({ still }) => {
   const v = await still();
   const { server } = await v.elect();
   assert.equal(await branches(v).count(), 0);

@@ -4,7 +4,7 @@ import { suite } from "./support/suite";
 
 const test = suite();
 
-test("a key is written, committed on all live servers, applied, and the result shown", async ({ led }) => {
+test("a key is written, committed on all live servers, applied, and the result shown @smoke", async ({ led }) => {
   const v = await led();
   const leader = await v.leader();
   const names = await v.names();

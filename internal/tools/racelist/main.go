@@ -10,6 +10,9 @@
 //
 // A test with the directive //racelist:off in its comment never runs under the race detector. Use it for a test that measures
 // memory, that spends its time in one goroutine, or that has a shorter version for the race detector.
+//
+// Run it with the build tag "integration". The commands that start with -race need that tag too. The other tests in files with that
+// tag get commands that start with -tags, so the remaining commands need nothing but Go.
 package main
 
 import (
@@ -22,6 +25,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -39,16 +43,17 @@ func main() {
 
 // pkg is a package that has tests.
 type pkg struct {
-	path       string
-	concurrent bool            // it is a library, and its own code starts goroutines
-	tests      map[string]bool // whether each test needs the race detector
+	path        string
+	concurrent  bool            // it is a library, and its own code starts goroutines
+	tests       map[string]bool // whether each test needs the race detector
+	integration []string        // the tests in files with the build tag "integration"
 }
 
-// commands returns the arguments of up to four go test commands. The packages of each kind run together, except for
+// commands returns the arguments of the go test commands. The packages of each kind run together, except for
 // the tests that are of the other kind.
 func commands(packages []pkg) (lines []string) {
 	for _, raced := range []bool{true, false} {
-		var exceptions, all, mixed []string
+		var exceptions []string
 		ofKind := slices.DeleteFunc(slices.Clone(packages), func(p pkg) bool { return p.concurrent != raced })
 		for _, p := range ofKind {
 			for name, concurrent := range p.tests {
@@ -57,27 +62,42 @@ func commands(packages []pkg) (lines []string) {
 				}
 			}
 		}
-		for _, p := range ofKind {
-			all = append(all, p.path)
-			// -run and -skip apply to all packages of a command, so a test with the same name in another package moves too.
-			if slices.ContainsFunc(exceptions, func(name string) bool { _, has := p.tests[name]; return has }) {
-				mixed = append(mixed, p.path)
+		// -run and -skip apply to all packages of a command, so a test with the same name in another package moves too.
+		add := func(race bool, filter string) {
+			var paths []string
+			for _, p := range ofKind {
+				var plain, tagged []string
+				for name := range p.tests {
+					switch {
+					case slices.Contains(exceptions, name) != (filter == "-run="):
+					case !race && slices.Contains(p.integration, name):
+						tagged = append(tagged, name)
+					default:
+						plain = append(plain, name)
+					}
+				}
+				if len(plain) > 0 {
+					paths = append(paths, p.path)
+				}
+				if len(tagged) > 0 {
+					lines = append(lines, "-tags=integration -run="+anyOf(tagged)+" "+p.path)
+				}
 			}
-		}
-		slices.Sort(exceptions)
-		pattern := "^(" + strings.Join(slices.Compact(exceptions), "|") + ")$"
-		add := func(race bool, filter string, paths []string) {
 			if race {
 				filter = "-race " + filter
 			}
 			if len(paths) > 0 {
-				lines = append(lines, filter+pattern+" "+strings.Join(paths, " "))
+				lines = append(lines, filter+anyOf(exceptions)+" "+strings.Join(paths, " "))
 			}
 		}
-		add(raced, "-skip=", all)
-		add(!raced, "-run=", mixed)
+		add(raced, "-skip=")
+		add(!raced, "-run=")
 	}
 	return lines
+}
+
+func anyOf(names []string) string {
+	return "^(" + strings.Join(slices.Compact(slices.Sorted(slices.Values(names))), "|") + ")$"
 }
 
 func load(dir string, patterns []string) (packages []pkg, err error) {
@@ -95,35 +115,42 @@ func load(dir string, patterns []string) (packages []pkg, err error) {
 		if err := decoder.Decode(&p); err != nil {
 			return nil, err
 		}
-		code, err := functions(p.Dir, p.GoFiles)
+		code, _, err := functions(p.Dir, p.GoFiles)
 		if err != nil {
 			return nil, err
 		}
-		tests, err := functions(p.Dir, slices.Concat(p.TestGoFiles, p.XTestGoFiles))
+		tests, integration, err := functions(p.Dir, slices.Concat(p.TestGoFiles, p.XTestGoFiles))
 		if err != nil {
 			return nil, err
 		}
 		if len(tests) > 0 {
 			concurrent := p.Name != "main" && slices.ContainsFunc(code, func(f *ast.FuncDecl) bool { return startsGoroutine(f, nil) })
-			packages = append(packages, pkg{p.ImportPath, concurrent, classify(tests, concurrent)})
+			packages = append(packages, pkg{p.ImportPath, concurrent, classify(tests, concurrent), integration})
 		}
 	}
 	return packages, nil
 }
 
-func functions(dir string, files []string) (all []*ast.FuncDecl, err error) {
+var integrationTag = regexp.MustCompile(`^//go:build .*\bintegration\b`)
+
+// functions returns the functions in some files, and the names of those that need the build tag "integration".
+func functions(dir string, files []string) (all []*ast.FuncDecl, integration []string, err error) {
 	for _, name := range files {
 		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(dir, name), nil, parser.SkipObjectResolution|parser.ParseComments)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
+		tagged := len(file.Comments) > 0 && integrationTag.MatchString(file.Comments[0].List[0].Text)
 		for _, decl := range file.Decls {
 			if f, ok := decl.(*ast.FuncDecl); ok {
 				all = append(all, f)
+				if tagged {
+					integration = append(integration, f.Name.Name)
+				}
 			}
 		}
 	}
-	return all, nil
+	return all, integration, nil
 }
 
 // classify reports for each test whether it starts a goroutine: through its package's code if that is concurrent, and

@@ -26,6 +26,8 @@ func TestEveryTestRunsOnce(t *testing.T) {
 			func (server) inner() { go f() }`,
 		"namesake/p.go":      "package p",
 		"namesake/p_test.go": "package p; func TestDirect() {}",
+		"mutex/i_test.go":    "//go:build integration\n\npackage p; func TestPython() {}; func TestProxy() { go f() }",
+		"tagged/i_test.go":   "//go:build integration\n\npackage p; func TestRust() {}",
 		"untested/p.go":      "package p; func f() { go f() }",
 	} {
 		files[name] = &fstest.MapFile{Data: []byte(text + "\n")}
@@ -34,6 +36,7 @@ func TestEveryTestRunsOnce(t *testing.T) {
 	if err := os.CopyFS(dir, files); err != nil {
 		t.Fatal(err)
 	}
+	t.Setenv("GOFLAGS", "-tags=integration")
 	packages, err := load(dir, []string{"./..."})
 	if err != nil {
 		t.Fatal(err)
@@ -41,8 +44,10 @@ func TestEveryTestRunsOnce(t *testing.T) {
 	want := []string{
 		"-race -skip=^(TestLong)$ m/goroutine",
 		"-run=^(TestLong)$ m/goroutine",
-		"-skip=^(TestDirect|TestIndirect)$ m/command m/mixed m/mutex m/namesake",
-		"-race -run=^(TestDirect|TestIndirect)$ m/mixed m/namesake",
+		"-tags=integration -run=^(TestPython)$ m/mutex",
+		"-tags=integration -run=^(TestRust)$ m/tagged",
+		"-skip=^(TestDirect|TestIndirect|TestProxy)$ m/command m/mixed m/mutex",
+		"-race -run=^(TestDirect|TestIndirect|TestProxy)$ m/mixed m/mutex m/namesake",
 	}
 	if got := commands(packages); !slices.Equal(got, want) {
 		t.Errorf("got %q\nwant %q", got, want)
