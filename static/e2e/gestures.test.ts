@@ -129,11 +129,11 @@ test("votes gather around the candidate, and a write reaches each log and turns 
   await v.elect();
   await v.act({ do: "write", key: "x", value: "1", to: "S1" });
   const entries = (committed: boolean) =>
-    v.page.locator(`.tail-entry[data-committed="${committed}"]`, { hasText: "x=1" });
+    v.page.locator(`.log-table .entry[data-committed="${committed}"]`, { hasText: "x=1" });
   await v.runTo("the entry on the leader", ({ servers }) => servers[0]?.log.length === 2);
   await entries(false).waitFor();
   await v.runTo("the commit everywhere", ({ servers }) => servers.every(({ commitIndex }) => commitIndex === 2));
   assert.deepEqual([await entries(true).count(), await entries(false).count()], [5, 0]);
   await v.page.getByText(words("ui.gesture.tap.message")).waitFor();
-  assert.deepEqual(await illegibleText(v.page, ".log-tails, pg-gestures"), []);
+  assert.deepEqual(await illegibleText(v.page, "pg-stored, pg-gestures"), []);
 });

@@ -79,11 +79,11 @@ test("a printed moment is a figure: time, ring, sentence and filled logs on one 
   for (const depth of ["with the logs open", "with the logs closed"]) {
     if (depth.endsWith("closed")) await v.page.locator('[data-closes="logs"]').click();
     await v.page.emulateMedia({ media: "print" });
-    for (const part of [".clock", "pg-ring svg.ring", "pg-narration .sentence", "pg-logs table"]) await v.page.locator(part).waitFor();
+    for (const part of [".clock", "pg-ring svg.ring", "pg-narration .sentence", ".log-table"]) await v.page.locator(part).waitFor();
     assert.equal(await v.page.locator("button:visible, a:visible, input:visible, select:visible, summary:visible").count(), 0, depth);
-    const [sheet, ring] = await v.page.evaluate(() => [".stage", "pg-ring"].map((part) => document.querySelector(part)?.getBoundingClientRect().width));
-    assert.equal(ring, sheet, `the ring stands in the middle of the sheet (${depth})`);
-    assert.equal(await v.page.locator("pg-logs .entry").first().evaluate((entry) => getComputedStyle(entry).getPropertyValue("print-color-adjust") || getComputedStyle(entry).getPropertyValue("-webkit-print-color-adjust")), "exact");
+    const [sheet, ring] = await v.page.evaluate(() => [".stage", ".cluster-picture"].map((part) => document.querySelector(part)?.getBoundingClientRect().width));
+    assert.equal(ring, sheet, `the picture stands in the middle of the sheet (${depth})`);
+    assert.equal(await v.page.locator(".log-table .entry").first().evaluate((entry) => getComputedStyle(entry).getPropertyValue("print-color-adjust") || getComputedStyle(entry).getPropertyValue("-webkit-print-color-adjust")), "exact");
     assert.equal((await v.page.pdf({ format: "A4" })).toString("latin1").match(/\/Type\s*\/Page\b/g)?.length, 1, depth);
     await v.page.emulateMedia({ media: "screen" });
   }
@@ -122,7 +122,7 @@ test("the picture's words can be read, and a candidate's keep within it, whateve
     for (const [width, height] of sizes) {
       await v.page.setViewportSize({ width, height });
       await v.frame();
-      for (const caption of await v.page.locator("pg-ring .caption.candidate").all()) {
+      for (const caption of await v.page.locator("pg-ring .server-label.candidate").all()) {
         const box = await caption.boundingBox();
         assert.ok(box !== null && box.x >= 0 && box.x + box.width <= width, `${name}: ${JSON.stringify(box)} in ${width} × ${height}`);
       }

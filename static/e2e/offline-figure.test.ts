@@ -103,14 +103,13 @@ test("a reader plays a figure in Firefox", async () => {
     assert.equal(await page.evaluate(() => navigator.onLine), false);
     readable(await page.evaluate(painted), 5);
     await page.click("#player .next");
-    await page.waitForSelector("#player:not([data-playing]) .tail-entry");
+    await page.waitForSelector("#player:not([data-playing]) .log-entry");
     assert.deepEqual([...troubles, ...requested], []);
   } finally {
     await firefox.close();
   }
 });
 
-// In a ring of more than five servers, entries have no labels.
 test("a long value is shortened to fit in its log entry", async () => {
   for (const { servers, width } of [
     { servers: 5, width: 1440 },
@@ -118,15 +117,16 @@ test("a long value is shortened to fit in its log entry", async () => {
     { servers: 3, width: 1440 },
     { servers: 3, width: 360 },
   ]) {
-    const actions = [{ at: 400_000, do: "write", key: "余额", value: "一百元" }];
+    const actions = [{ at: 400_000, do: "write", key: "余额", value: "一百万零一千零一十一元" }];
     const url = urlOf(`value-${servers}`, { ...partitioned, servers, actions }, "-from", "1s", "-lang", "zh");
     await opened(url, { viewport: { width, height: 800 } }, async (page) => {
-      const values = page.locator("pg-ring .tail-entry text", { hasText: /^余.*…$/ });
+      const values = page.locator("#player .log-entry b", { hasText: /^余额=一百/ });
       await values.nth(servers - 1).waitFor();
-      const spilled = await values.evaluateAll((all: readonly SVGTextElement[]) =>
+      const spilled = await values.evaluateAll((all) =>
         all.flatMap((text) => {
-          const room = Number(text.previousElementSibling?.getAttribute("width"));
-          return text.getComputedTextLength() <= room ? [] : [text.textContent];
+          const [own, cell] = [text, text.closest("td")].map((one) => one?.getBoundingClientRect().right ?? 0);
+          const isShortened = getComputedStyle(text).textOverflow === "ellipsis" && text.scrollWidth > text.clientWidth;
+          return isShortened && (own ?? 0) <= (cell ?? 0) ? [] : [text.textContent];
         }),
       );
       assert.deepEqual(spilled, []);

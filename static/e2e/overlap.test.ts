@@ -1,14 +1,98 @@
-// Nothing on the ring covers anything else, with real fonts and the page around it. src/views/ring/layout.test.ts tries
-// many more sizes and partitions, with estimated text widths.
+// No text in the picture is clipped, tiny or on top of other text, with real fonts and the page around it.
+// src/views/ring/layout.test.ts tries many more sizes and partitions, with estimated text widths.
 
 import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
 
 import { words } from "./support/catalogue";
-import type { Playground, Session } from "./support/playground";
-import { ringProblems } from "./support/stage";
+import { illegibleText } from "./support/legible";
+import type { Command, Playground, Session } from "./support/playground";
+import type { State } from "./support/stream";
 import { suite } from "./support/suite";
 
 const test = suite({ quiet: true });
+
+const { PICTURE_SEED = "1", PICTURE_MOMENTS = "8" } = process.env;
+
+const screens = [
+  { width: 1440, height: 900 },
+  { width: 360, height: 640 },
+  { width: 312, height: 640 },
+];
+
+/** Messages in flight may cover anything. */
+async function problemsAt(page: Page, name: string, sizes: typeof screens): Promise<readonly string[]> {
+  await page.locator("pg-ring .messages").evaluate(({ style }) => style.setProperty("display", "none"));
+  const problems: string[] = [];
+  for (const size of sizes) {
+    await page.setViewportSize(size);
+    // The table makes its room in one frame, and the ring takes the rest in the next.
+    for (let i = 0; i < 3; i++) await page.evaluate(() => new Promise(requestAnimationFrame));
+    const found = await illegibleText(page, ".cluster-picture, a.whole");
+    problems.push(...found.map((problem) => `${name}, ${size.width} wide: ${problem}`));
+  }
+  return problems;
+}
+
+/** Returns a seeded source of whole numbers below a limit. */
+function randomFrom(seed: number): (below: number) => number {
+  let x = seed;
+  return (below) => {
+    x = (x * 48271) % 2147483647;
+    return x % below;
+  };
+}
+
+function randomCommand({ servers, cuts }: State, random: (below: number) => number): Command {
+  const pick = <T>(all: readonly T[]): T | undefined => all[random(all.length)];
+  const names = servers.map(({ server }) => server);
+  const running = servers.filter(({ status }) => status === "up");
+  const server = (pick(running.filter(({ role }) => role === "leader" || random(2) === 0)) ?? running[0])?.server;
+  const down = pick(servers.filter(({ status }) => status === "crashed"))?.server;
+  const [first, count] = [random(names.length), 1 + random(names.length - 1)];
+  const side = names.filter((_, i) => (i * 4 + first) % names.length < count);
+  const write = {
+    do: "write",
+    key: pick(["x", "x", "total"]),
+    value: String(random(10 ** (1 + random(3)))),
+    to: server,
+  };
+  const commands: readonly Command[] = [
+    write,
+    { do: "timeout", server: pick(running.filter(({ role }) => role !== "leader"))?.server },
+    running.length > 2 ? { do: "crash", server } : { do: "restart", server: down },
+    down ? { do: "restart", server: down } : write,
+    cuts.length > 0 ? { do: "healAll" } : write,
+    { do: "partition", groups: [side, names.filter((name) => !side.includes(name))] },
+  ];
+  return pick(commands) ?? write;
+}
+
+for (const servers of [3, 5, 9]) {
+  for (const [i, lang] of (["en", "zh"] as const).entries()) {
+    test(`a random run of ${servers} servers stays legible at three sizes (${lang})`, async ({ still }) => {
+      const seed = 1000 * Number(PICTURE_SEED) + 10 * servers + i;
+      const random = randomFrom(seed);
+      const v = await still({ reducedMotion: "reduce" }, { servers, seed, lang });
+      await v.elect();
+      await v.act({ do: "write", key: "x", value: "1" });
+      await v.act({ do: "seek", at: (await v.keyframe()).state.now + 150_000 });
+      const problems: string[] = [];
+      for (let moment = 1; moment <= Number(PICTURE_MOMENTS); moment++) {
+        for (const longest of [400_000, 60_000]) {
+          const { state } = await v.keyframe();
+          // A command can be refused, such as a write while every client is waiting.
+          await v.act(randomCommand(state, random)).catch(() => undefined);
+          await v.act({ do: "seek", at: state.now + 1 + random(longest) });
+        }
+        await v.shows((await v.keyframe()).seq);
+        await v.page.locator("pg-stored > *").first().waitFor();
+        problems.push(...(await problemsAt(v.page, `moment ${moment}`, screens)));
+      }
+      assert.deepEqual(problems, []);
+    });
+  }
+}
 
 /** Commits x=1, cuts off the leader with one follower, and leaves x=2 stuck there while the others elect a leader. */
 async function splitBrain(program: Playground, servers: number): Promise<{ session: Session; old: string }> {
@@ -20,82 +104,43 @@ async function splitBrain(program: Playground, servers: number): Promise<{ sessi
   await session.act({ do: "write", key: "x", value: "1", to: old });
   await session.act({ do: "seek", at: 800_000 });
   await session.act({ do: "partition", groups: [[old, follower], others] });
-  await session.act({ do: "write", key: "x", value: "2", to: old });
+  await session.act({ do: "write", key: "x", value: "2", to: old, pinned: true });
   await session.act({ do: "seek", at: 1_200_000 });
   return { session, old };
 }
-
-const screens = [
-  { width: 1920, height: 1080 },
-  { width: 1280, height: 720 },
-  { width: 360, height: 640 },
-];
-const frames = [
-  { width: 800, height: 480 },
-  { width: 360, height: 480 },
-];
 
 for (const [servers, lang] of [
   [5, "zh"],
   [9, "en"],
 ] as const) {
-  test(`nothing overlaps with ${servers} servers and a partition, with panels and in embeds`, async ({
-    program,
-    visit,
-  }) => {
+  test(`a partition of ${servers} servers stays legible next to panels and in embeds`, async ({ program, visit }) => {
     const { session } = await splitBrain(program, servers);
-    const { page } = await visit(`${session.url}?lang=${lang}`, { reducedMotion: "reduce" });
-    const problems: string[] = [];
-    const check = async (name: string, sizes: typeof screens): Promise<void> => {
-      await page.locator("pg-ring .crack").waitFor();
-      for (const size of sizes) {
-        await page.setViewportSize(size);
-        problems.push(...(await ringProblems(page)).map((problem) => `${name}, ${size.width} wide: ${problem}`));
-      }
-    };
-    await page.locator(".log-tail").first().waitFor();
-    await check("playground", screens);
-    await page.setViewportSize({ width: 1440, height: 900 });
-    await page.goto(`${session.url}?lang=${lang}&show=everything`);
+    const { page } = await visit(`${session.url}?lang=${lang}&show=everything`, { reducedMotion: "reduce" });
+    const sizes = [{ width: 1920, height: 1080 }, { width: 1280, height: 720 }, ...screens.slice(0, 2)];
     await page.locator(".legend summary").waitFor();
-    await check("panels", screens);
-    await page.setViewportSize({ width: 1440, height: 900 });
-    await page.locator(".legend summary").click();
-    await page.locator("pg-ring[data-legend]").waitFor();
-    await check("legend", [{ width: 1440, height: 900 }, ...screens]);
+    await page.locator("pg-ring .crack").waitFor();
+    const problems = [...(await problemsAt(page, "panels", sizes))];
     await page.goto(`${program.url}/embed${new URL(session.url).pathname}?lang=${lang}`);
-    await page.locator("a.whole").waitFor();
-    await check("embed", frames);
-    assert.deepEqual(problems, []);
+    await page.locator("pg-ring .crack").waitFor();
+    await page.locator("pg-stored > *").first().waitFor();
+    const frames = [800, 360].map((width) => ({ width, height: 480 }));
+    assert.deepEqual([...problems, ...(await problemsAt(page, "embed", frames))], []);
   });
 }
 
-test("on a phone, the old leader's entry is struck out, and no toolbar covers a log", async ({ program, visit }) => {
+test("on a phone, the table names the overwritten entry, also after a reload", async ({ program, visit }) => {
   const { session, old } = await splitBrain(program, 5);
   const v = await visit(session.url, { viewport: { width: 360, height: 640 }, reducedMotion: "reduce" });
   v.drive(session);
   await v.loaded();
-  await v.act({ do: "read", key: "x" });
-  await v.page.getByText(words("ui.ring.note.clients")).waitFor();
   await v.act({ do: "healAll" });
   await v.runTo("the overwrite", ({ servers }) =>
     servers.some(({ server, log }) => server === old && log[2]?.data?.value !== "2"),
   );
-  const struck = v.page.locator(`.log-tail[data-of="${old}"] .struck`, { hasText: "x=2" });
-  await struck.waitFor();
+  const line = v.page.locator(".log-lines", { hasText: words("ui.log.overwritten", { what: "x=2", servers: "S" }) });
+  await line.waitFor();
   await v.page.reload();
-  await struck.waitFor();
-  await v.page
-    .locator(".caption", { hasText: words("ui.ring.overwritten", { text: "x=2" }) })
-    .first()
-    .waitFor();
-  assert.deepEqual(await ringProblems(v.page), []);
-
-  for (const name of ["S1", "S3"]) {
-    await v.server(name).click();
-    const toolbar = await v.page.locator(".menu:popover-open").boundingBox();
-    const log = await v.page.locator(`.log-tail[data-of="${name}"]`).boundingBox();
-    assert.ok(toolbar && log && (toolbar.y >= log.y + log.height || toolbar.y + toolbar.height <= log.y), name);
-    await v.press("Escape");
-  }
+  await line.waitFor();
+  await v.cell(old, 3).locator(".marked").waitFor();
+  assert.deepEqual(await problemsAt(v.page, "overwritten", screens), []);
 });

@@ -92,7 +92,7 @@ test("a candidate counts the votes of both halves of a joint configuration", asy
   const dots = (half: string, counted: string): Promise<number> => v.server(leaving).locator(`[data-half="${half}"]${counted}`).count();
   assert.deepEqual([await dots("new", ""), await dots("old", "")], [2, 3]);
   assert.deepEqual([await dots("new", '[data-in="true"]'), await dots("old", '[data-in="true"]')], [0, 1]);
-  const caption = words("ui.ring.candidateJoint", { role: words("role.candidate"), votes: "0", voters: "2", oldVotes: "1", oldVoters: "3" });
+  const caption = words("ui.ring.jointVotes", { votes: "0", voters: "2", oldVotes: "1", oldVoters: "3" });
   await v.page.locator("pg-ring .caption", { hasText: caption }).waitFor();
 });
 
@@ -206,7 +206,7 @@ test("a long log keeps its place while it is read, follows its end when that is 
   await v.runTo("a longer log", longer(length + 2));
   assert.ok((await scrolled()) > end, "it follows");
   await box.evaluate((one) => (one.scrollLeft = 700));
-  await v.page.locator('pg-logs th[aria-colindex="16"]').waitFor();
+  await v.page.locator('pg-logs th[aria-colindex="15"]').waitFor();
   await v.runTo("a yet longer log", longer(length + 6));
   assert.equal(await scrolled(), 700, "it stays");
   assert.ok((await v.page.locator("pg-logs tbody tr:first-child td").count()) < 40, "only what is in sight is there");

@@ -68,8 +68,7 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
   assert.equal(await story.locator(caption).innerText(), "My <b>own</b> words");
   assert.equal(await story.locator("h1").innerText(), "A <crash>");
   await story.getByText(words("ui.storyPage.byAuthor")).waitFor();
-  await story.locator("pg-logs table").waitFor();
-  assert.equal(await story.locator("pg-ring").isVisible(), false);
+  await story.locator("pg-stored table").waitFor();
   await page.keyboard.press("ArrowRight");
   await story.locator(caption, { hasText: /^S3 crashed/ }).waitFor();
 

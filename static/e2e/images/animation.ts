@@ -30,7 +30,7 @@ export async function recordPlayground(studio: Studio): Promise<void> {
   await page.locator(".moves button").click();
   await filmUntil('[data-glyph="heartbeat"]');
   await page.locator('[data-step="write"]').click();
-  await filmUntil('.log-tail:nth-child(5) .tail-entry:not(.sliver)[data-committed="true"]');
+  await filmUntil('.log-table [data-server="S5"][data-type="write"][data-committed="true"]');
   await page.locator("pg-ring .server.leader").click();
   await page.getByRole("menu").waitFor();
   await rest();

@@ -1,4 +1,4 @@
-// A close-up of each symbol on the ring, for docs/reference/stage.md.
+// A close-up of each symbol of the picture, for docs/reference/stage.md.
 
 import type { State } from "../support/stream";
 import { open, reach, type Studio, save } from "./studio";
@@ -8,8 +8,8 @@ export async function saveSymbols(studio: Studio): Promise<void> {
   const page = await open(studio, session.url, { deviceScaleFactor: 1.5 });
   const until = (wanted: (state: State) => boolean) => reach(page, session, wanted);
   const flying = (type: string) => until(({ messages }) => messages.some((message) => message.type === type));
-  const closeUp = async (name: string, selector: string, width = 216, height = 216): Promise<void> => {
-    const part = page.locator(`pg-ring ${selector}`).first();
+  const closeUp = async (name: string, selector: string, width = 150, height = 150): Promise<void> => {
+    const part = page.locator(`.cluster-picture ${selector}`).first();
     await part.waitFor({ state: "attached" });
     const box = await part.boundingBox();
     if (box === null) throw new Error(`${selector} isn't drawn`);
@@ -33,11 +33,11 @@ export async function saveSymbols(studio: Studio): Promise<void> {
 
   await session.act({ do: "write", key: "x", value: "1", to: "S4" });
   await until(({ servers }) => servers[3]?.log.length === 2);
-  await closeUp("uncommitted", '.log-tail[data-of="S4"] .tail-entry:not(.sliver) rect', 110, 28);
+  await closeUp("uncommitted", '[data-server="S4"][data-index="2"]', 62, 54);
   await until(
     ({ servers, messages }) => servers.every(({ commitIndex }) => commitIndex === 2) && messages.length === 0,
   );
-  await closeUp("committed", '.log-tail[data-of="S4"] .tail-entry:not(.sliver) rect', 110, 28);
+  await closeUp("committed", '[data-server="S4"][data-index="2"]', 62, 54);
   await closeUp("client", "[data-client]", 110, 100);
 
   await session.act({ do: "cut", from: "S3", to: "S4", both: true });

@@ -218,12 +218,12 @@ export class Visit {
 
   /** cell is an entry in the log table by its place. */
   cell(server: string, index: number, which = ""): Locator {
-    return this.page.locator(`pg-logs [data-server="${server}"][data-index="${index}"]${which}`);
+    return this.page.locator(`.log-table [data-server="${server}"][data-index="${index}"]${which}`);
   }
 
   /** entry is an entry in a server's log by its text, e.g. "x=3". */
   entry(server: string, text: string, which = ""): Locator {
-    return this.page.locator(`pg-logs [data-server="${server}"][data-index]${which}`, { hasText: text });
+    return this.page.locator(`.log-table [data-server="${server}"][data-index]${which}`, { hasText: text });
   }
 
   /** fact is what the inspector says of the selected server under a name, e.g. "votedFor". */

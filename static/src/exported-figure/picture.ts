@@ -1,5 +1,6 @@
 // The picture of a story: the playground's own ring and table, drawn for one moment of a recording.
 
+import { isWritten } from "../run/logs";
 import type { Past } from "../run/past";
 import { Stored } from "../views/log/stored";
 import type { Model } from "../views/model";
@@ -48,10 +49,14 @@ export class Picture {
   readonly table = new Stored();
   readonly #past: Past;
   readonly #words: Translator;
+  readonly #isAboutRoles: boolean;
 
   constructor(past: Past, words: Translator) {
     this.#past = past;
     this.#words = words;
+    // In a story that is only the first election, the roles are all there is to see.
+    const end = past.stateAfter(past.lastSeq);
+    this.#isAboutRoles = !isWritten(end) && end.servers.every(({ currentTerm }) => currentTerm <= 1);
   }
 
   draw(at: Micros, isMoving: boolean, show = "reason"): void {
@@ -69,6 +74,7 @@ export class Picture {
       motion: isMoving,
       viewpoint: state.servers.find(({ server }) => server === show)?.server,
       plain: show === "ring",
+      roles: this.#isAboutRoles,
     };
     this.table.isMain = show === "logs";
     this.ring.draw(model);

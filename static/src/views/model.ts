@@ -23,6 +23,8 @@ export type Model = Context & {
   readonly viewpoint?: ServerName | undefined;
   /** The table leaves out the reason. */
   readonly plain?: boolean | undefined;
+  /** Roles are the subject, so followers have a label too. */
+  readonly roles?: boolean | undefined;
   /** What a jump goes to. */
   readonly landmark: Landmark;
   /** Why there is no line, as the code of a refusal, if that is known. */

@@ -16,7 +16,7 @@ import { factsOf, nameWidth, subjectOf } from "./sheet";
 import { linesUnder, TableView } from "./table-view";
 
 /** Width of a column, in CSS pixels; the style sheet has the same. */
-const columnWidth = 64;
+const columnWidth = 56;
 
 /** Columns drawn beyond each edge of what is in sight. */
 const margin = 4;
@@ -38,6 +38,7 @@ export class Logs extends TableView {
     const box = this.querySelector<HTMLElement>(".logs");
     if (entry === undefined || box === null) return;
     this.#width = entry.contentRect.width;
+    this.again();
     if (this.#follows) this.#scroll(box);
     this.#look(box);
   });
@@ -76,7 +77,11 @@ export class Logs extends TableView {
       conflicts: conflicts(state),
     };
     const cursor = this.cursorIn(model, columns);
-    const window = { before: first * columnWidth, after: (end - first - columns.length) * columnWidth, columns: end };
+    const window = {
+      before: first * columnWidth,
+      after: (end - first - columns.length) * columnWidth + this.#spare,
+      columns: end,
+    };
     const rows = subject.rows(sheet).map((row) => withProgress(row, model, end));
     const corner = html`<span>${words.t("ui.log.corner")}</span>`;
     return html`
@@ -100,6 +105,11 @@ export class Logs extends TableView {
     this.#end = end;
   }
 
+  /** What is left of the width after whole columns. */
+  get #spare(): number {
+    return Math.max(0, this.#width - this.#fixed) % columnWidth;
+  }
+
   #scroll(box: Element): void {
     box.scrollLeft = this.#left(this.#end);
     this.#put = box.scrollLeft;
@@ -107,7 +117,8 @@ export class Logs extends TableView {
 
   /** How far to scroll to have a column, and nothing after it, in sight. */
   #left(column: number): number {
-    return Math.max(0, this.#fixed + column * columnWidth - this.#width);
+    // Whole columns, so that no entry is half hidden behind the names.
+    return columnWidth * Math.max(0, Math.ceil((this.#fixed + column * columnWidth - this.#width) / columnWidth));
   }
 
   readonly #scrolled = ({ currentTarget: box }: Event): void => {

@@ -148,7 +148,7 @@ test("an overwritten entry is named while the card discusses it, and briefly whe
 });
 
 test("a server sees only its own row, and what the others have confirmed", () => {
-  const peers = { S2: { nextIndex: 2, matchIndex: 1 }, S3: { nextIndex: 2, matchIndex: 0 } } as Server["peers"];
+  const peers = { S2: { nextIndex: 2, matchIndex: 1, state: "" }, S3: { nextIndex: 2, matchIndex: 0, state: "" } };
   const now = cluster({ role: "leader", log: log("11"), peers }, { log: log("1222") }, { log: log("1222") });
   const cut = { ...now, cuts: cutsBetween(names(3), [["S1"], ["S2", "S3"]]) };
   assert.deepEqual(table(modelOf(cut, { viewpoint: "S1" })), [

@@ -73,7 +73,6 @@ function roleWordings({ server, condition, stale }: Omit<Standing, "label">, mod
   const { words } = model;
   const { t } = words;
   const { membership } = condition;
-  const scene = sceneOf(model);
   if (server.status !== "up") return [t(`ui.status.${server.status}`)];
   if (server.role === "leader") return [t(stale ? "ui.ring.oldLeader" : "role.leader")];
   if (isCandidate(server)) return candidateWordings(server, model);
@@ -81,7 +80,7 @@ function roleWordings({ server, condition, stale }: Omit<Standing, "label">, mod
   if (membership === "joining" || membership === "leaving") return [t(`ui.member.${membership}`)];
   // A new voter acts as a learner until it has the entry that makes it a voter, but the others already count it.
   if (server.role === "learner" && membership === "voter") return [t("ui.member.joining")];
-  const isNotable = server.role === "learner" || scene?.roles;
+  const isNotable = server.role === "learner" || namesRoles(model);
   return isNotable ? [roleName(server.role, words)] : undefined;
 }
 
@@ -90,7 +89,7 @@ function candidateWordings(server: Server, model: Model): Wordings {
   const [role, count, scene] = [roleName(server.role, words), votesOf(server, state), sceneOf(model)];
   const isPreVote = server.role === "preCandidate";
   // A candidate's own vote counts once it is on its disk.
-  if (server.votes.length === 0 || hidesCounts(scene) || scene?.roles) {
+  if (server.votes.length === 0 || hidesCounts(scene) || namesRoles(model)) {
     return isPreVote ? [role, words.t("ui.ring.preVote")] : [role];
   }
   const short = words.t("ui.ring.share", count);
@@ -98,4 +97,8 @@ function candidateWordings(server: Server, model: Model): Wordings {
   return isPreVote
     ? [candidacy(server, state, words), role, words.t("ui.ring.preVote")]
     : [words.t("ui.ring.votesOf", count), short];
+}
+
+function namesRoles(model: Model): boolean {
+  return (sceneOf(model) ?? model).roles === true;
 }
