@@ -17,7 +17,7 @@ async function open(v: Visit, dialog: Dialog, how: "click" | "tap" = "click", la
     await v.dialog.locator("[data-rule]").first().waitFor();
     return;
   }
-  await v.page.locator("[data-settings]")[how]();
+  await (await v.inBar("[data-settings]"))[how]();
   await v.page.getByRole("menuitem", { name: words(`ui.${dialog}`, {}, lang) })[how]();
   await v.dialog.waitFor();
 }
@@ -230,7 +230,6 @@ test("a rule is sought, broken, seen to be, and mended", async ({ still }) => {
 
 test("the menu and its dialogs open by touch, and fit a phone", async ({ still }) => {
   const v = await still({ viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true });
-  // A phone offers More after the first election, and while no panel is open.
   await v.elect();
   await v.closeSheet();
   await v.act({ do: "break", rule: "voteOncePerTerm" });

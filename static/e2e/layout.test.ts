@@ -28,7 +28,7 @@ test("nothing is cut off, whatever the window's size, and scripts and styles of 
     await v.frame();
     const { scroll, inner } = await v.page.evaluate(() => ({ scroll: document.documentElement.scrollWidth, inner: innerWidth }));
     assert.ok(scroll <= inner, `the page is ${scroll} wide in a window of ${inner}`);
-    for (const button of await v.page.locator(".moves button, .time button").all()) {
+    for (const button of await v.page.locator(":is(.moves, .time) button:visible").all()) {
       const box = await button.boundingBox();
       assert.ok(box !== null && box.x >= 0 && box.x + box.width <= width && box.height >= 24, `${await button.textContent()} stands at ${JSON.stringify(box)} in ${width} × ${height}`);
     }

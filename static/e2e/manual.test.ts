@@ -12,7 +12,7 @@ const rows = (v: Visit, pick = ""): ReturnType<Visit["page"]["locator"]> => v.pa
 /** manual switches manual mode on by the menu, at an election's first messages. */
 async function manual(v: Visit): Promise<void> {
   await v.runTo("an election", ({ messages }) => messages.filter(({ type }) => type === "RequestVote").length === 4);
-  await v.page.locator("[data-settings]").click();
+  await (await v.inBar("[data-settings]")).click();
   await v.page.getByRole("menuitemcheckbox").click();
   await v.page.getByTestId("manual").waitFor();
   await rows(v).first().waitFor();
@@ -92,7 +92,7 @@ test("axe finds nothing in manual mode", async ({ still }) => {
   const v = await still();
   await manual(v);
   await noViolationsInBothThemes(v.page, "with the list");
-  await v.page.locator("[data-settings]").click();
+  await (await v.inBar("[data-settings]")).click();
   await v.page.getByRole("menu").waitFor();
   await noViolationsInBothThemes(v.page, "with the cluster's menu");
 });

@@ -16,6 +16,14 @@ const step = ({ page }: Visit, kind: string): Locator => page.locator(`pg-next [
 const headline = ({ page }: Visit, text: string | RegExp): Locator =>
   page.locator("pg-narration h2", { hasText: text });
 
+/** On a phone, the card's menu has the moves that the card has no room for. */
+async function take(v: Visit, kind: string): Promise<void> {
+  await step(v, kind).waitFor({ state: "attached" });
+  if (await step(v, kind).isVisible()) return step(v, kind).click();
+  await v.page.locator("pg-next .more").click();
+  await v.dialog.locator(`[data-step="${kind}"]`).click();
+}
+
 async function openPanels(v: Visit): Promise<string> {
   await v.loaded();
   await v.frame();
@@ -93,15 +101,15 @@ for (const [name, options, lang] of [
     }
     await noViolations(v.page, "after a write");
 
-    await step(v, "crash").click();
+    await take(v, "crash");
     await says("leaderless");
     assert.equal(await places(), first, "after a crash");
-    await step(v, "restart").click();
+    await take(v, "restart");
     await v.server(server, '[data-status="up"]').waitFor();
-    await step(v, "timeout").click();
+    await take(v, "timeout");
     await v.stream.event("a forced timeout", (e) => e.kind === "timerFired" && e.reason === "forced");
     const next = await v.elect(term);
-    await step(v, "split").click();
+    await take(v, "split");
     await says("cutOff", { server: next.server });
     assert.equal(await places(), first, "after a split");
   });
@@ -116,7 +124,7 @@ test("a phone unfolds the story, which survives a reload and leads to each line'
   await lines.getByText("became the").waitFor({ state: "attached" });
   const story = await lines.allTextContents();
   await v.page.reload();
-  await lines.nth(story.length - 1).waitFor();
+  await lines.nth(story.length - 1).waitFor({ state: "attached" });
   assert.deepEqual(await lines.allTextContents(), story);
   assert.equal(await lines.first().isVisible(), false);
   await v.page.locator("pg-narration .unfold").tap();
@@ -193,8 +201,32 @@ test("on a phone a panel is a sheet that leaves the cluster and the moves in vie
       panel,
     );
   }
-  await v.page.locator('[data-opens="rules"]').tap();
-  await v.page.locator("pg-narration li").last().waitFor();
+  await v.closeSheet();
+  await v.page.locator("pg-narration .point").waitFor();
+});
+
+test("a phone has a short card with two moves and a menu, and one bar with a tray", async ({ still }) => {
+  const v = await still(phone);
+  await v.elect();
+  await v.page.locator("pg-narration .point").waitFor();
+  for (const width of [360, 312]) {
+    await v.page.setViewportSize({ width, height: 640 });
+    const [card, bar] = await Promise.all([".bench > .card", ".time"].map((one) => v.page.locator(one).boundingBox()));
+    assert.ok(
+      card && bar && card.height <= 176 && bar.height <= 46 && bar.width === width,
+      JSON.stringify([card, bar]),
+    );
+    assert.equal(await v.page.locator("pg-next .press:visible").count(), 3);
+  }
+  const speed = v.page.getByRole("combobox", { name: words("ui.speed") });
+  assert.equal(await speed.isVisible(), false);
+  await v.page.locator(".tray").tap();
+  await speed.selectOption("1");
+  await noViolations(v.page, "with the tray");
+  await v.page.locator("[data-settings]").tap();
+  await v.page.getByRole("menu").waitFor();
+  await v.leave();
+  await v.page.locator('.tray[aria-expanded="false"]:focus').waitFor();
 });
 
 test("with every panel open, a large screen has room for the events and a server's state", async ({ still }) => {
@@ -214,11 +246,11 @@ test("with every panel open, a large screen has room for the events and a server
   await noViolations(v.page, "with every panel");
 });
 
-test("a surprise ends on its cause, and the repair resumes the clock", async ({ still }) => {
+test("a stall says what is missing, and the repair resumes the clock", async ({ still }) => {
   const v = await still(phone);
   await v.elect();
   for (const server of ["S1", "S2", "S3"]) await v.act({ do: "crash", server });
-  await v.page.locator("pg-narration li", { hasText: "Cause: S1, S2 and S3 are down" }).waitFor();
+  await v.page.locator("pg-narration .point", { hasText: "only 2 of 5 voters" }).waitFor();
   await step(v, "repair").and(v.page.locator(".main")).tap();
   await v.stream.event("a restart", ({ kind }) => kind === "restarted");
   await v.playing();
@@ -310,7 +342,7 @@ const outcomes = {
   power: ["restarted", 5],
 } as const;
 
-test("More… offers six experiments that run, and then all actions", async ({ still }) => {
+test("More actions offers six experiments that run, and then all actions", async ({ still }) => {
   const v = await still();
   const { now } = await v.elect();
   for (const [name, [kind, count]] of Object.entries(outcomes)) {

@@ -141,7 +141,7 @@ test("the forms say what is wrong, and what is typed stays text", async ({ progr
   assert.deepEqual(await page.locator(".share:visible").allInnerTexts(), ["50", "50", "100", "100"]);
   assert.deepEqual(await illegibleText(page), []);
 
-  await press(page, "More…");
+  await press(page, "More actions");
   await page.locator("[name=key]").fill("苹果");
   await page.locator("[name=value]").fill("<b>{key}</b>");
   await page.keyboard.press("Enter");
@@ -150,10 +150,10 @@ test("the forms say what is wrong, and what is typed stays text", async ({ progr
   await page.locator("[name=key]").fill("Kiwi ");
   await page.keyboard.press("Enter");
   await says(page, "kiwi = <b>{key}</b> is committed");
-  await press(page, "More…");
+  await press(page, "More actions");
   await page.getByText(words("ranges.rule.askForDecision")).click();
   await says(page, "Readers now guess");
-  await press(page, "More…");
+  await press(page, "More actions");
   await page.getByRole("switch", { name: words("ranges.rule.askForDecision"), checked: true }).waitFor();
   await press(page, "Read");
   await says(page, "read kiwi = <b>{key}</b>");
@@ -178,7 +178,7 @@ test("a link, the other language and a sandboxed embed show the same moment", as
     await press(frame, "Crash the client");
     await says(frame, "still locked");
     await hurry(frame);
-    await press(frame, "More…");
+    await press(frame, "More actions");
     await frame.locator("[name=key]").fill("savings");
     await press(frame, "Read");
     await says(frame, "survived the crash");

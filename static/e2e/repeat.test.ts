@@ -43,7 +43,7 @@ test("a viewer sees how often a broken rule causes a violation, in Chinese", asy
   const v = await still({}, { seed: 7, lang: "zh", readOnly: true });
   await v.act({ do: "break", rule: "majorityWins" });
   await v.stream.event("the broken rule", (e) => e.kind === "ruleSet");
-  await v.page.locator("[data-settings]").click();
+  await (await v.inBar("[data-settings]")).click();
   await v.page.getByRole("menuitem", { name: words("ui.repeat", {}, "zh") }).click();
   await v.dialog.locator('.summary[data-state="done"] .failure').waitFor();
   assert.match(await v.dialog.locator('[data-outcome="safety.electionSafety"]').innerText(), /违反：选举安全性/);

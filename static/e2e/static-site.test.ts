@@ -132,7 +132,7 @@ test("static exports", async (t) => {
 
       assert.equal(await (await siteMenu(page)).locator("[data-teach]:visible").count(), 0);
       await page.keyboard.press("Escape");
-      await page.getByRole("button", { name: words("ui.story.why") }).click();
+      await page.locator("pg-ask button").click();
       await page.locator('dialog[open] .answer[data-code="blocked"]').waitFor();
       await page.getByRole("button", { name: words("ui.whyNot.replay"), exact: true }).click();
       await page.locator('pg-why .replay[data-status="shown"]').waitFor();

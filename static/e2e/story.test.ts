@@ -38,9 +38,10 @@ test("a lecturer goes through a run with a remote, and later lines stay on the c
   await page.locator("pg-chapters i").nth(1).click();
   await restsAt(400_000);
   const later = page.locator("pg-narration .later");
+  await page.locator("pg-narration .unfold").click();
   const first = await later.first().innerText();
   await page.keyboard.press("PageDown");
-  await page.locator("html:not([data-looking]) pg-narration li:not(.later)", { hasText: first }).waitFor();
+  await page.locator("html:not([data-looking]) pg-narration :is(li:not(.later), .point)", { hasText: first }).waitFor();
   await page.keyboard.press("ArrowLeft");
   await restsAt(400_000);
   await later.last().locator("> span").click();

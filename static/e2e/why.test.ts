@@ -26,7 +26,7 @@ async function crashed(v: Visit, ...servers: readonly string[]): Promise<void> {
 
 /** asksForLeader presses the card's question. */
 async function asksForLeader(v: Visit): Promise<void> {
-  await v.page.locator("pg-ask").getByRole("button", { name: words("ui.story.why") }).click();
+  await v.page.locator("pg-ask").getByRole("button", { name: words("ui.whyNot") }).click();
 }
 
 test("on a phone, opening a panel closes the answer that would hide it", async ({ still }) => {

@@ -105,13 +105,20 @@ export class Visit {
   async open(panel: "logs" | "timeline" | "events" | "state" | "rules"): Promise<void> {
     const button = this.page.locator(`[data-opens="${panel}"]`);
     await this.frame();
-    if ((await button.getAttribute("aria-pressed")) !== "true") await button.click();
+    if ((await button.getAttribute("aria-pressed")) !== "true") await (await this.inBar(`[data-opens="${panel}"]`)).click();
     await this.loaded();
   }
 
   /** closeSheet closes the one panel that a phone shows, which brings back the whole card. */
   async closeSheet(): Promise<void> {
-    await this.page.locator('[data-opens][aria-pressed="true"]').click();
+    await this.page.locator("[data-closes]:visible").click();
+  }
+
+  /** inBar finds a control of the time bar. On a phone, it opens the tray that has it. */
+  async inBar(selector: string): Promise<Locator> {
+    const tray = this.page.locator('[data-tray="closed"] .tray');
+    if (await tray.isVisible()) await tray.click();
+    return this.page.locator(selector);
   }
 
   /** select selects a server by its digit, and waits until the inspector is about it. */
@@ -181,18 +188,18 @@ export class Visit {
 
   /** newCluster starts one from the cluster's menu. A lesson has no such menu, so there it goes through the header. */
   async newCluster(): Promise<void> {
-    await this.page.locator("[data-settings], pg-player").waitFor();
+    await this.page.locator("[data-settings], pg-player").waitFor({ state: "attached" });
     if ((await this.page.locator("pg-player").count()) > 0) {
       if (this.page.url().includes("/class/")) return this.fromSiteMenu("ui.systems");
       await (await this.siteMenu()).getByRole("link", { name: words("ui.systems") }).click();
       return this.page.locator('button[value="raft"]').click();
     }
     await this.loaded();
-    await this.page.locator("[data-settings]").click();
+    await (await this.inBar("[data-settings]")).click();
     await this.item("ui.systems").click();
   }
 
-  /** fromMore presses a button in the dialog behind the card's More…, named by its catalog key. */
+  /** fromMore presses a button in the dialog behind the card's More actions, named by its catalog key. */
   async fromMore(key: string, lang?: Lang): Promise<void> {
     await this.page.locator("pg-next .more").click();
     await this.dialog.getByRole("button", { name: words(key, {}, lang) }).click();

@@ -1,5 +1,6 @@
 // Ends a story on the cause that the server found, and chooses the move that follows from it.
 
+import { isExplained } from "../run/story/ending";
 import type { Remark } from "../run/story/ending-kinds";
 import type { Command, State } from "../wire/protocol";
 import type { Translator } from "../words/i18n";
@@ -12,6 +13,7 @@ type Repair = { readonly command: Command; readonly label: string };
 /** These remarks already name a cause. */
 const namedCauses: Partial<Record<Remark, string>> = {
   raised: "cut",
+  deaf: "cut",
   removed: "membership",
   wasOff: "rule",
   wiped: "wiped",
@@ -36,13 +38,20 @@ export function explained(story: ToldStory, answer: Answer | undefined, state: S
   };
   const { cause, rule } = answer?.summary ?? {};
   const told = story.facts.remarks.flatMap(({ kind }) => namedCauses[kind] ?? []);
-  const isNews = answer?.causes?.some(({ code }, i) => i > 0 || !told.includes(code));
-  const text = paragraph([
+  const { acted = Infinity } = story.facts;
+  const isNews = answer?.causes?.some(({ code, events = [] }, i) => {
+    const isLastClick = events.length > 0 && events.every(({ at }) => at >= acted);
+    return !isLastClick && (i > 0 || !told.includes(code));
+  });
+  const reason = paragraph([
     cause && isNews ? t("ui.story.cause", { cause }) : undefined,
     answer?.principle?.code === "principle" && lastingFacts.includes(answer.principle.reason ?? "") ? rule : undefined,
-    steps && !fits ? t("ui.story.fix", { steps }) : undefined,
   ]);
-  return { ...story, lines: text ? [...story.lines, { text, look: "now" }] : story.lines, move: aboutRule ?? repair };
+  const [why, fix] = [reason, steps && !fits && t("ui.story.fix", { steps })].map((text) =>
+    text ? { text, look: "now" } : undefined,
+  );
+  const lines = [...story.lines, ...[why, fix].flatMap((line) => line ?? [])];
+  return { ...story, lines, point: why && !isExplained(story.facts) ? why : story.point, move: aboutRule ?? repair };
 }
 
 function ruleMove({ broken, violations }: State, { t }: Translator): Move | undefined {

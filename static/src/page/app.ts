@@ -21,7 +21,6 @@ import { Store } from "../run/store";
 import type { Undo } from "../views/controls/undo";
 import type { Model } from "../views/model";
 import { pager } from "../views/notices/narration";
-import { opener } from "../views/shared/menu-opener";
 import type { ClassCommand } from "../wire/class";
 import { Connection } from "../wire/connection";
 import type { Status } from "../wire/connection";
@@ -141,7 +140,6 @@ export class App {
     });
     wireHelp(this.#words);
     this.#panels.wire(() => this.#loop.wake());
-    document.querySelector("[data-settings]")?.addEventListener("click", opener({ kind: "cluster" }));
     for (const share of document.querySelectorAll("[data-dialog]")) {
       share.addEventListener("click", () => this.#act({ kind: "dialog", dialog: "share" }));
     }

@@ -61,6 +61,17 @@ test("a surprise is asked about once, and ends on its cause and repair", async (
   assert.equal(asked.length, 2, "another branch has its own causes");
 });
 
+test("a cause that only repeats the last click is left out, but its repair stays", async () => {
+  const now = moment("crashed");
+  const story = { ...now.story, facts: { ...now.story.facts, acted: 500 } };
+  const citing = (...times: number[]) => {
+    const causes = [{ code: "down", events: times.map((at) => ({ seq: 1, at })) }];
+    return page({ ...answer, causes }).show({ ...now, story });
+  };
+  assert.match(await citing(500, 500), /can work together\. \| Restart S3$/);
+  assert.match(await citing(100, 500), /^Cause/);
+});
+
 test("without an answer, the card keeps its own ending and move", async () => {
   const { asked, show } = page(undefined);
   await show(moment("crashed"));

@@ -13,6 +13,7 @@ import {
 } from "../browser/panels";
 import { raise } from "../commands/intent";
 import { last } from "../views/view";
+import { shownAs, wireTray } from "./tray";
 
 export class OpenPanels {
   readonly #narrow = matchMedia(narrow);
@@ -42,9 +43,15 @@ export class OpenPanels {
       if (panel === undefined) continue;
       button.addEventListener("click", () => {
         raise(button, { kind: "panel", panel, close: this.#open.includes(panel) });
-        document.querySelector<HTMLElement>(`[data-opens="${panel}"]`)?.focus();
+        const own = document.querySelector<HTMLElement>(`[data-opens="${panel}"]`);
+        if (own) shownAs(own).focus();
       });
     }
+    const [tray, settings] = [".tray", "[data-settings]"].map((one) => document.querySelector<HTMLElement>(one));
+    if (tray) wireTray(tray);
+    settings?.addEventListener("click", () =>
+      raise(settings, { kind: "menu", subject: { kind: "cluster" }, anchor: shownAs(settings) }),
+    );
   }
 
   /** update returns the open panels, as the same array until they change. */

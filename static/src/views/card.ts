@@ -44,6 +44,11 @@ export function storyLines(lines: readonly { readonly text: unknown; readonly lo
   return html`<ol class="story">${lines.map(({ text, look }) => html`<li class=${look ?? nothing}><span>${text}</span></li>`)}</ol>`;
 }
 
+/** The one point that a card makes. A part's mark gives it the color of what it refers to in the picture. */
+export function pointParts(parts: readonly { readonly text: unknown; readonly mark?: string | undefined }[]): unknown {
+  return parts.map(({ text, mark }) => (mark ? html`<b data-means=${mark}>${text}</b>` : text));
+}
+
 export type Press = { readonly label: string; readonly press: () => void; readonly disabled?: boolean };
 
 /** A disabled button stays focusable, so that a screen reader finds it. `counts` can reject a click. */

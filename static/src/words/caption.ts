@@ -1,4 +1,4 @@
-// The caption of a story's chapter: the card at the chapter's end, cut down to its action, headline and last line.
+// The caption of a story's chapter: the card at the chapter's end, cut down to its action, headline and point.
 
 import type { Past } from "../run/past";
 import type { Micros } from "../wire/protocol";
@@ -11,7 +11,7 @@ import { storyteller } from "./story";
 export type Caption = { readonly action: string; readonly headline: string; readonly detail: string };
 
 export function captionOf(past: Past, from: Micros, until: Micros, words: Translator): Caption {
-  const { facts, title, lines } = storyteller(words, true)(past, past.reached(until), past.stateAt(until));
+  const { facts, title, lines, point } = storyteller(words, true)(past, past.reached(until), past.stateAt(until));
   const deeds = facts.lines.filter(({ isDeed }) => isDeed).map(({ event }) => event);
   // The card says "you", but the reader didn't do it. A request's line is about its message, which follows the invocation.
   const actions = deeds
@@ -22,7 +22,7 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
   const whole = {
     action: joined(actions),
     headline: words.t("ui.chapters.headline", { title }),
-    detail: results.at(-1)?.text ?? "",
+    detail: (results.find((line) => line === point) ?? results.at(-1))?.text ?? "",
   };
   const fits = (caption: Caption): boolean => captionText(caption).length <= limits.caption;
   return [whole, { ...whole, detail: "" }].find(fits) ?? { ...whole, action: "", detail: "" };

@@ -139,17 +139,25 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
   const loadEnded = (): Write[] =>
     since(began, "return", { workload: true }).map(({ id }) => now.writes?.[id - 1] as Write);
   const hasFailed = ({ outcome }: Write): boolean => outcome === "unknown" || outcome === "expired";
+  const lackedAtWin = (): string => {
+    const then = run.moments.find(({ seq }) => seq >= (wonSince().at(-1)?.seq ?? Infinity));
+    const lacks = ({ Name }: Server): boolean => !writes(({ Holders }) => Holders.includes(Name), then);
+    return String(then?.servers.filter((one) => one.Up && !one.Frozen && lacks(one)).map(({ Name }) => Name));
+  };
 
+  const roles: Verdicts<"wasLeader" | "wasCandidate"> = {
+    wasLeader: () => chapter.some((then) => then.leader === claim.server),
+    wasCandidate: () => runs(named(claim.server, before)),
+  };
   const lines: Verdicts<LineKind> = {
     event: () => now.action ?? happened({ kind: "snapshot", server: claim.server }),
     crash: () => claim.servers?.length === 0 || didTo("crash")(),
     crashLeader: () => didTo("crash")() && (claim.servers?.length === 0 || before.leader === now.action?.server),
-    restart: () => didTo("restart")() && each(({ Last }) => Last > 0),
+    restart: didTo("restart"),
     freeze: didTo("freeze"),
     thaw: didTo("thaw"),
     timeout: didTo("timeout"),
     split: splits,
-    splitLeader: () => splits() && before.leader === claim.leader,
     heal: () => did("healAll"),
     drop: () => did("drop"),
     write: () => did("write", "cas", "delete") && sends(),
@@ -198,7 +206,6 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       ),
     retried: () => fate("retried") && has(claim.leader),
     overwritten: () => writes((one) => !one?.Index, before) && writes((one) => one.WasOverwritten),
-    overwrittenCopy: () => writes((one) => one.WasOverwritten && one.Index > 0),
     repaired: () => each(({ Name }) => happened({ kind: "truncate", server: Name })),
     duplicate: () => writes(({ Index }) => Index > 0) && happened({ kind: "apply", reason: "again" }),
     gaveUp: () => writes(({ GaveUp }) => GaveUp),
@@ -216,7 +223,6 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       !now.sound && each(({ Name }) => writes(({ Index, Holders }) => Index > 0 && !Holders.includes(Name))),
     appliedTwice: isRepeated,
     expired: outcome("expired"),
-    restartEmpty: () => didTo("restart")() && each(({ Last }) => Last === 0),
     settings: () => sets() && !now.action?.server && !now.action?.to,
     settingsOf: () =>
       sets() && String(claim.servers) === (now.action?.server ?? `${now.action?.from} → ${now.action?.to}`),
@@ -321,11 +327,21 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     waits: isOut,
     twoLeaders: () => twoLeaders() && claim.term === leader.Term,
     onlyOn: holdersAre,
-    nowhere: () => writes(({ Holders }) => Holders.length === 0),
     unconfirmed: () => isOpen() && writes((one) => one.outcome !== "ok"),
     stored,
+    log: () =>
+      now.sound &&
+      now.writes?.filter(({ op, workload }) => op !== "read" && !workload).length === 1 &&
+      writes(({ id, client, serial }) => {
+        const applied = since(0, "apply").find(({ data }) => data?.client === client && data.serial === serial);
+        const then = applied && run.moments.find(({ seq }) => seq >= applied.seq);
+        return !then || then.servers.some(({ Reach }) => (then.writes?.[id - 1]?.Holders.length ?? 0) >= Reach.Needed);
+      }),
+    everywhere: () => works() && survives() && lackedAtWin() === "",
     kept: () =>
       works() &&
+      lackedAtWin() === String(claim.servers) &&
+      claim.servers?.length &&
       survives() &&
       now.sound &&
       writes(
@@ -340,6 +356,17 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       claim.have === leader.Followers &&
       claim.all === leader.Reach.Of &&
       each(({ Connected }) => !Connected),
+    down: () => remarks.majority() && each(({ Up }) => !Up),
+    harmless: () =>
+      works() &&
+      members.every((name) => named(name).Connected) &&
+      members.some((name) => members.some((other) => !named(name).Hears?.includes(other))),
+    tiebreak: () => {
+      const isSplit = chapter.some((then) => then.split && named(then.split[0], then).Term < leader.Term);
+      const timeout = since(began, "timerFired", { server: claim.leader, timer: "election" }).at(-1);
+      const waits = since(began, "timerSet", { timer: "election" }).map(({ at, deadline }) => deadline - at);
+      return works() && isSplit && timeout?.reason === "expired" && new Set(waits).size > 1;
+    },
     leads: () => works() && since(0, "violation").length === 0,
     violated: isViolated,
     wasOff: () => since(0, "ruleSet", { rule: claim.rule, reason: "broken" }).length > 0,
@@ -354,6 +381,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     heard: () =>
       isOut() &&
       server.Role === "leader" &&
+      !server.Reach.Reached &&
       now.servers.every((one) => !one.Up || one.Frozen || (one.Hears?.includes(server.Name) && !runs(one))),
     raised: () =>
       ranAlone(claim.server, /^candidate/) &&
@@ -389,21 +417,11 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     steady: () =>
       since(began, "timerFired", { timer: "election" }).every((fired) => named(fired.server).Role === "learner"),
     deaf: () =>
-      ousters().some((one) => !server.Hears?.includes(one.server)) &&
+      ousters().some((one) => one.server === claim.leader && !server.Hears?.includes(one.server)) &&
       since(0, "timerFired", { server: claim.server }).length > 0,
-    settled: () => works() && members.every((name) => named(name).Connected),
-    unsaved: () => server.Saved < server.Last,
     pending: () =>
       String(server.Voters) === String(claim.servers) &&
       !ever((then) => then.servers.some((one) => one.ConfIndex === server.ConfIndex && one.Commit >= one.ConfIndex)),
-    copies: () =>
-      writes(
-        (one) =>
-          traffic(one, "ClientRequest").length > 1 &&
-          [...since(0, "append", { reason: "leader" }), ...since(0, "propose")].filter(
-            ({ entries: [entry] }) => entry?.data?.client === one.client && entry.data.serial === one.serial,
-          ).length > 1,
-      ),
   };
-  return { lines, headlines, remarks };
+  return { roles, lines, headlines, remarks };
 }

@@ -31,8 +31,8 @@ const languages = {
   paxos: [translator(inPaxos(en, enPaxos), "en"), translator(inPaxos(zh, zhPaxos), "zh")],
 } as const;
 
-function textOf({ title, lines }: ToldStory): string {
-  return [title, ...lines.map(({ text }) => text)].join(" / ");
+function textOf({ title, lines, point }: ToldStory): string {
+  return [title, ...lines.map((line) => (line === point ? `> ${line.text}` : line.text))].join(" / ");
 }
 
 /** Plays a run, and calls `report` for each thing that it checks. Returns the last card. */
@@ -94,6 +94,9 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
         ).lines[line.kind](),
         where,
       );
+      const { role } = line;
+      if (role && !earlier.some((one) => one.role === role))
+        report(`line ${role.kind}`, verdicts(role, facts).roles[role.kind](), where);
       report("a line has the time at which it became true", line.event.at === now.at, where);
     }
     for (const { id, Fate, op, workload } of now.writes ?? []) {
@@ -105,7 +108,10 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
       report("a change of fate is told", isTold, where);
     }
     if (story === previous) continue;
-    const foreign = run.start.algorithm ? /[{}]|ui\.|\b(terms?|votes?|commit\w*)\b|任期|提交/ : /[{}]|ui\./;
+    report("a story has a point", story.lines.length === 0 || story.point, where);
+    const foreign = run.start.algorithm
+      ? /[{}]|ui\.|\b(terms?|votes?|commit\w*)\b|任期|提交/
+      : /[{}\ufdd0-\ufdef]|ui\./;
     report("wording", !foreign.test(textOf(story) + textOf(tell(story.facts, state, chinese))), where);
   }
 
@@ -124,9 +130,7 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
 }
 
 /** These texts claim nothing about a run, or only frame the server's answer, which testkit/whycheck checks. */
-const labels = ["first", "all", "fewer", "go", "many", "on", "off", "why", "cause", "fix"].map(
-  (name) => `line ${name}`,
-);
+const labels = ["first", "all", "go", "many", "on", "off", "cause", "fix"].map((name) => `line ${name}`);
 
 /** The name under which a text's condition is reported, if it is one of the card's. */
 function conditionOf(key: string): readonly string[] {

@@ -4,19 +4,31 @@ import type { Past } from "../run/past";
 import { isRecovery } from "../run/recovery";
 import { Chronicle, type Story } from "../run/story/chronicle";
 import { endingOf } from "../run/story/ending";
-import { type Change, type Claim, type Line, noPlot } from "../run/story/plot";
+import { type Change, type Claim, type Line, type LineKind, noPlot } from "../run/story/plot";
 import type { Command, Event, Operation, State } from "../wire/protocol";
 import type { Args, Key, Translator } from "./i18n";
 import { contradicts, narrate, tone } from "./narration";
 import { asked } from "./operation";
 
-/** The last line has no event if it says how things stand. `look` is the class that colors its dot. */
-export type ToldLine = { readonly text: string; readonly look: string; readonly event?: Event };
+/** A stretch of a sentence. With a `mark`, it has the color of the marks in the picture that it refers to. */
+export type Part = { readonly text: string; readonly mark?: string | undefined };
+
+/** A line has no event if it says how things stand. `look` is the class that colors its dot. */
+export type ToldLine = {
+  readonly text: string;
+  readonly parts?: readonly Part[];
+  readonly look: string;
+  readonly event?: Event;
+  /** A long story folds it away first. */
+  readonly isMinor?: boolean;
+};
 
 export type ToldStory = {
   readonly facts: Story;
   readonly title: string;
   readonly lines: readonly ToldLine[];
+  /** The one of the lines that the card shows in large type. */
+  readonly point?: ToldLine | undefined;
   /** The move that follows from the ending. commands/explanation.ts adds it. */
   readonly move?: Move | undefined;
 };
@@ -39,7 +51,7 @@ export function storyteller(words: Translator, hasPlot: boolean): Storyteller {
     if (last?.seq === seq) return last.told;
     const story = hasPlot
       ? chronicle.storyAfter(seq, state)
-      : { ...noPlot, ...endingOf(noPlot, state), remarks: [], isSurprise: false };
+      : { ...noPlot, ...endingOf(noPlot, state), remarks: [], point: undefined, isSurprise: false };
     const ending = JSON.stringify([story.headline, story.remarks, story.isSurprise]);
     const same = last?.ending === ending && last.told.facts.lines === story.lines ? last.told : undefined;
     last = { seq, ending, told: same ?? tell(story, state, words) };
@@ -51,12 +63,25 @@ export function tell(facts: Story, state: State, words: Translator): ToldStory {
   const { headline, remarks } = facts;
   const about = headline.kind === "untouched" ? { ...headline, all: state.servers.length } : headline;
   const title = phrase(about, words, `ui.headline.${headline.kind}`, `ui.headline.${headline.kind}Plural`);
-  const lines = facts.lines.map((line) => tellLine(line, words));
-  const sentences = remarks.map((remark) =>
-    phrase(remark, words, `ui.story.now.${remark.kind}`, `ui.story.now.${remark.kind}Plural`),
-  );
-  if (sentences.length > 0) lines.push({ text: paragraph(sentences), look: "now" });
-  return { facts, title, lines };
+  const lines = [
+    ...facts.lines.map((line) => tellLine(line, words)),
+    ...remarks.map((remark) => ({ ...parted(phrase(remark, words, `ui.story.now.${remark.kind}`)), look: "now" })),
+  ];
+  const claims: readonly unknown[] = [...facts.lines, ...remarks];
+  return { facts, title, lines, point: lines[claims.indexOf(facts.point)] };
+}
+
+/** A text puts words between {in.copies} and {in.end} to color them. These holes become Unicode noncharacters. */
+const marks = ["end", "copies", "votes", "leader", "fault", "name"];
+const firstSign = 0xfdd0;
+const signs = Object.fromEntries(marks.map((mark, i) => [mark, String.fromCharCode(firstSign + i)]));
+
+function parted(marked: string): Pick<ToldLine, "text" | "parts"> {
+  const parts = marked.split(/(?=[\ufdd0-\ufdd5])/).map((piece) => {
+    const mark = marks[piece.charCodeAt(0) - firstSign];
+    return { text: mark ? piece.slice(1) : piece, mark: mark === "end" ? undefined : mark };
+  });
+  return { text: parts.map(({ text }) => text).join(""), parts };
 }
 
 /** Chinese puts no space between sentences. */
@@ -64,19 +89,24 @@ export function paragraph(sentences: readonly (string | undefined)[]): string {
   return sentences.filter(Boolean).join(" ").replaceAll("。 ", "。");
 }
 
+const minor: readonly LineKind[] = ["appended", "retry", "duplicate", "caughtUp", "absent", "futile"];
+
 function tellLine(line: Line, words: Translator): ToldLine {
-  const { kind, event } = line;
+  const { kind, event, role } = line;
   if (event.kind === "violation") return { text: contradicts(event, words), event, look: "fault" };
   const text =
-    kind === "event" || kind === "violation"
-      ? (narrate(event, words)?.text ?? "")
-      : phrase(line, words, `ui.story.${kind}`, `ui.story.${kind}Plural`);
-  if (kind.startsWith("overwritten") || kind === "stranded") return { text, event, look: "fault" };
-  return { text, event, look: isRecovery(event) ? "recovery" : event.kind === "sent" ? "client" : tone(event) };
+    kind === "event" || kind === "violation" ? narrate(event, words)?.text : phrase(line, words, `ui.story.${kind}`);
+  const told = {
+    ...parted(paragraph([text, role && phrase(role, words, `ui.story.${role.kind}`)])),
+    event,
+    isMinor: minor.includes(kind),
+  };
+  if (kind.startsWith("overwritten") || kind === "stranded") return { ...told, look: "fault" };
+  return { ...told, look: isRecovery(event) ? "recovery" : event.kind === "sent" ? "client" : tone(event) };
 }
 
 /** Some texts have a second form, for several writes or several servers. */
-function phrase(claim: Claim, words: Translator, key: Key, plural: string): string {
+function phrase(claim: Claim, words: Translator, key: Key, plural: string = key): string {
   const subjects = new Set(claim.requests?.map(requestText)).size || (claim.servers?.length ?? 0);
   return words.first(subjects > 1 ? [plural, key] : [key], holes(claim, words)) ?? key;
 }
@@ -87,6 +117,8 @@ function holes(claim: Claim, words: Translator): Args {
   const texts = [...new Set(requests.map(requestText))];
   return {
     ...claim,
+    in: signs,
+    key: requests[0]?.key,
     what: texts.length > 3 ? t("ui.story.many", { what: texts[0], n: texts.length - 1 }) : list(texts),
     n: times ?? all,
     result: result || "∅",

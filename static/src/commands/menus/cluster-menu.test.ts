@@ -37,7 +37,7 @@ test("a preset and Multi-Paxos replace each other", () => {
   assert.deepEqual(formAfter(state(), "3", "Multi-Paxos", "Others…", "TiKV"), { servers: "3", system: "tikv" });
 });
 
-test("the cluster's menu repeats nothing from More…", () => {
+test("the cluster's menu repeats nothing from More actions", () => {
   const more = experiments(acting()).map(({ label }) => label);
   const actions = clusterGroups(setupOf(state()), false, acting()).flatMap((group) => group.actions);
   assert.deepEqual(

@@ -57,7 +57,7 @@ function settingActions(now: Context): readonly Action[] {
       action(t("ui.members"), opens("members"), { what: t("ui.members.what") }),
       action(t("ui.options"), opens("options"), { what: t("ui.options.what") }),
       does(t("ui.manual"), { do: "manual", on: !on }, now, { what: t("ui.manual.what"), on }),
-      // A viewer's card has no "More…".
+      // A viewer's card has no "More actions".
       ...(now.control
         ? []
         : [

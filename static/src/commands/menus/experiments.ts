@@ -1,4 +1,4 @@
-// The six experiments that "More…" offers in the card.
+// The six experiments that "More actions" offers in the card.
 
 import { leading } from "../../run/membership";
 import type { Command, Server } from "../../wire/protocol";

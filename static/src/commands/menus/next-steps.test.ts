@@ -50,7 +50,7 @@ test("the tour leads from a write through a crash and a partition to the course"
   };
   const [S1, S2, S3] = [{ status: "crashed" }, { role: "leader" }, { role: "leader", currentTerm: 2 }] as const;
   const cuts = cutsBetween(names, [["S2"], ["S1", "S3", "S4", "S5"]]);
-  const all = ["write", "crashLeader", "splitLeader"] as const;
+  const all = ["write", "crashLeader", "split"] as const;
   assert.equal(next({ S2 }, []), "Write x = 1");
   assert.equal(next({ S2 }, [], "write"), "Crash the leader");
   assert.equal(next({ S1 }, [], "write", "crashLeader"), undefined, "the election comes first");

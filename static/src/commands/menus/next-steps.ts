@@ -100,6 +100,12 @@ export function cardMoves(now: Context, story: ToldStory | undefined, viewpoint?
   return { steps, best };
 }
 
+/** A phone's card has room for two moves: the first, and the suggested one or else the second. Its menu has the others. */
+export function isSpare(index: number, { steps, best }: Moves): boolean {
+  const suggestion = steps.findIndex(({ kind }) => kind === best);
+  return index > 0 && index !== Math.max(suggestion, 1);
+}
+
 function hasOpenWrite({ log, commitIndex }: Server): boolean {
   return log.some(({ index, type }) => index > commitIndex && type === "write");
 }
@@ -121,7 +127,7 @@ export function suggested({ seen }: Pick<Plot, "seen">, state: State): Kind | "c
   if (old) return isSplit ? "write" : undefined;
   if (!did("write", "writeOld")) return "write";
   if (isSplit) return "heal";
-  if (did("crashLeader") && did("splitLeader")) return "course";
+  if (did("crashLeader") && did("split")) return "course";
   if (did("crashLeader") && !did("read") && leader.machine["x"] !== undefined) return "read";
   // Both faults take the leader away, so the others must be a majority without it.
   const { have, all } = reach(state, leader);

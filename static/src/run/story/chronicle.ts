@@ -6,8 +6,7 @@ import { backfill } from "../backfill";
 import type { Past } from "../past";
 import { reduce } from "../reducer";
 import { followDeeds } from "./deeds";
-import { endingOf } from "./ending";
-import type { Ending } from "./ending-kinds";
+import { endingOf, type Pointed, withPoint } from "./ending";
 import { followLeadership } from "./leadership";
 import { noPlot, type Plot } from "./plot";
 import { followReads } from "./reads";
@@ -15,7 +14,7 @@ import { followReplicas } from "./replicas";
 import { followRequests, requestsIn } from "./requests";
 import { followSafety } from "./safety";
 
-export type Story = Plot & Ending;
+export type Story = Plot & Pointed;
 
 const threads = [followDeeds, followLeadership, followReads, followRequests, followReplicas, followSafety];
 
@@ -73,7 +72,7 @@ export class Chronicle {
     let i = this.#versions.length - 1;
     while (i > 0 && (this.#versions[i]?.seq ?? 0) > seq) i--;
     const plot = this.#versions[i]?.plot ?? this.#plot;
-    return { ...plot, ...endingOf(plot, state) };
+    return { ...plot, ...withPoint(plot, endingOf(plot, state)) };
   }
 
   /** The plot just before each action, and the latest one. */

@@ -1,11 +1,12 @@
 // What the visitor did. Each action starts a new story, and actions at the same instant share one.
 
 import type { EventOf, State } from "../../wire/protocol";
+import { isCandidate } from "../condition";
 import { baseOf } from "../logs";
 import { inForce, isJoint, membership, ofCluster } from "../membership";
 import { oldLeader, workingLeader } from "../reach";
 import type { Deed } from "./line-kinds";
-import { type Change, type Claim, names, newChapter, type Plot, type Step, say, serverOf } from "./plot";
+import { type Change, type Claim, type Line, names, newChapter, type Plot, type Step, say, serverOf } from "./plot";
 
 export function followDeeds(plot: Plot, step: Step): Plot {
   const deed = deedOf(plot, step);
@@ -17,8 +18,21 @@ export function followDeeds(plot: Plot, step: Step): Plot {
       : { ...plot, ...newChapter, acted: event.at, ledBy: workingLeader(step.before)?.server };
   // Wiping a disk or forcing a new cluster stops a server first, which the visitor didn't ask for.
   const own = event.kind === "wiped" || event.kind === "forced" ? withoutCrash(story, event.server) : story;
+  const isNamed = own.lines.some((line) => line.role !== undefined);
+  const role = isNamed ? undefined : roleOf(deed, step);
   // A request doesn't change why elections fail.
-  return say(deed.requests ? own : { ...own, defeats: {} }, { ...deed, event, isDeed: true });
+  return say(deed.requests ? own : { ...own, defeats: {} }, { ...deed, event, isDeed: true, role });
+}
+
+/** The leader or candidate that a fault hit. Other lines name the leader themselves, or aren't about its role. */
+function roleOf({ kind, servers }: Claim<Deed>, { event, before }: Step): Line["role"] {
+  const isFault = /^(crash|freeze|split|remove)$/.test(kind) || /^(disk|drift|link|wiped)$/.test(event.kind);
+  if (!isFault) return undefined;
+  const hit = servers ?? (event.kind === "link" ? [event.from, event.to] : "server" in event ? [event.server] : []);
+  const leader = workingLeader(before)?.server;
+  if (leader && hit.includes(leader)) return { kind: "wasLeader", server: leader };
+  const candidate = before.servers.find((one) => hit.includes(one.server) && isCandidate(one));
+  return candidate && { kind: "wasCandidate", server: candidate.server };
 }
 
 function withoutCrash(plot: Plot, server: string): Plot {
@@ -39,7 +53,7 @@ function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undef
       };
     case "restarted":
       if (plot.acted === event.at && plot.lines.at(-1)?.event.kind === "forced") return undefined;
-      return { kind: event.lastIndex > 0 ? "restart" : "restartEmpty", servers: [event.server] };
+      return { kind: "restart", servers: [event.server] };
     case "frozen":
       return { kind: "freeze", servers: [event.server] };
     case "thawed":
@@ -140,9 +154,7 @@ function networkChange(event: EventOf<"network">, before: State, after: State): 
   const [few = [], rest = [], ...more] = [...groups].sort((a, b) => a.length - b.length);
   const isClean = more.length === 0 && rest.length > 0 && !few.some((name) => rest.includes(name));
   if (reason !== "partition" || !isClean || few.length + rest.length !== before.servers.length) return asEvent;
-  const leader = workingLeader(before)?.server;
-  const servers = [...few].sort();
-  return leader && few.includes(leader) ? { kind: "splitLeader", leader, servers } : { kind: "split", servers };
+  return { kind: "split", servers: [...few].sort() };
 }
 
 function memberChange({ server, entries }: EventOf<"append">, before: State): Claim<Deed> | undefined {

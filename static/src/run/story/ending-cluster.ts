@@ -9,7 +9,19 @@ import { contenders, splitVote } from "../situation";
 import { awaited } from "./ending-data";
 import { type Ending, end, isOverdue, type Remark, surprise } from "./ending-kinds";
 import { type Claim, lineOf, names, type Plot, serverOf } from "./plot";
-import { joint, kept, majority, members, obstacles, prospects, stored, twoLeaders, voters, workload } from "./remarks";
+import {
+  joint,
+  kept,
+  majority,
+  members,
+  obstacles,
+  prospects,
+  stored,
+  tiebreak,
+  twoLeaders,
+  voters,
+  workload,
+} from "./remarks";
 import { hasUpTo } from "./replicas";
 import { holds, newest } from "./requests";
 import { needsMajority } from "./safety";
@@ -29,9 +41,8 @@ export function unrest(plot: Plot, state: State, leader: Server | undefined): En
   const { server, term, times, because } = unseated;
   const rival = serverOf(state, server);
   const knowsItLeft = rival && membership(inForce(rival, state), server) === "outside";
-  const how = because && !knowsItLeft ? { kind: because, server, term } : undefined;
-  const reachesAll = because === "deaf" && leader && ({ kind: "settled", leader: leader.server } as const);
-  const since = leader ? (majority(state, leader) ?? (reachesAll || undefined)) : waits;
+  const how = because && !knowsItLeft ? { kind: because, server, term, leader: unseated.leader } : undefined;
+  const since = leader ? majority(state, leader) : waits;
   if (times > 1) return surprise(end({ kind: "unstable", times }, how ?? data, since));
   const wasAsked = lineOf(plot, "timeout")?.servers?.includes(server);
   return surprise(end({ kind: "unseated", server, leader: unseated.leader }, how ?? data, since), !wasAsked);
@@ -41,7 +52,7 @@ export function outage(plot: Plot, state: State): Ending {
   const blocks = obstacles(state);
   const last = leading(state);
   if (wayOut(state)) {
-    const stall = end({ kind: "stalled", server: last?.server }, ...blocks, voters(plot, state) ?? stored(plot, state));
+    const stall = end({ kind: "stalled", server: last?.server }, voters(plot, state), ...blocks);
     return surprise(stall, needsMajority(state));
   }
   if (splitVote(state).length > 0) return end({ kind: "splitVote" }, { kind: "waits" });
@@ -83,7 +94,7 @@ export function routine(plot: Plot, state: State, leader: Server): Ending {
   const load = workload(plot);
   const data = load ?? stored(plot, state);
   const both = twoLeaders(state, leader);
-  if (both) return end(both, load, both);
+  if (both) return end(both, both, load);
   const without = majority(state, leader);
   const config = inForce(leader, state);
   const changing = joint(leader, state);
@@ -95,19 +106,23 @@ export function routine(plot: Plot, state: State, leader: Server): Ending {
   // It goes without saying that a leader which has just crashed is missing.
   const others = String(without?.servers) === String(lineOf(plot, "crashLeader")?.servers) ? undefined : without;
   const request = state.workload ? undefined : newest(plot.requests);
+  const tie = tiebreak(plot, state, leader);
+  // Whoever causes a split vote wants to know what ends it.
+  if (tie && lineOf(plot, "timeout", "align")) return end({ kind: "led", ...about }, tie, others);
   if (request?.committed && request.committed.at <= (plot.replacedCrash ?? -1) && holds(leader, request, state))
-    return end({ kind: "survivedCrash", requests: [request] }, others, kept(plot, request, state, leader) ?? data);
+    return end({ kind: "survivedCrash", requests: [request] }, kept(plot, request, state, leader) ?? data, tie);
   const leads = { kind: "leads", ...about } as const;
   if (lineOf(plot, "won", "wonJoint", "wonAgain") || plot.ledBy !== leader.server)
     return end(
       { kind: "led", ...about },
+      load ?? tie ?? steady(plot, state) ?? data ?? (others ? undefined : leads),
       others,
-      (others && minorityTerms(plot, state)) ?? load ?? steady(plot, state) ?? data ?? (others ? undefined : leads),
+      others && !lineOf(plot, "noQuorum") ? minorityTerms(plot, state) : undefined,
     );
   const terms = minorityTerms(plot, state);
   const servers = lineOf(plot, "caughtUp")?.servers;
-  if (servers) return end({ kind: "caughtUp", servers }, without, terms ?? data);
-  if (without) return end({ kind: "stillLed", ...about }, without, terms ?? load);
+  if (servers) return end({ kind: "caughtUp", servers }, terms ?? data, without);
+  if (without) return end({ kind: "stillLed", ...about }, load, without, terms);
   return end({ kind: "stillLed", ...about }, terms ?? changing ?? load ?? steady(plot, state) ?? data);
 }
 

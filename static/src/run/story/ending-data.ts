@@ -4,15 +4,26 @@ import type { Server, State } from "../../wire/protocol";
 import { connected, reach } from "../reach";
 import { type Ending, end, isOverdue, type Remark, surprise } from "./ending-kinds";
 import { type Claim, lineOf, names, type Plot, type Request, told } from "./plot";
-import { holders, joint, majority, members, obstacles, prospects, stored, twoLeaders, voters } from "./remarks";
-import { carries, newest } from "./requests";
+import {
+  firstWrite,
+  holders,
+  joint,
+  majority,
+  members,
+  obstacles,
+  prospects,
+  stored,
+  twoLeaders,
+  voters,
+} from "./remarks";
+import { newest } from "./requests";
 import { needsMajority } from "./safety";
 
 /** With the default settings, a write is committed sooner than this, even after a redirect. */
 const slowCommit = 130_000;
 
 export function overwrite(plot: Plot): Ending | undefined {
-  const all = told(plot, "overwritten", "overwrittenCopy");
+  const all = told(plot, "overwritten");
   const requests = all.filter(({ fate }) => fate === "overwritten").slice(-1);
   if (requests.length > 0) return end({ kind: "overwritten", requests }, { kind: "unconfirmed", requests });
   const retried = all.filter(({ fate }) => fate === "retried").slice(-1);
@@ -38,26 +49,14 @@ export function openRequest(plot: Plot, state: State, leader: Server | undefined
     return stuck(end({ kind: request.outcome ? "unanswered" : "reading", requests }, ...blocks));
   const copies = holders(request, state);
   if (leader && copies.includes(leader) && !request.outcome)
-    return stuck(end({ kind: "copying", leader: leader.server, requests }));
+    return stuck(end({ kind: "copying", leader: leader.server, requests }, firstWrite(plot, state)));
   if (!request.outcome && request.attempts.length === 0 && blocks.length === 0)
     return stuck(end({ kind: "requested", requests }));
   const alone = copies.find((one) => one.role === "leader" && !reach(state, one).reached && needsMajority(state));
   const headline = { kind: alone ? "stranded" : "uncommitted", server: alone?.server, requests } as const;
-  const isRepeated = copies.some(({ log }) => log.filter((entry) => carries(entry, request)).length > 1);
-  const context = leader
-    ? isRepeated || !lineOf(plot, "writeOld")
-      ? twoLeaders(state, leader)
-      : undefined
-    : voters(plot, state);
-  return stuck(
-    end(
-      headline,
-      ...blocks,
-      context,
-      prospects(plot, request, state),
-      isRepeated ? { kind: "copies", requests } : undefined,
-    ),
-  );
+  const context = leader ? (lineOf(plot, "writeOld") ? undefined : twoLeaders(state, leader)) : voters(plot, state);
+  const outlook = prospects(plot, request, state);
+  return stuck(leader ? end(headline, outlook, context) : end(headline, context, ...blocks, outlook));
 }
 
 export function answer(plot: Plot, state: State, leader: Server | undefined): Ending | undefined {
@@ -79,10 +78,10 @@ export function commit(plot: Plot, state: State, leader: Server): Ending | undef
   const { invoked, committed, outcome, returned = 0 } = request;
   const requests = [request];
   const rest =
-    twoLeaders(state, leader) ??
     joint(leader, state) ??
     majority(state, leader) ??
     bypassed(request, state, leader) ??
+    firstWrite(plot, state) ??
     stored(plot, state);
   if (outcome === "unknown" && returned <= committed.at) return end({ kind: "late", requests }, rest);
   if (told(plot, "inherited").includes(request) && invoked <= (plot.replacedCrash ?? -1))
@@ -90,7 +89,7 @@ export function commit(plot: Plot, state: State, leader: Server): Ending | undef
   const took = committed.at - invoked;
   const isExplained = invoked !== plot.acted || lineOf(plot, "won", "stranded") || state.manual;
   if (took > slowCommit && !isExplained) return surprise(end({ kind: "slow", took, requests }, rest));
-  return end({ kind: "committed", requests }, rest);
+  return end({ kind: "committed", requests }, rest, twoLeaders(state, leader));
 }
 
 /** The members whose disk or link alone takes longer than the whole commit did. */

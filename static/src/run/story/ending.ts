@@ -1,12 +1,12 @@
-// How the story stands at the moment shown: its headline, and the sentences of its last line.
+// How the story stands at the moment shown: its headline, its remarks, and the one point that the card makes.
 
 import type { State } from "../../wire/protocol";
 import { workingLeader } from "../reach";
 import { isUntouched } from "../situation";
 import { lag, outage, routine, unrest } from "./ending-cluster";
 import { answer, commit, openRequest, overwrite } from "./ending-data";
-import { type Ending, end } from "./ending-kinds";
-import type { Plot } from "./plot";
+import { type Ending, end, type Headline, type Remark } from "./ending-kinds";
+import { type Claim, type Line, type LineKind, lineOf, type Plot } from "./plot";
 import { harm, rulesOff, unopposed } from "./safety";
 
 /** A violation comes first, then a rule that is off, and then the outcome. */
@@ -30,4 +30,52 @@ function outcome(plot: Plot, state: State): Ending {
   if (news) return news;
   if (leader === undefined) return outage(plot, state);
   return lag(plot, state, leader) ?? commit(plot, state, leader) ?? routine(plot, state, leader);
+}
+
+const reads = ["readConfirmed", "readLease", "readLocal"] as const;
+
+/** The kinds of line that explain a headline, best first. */
+const deciding: Partial<Record<Headline, readonly LineKind[]>> = {
+  lost: ["overwrittenCommitted", "event"],
+  value: reads,
+  stale: ["stale"],
+  mismatch: ["mismatch", "expired"],
+  reading: ["readBlocked"],
+  unanswered: ["readBlocked"],
+  committed: ["retried", "inherited", "committed"],
+  overwrittenRetried: ["retried"],
+  unseated: ["steppedDown"],
+  unstable: ["steppedDown"],
+  noWinner: ["splitVote"],
+  splitVote: ["splitVote"],
+  caughtUp: ["snapshot", "gap", "caughtUp"],
+  members: ["members"],
+  aborted: ["aborted"],
+  led: ["noQuorum", "denied", "won"],
+  stillLed: ["stillLed"],
+};
+
+/** The picture shows these anyway, so they are said only if there is nothing else to say. */
+const fillers: readonly Remark[] = ["stored", "waits"];
+
+/** These describe the surroundings. They explain a commit, but a deciding line explains other headlines better. */
+const surroundings: readonly Remark[] = ["majority", "down", "harmless", "twoLeaders"];
+
+/** The point is one of the remarks or one of the lines. */
+export type Pointed = Ending & { readonly point: Claim<Remark> | Line | undefined };
+
+/** Chooses the sentence that answers what the visitor was trying to find out. */
+export function withPoint(plot: Plot, ending: Ending): Pointed {
+  const { headline } = ending;
+  const line = deciding[headline.kind]?.map((kind) => lineOf(plot, kind)).find(Boolean);
+  const news = ending.remarks.filter(({ kind }) => !fillers.includes(kind));
+  const remark =
+    line && headline.kind !== "committed" ? news.find(({ kind }) => !surroundings.includes(kind)) : news[0];
+  const point = remark ?? line ?? ending.remarks[0] ?? plot.lines.at(-1);
+  return { ...ending, point, remarks: ending.remarks.filter((one) => one === point || news.includes(one)) };
+}
+
+/** Whether the point says why, so that a cause from the server has no need to replace it. */
+export function isExplained({ point, remarks }: Pointed): boolean {
+  return remarks.some((one) => one === point && !fillers.includes(one.kind));
 }

@@ -7,13 +7,14 @@ import { inForce, membership } from "../membership";
 import { connected, isOpen, reach, tally, workingLeader } from "../reach";
 import { splitVote } from "../situation";
 import { lineOf, names, type Plot, type Step, say, sayAgain, serverOf, type Unseating, unsay } from "./plot";
+import { holds, newest } from "./requests";
 
 export function followLeadership(plot: Plot, { event, before, after }: Step): Plot {
   switch (event.kind) {
     case "timerFired":
       return event.timer === "election" ? timeOut(plot, event, after) : plot;
     case "role":
-      if (event.to === "leader") return win(plot, event);
+      if (event.to === "leader") return win(plot, event, after);
       if (event.to === "candidate" || event.to === "preCandidate") return campaign(plot, event, after);
       return event.from === "leader" ? stepDown(plot, event, before) : plot;
     case "follow": {
@@ -89,12 +90,14 @@ function isOutdated(candidate: Server | undefined, state: State): boolean {
   return !tally(state, candidate, accepts).reached;
 }
 
-function win(plot: Plot, event: EventOf<"role">): Plot {
+function win(plot: Plot, event: EventOf<"role">, state: State): Plot {
   const { server, term } = event;
   const won = term >= (plot.won?.term ?? 0) ? event : (plot.won ?? event);
+  const write = newest(plot.requests);
   const next = {
     ...plot,
     won,
+    lacked: names(state.servers.filter((one) => write && one.status === "up" && !holds(one, write, state))),
     winners: [...new Set([...plot.winners, server])],
     defeats: {},
     leaderCrashed: undefined,

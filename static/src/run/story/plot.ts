@@ -27,7 +27,12 @@ export type Claim<Kind extends string = string> = {
 export type Change = readonly [name: string, value: boolean | number | readonly number[]];
 
 export type LineKind = Deed | LeadershipLine | RequestLine | ReadLine | ReplicaLine;
-export type Line = Claim<LineKind> & { readonly event: Event; readonly isDeed?: boolean };
+export type Line = Claim<LineKind> & {
+  readonly event: Event;
+  readonly isDeed?: boolean;
+  /** The role that made an action interesting. */
+  readonly role?: Claim<"wasLeader" | "wasCandidate"> | undefined;
+};
 
 export type Position = Pick<Entry, "index" | "term">;
 
@@ -95,6 +100,8 @@ export type Plot = Chapter & {
   readonly timedOut?: ServerName | undefined;
   /** The latest election that was won. */
   readonly won?: EventOf<"role">;
+  /** The running servers that lacked the newest committed write when it was won. */
+  readonly lacked?: readonly ServerName[];
   /** When its winner crashed. */
   readonly leaderCrashed?: Micros | undefined;
   /** The index of the latest committed configuration. A crash erases that from the state. */
@@ -144,7 +151,7 @@ export function say(plot: Plot, line: Line): Plot {
     const requests = [...known, ...(line.requests ?? []).filter(({ id }) => !known.some((one) => one.id === id))];
     if (servers.length === (earlier.servers?.length ?? 0) && requests.length === known.length) return plot;
     if (earlier === plot.lines.at(-1) || movable.test(line.kind)) {
-      const extended = { ...(line.isDeed ? earlier : line), servers, requests };
+      const extended = { ...(line.isDeed ? earlier : line), servers, requests, role: earlier.role ?? line.role };
       return { ...plot, lines: [...plot.lines.filter((one) => one !== earlier), extended] };
     }
   }
@@ -161,7 +168,7 @@ export function unsay(plot: Plot, ...kinds: readonly LineKind[]): Plot {
 function canMerge(a: Line, b: Line): boolean {
   const ids = ({ requests = [] }: Line): string => requests.map(({ id }) => id).join();
   return (
-    !["event", "split", "splitLeader", "members", "settings", "settingsOf", "violation"].includes(a.kind) &&
+    !["event", "split", "members", "settings", "settingsOf", "violation"].includes(a.kind) &&
     (["kind", "server", "leader", "have", "all", "term", "result"] as const).every((field) => a[field] === b[field]) &&
     (ids(a) === ids(b) || (a.result === undefined && String(a.servers ?? []) === String(b.servers ?? [])))
   );

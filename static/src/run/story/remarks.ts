@@ -4,7 +4,7 @@ import type { Server, State } from "../../wire/protocol";
 import { inForce, isJoint, leading, membership, ofCluster } from "../membership";
 import { connected, follows, isOpen, reach, tally, wayOut, workingLeader } from "../reach";
 import type { Remark } from "./ending-kinds";
-import { type Claim, names, type Plot, type Request } from "./plot";
+import { type Claim, lineOf, names, type Plot, type Request } from "./plot";
 import { holds, newest } from "./requests";
 import { needsMajority } from "./safety";
 
@@ -21,11 +21,14 @@ export function stored({ requests }: Plot, state: State): Said {
   const leader = workingLeader(state);
   const all = leader ? members(state, leader) : state.servers;
   const copies = all.filter((one) => holds(one, request, state));
-  const waiting = copies.find(
-    ({ disk }) => disk.write > state.heartbeat && disk.lastIndex < (request.committed?.index ?? 0),
-  );
-  if (waiting) return { kind: "unsaved", server: waiting.server };
   return { kind: "stored", have: copies.length, all: all.length, requests: [request] };
+}
+
+/** The first write brings the table of logs and values, so its story names both. */
+export function firstWrite({ requests, acted, isUnsafe }: Plot, { servers, workload }: State): Said {
+  const [first, ...later] = requests.filter(({ op }) => op !== "read");
+  if (first?.op !== "write" || first.invoked !== acted || later.length > 0) return undefined;
+  return isUnsafe || workload || servers.length < 2 ? undefined : { kind: "log", requests: [first] };
 }
 
 /** Where an uncommitted write is, and whether a change of leader can lose it (§5.4). */
@@ -33,7 +36,7 @@ export function prospects(plot: Plot, request: Request, state: State): Said {
   const copies = holders(request, state);
   const [holder] = copies;
   const about = { servers: names(copies), requests: [request] };
-  if (holder === undefined) return { kind: "nowhere", requests: [request] };
+  if (holder === undefined) return workingLeader(state) ? undefined : { kind: "waits" };
   const hasFixedMembers = state.servers.every((one) => inForce(one, state).index === 0);
   if (plot.isUnsafe || !plot.won || !hasFixedMembers || state.algorithm) return { kind: "onlyOn", ...about };
   if (tally(state, holder, (one) => !copies.includes(one)).reached) return { kind: "atRisk", ...about };
@@ -63,7 +66,7 @@ export function obstacles(state: State): readonly Claim<Remark>[] {
   const isHeard = (one: Server): boolean =>
     one === leader || one.status !== "up" || (isOpen(state, server, one.server) && one.leader === server);
   if (!state.servers.every(isHeard) || (leader.options?.checkQuorum ?? state.options.checkQuorum)) return [];
-  return [both ?? { kind: "cutOff", server, ...reach(state, leader) }, { kind: "heard", server }];
+  return [...(both ? [both] : []), { kind: "heard", server }];
 }
 
 export function joint(leader: Server, state: State): Said {
@@ -91,24 +94,35 @@ export function members(state: State, leader: Server): readonly Server[] {
   return state.servers.filter((one) => membership(config, one.server) !== "outside");
 }
 
-/** That the leader does without the members that it can't reach. */
+/** That the leader does without the members that it can't reach, and without the links between its followers. */
 export function majority(state: State, leader: Server): Said {
-  const servers = names(members(state, leader).filter((one) => !connected(state, leader, one)));
-  const { have, all } = tally(state, leader, (one) => follows(state, one, leader));
-  return servers.length > 0 ? { kind: "majority", leader: leader.server, servers, have, all } : undefined;
+  const all = members(state, leader);
+  const missing = all.filter((one) => !connected(state, leader, one));
+  const about = { leader: leader.server, servers: names(missing) };
+  if (missing.length === 0) {
+    const isCut = state.cuts.some((ends) => ends.every((name) => names(all).includes(name)));
+    return isCut ? { kind: "harmless", ...about } : undefined;
+  }
+  const { have, all: voters } = tally(state, leader, (one) => follows(state, one, leader));
+  const kind = missing.every(({ status }) => status === "crashed") ? "down" : "majority";
+  return { kind, ...about, have, all: voters };
 }
 
-/** That the leader keeps a write which its crashed predecessor had committed (§5.4.1). */
-export function kept(plot: Plot, request: Request, state: State, leader: Server): Said {
-  const { won, isUnsafe } = plot;
-  const shares = request.committed?.on?.some((one) => won?.votes?.includes(one));
-  const isTrue =
-    shares &&
-    state.servers.length > 1 &&
-    !isUnsafe &&
-    won?.server === leader.server &&
-    inForce(leader, state).index === 0;
-  return isTrue ? { kind: "kept", leader: leader.server, requests: [request] } : undefined;
+/** Why the leader has a write that its crashed predecessor had committed (§5.4.1). */
+export function kept({ won, isUnsafe, lacked = [] }: Plot, request: Request, state: State, leader: Server): Said {
+  if (state.servers.length < 2 || isUnsafe || won?.server !== leader.server || inForce(leader, state).index > 0)
+    return undefined;
+  const about = { leader: leader.server, servers: lacked, requests: [request] };
+  if (lacked.length === 0) return { kind: "everywhere", ...about };
+  return request.committed?.on?.some((one) => won.votes?.includes(one)) ? { kind: "kept", ...about } : undefined;
+}
+
+/** What ended a split vote (§5.2). */
+export function tiebreak(plot: Plot, { electionTimeout: [least, most] }: State, leader: Server): Said {
+  const { term = Infinity, event } = lineOf(plot, "splitVote") ?? {};
+  const wasForced = plot.lines.some((line) => line.kind === "timeout" && line.event.seq > (event?.seq ?? 0));
+  const isTrue = least < most && term < leader.currentTerm && plot.winners.length === 1 && !wasForced;
+  return isTrue ? { kind: "tiebreak", leader: leader.server } : undefined;
 }
 
 /** What the last action has cost a workload's clients. */

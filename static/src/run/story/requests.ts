@@ -156,16 +156,17 @@ function commit(
 
 function overwrite(plot: Plot, gone: readonly Entry[], event: Event & { server: string }): Plot {
   const lost = plot.requests.filter((one) => gone.some((entry) => writeIn(plot, entry) === one));
-  const kindOf = (one: Request): RequestLine => {
+  const kindOf = (one: Request): RequestLine | undefined => {
     const { committed } = one;
     if (committed === undefined) return "overwritten";
     const isThatEntry = gone.some(({ index, term }) => index === committed.index && term === committed.term);
-    return isThatEntry ? "overwrittenCommitted" : "overwrittenCopy";
+    // Losing a spare attempt of a committed write is no news.
+    return isThatEntry ? "overwrittenCommitted" : undefined;
   };
   let next = plot;
   for (const one of lost)
     next = update(next, one, { wasOverwritten: true, fate: one.committed ? one.fate : "overwritten" });
-  for (const kind of new Set(lost.map(kindOf))) {
+  for (const kind of new Set(lost.flatMap((one) => kindOf(one) ?? []))) {
     const requests = lost.filter((one) => kindOf(one) === kind);
     next = say(next, { kind, servers: [event.server], requests, event });
   }

@@ -42,7 +42,7 @@ export function harm(plot: Plot, state: State): Ending | undefined {
   if (violation === undefined)
     return end(headline, ...rulesOff(state), plot.abandoned.length > 0 ? undefined : wiped(plot));
   const earlier = lineOf(plot, "violation") ? undefined : ({ kind: "violated", violation } as const);
-  return surprise(end(headline, earlier, groundOf(plot, violation)));
+  return surprise(end(headline, groundOf(plot, violation), earlier));
 }
 
 function lossOf(plot: Plot, state: State): Ending["headline"] | undefined {

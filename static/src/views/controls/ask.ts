@@ -17,6 +17,6 @@ export class Ask extends View {
     if (question === undefined) return nothing;
     const heading = question.ask === "timeout" ? { label: words.t("ui.ask.oldLeader", question) } : {};
     const ask = (): void => this.raise({ kind: "dialog", dialog: "why", question, ...heading });
-    return html`<button class="press plain" type="button" data-ask=${question.ask} @click=${ask}>${words.t("ui.story.why")}</button>`;
+    return html`<button class="press plain" type="button" data-ask=${question.ask} @click=${ask}>${words.t("ui.whyNot")}</button>`;
   }
 }

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from "lit-html";
 
 import { recall } from "../../browser/storage";
 import { type Intent, intentEvent } from "../../commands/intent";
-import { cardMoves, type Link, type Step } from "../../commands/menus/next-steps";
+import { cardMoves, isSpare, type Link, type Step } from "../../commands/menus/next-steps";
 import { isUntouched } from "../../run/situation";
 import { address, here } from "../../wire/address";
 import type { Model } from "../model";
@@ -54,29 +54,36 @@ export class NextSteps extends View {
   protected override view(model: Model): TemplateResult | typeof nothing {
     if (!model.control) return nothing;
     const { t } = model.words;
-    const { steps, best } = cardMoves(model, model.story, model.viewpoint);
-    const isFinale = best === "course" && isOwnPlayground(model) && model.story?.facts.lines[0]?.kind === "heal";
+    const moves = cardMoves(model, model.story, model.viewpoint);
+    const isOwn = isOwnPlayground(model);
+    const isFinale = moves.best === "course" && isOwn && model.story?.facts.lines[0]?.kind === "heal";
+    // The tour ends with the course, which takes the place of splitting the network again.
+    const buttons = moves.steps.map((step, i) =>
+      isFinale && step.kind === "split"
+        ? this.#course(model, "main")
+        : this.#step(step, step.kind === moves.best, isFinale ? i > 0 : isSpare(i, moves), model),
+    );
     const more = (): void => this.raise({ kind: "dialog", dialog: "experiments" });
     return html`
-      <div class="moves" role="group" aria-label=${t("ui.next")}>${steps.map((step) => this.#step(step, step.kind === best, model))}</div>
-      <button class="press plain more" type="button" ?data-early=${waitsForStart(model)} ?data-finale=${isFinale} @click=${more}>${t("ui.next.more")}</button>
-      ${isOwnPlayground(model) ? this.#course(model, best === "course", isFinale) : nothing}
+      <div class="moves" role="group" aria-label=${t("ui.next")}>${buttons}</div>
+      ${isOwn && isUntouched(model.state) ? this.#course(model, "plain offer") : nothing}
+      <button class="press plain more" type="button" @click=${more}><span>${t("ui.next.more")}</span></button>
     `;
   }
 
-  #course({ words: { t } }: Model, isBest: boolean, isFinale: boolean): TemplateResult {
+  #course({ words: { t } }: Model, look: string): TemplateResult {
     const href = this.#hasProgress ? address("/lessons#continue") : this.dataset["lesson"];
     const label = t(this.#hasProgress ? "ui.next.course.continue" : "ui.next.course.start");
-    return html`<a class="press offer ${isBest ? "main" : "plain"}" ?data-finale=${isFinale} href=${href}>${label}</a>`;
+    return html`<a class="press ${look}" href=${href}>${label}</a>`;
   }
 
-  #step(step: Step | Link, isBest: boolean, { pending }: Model): TemplateResult {
+  #step(step: Step | Link, isBest: boolean, spare: boolean, { pending }: Model): TemplateResult {
     // A new tab keeps the visitor's run.
     if (step.kind === "fail")
       return html`<a class="press main" data-step="fail" href=${address(step.path)} target="_blank" rel="nofollow">${step.label}</a>`;
     const { kind, label, why, intent } = step;
     const isSent = intent.kind === "command" && pending.some((command) => command.do === intent.command.do);
-    return html`<button class="press ${isBest ? "main" : ""}" type="button" data-step=${kind} ?data-sent=${isSent} title=${why ?? nothing}
+    return html`<button class="press ${isBest ? "main" : ""}" type="button" data-step=${kind} ?data-spare=${spare} ?data-sent=${isSent} title=${why ?? nothing}
       aria-disabled=${why === undefined ? nothing : "true"} @click=${() => this.#take(step)}>${label}</button>`;
   }
 

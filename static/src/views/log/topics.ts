@@ -18,8 +18,20 @@ const sentences: Readonly<Record<Topic, readonly string[]>> = {
   overwritten: ["overwritten", "overwrittenRetried", "overwrittenCommitted", "unconfirmed", "repaired", "lost"],
   overlap: ["kept"],
   logs: ["denied"],
-  copies: ["copying", "stranded", "uncommitted", "log", "appended", "committed", "atRisk", "willKeep", "onlyOn"],
-  minority: ["split", "splitLeader", "tooFew", "cutOff", "heard", "majority", "twoLeaders", "stranded", "futile"],
+  copies: [
+    "copying",
+    "stranded",
+    "uncommitted",
+    "log",
+    "appended",
+    "committed",
+    "atRisk",
+    "willKeep",
+    "onlyOn",
+    "stored",
+    "everywhere",
+  ],
+  minority: ["split", "tooFew", "cutOff", "heard", "majority", "twoLeaders", "stranded", "futile"],
 };
 
 export type Discussion = {
@@ -47,7 +59,7 @@ export function discussionOf(model: Model): Discussion {
 }
 
 export function discussedIn(story: Story, { past, seq, state }: Pick<Model, "past" | "seq" | "state">): Discussion {
-  const claims: readonly Claim[] = [story.headline, ...story.remarks, ...story.lines.slice(-1)];
+  const claims: readonly Claim[] = story.point ? [story.point, story.headline] : [story.headline];
   const about = (topic: Topic): Claim | undefined => claims.find(({ kind }) => sentences[topic].includes(kind));
   const argument = argumentAt(past, seq, state);
   const write = about("copies");

@@ -1,4 +1,4 @@
-// pg-narration: the card's headline and its story. A lesson, a trace and a moment that is studied in a panel have a caption
+// pg-narration: the card's headline, its earlier lines and its point. A lesson, a trace and a moment that is studied in a panel have a caption
 // about one event, with the rule that decided it. A screen reader hears the same: see announcements.ts.
 
 import { html, nothing } from "lit-html";
@@ -10,7 +10,7 @@ import { address, here } from "../../wire/address";
 import type { Translator } from "../../words/i18n";
 import type { Sentence } from "../../words/narration";
 import type { ToldLine } from "../../words/story";
-import { cardTitle, storyLines } from "../card";
+import { cardTitle, pointParts, storyLines } from "../card";
 import type { Model } from "../model";
 import { rove } from "../shared/roving-tabindex";
 import type { Chapters } from "../story/chapters";
@@ -18,6 +18,9 @@ import { View } from "../view";
 
 /** After this many ms of play, a lesson's caption says how things stand instead of what happened. */
 const captionMs = 4_500;
+
+/** Of a longer story, the card shows the action and the latest lines until it is unfolded. */
+const mostLines = 3;
 
 /** Back and Next, on the pages that have them. Their script loads later. */
 export const pager = (): Partial<Chapters> | null => document.querySelector<Chapters>("pg-chapters");
@@ -47,18 +50,25 @@ export class Narration extends View {
     const [caption, opening, lines] = [this.#caption(model), this.#opening(model), story?.lines ?? []];
     const title = story?.title ?? (opening ? t("ui.headline.untouched", { n: state.servers.length }) : "…");
     const sentence = caption?.text ?? opening ?? (this.#hasHeadline ? "" : title);
-    // Only the latest text explains its terms, so that the story stays easy to read.
-    const texts = [...lines.map(({ text }) => text), ...(sentence ? [sentence] : [])].map((text, i, all) => (i === all.length - 1 ? marked([text]) : text));
+    const point = story?.point;
+    const earlier = lines.filter((line) => line !== point);
     const later = pager()?.laterLines?.(model) ?? [];
-    const isOpen = this.hasAttribute("data-open");
+    const major = earlier.filter((line) => earlier.length <= mostLines || !line.isMinor);
+    const shown = [earlier[0], ...major.slice(1 - mostLines)];
+    const hidesLines = earlier.length > mostLines || later.length > 0;
+    // Only the last text explains its terms, so that the story stays easy to read.
+    const parts = point?.parts ?? (point ? [{ text: point.text }] : []);
+    const texts = sentence ? [] : marked(parts.map(({ text }) => text));
+    const colored = pointParts(parts.map((part, i) => ({ ...part, text: texts[i] ?? part.text })));
     return html`
       ${this.#hasHeadline ? cardTitle(title) : nothing}
-      <div class="narration" ?data-story=${lines.length > 0} ?data-detailed=${model.detailed && caption} @keydown=${rove}>
-        ${lines.length === 0 ? nothing : storyLines(lines.map((line, i) => ({ look: line.look, text: this.#line(line, texts[i], words) })))}
-        ${later.length === 0 ? nothing : storyLines(later.map((line) => ({ look: `${line.look} later`, text: this.#line(line, line.text, words) })))}
-        ${sentence && html`<p class="sentence">${texts.at(-1)}</p>`}
+      <div class="narration" ?data-detailed=${model.detailed && caption} @keydown=${rove}>
+        ${earlier.length === 0 ? nothing : storyLines(earlier.map((line) => ({ look: `${line.look} ${shown.includes(line) ? "" : "folded"}`, text: this.#line(line, line.text, words) })))}
+        ${point && html`<p class="point">${this.#line(point, colored, words)}
+          ${earlier.length + later.length === 0 ? nothing : html`<button class="words unfold" type="button" ?data-needed=${hidesLines} aria-expanded=${this.hasAttribute("data-open")} @click=${() => this.#unfold()}>${t("ui.story.all", { n: lines.length + later.length })}</button>`}</p>`}
+        ${later.length === 0 ? nothing : storyLines(later.map((line) => ({ look: `${line.look} later folded`, text: this.#line(line, line.text, words) })))}
+        ${sentence && html`<p class="sentence">${marked([sentence])}</p>`}
         ${opening && pager() && here().startsWith("/s/") ? html`<a class="essay" href=${address("/intro")}>${t("ui.essay")}</a>` : nothing}
-        ${lines.length + later.length < 2 ? nothing : html`<button class="words unfold" type="button" aria-expanded=${isOpen} @click=${() => this.#unfold()}>${t(isOpen ? "ui.story.fewer" : "ui.story.all", { n: lines.length + later.length })}</button>`}
         ${caption?.rule === undefined ? nothing : ruleText(caption.rule, t(model.detailed ? "ui.narration.rule" : "ui.narration.seeRule"), words, sections, caption.seq)}
       </div>
     `;
@@ -67,9 +77,8 @@ export class Narration extends View {
   /** The whole line can be clicked, but only the arrow at its end is a button, because its terms are buttons too. */
   #line({ event }: ToldLine, text: unknown, words: Translator): TemplateResult {
     const press = ({ target }: Event): void => {
-      if ((target as Element).closest(".explains")) return;
-      if (this.querySelector("li")?.offsetHeight === 0) this.#unfold();
-      else if (event && !pager()?.open?.(event.at)) this.raise({ kind: "look", at: event.at, seq: event.seq });
+      const isReading = (target as Element).closest(".point") && !(target as Element).matches(".when");
+      if (event && !isReading && !pager()?.open?.(event.at)) this.raise({ kind: "look", at: event.at, seq: event.seq });
     };
     const at = Math.floor((event?.at ?? 0) / 1000) * 1000;
     return html`<span @click=${press}>${text}${event && html`<button class="when" type="button" aria-label=${words.t("ui.story.go", { at })}></button>`}</span>`;
@@ -80,15 +89,9 @@ export class Narration extends View {
     this.again();
   }
 
-  /** Shrinks a long text to fit the space reserved for it, so that nothing around it moves. A longer one scrolls. */
-  protected override drawn(): void {
-    const reserved = Number.parseFloat(getComputedStyle(this).minHeight);
-    const text = this.lastElementChild as Element;
-    for (const scale of [1, 0.9, 0.8]) {
-      this.style.setProperty("--fit", String(scale));
-      if (!((this.offsetHeight > reserved + 1 && !this.hasAttribute("data-open")) || text.scrollHeight > text.clientHeight)) break;
-    }
-    text.scrollTop = text.scrollHeight - text.clientHeight - (this.querySelector(".story + .story")?.clientHeight ?? 0);
+  /** The first card is short. After it, the card reserves room for a story, so that its buttons stay where they are. */
+  protected override drawn({ state }: Model): void {
+    this.toggleAttribute("data-story", !isUntouched(state));
   }
 }
 
