@@ -56,7 +56,7 @@ export function crack(on: Stage, sides: Sides): string {
 }
 
 function zigzag(from: Point, through: Point, beyond: number): string {
-  const length = Math.hypot(through.x - from.x, through.y - from.y);
+  const length = Math.hypot(through.x - from.x, through.y - from.y) || 1;
   const [x, y] = [(through.x - from.x) / length, (through.y - from.y) / length];
   let path = `M${from.x} ${from.y}`;
   for (let i = 1, way = 9; way < length + beyond; i++, way += 18) {
