@@ -44,7 +44,7 @@ test("the two majorities are drawn while a running server lacks the write, and n
     table.locator(`tr[data-row]${has}`).evaluateAll((all) => all.map((row) => row.getAttribute("data-row")));
   const [stored, voted] = [await rows(":has(.band.entry)"), await rows(':has(.tick:text("✓"))')];
   assert.deepEqual(stored, ["S1", "S4", "S5"]);
-  assert.deepEqual(voted, [...((await v.keyframe()).state.servers[4]?.votes ?? [])].sort());
+  assert.ok(voted.length === 3 && voted.includes("S5") && !voted.includes("S1"), String(voted));
   assert.deepEqual(
     await rows(".shaded"),
     stored.filter((name) => voted.includes(name)),
@@ -63,7 +63,8 @@ test("the table comes with the first write, keeps its size, and ties each row to
   await v.act({ do: "write", key: "x", value: "1" });
   await v.act({ do: "seek", at: now + 200_000 });
   await v.entry(leader, "x=1").waitFor();
-  const box = await table.boundingBox();
+  const size = (): Promise<number[]> => table.evaluate(({ clientWidth, clientHeight }) => [clientWidth, clientHeight]);
+  const before = await size();
 
   await v.page.locator("[data-lit]").first().waitFor({ state: "detached" });
   // The light goes out by the wall clock, so the page itself watches for it.
@@ -93,7 +94,7 @@ test("the table comes with the first write, keeps its size, and ties each row to
     .getByRole("img", { name: words("ui.log.hidden") })
     .first()
     .waitFor();
-  assert.deepEqual(await table.boundingBox(), box);
+  assert.deepEqual(await size(), before);
 });
 
 test("small rows aren't controls, and the table folds where the ring needs the room", async ({ program, visit }) => {

@@ -25,11 +25,14 @@ const lowestLargeRow = 42;
 /** The smallest ring whose servers and labels are clear of each other. */
 export function smallestRing(servers: number): Size {
   if (servers <= 3) return { width: 200, height: 112 };
-  return servers <= 5 ? { width: 240, height: 136 } : { width: 300, height: 166 };
+  return servers <= 5 ? { width: 240, height: 136 } : { width: 300, height: 162 };
 }
 
-/** `lines` is the number of lines under and between the rows. A table that `isMain` takes more of the box than the ring. */
-export function fitTable(box: Size, rows: number, lines: number, isMain: boolean): Fit {
+/**
+ * `lines` is the number of lines under and between the rows. A table that `isMain` takes more of the box than the ring.
+ * `corner` is the height of whatever covers the top right corner.
+ */
+export function fitTable(box: Size, rows: number, lines: number, isMain: boolean, corner = 0): Fit {
   const sized = (place: Fit["place"], width: number, height: number, isCard: boolean): Fit => {
     const padding = isCard ? 2 * cardPadding : 0;
     const large = Math.floor((height - padding - 1.3 * line * (lines + 3)) / rows);
@@ -40,11 +43,11 @@ export function fitTable(box: Size, rows: number, lines: number, isMain: boolean
   };
   const ring = smallestRing(rows);
   const width = Math.min(Math.max(300, (isMain ? 0.56 : 0.42) * box.width), isMain ? 680 : 440);
-  const beside = sized("beside", width, box.height - 8, box.height >= 30 * rows + 140);
+  const beside = sized("beside", width, box.height - 8 - corner, box.height - corner >= 30 * rows + 140);
   if (box.width - width - 8 >= ring.width && beside.row >= lowestRow && box.width > 0.85 * box.height) return beside;
 
   const least = lowestRow * rows + line * (lines + 1);
-  const wanted = Math.max(least, (isMain ? 0.54 : 0.42) * box.height);
+  const wanted = Math.max(least, (isMain ? 0.54 : 0.42) * box.height + 0.75 * line * (lines - 1));
   const height = Math.min(wanted, box.height - ring.height);
   if (height >= least)
     return sized("below", Math.min(box.width - 8, isMain ? 680 : 440), height, height >= 30 * rows + 140);

@@ -57,9 +57,11 @@ export class Stored extends TableView {
 
     const isMain = this.isMain || scene?.main === "logs";
     const zoom = zoomFor(box);
+    // An embed's link to the playground, as in embed.css.
+    const corner = document.querySelector("a.whole") ? 24 : 0;
     const fitOf = (subject: Subject): Fit => {
       const size = { width: box.width / zoom, height: box.height / zoom };
-      return fitTable(size, subject.rowCount, linesOf(subject, size.width), isMain);
+      return fitTable(size, subject.rowCount, linesOf(subject, size.width), isMain, corner);
     };
     let subject = subjectOf(model, false);
     const { place } = fitOf(subject);

@@ -2,8 +2,9 @@
 
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
+import { glyphOf, kindOf } from "../shared/glyph";
 import { boxAround, widthOf } from "./boxes";
-import type { Box, Point, Stage } from "./geometry";
+import { type Box, isSmall, type Point, type Stage } from "./geometry";
 import { labelHeight, overlap, placed } from "./label-placement";
 import { messageLabel, widthFor } from "./message-label";
 import { isCrowd, type Stack } from "./message-stacks";
@@ -13,17 +14,19 @@ export type Label = { readonly text: string; readonly at: Point };
 /** The font size of a label, as in the style sheet. */
 const labelSize = 12;
 
-/** crowdedOut picks the messages of a crowd that are drawn as dots, because their words would cover other words. */
+/** In a crowd or on a small ring, a message whose word would cover other words is a dot. Refusals choose first. */
 export function crowdedOut(
   stacks: readonly Stack[],
   on: Stage,
   widthAcross: (stack: Stack) => number,
 ): ReadonlySet<Stack> {
   const dots = new Set<Stack>();
-  if (!isCrowd(stacks, on)) return dots;
+  if (!isCrowd(stacks, on) && !isSmall(on)) return dots;
   const taken = [...on.servers.values()].map((at) => boxAround(at, 1.5 * on.radius, 1.5 * on.radius));
-  for (const stack of stacks) {
-    const box = boxAround(stack.at, widthAcross(stack), 25);
+  const refuses = ({ front }: Stack): number => Number(kindOf(glyphOf(front)) === "refusal");
+  for (const stack of [...stacks].sort((a, b) => refuses(b) - refuses(a))) {
+    // Two pills can touch without hiding a letter.
+    const box = boxAround(stack.at, widthAcross(stack) - 8, 18);
     if (taken.some((other) => overlap(box, other))) dots.add(stack);
     else taken.push(box);
   }
