@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"raftplayground/internal/debug/lab/checklist"
 	"raftplayground/internal/debug/lab/labhost"
@@ -104,6 +105,46 @@ func TestEachBrokenRuleFailsItsScenario(t *testing.T) {
 		options.Broken = options.Broken.With(broken)
 		if checked := checkRules(withNeeds(id), playCore(t, options)); checked[0].Outcome != checklist.Failed {
 			t.Errorf("without %v, %s is %s: %s", broken, id, checked[0].Outcome, english.text(checked[0].Reason))
+		}
+	}
+}
+
+// blockingRaft waits for its service in the InstallSnapshot handler, with or without the lock that heartbeats need.
+type blockingRaft struct {
+	*coreRaft
+	lock      chan struct{}
+	holdsLock bool
+	installed *atomic.Bool
+}
+
+func (r blockingRaft) InstallSnapshot(args *coreVoteArgs, reply *coreReply) {
+	r.coreRaft.InstallSnapshot(args, reply)
+	if r.installed.Swap(true) {
+		return
+	}
+	if r.holdsLock {
+		r.lock <- struct{}{}
+		defer func() { <-r.lock }()
+	}
+	time.Sleep(3900 * time.Millisecond)
+}
+
+func (r blockingRaft) AppendEntries(args *coreAppendArgs, reply *coreReply) {
+	r.lock <- struct{}{}
+	defer func() { <-r.lock }()
+	r.coreRaft.AppendEntries(args, reply)
+}
+
+func TestHeartbeatsArriveWhileAHandlerBlocks(t *testing.T) {
+	for holdsLock, want := range map[bool]string{false: checklist.Passed, true: checklist.Failed} {
+		var seed atomic.Uint64
+		core := coreMake(likeALab, func() uint64 { return seed.Add(1) }).(func([]*coreEnd, int, *corePersister, chan coreApplyMsg) *coreRaft)
+		lab := &labhost.Lab{T: t, Make: func(peers []*coreEnd, me int, p *corePersister, applyCh chan coreApplyMsg) blockingRaft {
+			return blockingRaft{core(peers, me, p, applyCh), make(chan struct{}, 1), holdsLock, new(atomic.Bool)}
+		}}
+		got := labscript.Run(lab, withNeeds("slow-service")[0].Steps, func(checklist.Result) {})
+		if reason := english.text(got.Reason); got.Outcome != want || holdsLock != strings.Contains(reason, "handler blocked") {
+			t.Errorf("holding the lock: %v: %s: %s", holdsLock, got.Outcome, reason)
 		}
 	}
 }

@@ -161,20 +161,36 @@ func (s *Server) Sent() []*Request {
 }
 
 // Handle passes a request to the server's handler. The sender doesn't see the reply until Return.
-func (s *Server) Handle(r *Request) *Reply {
+func (s *Server) Handle(r *Request) *Reply { return s.Begin(r).Wait(nil) }
+
+// Handling is a request whose handler has been called.
+type Handling struct {
+	*running
+	Request *Request
+	reply   *Reply
+}
+
+// Wait advances the server's clock until the handler returns. meanwhile, if not nil, is called for each millisecond of that.
+func (h *Handling) Wait(meanwhile func(blocked time.Duration)) *Reply {
+	h.wait(meanwhile)
+	return h.reply
+}
+
+// Begin is like Handle, but returns when the handler blocks.
+func (s *Server) Begin(r *Request) *Handling {
 	name := r.method[strings.LastIndex(r.method, ".")+1:]
 	handler := s.raft.MethodByName(name)
 	if !handler.IsValid() || handler.Type().NumIn() != 2 || handler.Type().In(0) != r.argsType {
 		panic(Fault(checklist.Say("lab.seen.noSuchHandler", "server", r.From, "method", r.method, "type", r.argsType)))
 	}
 	reply := &Reply{}
-	s.await(name, func() {
+	call := s.begin(name, func() {
 		args, value := r.decodeArgs(), reflect.New(handler.Type().In(1).Elem())
 		handler.Call([]reflect.Value{args.Elem(), value})
 		reply.Message = read(r.method, args.Interface(), value.Interface())
 		reply.Status, reply.encoded = labtrace.Status(value.Interface()), encode(value.Interface())
 	})
-	return reply
+	return &Handling{call, r, reply}
 }
 
 // Return ends the sender's call. With a nil reply, the call returns false. Only the first Return has an effect.

@@ -148,18 +148,38 @@ func (s *Server) AdvanceUntilSend(least, most time.Duration) {
 const callLimit = 5 * time.Second
 
 // await calls into the student's code. It advances the clock only if the call can't return without that.
-func (s *Server) await(name string, f func()) {
-	var hasReturned atomic.Bool
+func (s *Server) await(name string, f func()) { s.begin(name, f).wait(nil) }
+
+// running is a call into the student's code that may not have returned yet.
+type running struct {
+	server      *Server
+	name        string
+	hasReturned atomic.Bool
+}
+
+func (s *Server) begin(name string, f func()) *running {
+	call := &running{server: s, name: name}
 	s.do(func() {
 		go func() {
 			f()
-			hasReturned.Store(true)
+			call.hasReturned.Store(true)
 		}()
 	})
-	for start := s.Clock; !hasReturned.Load(); s.Advance(time.Millisecond) {
+	return call
+}
+
+// HasReturned reports whether the call is over.
+func (r *running) HasReturned() bool { return r.hasReturned.Load() }
+
+func (r *running) wait(meanwhile func(blocked time.Duration)) {
+	s := r.server
+	for start := s.Clock; !r.HasReturned(); s.Advance(time.Millisecond) {
 		if s.Clock-start > callLimit {
 			senders, lockers := s.BlockedPlaces()
-			panic(Fault(slices.Concat(checklist.Say("lab.seen.neverReturned", "server", s, "call", name, "duration", callLimit), senders, lockers)))
+			panic(Fault(slices.Concat(checklist.Say("lab.seen.neverReturned", "server", s, "call", r.name, "duration", callLimit), senders, lockers)))
+		}
+		if meanwhile != nil {
+			meanwhile(s.Clock - start)
 		}
 	}
 }

@@ -43,6 +43,9 @@ type cluster struct {
 	hasUnsavedSnapshot bool
 	padding            int // how many unnamed commands come before command a
 
+	// replicating matches the requests that the network delivers during a step that replicates. It is nil in other steps.
+	replicating func(*labhost.Request) bool
+
 	transcript []checklist.Step
 	update     func(checklist.Result)
 }
@@ -63,6 +66,7 @@ type server struct {
 	knowsLeader bool
 	isSilent    bool // requests to it never return
 	hasNoOp     bool
+	isSlow      bool // its service is
 	highestTerm int  // the highest that it has shown, also before a restart
 	stateSize   int  // of its saved state before its latest snapshot
 	hasAsked    bool // for a vote, since it started
@@ -225,17 +229,22 @@ func (c *cluster) next(s *server, limit time.Duration, fits func(*labhost.Reques
 func (c *cluster) deliver(r *labhost.Request) *labhost.Reply {
 	to := c.servers[r.To]
 	c.record(r, nil)
-	reply := to.Handle(r)
+	reply := c.handle(to, r)
 	c.record(r, reply)
-	c.last, to.knowsLeader = exchange{r, reply}, to.knowsLeader || !isVote(r)
-	if end := acknowledged(r, reply); to.accepted.isBehind(end) {
-		to.accepted = end
-	}
+	c.last = exchange{r, reply}
+	to.noteReply(r, reply)
 	c.collect(to)
 	if slices.ContainsFunc(to.pending, func(r *labhost.Request) bool { return !slices.Contains(paperRPCs, r.Type) }) && !to.leads() && len(to.campaigns) == 0 {
 		giveUp("lab.seen.followerRPCs")
 	}
 	return reply
+}
+
+func (s *server) noteReply(r *labhost.Request, reply *labhost.Reply) {
+	s.knowsLeader = s.knowsLeader || !isVote(r)
+	if end := acknowledged(r, reply); s.accepted.isBehind(end) {
+		s.accepted = end
+	}
 }
 
 var paperRPCs = []string{"RequestVote", "AppendEntries", "InstallSnapshot"}

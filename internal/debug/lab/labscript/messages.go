@@ -46,11 +46,15 @@ func hasApplied(s *server, commands []int) checklist.Text {
 	if len(commands) == 0 {
 		return checklist.Say("lab.seen.appliedNothing", "server", s)
 	}
+	return checklist.Say("lab.seen.applied", "server", s, "commands", namesOf(commands))
+}
+
+func namesOf(commands []int) string {
 	var names []string
 	for _, command := range commands {
 		names = append(names, nameOf(command))
 	}
-	return checklist.Say("lab.seen.applied", "server", s, "commands", strings.Join(names, " "))
+	return strings.Join(names, " ")
 }
 
 // maxMessages is how many different messages the transcript keeps for one step: the first ones, and the last exchange.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"raftplayground/internal/debug/lab/checklist"
 	"raftplayground/internal/debug/lab/labhost"
 )
 
@@ -113,7 +114,8 @@ var observations = []step{
 	phrase("SERVERS appl(?:y|ies) COMMANDS", func(c *cluster, w words) {
 		for _, s := range append([]*server{w.s}, w.others...) {
 			if commands, _ := c.awaitApplied(s, patience, w.commands...); !slices.Equal(commands, w.commands) {
-				panic(unmet(append(hasApplied(s, commands), s.Service.State().Disorder...)))
+				expected := checklist.Say("lab.seen.shouldApply", "commands", namesOf(w.commands))
+				panic(unmet(slices.Concat(hasApplied(s, commands), expected, s.Service.State().Disorder)))
 			}
 		}
 	}),

@@ -46,13 +46,15 @@ func leaderRequests(s *server, followers ...*server) func(*labhost.Request) bool
 func (c *cluster) replicate(s *server, followers []*server, duration time.Duration, pass func(*labhost.Request)) {
 	fits, term, wasConnected := leaderRequests(s, followers...), s.term(), false
 	why := checklist.Say(stoppedLeading, "server", s)
-	s.replies = map[int]int{}
+	s.replies, c.replicating = map[int]int{}, fits
+	defer func() { c.replicating = nil }()
 	duration += time.Duration(c.padding) * 2 * callTimeout // a leader may send one entry with each heartbeat
 	for start := s.Clock; s.Clock-start < duration; c.leap(s) {
 		for r := range s.taking(fits) {
 			to := c.servers[r.To]
-			clock, campaigns := to.Clock, len(to.campaigns)
+			clock, own, campaigns := to.Clock, s.Clock, len(to.campaigns)
 			pass(r)
+			start += s.Clock - own // the time for which a handler blocked doesn't shorten the step
 			blocked := to.Clock - clock
 			if c.tick(to); blocked > callTimeout && len(to.campaigns) > campaigns {
 				why = checklist.Say("lab.seen.handlerBlocked", "server", to, "type", r.Type, "duration", blocked.Round(tick))
@@ -68,6 +70,45 @@ func (c *cluster) replicate(s *server, followers []*server, duration time.Durati
 		panic(violation{"leader-stays", checklist.Say("lab.seen.abdicated", "server", s, "term", term)})
 	}
 	panic(unmet(why))
+}
+
+// handle calls a request's handler. While a slow service blocks that handler, the leader keeps running and its other requests
+// keep arriving, as on the lab's network. The transcript leaves those out.
+func (c *cluster) handle(to *server, r *labhost.Request) *labhost.Reply {
+	if c.replicating == nil || !to.isSlow {
+		return to.Handle(r)
+	}
+	leader := c.servers[r.From.ID]
+	var later []*labhost.Handling
+	answer := func(h *labhost.Handling) {
+		reply := h.Wait(nil)
+		c.servers[h.Request.To].noteReply(h.Request, reply)
+		c.finish(h.Request, reply)
+	}
+	reply := to.Begin(r).Wait(func(blocked time.Duration) {
+		if blocked == 0 || blocked%tick != 0 {
+			return
+		}
+		c.tick(leader)
+		for next := range leader.taking(c.replicating) {
+			later = append(later, c.servers[next.To].Begin(next))
+		}
+		later = slices.DeleteFunc(later, func(h *labhost.Handling) bool {
+			isReady := h.Request.To != to.ID || h.HasReturned()
+			if isReady {
+				answer(h)
+			}
+			return isReady
+		})
+	})
+	for _, h := range later {
+		if h.HasReturned() {
+			answer(h)
+		} else { // waiting for it would leave the follower without heartbeats, so its reply is lost
+			c.finish(h.Request, nil)
+		}
+	}
+	return reply
 }
 
 // stoppedLeading is no fault in itself: the scenario may have let a follower time out.

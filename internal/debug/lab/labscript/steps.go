@@ -164,6 +164,7 @@ var actions = []step{
 		w.s.Service.SnapshotAfter(w.commands[0])
 	}),
 	phrase("SERVER's service needs NUMBER ms for each entry", func(_ *cluster, w words) {
+		w.s.isSlow = w.n > 0
 		w.s.Service.SlowDown(time.Duration(w.n) * time.Millisecond)
 	}),
 }
