@@ -37,7 +37,8 @@ With -check, the command prints a verdict for every test in FILE and exits. It n
   go test -v | playground trace -check -
 
 FILE can also be a log of etcd, Consul, Nomad or Vault, or a TLA+ trace of etcd-io/raft. The format is detected.
-Give one file per server to find out why the leader changed (see docs/guides/server-logs.md):
+The report summarizes the Raft lines. Whole logs, one per server, can show why the leader changed
+(see docs/guides/server-logs.md):
 
   playground trace -check etcd-1.log etcd-2.log etcd-3.log
 

@@ -172,9 +172,7 @@ export type ClusterAccount = {
 
 export type Account = {
   readonly outcome: "clean" | "failed" | "unchecked";
-  readonly headline: Phrase<
-    "changes" | "noChanges" | "noLeader" | "noElection" | "noWinner" | "unknownFormat" | "twoLeaders"
-  >;
+  readonly headline: Phrase<"changes" | "noChanges" | "summary" | "unknownFormat" | "twoLeaders">;
   readonly clusters: readonly ClusterAccount[];
   /** The same run in our own trace format, if the input has messages to replay. */
   readonly replay: string | undefined;

@@ -74,9 +74,12 @@ function flattened(record: Row, prefix: string, depth: number): (readonly [strin
   });
 }
 
+/** A 64-bit ID would be rounded if it were read as a number. */
+const longId = /([{,]\s*"[\w.-]*id"\s*:\s*)(\d{16,})(?=\s*[,}])/gi;
+
 export function recordOf(text: string): Row | undefined {
   try {
-    const value: unknown = JSON.parse(text);
+    const value: unknown = JSON.parse(text.replace(longId, '$1"$2"'));
     return isRow(value) ? value : undefined;
   } catch {
     return undefined;

@@ -55,3 +55,24 @@ test("the vote was split only if those who refused were candidates too", () => {
   assert.deepEqual(story(read(log(campaign, rival("b2"), rival("c3"), ...refusals))), ["?>? ? splitVote"]);
   assert.deepEqual(story(read(log(campaign, rival("b2"), ...refusals))), ["?>? ? votesRefused"]);
 });
+
+test("an excerpt in which only a message names the leader gets no verdict about leaders", () => {
+  const account = read(
+    log(
+      "I | raft: a1 [term: 41] received a MsgApp message with higher term from b2 [term: 42]",
+      "I | raft: a1 became follower at term 42",
+    ),
+  );
+  assert.equal(account?.headline.code, "summary");
+});
+
+test("a warning without a timestamp is placed by its line", () => {
+  const line = "[WARN] raft: not part of stable configuration, aborting election\n";
+  assert.match(String(read(line + line)?.clusters[0]?.warnings[0]?.fields["time"]), /:1$/);
+});
+
+test("a quoted line keeps every digit of an ID", () => {
+  const line =
+    '{"level":"warn","ts":"2026-01-01T10:00:00Z","caller":"etcdserver/v3_server.go:1","msg":"waiting","sent-request-id":7203397159382911018}\n';
+  assert.match(read(line)?.clusters[0]?.warnings[0]?.evidence[0]?.text ?? "", /=7203397159382911018$/);
+});

@@ -114,7 +114,7 @@ export function summaryOf(
   const fields: Record<string, string | number | readonly string[]> = {
     server,
     n: lines.length,
-    time: first?.stamp === undefined ? "?" : clockText(first.stamp),
+    time: first?.stamp === undefined ? "" : clockText(first.stamp),
   };
   if (needs.servers.test(code)) fields["servers"] = [...new Set(lines.map(peerOf))];
   if (needs.duration.test(code)) fields["duration"] = lengthOf(first) > 0 ? durationText(lengthOf(first)) : "?";

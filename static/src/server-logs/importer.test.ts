@@ -277,8 +277,7 @@ test("a slow follower's warning is cited, and a campaign that the leader survive
 test("zap's console format, and an etcd log without elections", () => {
   const line = (rest: string): string => `2026-01-01T18:00:00.000+0800\tinfo\tetcdserver/raft.go:77\t${rest}\n`;
   assert.deepEqual(states(read(line("a1 became leader at term 4"))), ["a1 leader 4"]);
-  assert.equal(read(line('slow fdatasync\t{"took": "2s"}'))?.headline.code, "noElection");
-  assert.equal(read(line('slow fdatasync\t{"took": "2s"}').replace("info", "warn"))?.headline.code, "noLeader");
+  assert.equal(read(line('slow fdatasync\t{"took": "2s"}'))?.headline.code, "summary");
 });
 
 test("older versions of hashicorp/raft", () => {

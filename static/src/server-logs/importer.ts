@@ -59,8 +59,7 @@ export class Importer {
       this.#accountOf(first, withLines, ignored, ownerless),
       ...found.slice(1).map((cluster) => this.#accountOf(cluster, withLines, [], [])),
     ];
-    const hasInfo = all.some(({ parsed, fact }) => parsed.level === "info" || fact?.kind === "role");
-    return { ...verdictOf(clusters, hasInfo), clusters, replay: withLines ? replayOf(all, offsets) : undefined };
+    return { ...verdictOf(clusters), clusters, replay: withLines ? replayOf(all, offsets) : undefined };
   }
 
   #unread(): Phrase<Limit>[] {
@@ -108,11 +107,12 @@ export class Importer {
         term: pair[0].term ?? 0,
         evidence: pair.map(({ entry }) => this.#lineOf(entry)),
       })),
-      warnings: warnings.map(({ phrase, evidence }) => ({
-        ...phrase,
-        example: exampleOfWarning(phrase.code),
-        evidence: evidence.map((entry) => this.#lineOf(entry)),
-      })),
+      warnings: warnings.map(({ phrase: { code, fields }, evidence: cited }) => {
+        const evidence = cited.map((entry) => this.#lineOf(entry));
+        // A line without a timestamp is known by its place.
+        const time = fields["time"] || `${evidence[0]?.file}:${evidence[0]?.line}`;
+        return { code, fields: { ...fields, time }, example: exampleOfWarning(code), evidence };
+      }),
       limits: [...ignored, ...limitsOf(cluster, entries, shifts)],
       lines: withLines ? entries.filter(isShown).map((entry) => this.#lineOf(entry)) : [],
     };
@@ -175,7 +175,7 @@ function isShown({ fact, parsed: { level } }: Entry): boolean {
   return fact.kind !== "traffic";
 }
 
-function verdictOf(clusters: readonly ClusterAccount[], hasInfo: boolean): Pick<Account, "outcome" | "headline"> {
+function verdictOf(clusters: readonly ClusterAccount[]): Pick<Account, "outcome" | "headline"> {
   const [rival] = clusters.flatMap(({ rivals }) => rivals);
   if (rival !== undefined) {
     const fields = { term: rival.term, servers: rival.evidence.map(({ server }) => server) };
@@ -190,9 +190,8 @@ function verdictOf(clusters: readonly ClusterAccount[], hasInfo: boolean): Pick<
   if (hasLeader) return { outcome: "clean", headline: { code: "noChanges", fields: {} } };
   if (clusters[0]?.system === unknownSystem)
     return { outcome: "unchecked", headline: { code: "unknownFormat", fields: {} } };
-  const hasRetries = clusters.some(({ warnings }) => warnings.some((warning) => warning.code === "failedElections"));
-  const code = changes.length > 0 || hasRetries ? "noWinner" : hasInfo ? "noElection" : "noLeader";
-  return { outcome: "unchecked", headline: { code, fields: {} } };
+  // Lines that no rule interprets may well name a leader, so finding none proves nothing.
+  return { outcome: "unchecked", headline: { code: "summary", fields: {} } };
 }
 
 function limitsOf(

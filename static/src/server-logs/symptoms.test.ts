@@ -97,7 +97,7 @@ test("a campaign that nobody wins is explained by the replies", () => {
       .map((text) => etcd(second, text))
       .join("");
   const silent = read(round(0) + round(6));
-  assert.deepEqual([silent?.headline.code, ...story(silent)], ["noWinner", "?>? ? noAnswer"]);
+  assert.deepEqual([silent?.headline.code, ...story(silent)], ["summary", "?>? ? noAnswer"]);
   assert.ok(notes(last(silent)).includes("missingLog b2,c3"));
   const cutOff = last(read(round(0) + refused(1, "b2") + round(6)));
   assert.deepEqual([cutOff.cause.code, cutOff.cause.fields["servers"]], ["noMajority", ["b2"]]);

@@ -34,7 +34,7 @@ test("a log with only warnings reports its failed elections", () => {
   const account = read(
     log(retry, "[ERR] raft: Failed to make RequestVote RPC to 192.0.2.2:8300: bad certificate", retry),
   );
-  assert.equal(account?.headline.code, "noWinner");
+  assert.equal(account?.headline.code, "summary");
   assert.deepEqual(warnings(account), [
     "2 failedElections @1,3",
     "1 raft: Failed to make RequestVote RPC to …: bad certificate @2",
@@ -43,8 +43,8 @@ test("a log with only warnings reports its failed elections", () => {
 
 test("a log that never mentions Raft is still a server's log", () => {
   for (const [line, system, headline] of [
-    ["[ERROR] nomad.rpc: no space left", "Nomad", "noLeader"],
-    ["W | etcdserver: no space left", "etcd", "noLeader"],
+    ["[ERROR] nomad.rpc: no space left", "Nomad", "summary"],
+    ["W | etcdserver: no space left", "etcd", "summary"],
     ["[ERROR] store: no space left", "Raft", "unknownFormat"],
   ] as const) {
     const account = read(log(line, line));
