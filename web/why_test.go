@@ -100,7 +100,7 @@ func TestWhySlowWrite(t *testing.T) {
 		{"at":1200000,"do":"write","key":"x","value":"1","to":"S1"}]}}`)
 	type row struct{ Label, Time string }
 	a := parse[struct {
-		Summary struct{ Lead string }
+		Summary struct{ Rule string }
 		Causes  []struct{ Labels, Deeds []string }
 		TimeBar struct {
 			Rows    []row
@@ -108,7 +108,7 @@ func TestWhySlowWrite(t *testing.T) {
 		}
 		Replay struct{ Actions []json.RawMessage }
 	}](t, s.get(made.URL+"/why?ask=slow&operation=1&lang=zh").body)
-	if !strings.Contains(a.Summary.Lead, "S3 的磁盘") || !slices.Contains(a.TimeBar.Rows, row{"S3 写磁盘", "120 ms"}) || a.TimeBar.Without == nil {
+	if !strings.Contains(a.Summary.Rule, "S3 的磁盘") || !slices.Contains(a.TimeBar.Rows, row{"S3 写磁盘", "120 ms"}) || a.TimeBar.Without == nil {
 		t.Errorf("%+v", a)
 	}
 	if len(a.Causes) != 2 || len(a.Replay.Actions) != 1 || !slices.Equal(a.Causes[1].Deeds, []string{"重启 S2"}) || len(a.Causes[1].Labels) != 1 {

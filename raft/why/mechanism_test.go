@@ -55,7 +55,7 @@ func TestCorrectBehaviorOpensWithItsRule(t *testing.T) {
 			500 "disk","server":"S3","write":2000000
 			600 "write","key":"x","value":"1","to":"S1"
 			700 "disk","server":"S2","write":1000
-			700 "disk","server":"S3","write":1000`, 1600, why.Query{Question: why.Progress}, []string{"were slow", "S2 and S3 are still pending"}},
+			700 "disk","server":"S3","write":1000`, 1600, why.Query{Question: why.Progress}, []string{"S2 and S3 are still pending"}},
 	} {
 		t.Run(name, func(t *testing.T) { tell(t, c.servers, c.config, c.script, c.untilMs).ask(c.query, c.words...) })
 	}

@@ -80,6 +80,9 @@ func (s *story) ask(q why.Query, words ...string) why.Answer {
 		s.Fatal(err)
 	}
 	short := i18n.For(i18n.English).Summary(&a)
+	if short.Cause != "" && strings.Contains(strings.ToLower(short.Lead+short.Rule), strings.ToLower(short.Cause)+", so ") {
+		s.Errorf("a cause is presented as a mechanism: %+v", short)
+	}
 	said := short.Lead + " " + short.Rule + " " + short.Advice
 	for _, want := range words {
 		if !strings.Contains(said, want) {
@@ -136,7 +139,7 @@ func TestCausesThatOnlyActTogether(t *testing.T) {
 		1000 "crash","server":"S2"
 		1200 "write","key":"x","value":"2","to":"S1"`, 2000)
 	s.blames(s.ask(why.Query{Question: why.Write, Operation: 1}))
-	a := s.ask(why.Query{Question: why.Write, Operation: 2}, "S3's disk was slow (120 ms per write)", "so the write took")
+	a := s.ask(why.Query{Question: why.Write, Operation: 2}, "S3's disk was slow (120 ms per write)", "The write took", "In replays without that, the wait was shorter.")
 	s.blames(a, "slowDisk S3", "down S2")
 
 	// The replay is a run that anybody can repeat.
@@ -183,7 +186,7 @@ func TestRejoiningServerDeposesLeader(t *testing.T) {
 	s := tell(t, 5, nil, `
 		1000 "partition","groups":[["S5"]]
 		9000 "healAll"`, 12000)
-	s.blames(s.ask(why.Query{Question: why.Change}, "S5 timed out and reached term", "PreVote"), "cut S5")
+	s.blames(s.ask(why.Query{Question: why.Change}, "S1 saw the higher term", "began when S5 timed out", "PreVote"), "cut S5")
 }
 
 func TestManualModeDoesNotUnseatLeader(t *testing.T) {
@@ -442,8 +445,8 @@ func TestCauseThatHasPartlyEnded(t *testing.T) {
 		1200 "disk","server":"S2","write":100000
 		1200 "restart","server":"S2"`, 1210)
 	a := s.ask(why.Query{Question: why.Commit, Server: 1, Index: 2})
-	if lead := i18n.For(i18n.English).Summary(&a).Lead; !a.Causes[0].Partly || strings.Contains(lead, "are down") {
-		t.Errorf("S2 is running again, but the answer says: %s", lead)
+	if cause := i18n.For(i18n.English).Summary(&a).Cause; strings.Contains(cause, "S2 ") || cause == "" {
+		t.Errorf("S2 is running again, but the causes are %q", cause)
 	}
 }
 

@@ -26,7 +26,7 @@ func TestViolationIsBlamedOnWhatCausedIt(t *testing.T) {
 		0 "break","rule":"voteOncePerTerm"
 		0 "cut","from":"S1","to":"S3","both":true
 		0 "timeout","server":"S3"`, 200)
-	a := s.ask(violation, "“Vote only once per term” was turned off, so the guarantee “Election Safety” was violated")
+	a := s.ask(violation, "The guarantee “Election Safety” was violated", "“Vote only once per term” was turned off. In a replay without that")
 	if s.blames(a, "rule"); a.Causes[0].Remedies[0].Do != sim.DoMend || a.Lesson != "four-questions" {
 		t.Errorf("no repair or lesson in %s", text(a))
 	}
@@ -62,5 +62,5 @@ func TestRuleThatIsOffIsNamed(t *testing.T) {
 
 func TestComparisonWithALostWriteNamesTheWipes(t *testing.T) {
 	s := tell(t, 3, nil, strings.Replace(lostCommit, `"read"`, `"cas","expect":"1","value":"2"`, 1), 4000)
-	s.ask(why.Query{Question: why.Write, Operation: 2}, "S2 and S3 were wiped, so the guarantee “Linearizability”")
+	s.ask(why.Query{Question: why.Write, Operation: 2}, "S2 and S3 were wiped", "The guarantee “Linearizability”")
 }

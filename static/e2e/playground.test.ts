@@ -139,7 +139,7 @@ test("the card's question is answered in the card, and Play returns to what is h
   await headline(v, words("ui.headline.stalled")).waitFor();
   const question = v.page.locator("pg-ask button");
   await question.press("Enter");
-  await v.page.locator(".card .cause", { hasText: /^S1, S2 and S3 are down/ }).waitFor();
+  await v.page.locator(".card .answer", { hasText: /S1, S2 and S3 are down/ }).waitFor();
   await v.server("S1", "[data-cause]").waitFor();
   assert.equal(await step(v, "write").isVisible(), false);
   await v.leave();

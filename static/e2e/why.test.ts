@@ -57,7 +57,7 @@ test("asked why there is no leader, the page says it, leads to what else is aske
   await asksForLeader(v);
   assert.match(await answered(v, "blocked"), /3 of 5 votes/);
   const down = v.dialog.locator('.obstacles [data-code="down"]');
-  assert.match(await v.dialog.locator(".cause").innerText(), /^(The cluster has had no working leader for .+\. )?S1, S2 and S3 are down/);
+  assert.match(await v.dialog.locator(".answer").innerText(), /S1, S2 and S3 are down\./);
   assert.equal(await down.locator(".row").getByRole("button").count(), 3);
   await v.dialog.locator("summary").click();
   assert.equal(await v.dialog.locator(".reach li").count(), 5);
@@ -291,7 +291,7 @@ test("a slow write shows where the time went, marks its causes, and opens the ru
   };
   await v.page.locator('pg-ask [data-ask="slow"]').click();
   await answered(v, "answered");
-  assert.match(await v.dialog.locator(".cause").innerText(), /^S3's disk was slow/);
+  assert.match(await v.dialog.locator(".answer").innerText(), /^The write took .*S3's disk was slow/s);
   assert.match(await v.dialog.locator(".time-bar .longest").innerText(), /^S3 writes to disk\s+120 ms/);
   const times = (await v.dialog.locator(".time-bar li > :nth-child(2)").allInnerTexts()).map((time) => Number.parseInt(time, 10));
   const [without, took] = [times.pop(), await tookMs()];

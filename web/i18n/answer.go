@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"raftplayground/raft"
+	"raftplayground/raft/sim"
 	"raftplayground/raft/why"
 )
 
@@ -68,11 +69,14 @@ func (p *Printer) Claim(c *why.Claim) string {
 	if c.Code == "rule" && c.Kind == why.Rule {
 		return p.T("why.rule", A("text", p.T("rule."+c.Rule+".text")))
 	}
-	key := p.variant("why.claim."+cmp.Or(synonyms[c.Code], c.Code), c)
 	if c.Kind == why.Outcome {
 		return p.fill(p.variant("why.outcome."+c.Code, c), fields)
 	}
-	sentences := []string{capitalized(p.fill(key, fields))}
+	code := cmp.Or(synonyms[c.Code], c.Code)
+	sentences := []string{capitalized(p.fill(p.variant("why.claim."+code, c), fields))}
+	if slices.Contains(plainFaults, code) {
+		sentences[0] = p.sentence(p.fill(p.variant("why.cause."+code, c)+".lasts", fields))
+	}
 	if c.Old != nil {
 		sentences = append(sentences, p.fill("why.joint", fields))
 	}
@@ -97,6 +101,9 @@ var synonyms = map[string]string{
 	"latePromises": "slow", "slowAnswer": "slow", "lateDisks": "slowDisk", "mayLose": "campaign", "leaseVoid": "handOver", "readRule": "rule",
 	"ruleOff": "rule",
 }
+
+// plainFaults are the claims that read the same as a cause that lasts.
+var plainFaults = []string{"down", "frozen", "cut", "loss", "lossy", "slow", "disorder", "slowDisk", "narrow", "overtaken", "rule"}
 
 // hangs is the time from which a slow disk is called hung.
 const hangs raft.Micros = 60_000_000
@@ -215,6 +222,7 @@ func (p *Printer) Remedy(r *why.Remedy) string {
 		suffix  string
 		applies bool
 	}{
+		{"stale", r.Level == sim.LevelStale},
 		{"loss", r.Loss != nil},
 		{"latency", r.Latency != nil},
 		{"jitter", r.Jitter != nil},

@@ -1,6 +1,7 @@
 package i18n
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,11 +14,13 @@ import (
 
 // Summary is the short form of an answer. Every part but Lead may be empty.
 type Summary struct {
-	Lead   string `json:"lead"`             // what matters most, and then the outcome and its cause
+	Lead   string `json:"lead"`             // what matters most, and then the outcome
 	Cause  string `json:"cause,omitempty"`  // only the causes, as a clause
-	Rule   string `json:"rule,omitempty"`   // the fact that decided the outcome
+	Rule   string `json:"rule,omitempty"`   // the fact that decided the outcome, and then the causes with what the replays showed
 	Advice string `json:"advice,omitempty"` // what to do, or what happens next
-	Tested string `json:"tested,omitempty"` // how the cause was confirmed; it belongs with the details
+	Tested string `json:"tested,omitempty"` // how the replays were made; it belongs with the details
+
+	Principle string `json:"principle,omitempty"` // only the fact that decided the outcome
 }
 
 // Summary returns the short form of an answer. The claims are its details.
@@ -26,50 +29,135 @@ func (p *Printer) Summary(a *why.Answer) Summary {
 		return Summary{}
 	}
 	p = p.Of(a.Algorithm)
-	s := Summary{Lead: p.Claim(a.Lead), Advice: p.advice(a)}
+	var s Summary
+	results := p.claims(a, resultCodes(a)...)
+	switch {
+	case len(a.Causes) == 0 && a.Question == why.Slow && a.Path != nil && len(a.Path.Parts) > 0 && a.Lead.Code != "bypassed" && (a.Path.Done || a.Lead.Code != "lag"):
+		longest := a.Path.Longest()
+		s.Lead = p.T("why.longest", A("total", p.TimeBar(a.Path, 0).Title), A("span", rounded(longest.Span)), A("wait", p.wait(&longest)))
+	case a.Lead.Kind != why.Outcome:
+		s.Lead = p.Claim(a.Lead)
+	case !isImplied(a):
+		s.Lead = p.sentence(p.Claim(a.Lead))
+	}
+	if a.Principle != nil {
+		s.Principle = p.Claim(a.Principle)
+		if s.Rule = s.Principle; answersQuestion(a) {
+			s.Lead, s.Rule = p.sentences(s.Rule, s.Lead), ""
+		}
+	}
+	s.Lead = p.sentences(results, spaced(s.Lead), p.stepDown(a))
+	s.Rule = p.sentences(p.claims(a, "catchingUp", "reinstalls"), s.Rule, p.claims(a, "learners"))
+	s.Advice = spaced(p.advice(a))
 	if len(a.Causes) > 0 {
 		var causes []string
 		for i := range a.Causes {
 			causes = append(causes, p.cause(&a.Causes[i], a.Lead))
 		}
 		s.Cause = spaced(p.clauses(causes))
-		s.Lead = capitalized(p.T("why.because", A("causes", s.Cause), A("outcome", s.Lead)))
-	} else if a.Question == why.Slow && a.Path != nil && len(a.Path.Parts) > 0 && a.Lead.Code != "bypassed" && (a.Path.Done || a.Lead.Code != "lag") {
-		longest := a.Path.Longest()
-		s.Lead = p.T("why.longest", A("total", p.TimeBar(a.Path, 0).Title), A("span", rounded(longest.Span)), A("wait", p.wait(&longest)))
-	}
-	if i := slices.IndexFunc(a.Claims, func(c why.Claim) bool { return c.Code == "untested" }); i >= 0 && len(a.Causes) == 0 {
-		s.Advice = p.sentences(s.Advice, p.Claim(&a.Claims[i]))
-	}
-	if a.Principle != nil {
-		if s.Rule = p.Claim(a.Principle); answersQuestion(a) {
-			s.Lead, s.Rule = p.sentences(s.Rule, s.Lead), ""
+		if end := lastEnd(a); s.Rule != "" || len(a.Causes) > 1 || p.stepDown(a) == "" || !namesEnd(a, end) { // or it has just been said
+			s.Rule = p.sentences(s.Rule, p.sentence(s.Cause))
 		}
+		s.Rule = p.sentences(s.Rule, p.replayed(a))
+	} else {
+		s.Advice = p.sentences(s.Advice, p.claims(a, "untested"))
 	}
 	if r := a.Replay; r != nil && r.Runs > 1 {
-		key := "why.replayed"
-		if r.Recurred > 0 {
-			key += ".mostly"
-		}
-		s.Tested = p.T(key, A("from", p.moment(r.From)), A("runs", r.Runs))
+		s.Tested = p.T("why.replayed.how", A("from", p.moment(r.From)), A("runs", r.Runs))
 	}
-	s.Lead = p.sentences(p.claims(a, "violated", "ruleOff", "fate", "overwrote", "outage", "rivals"), spaced(s.Lead))
-	s.Rule = p.sentences(p.claims(a, "catchingUp", "reinstalls"), s.Rule)
-	s.Advice = p.sentences(spaced(s.Advice), p.claims(a, "rebuild"))
+	s.Advice = p.sentences(s.Advice, p.claims(a, "readStale", "rebuild"))
 	return s
 }
 
-// answersQuestion reports whether the deciding fact is what was asked about, and the cause only its background.
+// resultCodes are the claims that come before the outcome: what is worse than it, and what contradicts the question.
+func resultCodes(a *why.Answer) []string {
+	codes := []string{"violated", "ruleOff", "fate", "overwrote", "outage", "rivals", "committing"}
+	says := func(code string) bool { return a.Lead.Code == code || a.Principle != nil && a.Principle.Code == code }
+	switch {
+	case a.Question == why.Commit && !says("decided"):
+		return append(codes, "committed", "forgottenCommit")
+	case a.Question == why.Leader && a.Code == "leads" && !says("leads"):
+		return append(codes, "leads")
+	}
+	return codes
+}
+
+// isImplied reports whether another sentence of the short answer states the outcome, and more exactly.
+func isImplied(a *why.Answer) bool {
+	if a.Lead.Code == "refusedVote" {
+		return a.Principle != nil
+	}
+	if a.Lead.Code == "leaderChange" {
+		return a.Lead.Reason == "" && a.Lead.Peer == raft.None && lastEnd(a) != nil
+	}
+	return a.Lead.Code == "noLeader" && a.Lead.Reason == "" && slices.ContainsFunc(a.Claims, func(c why.Claim) bool { return c.Code == "outage" })
+}
+
+// lastEnd returns the claim about how the leader that the outcome is about lost its office, or nil.
+func lastEnd(a *why.Answer) *why.Claim {
+	for _, c := range slices.Backward(a.Claims) {
+		if c.Code == "ousted" && (a.Lead.Code == "noLeader" || a.Lead.Code == "leaderChange" && c.Server == a.Lead.Server && c.At >= a.Lead.At) {
+			return &c
+		}
+	}
+	return nil
+}
+
+// stepDown quotes the event that ended a leadership. A crash or a freeze is left to the causes, if they name it.
+func (p *Printer) stepDown(a *why.Answer) string {
+	end := lastEnd(a)
+	if end == nil || !isImplied(a) && namesEnd(a, end) {
+		return ""
+	}
+	return p.Claim(end)
+}
+
+// namesEnd reports whether one of the causes is the crash or freeze that ended a leadership, and nothing more.
+func namesEnd(a *why.Answer, end *why.Claim) bool {
+	return slices.ContainsFunc(a.Causes, func(c why.Culprit) bool {
+		return (c.Code == "down" && end.Reason == "crashed" || c.Code == end.Reason) && slices.Equal(c.Servers, []raft.NodeID{end.Server})
+	})
+}
+
+// replayed says what the search knows about the causes: not how they led to the outcome, but only what happened without them.
+func (p *Printer) replayed(a *why.Answer) string {
+	r := a.Replay
+	if r == nil {
+		return ""
+	}
+	result := "why.replayed.gone"
+	if slices.Contains([]string{"slowOperation", "noReply", "slowCommit", "lagging", "slowElection", "noTimeout"}, a.Lead.Code) {
+		result = "why.replayed.shorter"
+	} else if a.Lead.Code == "churn" {
+		result = "why.replayed.fewer"
+	}
+	key := "why.replayed"
+	if r.Runs <= 1 {
+		key += ".once"
+	} else if r.Recurred > 0 {
+		key += ".mostly"
+	}
+	return p.T(key, A("result", p.T(result)))
+}
+
+// sentence turns a clause into a sentence.
+func (p *Printer) sentence(clause string) string {
+	return capitalized(p.T("why.sentence", A("clause", clause)))
+}
+
+// answersQuestion reports whether the deciding fact is what was asked about, and the outcome only its background.
 func answersQuestion(a *why.Answer) bool {
-	return len(a.Causes) > 0 && a.Question != why.Slow && a.Lead.Code != "staleRead" && a.Lead.Code != "violated" &&
+	return len(a.Causes) > 0 && a.Question != why.Slow && !slices.Contains([]string{"staleRead", "violated", "noLeader"}, a.Lead.Code) &&
 		slices.Contains([]string{"vote", "skipped", "local", "adopted", "decided", "answered"}, a.Principle.Code)
 }
 
 // claims returns the text of an answer's claims with these codes, other than the opening claim.
 func (p *Printer) claims(a *why.Answer, codes ...string) (text string) {
-	for i := range a.Claims {
-		if c := &a.Claims[i]; slices.Contains(codes, c.Code) && c.Code != a.Lead.Code {
-			text = p.sentences(text, p.Claim(c))
+	for _, code := range codes {
+		for i := range a.Claims {
+			if c := &a.Claims[i]; c.Code == code && code != a.Lead.Code {
+				text = p.sentences(text, p.Claim(c))
+			}
 		}
 	}
 	return text
@@ -173,9 +261,12 @@ func (p *Printer) steps(c *why.Claim) []string {
 	return labels[:c.Take]
 }
 
+// sameEvents maps a command or role to the event that has its label.
+var sameEvents = map[string]string{"crash": "crashed", "freeze": "frozen", "wipe": "wiped", "force": "forced", "learner": "follower"}
+
 // Citation returns the label of a link to an event: what happened, and when.
 func (p *Printer) Citation(c why.Citation) string {
-	key := "why.event." + c.What
+	key := "why.event." + cmp.Or(sameEvents[c.What], c.What)
 	if c.Server == raft.None && p.has(key+".anywhere") {
 		key += ".anywhere"
 	} else if !p.has(key) {

@@ -26,7 +26,7 @@ func (r *Run) follow(a *answer) (failed []string) {
 		if c.Kind == "tested" {
 			limit = c.In
 		}
-		if !c.Obstacle && len(c.Remedies) > 0 && c.Code != "moveLeader" && c.Code != "preVote" { // isAdvice tests those
+		if !c.Obstacle && len(c.Remedies) > 0 && !slices.Contains([]string{"moveLeader", "preVote", "readStale"}, c.Code) { // isAdvice tests those
 			try(c.Goal, c.Remedies, c.In)
 		}
 	}
@@ -52,6 +52,8 @@ func (p *present) isAdvice(c *claim) bool {
 		return p.speedsUp(c)
 	case "preVote":
 		return cmd.PreVote != nil && *cmd.PreVote && !p.Settings().PreVote && p.wouldStay(c)
+	case "readStale":
+		return cmd.Do == "read" && cmd.Level == sim.LevelStale && cmd.To == c.Server && p.wouldBeFaster(c)
 	case "readRule":
 		return cmd.Do == "mend" && slices.Contains(p.state.Broken, c.Rule)
 	case "readAgain":
@@ -68,15 +70,48 @@ func (p *present) isAdvice(c *claim) bool {
 	return c.Code == "first"
 }
 
-// wouldStay verifies that a leader which the run lost is kept by a replay with the claim's remedy.
+// wouldStay verifies that a leader which the run lost is kept by each of several replays with the claim's remedy.
 func (r *Run) wouldStay(c *claim) bool {
 	remedy, end := c.Remedies[0].Action, c.At+c.Span
 	remedy.At = c.At
 	later := slices.DeleteFunc(slices.Clone(r.given), func(a sim.Action) bool { return a.At < c.At || a.At > end })
-	other, _ := r.rerun(r.Config(), c.At, append([]sim.Action{remedy}, later...), end, 0)
-	_, term, _ := other.RoleOf(c.Server)
-	return other.ledAt(end) == c.Server && term == c.Term &&
-		r.past.has(func(e *event) bool { return e.at > c.At && e.at <= end && e.server == c.Server && e.stepsDown() })
+	for variant := range int(c.Count) {
+		other, _ := r.rerun(r.Config(), c.At, append([]sim.Action{remedy}, later...), end, variant)
+		if role, term, _ := other.RoleOf(c.Server); role != raft.Leader || term != c.Term {
+			return false
+		}
+	}
+	return c.Count > 1 && r.past.has(func(e *event) bool { return e.at > c.At && e.at <= end && e.server == c.Server && e.stepsDown() })
+}
+
+// wouldBeFaster verifies that the claim's server answers a stale read in place of the real one, in each of several replays.
+// The slowest must take the time that the claim says, and the real read at least twice that.
+func (r *Run) wouldBeFaster(c *claim) bool {
+	o, remedy := r.operation(c.Operation), c.Remedies[0].Action
+	later := slices.DeleteFunc(slices.Clone(r.given), func(a sim.Action) bool { return a.At < c.At || a.At > c.At+c.Longest })
+	// Several reads can share an instant. Operations are numbered in the order of their commands.
+	earlier := r.past.count(func(e *event) bool {
+		return e.kind == sim.Invoked && e.at == c.At && e.operation.ID < o.ID && e.operation.Op == "read" && !e.operation.Workload
+	})
+	for i := range later {
+		if later[i].Do == "read" {
+			if earlier == 0 {
+				later[i].Level, later[i].To = remedy.Level, remedy.To
+				break
+			}
+			earlier--
+		}
+	}
+	var longest raft.Micros
+	for variant := range int(c.Count) {
+		other, _ := r.rerun(r.Config(), c.At, later, c.At+c.Longest, variant)
+		end := other.past.last(func(e *event) bool { return e.kind == sim.Returned && e.operation.ID == o.ID })
+		if end == nil || end.reason != sim.OutcomeOK || end.asked != c.Server || end.operation.Level != sim.LevelStale {
+			return false
+		}
+		longest = max(longest, end.at-c.At)
+	}
+	return c.Count > 1 && longest == c.Longest && remedy.Key == o.Key && 2*longest <= cmp.Or(o.Returned, r.Now())-c.At
 }
 
 // ways returns every way to remove all of an answer's obstacles.

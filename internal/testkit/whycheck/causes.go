@@ -19,6 +19,7 @@ type culprit struct {
 
 type replay struct {
 	From, Until, Took raft.Micros
+	Runs, Recurred    int
 	Actions           []sim.Action
 	Config            *sim.Config
 }
@@ -124,6 +125,10 @@ func (p *present) isDescribed(a *answer, c *culprit) bool {
 				return false
 			}
 		}
+	}
+	// A fault that has been repaired is no reason for the present state.
+	if a.Lead != nil && a.Lead.At == 0 && a.Lead.Code != "churn" && !c.isCommand() && (c.Until != 0 || c.Partly) {
+		return false
 	}
 	lasts := a.Lead != nil && a.Lead.At == 0 && c.Until == 0 && !c.Partly && !c.isCommand()
 	if lasts && slices.ContainsFunc(c.places(), func(place claim) bool { return !c.shows(p.Cluster, &place) }) {
@@ -289,6 +294,16 @@ func (r *Run) confirm(a *answer) (wrong []string) {
 		return append(wrong, fmt.Sprintf("the wait takes %d µs in the replay, not %d", size, shown.Took))
 	case always(false, shown.Actions):
 		return append(wrong, "the outcome is gone from the replay only by luck")
+	}
+	// The answer speaks of one replay, of replays, or of most of them.
+	gone := 1
+	for variant := 1; variant < shown.Runs; variant++ {
+		if isGone(shown.Actions, variant) {
+			gone++
+		}
+	}
+	if shown.Runs > 1 && 2*gone <= shown.Runs || shown.Recurred == 0 && gone < shown.Runs {
+		wrong = append(wrong, fmt.Sprintf("the outcome (%s) is gone from only %d of %d replays", a.Lead.Code, gone, shown.Runs))
 	}
 	// A cause is needed if leaving out only this cause helps, or if putting it back brings the outcome back. Faults can
 	// add up, so it may take one server of another cause as well, which doesn't do so alone.

@@ -88,6 +88,10 @@ func (r *Run) happened(c *claim) bool {
 			return r.markedWrongly(c.Server, c.Index) && r.matches(r.marked(last, c.Index), &c.facts) && r.isCommitted(r.past, c.entry())
 		}
 		return r.matches(r.marked(last, c.Index), &c.facts) && last.server == c.Server && r.commitOf(r.past, c.entry()) == last
+	case "committing":
+		own, _ := r.StatusOf(c.Server)
+		return r.matches(r.marked(last, c.Index), &c.facts) && r.commitOf(r.past, c.entry()) == last && c.Span == r.Now()-last.at &&
+			c.Span <= 1_000_000 && own.CommitIndex == c.Index && isLed(r.Cluster)
 	case "marked":
 		return r.matches(r.marked(last, c.Index), &c.facts) && last.server == c.Server && !r.isCommitted(r.past[:len(r.past.before(last))+1], c.entry())
 	case "uncommitted":

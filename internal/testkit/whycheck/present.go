@@ -251,6 +251,8 @@ func (p *present) logs(c *claim, s, peer server) (holds, known bool) {
 		index, term := s.end()
 		peerIndex, peerTerm := peer.end()
 		holds = s.newer(peer) && index == c.Index && term == c.LogTerm && peerIndex == c.PeerIndex && peerTerm == c.PeerLogTerm
+	case "learners":
+		holds = len(c.Servers) > 0 && slices.Equal(c.Servers, s.node.Conf.Learners)
 	case "idle":
 		holds = s.leads() && s.CurrentTerm == c.Term && s.CommitIndex == s.last() &&
 			!slices.ContainsFunc(p.state.Operations, func(o sim.Operation) bool { return o.Outcome == "" && o.Op != "read" })

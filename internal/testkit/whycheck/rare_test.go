@@ -92,6 +92,13 @@ var rareRuns = []struct {
 		500 "partition","groups":[["S1"]]
 		510 ` + writeX + `
 		2000 "healAll"`},
+	{why.Query{Question: why.Read, Operation: 1}, 1500, `
+		200 "network","latency":60000
+		500 "read","key":"x","to":"S2"
+		500 "network","from":"S2","to":"S1","latency":120000`},
+	{why.Query{Question: why.Write, Operation: 1}, 1000, `
+		300 "demote","server":"S3"
+		500 ` + writeX},
 	{aboutLeader, 200, twoLeaders},
 	{aboutProgress, 200, twoLeaders},
 	{why.Query{Question: why.Gone, Server: 3, Index: 1}, 1000, `

@@ -19,13 +19,13 @@ import (
 var forms = strings.Fields("joint unparsed anywhere alone link apart own hung command empty none now once twice one self lasts not ClientRequest ClientReply")
 
 // frames are the texts, or groups of texts, that state nothing of their own. They join or label statements, or introduce
-// commands, all of which the checker carries out.
-var frames = strings.Fields(`because longest and comma then counted joint alternative rule word time event take remedy refusal
+// commands, all of which the checker carries out. It repeats the replays too.
+var frames = strings.Fields(`sentence longest and comma then counted joint alternative rule word time event take remedy refusal replayed
 	advice.fix advice.recover advice.can advice.either advice.steps advice.without advice.restart advice.thaw advice.disk
 	path.title path.after path.times path.under path.without`)
 
 // unchecked are the texts that appear only under Details, or that describe the search and not the run.
-var unchecked = strings.Fields("reach replayed claim.untested claim.unknown.budget claim.fixed.unreduced claim.note.confOnAppend claim.note.removal")
+var unchecked = strings.Fields("reach claim.untested claim.unknown.budget claim.fixed.unreduced claim.note.confOnAppend claim.note.removal")
 
 // unproven is the set of texts, as FAMILY.CODE or FAMILY.CODE.REASON, whose condition hasn't been seen to hold yet.
 type unproven map[string]bool

@@ -143,7 +143,7 @@ func (s score) String() string {
 	return fmt.Sprintf("%5d of %5d  %5.1f%%", s.hits, s.asked, 100*float64(s.hits)/float64(max(s.asked, 1)))
 }
 
-// TestAnswersNameThePlantedCause reads the first sentence after each answer's result, as a user would. It must name the
+// TestAnswersNameThePlantedCause reads each answer's causes, or else its first sentence after the result. It must name the
 // cause that was planted, and not the other fault. The checker also verifies every claim.
 func TestAnswersNameThePlantedCause(t *testing.T) {
 	scores, english := map[string]score{}, i18n.For(i18n.English)
@@ -167,7 +167,8 @@ func TestAnswersNameThePlantedCause(t *testing.T) {
 				t.Errorf("%v %s %v\n%s", problems, badText(&a), err, describe())
 			}
 		}
-		first := firstSentence(english.Summary(&why.Answer{Question: a.Question, Algorithm: a.Algorithm, Lead: a.Lead, Causes: a.Causes, Path: a.Path}).Lead)
+		short := english.Summary(&why.Answer{Question: a.Question, Algorithm: a.Algorithm, Lead: a.Lead, Causes: a.Causes, Path: a.Path})
+		first := cmp.Or(short.Cause, firstSentence(short.Lead))
 		hit := q.planted.names(first) && !q.unrelated.names(first)
 		kind := "cause: " + q.kind
 		if s := scores[kind]; !hit && s.asked-s.hits < *misses {
@@ -188,6 +189,6 @@ func TestAnswersNameThePlantedCause(t *testing.T) {
 	slices.Sort(lengths)
 	t.Logf("%s\nwords before Details: median %d, 95th percentile %d", &table, lengths[len(lengths)/2], lengths[len(lengths)*95/100])
 	if all := scores["all"]; all.hits*100 < all.asked*95 {
-		t.Errorf("the first sentence names the planted cause in %v of the answers, want at least 95%%", all)
+		t.Errorf("the planted cause is named in %v of the answers, want at least 95%%", all)
 	}
 }

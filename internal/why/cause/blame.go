@@ -25,6 +25,7 @@ func Find(v *view.View, a *answer.Answer, s *Symptom) *Symptom {
 		a.Path = nil // it's the path of an earlier catch-up
 	}
 	w := &rewinder{v: v, moments: map[raft.Micros]history.Checkpoint{}, allowed: v.Limit}
+	asked := s
 	if s = blame(v, a, s, w); len(a.Causes) > 0 {
 		a.Lead = &s.Outcome
 	}
@@ -34,6 +35,7 @@ func Find(v *view.View, a *answer.Answer, s *Symptom) *Symptom {
 		a.Say(answer.Rule, "untested", answer.Facts{Reason: "budget"})
 	}
 	w.offerPreVote(a)
+	w.offerStaleRead(a, asked)
 	return s
 }
 

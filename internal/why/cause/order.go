@@ -14,7 +14,7 @@ import (
 func (q *inquiry) lineUp() (near, far []*faults.Suspect) {
 	for _, s := range slices.Backward(faults.Suspects(q.v.History, q.v.Cluster.Config(), q.Until)) {
 		switch {
-		case q.isTooOld(s), q.premise != nil && q.premise(s):
+		case q.isTooOld(s), q.premise != nil && q.premise(s), q.isRepaired(s), q.isIdleTimer(s):
 		case q.isNear(s):
 			near = append(near, s)
 		case !s.Traits().PicksLeader:
@@ -23,6 +23,24 @@ func (q *inquiry) lineUp() (near, far []*faults.Suspect) {
 	}
 	slices.SortStableFunc(near, func(a, b *faults.Suspect) int { return cmp.Compare(q.weight(b), q.weight(a)) })
 	return near, far
+}
+
+// isRepaired reports whether a suspect has ended while the outcome lasts. Naming it would hide what is wrong now. Churn is about
+// the recent past, and a restart doesn't bring back a wiped disk.
+func (q *inquiry) isRepaired(s *faults.Suspect) bool {
+	return q.Outcome.At == 0 && q.Outcome.Code != "churn" && s.Until != 0 && !s.Instant && s.Code != "wiped"
+}
+
+// isIdleTimer reports whether a suspect is an election timeout, and the outcome a wait that no election was part of. Another
+// timeout would only change the wait by causing an election.
+func (q *inquiry) isIdleTimer(s *faults.Suspect) bool {
+	if !slices.Contains([]string{"timing", "equal", "narrow"}, s.Code) || s.Reason == "heartbeat" || !q.timed {
+		return false
+	}
+	elected := slices.ContainsFunc(q.v.History.Leaders, func(l history.Leadership) bool {
+		return l.Elected.At >= q.Since-2*history.UsualCommit && l.Elected.At <= q.Until
+	})
+	return !elected && (q.Outcome.Code == "slowOperation" || q.Outcome.At == 0 && q.v.Works(q.v.Leading()))
 }
 
 // isTooOld reports whether leaving a suspect out would take a replay from before the earliest time.

@@ -318,7 +318,7 @@ func churnSymptom(v *view.View, a *answer.Answer) *Symptom {
 
 func voteSymptom(v *view.View, paper history.Vote) *Symptom {
 	f, at := paper.Facts, paper.Event.At
-	if f.Server == f.Peer {
+	if f.Server == f.Peer || paper.IsOwnVote() {
 		return nil
 	}
 	s := &Symptom{Since: at, from: max(at-v.LeadUp()/2, 0), Until: at}

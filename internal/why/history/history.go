@@ -29,6 +29,11 @@ type Vote struct {
 	Facts answer.Facts
 }
 
+// IsOwnVote reports whether the server refused because it had voted for itself, which it does whatever the other candidate does.
+func (v *Vote) IsOwnVote() bool {
+	return v.Facts.Reason == raft.ReasonAlreadyVoted.String() && len(v.Facts.Servers) == 1 && v.Facts.Servers[0] == v.Facts.Server
+}
+
 // New returns an empty History for a run with this configuration.
 func New(cfg sim.Config) *History {
 	h := &History{paxos: cfg.Algorithm == sim.MultiPaxos, Votes: map[uint64]Vote{}}

@@ -126,9 +126,7 @@ func tellChanges(v *view.View, a *answer.Answer, count int) {
 		l := &leaders[i]
 		tellCampaign(&story, l.Deposing)
 		if l.Ended.Exists() {
-			end := l.End
-			end.At = l.Ended.At
-			story.Cite("ousted", end, l.Ended)
+			tellEnd(&story, l)
 		}
 		if i+1 < len(leaders) {
 			next := &leaders[i+1]
@@ -143,6 +141,13 @@ func tellChanges(v *view.View, a *answer.Answer, count int) {
 	if last >= 0 {
 		tellUnseated(a, &leaders[last])
 	}
+}
+
+// tellEnd quotes the event that ended a leadership.
+func tellEnd(a *answer.Answer, l *history.Leadership) {
+	end := l.End
+	end.At = l.Ended.At
+	a.Cite("ousted", end, l.Ended)
 }
 
 // tellUnseated names the server whose timeout raised the term that made a leader step down.

@@ -97,6 +97,10 @@ func explainVote(v *view.View, a *answer.Answer, event uint64) bool {
 	if !v.Paxos {
 		a.Term = voter.CurrentTerm
 	}
+	if paper.IsOwnVote() && voter.CurrentTerm == f.PeerTerm && voter.Leads() && v.Works(voter) { // another election would only depose it
+		describeStanding(v, a, voter)
+		return true
+	}
 	if voter == candidate || candidate.Leads() || !candidate.Campaigns {
 		return true
 	}

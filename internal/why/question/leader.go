@@ -5,6 +5,7 @@ import (
 
 	"raftplayground/internal/clusterfacts"
 	"raftplayground/internal/why/answer"
+	"raftplayground/internal/why/history"
 	"raftplayground/internal/why/repair"
 	"raftplayground/internal/why/view"
 	"raftplayground/paxos"
@@ -90,6 +91,7 @@ func countingRule(v *view.View, leader *view.Server) string {
 // describeVacancy counts the votes of the best candidate in a cluster without a running leader.
 func describeVacancy(v *view.View, a *answer.Answer, f repair.Forecast) {
 	describeNoLeader(v, a)
+	tellVacancy(v, a)
 	var best *view.Server
 	var score []int
 	var electable []raft.NodeID
@@ -132,6 +134,28 @@ func describeVacancy(v *view.View, a *answer.Answer, f repair.Forecast) {
 		newer := describeNewerLog(v, a, v.Server(refusers[0]), best)
 		a.Code, a.Rule, a.Peer = "newer", raft.RuleLogUpToDate.String(), refusers[0]
 		a.Index, a.LogTerm, a.PeerIndex, a.PeerLog = newer.PeerIndex, newer.PeerLog, newer.Index, newer.LogTerm
+	}
+}
+
+// tellVacancy says how the last leader lost its office, unless that was a crash that is over. It adds the latest candidate since
+// then that was refused because of its log.
+func tellVacancy(v *view.View, a *answer.Answer) {
+	leaders := v.History.Leaders
+	if len(leaders) == 0 || !leaders[len(leaders)-1].Ended.Exists() {
+		return
+	}
+	l := &leaders[len(leaders)-1]
+	if l.End.Reason != "crashed" || !v.Server(l.Server).Up {
+		tellEnd(a, l)
+	}
+	latest := history.Vote{Event: l.Ended}
+	for _, vote := range v.History.Votes {
+		if vote.Event.Seq > latest.Event.Seq && vote.Facts.Reason == raft.ReasonLogOlder.String() {
+			latest = vote
+		}
+	}
+	if latest.Event != l.Ended {
+		a.Cite("vote", latest.Facts, latest.Event)
 	}
 }
 
@@ -208,7 +232,23 @@ func explainProgress(v *view.View, a *answer.Answer) {
 		a.Rule = countingRule(v, leader)
 		return
 	}
+	if code == "entry" || code == "write" {
+		tellCommitting(v, a, leader)
+	}
 	a.Code, a.Reason = code, a.Code
+}
+
+// tellCommitting says so if a working leader has just committed an entry, and what is waiting will follow as soon.
+func tellCommitting(v *view.View, a *answer.Answer, leader *view.Server) {
+	commits := v.History.Commits[leader.CommitIndex]
+	goesOn := slices.ContainsFunc(a.Claims, func(c answer.Claim) bool { return c.Code == "reaches" && c.In <= view.Second })
+	if len(commits) != 1 || commits[0].Wrong || commits[0].Early || !goesOn || a.Asks() {
+		return
+	}
+	f := commits[0].Facts()
+	if f.Span = v.Now - f.At; f.Span <= view.Second && f.Server == leader.ID {
+		a.Cite("committing", f, commits[0].Event)
+	}
 }
 
 func keepsChanging(v *view.View) bool {

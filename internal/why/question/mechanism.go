@@ -26,6 +26,10 @@ func tellDecision(v *view.View, a *answer.Answer, e raft.Entry, o *history.Opera
 	if t := claim.Tally; t != nil && t.Have < t.Needed { // the leader broke the rule, although a majority happened to have the entry
 		return
 	}
+	lacksIt := func(id raft.NodeID) bool { return !v.Holds(v.Server(id), e) }
+	if !v.Cluster.IsSound() && slices.ContainsFunc(claim.Servers, lacksIt) { // it may have acknowledged an entry that it never stored
+		return
+	}
 	claim.Index, claim.LogTerm, claim.Data = e.Index, c.Entry.Term, e.Data
 	switch {
 	case !v.Paxos && claim.Term != e.Term:

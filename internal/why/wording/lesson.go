@@ -26,7 +26,7 @@ var lessons = []struct {
 	{"clients", []string{"skipped", "repeated", "expired", "staleRead", "local", "decided.read", "decided.lease", "gaveUp", "answered", "linearizability"}},
 	{"same-logs", []string{"lostEntry", "removed", "displaced", "slowCommit.displaced", "leaderLacks", "lagging", "lag", "logMatching", "stateMachineSafety"}},
 	{"four-questions", []string{"splitVote", "vote", "twoLeaders", "deposed", "electionSafety", "voteOnce"}},
-	{"replication", []string{"decided", "acknowledged", "bypassed", "slowOperation", "slowCommit", "noReply", "wrongCommit", minority}},
+	{"replication", []string{"decided", "committing", "acknowledged", "bypassed", "slowOperation", "slowCommit", "noReply", "wrongCommit", minority}},
 	{"election", []string{"noLeader", "leaderChange", "slowElection", "onlyLeader", "elected", "ousted", "follows", "timerSet"}},
 }
 
@@ -36,7 +36,8 @@ func chooseLesson(v *view.View, a *answer.Answer) string {
 		return paxosLesson
 	}
 	isTopic := func(topic string) bool {
-		return isNamed(a.Lead, topic) || a.Lead.Code == "violated" && a.Lead.Key == topic ||
+		ended := a.Lead.Code == "leaderChange" && topic == "ousted.noQuorum" && pick(a, "ousted") != nil && isNamed(pick(a, "ousted"), topic)
+		return ended || isNamed(a.Lead, topic) || a.Lead.Code == "violated" && a.Lead.Key == topic ||
 			a.Principle != nil && isNamed(a.Principle, topic) ||
 			slices.ContainsFunc(a.Causes, func(c answer.Culprit) bool { return c.Code == topic })
 	}

@@ -15,6 +15,9 @@ import (
 // choosePrinciple returns the fact of this run that decided an answer's outcome, or nil. General principles belong in lessons.
 func choosePrinciple(v *view.View, a *answer.Answer, s *cause.Symptom) *answer.Claim {
 	l := chooser{View: v, a: a, symptom: s}
+	if c := pick(a, "decided.read"); c != nil && c.Peer != raft.None && a.Lead.Code == "slowOperation" { // it took an extra round trip
+		return c
+	}
 	reason, f := l.aboutTimes()
 	if reason == "" {
 		if c := l.decidingClaim(); c != nil {
@@ -33,7 +36,7 @@ func choosePrinciple(v *view.View, a *answer.Answer, s *cause.Symptom) *answer.C
 
 // deciding has the claims that can explain each outcome, the most telling first.
 var deciding = map[string][]string{
-	"noLeader":      {"newerLog", "votes", minority},
+	"noLeader":      {"newerLog", "votes", minority, "vote"},
 	"leaderChange":  {"skipped", "adopted", "decided", "transferAborted", "unseated"},
 	"churn":         {"deposedBy", "unseated"},
 	"unstable":      {"disturbs", "stepsDown"},
@@ -48,16 +51,18 @@ var deciding = map[string][]string{
 }
 
 // supporting has the claims that can follow the opening claim of an answer without causes.
-var supporting = []string{"discarded", "installed", "local", "queue", "votes", minority, "rule", "note.leaderTimer"}
+var supporting = []string{"discarded", "installed", "local", "queue", "votes", minority, "vote.logOlder", "rule", "note.leaderTimer"}
 
 func (l *chooser) decidingClaim() *answer.Claim {
 	switch lead := l.a.Lead; {
-	case lead.Code == "leaderChange" && l.a.Operation == 0 && l.CauseOfChange(l.LastOusted()) == "noQuorum":
-		return pick(l.a, "ousted.noQuorum")
 	case lead.Kind == answer.Outcome:
 		return pick(l.a, deciding[lead.Code]...)
 	case lead.Code == "bypassed":
 		return pick(l.a, "decided")
+	case lead.Code == "vote" && pick(l.a, "leads") != nil:
+		return pick(l.a, "leads")
+	case lead.Code == "committing":
+		return nil
 	case lead.Code == "lag":
 		return pick(l.a, "discarded", "messageLost")
 	}

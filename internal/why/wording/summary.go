@@ -21,12 +21,13 @@ func Summarize(v *view.View, a *answer.Answer, s *cause.Symptom) {
 	}
 	a.Principle = choosePrinciple(v, a, s)
 	tellResult(v, a)
+	tellLearners(v, a)
 	a.Lesson = chooseLesson(v, a)
 }
 
 // headlines are the codes of the claims that can open an answer without causes, the most telling first.
 var headlines = []string{
-	"violated", "refused", "vote", "marked", "forced", "splitVote", "stale", "lagging", "bypassed", "skipped", "local", "splitBallots", anyMechanism, "answered",
+	"violated", "refused", "committing", "vote", "marked", "forced", "splitVote", "stale", "lagging", "bypassed", "skipped", "local", "splitBallots", anyMechanism, "answered",
 	"snapshotLost", "removed", "deposed", "transferring",
 	"oldTerm", "displaced", "leaderLacks", "newerLog", "excluded", "current", "follows", "noLease", "early", "transferFailed", "transferAborted", "ousted",
 	anyCause, "hung", "nonVoter", "down", "frozen", "manual", "gap", "lag", "unaware", "noEntry", "noLeader", "acknowledged", "elected",
@@ -51,6 +52,9 @@ func headline(a *answer.Answer) *answer.Claim {
 	claims := slices.Clone(a.Claims)
 	if a.Question == answer.Change || a.Question == answer.Changes { // they tell the changes in order, and the latest one counts
 		slices.Reverse(claims)
+	}
+	if a.Question != answer.Vote { // a refusal is only the background of any other question
+		claims = slices.DeleteFunc(claims, func(c answer.Claim) bool { return c.Code == "vote" })
 	}
 	decided := slices.ContainsFunc(claims, func(c answer.Claim) bool { return c.Code == "decided" })
 	for _, code := range headlines {
@@ -93,6 +97,21 @@ func pick(a *answer.Answer, names ...string) *answer.Claim {
 		}
 	}
 	return nil
+}
+
+// tellLearners names the learners if the short answer counts a majority without them.
+func tellLearners(v *view.View, a *answer.Answer) {
+	for _, c := range []*answer.Claim{a.Lead, a.Principle} {
+		if c == nil || c.Tally == nil || c.Server == raft.None {
+			continue
+		}
+		s := v.Server(c.Server)
+		counted := func(id raft.NodeID) bool { return slices.Contains(c.Servers, id) }
+		if learners := s.Conf.Learners; s.Up && len(learners) > 0 && c.Of == len(s.Conf.Voters) && !slices.ContainsFunc(learners, counted) {
+			a.Say(answer.Present, "learners", answer.Facts{Server: s.ID, Servers: slices.Clone(learners)})
+			return
+		}
+	}
 }
 
 // tellBypassed names the slow disks that a write didn't wait for. Readers who have slowed a disk expect it to be the cause.

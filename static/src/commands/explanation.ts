@@ -36,7 +36,7 @@ export function explained(story: ToldStory, answer: Answer | undefined, state: S
     label: fits ? steps : t("ui.next.fix"),
     commands: [first.command, ...rest.map(({ command }) => command)],
   };
-  const { cause, rule } = answer?.summary ?? {};
+  const { cause, principle: rule } = answer?.summary ?? {};
   const told = story.facts.remarks.flatMap(({ kind }) => namedCauses[kind] ?? []);
   const { acted = Infinity } = story.facts;
   const isNews = answer?.causes?.some(({ code, events = [] }, i) => {
@@ -63,7 +63,8 @@ function ruleMove({ broken, violations }: State, { t }: Translator): Move | unde
 
 /** The steps that the server tested together, or else its first alternative, or else what ends the causes. */
 function repairsIn({ claims, causes = [] }: Answer): readonly Repair[] {
-  const offers = claims.filter(({ kind, remedies }) => kind !== "future" && remedies !== undefined);
+  // A stale read repairs nothing, and needs a warning that a button has no room for.
+  const offers = claims.filter(({ kind, code, remedies }) => kind !== "future" && code !== "readStale" && remedies);
   const steps = offers.filter(({ obstacle }) => obstacle);
   const sources = [steps, offers.slice(0, 1), causes].find(({ length }) => length > 0) ?? [];
   return sources.flatMap((source) => {
