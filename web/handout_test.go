@@ -20,7 +20,7 @@ func TestHandouts(t *testing.T) {
 		if !strings.Contains(page, figure8) || strings.Contains(s.get(lesson+"?part=1&print="+mode).body, figure8) {
 			t.Errorf("%s: only a link from before the lesson was split must have its second half", mode)
 		}
-		for _, want := range []string{`class="qr"`, lesson + "?lang=en</p>", ">log index<"} {
+		for _, want := range []string{`class="qr"`, lesson + "?lang=en</p>", ">Log</text>"} {
 			if !strings.Contains(page, want) {
 				t.Errorf("%s lacks %s", mode, want)
 			}

@@ -38,8 +38,8 @@ func TestHandoutsPrintWhatTheirTextRefersTo(t *testing.T) {
 		path, step string
 		wants      []string
 	}{
-		{"election?print=worksheet", "first", []string{`class="timer"`, "An arc shows"}},
-		{"election?print=worksheet", "majority", []string{`class="flight"`, "RequestVote in flight from S2 to S1."}},
+		{"election?print=worksheet", "first", []string{`stroke-linecap="round"`, "An arc shows"}},
+		{"election?print=worksheet", "majority", []string{">vote?</text>", "RequestVote in flight from S2 to S1."}},
 		{"replication?print=worksheet", "answer", []string{"ClientReply in flight from S1 to C1."}},
 		{"committing-old-entries?print=worksheet", "old-entry", []string{`data-kind="storyboard"`}},
 	} {

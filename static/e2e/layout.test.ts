@@ -136,7 +136,7 @@ test("the page doesn't jump when its script takes over", async ({ program, visit
   without.watch.expect(/Failed to load resource: net::ERR_FAILED/);
   await without.page.route("**/app.js", async (route) => route.abort());
   await without.page.goto(session.url);
-  assert.equal(await without.page.locator("pg-ring circle:visible").count(), 5, "the ring is there before the script");
+  assert.equal(await without.page.locator("pg-ring text:visible").count(), 5, "the ring is there before the script");
   const moving = await visit(session.url);
   for (const moment of ["at first", "with a leader"]) {
     if (moment === "with a leader") {

@@ -84,7 +84,7 @@ test("a figure of a time range has only those chapters, and plays them", async (
 
 test("without JavaScript a figure is pictures with captions", async () => {
   await opened(whole, { javaScriptEnabled: false }, async (page) => {
-    assert.equal(await page.locator("#still svg:visible").count(), 5);
+    assert.equal(await page.locator("#still svg:first-child:visible").count(), 5);
     await page.locator("figcaption", { hasText: "A partition cuts S3 and S4 off" }).waitFor();
   });
 });

@@ -14,6 +14,7 @@ import (
 type Chapter struct {
 	Until   raft.Micros
 	Caption string
+	View    View
 }
 
 // ChapterFilm is like FilmContext, but plays the given chapters and pauses after each. It needs at least one chapter.
@@ -29,7 +30,7 @@ func ChapterFilm(ctx context.Context, run *sim.Scenario, from raft.Micros, chapt
 		from, ends = c.Until+1, append(ends, c.Until)
 	}
 	o.Words = o.Words.Of(run.Config.Algorithm)
-	reel, err := film(meter, run, slices.Compact(times), o)
+	reel, err := film(meter, run, slices.Compact(times), chapters, o)
 	if err != nil {
 		return "", err
 	}

@@ -3,7 +3,6 @@ package picture
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 
 	"raftplayground/internal/budget"
@@ -40,7 +39,7 @@ func FilmContext(ctx context.Context, run *sim.Scenario, from raft.Micros, o Opt
 		return "", err
 	}
 	o.Words = o.Words.Of(run.Config.Algorithm)
-	reel, err := film(meter, run, moments(turns, from, run.Until, filmFrames), o)
+	reel, err := film(meter, run, moments(turns, from, run.Until, filmFrames), nil, o)
 	if err != nil {
 		return "", err
 	}
@@ -51,19 +50,15 @@ func FilmContext(ctx context.Context, run *sim.Scenario, from raft.Micros, o Opt
 
 // Measures of a film in pixels.
 const (
-	filmRingWidth  = stageWidth - legendWidth
-	filmRingHeight = stageHeight - 50
-	filmLogColumns = 4
-	filmLogsWidth  = logNames + filmLogColumns*cellWidth + logRoles
-	captionSize    = 22
-	captionLine    = 29
-	captionLines   = 9 // enough for a story's longest caption
+	captionSize  = 22
+	captionLine  = 29
+	captionLines = 12 // enough for a story's longest caption
 )
 
 // frame is one moment of a film.
 type frame struct {
-	at         raft.Micros
-	ring, logs string
+	at          raft.Micros
+	ring, table string
 }
 
 // reel is a film before it is put together.
@@ -71,11 +66,7 @@ type reel struct {
 	frames  []frame
 	told    []caption
 	cluster *sim.Cluster // at the last frame
-	written bool         // the logs have more than the no-ops of new leaders
-
-	messages []glyph // one of each kind that is drawn
-	signs    map[string]bool
-	logKey   []keyItem
+	legend  scene        // knows what the frames contain
 }
 
 // thin leaves out frames until the film fits MaxFilm. The last frame stays, and so do those at the given times.
@@ -83,8 +74,8 @@ func (r *reel) thin(keep []raft.Micros) {
 	for {
 		size := 0
 		for i, f := range r.frames {
-			if size += len(f.ring); r.written && (i == 0 || f.logs != r.frames[i-1].logs) {
-				size += len(f.logs)
+			if size += len(f.ring); i == 0 || f.table != r.frames[i-1].table {
+				size += len(f.table)
 			}
 		}
 		if size <= MaxFilm-MaxFilm/8 { // the rest is for the captions and the legend
@@ -104,15 +95,11 @@ func (r *reel) thin(keep []raft.Micros) {
 }
 
 func (r *reel) draw(captions []*caption, starts []float64, broken raft.RuleSet, o *Options) string {
-	width := float64(filmRingWidth)
-	if r.written {
-		width += filmLogsWidth
-	}
+	// The ring stays put when the table appears.
+	width := wideWidth(slices.ContainsFunc(r.frames, func(f frame) bool { return f.table != "" }))
 	body := &canvas{palette: o.palette()}
 	body.track(starts, func(i int) string { return r.frames[i].ring })
-	if r.written {
-		body.track(starts, func(i int) string { return r.frames[i].logs })
-	}
+	body.track(starts, func(i int) string { return r.frames[i].table })
 	lines := 0
 	body.track(starts, func(i int) string {
 		if captions[i] == nil {
@@ -120,42 +107,22 @@ func (r *reel) draw(captions []*caption, starts []float64, broken raft.RuleSet, 
 		}
 		c := &canvas{palette: body.palette}
 		for j, line := range wrap(captions[i].text, captionSize, width-30, captionLines) {
-			c.text(width/2, filmRingHeight+22+float64(j)*captionLine, captionSize, "middle", c.palette.text, false, line)
+			c.text(width/2, wideRing.Y+wideRing.Height+22+float64(j)*captionLine, captionSize, "middle", c.palette.text, false, line)
 			lines = max(lines, j+1)
 		}
 		return c.String()
 	})
-	height := filmRingHeight + float64(lines)*captionLine + 10
+	height := wideRing.Y + wideRing.Height + float64(lines)*captionLine + 10
 	if !o.NoLegend {
-		height += body.key(r.legendItems(o), 20, height, width-40)
+		height += body.key(r.legend.legendItems(), 20, height, width-40)
 	}
 	warning := o.warning(r.cluster, broken)
-	height += footer(warning)
+	height += footer(warning, width)
 
 	state := r.cluster.State()
-	c := &canvas{palette: body.palette}
-	c.begin(width, height, o.Words.T("ui.share.film"), o.described(&state))
-	c.WriteString(body.String())
-	c.foot(height, o.Words.T("ui.picture.aboutRange", i18n.A("seed", int64(state.Seed)),
+	body.foot(width, height, o.Words.T("ui.picture.aboutRange", i18n.A("seed", int64(state.Seed)),
 		i18n.A("from", int64(r.frames[0].at)), i18n.A("to", int64(state.Now))), warning)
-	c.end()
-	return c.String()
-}
-
-func (r *reel) legendItems(o *Options) []keyItem {
-	var items []keyItem
-	for _, g := range r.messages {
-		items = append(items, keyItem{o.Words.T(g.word), func(c *canvas, x, y float64) { c.glyph(g, x, y) }})
-	}
-	for _, s := range legendSigns {
-		if r.signs[s.word] {
-			items = append(items, keyItem{o.Words.T(s.word), s.sample})
-		}
-	}
-	if r.written {
-		items = append(items, r.logKey...)
-	}
-	return items
+	return body.finish(width, height, o.Words.T("ui.share.film"), o.described(&state))
 }
 
 // track writes one layer of a film: a group for each run of frames in which the layer is the same. starts has the time of
@@ -250,9 +217,9 @@ func isTurn(e *sim.Event) bool {
 	return false
 }
 
-// film replays a run and draws it at these times.
-func film(meter *budget.Meter, run *sim.Scenario, moments []raft.Micros, o Options) (*reel, error) {
-	r := &reel{signs: map[string]bool{}}
+// film replays a run and draws it at these times, each with the view of its chapter if there are any.
+func film(meter *budget.Meter, run *sim.Scenario, moments []raft.Micros, chapters []Chapter, o Options) (*reel, error) {
+	r := &reel{legend: scene{canvas: &canvas{}, o: &o}}
 	var checkers []sim.Checker
 	if run.Until <= maxChecked {
 		checkers = append(checkers, check.All())
@@ -280,7 +247,11 @@ func film(meter *budget.Meter, run *sim.Scenario, moments []raft.Micros, o Optio
 		if err != nil {
 			return nil, err
 		}
-		r.add(&state, &o)
+		var view View
+		if i := slices.IndexFunc(chapters, func(c Chapter) bool { return at <= c.Until }); i >= 0 {
+			view = chapters[i].View
+		}
+		r.add(&state, view, &o)
 	}
 	return r, nil
 }
@@ -288,22 +259,13 @@ func film(meter *budget.Meter, run *sim.Scenario, moments []raft.Micros, o Optio
 // maxChecked is the longest run whose film reports violations. Checking a longer one would use up a request's budget.
 const maxChecked raft.Micros = 120e6
 
-func (r *reel) add(state *sim.State, o *Options) {
-	drawn := ring(state, o)
-	drawn.text(20, 32, 20, "start", drawn.muted, true, o.timeLabel(int64(state.Now)))
-	maps.Copy(r.signs, drawn.shown)
-	for _, m := range flights(state) {
-		// A message that has words needs no legend.
-		if g := o.symbol(m, state); g.says == "" && !slices.ContainsFunc(r.messages, func(known glyph) bool { return known.word == g.word }) {
-			r.messages = append(r.messages, g)
-		}
-	}
-	table, logs := newLogTable(state, o, filmLogColumns), &canvas{palette: drawn.palette}
-	height := logIndexes + logRow*float64(len(state.Servers)) + logBracket
-	table.draw(logs, filmRingWidth, max(0, (filmRingHeight-height)/2))
-	if key := table.key(); len(key) > len(r.logKey) {
-		r.logKey = key
-	}
-	r.written = r.written || len(state.Operations) > 0 || slices.ContainsFunc(state.Servers, func(s sim.ServerState) bool { return lastIndex(&s) > 1 })
-	r.frames = append(r.frames, frame{state.Now, drawn.String(), logs.String()})
+func (r *reel) add(state *sim.State, view View, o *Options) {
+	s := newScene(state, view, o)
+	s.shown, s.said = r.legend.shown, r.legend.said
+	s.ring(wideRing)
+	s.text(margin, 24, 18, "start", s.muted, true, o.timeLabel(int64(state.Now)))
+	ring := s.Len()
+	s.wideTable()
+	r.legend.shown, r.legend.said = s.shown, s.said
+	r.frames = append(r.frames, frame{state.Now, s.String()[:ring], s.String()[ring:]})
 }

@@ -1,30 +1,42 @@
 package picture
 
-import "raftplayground/web/i18n"
+import (
+	"cmp"
 
-// Measures of the legend in pixels.
-const (
-	rowHeight   = 24
-	glyphHeight = 28
-	titleHeight = 26
-	titleGap    = 12
-	footHeight  = 58
+	"raftplayground/web/i18n"
 )
 
-// legendRole is an appearance of servers.
-type legendRole struct {
-	role, word string
-	always     bool // explained even if no server in the picture looks like this
+// Measures of a legend in pixels.
+const (
+	keySize      = 14
+	keyRowHeight = 26
+	keySample    = 30
+)
+
+// keyItem explains one symbol. sample draws the symbol around a point.
+type keyItem struct {
+	text   string
+	sample func(c *canvas, x, y float64)
+	width  float64 // of the sample, if it isn't keySample
 }
 
-var legendRoles = []legendRole{
-	{"leader", "role.leader", true},
-	{"candidate", "role.candidate", true},
-	{"preCandidate", "role.preCandidate", false},
-	{"follower", "role.follower", true},
-	{"learner", "role.learner", false},
-	{"frozen", "ui.status.frozen", false},
-	{"crashed", "ui.status.crashed", true},
+// key draws a legend in rows, below a picture, and returns its height.
+func (c *canvas) key(items []keyItem, left, top, width float64) float64 {
+	if len(items) == 0 {
+		return 0
+	}
+	x, y := left, top+keyRowHeight/2
+	for _, item := range items {
+		sample := cmp.Or(item.width, keySample)
+		needs := sample + 6 + max(0.92*textWidth(item.text, keySize), keySize*float64(letters(item.text))/2)
+		if x > left && x+needs > left+width {
+			x, y = left, y+keyRowHeight
+		}
+		item.sample(c, x+sample/2, y)
+		c.text(x+sample+6, y+5, keySize, "start", c.palette.text, false, item.text)
+		x += needs + 18
+	}
+	return y + keyRowHeight/2 - top
 }
 
 // legendSign is a sign that is explained only if the picture contains it.
@@ -35,6 +47,12 @@ type legendSign struct {
 
 // Keys of the signs.
 const (
+	signFollower  = "role.follower"
+	signCrack     = "ui.picture.crack"
+	signKnown     = "ui.picture.known"
+	signPending   = "ui.picture.pending"
+	signNoOp      = "ui.log.noop"
+	signConflict  = "ui.log.conflict"
 	signTimer     = "ui.picture.timer"
 	signCut       = "ui.picture.cut"
 	signCutOneWay = "ui.picture.cutOneWay"
@@ -52,20 +70,22 @@ const (
 )
 
 var legendSigns = []legendSign{
+	{signFollower, func(c *canvas, x, y float64) { c.circle(x, y, 9, c.follower, "", 0, "") }},
 	{signTimer, func(c *canvas, x, y float64) {
-		c.disc("follower", x, y, 8)
-		c.arc(x, y, 10, 0.7, c.follower, 1.6)
+		c.circle(x, y, 9, "", c.palette.line, 3, "")
+		c.arc(point{x, y}, 9, 0, 0.7, c.follower, 3)
 	}},
-	{signCut, func(c *canvas, x, y float64) {
-		c.cutLine(x-14, y, x+14, y)
-		c.cross(x, y, 5)
-	}},
-	{signCutOneWay, func(c *canvas, x, y float64) {
-		c.cutOneWayLine(x-14, y, x+14, y)
-		c.cross(x+8, y, 5)
-	}},
+	{signCrack, func(c *canvas, x, y float64) { c.crack("M" + n(x-14) + " " + n(y) + "l5-4 6 8 6-8 6 8 5-4") }},
+	{signCut, func(c *canvas, x, y float64) { c.cutLink(point{x - 15, y}, point{x + 15, y}, true) }},
+	{signCutOneWay, func(c *canvas, x, y float64) { c.cutLink(point{x - 15, y}, point{x + 15, y}, false) }},
 	{signDies, func(c *canvas, x, y float64) { c.cross(x, y, 5) }},
-	{signClient, func(c *canvas, x, y float64) { c.clientBox(x, y, 10) }},
+	{signClient, func(c *canvas, x, y float64) { c.clientBox(point{x, y}, 11) }},
+	{signKnown, func(c *canvas, x, y float64) { c.entry(box{X: x - 13, Y: y - 9, Width: 26, Height: 18}, c.muted, true) }},
+	{signPending, func(c *canvas, x, y float64) {
+		c.entry(box{X: x - 13, Y: y - 9, Width: 26, Height: 18}, c.muted, false)
+	}},
+	{signNoOp, func(c *canvas, x, y float64) { c.sliver(box{X: x - 5, Y: y - 9, Width: 10, Height: 18}, c.muted, true) }},
+	{signConflict, (*canvas).conflict},
 	{signTimeout, (*canvas).clock},
 	{signElected, (*canvas).star},
 	{signCommit, func(c *canvas, x, y float64) { c.committed(x-5, y, "4") }},
@@ -83,91 +103,35 @@ var legendSigns = []legendSign{
 	}},
 }
 
-// legend explains the symbols of a picture: servers (drawn as rings or bars), messages and signs.
-type legend struct {
-	roles  []legendRole
-	glyphs []glyph
-	signs  []legendSign
-	rings  bool
-}
-
-// explanation returns the legend for everything drawn so far.
-func (c *canvas) explanation(glyphs []glyph, rings bool) legend {
-	l := legend{glyphs: glyphs, rings: rings}
-	for _, r := range legendRoles {
-		if r.always || c.shown[r.word] {
-			l.roles = append(l.roles, r)
-		}
-	}
+// signs explains the signs that have been drawn.
+func (c *canvas) signs(o *Options) (items []keyItem) {
 	for _, s := range legendSigns {
 		if c.shown[s.word] {
-			l.signs = append(l.signs, s)
+			items = append(items, keyItem{text: o.Words.T(s.word), sample: s.sample})
 		}
 	}
-	return l
+	return items
 }
 
-// height returns the height that a picture needs for the legend, starting at y, and the footer.
-func (l *legend) height(y float64) float64 {
-	y += rowHeight + float64(len(l.roles))*rowHeight + titleGap + titleHeight + float64(len(l.glyphs))*glyphHeight
-	if len(l.signs) > 0 {
-		y += titleGap + titleHeight + float64(len(l.signs))*rowHeight
+func warningLines(warning string, width float64) []string {
+	if warning == "" {
+		return nil
 	}
-	return y + footHeight
-}
-
-// legend draws a legend downwards from its top left corner.
-func (c *canvas) legend(x, y float64, l *legend, o *Options) {
-	title := func(word string) {
-		c.text(x, y, 12, "start", c.muted, true, o.Words.T(word))
-	}
-	row := func(word string, sample, height float64) {
-		c.text(x+sample+10, y, 12.5, "start", c.palette.text, false, o.Words.T(word))
-		y += height
-	}
-	title("ui.picture.servers")
-	y += rowHeight
-	for _, r := range l.roles {
-		if l.rings {
-			c.disc(r.role, x+13, y-5, 8)
-		} else {
-			c.bar(r.role, x, x+26, y-5)
-		}
-		row(r.word, 2*glyphRadius, rowHeight)
-	}
-	y += titleGap
-	title("ui.legend")
-	y += titleHeight
-	for _, g := range l.glyphs {
-		c.glyph(g, x+g.width()/2, y-4)
-		row(g.word, g.width(), glyphHeight)
-	}
-	if len(l.signs) == 0 {
-		return
-	}
-	y += titleGap
-	title("ui.picture.signs")
-	y += titleHeight
-	for _, s := range l.signs {
-		s.sample(c, x+14, y-4)
-		row(s.word, 2*glyphRadius, rowHeight)
-	}
+	return wrap("⚠ "+warning, 13, width-4*margin, 3) // bold text is wider
 }
 
 // footer returns the height that foot needs.
-func footer(warning string) float64 {
-	if warning == "" {
-		return 32
-	}
-	return 52
+func footer(warning string, width float64) float64 {
+	return 32 + 20*float64(len(warningLines(warning, width)))
 }
 
 // foot writes what the picture shows, and a warning if there is one.
-func (c *canvas) foot(height float64, about, warning string) {
-	if warning != "" {
-		c.text(20, height-32, 13, "start", c.danger, true, "⚠ "+warning)
+func (c *canvas) foot(width, height float64, about, warning string) {
+	lines := warningLines(warning, width)
+	for i, line := range lines {
+		c.text(margin, height-12-20*float64(len(lines)-i), 13, "start", c.danger, true, line)
 	}
-	c.text(20, height-12, 12, "start", c.muted, false, about)
+	c.text(margin, height-12, 12, "start", c.muted, false, about)
 }
 
 // timeLabel formats a time as on the axis.

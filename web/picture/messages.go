@@ -1,88 +1,224 @@
 package picture
 
 import (
+	"cmp"
+	"fmt"
 	"math"
+	"slices"
 
+	"raftplayground/internal/draw/routine"
+	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
+	"raftplayground/web/i18n"
 )
 
-// Sizes of messages in pixels.
+// Measures of messages in pixels.
 const (
-	glyphRadius = 14
-	// lane shifts a message to the right of its link, so that the two directions don't overlap.
+	pillTextSize = 13
+	pillHeight   = 25
+	widestPill   = 100
+	// lane shifts a message to the right of its link, so that the two directions keep apart.
 	lane = 9
-	// serverRim is the width of the timer and the leader's ring around a server.
-	serverRim = 7
+	// berth is how far from a server a message appears and ends.
+	berth = 22
 )
 
-// zone is a circle around a server or client.
-type zone struct {
-	center point
-	radius float64
+// pill is a message with what it says.
+type pill struct {
+	glyph
+	says string
 }
 
-func (s *stage) serverZone(at point) zone { return zone{at, s.radius + serverRim + glyphRadius} }
+func (p pill) width() float64 { return max(28, boldWidth(p.says, pillTextSize)+16) }
 
-func (s *stage) zoneOf(p sim.Party) zone {
-	if _, isServer := p.Node(); isServer {
-		return s.serverZone(s.place(p))
+// pill draws a message. Requests are filled, replies are hollow, and refusals are red with pointed ends.
+func (c *canvas) pill(p pill, at point) {
+	b := around(at, p.width(), pillHeight)
+	fill, stroke, ink := c.colour(p.family), c.surface, c.onColour
+	if p.reply {
+		fill, stroke, ink = stroke, fill, fill
 	}
-	return zone{s.place(p), clientRadius + glyphRadius}
+	switch {
+	case p.refuses:
+		c.path(fmt.Sprintf("M%s %sl7-12.5h%sl7 12.5-7 12.5h-%[3]sz", n(b.X), n(at.Y), n(b.Width-14)), c.surface, c.danger, 2, "")
+		ink = c.danger
+	case p.family == asking:
+		c.outline(b, 4, fill, stroke, 1.8, "")
+	default:
+		c.outline(b, pillHeight/2, fill, stroke, 1.8, "")
+	}
+	c.snug(at, pillTextSize, ink, true, p.says)
 }
 
-// reserve keeps messages off all servers and these clients.
-func (s *stage) reserve(clients []sim.Party) {
-	for _, at := range s.places {
-		s.reserved = append(s.reserved, s.serverZone(at))
-	}
-	for _, client := range clients {
-		s.reserved = append(s.reserved, s.zoneOf(client))
-	}
-}
-
-// route returns where a message's trail starts and where the message is. ok is false for a message to its own sender.
-func (s *stage) route(m *sim.Message) (start, at point, ok bool) {
-	from, to := s.zoneOf(m.From), s.zoneOf(m.To)
-	length := math.Hypot(to.center.x-from.center.x, to.center.y-from.center.y)
-	if length == 0 {
-		return start, at, false
-	}
-	dx, dy := (to.center.x-from.center.x)/length, (to.center.y-from.center.y)/length
-	along := func(distance float64) point {
-		return point{from.center.x + dx*distance - dy*lane, from.center.y + dy*distance + dx*lane}
-	}
-	done := 0.34
-	if m.Ends != raft.Never && m.Ends > m.Sent {
-		done = min(max(float64(s.state.Now-m.Sent)/float64(m.Ends-m.Sent), 0), 1)
-	}
-	at = along(from.radius + (length-from.radius-to.radius)*done)
-	// A message goes around whatever is in its way.
-	for _, z := range s.reserved {
-		if x, y := at.x-z.center.x, at.y-z.center.y; math.Hypot(x, y) < z.radius {
-			sin, cos := math.Sincos(math.Atan2(y, x))
-			at = point{z.center.x + cos*z.radius, z.center.y + sin*z.radius}
+// drawMessages draws the messages that say something new. One that has no room for its words is a dot.
+func (r *ring) drawMessages() {
+	var pills occupied
+	var worded []func() // drawn over the dots
+	for _, m := range r.messages {
+		if m.From == m.To || !r.view.Question && r.isQuiet(m) {
+			continue
+		}
+		p := pill{glyphOf(m), clip(r.o.says(m), pillTextSize, widestPill, boldWidth)}
+		parts, clear := []float64{0.34}, &pills
+		if r.view.Question {
+			parts, clear = []float64{0.5, 0.35, 0.65, 0.2, 0.8, 0, 1}, &r.taken
+		} else if m.Ends != raft.Never && m.Ends > m.Sent {
+			parts[0] = min(max(float64(r.state.Now-m.Sent)/float64(m.Ends-m.Sent), 0), 1)
+		}
+		if m.Dies != "" {
+			parts[0] /= 2
+		}
+		route := r.route(m)
+		inside := func(at point) point {
+			return point{min(max(at.X, r.Box.X+p.width()/2), r.Box.X+r.Box.Width-p.width()/2), max(at.Y, r.Box.Y+pillHeight/2)}
+		}
+		free := slices.IndexFunc(parts, func(part float64) bool {
+			return clear.claim(areaOf(around(inside(route(part)), p.width(), pillHeight-4)))
+		})
+		part := parts[max(free, 0)]
+		at, ahead, width, height := inside(route(part)), route(part+0.05), p.width(), float64(pillHeight)
+		draw := func() {
+			if free < 0 {
+				at, width, height = route(part), 8, 8
+				r.circle(at.X, at.Y, 4, r.colour(p.family), "", 0, "")
+			} else {
+				r.pill(p, at)
+				r.explain(p)
+			}
+			angle := math.Atan2(ahead.Y-route(part).Y, ahead.X-route(part).X)
+			edge := min(width/2/math.Abs(math.Cos(angle)), (height/2+1)/math.Abs(math.Sin(angle)))
+			r.group(turned(at, angle), func() { r.path("M"+n(edge+2)+"-4.5l5 4.5-5 4.5", "", r.colour(p.family), 2.2, "") })
+			if m.Dies != "" {
+				r.cross(at.X+width/2, at.Y-height/2, 4)
+				r.show(signDies)
+			}
+		}
+		if free < 0 {
+			r.group(`class="message"`, draw)
+		} else {
+			worded = append(worded, draw)
 		}
 	}
-	return along(0), at, true
-}
-
-// trail draws the dotted line behind a message. Servers and clients are drawn over it.
-func (s *stage) trail(m *sim.Message) {
-	if start, at, ok := s.route(m); ok {
-		s.line(start.x, start.y, at.x, at.y, s.colour(glyphOf(m).family), 2, "1 5")
+	for _, draw := range worded {
+		r.group(`class="message"`, draw)
 	}
 }
 
-// message draws a message in flight.
-func (s *stage) message(m *sim.Message) {
-	_, at, ok := s.route(m)
-	if !ok {
-		return
+// explain puts a kind of message in the legend.
+func (s *scene) explain(p pill) {
+	if p.word == "ui.message.entries" { // which names a number of entries
+		p.word = "ui.picture.entries"
 	}
-	s.glyph(s.o.symbol(m, s.state), at.x, at.y)
-	if m.Dies != "" {
-		s.cross(at.x+13, at.y-11, 5)
-		s.show(signDies)
+	if !slices.ContainsFunc(s.said, func(known pill) bool { return known.word == p.word }) {
+		s.said = append(s.said, p)
 	}
+}
+
+// route returns where a message is when it has come a part of its way.
+func (r *ring) route(m *sim.Message) func(part float64) point {
+	from, to := r.place(m.From), r.place(m.To)
+	length := max(1, math.Hypot(to.X-from.X, to.Y-from.Y))
+	clear := min(0.45, (r.Radius+berth)/length)
+	via, aside := point{(from.X + to.X) / 2, (from.Y + to.Y) / 2}, point{(from.Y - to.Y) * lane / length, (to.X - from.X) * lane / length}
+	if m.Type == sim.ClientRequest || m.Type == sim.ClientReply {
+		via, aside = r.bend(max(m.From, m.To), min(m.From, m.To)), point{}
+	}
+	return func(part float64) point {
+		at := curveAt(from, via, to, clear+part*(1-2*clear))
+		return point{at.X + aside.X, at.Y + aside.Y}
+	}
+}
+
+// isQuiet reports whether the page hides a message because it says nothing new: see said in static/src/views/ring/messages.ts.
+func (r *ring) isQuiet(m *sim.Message) bool {
+	from, _ := m.From.Node()
+	id, isServer := m.To.Node()
+	if !isServer {
+		return false
+	}
+	to := r.server(int(id) - 1)
+	// A leader sends entries with each heartbeat until it has a reply, and each of those gets a reply.
+	repeats := slices.ContainsFunc(r.messages, func(other *sim.Message) bool {
+		return other.ID < m.ID && other.From == m.From && other.To == m.To && other.Type == m.Type && other.Paxos == nil &&
+			other.Raft.Index+raft.Index(len(other.Raft.Entries)) == m.Raft.Index+raft.Index(len(m.Raft.Entries))
+	})
+	switch entries := m.Raft.Entries; glyphOf(m).word {
+	case "ui.message.heartbeat":
+		return slices.ContainsFunc(r.state.Operations, func(op sim.Operation) bool { return op.Op != "read" && op.Outcome == "" })
+	case "ui.message.voteGranted":
+		return to.Role == "leader"
+	case "ui.message.appendOk":
+		return repeats || to.Role != "leader" || !isWritten(r.state) || routine.Is(m, func(*raft.Message) raft.Index { return to.Peers[from].MatchIndex })
+	case "ui.message.appendRefused": // a log that is merely shorter gets the entries next
+		return m.Paxos == nil && m.Raft.Term <= to.CurrentTerm && contradiction(r.server(int(from)-1), to, 0, lastIndex(to)) == 0
+	case "ui.message.entries":
+		if len(entries) == 0 { // Multi-Paxos
+			return false
+		}
+		// A leader never stops sending a crashed server what it lacks.
+		last := &entries[len(entries)-1]
+		return repeats || has(to, last) || to.Status == sim.StatusCrashed && last.Index <= r.server(int(from)-1).CommitIndex
+	}
+	return false
+}
+
+// pillWords maps the name of a kind of message to what the page writes on it.
+var pillWords = map[string]string{
+	"ui.message.requestVote":   "ui.says.vote",
+	"ui.message.preVote":       "ui.says.preVote",
+	"ui.message.voteGranted":   "ui.says.yes",
+	"ui.message.voteRefused":   "ui.says.no",
+	"ui.message.appendOk":      "ui.says.saved",
+	"ui.message.appendRefused": "ui.label.refused",
+	"ui.message.readRefused":   "ui.label.refused",
+	"ui.message.clientRefused": "ui.label.refused",
+	"ui.message.snapshot":      "ui.stage.snapshot",
+	"ui.message.snapshotMore":  "ui.stage.snapshot",
+	"ui.message.snapshotOk":    "ui.says.installed",
+	"ui.message.readOk":        "ui.label.ok",
+}
+
+// says returns what the page writes on a message.
+func (o *Options) says(m *sim.Message) string {
+	t, word := o.Words.T, glyphOf(m).word
+	switch {
+	case word == "ui.message.heartbeat":
+		return "♥"
+	case m.Paxos != nil:
+		return o.proposalWords(m.Paxos)
+	case pillWords[word] != "":
+		return t(pillWords[word])
+	case word == "ui.message.entries":
+		first := m.Raft.Entries[0]
+		if first.Kind == raft.NoOp && first.Term != m.Raft.LogTerm && first.Index > m.Raft.Commit {
+			return t("ui.says.leads")
+		}
+		return o.entryText(&m.Raft.Entries[max(0, slices.IndexFunc(m.Raft.Entries, isWrite))])
+	case m.Type == sim.ClientRequest:
+		return asked(m.Client.Op.String(), m.Client.Key, m.Client.Value, m.Client.Expect)
+	case word == "ui.message.clientOk":
+		return cmp.Or(m.Client.Result, t("ui.label.ok"))
+	case m.Type == sim.ClientReply && m.Client.Leader == raft.None:
+		return t("ui.label.noLeader")
+	case m.Type == sim.ClientReply:
+		return t("ui.label.ask", i18n.A("leader", m.Client.Leader.String()))
+	}
+	return m.Type.String()
+}
+
+// proposalWords returns what the page writes on a message of Multi-Paxos.
+func (o *Options) proposalWords(m *paxos.Message) string {
+	if (m.Kind == paxos.Promise || m.Kind == paxos.Accepted) && !m.OK {
+		return o.Words.T("ui.asks.refused", i18n.A("promised", int64(m.Promised)))
+	}
+	text := ""
+	if m.Kind == paxos.Accept {
+		entry := raft.Entry{Kind: raft.Normal, Data: m.Entries[0].Data}
+		if m.Entries[0].Kind == paxos.NoOp {
+			entry.Kind = raft.NoOp
+		}
+		text = o.entryText(&entry)
+	}
+	return o.Words.T("ui.asks."+m.Kind.String(), i18n.A("text", text), i18n.A("index", int64(m.Slot)))
 }

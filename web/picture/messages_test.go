@@ -1,47 +1,46 @@
 package picture
 
 import (
-	"fmt"
-	"math"
-	"regexp"
-	"strconv"
+	"slices"
+	"strings"
 	"testing"
 
 	"raftplayground/raft"
-	"raftplayground/raft/sim"
-	"raftplayground/web/i18n"
 )
 
-func TestMessagesNeverCoverAServer(t *testing.T) {
-	glyphs := regexp.MustCompile(`<g transform="translate\((\S+) (\S+)\)">`)
-	for _, servers := range []int{2, 5, 9} {
-		run, err := sim.ParseScenario(fmt.Appendf(nil, `{"version":1,"engine":2,"seed":7,"servers":%d,"until":400000,
-			"actions":[{"at":300000,"do":"workload","clients":6,"rate":90}]}`, servers))
-		if err != nil {
-			t.Fatal(err)
-		}
-		cluster, err := run.Run(nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		seen := 0
-		for at := raft.Micros(400_000); at < 500_000; at += 1000 {
-			cluster.RunUntil(at)
+// A write is followed from the client to the followers and back. Routine replies stay out of the picture.
+func TestMessagesSayWhatIsNew(t *testing.T) {
+	run := partitioned(t, 1_300_000, "")
+	run.Until, run.Actions = 400_000, run.Actions[:1]
+	cluster, err := run.Run(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := english()
+	wordsUntil := func(end raft.Micros) (all []string) {
+		for cluster.Now() < end {
+			cluster.RunUntil(cluster.Now() + 2000)
 			state := cluster.State()
-			drawn := ring(&state, &Options{Words: i18n.For(i18n.English)})
-			for _, found := range glyphs.FindAllStringSubmatch(drawn.String(), -1) {
-				x, _ := strconv.ParseFloat(found[1], 64)
-				y, _ := strconv.ParseFloat(found[2], 64)
-				seen++
-				for i, server := range drawn.places {
-					if math.Hypot(x-server.x, y-server.y) < drawn.radius+glyphRadius {
-						t.Fatalf("%d servers, at %d: the message at (%g, %g) covers S%d", servers, at, x, y, i+1)
-					}
+			s := newScene(&state, View{}, &o)
+			s.ring(wideRing)
+			for _, p := range s.said {
+				if !slices.Contains(all, p.says) {
+					all = append(all, p.says)
 				}
 			}
+			if strings.LastIndex(s.String(), `class="message"`) > strings.Index(s.String(), ">S1<") {
+				t.Fatalf("at %d, a message can cover a server", state.Now)
+			}
 		}
-		if seen < 100 {
-			t.Errorf("%d servers: only %d messages were drawn", servers, seen)
+		return all
+	}
+	writing := wordsUntil(550_000)
+	for _, want := range []string{"x=1", "try S3", "saved"} {
+		if !slices.Contains(writing, want) {
+			t.Errorf("no message says %q: %q", want, writing)
 		}
+	}
+	if idle := wordsUntil(800_000); !slices.Equal(idle, []string{"♥"}) {
+		t.Errorf("an idle cluster's messages say %q", idle)
 	}
 }

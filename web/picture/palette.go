@@ -4,19 +4,19 @@ import "raftplayground/raft"
 
 // palette holds the page's colours from static/css/tokens.css.
 type palette struct {
-	surface, surface2, line, edge, text, muted, accent, onColour string
-	follower, candidate, leader, client, danger, ok              string
-	term1, term2, term3, term4, term5, term6                     string
+	surface, surface2, selected, line, edge, text, muted, accent, onColour string
+	follower, candidate, leader, client, danger, ok                        string
+	term1, term2, term3, term4, term5, term6                               string
 }
 
 var light = palette{
-	surface: "#ffffff", surface2: "#eef1f5", line: "#d5dbe4", edge: "#7f8a9b", text: "#17202e", muted: "#566274", accent: "#1f5fd0", onColour: "#ffffff",
+	surface: "#ffffff", surface2: "#eef1f5", selected: "#e4ecf9", line: "#d5dbe4", edge: "#7f8a9b", text: "#17202e", muted: "#566274", accent: "#1f5fd0", onColour: "#ffffff",
 	follower: "#64748b", candidate: "#b05008", leader: "#0f766e", client: "#6d4bc3", danger: "#c0262d", ok: "#147a3a",
 	term1: "#39699c", term2: "#a02c6f", term3: "#1d7a2f", term4: "#836200", term5: "#0f7285", term6: "#b0402a",
 }
 
 var dark = palette{
-	surface: "#151d2c", surface2: "#1f2a3e", line: "#2b3850", edge: "#6d7d98", text: "#e7ecf4", muted: "#9aa8bd", accent: "#7fb0ff", onColour: "#0b1220",
+	surface: "#151d2c", surface2: "#1f2a3e", selected: "#1f3050", line: "#2b3850", edge: "#6d7d98", text: "#e7ecf4", muted: "#9aa8bd", accent: "#7fb0ff", onColour: "#0b1220",
 	follower: "#8ea0ba", candidate: "#f2b04a", leader: "#3fd0bd", client: "#b9a2ff", danger: "#ff7b7b", ok: "#5fd38a",
 	term1: "#77aadd", term2: "#ee88bb", term3: "#66cc77", term4: "#ddbb44", term5: "#55c5da", term6: "#f0957f",
 }
@@ -25,6 +25,7 @@ var dark = palette{
 var themed = palette{
 	surface2: "var(--surface-2)", edge: "var(--edge)", text: "var(--text)", muted: "var(--muted)", leader: "var(--leader)", onColour: "var(--on-colour)",
 	line: "var(--line)", follower: "var(--follower)", candidate: "var(--candidate)", danger: "var(--danger)",
+	surface: "var(--surface)", selected: "var(--selected)", accent: "var(--accent)", client: "var(--client)",
 	term1: "var(--term-1)", term2: "var(--term-2)", term3: "var(--term-3)", term4: "var(--term-4)", term5: "var(--term-5)", term6: "var(--term-6)",
 }
 

@@ -16,7 +16,7 @@ func TestGlyphsOfMultiPaxos(t *testing.T) {
 	for kind := paxos.Prepare; kind <= paxos.Ask; kind++ {
 		for _, yes := range []bool{false, true} {
 			g := glyphOf(&sim.Message{Paxos: &paxos.Message{Kind: kind, OK: yes}})
-			if g.shape == "" || (g.letter == "") == (g.sign == "") || words.T(g.word) == g.word {
+			if (g.letter == "") != g.reply || words.T(g.word) == g.word {
 				t.Errorf("%v: %+v", kind, g)
 			}
 		}
@@ -54,11 +54,12 @@ func TestPicturesOfMultiPaxos(t *testing.T) {
 func TestMessagesOfMultiPaxosHaveThePagesWords(t *testing.T) {
 	o := Options{Words: i18n.For(i18n.English).Of(sim.MultiPaxos)}
 	var says []string
-	for _, g := range o.explained(&sim.State{Algorithm: sim.MultiPaxos}) {
-		says = append(says, g.says)
-		if name := o.Words.T(g.word); g.width()+10+textWidth(name, 12.5) > legendWidth {
-			t.Errorf("%q and %q don't fit in the legend", g.says, name)
-		}
+	for _, m := range []paxos.Message{
+		{Kind: paxos.Prepare}, {Kind: paxos.Promise, OK: true}, {Kind: paxos.Promise, Promised: 21}, {Kind: paxos.Chosen},
+		{Kind: paxos.Accept, Slot: 1, Entries: []paxos.Entry{{Kind: paxos.NoOp}}}, {Kind: paxos.Accepted, OK: true},
+		{Kind: paxos.Accepted, Promised: 21}, {Kind: paxos.Chosen, Entries: []paxos.Entry{{}}},
+	} {
+		says = append(says, o.says(&sim.Message{Paxos: &m}))
 	}
 	if got, want := strings.Join(says, "|"), "promise?|promise|no: 2.1|♥|no-op, slot 1?|accepted|no: 2.1|chosen"; got != want {
 		t.Errorf("got %s, want %s", got, want)

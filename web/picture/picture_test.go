@@ -1,11 +1,11 @@
 package picture
 
 import (
+	"cmp"
 	"encoding/xml"
 	"errors"
 	"fmt"
 	"io"
-	"math"
 	"os"
 	"reflect"
 	"regexp"
@@ -46,21 +46,12 @@ func TestColoursMatchPage(t *testing.T) {
 	}
 }
 
-// The page draws the same shapes.
-func TestGlyphsMatchPage(t *testing.T) {
-	page, err := os.ReadFile("../../static/src/views/shared/glyph-shapes.ts")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, shape := range []string{heart, barrel, wedge, diamond, hexagon, tick, cross, arrow, dots} {
-		if !strings.Contains(string(page), shape) {
-			t.Errorf("the page has no shape %s", shape)
-		}
-	}
+func TestEveryMessageHasWords(t *testing.T) {
 	for kind := raft.RequestVote; kind <= raft.ReadIndexReply; kind++ {
 		for _, yes := range []bool{false, true} {
-			g := glyphOf(&sim.Message{Type: sim.MessageType(kind), Raft: raft.Message{Kind: kind, Success: yes}})
-			if g.shape == "" || g.word == "" || (g.letter == "") == (g.sign == "") || g.reply != strings.HasSuffix(kind.String(), "Reply") {
+			m := &sim.Message{Type: sim.MessageType(kind), Raft: raft.Message{Kind: kind, Success: yes}}
+			o, g := english(), glyphOf(m)
+			if o.says(m) == "" || g.word == "" || (g.letter == "") != g.reply || g.reply != strings.HasSuffix(kind.String(), "Reply") {
 				t.Errorf("%v: %+v", kind, g)
 			}
 		}
@@ -153,23 +144,23 @@ func TestPictures(t *testing.T) {
 	}
 }
 
-// box is the estimated extent of a text.
-type box struct {
+// extent is the estimated extent of a text.
+type extent struct {
 	said                     string
 	left, top, right, bottom float64
+	size                     float64
 	haloed                   bool
 }
 
-func (b box) meets(o box) bool {
+func (b extent) meets(o extent) bool {
 	return b.left < o.right && o.left < b.right && b.top < o.bottom && o.top < b.bottom
 }
 
-// texts returns the texts of a picture, except for the letters of messages, which move with them.
-func texts(t *testing.T, picture string) []box {
+// texts returns the texts of a picture, except for those of messages in flight.
+func texts(t *testing.T, picture string) []extent {
 	t.Helper()
-	var all []box
+	var all []extent
 	decoder := xml.NewDecoder(strings.NewReader(picture))
-	within := 0 // depth of groups; each is a message
 	for {
 		token, err := decoder.Token()
 		if errors.Is(err, io.EOF) {
@@ -178,20 +169,20 @@ func texts(t *testing.T, picture string) []box {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if end, ok := token.(xml.EndElement); ok && end.Name.Local == "g" {
-			within--
-		}
 		start, ok := token.(xml.StartElement)
-		if ok && start.Name.Local == "g" {
-			within++
+		if ok && slices.Contains(start.Attr, xml.Attr{Name: xml.Name{Local: "class"}, Value: "message"}) {
+			if err := decoder.Skip(); err != nil {
+				t.Fatal(err)
+			}
 		}
-		if !ok || start.Name.Local != "text" || within > 0 {
+		if !ok || start.Name.Local != "text" {
 			continue
 		}
 		var text struct {
 			X      float64 `xml:"x,attr"`
 			Y      float64 `xml:"y,attr"`
 			Size   float64 `xml:"font-size,attr"`
+			Length float64 `xml:"textLength,attr"`
 			Anchor string  `xml:"text-anchor,attr"`
 			Weight string  `xml:"font-weight,attr"`
 			Halo   string  `xml:"paint-order,attr"`
@@ -212,76 +203,20 @@ func texts(t *testing.T, picture string) []box {
 				width += latin * text.Size
 			}
 		}
+		width = cmp.Or(text.Length, width)
 		left := text.X - map[string]float64{"start": 0, "middle": 0.5, "end": 1}[text.Anchor]*width
-		all = append(all, box{text.Said, left, text.Y - 0.8*text.Size, left + width, text.Y + 0.2*text.Size, text.Halo != ""})
+		all = append(all, extent{text.Said, left, text.Y - 0.8*text.Size, left + width, text.Y + 0.2*text.Size, text.Size, text.Halo != ""})
 	}
 }
 
-// crowd adds large numbers and waiting clients to a state.
-func crowd(state *sim.State) {
-	for i := range state.Servers {
-		s := &state.Servers[i]
-		s.CurrentTerm, s.CommitIndex = 1234, 123456
-		s.Log = []raft.Entry{{Index: 123456}}
-		s.VotedFor = raft.NodeID(i + 1)
-	}
-	for i := range uint64(9) {
-		state.Operations = append(state.Operations, sim.Operation{Client: sim.Client(i + 1)})
-	}
-}
-
-// No text of the ring or around the diagram overlaps another text or another server, or leaves the picture.
-func TestTextsDoNotOverlap(t *testing.T) {
+// No text around the timeline overlaps another text or leaves the picture.
+func TestTimelineTextsDoNotOverlap(t *testing.T) {
 	for _, lang := range []string{i18n.English, i18n.Chinese} {
 		for servers := 1; servers <= 9; servers++ {
-			o := Options{Words: i18n.For(lang)}
-			s := eventful(servers, false)
-			_, spacetime := draw(t, s, 0, 0, o)
-			cluster, err := s.Run(nil)
-			if err != nil {
-				t.Fatal(err)
-			}
-			quiet, full := cluster.State(), cluster.State()
-			crowd(&full)
-			var unlawful raft.RuleSet
-			for _, r := range raft.Rules() {
-				unlawful = unlawful.With(r)
-			}
-			for name, picture := range map[string]string{
-				"stage": stageOf(&quiet, o.about(cluster), "", o), "crowded stage": stageOf(&full, o.about(cluster), o.warning(cluster, unlawful), o), "spacetime": spacetime,
-			} {
-				name = fmt.Sprintf("%s of %d in %s", name, servers, lang)
-				all := texts(t, picture)
-				if name[0] == 's' && !strings.HasPrefix(name, "stage") { // labels of signs may cross the messages' arrows
-					all = slices.DeleteFunc(all, func(b box) bool { return b.haloed })
-				}
-				var size struct {
-					Width  float64 `xml:"width,attr"`
-					Height float64 `xml:"height,attr"`
-				}
-				if err := xml.Unmarshal([]byte(picture), &size); err != nil {
-					t.Fatal(err)
-				}
-				for i, b := range all {
-					if b.left < 0 || b.top < 0 || b.right > size.Width || b.bottom > size.Height {
-						t.Errorf("%s: %q is beyond the edge: %+v", name, b.said, b)
-					}
-					for _, other := range all[:i] {
-						if b.meets(other) {
-							t.Errorf("%s: %q lies on %q: %+v, %+v", name, b.said, other.said, b, other)
-						}
-					}
-					if !b.haloed {
-						continue
-					}
-					for id, at := range places(servers) {
-						x, y := min(max(at.x, b.left), b.right), min(max(at.y, b.top), b.bottom)
-						if math.Hypot(x-at.x, y-at.y) < 44 {
-							t.Errorf("%s: %q lies on S%d", name, b.said, id+1)
-						}
-					}
-				}
-			}
+			_, spacetime := draw(t, eventful(servers, false), 0, 0, Options{Words: i18n.For(lang)})
+			// Labels of signs may cross the messages' arrows.
+			all := slices.DeleteFunc(texts(t, spacetime), func(b extent) bool { return b.haloed })
+			apart(t, fmt.Sprintf("%d servers in %s", servers, lang), spacetime, all)
 		}
 	}
 }
@@ -301,7 +236,7 @@ func TestLegend(t *testing.T) {
 		{At: 1_300_000, Do: "write", Key: "x", Value: ptr("1")},
 	}
 	rare := map[string][]string{
-		"stage": {"frozen", "learner", "link cut", "link cut toward ×", "client"},
+		"stage": {"frozen", "learner", "link cut", "link cut one way", "client"},
 		"spacetime": {"frozen", "learner", "pre-candidate", "election timeout", "elected", "leader&#39;s commitIndex", "crash", "reply", "message lost",
 			"safety violated"},
 	}

@@ -1,32 +1,173 @@
 package picture
 
 import (
+	"cmp"
 	"fmt"
 	"math"
+	"slices"
 
+	"raftplayground/internal/clusterfacts"
+	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
 )
 
-// server draws a server as the page does: a disc in its role's color, with its timer around it. The role is also
-// written on the disc, because an image may be printed in black and white.
-func (s *stage) server(of *sim.ServerState) {
-	at, look := s.places[of.Server-1], lookOf(of)
-	s.show(lookWord(look))
-	ink := s.disc(look, at.x, at.y, s.radius)
-	s.timer(of, at)
-	role := s.o.role(of)
-	s.canvas.text(at.x, at.y-10, 18, "middle", ink, true, of.Server.String())
-	s.canvas.text(at.x, at.y+6, min(12, 12*2.2*s.radius/textWidth(role, 12)), "middle", ink, true, role)
-	s.canvas.text(at.x, at.y+22, 12, "middle", ink, false, s.o.Words.T("ui.picture.term", i18n.A("n", int64(of.CurrentTerm))))
+// drawServers draws the labels last, so that no neighbor covers one.
+func (r *ring) drawServers() {
+	for i, at := range r.Servers {
+		r.take(around(point(at), 2*r.Radius, 2*r.Radius))
+		if s := r.server(i); s != nil {
+			r.drawServer(s, point(at))
+		} else {
+			r.circle(at.X, at.Y, r.Radius-2, r.surface2, r.palette.line, 2, "")
+			r.snug(point(at), 15, r.muted, true, raft.NodeID(i+1).String()+"?")
+		}
+	}
+	conf := clusterConf(r.state)
+	for i := range r.state.Servers {
+		r.drawLabel(&r.state.Servers[i], conf)
+	}
 }
 
-// lookOf returns a server's role, or its status if it isn't running.
-func lookOf(server *sim.ServerState) string {
-	if server.Status != sim.StatusUp {
-		return server.Status
+// drawServer draws a disc in the color of the server's role, with its name and term. Around it are its timer and its votes.
+func (r *ring) drawServer(s *sim.ServerState, at point) {
+	track, line, inner, size, below := r.Radius, 5.0, r.Radius-8, 17.0, 11.0
+	if r.Small() {
+		track, line, inner, size, below = r.Radius-1, 3.5, r.Radius-4.5, 15, 7
 	}
-	return server.Role
+	color, ink, stale := r.roleColor(s.Role), r.onColour, r.isStale(s)
+	switch {
+	case s.Status == sim.StatusCrashed:
+		r.circle(at.X, at.Y, track, r.surface, r.edge, 3, "3 5")
+		d := inner * 2 / 3
+		r.path(fmt.Sprintf("M%s %sL%s %sM%[3]s %[2]sL%[1]s %[4]s", n(at.X-d), n(at.Y-d), n(at.X+d), n(at.Y+d)), "", r.surface2, 2, "")
+		ink = r.muted
+	case stale:
+		r.circle(at.X, at.Y, track, r.surface, "", 0, "")
+		r.group(`opacity="0.22"`, func() {
+			r.circle(at.X, at.Y, track, "", color, line, "")
+			r.circle(at.X, at.Y, inner, color, "", 0, "")
+		})
+		ink = r.palette.text
+	default:
+		rim, dash := r.palette.line, ""
+		if s.Role == "leader" {
+			rim = color
+		}
+		if s.Status == sim.StatusFrozen {
+			dash = "3 5"
+		}
+		r.circle(at.X, at.Y, track, r.surface, rim, line, dash)
+		switch s.Role {
+		case "learner":
+			r.circle(at.X, at.Y, inner, r.surface, color, 2.5, "")
+			ink = r.palette.text
+		case "candidate", "preCandidate":
+			r.circle(at.X, at.Y, inner, color, r.surface, 2.5, "5 4")
+			r.drawVotes(s, at)
+		default:
+			r.circle(at.X, at.Y, inner, color, "", 0, "")
+		}
+	}
+	// A full circle is the longest timeout, so that the arcs show which timer expires first.
+	if timer, runs := s.Timers["election"]; runs && s.Role != "leader" && !r.view.NoTimers && timer.Deadline > r.state.Now {
+		r.arc(at, track, 0, min(0.999, float64(timer.Deadline-r.state.Now)/float64(r.state.ElectionTimeout[1])), r.follower, line)
+		r.show(signTimer)
+	}
+	if s.CurrentTerm == 0 || r.view.NoTerms {
+		r.snug(at, size, ink, true, s.Server.String())
+		return
+	}
+	r.snug(point{at.X, at.Y - size/2}, size, ink, true, s.Server.String())
+	term := fitting(12, 2.05*inner, r.o.term(s.CurrentTerm), r.o.Words.T("ui.log.number", i18n.A("term", int64(s.CurrentTerm))))
+	r.snug(point{at.X, at.Y + below}, 12, ink, false, term)
+}
+
+// drawVotes draws one segment for each voter. Votes fill them clockwise, so a majority reaches past the top.
+func (r *ring) drawVotes(s *sim.ServerState, at point) {
+	if r.view.Question {
+		return
+	}
+	const span, gap = 260.0 / 360, 12.0 / 360 // the rest of the circle is behind the label
+	radius, thick, votes := r.Radius+8, 5.0, r.votes(s)
+	if r.Small() {
+		radius, thick = r.Radius+4, 3.5
+	}
+	for _, tally := range []*clusterfacts.Tally{&votes.Tally, cmp.Or(votes.Old, &clusterfacts.Tally{})} {
+		for i := range tally.Of {
+			step, color, line := span/float64(tally.Of), r.edge, 1.5
+			if i < tally.Have {
+				color, line = r.candidate, thick
+			}
+			r.arc(at, radius, float64(i)*step+(gap-span)/2, step-gap, color, line)
+		}
+		radius += 5
+	}
+}
+
+func (s *scene) votes(of *sim.ServerState) clusterfacts.Majority {
+	return clusterfacts.Count(confOf(of, s.state), func(id raft.NodeID) bool { return slices.Contains(of.Votes, id) })
+}
+
+// isStale reports whether a server still thinks it's the leader although a later term has one.
+func (s *scene) isStale(of *sim.ServerState) bool {
+	return of.Role == "leader" && !s.view.Question && of.CurrentTerm < leadersOf(s.state)[0].CurrentTerm
+}
+
+// drawLabel draws a server's one label. It is hollow for a role that the server can't really play.
+func (r *ring) drawLabel(s *sim.ServerState, conf *raft.Conf) {
+	wordings := r.labelWordings(s, conf)
+	if wordings == nil {
+		r.show(signFollower)
+		return
+	}
+	at, size, padding := r.Servers[s.Server-1], 13.0, 16.0
+	if r.Small() {
+		size, padding = 12, 8
+	}
+	text := fitting(size, r.LabelRoom(at, r.seats)-padding, wordings...)
+	b := r.Label(at, math.Ceil(boldWidth(text, size)+padding))
+	fill, stroke, ink := r.roleColor(s.Role), r.surface, r.onColour
+	if s.Status != sim.StatusUp || s.Role == "learner" {
+		fill, stroke, ink = r.surface, r.follower, r.muted
+	} else if r.isStale(s) {
+		fill, stroke, ink = r.surface, fill, fill
+	}
+	r.outline(b, b.Height/2, fill, stroke, 1.2, "")
+	r.snug(center(b), size, ink, true, text)
+	r.take(b)
+}
+
+// labelWordings returns the ways to say what a server is, longest first. A follower has no label.
+func (s *scene) labelWordings(of *sim.ServerState, conf *raft.Conf) []string {
+	t, role := s.o.Words.T, s.o.role(of)
+	isNew, isOld := slices.Contains(conf.Voters, of.Server), slices.Contains(conf.Outgoing, of.Server)
+	switch {
+	case of.Status != sim.StatusUp:
+		return []string{role}
+	case s.isStale(of):
+		return []string{t("ui.ring.oldLeader")}
+	case of.Role == "preCandidate":
+		return []string{role, t("ui.ring.preVote")}
+	case of.Role == "candidate" && len(of.Votes) > 0 && !s.view.Question && !s.view.Roles:
+		votes := s.votes(of)
+		count := []i18n.Arg{i18n.A("votes", votes.Have), i18n.A("voters", votes.Of)}
+		if votes.Old != nil {
+			return []string{t("ui.ring.jointVotes", append(count, i18n.A("oldVotes", votes.Old.Have), i18n.A("oldVoters", votes.Old.Of))...), role}
+		}
+		return []string{t("ui.ring.votesOf", count...), t("ui.ring.share", count...)}
+	case of.Role == "leader" || of.Role == "candidate":
+		return []string{role}
+	case len(conf.Voters) > 0 && !slices.Contains(conf.Members(), of.Server):
+		return []string{t("ui.member.outside"), t("ui.ring.outside")}
+	case isOld && !isNew:
+		return []string{t("ui.member.leaving")}
+	case isNew && (conf.Joint() && !isOld || of.Role == "learner"):
+		return []string{t("ui.member.joining")}
+	case of.Role == "learner" || s.view.Roles:
+		return []string{role}
+	}
+	return nil
 }
 
 // lookWord returns the catalog key of a role, or of the status of a server that isn't running.
@@ -35,36 +176,6 @@ func lookWord(look string) string {
 		return "ui.status." + look
 	}
 	return "role." + look
-}
-
-// disc draws a server without its text, and returns the color for the text. The legend uses it too, with a small radius.
-func (c *canvas) disc(look string, x, y, r float64) (ink string) {
-	line := min(4, r/5)
-	dash := func(on, off float64) string { return n(on*line) + " " + n(off*line) }
-	fill, track, trackDash := c.roleColor(look), c.palette.line, ""
-	switch look {
-	case "leader":
-		track = c.leader
-	case sim.StatusCrashed:
-		track, trackDash = c.edge, dash(0.75, 1.25)
-	case sim.StatusFrozen:
-		trackDash = dash(0.75, 1.25)
-	}
-	c.circle(x, y, r+1.3*line, c.surface, track, line, trackDash)
-	switch look {
-	case sim.StatusCrashed:
-		d := r * 2 / 3
-		c.path(fmt.Sprintf("M%s %sL%s %sM%[3]s %[2]sL%[1]s %[4]s", n(x-d), n(y-d), n(x+d), n(y+d)), "", c.palette.line, 2, "")
-		return c.muted
-	case "learner":
-		c.circle(x, y, r-1, c.surface, fill, 0.6*line, "")
-		return c.palette.text
-	case "candidate", "preCandidate":
-		c.circle(x, y, r, fill, c.surface, 0.6*line, dash(1.25, 1))
-	default:
-		c.circle(x, y, r, fill, "", 0, "")
-	}
-	return c.onColour
 }
 
 func (c *canvas) roleColor(role string) string {
@@ -77,31 +188,12 @@ func (c *canvas) roleColor(role string) string {
 	return c.follower
 }
 
-// timer draws the remaining time of the election timer as an arc around the server.
-func (s *stage) timer(of *sim.ServerState, at point) {
-	timer, runs := of.Timers["election"]
-	if !runs || of.Status != sim.StatusUp || timer.Deadline <= timer.Set {
-		return
+// arc draws a part of a circle, clockwise. from and share are fractions of the circle, which starts at the top.
+func (c *canvas) arc(at point, r, from, share float64, color string, width float64) {
+	on := func(part float64) string {
+		sin, cos := math.Sincos(2 * math.Pi * part)
+		return n(at.X+r*sin) + " " + n(at.Y-r*cos)
 	}
-	left := float64(timer.Deadline-s.state.Now) / float64(timer.Deadline-timer.Set)
-	if left = min(max(left, 0), 0.999); left == 0 {
-		return
-	}
-	s.arc(at.x, at.y, s.radius+5.2, left, s.roleColor(of.Role), 4)
-	s.show(signTimer)
-}
-
-// arc draws this share of a circle, clockwise from the top.
-func (c *canvas) arc(x, y, r, share float64, color string, width float64) {
-	angle := -math.Pi/2 + share*2*math.Pi
-	large := 0
-	if share > 0.5 {
-		large = 1
-	}
-	c.path(fmt.Sprintf("M%s %sA%s %[3]s 0 %d 1 %s %s", n(x), n(y-r), n(r), large, n(x+r*math.Cos(angle)), n(y+r*math.Sin(angle))), "", color, width, "")
-}
-
-// clientBox draws a client without its name.
-func (c *canvas) clientBox(x, y, r float64) {
-	c.rect(x-r, y-0.85*r, 2*r, 1.7*r, r/3, c.surface, c.client)
+	fmt.Fprintf(c, `<path d="M%sA%s %[2]s 0 %.0f 1 %s" fill="none" stroke="%s" stroke-width="%s" stroke-linecap="round"/>`+"\n",
+		on(from), n(r), math.Round(share), on(from+share), color, n(width))
 }

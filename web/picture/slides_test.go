@@ -44,16 +44,23 @@ func said(t *testing.T, picture string) []string {
 func readable(t *testing.T, name, picture string) {
 	t.Helper()
 	wellFormed(t, name, picture)
+	apart(t, name, picture, texts(t, picture))
+}
+
+func apart(t *testing.T, name, picture string, all []extent) {
+	t.Helper()
 	var size struct {
-		Width  float64 `xml:"width,attr"`
-		Height float64 `xml:"height,attr"`
+		ViewBox string `xml:"viewBox,attr"`
 	}
 	if err := xml.Unmarshal([]byte(picture), &size); err != nil {
 		t.Fatal(err)
 	}
-	all := texts(t, picture)
+	var width, height float64
+	if _, err := fmt.Sscanf(size.ViewBox, "0 0 %g %g", &width, &height); err != nil {
+		t.Fatal(err)
+	}
 	for i, b := range all {
-		if b.left < 0 || b.top < 0 || b.right > size.Width || b.bottom > size.Height {
+		if b.left < 0 || b.top < 0 || b.right > width || b.bottom > height {
 			t.Errorf("%s: %q is beyond the edge", name, b.said)
 		}
 		if j := slices.IndexFunc(all[:i], b.meets); j >= 0 {
@@ -150,13 +157,16 @@ func TestLogs(t *testing.T) {
 	drawn := Logs(cluster, run.Breaks(), english())
 	golden.Compare(t, "testdata/logs-en.svg", []byte(drawn))
 	all := strings.Join(said(t, drawn), "|")
-	for _, want := range []string{"S1|leader|term 3|1|no-op|1|x=1|3|no-op|3|余额", "S4|follower|term 1|1|no-op|1|x=1|1|y=2|1|y=2|S5", "committed through index 4"} {
+	for _, want := range []string{
+		"3 of 5: a majority|S1|term 1|no-op|term 1|x=1|term 3|no-op|term 3|余额=<一百元>|<一百元>|S2",
+		"2 of 5: no majority|S3|term 1|no-op|term 1|x=1|term 1|y=2|term 1|y=2|–|S4", "2 of 5, needs 3",
+	} {
 		if !strings.Contains(all, want) {
 			t.Errorf("%q lacks %q", all, want)
 		}
 	}
 	// The stranded servers' last two entries, and the legend's sample.
-	if dashed := strings.Count(drawn, `stroke-dasharray="5 3"`); dashed != 5 {
+	if dashed := len(regexp.MustCompile(`<rect [^>]*stroke-dasharray="5 3"`).FindAllString(drawn, -1)); dashed != 5 {
 		t.Errorf("%d dashed boxes, want 5", dashed)
 	}
 }
@@ -164,10 +174,10 @@ func TestLogs(t *testing.T) {
 func TestLogsOfEveryShapeAreReadable(t *testing.T) {
 	busy := `{"at":400000,"do":"workload","clients":2,"rate":40,"reads":0},{"at":600000,"do":"crash","server":"S2"}`
 	for name, c := range map[string]struct{ fields, want string }{
-		"empty":    {`"servers":1,"until":1000`, "empty"},
-		"long":     {`"servers":9,"until":2000000,"actions":[` + busy + `]`, "≤ "},
+		"empty":    {`"servers":1,"until":1000`, ">S1<"},
+		"long":     {`"servers":9,"until":2000000,"actions":[` + busy + `]`, ">…<"},
 		"snapshot": {`"servers":3,"until":2000000,"actions":[` + busy + `,{"at":1800000,"do":"snapshot","server":"S1"}]`, "snapshot"},
-		"paxos":    {`"servers":3,"config":{"algorithm":"paxos"},"until":900000,"actions":[` + busy + `]`, "chosen through slot"},
+		"paxos":    {`"servers":3,"config":{"algorithm":"paxos"},"until":900000,"actions":[` + busy + `]`, "ballot "},
 		"broken":   {`"servers":3,"until":900000,"actions":[{"at":1,"do":"break","rule":"logUpToDate"}]`, "⚠"},
 	} {
 		run, err := sim.ParseScenario([]byte(`{"version":1,"engine":2,"seed":7,` + c.fields + `}`))
@@ -208,7 +218,7 @@ func TestFilmCaptionsStayLongEnoughToRead(t *testing.T) {
 		captions = append(captions, m[4])
 	}
 	inOrder := regexp.MustCompile(`(?s)S3 wins term 1.*set x to 1.*A partition cuts.*S1 wins term 3.*余额`)
-	if all := strings.Join(captions, "\n"); !inOrder.MatchString(all) || !strings.Contains(film, ">committed through index 4<") {
+	if all := strings.Join(captions, "\n"); !inOrder.MatchString(all) || !strings.Contains(film, ">3 of 5: a majority<") {
 		t.Errorf("the film lacks captions or logs:\n%s", all)
 	}
 }

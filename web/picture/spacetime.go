@@ -65,13 +65,9 @@ func (r *Recorder) Draw(cluster *sim.Cluster, broken raft.RuleSet, o Options) st
 	if d.hidesHeartbeats {
 		about += " · " + o.Words.T("ui.picture.noHeartbeats")
 	}
-	height += footer(warning)
-	c := &canvas{palette: d.palette}
-	c.begin(timeWidth, height, o.Words.T("ui.spacetime"), o.Words.T("ui.picture.spacetime", i18n.A("from", int64(from)), i18n.A("to", int64(to)), i18n.A("n", len(d.flights))))
-	c.WriteString(d.String())
-	c.foot(height, about, warning)
-	c.end()
-	return c.String()
+	height += footer(warning, timeWidth)
+	d.foot(timeWidth, height, about, warning)
+	return d.finish(timeWidth, height, o.Words.T("ui.spacetime"), o.Words.T("ui.picture.spacetime", i18n.A("from", int64(from)), i18n.A("to", int64(to)), i18n.A("n", len(d.flights))))
 }
 
 // draw paints from the back to the front. Labels come in the order of their importance, because late ones may find no room.
@@ -199,18 +195,14 @@ func (d *diagram) keep(r *Recorder) {
 func (d *diagram) legendItems() []keyItem {
 	var items []keyItem
 	add := func(word string, sample func(c *canvas, x, y float64)) {
-		items = append(items, keyItem{d.o.Words.T(word), sample})
+		items = append(items, keyItem{text: d.o.Words.T(word), sample: sample})
 	}
-	for _, r := range legendRoles {
-		if slices.ContainsFunc(d.spans, func(s span) bool { return s.role == r.role && s.from < s.to }) {
-			add(r.word, func(c *canvas, x, y float64) { c.bar(r.role, x-15, x+15, y) })
+	for _, role := range []string{"leader", "candidate", "preCandidate", "follower", "learner", "frozen", "crashed"} {
+		if slices.ContainsFunc(d.spans, func(s span) bool { return s.role == role && s.from < s.to }) {
+			add(lookWord(role), func(c *canvas, x, y float64) { c.bar(role, x-15, x+15, y) })
 		}
 	}
-	for _, s := range legendSigns {
-		if d.shown[s.word] {
-			add(s.word, s.sample)
-		}
-	}
+	items = append(items, d.signs(d.o)...)
 	for _, of := range []family{voting, appending, asking} {
 		if slices.ContainsFunc(d.flights, func(f flight) bool { return glyphOf(&f.message).family == of }) {
 			word := [...]string{voting: "ui.picture.voting", appending: "ui.picture.appending", asking: "ui.picture.asking"}[of]
@@ -310,9 +302,9 @@ func (d *diagram) arrow(f flight) {
 		d.show(signReply)
 	}
 	if d.isLost(f) {
-		d.line(from.x, from.y, to.x, to.y, color, width/2, dash)
-		d.lost(to.x, to.y)
-		d.used = append(d.used, area{to.x - 4, to.y - 4, to.x + 4, to.y + 4})
+		d.line(from.X, from.Y, to.X, to.Y, color, width/2, dash)
+		d.lost(to.X, to.Y)
+		d.used = append(d.used, area{to.X - 4, to.Y - 4, to.X + 4, to.Y + 4})
 		d.show(signLost)
 	} else {
 		d.pointer(from, to, color, width, dash)
@@ -321,14 +313,14 @@ func (d *diagram) arrow(f flight) {
 
 // pointer draws an arrow with its head.
 func (c *canvas) pointer(from, to point, color string, width float64, dash string) {
-	length := math.Hypot(to.x-from.x, to.y-from.y)
+	length := math.Hypot(to.X-from.X, to.Y-from.Y)
 	if length == 0 {
 		return
 	}
 	head := min(length, 4+4.5*width)
-	dx, dy := head*(to.x-from.x)/length, head*(to.y-from.y)/length
-	c.line(from.x, from.y, to.x-dx, to.y-dy, color, width, dash)
-	c.path(fmt.Sprintf("M%s %sL%s %sL%s %sz", n(to.x), n(to.y), n(to.x-dx+0.38*dy), n(to.y-dy-0.38*dx), n(to.x-dx-0.38*dy), n(to.y-dy+0.38*dx)), color, "", 0, "")
+	dx, dy := head*(to.X-from.X)/length, head*(to.Y-from.Y)/length
+	c.line(from.X, from.Y, to.X-dx, to.Y-dy, color, width, dash)
+	c.path(fmt.Sprintf("M%s %sL%s %sL%s %sz", n(to.X), n(to.Y), n(to.X-dx+0.38*dy), n(to.Y-dy-0.38*dx), n(to.X-dx-0.38*dy), n(to.Y-dy+0.38*dx)), color, "", 0, "")
 }
 
 // request draws the time for which a client waits.

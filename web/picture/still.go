@@ -1,24 +1,20 @@
 package picture
 
 import (
-	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
-	"raftplayground/web/i18n"
 )
 
-// Sizes of an embed's still image in pixels. Scaled to a 360-pixel phone, its smallest text is 12 pixels high.
+// Measures of an embed's still image in pixels. It is laid out for a phone, and magnified where there is more room.
 const (
-	stillWidth   = 480
-	stillHeight  = 540
-	stillText    = 16
-	stillLine    = 20
-	stillMargin  = 16
-	stillRadius  = 34
-	stillFooterY = 502
+	stillWidth  = 360
+	stillRing   = 300
+	stillZoom   = 4.0 / 3
+	stillMargin = 12
+	stillText   = 13
+	stillLine   = 16
+	stillButton = 36
 )
-
-var stillRing = ringsvg.Ring{Center: ringsvg.Point{X: stillWidth / 2, Y: 235}, RadiusX: 180, RadiusY: 165}
 
 // Still draws a cluster in its initial state, with a title and a label for the link that starts it.
 func Still(servers int, title, begin string, o Options) string {
@@ -39,53 +35,33 @@ func StillOf(cluster *sim.Cluster, broken raft.RuleSet, title, begin string, o O
 type stillTexts struct{ title, description, begin, warning string }
 
 func still(state *sim.State, texts stillTexts, o Options) string {
-	s := &stage{canvas: &canvas{palette: o.palette()}, o: &o, state: state, radius: stillRadius}
-	for _, p := range stillRing.Servers(len(state.Servers)) {
-		s.places = append(s.places, point{p.X, p.Y})
+	s := newScene(state, View{}, &o)
+	s.zoom = stillZoom
+	y := float64(stillRing)
+	if s.count > 0 {
+		s.ring(box{Width: stillWidth, Height: stillRing})
 	}
-	var warning []string
-	if texts.warning != "" {
-		warning = wrap(texts.warning, stillText, stillWidth-2*stillMargin, 3)
-	}
-	s.begin(stillWidth, float64(stillHeight+len(warning)*stillLine), texts.title, texts.description)
-	s.links()
-	for i := range state.Servers {
-		s.stillServer(&state.Servers[i])
+	if s.hasTable() {
+		t := s.newTable(stillWidth-2*stillMargin, min(smallRow, 180/float64(s.count)))
+		t.draw(stillMargin, y)
+		y += t.height()
 	}
 
-	button := 48 + textWidth(texts.begin, 20)
+	y += stillMargin + stillButton/2
+	button := 36 + boldWidth(texts.begin, 15)
 	left := stillWidth - stillMargin - button
-	s.rect(left, stillFooterY-24, button, 48, 12, s.accent, "")
-	s.canvas.text(left+button/2, stillFooterY+7, 20, "middle", s.onColour, true, texts.begin)
+	s.rect(left, y-stillButton/2, button, stillButton, 10, s.accent, "")
+	s.snug(point{left + button/2, y}, 15, s.onColour, true, texts.begin)
 	title := wrap(texts.title, stillText, left-2*stillMargin, 3)
 	for i, line := range title {
-		y := stillFooterY + 6 + i*stillLine - (len(title)-1)*stillLine/2
-		s.canvas.text(stillMargin, float64(y), stillText, "start", s.palette.text, true, line)
+		s.text(stillMargin, y+5+stillLine*(float64(i)-float64(len(title)-1)/2), stillText, "start", s.palette.text, true, line)
 	}
-	for i, line := range warning {
-		s.canvas.text(stillMargin, float64(stillHeight+10+i*stillLine), stillText, "start", s.danger, true, line)
+	y += stillButton/2 + stillMargin
+	if texts.warning != "" {
+		for _, line := range wrap(texts.warning, stillText, stillWidth-2*stillMargin, 3) {
+			s.text(stillMargin, y+8, stillText, "start", s.danger, true, line)
+			y += stillLine
+		}
 	}
-	s.end()
-	return s.String()
-}
-
-// stillServer draws a server as the live ring does: only its name at first, and later its term and role too.
-func (s *stage) stillServer(of *sim.ServerState) {
-	at, look := s.places[of.Server-1], lookOf(of)
-	ink := s.disc(look, at.x, at.y, s.radius)
-	s.timer(of, at)
-	if of.CurrentTerm == 0 && look == "follower" {
-		s.canvas.text(at.x, at.y+7, 20, "middle", ink, true, of.Server.String())
-		return
-	}
-	s.canvas.text(at.x, at.y-3, 20, "middle", ink, true, of.Server.String())
-	term := s.o.Words.T("ui.picture.term", i18n.A("n", int64(of.CurrentTerm)))
-	if textWidth(term, stillText) <= 2*s.radius {
-		s.canvas.text(at.x, at.y+15, stillText, "middle", ink, false, term)
-	}
-	y := at.y - s.radius - 13
-	if at.y > stillRing.Center.Y+1 {
-		y = at.y + s.radius + 25
-	}
-	s.haloed(at.x, y, stillText, "middle", s.roleColor(look), s.o.role(of))
+	return s.finish(stillWidth, y, texts.title, texts.description)
 }

@@ -23,17 +23,46 @@ func textWidth(text string, size float64) float64 {
 	return width
 }
 
+// boldWidth is the page's closer estimate, for text whose box should fit it: see static/src/views/ring/boxes.ts.
+func boldWidth(text string, size float64) (width float64) {
+	for _, r := range text {
+		switch {
+		case isWide(r) || strings.ContainsRune("mwMW…∅%@→♥", r):
+			width += size
+		case strings.ContainsRune(" iljI.,:", r):
+			width += 0.28 * size
+		case strings.ContainsRune("frt/1-", r):
+			width += 0.44 * size
+		case r >= 'a' && r <= 'z':
+			width += 0.61 * size
+		default:
+			width += 0.69 * size
+		}
+	}
+	return width
+}
+
 func isWide(r rune) bool { return r >= 0x2e80 }
 
-// clip shortens a text to a width.
-func clip(text string, size, width float64) string {
-	if textWidth(text, size) <= width {
+// clip shortens a text to a width, as measure estimates it.
+func clip(text string, size, width float64, measure func(string, float64) float64) string {
+	if measure(text, size) <= width {
 		return text
 	}
-	used := textWidth("…", size)
+	used := measure("…", size)
 	for i, r := range text {
-		if used += textWidth(string(r), size); used > width {
+		if used += measure(string(r), size); used > width {
 			return text[:i] + "…"
+		}
+	}
+	return text
+}
+
+// fitting returns the first of several wordings that fits in a width, or else the last one.
+func fitting(size, width float64, wordings ...string) (text string) {
+	for _, text = range wordings {
+		if boldWidth(text, size) <= width {
+			break
 		}
 	}
 	return text
@@ -57,7 +86,7 @@ func wrap(text string, size, width float64, maxLines int) []string {
 		}
 		lines, text = append(lines, strings.TrimSpace(text[:cut])), strings.TrimSpace(text[cut:])
 	}
-	return append(lines, clip(text, size, width))
+	return append(lines, clip(text, size, width, textWidth))
 }
 
 // area is a rectangle that a label or a mark takes up.

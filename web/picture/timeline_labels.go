@@ -35,7 +35,7 @@ func (d *diagram) layOutBanners() (rows int) {
 				continue
 			}
 			b := banner{mark: m}
-			text := clip(d.markText(m), labelSize, timeWidth/2)
+			text := clip(d.markText(m), labelSize, timeWidth/2, textWidth)
 			width := textWidth(text, labelSize)
 			b.left = d.x(m.at) + 5
 			if b.left+width > timeWidth {
@@ -147,7 +147,7 @@ func (d *diagram) operations(workload bool) {
 }
 
 func (d *diagram) operationText(op *sim.Operation) string {
-	short := func(text string) string { return clip(text, labelSize, 140) }
+	short := func(text string) string { return clip(text, labelSize, 140, textWidth) }
 	key, ended := i18n.A("key", short(op.Key)), op.Outcome != "" && op.Returned <= d.to
 	text := d.o.Words.T("ui.picture.write", key, i18n.A("value", short(op.Value)))
 	switch op.Op {
@@ -220,7 +220,7 @@ func (d *diagram) letters() {
 			continue
 		}
 		for _, share := range []float64{0.5, 0.7, 0.3, 0.85, 0.15} {
-			x, y := from.x+(to.x-from.x)*share, from.y+(to.y-from.y)*share+4
+			x, y := from.X+(to.X-from.X)*share, from.Y+(to.Y-from.Y)*share+4
 			a := textArea(x-textWidth(letter, smallSize)/2, y, letter, smallSize)
 			a.left, a.right = a.left-5, a.right+5
 			if d.nearLane(y-4) || !d.used.claim(a) {
@@ -247,10 +247,7 @@ func (d *diagram) nearLane(y float64) bool {
 
 // letterOf returns the label of a message's arrow. A reply that says yes needs none.
 func (d *diagram) letterOf(g glyph) string {
-	switch {
-	case strings.HasPrefix(g.letter, "A"):
-		return "A" // the number of entries would need a legend of its own
-	case g.sign == cross || g.sign == arrow:
+	if g.refuses {
 		return d.o.Words.T("ui.picture.no")
 	}
 	return g.letter

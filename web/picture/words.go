@@ -1,6 +1,9 @@
 package picture
 
 import (
+	"fmt"
+	"strings"
+
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
@@ -14,6 +17,20 @@ func (o *Options) role(s *sim.ServerState) string {
 		return o.Words.T("ui.status." + s.Status)
 	}
 	return o.Words.T("role." + s.Role)
+}
+
+// described describes the servers in words, for people who can't see the picture.
+func (o *Options) described(state *sim.State) string {
+	var all []string
+	for i := range state.Servers {
+		s := &state.Servers[i]
+		all = append(all, fmt.Sprintf("%v: %s, %s", s.Server, o.role(s), o.term(s.CurrentTerm)))
+	}
+	return strings.Join(all, "; ")
+}
+
+func (o *Options) term(term raft.Term) string {
+	return o.Words.T("ui.picture.term", i18n.A("n", int64(term)))
 }
 
 // about describes a picture for its footer: the moment, and how to reproduce it.

@@ -3,6 +3,7 @@ package ui
 import (
 	"strconv"
 
+	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/web/i18n"
 )
 
@@ -54,6 +55,10 @@ func (c Cluster) now(p *i18n.Printer) string {
 	}
 	return p.T("ui.cluster.led", i18n.A("leader", c.Leader), i18n.A("n", len(c.Servers)))
 }
+
+var pageRing = ringsvg.Ring{RadiusX: 190, RadiusY: 140}
+
+func number(x float64) string { return ringsvg.Coord(x) }
 
 // place returns the transformation that moves a server to its place in the ring.
 func (c Cluster) place(i int) string {

@@ -213,7 +213,6 @@ func (d PageData) picture() (picture, error) {
 	if err := json.Unmarshal(d.Keyframe, &frame); err != nil {
 		return picture{}, fmt.Errorf("keyframe of the page: %w", err)
 	}
-	frame.State.compare()
 	frame.State.lessonStep = frame.Lesson.Step
 	return frame.State, nil
 }

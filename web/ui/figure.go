@@ -1,29 +1,26 @@
 package ui
 
 import (
-	"encoding/json"
 	"fmt"
-	"math"
 	"reflect"
 	"slices"
 	"sync"
 
-	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/lesson"
+	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
+	pictures "raftplayground/web/picture"
 )
 
 // Figure is the cluster at the start of a step, as a lesson's text version draws it.
 type Figure struct {
-	now         picture
-	terms, logs bool
-	timers      bool
-	replaced    bool // the step's own figure or experiment takes the place of the cluster
-	flights     []printedMessage
-	drawn       func(*i18n.Printer) stepDrawings
-	state       *sim.State
-	solved      func() *sim.State // simulates the step's solution on first use
+	view     pictures.View
+	logs     bool
+	replaced bool // the step's own figure or experiment takes the place of the cluster
+	drawn    func(*i18n.Printer) stepDrawings
+	state    *sim.State        // with only the messages that the figure shows
+	solved   func() *sim.State // simulates the step's solution on first use
 }
 
 // solvedLogs returns the cluster after the step's solution if its logs are worth showing, or else nil.
@@ -39,14 +36,14 @@ func solvedLogsOf(l *lesson.Lesson, s *lesson.Step, before *sim.State) *sim.Stat
 	if _, _, err := l.Show(s, func(c *sim.Cluster) { cluster = c }, func(*sim.Event) {}); err != nil {
 		return nil // `lesson check` reports solutions that fail
 	}
-	now, state, err := pictureOfCluster(cluster)
+	state := cluster.State()
 	unchanged := slices.EqualFunc(state.Servers, before.Servers, func(a, b sim.ServerState) bool {
 		return a.CommitIndex == b.CommitIndex && reflect.DeepEqual(a.Log, b.Log)
 	})
-	if err != nil || unchanged || !now.worthLogs(s) {
+	if unchanged || !worthLogs(&state, s) {
 		return nil
 	}
-	return state
+	return &state
 }
 
 // FiguresOf simulates the start of each step and returns the figures by step id. A lesson about a trace has none.
@@ -60,14 +57,16 @@ func FiguresOf(l *lesson.Lesson) (map[string]Figure, error) {
 		if err != nil {
 			return figures, fmt.Errorf("draw step %s: %w", s.ID, err)
 		}
-		now, state, err := pictureOfCluster(cluster)
-		if err != nil {
-			return figures, fmt.Errorf("draw step %s: %w", s.ID, err)
+		state := cluster.State()
+		state.Messages = flightsOf(&state, s, l.Text("").Steps[s.ID].Body)
+		if slices.Contains(s.Hides, "clients") {
+			state.Operations = nil
 		}
-		figures[s.ID] = Figure{now: now, terms: !slices.Contains(s.Hides, "terms"), logs: now.worthLogs(s),
-			timers: !slices.Contains(s.Hides, "timers"), replaced: s.Experiment != nil || slices.Contains(s.Figures.Alone, s.Figures.Default),
-			flights: flightsOf(cluster, s, l.Text("").Steps[s.ID].Body), drawn: drawingsOf(l, s),
-			state: state, solved: sync.OnceValue(func() *sim.State { return solvedLogsOf(l, s, state) })}
+		figures[s.ID] = Figure{
+			view: pictures.View{Question: true, NoTerms: slices.Contains(s.Hides, "terms"), NoTimers: slices.Contains(s.Hides, "timers")},
+			logs: worthLogs(&state, s), replaced: s.Experiment != nil || slices.Contains(s.Figures.Alone, s.Figures.Default),
+			drawn: drawingsOf(l, s), state: &state, solved: sync.OnceValue(func() *sim.State { return solvedLogsOf(l, s, &state) }),
+		}
 	}
 	return figures, nil
 }
@@ -80,58 +79,10 @@ func openingOf(l *lesson.Lesson, s *lesson.Step) (*sim.Cluster, error) {
 	return run.Run(nil)
 }
 
-func pictureOfCluster(cluster *sim.Cluster) (picture, *sim.State, error) {
-	var now picture
-	state := cluster.State()
-	wire, err := json.Marshal(&state)
-	if err == nil {
-		err = json.Unmarshal(wire, &now)
-	}
-	return now, &state, err
-}
-
 // worthLogs reports whether the logs hold anything that the step is about.
-func (p picture) worthLogs(step *lesson.Step) bool {
+func worthLogs(state *sim.State, step *lesson.Step) bool {
 	asked := slices.Contains(step.Shows, "logs")
-	return slices.ContainsFunc(p.Servers, func(s server) bool {
-		return asked && s.lastIndex() > 0 || slices.ContainsFunc(s.Log, func(e entry) bool { return e.Type != "noop" })
+	return slices.ContainsFunc(state.Servers, func(s sim.ServerState) bool {
+		return asked && s.Snapshot != nil || slices.ContainsFunc(s.Log, func(e raft.Entry) bool { return asked || e.Kind != raft.NoOp })
 	})
-}
-
-// The ring is drawn in a box no wider than a phone, so its labels never shrink.
-const (
-	figureWidth  = 300
-	figureHeight = 290
-)
-
-func (f Figure) viewBox() string {
-	return fmt.Sprintf("%d %d %d %d", -figureWidth/2, -figureHeight/2-8, figureWidth, figureHeight)
-}
-
-func (f Figure) radius() float64 {
-	if len(f.now.Servers) > 6 {
-		return 27
-	}
-	return 32
-}
-
-// figureRing is rounder than the page's ring, to fit a phone.
-var figureRing = ringsvg.Ring{RadiusX: 104, RadiusY: 90}
-
-// spot returns the center of the i-th server.
-func (f Figure) spot(i int) ringsvg.Point { return figureRing.Servers(len(f.now.Servers))[i] }
-
-// roleY puts a server's role above it in the upper half of the ring, and below it in the lower half.
-func (f Figure) roleY(i int) float64 {
-	y := f.spot(i).Y
-	if math.Round(y) < 0 {
-		return y - f.radius() - 11
-	}
-	return y + f.radius() + 20
-}
-
-// isCut reports whether a link is cut in at least one direction.
-func (f Figure) isCut(l ringsvg.Link) bool {
-	a, b := f.now.Servers[l.A].Server, f.now.Servers[l.B].Server
-	return slices.Contains(f.now.Cuts, [2]string{a, b}) || slices.Contains(f.now.Cuts, [2]string{b, a})
 }

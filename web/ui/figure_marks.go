@@ -3,12 +3,10 @@ package ui
 import (
 	"context"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"sync"
 
-	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/internal/draw/routine"
 	"raftplayground/internal/store/movedsteps"
 	"raftplayground/lesson"
@@ -17,88 +15,40 @@ import (
 	"raftplayground/web/i18n"
 )
 
-// timerArc returns the path of the arc that shows how much is left of the i-th server's election timer, or "" if it has none.
-// A full circle is the longest timeout, so that arcs can be compared.
-func (f Figure) timerArc(i int) string {
-	s := f.state.Servers[i]
-	timer, running := s.Timers["election"]
-	if !f.timers || !running || s.Status != sim.StatusUp {
-		return ""
-	}
-	left := float64(timer.Deadline-f.state.Now) / float64(max(f.state.ElectionTimeout[1], timer.Deadline-timer.Set))
-	angle, at, r := 2*math.Pi*min(left, 0.999), f.spot(i), f.radius()+4
-	large := 0
-	if angle > math.Pi {
-		large = 1
-	}
-	return fmt.Sprintf("M%.1f %.1fA%.1f %.1f 0 %d 1 %.1f %.1f", at.X, at.Y-r, r, r, large, at.X+r*math.Sin(angle), at.Y-r*math.Cos(angle))
-}
-
-// A printedMessage is a message on its way, drawn as a numbered arrow.
-type printedMessage struct{ from, to, kind string }
-
-// maxFlights is how many arrows stay readable.
+// maxFlights is how many messages stay readable.
 const maxFlights = 6
 
 // flightsOf returns the messages that a step's text points to, and unless the step hides messages, any others that carry news.
-func flightsOf(c *sim.Cluster, s *lesson.Step, text string) (pointed []printedMessage) {
-	var others []printedMessage
-	for _, m := range c.InFlight() {
-		f := printedMessage{m.From.String(), m.To.String(), m.Type.String()}
-		if strings.Contains(text, `data-ref="message:`+f.from+"-"+f.to+`"`) {
+func flightsOf(state *sim.State, s *lesson.Step, text string) (pointed []sim.FlightState) {
+	var others []sim.FlightState
+	for _, f := range state.Messages {
+		m := f.Message()
+		onLink := func(g sim.FlightState) bool { return g.Message().From == m.From && g.Message().To == m.To }
+		alike := func(g sim.FlightState) bool { return onLink(g) && g.Message().Type == m.Type }
+		if strings.Contains(text, fmt.Sprintf(`data-ref="message:%v-%v"`, m.From, m.To)) {
 			// A pointer means the oldest message on its link.
-			if !slices.ContainsFunc(pointed, func(g printedMessage) bool { return g.from == f.from && g.to == f.to }) {
+			if !slices.ContainsFunc(pointed, onLink) {
 				pointed = append(pointed, f)
 			}
-		} else if !slices.Contains(s.Hides, "messages") && !slices.Contains(others, f) && !routine.Is(m, func(reply *raft.Message) raft.Index { return reply.Index }) {
+		} else if !slices.Contains(s.Hides, "messages") && !slices.ContainsFunc(others, alike) && !routine.Is(m, func(reply *raft.Message) raft.Index { return reply.Index }) {
 			others = append(others, f)
 		}
 	}
 	return append(pointed, others[:min(len(others), max(0, maxFlights-len(pointed)))]...)
 }
 
-// place returns where a server or a client is. Clients are in the middle.
-func (f Figure) place(name string) (at ringsvg.Point, radius float64) {
-	if i := slices.IndexFunc(f.now.Servers, func(s server) bool { return s.Server == name }); i >= 0 {
-		return f.spot(i), f.radius() + 7
-	}
-	return ringsvg.Point{}, 13
-}
-
-// hasClient reports whether a message is from or to a client.
-func (f Figure) hasClient() bool {
-	return slices.ContainsFunc(f.flights, func(m printedMessage) bool { return m.from[0] == 'C' || m.to[0] == 'C' })
-}
-
-// arrow returns the path of a message's arrow and the place for its number. It keeps to one side, so that a reply doesn't cover it.
-func (f Figure) arrow(m printedMessage) (path string, label ringsvg.Point) {
-	from, start := f.place(m.from)
-	to, end := f.place(m.to)
-	length := max(1, math.Hypot(to.X-from.X, to.Y-from.Y))
-	dx, dy := (to.X-from.X)/length, (to.Y-from.Y)/length
-	point := func(along, aside float64) ringsvg.Point {
-		return ringsvg.Point{X: from.X + dx*along - dy*(aside+6), Y: from.Y + dy*along + dx*(aside+6)}
-	}
-	tip := length - end
-	for i, p := range []ringsvg.Point{point(start, 0), point(tip, 0), point(tip-8, 5), point(tip, 0), point(tip-8, -5)} {
-		path += fmt.Sprintf("%c%.1f %.1f", "MLMLL"[i], p.X, p.Y)
-	}
-	return path, point(start+(tip-start)*0.35, 0)
-}
-
 // captions explain the marks that the figure has.
 func (f Figure) captions(p *i18n.Printer) (all []string) {
-	for i := range f.now.Servers {
-		if f.timerArc(i) != "" {
-			all = append(all, p.T("ui.handout.arcs"))
-			break
-		}
+	hasTimer := func(s sim.ServerState) bool { return s.Role != "leader" && s.Timers["election"].Deadline > f.state.Now }
+	if !f.view.NoTimers && slices.ContainsFunc(f.state.Servers, hasTimer) {
+		all = append(all, p.T("ui.handout.arcs"))
 	}
-	if len(f.now.Cuts) > 0 {
+	if len(f.state.Cuts) > 0 {
 		all = append(all, p.T("ui.handout.cut"))
 	}
-	for i, m := range f.flights {
-		all = append(all, p.T("ui.handout.flight", i18n.A("i", i+1), i18n.A("type", m.kind), i18n.A("from", m.from), i18n.A("to", m.to)))
+	for _, flight := range f.state.Messages {
+		m := flight.Message()
+		all = append(all, p.T("ui.handout.flight", i18n.A("type", m.Type.String()), i18n.A("from", m.From.String()), i18n.A("to", m.To.String())))
 	}
 	return all
 }

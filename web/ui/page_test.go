@@ -46,7 +46,7 @@ func TestPageWithoutScript(t *testing.T) {
 	table := between(t, rendered(t, i18n.English), "<noscript>", "</noscript>")
 	for _, want := range []string{
 		"172.3 ms", "<td>leader</td>", "<td>7</td>", "<td>S1</td>", "no-op (term 6) · &lt;b&gt;=&lt;/script&gt; (term 7)",
-		"<td>crashed</td>", "<td>none</td>", "<td>empty</td>",
+		"<td>crashed</td>", "<td>none</td>", "<td>empty</td>", `<img src="/s/abc/stage.svg?legend=0&amp;lang=en&amp;at=172340"`,
 	} {
 		if !strings.Contains(table, want) {
 			t.Errorf("the table lacks %q:\n%s", want, table)
@@ -54,17 +54,7 @@ func TestPageWithoutScript(t *testing.T) {
 	}
 }
 
-func TestPageLogs(t *testing.T) {
-	logs := between(t, rendered(t, i18n.English), "<pg-logs>", "</pg-logs>")
-	for _, want := range []string{`class="log-entry t6 committed"`, `class="log-entry t1 uncommitted"`} {
-		if !strings.Contains(logs, want) {
-			t.Errorf("the logs lack %q:\n%s", want, logs)
-		}
-	}
-}
-
-// The table marks conflicts, snapshots, the leader's matchIndex and nextIndex, and cut links.
-func TestPageLogMarks(t *testing.T) {
+func TestPageWithoutScriptHasSnapshotsAndCuts(t *testing.T) {
 	d := data(i18n.English)
 	d.Keyframe = json.RawMessage(`{"state":{"now":1,"cuts":[["S1","S2"],["S1","S3"],["S3","S1"]],"servers":[
 		{"server":"S1","status":"up","role":"leader","currentTerm":3,"commitIndex":3,"lastApplied":3,
@@ -79,15 +69,10 @@ func TestPageLogMarks(t *testing.T) {
 	}
 	html := regexp.MustCompile(`>\s+`).ReplaceAllString(b.String(), ">")
 	for _, want := range []string{
-		`<td class="snapshot" colspan="2" title="snapshot up to 2 (term 1), which replaces all entries through that index"><div><span>snapshot up to 2</span>`,
-		`<span class="log-entry t3 committed applied"><small>term 3</small><b>no-op</b>`,
-		`<span class="log-entry t1 uncommitted"><small>term 1</small><b>conf</b>`,
-		`<td class="entry" data-type="noop" data-conflict title="Entry 4: no-op, term 2, not yet known to be committed, conflicts`,
-		`<small>term 1</small><b>session</b></span><span data-marks="▲">`, `<small>term 2</small><b>no-op</b></span><span data-marks="►">`,
 		"<td>snapshot up to 2 · no-op (term 3)</td>", "Cut links: S1 → S2 · S1 – S3",
 	} {
 		if !strings.Contains(html, want) {
-			t.Errorf("the page lacks %q:\n%s", want, between(t, html, "<noscript>", "</pg-logs>"))
+			t.Errorf("the page lacks %q:\n%s", want, between(t, html, "<noscript>", "</noscript>"))
 		}
 	}
 }
@@ -103,9 +88,6 @@ func TestPageLongLogs(t *testing.T) {
 	var b strings.Builder
 	if err := Page(d).Render(context.Background(), &b); err != nil {
 		t.Fatal(err)
-	}
-	if n := strings.Count(between(t, b.String(), "<pg-logs>", "</pg-logs>"), "<td"); n > maxShown {
-		t.Errorf("%d cells for one server", n)
 	}
 	if n := len(between(t, b.String(), "<noscript>", "</noscript>")); n > 4000 {
 		t.Errorf("the table without script takes %d bytes", n)

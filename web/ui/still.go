@@ -3,7 +3,6 @@ package ui
 import (
 	"cmp"
 
-	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/raft/sim"
 )
 
@@ -23,8 +22,3 @@ func (d StillData) target() string {
 }
 
 func (d StillData) servers() int { return cmp.Or(d.Servers, sim.DefaultConfig().Servers) }
-
-// pageRing is the ring in pages that are drawn without JavaScript.
-var pageRing = ringsvg.Ring{RadiusX: 190, RadiusY: 140}
-
-func number(x float64) string { return ringsvg.Coord(x) }

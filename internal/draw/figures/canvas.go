@@ -22,7 +22,7 @@ const small = 13.5
 //
 //	color   text (the default), muted, line, surface, accent, leader, follower, candidate, client, ok, danger, or TermColor
 //	shapes  solid, tint (a light fill with an outline), wash (a light fill alone) or hollow; without these, only an outline
-//	lines   dashed, dotted, thin, thick
+//	lines   dashed, dotted, thin, thick, entry (the border of a log entry)
 //	text    start or end (the default is centered), bold, mono, struck, inverse (on a solid shape), halo (over lines)
 //	any     faint
 type Style = string
@@ -125,6 +125,17 @@ func (c *Canvas) Path(d string, style Style) {
 func (c *Canvas) Server(x, y, radius float64, color Style, name string) {
 	c.Circle(x, y, radius, "solid "+color)
 	c.Text(x, y, min(17, radius*0.85), "bold inverse", name)
+}
+
+// LogEntry draws the box of an entry as the table does: in its term's color, and dashed until it is known to be committed.
+// It returns the style for the entry's text.
+func (c *Canvas) LogEntry(b Box, term raft.Term, committed bool) (ink Style) {
+	shape, ink := "hollow dashed ", TermColor(term)
+	if committed {
+		shape, ink = "solid ", "inverse"
+	}
+	c.Rect(b, min(6, b.W/4), shape+"entry "+TermColor(term))
+	return ink
 }
 
 // Interactive reports whether the figure has controls. In print it has none, so it shouldn't ask the reader to use them.

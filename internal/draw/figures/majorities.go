@@ -93,6 +93,7 @@ type set struct {
 	decided     bool       // it has elected a leader or committed an entry, even if it is no majority
 	term        raft.Term  // of an election
 	entry       raft.Index // whose copies the members have
+	entryTerm   raft.Term  // of that entry; 0 in Paxos, whose copies can have different ballots
 }
 
 func (s *set) has(id raft.NodeID) bool { return slices.Contains(s.members, id) }
@@ -152,6 +153,9 @@ func (f *majorities) set(c *Canvas, g *group, servers []server, isPaxos bool) *s
 			break
 		}
 		s.members, s.decided, s.entry = h.holders(servers), h.committed, g.Entry
+		if !isPaxos {
+			s.entryTerm = h.entry.Term
+		}
 		switch content := describeEntry(c, h.entry); {
 		case isPaxos:
 			s.label, s.chip = c.T("ui.draw.majorities.accepted", "entry", content), content

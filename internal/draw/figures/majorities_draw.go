@@ -84,8 +84,13 @@ func (o overlap) drawSet(s *set, side float64) {
 			c.Paragraph(o.x(i), chipY-8, small, o.pitch-16, "muted", c.T("ui.draw.majorities.outsider"))
 			continue
 		case s.has(id):
-			c.Rect(chip, 8, "solid "+s.color)
-			c.FitText(o.x(i), chipY, 14, width-2, "bold inverse", s.chip)
+			ink := "inverse"
+			if s.entryTerm != 0 {
+				ink = c.LogEntry(chip, s.entryTerm, s.decided)
+			} else {
+				c.Rect(chip, 8, "solid "+s.color)
+			}
+			c.FitText(o.x(i), chipY, 14, width-2, "bold "+ink, s.chip)
 			if s.entry != 0 {
 				c.Entry(Box{chip.X - 3, chip.Y - 3, chip.W + 6, chip.H + 6}, 11, id, s.entry)
 			}

@@ -231,14 +231,11 @@ func (b *board) drawLogs(x float64, p, next *panel, isNow bool) {
 
 // drawEntry writes the entry's term, and below it the command if that fits. An entry that is erased next is struck out.
 func (b *board) drawEntry(box Box, e *raft.Entry, committed, erased bool) {
-	c, color := b.c, TermColor(e.Term)
-	shape, ink := "dashed thin "+color, color
-	if committed {
-		shape, ink, b.hasCommitted = "solid thin "+color, "inverse", true
-	}
-	c.Rect(box, 4, shape)
+	c := b.c
+	ink := c.LogEntry(box, e.Term, committed)
+	b.hasCommitted = b.hasCommitted || committed
 	if erased {
-		c.Rect(box, 4, "danger")
+		c.Rect(box, min(6, box.W/4), "danger")
 		ink, b.overwrites = ink+" struck", true
 	}
 	x, y := box.X+box.W/2, box.Y+box.H/2
@@ -246,9 +243,12 @@ func (b *board) drawEntry(box Box, e *raft.Entry, committed, erased bool) {
 	if conf, err := raft.DecodeConf(e.Data); e.Kind == raft.ConfEntry && err == nil {
 		content = c.T("ui.draw.storyboard.voters", "n", len(conf.Voters))
 	}
-	term := c.T("ui.draw.storyboard.cellTerm", "term", e.Term)
+	term := c.T("ui.ring.term", "term", e.Term)
 	isNarrow := TextWidth(term, small) > box.W-14
 	if isNarrow {
+		term = c.T("ui.log.shortTerm", "term", e.Term)
+	}
+	if TextWidth(term, small) > box.W-2 {
 		term, b.hasNumbers = fmt.Sprint(e.Term), true
 	}
 	// Leaving out a narrow no-op's name also makes the writes stand out.

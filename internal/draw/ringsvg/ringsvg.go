@@ -1,5 +1,5 @@
 // Package ringsvg lays out a cluster as a ring, for every image and page that the server draws. The live view uses the
-// same arrangement: see usualSeats in static/src/views/ring/geometry.ts.
+// same arrangement: see static/src/views/ring/geometry.ts.
 package ringsvg
 
 import (
@@ -24,16 +24,19 @@ func (r Ring) Servers(n int) []Point {
 	if n == 1 {
 		return []Point{r.Center}
 	}
-	start := -math.Pi / 2
-	if n == 2 {
-		start = math.Pi
-	}
 	points := make([]Point, n)
 	for i := range points {
-		angle := start + float64(i)*2*math.Pi/float64(n)
+		angle := usualAngle(i, n)
 		points[i] = Point{r.Center.X + r.RadiusX*math.Cos(angle), r.Center.Y + r.RadiusY*math.Sin(angle)}
 	}
 	return points
+}
+
+func usualAngle(i, n int) float64 {
+	if n == 2 {
+		return float64(i+1) * math.Pi
+	}
+	return (float64(i)*2/float64(n) - 0.5) * math.Pi
 }
 
 // Link connects the servers at indexes A and B, where A < B.
@@ -54,22 +57,23 @@ func (r Ring) Links(n int) []Link {
 	return links
 }
 
-// Idle returns the SVG elements for a cluster that hasn't started: its links, servers and their names. If track isn't 0,
-// each server gets its timer's track, with that radius. The page's style sheet provides the colors.
-func (r Ring) Idle(n int, radius, track float64) string {
-	var b strings.Builder
-	for _, l := range r.Links(n) {
-		fmt.Fprintf(&b, `<line x1="%s" y1="%s" x2="%s" y2="%s"></line>`, Coord(l.From.X), Coord(l.From.Y), Coord(l.To.X), Coord(l.To.Y))
+// Idle returns the SVG elements for a cluster that hasn't started: its links, servers and their names. The centers of the
+// servers span the picture, and static/css/first-paint.css gives it the size and the colors of the live ring.
+func Idle(n int) string {
+	angles, _ := seats(n, nil)
+	xs, ys := spread(angles, math.Cos, 1000), spread(angles, math.Sin, 1000)
+	at := func(i int, x, y string) string {
+		return fmt.Sprintf(`%s="%g%%" %s="%g%%"`, x, (500+xs[i])/10, y, (500+ys[i])/10)
 	}
-	baseline := radius * 0.19 // centers the label vertically
-	for i, p := range r.Servers(n) {
-		if track != 0 {
-			fmt.Fprintf(&b, `<circle class="track" cx="%s" cy="%s" r="%s"></circle>`, Coord(p.X), Coord(p.Y), Coord(track))
+	var links, servers strings.Builder
+	for i := range n {
+		for j := range i {
+			fmt.Fprintf(&links, `<line %s %s></line>`, at(j, "x1", "y1"), at(i, "x2", "y2"))
 		}
-		fmt.Fprintf(&b, `<circle cx="%s" cy="%s" r="%s"></circle>`, Coord(p.X), Coord(p.Y), Coord(radius))
-		fmt.Fprintf(&b, `<text x="%s" y="%s">S%d</text>`, Coord(p.X), Coord(p.Y+baseline), i+1)
+		fmt.Fprintf(&servers, `<circle class="rim" %s r="1em"></circle><circle %[1]s r="1em"></circle><text %s dy="0.35em">S%d</text>`,
+			at(i, "cx", "cy"), at(i, "x", "y"), i+1)
 	}
-	return b.String()
+	return links.String() + servers.String()
 }
 
 // Coord formats a coordinate, rounded to a whole unit.

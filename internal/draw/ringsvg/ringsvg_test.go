@@ -33,12 +33,3 @@ func TestEveryPairIsLinkedOnce(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
-
-func TestIdle(t *testing.T) {
-	const want = `<line x1="-90" y1="20" x2="110" y2="20"></line>` +
-		`<circle cx="-90" cy="20" r="38"></circle><text x="-90" y="27">S1</text>` +
-		`<circle cx="110" cy="20" r="38"></circle><text x="110" y="27">S2</text>`
-	if got := ring.Idle(2, 38, 0); got != want {
-		t.Errorf("got %s", got)
-	}
-}

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftplayground/internal/budget"
 	"raftplayground/paxos"
@@ -33,8 +32,11 @@ type Stills struct {
 	Chapters []Still
 }
 
-// Still is the end of a chapter. Picture is SVG.
-type Still struct{ Picture, Caption string }
+// Still is the end of a chapter. Picture has an SVG element for the ring, and after the first write one for the table.
+type Still struct {
+	Picture, Caption string
+	View             picture.View
+}
 
 // recording is what the player reads: see Recording in static/src/exported-figure/player.ts.
 type recording struct {
@@ -60,6 +62,7 @@ func (s Story) Record(ctx context.Context, words *i18n.Printer) (Stills, []byte,
 	if err != nil {
 		return Stills{}, nil, err
 	}
+	r.draw()
 	data, err := json.Marshal(r.recording)
 	return Stills{cmp.Or(s.Title.In(words), words.T("ui.title")), warning(s.Scenario, s.end(), words), r.stills}, data, err
 }
@@ -85,6 +88,7 @@ func warning(run sim.Scenario, until raft.Micros, words *i18n.Printer) string {
 type recorder struct {
 	recording
 	stills  []Still
+	states  []*sim.State // at the end of each chapter
 	meter   *budget.Meter
 	words   *i18n.Printer
 	cluster *sim.Cluster
@@ -131,18 +135,25 @@ func (r *recorder) play(c Chapter) error {
 	if err != nil {
 		return err
 	}
-	viewer := raft.NodeID(1 + slices.IndexFunc(state.Servers, func(s sim.ServerState) bool { return s.Server.String() == c.Show }))
-	still := Still{Caption: cmp.Or(c.Caption.In(r.words), r.caption())}
-	switch {
-	case strings.HasPrefix(c.Show, "S") && viewer == raft.None:
+	view := picture.View{NoCounts: c.Show == "ring", Logs: c.Show == "logs"}
+	_ = view.Viewer.UnmarshalText([]byte(c.Show)) // other values name no server
+	if int(view.Viewer) > len(state.Servers) {
 		return fmt.Errorf(`"show" is %s, but the cluster has only %d servers`, c.Show, len(state.Servers))
-	case c.Show == "logs":
-		still.Picture = picture.InlineLogs(&state, r.words)
-	default:
-		still.Picture = picture.InlineRing(&state, viewer, r.words)
 	}
-	r.stills = append(r.stills, still)
+	r.stills = append(r.stills, Still{Caption: cmp.Or(c.Caption.In(r.words), r.caption()), View: view})
+	r.states = append(r.states, &state)
 	return nil
+}
+
+func (r *recorder) draw() {
+	// In a story that is only the first election, the roles are all there is to see.
+	end := r.states[len(r.states)-1]
+	isAboutRoles := !slices.ContainsFunc(end.Servers, func(s sim.ServerState) bool { return s.CurrentTerm > 1 || len(s.Log) > 1 || s.Snapshot != nil })
+	for i, state := range r.states {
+		still := &r.stills[i]
+		still.View.Roles = isAboutRoles
+		still.Picture = still.View.Ring(state, r.words) + still.View.Table(state, r.words)
+	}
 }
 
 // advance runs a second at a time, so that a run of hours fails at once.

@@ -108,7 +108,7 @@ func (h *Handlers) Animation(w http.ResponseWriter, r *http.Request) error {
 	film, err := h.cached(r.Context(), key, refOf(r), func(s story.Story) (*recorded, error) {
 		var chapters []picture.Chapter
 		for i, c := range s.Chapters {
-			chapters = append(chapters, picture.Chapter{Until: c.Until, Caption: stills.Chapters[i].Caption})
+			chapters = append(chapters, picture.Chapter{Until: c.Until, Caption: stills.Chapters[i].Caption, View: stills.Chapters[i].View})
 		}
 		run, err := drawing.Truncate(s.Scenario, chapters[len(chapters)-1].Until)
 		if err != nil {

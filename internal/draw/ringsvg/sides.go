@@ -1,0 +1,86 @@
+package ringsvg
+
+import (
+	"math"
+	"slices"
+	"strings"
+)
+
+// seats returns each server's angle, and the servers in the order in which they sit. Each side of a partition sits together,
+// as close to its usual seats as it can: see static/src/views/ring/sides.ts.
+func seats(n int, sides [][]int) (angles []float64, order []int) {
+	const gap = 0.4 // between two sides, in seats
+	angles = make([]float64, n)
+	for i := range angles {
+		angles[i] = usualAngle(i, n)
+	}
+	var rotated [][]int
+	for _, side := range sides {
+		// A side can wrap around the top, so it starts after its widest gap.
+		var gaps []int
+		for i, server := range side {
+			gaps = append(gaps, (server-side[(i+len(side)-1)%len(side)]+n)%n)
+		}
+		start := slices.Index(gaps, slices.Max(gaps))
+		rotated = append(rotated, slices.Concat(side[start:], side[:start]))
+	}
+	slices.SortFunc(rotated, func(a, b []int) int { return a[0] - b[0] })
+	var sin, cos float64
+	for i, side := range rotated {
+		for _, server := range side {
+			angles[server] = (float64(len(order)) + float64(i)*gap) * 2 * math.Pi / (float64(n) + float64(len(sides))*gap)
+			s, c := math.Sincos(usualAngle(server, n) - angles[server])
+			sin, cos, order = sin+s, cos+c, append(order, server)
+		}
+	}
+	for _, server := range order {
+		angles[server] += math.Atan2(sin, cos)
+	}
+	return angles, order
+}
+
+// Ground returns the outline through the servers on one side of a partition.
+func (l *Layout) Ground(side []int) string {
+	_, order := seats(len(l.Servers), l.sides)
+	var corners []string
+	for _, server := range order {
+		if slices.Contains(side, server) {
+			corners = append(corners, Coord(l.Servers[server].X)+" "+Coord(l.Servers[server].Y))
+		}
+	}
+	return "M" + strings.Join(corners, "L") + "h0.1z" // a single point wouldn't be drawn
+}
+
+// Crack returns the path of a jagged line between the sides of a partition.
+func (l *Layout) Crack() (path string) {
+	_, order := seats(len(l.Servers), l.sides)
+	var gaps []Point
+	for i, server := range order {
+		next := order[(i+1)%len(order)]
+		if slices.ContainsFunc(l.sides, func(side []int) bool { return slices.Contains(side, server) && !slices.Contains(side, next) }) {
+			a, b := l.Servers[server], l.Servers[next]
+			gap := Point{(a.X + b.X) / 2, (a.Y + b.Y) / 2}
+			if len(order) == 2 {
+				gap.Y += (float64(i) - 0.5) * l.Radius
+			}
+			gaps = append(gaps, gap)
+		}
+	}
+	pull, from := 1/float64(len(gaps)), l.Center
+	if len(order) > 5 { // a straight line would graze the servers of a small side
+		pull /= 2
+	}
+	for _, gap := range gaps {
+		from = Point{from.X + pull*(gap.X-l.Center.X), from.Y + pull*(gap.Y-l.Center.Y)}
+	}
+	for _, gap := range gaps {
+		length := math.Hypot(gap.X-from.X, gap.Y-from.Y)
+		y, x := math.Sincos(math.Atan2(gap.Y-from.Y, gap.X-from.X))
+		path += "M" + Coord(from.X) + " " + Coord(from.Y)
+		for i, way := 1, 9.0; way < length+1.5*l.Radius; i, way = i+1, way+18 {
+			side := float64((i%2*2 - 1) * (3 + i%3*2))
+			path += "L" + Coord(from.X+x*way-y*side) + " " + Coord(from.Y+y*way+x*side)
+		}
+	}
+	return path
+}

@@ -1,0 +1,103 @@
+package picture
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"raftplayground/raft"
+)
+
+const (
+	// markWidth is the width of the mark that stands for hidden entries.
+	markWidth = 16
+	// recent is how far back in a log it is worth searching for the latest write.
+	recent = 20
+)
+
+// column is an index of the logs, or a mark that hides the entries from its index up to the next column.
+type column struct {
+	index raft.Index
+	width float64
+	hides bool
+}
+
+func widthOfAll(columns []column) (width float64) {
+	for _, c := range columns {
+		width += c.width
+	}
+	return width
+}
+
+// fitColumns chooses the indexes that fit in a width: the counted write, the first conflict, and then the newest entries. It
+// follows static/src/views/log/columns.ts.
+func (t *table) fitColumns(room float64) []column {
+	first, last := snapshotIndex(&t.state.Servers[0]), raft.Index(0)
+	var conflict, written raft.Index
+	for i := range t.state.Servers {
+		s := &t.state.Servers[i]
+		first, last = min(first, snapshotIndex(s)), max(last, lastIndex(s))
+		if index := t.conflicts[s.Server]; index != 0 {
+			conflict = min(cmp.Or(conflict, index), index)
+		}
+		for _, e := range s.Log[max(0, len(s.Log)-recent):] {
+			if isWrite(e) {
+				written = max(written, e.Index)
+			}
+		}
+	}
+	first = max(first, 1) // one column stands for the entries that every server has compacted
+
+	widths := map[raft.Index]float64{}
+	columnAt := func(index raft.Index) column {
+		if widths[index] == 0 {
+			widths[index] = min(t.columnWidth(index), room-2*markWidth)
+		}
+		return column{index: index, width: widths[index]}
+	}
+	arranged := func(indexes []raft.Index) (columns []column) {
+		next := first
+		for _, index := range slices.Concat(indexes, []raft.Index{last + 1}) {
+			if index == next+1 && columnAt(next).width <= markWidth { // a single no-op is no wider than the mark
+				columns = append(columns, columnAt(next))
+			} else if index > next {
+				columns = append(columns, column{next, markWidth, true})
+			}
+			if next = index + 1; index <= last {
+				columns = append(columns, columnAt(index))
+			}
+		}
+		return columns
+	}
+	var chosen []raft.Index
+	add := func(index raft.Index) bool {
+		at, found := slices.BinarySearch(chosen, index)
+		if found || index < first {
+			return true
+		}
+		more := slices.Insert(slices.Clone(chosen), at, index)
+		fits := widthOfAll(arranged(more)) <= room
+		if fits {
+			chosen = more
+		}
+		return fits
+	}
+	for _, index := range []raft.Index{t.counted, conflict, last, written} {
+		add(index)
+	}
+	for index := last; index >= first && add(index); index-- {
+	}
+	return arranged(chosen)
+}
+
+func (t *table) columnWidth(index raft.Index) float64 {
+	width := 7.6*float64(len(strconv.Itoa(int(index)))) + 2
+	for i := range t.state.Servers {
+		if s := &t.state.Servers[i]; snapshotIndex(s) == index {
+			width = max(width, boldWidth(t.o.Words.T("ui.stage.snapshot"), 12)+14)
+		} else if e := entryAt(s, index); e != nil {
+			width = max(width, t.widthOf(t.contentOf(e)))
+		}
+	}
+	return width
+}

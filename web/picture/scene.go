@@ -1,0 +1,109 @@
+package picture
+
+import (
+	"slices"
+
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+// View says what a picture of a cluster shows. The zero value is the playground's picture.
+type View struct {
+	// Viewer is the server whose knowledge is all that the picture shows, unless it is raft.None.
+	Viewer raft.NodeID
+	// NoCounts leaves out the counts of copies and of the sides of a partition.
+	NoCounts          bool
+	NoTerms, NoTimers bool
+	// Logs shows the table even before the first write, with large entries, and lets it grow with the logs.
+	Logs bool
+	// Roles labels the followers too, and labels a candidate with its role instead of its votes.
+	Roles bool
+	// Question is for a picture that a reader is asked about. It shows every message clearly, and doesn't count votes or say
+	// which leader is the old one.
+	Question bool
+}
+
+// Sizes in pixels of the parts that go into a page. They fit a narrow phone without scaling.
+const (
+	inlineWidth  = 304
+	inlineHeight = 250
+	narrowTable  = 286
+)
+
+// paperWidth is how wide a table can grow and still be printed.
+const paperWidth = 620
+
+// Ring draws the ring for a page of the playground, in the colors of the page's theme.
+func (v View) Ring(state *sim.State, words Words) string {
+	s := inlineScene(state, v, words)
+	s.ring(box{Width: inlineWidth, Height: inlineHeight})
+	return s.finish(inlineWidth, inlineHeight, s.o.Words.T("ui.picture.servers"), s.o.described(s.state))
+}
+
+// Table draws the table that goes next to or below the Ring. It returns "" before the first write.
+func (v View) Table(state *sim.State, words Words) string {
+	s := inlineScene(state, v, words)
+	if !s.hasTable() {
+		return ""
+	}
+	t := s.newTable(narrowTable, smallRow)
+	if v.Logs {
+		t = s.logs(narrowTable, paperWidth, lowestLargeRow)
+	}
+	t.draw(0, 0)
+	return s.finish(t.width, t.height(), s.o.Words.T("ui.logs"), t.described())
+}
+
+// InlineRing draws the ring in the colors of the page's theme. Unless viewer is raft.None, it draws only that server's state.
+func InlineRing(state *sim.State, viewer raft.NodeID, words Words) string {
+	return View{Viewer: viewer}.Ring(state, words)
+}
+
+// scene draws one moment of a cluster. The ring shows who talks to whom, and the table shows what each server has stored.
+type scene struct {
+	*canvas
+	o     *Options
+	view  View
+	state *sim.State // for a viewer, it has only that server
+	count int        // of all servers
+	sides [][]int
+	said  []pill // one of each kind of message that has been drawn
+}
+
+func newScene(state *sim.State, view View, o *Options) *scene {
+	s := &scene{canvas: &canvas{palette: o.palette()}, o: o, view: view, state: state, count: len(state.Servers)}
+	if i := slices.IndexFunc(state.Servers, func(one sim.ServerState) bool { return one.Server == view.Viewer }); i >= 0 {
+		own := *state
+		own.Servers, own.Messages, own.Cuts, own.Operations = state.Servers[i:i+1], nil, nil, nil
+		s.state, s.view.NoCounts = &own, true
+	}
+	s.sides = sidesOf(s.state)
+	return s
+}
+
+func inlineScene(state *sim.State, view View, words Words) *scene {
+	s := newScene(state, view, &Options{Words: words.Of(state.Algorithm)})
+	s.palette = themed
+	return s
+}
+
+// server returns the i-th server, or nil if the viewer can't see it.
+func (s *scene) server(i int) *sim.ServerState {
+	if j := slices.IndexFunc(s.state.Servers, func(one sim.ServerState) bool { return int(one.Server) == i+1 }); j >= 0 {
+		return &s.state.Servers[j]
+	}
+	return nil
+}
+
+func (s *scene) hasTable() bool {
+	return s.view.Logs || s.view.Viewer != raft.None || isWritten(s.state)
+}
+
+// legendItems explains what has been drawn, and nothing else.
+func (s *scene) legendItems() []keyItem {
+	items := s.signs(s.o)
+	for _, p := range s.said {
+		items = append(items, keyItem{s.o.Words.T(p.word), func(c *canvas, x, y float64) { c.pill(p, point{x, y}) }, p.width()})
+	}
+	return items
+}

@@ -1,0 +1,299 @@
+package picture
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"raftplayground/internal/clusterfacts"
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+	"raftplayground/web/i18n"
+)
+
+// Heights of a row in pixels, as in static/src/views/log/fit.ts.
+const (
+	smallRow       = 26
+	lowestLargeRow = 42
+	largeRow       = 56
+)
+
+// mostHeadings is how many sides of a partition get a count. More would take more room than the logs.
+const mostHeadings = 3
+
+// table has a row for each server, with its entries aligned by index, and then its value of one key.
+type table struct {
+	*scene
+	width, row float64
+	large      bool // an entry has a line for its term
+	terms      termStyle
+	conflicts  map[raft.NodeID]raft.Index
+	columns    []column
+	key        string
+	valueWidth float64
+	counted    raft.Index // the pending write
+	copies     string     // what is said about it
+}
+
+// newTable lays out a table that keeps its width however long the logs are.
+func (s *scene) newTable(width, row float64) *table {
+	t := &table{scene: s, width: width, row: row, large: row >= lowestLargeRow, conflicts: conflictsOf(s.state), key: shownKey(s.state)}
+	if s.view.Viewer != raft.None { // a server knows of no requests but those in its log
+		log := s.state.Servers[0].Log
+		for _, e := range log[max(0, len(log)-recent):] {
+			t.key = cmp.Or(commandOf(&e).Key, t.key)
+		}
+	}
+	if s.view.NoTerms {
+		t.terms = termsHidden
+	} else if len(t.conflicts) > 0 {
+		t.terms = termsDecide
+	}
+	if t.key != "" {
+		needed := boldWidth(clip(t.key, 12, 60, boldWidth), 12) + t.size(16, 0)
+		for _, server := range s.state.Servers {
+			needed = max(needed, boldWidth(server.Machine[t.key], t.valueSize()))
+		}
+		t.valueWidth = min(96, max(t.size(60, 36), 12*math.Ceil(needed/12)+12))
+	}
+	if write, leader := pendingWrite(s.state); write != nil && !s.view.NoCounts {
+		t.counted, t.copies = write.Index, t.countCopies(write, leader)
+	}
+	t.fit()
+	return t
+}
+
+func (t *table) fit() { t.columns = t.fitColumns(t.width - t.nameWidth() - t.valueWidth - 4) }
+
+// size returns a measure of the large table or of the small one.
+func (t *table) size(large, small float64) float64 {
+	if t.large {
+		return large
+	}
+	return small
+}
+
+func (t *table) nameWidth() float64  { return t.size(40, 34) }
+func (t *table) lineHeight() float64 { return t.size(21, 16) }
+func (t *table) headHeight() float64 { return t.size(34, 16) }
+
+func (t *table) valueSize() float64 {
+	if slices.ContainsFunc(t.state.Servers, func(s sim.ServerState) bool { return letters(s.Machine[t.key]) > 3 }) {
+		return 15
+	}
+	return t.size(24, 15)
+}
+
+func (s *scene) headings() int {
+	if len(s.sides) > mostHeadings || s.view.NoCounts {
+		return 0
+	}
+	return len(s.sides)
+}
+
+// height includes a line for a count, so that the rows don't move when one appears.
+func (t *table) height() float64 {
+	return t.headHeight() + float64(t.count)*t.row + float64(t.headings()+1)*t.lineHeight()
+}
+
+// draw draws the table from its top left corner.
+func (t *table) draw(left, top float64) {
+	heading, bottom := top+t.headHeight()-t.size(10, 8), top+t.height()-t.lineHeight()
+	t.snug(point{left + t.nameWidth()/2, heading}, 12, t.muted, false, t.o.Words.T("ui.log.corner"))
+	x := left + t.nameWidth()
+	for _, c := range t.columns {
+		text, color, isCounted := fmt.Sprint(c.index), t.muted, c.index == t.counted && !c.hides
+		if c.hides {
+			text = "…"
+		} else if isCounted {
+			color = t.accent
+			t.rect(x, heading-8, c.width, bottom-heading+8, 8, t.selected, "")
+			half := boldWidth(t.copies, t.size(13, 12)) / 2
+			t.snug(point{min(max(x+c.width/2, left+half), left+t.width-half), bottom + t.lineHeight()/2}, t.size(13, 12), color, true, t.copies)
+		}
+		t.snug(point{x + c.width/2, heading}, 12, color, isCounted, text)
+		x += c.width
+	}
+	if key := clip(t.key, 12, 60, boldWidth); key != "" {
+		lines := []string{key}
+		if t.large {
+			lines = strings.SplitN(t.o.Words.T("ui.log.valueOf", i18n.A("key", key)), "\n", 2)
+		}
+		for i, line := range lines {
+			t.snug(point{left + t.width - t.valueWidth/2, heading - 14*float64(len(lines)-1-i)}, 12, t.muted, false, line)
+		}
+	}
+
+	sides, y := t.sides, top+t.headHeight()
+	if sides == nil {
+		sides = [][]int{nil}
+		for i := range t.count {
+			sides[0] = append(sides[0], i)
+		}
+	}
+	for i, side := range sides {
+		if i > 0 {
+			t.line(left, y+0.5, left+t.width, y+0.5, t.danger, 1.5, "5 3")
+		}
+		if t.headings() > 0 {
+			text, color := t.countSide(side)
+			t.snug(point{left + 2 + boldWidth(text, t.size(13, 12))/2, y + t.lineHeight()/2 + 1}, t.size(13, 12), color, true, text)
+			y += t.lineHeight()
+		}
+		for _, server := range side {
+			t.drawRow(server, box{X: left, Y: y, Width: t.width, Height: t.row})
+			y += t.row
+		}
+	}
+}
+
+func (t *table) drawRow(i int, row box) {
+	s, middle := t.server(i), center(row).Y
+	t.drawName(i, point{row.X + t.nameWidth()/2 - 1, middle})
+	cell := box{X: row.X + t.nameWidth(), Y: row.Y, Height: row.Height}
+	if s == nil {
+		told := "?" // only a leader keeps track of other logs (§5.3)
+		if index := t.state.Servers[0].Peers[raft.NodeID(i+1)].MatchIndex; index > 0 {
+			told = t.o.Words.T("ui.viewpoint.confirmed", i18n.A("index", int64(index)))
+		}
+		t.snug(point{cell.X + 8 + 0.47*boldWidth(told, 13), middle}, 13, t.muted, false, told)
+		return
+	}
+	after := slices.IndexFunc(t.columns, func(c column) bool { return c.index > snapshotIndex(s) })
+	if after < 0 {
+		after = len(t.columns)
+	}
+	if cell.Width = widthOfAll(t.columns[:after]); after > 0 {
+		index := i18n.A("index", int64(snapshotIndex(s)))
+		t.outline(t.inset(cell), 5, t.surface2, t.edge, t.size(2, 1), "")
+		t.snug(center(cell), 12, t.muted, false, fitting(12, cell.Width-14, t.o.Words.T("ui.log.snapshotShort", index), t.o.Words.T("ui.stage.snapshot"), ""))
+	}
+	conflict, hasConflict := t.conflicts[s.Server]
+	var sign *point
+	for _, c := range t.columns[after:] {
+		cell.X, cell.Width = cell.X+cell.Width, c.width
+		switch e := entryAt(s, c.index); {
+		case c.hides && e != nil:
+			t.snug(center(cell), 12, t.muted, false, "…")
+		case c.hides:
+		case e == nil:
+			t.outline(t.inset(cell), 5, "", t.palette.line, 1, "3 2")
+		default:
+			t.drawEntry(e, cell, t.isSolid(s, e))
+			if hasConflict && c.index >= conflict && sign == nil {
+				sign = &point{cell.X + cell.Width - 3, cell.Y + 4}
+			}
+		}
+	}
+	if sign != nil {
+		t.conflict(sign.X, sign.Y)
+		t.show(signConflict)
+	}
+	if t.key != "" {
+		t.drawValue(s, box{X: row.X + row.Width - t.valueWidth, Y: row.Y, Width: t.valueWidth, Height: row.Height})
+	}
+}
+
+// drawName draws the name at the start of a row, which looks like its server on the ring.
+func (t *table) drawName(i int, at point) {
+	s := cmp.Or(t.server(i), &sim.ServerState{Role: "learner"})
+	color := t.roleColor(s.Role)
+	fill, ink, dash := color, t.onColour, ""
+	switch {
+	case s.Status == sim.StatusCrashed:
+		fill, color, ink, dash = t.surface, t.edge, t.muted, "2 2"
+	case s.Role == "learner" || t.isStale(s):
+		fill, ink = t.surface, t.palette.text
+	case s.Status == sim.StatusFrozen:
+		color, dash = t.surface, "2 2"
+	}
+	b := around(at, t.size(32, 30), t.size(32, min(24, t.row-2)))
+	t.outline(b, b.Height/2, fill, color, 1.5, dash)
+	t.snug(at, t.size(13, 12), ink, true, raft.NodeID(i+1).String())
+}
+
+// isSolid reports whether an entry is drawn as committed. A crash erases the commit index, but a dashed entry would look as
+// if the crash had put it at risk.
+func (t *table) isSolid(s *sim.ServerState, e *raft.Entry) bool {
+	return isChosen(s, e.Index) || s.Status == sim.StatusCrashed &&
+		slices.ContainsFunc(t.state.Servers, func(other sim.ServerState) bool { return isChosen(&other, e.Index) && has(&other, e) })
+}
+
+// drawValue draws the value that a server has applied. A crashed server has none, because its state machine was in memory.
+func (t *table) drawValue(s *sim.ServerState, cell box) {
+	t.line(cell.X, cell.Y, cell.X, cell.Y+cell.Height, t.palette.line, 1, "")
+	hasState := func(s *sim.ServerState) bool {
+		return s.Status != sim.StatusCrashed && (s.Role != "learner" || s.CurrentTerm > 0)
+	}
+	if !hasState(s) {
+		return
+	}
+	value, isSet := s.Machine[t.key]
+	furthest := slices.MaxFunc(t.state.Servers, func(a, b sim.ServerState) int { return cmp.Compare(a.LastApplied, b.LastApplied) }).LastApplied
+	lags, differs := false, false
+	for i := range t.state.Servers {
+		other := &t.state.Servers[i]
+		if theirs, ok := other.Machine[t.key]; hasState(other) && (theirs != value || ok != isSet) {
+			// Copies differ if their servers applied different entries, which Raft rules out (§5.4.3).
+			shared := min(s.LastApplied, other.LastApplied)
+			differs = differs || s.LastApplied == other.LastApplied || t.state.Algorithm == sim.Raft && contradiction(s, other, max(shared, 1)-1, shared) != 0
+			lags = lags || other.LastApplied == furthest
+		}
+	}
+	if !isSet {
+		value = "–"
+	}
+	color, size := t.palette.text, t.valueSize()
+	value = clip(value, size, cell.Width-8, boldWidth)
+	if at := center(cell); differs {
+		color = t.danger
+		t.line(at.X-boldWidth(value, size)/2-2, at.Y+0.55*size, at.X+boldWidth(value, size)/2+2, at.Y+0.55*size, color, 1.5, "")
+	} else if lags {
+		color = t.muted
+	}
+	t.snug(center(cell), size, color, differs || !lags, value)
+}
+
+// countCopies says how many voters have a pending write. It never suggests that enough copies make the write committed.
+func (t *table) countCopies(write *raft.Entry, leader *sim.ServerState) string {
+	conf := confOf(leader, t.state)
+	voters := slices.DeleteFunc(conf.Members(), func(id raft.NodeID) bool { return !conf.IsVoter(id) })
+	copies := clusterfacts.Count(&raft.Conf{Voters: voters}, func(id raft.NodeID) bool { return int(id) <= t.count && has(t.server(int(id)-1), write) })
+	count, status := "ui.log.count", "ui.log.copies.needs"
+	if copies.Of < t.count {
+		count = "ui.log.voterCount"
+	}
+	if conf.Joint() || len(t.state.Broken) > 0 {
+		status = "ui.log.copies.uncommitted"
+	} else if copies.Reached {
+		status = "ui.log.copies.awaits"
+	}
+	return t.o.Words.T(status, i18n.A("count", t.o.Words.T(count, i18n.A("have", copies.Have), i18n.A("all", copies.Of))), i18n.A("needed", copies.Needed))
+}
+
+// countSide says whether the running voters on a side of a partition are a majority, by the configuration that suits them best.
+func (t *table) countSide(side []int) (text, color string) {
+	running := slices.DeleteFunc(slices.Clone(side), func(i int) bool { return t.server(i).Status != sim.StatusUp })
+	var best clusterfacts.Majority
+	for _, i := range running {
+		m := clusterfacts.Count(confOf(t.server(i), t.state), func(id raft.NodeID) bool { return slices.Contains(running, int(id)-1) })
+		if best.Of == 0 || m.Reached && !best.Reached || m.Reached == best.Reached && m.Have > best.Have {
+			best = m
+		}
+	}
+	count, verdict, color := "ui.log.count", "ui.log.minoritySide", t.danger
+	switch {
+	case best.Of == 0:
+		return "", ""
+	case len(running) < len(side):
+		count = "ui.log.runningCount"
+	case best.Have < len(side):
+		count = "ui.log.voterCount"
+	}
+	if best.Reached {
+		verdict, color = "ui.log.majoritySide", t.leader
+	}
+	return t.o.Words.T(verdict, i18n.A("count", t.o.Words.T(count, i18n.A("have", best.Have), i18n.A("all", best.Of)))), color
+}
