@@ -37,8 +37,8 @@ func TestRangesReplayFromABodyOrALink(t *testing.T) {
 		status             int
 		says               string
 	}{
-		{"POST", "/api/ranges", `{"version":2}`, http.StatusBadRequest, "only version 1"},
-		{"POST", "/api/ranges", strings.Replace(string(file), "crash", "heal", 1), http.StatusBadRequest, "action 1"},
+		{"POST", "/api/ranges", `{"version":3}`, http.StatusBadRequest, "only versions 1 to 2"},
+		{"POST", "/api/ranges", strings.Replace(string(file), "crash", "heal", 1), http.StatusBadRequest, "action 2"},
 		{"POST", "/api/ranges", strings.Repeat(" ", 65<<10), http.StatusRequestEntityTooLarge, "65536"},
 		{"GET", "/api/ranges?run=" + link[:40], "", http.StatusUnprocessableEntity, "incomplete"},
 		{"GET", "/api/ranges?from=140000001&run=" + link, "", http.StatusBadRequest, "0 to 140000000"},

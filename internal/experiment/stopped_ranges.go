@@ -33,7 +33,8 @@ var stoppedRanges = &Experiment{
 
 func planStoppedRanges(t *trial) ranges.Run {
 	run := ranges.Run{
-		Version: ranges.Version, Seed: t.random.Uint64() & MaxSeed,
+		// In version 1, a crash makes the planner wait in every range, so no copy moves before the measurement.
+		Version: 1, Seed: t.random.Uint64() & MaxSeed,
 		Settings: ranges.Settings{Servers: int(t.number("servers")), Ranges: int(t.setting), Copies: 3, Placement: ranges.Placement(t.series)},
 	}
 	present := run.Settings.FirstServers()

@@ -9,6 +9,7 @@ import (
 
 	"raftplayground/internal/clusterfacts"
 	"raftplayground/raft"
+	"raftplayground/raft/kv"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
 )
@@ -16,18 +17,18 @@ import (
 // The conditions rely on the user's actions, on the witness, and on the rows, which TestRowsPredictWhatTheRangesDo checks.
 func (r *trial) conditions() map[string]func(Line) bool {
 	rows, names, s := r.Rows(), r.run.Settings.names(), r.run.Settings
-	var last Action
+	last := r.last
 	present, down, cut, transfers := s.FirstServers(), Set(0), Set(0), []Action{{}}
-	for _, last = range r.run.Actions {
-		switch last.Do {
+	for _, a := range r.run.Actions {
+		switch a.Do {
 		case DoAdd:
-			present |= last.Servers
+			present |= a.Servers
 		case DoCrash, DoRestart:
-			down ^= last.Servers
+			down ^= a.Servers
 		case DoCut, DoHeal:
-			cut ^= last.Servers
+			cut ^= a.Servers
 		case DoTransfer:
-			transfers = append(transfers, last)
+			transfers = append(transfers, a)
 		}
 	}
 	working := present &^ down &^ cut
@@ -40,7 +41,9 @@ func (r *trial) conditions() map[string]func(Line) bool {
 	did := func(want Action) bool {
 		return slices.ContainsFunc(r.run.Actions, func(a Action) bool { a.At = 0; return a == want })
 	}
-	deed := func(l Line) bool { return did(Action{Do: l.Says, Servers: l.Servers, Transfer: l.Transfer}) }
+	deed := func(l Line) bool {
+		return l.Says == last.Do && l.Servers == last.Servers || did(Action{Do: l.Says, Servers: l.Servers, Transfer: l.Transfer})
+	}
 	switched := func(l Line) bool { return l.Says == "title."+last.Do+"."+last.Rule }
 	named := func(l Line) Row { return rows[slices.Index(names, l.Range)] }
 	counts := func(match func(was, is Row) bool) func(Line) bool {
@@ -51,7 +54,7 @@ func (r *trial) conditions() map[string]func(Line) bool {
 					found = append(found, names[i])
 				}
 			}
-			return len(found) == l.N && slices.Contains(found, l.Range)
+			return len(found) == l.N && strings.Join(found, ", ") == l.Range
 		}
 	}
 	stopped := counts(func(_, is Row) bool { return is.Stopped })
@@ -128,7 +131,76 @@ func (r *trial) conditions() map[string]func(Line) bool {
 		return false
 	}
 
+	lostOn := func(l Line) bool {
+		is := named(l)
+		return is.Stopped && l.Servers == is.Lost && l.Have == l.Servers.len() && l.Of == s.Copies && 2*l.Have > l.Of
+	}
+	zone := func(l Line) Set { return zones[l.Zone[0]-'A'] }
+	sameZone := func(l Line) bool { return lostOn(l) && l.Servers&^zone(l) == 0 && zone(l)&working == 0 }
+	atMost := func(l Line, servers Set) bool {
+		most := 0
+		for _, was := range r.before {
+			most = max(most, (was.copies() & servers).len())
+		}
+		return most == l.Have && 2*most < l.Of && l.Of == s.Copies && !slices.ContainsFunc(rows, func(is Row) bool { return is.Stopped })
+	}
+	repaired := func(was, is Row) bool {
+		return reachable(is) && (is.Live&working).len() > (was.copies()&working).len()
+	}
+
 	return map[string]func(Line) bool{
+		"point.ownMajority": lostOn,
+		"point.sameZone":    sameZone,
+		"point.randomZone":  func(l Line) bool { return sameZone(l) && s.Placement == AtRandom },
+		"point.noDecision":  func(l Line) bool { return lostOn(l) && holds(l.Range, "cash") && len(transfers) > 1 },
+		"point.survived":    func(l Line) bool { return l.Servers == present&^working && atMost(l, l.Servers) && 2*l.N+1 == l.Of },
+		"point.spread":      func(l Line) bool { return zone(l)&working == 0 && atMost(l, zone(l)) },
+		"point.planner":     func(l Line) bool { return l.N == 2 && !counts(repaired)(Line{}) },
+		"point.atRisk": counts(func(_, is Row) bool {
+			return slices.ContainsFunc(zones, func(zone Set) bool { return 2*(is.Live&zone).len() > s.Copies })
+		}),
+		"point.oneGroup":    func(l Line) bool { return len(rows) == 1 && l.Of == rows[0].copies().len() },
+		"point.ranges":      func(l Line) bool { return l.Of == s.Copies },
+		"point.everyServer": func(l Line) bool { return l.Of == s.Copies && l.Of == present.len() },
+		"point.fewCopies":   func(l Line) bool { return l.N == len(rows) && l.Have == l.N*s.Copies && l.Have < present.len() },
+		"point.delay":       func(l Line) bool { return l.N == 2 && slices.Contains([]string{DoAdd, DoRestart, DoHeal}, last.Do) },
+		"point.idleGroup": func(l Line) bool {
+			return s.Placement == InGroups && slices.ContainsFunc(fixedGroups[:], func(group Set) bool {
+				return l.Servers == group&^present && l.Servers != group && group&used == 0
+			})
+		},
+		"point.alone": func(l Line) bool {
+			return l.Servers == zone(l)&present && l.Servers.len() == 1 && l.Servers&everywhere != 0 && s.Placement == AcrossZones
+		},
+		"point.key":            func(l Line) bool { return holds(l.Range, l.Key) && l.Of == s.Copies },
+		"point.apart":          func(l Line) bool { return holds(l.Range, "cash") && !holds(l.Range, "savings") },
+		"point.together":       func(Line) bool { return len(rows) == 1 },
+		"point.lockStays":      func(l Line) bool { return locks > 0 && crashed(l) && l.N == 1 },
+		"point.outlives":       func(l Line) bool { return decided("committed")(l) && crashed(l) },
+		"point.firstWins":      func(l Line) bool { return decision(l) == "aborted" },
+		"point.askForDecision": func(Line) bool { return did(Action{Do: DoBreak, Rule: ruleAsk}) },
+		"point.storeDecision":  func(Line) bool { return did(Action{Do: DoBreak, Rule: ruleStore}) },
+
+		"stopped": stopped,
+		"sent":    func(l Line) bool { return l.Servers.len() == 1 && l.Servers&r.asked != 0 },
+		"logged": func(l Line) bool {
+			g := r.groupOf(last.Key)
+			return !slices.ContainsFunc((g.row.copies() | g.row.Moving).ids(), func(id raft.NodeID) bool {
+				status, _ := g.cluster.StatusOf(id)
+				return l.Servers.has(id) != slices.ContainsFunc(status.Log, func(entry raft.Entry) bool {
+					c, _ := kv.Decode(entry.Data)
+					return entry.Kind == raft.Normal && c.Key == last.Key && c.Value == last.Value
+				})
+			})
+		},
+		"title.aborted": func(l Line) bool { return moved(l, 0) && (decision(l) == "aborted" || private(l)) },
+		"lockedBoth":    lockedBoth,
+		"late": func(l Line) bool {
+			return decision(l) == "aborted" && replied(decisionKey(l.Transfer), func(op sim.Operation) bool {
+				return op.Value == "committed" && op.Result == "aborted"
+			})
+		},
+
 		"title.unused":     func(l Line) bool { return l.Have == used.len() && l.Of == present.len() && l.Have < l.Of },
 		"title.bottleneck": func(l Line) bool { return l.Servers == everywhere && l.N == everywhere.len() },
 		"title.shared":     func(l Line) bool { return used == present && l.Of == present.len() && everywhere == 0 },
@@ -143,12 +215,10 @@ func (r *trial) conditions() map[string]func(Line) bool {
 		"lostLeader": counts(func(was, is Row) bool {
 			return (last.Servers &^ working &^ is.Live).has(was.Leader) && is.Leader != was.Leader
 		}),
-		"inside":   counts(func(_, is Row) bool { return 2*(is.Live&cut).len() > s.Copies }),
-		"weakened": counts(func(_, is Row) bool { return reachable(is) && is.Live.len() < s.Copies }),
-		"noRoom":   counts(func(_, is Row) bool { return reachable(is) && is.Live.len() < s.Copies && is.Live == working }),
-		"repaired": counts(func(was, is Row) bool {
-			return reachable(is) && (is.Live&working).len() > (was.copies()&working).len()
-		}),
+		"point.inside": counts(func(_, is Row) bool { return 2*(is.Live&cut).len() > s.Copies }),
+		"weakened":     counts(func(_, is Row) bool { return reachable(is) && is.Live.len() < s.Copies }),
+		"point.noRoom": counts(func(_, is Row) bool { return reachable(is) && is.Live.len() < s.Copies && is.Live == working }),
+		"repaired":     counts(repaired),
 		"moved": counts(func(was, is Row) bool {
 			return reachable(is) && is.copies() != was.copies() && (is.Live&working).len() <= (was.copies()&working).len()
 		}),
@@ -158,16 +228,8 @@ func (r *trial) conditions() map[string]func(Line) bool {
 				return was.Moving != is.Moving || working.has(was.Leader) && is.Leader != was.Leader
 			})
 		},
-		"minority": func(l Line) bool {
-			return named(l).Stopped && l.Have == named(l).Live.len() && l.Of == s.Copies && l.Have < l.N && 2*l.N == l.Of+1
-		},
-		"onePerZone": func(Line) bool {
-			zone := zones[(last.Servers.ids()[0]-1)/3]
-			return last.Servers == zone&present && counts(func(was, _ Row) bool { return (was.copies() & zone).len() == 1 })(Line{N: s.Ranges, Range: names[0]})
-		},
 		"noRepair": func(l Line) bool { return named(l).Stopped },
 
-		"belongs":       func(l Line) bool { return holds(l.Range, l.Key) },
 		"title.write":   pending,
 		"title.read":    pending,
 		"title.written": func(l Line) bool { return l.Value == last.Value && slices.Contains(r.history[l.Key], l.Value) },
@@ -181,25 +243,21 @@ func (r *trial) conditions() map[string]func(Line) bool {
 			a := transfers[l.Transfer]
 			return !crashed(l) && a.Amount == l.Amount && a.From == l.Key && isAccount(l.Value) && l.Value != l.Key
 		},
-		"title.stuck":       func(l Line) bool { return named(l).Stopped && (holds(l.Range, "cash") || holds(l.Range, "savings")) },
-		"title.locked":      func(l Line) bool { return l.N == locks && strings.Contains(r.value(l.Key), "lock") },
-		"title.wrongTotal":  func(l Line) bool { return locks == 0 && l.Amount == sum && sum != 100 && l.Of == 100 },
-		"title.total":       func(l Line) bool { return locks == 0 && l.Amount == sum },
-		"title.unchanged":   func(l Line) bool { return moved(l, 0) },
-		"title.outlived":    func(l Line) bool { return moved(l, transfers[l.Transfer].Amount) && l.Amount == sum && crashed(l) },
-		"title.transferred": func(l Line) bool { return moved(l, transfers[l.Transfer].Amount) && l.Amount == sum },
-		"locked": func(l Line) bool {
-			return holds(l.Range, l.Key) && hasLocked(l, l.Key)
-		},
-		"stored.committed":  decided("committed"),
-		"stored.aborted":    decided("aborted"),
-		"raced":             decided("aborted"),
-		"private.committed": func(l Line) bool { return private(l) && lockedBoth(l) },
-		"private.aborted":   func(l Line) bool { return private(l) && !lockedBoth(l) && moved(l, 0) },
-		"apart": func(Line) bool {
-			return !slices.ContainsFunc(names, func(name string) bool { return holds(name, "cash") && holds(name, "savings") })
-		},
-		"unlocked":           func(l Line) bool { return unlocked(l, true) || unlocked(l, false) },
+		"title.stuck":        func(l Line) bool { return named(l).Stopped && (holds(l.Range, "cash") || holds(l.Range, "savings")) },
+		"title.locked":       func(l Line) bool { return l.N == locks && strings.Contains(r.value(l.Key), "lock") },
+		"title.wrongTotal":   func(l Line) bool { return locks == 0 && l.Amount == sum && sum != 100 && l.Of == 100 },
+		"title.total":        func(l Line) bool { return locks == 0 && l.Amount == sum },
+		"title.unchanged":    func(l Line) bool { return moved(l, 0) },
+		"title.outlived":     func(l Line) bool { return moved(l, transfers[l.Transfer].Amount) && l.Amount == sum && crashed(l) },
+		"title.transferred":  func(l Line) bool { return moved(l, transfers[l.Transfer].Amount) && l.Amount == sum },
+		"locked":             func(l Line) bool { return hasLocked(l, l.Key) },
+		"stored.committed":   decided("committed"),
+		"stored.aborted":     decided("aborted"),
+		"raced":              decided("aborted"),
+		"private.committed":  func(l Line) bool { return private(l) && lockedBoth(l) },
+		"private.aborted":    func(l Line) bool { return private(l) && !lockedBoth(l) && moved(l, 0) },
+		"unlocked.committed": func(l Line) bool { return unlocked(l, true) },
+		"unlocked.aborted":   func(l Line) bool { return unlocked(l, false) },
 		"resolved.committed": func(l Line) bool { return decision(l) == "committed" && unlocked(l, true) },
 		"resolved.aborted":   func(l Line) bool { return decision(l) == "aborted" && unlocked(l, false) },
 		"guessed":            func(l Line) bool { return did(Action{Do: DoBreak, Rule: ruleAsk}) && unlocked(l, false) },
@@ -207,11 +265,6 @@ func (r *trial) conditions() map[string]func(Line) bool {
 		"found": func(l Line) bool {
 			return (l.By > 0 && l.By < len(transfers) || did(Action{Do: DoRead, Key: l.Key})) &&
 				replied(l.Key, func(op sim.Operation) bool { return op.Op == "read" && isLock(op.Result, l) })
-		},
-		"balance": func(l Line) bool {
-			return replied(l.Key, func(op sim.Operation) bool {
-				return op.Op == "read" && strings.HasPrefix(op.Result+"@", fmt.Sprint(l.Amount, "@"))
-			})
 		},
 	}
 }
@@ -228,6 +281,10 @@ func TestEveryStatementOnTheCardIsTrue(t *testing.T) {
 			}
 			shown = card
 			conditions := r.conditions()
+			if point := slices.IndexFunc(card.Lines, func(l Line) bool { return strings.HasPrefix(l.Says, "point.") }); point < 0 ||
+				point != len(card.Lines)-1 || point > maxTransferLines {
+				r.fatalf("the card doesn't end with one point after a few lines: %+v", card)
+			}
 			for _, line := range append([]Line{card.Title}, card.Lines...) {
 				if holds := conditions[line.Says]; holds == nil || !holds(line) {
 					r.fatalf("false: %+v", line)
@@ -238,6 +295,11 @@ func TestEveryStatementOnTheCardIsTrue(t *testing.T) {
 		}
 		for range 12 {
 			if r.disturb(); r.rnd.Happens(0.3) {
+				r.rest()
+			}
+			if len(r.clients) == 0 && r.committedBalance("savings").locked && r.rnd.Happens(0.5) {
+				r.on(r.groupOf("cash").row.Live&^r.groupOf("savings").row.Live, DoCrash)
+				r.do(Action{Do: DoRead, Key: "savings"})
 				r.rest()
 			}
 			if r.rnd.Happens(0.1) {
@@ -254,6 +316,68 @@ func TestEveryStatementOnTheCardIsTrue(t *testing.T) {
 	}
 	if len(said) != len(texts) {
 		t.Errorf("the card says %d things, but the catalog has %d", len(said), len(texts))
+	}
+}
+
+func TestARangeIsAtRiskIfCrashingAZoneStopsIt(t *testing.T) {
+	marks := map[bool]int{}
+	for seed := range seeds(80) {
+		r := randomTrial(t, seed)
+		for range 4 {
+			r.disturb()
+		}
+		r.rest()
+		stops := make([]bool, len(r.groups))
+		for _, zone := range zones {
+			run := r.run
+			if victims := zone & r.servers.Present &^ r.servers.Down; victims != 0 {
+				run.Actions = append(slices.Clip(run.Actions), Action{At: r.now, Do: DoCrash, Servers: victims})
+			}
+			w, _ := New(t.Context(), run)
+			_ = w.RunUntil(r.now + 5*Tick)
+			for i, row := range w.Rows() {
+				stops[i] = stops[i] || row.Stopped
+			}
+		}
+		for i, g := range r.groups {
+			strip := g.strip()
+			if marks[strip.AtRisk]++; strip.AtRisk != (stops[i] && !strip.Stopped) {
+				r.fatalf("range %s: at risk is %t", g.name, strip.AtRisk)
+			}
+		}
+	}
+	if len(marks) != 2 {
+		t.Errorf("want ranges of both kinds, got %v", marks)
+	}
+}
+
+func TestCardNamesTheCause(t *testing.T) {
+	crash := func(ms raft.Micros, ids ...raft.NodeID) Action {
+		return Action{At: ms * millisecond, Do: DoCrash, Servers: SetOf(ids...)}
+	}
+	usual, transfer := Settings{9, 9, 3, AcrossZones}, Action{At: second, Do: DoTransfer, From: "cash", Amount: 10}
+	for _, c := range []struct {
+		settings Settings
+		actions  []Action
+		want     string
+	}{
+		{Settings{5, 12, 3, AcrossZones}, nil, "S7 is the only server in zone C"},
+		{Settings{3, 9, 3, InGroups}, []Action{{Do: DoAdd, Servers: SetOf(2)}}, "all three of its servers. Add S5 and S8"},
+		{usual, []Action{crash(1000, 7, 8, 9)}, "9 ranges have a majority of their copies in one zone"},
+		{usual, []Action{crash(1000, 7, 8, 9), crash(8000, 1, 2, 3)}, "2 of their 3 copies in zone A"},
+		{usual, []Action{crash(1000, 2), crash(1500, 6)}, "You crashed S2 and S6. The stopped ranges are a–c, g–i."},
+		{usual, []Action{transfer, {At: 1450 * millisecond, Do: DoCrashClient, Transfer: 1}, crash(2000, 2, 6), {At: 3 * second, Do: DoRead, Key: "savings"}},
+			"The decision belongs in range a–c"},
+		{usual, []Action{crash(500, 1, 4), transfer, {At: 5 * second, Do: DoRead, Key: "cash"}, {At: 9 * second, Do: DoRestart, Servers: SetOf(1, 4)}},
+			"but “abort” was there first. Resolve: client 1 left savings at 50."},
+	} {
+		var said []string
+		for _, line := range record(t, Run{Version, tourSeed, c.settings, c.actions}, 20*second).Frames[0].Card.Lines {
+			said = append(said, inEnglish(line))
+		}
+		if got := strings.Join(said, " "); !strings.Contains(got, c.want) {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
 	}
 }
 

@@ -1,6 +1,8 @@
 package ranges
 
 import (
+	"strconv"
+
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -13,6 +15,11 @@ type client struct {
 	next    func() // nil once the client has finished or crashed
 	wakesAt raft.Micros
 	needs   *group // the range whose reply it insists on, or nil
+
+	// For the picture.
+	asks, key string   // its latest operation, as in Actor
+	request   *request // the latest one that it sent
+	result    string   // of the user's read of a balance
 }
 
 func (w *World) newClient() *client {
@@ -44,6 +51,9 @@ func (c *client) ask(a sim.Action, onEffect func(), then func(*sim.Operation)) {
 	g := c.w.groupOf(a.Key)
 	c.await(func() bool { return !g.electing() && g.cluster.HasIdleClient() }, func() {
 		r := g.send(a, onEffect)
+		if c.request = r; a.Do == sim.DoWrite {
+			g.watched = r
+		}
 		c.await(func() bool { return r.reply != nil }, func() { then(r.reply) })
 	})
 }
@@ -65,7 +75,8 @@ func (c *client) insist(a sim.Action, onEffect func(), then func(*sim.Operation)
 }
 
 // swap is compare-and-swap. It passes on the key's value afterward, which is the new one if this or an earlier attempt succeeded.
-func (c *client) swap(key, expect, value string, onEffect func(), then func(now string)) {
+func (c *client) swap(asks, key, expect, value string, onEffect func(), then func(now string)) {
+	c.asks, c.key = asks, key
 	c.insist(sim.Action{Do: sim.DoCAS, Key: key, Expect: &expect, Value: &value}, onEffect, func(reply *sim.Operation) {
 		if reply.Outcome == sim.OutcomeOK {
 			then(value)
@@ -77,18 +88,20 @@ func (c *client) swap(key, expect, value string, onEffect func(), then func(now 
 
 // access writes or reads a key for the user.
 func (w *World) access(a Action) {
-	c, page := w.newClient(), w.chapter
+	c := w.newClient()
 	if isAccount(a.Key) {
+		w.chapter.reader = c
 		c.readBalance(a.Key, func(b balance) {
 			if !b.locked {
-				w.tell(Line{Says: "balance", Key: a.Key, Amount: b.amount})
+				c.result = strconv.Itoa(b.amount)
 			}
 		})
 		return
 	}
+	w.chapter.asker = c
 	op := sim.Action{Do: sim.DoRead, Key: a.Key}
 	if a.Do == DoWrite {
 		op.Do, op.Value = sim.DoWrite, &a.Value
 	}
-	c.ask(op, nil, func(reply *sim.Operation) { page.reply = reply })
+	c.ask(op, nil, func(*sim.Operation) {})
 }

@@ -1,6 +1,8 @@
 package ranges
 
 import (
+	"slices"
+
 	"raftplayground/internal/budget"
 	"raftplayground/raft"
 	"raftplayground/raft/kv"
@@ -27,12 +29,16 @@ type group struct {
 	starting *request
 	requests map[requestID]*request
 	inFlight int
+	watched  *request // the user's latest write, whose copies the picture marks
 }
 
 // request is an operation of one of the cluster's clients.
 type request struct {
 	onEffect func() // called when it changes the committed state; may be nil
 	reply    *sim.Operation
+	id       requestID
+	to       raft.NodeID // the server that the client asked last
+	stored   Set         // the running members whose logs have it, if it is watched
 }
 
 type requestID struct {
@@ -89,7 +95,7 @@ func (g *group) send(a sim.Action, onEffect func()) *request {
 	if a.To = g.row.Leader; a.To == raft.None && g.row.Live != 0 {
 		a.To = g.row.Live.ids()[0]
 	}
-	g.starting = &request{onEffect: onEffect}
+	g.starting = &request{onEffect: onEffect, to: a.To}
 	g.try(a)
 	return g.starting
 }
@@ -99,8 +105,11 @@ func (g *group) observe(e *sim.Event) {
 	case sim.RoleChanged, sim.TermChanged, sim.ConfigChanged, sim.Appended, sim.Installed:
 		g.stale = true
 	case sim.Invoked:
-		g.requests[requestID{e.Operation.Client, e.Operation.Serial}] = g.starting
+		g.starting.id = requestID{e.Operation.Client, e.Operation.Serial}
+		g.requests[g.starting.id] = g.starting
 		g.inFlight++
+	case sim.Retried:
+		g.requests[requestID{e.Operation.Client, e.Operation.Serial}].to = e.To
 	case sim.Returned:
 		g.requests[requestID{e.Operation.Client, e.Operation.Serial}].reply = new(*e.Operation)
 		g.inFlight--
@@ -111,11 +120,32 @@ func (g *group) observe(e *sim.Event) {
 	}
 }
 
+func idOf(command kv.Command) requestID {
+	return requestID{sim.Client(kv.ClientOf(command.Session)), command.Serial}
+}
+
+// holders returns the running members whose logs have a request.
+func (g *group) holders(r *request) (servers Set) {
+	for id := range (g.row.copies() | g.row.Moving).each {
+		status, _ := g.cluster.StatusOf(id)
+		for _, entry := range slices.Backward(status.Log) {
+			if entry.Kind != raft.Normal {
+				continue
+			}
+			if command, _ := kv.Decode(entry.Data); idOf(command) == r.id {
+				servers |= SetOf(id)
+				break
+			}
+		}
+	}
+	return servers
+}
+
 func (g *group) apply(entry *raft.Entry) {
 	g.applied = entry.Index
 	command, _ := kv.Decode(entry.Data) // the simulator's clients encoded it
 	result := g.committed.Apply(uint64(entry.Index), command)
-	r := g.requests[requestID{sim.Client(kv.ClientOf(command.Session)), command.Serial}]
+	r := g.requests[idOf(command)]
 	if result.Outcome == kv.OK && !result.Again && r.onEffect != nil {
 		r.onEffect()
 	}

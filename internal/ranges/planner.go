@@ -8,8 +8,8 @@ import (
 )
 
 const (
-	// plannerDelay is how long the servers must be unchanged before the planner starts a move, since a server that has just
-	// failed may be back soon. Real systems wait for minutes.
+	// plannerDelay is how long a server must stay reachable or unreachable before the planner moves anything to or from it,
+	// since a server that has just failed may be back soon. Real systems wait for minutes.
 	plannerDelay = 2 * second
 	// plannerRound is the time between the planner's steps. It starts at most one move in each round.
 	plannerRound = 100 * millisecond
@@ -21,13 +21,41 @@ const (
 // planner replaces lost copies, and spreads copies and leaders over the servers. It sees every range and never fails, but it
 // changes a range only through that range's leader.
 type planner struct {
-	startsAt raft.Micros
-	idle     bool // it has nothing to do
-	waits    bool // it has nothing to do before startsAt
+	timers   [MaxServers]raft.Micros // when each server's plannerDelay ends, S1 first
+	startsAt raft.Micros             // the timer that its next move waits for
+	idle     bool                    // it has nothing to do
+	waits    bool                    // it has nothing to do before startsAt
 }
 
 // wake makes the planner look again, because a row has changed.
 func (p *planner) wake() { p.idle, p.waits = false, false }
+
+func (p *planner) restartTimers(servers Set, now raft.Micros) {
+	for id := range servers.each {
+		p.timers[id-1] = now + plannerDelay
+	}
+	p.startsAt = p.deadlines(now)[0]
+	p.wake()
+}
+
+// deadlines returns the latest timer that has run out, if any, and then those that are still running.
+func (p *planner) deadlines(now raft.Micros) []raft.Micros {
+	timers := p.timers
+	slices.Sort(timers[:])
+	all := slices.Compact(timers[:])
+	running, _ := slices.BinarySearch(all, now+1)
+	return all[max(0, running-1):]
+}
+
+// settled returns the servers whose timers have run out by a time.
+func (p *planner) settled(at raft.Micros) (servers Set) {
+	for id := range allServers.each {
+		if p.timers[id-1] <= at {
+			servers |= SetOf(id)
+		}
+	}
+	return servers
+}
 
 // move replaces one copy of a range. The zero value is no move.
 type move struct{ from, to raft.NodeID }
@@ -52,17 +80,22 @@ func (w *World) plan() {
 	if w.planner.waits = !moving; moving && !isRound {
 		return
 	}
-	mayStart := isRound && w.now >= w.planner.startsAt
-	if g, m := w.nextMove(); g != nil {
-		if mayStart {
-			g.move = m
-			w.advance(g)
+	for _, at := range w.planner.deadlines(w.now) {
+		settled, mayStart := w.planner.settled(at), isRound && w.now >= at
+		if g, m := w.nextMove(settled); g != nil {
+			if mayStart {
+				g.move = m
+				w.advance(g)
+			}
+		} else if g, to := w.nextLeader(settled); g == nil {
+			continue
+		} else if mayStart && !moving && !slices.ContainsFunc(w.groups, (*group).electing) {
+			g.try(sim.Action{Do: sim.DoTransfer, To: to})
 		}
-	} else if g, to := w.nextLeader(); g == nil {
-		w.planner.idle = !moving
-	} else if mayStart && !moving && !slices.ContainsFunc(w.groups, (*group).electing) {
-		g.try(sim.Action{Do: sim.DoTransfer, To: to})
+		w.planner.startsAt = at
+		return
 	}
+	w.planner.idle = !moving
 }
 
 // reaches reports whether a range has a majority on the planner's side of the network.
@@ -70,13 +103,13 @@ func (w *World) reaches(g *group) bool { return !g.row.Stopped && g.row.Live&w.s
 
 // repairs reports whether the planner is replacing a lost copy of a range, or is about to.
 func (w *World) repairs(g *group) bool {
-	healthy := w.servers.healthy()
-	return w.reaches(g) && (g.row.Lost != 0 && healthy&^g.row.Live != 0 || (w.servers.Present &^ healthy).has(g.move.from))
+	healthy, settled := w.servers.healthy(), w.planner.settled(w.now)
+	return w.reaches(g) && (g.row.Lost&settled != 0 && healthy&settled&^g.row.Live != 0 || (w.servers.Present &^ healthy).has(g.move.from))
 }
 
 // nextMove returns the most useful move, or a nil group. Repairs come first, then the placement policy, then balance. Every move
 // improves one of these without harming an earlier one, so the planner comes to rest.
-func (w *World) nextMove() (best *group, m move) {
+func (w *World) nextMove(settled Set) (best *group, m move) {
 	var copies load
 	for _, g := range w.groups {
 		for id := range (g.conf.now&^SetOf(g.move.from) | SetOf(g.move.to)).each {
@@ -91,8 +124,12 @@ func (w *World) nextMove() (best *group, m move) {
 		}
 		misfit := w.run.Settings.Placement.misfit(g.index, w.servers.Present)
 		before := misfit(g.conf.now)
-		for from := range g.conf.now.each {
-			for to := range (healthy &^ g.conf.now).each {
+		movable := g.conf.now & settled
+		if movable != g.conf.now { // a range with a copy in doubt gets only repairs
+			movable &^= healthy
+		}
+		for from := range movable.each {
+			for to := range (healthy & settled &^ g.conf.now).each {
 				gain := [3]int{(SetOf(from) &^ healthy).len(), before - misfit(g.conf.now^SetOf(from, to)), copies[from] - copies[to]}
 				if slices.Compare(gain[:], bestGain[:]) > 0 {
 					best, m, bestGain = g, move{from, to}, gain
@@ -105,10 +142,10 @@ func (w *World) nextMove() (best *group, m move) {
 }
 
 // nextLeader returns a range with a follower that leads at least two ranges fewer than the leader does, or nil.
-func (w *World) nextLeader() (*group, raft.NodeID) {
+func (w *World) nextLeader(settled Set) (*group, raft.NodeID) {
 	leads := w.leads()
 	for _, g := range w.groups {
-		if w.servers.healthy().has(g.row.Leader) {
+		if w.servers.healthy().has(g.row.Leader) && g.row.copies()&^settled == 0 {
 			if to := lowest(g.row.Live, leads.of)[0]; leads[g.row.Leader]-leads[to] > 1 {
 				return g, to
 			}

@@ -39,6 +39,7 @@ type witness struct {
 type evidence struct {
 	history map[string][]string // every committed value of each key
 	replies []sim.Operation
+	asked   Set // the servers that clients have asked since the latest action
 }
 
 func (e *evidence) value(key string) string {
@@ -52,9 +53,15 @@ func (v *witness) Clone() sim.Checker {
 	return &witness{evidence: v.evidence, serials: map[uint64]uint64{}}
 }
 
-func (v *witness) Matters(k sim.Kind) bool { return k == sim.Returned || k == sim.Applied }
+func (v *witness) Matters(k sim.Kind) bool {
+	return k == sim.Sent || k == sim.Returned || k == sim.Applied
+}
 
 func (v *witness) Check(e *sim.Event) *sim.Violation {
+	if e.Kind == sim.Sent && e.Message.Type == sim.ClientRequest {
+		id, _ := e.Message.To.Node()
+		v.asked |= SetOf(id)
+	}
 	if e.Kind == sim.Returned {
 		v.replies = append(v.replies, *e.Operation)
 	}
@@ -76,7 +83,8 @@ type trial struct {
 	t        testing.TB
 	rnd      random.Source
 	eachTick func()
-	before   []Row // the instant before the latest action
+	last     Action // the latest action, with those that did the same to other servers just before it
+	before   []Row  // the instant before those
 }
 
 func newTrial(t testing.TB, seed uint64, s Settings) *trial {
@@ -96,7 +104,9 @@ func randomTrial(t testing.TB, seed uint64) *trial {
 	if s.Servers >= 5 && s.Placement != InGroups {
 		s.Copies = pick(&rnd, 3, 3, 5)
 	}
-	return newTrial(t, seed, s)
+	r := newTrial(t, seed, s)
+	r.run.Version = pick(&rnd, 1, Version, Version, Version)
+	return r
 }
 
 func (r *trial) fatalf(format string, args ...any) {
@@ -121,8 +131,12 @@ func (r *trial) do(a Action) {
 		g.cluster.RunUntil(a.At)
 	}
 	r.refresh()
-	r.before = r.Rows()
-	r.run.Actions = append(r.run.Actions, a)
+	if a.Servers != 0 && a.Do == r.last.Do && a.At < r.last.At+2*second && r.chapter.action == r.last {
+		r.last.Servers |= a.Servers
+	} else {
+		r.last, r.before = a, r.Rows()
+	}
+	r.run.Actions, r.asked = append(r.run.Actions, a), 0
 	r.wait(Tick)
 }
 

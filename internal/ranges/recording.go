@@ -26,45 +26,11 @@ type Frame struct {
 	At      raft.Micros      `json:"at"`
 	Servers *Servers         `json:"servers,omitempty"`
 	Shares  *[MaxServers]int `json:"shares,omitempty"`
-	Planner *raft.Micros     `json:"planner,omitempty"` // when the planner starts its work; 0 if it has none
+	Planner *raft.Micros     `json:"planner,omitempty"` // when the planner starts its next move; 0 if it has none
 	Bank    *Bank            `json:"bank,omitempty"`
-	Rows    map[int]Row      `json:"rows,omitempty"`
+	Request *Request         `json:"request,omitempty"`
+	Rows    map[int]Strip    `json:"rows,omitempty"`
 	Card    *Card            `json:"card,omitempty"`
-}
-
-// Bank is the state of the accounts and transfers.
-type Bank struct {
-	Shown    bool       `json:"shown"` // the card is about money, or a balance is locked
-	Accounts [2]Account `json:"accounts"`
-	Transfer int        `json:"transfer,omitempty"` // the one that the card is about
-	Decision string     `json:"decision,omitempty"` // its stored decision
-	Running  int        `json:"running,omitempty"`  // a transfer whose client can be crashed
-}
-
-// Account is the committed value of an account.
-type Account struct {
-	Key      string `json:"key"`
-	Range    int    `json:"range"`
-	Amount   int    `json:"amount"`
-	Next     int    `json:"next"`
-	LockedBy int    `json:"lockedBy,omitempty"`
-}
-
-func (w *World) bank() Bank {
-	bank := Bank{Shown: w.chapter.action.isAboutMoney() || w.chapter.action.Rule != ""}
-	for i, key := range accounts {
-		b := w.committedBalance(key)
-		if bank.Accounts[i] = (Account{Key: key, Range: w.groupOf(key).index, Amount: b.amount, Next: b.next}); b.locked {
-			bank.Accounts[i].LockedBy, bank.Shown = b.transfer, true
-		}
-	}
-	if t := w.chapter.transfer; t != nil && !t.private {
-		bank.Transfer, bank.Decision = t.id, t.decision
-	}
-	if t := w.runningTransfer(); t != nil {
-		bank.Running = t.id
-	}
-	return bank
 }
 
 // Record replays a run until it comes to rest, and returns its frames from a time on.
@@ -77,7 +43,7 @@ func Record(ctx context.Context, run Run, from raft.Micros) (Recording, error) {
 		return Recording{}, err
 	}
 	r := Recording{Names: run.Settings.names(), End: w.now}
-	shown := Frame{Rows: map[int]Row{}}
+	shown := Frame{Rows: map[int]Strip{}}
 	for err == nil && w.now <= min(r.End+restAfter, MaxEnd) {
 		frame, changed := w.changesSince(&shown)
 		if changed {
@@ -99,18 +65,19 @@ func (w *World) changesSince(shown *Frame) (f Frame, changed bool) {
 	}
 	f = Frame{
 		At: w.now, Servers: update(&shown.Servers, w.servers), Shares: update(&shown.Shares, w.shares()),
-		Planner: update(&shown.Planner, planner), Bank: update(&shown.Bank, w.bank()), Rows: map[int]Row{},
+		Planner: update(&shown.Planner, planner), Bank: update(&shown.Bank, w.bank()), Request: update(&shown.Request, w.request()),
+		Rows: map[int]Strip{},
 	}
 	for i, g := range w.groups {
-		if shown.Rows[i] != g.row {
-			f.Rows[i], shown.Rows[i] = g.row, g.row
+		if strip := g.strip(); shown.Rows[i] != strip {
+			f.Rows[i], shown.Rows[i] = strip, strip
 		}
 	}
 	if c, old := w.card(), shown.Card; old == nil || c.Title != old.Title || c.Focus != old.Focus || !slices.Equal(c.Lines, old.Lines) {
 		f.Card, shown.Card = &c, &c
 	}
 	w.meter.Spend(frameCost)
-	return f, f.Servers != nil || f.Planner != nil || f.Bank != nil || len(f.Rows) > 0 || f.Card != nil
+	return f, f.Servers != nil || f.Planner != nil || f.Bank != nil || f.Request != nil || len(f.Rows) > 0 || f.Card != nil
 }
 
 // update stores a value, and returns nil if it was stored already.

@@ -1,6 +1,8 @@
 package ranges
 
 import (
+	"slices"
+
 	"raftplayground/internal/clusterfacts"
 	"raftplayground/raft"
 )
@@ -15,6 +17,11 @@ type Row struct {
 }
 
 func (r Row) copies() Set { return r.Live | r.Lost }
+
+// atRisk reports whether the failure of one zone would stop a range that is still working.
+func (r Row) atRisk() bool {
+	return !r.Stopped && slices.ContainsFunc(zones, func(zone Set) bool { return 2*(r.Live&^zone).len() < r.copies().len() })
+}
 
 // voters is a raft.Conf as sets. old is empty unless the configuration is joint.
 type voters struct{ now, old, learners Set }
@@ -60,6 +67,9 @@ func (g *group) refresh(parts []Set) bool {
 		g.row = g.joint.bestRow(parts) // the leader failed before the others learned that the joint configuration had ended
 	}
 	g.row.Leader, g.row.Stopped, g.stale = leader, head == raft.None, false
+	if g.watched != nil {
+		g.watched.stored = g.holders(g.watched)
+	}
 	return g.row != before
 }
 

@@ -17,8 +17,8 @@ import (
 )
 
 // Version is the version of the run format. It covers the planner and the clients too: a change to the course of a run needs a
-// new version, because links store only the run.
-const Version = 1
+// new version, because links store only the run. In version 1, all servers share one of the planner's timers.
+const Version = 2
 
 const (
 	millisecond raft.Micros = 1000
@@ -103,8 +103,8 @@ func (r *Run) validate() error {
 		return fmt.Errorf("%w: %s", ErrInvalid, fmt.Sprintf(format, args...))
 	}
 	switch s := r.Settings; {
-	case r.Version != Version:
-		return invalid("version: got %d, but this program supports only version %d", r.Version, Version)
+	case r.Version < 1 || r.Version > Version:
+		return invalid("version: got %d, but this program supports only versions 1 to %d", r.Version, Version)
 	case r.Seed > maxSeed:
 		return invalid("seed: got %d, but must be between 0 and 2^53-1", r.Seed)
 	case s.Copies != 3 && s.Copies != 5:

@@ -16,6 +16,18 @@ const MaxServers = sim.MaxServers
 
 var zones = []Set{SetOf(1, 2, 3), SetOf(4, 5, 6), SetOf(7, 8, 9)}
 
+const allServers Set = 1<<(MaxServers+1) - 2
+
+// zoneOf returns the letter of the zone that has all of these servers, and that zone. The letter is empty if there is none.
+func zoneOf(servers Set) (string, Set) {
+	for i, zone := range zones {
+		if servers != 0 && servers&^zone == 0 {
+			return string(rune('A' + i)), zone
+		}
+	}
+	return "", 0
+}
+
 // Set is a set of servers. Its JSON is a list of names.
 type Set uint16
 
@@ -67,7 +79,7 @@ func (s Servers) healthy() Set { return s.Present &^ s.Down &^ s.Cut }
 
 // changeServers performs an action on servers in every range.
 func (w *World) changeServers(a Action) error {
-	s := &w.servers
+	s, was := &w.servers, w.servers.healthy()
 	possible := map[string]Set{DoCrash: s.Present &^ s.Down, DoRestart: s.Down, DoCut: s.Present &^ s.Cut, DoHeal: s.Cut, DoAdd: ^s.Present}
 	if wrong := a.Servers &^ possible[a.Do]; wrong != 0 {
 		return fmt.Errorf("can't %s %v: the servers are %v, of which %v are down and %v are cut off",
@@ -93,7 +105,11 @@ func (w *World) changeServers(a Action) error {
 		w.islands = slices.DeleteFunc(w.islands, func(island Set) bool { return island == 0 })
 		w.partition()
 	}
-	w.planner = planner{startsAt: w.now + plannerDelay}
+	changed := was ^ s.healthy()
+	if w.run.Version == 1 {
+		changed = allServers
+	}
+	w.planner.restartTimers(changed, w.now)
 	return nil
 }
 

@@ -1,10 +1,6 @@
 package ranges
 
-import (
-	"slices"
-
-	"raftplayground/raft"
-)
+import "raftplayground/raft"
 
 // Step is one of the highlighted moves, with the whole run after it.
 type Step struct {
@@ -18,36 +14,39 @@ const tourSeed = 10163
 
 // Tour returns the moves that lead through the page. tour_test.go checks what each one shows.
 func Tour() []Step {
-	run := Run{Version, tourSeed, Settings{Servers: 9, Ranges: 1, Copies: 3, Placement: AcrossZones}, []Action{}}
-	steps := []Step{{Move: "start", Run: run}}
-	step := func(move string, actions ...Action) {
-		run.Actions = append(slices.Clip(run.Actions), actions...)
-		steps = append(steps, Step{Move: move, Run: run})
+	var steps []Step
+	step := func(move string, s Settings, pause raft.Micros, actions ...Action) {
+		steps = append(steps, Step{move, Run{Version, tourSeed, s, append([]Action{}, actions...)}, pause * millisecond})
 	}
 	at := func(ms raft.Micros, a Action) Action {
 		a.At = ms * millisecond
 		return a
 	}
-	run.Settings.Ranges = 9
-	step("split")
-	step("crashOne", at(500, Action{Do: DoCrash, Servers: SetOf(2)}))
-	step("restartOne", at(4000, Action{Do: DoRestart, Servers: SetOf(2)}))
-	step("crashTwo", at(7500, Action{Do: DoCrash, Servers: SetOf(2, 5)}))
-	step("restartTwo", at(11000, Action{Do: DoRestart, Servers: SetOf(2, 5)}))
-	step("crashZone", at(14500, Action{Do: DoCrash, Servers: zones[2]}))
-	step("restartZone", at(18000, Action{Do: DoRestart, Servers: zones[2]}))
+	crash := func(servers Set) Action { return at(700, Action{Do: DoCrash, Servers: servers}) }
+	const beforeRepairs = 1900 // the elections are over, and the lost copies are still in the picture
 
-	beforeTransfer := run
-	transfer := at(22000, Action{Do: DoTransfer, From: accounts[0], Amount: 10})
-	crash := at(22720, Action{Do: DoCrashClient, Transfer: 1}) // between the two unlocks
-	read := at(23000, Action{Do: DoRead, Key: accounts[1]})
-	step("transfer", transfer)
-	steps[len(steps)-1].Pause = crash.At - Tick
-	step("crashClient", crash)
-	step("read", read)
-	run = beforeTransfer
-	step("guess", at(21900, Action{Do: DoBreak, Rule: ruleAsk}), transfer, crash, read)
-	run = beforeTransfer
-	step("private", at(21900, Action{Do: DoBreak, Rule: ruleStore}), transfer, at(22500, crash), read)
+	usual := Settings{Servers: 9, Ranges: 9, Copies: 3, Placement: AcrossZones}
+	oneRange, fiveCopies, atRandom := usual, usual, usual
+	oneRange.Ranges, fiveCopies.Copies, atRandom.Placement = 1, 5, AtRandom
+	write := at(500, Action{Do: DoWrite, Key: "dog", Value: "1"})
+	step("start", oneRange, 0)
+	step("split", usual, 0)
+	step("write", usual, 0, write)
+	step("crashOne", usual, 0, write, crash(SetOf(1)))
+	step("crashTwo", usual, 0, write, crash(SetOf(1, 5)))
+	step("fiveCopies", fiveCopies, beforeRepairs, crash(SetOf(1, 5)))
+	step("crashZone", atRandom, beforeRepairs, crash(zones[0]))
+	step("spread", usual, beforeRepairs, crash(zones[0]))
+
+	const undecided, decided, halfDone = 900, 1000, 1220 // both balances are locked at the first two times, and one at the last
+	transfer := at(500, Action{Do: DoTransfer, From: accounts[0], Amount: 10})
+	crashClient := Action{Do: DoCrashClient, Transfer: 1}
+	read := func(key string) Action { return at(1500, Action{Do: DoRead, Key: key}) }
+	step("transfer", usual, halfDone-10, transfer)
+	step("crashClient", usual, 0, transfer, at(halfDone, crashClient))
+	step("read", usual, 0, transfer, at(halfDone, crashClient), read(accounts[1]))
+	step("early", usual, 0, transfer, at(undecided, crashClient), read(accounts[1]), at(3200, read(accounts[0])))
+	step("guess", usual, 0, at(400, Action{Do: DoBreak, Rule: ruleAsk}), transfer, at(halfDone, crashClient), read(accounts[1]))
+	step("private", usual, 0, at(400, Action{Do: DoBreak, Rule: ruleStore}), transfer, at(decided, crashClient), read(accounts[1]))
 	return steps
 }

@@ -3,6 +3,7 @@ package ranges
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -27,22 +28,27 @@ func inEnglish(l Line) string {
 	}
 	return i18n.For(i18n.English).Fill("ranges.card."+l.Says, map[string]any{
 		"n": l.N, "have": l.Have, "of": l.Of, "servers": servers, "range": l.Range, "key": l.Key, "value": l.Value,
-		"transfer": l.Transfer, "amount": l.Amount, "who": "A reader",
+		"transfer": l.Transfer, "amount": l.Amount, "who": "a reader", "zone": l.Zone,
 	})
 }
 
 func TestTour(t *testing.T) {
 	var transcript strings.Builder
 	var end raft.Micros
-	var actions int
+	var actions []Action
 	for _, step := range Tour() {
-		if all := step.Run.Actions; len(all) == actions+1 && all[actions].At <= end && step.Move != "guess" {
+		if all := step.Run.Actions; len(all) == len(actions)+1 && slices.Equal(all[:len(actions)], actions) && all[len(actions)].At <= end {
 			t.Errorf("%s would go back in time from %d", step.Move, end)
 		}
-		if actions, end = len(step.Run.Actions), step.Pause; end == 0 {
+		if actions, end = step.Run.Actions, step.Pause; end == 0 {
 			end = record(t, step.Run, 0).End
 		}
 		frame := record(t, step.Run, end).Frames[0]
+		for i, row := range frame.Rows {
+			if end > 0 && row.Leader == raft.None && !row.Stopped {
+				t.Errorf("%s stops during an election in range %d", step.Move, i)
+			}
+		}
 		fmt.Fprintf(&transcript, "> %s\n%s %v\n", i18n.For(i18n.English).T("ranges.tour."+step.Move), inEnglish(frame.Card.Title), *frame.Shares)
 		for _, line := range frame.Card.Lines {
 			fmt.Fprintf(&transcript, "  %s\n", inEnglish(line))

@@ -36,8 +36,11 @@ type transfer struct {
 	crashed  bool
 
 	// What has become of it, for the picture and the card.
-	decision string
-	changed  int // the number of balances that have their new amount
+	decision  string
+	overtaken bool // another client stored the decision
+	late      bool // its own client then tried to commit
+	changed   int  // the number of balances that have their new amount
+	lines     []Line
 }
 
 func (w *World) startTransfer(a Action) {
@@ -49,10 +52,7 @@ func (w *World) startTransfer(a Action) {
 		t.from, t.to = t.to, t.from
 	}
 	w.transfers = append(w.transfers, t)
-	t.id, w.chapter.transfer = len(w.transfers), t
-	if t.id == 1 && len(w.groups) > 1 {
-		w.tell(Line{Says: "apart"})
-	}
+	t.id, w.chapter.transfer, w.chapter.reader = len(w.transfers), t, nil
 	t.lock(accounts[:]) // always in this order, so that two transfers can't wait for each other
 }
 
@@ -81,8 +81,11 @@ func (t *transfer) lock(keys []string) {
 		if key == t.from {
 			lock.next = b.amount - t.amount
 		}
-		tell := func() { t.w.tell(Line{Says: "locked", Transfer: t.id, Key: key, Range: t.w.groupOf(key).name}) }
-		t.swap(key, b.String(), lock.String(), tell, func(now string) {
+		says := "locked"
+		if len(keys) == 1 {
+			says = "lockedBoth"
+		}
+		t.swap("lock", key, b.String(), lock.String(), func() { t.w.tell(Line{Says: says, Transfer: t.id, Key: key}) }, func(now string) {
 			if now == lock.String() {
 				t.locks[key], keys = lock, keys[1:]
 			}
@@ -93,7 +96,12 @@ func (t *transfer) lock(keys []string) {
 
 func (t *transfer) decide(wish string) {
 	if !t.private {
-		t.propose(t, wish, "stored."+wish, func(decision string) { t.release(decision, t.from, t.to) })
+		t.propose(t, wish, "stored."+wish, func(decision string) {
+			if t.late = decision != wish; t.late {
+				t.w.tell(Line{Says: "late", Transfer: t.id})
+			}
+			t.release(decision, t.from, t.to)
+		})
 		return
 	}
 	t.decision = wish
@@ -107,7 +115,7 @@ func (t *transfer) release(decision string, keys ...string) {
 	}
 	rest := func() { t.release(decision, keys[1:]...) }
 	if lock, ok := t.locks[keys[0]]; ok {
-		t.sleep(stepPause, func() { t.unlock(keys[0], lock, decision, "unlocked", rest) })
+		t.sleep(stepPause, func() { t.unlock(keys[0], lock, decision, "unlocked."+decision, rest) })
 	} else {
 		rest()
 	}
@@ -118,8 +126,8 @@ func decisionKey(id int) string { return fmt.Sprintf("%s/T%d", accounts[0], id) 
 
 // propose stores a decision unless there is one already, and passes on the one that counts.
 func (c *client) propose(t *transfer, wish, says string, then func(decision string)) {
-	c.swap(decisionKey(t.id), "", wish, func() {
-		t.decision = wish
+	c.swap(wish, decisionKey(t.id), "", wish, func() {
+		t.decision, t.overtaken = wish, c != t.client
 		c.w.tell(Line{Says: says, By: c.id, Transfer: t.id, Range: c.w.groupOf(accounts[0]).name})
 	}, then)
 }
@@ -130,7 +138,7 @@ func (c *client) unlock(key string, lock balance, decision, says string, then fu
 	if decision == committed {
 		after.amount = lock.next
 	}
-	c.swap(key, lock.String(), after.String(), func() {
+	c.swap("unlock", key, lock.String(), after.String(), func() {
 		if decision == committed {
 			c.w.transfers[lock.transfer-1].changed++
 		}
@@ -144,12 +152,14 @@ func (c *client) readBalance(key string, then func(balance)) {
 	var seen balance
 	var read func()
 	read = func() {
+		c.asks, c.key = "read", key
 		c.insist(sim.Action{Do: sim.DoRead, Key: key}, nil, func(reply *sim.Operation) {
 			switch b := parseBalance(reply.Result); {
 			case !b.locked:
 				then(b)
 			case b != seen:
-				seen = b
+				seen, c.asks = b, "wait"
+				c.w.chapter.reader = c
 				c.w.tell(Line{Says: "found", By: c.id, Transfer: b.transfer, Key: key})
 				c.sleep(lockTimeout, read)
 			default:
@@ -167,8 +177,10 @@ func (c *client) resolve(key string, lock balance, retry, giveUp func()) {
 	case !owner.private: // one compare-and-swap both looks up the decision and races to abort
 		c.propose(owner, aborted, "raced", func(decision string) { c.unlock(key, lock, decision, "resolved."+decision, retry) })
 	case owner.running():
+		c.asks = "wait"
 		c.await(func() bool { return !owner.running() }, retry)
 	case owner.crashed:
+		c.asks = "blocked"
 		c.w.tell(Line{Says: "blocked", By: c.id, Transfer: owner.id, Key: key})
 		giveUp()
 	default: // the owner unlocked the balance after this client read it

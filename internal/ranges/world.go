@@ -44,8 +44,9 @@ func New(ctx context.Context, run Run, checkers ...sim.Checker) (*World, error) 
 	}
 	w := &World{
 		run: run, meter: budget.From(ctx), servers: Servers{Present: run.Settings.FirstServers()},
-		planner: planner{startsAt: plannerDelay}, broken: map[string]bool{}, chapter: &chapter{},
+		broken: map[string]bool{}, chapter: &chapter{},
 	}
+	w.planner.restartTimers(allServers, 0)
 	rnd := random.Source(run.Seed)
 	var leads load
 	for i, name := range run.Settings.names() {

@@ -18,9 +18,15 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// Links store only a run, so never regenerate this file: see Version.
-func TestRunsOfVersion1ReplayToTheSameHashes(t *testing.T) {
-	raw, err := os.ReadFile("testdata/version1.ndjson")
+// Links store only a run, so never regenerate these files: see Version.
+func TestStoredRunsReplayToTheSameHashes(t *testing.T) {
+	for version := 1; version <= Version; version++ {
+		replayStored(t, fmt.Sprintf("testdata/version%d.ndjson", version))
+	}
+}
+
+func replayStored(t *testing.T, path string) {
+	raw, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +47,7 @@ func TestRunsOfVersion1ReplayToTheSameHashes(t *testing.T) {
 		}
 		for i := range w.groups {
 			if got := w.Scenario(i).Hash; got != stored.Hashes[i] {
-				t.Errorf("seed %d, range %d: got %s, want %s", run.Seed, i, got, stored.Hashes[i])
+				t.Errorf("%s, seed %d, range %d: got %s, want %s", path, run.Seed, i, got, stored.Hashes[i])
 			}
 		}
 	}
@@ -129,6 +135,54 @@ func TestPlannerSpreadsWorkOverNewServers(t *testing.T) {
 	}
 }
 
+func TestARestartingServerDelaysOtherRepairsOnlyInVersion1(t *testing.T) {
+	for version, want := range map[int]Set{1: SetOf(2), 2: 0} {
+		r := newTrial(t, tourSeed, Settings{9, 9, 3, AcrossZones})
+		r.run.Version = version
+		r.on(SetOf(2), DoCrash)
+		for _, do := range []string{DoCrash, DoRestart, DoCrash} {
+			r.wait(second)
+			r.on(SetOf(3), do)
+		}
+		var lost Set
+		for _, row := range r.Rows() {
+			lost |= row.Lost
+		}
+		if lost != want|SetOf(3) {
+			r.fatalf("version %d: copies are lost on %v", version, lost.ids())
+		}
+	}
+}
+
+func TestPlannerWaitsForEachServerOfAMove(t *testing.T) {
+	moves := 0
+	for seed := range seeds(200) {
+		r := randomTrial(t, seed)
+		var changedAt [MaxServers + 1]raft.Micros
+		healthy, was := r.servers.healthy(), make([]move, len(r.groups))
+		r.eachTick = func() {
+			for id := range (healthy ^ r.servers.healthy()).each {
+				changedAt[id] = r.now
+			}
+			healthy = r.servers.healthy()
+			for i, g := range r.groups {
+				if m := g.move; m != was[i] && m != (move{}) {
+					if moves++; r.now < max(changedAt[m.from], changedAt[m.to])+2*second {
+						r.fatalf("range %s: %v began too early", g.name, m)
+					}
+				}
+				was[i] = g.move
+			}
+		}
+		for range 12 {
+			r.disturb()
+		}
+	}
+	if moves == 0 {
+		t.Error("the planner never moved a copy")
+	}
+}
+
 func TestFiveCopiesSurviveAnyTwoCrashesOrAZone(t *testing.T) {
 	faults := slices.Clone(zones)
 	for a := range raft.NodeID(MaxServers) {
@@ -205,7 +259,7 @@ func TestBadRunsAreRefusedWithAReason(t *testing.T) {
 	with := func(actions string) string { return fmt.Sprintf(runWith, actions) }
 	changed := func(old, new string) string { return strings.Replace(with(""), old, new, 1) }
 	for _, c := range [][2]string{
-		{changed(`"version":1`, `"version":2`), "only version 1"},
+		{changed(`"version":1`, `"version":3`), "only versions 1 to 2"},
 		{changed(`"ranges":2`, `"ranges":25`), "between 1 and 24"},
 		{changed(`"servers":5`, `"servers":2`), "between 3"},
 		{changed(`"copies":3`, `"copies":5`), "a fixed group has 3 servers"},

@@ -44,20 +44,16 @@ for (const [lang, screen] of [
   test(`the highlighted moves lead to the end (${lang}, ${screen})`, async ({ program, visit }) => {
     const { page } = await visit(`${program.url}/ranges?lang=${lang}`, screens[screen]);
     await hurry(page);
-    for (let step = 0; step <= 12; step++) {
+    for (let step = 0; step <= 13; step++) {
       await page.locator(`${STILL} [data-reached]`).nth(step).waitFor();
       assert.doesNotMatch(await page.locator("main").innerText(), /[{}]|ranges\.\w|undefined/);
-      assert.deepEqual(await illegibleText(page, ".card"), [], `step ${step}`);
+      assert.deepEqual(await illegibleText(page, ".frame"), [], `step ${step}`);
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
-      if (screen === "desktop" && [4, 8].includes(step)) await noViolationsInBothThemes(page, `step ${step}`);
-      if (step < 12) await page.locator(".moves .main").click();
-    }
-    for (const lock of await page.locator("[data-locked]").all()) {
-      const isOnTop = await lock.evaluate((one) => {
-        const { x, y } = one.getBoundingClientRect();
-        return document.elementFromPoint(x + 8, y + 8) === one;
-      });
-      assert.ok(isOnTop, "both locked balances are in view");
+      if (screen === "desktop" && [2, 6, 8, 13].includes(step)) await noViolationsInBothThemes(page, `step ${step}`);
+      if (step === 2) assert.equal(await page.locator("[data-stored]").count(), 3);
+      if (step === 10) await page.locator('[data-right="true"]').waitFor();
+      if (step < 13) await page.locator(".moves .main").click();
+      if (step === 8) await page.locator('[data-kind="question"] .moves button').first().click();
     }
     assert.equal(await page.locator("[data-locked]").count(), 2);
     await page.locator('.moves a[href^="/raft/experiments/stopped-ranges"]').waitFor();
@@ -83,15 +79,33 @@ test("the keyboard stops a range, and a screen reader can count its copies @smok
   await page.locator(".moves .main:focus").waitFor();
 });
 
+test("the countdown waits for a second crash, and a moving copy slides along its row", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/ranges`);
+  await openStep(page, 1, "share the work");
+  await page.locator(".pace").selectOption("0.1");
+  const crash = async (server: string): Promise<void> => {
+    await press(page, server);
+    await page.getByRole("menuitem", { name: "Crash" }).click();
+  };
+  await crash("S2");
+  await press(page, "Hold");
+  await crash("S6");
+  await says(page, "You crashed S2 and S6.");
+  await says(page, "Keys a–c had 2 of their 3 copies on S2 and S6.");
+  await page.locator(".pace").selectOption("0");
+  await press(page, "Continue");
+  await page.locator("[data-slides]").first().waitFor();
+});
+
 test("a range opens on the ring, where only its members count", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/ranges`);
   const open = async (name: string): Promise<Page> =>
     (
       await Promise.all([page.context().waitForEvent("page"), page.getByRole("link", { name, exact: true }).click()])
     )[0];
-  await openStep(page, 2, "copies in 3 ranges");
-  const repaired = await open("a–c");
-  await repaired.locator(".story").getByText("The membership change was committed").first().waitFor();
+  await openStep(page, 3, "copies in 3 ranges");
+  const repaired = await open("d–f");
+  await repaired.getByText("The membership change was committed").first().waitFor({ state: "attached" });
   assert.doesNotMatch(await repaired.locator(".story").first().innerText(), /You /);
   await repaired.locator(".applied-value").first().waitFor();
   assert.equal(await repaired.locator(".applied-value").count(), 3);
@@ -99,14 +113,14 @@ test("a range opens on the ring, where only its members count", async ({ program
 
   await openStep(page, 4, "range d–f has stopped");
   const stopped = await open("d–f");
-  await stopped.getByText("S2 and S5 are down").first().waitFor();
+  await stopped.getByText("S1 and S5 are down").first().waitFor();
   assert.equal(await stopped.locator("pg-ring text").getByText("ms left").count(), 1);
   assert.equal(await stopped.locator('[data-step="crash"]').innerText(), "Crash S8");
   await stopped.getByText("only 1 of 3 voters").first().waitFor({ state: "attached" });
   await stopped.locator("pg-ask button").click();
   await stopped
     .locator("dialog[open] .answer")
-    .getByText(/S2 and S5/)
+    .getByText(/S1 and S5/)
     .first()
     .waitFor();
   await stopped.close();
@@ -115,13 +129,13 @@ test("a range opens on the ring, where only its members count", async ({ program
 test("after a move of your own and a reload, the tour continues where you left it", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/ranges`);
   await openStep(page, 4, "range d–f has stopped");
-  await press(page, "Write d = 1");
+  await press(page, "Write d = 2");
   await page.getByRole("button", { name: "Back to the tour" }).waitFor();
   await page.reload();
   await hurry(page);
   await press(page, "Back to the tour");
   await says(page, "range d–f has stopped");
-  assert.equal(await page.locator(".moves .main").innerText(), "Restart S2 and S5");
+  assert.equal(await page.locator(".moves .main").innerText(), "Retry with 5 copies");
 });
 
 test("the forms say what is wrong, and what is typed stays text", async ({ program, visit }) => {
@@ -137,7 +151,8 @@ test("the forms say what is wrong, and what is typed stays text", async ({ progr
   await press(page, "Start");
   await says(page, "each store every write");
   await press(page, "Add S2");
-  await says(page, "moved copies of 2 ranges");
+  await says(page, "each store every write");
+  await page.locator(`${STILL} .share`).getByText("50").first().waitFor();
   assert.deepEqual(await page.locator(".share:visible").allInnerTexts(), ["50", "50", "100", "100"]);
   assert.deepEqual(await illegibleText(page), []);
 
@@ -161,14 +176,14 @@ test("the forms say what is wrong, and what is typed stays text", async ({ progr
 
 test("a link, the other language and a sandboxed embed show the same moment", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/ranges`);
-  await openStep(page, 8, "set cash to 40");
+  await openStep(page, 8, "unlocked cash at 40");
   await press(page, "Share");
   const [link, code] = [
     await page.locator("[name=link]").inputValue(),
     await page.locator("[name=embed]").inputValue(),
   ];
   await page.goto(link);
-  await says(page, "is moving 10");
+  await says(page, "Moving 10");
   await page.locator(".bar a[hreflang]:visible").click();
   await says(page, "两阶段提交");
   await coursePage(code, async (url) => {
@@ -176,12 +191,14 @@ test("a link, the other language and a sandboxed embed show the same moment", as
     course.watch.expect(/request to another host/);
     const frame = course.page.frameLocator("iframe[sandbox]");
     await press(frame, "Crash the client");
+    await press(frame, "It stays locked");
     await says(frame, "still locked");
     await hurry(frame);
     await press(frame, "More actions");
     await frame.locator("[name=key]").fill("savings");
     await press(frame, "Read");
     await says(frame, "survived the crash");
+    await says(frame, "You predicted “It stays locked”");
     await course.page.close();
   });
 });

@@ -19,7 +19,7 @@ export type Settings = {
   readonly servers: number;
   readonly ranges: number;
   readonly copies: number;
-  readonly placement: string;
+  readonly placement: (typeof placements)[number];
 };
 
 export type Action =
@@ -43,6 +43,31 @@ export type Row = {
   readonly live: Servers;
   readonly lost?: Servers;
   readonly moving?: Servers;
+  readonly atRisk?: boolean;
+  /** The planner's move. */
+  readonly from?: string;
+  readonly to?: string;
+};
+
+/** The write or read that the card is about. It has no key if there is none. */
+export type Request = {
+  readonly key?: string;
+  readonly value?: string;
+  readonly to?: string;
+  readonly stored?: Servers;
+  readonly outcome?: "ok" | "unknown";
+};
+
+export type Decision = "committed" | "aborted";
+
+/** A client in the picture of a transfer. */
+export type Actor = {
+  readonly transfer?: number;
+  readonly does: Decision | "read" | "wait" | "lock" | "unlock" | "late" | "blocked" | "crashed" | "done";
+  /** An account, or "decision". */
+  readonly key?: string;
+  readonly result?: string;
+  readonly private?: Decision;
 };
 
 export type Account = {
@@ -61,17 +86,22 @@ export type Moment = {
   readonly at: Micros;
   readonly servers: { readonly present: Servers; readonly down: Servers; readonly cut: Servers };
   readonly shares: readonly number[];
-  /** When the planner starts its work, or 0. */
+  /** When the planner starts its next move, or 0. */
   readonly planner: Micros;
   readonly bank: {
     readonly shown: boolean;
     readonly accounts: readonly [Account, Account];
     readonly transfer?: number;
-    readonly decision?: "committed" | "aborted";
+    readonly decision?: Decision;
+    readonly overtaken?: boolean;
+    readonly client?: Actor;
+    readonly reader?: Actor;
     readonly running?: number;
   };
+  readonly request: Request;
   readonly rows: Readonly<Record<number, Row>>;
-  readonly card: { readonly title: Line; readonly lines?: readonly Line[]; readonly focus: number };
+  /** The last line is the card's point. */
+  readonly card: { readonly title: Line; readonly lines: readonly Line[]; readonly focus: number };
 };
 
 export type Recording = {

@@ -1,20 +1,21 @@
-// The card: what the latest action has led to, the tour's next move, and other moves.
+// The card: what the latest action has led to and why, the tour's next move, and other moves.
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
-import { button, card, storyLines } from "../views/card";
+import { button, type Card as Content, card, storyLines } from "../views/card";
 import { progress } from "../views/story/progress";
 import { address } from "../wire/address";
 import type { Key, Translator } from "../words/i18n";
 import type { Line, Step } from "./api";
 import { cardMoves } from "./moves";
 import { type Player, same } from "./player";
+import { type Outcome, outcomeOf, outcomes, type Prediction } from "./prediction";
 
 const looks: Readonly<Record<string, RegExp>> = {
-  fault: /^(crash|cut|minority|noRepair|guessed|blocked)/,
+  fault: /^(crash|cut|stopped|noRepair|guessed|blocked|late)/,
   recovery: /^(restart|heal|add|resumed|repair)/,
   leader: /^(stored|raced)/,
-  client: /^(locked|unlocked|found|resolved|private|balance$)/,
+  client: /^(locked|unlocked|found|resolved|private|sent|logged)/,
 };
 
 export class Card {
@@ -23,6 +24,9 @@ export class Card {
   readonly #words: Translator;
   /** The step of the tour that was shown last, or -1. */
   #reached: number;
+  /** The crash that waits for the visitor's prediction. Another run or time withdraws the question. */
+  #question: { readonly tape: Player["tape"]; readonly now: number; readonly crash: () => Promise<void> } | undefined;
+  #prediction: Prediction | undefined;
 
   constructor(player: Player, tour: readonly Step[], words: Translator) {
     this.#player = player;
@@ -35,51 +39,84 @@ export class Card {
       .lastIndexOf(true);
   }
 
+  get isAsking(): boolean {
+    return this.#question?.tape === this.#player.tape && this.#question.now === this.#player.now;
+  }
+
   view(ringLink: string, more: () => void, setUp: () => void): TemplateResult {
     const { t } = this.#words;
     const { moment, tape } = this.#player;
-    const { title, lines = [], focus } = moment.card;
     const step = this.#tour.findIndex(({ run }) => same(run, tape.run));
     if (step >= 0) this.#reached = step;
+    const resume = {
+      label: t(this.#reached < 0 ? "ranges.tour.start" : "ranges.resumeTour"),
+      press: () => this.#open(Math.max(this.#reached, 0)),
+    };
+    const moves = this.isAsking ? this.#answers() : this.#moves(step, setUp);
+    const links = html`<a class="press plain ring-link" href=${ringLink} target="_blank" rel="nofollow">${t("ranges.ring", { range: tape.names[moment.card.focus] })}</a>
+      ${step < 0 ? button(resume, "plain to-tour") : nothing}${button({ label: t("ui.next.more"), press: more }, "plain")}`;
+    return card({
+      label: t("ui.region.card"),
+      kind: this.isAsking ? "question" : moment.bank.shown ? "transfer" : "ranges",
+      header: step >= 0 ? progress(step, this.#tour.length, this.#words, (index) => void this.#open(index)) : nothing,
+      ...(this.isAsking
+        ? { title: t("ranges.predict"), body: html`<p class="point">${t("ranges.predict.point")}</p>` }
+        : this.#story()),
+      footer: html`<div class="moves" role="group" aria-label=${t("ui.next")}>${moves}</div>${this.isAsking ? nothing : links}`,
+    });
+  }
+
+  #story(): Content {
+    const { t } = this.#words;
+    const { moment, tape } = this.#player;
+    const { title, lines } = moment.card;
     const who = (line: Line): string => t(line["by"] ? "ranges.client" : "ranges.reader", line);
     // The server leaves out zeros.
     const text = (line: Line): string =>
       t(`ranges.card.${line.says}` as Key, { have: 0, amount: 0, who: who(line), ...line });
     const look = ({ says }: Line): string => Object.keys(looks).find((name) => looks[name]?.test(says)) ?? "";
-    const resume = {
-      label: t(this.#reached < 0 ? "ranges.tour.start" : "ranges.resumeTour"),
-      press: () => this.#open(Math.max(this.#reached, 0)),
-    };
-    return card({
-      label: t("ui.region.card"),
+    return {
       title: text(title),
       tone: /stopped|stuck|wrongTotal|noReply/.test(title.says) ? "bad" : undefined,
-      header: step >= 0 ? progress(step, this.#tour.length, this.#words, (index) => this.#open(index)) : nothing,
-      body: html`<div class="lines" tabindex="0"><div>${storyLines(lines.map((line) => ({ text: text(line), look: look(line) })))}
-        ${tape.run.actions.length === 0 ? html`<p class="hint">${t("ranges.hint")}</p>` : nothing}</div></div>`,
-      footer: html`<pg-ask><a class="press plain" href=${ringLink} target="_blank" rel="nofollow">${t("ranges.ring", { range: tape.names[focus] })}</a></pg-ask>
-        <pg-next>
-          <div class="moves" role="group" aria-label=${t("ui.next")}>${this.#moves(step, setUp)}</div>
-          ${button({ label: t("ui.next.more"), press: more }, "plain")}${step < 0 ? button(resume, "plain") : nothing}
-        </pg-next>`,
-    });
+      body: html`${storyLines(lines.slice(0, -1).map((line) => ({ text: text(line), look: look(line) })))}
+        <p class="point">${this.#verdict()} ${lines.slice(-1).map(text)}</p>
+        ${tape.run.actions.length === 0 ? html`<p class="hint">${t("ranges.hint")}</p>` : nothing}`,
+    };
+  }
+
+  #verdict(): TemplateResult | undefined {
+    const { t } = this.#words;
+    const prediction = this.#prediction;
+    const outcome = prediction && outcomeOf(prediction, this.#player.tape.run, this.#player.moment);
+    if (!prediction || !outcome) return undefined;
+    const isRight = outcome === prediction.outcome;
+    const choice = t(`ranges.predict.${prediction.outcome}`);
+    return html`<b data-right=${isRight}>${t(isRight ? "ranges.predict.right" : "ranges.predict.wrong", { choice })}</b>`;
   }
 
   #moves(step: number, setUp: () => void): TemplateResult[] {
     const { t } = this.#words;
     const player = this.#player;
-    const { moment, tape, taken } = player;
+    const { moment, tape, taken, playing, loading } = player;
     const next = step < 0 ? undefined : this.#tour[step + 1];
-    const label = next && t(`ranges.tour.${next.move}` as Key);
-    const { at: _, ...planned } = next?.run.actions[tape.run.actions.length] ?? {};
+    const { at: _, ...planned } = next?.run.actions.at(-1) ?? {};
     const value = String(taken.filter((action) => action.do === "write").length + 1);
     const moves = cardMoves(moment, tape.names[moment.card.focus]?.[0] ?? "", value, this.#words)
-      .filter(({ action }) => !same(action, planned))
-      .map(({ label, action }) => button({ label, press: () => player.act(action) }));
+      .filter(({ action }) => !same(action, planned) && !(action.do === "write" && next?.move === "write"))
+      .map(({ label, action }) => {
+        const act = (): Promise<void> => player.act(action);
+        return button({ label, press: action.do === "crashClient" ? () => this.#ask(player.now, act) : act });
+      });
     // The next move lights up once this one has played.
-    const look = player.playing || player.loading ? "" : "main";
-    if (label) moves.unshift(button({ label, press: () => this.#open(step + 1) }, look));
-    else if (step >= 0) {
+    const look = playing || loading ? "" : "main";
+    if (!playing && taken.length < tape.run.actions.length) {
+      moves.unshift(button({ label: t("ranges.release"), press: () => player.toggle() }, look));
+    } else if (next) {
+      const open = (): Promise<void> => this.#open(step + 1);
+      const pause = this.#tour[step]?.pause ?? player.now;
+      const press = next.move === "crashClient" ? () => this.#ask(pause, open) : open;
+      moves.unshift(button({ label: t(`ranges.tour.${next.move}` as Key), press }, look));
+    } else if (step >= 0) {
       const href = address(`/experiments/stopped-ranges?lang=${document.documentElement.lang.slice(0, 2)}`);
       return [
         button({ label: t("ranges.own"), press: setUp }, look),
@@ -89,8 +126,24 @@ export class Card {
     return moves.slice(0, 4);
   }
 
-  #open(index: number): void {
+  #ask(now: number, crash: () => Promise<void>): void {
+    this.#question = { tape: this.#player.tape, now, crash };
+    this.#player.seek(now);
+  }
+
+  #answers(): TemplateResult[] {
+    const answer = async (outcome: Outcome): Promise<void> => {
+      await this.#question?.crash();
+      if (this.isAsking) return; // the server didn't reply
+      [this.#question, this.#prediction] = [undefined, { outcome, run: this.#player.tape.run }];
+    };
+    return outcomes.map((outcome) =>
+      button({ label: this.#words.t(`ranges.predict.${outcome}`), press: () => answer(outcome) }),
+    );
+  }
+
+  async #open(index: number): Promise<void> {
     const step = this.#tour[index];
-    if (step) void this.#player.show(step.run, step.pause);
+    if (step) await this.#player.show(step.run, step.pause);
   }
 }

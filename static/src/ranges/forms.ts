@@ -5,7 +5,7 @@ import { html, type TemplateResult } from "lit-html";
 import { copy } from "../browser/clipboard";
 import { type Embedded, snippet } from "../views/share/snippets";
 import type { Translator } from "../words/i18n";
-import { type Action, type Limits, placements, rules } from "./api";
+import { type Action, type Boot, type Limits, placements, rules } from "./api";
 import { transferAmount } from "./moves";
 import type { Player } from "./player";
 import type { Form } from "./popups";
@@ -22,7 +22,7 @@ function select<V>(
   </select></label>`;
 }
 
-export function setupForm(player: Player, limits: Limits, { t }: Translator): Form {
+export function setupForm(player: Player, { limits, tour }: Boot, { t }: Translator): Form {
   const { run } = player.tape;
   const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
   return {
@@ -36,10 +36,16 @@ export function setupForm(player: Player, limits: Limits, { t }: Translator): Fo
       <footer><button class="press main">${t("ranges.setup.start")}</button></footer>`,
     submit: (field) => {
       const [servers = 0, ranges = 0, copies = 0] = ["servers", "ranges", "copies"].map(field).map(Number);
-      const placement = field("placement");
+      const placement = placements.find((name) => name === field("placement")) ?? "zones";
       if (servers < copies) return t("ranges.setup.fewServers");
       if (placement === "groups" && copies !== 3) return t("ranges.setup.groups");
-      void player.show({ ...run, settings: { servers, ranges, copies, placement }, actions: [] });
+      const seed = Math.floor(Math.random() * 1e6);
+      void player.show({
+        version: tour[0].run.version,
+        seed,
+        settings: { servers, ranges, copies, placement },
+        actions: [],
+      });
       return undefined;
     },
   };

@@ -5,7 +5,8 @@ import { guard } from "lit-html/directives/guard.js";
 
 import { address } from "../wire/address";
 import type { Translator } from "../words/i18n";
-import type { Boot, Moment } from "./api";
+import type { Boot, Moment, Run } from "./api";
+import { bank } from "./bank";
 import { Card } from "./card";
 import { clientForm, setupForm, shareForm } from "./forms";
 import { type GridControls, grid, legend } from "./grid";
@@ -26,6 +27,8 @@ export class Page {
   readonly #lang = document.documentElement.lang.slice(0, 2);
   readonly #isEmbed = document.body.classList.contains("framed");
   #isTicking = false;
+  /** The run in which the user asked for all ranges instead of the picture of a transfer. */
+  #overview: Run | undefined;
   #revealed: Moment["card"] | undefined;
 
   constructor(main: HTMLElement, player: Player, boot: Boot, words: Translator) {
@@ -73,41 +76,62 @@ export class Page {
       ringLink: (range) => this.#link("/ranges/ring", { range: String(range), lang: this.#lang }),
     };
     const more = (): void => openDialog(clientForm(player, limits, words), words);
-    const shown = [moment, tape, loading, playing || now];
-    const wait = ((moment.planner - now) / 1e6).toFixed(1);
+    const isBank = moment.bank.shown && this.#overview !== tape.run;
+    const shown = [moment, tape, loading, playing || now, isBank, this.#card.isAsking];
     return html`<div class="frame">
         ${guard(shown, () => this.#card.view(controls.ringLink(moment.card.focus), more, this.#setUp))}
         <section class="database" aria-label=${t("ui.region.stage")}>
           <div role="alert">${error ? html`<p class="callout error">${t(`ranges.error.${error}`, { actions: limits.actions, seconds: limits.time / 1e6 })}</p>` : nothing}</div>
-          ${player.broken.map((rule) => html`<button class="chip small cut" type="button" aria-haspopup="dialog" @click=${more}>${t(`ranges.rule.${rule}`)}</button>`)}
-          <div class="rows">${guard(shown, () => grid(moment, tape.names, controls, words))}</div>
-          <footer>
-            ${moment.planner > now ? html`<p class="countdown">${t("ranges.planner", { seconds: wait })}</p>` : nothing}${legend(words)}
-          </footer>
+          <header>
+            ${isBank ? nothing : this.#settings()}${moment.bank.shown ? this.#switchPicture(isBank) : nothing}
+            ${player.broken.map((rule) => html`<button class="chip small cut" type="button" aria-haspopup="dialog" @click=${more}>${t(`ranges.rule.${rule}`)}</button>`)}
+          </header>
+          <div class="rows">${guard(shown, () => (isBank ? bank : grid)(moment, tape.names, controls, words))}</div>
+          <footer>${this.#countdown(moment, isBank) ?? (isBank ? nothing : legend(moment, words))}</footer>
         </section>
       </div>
-      ${timeBar(player, this.#switches(), words)}`;
+      ${timeBar(player, this.#share(), words)}`;
   }
 
-  readonly #setUp = (): void => openDialog(setupForm(this.#player, this.#boot.limits, this.#words), this.#words);
+  #settings(): TemplateResult {
+    const { t } = this.#words;
+    const { ranges: n, copies, placement } = this.#player.tape.run.settings;
+    return html`<button class="chip small" type="button" aria-haspopup="dialog" data-settings @click=${this.#setUp}>
+      ${t("ranges.setup", { n, copies, placement: t(`ranges.placement.${placement}`) })}
+    </button>`;
+  }
 
-  #switches(): TemplateResult {
-    const [player, words, { embed }] = [this.#player, this.#words, this.#boot];
+  #switchPicture(isBank: boolean): TemplateResult {
+    const press = (): void => {
+      this.#overview = isBank ? this.#player.tape.run : undefined;
+      this.draw();
+    };
+    return html`<button class="chip small plain" type="button" @click=${press}>${this.#words.t(isBank ? "ranges.showAll" : "ranges.showBank")}</button>`;
+  }
+
+  #countdown({ planner }: Moment, isBank: boolean): TemplateResult | undefined {
+    const { t } = this.#words;
+    const { now, playing, held } = this.#player;
+    const isCounting = planner > now;
+    if (!(isCounting ? playing || held : held && !isBank)) return undefined;
+    const seconds = ((planner - now) / 1e6).toFixed(1);
+    return html`<p class="countdown">${isCounting ? t("ranges.planner", { seconds }) : t("ranges.held")}</p>
+      <button class="chip small" type="button" @click=${() => this.#player.toggle()}>${t(held ? "ranges.release" : "ranges.hold")}</button>`;
+  }
+
+  readonly #setUp = (): void => openDialog(setupForm(this.#player, this.#boot, this.#words), this.#words);
+
+  #share(): TemplateResult {
+    const [words, { embed }] = [this.#words, this.#boot];
     const { t } = words;
-    const { ranges: n, copies } = player.tape.run.settings;
     const share = (): void => {
       const options = { ...this.#moment(), lang: this.#lang };
       const embedded = { ...embed, origin: location.origin + address(""), options, title: t("ranges.title") };
       openDialog(shareForm(location.origin + this.#link("/ranges"), embedded, words), words);
     };
-    return html`${
-      this.#isEmbed
-        ? html`<a class="chip plain" href=${this.#link("/ranges", { lang: this.#lang })} target="_blank">${t("ranges.fullPage")}</a>`
-        : html`<button type="button" aria-haspopup="dialog" @click=${share}>${t("ui.share")}</button>`
-    }
-      <button type="button" aria-haspopup="dialog" data-settings @click=${this.#setUp}>
-        ${t("ranges.setup", { servers: player.moment.servers.present.length, n, copies })}
-      </button>`;
+    return this.#isEmbed
+      ? html`<a class="chip plain" href=${this.#link("/ranges", { lang: this.#lang })} target="_blank">${t("ranges.fullPage")}</a>`
+      : html`<button type="button" aria-haspopup="dialog" @click=${share}>${t("ui.share")}</button>`;
   }
 
   #moment(): Record<string, string> {
@@ -144,8 +168,9 @@ export class Page {
       this.#main.querySelector(part)?.getBoundingClientRect(),
     );
     if (!head || !focus || !foot) return;
-    const pinned = this.#main.querySelector(".ledger")?.clientHeight ?? 0;
-    const hidden = Math.min(0, focus.top - head.bottom - pinned) || Math.max(0, focus.bottom - foot.top + pinned);
+    const bottom = foot.top || (this.#main.querySelector(".rows")?.getBoundingClientRect().bottom ?? 0);
+    const lane = this.#main.querySelector(".lane")?.clientHeight ?? 0;
+    const hidden = Math.min(0, focus.top - head.bottom) || Math.max(0, focus.bottom - bottom + lane);
     this.#main.querySelector(".rows")?.scrollBy(0, hidden);
   }
 

@@ -7,6 +7,7 @@ import { translator } from "../words/i18n";
 import type { Recording, Run } from "./api";
 import { cardMoves, serverMoves } from "./moves";
 import { Player } from "./player";
+import { outcomeOf } from "./prediction";
 
 /** A transfer at 1 s, and a crash of S1 at 2 s. */
 const recording = JSON.parse(readFileSync("../internal/ranges/testdata/recording.json", "utf8")) as Recording;
@@ -86,13 +87,14 @@ test("a failed request, a double click and the limits leave the run as it was", 
 
 test("auto speed shows each step of a transfer for over a second, and stops at the end", () => {
   const { player } = start(0);
-  const shownMs = [0, 0, 0, 0, 0, 0];
+  const shownMs = new Map<string, number>();
   for (player.toggle(); player.playing; player.advance(50)) {
     const { bank, card } = player.moment;
-    const steps = (card.lines?.length ?? 0) - 1;
-    if (bank.running) shownMs[steps] = (shownMs[steps] ?? 0) + 50;
+    const steps = JSON.stringify(card.lines);
+    if (bank.running) shownMs.set(steps, (shownMs.get(steps) ?? 0) + 50);
   }
-  assert.ok(Math.min(...shownMs) > 1000, String(shownMs));
+  assert.equal(shownMs.size, 6);
+  assert.ok(Math.min(...shownMs.values()) > 1000, String([...shownMs.values()]));
   assert.equal(player.now, recording.end);
 });
 
@@ -102,6 +104,31 @@ test("the clock stays still after an action if the user stopped it", async () =>
   assert.equal(player.now, 1_000_000);
   await player.act(read);
   assert.equal(player.playing, false);
+});
+
+test("at rest, Play doesn't rewind, and Pause holds the countdown for the next actions", async () => {
+  const { player } = start(Infinity);
+  player.toggle();
+  player.toggle();
+  assert.deepEqual([player.now, player.playing, player.held], [recording.end, false, false]);
+  player.seek(2_500_000);
+  player.toggle();
+  player.toggle();
+  await player.act(read);
+  player.advance(5000);
+  assert.deepEqual([player.now, player.held], [2_510_000, true]);
+});
+
+test("a prediction is marked only in the run that has its crash, once the outcome shows", () => {
+  const { moment } = start(1_900_000).player;
+  const crash = { at: 1_700_000, do: "crashClient", transfer: 1 } as const;
+  const run = { ...recording.run, actions: [...recording.run.actions.slice(0, 1), crash] };
+  const outcome = (says: string, shown: Run = run) =>
+    outcomeOf({ outcome: "lost", run }, shown, { ...moment, card: { ...moment.card, title: { says } } });
+  assert.equal(outcome("title.locked"), undefined);
+  assert.equal(outcome("title.outlived"), "completes");
+  assert.equal(outcome("title.unchanged", { ...run, actions: [...run.actions, { at: 1_800_000, ...read }] }), "undone");
+  assert.equal(outcome("title.outlived", recording.run), undefined);
 });
 
 test("moves fit the moment", () => {

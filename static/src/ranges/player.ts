@@ -8,12 +8,16 @@ type Tape = Omit<Recording, "frames"> & { readonly moments: readonly Moment[] };
 
 /** At auto speed, playback waits this long after each step of a transfer, so that the reader can interfere. */
 const holdMs = 1300;
+/** Another database is shown for this long before its last action. */
+const leadIn: Micros = 600_000;
 
 export class Player {
   tape: Tape;
   now: Micros = 0;
   playing = false;
   loading = false;
+  /** Whether the user stopped the clock. An action then doesn't start it, so the planner's countdown waits too. */
+  held = false;
   /** Simulated seconds per second, or 0 for auto speed. */
   speed = 0;
   error: "limit" | "failed" | "link" | undefined;
@@ -22,8 +26,6 @@ export class Player {
   readonly #replay: Replay;
   readonly #limits: Limits;
   readonly #earlier: { readonly tape: Tape; readonly now: Micros }[] = [];
-  /** Whether the user stopped the clock. An action then doesn't start it. */
-  #isHeld = false;
   #pause: Micros = Infinity;
   #holdMs = 0;
 
@@ -49,6 +51,11 @@ export class Player {
     );
   }
 
+  /** Whether time passes, or would if anything were left to happen. */
+  get isRunning(): boolean {
+    return this.playing || (!this.held && this.now >= this.tape.end);
+  }
+
   get canUndo(): boolean {
     return this.#earlier.length + this.tape.run.actions.length > 0;
   }
@@ -70,8 +77,9 @@ export class Player {
   async show(run: Run, pause: Micros = Infinity): Promise<void> {
     const old = this.tape.run;
     const first = run.actions.find((action, i) => !same(action, old.actions[i]));
-    this.#isHeld = false;
-    await this.#change(run, ((sameStart(run, old) ? first : undefined) ?? run.actions.at(-1))?.at ?? 0, pause);
+    this.held = false;
+    const last = run.actions.at(-1)?.at ?? 0;
+    await this.#change(run, sameStart(run, old) ? (first?.at ?? last) : Math.max(0, last - leadIn), pause);
     this.onChange();
   }
 
@@ -99,16 +107,15 @@ export class Player {
   /** Goes to the next or the previous change. */
   step(direction: 1 | -1): void {
     const times = this.tape.moments.map(({ at }) => at).filter((at) => direction * (at - this.now) > 0);
-    this.#isHeld = true;
+    this.held = true;
     this.seek(times.at(direction > 0 ? 0 : -1) ?? direction * Infinity);
   }
 
-  /** At the end of the run, Play repeats it from the start. */
+  /** Stops or starts the clock. At the end of the run, that only decides whether the next action starts it. */
   toggle(): void {
-    this.#isHeld = this.playing;
-    this.playing = !this.playing;
+    this.held = this.isRunning;
+    this.playing = !this.held && this.now < this.tape.end;
     if (this.now >= this.#pause) this.#pause = Infinity;
-    if (this.playing && this.now >= this.tape.end) this.now = 0;
     this.onChange();
   }
 
@@ -117,10 +124,9 @@ export class Player {
     if (!this.playing || this.loading) return;
     this.#holdMs -= ms;
     if (this.#holdMs > 0) return;
-    const { card, rows } = this.moment;
+    const { card } = this.moment;
     const stop = Math.min(this.#pause, this.tape.end);
-    const isLively = Object.values(rows).some((row) => !row.stopped && (row.moving || !row.leader));
-    const to = Math.min(stop, this.now + Math.round(ms * 1000 * (this.speed || (isLively ? 0.25 : 0.7))));
+    const to = Math.min(stop, this.now + Math.round(ms * 1000 * (this.speed || autoSpeed(this.moment))));
     const news = this.tape.moments.find(
       (next) => next.at > this.now && next.at <= to && next.bank.shown && !same(next.card.lines, card.lines),
     );
@@ -134,7 +140,7 @@ export class Player {
     const earlier = { tape: this.tape, now: this.now };
     if (this.loading || !(await this.#load(run))) return;
     this.#earlier.push(earlier);
-    [this.now, this.#pause, this.#holdMs, this.playing] = [at, pause, 0, !this.#isHeld];
+    [this.now, this.#pause, this.#holdMs, this.playing] = [at, pause, 0, !this.held];
     if (this.speed === 0 && this.moment.bank.shown) this.#holdMs = holdMs;
   }
 
@@ -148,6 +154,14 @@ export class Player {
     else this.tape = tapeOf(recording, this.tape.moments);
     return this.error === undefined;
   }
+}
+
+/** Slow enough to follow a request to its leader, an election or a moving copy. */
+function autoSpeed({ request, rows, card, bank }: Moment): number {
+  if (request.key && !request.outcome && rows[card.focus]?.leader) return 0.05;
+  const isAsking = [bank.client, bank.reader].some((actor) => actor?.key && actor.does !== "wait");
+  const isChanging = Object.values(rows).some((row) => !row.stopped && (row.moving || !row.leader));
+  return isChanging || (bank.shown && isAsking && card.title.says !== "title.stuck") ? 0.25 : 0.7;
 }
 
 export function same(a: unknown, b: unknown): boolean {

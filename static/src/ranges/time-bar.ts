@@ -10,13 +10,13 @@ import type { Player } from "./player";
 const speeds = [0.1, 0.5, 1, 5];
 
 export function timeBar(player: Player, switches: TemplateResult, { t }: Translator): TemplateResult {
-  const { now, playing, loading, tape } = player;
+  const { now, playing, isRunning, loading, tape } = player;
   const round = (icon: TemplateResult, label: string, press: () => void, look = ""): TemplateResult =>
     html`<button class="round ${look}" type="button" aria-label=${label} title=${label} @click=${press}>${icon}</button>`;
   const chosen = ({ target }: Event): number => Number((target as HTMLInputElement).value);
   const clock = t("ranges.seconds", { seconds: (now / 1e6).toFixed(2) });
   const percent = (at: number): string => `${(100 * at) / tape.end}%`;
-  const still = now < tape.end ? "ui.status.paused" : "ranges.resting";
+  const still = isRunning ? "ranges.resting" : "ui.status.paused";
   const speedName = (x: number): string =>
     t(x < 1 ? "ui.speed.slower" : x > 1 ? "ui.speed.faster" : "ui.speed.real", { n: Math.max(x, 1 / x) });
   const setSpeed = (event: Event): void => {
@@ -25,7 +25,7 @@ export function timeBar(player: Player, switches: TemplateResult, { t }: Transla
   return html`<section class="time" aria-label=${t("ranges.time")}>
     <div class="buttons">
       ${round(backIcon, t("ui.back"), () => player.step(-1))}
-      ${round(playing ? pauseIcon : playIcon, t(playing ? "ui.pause" : "ui.play"), () => player.toggle(), "big")}
+      ${round(isRunning ? pauseIcon : playIcon, t(isRunning ? "ui.pause" : "ui.play"), () => player.toggle(), "big")}
       ${round(stepIcon, t("ui.step"), () => player.step(1))}
     </div>
     <div class="readout">
