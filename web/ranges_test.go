@@ -23,7 +23,7 @@ func TestRangesReplayFromABodyOrALink(t *testing.T) {
 	_ = world.RunUntil(9_000_000)
 	ring, _ := url.Parse(s.ask(nil, "GET", "/ranges/ring?range=1&at=9000000&lang=zh&run="+link, "").Header.Get("Location"))
 	var opened struct{ Hash string }
-	if s.getJSON(ring.Path+"/scenario", &opened); opened.Hash != world.Scenario(1).Hash || ring.RawQuery != "lang=zh" {
+	if s.getJSON(ring.Path+"/scenario", &opened); opened.Hash != world.Scenario(1).Hash || ring.RawQuery != "lang=zh&of="+link+"&range=d%E2%80%93f&until=9000000" {
 		t.Errorf("%v has hash %s", ring, opened.Hash)
 	}
 

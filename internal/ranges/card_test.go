@@ -16,7 +16,7 @@ import (
 
 // The conditions rely on the user's actions, on the witness, and on the rows, which TestRowsPredictWhatTheRangesDo checks.
 func (r *trial) conditions() map[string]func(Line) bool {
-	rows, names, s := r.Rows(), r.run.Settings.names(), r.run.Settings
+	rows, names, s := r.Rows(), r.run.Settings.Names(), r.run.Settings
 	last := r.last
 	present, down, cut, transfers := s.FirstServers(), Set(0), Set(0), []Action{{}}
 	for _, a := range r.run.Actions {

@@ -71,8 +71,8 @@ const alphabet = "abcdefghijklmnopqrstuvwxyz"
 // rangeOf returns the index of the range that holds a key. The first letter decides.
 func (s Settings) rangeOf(key string) int { return int(key[0]-'a') * s.Ranges / len(alphabet) }
 
-// names returns the letters of each range, such as "d–f".
-func (s Settings) names() []string {
+// Names returns the letters of each range, such as "d–f".
+func (s Settings) Names() []string {
 	names := make([]string, s.Ranges)
 	for _, letter := range alphabet {
 		if name := &names[s.rangeOf(string(letter))]; *name == "" {

@@ -42,7 +42,7 @@ func Record(ctx context.Context, run Run, from raft.Micros) (Recording, error) {
 	if err != nil {
 		return Recording{}, err
 	}
-	r := Recording{Names: run.Settings.names(), End: w.now}
+	r := Recording{Names: run.Settings.Names(), End: w.now}
 	shown := Frame{Rows: map[int]Strip{}}
 	for err == nil && w.now <= min(r.End+restAfter, MaxEnd) {
 		frame, changed := w.changesSince(&shown)

@@ -49,7 +49,7 @@ func New(ctx context.Context, run Run, checkers ...sim.Checker) (*World, error) 
 	w.planner.restartTimers(allServers, 0)
 	rnd := random.Source(run.Seed)
 	var leads load
-	for i, name := range run.Settings.names() {
+	for i, name := range run.Settings.Names() {
 		values := map[string]string{}
 		for _, key := range accounts {
 			if run.Settings.rangeOf(key) == i {

@@ -247,8 +247,8 @@ func TestWriteFindsTheNewLeaderAmongRetiredCopies(t *testing.T) {
 
 func TestAccountsAreInDifferentRanges(t *testing.T) {
 	for n := 2; n <= MaxRanges; n++ {
-		if s := (Settings{Ranges: n}); s.rangeOf("cash") == s.rangeOf("savings") || slices.Contains(s.names(), "") {
-			t.Errorf("%d ranges: %q", n, s.names())
+		if s := (Settings{Ranges: n}); s.rangeOf("cash") == s.rangeOf("savings") || slices.Contains(s.Names(), "") {
+			t.Errorf("%d ranges: %q", n, s.Names())
 		}
 	}
 }

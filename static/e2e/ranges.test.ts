@@ -97,7 +97,7 @@ test("the countdown waits for a second crash, and a moving copy slides along its
   await page.locator("[data-slides]").first().waitFor();
 });
 
-test("a range opens on the ring, where only its members count", async ({ program, visit }) => {
+test("a range opens on the ring, which names it and draws only its copies", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/ranges`);
   const open = async (name: string): Promise<Page> =>
     (
@@ -106,15 +106,25 @@ test("a range opens on the ring, where only its members count", async ({ program
   await openStep(page, 3, "copies in 3 ranges");
   const repaired = await open("d–f");
   await repaired.getByText("The membership change was committed").first().waitFor({ state: "attached" });
-  assert.doesNotMatch(await repaired.locator(".story").first().innerText(), /You /);
-  await repaired.locator(".applied-value").first().waitFor();
-  assert.equal(await repaired.locator(".applied-value").count(), 3);
+  await repaired.locator(".log-table .applied-value").first().waitFor();
+  const rows = await repaired
+    .locator(".log-table tr[data-row]")
+    .evaluateAll((all) => all.map((row) => row.dataset["row"]));
+  assert.deepEqual(rows, ["S1", "S2", "S5", "S8"]);
+  assert.equal(await repaired.locator("pg-ring .servers [data-server]").count(), 4);
+  await repaired.getByRole("link", { name: "Range d–f" }).click();
+  await says(repaired, "copies in 3 ranges");
   await repaired.close();
+
+  await openStep(page, 8, "unlocked cash at 40");
+  const locked = await open("Range s–u");
+  await locked.locator(".applied-value").getByText("50|60").first().waitFor();
+  assert.doesNotMatch(await locked.locator(".card").innerText(), /You /);
+  await locked.close();
 
   await openStep(page, 4, "range d–f has stopped");
   const stopped = await open("d–f");
-  await stopped.getByText("S1 and S5 are down").first().waitFor();
-  assert.equal(await stopped.locator("pg-ring text").getByText("ms left").count(), 1);
+  await stopped.getByRole("heading", { name: "Range d–f has no majority" }).waitFor();
   assert.equal(await stopped.locator('[data-step="crash"]').innerText(), "Crash S8");
   await stopped.getByText("only 1 of 3 voters").first().waitFor({ state: "attached" });
   await stopped.locator("pg-ask button").click();

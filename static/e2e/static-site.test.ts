@@ -192,7 +192,7 @@ test("static exports", async (t) => {
       await page.reload();
       await page.getByRole("heading", { name: "range d–f has stopped" }).waitFor();
       const [ring] = await Promise.all([page.context().waitForEvent("page"), page.locator(".ring-link").click()]);
-      await ring.getByText("S1 and S5 are down").first().waitFor();
+      await ring.getByRole("heading", { name: "Range d–f has no majority" }).waitFor();
       await page.goto(`${site}/embed/ranges/view/${new URL(page.url()).search}&lang=zh`);
       await page.getByRole("heading", { name: "分片 d–f" }).waitFor();
       await page.goto(`${site}/experiments/stopped-ranges/?runs=12&crashes=4`);

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
+	"strconv"
 
 	"raftplayground/internal/ranges"
 	"raftplayground/internal/text/textfile"
@@ -66,7 +68,12 @@ func (h *Handlers) Ring(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return h.Site.Redirect(w, r, "/s/"+s.ID()+"?lang="+httpx.Printer(r).Lang())
+	// static/src/page/range.ts reads these, to name the range and to link back.
+	query := url.Values{
+		"lang": {httpx.Printer(r).Lang()}, "range": {run.Settings.Names()[index]},
+		"of": {r.URL.Query().Get("run")}, "until": {strconv.FormatInt(int64(at), 10)},
+	}
+	return h.Site.Redirect(w, r, "/s/"+s.ID()+"?"+query.Encode())
 }
 
 func (h *Handlers) scenario(r *http.Request, run ranges.Run, index int, at raft.Micros) (*sim.Scenario, error) {

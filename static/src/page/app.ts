@@ -36,6 +36,7 @@ import { shortcutsWanted, wireHelp } from "./help";
 import { LazyScripts } from "./lazy-scripts";
 import type { Host, Loaders } from "./lazy-scripts";
 import { OpenPanels } from "./open-panels";
+import { linkBack, rangeIn, rangeMessages, rangeModel, withPlainBalances } from "./range";
 import { RenderLoop } from "./render-loop";
 import { ShownMoment } from "./shown-moment";
 
@@ -79,13 +80,17 @@ export class App {
   readonly #scripts: LazyScripts;
   /** What tells the page around this one, once it is fetched; undefined if that fails. */
   #host: Promise<Host | undefined> | undefined;
+  readonly #range = rangeIn(location.search);
   readonly #visibility = new Visibility({ shown: () => this.#shown(), longGone: () => this.#connection.close() });
 
   constructor(boot: Boot, load: Loaders) {
     this.#load = load;
     this.#boot = boot;
     this.#ask = askBy(boot.stream);
-    this.#words = translator(boot.messages, boot.htmlLang);
+    this.#words = this.#range
+      ? withPlainBalances(translator(rangeMessages(boot.messages, this.#range), boot.htmlLang))
+      : translator(boot.messages, boot.htmlLang);
+    if (this.#range) linkBack(this.#range, this.#words);
     this.#store = new Store(boot.keyframe);
     this.#selected = boot.keyframe.state.servers[0]?.server ?? "S1";
     this.#travel = travelOf(boot.keyframe, {});
@@ -113,6 +118,7 @@ export class App {
       flows: (wall) => this.#flows(wall),
       waits: () => this.#narrator.waiting,
       model: (wall) => this.#advance(wall),
+      ...(this.#range && { pictured: rangeModel }),
     });
     this.#scripts = new LazyScripts(load, boot, this.#loop, ({ storyteller }) => {
       this.#storyteller = storyteller(this.#words, this.#hasStory);

@@ -13,7 +13,11 @@ export type Picture = {
   /** Whether there is something to show later though time stands still. */
   readonly waits: () => boolean;
   readonly model: (wall: number) => Model;
+  /** What the ring and the tables show of a model, if not all of it. */
+  readonly pictured?: (model: Model) => Model;
 };
+
+const pictures = ["pg-ring", "pg-stored", "pg-logs"];
 
 export class RenderLoop {
   readonly #picture: Picture;
@@ -69,10 +73,12 @@ export class RenderLoop {
 
   #draw(wall: number, moving: boolean): void {
     const model = this.#picture.model(wall);
+    const pictured = this.#picture.pictured?.(model) ?? model;
     const reader = moving ? this.#turns.next(this.#views.filter(({ isRead }) => isRead), wall) : undefined;
     for (const view of this.#views) {
-      if (!moving || !view.isRead || view === reader) view.draw(model);
-      else view.glide(model);
+      const own = pictures.includes(view.localName) ? pictured : model;
+      if (!moving || !view.isRead || view === reader) view.draw(own);
+      else view.glide(own);
     }
   }
 }

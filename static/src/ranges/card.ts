@@ -54,7 +54,7 @@ export class Card {
     };
     const moves = this.isAsking ? this.#answers() : this.#moves(step, setUp);
     const links = html`<a class="press plain ring-link" href=${ringLink} target="_blank" rel="nofollow">${t("ranges.ring", { range: tape.names[moment.card.focus] })}</a>
-      ${step < 0 ? button(resume, "plain to-tour") : nothing}${button({ label: t("ui.next.more"), press: more }, "plain")}`;
+      ${step < 0 ? button(resume, "plain to-tour") : nothing}${html`<button class="press plain more" type="button" @click=${more}><span>${t("ui.next.more")}</span></button>`}`;
     return card({
       label: t("ui.region.card"),
       kind: this.isAsking ? "question" : moment.bank.shown ? "transfer" : "ranges",
@@ -62,7 +62,7 @@ export class Card {
       ...(this.isAsking
         ? { title: t("ranges.predict"), body: html`<p class="point">${t("ranges.predict.point")}</p>` }
         : this.#story()),
-      footer: html`<div class="moves" role="group" aria-label=${t("ui.next")}>${moves}</div>${this.isAsking ? nothing : links}`,
+      footer: html`<pg-next><div class="moves" role="group" aria-label=${t("ui.next")}>${moves}</div>${this.isAsking ? nothing : links}</pg-next>`,
     });
   }
 

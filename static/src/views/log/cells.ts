@@ -16,6 +16,8 @@ export type Style = {
   readonly terms: "hidden" | "quiet" | "decide" | "all" | "only";
 };
 
+const widestSmall = 132;
+
 export type Content = Pick<Cell, "above" | "text" | "sliver">;
 
 /** A no-op is a sliver, unless it `matters`. */
@@ -26,7 +28,10 @@ export function contentOf(entry: Entry, { isLarge, terms }: Style, matters: bool
   if (terms === "only") return { text: short };
   if (entry.type === "noop" && terms !== "all" && !matters) return { text: "", sliver: true };
   if (!isLarge) {
-    const text = entry.type === "config" ? configText(entry, words) : entryText(entry, words);
+    const whole = entry.type === "config" ? configText(entry, words) : entryText(entry, words);
+    // A compare-and-set that doesn't fit loses its condition, not its effect.
+    const isTooLong = entry.type === "cas" && boldWidth(whole, 12) + 18 > widestSmall;
+    const text = isTooLong ? (entryLines(entry, words).at(-1) ?? whole) : whole;
     if (terms !== "decide" && terms !== "all") return { text };
     return entry.type === "noop" ? { text: short } : { above: short, text };
   }
@@ -52,5 +57,8 @@ export function widthOf({ above = "", text = "", sliver }: Content, { isLarge, t
   if (sliver) return isLarge ? 24 : 16;
   if (terms === "only") return Math.ceil(boldWidth(text, isLarge ? 15 : 12)) + (isLarge ? 12 : 7);
   if (isLarge) return Math.min(136, Math.ceil(Math.max(44, boldWidth(above, 12), boldWidth(text, 15))) + 18);
-  return Math.min(132, Math.ceil(boldWidth(`${above && `${above} `}${text}`, 12)) + (text.length < 3 ? 10 : 18));
+  return Math.min(
+    widestSmall,
+    Math.ceil(boldWidth(`${above && `${above} `}${text}`, 12)) + (text.length < 3 ? 10 : 18),
+  );
 }
