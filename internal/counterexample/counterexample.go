@@ -1,23 +1,47 @@
 // Package counterexample has, for each safety rule, a short run that violates a property without that rule.
-// Package search found the runs. After adding a rule, run "go run generate.go" in this folder.
+// The five leading rules have a story in which a client's data goes wrong. Package search found the other runs.
+// After adding a rule, run "go run generate.go" in this folder.
 package counterexample
 
 import (
-	_ "embed"
+	"embed"
 	"encoding/json"
 	"errors"
+	"io/fs"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 
 	"raftplayground/raft/sim"
 )
 
-// ErrNone means that there is no such rule, or that no violation is known without it.
+// ErrNone means that there is no such rule, or that the search has stored no run for it.
 var ErrNone = errors.New("no counterexample is known")
 
 //go:embed runs.json
 var file []byte
+
+//go:embed stories
+var stories embed.FS
+
+// StoryPrefix and a rule's name make the name of its story.
+const StoryPrefix = "fail-"
+
+// Story returns a story file, or nil if there is none of that name.
+func Story(name string) []byte {
+	raw, _ := stories.ReadFile("stories/" + name + ".json")
+	return raw
+}
+
+// RulesWithStory returns the names of the rules whose counterexample is a story.
+func RulesWithStory() []string {
+	names, _ := fs.Glob(stories, "stories/*.json") // the pattern is valid
+	for i, name := range names {
+		names[i] = strings.TrimSuffix(strings.TrimPrefix(name, "stories/"+StoryPrefix), ".json")
+	}
+	return names
+}
 
 var runs = sync.OnceValue(func() (byRule map[string]json.RawMessage) {
 	if err := json.Unmarshal(file, &byRule); err != nil {
@@ -26,10 +50,10 @@ var runs = sync.OnceValue(func() (byRule map[string]json.RawMessage) {
 	return byRule
 })
 
-// Rules returns the names of the rules that have a counterexample.
+// Rules returns the names of the rules whose counterexample is a run from the search.
 func Rules() []string { return slices.Sorted(maps.Keys(runs())) }
 
-// For returns a run that ends shortly after the violation.
+// For returns a run from the search, which ends shortly after the violation.
 func For(rule string) (sim.Scenario, error) {
 	text, ok := runs()[rule]
 	if !ok {

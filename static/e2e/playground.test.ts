@@ -58,8 +58,32 @@ test("a new cluster waits for the first click, and its speed can be changed", as
   await v.page.getByRole("combobox", { name: words("ui.speed") }).selectOption("1");
   await v.stream.until("the new speed", () => v.stream.sent.find((command) => command.do === "speed"));
   const { now } = await v.leader();
+  await v.page.getByTestId("play").and(v.button("ui.play")).click(); // the tour waits after the election
   await v.passes(now + 500_000);
   assert.ok(!v.stream.events.some(({ kind }) => kind === "invoke"), "the page writes nothing by itself");
+});
+
+test("the tour waits at each stop, survives a reload, and lets the clock run again when it is left", async ({
+  visit,
+}) => {
+  const v = await visit(undefined, { ...phone, reducedMotion: "reduce" });
+  const next = v.page.locator("pg-next .main");
+  const waitsAt = async (text: string | RegExp): Promise<void> => {
+    await headline(v, text).waitFor();
+    await v.page.getByTestId("play").and(v.button("ui.play")).waitFor();
+  };
+  await v.stream.until("the page pauses", () => v.stream.sent.find((command) => command.do === "pause"));
+  await next.tap();
+  await waitsAt(/is the leader/);
+  assert.doesNotMatch((await v.page.locator("pg-narration").textContent()) ?? "", /You made/);
+  await v.page.reload();
+  await v.connection("open");
+  await next.getByText("Write x = 1").tap();
+  await next.getByText(words("ui.next.crashTwo")).tap(); // before the write is committed
+  await waitsAt(/is still the leader/);
+  assert.equal(await v.page.locator('pg-ring [data-status="crashed"]').count(), 2);
+  await take(v, "restart");
+  await v.page.getByTestId("play").and(v.button("ui.pause")).waitFor();
 });
 
 for (const [name, options, lang] of [
@@ -75,7 +99,7 @@ for (const [name, options, lang] of [
       headline(v, words(`ui.headline.${kind}`, holes, lang)).waitFor();
     const places = async (): Promise<string> => {
       await v.drawn();
-      const parts = await v.page.locator("pg-ring, pg-next :is(button, a):visible").all();
+      const parts = await v.page.locator("#stage, pg-next :is(button, a):visible").all();
       const boxes = await Promise.all(parts.map((part) => part.boundingBox()));
       assert.ok(boxes.every((box) => box !== null && box.height >= 44));
       return JSON.stringify(boxes);
@@ -256,11 +280,25 @@ test("a stall says what is missing, and the repair resumes the clock", async ({ 
   await v.playing();
 });
 
-test("a broken rule leads to a run in which it fails", async ({ still }) => {
+test("a leading rule fails in a story above the visitor's cluster, and another rule in a new tab", async ({
+  still,
+}) => {
   const v = await still();
-  await v.act({ do: "break", rule: "voteOncePerTerm" });
-  await v.elect();
+  await v.act({ do: "break", rule: "logUpToDate" });
+  const { server } = await v.elect();
   await headline(v, words("ui.headline.ruleOff")).waitFor();
+  await step(v, "story").click();
+  const story = v.page.frameLocator("pg-failure iframe");
+  const stop = story.locator("[data-current]", { hasText: "The rule would have prevented this step" });
+  await story.locator("#player").waitFor();
+  while ((await stop.count()) === 0) await story.locator(".next").click();
+  assert.equal(await story.locator(".byline").count(), 0);
+  await v.button("ui.next.fail.back").click();
+  await v.dialog.waitFor({ state: "detached" });
+  await v.server(server, '[data-role="leader"]').waitFor();
+
+  await v.act({ do: "mend", rule: "logUpToDate" });
+  await v.act({ do: "break", rule: "majorityWins" });
   const [shown] = await Promise.all([v.context.waitForEvent("page"), step(v, "fail").click()]);
   await shown.locator("pg-narration h2", { hasText: words("ui.headline.sameTerm") }).waitFor();
   await shown.locator("pg-next .main", { hasText: words("ui.next.mend") }).waitFor();

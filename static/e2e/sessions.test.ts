@@ -22,7 +22,7 @@ test("two browsers have two clusters that know nothing of each other", async ({ 
   await one.server("S1", '[data-status="crashed"]').waitFor();
 
   await start(other);
-  await other.passes((await other.now()) + 20_000);
+  await other.leader();
   assert.equal(await other.page.locator('pg-ring [data-status="up"]').count(), 5);
   assert.deepEqual(other.stream.events.filter((event) => event.kind === "crashed"), []);
 });

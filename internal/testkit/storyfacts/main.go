@@ -26,7 +26,12 @@ var experiments []byte
 func main() {
 	first := flag.Uint64("seed", 0, "the first seed")
 	runs := flag.Uint64("runs", 1, "the number of runs")
+	isRemote := flag.Bool("remote", false, "play the requests on standard input instead")
 	flag.Parse()
+	if *isRemote {
+		remote()
+		return
+	}
 	out := json.NewEncoder(os.Stdout)
 	var byName map[string]json.RawMessage
 	check(json.Unmarshal(experiments, &byName))

@@ -110,7 +110,9 @@ func raftOnly() string {
 
 func safetyRules() string {
 	list, _ := json.Marshal(counterexample.Rules())
-	return "export const rulesWithCounterexample: readonly string[] = " + string(list)
+	stories, _ := json.Marshal(counterexample.RulesWithStory())
+	return "export const rulesWithCounterexample: readonly string[] = " + string(list) +
+		";\n\nexport const rulesWithStory: readonly string[] = " + string(stories)
 }
 
 func panelTable() string {

@@ -6,7 +6,6 @@ import (
 	"context"
 	"sync"
 
-	"raftplayground/internal/export/essay"
 	"raftplayground/internal/export/story"
 	"raftplayground/web/i18n"
 )
@@ -68,7 +67,7 @@ func (h *Handlers) recorded(ctx context.Context, ref string, words *i18n.Printer
 		if err != nil {
 			return nil, err
 		}
-		return &recorded{Stills: stills, gzipped: compress(data), byAuthor: s.HasOwnText() && essay.Story(ref) == nil}, nil
+		return &recorded{Stills: stills, gzipped: compress(data), byAuthor: s.HasOwnText() && builtIn(ref) == nil}, nil
 	})
 }
 

@@ -1,7 +1,8 @@
 // Package stories serves stories: their links, embeds and files, and the essay that is made of them. Reading a story creates
 // no session.
 //
-// The "story" parameter, called a ref here, is an encoded story, the name of a stored one, or the name of one of the essay's.
+// The "story" parameter, called a ref here, is an encoded story, the name of a stored one, or the name of one that
+// comes with the program.
 package stories
 
 import (
@@ -12,6 +13,7 @@ import (
 	"net/url"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/counterexample"
 	"raftplayground/internal/export/essay"
 	"raftplayground/internal/export/story"
 	"raftplayground/internal/web/drawing"
@@ -41,6 +43,14 @@ type Handlers struct {
 
 func refOf(r *http.Request) string { return r.URL.Query().Get("story") }
 
+// builtIn returns a story of the essay or of a broken rule, or nil if there is none of that name.
+func builtIn(name string) []byte {
+	if file := essay.Story(name); file != nil {
+		return file
+	}
+	return counterexample.Story(name)
+}
+
 // Load returns the story that a ref stands for.
 func (h *Handlers) Load(ctx context.Context, ref string) (s story.Story, err error) {
 	if moment.ValidName(ref) {
@@ -48,7 +58,7 @@ func (h *Handlers) Load(ctx context.Context, ref string) (s story.Story, err err
 			return s, err
 		}
 	}
-	if file := essay.Story(ref); file != nil {
+	if file := builtIn(ref); file != nil {
 		s, err = story.ParseFile(file)
 	} else {
 		s, err = story.Unpack(ctx, ref)

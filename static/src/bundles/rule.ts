@@ -3,10 +3,11 @@
 import "./deferred"; // all that is there already stays in its files: see static/bundle.ts
 
 import { ExperimentsDialog } from "../views/dialogs/experiments";
+import { FailureDialog } from "../views/rules/failure-dialog";
 import { RuleDialog } from "../views/rules/rule-dialog";
 import { RulesDialog } from "../views/rules/rules-dialog";
 
-for (const [name, dialog] of Object.entries({ experiments: ExperimentsDialog, rules: RulesDialog, rule: RuleDialog })) {
+for (const [name, dialog] of Object.entries({ experiments: ExperimentsDialog, failure: FailureDialog, rules: RulesDialog, rule: RuleDialog })) {
   customElements.define(`pg-${name}`, dialog);
   document.body.append(document.createElement(`pg-${name}`));
 }

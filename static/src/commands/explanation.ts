@@ -2,11 +2,12 @@
 
 import { isExplained } from "../run/story/ending";
 import type { Remark } from "../run/story/ending-kinds";
+import { isExported } from "../wire/address";
 import type { Command, State } from "../wire/protocol";
 import type { Translator } from "../words/i18n";
 import { type Move, paragraph, type ToldStory } from "../words/story";
 import type { Answer } from "./questions/answer";
-import { rulesWithCounterexample } from "./rule-table";
+import { rulesWithCounterexample, rulesWithStory } from "./rule-table";
 
 type Repair = { readonly command: Command; readonly label: string };
 
@@ -57,8 +58,11 @@ export function explained(story: ToldStory, answer: Answer | undefined, state: S
 function ruleMove({ broken, violations }: State, { t }: Translator): Move | undefined {
   const [first, ...rest] = broken.map((rule): Command => ({ do: "mend", rule }));
   if (first && violations.length > 0) return { label: t("ui.next.mend"), commands: [first, ...rest] };
-  const rule = broken.find((one) => rulesWithCounterexample.includes(one));
-  return rule === undefined ? undefined : { label: t("ui.next.fail"), path: `/counterexamples/${rule}` };
+  const rule = broken.find((one) => rulesWithStory.includes(one) || rulesWithCounterexample.includes(one));
+  if (rule === undefined) return undefined;
+  // An exported site has no server to fill a frame, so there the story gets a page of its own.
+  const way = rulesWithStory.includes(rule) && !isExported() ? { rule } : { path: `/counterexamples/${rule}` };
+  return { label: t("ui.next.fail"), ...way };
 }
 
 /** The steps that the server tested together, or else its first alternative, or else what ends the causes. */

@@ -9,7 +9,7 @@ import type { Question } from "./questions/question";
 import type { Setup } from "./setup";
 import type { Subject } from "./subject";
 
-export type Dialog = "client" | "partition" | "network" | "links" | "members" | "options" | "rules" | "rule" | "compare" | "experiments" | "palette" | "help" | "why" | "repeat" | "share" | "embed" | "class-code" | "class-roster" | "class-ask";
+export type Dialog = "client" | "partition" | "network" | "links" | "members" | "options" | "rules" | "rule" | "compare" | "experiments" | "failure" | "palette" | "help" | "why" | "repeat" | "share" | "embed" | "class-code" | "class-roster" | "class-ask";
 
 /** A directed link. */
 export type Way = { readonly from: ServerName; readonly to: ServerName };

@@ -108,7 +108,7 @@ export class LazyScripts {
   /** open shows a menu or a dialog; it fails if its script can't be had. */
   async open(asked: Opening): Promise<void> {
     const deferred = await this.#fetch();
-    if (asked.kind === "dialog" && ["rule", "rules", "experiments"].includes(asked.dialog)) await this.bring("rule");
+    if (asked.kind === "dialog" && ["rule", "rules", "experiments", "failure"].includes(asked.dialog)) await this.bring("rule");
     if (asked.kind === "dialog" && ["client", "compare", "links", "members", "network", "options", "partition", "why"].includes(asked.dialog)) await this.bring("dialogs");
     // The palette leads to these dialogs, and Why? must be able to say that the connection is lost.
     if (asked.kind === "dialog" && asked.dialog === "palette") void this.bring("dialogs").catch(() => undefined);

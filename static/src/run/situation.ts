@@ -46,3 +46,10 @@ export function splitVote(state: State): readonly Server[] {
     (mayRun(one) && tally(state, one, (voter) => mayVote(voter, one)).reached);
   return rivals.some(awaits) || state.servers.some(mayWin) ? [] : rivals;
 }
+
+/** byDeadline lists the servers whose election timers are running, starting with the one that runs out first. */
+export function byDeadline({ servers }: Pick<State, "servers">): readonly Server[] {
+  const due = ({ status, role, timers }: Server): number =>
+    status === "up" && role !== "leader" ? (timers["election"]?.deadline ?? Infinity) : Infinity;
+  return servers.filter((server) => due(server) < Infinity).sort((a, b) => due(a) - due(b));
+}

@@ -167,7 +167,11 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     remove: () => did("joint") || didTo("removeServer")(),
     reconfigure: () => did("joint", "demote", "promote", "leaveJoint"),
     campaign: () =>
-      each((one) => one.Reach.Reached && happened({ kind: "timerFired", server: one.Name, reason: "expired" })),
+      each(
+        (one) =>
+          (one.Reach.Reached && happened({ kind: "timerFired", server: one.Name, reason: "expired" })) ||
+          (didTo("timeout")() && before.servers.every(({ Term }) => Term === 0)),
+      ),
     futile: () => each((one) => !one.Reach.Reached && happened({ kind: "timerFired", server: one.Name })),
     denied: () =>
       each(

@@ -33,9 +33,10 @@ export type ToldStory = {
   readonly move?: Move | undefined;
 };
 
-/** A repair, or the path of a run in which a broken rule does harm. */
+/** A repair, or a run in which a broken rule does harm: the rule of a story, or the path of another page. */
 export type Move = { readonly label: string } & (
   | { readonly commands: readonly [Command, ...Command[]] }
+  | { readonly rule: string }
   | { readonly path: string }
 );
 

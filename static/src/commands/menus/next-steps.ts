@@ -2,7 +2,7 @@
 
 import { leading, membership, ofCluster } from "../../run/membership";
 import { oldLeader, reach, wayOut, workingLeader } from "../../run/reach";
-import { isUntouched } from "../../run/situation";
+import { byDeadline, isUntouched } from "../../run/situation";
 import type { LineKind, Plot } from "../../run/story/plot";
 import type { Command, Server, State } from "../../wire/protocol";
 import type { Key } from "../../words/i18n";
@@ -12,7 +12,8 @@ import type { Context } from "../context";
 import { request } from "../sequences";
 
 /** What a move does, whichever server it names. */
-export type Kind = "timeout" | "crash" | "write" | "split" | "heal" | "restart" | "read" | "viewpoint" | "repair";
+export type Kind =
+  "timeout" | "crash" | "write" | "split" | "heal" | "restart" | "read" | "viewpoint" | "repair" | "story";
 
 export type Step = Action & { readonly kind: Kind };
 
@@ -83,6 +84,11 @@ export function cardMoves(now: Context, story: ToldStory | undefined, viewpoint?
     place(2, { kind: "fail", ...move });
     return { steps, best: "fail" };
   }
+  if (move && "rule" in move) {
+    const intent = { kind: "dialog", dialog: "failure", rule: move.rule } as const;
+    place(2, { kind: "story", label: move.label, verb: "failure", intent, why: undefined });
+    return { steps, best: "story" };
+  }
   if (move) {
     const { label, commands } = move;
     const [first] = commands;
@@ -91,7 +97,7 @@ export function cardMoves(now: Context, story: ToldStory | undefined, viewpoint?
     return { steps, best: "repair" };
   }
   const best = suggested(story?.facts ?? { seen: [] }, state);
-  // The tour waits while something is wrong.
+  // Nothing new is suggested while something is wrong.
   if (story?.facts.isSurprise && best !== "heal" && best !== "restart") return { steps, best: undefined };
   if (best === "read") {
     const read = { do: "read", key: "x", to: workingLeader(state)?.server ?? "" } as const;
@@ -100,7 +106,7 @@ export function cardMoves(now: Context, story: ToldStory | undefined, viewpoint?
   return { steps, best };
 }
 
-/** A phone's card has room for two moves: the first, and the suggested one or else the second. Its menu has the others. */
+/** A phone's card has room for two moves: the first, and the suggested one or else the second. Its menu has them all. */
 export function isSpare(index: number, { steps, best }: Moves): boolean {
   const suggestion = steps.findIndex(({ kind }) => kind === best);
   return index > 0 && index !== Math.max(suggestion, 1);
@@ -110,7 +116,7 @@ function hasOpenWrite({ log, commitIndex }: Server): boolean {
   return log.some(({ index, type }) => index > commitIndex && type === "write");
 }
 
-/** suggested is the way out of a stall, or else the next stop of the tour: an election, a write, a crash, a read, a partition, a
+/** suggested is the way out of a stall, or else what the visitor hasn't tried yet: an election, a write, a crash, a read, a partition, a
  *  write to the old leader, the repair and the course. Nothing is suggested while the last move is still playing out. */
 export function suggested({ seen }: Pick<Plot, "seen">, state: State): Kind | "course" | undefined {
   if (isUntouched(state)) return "timeout";
@@ -135,13 +141,6 @@ export function suggested({ seen }: Pick<Plot, "seen">, state: State): Kind | "c
   return did("crashLeader") ? "split" : "crash";
 }
 
-/** byDeadline lists the servers whose election timers are running, starting with the one that runs out first. */
-export function byDeadline({ servers }: Pick<State, "servers">): readonly Server[] {
-  const due = ({ status, role, timers }: Server): number =>
-    status === "up" && role !== "leader" ? (timers["election"]?.deadline ?? Infinity) : Infinity;
-  return servers.filter((server) => due(server) < Infinity).sort((a, b) => due(a) - due(b));
-}
-
 /** bestPlaced is the server to time out, preferably one that can reach a majority. It doesn't depend on the timers, because
  *  the button's label would then change with every heartbeat. */
 function bestPlaced(state: State): Server | undefined {
@@ -153,7 +152,7 @@ function bestPlaced(state: State): Server | undefined {
 
 /** sides leaves the leader in the largest possible minority, with its neighbors on the ring so that the two sides move apart
  *  without crossing. It takes fewer neighbors if the other side needs them for a majority. */
-function sides(leader: Server | undefined, { servers }: State): string[][] {
+export function sides(leader: Server | undefined, { servers }: State): string[][] {
   const names = servers.map(({ server }) => server);
   const at = leader === undefined ? 0 : servers.indexOf(leader);
   const around = [...names.slice(at), ...names.slice(0, at)];

@@ -5,8 +5,12 @@ import { isCandidate } from "../condition";
 import { baseOf } from "../logs";
 import { inForce, isJoint, membership, ofCluster } from "../membership";
 import { oldLeader, workingLeader } from "../reach";
+import { byDeadline, isUntouched } from "../situation";
 import type { Deed } from "./line-kinds";
 import { type Change, type Claim, type Line, names, newChapter, type Plot, type Step, say, serverOf } from "./plot";
+
+/** More actions than the tour has. */
+const deedsKept = 20;
 
 export function followDeeds(plot: Plot, step: Step): Plot {
   const deed = deedOf(plot, step);
@@ -21,7 +25,8 @@ export function followDeeds(plot: Plot, step: Step): Plot {
   const isNamed = own.lines.some((line) => line.role !== undefined);
   const role = isNamed ? undefined : roleOf(deed, step);
   // A request doesn't change why elections fail.
-  return say(deed.requests ? own : { ...own, defeats: {} }, { ...deed, event, isDeed: true, role });
+  const deeds = [...plot.deeds, deed.kind].slice(0, deedsKept);
+  return say({ ...own, deeds, defeats: deed.requests ? own.defeats : {} }, { ...deed, event, isDeed: true, role });
 }
 
 /** The leader or candidate that a fault hit. Other lines name the leader themselves, or aren't about its role. */
@@ -58,10 +63,12 @@ function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undef
       return { kind: "freeze", servers: [event.server] };
     case "thawed":
       return { kind: "thaw", servers: [event.server] };
-    case "timerFired":
-      return event.reason === "forced" && event.timer === "election"
-        ? { kind: "timeout", servers: [event.server] }
-        : undefined;
+    case "timerFired": {
+      if (event.reason !== "forced" || event.timer !== "election") return undefined;
+      // Starting the first election only skips the wait for the server that is due first.
+      const isStart = plot.deeds.length === 0 && isUntouched(before) && byDeadline(before)[0]?.server === event.server;
+      return { kind: isStart ? "campaign" : "timeout", servers: [event.server] };
+    }
     case "timerSet": {
       // Aligning has no event of its own. Any other timer is set by a rule, or after another event of that instant.
       const isUnprompted =

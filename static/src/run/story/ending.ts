@@ -58,7 +58,7 @@ const deciding: Partial<Record<Headline, readonly LineKind[]>> = {
 /** The picture shows these anyway, so they are said only if there is nothing else to say. */
 const fillers: readonly Remark[] = ["stored", "waits"];
 
-/** These describe the surroundings. They explain a commit, but a deciding line explains other headlines better. */
+/** These describe the surroundings. A deciding line explains a headline better, except for a commit across a cut. */
 const surroundings: readonly Remark[] = ["majority", "down", "harmless", "twoLeaders"];
 
 /** The point is one of the remarks or one of the lines. */
@@ -69,8 +69,8 @@ export function withPoint(plot: Plot, ending: Ending): Pointed {
   const { headline } = ending;
   const line = deciding[headline.kind]?.map((kind) => lineOf(plot, kind)).find(Boolean);
   const news = ending.remarks.filter(({ kind }) => !fillers.includes(kind));
-  const remark =
-    line && headline.kind !== "committed" ? news.find(({ kind }) => !surroundings.includes(kind)) : news[0];
+  const yields: readonly Remark[] = headline.kind === "committed" ? ["down"] : surroundings;
+  const remark = news.find(({ kind }) => !line || !yields.includes(kind));
   const point = remark ?? line ?? ending.remarks[0] ?? plot.lines.at(-1);
   return { ...ending, point, remarks: ending.remarks.filter((one) => one === point || news.includes(one)) };
 }

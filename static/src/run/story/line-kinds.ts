@@ -9,6 +9,7 @@ export type Deed =
   | "freeze"
   | "thaw"
   | "timeout"
+  | "campaign"
   | "align"
   | "split"
   | "heal"
@@ -24,7 +25,6 @@ export type Deed =
 
 export type LeadershipLine =
   | "absent"
-  | "campaign"
   | "futile"
   | "denied"
   | "stillLed"

@@ -91,6 +91,8 @@ export type Plot = Chapter & {
   readonly acted?: Micros;
   /** The working leader just before that. */
   readonly ledBy?: ServerName | undefined;
+  /** The kinds of the run's first actions, in order. */
+  readonly deeds: readonly Deed[];
   /** Every kind of line that the run has had. */
   readonly seen: readonly LineKind[];
   readonly requests: readonly Request[];
@@ -117,7 +119,16 @@ export type Plot = Chapter & {
   readonly wiped?: readonly ServerName[];
 };
 
-export const noPlot: Plot = { ...newChapter, seen: [], requests: [], lagging: [], ran: {}, isolated: {}, defeats: {} };
+export const noPlot: Plot = {
+  ...newChapter,
+  deeds: [],
+  seen: [],
+  requests: [],
+  lagging: [],
+  ran: {},
+  isolated: {},
+  defeats: {},
+};
 
 /** An event, with the states on both sides of it. */
 export type Step = { readonly event: Event; readonly before: State; readonly after: State };

@@ -1,10 +1,10 @@
-// pg-experiments: the moves that a phone's card has no room for, six things to try next, and the ways to all other actions.
+// pg-experiments: on a phone all of the card's moves, six things to try next, and the ways to all other actions.
 
 import { html, nothing, type TemplateResult } from "lit-html";
 import type { Intent, Dialog as Name } from "../../commands/intent";
 import { experiments } from "../../commands/menus/experiments";
 import { type Action, offered } from "../../commands/menus/menus";
-import { cardMoves, isSpare } from "../../commands/menus/next-steps";
+import { cardMoves } from "../../commands/menus/next-steps";
 import type { Model } from "../model";
 import { chip } from "../shared/button";
 import { Dialog } from "./dialog";
@@ -29,11 +29,12 @@ export class ExperimentsDialog extends Dialog {
       ],
       model,
     );
-    const moves = cardMoves(model, model.story, model.viewpoint);
-    const spare = moves.steps.flatMap((step, i) => (step.kind !== "fail" && isSpare(i, moves) ? step : []));
+    const moves = cardMoves(model, model.story, model.viewpoint).steps.flatMap((step) =>
+      step.kind === "fail" ? [] : step,
+    );
     return html`
       <div class="spare">
-        ${spare.map(({ kind, label, why, intent }) => html`<button class="press" type="button" data-step=${kind} title=${why ?? nothing} aria-disabled=${why === undefined ? nothing : "true"} @click=${() => why === undefined && this.#take(intent)}>${label}</button>`)}
+        ${moves.map(({ kind, label, why, intent }) => html`<button class="press" type="button" data-step=${kind} title=${why ?? nothing} aria-disabled=${why === undefined ? nothing : "true"} @click=${() => why === undefined && this.#take(intent)}>${label}</button>`)}
       </div>
       <div class="experiments">${experiments(model).map((action) => this.#card(action))}</div>
       <footer>

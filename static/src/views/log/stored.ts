@@ -50,7 +50,10 @@ export class Stored extends TableView {
     const focused = this.focusedIndex();
     const scene = sceneOf(model);
     const { t } = model.words;
-    const isWanted = this.isMain || model.viewpoint || (scene ? scene.logs : isWritten(model.state));
+    // A write that every server has lost leaves the table in place, to show that.
+    const hasWrite =
+      isWritten(model.state) || model.state.operations.some(({ op, outcome }) => op === "write" && outcome === "ok");
+    const isWanted = this.isMain || model.viewpoint || (scene ? scene.logs : hasWrite);
     // The Logs panel is this table, enlarged.
     const box = isWanted && !model.panels.includes("logs") ? (this.#box ?? this.#measure()) : undefined;
     if (box === undefined) return this.#place(undefined);

@@ -4,7 +4,8 @@ import { type Copies, copiesOf, pendingWrite } from "../../run/copies";
 import { briefly, type Overwritten, overwrittenSince } from "../../run/losses";
 import { argumentAt, type ComparedLogs, type Minority, minorityIn, type Overlap } from "../../run/reason";
 import type { Story } from "../../run/story/chronicle";
-import type { Claim } from "../../run/story/plot";
+import type { Headline, Remark } from "../../run/story/ending-kinds";
+import type { Claim, LineKind } from "../../run/story/plot";
 import type { State } from "../../wire/protocol";
 import type { Model } from "../model";
 import { hidesCounts, sceneOf } from "../stage/staging";
@@ -14,7 +15,7 @@ export type Reason = Overwritten | Overlap | ComparedLogs | Copies | Minority;
 type Topic = Reason["kind"];
 
 /** The kinds of the card's sentences that discuss each reason. */
-const sentences: Readonly<Record<Topic, readonly string[]>> = {
+const sentences: Readonly<Record<Topic, readonly (Headline | Remark | LineKind)[]>> = {
   overwritten: ["overwritten", "overwrittenRetried", "overwrittenCommitted", "unconfirmed", "repaired", "lost"],
   overlap: ["kept"],
   logs: ["denied"],
@@ -60,7 +61,8 @@ export function discussionOf(model: Model): Discussion {
 
 export function discussedIn(story: Story, { past, seq, state }: Pick<Model, "past" | "seq" | "state">): Discussion {
   const claims: readonly Claim[] = story.point ? [story.point, story.headline] : [story.headline];
-  const about = (topic: Topic): Claim | undefined => claims.find(({ kind }) => sentences[topic].includes(kind));
+  const about = (topic: Topic): Claim | undefined =>
+    claims.find(({ kind }) => sentences[topic].some((one) => one === kind));
   const argument = argumentAt(past, seq, state);
   const write = about("copies");
   const reason =

@@ -31,7 +31,7 @@ export class Narration extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const caption = this.#caption(model);
-    return [model.story, caption?.seq, caption?.text, this.#opening(model), model.marked, model.detailed, model.past.lineage];
+    return [model.story, caption?.seq, caption?.text, this.#opening(model), model.marked, model.detailed, model.past.lineage, model.viewpoint];
   }
 
   #caption({ captioned, narration, toldFor, looking }: Model): Sentence | undefined {
@@ -50,7 +50,9 @@ export class Narration extends View {
     const [caption, opening, lines] = [this.#caption(model), this.#opening(model), story?.lines ?? []];
     const title = story?.title ?? (opening ? t("ui.headline.untouched", { n: state.servers.length }) : "…");
     const sentence = caption?.text ?? opening ?? (this.#hasHeadline ? "" : title);
-    const point = story?.point;
+    const { viewpoint } = model;
+    const point: ToldLine | undefined =
+      viewpoint && story?.point ? { text: t("ui.story.viewpoint", { server: viewpoint }), look: "now" } : story?.point;
     const earlier = lines.filter((line) => line !== point);
     const later = pager()?.laterLines?.(model) ?? [];
     const major = earlier.filter((line) => earlier.length <= mostLines || !line.isMinor);
@@ -65,7 +67,7 @@ export class Narration extends View {
       <div class="narration" ?data-detailed=${model.detailed && caption} @keydown=${rove}>
         ${earlier.length === 0 ? nothing : storyLines(earlier.map((line) => ({ look: `${line.look} ${shown.includes(line) ? "" : "folded"}`, text: this.#line(line, line.text, words) })))}
         ${point && html`<p class="point">${this.#line(point, colored, words)}
-          ${earlier.length + later.length === 0 ? nothing : html`<button class="words unfold" type="button" ?data-needed=${hidesLines} aria-expanded=${this.hasAttribute("data-open")} @click=${() => this.#unfold()}>${t("ui.story.all", { n: lines.length + later.length })}</button>`}</p>`}
+          ${earlier.length + later.length === 0 ? nothing : html`<button class="words unfold" type="button" ?data-needed=${hidesLines} aria-expanded=${this.hasAttribute("data-open")} @click=${() => this.#unfold()}>${t("ui.story.all", { n: earlier.length + 1 + later.length })}</button>`}</p>`}
         ${later.length === 0 ? nothing : storyLines(later.map((line) => ({ look: `${line.look} later folded`, text: this.#line(line, line.text, words) })))}
         ${sentence && html`<p class="sentence">${marked([sentence])}</p>`}
         ${opening && pager() && here().startsWith("/s/") ? html`<a class="essay" href=${address("/intro")}>${t("ui.essay")}</a>` : nothing}

@@ -1,0 +1,45 @@
+package main
+
+import (
+	"encoding/json"
+	"os"
+
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+)
+
+// remote lets static/src/commands/menus/tour.test.ts drive a cluster. Each request starts a default cluster with a seed,
+// takes an action, or runs until a time. Each reply has the events since the last one.
+func remote() {
+	in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
+	var c *sim.Cluster
+	var events []json.RawMessage
+	for in.More() {
+		var request struct {
+			Seed   *uint64
+			Action json.RawMessage
+			Until  raft.Micros
+		}
+		check(in.Decode(&request))
+		events = []json.RawMessage{}
+		reply := map[string]any{}
+		switch {
+		case request.Seed != nil:
+			cfg := sim.DefaultConfig()
+			cfg.Seed = *request.Seed
+			var err error
+			c, err = sim.New(cfg, func(e *sim.Event) { events = append(events, e.AppendJSON(nil)) })
+			check(err)
+			reply["start"] = c.State()
+		case request.Action != nil:
+			a, err := sim.ParseAction(request.Action)
+			check(err)
+			a.At = c.Now()
+			check(c.Do(a))
+		default:
+			c.RunUntil(request.Until)
+		}
+		reply["events"] = events
+		check(out.Encode(reply))
+	}
+}
