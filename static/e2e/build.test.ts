@@ -70,7 +70,7 @@ test("finishing shows the storm and the metrics, and the course page the progres
 
   assert.match(await paste(page, ours(10)), /passes stage 10/);
   await page.getByText(/survived this storm: 8 crashes/).waitFor();
-  await page.getByRole("row", { name: /repair a long log 131 131/ }).waitFor();
+  await page.getByRole("row", { name: /repair a long log 131 ≤ 3/ }).waitFor();
   await noViolationsInBothThemes(page, "when finished");
   const n = String(await page.locator("#task nav button").count());
   await page.goto(`${program.url}/lessons`);

@@ -13,7 +13,7 @@ import { replay } from "./engine/replay";
 import { sizeOf } from "./engine/scenario";
 import { scenariosOf } from "./engine/stages";
 import { World } from "./engine/world";
-import { mistakes, ours, readIndex, rewritten, verdictOf } from "./fixtures";
+import { leftovers, mistakes, ours, readIndex, rewritten, verdictOf } from "./fixtures";
 import { advice, headline, story } from "./story";
 
 const english = translator(en, "en");
@@ -23,6 +23,7 @@ type Bug = { readonly stage: number; readonly source: string };
 const bug = (stage: number, ...edits: readonly string[]): Bug => ({ stage, source: rewritten(ours(stage), ...edits) });
 const classic = (name: keyof typeof mistakes): Bug => ({ stage: 8, source: mistakes[name] });
 const readBug = (...edits: readonly string[]): Bug => ({ stage: 10, source: rewritten(readIndex, ...edits) });
+const leftover = (name: keyof typeof leftovers): Bug => ({ stage: 10, source: leftovers[name] });
 const beforeAppend = (code: string): Bug =>
   bug(9, "  propose(server, request);", `if (server.role !== "leader") return; ${code}; propose(server, request);`);
 
@@ -56,8 +57,25 @@ const causes: readonly (readonly [string, string, Bug, RegExp?])[] = [
     bug(5, "let index = request.prevLogIndex", "let { prevIndex: index } = request"),
     /mean `prevLogIndex`/,
   ],
-  ["noField", "onAppendEntriesReply", bug(5, "request.entries.length", "reply.entries.length")],
-  ["noField", "onAppendEntriesReply", bug(5, "request.prevLogIndex +", "reply.prevLogIndex +")],
+  ["noField", "onAppendEntriesReply", bug(5, "request.entries.length", "reply.count")],
+  ["requestField", "onAppendEntriesReply", bug(5, "request.prevLogIndex +", "reply.prevLogIndex +")],
+  ["requestField", "onAppendEntriesReply", readBug("request.round", "reply.round"), /mean `request.round`/],
+  [
+    "returnedAnswer",
+    "onRead",
+    bug(9, "server.respond(request, server.data[request.key])", "return server.data[request.key]"),
+  ],
+  [
+    "returnedAnswer",
+    "onWrite",
+    bug(
+      9,
+      "  propose(server, request);",
+      'propose(server, request); return "OK";',
+      'server.respond(request, "OK");',
+      "",
+    ),
+  ],
   ["notSent", "onAppendEntries", bug(7, "leaderCommit: server.commitIndex,", "")],
   ["sentAs", "onAppendEntries", bug(6, "prevLogTerm:", "prevTerm:"), /wrote `prevTerm`/],
   ["newField", "onElectionTimeout", bug(1, "server.role", "server.state"), /mean `server.role`/],
@@ -177,9 +195,30 @@ const causes: readonly (readonly [string, string, Bug, RegExp?])[] = [
     "onRead",
     readBug("([server.id]) });", "([server.id]) }); else server.respond(request, server.data[request.key]);"),
   ],
-  ["readDeposed", "onRead", { stage: 10, source: ours(9) }],
-  ["readDeposed", "onAppendEntriesReply", readBug("request.round >= read.round", "true")],
-  ["readDeposed", "onAppendEntriesReply", readBug("acks.add(peer)", "acks.add({})")],
+  ["readUnconfirmed", "onRead", { stage: 10, source: ours(9) }],
+  [
+    "readOldReply",
+    "onAppendEntriesReply",
+    readBug("request.round >= read.round", "true"),
+    /^S2's reply was to a request sent before Bo's read/,
+  ],
+  ["readMinority", "onAppendEntriesReply", readBug("acks.add(peer)", "acks.add({})"), /Only 2 of 5/],
+  ["readOldTerm", "onAppendEntriesReply", leftover("keeps its confirmations"), /`round` has started over since term 1/],
+  ["readOldTerm", "onAppendEntriesReply", leftover("takes confirmations from an earlier term"), /S3's reply/],
+  ["readBehindAgain", "onAppendEntriesReply", leftover("keeps its ready flag"), /entry of term 3. It also led term 1/],
+  ["readSteppedDown", "onAppendEntries", leftover("answers a read when its index is applied")],
+  ["cutNoConflict", "onAppendEntries", leftover("drops uncommitted entries on a mismatch")],
+  [
+    "lease",
+    "onRead",
+    bug(
+      10,
+      "const peer = reply.from;",
+      "const peer = reply.from; server.until = Date.now() + 140;",
+      "function onRead(server, request) {",
+      'function onRead(server, request) { if (server.role === "leader" && server.commitIndex === lastIndex(server) && Date.now() < server.until) return server.respond(request, server.data[request.key]);',
+    ),
+  ],
   ["readBehind", "onAppendEntriesReply", readBug(" || server.log[server.lastApplied].term < server.currentTerm", "")],
   ["retryUnanswered", "onWrite", beforeAppend("if (request.seq <= server.lastSeq[request.client]) return")],
   [

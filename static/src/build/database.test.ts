@@ -3,11 +3,12 @@ import test from "node:test";
 
 import { en } from "../words/catalogue";
 import { translator } from "../words/i18n";
-import { measure } from "./engine/metrics";
+import { randomRun } from "./engine/check";
+import { measure, metricNames, reached } from "./engine/metrics";
 import { stormPlan } from "./engine/plan";
 import { Program } from "./engine/program";
 import { replay } from "./engine/replay";
-import { edited, ours, readIndex, rewritten, verdictOf } from "./fixtures";
+import { edited, leftovers, ours, readIndex, rewritten, verdictOf } from "./fixtures";
 import { stubsFor } from "./solution";
 import { headline } from "./story";
 
@@ -24,6 +25,15 @@ test("a failure is told from the clients' side", () => {
   ] as const)
     assert.match(headline(verdictOf(source, 10).problem ?? assert.fail(), english), text);
 });
+
+for (const [name, source] of Object.entries(leftovers)) {
+  test(`a database that ${name} fails in a scenario, and in the random runs alone`, () => {
+    assert.equal(verdictOf(source, 10, 0).problem?.kind, "safety");
+    const program = new Program(source);
+    const seeds = Array.from({ length: 150 }, (_, seed) => seed + 1);
+    assert.ok(seeds.some((seed) => randomRun(program, 10, "reigns", seed)?.problem.kind === "safety"));
+  });
+}
 
 const variants = {
   "checks with a majority": readIndex,
@@ -66,19 +76,46 @@ test("the storm's counts are those of the run that is shown", () => {
   }
 });
 
-test("the metrics reward batching and fast backup, and show what waiting for a heartbeat costs", () => {
-  const tuned = rewritten(
-    ours(),
-    "persist(server);\n  onHeartbeatTimeout(server);",
-    "persist(server);",
+const waiting = edited("persist(server);\n  onHeartbeatTimeout(server);", "persist(server);");
+
+/** The tips for messages and for time to commit both lead to this code. */
+const batching = rewritten(
+  ours(),
+  "function onHeartbeatTimeout(server) {\n  for (const peer of server.peers) {",
+  `function sendNew(server) {
+    const isReady = (peer) => server.matchIndex[peer] >= server.sent[peer] && lastIndex(server) > server.sent[peer];
+    onHeartbeatTimeout(server, server.peers.filter(isReady));
+  }
+  function onHeartbeatTimeout(server, peers = server.peers) {
+    for (const peer of peers) { (server.sent ??= {})[peer] = lastIndex(server);`,
+  "persist(server);\n  onHeartbeatTimeout(server);",
+  "persist(server); sendNew(server);",
+  "const copies",
+  "sendNew(server); const copies",
+);
+
+const withFastBackup = (source: string): string =>
+  rewritten(
+    source,
     "    return { term, success: false }",
     "return { term, success: false, first: server.log.findIndex((one) => one.term === server.log[index]?.term) }",
     "+ 1, request.prevLogIndex)",
     "+ 1, reply.first)",
   );
-  const [plain, other] = [measure(new Program(ours()), 8), measure(new Program(tuned), 8)];
-  // Each command takes four requests and four replies, and each conflicting entry one rejection.
-  assert.deepEqual([Math.floor(plain.messages ?? 0), plain.repair, other.repair], [8, 131, 2]);
-  assert.ok(Number(other.messages) < 1.5);
-  assert.ok(Number(plain.recovery) > 150 && Number(plain.recovery) < Number(other.recovery));
+
+function reachedBy(source: string): readonly string[] {
+  const metrics = measure(new Program(source), 8);
+  return metricNames.filter((name) => reached(metrics, name));
+}
+
+test("each tip reaches its target, and waiting for heartbeats reaches none", () => {
+  const { messages = 0, latency, repair } = measure(new Program(ours()), 8);
+  // Each command takes four requests, four replies and one round trip, and each conflicting entry one rejection.
+  assert.deepEqual([Math.floor(messages), latency, repair], [8, 20, 131]);
+  assert.deepEqual(reachedBy(ours()), ["latency"]);
+  assert.deepEqual(reachedBy(waiting), []);
+  assert.deepEqual(reachedBy(batching), ["messages", "latency"]);
+  assert.deepEqual(reachedBy(withFastBackup(ours())), ["latency", "repair"]);
+  assert.deepEqual(reachedBy(withFastBackup(batching)), metricNames);
+  assert.ok(verdictOf(withFastBackup(batching), 8, 0.1).pass);
 });

@@ -69,6 +69,44 @@ export const readIndex = rewritten(
   });`,
 );
 
+/** Like `readIndex`, but with one record of confirmations for all reads. */
+const sharedAcks = rewritten(
+  readIndex,
+  "server.round = 0;",
+  "server.round = 0; server.acked = {};",
+  "server.reads = server.reads.filter(",
+  "server.acked[peer] = Math.max(server.acked[peer] ?? 0, request.round); server.reads = server.reads.filter(",
+  "if (request.round >= read.round) read.acks.add(peer);",
+  "for (const one of server.peers) if (server.acked[one] >= read.round) read.acks.add(one);",
+);
+
+/** Each of these trusts something from an earlier term. */
+export const leftovers = {
+  "keeps its ready flag": rewritten(
+    readIndex,
+    "server.log[server.lastApplied].term < server.currentTerm",
+    "!(server.isReady ||= server.log[server.lastApplied].term === server.currentTerm)",
+  ),
+  "keeps its confirmations": edited("server.acked = {};", "server.acked ??= {};", sharedAcks),
+  "takes confirmations from an earlier term": edited(
+    '  if (server.role !== "leader" ||',
+    'if (server.acked && request.term < server.currentTerm) server.acked[reply.from] = request.round; if (server.role !== "leader" ||',
+    sharedAcks,
+  ),
+  "answers a read when its index is applied": rewritten(
+    ours(9),
+    'if (server.role === "leader") server.respond(request, server.data[request.key]);',
+    'if (server.role === "leader") { propose(server); (server.reads ??= {})[lastIndex(server)] = request; }',
+    "if (request) execute(server, request);",
+    "if (request) execute(server, request); const read = server.reads?.[server.lastApplied]; if (read) server.respond(read, server.data[read.key]);",
+  ),
+  "drops uncommitted entries on a mismatch": edited(
+    "    return { term, success: false };",
+    "if (index <= lastIndex(server)) server.log.length = server.commitIndex + 1; persist(server); return { term, success: false };",
+    ours(10),
+  ),
+};
+
 export const mistakes = {
   "votes twice": edited("server.votedFor === null ||", "true ||"),
   "doesn't save its vote": edited("save({ currentTerm, votedFor,", "save({ currentTerm,"),

@@ -196,9 +196,8 @@ export class Workshop {
   /** Two stages are occasions: the last of Raft, and the last of all. */
   async #measure(source: string, stage: number): Promise<Finale | undefined> {
     if (stage !== lastRaftStage && stage !== stages.length) return undefined;
-    const { metrics: yours } = await this.#ask({ do: "measure", source, stage });
-    const ours = yours && (await this.#ask({ do: "measure", source: solution(stage, this.#words), stage })).metrics;
-    return yours && ours && { yours, ours, hasClients: hasReached(stage, "clients") };
+    const { metrics } = await this.#ask({ do: "measure", source, stage });
+    return metrics && { metrics, hasClients: hasReached(stage, "clients") };
   }
 
   async #showVerdict(source: string): Promise<void> {

@@ -6,6 +6,7 @@ import { type Mix, type Move, randomMoves } from "./moves";
 import { type Plan, playPlan, stormPlan } from "./plan";
 import type { Program } from "./program";
 import { Random } from "./random";
+import { reigns } from "./reigns";
 import { sizeOf } from "./scenario";
 import { extrasOf, hasReached, isPremature, lastRaftStage, scenariosOf, stages } from "./stages";
 import { World } from "./world";
@@ -18,6 +19,7 @@ const budgets = {
   first: 1_000_000,
   plain: 14_000_000,
   clients: 7_000_000,
+  reigns: 5_000_000,
   long: 7_000_000,
   harm: 1_000_000,
   shorter: 3_000_000,
@@ -57,7 +59,7 @@ export function* grade(program: Program): Generator<void, { readonly passed: num
 /** Decides whether the code passes a stage. */
 function* search(program: Program, stage: number, effort = 1): Generator<void, Counterexample | Pass> {
   const [short, long] = [scenariosOf(stage), extrasOf(stage, "long")];
-  const runs = { plain: 0, long: 0, clients: 0 };
+  const runs = { plain: 0, long: 0, clients: 0, reigns: 0 };
   let isSlow = false;
   function play(plan: Plan): Counterexample | undefined {
     const world = new World(program, plan.size, plan.seed);
@@ -80,6 +82,7 @@ function* search(program: Program, stage: number, effort = 1): Generator<void, C
     random("plain", budgets.first),
     scripted(long),
     random("clients", hasReached(stage, "clients") ? budgets.clients : 0),
+    random("reigns", hasReached(stage, "commit") ? budgets.reigns : 0),
     random("long", budgets.long),
     random("plain", budgets.plain),
     storms(),
@@ -94,7 +97,7 @@ function* search(program: Program, stage: number, effort = 1): Generator<void, C
     (name) => retry(program, scenarioPlan(stage, name))?.problem.kind === "rule",
   );
   if (isSlow) warnings.push("slow");
-  return { scenarios: short.length + long.length, runs: runs.plain + runs.long + runs.clients, warnings };
+  return { scenarios: short.length + long.length, runs: Object.values(runs).reduce((a, b) => a + b), warnings };
 }
 
 /** Looks for the run that shows a failure best. */
@@ -110,7 +113,11 @@ function scenarioPlan(stage: number, scenario: string): Plan {
 
 const sizes = [5, 3, 3, 5, 3, 3, 4];
 
-function randomRun(program: Program, stage: number, mix: Mix, seed: number): Counterexample | undefined {
+export function randomRun(program: Program, stage: number, mix: Mix, seed: number): Counterexample | undefined {
+  if (mix === "reigns") {
+    const plan = { stage, size: seed % 6 === 0 ? 5 : 3, seed, mix, moves: [], calms: false };
+    return unlessFlood(explore(program, plan, 35 * plan.size, seed));
+  }
   // Scenarios end in states that chance seldom reaches, so some runs start there.
   const starts =
     hasReached(stage, "repair") && seed > 100 && seed % 5 === 0
@@ -121,8 +128,12 @@ function randomRun(program: Program, stage: number, mix: Mix, seed: number): Cou
   const length = hasReached(stage, "repair") && seed > 30 && !scenario ? 40 * size : 50;
   const found = explore(program, { stage, size, seed, scenario, mix, moves: [], calms: seed % 4 === 1 }, length, seed);
   if (found && isPremature(found.problem.code, stage)) return undefined;
-  // Correct code can need more messages for a long log than a run allows.
-  return mix !== "plain" && found?.problem.code === "flood" ? undefined : found;
+  return mix === "plain" ? found : unlessFlood(found);
+}
+
+/** Correct code can need more messages for a long log than a run allows. */
+function unlessFlood(found: Counterexample | undefined): Counterexample | undefined {
+  return found?.problem.code === "flood" ? undefined : found;
 }
 
 function retry(program: Program, plan: Plan): Counterexample | undefined {
@@ -134,7 +145,11 @@ function explore(program: Program, plan: Plan, length: number, seed: number): Co
   const world = new World(program, plan.size, plan.seed);
   const moves: Move[] = [];
   function* drawn(): Generator<Move> {
-    for (const move of randomMoves(world, plan.stage, plan.mix ?? "plain", new Random(seed << 8))) {
+    const { stage, mix = "plain" } = plan;
+    const random = new Random(seed << 8);
+    // Some of a database's runs have plain commands, or a mistake in its Raft could cost an earlier stage but not this one.
+    const hasClients = hasReached(stage, "clients") && seed % 4 !== 0;
+    for (const move of mix === "reigns" ? reigns(world, hasClients, random) : randomMoves(world, stage, mix, random)) {
       if (moves.length === length) return;
       moves.push(move);
       yield move;

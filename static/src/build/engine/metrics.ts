@@ -1,5 +1,6 @@
 // What a finished Raft costs. docs/guides/build.md describes each measurement.
 
+import type { Micros } from "../../wire/protocol";
 import { attempt, stop } from "./failure";
 import { playPlan, stormPlan } from "./plan";
 import type { Program } from "./program";
@@ -8,10 +9,15 @@ import { playScenario } from "./scenario";
 import { type Survival, survivalOf } from "./storm";
 import { World } from "./world";
 
-export const metricNames = ["messages", "recovery", "repair"] as const;
+export const metricNames = ["messages", "latency", "repair"] as const;
+
+type MetricName = (typeof metricNames)[number];
+
+/** Code that follows the page's tips reaches all of these. */
+export const targets = { messages: 3, latency: 35, repair: 3 } as const;
 
 /** A metric is missing if its run didn't finish within the limits. */
-export type Metrics = Partial<Record<(typeof metricNames)[number], number>> & { readonly storm: Survival };
+export type Metrics = Partial<Record<MetricName, number>> & { readonly storm: Survival };
 
 const patience = 20_000_000;
 
@@ -20,13 +26,14 @@ export function measure(program: Program, stage: number): Metrics {
   const world = new World(program, plan.size, plan.seed);
   playPlan(plan, world);
   const metrics: Metrics = { storm: survivalOf(world) };
-  const runs = { messages: messagesPerCommit, recovery: recoveryMs, repair: repairRoundTrips };
-  for (const name of metricNames) {
-    attempt(() => {
-      metrics[name] = runs[name](program);
-    });
-  }
+  attempt(() => Object.assign(metrics, underLoad(program)));
+  attempt(() => Object.assign(metrics, { repair: repairRoundTrips(program) }));
   return metrics;
+}
+
+/** Saving messages counts only if commits stay fast. */
+export function reached(metrics: Metrics, name: MetricName): boolean {
+  return (metrics[name] ?? Infinity) <= targets[name] && (name !== "messages" || reached(metrics, "latency"));
 }
 
 function runUntil(world: World, isDone: () => boolean): void {
@@ -49,29 +56,33 @@ function started(program: Program, size: number, seed: number): World {
   return world;
 }
 
-function messagesPerCommit(program: Program): number {
+/** Both metrics come from one run, because it is easy to improve either at the cost of the other. */
+function underLoad(program: Program): Pick<Metrics, "messages" | "latency"> {
   const [commands, interval] = [50, 5_000];
   const world = started(program, 5, 1);
   const leader = commitOne(world);
   const before = world.counts.sent;
-  for (let i = 1; i < commands; i++) {
-    world.write(leader);
-    world.runFor(interval);
+  const waiting = new Map<string, Micros>();
+  let [total, seen] = [0, leader.applied];
+  const collect = (): false => {
+    for (; seen < leader.applied; seen++) {
+      const command = leader.log[seen]?.data?.value ?? "";
+      total += world.now - (waiting.get(command) ?? world.now);
+      waiting.delete(command);
+    }
+    return false;
+  };
+  for (let i = 0; i < commands; i++) {
+    if (i > 0) world.runFor(interval, collect);
+    const command = world.nextCommand();
+    waiting.set(command, world.now);
+    world.write(leader, command);
   }
-  commitOne(world);
-  return Math.round((10 * (world.counts.sent - before)) / commands) / 10;
-}
-
-function recoveryMs(program: Program): number {
-  const crashes = 21;
-  const times = Array.from({ length: crashes }, (_, seed) => {
-    const world = started(program, 5, seed);
-    world.crash(commitOne(world));
-    const crashed = world.now;
-    commitOne(world);
-    return world.now - crashed;
-  });
-  return Math.round((times.sort((a, b) => a - b)[crashes >> 1] ?? 0) / 1000);
+  runUntil(world, () => collect() || waiting.size === 0);
+  return {
+    messages: Math.round((10 * (world.counts.sent - before)) / commands) / 10,
+    latency: Math.round(total / commands / 1000),
+  };
 }
 
 function repairRoundTrips(program: Program): number {

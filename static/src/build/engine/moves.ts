@@ -40,8 +40,8 @@ export type Move =
 const maxWaiting = 80;
 const stragglers = 12;
 
-/** What a random run has besides faults: single commands, long logs and quiet periods, or writes and reads. */
-export type Mix = "plain" | "long" | "clients";
+/** What a random run has besides faults: single commands, long logs and quiet periods, or writes and reads. For the last, see reigns.ts. */
+export type Mix = "plain" | "long" | "clients" | "reigns";
 
 export function makeMove(world: World, move: Move): void {
   const server = world.server(move.server);
@@ -122,12 +122,18 @@ export function* randomMoves(world: World, stage: number, mix: Mix, random: Rand
       else yield { do: "beat", server: random.pick(leaders).name };
     } else {
       const i = random.between(isLate() ? 0 : Math.max(0, network.length - servers.length), network.length);
-      const { to: server, body } = network[i] as Envelope;
-      const { from, type } = body;
-      const newer = network.slice(i + 1).filter((m) => m.to === server && m.body.from === from && m.body.type === type);
-      yield { do: repeats() ? "duplicate" : "deliver", server, from, type, age: newer.length };
+      yield deliveryOf(network[i] as Envelope, world, repeats());
     }
   }
+}
+
+export function deliveryOf(envelope: Envelope, { network }: World, keepsCopy = false): Move {
+  const { to: server, body } = envelope;
+  const { from, type } = body;
+  const newer = network
+    .slice(network.indexOf(envelope) + 1)
+    .filter((m) => m.to === server && m.body.from === from && m.body.type === type);
+  return { do: keepsCopy ? "duplicate" : "deliver", server, from, type, age: newer.length };
 }
 
 function* longMoves({ name: server, peers, log }: Replica, stage: number, random: Random): Generator<Move> {
@@ -157,7 +163,7 @@ function clientMove({ name: server, peers }: Replica, random: Random): Move {
   return { do: "ask", server, client, op: choice < 0.65 ? "write" : "read", key, losesAnswer: random.next() < 0.15 };
 }
 
-function* election(candidate: Replica, voters: readonly Replica[]): Generator<Move> {
+export function* election(candidate: Replica, voters: readonly Replica[]): Generator<Move> {
   const server = candidate.name;
   for (let tries = 0; tries < 3; tries++) {
     // A former leader learns the current term from the replies to its heartbeat.
@@ -172,7 +178,7 @@ function* election(candidate: Replica, voters: readonly Replica[]): Generator<Mo
 }
 
 /** The servers that may vote for a candidate (§5.4.1). */
-function supporters(candidate: Replica, servers: readonly Replica[]): readonly Replica[] {
+export function supporters(candidate: Replica, servers: readonly Replica[]): readonly Replica[] {
   const lastTerm = ({ log }: Replica): number => (log.length > 0 ? (log[log.length - 1]?.term ?? 0) : 0);
   return servers.filter(
     (one) => one !== candidate && (lastTerm(one) - lastTerm(candidate) || one.log.length - candidate.log.length) <= 0,
@@ -180,7 +186,7 @@ function supporters(candidate: Replica, servers: readonly Replica[]): readonly R
 }
 
 /** A premature commit does harm only if the right server is elected next, which chance would seldom arrange. */
-function couldEraseCommit(candidate: Replica, servers: readonly Replica[]): boolean {
+export function couldEraseCommit(candidate: Replica, servers: readonly Replica[]): boolean {
   const lacks = ({ log, commitIndex: index }: Replica): boolean =>
     index > candidate.log.length || (index > 0 && candidate.log[index - 1]?.term !== log[index - 1]?.term);
   return servers.some(lacks) && 2 * (supporters(candidate, servers).length + 1) > servers.length;

@@ -23,6 +23,7 @@ export type Effects = {
   readonly sends: { readonly to: string; readonly body: Body }[];
   readonly applies: number[];
   reply: Body | undefined;
+  returned: unknown;
   resetsTimer: boolean;
   saves: boolean;
 };
@@ -33,7 +34,15 @@ export function wireEntry(entry: LogEntry, index: number): Entry {
 }
 
 function noEffects(): Effects {
-  return { responses: [], sends: [], applies: [], reply: undefined, resetsTimer: false, saves: false };
+  return {
+    responses: [],
+    sends: [],
+    applies: [],
+    reply: undefined,
+    returned: undefined,
+    resetsTimer: false,
+    saves: false,
+  };
 }
 
 export class Replica {
@@ -126,6 +135,7 @@ export class Replica {
       const values = [this.memory, copy(input), request && copy(request)];
       this.#program.onArguments?.(handler, values);
       const reply = code ? code(...values) : undefined;
+      this.effects.returned = reply;
       if (reply === undefined || reply === null) return;
       if (handler === "onRequestVote") this.effects.reply = seal(reply, "RequestVoteReply", this.name);
       if (handler === "onAppendEntries") this.effects.reply = seal(reply, "AppendEntriesReply", this.name);

@@ -56,7 +56,7 @@ export const stages = [
     scenarios: `commit followers-apply commit-with-majority no-commit-without-majority shorter-log older-log newer-log
       refused-candidates-term figure-8 commit-own-term commit-earlier-terms lower-leader-commit no-commit-on-mismatch
       reset-progress count-what-was-sent count-what-was-checked duplicate-acknowledgment old-acknowledgment
-      old-heartbeat-reply three-of-four two-digits`,
+      old-heartbeat-reply three-of-four two-digits mismatch-keeps-entries`,
     long: "overshoot long-overshoot long-figure-8",
     warnings: "refusal-no-reset two-of-four",
   },
@@ -83,8 +83,8 @@ export const stages = [
     handler: "onRead",
     section: "§8",
     lesson: "first-read",
-    scenarios:
-      "deposed-read first-read follower-read old-confirmation retried-read minority-read lease read-after-restart",
+    scenarios: `deposed-read first-read follower-read old-confirmation retried-read minority-read lease
+      read-after-restart read-while-catching-up read-after-winning-again confirmation-from-earlier-term`,
   },
 ] as const;
 

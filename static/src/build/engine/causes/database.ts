@@ -1,8 +1,9 @@
 // Why a client got a wrong answer, or none (§8). The learner's data can't be inspected, so these rules compare each
 // answer with the log of the server that gave it.
 
+import { messageFields } from "../api";
 import { labelOf } from "../data";
-import type { Problem } from "../failure";
+import type { Fields, Problem } from "../failure";
 import { type Snapshot, type Transition, termAt } from "../transition";
 import { blame, type Cause, type Rule } from "./cause";
 
@@ -34,24 +35,62 @@ export function whyStale(steps: readonly Transition[], { fields }: Problem): Cau
   const read = `${fields["key"]}=${fields["result"]}`;
   const applied = labels(after, after.applied);
   const latest = [...new Set(applied.filter((label) => label.startsWith(`${fields["key"]}=`)))].at(-1);
-  if (latest !== undefined && latest !== read) {
-    const [index, again] = [applied.indexOf(latest) + 1, applied.lastIndexOf(read) + 1];
-    const applying = (i: number): Transition =>
-      steps.filter((one) => one.server === server && one.applies.includes(i)).at(-1) ?? step;
-    if (again > index)
-      return blame(applying(again), "appliedTwice", { label: read, index: applied.indexOf(read) + 1, again });
-    // A read that was waiting for this entry may have been answered from the data before it.
-    const arrival = steps.filter(
-      (one) => one.server === server && step.answers.some(({ request }) => request === one.input),
-    )[0];
-    if (arrival && arrival.at < applying(index).at)
-      return blame(step, "readTooSoon", { ...fields, label: latest, index });
+  const all = steps.filter((one) => one.server === server);
+  const own = all.slice(all.map(({ handler }) => handler).lastIndexOf("onStart"));
+  const isRead = ({ input }: Transition): boolean =>
+    step.answers.some(({ request }) => request === input && request.client === fields["client"]);
+  const arrival = own.find(isRead) ?? step;
+  const applying = (i: number): Transition => own.filter((one) => one.applies.includes(i)).at(-1) ?? step;
+  const [index, again] = [applied.indexOf(latest ?? "?") + 1, applied.lastIndexOf(read) + 1];
+  const isOutdated = latest !== undefined && latest !== read;
+  if (isOutdated && again > index)
+    return blame(applying(again), "appliedTwice", { label: read, index: applied.indexOf(read) + 1, again });
+  // A former leader may answer a read whose own entry has been committed.
+  const { last } = arrival.after;
+  const isInLog = last > arrival.before.last && termAt(after, last) === arrival.after.term;
+  if (arrival.after.role === "leader" && after.role !== "leader" && !isInLog)
+    return blame(step, "readSteppedDown", { ...fields, old: arrival.after.term });
+  // A read that was waiting for this entry may have been answered from the data before it.
+  if (isOutdated && arrival.at < applying(index).at)
+    return blame(step, "readTooSoon", { ...fields, label: latest, index });
+  if (isOutdated)
     return blame(applying(index), "notExecuted", { result: fields["result"] ?? "", label: latest, index });
-  }
   if (before.role !== "leader") return blame(step, "readAtFollower");
   const successor = steps.find((one) => one.after.role === "leader" && one.after.term > before.term);
-  if (successor) return blame(step, "readDeposed", { other: successor.server, higher: successor.after.term });
-  return blame(step, "readBehind", { index: after.applied });
+  const about = { client: fields["client"] ?? "", other: successor?.server ?? "", higher: successor?.after.term ?? 0 };
+  const unconfirmed = successor && whyUnconfirmed(own, arrival, about);
+  if (unconfirmed) return unconfirmed;
+  const earlier = own.filter((one) => one.after.role === "leader" && one.after.term < after.term).at(-1);
+  return earlier && termAt(after, after.applied) !== after.term
+    ? blame(step, "readBehindAgain", { old: earlier.after.term })
+    : blame(step, "readBehind", { index: after.applied });
+}
+
+/** Which condition for confirming a read with a majority failed. `own` are the leader's steps since it started. */
+function whyUnconfirmed(own: readonly Transition[], arrival: Transition, about: Fields): Cause | undefined {
+  const step = own.at(-1) as Transition;
+  const { request, after, peers } = step;
+  const sent = new Set(own.flatMap(({ at, sends }) => (at < arrival.at ? [] : sends.map(({ body }) => body))));
+  const replies = own.filter(({ handler }) => handler === "onAppendEntriesReply");
+  const fresh = replies.filter((one) => one.request && sent.has(one.request) && one.message?.term === after.term);
+  const [count, size] = [1 + new Set(fresh.map(({ message }) => message?.from)).size, peers.length + 1];
+  if (2 * count > size) return undefined;
+  for (const old of replies.filter((one) => (one.request?.term ?? Infinity) < after.term).reverse()) {
+    const name = restartedCounter(old.request, request ?? [...sent][0]);
+    if (name)
+      return blame(step, "readOldTerm", { ...about, name, peer: old.message?.from ?? "", old: old.request?.term ?? 0 });
+  }
+  if (replies.includes(step) && !fresh.includes(step)) return blame(step, "readOldReply", about);
+  return blame(step, count > 1 ? "readMinority" : "readUnconfirmed", { ...about, count, size });
+}
+
+/** A number of the learner's own that is lower in a later request. */
+function restartedCounter(earlier: object | undefined, later: object | undefined): string | undefined {
+  const now = new Map(Object.entries(later ?? {}));
+  const standard: readonly string[] = messageFields.AppendEntries;
+  return Object.entries(earlier ?? {}).find(
+    ([name, value]) => !standard.includes(name) && typeof value === "number" && value > now.get(name),
+  )?.[0];
 }
 
 export function whyUnanswered(steps: readonly Transition[], { code, fields }: Problem): Cause | undefined {
@@ -64,6 +103,9 @@ export function whyUnanswered(steps: readonly Transition[], { code, fields }: Pr
   const label = `${fields["key"]}=${fields["value"]}`;
   const about = { client: fields["client"] ?? "", label };
   const isWrite = code === "writeUnanswered";
+  const { returned } = asked;
+  if (isWrite ? returned === "OK" : asked.after.last === asked.before.last && typeof returned === "number")
+    return blame(asked, "returnedAnswer", { value: JSON.stringify(returned) });
   if (isWrite && labels(asked.before, asked.before.applied).includes(label))
     return blame(asked, "retryUnanswered", about);
   if (isWrite && !labels(end).includes(label)) return blame(asked, "writeDropped", about);

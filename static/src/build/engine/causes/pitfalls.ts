@@ -19,6 +19,11 @@ export function knownPitfall(
     const line = outline.textSorts[0];
     if (line !== undefined) return { ...misstep, code: "sort", fields: { line }, line };
   }
+  if (misstep?.code === "readUnconfirmed" || misstep?.code === "readOldReply") {
+    const names = [...outline.fieldsWritten, ...outline.declared.map(({ name }) => name)];
+    if (outline.global(["Date", "performance"]) || names.some((name) => /(^|[^ep])lease|Lease/.test(name)))
+      return { ...misstep, code: "lease" };
+  }
   const hasPreVote = [...outline.strings, ...outline.fieldsWritten].some((name) =>
     /^(is|request)?pre.?(vot|cand)|^pre$/i.test(name),
   );

@@ -56,7 +56,7 @@ function nearest(wrong: string, names: readonly string[]): string | undefined {
 }
 
 export class Slips {
-  first: Cause | undefined;
+  readonly #found = new Map<string, Cause>();
   readonly #world: World;
   readonly #stage: number;
   readonly #program: Program;
@@ -66,6 +66,8 @@ export class Slips {
   readonly #replyFields = new Set<string>();
   readonly #called = new Set<Handler>();
   #handler: Handler = "onStart";
+  /** What the current reply answers. */
+  #request: unknown;
 
   constructor(world: World, stage: number) {
     this.#world = world;
@@ -74,8 +76,15 @@ export class Slips {
     this.#members = Object.keys(world.server("S1").memory);
   }
 
+  get first(): Cause | undefined {
+    const isEchoed = ({ code, fields }: Cause): boolean =>
+      code === "requestField" && this.#replyFields.has(String(fields["name"]));
+    return [...this.#found.values()].find((cause) => !isEchoed(cause));
+  }
+
   watchCall(handler: Handler, [server, ...inputs]: readonly unknown[]): void {
     this.#handler = handler;
+    this.#request = inputs[1];
     // The first start has nothing to restore.
     if (!this.#called.has(handler) && this.#world.now > 0) this.#checkHandler(handler);
     this.#watch(server, "server");
@@ -144,8 +153,9 @@ export class Slips {
     }
     // A field that the file sets somewhere may be optional, unless it belongs to another part of the API.
     const isMisplaced = (figure2.includes(name) || this.#members.includes(name)) && right !== undefined;
-    const isRequests = owner.endsWith("Reply") && neededFrom.has(name) && !this.#replyFields.has(name);
-    if (!fieldsWritten.has(name) || isMisplaced || isRequests || (name === "length" && right))
+    if (owner.endsWith("Reply") && Object.keys(this.#request ?? {}).includes(name))
+      this.#report("requestField", { name });
+    else if (!fieldsWritten.has(name) || isMisplaced || (name === "length" && right))
       this.#report(right ? "fieldName" : "noField", { owner, name, right: right ?? "" });
   }
 
@@ -162,6 +172,8 @@ export class Slips {
   }
 
   #report(code: string, fields: Fields, line = this.#program.line): void {
-    this.first ??= { code, fields: { ...fields, line }, line, at: this.#world.now, handler: this.#handler };
+    const cause = { code, fields: { ...fields, line }, line, at: this.#world.now, handler: this.#handler };
+    const key = `${code} ${fields["name"]}`;
+    if (!this.#found.has(key)) this.#found.set(key, cause);
   }
 }
