@@ -53,6 +53,7 @@ var cheapRoutes = []string{
 	"GET /oembed",
 	"GET /code/{rule}",
 	"GET /build",
+	"GET /build/check",
 	"GET /trace",
 	"GET /trace/{key}",
 	"GET /trace/{key}/source",

@@ -6,10 +6,10 @@ import (
 	"testing"
 )
 
-func TestOnlyTheBuildPageMayEvaluateCode(t *testing.T) {
+func TestOnlyTheBuildPagesMayEvaluateCode(t *testing.T) {
 	t.Parallel()
 	s := newClass(t, Options{}, "")
-	for path, want := range map[string]bool{"/build": true, "/lessons": false, "/trace": false, "/practice": false} {
+	for path, want := range map[string]bool{"/build": true, "/build/check": true, "/lessons": false, "/trace": false, "/practice": false} {
 		page := s.get(path, "Accept", "text/html")
 		policy := page.Header.Get("Content-Security-Policy")
 		if page.StatusCode != http.StatusOK || strings.Contains(policy, "unsafe-") != want || strings.Contains(policy, "blob:") != want {

@@ -170,6 +170,7 @@ func (h *handlers) coreRoutes(r router) {
 
 	// Traces
 	r.Get("/build", h.pages.Build)
+	r.Get("/build/check", h.pages.BuildCheck)
 	r.Get("/trace", h.traces.Viewer)
 	r.Get("/trace/{key}", h.traces.Show)
 	r.ws.Get("/trace/{key}/source", h.traces.Data)

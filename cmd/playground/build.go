@@ -6,7 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"path"
+	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
@@ -21,13 +21,21 @@ import (
 const buildUsage = `Usage: playground build check [options] FILE...
 
 Checks files from "Build your own Raft" with the page's checker, and prints the last stage that each one passes.
-FILE can also be a folder or a ZIP archive, whose .js, .mjs and .txt files are checked. The code can't reach your
-files or the network.
+FILE can also be a folder or a ZIP archive, whose .js and .mjs files are checked, and .txt files that hold code. The
+code can't reach your files or the network. For a whole class, the page /build/check is much faster.
 
 The exit status is 0 if every file got a result, 1 if some couldn't be checked, and 2 if the arguments are invalid.
 
 Options:
 `
+
+// The page has the same limits: see static/src/build/class/submissions.ts.
+const (
+	maxClassFiles = 10_000
+	maxClassCode  = 200_000_000
+)
+
+var errNoCode = errors.New("no code was handed in")
 
 type buildOptions struct {
 	format, lang string
@@ -67,7 +75,10 @@ func checkBuilds(ctx context.Context, args []string, _ environment, stdout, stde
 		key, problem := "build.check.some", usertext.Line(f.result.Headline(p), 500)
 		switch {
 		case f.Err != nil:
-			key, stage, problem, exit = "build.check.unknown", "", usertext.Line(f.Err.Error(), 500), exitFailed
+			key, stage, problem = "build.check.unknown", "", obstacle(f.Err, p)
+			if !errors.Is(f.Err, errNoCode) {
+				exit = exitFailed
+			}
 		case f.result.Problem == nil:
 			key = "build.check.all"
 		case f.result.Passed == 0:
@@ -128,19 +139,57 @@ func parseBuildOptions(args []string, stderr io.Writer) (o buildOptions, err err
 	return o, err
 }
 
+// findBuilds returns the files with code, and then the students without any.
 func findBuilds(paths []string, stderr io.Writer) (files []*gradedBuild, err error) {
-	err = walkSubmissions(paths, buildcheck.MaxFile, func(f submission) {
-		isCode := slices.Contains([]string{".js", ".mjs", ".txt"}, strings.ToLower(path.Ext(f.Name)))
-		if isCode || isArchive(f.Name) || slices.Contains(paths, f.Name) {
-			files = append(files, &gradedBuild{submission: f, done: make(chan struct{})})
-		} else {
-			fmt.Fprintf(stderr, "Skipped %s, which isn't a .js file.\n", plainName(f.Name))
-		}
-	})
-	if err == nil && len(files) == 0 {
-		err = fmt.Errorf("no .js files found in %s", strings.Join(paths, ", "))
+	var items []buildcheck.Item
+	size := 0
+	add := func(f submission) { files = append(files, &gradedBuild{submission: f, done: make(chan struct{})}) }
+	walker := submissionWalker{
+		maxSize: buildcheck.MaxFile,
+		visit: func(f submission) {
+			isCode := buildcheck.IsCode(f.Name, f.Data) || isArchive(f.Name) || slices.Contains(paths, f.Name)
+			items = append(items, buildcheck.Item{Name: filepath.ToSlash(f.Name), IsCode: isCode})
+			if isCode {
+				size += len(f.Data)
+				add(f)
+			} else {
+				fmt.Fprintf(stderr, "Skipped %s, which isn't a .js file.\n", plainName(f.Name))
+			}
+		},
+		visitFolder: func(name string) { items = append(items, buildcheck.Item{Name: filepath.ToSlash(name)}) },
+		isDone:      func() bool { return len(items) > maxClassFiles || size > maxClassCode },
 	}
-	return files, err
+	if err := walker.walk(paths); err != nil {
+		return nil, err
+	}
+	if walker.isDone() {
+		return nil, fmt.Errorf("there are more than %d files or %d MB of code; check the class in smaller parts", maxClassFiles, maxClassCode/1_000_000)
+	}
+	for _, name := range buildcheck.WithoutCode(items) {
+		add(submission{Name: name, Err: errNoCode})
+	}
+	if len(files) == 0 {
+		return nil, fmt.Errorf("no .js files found in %s", strings.Join(paths, ", "))
+	}
+	return files, nil
+}
+
+// obstacle says why a file has no grade, in the page's words if the page has them.
+func obstacle(err error, p *i18n.Printer) string {
+	for known, key := range map[error]string{
+		errNoCode:             "build.check.noCode",
+		errSubmissionTooLarge: "build.check.tooLarge",
+		errDamagedArchive:     "build.check.damaged",
+		errEmptyArchive:       "build.check.empty",
+		errCrowdedArchive:     "build.check.manyFiles",
+		errPassword:           "build.check.password",
+		buildcheck.ErrNotText: "build.check.notText",
+	} {
+		if errors.Is(err, known) {
+			return p.T(key, i18n.A("n", maxNestedFiles))
+		}
+	}
+	return usertext.Line(err.Error(), 500)
 }
 
 // gradeBuilds works through the files in order, one for each CPU at a time.

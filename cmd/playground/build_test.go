@@ -1,7 +1,10 @@
 package main
 
 import (
+	"archive/zip"
+	"bytes"
 	"encoding/csv"
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -37,6 +40,28 @@ func TestBuildCheckReportsEachFile(t *testing.T) {
 	for _, row := range rows[1:] {
 		if c := cases[filepath.Base(row[0])]; row[1] != c.stage || !strings.Contains(row[2], c.problem) {
 			t.Errorf("got %q, want stage %q and %q", row, c.stage, c.problem)
+		}
+	}
+}
+
+func TestBuildCheckListsEveryStudent(t *testing.T) {
+	var archive bytes.Buffer
+	w := zip.NewWriter(&archive)
+	// The first two names are in GBK, and the second is also valid UTF-8.
+	for _, name := range []string{"\xd5\xc5\xce\xb0/raft.js", "\xd6\xa3\xce\xb0/README.txt", "M\xfcller/a.pdf", "Cy/"} {
+		if _, err := w.CreateHeader(&zip.FileHeader{Name: name, NonUTF8: true}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	file := filepath.Join(t.TempDir(), "c.zip")
+	if err := errors.Join(w.Close(), os.WriteFile(file, archive.Bytes(), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	r := playground(t, nil, "build", "check", "-format", "csv", file)
+	r.want(t, exitOK, "[4/4]")
+	for _, row := range []string{"/张伟/raft.js,0,", "/郑伟,,No code", "/Müller,,No code", "/Cy,,No code"} {
+		if !strings.Contains(r.stdout, row) {
+			t.Errorf("no %q in %q", row, r.stdout)
 		}
 	}
 }

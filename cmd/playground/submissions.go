@@ -20,11 +20,19 @@ import (
 // Students' files come from folders, and from the ZIP archives that course platforms such as Moodle and Canvas let a
 // teacher download. Archives are read in memory, and nothing is extracted.
 
-// maxNestedFiles bounds an archive that a student has handed in, inside the platform's archive.
-const maxNestedFiles = 200
+// These bound an archive that a student has handed in, inside the platform's archive.
+const (
+	maxNestedFiles = 200
+	maxNestedSize  = 20_000_000
+)
 
-// errSubmissionTooLarge means that a file exceeds the size limit.
-var errSubmissionTooLarge = errors.New("the file is too large")
+var (
+	errSubmissionTooLarge = errors.New("the file is too large")
+	errDamagedArchive     = errors.New("the ZIP archive can't be read; download it again")
+	errEmptyArchive       = errors.New("the ZIP archive is empty")
+	errCrowdedArchive     = fmt.Errorf("the ZIP archive has more than %d files; extract it first", maxNestedFiles)
+	errPassword           = errors.New("the file is protected by a password; extract the archive first")
+)
 
 // A submission is one submitted file. Err is set if it can't be read.
 type submission struct {
@@ -37,7 +45,10 @@ type submission struct {
 // walkSubmissions calls visit for each file in or below the paths, except those that operating systems add. It reads at most
 // maxSize bytes of a file, and fails only if a path or a folder can't be read.
 func walkSubmissions(paths []string, maxSize int64, visit func(submission)) error {
-	w := submissionWalker{maxSize, visit}
+	return submissionWalker{maxSize: maxSize, visit: visit}.walk(paths)
+}
+
+func (w submissionWalker) walk(paths []string) error {
 	for _, root := range paths {
 		err := filepath.WalkDir(root, func(name string, entry fs.DirEntry, err error) error {
 			hidden := err == nil && name != root && isClutter(entry.Name())
@@ -46,7 +57,11 @@ func walkSubmissions(paths []string, maxSize int64, visit func(submission)) erro
 				return err
 			case hidden && entry.IsDir():
 				return fs.SkipDir
-			case !hidden && !entry.IsDir():
+			case w.stopped():
+				return fs.SkipAll
+			case entry.IsDir():
+				w.folder(name + "/")
+			case !hidden:
 				w.file(name)
 			}
 			return nil
@@ -61,7 +76,18 @@ func walkSubmissions(paths []string, maxSize int64, visit func(submission)) erro
 type submissionWalker struct {
 	maxSize int64
 	visit   func(submission)
+	// The rest are optional. visitFolder gets names that end with a slash, and isDone ends the walk early.
+	visitFolder func(name string)
+	isDone      func() bool
 }
+
+func (w submissionWalker) folder(name string) {
+	if w.visitFolder != nil {
+		w.visitFolder(name)
+	}
+}
+
+func (w submissionWalker) stopped() bool { return w.isDone != nil && w.isDone() }
 
 func isClutter(name string) bool {
 	return strings.HasPrefix(name, ".") && name != "." && name != ".." ||
@@ -87,7 +113,7 @@ func (w submissionWalker) file(name string) {
 }
 
 func damaged(err error) error {
-	return fmt.Errorf("the ZIP archive can't be read; download it again (%w)", err)
+	return fmt.Errorf("%w (%w)", errDamagedArchive, err)
 }
 
 func (w submissionWalker) read(r io.ReadCloser, err error) ([]byte, error) {
@@ -104,17 +130,31 @@ func (w submissionWalker) read(r io.ReadCloser, err error) ([]byte, error) {
 
 func (w submissionWalker) archive(name string, archive *zip.Reader, nested bool) {
 	found := false
+	hasLegacyNames := slices.ContainsFunc(archive.File, func(f *zip.File) bool { return !utf8.ValidString(f.Name) })
 	for _, entry := range archive.File {
-		inner := strings.ReplaceAll(entryName(entry.Name), `\`, "/")
-		if strings.HasSuffix(inner, "/") || slices.ContainsFunc(strings.Split(inner, "/"), isClutter) {
+		if w.stopped() {
+			return
+		}
+		const utf8Flag, dosHost = 0x800, 0
+		isFromWindows := entry.Flags&utf8Flag == 0 && (entry.CreatorVersion>>8 == dosHost || hasLegacyNames)
+		inner := strings.ReplaceAll(textfile.DecodeName(entry.Name, isFromWindows), `\`, "/")
+		if slices.ContainsFunc(strings.Split(inner, "/"), isClutter) {
+			continue
+		}
+		if strings.HasSuffix(inner, "/") {
+			w.folder(name + "/" + inner)
 			continue
 		}
 		found = true
 		f := submission{Name: name + "/" + inner}
+		reader := w
+		if isArchive(inner) && !nested {
+			reader.maxSize = max(w.maxSize, maxNestedSize)
+		}
 		if entry.Flags&1 != 0 {
-			f.Err = errors.New("the file is protected by a password; extract the archive first")
-		} else {
-			f.Data, f.Err = w.read(entry.Open())
+			f.Err = errPassword
+		} else if f.Data, f.Err = reader.read(entry.Open()); f.Err != nil && !errors.Is(f.Err, errSubmissionTooLarge) {
+			f.Data, f.Err = nil, damaged(f.Err)
 		}
 		if f.Err == nil && isArchive(inner) && !nested {
 			w.nested(f)
@@ -123,7 +163,7 @@ func (w submissionWalker) archive(name string, archive *zip.Reader, nested bool)
 		}
 	}
 	if !found {
-		w.visit(submission{Name: name, Err: errors.New("the ZIP archive is empty")})
+		w.visit(submission{Name: name, Err: errEmptyArchive})
 	}
 }
 
@@ -133,19 +173,8 @@ func (w submissionWalker) nested(f submission) {
 	case archive == nil:
 		w.visit(submission{Name: f.Name, Err: damaged(err)})
 	case len(archive.File) > maxNestedFiles:
-		w.visit(submission{Name: f.Name, Err: fmt.Errorf("the ZIP archive has more than %d files; extract it first", maxNestedFiles)})
+		w.visit(submission{Name: f.Name, Err: errCrowdedArchive})
 	default:
 		w.archive(f.Name, archive, true)
 	}
-}
-
-// entryName decodes a name that Windows has written in the system's code page.
-func entryName(raw string) string {
-	if utf8.ValidString(raw) {
-		return raw
-	}
-	if decoded, err := textfile.Decode([]byte(raw)); err == nil {
-		return string(decoded)
-	}
-	return strings.ToValidUTF8(raw, "?")
 }

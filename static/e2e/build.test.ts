@@ -3,11 +3,13 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { Page } from "playwright-core";
-import { edited, mistakes, ours, verdictOf } from "../src/build/fixtures";
+import { edited, mistakes, ours, verdictOf, zipOf } from "../src/build/fixtures";
 import { noViolationsInBothThemes } from "./support/axe";
 import { openStage, paste, verdict } from "./support/build";
 import { type Lang, words } from "./support/catalogue";
@@ -137,6 +139,7 @@ test("work survives a second tab, our code and a download (a phone, in Chinese)"
   await page.getByRole("button", { name: /恢复.*（1 行）/ }).click();
   const [download] = await Promise.all([page.waitForEvent("download"), press(page, "build.file.download", "zh")]);
   assert.equal(await readFile(await download.path(), "utf8"), "// Raft Playground API 1\n// 第二");
+  await page.getByText("你下载的文件得分为 0/10").waitFor();
   await paste(page, "// 第三");
   await page.locator('input[type="file"]').setInputFiles(await download.path());
   await shows(page, "第二");
@@ -147,20 +150,79 @@ test("work survives a second tab, our code and a download (a phone, in Chinese)"
   assert.ok(await page.evaluate(() => document.body.scrollWidth <= innerWidth));
 });
 
-test("the command line gives the page's verdict", async ({ program, visit }) => {
+test("a teacher gets the command's CSV, and watches a failing run", async ({ program, visit }) => {
   const code = edited("votes.add(reply.from)", "votes.add({})", ours(10));
-  const { page } = await visit(`${program.url}/build`, still);
-  await openStage(page, 2);
-  assert.match(await paste(page, code), /passes stage 2/);
-  const failure = (await openStage(page, 3)).split("\n").at(-1);
+  const archive = await zipOf({
+    "\xd5\xc5\xce\xb0/raft.js": code,
+    "\xd6\xa3\xce\xb0/README.txt": "I ran out of time.",
+    "M\xfcller/work.zip": await zipOf({
+      "raft.txt": "function onStart() { throw ',=1+1 \"<b>\"' }",
+      "a.pdf": " ".repeat(5e5),
+    }),
+    "Ann/raft.js": "\nlet x = ;",
+    "Bo/": "",
+    "Cy/large.js": " ".repeat(400_001),
+    "Di/broken.zip": "PK",
+    "Ed/binary.js": "abcdefgh\0",
+    "__MACOSX/Ann/._raft.js": "",
+  });
   const folder = await mkdtemp(join(tmpdir(), "build-"));
   try {
-    await writeFile(join(folder, "raft.js"), code);
-    const { stdout } = await promisify(execFile)(process.env["PLAYGROUND_PROGRAM"] ?? "", ["build", "check", "."], {
-      cwd: folder,
-    });
-    assert.equal(stdout, `raft.js: passed stage 2. Stage 3: ${failure}\n`);
+    await writeFile(join(folder, "c.zip"), archive);
+    const { page } = await visit(`${program.url}/teaching`, still);
+    await page.getByRole("link", { name: words("build.class.title") }).click();
+    await page.locator('input[type="file"]').setInputFiles(join(folder, "c.zip"));
+    await page.locator('body[data-state="done"]', { hasText: "8 of 8 done" }).waitFor();
+    const [download] = await Promise.all([page.waitForEvent("download"), press(page, "build.class.csv")]);
+    const csv = await readFile(await download.path(), "utf8");
+    assert.match(csv, /张伟\/raft.js,2,.*Müller\/work.zip\/raft.txt,0,.*郑伟,,No code.*Bo,,No code/s);
+    const command = ["build", "check", "-format", "csv", "c.zip"];
+    const run = promisify(execFile)(process.env["PLAYGROUND_PROGRAM"] ?? "", command, { cwd: folder });
+    assert.equal(csv, (await run.catch((failed: { stdout: string }) => failed)).stdout);
+
+    await page.getByRole("row", { name: /张伟/ }).getByRole("button").click();
+    await page.locator("pg-build-run", { hasText: /votes from only 2 of 5/ }).waitFor();
+    await noViolationsInBothThemes(page, "with a class");
+    assert.equal(await page.evaluate(() => localStorage.getItem("pg-build")), null);
   } finally {
     await rm(folder, { recursive: true });
+  }
+});
+
+test("a student's code reaches neither a server nor the teacher's stored data", async ({ program, visit }) => {
+  let connections = 0;
+  const server = createServer((_, response) => response.end()).on("connection", () => connections++);
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  try {
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+    const { page, watch } = await visit(`${program.url}/build/check`, still);
+    watch.expect(/Content Security Policy/);
+    const buffer = Buffer.from(inHandler(`fetch("${url}")`));
+    await page.locator('input[type="file"]').setInputFiles({ name: "a.js", mimeType: "text/javascript", buffer });
+    await page.locator('body[data-state="done"]', { hasText: "uses fetch, which isn't supported" }).waitFor();
+    const [worker] = await Promise.all([page.waitForEvent("worker"), page.locator(".grades button").click()]);
+    await page.locator("pg-build-run .call").waitFor();
+    // This runs with the worker's real globals, as code would that got past the checker's replacements.
+    const probe = (target: string) => `Promise.allSettled([
+      () => fetch("${target}", { mode: "no-cors" }),
+      () => importScripts("${target}"),
+      () => import("${target}"),
+      () => { const request = new XMLHttpRequest(); request.open("GET", "${target}", false); request.send(); },
+      () => new Promise((onopen, onerror) => Object.assign(new WebSocket("${target.replace("http", "ws")}"), { onopen, onerror })),
+      () => new Promise((onopen, onerror) => Object.assign(new EventSource("${target}"), { onopen, onerror })),
+      () => new FontFace("a", "url(${target})").load(),
+      () => indexedDB.open("a"),
+      () => caches.keys(),
+      () => navigator.storage.getDirectory(),
+      () => localStorage.length,
+    ].map(async (one) => one())).then((all) => [origin, ...new Set(all.map(({ status }) => status))])`;
+    for (const target of [url, `${program.url}/embed.js`])
+      assert.deepEqual(await worker.evaluate(probe(target)), ["null", "rejected"]);
+    assert.equal(connections, 0);
+    await fetch(url);
+    assert.equal(connections, 1);
+  } finally {
+    server.closeAllConnections();
+    server.close();
   }
 });

@@ -34,6 +34,7 @@ const load: Loaders = {
 const begin = (more: Partial<Loaders>, boot: object): void => start({ ...load, ...more }, boot);
 const guide = document.querySelector<HTMLElement>("pg-player[data-source]");
 if (guide !== null) (await import("./bundles/trace")).openLesson(guide, begin);
+else if (document.querySelector("#build[data-class]") !== null) (await import("./bundles/build-class")).open(begin);
 else if (document.body.id === "build") (await import("./bundles/build")).open(begin);
 else if (document.getElementById("trace-open") !== null) (await import("./bundles/trace")).open(begin);
 else if (document.querySelector(".poster") !== null) start({ ...load, ...(await import("./bundles/poster")).withoutSession });

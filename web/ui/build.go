@@ -17,9 +17,14 @@ const buildFrame = `<meta http-equiv="Content-Security-Policy" content="default-
 	"<script>" + BuildFrameScript + "</script>"
 
 // BuildPage returns the page on which a learner implements Raft.
-func BuildPage(p *i18n.Printer) (templ.Component, error) {
+func BuildPage(p *i18n.Printer) (templ.Component, error) { return buildOrCheck(p, false) }
+
+// BuildCheckPage returns the page on which a teacher grades the learners' files.
+func BuildCheckPage(p *i18n.Printer) (templ.Component, error) { return buildOrCheck(p, true) }
+
+func buildOrCheck(p *i18n.Printer, forClass bool) (templ.Component, error) {
 	data := PageData{Printer: p, Control: true}.boot()
 	var err error
 	data.Messages, err = p.MessagesWith("build.", "lab.rule.")
-	return buildPage(p, data), err
+	return buildPage(p, data, forClass), err
 }

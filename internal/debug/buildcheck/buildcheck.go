@@ -21,6 +21,9 @@ const MaxFile = 400_000
 
 const maxMemory = 256 << 20
 
+// ErrNotText means that a file is binary.
+var ErrNotText = errors.New("the file isn't text")
+
 var errMemory = fmt.Errorf("the code needs more than %d MB of memory", maxMemory>>20)
 
 // host stands in for the browser around the worker script. The script creates a TextDecoder for source maps, but never uses it.
@@ -76,7 +79,7 @@ func Grade(ctx context.Context, file []byte) (Result, error) {
 		source = bytes.ToValidUTF8(file, []byte("_"))
 	}
 	if bytes.IndexByte(source, 0) >= 0 {
-		return Result{}, errors.New("the file isn't text; ask for the raft.js that the page downloads")
+		return Result{}, ErrNotText
 	}
 	type outcome struct {
 		result Result

@@ -3,14 +3,26 @@ package pages
 import (
 	"net/http"
 
+	"github.com/a-h/templ"
+
 	"raftplayground/internal/web/httpx"
+	"raftplayground/web/i18n"
 	"raftplayground/web/ui"
 )
 
 // Build shows the page on which a learner implements Raft. The code never reaches the server.
 func (h *Handlers) Build(w http.ResponseWriter, r *http.Request) error {
+	return h.sandboxed(w, r, ui.BuildPage)
+}
+
+// BuildCheck shows the page on which a teacher grades such code. It doesn't reach the server either.
+func (h *Handlers) BuildCheck(w http.ResponseWriter, r *http.Request) error {
+	return h.sandboxed(w, r, ui.BuildCheckPage)
+}
+
+func (h *Handlers) sandboxed(w http.ResponseWriter, r *http.Request, view func(*i18n.Printer) (templ.Component, error)) error {
 	h.Site.RememberLanguage(w, r)
-	page, err := ui.BuildPage(httpx.Printer(r))
+	page, err := view(httpx.Printer(r))
 	if err != nil {
 		return err
 	}

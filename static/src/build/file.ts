@@ -9,13 +9,20 @@ export function download(code: string): void {
   saveBlob(new Blob([header, code], { type: "text/javascript" }), "raft.js");
 }
 
-/** Returns undefined if the file is empty, too large or not text. */
-export async function readCode(file: Blob): Promise<string | undefined> {
-  if (file.size > 4 * limits.characters) return undefined;
-  const bytes = new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)));
+/** A larger file has too many characters in any encoding. */
+export const maxBytes = 4 * limits.characters;
+
+export function decodeCode(bytes: Uint8Array): string {
   let code = new Encoding().text(bytes, true);
   // Editors on Windows still save in the system's code page.
   for (const legacy of ["gb18030", "windows-1252"])
     if (code.includes("\uFFFD")) code = new TextDecoder(legacy).decode(bytes);
+  return code.replaceAll("\r\n", "\n");
+}
+
+/** Returns undefined if the file is empty, too large or not text. */
+export async function readCode(file: Blob): Promise<string | undefined> {
+  if (file.size > maxBytes) return undefined;
+  const code = decodeCode(new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0))));
   return code.trim() === "" || code.includes("\0") || code.length > limits.characters ? undefined : code;
 }

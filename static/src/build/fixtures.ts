@@ -1,5 +1,7 @@
 // For tests and benchmarks: our solution with classic mistakes in it.
 
+import { Uint8ArrayReader, Uint8ArrayWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
+
 import { en } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import { check } from "./engine/check";
@@ -26,6 +28,17 @@ export function verdictOf(source: string, stage = 8, effort = 1, last?: Plan): A
     const { done, value } = steps.next();
     if (done) return "plan" in value ? value : { pass: value };
   }
+}
+
+/** Each character of a name is one byte, and the archive doesn't say how names are encoded. */
+export async function zipOf(files: Readonly<Record<string, string | Uint8Array>>): Promise<Uint8Array> {
+  const encodeText = (text: string): Uint8Array => Uint8Array.from(text, (one) => one.charCodeAt(0));
+  const zip = new ZipWriter(new Uint8ArrayWriter(), { useWebWorkers: false, useUnicodeFileNames: false, encodeText });
+  for (const [name, data] of Object.entries(files)) {
+    const bytes = typeof data === "string" ? new TextEncoder().encode(data) : data;
+    await zip.add(name, name.endsWith("/") ? undefined : new Uint8ArrayReader(bytes));
+  }
+  return zip.close();
 }
 
 /** A correct leader whose requests can end before a follower's stale entries. */

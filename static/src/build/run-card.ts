@@ -12,10 +12,12 @@ import { last, View } from "../views/view";
 import type { Micros } from "../wire/protocol";
 import type { Translator } from "../words/i18n";
 import { handlers } from "./engine/api";
+import type { Problem } from "./engine/failure";
 import { type Call, isFromClient, type Step } from "./engine/recorder";
 import { type Finale, finaleView } from "./finale";
+import type { Shown } from "./player";
 import { prose } from "./reference";
-import type { StoryLine } from "./story";
+import { advice, headline, type StoryLine, story } from "./story";
 
 export type Report = {
   /** The default is the playground's headline, which says who leads. */
@@ -30,6 +32,18 @@ export type Report = {
   readonly isPlay: boolean;
   readonly action?: Press | undefined;
 };
+
+/** Describes a run, or the `obstacle` that kept the code from running. */
+export function reportOf(shown: Shown | undefined, obstacle: Problem | undefined, words: Translator): Report {
+  const { actions = [], plan, run } = (obstacle ? undefined : shown) ?? {};
+  const { steps = [], causes = [], problem = obstacle } = run ?? {};
+  const isPlay = actions.length > 0;
+  const since = actions.filter(({ command }) => command.do !== "play").at(-1)?.at ?? 0;
+  const lines = story({ steps: problem ? steps : steps.filter(({ at }) => at > since), problem, causes }, words);
+  if (problem === undefined) return { texts: [words.t("build.play.how")], steps, lines, isPlay };
+  const texts = advice(problem, words, run, isPlay ? undefined : plan);
+  return { title: headline(problem, words), tone: "wrong", texts, steps, lines, isPlay };
+}
 
 /** While the learner drives the cluster, the story keeps this many of its latest lines. */
 const playedLines = 40;

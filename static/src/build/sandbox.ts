@@ -21,9 +21,10 @@ export class Sandbox {
   #epoch = 0;
   #interrupt: (() => void) | undefined;
 
-  constructor(frameDocument: string, workerURL: string) {
-    this.#document = frameDocument;
-    this.#workerURL = workerURL;
+  /** The page's main element names the frame's document and the worker's script. */
+  constructor({ dataset }: HTMLElement) {
+    this.#document = dataset["frame"] ?? "";
+    this.#workerURL = dataset["worker"] ?? "";
   }
 
   /** Requests run one at a time. */
@@ -50,12 +51,18 @@ export class Sandbox {
     if (this.#port !== undefined) this.#interrupt?.();
   }
 
+  /** Cancels all requests, and ends the worker as soon as it has started. */
+  close(): void {
+    this.cancel();
+    void this.#queue.then(() => this.#frame?.remove());
+  }
+
   /** Returns undefined if the worker hangs. */
   async #finish(request: Request, epoch: number, announces: boolean): Promise<Answer | undefined> {
     if (epoch === this.#epoch) this.#port ??= await this.#start();
     this.#times.clear();
     // Only a check comes in slices. A phone may need seconds to record a whole storm.
-    const patience = request.do === "check" ? patienceMs : 4 * patienceMs;
+    const patience = request.do === "check" || request.do === "grade" ? patienceMs : 4 * patienceMs;
     for (let next = request; this.#port && epoch === this.#epoch; next = { do: "continue" }) {
       this.#port.postMessage({ ...next, announces });
       const answer = await this.#receive(this.#port, announces ? 2 * patience : patience);

@@ -75,7 +75,7 @@ export class TaskCard {
       title: this.#title(stage),
       body: html`<div class="toggles">${drawers.map(toggle)}</div>
         ${this.#drawer && html`<div class="drawer" data-name=${this.#drawer} role="group" aria-label=${t(`build.drawer.${this.#drawer}`)} tabindex="0">${this.#content(task)}</div>`}
-        <div role="alert">${notice && html`<p class="callout warning">${notice}</p>`}</div>
+        <div role="alert">${notice && html`<p class="callout warning">${prose(notice)}</p>`}</div>
         ${this.#editor}`,
       footer: html`<p role="status" data-tone=${status.tone ?? nothing}>${status.tone && toneMark(status.tone)}<span>${prose(status.text)}</span></p>
         ${status.action && button(status.action, status.tone === "right" ? "main" : "")}`,

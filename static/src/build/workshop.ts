@@ -11,12 +11,13 @@ import type { Answer, Request } from "./engine/service";
 import { hasReached, lastRaftStage, stages } from "./engine/stages";
 import { download, readCode } from "./file";
 import type { Finale } from "./finale";
+import { onDrop, showTab, watchTabs } from "./frame";
 import { Player } from "./player";
-import type { Report, RunCard } from "./run-card";
+import { type RunCard, reportOf } from "./run-card";
 import { Sandbox } from "./sandbox";
 import { Saved } from "./saved";
 import { solution, stubsFor } from "./solution";
-import { advice, causeText, headline, story } from "./story";
+import { causeText, headline } from "./story";
 import { type Status, TaskCard } from "./task-card";
 
 /** A check starts this long after the last keystroke. */
@@ -53,7 +54,7 @@ export class Workshop {
     this.#words = words;
     this.#stage = work && stages[work.stage - 1] ? work.stage : 1;
     this.#passed = work?.passed ?? [];
-    this.#sandbox = new Sandbox(main.dataset["frame"] ?? "", main.dataset["worker"] ?? "");
+    this.#sandbox = new Sandbox(main);
     this.#editor = new Editor(work?.code ?? solution(0, words), words, () => this.#changed(pauseMs));
     this.player = new Player(
       (request) => this.#ask(request),
@@ -63,7 +64,7 @@ export class Workshop {
     this.#taskCard = new TaskCard(main.querySelector("#task") as HTMLElement, this.#editor.element, words, {
       go: (stage) => this.#go(stage),
       takeOurs: () => this.#replace(solution(this.#stage, words)),
-      download: () => download(this.#editor.code),
+      download: () => void this.#download(),
       open: (file) => void this.#open(file),
       restore: (code) => this.#replace(code),
       versions: () => this.#saved.versions(),
@@ -82,17 +83,8 @@ export class Workshop {
     addEventListener("focus", () => this.#state === "stale" && this.#resume());
     addEventListener("pagehide", () => this.#running && this.#tab.markRunning(this.#running.source, false));
     addEventListener("beforeunload", (event) => this.#isSaved || event.preventDefault());
-    // On other pages, a dropped file opens as a trace.
-    const drop = (event: DragEvent): void => {
-      const file = event.dataTransfer?.files[0];
-      if (file === undefined) return;
-      event.preventDefault();
-      event.stopPropagation();
-      void this.#open(file);
-    };
-    addEventListener("drop", drop, { capture: true });
-    for (const tab of document.querySelectorAll<HTMLElement>("[data-shows]"))
-      tab.addEventListener("click", () => showTab(tab.dataset["shows"] ?? ""));
+    onDrop(([file]) => void this.#open(file));
+    watchTabs();
   }
 
   /** Takes over another tab's edit, but doesn't run it until this tab is used. */
@@ -129,6 +121,25 @@ export class Workshop {
     const code = await readCode(file);
     if (code !== undefined) return this.#replace(code);
     this.#notice = this.#words.t("build.file.unreadable", { name: file.name, n: limits.characters });
+    this.#draw();
+  }
+
+  /** Unfinished code can fail a stage that has been passed, so this says what a teacher will see. */
+  async #download(): Promise<void> {
+    const [source, { t }] = [this.#editor.code, this.#words];
+    download(source);
+    if (this.#state === "held") return;
+    this.#notice = t("build.file.grading");
+    this.#draw();
+    const { passed, problem } = await this.#ask({ do: "grade", source });
+    if (source !== this.#editor.code || this.#notice !== t("build.file.grading")) return;
+    const stage = passed ?? 0;
+    if (problem === undefined) this.#notice = passed === undefined ? undefined : t("build.file.score.all", { stage });
+    else if (problem.code === "stuck" || problem.code === "noWorker") this.#notice = headline(problem, this.#words);
+    else {
+      const fields = { stage, n: stages.length, next: stage + 1, problem: headline(problem, this.#words) };
+      this.#notice = t("build.file.score", fields);
+    }
     this.#draw();
   }
 
@@ -213,24 +224,17 @@ export class Workshop {
     const [words, { t }, { pass }] = [this.#words, this.#words, this.#verdict];
     const shown = obstacle ? undefined : this.player.shown;
     const problem = obstacle ?? shown?.run.problem;
-    const { source = this.#editor.code, actions = [], plan, run } = shown ?? {};
-    const { steps = [], causes = [] } = run ?? {};
-    const isPlay = actions.length > 0;
-    const since = actions.filter(({ command }) => command.do !== "play").at(-1)?.at ?? 0;
-    const lines = story({ steps: problem ? steps : steps.filter(({ at }) => at > since), problem, causes }, words);
-    let head: Pick<Report, "title" | "tone" | "texts" | "warning" | "finale"> = { texts: [t("build.play.how")] };
-    if (problem) {
-      head = {
-        title: headline(problem, words),
-        tone: "wrong",
-        texts: advice(problem, words, run, isPlay ? undefined : plan),
-      };
-    } else if (pass && since === 0) {
+    const { source = this.#editor.code, actions = [], run } = shown ?? {};
+    const causes = run?.causes ?? [];
+    let report = reportOf(shown, obstacle, words);
+    const { isPlay } = report;
+    if (pass && !problem && actions.every(({ at, command }) => at === 0 || command.do === "play")) {
       const finale = isPlay ? undefined : this.#finale;
       const title = finale
         ? t(finale.hasClients ? "build.pass.database" : "build.pass.all")
         : t("build.pass", { stage: this.#stage });
-      head = {
+      report = {
+        ...report,
         title,
         tone: "right",
         finale,
@@ -244,8 +248,8 @@ export class Workshop {
     const action = isPlay
       ? { label: t(pass ? "build.play.again" : "build.play.back"), press: () => void this.#showVerdict(source) }
       : shown && { label: t("build.play"), press: () => void this.player.playFreely(source, this.#stage) };
-    this.#runCard.report = { ...head, steps, lines, isPlay, action };
-    const message = causes.length > 0 ? head.texts[0] : head.title;
+    this.#runCard.report = { ...report, action };
+    const message = causes.length > 0 ? report.texts[0] : report.title;
     if (source === this.#editor.code)
       this.#editor.showError(problem && this.#lineOf(problem, causes[0]), message?.replaceAll("`", "") ?? "");
     if (!isPlay) this.#cause = causes[0];
@@ -288,18 +292,11 @@ export class Workshop {
     const action =
       stage < stages.length
         ? { label: t("build.next"), press: () => this.#go(stage + 1) }
-        : { label: t("build.file.download"), press: () => download(this.#editor.code) };
+        : { label: t("build.file.download"), press: () => void this.#download() };
     return {
       text: t(this.#verdict.pass?.warnings.length ? "build.status.warned" : "build.pass", { stage }),
       tone: "right",
       action,
     };
   }
-}
-
-/** A phone shows either the code or the picture. */
-function showTab(name: string): void {
-  document.body.dataset["tab"] = name;
-  for (const tab of document.querySelectorAll<HTMLElement>("[data-shows]"))
-    tab.setAttribute("aria-pressed", String(tab.dataset["shows"] === name));
 }

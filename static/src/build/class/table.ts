@@ -1,0 +1,42 @@
+// A class's results, and the same CSV as `playground build check -format csv` prints.
+
+import type { Translator } from "../../words/i18n";
+import type { Answer } from "../engine/service";
+import { headline } from "../story";
+import { limits, type Submission } from "./submissions";
+
+export type Row = Submission & { readonly grade?: Answer };
+
+export function isPending({ obstacle, grade }: Row): boolean {
+  return obstacle === undefined && grade === undefined;
+}
+
+export function problemOf({ obstacle, grade }: Row, words: Translator): string {
+  if (obstacle) return words.first([`build.check.${obstacle}`], { n: limits.nestedFiles }) ?? obstacle;
+  if (grade?.problem === undefined) return "";
+  const [{ line }, text] = [grade.problem, headline(grade.problem, words)];
+  return oneLine(line ? words.t("build.atLine", { line, text }) : text, 500);
+}
+
+/** See Line in internal/text/usertext. */
+export function oneLine(text: string, most = 1000): string {
+  const plain = text
+    .replace(/[\t\n]/g, " ")
+    .replace(/[\p{Cc}\p{Zl}\p{Zp}\ufffd\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu, "");
+  return [...plain.trim()].slice(0, most).join("").trim();
+}
+
+export function csv(rows: readonly Row[], words: Translator): string {
+  const cells = rows.map((row) => [oneLine(row.name), String(row.grade?.passed ?? ""), problemOf(row, words)]);
+  const lines = [["file", "last stage passed", "problem"], ...cells].map((row) => `${row.map(cell).join()}\r\n`);
+  // The byte-order mark tells Excel that the file is UTF-8.
+  return `\ufeff${lines.join("")}`;
+}
+
+/** What a spreadsheet could run as a formula. See internal/text/spreadsheet. */
+const formula = /(^|[,;|"'])([\p{Z}\p{Cf}]*)([=+\-@\u2212\uff1d\uff0b\uff0d\uff20\ufe66\ufe62\ufe63\ufe6b])/gu;
+
+function cell(text: string): string {
+  const safe = text.replace(formula, "$1$2'$3");
+  return /[",]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+}
