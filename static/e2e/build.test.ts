@@ -59,7 +59,10 @@ test("a learner passes a stage, inspects a failure, and acts on their cluster @s
 
 test("finishing shows the storm and the metrics, and the course page the progress", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/build`, { ...still, viewport: { width: 1280, height: 720 } });
-  await openStage(page, 10);
+  for (let stage = 1; stage <= 10; stage++) {
+    await openStage(page, stage);
+    assert.ok(await page.locator(".drawer").evaluate((task) => task.scrollHeight <= task.clientHeight), `${stage}`);
+  }
   await page.locator(".cm-line", { hasText: "function onRead(" }).waitFor();
   assert.match(await paste(page, ours(9)), /Ann wrote x = 2 and was told OK/);
   await page.locator(".story [aria-current]", { hasText: words("build.story.cause") }).waitFor();
@@ -74,6 +77,10 @@ test("finishing shows the storm and the metrics, and the course page the progres
   await page.getByText(/survived this storm: 8 crashes/).waitFor();
   await page.getByRole("row", { name: /repair a long log 131 ≤ 3/ }).waitFor();
   await noViolationsInBothThemes(page, "when finished");
+  await press(page, "build.play.write");
+  await page.locator('.applied-value[data-of="S5"]', { hasText: "1" }).waitFor();
+  await press(page, "build.play.read");
+  await page.locator('pg-ring [data-client="Bo"]', { hasText: "x → 1" }).waitFor();
   const n = String(await page.locator("#task nav button").count());
   await page.goto(`${program.url}/lessons`);
   await page.getByText(words("build.progress", { done: n, n })).waitFor();
@@ -196,7 +203,8 @@ test("a student's code reaches neither a server nor the teacher's stored data", 
   try {
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
     const { page, watch } = await visit(`${program.url}/build/check`, still);
-    watch.expect(/Content Security Policy/);
+    // The browser also reports the attempts that it blocks.
+    watch.expect(/Content Security Policy/, new RegExp(`request to another host: ${url}`));
     const buffer = Buffer.from(inHandler(`fetch("${url}")`));
     await page.locator('input[type="file"]').setInputFiles({ name: "a.js", mimeType: "text/javascript", buffer });
     await page.locator('body[data-state="done"]', { hasText: "uses fetch, which isn't supported" }).waitFor();
@@ -219,8 +227,8 @@ test("a student's code reaches neither a server nor the teacher's stored data", 
     for (const target of [url, `${program.url}/embed.js`])
       assert.deepEqual(await worker.evaluate(probe(target)), ["null", "rejected"]);
     assert.equal(connections, 0);
-    await fetch(url);
-    assert.equal(connections, 1);
+    await page.goto(url);
+    assert.ok(connections > 0, "outside the sandbox, the browser reaches the server");
   } finally {
     server.closeAllConnections();
     server.close();

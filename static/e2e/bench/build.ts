@@ -1,7 +1,8 @@
 // Times Build your own Raft, from an edit to the frame that shows its verdict. That includes the pause before a check.
 
+import assert from "node:assert/strict";
 import type { Browser } from "playwright-core";
-import { mistakes, ours } from "../../src/build/fixtures";
+import { mistakes, ours, readIndex, zipOf } from "../../src/build/fixtures";
 import { openStage, paste } from "../support/build";
 
 type Times = { readonly verdicts: number[]; readonly keys: number[] };
@@ -27,6 +28,27 @@ export async function timeBuild(browser: Browser, url: string): Promise<void> {
     await page.waitForTimeout(600);
   }
   await report("key to frame", "keys");
+  await page.close();
+}
+
+/** Grades FILES finished databases, half with each way of reading, and adds up the CPU time of all the browser's processes. */
+export async function timeClass(browser: Browser, url: string): Promise<void> {
+  const n = Number(process.env["FILES"] ?? 100);
+  const files = Array.from({ length: n }, (_, i) => [`${i}/raft.js`, `${i % 2 ? readIndex : ours(10)}// ${i}`]);
+  const buffer = Buffer.from(await zipOf(Object.fromEntries(files)));
+  const [page, session] = [await browser.newPage(), await browser.newBrowserCDPSession()];
+  await page.goto(`${url}/build/check`);
+  await page.locator('input[type="file"]').setInputFiles({ name: "class.zip", mimeType: "application/zip", buffer });
+  // A process takes its time with it when it exits, so they are sampled.
+  const seconds = new Map<number, number>();
+  for (let isDone = false; !isDone; ) {
+    await page.waitForTimeout(500);
+    isDone = await page.locator('body[data-state="done"] .grades').isVisible();
+    for (const { id, cpuTime } of (await session.send("SystemInfo.getProcessInfo")).processInfo)
+      seconds.set(id, cpuTime);
+  }
+  assert.equal(await page.locator(".grades td[data-passed]").count(), n);
+  console.log(`${n} finished files: ${Math.round([...seconds.values()].reduce((a, b) => a + b))} s of CPU time`);
   await page.close();
 }
 

@@ -8,7 +8,7 @@
 import type { CDPSession, Page } from "playwright-core";
 import { launch } from "../support/chromium";
 import { Playground, type Session } from "../support/playground";
-import { timeBuild } from "./build";
+import { timeBuild, timeClass } from "./build";
 import { timeLesson } from "./lesson";
 import { openLongTrace } from "./trace";
 
@@ -33,7 +33,7 @@ const browser = await launch();
 try {
   const only = process.env["ONLY"] ?? "";
   console.log(`Chromium ${browser.version()}, 1440 x 900; milliseconds of the processor's time a frame`);
-  for (const [name, part] of Object.entries({ first, crowd, scrub, trace, lesson, build })) {
+  for (const [name, part] of Object.entries({ first, crowd, scrub, trace, lesson, build, grading })) {
     if (only !== "" && only !== name) continue;
     for (program of other ? [other, own, own, other, other, own] : [own]) {
       if (other) console.log(program === own ? "THIS BUILD" : "BASELINE");
@@ -49,6 +49,11 @@ try {
 async function build(): Promise<void> {
   const quick = await launch({ compiles: true });
   await timeBuild(quick, program.url).finally(() => quick.close());
+}
+
+async function grading(): Promise<void> {
+  const quick = await launch({ compiles: true });
+  await timeClass(quick, program.url).finally(() => quick.close());
 }
 
 async function lesson(): Promise<void> {

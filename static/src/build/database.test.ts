@@ -1,16 +1,19 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import { reduce } from "../run/reducer";
+import { type Command, checkFrame, type Event } from "../wire/protocol";
 import { en } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import { randomRun } from "./engine/check";
+import { isClientMessage } from "./engine/client-picture";
 import { measure, metricNames, reached } from "./engine/metrics";
 import { stormPlan } from "./engine/plan";
 import { Program } from "./engine/program";
-import { replay } from "./engine/replay";
+import { type Replay, replay } from "./engine/replay";
 import { edited, leftovers, ours, readIndex, rewritten, verdictOf } from "./fixtures";
 import { stubsFor } from "./solution";
-import { headline } from "./story";
+import { headline, story } from "./story";
 
 const english = translator(en, "en");
 
@@ -24,6 +27,90 @@ test("a failure is told from the clients' side", () => {
     [edited('request, "OK"', 'client, "OK"', ours(10)), /needs a request/],
   ] as const)
     assert.match(headline(verdictOf(source, 10).problem ?? assert.fail(), english), text);
+});
+
+const finalState = (run: Replay) => run.events.reduce(reduce, run.state);
+const valuesOf = (run: Replay) => finalState(run).servers.map(({ machine }) => machine["x"]);
+const resultsOf = (run: Replay) =>
+  finalState(run).operations.map(
+    ({ client, op, value, outcome, result }) => `${client} ${op} ${result ?? value} ${outcome}`,
+  );
+
+test("the picture has the clients and the values that the code stored, and the story leaves out routine steps", () => {
+  const repeats = edited("seq > (", "seq >= (", ours(10));
+  const inMap = `const db = new Map();${rewritten(repeats, "server.data[key] = value", "db.set(key, value)", "server.data[key]", "db.get(key)")}`;
+  for (const source of [repeats, inMap]) {
+    const run = replay(new Program(source), verdictOf(source, 10).plan ?? assert.fail());
+    assert.equal(checkFrame({ kind: "events", epoch: "", seq: 1, now: run.end, events: run.events }).kind, "events");
+    assert.deepEqual(resultsOf(run), ["Ann write 1 ok", "Bo read 1 ok", "Bo write 2 ok", "Cy read 1 ok"]);
+    assert.deepEqual(valuesOf(run), ["1", "1", "1"]);
+    const others = story(run, english).filter(({ text }) => !/Ann|Bo|Cy/.test(text));
+    assert.deepEqual(
+      others.map(({ text }) => /became the leader/.test(text)),
+      [true],
+    );
+  }
+});
+
+test("a step lists only what it changed", () => {
+  const plan = { stage: 10, size: 3, seed: 0, scenario: "several-clients", moves: [], calms: false };
+  const calls = replay(new Program(ours(10)), plan).steps.filter((step) => "handler" in step);
+  const [added, saved, ...sent] = calls.filter(({ handler }) => handler === "onWrite")[1]?.effects ?? [];
+  assert.equal(added, 'log[2]: {term: 1, request: {client: "Ann", seq: 2, key: "x", value: 2}}');
+  assert.equal(saved, 'save({currentTerm: 1, votedFor: "S1", log: …})');
+  assert.match(sent.join("\n"), /^send\(.*\) → S2, S3$/);
+  assert.ok(calls.some(({ effects }) => effects.includes("data.x: 1 → 2")));
+});
+
+test("the learner writes, reads, crashes and splits their database, and only a stage-9 database reads stale data", () => {
+  const [write, read] = [
+    { do: "write", key: "x", value: "" },
+    { do: "read", key: "x" },
+  ] as const;
+  const played = (stage: number, commands: readonly Command[]): Replay => {
+    const actions = [{ do: "timeout", server: "S1" } as const, ...commands].map((command, i) => ({
+      at: i * 600_000,
+      command,
+    }));
+    return replay(new Program(ours(stage)), { stage, size: 5, seed: 2, moves: [], calms: false }, actions);
+  };
+  const split: Command[] = [
+    write,
+    {
+      do: "partition",
+      groups: [
+        ["S1", "S2"],
+        ["S3", "S4", "S5"],
+      ],
+    },
+    write,
+    { ...read, to: "S1" },
+  ];
+  assert.equal(played(9, split).problem?.code, "staleAfterWrite");
+  const run = played(10, split);
+  assert.deepEqual(resultsOf(run), ["Ann write 1 ok", "Ann write 2 ok", "Bo read 2 ok"]);
+  assert.deepEqual(valuesOf(run), ["1", "1", "2", "2", "2"]);
+  const crashed = played(10, [
+    { do: "crash", server: "S1" },
+    { ...write, to: "S1" },
+    read,
+    { do: "restart", server: "S1" },
+  ]);
+  assert.deepEqual(resultsOf(crashed), ["Ann write 1 ok", "Bo read 1 ok"]);
+  assert.deepEqual(valuesOf(crashed), ["1", "1", "1", "1", "1"]);
+  const stuck = played(10, [
+    ...["S1", "S2", "S3"].map((server) => ({ do: "crash", server }) as const),
+    write,
+    write,
+    read,
+    read,
+  ]);
+  assert.match(
+    story(stuck, english)
+      .map(({ text }) => text)
+      .join(),
+    /All three clients were still waiting/,
+  );
 });
 
 for (const [name, source] of Object.entries(leftovers)) {
@@ -61,7 +148,10 @@ test("the storm's counts are those of the run that is shown", () => {
   for (const stage of [8, 10]) {
     const program = new Program(readIndex);
     const { events, steps, problem } = replay(program, stormPlan(stage));
-    const count = (kind: string): number => events.filter((event) => event.kind === kind).length;
+    const isOfClient = (event: Event): boolean =>
+      (event.kind === "sent" && isClientMessage(event.message.id)) ||
+      (event.kind === "lost" && isClientMessage(event.message));
+    const count = (kind: string): number => events.filter((event) => event.kind === kind && !isOfClient(event)).length;
     const answers = steps.flatMap((step) => ("answers" in step ? step.answers : [])).filter(({ isLost }) => !isLost);
     const applied = new Set(events.flatMap((event) => (event.kind === "apply" && event.data ? [event.index] : [])));
     assert.equal(problem, undefined);

@@ -5,6 +5,7 @@ import { PlaybackLine } from "../exported-figure/playback-line";
 import { playback } from "../exported-figure/run";
 import type { Command, Micros } from "../wire/protocol";
 import type { Translator } from "../words/i18n";
+import { isClientMessage } from "./engine/client-picture";
 import type { Problem } from "./engine/failure";
 import { initialState, latency } from "./engine/initial-state";
 import type { Plan } from "./engine/plan";
@@ -18,6 +19,7 @@ export const gestures = [
   "crash",
   "restart",
   "write",
+  "read",
   "cut",
   "heal",
   "partition",
@@ -25,6 +27,9 @@ export const gestures = [
   "drop",
   "delay",
 ];
+
+/** The clients number their writes themselves. */
+export const clientCommands = { write: { do: "write", key: "x", value: "" }, read: { do: "read", key: "x" } } as const;
 
 export type Script = { readonly source: string; readonly plan: Plan; readonly actions: readonly Action[] };
 export type Shown = Script & { readonly run: Replay };
@@ -56,10 +61,11 @@ export class Player {
     this.line = new PlaybackLine(idle, (command, at) => this.#act(command, Math.floor(at)));
   }
 
-  /** Starts five servers with no script. */
-  playFreely(source: string, stage: number): Promise<void> {
+  /** Starts five servers with no script. A `first` command follows once they have had time to elect a leader. */
+  playFreely(source: string, stage: number, first?: Command): Promise<void> {
     const plan = { stage, size: 5, seed: 2, moves: [], calms: false };
-    return this.show({ source, plan, actions: [{ at: 0, command: { do: "play" } }] });
+    const start: Action = { at: 0, command: { do: "play" } };
+    return this.show({ source, plan, actions: [start, ...(first ? [{ at: 400_000, command: first }] : [])] });
   }
 
   /** A failure that is like the one before opens at its end, so that the picture stays still while the learner types. */
@@ -68,6 +74,7 @@ export class Player {
     if (run !== undefined) {
       const action = script.actions.at(-1);
       const isNew = run.end !== this.shown?.run.end || run.problem?.code !== this.shown.run.problem?.code;
+      const isContinued = script.actions.length > 1 && script.plan === this.shown?.plan;
       const moves = !matchMedia("(prefers-reduced-motion: reduce)").matches;
       const speed: Command = { do: "speed", x: (shownSteps * latency) / 1e6 / shownSeconds };
       const start = Math.max(0, run.end - shownSteps * latency);
@@ -78,12 +85,7 @@ export class Player {
         this.line.show(playback(run), 0, [{ do: "speed", x: stormSpeed }, { do: "play" }]);
       else if (after === run.end || (!action && !(isNew && moves))) this.line.show(playback(run), run.end, []);
       else if (after === undefined) this.line.show(playback(run), start, [speed, { do: "play" }]);
-      else
-        this.line.show(
-          playback(run),
-          after,
-          script.actions.length > 1 ? [{ do: "play" }] : [{ do: "pace" }, { do: "play" }],
-        );
+      else this.line.show(playback(run), after, isContinued ? [{ do: "play" }] : [{ do: "pace" }, { do: "play" }]);
     }
     if (run || problem) this.#onChange(problem);
   }
@@ -94,11 +96,11 @@ export class Player {
     const goesOn = command.do === "play" && at >= run.end && actions.length > 0 && run.problem === undefined;
     if (!goesOn && !gestures.includes(command.do)) return undefined;
     const earlier = actions.filter((action) => action.at < at);
-    if (at <= longestRun) return this.show({ source, plan, actions: [...earlier, { at, command }] });
+    const isForClient = "message" in command && isClientMessage(Number(command.message));
+    if (at <= longestRun && !isForClient) return this.show({ source, plan, actions: [...earlier, { at, command }] });
     // The acknowledgment would dismiss the notice.
-    setTimeout(() =>
-      raise(document.body, { kind: "why", text: this.#words.t("build.play.limit", { n: longestRun / 1e6 }) }),
-    );
+    const text = this.#words.t(isForClient ? "trace.refusal.attached" : "build.play.limit", { n: longestRun / 1e6 });
+    setTimeout(() => raise(document.body, { kind: "why", text }));
     return Promise.resolve();
   }
 }

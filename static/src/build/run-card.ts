@@ -2,9 +2,11 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
+import { type Action, does } from "../commands/action";
 import { type Intent, intentEvent } from "../commands/intent";
 import { nextSteps } from "../commands/menus/next-steps";
 import { request } from "../commands/sequences";
+import { oldLeader } from "../run/reach";
 import { button, card, type Press, storyLines, type Tone } from "../views/card";
 import type { Model } from "../views/model";
 import type { Track } from "../views/spacetime/track";
@@ -14,8 +16,9 @@ import type { Translator } from "../words/i18n";
 import { handlers } from "./engine/api";
 import type { Problem } from "./engine/failure";
 import { type Call, isFromClient, type Step } from "./engine/recorder";
+import { hasReached } from "./engine/stages";
 import { type Finale, finaleView } from "./finale";
-import type { Shown } from "./player";
+import { clientCommands, type Shown } from "./player";
 import { prose } from "./reference";
 import { advice, headline, type StoryLine, story } from "./story";
 
@@ -30,7 +33,9 @@ export type Report = {
   readonly lines: readonly StoryLine[];
   /** Whether the learner drives the cluster. The story then grows as time passes. */
   readonly isPlay: boolean;
-  readonly action?: Press | undefined;
+  /** Whether clients send writes and reads, and not commands. */
+  readonly hasClients?: boolean;
+  readonly actions?: readonly Press[];
 };
 
 /** Describes a run, or the `obstacle` that kept the code from running. */
@@ -40,9 +45,10 @@ export function reportOf(shown: Shown | undefined, obstacle: Problem | undefined
   const isPlay = actions.length > 0;
   const since = actions.filter(({ command }) => command.do !== "play").at(-1)?.at ?? 0;
   const lines = story({ steps: problem ? steps : steps.filter(({ at }) => at > since), problem, causes }, words);
-  if (problem === undefined) return { texts: [words.t("build.play.how")], steps, lines, isPlay };
+  const common = { steps, lines, isPlay, hasClients: hasReached(plan?.stage ?? 0, "clients") };
+  if (problem === undefined) return { ...common, texts: [words.t("build.play.how")] };
   const texts = advice(problem, words, run, isPlay ? undefined : plan);
-  return { title: headline(problem, words), tone: "wrong", texts, steps, lines, isPlay };
+  return { ...common, title: headline(problem, words), tone: "wrong", texts };
 }
 
 /** While the learner drives the cluster, the story keeps this many of its latest lines. */
@@ -103,12 +109,20 @@ export class RunCard extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const { shown, status, looking, story, state } = model;
-    return [this.#selected(model), this.#linesUpTo(shown).length, status, looking, story?.title, state.cuts];
+    return [
+      this.#selected(model),
+      this.#linesUpTo(shown).length,
+      status,
+      looking,
+      story?.title,
+      state.cuts,
+      oldLeader(state)?.server,
+    ];
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
     if (this.#report === undefined) return nothing;
-    const { title, tone, texts, warning, finale, isPlay, action } = this.#report;
+    const { title, tone, texts, warning, finale, isPlay, actions = [] } = this.#report;
     const [reached, call] = [this.#linesUpTo(model.shown), this.#selected(model)];
     const current = reached.find(({ at, look }) => look === "cause" && at === call?.at) ?? reached.at(-1);
     const lines = (isPlay || finale ? reached.slice(-playedLines) : this.#report.lines).map((line) => ({
@@ -116,7 +130,7 @@ export class RunCard extends View {
       text: html`<button type="button" aria-current=${line === current && line.at >= (call?.at ?? 0) ? "step" : nothing}
         @click=${() => this.#pick(line.at)}>${line.look === "cause" ? html`<strong>${model.words.t("build.story.cause")}</strong> ` : nothing}${prose(line.text)}</button>`,
     }));
-    const moves = (isPlay ? nextSteps(model) : []).map((step) =>
+    const moves = (isPlay ? this.#moves(model) : []).map((step) =>
       button({ label: step.label, press: () => this.carryOut(step), disabled: step.why !== undefined }),
     );
     return card({
@@ -125,8 +139,24 @@ export class RunCard extends View {
       body: html`${finale && finaleView(finale, model.words)}${texts.map((text) => html`<p>${prose(text)}</p>`)}
         ${warning && html`<p class="callout warning">${prose(warning)}</p>`}
         <div class="columns">${storyLines(lines)}${call && this.#details(call, model.words)}</div>`,
-      footer: (action || isPlay) && [moves, action && button(action, "plain")],
+      footer: (actions.length > 0 || isPlay) && [
+        moves,
+        actions.map((one) => button(one, actions.length > 1 ? "" : "plain")),
+      ],
     });
+  }
+
+  #moves(model: Model): readonly Action[] {
+    const [steps, { t }] = [nextSteps(model), model.words];
+    if (!this.#report?.hasClients || steps[0]?.kind !== "write") return steps;
+    const old = oldLeader(model.state)?.server;
+    const { write, read } = clientCommands;
+    return [
+      does(t("build.play.write"), write, model),
+      does(t("build.play.read"), read, model),
+      ...(old ? [does(t("build.play.readOld"), { ...read, to: old }, model)] : []),
+      ...steps.slice(1),
+    ];
   }
 
   #details(call: Call, { t }: Translator): TemplateResult {
@@ -137,10 +167,12 @@ export class RunCard extends View {
     return html`<div class="call" role="group" aria-label=${t("build.call")} tabindex="0">
       <button type="button" @click=${() => this.onPick(call, true)}>${prose(t("build.call.title", call))}</button>
       <dl>
-        ${group("console.log", logs)}${group(t("build.call.inputs"), named)}
+        ${group("console.log", logs)}
         ${group(t("build.call.effects"), effects.length > 0 ? effects : [t("build.call.nothing")])}
-        ${group(t("build.call.state"), call.state)}
       </dl>
+      <details><summary>${t("build.call.more")}</summary>
+        <dl>${group(t("build.call.inputs"), named)}${group(t("build.call.state"), call.state)}</dl>
+      </details>
     </div>`;
   }
 
@@ -152,7 +184,13 @@ export class RunCard extends View {
   }
 
   protected override drawn(model: Model): void {
-    this.onCall(this.#selected(model));
+    const [call, report] = [this.#selected(model), this.#report];
+    this.onCall(call);
+    // Until there is a step to show, the picture takes its place.
+    this.parentElement?.toggleAttribute(
+      "data-steps",
+      call !== undefined || (!report?.isPlay && !!report?.steps.length),
+    );
     const [list, item] = [this.querySelector("ol"), this.querySelector("[aria-current]")?.closest("li")];
     if (!list || !item) return;
     const lowest = item.offsetTop + item.offsetHeight - list.clientHeight;

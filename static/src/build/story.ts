@@ -54,6 +54,9 @@ export function story(
   const lines: StoryLine[] = [];
   const endsBadly = problem && problem.kind !== "stall" && !isLagging(problem) && !problem.code.endsWith("Unanswered");
   const useless = problem && isLagging(problem) ? lastExchange(steps, problem) : [];
+  const isForClients = problem
+    ? "client" in problem.fields
+    : steps.some((step) => "handler" in step && step.clientRequest);
   let repeats: Call[] = [];
   for (const [i, step] of steps.entries()) {
     const { at } = step;
@@ -76,7 +79,19 @@ export function story(
     const isOdd = step.isDuplicate || (step.isLate && endsBadly) || (message?.term ?? Infinity) < step.term;
     const isLast = endsBadly && (next === undefined || next.at === at) && at > 0;
     const isNeeded = isWrong || isLast || useless.includes(step);
-    if (deeds.length > 0 || isTrigger || isCounted || isOdd || isNeeded) {
+    const isFolded = isForClients && !isNeeded && !isOdd && isRoutine(step);
+    if (isFolded) {
+      const [deed, ...more] = deedsOf(
+        { ...step, bookkeeping: {}, events: step.events.filter(({ kind }) => kind === "apply") },
+        words,
+      );
+      if (step.answers.length > 0)
+        lines.push({
+          at,
+          text: sentence([say(words, "story.did", { server: step.server, deed }), ...more], words),
+          look: "client",
+        });
+    } else if (deeds.length > 0 || isTrigger || isCounted || isOdd || isNeeded) {
       const text = sentence([triggerOf(step, repeats.length, words), ...deeds], words);
       const isNew = !lines.slice(endsBadly ? -1 : -4).some((line) => line.text === text);
       if (isNew || isNeeded) lines.push({ at, text, look: isWrong ? "cause" : lookOf(step) });
@@ -84,6 +99,13 @@ export function story(
     repeats = [];
   }
   return problem ? shortened(lines, words) : lines;
+}
+
+/** What a client's story can do without: replication that goes well, and an election up to the win. */
+function isRoutine({ handler, events, clientRequest }: Call): boolean {
+  const isNews = (event: Change): boolean =>
+    event.kind === "truncate" || (event.kind === "role" && (event.to === "leader" || event.from === "leader"));
+  return handler !== "onStart" && handler !== "onClientRequest" && clientRequest === undefined && !events.some(isNews);
 }
 
 function lookOf(call: Call): string {

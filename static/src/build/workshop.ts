@@ -1,6 +1,8 @@
 // The page's controller: it saves each edit, checks the code, and hands the result to the two cards and the picture.
 
 import { workKey } from "../lesson/build-progress";
+import type { Press } from "../views/card";
+import type { Command } from "../wire/protocol";
 import type { Translator } from "../words/i18n";
 import { Editor } from "./editor";
 import { limits } from "./engine/api";
@@ -12,7 +14,7 @@ import { hasReached, lastRaftStage, stages } from "./engine/stages";
 import { download, readCode } from "./file";
 import type { Finale } from "./finale";
 import { onDrop, showTab, watchTabs } from "./frame";
-import { Player } from "./player";
+import { clientCommands, Player } from "./player";
 import { type RunCard, reportOf } from "./run-card";
 import { Sandbox } from "./sandbox";
 import { Saved } from "./saved";
@@ -245,10 +247,18 @@ export class Workshop {
         ),
       };
     }
-    const action = isPlay
-      ? { label: t(pass ? "build.play.again" : "build.play.back"), press: () => void this.#showVerdict(source) }
-      : shown && { label: t("build.play"), press: () => void this.player.playFreely(source, this.#stage) };
-    this.#runCard.report = { ...report, action };
+    const again = {
+      label: t(pass ? "build.play.again" : "build.play.back"),
+      press: () => void this.#showVerdict(source),
+    };
+    const play = (label: string, first?: Command): Press => ({
+      label,
+      press: () => void this.player.playFreely(source, this.#stage, first),
+    });
+    const starts = report.hasClients
+      ? [play(t("build.play.write"), clientCommands.write), play(t("build.play.read"), clientCommands.read)]
+      : [play(t("build.play"))];
+    this.#runCard.report = { ...report, actions: isPlay ? [again] : shown ? starts : [] };
     const message = causes.length > 0 ? report.texts[0] : report.title;
     if (source === this.#editor.code)
       this.#editor.showError(problem && this.#lineOf(problem, causes[0]), message?.replaceAll("`", "") ?? "");

@@ -59,6 +59,10 @@ export class Grading {
     this.#draw();
   }
 
+  get #limits(): Record<string, string> {
+    return Object.fromEntries(Object.entries(limits).map(([name, n]) => [name, this.#words.number(n)]));
+  }
+
   async #open(files: readonly File[]): Promise<void> {
     const drop = ++this.#drops;
     for (const sandbox of this.#running) sandbox.close();
@@ -68,7 +72,8 @@ export class Grading {
     if (drop !== this.#drops) return;
     const rows: Row[] = [...(found ?? [])];
     this.#rows = rows;
-    if (rows.length === 0) this.#notice = this.#words.t(found ? "build.class.nothing" : "build.check.limits", limits);
+    if (rows.length === 0)
+      this.#notice = this.#words.t(found ? "build.class.nothing" : "build.check.limits", this.#limits);
     this.#draw();
     const grade = async (queue: number[], isLastTry: boolean): Promise<void> => {
       for (let i = queue.shift(); i !== undefined && drop === this.#drops; i = queue.shift()) {
@@ -115,10 +120,8 @@ export class Grading {
   #report(obstacle: Problem | undefined): void {
     const row = this.#selected as Row;
     const report = reportOf(this.player.shown, obstacle, this.#words);
-    const action = report.isPlay
-      ? { label: this.#words.t("build.play.back"), press: () => this.#watch(row) }
-      : undefined;
-    this.#runCard.report = { ...report, action };
+    const back = { label: this.#words.t("build.play.back"), press: () => this.#watch(row) };
+    this.#runCard.report = { ...report, actions: report.isPlay ? [back] : [] };
   }
 
   #draw(): void {
@@ -141,7 +144,7 @@ export class Grading {
             <tr><th scope="col">${t("build.drawer.file")}</th><th scope="col">${t("build.class.stage")}</th></tr>
             ${rows.map((row) => this.#row(row))}
           </table></div>`
-            : html`<div class="target"><p>${t("build.class.about")}</p>${chooser}<p>${t("build.class.private")}</p><p>${t("build.class.limits", limits)}</p></div>`
+            : html`<div class="target"><p>${t("build.class.about")}</p>${chooser}<p>${t("build.class.private")}</p><p>${t("build.class.limits", this.#limits)}</p></div>`
         }`,
       footer:
         (this.#isBusy || rows.length > 0) &&

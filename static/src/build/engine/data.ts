@@ -101,7 +101,7 @@ export function seal(message: unknown, type: MessageType, from: string): Body {
   return body as Body;
 }
 
-const maxItems = 12;
+export const maxItems = 12;
 const maxText = 300;
 
 /** A value as JavaScript would write it. A long list keeps its end, where a log changes. */

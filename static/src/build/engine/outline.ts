@@ -13,6 +13,8 @@ export class Outline {
   readonly strings = new Set<string>();
   /** Variables and functions that the file declares or assigns. */
   readonly declared: Mention[] = [];
+  /** The top-level variables. */
+  readonly variables: string[] = [];
   readonly used: Mention[] = [];
   /** Statements such as `Array.prototype.last = …`. */
   readonly changedBuiltIns: Mention[] = [];
@@ -21,6 +23,11 @@ export class Outline {
 
   constructor(tree: AnyNode) {
     fullAncestor(tree, (node, _, ancestors) => this.#visit(node, ancestors[ancestors.length - 2]));
+    for (const statement of tree.type === "Program" ? tree.body : []) {
+      const node = statement.type === "ExportNamedDeclaration" ? statement.declaration : statement;
+      if (node?.type !== "VariableDeclaration") continue;
+      for (const { id } of node.declarations) if (id.type === "Identifier") this.variables.push(id.name);
+    }
     simple(tree, {
       Pattern: (node) => node.type === "Identifier" && this.declared.push(mention(node)),
       Identifier: (node) => this.used.push(mention(node)),

@@ -8,7 +8,9 @@ import { instrument, marker, parseStrictly } from "./instrument";
 import { Outline } from "./outline";
 import { Random } from "./random";
 
-export type Instance = Readonly<Record<Handler, ((...args: readonly unknown[]) => unknown) | false>>;
+export type Instance = Readonly<Record<Handler, ((...args: readonly unknown[]) => unknown) | false>> & {
+  readonly variables: () => readonly unknown[];
+};
 
 /** What a call did, for the learner to inspect. */
 export type Output = { readonly lines: Set<number>; readonly logs: string[] };
@@ -56,7 +58,7 @@ export class Program {
     const tree = parseStrictly(source);
     this.outline = new Outline(tree);
     this.readsClock = this.outline.global(["Date", "performance"]) !== undefined;
-    const body = `${instrument(source, tree)}\n;return {${exported}};`;
+    const body = `${instrument(source, tree)}\n;return {${exported}, variables: () => [${this.outline.variables}]};`;
     try {
       // Each server gets its own globalThis and console, which it may change.
       const load = new Function(

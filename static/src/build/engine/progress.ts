@@ -49,7 +49,8 @@ function expectAnswers(world: World): void {
   const leader = world.leader as Replica;
   const unanswered = (): Operation | undefined =>
     [...clients.waiting.values()].find(({ op }) => op === "write" || clients.readsAnywhere);
-  for (const [i, client] of clientNames.entries()) clients.ask(client, leader, "read", i === 2 ? "y" : "x");
+  // The table shows the key that was used last.
+  for (const [i, client] of clientNames.entries()) clients.ask(client, leader, "read", i === 0 ? "y" : "x");
   for (let tries = 0; tries < 3 && unanswered(); tries++) {
     if (tries > 0) for (const client of clientNames) clients.retry(client, leader);
     waitFor(world, leader, () => !unanswered());

@@ -2,9 +2,11 @@
 
 import type { Event, Message, Micros } from "../../wire/protocol";
 import type { Body, ClientRequest, Handler } from "./api";
+import { ClientPicture } from "./client-picture";
 import type { ClientAnswer } from "./clients";
 import { show } from "./data";
 import type { Fields } from "./failure";
+import { changes, type Printed, printed } from "./fields";
 import { latency } from "./initial-state";
 import type { Output } from "./program";
 import { type Change, type Replica, wireEntry } from "./replica";
@@ -69,10 +71,11 @@ const constants = ["id", "peers", "clusterSize"];
 export class Recorder {
   readonly steps: Step[] = [];
   readonly transitions: Transition[] = [];
+  readonly clients = new ClientPicture((at, change) => this.#events.push({ ...change, at }));
   readonly #events: Stamped[] = [];
   readonly #flights = new Map<Envelope, { readonly isTimed: boolean; readonly arrivals: Arrival[] }>();
   /** Each server's fields after its latest call, printed. */
-  readonly #fields = new Map<Replica, Map<string, string>>();
+  readonly #fields = new Map<Replica, Printed>();
   readonly #timers = new Map<Replica, Timer>();
   readonly #voters = new Map<string, string[]>();
   readonly #newestOnLink = new Map<string, number>();
@@ -81,7 +84,7 @@ export class Recorder {
   #arriving: Envelope | undefined;
   #call: Call | undefined;
   #cluster: Readonly<Record<string, Snapshot>> = {};
-  #before = new Map<string, string>();
+  #before: Printed = new Map();
 
   add(at: Micros, change: Change): void {
     this.#events.push({ ...change, at });
@@ -93,14 +96,16 @@ export class Recorder {
   }
 
   answer(answer: ClientAnswer): void {
-    this.#call?.answers.push(answer);
+    const call = this.#call as Call;
+    call.answers.push(answer);
+    this.clients.answer(call.at, call.server, answer);
     this.#requests.set(answer.request, !answer.isLost);
   }
 
   begin(at: Micros, server: Replica, handler: Handler, input: unknown, request: Body | undefined): Output {
     const envelope = this.#arriving;
     this.#arriving = undefined;
-    this.#before = (handler !== "onStart" && this.#fields.get(server)) || printed(server);
+    this.#before = (handler !== "onStart" && this.#fields.get(server)) || printed(server.memory);
     this.#cluster = { [server.name]: snapshot(server), ...this.#cluster };
     const link = `${envelope?.body.from} ${server.name}`;
     const isLate = (envelope?.id ?? 0) < (this.#newestOnLink.get(link) ?? 0);
@@ -125,22 +130,24 @@ export class Recorder {
     const call = this.#call as Call;
     this.#call = undefined;
     const { sends, applies, reply, resetsTimer, saves } = server.effects;
-    const fields = printed(server);
+    const fields = printed(server.memory, this.#before);
     this.#fields.set(server, fields);
-    for (const [name, value] of fields) {
-      const before = this.#before.get(name);
-      if (value !== "function" && !constants.includes(name)) call.state.push(`${name}: ${value}`);
-      if (value !== before) call.effects.push(`${name}: ${before} → ${value}`);
-    }
+    for (const [name, { text }] of fields)
+      if (text !== "function" && !constants.includes(name)) call.state.push(`${name}: ${text}`);
+    call.effects.push(...changes(this.#before, fields));
+    this.clients.values(call.at, server, call.handler === "onStart");
     if (resetsTimer) call.effects.push("resetElectionTimer()");
-    if (saves) call.effects.push(`save(${show(server.saved)})`);
+    if (saves) call.effects.push(`save(${show(server.saved, 2)})`);
     if (applies.length > 0) call.effects.push(`apply(${show(applies).slice(1, -1)})`);
     for (const { client, seq, result } of server.effects.responses.slice(-8))
       call.effects.push(`respond(${show({ client, seq })}, ${show(result)})`);
+    const receivers = new Map<string, string[]>();
     for (const { to, body } of sends.slice(0, 8)) {
       const { from: _, candidateId, leaderId, ...fields } = body;
-      call.effects.push(`send("${to}", ${show(fields)})`);
+      const text = show(fields);
+      receivers.set(text, [...(receivers.get(text) ?? []), to]);
     }
+    for (const [text, peers] of receivers) call.effects.push(`send(${text}) → ${peers.join(", ")}`);
     if (reply !== undefined) {
       const { from: _, type, ...fields } = reply;
       call.effects.push(`return ${show(fields)}`);
@@ -183,7 +190,10 @@ export class Recorder {
   #addVotes({ at, server, message }: Call, { term, role, log, memory }: Replica): void {
     const { votedFor } = memory;
     const vote = typeof votedFor === "string" && /^S\d$/.test(votedFor) ? { votedFor } : undefined;
-    if (vote && (this.#before.get("votedFor") !== show(votedFor) || this.#before.get("currentTerm") !== show(term)))
+    if (
+      vote &&
+      (this.#before.get("votedFor")?.text !== show(votedFor) || this.#before.get("currentTerm")?.text !== show(term))
+    )
       this.add(at, { kind: "vote", server, for: vote.votedFor, term, granted: true });
     this.add(at, { kind: "persisted", server, hardState: { currentTerm: term, ...vote }, lastIndex: log.length });
     if (role !== "candidate") return;
@@ -242,10 +252,6 @@ export class Recorder {
 /** Stretches a timer that a script kept from running out. */
 function outlast(timer: Timer, at: Micros): void {
   if (timer.deadline < at - latency / 2) timer.deadline = at + 5 * latency;
-}
-
-function printed({ memory }: Replica): Map<string, string> {
-  return new Map(Object.entries(memory).map(([name, value]) => [name, show(value)]));
 }
 
 function wireMessage({ id, to, body, request }: Envelope): Message {

@@ -3,15 +3,18 @@
 import type { ExportedRun } from "../../exported-figure/run";
 import type { Command, Event, Micros } from "../../wire/protocol";
 import { act } from "./act";
+import { Callers } from "./callers";
 import type { Cause } from "./causes/cause";
 import { firstMisstep } from "./causes/misstep";
 import { knownPitfall } from "./causes/pitfalls";
 import { Slips } from "./causes/slips";
+import { answerFlight } from "./client-picture";
 import { attempt, type Problem } from "./failure";
 import { initialState, latency } from "./initial-state";
 import { type Plan, playPlan } from "./plan";
 import type { Program } from "./program";
 import { isFromClient, Recorder, type Step } from "./recorder";
+import { hasReached } from "./stages";
 import { World } from "./world";
 
 export type Action = { readonly at: Micros; readonly command: Command };
@@ -39,11 +42,13 @@ export function replay(program: Program, plan: Plan, actions: readonly Action[] 
   world.stopAt = Infinity;
   world.lossRate = 0;
   if (first && planned && !world.isTimed) takeOver(world, first.at, planned);
+  const callers = new Callers(world);
   for (const [i, { at, command }] of actions.entries()) {
-    attempt(() => world.runFor(at - world.now));
+    attempt(() => callers.runUntil(at));
     problem = attempt(() => {
-      act(world, command);
-      world.runFor((actions[i + 1]?.at ?? at + aftermath) - world.now);
+      if ((command.do === "write" || command.do === "read") && hasReached(plan.stage, "clients")) callers.ask(command);
+      else act(world, command);
+      callers.runUntil(actions[i + 1]?.at ?? at + aftermath);
     });
   }
   program.onArguments = undefined;
@@ -52,7 +57,7 @@ export function replay(program: Program, plan: Plan, actions: readonly Action[] 
   const causes = [slip, misstep].filter((cause) => cause !== undefined);
   // The picture ends with the last step's messages on their way.
   const end = world.isTimed
-    ? world.now
+    ? world.now + (world.clients.history.length > 0 && (problem || !first) ? answerFlight : 0)
     : Math.min(world.now, Math.max(lastNews(recorder.steps, problem), ...causes.map(({ at }) => at))) + 0.4 * latency;
   const isShown = ({ at }: Event | Step): boolean => at <= end;
   return {

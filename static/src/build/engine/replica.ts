@@ -122,6 +122,11 @@ export class Replica {
     };
   }
 
+  /** The server's fields, and the file's top-level variables. */
+  get variables(): readonly unknown[] {
+    return [...Object.values(this.memory), ...(this.#instance?.variables() ?? [])];
+  }
+
   get saved(): unknown {
     return this.#disk;
   }

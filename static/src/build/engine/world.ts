@@ -96,10 +96,11 @@ export class World {
 
   request(server: Replica, request: ClientRequest): void {
     this.tick();
-    this.#call(server, request.value === undefined ? "onRead" : "onWrite", request);
+    this.recorder?.clients.request(this.now, server, request);
+    if (server.isUp) this.#call(server, request.value === undefined ? "onRead" : "onWrite", request);
   }
 
-  /** Commands are a, b, c and so on, which fit in the ring's small logs. */
+  /** Commands are a, b, c and so on, which fit in the table's narrow columns. */
   nextCommand(): string {
     for (let n = this.commands.size; ; n++) {
       const command = String.fromCharCode(97 + (n % 26)) + (Math.floor(n / 26) || "");
