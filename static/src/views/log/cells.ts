@@ -33,7 +33,7 @@ export function contentOf(entry: Entry, { isLarge, terms }: Style, matters: bool
     const isTooLong = entry.type === "cas" && boldWidth(whole, 12) + 18 > widestSmall;
     const text = isTooLong ? (entryLines(entry, words).at(-1) ?? whole) : whole;
     if (terms !== "decide" && terms !== "all") return { text };
-    return entry.type === "noop" ? { text: short } : { above: short, text };
+    return entry.type === "noop" && !matters ? { text: short } : { above: short, text };
   }
   const { voters = [], votersOutgoing = [], learners = [] } = entry.data ?? {};
   const isConfig = entry.type === "config" && voters.length > 0;

@@ -1,9 +1,10 @@
 // What the table marks, and the lines under it: a reason, or what a lesson's card points at.
 
 import type { Pointer, Scene } from "../../lesson/scene";
+import { entryAt } from "../../run/entries";
 import { majority } from "../../run/membership";
 import { reach } from "../../run/reach";
-import type { ServerName, State } from "../../wire/protocol";
+import type { Entry, ServerName, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { entryText } from "../../words/labels";
 import type { SideHeading } from "../picture/log";
@@ -43,7 +44,12 @@ export function reasonMarks(reason: Reason | undefined, state: State, { t }: Tra
     case "copies": {
       const { index, term, have, all, status } = reason;
       const count = t(all < state.servers.length ? "ui.log.voterCount" : "ui.log.count", { have, all });
-      const text = t(`ui.log.copies.${status}`, { count, needed: majority(all) });
+      const counted = t(`ui.log.copies.${status}`, { count, needed: majority(all) });
+      // Under the rows of another side or another entry, the count could seem to be about those.
+      const entries = state.servers.flatMap((one) => entryAt(one, index) ?? []);
+      const own = entries.find((one) => one.term === term);
+      const isPlain = state.cuts.length === 0 && entries.every((one) => one.term === term);
+      const text = isPlain || !own ? counted : t("ui.stage.labelOf", { name: nameOf(own, { t }), label: counted });
       const needsTerms = status === "uncommitted" && state.servers.some(({ currentTerm }) => currentTerm > term);
       return { lines: [{ text, look: "copied", index }], column: { index, look: "copied" }, needsTerms };
     }
@@ -51,7 +57,7 @@ export function reasonMarks(reason: Reason | undefined, state: State, { t }: Tra
       const { entry, stored, voted, leader, all } = reason;
       const count = ({ length }: readonly ServerName[]): string => t("ui.log.count", { have: length, all });
       return {
-        lines: [{ text: count(stored), look: "copied", index: entry.index }],
+        lines: [{ text: t("ui.log.copies.committed", { count: count(stored) }), look: "copied", index: entry.index }],
         column: { index: entry.index, look: "copied" },
         ticks: { servers: voted, leader, count: count(voted) },
         shaded: stored.filter((name) => voted.includes(name)),
@@ -75,7 +81,7 @@ export function reasonMarks(reason: Reason | undefined, state: State, { t }: Tra
     case "overwritten": {
       const { entry, servers } = reason;
       const { index } = entry;
-      const what = clipped(entryText(entry, { t }), 12, 90);
+      const what = nameOf(entry, { t });
       const text = t(servers.length > 2 ? "ui.log.overwrittenOnMany" : "ui.log.overwritten", {
         what,
         servers,
@@ -94,6 +100,10 @@ export function reasonMarks(reason: Reason | undefined, state: State, { t }: Tra
       if (sidesIn(state).length > 0) return { lines: [] };
       return { lines: [{ text: t("ui.log.minority", reason), look: "violation" }], shaded: reason.side };
   }
+}
+
+function nameOf(entry: Entry, words: Pick<Translator, "t">): string {
+  return clipped(entryText(entry, words), 12, 90);
 }
 
 /** With the ring folded away, the table is `alone`, and also carries the labels of servers. */

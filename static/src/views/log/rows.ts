@@ -68,7 +68,7 @@ export function rowOf(server: Server, model: Model, { columns, facts, style, mar
         .join(t("ui.ring.comma")),
       conflict: fate !== undefined,
       look: `${progress === "Applied" ? "applied" : ""} ${isVoid ? "void" : ""}`,
-      ...contentOf(entry, style, matters(entry, name, marks, state), words),
+      ...contentOf(entry, style, matters(entry, marks, state), words),
     };
   };
   return {
@@ -81,10 +81,10 @@ export function rowOf(server: Server, model: Model, { columns, facts, style, mar
   };
 }
 
-/** An entry matters if something points at it, or if another log has a different entry there. */
-export function matters(entry: Entry, server: ServerName, marks: Marks, { servers }: State): boolean {
+/** An entry matters if something points into its column, or if another log has a different entry there. */
+export function matters(entry: Entry, { framed = [] }: Marks, { servers }: State): boolean {
   const differs = (other: Server): boolean => (entryAt(other, entry.index)?.term ?? entry.term) !== entry.term;
-  return isFramed(entry, server, marks) || servers.some(differs);
+  return framed.some(({ index }) => index === entry.index) || servers.some(differs);
 }
 
 function isFramed({ index, term }: Entry, server: ServerName, { framed = [] }: Marks): boolean {
@@ -137,10 +137,10 @@ export function valueFact(state: State, key: string, isLarge: boolean, { t }: Tr
 
 export function tickFacts({ ticks }: Marks, isLarge: boolean, { t }: Translator): readonly Fact[] {
   if (ticks === undefined) return [];
-  const head = isLarge ? t("ui.log.votedFor", ticks) : t("ui.log.voted");
+  const head = isLarge ? t("ui.log.votedFor", ticks) : t("ui.log.voted", ticks);
   return [
     {
-      width: isLarge ? 56 : 44,
+      width: 60,
       look: "tick vote",
       head,
       of: ({ server }) => (ticks.servers.includes(server) ? "✓" : ""),

@@ -170,7 +170,7 @@ function columnWidth(index: number, state: State, style: Style, marks: Marks, wo
   const widths = state.servers.map((one) => {
     const entry = entryAt(one, index);
     if (entry === undefined) return baseOf(one) === index ? boldWidth(words.t("ui.stage.snapshot"), 12) + 14 : 0;
-    return widthOf(contentOf(entry, style, matters(entry, one.server, marks, state), words), style);
+    return widthOf(contentOf(entry, style, matters(entry, marks, state), words), style);
   });
   const heading = 7.6 * String(index).length;
   return Math.ceil(Math.max(Math.max(...widths) || emptyColumn, heading));

@@ -189,3 +189,9 @@ test("the table leaves the ring its room, or else one of them folds", () => {
   }
   assert.equal(places.size, 3);
 });
+
+test("a count names its write where the column also has another entry", () => {
+  const now = cluster({ role: "leader", log: log("1") }, { currentTerm: 2, log: log("2") }, { currentTerm: 2 });
+  const requests = [{ id: 1, attempts: [{ index: 1, term: 1 }] }];
+  assert.equal(table(modelOf(now, saying("stranded", { requests }))).at(-1), "x=1: 1 of 3, needs 2");
+});

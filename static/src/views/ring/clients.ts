@@ -48,8 +48,11 @@ export function clientPaths(on: Stage, state: State, past: Past): string {
 /** clientCaption is a client's latest request, and how it ended. */
 export function clientCaption(operation: Operation | undefined): string {
   if (operation === undefined) return "";
-  const { op, key, outcome, result = "∅" } = operation;
-  const text = op === "read" && outcome === "ok" ? `${key} → ${result}` : asked(operation);
+  const { op, key, value, outcome, result = "∅" } = operation;
+  const whole = op === "read" && outcome === "ok" ? `${key} → ${result}` : asked(operation);
+  // A long request loses its condition and the end of its key before it loses its value.
+  const effect = op === "cas" && whole.length > 11 ? `${key}=${value}` : whole;
+  const text = effect.length > 11 && key.length > 5 ? effect.replace(key, () => `${key.slice(0, 4)}…`) : effect;
   const short = text.length > 11 ? `${text.slice(0, 10)}…` : text;
   return outcome === undefined ? short : `${short} ${outcome === "ok" ? "✓" : outcome === "mismatch" ? "✕" : "?"}`;
 }
