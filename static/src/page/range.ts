@@ -68,7 +68,8 @@ export function rangeModel(model: Model): Model {
 
 const rangeState = last((state: State): State => {
   const servers = holders(state.servers, state.founders, state.broken);
-  return { ...state, servers, cuts: cutsAmong(state.cuts, servers.map(({ server }) => server).join()) };
+  const operations = plainOperations(state.operations);
+  return { ...state, servers, operations, cuts: cutsAmong(state.cuts, servers.map(({ server }) => server).join()) };
 });
 
 const holders = last((servers: State["servers"], founders: State["founders"], broken: State["broken"]) => {
@@ -92,6 +93,10 @@ const plainLog = cached((log: readonly Entry[]) =>
   log.map((entry) =>
     entry.data?.value ? { ...entry, data: { ...entry.data, value: plainBalances(entry.data.value) } } : entry,
   ),
+);
+
+const plainOperations = cached((operations: State["operations"]) =>
+  operations.map((one) => ({ ...one, value: plainBalances(one.value) })),
 );
 
 const plainServer = cached(

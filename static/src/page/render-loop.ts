@@ -17,7 +17,7 @@ export type Picture = {
   readonly pictured?: (model: Model) => Model;
 };
 
-const pictures = ["pg-ring", "pg-stored", "pg-logs"];
+const pictures = ["pg-ring", "pg-stored", "pg-logs", "pg-setup"];
 
 export class RenderLoop {
   readonly #picture: Picture;
