@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftplayground/internal/testkit/whycheck"
+	"raftplayground/raft/systems"
 	"raftplayground/raft/why"
 	"raftplayground/web/i18n"
 )
@@ -107,6 +108,16 @@ func TestHardRuns(t *testing.T) {
 			})
 		})
 	}
+}
+
+// All servers have restarted, and wait for long election timers. Another heartbeat interval only shifts the random numbers.
+func TestHeartbeatIsNotBlamedAfterACrash(t *testing.T) {
+	s := newScenario(t, 4, 96000200, 0, systems.All()...)
+	s.play(func() {
+		for _, a := range s.ask() {
+			passes(t, s.Run, &a.Answer)
+		}
+	})
 }
 
 // One command changes two settings, and only one of them matters.

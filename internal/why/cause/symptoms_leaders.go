@@ -86,6 +86,9 @@ func LeaderSymptom(v *view.View, a *answer.Answer) *Symptom {
 	if s.Outcome.Server == raft.None {
 		s.from = max(v.Now-2*v.LeadUp(), 0)
 		s.unrest = timeWithoutLeader(s.from, v.Now)
+		if i := v.LastOusted(); i >= 0 && v.History.Leaders[i].End.Reason == "crashed" { // nobody has sent a heartbeat since
+			s.premise = func(x *faults.Suspect) bool { return x.Code == "timing" && x.Reason == "heartbeat" }
+		}
 		vacancy := v.Horizon(0)
 		if first := repair.Foresee(v, repair.LeaderGoal(v)).Winner; first != nil { // it ends the vacancy even if it doesn't last
 			vacancy = first.In
