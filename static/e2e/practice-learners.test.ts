@@ -7,7 +7,7 @@ import { suite } from "./support/suite";
 
 const test = suite({ quiet: true });
 
-type Answer = { readonly verdict?: string; readonly moves?: readonly string[] };
+type Answer = { readonly moves?: readonly string[] };
 type Style = "gives up" | "copies hints" | "solves";
 type Asked = { readonly bug: string; readonly rung: string; readonly told: string };
 
@@ -40,11 +40,7 @@ async function play(page: Page, move: string): Promise<void> {
   await page.waitForFunction((before) => document.querySelector(".story")?.textContent !== before, before);
 }
 
-async function answer(page: Page, style: Style, rung: string, { verdict, moves = [] }: Answer): Promise<void> {
-  if (verdict !== undefined) {
-    await page.locator(`input[value=${verdict}]`).dispatchEvent("click");
-    return press(page, "Check");
-  }
+async function answer(page: Page, style: Style, rung: string, { moves = [] }: Answer): Promise<void> {
   if (style === "copies hints" && rung === "alone") await press(page, "Hint");
   if (style === "copies hints" || rung === "help") await page.getByText("The plan:").waitFor();
   if (style === "gives up") {
@@ -74,7 +70,7 @@ async function round(page: Page, style: Style): Promise<{ asked: Asked[]; result
     const { bug, turns } = (await reply.json()) as { bug: string; turns: [{ given: Answer }] };
     const { rung = "alone" } = id;
     await answer(page, style, rung, turns[0].given);
-    const isBroken = (await marked(page)) === "right" && rung !== "decide";
+    const isBroken = (await marked(page)) === "right";
     asked.push({ bug, rung, told: await page.locator(".exercise footer").innerText() });
     if (isBroken) {
       await press(page, "Why did that work?");
@@ -98,9 +94,9 @@ test("a learner who copies hints masters nothing, and gets the same bugs again",
   await begin(page, program.url);
   const [first, second] = [await round(page, "copies hints"), await round(page, "copies hints")];
   const asked = [...first.asked, ...second.asked];
-  assert.match(outline(asked), /^A help, B decide, B help, C decide, C help, A alone, B alone, /);
-  for (const { rung, told } of asked) assert.match(told, rung === "decide" ? /Correct/ : /Solved with help/);
-  assert.match(first.result, /You solved 3 puzzles with help/);
+  assert.match(outline(asked), /^A help, B help, C help, D help, E help, A alone, B alone, /);
+  for (const { told } of asked) assert.match(told, /Solved with help/);
+  assert.match(first.result, /You solved 5 puzzles with help/);
   assert.doesNotMatch(first.result + second.result, /mastered|no mistakes|Level [23]/i);
 });
 
@@ -108,7 +104,7 @@ test("a learner who improves climbs to the top rung, and masters an idea there",
   const { page } = await visit(`${program.url}/practice`);
   await begin(page, program.url);
   const first = await round(page, "gives up");
-  assert.equal(outline(first.asked), "A help, A decide, B decide, B help, C decide");
+  assert.equal(outline(first.asked), "A help, B help, C help, D help, E help");
   assert.match(first.asked[0]?.told ?? "", /Introduction: /);
   assert.doesNotMatch(first.result, /mastered/i);
   const rounds = [first];
@@ -117,6 +113,6 @@ test("a learner who improves climbs to the top rung, and masters an idea there",
     rounds.push(await round(page, "solves"));
   }
   const doubleVotes = rounds.flatMap(({ asked }) => asked).filter(({ bug }) => bug === "vote-twice");
-  assert.match(outline(doubleVotes), /^A help, A decide, A help, A alone/);
-  assert.match(doubleVotes[3]?.told ?? "", /Correct/);
+  assert.match(outline(doubleVotes), /^A help, A help, A alone/);
+  assert.match(doubleVotes[2]?.told ?? "", /Correct/);
 });

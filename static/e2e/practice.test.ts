@@ -273,7 +273,7 @@ test("the exam hides its verdicts, survives a reload, and says what to revisit",
       await at(n);
       assert.deepEqual(await exerciseOn(page), before);
     }
-    assert.equal(await page.locator(".marking").count(), 0);
+    assert.equal(await page.locator(".marking, [data-kind=break-it]").count(), 0, "no verdict, and no first puzzle");
     // Whatever the kind, a stray click on a new question submits nothing.
     assert.equal(await button(page, "Submit").getAttribute("aria-disabled"), "true");
     await button(page, "I don't know").dispatchEvent("click");

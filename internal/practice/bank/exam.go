@@ -17,6 +17,8 @@ type Exam struct {
 	Seed             uint64
 	Length, Variants int
 	Ideas            []practice.Idea
+	// NoPuzzles leaves out break-it, for a learner who hasn't had its guided first puzzle.
+	NoPuzzles bool
 }
 
 // A place is a part of an exam that every variant fills with another exercise.
@@ -112,7 +114,7 @@ func (e Exam) places() (chosen []place) {
 
 // possiblePlaces returns all the ways to test the exam's ideas.
 func (e Exam) possiblePlaces() (all []place) {
-	kinds := kindsIn(e.Version)
+	kinds := slices.DeleteFunc(kindsIn(e.Version), func(k practice.Kind) bool { return e.NoPuzzles && k.Family() == "break-it" })
 	for _, idea := range e.Ideas {
 		for _, kind := range kinds {
 			for i, aims := range kind.Aims {

@@ -154,3 +154,18 @@ func TestVariantsAreEquallyHard(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExamWithoutPuzzlesStillCoversEveryIdea(t *testing.T) {
+	for seed := range uint64(30) {
+		ideas := map[practice.Idea]bool{}
+		ids := bank.Exam{Version: bank.Version, Seed: seed, Length: 20, Variants: 1, Ideas: practice.Ideas(), NoPuzzles: true}.Draw()[0]
+		for _, id := range ids {
+			if ideas[aimOf(t, id).Idea] = true; practice.FamilyOf(id.Kind) == "break-it" {
+				t.Errorf("seed %d has %v", seed, id)
+			}
+		}
+		if len(ids) != 20 || len(ideas) != len(practice.Ideas()) {
+			t.Errorf("seed %d has %d exercises on %d ideas", seed, len(ids), len(ideas))
+		}
+	}
+}

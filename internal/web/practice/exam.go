@@ -44,6 +44,11 @@ func parseExam(query url.Values) (e bank.Exam, err error) {
 	if err != nil {
 		return e, err
 	}
+	puzzles, err := queryNumber(query, "puzzles", 0, 1, 1)
+	if err != nil {
+		return e, err
+	}
+	e.NoPuzzles = puzzles == 0
 	e.Version, e.Length, e.Variants = int(version), int(length), int(variants)
 	if e.Ideas, err = parseIdeas(query["idea"]); len(e.Ideas) == 0 {
 		e.Ideas = practice.Ideas()

@@ -10,8 +10,9 @@ import (
 	"raftplayground/internal/practice/puzzle"
 )
 
-// A learner climbs three rungs for each bug of break-it. static/src/practice/ladder.ts works out where they are.
+// A learner climbs two rungs for each bug of break-it. static/src/practice/ladder.ts works out where they are.
 const (
+	// decide asks only for a verdict on the bug. Nearly every bug is unsafe, so a ladder never asks it, but saved exercises can.
 	decide = "decide"
 	help   = "help"
 	alone  = "alone"
@@ -56,12 +57,12 @@ func (in request) rungOf(id practice.ID) string {
 	bug, rung := bugOf(id), in.Rung
 	if l := in.Ladder; l != nil {
 		switch {
-		case id == puzzle.FirstPuzzle:
+		case id == puzzle.FirstPuzzle || l.Rungs[bug] == decide:
 			rung = help
 		case l.Rungs[bug] != "":
 			rung = l.Rungs[bug]
 		case in.Level <= 1: // a learner who has reached a higher level tries a new bug alone first
-			rung = decide
+			rung = help
 		}
 	}
 	if bug == "" || rung == alone {

@@ -3,12 +3,12 @@ package practice
 import (
 	"encoding/json"
 	"log/slog"
-	"slices"
 	"testing"
 
 	"raftplayground/internal/practice"
 	"raftplayground/internal/practice/puzzle"
 	"raftplayground/lesson"
+	"raftplayground/raft/sim"
 )
 
 func TestABugAppearsAtMostTwiceInARound(t *testing.T) {
@@ -46,9 +46,34 @@ func TestTheFirstPuzzleIsADoubleVote(t *testing.T) {
 	}
 }
 
-func TestTheLowestRungIsAVerdictOnTheSameChange(t *testing.T) {
+// verdictOn returns the question that a saved exercise on the rung "decide" asks about a bug.
+func verdictOn(t *testing.T, bug string) practice.Turn {
+	t.Helper()
+	id, ok := puzzle.WithBug(bug, practice.Levels, 1)
+	if !ok {
+		t.Fatalf("there is no bug %s", bug)
+	}
+	e, err := request{Rung: decide}.generate(t.Context(), id, english)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return e.Turns[0]
+}
+
+func TestALadderNeverAsksForAVerdict(t *testing.T) {
+	for seed := range uint64(20) {
+		for _, l := range []ladder{{}, {Bug: "vote-twice", Rungs: map[string]string{"vote-twice": decide}}} {
+			in := request{Kind: "break-it", Level: 1, Seed: seed, Ladder: &l}
+			if e := ask(t, &in); in.rungOf(e.ID) != help || len(e.Turns[0].Question.Fields) > 0 {
+				t.Errorf("%v is asked on the rung %q", e.ID, in.rungOf(e.ID))
+			}
+		}
+	}
+}
+
+func TestASavedVerdictKeepsItsKey(t *testing.T) {
 	for bug, want := range map[string]string{"vote-twice": "unsafe", "adopt-last-value": "unsafe", "candidate-waits": "slow"} {
-		turn := ask(t, &request{Kind: "break-it", Level: 3, Ladder: &ladder{Bug: bug, Rungs: map[string]string{bug: decide}}}).Turns[0]
+		turn := verdictOn(t, bug)
 		if got := turn.Question.Data.(puzzle.Change).Case; got != bug {
 			t.Errorf("asked about %s instead of %s", got, bug)
 		}
@@ -60,14 +85,25 @@ func TestTheLowestRungIsAVerdictOnTheSameChange(t *testing.T) {
 	}
 }
 
-func TestIntroductionsExist(t *testing.T) {
+func TestEveryIntroductionHasTheVerdictOfItsBug(t *testing.T) {
 	library, err := lesson.NewLibrary(nil, LessonOptions(), slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
 	for bug, name := range bugLessons {
-		if puzzle.BugIn(bug) != bug || !slices.ContainsFunc(library.Listings(), func(l lesson.Listing) bool { return l.Name == name }) {
-			t.Errorf("there is no bug %s or no lesson %s", bug, name)
+		l := library.Lesson(name)
+		if l == nil {
+			t.Fatalf("there is no lesson %s", name)
+		}
+		isViolated := false
+		for _, step := range l.Steps {
+			_, _, err := l.Show(step, func(*sim.Cluster) {}, func(e *sim.Event) { isViolated = isViolated || e.Kind.String() == "violation" })
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		if key := verdictOn(t, bug).Answer.(puzzle.ChangeAnswer).Verdict; isViolated != (key == "unsafe") {
+			t.Errorf("%s is %s, but in the lesson %s a property is violated: %v", bug, key, name, isViolated)
 		}
 	}
 }

@@ -48,7 +48,8 @@ var situationSteps = []struct{ prefix, step string }{
 	{"accept.", "paxos/outbid"},
 }
 
-// bugLessons names the lesson that breaks the same rule as a bug of break-it.
+// bugLessons names the lesson that breaks the same rule as a bug of break-it, with the same outcome. keep-conflicts has
+// none: it only stalls a cluster, but the follower in replace-what-conflicts also acknowledges what it didn't store.
 var bugLessons = map[string]string{
 	"vote-twice":           "one-vote",
 	"half-the-votes":       "a-majority",
@@ -56,7 +57,6 @@ var bugLessons = map[string]string{
 	"no-log-check":         "no-older-log",
 	"commit-alone":         "on-a-majority",
 	"two-copies":           "on-a-majority",
-	"keep-conflicts":       "replace-what-conflicts",
 	"vote-before-saving":   "remember-the-vote",
 	"one-joint-majority":   "both-majorities",
 	"always-truncate":      "late-messages",

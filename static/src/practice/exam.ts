@@ -12,6 +12,7 @@ import type { Translator } from "../words/i18n";
 import type { Catalog, Exercise, Idea } from "./api";
 import { answer, bankVersion, exerciseID, fetchExam, randomSeed } from "./api";
 import { attemptOf, Journal } from "./journal";
+import { knowsPuzzles } from "./ladder";
 import { cardLink, pageURL, press } from "./press";
 import { framed } from "./sheet";
 import { isFinished, Sitting } from "./sitting";
@@ -91,6 +92,8 @@ export class Exam {
       version: `${bankVersion}`,
       count: `${this.#catalog.examLength}`,
     });
+    // An exam has no guide and no hints, so it is no place for someone's first puzzle.
+    if (!knowsPuzzles(this.#journal.history.attempts)) query.set("puzzles", "0");
     for (const { id } of this.#ideas) query.append("idea", id);
     const variants = await fetchExam(query).catch(() => undefined);
     this.#hasFailed = variants === undefined;

@@ -12,9 +12,9 @@ const helped = (at: number): Attempt => ({ ...released(at), bug: "clear-vote", r
 
 test("each outcome leads to the next rung, at once or in a later round", () => {
   for (const [rung, right, next, isAtOnce] of [
-    ["decide", false, "decide", false],
-    ["decide", true, "help", true],
-    ["help", false, "decide", true],
+    ["decide", false, "help", false],
+    ["decide", true, "help", false],
+    ["help", false, "help", false],
     ["help", true, "alone", false],
     [undefined, false, "help", true],
     [undefined, true, "alone", false],

@@ -1,4 +1,4 @@
-// Each bug of break-it has three rungs: "decide" whether the change is safe, break it with "help", and break it "alone".
+// Each bug of break-it has two rungs: break it with "help", and break it "alone". Saved attempts can also be on "decide".
 // An attempt on the top rung has no `rung`, like any other exercise, and only those earn mastery.
 
 import type { Attempt } from "../lesson/saved-practice";
@@ -15,9 +15,7 @@ export function isUnaided({ right, rung }: Outcome): boolean {
 }
 
 function rungAfter({ right, rung }: Outcome): string {
-  if (rung === "decide") return right ? "help" : "decide";
-  if (rung === "help") return right ? "alone" : "decide";
-  return right ? "alone" : "help";
+  return right && rung !== "decide" ? "alone" : "help";
 }
 
 /** The last attempt at each bug, oldest first. */
@@ -26,11 +24,14 @@ function latest(attempts: readonly Attempt[]): readonly Attempt[] {
   return attempts.filter((attempt) => attempt.bug !== undefined && byBug.get(attempt.bug) === attempt);
 }
 
+/** A puzzle that was missed in an exam hasn't taught anyone how to play. */
+export function knowsPuzzles(attempts: readonly Attempt[]): boolean {
+  return attempts.some(({ kind, right, rung }) => belongsTo(kind, "break-it") && (right || rung === "help"));
+}
+
 export function ladderOf(attempts: readonly Attempt[], bug?: string): Ladder {
-  // A puzzle that was missed in an exam hasn't taught anyone how to play.
-  const first = !attempts.some(({ kind, right, rung }) => belongsTo(kind, "break-it") && (right || rung === "help"));
   const rungs = Object.fromEntries(latest(attempts).map((attempt) => [attempt.bug, rungAfter(attempt)]));
-  return { first, rungs, bug };
+  return { first: !knowsPuzzles(attempts), rungs, bug };
 }
 
 /** A bug whose ladder the learner was climbing in an earlier round, if it is time for one. Misses come back as reviews. */
@@ -42,12 +43,12 @@ export function unfinishedBug(attempts: readonly Attempt[], results: readonly Re
 }
 
 /**
- * Adds the ladder to a request. A right verdict steps up at once, and giving up steps down. A puzzle that was solved with help
+ * Adds the ladder to a request. A miss on the top rung steps down at once. A puzzle that was played with help
  * waits for another round, when the learner can't just repeat the moves.
  */
 export function climbing(planned: Wanted, last: Result | undefined, attempts: readonly Attempt[]): Wanted {
   if (!("after" in planned)) return planned;
-  const staysOnBug = last?.bug !== undefined && (last.rung === "decide" ? last.right : !last.right);
+  const staysOnBug = last?.bug !== undefined && last.rung === undefined && !last.right;
   if (!staysOnBug) return { ...planned, ladder: ladderOf(attempts, planned.ladder?.bug) };
   const { level } = latest(attempts).find(({ bug }) => bug === last.bug) ?? planned;
   return { ...planned, level: Math.min(level, planned.level), ladder: ladderOf(attempts, last.bug) };
