@@ -165,6 +165,8 @@ func (l *largest) request(method, pattern string) *http.Request {
 		"code": {l.params["{learner}"]}, "name": {"Bo"}, "identifier": {"1"}, "from": {l.params["from"]}, "title": {"Everything"},
 	}
 	switch {
+	case pattern == "/search":
+		values.Set("find", values.Get("q"))
 	case strings.HasSuffix(pattern, "/qr.svg"):
 		values.Del("url")
 	case strings.HasSuffix(pattern, "/continue"):

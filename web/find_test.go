@@ -3,16 +3,18 @@ package web
 import (
 	"net/http"
 	"net/url"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"raftplayground/web/i18n"
 )
 
-// results returns the part of the course map that lists search results.
+// results returns the part of the search page that lists search results.
 func results(t *testing.T, s *site, lang, question string) string {
 	t.Helper()
-	a := s.get("/lessons?lang="+lang+"&find="+url.QueryEscape(question), "Accept", "text/html")
+	a := s.get("/search?lang="+lang+"&find="+url.QueryEscape(question), "Accept", "text/html")
 	if a.StatusCode != http.StatusOK {
 		t.Errorf("%.60q: status %d", question, a.StatusCode)
 	}
@@ -48,5 +50,38 @@ func TestSearchTakesAnyInput(t *testing.T) {
 		if found := results(t, s, i18n.English, question); strings.Contains(found, "<a ") {
 			t.Errorf("%.20q finds %.200s", question, found)
 		}
+	}
+}
+
+var resultLink = regexp.MustCompile(`<a href="([^"]*)"`)
+
+func TestSearchPutsThePageForTheJobNearTheTop(t *testing.T) {
+	s := embedSite(t, Options{})
+	for path, questions := range map[string][]string{
+		"/trace#logs":             {"etcd logs", "leader keeps changing", "why does my etcd keep changing leaders?", "频繁选举", "etcd日志"},
+		"/trace":                  {"6.824", "debug my raft"},
+		"/ranges":                 {"sharding", "two-phase commit", "分片"},
+		"/experiments/throughput": {"batching"},
+		"/build":                  {"build your own"},
+		"/intro":                  {"ten minutes", "入门"},
+		"/practice/exam":          {"exam"},
+		"/review":                 {"cheat sheet", "复习"},
+		"/teaching":               {"homework", "Moodle"},
+		"/lessons#outages":        {"outages"},
+	} {
+		for _, question := range questions {
+			for _, lang := range []string{i18n.English, i18n.Chinese} {
+				var top []string
+				for _, link := range resultLink.FindAllStringSubmatch(results(t, s, lang, question), 3) {
+					top = append(top, link[1])
+				}
+				if !slices.Contains(top, path) {
+					t.Errorf("%q (%s) finds %v, want %s", question, lang, top, path)
+				}
+			}
+		}
+	}
+	if !strings.Contains(s.get("/lessons?find=sharding").body, `<a href="/ranges">`) {
+		t.Error("the course page's URL should search too")
 	}
 }

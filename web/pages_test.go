@@ -289,7 +289,7 @@ func TestAssets(t *testing.T) {
 
 func TestHeaderNamesWorkAsURLs(t *testing.T) {
 	s := newDefaultSite(t)
-	for path, want := range map[string]string{"/teach": "/teaching", "/course?lang=zh": "/lessons?lang=zh"} {
+	for path, want := range map[string]string{"/teach": "/teaching", "/learn": "/lessons", "/course?lang=zh": "/lessons?lang=zh"} {
 		if got := s.get(path).Header.Get("Location"); got != want {
 			t.Errorf("%s leads to %q, want %q", path, got, want)
 		}

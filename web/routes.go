@@ -104,6 +104,10 @@ func (h *handlers) coreRoutes(r router) {
 	r.Get("/lessons/{name}/trace", h.lessons.Trace)
 	r.Get("/lessons/{name}/trace.ndjson", h.lessons.TraceFile)
 	r.Get("/teaching", h.lessons.Teaching)
+	r.Get("/review", h.lessons.Review)
+	r.Get("/tools", h.lessons.Tools)
+	r.Get("/search", h.lessons.Search)
+	r.Get("/learn", h.pages.Alias("/lessons"))
 	r.Get("/course", h.pages.Alias("/lessons"))
 	r.Get("/teach", h.pages.Alias("/teaching"))
 

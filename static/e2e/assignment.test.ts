@@ -268,7 +268,7 @@ test("an assigned lesson counts however the student gets there, and earlier work
 
   await student.goto(link);
   await join(student, "Ann", "s1");
-  await follow(student, student.getByRole("link", { name: words("ui.nav.course"), exact: true }));
+  await follow(student, student.getByRole("link", { name: words("ui.nav.learn"), exact: true }));
   await student.getByRole("link", { name: "Week 1 · Ann" }).waitFor();
   await fitsWidth(student);
   await student.goto(`${site}/lessons/one-vote`, { waitUntil: "commit" });

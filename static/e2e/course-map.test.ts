@@ -39,7 +39,7 @@ async function learn(page: Page, whole: number, some = 1): Promise<{ name: strin
 }
 
 for (const lang of ["en", "zh"] as const) {
-  test(`parts 1 to 3 and their exam come first, and the page fits five phone screens (${lang})`, async ({
+  test(`the essay, the course and Build come first, and the page fits five phone screens (${lang})`, async ({
     program,
     visit,
   }) => {
@@ -47,8 +47,8 @@ for (const lang of ["en", "zh"] as const) {
     const size = (page: Page) =>
       page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
     const desktop = await visit(url, { viewport: { width: 1280, height: 800 } });
-    const exam = await desktop.page.locator('.core a[href="/practice/exam"]').boundingBox();
-    assert.ok(exam !== null && exam.y + exam.height < 800, "the finish line is on the first screen");
+    const path = await desktop.page.locator(".path").boundingBox();
+    assert.ok(path !== null && path.y + path.height < 800, "the whole path is on the first screen");
     const { page } = await visit(url, { ...phone, colorScheme: "dark" });
     const [width, height = Infinity] = await size(page);
     assert.equal(width, 360);
@@ -105,8 +105,10 @@ test("the map shows progress, and Continue opens the first step that isn't done"
   assert.equal(await page.locator(".resume a").textContent(), words("ui.map.continue", { title: further.title }));
 });
 
-test("a search from the map leads to the glossary and to lessons", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/lessons`, phone);
+test("a search from the header leads to the glossary and to lessons", async ({ program, visit }) => {
+  const v = await visit(`${program.url}/lessons`, phone);
+  const { page } = v;
+  await (await v.siteMenu()).getByRole("link", { name: words("ui.nav.search") }).click();
   await page.getByRole("searchbox").fill("split brain");
   await page.keyboard.press("Enter");
   await page.locator('.found a[href="/glossary#splitBrain"]').waitFor();

@@ -32,9 +32,9 @@ function picture(page: Page): Promise<string> {
   });
 }
 
-test("the course page leads to the experiments", async ({ program, visit }) => {
-  const v = await visit(`${program.url}/lessons`);
-  await v.page.getByRole("link", { name: words("ui.experiments.title") }).click();
+test("the Tools page leads to the experiments", async ({ program, visit }) => {
+  const v = await visit(`${program.url}/tools`);
+  await v.page.getByRole("link", { name: words("ui.map.tools.experiments") }).click();
   await v.page.locator('.questions a[href="/raft/experiments/downtime"]').waitFor();
 });
 

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { words } from "./support/catalogue";
+import { illegibleText } from "./support/legible";
 import { suite } from "./support/suite";
 
 const test = suite({ quiet: true });
@@ -9,6 +10,8 @@ const pages = [
   "/",
   "/lessons",
   "/practice",
+  "/tools",
+  "/search",
   "/teaching",
   "/lessons/election#text",
   "/glossary",
@@ -37,7 +40,9 @@ for (const [lang, width, height] of [
     const names = (await row(page)).map(({ name }) => name);
     assert.deepEqual(
       await page.locator(".bar nav a").allInnerTexts(),
-      ["ui.nav.playground", "ui.nav.course", "ui.nav.practice", "ui.teaching"].map((key) => words(key, {}, lang)),
+      ["ui.nav.playground", "ui.nav.learn", "ui.nav.practice", "ui.nav.tools", "ui.teaching"].map((key) =>
+        words(key, {}, lang),
+      ),
     );
     for (const path of pages) {
       await page.goto(program.url + path);
@@ -56,6 +61,34 @@ for (const [lang, width, height] of [
     }
   });
 }
+
+for (const lang of ["en", "zh"]) {
+  test(`five tabs fit a phone of 312 px (${lang})`, async ({ program, visit }) => {
+    const { page } = await visit(`${program.url}/tools?lang=${lang}`, { viewport: { width: 312, height: 640 } });
+    const targets = await row(page);
+    assert.equal(targets.length, 7);
+    assert.deepEqual(
+      targets.filter((one) => one.width < 36 || one.x > 312),
+      [],
+    );
+    assert.deepEqual(await illegibleText(page), []);
+  });
+}
+
+test("pages of text have their titles in the same place and size", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/tools`);
+  const looks = new Map<string, string>();
+  const more = ["/review", "/experiments", "/practice/teaching", "/privacy", "/licences", "/open", "/story"];
+  for (const path of [...pages.slice(1).filter((path) => !path.includes("#")), ...more]) {
+    await page.goto(program.url + path);
+    const look = await page.locator("h1:visible").evaluate((title) => {
+      const { x, y } = title.getBoundingClientRect();
+      return `${x} ${y} ${getComputedStyle(title).fontSize}`;
+    });
+    looks.set(look, `${looks.get(look) ?? ""} ${path}`);
+  }
+  assert.equal(looks.size, 1, JSON.stringify([...looks]));
+});
 
 test("the menu closes on Escape, on a click elsewhere and on a choice", async ({ still }) => {
   const v = await still();

@@ -46,6 +46,8 @@ const places = [
   ["/practice/who-can-win?level=2&seed=1", "main button.press"],
   ["/practice/be-voter?level=1&seed=1", "main button.press"],
   ["/practice/exam", "main .press"],
+  ["/tools", "h1"],
+  ["/search?find=etcd", ".found"],
   ["/teaching", "h1"],
   ["/experiments", "h1"],
   ["/trace", "main"],

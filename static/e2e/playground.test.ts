@@ -403,7 +403,10 @@ test("More actions offers six experiments that run, and then all actions", async
   assert.doesNotMatch(await v.dialog.innerText(), /emptyHeartbeats/);
 });
 
-test("the card offers to start the course, and later to continue it", async ({ program, visit }) => {
+test("the first card has three ways in, and the essay leads to the first lesson that is new", async ({
+  program,
+  visit,
+}) => {
   const v = await visit();
   const { page } = v;
   const playground = page.url();
@@ -411,11 +414,16 @@ test("the card offers to start the course, and later to continue it", async ({ p
     await page.locator("#player").waitFor();
     return JSON.parse((await page.locator("script#boot").textContent()) ?? "").keyframe.lesson.name;
   };
-  await page.getByRole("link", { name: words("ui.next.course.start") }).click();
-  assert.equal(await lesson(), "one-leader");
+  const afterEssay = async (): Promise<string> => {
+    await page.getByRole("link", { name: words("ui.map.doors.read") }).click();
+    await page.getByRole("link", { name: words("ui.next.course.continue") }).click();
+    return lesson();
+  };
+  await page.getByRole("heading", { name: words("ui.front.title") }).waitFor();
+  assert.equal(await page.locator(".doors a:visible").count(), 3);
+  assert.equal(await afterEssay(), "three-roles");
   await page.evaluate(() => localStorage.setItem("pg-lessons", '{"election":{"none":{"goals":[]}}}'));
   await page.goto(program.url);
   assert.equal(page.url(), playground, "the root opens the playground, not the lesson");
-  await page.getByRole("link", { name: words("ui.next.course.continue") }).click();
-  assert.equal(await lesson(), "election");
+  assert.equal(await afterEssay(), "election");
 });

@@ -36,6 +36,14 @@ test("the cluster's menu, the course and a lesson lead to the page", async ({ pr
   }
 });
 
+test("a lesson's link opens the tour at the transfer", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/ranges#transfer`);
+  await page
+    .getByRole("button", { name: words("ranges.tour.crashClient") })
+    .first()
+    .waitFor();
+});
+
 for (const [lang, screen] of [
   ["en", "phone"],
   ["zh", "phone"],

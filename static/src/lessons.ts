@@ -10,7 +10,7 @@ import { readProgress, told } from "./lesson/progress";
 import { localCode, syncAll } from "./lesson/saved";
 import { backupOf, ownSession } from "./run/backup";
 import { listAssignments, startInAssignment } from "./views/assignment-links";
-import { showProgress } from "./views/course-map";
+import { newLesson, showProgress } from "./views/course-map";
 import { printHandout } from "./views/handout";
 import { connectSavedPage } from "./views/saved-page";
 
@@ -58,9 +58,14 @@ show();
 if (document.querySelector(".to-saved") !== null && localCode() !== undefined) void syncAll().then(show);
 const savedPage = document.querySelector<HTMLElement>("body.saved main");
 if (savedPage !== null) void connectSavedPage(savedPage);
-// The front page doesn't know the course, so its Continue button comes here to be forwarded.
+// The playground and the essay don't know the course, so their links come here to be forwarded.
 const resume = document.querySelector<HTMLAnchorElement>(".resume a");
 if (location.hash === "#continue" && resume !== null) location.replace(resume.href);
+const fresh = location.hash === "#new" ? newLesson(readProgress(recall("pg-lessons"))) : undefined;
+if (fresh !== undefined) location.replace(fresh);
+const printButton = document.querySelector<HTMLElement>("[data-prints]");
+printButton?.removeAttribute("hidden");
+printButton?.addEventListener("click", () => print());
 for (const other of document.querySelectorAll<HTMLAnchorElement>("a[hreflang]")) other.hash = location.hash;
 if (document.querySelector("main[data-print]") !== null) addEventListener("load", () => void printHandout());
 else if (enrollments().length === 0) begin();

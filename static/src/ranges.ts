@@ -22,7 +22,9 @@ async function start(): Promise<void> {
     );
   say(t("ranges.about"));
   const query = new URLSearchParams(location.search);
-  const asked = await replay(query.get("run") ?? boot.tour[0].run, 0);
+  // A lesson links to a step of the tour by its name, such as #transfer.
+  const step = query.has("run") ? undefined : boot.tour.find(({ move }) => `#${move}` === location.hash);
+  const asked = await replay(query.get("run") ?? (step ?? boot.tour[0]).run, 0);
   const recording = asked === "refused" ? await replay(boot.tour[0].run, 0) : asked;
   if (typeof recording === "string") {
     say(t("ranges.error.failed"), button({ label: t("ranges.retry"), press: start }, "main"));
@@ -33,7 +35,7 @@ async function start(): Promise<void> {
   const at = Number.parseInt(query.get("at") ?? "", 10);
   if (asked === "refused") player.error = "link";
   player.onChange = () => page.draw();
-  player.seek(at >= 0 ? at : recording.end);
+  player.seek(at >= 0 ? at : (step?.pause ?? recording.end));
 }
 
 if (!("popover" in HTMLElement.prototype)) await give();

@@ -15,6 +15,31 @@ const ownPart = "own"
 // coreParts are the course proper, which ends with the exam. The other parts go further.
 var coreParts, furtherParts = lesson.CourseParts[:3], lesson.CourseParts[3:]
 
+// buildStages is how many stages Build has.
+const buildStages = 10
+
+// logReader opens the page for traces with the words of someone who has a real cluster's logs.
+const logReader = "/trace#logs"
+
+// leaderChanges are the outages in which etcd kept holding elections.
+var leaderChanges = []string{"partial-partition", "flapping-server"}
+
+// page describes a page of the course.
+func (d LessonsData) page(title, description, class string) textPageData {
+	return textPageData{
+		Printer: d.Printer, Title: title, Description: description, Class: class,
+		Header: headerData{Section: inCourse, Class: d.Below}, Unfolding: d.Unfolding, Head: ofCourse(d.Unfolding),
+	}
+}
+
+// searchPath is where the search form goes. A class has only its list of lessons, which searches too.
+func (d LessonsData) searchPath() string {
+	if d.Below == "" {
+		return "/search"
+	}
+	return d.Below + "/lessons"
+}
+
 // mapPart is a list of lessons on the course page.
 type mapPart struct {
 	ID      string

@@ -41,6 +41,8 @@ type PageData struct {
 	// Lesson is the session's lesson; nil if it has none.
 	Lesson *LessonData
 	// FirstLesson is the name of the one with which the course begins; empty if there is none.
+	//
+	// Deprecated: No page uses it.
 	FirstLesson string
 	// Beside shows the same run under the other algorithm on a second stage. A lesson decides that for itself.
 	Beside bool

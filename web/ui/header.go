@@ -14,6 +14,7 @@ const (
 	inPlayground siteSection = iota + 1
 	inCourse
 	inPractice
+	inTools
 	inTeach
 )
 
@@ -36,10 +37,7 @@ type headerData struct {
 
 // plainSection returns the section of a page that PlainPage frames. The pages of exercises that aren't for learners are a teacher's.
 func plainSection(path string) siteSection {
-	if path == "/ranges" {
-		return inPlayground
-	}
-	if path == "/intro" || path == "/story" {
+	if path == "/intro" || path == "/story" || path == "/ranges" {
 		return inCourse
 	}
 	if strings.HasPrefix(path, "/practice") && path != "/practice/teaching" && path != "/practice/print" {

@@ -204,11 +204,14 @@ type LessonsData struct {
 	Unfolding
 }
 
-// Found is a search result: a glossary term, a lesson or a step. Text is the term's definition, the lesson's description, or the title of the
-// step's lesson. Place is set for a lesson.
-type Found struct{ Term, Lesson, Step, Title, Text, Place string }
+// Found is a search result: a glossary term, a lesson, a step, or the page at Path. Text is the term's definition, the title of the
+// step's lesson, or a description. Place says where a lesson or a page is.
+type Found struct{ Term, Lesson, Step, Title, Text, Place, Path string }
 
 func (f Found) path(below string) string {
+	if f.Path != "" {
+		return f.Path
+	}
 	if f.Term != "" {
 		return "/glossary#" + f.Term
 	}

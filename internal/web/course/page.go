@@ -12,9 +12,6 @@ import (
 
 // AddToPage implements sessions.Page.AddLesson.
 func (c *Course) AddToPage(r *http.Request, s *session.Session, d *ui.PageData) (err error) {
-	if all := c.Listings(); len(all) > 0 {
-		d.FirstLesson = all[0].Name
-	}
 	d.Lesson, d.Printer, err = c.lessonData(r, s, d.Keyframe)
 	return err
 }

@@ -1,4 +1,4 @@
-// Package lessons serves the course page and the pages of individual lessons, and starts lessons.
+// Package lessons serves the Learn, Tools, Teach and search pages and the pages of individual lessons, and starts lessons.
 package lessons
 
 import (
@@ -32,22 +32,54 @@ type Handlers struct {
 	figures figureCache
 }
 
-// List shows the course page, with search results if the query has a search term.
+// List shows the Learn page, or search results if the query has a search term.
 func (h *Handlers) List(w http.ResponseWriter, r *http.Request) error { return h.ListUnder(w, r, "") }
 
 // ListUnder is like List, but prefixes the page's links and forms with the path of a class.
 func (h *Handlers) ListUnder(w http.ResponseWriter, r *http.Request, prefix string) error {
-	d := h.pageData(r, prefix)
-	all := h.Course.All()
-	for _, l := range all {
-		d.Add(h.Course.Text(l, d.Printer), l.Section)
+	if question(r) != "" {
+		return h.searchUnder(w, r, prefix)
 	}
-	d.Question = strings.TrimSpace(strings.ToValidUTF8(r.URL.Query().Get("find"), ""))
-	d.Found = search(d.Question, all, d.Printer, func(l *lesson.Lesson) string { return h.Course.Text(l, d.Printer).Place })
+	d := h.withLessons(r, prefix)
 	for _, p := range h.Course.Problems() {
 		d.Problems = append(d.Problems, p.String())
 	}
 	return h.render(w, r, ui.LessonsPage(d))
+}
+
+// Review shows the summaries of the course's lessons.
+func (h *Handlers) Review(w http.ResponseWriter, r *http.Request) error {
+	return h.render(w, r, ui.ReviewPage(h.withLessons(r, "")))
+}
+
+// Tools shows the tools for real clusters and for implementations.
+func (h *Handlers) Tools(w http.ResponseWriter, r *http.Request) error {
+	return h.render(w, r, ui.ToolsPage(h.withLessons(r, "")))
+}
+
+// Search shows the search form, with results if the query has a search term.
+func (h *Handlers) Search(w http.ResponseWriter, r *http.Request) error {
+	return h.searchUnder(w, r, "")
+}
+
+func (h *Handlers) searchUnder(w http.ResponseWriter, r *http.Request, prefix string) error {
+	d := h.pageData(r, prefix)
+	if d.Question = question(r); d.Question != "" {
+		d.Found = search(d.Question, h.Course.All(), d.Printer, func(l *lesson.Lesson) string { return h.Course.Text(l, d.Printer).Place })
+	}
+	return h.render(w, r, ui.SearchPage(d))
+}
+
+func question(r *http.Request) string {
+	return strings.TrimSpace(strings.ToValidUTF8(r.URL.Query().Get("find"), ""))
+}
+
+func (h *Handlers) withLessons(r *http.Request, prefix string) ui.LessonsData {
+	d := h.pageData(r, prefix)
+	for _, l := range h.Course.All() {
+		d.Add(h.Course.Text(l, d.Printer), l.Section)
+	}
+	return d
 }
 
 // Teaching shows the teacher's notes for each lesson.

@@ -19,8 +19,10 @@ const (
 // Ranks of search results, best first.
 const (
 	inTermName = iota
+	inPageName
 	inLessonTitle
 	inStepTitle
+	inPageText
 	inLessonText
 	inStepText
 	inTermText
@@ -30,16 +32,18 @@ const (
 var (
 	tags       = regexp.MustCompile(`<[^>]*>`)
 	separators = regexp.MustCompile(`[^\pL\pN]+`)
+	// chinese finds the words of a text such as "etcd日志", which has no spaces.
+	chinese = regexp.MustCompile(`\p{Han}+`)
 )
 
 // stopWords are dropped from a question such as "what is a quorum".
-var stopWords = []string{"a", "an", "the", "is", "are", "what", "how", "why", "does", "do", "of", "in", "to"}
+var stopWords = []string{"a", "an", "the", "is", "are", "what", "how", "why", "does", "do", "of", "in", "to", "i", "my", "can", "for", "and"}
 
 // A query has one or more alternative phrasings. Each is a list of words that must all occur.
 type query [][]string
 
-// search returns the glossary terms, lessons and steps that match a question, best first. place describes a lesson's
-// position in the course.
+// search returns the glossary terms, pages, lessons and steps that match a question, best first. place describes a
+// lesson's position in the course.
 func search(question string, all []*lesson.Lesson, p *i18n.Printer, place func(*lesson.Lesson) string) []ui.Found {
 	q := parseQuery(strings.ToValidUTF8(question[:min(len(question), maxQueryBytes)], ""), p)
 	if q == nil {
@@ -55,8 +59,16 @@ func search(question string, all []*lesson.Lesson, p *i18n.Printer, place func(*
 			add(inTermText, f)
 		}
 	}
+	// People search in either language, and a translation doesn't always use the word that they know.
+	others := sitePages(all, p.Other())
+	for i, page := range sitePages(all, p) {
+		if other := others[i]; q.matches(page.Title, page.words, other.Title, other.words) {
+			add(inPageName, page.Found)
+		} else if q.matches(page.Title, page.words, page.Text, page.body, other.Title, other.words, other.Text, other.body) {
+			add(inPageText, page.Found)
+		}
+	}
 	for _, l := range all {
-		// People search in either language, and a translation doesn't always use the word that they know.
 		text, other := l.Text(p.Lang()), l.Text(p.Other().Lang())
 		result := ui.Found{Lesson: l.Name, Title: text.Title.Text, Text: text.Description.Text}
 		if q.matchesOne(l.Keywords...) || q.matchesOne(result.Title, other.Title.Text) {
@@ -116,15 +128,23 @@ func parseQuery(question string, p *i18n.Printer) query {
 func termNames(t i18n.Term) []string { return append([]string{t.Word, t.Other}, t.Forms...) }
 
 func tokenize(text string) []string {
-	return strings.Fields(separators.ReplaceAllString(strings.ToLower(text), " "))
+	return strings.Fields(separators.ReplaceAllString(chinese.ReplaceAllString(strings.ToLower(text), " $0 "), " "))
 }
 
 // matches reports whether the texts, which may be HTML, together contain all the words of one phrasing.
 func (q query) matches(texts ...string) bool {
 	text := strings.ToLower(html.UnescapeString(tags.ReplaceAllString(strings.Join(texts, "\n"), "")))
 	return slices.ContainsFunc(q, func(words []string) bool {
-		return !slices.ContainsFunc(words, func(word string) bool { return !hasWordPrefix(text, word) })
+		return !slices.ContainsFunc(words, func(word string) bool { return !hasWordPrefix(text, singular(word)) })
 	})
+}
+
+// singular drops the s of what may be a plural. Words match by their start, so the plural is still found.
+func singular(word string) string {
+	if len(word) <= len("its") || strings.HasSuffix(word, "ss") {
+		return word
+	}
+	return strings.TrimSuffix(word, "s")
 }
 
 // matchesOne reports whether any one of the texts matches by itself.

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { exam, isComplete, nextLesson, standingIn, withExam } from "./course-map";
+import { exam, isComplete, lessonAfterOverview, nextLesson, standingIn, withExam } from "./course-map";
 import type { Progress } from "./progress";
 
 const course = ["a", "b", "c"].map((name) => ({ name, tasks: "read: one:x,y two:z" }));
@@ -31,4 +31,11 @@ test("the exam comes between the core lessons and the later ones", () => {
   assert.equal(next({ a: whole, b: whole }, false), exam);
   assert.equal(next({ a: whole, b: whole }, true)?.name, "c");
   assert.equal(next({ a: half }, true)?.name, "a");
+});
+
+test("after the essay or the tour comes the first lesson that is new", () => {
+  const listed = [{ name: "one-leader", tasks: "one:x,y two:z" }, ...course];
+  assert.equal(lessonAfterOverview({}, listed)?.name, "a");
+  assert.equal(lessonAfterOverview({ "one-leader": half }, listed)?.name, "a");
+  assert.equal(lessonAfterOverview({ a: whole }, listed)?.name, "b");
 });

@@ -31,6 +31,15 @@ export function withExam(progress: Progress, isPassed: boolean): Progress {
   return isPassed ? { [exam.name]: { exam: { goals: ["passed"] } }, ...progress } : progress;
 }
 
+/** The course's first lesson shows what the essay and the playground's tour show. */
+const overview = "one-leader";
+
+/** The lesson for someone who has finished the essay or the tour. */
+export function lessonAfterOverview<L extends Listed>(progress: Progress, course: readonly L[]): L | undefined {
+  const rest = course.filter(({ name }) => name !== overview);
+  return nextLesson(progress, rest);
+}
+
 /**
  * nextLesson picks the lesson to continue with: the one started last or, if that is complete, the next incomplete one.
  * It returns undefined when the whole course is complete.

@@ -1,7 +1,15 @@
 // Adds this browser's progress to the course page that the server wrote.
 
 import { stagesPassed } from "../lesson/build-progress";
-import { exam, isComplete, type Listed, nextLesson, standingIn, withExam } from "../lesson/course-map";
+import {
+  exam,
+  isComplete,
+  type Listed,
+  lessonAfterOverview,
+  nextLesson,
+  standingIn,
+  withExam,
+} from "../lesson/course-map";
 import { drawnStars, of, type Progress, starsOf } from "../lesson/progress";
 import { localHistory, passMark } from "../lesson/saved-practice";
 
@@ -14,13 +22,18 @@ export function showProgress(inLessons: Progress): void {
   for (const row of rows("a.lesson")) markRow(row, progress);
   if (best !== undefined) tell(document.querySelector(".exam .hint"), { right: best.right, n: best.total });
   const done = stagesPassed();
-  if (done > 0) tell(document.querySelector(".build .hint"), { done });
+  if (done > 0) tell(document.querySelector(".path .stages"), { done });
   const course = rows("#course a.lesson");
   if (!course.some(({ name }) => name in progress)) return;
   const next = nextLesson(progress, course);
   for (const row of course) row.link.toggleAttribute("data-next", row === next);
   pointButton(next, course);
   showStanding(progress, next);
+}
+
+/** The URL of the first lesson that is new to someone who has finished the essay or the tour. */
+export function newLesson(progress: Progress): string | undefined {
+  return lessonAfterOverview(progress, rows("#course .course a.lesson"))?.link.href;
 }
 
 function rows(selector: string): readonly Row[] {

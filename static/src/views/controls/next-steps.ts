@@ -2,7 +2,6 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
-import { recall } from "../../browser/storage";
 import { type Intent, intentEvent } from "../../commands/intent";
 import { cardMoves, isSpare, type Link, type Step } from "../../commands/menus/next-steps";
 import { type TourMoves, tourMoves } from "../../commands/menus/tour";
@@ -14,7 +13,6 @@ import type { Model } from "../model";
 import { View } from "../view";
 
 export class NextSteps extends View {
-  readonly #hasProgress = recall("pg-lessons") !== null;
   /** The page pauses at most once, and never after the visitor has acted. */
   #mayPause = true;
   /** Whether the visitor stopped the clock, as opposed to an undo, a link or the page itself. */
@@ -110,21 +108,18 @@ export class NextSteps extends View {
     // The tour ends with the course, which takes the place of splitting the network again.
     const buttons = moves.steps.map((step, i) =>
       isFinale && step.kind === "split"
-        ? this.#course(model, "main")
+        ? this.#course(model)
         : this.#step(step, step.kind === moves.best, isFinale ? i > 0 : isSpare(i, moves), model),
     );
     const more = (): void => this.raise({ kind: "dialog", dialog: "experiments" });
     return html`
       <div class="moves" role="group" aria-label=${t("ui.next")}>${buttons}</div>
-      ${isOwn && isUntouched(model.state) ? this.#course(model, "plain offer") : nothing}
       <button class="press plain more" type="button" @click=${more}><span>${t("ui.next.more")}</span></button>
     `;
   }
 
-  #course({ words: { t } }: Model, look: string): TemplateResult {
-    const href = this.#hasProgress ? address("/lessons#continue") : this.dataset["lesson"];
-    const label = t(this.#hasProgress ? "ui.next.course.continue" : "ui.next.course.start");
-    return html`<a class="press ${look}" href=${href}>${label}</a>`;
+  #course({ words: { t } }: Model): TemplateResult {
+    return html`<a class="press main" href=${address("/lessons#new")}>${t("ui.next.course.continue")}</a>`;
   }
 
   #step(step: Step | Link, isBest: boolean, spare: boolean, { pending }: Model): TemplateResult {

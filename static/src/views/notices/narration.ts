@@ -6,7 +6,6 @@ import type { TemplateResult } from "lit-html";
 
 import { raise } from "../../commands/intent";
 import { isUntouched } from "../../run/situation";
-import { address, here } from "../../wire/address";
 import type { Translator } from "../../words/i18n";
 import type { Sentence } from "../../words/narration";
 import type { ToldLine } from "../../words/story";
@@ -28,6 +27,8 @@ export const pager = (): Partial<Chapters> | null => document.querySelector<Chap
 export class Narration extends View {
   /** A lesson's card has its own heading. */
   readonly #hasHeadline = this.closest(".card") !== null;
+  /** A visitor's first card says what the site is. */
+  readonly #isFront = this.closest(".front") !== null;
 
   protected override inputs(model: Model): readonly unknown[] {
     const caption = this.#caption(model);
@@ -41,6 +42,7 @@ export class Narration extends View {
   /** The first screen can't wait for the story's script. */
   #opening({ state, story, words: { t } }: Model): string | undefined {
     if (!isUntouched(state) || story?.lines.length) return undefined;
+    if (this.#isFront) return t("ui.front.what");
     return t(this.#hasHeadline && state.servers.length > 1 ? "ui.story.first" : "ui.narration.start");
   }
 
@@ -48,7 +50,7 @@ export class Narration extends View {
     const { state, story, words, sections, marked } = model;
     const { t } = words;
     const [caption, opening, lines] = [this.#caption(model), this.#opening(model), story?.lines ?? []];
-    const title = story?.title ?? (opening ? t("ui.headline.untouched", { n: state.servers.length }) : "…");
+    const title = opening && this.#isFront ? t("ui.front.title") : story?.title ?? (opening ? t("ui.headline.untouched", { n: state.servers.length }) : "…");
     const sentence = caption?.text ?? opening ?? (this.#hasHeadline ? "" : title);
     const { viewpoint } = model;
     const point: ToldLine | undefined =
@@ -70,7 +72,6 @@ export class Narration extends View {
           ${earlier.length + later.length === 0 ? nothing : html`<button class="words unfold" type="button" ?data-needed=${hidesLines} aria-expanded=${this.hasAttribute("data-open")} @click=${() => this.#unfold()}>${t("ui.story.all", { n: earlier.length + 1 + later.length })}</button>`}</p>`}
         ${later.length === 0 ? nothing : storyLines(later.map((line) => ({ look: `${line.look} later folded`, text: this.#line(line, line.text, words) })))}
         ${sentence && html`<p class="sentence">${marked([sentence])}</p>`}
-        ${opening && pager() && here().startsWith("/s/") ? html`<a class="essay" href=${address("/intro")}>${t("ui.essay")}</a>` : nothing}
         ${caption?.rule === undefined ? nothing : ruleText(caption.rule, t(model.detailed ? "ui.narration.rule" : "ui.narration.seeRule"), words, sections, caption.seq)}
       </div>
     `;

@@ -1,0 +1,51 @@
+package web
+
+import (
+	"html"
+	"strings"
+	"testing"
+
+	"raftplayground/web/i18n"
+)
+
+func TestIndexPagesLeadToEverythingWithPictures(t *testing.T) {
+	s := embedSite(t, Options{})
+	for path, links := range map[string][]string{
+		"/lessons":     {"/intro", "/lessons/one-leader", "/build", "/review", "/ranges", "#outages", "#challenges", "#rules", "/trace#logs"},
+		"/tools":       {"/trace#logs", "/trace", "/experiments", "/lessons/partial-partition", "/lessons/flapping-server"},
+		"/teaching":    {"/intro", "/story", "/ranges", "/practice/teaching", "/build", "/assignments"},
+		"/practice":    {"/practice/exam", "/review"},
+		"/experiments": {"/experiments/throughput"},
+	} {
+		_, main, _ := strings.Cut(s.get(path).body, "<main")
+		for _, link := range links {
+			if !strings.Contains(main, `href="`+link+`"`) {
+				t.Errorf("%s doesn't link to %s", path, link)
+			}
+		}
+		const art = `<div class="art" aria-hidden="true">`
+		if tiles, drawn := strings.Count(main, art), strings.Count(main, art+"<svg"); tiles == 0 || drawn != tiles {
+			t.Errorf("%s has pictures on %d of %d tiles; see internal/tools/tiles", path, drawn, tiles)
+		}
+	}
+}
+
+func TestTheReviewSheetHasEverySummaryOfTheCourse(t *testing.T) {
+	s := embedSite(t, Options{})
+	for _, lang := range []string{i18n.English, i18n.Chinese} {
+		page, n := s.get("/review?lang="+lang).body, 0
+		for _, l := range s.server.handlers.course.All() {
+			for _, takeaway := range l.Text(lang).Summary {
+				if l.Section != nil {
+					continue
+				}
+				if n++; !strings.Contains(page, takeaway) || !strings.Contains(page, html.EscapeString(l.Text(lang).Title.Text)) {
+					t.Errorf("%s (%s): %q is missing", l.Name, lang, takeaway)
+				}
+			}
+		}
+		if n == 0 {
+			t.Error("the course has no summaries")
+		}
+	}
+}
