@@ -261,11 +261,15 @@ const maxChecked raft.Micros = 120e6
 
 func (r *reel) add(state *sim.State, view View, o *Options) {
 	s := newScene(state, view, o)
-	s.shown, s.said = r.legend.shown, r.legend.said
+	s.shown = r.legend.shown
 	s.ring(wideRing)
 	s.text(margin, 24, 18, "start", s.muted, true, o.timeLabel(int64(state.Now)))
 	ring := s.Len()
 	s.wideTable()
-	r.legend.shown, r.legend.said = s.shown, s.said
+	r.legend.shown = s.shown
+	// The captions explain the messages that have words.
+	if i := slices.IndexFunc(s.said, func(p pill) bool { return p.word == "ui.message.heartbeat" }); i >= 0 {
+		r.legend.said = s.said[i : i+1]
+	}
 	r.frames = append(r.frames, frame{state.Now, s.String()[:ring], s.String()[ring:]})
 }

@@ -55,8 +55,18 @@ func (c *canvas) pill(p pill, at point) {
 func (r *ring) drawMessages() {
 	var pills occupied
 	var worded []func() // drawn over the dots
+	type news struct {
+		from, to sim.Party
+		kind     sim.MessageType
+		upTo     raft.Index
+	}
+	sent := map[news]bool{}
 	for _, m := range r.messages {
-		if m.From == m.To || !r.view.Question && r.isQuiet(m) {
+		// A leader sends entries with each heartbeat until it has a reply, and each of those gets a reply.
+		what := news{m.From, m.To, m.Type, m.Raft.Index + raft.Index(len(m.Raft.Entries))}
+		repeats := sent[what] && m.Paxos == nil
+		sent[what] = true
+		if m.From == m.To || !r.view.Question && r.isQuiet(m, repeats) {
 			continue
 		}
 		p := pill{glyphOf(m), clip(r.o.says(m), pillTextSize, widestPill, boldWidth)}
@@ -131,18 +141,13 @@ func (r *ring) route(m *sim.Message) func(part float64) point {
 }
 
 // isQuiet reports whether the page hides a message because it says nothing new: see said in static/src/views/ring/messages.ts.
-func (r *ring) isQuiet(m *sim.Message) bool {
+func (r *ring) isQuiet(m *sim.Message, repeats bool) bool {
 	from, _ := m.From.Node()
 	id, isServer := m.To.Node()
 	if !isServer {
 		return false
 	}
 	to := r.server(int(id) - 1)
-	// A leader sends entries with each heartbeat until it has a reply, and each of those gets a reply.
-	repeats := slices.ContainsFunc(r.messages, func(other *sim.Message) bool {
-		return other.ID < m.ID && other.From == m.From && other.To == m.To && other.Type == m.Type && other.Paxos == nil &&
-			other.Raft.Index+raft.Index(len(other.Raft.Entries)) == m.Raft.Index+raft.Index(len(m.Raft.Entries))
-	})
 	switch entries := m.Raft.Entries; glyphOf(m).word {
 	case "ui.message.heartbeat":
 		return slices.ContainsFunc(r.state.Operations, func(op sim.Operation) bool { return op.Op != "read" && op.Outcome == "" })

@@ -20,7 +20,7 @@ type ring struct {
 }
 
 // ring draws the servers, their links, the clients and the messages in flight.
-func (s *scene) ring(in box) *ring {
+func (s *scene) ring(in box) {
 	r := &ring{scene: s, Layout: ringsvg.Fit(s.count, s.sides, in)}
 	for i := range s.state.Messages {
 		r.messages = append(r.messages, s.state.Messages[i].Message())
@@ -38,7 +38,6 @@ func (s *scene) ring(in box) *ring {
 	r.drawClientPaths()
 	r.drawMessages()
 	s.WriteString(front.String())
-	return r
 }
 
 func (r *ring) take(b box) { r.taken = append(r.taken, areaOf(b)) }
