@@ -52,8 +52,8 @@ test("Share saves a figure and the logs", async (stage) => {
   await dialog.getByLabel(words("ui.share.legend")).uncheck();
   const logs = await saved(dialog.getByRole("link", { name: "SVG" }));
   assert.equal(logs.name, "raft-logs-en-light.svg");
-  assert.match(logs.bytes.toString(), />no-op</);
-  assert.doesNotMatch(logs.bytes.toString(), new RegExp(words("ui.picture.entryTerm")));
+  assert.match(logs.bytes.toString(), /Entry 1: no-op, term 1/);
+  assert.doesNotMatch(logs.bytes.toString(), />no-op</, "only the legend names a sliver");
 
   const figure = await saved(dialog.getByRole("link", { name: words("ui.share.figure.download") }));
   assert.equal(figure.name, "raft-figure.html");
@@ -77,7 +77,7 @@ test("Share saves an animation as GIF and as WebM, and can cancel that", async (
     )) as { frames: number; gifSeconds: number; caption: number; videoWidth: number; videoSeconds: number };
     assert.ok(decoded.frames > 100 && decoded.gifSeconds > 10, JSON.stringify(decoded));
     assert.ok(decoded.caption > 500, `the last frame has no caption: ${JSON.stringify(decoded)}`);
-    assert.ok(decoded.videoWidth === 830 && decoded.videoSeconds > decoded.gifSeconds - 2, JSON.stringify(decoded));
+    assert.ok(decoded.videoWidth === 600 && decoded.videoSeconds > decoded.gifSeconds - 2, JSON.stringify(decoded));
   });
 });
 
@@ -90,7 +90,7 @@ const decode = `async (files) => {
   const { image } = await decoder.decode({ frameIndex: frames - 1 });
   const pen = new OffscreenCanvas(image.displayWidth, image.displayHeight).getContext("2d");
   pen.drawImage(image, 0, 0);
-  const caption = pen.getImageData(0, 572, image.displayWidth, 26).data.filter((value) => value < 100).length / 3;
+  const caption = pen.getImageData(0, 534, image.displayWidth, 26).data.filter((value) => value < 100).length / 3;
   const video = Object.assign(document.createElement("video"), { src: URL.createObjectURL(new Blob([webm])) });
   await new Promise((done, failed) => Object.assign(video, { onloadeddata: done, onerror: failed }));
   video.currentTime = 1e6;
