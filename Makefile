@@ -101,7 +101,7 @@ bench: ## run the benchmarks (BENCH=regexp, PKG=./raft/...)
 	$(MAKE) bench-browser
 
 .PHONY: bench-browser
-bench-browser: setup build ## run the Chromium benchmarks: first load on a slow network, and script time per frame (ONLY=first, ONLY=crowd, ONLY=scrub, ONLY=lesson, ONLY=build)
+bench-browser: setup build ## run the Chromium benchmarks: first load on a slow network, and script time per frame (ONLY=first, ONLY=crowd, ONLY=scrub, ONLY=lesson, ONLY=build, ONLY=grading)
 	$(call step,browser benchmarks)
 	CHROMIUM="$$(scripts/browser.sh chromium)" PLAYGROUND_PROGRAM="$(PROGRAM)" ONLY="$(ONLY)" scripts/node.sh run e2e/bench/frames.ts
 

@@ -196,6 +196,17 @@ test("a teacher gets the command's CSV, and watches a failing run", async ({ pro
   }
 });
 
+test("a file that has crashed the teacher's tab twice gets no grade, and the others do", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/build/check`, still);
+  await page.evaluate(() => Object.assign(sessionStorage, { "pg-build-strikes-a.js": 2, "pg-build-strikes-b.js": 1 }));
+  const files = ["a.js", "b.js"].map((name) => ({ name, mimeType: "text/javascript", buffer: Buffer.from("@") }));
+  await page.locator('input[type="file"]').setInputFiles(files);
+  await page.locator(".grades", { hasText: /a\.js.*didn't finish.*–.*b\.js.*Syntax error.*0/s }).waitFor();
+  assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage).filter((key) => key.includes("strikes"))), [
+    "pg-build-strikes-a.js",
+  ]);
+});
+
 test("a student's code reaches neither a server nor the teacher's stored data", async ({ program, visit }) => {
   let connections = 0;
   const server = createServer((_, response) => response.end()).on("connection", () => connections++);

@@ -12,6 +12,7 @@ import { Player } from "../player";
 import { prose } from "../reference";
 import { type RunCard, reportOf } from "../run-card";
 import { Sandbox } from "../sandbox";
+import { Strikes } from "./strikes";
 import { limits, readClass } from "./submissions";
 import { csv, isPending, oneLine, problemOf, type Row } from "./table";
 
@@ -24,6 +25,7 @@ export class Grading {
   readonly #words: Translator;
   readonly #runCard: RunCard;
   readonly #running = new Set<Sandbox>();
+  readonly #strikes = new Strikes();
   #viewer: Sandbox;
   #rows: Row[] = [];
   #selected: Row | undefined;
@@ -83,6 +85,11 @@ export class Grading {
       }
     };
     const pending = (): number[] => rows.flatMap((row, i) => (isPending(row) ? [i] : []));
+    // The files that were running when the tab crashed go first and alone, so that a second crash identifies one.
+    await grade(
+      pending().filter((i) => this.#strikes.of(rows[i]?.name ?? "") > 0),
+      true,
+    );
     const [queue, workers] = [pending(), Math.min(navigator.hardwareConcurrency || 2, 8)];
     await Promise.all(Array.from({ length: workers }, () => grade(queue, false)));
     // Sandboxes can share a process, so a file that exhausts its memory may have ended its neighbors too.
@@ -93,10 +100,11 @@ export class Grading {
 
   /** Each file gets a sandbox of its own, so that one student's code can't affect another's grade. */
   async #grade(row: Row): Promise<Row> {
+    if (this.#strikes.of(row.name) > 1) return { ...row, obstacle: "stuck" };
     const sandbox = new Sandbox(this.#main);
     this.#running.add(sandbox);
     const timer = setTimeout(() => sandbox.close(), timeoutMs);
-    const grade = await sandbox.ask({ do: "grade", source: row.code ?? "" });
+    const grade = await this.#strikes.during(row.name, () => sandbox.ask({ do: "grade", source: row.code ?? "" }));
     clearTimeout(timer);
     sandbox.close();
     this.#running.delete(sandbox);
