@@ -51,5 +51,6 @@ func (t Turn) Marked(given json.RawMessage, p *i18n.Printer) (TurnReply, error) 
 func Messages(p *i18n.Printer) map[string]any {
 	all := p.MessagesOf("ui.practice.")
 	maps.Copy(all, p.MessagesOf("role."))
+	maps.Copy(all, p.MessagesOf("ui.log."))
 	return all
 }

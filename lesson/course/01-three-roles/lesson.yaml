@@ -4,6 +4,7 @@ keywords: [roles, states, heartbeat, redirect, strong leader, 角色, 状态, �
 steps:
   # A follower does nothing but wait.
   - id: follower
+    shows: [roles]
     start: {seed: 177, servers: 3, config: {preVote: false}}
     ask:
       - id: leader-calls
@@ -30,6 +31,7 @@ steps:
 
   # A candidate asks, and there are three ways out.
   - id: candidate
+    shows: [roles]
     hides: [heartbeats]
     figures: {votes: {kind: tally}}
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
@@ -61,6 +63,7 @@ steps:
 
   # The leader's sign of life is the same message that carries entries.
   - id: leader
+    shows: [roles]
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 255000}
     ask:
       - id: heartbeat
@@ -97,7 +100,7 @@ steps:
 
   # Entries flow one way: from the leader.
   - id: strong
-    shows: [logs]
+    shows: [logs, roles]
     hides: [heartbeats, timers]
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
     ask:
@@ -155,6 +158,7 @@ steps:
 
   # Each role waits for something of its own.
   - id: waits
+    shows: [roles]
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
     ask:
       - id: looks-on
@@ -192,6 +196,7 @@ steps:
 
   # One server goes through all three roles.
   - id: round-trip
+    shows: [roles]
     task: true
     offers: [timeout, partition, link]
     start: {engine: 2, seed: 177, servers: 3, config: {preVote: false}, until: 300000}

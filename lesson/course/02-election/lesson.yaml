@@ -4,6 +4,7 @@ keywords: [leader election, RequestVote, election timeout, quorum, majority, 领
 steps:
   # Three random timers; the shortest asks first.
   - id: first
+    shows: [roles]
     start: {seed: 177, servers: 3, config: {preVote: false}}
     ask:
       - id: s1

@@ -28,18 +28,22 @@ function missingObjects(): string[] {
   const card = document.querySelector<HTMLElement>("pg-player .card");
   // The other algorithm's stage, in a lesson that compares two, is the second half of one picture.
   const candidates = document.querySelectorAll(
-    ".figure-stage, .lesson-stage > :is(pg-ring, pg-logs), .scene > pg-experiment",
+    ".figure-stage, .lesson-stage > .cluster-picture, .scene > pg-experiment",
   );
   const pictures = [...candidates].filter((one) => one.checkVisibility({ visibilityProperty: true }));
   if (card === null || document.body.hasAttribute("data-text-only")) return [];
-  const most = card.dataset["kind"] === "task" && innerWidth >= 700 ? 2 : 1;
-  if (pictures.length < 1 || pictures.length > most) return [`the card has ${pictures.length} pictures`];
+  if (pictures.length !== 1) return [`the card has ${pictures.length} pictures`];
 
-  const text = pictures.flatMap((one) => [...one.querySelectorAll("text, b")].map(({ textContent }) => textContent));
-  const has = (selector: string): boolean => pictures.some((one) => one.querySelector(selector) !== null);
+  // On a low stage, the ring or the table is folded away.
+  const parts = pictures.flatMap((one) =>
+    one.matches(".cluster-picture") ? [...one.children].filter((part) => part.checkVisibility()) : [one],
+  );
+  const text = parts.flatMap((one) => [...one.querySelectorAll("text, b")].map(({ textContent }) => textContent));
+  const has = (selector: string): boolean => parts.some((one) => one.querySelector(selector) !== null);
   const isShown = (target: string): boolean => {
     const [kind, name = ""] = target.split(":");
     if (kind === "server" || kind === "client") return text.some((line) => line?.includes(name));
+    if (kind === "entry" && has(".log-entry.marked")) return true;
     return has(`[data-pointed="${kind}"], [data-target^="${kind}:"][data-pointed]`);
   };
   const named = [...card.querySelectorAll<HTMLElement>(".prose [data-ref]")].map(({ dataset }) => dataset["ref"] ?? "");

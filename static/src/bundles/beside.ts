@@ -17,7 +17,7 @@ export function showBeside(boot: Boot): void {
   const box = document.querySelector(".lesson-stage");
   if (box === null) return;
   if (boot.lesson === undefined) {
-    staging.scene = { main: "ring", logs: true, terms: true, values: false, members: false, pointers: [] };
+    staging.scene = { main: "ring", logs: false, terms: true, values: false, members: false, pointers: [] };
   }
   const run = new OtherRun(() => {
     const stream = boot.stream.replace(/stream$/, "beside/stream");

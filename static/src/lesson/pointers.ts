@@ -54,19 +54,17 @@ export function picturesOf(figure: Choice | undefined, isTask: boolean): readonl
   return isTask ? ["cluster", "figure"] : ["figure", "cluster"];
 }
 
-/** `written` says whether a client has written anything. The table is shown from then on. */
 export function sceneOf(
   { shows }: Step,
   { hides = [] }: Pick<Deck, "hides">,
   pointers: readonly Pointer[],
-  written: boolean,
 ): Scene {
   const has = (part: string): boolean => shows?.includes(part) ?? false;
   const pointsAt = (...kinds: readonly string[]): boolean => pointers.some(({ kind }) => kinds.includes(kind));
   const inLogs = pointsAt("entry") || (has("logs") && !pointsAt("link", "message", "client"));
   return {
     main: inLogs ? "logs" : "ring",
-    logs: has("logs") || pointsAt("entry") || has("values") || has("members") || written,
+    logs: has("logs") || pointsAt("entry") || has("values") || has("members"),
     terms: !hides.includes("terms"),
     values: has("values"),
     members: has("members"),

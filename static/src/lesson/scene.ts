@@ -14,7 +14,7 @@ export type Pointer = { readonly label?: string } & (
 export type Scene = {
   /** The part of the picture that the card is about. It gets more of the room. */
   readonly main: "ring" | "logs";
-  /** Whether the table is shown. */
+  /** Whether the table is shown before the first write too. */
   readonly logs: boolean;
   readonly terms: boolean;
   /** Whether the table shows several keys, and not only the one that was last used. */

@@ -1,9 +1,11 @@
-// Turns the servers and messages of an exercise into the data of the playground's ring.
+// Turns the servers and messages of an exercise into the data of the playground's ring and table.
 
-import { html, nothing, type TemplateResult } from "lit-html";
+import { html, type TemplateResult } from "lit-html";
 
-import { type LogEntry, type RingMessage, type RingServer, ring } from "../views/picture/ring";
-import type { ServerLook } from "../views/picture/server";
+import type { Disks, Fact } from "../views/picture/disks";
+import type { Cell } from "../views/picture/log";
+import { type RingMessage, type RingServer, ring } from "../views/picture/ring";
+import type { ServerLabel, ServerLook } from "../views/picture/server";
 import { ballot, type Key, type Translator } from "../words/i18n";
 
 /** Server in internal/practice/story. With Paxos, `term` is the promise, and `log` has the ballot of `value`. */
@@ -65,44 +67,66 @@ export function valueColor(value: string): number {
   return value.charCodeAt(0) % 16 || 1; // a, A and 1 are the first color
 }
 
-function entries(server: Server, isPaxos: boolean, { t }: Translator): readonly (LogEntry & { label: string })[] {
+/** The value that an acceptor has accepted in a ballot. */
+export function proposalCell(value: string, number: number, isLarge: boolean, { t }: Translator): Cell {
+  const above = isLarge ? t("ui.practice.paxos.ballot", { ballot: ballot(number) }) : ballot(number);
+  const label = t("ui.practice.be.proposal", { value, ballot: number });
+  return { term: valueColor(value), above, text: `x=${value}`, label };
+}
+
+function entries(server: Server, isPaxos: boolean, isLarge: boolean, words: Translator): readonly Cell[] {
+  const { t } = words;
   const { log = [], commit = 0, harmed, harmedAt } = server;
   return log.map((term, i) => {
     const [index, committed, value] = [i + 1, i < commit, server.values?.[i] ?? server.value ?? ""];
     if (isPaxos) {
-      const text = t("ui.practice.be.proposal", { value, ballot: term });
-      const label = `${t(committed ? "ui.practice.be.chosen" : "ui.practice.be.label.accepted")} ${text}`;
-      return { term: valueColor(value), text, committed, marked: harmed, label };
+      const cell = proposalCell(value, term, isLarge, words);
+      const label = `${t(committed ? "ui.practice.be.chosen" : "ui.practice.be.label.accepted")} ${cell.label}`;
+      return { ...cell, committed, marked: harmed, label };
     }
     const label = t(committed ? "ui.practice.be.entry.committed" : "ui.practice.be.entry", { index, term });
-    const text = value === "" ? undefined : `x=${value}`;
-    return { term, text, committed, marked: index === harmedAt, label: text ? `${label}, ${text}` : label };
+    const short = t("ui.log.shortTerm", { term });
+    const cell = { term, committed, marked: index === harmedAt, text: short, label };
+    if (value === "") return cell;
+    const above = isLarge ? t("ui.practice.be.term", { term }) : short;
+    return { ...cell, above, text: `x=${value}`, label: `${label}, x=${value}` };
   });
 }
 
-/** `notes` appear below the server's role. */
+/** What the servers have stored. `facts` are further columns. */
+export function disks({ servers, paxos = false }: Cluster, words: Translator, facts: readonly Fact[] = []): Disks {
+  const { t } = words;
+  const promises = servers.map(({ term }) => (paxos && term ? ballot(term) : undefined));
+  return {
+    label: t("ui.practice.logs"),
+    corner: t("ui.log.corner"),
+    slot: paxos ? t("ui.practice.column.accepted") : undefined,
+    logs: (isLarge) => servers.map((server) => entries(server, paxos, isLarge, words)),
+    facts: [{ head: t("ui.practice.column.promised"), texts: promises }, ...facts],
+  };
+}
+
+/** A follower has no label. `note` takes the place of the role, such as a candidate's votes. */
+export function captionOf(server: Server, isPaxos: boolean, words: Translator, note?: string): ServerLabel | undefined {
+  const { role = "follower", harmed } = server;
+  const text = note ?? roleName(server, isPaxos, words);
+  if (harmed) return { text: `⚠ ${text}`, look: "violation" };
+  if (role === "follower" && note === undefined) return undefined;
+  return { text, look: role === "crashed" ? "follower hollow crashed" : role === "learner" ? "learner hollow" : role };
+}
+
 export function ringServer(
   server: Server,
   { you, paxos = false }: Pick<Cluster, "you" | "paxos">,
   words: Translator,
-  notes: readonly string[] = [],
+  note?: string,
 ): RingServer {
-  const { t } = words;
-  const { name, term = 0, harmed } = server;
-  const [look, log, role] = [
-    serverLook(server, paxos, words),
-    entries(server, paxos, words),
-    roleName(server, paxos, words),
-  ];
-  const captions = [
-    `${harmed ? "⚠ " : ""}${name === you ? t("ui.practice.be.youAs", { role }) : role}`,
-    ...(paxos && term > 0 ? [`${t("ui.practice.be.label.promised")} ${ballot(term)}`] : []),
-    ...notes,
-  ];
-  const label = [name, look.detail, ...captions, ...log.map((entry) => entry.label)].filter(Boolean).join("; ");
-  // Being a follower is the default, and the messages need the room.
-  if (server.role === "follower" && captions[0] === role && captions.length > 1) captions.shift();
-  return { ...look, label, captions, log, mark: harmed ? "danger" : name === you ? "accent" : undefined };
+  const { name, harmed } = server;
+  const [look, role] = [serverLook(server, paxos, words), roleName(server, paxos, words)];
+  const caption = captionOf(server, paxos, words, name === you ? words.t("ui.practice.be.youAs", { role }) : note);
+  const said = [name, look.detail, caption?.text.includes(role) ? "" : role, caption?.text];
+  const mark = harmed ? "danger" : name === you ? "accent" : undefined;
+  return { ...look, label: said.filter(Boolean).join("; "), caption, mark };
 }
 
 export function ringMessage({ type, from, to, ok }: Message, id: number, { t }: Translator): RingMessage {
@@ -111,10 +135,10 @@ export function ringMessage({ type, from, to, ok }: Message, id: number, { t }: 
   return { id, from, to, kind, text, family: messageLook(type), label: `${from} → ${to}: ${text}` };
 }
 
-/** Says how to read the logs, once there are any. */
-export function logKey({ servers, paxos }: Cluster, { t }: Translator): TemplateResult {
-  const hasEntries = servers.some(({ log }) => log?.length);
-  return html`<p class="figure-key">${hasEntries ? t(paxos ? "ui.practice.be.key.paxos" : "ui.practice.be.key") : nothing}</p>`;
+/** Says how to read the entries, once there are any. */
+export function logKey({ servers, paxos }: Cluster, { t }: Translator): string | undefined {
+  if (!servers.some(({ log }) => log?.length)) return undefined;
+  return t(paxos ? "ui.practice.be.key.paxos" : "ui.practice.be.key");
 }
 
 const flights = new WeakMap<Message, number>();
@@ -132,6 +156,8 @@ export function cluster(data: Cluster, words: Translator): TemplateResult {
     servers: data.servers.map((server) => ringServer(server, data, words)),
     messages: data.messages?.map(flight),
     bottom: data.you,
+    disks: disks(data, words),
+    words,
   });
-  return html`<div class="cluster" ?data-paxos=${data.paxos} ?data-crowded=${data.servers.length > 3}>${picture}${logKey(data, words)}</div>`;
+  return html`<div class="cluster" ?data-crowded=${data.servers.length > 3}>${picture}<p class="figure-key">${logKey(data, words)}</p></div>`;
 }

@@ -2,8 +2,9 @@
 
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
-import { type Cell as Entry, logTable, type Row } from "../views/picture/log";
+import { type Cell as Entry, logTable, type Row, serverChip } from "../views/picture/log";
 import type { Translator } from "../words/i18n";
+import type { Turn } from "./view";
 
 /** The label is read out after the entry's term, to say what its look shows. */
 export type Cell = Partial<Entry>;
@@ -36,13 +37,24 @@ export function serverName(position: number): string {
   return `S${position + 1}`;
 }
 
-export function logGrid(rows: readonly LogRow[], words: Translator, columns: Columns = {}): TemplateResult {
+/** The name of a server whose role doesn't matter. */
+export function chip(name: string): TemplateResult {
+  return serverChip({ name, role: "follower" });
+}
+
+/** An entry of which only the term matters. A button's name includes its visible text (WCAG 2.5.3). */
+export function termCell(term: number, label: string, own: Cell, { t }: Translator): Entry {
+  const text = t("ui.log.shortTerm", { term });
+  return { ...own, term, text, label: own.press ? `${label} (${text})` : label };
+}
+
+export function logGrid(rows: readonly LogRow[], { words, isPrinted }: Turn, columns: Columns = {}): TemplateResult {
   const { t } = words;
   const indexes = Array.from({ length: Math.max(1, ...rows.map(({ terms }) => terms.length)) }, (_, i) => i + 1);
   const hasNotes = rows.some(({ note }) => note !== undefined);
   const row = ({ server, terms, head, note, look, cell }: LogRow): Row => ({
     server,
-    head,
+    head: head ?? chip(server),
     look,
     extras: [note],
     cell: (index) => {
@@ -50,19 +62,20 @@ export function logGrid(rows: readonly LogRow[], words: Translator, columns: Col
       if (term === undefined) return undefined;
       const own = cell?.(index);
       const label = `${t("ui.practice.logs.entry", { server, index, term })} ${own?.label ?? ""}`.trim();
-      return { ...own, term, label, above: t("ui.practice.logs.term") };
+      return termCell(term, label, own ?? {}, words);
     },
   });
   const table = logTable({
     label: t("ui.practice.logs"),
-    corner: columns.head?.(0) ?? t("ui.practice.logs.index"),
+    look: isPrinted ? "fitted small" : "fitted",
+    corner: columns.head?.(0) ?? t("ui.log.corner"),
     columns: indexes.map((index) => ({ index, head: columns.head?.(index), look: columns.look?.(index) })),
     extras: hasNotes ? [{ head: columns.note, look: "note" }] : [],
     rows: rows.map(row),
     foot: columns.foot,
     onCell: columns.tap,
   });
-  return html`<div class="term-logs" ?data-tall=${rows.length > 5} ?data-notes=${hasNotes} ?data-taps=${columns.tap !== undefined}
+  return html`<div class="term-logs" ?data-notes=${hasNotes} ?data-taps=${columns.tap !== undefined}
     .style=${`--columns: ${indexes.length}`}>
     ${table}
     <p class="figure-key"><span>${t("ui.practice.logs.key")}</span>${columns.legend ?? nothing}</p>

@@ -1,10 +1,10 @@
-// The puzzle "paxos-value": a row for each ballot, a column for each acceptor, and the new proposer's promises in the last row.
+// The puzzle "paxos-value": a row for each acceptor, a column for each ballot, and the new proposer's promises in the last column.
 
 import { html } from "lit-html";
 
-import { type Cell, entryBox, logTable } from "../../views/picture/log";
+import { type Cell, logTable } from "../../views/picture/log";
 import { valueColor } from "../cluster";
-import { serverName } from "../logs";
+import { chip, serverName } from "../logs";
 import type { View } from "../view";
 import { highlightOf } from "./highlight";
 
@@ -28,38 +28,35 @@ export const paxosValue: View = (turn) => {
   ballots.sort((a, b) => Number(a) - Number(b));
   const isAsked = (position: number): boolean => proposer.promises.includes(serverName(position));
 
-  const look = (position: number): string => (isAsked(position) ? "picked" : "");
-
-  const cell = (ballot: string, position: number): Cell | undefined => {
+  const cell = (ballot: string | undefined, position: number): Cell | undefined => {
     const accepted = acceptors[position]?.accepted ?? [];
     const proposal = accepted.find((one) => one.ballot === ballot);
     if (proposal === undefined) return undefined;
-    const marked = pointed.includes(ballot) && (servers.length === 0 || servers.includes(serverName(position)));
-    const entry = { ...entryOf(proposal.value), marked };
-    if (proposal === accepted[accepted.length - 1]) return entry;
-    return { ...entry, look: "replaced", label: `${entry.label} ${t("ui.practice.paxos.earlier")}` };
+    const { value } = proposal;
+    const marked =
+      pointed.includes(proposal.ballot) && (servers.length === 0 || servers.includes(serverName(position)));
+    const entry = { term: valueColor(value), text: value, label: value, marked };
+    if (proposal === accepted.at(-1)) return entry;
+    return { ...entry, type: "gap", label: `${value} ${t("ui.practice.paxos.earlier")}` };
   };
   const table = logTable({
     label: t("ui.practice.paxos"),
-    corner: html`<span class="unseen">${t("ui.practice.be.label.ballot")}</span>`,
-    columns: acceptors.map((_, i) => ({ index: i + 1, head: serverName(i), look: look(i) })),
-    rows: ballots.map((ballot) => ({
-      server: ballot,
-      head: t("ui.practice.paxos.ballot", { ballot }),
-      cell: (index) => cell(ballot, index - 1),
+    look: turn.isPrinted ? "fitted small" : "fitted",
+    corner: t("ui.practice.be.label.ballot"),
+    columns: ballots.map((ballot, i) => ({ index: i + 1, head: ballot })),
+    extras: [{ head: proposer.ballot, look: "note" }],
+    rows: acceptors.map((_, i) => ({
+      server: serverName(i),
+      head: chip(serverName(i)),
+      look: isAsked(i) ? "picked" : "",
+      cell: (index) => cell(ballots[index - 1], i),
+      extras: [t(isAsked(i) ? "ui.practice.paxos.promise" : "ui.practice.paxos.noPromise")],
     })),
-    foot: html`<tr class="promises"><th scope="row">${t("ui.practice.paxos.ballot", proposer)}</th>
-      ${acceptors.map((_, i) => html`<td class=${look(i)}>${t(isAsked(i) ? "ui.practice.paxos.promise" : "ui.practice.paxos.noPromise")}</td>`)}
-    </tr>`,
   });
-  const figure = html`<div class="term-logs ballots" .style=${`--columns: ${acceptors.length}`}>
+  const figure = html`<div class="term-logs ballots" .style=${`--columns: ${ballots.length}`}>
     <p class="figure-key">${t("ui.practice.paxos.key")}</p>
     ${table}
-    <p class="proposer">${t("ui.practice.paxos.proposer", proposer)} ${entryBox(entryOf(proposer.wants))}</p>
+    <p class="proposer">${t("ui.practice.paxos.proposer", proposer)} <b>${proposer.wants}</b></p>
   </div>`;
   return { figure };
 };
-
-function entryOf(value: string): Cell {
-  return { term: valueColor(value), text: value, label: value, look: "latest" };
-}

@@ -4,7 +4,7 @@ import { html, nothing } from "lit-html";
 
 import { groupName } from "../fields";
 import type { Cell, LogRow } from "../logs";
-import { logGrid, serverName } from "../logs";
+import { chip, logGrid, serverName } from "../logs";
 import type { Turn, View } from "../view";
 import type { Entry } from "./highlight";
 import { highlightOf } from "./highlight";
@@ -40,7 +40,7 @@ export const whoCanWin: View = (turn) => {
     const { server } = row;
     const isPicked = picked.includes(server);
     const head = html`<label class="log-pick"><input type="checkbox" aria-label=${t("ui.practice.win.label", { server })}
-      .checked=${isPicked} ?disabled=${!editable} @change=${() => toggle(server)} />${server}</label>`;
+      .checked=${isPicked} ?disabled=${!editable} @change=${() => toggle(server)} />${chip(server)}</label>`;
     if (winners === undefined) return { ...row, head, look: isPicked ? "picked" : "" };
     const wins = winners.includes(server);
     const voters = highlightOf(turn).votes?.[server] ?? [];
@@ -50,7 +50,7 @@ export const whoCanWin: View = (turn) => {
       <span class="seats" role="img" aria-label=${words.list(voters)}>${seats}</span>`;
     return { ...row, head, note, look: `${wins ? "wins" : ""} ${wins === isPicked ? "" : "mistaken"}` };
   });
-  const figure = logGrid(rows, words, { tap: editable ? toggle : undefined, note: t("ui.practice.win.votes") });
+  const figure = logGrid(rows, turn, { tap: editable ? toggle : undefined, note: t("ui.practice.win.votes") });
   return { figure, ready: picked.length > 0 };
 };
 
@@ -78,7 +78,7 @@ export const safeEntries: View = (turn) => {
     ${upTo === 0 ? nothing : html`<td class=${safe === undefined ? "picked" : "wins"} colspan=${upTo}>${t("ui.practice.safe.safe")}</td>`}
     ${rest <= 0 ? nothing : html`<td colspan=${rest}>${t("ui.practice.safe.unsafe")}</td>`}
   </tr>`;
-  const figure = logGrid(rows, words, {
+  const figure = logGrid(rows, turn, {
     head,
     foot,
     look: (index) => (index > upTo ? "" : safe === undefined ? "picked" : "wins"),
@@ -101,7 +101,7 @@ export const possibleLogs: View = (turn) => {
   const isNearMiss = turn.mark?.right === false && draft.verdict === (turn.mark.answer as typeof draft).verdict;
   const legend = term === undefined ? nothing : html`<b>${t("ui.practice.logs.highest", { term })}</b>`;
   return {
-    figure: logGrid(rows, words, { legend }),
+    figure: logGrid(rows, turn, { legend }),
     ready: draft.verdict !== undefined && !needsEntry,
     ...(isPossible ? { answer: { verdict: draft.verdict } } : {}),
     ...(needsEntry ? { hint: t("ui.practice.possible.tap") } : {}),

@@ -7,7 +7,7 @@ import { serverIcon } from "../../views/picture/server";
 import type { Key } from "../../words/i18n";
 import type { Option } from "../api";
 import type { Server } from "../cluster";
-import { messageLook, roleName, serverLook } from "../cluster";
+import { captionOf, messageLook, roleName, serverLook } from "../cluster";
 import { groupName } from "../fields";
 import { choice } from "../press";
 import type { Parts, Turn } from "../view";
@@ -46,6 +46,9 @@ const replies: Readonly<Record<string, Key>> = {
   report: "ui.practice.be.reply.promised",
 };
 
+/** As in practice-roleplay.css. */
+const smallScreen = "(max-width: 699px), (max-height: 619px)";
+
 export function beTheServer(turn: Turn): Parts {
   const { question, mark, editable, words } = turn;
   const scene = question.data as Scene;
@@ -62,6 +65,7 @@ export function beTheServer(turn: Turn): Parts {
     isWrong,
     played: isWrong ? draft : (right?.answer ?? draft),
     editable,
+    isLarge: !turn.isPrinted && !matchMedia(smallScreen).matches,
     change,
     group: groupName(question),
     words,
@@ -114,14 +118,12 @@ function picture(stage: Stage): TemplateResult {
   const other = (name: string, i: number): TemplateResult => {
     const known = i === sender && message !== undefined ? senderOf(message) : { name };
     const note = own.notes?.(name);
-    const caption =
-      i === sender && reply !== undefined
-        ? html`<b class="replying ${look}">${t(reply)}</b>`
-        : (note ?? roleName(known, isPaxos, words));
+    const replying = i === sender && reply !== undefined ? t(reply) : undefined;
+    const label = note === undefined ? captionOf(known, isPaxos, words) : { text: note, look: `${look} hollow` };
     const [x, y] = points[i] ?? [0, 0];
-    return html`<li .style=${`left: ${x}%; top: ${y}%`} aria-hidden=${caption === "" ? "true" : nothing}>
-      ${serverIcon(serverLook(known, isPaxos, words))}<span class="unseen">${name}</span>
-      <span class="seat-caption ${note === undefined ? (known.role ?? "") : "counted"}">${caption}</span>
+    return html`<li .style=${`left: ${x}%; top: ${y}%`} aria-hidden=${(replying ?? label) ? nothing : "true"}>
+      ${serverIcon(serverLook(known, isPaxos, words), label)}<span class="unseen">${name} ${label?.text}</span>
+      ${replying && html`<b class="replying ${look}">${replying}</b>`}
     </li>`;
   };
   const wire = ([x, y]: Point, i: number): TemplateResult =>
@@ -131,7 +133,7 @@ function picture(stage: Stage): TemplateResult {
       ? html`<p class="be-head">${t("ui.practice.be.crash")}</p>`
       : html`<p class="be-head">${t("ui.practice.be.message", message)}</p>
           ${isPaxos ? paxosMessage(stage, message) : raftMessage(stage, message)}`;
-  return html`<div class="be" data-ask=${ask} ?data-paxos=${isPaxos} .style=${`--columns: ${stage.columns.length}; --sender: ${(points[sender]?.[0] ?? 50) - 50}`}>
+  return html`<div class="be" data-ask=${ask} .style=${`--columns: ${stage.columns.length}; --sender: ${(points[sender]?.[0] ?? 50) - 50}`}>
     <div class="be-ring">
       <div class="be-others">
         <svg class="wires" aria-hidden="true">${points.map(wire)}</svg>

@@ -3,9 +3,10 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 import { live } from "lit-html/directives/live.js";
-import { type Cell, entryBox } from "../../views/picture/log";
+import { type Cell, logTable, type Row } from "../../views/picture/log";
 import type { Key, Translator } from "../../words/i18n";
 import { ballot } from "../../words/i18n";
+import { termCell } from "../logs";
 import type { Answer, Detail, Item, Proposal, Scene, State } from "./scene";
 import { toggled } from "./scene";
 
@@ -20,6 +21,8 @@ export type Stage = {
   /** What the picture acts out: the learner's answer, or the right one if they gave up. */
   readonly played: Answer;
   readonly editable: boolean;
+  /** Whether there is room for large entries. */
+  readonly isLarge: boolean;
   readonly change: (part: Answer) => void;
   /** Keeps this turn's radio groups apart from others on the page. */
   readonly group: string;
@@ -32,8 +35,8 @@ export type Own = {
   readonly beside?: unknown;
   /** Its log, and whatever the learner selects. */
   readonly below?: unknown;
-  /** What it has counted from another server. */
-  readonly notes?: (server: string) => unknown;
+  /** The label of a server whose reply it has counted. */
+  readonly notes?: (server: string) => string | undefined;
 };
 
 /** Raft's variables keep their names from the paper in every language. Paxos has no such names. */
@@ -89,28 +92,23 @@ export function facts(stage: Stage, ...items: readonly Item[]): TemplateResult[]
   return items.map((item) => fact(item, text(item, scene.state), stage, text(item, detail?.after ?? scene.state)));
 }
 
-/** A labeled row with a cell for each log index. */
-export function row({ columns }: Stage, label: unknown, cell: (index: number) => unknown, look = ""): TemplateResult {
-  return html`<div class="be-row ${look}"><span class="be-label">${label}</span>${columns.map(
-    (index) => html`<span class="be-cell">${cell(index)}</span>`,
-  )}</div>`;
+/** The message and the server each have a table, with the same columns. Index 0 only exists for pointers. */
+export function logs({ columns, isLarge, words }: Stage, rows: readonly Row[]): TemplateResult {
+  return logTable({
+    label: words.list(rows.map(({ server }) => server)),
+    look: isLarge ? "fitted" : "fitted small",
+    corner: words.t("ui.practice.be.index"),
+    columns: columns.map((index) => ({ index, look: index === 0 ? "origin" : undefined })),
+    rows,
+  });
 }
 
-export function indexes(stage: Stage): TemplateResult {
-  return html`<div aria-hidden="true">${row(stage, stage.words.t("ui.practice.be.index"), (index) => index, "thin")}</div>`;
-}
-
-export function entry(
-  index: number,
-  term: number,
-  look: Partial<Cell>,
-  { t }: Translator,
-  press?: () => void,
-): TemplateResult {
+export function entry(index: number, term: number, look: Partial<Cell>, words: Translator, press?: () => void): Cell {
+  const { t } = words;
   const entry = t(look.committed ? "ui.practice.be.entry.committed" : "ui.practice.be.entry", { index, term });
   const label =
     press || look.struck ? t(press ? "ui.practice.be.entry.delete" : "ui.practice.be.entry.deleted", { entry }) : entry;
-  return entryBox({ ...look, term, label, above: t("ui.practice.logs.term"), pressed: look.struck, press });
+  return termCell(term, label, { ...look, pressed: look.struck, press }, words);
 }
 
 type Pick = {

@@ -3,10 +3,13 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
+import { logTable } from "../../views/picture/log";
 import { ballot } from "../../words/i18n";
+import { proposalCell } from "../cluster";
+import { chip } from "../logs";
 import type { Own, Stage } from "./parts";
 import { fact, facts, option, options, proposalText, tally } from "./parts";
-import type { Message, Proposal, Reply } from "./scene";
+import type { Message, Reply } from "./scene";
 
 export function paxosMessage(stage: Stage, { type, ballot: number = 0, proposal }: Message): TemplateResult {
   return html`<p class="be-facts">${fact("ballot", ballot(number), stage)}
@@ -25,9 +28,9 @@ export function paxosState(stage: Stage): Own {
       const values = scene.values?.map((value) => option(stage, "value", value, `x = ${value}`));
       return {
         beside: [fact("ballot", ballot(promised), stage), tally(stage, t("ui.practice.be.promises"), counted.length)],
-        notes: (server) => replyOf(server) && report(stage, replyOf(server)?.accepted),
-        below: html`<p class="be-facts">${fact(t("ui.practice.be.ownPromise"), proposalText(replyOf(scene.you)?.accepted, words), stage)}
-          ${fact(t("ui.practice.be.wants"), `x = ${wants}`, stage)}</p>${options(t("ui.practice.be.propose"), values)}`,
+        notes: (server) => replyOf(server) && `✓ ${t("ui.practice.be.label.promised")}`,
+        below: html`<div class="be-reports">${reports(stage, counted)}
+          <p class="be-facts">${fact(t("ui.practice.be.wants"), `x = ${wants}`, stage)}</p></div>${options(t("ui.practice.be.propose"), values)}`,
       };
     }
     case "chosen":
@@ -37,7 +40,7 @@ export function paxosState(stage: Stage): Own {
           fact("value", `x = ${accepted?.value}`, stage),
           tally(stage, t("ui.practice.be.acceptances"), counted.length),
         ],
-        notes: (server) => replyOf(server) && `✓ ${t("ui.practice.be.reply.accepted")}`,
+        notes: (server) => replyOf(server) && `✓ ${t("ui.practice.be.label.accepted")}`,
       };
     case "ballot": {
       const own = scene.ballots?.map((number) => option(stage, "ballot", number, ballot(number)));
@@ -51,9 +54,24 @@ export function paxosState(stage: Stage): Own {
   }
 }
 
-function report({ words: { t } }: Stage, reported: Proposal | undefined): TemplateResult {
-  if (reported === undefined) return html`✓ ${t("ui.practice.be.noValue")}`;
-  return html`✓ x = ${reported.value} <br />${t("ui.practice.be.inBallot", reported)}`;
+/** What each server that has promised says it accepted before. */
+function reports({ isLarge, words }: Stage, promises: readonly Reply[]): TemplateResult {
+  const { t } = words;
+  const none = t("ui.practice.be.noValue");
+  return logTable({
+    label: t("ui.practice.be.promises"),
+    look: isLarge ? "fitted" : "fitted small",
+    corner: html`<span class="unseen">${t("ui.practice.be.promises")}</span>`,
+    columns: [{ index: 1, head: t("ui.practice.column.accepted") }],
+    rows: promises.map(({ server, accepted }) => ({
+      server,
+      head: chip(server),
+      cell: () =>
+        accepted
+          ? proposalCell(accepted.value, accepted.ballot, isLarge, words)
+          : { term: 0, type: "gap", text: none, label: none },
+    })),
+  });
 }
 
 /** The replies that count. The new one joins them when the turn is marked, if it counts too. */

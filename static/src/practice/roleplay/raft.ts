@@ -3,9 +3,9 @@
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
-import type { Cell } from "../../views/picture/log";
+import type { Cell, Row } from "../../views/picture/log";
 import type { Own, Stage } from "./parts";
-import { entry, fact, facts, indexes, isDecisive, option, row, tally } from "./parts";
+import { entry, fact, facts, isDecisive, logs, option, tally } from "./parts";
 import type { Message } from "./scene";
 import { toggled } from "./scene";
 
@@ -19,31 +19,36 @@ export function raftMessage(stage: Stage, message: Message): TemplateResult {
   switch (message.type) {
     case "RequestVote": {
       if (!drawn && scene.ask !== "save") return fields();
-      // The request describes only the candidate's last entry, so the others are blank.
-      const cell = (at: number): unknown =>
-        at === index
-          ? entry(at, logTerm, { marked: isDecisive(stage, "last") }, words)
-          : at < index
-            ? html`<span class="no-entry"></span>`
-            : nothing;
+      // The request describes only the candidate's last entry, so the others are unknown.
+      const cell = (at: number): Cell | undefined => {
+        if (at === index) return entry(at, logTerm, { marked: isDecisive(stage, "last") }, words);
+        return at < index ? { term: 0, type: "gap", text: "?", label: "?" } : undefined;
+      };
       return html`${fields(fact("lastLogIndex", index, stage), fact("lastLogTerm", logTerm, stage))}
-        ${drawn ? html`<div aria-hidden="true">${row(stage, t("ui.practice.be.theirLog", message), cell)}</div>` : nothing}`;
+        ${drawn ? html`<div aria-hidden="true">${logs(stage, [{ server: t("ui.practice.be.theirLog", message), cell }])}</div>` : nothing}`;
     }
     case "RequestVoteReply":
       return fields(fact("voteGranted", String(ok), stage));
     case "AppendEntries": {
       if (scene.ask === "role") return fields(fact("entries", `[${entries.join(" ")}]`, stage));
-      const cell = (at: number): unknown => {
+      // The entry before the new ones must already be in the log. The message doesn't contain it.
+      const text = `${t("ui.log.shortTerm", { term: logTerm })}?`;
+      const previous = {
+        term: 0,
+        type: "gap",
+        text,
+        label: `prevLogTerm ${logTerm}`,
+        marked: isDecisive(stage, "previous"),
+      };
+      const cell = (at: number): Cell | undefined => {
         const sent = entries[at - index - 1];
         if (sent !== undefined) return entry(at, sent, {}, words);
-        return at === index && at > 0
-          ? html`<span class="be-previous" ?data-decisive=${isDecisive(stage, "previous")} aria-hidden="true"><small>${t("ui.practice.logs.term")}</small>${logTerm}?</span>`
-          : nothing;
+        return at === index && at > 0 ? previous : undefined;
       };
       const leaderCommit = scene.ask === "append" ? nothing : fact("leaderCommit", commit, stage);
       const label = entries.length === 0 ? t("ui.practice.be.noEntries") : "entries";
       return html`${fields(fact("prevLogIndex", index, stage), fact("prevLogTerm", logTerm, stage), leaderCommit)}
-        ${drawn ? row(stage, label, cell) : nothing}`;
+        ${drawn ? logs(stage, [{ server: label, cell }]) : nothing}`;
     }
     default: {
       const says = t(ok ? "ui.practice.be.matches" : "ui.practice.be.rejects", { index, hint });
@@ -73,7 +78,7 @@ export function raftState(stage: Stage): Own {
     case "progress":
       return progress(stage);
     default: {
-      const below = showsLog(stage) ? log(stage, state.log, state.commitIndex) : undefined;
+      const below = showsLog(stage) ? logs(stage, [log(stage, state.log, state.commitIndex)]) : undefined;
       if (scene.ask === "vote") return { beside: [term, facts(stage, "votedFor")], below };
       const after = detail?.after;
       if (state.role !== "candidate" || after?.role === "follower") return { beside: term, below };
@@ -98,43 +103,48 @@ function lookOf(stage: Stage, index: number, committed: number): Partial<Cell> {
   return { committed: index <= committed, marked };
 }
 
-function log(stage: Stage, terms: readonly number[] = [], committed = 0): TemplateResult {
-  const cell = (index: number): unknown => {
-    const term = terms[index - 1];
-    return term === undefined ? nothing : entry(index, term, lookOf(stage, index, committed), stage.words);
+function row(server: string, terms: readonly number[], cell: (index: number, term: number) => Cell): Row {
+  return {
+    server,
+    cell: (index) => {
+      const term = terms[index - 1];
+      return term === undefined ? undefined : cell(index, term);
+    },
   };
-  return html`${indexes(stage)}${row(stage, stage.words.t("ui.practice.be.log"), cell)}`;
+}
+
+function log(stage: Stage, terms: readonly number[] = [], committed = 0): Row {
+  const { words } = stage;
+  return row(words.t("ui.practice.be.log"), terms, (index, term) =>
+    entry(index, term, lookOf(stage, index, committed), words),
+  );
 }
 
 function deletableLog(stage: Stage): TemplateResult {
-  const { scene, draft, detail, words } = stage;
+  const { scene, draft, detail, editable, words } = stage;
   const { t } = words;
   const { log: terms = [], commitIndex = 0 } = scene.state;
   const deleted = stage.played.delete ?? [];
-  const cell = (index: number): unknown => {
-    const term = terms[index - 1];
-    if (term === undefined) return nothing;
+  const own = row(t("ui.practice.be.log"), terms, (index, term) => {
     const look = deleted.includes(index) ? { struck: true } : lookOf(stage, index, commitIndex);
     const press = (): void => stage.change({ delete: toggled(draft.delete, index) });
-    return entry(index, term, look, words, stage.editable ? press : undefined);
-  };
+    return entry(index, term, look, words, editable ? press : undefined);
+  });
   const after = detail?.after.log ?? terms;
-  const afterCell = (index: number): unknown => {
-    const term = after[index - 1];
-    return term === undefined
-      ? nothing
-      : entry(index, term, { committed: index <= (detail?.after.commitIndex ?? 0) }, words);
-  };
-  return html`${indexes(stage)}${row(stage, t("ui.practice.be.log"), cell)}
-    ${after.join() === terms.join() ? nothing : row(stage, t(stage.isWrong ? "ui.practice.be.shouldBe" : "ui.practice.be.afterward"), afterCell)}`;
+  const result = row(t(stage.isWrong ? "ui.practice.be.shouldBe" : "ui.practice.be.afterward"), after, (index, term) =>
+    entry(index, term, { committed: index <= (detail?.after.commitIndex ?? 0) }, words),
+  );
+  return logs(stage, [{ ...own, look: editable ? "tapped" : "" }, ...(after.join() === terms.join() ? [] : [result])]);
 }
 
 /** A row of radio buttons under the log. */
 function pointer(stage: Stage, field: "commit" | "match" | "next", first: number, last: number): TemplateResult {
   const name = `${field}Index`;
-  const cell = (index: number): unknown =>
-    index < first || index > last ? nothing : option(stage, field, index, String(index));
-  return html`<div role="radiogroup" aria-label=${name}>${row(stage, html`<span aria-hidden="true">${name}</span>`, cell, "pointer")}</div>`;
+  const cell = (index: number): TemplateResult =>
+    html`<span class="be-cell">${index < first || index > last ? nothing : option(stage, field, index, String(index))}</span>`;
+  return html`<div class="be-row" role="radiogroup" aria-label=${name}>
+    <span class="be-label" aria-hidden="true">${name}</span>${stage.columns.map(cell)}
+  </div>`;
 }
 
 function committableLog(stage: Stage): TemplateResult {
@@ -142,12 +152,14 @@ function committableLog(stage: Stage): TemplateResult {
   const terms = (scene.handled ?? scene.state).log ?? [];
   const before = scene.state.commitIndex ?? 0;
   const committed = detail === undefined ? (draft.commit ?? before) : stage.played.commit;
-  const copies = (detail?.after ?? scene.state).peers?.map(({ server, match }) => {
-    const cell = (index: number): unknown =>
-      index >= 1 && index <= terms.length ? html`<span class="be-copy" ?data-has=${index <= match}></span>` : nothing;
-    return row(stage, words.t("ui.practice.be.copies", { server, match }), cell, "thin");
-  });
-  return html`${log(stage, terms, committed)}${copies}${pointer(stage, "commit", before, terms.length)}`;
+  // The leader knows that a follower has its entries up to matchIndex, but not what the follower knows about them.
+  const copies = ((detail?.after ?? scene.state).peers ?? []).map(({ server, match }) => ({
+    ...row(words.t("ui.practice.be.copies", { server, match }), terms.slice(0, match), (index, term) =>
+      entry(index, term, {}, words),
+    ),
+    look: "copies",
+  }));
+  return html`${logs(stage, [log(stage, terms, committed), ...copies])}${pointer(stage, "commit", before, terms.length)}`;
 }
 
 function progress(stage: Stage): Own {
@@ -159,7 +171,7 @@ function progress(stage: Stage): Own {
       fact(`matchIndex[${server}]`, match, stage, detail === undefined ? match : (stage.played.match ?? 0)),
       fact(`nextIndex[${server}]`, next, stage, detail && stage.played.next),
     ],
-    below: html`${log(stage, terms, commitIndex)}
+    below: html`${logs(stage, [log(stage, terms, commitIndex)])}
       ${pointer(stage, "match", 0, terms.length)}${pointer(stage, "next", 1, terms.length + 1)}`,
   };
 }

@@ -17,7 +17,6 @@ import type { Progress } from "../../lesson/progress";
 import type { Source } from "../../lesson/saver";
 import { Saver } from "../../lesson/saver";
 import type { Pointer, Scene } from "../../lesson/scene";
-import { isWritten } from "../../run/logs";
 import type { Press } from "../card";
 import type { Model } from "../model";
 import { colorOf } from "../stage/colors";
@@ -169,10 +168,9 @@ export abstract class PlayerBase extends View {
   #stageFor(face: Face, { step, deck }: Current): Staged {
     const upcoming = this.upcomingText();
     const text = upcoming ?? face.text ?? "";
-    const written = this.model !== undefined && isWritten(this.model.state);
     const hides = [...(deck.hides ?? []), ...(face.hides ?? [])];
-    const free = face.kind === "exploring" ? { main: "ring" as const, logs: true, terms: true, hides: [] } : {};
-    const own = { ...sceneOf(step, { hides }, pointersIn(text), written), ...free };
+    const free = face.kind === "exploring" ? { main: "ring" as const, terms: true, hides: [] } : {};
+    const own = { ...sceneOf(step, { hides }, pointersIn(text)), ...free };
     const isFree = ["exploring", "summary"].includes(face.kind) || this.showsPlot();
     const figure = isFree ? undefined : figureOf(deck, text);
     const pictures = picturesOf(figure, face.kind === "task");

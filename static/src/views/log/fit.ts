@@ -28,11 +28,23 @@ export function smallestRing(servers: number): Size {
   return servers <= 5 ? { width: 240, height: 136 } : { width: 300, height: 162 };
 }
 
+/** The width of the column of names, as in log-table.css. */
+export function nameWidth(isLarge: boolean): number {
+  return isLarge ? 40 : 34;
+}
+
 /**
- * `lines` is the number of lines under and between the rows. A table that `isMain` takes more of the box than the ring.
- * `corner` is the height of whatever covers the top right corner.
+ * `lines` is the number of lines under and between the rows. A table that `isMain` takes more of the box than the ring,
+ * but leaves it the size `ring`. `corner` is the height of whatever covers the top right corner.
  */
-export function fitTable(box: Size, rows: number, lines: number, isMain: boolean, corner = 0): Fit {
+export function fitTable(
+  box: Size,
+  rows: number,
+  lines: number,
+  isMain: boolean,
+  corner = 0,
+  ring = smallestRing(rows),
+): Fit {
   const sized = (place: Fit["place"], width: number, height: number, isCard: boolean): Fit => {
     const padding = isCard ? 2 * cardPadding : 0;
     const large = Math.floor((height - padding - 1.3 * line * (lines + 3)) / rows);
@@ -41,7 +53,6 @@ export function fitTable(box: Size, rows: number, lines: number, isMain: boolean
     const row = isLarge ? Math.min(large, rows > 7 ? 46 : 56) : Math.min(small, place === "below" ? 30 : 36);
     return { place, width: Math.floor(width - padding), row, isLarge, isCard };
   };
-  const ring = smallestRing(rows);
   const width = Math.min(Math.max(300, (isMain ? 0.56 : 0.42) * box.width), isMain ? 680 : 440);
   const beside = sized("beside", width, box.height - 8 - corner, box.height - corner >= 30 * rows + 140);
   if (box.width - width - 8 >= ring.width && beside.row >= lowestRow && box.width > 0.85 * box.height) return beside;
@@ -53,4 +64,11 @@ export function fitTable(box: Size, rows: number, lines: number, isMain: boolean
     return sized("below", Math.min(box.width - 8, isMain ? 680 : 440), height, height >= 30 * rows + 140);
   const folded = sized("folded", Math.min(box.width - foldButton - 8, 680), box.height, false);
   return { ...folded, row: Math.max(lowestRow, folded.row) };
+}
+
+/** What remains of the box for the ring, next to a table without lines. */
+export function ringRoom(box: Size, { place, width, row, isLarge, isCard }: Fit, rows: number): Size {
+  const padding = isCard ? 2 * cardPadding + 4 : 0;
+  if (place === "below") return { ...box, height: box.height - rows * row - (isLarge ? 2.5 : 1) * line - padding };
+  return { ...box, width: box.width - (place === "beside" ? width + padding + 8 : foldButton) };
 }

@@ -11,8 +11,9 @@ import { termColour } from "../../words/labels";
 import type { Model } from "../model";
 import { logTable, type Row } from "../picture/log";
 import { widthOfAll } from "./columns";
+import { nameWidth } from "./fit";
 import { lookOf, type Sheet } from "./rows";
-import { factsOf, nameWidth, subjectOf } from "./sheet";
+import { factsOf, subjectOf } from "./sheet";
 import { linesUnder, TableView } from "./table-view";
 
 /** Width of a column, in CSS pixels; the style sheet has the same. */

@@ -16,17 +16,12 @@ import { ranges } from "../stage/server-facts";
 import { sceneOf } from "../stage/staging";
 import { contentOf, type Style, widthOf } from "./cells";
 import { type FittedColumn, fitColumns, widthOfAll } from "./columns";
-import type { Fit } from "./fit";
+import { type Fit, nameWidth } from "./fit";
 import { hearsayRow } from "./hearsay";
 import { type Marks, reasonMarks, sceneMarks } from "./marks";
 import { type Fact, lookOf, matters, rowOf, rowsOf, type Sheet, tickFacts, valueFact } from "./rows";
 import { discussionOf } from "./topics";
 import { keysOf, shownKey } from "./values";
-
-/** The width of the column of names, as in log-table.css. */
-export function nameWidth(isLarge: boolean): number {
-  return isLarge ? 40 : 34;
-}
 
 /** The width of a column that no log has reached yet. */
 const emptyColumn = 40;

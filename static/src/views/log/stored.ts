@@ -9,9 +9,9 @@ import { boldWidth } from "../ring/boxes";
 import type { Size } from "../ring/geometry";
 import { sceneOf } from "../stage/staging";
 import { widthOfAll } from "./columns";
-import { type Fit, fitTable } from "./fit";
+import { type Fit, fitTable, nameWidth } from "./fit";
 import { mostHeadings, sidesIn } from "./marks";
-import { fitSheet, nameWidth, type Subject, subjectOf } from "./sheet";
+import { fitSheet, type Subject, subjectOf } from "./sheet";
 import { linesUnder, TableView } from "./table-view";
 
 /** The lowest row that can be a control, in CSS pixels (WCAG 2.5.5 and 2.5.8). */
@@ -53,7 +53,7 @@ export class Stored extends TableView {
     // A write that every server has lost leaves the table in place, to show that.
     const hasWrite =
       isWritten(model.state) || model.state.operations.some(({ op, outcome }) => op === "write" && outcome === "ok");
-    const isWanted = this.isMain || model.viewpoint || (scene ? scene.logs : hasWrite);
+    const isWanted = this.isMain || model.viewpoint || scene?.logs || hasWrite;
     // The Logs panel is this table, enlarged.
     const box = isWanted && !model.panels.includes("logs") ? (this.#box ?? this.#measure()) : undefined;
     if (box === undefined) return this.#place(undefined);

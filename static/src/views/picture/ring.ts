@@ -1,23 +1,28 @@
-// pg-picture: a ring without a session behind it. It draws plain data with the playground's servers, logs, links and
-// messages, and reports gestures. Messages wait on their links.
+// pg-picture: a ring and its table without a session behind them. It draws plain data with the playground's servers,
+// links, messages and logs, and reports gestures. Messages wait on their links.
 
 import { html, nothing, render, svg, type TemplateResult } from "lit-html";
 import { repeat } from "lit-html/directives/repeat.js";
 
-import { links, type Size, type Stage } from "../ring/geometry";
+import type { Translator } from "../../words/i18n";
+import { links, type Point, type Size, type Stage } from "../ring/geometry";
 import { wire } from "../ring/link";
 import { centerOf } from "../stage/placement";
-import { logStrip } from "./log-strip";
+import { contents, type Disks, diskTable } from "./disks";
 import { heading, pill } from "./message";
-import { type Cluster, layOut, lineHeight, type Seated, type Waiting } from "./ring-layout";
-import { serverShape } from "./server";
+import { type Cluster, type Layout, layOut, type RingServer, share, type Waiting } from "./ring-layout";
+import { RowLinks } from "./row-links";
+import { serverLabel, serverShape } from "./server";
 
-export type { LogEntry } from "./log-strip";
 export type { RingMessage, RingServer } from "./ring-layout";
 
 export type Ring = Cluster & {
   readonly label: string;
-  readonly cuts?: readonly (readonly [string, string])[] | undefined;
+  /** The table appears once a server has stored something. */
+  readonly disks: Disks;
+  readonly words: Translator;
+  /** On paper, nobody can unfold the table. */
+  readonly isPrinted?: boolean | undefined;
   readonly onServer?: ((name: string, anchor: Element) => void) | undefined;
   /** `wantsMenu` is true for a right click, a long press or the menu key. */
   readonly onMessages?: ((ids: readonly number[], anchor: Element, wantsMenu: boolean) => void) | undefined;
@@ -33,19 +38,46 @@ function define(): void {
   class Picture extends HTMLElement {
     #data: Ring | undefined;
     #size: Size = { width: 360, height: 340 };
+    #stored: readonly string[] = [];
+    #links: RowLinks | undefined;
+    /** Whether the learner has put the folded table in the ring's place. */
+    #isUnfolded = false;
     readonly #observer = new ResizeObserver(([entry]) => {
       if (entry === undefined || entry.contentRect.height === 0) return;
-      this.#size = entry.contentRect;
+      this.#size = { width: entry.contentRect.width, height: entry.contentRect.height };
       if (this.#data !== undefined) this.data = this.#data;
     });
 
     set data(data: Ring) {
+      const before = this.#stored;
       this.#data = data;
+      this.#stored = contents(data.disks);
       const focused = this.contains(document.activeElement) ? document.activeElement : null;
-      render(draw(data, this.#size), this);
+      render(this.#view(data), this);
+      this.#links ??= new RowLinks(this, this);
+      for (const [i, { name }] of data.servers.entries())
+        if ((before[i] ?? this.#stored[i]) !== this.#stored[i]) this.#links.light(name);
       if (focused === null || focused.isConnected) return;
       // The focus follows a delivered message to its receiver.
-      this.querySelector<SVGElement>(`[data-server="${focused.getAttribute("data-to")}"]`)?.focus();
+      this.querySelector<SVGElement>(`.server[data-server="${focused.getAttribute("data-to")}"]`)?.focus();
+    }
+
+    #view(data: Ring): TemplateResult {
+      const { fit, ring } = this.#stored.some(Boolean)
+        ? share(data, this.#size, data.isPrinted ? "never" : "ifCrowded")
+        : { fit: undefined, ring: layOut(data, this.#size) };
+      const isFolded = fit?.place === "folded";
+      this.#isUnfolded &&= isFolded;
+      const flip = (): void => {
+        this.#isUnfolded = !this.#isUnfolded;
+        this.data = data;
+      };
+      const other = data.words.t(this.#isUnfolded ? "ui.log.showRing" : "ui.log.showTable");
+      return html`<div class="cluster-picture" data-table=${this.#isUnfolded ? "alone" : (fit?.place ?? "none")}>
+        ${this.#isUnfolded ? nothing : draw(data, ring)}
+        ${fit && isFolded === this.#isUnfolded ? diskTable(data.servers, data.disks, fit) : nothing}
+        ${isFolded ? html`<button class="fold" type="button" @click=${flip}>${other}</button>` : nothing}
+      </div>`;
     }
 
     connectedCallback(): void {
@@ -59,35 +91,28 @@ function define(): void {
   customElements.define("pg-picture", Picture);
 }
 
-function draw(data: Ring, size: Size): TemplateResult {
-  const { cuts = [], onServer } = data;
-  const { on, strip, servers, messages } = layOut(data, size);
+function draw(data: Ring, { size, on, messages }: Layout): TemplateResult {
+  const { servers, onServer } = data;
   const { box, radius } = on;
-  const wires = links(on).map(({ a, b, line }) => {
-    const state = cuts.some((cut) => cut.includes(a) && cut.includes(b)) ? "both" : "open";
-    return svg`<g class="link ${state}">${wire(line, state)}</g>`;
-  });
-  const log = ({ server, at, log }: Seated): TemplateResult | undefined =>
-    server.log && logStrip(server.name, strip, { x: at.x, y: log.y }, (index) => server.log?.[index - 1]);
-  const disc = ({ server, at }: Seated): TemplateResult =>
-    serverShape(server, { at, radius, small: true }, onServer && pressed((anchor) => onServer(server.name, anchor)));
+  const seatOf = (name: string): Point => on.servers.get(name) ?? centerOf(box);
+  const wires = links(on).map(({ line }) => svg`<g class="link open">${wire(line, "open")}</g>`);
+  const disc = (server: RingServer): TemplateResult => {
+    const open = onServer && pressed((anchor) => onServer(server.name, anchor));
+    return serverShape(server, { at: seatOf(server.name), radius, small: true }, open);
+  };
+  const labels = servers.map(({ name, caption }) => caption && serverLabel(name, caption, seatOf(name), radius));
   return html`
-    <svg class="ring small" viewBox="${box.x} ${box.y} ${box.width} ${box.height}" role="group" aria-label=${data.label}>
-      <g class="captions" aria-hidden="true">${wires}${servers.map(captions)}${servers.map(log)}</g>
+    <svg class="ring small" viewBox="${box.x} ${box.y} ${box.width} ${box.height}" role="group" aria-label=${data.label}
+      .style=${`width: ${size.width}px; height: ${size.height}px`}>
+      <g aria-hidden="true">${wires}</g>
       ${servers.map(disc)}
+      <g aria-hidden="true">${labels}</g>
       ${repeat(
         messages,
         ({ id }) => id,
         (one) => message(one, on, data),
       )}
     </svg>`;
-}
-
-function captions({ server: { captions = [], role, status }, caption }: Seated): readonly TemplateResult[] {
-  return captions.map(
-    (text, i) =>
-      svg`<text class="caption ${i === 0 && status !== "crashed" ? role : ""}" x=${centerOf(caption).x} y=${caption.y + 11 + i * lineHeight}>${text}</text>`,
-  );
 }
 
 function message(one: Waiting, on: Stage, { onMessages }: Ring): TemplateResult {

@@ -10,7 +10,7 @@ export class RowLinks {
 
   constructor(ring: Element, table: Element) {
     this.#parts = [ring, table];
-    for (const part of this.#parts) {
+    for (const part of new Set(this.#parts)) {
       for (const type of ["pointerover", "focusin"]) part.addEventListener(type, ({ target }) => this.#point(target));
       for (const type of ["pointerleave", "focusout"]) part.addEventListener(type, () => this.#point(null));
     }

@@ -71,7 +71,9 @@ export function serverLabel(name: string, { text, look }: ServerLabel, at: Point
 }
 
 /** A server on its own, next to text that describes it. */
-export function serverIcon(server: ServerLook): TemplateResult {
+export function serverIcon(server: ServerLook, label?: ServerLabel): TemplateResult {
   const seat = { at: { x: 0, y: 0 }, radius: 29, small: true };
-  return html`<svg class="server-icon ring small" viewBox="-30 -30 60 60" aria-hidden="true">${serverShape(server, seat)}</svg>`;
+  return html`<svg class="server-icon ring small" viewBox="-30 -30 60 60" aria-hidden="true">
+    ${serverShape(server, seat)}${label && serverLabel(server.name, label, seat.at, seat.radius)}
+  </svg>`;
 }

@@ -5,9 +5,10 @@ import { html, nothing, type TemplateResult } from "lit-html";
 import { toolbarAt } from "../../../views/controls/menu-placement";
 import { type RingMessage, type RingServer, ring } from "../../../views/picture/ring";
 import { rove } from "../../../views/shared/roving-tabindex";
-import { ballot, type Translator } from "../../../words/i18n";
-import { ringMessage, ringServer } from "../../cluster";
+import type { Translator } from "../../../words/i18n";
+import { disks, logKey, ringMessage, ringServer } from "../../cluster";
 import type { Turn } from "../../view";
+import { factsOf, noteOf } from "./facts";
 import type { Envelope, Progress, Seat } from "./game";
 
 /** A server's moves and the messages that wait for it, or only some messages. */
@@ -32,10 +33,12 @@ export class Board {
     if (progress !== this.#shown) this.#menu = undefined;
     this.#shown = progress;
     const [verb, target] = controls?.hinted?.split(" ") ?? [];
-    const server = (seat: Seat): RingServer => {
+    const states = servers.map((seat) => {
       const harmed = progress.harmed?.includes(seat.name) ?? false;
-      const state = { ...seat, commit: seat.commitIndex, harmed, harmedAt: harmed ? progress.harmedAt : undefined };
-      const drawn = ringServer(state, position, words, labels[seat.name]?.split(" · ").filter(Boolean));
+      return { ...seat, commit: seat.commitIndex, harmed, harmedAt: harmed ? progress.harmedAt : undefined };
+    });
+    const server = (seat: Seat): RingServer => {
+      const drawn = ringServer(seat, position, words, noteOf(seat, progress, words));
       return seat.name === target ? { ...drawn, mark: "accent" } : drawn;
     };
     const message = (one: Envelope): RingMessage => {
@@ -52,14 +55,8 @@ export class Board {
     const isSpare = ({ id }: Envelope): boolean =>
       String(id) !== target && (`${id}.spare` in labels || `${id}.spare` in (question.labels ?? {}));
     const drawn = level === 1 && !isPrinted ? messages.filter((one) => !isSpare(one)) : messages;
-    const several = (n: number, ids: readonly number[]): string => {
-      const all = messages.filter(({ id }) => ids.includes(id)).map(({ term }) => term);
-      const ends = [...new Set([Math.min(...all), Math.max(...all)])];
-      const terms = ends.map((term) => (position.paxos ? ballot(term) : t("ui.practice.break.term", { term })));
-      return t("ui.practice.break.waiting.terms", { n, terms: terms.join("–") });
-    };
     const hidden = controls ? messages.length - drawn.length : 0;
-    const key = html`<p class="figure-key">${t(position.paxos ? "ui.practice.be.key.paxos" : "ui.practice.break.key")}
+    const key = html`<p class="figure-key">${logKey(position, words) ?? (position.paxos ? nothing : t("ui.practice.logs.key"))}
       ${hidden === 0 ? nothing : t("ui.practice.break.hidden", { n: hidden })}</p>`;
     const onServer = (name: string, anchor: Element): void =>
       this.#open({
@@ -76,14 +73,16 @@ export class Board {
     const isCrowded = servers.length > 3;
     const picture = ring({
       label: t("ui.practice.be.cluster"),
-      servers: servers.map(server),
+      servers: states.map(server),
       // Once something has broken, the picture is about the damage.
       messages: progress.violation === undefined ? drawn.map(message) : [],
-      several,
+      disks: disks({ ...position, servers: states }, words, factsOf(progress, words)),
+      words,
+      isPrinted,
       ...(controls && { onServer, onMessages }),
     });
     const requests = operations.map(({ id, done }) => html`<li ?data-done=${done}>${labels[`op.${id}`]}</li>`);
-    return html`<div class="cluster" ?data-paxos=${position.paxos} ?data-crowded=${isCrowded}>
+    return html`<div class="cluster" ?data-crowded=${isCrowded}>
       ${picture}${controls && this.#menu && this.#menuView(this.#menu, progress, controls, words)}${key}
       ${requests.length === 0 ? nothing : html`<ul class="requested" aria-label=${t("ui.practice.history")}>${requests}</ul>`}
     </div>`;

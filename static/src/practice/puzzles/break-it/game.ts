@@ -3,7 +3,16 @@
 import type { Message, Server } from "../../cluster";
 
 /** These are the shapes in internal/practice/puzzle/break_shapes.go. */
-export type Seat = Server & { readonly commitIndex: number; readonly moves: readonly string[] };
+export type Seat = Server & {
+  readonly commitIndex: number;
+  readonly moves: readonly string[];
+  readonly votedFor?: string;
+  readonly votes?: readonly string[];
+  readonly chosen?: string;
+  readonly voters?: readonly string[];
+  readonly oldVoters?: readonly string[];
+  readonly saving?: boolean;
+};
 export type Envelope = Message & { readonly id: number; readonly term: number };
 export type Position = {
   readonly servers: readonly Seat[];
