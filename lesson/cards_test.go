@@ -185,7 +185,6 @@ func TestCheckReportsWhatACardCannotShow(t *testing.T) {
 		"See [it](message:S2-S3).":                   "no message is in flight from S2 to S3",
 		"See [it](entry:9).":                         "no log has an entry 9",
 		"Look at entry 1.":                           "doesn't show the logs",
-		"See [it](entry:1) and [it](link:S1-S2).":    "both the logs and the ring",
 		"See [it](link:S1).":                         "write it like link:S1-S3",
 		strings.Repeat("word ", 51):                  "shorten it to 50",
 		"One card.\n\nAnd another one.":              "as many paragraphs",

@@ -155,9 +155,6 @@ func (c *cardChecker) visible(p passage, cluster *sim.Cluster) {
 	if hides("clients") && slices.ContainsFunc(p.pointers, func(p pointer) bool { return p.kind == "client" }) {
 		c.report(p.line, "this card points to a client, but step %s hides clients", c.step.ID)
 	}
-	if inLogs && slices.ContainsFunc(p.pointers, pointer.inRing) {
-		c.report(p.line, "this card points into both the logs and the ring, but a card has only one picture; split the card")
-	}
 	if c.traced {
 		return
 	}

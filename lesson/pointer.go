@@ -41,9 +41,6 @@ func parsePointer(kind, name string) (p pointer, ok bool) {
 	return pointer{target: kind + ":" + name, kind: kind, a: m[1], b: m[2], index: raft.Index(index)}, true
 }
 
-// inRing reports whether only the ring shows the object. Servers appear in both the ring and the logs.
-func (p pointer) inRing() bool { return p.kind != "server" && p.kind != "entry" }
-
 // isAmong reports whether a figure's objects include this one. Any copy will do for an entry that names no server.
 func (p pointer) isAmong(objects []string) bool {
 	if p.kind != "entry" {

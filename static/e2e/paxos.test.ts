@@ -33,7 +33,7 @@ test("a later slot is chosen while an earlier one is open, and a gap is drawn as
   await v.cell("S4", 4, '[data-committed="true"]').waitFor();
   await v.cell("S4", 3, '[data-committed="false"]').waitFor();
   const gap = v.cell("S3", 4, '[data-type="gap"]');
-  assert.equal(await gap.textContent(), "");
+  assert.equal(await gap.innerText(), "");
   await gap.click();
   await v.page.getByRole("menu").getByText(words("paxos.ui.log.cellGap", { server: "S3", index: "4" })).waitFor();
 });

@@ -103,7 +103,7 @@ test("a bad result says so, and the left arrow returns to it from the next step"
   await learner.sees("result", "drift");
   await v.press("ArrowLeft");
   await learner.card.getByRole("heading", { name: "The copies now disagree" }).waitFor();
-  await v.page.locator('pg-ring [data-caption="S1"]', { hasText: "x=1" }).waitFor();
+  await v.page.locator('.applied-value[data-of="S1"]', { hasText: /^1$/ }).waitFor();
 });
 
 test("doing a card's move on the cluster counts, and any other move starts exploring", async (stage) => {
@@ -212,7 +212,7 @@ test("a whole lesson by the keyboard, without a page load, ends with its summary
   await v.page.locator('[data-lesson="one-leader"][data-done]').first().waitFor();
 });
 
-test("what a card names is colored and the phone shows the picture that has it", async (stage) => {
+test("what a card names is colored, and a phone shows it in the table under the ring", async (stage) => {
   const { v, learner } = await open(stage, "one-leader", "powerless", phone);
   await learner.next();
   const entry = learner.card.locator('[data-ref="entry:S1/2"]');
@@ -222,9 +222,26 @@ test("what a card names is colored and the phone shows the picture that has it",
     .locator(".lesson-stage")
     .getByText((await entry.getAttribute("data-label")) ?? "")
     .waitFor();
-  assert.equal(await v.server("S1").isVisible(), false);
-  await v.button("ui.player.show.ring").tap();
+  await v.cell("S1", 2).locator(".marked").waitFor();
   await v.server("S1").waitFor();
+});
+
+test("the first lesson ends with its write on the three running servers", async (stage) => {
+  const { v, learner } = await open(stage, "one-leader", "survive", phone);
+  await learner.playUntil(({ id }) => id.includes("The write is on all three running servers"));
+  for (const server of ["S3", "S4", "S5"]) await v.cell(server, 3).getByText("x=1").waitFor();
+  assert.deepEqual(await v.page.locator(".applied-value").allTextContents(), ["1", "1", "1"]);
+});
+
+test("followers have a label only in a step that shows roles", async (stage) => {
+  for (const [lesson, step, followers] of [
+    ["three-roles", "leader", 2],
+    ["election", "quiet", 0],
+  ] as const) {
+    const { v } = await open(stage, lesson, step);
+    await v.page.locator(".server-label.leader").waitFor();
+    assert.equal(await v.page.locator(".server-label.follower").count(), followers, lesson);
+  }
 });
 
 test("the playground's panels don't change a lesson", async ({ program, visit }) => {

@@ -154,7 +154,7 @@ test("a beginner taps what the guide points at, and the puzzle ends by itself", 
 
 test("a phone shows the goal with five servers, and plays a solution from the start", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/practice/break-it?level=1&seed=28&version=2`, phone);
-  await page.locator('[data-server="S5"]').waitFor();
+  await page.locator('.server[data-server="S5"]').waitFor();
   await button(page, "Hint").tap();
   await page.locator(".play-status .callout").waitFor();
   await showsGoalAndButtons(page);
@@ -169,6 +169,17 @@ test("a phone shows the goal with five servers, and plays a solution from the st
   const next = await button(page, "Next exercise").boundingBox();
   assert.ok(next !== null && next.y + next.height <= 640, "Next is off the screen");
   assert.deepEqual(await illegibleText(page), []);
+});
+
+test("a puzzle names each waiting vote, and its table shows who voted for whom", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/practice/break-it?level=1&seed=9`, phone);
+  await page.locator(".log-table").waitFor();
+  const waiting = await page.locator(".message .word").allTextContents();
+  assert.deepEqual(waiting.sort(), ["vote T2", "vote T3", "vote? T2", "vote? T3"]);
+  assert.deepEqual(await page.locator(".log-table tbody .value").allInnerTexts(), ["S1", "S2", "S2"]);
+  assert.deepEqual(await illegibleText(page), []);
+  await page.locator('tr[data-row="S3"]').hover();
+  await page.locator('.server[data-server="S3"][data-linked]').waitFor();
 });
 
 test("graded moves get no hint, have to be submitted, and are shown to the teacher", async ({ program, visit }) => {

@@ -21,13 +21,10 @@ async function fitsTheScreen(page: Page): Promise<void> {
 
 test("a follower that keeps a stale entry learns the rule and sees what breaks", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/practice/be-follower?level=3&seed=14`, phone);
-  // Only a wide screen has the word "term" on an entry, which its label has to match.
-  await page.setViewportSize({ width: 1280, height: 800 });
-  await button(page, "Delete: Entry 3, term 1").waitFor();
+  await button(page, "Delete: Entry 3, term 1, T1").waitFor();
   await noViolations(page, "with entries to delete");
-  await page.setViewportSize(phone.viewport);
-  await button(page, "Delete: Entry 3, term 1").tap();
-  await page.getByRole("button", { name: "Delete: Entry 3, term 1", pressed: true }).waitFor();
+  await button(page, "Delete: Entry 3, term 1, T1").tap();
+  await page.getByRole("button", { name: "Delete: Entry 3, term 1, T1", pressed: true }).waitFor();
   await fitsTheScreen(page);
   await button(page, "Accept").tap();
   assert.deepEqual(await illegibleText(page), []);
@@ -38,7 +35,7 @@ test("a follower that keeps a stale entry learns the rule and sees what breaks",
   await noViolationsInBothThemes(page, "with a verdict");
 
   await button(page, "See what breaks").tap();
-  await page.locator('.cluster [data-server="S1"][aria-label*="you ·"]').waitFor();
+  await page.locator('.cluster .server[data-server="S1"][aria-label*="you ·"]').waitFor();
   await page.getByText("You accept S2's message and delete what you had at index 3.").waitFor();
   await page.locator(".watching[data-damage] .server[data-mark=danger]").first().waitFor();
   assert.deepEqual(await illegibleText(page), []);

@@ -18,11 +18,11 @@ async function openStep({ program, visit }: Stage, path: string, viewport: typeo
   const body = new URLSearchParams({ step });
   const response = await fetch(`${program.url}/lessons/${lesson}`, { method: "POST", body, redirect: "manual" });
   const url = new URL(response.headers.get("Location") ?? "", program.url).href;
-  const v = await visit(`${url}?lang=${lang}`, { viewport, reducedMotion: "reduce" });
+  const v = await visit(`${url}?lang=${lang}`, { viewport, hasTouch: viewport === phone, reducedMotion: "reduce" });
   v.drive(new Session(url));
   await v.connection("open");
   await v.page.locator("pg-player:not([data-busy]) .card .press:visible").first().waitFor();
-  await v.page.locator("pg-logs .log-grid").first().waitFor({ state: "attached" });
+  await v.page.locator(".cluster-picture[data-table]").first().waitFor({ state: "attached" });
   return v;
 }
 
@@ -30,13 +30,10 @@ async function openStep({ program, visit }: Stage, path: string, viewport: typeo
 async function show(page: Page, wanted: object): Promise<void> {
   const scene = { main: "ring", logs: true, terms: true, values: false, members: false, pointers: [], ...wanted };
   await page.evaluate(async (scene) => {
-    const stage = document.querySelector(".lesson-stage");
     // The card's figure may still be loading, and would cover the stage when it arrives or is redrawn.
     const hideFigure = (): void => document.body.removeAttribute("data-figure");
     new MutationObserver(hideFigure).observe(document.body, { attributeFilter: ["data-figure"] });
     hideFigure();
-    stage?.setAttribute("data-main", scene.main);
-    stage?.toggleAttribute("data-logs", scene.logs);
     document.dispatchEvent(new CustomEvent("pg-intent", { detail: { kind: "scene", scene } }));
     // One frame each to draw, to measure the new boxes, and to draw for those.
     for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
@@ -62,21 +59,23 @@ for (const [viewport, lang] of [
       { kind: "entry", index: 2, label: "3 of 5 copies" },
       { kind: "entry", index: 2, server: "S1", label: "from term 2" },
     ];
-    await show(page, { main: "ring", pointers });
-    assert.deepEqual(await stageProblems(page), []);
-    assert.equal(await page.locator("pg-ring [data-pointed]").count(), 2);
-    assert.equal(await page.locator("pg-ring .pointer-label").count(), 2);
-    assert.equal(await page.locator("pg-ring .term:visible").count(), 5, "every server shows its term");
-    assert.ok((await page.locator("pg-ring .link.sluggish path.wire").count()) > 0, "slow links are wavy");
-    assert.equal(await page.locator("pg-logs").isVisible(), viewport === desktop);
+    for (const main of ["ring", "logs"]) {
+      await show(page, { main, pointers });
+      assert.deepEqual(await stageProblems(page), []);
+      assert.equal(await page.locator("pg-ring [data-pointed]").count(), 2);
+      assert.equal(await page.locator("pg-ring .pointer-label:visible").count(), 2);
+      assert.equal(await page.locator("pg-ring .term:visible").count(), 5, "every server shows its term");
+      assert.ok((await page.locator("pg-ring .link.sluggish path.wire").count()) > 0, "slow links are wavy");
+      assert.match(await page.locator(".log-lines").innerText(), /^3 of 5 copies\s+S1[:：] ?from term 2$/);
+      const framed = page.locator('.log-table [data-index="2"] > .marked');
+      assert.equal(await framed.count(), 3, "S5 has another entry at that index");
+    }
 
-    await show(page, { main: "logs", pointers });
-    assert.deepEqual(await stageProblems(page), []);
-    assert.equal(await page.locator("pg-ring").isVisible(), viewport === desktop);
-    await page.locator("pg-logs .pointer-label", { hasText: "3 of 5 copies" }).waitFor();
-    const frame = await boxOf(page.locator("pg-logs .outline").first());
-    const cell = await boxOf(page.locator('pg-logs [data-server="S1"][data-index="2"]'));
-    assert.equal(Math.round(frame.height / cell.height), 3, "S5 has another entry at that index");
+    const label = page.locator(".server-label.leader").first();
+    const same = { kind: "server", server: await label.getAttribute("data-caption"), label: await label.textContent() };
+    await show(page, { pointers: [{ ...same, label: same.label?.trim() }] });
+    assert.equal(await page.locator("pg-ring [data-pointed]").count(), 1);
+    assert.equal(await page.locator("pg-ring .pointer-label").count(), 0, "a label isn't repeated");
   });
 }
 
@@ -84,16 +83,16 @@ test("a joint configuration shows its voters and both tallies, with up to seven 
   const v = await openStep(stage, "members-change/joint", phone);
   await v.act({ do: "joint", servers: ["S1", "S2", "S3", "S4", "S5"] });
   await v.runTo("the entry on S5", ({ servers }) => (servers[4]?.log.length ?? 0) >= 4);
-  await show(v.page, { members: true });
-  const said = async (server: string): Promise<string> =>
-    (await v.page.locator(`[data-caption="${server}"]`).textContent()) ?? "";
-  assert.match(await said("S1"), /voters S1–S3/);
-  assert.match(await said("S5"), /old S1–S3\s*new S1–S5/);
-  assert.match(await said("S3"), /old: 1 of 3 copies ✕\s*new: \d of 5 copies/);
-  assert.match((await v.server("S5").getAttribute("aria-label")) ?? "", /new S1–S5/);
+  // The step hides messages too.
+  const hides = ["messages"];
+  await show(v.page, { members: true, hides });
+  const voters = (server: string): Promise<string> => v.page.locator(`[data-row="${server}"] .voters`).innerText();
+  assert.equal(await voters("S1"), "S1–S3");
+  assert.equal(await voters("S5"), "S1–S3 + S1–S5");
+  assert.match(await v.page.locator(".log-lines").innerText(), /old: 1 of 3 copies ✕\s*S3: new: \d of 5 copies/);
   assert.deepEqual(await stageProblems(v.page), []);
-  await show(v.page, { main: "logs", members: true });
-  assert.match((await v.cell("S3", 4).textContent()) ?? "", /old S1–S3\s*new S1–S5/);
+  await show(v.page, { main: "logs", members: true, hides });
+  assert.match(await v.cell("S3", 4).innerText(), /S1–S3 \+ S1–S5/);
   assert.deepEqual(await stageProblems(v.page), []);
 
   const seven = await openStep(stage, "members-change/joint", phone);
@@ -105,7 +104,7 @@ test("a joint configuration shows its voters and both tallies, with up to seven 
     );
   }
   for (const main of ["ring", "logs"]) {
-    await show(seven.page, { main });
+    await show(seven.page, { main, hides });
     assert.deepEqual(await stageProblems(seven.page), [], main);
   }
 });
@@ -116,16 +115,23 @@ test("a safety violation is drawn on the servers that it's about", async (stage)
   await v.runTo("two leaders", ({ servers }) => servers.filter(({ role }) => role === "leader").length === 2);
   await show(v.page, {});
   assert.equal(await v.page.locator("pg-ring rect.alarm").count(), 2);
-  await v.page.locator("pg-ring .pointer-label", { hasText: words("property.electionSafety.name") }).waitFor();
-  assert.deepEqual(await stageProblems(v.page), []);
+  const name = v.page.locator(".lesson-stage").getByText(words("property.electionSafety.name")).locator("visible=true");
+  for (const [logs, place] of [
+    [false, ".pointer-label"],
+    [true, ".log-lines"],
+  ] as const) {
+    await show(v.page, { logs });
+    assert.equal(await name.evaluate((one, place) => one.closest(place) !== null, place), true);
+    assert.deepEqual(await stageProblems(v.page), []);
+  }
 });
 
-test("on a phone, a server's menu opens from the logs, and More makes it a full-width sheet", async (stage) => {
+test("on a phone, a server's menu opens while the card is about the logs, and More makes it a full-width sheet", async (stage) => {
   const v = await openStep(stage, "committing-old-entries/old-entry", phone);
   const { page } = v;
   await show(page, { main: "logs" });
-  await page.locator("pg-logs .activity .flight").first().waitFor();
-  await page.locator('[data-row="S2"] button').click();
+  await page.locator("pg-ring .message").first().waitFor();
+  await v.server("S2").press("Enter");
   await v.more();
   assert.equal((await boxOf(page.locator(".menu:popover-open"))).width, phone.width);
 });
@@ -160,36 +166,41 @@ test("a client stays with its path after the reply, and the log table cuts no co
   assert.equal(await v.page.locator('[data-client="C1"] .caption').textContent(), "x=1 ✓");
   assert.match((await v.page.locator(".client-path").getAttribute("d")) ?? "", /Q/);
 
+  for (let value = 2; value < 14; value++) await v.act({ do: "write", key: "x", value: String(value), to: server });
+  await v.runTo("a long log", ({ servers }) => servers.some(({ log }) => log.length >= 14));
   await v.open("logs");
-  // The table fits itself to the panel just before it is first painted.
-  await v.page.locator('pg-logs .logs[style*="max-width"]').waitFor();
-  const window = await boxOf(v.page.locator("pg-logs .logs"));
-  const edge = window.x + window.width;
-  for (const cell of await v.page.locator("pg-logs tbody tr").first().locator("td").all()) {
+  await v.page.locator("pg-logs .logs[data-scrolled]").waitFor();
+  const row = v.page.locator(`pg-logs [data-row="${server}"]`);
+  const [name, value] = [await boxOf(row.locator("th")), await boxOf(row.locator(".value"))];
+  for (const cell of await row.locator(".entry").all()) {
     const { x, width } = await boxOf(cell);
-    assert.ok(x >= edge - 1 || x + width <= edge + 1, "no column is cut in half");
+    for (const edge of [name.x + name.width, value.x])
+      assert.ok(x >= edge - 1 || x + width <= edge + 1, "no column is cut in half");
   }
 });
 
 for (const viewport of [phone, desktop]) {
   test(`a lesson shows both algorithms with one clock: ${viewport.width} wide`, async (stage) => {
     const v = await openStep(stage, "multi-paxos/gap", viewport);
-    const [own, other] = [v.page.locator(".lesson-stage > pg-logs"), v.page.locator("pg-beside pg-logs")];
-    await other.getByText("no-op").first().waitFor();
+    const [own, other] = [v.page.locator(".lesson-stage > .cluster-picture"), v.page.locator("pg-beside")];
+    await other.locator('[data-type="noop"]').first().waitFor();
     await show(v.page, { main: "logs" });
-    assert.match((await own.locator('[data-row="S1"] th').textContent()) ?? "", /ballot 1\.1/);
-    assert.match((await other.locator('[data-row="S1"] th').textContent()) ?? "", /term 1/);
+    assert.match((await own.locator('.server[data-server="S1"]').textContent()) ?? "", /1\.1/);
+    assert.match((await other.locator('.server[data-server="S1"]').textContent()) ?? "", /term 1/);
     const first = '[data-server="S1"][data-index="1"]';
     const [a, b] = [await boxOf(own.locator(first)), await boxOf(other.locator(first))];
-    assert.ok(Math.abs(a.x - b.x) <= 1 && Math.abs(a.width - b.width) <= 1 && a.y < b.y, "the logs line up");
+    assert.ok(Math.abs(a.x - b.x) <= 1 && a.y < b.y, "the logs start in line");
+    const [upper, lower] = [await boxOf(own.locator("table")), await boxOf(other.locator("table"))];
+    assert.ok(Math.abs(upper.width - lower.width) <= 1, "the tables have the same width");
     assert.deepEqual(await stageProblems(v.page), []);
 
     await v.act({ do: "crash", server: "S2" });
-    for (const logs of [own, other]) await logs.locator('.crashed[data-row="S2"]').waitFor({ state: "attached" });
+    for (const logs of [own, other])
+      await logs.locator('.server.crashed[data-server="S2"]').waitFor({ state: "attached" });
     await show(v.page, { main: "ring" });
     assert.deepEqual(await stageProblems(v.page), []);
     await v.act({ do: "undo" });
-    for (const logs of [own, other]) await logs.locator('.up[data-row="S2"]').waitFor({ state: "attached" });
+    for (const logs of [own, other]) await logs.locator('.server.up[data-server="S2"]').waitFor({ state: "attached" });
 
     // The next step is a new session on the same page.
     await v.page.locator(".card button.where").click();
@@ -215,4 +226,15 @@ test("the side-by-side page follows a look into the past, and says when only one
   await v.page.locator("pg-track input").press("Home");
   await leaders.first().waitFor({ state: "detached" });
   await v.page.getByText(words("ui.stage.bothSides")).waitFor();
+});
+
+test("on a phone, the side-by-side page opens on two rings, with its heading and its move in view", async (stage) => {
+  const { session } = await stage.program.still();
+  const { page } = await stage.visit(`${session.url}/beside?lang=zh`, { viewport: phone });
+  await page.locator("pg-beside .server").first().waitFor();
+  assert.equal(await page.locator("pg-ring:visible").count(), 2);
+  assert.equal(await page.locator(".log-table, .fold").count(), 0);
+  const [heading, move] = [await boxOf(page.locator("h1")), await boxOf(page.locator(".moves .press").first())];
+  assert.ok(heading.y + heading.height <= move.y && move.y + move.height <= phone.height);
+  assert.deepEqual(await stageProblems(page), []);
 });

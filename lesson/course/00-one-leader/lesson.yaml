@@ -250,6 +250,7 @@ steps:
         after: [new-leader]
         if: event.kind == "return" && event.op == "write" && event.reason == "ok" && count(servers, .up) == 3
         missed: count(servers, .up) < 3
+        pause: count(servers, .up && .lastApplied == 3) == 3
     claims:
       s1-leads: {at: start, if: 'leader() == "S1"'}
       three-votes: {at: new-leader, if: event.votes == 3}
@@ -258,7 +259,7 @@ steps:
       - {do: crash, server: S2}
       - {until: 'reached("new-leader")', within: 3s}
       - {do: write, key: x, value: "1"}
-      - {until: 'reached("written")', within: 3s}
+      - {until: 'reached("written") && count(servers, .up && .lastApplied == 3) == 3', within: 3s}
     nearMisses:
       - goal: two-down # two followers
         actions:

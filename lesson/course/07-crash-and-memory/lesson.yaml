@@ -4,7 +4,7 @@ keywords: [persistence, restart, votedFor, data loss, empty disk, 持久化, 重
 steps:
   # A leader that comes back at once.
   - id: back
-    shows: [logs, values]
+    shows: [logs, values, roles]
     hides: [heartbeats, timers]
     start:
       engine: 2

@@ -4,6 +4,7 @@ keywords: [stale reply, matchIndex, AppendEntries, lost write, 过期回复, 写
 steps:
   # S3's answer of term 2 is under way to S1 for 200 ms. Meanwhile S4 leads term 3, and replaces what S1 had, and then S1 leads term 4.
   - id: without
+    hides: [messages]
     shows: [logs]
     figures:
       tally: {kind: tally, entry: 4, of: S1}
@@ -71,6 +72,7 @@ steps:
           - {do: write, key: x, value: "1", to: S1}
           - {wait: 180ms}
   - id: gone
+    hides: [messages]
     shows: [logs]
     figures:
       story: {kind: storyboard, panels: step}
@@ -88,6 +90,7 @@ steps:
         actions:
           - {wait: 200ms}
   - id: with
+    hides: [messages]
     task: true
     shows: [logs]
     offers: [write, message]

@@ -44,6 +44,7 @@ steps:
           - {do: joint, servers: [S1, S2, S3, S4, S5]}
           - {wait: 1s}
   - id: gone
+    hides: [messages]
     shows: [logs, members]
     figures:
       tally: {kind: tally, entry: 5, of: S1}

@@ -3,6 +3,7 @@ practices: members-change
 keywords: [joint consensus, membership change, reconfiguration, 联合共识, 成员变更]
 steps:
   - id: without
+    hides: [messages]
     shows: [logs, members]
     figures:
       groups: {kind: majorities, first: {entry: 5, of: S1}, second: {votes: S3}}
@@ -41,6 +42,7 @@ steps:
         actions:
           - {wait: 1s}
   - id: back
+    hides: [messages]
     shows: [logs, members]
     figures:
       story: {kind: storyboard, panels: step}

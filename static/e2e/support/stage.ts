@@ -8,12 +8,6 @@ export async function stageProblems(page: Page): Promise<readonly string[]> {
   return [...(await illegibleText(page, ".lesson-stage")), ...(await page.evaluate(crowding, ".lesson-stage"))];
 }
 
-/** Lists the parts of the playground's ring that overlap or are cut off, including the controls that lie over it. */
-export async function ringProblems(page: Page): Promise<readonly string[]> {
-  await page.evaluate(() => new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted))));
-  return page.evaluate(crowding, "pg-ring");
-}
-
 /** Runs in the page. Messages are left out of the overlaps, because on a short link there may be no free spot for one. */
 function crowding(within: string): readonly string[] {
   const stage = document.querySelector(within);
@@ -26,31 +20,30 @@ function crowding(within: string): readonly string[] {
   const problems: string[] = [];
   const frame = stage.getBoundingClientRect();
 
-  for (const one of all(".caption, .left, .track, [data-client], .log-tail, .pointer-label, table, .log-legend")) {
+  for (const one of all(".caption, .track, [data-client], .pointer-label, table, .log-lines")) {
     const { left, right, top, bottom } = one.getBoundingClientRect();
     const out = Math.max(frame.left - left, right - frame.right, frame.top - top, bottom - frame.bottom);
     if (out > 1) problems.push(`${name(one)} is cut off`);
   }
-  for (const one of all(".server, .lesson-stage .message > .reach, button, td[data-index]")) {
+  for (const one of all(".server, .lesson-stage .message > .reach, button, td[aria-haspopup]")) {
     const { width, height } = one.getBoundingClientRect();
     const isTarget = innerWidth < 700 && getComputedStyle(one).pointerEvents !== "none";
     if (isTarget && Math.min(width, height) < 43.5) problems.push(`${name(one)} is a target of ${width} × ${height}`);
   }
 
-  const things = [
-    ...all(".caption, .left, .track, [data-client] > rect, .pointer-label, .log-entry, .head, .log-legend"),
-    ...all(".reason-label rect, .log-tail, .legend summary, .legend[open] ul, pg-gestures .hint"),
-    ...document.querySelectorAll(".playground a.whole"),
-  ];
+  const things = all(".track, .caption, [data-client] > rect, .pointer-label, .log-entry, .server-chip, .fold");
   for (const [i, a] of things.entries()) {
     for (const b of things.slice(i + 1)) {
-      // A line of text is higher than its letters, so consecutive lines share a few pixels.
-      if (a.parentElement !== b.parentElement || a.matches(".pointer-label, .log-tail")) {
-        if (overlap(a, b) > 3) problems.push(`${name(a)} overlaps ${name(b)}`);
-      }
+      if (!isOwnLabel(a, b) && overlap(a, b) > 3) problems.push(`${name(a)} overlaps ${name(b)}`);
     }
   }
   return problems;
+
+  /** A server's label lies across the bottom of its timer. */
+  function isOwnLabel(track: Element, label: Element): boolean {
+    const server = track.closest(".server")?.getAttribute("data-server");
+    return server === label.parentElement?.getAttribute("data-caption");
+  }
 
   function overlap(a: Element, b: Element): number {
     const [p, q] = [a.getBoundingClientRect(), b.getBoundingClientRect()];

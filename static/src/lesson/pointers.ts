@@ -1,4 +1,4 @@
-// Reads the objects that a card points at from its HTML, and decides which picture shows them.
+// Reads the objects that a card points at from its HTML, and decides what the picture shows.
 
 import type { Deck } from "./deck";
 import type { Choice } from "./figures";
@@ -45,6 +45,11 @@ export function distinct(
   return [...labels].flatMap(([target, label]) => parsePointer(target, label) ?? []);
 }
 
+/** Whether a card's HTML talks about terms. A link to the glossary doesn't count. */
+export function namesTerms(html: string): boolean {
+  return /\bterms?\b|任期/i.test(html.replace(/<[^>]*>/g, ""));
+}
+
 export type Picture = "figure" | "cluster";
 
 /** The pictures that a card can show, one at a time. Its own comes first. A task's moves are made on the cluster, so it starts there. */
@@ -54,17 +59,13 @@ export function picturesOf(figure: Choice | undefined, isTask: boolean): readonl
   return isTask ? ["cluster", "figure"] : ["figure", "cluster"];
 }
 
-export function sceneOf(
-  { shows }: Step,
-  { hides = [] }: Pick<Deck, "hides">,
-  pointers: readonly Pointer[],
-): Scene {
+export function sceneOf({ shows }: Step, { hides = [] }: Pick<Deck, "hides">, pointers: readonly Pointer[]): Scene {
   const has = (part: string): boolean => shows?.includes(part) ?? false;
   const pointsAt = (...kinds: readonly string[]): boolean => pointers.some(({ kind }) => kinds.includes(kind));
   const inLogs = pointsAt("entry") || (has("logs") && !pointsAt("link", "message", "client"));
   return {
     main: inLogs ? "logs" : "ring",
-    logs: has("logs") || pointsAt("entry") || has("values") || has("members"),
+    logs: has("logs") || pointsAt("entry") || has("members"),
     terms: !hides.includes("terms"),
     values: has("values"),
     members: has("members"),

@@ -17,6 +17,8 @@ export type Scene = {
   /** Whether the table is shown before the first write too. */
   readonly logs: boolean;
   readonly terms: boolean;
+  /** Whether the card talks about terms, so that even small entries show theirs. */
+  readonly namesTerms?: boolean;
   /** Whether the table shows several keys, and not only the one that was last used. */
   readonly values: boolean;
   /** Whether each server shows who it thinks the voters are. */
@@ -29,3 +31,8 @@ export type Scene = {
   readonly hides?: readonly string[];
   readonly pointers: readonly Pointer[];
 };
+
+/** A label that only repeats what its object says isn't drawn. */
+export function repeats(label: string, text: string | undefined): boolean {
+  return label.replace(/\s/g, "") === text?.replace(/\s/g, "");
+}

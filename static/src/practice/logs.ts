@@ -45,7 +45,7 @@ export function chip(name: string): TemplateResult {
 /** An entry of which only the term matters. A button's name includes its visible text (WCAG 2.5.3). */
 export function termCell(term: number, label: string, own: Cell, { t }: Translator): Entry {
   const text = t("ui.log.shortTerm", { term });
-  return { ...own, term, text, label: own.press ? `${label} (${text})` : label };
+  return { ...own, term, text, label: own.press ? `${label}, ${text}` : label };
 }
 
 export function logGrid(rows: readonly LogRow[], { words, isPrinted }: Turn, columns: Columns = {}): TemplateResult {

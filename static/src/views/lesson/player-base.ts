@@ -11,7 +11,7 @@ import { figureOf } from "../../lesson/figures";
 import type { Lesson, Step } from "../../lesson/lesson";
 import { watchText } from "../../lesson/live-text";
 import type { Picture } from "../../lesson/pointers";
-import { copiesOf, distinct, parsePointer, picturesOf, sceneOf } from "../../lesson/pointers";
+import { copiesOf, distinct, namesTerms, parsePointer, picturesOf, sceneOf } from "../../lesson/pointers";
 import { isStepDone } from "../../lesson/predictions";
 import type { Progress } from "../../lesson/progress";
 import type { Source } from "../../lesson/saver";
@@ -177,7 +177,7 @@ export abstract class PlayerBase extends View {
     const [shown, next = shown] = [0, 1].map((n) => pictures[(this.#switches + n) % pictures.length]);
     const pointers = upcoming === undefined ? own.pointers : [];
     return {
-      scene: { ...own, pointers, asks: document.body.hasAttribute("data-asks") },
+      scene: { ...own, pointers, namesTerms: namesTerms(text), asks: document.body.hasAttribute("data-asks") },
       figure: shown === "figure" ? figure?.name : undefined,
       next: next === shown ? undefined : next,
     };

@@ -23,7 +23,8 @@ export type Content = Pick<Cell, "above" | "text" | "sliver">;
 /** A no-op is a sliver, unless it `matters`. */
 export function contentOf(entry: Entry, { isLarge, terms }: Style, matters: boolean, words: Translator): Content {
   const { t } = words;
-  if (entry.type === "gap") return { text: "", sliver: !matters };
+  // A follower that skips the consistency check fills a hole with no-ops of term 0.
+  if (entry.type === "gap" || (entry.type === "noop" && entry.term === 0)) return { text: "", sliver: !matters };
   const short = t("ui.log.shortTerm", entry);
   if (terms === "only") return { text: short };
   if (entry.type === "noop" && terms !== "all" && !matters) return { text: "", sliver: true };

@@ -19,6 +19,9 @@ const line = 16;
 const cardPadding = 14;
 const foldButton = 36;
 
+/** In a lower ring, the servers shrink. See `stage` in ring/geometry.ts. */
+const fullRing = 166;
+
 const lowestRow = 16;
 const lowestLargeRow = 42;
 
@@ -58,7 +61,8 @@ export function fitTable(
   if (box.width - width - 8 >= ring.width && beside.row >= lowestRow && box.width > 0.85 * box.height) return beside;
 
   const least = lowestRow * rows + line * (lines + 1);
-  const wanted = Math.max(least, (isMain ? 0.54 : 0.42) * box.height + 0.75 * line * (lines - 1));
+  const share = (isMain ? 0.54 : 0.42) * box.height + 0.75 * line * (lines - 1);
+  const wanted = Math.max(least, isMain ? Math.min(share, box.height - fullRing) : share);
   const height = Math.min(wanted, box.height - ring.height);
   if (height >= least)
     return sized("below", Math.min(box.width - 8, isMain ? 680 : 440), height, height >= 30 * rows + 140);

@@ -1,6 +1,6 @@
 // What the table marks, and the lines under it: a reason, or what a lesson's card points at.
 
-import type { Pointer, Scene } from "../../lesson/scene";
+import { type Pointer, repeats, type Scene } from "../../lesson/scene";
 import { entryAt } from "../../run/entries";
 import { majority } from "../../run/membership";
 import { reach } from "../../run/reach";
@@ -111,10 +111,21 @@ export function sceneMarks(own: Marks, scene: Scene, state: State, words: Transl
   const { t } = words;
   const entries = scene.pointers.filter((pointer) => pointer.kind === "entry");
   const servers = scene.pointers.filter((pointer) => pointer.kind === "server");
+  // A frame shows which entry a label is about, unless there are others. Copies of one entry share a label.
+  const isAmbiguous = (one: (typeof entries)[number]): boolean =>
+    entries.length > 1 &&
+    !entries.some((other) => !other.label && other.index === one.index && termOf(other, state) === termOf(one, state));
+  const textAt = ({ index, server }: Framed): string | undefined => {
+    const [entry] = state.servers.flatMap((one) =>
+      (server ?? one.server) === one.server ? (entryAt(one, index) ?? []) : [],
+    );
+    return entry?.type === "write" ? entryText(entry, words) : undefined;
+  };
   const lineOf = (pointer: Extract<Pointer, { kind: "entry" | "server" }>): readonly Line[] => {
     const { server: name, label } = pointer;
-    if (!label) return [];
-    const text = name === undefined ? label : t("ui.stage.labelOf", { name, label });
+    if (!label || (pointer.kind === "entry" && repeats(label, textAt(pointer)))) return [];
+    const isNamed = name !== undefined && !label.includes(name) && (pointer.kind === "server" || isAmbiguous(pointer));
+    const text = isNamed ? t("ui.stage.labelOf", { name, label }) : label;
     return [{ text, look: "pointer-label", index: pointer.kind === "entry" ? pointer.index : undefined }];
   };
   const labels = [...entries, ...(alone ? servers : [])].flatMap(lineOf);
@@ -123,8 +134,10 @@ export function sceneMarks(own: Marks, scene: Scene, state: State, words: Transl
     : state.servers.map((one) => [one.server, tallies(one, state, words)] as const);
   const [name, both] = counted.find(([, halves]) => halves.length > 0) ?? [];
   const joint = both?.map(({ text, look }) => ({ text: t("ui.stage.labelOf", { name, label: text }), look }));
-  const violation = alone && scene.terms ? violationOf(state, words) : undefined;
-  const counts = joint ? { lines: joint } : labels.length > 0 ? { lines: [] } : own;
+  const violation = scene.terms ? violationOf(state, words) : undefined;
+  // After a violation, entries with the same index and term needn't be copies of each other.
+  const isOffTopic = entries.length > 0 && !entries.some(({ index }) => index === own.column?.index);
+  const counts = joint ? { lines: joint } : labels.length > 0 || isOffTopic || violation ? { lines: [] } : own;
   return {
     ...counts,
     lines: [...labels, ...counts.lines, ...(violation ? [{ text: violation.text, look: "violation" }] : [])],

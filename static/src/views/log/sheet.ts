@@ -106,7 +106,8 @@ function termsOf({ model, marks }: Subject, hasConflict: boolean): Style["terms"
   if (scene?.terms === false) return "hidden";
   const isAboutLogs = scene?.main === "logs";
   const terms = isAboutLogs ? model.state.servers.flatMap(({ log }) => log.slice(-20).map(({ term }) => term)) : [];
-  if (new Set(terms).size > 1) return "all";
+  // A gap in Multi-Paxos has no ballot.
+  if (new Set(terms.filter(Boolean)).size > 1 || (scene?.logs && scene.namesTerms)) return "all";
   return hasConflict || marks.needsTerms ? "decide" : "quiet";
 }
 
@@ -162,9 +163,12 @@ function lastWrite(server: Server): number {
 }
 
 function columnWidth(index: number, state: State, style: Style, marks: Marks, words: Translator): number {
+  // A snapshot that spans several columns already has room for its text.
+  const isFirst = index === 1 || state.servers.every((one) => baseOf(one) >= index);
   const widths = state.servers.map((one) => {
     const entry = entryAt(one, index);
-    if (entry === undefined) return baseOf(one) === index ? boldWidth(words.t("ui.stage.snapshot"), 12) + 14 : 0;
+    if (entry === undefined)
+      return isFirst && baseOf(one) === index ? boldWidth(words.t("ui.stage.snapshot"), 12) + 14 : 0;
     return widthOf(contentOf(entry, style, matters(entry, marks, state), words), style);
   });
   const heading = 7.6 * String(index).length;

@@ -53,7 +53,8 @@ export class Stored extends TableView {
     // A write that every server has lost leaves the table in place, to show that.
     const hasWrite =
       isWritten(model.state) || model.state.operations.some(({ op, outcome }) => op === "write" && outcome === "ok");
-    const isWanted = this.isMain || model.viewpoint || scene?.logs || hasWrite;
+    const isAsked = scene?.members || (scene?.logs && model.state.servers.some(({ log }) => log.length > 0));
+    const isWanted = this.isMain || model.viewpoint || isAsked || hasWrite;
     // The Logs panel is this table, enlarged.
     const box = isWanted && !model.panels.includes("logs") ? (this.#box ?? this.#measure()) : undefined;
     if (box === undefined) return this.#place(undefined);

@@ -12,8 +12,8 @@ import type { Model } from "../model";
 import { RingNotes } from "../stage/ring-notes";
 import { staging } from "../stage/staging";
 import { widthOfAll } from "./columns";
-import { fitTable, smallestRing } from "./fit";
-import { fitSheet, nameWidth, subjectOf } from "./sheet";
+import { fitTable, nameWidth, smallestRing } from "./fit";
+import { fitSheet, subjectOf } from "./sheet";
 import { shownKey, valuesOf } from "./values";
 
 staging.ring = () => new RingNotes();
@@ -88,7 +88,7 @@ test("a lesson keeps what its card points at and the end of each log, or else sh
   assert.deepEqual(table(modelOf(long, { scene: { ...scene, pointers } })), [
     "S1 … x=2 … [x=20] … x=40",
     "S2 … x=2 _ _ _ _",
-    "S1: this one",
+    "this one",
   ]);
   assert.deepEqual(table(modelOf(cluster({ log: log("1114455") }), { scene })), ["S1 T1 T1 T1 T4 T4 T5 T5"]);
 });

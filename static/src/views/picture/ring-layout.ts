@@ -35,18 +35,18 @@ export type Layout = { readonly size: Size; readonly on: Stage; readonly message
 
 const origin = { x: 0, y: 0 };
 
-/** Shares a box between the ring and the table. The table folds if waiting messages would cover something. */
-export function share(
-  cluster: Cluster,
-  box: Size,
-  folds: "never" | "ifCrowded" | "always",
-): { readonly fit: Fit; readonly ring: Layout } {
+/** Shares a box between the ring and the table. The table folds if fewer waiting messages then cover something. */
+export function share(cluster: Cluster, box: Size, canFold: boolean): { readonly fit: Fit; readonly ring: Layout } {
   const rows = cluster.servers.length;
-  const least = folds === "always" ? box : { width: 340, height: rows > 3 ? 232 : 192 };
-  const fit = fitTable(box, rows, 0, false, least);
-  const ring = layOut(cluster, ringRoom(box, fit, rows));
-  const isCrowded = ring.messages.some(({ covers, flies }) => covers && !flies);
-  return isCrowded && folds === "ifCrowded" && fit.place === "below" ? share(cluster, box, "always") : { fit, ring };
+  const leaving = (least: Size): ReturnType<typeof share> => {
+    const fit = fitTable(box, rows, 0, false, 0, least);
+    return { fit, ring: layOut(cluster, ringRoom(box, fit, rows)) };
+  };
+  const crowding = ({ messages }: Layout): number => messages.filter(({ covers, flies }) => covers && !flies).length;
+  const both = leaving({ width: 340, height: rows > 3 ? 232 : 192 });
+  if (!canFold || both.fit.place !== "below" || crowding(both.ring) === 0) return both;
+  const folded = leaving(box);
+  return crowding(folded.ring) < crowding(both.ring) ? folded : both;
 }
 
 export function layOut(cluster: Cluster, size: Size): Layout {
@@ -71,8 +71,8 @@ function seat({ servers, bottom }: Cluster, room: Box): Stage {
   const labels = servers.map(({ name, caption }) =>
     caption && name !== bottom ? labelWidth(caption.text, radius) : 0,
   );
-  const height = Math.max(0, Math.min(room.height - above - below, 0.85 * room.width, 340));
-  const width = Math.min(room.width - Math.max(2 * radius + 24, ...labels) - 2, Math.max(1.4 * height, 320));
+  const height = Math.max(0, Math.min(room.height - above - below, room.width, 340));
+  const width = Math.min(room.width - Math.max(2 * radius + 12, ...labels) - 2, Math.max(1.4 * height, 320));
   return arrange(names, [], seats, { ...room, y: room.y + (below - above) / 2 }, radius, { width, height });
 }
 

@@ -64,7 +64,7 @@ function define(): void {
 
     #view(data: Ring): TemplateResult {
       const { fit, ring } = this.#stored.some(Boolean)
-        ? share(data, this.#size, data.isPrinted ? "never" : "ifCrowded")
+        ? share(data, this.#size, !data.isPrinted)
         : { fit: undefined, ring: layOut(data, this.#size) };
       const isFolded = fit?.place === "folded";
       this.#isUnfolded &&= isFolded;

@@ -36,7 +36,10 @@ function placed(condition: Condition, at: Point, on: Stage): readonly (Badge & {
     const width = (badge.icon === "" ? 8 : 21) + (badge.text === "" ? 0 : widthOf(badge.text, 12.5));
     // A small disc's badges sit farther out, clear of its text.
     const [x, y] = isSmall(on) ? [badge.x * (0.6 * on.radius + width / 2), 1.22 * badge.y * on.radius] : [badge.x * on.radius, badge.y * on.radius];
-    return { ...badge, width, x: kept(at.x + x, width / 2 + 2, on.box), y: at.y + y };
+    const inside = kept(at.x + x, width / 2 + 2, on.box);
+    // Pushed in from the edge, a badge would cover the server's term.
+    const isPushed = Math.abs(inside - at.x - x) > 2 && badge.y > 0;
+    return { ...badge, width, x: inside, y: Math.max(on.box.y + 9, at.y + (isPushed ? -on.radius : y)) };
   });
 }
 

@@ -7,7 +7,7 @@ import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import { smallestRing } from "../log/fit";
 import type { Model } from "../model";
-import { layOut } from "../picture/ring-layout";
+import { type Cluster, share } from "../picture/ring-layout";
 import { labelWidth } from "../picture/server";
 import { circle, depth } from "../stage/placement";
 import { boxAround } from "./boxes";
@@ -102,40 +102,60 @@ test("a follower has no label, and every other label has a form that fits a crow
   }
 });
 
-test("messages that wait on a phone cover nothing, and those of one link share a pill", () => {
-  for (const [n, height] of [
-    [3, 280],
-    [5, 380],
+/** S1 and each other server have messages for each other, one in each direction and then `more` from S1. */
+function waiting(n: number, more: number): Cluster {
+  const servers = names(n).map((name) => ({ name, label: name, caption: { text: "2 votes", look: "candidate" } }));
+  const pairs = names(n)
+    .slice(1)
+    .flatMap((name) => [[name, "S1"], ...Array.from({ length: 1 + more }, () => ["S1", name])]);
+  const messages = pairs.map(([from = "", to = ""], id) => ({
+    id,
+    from,
+    to,
+    text: `vote T${id % 9}`,
+    label: "",
+    family: "vote" as const,
+  }));
+  return { servers, messages };
+}
+
+test("messages that wait on a phone cover nothing", () => {
+  for (const [n, more, height, place] of [
+    [3, 0, 270, "below"],
+    [3, 1, 270, "below"],
+    [3, 3, 270, "below"],
+    [5, 0, 420, "below"],
+    [5, 1, 340, "below"],
   ] as const) {
-    const log = [1, 1, 2].map((term) => ({ term }));
-    const servers = names(n).map((name) => ({ name, label: name, captions: ["follower", "voted for S1"], log }));
-    const pairs = names(n)
-      .slice(1)
-      .flatMap(
-        (name) =>
-          [
-            ["S1", name],
-            [name, "S1"],
-            ["S1", name],
-          ] as const,
-      );
-    const messages = pairs.map(([from, to], id) => ({
-      id,
-      from,
-      to,
-      text: "vote?",
-      label: "",
-      family: "vote" as const,
-    }));
-    const layout = layOut({ servers, messages, several: (count) => `${count} waiting` }, { width: 360, height });
-    assert.deepEqual(
-      layout.messages.slice(0, 2).map(({ ids, text }) => `${ids} ${text}`),
-      ["0,2 2 waiting", "1 vote?"],
+    const { fit, ring } = share(waiting(n, more), { width: 352, height }, true);
+    const name = `${n} servers, ${more} more`;
+    const pills = ring.messages.map(({ box }) => box);
+    const labels = [...ring.on.servers.values()].map((at) => labelBox(at, ring.on.radius, 50));
+    assert.equal(fit.place, place, name);
+    assert.ok(!collides(ring.on, pills), name);
+    assert.ok(
+      pills.every((box) => labels.every((label) => depth(box, label) === 0)),
+      name,
     );
-    const boxes = [
-      ...layout.servers.flatMap((one) => [one.caption, one.log]),
-      ...layout.messages.map(({ box }) => box),
-    ];
-    assert.ok(!collides(layout.on, boxes), `${n} servers`);
   }
+});
+
+test("the table folds once waiting messages need its room, but not on paper", () => {
+  const box = { width: 352, height: 340 };
+  const pairs = names(5).flatMap((from) => names(5).flatMap((to) => (from === to ? [] : [{ from, to }])));
+  const all = pairs.map((pair, id) => ({ ...pair, id, text: "entry 5 T1", label: "", family: "append" as const }));
+  const withFirst = (n: number): Cluster => ({ ...waiting(5, 0), messages: all.slice(0, n) });
+  const most = all.findIndex((_, n) => share(withFirst(n), box, true).fit.place === "folded");
+  assert.ok(most > 4, `${most} messages`);
+  const covering = (canFold: boolean): number =>
+    share(withFirst(most), box, canFold).ring.messages.filter(({ covers }) => covers).length;
+  assert.ok(covering(true) < covering(false));
+  assert.equal(share(withFirst(most), box, false).fit.place, "below");
+});
+
+test("two messages in one direction have a pill each, and more share one that names the newest", () => {
+  const texts = (more: number): readonly string[] =>
+    share(waiting(2, more), { width: 900, height: 600 }, true).ring.messages.map(({ ids, text }) => `${ids}: ${text}`);
+  assert.deepEqual(texts(1), ["0: vote T0", "1: vote T1", "2: vote T2"]);
+  assert.deepEqual(texts(2), ["0: vote T0", "1,2,3: vote T3 +2"]);
 });

@@ -2,7 +2,7 @@
 
 import { nothing, svg, type TemplateResult } from "lit-html";
 
-import type { Pointer, Scene } from "../../lesson/scene";
+import { type Pointer, repeats, type Scene } from "../../lesson/scene";
 import { linkState, slowness } from "../../run/links";
 import type { State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
@@ -19,6 +19,7 @@ import {
   place as placeOf,
   type Stage,
 } from "../ring/geometry";
+import { wordFor } from "../ring/message-label";
 import { type Stack, traffic } from "../ring/message-stacks";
 import { obstacles } from "../ring/obstacles";
 import { last } from "../view";
@@ -61,7 +62,7 @@ export class RingNotes implements Annotator {
     const flying = follows ? pills(messages, model) : none;
     const slow = this.#latencies(state.links, state.network, state.cuts, words, on, taken, flying);
     const marks = this.#marks(scene, state.violations, words);
-    const labeled = this.#labels(marks, on, slow.taken, flying);
+    const labeled = this.#labels(marks, on, slow.taken, flying, ...servers);
     return {
       under: svg`${marks.map((pointer) => highlight(pointer, on, flying))}${labeled.lines}${slow.drawn}`,
       over: labeled.tags,
@@ -70,7 +71,7 @@ export class RingNotes implements Annotator {
   }
 }
 
-/** A slow link says how slow it is, wherever there's room along it. */
+/** A slow link says how slow it is, wherever there's room along it. Two labels are enough for one latency. */
 function latencies(
   own: State["links"],
   network: State["network"],
@@ -81,15 +82,18 @@ function latencies(
   flying: readonly Pill[],
 ): Captions {
   const taken = [...captioned];
+  const said: number[] = [];
   const texts = links(on).map(({ a, b, line }) => {
     const latency = slowness({ links: own, network }, a, b);
     if (latency === undefined || linkState(cuts, a, b) !== "open") return nothing;
+    if (said.filter((one) => one === latency).length >= 2) return nothing;
     const text = words.ms(latency);
     const box = [0.5, 0.7, 0.3, 0.85]
       .map((part) => boxAround(curveAt(line.from, middle(line).at, line.to, part), widthOf(text, textSize), 14))
       .find((spot) => [...taken, ...flying].every((shape) => depth(spot, shape) === 0));
     if (box === undefined) return nothing;
     taken.push(box);
+    said.push(latency);
     return svg`<text class="caption latency" x=${centerOf(box).x} y=${box.y + 11}>${text}</text>`;
   });
   return { drawn: svg`${texts}`, taken };
@@ -99,19 +103,20 @@ function inset({ x, y, width, height }: Box): Box {
   return { x: x + 2, y: y + 2, width: width - 4, height: height - 4 };
 }
 
-type Pill = Box & { readonly from: string; readonly to: string };
+type Pill = Box & { readonly from: string; readonly to: string; readonly text: string };
 
 const none: readonly Pill[] = [];
 
 function pills(messages: readonly Stack[], model: Model): readonly Pill[] {
   return messages.map((stack) => {
     const { width, height } = boxOf(stack, model);
-    return { ...boxAround(stack.at, width + 6, height + 6), from: stack.front.from, to: stack.front.to };
+    const { from, to } = stack.front;
+    return { ...boxAround(stack.at, width + 6, height + 6), from, to, text: wordFor(stack.front, model) };
   });
 }
 
 /** targetOf is where a pointer's object is on the ring, if it's there. */
-function targetOf(pointer: Pointer, on: Stage, flying: readonly Pill[]): Shape | undefined {
+function targetOf(pointer: Pointer, on: Stage, flying: readonly Pill[]): (Shape & { text?: string }) | undefined {
   if (pointer.kind === "entry") return undefined;
   if (pointer.kind === "server" || pointer.kind === "client") {
     const at = placeOf(on, pointer.kind === "server" ? pointer.server : pointer.client);
@@ -144,12 +149,16 @@ function labels(
   on: Stage,
   captioned: readonly Shape[],
   flying: readonly Pill[],
+  ...servers: readonly Standing[]
 ): { lines: unknown; tags: unknown } {
   const taken = [...captioned, ...flying];
   const lines: TemplateResult[] = [];
   const tags = marks.map((pointer) => {
     const target = targetOf(pointer, on, flying);
     if (!pointer.label || target === undefined) return nothing;
+    const own = servers.find(({ server }) => pointer.kind === "server" && server.server === pointer.server)?.label
+      ?.text;
+    if (repeats(pointer.label, own ?? target.text)) return nothing;
     const center = centerOf(target);
     const size = { width: widthOf(pointer.label, labelSize) * 1.05 + 10, height: 22 };
     const reach = target.round ? circle(center, target.width / 2 + 6) : target;
