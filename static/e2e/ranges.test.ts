@@ -209,14 +209,14 @@ test("a link, the other language and a sandboxed embed show the same moment", as
     course.watch.expect(/request to another host/);
     const frame = course.page.frameLocator("iframe[sandbox]");
     await press(frame, "Crash the client");
-    await press(frame, "It stays locked");
+    await press(frame, "It stays locked for good");
     await says(frame, "still locked");
     await hurry(frame);
     await press(frame, "More actions");
     await frame.locator("[name=key]").fill("savings");
     await press(frame, "Read");
     await says(frame, "survived the crash");
-    await says(frame, "You predicted “It stays locked”");
+    await says(frame, "You predicted “It stays locked for good”");
     await course.page.close();
   });
 });
