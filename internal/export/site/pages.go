@@ -62,15 +62,15 @@ func (p page) file() string {
 var (
 	// absoluteMetadata is for link previews and search engines, which accept no relative URLs.
 	absoluteMetadata = regexp.MustCompile(`<(?:link|meta) [^>]*site\.invalid[^>]*>`)
-	// sessionScripts connect a page to its session.
-	sessionScripts = regexp.MustCompile(`(?s)<script (?:id="boot"|type="module")[^>]*>.*?</script>`)
+	// sessionParts connect a page to its session: the scripts, and the image for browsers without them.
+	sessionParts = regexp.MustCompile(`(?s)<script (?:id="boot"|type="module")[^>]*>.*?</script>|<img src="[^"]*/stage\.svg[^>]*>`)
 )
 
 // standalone returns the page as a file that works under any path, and that runs the loader before any other script.
 func (p page) standalone(ctx context.Context, loader string, archives []string) ([]byte, error) {
 	html := absoluteMetadata.ReplaceAllString(p.html, "")
 	if p.path == "/" { // the front page is only a picture of a session until the engine has created the real one
-		html = sessionScripts.ReplaceAllString(html, "")
+		html = sessionParts.ReplaceAllString(html, "")
 	}
 	var head strings.Builder
 	data := ui.SiteLoaderData{Printer: i18n.For(p.lang), Page: p.path, Script: loader, Archives: archives}
