@@ -109,7 +109,8 @@ test("a write to the old leader is stuck, overwritten and retried", () => {
     card(servers, { operations }, truncate, ...retry),
     "x = 1 was overwritten, but a retry succeeded | write",
   );
-  assert.match(card(servers, { operations }, ...retry, truncate), /^x = 1 was overwritten, but a retry succeeded/);
+  // Once a write is committed, the loss of another attempt is no news.
+  assert.match(card(servers, { operations }, ...retry, truncate), /^x = 1 is committed/);
 });
 
 test("with a broken rule, a lost write isn't called safe", () => {
