@@ -13,7 +13,7 @@ func TestIndexPagesLeadToEverythingWithPictures(t *testing.T) {
 	for path, links := range map[string][]string{
 		"/lessons":     {"/intro", "/lessons/one-leader", "/build", "/review", "/ranges", "#outages", "#challenges", "#rules", "/trace#logs"},
 		"/tools":       {"/trace#logs", "/trace", "/experiments", "/lessons/partial-partition", "/lessons/flapping-server"},
-		"/teaching":    {"/intro", "/story", "/ranges", "/practice/teaching", "/build", "/assignments"},
+		"/teaching":    {"/intro", "/story", "/ranges", "/practice/teaching", "/build/check", "/assignments"},
 		"/practice":    {"/practice/exam", "/review"},
 		"/experiments": {"/experiments/throughput"},
 	} {

@@ -108,11 +108,15 @@ test("a learner who improves climbs to the top rung, and masters an idea there",
   assert.match(first.asked[0]?.told ?? "", /Introduction: /);
   assert.doesNotMatch(first.result, /mastered/i);
   const rounds = [first];
-  while (!rounds.some(({ result }) => result.includes("You've mastered"))) {
-    assert.ok(rounds.length < 8, "nothing is mastered");
+  const climbed = (): readonly Asked[] | undefined => {
+    const all = rounds.flatMap(({ asked }) => asked);
+    const ladders = first.asked.map(({ bug }) => all.filter((one) => one.bug === bug));
+    return ladders.find((ladder) => ladder.some(({ rung }) => rung === "alone"));
+  };
+  while (climbed() === undefined || !rounds.some(({ result }) => result.includes("You've mastered"))) {
+    assert.ok(rounds.length < 8, "nothing is mastered, or no missed bug has reached the top rung");
     rounds.push(await round(page, "solves"));
   }
-  const doubleVotes = rounds.flatMap(({ asked }) => asked).filter(({ bug }) => bug === "vote-twice");
-  assert.match(outline(doubleVotes), /^A help, A help, A alone/);
-  assert.match(doubleVotes[2]?.told ?? "", /Correct/);
+  assert.match(outline(climbed() ?? []), /^A help, A help, A alone/);
+  assert.match(climbed()?.[2]?.told ?? "", /Correct/);
 });

@@ -32,7 +32,7 @@ var fixedPages = []struct{ path, tab, title, about, words string }{
 	{"/teaching", "ui.teaching", "ui.teaching.title", "ui.teaching.lead", "ui.map.words.teaching"},
 	{"/practice/teaching", "ui.teaching", "ui.practice.teaching.link", "ui.practice.teaching.what", ""},
 	{"/teaching#stories", "ui.teaching", "ui.teaching.stories", "ui.teaching.stories.what", "ui.map.words.story"},
-	{"/teaching#project", "ui.teaching", "ui.teaching.homework.project", "", ""},
+	{"/build/check", "ui.teaching", "ui.teaching.homework.project", "build.class.about", "build.class.title"},
 	{"/", "", "ui.nav.playground", "ui.description", "ui.map.words.playground"},
 	{"/systems", "ui.nav.playground", "ui.systems", "ui.map.systems.what", "ui.map.words.systems"},
 	{"/glossary", "", "ui.glossary", "ui.glossary.what", "ui.map.words.glossary"},
