@@ -1,7 +1,7 @@
 package ranges
 
 import (
-	"slices"
+	"sort"
 
 	"raftplayground/internal/budget"
 	"raftplayground/raft"
@@ -39,6 +39,9 @@ type request struct {
 	id       requestID
 	to       raft.NodeID // the server that the client asked last
 	stored   Set         // the running members whose logs have it, if it is watched
+
+	// Its entries have an index above after, which was committed when it began. Once it has a reply, they are at most last.
+	after, last raft.Index
 }
 
 type requestID struct {
@@ -95,7 +98,7 @@ func (g *group) send(a sim.Action, onEffect func()) *request {
 	if a.To = g.row.Leader; a.To == raft.None && g.row.Live != 0 {
 		a.To = g.row.Live.ids()[0]
 	}
-	g.starting = &request{onEffect: onEffect, to: a.To}
+	g.starting = &request{after: g.applied, onEffect: onEffect, to: a.To}
 	g.try(a)
 	return g.starting
 }
@@ -111,7 +114,8 @@ func (g *group) observe(e *sim.Event) {
 	case sim.Retried:
 		g.requests[requestID{e.Operation.Client, e.Operation.Serial}].to = e.To
 	case sim.Returned:
-		g.requests[requestID{e.Operation.Client, e.Operation.Serial}].reply = new(*e.Operation)
+		r := g.requests[requestID{e.Operation.Client, e.Operation.Serial}]
+		r.reply, r.last = new(*e.Operation), g.cluster.LastIndex()+2*MaxServers // a retry may still be in flight, behind other requests
 		g.inFlight--
 	case sim.Applied:
 		if e.Entry.Index > g.applied && e.Entry.Kind == raft.Normal {
@@ -128,7 +132,11 @@ func idOf(command kv.Command) requestID {
 func (g *group) holders(r *request) (servers Set) {
 	for id := range (g.row.copies() | g.row.Moving).each {
 		status, _ := g.cluster.StatusOf(id)
-		for _, entry := range slices.Backward(status.Log) {
+		first := sort.Search(len(status.Log), func(i int) bool { return status.Log[i].Index > r.after })
+		for _, entry := range status.Log[first:] {
+			if r.reply != nil && entry.Index > r.last {
+				break
+			}
 			if entry.Kind != raft.Normal {
 				continue
 			}
