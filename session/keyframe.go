@@ -64,7 +64,7 @@ func stateSize(c *sim.Cluster) int {
 			entries += int(c.LastIndex())
 		}
 	}
-	return 8192 + 100*entries + 200*len(c.InFlight())
+	return 8192 + 100*entries + 200*len(c.InFlight()) + c.Backlog()
 }
 
 func keyframeHeader(epoch string, seq uint64, p playback) []byte {

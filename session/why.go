@@ -82,16 +82,27 @@ func (q *WhyQuery) replay(ctx context.Context, whole, recent *timeline.Moment) (
 		}
 	}
 	history, meter := why.NewHistory(whole.StartConfig()), budget.From(ctx)
+	var cost historyCost
 	cluster, err := whole.ClusterInSteps(ctx, func(e *sim.Event) {
-		meter.Spend(historyCost(e))
+		meter.Spend(cost.of(e))
 		history.Observe(e)
 	}, history.Checkpoint)
 	return cluster, history, err
 }
 
-// historyCost is the cost of recording an event in a why.History. Most of it is memory.
-func historyCost(e *sim.Event) budget.Units {
+// historyCost computes the cost of recording events in a why.History. Most of it is memory.
+type historyCost struct {
+	highest [sim.MaxServers + 1]raft.Index // that each server's log has ever had
+}
+
+func (c *historyCost) of(e *sim.Event) budget.Units {
 	switch e.Kind {
+	case sim.Appended: // if an index is filled again, the history has a record of the entry that was lost there
+		entries, highest := e.Fact.Entries, &c.highest[e.Server]
+		first, last := entries[0].Index, entries[len(entries)-1].Index
+		again := min(last, max(*highest, first-1)) + 1 - first
+		*highest = max(*highest, last)
+		return 4 + 64*budget.Units(again)
 	case sim.Invoked, sim.VoteDecided:
 		return 40
 	case sim.Sent, sim.Delivered, sim.TimerSet, sim.TimerFired:

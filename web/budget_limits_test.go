@@ -7,6 +7,7 @@ import (
 	"html"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 
@@ -131,5 +132,37 @@ func TestUnmeteredRouteCannotReplay(t *testing.T) {
 	})).ServeHTTP(httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, "/", nil))
 	if !errors.Is(err, budget.ErrNoBudget) {
 		t.Errorf("got %v", err)
+	}
+}
+
+// Copies of a message share their entries, so they take little memory until a keyframe spells them out.
+func TestBacklogOfEntriesIsLimited(t *testing.T) {
+	s := newDefaultSite(t)
+	entry := `{"term":1,"type":"write","data":{"client":"C1","serial":1,"key":"x","value":"` + strings.Repeat("v", 64) + `"}}`
+	start := `"servers":2,"config":{"maxBatch":1024},"start":{"servers":[{"currentTerm":1,"log":[` + strings.Repeat(entry+",", 1023) + entry + `]},{}]}`
+	actions := `{"at":0,"do":"timeout","server":"S1"}`
+	run, err := sim.ParseScenario([]byte(scenarioText(start+`,"actions":[`+actions+`]`, 0)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	c, err := run.Run(nil)
+	for ; err == nil && c.Backlog() < 100_000 && c.Now() < 1_000_000; c.RunUntil(c.Now() + 1000) {
+	}
+	if err != nil || c.Backlog() < 100_000 {
+		t.Fatalf("S1 doesn't send its log: %v", err)
+	}
+	large := slices.MaxFunc(c.InFlight(), func(a, b *sim.Message) int { return len(a.Raft.Entries) - len(b.Raft.Entries) })
+	duplicate := fmt.Sprintf(`{"at":%d,"do":"duplicate","message":%d}`, c.Now(), large.ID)
+	upload := func(copies int) string {
+		return `{"scenario":` + scenarioText(start+`,"actions":[`+actions+strings.Repeat(","+duplicate, copies)+`]`, int(c.Now())) + `}`
+	}
+	wantProblem(t, s.ask(nil, http.MethodPost, "/api/sessions", upload(200)), http.StatusUnprocessableEntity, "scenarioTooLong")
+
+	made := s.create(upload(110))
+	if a := s.ask(nil, http.MethodPost, "/s/"+made.ID+"/do", duplicate); !strings.Contains(a.body, "limit of 12 MB") {
+		t.Errorf("the session goes on: %s", a.body)
+	}
+	if a := s.get("/s/" + made.ID + "/stage.svg"); a.StatusCode != http.StatusOK {
+		t.Errorf("the paused session can't be read: %.300s", a.body)
 	}
 }

@@ -3,6 +3,8 @@ package budget_test
 import (
 	"context"
 	"errors"
+	"fmt"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -132,5 +134,22 @@ func TestOverwritingALongLogIsCharged(t *testing.T) {
 	}
 	if appending, overwriting := costOfWriting(length+1), costOfWriting(length); appending > length/100 || overwriting < length/2 {
 		t.Errorf("appending costs %d units, and overwriting %d", appending, overwriting)
+	}
+}
+
+func TestWorkWithoutEventsIsCharged(t *testing.T) {
+	var stale strings.Builder // each workload leaves the turns of the previous one in the queue
+	for i := range 3000 {
+		fmt.Fprintf(&stale, `,{"at":0,"do":"workload","clients":9,"rate":%v}`, 0.001+float64(i%100)/1000)
+	}
+	for name, fields := range map[string]string{
+		"a long queue": `"actions":[` + stale.String()[1:] + `]`,
+		"a busy client's turns": `"config":{"clientTimeout":3000000},"until":3600000000,` +
+			`"actions":[{"at":0,"do":"crash","server":"S1"},{"at":0,"do":"workload","clients":1,"rate":1000}]`,
+	} {
+		meter := budget.From(budget.With(t.Context(), budget.Request/20))
+		if _, err := meter.Run(scenario(t, `"servers":1,`+fields), nil); !errors.Is(err, budget.ErrExceeded) {
+			t.Errorf("%s: got %v", name, err)
+		}
 	}
 }

@@ -17,6 +17,9 @@ const (
 	// MaxClusterBytes limits the memory of a simulated cluster. Messages and disk writes pile up without bound if they
 	// take much longer than the timers that cause them.
 	MaxClusterBytes = 24 << 20
+	// MaxBacklog limits sim.Cluster.Backlog, which takes little memory until a state or a hash spells it out. A session pauses
+	// somewhat earlier, so that its run can still be read.
+	MaxBacklog = 16 << 20
 	// measureEvery is the number of events between two measurements of a cluster's memory.
 	measureEvery = 1 << 14
 )
@@ -34,7 +37,7 @@ type clusterSize struct {
 	measureIn int                            // events until the next measurement
 
 	of    *sim.Cluster
-	steps uint64 // of its checkers, when they were last charged
+	steps Units // the work of its checkers and its queue, when they were last charged
 }
 
 // Observe charges for one simulated event.
@@ -52,10 +55,14 @@ func (m *Meter) Observe(e *sim.Event) {
 			work += Units(e.LastIndex) * 2 / 3 // overwriting an entry copies the log, which clones share
 		}
 		m.cluster.onDisk[e.Server] = e.LastIndex
+	case sim.Truncated:
+		if m.cluster.inFlight > 128 {
+			work += 6 * Units(e.Fact.Index) // the log is copied, and each message in flight can keep an old copy alive
+		}
 	case sim.SnapshotTaken, sim.Loaded:
 		work += m.cluster.perServer / 32
 	case sim.Crashed, sim.Restarted, sim.Wiped, sim.Forced:
-		work += m.cluster.perServer / 256
+		work += m.cluster.perServer/256 + Units(e.LastIndex) // a start copies the log, and decodes its configurations
 	case sim.RoleChanged:
 		work += 16 + m.cluster.perServer/4096 // a new leader's log is checked against the committed entries
 	}
@@ -66,9 +73,9 @@ func (m *Meter) Observe(e *sim.Event) {
 // Check is Err for a simulation. Call it between turns. It also fails if the cluster has grown beyond MaxClusterBytes.
 func (m *Meter) Check(c *sim.Cluster) error {
 	m.cluster.inFlight = Units(len(c.InFlight()))
-	steps := c.CheckerSteps()
+	steps := Units(c.CheckerSteps()*3/2 + c.QueueSteps())
 	if m.cluster.of == c {
-		m.Spend(Units(steps-m.cluster.steps) * 3 / 2)
+		m.Spend(steps - m.cluster.steps)
 	}
 	m.cluster.of, m.cluster.steps = c, steps
 	if m.cluster.measureIn <= 0 && (m.account.limit != unlimited || m.account.hook != nil) {
@@ -79,6 +86,9 @@ func (m *Meter) Check(c *sim.Cluster) error {
 		if l.Bytes() > MaxClusterBytes && m.account.limit != unlimited && m.account.err == nil {
 			m.account.err = fmt.Errorf("%w (the cluster takes more than %d MB)", ErrExceeded, MaxClusterBytes>>20)
 		}
+	}
+	if m.account.limit != unlimited && m.account.err == nil && c.Backlog() > MaxBacklog {
+		m.account.err = fmt.Errorf("%w (more than %d MB of entries and snapshots are waiting)", ErrExceeded, MaxBacklog>>20)
 	}
 	return m.Err()
 }
@@ -139,9 +149,10 @@ func (m *Meter) Run(run *sim.Scenario, observe func(*sim.Event)) (*sim.Cluster, 
 	return c, nil
 }
 
-// State is Cluster.State for a caller that draws or encodes the result. The cost grows with logs and messages in flight.
+// State is Cluster.State for a caller that draws or encodes the result. The cost grows with logs, messages in flight and
+// pending writes.
 func (m *Meter) State(c *sim.Cluster) (sim.State, error) {
-	m.Spend(100 * Units(len(c.InFlight())))
+	m.Spend(100*Units(len(c.InFlight())) + 2*Units(c.PendingWrites()) + Units(c.Backlog())/32)
 	if err := m.Err(); err != nil {
 		return sim.State{}, err
 	}

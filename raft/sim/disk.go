@@ -17,6 +17,8 @@ type disk struct {
 	done   raft.Save   // the last completed write
 	busy   raft.Micros // when the last write that has begun will be complete
 	joined int         // with group commit: how many pending writes after the first complete together with it
+
+	backlog int // the size of the pending writes
 }
 
 func (d *disk) base() raft.Index {
@@ -37,9 +39,16 @@ func (d *disk) found() raft.Restored {
 	return raft.Restored{HardState: d.hard, Snapshot: d.snapshot, Entries: slices.Clone(d.entries), AnyTerms: true}
 }
 
+// manyWrites is more than wait for a disk that keeps up.
+const manyWrites = 64
+
 // begin starts a write. It completes after all earlier writes and its own duration.
 func (d *disk) begin(s *server, save *raft.Save) {
 	d.writes = append(d.writes, *save)
+	d.backlog += saveSize(save)
+	if n := len(d.writes); n > manyWrites { // otherwise each could keep a whole log alive that has since been replaced
+		d.writes[n-1].Entries = slices.Clone(save.Entries)
+	}
 	if len(d.writes) == 1 || !s.c.cfg.Engine.writesInTurn() {
 		d.schedule(s, save.Seq)
 	}
@@ -91,6 +100,7 @@ func (c *Config) group(waiting int) int {
 func (d *disk) end(seq raft.Seq, log []raft.Entry) {
 	d.done = d.writes[0]
 	save := &d.done
+	d.backlog -= saveSize(save)
 	d.writes = append(d.writes[:0], d.writes[1:]...)
 	if save.Seq != seq {
 		panic("sim: writes done out of order")
@@ -123,7 +133,7 @@ func (d *disk) put(es, log []raft.Entry) {
 }
 
 func (d *disk) crash() {
-	d.writes = nil
+	d.writes, d.backlog = nil, 0
 	d.busy, d.joined = 0, 0
 }
 

@@ -15,6 +15,7 @@ type stall struct {
 	since      raft.Micros
 	arrivals   []arrival // in order
 	messages   int       // number of messages in arrivals
+	backlog    int       // their payload
 	configured bool      // the options have changed
 }
 
@@ -59,6 +60,7 @@ func (s *server) queueUp(m *Message) {
 		return
 	}
 	s.stall.arrivals = append(s.stall.arrivals, arrival{message: *m})
+	s.stall.backlog += m.payload()
 	s.stall.messages++
 	s.c.emit(Event{Kind: Queued, Message: m})
 }

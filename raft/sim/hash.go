@@ -60,9 +60,9 @@ func (c *Cluster) Hash() string {
 	return hex.EncodeToString(sum.Sum(nil)[:16])
 }
 
-// digestSize estimates the largest input for one server. Most of it is the log, in memory and on disk.
+// digestSize estimates the largest input for one server. Most of it is the log, in memory and on disk, or a backlog.
 func (c *Cluster) digestSize() int {
-	return 4096 + 2*32*int(c.LastIndex())
+	return 4096 + 2*32*int(c.LastIndex()) + c.Backlog()
 }
 
 type digest []byte

@@ -16,6 +16,7 @@ type network struct {
 	landed  *Message                             // the message that ended its flight last; lent to its receiver and the observers
 	spare   []*Message                           // earlier ones, for reuse
 	lastID  uint64
+	backlog int // the payload of the flights
 }
 
 // maxSpare bounds the messages kept for reuse after a burst.
@@ -88,6 +89,7 @@ func (c *Cluster) launch(m *Message, on *Network) {
 	}
 	c.schedule(m, travel)
 	n.flights = append(n.flights, m)
+	n.backlog += m.payload()
 }
 
 // travel returns a random flight time. For a reordered message it is longer than a heartbeat interval, so that on a link with
@@ -162,6 +164,7 @@ func (n *network) land(i int) *Message {
 	}
 	flights, last := n.flights, len(n.flights)-1
 	n.landed = flights[i]
+	n.backlog -= n.landed.payload()
 	for ; i < last; i++ { // only a few elements, for which slices.Delete is slower
 		flights[i] = flights[i+1]
 	}
@@ -181,6 +184,7 @@ func (c *Cluster) setCut(from, to raft.NodeID, cut bool) {
 		hit := m.From == Server(from) && m.To == Server(to)
 		if hit {
 			lost = append(lost, m)
+			c.net.backlog -= m.payload()
 		}
 		return hit
 	})

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"slices"
+	"sort"
 
 	"raftplayground/raft"
 )
@@ -24,24 +25,49 @@ const (
 	clientTurn
 )
 
-// queue contains the pending occurrences, ordered by time and then by when they were scheduled. Most new ones belong near the
-// end, so inserting them from there is faster than a heap.
+// queue contains the pending occurrences, ordered by time and then by when they were scheduled. Most new ones belong near one
+// end, so a sorted slice is faster than a heap.
 type queue struct {
 	list []occurrence
 	next int // index in list; earlier elements are done
+
+	steps uint64 // see Cluster.QueueSteps
 }
+
+// movesPerStep is how many occurrences can be moved in the time of one step.
+const movesPerStep = 128
 
 func (q *queue) push(o occurrence) {
 	if len(q.list) == cap(q.list) {
 		q.makeRoom()
 	}
 	first, i := q.next, len(q.list)
+	if i-first > movesPerStep && o.at < q.list[i-movesPerStep].at {
+		q.pushFar(o)
+		return
+	}
 	list := q.list[:i+1]
 	for ; i > first && o.at < list[i-1].at; i-- {
 		list[i] = list[i-1]
 	}
 	list[i] = o
 	q.list = list
+}
+
+// pushFar inserts an occurrence that has many after it, such as the writes of a disk that hangs. It moves those before it instead,
+// if they are fewer and there is room.
+func (q *queue) pushFar(o occurrence) {
+	coming := q.coming()
+	before := sort.Search(len(coming), func(i int) bool { return o.at < coming[i].at })
+	moved := len(coming) - before
+	if q.next > 0 && before < moved {
+		q.next--
+		moved = copy(q.list[q.next:], coming[:before])
+		q.list[q.next+before] = o
+	} else {
+		q.list = slices.Insert(q.list, q.next+before, o)
+	}
+	q.steps += uint64(moved / movesPerStep)
 }
 
 // makeRoom ensures space for one more element. It reuses the space of elements that are done, if there are many.
@@ -61,6 +87,7 @@ func (q *queue) pop() *occurrence {
 
 // remove deletes the pending occurrences that match.
 func (q *queue) remove(match func(occurrence) bool) {
+	q.steps += uint64(len(q.coming()) / 32)
 	q.list = q.list[:q.next+len(slices.DeleteFunc(q.coming(), match))]
 }
 
@@ -76,3 +103,7 @@ func (q *queue) at() raft.Micros {
 }
 
 func (q *queue) clone() queue { return queue{list: slices.Clone(q.coming())} }
+
+// QueueSteps counts the scheduling work that no event shows: keeping a long queue in order, and passing over the turns of busy
+// clients. A step takes about 100 ns. Only the difference between two calls on the same cluster is meaningful.
+func (c *Cluster) QueueSteps() uint64 { return c.queue.steps }

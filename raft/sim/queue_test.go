@@ -17,7 +17,7 @@ func TestQueueOrder(t *testing.T) {
 		var naive []occurrence
 		now := raft.Micros(0)
 		for who := range uint64(500) {
-			if len(naive) == 0 || chance.Happens(0.52) {
+			if len(naive) == 0 || chance.Happens([]float64{0.52, 0.85}[seed%2]) { // a long queue inserts in other ways
 				o := occurrence{at: now + raft.Micros(chance.Between(0, 20)), who: who}
 				q.push(o)
 				naive = append(naive, o)
@@ -63,5 +63,20 @@ func TestSoonestTimer(t *testing.T) {
 			}
 		}
 		c = c.Clone(nil)
+	}
+}
+
+func TestQueueMovesItsShorterSide(t *testing.T) {
+	var q queue
+	q.push(occurrence{})
+	for range 10_000 {
+		q.push(occurrence{at: maxSpan})
+	}
+	for now := range raft.Micros(1000) {
+		q.pop()
+		q.push(occurrence{at: now})
+	}
+	if q.steps > 0 {
+		t.Errorf("occurrences in the far future cost %d steps", q.steps)
 	}
 }

@@ -77,6 +77,8 @@ func (cl *client) takeTurn(shift uint64) {
 	cl.awaitTurn(cl.c.load.period())
 	if cl.turnMissed = cl.busy; !cl.busy {
 		cl.work()
+	} else {
+		cl.c.queue.steps++
 	}
 }
 

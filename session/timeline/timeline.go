@@ -12,6 +12,7 @@ package timeline
 import (
 	"fmt"
 
+	"raftplayground/internal/budget"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -89,18 +90,24 @@ func (t *Timeline) InPast() bool { return t.player.cur.inPast() }
 // contains all of them.
 const MaxInFlight = 20_000
 
-// Full reports whether a log has reached its maximum length, or too many messages are in flight. Then time must not
+// maxBacklog limits what those messages and the pending disk writes contain.
+const maxBacklog = budget.MaxBacklog * 3 / 4
+
+// Full reports whether a log has reached its maximum length, or too much is in flight or waiting for disks. Then time must not
 // advance.
 func (t *Timeline) Full() bool { return isFull(t.player.cur.cluster, t.limits.Entries) }
 
 func isFull(c *sim.Cluster, entries int) bool {
-	return int(c.LastIndex()) >= entries || len(c.InFlight()) >= MaxInFlight
+	return int(c.LastIndex()) >= entries || len(c.InFlight()) >= MaxInFlight || c.Backlog() >= maxBacklog
 }
 
 // RefuseFull says why the timeline is Full.
 func (t *Timeline) RefuseFull() *sim.Refusal {
 	if len(t.player.cur.cluster.InFlight()) >= MaxInFlight {
 		return refuse(CodeTooLarge, "the cluster has reached the limit of %d messages in flight; go back and lower the latency, or start a new cluster", MaxInFlight)
+	}
+	if t.player.cur.cluster.Backlog() >= maxBacklog {
+		return refuse(CodeTooLarge, "the entries and snapshots that are in flight or waiting for disks have reached the limit of %d MB; go back and lower the latency of the network or the disks, or start a new cluster", maxBacklog>>20)
 	}
 	return refuse(CodeTooLarge, "a log has reached the limit of %d entries; start a new cluster", t.limits.Entries)
 }

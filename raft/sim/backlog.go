@@ -1,0 +1,42 @@
+package sim
+
+import "raftplayground/raft"
+
+// entrySize is what an entry takes in addition to its data.
+const entrySize = 48
+
+// Backlog returns the bytes of entries and snapshots that are in flight, wait for a disk, or wait for a frozen server. Copies
+// that share memory all count, because State and Hash spell out each one.
+func (c *Cluster) Backlog() int {
+	bytes := c.net.backlog
+	for _, s := range c.servers {
+		if bytes += s.disk.backlog; s.stall != nil {
+			bytes += s.stall.backlog
+		}
+	}
+	return bytes
+}
+
+func (m *Message) payload() int {
+	bytes := entriesSize(m.Raft.Entries) + len(m.Raft.Data)
+	if m.Paxos != nil {
+		for i := range m.Paxos.Entries {
+			bytes += entrySize + len(m.Paxos.Entries[i].Data)
+		}
+	}
+	return bytes
+}
+
+func saveSize(save *raft.Save) int {
+	if save.Snapshot != nil {
+		return entriesSize(save.Entries) + len(save.Snapshot.Data)
+	}
+	return entriesSize(save.Entries)
+}
+
+func entriesSize(entries []raft.Entry) (bytes int) {
+	for i := range entries {
+		bytes += entrySize + len(entries[i].Data)
+	}
+	return bytes
+}
