@@ -6,6 +6,9 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+
+	"raftplayground/internal/text/linktext"
+	"raftplayground/web/i18n"
 )
 
 const storyFile = `{"story":1,"title":"<b>Crash</b>","chapters":[{"until":399999,"caption":"<i>Calm</i>"},{"until":900000}],
@@ -59,6 +62,15 @@ func TestLaterReadersOfAStoryNeedNoSlot(t *testing.T) {
 		if path != "figure.html?" && s.get("/api/story/"+path+"story=intro-crash").body != body {
 			t.Errorf("%s differs for the second reader", path)
 		}
+	}
+}
+
+func TestEmbedOfAStoryBeyondTheBudgetSaysSo(t *testing.T) {
+	pileUp := `"servers":9,"config":{"electionTimeout":[1000,1000],"latency":3000000000}`
+	link, _ := linktext.Encode([]byte(`{"story":1,"from":59999000,"scenario":` + scenarioText(pileUp, 60_000_000) + `}`))
+	a := newDefaultSite(t).get("/embed?story=" + link)
+	if a.StatusCode != http.StatusUnprocessableEntity || !strings.Contains(a.body, i18n.For(i18n.English).T("error.rangeOverBudget.title")) {
+		t.Errorf("status %d: %.300s", a.StatusCode, a.body)
 	}
 }
 

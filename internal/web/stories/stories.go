@@ -122,7 +122,9 @@ func (h *Handlers) Embed(w http.ResponseWriter, r *http.Request) error {
 	// Other embeds share this route, which has no budget of its own.
 	p := httpx.Printer(r)
 	recorded, err := h.recorded(budget.With(r.Context(), budget.Request), refOf(r), p)
-	if err != nil {
+	if errors.Is(err, budget.ErrExceeded) {
+		return &problem.Problem{Status: http.StatusUnprocessableEntity, Code: string(problem.ShorterRange), PreferPage: true}
+	} else if err != nil {
 		return err
 	}
 	query := url.Values{"story": {refOf(r)}, "lang": {p.Lang()}}.Encode()
