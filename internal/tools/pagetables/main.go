@@ -37,7 +37,7 @@ func files() map[string]string {
 		"src/wire/action-table.ts":     script(actionType(), raftOnly()),
 		"src/browser/panel-table.ts":   script(panelTable()),
 		"src/commands/preset-table.ts": script(presetTable()),
-		"src/commands/rule-table.ts":   script(safetyRules()),
+		"src/commands/rule-table.ts":   script(ruleList("rulesWithCounterexample", counterexample.Rules()), ruleList("rulesWithStory", counterexample.RulesWithStory())),
 		"css/panel-table.css":          panelStyles(),
 	}
 }
@@ -108,11 +108,9 @@ func raftOnly() string {
 	return "export const raftOnly: readonly string[] = " + string(list)
 }
 
-func safetyRules() string {
-	list, _ := json.Marshal(counterexample.Rules())
-	stories, _ := json.Marshal(counterexample.RulesWithStory())
-	return "export const rulesWithCounterexample: readonly string[] = " + string(list) +
-		";\n\nexport const rulesWithStory: readonly string[] = " + string(stories)
+func ruleList(name string, rules []string) string {
+	list, _ := json.Marshal(rules)
+	return "export const " + name + ": readonly string[] = " + string(list)
 }
 
 func panelTable() string {

@@ -3,10 +3,5 @@
 // biome-ignore format: generated
 export const rulesWithCounterexample: readonly string[] = ["acceptPromised","ackVerified","adoptHighest","applyInOrder","commitOwnTerm","commitVerified","confOnAppend","countOnce","durableAccept","durableLog","durablePromise","exactlyOnce","higherTerm","jointNeedsBoth","keepVoteInTerm","leaseDrift","leaseFromSend","leaseVoidAtTransfer","leaveJointCommitted","majorityAccepts","majorityPromises","majorityWins","oneChangeAtATime","oneVoterAtATime","onlyVotersCampaign","onlyVotersCount","ownTermBeforeChange","prevLogMatches","promiseHigher","readApplied","readOwnTermFirst","readRoundAfter","refuseOldTermAppend","removedLeaderDoesNotCount","replaceConflict","reportAccepted","snapshotDone","snapshotKeepsSuffix","staleAccepted","staleAppendReply","stalePromise","staleVoteReply","truncateOnConflict","truncateTail","voteCountsOnce"];
 
-export const rulesWithStory: readonly string[] = [
-  "commitMajority",
-  "durableVote",
-  "logUpToDate",
-  "readConfirmed",
-  "voteOncePerTerm",
-];
+// biome-ignore format: generated
+export const rulesWithStory: readonly string[] = ["commitMajority","durableVote","logUpToDate","readConfirmed","voteOncePerTerm"];
