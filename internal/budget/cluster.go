@@ -62,7 +62,9 @@ func (m *Meter) Observe(e *sim.Event) {
 	case sim.SnapshotTaken, sim.Loaded:
 		work += m.cluster.perServer / 32
 	case sim.Crashed, sim.Restarted, sim.Wiped, sim.Forced:
-		work += m.cluster.perServer/256 + Units(e.LastIndex) // a start copies the log, and decodes its configurations
+		// A start copies the log, and decodes its configurations. Short logs stay free, because the searches behind exercises and
+		// variants of lessons end after a fixed amount of work, and must keep their results.
+		work += m.cluster.perServer/256 + max(0, Units(e.LastIndex)-256)
 	case sim.RoleChanged:
 		work += 16 + m.cluster.perServer/4096 // a new leader's log is checked against the committed entries
 	}
