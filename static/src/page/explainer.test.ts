@@ -53,9 +53,9 @@ function page(reply: object | undefined) {
 
 test("a surprise is asked about once, and ends on its cause and repair", async () => {
   const { asked, show } = page(answer);
-  assert.equal(await show(moment("crashed")), "Cause: S2 and S3 are down. | Restart S3");
-  assert.doesNotMatch(await show(moment("up")), /Cause/);
-  assert.match(await show({ ...moment("crashed"), shown: 5000 }), /^Cause/);
+  assert.equal(await show(moment("crashed")), "This made a difference in replays: S2 and S3 are down. | Restart S3");
+  assert.doesNotMatch(await show(moment("up")), /made a difference/);
+  assert.match(await show({ ...moment("crashed"), shown: 5000 }), /^This made a difference/);
   assert.equal(asked.length, 1);
   await show({ ...moment("crashed"), travel: { branch: 9 } });
   assert.equal(asked.length, 2, "another branch has its own causes");
@@ -69,7 +69,7 @@ test("a cause that only repeats the last click is left out, but its repair stays
     return page({ ...answer, causes }).show({ ...now, story });
   };
   assert.match(await citing(500, 500), /can work together\. \| Restart S3$/);
-  assert.match(await citing(100, 500), /^Cause/);
+  assert.match(await citing(100, 500), /^This made a difference/);
 });
 
 test("without an answer, the card keeps its own ending and move", async () => {

@@ -3,7 +3,7 @@
 import type { Server, State } from "../../wire/protocol";
 import { connected, reach } from "../reach";
 import { type Ending, end, isOverdue, type Remark, surprise } from "./ending-kinds";
-import { type Claim, lineOf, names, type Plot, type Request, told } from "./plot";
+import { type Claim, lineOf, names, type Plot, type Request, serverOf, told } from "./plot";
 import {
   firstWrite,
   holders,
@@ -45,8 +45,10 @@ export function openRequest(plot: Plot, state: State, leader: Server | undefined
   const requests = [request];
   const blocks = obstacles(state);
   const stuck = (ending: Ending): Ending => surprise(ending, blocks.length > 0 || isOverdue(plot.acted, state));
-  if (request.op === "read")
-    return stuck(end({ kind: request.outcome ? "unanswered" : "reading", requests }, ...blocks));
+  if (request.op === "read") {
+    const why = blocks.length > 0 ? blocks : [unconfirmable(request, state)];
+    return stuck(end({ kind: request.outcome ? "unanswered" : "reading", requests }, ...why));
+  }
   const copies = holders(request, state);
   if (leader && copies.includes(leader) && !request.outcome)
     return stuck(end({ kind: "copying", leader: leader.server, requests }, firstWrite(plot, state)));
@@ -57,6 +59,14 @@ export function openRequest(plot: Plot, state: State, leader: Server | undefined
   const context = leader ? (lineOf(plot, "writeOld") ? undefined : twoLeaders(state, leader)) : voters(plot, state);
   const outlook = prospects(plot, request, state);
   return stuck(leader ? end(headline, outlook, context) : end(headline, context, ...blocks, outlook));
+}
+
+/** A leader must hear from a majority before it answers a read (dissertation §6.4). */
+function unconfirmable({ sentTo, level, proof, outcome }: Request, state: State): Claim<Remark> | undefined {
+  const asked = serverOf(state, sentTo);
+  const mustCheck = !outcome && !proof && level !== "stale" && level !== "lease" && state.broken.length === 0;
+  if (!mustCheck || asked?.role !== "leader" || asked.status !== "up" || reach(state, asked).reached) return undefined;
+  return { kind: "cutOff", server: asked.server, ...reach(state, asked) };
 }
 
 export function answer(plot: Plot, state: State, leader: Server | undefined): Ending | undefined {
