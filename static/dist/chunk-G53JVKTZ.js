@@ -1,8 +1,0 @@
-import{a as w}from"./chunk-EVEWB7UH.js";import{c as h,d as $,e as S}from"./chunk-4MG6JU7Y.js";import{Da as y,b as d,ca as l,d as p}from"./chunk-25CMFTIJ.js";var x=500,f=class{#t=l((t,e)=>h(t.split(" "),e));#r=l((t,e)=>{let s=this.#t(t,e);return s.length>0?$(t.split(" "),s):void 0});#e={sides:"",from:void 0,since:0};#s;seats(t,e){return this.#r(t,e)}glide(t,e,s,m){let r=performance.now(),u=this.#t([...e.servers.keys()].join(" "),s).join(" ");u!==this.#e.sides&&(this.#e={sides:u,from:t,since:r});let c=this.#e.from,n=1-(r-this.#e.since)/x;if(c===void 0||n<=0)return e;this.#s??=requestAnimationFrame(()=>{this.#s=void 0,m()});let o=[...e.servers].map(([i,a])=>{let{x:v,y:k}=c.servers.get(i)??a;return[i,{x:a.x+(v-a.x)*n**2,y:a.y+(k-a.y)*n**2}]});return{...e,servers:new Map(o),moving:!0}}draw=l((t,e,{t:s},m)=>{let r=this.#t([...t.servers.keys()].join(" "),e),c=(e.some(([n,o])=>!e.some(([i,a])=>i===o&&a===n))?[]:w(t,e)).map(({servers:n,path:o,width:i})=>d`
-        <g class="area" data-area=${n.join(" ")}>
-          <title>${s("ui.ring.area",{servers:n})}</title>
-          <path class="rim" stroke-width=${i+3} d=${o} /><path class="ground" stroke-width=${i} d=${o} />
-        </g>`);return d`<g class="areas ${r.length>0?"apart":""}">${c}</g>${r.length>0?b(S(t,r),s("ui.next.heal"),m):p}`})};function b(g,t,e){let s=d`<path class="crack" d=${g} />`;return e===void 0?s:d`
-    <g class="rift" role="button" tabindex="0" aria-label=${t} @click=${e} @keydown=${r=>{r.key!=="Enter"&&r.key!==" "||(r.preventDefault(),e())}}>
-      <title>${t}</title><path class="reach" d=${g} />${s}
-    </g>`}y.partition=()=>new f;

@@ -1,1 +1,0 @@
-import{C as b,F as c,G as d,H as e}from"./chunk-FS35DFOR.js";import"./chunk-YZLWAPDC.js";import"./chunk-4MG6JU7Y.js";import{I as a}from"./chunk-FBZWAGLO.js";import"./chunk-25CMFTIJ.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};

@@ -1,1 +1,0 @@
-import"./chunk-6DH2F6NW.js";import"./chunk-TPK3YQJU.js";import"./chunk-G53JVKTZ.js";import"./chunk-EVEWB7UH.js";import"./chunk-YZLWAPDC.js";import"./chunk-4MG6JU7Y.js";import"./chunk-MSC7TL4R.js";import"./chunk-25CMFTIJ.js";
