@@ -45,7 +45,7 @@ func drawings(ctx context.Context) map[string]drawing {
 	all := map[string]drawing{
 		"essay":             ring(inStory("intro-two-leaders", 1)),
 		"figure":            ringAndTable(inStory("intro-two-leaders", 3)),
-		"course":            table(before("committing-old-entries", "endings")),
+		"course":            table(after("same-logs", "far-back")),
 		"build":             code,
 		"ranges":            func() (string, error) { return grid(ctx, "crashTwo") },
 		"outages":           ring(after("partial-partition", "harm")),
