@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"regexp"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
@@ -51,9 +52,10 @@ var visitors = []struct {
 	{"ranges", 150, (*visitor).useRanges},
 	{"experiments", 12, (*visitor).experiment},
 	{"practice", 8, (*visitor).practice},
-	{"lessons", 6, (*visitor).takeLesson},
-	{"homework", 1, (*visitor).doHomework},
+	{"lessons", 5, (*visitor).takeLesson},
+	{"homework", 2, (*visitor).doHomework},
 	{"classes", 1, (*visitor).teach},
+	{"steps", 2, (*visitor).writeLesson},
 }
 
 // withoutVisitor has the reason for each route that simulates, but gets no random input.
@@ -98,10 +100,9 @@ func (r *reply) ok() bool { return r.status < http.StatusBadRequest }
 
 func (r *reply) into(value any) bool { return r.ok() && json.Unmarshal(r.body, value) == nil }
 
-// target returns the path that the response redirects to.
-func (r *reply) target() string {
-	path, _, _ := strings.Cut(r.header.Get("Location"), "?")
-	return path
+// session returns the path of the session that the response redirects to.
+func (r *reply) session() string {
+	return regexp.MustCompile(`/s/\w+`).FindString(r.header.Get("Location"))
 }
 
 func (v *visitor) get(path string, args ...any) *reply {

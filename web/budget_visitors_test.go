@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/counterexample"
 	"raftplayground/internal/experiment"
 	"raftplayground/internal/export/story"
@@ -74,11 +75,7 @@ func (v *visitor) readSession() {
 	for _, route := range []string{"figure.html", "film.svg", "spacetime.svg", "sequence.mmd", "shiviz.log"} {
 		v.get("%s/%s?%s&heartbeats=%d", view, route, span(), v.IntN(2))
 	}
-	step := fmt.Sprintf("%s&to=%d", span(), now)
-	var offered struct{ Goals []struct{ Event int } }
-	if v.get("%s/lesson-goals?%s", view, step).into(&offered) && len(offered.Goals) > 0 {
-		v.get("%s/lesson.zip?%s&goal=%d", view, step, oneOf(v, offered.Goals...).Event)
-	}
+	v.exportStep(view, fmt.Sprintf("%s&to=%d", span(), now))
 	for _, question := range append(swarm(v, []string{"change", "changes", "progress", "commit", "behind", "gone", "timeout", "read", "write", "slow", "violation"}), "leader") {
 		subject := map[string]string{
 			"commit": "index=2", "behind": "server=S2", "gone": "server=S1&index=2", "timeout": "server=S1", "read": "operation=1", "write": "operation=1",
@@ -92,12 +89,33 @@ func (v *visitor) readSession() {
 	v.post(own+"/do", oneOf(v, object{"do": "undo"}, object{"do": "stepBack"}, object{"do": "switch", "branch": 1}))
 }
 
+// exportStep downloads part of a run as a lesson, and reports whether that part had a goal to offer.
+func (v *visitor) exportStep(view, span string) bool {
+	var offered struct{ Goals []struct{ Event int } }
+	if v.get("%s/lesson-goals?%s", view, span).into(&offered) && len(offered.Goals) > 0 {
+		v.get("%s/lesson.zip?%s&goal=%d", view, span, oneOf(v, offered.Goals...).Event)
+	}
+	return len(offered.Goals) > 0
+}
+
+// writeLesson tries small runs until one can be a lesson's step, which few random runs can.
+func (v *visitor) writeLesson() {
+	for range 200 {
+		run := v.extend(v.newRun(), budget.Request/500)
+		var made created
+		if v.post("/api/sessions", object{"scenario": run}).into(&made) && v.exportStep("/v/"+made.View, fmt.Sprintf("from=0&to=%d", run.Until)) {
+			return
+		}
+	}
+}
+
 func (v *visitor) upload() {
 	run := v.extend(v.newRun(), v.size())
 	link := v.pack(run)
 	v.post("/open", url.Values{"payload": {link}})
 	v.get("/embed.svg?scenario=%s", link)
 	v.get("/embed?scenario=%s&begin=%d", link, v.IntN(2))
+	v.get("/embed.svg?servers=9&at=%d", oneOf(v, 0, 60_000_000))
 	v.get("/embed?servers=9&at=%d&begin=1", oneOf(v, 0, 60_000_000))
 	v.get("/counterexamples/%s", oneOf(v, counterexample.Rules()...))
 }
@@ -227,7 +245,7 @@ func (v *visitor) play(session string, run sim.Scenario, taken int) {
 
 // solveAndGoOn starts a step for a learner, plays its solution, and goes on at random. It returns the session's path.
 func (v *visitor) solveAndGoOn(l *lesson.Lesson, step *lesson.Step, code string) string {
-	session := v.post("/lessons/"+l.Name, url.Values{"step": {step.ID}, "learner": {code}}).target()
+	session := v.post("/lessons/"+l.Name, url.Values{"step": {step.ID}, "learner": {code}}).session()
 	var start sim.Scenario
 	if !v.get("%s/scenario", session).into(&start) {
 		v.t.Fatalf("%s doesn't start at %s", l.Name, step.ID)
