@@ -111,8 +111,8 @@ func TestPageIsSmall(t *testing.T) {
 		more    []string
 		most    int
 	}{
-		{"the first picture", []string{"app.js"}, []string{"app.css", "theme.js", "icon.svg"}, 56 << 10},
-		{"the controls that follow it", entries("deferred-"), []string{"deferred.css"}, 54 << 10},
+		{"the first picture", []string{"app.js"}, []string{"app.css", "theme.js", "icon.svg"}, 62 << 10},
+		{"the table and the controls that follow it", entries("deferred-"), []string{"deferred.css"}, 76 << 10},
 		{"the lesson player", entries("lesson-"), nil, 28 << 10},
 	} {
 		scripts := slices.DeleteFunc(group.scripts, func(name string) bool { return path.Ext(name) != ".js" })

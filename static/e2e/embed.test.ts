@@ -70,7 +70,7 @@ for (const sandbox of [false, true]) {
   test(`an embed is a picture until it is begun; then it elects, takes commands, and survives a reload (${where})`, async (stage) => {
     const it = await embedded(stage, "/embed?servers=3&seed=7&speed=0.2", { sandbox });
     const { v, frame } = it;
-    assert.equal(await frame.locator("circle:not(.track)").count(), 3);
+    assert.equal(await frame.locator("circle:not(.rim)").count(), 3);
     assert.equal(await frame.locator("script[type=module]").count(), 0);
     await begin(it);
     await frame.locator('pg-ring [data-role="leader"]').waitFor();

@@ -110,7 +110,7 @@ for (const lang of ["en", "zh"]) {
       const story = await frameIn(page, i);
       const layouts = new Set<string>();
       do {
-        await story.locator("#player :is(svg.ring, table):visible").waitFor();
+        await story.locator("#player svg.ring").waitFor();
         assert.deepEqual(await illegibleText(story, "#player"), [], await story.locator(caption).innerText());
         const { scrollWidth, scrollHeight } = await story.evaluate(() => {
           const { scrollWidth, scrollHeight } = document.documentElement;

@@ -34,8 +34,8 @@ export function badgeBoxes(condition: Condition, at: Point, on: Stage): readonly
 function placed(condition: Condition, at: Point, on: Stage): readonly (Badge & { readonly width: number })[] {
   return listed(condition).map((badge) => {
     const width = (badge.icon === "" ? 8 : 21) + (badge.text === "" ? 0 : widthOf(badge.text, 12.5));
-    // A small disc's badges sit farther out, clear of its text.
-    const [x, y] = isSmall(on) ? [badge.x * (0.6 * on.radius + width / 2), 1.22 * badge.y * on.radius] : [badge.x * on.radius, badge.y * on.radius];
+    // A wide badge grows outward, clear of the server's text.
+    const [x, y] = [badge.x * (0.6 * on.radius + width / 2), (isSmall(on) ? 1.22 : 1) * badge.y * on.radius];
     const inside = kept(at.x + x, width / 2 + 2, on.box);
     // Pushed in from the edge, a badge would cover the server's term.
     const isPushed = Math.abs(inside - at.x - x) > 2 && badge.y > 0;
