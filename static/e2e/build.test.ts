@@ -78,7 +78,9 @@ test("finishing shows the storm and the metrics, and the course page the progres
   await page.getByRole("row", { name: /repair a long log 131 ≤ 3/ }).waitFor();
   await noViolationsInBothThemes(page, "when finished");
   await press(page, "build.play.write");
-  await page.locator('.applied-value[data-of="S5"]', { hasText: "1" }).waitFor();
+  // The storm has values too, until the learner's own cluster replaces it.
+  await page.getByRole("button", { name: words("build.play.again") }).waitFor();
+  await page.locator('.applied-value[data-of="S5"]', { hasText: /^1$/ }).waitFor();
   await press(page, "build.play.read");
   await page.locator('pg-ring [data-client="Bo"]', { hasText: "x → 1" }).waitFor();
   const n = String(await page.locator("#task nav button").count());

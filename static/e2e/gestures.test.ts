@@ -127,6 +127,7 @@ test("votes gather around the candidate, and a write reaches each log and turns 
   assert.deepEqual([await ballots.count(), await ballots.and(v.page.locator('[data-in="true"]')).count()], [5, 2]);
 
   await v.elect();
+  await v.page.getByText(words("ui.gesture.tap.message")).waitFor();
   await v.act({ do: "write", key: "x", value: "1", to: "S1" });
   const entries = (committed: boolean) =>
     v.page.locator(`.log-table .entry[data-committed="${committed}"]`, { hasText: "x=1" });
@@ -134,6 +135,5 @@ test("votes gather around the candidate, and a write reaches each log and turns 
   await entries(false).waitFor();
   await v.runTo("the commit everywhere", ({ servers }) => servers.every(({ commitIndex }) => commitIndex === 2));
   assert.deepEqual([await entries(true).count(), await entries(false).count()], [5, 0]);
-  await v.page.getByText(words("ui.gesture.tap.message")).waitFor();
   assert.deepEqual(await illegibleText(v.page, "pg-stored, pg-gestures"), []);
 });

@@ -57,7 +57,7 @@ async function found({ page }: Visit, frame: Frame): Promise<readonly (readonly 
   // A menu opens where its server is, and a lesson's scripts move the ring when they arrive.
   if ((await frame.locator("pg-player").count()) > 0) {
     await frame.locator("pg-player[data-spot]:not([data-busy])").waitFor();
-    await frame.locator("pg-ring .ring.fitted").waitFor();
+    await frame.locator("pg-ring .ring.annotated").waitFor();
   }
   await frame.evaluate(async () => {
     for (let drawn = 0; drawn < 3; drawn++) await new Promise(requestAnimationFrame);
