@@ -39,10 +39,12 @@ export function settle(
   });
 }
 
-/** The playground only moves a message that would cover a server or its label, and leaves a crowd as it is. */
+/** The playground only moves the messages that are just leaving, so that the others move with each step. A crowd stays as it is. */
 export function uncover(stacks: readonly Stack[], on: Stage, taken: readonly Shape[], model: Model): readonly Stack[] {
   if (isCrowd(stacks, on)) return stacks;
-  const covering = stacks.filter((stack) => taken.some((shape) => depth(boxOf(stack, model), shape) > 0));
+  const covering = stacks.filter(
+    (stack) => stack.front.sent === model.state.now && taken.some((shape) => depth(boxOf(stack, model), shape) > 0),
+  );
   const moved = settle(covering, on, taken, model);
   return stacks.map((stack) => moved[covering.indexOf(stack)] ?? stack);
 }
