@@ -44,7 +44,8 @@ test("the playhead is dragged back, and the page shows what was then", async ({ 
   await v.page.mouse.down();
   await v.page.mouse.move(lanes.x + 80, box.y + 6, { steps: 8 });
   await v.server(server, '[data-role="follower"]').waitFor();
-  await v.page.mouse.move(box.x + box.width / 2, box.y + 6, { steps: 8 });
+  // A pixel is many microseconds, and the playhead stops at the present.
+  await v.page.mouse.move(box.x + box.width / 2 + 3, box.y + 6, { steps: 8 });
   await v.server(server, '[data-role="leader"]').waitFor();
   await v.page.mouse.move(lanes.x + 80, box.y + 6);
   const past = await then(v);
