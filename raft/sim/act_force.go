@@ -12,6 +12,9 @@ import (
 func (c *Cluster) doForce(a *Action) error {
 	s := c.server(a.Server)
 	first := c.committed.firstLackedBy(&s.disk)
+	if s.former > 0 && c.cfg.Engine.remembersRebuilds() {
+		first = min(first, s.former)
+	}
 	lost := int(c.committed.last + 1 - first)
 	if lost > 0 && !a.Lose {
 		return impossible("mayLose", s.id, lost)
@@ -32,6 +35,9 @@ func (c *Cluster) doForce(a *Action) error {
 	for _, other := range c.servers {
 		if other != s && !other.disk.empty() {
 			other.former = other.disk.differsFrom(&s.disk)
+			if lost > 0 && other.disk.base() >= first && c.cfg.Engine.remembersRebuilds() { // its snapshot hides lost entries
+				other.former = min(other.former, first)
+			}
 			e.Former[other.id] = other.former
 		}
 		other.joins = true // nobody starts with the old cluster's first configuration any more

@@ -25,5 +25,8 @@ func (e Engine) pacesCatchUp() bool { return e >= 3 }
 // triesEveryServer: a client asks the servers in turn, wherever they redirect it, and asks all of them before it gives up.
 func (e Engine) triesEveryServer() bool { return e >= 4 }
 
+// remembersRebuilds: a snapshot from before a forced recovery isn't taken to hold the entries that were committed after it.
+func (e Engine) remembersRebuilds() bool { return e >= 4 }
+
 // Verbs returns the names of all actions in alphabetical order.
 func Verbs() []string { return slices.Sorted(maps.Keys(verbs)) }
