@@ -66,7 +66,7 @@ for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
     const v = await still({ viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true, colorScheme, reducedMotion: "reduce" }, { lang });
     await v.act({ do: "break", rule: "heardLeader" });
     await v.elect();
-    await tab(v, lang).tap();
+    await (await v.inBar('[data-opens="rules"]')).tap();
     await shines(v, "majorityWins");
     await noViolations(v.page, "with the figure");
     const [page, window, hidden] = await v.page.evaluate(() => {

@@ -31,7 +31,7 @@ func (r *recorder) summarize(e *sim.Event) {
 	}
 	switch {
 	case e.Action != nil:
-		isTimeout := e.Action.Do == "timeout"
+		isTimeout := e.Action.Do == sim.DoTimeout
 		if !isTimeout || e.At != s.timedOutAt {
 			s.timedOut = nil
 		}
