@@ -46,7 +46,7 @@ func TestPageWithoutScript(t *testing.T) {
 	table := between(t, rendered(t, i18n.English), "<noscript>", "</noscript>")
 	for _, want := range []string{
 		"172.3 ms", "<td>leader</td>", "<td>7</td>", "<td>S1</td>", "no-op (term 6) · &lt;b&gt;=&lt;/script&gt; (term 7)",
-		"<td>crashed</td>", "<td>none</td>", "<td>empty</td>", `<img class="needs-server" src="/s/abc/stage.svg?legend=0&amp;lang=en&amp;at=172340"`,
+		"<td>crashed</td>", "<td>none</td>", "<td>empty</td>", `<img src="/s/abc/stage.svg?legend=0&amp;lang=en&amp;at=172340"`,
 	} {
 		if !strings.Contains(table, want) {
 			t.Errorf("the table lacks %q:\n%s", want, table)
