@@ -21,8 +21,9 @@ type Class struct {
 	forks     *rate.Limiter // limits new student clusters across the class, because each one replays a run
 
 	mu        sync.Mutex
-	teacher   string   // the ID of the teacher's current session
-	shown     *student // the student whose run everyone sees; nil for the teacher's run
+	teacher   string      // the ID of the teacher's current session
+	shown     *student    // the student whose run everyone sees; nil for the teacher's run
+	story     *shownStory // nil unless the teacher presents one
 	ended     bool
 	roster    *roster
 	questions *questions
@@ -140,7 +141,7 @@ func (c *Class) showTeacher() {
 
 // view returns the state that frames are built from. It is valid while the caller holds c.mu.
 func (c *Class) view() view {
-	return view{code: c.code, ended: c.ended, shown: c.shown, roster: c.roster, questions: c.questions}
+	return view{code: c.code, ended: c.ended, shown: c.shown, story: c.story, roster: c.roster, questions: c.questions}
 }
 
 // record returns a snapshot to store. It shares no mutable data with the class.

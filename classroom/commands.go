@@ -15,7 +15,7 @@ import (
 // The class commands that each role may send.
 var (
 	studentCommands = []string{"name", "answer", "agree"}
-	teacherCommands = []string{"ask", "prepare", "discard", "close", "clear", "show", "dismiss"}
+	teacherCommands = []string{"ask", "prepare", "discard", "close", "clear", "show", "present", "dismiss"}
 )
 
 // command is a decoded class command.
@@ -28,6 +28,8 @@ type command struct {
 	Option   *int            `json:"option"`
 	On       *bool           `json:"on"`
 	Student  string          `json:"student"`
+	Story    string          `json:"story"`
+	Place    string          `json:"place"`
 
 	step string // of a "lesson" command for the session
 }
@@ -195,6 +197,8 @@ func (c *Class) teacherCommand(ctx context.Context, cmd command) (refusal *sim.R
 		refusal = c.questions.discard(*cmd.Prepared)
 	case "show":
 		refusal = c.requestShow(cmd.Student)
+	case "present":
+		refusal = c.present(cmd)
 	}
 	if refusal == nil {
 		c.conns.notifyTeacherNow()

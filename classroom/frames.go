@@ -35,6 +35,7 @@ type studentFrame struct {
 	Mine     string         `json:"mine,omitempty"`
 	Missed   int            `json:"missedMoves,omitempty"`
 	Shown    string         `json:"shown"`
+	Story    *shownStory    `json:"story,omitempty"`
 	Question *questionFrame `json:"question,omitempty"`
 	Wanted   bool           `json:"wanted"`
 	Agreed   bool           `json:"agreed"`
@@ -49,6 +50,7 @@ type teacherFrame struct {
 	Followers int             `json:"followers"`
 	Students  []rosterEntry   `json:"students"`
 	Shown     string          `json:"shown"`
+	Story     *shownStory     `json:"story,omitempty"`
 	Question  *questionFrame  `json:"question,omitempty"`
 	Prepared  []preparedFrame `json:"prepared,omitempty"`
 	Ended     bool            `json:"ended"`
@@ -77,6 +79,7 @@ type view struct {
 	code      string
 	ended     bool
 	shown     *student
+	story     *shownStory
 	roster    *roster
 	questions *questions
 }
@@ -105,7 +108,7 @@ func (v view) question() *questionFrame {
 func (v view) forStudent(s *student, shared *questionFrame, private bool) studentFrame {
 	f := studentFrame{
 		Kind: "class", Role: "student", Code: v.code, Me: s.token, Name: s.name, Trying: private, Mine: s.session,
-		Shown: "student", Wanted: s.showRequested, Agreed: s.agreed, Ended: v.ended,
+		Shown: "student", Story: v.story, Wanted: s.showRequested, Agreed: s.agreed, Ended: v.ended,
 	}
 	if private {
 		f.Missed = s.missedMoves
@@ -130,7 +133,7 @@ func (v view) forTeacher(joinURL string) teacherFrame {
 	students := v.roster.sorted()
 	f := teacherFrame{
 		Kind: "class", Role: "teacher", Code: v.code, URL: joinURL, Followers: v.roster.countConnected(),
-		Students: make([]rosterEntry, 0, len(students)), Shown: "teacher", Question: v.question(), Ended: v.ended,
+		Students: make([]rosterEntry, 0, len(students)), Shown: "teacher", Story: v.story, Question: v.question(), Ended: v.ended,
 	}
 	if v.shown != nil {
 		f.Shown = v.shown.id

@@ -54,7 +54,7 @@ func (c *Class) switchSession(ctx context.Context, to *session.Session) error {
 	if c.questions.close() {
 		c.conns.notifyAll()
 	}
-	c.teacher, c.shown = to.ID(), nil
+	c.teacher, c.shown, c.story = to.ID(), nil, nil
 	c.persister.addSession(to.ID())
 	c.roster.noteMove()
 	c.conns.switchRun((*Seat).follows)

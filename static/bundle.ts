@@ -77,6 +77,7 @@ const bundles: BuildOptions[] = [
       "css/example.css",
       "css/experiment.css",
       "css/experiment-pages.css",
+      "css/font.css",
       "css/footer.css",
       "css/large.css",
       "css/lesson-figure.css",

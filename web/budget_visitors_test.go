@@ -130,12 +130,17 @@ func (v *visitor) tellStory() {
 		}
 		file["chapters"] = chapters
 	}
+	flipped := v.seed % 2
+	if flipped == 1 {
+		file["story"], file["switch"] = 2, object{"rule": "randomTimeouts"}
+	}
 	// A link can contain a story that was never checked.
 	link := struct{ Story string }{v.pack(file)}
 	v.post("/api/story", file).into(&link)
 	v.get("/api/story/recording?story=%s", link.Story)
 	v.get("/api/story/figure.html?story=%s", link.Story)
 	v.get("/api/story/film.svg?story=%s", link.Story)
+	v.get("/api/story/chapter.svg?chapter=1&flipped=%d&story=%s", flipped, link.Story)
 	v.get("/embed?lang=zh&story=%s", link.Story)
 	v.post("/story?story="+link.Story, nil)
 }

@@ -356,7 +356,7 @@ func TestReadOnlyViewersCannotAct(t *testing.T) {
 	if understood < 2*len(verbs)-6 {
 		t.Errorf("only %d of %d commands were understood, so this tests too little", understood, 2*len(verbs))
 	}
-	for _, verb := range []string{`{"do":"ask","question":{"kind":"wins"}}`, `{"do":"close"}`, `{"do":"show","student":"a1"}`, `{"do":"show"}`, `{"do":"dismiss"}`} {
+	for _, verb := range []string{`{"do":"ask","question":{"kind":"wins"}}`, `{"do":"close"}`, `{"do":"show","student":"a1"}`, `{"do":"show"}`, `{"do":"present"}`, `{"do":"dismiss"}`} {
 		student.send(verb)
 		if f := student.nextOf("refused"); f.Code != session.CodeReadOnly {
 			t.Errorf("a student: %s: %+v", verb, f)

@@ -161,6 +161,7 @@ func (h *handlers) coreRoutes(r router) {
 	r.With(anyOrigin, record).Post("/api/story", h.stories.Create)
 	r.With(anyOrigin, record).Get("/api/story/recording", h.stories.Recording)
 	r.With(anyOrigin, record).Get("/api/story/figure.html", h.stories.Figure)
+	r.With(anyOrigin, record).Get("/api/story/chapter.svg", h.stories.Image)
 	r.With(anyOrigin, record).Get("/api/story/film.svg", h.stories.Animation)
 
 	// Embeds

@@ -84,6 +84,30 @@ func TestAReaderTakesOverWithoutTheLaterActions(t *testing.T) {
 	}
 }
 
+func TestASwitchsSecondRecordingHasImagesAndCanBeTakenOver(t *testing.T) {
+	s := newDefaultSite(t)
+	var link struct{ Story string }
+	file := strings.Replace(storyFile, `"story":1`, `"story":2,"switch":{"rule":"randomTimeouts"}`, 1)
+	if err := json.Unmarshal([]byte(s.ask(nil, http.MethodPost, "/api/story", file).body), &link); err != nil {
+		t.Fatal(err)
+	}
+	for flipped, isBroken := range map[string]bool{"": false, "&flipped=1": true} {
+		query := "?story=" + link.Story + flipped
+		if a := s.get("/api/story/chapter.svg" + query + "&chapter=2"); !strings.Contains(a.body, "<svg") || strings.Contains(a.body, "Randomize") != isBroken {
+			t.Errorf("%q: the image is %.300s", flipped, a.body)
+		}
+		session, _, _ := strings.Cut(strings.TrimPrefix(s.get("/embed"+query+"&begin=1&paused=1").Header.Get("Location"), "/embed"), "?")
+		if run := s.get(session + "/scenario?branch=1").body; !strings.Contains(run, `"seed"`) || strings.Contains(run, "randomTimeouts") != isBroken {
+			t.Errorf("%q: the reader's run is %s", flipped, run)
+		}
+	}
+	for _, query := range []string{"chapter=0", "chapter=99", "chapter=x", "chapter=1&flipped=1"} {
+		if a := s.get("/api/story/chapter.svg?story=intro-terms&" + query); a.StatusCode/100 != 4 {
+			t.Errorf("%s: status %d", query, a.StatusCode)
+		}
+	}
+}
+
 func TestBadStories(t *testing.T) {
 	s := newDefaultSite(t)
 	wantProblem(t, s.ask(nil, http.MethodPost, "/api/story", strings.Replace(storyFile, "crash", "restart", 1)), http.StatusUnprocessableEntity, "story")

@@ -75,6 +75,7 @@ test("a reader goes through a figure in Chromium, and prints it @smoke", async (
 test("a figure of a time range has only those chapters, and plays them", async () => {
   const url = urlOf("part", partitioned, "-from", "900ms", "-until", "1.2s", "-lang", "zh");
   await opened(url, { viewport: { width: 360, height: 640 } }, async (page) => {
+    await page.waitForSelector("#player:not([data-playing])");
     assert.deepEqual([await toNextChapter(page), await toNextChapter(page)], [true, false]);
     await page.waitForSelector(leader("S1"));
     assert.match(await page.locator("[data-current]").innerText(), /\p{Script=Han}/u);
@@ -102,6 +103,7 @@ test("a reader plays a figure in Firefox", async () => {
     await page.waitForSelector(READY);
     assert.equal(await page.evaluate(() => navigator.onLine), false);
     readable(await page.evaluate(painted), 5);
+    await page.waitForSelector("#player:not([data-playing])");
     await page.click("#player .next");
     await page.waitForSelector("#player:not([data-playing]) .log-entry");
     assert.deepEqual([...troubles, ...requested], []);

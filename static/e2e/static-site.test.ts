@@ -71,7 +71,7 @@ test("static exports", async (t) => {
       await page.goto(`${site}/intro/`, { waitUntil: "commit" });
       await page.locator('html[lang="zh-Hans"] iframe').first().scrollIntoViewIfNeeded();
       const story = page.frameLocator("iframe").first();
-      await story.locator("#player [data-current]", { hasText: "三台服务器" }).waitFor();
+      await story.locator("#player [data-current]", { hasText: "五台服务器" }).waitFor();
       assert.deepEqual(
         requested.filter((url) => url.endsWith(".bin")),
         [],

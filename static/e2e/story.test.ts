@@ -58,10 +58,27 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
   await v.page.locator('pg-chapters [aria-label="Chapter 2 of 3"]').waitFor();
   await v.page.locator('[data-dialog="share"]:visible').first().click();
   const dialog = v.page.locator("pg-share");
-  await dialog.locator("[name=story-from]").selectOption("1");
+  const stops = dialog.locator(".chapters:not([data-flipped]) li");
+  await stops.first().waitFor();
+  const times = await stops.evaluateAll((all) => all.map((one) => Number(one.dataset["until"])));
+  await stops
+    .nth(times.filter((at) => at < 400_000).length - 1)
+    .getByText(words("ui.share.stop.start"))
+    .click();
+  for (const at of times.filter((at) => at > 400_000).slice(0, -1))
+    await dialog.locator(`[data-until="${at}"] .bare`).click();
+  await dialog.getByText(words("ui.share.stop.present")).click();
+  assert.match(await dialog.getByLabel("Caption of chapter 2").inputValue(), /^S3 crashed/);
   await dialog.locator("[name=title]").fill("A <crash>");
-  await dialog.getByLabel("Caption of chapter 2").fill("My <b>own</b> words");
-  await dialog.getByLabel("Picture of chapter 2").selectOption("logs");
+  await dialog.getByLabel("Caption of chapter 1").fill("My <b>own</b> words");
+  await dialog.getByLabel("Picture of chapter 1").selectOption("logs");
+  await v.page.reload();
+  await v.page.locator('[data-dialog="share"]:visible').first().click();
+  await dialog.locator("[name=switch]").selectOption("rule randomTimeouts");
+  await dialog.locator(".chapters[data-flipped] li").first().waitFor();
+  const image = stops.first().locator("button:not([aria-disabled])", { hasText: words("ui.share.stop.image") });
+  const [saved] = await Promise.all([v.page.waitForEvent("download"), image.click()]);
+  assert.equal(saved.suggestedFilename(), "raft-chapter-1.png");
   await dialog.locator("[data-copy=story]:enabled").waitFor();
 
   const { page } = await stage.visit(await dialog.locator("[name=story]").inputValue(), calm);
@@ -81,8 +98,8 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
   await story.locator(caption, { hasText: /^S3 crashed/ }).waitFor();
 
   await page.getByRole("button", { name: words("ui.storyPage.edit") }).click();
-  assert.equal(await page.getByLabel("Caption of chapter 2").inputValue(), "My <b>own</b> words");
-  assert.equal(await page.locator("[name=story-from] option").count(), 3);
+  assert.equal(await page.getByLabel("Caption of chapter 1").first().inputValue(), "My <b>own</b> words");
+  assert.equal(await page.locator("[name=switch]").inputValue(), "rule randomTimeouts");
   await page.locator("pg-share [data-act=embed]").click();
   assert.match(await page.locator("pg-embed textarea").inputValue(), /embed\?story=1\..* title="A &lt;crash&gt;"/);
 });
@@ -104,9 +121,10 @@ for (const lang of ["en", "zh"]) {
   test(`every chapter of the essay fits 312 px and keeps its height (${lang})`, async ({ visit, program }) => {
     const viewport = { width: 344, height: 640 };
     const { page } = await visit(new URL(`/intro?lang=${lang}`, program.url).href, { ...calm, viewport });
-    assert.equal(await page.locator("iframe").count(), 7);
-    assert.equal(await page.frameLocator("iframe").first().locator("#player").count(), 0, "it isn't in view yet");
-    for (let i = 0; i < 7; i++) {
+    assert.equal(await page.locator("iframe").count(), 9);
+    assert.equal(await page.frameLocator("iframe").nth(1).locator("#player").count(), 0, "it isn't in view yet");
+    for (let i = 0; i < 9; i++) {
+      const height = Number(await page.locator("iframe").nth(i).getAttribute("height"));
       const story = await frameIn(page, i);
       const layouts = new Set<string>();
       do {
@@ -116,7 +134,7 @@ for (const lang of ["en", "zh"]) {
           const { scrollWidth, scrollHeight } = document.documentElement;
           return { scrollWidth, scrollHeight };
         });
-        assert.deepEqual([scrollWidth, scrollHeight], [312, 560]);
+        assert.deepEqual([scrollWidth, scrollHeight], [312, height]);
         layouts.add(String((await story.locator("#player .picture").boundingBox())?.height));
       } while (await toNextChapter(story));
       assert.equal(layouts.size, 1);

@@ -34,8 +34,34 @@ async function unpack(): Promise<void> {
   run({ textContent: script }, Promise.resolve(recording));
 }
 
+/**
+ * reveal.js tells a frame when its slide starts and stops. The frame takes the focus for that time, so that a remote's keys
+ * reach it. reveal.js takes the focus back once within about a second, so the frame keeps asking for a little longer.
+ */
+function followSlides(): void {
+  let asking: ReturnType<typeof setInterval> | undefined;
+  const stop = (): void => clearInterval(asking);
+  addEventListener("keydown", ({ key }) => {
+    // If the player has failed to load, nothing here uses the keys.
+    if (key !== "Escape" && (root.hasAttribute("data-script") || !root.hasAttribute("data-slide"))) return;
+    stop();
+    parent.focus();
+  });
+  addEventListener("message", ({ source: sender, data }) => {
+    if (sender !== parent || (data !== "slide:start" && data !== "slide:stop")) return;
+    stop();
+    if (!root.toggleAttribute("data-slide", data === "slide:start")) {
+      if (document.hasFocus()) parent.focus();
+      return;
+    }
+    const end = performance.now() + 2_500;
+    asking = setInterval(() => (performance.now() < end ? document.hasFocus() || focus() : stop()), 30);
+  });
+}
+
 root.dataset["script"] = "";
 root.toggleAttribute("data-framed", parent !== window);
 followTheme();
+followSlides();
 if (player && source) downloadInView(player, source);
 else unpack().catch(showStills);

@@ -1,6 +1,7 @@
 // The story player's script. recording-loader.ts starts it, and leaves the recording on its script element.
 
-import { Player, type Recording } from "./exported-figure/player";
+import { Player } from "./exported-figure/player";
+import type { Recording } from "./views/story/reel";
 
 const { recording } = document.currentScript as unknown as { readonly recording: Promise<Recording> };
 const stills = document.getElementById("still");

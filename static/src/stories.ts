@@ -20,6 +20,15 @@ addEventListener("message", () => {
 });
 document.querySelector<HTMLElement>(".told iframe")?.focus();
 
+/** A link to a chapter names it in its fragment, which the server doesn't see. */
+function openChapter(): void {
+  const frame = document.querySelector<HTMLIFrameElement>(".told iframe");
+  if (location.hash) frame?.contentWindow?.location.replace(frame.src + location.hash);
+}
+
+openChapter();
+addEventListener("hashchange", openChapter);
+
 const field = document.querySelector<HTMLInputElement>("#story-file");
 field?.addEventListener("change", async () => {
   const file = field.files?.[0];

@@ -44,7 +44,7 @@ func (s *scene) logs(narrowest, widest, row float64) *table {
 		return !slices.ContainsFunc(t.columns, func(c column) bool { return c.hides })
 	}
 	// A pattern of terms is better seen whole, as in Figure 7 of the paper.
-	if len(terms) > 1 && !fits(termsAll) && len(terms) > 2 && !fits(termsOnly) {
+	if len(terms) > 1 && !s.view.NoTerms && !fits(termsAll) && len(terms) > 2 && !fits(termsOnly) {
 		fits(termsAll)
 	}
 	t.width = max(narrowest, t.nameWidth()+widthOfAll(t.columns)+t.valueWidth+4)

@@ -14,6 +14,8 @@ type View struct {
 	// NoCounts leaves out the counts of copies and of the sides of a partition.
 	NoCounts          bool
 	NoTerms, NoTimers bool
+	// NoEntries leaves only the values in the table. NoNoOps leaves out the no-ops, and the indexes that would show the gaps.
+	NoEntries, NoNoOps bool
 	// Logs shows the table even before the first write, with large entries, and lets it grow with the logs.
 	Logs bool
 	// Roles labels the followers too, and labels a candidate with its role instead of its votes.

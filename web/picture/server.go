@@ -85,7 +85,7 @@ func (r *ring) drawServer(s *sim.ServerState, at point) {
 
 // drawVotes draws one segment for each voter. Votes fill them clockwise, so a majority reaches past the top.
 func (r *ring) drawVotes(s *sim.ServerState, at point) {
-	if r.view.Question {
+	if r.view.Question || r.view.Roles {
 		return
 	}
 	const span, gap = 260.0 / 360, 12.0 / 360 // the rest of the circle is behind the label

@@ -26,11 +26,16 @@ func wideWidth(hasTable bool) float64 {
 // Stage draws the cluster at one moment: the ring, and after the first write the table. broken are the rules that are turned
 // off at some time of the run.
 func Stage(cluster *sim.Cluster, broken raft.RuleSet, o Options) string {
+	return View{}.Stage(cluster, broken, o)
+}
+
+// Stage is like the function of that name, but draws the given view.
+func (v View) Stage(cluster *sim.Cluster, broken raft.RuleSet, o Options) string {
 	state := cluster.State()
 	o = o.in(cluster)
-	s := newScene(&state, View{}, &o)
+	s := newScene(&state, v, &o)
 	s.ring(wideRing)
-	description := o.described(&state)
+	description := o.described(s.state)
 	if t := s.wideTable(); t != nil {
 		description += "\n" + t.described()
 	}

@@ -20,6 +20,9 @@ const (
 	largeRow       = 56
 )
 
+// valuesWidth is the width of a table without entries, as in static/src/views/log/stored.ts.
+const valuesWidth = 170
+
 // mostHeadings is how many sides of a partition get a count. More would take more room than the logs.
 const mostHeadings = 3
 
@@ -39,6 +42,9 @@ type table struct {
 
 // newTable lays out a table that keeps its width however long the logs are.
 func (s *scene) newTable(width, row float64) *table {
+	if s.view.NoEntries {
+		width = min(width, valuesWidth)
+	}
 	t := &table{scene: s, width: width, row: row, large: row >= lowestLargeRow, conflicts: conflictsOf(s.state), key: shownKey(s.state)}
 	if s.view.Viewer != raft.None { // a server knows of no requests but those in its log
 		log := s.state.Servers[0].Log
@@ -65,7 +71,14 @@ func (s *scene) newTable(width, row float64) *table {
 	return t
 }
 
-func (t *table) fit() { t.columns = t.fitColumns(t.width - t.nameWidth() - t.valueWidth - 4) }
+func (t *table) fit() {
+	t.columns = slices.DeleteFunc(t.fitColumns(t.width-t.nameWidth()-t.valueWidth-4), func(c column) bool {
+		return t.view.NoEntries || t.view.NoNoOps && !c.hides && !slices.ContainsFunc(t.state.Servers, func(s sim.ServerState) bool {
+			e := entryAt(&s, c.index)
+			return snapshotIndex(&s) >= c.index || e != nil && e.Kind != raft.NoOp
+		})
+	})
+}
 
 // size returns a measure of the large table or of the small one.
 func (t *table) size(large, small float64) float64 {
@@ -101,7 +114,9 @@ func (t *table) height() float64 {
 // draw draws the table from its top left corner.
 func (t *table) draw(left, top float64) {
 	heading, bottom := top+t.headHeight()-t.size(10, 8), top+t.height()-t.lineHeight()
-	t.snug(point{left + t.nameWidth()/2, heading}, 12, t.muted, false, t.o.Words.T("ui.log.corner"))
+	if !t.view.NoEntries {
+		t.snug(point{left + t.nameWidth()/2, heading}, 12, t.muted, false, t.o.Words.T("ui.log.corner"))
+	}
 	x := left + t.nameWidth()
 	for _, c := range t.columns {
 		text, color, isCounted := fmt.Sprint(c.index), t.muted, c.index == t.counted && !c.hides
@@ -113,7 +128,9 @@ func (t *table) draw(left, top float64) {
 			half := boldWidth(t.copies, t.size(13, 12)) / 2
 			t.snug(point{min(max(x+c.width/2, left+half), left+t.width-half), bottom + t.lineHeight()/2}, t.size(13, 12), color, true, t.copies)
 		}
-		t.snug(point{x + c.width/2, heading}, 12, color, isCounted, text)
+		if !t.view.NoNoOps {
+			t.snug(point{x + c.width/2, heading}, 12, color, isCounted, text)
+		}
 		x += c.width
 	}
 	if key := clip(t.key, 12, 60, boldWidth); key != "" {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer/html"
 )
 
@@ -24,7 +25,7 @@ func HTML(lang, base string) (string, error) {
 	}
 	var out strings.Builder
 	// The text is our own, and its embeds are raw HTML.
-	err = goldmark.New(goldmark.WithRendererOptions(html.WithUnsafe())).Convert(source, &out)
+	err = goldmark.New(goldmark.WithParserOptions(parser.WithAttribute()), goldmark.WithRendererOptions(html.WithUnsafe())).Convert(source, &out)
 	return strings.ReplaceAll(out.String(), `="/`, `="`+base+"/"), err
 }
 

@@ -14,7 +14,6 @@ import (
 	"raftplayground/raft/check"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
-	"raftplayground/web/picture"
 	"raftplayground/web/ui"
 )
 
@@ -30,18 +29,34 @@ type Stills struct {
 	// Warning names the rules that are turned off, so that nobody mistakes the run for correct Raft.
 	Warning  string
 	Chapters []Still
+	// Flipped are the chapters of the second recording, if the story has a switch.
+	Flipped []Still
 }
 
 // Still is the end of a chapter. Picture has an SVG element for the ring, and after the first write one for the table.
 type Still struct {
 	Picture, Caption string
-	View             picture.View
+	// Position says how the story's switch is set.
+	Position string
 }
 
-// recording is what the player reads: see Recording in static/src/exported-figure/player.ts.
+// recording is what the player reads: see static/src/views/story/reel.ts.
 type recording struct {
-	Boot     json.RawMessage   `json:"boot"`
-	From     raft.Micros       `json:"from"`
+	Boot json.RawMessage `json:"boot"`
+	From raft.Micros     `json:"from"`
+	Hide []string        `json:"hide,omitempty"`
+	tape
+	Switch *switchRecording `json:"switch,omitempty"`
+}
+
+type switchRecording struct {
+	Label string `json:"label"`
+	IsOn  bool   `json:"isOn"` // in the first recording
+	tape
+}
+
+// tape is one run of a story.
+type tape struct {
 	Chapters []Chapter         `json:"chapters"`
 	State    json.RawMessage   `json:"state"` // before the first event
 	Seq      uint64            `json:"seq"`   // of the last event that State includes
@@ -51,20 +66,64 @@ type recording struct {
 // Record replays a result of Between within the budget of ctx. It returns the stills, and the JSON that the player reads.
 func (s Story) Record(ctx context.Context, words *i18n.Printer) (Stills, []byte, error) {
 	words = words.Of(s.Scenario.Config.Algorithm)
+	first, err := s.recordRun(ctx, words)
+	if err != nil {
+		return Stills{}, nil, err
+	}
+	rec := recording{From: s.From, Hide: s.Hide, tape: first.tape}
+	stills := Stills{Title: cmp.Or(s.Title.In(words), words.T("ui.title")), Chapters: first.stills}
+	run := s.Scenario
+	if w := s.Switch; w != nil {
+		var second *recorder
+		flipped, err := s.Flipped(ctx)
+		if err == nil {
+			second, err = flipped.recordRun(ctx, words)
+		}
+		if err != nil {
+			return Stills{}, nil, fmt.Errorf("switch: %w", err)
+		}
+		rec.Switch, stills.Flipped = &switchRecording{w.label(words), w.isOn(run), second.tape}, second.stills
+		label := i18n.A("label", rec.Switch.Label)
+		position := map[bool]string{true: words.T("ui.storyPage.on", label), false: words.T("ui.storyPage.off", label)}
+		for i := range stills.Chapters {
+			stills.Chapters[i].Position = position[rec.Switch.IsOn]
+		}
+		for i := range stills.Flipped {
+			stills.Flipped[i].Position = position[!rec.Switch.IsOn]
+		}
+		run, _ = w.undo(run) // the switch itself shows that its rule is off
+	}
+	stills.Warning = cmp.Or(s.unitWarning(words), warning(run, s.end(), words))
+	if rec.Boot, err = ui.RecordingBoot(words, s.Scenario.Config.Algorithm); err != nil {
+		return Stills{}, nil, err
+	}
+	data, err := json.Marshal(rec)
+	return stills, data, err
+}
+
+func (s Story) recordRun(ctx context.Context, words *i18n.Printer) (*recorder, error) {
 	// The card and the overlap refer to earlier writes, so the recording includes the whole past if that fits.
 	r, err := s.replay(budget.From(ctx), words, 0)
 	if errors.Is(err, ErrTooLong) && s.From > 0 {
 		r, err = s.replay(budget.From(ctx), words, s.From)
 	}
-	if err == nil {
-		r.Boot, err = ui.RecordingBoot(words, s.Scenario.Config.Algorithm)
-	}
 	if err != nil {
-		return Stills{}, nil, err
+		return nil, err
 	}
-	r.draw()
-	data, err := json.Marshal(r.recording)
-	return Stills{cmp.Or(s.Title.In(words), words.T("ui.title")), warning(s.Scenario, s.end(), words), r.stills}, data, err
+	for i, state := range r.states {
+		view := s.View(s.Chapters[i])
+		r.stills[i].Picture = view.Ring(state, words) + view.Table(state, words)
+	}
+	return r, nil
+}
+
+// unitWarning is for a story whose times were probably meant as milliseconds.
+func (s Story) unitWarning(words *i18n.Printer) string {
+	const tooShort = 10_000 // for a message to arrive
+	if actions := s.Scenario.Actions; s.end() < tooShort && len(actions) > 0 && s.end() < actions[0].At {
+		return words.T("ui.storyPage.units")
+	}
+	return ""
 }
 
 // warning names the rules that a run turns off by the given time.
@@ -86,7 +145,8 @@ func warning(run sim.Scenario, until raft.Micros, words *i18n.Printer) string {
 }
 
 type recorder struct {
-	recording
+	tape
+	story   Story
 	stills  []Still
 	states  []*sim.State // at the end of each chapter
 	meter   *budget.Meter
@@ -100,7 +160,7 @@ type recorder struct {
 // replay records the events from start on.
 func (s Story) replay(meter *budget.Meter, words *i18n.Printer, start raft.Micros) (r *recorder, err error) {
 	run := s.Scenario
-	r = &recorder{recording: recording{From: s.From, Chapters: s.Chapters}, meter: meter, words: words, actions: run.Actions}
+	r = &recorder{tape: tape{Chapters: s.Chapters}, story: s, meter: meter, words: words, actions: run.Actions}
 	if r.cluster, err = meter.NewCluster(run.Begin(), r.observe, check.All()); err != nil {
 		return nil, err
 	}
@@ -135,25 +195,12 @@ func (r *recorder) play(c Chapter) error {
 	if err != nil {
 		return err
 	}
-	view := picture.View{NoCounts: c.Show == "ring", Logs: c.Show == "logs"}
-	_ = view.Viewer.UnmarshalText([]byte(c.Show)) // other values name no server
-	if int(view.Viewer) > len(state.Servers) {
+	if int(r.story.View(c).Viewer) > len(state.Servers) {
 		return fmt.Errorf(`"show" is %s, but the cluster has only %d servers`, c.Show, len(state.Servers))
 	}
-	r.stills = append(r.stills, Still{Caption: cmp.Or(c.Caption.In(r.words), r.caption()), View: view})
+	r.stills = append(r.stills, Still{Caption: cmp.Or(c.Caption.In(r.words), r.caption())})
 	r.states = append(r.states, &state)
 	return nil
-}
-
-func (r *recorder) draw() {
-	// In a story that is only the first election, the roles are all there is to see.
-	end := r.states[len(r.states)-1]
-	isAboutRoles := !slices.ContainsFunc(end.Servers, func(s sim.ServerState) bool { return s.CurrentTerm > 1 || len(s.Log) > 1 || s.Snapshot != nil })
-	for i, state := range r.states {
-		still := &r.stills[i]
-		still.View.Roles = isAboutRoles
-		still.Picture = still.View.Ring(state, r.words) + still.View.Table(state, r.words)
-	}
 }
 
 // advance runs a second at a time, so that a run of hours fails at once.
@@ -183,7 +230,7 @@ func (r *recorder) observe(e *sim.Event) {
 	line := e.AppendJSON(nil)
 	r.meter.Spend(4 * budget.Encoding(line))
 	r.Events = append(r.Events, line)
-	if e.At >= r.From {
+	if e.At >= r.story.From {
 		r.summarize(e)
 	}
 }

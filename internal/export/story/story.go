@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"raftplayground/internal/text/jsonerr"
 	"raftplayground/internal/text/linktext"
@@ -18,12 +19,16 @@ import (
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
+	"raftplayground/web/picture"
 )
 
 //go:generate go run raftplayground/web/ui/generate
 
-// Version is the version of the file format.
-const Version = 1
+// Version is the latest version of the file format. Version 2 adds Hide and Switch.
+const Version = 2
+
+// parts are what a story can hide, in the order of the editor.
+var parts = []string{"timers", "votes", "terms", "logs", "noops"}
 
 // The limits of a story. Texts are measured in characters. The editor has them in static/src/wire/story.ts.
 const (
@@ -44,8 +49,11 @@ type Story struct {
 	Title   Text `json:"title,omitzero"`
 	// From is when the first chapter starts. Each later one starts where the previous one ends.
 	From raft.Micros `json:"from,omitempty"`
+	// Hide lists the parts of the picture that haven't been introduced yet.
+	Hide []string `json:"hide,omitempty"`
 	// Chapters may be empty in a file. Between fills them in.
 	Chapters []Chapter    `json:"chapters"`
+	Switch   *Switch      `json:"switch,omitempty"`
 	Scenario sim.Scenario `json:"scenario"`
 }
 
@@ -110,10 +118,13 @@ func parse(raw []byte) (s Story, err error) {
 	switch {
 	case head.Story == nil:
 		return s, fmt.Errorf(`the format version is missing; add "story": %d`, Version)
-	case string(head.Story) != fmt.Sprint(Version):
-		return s, fmt.Errorf(`"story" is %.20s, but this program supports only version %d; write "story": %[2]d`, head.Story, Version)
+	case string(head.Story) != "1" && string(head.Story) != fmt.Sprint(Version):
+		return s, fmt.Errorf(`"story" is %.20s, but this program supports only versions 1 and %d; write "story": %[2]d`, head.Story, Version)
 	case head.Scenario == nil:
 		return s, errors.New(`"scenario" is missing; add the run that the story shows`)
+	}
+	if raw, err = withoutUnits(raw); err != nil {
+		return s, err
 	}
 	file := struct {
 		*Story
@@ -131,27 +142,49 @@ func parse(raw []byte) (s Story, err error) {
 	if s.Scenario.Hash == "" {
 		s.Scenario.Until = max(s.Scenario.Until, s.end())
 	}
+	if s.Switch != nil {
+		s.Switch.at = s.From
+	}
 	return s, s.validate()
 }
 
 var shows = regexp.MustCompile(`^(|reason|ring|logs|S[1-9])$`)
 
 func (s Story) validate() error {
-	if len(s.Chapters) > MaxChapters {
-		return fmt.Errorf("the story has %d chapters, but the limit is %d; split it into several stories", len(s.Chapters), MaxChapters)
-	}
 	if n := s.Title.length(); n > MaxTitle {
 		return fmt.Errorf("the title has %d characters; shorten it to %d", n, MaxTitle)
 	}
-	start := s.From
-	for i, c := range s.Chapters {
+	if s.Version == 1 && (s.Hide != nil || s.Switch != nil) {
+		return errors.New(`version 1 has no "hide" or "switch"; write "story": 2`)
+	}
+	for i, part := range s.Hide {
+		if !slices.Contains(parts, part) || slices.Contains(s.Hide[:i], part) {
+			return fmt.Errorf(`"hide" has %.20q, but can only list these, once each: %s`, part, strings.Join(parts, ", "))
+		}
+	}
+	if err := validateChapters(s.Chapters, s.From, s.Scenario.Until); err != nil || s.Switch == nil {
+		return err
+	}
+	if err := s.Switch.validate(s); err != nil {
+		return fmt.Errorf("switch: %w", err)
+	}
+	return nil
+}
+
+func validateChapters(chapters []Chapter, start, end raft.Micros) error {
+	if len(chapters) > MaxChapters {
+		return fmt.Errorf("the story has %d chapters, but the limit is %d; split it into several stories", len(chapters), MaxChapters)
+	}
+	for i, c := range chapters {
 		switch n := c.Caption.length(); {
+		case c.Until <= start && i > 0:
+			return fmt.Errorf(`chapter %d ends at %d, but chapter %d already ends at %d; sort the chapters by "until"`, i+1, c.Until, i, start)
 		case c.Until <= start:
 			return fmt.Errorf(`chapter %d: "until" is %d; set it to a simulated time in µs after the chapter's start, %d`, i+1, c.Until, start)
 		case c.Until > oneDay:
 			return fmt.Errorf(`chapter %d: "until" is %d, but a run can last at most %d µs (one day)`, i+1, c.Until, oneDay)
-		case c.Until > s.Scenario.Until:
-			return fmt.Errorf(`chapter %d: "until" is %d, but the scenario ends at %d; remove its "hash" to extend it`, i+1, c.Until, s.Scenario.Until)
+		case c.Until > end && i == len(chapters)-1:
+			return fmt.Errorf(`chapter %d: "until" is %d, but the scenario ends at %d; remove its "hash" to extend it`, i+1, c.Until, end)
 		case n > MaxCaption:
 			return fmt.Errorf("chapter %d: the caption has %d characters; shorten it to %d", i+1, n, MaxCaption)
 		case !shows.MatchString(c.Show):
@@ -171,6 +204,7 @@ func (s Story) end() raft.Micros {
 
 // Between returns a time range of the story, with at least one chapter. Zero stands for the story's own start or end.
 func (s Story) Between(from, to raft.Micros) (Story, error) {
+	isWhole := to == 0
 	from, to = cmp.Or(from, s.From), cmp.Or(to, s.end())
 	switch {
 	case to > s.Scenario.Until:
@@ -184,21 +218,52 @@ func (s Story) Between(from, to raft.Micros) (Story, error) {
 			all = append(all, Chapter{Until: a.At - 1})
 		}
 	}
+	s.From, s.Chapters = from, clip(all, from, to)
+	if s.Switch != nil {
+		w := *s.Switch
+		if len(w.Chapters) == 0 {
+			for _, c := range s.Chapters {
+				w.Chapters = append(w.Chapters, Chapter{Until: c.Until, Show: c.Show})
+			}
+		}
+		if end := w.Chapters[len(w.Chapters)-1].Until; end > from && (isWhole || end < to) {
+			to = end
+		}
+		w.Chapters, s.Switch = clip(slices.Clone(w.Chapters), from, to), &w
+	}
+	return s, nil
+}
+
+// clip returns chapters that cover exactly a time range. It overwrites its argument.
+func clip(all []Chapter, from, to raft.Micros) []Chapter {
 	all = slices.DeleteFunc(slices.Compact(all), func(c Chapter) bool { return c.Until <= from || c.Until > to })
 	if len(all) == 0 || all[len(all)-1].Until < to {
 		all = append(all, Chapter{Until: to})
 	}
 	// If there are too many actions, neighbors share a chapter.
-	s.From, s.Chapters = from, make([]Chapter, min(len(all), MaxChapters))
-	for i := range s.Chapters {
-		s.Chapters[i] = all[(i+1)*len(all)/len(s.Chapters)-1]
+	chapters := make([]Chapter, min(len(all), MaxChapters))
+	for i := range chapters {
+		chapters[i] = all[(i+1)*len(all)/len(chapters)-1]
 	}
-	return s, nil
+	return chapters
 }
 
-// HasOwnText reports whether the author wrote a title or a caption.
+// HasOwnText reports whether the author wrote a title, a caption or the switch's label.
 func (s Story) HasOwnText() bool {
-	return s.Title != Text{} || slices.ContainsFunc(s.Chapters, func(c Chapter) bool { return c.Caption != Text{} })
+	hasCaption := func(c Chapter) bool { return c.Caption != Text{} }
+	w := cmp.Or(s.Switch, &Switch{})
+	return s.Title != Text{} || w.Label != Text{} || slices.ContainsFunc(slices.Concat(s.Chapters, w.Chapters), hasCaption)
+}
+
+// View returns what the picture of a chapter shows.
+func (s Story) View(c Chapter) picture.View {
+	hides := func(part string) bool { return slices.Contains(s.Hide, part) }
+	view := picture.View{
+		NoCounts: c.Show == "ring", Logs: c.Show == "logs",
+		NoTimers: hides("timers"), Roles: hides("votes"), NoTerms: hides("terms"), NoEntries: hides("logs"), NoNoOps: hides("noops"),
+	}
+	_ = view.Viewer.UnmarshalText([]byte(c.Show)) // other values name no server
+	return view
 }
 
 func seconds(at raft.Micros) string { return fmt.Sprintf("%gs", float64(at/1000)/1000) }

@@ -75,8 +75,16 @@ func TestALinkKeepsItsStory(t *testing.T) {
 
 func TestErrorsSayWhatToFix(t *testing.T) {
 	for _, c := range []struct{ old, new, want string }{
-		{`"story": 1,`, ``, `add "story": 1`},
-		{`"story": 1`, `"story": 2`, "supports only version 1"},
+		{`"story": 1,`, ``, `add "story": 2`},
+		{`"story": 1`, `"story": 3`, "supports only versions 1 and 2"},
+		{`"story": 1`, `"story": 1, "hide": ["terms"]`, `write "story": 2`},
+		{`"story": 1`, `"story": 2, "hide": ["votes", "colors"]`, "timers, votes, terms, logs, noops"},
+		{`"story": 1`, `"story": 2, "switch": {}`, `either "rule" or "setting"`},
+		{`"story": 1`, `"story": 2, "switch": {"rule": "adoptHighest"}`, `no rule "adoptHighest"`},
+		{`"story": 1`, `"story": 2, "switch": {"setting": "loss"}`, "preVote or checkQuorum"},
+		{`"story": 1`, `"story": 2, "switch": {"setting": "preVote", "chapters": [{"until": 0}]}`, "switch: chapter 1"},
+		{`900000`, `"900"`, `line 6: "900" is not a time`},
+		{`399999`, `999999`, "chapter 2 ends at 900000, but chapter 1 already ends at 999999"},
 		{`"caption"`, `"captoin"`, "line 5"},
 		{`"zh"`, `"fr"`, `{"en":"…","zh":"…"}`},
 		{`A crash`, strings.Repeat("长", MaxTitle+1), "shorten it to 80"},
@@ -92,6 +100,39 @@ func TestErrorsSayWhatToFix(t *testing.T) {
 		_, err := PackFile(t.Context(), []byte(strings.Replace(handwritten, c.old, c.new, 1)))
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("with %.20s: %v, want %q", c.new, err, c.want)
+		}
+	}
+}
+
+func TestTimesCanHaveUnits(t *testing.T) {
+	withUnits := strings.NewReplacer(`399999`, `"399.999 ms"`, `900000`, `"0.9s"`, `400000`, `"400ms"`, `S3 leads.`, `1s`).Replace(handwritten)
+	got, want := parsed(t, withUnits), parsed(t, strings.Replace(handwritten, `S3 leads.`, `1s`, 1))
+	if !slices.Equal(got.Chapters, want.Chapters) || got.Scenario.Actions[0].At != 400_000 {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
+func TestAStoryInMillisecondsHasAWarning(t *testing.T) {
+	for text, want := range map[string]bool{handwritten: false, strings.NewReplacer("399999", "399", "900000", "900").Replace(handwritten): true} {
+		stills, _, err := parsed(t, text).Record(t.Context(), i18n.For(i18n.English))
+		if err != nil || strings.Contains(stills.Warning, "600ms") != want {
+			t.Errorf("warning %q (%v), want one: %t", stills.Warning, err, want)
+		}
+	}
+}
+
+func TestStillsLeaveOutWhatIsHidden(t *testing.T) {
+	for hide, gone := range map[string]string{"terms": ">term 1<", "logs": ">Log<", "noops": ">2<"} {
+		for list, want := range map[string]bool{"": true, `"` + hide + `"`: false} {
+			s := parsed(t, `{"story": 2, "hide": [`+list+`], "chapters": [{"until": "1s"}],
+				"scenario": {"version": 1, "engine": 4, "seed": 7, "actions": [{"at": "400ms", "do": "write", "key": "x", "value": "7"}]}}`)
+			stills, _, err := s.Record(t.Context(), i18n.For(i18n.English))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if picture := stills.Chapters[0].Picture; strings.Contains(picture, gone) != want || strings.Count(picture, ">7<") != 5 {
+				t.Errorf("hiding [%s]: the picture should have five values, and %s: %t", list, gone, want)
+			}
 		}
 	}
 }
@@ -242,8 +283,10 @@ func TestOnlyRulesThatTheChaptersBreakAreNamed(t *testing.T) {
 
 func TestTheEditorHasTheSameLimits(t *testing.T) {
 	script, err := os.ReadFile("../../../static/src/wire/story.ts")
-	want := fmt.Sprintf("{ chapters: %d, title: %d, caption: %d }", MaxChapters, MaxTitle, MaxCaption)
-	if !strings.Contains(string(script), want) {
-		t.Errorf("story.ts lacks %s (%v)", want, err)
+	limits := fmt.Sprintf("{ chapters: %d, title: %d, caption: %d }", MaxChapters, MaxTitle, MaxCaption)
+	for _, want := range []string{limits, `["` + strings.Join(parts, `", "`) + `"]`} {
+		if !strings.Contains(string(script), want) {
+			t.Errorf("story.ts lacks %s (%v)", want, err)
+		}
 	}
 }

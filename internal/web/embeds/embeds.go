@@ -33,7 +33,7 @@ type Handlers struct {
 		sessions.Creator
 	}
 	Stories interface {
-		Load(ctx context.Context, ref string) (story.Story, error)
+		LoadRecording(ctx context.Context, query url.Values) (story.Story, error)
 		Embed(http.ResponseWriter, *http.Request) error
 	}
 	Page      *sessions.Page

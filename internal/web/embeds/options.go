@@ -130,7 +130,7 @@ func showsStory(query url.Values) bool {
 
 // loadStory sets the run that a reader takes over: the story's, up to "at" or the end of the first chapter.
 func (h *Handlers) loadStory(ctx context.Context, query url.Values, o *options) error {
-	s, err := h.Stories.Load(ctx, query.Get("story"))
+	s, err := h.Stories.LoadRecording(ctx, query)
 	if err != nil {
 		return err
 	}

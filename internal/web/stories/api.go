@@ -7,8 +7,10 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"strconv"
 	"strings"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/export/story"
 	"raftplayground/internal/text/linktext"
 	"raftplayground/internal/web/drawing"
@@ -94,6 +96,44 @@ func (h *Handlers) Figure(w http.ResponseWriter, r *http.Request) error {
 	return drawing.ServeFigure(w, r, s, h.inSlot)
 }
 
+// Image returns the picture at the end of a chapter.
+func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
+	o, err := drawing.ParseOptions(r)
+	if err != nil {
+		return err
+	}
+	s, err := h.LoadRecording(r.Context(), r.URL.Query())
+	if err != nil {
+		return err
+	}
+	text := r.URL.Query().Get("chapter")
+	n, err := strconv.Atoi(text)
+	if err != nil || n < 1 || n > len(s.Chapters) {
+		return httpx.BadParam("chapter", text, fmt.Sprintf("1 to %d", len(s.Chapters)))
+	}
+	run, err := drawing.Truncate(s.Scenario, s.Chapters[n-1].Until)
+	if err != nil {
+		return err
+	}
+	var image string
+	err = h.inSlot(r.Context(), func() error {
+		meter := budget.From(r.Context())
+		cluster, err := meter.Run(&run, nil)
+		if err == nil {
+			_, err = meter.State(cluster)
+		}
+		if err == nil {
+			image = s.View(s.Chapters[n-1]).Stage(cluster, run.Breaks(), o)
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	httpx.Download(w, r, fmt.Sprintf("chapter-%d.svg", n))
+	return (&recorded{gzipped: compress([]byte(image))}).serve(w, r, "image/svg+xml; charset=utf-8")
+}
+
 // Animation returns the story as an animated image.
 func (h *Handlers) Animation(w http.ResponseWriter, r *http.Request) error {
 	o, err := drawing.ParseOptions(r)
@@ -108,7 +148,7 @@ func (h *Handlers) Animation(w http.ResponseWriter, r *http.Request) error {
 	film, err := h.cached(r.Context(), key, refOf(r), func(s story.Story) (*recorded, error) {
 		var chapters []picture.Chapter
 		for i, c := range s.Chapters {
-			chapters = append(chapters, picture.Chapter{Until: c.Until, Caption: stills.Chapters[i].Caption, View: stills.Chapters[i].View})
+			chapters = append(chapters, picture.Chapter{Until: c.Until, Caption: stills.Chapters[i].Caption, View: s.View(c)})
 		}
 		run, err := drawing.Truncate(s.Scenario, chapters[len(chapters)-1].Until)
 		if err != nil {

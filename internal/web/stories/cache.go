@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
+	"slices"
 	"sync"
 
 	"raftplayground/internal/export/story"
@@ -37,7 +38,7 @@ func (c *cache) get(key string) *recorded {
 
 func (c *cache) put(key string, r *recorded) {
 	r.size = len(key) + len(r.gzipped)
-	for _, still := range r.Chapters {
+	for _, still := range slices.Concat(r.Chapters, r.Flipped) {
 		r.size += len(still.Picture) + len(still.Caption)
 	}
 	c.mu.Lock()

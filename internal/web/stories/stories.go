@@ -69,6 +69,20 @@ func (h *Handlers) Load(ctx context.Context, ref string) (s story.Story, err err
 	return s, invalid(err)
 }
 
+// LoadRecording returns the story that a URL names. With "flipped=1", it returns the story's second recording.
+func (h *Handlers) LoadRecording(ctx context.Context, query url.Values) (story.Story, error) {
+	s, err := h.Load(ctx, query.Get("story"))
+	if err != nil || query.Get("flipped") != "1" {
+		return s, err
+	}
+	ctx = budget.With(ctx, budget.Request) // an embed's route has no budget of its own
+	err = h.inSlot(ctx, func() (err error) {
+		s, err = s.Flipped(ctx)
+		return err
+	})
+	return s, err
+}
+
 // invalid blames an error on the story, unless it has a more specific response.
 func invalid(err error) error {
 	for _, known := range []error{nil, budget.ErrExceeded, context.Canceled, context.DeadlineExceeded, moment.ErrDamaged, moment.ErrNewer, moment.ErrTooLarge} {

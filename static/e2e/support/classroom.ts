@@ -15,7 +15,7 @@ export const STUDENT: Told = { role: "student", code: CODE, me: "a token", name:
 export const TEACHER: Told = { role: "teacher", code: CODE, url: `https://raft.example/class/${CODE}`, followers: 0, students: [], shown: "teacher", ended: false };
 
 /** What only a class understands. */
-const VERBS = ["name", "answer", "agree", "ask", "prepare", "discard", "close", "clear", "show", "dismiss"];
+const VERBS = ["name", "answer", "agree", "ask", "prepare", "discard", "close", "clear", "show", "present", "dismiss"];
 
 export class Classroom {
   /** The address of the page, at a server of its own before the session's. */

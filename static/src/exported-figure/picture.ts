@@ -1,14 +1,14 @@
 // The picture of a story: the playground's own ring and table, drawn for one moment of a recording.
 
-import { isWritten } from "../run/logs";
-import type { Past } from "../run/past";
 import { Stored } from "../views/log/stored";
 import type { Model } from "../views/model";
 import "../views/ring/later";
 import { Partition } from "../views/ring/partition";
 import { Ring } from "../views/ring/ring";
 import { staging } from "../views/stage/staging";
-import type { Micros } from "../wire/protocol";
+import type { Place, Reel } from "../views/story/reel";
+import type { ServerName } from "../wire/protocol";
+import type { Part } from "../wire/story";
 import type { Translator } from "../words/i18n";
 
 customElements.define("pg-ring", Ring);
@@ -27,7 +27,6 @@ const withoutSession = {
   refusal: undefined,
   speed: 0.025,
   pace: true,
-  selected: "",
   selectedMessage: undefined,
   contradiction: undefined,
   properties: [],
@@ -47,34 +46,32 @@ const withoutSession = {
 export class Picture {
   readonly ring = new Ring();
   readonly table = new Stored();
-  readonly #past: Past;
   readonly #words: Translator;
-  readonly #isAboutRoles: boolean;
+  readonly #hidden: readonly Part[];
 
-  constructor(past: Past, words: Translator) {
-    this.#past = past;
+  constructor(words: Translator, hidden: readonly Part[]) {
     this.#words = words;
-    // In a story that is only the first election, the roles are all there is to see.
-    const end = past.stateAfter(past.lastSeq);
-    this.#isAboutRoles = !isWritten(end) && end.servers.every(({ currentTerm }) => currentTerm <= 1);
+    this.#hidden = hidden;
   }
 
-  draw(at: Micros, isMoving: boolean, show = "reason"): void {
-    const state = this.#past.stateAt(at);
+  draw(reel: Reel, place: Place, isMoving: boolean, selected: ServerName = ""): void {
+    const [{ past }, { show }, at, state] = [reel, reel.page(place), reel.momentAt(place), reel.stateAt(place)];
     const model: Model = {
       ...withoutSession,
       state,
-      seq: this.#past.reached(at),
+      seq: past.reached(at),
       hasStory: true,
       shown: at,
       present: at,
-      past: this.#past,
+      past,
       words: this.#words,
       playing: isMoving,
-      motion: isMoving,
+      // Without motion, messages would jump to fixed places whenever the reader pauses.
+      motion: isMoving || place.part < 1,
+      selected,
       viewpoint: state.servers.find(({ server }) => server === show)?.server,
       plain: show === "ring",
-      roles: this.#isAboutRoles,
+      hidden: this.#hidden,
     };
     this.table.isMain = show === "logs";
     this.ring.draw(model);

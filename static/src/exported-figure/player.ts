@@ -1,128 +1,234 @@
-// The story player of links, embeds and offline figures: one picture, one caption, Back and Next.
+// The story player of links, embeds and offline figures: one picture, one caption, a slider, and at most one switch.
 
 import { html, nothing, render, type TemplateResult } from "lit-html";
+import { live } from "lit-html/directives/live.js";
 
-import { Past } from "../run/past";
 import { button } from "../views/card";
-import { Playback } from "../views/story/playback";
-import { directions, progress } from "../views/story/progress";
-import type { Event, Micros, State } from "../wire/protocol";
-import { type Chapter, pageLanguage, textIn } from "../wire/story";
+import { pauseIcon, playIcon } from "../views/shared/icons";
+import { directions } from "../views/story/progress";
+import { type Place, pastOf, type Recording, Reel, type Tape } from "../views/story/reel";
+import { chapterQuery, pageLanguage, parseChapterLink, textIn } from "../wire/story";
 import { type Caption, captionOf, captionText } from "../words/caption";
-import { type Messages, type Translator, translator } from "../words/i18n";
+import { type Translator, translator } from "../words/i18n";
 import { storyteller } from "../words/story";
 import { Picture } from "./picture";
 
-/** See recording in internal/export/story/record.go. */
-export type Recording = {
-  readonly boot: { readonly messages: Messages; readonly htmlLang: string };
-  readonly from: Micros;
-  readonly chapters: readonly Chapter[];
-  readonly state: State;
-  readonly seq: number;
-  readonly events: readonly Event[];
-};
+/** One position of the switch. `stills` are its chapters in the page's list, which remains for print. */
+type Side = { readonly reel: Reel; readonly captions: readonly Caption[]; readonly stills: readonly Element[] };
 
-type Page = Omit<Chapter, "caption"> & { readonly from: Micros; readonly caption: Caption; readonly still: Element };
+/** The slider's steps in each chapter. */
+const steps = 50;
+
+/** After a longer frame, such as in a hidden tab, playback goes on where it was. */
+const longestFrameMs = 250;
+
+const prefersCalm = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 export class Player {
   readonly #box = Object.assign(document.createElement("div"), { id: "player" });
-  readonly #past: Past;
   readonly #words: Translator;
   readonly #picture: Picture;
-  readonly #pages: readonly Page[];
-  #index = 0;
-  #at: Micros = 0;
+  readonly #sides: readonly Side[];
+  readonly #switch: Recording["switch"];
+  #isFlipped = false;
+  #place: Place = { index: 0, part: 0 };
+  #isPlaying = false;
+  /** Until the reader does something, the story plays only while it is in view. */
+  #isUntouched = true;
+  #isInView = false;
+  #frame = 0;
   /** The URL of the reader's own cluster, while it replaces the story. */
   #live: string | undefined;
-  readonly #playback = new Playback((at, isMoving) => {
-    this.#at = at;
-    this.#picture.draw(at, isMoving, this.#page.show);
-    this.#render();
-  });
+  /** In a class, the teacher's player reports its place, and the students' players follow. See views/class/story.ts. */
+  readonly #role = new URLSearchParams(location.hash.slice(1)).get("class");
+  #reported = "";
 
-  /** `stills` is the page's list of chapters, which remains for print. */
-  constructor({ boot, from, chapters, state, seq, events }: Recording, stills: Element) {
+  constructor(recording: Recording, list: Element) {
+    const { boot, from, hide = [] } = recording;
     this.#words = translator(boot.messages, boot.htmlLang);
-    this.#past = new Past(state, seq);
-    this.#past.extend(events);
-    this.#picture = new Picture(this.#past, this.#words);
-    this.#pages = chapters.map((chapter, i) => {
-      const start = (chapters[i - 1]?.until ?? from - 1) + 1;
-      const own = textIn(chapter.caption, pageLanguage());
-      const caption = own
-        ? { action: own.replaceAll(" = ", "\u00a0=\u00a0"), headline: "", detail: "" }
-        : captionOf(this.#past, start, chapter.until, this.#words);
-      const still = stills.children[i] as Element;
-      still.querySelector("figcaption")?.replaceChildren(captionText(caption));
-      return { ...chapter, from: start, caption, still };
-    });
+    this.#picture = new Picture(this.#words, hide);
+    this.#switch = recording.switch;
+    const stills = [...list.children];
+    const sideOf = (tape: Tape): Side => this.#prepare(tape, from, stills.splice(0, tape.chapters.length));
+    this.#sides = [sideOf(recording), ...(recording.switch ? [sideOf(recording.switch)] : [])];
+
     const heading = document.querySelector("h1");
     if (heading?.textContent === this.#words.t("ui.title")) {
-      const { lastSeq } = this.#past;
-      heading.textContent = storyteller(this.#words, true)(this.#past, lastSeq, this.#past.stateAfter(lastSeq)).title;
+      const { past } = this.#side.reel;
+      heading.textContent = storyteller(this.#words, true)(past, past.lastSeq, past.stateAfter(past.lastSeq)).title;
     }
-    stills.before(this.#box);
+    this.#box.toggleAttribute("data-following", this.#role === "student");
+    list.before(this.#box);
+    this.#render();
     addEventListener("keydown", (event) => this.#pressed(event));
     addEventListener("beforeprint", () => this.#drawStills());
-    this.#render();
-    // The editor's preview opens the chapter that was just changed.
-    const wanted = Number(location.hash.slice(1));
-    this.#open(wanted in this.#pages ? wanted : 0, false);
+    addEventListener("hashchange", () => this.#followLink());
+    if (!this.#followLink()) this.#show({ index: 0, part: prefersCalm() ? 1 : 0 }, !prefersCalm());
+    const seen = (entries: IntersectionObserverEntry[]): void => {
+      this.#isInView = (entries.at(-1)?.intersectionRatio ?? 0) >= 0.5;
+      this.#show(this.#place, this.#isPlaying);
+    };
+    new IntersectionObserver(seen, { threshold: 0.5 }).observe(this.#box.querySelector(".picture") as Element);
   }
 
-  get #page(): Page {
-    return this.#pages[this.#index] as Page;
+  #prepare(tape: Tape, from: number, stills: readonly Element[]): Side {
+    const reel = new Reel(pastOf(tape), from, tape.chapters);
+    const captions = reel.pages.map(({ caption, opening, until }, i): Caption => {
+      const own = textIn(caption, pageLanguage());
+      if (own) return { action: own.replaceAll(" = ", "\u00a0=\u00a0"), headline: "", detail: "" };
+      return captionOf(reel.past, i === 0 ? from : opening + 1, until, this.#words);
+    });
+    for (const [i, caption] of captions.entries()) {
+      stills[i]?.querySelector("figcaption span")?.replaceChildren(captionText(caption));
+    }
+    return { reel, captions, stills };
   }
 
-  #open(index: number, plays: boolean): void {
-    this.#index = index;
-    const { from, until } = this.#page;
-    if (plays) this.#playback.play(this.#past, from, until);
-    else this.#playback.jump(until);
+  get #side(): Side {
+    return this.#sides[Number(this.#isFlipped)] as Side;
   }
 
-  /** Returns false at either end. While a chapter plays, Next skips to its outcome, so that nobody misses it. */
-  #move(by: 1 | -1): boolean {
-    if (by > 0 && this.#playback.target !== undefined) this.#open(this.#index, false);
-    else if (this.#pages[this.#index + by] === undefined) return false;
-    else this.#open(this.#index + by, by > 0);
+  /** A cluster that only waits for the reader to crash its leader keeps running. */
+  get #loops(): boolean {
+    const { isIdle, victim } = this.#side.reel.page(this.#place);
+    return this.#place.index === 0 && isIdle && victim !== undefined;
+  }
+
+  /** Whether Next leads to another chapter, rather than to the end of this one. */
+  get #waits(): boolean {
+    return this.#place.part === 1 || this.#loops;
+  }
+
+  #followLink(): boolean {
+    const link = parseChapterLink(location.hash);
+    if (link === undefined || this.#sides[Number(link.isFlipped)]?.reel.pages[link.index] === undefined) return false;
+    this.#isFlipped = link.isFlipped;
+    const query = new URLSearchParams(location.hash.slice(1));
+    const part = Number(query.get("part") ?? 100) / 100;
+    const plays = query.has("playing") && part < 1 && !prefersCalm();
+    const isStill = query.has("playing") && !plays;
+    this.#go({ index: link.index, part: isStill || !(part >= 0 && part < 1) ? 1 : part }, plays);
     return true;
   }
 
+  /** While a chapter plays, each player keeps time by itself. */
+  #report(): void {
+    const { index, part } = this.#place;
+    const chapter = chapterQuery({ index, isFlipped: this.#isFlipped });
+    const place = `${chapter}&part=${Math.floor(100 * part)}${this.#isPlaying ? "&playing" : ""}`;
+    const news = this.#isPlaying ? chapter : place;
+    if (news !== this.#reported) parent.postMessage({ place }, location.origin);
+    this.#reported = news;
+  }
+
+  /** Carries out the reader's wish. */
+  #go(place: Place, plays: boolean): void {
+    this.#isUntouched = false;
+    this.#show(place, plays);
+  }
+
+  #show(place: Place, plays: boolean, since = performance.now()): void {
+    cancelAnimationFrame(this.#frame);
+    [this.#place, this.#isPlaying] = [place, plays];
+    const { reel } = this.#side;
+    const { ms, victim } = reel.page(place);
+    this.#picture.draw(reel, place, plays, this.#waits ? victim : undefined);
+    this.#render();
+    if (this.#role === "teacher") this.#report();
+    if (!plays || (!this.#isInView && (this.#isUntouched || this.#loops))) return;
+    this.#frame = requestAnimationFrame(() => {
+      const now = performance.now();
+      const part = place.part + Math.min(now - since, longestFrameMs) / ms;
+      if (part < 1) this.#show({ ...place, part }, true, now);
+      else this.#show({ ...place, part: this.#loops ? 0 : 1 }, this.#loops);
+    });
+  }
+
+  #start(index: number): void {
+    this.#go({ index, part: prefersCalm() ? 1 : 0 }, !prefersCalm());
+  }
+
+  /** Returns false at either end. Within a chapter, Next skips to its outcome, so that nobody misses it. */
+  #move(by: 1 | -1): boolean {
+    const { index } = this.#place;
+    if (this.#role === "student") return false;
+    if (by > 0 && !this.#waits) this.#go({ index, part: 1 }, false);
+    else if (this.#side.reel.pages[index + by] === undefined) return false;
+    else if (by > 0) this.#start(index + 1);
+    else this.#go({ index: index - 1, part: 1 }, false);
+    return true;
+  }
+
+  /** Play animates even for a reader who prefers reduced motion. */
+  #togglePlay(): void {
+    const { index, part } = this.#place;
+    if (part < 1) this.#go(this.#place, !this.#isPlaying);
+    else this.#go({ index: this.#loops ? index : (index + 1) % this.#side.reel.pages.length, part: 0 }, true);
+  }
+
+  #scrub(value: number): void {
+    const index = Math.max(0, Math.ceil(value / steps) - 1);
+    this.#go({ index, part: value / steps - index }, false);
+  }
+
+  #flip(): void {
+    const { reel } = this.#side;
+    this.#isFlipped = !this.#isFlipped;
+    const place = this.#side.reel.matching(reel, this.#place);
+    this.#go(place, this.#isPlaying && place.part < 1);
+  }
+
   #pressed(event: KeyboardEvent): void {
-    const by = directions[event.key];
+    const [by, isRemote] = [directions[event.key], event.key.startsWith("Page")];
     if (event.key === "Escape") parent.focus();
     if (by === undefined || this.#live || event.altKey || event.ctrlKey || event.metaKey) return;
-    if (this.#move(by)) event.preventDefault();
-    else if (event.key.startsWith("Page")) {
+    if (!isRemote && event.target instanceof HTMLInputElement && event.target.type === "range") return;
+    event.preventDefault();
+    if (!this.#move(by) && (isRemote || document.documentElement.hasAttribute("data-slide"))) {
       // Past the end, a remote turns the slides again. reveal.js lets a frame ask for that.
       parent.focus();
       parent.postMessage(JSON.stringify({ method: by > 0 ? "next" : "prev" }), "*");
     }
   }
 
+  /** The ring is inert, so that a story has no menus. Only the server that the reader can crash responds. */
+  readonly #pointed = (event: MouseEvent): void => {
+    const victim = this.#waits ? this.#side.reel.page(this.#place).victim : undefined;
+    const box = this.#picture.ring.querySelector(`[data-server="${victim}"]`)?.getBoundingClientRect();
+    const { clientX: x, clientY: y } = event;
+    const isOver = box !== undefined && box.left <= x && x <= box.right && box.top <= y && y <= box.bottom + 12;
+    this.#box.toggleAttribute("data-aiming", isOver && event.type !== "click");
+    if (isOver && event.type === "click") this.#move(1);
+  };
+
   /** The server's stills are simpler, and lack the reasons. */
   #drawStills(): void {
-    for (const { until, show, still } of this.#pages.filter(({ show }) => show !== "logs")) {
-      this.#picture.draw(until, false, show);
-      const [drawn, old] = [this.#picture.ring.querySelector("svg"), still.querySelector("svg")];
-      const copy = drawn?.cloneNode(true) as Element | undefined;
-      copy?.prepend(old?.querySelector("desc") ?? "");
-      if (copy) old?.replaceWith(copy);
+    for (const { reel, stills } of this.#sides) {
+      for (const [index, still] of stills.entries()) {
+        if (reel.pages[index]?.show === "logs") continue;
+        this.#picture.draw(reel, { index, part: 1 }, false);
+        const [drawn, old] = [this.#picture.ring.querySelector("svg"), still.querySelector("svg")];
+        const copy = drawn?.cloneNode(true) as Element | undefined;
+        copy?.prepend(old?.querySelector("desc") ?? "");
+        if (copy) old?.replaceWith(copy);
+      }
     }
-    this.#open(this.#index, false);
+    this.#show(this.#place, false);
   }
 
   #setLive(url: string | undefined): void {
     this.#live = url;
-    this.#open(this.#index, false);
+    this.#go(this.#place, false);
     this.#box.querySelector<HTMLElement>(".try")?.focus();
   }
 
   #render(): void {
     document.body.toggleAttribute("data-trying", this.#live !== undefined);
-    this.#box.toggleAttribute("data-playing", this.#playback.target !== undefined);
+    this.#box.toggleAttribute("data-playing", this.#isPlaying);
+    this.#box.toggleAttribute("data-midway", !this.#waits);
+    // The editor reads these from its preview.
+    this.#box.toggleAttribute("data-flipped", this.#isFlipped);
+    this.#box.dataset["at"] = String(this.#side.reel.momentAt(this.#place));
     render([this.#live === undefined ? nothing : this.#cluster(this.#live), this.#story()], this.#box);
   }
 
@@ -136,29 +242,53 @@ export class Player {
 
   /** All captions share one cell, so the picture keeps its size from chapter to chapter. */
   #story(): TemplateResult {
-    const { t } = this.#words;
-    const [{ live }, { theme }] = [document.body.dataset, document.documentElement.dataset];
-    const isPlaying = this.#playback.target !== undefined;
-    const isOver = this.#index === this.#pages.length - 1 && !isPlaying;
-    const next = isOver
-      ? { label: t("ui.storyPage.replay"), press: () => this.#open(0, true) }
-      : { label: t("ui.storyPage.next"), press: () => this.#move(1) };
-    const takeOver = (): void => this.#setLive(`${live}&at=${this.#at}&theme=${theme}`);
-    const { caption, still } = this.#page;
+    const { captions, stills } = this.#side;
+    const caption = captions[this.#place.index] as Caption;
+    const description = stills[this.#place.index]?.querySelector("desc")?.textContent ?? "";
     return html`
-      ${progress(this.#index, this.#pages.length, this.#words, (i) => this.#open(i, true))}
+      ${this.#switch && this.#switchView(this.#switch.label, this.#switch.isOn !== this.#isFlipped)}
       <figure>
-        <div class="picture" role="img" aria-label=${still.querySelector("desc")?.textContent ?? ""}>
+        <div class="picture" role="img" aria-label=${description} @click=${this.#pointed} @pointermove=${this.#pointed}>
           <div class="cluster-picture" inert>${this.#picture.ring}${this.#picture.table}</div>
         </div>
         <figcaption>
-          ${this.#pages.map((page, i) => captionView(page.caption, i === this.#index))}
-          <span class="unseen" role="status">${isPlaying ? caption.action : captionText(caption)}</span>
+          ${this.#sides.flatMap((side) => side.captions).map((one) => captionView(one, one === caption))}
+          <span class="unseen" role="status">${this.#waits ? captionText(caption) : caption.action}</span>
         </figcaption>
       </figure>
+      ${this.#controls()}
+    `;
+  }
+
+  #switchView(label: string, isOn: boolean): TemplateResult {
+    return html`<label class="flip"><input type="checkbox" role="switch" .checked=${live(isOn)} ?disabled=${this.#role === "student"} @change=${() => this.#flip()} />${label}</label>`;
+  }
+
+  #controls(): TemplateResult {
+    const { t } = this.#words;
+    const { reel } = this.#side;
+    const { index, part } = this.#place;
+    const [{ live: url }, { theme }] = [document.body.dataset, document.documentElement.dataset];
+    const isOver = index === reel.end.index && part === 1;
+    const server = this.#waits ? reel.page(this.#place).victim : undefined;
+    const next = isOver
+      ? { label: t("ui.storyPage.replay"), press: () => this.#start(0) }
+      : { label: server ? t("ui.storyPage.crash", { server }) : t("ui.storyPage.next"), press: () => this.#move(1) };
+    const takeOver = (): void =>
+      this.#setLive(`${url}&at=${reel.momentAt(this.#place)}&theme=${theme}${this.#isFlipped ? "&flipped=1" : ""}`);
+    const [play, back] = [t(this.#isPlaying ? "ui.pause" : "ui.play"), t("ui.storyPage.back")];
+    const position = t("ui.chapters.position", { chapter: index + 1, all: reel.pages.length });
+    return html`
       <div class="paging">
-        ${live && button({ label: t("ui.storyPage.try"), press: takeOver }, "try")}
-        ${button({ label: t("ui.storyPage.back"), press: () => this.#move(-1), disabled: this.#index === 0 })}
+        <div class="slider">
+          ${reel.pages.map((_, i) => html`<i .style=${`--played: ${i < index ? 100 : i > index ? 0 : 100 * part}%`}></i>`)}
+          <input type="range" min="0" max=${reel.pages.length * steps} .value=${live(String(Math.round((index + part) * steps)))}
+            aria-label=${t("ui.storyPage.time")} aria-valuetext=${position}
+            @input=${({ target }: Event) => this.#scrub((target as HTMLInputElement).valueAsNumber)} />
+        </div>
+        <button class="press toggle-play" type="button" aria-label=${play} title=${play} @click=${() => this.#togglePlay()}>${this.#isPlaying ? pauseIcon : playIcon}</button>
+        ${url && this.#role === null ? button({ label: t("ui.storyPage.try"), press: takeOver }, "try") : nothing}
+        <button class="press back" type="button" aria-label=${back} title=${back} aria-disabled=${index === 0 ? "true" : nothing} @click=${() => this.#move(-1)}>‹</button>
         ${button(next, isOver ? "next" : "next main")}
       </div>
     `;

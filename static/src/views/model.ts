@@ -8,6 +8,7 @@ import type { Scene } from "../lesson/scene";
 import type { Past } from "../run/past";
 import type { Room } from "../wire/class";
 import type { Command, Course, Landmark, Micros, ServerName } from "../wire/protocol";
+import type { Part } from "../wire/story";
 import type { Sentence } from "../words/narration";
 import type { ToldStory } from "../words/story";
 
@@ -23,8 +24,8 @@ export type Model = Context & {
   readonly viewpoint?: ServerName | undefined;
   /** The table leaves out the reason. */
   readonly plain?: boolean | undefined;
-  /** Roles are the subject, so followers have a label too. */
-  readonly roles?: boolean | undefined;
+  /** What a story hasn't introduced yet. Without vote counts, every server is labeled with its role. */
+  readonly hidden?: readonly Part[] | undefined;
   /** What a jump goes to. */
   readonly landmark: Landmark;
   /** Why there is no line, as the code of a refusal, if that is known. */

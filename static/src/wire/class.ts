@@ -10,10 +10,13 @@ const translations = map(record({ text, options: list(text) }));
 const question = record({ id: number, kind: oneOf("wins", "text"), options: list(text), open: flag }, { text, answer: number, counts: list(number), right: number, answered: number, lesson: text, step: text, translations });
 export type Question = Of<typeof question>;
 
+/** A story that the teacher presents, and their place in it. */
+const story = record({ story: text, place: text });
+
 /** Student is what the server tells one who follows: of nobody else. */
 const student = record(
   { role: oneOf("student"), code: text, me: text, name: text, trying: flag, shown: oneOf("teacher", "student", "you"), wanted: flag, agreed: flag, ended: flag },
-  { mine: text, question, missedMoves: number },
+  { mine: text, story, question, missedMoves: number },
 );
 export type Student = Of<typeof student>;
 
@@ -26,7 +29,7 @@ const prepared = record({ id: number, text, options: list(text), asked: flag });
 export type Prepared = Of<typeof prepared>;
 
 /** shown is the teacher's own cluster, "teacher", or the id of the pupil whose it is. */
-const teacher = record({ role: oneOf("teacher"), code: text, url: text, followers: number, students: list(pupil), shown: text, ended: flag }, { question, prepared: list(prepared) });
+const teacher = record({ role: oneOf("teacher"), code: text, url: text, followers: number, students: list(pupil), shown: text, ended: flag }, { story, question, prepared: list(prepared) });
 export type Teacher = Of<typeof teacher>;
 
 export type Room = Student | Teacher;
@@ -45,6 +48,7 @@ export type ClassCommand =
   | { readonly do: "prepare"; readonly question: Written }
   | { readonly do: "ask" | "discard"; readonly prepared: number }
   | { readonly do: "close" | "clear" | "dismiss" }
+  | { readonly do: "present"; readonly story?: string; readonly place?: string }
   | { readonly do: "show"; readonly student?: string };
 
 /** told is the class after a frame; as before, if that is none that this script understands. */

@@ -6,6 +6,10 @@ import type { Micros } from "./protocol";
 
 export const limits = { chapters: 40, title: 80, caption: 240 } as const;
 
+/** What a story can leave out of its pictures. */
+export const parts = ["timers", "votes", "terms", "logs", "noops"] as const;
+export type Part = (typeof parts)[number];
+
 export type Language = "en" | "zh";
 
 /** One text for all readers, or one for each language. */
@@ -18,13 +22,41 @@ export type Chapter = {
   readonly show?: string | undefined;
 };
 
+/** It has either a rule or a setting. */
+export type Switch = {
+  readonly rule?: string | undefined;
+  readonly setting?: string | undefined;
+  label?: Text | undefined;
+  readonly chapters: readonly Chapter[];
+};
+
 export type StoryFile = {
-  readonly story: 1;
+  readonly story: 1 | 2;
   readonly title?: Text | undefined;
   readonly from?: Micros;
+  readonly hide?: readonly Part[] | undefined;
   readonly chapters: readonly Chapter[];
+  readonly switch?: Switch | undefined;
   readonly scenario: { readonly until: Micros };
 };
+
+/** A teacher's page presents the story that follows this in its URL. */
+export const presentFragment = "#present=";
+
+export type ChapterLink = { readonly index: number; readonly isFlipped: boolean };
+
+/** The fragment of a link to a chapter, and the query of its image. */
+export function chapterQuery({ index, isFlipped }: ChapterLink): string {
+  return `chapter=${index + 1}${isFlipped ? "&flipped=1" : ""}`;
+}
+
+/** A bare number counts chapters from 0. */
+export function parseChapterLink(hash: string): ChapterLink | undefined {
+  if (/^#\d+$/.test(hash)) return { index: Number(hash.slice(1)), isFlipped: false };
+  const query = new URLSearchParams(hash.slice(1));
+  if (!query.has("chapter")) return undefined;
+  return { index: Number(query.get("chapter")) - 1, isFlipped: query.get("flipped") === "1" };
+}
 
 /** The value of the "story" parameter, or the server's reason for refusing. It has neither if the request failed. */
 export type Published = { readonly story?: string; readonly url?: string; readonly detail?: string };

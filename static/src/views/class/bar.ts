@@ -18,6 +18,7 @@ import { chip } from "../shared/button";
 import { View } from "../view";
 import { CardPoll } from "./card-poll";
 import { inReadersLanguage, resultChip } from "./results";
+import { ClassStory } from "./story";
 
 /** Where a browser keeps the name that was typed last: the next class is offered it. */
 const place = "class name";
@@ -39,6 +40,7 @@ export class ClassBar extends View {
 
   /** The lesson player draws its cards through this. */
   readonly cardPoll = new CardPoll((command) => this.#sendWithName(command));
+  readonly #story = new ClassStory(this, (command) => this.#send(command));
 
   /** The class as it was drawn last, to tell what is new. */
   #before: Room | undefined;
@@ -72,6 +74,7 @@ export class ClassBar extends View {
         ${room.role === "teacher" ? this.#teacher(room, model) : this.#student(room, model)}
         <p class="unseen" role="status">${this.#news.map((one) => `${t(said[one])} `)}</p>
       </section>
+      ${this.#story.view(model)}
       ${room.role === "teacher" ? html`<pg-class-code></pg-class-code><pg-class-roster></pg-class-roster><pg-class-ask></pg-class-ask><pg-curtain></pg-curtain>` : nothing}
     `;
   }
@@ -79,6 +82,7 @@ export class ClassBar extends View {
   protected override drawn(model: Model): void {
     const { room } = model;
     this.cardPoll.follow(model);
+    this.#story.drawn(model);
     const stage = room?.question && stageOf(room.question);
     if (stage !== this.#seen) this.querySelector(".question")?.scrollIntoView({ block: "nearest" });
     this.#seen = stage;

@@ -103,7 +103,7 @@ function voterFact(state: State, { t }: Translator): Fact {
 /** Whether terms decide the outcome, so that even small entries show theirs. */
 function termsOf({ model, marks }: Subject, hasConflict: boolean): Style["terms"] {
   const scene = sceneOf(model);
-  if (scene?.terms === false) return "hidden";
+  if (scene?.terms === false || model.hidden?.includes("terms")) return "hidden";
   const isAboutLogs = scene?.main === "logs";
   const terms = isAboutLogs ? model.state.servers.flatMap(({ log }) => log.slice(-20).map(({ term }) => term)) : [];
   // A gap in Multi-Paxos has no ballot.
@@ -146,10 +146,18 @@ export function fitSheet(subject: Subject, { width, isLarge }: Fit, focused?: nu
     if (!all.some(({ hides }) => hides)) [style, columns] = [only, all];
   }
   const hidden = html`<span role="img" aria-label=${words.t("ui.log.hidden")} title=${words.t("ui.log.hidden")}>…</span>`;
-  const headed = columns.map((one) =>
-    one.hides ? { ...one, head: hidden } : { ...one, look: lookOf(one.index, marks) },
-  );
+  // Without no-ops, the indexes would have gaps.
+  const unnumbered = model.hidden?.includes("noops") && { head: "" };
+  const headed = columns
+    .filter((one) => isIntroduced(one, model))
+    .map((one) => (one.hides ? { ...one, head: hidden } : { ...one, ...unnumbered, look: lookOf(one.index, marks) }));
   return { columns: headed, facts, style, marks, countsSides, conflicts };
+}
+
+function isIntroduced({ index, hides }: FittedColumn, { state, hidden = [] }: Model): boolean {
+  if (hidden.includes("logs")) return false;
+  const hasMore = (one: Server): boolean => baseOf(one) >= index || (entryAt(one, index)?.type ?? "noop") !== "noop";
+  return hides === true || !hidden.includes("noops") || state.servers.some(hasMore);
 }
 
 function isPattern(servers: readonly Server[]): boolean {

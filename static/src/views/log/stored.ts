@@ -17,6 +17,9 @@ import { linesUnder, TableView } from "./table-view";
 /** The lowest row that can be a control, in CSS pixels (WCAG 2.5.5 and 2.5.8). */
 const lowestTarget = { finger: 44, mouse: 24 };
 
+/** The width of a table without entries. */
+const valuesWidth = 170;
+
 export class Stored extends TableView {
   /** Shows the table in place of the ring, where only one of them fits. A story's chapter can ask for that. */
   isMain = false;
@@ -65,7 +68,8 @@ export class Stored extends TableView {
     const corner = document.querySelector("a.whole") ? 24 : 0;
     const fitOf = (subject: Subject): Fit => {
       const size = { width: box.width / zoom, height: box.height / zoom };
-      return fitTable(size, subject.rowCount, linesOf(subject, size.width), isMain, corner);
+      const fit = fitTable(size, subject.rowCount, linesOf(subject, size.width), isMain, corner);
+      return model.hidden?.includes("logs") ? { ...fit, width: Math.min(fit.width, valuesWidth) } : fit;
     };
     let subject = subjectOf(model, false);
     const { place } = fitOf(subject);
@@ -98,7 +102,7 @@ export class Stored extends TableView {
     const table = logTable({
       label: t("ui.logs"),
       look: `fitted ${fit.isLarge ? "" : "small"}`,
-      corner: html`<span>${t("ui.log.corner")}</span>`,
+      corner: html`<span class=${model.hidden?.includes("logs") ? "unseen" : nothing}>${t("ui.log.corner")}</span>`,
       columns,
       fills: true,
       extras: sheet.facts,

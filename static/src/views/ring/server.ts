@@ -19,7 +19,8 @@ export function drawServer(model: Model, on: Stage, standing: Standing): Templat
   const { words } = model;
   const small = isSmall(on);
   const scene = sceneOf(model);
-  const term = scene?.terms === false ? "" : termOf(server.currentTerm, on.radius - (small ? 4.5 : 8), words);
+  const hasTerm = scene?.terms !== false && !model.hidden?.includes("terms");
+  const term = !hasTerm ? "" : termOf(server.currentTerm, on.radius - (small ? 4.5 : 8), words);
   // For voice control, the name starts with the visible text.
   const usual = describe(server, condition, words, "");
   const name =
@@ -38,7 +39,7 @@ export function drawServer(model: Model, on: Stage, standing: Standing): Templat
     // A halo would blur a candidate's votes.
     mark: turn && !isCandidate(server) ? ("danger" as const) : undefined,
     around:
-      isCandidate(server) && !hidesCounts(scene)
+      isCandidate(server) && !hidesCounts(scene) && !model.hidden?.includes("votes")
         ? votes(server, electorate(server, model.state), on.radius + (small ? 4 : 8))
         : nothing,
   };

@@ -100,5 +100,5 @@ function candidateWordings(server: Server, model: Model): Wordings {
 }
 
 function namesRoles(model: Model): boolean {
-  return (sceneOf(model) ?? model).roles === true;
+  return sceneOf(model)?.roles === true || model.hidden?.includes("votes") === true;
 }

@@ -97,7 +97,7 @@ export class EmbedDialog extends Dialog {
         return { ...common, path: `/embed/${lesson?.name ?? ""}`, title: lesson?.title ?? common.title, height: 560, options: { ...(course === undefined ? {} : { step: course.step }), ...look } };
       case "story": {
         const { controls: _controls, ...rest } = look;
-        return { ...common, path: "/embed", title: textIn(draft.title, pageLanguage()) || common.title, height: 560, options: { story: this.#story ?? "", ...rest } };
+        return { ...common, path: "/embed", title: textIn(draft.choices.title, pageLanguage()) || common.title, height: 560, options: { story: this.#story ?? "", ...rest } };
       }
       case "cluster":
         return { ...common, path: "/embed", options: { servers: String(state.founders.length), seed: String(state.seed), ...look } };
@@ -123,7 +123,7 @@ export class EmbedDialog extends Dialog {
       const answer = await fetch(`${EmbedDialog.base}/${linkPath(link.at)}`, { method: "POST" }).then((response) => (response.ok ? response.text() : undefined), () => undefined);
       link = parseLink(answer);
     }
-    const story = this.model && (await loadRun(this.model, this.#read)) ? (await published()).story : undefined;
+    const story = this.model && (await loadRun(this.model, this.#read)) ? (await published(this.model.words)).story : undefined;
     if (asked !== this.#asked) return;
     [this.#link, this.#story] = [link, story];
     if (story === undefined && this.#chosen.what === "story") {

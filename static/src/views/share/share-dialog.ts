@@ -6,10 +6,12 @@ import { keyed } from "lit-html/directives/keyed.js";
 
 import { copy } from "../../browser/clipboard";
 import { download } from "../../browser/download";
-import { address } from "../../wire/address";
+import { save } from "../../browser/png";
+import { post } from "../../browser/post";
+import { address, here } from "../../wire/address";
 import type { Micros } from "../../wire/protocol";
 import type { Read } from "../../wire/request";
-import { type Published, pageLanguage as language } from "../../wire/story";
+import { type ChapterLink, chapterQuery, type Published, pageLanguage as language, presentFragment } from "../../wire/story";
 import type { Key } from "../../words/i18n";
 import { Dialog } from "../dialogs/dialog";
 import type { Wanted } from "../dialogs/dialog";
@@ -19,9 +21,9 @@ import { place } from "../spacetime/marks";
 import { fileUrl, files, filmQuery, linkPath, momentOf, parseLink, pictureUrl } from "./links";
 import type { File, MomentLink } from "./links";
 import { PictureSection } from "./picture-section";
-import { draft, loadRun, published, publishedWithCaptions } from "./shared-story";
+import { draft, hasFlipped, loadRun, published, publishedWithCaptions, saveDraft } from "./shared-story";
 import { StepSection } from "./step-section";
-import { storySection } from "./story-section";
+import { type Editor, storySection } from "./story-section";
 import { StretchLine } from "./stretch";
 import type { Stretch } from "./stretch";
 import { type Tab, tabs } from "./tabs";
@@ -91,10 +93,12 @@ export class ShareDialog extends Dialog {
     clearTimeout(this.#publishing);
     this.#story = this.#captioned = undefined;
     const timer = setTimeout(async () => {
-      const story = await published(short);
+      const story = this.model ? await published(this.model.words, short) : {};
       const captioned = this.#tab === "export" ? await publishedWithCaptions() : undefined;
       if (timer !== this.#publishing) return;
-      const chapter = draft.chosen.findIndex((row) => row === draft.lastEdited);
+      const { side = draft.first, until } = draft.lastEdited ?? {};
+      const index = Math.max(0, draft.rows(side).findIndex((row) => row.until === until));
+      const chapter = chapterQuery({ index, isFlipped: side === draft.flipped });
       [this.#story, this.#captioned] = [story, captioned];
       this.#previewed = story.story && address(`/embed?story=${story.story}&lang=${language()}&theme=${dark() ? "dark" : "light"}#${chapter}`);
       this.again();
@@ -114,14 +118,73 @@ export class ShareDialog extends Dialog {
           <button class="chip small needs-server" type="button" ?disabled=${!this.#story?.story} @click=${() => this.#publish(0, true)}>${t("ui.share.shorten")}</button>
           ${this.#storyFile("", t("ui.share.story.download"), t)}
           <a class="chip small" href=${address("/story")} target="_blank">${t("ui.share.story.open")}</a>
+          ${model.room?.role === "teacher" || here().startsWith("/s/") ? html`<button class="chip small needs-server" type="button" ?disabled=${!this.#story?.story} @click=${() => void this.#present(model)}>${t("ui.share.story.present")}</button>` : nothing}
         </p>
         ${this.#storyProblem(t)}
       </section>
       <div class="embedding">
-        ${this.#hasRun ? storySection(draft, model, () => this.#publish(typingMs)) : nothing}
+        ${this.#hasRun ? storySection(this.#editing(model)) : nothing}
         ${src && keyed(src, html`<iframe class="preview" src=${src} title=${t("ui.embed.preview")} height="560"></iframe>`)}
       </div>
     `;
+  }
+
+  /** The class gets a short link, because every student receives it with each of the teacher's moves. */
+  async #present({ room, words }: Model): Promise<void> {
+    const answer = await published(words, true);
+    const { story } = answer;
+    if (story === undefined) {
+      this.#story = answer;
+      this.again();
+    } else if (room?.role === "teacher") {
+      this.close();
+      this.raise({ kind: "class", command: { do: "present", story } });
+    } else {
+      // The page has this form if the browser teaches a class elsewhere. Browsers carry the fragment over the redirect.
+      const bring = document.querySelector<HTMLFormElement>('form[action$="/here"]');
+      const fields = Object.fromEntries(new FormData(bring ?? undefined)) as Record<string, string>;
+      post(`${bring?.action ?? `${location.pathname}/class`}${presentFragment}${story}`, fields);
+    }
+  }
+
+  #editing(model: Model): Editor {
+    const { t } = model.words;
+    const { url } = this.#story ?? {};
+    return {
+      draft,
+      model,
+      hasFlipped: hasFlipped(),
+      changed: () => {
+        saveDraft();
+        this.#publish(typingMs);
+      },
+      previewed: () => {
+        const shown = this.querySelector("iframe")?.contentDocument?.getElementById("player")?.dataset;
+        return shown && { at: Number(shown["at"]), isFlipped: "flipped" in shown };
+      },
+      unpublished: url === undefined ? t("ui.share.asking") : undefined,
+      copyLink: (chapter) => url && void this.#copyChapter(`${url}#${chapterQuery(chapter)}`, t),
+      saveImage: (chapter) => url && void this.#saveChapter(chapter, t),
+    };
+  }
+
+  /** If the clipboard is unavailable, the story's field holds the link for the author to copy. */
+  async #copyChapter(url: string, t: Model["words"]["t"]): Promise<void> {
+    const field = this.querySelector<HTMLInputElement>("input[name=story]");
+    if (field === null) return;
+    const whole = field.value;
+    field.value = url;
+    const isCopied = await copy(url, field);
+    if (isCopied) field.value = whole;
+    this.#done = t(isCopied ? "ui.share.copied" : "ui.share.selected");
+    this.again();
+  }
+
+  async #saveChapter(chapter: ChapterLink, t: Model["words"]["t"]): Promise<void> {
+    const name = `raft-chapter-${chapter.index + 1}${chapter.isFlipped ? "-flipped" : ""}.png`;
+    const result = await save(`${this.#storyUrl("/chapter.svg")}&${chapterQuery(chapter)}&theme=${dark() ? "dark" : "light"}`, name);
+    this.#done = result === "saved" ? "" : t(result === "overBudget" ? "ui.share.overBudget" : "ui.share.notDownloaded");
+    this.again();
   }
 
   #storyUrl(path: string, link = this.#story): string | undefined {

@@ -10,7 +10,7 @@ import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import { storyteller } from "../../words/story";
 import { legsOf, momentAfter } from "../story/playback";
-import { retyped, StoryDraft } from "./story-draft";
+import { type Row, retyped, StoryDraft, typedText } from "./story-draft";
 
 const english = translator(en, "en");
 
@@ -29,15 +29,18 @@ function draftOf(past: Past): StoryDraft {
   return draft;
 }
 
-const long = pasts.find((past) => draftOf(past).rows.length >= 4) ?? assert.fail("no run has four chapters");
+const rowsOf = (draft: StoryDraft): readonly Row[] => draft.rows(draft.first);
+
+const long = pasts.find((past) => rowsOf(draftOf(past)).length >= 4) ?? assert.fail("no run has four chapters");
 
 test("a chapter's caption is the card at its end, fits the limit, and doesn't blame the reader", () => {
   for (const words of [english, translator(zh, "zh-Hans")]) {
     for (const past of pasts) {
-      for (const { from, until } of draftOf(past).rows) {
-        assert.ok(from < until);
+      const copy = past.copy();
+      for (const { from, until } of rowsOf(draftOf(past))) {
+        assert.ok(from <= until);
         const caption = captionOf(past, from, until, words);
-        const card = storyteller(words, true)(past.copy(), past.reached(until), past.stateAt(until));
+        const card = storyteller(words, true)(copy, past.reached(until), past.stateAt(until));
         assert.ok(caption.headline.startsWith(card.title));
         assert.ok(caption.detail === "" || card.lines.some(({ text }) => text === caption.detail));
         assert.ok(captionText(caption).length <= limits.caption);
@@ -50,7 +53,7 @@ test("a chapter's caption is the card at its end, fits the limit, and doesn't bl
 test("a caption names the crash that starts its chapter, but not one from before the chapter", () => {
   let crashes = 0;
   for (const past of pasts) {
-    for (const { from } of draftOf(past).rows) {
+    for (const { from } of chaptersOf(past)) {
       const crash = past.event(past.reached(from) + 1);
       if (crash?.kind !== "crashed") continue;
       crashes++;
@@ -78,26 +81,73 @@ test("playback only moves forward, stays before its turning point, and ends with
 });
 
 test("a story that is opened again is saved as it was, also if its chapters are handwritten", () => {
-  const start = draftOf(long).rows[1]?.from ?? 0;
+  const start = rowsOf(draftOf(long))[1]?.from ?? 0;
   const chapters = [
     { until: start + 50, show: "S2", caption: { en: "One", zh: "一" } },
     { until: start + 90, show: undefined, caption: undefined },
   ];
-  const file = { story: 1, title: "Mine", from: start + 10, chapters, scenario: { until: long.last } } as const;
+  const change = { rule: "logUpToDate", label: "Check", chapters: chapters.slice(0, 1) };
+  const scenario = { until: long.last };
+  const file = {
+    story: 2,
+    title: "Mine",
+    from: start + 10,
+    hide: ["terms"],
+    chapters,
+    switch: change,
+    scenario,
+  } as const;
   const draft = new StoryDraft();
   draft.open(file);
-  draft.follow(file.scenario, long, english);
+  draft.follow(scenario, long, english);
+  draft.flipped.follow(long, long.last, english);
   assert.deepEqual(draft.file(), file);
-  assert.ok(draft.rows.length > 4, "the run's other chapters can be chosen too");
   assert.deepEqual(
     draft.file("zh").chapters.map(({ caption }) => caption),
     ["一", captionText(captionOf(long, start + 51, start + 90, english))],
   );
+  draft.restore();
+  assert.ok(rowsOf(draft).length > 4, "the run's own stops can be chosen too");
 });
 
-test("retyping a caption keeps its translation, also if the field is emptied first", () => {
+test("every outcome on the card has a stop", () => {
+  let outcomes = 0;
+  for (const past of pasts) {
+    const rows = rowsOf(draftOf(past));
+    for (const { kind, event, isDeed } of chaptersOf(past).flatMap(({ lines }) => lines)) {
+      if (isDeed || event.at <= (rows[0]?.from ?? 0) || rows.length === limits.chapters) continue;
+      outcomes++;
+      assert.ok(
+        rows.some(({ until }) => event.at - 1 <= until && until <= event.at + 20_000),
+        `${kind} at ${event.at}`,
+      );
+    }
+  }
+  assert.ok(outcomes > 20);
+});
+
+test("removed and added stops, and their captions, survive a reload", () => {
+  const draft = draftOf(long);
+  const [first = 0, second = 0, third = 0, ...rest] = rowsOf(draft).map(({ until }) => until);
+  draft.first.remove(third);
+  draft.add(draft.first, third + 1);
+  draft.first.edit(second, { caption: "Mine" });
+  draft.startAfter(first);
+  const again = new StoryDraft();
+  again.choices = JSON.parse(JSON.stringify(draft.choices));
+  again.follow({ until: long.last }, long, english);
+  const { from, chapters } = again.file();
+  assert.deepEqual([from, ...chapters.map(({ until }) => until)], [first + 1, second, third + 1, ...rest]);
+  assert.equal(chapters[0]?.caption, "Mine");
+});
+
+test("retyping a caption keeps its translation, and an emptied one falls back to the card's", () => {
   assert.deepEqual(retyped(retyped({ en: "One", zh: "一" }, "", "en"), "Two", "en"), { en: "Two", zh: "一" });
-  assert.equal(retyped("One", " ", "en"), undefined);
+  assert.deepEqual(retyped("One", "一", "zh"), { en: "One", zh: "一" });
+  assert.deepEqual([typedText(undefined, "en", "Card"), typedText({ en: "" }, "en", "Card")], ["Card", ""]);
+  const draft = draftOf(long);
+  draft.first.edit(rowsOf(draft)[0]?.until ?? 0, { caption: retyped("One", " ", "en") });
+  assert.equal(draft.file().chapters[0]?.caption, undefined);
 });
 
 test("a long idle end is left out", () => {

@@ -1,65 +1,162 @@
-// The Share dialog's first tab: the story's title, chapters and captions.
+// The Share dialog's first tab: the story's title, switch, stops and captions.
 
-import { html, type TemplateResult } from "lit-html";
+import { html, nothing, type TemplateResult } from "lit-html";
 import { live } from "lit-html/directives/live.js";
 
-import { limits, pageLanguage } from "../../wire/story";
+import type { Micros } from "../../wire/protocol";
+import { type ChapterLink, limits, pageLanguage, parts } from "../../wire/story";
+import { hasSwitch, rulesOf } from "../../words/rules";
 import type { Model } from "../model";
-import { type Row, retyped, type StoryDraft, typedText } from "./story-draft";
+import { bare, chip } from "../shared/button";
+import { closeIcon } from "../shared/icons";
+import { type DraftSide, type Row, retyped, type StoryDraft, typedText } from "./story-draft";
+
+export type Editor = {
+  readonly draft: StoryDraft;
+  readonly model: Model;
+  /** Called after each edit. */
+  readonly changed: () => void;
+  /** Whether the second recording has arrived. */
+  readonly hasFlipped: boolean;
+  /** The moment that the preview shows. */
+  readonly previewed: () => { readonly at: Micros; readonly isFlipped: boolean } | undefined;
+  /** Why a chapter has no link and no image yet. */
+  readonly unpublished: string | undefined;
+  readonly copyLink: (chapter: ChapterLink) => void;
+  readonly saveImage: (chapter: ChapterLink) => void;
+};
 
 type Option = readonly [value: string, label: string];
 
 const typedIn = ({ target }: Event): string => (target as HTMLInputElement).value;
 
-/** `changed` is called after each edit. */
-export function storySection(draft: StoryDraft, { state, words: { t } }: Model, changed: () => void): TemplateResult {
-  const [{ rows, chosen }, lang] = [draft, pageLanguage()];
-  const numbered = rows.map((row, i): Option => [String(i), `${i + 1}. ${draft.cardText(row).slice(0, 60)}`]);
-  const pictures: Option[] = [
-    ["reason", t("ui.share.show.reason")],
-    ["ring", t("ui.share.show.ring")],
-    ["logs", t("ui.logs")],
-    ...state.servers.map(({ server }): Option => [server, t("ui.share.show.server", { server })]),
-  ];
-  const setEnd = (end: "from" | "until", row: Row | undefined): void => {
-    draft[end] = end === "until" && row === rows.at(-1) ? undefined : row?.[end];
-    if ((draft.from ?? 0) > (draft.until ?? Infinity)) [draft.from, draft.until] = [row?.from, row?.until];
-  };
-  const end = (name: "from" | "until", label: string, row: Row | undefined): TemplateResult => html`
-    <label><span>${label}</span>
-      <select name="story-${name}" @input=${(event: Event) => setEnd(name, rows[Number(typedIn(event))])}>
-        ${options(numbered, String(row && rows.indexOf(row)))}
-      </select>
-    </label>
-  `;
-  const chapter = (row: Row): TemplateResult => {
-    const { caption, show = "reason" } = draft.editOf(row);
-    const number = { chapter: rows.indexOf(row) + 1 };
-    return html`
-      <li>
-        <b>${t("ui.share.chapter", number)}</b>
-        <select name="show" aria-label=${t("ui.share.show", number)} @input=${(event: Event) => draft.edit(row, { show: typedIn(event) })}>
-          ${options(pictures, show)}
-        </select>
-        <textarea name="caption" rows="3" maxlength=${limits.caption} aria-label=${t("ui.share.caption", number)}
-          placeholder=${draft.cardText(row)} .value=${live(typedText(caption, lang))}
-          @input=${(event: Event) => draft.edit(row, { caption: retyped(caption, typedIn(event), lang) })}></textarea>
-      </li>
-    `;
-  };
+export function storySection(editor: Editor): TemplateResult {
+  const { draft, model, changed } = editor;
+  const { t } = model.words;
+  const [{ choices }, lang] = [draft, pageLanguage()];
   const retitle = (event: Event): void => {
-    draft.title = retyped(draft.title, typedIn(event), lang);
+    choices.title = retyped(choices.title, typedIn(event), lang);
+  };
+  const hide = (part: (typeof parts)[number]): TemplateResult => {
+    const toggle = (): void => {
+      choices.hide = parts.filter((one) => choices.hide.includes(one) !== (one === part));
+    };
+    return html`<label><input type="checkbox" name="hide" value=${part} .checked=${live(choices.hide.includes(part))} @input=${toggle} /> ${t(`ui.share.hide.${part}`)}</label>`;
+  };
+  const add = (moment: ReturnType<Editor["previewed"]>): void => {
+    if (moment === undefined) return;
+    const side = moment.isFlipped ? draft.flipped : draft.first;
+    draft.add(side, moment.at);
+    draft.lastEdited = { side, until: moment.at };
+    changed();
+  };
+  const restore = (): void => {
+    draft.restore();
+    changed();
   };
   return html`
     <div class="story-editor" @input=${changed}>
       <label><span>${t("ui.share.title")}</span>
-        <input name="title" maxlength=${limits.title} .value=${live(typedText(draft.title, lang))} @input=${retitle} />
+        <input name="title" maxlength=${limits.title} .value=${live(typedText(choices.title, lang))} @input=${retitle} />
       </label>
-      <div class="ends">${end("from", t("ui.share.first"), chosen[0])}${end("until", t("ui.share.last"), chosen.at(-1))}</div>
+      ${switchFields(editor)}
+      <div class="row" role="group" aria-label=${t("ui.share.hide")}><span>${t("ui.share.hide")}</span>${parts.map(hide)}</div>
       <p class="hint">${t("ui.share.captions", { limit: limits.caption })}</p>
-      <ol class="chapters">${chosen.map(chapter)}</ol>
+      ${chapters(draft.first, editor)}
+      <p class="row">
+        ${chip({ label: t("ui.share.stop.present"), press: () => add({ at: Math.floor(model.shown), isFlipped: false }) })}
+        ${chip({ label: t("ui.share.stop.previewed"), press: () => add(editor.previewed()) })}
+        ${chip({ label: t("ui.share.stop.restore"), press: restore })}
+      </p>
+      ${choices.switch && editor.hasFlipped ? html`<h3>${t("ui.share.switch.flipped")}</h3>${chapters(draft.flipped, editor)}` : nothing}
     </div>
   `;
+}
+
+function switchFields({ draft, model: { sections, state, words } }: Editor): TemplateResult {
+  const { t } = words;
+  const [change, lang] = [draft.choices.switch, pageLanguage()];
+  const rules = rulesOf(sections, "", state.broken, words)
+    .filter(({ rule }) => hasSwitch(rule, []))
+    .map(({ rule, name }): Option => [`rule ${rule}`, name]);
+  const settings: Option[] = [
+    ["setting preVote", t("rule.preVote.name")],
+    ["setting checkQuorum", t("rule.checkQuorum.name")],
+  ];
+  const chosen = change === undefined ? "" : change.rule ? `rule ${change.rule}` : `setting ${change.setting}`;
+  const choose = (event: Event): void => {
+    const [kind, name] = typedIn(event).split(" ");
+    draft.setSwitch(kind ? { [kind]: name } : undefined);
+    draft.lastEdited = undefined;
+  };
+  const relabel = (event: Event): void => {
+    if (change) change.label = retyped(change.label, typedIn(event), lang);
+  };
+  const name = [...rules, ...settings].find(([value]) => value === chosen)?.[1];
+  return html`
+    <label><span>${t("ui.share.switch")}</span>
+      <select name="switch" @input=${choose}>
+        ${options([["", t("ui.share.switch.none")]], chosen)}
+        ${state.algorithm ? nothing : html`<optgroup label=${t("ui.share.switch.settings")}>${options(settings, chosen)}</optgroup>`}
+        <optgroup label=${t("ui.share.switch.rules")}>${options(rules, chosen)}</optgroup>
+      </select>
+    </label>
+    ${
+      change &&
+      html`<label><span>${t("ui.share.switch.label")}</span>
+        <input name="label" maxlength=${limits.title} .value=${live(typedText(change.label, lang, name))} @input=${relabel} />
+      </label>`
+    }
+  `;
+}
+
+function chapters(
+  side: DraftSide,
+  { draft, model, changed, unpublished, copyLink, saveImage }: Editor,
+): TemplateResult {
+  const { t } = model.words;
+  const [rows, lang, isFlipped] = [draft.rows(side), pageLanguage(), side === draft.flipped];
+  const pictures: Option[] = [
+    ["reason", t("ui.share.show.reason")],
+    ["ring", t("ui.share.show.ring")],
+    ["logs", t("ui.logs")],
+    ...model.state.servers.map(({ server }): Option => [server, t("ui.share.show.server", { server })]),
+  ];
+  const chapter = (row: Row, index: number): TemplateResult => {
+    const { until } = row;
+    const { caption, show = "reason" } = side.editOf(row);
+    const number = { chapter: index + 1 };
+    const edit: DraftSide["edit"] = (at, change) => {
+      side.edit(at, change);
+      draft.lastEdited = { side, until };
+    };
+    const remove = (): void => {
+      side.remove(until);
+      changed();
+    };
+    const startAfter = (): void => {
+      draft.startAfter(until);
+      changed();
+    };
+    return html`
+      <li data-until=${until}>
+        <b>${t("ui.share.chapter", number)}</b>
+        <select name="show" aria-label=${t("ui.share.show", number)} @input=${(event: Event) => edit(until, { show: typedIn(event) })}>
+          ${options(pictures, show)}
+        </select>
+        ${rows.length > 1 ? bare(closeIcon, t("ui.share.stop.remove", number), remove) : nothing}
+        <textarea name="caption" rows="3" maxlength=${limits.caption} aria-label=${t("ui.share.caption", number)}
+          placeholder=${side.cardText(row)} .value=${live(typedText(caption, lang, side.cardText(row)))}
+          @input=${(event: Event) => edit(until, { caption: retyped(caption, typedIn(event), lang) })}></textarea>
+        <p class="row">
+          ${chip({ label: t("ui.share.stop.link"), why: unpublished, press: () => copyLink({ index, isFlipped }) })}
+          ${chip({ label: t("ui.share.stop.image"), why: unpublished, press: () => saveImage({ index, isFlipped }) })}
+          ${isFlipped || index === rows.length - 1 ? nothing : chip({ label: t("ui.share.stop.start"), press: startAfter })}
+        </p>
+      </li>
+    `;
+  };
+  return html`<ol class="chapters" ?data-flipped=${isFlipped}>${rows.map(chapter)}</ol>`;
 }
 
 function options(all: readonly Option[], chosen: string): readonly TemplateResult[] {

@@ -13,6 +13,8 @@ const msPerMicro = 0.04;
 const [longestWaitMs, longestWait] = [1_500, 300_000];
 /** After the last event, there is time for its replies. */
 const afterglow: Micros = 60_000;
+/** A stretch without events shows two rounds of heartbeats. */
+const longestIdle: Micros = 100_000;
 const [dwellMs, longestMs] = [1_200, 9_000];
 
 export function legsOf(past: Past, from: Micros, to: Micros): readonly Leg[] {
@@ -27,7 +29,7 @@ export function legsOf(past: Past, from: Micros, to: Micros): readonly Leg[] {
     // The ring strikes out an overwritten entry only briefly.
     if (event.kind === "truncate" && at < to) legs.push({ from: at, to: at, ms: dwellMs });
   }
-  const rest = Math.min(to - at, afterglow);
+  const rest = Math.min(to - at, legs.length > 0 ? afterglow : longestIdle);
   legs.push({ from: at, to: at + rest, ms: rest * msPerMicro * (legs.length > 0 ? 0.4 : 1) });
   const scale = Math.min(1, longestMs / legs.reduce((sum, { ms }) => sum + ms, 0));
   return legs.map((leg) => ({ ...leg, ms: leg.ms * scale }));

@@ -1,4 +1,4 @@
-// What the playground's card and the story player share: the bar of chapters, and the keys that move along it.
+// The bar of chapters on the playground's card, and the keys that move through chapters there and in the story player.
 
 import { html, type TemplateResult } from "lit-html";
 

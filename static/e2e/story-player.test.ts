@@ -1,0 +1,187 @@
+// The story player's controls, and the essay that is made with them.
+
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { type DraftSide, retyped, StoryDraft } from "../src/views/share/story-draft";
+import { pastOf, type Recording } from "../src/views/story/reel";
+import { type Chapter, type StoryFile, type Text, textIn } from "../src/wire/story";
+import { en } from "../src/words/catalogue";
+import { translator } from "../src/words/i18n";
+import { noViolations } from "./support/axe";
+import { words } from "./support/catalogue";
+import { toNextChapter } from "./support/figure";
+import { type Stage, suite } from "./support/suite";
+
+const test = suite({ quiet: true });
+
+const calm = { reducedMotion: "reduce" } as const;
+const caption = "#player [data-current]";
+const urlOf = ({ program }: Stage, path: string): string => new URL(path, program.url).href;
+
+test("a reader crashes the leader on a phone's first screen of the essay, without a live cluster", async (stage) => {
+  const { page } = await stage.visit(urlOf(stage, "/intro"), { viewport: { width: 360, height: 640 } });
+  const requested: string[] = [];
+  page.on("request", (request) => requested.push(request.url()));
+  const story = page.frameLocator("iframe").first();
+  await story.locator("#player[data-playing] .message").first().waitFor();
+  const button = await story.getByRole("button", { name: "Crash S3" }).boundingBox();
+  assert.ok(button && button.y + button.height <= 640, "the button is on the first screen");
+  const leader = (await story.locator('[data-server="S3"][data-role="leader"]').boundingBox()) ?? assert.fail();
+  await page.mouse.click(leader.x + leader.width / 2, leader.y + leader.height / 2);
+  await story.locator('[data-server="S3"][data-status="crashed"]').waitFor();
+  await story.getByRole("button", { name: "Crash S2" }).waitFor();
+  assert.deepEqual(
+    requested.filter((url) => url.includes("begin=")),
+    [],
+  );
+});
+
+test("a figure waits at its start until it is in view, and a reader can pause and scrub it", async (stage) => {
+  const { page } = await stage.visit(urlOf(stage, "/intro"), { viewport: { width: 800, height: 700 } });
+  const frame = page.locator('iframe[src*="intro-roles"]');
+  const story = frame.contentFrame();
+  await frame.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - innerHeight + 40));
+  await story.locator('#player[data-at="0"]').waitFor();
+  await frame.scrollIntoViewIfNeeded();
+  await story.locator('#player[data-at="60000"]:not([data-playing])').waitFor();
+
+  await story.getByRole("slider").fill("100");
+  await story.locator(".message", { hasText: "vote?" }).first().waitFor();
+  await story.getByRole("slider").fill("200");
+  await story.locator(".message", { hasText: "♥" }).first().waitFor();
+  await story.getByRole("slider").fill("51");
+  await story.locator("#player[data-midway]").waitFor();
+  await story.getByRole("button", { name: words("ui.play"), exact: true }).click();
+  await story.locator('#player[data-at="196000"]:not([data-playing])').waitFor();
+  assert.deepEqual(await story.locator("#player .term").allTextContents(), ["", "", ""]);
+});
+
+test("a link opens a chapter, the switch shows the other ending, and both endings are printed", async (stage) => {
+  const { page: outer } = await stage.visit(urlOf(stage, "/story?story=intro-crash#chapter=4&flipped=1"), calm);
+  await outer.frameLocator("iframe").locator(caption, { hasText: "its write is lost" }).waitFor();
+
+  const { page } = await stage.visit(urlOf(stage, "/embed?story=intro-crash#chapter=5"), calm);
+  await page.locator(caption, { hasText: "has survived" }).waitFor();
+  await page.getByRole("switch", { name: "Check the candidate's log", checked: true }).click();
+  await page.locator('#player .stored[data-reason="overwritten"]').waitFor();
+  await noViolations(page, "with the switch off");
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await page.emulateMedia({ media: "print" });
+  const printed = await page.locator("figcaption:visible").allInnerTexts();
+  assert.equal(printed.length, 6);
+  assert.match(printed.slice(4).join("|"), /: on\. .*has survived.*\|.*: off\. .*is lost/);
+});
+
+test("in a slide that has started, a remote goes through the chapters without a click", async (stage) => {
+  const { page } = await stage.visit(urlOf(stage, "/intro"), calm);
+  const frame = page.locator("iframe").first();
+  const story = await (await frame.elementHandle())?.contentFrame();
+  assert.ok(story);
+  await story.locator(caption).waitFor();
+  // This is what reveal.js does: it announces the slide, and takes the focus back once.
+  await frame.evaluate((element: HTMLIFrameElement) => {
+    addEventListener("blur", () => setTimeout(() => element.blur()), { once: true });
+    addEventListener("focus", () => document.body.setAttribute("data-blurred", ""));
+    addEventListener(
+      "message",
+      ({ data }) => data === '{"method":"next"}' && document.body.setAttribute("data-turned", ""),
+    );
+    element.contentWindow?.postMessage("slide:start", "*");
+  });
+  await page.waitForFunction(
+    () => "blurred" in document.body.dataset && document.activeElement?.localName === "iframe",
+  );
+  for (let i = 0; i < 3; i++) await page.keyboard.press("PageDown");
+  assert.equal(await toNextChapter(story), false);
+  await page.keyboard.press("PageDown");
+  await page.locator("body[data-turned]").waitFor();
+});
+
+test("a story shown to a class starts at its first chapter, and the teacher moves everyone", async (stage) => {
+  const { page } = await stage.visit(urlOf(stage, "/story?story=intro-crash"), calm);
+  await page.getByRole("button", { name: words("ui.storyPage.edit") }).click();
+  await page.getByRole("button", { name: words("ui.share.story.present") }).click();
+  const teacher = page.frameLocator(".class-story iframe");
+  await teacher.locator(caption, { hasText: "smallest possible majority" }).waitFor();
+
+  const code = (await page.locator(".room .join b").innerText()).replace("-", "");
+  const { page: phone } = await stage.visit(urlOf(stage, `/class/${code}?lang=zh`), {
+    viewport: { width: 360, height: 640 },
+  });
+  const student = phone.frameLocator(".class-story iframe");
+  await student.locator(caption, { hasText: "最小的多数派" }).waitFor();
+  assert.equal(await student.locator(".next:visible").count(), 0);
+  await page.keyboard.press("PageDown");
+  await student.locator(caption, { hasText: "领导者崩溃了" }).waitFor();
+  await teacher.getByRole("switch").click();
+  await teacher.locator(".next").click();
+  await student.locator(caption, { hasText: "都投了赞成票" }).waitFor();
+
+  await page.reload();
+  await teacher.locator(caption, { hasText: "everyone votes yes" }).waitFor();
+  await page.getByRole("button", { name: words("ui.class.story.stop") }).click();
+  await phone.locator(".class-story").waitFor({ state: "detached" });
+});
+
+test("Share's editor can rebuild every figure of the essay", async (stage) => {
+  const english = translator(en, "en");
+  const get = async <T>(path: string): Promise<T> => (await fetch(urlOf(stage, path))).json() as Promise<T>;
+  const publish = async (file: unknown): Promise<string> => {
+    const response = await fetch(urlOf(stage, "/api/story"), { method: "POST", body: JSON.stringify(file) });
+    return ((await response.json()) as { story: string }).story;
+  };
+  const recorded = async (file: unknown): Promise<Recording> =>
+    get(`/api/story/recording?story=${await publish(file)}`);
+  const typed = (text: Text | undefined): Text =>
+    retyped(retyped(undefined, textIn(text, "en"), "en"), textIn(text, "zh"), "zh");
+
+  const names = readdirSync("../internal/export/essay").flatMap((file) => /^(.*)\.json$/.exec(file)?.[1] ?? []);
+  const offered: string[] = [];
+  for (const name of names) {
+    const wanted = await get<StoryFile>(`/api/story?story=${name}`);
+    const { scenario, from = 0 } = wanted;
+    const draft = new StoryDraft();
+    // Each of these calls is one control of the editor.
+    let clicks = 0;
+    const click = (action: () => unknown): void => {
+      clicks++;
+      action();
+    };
+    const chooseStops = (side: DraftSide, chapters: readonly Chapter[]): void => {
+      const has = (all: readonly { readonly until: number }[], at: number): boolean =>
+        all.some(({ until }) => until === at);
+      for (const { until } of chapters) if (!has(draft.rows(side), until)) click(() => draft.add(side, until));
+      for (const { until } of draft.rows(side)) if (!has(chapters, until)) click(() => side.remove(until));
+      for (const { until, caption: text, show } of chapters) {
+        click(() => side.edit(until, { caption: typed(text) }));
+        if (show) click(() => side.edit(until, { show }));
+      }
+    };
+    draft.follow(
+      scenario,
+      pastOf(await recorded({ story: 2, chapters: [{ until: scenario.until }], scenario })),
+      english,
+    );
+    offered.push(...draft.rows(draft.first).map((row) => draft.first.cardText(row)));
+    click(() => Object.assign(draft.choices, { title: typed(wanted.title) }));
+    for (const part of wanted.hide ?? [])
+      click(() => Object.assign(draft.choices, { hide: [...draft.choices.hide, part] }));
+    if (from > 0) {
+      click(() => draft.add(draft.first, from - 1));
+      click(() => draft.startAfter(from - 1));
+    }
+    chooseStops(draft.first, wanted.chapters);
+    if (wanted.switch) {
+      const { rule, label, chapters } = wanted.switch;
+      click(() => draft.setSwitch({ rule }));
+      click(() => Object.assign(draft.choices.switch ?? {}, { label: typed(label) }));
+      const tape = (await recorded(draft.probe())).switch ?? assert.fail(name);
+      draft.flipped.follow(pastOf(tape), tape.chapters.at(-1)?.until ?? 0, english);
+      chooseStops(draft.flipped, chapters);
+    }
+    assert.deepEqual(await get(`/api/story?story=${await publish(draft.file())}`), wanted, name);
+    if (process.env["COUNT_CLICKS"]) console.log(`${name}: ${clicks} edits`);
+  }
+  for (const lesson of [/split the votes/, /outdated log|is behind/, /x\s=\s2 was overwritten/])
+    assert.match(offered.join("\n"), lesson);
+});
