@@ -1,1 +1,0 @@
-import{m as a}from"./chunk-7OJKT74C.js";import"./chunk-YONUHLZ5.js";import"./chunk-5KOKUIAM.js";import"./chunk-FDKI6HWZ.js";import"./chunk-VYHDCMOS.js";import"./chunk-Q7UGYH4W.js";import"./chunk-PAU4BRRR.js";import"./chunk-RTII5IWP.js";import"./chunk-V3NIECEH.js";export{a as open};

@@ -1,1 +1,0 @@
-import{E as b,H as c,I as d,J as e}from"./chunk-5KOKUIAM.js";import"./chunk-FDKI6HWZ.js";import"./chunk-VYHDCMOS.js";import{I as a}from"./chunk-PAU4BRRR.js";import"./chunk-RTII5IWP.js";import"./chunk-V3NIECEH.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};
