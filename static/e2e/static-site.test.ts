@@ -256,6 +256,8 @@ test("static exports", async (t) => {
 
       await visiting(browser, { offline: true }, async (reader) => {
         await reader.goto(pathToFileURL(figure).href);
+        // A figure opens on its starting state, before the election.
+        await reader.locator("#player input[type=range]").press("End");
         await reader.locator('#player pg-ring [data-role="leader"]').waitFor();
       });
     }),
