@@ -159,6 +159,10 @@ export abstract class PlayerBase extends View {
     };
   }
 
+  protected reportLoadFailure({ words }: Model): void {
+    this.raise({ kind: "why", text: words.t("ui.dialog.notLoaded") });
+  }
+
   /** Opens the panels that a step asks for, and closes the others. */
   protected setPanels({ shows = [] }: Step): void {
     showPanels(panelTable.flatMap(({ name, part }) => (shows.includes(part) ? name : [])));
@@ -196,7 +200,7 @@ export abstract class PlayerBase extends View {
   #setStage(model: Model): void {
     if (this.#face === undefined || this.#current === undefined) return;
     const { scene, figure } = this.#stageFor(this.#face, this.#current);
-    showFigure(figure, scene.pointers, model);
+    showFigure(figure, scene.pointers, model, () => this.reportLoadFailure(model));
     const stage = document.querySelector<HTMLElement>(".lesson-stage");
     if (JSON.stringify(scene) === JSON.stringify(this.#scene)) return;
     this.#scene = scene;

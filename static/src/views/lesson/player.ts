@@ -139,7 +139,8 @@ export class Player extends PlayerBase {
     );
     document.body.toggleAttribute("data-following", !model.control);
     document.body.toggleAttribute("data-exploring", spot.kind === "exploring");
-    showPlot(this.lesson?.player?.decks[model.course?.step ?? ""], spot.kind === "card" ? cards[spot.n] : undefined);
+    const deck = this.lesson?.player?.decks[model.course?.step ?? ""];
+    showPlot(deck, spot.kind === "card" ? cards[spot.n] : undefined, () => this.reportLoadFailure(model));
     this.dataset["spot"] = `${model.course?.step ?? ""} ${spotName(spot)}`;
     const isBusy = model.control && (this.#playthrough?.isBusy !== false || this.saver.isBusy);
     this.toggleAttribute("data-busy", this.#leaving || isBusy || awaitsClass(model));

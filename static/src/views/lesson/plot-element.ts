@@ -6,14 +6,13 @@ import type { Experiment, PlotState } from "../../lesson/plots";
 let shown: { readonly element: HTMLElement; readonly experiment: Experiment; readonly state: PlotState } | undefined;
 
 /** Without a state, the element stays as it is, so that it keeps its sliders while a card shows the cluster. */
-export function updateElement(experiment: Experiment | undefined, state: PlotState | undefined): void {
+export async function updateElement(experiment: Experiment | undefined, state: PlotState | undefined): Promise<void> {
   // The result must not stay behind as the "previous curve" when the learner goes back to the question.
   if (shown !== undefined && (shown.experiment !== experiment || (shown.state === "result" && state === "before"))) {
     shown.element.remove();
     shown = undefined;
   }
   if (experiment === undefined || state === undefined || state === shown?.state) return;
-  void loadExperiment();
   const element = shown?.element ?? document.createElement("pg-experiment");
   const { name, params, before, sliders = [] } = experiment;
   const isOpen = state === "before";
@@ -25,4 +24,5 @@ export function updateElement(experiment: Experiment | undefined, state: PlotSta
   element.toggleAttribute("paused", isOpen && before === undefined);
   if (shown === undefined) document.querySelector(".scene")?.append(element);
   shown = { element, experiment, state };
+  await loadExperiment();
 }
