@@ -27,6 +27,8 @@ export type Scene = {
   readonly roles?: boolean;
   /** Whether a question is open, which the picture must not answer. */
   readonly asks?: boolean;
+  /** Whether the learner has to find the right move. */
+  readonly isTask?: boolean;
   /** What else the picture leaves out: "messages", "heartbeats", "timers", "counts" or "clients". */
   readonly hides?: readonly string[];
   readonly pointers: readonly Pointer[];

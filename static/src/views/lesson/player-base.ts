@@ -177,11 +177,12 @@ export abstract class PlayerBase extends View {
     const own = { ...sceneOf(step, { hides }, pointersIn(text)), ...free };
     const isFree = ["exploring", "summary"].includes(face.kind) || this.showsPlot();
     const figure = isFree ? undefined : figureOf(deck, text);
-    const pictures = picturesOf(figure, face.kind === "task");
+    const [asks, isTask] = [document.body.hasAttribute("data-asks"), face.kind === "task"];
+    const pictures = picturesOf(figure, isTask);
     const [shown, next = shown] = [0, 1].map((n) => pictures[(this.#switches + n) % pictures.length]);
     const pointers = upcoming === undefined ? own.pointers : [];
     return {
-      scene: { ...own, pointers, namesTerms: namesTerms(text), asks: document.body.hasAttribute("data-asks") },
+      scene: { ...own, pointers, namesTerms: namesTerms(text), asks, isTask },
       figure: shown === "figure" ? figure?.name : undefined,
       next: next === shown ? undefined : next,
     };

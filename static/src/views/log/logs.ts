@@ -4,7 +4,7 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import { settled } from "../../browser/layout";
-import { conflicts, lastIndex } from "../../run/logs";
+import { lastIndex } from "../../run/logs";
 import { ofHighestTerm } from "../../run/membership";
 import type { State } from "../../wire/protocol";
 import { termColour } from "../../words/labels";
@@ -13,7 +13,7 @@ import { logTable, type Row } from "../picture/log";
 import { widthOfAll } from "./columns";
 import { nameWidth } from "./fit";
 import { lookOf, type Sheet } from "./rows";
-import { factsOf, subjectOf } from "./sheet";
+import { factsOf, markedConflicts, subjectOf } from "./sheet";
 import { linesUnder, TableView } from "./table-view";
 
 /** Width of a column, in CSS pixels; the style sheet has the same. */
@@ -75,7 +75,7 @@ export class Logs extends TableView {
       columns,
       facts,
       style: { isLarge: true, terms: "all" },
-      conflicts: conflicts(state),
+      conflicts: markedConflicts(model),
     };
     const cursor = this.cursorIn(model, columns);
     const window = {

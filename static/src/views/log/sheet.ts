@@ -111,6 +111,12 @@ function termsOf({ model, marks }: Subject, hasConflict: boolean): Style["terms"
   return hasConflict || marks.needsTerms ? "decide" : "quiet";
 }
 
+/** During a question or a task, the learner has to find the conflicts by comparing terms. */
+export function markedConflicts(model: Model): Sheet["conflicts"] {
+  const scene = sceneOf(model);
+  return scene?.asks || scene?.isTask ? new Map() : conflictsOf(model.state);
+}
+
 /** The entry at the `focused` index stays in view, for keyboard users. */
 export function fitSheet(subject: Subject, { width, isLarge }: Fit, focused?: number): Sheet {
   const { model, marks, countsSides } = subject;
@@ -151,7 +157,7 @@ export function fitSheet(subject: Subject, { width, isLarge }: Fit, focused?: nu
   const headed = columns
     .filter((one) => isIntroduced(one, model))
     .map((one) => (one.hides ? { ...one, head: hidden } : { ...one, ...unnumbered, look: lookOf(one.index, marks) }));
-  return { columns: headed, facts, style, marks, countsSides, conflicts };
+  return { columns: headed, facts, style, marks, countsSides, conflicts: markedConflicts(model) };
 }
 
 function isIntroduced({ index, hides }: FittedColumn, { state, hidden = [] }: Model): boolean {

@@ -82,6 +82,19 @@ test("the first conflict stays in view, and then small entries show their terms"
   assert.deepEqual(table(modelOf(now, saying("led"))), ["S1 … T2:x=3 … T2:x=32", "S2 … T1:x=3 … _"]);
 });
 
+test("a lesson's question or task shows the terms of a conflict, but doesn't mark it", () => {
+  const now = cluster({ role: "leader", currentTerm: 2, log: log("112") }, { log: log("111") });
+  const marked = (more: Partial<Scene>): unknown => {
+    const subject = subjectOf(modelOf(now, { scene: { ...scene, ...more } }), false);
+    const sheet = fitSheet(subject, { place: "below", width: 260, row: 24, isLarge: false, isCard: false });
+    const { conflict, above } = subject.rows(sheet)[1]?.cell(3) ?? {};
+    return { conflict, above };
+  };
+  assert.deepEqual(marked({}), { conflict: true, above: "T1" });
+  assert.deepEqual(marked({ asks: true }), { conflict: false, above: "T1" });
+  assert.deepEqual(marked({ isTask: true }), { conflict: false, above: "T1" });
+});
+
 test("a lesson keeps what its card points at and the end of each log, or else shows the whole pattern of terms", () => {
   const pointers = [{ kind: "entry", index: 20, server: "S1", label: "this one" }];
   const long = cluster({ log: log("1".repeat(40)) }, { log: log("11") });
