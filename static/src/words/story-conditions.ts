@@ -145,9 +145,11 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     return String(then?.servers.filter((one) => one.Up && !one.Frozen && lacks(one)).map(({ Name }) => Name));
   };
 
-  const roles: Verdicts<"wasLeader" | "wasCandidate"> = {
+  const roles: Verdicts<"wasLeader" | "wasCandidate" | "absent"> = {
     wasLeader: () => chapter.some((then) => then.leader === claim.server),
     wasCandidate: () => runs(named(claim.server, before)),
+    absent: () =>
+      run.moments.filter((then) => then.seq < now.seq && named(claim.server, then)?.Up).at(-1)?.leader === claim.server,
   };
   const lines: Verdicts<LineKind> = {
     event: () => now.action ?? happened({ kind: "snapshot", server: claim.server }),

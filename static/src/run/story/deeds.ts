@@ -23,14 +23,16 @@ export function followDeeds(plot: Plot, step: Step): Plot {
   // Wiping a disk or forcing a new cluster stops a server first, which the visitor didn't ask for.
   const own = event.kind === "wiped" || event.kind === "forced" ? withoutCrash(story, event.server) : story;
   const isNamed = own.lines.some((line) => line.role !== undefined);
-  const role = isNamed ? undefined : roleOf(deed, step);
+  const role = isNamed ? undefined : roleOf(plot, deed, step);
   // A request doesn't change why elections fail.
   const deeds = [...plot.deeds, deed.kind].slice(0, deedsKept);
   return say({ ...own, deeds, defeats: deed.requests ? own.defeats : {} }, { ...deed, event, isDeed: true, role });
 }
 
-/** The leader or candidate that a fault hit. Other lines name the leader themselves, or aren't about its role. */
-function roleOf({ kind, servers }: Claim<Deed>, { event, before }: Step): Line["role"] {
+/** The leader or candidate that a fault hit, or the old leader that restarts. Other lines name the leader themselves, or aren't about its role. */
+function roleOf(plot: Plot, { kind, servers }: Claim<Deed>, { event, before }: Step): Line["role"] {
+  if (event.kind === "restarted" && plot.crashedAsLeader.includes(event.server))
+    return { kind: "absent", server: event.server };
   const isFault = /^(crash|freeze|split|remove)$/.test(kind) || /^(disk|drift|link|wiped)$/.test(event.kind);
   if (!isFault) return undefined;
   const hit = servers ?? (event.kind === "link" ? [event.from, event.to] : "server" in event ? [event.server] : []);

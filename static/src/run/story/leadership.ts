@@ -32,10 +32,13 @@ export function followLeadership(plot: Plot, { event, before, after }: Step): Pl
       return event.reason === "aborted"
         ? say(plot, { kind: "aborted", server: event.peer, leader: event.server, event })
         : plot;
-    case "crashed":
+    case "crashed": {
+      const others = plot.crashedAsLeader.filter((name) => name !== event.server);
+      const crashedAsLeader = workingLeader(before)?.server === event.server ? [...others, event.server] : others;
       return plot.won?.server === event.server && serverOf(before, event.server)?.role === "leader"
-        ? { ...plot, leaderCrashed: event.at }
-        : plot;
+        ? { ...plot, crashedAsLeader, leaderCrashed: event.at }
+        : { ...plot, crashedAsLeader };
+    }
     default:
       return plot;
   }
@@ -55,7 +58,10 @@ function timeOut(plot: Plot, event: EventOf<"timerFired">, state: State): Plot {
   // Otherwise the visitor's latest action would seem to have caused this election.
   const isUnexplained =
     plot.leaderCrashed !== undefined &&
-    !plot.lines.some(({ kind, servers }) => kind.startsWith("crash") && servers?.includes(plot.won?.server ?? ""));
+    !plot.lines.some(
+      ({ kind, servers, role }) =>
+        (kind.startsWith("crash") || role?.kind === "absent") && servers?.includes(plot.won?.server ?? ""),
+    );
   return isUnexplained ? say(next, { kind: "absent", server: plot.won?.server, event }) : next;
 }
 

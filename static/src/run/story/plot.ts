@@ -31,7 +31,7 @@ export type Line = Claim<LineKind> & {
   readonly event: Event;
   readonly isDeed?: boolean;
   /** The role that made an action interesting. */
-  readonly role?: Claim<"wasLeader" | "wasCandidate"> | undefined;
+  readonly role?: Claim<"wasLeader" | "wasCandidate" | "absent"> | undefined;
 };
 
 export type Position = Pick<Entry, "index" | "term">;
@@ -106,6 +106,8 @@ export type Plot = Chapter & {
   readonly lacked?: readonly ServerName[];
   /** When its winner crashed. */
   readonly leaderCrashed?: Micros | undefined;
+  /** The servers whose latest crash hit them as the working leader. */
+  readonly crashedAsLeader: readonly ServerName[];
   /** The index of the latest committed configuration. A crash erases that from the state. */
   readonly configIndex?: number;
   /** The term in which each server last ran for leader. */
@@ -125,6 +127,7 @@ export const noPlot: Plot = {
   seen: [],
   requests: [],
   lagging: [],
+  crashedAsLeader: [],
   ran: {},
   isolated: {},
   defeats: {},
