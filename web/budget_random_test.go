@@ -36,7 +36,7 @@ var (
 const (
 	// maxLive is half of the 200 MB that request-limits.md promises, because the collector lets the heap grow to twice that.
 	maxLive = 100 << 20
-	// maxAllocated includes garbage. It stands in for the 2 s of CPU time, which depends on the machine.
+	// maxAllocated includes garbage. It is a proxy for the 2 s of CPU time, which depends on the machine.
 	maxAllocated = 1 << 30
 )
 

@@ -82,7 +82,7 @@ test("a printed moment is a figure: time, ring, sentence and filled logs on one 
     for (const part of [".clock", "pg-ring svg.ring", "pg-narration .sentence", ".log-table"]) await v.page.locator(part).waitFor();
     assert.equal(await v.page.locator("button:visible, a:visible, input:visible, select:visible, summary:visible").count(), 0, depth);
     const [sheet, ring] = await v.page.evaluate(() => [".stage", ".cluster-picture"].map((part) => document.querySelector(part)?.getBoundingClientRect().width));
-    assert.equal(ring, sheet, `the picture stands in the middle of the sheet (${depth})`);
+    assert.equal(ring, sheet, `the picture is centered on the sheet (${depth})`);
     assert.equal(await v.page.locator(".log-table .entry").first().evaluate((entry) => getComputedStyle(entry).getPropertyValue("print-color-adjust") || getComputedStyle(entry).getPropertyValue("-webkit-print-color-adjust")), "exact");
     assert.equal((await v.page.pdf({ format: "A4" })).toString("latin1").match(/\/Type\s*\/Page\b/g)?.length, 1, depth);
     await v.page.emulateMedia({ media: "screen" });

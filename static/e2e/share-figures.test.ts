@@ -31,7 +31,7 @@ async function saved(button: Locator): Promise<{ readonly name: string; readonly
   return { name: download.suggestedFilename(), bytes: readFileSync(await download.path()) };
 }
 
-/** Opens an empty folder from the disk in a browser context of its own, offline. */
+/** Opens an empty folder from the disk in a separate, offline browser context. */
 async function fromDisk(beside: Page, body: (page: Page) => Promise<void>) {
   const dir = mkdtempSync(join(tmpdir(), "shared-"));
   const context = await beside.context().browser()?.newContext({ offline: true });

@@ -158,7 +158,7 @@ func playgroundStage(p *i18n.Printer) templ.Component {
 	})
 }
 
-// clusterPicture is the ring and the table. Its children stand in for the ring until the script draws it.
+// clusterPicture is the ring and the table. Its children are shown until the script draws the ring.
 func clusterPicture() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -75,7 +75,7 @@ func (h *Handlers) LoadRecording(ctx context.Context, query url.Values) (story.S
 	if err != nil || query.Get("flipped") != "1" {
 		return s, err
 	}
-	ctx = budget.With(ctx, budget.Request) // an embed's route has no budget of its own
+	ctx = budget.With(ctx, budget.Request) // the embed route isn't metered
 	err = h.inSlot(ctx, func() (err error) {
 		s, err = s.Flipped(ctx)
 		return err
@@ -133,7 +133,7 @@ func (h *Handlers) Embed(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	// Other embeds share this route, which has no budget of its own.
+	// Other embeds share this route, which isn't metered.
 	p := httpx.Printer(r)
 	recorded, err := h.recorded(budget.With(r.Context(), budget.Request), refOf(r), p)
 	if errors.Is(err, budget.ErrExceeded) {

@@ -60,7 +60,7 @@ function ruleMove({ broken, violations }: State, { t }: Translator): Move | unde
   if (first && violations.length > 0) return { label: t("ui.next.mend"), commands: [first, ...rest] };
   const rule = broken.find((one) => rulesWithStory.includes(one) || rulesWithCounterexample.includes(one));
   if (rule === undefined) return undefined;
-  // An exported site has no server to fill a frame, so there the story gets a page of its own.
+  // An exported site has no server to fill a frame, so there the story opens as a separate page.
   const way = rulesWithStory.includes(rule) && !isExported() ? { rule } : { path: `/counterexamples/${rule}` };
   return { label: t("ui.next.fail"), ...way };
 }

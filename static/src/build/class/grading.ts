@@ -98,7 +98,7 @@ export class Grading {
     this.#draw();
   }
 
-  /** Each file gets a sandbox of its own, so that one student's code can't affect another's grade. */
+  /** Each file gets a separate sandbox, so that one student's code can't affect another's grade. */
   async #grade(row: Row): Promise<Row> {
     if (this.#strikes.of(row.name) > 1) return { ...row, obstacle: "stuck" };
     const sandbox = new Sandbox(this.#main);

@@ -97,7 +97,7 @@ export class Replica {
         if (!this.peers.includes(to)) fail("error", "notPeer", { value: show(to) });
         const type = request?.type;
         if (type !== "RequestVote" && type !== "AppendEntries") reject("request.type", type, "needsType");
-        // A leader may send each entry in a request of its own.
+        // A leader may send each entry in a separate request.
         const n = limits.sends + this.peers.length * this.log.length;
         if (this.effects.sends.push({ to, body: seal(request, type, this.name) }) > n)
           fail("error", "manySends", { n });

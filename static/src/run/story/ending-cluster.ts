@@ -107,7 +107,7 @@ export function routine(plot: Plot, state: State, leader: Server): Ending {
   const others = String(without?.servers) === String(lineOf(plot, "crashLeader")?.servers) ? undefined : without;
   const request = state.workload ? undefined : newest(plot.requests);
   const tie = tiebreak(plot, state, leader);
-  // Whoever causes a split vote wants to know what ends it.
+  // A visitor who causes a split vote wants to know what ends it.
   if (tie && lineOf(plot, "timeout", "align")) return end({ kind: "led", ...about }, tie, others);
   if (request?.committed && request.committed.at <= (plot.replacedCrash ?? -1) && holds(leader, request, state))
     return end({ kind: "survivedCrash", requests: [request] }, kept(plot, request, state, leader) ?? data, tie);

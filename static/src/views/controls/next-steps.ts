@@ -17,7 +17,7 @@ export class NextSteps extends View {
   #mayPause = true;
   /** Whether the visitor stopped the clock, as opposed to an undo, a link or the page itself. */
   #isHeld = false;
-  /** Whether the visitor has made a move of their own. */
+  /** Whether the visitor has made a move that the tour didn't suggest. */
   #hasLeftTour = false;
   /** What has happened at the stop that the tour is at, or on its way to. */
   #here: { place?: number | undefined; hasWaited?: boolean; hasLooked?: boolean; goesOn?: boolean } = {};

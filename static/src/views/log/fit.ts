@@ -10,7 +10,7 @@ export type Fit = {
   readonly row: number;
   /** Large entries have a line for their term. */
   readonly isLarge: boolean;
-  /** Whether the table is on a card of its own. */
+  /** Whether the table is on a separate card. */
   readonly isCard: boolean;
 };
 
