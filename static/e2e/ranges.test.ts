@@ -68,6 +68,17 @@ for (const [lang, screen] of [
   });
 }
 
+test("the time bar fits 312 px", async ({ program, visit }) => {
+  for (const lang of ["en", "zh"] as const) {
+    const { page } = await visit(`${program.url}/ranges?lang=${lang}`, { viewport: { width: 312, height: 640 } });
+    const share = await page
+      .locator(".time")
+      .getByText(words("ui.share", {}, lang))
+      .boundingBox();
+    assert.ok(share && share.x + share.width <= 312, `${lang}: ${JSON.stringify(share)}`);
+  }
+});
+
 test("the keyboard stops a range, and a screen reader can count its copies @smoke", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/ranges`);
   await says(page, "3 of 9");
