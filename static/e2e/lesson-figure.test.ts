@@ -65,6 +65,19 @@ test("in a task, the figure is drawn from the learner's own run", async (stage) 
   assert.equal((await learner.next()).step, "never");
 });
 
+test("no card marks the conflict that a task asks for, but exploring does", async (stage) => {
+  const page = await open(stage, "same-logs", "spot");
+  const learner = new Learner(page);
+  const marks = page.locator("pg-stored").getByLabel(words("ui.log.conflicts"));
+  await learner.settled();
+  await page.locator("pg-stored", { hasText: "y=2" }).waitFor();
+  assert.equal(await marks.count(), 0);
+  await learner.playUntil("task");
+  assert.equal(await marks.count(), 0);
+  await learner.use("explore");
+  await marks.waitFor();
+});
+
 for (const [script, lesson, step] of [
   ["figure-element-*", "members-change", "two-at-once"],
   ["plot-element-*", "tuning", "spread"],

@@ -27,7 +27,7 @@ export type Scene = {
   readonly roles?: boolean;
   /** Whether a question is open, which the picture must not answer. */
   readonly asks?: boolean;
-  /** Whether the learner has to find the right move. */
+  /** Whether the step is a task, in which the learner has to find the right move. */
   readonly isTask?: boolean;
   /** What else the picture leaves out: "messages", "heartbeats", "timers", "counts" or "clients". */
   readonly hides?: readonly string[];

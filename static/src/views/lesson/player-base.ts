@@ -177,8 +177,9 @@ export abstract class PlayerBase extends View {
     const own = { ...sceneOf(step, { hides }, pointersIn(text)), ...free };
     const isFree = ["exploring", "summary"].includes(face.kind) || this.showsPlot();
     const figure = isFree ? undefined : figureOf(deck, text);
-    const [asks, isTask] = [document.body.hasAttribute("data-asks"), face.kind === "task"];
-    const pictures = picturesOf(figure, isTask);
+    const asks = document.body.hasAttribute("data-asks");
+    const isTask = face.kind !== "exploring" && deck.cards.some(({ kind }) => kind === "task");
+    const pictures = picturesOf(figure, face.kind === "task");
     const [shown, next = shown] = [0, 1].map((n) => pictures[(this.#switches + n) % pictures.length]);
     const pointers = upcoming === undefined ? own.pointers : [];
     return {
