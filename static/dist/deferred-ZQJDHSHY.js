@@ -1,1 +1,0 @@
-import{E as b,H as c,I as d,J as e}from"./chunk-H2V4JL4C.js";import"./chunk-2A7MESI7.js";import"./chunk-ZKLZH6VW.js";import{I as a}from"./chunk-4HM732TZ.js";import"./chunk-64AGBAMX.js";import"./chunk-UMV42QEB.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};
