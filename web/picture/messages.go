@@ -6,7 +6,6 @@ import (
 	"math"
 	"slices"
 
-	"raftplayground/internal/draw/routine"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -55,20 +54,7 @@ func (c *canvas) pill(p pill, at point) {
 func (r *ring) drawMessages() {
 	var pills occupied
 	var worded []func() // drawn over the dots
-	type news struct {
-		from, to sim.Party
-		kind     sim.MessageType
-		upTo     raft.Index
-	}
-	sent := map[news]bool{}
-	for _, m := range r.messages {
-		// A leader sends entries with each heartbeat until it has a reply, and each of those gets a reply.
-		what := news{m.From, m.To, m.Type, m.Raft.Index + raft.Index(len(m.Raft.Entries))}
-		repeats := sent[what] && m.Paxos == nil
-		sent[what] = true
-		if m.From == m.To || !r.view.Question && r.isQuiet(m, repeats) {
-			continue
-		}
+	for _, m := range r.shownMessages() {
 		p := pill{glyphOf(m), clip(r.o.says(m), pillTextSize, widestPill, boldWidth)}
 		parts, clear := []float64{0.34}, &pills
 		if r.view.Question {
@@ -138,34 +124,6 @@ func (r *ring) route(m *sim.Message) func(part float64) point {
 		at := curveAt(from, via, to, clear+part*(1-2*clear))
 		return point{at.X + aside.X, at.Y + aside.Y}
 	}
-}
-
-// isQuiet reports whether the page hides a message because it says nothing new: see said in static/src/views/ring/messages.ts.
-func (r *ring) isQuiet(m *sim.Message, repeats bool) bool {
-	from, _ := m.From.Node()
-	id, isServer := m.To.Node()
-	if !isServer {
-		return false
-	}
-	to := r.server(int(id) - 1)
-	switch entries := m.Raft.Entries; glyphOf(m).word {
-	case "ui.message.heartbeat":
-		return slices.ContainsFunc(r.state.Operations, func(op sim.Operation) bool { return op.Op != "read" && op.Outcome == "" })
-	case "ui.message.voteGranted":
-		return to.Role == "leader"
-	case "ui.message.appendOk":
-		return repeats || to.Role != "leader" || !isWritten(r.state) || routine.Is(m, func(*raft.Message) raft.Index { return to.Peers[from].MatchIndex })
-	case "ui.message.appendRefused": // a log that is merely shorter gets the entries next
-		return m.Paxos == nil && m.Raft.Term <= to.CurrentTerm && contradiction(r.server(int(from)-1), to, 0, lastIndex(to)) == 0
-	case "ui.message.entries":
-		if len(entries) == 0 { // Multi-Paxos
-			return false
-		}
-		// A leader never stops sending a crashed server what it lacks.
-		last := &entries[len(entries)-1]
-		return repeats || has(to, last) || to.Status == sim.StatusCrashed && last.Index <= r.server(int(from)-1).CommitIndex
-	}
-	return false
 }
 
 // pillWords maps the name of a kind of message to what the page writes on it.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftplayground/raft"
+	"raftplayground/raft/sim"
 )
 
 // A write is followed from the client to the followers and back. Routine replies stay out of the picture.
@@ -42,5 +43,28 @@ func TestMessagesSayWhatIsNew(t *testing.T) {
 	}
 	if idle := wordsUntil(800_000); !slices.Equal(idle, []string{"♥"}) {
 		t.Errorf("an idle cluster's messages say %q", idle)
+	}
+}
+
+func TestCrowdOfMessagesIsBoundedAndKeepsTheClients(t *testing.T) {
+	run := sim.Scenario{Version: 1, Seed: 7, Servers: 9, Config: sim.DefaultConfig(), Until: 6_000_000}
+	run.Config.Latency = 2_000_000
+	run.Actions = []sim.Action{{At: 5_900_000, Do: "write", Key: "x", Value: new("7")}}
+	cluster, err := run.Run(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	state := cluster.State()
+	if len(state.Messages) < 500 {
+		t.Fatalf("only %d messages are in flight", len(state.Messages))
+	}
+	for _, view := range []View{{}, {Question: true}} {
+		ring := view.Ring(&state, english().Words)
+		if got := strings.Count(ring, `class="message"`); got != maxMessages || len(ring) > 40_000 {
+			t.Errorf("%+v: %d messages in %d bytes", view, got, len(ring))
+		}
+		if !strings.Contains(ring, `stroke="var(--client)" stroke-width="2.2" stroke-linejoin`) {
+			t.Errorf("%+v: the client's request has no arrowhead, so it was left out", view)
+		}
 	}
 }
