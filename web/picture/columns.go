@@ -32,6 +32,9 @@ func widthOfAll(columns []column) (width float64) {
 // fitColumns chooses the indexes that fit in a width: the counted write, the first conflict, and then the newest entries. It
 // follows static/src/views/log/columns.ts.
 func (t *table) fitColumns(room float64) []column {
+	if t.view.NoEntries {
+		return nil
+	}
 	first, last := snapshotIndex(&t.state.Servers[0]), raft.Index(0)
 	var conflict, written raft.Index
 	for i := range t.state.Servers {
@@ -51,7 +54,8 @@ func (t *table) fitColumns(room float64) []column {
 	widths := map[raft.Index]float64{}
 	columnAt := func(index raft.Index) column {
 		if widths[index] == 0 {
-			widths[index] = min(t.columnWidth(index), room-2*markWidth)
+			// Every column takes some room, so the room bounds how many are tried.
+			widths[index] = max(markWidth, min(t.columnWidth(index), room-2*markWidth))
 		}
 		return column{index: index, width: widths[index]}
 	}
