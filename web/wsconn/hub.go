@@ -53,6 +53,7 @@ type Hub struct {
 	compressors compressors
 	deep        *workerpool.Workers // for writes and commands, so that the goroutines of viewers stay small
 	live        sync.WaitGroup
+	tabs        tabs
 
 	mu       sync.Mutex
 	viewers  map[*viewer]struct{}
@@ -142,9 +143,10 @@ func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, stream Stream) error
 		go v.end(restarting)
 		return nil
 	}
+	tab := tabOf(r)
 	go func() {
 		defer h.remove(v)
-		v.run()
+		h.tabs.run(tab, v)
 	}()
 	return nil
 }
