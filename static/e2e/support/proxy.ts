@@ -13,6 +13,7 @@ export class Wire {
   readonly #ends = new Set<Socket>();
   #whole = true;
   #rate = Infinity;
+  #stalled: { readonly requests?: Promise<void>; readonly replies?: Promise<void> } = {};
   #held: Promise<void> = Promise.resolve();
 
   /** The address to open instead of the program's own, without a slash at the end. */
@@ -57,6 +58,13 @@ export class Wire {
     return release;
   }
 
+  /** stall delays all traffic in one direction until the function that it returns is called. */
+  stall(direction: "requests" | "replies"): () => void {
+    let release = (): void => undefined;
+    this.#stalled = { [direction]: new Promise<void>((resolve) => (release = resolve)) };
+    return release;
+  }
+
   async close(): Promise<void> {
     this.cut();
     await new Promise((resolve) => this.#server.close(resolve));
@@ -85,12 +93,14 @@ export class Wire {
   async *#late(requests: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     for await (const request of requests) {
       if (request.includes("Upgrade: websocket")) await this.#held;
+      await this.#stalled.requests;
       yield request;
     }
   }
 
   async *#thin(answers: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     for await (let rest of answers) {
+      await this.#stalled.replies;
       while (rest.length > 0) {
         const sip = Math.ceil(this.#rate / SIPS);
         yield rest.subarray(0, sip);

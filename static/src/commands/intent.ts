@@ -33,8 +33,8 @@ export type Intent =
   | { readonly kind: "fetch"; readonly element: "table" | "split" }
   /** Opens or closes a panel. A server given is selected first. */
   | { readonly kind: "panel"; readonly panel: Panel; readonly close?: boolean; readonly server?: ServerName }
-  /** Sends a command for the lesson player. `done` is called with the outcome once the page shows it. */
-  | { readonly kind: "request"; readonly command: Command; readonly done: (accepted: boolean) => void }
+  /** Sends a command for the lesson player. `done` is called with the outcome once the page shows it, or without one if the connection is lost. */
+  | { readonly kind: "request"; readonly command: Command; readonly done: (accepted?: boolean) => void }
   /** Tells the stage what a lesson card is about. */
   | { readonly kind: "scene"; readonly scene: Scene }
   /** Connects the page to another session, such as the one for a lesson's next step. */

@@ -116,3 +116,16 @@ test("an answer that does not reach the class is said to be lost", () => {
   sender.answered(2);
   assert.equal(said(sender), undefined);
 });
+
+test("reconnecting clears the notice, and repeats only the latest unconfirmed answer", () => {
+  const { sender, sent } = opened();
+  sender.tell({ do: "name", name: "Ann" });
+  sender.answered(1);
+  sender.tell({ do: "answer", question: 1, option: 0 });
+  sender.tell({ do: "answer", question: 1, option: 2 });
+  sender.tell({ do: "ask", prepared: 1 });
+  sender.cut();
+  sender.reconnected();
+  assert.deepEqual(sent.slice(4), [{ do: "answer", question: 1, option: 2 }]);
+  assert.equal(said(sender), undefined);
+});

@@ -28,6 +28,8 @@ export class Sender {
   readonly #words: Translator;
   /** What was sent and is not answered yet; undefined for what the class was told. */
   readonly #sent = new Map<number, Command | undefined>();
+  /** The latest unanswered class command of each kind that is safe to send twice. */
+  readonly #unconfirmed = new Map<string, { readonly id: number | undefined; readonly command: ClassCommand }>();
   #pending: readonly Command[] = [];
   #last = 0;
   /** The ID of the last command that the server accepted. */
@@ -83,7 +85,9 @@ export class Sender {
 
   /** tell sends a command to the class, or says that there is no line to it. */
   tell(command: ClassCommand): void {
-    if (this.#put(this.#line.send(command), undefined) === undefined) this.#notConnected();
+    const id = this.#put(this.#line.send(command), undefined);
+    if (["name", "answer", "present"].includes(command.do)) this.#unconfirmed.set(command.do, { id, command });
+    if (id === undefined) this.#notConnected();
   }
 
   /** Only the first can be told to be possible: the others are, once those before them took effect. */
@@ -99,6 +103,7 @@ export class Sender {
 
   answered(id: number): void {
     this.accepted = id;
+    this.#confirm(id);
     if (this.#sent.delete(id) && id > this.#noticedAt) this.#notice = undefined;
   }
 
@@ -106,6 +111,7 @@ export class Sender {
     const { id, code, reason } = frame;
     const command = id === undefined ? undefined : this.#sent.get(id);
     if (id !== undefined) this.#sent.delete(id);
+    this.#confirm(id);
     const own = command !== undefined && code === "impossible" ? noSuchMoment(command, this.#words) : undefined;
     const refused = command === undefined || code !== "impossible" ? {} : { refused: command };
     const detail = frame.cause === undefined || code === "badCommand" ? { detail: reason } : {}; // else the text says it all
@@ -116,6 +122,16 @@ export class Sender {
   cut(): void {
     if (this.#sent.size > 0) this.#notConnected();
     this.#sent.clear();
+  }
+
+  /** Withdraws the notice about the connection, and repeats what the class may have missed. */
+  reconnected(): void {
+    if (this.#notice?.text === this.#words.t("ui.why.notConnected")) this.dismiss();
+    for (const { id = 0, command } of this.#unconfirmed.values()) if (!this.#sent.has(id)) this.tell(command);
+  }
+
+  #confirm(id: number | undefined): void {
+    for (const [kind, sent] of this.#unconfirmed) if (sent.id === id) this.#unconfirmed.delete(kind);
   }
 
   #put(id: number | undefined, command: Command | undefined): number | undefined {

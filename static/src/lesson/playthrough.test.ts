@@ -4,6 +4,7 @@ import { setImmediate as idle } from "node:timers/promises";
 
 import type { Command } from "../wire/protocol";
 import type { Card, Deck } from "./deck";
+import { deliver } from "./delivery";
 import type { Step } from "./lesson";
 import type { Cluster, Frame } from "./playthrough";
 import { Playthrough } from "./playthrough";
@@ -40,6 +41,8 @@ class Session {
   readonly play: Playthrough;
   finished = 0;
   refuses = false;
+  /** What the connection loses of each of the next commands. */
+  losses: ("command" | "reply" | undefined)[] = [];
   #crashed: string[] = [];
   #at = 0;
   #until: number | undefined;
@@ -48,7 +51,12 @@ class Session {
     this.#at = at;
     const host = {
       cluster: () => this.cluster,
-      send: async (command: Command) => this.#take(command),
+      send: (command: Command) =>
+        deliver(command, {
+          cluster: () => this.cluster,
+          request: async (one) => this.#carry(one),
+          resync: async () => true,
+        }),
       isDriven: () => isDriven,
       changed: () => undefined,
       finished: () => void this.finished++,
@@ -109,6 +117,12 @@ class Session {
     return this.press();
   }
 
+  #carry(command: Command): boolean | undefined {
+    const lost = this.losses.shift();
+    const reply = lost === "command" ? undefined : this.#take(command);
+    return lost === undefined ? reply : undefined;
+  }
+
   #take(command: Command): boolean {
     this.sent.push(command.do);
     if (this.refuses) return false;
@@ -144,6 +158,23 @@ test("a second press is ignored while a command is in flight, and a refused comm
   session.play.next();
   assert.equal(await session.press(), "running/2/0");
   assert.deepEqual([session.cluster.actions, session.cluster.playing], [2, true]);
+});
+
+test("losing any command or reply changes neither the cards nor the cluster", async () => {
+  const play = async (deck: Deck, losses: Session["losses"]): Promise<unknown[]> => {
+    const session = Object.assign(new Session(deck), { losses });
+    const seen: unknown[] = [];
+    for (const button of ["next", "next", "next", "next", "skip", "replay", "skip", "back", "next"] as const)
+      seen.push(await session.press(button), session.cluster);
+    return seen;
+  };
+  for (const deck of [guided, task]) {
+    const expected = await play(deck, []);
+    for (let n = 0; n < 12; n++) {
+      for (const losses of [["command"], ["reply"], ["command", "reply"]] as const)
+        assert.deepEqual(await play(deck, [...Array(n), ...losses]), expected, `${losses} after ${n} commands`);
+    }
+  }
 });
 
 test("Back undoes a card's moves before it leaves the card", async () => {

@@ -60,7 +60,7 @@ export class App {
   #course: Course | undefined;
   #scene: Scene | undefined;
   /** What the lesson player waits for, by the id of its command. */
-  readonly #requests = new Map<number, (accepted: boolean) => void>();
+  readonly #requests = new Map<number, (accepted?: boolean) => void>();
   /** What a jump goes to. */
   #landmark: Landmark = "election";
   /** The message under way that is shown in full. */
@@ -270,26 +270,27 @@ export class App {
 
   #statusChanged(status: Status): void {
     document.documentElement.dataset["connection"] = status;
-    if (status !== "open") {
+    if (status === "open") this.#sender.reconnected();
+    else {
       this.#sender.cut();
       this.#moment.cut();
-      for (const id of this.#requests.keys()) this.#settle(id, false);
+      for (const id of this.#requests.keys()) this.#settle(id);
     }
     this.#loop.wake();
   }
 
-  #request(command: Command, done: (accepted: boolean) => void): void {
+  #request(command: Command, done: (accepted?: boolean) => void): void {
     if (command.do === "rewind") this.#moment.now();
     // Only viewers need the card, so it is not worth a notice if it can't be sent.
     const id = command.do === "card" ? this.#connection.send(command) : this.#sender.put(command);
     if (id !== undefined) this.#requests.set(id, done);
     else {
       if (command.do !== "card") this.#sender.may(command);
-      done(false);
+      done();
     }
   }
 
-  #settle(id: number | undefined, accepted: boolean): void {
+  #settle(id: number | undefined, accepted?: boolean): void {
     const done = this.#requests.get(id ?? -1);
     if (id === undefined || done === undefined) return;
     this.#requests.delete(id);

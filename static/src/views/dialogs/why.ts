@@ -251,7 +251,7 @@ export class WhyDialog extends Dialog {
     this.raise({ kind: "now" });
     for (const [i, command] of commands.entries()) {
       if (i >= burst) await new Promise((done) => setTimeout(done, pause));
-      if (!(await new Promise<boolean>((done) => this.raise({ kind: "request", command, done })))) return false;
+      if (!(await new Promise<boolean | undefined>((done) => this.raise({ kind: "request", command, done })))) return false;
     }
     return true;
   }

@@ -57,21 +57,22 @@ function replace(event: MouseEvent): void {
 /**
  * Creates the session for a step, and returns its stream once the page's URL is that session's. The page itself stays,
  * so the next step appears without a blank screen. If that is impossible, it navigates there and returns undefined.
+ * With `canRetry`, it rejects if the network fails, because navigating would end on the browser's error page.
  */
 export async function openStep(
   lesson: string,
   step: string,
   reached: string,
-  learner?: string,
+  learner: string | undefined,
+  canRetry: boolean,
 ): Promise<string | undefined> {
   const url = address(embedded ? stepIn(lesson, step, searchFor(learner), reached) : stepAt(here(), lesson));
   const fields = { lesson, step, reached, learner: learner ?? "" };
   // A sandboxed frame has no origin, so it may not read the response.
-  const response =
-    origin === "null"
-      ? undefined
-      : await fetch(url, embedded ? {} : { method: "POST", body: new URLSearchParams(fields) }).catch(() => undefined);
-  await response?.body?.cancel();
+  const request =
+    origin === "null" ? undefined : fetch(url, embedded ? {} : { method: "POST", body: new URLSearchParams(fields) });
+  const response = await (canRetry ? request : request?.catch(() => undefined));
+  await response?.body?.cancel().catch(() => undefined);
   if (response?.ok === true) {
     const target = new URL(response.url);
     if (sameKindOfPage(target.pathname, address(here()))) {

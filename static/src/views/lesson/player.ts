@@ -10,6 +10,7 @@ import { canTeach } from "../../commands/menus/page-actions";
 import { changesOf } from "../../lesson/changes";
 import { forgetCluster, keepCluster } from "../../lesson/clusters";
 import { allCards } from "../../lesson/deck";
+import { deliver } from "../../lesson/delivery";
 import type { Lesson, Step } from "../../lesson/lesson";
 import { lesson as isLesson } from "../../lesson/lesson";
 import type { Cluster } from "../../lesson/playthrough";
@@ -51,6 +52,9 @@ export class Player extends PlayerBase {
   #version = "";
   /** The last card that viewers were told of. */
   #announced = "";
+  #isConnected = false;
+  /** What waits for the connection to open, or to end for good. */
+  readonly #waiting: (() => void)[] = [];
   #backedUp = "";
   /** Whether the page is on its way to another step's cluster. */
   #leaving = false;
@@ -83,6 +87,7 @@ export class Player extends PlayerBase {
     }
     super.draw(model);
     followFigure(model);
+    this.#followConnection(model);
     if (model.control && model.status === "open" && !this.#leaving) this.#playthrough?.update();
   }
 
@@ -419,6 +424,13 @@ export class Player extends PlayerBase {
   #next(): void {
     const step = this.lesson?.steps.find(({ id }) => id === this.dataset["step"]);
     if (this.#leaving) return;
+    // The next card may have to load a figure or exercises, so the press waits for the connection.
+    if (this.model?.status === "lost") {
+      const { spot } = this.dataset;
+      if (this.#waiting.length === 0 && this.#playthrough?.isRunning === false)
+        this.#waiting.push(() => spot === this.dataset["spot"] && this.#next());
+      return;
+    }
     if (this.#playthrough?.spot.kind === "exploring" && step !== undefined) this.setPanels(step);
     // No run settles a multiple-choice question, so moving on from it completes it.
     if (step !== undefined && this.querySelector(".card[data-kind=predict]") !== null)
@@ -455,7 +467,35 @@ export class Player extends PlayerBase {
   async #send(command: Command): Promise<boolean> {
     // A goal counts once its run is saved, and a rewind leaves that run.
     if (command.do === "rewind" && !(await this.saver.flush())) return false;
+    return deliver(command, {
+      cluster: () => this.#cluster(),
+      request: (one) => this.#request(one),
+      resync: () => this.#resync(),
+    });
+  }
+
+  #request(command: Command): Promise<boolean | undefined> {
     return new Promise((done) => this.raise({ kind: "request", command, done }));
+  }
+
+  #followConnection({ status, control }: Model): void {
+    const isBack = status === "open" && !this.#isConnected;
+    this.#isConnected = status === "open";
+    // The class may have missed a card.
+    if (isBack && control && !this.#leaving && this.#announced !== "")
+      void this.#request({ do: "card", card: this.#announced });
+    if (status === "open" || status === "ended") for (const resume of this.#waiting.splice(0)) resume();
+  }
+
+  /** Waits for the reply to a harmless command. Resolves to false if the cluster or the step is gone by then. */
+  async #resync(): Promise<boolean> {
+    const play = this.#playthrough;
+    while (play !== undefined && play === this.#playthrough && this.model?.status !== "ended") {
+      const reply = await this.#request({ do: "card", card: spotName(play.spot) });
+      if (reply !== undefined) return play === this.#playthrough;
+      await new Promise<void>((resume) => this.#waiting.push(resume));
+    }
+    return false;
   }
 
   #changed(): void {
@@ -471,7 +511,7 @@ export class Player extends PlayerBase {
       const isOver = play.spot.kind === "summary" || this.#review.current !== undefined;
       if (isOver || !this.saver.isRemembered) forgetCluster(lesson.name);
       else keepCluster(lesson.name);
-      void this.#send({ do: "card", card });
+      void this.#request({ do: "card", card });
     }
     this.again();
   }
@@ -484,21 +524,30 @@ export class Player extends PlayerBase {
   #open(step: Step | undefined): void {
     const { lesson } = this;
     if (step === undefined || lesson === undefined || this.#leaving) return;
-    // In a class, the socket can bring the new step before the request for it returns.
-    const restarts = step.id === this.dataset["step"];
     this.#leaving = true;
     this.again();
-    void this.saver.flush().then(async (isSaved) => {
-      if (!isSaved) {
-        this.#leaving = false;
-        this.again();
-        return;
-      }
-      const stream = await openStep(lesson.name, step.id, told(this.progress, lesson.name), this.saver.code);
+    void this.#leaveFor(lesson.name, step);
+  }
+
+  async #leaveFor(name: string, step: Step, retries = 2): Promise<void> {
+    // In a class, the socket can bring the new step before the request for it returns.
+    const restarts = step.id === this.dataset["step"];
+    if (this.model?.status === "lost") await this.#resync();
+    if (!this.#leaving || !(await this.saver.flush())) {
+      this.#leaving = false;
+      this.again();
+      return;
+    }
+    try {
+      const stream = await openStep(name, step.id, told(this.progress, name), this.saver.code, retries > 0);
       // The player is set up for one session per step, so restarting a step needs a new page.
       if (stream !== undefined && restarts) location.reload();
       else if (stream !== undefined) this.raise({ kind: "stream", stream });
-    });
+    } catch (error) {
+      if (retries === 0) throw error;
+      await this.#resync();
+      await this.#leaveFor(name, step, retries - 1);
+    }
   }
 
   /** The keys for playing and stepping move through the cards, and doing the card's next command from a menu counts as pressing its button. */

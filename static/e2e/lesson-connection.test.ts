@@ -1,0 +1,117 @@
+// A lesson continues after its connection stalls or drops.
+
+import assert from "node:assert/strict";
+import { Learner, pressObviousButton, type SeenCard } from "./support/learner";
+import { Wire } from "./support/proxy";
+import { suite } from "./support/suite";
+import type { Visit } from "./support/visit";
+
+const test = suite();
+
+const networkErrors = [/WebSocket connection to .* failed/, /net::ERR_/];
+const outages = ["requests", "replies", "drop"] as const;
+type Outage = (typeof outages)[number];
+
+/** Does something during an outage. The events stand in for the timeouts after which the page gives up and reconnects. */
+async function during(outage: Outage, wire: Wire, v: Visit, act: () => Promise<unknown>): Promise<void> {
+  const release = outage === "drop" ? () => wire.mend() : wire.stall(outage);
+  if (outage === "drop") wire.cut();
+  await act();
+  await v.frame();
+  await v.page.evaluate(() => dispatchEvent(new Event("offline")));
+  await v.connection("lost");
+  release();
+  await v.page.evaluate(() => dispatchEvent(new Event("online")));
+  await v.connection("open");
+}
+
+/** Presses the obvious button of each card during an outage, and returns the cards that wait for a press. */
+async function play(v: Visit, wire: Wire, outage: Outage | undefined, isLast: (card: SeenCard) => boolean) {
+  const learner = new Learner(v.page);
+  const seen: string[] = [];
+  for (let card = await learner.settled(); !isLast(card); card = await learner.settled(card)) {
+    assert.notEqual(card.kind, "exploring", seen.join("\n"));
+    if (card.kind !== "running") seen.push(card.id);
+    const press = async (): Promise<void> => assert.equal(await v.page.evaluate(pressObviousButton, card.kind), "");
+    await (outage === undefined ? press() : during(outage, wire, v, press));
+  }
+  await v.page.getByTestId("notice").waitFor({ state: "detached" });
+  return seen;
+}
+
+for (const lesson of ["replication", "two-leaders"]) {
+  test(`${lesson} shows the same cards if the connection fails at each one`, async ({ program, visit }) => {
+    const wire = await Wire.to(program.url);
+    try {
+      let expected: string[] | undefined;
+      for (const outage of [undefined, ...outages]) {
+        const v = await visit(`${wire.url}/lessons/${lesson}`);
+        v.watch.expect(...networkErrors);
+        const first = await new Learner(v.page).settled();
+        const seen = await play(v, wire, outage, ({ step, kind }) => step !== first.step || kind === "score");
+        expected ??= seen;
+        assert.deepEqual(seen, expected, outage);
+        await v.page.close();
+      }
+    } finally {
+      await wire.close();
+    }
+  });
+}
+
+for (const outage of outages) {
+  test(`a class gets the teacher's card and a student's answer after an outage: ${outage}`, async (stage) => {
+    const post = async (path: string, body: object): Promise<{ url: string; code: string }> =>
+      (await fetch(stage.program.url + path, { method: "POST", body: JSON.stringify(body) })).json();
+    const session = (await post("/api/sessions", { lesson: "one-leader", step: "crash" })).url.split("/").at(-1);
+    const { code } = await post("/api/classes", { session });
+    const [podium, seat] = [await Wire.to(stage.program.url), await Wire.to(stage.program.url)];
+    try {
+      const teacher = await stage.visit(`${podium.url}/teach/${session}`);
+      const student = await stage.visit(`${seat.url}/class/${code}`);
+      for (const { watch } of [teacher, student]) watch.expect(...networkErrors);
+      await play(teacher, podium, outage, ({ kind }) => kind === "predict");
+      const choice = student.page.locator(".choice-button:enabled").nth(1);
+      await choice.waitFor();
+      await during(outage, seat, student, () => choice.click());
+      await teacher.page.locator(".card .so-far", { hasText: "1 of 1" }).waitFor();
+      await new Learner(teacher.page).next();
+      await play(teacher, podium, outage, ({ kind }) => kind === "verdict");
+      assert.equal((await new Learner(student.page).sees("verdict")).tone, "right");
+      await play(teacher, podium, outage, ({ step }) => step !== "crash");
+      await student.page.locator('pg-player:not([data-step="crash"])').waitFor();
+      for (const { page } of [teacher, student]) await page.close();
+    } finally {
+      await Promise.all([podium.close(), seat.close()]);
+    }
+  });
+
+  test(`a homework task earns its points after an outage: ${outage}`, async ({ program, visit }) => {
+    const post = (url: string, form: string): Promise<Response> =>
+      fetch(url, { method: "POST", body: new URLSearchParams(form) });
+    const results = await post(
+      `${program.url}/assignments`,
+      "title=Week+1&grading=correctness&lesson=two-leaders&exercises=0",
+    );
+    const link = /id="student-link"[^>]* value="([^"]*)"/.exec(await results.text())?.[1] ?? "";
+    const own = new URL((await post(link, "name=Ann&identifier=1")).url).pathname;
+    const wire = await Wire.to(program.url);
+    try {
+      const v = await visit(wire.url + own);
+      v.watch.expect(...networkErrors);
+      await v.page.locator("[data-lesson=two-leaders] :is(a, button)").click();
+      const learner = new Learner(v.page);
+      await play(v, wire, outage, ({ kind }) => kind === "task");
+      await learner.move("partition", "Cut off S1");
+      await v.stream.event("the run has begun", () => true);
+      await during(outage, wire, v, () => v.frame());
+      await learner.sees("result");
+      await play(v, wire, outage, ({ kind }) => kind === "summary");
+      await v.page.locator(".unsaved").waitFor({ state: "detached" });
+      await v.page.goto(wire.url + own);
+      assert.match(await v.page.locator("#goals").innerText(), /^(\d+) of \1 point/);
+    } finally {
+      await wire.close();
+    }
+  });
+}
