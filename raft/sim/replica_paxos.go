@@ -162,6 +162,9 @@ func (p *paxosReplica) TracePaxos(f *paxos.Fact) {
 	default:
 		e.Fact = s.timed(commonFact(f))
 	}
+	if e.Kind == RoleChanged {
+		s.noteRole(e.Fact.Role, e.Fact.Term)
+	}
 	s.c.tell()
 	if upto := raft.Index(f.Upto); f.Kind == paxos.FactChosen && upto > p.known {
 		p.known = upto

@@ -163,6 +163,12 @@ func (r *raftReplica) Trace(f *raft.Fact) {
 		return
 	case raft.FactImpossible:
 		return // receive reports it
+	case raft.FactRole:
+		s.noteRole(f.Role, f.Term)
+	case raft.FactTruncate:
+		s.noteOverwrite(f.Index)
+	case raft.FactAppend:
+		s.noteOverwrite(f.Entries[0].Index)
 	case raft.FactCommit:
 		if f.Index > s.c.committed.last {
 			s.c.committed.commit(r.Log(), f.Index)

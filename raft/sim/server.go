@@ -18,6 +18,7 @@ type server struct {
 
 	replica replica
 	disk    disk
+	seen    hindsight
 
 	// former is set while the disk belongs to the cluster before a forced one: the first entry that the new cluster lacks.
 	former raft.Index
@@ -83,6 +84,7 @@ func (s *server) restart() error {
 func (s *server) crash() {
 	status := s.replica.status()
 	lost, same := s.disk.compare(status.Snapshot, status.Log)
+	s.noteCrash(status.CommitIndex, same)
 	waiting := s.stall
 	s.replica, s.machine, s.applied, s.waiting, s.replied, s.stall = s.newReplica(), nil, 0, nil, nil, nil
 	s.c.wakeAt(s, raft.Never)
@@ -98,7 +100,7 @@ func (s *server) crash() {
 func (s *server) wipe() {
 	lost := s.disk
 	s.disk.wipe()
-	s.former = 0
+	s.former, s.seen = 0, hindsight{wiped: true}
 	s.c.emit(Event{Kind: Wiped, Server: s.id, Hard: lost.hard, LastIndex: lost.lastIndex(), Snapshot: lost.snapshot})
 }
 
@@ -169,6 +171,9 @@ func (s *server) apply(e *raft.Entry) {
 				event.Reason = result.Outcome.String()
 			}
 		}
+	}
+	if event.Reason != "" {
+		s.noteIneffective(e.Index)
 	}
 	s.c.tell()
 	i := slices.IndexFunc(s.waiting, func(w waitingClient) bool { return w.read == 0 && w.index == e.Index })

@@ -59,6 +59,12 @@ type ServerState struct {
 
 	// Of Multi-Paxos alone.
 	Chosen []raft.Index `json:"chosen,omitempty"` // slots after CommitIndex whose value is known to be chosen
+
+	// What an observer of the run knows, although the server may not.
+	Forgotten   *ForgottenState `json:"forgotten,omitempty"`
+	Ineffective []raft.Index    `json:"ineffective,omitempty"` // the latest entries that it applied without effect
+	Replaced    bool            `json:"replaced,omitempty"`    // it still thinks it's the leader, but a later term has had one
+	Wiped       bool            `json:"wiped,omitempty"`       // its disk was wiped at some time
 }
 
 // Values of ServerState.Status.
@@ -169,6 +175,7 @@ func (s *server) state() ServerState {
 		Inbox:   s.inbox(),
 		Machine: map[string]string{},
 	}
+	s.seen.addTo(&state)
 	if own := s.own; !own.IsZero() {
 		state.Options = &own
 	}

@@ -7,6 +7,9 @@ import { optionsOf } from "./options";
 /** How many client operations the state remembers, and all that are under way. */
 const operationsKept = 20;
 
+/** How many ineffective entries each server lists. */
+const ineffectiveKept = 20;
+
 /** reduce applies one event. The events of a run must be applied in order, each once. */
 export function reduce(state: State, event: Event | Unknown): State {
   return { ...change(state, event), now: event.at };
@@ -28,7 +31,7 @@ function change(state: State, event: Event | Unknown): State {
         currentTerm: event.to,
       }));
     case "role":
-      return onServer(state, event.server, (s) => enterRole(s, event));
+      return withReplaced(onServer(state, event.server, (s) => enterRole(s, event)));
     case "follow":
       return onServer(state, event.server, (s) => ({ ...s, leader: event.leader }));
     case "vote":
@@ -54,9 +57,9 @@ function change(state: State, event: Event | Unknown): State {
         messages: withoutMessage(state.messages, event),
       };
     case "append":
-      return onServer(state, event.server, (s) => ({ ...s, log: spliced(s.log, event.index, event.entries) }));
+      return onServer(state, event.server, (s) => ({ ...forgottenBefore(s, event.index), log: spliced(s.log, event.index, event.entries) }));
     case "truncate":
-      return onServer(state, event.server, (s) => ({ ...s, log: spliced(s.log, event.fromIndex, []) }));
+      return onServer(state, event.server, (s) => ({ ...forgottenBefore(s, event.fromIndex), log: spliced(s.log, event.fromIndex, []) }));
     case "progress":
       return onServer(state, event.server, (s) => ({
         ...s,
@@ -174,7 +177,7 @@ function withoutInInbox(state: State, event: Passage): State {
 }
 
 function enterRole(server: Server, event: EventOf<"role">): Server {
-  const entered: Server = { ...without(server, "transfer"), role: event.to, votes: [], peers: {} };
+  const entered: Server = { ...without(without(server, "transfer"), "replaced"), role: event.to, votes: [], peers: {} };
   switch (event.to) {
     case "leader":
       return { ...entered, leader: server.server };
@@ -185,6 +188,21 @@ function enterRole(server: Server, event: EventOf<"role">): Server {
     case "learner":
       return event.reason === "conf" ? entered : without(entered, "leader");
   }
+}
+
+/** A leader stays replaced even if its successor crashes. */
+function withReplaced(state: State): State {
+  const newest = Math.max(...state.servers.map((s) => (s.role === "leader" ? s.currentTerm : 0)));
+  return { ...state, servers: state.servers.map((s) => (s.role === "leader" && s.currentTerm < newest ? { ...s, replaced: true } : s)) };
+}
+
+/** The log changes from an index on, so what the server once knew applies only to the entries before that. */
+function forgottenBefore(server: Server, index: number, known = server.forgotten): Server {
+  if (known === undefined) return server;
+  const commitIndex = Math.min(known.commitIndex, index - 1);
+  const chosen = [...new Set(known.chosen)].filter((slot) => slot > commitIndex && slot < index).sort((a, b) => a - b);
+  if (chosen.length > 0) return { ...server, forgotten: { commitIndex, chosen } };
+  return commitIndex > 0 ? { ...server, forgotten: { commitIndex } } : without(server, "forgotten");
 }
 
 /** When a message arrives or dies; neither if someone must pick it. */
@@ -230,15 +248,17 @@ function ahead(server: Server, chosen: readonly number[]): Server {
 function applied(server: Server, event: EventOf<"apply">): Server {
   const moved = { ...server, lastApplied: event.index };
   const { key, value } = event.data ?? {};
-  if (key === undefined || event.reason !== undefined) return moved;
+  if (event.reason !== undefined) return { ...moved, ineffective: [...(server.ineffective ?? []), event.index].slice(-ineffectiveKept) };
+  if (key === undefined) return moved;
   if (event.type === "delete") return { ...moved, machine: without(server.machine, key) };
   return { ...moved, machine: { ...server.machine, [key]: value ?? "" } };
 }
 
 function crashed(server: Server, event: EventOf<"crashed">): Server {
-  const bare = without(without(without(without(without(server, "votedFor"), "leader"), "transfer"), "snapshot"), "chosen");
+  const { votedFor, leader, transfer, snapshot, chosen = [], forgotten, ineffective, replaced, ...bare } = server;
+  const known = { commitIndex: Math.max(server.commitIndex, forgotten?.commitIndex ?? 0), chosen: [...chosen, ...(forgotten?.chosen ?? [])] };
   return {
-    ...bare,
+    ...forgottenBefore(bare, event.fromIndex ?? event.lastIndex + 1, known),
     ...event.hardState,
     ...(event.snapshot === undefined ? {} : { snapshot: event.snapshot }),
     status: "crashed",
@@ -271,8 +291,8 @@ function formerOf(server: Server, { former }: EventOf<"forced">): Server {
 }
 
 function wiped(server: Server): Server {
-  const bare = without(without(without(server, "votedFor"), "snapshot"), "former");
-  return { ...bare, currentTerm: 0, log: [], disk: { currentTerm: 0, lastIndex: 0, write: server.disk.write } };
+  const { votedFor, snapshot, former, forgotten, ...bare } = server;
+  return { ...bare, wiped: true, currentTerm: 0, log: [], disk: { currentTerm: 0, lastIndex: 0, write: server.disk.write } };
 }
 
 /** What a disk holds; how fast it is stays as it was. */

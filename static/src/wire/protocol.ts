@@ -224,6 +224,9 @@ function parseEvent(value: unknown): Event | Unknown | undefined {
 /** What a leader knows of a follower, and how it sends to it. */
 const peer = record({ nextIndex: number, matchIndex: number, state: text });
 
+/** What an observer of the run knows, although the server may not. */
+const hindsight = { forgotten: record({ commitIndex: number }, { chosen: list(number) }), ineffective: list(number), replaced: flag, wiped: flag };
+
 const server = record(
   {
     server: text,
@@ -241,7 +244,7 @@ const server = record(
     inbox: list(number),
     machine: map(text),
   },
-  { votedFor: text, leader: text, transfer: text, snapshot, options: ownOptions, former: number, joined: flag, chosen: list(number) },
+  { votedFor: text, leader: text, transfer: text, snapshot, options: ownOptions, former: number, joined: flag, chosen: list(number), ...hindsight },
 );
 export type Server = Of<typeof server>;
 
