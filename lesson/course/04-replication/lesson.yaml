@@ -231,6 +231,7 @@ steps:
 
   # A crash takes the memory, not the disk.
   - id: crash
+    hides: [forgotten]
     shows: [logs, values]
     start:
       seed: 8

@@ -5,7 +5,7 @@ steps:
   # A leader that comes back at once.
   - id: back
     shows: [logs, values, roles]
-    hides: [heartbeats, timers]
+    hides: [heartbeats, timers, forgotten]
     start:
       engine: 2
       seed: 24

@@ -51,6 +51,7 @@ steps:
 
   # A restarted server goes back to the first configuration.
   - id: without
+    hides: [forgotten]
     shows: [logs, members]
     figures:
       groups: {kind: majorities, first: {entry: 4, of: S1}, second: {votes: S2}}
@@ -81,6 +82,7 @@ steps:
           - {wait: 2s}
 
   - id: with
+    hides: [forgotten]
     task: true
     shows: [logs, members]
     offers: [crash, timeout]

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import { isWrong } from "../run/answers";
 import { reduce } from "../run/reducer";
 import { type Command, checkFrame, type Event } from "../wire/protocol";
 import { en } from "../words/catalogue";
@@ -86,7 +87,13 @@ test("the learner writes, reads, crashes and splits their database, and only a s
     write,
     { ...read, to: "S1" },
   ];
-  assert.equal(played(9, split).problem?.code, "staleAfterWrite");
+  const stale = played(9, split);
+  assert.equal(stale.problem?.code, "staleAfterWrite");
+  const last = finalState(stale);
+  assert.deepEqual(
+    last.operations.map((one) => isWrong(one, last)),
+    [false, false, true],
+  );
   const run = played(10, split);
   assert.deepEqual(resultsOf(run), ["Ann write 1 ok", "Ann write 2 ok", "Bo read 2 ok"]);
   assert.deepEqual(valuesOf(run), ["1", "1", "2", "2", "2"]);

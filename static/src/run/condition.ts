@@ -37,6 +37,26 @@ export function unsaved(server: Server): Condition["unsaved"] {
   return { entries: Math.max(0, last - disk.lastIndex), vote: disk.currentTerm !== currentTerm || disk.votedFor !== votedFor };
 }
 
+/** A faster disk is done before a reader could see a label, which would only flicker. */
+const noticeableWrite: Micros = 5000;
+
+/** Whether the picture points out what a server hasn't saved yet. */
+export function isSaving(server: Server): boolean {
+  if (server.disk.write < noticeableWrite) return false;
+  const { entries, vote } = unsaved(server);
+  return entries > 0 || vote;
+}
+
+/** The first entry that is marked as not yet on disk. */
+export function firstUnsaved(server: Server): number {
+  return isSaving(server) ? server.disk.lastIndex + 1 : Infinity;
+}
+
+/** A wiped server is labeled until it has entries again. */
+export function isWiped({ wiped, log, snapshot }: Server): boolean {
+  return wiped === true && log.length === 0 && snapshot === undefined;
+}
+
 /** isElecting tells whether a candidate may still get votes; if not, nobody has won, and all wait for the next election. */
 export function isElecting({ servers, messages }: Pick<State, "servers" | "messages">): boolean {
   const running = servers.filter(({ status }) => status === "up");

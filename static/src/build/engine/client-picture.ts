@@ -1,6 +1,8 @@
 // The events that draw a database: its clients, their messages, and the value that each server has stored.
 
-import type { Message, Micros } from "../../wire/protocol";
+import { linearizability } from "../../trace/judge/clients";
+import { Judge } from "../../trace/judge/judge";
+import type { Event, Message, Micros } from "../../wire/protocol";
 import type { ClientRequest } from "./api";
 import type { ClientAnswer } from "./clients";
 import { latency } from "./initial-state";
@@ -21,6 +23,7 @@ export class ClientPicture {
   readonly #add: (at: Micros, change: Change) => void;
   readonly #operations = new Map<ClientRequest, number>();
   readonly #values = new Map<string, string>();
+  readonly #judge = new Judge([], { exact: true }, undefined, [linearizability]);
   #messages = firstID;
 
   constructor(add: (at: Micros, change: Change) => void) {
@@ -32,7 +35,7 @@ export class ClientPicture {
     const [sent, fields] = [at - requestFlight, fieldsOf(request)];
     if (!this.#operations.has(request)) {
       this.#operations.set(request, this.#operations.size + 1);
-      this.#add(sent, { kind: "invoke", id: this.#operations.size, ...fields });
+      this.#addJudged(sent, { kind: "invoke", id: this.#operations.size, ...fields });
     }
     this.#fly(sent, at, { type: "ClientRequest", from: request.client, to, ...fields }, isUp ? undefined : "down");
   }
@@ -44,7 +47,7 @@ export class ClientPicture {
     this.#fly(at, arrival, reply, isLost ? "loss" : undefined);
     const { serial: _, ...asked } = fields;
     const id = this.#operations.get(request) ?? 0;
-    if (!isLost) this.#add(arrival, { kind: "return", id, ...asked, reason: "ok", ...result });
+    if (!isLost) this.#addJudged(arrival, { kind: "return", id, ...asked, reason: "ok", ...result });
   }
 
   /** Shows what the code has really stored, which may not be what its log says. */
@@ -64,6 +67,17 @@ export class ClientPicture {
         type: "write",
         data: { key, value },
       });
+    }
+  }
+
+  /** The picture marks an answer as wrong if a violation comes with it. */
+  #addJudged(at: Micros, change: Change): void {
+    this.#add(at, change);
+    const event = { ...change, at, seq: this.#messages } as Event;
+    for (const found of this.#judge.take({ event, line: event.seq, inferred: false })) {
+      if (found.violation === undefined) continue;
+      const { earlier: _, ...violation } = found.violation;
+      this.#add(at, violation);
     }
   }
 

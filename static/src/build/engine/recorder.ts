@@ -1,6 +1,6 @@
 // Records a run that will be shown: the playground's events for the picture, and the steps for the story.
 
-import type { Event, Message, Micros } from "../../wire/protocol";
+import type { Event, Message, Micros, State } from "../../wire/protocol";
 import type { Body, ClientRequest, Handler } from "./api";
 import { ClientPicture } from "./client-picture";
 import type { ClientAnswer } from "./clients";
@@ -228,14 +228,17 @@ export class Recorder {
     this.#arriving = lost === undefined ? envelope : undefined;
   }
 
-  /** Returns all events up to a time. A message that the script never delivered is drawn as lost. */
-  events(end: Micros): Event[] {
+  /** Returns all events up to a time. A message that the script never delivered, or that a cut will stop, is drawn as lost. */
+  events(end: Micros, cuts: State["cuts"]): Event[] {
     for (const timer of this.#timers.values()) outlast(timer, end);
     const events = [...this.#events];
     for (const [envelope, { isTimed, arrivals }] of this.#flights) {
       const { sent, due } = envelope;
       const isPending = isTimed || sent + latency / 2 > end;
-      const fallback = isPending ? { at: Math.max(due, end + 1) } : { at: sent + latency / 2, lost: "loss" };
+      const isCut = cuts.some(([from, to]) => from === envelope.body.from && to === envelope.to);
+      const fallback = isPending
+        ? { at: Math.max(due, end + 1), lost: isCut ? "cut" : undefined }
+        : { at: sent + latency / 2, lost: "loss" };
       for (const [i, { at, lost }] of (arrivals.length > 0 ? arrivals : [fallback]).entries()) {
         const message = { ...wireMessage(envelope), id: envelope.id + i * copyStride };
         const passage = { at, message: message.id, type: message.type, from: message.from, to: message.to };

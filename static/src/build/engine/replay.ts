@@ -64,7 +64,7 @@ export function replay(program: Program, plan: Plan, actions: readonly Action[] 
     state,
     seq: 0,
     end,
-    events: recorder.events(end).filter(isShown),
+    events: recorder.events(end, world.cuts).filter(isShown),
     steps: recorder.steps.filter(isShown),
     problem,
     causes,

@@ -2,9 +2,9 @@
 
 import { html } from "lit-html";
 
+import { firstUnsaved, isWiped } from "../../run/condition";
 import { entryAt } from "../../run/entries";
-import { ineffective } from "../../run/ineffective";
-import { isChosen } from "../../run/logs";
+import { isChosen, isWritten, lastIndex } from "../../run/logs";
 import type { Entry, Server, ServerName, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { entryText } from "../../words/labels";
@@ -47,34 +47,39 @@ export function rowOf(server: Server, model: Model, { columns, facts, style, mar
   const { state, words } = model;
   const { t } = words;
   const { server: name, role, status, lastApplied, former = Infinity } = server;
-  const voids = ineffective(server, state, model.past);
+  const isLiteral = showsCommitIndex(model);
+  const unsaved = firstUnsaved(server);
   const cell = (index: number): Cell | undefined => {
     const entry = entryAt(server, index);
     if (entry === undefined) return undefined;
     const { term, type } = entry;
-    const committed = type !== "gap" && isSolid(server, index, state);
+    const committed = type !== "gap" && (isLiteral ? isChosen(server, index) : isSolid(server, index, state));
     const progress = type === "gap" ? "Gap" : !committed ? "" : index <= lastApplied ? "Applied" : "Committed";
     const fate = index >= former ? "lost" : index >= (conflicts.get(name) ?? Infinity) ? "conflicts" : undefined;
-    const isVoid = voids.includes(index);
+    const isVoid = server.ineffective?.includes(index);
+    const isUnsaved = index >= unsaved && type !== "gap";
     const what = t(`ui.log.cell${progress}`, { server: name, index, term, text: entryText(entry, words) });
     const marked = isFramed(entry, name, marks);
+    const content = contentOf(entry, style, matters(entry, marks, state), words);
     return {
       term,
       type,
       committed,
       marked,
-      label: [what, isVoid && t("ui.log.noEffect"), fate && t(`ui.log.${fate}`)]
+      label: [what, isUnsaved && t("ui.log.unsaved"), isVoid && t("ui.log.noEffect"), fate && t(`ui.log.${fate}`)]
         .filter(Boolean)
         .join(t("ui.ring.comma")),
       conflict: fate !== undefined,
-      look: `${progress === "Applied" ? "applied" : ""} ${isVoid ? "void" : ""}`,
-      ...contentOf(entry, style, matters(entry, marks, state), words),
+      look: `${progress === "Applied" ? "applied" : ""} ${isVoid ? "void" : ""} ${isUnsaved ? "unsaved" : ""}`,
+      ...content,
+      ...(isUnsaved && style.isLarge && !content.sliver && style.terms !== "only" && { above: t("ui.log.unsaved") }),
     };
   };
   return {
     server: name,
     look: `${status} ${role} ${marks.shaded?.includes(name) ? "shaded" : ""}`,
-    head: serverChip({ name, role, status, stale: isStale(server, state, sceneOf(model)) }),
+    head: serverChip({ name, role, status, stale: !model.viewpoint && isStale(server, state, sceneOf(model)) }),
+    tag: tagOf(server, model),
     snapshot: snapshotOf(server, columns, words),
     cell,
     extras: facts.map((fact) => fact.of(server)),
@@ -91,11 +96,25 @@ function isFramed({ index, term }: Entry, server: ServerName, { framed = [] }: M
   return framed.some((one) => one.index === index && (one.server ?? server) === server && (one.term ?? term) === term);
 }
 
-/** A crash erases the commit index, but a dashed entry would look as if the crash had put it at risk. */
+/** The Logs panel, a server's own view and the lessons about volatile state show that a crash erases the commit index. */
+function showsCommitIndex(model: Model): boolean {
+  return Boolean(model.viewpoint || model.panels?.includes("logs") || sceneOf(model)?.hides?.includes("forgotten"));
+}
+
+/** Elsewhere, a dashed entry would look as if the crash had put it at risk. */
 function isSolid(server: Server, index: number, { servers }: State): boolean {
-  if (isChosen(server, index)) return true;
+  const knew = (one: Server): boolean => isChosen(one, index) || isChosen(one.forgotten ?? one, index);
+  if (knew(server)) return true;
   const term = server.status === "crashed" ? entryAt(server, index)?.term : undefined;
-  return term !== undefined && servers.some((other) => isChosen(other, index) && entryAt(other, index)?.term === term);
+  return term !== undefined && servers.some((other) => knew(other) && entryAt(other, index)?.term === term);
+}
+
+/** A run can also start with a disk that is already lost. A server can't tell that it was wiped. */
+function tagOf(server: Server, { state, viewpoint, words: { t } }: Model): string | undefined {
+  if (viewpoint) return undefined;
+  if (isWiped(server)) return t("ui.log.wiped");
+  const isBlank = server.status === "crashed" && server.currentTerm === 0 && lastIndex(server) === 0;
+  return isBlank && isWritten(state) ? t("ui.log.emptyDisk") : undefined;
 }
 
 function snapshotOf({ snapshot }: Server, columns: readonly Column[], { t }: Translator): Row["snapshot"] {

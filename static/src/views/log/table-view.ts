@@ -3,6 +3,7 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
+import { firstUnsaved } from "../../run/condition";
 import { lastEntry } from "../../run/membership";
 import type { ServerName } from "../../wire/protocol";
 import type { Model } from "../model";
@@ -36,6 +37,8 @@ export abstract class TableView extends View {
       one.lastApplied,
       one.status,
       one.role,
+      one.replaced,
+      firstUnsaved(one),
       one.currentTerm,
     ]);
     // Without a card, or from a server's viewpoint, any event can change what the table says.

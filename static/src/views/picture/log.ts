@@ -50,6 +50,8 @@ export type Row = {
   readonly isCut?: boolean;
   /** Takes the place of the entries. */
   readonly note?: string;
+  /** Says why a log is empty. It lies over the first cells, so it takes no room. */
+  readonly tag?: string | undefined;
   readonly look?: string | undefined;
   readonly extras?: readonly unknown[] | undefined;
   /** One block stands for all entries up to its index. */
@@ -156,7 +158,7 @@ function drawRow(row: Row, { columns, extras = [], fills, window, grid }: LogTab
   return html`
     ${heading && html`<tr class="log-side ${row.isCut ? "cut-off" : ""}"><td colspan=${span + 1}><b class=${heading.look ?? nothing}>${heading.text}</b></td></tr>`}
     <tr class="${row.look} ${row.isCut && !heading ? "cut-off" : ""}" data-row=${server}>
-      <th scope="row">${row.head ?? server}</th>${content}
+      <th scope="row">${row.head ?? server}${row.tag && html`<span class="row-tag"> ${row.tag}</span>`}</th>${content}
     </tr>`;
 }
 

@@ -1,9 +1,11 @@
 // The clients on the ring, and the curved path from each to the server that it talks to.
 
-import { svg, type TemplateResult } from "lit-html";
+import { nothing, svg, type TemplateResult } from "lit-html";
 
+import type { Scene } from "../../lesson/scene";
+import { isWrong } from "../../run/answers";
 import type { Past } from "../../run/past";
-import type { Flight, Operation, State } from "../../wire/protocol";
+import type { Flight, Micros, Operation, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { asked } from "../../words/operation";
 import { circle, depth } from "../stage/placement";
@@ -11,13 +13,30 @@ import { last } from "../view";
 import { boxAround } from "./boxes";
 import { type Box, clientPath, clientRadius, labelBox, labelRoom, type Point, type Stage } from "./geometry";
 
-/** A client stays after it has its reply. Only the many clients of a workload come and go. */
+/** A client keeps its seat after it has faded, so that no other client moves. Only the many clients of a workload come and go. */
 export function clientsOf(state: State): readonly string[] {
   const known = state.operations.filter((o) => o.returned === undefined || !o.workload).map((o) => o.client);
   const talking = ofClients(state)
     .flatMap((m) => [m.from, m.to])
     .filter((name) => name.startsWith("C"));
   return [...new Set([...known, ...talking])].sort();
+}
+
+/** How long a client stays after it has its answer. */
+const linger: Micros = 200_000;
+
+/**
+ * The clients that have finished and faded away. A wrong answer stays. So does the answer to the latest request if the table
+ * doesn't show it, or if a lesson may be talking about it.
+ */
+export function goneClients(state: State, scene?: Scene): readonly string[] {
+  return clientsOf(state).filter((name) => {
+    const own = latestOf(state, name);
+    if (own?.returned === undefined || own.returned + linger > state.now || isWrong(own, state)) return false;
+    if (own === state.operations.at(-1) && (scene || own.op === "read" || own.outcome !== "ok")) return false;
+    const isNamed = scene?.pointers.some((pointer) => Object.values(pointer).includes(name));
+    return !isNamed && !state.messages.some(({ from, to }) => from === name || to === name);
+  });
 }
 
 /** ofClients returns the messages in flight to or from a client. */
@@ -29,9 +48,10 @@ export function ofClients({ messages }: State): readonly Flight[] {
 const searched = 3000;
 
 /** clientPaths is the SVG path of every client message in flight, and of each idle client's last one. */
-export function clientPaths(on: Stage, state: State, past: Past): string {
+export function clientPaths(on: Stage, state: State, past: Past, gone: readonly string[]): string {
   const pairs: { readonly from: string; readonly to: string }[] = [...ofClients(state)];
   const idle = new Set([...on.clients.keys()].filter((name) => pairs.every((m) => m.from !== name && m.to !== name)));
+  for (const name of gone) idle.delete(name);
   const latest = past.reached(state.now);
   for (let seq = latest; idle.size > 0 && seq > Math.max(0, latest - searched); seq--) {
     const event = past.event(seq);
@@ -46,7 +66,7 @@ export function clientPaths(on: Stage, state: State, past: Past): string {
 }
 
 /** clientCaption is a client's latest request, and how it ended. */
-export function clientCaption(operation: Operation | undefined): string {
+export function clientCaption(operation: Operation | undefined, state: State, { t }: Translator): string {
   if (operation === undefined) return "";
   const { op, key, value, outcome, result = "∅" } = operation;
   const whole = op === "read" && outcome === "ok" ? `${key} → ${result}` : asked(operation);
@@ -54,7 +74,13 @@ export function clientCaption(operation: Operation | undefined): string {
   const effect = op === "cas" && whole.length > 11 ? `${key}=${value}` : whole;
   const text = effect.length > 11 && key.length > 5 ? effect.replace(key, () => `${key.slice(0, 4)}…`) : effect;
   const short = text.length > 11 ? `${text.slice(0, 10)}…` : text;
-  return outcome === undefined ? short : `${short} ${outcome === "ok" ? "✓" : outcome === "mismatch" ? "✕" : "?"}`;
+  if (outcome === undefined) return short;
+  const isStale = operation.level === "stale" && outcome === "ok";
+  const word = isStale ? t("ui.ring.stale") : isWrong(operation, state) ? t("ui.ring.wrong") : undefined;
+  if (word === undefined) return `${short} ${outcome === "ok" ? "✓" : outcome === "mismatch" ? "✕" : "?"}`;
+  // A word leaves less room than a sign.
+  const brief = whole.length > 7 && op === "read" ? result : short;
+  return `${brief.length > 7 ? `${brief.slice(0, 6)}…` : brief} ${word}`;
 }
 
 export function latestOf({ operations }: State, client: string): Operation | undefined {
@@ -85,16 +111,25 @@ export function clientBoxes(on: Stage): readonly (Box | undefined)[] {
   return [...[...on.clients.values()].map(clientBox), ...captionRooms(on).values()];
 }
 
-export function drawClient(name: string, at: Point, on: Stage, state: State, { t }: Translator): TemplateResult {
-  const asks = clientCaption(latestOf(state, name));
+export function drawClient(
+  name: string,
+  at: Point,
+  on: Stage,
+  state: State,
+  words: Translator,
+  gone: readonly string[],
+): TemplateResult {
+  const own = latestOf(state, name);
+  const asks = clientCaption(own, state, words);
   // A long caption ends at the client's outer edge, so that it stays in the picture.
   const [x, anchor] = asks.length < 6 ? [0, ""] : at.x < 0 ? [-clientRadius, "start"] : [clientRadius, "end"];
   // A request that has just left carries the same text, and would cover the caption.
   const isSending = state.messages.some(({ from }) => from === name);
   const isCrowded = captionRooms(on).get(name) === undefined;
   return svg`
-    <g class="client" data-client=${name} transform="translate(${at.x} ${at.y})">
-      <title>${t("ui.ring.client", { client: name, asks })}</title>
+    <g class="client" data-client=${name} data-answer=${own && isWrong(own, state) ? "wrong" : nothing}
+      ?data-gone=${gone.includes(name)} transform="translate(${at.x} ${at.y})">
+      <title>${words.t("ui.ring.client", { client: name, asks })}</title>
       <rect x=${-clientRadius} y=${-clientRadius + 3} width=${2 * clientRadius} height=${2 * clientRadius - 6} rx="7" />
       <text class="name" y="5">${name}</text>
       <text class="caption ${anchor}" x=${x} y=${clientRadius + 14}>${isSending || isCrowded ? "" : asks}</text>

@@ -3,6 +3,7 @@
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { glyphOf, kindOf } from "../shared/glyph";
+import { circle, depth } from "../stage/placement";
 import { boxAround, widthOf } from "./boxes";
 import { type Box, isSmall, type Point, type Stage } from "./geometry";
 import { labelHeight, overlap, placed } from "./label-placement";
@@ -14,21 +15,25 @@ export type Label = { readonly text: string; readonly at: Point };
 /** The font size of a label, as in the style sheet. */
 const labelSize = 12;
 
-/** In a crowd or on a small ring, a message whose word would cover other words is a dot. Refusals choose first. */
+/**
+ * A message whose word would be partly under a server is a dot. In a crowd or on a small ring, so is one whose word would
+ * cover other words. Refusals choose first.
+ */
 export function crowdedOut(
   stacks: readonly Stack[],
   on: Stage,
   widthAcross: (stack: Stack) => number,
 ): ReadonlySet<Stack> {
   const dots = new Set<Stack>();
-  if (!isCrowd(stacks, on) && !isSmall(on)) return dots;
-  const taken = [...on.servers.values()].map((at) => boxAround(at, 1.5 * on.radius, 1.5 * on.radius));
+  const isTight = isCrowd(stacks, on) || isSmall(on);
+  const servers = [...on.servers.values()].map((at) => circle(at, on.radius));
+  const taken: Box[] = [];
   const refuses = ({ front }: Stack): number => Number(kindOf(glyphOf(front)) === "refusal");
   for (const stack of [...stacks].sort((a, b) => refuses(b) - refuses(a))) {
     // Two pills can touch without hiding a letter.
     const box = boxAround(stack.at, widthAcross(stack) - 8, 18);
-    if (taken.some((other) => overlap(box, other))) dots.add(stack);
-    else taken.push(box);
+    if (servers.some((one) => depth(box, one) > 0) || taken.some((other) => overlap(box, other))) dots.add(stack);
+    else if (isTight) taken.push(box);
   }
   return dots;
 }

@@ -58,7 +58,7 @@ export class Flights implements MessageDrawer {
     this.#held = group;
     const { state, shown, motion } = model;
     const still = !model.playing || model.looking;
-    const moving = settled ?? traffic(on, state.messages, shown, motion);
+    const moving = settled ?? traffic(on, state.messages, shown, motion, state.cuts);
     const taken = still ? obstacles(on, servers) : [];
     const stacks = still && !settled ? uncover(moving, on, taken, model) : moving;
     this.#look = !model.detailed || settled ? "plain" : "worded";

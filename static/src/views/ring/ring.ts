@@ -13,7 +13,7 @@ import { rove } from "../shared/roving-tabindex";
 import type { Annotations, Annotator, MessageDrawer, PartitionDrawer, Standing } from "../stage/staging";
 import { sceneOf, staging } from "../stage/staging";
 import { last, same, View } from "../view";
-import { clientPaths, clientsOf, drawClient, ofClients } from "./clients";
+import { clientPaths, clientsOf, drawClient, goneClients, ofClients } from "./clients";
 import { isSmall, type Seats, type Size, type Stage, stage } from "./geometry";
 import { drawLinks } from "./link";
 import { drawServer } from "./server";
@@ -116,6 +116,8 @@ export class Ring extends View {
     const notes = scene && this.#annotator?.annotate(model, scene, on, servers);
     this.#servers = servers;
     const talking = ofClients(state).map(({ id }) => id);
+    const gone = goneClients(state, scene);
+    const clients = [on, state.operations, state.violations, talking.join(), gone.join()];
     this.#drawnOn = on;
     this.#notes = notes;
     return html`
@@ -131,12 +133,12 @@ export class Ring extends View {
         <g class="links" role="group" aria-label=${words.t("ui.link.all")} @keydown=${rove}>
           ${guard([on, state.cuts, state.links, state.network, words], () => drawLinks(model, on))}
         </g>
-        <path class="client-path" d=${guard([on, state.operations, model.past.firstSeq, talking.join()], () => clientPaths(on, state, model.past))} />
+        <path class="client-path" d=${guard([...clients, model.past.firstSeq], () => clientPaths(on, state, model.past, gone))} />
         <g class="captions" aria-hidden="true">${notes?.under}</g>
         <g class="messages" role=${still ? "group" : nothing} aria-label=${still ? words.t("ui.message.all") : nothing}
           aria-hidden=${still ? nothing : "true"} @keydown=${rove}></g>
         <g class="clients">
-          ${guard([on, state.operations, words, talking.join()], () => [...on.clients].map(([name, at]) => drawClient(name, at, on, state, words)))}
+          ${guard([...clients, words], () => [...on.clients].map(([name, at]) => drawClient(name, at, on, state, words, gone)))}
         </g>
         ${state.waiting && svg`<g class="captions"><text class="caption" x=${box.x + box.width / 2} y=${box.y + box.height - 4}>${words.t("ui.ring.inLine", { n: state.waiting.length })}</text></g>`}
         <line class="pull" visibility="hidden" />

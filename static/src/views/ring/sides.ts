@@ -2,7 +2,7 @@
 
 import { groups } from "../../run/partitions";
 import type { ServerName, State } from "../../wire/protocol";
-import { type Point, type Seats, type Stage, usualSeats } from "./geometry";
+import { type Point, type Seats, type Segment, type Stage, usualSeats } from "./geometry";
 
 export type Sides = readonly (readonly ServerName[])[];
 
@@ -40,6 +40,25 @@ const gap = 0.4;
 
 /** crack returns the path of a jagged line between the sides. */
 export function crack(on: Stage, sides: Sides): string {
+  return rays(on, sides)
+    .map(({ from, to }) => zigzag(from, to, 1.5 * on.radius))
+    .join("");
+}
+
+/** The part of a line at which it first meets the crack. It's Infinity if the line doesn't. */
+export function crossing(on: Stage, sides: Sides, { from, to }: Segment): number {
+  const cross = (a: Point, b: Point, c: Point, d: Point): number =>
+    (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x);
+  const parts = rays(on, sides).map((ray) => {
+    const slant = cross(from, to, ray.from, ray.to);
+    const [part, out] = [cross(from, ray.from, ray.from, ray.to) / slant, cross(from, ray.from, from, to) / slant];
+    return part >= 0 && out > -1e-6 ? part : Infinity;
+  });
+  return Math.min(...parts);
+}
+
+/** The crack runs from one point through each gap between two sides. */
+function rays(on: Stage, sides: Sides): readonly Segment[] {
   const ring = [...seats([...on.servers.keys()], sides).keys()];
   const gaps = ring.flatMap((name, i) => {
     const next = ring[(i + 1) % ring.length] ?? name;
@@ -52,7 +71,7 @@ export function crack(on: Stage, sides: Sides): string {
   // In a large ring, a straight line would graze the servers of a small side.
   const pull = ring.length > 5 ? 0.5 : 1;
   const center = { x: pull * mean("x"), y: pull * mean("y") };
-  return gaps.map((gap) => zigzag(center, gap, 1.5 * on.radius)).join("");
+  return gaps.map((gap) => ({ from: center, to: gap }));
 }
 
 function zigzag(from: Point, through: Point, beyond: number): string {

@@ -1,7 +1,7 @@
 // What the ring says about each server. A server has at most one label: what just happened to it, or else its role.
 
 import type { Scene } from "../../lesson/scene";
-import { conditionOf, isCandidate, isElecting, votesOf } from "../../run/condition";
+import { conditionOf, isCandidate, isElecting, isSaving, isWiped, votesOf } from "../../run/condition";
 import { leading, ofCluster } from "../../run/membership";
 import type { Server, ServerName, State } from "../../wire/protocol";
 import { candidacy, roleName } from "../../words/labels";
@@ -18,8 +18,8 @@ export function phaseOf(state: State): "waits" | "elects" | "led" {
 }
 
 /** A lesson may ask which of two leaders is the old one. */
-export function isStale({ role, currentTerm }: Server, state: State, scene: Scene | undefined): boolean {
-  return role === "leader" && currentTerm < (leading(state)?.currentTerm ?? 0) && scene?.asks !== true;
+export function isStale({ role, currentTerm, replaced }: Server, state: State, scene: Scene | undefined): boolean {
+  return role === "leader" && (replaced || currentTerm < (leading(state)?.currentTerm ?? 0)) && scene?.asks !== true;
 }
 
 /** Standings returns the same object for a server as long as it looks the same, so the ring can skip drawing it. */
@@ -73,6 +73,9 @@ function roleWordings({ server, condition, stale }: Omit<Standing, "label">, mod
   const { words } = model;
   const { t } = words;
   const { membership } = condition;
+  const isBlank = isWiped(server) && !model.viewpoint;
+  const wiped = [t("ui.log.wiped"), t("ui.ring.wiped")] as const;
+  if (isBlank && server.status === "crashed") return wiped;
   if (server.status !== "up") return [t(`ui.status.${server.status}`)];
   if (server.role === "leader") return [t(stale ? "ui.ring.oldLeader" : "role.leader")];
   if (isCandidate(server)) return candidateWordings(server, model);
@@ -80,6 +83,8 @@ function roleWordings({ server, condition, stale }: Omit<Standing, "label">, mod
   if (membership === "joining" || membership === "leaving") return [t(`ui.member.${membership}`)];
   // A new voter acts as a learner until it has the entry that makes it a voter, but the others already count it.
   if (server.role === "learner" && membership === "voter") return [t("ui.member.joining")];
+  if (isBlank) return wiped;
+  if (isSaving(server)) return [t("ui.log.unsaved")];
   const isNotable = server.role === "learner" || namesRoles(model);
   return isNotable ? [roleName(server.role, words)] : undefined;
 }

@@ -55,7 +55,7 @@ export class RingNotes implements Annotator {
     const taken = this.#obstacles(on, ...servers);
     const paused = !model.playing || model.looking;
     // With reduced motion, all messages on a link share its middle. Nothing moves during a pause, so each has its own place.
-    const moving = traffic(on, shownMessages(model, scene), model.shown, model.motion || paused);
+    const moving = traffic(on, shownMessages(model, scene), model.shown, model.motion || paused, state.cuts);
     const messages = paused ? settle(moving, on, taken, model) : moving;
     // Labels would dance around moving messages, so they only make way while the clock is paused.
     const follows = paused || scene.pointers.some(({ kind }) => kind === "message");

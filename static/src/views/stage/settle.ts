@@ -1,11 +1,11 @@
-// Where messages are drawn while a lesson is paused. A lesson often pauses at the instant when a server sends several,
+// Where messages are drawn while the clock is paused. It often pauses at the instant when a server sends several,
 // and they would cover each other and the server. So each slides along its path to the nearest free spot.
 
 import type { Model } from "../model";
-import { boxAround } from "../ring/boxes";
-import { type Box, messageAt, progress, type Stage } from "../ring/geometry";
+import { boxAround, kept } from "../ring/boxes";
+import { type Box, routeOf, type Stage } from "../ring/geometry";
 import { widthFor, wordFor } from "../ring/message-label";
-import { isCrowd, type Stack } from "../ring/message-stacks";
+import { along, isCrowd, type Stack } from "../ring/message-stacks";
 import { depth, type Shape } from "./placement";
 
 /** boxOf is the room that a message's pill or dot takes. */
@@ -14,37 +14,53 @@ export function boxOf({ at, front }: Pick<Stack, "at" | "front">, model: Model):
   return text === "" ? boxAround(at, 10, 10) : boxAround(at, widthFor(front, model) + 2, 27);
 }
 
+/** How far a message may step off its path if it's too wide for the room between two servers. */
+const sidesteps = [0, 14, -14, 28, -28, 42, -42];
+
 export function settle(
   stacks: readonly Stack[],
   on: Stage,
   obstacles: readonly Shape[],
   model: Model,
+  unmoved: readonly Stack[] = [],
 ): readonly Stack[] {
-  const taken = [...obstacles];
+  const pills = unmoved.map((stack) => boxOf(stack, model));
+  const covered = (box: Box, shapes: readonly Shape[]): number => shapes.reduce((sum, one) => sum + depth(box, one), 0);
   return stacks.map((stack) => {
-    const { front } = stack;
-    const { part } = progress(front, model.shown);
+    const { front, limit } = stack;
+    const route = routeOf(on, front.from, front.to);
+    if (route === undefined) return stack;
+    const part = stack.way / route.length;
     const { width, height } = boxOf(stack, model);
     let best = { stack, cost: Infinity };
     // A message that gets lost must not be drawn past the point where it does.
-    const steps = Array.from({ length: front.dies === undefined ? 21 : 11 }, (_, i) => i / 20);
-    for (const other of [part, ...steps]) {
-      const drawn = messageAt(on, { ...front, sent: 0, arrives: 1 }, other, true) ?? stack;
-      const box = boxAround(drawn.at, width, height);
-      const cost = taken.reduce((sum, shape) => sum + depth(box, shape), 0) + 8 * Math.abs(other - part);
-      if (cost < best.cost) best = { stack: { ...stack, at: drawn.at, tail: drawn.tail }, cost };
+    const end = limit ?? (front.dies === undefined ? 1 : 0.5);
+    const steps = Array.from({ length: 21 }, (_, i) => i / 20).filter((step) => step <= end);
+    const angle = (route.degrees * Math.PI) / 180;
+    for (const aside of model.state.cuts.length === 0 || route.bend ? sidesteps : [0]) {
+      if (Math.abs(aside) >= best.cost) break;
+      for (const other of [part, ...steps]) {
+        const { at: spot, tail } = along(route, other);
+        const at = {
+          x: kept(spot.x - aside * Math.sin(angle), width / 2, on.box),
+          y: spot.y + aside * Math.cos(angle),
+        };
+        const box = boxAround(at, width, height);
+        if (aside !== 0 && (box.y < on.box.y || box.y + height > on.box.y + on.box.height)) continue;
+        const cost = 4 * covered(box, obstacles) + covered(box, pills) + 8 * Math.abs(other - part) + Math.abs(aside);
+        if (cost < best.cost) best = { stack: { ...stack, at, tail: aside === 0 ? tail : at }, cost };
+      }
     }
-    taken.push(boxOf(best.stack, model));
+    pills.push(boxOf(best.stack, model));
     return best.stack;
   });
 }
 
-/** The playground only moves the messages that are just leaving, so that the others move with each step. A crowd stays as it is. */
+/** The playground only moves the messages that are partly hidden, so that the others move with each step. A crowd stays as it is. */
 export function uncover(stacks: readonly Stack[], on: Stage, taken: readonly Shape[], model: Model): readonly Stack[] {
   if (isCrowd(stacks, on)) return stacks;
-  const covering = stacks.filter(
-    (stack) => stack.front.sent === model.state.now && taken.some((shape) => depth(boxOf(stack, model), shape) > 0),
-  );
-  const moved = settle(covering, on, taken, model);
-  return stacks.map((stack) => moved[covering.indexOf(stack)] ?? stack);
+  const hidden = stacks.filter((stack) => taken.some((shape) => depth(boxOf(stack, model), shape) > 0));
+  const unmoved = stacks.filter((stack) => !hidden.includes(stack));
+  const moved = settle(hidden, on, taken, model, unmoved);
+  return stacks.map((stack) => moved[hidden.indexOf(stack)] ?? stack);
 }

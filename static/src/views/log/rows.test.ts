@@ -1,0 +1,81 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { server, state } from "../../run/fixtures";
+import { reduce } from "../../run/reducer";
+import type { Entry, Event, Server, State } from "../../wire/protocol";
+import { en } from "../../words/catalogue";
+import { translator } from "../../words/i18n";
+import type { Model } from "../model";
+import type { Row } from "../picture/log";
+import { isStale } from "../ring/standings";
+import { RingNotes } from "../stage/ring-notes";
+import { staging } from "../stage/staging";
+import { rowOf, type Sheet } from "./rows";
+
+staging.ring = () => new RingNotes();
+
+const log: Entry[] = [1, 2, 3].map((index) => ({ index, term: 1, type: "write", data: { key: "x", value: "1" } }));
+const disk = { hardState: { currentTerm: 1 }, lastIndex: 3 };
+const [crash, restart, wipe] = ["crashed", "restarted", "wiped"].map((kind) => ({ kind, ...disk }));
+
+function after(own: Partial<Server>, ...events: readonly (object | undefined)[]): State {
+  const start = state({ servers: [server("S1", { log, ...own }), server("S2")] });
+  return events.map((one) => ({ seq: 1, at: 1, server: "S1", ...one }) as Event).reduce(reduce, start);
+}
+
+function row(now: State, more: object = {}): Row {
+  const model = { state: now, words: translator(en, "en"), ...more } as Model;
+  const style = { isLarge: true, terms: "quiet" } as Sheet["style"];
+  const sheet = { columns: [], facts: [], style, marks: { lines: [] }, countsSides: false, conflicts: new Map() };
+  return rowOf(now.servers[0] as Server, model, sheet);
+}
+
+const solid = ({ cell }: Row): number[] => [1, 2, 3].filter((index) => cell(index)?.committed);
+
+test("an entry stays solid through crashes, except where the commit index is the subject", () => {
+  for (const events of [[crash], [crash, restart], [crash, restart, crash]]) {
+    const now = after({ commitIndex: 2 }, ...events);
+    assert.deepEqual(solid(row(now)), [1, 2]);
+    for (const literal of [{ panels: ["logs"] }, { viewpoint: "S1" }, { scene: { hides: ["forgotten"] } }]) {
+      assert.deepEqual(solid(row(now, literal)), []);
+    }
+  }
+  assert.deepEqual(solid(row(after({ commitIndex: 1, chosen: [3] }, crash, restart))), [1, 3]);
+});
+
+test("an entry that replaces a committed one isn't solid", () => {
+  const append = (index: number): object => ({ kind: "append", index, entries: [{ index, term: 2, type: "noop" }] });
+  assert.deepEqual(solid(row(after({ commitIndex: 3 }, crash, restart, append(2)))), [1]);
+  assert.deepEqual(solid(row(after({ commitIndex: 3 }, crash, wipe, restart, append(1)))), []);
+});
+
+test("a wiped disk is labeled until it has entries again, and so is an entry that a slow disk is still writing", () => {
+  assert.equal(row(after({}, crash, wipe, restart)).tag, "disk wiped");
+  assert.equal(row(after({}, crash, wipe, restart, { kind: "append", index: 1, entries: log })).tag, undefined);
+  const above = (write: number): unknown[] =>
+    [2, 3].map((index) => row(after({ disk: { currentTerm: 1, lastIndex: 2, write } })).cell(index)?.above);
+  assert.deepEqual(above(60_000), ["term 1", "unsaved"]);
+  assert.deepEqual(above(1000), ["term 1", "term 1"]);
+});
+
+test("an entry that was applied without effect is struck through", () => {
+  const applied = log.map((entry, i) => ({ kind: "apply", ...entry, reason: [undefined, "mismatch", "again"][i] }));
+  const { cell } = row(after({ commitIndex: 3 }, ...applied));
+  assert.deepEqual(
+    [1, 2, 3].filter((index) => cell(index)?.look?.includes("void")),
+    [2, 3],
+  );
+});
+
+test("a leader is old from the election of its successor until it wins again", () => {
+  const isOld = (...events: object[]): boolean => {
+    const now = after({ role: "leader" }, ...events);
+    return isStale(now.servers[0] as Server, now, undefined);
+  };
+  const campaign = { kind: "term", server: "S2", to: 2 };
+  const replaced = [campaign, { kind: "role", server: "S2", to: "leader" }, { ...crash, server: "S2" }];
+  assert.equal(isOld(campaign), false);
+  assert.equal(isOld(...replaced), true);
+  assert.equal(isOld(...replaced, { kind: "term", to: 3 }, { kind: "role", to: "leader" }), false);
+});

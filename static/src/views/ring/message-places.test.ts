@@ -1,0 +1,88 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { cutsBetween, state } from "../../run/fixtures";
+import { en } from "../../words/catalogue";
+import { translator } from "../../words/i18n";
+import type { Model } from "../model";
+import { circle, depth } from "../stage/placement";
+import { boxOf, uncover } from "../stage/settle";
+import { type Point, stage } from "./geometry";
+import { traffic } from "./message-stacks";
+import { crack, seats, sidesOf } from "./sides";
+
+const sizes = [
+  { width: 340, height: 260 },
+  { width: 700, height: 560 },
+];
+const words = translator(en, "en");
+const names = (n: number): string[] => Array.from({ length: n }, (_, i) => `S${i + 1}`);
+
+/** Whether the line from a to b crosses an SVG path of straight lines. */
+function crosses(a: Point, b: Point, path: string): boolean {
+  const side = (p: Point, q: Point, r: Point): boolean => (q.x - p.x) * (r.y - p.y) > (q.y - p.y) * (r.x - p.x);
+  const points = [...path.matchAll(/([ML])(\S+) ([^ML]+)/g)].map(([, verb, x, y]) => ({
+    verb,
+    x: Number(x),
+    y: Number(y),
+  }));
+  return points.some((d, i) => {
+    const c = points[i - 1];
+    return c && d.verb === "L" && side(a, b, c) !== side(a, b, d) && side(c, d, a) !== side(c, d, b);
+  });
+}
+
+test("no message is drawn beyond the crack, moving or paused", () => {
+  for (const [n, ...ends] of [
+    [3, 1],
+    [5, 1],
+    [5, 2],
+    [5, 1, 3],
+    [7, 2],
+    [9, 1],
+    [9, 4],
+    [9, 3, 6],
+  ] as const) {
+    const all = names(n);
+    const cuts = cutsBetween(
+      all,
+      [0, ...ends].map((start, i) => all.slice(start, ends[i])),
+    );
+    const sides = sidesOf(all, cuts);
+    for (const on of sizes.map((size) => stage(all, [], size, seats(all, sides)))) {
+      const taken = [...on.servers.values()].map((at) => circle(at, on.radius));
+      const model = { state: state({ cuts }), words } as Model;
+      for (const [from, to] of cuts) {
+        const moving = [{ dies: 100 }, { arrives: 100 }].flatMap((fate) =>
+          [true, false].flatMap((motion) =>
+            traffic(on, [{ id: 1, type: "RequestVote", from, to, sent: 0, ...fate }], 99, motion, cuts),
+          ),
+        );
+        for (const { at } of [...moving, ...uncover(moving, on, taken, model)]) {
+          assert.ok(
+            !crosses(on.servers.get(from) as Point, at, crack(on, sides)),
+            `${from} to ${to} in ${sides.join(" | ")}`,
+          );
+        }
+      }
+    }
+  }
+});
+
+test("a wide message that is paused anywhere on its way is clear of the servers", () => {
+  for (const on of sizes.map((size) => stage(names(5), ["C1"], size))) {
+    const servers = [...on.servers.values()];
+    const taken = servers.map((at) => circle(at, on.radius + 4));
+    for (const from of names(5)) {
+      for (let shown = 0; shown <= 100; shown += 10) {
+        const model = { state: state({ now: shown }), shown, words } as Model;
+        const reply = { id: 1, type: "ClientReply", outcome: "notLeader", from, to: "C1", sent: 0, arrives: 100 };
+        const [stack] = uncover(traffic(on, [reply], shown, true), on, taken, model);
+        assert.ok(
+          stack && servers.every((at) => depth(boxOf(stack, model), circle(at, on.radius)) === 0),
+          `${from} at ${shown}`,
+        );
+      }
+    }
+  }
+});
