@@ -130,8 +130,8 @@ func (m *Meter) Do(c *sim.Cluster, a sim.Action) error {
 }
 
 // Run is Scenario.Run within the budget.
-func (m *Meter) Run(run *sim.Scenario, observe func(*sim.Event)) (*sim.Cluster, error) {
-	c, err := m.NewCluster(run.Begin(), observe)
+func (m *Meter) Run(run *sim.Scenario, observe func(*sim.Event), checkers ...sim.Checker) (*sim.Cluster, error) {
+	c, err := m.NewCluster(run.Begin(), observe, checkers...)
 	if err != nil {
 		return nil, err
 	}

@@ -5,13 +5,16 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"raftplayground/internal/draw/ringsvg"
+	"raftplayground/raft"
 	"raftplayground/raft/kv"
 	"raftplayground/raft/sim"
 )
 
-// activeClients returns the clients to draw. A client stays after it has its reply. Only those of a workload come and go.
+// activeClients returns the clients that have a seat. Only those of a workload come and go.
 func (r *ring) activeClients() (all []sim.Party) {
 	for _, op := range r.state.Operations {
 		if op.Outcome == "" || !op.Workload {
@@ -25,6 +28,21 @@ func (r *ring) activeClients() (all []sim.Party) {
 	}
 	slices.Sort(all)
 	return slices.Compact(all)
+}
+
+// linger is how long a client stays after it has its answer.
+const linger raft.Micros = 200_000
+
+// isGone reports whether a client has finished and faded away: see goneClients in static/src/views/ring/clients.ts.
+func (r *ring) isGone(client sim.Party) bool {
+	op := r.latest(client)
+	if op == nil || op.Outcome == "" || op.Returned+linger > r.state.Now || r.isWrong(op) {
+		return false
+	}
+	if op.ID == r.state.Operations[len(r.state.Operations)-1].ID && (r.view.Question || op.Op == "read" || op.Outcome != sim.OutcomeOK) {
+		return false
+	}
+	return !slices.ContainsFunc(r.messages, func(m *sim.Message) bool { return m.From == client || m.To == client })
 }
 
 func (r *ring) place(p sim.Party) point {
@@ -43,9 +61,9 @@ func (r *ring) latest(client sim.Party) *sim.Operation {
 	return nil
 }
 
-func (c *canvas) clientBox(at point, radius float64) box {
+func (c *canvas) clientBox(at point, radius float64, color string) box {
 	b := around(at, 2*radius+2, 2*radius-4)
-	c.outline(b, radius/2.5, c.surface, c.client, 2.2, "")
+	c.outline(b, radius/2.5, c.surface, color, 2.2, "")
 	return b
 }
 
@@ -53,8 +71,12 @@ func (c *canvas) clientBox(at point, radius float64) box {
 func (r *ring) drawClients() {
 	const radius = ringsvg.ClientRadius
 	for _, client := range r.clients {
-		r.take(r.clientBox(r.place(client), radius))
-		r.snug(r.place(client), 13, r.client, true, client.String())
+		color := r.client
+		if r.isWrong(r.latest(client)) {
+			color = r.danger
+		}
+		r.take(r.clientBox(r.place(client), radius, color))
+		r.snug(r.place(client), 13, color, true, client.String())
 		r.show(signClient)
 	}
 	for _, client := range r.clients {
@@ -63,21 +85,53 @@ func (r *ring) drawClients() {
 		if op == nil || slices.ContainsFunc(r.messages, func(m *sim.Message) bool { return m.From == client }) {
 			continue
 		}
-		text := asked(op.Op, op.Key, op.Value, op.Expect)
-		if op.Op == "read" && op.Outcome == sim.OutcomeOK {
-			text = op.Key + " → " + cmp.Or(op.Result, "∅")
-		}
-		text = clip(text, 12, 78, boldWidth)
-		if op.Outcome != "" {
-			text += " " + cmp.Or(map[string]string{sim.OutcomeOK: "✓", "mismatch": "✕"}[op.Outcome], "?")
+		text, color := r.clientCaption(op), r.muted
+		if r.isWrong(op) {
+			color = r.danger
 		}
 		// A long text ends at the client's outer edge, so that it stays in the picture.
 		width := boldWidth(text, 12)
 		b := around(point{at.X - math.Copysign(max(0, width/2-radius), at.X-r.Center.X), at.Y + radius + 9}, width, 14)
 		if b.Y+b.Height <= r.Box.Y+r.Box.Height && r.taken.claim(areaOf(b)) {
-			r.snug(center(b), 12, r.muted, false, text)
+			r.rect(b.X, b.Y, b.Width, b.Height, 4, r.surface, "") // over the client's path
+			r.snug(center(b), 12, color, color == r.danger, text)
 		}
 	}
+}
+
+// clientCaption returns a request and how it ended, in the page's words.
+func (r *ring) clientCaption(op *sim.Operation) string {
+	length := utf8.RuneCountInString
+	shorten := func(text string, most int) string {
+		if length(text) <= most {
+			return text
+		}
+		return string([]rune(text)[:most-1]) + "…"
+	}
+	text, result := asked(op.Op, op.Key, op.Value, op.Expect), cmp.Or(op.Result, "∅")
+	if op.Op == "read" && op.Outcome == sim.OutcomeOK {
+		text = op.Key + " → " + result
+	}
+	// A long request loses its condition and the end of its key before it loses its value.
+	if op.Op == "cas" && length(text) > 11 {
+		text = op.Key + "=" + op.Value
+	}
+	if length(text) > 11 {
+		text = shorten(strings.Replace(text, op.Key, shorten(op.Key, 5), 1), 11)
+	}
+	word := "ui.ring.wrong"
+	switch {
+	case op.Outcome == "":
+		return text
+	case op.Level == sim.LevelStale && op.Outcome == sim.OutcomeOK:
+		word = "ui.ring.stale"
+	case !r.isWrong(op):
+		return text + " " + cmp.Or(map[string]string{sim.OutcomeOK: "✓", "mismatch": "✕"}[op.Outcome], "?")
+	}
+	if op.Op == "read" && length(text) > 7 { // a word leaves less room than a sign
+		text = result
+	}
+	return shorten(text, 7) + " " + r.o.Words.T(word)
 }
 
 // asked writes a request as in a program: x=3, x? or x: 1→3.

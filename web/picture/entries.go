@@ -64,15 +64,18 @@ func (t *table) contentOf(e *raft.Entry) content {
 	short := t.o.Words.T("ui.log.shortTerm", i18n.A("term", int64(e.Term)))
 	// A no-op matters if another log has a different entry there.
 	differs := func(s sim.ServerState) bool { return entryAt(&s, e.Index) != nil && !has(&s, e) }
+	isPlainNoOp := e.Kind == raft.NoOp && !slices.ContainsFunc(t.state.Servers, differs)
 	switch {
-	case isGap(e) || e.Kind == raft.NoOp && t.terms != termsAll && t.terms != termsOnly && !slices.ContainsFunc(t.state.Servers, differs):
+	case isGap(e) || e.Term == 0 || isPlainNoOp && t.terms != termsAll && t.terms != termsOnly:
 		return content{}
-	case t.terms == termsOnly || e.Kind == raft.NoOp && !t.large && t.terms != termsHidden:
+	case t.terms == termsOnly || isPlainNoOp && !t.large:
 		return content{text: short}
 	}
 	lines := t.o.entryLines(e)
 	if e.Kind == raft.ConfEntry {
 		lines = t.confLines(e)
+	} else if !t.large && boldWidth(t.o.entryText(e), 12)+18 > 132 { // a compare-and-set loses its condition, not its effect
+		lines = lines[len(lines)-1:]
 	}
 	switch {
 	case t.large && len(lines) > 1: // the first line takes the place of the term
@@ -134,9 +137,9 @@ func (t *table) widthOf(c content) float64 {
 }
 
 // drawEntry draws an entry in its cell. It is dashed until it is known to be committed, which survives printing in black and white.
-func (t *table) drawEntry(e *raft.Entry, cell box, known bool) {
+func (t *table) drawEntry(s *sim.ServerState, e *raft.Entry, cell box) {
 	c, color, at := t.contentOf(e), t.termColor(e.Term), center(cell)
-	b := t.inset(cell)
+	b, known := t.inset(cell), t.isSolid(s, e)
 	switch {
 	case isGap(e):
 		t.outline(around(at, t.size(14, 10), b.Height), 5, "", t.edge, 2, "2 2")
@@ -146,25 +149,61 @@ func (t *table) drawEntry(e *raft.Entry, cell box, known bool) {
 	default:
 		t.show(signPending)
 	}
+	var ink string
 	if c.text == "" {
-		t.sliver(around(at, t.size(14, 10), b.Height), color, known)
+		b = around(at, t.size(14, 10), b.Height)
+		t.sliver(b, color, known)
 		t.show(signNoOp)
-		return
+	} else {
+		ink = t.entry(b, color, known)
 	}
-	ink, room := t.entry(b, color, known), b.Width-5
-	size := t.size(15, 12)
+	if isUnsaved(s, e) {
+		t.stripes(b)
+		t.show(signUnsaved)
+		if t.large && c.text != "" && t.terms != termsOnly {
+			c.above = t.o.Words.T(signUnsaved)
+		}
+	}
+	t.drawContent(c, b, ink, slices.Contains(s.Ineffective, e.Index))
+}
+
+// drawContent writes in the box of an entry. The command is struck through if it did nothing.
+func (t *table) drawContent(c content, b box, ink string, isVoid bool) {
+	at, room, size := center(b), b.Width-5, t.size(15, 12)
+	command := func(at point, text string) {
+		if !isVoid {
+			t.snug(at, size, ink, true, text)
+			return
+		}
+		t.group(struck(ink), func() { t.snug(at, size, ink, true, text) })
+		t.show(signVoid)
+	}
 	switch {
 	case c.above == "":
-		t.snug(at, size, ink, true, clip(c.text, size, room, boldWidth))
+		command(at, clip(c.text, size, room, boldWidth))
 	case t.large:
 		t.snug(point{at.X, at.Y - 8.5}, 12, ink, false, clip(c.above, 12, room, boldWidth))
-		t.snug(point{at.X, at.Y + 7}, size, ink, true, clip(c.text, size, room, boldWidth))
+		command(point{at.X, at.Y + 7}, clip(c.text, size, room, boldWidth))
 	default:
 		before := boldWidth(c.above, 12) + 5
 		text := clip(c.text, 12, room-before, boldWidth)
 		t.snug(point{at.X - boldWidth(text, 12)/2 - 2.5, at.Y}, 12, ink, false, c.above)
-		t.snug(point{at.X + before/2, at.Y}, 12, ink, true, text)
+		command(point{at.X + before/2, at.Y}, text)
 	}
+}
+
+// struck returns the attributes of a group whose text is struck through.
+func struck(color string) string { return `text-decoration="line-through" fill="` + color + `"` }
+
+// stripes marks an entry that is only in memory.
+func (c *canvas) stripes(b box) {
+	b = around(center(b), b.Width-4, b.Height-4)
+	var d strings.Builder
+	for way := 5.0; way < b.Width+b.Height; way += 8.5 {
+		x, y := min(way, b.Width), min(way, b.Height)
+		fmt.Fprintf(&d, "M%s %sL%s %s", n(b.X+x), n(b.Y+way-x), n(b.X+way-y), n(b.Y+y))
+	}
+	c.group(`class="unsaved" opacity="0.3"`, func() { c.path(d.String(), "", c.edge, 2, "") })
 }
 
 // inset returns the box that is drawn in a cell.
@@ -202,6 +241,9 @@ func (t *table) described() string {
 	for i := range t.state.Servers {
 		s := &t.state.Servers[i]
 		texts := []string{fmt.Sprintf("%v (%s)", s.Server, t.o.role(s))}
+		if tag := t.tagOf(s); tag != "" {
+			texts = append(texts, tag)
+		}
 		for _, column := range t.columns {
 			e, word := entryAt(s, column.index), "ui.log.cell"
 			switch {
@@ -214,6 +256,12 @@ func (t *table) described() string {
 			}
 			texts = append(texts, t.o.Words.T(word, i18n.A("server", s.Server.String()),
 				i18n.A("index", int64(e.Index)), i18n.A("text", t.o.entryText(e)), i18n.A("term", int64(e.Term))))
+			if isUnsaved(s, e) {
+				texts[len(texts)-1] += t.o.Words.T("ui.ring.comma") + t.o.Words.T(signUnsaved)
+			}
+			if slices.Contains(s.Ineffective, e.Index) {
+				texts[len(texts)-1] += t.o.Words.T("ui.ring.comma") + t.o.Words.T(signVoid)
+			}
 		}
 		if t.key != "" && s.Status != sim.StatusCrashed {
 			texts = append(texts, t.key+": "+cmp.Or(s.Machine[t.key], "–"))

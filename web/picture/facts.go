@@ -37,6 +37,22 @@ func isChosen(s *sim.ServerState, index raft.Index) bool {
 	return index <= s.CommitIndex || slices.Contains(s.Chosen, index)
 }
 
+// knewChosen is like isChosen, but includes what a crash made the server forget.
+func knewChosen(s *sim.ServerState, index raft.Index) bool {
+	f := s.Forgotten
+	return isChosen(s, index) || f != nil && (index <= f.CommitIndex || slices.Contains(f.Chosen, index))
+}
+
+// isSaving reports whether a server has unsaved state, and a disk that is slow enough for a reader to notice.
+func isSaving(s *sim.ServerState) bool {
+	const noticeable raft.Micros = 5000
+	return s.Disk.Write >= noticeable && (lastIndex(s) > s.Disk.LastIndex || s.CurrentTerm != s.Disk.CurrentTerm || s.VotedFor != s.Disk.VotedFor)
+}
+
+func isUnsaved(s *sim.ServerState, e *raft.Entry) bool {
+	return isSaving(s) && e.Index > s.Disk.LastIndex && !isGap(e)
+}
+
 // isWrite reports whether an entry is more than a no-op, or a gap of Multi-Paxos.
 func isWrite(e raft.Entry) bool { return len(e.Data) > 0 }
 
@@ -93,6 +109,17 @@ func clusterConf(state *sim.State) *raft.Conf {
 
 func isCut(state *sim.State, from, to int) bool {
 	return slices.Contains(state.Cuts, [2]raft.NodeID{raft.NodeID(from + 1), raft.NodeID(to + 1)})
+}
+
+// isOpen reports whether any message can get from one server to another.
+func isOpen(state *sim.State, from, to raft.NodeID) bool {
+	loss := state.Network.Loss
+	for _, link := range state.Links {
+		if link.From == from && link.To == to && link.Loss != nil {
+			loss = *link.Loss
+		}
+	}
+	return from == to || loss < 1 && !slices.Contains(state.Cuts, [2]raft.NodeID{from, to})
 }
 
 // sidesOf returns the indexes of the servers on each side of a complete partition, and nil if any message can still cross.

@@ -53,6 +53,8 @@ const (
 	signPending   = "ui.picture.pending"
 	signNoOp      = "ui.log.noop"
 	signConflict  = "ui.log.conflict"
+	signVoid      = "ui.log.noEffect"
+	signUnsaved   = "ui.log.unsaved"
 	signTimer     = "ui.picture.timer"
 	signCut       = "ui.picture.cut"
 	signCutOneWay = "ui.picture.cutOneWay"
@@ -79,13 +81,20 @@ var legendSigns = []legendSign{
 	{signCut, func(c *canvas, x, y float64) { c.cutLink(point{x - 15, y}, point{x + 15, y}, true) }},
 	{signCutOneWay, func(c *canvas, x, y float64) { c.cutLink(point{x - 15, y}, point{x + 15, y}, false) }},
 	{signDies, func(c *canvas, x, y float64) { c.cross(x, y, 5) }},
-	{signClient, func(c *canvas, x, y float64) { c.clientBox(point{x, y}, 11) }},
+	{signClient, func(c *canvas, x, y float64) { c.clientBox(point{x, y}, 11, c.client) }},
 	{signKnown, func(c *canvas, x, y float64) { c.entry(box{X: x - 13, Y: y - 9, Width: 26, Height: 18}, c.muted, true) }},
 	{signPending, func(c *canvas, x, y float64) {
 		c.entry(box{X: x - 13, Y: y - 9, Width: 26, Height: 18}, c.muted, false)
 	}},
 	{signNoOp, func(c *canvas, x, y float64) { c.sliver(box{X: x - 5, Y: y - 9, Width: 10, Height: 18}, c.muted, true) }},
 	{signConflict, (*canvas).conflict},
+	{signVoid, func(c *canvas, x, y float64) {
+		c.group(struck(c.muted), func() { c.snug(point{x, y}, 12, c.muted, true, "x=1") })
+	}},
+	{signUnsaved, func(c *canvas, x, y float64) {
+		c.entry(around(point{x, y}, 26, 18), c.muted, false)
+		c.stripes(around(point{x, y}, 26, 18))
+	}},
 	{signTimeout, (*canvas).clock},
 	{signElected, (*canvas).star},
 	{signCommit, func(c *canvas, x, y float64) { c.committed(x-5, y, "4") }},

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -21,6 +22,8 @@ const (
 	lane = 9
 	// berth is how far from a server a message appears and ends.
 	berth = 22
+	// shortOfCut is how far before a cut the center of a message stops.
+	shortOfCut = 20
 )
 
 // pill is a message with what it says.
@@ -56,22 +59,18 @@ func (r *ring) drawMessages() {
 	var worded []func() // drawn over the dots
 	for _, m := range r.shownMessages() {
 		p := pill{glyphOf(m), clip(r.o.says(m), pillTextSize, widestPill, boldWidth)}
-		parts, clear := []float64{0.34}, &pills
-		if r.view.Question {
-			parts, clear = []float64{0.5, 0.35, 0.65, 0.2, 0.8, 0, 1}, &r.taken
-		} else if m.Ends != raft.Never && m.Ends > m.Sent {
-			parts[0] = min(max(float64(r.state.Now-m.Sent)/float64(m.Ends-m.Sent), 0), 1)
-		}
-		if m.Dies != "" {
-			parts[0] /= 2
-		}
-		route := r.route(m)
+		route, parts := r.route(m), r.partsFor(m)
 		inside := func(at point) point {
 			return point{min(max(at.X, r.Box.X+p.width()/2), r.Box.X+r.Box.Width-p.width()/2), max(at.Y, r.Box.Y+pillHeight/2)}
 		}
+		boxAt := func(part float64) box { return around(inside(route(part)), p.width(), pillHeight-4) }
+		// A message makes way for the servers. In a film, it would jump around if it also made way for other messages.
 		free := slices.IndexFunc(parts, func(part float64) bool {
-			return clear.claim(areaOf(around(inside(route(part)), p.width(), pillHeight-4)))
+			return !r.hides(boxAt(part)) && (!r.view.Question || r.taken.claim(areaOf(boxAt(part))))
 		})
+		if free >= 0 && !pills.claim(areaOf(boxAt(parts[free]))) {
+			free = -1
+		}
 		part := parts[max(free, 0)]
 		at, ahead, width, height := inside(route(part)), route(part+0.05), p.width(), float64(pillHeight)
 		draw := func() {
@@ -99,6 +98,42 @@ func (r *ring) drawMessages() {
 	for _, draw := range worded {
 		r.group(`class="message"`, draw)
 	}
+}
+
+// partsFor returns the parts of its route at which a message may be drawn, best first. None is beyond a cut.
+func (r *ring) partsFor(m *sim.Message) (parts []float64) {
+	part, end := 0.34, 1.0
+	if r.view.Question {
+		part = 0.5
+	} else if m.Ends != raft.Never && m.Ends > m.Sent {
+		part = min(max(float64(r.state.Now-m.Sent)/float64(m.Ends-m.Sent), 0), 1)
+	}
+	if m.Dies != "" {
+		part, end = part/2, 0.5
+	}
+	if glyphOf(m).family != asking && isCut(r.state, int(m.From)-1, int(m.To)-1) {
+		route := r.route(m)
+		length := distance(route(0), route(1))
+		if r.sides != nil {
+			span := distance(r.place(m.From), r.place(m.To)) / length // from center to center
+			end = 0.5 + min(0, r.Crossing(ringsvg.Point(route(0.5-span/2)), ringsvg.Point(route(0.5+span/2)))-0.5)*span
+		}
+		end -= shortOfCut / length
+	}
+	for step := range 21 {
+		parts = append(parts, min(end, part+float64(step)/20), min(end, max(0, part-float64(step)/20)))
+	}
+	return parts
+}
+
+func distance(a, b point) float64 { return math.Hypot(b.X-a.X, b.Y-a.Y) }
+
+// hides reports whether a server, a client or one of their texts would cover a part of a box.
+func (r *ring) hides(b box) bool {
+	others := slices.Clip(r.taken[len(r.Servers):]) // the servers come first, and are round
+	return slices.ContainsFunc(r.Servers, func(at ringsvg.Point) bool {
+		return distance(point(at), point{min(max(at.X, b.X), b.X+b.Width), min(max(at.Y, b.Y), b.Y+b.Height)}) < r.Radius
+	}) || !others.claim(areaOf(b))
 }
 
 // explain puts a kind of message in the legend.

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -66,5 +67,26 @@ func TestCrowdOfMessagesIsBoundedAndKeepsTheClients(t *testing.T) {
 		if !strings.Contains(ring, `stroke="var(--client)" stroke-width="2.2" stroke-linejoin`) {
 			t.Errorf("%+v: the client's request has no arrowhead, so it was left out", view)
 		}
+	}
+}
+
+func TestNoMessageIsDrawnBeyondTheCrack(t *testing.T) {
+	checked, o := 0, english()
+	for seed := range uint64(12) {
+		disturb(t, seed, 3+int(seed%7), func(cluster *sim.Cluster) {
+			r := newScene(new(cluster.State()), View{}, &o).newRing(wideRing)
+			for _, m := range r.messages {
+				if r.sides == nil || !isCut(r.state, int(m.From)-1, int(m.To)-1) {
+					continue
+				}
+				checked++
+				if at := r.route(m)(slices.Max(r.partsFor(m))); r.Crossing(r.Servers[m.From-1], ringsvg.Point(at)) < 1 {
+					t.Errorf("seed %d at %d: %v to %v is beyond the crack", seed, r.state.Now, m.From, m.To)
+				}
+			}
+		})
+	}
+	if checked < 10 {
+		t.Errorf("only %d messages ran into a partition", checked)
 	}
 }

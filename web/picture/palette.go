@@ -11,13 +11,13 @@ type palette struct {
 
 var light = palette{
 	surface: "#ffffff", surface2: "#eef1f5", selected: "#e4ecf9", line: "#d5dbe4", edge: "#7f8a9b", text: "#17202e", muted: "#566274", accent: "#1f5fd0", onColour: "#ffffff",
-	follower: "#64748b", candidate: "#b05008", leader: "#0f766e", client: "#6d4bc3", danger: "#c0262d", ok: "#147a3a",
+	follower: "#617187", candidate: "#b05008", leader: "#005046", client: "#6d4bc3", danger: "#c0262d", ok: "#147a3a",
 	term1: "#39699c", term2: "#a02c6f", term3: "#1d7a2f", term4: "#836200", term5: "#0f7285", term6: "#b0402a",
 }
 
 var dark = palette{
 	surface: "#151d2c", surface2: "#1f2a3e", selected: "#1f3050", line: "#2b3850", edge: "#6d7d98", text: "#e7ecf4", muted: "#9aa8bd", accent: "#7fb0ff", onColour: "#0b1220",
-	follower: "#8ea0ba", candidate: "#f2b04a", leader: "#3fd0bd", client: "#b9a2ff", danger: "#ff7b7b", ok: "#5fd38a",
+	follower: "#8ea0ba", candidate: "#f2b04a", leader: "#5eead4", client: "#b9a2ff", danger: "#ff7b7b", ok: "#5fd38a",
 	term1: "#77aadd", term2: "#ee88bb", term3: "#66cc77", term4: "#ddbb44", term5: "#55c5da", term6: "#f0957f",
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"reflect"
 	"regexp"
@@ -42,6 +43,22 @@ func TestColoursMatchPage(t *testing.T) {
 			if got := reflect.ValueOf(p).Field(i).String(); got != string(m[theme+1]) {
 				t.Errorf("--%s is %s in theme %d, here %s", name, m[theme+1], theme, got)
 			}
+		}
+	}
+}
+
+func TestLeaderAndFollowerDifferInLightness(t *testing.T) {
+	lightness := func(color string) float64 { // CIE L*
+		var r, g, b int
+		if _, err := fmt.Sscanf(color, "#%02x%02x%02x", &r, &g, &b); err != nil {
+			t.Fatal(err)
+		}
+		linear := func(c int) float64 { return math.Pow((float64(c)/255+0.055)/1.055, 2.4) }
+		return 116*math.Cbrt(0.2126*linear(r)+0.7152*linear(g)+0.0722*linear(b)) - 16
+	}
+	for _, p := range []palette{light, dark} {
+		if apart := math.Abs(lightness(p.leader) - lightness(p.follower)); apart < 17 {
+			t.Errorf("%s and %s are only %.1f apart", p.leader, p.follower, apart)
 		}
 	}
 }

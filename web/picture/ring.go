@@ -3,6 +3,7 @@ package picture
 import (
 	"fmt"
 	"math"
+	"slices"
 
 	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/raft"
@@ -16,17 +17,28 @@ type ring struct {
 	messages []*sim.Message
 	clients  []sim.Party
 	seats    []ringsvg.Point // of the clients
-	taken    occupied        // by servers, clients and their texts
+	wrong    []wrongAnswer
+	taken    occupied // by servers, clients and their texts
 }
 
-// ring draws the servers, their links, the clients and the messages in flight.
-func (s *scene) ring(in box) {
+func (s *scene) newRing(in box) *ring {
 	r := &ring{scene: s, Layout: ringsvg.Fit(s.count, s.sides, in)}
 	for i := range s.state.Messages {
 		r.messages = append(r.messages, s.state.Messages[i].Message())
 	}
 	r.clients = r.activeClients()
-	r.seats = r.Clients(len(r.clients))
+	r.seats, r.wrong = r.Clients(len(r.clients)), wrongAnswers(s.state)
+	for i, client := range slices.Backward(r.clients) {
+		if r.isGone(client) { // its seat stays empty, so that no other client moves
+			r.clients, r.seats = slices.Delete(r.clients, i, i+1), slices.Delete(r.seats, i, i+1)
+		}
+	}
+	return r
+}
+
+// ring draws the servers, their links, the clients and the messages in flight.
+func (s *scene) ring(in box) {
+	r := s.newRing(in)
 
 	// Messages go around the servers but are drawn under them, so the servers come first and are held back.
 	back, front := s.canvas, &canvas{palette: s.palette, shown: s.shown}

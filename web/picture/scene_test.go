@@ -8,11 +8,13 @@ import (
 	"testing"
 
 	"raftplayground/raft"
+	"raftplayground/raft/check"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
 )
 
 // disturb applies random actions to a cluster, and calls look after every second one. Odd seeds also get long texts and a workload.
+// From seed 5 on, disks fail too, and some runs break a rule.
 func disturb(t *testing.T, seed uint64, servers int, look func(*sim.Cluster)) {
 	t.Helper()
 	config := sim.DefaultConfig()
@@ -20,7 +22,7 @@ func disturb(t *testing.T, seed uint64, servers int, look func(*sim.Cluster)) {
 	if seed%5 == 4 {
 		config.Algorithm, config.PreVote = sim.MultiPaxos, false
 	}
-	cluster, err := sim.New(config, nil)
+	cluster, err := sim.New(config, nil, check.All())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,6 +47,18 @@ func disturb(t *testing.T, seed uint64, servers int, look func(*sim.Cluster)) {
 				sim.Action{Do: "workload", Clients: new(1 + random.IntN(6)), Rate: new(30.0)}, sim.Action{Do: "snapshot", Server: server()},
 				sim.Action{Do: "addServer", Server: raft.NodeID(cluster.Count() + 1), Learner: random.IntN(2) == 0}, sim.Action{Do: "removeServer", Server: server()})
 		}
+		if seed >= 5 {
+			down := server()
+			if j := slices.IndexFunc(cluster.State().Servers, func(s sim.ServerState) bool { return s.Status == sim.StatusCrashed }); j >= 0 {
+				down = raft.NodeID(j + 1)
+			}
+			actions = append(actions, write, sim.Action{Do: "crash", Server: server()}, sim.Action{Do: "restart", Server: down}, sim.Action{Do: "wipe", Server: down},
+				sim.Action{Do: "disk", Server: server(), Write: new(raft.Micros(90_000))}, sim.Action{Do: "cas", Key: "x", Value: new("2"), Expect: new("9")},
+				sim.Action{Do: "read", Key: "x", Level: sim.LevelStale}, sim.Action{Do: "read", Key: "x", To: server()})
+			if seed%4 == 2 {
+				actions = append(actions, sim.Action{Do: "break", Rule: "logUpToDate"}, sim.Action{Do: "force", Server: server(), Lose: true})
+			}
+		}
 		action := actions[random.IntN(len(actions))]
 		action.At = cluster.Now()
 		_ = cluster.Do(action) // some are impossible at that time
@@ -56,7 +70,7 @@ func disturb(t *testing.T, seed uint64, servers int, look func(*sim.Cluster)) {
 }
 
 func TestPicturesOfRandomRunsAreReadable(t *testing.T) {
-	seeds := uint64(5)
+	seeds := uint64(7)
 	if testing.Short() {
 		seeds = 2
 	}
@@ -111,8 +125,8 @@ func TestRingHasAtMostOneLabelForEachServer(t *testing.T) {
 	words, state := i18n.For(i18n.English), stateAt(t, 1_300_000, "")
 	const servers = "S1|term 3|S2|term 3|S3|term 1|S4|term 1|S5|term 3|"
 	for view, want := range map[View]string{
-		{}:                                      servers + "leader|old leader|C1|C2|余额=<一百… ✓",
-		{Question: true, NoTerms: true}:         "S1|S2|S3|S4|S5|leader|leader|C1|C2|余额=<一百… ✓",
+		{}:                                      servers + "leader|old leader|C1|C2|余额=<一百元> ✓",
+		{Question: true, NoTerms: true}:         "S1|S2|S3|S4|S5|leader|leader|C1|C2|余额=<一百元> ✓",
 		{Roles: true, NoTerms: true, Viewer: 4}: "S1?|S2?|S3?|S4|S5?|follower",
 		{Viewer: 3}:                             "S1?|S2?|S3|term 1|S4?|S5?|leader",
 	} {

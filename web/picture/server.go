@@ -109,9 +109,14 @@ func (s *scene) votes(of *sim.ServerState) clusterfacts.Majority {
 	return clusterfacts.Count(confOf(of, s.state), func(id raft.NodeID) bool { return slices.Contains(of.Votes, id) })
 }
 
-// isStale reports whether a server still thinks it's the leader although a later term has one.
+// isStale reports whether a server still thinks it's the leader although a later term has had one.
 func (s *scene) isStale(of *sim.ServerState) bool {
-	return of.Role == "leader" && !s.view.Question && of.CurrentTerm < leadersOf(s.state)[0].CurrentTerm
+	return of.Role == "leader" && !s.view.Question && s.view.Viewer == raft.None && (of.Replaced || of.CurrentTerm < leadersOf(s.state)[0].CurrentTerm)
+}
+
+// isWiped reports whether a server has had no entries since its disk was wiped. The server itself can't tell.
+func (s *scene) isWiped(of *sim.ServerState) bool {
+	return of.Wiped && lastIndex(of) == 0 && s.view.Viewer == raft.None
 }
 
 // drawLabel draws a server's one label. It is hollow for a role that the server can't really play.
@@ -142,20 +147,26 @@ func (r *ring) drawLabel(s *sim.ServerState, conf *raft.Conf) {
 func (s *scene) labelWordings(of *sim.ServerState, conf *raft.Conf) []string {
 	t, role := s.o.Words.T, s.o.role(of)
 	isNew, isOld := slices.Contains(conf.Voters, of.Server), slices.Contains(conf.Outgoing, of.Server)
+	wiped := []string{t("ui.log.wiped"), t("ui.ring.wiped")}
 	switch {
+	case of.Status == sim.StatusCrashed && s.isWiped(of):
+		return wiped
 	case of.Status != sim.StatusUp:
 		return []string{role}
 	case s.isStale(of):
 		return []string{t("ui.ring.oldLeader")}
-	case of.Role == "preCandidate":
-		return []string{role, t("ui.ring.preVote")}
-	case of.Role == "candidate" && len(of.Votes) > 0 && !s.view.Question && !s.view.Roles:
+	case (of.Role == "candidate" || of.Role == "preCandidate") && len(of.Votes) > 0 && !s.view.Question && !s.view.Roles:
 		votes := s.votes(of)
 		count := []i18n.Arg{i18n.A("votes", votes.Have), i18n.A("voters", votes.Of)}
 		if votes.Old != nil {
-			return []string{t("ui.ring.jointVotes", append(count, i18n.A("oldVotes", votes.Old.Have), i18n.A("oldVoters", votes.Old.Of))...), role}
+			return []string{t("ui.ring.jointVotes", append(count, i18n.A("oldVotes", votes.Old.Have), i18n.A("oldVoters", votes.Old.Of))...), role, t("ui.ring.share", count...)}
+		}
+		if of.Role == "preCandidate" {
+			return []string{t("ui.ring.candidate", append(count, i18n.A("role", role))...), role, t("ui.ring.preVote")}
 		}
 		return []string{t("ui.ring.votesOf", count...), t("ui.ring.share", count...)}
+	case of.Role == "preCandidate":
+		return []string{role, t("ui.ring.preVote")}
 	case of.Role == "leader" || of.Role == "candidate":
 		return []string{role}
 	case len(conf.Voters) > 0 && !slices.Contains(conf.Members(), of.Server):
@@ -164,6 +175,10 @@ func (s *scene) labelWordings(of *sim.ServerState, conf *raft.Conf) []string {
 		return []string{t("ui.member.leaving")}
 	case isNew && (conf.Joint() && !isOld || of.Role == "learner"):
 		return []string{t("ui.member.joining")}
+	case s.isWiped(of):
+		return wiped
+	case isSaving(of):
+		return []string{t("ui.log.unsaved")}
 	case of.Role == "learner" || s.view.Roles:
 		return []string{role}
 	}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftplayground/internal/clusterfacts"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
@@ -36,8 +35,10 @@ type table struct {
 	columns    []column
 	key        string
 	valueWidth float64
-	counted    raft.Index // the pending write
-	copies     string     // what is said about it
+	counted    raft.Index    // the pending write
+	copies     string        // what is said about it
+	minority   []raft.NodeID // the voters that are connected, but too few
+	tooFew     string        // what is said about them
 }
 
 // newTable lays out a table that keeps its width however long the logs are.
@@ -65,7 +66,9 @@ func (s *scene) newTable(width, row float64) *table {
 		t.valueWidth = min(96, max(t.size(60, 36), 12*math.Ceil(needed/12)+12))
 	}
 	if write, leader := pendingWrite(s.state); write != nil && !s.view.NoCounts {
-		t.counted, t.copies = write.Index, t.countCopies(write, leader)
+		t.countCopies(write, leader)
+	} else if s.sides == nil && !s.view.NoCounts { // the sides of a partition have their own counts
+		t.countMinority()
 	}
 	t.fit()
 	return t
@@ -125,14 +128,16 @@ func (t *table) draw(left, top float64) {
 		} else if isCounted {
 			color = t.accent
 			t.rect(x, heading-8, c.width, bottom-heading+8, 8, t.selected, "")
-			half := boldWidth(t.copies, t.size(13, 12)) / 2
-			t.snug(point{min(max(x+c.width/2, left+half), left+t.width-half), bottom + t.lineHeight()/2}, t.size(13, 12), color, true, t.copies)
+			copies := clip(t.copies, t.size(13, 12), t.width-2, boldWidth)
+			half := boldWidth(copies, t.size(13, 12))/2 + 1
+			t.snug(point{min(max(x+c.width/2, left+half), left+t.width-half), bottom + t.lineHeight()/2}, t.size(13, 12), color, true, copies)
 		}
 		if !t.view.NoNoOps {
 			t.snug(point{x + c.width/2, heading}, 12, color, isCounted, text)
 		}
 		x += c.width
 	}
+	t.snug(point{left + t.width/2, bottom + t.lineHeight()/2}, t.size(13, 12), t.danger, true, clip(t.tooFew, t.size(13, 12), t.width-2, boldWidth))
 	if key := clip(t.key, 12, 60, boldWidth); key != "" {
 		lines := []string{key}
 		if t.large {
@@ -168,6 +173,9 @@ func (t *table) draw(left, top float64) {
 
 func (t *table) drawRow(i int, row box) {
 	s, middle := t.server(i), center(row).Y
+	if slices.Contains(t.minority, raft.NodeID(i+1)) {
+		t.rect(row.X, row.Y, row.Width, row.Height, 10, t.surface2, "")
+	}
 	t.drawName(i, point{row.X + t.nameWidth()/2 - 1, middle})
 	cell := box{X: row.X + t.nameWidth(), Y: row.Y, Height: row.Height}
 	if s == nil {
@@ -185,9 +193,12 @@ func (t *table) drawRow(i int, row box) {
 	if cell.Width = widthOfAll(t.columns[:after]); after > 0 {
 		index := i18n.A("index", int64(snapshotIndex(s)))
 		t.outline(t.inset(cell), 5, t.surface2, t.edge, t.size(2, 1), "")
-		t.snug(center(cell), 12, t.muted, false, fitting(12, cell.Width-14, t.o.Words.T("ui.log.snapshotShort", index), t.o.Words.T("ui.stage.snapshot"), ""))
+		t.snug(center(cell), 12, t.muted, false, fitting(12, cell.Width-14, t.o.Words.T("ui.log.snapshotShort", index), t.o.Words.T("ui.stage.snapshot"), fmt.Sprint("≤ ", snapshotIndex(s)), ""))
 	}
-	conflict, hasConflict := t.conflicts[s.Server]
+	conflict := t.conflicts[s.Server]
+	if s.Former > 0 { // a rebuilt cluster lacks these entries
+		conflict = min(cmp.Or(conflict, s.Former), s.Former)
+	}
 	var sign *point
 	for _, c := range t.columns[after:] {
 		cell.X, cell.Width = cell.X+cell.Width, c.width
@@ -198,8 +209,8 @@ func (t *table) drawRow(i int, row box) {
 		case e == nil:
 			t.outline(t.inset(cell), 5, "", t.palette.line, 1, "3 2")
 		default:
-			t.drawEntry(e, cell, t.isSolid(s, e))
-			if hasConflict && c.index >= conflict && sign == nil {
+			t.drawEntry(s, e, cell)
+			if conflict > 0 && c.index >= conflict && sign == nil {
 				sign = &point{cell.X + cell.Width - 3, cell.Y + 4}
 			}
 		}
@@ -208,9 +219,25 @@ func (t *table) drawRow(i int, row box) {
 		t.conflict(sign.X, sign.Y)
 		t.show(signConflict)
 	}
+	if tag := t.tagOf(s); tag != "" {
+		b := box{X: row.X + t.nameWidth() + 1, Y: middle - 9, Width: boldWidth(tag, 12) + 12, Height: 18}
+		t.outline(b, 5, t.surface, t.danger, 1, "")
+		t.snug(center(b), 12, t.danger, true, tag)
+	}
 	if t.key != "" {
 		t.drawValue(s, box{X: row.X + row.Width - t.valueWidth, Y: row.Y, Width: t.valueWidth, Height: row.Height})
 	}
+}
+
+// tagOf says why a log is empty. A run can also start with a disk that is already lost.
+func (t *table) tagOf(s *sim.ServerState) string {
+	switch {
+	case t.isWiped(s):
+		return t.o.Words.T("ui.log.wiped")
+	case s.Status == sim.StatusCrashed && s.CurrentTerm == 0 && lastIndex(s) == 0 && isWritten(t.state):
+		return t.o.Words.T("ui.log.emptyDisk")
+	}
+	return ""
 }
 
 // drawName draws the name at the start of a row, which looks like its server on the ring.
@@ -232,10 +259,13 @@ func (t *table) drawName(i int, at point) {
 }
 
 // isSolid reports whether an entry is drawn as committed. A crash erases the commit index, but a dashed entry would look as
-// if the crash had put it at risk.
+// if the crash had put it at risk. Only the server's own view shows what it has forgotten.
 func (t *table) isSolid(s *sim.ServerState, e *raft.Entry) bool {
-	return isChosen(s, e.Index) || s.Status == sim.StatusCrashed &&
-		slices.ContainsFunc(t.state.Servers, func(other sim.ServerState) bool { return isChosen(&other, e.Index) && has(&other, e) })
+	if t.view.Viewer != raft.None {
+		return isChosen(s, e.Index)
+	}
+	return knewChosen(s, e.Index) || s.Status == sim.StatusCrashed &&
+		slices.ContainsFunc(t.state.Servers, func(other sim.ServerState) bool { return knewChosen(&other, e.Index) && has(&other, e) })
 }
 
 // drawValue draws the value that a server has applied. A crashed server has none, because its state machine was in memory.
@@ -273,44 +303,4 @@ func (t *table) drawValue(s *sim.ServerState, cell box) {
 	t.snug(center(cell), size, color, differs || !lags, value)
 }
 
-// countCopies says how many voters have a pending write. It never suggests that enough copies make the write committed.
-func (t *table) countCopies(write *raft.Entry, leader *sim.ServerState) string {
-	conf := confOf(leader, t.state)
-	voters := slices.DeleteFunc(conf.Members(), func(id raft.NodeID) bool { return !conf.IsVoter(id) })
-	copies := clusterfacts.Count(&raft.Conf{Voters: voters}, func(id raft.NodeID) bool { return int(id) <= t.count && has(t.server(int(id)-1), write) })
-	count, status := "ui.log.count", "ui.log.copies.needs"
-	if copies.Of < t.count {
-		count = "ui.log.voterCount"
-	}
-	if conf.Joint() || len(t.state.Broken) > 0 {
-		status = "ui.log.copies.uncommitted"
-	} else if copies.Reached {
-		status = "ui.log.copies.awaits"
-	}
-	return t.o.Words.T(status, i18n.A("count", t.o.Words.T(count, i18n.A("have", copies.Have), i18n.A("all", copies.Of))), i18n.A("needed", copies.Needed))
-}
-
-// countSide says whether the running voters on a side of a partition are a majority, by the configuration that suits them best.
-func (t *table) countSide(side []int) (text, color string) {
-	running := slices.DeleteFunc(slices.Clone(side), func(i int) bool { return t.server(i).Status != sim.StatusUp })
-	var best clusterfacts.Majority
-	for _, i := range running {
-		m := clusterfacts.Count(confOf(t.server(i), t.state), func(id raft.NodeID) bool { return slices.Contains(running, int(id)-1) })
-		if best.Of == 0 || m.Reached && !best.Reached || m.Reached == best.Reached && m.Have > best.Have {
-			best = m
-		}
-	}
-	count, verdict, color := "ui.log.count", "ui.log.minoritySide", t.danger
-	switch {
-	case best.Of == 0:
-		return "", ""
-	case len(running) < len(side):
-		count = "ui.log.runningCount"
-	case best.Have < len(side):
-		count = "ui.log.voterCount"
-	}
-	if best.Reached {
-		verdict, color = "ui.log.majoritySide", t.leader
-	}
-	return t.o.Words.T(verdict, i18n.A("count", t.o.Words.T(count, i18n.A("have", best.Have), i18n.A("all", best.Of)))), color
-}
+func (t *table) isDown(i int) bool { return t.server(i).Status != sim.StatusUp }

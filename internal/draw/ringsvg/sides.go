@@ -51,10 +51,9 @@ func (l *Layout) Ground(side []int) string {
 	return "M" + strings.Join(corners, "L") + "h0.1z" // a single point wouldn't be drawn
 }
 
-// Crack returns the path of a jagged line between the sides of a partition.
-func (l *Layout) Crack() (path string) {
+// rays returns the point from which the crack of a partition runs through each gap between two sides.
+func (l *Layout) rays() (from Point, gaps []Point) {
 	_, order := seats(len(l.Servers), l.sides)
-	var gaps []Point
 	for i, server := range order {
 		next := order[(i+1)%len(order)]
 		if slices.ContainsFunc(l.sides, func(side []int) bool { return slices.Contains(side, server) && !slices.Contains(side, next) }) {
@@ -73,6 +72,26 @@ func (l *Layout) Crack() (path string) {
 	for _, gap := range gaps {
 		from = Point{from.X + pull*(gap.X-l.Center.X), from.Y + pull*(gap.Y-l.Center.Y)}
 	}
+	return from, gaps
+}
+
+// Crossing returns the part of the line from a to b at which it first meets the crack, or 1 if it doesn't.
+func (l *Layout) Crossing(a, b Point) float64 {
+	cross := func(a, b, c, d Point) float64 { return (b.X-a.X)*(d.Y-c.Y) - (b.Y-a.Y)*(d.X-c.X) }
+	from, gaps := l.rays()
+	first := 1.0
+	for _, gap := range gaps {
+		slant := cross(a, b, from, gap)
+		if part, out := cross(a, from, from, gap)/slant, cross(a, from, a, b)/slant; part >= 0 && out > -1e-6 {
+			first = min(first, part)
+		}
+	}
+	return first
+}
+
+// Crack returns the path of a jagged line between the sides of a partition.
+func (l *Layout) Crack() (path string) {
+	from, gaps := l.rays()
 	for _, gap := range gaps {
 		length := math.Hypot(gap.X-from.X, gap.Y-from.Y)
 		y, x := math.Sincos(math.Atan2(gap.Y-from.Y, gap.X-from.X))

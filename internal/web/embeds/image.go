@@ -12,6 +12,7 @@ import (
 	"raftplayground/internal/web/course"
 	"raftplayground/internal/web/drawing"
 	"raftplayground/internal/web/httpx"
+	"raftplayground/raft/check"
 	"raftplayground/raft/sim"
 	"raftplayground/session"
 	"raftplayground/web/i18n"
@@ -94,7 +95,7 @@ func (h *Handlers) replay(ctx context.Context, o options, draw func(context.Cont
 	}
 	return h.Drawing.Do(ctx, func() error {
 		ctx := budget.With(ctx, imageBudget)
-		cluster, err := budget.From(ctx).Run(&run, nil)
+		cluster, err := budget.From(ctx).Run(&run, nil, check.All()) // the image marks wrong answers
 		if err == nil {
 			err = draw(ctx, cluster, run)
 		}
