@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"raftplayground/internal/counterexample"
 )
 
 // A run with a rule turned off is marked everywhere: in the page's title, in the page without JavaScript, in the state and in the
@@ -48,5 +50,15 @@ func TestBrokenRuleIsMarked(t *testing.T) {
 	do(`{"do":"mend","rule":"voteOncePerTerm"}`)
 	if body := s.get(path + "/scenario").body; !strings.Contains(body, `"broken":"voteOncePerTerm"`) {
 		t.Errorf("the scenario is not marked: %s", body)
+	}
+}
+
+func TestACounterexampleWithAStoryStillLeadsToASession(t *testing.T) {
+	s := newDefaultSite(t)
+	for _, rule := range counterexample.RulesWithStory() {
+		a := s.ask(newBrowser(t), http.MethodGet, "/counterexamples/"+rule, "")
+		if to := a.Header.Get("Location"); a.StatusCode != http.StatusSeeOther || !strings.HasPrefix(to, "/s/") {
+			t.Errorf("%s: status %d, to %q", rule, a.StatusCode, to)
+		}
 	}
 }

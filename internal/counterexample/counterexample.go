@@ -34,7 +34,7 @@ func Story(name string) []byte {
 	return raw
 }
 
-// RulesWithStory returns the names of the rules whose counterexample is a story.
+// RulesWithStory returns the names of the rules that also have a story.
 func RulesWithStory() []string {
 	names, _ := fs.Glob(stories, "stories/*.json") // the pattern is valid
 	for i, name := range names {
@@ -50,7 +50,7 @@ var runs = sync.OnceValue(func() (byRule map[string]json.RawMessage) {
 	return byRule
 })
 
-// Rules returns the names of the rules whose counterexample is a run from the search.
+// Rules returns the names of the rules that have a run from the search.
 func Rules() []string { return slices.Sorted(maps.Keys(runs())) }
 
 // For returns a run from the search, which ends shortly after the violation.

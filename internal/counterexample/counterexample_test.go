@@ -20,7 +20,7 @@ func TestEverySafetyRuleFails(t *testing.T) {
 	for rule, property := range protects {
 		t.Run(rule, func(t *testing.T) {
 			run, err := For(rule)
-			if property == "" || property == "liveness" || Story(StoryPrefix+rule) != nil {
+			if property == "" || property == "liveness" {
 				if !errors.Is(err, ErrNone) {
 					t.Errorf("got error %v, want %v", err, ErrNone)
 				}

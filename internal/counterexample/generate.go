@@ -22,10 +22,12 @@ import (
 // seeds are those at which the search succeeds. Finding one can take thousands of attempts: use "playground hunt".
 var seeds = map[string]uint64{
 	"ackVerified":               1450,
+	"commitMajority":            11,
 	"commitOwnTerm":             2991,
 	"commitVerified":            788,
 	"confOnAppend":              341,
 	"durableLog":                1279,
+	"durableVote":               1718,
 	"exactlyOnce":               21,
 	"higherTerm":                4,
 	"jointNeedsBoth":            33,
@@ -34,6 +36,7 @@ var seeds = map[string]uint64{
 	"leaseFromSend":             41,
 	"leaseVoidAtTransfer":       23459,
 	"leaveJointCommitted":       51,
+	"logUpToDate":               33,
 	"majorityWins":              1,
 	"oneChangeAtATime":          1172,
 	"oneVoterAtATime":           5,
@@ -42,6 +45,7 @@ var seeds = map[string]uint64{
 	"ownTermBeforeChange":       3923,
 	"prevLogMatches":            7,
 	"readApplied":               304,
+	"readConfirmed":             2077,
 	"readOwnTermFirst":          547,
 	"readRoundAfter":            917,
 	"refuseOldTermAppend":       26,
@@ -54,6 +58,7 @@ var seeds = map[string]uint64{
 	"truncateOnConflict":        15,
 	"truncateTail":              28,
 	"voteCountsOnce":            1237,
+	"voteOncePerTerm":           7,
 
 	// Multi-Paxos
 	"promiseHigher":    173,

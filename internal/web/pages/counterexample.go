@@ -15,14 +15,10 @@ import (
 // A counterexample takes a step every 10 ms, which this speed shows for half a second.
 var playCounterexample = []string{`{"id":1,"do":"seek","at":0}`, `{"id":2,"do":"speed","x":0.02}`, `{"id":3,"do":"play"}`}
 
-// Counterexample redirects to a rule's story, or to a new session that plays a run which fails without the rule. It is a
+// Counterexample redirects to a new session that plays a run which fails without a rule. It is a
 // GET, so that sandboxed embeds can link to it. The browser's current playground doesn't change.
 func (h *Handlers) Counterexample(w http.ResponseWriter, r *http.Request) error {
-	rule := chi.URLParam(r, "rule")
-	if name := counterexample.StoryPrefix + rule; counterexample.Story(name) != nil {
-		return h.Site.Redirect(w, r, "/story?story="+name)
-	}
-	run, err := counterexample.For(rule)
+	run, err := counterexample.For(chi.URLParam(r, "rule"))
 	if errors.Is(err, counterexample.ErrNone) {
 		return httpx.ErrNotFound
 	} else if err != nil {

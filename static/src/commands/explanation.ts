@@ -58,10 +58,11 @@ export function explained(story: ToldStory, answer: Answer | undefined, state: S
 function ruleMove({ broken, violations }: State, { t }: Translator): Move | undefined {
   const [first, ...rest] = broken.map((rule): Command => ({ do: "mend", rule }));
   if (first && violations.length > 0) return { label: t("ui.next.mend"), commands: [first, ...rest] };
-  const rule = broken.find((one) => rulesWithStory.includes(one) || rulesWithCounterexample.includes(one));
+  const rule = broken.find((one) => rulesWithCounterexample.includes(one));
   if (rule === undefined) return undefined;
   // An exported site has no server to fill a frame, so there the story opens as a separate page.
-  const way = rulesWithStory.includes(rule) && !isExported() ? { rule } : { path: `/counterexamples/${rule}` };
+  const story = isExported() ? { path: `/story?story=fail-${rule}` } : { rule };
+  const way = rulesWithStory.includes(rule) ? story : { path: `/counterexamples/${rule}` };
   return { label: t("ui.next.fail"), ...way };
 }
 
