@@ -3,7 +3,7 @@
 
 # With buildx, the compiler runs natively and cross-compiles. The classic builder leaves BUILDPLATFORM, TARGETOS and TARGETARCH
 # empty, and reads "linux" as its own architecture. A default in an ARG line would also override the value from buildx.
-FROM --platform=${BUILDPLATFORM:-linux} golang:1.26 AS build
+FROM --platform=${BUILDPLATFORM:-linux} docker.io/library/golang:1.26 AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
