@@ -72,7 +72,7 @@ func (s Story) Record(ctx context.Context, words *i18n.Printer) (Stills, []byte,
 	}
 	rec := recording{From: s.From, Hide: s.Hide, tape: first.tape}
 	stills := Stills{Title: cmp.Or(s.Title.In(words), words.T("ui.title")), Chapters: first.stills}
-	run := s.Scenario
+	run, recorders := s.Scenario, []*recorder{first}
 	if w := s.Switch; w != nil {
 		var second *recorder
 		flipped, err := s.Flipped(ctx)
@@ -83,6 +83,7 @@ func (s Story) Record(ctx context.Context, words *i18n.Printer) (Stills, []byte,
 			return Stills{}, nil, fmt.Errorf("switch: %w", err)
 		}
 		rec.Switch, stills.Flipped = &switchRecording{w.label(words), w.isOn(run), second.tape}, second.stills
+		recorders = append(recorders, second)
 		label := i18n.A("label", rec.Switch.Label)
 		position := map[bool]string{true: words.T("ui.storyPage.on", label), false: words.T("ui.storyPage.off", label)}
 		for i := range stills.Chapters {
@@ -92,6 +93,11 @@ func (s Story) Record(ctx context.Context, words *i18n.Printer) (Stills, []byte,
 			stills.Flipped[i].Position = position[!rec.Switch.IsOn]
 		}
 		run, _ = w.undo(run) // the switch itself shows that its rule is off
+	}
+	for _, r := range recorders {
+		if err := r.draw(); err != nil {
+			return Stills{}, nil, err
+		}
 	}
 	stills.Warning = cmp.Or(s.unitWarning(words), warning(run, s.end(), words))
 	if rec.Boot, err = ui.RecordingBoot(words, s.Scenario.Config.Algorithm); err != nil {
@@ -107,14 +113,21 @@ func (s Story) recordRun(ctx context.Context, words *i18n.Printer) (*recorder, e
 	if errors.Is(err, ErrTooLong) && s.From > 0 {
 		r, err = s.replay(budget.From(ctx), words, s.From)
 	}
-	if err != nil {
-		return nil, err
-	}
+	return r, err
+}
+
+// draw adds the pictures to the stills while the budget lasts. The player doesn't need them, so a story whose replay has used up
+// the budget still opens.
+func (r *recorder) draw() error {
 	for i, state := range r.states {
-		view := s.View(s.Chapters[i])
-		r.stills[i].Picture = view.Ring(state, words) + view.Table(state, words)
+		if err := r.meter.Err(); err != nil || r.meter.Left() == 0 {
+			return err
+		}
+		view := r.story.View(r.Chapters[i])
+		r.stills[i].Picture = view.Ring(state, r.words) + view.Table(state, r.words)
+		r.meter.Spend(min(r.meter.Left(), budget.Units(len(r.stills[i].Picture))))
 	}
-	return r, nil
+	return nil
 }
 
 // unitWarning is for a story whose times were probably meant as milliseconds.
