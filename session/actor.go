@@ -20,6 +20,7 @@ type actor struct {
 	snapshot      *persist.Snapshot // shown instead of the timeline until the stored run has been replayed
 	loading       *backgroundReplay // the replay of the stored run; nil once it has finished
 	restartReason string            // why the stored run had to be restarted; empty if it wasn't
+	bytes         int64             // the memory of the run, when it was last measured
 
 	clock        clock
 	viewers      viewers
@@ -133,9 +134,10 @@ func (a *actor) playback() playback {
 // keyframe captures the moment that the cluster is at.
 func (a *actor) keyframe() *keyframe {
 	if s := a.snapshot; s != nil {
-		return storedKeyframe(a.viewers.epoch, s.Seq, a.playback(), s.State)
+		header := keyframeHeader(a.viewers.epoch, s.Seq, a.playback())
+		return a.viewers.latest.reuse(header, func() *keyframe { return storedKeyframe(header, s.Seq, s.State) })
 	}
-	return newKeyframe(a.viewers.epoch, a.playback(), a.timeline.Cluster(), nil)
+	return a.viewers.latest.capture(a.viewers.epoch, a.playback(), a.timeline.Cluster(), nil)
 }
 
 // must panics on an error that can only be a bug, such as a recorded action that fails in a replay. The panic ends

@@ -44,6 +44,7 @@ type otherRun struct {
 	had     int          // how many of the session's actions it has had
 	of      string       // the session's epoch that it follows
 	meter   *budget.Meter
+	latest  latestKeyframe
 	observe func(*sim.Event) // nil while nobody is watching
 }
 
@@ -106,7 +107,7 @@ func (o *otherRun) keyframe(epoch string, p playback) *keyframe {
 	if len(o.skipped) > 0 {
 		skipped = appendValue([]byte(`,"skipped":`), o.skipped)
 	}
-	return newKeyframe(epoch, p, o.cluster, skipped)
+	return o.latest.capture(epoch, p, o.cluster, skipped)
 }
 
 func (o *otherRun) runUntil(at raft.Micros) error {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"raftplayground/internal/budget"
 	"raftplayground/raft/sim"
 	"raftplayground/session/timeline"
 )
@@ -37,7 +38,9 @@ type Request struct {
 // Create creates a session, paused before its first election until the first viewer subscribes. It returns a
 // *LimitError, ErrNotKept, ErrDraining, or an error that wraps ErrInvalid and says what is invalid.
 func (m *Manager) Create(r Request) (*Session, error) {
+	resume := r.yield()
 	m.overload.awaitTurn(m.ctx)
+	resume()
 	if err := m.admission.acquireSession(r.Address); err != nil {
 		return nil, err
 	}
@@ -56,6 +59,15 @@ func (m *Manager) Create(r Request) (*Session, error) {
 	}
 	m.log.Info("session created", "session", s, "servers", servers)
 	return s, nil
+}
+
+// yield lets other requests run during a wait, unless this one holds a long run.
+func (r *Request) yield() (resume func()) {
+	const fewActions = 100
+	if run := r.Scenario; r.Context == nil || run != nil && (len(run.Actions) > fewActions || run.Begin().Start != nil) {
+		return func() {}
+	}
+	return budget.Yield(r.Context)
 }
 
 // build creates a session and its state.
@@ -82,7 +94,7 @@ func (m *Manager) build(r Request) (*Session, *actor, error) {
 		return nil, nil, err
 	}
 	s := m.newSession(newID(), r.Address)
-	err = m.keep(s, a, opening)
+	err = m.keep(r, s, a, opening)
 	return s, a, err
 }
 

@@ -10,6 +10,7 @@ import (
 //
 //   - It has been idle for Limits.IdleExpiry (lifetime.expired).
 //   - Admission needs its slot for another session (evictionCandidate and instance.evict).
+//   - Other sessions need its memory (clusterMemory.reclaim).
 //   - Its browser has moved on (Session.Leave).
 //
 // Every case ends in instance.unload. The session's journal stays, so the next request resumes it (see lookup.go).
@@ -115,6 +116,7 @@ func (s *instance) unload(ok bool) {
 	defer a.sideBySide.wakeAll()
 	defer a.viewers.wakeAll()
 	defer close(s.lock.ended)
+	defer s.size.release(m.memory)
 	s.actor = nil
 	s.timer.Stop()
 	s.guard(func() {

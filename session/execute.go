@@ -29,6 +29,7 @@ func (l commandLimit) admit() *sim.Refusal {
 
 // do executes a command at the present cluster time and sends its events to all viewers. A move must have been planned.
 func (a *actor) do(cmd command) Reply {
+	a.viewers.latest.forget()
 	refusal := a.try(cmd)
 	if refusal != nil {
 		a.violations.takeNew() // a violation is undone together with the command that caused it

@@ -56,7 +56,7 @@ func (m *Manager) Figures() Figures {
 		Panics: m.counts.panics.Load(), Lateness: m.overload.lags.Read(),
 	}
 	f.Resting = m.store.Count()
-	f.Viewers, f.Limits = m.admission.viewerCount(), m.admission.usage(f.Resting)
+	f.Viewers, f.Limits = m.admission.viewerCount(), append(m.admission.usage(f.Resting), m.memory.shortage())
 	for s := range m.registry.all {
 		if s.activity.stored.Load() {
 			f.Resting--

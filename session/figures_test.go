@@ -44,7 +44,7 @@ func TestFigures(t *testing.T) {
 		for _, l := range f.Limits {
 			used[l.Limit] = l.Used
 		}
-		if want := (map[Limit]int{LimitSessions: 2, LimitSessionsPerAddress: 2, LimitViewers: 2, LimitViewersPerSession: 1, LimitReplays: 0, LimitJournals: 3}); !maps.Equal(used, want) {
+		if want := (map[Limit]int{LimitSessions: 2, LimitSessionsPerAddress: 2, LimitViewers: 2, LimitViewersPerSession: 1, LimitReplays: 0, LimitJournals: 3, LimitMemory: 0}); !maps.Equal(used, want) {
 			t.Errorf("used of the limits: %v, want %v", used, want)
 		}
 	})

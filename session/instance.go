@@ -17,6 +17,7 @@ type instance struct {
 	address  string // of the client that created or resumed it, for the limits; empty if a class resumed it
 	manager  *Manager
 	activity activity
+	size     clusterSize
 	scouting budget.Slots // a single slot: see scout.go
 	release  func()       // gives up ownership of the session; nil without replicas
 
@@ -43,10 +44,14 @@ func (s *instance) start(a *actor) error {
 	}
 	err := s.own()
 	if err == nil {
+		err = s.manager.memory.admit(s.manager.ctx, s, a)
+	}
+	if err == nil {
 		err = s.manager.admission.register(s)
 	}
 	if err != nil {
 		a.suspend()
+		s.size.release(s.manager.memory)
 		s.disown()
 		return err
 	}
@@ -142,6 +147,7 @@ func (s *instance) runLocked(f func(*actor)) {
 		a.followBeside()
 		a.saveIfDue()
 		if !a.over() {
+			s.size.update(s.manager.memory, a)
 			s.setTimer(a)
 			if a.lifetime.idle {
 				a.timeline.Rest()

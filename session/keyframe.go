@@ -17,6 +17,15 @@ const maxInlineKeyframe = 128 << 10
 type keyframe struct {
 	size  int                    // in bytes; an estimate unless the frame is already encoded
 	bytes func() ([]byte, error) // safe for concurrent use
+	seq   uint64                 // of the last event that it includes
+
+	// For sharing, guarded by the session's lock.
+	moment     []byte   // differs between keyframes that differ
+	since      []queued // the frames of events that have followed it
+	bytesSince int
+
+	mu        sync.Mutex
+	receivers int
 }
 
 // newKeyframe captures a cluster's present state. extra has further fields for the frame, each with a leading comma.
@@ -26,7 +35,7 @@ func newKeyframe(epoch string, p playback, c *sim.Cluster, extra []byte) *keyfra
 	if !inline {
 		c = c.Clone(nil)
 	}
-	k := &keyframe{size, sync.OnceValues(func() (frame []byte, err error) {
+	k := &keyframe{size: size, seq: c.Seq(), bytes: sync.OnceValues(func() (frame []byte, err error) {
 		defer func() {
 			if fault := recover(); fault != nil {
 				err = fmt.Errorf("panic while encoding the cluster's state: %v", fault)
@@ -46,9 +55,8 @@ func newKeyframe(epoch string, p playback, c *sim.Cluster, extra []byte) *keyfra
 }
 
 // storedKeyframe returns the keyframe of a state that is already encoded.
-func storedKeyframe(epoch string, seq uint64, p playback, state []byte) *keyframe {
-	header := keyframeHeader(epoch, seq, p)
-	return &keyframe{len(header) + len(state), sync.OnceValues(func() ([]byte, error) {
+func storedKeyframe(header []byte, seq uint64, state []byte) *keyframe {
+	return &keyframe{size: len(header) + len(state), seq: seq, bytes: sync.OnceValues(func() ([]byte, error) {
 		frame := make([]byte, 0, len(header)+len(state)+1)
 		return append(append(append(frame, header...), state...), '}'), nil
 	})}

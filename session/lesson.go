@@ -120,7 +120,7 @@ func (m *Manager) buildLesson(r Request) (*Session, *actor, error) {
 	a.clock.autoplay = true
 	a.initSpeed(r.Pace)
 	a.applyStep(step)
-	if err := m.keep(s, a, opening{config: cfg}, append(done, persist.Lesson(at))...); err != nil {
+	if err := m.keep(r, s, a, opening{config: cfg}, append(done, persist.Lesson(at))...); err != nil {
 		return nil, nil, err
 	}
 	a.savePosition()

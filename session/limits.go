@@ -26,6 +26,10 @@ type Limits struct {
 	Branches           int           // per session
 	ScenarioEvents     int           // of a scenario that a user submits: it is replayed at once
 	PastBytes          int           // per session, approximately; above it the past gets coarser, then shorter
+
+	// Memory is how many bytes the whole process may use. It bounds all clusters, keyframes and responses together. Unlike in the
+	// other fields, 0 means unknown, and 2 GiB are assumed.
+	Memory int64
 }
 
 func (l Limits) timeline() timeline.Limits {
@@ -71,6 +75,7 @@ func LimitsFor(memory int64, processors int) Limits {
 	if memory <= 0 {
 		return l
 	}
+	l.Memory = memory
 	l.Sessions = max(100, min(int(memory/2/clusterBytes), processors*clustersPerProcessor, 20_000))
 	l.SessionsPerAddress, l.Viewers = l.Sessions/2, l.Sessions*5/2
 	return l
@@ -87,7 +92,8 @@ const (
 	LimitViewersPerSession  Limit = "viewersPerSession"
 	LimitReplays            Limit = "replays"
 	LimitJournals           Limit = "journals"
-	LimitBusy               Limit = "busy" // not a number: the clusters that play are late
+	LimitBusy               Limit = "busy"   // not a number: the clusters that play are late
+	LimitMemory             Limit = "memory" // of all loaded clusters, in megabytes
 )
 
 // LimitError means that a limit is reached, and says when to retry.
@@ -112,6 +118,8 @@ func (e *LimitError) Error() string {
 		what = "this server has reached its limit of concurrent replays"
 	case LimitBusy:
 		what = "this server is overloaded"
+	case LimitMemory:
+		what = "this server has reached its limit of megabytes for clusters"
 	case LimitJournals:
 		what = "this server has reached its limit of stored clusters"
 	}

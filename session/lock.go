@@ -8,6 +8,7 @@ type lock struct {
 	held    chan struct{} // stays taken after the session has ended
 	readers chan struct{} // taken by the one reader that holds the lock or is next in line for it
 	ended   chan struct{} // closed when the session has ended
+	endedBy error         // an ErrEnded; only the holder may change it
 
 	// These two are nil unless the session was resumed from a snapshot.
 	loaded chan struct{} // closed when the stored run has been replayed
@@ -15,7 +16,7 @@ type lock struct {
 }
 
 func newLock() lock {
-	return lock{held: make(chan struct{}, 1), readers: make(chan struct{}, 1), ended: make(chan struct{})}
+	return lock{held: make(chan struct{}, 1), readers: make(chan struct{}, 1), ended: make(chan struct{}), endedBy: ErrEnded}
 }
 
 // acquire takes the lock. It returns ErrEnded if the session has ended.
@@ -49,7 +50,7 @@ func (l *lock) waitLoaded(ctx context.Context) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	case <-l.ended:
-		return ErrEnded
+		return l.endedBy
 	}
 }
 
@@ -69,6 +70,6 @@ func (l *lock) take(ctx context.Context, tokens chan<- struct{}) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	case <-l.ended:
-		return ErrEnded
+		return l.endedBy
 	}
 }

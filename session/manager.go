@@ -7,6 +7,7 @@
 //   - lookup.go finds a session by its ID, and resumes it if it is suspended.
 //   - admission.go enforces the limits on sessions, viewers and replays.
 //   - eviction.go removes idle sessions from memory.
+//   - memory.go bounds the bytes of all sessions.
 //   - overload.go detects that playing clusters are lagging.
 //
 // A Session is a handle to an instance (instance.go), which guards an actor (actor.go) with a lock (lock.go). The actor
@@ -40,6 +41,9 @@ type Manager struct {
 	registry  *registry
 	admission *admission
 	overload  *overloadDetector
+	memory    *clusterMemory
+	keyframes budget.Quota // for the large ones that are being sent
+	loads     budget.Slots // for reading a journal, whose size isn't known before
 
 	// Viewers use admission.replays instead of a pool, so that they can't hold up owners.
 	cpu      *budget.CPU
@@ -75,9 +79,15 @@ func NewManager(limits Limits, log *slog.Logger) *Manager {
 		workers:  workerpool.New(),
 	}
 	m.admission = newAdmission(limits, log, m.registry, m.overload)
+	memory := budget.Memory(limits.Memory)
+	m.memory = &clusterMemory{limit: memory.Clusters(), registry: m.registry, idleExpiry: limits.IdleExpiry, reclaiming: make(budget.Slots, 1)}
+	m.keyframes.Limit, m.loads = memory.Keyframes(), make(budget.Slots, max(2, memory.Handlers()))
 	m.store = persist.InMemory(ctx, m.storeOptions())
 	return m
 }
+
+// Limits returns the limits that the manager was created with.
+func (m *Manager) Limits() Limits { return m.limits }
 
 // NewPool returns a queue for another kind of long job, which shares the server's CPU limit with the sessions' own jobs.
 func (m *Manager) NewPool() *budget.Pool { return m.cpu.NewPool() }

@@ -99,7 +99,7 @@ func (a *actor) advance() {
 		if a.stopAtViolation() || a.finishRun(false) {
 			return
 		}
-		if a.timeline.Full() {
+		if a.timeline.Full() || !a.manager.memory.mayGrow(a.bytes) {
 			a.pause()
 			return
 		}

@@ -12,6 +12,10 @@ import (
 // load builds the actor of a stored session. If the journal has a snapshot, the session shows it while the run is
 // replayed in the background.
 func (m *Manager) load(name string) (*actor, error) {
+	if m.loads.AcquireWithin(context.Background(), 3*retryBusy) != nil {
+		return nil, &LimitError{LimitReplays, cap(m.loads), retryBusy}
+	}
+	defer m.loads.Release()
 	journal, snapshot, err := m.store.Resume(name)
 	if err != nil {
 		return nil, err

@@ -58,6 +58,9 @@ func (s *Session) execute(ctx context.Context, cmd command, send func(Reply)) er
 			if first {
 				refusal = a.commandLimit.admit()
 			}
+			if refusal == nil {
+				refusal = a.refuseGrowth(&cmd)
+			}
 			if done = refusal != nil || !a.plan(&cmd); !done {
 				return nil
 			}

@@ -39,16 +39,28 @@ func (m *Manager) storeOptions() persist.Options {
 		Sessions:   m.limits.Journals,
 		KeepUnused: m.limits.KeepJournals,
 		Full:       m.admission.journalLimitError,
+		Pinned:     m.memory.suspendedEarly,
 		Grown:      func(stored int) { m.admission.warnOf(LimitJournals, stored, m.limits.Journals) },
 	}
 }
 
 // keep stores a new session, with the actions already taken in it.
-func (m *Manager) keep(s *Session, a *actor, o opening, done ...persist.Record) (err error) {
+func (m *Manager) keep(r Request, s *Session, a *actor, o opening, done ...persist.Record) (err error) {
+	if err := m.memory.admit(m.ctx, s.live, a); err != nil {
+		return err
+	}
+	defer func() {
+		if err != nil {
+			s.live.size.release(m.memory)
+		}
+	}()
+	defer r.yield()()
 	if err := s.live.own(); err != nil { // at once, if the other servers can't be reached
 		return err
 	}
-	a.persistence.journal, err = m.store.Begin(o.origin(s.live.name, s.live.address), done...)
+	origin := o.origin(s.live.name, s.live.address)
+	origin.Large = s.live.size.isLarge()
+	a.persistence.journal, err = m.store.Begin(origin, done...)
 	if errors.Is(err, journal.ErrTooLarge) {
 		err = fmt.Errorf("%w: %w", ErrTooLong, err)
 	}

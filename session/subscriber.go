@@ -29,7 +29,9 @@ type Subscriber struct {
 	behind    bool        // frames were dropped: the next frame must be a keyframe
 	successor *Subscriber // receives the remaining replies after Replace
 	wake      chan struct{}
-	resting   func() // wakes whoever rests; nil if nobody does
+	resting   func()    // wakes whoever rests; nil if nobody does
+	receiving *keyframe // the last frame, if it counts against the quota for keyframes
+	closed    bool
 	once      sync.Once
 }
 
@@ -70,6 +72,9 @@ func (s *Subscriber) Next(ctx context.Context) ([]byte, error) {
 	for {
 		q, ok, behind := s.pop()
 		if ok {
+			if !s.beginReceiving(ctx, q.keyframe) {
+				continue
+			}
 			return q.bytes()
 		}
 		if behind {
@@ -98,6 +103,7 @@ func (s *Subscriber) Next(ctx context.Context) ([]byte, error) {
 func (s *Subscriber) Rest(wake func()) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.endReceiving()
 	select {
 	case <-s.session.live.lock.ended:
 		return false
@@ -206,6 +212,10 @@ func (s *Subscriber) inherit(frame []byte) {
 // Close ends the subscription. It may be called repeatedly and at any time.
 func (s *Subscriber) Close() {
 	s.once.Do(func() {
+		s.mu.Lock()
+		s.closed = true
+		s.endReceiving()
+		s.mu.Unlock()
 		// After the session's end there is nothing to unsubscribe from.
 		_ = s.session.live.peek(context.Background(), func(a *actor) error { s.detach(a); return nil })
 		s.session.live.manager.admission.releaseViewer()
@@ -273,6 +283,7 @@ func (s *Subscriber) restart(frames ...queued) {
 func (s *Subscriber) pop() (first queued, ok, behind bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.endReceiving()
 	if s.behind || len(s.queue) == 0 {
 		return queued{}, false, s.behind
 	}

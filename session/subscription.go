@@ -49,7 +49,9 @@ func (s *Subscriber) detach(a *actor) {
 // sendSince sends the events that the viewer missed, or else a keyframe. The cluster must be at the present.
 func (s *Subscriber) sendSince(a *actor, from *Position) {
 	streams := &a.manager.counts.streams
+	var seen uint64
 	if from != nil && from.Epoch == a.viewers.epoch {
+		seen = from.After
 		if missed, ok := missedEvents(a, from.After); ok {
 			streams.Add(StreamResumed)
 			if len(missed) == 0 {
@@ -66,7 +68,7 @@ func (s *Subscriber) sendSince(a *actor, from *Position) {
 	} else {
 		streams.Add(StreamAnew)
 	}
-	s.startStream(a, queued{keyframe: a.keyframe()})
+	s.startStream(a, a.framesToPresent(seen)...)
 }
 
 // catchUp sends a keyframe to a viewer whose frames were dropped.
@@ -78,7 +80,7 @@ func (s *Subscriber) catchUp(a *actor) {
 		a.sideBySide.sendKeyframe(s, a.now())
 		return
 	}
-	s.startStream(a, queued{keyframe: a.keyframe()})
+	s.startStream(a, a.framesToPresent(0)...)
 }
 
 // startStream sends the frames that lead the viewer to the present, then the clock, and then the current forecast.

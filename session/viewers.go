@@ -23,6 +23,7 @@ type viewers struct {
 	pending  batch     // events that haven't been sent yet
 	history  history   // the most recent events sent in this epoch
 	lastSent time.Time // when the last frame was broadcast
+	latest   latestKeyframe
 }
 
 func newViewers(limit int, now time.Time) viewers {
@@ -81,6 +82,7 @@ func (v *viewers) flush(now raft.Micros, known uint64) bool {
 	frame, sent.events = eventsFrame(v.epoch, now, sent)
 	v.pending.reset()
 	v.history.add(sent)
+	v.latest.follow(frame)
 	if known >= sent.last() {
 		return false
 	}
@@ -112,6 +114,7 @@ func (v *viewers) broadcastKeyframe(capture func() *keyframe) {
 
 func (v *viewers) beginEpoch() {
 	v.epoch = newEpoch()
+	v.latest.forget()
 	v.dropHistory()
 }
 

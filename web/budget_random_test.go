@@ -69,6 +69,7 @@ type visitor struct {
 	*rand.Rand
 	seed    int
 	router  chi.Routes
+	largest request        // the one with the longest response
 	reached map[string]int // by route, how many requests were served or used up their budget
 }
 
@@ -89,10 +90,12 @@ func routeName(method, pattern string) string {
 type reply struct {
 	discard
 	body []byte
+	size int
 }
 
 func (r *reply) Write(p []byte) (int, error) {
 	r.body = append(r.body, p[:min(len(p), 1<<20-len(r.body))]...)
+	r.size += len(p)
 	return len(p), nil
 }
 
@@ -128,6 +131,7 @@ func (v *visitor) send(method, path string, body any) *reply {
 	if isForm {
 		r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	}
+	_, before := heapUse()
 	v.measure(method, path, text, func() (status int) {
 		defer func() {
 			if fault := recover(); fault == http.ErrAbortHandler { // a stream of events has used up its budget
@@ -139,6 +143,9 @@ func (v *visitor) send(method, path string, body any) *reply {
 		v.server.ServeHTTP(w, r)
 		return w.status
 	})
+	if _, after := heapUse(); w.ok() && w.size > v.largest.size && after-before < maxCrowdCost {
+		v.largest = request{r, text, w.size}
+	}
 	return w
 }
 
@@ -254,7 +261,11 @@ func TestRandomRequestsStayWithinTheLimits(t *testing.T) {
 				t.Run(fmt.Sprint(seed), func(t *testing.T) {
 					s := newSite(t, limits, Options{Lessons: library})
 					s.manager.Teach(library)
-					kind.visit(&visitor{homework{site: s}, rand.New(rand.NewPCG(uint64(seed), uint64(i))), seed, router, reached})
+					v := &visitor{homework{site: s}, rand.New(rand.NewPCG(uint64(seed), uint64(i))), seed, router, request{}, reached}
+					kind.visit(v)
+					if seed < *firstVisitor+max(2, *visitorCount) {
+						v.bringCrowd()
+					}
 				})
 			}
 			t.Logf("%v of CPU time", cpuTime()-began)

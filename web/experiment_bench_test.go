@@ -19,7 +19,6 @@ import (
 	"time"
 
 	"raftplayground/internal/experiment"
-	"raftplayground/internal/web/middleware"
 	"raftplayground/session"
 )
 
@@ -39,7 +38,7 @@ func newExperimentBench(b *testing.B) experimentBench {
 	if err != nil {
 		b.Fatal(err)
 	}
-	listening := httptest.NewServer(middleware.Compress(server))
+	listening := httptest.NewServer(server)
 	b.Cleanup(func() {
 		listening.Close()
 		if err := manager.Close(context.Background()); err != nil {

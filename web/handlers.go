@@ -51,6 +51,7 @@ type handlers struct {
 	hints     *hints.Logger
 	responses stats.Names   // by status class
 	batch     *budget.Batch // for requests that simulate many runs
+	memory    budget.Memory
 	byID      sessions.Finder
 	byView    sessions.Finder
 
@@ -90,7 +91,7 @@ func newCoreHandlers(manager *session.Manager, hub *wsconn.Hub, o Options, log *
 	h.starter = &sessions.Starter{Site: site, Manager: manager}
 	h.page = &sessions.Page{Site: site, AddLesson: h.course.AddToPage}
 	h.errors = &problem.Writer{Site: site, Draining: manager.Draining, Log: log}
-	h.batch = budget.NewBatch(manager.NewPool())
+	h.batch, h.memory = budget.NewBatch(manager.NewPool()), budget.Memory(manager.Limits().Memory)
 	drawLimit := drawing.NewLimiter(manager.NewPool())
 
 	h.pages = &pages.Handlers{

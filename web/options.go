@@ -11,11 +11,14 @@ import (
 
 	"raftplayground/classroom"
 	"raftplayground/classroom/register"
+	"raftplayground/internal/budget"
 	"raftplayground/internal/store/records"
+	"raftplayground/internal/web/links"
 	"raftplayground/internal/web/traces"
 	"raftplayground/lesson"
 	"raftplayground/replicas"
 	"raftplayground/replicas/tunnel"
+	"raftplayground/session"
 	"raftplayground/session/journal"
 	"raftplayground/web/lan"
 	"raftplayground/web/moment"
@@ -76,7 +79,7 @@ type Options struct {
 	Replicas *Replicas
 }
 
-func (o Options) withDefaults() Options {
+func (o Options) withDefaults(manager *session.Manager) Options {
 	limits := classroom.DefaultLimits()
 	o.Classes.Classes = cmp.Or(o.Classes.Classes, limits.Classes)
 	o.Classes.Followers = cmp.Or(o.Classes.Followers, limits.Followers)
@@ -87,8 +90,11 @@ func (o Options) withDefaults() Options {
 		o.Origins = append(slices.Clip(o.Origins), o.URL)
 	}
 	if o.Links == nil {
-		o.Links = moment.NewMemory(moment.DefaultRoom())
+		room := moment.DefaultRoom()
+		room.Bytes = int(min(int64(room.Bytes), budget.Memory(manager.Limits().Memory).Links()))
+		o.Links = moment.NewMemory(room)
 	}
+	o.Links = links.Yielding{Links: o.Links}
 	return o
 }
 

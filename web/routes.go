@@ -3,10 +3,12 @@ package web
 import (
 	"log/slog"
 	"net/http"
+	"runtime"
 
 	"github.com/go-chi/chi/v5"
 
 	"raftplayground/internal/web/classes"
+	"raftplayground/internal/web/gate"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/middleware"
 	"raftplayground/internal/web/problem"
@@ -27,9 +29,11 @@ var (
 
 // router is what the route lists mount their handlers on.
 type router struct {
-	httpx.Router
-	ws       httpx.Router // bypasses the access log, which would break WebSocket upgrades
-	sameSite middleware.Func
+	httpx.Router              // passes the gate, which bounds the memory of all responses
+	grades       httpx.Router // passes the gate in a lane of its own, so that students' work never waits behind a crowd
+	direct       httpx.Router // bypasses the gate; only for responses that are tiny or already in memory
+	ws           httpx.Router // bypasses the access log, which would break WebSocket upgrades
+	sameSite     middleware.Func
 }
 
 // newRouter returns a router that has the common middleware, but no routes yet.
@@ -46,8 +50,9 @@ func (h *handlers) newRouter(o Options, log *slog.Logger) (*chi.Mux, router, err
 	ws := httpx.Router{Mux: mux, OnError: h.errors.Write}
 	mux.NotFound(accessLog(ws.Adapt(problem.NotFound)).ServeHTTP)
 	mux.MethodNotAllowed(accessLog(ws.Adapt(problem.MethodNotAllowed(mux))).ServeHTTP)
+	logged, gated := ws.With(accessLog), gate.New(h.memory, runtime.GOMAXPROCS(0), h.errors.Write)
 	sameSite, err := middleware.SameSite(o.Origins, h.hints, h.errors.Write)
-	return mux, router{ws.With(accessLog), ws, sameSite}, err
+	return mux, router{logged.With(gated.NewLane()), logged.With(gated.NewLane()), logged, ws, sameSite}, err
 }
 
 // routes returns a router with all public routes.
@@ -78,7 +83,7 @@ func (h *handlers) coreRoutes(r router) {
 
 	// Session API
 	r.With(r.sameSite).Post("/api/sessions", h.api.Create)
-	r.With(anyOrigin).Post("/s/{id}/do", load(h.byID, h.api.Do))
+	r.direct.With(anyOrigin).Post("/s/{id}/do", load(h.byID, h.api.Do))
 	r.With(anyOrigin).Get("/code/{rule}", h.api.Code)
 	r.ws.Get("/s/{id}/stream", load(h.byID, h.streams.Control))
 	r.ws.Get("/v/{id}/stream", load(h.byView, h.streams.View))
@@ -181,9 +186,9 @@ func (h *handlers) coreRoutes(r router) {
 	r.ws.Get("/trace/{key}/source", h.traces.Data)
 
 	// Static files
-	r.With(public).Handle("/embed.js", static.File("embed.js"))
-	r.With(public).Handle("/embed.d.ts", static.File("embed.d.ts"))
-	r.With(anyOrigin).Handle(static.Prefix+"*", static.Handler())
+	r.direct.With(public).Handle("/embed.js", static.File("embed.js"))
+	r.direct.With(public).Handle("/embed.d.ts", static.File("embed.d.ts"))
+	r.direct.With(anyOrigin).Handle(static.Prefix+"*", static.Handler())
 }
 
 // hostedRoutes are the routes that need a shared server.
@@ -196,7 +201,7 @@ func (h *handlers) hostedRoutes(r router) {
 	r.With(r.sameSite).Post("/api/classes", h.classes.Create)
 	r.Get("/teach/{id}", h.classes.TeacherPage)
 	r.ws.Get("/teach/{id}/stream", h.classes.TeacherStream)
-	r.Post("/teach/{id}/do", h.classes.TeacherDo)
+	r.direct.Post("/teach/{id}/do", h.classes.TeacherDo)
 	r.Get("/teach/{id}/ways", h.classes.JoinURLs)
 	r.Get("/teach/{id}/students.csv", h.classes.StudentsCSV)
 	r.With(r.sameSite).Post("/teach/{id}/new", h.classes.MoveToNewCluster)
@@ -233,17 +238,17 @@ func (h *handlers) hostedRoutes(r router) {
 
 	// Learners' progress
 	grade := metered(problem.ShorterRuns)
-	r.With(anyOrigin, grade).Post("/s/{id}/progress", load(h.byID, h.progress.SaveSession))
-	r.With(anyOrigin, grade).Post("/teach/{id}/progress", load(class.TeacherSession, h.progress.SaveSession))
-	r.With(anyOrigin, grade).Post("/class/{code}/s/{id}/progress", load(class.StudentSession, h.progress.SaveSession))
-	r.With(anyOrigin, grade).Post("/api/progress", h.progress.Sync)
-	r.With(anyOrigin).Post("/api/progress/practice", h.progress.SyncPractice)
+	r.grades.With(anyOrigin, grade).Post("/s/{id}/progress", load(h.byID, h.progress.SaveSession))
+	r.grades.With(anyOrigin, grade).Post("/teach/{id}/progress", load(class.TeacherSession, h.progress.SaveSession))
+	r.grades.With(anyOrigin, grade).Post("/class/{code}/s/{id}/progress", load(class.StudentSession, h.progress.SaveSession))
+	r.grades.With(anyOrigin, grade).Post("/api/progress", h.progress.Sync)
+	r.grades.With(anyOrigin).Post("/api/progress/practice", h.progress.SyncPractice)
 	r.Get("/progress", h.progress.Lookup)
 	r.Get("/progress/{learner}", h.progress.Page)
 	r.With(r.sameSite, grade).Post("/progress/{learner}/certificate", h.progress.Certificate)
 	r.With(r.sameSite).Post("/progress/{learner}/delete", h.progress.Delete)
 
-	h.assignments.Mount(r.Router, r.sameSite)
+	h.assignments.Mount(r.Router, r.grades, r.sameSite)
 
 	// Lessons for a course platform
 	r.With(metered(problem.FewerLessons)).Get("/teaching/scorm.zip", h.lessons.Scorm)
@@ -256,8 +261,8 @@ func (h *handlers) hostedRoutes(r router) {
 	r.With(anyOrigin).Get("/oembed", h.embeds.OEmbed)
 
 	// Operations
-	r.Get("/healthz", h.health.Live)
-	r.Get("/readyz", h.health.Ready)
+	r.direct.Get("/healthz", h.health.Live)
+	r.direct.Get("/readyz", h.health.Ready)
 	r.Get("/cluster", h.cluster.Page)
 	r.With(anyOrigin).Get("/cluster/state", h.cluster.JSON)
 }

@@ -37,7 +37,7 @@ type Server struct {
 
 // New returns a server for the manager's sessions. Don't close the manager while the server runs: Serve closes it.
 func New(manager *session.Manager, options Options, log *slog.Logger) (*Server, error) {
-	options = options.withDefaults()
+	options = options.withDefaults(manager)
 	s := &Server{
 		options: options,
 		manager: manager,

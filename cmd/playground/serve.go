@@ -70,7 +70,8 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 	defer listener.Close()
 	c.web.Listener, c.web.Contained, c.web.Addresses = listener.Addr(), desktop.InContainer(env), lan.Addresses
 
-	keepWithinMemory(availableMemory())
+	c.limits.Memory = availableMemory()
+	keepWithinMemory(c.limits.Memory)
 	c.web.Version = version()
 	c.limits.Viewers = listen.MaxViewers(c.limits.Viewers, log)
 	manager := session.NewManager(c.limits, log)

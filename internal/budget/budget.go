@@ -4,6 +4,8 @@
 //   - Pools limit how many requests do such work at the same time, and share the slots of one CPU limit.
 //   - The Meter travels in the request's context, and reports when that context is canceled.
 //
+// Memory divides the memory of the whole process, and Yield lets a request wait without holding up the others.
+//
 // docs/operating/request-limits.md lists the limits and what each request costs.
 package budget
 

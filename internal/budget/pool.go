@@ -67,8 +67,10 @@ func (j *job) acquire(ctx context.Context, timeout <-chan time.Time, slots ...Sl
 		}
 	}
 	j.slots.Add(1)
+	pinTurn(ctx, 1)
 	return func() {
 		j.slots.Add(-1)
+		pinTurn(ctx, -1)
 		releaseAll(slots)
 	}, nil
 }

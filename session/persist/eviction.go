@@ -16,6 +16,8 @@ import (
 const (
 	// memoryRoom limits the bytes of all journals if they are only kept in memory.
 	memoryRoom = 64 << 20
+	// memoryReserve is added for ordinary sessions if no journal can be replaced, so that large ones can't shut them out.
+	memoryReserve = memoryRoom
 	// greedyShare: an owner with more than 1/greedyShare of all journals replaces its own.
 	greedyShare = 4
 	// mostExamined limits how many journals are read at a time to find those without any command.
@@ -42,9 +44,9 @@ func (s *store) create(k *session) (journal.Token, error) {
 
 // reserve reserves capacity for a journal.
 func (s *store) reserve(k *session) error {
-	for {
+	for room := int64(memoryRoom); ; {
 		s.mu.Lock()
-		if !s.full() {
+		if !s.fullAt(room) {
 			s.stored++
 			s.used[k.name] = k
 			if k.owner != "" {
@@ -59,9 +61,13 @@ func (s *store) reserve(k *session) error {
 		}
 		some := max(1, s.stored/100)
 		s.mu.Unlock()
-		if !s.makeRoom(some) {
+		if s.makeRoom(some) {
+			continue
+		}
+		if k.large || room > memoryRoom {
 			return s.options.Full()
 		}
+		room += memoryReserve
 	}
 }
 
@@ -78,9 +84,9 @@ func (s *store) free(name string) {
 	}
 }
 
-// full reports whether there is no capacity left. The caller holds the lock.
-func (s *store) full() bool {
-	return s.stored >= s.options.Sessions || s.memory != nil && s.memory.Bytes() >= memoryRoom
+// fullAt reports whether there is no capacity left, given the bytes that journals in memory may take. The caller holds the lock.
+func (s *store) fullAt(room int64) bool {
+	return s.stored >= s.options.Sessions || s.memory != nil && s.memory.Bytes() >= room
 }
 
 // clearAhead removes journals in the background shortly before the store is full, because finding the right ones means
@@ -107,7 +113,7 @@ func (s *store) makeRoom(n int) bool {
 	s.makingRoom.Lock()
 	defer s.makingRoom.Unlock()
 	s.mu.Lock()
-	full := s.full()
+	full := s.fullAt(memoryRoom)
 	s.mu.Unlock()
 	return !full || s.evict(n)
 }
@@ -136,7 +142,9 @@ func (s *store) evict(n int) bool {
 // leastNeeded returns the suspended journals, the least needed first.
 func (s *store) leastNeeded(all []journal.Info, n int) []journal.Info {
 	s.mu.Lock()
-	all = slices.DeleteFunc(all, func(i journal.Info) bool { return i.Quarantined != "" || !s.suspended(i.Name) })
+	all = slices.DeleteFunc(all, func(i journal.Info) bool {
+		return i.Quarantined != "" || !s.suspended(i.Name) || s.options.Pinned != nil && s.options.Pinned(i.Name)
+	})
 	for owner, has := range s.perOwner {
 		if has <= s.stored/greedyShare {
 			continue

@@ -31,7 +31,7 @@ const (
 // Check implements Store.
 func (s *store) Check() error {
 	s.mu.Lock()
-	room := !s.full() || s.stored > len(s.used) // a suspended session can be replaced
+	room := !s.fullAt(memoryRoom+memoryReserve) || s.stored > len(s.used) // a suspended session can be replaced
 	s.mu.Unlock()
 	if !room {
 		return s.options.Full()

@@ -14,6 +14,7 @@ type session struct {
 	store  *store
 	name   string
 	owner  string            // whose share of the capacity the session takes, once it is stored
+	large  bool              // as in Origin
 	header []byte            // of a journal that is created with the first write; nil from then on
 	past   *journal.Contents // until it is replayed
 

@@ -25,6 +25,8 @@ type Options struct {
 	Full func() error
 	// Grown is called with the number of stored sessions whenever it increases.
 	Grown func(stored int)
+	// Pinned reports whether a suspended session must not be replaced by a new one. It may be nil.
+	Pinned func(name string) bool
 	// Own keeps other processes from using a session until release is called. It fails if one does. nil: the journals
 	// belong to this process alone.
 	Own func(name string) (release func(), err error)
@@ -36,6 +38,7 @@ type Origin struct {
 	Owner string      // the network address whose share of the capacity it takes; empty for none
 	Run   sim.Config  // including the seed and the initial disks
 	Shown raft.Micros // the cluster time at which the run is first shown
+	Large bool        // the session can't use the memory that is reserved for ordinary ones
 }
 
 // store implements Store.
@@ -115,7 +118,7 @@ const appendAtOnce = 1000
 func (s *store) Prepare(o Origin) Session { return s.prepare(o) }
 
 func (s *store) prepare(o Origin) *session {
-	return &session{store: s, name: o.Name, owner: o.Owner, header: encode(header{recordVersion, beginningOf(o.Run, o.Shown).packed()})}
+	return &session{store: s, name: o.Name, owner: o.Owner, large: o.Large, header: encode(header{recordVersion, beginningOf(o.Run, o.Shown).packed()})}
 }
 
 // Resume implements Store.

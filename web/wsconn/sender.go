@@ -19,6 +19,8 @@ const (
 	minCompressed = 512
 	// alwaysCompressed is the minimum size of messages that are compressed on any connection if a compressor is free.
 	alwaysCompressed = 16 << 10
+	// maxCompressed is the maximum size of compressed messages. Viewers share a frame, but each holds its own compressed copy.
+	maxCompressed = 1 << 20
 	// chunkBytes is the size of the messages into which a long frame is split, if the client requests it. A browser's script sees
 	// a message only when it is complete, so without chunks it can't distinguish a slow connection from a dead one.
 	chunkBytes = 16 << 10
@@ -112,7 +114,7 @@ func (s *sender) plain(ctx context.Context, kind websocket.MessageType, text []b
 func (s *sender) acquireCompressor(size int) bool {
 	slow := s.slow()
 	switch {
-	case !s.compression || size < minCompressed || !slow && size < alwaysCompressed:
+	case !s.compression || size < minCompressed || size > maxCompressed || !slow && size < alwaysCompressed:
 		return false
 	case slow:
 		s.compressors <- struct{}{}

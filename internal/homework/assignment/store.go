@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/homework/gradebook"
 	"raftplayground/internal/homework/learner"
 	"raftplayground/internal/store/records"
@@ -210,6 +211,7 @@ func (s *Store) update(ctx context.Context, id string, change func(*storedAssign
 
 // updateTrashed is update for an assignment that may be in the trash.
 func (s *Store) updateTrashed(ctx context.Context, id string, change func(*storedAssignment) error) error {
+	defer budget.Yield(ctx)()
 	writer := &s.writers[crc32.ChecksumIEEE([]byte(id))%uint32(len(s.writers))]
 	writer.Lock()
 	defer writer.Unlock()

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/store/movedsteps"
 	"raftplayground/internal/store/records"
@@ -57,6 +58,7 @@ func (t *Tool) savedAfterSplit(ctx context.Context, key string) (bool, error) {
 
 // applyChoice creates an activity's assignment or, if the teacher has chosen again, changes its settings.
 func (t *Tool) applyChoice(ctx context.Context, l *Launch, id, chosen string) error {
+	defer budget.Yield(ctx)()
 	t.creating.Lock()
 	defer t.creating.Unlock()
 	act, err := t.loadActivity(ctx, id)

@@ -19,6 +19,7 @@ import (
 
 	"github.com/go-jose/go-jose/v4/jwt"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/text/usertext"
 )
 
@@ -171,6 +172,7 @@ type accessToken struct {
 func (t *Tool) accessToken(ctx context.Context, p *platform, scope string) (string, error) {
 	cached, _ := t.tokens.LoadOrStore(tokenID{p.id(), scope}, &accessToken{})
 	token := cached.(*accessToken)
+	defer budget.Yield(ctx)()
 	token.mu.Lock()
 	defer token.mu.Unlock()
 	now := t.now()

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/homework/gradebook"
 )
 
@@ -97,6 +98,7 @@ func (c *column) throttle() *throttle {
 }
 
 func (c *column) token(ctx context.Context, p *platform, scope string) (token string, err error) {
+	defer budget.Yield(ctx)()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if err = c.tokenErrors[scope]; err != nil {

@@ -16,6 +16,7 @@ import (
 	"github.com/go-jose/go-jose/v4"
 	"github.com/go-jose/go-jose/v4/jwt"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/store/records"
 )
 
@@ -235,6 +236,7 @@ func (t *Tool) verifySignature(ctx context.Context, p *platform, signed string, 
 func (t *Tool) platformKeys(ctx context.Context, p *platform, maxAge time.Duration) ([]jose.JSONWebKey, error) {
 	cached, _ := t.keySets.LoadOrStore(p.id(), &keySet{})
 	set := cached.(*keySet)
+	defer budget.Yield(ctx)()
 	set.mu.Lock()
 	defer set.mu.Unlock()
 	if t.now().Sub(set.fetched) < maxAge {

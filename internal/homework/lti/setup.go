@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"time"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/homework/gradebook"
 )
@@ -125,6 +126,7 @@ func (t *Tool) DeepLink(ctx context.Context, s Setup, settings assignment.Settin
 
 // Assign creates the assignment for the activity s.Link. If another request has already done so, that assignment stays.
 func (t *Tool) Assign(ctx context.Context, s Setup, settings assignment.Settings) (assignment.Key, error) {
+	defer budget.Yield(ctx)()
 	t.creating.Lock()
 	defer t.creating.Unlock()
 	act, err := t.loadActivity(ctx, s.Link)
@@ -150,6 +152,7 @@ func (t *Tool) Assign(ctx context.Context, s Setup, settings assignment.Settings
 // NewClass gives an assignment's activity a new assignment without students. The old one keeps its work, but sends no more grades.
 // If the activity already has a later class, that class stays.
 func (t *Tool) NewClass(ctx context.Context, old *assignment.Assignment, settings assignment.Settings) (assignment.Key, error) {
+	defer budget.Yield(ctx)()
 	t.creating.Lock()
 	defer t.creating.Unlock()
 	act, own, err := t.activityOf(ctx, old.ID)

@@ -17,6 +17,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/store/storeerr"
 )
 
@@ -104,6 +105,7 @@ func (s *Store) Get(ctx context.Context, key string) (Record, error) {
 	if !isKey(key) {
 		return Record{}, ErrNotFound
 	}
+	defer budget.Yield(ctx)()
 	data, revision, err := s.backend.get(ctx, key)
 	if err != nil {
 		return Record{}, err
@@ -129,6 +131,7 @@ func (s *Store) put(ctx context.Context, r Record) error {
 	if len(r.Value) > MaxValue {
 		return fmt.Errorf("%w: it has %d bytes, but the limit is %d", ErrTooLarge, len(r.Value), MaxValue)
 	}
+	defer budget.Yield(ctx)()
 	return s.backend.put(ctx, r.Key, encode(r), r.Revision)
 }
 
@@ -138,6 +141,7 @@ func (s *Store) put(ctx context.Context, r Record) error {
 // After a conflict, Update starts again. A write whose reply was lost can look like a conflict, so change must be safe
 // to apply to its own result.
 func (s *Store) Update(ctx context.Context, key string, change func(*Record) error) error {
+	defer budget.Yield(ctx)()
 	for attempt := 1; ; attempt++ {
 		old, err := s.Get(ctx, key)
 		if err != nil && !errors.Is(err, ErrNotFound) {
@@ -176,6 +180,7 @@ func (s *Store) Delete(ctx context.Context, key string) error {
 	if !isKey(key) {
 		return nil
 	}
+	defer budget.Yield(ctx)()
 	return s.backend.remove(ctx, key, 0)
 }
 
@@ -187,6 +192,7 @@ func (s *Store) Keys(ctx context.Context, prefix string) ([]string, error) {
 		}
 		prefix += "."
 	}
+	defer budget.Yield(ctx)()
 	keys, err := s.backend.keys(ctx, prefix)
 	if err != nil {
 		return nil, err
@@ -210,6 +216,7 @@ const readers = 16
 
 // GetAll returns one record for each key. A record that doesn't exist has revision 0.
 func (s *Store) GetAll(ctx context.Context, keys []string) ([]Record, error) {
+	defer budget.Yield(ctx)()
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	all := make([]Record, len(keys))

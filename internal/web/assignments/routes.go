@@ -7,8 +7,8 @@ import (
 )
 
 // Mount adds the routes. They are protected by the secrets in their URLs, not by cookies. That lets the forms work in a sandboxed
-// frame, which sameSite would reject.
-func (h *Handlers) Mount(r httpx.Router, sameSite middleware.Func) {
+// frame, which sameSite would reject. Students' answers go through grades.
+func (h *Handlers) Mount(r, grades httpx.Router, sameSite middleware.Func) {
 	generate := middleware.Metered(problem.OtherExercise)
 
 	// The teacher
@@ -48,6 +48,6 @@ func (h *Handlers) Mount(r httpx.Router, sameSite middleware.Func) {
 		r.Get(prefix+"/{code}/exercises", h.ByID(h.ExercisesPage))
 		r.With(generate).Get(prefix+"/{code}/attempts", h.ByID(h.OwnAttempts))
 	}
-	r.With(middleware.AllowAnyOrigin, generate).Post("/api/assignments/exercise", h.Exercise)
-	r.With(middleware.AllowAnyOrigin, generate).Post("/api/assignments/step", h.Step)
+	grades.With(middleware.AllowAnyOrigin, generate).Post("/api/assignments/exercise", h.Exercise)
+	grades.With(middleware.AllowAnyOrigin, generate).Post("/api/assignments/step", h.Step)
 }

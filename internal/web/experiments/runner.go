@@ -40,6 +40,7 @@ func (r *runner) advance(ctx context.Context, request experiment.Request, have i
 	if points := e.load(); isEnough(points) {
 		return points, nil
 	}
+	defer budget.Yield(ctx)() // the batch limits this work, and knows which requests should go first
 	if err := e.turn.Acquire(ctx); err != nil {
 		return nil, err
 	}

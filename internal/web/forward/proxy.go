@@ -15,6 +15,8 @@ import (
 	"strings"
 	"time"
 
+	"raftplayground/internal/budget"
+	"raftplayground/internal/web/gate"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/replicas"
 	"raftplayground/session"
@@ -157,13 +159,14 @@ func (state *forwardState) canRetry(r *http.Request) bool {
 // that replica responded.
 func (f *Forwarder) Retry(w http.ResponseWriter, r *http.Request, err error) bool {
 	state, ok := r.Context().Value(stateKey{}).(*forwardState)
-	if !ok || state.hops >= maxHops || state.body != nil && state.body.read {
+	if !ok || state.hops >= maxHops || state.body != nil && state.body.read && !gate.HasWholeBody(r) {
 		return false
 	}
 	replica := f.replicaFor(err)
 	if replica == "" {
 		return false
 	}
+	defer budget.Yield(r.Context())()
 	var damaged *session.DamagedError
 	state.declines = errors.As(err, &damaged)
 	headers := maps.Clone(w.Header())

@@ -12,8 +12,6 @@ import (
 	"strings"
 	"sync"
 	"time"
-
-	"raftplayground/internal/web/middleware"
 )
 
 // Limits for clients, in addition to the timeout in stall.go. Streams have their own.
@@ -41,7 +39,7 @@ type Server struct {
 func New(handler http.Handler, log *slog.Logger) *Server {
 	s := &Server{log: log, unused: make(map[net.Conn]struct{})}
 	s.Server = http.Server{
-		Handler:           limitBodyStalls(middleware.Compress(handler)),
+		Handler:           limitBodyStalls(handler),
 		ReadHeaderTimeout: ReadHeaderTimeout,
 		IdleTimeout:       IdleTimeout,
 		MaxHeaderBytes:    MaxHeaderBytes,

@@ -3,14 +3,12 @@ package httpserver
 import (
 	"bufio"
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
 	"net"
 	"net/http"
-	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -134,26 +132,6 @@ func TestSlowUpload(t *testing.T) {
 		}
 		if took := time.Since(start); took > 2*stallTimeout {
 			t.Errorf("a client that sends nothing was disconnected after %v", took)
-		}
-	})
-}
-
-func TestCompression(t *testing.T) {
-	page := strings.Repeat("<p>a heartbeat</p>", 1000)
-	synctest.Test(t, func(t *testing.T) {
-		dial := overPipes(t, func(w http.ResponseWriter, _ *http.Request) {
-			w.Header().Set("Content-Type", "text/html; charset=utf-8")
-			fmt.Fprint(w, page)
-		})
-		client := &http.Client{Transport: &http.Transport{DialContext: func(context.Context, string, string) (net.Conn, error) { return dial(), nil }}}
-		defer client.CloseIdleConnections()
-		answer, err := client.Get("http://playground/") // Go's client requests gzip by default
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer answer.Body.Close()
-		if text, err := io.ReadAll(answer.Body); err != nil || string(text) != page || !answer.Uncompressed {
-			t.Errorf("compressed: %t, %d bytes, %v", answer.Uncompressed, len(text), err)
 		}
 	})
 }

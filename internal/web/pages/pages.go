@@ -9,6 +9,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/sessions"
 	"raftplayground/session"
@@ -64,6 +65,7 @@ func (h *Handlers) redirectToCurrent(w http.ResponseWriter, r *http.Request) (do
 	if id == "" {
 		return false, nil
 	}
+	defer budget.Yield(r.Context())()
 	s, err := h.Sessions.FindFrom(httpx.ClientIP(r), id)
 	if err == nil {
 		l, lessonErr := s.Lesson(r.Context())

@@ -9,6 +9,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/session"
 )
@@ -22,7 +23,9 @@ type Handler func(w http.ResponseWriter, r *http.Request, s *session.Session) er
 // Load returns a handler that finds the session and passes it to next.
 func Load(find Finder, next Handler) httpx.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
+		resume := budget.Yield(r.Context())
 		s, err := find(r)
+		resume()
 		if err != nil {
 			return err
 		}
@@ -44,6 +47,7 @@ type Creator interface {
 // ByID treats the route's {id} as a session ID, which grants control.
 func ByID(store Store) Finder {
 	return func(r *http.Request) (*session.Session, error) {
+		defer budget.Yield(r.Context())()
 		return store.FindFrom(httpx.ClientIP(r), chi.URLParam(r, "id"))
 	}
 }

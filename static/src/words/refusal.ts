@@ -14,6 +14,7 @@ const byCode: Readonly<Record<string, Key>> = {
   tooFast: "ui.refused.tooFast",
   tooLarge: "ui.refused.tooLarge",
   overBudget: "ui.refused.overBudget",
+  memory: "ui.refused.memory",
   notSaved: "ui.refused.notSaved",
   cutOff: "ui.refused.cutOff",
   gone: "ui.refused.gone",
