@@ -2,6 +2,7 @@
 
 import { html, render } from "lit-html";
 
+import { showKept } from "./browser/large-type";
 import { give } from "./browser/polyfills";
 import { type Boot, replay } from "./ranges/api";
 import { Page } from "./ranges/page";
@@ -38,5 +39,6 @@ async function start(): Promise<void> {
   player.seek(at >= 0 ? at : (step?.pause ?? recording.end));
 }
 
+showKept();
 if (!("popover" in HTMLElement.prototype)) await give();
 await start();
