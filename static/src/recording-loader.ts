@@ -34,6 +34,9 @@ async function unpack(): Promise<void> {
   run({ textContent: script }, Promise.resolve(recording));
 }
 
+/** The keys of reveal.js that a story has no use for, such as B, which blanks the screen. */
+const deckKeys = /^([a-z.;/]|ArrowUp|ArrowDown|Home|End)$/i;
+
 /**
  * reveal.js tells a frame when its slide starts and stops. The frame takes the focus for that time, so that a remote's keys
  * reach it. reveal.js takes the focus back once within about a second, so the frame keeps asking for a little longer.
@@ -41,7 +44,9 @@ async function unpack(): Promise<void> {
 function followSlides(): void {
   let asking: ReturnType<typeof setInterval> | undefined;
   const stop = (): void => clearInterval(asking);
-  addEventListener("keydown", ({ key }) => {
+  addEventListener("keydown", ({ key, keyCode, altKey, ctrlKey, metaKey }) => {
+    if (root.hasAttribute("data-slide") && deckKeys.test(key) && !(altKey || ctrlKey || metaKey))
+      parent.postMessage(JSON.stringify({ method: "triggerKey", args: [keyCode] }), "*");
     // If the player has failed to load, nothing here uses the keys.
     if (key !== "Escape" && (root.hasAttribute("data-script") || !root.hasAttribute("data-slide"))) return;
     stop();

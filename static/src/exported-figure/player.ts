@@ -5,12 +5,11 @@ import { live } from "lit-html/directives/live.js";
 
 import { button } from "../views/card";
 import { pauseIcon, playIcon } from "../views/shared/icons";
-import { directions } from "../views/story/progress";
+import { directionOf } from "../views/story/progress";
 import { type Place, pastOf, type Recording, Reel, type Tape } from "../views/story/reel";
 import { chapterQuery, pageLanguage, parseChapterLink, textIn } from "../wire/story";
 import { type Caption, captionOf, captionText } from "../words/caption";
 import { type Translator, translator } from "../words/i18n";
-import { storyteller } from "../words/story";
 import { Picture } from "./picture";
 
 /** One position of the switch. `stills` are its chapters in the page's list, which remains for print. */
@@ -53,14 +52,16 @@ export class Player {
     this.#sides = [sideOf(recording), ...(recording.switch ? [sideOf(recording.switch)] : [])];
 
     const heading = document.querySelector("h1");
-    if (heading?.textContent === this.#words.t("ui.title")) {
-      const { past } = this.#side.reel;
-      heading.textContent = storyteller(this.#words, true)(past, past.lastSeq, past.stateAfter(past.lastSeq)).title;
-    }
+    // No generated title is true of every chapter, so an untitled story shows none.
+    heading?.classList.toggle("unseen", heading.textContent === this.#words.t("ui.title"));
     this.#box.toggleAttribute("data-following", this.#role === "student");
     list.before(this.#box);
     this.#render();
     addEventListener("keydown", (event) => this.#pressed(event));
+    // Otherwise, the presenter's next Space would press the control that they clicked.
+    this.#box.addEventListener("click", ({ detail }) => {
+      if (detail > 0 && this.#isPresented) setTimeout(() => this.#box.querySelector<HTMLElement>(":focus")?.blur());
+    });
     addEventListener("beforeprint", () => this.#drawStills());
     addEventListener("hashchange", () => this.#followLink());
     if (!this.#followLink()) this.#show({ index: 0, part: prefersCalm() ? 1 : 0 }, !prefersCalm());
@@ -86,6 +87,10 @@ export class Player {
 
   get #side(): Side {
     return this.#sides[Number(this.#isFlipped)] as Side;
+  }
+
+  get #isPresented(): boolean {
+    return this.#role === "teacher" || document.documentElement.hasAttribute("data-slide");
   }
 
   /** A cluster that only waits for the reader to crash its leader keeps running. */
@@ -179,9 +184,11 @@ export class Player {
   }
 
   #pressed(event: KeyboardEvent): void {
-    const [by, isRemote] = [directions[event.key], event.key.startsWith("Page")];
+    const [by, isRemote] = [directionOf(event), event.key.startsWith("Page")];
     if (event.key === "Escape") parent.focus();
     if (by === undefined || this.#live || event.altKey || event.ctrlKey || event.metaKey) return;
+    // Elsewhere, Space scrolls the page or presses the control that has the focus.
+    if (event.key === " " && (!this.#isPresented || this.#box.querySelector(":focus:not(.next)"))) return;
     if (!isRemote && event.target instanceof HTMLInputElement && event.target.type === "range") return;
     event.preventDefault();
     if (!this.#move(by) && (isRemote || document.documentElement.hasAttribute("data-slide"))) {

@@ -34,8 +34,8 @@ export function snippet(target: Target, it: Embedded): string {
   switch (target) {
     case "html":
       return `<iframe src="${html(src)}" title="${html(it.title)}" width="100%" height="${it.height}" style="border:0" loading="lazy" sandbox="${sandbox()}"></iframe>`;
-    case "reveal": // it loads data-src when its slide comes
-      return `<iframe data-src="${html(src)}" title="${html(it.title)}" width="100%" height="${it.height}" style="border:0" sandbox="${sandbox()}"></iframe>`;
+    case "reveal": // without data-preload, its PDF export leaves the frame empty
+      return `<iframe data-src="${html(src)}" data-preload title="${html(it.title)}" width="100%" height="${it.height}" style="border:0" sandbox="${sandbox()}"></iframe>`;
     case "canvas": // its editor takes away what it does not know
       return `<iframe src="${html(src)}" title="${html(it.title)}" width="100%" height="${it.height}" style="border:0"></iframe>`;
     case "element": // The link is the fallback content. If an editor removes the element, embed.js rebuilds it from the link.

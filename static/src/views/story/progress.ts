@@ -7,6 +7,11 @@ import type { Translator } from "../../words/i18n";
 /** Presentation remotes send Page Up and Page Down. */
 export const directions: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
 
+/** In a presentation, Space goes forward too, and Shift+Space goes back. */
+export function directionOf({ key, shiftKey }: KeyboardEvent): 1 | -1 | undefined {
+  return key === " " ? (shiftKey ? -1 : 1) : directions[key];
+}
+
 /** Clicking a chapter is a shortcut for the mouse. Back and Next reach every chapter too. */
 export function progress(
   current: number,
