@@ -156,6 +156,16 @@ func TestACrowdDoesNotHoldUpAnotherVisitor(t *testing.T) {
 	}
 }
 
+func TestManyCrowdsLeaveATurnFree(t *testing.T) {
+	inHall(t, 1<<30, func(h *hall) {
+		for range 10 {
+			h.crowd(19, "/#/a?work=1s", 0)
+		}
+		pause(h.Context(), 1500*time.Millisecond)
+		h.wantServed(0, h.crowd(1, "/19/a", 0)...)
+	})
+}
+
 func TestGradesPassCrowdsThatTakeEveryTurn(t *testing.T) {
 	inHall(t, 1<<30, func(h *hall) {
 		if h.crowd(20, "/#/a?work=1s", 0); h.peak != h.gate.turns {

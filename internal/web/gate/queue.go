@@ -29,7 +29,7 @@ const (
 // queue decides which handlers run. Two rules keep a crowd from holding up other visitors:
 //
 //   - A request with the same link as a running one starts only while less than a quarter of the turns are taken. With the same
-//     path, the limit is half, and with the same route, three quarters. So one crowd always leaves a turn free.
+//     path, the limit is half, and with the same route, three quarters. The last turn is for a request that is alone on its path.
 //   - The request whose traits have used the least time goes first. That also tells a crowd from other visitors of its path when
 //     each of its URLs has another tracking parameter.
 type queue struct {
@@ -152,6 +152,9 @@ func (t *ticket) limit(turns int) int {
 			return turns * (i + 1) / minTurns
 		}
 	}
+	if t.groups[samePath].tickets > 1 {
+		return turns - 1
+	}
 	return turns
 }
 
@@ -161,7 +164,7 @@ func (t *ticket) rank() (used time.Duration) {
 		return -1
 	}
 	for _, g := range t.groups {
-		used += g.used
+		used += g.used + time.Duration(g.tickets) // among equals, the smaller crowd
 	}
 	return used
 }
