@@ -12,10 +12,11 @@ import (
 
 // storedShared describes the stories, the ranges link and the practice that a version wrote.
 type storedShared struct {
-	Stories  map[string]string // the hash of each story's run, by the value of its "story" parameter
-	Ranges   string            // the value of the "run" parameter
-	Hashes   []string          // of each range at the end of that run
-	Code     string            // the learner's personal code
+	Stories  map[string]string    // the hash of each story's run, by the value of its "story" parameter
+	Switched map[string][2]string `json:",omitempty"` // likewise, the hashes of both runs of a story with a switch
+	Ranges   string               // the value of the "run" parameter
+	Hashes   []string             // of each range at the end of that run
+	Code     string               // the learner's personal code
 	Attempts []map[string]any
 }
 
@@ -25,8 +26,12 @@ const (
 		"scenario":{"version":1,"engine":3,"seed":7,"actions":[
 			{"at":400000,"do":"write","key":"x","value":"1"},{"at":600000,"do":"crash","server":"S3"},{"at":610000,"do":"write","key":"x","value":"2"}]}}`
 
+	switchedStory = `{"story":2,"switch":{"rule":"commitMajority"},"chapters":[{"until":700000},{"until":1500000}],
+		"scenario":{"version":1,"engine":4,"seed":7,"actions":[
+			{"at":400000,"do":"partition","groups":[["S3"],["S1","S2","S4","S5"]]},{"at":410000,"do":"write","to":"S3","key":"x","value":"1"}]}}`
+
 	// sharedRanges has every kind of action, and leaves the planner time to move copies.
-	sharedRanges = `{"version":1,"seed":10163,"settings":{"servers":8,"ranges":4,"copies":3,"placement":"zones"},"actions":[
+	sharedRanges = `{"version":2,"seed":10163,"settings":{"servers":8,"ranges":4,"copies":3,"placement":"zones"},"actions":[
 		{"at":500000,"do":"write","key":"kiwi","value":"猕猴桃"},{"at":900000,"do":"transfer","from":"cash","amount":10},
 		{"at":1200000,"do":"crashClient","transfer":1},{"at":1500000,"do":"crash","servers":["S1"]},{"at":2000000,"do":"read","key":"cash"},
 		{"at":6000000,"do":"cut","servers":["S4","S5","S6"]},{"at":6100000,"do":"write","key":"yam","value":"1"},{"at":7000000,"do":"restart","servers":["S1"]},
@@ -50,6 +55,14 @@ func (c *child) storyHash(ref string) string {
 	return c.hashAfter("/story?story="+ref, "application/x-www-form-urlencoded")
 }
 
+func (c *child) switchedHashes(ref string) (hashes [2]string) {
+	for flipped := range hashes {
+		session, _ := c.visit(fmt.Sprintf("/embed?begin=1&flipped=%d&story=%s", flipped, ref), "", "")
+		hashes[flipped] = c.shown(strings.TrimPrefix(session, "/embed")).State.Hash
+	}
+	return hashes
+}
+
 func (c *child) rangeHashes(link string) (hashes []string) {
 	for i := range 4 {
 		hashes = append(hashes, c.hashAfter(fmt.Sprintf("/ranges/ring?at=16000000&range=%d&run=%s", i, link), ""))
@@ -71,11 +84,13 @@ func (c *child) savePractice(code, attempts string) []map[string]any {
 }
 
 func (c *child) recordShared() *storedShared {
-	s := &storedShared{Stories: map[string]string{}, Code: "P7KM-2QXF-9RTD-HB4W"}
+	s := &storedShared{Stories: map[string]string{}, Switched: map[string][2]string{}, Code: "P7KM-2QXF-9RTD-HB4W"}
 	for _, path := range []string{"/api/story", "/api/story?short"} {
 		var link struct{ Story string }
 		c.ask(http.MethodPost, path, sharedStory, &link)
 		s.Stories[link.Story] = c.storyHash(link.Story)
+		c.ask(http.MethodPost, path, switchedStory, &link)
+		s.Switched[link.Story] = c.switchedHashes(link.Story)
 	}
 	var recording struct{ Link string }
 	c.ask(http.MethodPost, "/api/ranges", sharedRanges, &recording)
@@ -103,6 +118,12 @@ func (c *child) checkShared(want storedShared) {
 		}
 		if !strings.Contains(c.page("/embed?story="+ref), "Every server has stored x = 1.") {
 			c.Errorf("story %.20s: the embed lacks the caption", ref)
+		}
+	}
+
+	for ref, hashes := range want.Switched {
+		if got := c.switchedHashes(ref); got != hashes || got[0] == got[1] {
+			c.Errorf("story %.20s: got the hashes %s, want two different ones, %s", ref, got, hashes)
 		}
 	}
 
