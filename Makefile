@@ -105,6 +105,10 @@ bench-browser: setup build ## run the Chromium benchmarks: first load on a slow 
 	$(call step,browser benchmarks)
 	CHROMIUM="$$(scripts/browser.sh chromium)" PLAYGROUND_PROGRAM="$(PROGRAM)" ONLY="$(ONLY)" scripts/node.sh run e2e/bench/frames.ts
 
+.PHONY: bench-hall
+bench-hall: setup build ## open large inputs with 300 readers each, on a server with 1 GiB (Linux only; ONLY=regexp)
+	$(in-chromium) ONLY="$(ONLY)" scripts/node.sh run e2e/bench/hall.ts
+
 .PHONY: image
 image: ## build the container image and check that it serves (IMAGE=name)
 	GOFLAGS= scripts/image.sh

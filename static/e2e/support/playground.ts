@@ -88,6 +88,10 @@ export class Playground {
     }
   }
 
+  get pid(): number | undefined {
+    return this.#process.pid;
+  }
+
   /** kill ends the program as a power switch would. */
   async kill(): Promise<void> {
     const ended = once(this.#process, "exit");
