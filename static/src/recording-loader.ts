@@ -19,6 +19,8 @@ function downloadInView(src: string, url: string): void {
     observer.disconnect();
     const recording = fetch(url).then((response) => (response.ok ? response.json() : Promise.reject(response.status)));
     run({ src }, recording);
+    // If a deck opens at this slide, reveal.js announces it before the frame has loaded. This asks it to do so again.
+    if (!root.hasAttribute("data-slide")) parent.postMessage('{"method":"startEmbeddedContent"}', "*");
   });
   addEventListener("DOMContentLoaded", () => observer.observe(document.body));
   parent.postMessage({ type: "raft.server", reachable: true }, "*");
