@@ -98,6 +98,16 @@ const bundles: BuildOptions[] = [
       "css/trace.css",
     ],
   },
+  // The examples on the trace page are real runs that the tests use too.
+  {
+    loader: { ".log": "copy", ".ndjson": "copy" },
+    entryPoints: {
+      "example-double-vote": "../examples/testdata/goraft/voteTwice.ndjson",
+      "example-etcd1": "src/server-logs/testdata/etcd-json/infra1.log",
+      "example-etcd2": "src/server-logs/testdata/etcd-json/infra2.log",
+      "example-etcd3": "src/server-logs/testdata/etcd-json/infra3.log",
+    },
+  },
   // People read these, so they aren't minified.
   { loader: { ".js": "copy", ".ts": "copy" }, entryPoints: ["src/example.js", "src/embed/embed.d.ts"] },
 ];

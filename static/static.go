@@ -205,10 +205,12 @@ func compress(content []byte) []byte {
 
 // mediaTypes are given here rather than asked of the host, whose tables differ.
 var mediaTypes = map[string]string{
-	".js":    mime.FormatMediaType("text/javascript", map[string]string{"charset": "utf-8"}),
-	".ts":    "text/plain; charset=utf-8", // types, to be read
-	".css":   mime.FormatMediaType("text/css", map[string]string{"charset": "utf-8"}),
-	".svg":   "image/svg+xml",
-	".png":   "image/png",
-	".woff2": "font/woff2",
+	".js":     mime.FormatMediaType("text/javascript", map[string]string{"charset": "utf-8"}),
+	".ts":     "text/plain; charset=utf-8", // types, to be read
+	".css":    mime.FormatMediaType("text/css", map[string]string{"charset": "utf-8"}),
+	".log":    "text/plain; charset=utf-8",
+	".ndjson": "text/plain; charset=utf-8",
+	".svg":    "image/svg+xml",
+	".png":    "image/png",
+	".woff2":  "font/woff2",
 }
