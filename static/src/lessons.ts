@@ -13,6 +13,7 @@ import { listAssignments, startInAssignment } from "./views/assignment-links";
 import { newLesson, showProgress } from "./views/course-map";
 import { printHandout } from "./views/handout";
 import { connectSavedPage } from "./views/saved-page";
+import { linkToParagraphs } from "./views/search-results";
 
 function show(): void {
   const progress = readProgress(recall("pg-lessons"));
@@ -54,6 +55,7 @@ function begin(): void {
 }
 
 show();
+linkToParagraphs();
 // The learner may have made progress on another device.
 if (document.querySelector(".to-saved") !== null && localCode() !== undefined) void syncAll().then(show);
 const savedPage = document.querySelector<HTMLElement>("body.saved main");

@@ -139,11 +139,8 @@ func (d LessonsData) lessonPath(name string) string { return d.Below + "/lessons
 
 // kind names what a search result is.
 func (f Found) kind(p *i18n.Printer) string {
-	switch {
-	case f.Term != "":
+	if f.Term != "" {
 		return p.T("ui.glossary")
-	case f.Step != "":
-		return p.T("ui.map.found.step")
 	}
 	return f.Place
 }

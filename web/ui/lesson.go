@@ -62,8 +62,9 @@ type LessonStep struct {
 	Stars  string       `json:"stars,omitempty"` // what the second and the third star are for
 	Graded *GradedStep  `json:"graded,omitempty"`
 
-	experiment *lesson.Experiment
-	takeaway   *LessonPart // the text about its result
+	experiment  *lesson.Experiment
+	explanation string      // HTML, for the text version
+	takeaway    *LessonPart // the text about its result
 }
 
 // LessonPart is a choice or a goal. Said is shown when it has come true, Missed when it no longer can. Both are HTML. Of a trace, a choice is Right
@@ -120,7 +121,9 @@ func ListedLesson(l *lesson.Lesson, all []lesson.Listing, p *i18n.Printer, base 
 		break
 	}
 	for _, s := range l.Steps {
-		d.Steps = append(d.Steps, stepOf(s, text.Steps[s.ID], p, html))
+		step := stepOf(s, text.Steps[s.ID], p, html)
+		step.explanation = html(l.Explanation(s, p.Lang()))
+		d.Steps = append(d.Steps, step)
 	}
 	return d
 }
@@ -204,9 +207,9 @@ type LessonsData struct {
 	Unfolding
 }
 
-// Found is a search result: a glossary term, a lesson, a step, or the page at Path. Text is the term's definition, the title of the
-// step's lesson, or a description. Place says where a lesson or a page is.
-type Found struct{ Term, Lesson, Step, Title, Text, Place, Path string }
+// Found is a search result: a glossary term, a lesson, a step, or the page at Path. Text is the paragraph that matches best,
+// and Place says where it is. Matches lists the stems to highlight, separated by spaces.
+type Found struct{ Term, Lesson, Step, Title, Text, Place, Path, Matches string }
 
 func (f Found) path(below string) string {
 	if f.Path != "" {

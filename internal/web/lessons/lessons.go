@@ -30,6 +30,7 @@ type Handlers struct {
 	Packaging *drawing.Limiter
 
 	figures figureCache
+	index   searchCache
 }
 
 // List shows the Learn page, or search results if the query has a search term.
@@ -65,7 +66,8 @@ func (h *Handlers) Search(w http.ResponseWriter, r *http.Request) error {
 func (h *Handlers) searchUnder(w http.ResponseWriter, r *http.Request, prefix string) error {
 	d := h.pageData(r, prefix)
 	if d.Question = question(r); d.Question != "" {
-		d.Found = search(d.Question, h.Course.All(), d.Printer, func(l *lesson.Lesson) string { return h.Course.Text(l, d.Printer).Place })
+		hosted := h.Course.Personalize != nil
+		d.Found = h.index.get(h.Course.All(), hosted).search(d.Question, d.Printer)
 	}
 	return h.render(w, r, ui.SearchPage(d))
 }

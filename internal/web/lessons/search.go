@@ -1,171 +1,172 @@
 package lessons
 
 import (
-	"html"
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
+	"raftplayground/internal/text/fulltext"
 	"raftplayground/lesson"
 	"raftplayground/web/i18n"
 	"raftplayground/web/ui"
 )
 
 const (
-	maxQueryBytes = 100 // the rest is ignored
-	maxResults    = 20
+	maxQueryRunes = 100 // the rest is ignored
+	maxResults    = 12
+	// shortlist is how many of the best documents are ranked again by their best paragraph.
+	shortlist = 40
 )
 
-// Ranks of search results, best first.
+// Weights, compared with a word in a paragraph of the course. testdata/questions.txt measures their effect.
 const (
-	inTermName = iota
-	inPageName
-	inLessonTitle
-	inStepTitle
-	inPageText
-	inLessonText
-	inStepText
-	inTermText
-	ranks
+	titleWeight     = 2
+	contextWeight   = 0.5
+	paragraphWeight = 0.5 // added for having the words together in one paragraph
+	asideWeight     = 0.8
+	setupWeight     = 0.7 // in choosing the paragraph to quote
 )
+
+// A document is something that search can find, in one language.
+type document struct {
+	ui.Found
+	// paragraphs are what a result can quote. Among equal matches, the first is quoted.
+	paragraphs []paragraph
+	// keywords and context are matched, but never quoted.
+	keywords, context string
+	// isAside marks the lessons outside the course, which are about narrow cases.
+	isAside bool
+}
+
+type paragraph struct {
+	text   string
+	anchor string // overrides the result's step
+	// isSetup marks the description of a situation, which answers less than an explanation does.
+	isSetup bool
+}
+
+// searchIndex has each document once, with the words of both languages, because questions mix them: "leader 挂了怎么办".
+type searchIndex struct {
+	lessons   []*lesson.Lesson
+	documents map[string][]document // by language, in the same order
+	text      *fulltext.Index
+	named     map[string]int // documents by the fulltext.Key of a glossary term
+}
+
+// searchCache builds the index on the first search, and again after lessons have been reloaded.
+type searchCache struct {
+	mu    sync.Mutex
+	index *searchIndex
+}
+
+func (c *searchCache) get(all []*lesson.Lesson, hosted bool) *searchIndex {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.index == nil || !slices.Equal(c.index.lessons, all) {
+		c.index = newSearchIndex(all, hosted)
+	}
+	return c.index
+}
+
+// newSearchIndex leaves out the pages that need a shared server unless hosted is set.
+func newSearchIndex(all []*lesson.Lesson, hosted bool) *searchIndex {
+	x := &searchIndex{lessons: all, documents: map[string][]document{}, named: map[string]int{}}
+	for _, lang := range []string{i18n.English, i18n.Chinese} {
+		p := i18n.For(lang)
+		var terms []document
+		for i, t := range p.Glossary() {
+			terms = append(terms, document{Found: ui.Found{Term: t.ID, Title: t.Word}, paragraphs: []paragraph{{text: t.Text}}, context: strings.Join(t.Forms, ",")})
+			for _, form := range t.Forms {
+				if _, taken := x.named[fulltext.Key(form)]; !taken {
+					x.named[fulltext.Key(form)] = i
+				}
+			}
+			x.named[fulltext.Key(t.Word)] = i
+		}
+		x.documents[lang] = slices.Concat(terms, pageDocuments(all, p, hosted), essayDocuments(p), lessonDocuments(all, p))
+	}
+	var fields [][]fulltext.Field
+	for i, d := range x.documents[i18n.English] {
+		fields = append(fields, append(d.fields(), x.documents[i18n.Chinese][i].fields()...))
+	}
+	x.text = fulltext.New(fields)
+	return x
+}
+
+func (d document) fields() []fulltext.Field {
+	fields := []fulltext.Field{{Text: d.Title + "\n" + d.keywords, Weight: titleWeight}, {Text: d.context, Weight: contextWeight}}
+	for _, p := range d.paragraphs {
+		fields = append(fields, fulltext.Field{Text: p.text, Weight: 1})
+	}
+	return fields
+}
 
 var (
-	tags       = regexp.MustCompile(`<[^>]*>`)
-	separators = regexp.MustCompile(`[^\pL\pN]+`)
-	// chinese finds the words of a text such as "etcd日志", which has no spaces.
-	chinese = regexp.MustCompile(`\p{Han}+`)
+	// Every page is about Raft and its nodes, so these words only favor the few pages that happen to use them.
+	ubiquitous = regexp.MustCompile(`(?i)(^|[^\w-])raft\b ?(算法|协议|中)?|\bnodes?\b|个?节点`)
+	// A student may type the code from the projector here.
+	classCode = regexp.MustCompile(`^[A-Z\d]{3}[- ]?[A-Z\d]{3}$`)
 )
 
-// stopWords are dropped from a question such as "what is a quorum".
-var stopWords = []string{"a", "an", "the", "is", "are", "what", "how", "why", "does", "do", "of", "in", "to", "i", "my", "can", "for", "and"}
-
-// A query has one or more alternative phrasings. Each is a list of words that must all occur.
-type query [][]string
-
-// search returns the glossary terms, pages, lessons and steps that match a question, best first. place describes a
-// lesson's position in the course.
-func search(question string, all []*lesson.Lesson, p *i18n.Printer, place func(*lesson.Lesson) string) []ui.Found {
-	q := parseQuery(strings.ToValidUTF8(question[:min(len(question), maxQueryBytes)], ""), p)
-	if q == nil {
-		return nil
+// search returns the best results for a question, each with the paragraph that matches it best.
+func (x *searchIndex) search(question string, p *i18n.Printer) (found []ui.Found) {
+	if runes := []rune(question); len(runes) > maxQueryRunes {
+		question = string(runes[:maxQueryRunes])
 	}
-	var found [ranks][]ui.Found
-	add := func(rank int, f ui.Found) { found[rank] = append(found[rank], f) }
-	for _, t := range p.Glossary() {
-		f := ui.Found{Term: t.ID, Title: t.Word, Text: t.Text}
-		if q.matchesOne(termNames(t)...) {
-			add(inTermName, f)
-		} else if q.matches(t.Word, t.Text) {
-			add(inTermText, f)
+	if rest := ubiquitous.ReplaceAllString(question, "$1,"); fulltext.Key(rest) != "" {
+		question = rest
+	}
+	documents, translations := x.documents[p.Lang()], x.documents[p.Other().Lang()]
+	q := x.text.Parse(question)
+	scores := q.Scores()
+	if i, ok := x.named[fulltext.Key(question)]; ok {
+		scores[i] = 10 * slices.Max(scores)
+	}
+	var best []int
+	for i, score := range scores {
+		if score > 0 || q.Terms() == "" && documents[i].Path == joinPath && classCode.MatchString(question) {
+			best = append(best, i)
 		}
 	}
-	// People search in either language, and a translation doesn't always use the word that they know.
-	others := sitePages(all, p.Other())
-	for i, page := range sitePages(all, p) {
-		if other := others[i]; q.matches(page.Title, page.words, other.Title, other.words) {
-			add(inPageName, page.Found)
-		} else if q.matches(page.Title, page.words, page.Text, page.body, other.Title, other.words, other.Text, other.body) {
-			add(inPageText, page.Found)
+	byScore := func(i, j int) int { return cmp.Compare(scores[j], scores[i]) }
+	slices.SortStableFunc(best, byScore)
+	best = best[:min(len(best), shortlist)]
+	quotes := map[int]paragraph{}
+	for _, i := range best {
+		d, translation := documents[i], translations[i]
+		quote, both := d.bestParagraph(q, translation)
+		quotes[i] = quote
+		scores[i] += paragraphWeight * q.Coverage(strings.Join([]string{both, d.Title, d.keywords, translation.Title, translation.keywords}, "\n"))
+		if d.isAside {
+			scores[i] *= asideWeight
 		}
 	}
-	for _, l := range all {
-		text, other := l.Text(p.Lang()), l.Text(p.Other().Lang())
-		result := ui.Found{Lesson: l.Name, Title: text.Title.Text, Text: text.Description.Text}
-		if q.matchesOne(l.Keywords...) || q.matchesOne(result.Title, other.Title.Text) {
-			result.Place = place(l)
-			add(inLessonTitle, result)
-		} else if q.matches(slices.Concat(lessonTexts(text), lessonTexts(other), l.Keywords)...) {
-			result.Place = place(l)
-			add(inLessonText, result)
+	slices.SortStableFunc(best, byScore)
+	for _, i := range best[:min(len(best), maxResults)] {
+		f := documents[i].Found
+		f.Text, f.Step, f.Matches = quotes[i].text, cmp.Or(quotes[i].anchor, f.Step), q.Terms()
+		found = append(found, f)
+	}
+	return found
+}
+
+// bestParagraph returns the paragraph that has the most of the query, and its text in both languages.
+func (d document) bestParagraph(q *fulltext.Query, translation document) (best paragraph, both string) {
+	most := -1.0
+	for i, p := range d.paragraphs {
+		text := p.text
+		if len(translation.paragraphs) == len(d.paragraphs) {
+			text += "\n" + translation.paragraphs[i].text
 		}
-		for _, s := range l.Steps {
-			step, translated := text.Steps[s.ID], other.Steps[s.ID]
-			f := ui.Found{Lesson: l.Name, Step: s.ID, Title: step.Title.Text, Text: result.Title}
-			if q.matchesOne(f.Title, translated.Title.Text) {
-				add(inStepTitle, f)
-			} else if q.matchesOne(stepText(step), stepText(translated)) {
-				add(inStepText, f)
-			}
+		score := q.Coverage(text)
+		if p.isSetup {
+			score *= setupWeight
 		}
-	}
-	best := slices.Concat(found[:]...)
-	return best[:min(len(best), maxResults)]
-}
-
-func lessonTexts(text *lesson.Text) []string {
-	return append([]string{text.Title.Text, text.Description.Text, text.Intro}, text.Summary...)
-}
-
-func stepText(step *lesson.StepText) string {
-	texts := []string{step.Title.Text, step.Body}
-	for _, part := range step.Parts {
-		texts = append(texts, part.Heading.Text, part.Body)
-	}
-	return strings.Join(texts, "\n")
-}
-
-// parseQuery returns nil if the question has no words. If the question is a glossary term, in either language or in
-// another form such as a plural, the query also matches the term's canonical name in both languages.
-func parseQuery(question string, p *i18n.Printer) query {
-	words := tokenize(question)
-	if content := slices.DeleteFunc(slices.Clone(words), func(w string) bool { return slices.Contains(stopWords, w) }); len(content) > 0 {
-		words = content
-	}
-	if len(words) == 0 {
-		return nil
-	}
-	q := query{words}
-	joined := strings.Join(words, "")
-	translated := p.Other().Glossary()
-	for i, t := range p.Glossary() {
-		if slices.ContainsFunc(append(termNames(t), translated[i].Forms...), func(name string) bool { return strings.Join(tokenize(name), "") == joined }) {
-			q = append(q, tokenize(t.Word), tokenize(t.Other))
+		if score > most {
+			best, both, most = p, text, score
 		}
 	}
-	return q
+	return best, both
 }
-
-func termNames(t i18n.Term) []string { return append([]string{t.Word, t.Other}, t.Forms...) }
-
-func tokenize(text string) []string {
-	return strings.Fields(separators.ReplaceAllString(chinese.ReplaceAllString(strings.ToLower(text), " $0 "), " "))
-}
-
-// matches reports whether the texts, which may be HTML, together contain all the words of one phrasing.
-func (q query) matches(texts ...string) bool {
-	text := strings.ToLower(html.UnescapeString(tags.ReplaceAllString(strings.Join(texts, "\n"), "")))
-	return slices.ContainsFunc(q, func(words []string) bool {
-		return !slices.ContainsFunc(words, func(word string) bool { return !hasWordPrefix(text, singular(word)) })
-	})
-}
-
-// singular drops the s of what may be a plural. Words match by their start, so the plural is still found.
-func singular(word string) string {
-	if len(word) <= len("its") || strings.HasSuffix(word, "ss") {
-		return word
-	}
-	return strings.TrimSuffix(word, "s")
-}
-
-// matchesOne reports whether any one of the texts matches by itself.
-func (q query) matchesOne(texts ...string) bool {
-	return slices.ContainsFunc(texts, func(text string) bool { return q.matches(text) })
-}
-
-// hasWordPrefix reports whether a word in text starts with word, so "lease" doesn't match "please". Chinese has no
-// spaces, so it matches anywhere.
-func hasWordPrefix(text, word string) bool {
-	for from := 0; ; {
-		i := strings.Index(text[from:], word)
-		if i < 0 {
-			return false
-		}
-		from += i
-		if from == 0 || !isLatin(text[from-1]) || !isLatin(word[0]) {
-			return true
-		}
-		from++
-	}
-}
-
-func isLatin(b byte) bool { return b >= 'a' && b <= 'z' }

@@ -3,6 +3,8 @@ package lessons
 import (
 	"os"
 	"slices"
+	"strings"
+	"sync"
 	"testing"
 
 	"raftplayground/lesson"
@@ -10,24 +12,113 @@ import (
 	"raftplayground/web/ui"
 )
 
-func TestSearchLooksAtTitlesKeywordsAndText(t *testing.T) {
-	l, err := lesson.Load(os.DirFS("../../../lesson/testdata/lessons"), "01-first", lesson.Options{})
+var english, chinese = i18n.For(i18n.English), i18n.For(i18n.Chinese)
+
+var builtInIndex = sync.OnceValue(func() *searchIndex {
+	all, _ := lesson.BuiltIn(lesson.Options{})
+	return newSearchIndex(all, true)
+})
+
+// nameOf writes a result as testdata/questions.txt does.
+func nameOf(f ui.Found) string {
+	if f.Term != "" {
+		return "/glossary#" + f.Term
+	}
+	return strings.TrimSuffix(f.Path+f.Lesson+"#"+f.Step, "#")
+}
+
+// The test asks for a share of the questions, so that editing a lesson's words doesn't fail it.
+func TestSearchAnswersMostQuestionsInTheTopThree(t *testing.T) {
+	raw, err := os.ReadFile("testdata/questions.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
-	l.Keywords = []string{"zebra crossing"}
-	for _, c := range []struct {
-		question, step string
-		want           bool
-	}{
-		{"first vote", "", true},
-		{"zebra", "", true},
-		{"ebra", "", false}, // only the start of a word counts
-		{"nobody leads", "elect", true},
-	} {
-		found := search(c.question, []*lesson.Lesson{l}, i18n.For(i18n.English), func(*lesson.Lesson) string { return "" })
-		if got := slices.ContainsFunc(found, func(f ui.Found) bool { return f.Lesson == l.Name && f.Step == c.step }); got != c.want {
-			t.Errorf("%q finds %+v", c.question, found)
+	asked, answered := 0, 0
+	for line := range strings.Lines(string(raw)) {
+		question, answers, ok := strings.Cut(line, " | ")
+		if !ok {
+			continue
+		}
+		found := builtInIndex().search(question, english)
+		var top []string
+		for _, f := range found[:min(len(found), 3)] {
+			top = append(top, nameOf(f))
+		}
+		asked++
+		if slices.ContainsFunc(top, func(name string) bool {
+			page, _, _ := strings.Cut(name, "#")
+			return slices.Contains(strings.Fields(answers), name) || slices.Contains(strings.Fields(answers), page)
+		}) {
+			answered++
+		} else {
+			t.Logf("%s: %v", question, top)
+		}
+	}
+	if t.Logf("%d of %d answered", answered, asked); asked == 0 || answered*4 < asked*3 {
+		t.Error("want at least three in four")
+	}
+}
+
+func TestSearchPutsAnExactTermFirst(t *testing.T) {
+	for _, term := range english.Glossary() {
+		for _, question := range []string{term.Word, term.Other, "What is a " + term.Word + " in Raft?", "什么是" + term.Other} {
+			if found := builtInIndex().search(question, chinese); len(found) == 0 || found[0].Term != term.ID {
+				t.Errorf("%q doesn't find the term %s first", question, term.ID)
+			}
+		}
+	}
+}
+
+func TestSearchHasTheSameDocumentsInBothLanguages(t *testing.T) {
+	x := builtInIndex()
+	if !slices.EqualFunc(x.documents[i18n.English], x.documents[i18n.Chinese], func(a, b document) bool { return nameOf(a.Found) == nameOf(b.Found) }) {
+		t.Error("the documents differ; does the essay have the same sections in both?")
+	}
+	for _, page := range slices.Concat(sitePages, hostedPages) {
+		for pattern := range strings.FieldsSeq(page.texts + " " + page.title) {
+			if keys := keysOf(pattern); len(keys) == 0 || english.T(keys[0]) == keys[0] {
+				t.Errorf("%s: the catalog has no %s", page.path, pattern)
+			}
+		}
+	}
+}
+
+func TestSearchOffersAClassOnlyOnAServer(t *testing.T) {
+	for _, hosted := range []bool{true, false} {
+		x := newSearchIndex(nil, hosted)
+		for _, question := range []string{"join class", "K7Q-X2M"} {
+			if got := slices.ContainsFunc(x.search(question, english), func(f ui.Found) bool { return f.Path == joinPath }); got != hosted {
+				t.Errorf("%q, hosted %v: found is %v", question, hosted, got)
+			}
+		}
+	}
+}
+
+func TestSearchFollowsCustomLessons(t *testing.T) {
+	var cache searchCache
+	for _, animal := range []string{"zebra", "okapi"} {
+		l, err := lesson.Load(os.DirFS("../../../lesson/testdata/lessons"), "01-first", lesson.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		l.Keywords = []string{"giraffe"}
+		step := l.Text("en").Steps["elect"]
+		step.Body = "<p>Something else.</p><p>A <em>" + animal + "</em> &amp; its foal.</p>"
+		for _, part := range step.Parts {
+			part.Body = "<p>The solution is a wombat.</p>"
+		}
+		x := cache.get([]*lesson.Lesson{l}, true)
+		if cache.get([]*lesson.Lesson{l}, true) != x {
+			t.Error("the index was built twice for the same lessons")
+		}
+		if found := x.search("where are the "+animal+"s?", english); len(found) != 1 || found[0].Step != "elect" || found[0].Text != "A "+animal+" & its foal." {
+			t.Errorf("%s finds %+v", animal, found)
+		}
+		if found := x.search("giraffe", chinese); len(found) != 1 || found[0].Lesson != l.Name {
+			t.Errorf("a keyword finds %+v", found)
+		}
+		if found := x.search("wombat", english); len(found) != 1 || strings.Contains(found[0].Text, "wombat") {
+			t.Errorf("a graded task should be found without giving away its solution: %+v", found)
 		}
 	}
 }

@@ -1,6 +1,6 @@
 version: 2
 practices: one-leader
-keywords: [split brain, stale leader, partition, 脑裂, 旧领导者]
+keywords: [split brain, stale leader, partition, 脑裂]
 steps:
   - id: two
     task: true

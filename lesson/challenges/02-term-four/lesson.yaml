@@ -1,6 +1,6 @@
 version: 2
 practices: election
-keywords: [term, election timeout, candidate, 任期, 选举超时]
+keywords: [election timeout, 选举超时]
 steps:
   - id: fourth
     task: true

@@ -1,6 +1,6 @@
 version: 2
 practices: same-logs
-keywords: [uncommitted entry, overwrite, truncate, 未提交, 覆盖, 截断]
+keywords: [uncommitted entry, overwrite, truncate, 截断]
 steps:
   - id: lose
     task: true

@@ -1,6 +1,6 @@
 version: 2
 practices: rough-networks
-keywords: [asymmetric partition, one-way link, CheckQuorum, 单向, 非对称分区]
+keywords: [asymmetric partition, 非对称分区]
 steps:
   - id: stall
     task: true

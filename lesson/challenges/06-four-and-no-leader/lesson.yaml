@@ -1,6 +1,6 @@
 version: 2
 practices: four-questions
-keywords: [even number, quorum, odd number, 偶数, 奇数, 多数派]
+keywords: [even number, quorum, odd number, 偶数, 奇数]
 steps:
   - id: none
     task: true

@@ -1,6 +1,6 @@
 version: 2
 practices: clients
-keywords: [stale read, follower read, consistency, 过期读, 一致性]
+keywords: [follower read, consistency, 过期读, 一致性]
 steps:
   - id: stale
     task: true

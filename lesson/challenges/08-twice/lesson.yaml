@@ -1,6 +1,6 @@
 version: 2
 practices: clients
-keywords: [duplicate, exactly once, idempotent, session, 重复, 幂等, 恰好一次]
+keywords: [exactly once, idempotent, session, 幂等, 恰好一次]
 steps:
   - id: twice
     task: true

@@ -1,6 +1,6 @@
 version: 2
 practices: members-change
-keywords: [shrink, remove server, joint consensus, 缩容, 移除服务器, 联合共识]
+keywords: [remove server, 移除服务器]
 steps:
   - id: shrink
     task: true

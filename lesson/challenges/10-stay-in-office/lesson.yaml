@@ -1,6 +1,6 @@
 version: 2
 practices: rough-networks
-keywords: [election timeout, tuning, packet loss, 选举超时, 调优, 丢包]
+keywords: [tuning, packet loss, 调优]
 steps:
   - id: stay
     task: true

@@ -1,6 +1,6 @@
 version: 2
 part: elections
-keywords: [consensus, split brain, failover, majority, quorum, 共识, 脑裂, 故障转移, 多数派]
+keywords: [split brain, failover, quorum, 脑裂, 故障转移]
 steps:
   # The problem: leaders that don't wait for a majority let the copies drift apart.
   - id: drift

@@ -1,6 +1,6 @@
 version: 2
 part: elections
-keywords: [roles, states, heartbeat, redirect, strong leader, 角色, 状态, 心跳, 重定向, 强领导者]
+keywords: [states, redirect, strong leader, 状态, 重定向, 强领导者]
 steps:
   # A follower does nothing but wait.
   - id: follower

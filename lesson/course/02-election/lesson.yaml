@@ -1,6 +1,6 @@
 version: 2
 part: elections
-keywords: [leader election, RequestVote, election timeout, quorum, majority, 领导者选举, 选主, 选举超时, 多数派, 法定人数]
+keywords: [leader election, RequestVote, election timeout, 领导者选举, 选主, 选举超时, 法定人数]
 steps:
   # Three random timers; the shortest asks first.
   - id: first

@@ -1,6 +1,6 @@
 version: 2
 part: elections
-keywords: [term, logical clock, split vote, randomized timeout, election safety, RPC, 任期, 逻辑时钟, 瓜分选票, 平票, 选票瓜分, 随机超时, 选举安全性]
+keywords: [randomized timeout, election safety, RPC, 平票, 选票瓜分, 随机超时, 选举安全性]
 steps:
   # Question 1: how do servers talk?
   - id: talk

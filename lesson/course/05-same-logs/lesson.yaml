@@ -1,6 +1,6 @@
 version: 2
 part: replication
-keywords: [log matching, consistency check, nextIndex, conflict, truncate, backtracking, Figure 7, 日志匹配, 一致性检查, 日志冲突, 截断, 回退, 图 7]
+keywords: [log matching, consistency check, nextIndex, truncate, backtracking, Figure 7, 日志匹配, 一致性检查, 日志冲突, 截断, 图 7]
 steps:
   # The consistency check: AppendEntries names the entry before its own.
   - id: gap

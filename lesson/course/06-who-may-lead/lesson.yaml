@@ -1,6 +1,6 @@
 version: 2
 part: safety
-keywords: [election restriction, up to date, 选举限制]
+keywords: [election restriction, 选举限制]
 steps:
   # The longest log does not win.
   - id: longest

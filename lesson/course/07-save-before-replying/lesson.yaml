@@ -1,6 +1,6 @@
 version: 2
 part: safety
-keywords: [persistence, durability, fsync, acknowledgment, data loss, 持久化, 落盘, 刷盘, 数据丢失]
+keywords: [persistence, durability, fsync, acknowledgment, data loss, 持久化, 刷盘, 数据丢失]
 steps:
   # An answer waits for the disk. S3 is down, so that S2's answer counts; S2's disk is slow, so that one sees the wait.
   - id: i-have-it

@@ -1,6 +1,6 @@
 version: 2
 part: safety
-keywords: [exactly once, idempotent, session, linearizability, ReadIndex, lease read, stale read, 幂等, 去重, 会话, 线性一致性, 租约读, 陈旧读]
+keywords: [idempotent, session, linearizability, ReadIndex, stale read, 幂等, 去重, 会话, 线性一致性, 陈旧读]
 steps:
   # The leader that a client knows is gone.
   - id: who

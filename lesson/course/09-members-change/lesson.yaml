@@ -1,6 +1,6 @@
 version: 2
 part: operations
-keywords: [reconfiguration, add server, remove server, learner, joint consensus, single-server change, 配置变更, 扩容, 缩容, 学习者, 联合共识, 单步变更]
+keywords: [reconfiguration, add server, remove server, learner, single-server change, 配置变更, 扩容, 缩容, 学习者, 单步变更]
 steps:
   # A new server first catches up, then gets a vote.
   - id: join

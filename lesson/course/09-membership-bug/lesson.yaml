@@ -1,6 +1,6 @@
 version: 2
 part: operations
-keywords: [single-server change, membership bug, 2015, Ongaro, no-op, 单步变更, 成员变更 bug]
+keywords: [single-server change, Ongaro, no-op, 单步变更]
 steps:
   # How the cluster of the next step comes about: a change that only two servers know of.
   - id: unfinished

@@ -1,6 +1,6 @@
 version: 2
 part: operations
-keywords: [PreVote, CheckQuorum, partial partition, asymmetric partition, disruptive server, removed server, leader stickiness, 预投票, 部分网络分区, 非对称分区]
+keywords: [partial partition, asymmetric partition, disruptive server, 预投票, 部分网络分区, 非对称分区]
 steps:
   # A server rejoins with a high term and deposes a healthy leader.
   - id: returns

@@ -1,6 +1,6 @@
 version: 2
 part: operations
-keywords: [experiment, election timeout, latency, performance, cluster size, slow disk, multi-region, leader placement, 实验, 选举超时, 延迟, 性能, 集群规模, 跨机房, 异地部署]
+keywords: [experiment, performance, cluster size, slow disk, multi-region, leader placement, 实验, 性能, 集群规模, 跨机房, 异地部署]
 # lesson/tuning_test.go checks the figures and the right answers against the experiments.
 steps:
   - id: spread

@@ -1,6 +1,6 @@
 version: 2
 part: beyond
-keywords: [agreement, validity, termination, total order broadcast, atomic broadcast, 全序广播, 2f+1, fault tolerance, split brain, deterministic, Byzantine, two-phase commit, 2PC, 脑裂, 确定性, 拜占庭, 两阶段提交]
+keywords: [validity, termination, total order broadcast, atomic broadcast, 全序广播, 2f+1, fault tolerance, Byzantine, 2PC, 拜占庭]
 steps:
   # S1 is cut off with x = A in its log, and the others have decided x = B. The first client retries after the network heals.
   - id: meaning

@@ -1,6 +1,5 @@
 version: 2
 part: beyond
-keywords: [CAP, FLP, safety, liveness, partial synchrony, 安全性, 活性, 部分同步]
 steps:
   # A round trip takes longer than the longest election timeout. Nothing crashes and nothing is lost.
   - id: slow

@@ -1,6 +1,6 @@
 version: 2
 part: beyond
-keywords: [Basic Paxos, single-decree Paxos, Synod, prepare, promise, accept, ballot, proposer, acceptor, dueling proposers, livelock, 提案编号, 提议者, 接受者, 活锁]
+keywords: [Basic Paxos, single-decree Paxos, Synod, livelock, 提案编号]
 steps:
   # The timers are so long that only the learner starts a ballot, and no heartbeat hides the two phases.
   - id: prepare

@@ -1,6 +1,6 @@
 version: 2
 part: beyond
-keywords: [Multi-Paxos, Raft vs Paxos, log gap, holes, ghost entry, split vote, 日志空洞, 幽灵复现]
+keywords: [Raft vs Paxos, log gap, holes]
 beside: true
 steps:
   # S1 has proposed x for slot 1, and nobody heard it.

@@ -1,6 +1,6 @@
 version: 2
 part: beyond
-keywords: [Chubby, ZooKeeper, Zab, Spanner, Cassandra, Kafka, KRaft, CockroachDB, TiKV, etcd, Consul, Multi-Raft, distributed lock, fencing token, leadership transfer, 分布式锁, 防护令牌, 领导权移交, 领导权转移]
+keywords: [Cassandra, KRaft, Multi-Raft, fencing token, leadership transfer, 防护令牌, 领导权移交, 领导权转移]
 steps:
   # Chubby: two applications race for a lock, which is a compare-and-set in the log.
   - id: roles

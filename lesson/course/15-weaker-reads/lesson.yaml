@@ -1,6 +1,6 @@
 version: 2
 part: beyond
-keywords: [ZooKeeper, etcd, zxid, sync, sequential consistency, serializable, read your writes, monotonic reads, session guarantees, follower read, 顺序一致性, 读己之写, 单调读, 会话保证]
+keywords: [zxid, sync, read your writes, monotonic reads, session guarantees, follower read, 会话保证]
 steps:
   # S3 is cut off from the other servers. PreVote keeps it from disrupting them when it returns.
   - id: own-write

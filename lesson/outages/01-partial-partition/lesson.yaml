@@ -1,6 +1,6 @@
 version: 2
 practices: rough-networks
-keywords: [etcd keeps changing leaders, frequent elections, 频繁选举, 频繁切换领导者, Cloudflare, etcd, partial partition, PreVote, 部分分区]
+keywords: [etcd keeps changing leaders, frequent elections, 频繁选举, 频繁切换领导者]
 steps:
   # One link of three is gone, and leaders depose each other.
   - id: harm

@@ -1,6 +1,6 @@
 version: 2
 practices: rough-networks
-keywords: [etcd keeps changing leaders, frequent elections, 频繁选举, 频繁切换领导者, etcd, flapping, disruptive server, PreVote, 网卡抖动]
+keywords: [etcd keeps changing leaders, frequent elections, 频繁选举, 频繁切换领导者, disruptive server, 网卡抖动]
 steps:
   # A server that was away comes back and deposes the leader.
   - id: harm

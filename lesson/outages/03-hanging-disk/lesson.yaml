@@ -1,6 +1,6 @@
 version: 2
 practices: crash-and-memory
-keywords: [RobustIRC, hashicorp/raft, disk stall, gray failure, 磁盘卡死, 灰色故障]
+keywords: [disk stall, gray failure, 灰色故障]
 steps:
   # The leader's disk hangs, its copy is needed, and nobody deposes it.
   - id: harm

@@ -1,6 +1,6 @@
 version: 2
 practices: members-change
-keywords: [k0s, Kubernetes, etcd, learner, add server, 学习者, 扩容]
+keywords: [扩容]
 steps:
   # A second server gets a vote, and nobody can reach it.
   - id: harm

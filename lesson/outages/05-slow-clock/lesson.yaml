@@ -1,6 +1,6 @@
 version: 2
 practices: clients
-keywords: [TiKV, lease read, clock drift, stale read, 租约, 时钟漂移]
+keywords: [stale read]
 steps:
   # S1's clock runs at half speed, so its lease outlives the others' patience.
   - id: harm

@@ -1,6 +1,5 @@
 version: 2
 practices: save-before-replying
-keywords: [NATS, JetStream, Jepsen, fsync, power failure, 刷盘, 断电]
 steps:
   # Promised before it is on disk, and then the power fails.
   - id: harm

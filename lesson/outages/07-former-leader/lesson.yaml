@@ -1,6 +1,6 @@
 version: 2
 practices: clients
-keywords: [Consul, Jepsen, stale read, ReadIndex, deposed leader, 过期读, 旧领导者]
+keywords: [Jepsen, ReadIndex, 过期读]
 steps:
   # A leader that is none any more answers without asking.
   - id: harm

@@ -1,6 +1,6 @@
 version: 2
 practices: replication
-keywords: [Roblox, Consul, BoltDB, slow leader, leadership transfer, 慢领导者, 领导权移交, 领导权转移]
+keywords: [慢领导者, 领导权转移]
 steps:
   # The leader is slow, and yet fast enough to stay.
   - id: harm

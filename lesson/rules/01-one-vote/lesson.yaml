@@ -1,6 +1,6 @@
 version: 2
 practices: election
-keywords: [one vote per term, votedFor, double vote, Election Safety, 重复投票, 选举安全性]
+keywords: [one vote per term, votedFor, double vote, Election Safety, 选举安全性]
 steps:
   - id: without
     figures:

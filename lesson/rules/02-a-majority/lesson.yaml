@@ -1,6 +1,6 @@
 version: 2
 practices: election
-keywords: [majority, quorum, split brain, Election Safety, 多数派, 脑裂, 法定人数]
+keywords: [quorum, split brain, Election Safety, 脑裂, 法定人数]
 steps:
   - id: without
     figures:

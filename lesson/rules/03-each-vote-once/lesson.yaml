@@ -1,6 +1,6 @@
 version: 2
 practices: election
-keywords: [duplicate messages, vote counting, idempotent, Election Safety, 重复消息, 计票, 幂等]
+keywords: [duplicate messages, vote counting, idempotent, Election Safety, 幂等]
 steps:
   - id: without
     figures:

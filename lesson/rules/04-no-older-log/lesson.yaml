@@ -1,6 +1,6 @@
 version: 2
 practices: who-may-lead
-keywords: [election restriction, up to date, Leader Completeness, 选举限制, 领导者完整性]
+keywords: [Leader Completeness, 领导者完整性]
 steps:
   - id: without
     shows: [logs]

@@ -1,6 +1,6 @@
 version: 2
 practices: replication
-keywords: [commit, majority, quorum, lost write, 提交, 多数派, 写入丢失]
+keywords: [quorum, lost write, 写入丢失]
 steps:
   - id: without
     shows: [logs]

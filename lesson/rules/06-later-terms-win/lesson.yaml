@@ -1,6 +1,6 @@
 version: 2
 practices: four-questions
-keywords: [higher term, step down, stale leader, currentTerm, 任期, 退位]
+keywords: [stale leader, currentTerm]
 steps:
   - id: without
     shows: [logs]

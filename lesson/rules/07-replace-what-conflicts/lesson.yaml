@@ -1,6 +1,6 @@
 version: 2
 practices: same-logs
-keywords: [log conflict, overwrite, State Machine Safety, 日志冲突, 状态机安全性]
+keywords: [log conflict, overwrite, State Machine Safety, 状态机安全性]
 steps:
   - id: without
     shows: [logs]

@@ -1,6 +1,6 @@
 version: 2
 practices: save-before-replying
-keywords: [persistence, fsync, votedFor, double vote, 持久化, 落盘, 重复投票]
+keywords: [persistence, fsync, votedFor, double vote, 持久化, 重复投票]
 steps:
   - id: without
     figures:

@@ -1,6 +1,6 @@
 version: 2
 practices: members-change
-keywords: [learner, non-voting member, quorum, 学习者, 投票者, 多数派]
+keywords: [non-voting member, quorum]
 steps:
   - id: without
     shows: [logs, members]

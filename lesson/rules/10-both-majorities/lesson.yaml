@@ -1,6 +1,6 @@
 version: 2
 practices: members-change
-keywords: [joint consensus, membership change, quorum, 联合共识, 成员变更]
+keywords: [membership change, quorum, 成员变更]
 steps:
   - id: without
     shows: [logs, members]

@@ -1,6 +1,6 @@
 version: 2
 practices: same-logs
-keywords: [truncate, log conflict, Log Matching, 日志截断, 日志冲突, 日志匹配]
+keywords: [truncate, log conflict, 日志截断]
 steps:
   - id: without
     shows: [logs]

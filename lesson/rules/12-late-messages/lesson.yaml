@@ -1,6 +1,6 @@
 version: 2
 practices: same-logs
-keywords: [truncate, reordering, duplicate messages, stale AppendEntries, 日志截断, 乱序, 重复消息]
+keywords: [reordering, duplicate messages, stale AppendEntries, 日志截断, 重复消息]
 steps:
   # The message that carries x to S2 is slow, and later messages overtake it.
   - id: without

@@ -1,6 +1,6 @@
 version: 2
 practices: same-logs
-keywords: [leaderCommit, commitIndex, heartbeat, State Machine Safety, 提交索引, 心跳]
+keywords: [leaderCommit, heartbeat, State Machine Safety, 提交索引, 心跳]
 steps:
   - id: without
     shows: [logs]

@@ -1,6 +1,6 @@
 version: 2
 practices: four-questions
-keywords: [stale reply, delayed vote, RequestVote, term, 过期回复, 延迟, 选票]
+keywords: [stale reply, delayed vote, RequestVote, 过期回复, 延迟]
 steps:
   - id: without
     shows: [logs]

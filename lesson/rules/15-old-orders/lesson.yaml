@@ -1,6 +1,6 @@
 version: 2
 practices: four-questions
-keywords: [stale leader, old term, AppendEntries, fencing, 旧领导者, 过期消息]
+keywords: [stale leader, fencing, 过期消息]
 steps:
   - id: without
     shows: [logs]

@@ -1,6 +1,6 @@
 version: 2
 practices: snapshots
-keywords: [InstallSnapshot, chunk, partial snapshot, 快照, 分块]
+keywords: [InstallSnapshot, partial snapshot]
 steps:
   - id: without
     shows: [logs]

@@ -1,6 +1,6 @@
 version: 2
 practices: snapshots
-keywords: [InstallSnapshot, chunk, offset, duplicate messages, 快照, 分块, 偏移量]
+keywords: [InstallSnapshot, duplicate messages]
 steps:
   - id: without
     shows: [logs]

@@ -1,6 +1,6 @@
 version: 2
 practices: four-questions
-keywords: [votedFor, double vote, split brain, Election Safety, 重复投票, 脑裂]
+keywords: [double vote, split brain, Election Safety, 重复投票, 脑裂]
 steps:
   # S3 hears S1's heartbeats and S1 none of its answers, so S3 gets no entry. With one, its newer log would refuse S2 anyway.
   - id: without

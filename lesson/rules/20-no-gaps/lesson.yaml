@@ -1,6 +1,6 @@
 version: 2
 practices: same-logs
-keywords: [consistency check, prevLogIndex, prevLogTerm, Log Matching, 一致性检查, 日志空洞]
+keywords: [prevLogIndex, prevLogTerm, Log Matching, 日志空洞]
 steps:
   - id: without
     shows: [logs]

@@ -1,6 +1,6 @@
 version: 2
 practices: same-logs
-keywords: [matchIndex, acknowledgment, heartbeat, lost write, 确认, 写入丢失]
+keywords: [matchIndex, heartbeat, lost write, 写入丢失]
 steps:
   # S1 has two entries that nobody else has. A heartbeat shows that it matches S2 up to entry 1, and no further.
   - id: without

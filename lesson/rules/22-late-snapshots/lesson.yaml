@@ -1,6 +1,6 @@
 version: 2
 practices: snapshots
-keywords: [InstallSnapshot, log suffix, compaction, lost write, 快照, 日志压缩]
+keywords: [InstallSnapshot, log suffix, compaction, lost write, 日志压缩]
 steps:
   # A message with both entries is on its way to S3. A snapshot taken now follows it, with the first entry only.
   - id: without

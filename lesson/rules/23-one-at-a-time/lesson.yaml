@@ -1,6 +1,6 @@
 version: 2
 practices: members-change
-keywords: [single-server change, membership change, disjoint majorities, split brain, 单节点变更, 成员变更, 脑裂]
+keywords: [single-server change, membership change, disjoint majorities, 单节点变更, 成员变更]
 steps:
   - id: without
     shows: [logs, members]

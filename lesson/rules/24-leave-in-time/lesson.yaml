@@ -1,6 +1,6 @@
 version: 2
 practices: members-change
-keywords: [joint consensus, membership change, reconfiguration, 联合共识, 成员变更]
+keywords: [membership change, reconfiguration, 成员变更]
 steps:
   - id: without
     hides: [messages]

@@ -1,6 +1,6 @@
 version: 2
 practices: clients
-keywords: [ReadIndex, no-op, stale read, linearizability, 空操作, 陈旧读, 线性一致性]
+keywords: [ReadIndex, stale read, linearizability, 陈旧读, 线性一致性]
 steps:
   # What a new leader knows.
   - id: elected

@@ -1,6 +1,6 @@
 version: 2
 practices: clients
-keywords: [follower read, ReadIndex, lastApplied, stale read, 跟随者读, 陈旧读, 线性一致性]
+keywords: [ReadIndex, lastApplied, stale read, 跟随者读, 陈旧读, 线性一致性]
 steps:
   # Followers answer, too.
   - id: follower

@@ -1,6 +1,6 @@
 version: 2
 practices: clients
-keywords: [lease read, leader lease, stale read, linearizability, 租约, 陈旧读]
+keywords: [leader lease, stale read, linearizability, 陈旧读]
 steps:
   # What a lease rests on: who has heard from the leader votes for nobody else for a while.
   - id: promise

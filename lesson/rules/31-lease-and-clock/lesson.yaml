@@ -1,6 +1,6 @@
 version: 2
 practices: clients
-keywords: [lease read, clock drift, stale read, linearizability, 租约, 时钟漂移]
+keywords: [stale read, linearizability]
 steps:
   # S1's clock runs at half speed, so the others notice first.
   - id: apart

@@ -1,6 +1,6 @@
 version: 2
 practices: clients
-keywords: [lease read, leadership transfer, TimeoutNow, stale read, 租约, 移交领导权]
+keywords: [TimeoutNow, stale read]
 steps:
   # The others may vote at once: the leader itself has asked for the election.
   - id: handed-over

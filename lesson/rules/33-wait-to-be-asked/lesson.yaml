@@ -1,6 +1,6 @@
 version: 2
 practices: members-change
-keywords: [new server, empty log, learner, disruptive server, 新服务器, 学习者, 成员变更]
+keywords: [learner, disruptive server, 学习者, 成员变更]
 steps:
   # S4 has heard of term 1 and has no entry yet, so it knows of no voters.
   - id: without
