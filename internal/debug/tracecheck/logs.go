@@ -206,6 +206,10 @@ type LogLine struct {
 type account struct {
 	Outcome  string
 	Headline Statement
+	Finding  *struct {
+		Statement
+		Group string
+	}
 	Clusters []Cluster
 }
 
@@ -217,6 +221,13 @@ func (s *Statement) describe(group string) {
 
 func (a *account) describe() *Report {
 	a.Headline.describe("headline")
+	if f := a.Finding; f != nil {
+		f.describe(f.Group)
+		a.Headline.Message = f.Message
+		if n, _ := a.Headline.Fields["n"].(float64); n > 1 {
+			a.Headline.Message = sentence(logKeys+"headline.including", map[string]any{"n": n, "text": f.Message})
+		}
+	}
 	for _, cluster := range a.Clusters {
 		for i := range cluster.Limits {
 			cluster.Limits[i].describe("limit")

@@ -103,6 +103,8 @@ export type Limit =
   | "anonymous"
   | "unassigned"
   | "unread"
+  | "unused"
+  | "excerpt"
   | "followerTerms"
   | "stateTrace"
   | "noCommits";
@@ -170,9 +172,13 @@ export type ClusterAccount = {
   readonly lines: readonly Line[];
 };
 
+export type MainFinding = Phrase<Cause | Warning> & { readonly group: "cause" | "warning" };
+
 export type Account = {
   readonly outcome: "clean" | "failed" | "unchecked";
   readonly headline: Phrase<"changes" | "noChanges" | "summary" | "unknownFormat" | "twoLeaders">;
+  /** It replaces the headline, or follows the count of several leader changes. */
+  readonly finding: MainFinding | null;
   readonly clusters: readonly ClusterAccount[];
   /** The same run in our own trace format, if the input has messages to replay. */
   readonly replay: string | undefined;

@@ -109,6 +109,7 @@ function serversOf(logs: readonly Log[], names: Names, family: Family): Server[]
       if (entry.fact === undefined || fact === undefined) continue;
       if (fact.name !== undefined && fact.name !== "default") server.name = fact.name;
       if (fact.former) serverOf(fact.former);
+      if (fact.leader) entry.leader = serverOf(names.idOf(fact.leader));
       if (fact.peer) entry.peer = serverOf(names.idOf(fact.peer));
       if (fact.kind === "start") for (const { id } of fact.members ?? []) if (id) serverOf(names.idOf(id));
     }
@@ -163,8 +164,9 @@ function split(servers: readonly Server[]): Server[][] {
   const established = new Set<Server>();
   for (const server of servers) {
     for (const peer of new Set(server.entries.map((entry) => entry.peer))) join(server, peer ?? server);
-    for (const { fact } of server.entries) {
+    for (const { fact, leader } of server.entries) {
       if (fact === undefined) continue;
+      if (leader !== undefined) join(server, leader);
       if (fact.cluster !== undefined) join(server, fact.cluster);
       if (fact.kind === "start") for (const { id = "" } of fact.members ?? []) join(server, byId.get(id) ?? server);
       if (fact.cluster !== undefined || (fact.complete && fact.members?.length)) established.add(server);

@@ -84,6 +84,8 @@ export type Fact = {
   readonly peer?: string | undefined;
   /** For `leader`: the leader before `peer`. */
   readonly former?: string | undefined;
+  /** For `hasLeader`: that leader, if the line names it. */
+  readonly leader?: string | undefined;
   readonly term?: number | undefined;
   readonly role?: LoggedRole;
   /** Whether `term` was taken from an earlier line. */
@@ -132,6 +134,8 @@ export type Entry = {
   server: Server | undefined;
   /** The server that `fact.peer` refers to. */
   peer: Server | undefined;
+  /** The server that `fact.leader` refers to. */
+  leader?: Server;
   /** The line's position among all lines of its cluster. */
   index: number;
 };

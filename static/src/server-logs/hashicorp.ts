@@ -57,7 +57,8 @@ function timeout(line: Parsed): Fact {
 function leaderKnown(line: Parsed): Fact {
   const address = fieldOf(line, "leader") ?? find(/have a leader: (\S+:\d+)/, line.message);
   const candidate = memberOf(line, "from");
-  return { kind: "hasLeader", peer: candidate.address, members: [{ id: fieldOf(line, "leader-id"), address }] };
+  const members = [{ id: fieldOf(line, "leader-id"), address }];
+  return { kind: "hasLeader", peer: candidate.address, leader: address, members };
 }
 
 /** serverAdded reads how Consul and Nomad name a server. */

@@ -12,11 +12,12 @@ import { displayText } from "./entry";
 import type { Entry, Server, StateEvent } from "./fact";
 import { groupBy, uncovered, warningsOf } from "./health";
 import { LogFile } from "./log-file";
+import { isLeaderChange, mainFinding } from "./main-finding";
 import { hasAllVoters, replayOf } from "./replay";
 import { sceneOf } from "./scene";
 import { spansOf } from "./spans";
 import { clockText, durationText } from "./time";
-import { frequentWarnings, quietCluster, unknownSystem } from "./uninterpreted";
+import { frequentWarnings, isUninterpreted, quietCluster, unknownSystem } from "./uninterpreted";
 
 export class Importer {
   readonly #files: LogFile[] = [];
@@ -47,27 +48,40 @@ export class Importer {
     const first = found[0] ?? quietCluster(all);
     if (first === undefined) return undefined;
     const mixed = files.flatMap(({ entries }) => (entries.some(({ server }) => server) ? entries : []));
-    const unassigned = mixed.filter(({ fact, family, server }) => family && fact?.kind !== "context" && !server).length;
-    const ignored = this.#unread();
-    if (unassigned > 0) ignored.push({ code: "unassigned", fields: { n: unassigned } });
+    const unassigned = new Set(
+      mixed.filter(({ fact, family, server }) => family && fact?.kind !== "context" && !server),
+    );
     const programs = new Set(all.flatMap(({ server, parsed }) => (server ? [parsed.program] : [])));
     // A whole journal also has the warnings of unrelated programs.
-    const ownerless = all.filter(
-      ({ server, parsed }) => !server && (programs.size === 0 || programs.has(parsed.program)),
-    );
+    const isRelated = ({ parsed }: Entry): boolean => programs.size === 0 || programs.has(parsed.program);
+    const ownerless = all.filter((entry) => !entry.server && isRelated(entry));
+    const isUsed = (entry: Entry): boolean => isRelated(entry) && (entry.fact !== undefined || isUninterpreted(entry));
+    const ignored = [
+      ...this.#count("unread", ({ unread }) => unread),
+      ...this.#count("unused", ({ entries, unread }) => {
+        const counted = new Set(unread);
+        const unused = entries.filter((entry) => !isUsed(entry) && !unassigned.has(entry) && !counted.has(entry.line));
+        return unused.map(({ line }) => line);
+      }),
+    ];
+    if (unassigned.size > 0) ignored.push({ code: "unassigned", fields: { n: unassigned.size } });
     const clusters = [
       this.#accountOf(first, withLines, ignored, ownerless),
       ...found.slice(1).map((cluster) => this.#accountOf(cluster, withLines, [], [])),
     ];
-    return { ...verdictOf(clusters), clusters, replay: withLines ? replayOf(all, offsets) : undefined };
+    const { outcome, headline } = verdictOf(clusters);
+    const saysAll = headline.code === "twoLeaders" || headline.code === "unknownFormat";
+    const finding = saysAll ? null : mainFinding(clusters, outcome === "clean");
+    return { outcome, headline, finding, clusters, replay: withLines ? replayOf(all, offsets) : undefined };
   }
 
-  #unread(): Phrase<Limit>[] {
-    const first = this.#files.findIndex(({ unread }) => unread.length > 0);
+  /** count says how many such lines the files have, and where the first one is. */
+  #count(code: Limit, linesOf: (file: LogFile) => readonly number[]): Phrase<Limit>[] {
+    const lines = this.#files.map(linesOf);
+    const first = lines.findIndex(({ length }) => length > 0);
     if (first < 0) return [];
-    const n = this.#files.reduce((sum, { unread }) => sum + unread.length, 0);
-    const where = [this.#names[first], this.#files[first]?.unread[0]].filter(Boolean).join(":");
-    return [{ code: "unread", fields: { n, where } }];
+    const n = lines.reduce((sum, { length }) => sum + length, 0);
+    return [{ code, fields: { n, where: [this.#names[first], lines[first]?.[0]].filter(Boolean).join(":") } }];
   }
 
   #accountOf(
@@ -93,6 +107,7 @@ export class Importer {
       ...groupBy(recognized, ownerOf).flatMap(([name, own]) => warningsOf(name, own)),
       ...groupBy(entries.concat(ownerless), ownerOf).flatMap(([name, own]) => frequentWarnings(name, own)),
     ];
+    const excerpt: Phrase<Limit>[] = changes.some(isLeaderChange) ? [] : [{ code: "excerpt", fields: {} }];
     return {
       system: cluster.system,
       id: cluster.id ?? null,
@@ -113,7 +128,7 @@ export class Importer {
         const time = fields["time"] || `${evidence[0]?.file}:${evidence[0]?.line}`;
         return { code, fields: { ...fields, time }, example: exampleOfWarning(code), evidence };
       }),
-      limits: [...ignored, ...limitsOf(cluster, entries, shifts)],
+      limits: [...excerpt, ...ignored, ...limitsOf(cluster, entries, shifts)],
       lines: withLines ? entries.filter(isShown).map((entry) => this.#lineOf(entry)) : [],
     };
   }
@@ -182,7 +197,7 @@ function verdictOf(clusters: readonly ClusterAccount[]): Pick<Account, "outcome"
     return { outcome: "failed", headline: { code: "twoLeaders", fields } };
   }
   const changes = clusters.flatMap((cluster) => cluster.changes);
-  const n = changes.filter(({ from, to, cause }) => (from ?? to) !== null && cause.code !== "alreadyLeader").length;
+  const n = changes.filter(isLeaderChange).length;
   if (n > 0) return { outcome: "clean", headline: { code: "changes", fields: { n } } };
   const hasLeader =
     changes.some(({ to }) => to !== null) ||

@@ -19,7 +19,7 @@ export class LogFile {
   readonly entries: Entry[] = [];
   /** Whether the file has trace lines or the output of tests, which matter more than any log lines in it. */
   isOtherOutput = false;
-  /** The numbers of the lines that are in no known format. */
+  /** The numbers of the lines that are cut off or in no known format. */
   readonly unread: number[] = [];
   readonly #file: number;
   readonly #states = new StateFacts();
@@ -43,6 +43,16 @@ export class LogFile {
     if (this.#records.end() && this.entries.length > count) this.#dropCutEnd();
     this.#dropCutStart();
     this.#setStamps();
+    this.#joinProcesses();
+  }
+
+  /** journald files a process's standard error, and so its panic, under the name of the script that started it. */
+  #joinProcesses(): void {
+    const entries = this.entries.filter(({ parsed }) => parsed.pid !== "" && parsed.program !== "systemd");
+    const programs = new Map<string, string>();
+    const processOf = ({ source, pid }: Parsed): string => `${source} ${pid}`;
+    for (const { parsed, family } of entries) if (family !== undefined) programs.set(processOf(parsed), parsed.program);
+    for (const { parsed } of entries) parsed.program = programs.get(processOf(parsed)) ?? parsed.program;
   }
 
   #read(text: string, line: number): void {
@@ -100,7 +110,9 @@ export class LogFile {
     const [first, second] = this.entries;
     if (first === undefined || second === undefined || first.line > 1) return;
     const isTimed = ({ parsed }: Entry): boolean => (parsed.inner ?? parsed.outer) !== undefined;
-    if (!isTimed(first) && isTimed(second) && first.family === "etcd") this.entries.shift();
+    if (isTimed(first) || !isTimed(second) || first.family !== "etcd") return;
+    this.entries.shift();
+    this.unread.unshift(first.line);
   }
 
   /** A last line that ends in "term 1" after a line in term 16 was cut off. */
@@ -110,7 +122,9 @@ export class LogFile {
     if (term === undefined || last?.parsed.fields !== undefined || last?.parsed.isExported) return;
     const isLater = ({ fact }: Entry): boolean =>
       fact?.self === self && (fact?.term ?? 0) > term && String(fact?.term).startsWith(String(term));
-    if (this.entries.slice(-50).some(isLater)) this.entries.pop();
+    if (!this.entries.slice(-50).some(isLater)) return;
+    this.entries.pop();
+    this.unread.push(this.lineCount);
   }
 
   /** setStamps puts all lines on the program's own clock. journald's may be in another zone, and has no year. */

@@ -39,6 +39,8 @@ export function spansOf(
   };
 
   let election = 0;
+  /** A leader that is known only because a server refused a vote for its sake. */
+  let named: Server | undefined;
   for (const entry of entries) {
     const { server, fact, time, peer } = entry;
     seen.set(server, (seen.get(server) ?? 0) + 1);
@@ -51,7 +53,14 @@ export function spansOf(
     else if (fact.kind === "leader" && peer !== server && (stateOf(server) ?? "unknown") === "unknown") {
       set(server, time, "follower", fact.term);
     }
+    if (entry.leader !== undefined && spans.get(entry.leader)?.length === 0) {
+      if (stateOf(named) === "leader") set(named, time, "unknown");
+      named = entry.leader;
+      set(named, time, "leader");
+    }
     for (; elections[election]?.entry === entry; election++) {
+      if (named !== elections[election]?.leader && stateOf(named) === "leader") set(named, time, "unknown");
+      named = undefined;
       succeed(elections[election - 1]?.leader, elections[election] as Election);
     }
   }

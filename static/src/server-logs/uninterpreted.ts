@@ -14,7 +14,7 @@ const maxMessages = 5;
 const trouble =
   /\b(?:fail|error|warn|mismatch|ignored|refus|reject|denied|cannot|could not|unable|invalid|expired|exceed|corrupt|no space|timed out)/i;
 
-function isUninterpreted({ fact, event, parsed: { level, message } }: Entry): boolean {
+export function isUninterpreted({ fact, event, parsed: { level, message } }: Entry): boolean {
   if (event !== undefined || (fact !== undefined && fact.kind !== "context")) return false;
   return level === "" ? trouble.test(message) : /^(?:warn|err|fatal|panic|crit)/.test(level);
 }

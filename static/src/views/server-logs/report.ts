@@ -39,15 +39,16 @@ export class LogReport {
     this.#opened.clear();
     this.#ranges.clear();
     const changes = account.clusters[0]?.changes ?? [];
-    const first = changes.find(({ from }) => from !== null) ?? changes[0];
+    const main = changes.find(({ cause }) => cause.fields === account.finding?.fields);
+    const first = main ?? changes.find(({ from }) => from !== null) ?? changes[0];
     if (first !== undefined) this.#opened.add(first);
     this.#draw();
   }
 
   #draw(): void {
     if (this.#account === undefined) return;
-    const { headline, outcome, clusters, replay } = this.#account;
-    const { t, first } = this.#words;
+    const { outcome, clusters, replay } = this.#account;
+    const { t } = this.#words;
     const choose = ({ target }: Event): void => {
       const input = target as HTMLInputElement;
       const files = [...(input.files ?? [])];
@@ -61,7 +62,7 @@ export class LogReport {
     `;
     const page = html`
       <div class="top">
-        <h1 tabindex="-1" data-outcome=${outcome}>${first([`ui.trace.logs.headline.${headline.code}`], headline.fields)}</h1>
+        <h1 tabindex="-1" data-outcome=${outcome}>${this.#headline(this.#account)}</h1>
         ${replay === undefined ? nothing : replayButton(replay)}
         <label class="chip">
           <input class="unseen" type="file" multiple @change=${choose} />${t("ui.trace.logs.others")}
@@ -71,6 +72,14 @@ export class LogReport {
       ${clusters.map((cluster) => this.#cluster(cluster))}
     `;
     render(page, this.#host);
+  }
+
+  #headline({ headline, finding }: Account): string | undefined {
+    const { t, first } = this.#words;
+    if (finding === null) return first([`ui.trace.logs.headline.${headline.code}`], headline.fields);
+    const text = first([`ui.trace.logs.${finding.group}.${finding.code}`], finding.fields);
+    const n = Number(headline.fields["n"]);
+    return n > 1 ? t("ui.trace.logs.headline.including", { n, text }) : text;
   }
 
   #cluster(cluster: ClusterAccount): TemplateResult {
@@ -100,7 +109,7 @@ export class LogReport {
         <ul class="servers" aria-label=${t("ui.trace.logs.servers")}>${servers.map((one) => this.#server(one))}</ul>
         ${to > from ? [lanes(servers, [from, to + (to - from) / 50], this.#words), legend(this.#words)] : nothing}
         ${rivals.slice(0, changesPerPage).map(rival)}
-        ${changes.length === 0 ? nothing : html`<h3>${t("ui.trace.logs.why")}</h3>`}
+        ${changes.length === 0 ? nothing : html`<h3>${t(changes.some((change) => change.from !== null) ? "ui.trace.logs.why" : "ui.trace.logs.elections")}</h3>`}
         <ol class="changes">${changes.slice(0, this.#maxChanges).map((change) => this.#change(change, cluster))}</ol>
         ${hidden > 0 ? this.#button(t("ui.trace.logs.more", { n: hidden }), more) : nothing}
         ${warnings.length === 0 ? nothing : html`<h3>${t("ui.trace.logs.warnings")}</h3><ul class="changes">${warnings.map(warning)}</ul>`}

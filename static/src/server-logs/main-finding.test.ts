@@ -1,0 +1,48 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import type { Account } from "./account";
+import { read, sample } from "./samples";
+
+const journal = (...lines: string[]): string => lines.map((line) => `Mar 04 10:20:30 host-a ${line}\n`).join("");
+const follower = "etcd[400]: aaaa000000000001 became follower at term 12";
+const states = (account: Account | undefined): unknown =>
+  Object.fromEntries(account?.clusters[0]?.servers.map(({ name, state }) => [name, state]) ?? []);
+const limit = (account: Account | undefined, code: string): unknown =>
+  account?.clusters[0]?.limits.find((one) => one.code === code)?.fields;
+
+test("a panic belongs to the server with its process ID, under any name", () => {
+  const account = read(journal(follower, "start.sh[400]: panic: tocommit(900) is out of range"));
+  assert.deepEqual(states(account), { "host-a": "stopped" });
+  assert.equal(account?.finding?.code, "crash");
+  assert.deepEqual(limit(account, "excerpt"), {});
+  assert.equal(limit(account, "unused"), undefined);
+});
+
+test("another process's panic isn't the server's, and each unused line is counted once", () => {
+  const account = read(`${journal(follower, "backup[401]: panic: oops", "etcd[400]: hello")}\nsome words\n`);
+  assert.deepEqual(states(account), { "host-a": "follower" });
+  assert.equal(account?.finding, null);
+  assert.deepEqual(limit(account, "unused"), { n: 2, where: "1.log:2" });
+  assert.deepEqual(limit(account, "unread"), { n: 1, where: "1.log:5" });
+});
+
+test("a leader that only a refusal names is listed, until another server wins", () => {
+  const line = (host: string, second: number, text: string): string =>
+    `${host} | 2024-03-04T10:20:${second}.100Z [WARN]  agent.server.raft: ${text}\n`;
+  const log =
+    line("a", 30, 'entering candidate state: node="Node at 192.0.2.4:8300 [Candidate]" term=70') +
+    line("b", 31, "rejecting vote request since we have a leader: from=192.0.2.4:8300 leader=192.0.2.2:8300");
+  assert.deepEqual(states(read(log)), { b: "unknown", "192.0.2.4:8300": "candidate", "192.0.2.2:8300": "leader" });
+  assert.equal(read(log)?.finding?.code, "hasLeader");
+  const later = read(log + line("a", 40, 'entering leader state: leader="Node at 192.0.2.4:8300 [Leader]"'));
+  assert.deepEqual(states(later), { b: "unknown", "192.0.2.4:8300": "leader", "192.0.2.2:8300": "unknown" });
+});
+
+test("whole logs lead with their commonest failure, and an excerpt with its gravest warning", () => {
+  assert.equal(read(...sample("etcd-text"))?.finding?.code, "higherTerm");
+  assert.equal(read(...sample("etcd-json"))?.finding?.code, "slowDisk");
+  const warnings = sample("etcd-json")[1]?.split("\n") ?? [];
+  const { group, code } = read(warnings.filter((one) => /fdatasync|took too long/.test(one)).join("\n"))?.finding ?? {};
+  assert.deepEqual([group, code], ["warning", "slowDisk"]);
+});
