@@ -34,13 +34,12 @@ test("server logs from the command line, the file picker and a paste explain eac
   const report = page.locator("#server-logs");
   const expectStory = async (name: string, language: "en" | "zh" = "en"): Promise<void> => {
     const expected = stories[name]?.map((change) => change.split(" ")[2]) ?? [];
-    await page.locator(`html[lang^="${language}"] #server-logs h1`, { hasText: String(expected.length) }).waitFor();
+    await page.locator(`html[lang^="${language}"] #server-logs h1`, { hasText: ` ${expected.length} ` }).waitFor();
     const causes = await report.locator("[data-cause]").evaluateAll((all) => all.map((one) => one.dataset["cause"]));
     assert.deepEqual(causes, expected);
   };
   await expectStory("etcd-json");
   const slow = report.locator('[data-cause="slowDisk"]');
-  await slow.locator("summary").click();
   await slow.locator(".evidence li", { hasText: /infra2\.log:\d+\s+slow fdatasync/ }).waitFor();
   await slow.getByRole("button", { name: words("ui.trace.logs.context") }).click();
   await slow.locator("tr.cited").first().waitFor();
@@ -63,6 +62,7 @@ test("server logs from the command line, the file picker and a paste explain eac
   }));
   await report.locator('input[type="file"]').setInputFiles(packed);
   await expectStory("vault-text", "zh");
+  await report.locator('[data-cause="raftRestart"] summary').click();
   await report.locator('[data-cause="raftRestart"] a[href="/lessons/one-leader"]').waitFor();
 
   // A TLA+ trace can also be replayed.
@@ -81,7 +81,7 @@ test("server logs from the command line, the file picker and a paste explain eac
 
   // An ordinary trace replaces the report.
   await report.locator('input[type="file"]').setInputFiles("../examples/testdata/goraft/voteTwice.ndjson");
-  await page.getByTestId("violation").waitFor();
+  await page.locator("#findings b").first().waitFor();
   assert.ok(await report.isHidden());
   assert.deepEqual(sent, []);
 

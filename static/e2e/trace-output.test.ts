@@ -13,7 +13,7 @@ const test = suite();
 async function open(page: Page, { text }: Lab): Promise<void> {
   const file = { name: "out.txt", mimeType: "text/plain", buffer: Buffer.from(text) };
   await page.locator('#trace-open input[type="file"]').setInputFiles(file);
-  await page.locator("pg-trace .found:not([data-checking])").waitFor({ state: "attached" });
+  await page.locator("#findings .found:not([data-checking])").waitFor({ state: "attached" });
 }
 
 /** close leaves the trace. The suite would otherwise expect to find it again at the page's URL. */
@@ -41,6 +41,8 @@ function twoElections(): Lab {
 test("each server's lines are in its own column, and follow the timeline both ways", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/trace`, { viewport: { width: 1440, height: 900 } });
   await open(page, twoElections());
+  await page.getByRole("button", { name: words("ui.trace.output") }).click();
+  await page.locator('[data-opens="state"]').click();
   await current(page, "thinks so too").waitFor();
   const columnOf = async (text: string): Promise<readonly string[]> =>
     cell(page, text).evaluate((td) => {
@@ -75,7 +77,7 @@ test("each server's lines are in its own column, and follow the timeline both wa
 
   // A move in time fetches the lines of that moment, and scrolls to the current one.
   assert.equal(await cell(page, "thinks so too").count(), 0);
-  await page.locator("pg-trace .found button").first().click();
+  await page.locator("#findings .found button").first().click();
   await server(page, "S2", "leader").waitFor();
   await page.waitForFunction(() => {
     const row = document.querySelector('pg-output tr[aria-current="true"]');
@@ -110,6 +112,7 @@ test("a finding in the last test of a long file is opened, and no clean verdict 
   await page.locator('pg-trace .test[aria-current="true"]', { hasText: "TestLucky" }).waitFor();
   await page.getByText(words("ui.trace.verdict.some", { failing: "1", n: "2" })).waitFor();
   await server(page, "S2", "leader").waitFor();
+  await page.getByRole("button", { name: words("ui.trace.output") }).click();
   // The last column is scrolled into view for the current line.
   await page.waitForFunction(() => {
     const own = document.querySelector('pg-output tr[aria-current="true"] td:not(:empty)');
@@ -120,20 +123,16 @@ test("a finding in the last test of a long file is opened, and no clean verdict 
   await close(page);
 });
 
-test("without log lines, the finding has a column above its events, and leads to its cause", async ({
-  program,
-  visit,
-}) => {
+test("a failed test's card opens at the cause, with that server selected", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/trace`, { viewport: { width: 1440, height: 900 } });
   const lab = new Lab().startTraced("TestElection");
   lab.repeat(6, (i) => lab.campaign(0, i + 1, false), 400);
   await open(page, lab.print("panic: test timed out after 1m0s", "goroutine 1 [running]:", "exit status 2"));
-  const found = page.locator("pg-trace .found");
+  const found = page.locator("#findings .found");
   await found.getByRole("heading", { name: words("ui.trace.failedTest") }).waitFor();
   await found.getByText(words("mistake.voteRefused.do")).waitFor();
   await page.locator('body[data-output="none"]').waitFor();
-  const [above, below] = [await found.boundingBox(), await page.locator('.panel[data-name="events"]').boundingBox()];
-  assert.ok(above && below && above.x === below.x && above.width < 720 && above.y + above.height <= below.y);
+  await page.locator('pg-ring [data-server="S1"][data-selected]').waitFor();
   await noViolations(page, "with a finding");
 
   // The page opens at the refusal. The finding leads back to the election before it, and the cause to the refusal.

@@ -33,9 +33,9 @@ test("a trace dropped on a session's page opens at the first fall, and is sent t
   v.page.on("request", (request) => request.method() !== "GET" && sent.push(request.url()));
   await drop(v.page, "mine.ndjson", await readFile(broken, "utf8"));
   await v.page.waitForURL(/\/trace$/);
-  await v.page.getByTestId("violation").waitFor();
-  await v.page.locator('pg-ring [data-server="n3"]').waitFor();
-  const found = v.page.locator("pg-trace .found button").first();
+  await v.page.locator('pg-ring [data-server="n3"][data-selected]').waitFor();
+  assert.equal(await v.page.locator(":is(.panel, pg-violation, pg-narration):visible").count(), 0, "one card states the fault");
+  const found = v.page.locator("#findings .found button").first();
   assert.match(await found.innerText(), /155 ms/);
   await noViolations(v.page, "at the fall in a trace");
 
@@ -49,11 +49,31 @@ test("a trace dropped on a session's page opens at the first fall, and is sent t
 
   // A file of something else says what to do, in the page's other language, too.
   await v.page.locator("a[hreflang]").click();
+  await v.page.locator('html[lang="zh-Hans"] #findings b').first().waitFor();
+  await v.page.locator('[data-opens="timeline"]').click();
   await v.page.locator('html[lang="zh-Hans"] pg-violation summary').click();
   await v.page.getByRole("button", { name: words("ui.violation.both", {}, "zh") }).waitFor();
   await drop(v.page, "other.txt", "PASS\nok  \traft\t1.2s\n");
   await v.page.getByText(words("ui.trace.nothing", { read: "2" }, "zh")).waitFor();
   assert.deepEqual(sent, []);
+});
+
+test("each tool has an example, and the sample lines are a correct trace", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/trace`);
+  const example = page.getByRole("button", { name: words("ui.trace.example") });
+  await example.click();
+  await page.locator("#findings").getByText(words("mistake.voteTwice.do")).first().waitFor();
+  await page.reload();
+  await page.locator("[data-example]:enabled").first().waitFor();
+  await page.locator("#trace-open textarea").fill(await page.locator("#trace-open pre").last().innerText());
+  await page.locator('#trace-open [type="submit"]').click();
+  await page.locator('.verdict[data-outcome="clean"]').waitFor();
+  await page.reload();
+  await page.getByRole("link", { name: words("ui.trace.logs.what") }).click();
+  await example.click();
+  await page.locator("#server-logs h1", { hasText: "disk sync on infra2" }).waitFor();
+  await page.locator('[data-cause="slowDisk"] details[open]').waitFor();
+  await page.reload();
 });
 
 test("the program shows what comes from another, and a long run is dragged through (a phone)", async ({ visit }) => {

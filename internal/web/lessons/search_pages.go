@@ -38,7 +38,7 @@ var sitePages = []sitePage{
 	{"/review", "ui.nav.learn", "ui.map.review", "ui.map.review.what", "ui.map.words.review"},
 	{"/teaching", "ui.teaching", "ui.teaching.title", "ui.teaching.lead ui.teaching.class ui.teaching.lecture* ui.teaching.homework*", "ui.map.words.teaching"},
 	{"/teaching#plans", "ui.teaching", "ui.teaching.plans", "ui.teaching.what ui.teaching.homework.handouts ui.lessons.print*", ""},
-	{"/teaching#material", "ui.teaching", "ui.teaching.material", "ui.teaching.material.what ui.teaching.material.start", ""},
+	{"/teaching#stories", "ui.teaching", "ui.teaching.material", "ui.teaching.material.what ui.teaching.material.start", ""},
 	{"/teaching#stories", "ui.teaching", "ui.teaching.stories", "ui.teaching.stories.what", "ui.map.words.story"},
 	{"/teaching#material", "ui.teaching", "ui.teaching.write", "ui.teaching.write.what", ""},
 	{"/teaching#material", "ui.teaching", "ui.teaching.site", "ui.teaching.site.what", ""},

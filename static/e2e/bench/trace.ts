@@ -36,7 +36,7 @@ export async function openLongTrace(page: Page, url: string): Promise<() => Prom
     const since = async (): Promise<string> => `${(performance.now() - begun).toFixed(0)} ms (${((await processor()) - before).toFixed(0)} ms of the processor's time)`;
     await page.locator("pg-ring circle").first().waitFor();
     const shown = await since();
-    await page.locator("pg-trace .found:not([data-checking])").waitFor();
+    await page.locator("#findings .found:not([data-checking])").waitFor({ state: "attached" });
     const checked = await since();
     const { size, memory } = await page.evaluate(() => ({
       size: document.querySelector<HTMLInputElement>("pg-trace .whole input")?.max ?? "",

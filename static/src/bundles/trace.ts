@@ -67,6 +67,7 @@ export function open(begin: (more: Partial<Loaders>, boot: object) => void): voi
     },
   });
   bar.ask = output.ask = (asked) => line.ask(asked);
+  bar.linesToggled = () => output.reveal();
   bar.open = (chosen) => take(chosen);
 
   const logs = new ServerLogs(boot.messages, {
@@ -105,6 +106,13 @@ export function open(begin: (more: Partial<Loaders>, boot: object) => void): voi
     event.preventDefault();
     paste(form.querySelector("textarea")?.value ?? "");
   });
+  for (const button of form.querySelectorAll<HTMLButtonElement>("[data-example]")) {
+    const names = button.dataset["example"]?.split(" ") ?? [];
+    button.disabled = false;
+    button.addEventListener("click", () => {
+      Promise.all(names.map(exampleFile)).then(take, () => say(String(boot.messages["ui.trace.logs.failed"])));
+    });
+  }
   document.addEventListener("paste", (event) => {
     const pasted = [...(event.clipboardData?.files ?? [])];
     const isTyped = event.target instanceof HTMLInputElement || (event.target instanceof HTMLTextAreaElement && !form.contains(event.target));
@@ -128,6 +136,13 @@ export function open(begin: (more: Partial<Loaders>, boot: object) => void): voi
     void handedOver().then((handed) => handed && take(handed));
     choose(); // a file that was chosen before this script was there
   }
+}
+
+/** The examples are in the same folder as this script. */
+async function exampleFile(name: string): Promise<File> {
+  const response = await fetch(new URL(name, import.meta.url).href);
+  if (!response.ok) throw new Error(`${name}: status ${response.status}`);
+  return new File([await response.blob()], name);
 }
 
 /** ofTraces are the page's words, some of which are others for a run that has happened. */

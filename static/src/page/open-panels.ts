@@ -1,7 +1,6 @@
 // Opens and closes the panels, and keeps their switches up to date.
 
 import {
-  debugging,
   linkedPanels,
   narrow,
   type Panel,
@@ -23,7 +22,7 @@ export class OpenPanels {
   readonly #isCompact = document.body.classList.contains("compact");
   readonly #isTrace = document.body.classList.contains("trace");
   /** Undefined until the visitor has chosen. */
-  #chosen = this.#isCompact ? undefined : this.#isTrace ? (linkedPanels() ?? debugging) : startingPanels();
+  #chosen = this.#isCompact ? undefined : this.#isTrace ? linkedPanels() : startingPanels();
   #open: readonly Panel[] = [];
 
   readonly #read = last((names: string) => {

@@ -13,7 +13,7 @@ import { Recording } from "./recording";
 import type { Run } from "./parse/runs";
 import { marksOf } from "./summary";
 import type { Summary } from "./summary";
-import { firsts, isFailing, verdictOf } from "./verdict";
+import { openingFocus, isFailing, verdictOf } from "./verdict";
 import type { Verdict } from "./verdict";
 
 /** So many lines are gone through at a time. */
@@ -131,10 +131,7 @@ export class Reader {
   }
 
   #findingAt(part: number): Micros | undefined {
-    const found = this.#parts[part]?.recording.found ?? [];
-    const [first] = firsts(found);
-    if (first?.failedTest) return first.diagnosis?.cause?.at ?? first.at;
-    return (found.find(({ fall }) => fall !== undefined) ?? first)?.at;
+    return openingFocus(this.#parts[part]?.recording.found ?? [])?.at;
   }
 
   #open(part: number, at: Micros | undefined): void {

@@ -116,6 +116,32 @@ export function firsts(found: readonly Found[]): readonly Found[] {
   return first.sort((a, b) => rank(a) - rank(b) || a.at - b.at);
 }
 
+/** Focus is the moment to show for a finding, and the server at fault. */
+export type Focus = { readonly at: number; readonly server: string | undefined };
+
+/** The field that names the server at fault, for the sentences in which that isn't `server`. */
+const blamed: Readonly<Record<string, string>> = {
+  behindSnapshot: "peer",
+  snapshotIgnored: "peer",
+  rejectsAfterSnapshot: "peer",
+  heartbeatsTooSlow: "leader",
+  churnWithoutHeartbeats: "leader",
+  commitNotSent: "leader",
+};
+
+export function focusOf({ at, diagnosis, fall }: Found): Focus {
+  const reason = diagnosis?.cause ?? diagnosis;
+  const named = reason?.fields[blamed[reason.code] ?? "server"];
+  return { at, server: named?.toString() ?? diagnosis?.server ?? fall?.servers?.at(-1) };
+}
+
+/** openingFocus is where a trace opens: at the finding that leads its report, or at the decision that failed the test. */
+export function openingFocus(found: readonly Found[]): Focus | undefined {
+  const [first] = firsts(found);
+  const cause = first?.failedTest ? first.diagnosis?.cause : undefined;
+  return first && { ...focusOf(first), at: cause?.at ?? first.at };
+}
+
 /** ranked lists the first finding of each kind, and then the same mistakes on other servers. */
 export function ranked(found: readonly Found[]): readonly Found[] {
   const first = firsts(found);

@@ -1,12 +1,12 @@
-// pg-trace: what a trace comes to, above the stage: every test with its result, what went wrong first, and the line of a long run as a whole.
+// pg-trace: the bar above a trace, with every test's result and the slider of a long run. It also puts the findings on the card.
 
-import { html, nothing } from "lit-html";
+import { html, nothing, render } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import type { Summary } from "../../trace/summary";
 import type { Asked } from "../../trace/talk";
-import { firsts, isFailing, ranked } from "../../trace/verdict";
-import type { Entry } from "../../trace/verdict";
+import { firsts, isFailing, openingFocus, ranked } from "../../trace/verdict";
+import type { Entry, Focus } from "../../trace/verdict";
 import type { Micros } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
@@ -19,6 +19,7 @@ const marks = { failing: "✕", findings: "✕", warnings: "!", clean: "✓", un
 export class TraceBar extends View {
   ask: (asked: Asked) => void = () => undefined;
   open: (files: readonly File[]) => void = () => undefined;
+  linesToggled: () => void = () => undefined;
   /** Returns to the report, if this is a replay of server logs. */
   back: (() => void) | undefined;
   /** The name of the file. */
@@ -26,15 +27,19 @@ export class TraceBar extends View {
   #summary: Summary | undefined;
   /** Where the hand is on the line of the whole run, until the page has come there. */
   #aimed: Micros | undefined;
+  #focus: Focus | undefined;
+  /** The finding whose server was selected last. The user's own choice stays until another one leads. */
+  #selectedFor = "";
 
   /** tell takes what is known of the trace now. */
   tell(summary: Summary): void {
     this.#summary = summary;
+    this.#focus = openingFocus(summary.found);
     this.again();
   }
 
   protected override inputs({ words, shown }: Model): readonly unknown[] {
-    return [words, this.#summary, this.named, this.#summary?.whole === false && shown];
+    return [words, this.#summary, this.named, this.#summary?.whole === false && shown, shown === this.#focus?.at];
   }
 
   protected override view({ words, shown }: Model): TemplateResult | typeof nothing {
@@ -42,25 +47,40 @@ export class TraceBar extends View {
     if (summary === undefined) return nothing;
     const { t } = words;
     const { outcome, headline, entries } = summary.verdict;
+    const isOnCard = entries.length === 1 && summary.found.length > 0 && entries[0]?.check !== "warnings";
     return html`
       <section aria-label=${t("ui.trace.region")}>
-        <div class="head"><div class="strip">
+        <div class="strip">
           ${this.named === "" ? nothing : html`<b class="file">${this.named}</b>`}
-          <p class="verdict" role="status" data-outcome=${outcome}>${words.first([headline.key], headline.fields)}</p>
+          <p class="verdict ${isOnCard ? "unseen" : ""}" role="status" data-outcome=${outcome}>${words.first([headline.key], headline.fields)}</p>
           ${summary.whole ? html`<span class="gap"></span>` : this.#whole(summary, shown, words)}
+          <button class="chip small own-lines" type="button" aria-pressed=${document.body.hasAttribute("data-lines")} @click=${this.#toggleLines}>${t("ui.trace.output")}</button>
           ${this.back === undefined ? nothing : html`<button class="chip small" type="button" @click=${this.back}>${t("ui.trace.logs.back")}</button>`}
           ${summary.live ? nothing : html`<label class="chip small"><input class="unseen" type="file" multiple @change=${this.#chosen} />${t("ui.trace.another")}</label>`}
         </div>
-        ${entries.length > 1 || entries[0]?.name ? this.#tests(summary, words) : nothing}</div>
-        ${this.#findings(summary, words)}
+        ${entries.length > 1 || entries[0]?.name ? this.#tests(summary, words) : nothing}
       </section>
     `;
   }
 
-  protected override drawn(): void {
+  protected override drawn({ words, shown }: Model): void {
     place(this);
-    document.body.toggleAttribute("data-finding", (this.#summary?.found.length ?? 0) > 0);
+    const [summary, focus, card] = [this.#summary, this.#focus, document.getElementById("findings")];
+    if (summary === undefined || card === null) return;
+    render(this.#findings(summary, words), card);
+    if (focus === undefined) delete document.body.dataset["finding"];
+    else document.body.dataset["finding"] = shown === focus.at ? "shown" : "elsewhere";
+    const [finding, server] = [JSON.stringify([this.named, summary.shown, focus]), focus?.server];
+    // Selecting redraws the page, which must not happen in the middle of drawing it.
+    if (finding !== this.#selectedFor && server) queueMicrotask(() => this.raise({ kind: "select", server }));
+    this.#selectedFor = finding;
   }
+
+  readonly #toggleLines = (): void => {
+    document.body.toggleAttribute("data-lines");
+    this.again();
+    this.linesToggled();
+  };
 
   /** Every test with its result, the failing ones first. */
   #tests({ verdict: { entries }, shown }: Summary, { t }: Translator): TemplateResult {
@@ -83,7 +103,10 @@ export class TraceBar extends View {
   #findings({ verdict, shown, found, untold, inferred, events, done, live }: Summary, words: Translator): TemplateResult {
     const { t } = words;
     const entry = verdict.entries.find(({ part }) => part === shown);
-    const go = (at: Micros): boolean | void => this.do({ do: "seek", at });
+    const go = (at: Micros, server?: string): void => {
+      this.do({ do: "seek", at });
+      if (server) this.raise({ kind: "select", server });
+    };
     const isExplained = found.some(({ failedTest }) => failedTest);
     const isUnexplained = entry?.result === "failed" && found.length === 0 && entry.check !== "checking";
     const limits = untold.map((gap) => words.first([`mistake.unjudged.${gap}`], {}));
@@ -93,7 +116,7 @@ export class TraceBar extends View {
       <ul>${limits.map((limit) => html`<li>${limit}</li>`)}</ul>
     </details>`;
     return html`
-      <div class="strip found" data-check=${entry?.check ?? nothing} ?data-checking=${!done && !live}>
+      <div class="found" data-check=${entry?.check ?? nothing} ?data-checking=${!done && !live}>
         ${isExplained ? html`<h2>${t("ui.trace.failedTest")}</h2>` : nothing}
         ${entry?.messages.map((message) => html`<p><samp>${message}</samp></p>`)}
         ${listOf(ranked(found), words, go)}

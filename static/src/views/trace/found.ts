@@ -5,10 +5,11 @@ import type { TemplateResult } from "lit-html";
 
 import type { Note } from "../../trace/judge/finding";
 import type { Found } from "../../trace/recording";
+import { focusOf } from "../../trace/verdict";
 import type { Micros } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 
-type Go = (at: Micros) => void;
+type Go = (at: Micros, server?: string) => void;
 
 /** listOf shows what failed the test, or how it ended, or else the first finding, and holds the rest. */
 export function listOf(found: readonly Found[], words: Translator, go: Go): TemplateResult {
@@ -22,10 +23,12 @@ export function listOf(found: readonly Found[], words: Translator, go: Go): Temp
 }
 
 /** toldOf says what is wrong, where, why, and what to do about it; go shows its moment. */
-function toldOf({ fall, diagnosis, line, at }: Found, words: Translator, go: Go): TemplateResult {
+function toldOf(found: Found, words: Translator, go: Go): TemplateResult {
+  const { fall, diagnosis, line, at } = found;
+  const { server } = focusOf(found);
   const { t, first } = words;
   const heading = (what: string | undefined, where: string): TemplateResult => html`
-    <button class="words" type="button" @click=${() => go(at)}><b>${what}</b> <span class="where">${where}</span></button>
+    <button class="words" type="button" @click=${() => go(at, server)}><b>${what}</b> <span class="where">${where}</span></button>
   `;
   if (diagnosis === undefined) {
     return html`
@@ -35,7 +38,7 @@ function toldOf({ fall, diagnosis, line, at }: Found, words: Translator, go: Go)
   }
   const { code, fields, section, cause, notes = [] } = diagnosis;
   const step = (text: string | undefined, { at, line }: Note): TemplateResult => html`
-    <li>${text} ${at === undefined ? nothing : html`<button class="words" type="button" @click=${() => go(at)}>${t("ui.trace.where", { at, line })}</button>`}</li>
+    <li>${text} ${at === undefined ? nothing : html`<button class="words" type="button" @click=${() => go(at, server)}>${t("ui.trace.where", { at, line })}</button>`}</li>
   `;
   const steps = notes.map((note) => step(first([`mistake.seen.${note.code}`], note.fields), note));
   if (cause !== undefined) steps.push(step(t("ui.trace.cause", { text: first([`mistake.${cause.code}.what`], cause.fields) }), cause));

@@ -42,6 +42,12 @@ export class TraceOutput extends View {
     this.#refresh();
   }
 
+  /** reveal scrolls to the current line again, after the panel has opened or changed its size. */
+  reveal(): void {
+    this.#scrolledTo = undefined;
+    this.show(this.#page);
+  }
+
   /** show takes the worker's answer. */
   show(page: OutputPage | undefined): void {
     this.#page = page;
@@ -105,8 +111,7 @@ export class TraceOutput extends View {
     };
     const widen = (): void => {
       this.#wide = !this.#wide;
-      this.#scrolledTo = undefined;
-      this.show(this.#page);
+      this.reveal();
     };
     const chip = (topic: string): TemplateResult => html`
       <button class="chip small topic" type="button" data-color=${this.#colorOf(topic)}
