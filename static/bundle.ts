@@ -23,14 +23,18 @@ const common = {
   write: false,
 } satisfies BuildOptions;
 
+/** Replaces the global fetch in the scripts of our pages, so that every request retries when the server is overloaded. */
+const inject = ["src/wire/fetch.ts"];
+
 const bundles: BuildOptions[] = [
   // The main script is split into what the first paint needs (app.js), what follows it (deferred-*.js), what is loaded on demand
   // (the other files in src/bundles), and what these share (chunk-*.js). esbuild makes a chunk of each set of modules that the same
   // entry points reach. So each later entry point imports the earlier one as a whole, which avoids many small chunks.
-  { format: "esm", splitting: true, chunkNames: "[name]-[hash]", entryPoints: { app: "src/main.ts" } },
+  { format: "esm", inject, splitting: true, chunkNames: "[name]-[hash]", entryPoints: { app: "src/main.ts" } },
   // Modules of single pages and features.
   {
     format: "esm",
+    inject,
     entryPoints: [
       "src/cluster.ts",
       "src/experiment.ts",
@@ -39,21 +43,22 @@ const bundles: BuildOptions[] = [
       "src/open.ts",
       "src/practice.ts",
       "src/ranges.ts",
+      "src/retry.ts",
       "src/server-logs.ts",
       "src/stories.ts",
     ],
   },
-  // Classic scripts: those that block the first paint, workers, and code that runs outside our pages.
+  // Classic scripts that send requests.
+  { format: "iife", inject, entryPoints: ["src/assignment.ts", "src/recording-loader.ts"] },
+  // Other classic scripts: those that block the first paint, workers, and code that runs outside our pages.
   {
     format: "iife",
     entryPoints: {
-      assignment: "src/assignment.ts",
       "build-worker": "src/build-worker.ts",
       embed: "src/embed/element.ts",
       "logs-check": "src/logs-check.ts",
       "logs-worker": "src/logs-worker.ts",
       recording: "src/recording.ts",
-      "recording-loader": "src/recording-loader.ts",
       scorm: "src/site/launch.ts",
       site: "src/site/loader.ts",
       "site-worker": "src/site/worker.ts",

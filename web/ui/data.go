@@ -138,6 +138,10 @@ type ErrorData struct {
 	Lost bool
 	// RunFile is the scenario of a run that is too long to open. The page offers it for download.
 	RunFile string
+	// RetrySeconds is how long the page waits before it repeats the request. If it is 0, the page doesn't.
+	RetrySeconds int
+	// RetryForm has the fields to post again. If it is nil, the page reloads.
+	RetryForm *url.Values
 }
 
 // OpenData is the data for OpenPage.

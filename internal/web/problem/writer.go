@@ -75,16 +75,16 @@ func (pw *Writer) write(w http.ResponseWriter, r *http.Request, p *Problem) {
 		p.SetRetryAfter(w)
 	}
 	w.Header().Set("Cache-Control", "no-store")
-	if httpx.IsAPI(r) && !(p.PreferPage && strings.Contains(r.Header.Get("Accept"), "text/html")) {
+	if httpx.IsAPI(r) && !((p.PreferPage || p.overloaded()) && strings.Contains(r.Header.Get("Accept"), "text/html")) {
 		p.WriteJSON(w)
 		return
 	}
 	var class *ui.ClassWay
-	if p.Code != codeUnavailable { // looking up the class would wait for the same storage again
+	if p.Code != codeUnavailable && !p.overloaded() { // looking up the class could wait for storage
 		class = pw.ClassLink.For(r, nil)
 	}
 	printer := httpx.Printer(r)
-	page := ui.ErrorPage(ui.ErrorData{
+	page := ui.ErrorData{
 		Printer: printer,
 		Status:  p.Status,
 		Number:  httpx.RequestID(r),
@@ -96,8 +96,11 @@ func (pw *Writer) write(w http.ResponseWriter, r *http.Request, p *Problem) {
 		Lost:    p.Code == "noSession" && r.Method == http.MethodGet,
 		Joins:   p.Code == CodeNoClass,
 		Code:    cmp.Or(r.URL.Query().Get("code"), httpx.PathParam(r, "code")),
-	})
-	if err := pw.Site.Render(w, r, p.Status, page); err != nil {
+	}
+	if p.overloaded() && mayRepeat(r) {
+		page.RetrySeconds, page.RetryForm = p.retrySeconds(), postedForm(r)
+	}
+	if err := pw.Site.Render(w, r, p.Status, ui.ErrorPage(page)); err != nil {
 		pw.Log.Error("failed to render a page", "number", httpx.RequestID(r), "path", httpx.LogPath(r), "error", err)
 		http.Error(w, http.StatusText(http.StatusInternalServerError), http.StatusInternalServerError)
 	}

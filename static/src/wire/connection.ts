@@ -76,6 +76,7 @@ export class Connection {
   #failures = 0;
   #refusal: string | undefined;
   #welcomes = 0;
+  #isAsking = false;
   /** How often the line was given up for its silence since a frame last came whole. */
   #silences = 0;
   readonly #chunks = new Chunks();
@@ -201,7 +202,11 @@ export class Connection {
   }
 
   async #ask(): Promise<void> {
+    // A crowded server can keep the question waiting for longer than the next attempt takes.
+    if (this.#isAsking) return;
+    this.#isAsking = true;
     const answer = await this.#around.ask();
+    this.#isAsking = false;
     if (this.#status !== "lost") return;
     if (answer === "gone") {
       this.end();

@@ -54,7 +54,8 @@ export function askBy(path: string, now = (): number => performance.now()): () =
   return async () => {
     try {
       const me = path.startsWith("/class/") && classToken(path);
-      const answer = await fetch(`${state}?${new URLSearchParams({ stream: "1", ...(me ? { me } : {}) })}`, { cache: "no-store" });
+      // Not our own fetch, which would retry: the page shows the refusal, and the connection retries.
+      const answer = await globalThis.fetch(`${state}?${new URLSearchParams({ stream: "1", ...(me ? { me } : {}) })}`, { cache: "no-store" });
       if (answer.status !== 404) missedAt = undefined;
       else missedAt ??= now();
       if (answer.status === 429 || answer.status === 503) {
