@@ -1,5 +1,6 @@
 // The script of the practice pages. A lesson loads it on demand, for the exercises at its end.
 
+import { reloadAfterUpgrade } from "./browser/upgrade";
 import type { Closing } from "./lesson/closing-exercises";
 import type { Catalog } from "./practice/api";
 import { fetchCatalog } from "./practice/api";
@@ -39,6 +40,9 @@ function startPage(main: HTMLElement, catalog: Catalog & { readonly content?: un
     slides: () => showSlides(element, catalog.content as Slide[], words),
   };
   pages[main.dataset["page"] ?? ""]?.();
+  if (["drill", "exam", "graded"].includes(main.dataset["page"] ?? "")) {
+    reloadAfterUpgrade(import.meta.url);
+  }
   // The page in the other language shows the same exercise.
   for (const link of document.querySelectorAll<HTMLAnchorElement>(".bar a[hreflang]")) {
     const query = new URLSearchParams(location.search);

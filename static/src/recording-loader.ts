@@ -1,6 +1,7 @@
 // Starts the story player. An embed downloads it once the frame is in view, and an offline figure unpacks it from its own
 // file (see internal/export/figure). If that fails, the chapters appear as stills.
 
+import { reloadAfterUpgrade } from "./browser/upgrade";
 import { followTheme } from "./embed/page-theme";
 
 const root = document.documentElement;
@@ -14,6 +15,7 @@ function run(script: Partial<HTMLScriptElement>, recording: Promise<unknown>): v
 }
 
 function downloadInView(src: string, url: string): void {
+  reloadAfterUpgrade(src);
   const observer = new IntersectionObserver((entries) => {
     if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
     observer.disconnect();

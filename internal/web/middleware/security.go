@@ -9,6 +9,7 @@ import (
 	"raftplayground/internal/web/hints"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/problem"
+	"raftplayground/static"
 )
 
 // Product is the value of the Server header.
@@ -28,6 +29,8 @@ func SecurityHeaders(ancestors, basePath string) Func {
 			h := w.Header()
 			h.Set("Content-Security-Policy", policy)
 			h.Set("Server", Product)
+			h.Set("Playground-Assets", static.Describe().Version) // lets an open page notice an upgrade
+			h.Set("Access-Control-Expose-Headers", "Retry-After, Playground-Assets")
 			h.Set("X-Content-Type-Options", "nosniff")
 			h.Set("Referrer-Policy", referrers)
 			if httpx.IsSessionPath(r.URL.Path) {

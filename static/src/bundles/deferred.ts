@@ -5,10 +5,12 @@ import "../views/ring/later";
 
 import { render } from "lit-html";
 
+import { reloadAfterUpgrade } from "../browser/upgrade";
 import type { Opening } from "../commands/intent";
 import { entryGroups } from "../commands/menus/entry-menu";
 import { lateMenus } from "../commands/menus/late-menus";
 import { handOver, takeDrops } from "../page/handover";
+import { keepDialog } from "../page/kept-dialog";
 import { listen } from "../page/page-intents";
 import { Chronicle } from "../run/story/chronicle";
 import { Ask } from "../views/controls/ask";
@@ -70,6 +72,8 @@ export async function explain(views: readonly View[], language: string): Promise
 }
 
 listen();
+reloadAfterUpgrade(import.meta.url);
+keepDialog();
 if (document.getElementById("trace-open") === null && parent === window) takeDrops(({ files }) => void handOver([...files]));
 
 /** open shows the menu or the dialog that is asked for, among the page's views. */

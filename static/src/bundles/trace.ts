@@ -3,7 +3,7 @@
 import "./deferred"; // all that is there already stays in its files: see static/bundle.ts
 
 import { droppedFiles } from "../page/folders";
-import { handedOver, handOver, takeDrops } from "../page/handover";
+import { handedOver, handOver, keepFiles, takeDrops } from "../page/handover";
 import type { Loaders } from "../page/lazy-scripts";
 import { CompressedError, filesIn, namesOf, ServerLogs } from "../page/server-logs";
 import { TraceLine } from "../page/trace-line";
@@ -81,6 +81,7 @@ export function open(begin: (more: Partial<Loaders>, boot: object) => void): voi
   const take = (chosen: readonly File[]): void => {
     if (chosen.length === 0) return;
     files = chosen;
+    if (source === undefined) keepFiles(chosen);
     if (logs.account !== undefined) delete document.documentElement.dataset["trace"];
     say(form.dataset["reading"], { lines: 0 });
     bar.named = namesOf(chosen);

@@ -30,6 +30,8 @@ export type Frame = {
   readonly isLastStep: boolean;
   /** Whether the learner has come back from the next step. */
   readonly startsAtEnd?: boolean;
+  /** Whether the learner was exploring when the page reloaded after an upgrade. */
+  readonly startsExploring?: boolean;
 };
 
 type Run = {
@@ -239,6 +241,7 @@ export class Playthrough {
     const cluster = this.#host.cluster();
     this.#resetRound();
     if (this.#frame.startsAtEnd === true) this.#perform(() => this.#fastForward());
+    else if (this.#frame.startsExploring === true) this.#exploring = true;
     else if (this.#trail.length === 1 && cluster.actions > this.#deck.start.actions) this.#takeOver();
     else if (!this.#hasMovedInTask && (cluster.playing || !isAt(cluster, this.#expected))) {
       if (this.#host.isDriven()) this.#takeOver();

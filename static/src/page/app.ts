@@ -147,7 +147,7 @@ export class App {
     wireHelp(this.#words);
     this.#panels.wire(() => this.#loop.wake());
     for (const share of document.querySelectorAll("[data-dialog]")) {
-      share.addEventListener("click", () => this.#act({ kind: "dialog", dialog: "share" }));
+      share.addEventListener("click", () => raise(share, { kind: "dialog", dialog: "share" }));
     }
     void this.#scripts.guide();
     if (this.#boot.control) keepCluster(this.#boot.keyframe.lesson?.name);

@@ -1,5 +1,6 @@
 // A trace that is dropped on any page opens on the page for traces: the browser itself hands the file over, and no server sees it.
 
+import { keep } from "../browser/upgrade";
 import { address } from "../wire/address";
 
 const store = "files";
@@ -20,12 +21,23 @@ async function done<T>(asked: IDBRequest<T>): Promise<T> {
   });
 }
 
+async function put(files: readonly File[]): Promise<void> {
+  const database = await opened();
+  const transaction = database.transaction(store, "readwrite");
+  transaction.objectStore(store).put(files, "trace");
+  await new Promise((resolve, reject) => Object.assign(transaction, { oncomplete: resolve, onabort: reject }));
+  database.close();
+}
+
+/** Hands the open files to this page itself if it reloads after an upgrade. */
+export function keepFiles(files: readonly File[]): void {
+  keep("files", () => put(files).then(() => true));
+}
+
 /** handOver opens files on the page for traces. Where the browser keeps nothing, that page asks for them once more. */
 export async function handOver(files: readonly File[], query = ""): Promise<void> {
   try {
-    const database = await opened();
-    await done(database.transaction(store, "readwrite").objectStore(store).put(files, "trace"));
-    database.close();
+    await put(files);
   } finally {
     location.assign(address("/trace") + query);
   }

@@ -85,7 +85,7 @@ export function roundResult(words: Translator, ending: Ending): TemplateResult {
   const shown = ideas.filter((idea) => idea === step.idea || results.some((one) => one.idea === idea.id));
   const recent = ideas.filter((idea) => masteredBefore.includes(idea.id) && !shown.includes(idea));
   const rows = [...recent.slice(Math.max(0, recent.length + shown.length - 4)), ...shown];
-  return html`<section class="result frame">${framed(
+  return html`<section class="result frame" data-transient>${framed(
     html`${steps(rights, rights.length)}<p class="where">${t("ui.practice.result")}</p>`,
     t("ui.practice.result.score", { right, n: results.length }),
     text.map((sentence) => (sentence === "" ? nothing : html`<p>${sentence}</p>`)),

@@ -86,9 +86,15 @@ export class Sitting {
   draw(): void {
     this.#element.toggleAttribute("data-busy", this.#request !== undefined);
     render(
-      html`<div class="sitting" ?hidden=${this.#watch !== undefined}>${this.#view()}</div>${this.#watch?.view()}`,
+      html`<div class="sitting" ?data-transient=${!this.#survivesReload} ?hidden=${this.#watch !== undefined}>${this.#view()}</div>${this.#watch?.view()}`,
       this.#element,
     );
+  }
+
+  /** A reload returns to an untouched question. A sandboxed frame forgets its round, and an assignment opens at its list. */
+  get #survivesReload(): boolean {
+    const isUntouched = this.#draft === undefined && this.#exercise?.turns[this.#shown]?.mark === undefined;
+    return isUntouched && this.#watch === undefined && this.#host.fetch === undefined && origin !== "null";
   }
 
   #answers(count: number): readonly unknown[] {

@@ -2,6 +2,7 @@
 
 import { nothing } from "lit-html";
 
+import { keep } from "../../browser/upgrade";
 import type { Model } from "../model";
 import { View } from "../view";
 import { intents, pack, reachable, unpack } from "./carried-state";
@@ -14,6 +15,7 @@ export class Language extends View {
 
   connectedCallback(): void {
     this.addEventListener("click", () => this.#carry());
+    keep("moment", () => this.#last?.lesson === undefined && this.#carry());
   }
 
   /** There is nothing to draw; but the moment may be one that is known only now. */

@@ -4,6 +4,7 @@ import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 
 import { recall, remember } from "../../browser/storage";
+import { keep, takeKept } from "../../browser/upgrade";
 import type { Intent } from "../../commands/intent";
 import { intentEvent } from "../../commands/intent";
 import { canTeach } from "../../commands/menus/page-actions";
@@ -46,6 +47,9 @@ import { codeFace, savingNotice } from "./saved-faces";
 import type { StepContext } from "./step-faces";
 import { stepFace } from "./step-faces";
 
+/** What survives an upgrade. It has the trail, because a sandboxed frame has no storage. */
+type Kept = { readonly trail: string; readonly isExploring: boolean };
+
 export class Player extends PlayerBase {
   #playthrough: Playthrough | undefined;
   /** The step and text that the playthrough is for. */
@@ -63,7 +67,8 @@ export class Player extends PlayerBase {
   /** The finished step that Back is opening. It opens at its last card. */
   #returnsTo: string | undefined;
   /** The predictions made on this page, by step. A student who follows a class saves none. */
-  readonly #picks = new Map<string, string>();
+  readonly #picks = new Map(takeKept<[string, string][]>("picks"));
+  readonly #keptLearner = takeKept<string>("learner");
   readonly #review = new Review();
   /** Set once its code has loaded, for a student who is graded on correctness. */
   #graded: Graded | undefined;
@@ -73,6 +78,12 @@ export class Player extends PlayerBase {
   override connectedCallback(): void {
     super.connectedCallback();
     document.addEventListener(intentEvent, (event) => this.#intercept(event), { capture: true });
+    keep("picks", () => [...this.#picks]);
+    keep("learner", () => (this.saver.isStored && !this.saver.isRemembered ? this.saver.code : undefined));
+    keep("lesson", (): Kept => {
+      const { trail = [], spot } = this.#playthrough ?? {};
+      return { trail: packTrail(here(), this.#version, trail), isExploring: spot?.kind === "exploring" };
+    });
   }
 
   override draw(model: Model): void {
@@ -123,8 +134,12 @@ export class Player extends PlayerBase {
     return this.show({ ...face, more: html`${face.more}${notices}` }, current, model);
   }
 
-  protected override source(): Pick<Source, "session" | "isShown"> {
-    return { session: () => here().replace(/^\/embed(?=\/s\/)/, ""), isShown: () => this.#watchesChallenge };
+  protected override source(): Pick<Source, "session" | "isShown" | "code"> {
+    return {
+      session: () => here().replace(/^\/embed(?=\/s\/)/, ""),
+      isShown: () => this.#watchesChallenge,
+      code: this.#keptLearner,
+    };
   }
 
   /** Watching the solution completes a task in a lesson, but not a challenge. */
@@ -149,6 +164,11 @@ export class Player extends PlayerBase {
     this.dataset["spot"] = `${model.course?.step ?? ""} ${spotName(spot)}`;
     const isBusy = model.control && (this.#playthrough?.isBusy !== false || this.saver.isBusy);
     this.toggleAttribute("data-busy", this.#leaving || isBusy || awaitsClass(model));
+    const isAside = this.cover !== undefined || this.#review.current !== undefined;
+    this.toggleAttribute(
+      "data-transient",
+      isAside || this.#playthrough?.isRunning === true || (model.control && this.saver.hasUnsavedWork),
+    );
   }
 
   protected override upcomingText(): string | undefined {
@@ -184,7 +204,8 @@ export class Player extends PlayerBase {
     if (lesson.gradedFor !== undefined && !this.#loadsGraded) void this.#loadGraded();
     const version = `${step.id} ${step.print}`;
     if (version !== this.#version) {
-      const stored = this.#version === "" ? unpackTrail(recall(trailKey(lesson)), here(), version) : [];
+      const kept = takeKept<Kept>("lesson");
+      const stored = this.#version === "" ? unpackTrail(kept?.trail ?? recall(trailKey(lesson)), here(), version) : [];
       if (this.#review.current?.step.id !== step.id) this.#review.stop();
       const isReview = this.#review.current !== undefined;
       const saved = isReview ? trailToQuestion(deck) : stored;
@@ -193,6 +214,7 @@ export class Player extends PlayerBase {
         openingPages: index === 0 ? (lesson.player?.opening.length ?? 0) : 0,
         isLastStep: index === lesson.steps.length - 1 && !isReview,
         startsAtEnd: this.#returnsTo === step.id,
+        startsExploring: kept?.isExploring === true,
       };
       const host = {
         cluster: () => this.#cluster(),

@@ -1,0 +1,27 @@
+// After an upgrade, opens the dialog again that was open, or whose script was gone.
+
+import { keep, takeKept } from "../browser/upgrade";
+import { type Intent, intentEvent, raise } from "../commands/intent";
+
+export function keepDialog(): void {
+  let asked: Extract<Intent, { kind: "dialog" }> | undefined;
+  document.addEventListener(intentEvent, (event) => {
+    const intent = (event as CustomEvent<Intent>).detail;
+    if (intent.kind === "dialog") asked = intent;
+  });
+  keep("dialog", () => {
+    const name = `pg-${asked?.dialog}`;
+    const isMissing = asked?.dialog !== "help" && customElements.get(name) === undefined;
+    return isMissing || document.querySelector(`${name} dialog[open]`) !== null ? asked : undefined;
+  });
+
+  const kept = takeKept<Intent>("dialog");
+  if (kept === undefined) return;
+  const waiting = setInterval(() => {
+    // A class's dialogs exist only after its first frame.
+    const isReady = document.querySelector("pg-class") === null || document.querySelector("pg-class .room") !== null;
+    if (!isReady || document.documentElement.dataset["connection"] !== "open") return;
+    clearInterval(waiting);
+    raise(document.body, kept);
+  }, 100);
+}
