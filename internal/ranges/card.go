@@ -3,6 +3,7 @@ package ranges
 import (
 	"strings"
 
+	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
 
@@ -43,9 +44,16 @@ func (a Action) isAboutMoney() bool {
 	return a.Do == DoTransfer || a.Do == DoCrashClient || isAccount(a.Key)
 }
 
+func (a Action) isFailure() bool { return a.Do == DoCrash || a.Do == DoCut }
+
 // turnPage begins a new chapter, unless the action is part of the story of an unfinished transfer, or does the same to more
 // servers before the planner reacts.
 func (w *World) turnPage(a Action) {
+	if failing := a.Servers & w.servers.healthy(); a.isFailure() {
+		for _, g := range w.groups {
+			g.heldAtFailure = g.heldAtFailure&^failing | g.row.copies()&failing
+		}
+	}
 	c := w.chapter
 	inProgress := c.action.isAboutMoney() && len(w.clients) > 0
 	switch {
@@ -103,6 +111,9 @@ func (w *World) keyPoint(key string) Line {
 	g := w.groupOf(key)
 	if g.row.Stopped {
 		return g.whyStopped("point.ownMajority")
+	}
+	if was := w.chapter.before[g.index]; was.Leader == raft.None && !was.Stopped {
+		return Line{Says: "point.election", Range: g.name}
 	}
 	return Line{Says: "point.key", Key: key, Range: g.name, Of: w.run.Settings.Copies}
 }

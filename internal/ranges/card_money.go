@@ -27,6 +27,9 @@ func (w *World) tell(step Line) {
 }
 
 func (t *transfer) tell(step Line) {
+	if step.Says == "found" {
+		t.found = step
+	}
 	t.lines = append(slices.DeleteFunc(t.lines, func(l Line) bool { return l.stage() == step.stage() }), step)
 	if len(t.lines) > maxTransferLines {
 		t.lines = slices.DeleteFunc(t.lines, func(l Line) bool { return l.stage() == "lock" })
@@ -114,6 +117,8 @@ func (w *World) moneyPoint(title Line) Line {
 		return Line{Says: "point.outlives", Transfer: t.id, Range: w.groupOf(accounts[0]).name}
 	case title.Says == "title.locked" && t.crashed:
 		return Line{Says: "point.lockStays", Transfer: t.id, N: int(lockTimeout / second)}
+	case t.found.Key != "" && !t.crashed:
+		return Line{Says: "point.waited", Transfer: t.id, By: t.found.By, Key: t.found.Key}
 	}
 	return w.oneDecision()
 }

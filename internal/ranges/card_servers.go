@@ -26,7 +26,6 @@ func (w *World) serversCard() Card {
 			old := before[g.index].Leader
 			return old != raft.None && worst == nil && a.Servers.has(old) && !healthy.has(old) && !g.row.Live.has(old)
 		})
-		add("resumed", func(g *group) bool { return before[g.index].Stopped && !g.row.Stopped })
 	}
 	switch {
 	case w.planner.idle && a.Do != "":
@@ -46,8 +45,13 @@ func (w *World) serversCard() Card {
 	var point Line
 	switch {
 	case worst != nil:
+		if _, g := w.tally("", w.justStopped); g != nil {
+			worst = g
+		}
 		card.Title, card.Focus, point = stopped, worst.index, w.outagePoint(worst)
-		if w.servers.Cut == 0 && 2*healthy.len() > w.servers.Present.len() {
+		if !w.justStopped(worst) {
+			card.Title.Says = "title.stillStopped"
+		} else if w.servers.Cut == 0 && 2*healthy.len() > w.servers.Present.len() {
 			card.Title.Says, card.Title.Have, card.Title.Of = "title.stoppedAnyway", healthy.len(), w.servers.Present.len()
 		}
 		if stopped.Says = "stopped"; stopped.N > 1 {
@@ -59,6 +63,7 @@ func (w *World) serversCard() Card {
 	default:
 		point = w.workPoint(card.Title)
 	}
+	point = w.explainChange(&card, point, stopped.N)
 	card.Lines = append(slices.Delete(card.Lines, 1, max(1, len(card.Lines)-maxLines+1)), point)
 	return card
 }

@@ -148,7 +148,51 @@ func (r *trial) conditions() map[string]func(Line) bool {
 		return reachable(is) && (is.Live&working).len() > (was.copies()&working).len()
 	}
 
+	resumed := counts(func(was, is Row) bool { return was.Stopped && !is.Stopped })
+	noneStopped := stopped(Line{})
+	var heldBefore, replaced Set
+	for i, was := range r.before {
+		heldBefore |= was.copies()
+		for id := range (present &^ was.copies()).each {
+			if then := r.failedAt[id]; then != nil && then[i].copies().has(id) {
+				replaced |= SetOf(id)
+			}
+		}
+	}
+	cameBack := func(l Line) bool {
+		return (last.Do == DoRestart || last.Do == DoHeal) && l.N > 0 && l.N == l.Servers.len() && l.Servers&^last.Servers == 0
+	}
+	foundLock := func(l Line) bool {
+		return (l.By > 0 && l.By < len(transfers) || did(Action{Do: DoRead, Key: l.Key})) &&
+			replied(l.Key, func(op sim.Operation) bool { return op.Op == "read" && isLock(op.Result, l) })
+	}
+
 	return map[string]func(Line) bool{
+		"title.resumed": func(l Line) bool { return resumed(l) && noneStopped },
+		"title.resumedSome": func(l Line) bool {
+			return resumed(l) && l.N < l.Of && l.Of == len(slices.DeleteFunc(slices.Clone(r.before), func(was Row) bool { return !was.Stopped }))
+		},
+		"title.stillStopped": func(l Line) bool { return stopped(l) && counts(func(was, _ Row) bool { return was.Stopped })(l) },
+		"title.survivors":    func(l Line) bool { return noneStopped && l.Have == working.len() && l.Of == present.len() },
+		"title.back":         func(l Line) bool { return cameBack(l) && l.Servers&^working == 0 },
+		"point.resumed": func(l Line) bool {
+			was := r.before[slices.Index(names, l.Range)]
+			return cameBack(l) && was.Stopped && !named(l).Stopped && l.Servers&^was.members() == 0
+		},
+		"point.replaced": func(l Line) bool { return cameBack(l) && l.Servers&^replaced == 0 },
+		"point.kept":     func(l Line) bool { return cameBack(l) && l.Servers&replaced == 0 && l.Servers&^heldBefore == 0 },
+		"point.oneByOne": func(l Line) bool {
+			return noneStopped && l.Servers&^replaced == 0 && l.Servers&(working|last.Servers|heldBefore) == 0
+		},
+		"point.election": func(l Line) bool {
+			run := r.run
+			run.Actions = slices.DeleteFunc(slices.Clone(run.Actions), func(a Action) bool { return a.At >= r.chapter.action.At })
+			w, _ := New(r.t.Context(), run)
+			_ = w.RunUntil(r.chapter.action.At)
+			return holds(l.Range, r.chapter.action.Key) && clusterfacts.WorkingLeader(w.groupOf(l.Range).cluster) == raft.None
+		},
+		"point.waited": foundLock,
+
 		"point.ownMajority": lostOn,
 		"point.sameZone":    sameZone,
 		"point.randomZone":  func(l Line) bool { return sameZone(l) && s.Placement == AtRandom },
@@ -182,7 +226,9 @@ func (r *trial) conditions() map[string]func(Line) bool {
 		"point.storeDecision":  func(Line) bool { return did(Action{Do: DoBreak, Rule: ruleStore}) },
 
 		"stopped": stopped,
-		"sent":    func(l Line) bool { return l.Servers.len() == 1 && l.Servers&r.asked != 0 },
+		"sent": func(l Line) bool {
+			return l.Servers.len() == 1 && l.Servers&r.asked&r.groupOf(last.Key).row.members() != 0
+		},
 		"logged": func(l Line) bool {
 			g := r.groupOf(last.Key)
 			return !slices.ContainsFunc((g.row.copies() | g.row.Moving).ids(), func(id raft.NodeID) bool {
@@ -205,13 +251,12 @@ func (r *trial) conditions() map[string]func(Line) bool {
 		"title.bottleneck": func(l Line) bool { return l.Servers == everywhere && l.N == everywhere.len() },
 		"title.shared":     func(l Line) bool { return used == present && l.Of == present.len() && everywhere == 0 },
 		"title.majority": func(l Line) bool {
-			return l.N == s.Ranges && !slices.ContainsFunc(rows, func(is Row) bool { return is.Stopped })
+			return l.N == s.Ranges && noneStopped && resumed(Line{})
 		},
 		"title.stopped":       stopped,
 		"title.stoppedAnyway": func(l Line) bool { return stopped(l) && l.Have == (present&^down).len() && l.Of == present.len() },
 		"start":               func(l Line) bool { return l.N == len(rows) && l.Of == rows[0].copies().len() },
 		"crash":               deed, "restart": deed, "cut": deed, "heal": deed, "add": deed, "crashClient": deed,
-		"resumed": counts(func(was, is Row) bool { return was.Stopped && !is.Stopped }),
 		"lostLeader": counts(func(was, is Row) bool {
 			return (last.Servers &^ working &^ is.Live).has(was.Leader) && is.Leader != was.Leader
 		}),
@@ -262,10 +307,7 @@ func (r *trial) conditions() map[string]func(Line) bool {
 		"resolved.aborted":   func(l Line) bool { return decision(l) == "aborted" && unlocked(l, false) },
 		"guessed":            func(l Line) bool { return did(Action{Do: DoBreak, Rule: ruleAsk}) && unlocked(l, false) },
 		"blocked":            func(l Line) bool { return private(l) && crashed(l) },
-		"found": func(l Line) bool {
-			return (l.By > 0 && l.By < len(transfers) || did(Action{Do: DoRead, Key: l.Key})) &&
-				replied(l.Key, func(op sim.Operation) bool { return op.Op == "read" && isLock(op.Result, l) })
-		},
+		"found":              foundLock,
 	}
 }
 
@@ -365,6 +407,11 @@ func TestCardNamesTheCause(t *testing.T) {
 		{Settings{3, 9, 3, InGroups}, []Action{{Do: DoAdd, Servers: SetOf(2)}}, "all three of its servers. Add S5 and S8"},
 		{usual, []Action{crash(1000, 7, 8, 9)}, "9 ranges have a majority of their copies in one zone"},
 		{usual, []Action{crash(1000, 7, 8, 9), crash(8000, 1, 2, 3)}, "2 of their 3 copies in zone A"},
+		{usual, []Action{crash(1000, 1, 5), {At: 8 * second, Do: DoRestart, Servers: SetOf(1)}}, "S1 came back with its copy of d–f"},
+		{usual, []Action{crash(1000, 1), crash(6000, 5), crash(12000, 8)}, "already replaced the copies on S1 and S5"},
+		{Settings{4, 9, 3, AcrossZones}, []Action{crash(1000, 2), {At: 8 * second, Do: DoRestart, Servers: SetOf(2)}}, "While S2 was away"},
+		{usual, []Action{crash(1000, 1), {At: 1100 * millisecond, Do: DoWrite, Key: "dog", Value: "1"}}, "wait for an election"},
+		{usual, []Action{transfer, {At: 1200 * millisecond, Do: DoRead, Key: "cash"}}, "a reader had to wait"},
 		{usual, []Action{crash(1000, 2), crash(1500, 6)}, "You crashed S2 and S6. The stopped ranges are a–c, g–i."},
 		{usual, []Action{transfer, {At: 1450 * millisecond, Do: DoCrashClient, Transfer: 1}, crash(2000, 2, 6), {At: 3 * second, Do: DoRead, Key: "savings"}},
 			"The decision belongs in range a–c"},

@@ -21,6 +21,8 @@ type group struct {
 	conf  voters // the latest configuration of a server that led or could lead
 	joint voters // the latest such configuration that was joint
 	move  move
+	// heldAtFailure has the servers that had a copy when they last failed.
+	heldAtFailure Set
 
 	// committed is the state after all committed entries, which outlasts any crash. Only the picture and the card read it.
 	committed *kv.Store
@@ -37,7 +39,7 @@ type request struct {
 	onEffect func() // called when it changes the committed state; may be nil
 	reply    *sim.Operation
 	id       requestID
-	to       raft.NodeID // the server that the client asked last
+	to       raft.NodeID // the member that the client asked last
 	stored   Set         // the running members whose logs have it, if it is watched
 
 	// Its entries have an index above after, which was committed when it began. Once it has a reply, they are at most last.
@@ -112,7 +114,10 @@ func (g *group) observe(e *sim.Event) {
 		g.requests[g.starting.id] = g.starting
 		g.inFlight++
 	case sim.Retried:
-		g.requests[requestID{e.Operation.Client, e.Operation.Serial}].to = e.To
+		// The simulator's client tries all nine servers, but a real one knows where the range's copies are.
+		if g.row.members().has(e.To) {
+			g.requests[requestID{e.Operation.Client, e.Operation.Serial}].to = e.To
+		}
 	case sim.Returned:
 		r := g.requests[requestID{e.Operation.Client, e.Operation.Serial}]
 		r.reply, r.last = new(*e.Operation), g.cluster.LastIndex()+2*MaxServers // a retry may still be in flight, behind other requests
@@ -130,7 +135,7 @@ func idOf(command kv.Command) requestID {
 
 // holders returns the running members whose logs have a request.
 func (g *group) holders(r *request) (servers Set) {
-	for id := range (g.row.copies() | g.row.Moving).each {
+	for id := range g.row.members().each {
 		status, _ := g.cluster.StatusOf(id)
 		first := sort.Search(len(status.Log), func(i int) bool { return status.Log[i].Index > r.after })
 		for _, entry := range status.Log[first:] {

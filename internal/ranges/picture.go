@@ -16,7 +16,7 @@ func (g *group) strip() Strip { return Strip{g.row, g.row.atRisk(), g.move.from,
 type Request struct {
 	Key     string      `json:"key,omitempty"`
 	Value   string      `json:"value,omitempty"`   // of a write
-	To      raft.NodeID `json:"to,omitempty"`      // the server that the client asked last
+	To      raft.NodeID `json:"to,omitempty"`      // the copy that the client asked last
 	Stored  Set         `json:"stored,omitempty"`  // the running copies that have the write in their logs
 	Outcome string      `json:"outcome,omitempty"` // "ok" or "unknown"
 }
@@ -30,6 +30,9 @@ func (w *World) request() Request {
 	if r := w.chapter.asker.request; r != nil {
 		if shown.To, shown.Stored = r.to, r.stored; r.reply != nil {
 			shown.Outcome = r.reply.Outcome
+		}
+		if !w.groupOf(a.Key).row.members().has(r.to) { // the planner has moved that copy since
+			shown.To = raft.None
 		}
 	}
 	return shown

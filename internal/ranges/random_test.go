@@ -83,8 +83,9 @@ type trial struct {
 	t        testing.TB
 	rnd      random.Source
 	eachTick func()
-	last     Action // the latest action, with those that did the same to other servers just before it
-	before   []Row  // the instant before those
+	last     Action                // the latest action, with those that did the same to other servers just before it
+	before   []Row                 // the instant before those
+	failedAt [MaxServers + 1][]Row // the instant before each server last failed
 }
 
 func newTrial(t testing.TB, seed uint64, s Settings) *trial {
@@ -131,6 +132,9 @@ func (r *trial) do(a Action) {
 		g.cluster.RunUntil(a.At)
 	}
 	r.refresh()
+	for id := range (a.Servers & r.servers.healthy()).each {
+		r.failedAt[id] = r.Rows()
+	}
 	if a.Servers != 0 && a.Do == r.last.Do && a.At < r.last.At+2*second && r.chapter.action == r.last {
 		r.last.Servers |= a.Servers
 	} else {

@@ -18,6 +18,8 @@ type Row struct {
 
 func (r Row) copies() Set { return r.Live | r.Lost }
 
+func (r Row) members() Set { return r.copies() | r.Moving }
+
 // atRisk reports whether the failure of one zone would stop a range that is still working.
 func (r Row) atRisk() bool {
 	return !r.Stopped && slices.ContainsFunc(zones, func(zone Set) bool { return 2*(r.Live&^zone).len() < r.copies().len() })

@@ -7,6 +7,9 @@ type Step struct {
 	Move  string      `json:"move"` // its label is ranges.tour.<Move> in the catalogs
 	Run   Run         `json:"run"`
 	Pause raft.Micros `json:"pause,omitempty"` // where playback waits for the next move, if not at the end
+	// Setup means that the step breaks another database than the one on the screen. The page first shows that database, with the
+	// texts ranges.tour.<Move>.setup, .title and .point.
+	Setup bool `json:"setup,omitempty"`
 }
 
 // tourSeed happens to give each of nine servers three copies and one leader, so the planner has nothing to do at first.
@@ -16,7 +19,11 @@ const tourSeed = 10163
 func Tour() []Step {
 	var steps []Step
 	step := func(move string, s Settings, pause raft.Micros, actions ...Action) {
-		steps = append(steps, Step{move, Run{Version, tourSeed, s, append([]Action{}, actions...)}, pause * millisecond})
+		steps = append(steps, Step{Move: move, Run: Run{Version, tourSeed, s, append([]Action{}, actions...)}, Pause: pause * millisecond})
+	}
+	startOver := func(move string, s Settings, pause raft.Micros, actions ...Action) {
+		step(move, s, pause, actions...)
+		steps[len(steps)-1].Setup = true
 	}
 	at := func(ms raft.Micros, a Action) Action {
 		a.At = ms * millisecond
@@ -33,10 +40,10 @@ func Tour() []Step {
 	step("split", usual, 0)
 	step("write", usual, 0, write)
 	step("crashOne", usual, 0, write, crash(SetOf(1)))
-	step("crashTwo", usual, 0, write, crash(SetOf(1, 5)))
-	step("fiveCopies", fiveCopies, beforeRepairs, crash(SetOf(1, 5)))
-	step("crashZone", atRandom, beforeRepairs, crash(zones[0]))
-	step("spread", usual, beforeRepairs, crash(zones[0]))
+	startOver("crashTwo", usual, 0, write, crash(SetOf(1, 5)))
+	startOver("fiveCopies", fiveCopies, beforeRepairs, crash(SetOf(1, 5)))
+	startOver("crashZone", atRandom, beforeRepairs, crash(zones[0]))
+	startOver("spread", usual, beforeRepairs, crash(zones[0]))
 
 	const undecided, decided, halfDone = 900, 1000, 1220 // both balances are locked at the first two times, and one at the last
 	transfer := at(500, Action{Do: DoTransfer, From: accounts[0], Amount: 10})

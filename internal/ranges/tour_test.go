@@ -49,6 +49,19 @@ func TestTour(t *testing.T) {
 				t.Errorf("%s stops during an election in range %d", step.Move, i)
 			}
 		}
+		if step.Setup {
+			text := func(part string) string { return i18n.For(i18n.English).T("ranges.tour." + step.Move + "." + part) }
+			atRisk := 0
+			for _, row := range record(t, step.Run, actions[len(actions)-1].At-Tick).Frames[0].Rows {
+				if row.Leader == raft.None || row.Lost != 0 {
+					t.Errorf("%s doesn't start from a healthy database", step.Move)
+				}
+				if row.AtRisk {
+					atRisk++
+				}
+			}
+			fmt.Fprintf(&transcript, "> %s\n%s %v, %d at risk\n  %s\n", text("setup"), text("title"), step.Run.Settings, atRisk, text("point"))
+		}
 		fmt.Fprintf(&transcript, "> %s\n%s %v\n", i18n.For(i18n.English).T("ranges.tour."+step.Move), inEnglish(frame.Card.Title), *frame.Shares)
 		for _, line := range frame.Card.Lines {
 			fmt.Fprintf(&transcript, "  %s\n", inEnglish(line))

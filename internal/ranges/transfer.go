@@ -41,6 +41,7 @@ type transfer struct {
 	late      bool // its own client then tried to commit
 	changed   int  // the number of balances that have their new amount
 	lines     []Line
+	found     Line // the latest time that a reader met one of its locks
 }
 
 func (w *World) startTransfer(a Action) {

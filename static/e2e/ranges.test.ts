@@ -54,6 +54,14 @@ for (const [lang, screen] of [
     await hurry(page);
     for (let step = 0; step <= 13; step++) {
       await page.locator(`${STILL} [data-reached]`).nth(step).waitFor();
+      if (step >= 4 && step <= 7) {
+        // These steps show their database before they break it.
+        assert.equal(await page.locator('[data-server="down"]').count(), 0);
+        assert.deepEqual(await illegibleText(page, ".frame"), [], `before step ${step}`);
+        await page.locator(".moves .main").click();
+        await page.locator(`${STILL} [data-server="down"]`).first().waitFor();
+      }
+      if (step === 5 || step === 7) assert.equal(await page.locator('.count[data-state="working"]').count(), 9);
       assert.doesNotMatch(await page.locator("main").innerText(), /[{}]|ranges\.\w|undefined/);
       assert.deepEqual(await illegibleText(page, ".frame"), [], `step ${step}`);
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);

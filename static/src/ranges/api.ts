@@ -113,7 +113,7 @@ export type Recording = {
   readonly end: Micros;
 };
 
-export type Step = { readonly move: string; readonly run: Run; readonly pause?: Micros };
+export type Step = { readonly move: string; readonly run: Run; readonly pause?: Micros; readonly setup?: boolean };
 
 export type Limits = Readonly<Record<"tick" | "time" | "actions" | "ranges" | "value", number> & { key: string }>;
 

@@ -13,7 +13,7 @@ import { type Outcome, outcomeOf, outcomes, type Prediction } from "./prediction
 
 const looks: Readonly<Record<string, RegExp>> = {
   fault: /^(crash|cut|stopped|noRepair|guessed|blocked|late)/,
-  recovery: /^(restart|heal|add|resumed|repair)/,
+  recovery: /^(restart|heal|add|repair)/,
   leader: /^(stored|raced)/,
   client: /^(locked|unlocked|found|resolved|private|sent|logged)/,
 };
@@ -61,9 +61,18 @@ export class Card {
       header: step >= 0 ? progress(step, this.#tour.length, this.#words, (index) => void this.#open(index)) : nothing,
       ...(this.isAsking
         ? { title: t("ranges.predict"), body: html`<p class="point">${t("ranges.predict.point")}</p>` }
-        : this.#story()),
+        : (this.#setup(step) ?? this.#story())),
       footer: html`<pg-next><div class="moves" role="group" aria-label=${t("ui.next")}>${moves}</div>${this.isAsking ? nothing : links}</pg-next>`,
     });
+  }
+
+  /** The card of a step whose new database is on the screen, and still unharmed. */
+  #setup(index: number): Content | undefined {
+    const { t } = this.#words;
+    const step = this.#tour[index];
+    if (!step?.setup || this.#player.taken.length === step.run.actions.length) return undefined;
+    const point = t(`ranges.tour.${step.move}.point` as Key);
+    return { title: t(`ranges.tour.${step.move}.title` as Key), body: html`<p class="point">${point}</p>` };
   }
 
   #story(): Content {
@@ -77,7 +86,7 @@ export class Card {
     const look = ({ says }: Line): string => Object.keys(looks).find((name) => looks[name]?.test(says)) ?? "";
     return {
       title: text(title),
-      tone: /stopped|stuck|wrongTotal|noReply/.test(title.says) ? "bad" : undefined,
+      tone: /[sS]topped|stuck|wrongTotal|noReply/.test(title.says) ? "bad" : undefined,
       body: html`${storyLines(lines.slice(0, -1).map((line) => ({ text: text(line), look: look(line) })))}
         <p class="point">${this.#verdict()} ${lines.slice(-1).map(text)}</p>
         ${tape.run.actions.length === 0 ? html`<p class="hint">${t("ranges.hint")}</p>` : nothing}`,
@@ -110,12 +119,13 @@ export class Card {
     // The next move lights up once this one has played.
     const look = playing || loading ? "" : "main";
     if (!playing && taken.length < tape.run.actions.length) {
-      moves.unshift(button({ label: t("ranges.release"), press: () => player.toggle() }, look));
+      const label = t(this.#setup(step) ? (`ranges.tour.${this.#tour[step]?.move}` as Key) : "ranges.release");
+      moves.unshift(button({ label, press: () => player.toggle() }, look));
     } else if (next) {
       const open = (): Promise<void> => this.#open(step + 1);
       const pause = this.#tour[step]?.pause ?? player.now;
       const press = next.move === "crashClient" ? () => this.#ask(pause, open) : open;
-      moves.unshift(button({ label: t(`ranges.tour.${next.move}` as Key), press }, look));
+      moves.unshift(button({ label: t(`ranges.tour.${next.move}${next.setup ? ".setup" : ""}` as Key), press }, look));
     } else if (step >= 0) {
       const href = address(`/experiments/stopped-ranges?lang=${document.documentElement.lang.slice(0, 2)}`);
       return [
@@ -144,6 +154,7 @@ export class Card {
 
   async #open(index: number): Promise<void> {
     const step = this.#tour[index];
-    if (step) await this.#player.show(step.run, step.pause);
+    if (step?.setup && index === this.#reached + 1) await this.#player.prepare(step.run, step.pause);
+    else if (step) await this.#player.show(step.run, step.pause);
   }
 }

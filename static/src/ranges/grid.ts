@@ -43,7 +43,7 @@ export function grid(
       </tr>
     </thead>
     <tbody>
-      ${Object.values(moment.rows).map((row, i) => {
+      ${rowsOf(moment).map((row, i) => {
         const request = i === moment.card.focus ? moment.request : {};
         return html`<tr ?data-stopped=${row.stopped} ?data-focus=${i === moment.card.focus}>
             <th scope="row"><a class="range" href=${controls.ringLink(i)} target="_blank" rel="nofollow"
@@ -59,9 +59,16 @@ export function grid(
   </table>`;
 }
 
+/** While the card explains why every range survived, warnings about the next failure would contradict it. */
+function rowsOf({ rows, card }: Moment): Row[] {
+  const hasSurvived = /^point\.(survived|spread)$/.test(card.lines.at(-1)?.says ?? "");
+  return Object.values(rows).map((row) => (hasSurvived ? { ...row, atRisk: false } : row));
+}
+
 /** Explains the marks that the table has at the moment. */
-export function legend({ rows, request, servers }: Moment, { t }: Translator): TemplateResult {
-  const all = Object.values(rows);
+export function legend(moment: Moment, { t }: Translator): TemplateResult {
+  const { request, servers } = moment;
+  const all = rowsOf(moment);
   const unusual = [
     ...(["moving", "lost"] as const).filter((kind) => all.some((row) => row[kind])),
     ...(request.stored ? (["stored"] as const) : []),

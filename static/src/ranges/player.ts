@@ -83,6 +83,15 @@ export class Player {
     this.onChange();
   }
 
+  /** Shows another run just before its last action, and waits there. */
+  async prepare(run: Run, pause: Micros = Infinity): Promise<void> {
+    const { tape } = this;
+    this.held = false;
+    await this.#change(run, (run.actions.at(-1)?.at ?? 0) - this.#limits.tick, pause);
+    if (this.tape !== tape) this.playing = false;
+    this.onChange();
+  }
+
   /** Returns to the run and the time before the latest change. A run from a link loses its last action. */
   async undo(): Promise<void> {
     if (this.loading) return;
