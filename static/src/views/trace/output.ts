@@ -46,6 +46,7 @@ export class TraceOutput extends View {
   reveal(): void {
     this.#scrolledTo = undefined;
     this.show(this.#page);
+    this.scrollIntoView({ block: "nearest" }); // on a phone, it opens below the card
   }
 
   /** show takes the worker's answer. */
