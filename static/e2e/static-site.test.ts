@@ -361,6 +361,9 @@ test("static exports", async (t) => {
       await page.goto(`${site}/lessons/?find=quorum`);
       await page.locator('input[type=search][value="quorum"]').waitFor();
       assert.equal(barsWhileSearching, 1);
+      await page.locator('.found a[href*="/lessons/"][href*=":~:text="]').first().click();
+      await page.waitForURL(/\/lessons\/[\w-]+\/#\w/);
+      await page.locator(".step .explanation").first().waitFor();
 
       await page.context().route("**/archive-course-*", (route) => route.fulfill({ body: "cut off" }));
       await page.goto(`${site}/lessons/election/`);

@@ -1,6 +1,6 @@
 version: 2
 part: replication
-keywords: [log replication, AppendEntries, commit, commit index, matchIndex, apply, state machine, 日志复制, 提交, 应用, 状态机]
+keywords: [log replication, AppendEntries, commit index, matchIndex, state machine, 日志复制, 状态机]
 steps:
   # From a client's command to its answer. S3's line is slow, so that one can see who was needed.
   - id: command

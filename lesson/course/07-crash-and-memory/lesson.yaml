@@ -1,6 +1,6 @@
 version: 2
 part: safety
-keywords: [persistence, restart, votedFor, data loss, empty disk, 持久化, 重启, 磁盘丢失, 数据丢失]
+keywords: [persistence, votedFor, data loss, 持久化, 磁盘丢失, 数据丢失]
 steps:
   # A leader that comes back at once.
   - id: back

@@ -1,6 +1,6 @@
 version: 2
 practices: members-change
-keywords: [configuration, membership change, restart, remove server, 配置, 成员变更, 重启]
+keywords: [membership change, remove server, 成员变更]
 steps:
   # With the rule: from three voters to one.
   - id: alone
