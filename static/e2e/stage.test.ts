@@ -157,7 +157,9 @@ test("a partition moves the sides apart, and the stale leader fades", async ({ s
   );
 });
 
-test("a client stays with its path after the reply, and the log table cuts no column in half", async ({ still }) => {
+test("a client stays with its path after the reply and then fades, and the log table cuts no column in half", async ({
+  still,
+}) => {
   const v = await still();
   const { server } = await v.elect();
   await v.act({ do: "write", key: "x", value: "1", to: server });
@@ -165,6 +167,9 @@ test("a client stays with its path after the reply, and the log table cuts no co
   await v.runTo("its arrival", ({ messages }) => messages.every(({ type }) => type !== "ClientReply"));
   assert.equal(await v.page.locator('[data-client="C1"] .caption').textContent(), "x=1 ✓");
   assert.match((await v.page.locator(".client-path").getAttribute("d")) ?? "", /Q/);
+  await v.act({ do: "seek", at: (await v.keyframe()).state.now + 300_000 });
+  await v.page.locator('[data-client="C1"]').waitFor({ state: "hidden" });
+  assert.equal(await v.page.locator(".client-path").getAttribute("d"), "");
 
   for (let value = 2; value < 14; value++) await v.act({ do: "write", key: "x", value: String(value), to: server });
   await v.runTo("a long log", ({ servers }) => servers.some(({ log }) => log.length >= 14));

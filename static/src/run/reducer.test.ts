@@ -44,7 +44,7 @@ test("a crash leaves what is on the disk, where that differs from memory", () =>
   }).servers;
   assert.deepStrictEqual(after, {
     ...server("S1"),
-    status: "crashed",
+    forgotten: { commitIndex: 1 }, status: "crashed",
     log: [entry(1, 1), entry(2, 9), entry(3, 9)],
     disk: { currentTerm: 1, lastIndex: 3, write: 1_000 },
   });

@@ -66,7 +66,7 @@ export function clientPaths(on: Stage, state: State, past: Past, gone: readonly 
 }
 
 /** clientCaption is a client's latest request, and how it ended. */
-export function clientCaption(operation: Operation | undefined, state: State, { t }: Translator): string {
+export function clientCaption(operation: Operation | undefined, state: State, words: Translator): string {
   if (operation === undefined) return "";
   const { op, key, value, outcome, result = "∅" } = operation;
   const whole = op === "read" && outcome === "ok" ? `${key} → ${result}` : asked(operation);
@@ -75,12 +75,17 @@ export function clientCaption(operation: Operation | undefined, state: State, { 
   const text = effect.length > 11 && key.length > 5 ? effect.replace(key, () => `${key.slice(0, 4)}…`) : effect;
   const short = text.length > 11 ? `${text.slice(0, 10)}…` : text;
   if (outcome === undefined) return short;
-  const isStale = operation.level === "stale" && outcome === "ok";
-  const word = isStale ? t("ui.ring.stale") : isWrong(operation, state) ? t("ui.ring.wrong") : undefined;
+  const word = warningOf(operation, state, words);
   if (word === undefined) return `${short} ${outcome === "ok" ? "✓" : outcome === "mismatch" ? "✕" : "?"}`;
   // A word leaves less room than a sign.
   const brief = whole.length > 7 && op === "read" ? result : short;
   return `${brief.length > 7 ? `${brief.slice(0, 6)}…` : brief} ${word}`;
+}
+
+/** The word that takes the place of the check mark. */
+function warningOf(operation: Operation, state: State, { t }: Translator): string | undefined {
+  if (operation.level === "stale" && operation.outcome === "ok") return t("ui.ring.stale");
+  return isWrong(operation, state) ? t("ui.ring.wrong") : undefined;
 }
 
 export function latestOf({ operations }: State, client: string): Operation | undefined {
@@ -121,18 +126,19 @@ export function drawClient(
 ): TemplateResult {
   const own = latestOf(state, name);
   const asks = clientCaption(own, state, words);
+  // A warning is no wider than the client, so it shows even where there is no room for the rest.
+  const text = captionRooms(on).get(name) ? asks : ((own && warningOf(own, state, words)) ?? "");
   // A long caption ends at the client's outer edge, so that it stays in the picture.
-  const [x, anchor] = asks.length < 6 ? [0, ""] : at.x < 0 ? [-clientRadius, "start"] : [clientRadius, "end"];
+  const [x, anchor] = text.length < 6 ? [0, ""] : at.x < 0 ? [-clientRadius, "start"] : [clientRadius, "end"];
   // A request that has just left carries the same text, and would cover the caption.
   const isSending = state.messages.some(({ from }) => from === name);
-  const isCrowded = captionRooms(on).get(name) === undefined;
   return svg`
     <g class="client" data-client=${name} data-answer=${own && isWrong(own, state) ? "wrong" : nothing}
       ?data-gone=${gone.includes(name)} transform="translate(${at.x} ${at.y})">
       <title>${words.t("ui.ring.client", { client: name, asks })}</title>
       <rect x=${-clientRadius} y=${-clientRadius + 3} width=${2 * clientRadius} height=${2 * clientRadius - 6} rx="7" />
       <text class="name" y="5">${name}</text>
-      <text class="caption ${anchor}" x=${x} y=${clientRadius + 14}>${isSending || isCrowded ? "" : asks}</text>
+      <text class="caption ${anchor}" x=${x} y=${clientRadius + 14}>${isSending ? "" : text}</text>
     </g>
   `;
 }
