@@ -11,6 +11,12 @@ const holdMs = 1300;
 /** Another database is shown for this long before its last action. */
 const leadIn: Micros = 600_000;
 
+/** Where playback is, in a form that survives a reload. `run` is the run's link. */
+export type Place = Pick<Player, "now" | "playing" | "held" | "speed"> & {
+  readonly run: string;
+  readonly pause: Micros;
+};
+
 export class Player {
   tape: Tape;
   now: Micros = 0;
@@ -33,6 +39,16 @@ export class Player {
     this.tape = tapeOf(recording, []);
     this.#replay = replay;
     this.#limits = limits;
+  }
+
+  get place(): Place {
+    const { now, playing, held, speed } = this;
+    return { run: this.tape.link, pause: Math.min(this.#pause, this.tape.end), now, playing, held, speed };
+  }
+
+  resume({ pause, now, playing, held, speed }: Place): void {
+    [this.#pause, this.now, this.playing, this.held, this.speed] = [pause, now, playing, held, speed];
+    this.onChange();
   }
 
   get moment(): Moment {
