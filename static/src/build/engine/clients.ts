@@ -6,7 +6,7 @@ import { Judge } from "../../trace/judge/judge";
 import type { Event, Micros } from "../../wire/protocol";
 import type { ClientRequest } from "./api";
 import { labelOf, show } from "./data";
-import { Failure, fail } from "./failure";
+import { fail, failure } from "./failure";
 import type { Replica, Response } from "./replica";
 
 export const clientNames = ["Ann", "Bo", "Cy"];
@@ -75,7 +75,7 @@ export class Clients {
     if (operation?.request.seq !== seq || arrives === undefined) return;
     const { op, request } = operation;
     if (op === "write" ? result !== "OK" : typeof (result ?? 0) !== "number")
-      throw new Failure({ kind: "error", code: `${op}Result`, fields: { client, value: show(result) }, line });
+      throw failure({ kind: "error", code: `${op}Result`, fields: { client, value: show(result) }, line });
     this.#cluster.recorder?.answer({ request, result: String(result ?? null), isLost: !arrives });
     if (!arrives) return;
     this.waiting.delete(client);

@@ -119,7 +119,7 @@ export class Director {
       if ([leader, ...followers].every(isDone) || repeats > maxRepeats) return;
       if (beats && repeats > 3) this.world.tick(heartbeat);
     }
-    if (latestStep < maxRounds(leader) / 2) return;
+    if (latestStep < maxRounds(leader) / 2 || !this.world.mayRunOut) return;
     this.world.ranOut = true;
     throw stop;
   }

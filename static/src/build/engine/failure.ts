@@ -11,16 +11,25 @@ export type Problem = {
   readonly line?: number;
 };
 
-/** This isn't an Error, because shrinking throws thousands, and their stack traces would be slow. */
-export class Failure {
-  constructor(readonly problem: Problem) {}
+/**
+ * A learner's code can catch a failure, and throw whatever it likes. So a failure is an empty token, and only this record
+ * says what it means. It isn't an Error, because shrinking throws thousands, and their stack traces would be slow.
+ */
+const problems = new WeakMap<object, Problem>();
+
+export function failure(problem: Problem): object {
+  const token = {};
+  problems.set(token, problem);
+  return token;
 }
 
-// A learner's code can catch a failure, and must not be able to change later ones through it.
-Object.freeze(Object.freeze(Failure).prototype);
+/** Returns undefined for anything that the checker didn't make. */
+export function problemIn(thrown: unknown): Problem | undefined {
+  return problems.get(thrown as object);
+}
 
 export function fail(kind: Problem["kind"], code: string, fields: Fields = {}): never {
-  throw new Failure({ kind, code, fields });
+  throw failure({ kind, code, fields });
 }
 
 /** The first of these catalog keys that exists is the headline. */
@@ -42,14 +51,16 @@ export function isLagging(problem: Problem | undefined): boolean {
   );
 }
 
-/** Thrown to end a script without a verdict. */
+/** Thrown to end a script without a verdict. It is never thrown through a learner's code, which therefore can't get it. */
 export const stop = Symbol("stop");
 
+/** Returns undefined only if the script reached its end, or the checker stopped it. */
 export function attempt(script: () => void): Problem | undefined {
   try {
     script();
   } catch (thrown) {
-    if (thrown instanceof Failure) return thrown.problem;
+    const problem = problemIn(thrown);
+    if (problem) return problem;
     if (thrown !== stop) throw thrown;
   }
   return undefined;

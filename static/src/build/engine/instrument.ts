@@ -5,7 +5,7 @@ import { type AnyNode, parse } from "acorn";
 import { fullAncestor } from "acorn-walk";
 import MagicString from "magic-string";
 
-import { Failure } from "./failure";
+import { failure } from "./failure";
 
 /** The function that the rewritten code calls with a line number. It returns its second argument. */
 export const marker = "__line";
@@ -21,7 +21,7 @@ export function instrument(source: string, tree: AnyNode): string {
     const parent = ancestors[ancestors.length - 2];
     const line = node.loc?.start.line ?? 1;
     const mark = ` ${marker}(${line}`;
-    if (isUnsupported(node)) throw new Failure({ kind: "error", code: "unsupported", fields: {}, line });
+    if (isUnsupported(node)) throw failure({ kind: "error", code: "unsupported", fields: {}, line });
     // A file may export its handlers for the learner's own tests.
     if (node.type === "ExportNamedDeclaration") text.update(node.start, node.declaration?.start ?? node.end, ";");
     // After a helper returns, an error belongs to its caller's line again.
@@ -63,6 +63,6 @@ export function parseStrictly(source: string): AnyNode {
   } catch (error) {
     const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
     const fields = { message: message.replace(/ \(\d+:\d+\)$/, "") };
-    throw new Failure({ kind: "error", code: "syntax", fields, line: loc?.line ?? 1 });
+    throw failure({ kind: "error", code: "syntax", fields, line: loc?.line ?? 1 });
   }
 }

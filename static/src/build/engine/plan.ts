@@ -1,10 +1,10 @@
 // A run as plain data. The same plan and the same code always give the same run.
 
-import { attempt, Failure, type Problem } from "./failure";
+import { attempt, failure, type Problem } from "./failure";
 import { type Mix, type Move, makeMove } from "./moves";
 import { expectProgress } from "./progress";
 import { playScenario } from "./scenario";
-import { hasReached } from "./stages";
+import { hasReached, scenariosOf } from "./stages";
 import { playStorm } from "./storm";
 import type { World } from "./world";
 
@@ -43,9 +43,11 @@ export function playPlan(plan: Plan, world: World, moves: Iterable<Move> = plan.
   let broken: Problem | undefined;
   const problem = attempt(() => {
     world.start();
+    world.isInShortScenario = scenario !== undefined && scenariosOf(stage).includes(scenario);
     if (scenario !== undefined) broken = attempt(() => playScenario(scenario, world, hasReached(stage, "commit")));
+    world.isInShortScenario = false;
     if (broken && broken.kind !== "rule") {
-      const fatal = new Failure(broken);
+      const fatal = failure(broken);
       broken = undefined;
       throw fatal;
     }

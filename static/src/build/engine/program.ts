@@ -2,7 +2,7 @@
 
 import { apiHeader, apiVersion, type Handler, handlers, limits } from "./api";
 import { copied, logLine, show } from "./data";
-import { Failure, fail, type Problem } from "./failure";
+import { fail, failure, type Problem, problemIn } from "./failure";
 import { hostGlobals, replacedGlobals, timerGlobals } from "./globals";
 import { instrument, marker, parseStrictly } from "./instrument";
 import { Outline } from "./outline";
@@ -88,14 +88,15 @@ export class Program {
       if (this.#left < 0) fail("error", "endless"); // the code may have caught the first one
       return result;
     } catch (thrown) {
-      throw new Failure({ ...this.#problemOf(thrown), line: this.#line });
+      throw failure({ ...this.#problemOf(thrown), line: this.#line });
     } finally {
       this.work += callCost + copied.values + block * Math.floor((allowed - this.#left) / block);
     }
   }
 
   #problemOf(thrown: unknown): Problem {
-    if (thrown instanceof Failure) return thrown.problem;
+    const known = problemIn(thrown);
+    if (known) return known;
     const message = thrown instanceof Error ? logLine([String(thrown)]) : show(thrown);
     // Each engine has its own limit on recursion, and its own error.
     if (/call stack|much recursion|stack overflow/.test(message)) return { kind: "error", code: "endless", fields: {} };

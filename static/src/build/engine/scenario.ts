@@ -6,7 +6,7 @@ import persistence from "../../../../internal/debug/lab/rules/c-persistence.txt"
 import { clientNames } from "./clients";
 import database from "./database.txt";
 import { type Delay, Director } from "./director";
-import { Failure, type Fields, fail, stop } from "./failure";
+import { type Fields, fail, problemIn, stop } from "./failure";
 import { lead, makeMove, wait } from "./moves";
 import { expectStableLeader } from "./progress";
 import type { Replica } from "./replica";
@@ -176,7 +176,7 @@ export function playScenario(name: string, world: World, commits: boolean): void
     try {
       play({ d, all, first, second, others: all.slice(1), client, text, delay, termBefore });
     } catch (thrown) {
-      throw thrown instanceof Failure && thrown.problem.kind === "rule" && !line.startsWith("expect") ? stop : thrown;
+      throw problemIn(thrown)?.kind === "rule" && !line.startsWith("expect") ? stop : thrown;
     }
   }
 }

@@ -2,7 +2,7 @@
 // Every request gets one answer, and a long check takes several requests.
 
 import { type Counterexample, check, grade, type Pass } from "./check";
-import { Failure, headlineKeys, type Problem } from "./failure";
+import { headlineKeys, type Problem, problemIn } from "./failure";
 import { type Metrics, measure } from "./metrics";
 import type { Plan } from "./plan";
 import { Program } from "./program";
@@ -25,19 +25,32 @@ export type Answer = Partial<
     readonly passed: number;
     /** The catalog keys of the problem's headline. */
     readonly keys: readonly string[];
+    /** Set if the problem leaves the grade unknown. */
+    readonly obstacle: "memory" | "cannotRun" | undefined;
   }
 >;
 
 /** The work that is done for one request, in statements. */
 const slice = 500_000;
 
+function obstacleOf({ code, fields }: Problem, source: string): Answer["obstacle"] {
+  const message = String(fields["message"]);
+  // The command line's engine throws null, or no value at all, if it has no memory left even for an error.
+  const isOutOfMemory = message === "null" && !/\bthrow[\s(]+null\b/.test(source);
+  if (isOutOfMemory || /out of memory|allocation failed|^\[unsupported type\]$/i.test(message)) return "memory";
+  return ["crash", "newerAPI", "tooLong"].includes(code) ? "cannotRun" : undefined;
+}
+
 export class Service {
   onCall: Program["onCall"];
+  #source = "";
   #check: { readonly program: Program; readonly steps: ReturnType<typeof check | typeof grade> } | undefined;
 
   answer(request: Request): Answer {
+    if ("source" in request) this.#source = request.source;
     const answer = this.#carryOut(request);
-    return answer.problem ? { ...answer, keys: headlineKeys(answer.problem) } : answer;
+    const { problem } = answer;
+    return problem ? { ...answer, keys: headlineKeys(problem), obstacle: obstacleOf(problem, this.#source) } : answer;
   }
 
   #carryOut(request: Request): Answer {
@@ -51,8 +64,7 @@ export class Service {
       this.#check = { program, steps };
       return this.#continue();
     } catch (thrown) {
-      const other: Problem = { kind: "error", code: "crash", fields: { message: String(thrown) } };
-      return { problem: thrown instanceof Failure ? thrown.problem : other };
+      return { problem: problemIn(thrown) ?? { kind: "error", code: "crash", fields: { message: String(thrown) } } };
     }
   }
 

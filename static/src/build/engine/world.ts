@@ -6,7 +6,7 @@ import { bits } from "../../trace/parse/inference";
 import type { Event, Micros } from "../../wire/protocol";
 import { type Body, type ClientRequest, type Handler, limits } from "./api";
 import { Clients } from "./clients";
-import { Failure, type Fields, fail, stop } from "./failure";
+import { type Fields, fail, failure, problemIn, stop } from "./failure";
 import { Headway, lagsBehind } from "./headway";
 import { latency, serverNames } from "./initial-state";
 import type { Program } from "./program";
@@ -16,6 +16,8 @@ import { type Change, Replica } from "./replica";
 
 export const heartbeat: Micros = 50_000;
 export const electionTimeout = [150_000, 300_000] as const;
+
+const fewCommands = 10;
 
 const receivers = {
   RequestVote: "onRequestVote",
@@ -32,6 +34,7 @@ export class World {
   readonly headway = new Headway();
   /** Whether the run was cut short while the leader was still making progress. */
   ranOut = false;
+  isInShortScenario = false;
   highestCommit = 0;
   readonly counts = { sent: 0, lost: 0, crashes: 0, partitions: 0, elections: 0 };
   /** The share of messages that are lost while timers decide. */
@@ -75,6 +78,11 @@ export class World {
     let leader: Replica | undefined;
     for (const one of this.servers) if (one.role === "leader" && one.term >= (leader?.term ?? 0)) leader = one;
     return leader;
+  }
+
+  /** Even a slow leader can finish a short scenario, so code can't skip its checks by using up the run's limits. */
+  get mayRunOut(): boolean {
+    return !this.isInShortScenario || this.commands.size > fewCommands;
   }
 
   start(): void {
@@ -218,9 +226,9 @@ export class World {
       if (!this.repairsLogs && isLeader && !wasLeader && this.#hasNoopBefore(server.term)) throw stop;
       return answer;
     } catch (thrown) {
-      if (!(thrown instanceof Failure)) throw thrown;
-      const { problem } = thrown;
-      throw new Failure({ ...problem, fields: { handler, server: server.name, ...problem.fields } });
+      const problem = problemIn(thrown);
+      if (problem === undefined) throw thrown;
+      throw failure({ ...problem, fields: { handler, server: server.name, ...problem.fields } });
     } finally {
       this.recorder?.end(server, input, request);
     }
@@ -230,7 +238,7 @@ export class World {
   #overflow(): never {
     const { leader } = this;
     const isBehind = leader !== undefined && this.servers.some((one) => lagsBehind(one, leader));
-    this.ranOut = isBehind && this.#calls - this.#callsAtHeadway < limits.calls / 4;
+    this.ranOut = this.mayRunOut && isBehind && this.#calls - this.#callsAtHeadway < limits.calls / 4;
     fail("error", "flood");
   }
 
