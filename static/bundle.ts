@@ -54,6 +54,7 @@ const bundles: BuildOptions[] = [
   {
     format: "iife",
     entryPoints: {
+      "build-roster": "src/build-roster.ts",
       "build-worker": "src/build-worker.ts",
       embed: "src/embed/element.ts",
       "logs-check": "src/logs-check.ts",

@@ -6,9 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"path/filepath"
 	"runtime"
-	"slices"
 	"strings"
 	"time"
 
@@ -24,30 +22,17 @@ Checks files from "Build your own Raft" with the page's checker, and prints the 
 FILE can also be a folder or a ZIP archive, whose .js and .mjs files are checked, and .txt files that hold code. The
 code can't reach your files or the network. For a whole class, the page /build/check is much faster.
 
-The exit status is 0 if every file got a result, 1 if some couldn't be checked, and 2 if the arguments are invalid.
+A row without a grade says why, and files that belong to no student come last. The exit status is 1 if code is
+damaged, locked, too large or too slow to check, 2 if the arguments are invalid, and otherwise 0.
 
 Options:
 `
 
-// The page has the same limits: see static/src/build/class/submissions.ts.
-const (
-	maxClassFiles = 10_000
-	maxClassCode  = 200_000_000
-)
-
-var errNoCode = errors.New("no code was handed in")
-
 type buildOptions struct {
 	format, lang string
 	timeout      time.Duration
+	byStudent    bool
 	paths        []string
-}
-
-// gradedBuild has its result or its Err once done is closed.
-type gradedBuild struct {
-	submission
-	result buildcheck.Result
-	done   chan struct{}
 }
 
 // checkBuilds is `playground build check`.
@@ -56,38 +41,66 @@ func checkBuilds(ctx context.Context, args []string, _ environment, stdout, stde
 	if err != nil {
 		return parseFailed(err)
 	}
-	files, err := findBuilds(options.paths, stderr)
+	class, err := buildcheck.NewClass()
+	if err != nil {
+		fmt.Fprintln(stderr, "playground: build check:", err)
+		return exitFailed
+	}
+	roster, files, err := readClass(class, options.paths)
+	class.Close()
 	if err != nil {
 		fmt.Fprintln(stderr, "playground: build check:", err)
 		return exitUnusable
 	}
-	go gradeBuilds(ctx, files, options.timeout)
+	entries := classRows(roster, options.byStudent, stderr)
+	var queue []*classFile
+	for _, entry := range entries {
+		// The members of a group share one file.
+		if entry.Obstacle == "" && files[entry.Index].done == nil {
+			files[entry.Index].done = make(chan struct{})
+			queue = append(queue, files[entry.Index])
+		}
+	}
+	go gradeBuilds(ctx, queue, options.timeout)
+	return reportBuilds(entries, files, options, stdout, stderr)
+}
+
+// reportBuilds prints each row when its grade is ready, and returns the exit status.
+func reportBuilds(entries []buildcheck.Entry, files []*classFile, options buildOptions, stdout, stderr io.Writer) int {
 	p, exit, start := i18n.For(options.lang), exitOK, time.Now()
 	rows := [][]any{{"file", "last stage passed", "problem"}}
-	for i, f := range files {
-		name := plainName(f.Name)
-		hide := showStatus(stderr, func() string {
-			return fmt.Sprintf("Checking file %d of %d (%s so far)", i+1, len(files), time.Since(start).Round(time.Second))
-		})
-		<-f.done
-		hide()
-		var stage any = f.result.Passed
-		key, problem := "build.check.some", usertext.Line(f.result.Headline(p), 500)
-		switch {
-		case f.Err != nil:
-			key, stage, problem = "build.check.unknown", "", obstacle(f.Err, p)
-			if !errors.Is(f.Err, errNoCode) {
-				exit = exitFailed
-			}
-		case f.result.Problem == nil:
-			key = "build.check.all"
-		case f.result.Passed == 0:
-			key = "build.check.none"
+	if options.byStudent {
+		rows[0] = []any{"name", "id", "file", "last stage passed", "problem", "not graded"}
+	}
+	for i, entry := range entries {
+		f := &classFile{path: entry.Path}
+		if entry.Index >= 0 {
+			f = files[entry.Index]
 		}
-		rows = append(rows, []any{name, stage, problem})
+		if f.done != nil {
+			hide := showStatus(stderr, func() string {
+				return fmt.Sprintf("Checking file %d of %d (%s so far)", i+1, len(entries), time.Since(start).Round(time.Second))
+			})
+			<-f.done
+			hide()
+		}
+		if f.err != nil && entry.Obstacle != "unassigned" || entry.Obstacle == "notText" {
+			exit = exitFailed
+		}
+		key, stage, problem := buildVerdict(entry, f, p)
+		name, problem := plainName(f.path), usertext.Line(problem, 500)
+		row := []any{name, stage, problem}
+		if options.byStudent {
+			person, id := spreadsheet.Key(plainName(entry.Name)), spreadsheet.Key(plainName(entry.ID))
+			row = []any{person, id, name, stage, problem, plainName(strings.Join(entry.Versions, "; "))}
+			if entry.Name != "" {
+				name = fmt.Sprintf("%s (%s)", plainName(entry.Name+" "+entry.ID), name)
+			}
+		}
+		rows = append(rows, row)
 		line := name + ": " + p.T(key, i18n.A("stage", stage), i18n.A("next", f.result.Passed+1), i18n.A("problem", problem))
 		if options.format == "csv" {
-			fmt.Fprintf(stderr, "[%d/%d] %s\n", i+1, len(files), line)
+			fmt.Fprintf(stderr, "[%d/%d] %s\n", i+1, len(entries), line)
 		} else {
 			fmt.Fprintln(stdout, line)
 		}
@@ -111,6 +124,7 @@ func parseBuildOptions(args []string, stderr io.Writer) (o buildOptions, err err
 	}
 	flags.StringVar(&o.format, "format", "text", "`format` of the report: text or csv")
 	flags.StringVar(&o.lang, "lang", i18n.English, "`language` of the report: en or zh")
+	flags.BoolVar(&o.byStudent, "students", false, "print the page's table, with one row for each student instead of each file")
 	flags.DurationVar(&o.timeout, "timeout", 10*time.Minute, "time limit for each file")
 	var words []string
 	for len(args) > 0 { // options may follow the files
@@ -139,61 +153,25 @@ func parseBuildOptions(args []string, stderr io.Writer) (o buildOptions, err err
 	return o, err
 }
 
-// findBuilds returns the files with code, and then the students without any.
-func findBuilds(paths []string, stderr io.Writer) (files []*gradedBuild, err error) {
-	var items []buildcheck.Item
-	size := 0
-	add := func(f submission) { files = append(files, &gradedBuild{submission: f, done: make(chan struct{})}) }
-	walker := submissionWalker{
-		maxSize: buildcheck.MaxFile,
-		visit: func(f submission) {
-			isCode := buildcheck.IsCode(f.Name, f.Data) || isArchive(f.Name) || slices.Contains(paths, f.Name)
-			items = append(items, buildcheck.Item{Name: filepath.ToSlash(f.Name), IsCode: isCode})
-			if isCode {
-				size += len(f.Data)
-				add(f)
-			} else {
-				fmt.Fprintf(stderr, "Skipped %s, which isn't a .js file.\n", plainName(f.Name))
-			}
-		},
-		visitFolder: func(name string) { items = append(items, buildcheck.Item{Name: filepath.ToSlash(name)}) },
-		isDone:      func() bool { return len(items) > maxClassFiles || size > maxClassCode },
+// buildVerdict returns the catalog key of a row's sentence, and its fields. An unknown stage is empty.
+func buildVerdict(entry buildcheck.Entry, f *classFile, p *i18n.Printer) (key string, stage any, problem string) {
+	switch {
+	case entry.Obstacle != "":
+		return "build.check.unknown", "", p.T("build.check."+entry.Obstacle, i18n.A("n", maxNestedFiles), i18n.A("about", entry.About))
+	case f.err != nil:
+		return "build.check.unknown", "", f.err.Error()
+	case f.result.Obstacle != "":
+		return "build.check.unknown", "", f.result.Headline(p)
+	case f.result.Problem == nil:
+		return "build.check.all", f.result.Passed, ""
+	case f.result.Passed == 0:
+		return "build.check.none", 0, f.result.Headline(p)
 	}
-	if err := walker.walk(paths); err != nil {
-		return nil, err
-	}
-	if walker.isDone() {
-		return nil, fmt.Errorf("there are more than %d files or %d MB of code; check the class in smaller parts", maxClassFiles, maxClassCode/1_000_000)
-	}
-	for _, name := range buildcheck.WithoutCode(items) {
-		add(submission{Name: name, Err: errNoCode})
-	}
-	if len(files) == 0 {
-		return nil, fmt.Errorf("no .js files found in %s", strings.Join(paths, ", "))
-	}
-	return files, nil
-}
-
-// obstacle says why a file has no grade, in the page's words if the page has them.
-func obstacle(err error, p *i18n.Printer) string {
-	for known, key := range map[error]string{
-		errNoCode:             "build.check.noCode",
-		errSubmissionTooLarge: "build.check.tooLarge",
-		errDamagedArchive:     "build.check.damaged",
-		errEmptyArchive:       "build.check.empty",
-		errCrowdedArchive:     "build.check.manyFiles",
-		errPassword:           "build.check.password",
-		buildcheck.ErrNotText: "build.check.notText",
-	} {
-		if errors.Is(err, known) {
-			return p.T(key, i18n.A("n", maxNestedFiles))
-		}
-	}
-	return usertext.Line(err.Error(), 500)
+	return "build.check.some", f.result.Passed, f.result.Headline(p)
 }
 
 // gradeBuilds works through the files in order, one for each CPU at a time.
-func gradeBuilds(ctx context.Context, files []*gradedBuild, timeout time.Duration) {
+func gradeBuilds(ctx context.Context, files []*classFile, timeout time.Duration) {
 	tooSlow := fmt.Errorf("no result after %s; raise -timeout, or open the file on the page", timeout)
 	slots := make(chan struct{}, runtime.GOMAXPROCS(0))
 	for _, f := range files {
@@ -202,9 +180,7 @@ func gradeBuilds(ctx context.Context, files []*gradedBuild, timeout time.Duratio
 			defer func() { close(f.done); <-slots }()
 			ctx, cancel := context.WithTimeoutCause(ctx, timeout, tooSlow)
 			defer cancel()
-			if f.Err == nil {
-				f.result, f.Err = buildcheck.Grade(ctx, f.Data)
-			}
+			f.result, f.err = buildcheck.Grade(ctx, f.source)
 		}()
 	}
 }

@@ -5,8 +5,10 @@ import (
 	"bytes"
 	"encoding/csv"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -22,7 +24,9 @@ func TestBuildCheckReportsEachFile(t *testing.T) {
 		"memory.js":    {"new Uint8Array(3e8)", "", "more than 256 MB"},
 		"large.js":     {strings.Repeat(" ", 400_001), "", "too large"},
 		"broken.zip":   {"PK", "", "can't be read"},
-		"report.pdf":   {},
+		"report.pdf":   {"", "", "isn't assigned"},
+		"hog.js":       {"const a = []; for (;;) a.push(new Array(1e6).fill(1.5))", "", "more than 256 MB"},
+		"newer.js":     {"// Raft Playground API 99", "", "newer version"},
 	}
 	dir := t.TempDir()
 	for name, c := range cases {
@@ -31,11 +35,10 @@ func TestBuildCheckReportsEachFile(t *testing.T) {
 		}
 	}
 	r := playground(t, nil, "build", "check", dir, "-format", "csv")
-	r.want(t, exitFailed, "report.pdf, which isn't a .js file")
-	r.want(t, exitFailed, "[8/8]")
+	r.want(t, exitFailed, "[11/11]")
 	rows, err := csv.NewReader(strings.NewReader(r.stdout)).ReadAll()
-	if err != nil || len(rows) != 9 {
-		t.Fatalf("got %q and %v, want a header and 8 rows", rows, err)
+	if err != nil || len(rows) != 12 {
+		t.Fatalf("got %q and %v, want a header and 11 rows", rows, err)
 	}
 	for _, row := range rows[1:] {
 		if c := cases[filepath.Base(row[0])]; row[1] != c.stage || !strings.Contains(row[2], c.problem) {
@@ -48,8 +51,14 @@ func TestBuildCheckListsEveryStudent(t *testing.T) {
 	var archive bytes.Buffer
 	w := zip.NewWriter(&archive)
 	// The first two names are in GBK, and the second is also valid UTF-8.
-	for _, name := range []string{"\xd5\xc5\xce\xb0/raft.js", "\xd6\xa3\xce\xb0/README.txt", "M\xfcller/a.pdf", "Cy/"} {
+	for _, name := range []string{"\xd5\xc5\xce\xb0/raft.js", "\xd6\xa3\xce\xb0/README.txt", "M\x81ller/a.pdf", "Cy/"} {
 		if _, err := w.CreateHeader(&zip.FileHeader{Name: name, NonUTF8: true}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	// The Unicode Path field has the checksum of the name "a", so it doesn't apply to the second file.
+	for _, name := range []string{"a", "renamed"} {
+		if _, err := w.CreateHeader(&zip.FileHeader{Name: name, Extra: []byte("up\x0e\x00\x01\x43\xbe\xb7\xe8學生甲")}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -58,10 +67,42 @@ func TestBuildCheckListsEveryStudent(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := playground(t, nil, "build", "check", "-format", "csv", file)
-	r.want(t, exitOK, "[4/4]")
-	for _, row := range []string{"/张伟/raft.js,0,", "/郑伟,,No code", "/Müller,,No code", "/Cy,,No code"} {
+	r.want(t, exitOK, "[6/6]")
+	for _, row := range []string{"/张伟/raft.js,0,", "/郑伟,,No code", "/Müller,,No code", "/Cy,,No code", "/學生甲,,", "/renamed,,"} {
 		if !strings.Contains(r.stdout, row) {
 			t.Errorf("no %q in %q", row, r.stdout)
+		}
+	}
+}
+
+func TestBuildCheckHasARowPerFileOrPerStudent(t *testing.T) {
+	const code = "function onStart("
+	repository := []string{"raft.js", code, "test/a.js", "", "node_modules/a/index.js", code}
+	for i := range maxNestedFiles {
+		repository = append(repository, fmt.Sprint(".git/", i), "")
+	}
+	archive := zipped(t, "ann_11_2_a.zip", zipped(t, "b.zip", zipped(t, repository...)), "ann_11_1_raft.js", code,
+		"=bo_12_3_a.rar", "", "Cy/.git/HEAD", "", "index.html", "")
+	file := filepath.Join(t.TempDir(), "c.zip")
+	if err := os.WriteFile(file, []byte(archive), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for option, want := range map[string][]string{
+		"-students=false": {
+			"\ufefffile,last stage passed,problem\r", "ann_11_2_a.zip/b.zip/raft.js,0,", "ann_11_1_raft.js,0,",
+			`=bo_12_3_a.rar,,"'=bo_12_3_a.rar can't be opened`, "Cy,,No code", "index.html,,This file isn't assigned",
+		},
+		"-students": {
+			"\ufeffname,id,file,last stage passed,problem,not graded\r",
+			"ann,11,ann_11_2_a.zip/b.zip/raft.js,0,Line 1: Syntax error: Unexpected token,ann_11_1_raft.js",
+			"'=bo,12,=bo_12_3_a.rar,,", "Cy,,Cy,,No code", ",,index.html,,",
+		},
+	} {
+		r := playground(t, nil, "build", "check", "-format", "csv", option, file)
+		r.want(t, exitOK, "test/a.js, which belongs to ann")
+		short := strings.NewReplacer(file+"/", "", filepath.ToSlash(file)+"/", "").Replace(r.stdout)
+		if got := strings.Split(strings.TrimSpace(short), "\n"); !slices.EqualFunc(got, want, strings.HasPrefix) {
+			t.Errorf("with %s, got %q, want rows that start with %q", option, got, want)
 		}
 	}
 }

@@ -3,8 +3,10 @@ package main
 import (
 	"archive/zip"
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"io/fs"
 	"os"
@@ -12,6 +14,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"raftplayground/internal/text/textfile"
@@ -24,6 +27,8 @@ import (
 const (
 	maxNestedFiles = 200
 	maxNestedSize  = 20_000_000
+	// Some platforms wrap the student's archive in one more.
+	maxNesting = 2
 )
 
 var (
@@ -31,6 +36,7 @@ var (
 	errDamagedArchive     = errors.New("the ZIP archive can't be read; download it again")
 	errEmptyArchive       = errors.New("the ZIP archive is empty")
 	errCrowdedArchive     = fmt.Errorf("the ZIP archive has more than %d files; extract it first", maxNestedFiles)
+	errDeepArchive        = errors.New("the ZIP archive is inside too many others; extract it first")
 	errPassword           = errors.New("the file is protected by a password; extract the archive first")
 )
 
@@ -38,6 +44,7 @@ var (
 type submission struct {
 	// Name is the file's path. In an archive, it is the archive's path followed by the name of the entry.
 	Name string
+	Time time.Time
 	Data []byte
 	Err  error
 }
@@ -45,13 +52,13 @@ type submission struct {
 // walkSubmissions calls visit for each file in or below the paths, except those that operating systems add. It reads at most
 // maxSize bytes of a file, and fails only if a path or a folder can't be read.
 func walkSubmissions(paths []string, maxSize int64, visit func(submission)) error {
-	return submissionWalker{maxSize: maxSize, visit: visit}.walk(paths)
+	return submissionWalker{sizeLimit: func(string) int64 { return maxSize }, isClutter: isClutter, visit: visit}.walk(paths)
 }
 
 func (w submissionWalker) walk(paths []string) error {
 	for _, root := range paths {
 		err := filepath.WalkDir(root, func(name string, entry fs.DirEntry, err error) error {
-			hidden := err == nil && name != root && isClutter(entry.Name())
+			hidden := err == nil && name != root && w.isClutter(entry.Name())
 			switch {
 			case err != nil:
 				return err
@@ -74,8 +81,10 @@ func (w submissionWalker) walk(paths []string) error {
 }
 
 type submissionWalker struct {
-	maxSize int64
-	visit   func(submission)
+	// A file whose sizeLimit is 0 is visited without being read.
+	sizeLimit func(name string) int64
+	isClutter func(name string) bool
+	visit     func(submission)
 	// The rest are optional. visitFolder gets names that end with a slash, and isDone ends the walk early.
 	visitFolder func(name string)
 	isDone      func() bool
@@ -98,83 +107,143 @@ func isClutter(name string) bool {
 func isArchive(name string) bool { return strings.EqualFold(path.Ext(name), ".zip") }
 
 func (w submissionWalker) file(name string) {
+	f := submission{Name: name}
+	if info, err := os.Stat(name); err == nil {
+		f.Time = info.ModTime()
+	}
 	if !isArchive(name) {
-		data, err := w.read(os.Open(name))
-		w.visit(submission{name, data, err})
+		if limit := w.sizeLimit(name); limit > 0 {
+			f.Data, f.Err = readSubmission(func() (io.ReadCloser, error) { return os.Open(name) }, limit)
+		}
+		w.visit(f)
 		return
 	}
 	archive, err := zip.OpenReader(name)
 	if archive == nil {
-		w.visit(submission{Name: name, Err: damaged(err)})
+		w.refuse(f, damaged(err))
 		return
 	}
 	defer archive.Close()
-	w.archive(name, &archive.Reader, false)
+	w.archive(f, &archive.Reader, 0)
+}
+
+func (w submissionWalker) refuse(f submission, err error) {
+	f.Err = err
+	w.visit(f)
 }
 
 func damaged(err error) error {
 	return fmt.Errorf("%w (%w)", errDamagedArchive, err)
 }
 
-func (w submissionWalker) read(r io.ReadCloser, err error) ([]byte, error) {
+func readSubmission(open func() (io.ReadCloser, error), limit int64) ([]byte, error) {
+	r, err := open()
 	if err != nil {
 		return nil, err
 	}
 	defer r.Close()
-	data, err := io.ReadAll(io.LimitReader(r, w.maxSize+1))
-	if err == nil && int64(len(data)) > w.maxSize {
+	data, err := io.ReadAll(io.LimitReader(r, limit+1))
+	if err == nil && int64(len(data)) > limit {
 		return nil, errSubmissionTooLarge
 	}
 	return data, err
 }
 
-func (w submissionWalker) archive(name string, archive *zip.Reader, nested bool) {
-	found := false
-	hasLegacyNames := slices.ContainsFunc(archive.File, func(f *zip.File) bool { return !utf8.ValidString(f.Name) })
-	for _, entry := range archive.File {
-		if w.stopped() {
+func (w submissionWalker) archive(outer submission, archive *zip.Reader, depth int) {
+	entries := w.entries(archive)
+	if depth > 0 && len(entries) > maxNestedFiles {
+		w.refuse(outer, errCrowdedArchive)
+		return
+	}
+	if !slices.ContainsFunc(entries, func(e archiveEntry) bool { return !e.isFolder() }) {
+		w.refuse(outer, errEmptyArchive)
+		if depth > 0 {
 			return
 		}
-		const utf8Flag, dosHost = 0x800, 0
-		isFromWindows := entry.Flags&utf8Flag == 0 && (entry.CreatorVersion>>8 == dosHost || hasLegacyNames)
-		inner := strings.ReplaceAll(textfile.DecodeName(entry.Name, isFromWindows), `\`, "/")
-		if slices.ContainsFunc(strings.Split(inner, "/"), isClutter) {
-			continue
-		}
-		if strings.HasSuffix(inner, "/") {
-			w.folder(name + "/" + inner)
-			continue
-		}
-		found = true
-		f := submission{Name: name + "/" + inner}
-		reader := w
-		if isArchive(inner) && !nested {
-			reader.maxSize = max(w.maxSize, maxNestedSize)
-		}
-		if entry.Flags&1 != 0 {
-			f.Err = errPassword
-		} else if f.Data, f.Err = reader.read(entry.Open()); f.Err != nil && !errors.Is(f.Err, errSubmissionTooLarge) {
-			f.Data, f.Err = nil, damaged(f.Err)
-		}
-		if f.Err == nil && isArchive(inner) && !nested {
-			w.nested(f)
-		} else {
-			w.visit(f)
-		}
 	}
-	if !found {
-		w.visit(submission{Name: name, Err: errEmptyArchive})
+	// The archives inside a student's archive share its limit.
+	room := max(w.sizeLimit(""), maxNestedSize)
+	for _, entry := range entries {
+		f := submission{Name: outer.Name + "/" + entry.name, Time: entry.file.Modified}
+		switch {
+		case w.stopped():
+			return
+		case entry.isFolder():
+			w.folder(f.Name)
+		case !isArchive(f.Name):
+			if limit := w.sizeLimit(f.Name); limit > 0 {
+				f.Data, f.Err = entry.read(limit)
+			}
+			w.visit(f)
+		case depth == maxNesting:
+			w.refuse(f, errDeepArchive)
+		default:
+			if size := w.nested(f, entry, room, depth+1); depth > 0 {
+				room -= size
+			}
+		}
 	}
 }
 
-func (w submissionWalker) nested(f submission) {
-	archive, err := zip.NewReader(bytes.NewReader(f.Data), int64(len(f.Data)))
-	switch {
-	case archive == nil:
-		w.visit(submission{Name: f.Name, Err: damaged(err)})
-	case len(archive.File) > maxNestedFiles:
-		w.visit(submission{Name: f.Name, Err: errCrowdedArchive})
-	default:
-		w.archive(f.Name, archive, true)
+// nested visits an archive inside another, and returns its size.
+func (w submissionWalker) nested(f submission, entry archiveEntry, limit int64, depth int) int64 {
+	data, err := entry.read(limit)
+	if err != nil {
+		w.refuse(f, err)
+	} else if archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data))); archive == nil {
+		w.refuse(f, damaged(err))
+	} else {
+		w.archive(f, archive, depth)
 	}
+	return int64(len(data))
+}
+
+type archiveEntry struct {
+	name string
+	file *zip.File
+}
+
+func (e archiveEntry) isFolder() bool { return strings.HasSuffix(e.name, "/") }
+
+func (e archiveEntry) read(limit int64) ([]byte, error) {
+	if e.file.Flags&1 != 0 {
+		return nil, errPassword
+	}
+	data, err := readSubmission(e.file.Open, limit)
+	if err != nil && !errors.Is(err, errSubmissionTooLarge) {
+		return nil, damaged(err)
+	}
+	return data, err
+}
+
+// entries leaves out clutter, but keeps the folder around it, which may be all that a student handed in.
+func (w submissionWalker) entries(archive *zip.Reader) (entries []archiveEntry) {
+	hasLegacyNames := slices.ContainsFunc(archive.File, func(f *zip.File) bool { return !utf8.ValidString(f.Name) })
+	folders := map[string]bool{"": true}
+	for _, file := range archive.File {
+		parts := strings.Split(strings.ReplaceAll(entryName(file, hasLegacyNames), `\`, "/"), "/")
+		if end := slices.IndexFunc(parts, w.isClutter); end >= 0 {
+			parts = append(parts[:end], "")
+		}
+		if entry := (archiveEntry{strings.Join(parts, "/"), file}); !folders[entry.name] {
+			folders[entry.name] = entry.isFolder()
+			entries = append(entries, entry)
+		}
+	}
+	return entries
+}
+
+// entryName prefers the Unicode Path field, unless its checksum shows that the file has been renamed since.
+func entryName(file *zip.File, hasLegacyNames bool) string {
+	const utf8Flag, dosHost, unicodePath = 0x800, 0, 0x7075
+	isLegacy, order := file.Flags&utf8Flag == 0, binary.LittleEndian
+	for extra := file.Extra; isLegacy && len(extra) >= 4; {
+		end := min(4+int(order.Uint16(extra[2:])), len(extra))
+		field := extra[4:end]
+		if order.Uint16(extra) == unicodePath && len(field) > 5 && field[0] == 1 && order.Uint32(field[1:]) == crc32.ChecksumIEEE([]byte(file.Name)) {
+			return strings.ToValidUTF8(string(field[5:]), "?")
+		}
+		extra = extra[end:]
+	}
+	return textfile.DecodeName(file.Name, isLegacy && (file.CreatorVersion>>8 == dosHost || hasLegacyNames))
 }

@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"strings"
 
@@ -20,9 +19,6 @@ import (
 const MaxFile = 400_000
 
 const maxMemory = 256 << 20
-
-// ErrNotText means that a file is binary.
-var ErrNotText = errors.New("the file isn't text")
 
 var errMemory = fmt.Errorf("the code needs more than %d MB of memory", maxMemory>>20)
 
@@ -50,6 +46,8 @@ type Result struct {
 	}
 	// Keys are the catalog keys that may describe the problem, best first.
 	Keys []string
+	// Obstacle is set if the problem leaves the grade unknown.
+	Obstacle string
 }
 
 // Headline describes the problem as the page does.
@@ -71,23 +69,25 @@ func (r Result) Headline(p *i18n.Printer) string {
 	return ""
 }
 
-// Grade checks a file in an engine of its own. An error means that the grade is unknown.
-func Grade(ctx context.Context, file []byte) (Result, error) {
+// Decode returns a file's text, however it was saved.
+func Decode(file []byte) string {
 	source, err := textfile.Decode(file)
 	if err != nil {
 		// An unknown code page usually affects only comments.
 		source = bytes.ToValidUTF8(file, []byte("_"))
 	}
-	if bytes.IndexByte(source, 0) >= 0 {
-		return Result{}, ErrNotText
-	}
+	return string(source)
+}
+
+// Grade checks code in an engine of its own. An error means that the grade is unknown.
+func Grade(ctx context.Context, source string) (Result, error) {
 	type outcome struct {
 		result Result
 		err    error
 	}
 	done := make(chan outcome, 1)
 	go func() {
-		result, err := run(ctx, string(source))
+		result, err := run(ctx, source)
 		done <- outcome{result, err}
 	}()
 	// The engine notices an interrupt late if the code spends its time in built-ins, so don't wait for it.
@@ -117,7 +117,7 @@ func run(ctx context.Context, source string) (Result, error) {
 	switch {
 	case ctx.Err() != nil:
 		return Result{}, context.Cause(ctx)
-	case strings.Contains(fmt.Sprint(answer, err), "out of memory"):
+	case err != nil && (err.Error() == "null" || strings.Contains(err.Error(), "out of memory")):
 		return Result{}, errMemory
 	case err != nil:
 		return Result{}, fmt.Errorf("the checker failed: %w", err)
@@ -126,5 +126,8 @@ func run(ctx context.Context, source string) (Result, error) {
 	decoder := json.NewDecoder(strings.NewReader(fmt.Sprint(answer)))
 	decoder.UseNumber()
 	err = decoder.Decode(&result)
+	if result.Obstacle == "memory" {
+		return Result{}, errMemory
+	}
 	return result, err
 }

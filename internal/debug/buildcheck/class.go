@@ -1,92 +1,86 @@
 package buildcheck
 
 import (
-	"path"
+	"encoding/json"
+	"fmt"
 	"regexp"
-	"strings"
 
-	"raftplayground/internal/text/textfile"
+	"raftplayground/internal/debug/jsengine"
+	"raftplayground/static"
 )
 
-// The page has the same rules in static/src/build/class/students.ts. Both are tested with testdata/class.json.
-
-var (
-	header    = regexp.MustCompile(`(?m)^// Raft Playground API \d`)
-	handler   = regexp.MustCompile(`\b(function\s+on[A-Z]\w*\s*\(|(const|let|var)\s+on[A-Z]\w*\s*=)`)
-	codeStart = regexp.MustCompile(`^\s*(//|/\*|["']use strict|(function|const|let|var|class|export)\s)`)
-	// studentPrefix matches the part of a name with which a course platform marks all of one student's files.
-	studentPrefix = regexp.MustCompile(`^(.+_(?:assignsubmission|attempt))_|^([^_]+_(?:LATE_)?\d+)_(?:\d+_|text\.|link\.)`)
-)
-
-// IsCode tells a student's code from prose. Some platforms accept code only as .txt, so such a file's contents decide.
-// Without contents, it counts as code.
-func IsCode(name string, file []byte) bool {
-	name = strings.ToLower(name)
-	if extension := path.Ext(strings.TrimSuffix(name, ".txt")); extension == ".js" || extension == ".mjs" {
-		return true
-	}
-	if path.Ext(name) != ".txt" {
-		return false
-	}
-	if text, err := textfile.Decode(file); err == nil && len(file) > 0 {
-		file = text
-	}
-	return file == nil || header.Match(file) || codeStart.Match(file) && handler.Match(file)
-}
-
-// Item is a file that was handed in, or a folder if its name ends with a slash.
+// Item is a file that was handed in, or a folder: see static/src/build/class/files.ts.
 type Item struct {
-	Name   string
-	IsCode bool
+	Path     string `json:"path"`
+	Time     int64  `json:"time"`
+	Text     string `json:"text"`
+	Obstacle string `json:"obstacle"`
+	IsNamed  bool   `json:"isNamed"`
 }
 
-// WithoutCode returns the folder, or else the first file, of each student who handed in no code.
-func WithoutCode(items []Item) []string { return withoutCode(items, "") }
-
-type student struct {
-	name    string
-	items   []Item
-	hasCode bool
+// Entry is a row of the results before it is graded: see static/src/build/class/roster.ts.
+type Entry struct {
+	Name, ID, Path  string
+	Index           int
+	Obstacle, About string
+	Files, Versions []string
 }
 
-func withoutCode(items []Item, folder string) (names []string) {
-	students, hasLooseCode := studentsIn(items, folder)
-	for _, s := range students {
-		inner, _ := studentsIn(s.items, s.name+"/")
-		withCode := 0
-		for _, one := range inner {
-			if one.hasCode {
-				withCode++
-			}
-		}
-		// A folder holds a class if it is the only one, or if several of its folders have code.
-		if len(students) == 1 && !hasLooseCode || withCode > 1 {
-			names = append(names, withoutCode(s.items, s.name+"/")...)
-		} else if !s.hasCode {
-			names = append(names, s.name)
-		}
+// Roster has a class's rows by student and by file, and the files that belong to nobody.
+type Roster struct{ Students, Files, Unassigned []Entry }
+
+// Class finds the students among files by running the page's rules. Roster reports the errors of the other methods.
+type Class struct {
+	// Clutter matches the names of the files and folders to skip.
+	Clutter *regexp.Regexp
+
+	engine *jsengine.Engine
+	err    error
+}
+
+// NewClass returns a class without files, which the caller must close.
+func NewClass() (*Class, error) {
+	engine, err := jsengine.New(static.Text("build-roster.js"), 0)
+	if err != nil {
+		return nil, fmt.Errorf("can't start the checker: %w", err)
 	}
-	return names
+	c := &Class{engine: engine}
+	c.call("clutter", nil, &c.Clutter)
+	if c.err != nil {
+		c.Close()
+		return nil, fmt.Errorf("can't start the checker: %w", c.err)
+	}
+	return c, nil
 }
 
-func studentsIn(items []Item, folder string) (students []*student, hasLooseCode bool) {
-	byKey := map[string]*student{}
-	for _, item := range items {
-		rest, isInside := strings.CutPrefix(item.Name, folder)
-		first, _, isFolder := strings.Cut(rest, "/")
-		key := first
-		if prefix := studentPrefix.FindStringSubmatch(first); isInside && prefix != nil {
-			key = prefix[1] + prefix[2]
-		} else if !isInside || !isFolder {
-			hasLooseCode = hasLooseCode || item.IsCode
-			continue
-		}
-		if byKey[key] == nil {
-			byKey[key] = &student{name: folder + first}
-			students = append(students, byKey[key])
-		}
-		byKey[key].items = append(byKey[key].items, item)
-		byKey[key].hasCode = byKey[key].hasCode || item.IsCode
+// Close frees the class's memory.
+func (c *Class) Close() { c.engine.Close() }
+
+// SizeLimit returns the most bytes to read of a file, or 0 if its name is enough.
+func (c *Class) SizeLimit(path string) (size int64) {
+	c.call("sizeLimit", path, &size)
+	return size
+}
+
+// Add adds an item. An entry's Index counts the items from 0.
+func (c *Class) Add(item Item) { c.call("add", item, new(int)) }
+
+// Roster divides the items among the students.
+func (c *Class) Roster() (roster Roster, err error) {
+	c.call("roster", nil, &roster)
+	return roster, c.err
+}
+
+func (c *Class) call(function string, argument, result any) {
+	var request []byte
+	var answer any
+	if c.err == nil {
+		request, c.err = json.Marshal(argument)
 	}
-	return students, hasLooseCode
+	if c.err == nil {
+		answer, c.err = c.engine.Call(function, string(request))
+	}
+	if c.err == nil {
+		c.err = json.Unmarshal(fmt.Append(nil, answer), result)
+	}
 }

@@ -12,7 +12,7 @@ import (
 var twoByteRunes = regexp.MustCompile(`^[\x00-\x{7ff}]*[\x{80}-\x{7ff}]{2}[\x00-\x{7ff}]*$`)
 
 // DecodeName decodes a file name that Windows may have written in the system's code page. A name is too short for Decode to
-// recognize Chinese. If isFromWindows is false, valid UTF-8 is left as it is.
+// recognize Chinese. If isFromWindows is false, valid UTF-8 is left as it is. The last resort is the ZIP format's code page, 437.
 func DecodeName(raw string, isFromWindows bool) string {
 	if utf8.ValidString(raw) && !(isFromWindows && twoByteRunes.MatchString(raw)) {
 		return raw
@@ -22,7 +22,7 @@ func DecodeName(raw string, isFromWindows bool) string {
 		if utf8.ValidString(raw) {
 			return raw
 		}
-		text, err = decode([]byte(raw), charmap.Windows1252)
+		text, err = decode([]byte(raw), charmap.CodePage437)
 	}
 	if err != nil {
 		return strings.ToValidUTF8(raw, "?")

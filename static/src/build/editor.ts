@@ -24,17 +24,22 @@ const ranLines = StateField.define<DecorationSet>({
 export class Editor {
   readonly #view: EditorView;
 
-  constructor(doc: string, words: Translator, onEdit: () => void) {
-    const keys = [{ key: "Tab", run: acceptCompletion }, indentWithTab];
+  /** Without `onEdit`, the code is read-only. */
+  constructor(doc: string, words: Translator, onEdit?: () => void) {
+    const keys = onEdit ? [{ key: "Tab", run: acceptCompletion }, indentWithTab] : [];
     const extensions = [
       [lineNumbers(), history(), indentOnInput(), bracketMatching(), closeBrackets(), EditorView.lineWrapping],
       [javascriptLanguage, syntaxHighlighting(classHighlighter), ranLines],
       autocompletion({ override: [completions(words), localCompletionSource], icons: false }),
       keymap.of([...keys, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
+      [EditorState.readOnly.of(!onEdit), EditorView.editable.of(Boolean(onEdit))],
       EditorState.phrases.of({ Completions: words.t("build.completions") }),
-      EditorView.contentAttributes.of({ "aria-label": words.t("build.editor"), tabindex: "0" }),
+      EditorView.contentAttributes.of({
+        "aria-label": words.t(onEdit ? "build.editor" : "build.tab.code"),
+        tabindex: "0",
+      }),
       EditorView.updateListener.of(({ transactions }) => {
-        if (transactions.some((one) => one.docChanged && !one.annotation(Transaction.remote))) onEdit();
+        if (transactions.some((one) => one.docChanged && !one.annotation(Transaction.remote))) onEdit?.();
       }),
     ];
     this.#view = new EditorView({ doc, extensions });

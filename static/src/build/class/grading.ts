@@ -1,20 +1,21 @@
-// The teacher's page: it grades a class's files in sandboxes, and plays each failing run in the picture.
+// The teacher's page: it grades a class's files in sandboxes, and shows a student's code and failing run.
 
-import { html, nothing, render, type TemplateResult } from "lit-html";
+import { html, nothing, render } from "lit-html";
 
 import { saveBlob } from "../../browser/download";
 import { button, card } from "../../views/card";
 import type { Translator } from "../../words/i18n";
+import { Editor } from "../editor";
 import type { Problem } from "../engine/failure";
-import { stages } from "../engine/stages";
 import { onDrop, showTab, watchTabs } from "../frame";
 import { Player } from "../player";
-import { prose } from "../reference";
 import { type RunCard, reportOf } from "../run-card";
 import { Sandbox } from "../sandbox";
+import { tableView, workView } from "./results";
+import { rosterOf } from "./roster";
 import { Strikes } from "./strikes";
 import { limits, readClass } from "./submissions";
-import { csv, isPending, oneLine, problemOf, type Row } from "./table";
+import { csv, isPending, problemOf, type Row } from "./table";
 
 /** The command's default limit for a file. */
 const timeoutMs = 10 * 60_000;
@@ -26,6 +27,7 @@ export class Grading {
   readonly #runCard: RunCard;
   readonly #running = new Set<Sandbox>();
   readonly #strikes = new Strikes();
+  readonly #editor: Editor;
   #viewer: Sandbox;
   #rows: Row[] = [];
   #selected: Row | undefined;
@@ -44,12 +46,12 @@ export class Grading {
       (problem) => this.#report(problem),
     );
     this.#runCard = main.querySelector("pg-build-run") as RunCard;
-    this.#runCard.report = {
-      title: words.t("build.class.run"),
-      texts: [words.t("build.class.run.how")],
-      steps: [],
-      lines: [],
-      isPlay: false,
+    this.#editor = new Editor("", words);
+    this.#runCard.onCall = (call) =>
+      this.#editor.showRan(call && this.player.shown?.source === this.#selected?.code ? call.lines : []);
+    this.#runCard.onPick = ({ handler }, opens) => {
+      if (opens) showTab("code");
+      this.#editor.reveal(this.#editor.lineOf(handler));
     };
     const task = main.querySelector("#task") as HTMLElement;
     task.replaceChildren();
@@ -69,25 +71,32 @@ export class Grading {
     const drop = ++this.#drops;
     for (const sandbox of this.#running) sandbox.close();
     [this.#rows, this.#notice, this.#isBusy] = [[], undefined, true];
-    this.#draw();
+    this.#deselect();
     const found = await readClass(files).catch(() => []);
     if (drop !== this.#drops) return;
-    const rows: Row[] = [...(found ?? [])];
+    const { students, unassigned } = rosterOf(found ?? []);
+    const rows: Row[] = [...students, ...unassigned].map((entry) => ({
+      ...entry,
+      code: entry.obstacle && entry.obstacle !== "pasted" ? undefined : found?.[entry.index]?.text,
+    }));
     this.#rows = rows;
-    if (rows.length === 0)
+    if (students.length === 0)
       this.#notice = this.#words.t(found ? "build.class.nothing" : "build.check.limits", this.#limits);
     this.#draw();
-    const grade = async (queue: number[], isLastTry: boolean): Promise<void> => {
-      for (let i = queue.shift(); i !== undefined && drop === this.#drops; i = queue.shift()) {
-        const row = await this.#grade(rows[i] as Row);
-        if (isLastTry || row.obstacle === undefined) rows[i] = row;
+    const grade = async (queue: Row[], isLastTry: boolean): Promise<void> => {
+      for (let row = queue.shift(); row !== undefined && drop === this.#drops; row = queue.shift()) {
+        const result = await this.#grade(row);
+        if (!isLastTry && result.obstacle) continue;
+        for (const member of rows) if (member.index === row.index) Object.assign(member, result);
+        if (drop === this.#drops && this.#selected?.index === row.index) this.#select(this.#selected);
         this.#draw();
       }
     };
-    const pending = (): number[] => rows.flatMap((row, i) => (isPending(row) ? [i] : []));
+    // The members of a group share one file.
+    const pending = (): Row[] => rows.filter((row, i) => isPending(row) && row.index !== rows[i - 1]?.index);
     // The files that were running when the tab crashed go first and alone, so that a second crash identifies one.
     await grade(
-      pending().filter((i) => this.#strikes.of(rows[i]?.name ?? "") > 0),
+      pending().filter(({ path }) => this.#strikes.of(path) > 0),
       true,
     );
     const [queue, workers] = [pending(), Math.min(navigator.hardwareConcurrency || 2, 8)];
@@ -99,42 +108,69 @@ export class Grading {
   }
 
   /** Each file gets a separate sandbox, so that one student's code can't affect another's grade. */
-  async #grade(row: Row): Promise<Row> {
-    if (this.#strikes.of(row.name) > 1) return { ...row, obstacle: "stuck" };
+  async #grade(row: Row): Promise<Pick<Row, "obstacle" | "grade" | "failure">> {
+    if (this.#strikes.of(row.path) > 1) return { obstacle: "stuck" };
     const sandbox = new Sandbox(this.#main);
     this.#running.add(sandbox);
     const timer = setTimeout(() => sandbox.close(), timeoutMs);
-    const grade = await this.#strikes.during(row.name, () => sandbox.ask({ do: "grade", source: row.code ?? "" }));
+    const grade = await this.#strikes.during(row.path, () => sandbox.ask({ do: "grade", source: row.code ?? "" }));
     clearTimeout(timer);
     sandbox.close();
     this.#running.delete(sandbox);
     const { problem } = grade;
-    if (problem?.code === "noWorker") return { ...row, obstacle: "noWorker" };
+    if (problem?.code === "noWorker") return { obstacle: "noWorker" };
+    if (grade.obstacle) return grade.obstacle === "memory" ? { obstacle: "stuck" } : { failure: grade };
     const isUnknown = problem ? problem.code === "stuck" : grade.passed === undefined;
-    return isUnknown ? { ...row, obstacle: "stuck" } : { ...row, grade: { passed: 0, ...grade } };
+    return isUnknown ? { obstacle: "stuck" } : { grade: { passed: 0, ...grade } };
   }
 
-  #watch(row: Row): void {
-    const { code: source = "", grade: { plan } = {} } = row;
-    if (plan === undefined) return;
+  #select(row: Row): void {
+    const { code: source = "", grade: { plan, problem } = {} } = row;
     this.#selected = row;
     this.#viewer.close();
     this.#viewer = new Sandbox(this.#main);
-    showTab("picture");
+    this.#editor.code = source;
+    this.#runCard.report = {
+      title: problemOf(row, this.#words),
+      tone: "wrong",
+      texts: [],
+      steps: [],
+      lines: [],
+      isPlay: false,
+    };
     this.#draw();
-    void this.player.show({ source, plan, actions: [] });
+    this.#main.querySelector("tr[aria-current]")?.scrollIntoView({ block: "nearest" });
+    this.#point(problem?.line, problemOf(row, this.#words));
+    if (plan) void this.player.show({ source, plan, actions: [] });
+  }
+
+  #deselect(): void {
+    this.#selected = undefined;
+    this.#viewer.close();
+    showTab("code");
+    this.#draw();
+  }
+
+  #point(line: number | undefined, message: string): void {
+    this.#editor.showError(line, message.replaceAll("`", ""));
+    this.#editor.reveal(line ?? 1);
   }
 
   #report(obstacle: Problem | undefined): void {
-    const row = this.#selected as Row;
+    const row = this.#selected;
+    if (row === undefined) return;
     const report = reportOf(this.player.shown, obstacle, this.#words);
-    const back = { label: this.#words.t("build.play.back"), press: () => this.#watch(row) };
+    const cause = obstacle ? undefined : this.player.shown?.run.causes[0];
+    if (cause) this.#point(cause.line ?? this.#editor.lineOf(cause.handler), report.texts[0] ?? "");
+    const back = { label: this.#words.t("build.play.back"), press: () => this.#select(row) };
     this.#runCard.report = { ...report, actions: report.isPlay ? [back] : [] };
   }
 
   #draw(): void {
     const [{ t }, rows] = [this.#words, this.#rows];
-    const done = rows.filter((row) => !isPending(row)).length;
+    const selected = this.#selected;
+    const students = rows.filter(({ obstacle }) => obstacle !== "unassigned");
+    const done = students.filter((row) => !isPending(row)).length;
     const choose = ({ target }: Event): void => {
       const input = target as HTMLInputElement;
       if (input.files?.length) void this.#open([...input.files]);
@@ -147,30 +183,20 @@ export class Grading {
       body: html`<div role="alert">${this.#notice && html`<p class="callout warning">${this.#notice}</p>`}</div>
         ${
           rows.length > 0
-            ? html`<progress max=${rows.length} value=${done} aria-label=${t("build.class.title")}></progress>
-          <div class="grades" role="group" aria-label=${t("build.class.files")} tabindex="0"><table>
-            <tr><th scope="col">${t("build.drawer.file")}</th><th scope="col">${t("build.class.stage")}</th></tr>
-            ${rows.map((row) => this.#row(row))}
-          </table></div>`
+            ? html`<progress ?hidden=${!this.#isBusy} max=${students.length || 1} value=${done} aria-label=${t("build.class.title")}></progress>
+          <div class="results">
+            ${tableView(rows, selected, (row) => (row === selected ? this.#deselect() : this.#select(row)), this.#words)}
+            ${selected && workView(selected, this.#editor.element, this.#words)}
+          </div>`
             : html`<div class="target"><p>${t("build.class.about")}</p>${chooser}<p>${t("build.class.private")}</p><p>${t("build.class.limits", this.#limits)}</p></div>`
         }`,
       footer:
         (this.#isBusy || rows.length > 0) &&
-        html`<p role="status">${rows.length > 0 ? t("build.class.progress", { done, n: rows.length }) : t("build.class.reading")}</p>
+        html`<p role="status">${rows.length > 0 ? t("build.class.progress", { done, n: students.length }) : t("build.class.reading")}</p>
         ${rows.length > 0 ? [chooser, button({ label: t("build.class.csv"), press: save, disabled: this.#isBusy }, "main")] : nothing}`,
     });
     document.body.dataset["state"] = this.#isBusy ? "checking" : "done";
+    document.body.toggleAttribute("data-run", selected?.grade?.plan !== undefined);
     render(view, this.#main.querySelector("#task") as HTMLElement);
-  }
-
-  #row(row: Row): TemplateResult {
-    const { grade } = row;
-    const problem = prose(problemOf(row, this.#words));
-    // The archive's name is the same in every row.
-    const name = oneLine(row.name.replace(/^[^/]*\.zip\//i, ""));
-    return html`<tr aria-current=${row === this.#selected ? "true" : nothing}>
-      <td><b>${name}</b>${grade?.plan ? html`<button type="button" @click=${() => this.#watch(row)}>▶\uFE0E ${problem}</button>` : problem}</td>
-      <td ?data-passed=${grade?.passed === stages.length}>${grade?.passed ?? (isPending(row) ? "…" : "–")}</td>
-    </tr>`;
   }
 }

@@ -1,20 +1,29 @@
-// A class's results, and the same CSV as `playground build check -format csv` prints.
+// A class's results, and the same CSV as `playground build check -students -format csv` prints.
 
 import type { Translator } from "../../words/i18n";
 import type { Answer } from "../engine/service";
 import { headline } from "../story";
-import { limits, type Submission } from "./submissions";
+import type { Entry } from "./roster";
+import { limits } from "./submissions";
 
-export type Row = Submission & { readonly grade?: Answer };
+/** `failure` is the checker's answer for code that it couldn't run. */
+export type Row = Omit<Entry, "obstacle"> & {
+  readonly code?: string | undefined;
+  obstacle?: string | undefined;
+  grade?: Answer;
+  failure?: Answer;
+};
 
-export function isPending({ obstacle, grade }: Row): boolean {
-  return obstacle === undefined && grade === undefined;
+export function isPending({ obstacle, grade, failure }: Row): boolean {
+  return (obstacle ?? grade ?? failure) === undefined;
 }
 
-export function problemOf({ obstacle, grade }: Row, words: Translator): string {
-  if (obstacle) return words.first([`build.check.${obstacle}`], { n: limits.nestedFiles }) ?? obstacle;
-  if (grade?.problem === undefined) return "";
-  const [{ line }, text] = [grade.problem, headline(grade.problem, words)];
+export function problemOf({ obstacle, about, grade, failure }: Row, words: Translator): string {
+  if (obstacle)
+    return oneLine(words.first([`build.check.${obstacle}`], { n: limits.nestedFiles, about }) ?? obstacle, 500);
+  const { problem } = grade ?? failure ?? {};
+  if (problem === undefined) return "";
+  const [{ line }, text] = [problem, headline(problem, words)];
   return oneLine(line ? words.t("build.atLine", { line, text }) : text, 500);
 }
 
@@ -27,8 +36,12 @@ export function oneLine(text: string, most = 1000): string {
 }
 
 export function csv(rows: readonly Row[], words: Translator): string {
-  const cells = rows.map((row) => [oneLine(row.name), String(row.grade?.passed ?? ""), problemOf(row, words)]);
-  const lines = [["file", "last stage passed", "problem"], ...cells].map((row) => `${row.map(cell).join()}\r\n`);
+  const header = ["name", "id", "file", "last stage passed", "problem", "not graded"];
+  const cells = rows.map((row) => {
+    const { name, id, path, grade, versions } = row;
+    return [name, id, path, String(grade?.passed ?? ""), problemOf(row, words), versions.join("; ")];
+  });
+  const lines = [header, ...cells].map((row) => `${row.map(cell).join()}\r\n`);
   // The byte-order mark tells Excel that the file is UTF-8.
   return `\ufeff${lines.join("")}`;
 }
@@ -37,6 +50,6 @@ export function csv(rows: readonly Row[], words: Translator): string {
 const formula = /(^|[,;|"'])([\p{Z}\p{Cf}]*)([=+\-@\u2212\uff1d\uff0b\uff0d\uff20\ufe66\ufe62\ufe63\ufe6b])/gu;
 
 function cell(text: string): string {
-  const safe = text.replace(formula, "$1$2'$3");
+  const safe = oneLine(text).replace(formula, "$1$2'$3");
   return /[",]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }

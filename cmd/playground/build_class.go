@@ -1,0 +1,107 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftplayground/internal/debug/buildcheck"
+)
+
+// The page has the same limits: see static/src/build/class/submissions.ts.
+const (
+	maxClassFiles = 10_000
+	maxClassCode  = 200_000_000
+)
+
+// classFile is a file or folder that was handed in. If it is graded, it has its result or its err once done is closed.
+type classFile struct {
+	path, source string
+	err          error
+	result       buildcheck.Result
+	done         chan struct{}
+}
+
+// readClass returns the roster, and the files that its entries refer to.
+func readClass(class *buildcheck.Class, paths []string) (roster buildcheck.Roster, files []*classFile, err error) {
+	size := 0
+	add := func(f submission) {
+		source := buildcheck.Decode(f.Data)
+		size += len(f.Data)
+		files = append(files, &classFile{path: f.Name, source: source, err: f.Err})
+		class.Add(buildcheck.Item{
+			Path: filepath.ToSlash(f.Name), Time: f.Time.Unix(), Text: source,
+			Obstacle: obstacleOf(f.Err), IsNamed: slices.Contains(paths, f.Name),
+		})
+	}
+	walker := submissionWalker{
+		sizeLimit: func(name string) int64 {
+			if slices.Contains(paths, name) {
+				return max(buildcheck.MaxFile, class.SizeLimit(name))
+			}
+			return class.SizeLimit(name)
+		},
+		isClutter:   class.Clutter.MatchString,
+		visit:       add,
+		visitFolder: func(name string) { add(submission{Name: name}) },
+		isDone:      func() bool { return len(files) > maxClassFiles || size > maxClassCode },
+	}
+	if err := walker.walk(paths); err != nil {
+		return roster, nil, err
+	}
+	if walker.isDone() {
+		return roster, nil, fmt.Errorf("there are more than %d files or %d MB of code; check the class in smaller parts", maxClassFiles, maxClassCode/1_000_000)
+	}
+	if roster, err = class.Roster(); err == nil && len(roster.Files) == 0 {
+		err = fmt.Errorf("no .js files found in %s", strings.Join(paths, ", "))
+	}
+	return roster, files, err
+}
+
+// obstacleOf returns the end of the catalog key that says why a file can't be read.
+func obstacleOf(err error) string {
+	if err == nil {
+		return ""
+	}
+	for known, obstacle := range map[error]string{
+		errSubmissionTooLarge: "tooLarge",
+		errDamagedArchive:     "damaged",
+		errEmptyArchive:       "empty",
+		errCrowdedArchive:     "manyFiles",
+		errDeepArchive:        "tooDeep",
+		errPassword:           "password",
+	} {
+		if errors.Is(err, known) {
+			return obstacle
+		}
+	}
+	return "unreadable"
+}
+
+// classRows returns the report's rows, and accounts for all other files on stderr.
+func classRows(roster buildcheck.Roster, byStudent bool, stderr io.Writer) []buildcheck.Entry {
+	rows := roster.Files
+	if byStudent {
+		rows = roster.Students
+	}
+	hasRow := map[string]bool{}
+	for _, row := range rows {
+		hasRow[row.Path] = true
+	}
+	for _, student := range roster.Students {
+		for _, path := range student.Files {
+			if !hasRow[path] {
+				fmt.Fprintf(stderr, "Skipped %s, which belongs to %s.\n", plainName(path), plainName(student.Name))
+			}
+		}
+	}
+	for _, row := range roster.Unassigned {
+		if !hasRow[row.Path] {
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}

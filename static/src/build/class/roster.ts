@@ -1,0 +1,106 @@
+// The rows of a class's results, before anything is graded.
+
+import { type Item, isAccessory } from "./files";
+import type { Person } from "./names";
+import { type ClassFile, divide, type Owner } from "./students";
+
+export type Entry = Person & {
+  /** The file that decides the row, or else the student's folder or first file. */
+  readonly path: string;
+  /** That file's place among the items, or -1. */
+  readonly index: number;
+  /** The end of the catalog key that says why there is nothing to grade. */
+  readonly obstacle?: string | undefined;
+  /** The names of the files that the obstacle is about. */
+  readonly about: string;
+  /** The paths of all the row's files. */
+  readonly files: readonly string[];
+  /** Those that may also hold the student's code. */
+  readonly versions: readonly string[];
+};
+
+export type Roster = {
+  readonly students: readonly Entry[];
+  /** The command's default: each file with code, and then each student without any. */
+  readonly files: readonly Entry[];
+  readonly unassigned: readonly Entry[];
+};
+
+export function rosterOf(items: readonly Item[]): Roster {
+  const { owners, unassigned } = divide(items);
+  const [students, withoutCode]: [Entry[], Entry[]] = [[], []];
+  const checked = new Set(unassigned.filter(({ isNamed }) => isNamed));
+  for (const owner of owners) {
+    const all = owner.parts.flatMap(({ files }) => files);
+    const candidates = candidatesOf(owner);
+    const [best, ...others] = candidates;
+    const entry = best ? entryOf(best) : emptyEntry(owner, all);
+    const [files, versions] = [all.map(({ path }) => path), others.map(({ path }) => path)];
+    for (const { name, id } of owner.people) students.push({ ...entry, name, id, files, versions });
+    for (const file of [...candidates, ...all.filter(({ isNamed }) => isNamed)]) checked.add(file);
+    if (!best) withoutCode.push(entry);
+  }
+  return {
+    students,
+    files: [...[...checked].sort((a, b) => a.index - b.index).map(entryOf), ...withoutCode],
+    unassigned: unassigned.map((file) => ({ ...entryOf(file), obstacle: "unassigned" })),
+  };
+}
+
+const baseOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+
+function entryOf({ path, index, obstacle }: ClassFile): Entry {
+  return { name: "", id: "", path, index, obstacle, about: baseOf(path), files: [path], versions: [] };
+}
+
+function emptyEntry({ parts, people }: Owner, files: readonly ClassFile[]): Entry {
+  const names = files.slice(0, 4).map(({ path }, i) => (i < 3 ? baseOf(path) : "…"));
+  const [path, obstacle] = [parts[0]?.path ?? people[0]?.name ?? "", files.length > 0 ? "noHandlers" : "noCode"];
+  return { name: "", id: "", path, index: -1, obstacle, about: names.join(", "), files: [], versions: [] };
+}
+
+const preference = ["other", "script", "closed", "code"];
+
+/** The files that may be a student's solution. The latest that defines handlers comes first. */
+function candidatesOf({ parts }: Owner): ClassFile[] {
+  const hasCode = parts.some(({ files }) => files.some(({ kind }) => kind === "code"));
+  const hasAttempts = parts.every(({ mark, files }) => mark?.attempt || files.every(({ kind }) => kind === "other"));
+  const ranked = parts.flatMap(({ path, mark, files }) =>
+    files.flatMap((file) => {
+      const { kind, time = 0, text = "" } = file;
+      const name = baseOf(file.path);
+      const isMain = !isAccessory(file.path.slice(path.length) || name);
+      // A script without handlers is graded only if it is evidently meant as the solution.
+      const isMeant = !hasCode && isMain && (files.length === 1 || /raft/i.test(name));
+      if (kind === "other" || (kind === "script" && !isMeant)) return [];
+      const attempt = hasAttempts ? (mark?.attempt ?? 0) : 0;
+      return [
+        {
+          file,
+          rank: [
+            preference.indexOf(kind),
+            Number(isMain),
+            attempt,
+            time,
+            copyNumber(name),
+            folderNumber(file.path),
+            text.length,
+          ],
+        },
+      ];
+    }),
+  );
+  ranked.sort((a, b) => b.rank.map((value, i) => value - (a.rank[i] ?? 0)).find(Boolean) ?? 0);
+  return ranked.map(({ file }) => file);
+}
+
+/** The number of a folder such as v2 or 2026-12-03. */
+function folderNumber(path: string): number {
+  return Number(path.split("/").slice(-2, -1).join().replace(/\D/g, ""));
+}
+
+/** Some platforms give all files the same time. A browser calls later downloads raft (1).js or raft-2.js. */
+function copyNumber(name: string): number {
+  const [found, number] = /raft(?:[ (_v-]{0,3}(\d{1,2})\)?)?\.\w+$/i.exec(name) ?? [];
+  return found ? Number(number ?? 0) : -1;
+}
