@@ -67,6 +67,8 @@ test("finishing shows the storm and the metrics, and the course page the progres
   assert.match(await paste(page, ours(9)), /Ann wrote x = 2 and was told OK/);
   await page.locator(".story [aria-current]", { hasText: words("build.story.cause") }).waitFor();
   const heightOf = async (selector: string) => (await page.locator(selector).boundingBox())?.height ?? 0;
+  assert.ok((await heightOf(".cm-editor")) > 0.65 * (await heightOf("#task")));
+  await press(page, "build.drawer.task");
   assert.ok((await heightOf(".story")) > 300);
   await press(page, "build.drawer.api");
   assert.ok((await heightOf(".cm-editor")) > 350);
@@ -81,6 +83,7 @@ test("finishing shows the storm and the metrics, and the course page the progres
   // The storm has values too, until the learner's own cluster replaces it.
   await page.getByRole("button", { name: words("build.play.again") }).waitFor();
   await page.locator('.applied-value[data-of="S5"]', { hasText: /^1$/ }).waitFor();
+  await page.getByRole("heading", { name: "Ann wrote x = 1 and was told OK" }).waitFor();
   await press(page, "build.play.read");
   await page.locator('pg-ring [data-client="Bo"]', { hasText: "x → 1" }).waitFor();
   const n = String(await page.locator("#task nav button").count());
@@ -159,17 +162,33 @@ test("work survives a second tab, our code and a download (a phone, in Chinese)"
   assert.ok(await page.evaluate(() => document.body.scrollWidth <= innerWidth));
 });
 
+test("a download that scores less offers the code that passed", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/build`, still);
+  assert.match(await paste(page, ours(1)), /passes stage 1/);
+  await paste(page, `${ours(1)}if (`);
+  await page.reload();
+  await press(page, "build.drawer.file");
+  await Promise.all([page.waitForEvent("download"), press(page, "build.file.download")]);
+  const best = (verb: string) => page.getByRole("button", { name: words(`build.file.best.${verb}`, { stage: "1" }) });
+  const [download] = await Promise.all([page.waitForEvent("download"), best("download").click()]);
+  assert.equal(await readFile(await download.path(), "utf8"), ours(1));
+  await best("restore").click();
+  assert.match(await verdict(page), /passes stage 1/);
+});
+
 test("a teacher gets the command's CSV, and watches a failing run", async ({ program, visit }) => {
   const code = edited("votes.add(reply.from)", "votes.add({})", ours(10));
   const archive = await zipOf({
     "\xd5\xc5\xce\xb0/raft.js": code,
     "\xd6\xa3\xce\xb0/README.txt": "I ran out of time.",
-    "M\xfcller/work.zip": await zipOf({
+    "M\x81ller/work.zip": await zipOf({
       "raft.txt": "function onStart() { throw ',=1+1 \"<b>\"' }",
       "a.pdf": " ".repeat(5e5),
     }),
     "Ann/raft.js": "\nlet x = ;",
     "Bo/": "",
+    "00123-Flo/raft.rar": "",
+    "index.html": "",
     "Cy/large.js": " ".repeat(400_001),
     "Di/broken.zip": "PK",
     "Ed/binary.js": "abcdefgh\0",
@@ -181,16 +200,18 @@ test("a teacher gets the command's CSV, and watches a failing run", async ({ pro
     const { page } = await visit(`${program.url}/teaching`, still);
     await page.getByRole("link", { name: words("build.class.title") }).click();
     await page.locator('input[type="file"]').setInputFiles(join(folder, "c.zip"));
-    await page.locator('body[data-state="done"]', { hasText: "8 of 8 done" }).waitFor();
+    await page.locator('body[data-state="done"]', { hasText: "9 of 9 done" }).waitFor();
     const [download] = await Promise.all([page.waitForEvent("download"), press(page, "build.class.csv")]);
     const csv = await readFile(await download.path(), "utf8");
-    assert.match(csv, /张伟\/raft.js,2,.*Müller\/work.zip\/raft.txt,0,.*郑伟,,No code.*Bo,,No code/s);
-    const command = ["build", "check", "-format", "csv", "c.zip"];
+    assert.match(csv, /张伟\/raft.js,2,.*郑伟,,No code.*Müller\/work.zip\/raft.txt,0,.*Bo,,No code.*index.html,,/s);
+    const command = ["build", "check", "-students", "-format", "csv", "c.zip"];
     const run = promisify(execFile)(process.env["PLAYGROUND_PROGRAM"] ?? "", command, { cwd: folder });
     assert.equal(csv, (await run.catch((failed: { stdout: string }) => failed)).stdout);
 
     await page.getByRole("row", { name: /张伟/ }).getByRole("button").click();
     await page.locator("pg-build-run", { hasText: /votes from only 2 of 5/ }).waitFor();
+    await page.locator(".work .cm-line", { hasText: "votes.add({})" }).waitFor();
+    await page.locator(".grades li", { hasText: "index.html" }).waitFor();
     await noViolationsInBothThemes(page, "with a class");
     assert.equal(await page.evaluate(() => localStorage.getItem("pg-build")), null);
   } finally {
@@ -203,7 +224,7 @@ test("a file that has crashed the teacher's tab twice gets no grade, and the oth
   await page.evaluate(() => Object.assign(sessionStorage, { "pg-build-strikes-a.js": 2, "pg-build-strikes-b.js": 1 }));
   const files = ["a.js", "b.js"].map((name) => ({ name, mimeType: "text/javascript", buffer: Buffer.from("@") }));
   await page.locator('input[type="file"]').setInputFiles(files);
-  await page.locator(".grades", { hasText: /a\.js.*didn't finish.*–.*b\.js.*Syntax error.*0/s }).waitFor();
+  await page.locator(".grades", { hasText: /didn't finish.*a\.js.*–.*Syntax error.*b\.js.*0/s }).waitFor();
   assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage).filter((key) => key.includes("strikes"))), [
     "pg-build-strikes-a.js",
   ]);

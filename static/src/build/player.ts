@@ -40,11 +40,16 @@ const longestRun: Micros = 20_000_000;
 /** A failure plays its last steps in about this many seconds. */
 const [shownSteps, shownSeconds] = [16, 6];
 
+/** An action takes effect within this time. */
+const effectTime: Micros = 10;
+
 const stormSpeed = 0.25;
 
 export class Player {
   readonly line: PlaybackLine;
   shown: Shown | undefined;
+  /** The latest script, until its replay arrives. */
+  #pending: Script | undefined;
   readonly #ask: (request: Request & { readonly source: string }) => Promise<Answer>;
   readonly #words: Translator;
   readonly #onChange: (problem: Problem | undefined) => void;
@@ -63,6 +68,8 @@ export class Player {
 
   /** Starts five servers with no script. A `first` command follows once they have had time to elect a leader. */
   playFreely(source: string, stage: number, first?: Command): Promise<void> {
+    const queued = first && this.#pending?.source === source ? this.#queue(first, 0) : undefined;
+    if (queued !== undefined) return queued;
     const plan = { stage, size: 5, seed: 2, moves: [], calms: false };
     const start: Action = { at: 0, command: { do: "play" } };
     return this.show({ source, plan, actions: [start, ...(first ? [{ at: 400_000, command: first }] : [])] });
@@ -70,7 +77,9 @@ export class Player {
 
   /** A failure that is like the one before opens at its end, so that the picture stays still while the learner types. */
   async show(script: Script): Promise<void> {
+    this.#pending = script;
     const { run, problem } = await this.#ask({ do: "replay", ...script });
+    if (this.#pending === script) this.#pending = undefined;
     if (run !== undefined) {
       const action = script.actions.at(-1);
       const isNew = run.end !== this.shown?.run.end || run.problem?.code !== this.shown.run.problem?.code;
@@ -79,8 +88,7 @@ export class Player {
       const speed: Command = { do: "speed", x: (shownSteps * latency) / 1e6 / shownSeconds };
       const start = Math.max(0, run.end - shownSteps * latency);
       this.shown = { ...script, run };
-      // An action takes effect a few microseconds after its time.
-      const after = action && Math.min(run.end, action.at + 10);
+      const after = action && Math.min(run.end, action.at + effectTime);
       if (!action && script.plan.isStorm && !run.problem && moves)
         this.line.show(playback(run), 0, [{ do: "speed", x: stormSpeed }, { do: "play" }]);
       else if (after === run.end || (!action && !(isNew && moves))) this.line.show(playback(run), run.end, []);
@@ -90,6 +98,14 @@ export class Player {
     if (run || problem) this.#onChange(problem);
   }
 
+  /** Adds a command after the actions that the picture doesn't show yet, if there are any. */
+  #queue(command: Command, now: Micros): Promise<void> | undefined {
+    const [script, last] = [this.#pending, this.#pending?.actions.at(-1)];
+    if (script === undefined || last === undefined) return undefined;
+    const at = Math.max(last.at + effectTime, script.plan === this.shown?.plan ? now : 0);
+    return this.show({ ...script, actions: [...script.actions, { at, command }] });
+  }
+
   #act(command: Command, at: Micros): Promise<void> | undefined {
     if (this.shown === undefined) return undefined;
     const { source, plan, actions, run } = this.shown;
@@ -97,7 +113,8 @@ export class Player {
     if (!goesOn && !gestures.includes(command.do)) return undefined;
     const earlier = actions.filter((action) => action.at < at);
     const isForClient = "message" in command && isClientMessage(Number(command.message));
-    if (at <= longestRun && !isForClient) return this.show({ source, plan, actions: [...earlier, { at, command }] });
+    if (at <= longestRun && !isForClient)
+      return this.#queue(command, at) ?? this.show({ source, plan, actions: [...earlier, { at, command }] });
     // The acknowledgment would dismiss the notice.
     const text = this.#words.t(isForClient ? "trace.refusal.attached" : "build.play.limit", { n: longestRun / 1e6 });
     setTimeout(() => raise(document.body, { kind: "why", text }));

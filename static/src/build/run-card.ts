@@ -20,11 +20,14 @@ import { hasReached } from "./engine/stages";
 import { type Finale, finaleView } from "./finale";
 import { clientCommands, type Shown } from "./player";
 import { prose } from "./reference";
+import { requestTitles, type Title, titleAt } from "./request-titles";
 import { advice, headline, type StoryLine, story } from "./story";
 
 export type Report = {
   /** The default is the playground's headline, which says who leads. */
   readonly title?: string;
+  /** While the learner drives the cluster, these replace the default. */
+  readonly titles?: readonly Title[];
   readonly tone?: Tone | undefined;
   readonly texts: readonly string[];
   readonly warning?: string | undefined;
@@ -46,7 +49,8 @@ export function reportOf(shown: Shown | undefined, obstacle: Problem | undefined
   const since = actions.filter(({ command }) => command.do !== "play").at(-1)?.at ?? 0;
   const lines = story({ steps: problem ? steps : steps.filter(({ at }) => at > since), problem, causes }, words);
   const common = { steps, lines, isPlay, hasClients: hasReached(plan?.stage ?? 0, "clients") };
-  if (problem === undefined) return { ...common, texts: [words.t("build.play.how")] };
+  if (problem === undefined)
+    return { ...common, titles: run ? requestTitles(run, actions, words) : [], texts: [words.t("build.play.how")] };
   const texts = advice(problem, words, run, isPlay ? undefined : plan);
   return { ...common, title: headline(problem, words), tone: "wrong", texts };
 }
@@ -114,7 +118,7 @@ export class RunCard extends View {
       this.#linesUpTo(shown).length,
       status,
       looking,
-      story?.title,
+      titleAt(this.#report?.titles, shown) ?? story?.title,
       state.cuts,
       oldLeader(state)?.server,
     ];
@@ -134,7 +138,7 @@ export class RunCard extends View {
       button({ label: step.label, press: () => this.carryOut(step), disabled: step.why !== undefined }),
     );
     return card({
-      title: prose(title ?? model.story?.title),
+      title: prose(title ?? titleAt(this.#report.titles, model.shown) ?? model.story?.title),
       tone,
       body: html`${finale && finaleView(finale, model.words)}${texts.map((text) => html`<p>${prose(text)}</p>`)}
         ${warning && html`<p class="callout warning">${prose(warning)}</p>`}

@@ -44,6 +44,17 @@ test("damaged data is kept, and a newer format or blocked storage is reported", 
   assert.deepEqual([blocked.load(), blocked.save(work), blocked.keep("a")], [undefined, false, false]);
 });
 
+test("the latest code that passed the highest stage is kept, also without storage", () => {
+  const { tab } = browser();
+  const blocked = new Saved(() => assert.fail("blocked"));
+  for (const open of [tab, () => blocked]) {
+    open().notePass({ code: "broken", stage: 0 });
+    assert.equal(open().best(), undefined);
+    for (const [code, stage] of Object.entries({ a: 7, b: 8, c: 8, d: 4 })) open().notePass({ code, stage });
+    assert.deepEqual(open().best(), { code: "c", stage: 8 });
+  }
+});
+
 test("a file opens however it was saved, unless it isn't code", async () => {
   const code = "// 中文\n";
   const gbk = Buffer.from("2f2f20d6d0cec40a", "hex");

@@ -7,10 +7,14 @@ const formatVersion = 1;
 
 /** Each earlier version has its own key, so two tabs can't overwrite each other's. */
 const versionPrefix = "pg-build-version-";
+const bestKey = "pg-build-best";
 const runningKey = "pg-build-running";
 
 const isWork = record({ code: text, stage: number, passed: list(number) });
 export type Work = Of<typeof isWork>;
+
+const isBest = record({ code: text, stage: number });
+export type Best = Of<typeof isBest>;
 
 export type Version = { readonly key: string; readonly time: number; readonly code: string };
 
@@ -20,6 +24,7 @@ export class Saved {
   readonly #store: () => Store;
   /** The stored code that this tab knows about. */
   #known: string | undefined;
+  #unsavedBest: Best | undefined;
 
   /** Merely reading localStorage throws where storage is blocked. */
   constructor(store: () => Store = () => localStorage) {
@@ -58,6 +63,21 @@ export class Saved {
       return true;
     };
     return versions.some((one) => one.code === code) || this.#use(add) === true;
+  }
+
+  /** The latest code that passed the highest stage. */
+  best(): Best | undefined {
+    const stored = this.#use((store) => parse(store.getItem(bestKey)));
+    return isBest(stored) && stored.stage >= (this.#unsavedBest?.stage ?? 0) ? stored : this.#unsavedBest;
+  }
+
+  notePass(pass: Best): void {
+    if (pass.stage < (this.best()?.stage ?? 1)) return;
+    this.#unsavedBest = pass;
+    this.#use((store) => {
+      store.setItem(bestKey, JSON.stringify(pass));
+      this.#unsavedBest = undefined;
+    });
   }
 
   /** The newest comes first. */

@@ -7,7 +7,7 @@ import { address } from "../wire/address";
 import type { Translator } from "../words/i18n";
 import { stages } from "./engine/stages";
 import { prose, reference } from "./reference";
-import type { Version } from "./saved";
+import type { Best, Version } from "./saved";
 import { solutionLines } from "./solution";
 
 export type Status = { readonly text: string; readonly tone?: Tone | undefined; readonly action?: Press | undefined };
@@ -16,7 +16,7 @@ export type Task = {
   readonly stage: number;
   readonly passed: readonly number[];
   readonly status: Status;
-  readonly notice: string | undefined;
+  readonly notice: Status | undefined;
 };
 
 export type Commands = {
@@ -25,6 +25,7 @@ export type Commands = {
   download(): void;
   open(file: File): void;
   restore(code: string): void;
+  best(): Best | undefined;
   versions(): readonly Version[];
 };
 
@@ -40,7 +41,11 @@ export class TaskCard {
   readonly #commands: Commands;
   #drawer: (typeof drawers)[number] | undefined = "task";
   #hints = 1;
-  #stage = 0;
+  #isDone = false;
+  #task: Task | undefined;
+  /** On a wide screen, the task is above the picture, which leaves this card to the editor. */
+  readonly #brief = Object.assign(document.createElement("div"), { id: "brief" });
+  readonly #wide = matchMedia("(min-width: 1200px)");
 
   constructor(element: HTMLElement, editor: HTMLElement, words: Translator, commands: Commands) {
     this.#element = element;
@@ -49,13 +54,21 @@ export class TaskCard {
     this.#commands = commands;
     element.replaceChildren();
     // The playground's shortcuts are single letters.
-    element.addEventListener("keydown", (event) => event.stopPropagation());
+    for (const one of [element, this.#brief]) one.addEventListener("keydown", (event) => event.stopPropagation());
+    element.after(this.#brief);
+    this.#wide.addEventListener("change", () => this.#task && this.draw(this.#task));
   }
 
   draw(task: Task): void {
     const { t } = this.#words;
     const { stage, passed, status, notice } = task;
-    if (stage !== this.#stage) [this.#stage, this.#drawer, this.#hints] = [stage, "task", 1];
+    if (stage !== this.#task?.stage) [this.#drawer, this.#hints, this.#isDone] = ["task", 1, passed.includes(stage)];
+    // On its first pass, a task makes room for the cluster.
+    if (status.tone === "right" && !this.#isDone) {
+      this.#isDone = true;
+      if (this.#drawer === "task" && this.#wide.matches) this.#drawer = undefined;
+    }
+    this.#task = task;
     const step = (_: unknown, i: number): TemplateResult => {
       const [title, isPassed] = [this.#title(i + 1), passed.includes(i + 1)];
       return html`<button type="button" title=${title} aria-label=${isPassed ? t("build.stage.passed", { title }) : title}
@@ -70,12 +83,17 @@ export class TaskCard {
       };
       return html`<button type="button" aria-expanded=${drawer === this.#drawer} @click=${press}>${t(`build.drawer.${drawer}`)}</button>`;
     };
+    const isBeside = this.#drawer === "task" && this.#wide.matches;
+    const drawer =
+      this.#drawer &&
+      html`<div class="drawer" data-name=${this.#drawer} role="group" aria-label=${t(`build.drawer.${this.#drawer}`)} tabindex="0">${this.#content(task)}</div>`;
+    render(isBeside ? drawer : nothing, this.#brief);
     const view = card({
       header: html`<nav aria-label=${t("build.stages")}>${stages.map(step)}</nav>`,
       title: this.#title(stage),
       body: html`<div class="toggles">${drawers.map(toggle)}</div>
-        ${this.#drawer && html`<div class="drawer" data-name=${this.#drawer} role="group" aria-label=${t(`build.drawer.${this.#drawer}`)} tabindex="0">${this.#content(task)}</div>`}
-        <div role="alert">${notice && html`<p class="callout warning">${prose(notice)}</p>`}</div>
+        ${isBeside ? nothing : drawer}
+        <div role="alert">${notice && html`<p class="callout ${notice.tone ? "" : "warning"}">${prose(notice.text)} ${notice.action && button(notice.action, "main")}</p>`}</div>
         ${this.#editor}`,
       footer: html`<p role="status" data-tone=${status.tone ?? nothing}>${status.tone && toneMark(status.tone)}<span>${prose(status.text)}</span></p>
         ${status.action && button(status.action, status.tone === "right" ? "main" : "")}`,
@@ -143,9 +161,15 @@ export class TaskCard {
       const label = t("build.file.restore", { when, lines: code.split("\n").length });
       return html`<p>${button({ label, press: () => this.#commands.restore(code) }, "plain")}</p>`;
     };
+    const best = this.#commands.best();
+    const restoreBest = best && {
+      label: t("build.file.best.restore", best),
+      press: () => this.#commands.restore(best.code),
+    };
     return html`<p>${t("build.file.about")}</p>
       <p>${button({ label: t("build.file.download"), press: () => this.#commands.download() })}
         <label class="press"><input class="unseen" type="file" @change=${choose} />${t("build.file.open")}</label></p>
+      ${restoreBest && html`<p>${button(restoreBest, "plain")}</p>`}
       ${this.#commands.versions().map(version)}`;
   }
 }

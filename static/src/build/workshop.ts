@@ -45,7 +45,7 @@ export class Workshop {
   #lastFailure: Plan | undefined;
   /** Code is held if it may have killed the tab, and stale if another tab wrote it. */
   #state: "checking" | "done" | "held" | "stale" = "checking";
-  #notice: string | undefined;
+  #notice: Status | undefined;
   #isSaved = true;
   #isSlow = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -69,6 +69,7 @@ export class Workshop {
       download: () => void this.#download(),
       open: (file) => void this.#open(file),
       restore: (code) => this.#replace(code),
+      best: () => this.#saved.best(),
       versions: () => this.#saved.versions(),
     });
     this.#runCard = main.querySelector("pg-build-run") as RunCard;
@@ -122,7 +123,7 @@ export class Workshop {
   async #open(file: File): Promise<void> {
     const code = await readCode(file);
     if (code !== undefined) return this.#replace(code);
-    this.#notice = this.#words.t("build.file.unreadable", { name: file.name, n: limits.characters });
+    this.#notice = { text: this.#words.t("build.file.unreadable", { name: file.name, n: limits.characters }) };
     this.#draw();
   }
 
@@ -130,29 +131,48 @@ export class Workshop {
   async #download(): Promise<void> {
     const [source, { t }] = [this.#editor.code, this.#words];
     download(source);
-    if (this.#state === "held") return;
-    this.#notice = t("build.file.grading");
+    const waiting = { text: t("build.file.grading") };
+    const isHeld = this.#state === "held";
+    this.#notice = isHeld ? { text: t("build.file.unchecked"), action: this.#offerBest(0) } : waiting;
     this.#draw();
-    const { passed, problem } = await this.#ask({ do: "grade", source });
-    if (source !== this.#editor.code || this.#notice !== t("build.file.grading")) return;
-    const stage = passed ?? 0;
-    if (problem === undefined) this.#notice = passed === undefined ? undefined : t("build.file.score.all", { stage });
-    else if (problem.code === "stuck" || problem.code === "noWorker") this.#notice = headline(problem, this.#words);
-    else {
-      const fields = { stage, n: stages.length, next: stage + 1, problem: headline(problem, this.#words) };
-      this.#notice = t("build.file.score", fields);
-    }
+    if (isHeld) return;
+    const grade = await this.#ask({ do: "grade", source });
+    const stage = grade.passed ?? 0;
+    this.#saved.notePass({ code: source, stage });
+    if (this.#notice !== waiting) return;
+    const text = this.#score(grade);
+    this.#notice = text === undefined ? undefined : { text, action: this.#offerBest(stage) };
     this.#draw();
+  }
+
+  #score({ passed, problem, obstacle }: Answer): string | undefined {
+    const [stage, { t }] = [passed ?? 0, this.#words];
+    if (problem === undefined) return passed === undefined ? undefined : t("build.file.score.all", { stage });
+    const text = headline(problem, this.#words);
+    if (obstacle || problem.code === "stuck" || problem.code === "noWorker") return text;
+    return t("build.file.score", { stage, n: stages.length, next: stage + 1, problem: text });
+  }
+
+  /** Offers earlier code that scores more. The editor keeps the unfinished work. */
+  #offerBest(score: number): Press | undefined {
+    const [best, { t }] = [this.#saved.best(), this.#words];
+    if (best === undefined || best.stage <= score || best.code === this.#editor.code) return undefined;
+    const press = (): void => {
+      download(best.code);
+      this.#notice = { text: t("build.file.best.downloaded", best), tone: "right" };
+      this.#draw();
+    };
+    return { label: t("build.file.best.download", best), press };
   }
 
   #replace(code: string): void {
     const isKept = this.#saved.keep(this.#editor.code);
     if (!isKept) download(this.#editor.code);
     this.#editor.code = code;
-    this.#changed(0, this.#words.t(isKept ? "build.file.kept" : "build.file.downloaded"));
+    this.#changed(0, { text: this.#words.t(isKept ? "build.file.kept" : "build.file.downloaded") });
   }
 
-  #changed(delay: number, notice?: string): void {
+  #changed(delay: number, notice?: Status): void {
     this.#notice = notice;
     this.#save();
     this.#sandbox.cancel();
@@ -189,6 +209,7 @@ export class Workshop {
       this.#draw();
     }, slowMs);
     const verdict = await this.#ask({ do: "check", source, stage, last: this.#lastFailure });
+    if (verdict.pass) this.#saved.notePass({ code: source, stage });
     const finale = verdict.pass && (await this.#measure(source, stage));
     clearTimeout(slow);
     this.#isSlow = false;
@@ -277,7 +298,7 @@ export class Workshop {
   }
 
   #draw(): void {
-    const notice = this.#isSaved ? this.#notice : this.#words.t("build.file.unsaved");
+    const notice = this.#isSaved ? this.#notice : { ...this.#notice, text: this.#words.t("build.file.unsaved") };
     document.body.dataset["state"] = this.#state;
     this.#taskCard.draw({ stage: this.#stage, passed: this.#passed, status: this.#status(), notice });
   }

@@ -17,7 +17,8 @@ export function act(world: World, command: Command): void {
   switch (command.do) {
     case "timeout":
     case "beat":
-      world.fire(world.server(command.server));
+      // A quick second click can name a server that the first one crashed.
+      if (world.server(command.server).isUp) world.fire(world.server(command.server));
       break;
     case "crash":
     case "restart":
