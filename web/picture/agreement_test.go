@@ -85,7 +85,7 @@ func drawnAt(state sim.State, lang string) drawnMoment {
 	}
 	table := func(row float64) []string {
 		s := inlineScene(&state, View{}, i18n.For(lang))
-		s.newTable(5000, row).draw(0, 0)
+		s.newTable(5000, 5000, row).draw(0, 0)
 		return marksIn(s.String())
 	}
 	m := drawnMoment{Lang: lang, Large: table(largeRow), Small: table(smallRow), Clients: []string{}, State: state}

@@ -6,11 +6,14 @@ import (
 	"strconv"
 
 	"raftplayground/raft"
+	"raftplayground/raft/sim"
 )
 
 const (
 	// markWidth is the width of the mark that stands for hidden entries.
 	markWidth = 16
+	// mostColumns bounds the work of fitting, even if columns have no width. The widest table holds fewer.
+	mostColumns = 80
 	// recent is how far back in a log it is worth searching for the latest write.
 	recent = 20
 )
@@ -32,9 +35,6 @@ func widthOfAll(columns []column) (width float64) {
 // fitColumns chooses the indexes that fit in a width: the counted write, the first conflict, and then the newest entries. It
 // follows static/src/views/log/columns.ts.
 func (t *table) fitColumns(room float64) []column {
-	if t.view.NoEntries {
-		return nil
-	}
 	first, last := snapshotIndex(&t.state.Servers[0]), raft.Index(0)
 	var conflict, written raft.Index
 	for i := range t.state.Servers {
@@ -53,9 +53,8 @@ func (t *table) fitColumns(room float64) []column {
 
 	widths := map[raft.Index]float64{}
 	columnAt := func(index raft.Index) column {
-		if widths[index] == 0 {
-			// Every column takes some room, so the room bounds how many are tried.
-			widths[index] = max(markWidth, min(t.columnWidth(index), room-2*markWidth))
+		if _, isKnown := widths[index]; !isKnown {
+			widths[index] = min(t.columnWidth(index), max(markWidth, room-2*markWidth))
 		}
 		return column{index: index, width: widths[index]}
 	}
@@ -87,21 +86,26 @@ func (t *table) fitColumns(room float64) []column {
 		return fits
 	}
 	for _, index := range []raft.Index{t.counted, conflict, last, written} {
-		add(index)
+		if !add(index) {
+			return arranged(chosen)
+		}
 	}
-	for index := last; index >= first && add(index); index-- {
+	for index := last; index >= first && len(chosen) < mostColumns && add(index); index-- {
 	}
 	return arranged(chosen)
 }
 
+// columnWidth returns 0 for a column that a story hasn't introduced.
 func (t *table) columnWidth(index raft.Index) float64 {
-	width := 7.6*float64(len(strconv.Itoa(int(index)))) + 2
-	for i := range t.state.Servers {
-		if s := &t.state.Servers[i]; snapshotIndex(s) == index {
-			width = max(width, boldWidth(t.o.Words.T("ui.stage.snapshot"), 12)+14)
-		} else if e := entryAt(s, index); e != nil {
-			width = max(width, t.widthOf(t.contentOf(e)))
-		}
+	width, entries := max(markWidth, 7.6*float64(len(strconv.Itoa(int(index))))+2), t.extent.at(index)
+	// A snapshot that spans several columns already has room for its text.
+	if index == t.extent.first && slices.ContainsFunc(t.extent.states[0].Servers, func(s sim.ServerState) bool { return snapshotIndex(&s) == index }) {
+		width = boldWidth(t.o.Words.T("ui.stage.snapshot"), 12) + 14
+	} else if t.view.NoNoOps && len(entries) > 0 && !slices.ContainsFunc(entries, func(e *raft.Entry) bool { return e.Kind != raft.NoOp }) {
+		return 0
 	}
-	return width
+	for _, e := range entries {
+		width = max(width, t.widthOf(t.contentOf(e)))
+	}
+	return min(width, cmp.Or(t.widestColumn, width))
 }

@@ -17,7 +17,7 @@ import (
 type termStyle uint8
 
 const (
-	termsQuiet  termStyle = iota // large entries
+	termsQuiet  termStyle = iota // large entries, and small ones in the columns that matter
 	termsDecide                  // small ones too, because terms decide the outcome
 	termsAll                     // no-ops too
 	termsOnly                    // all entries, in place of their commands
@@ -62,13 +62,12 @@ func (o *Options) entryText(e *raft.Entry) string {
 
 func (t *table) contentOf(e *raft.Entry) content {
 	short := t.o.Words.T("ui.log.shortTerm", i18n.A("term", int64(e.Term)))
-	// A no-op matters if another log has a different entry there.
-	differs := func(s sim.ServerState) bool { return entryAt(&s, e.Index) != nil && !has(&s, e) }
-	isPlainNoOp := e.Kind == raft.NoOp && !slices.ContainsFunc(t.state.Servers, differs)
+	matters := t.extent.matters(e)
+	isPlainNoOp := e.Kind == raft.NoOp && !matters
 	switch {
 	case isGap(e) || e.Term == 0 || isPlainNoOp && t.terms != termsAll && t.terms != termsOnly:
 		return content{}
-	case t.terms == termsOnly || isPlainNoOp && !t.large:
+	case t.terms == termsOnly || (isPlainNoOp || e.Kind == raft.NoOp && t.terms == termsQuiet) && !t.large:
 		return content{text: short}
 	}
 	lines := t.o.entryLines(e)
@@ -82,7 +81,7 @@ func (t *table) contentOf(e *raft.Entry) content {
 		return content{lines[0], lines[1]}
 	case t.large && t.terms != termsHidden:
 		return content{t.o.term(e.Term), lines[0]}
-	case t.terms != termsDecide && t.terms != termsAll:
+	case t.terms == termsHidden || t.terms == termsQuiet && !matters:
 		short = ""
 	}
 	return content{short, strings.Join(lines, t.o.Words.T("ui.ring.comma"))}
@@ -130,10 +129,10 @@ func (t *table) widthOf(c content) float64 {
 		return math.Ceil(boldWidth(c.text, t.size(15, 12))) + t.size(14, 9)
 	case t.large:
 		return min(136, math.Ceil(max(44, boldWidth(c.above, 12), boldWidth(c.text, 15)))+18)
-	case len(c.text) < 3:
-		return math.Ceil(boldWidth(c.text, 12)) + 10
+	case t.isStacked() || c.above == "":
+		return min(132, math.Ceil(max(boldWidth(c.above, 12), boldWidth(c.text, 12)))+12)
 	}
-	return min(132, math.Ceil(boldWidth(strings.TrimSpace(c.above+" "+c.text), 12))+18)
+	return min(132, math.Ceil(boldWidth(c.above+" "+c.text, 12))+12)
 }
 
 // drawEntry draws an entry in its cell. It is dashed until it is known to be committed, which survives printing in black and white.
@@ -181,9 +180,9 @@ func (t *table) drawContent(c content, b box, ink string, isVoid bool) {
 	switch {
 	case c.above == "":
 		command(at, clip(c.text, size, room, boldWidth))
-	case t.large:
-		t.snug(point{at.X, at.Y - 8.5}, 12, ink, false, clip(c.above, 12, room, boldWidth))
-		command(point{at.X, at.Y + 7}, clip(c.text, size, room, boldWidth))
+	case t.large || t.isStacked():
+		t.snug(point{at.X, at.Y - t.size(8.5, 6.5)}, 12, ink, false, clip(c.above, 12, room, boldWidth))
+		command(point{at.X, at.Y + t.size(7, 6)}, clip(c.text, size, room, boldWidth))
 	default:
 		before := boldWidth(c.above, 12) + 5
 		text := clip(c.text, 12, room-before, boldWidth)

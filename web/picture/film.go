@@ -265,7 +265,9 @@ func (r *reel) add(state *sim.State, view View, o *Options) {
 	s.ring(wideRing)
 	s.text(margin, 24, 18, "start", s.muted, true, o.timeLabel(int64(state.Now)))
 	ring := s.Len()
-	s.wideTable()
+	if t := s.wideTable(wideTableWidth); t != nil { // the ring of an animation keeps its size
+		t.drawBeside(wideRing)
+	}
 	r.legend.shown = s.shown
 	// The captions explain the messages that have words.
 	if i := slices.IndexFunc(s.said, func(p pill) bool { return p.word == "ui.message.heartbeat" }); i >= 0 {

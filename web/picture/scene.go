@@ -23,6 +23,8 @@ type View struct {
 	// Question is for a picture that a reader is asked about. It shows every message clearly, and doesn't count votes or say
 	// which leader is the old one.
 	Question bool
+	// Outline gives the tables of several moments one layout. It must include the moment that is drawn.
+	Outline *Outline
 }
 
 // Sizes in pixels of the parts that go into a page. They fit a narrow phone without scaling.
@@ -48,9 +50,14 @@ func (v View) Table(state *sim.State, words Words) string {
 	if !s.hasTable() {
 		return ""
 	}
-	t := s.newTable(narrowTable, smallRow)
-	if v.Logs {
+	var t *table
+	switch {
+	case v.Logs:
 		t = s.logs(narrowTable, paperWidth, lowestLargeRow)
+	case v.Outline != nil && v.Outline.hasConflict:
+		t = s.newTable(narrowTable, narrowTable, lowestStackedRow)
+	default:
+		t = s.newTable(narrowTable, narrowTable, smallRow)
 	}
 	t.draw(0, 0)
 	return s.finish(t.width, t.height(), s.o.Words.T("ui.logs"), t.described())
@@ -98,7 +105,7 @@ func (s *scene) server(i int) *sim.ServerState {
 }
 
 func (s *scene) hasTable() bool {
-	return s.view.Logs || s.view.Viewer != raft.None || isWritten(s.state)
+	return s.view.Logs || s.view.Viewer != raft.None || isWritten(s.state) || s.view.Outline != nil && s.view.Outline.isWritten
 }
 
 // legendItems explains what has been drawn, and nothing else.

@@ -149,7 +149,7 @@ func TestTableAppearsWithTheFirstWrite(t *testing.T) {
 
 func TestTableKeepsNewestEntriesAndFirstConflict(t *testing.T) {
 	state := stateAt(t, 3_000_000, `,{"at":1200000,"do":"workload","clients":3,"rate":40,"reads":0}`)
-	table := inlineScene(state, View{NoCounts: true}, i18n.For(i18n.English)).newTable(narrowTable, smallRow)
+	table := inlineScene(state, View{NoCounts: true}, i18n.For(i18n.English)).newTable(narrowTable, narrowTable, smallRow)
 	var last raft.Index
 	for i := range state.Servers {
 		last = max(last, lastIndex(&state.Servers[i]))

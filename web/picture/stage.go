@@ -9,9 +9,10 @@ import (
 
 // Measures of a wide picture in pixels. The table is on a card to the right of the ring.
 const (
-	margin         = 20
-	wideTableWidth = 416
-	cardPadding    = 12
+	margin           = 20
+	wideTableWidth   = 416
+	widestTableWidth = 616 // for long logs, at the expense of the ring
+	cardPadding      = 12
 )
 
 var wideRing = box{X: margin, Y: 30, Width: 560, Height: 500}
@@ -34,16 +35,21 @@ func (v View) Stage(cluster *sim.Cluster, broken raft.RuleSet, o Options) string
 	state := cluster.State()
 	o = o.in(cluster)
 	s := newScene(&state, v, &o)
-	s.ring(wideRing)
+	t, ring := s.wideTable(widestTableWidth), wideRing
+	if t != nil {
+		ring.Width -= max(0, t.width-wideTableWidth)
+	}
+	s.ring(ring)
 	description := o.described(s.state)
-	if t := s.wideTable(); t != nil {
+	if t != nil {
+		t.drawBeside(ring)
 		description += "\n" + t.described()
 	}
 	return s.framed(wideWidth(s.hasTable()), wideRing.Y+wideRing.Height, cluster, broken, o.Words.T("ui.share.stage"), description)
 }
 
-// wideTable draws the table next to wideRing. It returns nil if there is none yet.
-func (s *scene) wideTable() *table {
+// wideTable lays out the table next to wideRing. It returns nil if there is none yet.
+func (s *scene) wideTable(widest float64) *table {
 	if !s.hasTable() {
 		return nil
 	}
@@ -51,11 +57,14 @@ func (s *scene) wideTable() *table {
 	if row < lowestLargeRow {
 		row = min(row, 36)
 	}
-	t := s.newTable(wideTableWidth, row)
-	left, top := wideRing.X+wideRing.Width+8+cardPadding, wideRing.Y+(wideRing.Height-t.height())/2
-	s.rect(left-cardPadding, top-cardPadding, t.width+2*cardPadding, t.height()+2*cardPadding-4, 18, s.surface, s.palette.line)
+	return s.newTable(wideTableWidth, widest, row)
+}
+
+// drawBeside draws the table on a card to the right of a ring.
+func (t *table) drawBeside(ring box) {
+	left, top := ring.X+ring.Width+8+cardPadding, ring.Y+(ring.Height-t.height())/2
+	t.rect(left-cardPadding, top-cardPadding, t.width+2*cardPadding, t.height()+2*cardPadding-4, 18, t.surface, t.palette.line)
 	t.draw(left, top)
-	return t
 }
 
 // framed returns what has been drawn as a picture, with a legend and a footer below it.

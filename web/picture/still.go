@@ -42,7 +42,7 @@ func still(state *sim.State, texts stillTexts, o Options) string {
 		s.ring(box{Width: stillWidth, Height: stillRing})
 	}
 	if s.hasTable() {
-		t := s.newTable(stillWidth-2*stillMargin, min(smallRow, 180/float64(s.count)))
+		t := s.newTable(stillWidth-2*stillMargin, stillWidth-2*stillMargin, min(smallRow, 180/float64(s.count)))
 		t.draw(stillMargin, y)
 		y += t.height()
 	}

@@ -14,9 +14,11 @@ import (
 
 // Heights of a row in pixels, as in static/src/views/log/fit.ts.
 const (
-	smallRow       = 26
-	lowestLargeRow = 42
-	largeRow       = 56
+	smallRow         = 26
+	lowestStackedRow = 32
+	highestSmallRow  = 40
+	lowestLargeRow   = 42
+	largeRow         = 56
 )
 
 // valuesWidth is the width of a table without entries, as in static/src/views/log/stored.ts.
@@ -28,21 +30,23 @@ const mostHeadings = 3
 // table has a row for each server, with its entries aligned by index, and then its value of one key.
 type table struct {
 	*scene
-	width, row float64
-	large      bool // an entry has a line for its term
-	terms      termStyle
-	conflicts  map[raft.NodeID]raft.Index
-	columns    []column
-	key        string
-	valueWidth float64
-	counted    raft.Index    // the pending write
-	copies     string        // what is said about it
-	minority   []raft.NodeID // the voters that are connected, but too few
-	tooFew     string        // what is said about them
+	width, row   float64
+	large        bool // an entry has a line for its term
+	terms        termStyle
+	conflicts    map[raft.NodeID]raft.Index
+	extent       *Outline
+	columns      []column
+	widestColumn float64 // 0: no limit
+	key          string
+	valueWidth   float64
+	counted      raft.Index    // the pending write
+	copies       string        // what is said about it
+	minority     []raft.NodeID // the voters that are connected, but too few
+	tooFew       string        // what is said about them
 }
 
-// newTable lays out a table that keeps its width however long the logs are.
-func (s *scene) newTable(width, row float64) *table {
+// newTable lays out a table of some width. Long logs make it grow up to widest.
+func (s *scene) newTable(width, widest, row float64) *table {
 	if s.view.NoEntries {
 		width = min(width, valuesWidth)
 	}
@@ -53,34 +57,38 @@ func (s *scene) newTable(width, row float64) *table {
 			t.key = cmp.Or(commandOf(&e).Key, t.key)
 		}
 	}
+	if t.extent = s.view.Outline; t.extent == nil {
+		t.extent = OutlineOf(s.state)
+	}
+	t.key = cmp.Or(t.key, t.extent.key)
 	if s.view.NoTerms {
 		t.terms = termsHidden
-	} else if len(t.conflicts) > 0 {
+	} else if s.view.Logs && len(t.extent.terms) > 1 {
+		t.terms = termsAll
+	} else if t.extent.hasConflict {
 		t.terms = termsDecide
-	}
-	if t.key != "" {
-		needed := boldWidth(clip(t.key, 12, 60, boldWidth), 12) + t.size(16, 0)
-		for _, server := range s.state.Servers {
-			needed = max(needed, boldWidth(server.Machine[t.key], t.valueSize()))
-		}
-		t.valueWidth = min(96, max(t.size(60, 36), 12*math.Ceil(needed/12)+12))
 	}
 	if write, leader := pendingWrite(s.state); write != nil && !s.view.NoCounts {
 		t.countCopies(write, leader)
 	} else if s.sides == nil && !s.view.NoCounts { // the sides of a partition have their own counts
 		t.countMinority()
 	}
-	t.fit()
+	t.layOut(widest)
+	t.columns = slices.DeleteFunc(t.columns, func(c column) bool { return c.width == 0 })
 	return t
 }
 
-func (t *table) fit() {
-	t.columns = slices.DeleteFunc(t.fitColumns(t.width-t.nameWidth()-t.valueWidth-4), func(c column) bool {
-		return t.view.NoEntries || t.view.NoNoOps && !c.hides && !slices.ContainsFunc(t.state.Servers, func(s sim.ServerState) bool {
-			e := entryAt(&s, c.index)
-			return snapshotIndex(&s) >= c.index || e != nil && e.Kind != raft.NoOp
-		})
-	})
+func (t *table) measureValues() {
+	if t.key == "" {
+		return
+	}
+	needed, size := boldWidth(clip(t.key, 12, 60, boldWidth), 12)+t.size(16, 0), t.valueSize()
+	for _, state := range t.extent.states {
+		for i := range state.Servers {
+			needed = max(needed, boldWidth(state.Servers[i].Machine[t.key], size))
+		}
+	}
+	t.valueWidth = min(96, max(t.size(60, 36), 12*math.Ceil(needed/12)+12))
 }
 
 // size returns a measure of the large table or of the small one.

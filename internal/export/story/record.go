@@ -14,6 +14,7 @@ import (
 	"raftplayground/raft/check"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
+	"raftplayground/web/picture"
 	"raftplayground/web/ui"
 )
 
@@ -119,11 +120,13 @@ func (s Story) recordRun(ctx context.Context, words *i18n.Printer) (*recorder, e
 // draw adds the pictures to the stills while the budget lasts. The player doesn't need them, so a story whose replay has used up
 // the budget still opens.
 func (r *recorder) draw() error {
+	outline := picture.OutlineOf(r.states...)
 	for i, state := range r.states {
 		if err := r.meter.Err(); err != nil || r.meter.Left() == 0 {
 			return err
 		}
 		view := r.story.View(r.Chapters[i])
+		view.Outline = outline
 		r.stills[i].Picture = view.Ring(state, r.words) + view.Table(state, r.words)
 		r.meter.Spend(min(r.meter.Left(), budget.Units(len(r.stills[i].Picture))))
 	}
