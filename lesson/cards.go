@@ -69,6 +69,8 @@ type Deck struct {
 	Framings map[string][]Framing
 	// Question is the sentence of the step's question that stays in view with its answer, as HTML.
 	Question string
+	// Extent is nil if the step has no simulated run.
+	Extent *Extent
 }
 
 // Deck returns the cards of a step. It fails if the step's solution can't be played.
@@ -94,7 +96,7 @@ func (l *Lesson) emptyScript(s *Step) (*script, error) {
 
 func (l *Lesson) deck(s *Step, text *StepText, script *script) *Deck {
 	d := &Deck{Start: Position{script.start.at, script.start.actions}, Results: map[string][]string{}, Missed: map[string]Card{}}
-	d.Framings = make(map[string][]Framing)
+	d.Framings, d.Extent = make(map[string][]Framing), script.extent
 	unaided := l.isUnaided(s)
 	intro, question, task := l.arrange(s, text.sections[""].passages, unaided)
 	for _, p := range intro {

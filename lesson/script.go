@@ -25,8 +25,9 @@ type beat struct {
 
 // A script is a step's solution as the learner sees it. It ends with the last goal or answer.
 type script struct {
-	start beat
-	beats []beat
+	start  beat
+	beats  []beat
+	extent *Extent
 }
 
 // script returns the step's script, which is simulated on first use.
@@ -48,7 +49,14 @@ func (l *Lesson) record(s *Step, keepClusters bool) (*script, error) {
 	if p.cluster, err = opening.Run(p.see, check.All()); err != nil {
 		return nil, fmt.Errorf("lesson %s: step %s: %w", l.Name, s.ID, err)
 	}
+	var extent Extent
+	p.saw = func(e *sim.Event) { // An entry can come and go between two beats.
+		if e.Fact != nil {
+			extent.addEntries(e.Fact.Entries)
+		}
+	}
 	here := func(b beat) beat {
+		extent.addState(p.cluster.State())
 		b.at, b.actions = p.cluster.Now(), len(p.actions)
 		if keepClusters {
 			b.cluster = p.cluster.Clone(nil)
@@ -56,6 +64,7 @@ func (l *Lesson) record(s *Step, keepClusters bool) (*script, error) {
 		return b
 	}
 	out := &script{start: here(beat{})}
+	out.extent = new(extent)
 	p.enter(s)
 	seen, end := make(map[*Goal]*Event), 0
 	var waiting []*Goal // reached, but the first one's pause condition isn't true yet
@@ -80,7 +89,7 @@ func (l *Lesson) record(s *Step, keepClusters bool) (*script, error) {
 				}
 			}
 			out.beats = append(out.beats, here(beat{goal: waiting[0], event: seen[waiting[0]]}))
-			end = len(out.beats)
+			end, out.extent = len(out.beats), new(extent)
 		}
 	}
 	for _, d := range s.Solution {

@@ -55,7 +55,7 @@ func (d *LessonData) Withhold(code string, steps map[string]GradedStep) {
 			graded.Solution = ""
 		case graded.Solution == SolutionOnRequest, graded.Solution == SolutionOff:
 			deck.OneBranch = !slices.ContainsFunc(deck.Solution, func(c cardData) bool { return c.Rewind != nil })
-			deck.Solution = nil
+			deck.Solution, deck.Extent = nil, nil
 		}
 		if step.Graded = &graded; hasDeck {
 			d.Player.Decks[step.ID] = deck
@@ -82,5 +82,5 @@ func withholdAnswer(step *LessonStep, deck *deckData) {
 			deck.Cards[i].Goal = ""
 		}
 	}
-	step.takeaway = nil
+	step.takeaway, deck.Extent = nil, nil // the extent tells how the run ends
 }
