@@ -55,7 +55,9 @@ test("the two majorities are drawn while a running server lacks the write, and n
   assert.deepEqual(await v.page.locator(".applied-value").allInnerTexts(), ["1", "1", "1", "1"]);
 });
 
-test("the table comes with the first write, keeps its size, and ties each row to its server", async ({ still }) => {
+test("the table comes with the first write, grows before it hides entries, and ties each row to its server", async ({
+  still,
+}) => {
   const v = await still({ reducedMotion: "reduce" });
   const { server: leader, now } = await v.elect();
   const [table, row] = [v.page.locator(".stored"), v.page.locator(`.stored tr[data-row="${leader}"]`)];
@@ -80,6 +82,7 @@ test("the table comes with the first write, keeps its size, and ties each row to
   await v.act({ do: "write", key: "x", value: "2", to: leader });
   await v.runTo("the leader's entry", ({ servers }) => servers.some(({ log }) => log.length === 3));
   assert.deepEqual(await lit, [leader, leader]);
+  assert.deepEqual(await size(), before);
 
   await row.locator("th").hover();
   await v.server(leader, "[data-linked]").waitFor();
@@ -94,7 +97,7 @@ test("the table comes with the first write, keeps its size, and ties each row to
     .getByRole("img", { name: words("ui.log.hidden") })
     .first()
     .waitFor();
-  assert.deepEqual(await size(), before);
+  assert.ok(((await size())[0] ?? 0) > (before[0] ?? 0));
 });
 
 test("small rows aren't controls, and the table folds where the ring needs the room", async ({ program, visit }) => {

@@ -22,6 +22,10 @@ function discs(page: Page, selector: string): Promise<number[][]> {
   );
 }
 
+function shiftOf(a: readonly number[][], b: readonly number[][]): number {
+  return Math.max(...a.flatMap((one, i) => one.map((x, j) => Math.abs(x - (b[i]?.[j] ?? 0)))));
+}
+
 for (const servers of [3, 5, 9]) {
   test(`none of ${servers} servers moves when the script takes over`, async ({ program, visit }) => {
     const { session } = await program.still({ servers });
@@ -41,8 +45,46 @@ for (const servers of [3, 5, 9]) {
       const painted = await discs(before.page, ".first-paint circle:not(.rim)");
       const live = await discs(after.page, "pg-ring .servers .disc");
       assert.equal(painted.length, servers);
-      const shift = Math.max(...painted.flatMap((one, i) => one.map((x, j) => Math.abs(x - (live[i]?.[j] ?? 0)))));
+      const shift = shiftOf(painted, live);
       assert.ok(shift <= 2, `at ${size.width} by ${size.height}, a server moves by ${shift} px`);
     }
+  });
+}
+
+for (const viewport of sizes) {
+  test(`the ring glides aside for the first write, and a reload leaves it there: ${viewport.width} wide`, async (stage) => {
+    const { session } = await stage.program.still();
+    await session.act({ do: "seek", at: 1_000_000 });
+    const v = await stage.visit(session.url, { viewport });
+    const { page } = v;
+    await page.locator('[data-table="none"]').waitFor();
+    // The test moves the animations by itself, so it doesn't depend on the frame rate.
+    await page.evaluate(() => {
+      const { animate } = Element.prototype;
+      Element.prototype.animate = function (...args) {
+        const animation = animate.apply(this, args);
+        animation.pause();
+        return animation;
+      };
+    });
+    const at = async (ms: number): Promise<number[][]> => {
+      await page.evaluate(async (ms) => {
+        for (const one of document.getAnimations()) if (one.playState === "paused") one.currentTime = ms;
+        await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+      }, ms);
+      return discs(page, "pg-ring .servers .disc");
+    };
+    const before = await at(0);
+    await session.act({ do: "write", key: "x", value: "1" });
+    await page.locator(".stored").waitFor({ state: "attached" });
+    const [start, middle, end] = [await at(0), await at(150), await at(1000)];
+    assert.ok(shiftOf(before, start) <= 2, `the ring jumps by ${shiftOf(before, start)} px`);
+    assert.ok(shiftOf(start, middle) > 5 && shiftOf(middle, end) > 5);
+
+    v.watch.expect(/Failed to load resource: net::ERR_FAILED/);
+    await page.route("**/app.js", async (route) => route.abort());
+    await page.reload();
+    const shift = shiftOf(end, await discs(page, ".first-paint circle:not(.rim)"));
+    assert.ok(shift <= 2, `a reload moves the ring by ${shift} px`);
   });
 }

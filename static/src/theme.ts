@@ -3,6 +3,7 @@
 
 import { useFont } from "./browser/font";
 import { narrow, showPanels, startingPanels } from "./browser/panels";
+import { restoreRing } from "./browser/ring-place";
 import { wireSiteMenu } from "./browser/site-menu";
 import { chosenTheme, showTheme } from "./browser/theme";
 
@@ -13,5 +14,6 @@ const inLesson = document.querySelector("link[data-player]") !== null;
 if (!embedded) showTheme(chosenTheme());
 if (!embedded && !inLesson) showPanels(startingPanels()?.slice(matchMedia(narrow).matches ? -1 : 0) ?? []);
 document.documentElement.dataset["script"] = "";
+restoreRing();
 wireSiteMenu();
 useFont();

@@ -1,11 +1,13 @@
 // The picture of a story: the playground's own ring and table, drawn for one moment of a recording.
 
+import type { Outline } from "../run/outline";
 import { Stored } from "../views/log/stored";
 import type { Model } from "../views/model";
 import "../views/ring/later";
 import { Partition } from "../views/ring/partition";
 import { Ring } from "../views/ring/ring";
 import { staging } from "../views/stage/staging";
+import { outlineOf } from "../views/story/outline";
 import type { Place, Reel } from "../views/story/reel";
 import type { ServerName } from "../wire/protocol";
 import type { Part } from "../wire/story";
@@ -48,8 +50,10 @@ export class Picture {
   readonly table = new Stored();
   readonly #words: Translator;
   readonly #hidden: readonly Part[];
+  readonly #outline: Outline;
 
-  constructor(words: Translator, hidden: readonly Part[]) {
+  constructor(words: Translator, hidden: readonly Part[], reels: readonly Reel[]) {
+    this.#outline = outlineOf(reels);
     this.#words = words;
     this.#hidden = hidden;
   }
@@ -72,6 +76,7 @@ export class Picture {
       viewpoint: state.servers.find(({ server }) => server === show)?.server,
       plain: show === "ring",
       hidden: this.#hidden,
+      outline: this.#outline,
     };
     this.table.isMain = show === "logs";
     this.ring.draw(model);

@@ -45,11 +45,12 @@ export class Player {
   constructor(recording: Recording, list: Element) {
     const { boot, from, hide = [] } = recording;
     this.#words = translator(boot.messages, boot.htmlLang);
-    this.#picture = new Picture(this.#words, hide);
     this.#switch = recording.switch;
     const stills = [...list.children];
     const sideOf = (tape: Tape): Side => this.#prepare(tape, from, stills.splice(0, tape.chapters.length));
     this.#sides = [sideOf(recording), ...(recording.switch ? [sideOf(recording.switch)] : [])];
+    const reels = this.#sides.map(({ reel }) => reel);
+    this.#picture = new Picture(this.#words, hide, reels);
 
     const heading = document.querySelector("h1");
     // No generated title is true of every chapter, so an untitled story shows none.

@@ -2,7 +2,7 @@
 
 import type { Check, Of } from "../wire/json";
 import { flag, isObject, list, map, number, oneOf, pair, record, text } from "../wire/json";
-import type { Command } from "../wire/protocol";
+import { type Command, entry } from "../wire/protocol";
 
 const position = record({ at: number, actions: number });
 /** A moment in a run. Several commands can share a cluster time, so it also counts them. */
@@ -55,6 +55,7 @@ const deck = record(
   },
   {
     solution: list(card),
+    extent: record({ servers: number, base: number, last: number, entries: list(entry) }, { violates: flag }),
     oneBranch: flag,
     rounds: list(round),
     patience: number,

@@ -45,11 +45,6 @@ export function distinct(
   return [...labels].flatMap(([target, label]) => parsePointer(target, label) ?? []);
 }
 
-/** Whether a card's HTML talks about terms. A link to the glossary doesn't count. */
-export function namesTerms(html: string): boolean {
-  return /\bterms?\b|任期/i.test(html.replace(/<[^>]*>/g, ""));
-}
-
 export type Picture = "figure" | "cluster";
 
 /** The pictures that a card can show, one at a time. Its own comes first. A task's moves are made on the cluster, so it starts there. */

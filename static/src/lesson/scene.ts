@@ -1,5 +1,6 @@
 // What a lesson card asks the stage to show.
 
+import type { Outline } from "../run/outline";
 import type { ServerName } from "../wire/protocol";
 
 /** An object in the picture that a card names. The stage highlights it and draws the label next to it. */
@@ -12,13 +13,13 @@ export type Pointer = { readonly label?: string } & (
 );
 
 export type Scene = {
-  /** The part of the picture that the card is about. It gets more of the room. */
+  /** The part of the picture that the card is about. It is shown if only one of them fits. */
   readonly main: "ring" | "logs";
-  /** Whether the table is shown before the first write too. */
+  /** Whether the card discusses the logs. */
   readonly logs: boolean;
   readonly terms: boolean;
-  /** Whether the card talks about terms, so that even small entries show theirs. */
-  readonly namesTerms?: boolean;
+  /** The same for all cards of a step. */
+  readonly outline?: Outline | undefined;
   /** Whether the table shows several keys, and not only the one that was last used. */
   readonly values: boolean;
   /** Whether each server shows who it thinks the voters are. */

@@ -144,8 +144,8 @@ export function logKey({ servers, paxos }: Cluster, { t }: Translator): string |
 const flights = new WeakMap<Message, number>();
 let lastFlight = 0;
 
-/** A whole cluster with its logs. The learner's server is at the bottom. */
-export function cluster(data: Cluster, words: Translator): TemplateResult {
+/** A whole cluster with its logs. The learner's server is at the bottom. The table has room for the whole `run`. */
+export function cluster(data: Cluster, run: readonly Cluster[], words: Translator): TemplateResult {
   const flight = (message: Message): RingMessage => {
     const id = flights.get(message) ?? ++lastFlight;
     flights.set(message, id);
@@ -157,7 +157,9 @@ export function cluster(data: Cluster, words: Translator): TemplateResult {
     messages: data.messages?.map(flight),
     bottom: data.you,
     disks: disks(data, words),
+    run: run.map(({ servers }) => disks({ ...data, servers }, words)),
     words,
   });
-  return html`<div class="cluster" ?data-crowded=${data.servers.length > 3}>${picture}<p class="figure-key">${logKey(data, words)}</p></div>`;
+  const key = logKey({ ...data, servers: [data, ...run].flatMap(({ servers }) => servers) }, words);
+  return html`<div class="cluster" ?data-crowded=${data.servers.length > 3}>${picture}<p class="figure-key">${key}</p></div>`;
 }

@@ -114,7 +114,7 @@ export class Watch {
     const { story, chapter, isLast } = teller;
     const { outcome, damage, chapters } = story;
     const picture = { ...((this.#isPrefaced && story.own) || teller.picture), you: story.you, paxos: story.paxos };
-    const figure = cluster(picture, words);
+    const figure = cluster(picture, this.#isPrefaced ? [] : chapters.flatMap(({ frames }) => frames), words);
     if (this.#isPrefaced) {
       const start = (): void => {
         this.#isPrefaced = false;

@@ -5,6 +5,7 @@ import type { Context } from "../commands/context";
 import type { Notice } from "../commands/sender";
 import type { Lesson } from "../lesson/lesson";
 import type { Scene } from "../lesson/scene";
+import type { Outline } from "../run/outline";
 import type { Past } from "../run/past";
 import type { Room } from "../wire/class";
 import type { Command, Course, Landmark, Micros, ServerName } from "../wire/protocol";
@@ -26,6 +27,8 @@ export type Model = Context & {
   readonly plain?: boolean | undefined;
   /** What a story hasn't introduced yet. Without vote counts, every server is labeled with its role. */
   readonly hidden?: readonly Part[] | undefined;
+  /** What the whole story needs room for. A lesson's outline is in its scene. */
+  readonly outline?: Outline | undefined;
   /** What a jump goes to. */
   readonly landmark: Landmark;
   /** Why there is no line, as the code of a refusal, if that is known. */

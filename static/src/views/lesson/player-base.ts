@@ -10,8 +10,9 @@ import type { Deck } from "../../lesson/deck";
 import { figureOf } from "../../lesson/figures";
 import type { Lesson, Step } from "../../lesson/lesson";
 import { watchText } from "../../lesson/live-text";
+import { outlineOf } from "../../lesson/outline";
 import type { Picture } from "../../lesson/pointers";
-import { copiesOf, distinct, namesTerms, parsePointer, picturesOf, sceneOf } from "../../lesson/pointers";
+import { copiesOf, distinct, parsePointer, picturesOf, sceneOf } from "../../lesson/pointers";
 import { isStepDone } from "../../lesson/predictions";
 import type { Progress } from "../../lesson/progress";
 import type { Source } from "../../lesson/saver";
@@ -20,7 +21,7 @@ import type { Pointer, Scene } from "../../lesson/scene";
 import type { Press } from "../card";
 import type { Model } from "../model";
 import { colorOf } from "../stage/colors";
-import { View } from "../view";
+import { last, View } from "../view";
 import { markControls, pressed } from "./controls-in-text";
 import { Exercises } from "./exercises";
 import type { Face } from "./face";
@@ -50,6 +51,7 @@ export abstract class PlayerBase extends View {
   #shownText = "";
   #hadFocus = false;
   #formerNames: "unloaded" | "loading" | "loaded" = "unloaded";
+  readonly #outline = last(outlineOf);
   readonly #exercises = new Exercises(() => this.again());
 
   connectedCallback(): void {
@@ -183,7 +185,7 @@ export abstract class PlayerBase extends View {
     const [shown, next = shown] = [0, 1].map((n) => pictures[(this.#switches + n) % pictures.length]);
     const pointers = upcoming === undefined ? own.pointers : [];
     return {
-      scene: { ...own, pointers, namesTerms: namesTerms(text), asks, isTask },
+      scene: { ...own, pointers, outline: this.#outline(step, deck, pointersIn), asks, isTask },
       figure: shown === "figure" ? figure?.name : undefined,
       next: next === shown ? undefined : next,
     };

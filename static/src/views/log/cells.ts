@@ -9,9 +9,11 @@ import { ranges, voterLines } from "../stage/server-facts";
 
 export type Style = {
   readonly isLarge: boolean;
+  /** In a row that is high enough, a small entry has its term above its command too. */
+  readonly isStacked?: boolean;
   /**
-   * Large entries show their term unless terms are `hidden`. Small ones show it where terms `decide` the outcome. With
-   * `all`, so do no-ops, and with `only`, entries show nothing else.
+   * Large entries show their term unless terms are `hidden`. Small ones show it in the columns that matter, or everywhere
+   * if terms `decide` the outcome. With `all`, so do no-ops, and with `only`, entries show nothing else.
    */
   readonly terms: "hidden" | "quiet" | "decide" | "all" | "only";
 };
@@ -33,8 +35,8 @@ export function contentOf(entry: Entry, { isLarge, terms }: Style, matters: bool
     // A compare-and-set that doesn't fit loses its condition, not its effect.
     const isTooLong = entry.type === "cas" && boldWidth(whole, 12) + 18 > widestSmall;
     const text = isTooLong ? (entryLines(entry, words).at(-1) ?? whole) : whole;
-    if (terms !== "decide" && terms !== "all") return { text };
-    return entry.type === "noop" && !matters ? { text: short } : { above: short, text };
+    if (terms === "hidden" || (terms === "quiet" && !matters)) return { text };
+    return entry.type === "noop" && (!matters || terms === "quiet") ? { text: short } : { above: short, text };
   }
   const { voters = [], votersOutgoing = [], learners = [] } = entry.data ?? {};
   const isConfig = entry.type === "config" && voters.length > 0;
@@ -54,12 +56,11 @@ function configText(entry: Entry, words: Translator): string {
 }
 
 /** The width of the column that an entry needs. The sizes are those of log-table.css. A longer text ends in an ellipsis. */
-export function widthOf({ above = "", text = "", sliver }: Content, { isLarge, terms }: Style): number {
+export function widthOf({ above = "", text = "", sliver }: Content, { isLarge, isStacked, terms }: Style): number {
   if (sliver) return isLarge ? 24 : 16;
   if (terms === "only") return Math.ceil(boldWidth(text, isLarge ? 15 : 12)) + (isLarge ? 12 : 7);
   if (isLarge) return Math.min(136, Math.ceil(Math.max(44, boldWidth(above, 12), boldWidth(text, 15))) + 18);
-  return Math.min(
-    widestSmall,
-    Math.ceil(boldWidth(`${above && `${above} `}${text}`, 12)) + (text.length < 3 ? 10 : 18),
-  );
+  // In the table, all digits are equally wide.
+  const [term = 0, command = 0] = [above, text].map((line) => boldWidth(line.replaceAll("1", "0"), 12));
+  return Math.min(widestSmall, Math.ceil(isStacked || !above ? Math.max(term, command) : term + command + 2) + 9);
 }

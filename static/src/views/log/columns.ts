@@ -6,7 +6,7 @@ export const markWidth = 16;
 
 /**
  * fitColumns shows the indexes from `first` to `last` that fit in a width: the `wanted` ones in their order, and then the
- * newest. It only asks for the width of the columns that it tries, so long logs cost no more than short ones.
+ * newest. It stops at the first that doesn't fit, so more room never shows fewer, and long logs cost no more than short ones.
  */
 export function fitColumns(
   [first, last]: readonly [number, number],
@@ -16,7 +16,7 @@ export function fitColumns(
 ): readonly FittedColumn[] {
   const widths = new Map<number, number>();
   const column = (index: number): FittedColumn => {
-    const width = widths.get(index) ?? Math.min(widthOf(index), room - 2 * markWidth);
+    const width = widths.get(index) ?? Math.min(widthOf(index), Math.max(markWidth, room - 2 * markWidth));
     widths.set(index, width);
     return { index, width };
   };
@@ -37,9 +37,15 @@ export function fitColumns(
     if (fits) chosen = more;
     return fits;
   };
-  for (const index of wanted) add(index);
-  for (let index = last; index >= first && add(index); index--);
+  if (wanted.every(add)) for (let index = last; index >= first && add(index); index--);
   return arranged(chosen);
+}
+
+/** The most that any one of some columns can have, so that all of them fit. */
+export function capFor(widths: readonly number[], room: number): number {
+  let cap = Math.max(...widths);
+  while (cap > 1 && widths.reduce((sum, width) => sum + Math.min(width, cap), 0) > room) cap--;
+  return cap;
 }
 
 export function widthOfAll(columns: readonly { readonly width?: number }[]): number {

@@ -1,4 +1,4 @@
-// Where the table goes and how large it is. That depends on the box and the number of servers, and never on the logs.
+// Where the table can go in the box that it shares with the ring, and how large it can be there.
 
 import type { Size } from "../ring/geometry";
 
@@ -7,12 +7,50 @@ export type Fit = {
   readonly place: "beside" | "below" | "folded";
   /** In CSS pixels, without the card's padding. */
   readonly width: number;
+  /** With the padding, and with all the rows and lines that it has room for. */
+  readonly height: number;
   readonly row: number;
   /** Large entries have a line for their term. */
   readonly isLarge: boolean;
   /** Whether the table is on a separate card. */
   readonly isCard: boolean;
 };
+
+/** A place for the table, and its usual size there. */
+export type Room = Fit & {
+  /** How far it grows for a long log. The largest of these never shrinks when the box grows. */
+  readonly widest: number;
+  /** How far it grows for a log that must be seen whole. */
+  readonly full: number;
+  /** A wider table has no room for a card around it. */
+  readonly widestCard: number;
+  /** Its heights with small entries. */
+  readonly small: Pick<Fit, "row" | "height">;
+};
+
+export type Needs = {
+  readonly rows: number;
+  /** The lines under and between the rows, and their number if the ring is folded away. */
+  readonly lines: number;
+  readonly linesAlone?: number | undefined;
+  /** Whether the table takes more of the box than the ring. */
+  readonly isMain?: boolean | undefined;
+  /** The height of whatever covers the top right corner. */
+  readonly corner?: number;
+  /** Rather than fold away, a table with few entries makes do with this width. */
+  readonly narrowest?: number;
+  /** The least that is left to the ring. */
+  readonly ring?: Size;
+};
+
+/** A known run never folds a log of this many entries. */
+export const shortLog = 12;
+
+export const widestTable = 660;
+const narrowestTable = 300;
+
+/** Only to become as wide as on a phone does the table make the ring narrower than on a phone. */
+const phone = { table: 400, ring: 300 };
 
 /** As in log-table.css and stored.css. */
 const line = 16;
@@ -23,6 +61,7 @@ const foldButton = 36;
 const fullRing = 166;
 
 const lowestRow = 16;
+export const lowestStackedRow = 32;
 const lowestLargeRow = 42;
 
 /** The smallest ring whose servers and labels are clear of each other. */
@@ -36,38 +75,57 @@ export function nameWidth(isLarge: boolean): number {
   return isLarge ? 40 : 34;
 }
 
-/**
- * `lines` is the number of lines under and between the rows. A table that `isMain` takes more of the box than the ring,
- * but leaves it the size `ring`. `corner` is the height of whatever covers the top right corner.
- */
-export function fitTable(
-  box: Size,
-  rows: number,
-  lines: number,
-  isMain: boolean,
-  corner = 0,
-  ring = smallestRing(rows),
-): Fit {
-  const sized = (place: Fit["place"], width: number, height: number, isCard: boolean): Fit => {
+/** The places that the table can have, best first. */
+export function roomsIn(box: Size, needs: Needs): readonly [Room, ...Room[]] {
+  const { rows, isMain, corner = 0, ring = smallestRing(rows) } = needs;
+  const room = (place: Fit["place"], space: Size, usual: number, most: number, lines = needs.lines): Room => {
+    const isCard = place !== "folded" && space.height >= 30 * rows + 124 + line * Math.max(1, lines);
     const padding = isCard ? 2 * cardPadding : 0;
-    const large = Math.floor((height - padding - 1.3 * line * (lines + 3)) / rows);
-    const isLarge = large >= lowestLargeRow && width >= 330;
-    const small = Math.floor((height - padding - line * (lines + 1)) / rows);
-    const row = isLarge ? Math.min(large, rows > 7 ? 46 : 56) : Math.min(small, place === "below" ? 30 : 36);
-    return { place, width: Math.floor(width - padding), row, isLarge, isCard };
+    const widest = Math.floor(Math.min(most, space.width, widestTable));
+    const full = place === "beside" ? widest : Math.floor(space.width);
+    const width = Math.floor(Math.min(Math.min(usual, space.width) - padding, widest));
+    const sized = (rest: number, highest: number): Room["small"] => {
+      const row = Math.max(lowestRow, Math.min(highest, Math.floor((space.height - rest) / rows)));
+      return { row, height: rows * row + rest };
+    };
+    const frame = isCard ? padding + 4 : 0;
+    const small = sized(frame + line * (lines + 1), place === "below" && !isCard ? lowestStackedRow : 40);
+    // A large table also has a line for a note.
+    const large = sized(frame + 34 + 21 * (lines + 1), rows > 7 ? 46 : 56);
+    const isLarge = large.row >= lowestLargeRow && width + padding >= 330;
+    const widestCard = space.width - padding;
+    return { place, width, ...(isLarge ? large : small), isLarge, isCard, widest, full, widestCard, small };
   };
-  const width = Math.min(Math.max(300, (isMain ? 0.56 : 0.42) * box.width), isMain ? 680 : 440);
-  const beside = sized("beside", width, box.height - 8 - corner, box.height - corner >= 30 * rows + 140);
-  if (box.width - width - 8 >= ring.width && beside.row >= lowestRow && box.width > 0.85 * box.height) return beside;
+  const usual = isMain ? 680 : 440;
+  const least = lowestRow * rows + line * (needs.lines + 1);
+  const rooms: Room[] = [];
 
-  const least = lowestRow * rows + line * (lines + 1);
-  const share = (isMain ? 0.54 : 0.42) * box.height + 0.75 * line * (lines - 1);
+  const side = { width: box.width - ring.width - 8, height: box.height - 8 - corner };
+  const mostBeside = Math.min(side.width, Math.max(phone.table, box.width - phone.ring - 8 - 2 * cardPadding));
+  if (side.width >= narrowestTable && side.height >= least && box.width > 0.85 * box.height) {
+    const width = Math.min(Math.max(narrowestTable, (isMain ? 0.56 : 0.42) * box.width), usual);
+    rooms.push(room("beside", side, width, mostBeside));
+  }
+
+  const share = (isMain ? 0.54 : 0.42) * box.height + 0.75 * line * (needs.lines - 1);
   const wanted = Math.max(least, isMain ? Math.min(share, box.height - fullRing) : share);
-  const height = Math.min(wanted, box.height - ring.height);
-  if (height >= least)
-    return sized("below", Math.min(box.width - 8, isMain ? 680 : 440), height, height >= 30 * rows + 140);
-  const folded = sized("folded", Math.min(box.width - foldButton - 8, 680), box.height, false);
-  return { ...folded, row: Math.max(lowestRow, folded.row) };
+  const bottom = { width: box.width - 8, height: Math.min(wanted, box.height - ring.height) };
+  if (bottom.height >= least) rooms.push(room("below", bottom, usual, Math.max(phone.table, 0.85 * box.height)));
+
+  const [best, ...others] = rooms;
+  if (best) return [best, ...others];
+  const alone = { width: box.width - foldButton - 8, height: box.height };
+  const lines = Math.max(needs.lines, needs.linesAlone ?? 0);
+  const folded = room("folded", alone, widestTable, Math.max(narrowestTable, mostBeside), lines);
+  if (side.width < (needs.narrowest ?? Infinity) || side.height < least + 2 * line) return [folded];
+  // Its lines may wrap.
+  return [room("beside", side, side.width, side.width, needs.lines + 2), folded];
+}
+
+/** The table in a room, at some width. */
+export function fitIn(room: Room, width: number, isLarge: boolean): Fit {
+  const { row, height } = isLarge ? room : room.small;
+  return { place: room.place, width, height, row, isLarge, isCard: room.isCard && width <= room.widestCard };
 }
 
 /** What remains of the box for the ring, next to a table without lines. */

@@ -6,18 +6,20 @@ import { html, nothing, type TemplateResult } from "lit-html";
 import { settled } from "../../browser/layout";
 import { lastIndex } from "../../run/logs";
 import { ofHighestTerm } from "../../run/membership";
-import type { State } from "../../wire/protocol";
 import { termColour } from "../../words/labels";
 import type { Model } from "../model";
 import { logTable, type Row } from "../picture/log";
-import { widthOfAll } from "./columns";
-import { nameWidth } from "./fit";
+import { markWidth } from "./columns";
+import { widestTable } from "./fit";
 import { lookOf, type Sheet } from "./rows";
-import { factsOf, markedConflicts, subjectOf } from "./sheet";
+import { Ruler } from "./ruler";
+import { markedConflicts } from "./sheet";
+import { subjectOf } from "./subject";
 import { linesUnder, TableView } from "./table-view";
 
-/** Width of a column, in CSS pixels; the style sheet has the same. */
-const columnWidth = 56;
+/** A long log widens the panel in steps of this many pixels. Its padding is as in playground.css. */
+const growth = 120;
+const padding = 32;
 
 /** Columns drawn beyond each edge of what is in sight. */
 const margin = 4;
@@ -26,9 +28,9 @@ export class Logs extends TableView {
   /** How many columns are left out before those that are drawn, and how many are drawn. */
   #first = 0;
   #count = 24;
-  /** Width of the panel, and of the columns that don't scroll, in CSS pixels. */
+  /** Width of the panel, in CSS pixels. */
   #width = 0;
-  #fixed = nameWidth(true);
+  #ruler: Ruler | undefined;
   /** The column that the logs ended with when they were last drawn. */
   #end = 0;
   /** Whether that is in sight, and is to stay so. */
@@ -62,25 +64,30 @@ export class Logs extends TableView {
     if (!whole.panels.includes("logs")) return nothing;
     const subject = subjectOf(whole, false);
     const { model, marks } = subject;
-    const { state, words } = model;
-    const facts = factsOf(subject, true);
-    this.#fixed = nameWidth(true) + widthOfAll(facts);
-    const end = endOf(state);
+    const { words } = model;
+    const ruler = new Ruler(subject, this.#width);
+    const { facts, style, matters, end } = ruler;
+    this.#ruler = ruler;
     if (this.#follows) this.#aim(this.#left(end));
     const first = Math.max(0, Math.min(this.#first, end - this.#count));
     const indexes = Array.from({ length: Math.min(this.#count, end - first) }, (_, i) => first + i + 1);
-    const columns = indexes.map((index) => ({ index, width: columnWidth, look: lookOf(index, marks) }));
+    const columns = indexes.map((index) => ({
+      index,
+      width: ruler.edge(index) - ruler.edge(index - 1),
+      look: lookOf(index, marks),
+    }));
     const sheet: Sheet = {
       ...subject,
       columns,
       facts,
-      style: { isLarge: true, terms: "all" },
+      style,
+      matters,
       conflicts: markedConflicts(model),
     };
     const cursor = this.cursorIn(model, columns);
     const window = {
-      before: first * columnWidth,
-      after: (end - first - columns.length) * columnWidth + this.#spare,
+      before: ruler.edge(first),
+      after: ruler.edge(end) - ruler.edge(first + columns.length),
       columns: end,
     };
     const rows = subject.rows(sheet).map((row) => withProgress(row, model, end));
@@ -88,8 +95,8 @@ export class Logs extends TableView {
     return html`
       <h2 id="logs-title">${words.t("ui.logs")}</h2>
       <div class="logs" data-scrolls tabindex=${cursor === undefined ? 0 : -1} role="region" aria-labelledby="logs-title" @scroll=${this.#scrolled}
-        .style=${`--last: ${facts.at(-1)?.width ?? 0}px; --rows: ${rows.length}`}>
-        ${logTable({ label: words.t("ui.logs"), look: "log", corner, columns, fills: true, extras: facts, rows, window, onCell: this.onCell, grid: { cursor } })}
+        .style=${`--last: ${facts.at(-1)?.width ?? 0}px; --rows: ${rows.length}; --columns: ${this.#left(end) + Math.floor(this.#width)}px`}>
+        ${logTable({ label: words.t("ui.logs"), look: style.isLarge ? "log" : "log small stacked", corner, columns, fills: true, extras: facts, rows, window, onCell: this.onCell, grid: { cursor } })}
       </div>
       ${linesUnder(marks, true, () => undefined)}
       ${key(model, sheet, rows)}
@@ -100,15 +107,13 @@ export class Logs extends TableView {
     super.drawn(model);
     this.#sizes.observe(this);
     const box = this.querySelector(".logs");
-    const end = box === null ? 0 : endOf(model.state);
+    const end = box === null ? 0 : (this.#ruler?.end ?? 0);
+    const wanted = growth * Math.ceil(Math.min(this.#ruler?.needed ?? 0, widestTable) / growth) + padding;
+    this.closest<HTMLElement>(".bench")?.style.setProperty("--logs-width", `${wanted}px`);
     // The end of the logs comes into sight, if it was in sight before.
-    if (box !== null && end !== this.#end && this.#follows) settled(box, () => this.#scroll(box));
+    if (box !== null && (end !== this.#end || Math.abs(this.#left(end) - this.#put) > 1) && this.#follows)
+      settled(box, () => this.#scroll(box));
     this.#end = end;
-  }
-
-  /** What is left of the width after whole columns. */
-  get #spare(): number {
-    return Math.max(0, this.#width - this.#fixed) % columnWidth;
   }
 
   #scroll(box: Element): void {
@@ -119,7 +124,8 @@ export class Logs extends TableView {
   /** How far to scroll to have a column, and nothing after it, in sight. */
   #left(column: number): number {
     // Whole columns, so that no entry is half hidden behind the names.
-    return columnWidth * Math.max(0, Math.ceil((this.#fixed + column * columnWidth - this.#width) / columnWidth));
+    const ruler = this.#ruler;
+    return ruler?.edge(ruler.covering(ruler.fixed + ruler.edge(column) - this.#width)) ?? 0;
   }
 
   readonly #scrolled = ({ currentTarget: box }: Event): void => {
@@ -131,31 +137,26 @@ export class Logs extends TableView {
 
   /** look draws the columns that are in sight now, if they aren't there. */
   #look(box: Element): void {
-    this.#follows = box.scrollLeft >= this.#left(this.#end) - columnWidth / 2;
+    this.#follows = box.scrollLeft >= this.#left(this.#end) - markWidth / 2;
     if (this.#aim(box.scrollLeft)) this.again();
   }
 
   /** aim chooses the columns to draw for a place scrolled to; it tells whether they are others than before. */
   #aim(left: number): boolean {
-    const inSight = Math.ceil(this.#width / columnWidth);
-    const first = Math.max(0, Math.floor(left / columnWidth) - margin);
-    if (Math.abs(first - this.#first) < margin && this.#count === inSight + 3 * margin) return false;
+    const [from = 0, to = 0] = [left, left + this.#width].map((x) => this.#ruler?.covering(x));
+    const first = Math.max(0, from - 1 - margin);
+    if (Math.abs(first - this.#first) < margin && this.#first + this.#count > to) return false;
     this.#first = first;
-    this.#count = inSight + 3 * margin;
+    this.#count = to - first + margin;
     return true;
   }
 
   protected override reveal(index: number): void {
     const box = this.querySelector(".logs");
     if (box === null) return;
-    box.scrollLeft = Math.max(this.#left(index), Math.min((index - 1) * columnWidth, box.scrollLeft));
+    box.scrollLeft = Math.max(this.#left(index), Math.min(this.#ruler?.edge(index - 1) ?? 0, box.scrollLeft));
     this.#look(box);
   }
-}
-
-/** The column after the longest log, where the leader's nextIndex can point. */
-function endOf({ servers }: State): number {
-  return Math.max(...servers.map(lastIndex)) + 1;
 }
 
 /** Adds the leader's nextIndex and matchIndex for a server, and how far that server is behind. */

@@ -27,7 +27,15 @@ function after(own: Partial<Server>, ...events: readonly (object | undefined)[])
 function row(now: State, more: object = {}): Row {
   const model = { state: now, words: translator(en, "en"), ...more } as Model;
   const style = { isLarge: true, terms: "quiet" } as Sheet["style"];
-  const sheet = { columns: [], facts: [], style, marks: { lines: [] }, countsSides: false, conflicts: new Map() };
+  const sheet = {
+    columns: [],
+    facts: [],
+    style,
+    marks: { lines: [] },
+    matters: () => false,
+    countsSides: false,
+    conflicts: new Map(),
+  };
   return rowOf(now.servers[0] as Server, model, sheet);
 }
 

@@ -25,6 +25,8 @@ export type Sheet = {
   readonly facts: readonly Fact[];
   readonly style: Style;
   readonly marks: Marks;
+  /** Whether a column shows its no-ops in full, and its terms. */
+  readonly matters: (index: number) => boolean;
   readonly countsSides: boolean;
   /** The first index at which each log conflicts with the leader's. */
   readonly conflicts: ReadonlyMap<ServerName, number>;
@@ -43,7 +45,7 @@ export function rowsOf(model: Model, sheet: Sheet): readonly Row[] {
   });
 }
 
-export function rowOf(server: Server, model: Model, { columns, facts, style, marks, conflicts }: Sheet): Row {
+export function rowOf(server: Server, model: Model, { columns, facts, style, marks, matters, conflicts }: Sheet): Row {
   const { state, words } = model;
   const { t } = words;
   const { server: name, role, status, lastApplied, former = Infinity } = server;
@@ -60,7 +62,7 @@ export function rowOf(server: Server, model: Model, { columns, facts, style, mar
     const isUnsaved = index >= unsaved && type !== "gap";
     const what = t(`ui.log.cell${progress}`, { server: name, index, term, text: entryText(entry, words) });
     const marked = isFramed(entry, name, marks);
-    const content = contentOf(entry, style, matters(entry, marks, state), words);
+    const content = contentOf(entry, style, matters(index), words);
     return {
       term,
       type,
@@ -84,12 +86,6 @@ export function rowOf(server: Server, model: Model, { columns, facts, style, mar
     cell,
     extras: facts.map((fact) => fact.of(server)),
   };
-}
-
-/** An entry matters if something points into its column, or if another log has a different entry there. */
-export function matters(entry: Entry, { framed = [] }: Marks, { servers }: State): boolean {
-  const differs = (other: Server): boolean => (entryAt(other, entry.index)?.term ?? entry.term) !== entry.term;
-  return framed.some(({ index }) => index === entry.index) || servers.some(differs);
 }
 
 function isFramed({ index, term }: Entry, server: ServerName, { framed = [] }: Marks): boolean {
@@ -128,14 +124,17 @@ function snapshotOf({ snapshot }: Server, columns: readonly Column[], { t }: Tra
   return { index, look: "", text, label: t("ui.log.snapshot", { index, term }) };
 }
 
+/** The keys and values that a known run writes. */
+type Coming = { readonly keys: readonly string[]; readonly values: readonly string[] };
+
 /** A value that is too long for its column ends in an ellipsis, and its tooltip has all of it. */
-export function valueFact(state: State, key: string, isLarge: boolean, { t }: Translator): Fact {
+export function valueFact(state: State, key: string, isLarge: boolean, { t }: Translator, coming: Coming): Fact {
   const values = valuesOf(state, key);
   const name = clipped(key, 12, 60);
-  const texts = [...values.values()].map(({ text }) => text);
+  const texts = [...values.values()].map(({ text }) => text).concat(coming.values);
   const isShort = texts.every(({ length }) => length <= 3);
   const needed = Math.max(
-    boldWidth(name, 12) + (isLarge ? 16 : 0),
+    ...[key, ...coming.keys].map((one) => boldWidth(clipped(one, 12, 60), 12) + (isLarge ? 16 : 0)),
     ...texts.map((text) => boldWidth(text, isShort && isLarge ? 24 : 15)),
   );
   return {

@@ -19,8 +19,10 @@ import type { Cell, Row } from "../picture/log";
 import { clientCaption, clientsOf, goneClients, latestOf } from "../ring/clients";
 import { stage } from "../ring/geometry";
 import { isStale, labelOf } from "../ring/standings";
+import { layOut, optionsFor } from "./layout";
 import type { Sheet } from "./rows";
-import { fitSheet, subjectOf } from "./sheet";
+import { sheetOf } from "./sheet";
+import { subjectOf } from "./subject";
 
 type Moment = Readonly<Record<"large" | "small" | "labels" | "clients", readonly string[]>> & {
   readonly lang: string;
@@ -80,7 +82,15 @@ function rowMarks(row: Row, { columns }: Sheet): unknown[] {
 /** The texts and marks of the page's table, in the order in which the server draws them. */
 function tableMarks(model: Model, isLarge: boolean): string[] {
   const subject = subjectOf(model, false);
-  const sheet = fitSheet(subject, { place: "below", width: 5000, row: 24, isLarge, isCard: false });
+  const { fit, contents } = layOut(subject, { width: 1000, height: 700 });
+  const option = optionsFor(subject, contents).roomy.find(({ style }) => style.isLarge === isLarge);
+  assert.ok(option);
+  const sheet = sheetOf(subject, {
+    ...option,
+    fit,
+    contents,
+    widthAt: (index) => contents.widthAt(index, option.style),
+  });
   const linesAt = (at?: number): string[] =>
     subject.marks.lines.filter(({ index }) => index === at).map(({ text, look }) => colored(text, look));
   const all = [

@@ -2,33 +2,37 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
+import { rememberRing } from "../../browser/ring-place";
 import { isWritten } from "../../run/logs";
 import type { Model } from "../model";
 import { logTable } from "../picture/log";
-import { boldWidth } from "../ring/boxes";
 import type { Size } from "../ring/geometry";
 import { sceneOf } from "../stage/staging";
 import { widthOfAll } from "./columns";
-import { type Fit, fitTable, nameWidth } from "./fit";
-import { mostHeadings, sidesIn } from "./marks";
-import { fitSheet, type Subject, subjectOf } from "./sheet";
+import { type Fit, nameWidth } from "./fit";
+import { drawingOf, glide, stopGlide } from "./glide";
+import { type Layout, layOut, roomsFor } from "./layout";
+import { sheetOf } from "./sheet";
+import { type Subject, subjectOf } from "./subject";
 import { linesUnder, TableView } from "./table-view";
 
 /** The lowest row that can be a control, in CSS pixels (WCAG 2.5.5 and 2.5.8). */
 const lowestTarget = { finger: 44, mouse: 24 };
 
-/** The width of a table without entries. */
-const valuesWidth = 170;
-
 export class Stored extends TableView {
   /** Shows the table in place of the ring, where only one of them fits. A story's chapter can ask for that. */
   isMain = false;
   #box: Size | undefined;
+  /** The place and size that the table last had, and in which box. */
+  #placed: { readonly key: string; readonly box: Size | undefined } | undefined;
+  /** Where the ring was before the drawing that is in progress, if it should glide from there. */
+  #from: DOMRect | undefined;
   /** Whether the visitor has switched to the other one, and for which scene. */
   #switched: { readonly scene: unknown } | undefined;
-  readonly #observer = new ResizeObserver(([entry]) => {
-    if (entry === undefined || entry.contentRect.height === 0) return;
-    this.#box = entry.contentRect;
+  readonly #observer = new ResizeObserver(() => {
+    const box = this.#measure();
+    if (box === undefined || (box.width === this.#box?.width && box.height === this.#box.height)) return;
+    this.#box = box;
     // Drawing resizes the ring, whose observer would only hear of it in the next frame, with an error.
     requestAnimationFrame(() => this.again());
   });
@@ -39,57 +43,77 @@ export class Stored extends TableView {
 
   connectedCallback(): void {
     if (this.parentElement) this.#observer.observe(this.parentElement);
+    addEventListener("pagehide", this.#leave);
   }
 
   disconnectedCallback(): void {
     this.#observer.disconnect();
+    removeEventListener("pagehide", this.#leave);
+  }
+
+  readonly #leave = (): void => {
+    const { ring, parentElement: parent } = this;
+    stopGlide(ring);
+    if (ring && parent?.matches("#stage :not(pg-beside *)"))
+      rememberRing(drawingOf(ring), parent.getBoundingClientRect());
+  };
+
+  /** The first write doesn't wait for the table's turn, so that the ring has made room before the entries travel. */
+  override glide(model: Model): void {
+    if (this.#placed?.key === "none" && isWanted(model)) this.draw(model);
   }
 
   protected override inputs(model: Model): readonly unknown[] {
-    return [this.isMain, ...super.inputs(model)];
+    return [this.isMain, document.documentElement.dataset["type"], ...super.inputs(model)];
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
     const focused = this.focusedIndex();
     const scene = sceneOf(model);
     const { t } = model.words;
-    // A write that every server has lost leaves the table in place, to show that.
-    const hasWrite =
-      isWritten(model.state) || model.state.operations.some(({ op, outcome }) => op === "write" && outcome === "ok");
-    const isAsked = scene?.members || (scene?.logs && model.state.servers.some(({ log }) => log.length > 0));
-    const isWanted = this.isMain || model.viewpoint || isAsked || hasWrite;
-    // The Logs panel is this table, enlarged.
-    const box = isWanted && !model.panels.includes("logs") ? (this.#box ?? this.#measure()) : undefined;
-    if (box === undefined) return this.#place(undefined);
+    // Until a lesson's player has loaded, any layout would be a guess.
+    if (model.lesson && !scene && !this.#placed && this.closest(".lesson-stage")) return nothing;
+    if (!isWanted(model)) return this.#place(model, "none");
+    this.#box ??= this.#measure();
+    const box = this.#box;
+    if (box === undefined) return this.#place(model, "none");
 
     const isMain = this.isMain || scene?.main === "logs";
-    const zoom = zoomFor(box);
     // An embed's link to the playground, as in embed.css.
     const corner = document.querySelector("a.whole") ? 24 : 0;
-    const fitOf = (subject: Subject): Fit => {
-      const size = { width: box.width / zoom, height: box.height / zoom };
-      const fit = fitTable(size, subject.rowCount, linesOf(subject, size.width), isMain, corner);
-      return model.hidden?.includes("logs") ? { ...fit, width: Math.min(fit.width, valuesWidth) } : fit;
-    };
     let subject = subjectOf(model, false);
-    const { place } = fitOf(subject);
+    const zoomed = (zoom: number): Size => ({ width: box.width / zoom, height: box.height / zoom });
+    const fits = (zoom: number): boolean => roomsFor(subject, zoomed(zoom), corner).at(-1)?.place !== "folded";
+    const zoom = zoomsFor(box).find(fits) ?? 1;
+    const layout = layOut(subject, zoomed(zoom), corner);
+    const isFolded = layout.fit.place === "folded";
     const isSwitched = this.#switched !== undefined && this.#switched.scene === scene;
-    const isAlone = place === "folded" && isMain !== isSwitched;
+    const isAlone = isFolded && isMain !== isSwitched;
     const flip = (): void => {
       this.#switched = isSwitched ? undefined : { scene };
       this.again();
     };
     const fold = html`<button class="fold" type="button" @click=${flip}>${t(isAlone ? "ui.log.showRing" : "ui.log.showTable")}</button>`;
     if (isAlone) subject = subjectOf(model, true);
-    this.#place(isAlone ? "alone" : place, subject.marks.lines.length > 0);
-    const table = place !== "folded" || isAlone ? this.#table(subject, fitOf(subject), zoom, focused) : nothing;
-    return html`${table}${place === "folded" ? fold : nothing}`;
+    const { place, width, height } = layout.fit;
+    this.#place(model, isAlone ? "alone" : place, { width: width * zoom, height: height * zoom });
+    const isCramped = place === "beside" && box.width - width * zoom < 340 && box.height < 400;
+    this.parentElement?.toggleAttribute("data-cramped", isCramped);
+    this.parentElement?.toggleAttribute("data-lines", subject.marks.lines.length > 0);
+    return html`${!isFolded || isAlone ? this.#table(subject, layout, zoom, focused) : nothing}${isFolded ? fold : nothing}`;
   }
 
-  #table(subject: Subject, fit: Fit, zoom: number, focused: number | undefined): TemplateResult {
+  protected override drawn(model: Model): void {
+    super.drawn(model);
+    if (this.#from && this.ring) glide(this.ring, this, this.#from, this.parentElement?.dataset["table"] === "below");
+    this.#from = undefined;
+  }
+
+  #table(subject: Subject, layout: Layout, zoom: number, focused: number | undefined): TemplateResult {
+    const { fit, style } = layout;
     const { model, marks } = subject;
     const { t } = model.words;
-    const sheet = fitSheet(subject, fit, focused);
+    const sheet = sheetOf(subject, layout, focused);
     const { columns } = sheet;
     const isControl = fit.row >= (matchMedia("(pointer: coarse)").matches ? lowestTarget.finger : lowestTarget.mouse);
     const controls = isControl && { onCell: this.onCell, grid: { cursor: this.cursorIn(model, columns) } };
@@ -101,7 +125,7 @@ export class Stored extends TableView {
     };
     const table = logTable({
       label: t("ui.logs"),
-      look: `fitted ${fit.isLarge ? "" : "small"}`,
+      look: `fitted ${fit.isLarge ? "" : "small"} ${style.isStacked ? "stacked" : ""}`,
       corner: html`<span class=${model.hidden?.includes("logs") ? "unseen" : nothing}>${t("ui.log.corner")}</span>`,
       columns,
       fills: true,
@@ -121,25 +145,37 @@ export class Stored extends TableView {
     return height > 0 ? { width, height } : undefined;
   }
 
-  #place(place: Fit["place"] | "alone" | undefined, hasLines = false): typeof nothing {
-    const { parentElement: box } = this;
-    if (box !== null && box.dataset["table"] !== (place ?? "none")) box.dataset["table"] = place ?? "none";
-    box?.toggleAttribute("data-lines", hasLines);
-    box?.style.setProperty("--picture-height", `${this.#box?.height ?? 0}px`);
+  #place({ motion }: Model, place: Fit["place"] | "alone" | "none", size?: Size): typeof nothing {
+    const [before, key] = [this.#placed, size ? `${place} ${size.width} ${size.height}` : place];
+    const { parentElement: parent, ring } = this;
+    if (parent === null || (before?.key === key && before.box === this.#box)) return nothing;
+    this.#placed = { key, box: this.#box };
+    // While the window is resized, the picture follows it at once. A story's first picture has nowhere to come from.
+    const glides = motion && (before ? before.box === this.#box : !this.model?.outline);
+    if (glides && ring) this.#from = drawingOf(ring);
+    else stopGlide(ring, this);
+    parent.dataset["table"] = place;
+    parent.style.setProperty("--picture-height", `${this.#box?.height ?? 0}px`);
+    this.style.setProperty("--table-height", `${size?.height ?? 0}px`);
     return nothing;
   }
 }
 
-/** The lines under and between the rows. One is always kept free, so that a count doesn't move the rows. */
-function linesOf({ model, marks }: Subject, width: number): number {
-  const sides = sceneOf(model) ? 0 : sidesIn(model.state).length;
-  const under = marks.lines.reduce((sum, { text }) => sum + Math.ceil(boldWidth(text, 12) / (width - 20)), 0);
-  return Math.max(1, under) + (sides <= mostHeadings ? sides : 0);
+function isWanted(model: Model): boolean {
+  const { state, panels, viewpoint } = model;
+  const scene = sceneOf(model);
+  const outline = scene?.outline ?? model.outline;
+  // The Logs panel is this table, enlarged.
+  if (panels.includes("logs")) return false;
+  if (viewpoint || scene?.members || outline?.hasTable || isWritten(state)) return true;
+  // The table comes with the request. It stays if the write fails or is lost, to show that.
+  return !outline && state.operations.some(({ op }) => op !== "read");
 }
 
-/** The table grows with the ring on a large screen, and for a projector. */
-function zoomFor({ width, height }: Size): number {
-  const isProjected = document.documentElement.dataset["type"] !== undefined;
-  const zoom = Math.min(1.4, width / (isProjected ? 720 : 1000), height / (isProjected ? 420 : 700));
-  return zoom > 1.15 && CSS.supports("zoom", "2") ? Math.floor(20 * zoom) / 20 : 1;
+/** The table grows with the ring on a large screen, and with large text. It takes the first of these that fits. */
+function zoomsFor({ width, height }: Size): readonly number[] {
+  if (!CSS.supports("zoom", "2")) return [];
+  if (document.documentElement.dataset["type"] !== undefined) return [1.4, 1.2].filter((zoom) => width / zoom >= 320);
+  const zoom = Math.min(1.4, width / 1000, height / 700);
+  return zoom > 1.15 ? [Math.floor(20 * zoom) / 20] : [];
 }

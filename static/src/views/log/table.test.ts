@@ -3,6 +3,7 @@ import test from "node:test";
 
 import type { Scene } from "../../lesson/scene";
 import { cutsBetween, server, state } from "../../run/fixtures";
+import { noExtent } from "../../run/outline";
 import { Past } from "../../run/past";
 import { noPlot } from "../../run/story/plot";
 import type { Entry, Event, Server, State } from "../../wire/protocol";
@@ -12,8 +13,10 @@ import type { Model } from "../model";
 import { RingNotes } from "../stage/ring-notes";
 import { staging } from "../stage/staging";
 import { widthOfAll } from "./columns";
-import { fitTable, nameWidth, smallestRing } from "./fit";
-import { fitSheet, subjectOf } from "./sheet";
+import { nameWidth, roomsIn, smallestRing } from "./fit";
+import { layOut } from "./layout";
+import { sheetOf } from "./sheet";
+import { subjectOf } from "./subject";
 import { shownKey, valuesOf } from "./values";
 
 staging.ring = () => new RingNotes();
@@ -47,7 +50,7 @@ function saying(kind: string, more: object = {}): object {
 /** A small table as text. "…" marks hidden entries, "_" is a missing entry, "|" a sliver and "[…]" a framed entry. */
 function table(model: Model, width = 260): string[] {
   const subject = subjectOf(model, false);
-  const sheet = fitSheet(subject, { place: "below", width, row: 24, isLarge: false, isCard: false });
+  const sheet = sheetOf(subject, layOut(subject, { width: width + 8, height: 300 }));
   assert.ok(nameWidth(false) + widthOfAll(sheet.columns) + widthOfAll(sheet.facts) <= width);
   const rows = subject.rows(sheet).flatMap((row) => {
     const cells = sheet.columns.map(({ index, hides }) => {
@@ -77,16 +80,16 @@ test("no-ops don't push the last write out of view", () => {
   assert.match(table(modelOf(cluster({ log: log(`|1${"|".repeat(15)}`) })))[0] ?? "", /^S1 \| x=2 … (\| ?)+$/);
 });
 
-test("the first conflict stays in view, and then small entries show their terms", () => {
+test("the first conflict stays in view, and shows its terms", () => {
   const now = cluster({ role: "leader", currentTerm: 2, log: log(`11${"2".repeat(30)}`) }, { log: log("1111") });
-  assert.deepEqual(table(modelOf(now, saying("led"))), ["S1 … T2:x=3 … T2:x=32", "S2 … T1:x=3 … _"]);
+  assert.deepEqual(table(modelOf(now, saying("led"))), ["S1 … T2:x=3 … x=30 x=31 x=32", "S2 … T1:x=3 … _ _ _"]);
 });
 
 test("a lesson's question or task shows the terms of a conflict, but doesn't mark it", () => {
   const now = cluster({ role: "leader", currentTerm: 2, log: log("112") }, { log: log("111") });
   const marked = (more: Partial<Scene>): unknown => {
     const subject = subjectOf(modelOf(now, { scene: { ...scene, ...more } }), false);
-    const sheet = fitSheet(subject, { place: "below", width: 260, row: 24, isLarge: false, isCard: false });
+    const sheet = sheetOf(subject, layOut(subject, { width: 268, height: 300 }));
     const { conflict, above } = subject.rows(sheet)[1]?.cell(3) ?? {};
     return { conflict, above };
   };
@@ -99,11 +102,13 @@ test("a lesson keeps what its card points at and the end of each log, or else sh
   const pointers = [{ kind: "entry", index: 20, server: "S1", label: "this one" }];
   const long = cluster({ log: log("1".repeat(40)) }, { log: log("11") });
   assert.deepEqual(table(modelOf(long, { scene: { ...scene, pointers } })), [
-    "S1 … x=2 … [x=20] … x=40",
-    "S2 … x=2 _ _ _ _",
+    "S1 … x=2 … [x=20] … x=39 x=40",
+    "S2 … x=2 _ _ _ _ _",
     "this one",
   ]);
-  assert.deepEqual(table(modelOf(cluster({ log: log("1114455") }), { scene })), ["S1 T1 T1 T1 T4 T4 T5 T5"]);
+  const outline = { ...noExtent, hasTable: true, isMain: true, explainsLogs: true, pointed: [], lines: 1 };
+  const pattern = modelOf(cluster({ log: log("1114455") }), { scene: { ...scene, outline } });
+  assert.deepEqual(table(pattern), ["S1 T1 T1 T1 T4 T4 T5 T5"]);
 });
 
 test("a crashed server's entry is solid if another server knows that the same entry is committed", () => {
@@ -114,7 +119,7 @@ test("a crashed server's entry is solid if another server knows that the same en
     { log: log("1") },
   );
   const subject = subjectOf(modelOf(now), false);
-  const rows = subject.rows(fitSheet(subject, fitTable({ width: 1000, height: 700 }, 4, 1, false)));
+  const rows = subject.rows(sheetOf(subject, layOut(subject, { width: 1000, height: 700 })));
   const solid = rows.map((row) => [1, 2, 3].filter((index) => row.cell(index)?.committed));
   assert.deepEqual(solid, [[1, 2], [1, 2], [1], []]);
 });
@@ -191,7 +196,7 @@ test("the table leaves the ring its room, or else one of them folds", () => {
   for (let width = 312; width <= 1500; width += 44) {
     for (let height = 180; height <= 900; height += 24) {
       for (const rows of [3, 5, 9]) {
-        const [fit, ring] = [fitTable({ width, height }, rows, 1, false), smallestRing(rows)];
+        const [[fit], ring] = [roomsIn({ width, height }, { rows, lines: 1 }), smallestRing(rows)];
         const own = rows * fit.row + 32;
         places.add(fit.place);
         assert.ok(fit.row >= 16 && own <= height && fit.width <= width);

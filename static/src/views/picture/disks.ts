@@ -3,8 +3,8 @@
 import { html, type TemplateResult } from "lit-html";
 
 import { widthOf } from "../log/cells";
-import { fitColumns, widthOfAll } from "../log/columns";
-import { type Fit, nameWidth } from "../log/fit";
+import { capFor, fitColumns, widthOfAll } from "../log/columns";
+import { type Fit, fitIn, lowestStackedRow, nameWidth, type Room, shortLog } from "../log/fit";
 import { boldWidth } from "../ring/boxes";
 import { type Cell, type Column, logTable, serverChip } from "./log";
 import type { ServerLook } from "./server";
@@ -30,33 +30,68 @@ export function contents({ logs, facts }: Disks): readonly string[] {
   );
 }
 
-export function diskTable(servers: readonly ServerLook[], disks: Disks, fit: Fit): TemplateResult {
+/** The widths of the entries and of the facts, with room for every moment of a run. A fact that never appears has none. */
+function measure(
+  run: readonly Disks[],
+  { isLarge, row }: Fit,
+): { entries: number[]; facts: Map<string, number>; frame: number } {
+  const [entries, facts] = [[] as number[], new Map<string, number>()];
+  const isStacked = row >= lowestStackedRow;
+  for (const disks of run) {
+    for (const [i, cell] of disks.logs(isLarge).flatMap((log) => [...log.entries()])) {
+      const width = widthOf(cell, { isLarge, isStacked, terms: cell.above ? "decide" : "only" });
+      entries[i] = Math.ceil(Math.max(entries[i] ?? 0, width, boldWidth(disks.slot ?? "", 12) + 4));
+    }
+    for (const { head, texts } of disks.facts.filter(({ texts }) => texts.some(Boolean))) {
+      const widths = [head, ...texts].map((text = "") => Math.ceil(boldWidth(text, 12)) + 10);
+      facts.set(head, Math.max(facts.get(head) ?? 0, ...widths));
+    }
+  }
+  return { entries, facts, frame: [...facts.values()].reduce((sum, width) => sum + width, nameWidth(isLarge)) };
+}
+
+/** An exercise needs all of its entries more than it needs large ones, or a large ring. */
+export function fitDisks(run: readonly Disks[], room: Room): Fit {
+  const needed = (fit: Fit): number => {
+    const { entries, frame } = measure(run, fit);
+    return entries.reduce((sum, width) => sum + width, frame);
+  };
+  if (needed(room) <= room.width) return room;
+  return fitIn(room, Math.min(room.full, Math.max(room.width, needed(fitIn(room, room.width, false)))), false);
+}
+
+/** `run` includes the `disks` of this moment. */
+export function diskTable(
+  servers: readonly ServerLook[],
+  disks: Disks,
+  run: readonly Disks[],
+  fit: Fit,
+): TemplateResult {
   const { isLarge } = fit;
   const logs = disks.logs(isLarge);
-  const facts = disks.facts
-    .filter(({ texts }) => texts.some(Boolean))
-    .map((fact) => {
-      const widths = [boldWidth(fact.head, 12), ...fact.texts.map((text = "") => boldWidth(text, 12))];
-      return { ...fact, look: "value voters", width: Math.ceil(Math.max(...widths)) + 10 };
-    });
-  const longest = Math.max(...logs.map(({ length }) => length));
-  const room = fit.width - nameWidth(isLarge) - widthOfAll(facts);
-  const widthAt = (index: number): number => {
-    const cells = logs.flatMap((log) => log[index - 1] ?? []);
-    const widths = cells.map((cell) => widthOf(cell, { isLarge, terms: cell.above ? "decide" : "only" }));
-    return Math.ceil(Math.max(...widths, boldWidth(disks.slot ?? "", 12) + 4));
-  };
+  const widths = measure(run, fit);
+  const facts = disks.facts.flatMap((fact) => {
+    const width = widths.facts.get(fact.head);
+    return width === undefined ? [] : { ...fact, look: "value voters", width };
+  });
+  const longest = widths.entries.length;
+  const room = fit.width - widths.frame;
+  const cap = capFor(widths.entries, room);
   const marked = logs.map((log) => log.findIndex(({ marked }) => marked) + 1);
-  const fitted = longest === 0 ? [] : fitColumns([1, longest], marked, room, widthAt);
-  // A puzzle needs all of its entries more than it needs large ones.
-  if (isLarge && fitted.some(({ hides }) => hides)) {
-    return diskTable(servers, disks, { ...fit, isLarge: false, row: Math.min(fit.row, 36) });
-  }
+  const fitted: readonly Column[] =
+    longest <= shortLog
+      ? widths.entries.map((width, i) => ({ index: i + 1, width: Math.min(cap, width) }))
+      : fitColumns(
+          [1, Math.max(...logs.map(({ length }) => length))],
+          marked,
+          room,
+          (index) => widths.entries[index - 1] ?? 0,
+        );
   const columns = fitted.map((one): Column => ({ ...one, head: one.hides ? "…" : disks.slot }));
   const hasLogs = longest > 0 && disks.slot === undefined;
   const table = logTable({
     label: disks.label,
-    look: `fitted ${isLarge ? "" : "small"}`,
+    look: `fitted ${isLarge ? "" : fit.row >= lowestStackedRow ? "small stacked" : "small"}`,
     corner: html`<span class=${hasLogs ? "" : "unseen"}>${disks.corner}</span>`,
     columns,
     fills: hasLogs,

@@ -115,7 +115,7 @@ export function logTable(table: LogTable): TemplateResult {
 const filler = html`<td class="fill" aria-hidden="true"></td>`;
 
 function spacer(width = 0): TemplateResult | typeof nothing {
-  return width > 0 ? html`<td class="gap" aria-hidden="true" .style=${`min-width: ${width}px`}></td>` : nothing;
+  return width > 0 ? html`<td class="gap" aria-hidden="true" .style=${`width: ${width}px`}></td>` : nothing;
 }
 
 function drawRow(row: Row, { columns, extras = [], fills, window, grid }: LogTable): TemplateResult {

@@ -1,9 +1,10 @@
 // Where everything goes in a ring that is drawn from plain data. No DOM: data and a size in, positions out.
 
-import { type Fit, fitTable, ringRoom } from "../log/fit";
+import { type Fit, ringRoom, roomsIn } from "../log/fit";
 import { boxAround } from "../ring/boxes";
 import { arrange, type Box, labelBox, middle, type Size, type Stage, usualSeats } from "../ring/geometry";
 import { centerOf, circle, depth, type Shape } from "../stage/placement";
+import { type Disks, fitDisks } from "./disks";
 import { type MessageLook, pillWidth } from "./message";
 import { labelWidth, type ServerLabel, type ServerLook } from "./server";
 
@@ -36,10 +37,15 @@ export type Layout = { readonly size: Size; readonly on: Stage; readonly message
 const origin = { x: 0, y: 0 };
 
 /** Shares a box between the ring and the table. The table folds if fewer waiting messages then cover something. */
-export function share(cluster: Cluster, box: Size, canFold: boolean): { readonly fit: Fit; readonly ring: Layout } {
+export function share(
+  cluster: Cluster,
+  box: Size,
+  canFold: boolean,
+  run: readonly Disks[] = [],
+): { readonly fit: Fit; readonly ring: Layout } {
   const rows = cluster.servers.length;
   const leaving = (least: Size): ReturnType<typeof share> => {
-    const fit = fitTable(box, rows, 0, false, 0, least);
+    const fit = fitDisks(run, roomsIn(box, { rows, lines: 0, ring: least })[0]);
     return { fit, ring: layOut(cluster, ringRoom(box, fit, rows)) };
   };
   const crowding = ({ messages }: Layout): number => messages.filter(({ covers, flies }) => covers && !flies).length;

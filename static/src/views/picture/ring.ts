@@ -20,6 +20,8 @@ export type Ring = Cluster & {
   readonly label: string;
   /** The table appears once a server has stored something. */
   readonly disks: Disks;
+  /** Every moment of a run that is known in advance. They share one layout. */
+  readonly run?: readonly Disks[];
   readonly words: Translator;
   /** On paper, nobody can unfold the table. */
   readonly isPrinted?: boolean | undefined;
@@ -63,8 +65,9 @@ function define(): void {
     }
 
     #view(data: Ring): TemplateResult {
-      const { fit, ring } = this.#stored.some(Boolean)
-        ? share(data, this.#size, !data.isPrinted)
+      const run = [data.disks, ...(data.run ?? [])];
+      const { fit, ring } = run.some((one) => contents(one).some(Boolean))
+        ? share(data, this.#size, !data.isPrinted, run)
         : { fit: undefined, ring: layOut(data, this.#size) };
       const isFolded = fit?.place === "folded";
       this.#isUnfolded &&= isFolded;
@@ -75,7 +78,7 @@ function define(): void {
       const other = data.words.t(this.#isUnfolded ? "ui.log.showRing" : "ui.log.showTable");
       return html`<div class="cluster-picture" data-table=${this.#isUnfolded ? "alone" : (fit?.place ?? "none")}>
         ${this.#isUnfolded ? nothing : draw(data, ring)}
-        ${fit && isFolded === this.#isUnfolded ? diskTable(data.servers, data.disks, fit) : nothing}
+        ${fit && isFolded === this.#isUnfolded ? diskTable(data.servers, data.disks, run, fit) : nothing}
         ${isFolded ? html`<button class="fold" type="button" @click=${flip}>${other}</button>` : nothing}
       </div>`;
     }

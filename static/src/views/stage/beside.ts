@@ -5,6 +5,7 @@ import { html, nothing, type TemplateResult } from "lit-html";
 import { type Intent, intentEvent } from "../../commands/intent";
 import type { Scene } from "../../lesson/scene";
 import type { OtherRun } from "../../run/other-run";
+import { noExtent } from "../../run/outline";
 import type { State } from "../../wire/protocol";
 import { deedName } from "../../words/branch-name";
 import type { Translator } from "../../words/i18n";
@@ -17,8 +18,11 @@ export class Beside extends View {
   /** What identified the page's own session when the other run was requested. */
   #follows: readonly unknown[] = [];
   #state: State | undefined;
-  /** The card is about the page's own cluster, so its pointers stay there. */
-  readonly #scene = last((scene: Scene | undefined) => scene && { ...scene, pointers: [] });
+  /** The card is about the page's own cluster, so its pointers and its entries stay there. */
+  readonly #scene = last(
+    (scene: Scene | undefined) =>
+      scene && { ...scene, pointers: [], outline: scene.outline && { ...scene.outline, ...noExtent, pointed: [] } },
+  );
 
   /** show starts drawing a run, in the words of its algorithm. `stream` returns the path of the page's own stream. */
   show(run: OtherRun, words: Translator, stream: () => string): void {

@@ -1,0 +1,37 @@
+// What the table needs room for in a run that is known in advance: a lesson's step or a story.
+
+import type { Entry } from "../wire/protocol";
+
+/** Everything that the servers store at some time. See Extent in lesson/extent.go. */
+export type Extent = {
+  readonly servers: number;
+  /** The last index that every server has compacted throughout the run. */
+  readonly base: number;
+  readonly last: number;
+  /** Each distinct entry. Of a long run, only the first ones. */
+  readonly entries: readonly Entry[];
+};
+
+export const noExtent: Extent = { servers: 0, base: Infinity, last: 0, entries: [] };
+
+export type Outline = Extent & {
+  /** A table that is needed at any time is there from the start. */
+  readonly hasTable: boolean;
+  /** Whether the table gets more of the room than the ring. */
+  readonly isMain: boolean;
+  /** Whether the text explains the logs, so that even small entries should show their terms. */
+  readonly explainsLogs?: boolean;
+  /** Whether terms have been introduced, even if one card hides them. */
+  readonly hasTerms?: boolean;
+  /** Whether a column of check marks appears. */
+  readonly hasTicks?: boolean;
+  /** The indexes that the text points to. */
+  readonly pointed: readonly number[];
+  /** The most lines under and between the rows. Without the ring, the table also carries the labels of servers. */
+  readonly lines: number;
+  readonly linesAlone?: number;
+};
+
+export function isWrite({ type }: Entry): boolean {
+  return type !== "noop" && type !== "gap";
+}

@@ -1,0 +1,47 @@
+// The columns after the entries. In a known run, each keeps the width that it will need.
+
+import { inForce } from "../../run/membership";
+import type { Configuration, Server } from "../../wire/protocol";
+import { boldWidth } from "../ring/boxes";
+import { ranges } from "../stage/server-facts";
+import { sceneOf } from "../stage/staging";
+import { type Fact, tickFacts, valueFact } from "./rows";
+import type { Subject } from "./subject";
+import { keysOf, shownKey } from "./values";
+
+const comingTicks: Fact = { width: 60, look: "tick", head: "", of: () => undefined };
+
+export function factsOf(subject: Subject, isLarge: boolean): readonly Fact[] {
+  const { model, marks, outline } = subject;
+  const { state, words } = model;
+  const writes = outline?.entries.flatMap(({ data }) => (data?.key ? data : [])) ?? [];
+  const keys = writes.map(({ key = "" }) => key);
+  const coming = { keys, values: writes.map(({ value = "" }) => value) };
+  return [
+    ...(sceneOf(model)?.members ? [voterFact(subject)] : []),
+    ...valueKeys(subject, keys).map((key) => valueFact(state, key, isLarge, words, coming)),
+    ...(outline?.hasTicks && !marks.ticks ? [comingTicks] : tickFacts(marks, isLarge, words)),
+  ];
+}
+
+function valueKeys({ model }: Subject, coming: readonly string[]): readonly string[] {
+  const { state, viewpoint } = model;
+  const scene = sceneOf(model);
+  const written = viewpoint && state.servers[0]?.log.filter(({ data }) => data?.key).at(-1)?.data?.key;
+  const key = written || (shownKey(state) ?? coming[0]);
+  if (key === undefined || (scene?.members && !scene.values)) return [];
+  // A lesson about applied values compares several keys.
+  return scene?.values ? [...new Set([key, ...keysOf(state.servers), ...coming])].slice(0, 3).sort() : [key];
+}
+
+/** Who each server thinks the voters are. */
+function voterFact({ model: { state, words }, outline }: Subject): Fact {
+  const textOf = ({ voters = [], votersOutgoing = [] }: Partial<Configuration>): string =>
+    voters.length === 0 ? "–" : [votersOutgoing, voters].map(ranges).filter(Boolean).join(" + ");
+  const of = (server: Server): string => textOf(inForce(server, state));
+  const head = words.t("ui.log.voters");
+  const configs = [{ voters: state.founders }, ...(outline?.entries.flatMap(({ data }) => data ?? []) ?? [])];
+  const texts = [head, ...configs.map(textOf), ...state.servers.map(of)];
+  const width = Math.ceil(Math.max(...texts.map((text) => boldWidth(text, 12)))) + 10;
+  return { width, look: "value voters", head, of };
+}

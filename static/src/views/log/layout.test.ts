@@ -1,0 +1,169 @@
+// Properties of the layout, for every card of every lesson and every built-in story, over a sweep of sizes.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import test from "node:test";
+
+import { allCards, type Deck } from "../../lesson/deck";
+import type { Step } from "../../lesson/lesson";
+import { outlineOf as stepOutline } from "../../lesson/outline";
+import { distinct, sceneOf } from "../../lesson/pointers";
+import type { Pointer } from "../../lesson/scene";
+import { baseOf, lastIndex } from "../../run/logs";
+import { Past } from "../../run/past";
+import type { State } from "../../wire/protocol";
+import { en, enPaxos, inPaxos, zh, zhPaxos } from "../../words/catalogue";
+import { translator } from "../../words/i18n";
+import type { Model } from "../model";
+import type { Size } from "../ring/geometry";
+import { RingNotes } from "../stage/ring-notes";
+import { staging } from "../stage/staging";
+import { outlineOf as storyOutline } from "../story/outline";
+import { pastOf, type Recording, Reel } from "../story/reel";
+import { widthOfAll } from "./columns";
+import { nameWidth, smallestRing } from "./fit";
+import { layOut } from "./layout";
+import { Ruler } from "./ruler";
+import { sheetOf } from "./sheet";
+import { type Subject, subjectOf } from "./subject";
+
+staging.ring = () => new RingNotes();
+
+type KnownStep = Step & { name: string; lang: "en" | "zh"; deck: Deck; states: readonly State[] };
+type Run = { readonly name: string; readonly moments: readonly Subject[] };
+
+const known: { steps: readonly KnownStep[]; stories: Record<string, Recording> } = JSON.parse(
+  execFileSync("go", ["run", "../internal/testkit/knownruns"], { encoding: "utf8", maxBuffer: Infinity }),
+);
+
+const raft = { en: translator(en, "en"), zh: translator(zh, "zh") };
+const paxos = { en: translator(inPaxos(en, enPaxos), "en"), zh: translator(inPaxos(zh, zhPaxos), "zh") };
+
+function pointersIn(html: string): readonly Pointer[] {
+  const tags = [...html.matchAll(/<[^>]*data-ref="([^"]*)"[^>]*>/g)];
+  return distinct(tags.map(([tag, target = ""]) => ({ target, label: /data-label="([^"]*)"/.exec(tag)?.[1] })));
+}
+
+function subject(state: State, more: Partial<Model>): Subject {
+  return subjectOf(
+    { state, past: new Past(state, 0), seq: 0, shown: state.now, hasStory: true, ...more } as Model,
+    false,
+  );
+}
+
+function stepRun(step: KnownStep): Run {
+  const { name, lang, deck, states } = step;
+  const outline = stepOutline(step, deck, pointersIn);
+  const moments = allCards(deck).map(({ html, kind, goal = "", framing }, i) => {
+    const state = states[i] as State;
+    const hides = [...(deck.hides ?? []), ...(framing?.hides ?? [])];
+    const pointers = pointersIn(html || (deck.results[goal]?.[0] ?? ""));
+    const scene = { ...sceneOf(step, { hides }, pointers), outline, asks: kind === "predict" };
+    return subject(state, { scene, words: (state.algorithm ? paxos : raft)[lang] });
+  });
+  return { name: `${name} (${lang})`, moments };
+}
+
+function storyRun([name, recording]: [string, Recording]): Run {
+  const { from, hide: hidden } = recording;
+  const reels = [recording, recording.switch ?? []].flat().map((tape) => new Reel(pastOf(tape), from, tape.chapters));
+  const outline = storyOutline(reels);
+  const moments = reels.flatMap((reel) =>
+    reel.pages.flatMap(({ show }, index) =>
+      [0, 0.3, 0.6, 0.8, 1].map((part) => {
+        const [{ past }, shown] = [reel, reel.momentAt({ index, part })];
+        const view = { viewpoint: show?.match(/^S\d/)?.[0], plain: show === "ring", hidden, outline, words: raft.en };
+        return subject(past.stateAt(shown), { ...view, past, shown, seq: past.reached(shown) });
+      }),
+    ),
+  );
+  return { name, moments };
+}
+
+const runs = [...known.steps.map(stepRun), ...Object.entries(known.stories).map(storyRun)].filter(
+  ({ moments }) => moments[0]?.outline?.hasTable,
+);
+
+/** The end of each run, as if a visitor had got there alone. */
+const freePlay = runs
+  .filter(({ name }) => !name.endsWith("(zh)"))
+  .map(({ name, moments }) => {
+    const { state, words } = (moments.at(-1) as Subject).model;
+    return { name: `free play after ${name}`, moment: subject(state, { words }) };
+  });
+
+/** Each run gets slightly different sizes, so that together they cover the range. */
+function sweep(n: number): readonly Size[] {
+  const widths = [312, 370, 500, 600, 800, 1200].map((width) => width + ((n * 37) % (width / 8)));
+  const heights = [190, 270, 400, 640].map((height) => height + ((n * 53) % (height / 2.5)));
+  return widths.flatMap((width) => heights.map((height) => ({ width, height })));
+}
+
+function shownIn(moment: Subject, box: Size, layout = layOut(moment, box)): readonly number[] {
+  return sheetOf(moment, layout).columns.flatMap(({ index, hides }) => (hides ? [] : index));
+}
+
+function assertNone(faults: ReadonlyMap<string, string>): void {
+  assert.equal(faults.size, 0, [...faults].map((fault) => fault.join(": ")).join("\n"));
+}
+
+test("a step or a story has one layout, which fits, and folds neither a short log nor what the text points to", () => {
+  assert.ok(runs.length > 200);
+  const faults = new Map<string, string>();
+  for (const [n, { name, moments }] of runs.entries()) {
+    for (const box of sweep(n)) {
+      const seen = new Map<string, string>();
+      const fault = (what: string): unknown => faults.set(name, `${what} at ${box.width} by ${box.height}`);
+      const keeps = (what: string, value: unknown): void => {
+        const now = JSON.stringify(value);
+        if ((seen.get(what) ?? now) !== now) fault(`${what} changes from ${seen.get(what)} to ${now}`);
+        seen.set(what, now);
+      };
+      for (const moment of moments) {
+        const layout = layOut(moment, box);
+        const { fit, style, facts } = layout;
+        const { columns } = sheetOf(moment, layout);
+        keeps("the table", [fit, style, facts.map(({ width }) => width)]);
+        for (const { index, width, hides } of columns) if (!hides) keeps(`column ${index}`, width);
+
+        const { servers } = moment.model.state;
+        const [base, last] = [Math.min(...servers.map(baseOf)), Math.max(...servers.map(lastIndex))];
+        if (last - base <= 12 && columns.some(({ hides }) => hides)) fault("a short log is folded");
+        for (const { index } of moment.model.hidden?.length ? [] : (moment.marks.framed ?? [])) {
+          if (index > base && !columns.some((one) => one.index === index && !one.hides)) fault(`${index} is folded`);
+        }
+
+        const ring = smallestRing(servers.length);
+        if (nameWidth(fit.isLarge) + widthOfAll([...columns, ...facts]) > fit.width) fault("the columns overflow");
+        if (fit.width > box.width - (fit.place === "beside" ? ring.width : 0)) fault("the table is too wide");
+        if (fit.place === "below" && fit.height > box.height - ring.height) fault("the table is too high");
+      }
+    }
+  }
+  assertNone(faults);
+});
+
+test("a larger box never shows fewer entries", () => {
+  const ends = runs.map(({ name, moments }) => ({ name, moment: moments.at(-1) as Subject }));
+  const faults = new Map<string, string>();
+  for (const [n, { name, moment }] of [...ends, ...freePlay].entries()) {
+    const all = [...sweep(n), ...sweep(n + 1)].map((box) => ({ ...box, shown: shownIn(moment, box).length }));
+    for (const a of all) {
+      const b = all.find(({ width, height, shown }) => width >= a.width && height >= a.height && shown < a.shown);
+      if (b) faults.set(name, JSON.stringify([a, b]));
+    }
+  }
+  assertNone(faults);
+});
+
+test("the Logs panel shows a whole log in the width that the table needs, apart from the column for nextIndex", () => {
+  const faults = new Map<string, string>();
+  for (const [n, { name, moment }] of freePlay.entries()) {
+    for (const box of moment.model.state.servers.some(baseOf) ? [] : sweep(n)) {
+      const { fit, foldsTo } = layOut(moment, box);
+      const ruler = new Ruler(moment, fit.width);
+      if (!foldsTo && ruler.fixed + ruler.edge(ruler.end - 1) > fit.width) faults.set(name, JSON.stringify(fit));
+    }
+  }
+  assertNone(faults);
+});

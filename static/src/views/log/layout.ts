@@ -1,0 +1,160 @@
+// Chooses the table's place, its size and the style of its entries. No DOM: a subject and a box in, a layout out.
+//
+// Hiding an entry is the last resort. Before that, the table uses small entries, takes room from the ring, and leaves out
+// what nothing refers to. A run with an outline gets the same layout at every moment.
+
+import { conflicts, lastIndex } from "../../run/logs";
+import { boldWidth } from "../ring/boxes";
+import type { Size } from "../ring/geometry";
+import { sceneOf } from "../stage/staging";
+import type { Style } from "./cells";
+import { capFor, widthOfAll } from "./columns";
+import { Contents, termsIn } from "./contents";
+import { factsOf } from "./facts";
+import { type Fit, fitIn, lowestStackedRow, nameWidth, type Room, roomsIn, shortLog, widestTable } from "./fit";
+import type { Fact } from "./rows";
+import { headingsIn, type Subject } from "./subject";
+
+export type Layout = {
+  readonly fit: Fit;
+  readonly style: Style;
+  readonly facts: readonly Fact[];
+  readonly contents: Contents;
+  readonly widthAt: (index: number) => number;
+  /** The width that the entries share, if they don't all fit. */
+  readonly foldsTo?: number;
+};
+
+/** The width of a table without entries. */
+const valuesWidth = 170;
+
+/** In free play, the table grows in steps of this width, so that most writes don't move the ring. */
+const growth = 120;
+
+/** One way to draw the table. */
+type Option = { readonly style: Style; readonly facts: readonly Fact[] };
+
+/** `corner` is the height of whatever covers the top right corner of the box. */
+export function layOut(subject: Subject, box: Size, corner = 0): Layout {
+  const { model, outline } = subject;
+  const contents = new Contents(subject);
+  const rooms = roomsFor(subject, box, corner);
+  const { roomy, narrow, terse } = optionsFor(subject, contents);
+  const using = ({ style, facts }: Option, fit: Fit, cap = Infinity): Layout => {
+    const own = { ...style, isStacked: !style.isLarge && fit.row >= lowestStackedRow };
+    return { fit, style: own, facts, contents, widthAt: (index) => Math.min(cap, contents.widthAt(index, own)) };
+  };
+  if (model.hidden?.includes("logs")) {
+    const { isLarge } = rooms[0];
+    return using({ ...narrow, facts: factsOf(subject, isLarge) }, fitIn(rooms[0], valuesWidth, isLarge));
+  }
+
+  const whole = (options: readonly Option[], most: "widest" | "full", last: number): Layout | undefined => {
+    for (const option of options) {
+      const { isLarge } = option.style;
+      // Large entries take room from the ring only if the text is mostly about the logs.
+      const grows = !isLarge || outline?.isMain;
+      for (const room of grows ? rooms : rooms.slice(0, 1)) {
+        if (isLarge && (!room.isLarge || (room.place === "folded" && rooms.length > 1))) continue;
+        const { style } = using(option, fitIn(room, room.width, isLarge));
+        const extra = Math.max(0, frameOf(option) + contents.width(style, room[most], last) - room.width);
+        if (room.width + extra > (grows ? room[most] : room.width)) continue;
+        const width = room.width + (outline ? extra : growth * Math.ceil(extra / growth));
+        return using(option, fitIn(room, Math.min(width, room[most]), isLarge));
+      }
+    }
+    return undefined;
+  };
+  const unfolded = (last: number): Layout => {
+    const options = [...roomy, ...terse];
+    const found = whole(options, "full", last);
+    if (found) return found;
+    // The widest entries end in an ellipsis.
+    const [option = narrow, room] = [options.at(-1), largest(rooms, "full")];
+    const fit = fitIn(room, room.full, false);
+    const widths = range(contents.first, last).map(using(option, fit).widthAt);
+    return using(option, fit, capFor(widths, fit.width - frameOf(option)));
+  };
+  const shortEnd = contents.first + shortLog - 1;
+  if (outline && contents.last <= shortEnd) return unfolded(contents.last);
+
+  // Only the narrow style at the widest width decides what is folded. Neither depends on the height of a row or on the
+  // table's place, so a larger box never shows fewer entries.
+  const room = largest(rooms, "widest");
+  const foldsTo = room.widest - frameOf(narrow);
+  const fits = (last: number): boolean => contents.width(narrow.style, foldsTo, last) <= foldsTo;
+  const found = fits(contents.last) && whole([...roomy, narrow], "widest", contents.last);
+  if (found) return found;
+  const isShortYet = outline && model.state.servers.every((one) => lastIndex(one) <= shortEnd);
+  if (isShortYet && !fits(shortEnd)) return unfolded(shortEnd);
+  const widthAt = (index: number): number => contents.widthAt(index, narrow.style);
+  return { ...narrow, fit: fitIn(room, room.widest, false), contents, widthAt, foldsTo };
+}
+
+/** The places that the table can have, whatever its entries are. */
+export function roomsFor(subject: Subject, box: Size, corner: number): readonly [Room, ...Room[]] {
+  const { model, marks, outline, rowCount } = subject;
+  const width = Math.min(box.width - 20, widestTable);
+  const under = marks.lines.reduce((sum, { text }) => sum + Math.ceil(boldWidth(text, 12) / width), 0);
+  // One line is always kept free, so that a count doesn't move the rows.
+  const lines = Math.max(outline?.lines ?? 0, Math.max(1, under) + (sceneOf(model) ? 0 : headingsIn(model.state)));
+  const rows = Math.max(rowCount, outline?.servers ?? 0);
+  // Labels, hearsay and the headings of sides need more width than a count.
+  const narrowest = sceneOf(model) || (model.viewpoint && !outline) ? 260 : lines > 1 || outline ? 185 : 130;
+  return roomsIn(box, { rows, lines, narrowest, linesAlone: outline?.linesAlone, isMain: outline?.isMain, corner });
+}
+
+/**
+ * The `roomy` options show every term that should be seen, best first. The `narrow` one shows only those that matter. A short
+ * log of a known run goes on to the `terse` ones, rather than fold.
+ */
+export function optionsFor(
+  subject: Subject,
+  contents: Contents,
+): { readonly roomy: readonly Option[]; readonly narrow: Option; readonly terse: readonly Option[] } {
+  const { model, outline } = subject;
+  const entries = outline?.entries.length ? outline.entries : model.state.servers.flatMap(({ log }) => log.slice(-20));
+  const terms = termsOf(subject, contents, termsIn(entries));
+  const variety = terms === "hidden" ? 0 : termsIn(entries);
+  const all = factsOf(subject, false);
+  // A lesson says when it discusses values. A card in free play or a story's caption may do so at any time.
+  const needed = sceneOf(model)?.values ? all : all.filter(({ look }) => /voters|tick/.test(look ?? ""));
+  const usual = outline && sceneOf(model) ? needed : all;
+  const small = (terms: Style["terms"], facts: readonly Fact[]): Option => ({
+    style: { isLarge: false, terms },
+    facts,
+  });
+  const narrow = small(variety > 1 ? "quiet" : "hidden", usual);
+  const large = { style: { isLarge: true, terms }, facts: factsOf(subject, true) };
+  const canShowPattern = variety > 1 && entries.every(({ type }) => type !== "config");
+  // A lesson about a pattern of terms needs those more than the commands, as in the figures of the paper.
+  const commands = canShowPattern && variety > 2 && terms === "all" ? [] : [narrow, { ...narrow, facts: needed }];
+  return {
+    roomy: [large, small(terms, all), ...(variety > 1 ? [small(terms, usual)] : [{ ...narrow, facts: all }])],
+    narrow,
+    terse: [...commands, small("hidden", needed), small(canShowPattern ? "only" : "hidden", needed)].filter(
+      ({ style }) => style.terms !== "hidden" || commands.length > 0,
+    ),
+  };
+}
+
+/** Which entries show their terms if there is room. `variety` is the number of different terms. */
+function termsOf({ model, marks, outline }: Subject, contents: Contents, variety: number): Style["terms"] {
+  if ((sceneOf(model)?.terms === false && !outline?.hasTerms) || model.hidden?.includes("terms")) return "hidden";
+  if (outline === undefined) return marks.needsTerms || conflicts(model.state).size > 0 ? "decide" : "quiet";
+  if (outline.explainsLogs) return variety > 1 ? "all" : "decide";
+  return outline.entries.some(({ index }) => contents.matters(index)) ? "decide" : "quiet";
+}
+
+/** The width of everything but the entries. */
+function frameOf({ style, facts }: Option): number {
+  return nameWidth(style.isLarge) + widthOfAll(facts) + 4;
+}
+
+function largest(rooms: readonly Room[], by: "widest" | "full"): Room {
+  return rooms.reduce((best, room) => (room[by] > best[by] ? room : best));
+}
+
+export function range(first: number, last: number): readonly number[] {
+  return Array.from({ length: last - first + 1 }, (_, i) => first + i);
+}

@@ -1,0 +1,77 @@
+// What a table is about. It doesn't depend on the table's size.
+
+import type { Scene } from "../../lesson/scene";
+import { knowledgeOf } from "../../run/knowledge";
+import type { Outline } from "../../run/outline";
+import type { State } from "../../wire/protocol";
+import type { Translator } from "../../words/i18n";
+import type { Model } from "../model";
+import { type Row, serverChip } from "../picture/log";
+import { sceneOf } from "../stage/staging";
+import { hearsayRow } from "./hearsay";
+import { mostHeadings, reasonMarks, sceneMarks, sidesIn } from "./marks";
+import { rowOf, rowsOf, type Sheet } from "./rows";
+import { discussionOf } from "./topics";
+
+export type Subject = Pick<Sheet, "marks" | "countsSides"> & {
+  /** From a server's viewpoint, its state has only that server. */
+  readonly model: Model;
+  readonly outline: Outline | undefined;
+  readonly reason: string | undefined;
+  readonly rows: (sheet: Sheet) => readonly Row[];
+  readonly rowCount: number;
+};
+
+export function subjectOf(model: Model, alone: boolean): Subject {
+  const { state, words } = model;
+  const scene = sceneOf(model);
+  const outline = scene?.outline ?? model.outline;
+  const knowledge = model.viewpoint ? knowledgeOf(model.past, model.seq, state, model.viewpoint) : undefined;
+  if (knowledge !== undefined) {
+    const { self, names } = knowledge;
+    const own = { ...model, state: { ...state, servers: [self], operations: [], messages: [] } };
+    const rows = (sheet: Sheet): readonly Row[] =>
+      names.map((name) => (name === self.server ? rowOf(self, own, sheet) : hearsayRow(name, knowledge, words)));
+    return {
+      model: own,
+      outline,
+      reason: undefined,
+      marks: { lines: [] },
+      countsSides: false,
+      rows,
+      rowCount: names.length,
+    };
+  }
+  const { reason, countsSides } = discussionOf(model);
+  const marks = reasonMarks(reason, state, words);
+  const absent = absentRows(scene, state, words);
+  return {
+    model,
+    outline,
+    reason: reason?.kind,
+    marks: scene ? sceneMarks(marks, scene, state, words, alone) : marks,
+    countsSides,
+    rows: (sheet) => [...rowsOf(model, sheet), ...absent],
+    rowCount: state.servers.length + absent.length,
+  };
+}
+
+/** A card may introduce a server that is yet to be added. */
+function absentRows(scene: Scene | undefined, { servers }: State, { t }: Translator): readonly Row[] {
+  const named = scene?.pointers.flatMap((one) => (one.kind === "server" ? [one.server] : [])) ?? [];
+  return named
+    .filter((name) => !servers.some(({ server }) => server === name))
+    .map((name) => ({
+      server: name,
+      look: "hearsay shaded",
+      head: serverChip({ name }),
+      note: t("ui.stage.absent"),
+      cell: () => undefined,
+    }));
+}
+
+/** How many sides of a partition have a heading. */
+export function headingsIn(state: State): number {
+  const { length } = sidesIn(state);
+  return length <= mostHeadings ? length : 0;
+}
