@@ -28,7 +28,10 @@ async function openStep({ program, visit }: Stage, path: string, viewport: typeo
 
 /** Asks for a scene as a card does, so that these tests don't depend on the wording of a lesson. */
 async function show(page: Page, wanted: object): Promise<void> {
-  const scene = { main: "ring", logs: true, terms: true, values: false, members: false, pointers: [], ...wanted };
+  const card = { main: "ring", logs: true, terms: true, values: false, members: false, pointers: [], ...wanted };
+  const extent = { servers: 0, base: Infinity, last: 0, entries: [] };
+  const outline = { ...extent, hasTable: card.logs, isMain: card.main === "logs", pointed: [], lines: 1 };
+  const scene = { ...card, outline };
   await page.evaluate(async (scene) => {
     // The card's figure may still be loading, and would cover the stage when it arrives or is redrawn.
     const hideFigure = (): void => document.body.removeAttribute("data-figure");
@@ -171,8 +174,8 @@ test("a client stays with its path after the reply and then fades, and the log t
   await v.page.locator('[data-client="C1"]').waitFor({ state: "hidden" });
   assert.equal(await v.page.locator(".client-path").getAttribute("d"), "");
 
-  for (let value = 2; value < 14; value++) await v.act({ do: "write", key: "x", value: String(value), to: server });
-  await v.runTo("a long log", ({ servers }) => servers.some(({ log }) => log.length >= 14));
+  for (let value = 2; value < 22; value++) await v.act({ do: "write", key: "x", value: String(value), to: server });
+  await v.runTo("a long log", ({ servers }) => servers.some(({ log }) => log.length >= 22));
   await v.open("logs");
   await v.page.locator("pg-logs .logs[data-scrolled]").waitFor();
   const row = v.page.locator(`pg-logs [data-row="${server}"]`);
