@@ -57,6 +57,9 @@ func exportFigure(ctx context.Context, args []string, _ environment, stdout, std
 		}
 		return exitUnusable
 	}
+	if warning := s.UnitWarning(i18n.For(i18n.English)); warning != "" {
+		fmt.Fprintln(stderr, "playground: warning:", warning)
+	}
 	if o.out == "-" {
 		_, err = stdout.Write(page)
 	} else if err = os.WriteFile(o.out, page, 0o666); err == nil {

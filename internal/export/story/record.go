@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftplayground/internal/budget"
 	"raftplayground/paxos"
@@ -100,7 +101,7 @@ func (s Story) Record(ctx context.Context, words *i18n.Printer) (Stills, []byte,
 			return Stills{}, nil, err
 		}
 	}
-	stills.Warning = cmp.Or(s.unitWarning(words), warning(run, s.end(), words))
+	stills.Warning = strings.TrimSpace(s.UnitWarning(words) + " " + warning(run, s.end(), words))
 	if rec.Boot, err = ui.RecordingBoot(words, s.Scenario.Config.Algorithm); err != nil {
 		return Stills{}, nil, err
 	}
@@ -131,15 +132,6 @@ func (r *recorder) draw() error {
 		r.meter.Spend(min(r.meter.Left(), budget.Units(len(r.stills[i].Picture))))
 	}
 	return nil
-}
-
-// unitWarning is for a story whose times were probably meant as milliseconds.
-func (s Story) unitWarning(words *i18n.Printer) string {
-	const tooShort = 10_000 // for a message to arrive
-	if actions := s.Scenario.Actions; s.end() < tooShort && len(actions) > 0 && s.end() < actions[0].At {
-		return words.T("ui.storyPage.units")
-	}
-	return ""
 }
 
 // warning names the rules that a run turns off by the given time.

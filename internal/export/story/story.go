@@ -55,6 +55,9 @@ type Story struct {
 	Chapters []Chapter    `json:"chapters"`
 	Switch   *Switch      `json:"switch,omitempty"`
 	Scenario sim.Scenario `json:"scenario"`
+
+	// unitWarningKey is about the whole file, so showing a shorter range doesn't cause one.
+	unitWarningKey string
 }
 
 // Chapter is a part of the run, up to and including the events at Until.
@@ -145,6 +148,7 @@ func parse(raw []byte) (s Story, err error) {
 	if s.Switch != nil {
 		s.Switch.at = s.From
 	}
+	s.unitWarningKey = s.checkUnits()
 	return s, s.validate()
 }
 

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"raftplayground/web/i18n"
 )
 
 // timeFields matches the paths of the fields that are times. A path leaves out the indexes of lists.
@@ -54,4 +56,26 @@ func withoutUnits(raw []byte) ([]byte, error) {
 	}
 	err := walk("")
 	return append(out, raw[copied:]...), err
+}
+
+// checkUnits returns the catalog key of a warning if the file's times were probably meant as milliseconds.
+func (s Story) checkUnits() string {
+	const tooShort = 10_000 // for a message to arrive
+	// A scenario that Share wrote has a hash, and its story may well stop before the first action.
+	isHandwritten, isShort := s.Scenario.Hash == "", s.end() < tooShort
+	switch actions := s.Scenario.Actions; {
+	case len(actions) > 0 && s.end() < actions[0].At && (isHandwritten || isShort):
+		return "ui.storyPage.units"
+	case isHandwritten && isShort:
+		return "ui.storyPage.tooShort"
+	}
+	return ""
+}
+
+// UnitWarning says that bare times are microseconds, if the story's file suggests that its author didn't know.
+func (s Story) UnitWarning(words *i18n.Printer) string {
+	if s.unitWarningKey == "" {
+		return ""
+	}
+	return words.T(s.unitWarningKey)
 }

@@ -15,6 +15,7 @@ import (
 	"raftplayground/internal/text/linktext"
 	"raftplayground/internal/web/drawing"
 	"raftplayground/internal/web/httpx"
+	"raftplayground/raft/check"
 	"raftplayground/web/picture"
 )
 
@@ -28,6 +29,9 @@ func (h *Handlers) Create(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	if r.URL.Query().Has("switches") {
+		return h.switches(w, r, raw)
+	}
 	var ref string
 	err = h.inSlot(r.Context(), func() (err error) {
 		ref, err = story.PackFile(r.Context(), raw)
@@ -39,7 +43,31 @@ func (h *Handlers) Create(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return httpx.JSON(w, http.StatusOK, map[string]string{"story": ref, "url": h.Site.BaseURL(r) + "/story?story=" + ref})
+	reply := map[string]string{"story": ref, "url": h.Site.BaseURL(r) + "/story?story=" + ref}
+	s, _ := story.ParseFile(raw) // PackFile has checked it
+	if warning := s.UnitWarning(httpx.Printer(r)); warning != "" {
+		reply["warning"] = warning
+	}
+	return httpx.JSON(w, http.StatusOK, reply)
+}
+
+// switches lists the rules and settings that would change the run of a story file.
+func (h *Handlers) switches(w http.ResponseWriter, r *http.Request, file []byte) error {
+	var useful []string
+	err := h.inSlot(r.Context(), func() error {
+		s, err := story.ParseFile(file)
+		if err == nil {
+			s, err = s.Between(0, 0)
+		}
+		if err == nil {
+			useful, err = s.UsefulSwitches(r.Context())
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return httpx.JSON(w, http.StatusOK, map[string][]string{"switches": useful})
 }
 
 // File returns the story file.
@@ -118,7 +146,7 @@ func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
 	var image string
 	err = h.inSlot(r.Context(), func() error {
 		meter := budget.From(r.Context())
-		cluster, err := meter.Run(&run, nil)
+		cluster, err := meter.Run(&run, nil, check.All())
 		if err == nil {
 			_, err = meter.State(cluster)
 		}
