@@ -20,14 +20,23 @@ export function captionOf(past: Past, from: Micros, until: Micros, words: Transl
   const results = lines.filter((line) => line.event === undefined || news.includes(line));
   // A point that the previous chapter has made is replaced by what has happened since.
   const isRepeated = from > past.first && tellAt(from - 1).point?.text === point?.text;
-  const detail = (isRepeated ? news.at(-1) : undefined) ?? results.find((line) => line === point) ?? results.at(-1);
+  // The story's switch or warning already says that a rule is off.
+  const isRuleOff = facts.headline.kind === "ruleOff";
+  const detail =
+    (isRepeated || isRuleOff ? news.at(-1) : undefined) ?? results.find((line) => line === point) ?? results.at(-1);
   const whole = {
     action: joined(actions),
-    headline: words.t("ui.chapters.headline", { title }),
+    headline: isRuleOff ? "" : words.t("ui.chapters.headline", { title }),
     detail: detail?.text ?? "",
   };
   const fits = (caption: Caption): boolean => captionText(caption).length <= limits.caption;
-  return [whole, { ...whole, detail: "" }].find(fits) ?? { ...whole, action: "", detail: "" };
+  return (
+    [whole, isRuleOff ? { ...whole, action: "" } : { ...whole, detail: "" }].find(fits) ?? {
+      ...whole,
+      action: "",
+      detail: "",
+    }
+  );
 }
 
 /** The card says "you", but the reader didn't do it. */

@@ -21,7 +21,7 @@ import { place } from "../spacetime/marks";
 import { fileUrl, files, filmQuery, linkPath, momentOf, parseLink, pictureUrl } from "./links";
 import type { File, MomentLink } from "./links";
 import { PictureSection } from "./picture-section";
-import { draft, hasFlipped, loadRun, published, publishedWithCaptions, saveDraft } from "./shared-story";
+import { draft, hasFlipped, loadRun, published, publishedWithCaptions, saveDraft, usefulSwitches } from "./shared-story";
 import { StepSection } from "./step-section";
 import { type Editor, storySection } from "./story-section";
 import { StretchLine } from "./stretch";
@@ -64,6 +64,7 @@ export class ShareDialog extends Dialog {
   /** The story's link, and the one for its animation. They are undefined while a newer one is on its way. */
   #story: Published | undefined;
   #captioned: Published | undefined;
+  #switches: readonly string[] | undefined;
   #previewed: string | undefined;
   #publishing: ReturnType<typeof setTimeout> | undefined;
 
@@ -101,6 +102,10 @@ export class ShareDialog extends Dialog {
       const chapter = chapterQuery({ index, isFlipped: side === draft.flipped });
       [this.#story, this.#captioned] = [story, captioned];
       this.#previewed = story.story && address(`/embed?story=${story.story}&lang=${language()}&theme=${dark() ? "dark" : "light"}#${chapter}`);
+      this.again();
+      if (this.#tab !== "story" || story.story === undefined) return;
+      const switches = await usefulSwitches();
+      if (timer === this.#publishing) this.#switches = switches;
       this.again();
     }, delay);
     this.#publishing = timer;
@@ -143,6 +148,8 @@ export class ShareDialog extends Dialog {
       // The page has this form if the browser teaches a class elsewhere. Browsers carry the fragment over the redirect.
       const bring = document.querySelector<HTMLFormElement>('form[action$="/here"]');
       const fields = Object.fromEntries(new FormData(bring ?? undefined)) as Record<string, string>;
+      // The draft goes along to the class's page.
+      saveDraft(bring ? new URL(bring.action).pathname.replace(/\/here$/, "") : address(here().replace("/s/", "/teach/")));
       post(`${bring?.action ?? `${location.pathname}/class`}${presentFragment}${story}`, fields);
     }
   }
@@ -153,6 +160,7 @@ export class ShareDialog extends Dialog {
     return {
       draft,
       model,
+      switches: this.#switches,
       hasFlipped: hasFlipped(),
       changed: () => {
         saveDraft();
@@ -218,7 +226,7 @@ export class ShareDialog extends Dialog {
     }
     this.#tab = tab;
     this.#done = "";
-    if (tab === "export" && this.#hasRun) this.#publish(0);
+    if (tab !== "link" && this.#hasRun) this.#publish(0);
     this.again();
   }
 

@@ -1,5 +1,6 @@
 // Keeps the draft and its link up to date for all tabs of the Share dialog.
 
+import { recall, remember } from "../../browser/storage";
 import { backfill } from "../../run/backfill";
 import { loadLaterChapters } from "../../run/story/chapters";
 import { address } from "../../wire/address";
@@ -13,20 +14,29 @@ import { type Choices, StoryDraft } from "./story-draft";
 
 export const draft = new StoryDraft();
 
-/** Each run has its own draft, which lasts as long as the tab. A teacher's path stays the same from run to run. */
-let storageKey = "";
+/** The browser stores the drafts of this many runs, newest first. */
+const [draftsKey, maxDrafts] = ["pg-stories", 20];
+type SavedDraft = readonly [key: string, choices: Choices];
+
+let seed = "";
+/** A teacher's path stays the same from run to run. */
+const keyAt = (path: string): string => `pg-story ${path} ${seed}`;
+/** The story that was opened. It keeps its link until the author changes the draft or the run. */
+let original: { readonly story: string; readonly choices: string; readonly run: string } | undefined;
+let tried: { readonly file: string; readonly answer: Promise<{ switches: string[] } | undefined> } | undefined;
 let reopening: Promise<void> | undefined;
 let latest: { readonly file: string; readonly answer: Promise<Published> } | undefined;
 let probed: { readonly file: string; readonly refusal: Promise<Published | undefined>; isDone?: true } | undefined;
 
 /** Gives the draft the whole branch, also after a rewind. Returns false if the server can't be reached. */
 export async function loadRun({ past: known, state, travel, words }: Model, read: Read): Promise<boolean> {
-  storageKey = `pg-story ${location.pathname} ${state.seed}`;
+  seed = String(state.seed);
   reopening ??= reopen();
   await reopening;
   const branch = travel.branch ?? 0;
   const scenario = checked(await read(`scenario?branch=${branch}`), record({ until: number }));
   if (scenario === undefined) return false;
+  if (outlineOf(scenario) !== original?.run) original = undefined;
   const past = known.copy();
   await backfill(past, read);
   await loadLaterChapters(past, branch, read);
@@ -34,17 +44,29 @@ export async function loadRun({ past: known, state, travel, words }: Model, read
   return true;
 }
 
-export function saveDraft(): void {
+/** A session fills in a scenario's defaults, so two copies of one run agree only in outline. */
+function outlineOf(scenario: StoryFile["scenario"]): string {
+  return JSON.stringify(scenario, ["until", "actions", "at", "do"]);
+}
+
+export function saveDraft(path = location.pathname): void {
+  const others = savedDrafts().filter(([key]) => key !== keyAt(path));
+  remember(draftsKey, JSON.stringify([[keyAt(path), draft.choices], ...others].slice(0, maxDrafts)));
+}
+
+function savedDrafts(): readonly SavedDraft[] {
   try {
-    sessionStorage.setItem(storageKey, JSON.stringify(draft.choices));
+    return (JSON.parse(recall(draftsKey) ?? "[]") as SavedDraft[]).filter(Array.isArray);
   } catch {
-    // Where nothing can be stored, the draft lasts as long as the page.
+    return [];
   }
 }
 
 function savedChoices(): Choices | null {
+  const key = keyAt(location.pathname);
   try {
-    return JSON.parse(sessionStorage.getItem(storageKey) ?? "null") as Choices | null;
+    // Earlier versions stored a draft in its tab.
+    return savedDrafts().find(([one]) => one === key)?.[1] ?? JSON.parse(sessionStorage.getItem(key) ?? "null");
   } catch {
     return null;
   }
@@ -55,15 +77,27 @@ async function reopen(): Promise<void> {
   const saved = savedChoices();
   if (saved) draft.choices = saved;
   if (saved || !location.hash.startsWith("#story=")) return;
-  const file = await fetched<StoryFile>(`/api/story?${location.hash.slice(1)}`);
-  if (file) draft.open(file);
-  else reopening = undefined;
+  const story = new URLSearchParams(location.hash.slice(1)).get("story") ?? "";
+  const file = await fetched<StoryFile>(`/api/story?story=${story}`);
+  if (file) {
+    draft.open(file);
+    original = { story, choices: JSON.stringify(draft.choices), run: outlineOf(file.scenario) };
+  } else reopening = undefined;
 }
 
-function fetched<T>(path: string): Promise<T | undefined> {
-  return fetch(address(path))
+function fetched<T>(path: string, request?: RequestInit): Promise<T | undefined> {
+  return fetch(address(path), request)
     .then((response) => (response.ok ? (response.json() as Promise<T>) : undefined))
     .catch(() => undefined);
+}
+
+/** The switches that change the draft's run. Returns undefined if the server can't be reached. */
+export async function usefulSwitches(): Promise<readonly string[] | undefined> {
+  const file = JSON.stringify(draft.outline());
+  if (tried?.file !== file) tried = { file, answer: fetched("/api/story?switches", { method: "POST", body: file }) };
+  const answer = await tried.answer;
+  if (answer === undefined) tried = undefined;
+  return answer?.switches;
 }
 
 /** Whether the draft knows the run of its switch's other position. */
@@ -101,6 +135,8 @@ export async function published(words: Translator, short = false): Promise<Publi
   if (short || latest?.file !== file) latest = { file, answer: publish(file, short) };
   const answer = await latest.answer;
   if (answer.story === undefined) latest = undefined;
+  else if (!short && answer.url && original?.choices === JSON.stringify(draft.choices))
+    return { story: original.story, url: answer.url.replace(answer.story, original.story) };
   return answer;
 }
 

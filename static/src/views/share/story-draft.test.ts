@@ -11,6 +11,7 @@ import { translator } from "../../words/i18n";
 import { storyteller } from "../../words/story";
 import { legsOf, momentAfter } from "../story/playback";
 import { type Row, retyped, StoryDraft, typedText } from "./story-draft";
+import { longestLag } from "./story-stops";
 
 const english = translator(en, "en");
 
@@ -41,7 +42,8 @@ test("a chapter's caption is the card at its end, fits the limit, and doesn't bl
         assert.ok(from <= until);
         const caption = captionOf(past, from, until, words);
         const card = storyteller(words, true)(copy, past.reached(until), past.stateAt(until));
-        assert.ok(caption.headline.startsWith(card.title));
+        assert.equal(caption.headline.startsWith(card.title), card.facts.headline.kind !== "ruleOff");
+        assert.notEqual(captionText(caption), "");
         assert.ok(caption.detail === "" || card.lines.some(({ text }) => text === caption.detail));
         assert.ok(captionText(caption).length <= limits.caption);
         assert.doesNotMatch(captionText(caption), /\bYou |[{}]|undefined/);
@@ -118,7 +120,7 @@ test("every outcome on the card has a stop", () => {
       if (isDeed || event.at <= (rows[0]?.from ?? 0) || rows.length === limits.chapters) continue;
       outcomes++;
       assert.ok(
-        rows.some(({ until }) => event.at - 1 <= until && until <= event.at + 20_000),
+        rows.some(({ until }) => event.at - 1 <= until && until <= event.at + 15_000 + longestLag),
         `${kind} at ${event.at}`,
       );
     }
@@ -154,4 +156,37 @@ test("a long idle end is left out", () => {
   const draft = new StoryDraft();
   draft.follow({ until: long.last + 600_000_000 }, long, english);
   assert.ok((draft.file().chapters.at(-1)?.until ?? Infinity) <= long.last + 3_000_000);
+});
+
+test("typed text comes back with its stop and with its switch", () => {
+  const draft = draftOf(long);
+  const until = rowsOf(draft)[1]?.until ?? 0;
+  draft.setSwitch({ rule: "logUpToDate", label: "My label" });
+  draft.flipped.follow(long, long.last, english);
+  draft.first.edit(until, { caption: "First" });
+  draft.flipped.edit(until, { caption: "Second" });
+  const typed = draft.file();
+  draft.remove(draft.first, until);
+  assert.deepEqual(draft.file().switch, typed.switch, "the matching stop has its own caption");
+  draft.setSwitch({ setting: "preVote" });
+  assert.doesNotMatch(JSON.stringify(draft.file()), /First|Second|My label/);
+  draft.setSwitch(undefined);
+  draft.choices = JSON.parse(JSON.stringify(draft.choices));
+  draft.setSwitch({ rule: "logUpToDate" });
+  draft.restore();
+  assert.deepEqual(draft.file(), typed);
+});
+
+test("removing a stop removes its match, also if the switch is chosen later", () => {
+  const draft = draftOf(long);
+  const [first, second = 0, third = 0, ...rest] = rowsOf(draft).map(({ until }) => until);
+  draft.remove(draft.first, second);
+  draft.setSwitch({ rule: "logUpToDate" });
+  draft.flipped.follow(long, long.last, english);
+  draft.remove(draft.flipped, third);
+  for (const side of [draft.first, draft.flipped])
+    assert.deepEqual(
+      draft.rows(side).map(({ until }) => until),
+      [first, ...rest],
+    );
 });

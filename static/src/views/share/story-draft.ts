@@ -15,6 +15,7 @@ import {
 } from "../../wire/story";
 import { captionOf, captionText } from "../../words/caption";
 import type { Translator } from "../../words/i18n";
+import { longestEnding, offeredStops, type Stop } from "./story-stops";
 
 /** A chapter, which ends at a stop. */
 export type Row = { readonly from: Micros; readonly until: Micros };
@@ -26,6 +27,8 @@ type Changes = {
   /** The stops that the author has added or edited. */
   own: Record<Micros, Edit>;
   removed: Micros[];
+  /** The edits of removed stops. They come back with their stops. */
+  shelved?: Record<Micros, Edit>;
   /** A story that was opened again has chosen its stops up to here. */
   settledUntil: Micros;
 };
@@ -39,42 +42,32 @@ export type Choices = {
   hide: readonly Part[];
   switch?: Omit<Switch, "chapters"> | undefined;
   sides: [first: Changes, flipped: Changes];
+  /** The keys of the stops that were removed from either recording. */
+  removedKeys?: readonly string[];
+  /** What the author wrote for the switches that they chose earlier. */
+  shelved?: Record<string, { readonly label: Text | undefined; readonly changes: Changes }>;
 };
-
-/** A cluster may have idled for minutes since its last turning point, which would only fill the recording. */
-const longestEnding: Micros = 3_000_000;
 
 /** Long enough for two more elections. */
 const extraTime: Micros = 600_000;
 
-/** A stop comes this long after its turning point, when the messages that it causes have left the disk and are in flight. */
-const lag: Micros = 5_000;
+const nameOf = (change: Choices["switch"]): string => change?.rule ?? `setting ${change?.setting}`;
 
-/** The stops that a run offers. An action is a stop only if it leads to nothing, and the end only if it says something new. */
-export function offeredStops(past: Past, end: Micros, words: Translator): readonly Micros[] {
-  const chapters = chaptersOf(past);
-  const turns = chapters.flatMap(({ from, lines }, i) => {
-    const last = Math.min(end, (chapters[i + 1]?.from ?? Infinity) - 1);
-    const outcomes = lines.filter(({ isDeed }) => !isDeed).map(({ event }) => event.at);
-    const times = (outcomes.length > 0 ? outcomes : [from]).filter((at) => at <= last).sort((a, b) => a - b);
-    return times.filter((at, n) => (times[n + 1] ?? Infinity) > at + lag).map((at) => Math.min(at + lag, last));
-  });
-  const last = turns.at(-1);
-  const ending = Math.min(end, (last ?? past.first) + longestEnding);
-  const headlineAt = (at: Micros): string => captionOf(past, at, at, words).headline;
-  return last !== undefined && headlineAt(last) === headlineAt(ending) ? turns : [...turns, ending];
-}
+/** A stop moves a little when the run goes on, so any time during its wait stands for it. */
+const covers = ({ earliest, at }: Stop, time: Micros): boolean => earliest <= time && time <= at;
 
 /** One recording of a draft. */
 export class DraftSide {
   readonly #changes: () => Changes;
-  #offered: readonly Micros[] = [];
+  readonly #removedKeys: () => readonly string[];
+  #offered: readonly Stop[] = [];
   #actions: readonly Micros[] = [];
   #end: Micros = 0;
   #cardText: (row: Row) => string = () => "";
 
-  constructor(changes: () => Changes) {
+  constructor(changes: () => Changes, removedKeys: () => readonly string[]) {
     this.#changes = changes;
+    this.#removedKeys = removedKeys;
   }
 
   /** `past` must reach `end`. */
@@ -92,11 +85,19 @@ export class DraftSide {
   /** Without a start, the story begins with the action that leads to its first stop. There is always a chapter. */
   rows(start: Micros | undefined): readonly Row[] {
     const { own, removed, settledUntil } = this.#changes();
-    const offered = this.#offered.filter((at) => at > settledUntil && !removed.includes(at));
+    const taken = [...removed, ...Object.keys(own).map(Number)];
+    const offered = this.#offered
+      .filter((stop) => stop.earliest > settledUntil && !taken.some((time) => covers(stop, time)))
+      .filter(({ key }) => !this.#removedKeys().includes(key))
+      .map(({ at }) => at);
     const all = [...new Set([...offered, ...Object.keys(own).map(Number)])]
       .filter((at) => at > (start ?? this.#actions[0] ?? 0) && at <= this.#end)
       .sort((a, b) => a - b);
-    const kept = start === undefined ? all.slice(-limits.chapters) : all.slice(0, limits.chapters);
+    // If there are too many stops, the author's own are the last to go.
+    const kept = (start === undefined ? all.reverse() : all)
+      .sort((a, b) => Number(b in own) - Number(a in own))
+      .slice(0, limits.chapters)
+      .sort((a, b) => a - b);
     const stops = kept.length > 0 ? kept : [this.#end];
     const from = start ?? this.#actions.filter((at) => at < (stops[0] ?? 0)).at(-1) ?? 0;
     return stops.map((until, i) => ({ from: (stops[i - 1] ?? from - 1) + 1, until }));
@@ -112,14 +113,20 @@ export class DraftSide {
 
   /** This also adds the stop if there is none. */
   edit(until: Micros, change: Edit = {}): void {
-    const { own } = this.#changes();
-    own[until] = { ...own[until], ...change };
+    const { own, shelved } = this.#changes();
+    own[until] = { ...shelved?.[until], ...own[until], ...change };
   }
 
   remove(until: Micros): void {
-    const { own, removed } = this.#changes();
-    delete own[until];
-    removed.push(until);
+    const changes = this.#changes();
+    const edit = changes.own[until];
+    if (edit) changes.shelved = { ...changes.shelved, [until]: edit };
+    delete changes.own[until];
+    changes.removed.push(until);
+  }
+
+  keyOf(until: Micros): string | undefined {
+    return this.#offered.find((stop) => covers(stop, until))?.key;
   }
 
   /** With a language, every caption is written out, because the server can't run the card. */
@@ -133,8 +140,9 @@ export class DraftSide {
 
 export class StoryDraft {
   choices: Choices = { hide: [], sides: [noChanges(), noChanges()] };
-  readonly first = new DraftSide(() => this.choices.sides[0]);
-  readonly flipped = new DraftSide(() => this.choices.sides[1]);
+  readonly #removedKeys = (): readonly string[] => this.choices.removedKeys ?? [];
+  readonly first = new DraftSide(() => this.choices.sides[0], this.#removedKeys);
+  readonly flipped = new DraftSide(() => this.choices.sides[1], this.#removedKeys);
   /** The stop that the preview opens at. */
   lastEdited: { readonly side: DraftSide; readonly until: Micros } | undefined;
   #scenario: StoryFile["scenario"] = { until: 0 };
@@ -172,6 +180,17 @@ export class StoryDraft {
     if (side === this.first && at <= (this.choices.from ?? -1)) this.choices.from = undefined;
   }
 
+  /** Also removes the matching stop of the other recording, unless the author has given that a different caption. */
+  remove(side: DraftSide, until: Micros): void {
+    const other = side === this.first ? this.flipped : this.first;
+    const twin = this.choices.switch && this.rows(other).find((row) => row.until === until);
+    const [own, others] = [side, other].map((one) => twin && JSON.stringify(one.editOf(twin).caption));
+    if (twin && (others === undefined || others === own)) other.remove(until);
+    const key = side.keyOf(until);
+    if (key) this.choices.removedKeys = [...this.#removedKeys(), key];
+    side.remove(until);
+  }
+
   startAfter(stop: Micros): void {
     this.choices.from = stop + 1;
   }
@@ -179,23 +198,37 @@ export class StoryDraft {
   /** Offers every turning point again, and keeps the author's own stops. */
   restore(): void {
     this.choices.from = undefined;
-    for (const side of this.choices.sides) Object.assign(side, { removed: [], settledUntil: -1 });
+    this.choices.removedKeys = [];
+    for (const side of this.choices.sides)
+      Object.assign(side, { own: { ...side.shelved, ...side.own }, shelved: {}, removed: [], settledUntil: -1 });
   }
 
-  /** Another switch gives another run, so the stops and captions of the second recording start over. */
+  /** Another switch gives another run, so each switch has its own label, stops and captions. */
   setSwitch(change: Choices["switch"]): void {
-    this.choices.switch = change;
-    this.choices.sides[1] = noChanges();
+    const { choices } = this;
+    const { switch: old, sides } = choices;
+    if (old) choices.shelved = { ...choices.shelved, [nameOf(old)]: { label: old.label, changes: sides[1] } };
+    const earlier = choices.shelved?.[nameOf(change)];
+    choices.switch = change && { label: earlier?.label, ...change };
+    sides[1] = earlier?.changes ?? noChanges();
+  }
+
+  /** The story's time range as one chapter, which is all that decides whether a switch changes it. */
+  outline(): StoryFile {
+    return { story: 2, from: this.from, chapters: [{ until: this.#ending }], scenario: this.#scenario };
+  }
+
+  get #ending(): Micros {
+    return Math.min(this.#scenario.until, (this.rows(this.first).at(-1)?.until ?? 0) + longestEnding);
   }
 
   /** A story whose second recording has every stop that the author can choose from. `flipped.follow` needs its events. */
   probe(): StoryFile | undefined {
     const { switch: change, sides } = this.choices;
     const { from } = this;
-    const ending = Math.min(this.#scenario.until, (this.rows(this.first).at(-1)?.until ?? 0) + longestEnding);
     const own = Object.keys(sides[1].own).map(Number);
     // The second run may take longer to reach its outcome.
-    const until = Math.max(ending + extraTime, ...own);
+    const until = Math.max(this.#ending + extraTime, ...own);
     const probed = { rule: change?.rule, setting: change?.setting, chapters: [{ until }] };
     return change && { story: 2, from, chapters: [{ until: from + 1 }], switch: probed, scenario: this.#scenario };
   }

@@ -18,6 +18,8 @@ export type Editor = {
   readonly changed: () => void;
   /** Whether the second recording has arrived. */
   readonly hasFlipped: boolean;
+  /** The switches that change the run, such as "rule logUpToDate", once the server has tried them. */
+  readonly switches: readonly string[] | undefined;
   /** The moment that the preview shows. */
   readonly previewed: () => { readonly at: Micros; readonly isFlipped: boolean } | undefined;
   /** Why a chapter has no link and no image yet. */
@@ -57,8 +59,9 @@ export function storySection(editor: Editor): TemplateResult {
   return html`
     <div class="story-editor" @input=${changed}>
       <label><span>${t("ui.share.title")}</span>
-        <input name="title" maxlength=${limits.title} .value=${live(typedText(choices.title, lang))} @input=${retitle} />
+        <input name="title" .value=${live(typedText(choices.title, lang))} @input=${retitle} />
       </label>
+      ${lengthError(typedText(choices.title, lang), limits.title, t)}
       ${switchFields(editor)}
       <div class="row" role="group" aria-label=${t("ui.share.hide")}><span>${t("ui.share.hide")}</span>${parts.map(hide)}</div>
       <p class="hint">${t("ui.share.captions", { limit: limits.caption })}</p>
@@ -73,7 +76,15 @@ export function storySection(editor: Editor): TemplateResult {
   `;
 }
 
-function switchFields({ draft, model: { sections, state, words } }: Editor): TemplateResult {
+/** The fields have no maxlength, which would silently cut off a pasted text. */
+function lengthError(text: string, limit: number, t: Model["words"]["t"]): TemplateResult | typeof nothing {
+  const n = [...text].length;
+  return n > limit
+    ? html`<p class="row callout error" role="alert">${t("ui.share.tooLong", { n, limit })}</p>`
+    : nothing;
+}
+
+function switchFields({ draft, switches, model: { sections, state, words } }: Editor): TemplateResult {
   const { t } = words;
   const [change, lang] = [draft.choices.switch, pageLanguage()];
   const rules = rulesOf(sections, "", state.broken, words)
@@ -92,20 +103,25 @@ function switchFields({ draft, model: { sections, state, words } }: Editor): Tem
   const relabel = (event: Event): void => {
     if (change) change.label = retyped(change.label, typedIn(event), lang);
   };
+  const group = (label: string, all: readonly Option[]): TemplateResult | typeof nothing => {
+    const useful = all.filter(([value]) => value === chosen || (switches?.includes(value) ?? true));
+    return useful.length > 0 ? html`<optgroup label=${label}>${options(useful, chosen)}</optgroup>` : nothing;
+  };
   const name = [...rules, ...settings].find(([value]) => value === chosen)?.[1];
   return html`
     <label><span>${t("ui.share.switch")}</span>
       <select name="switch" @input=${choose}>
         ${options([["", t("ui.share.switch.none")]], chosen)}
-        ${state.algorithm ? nothing : html`<optgroup label=${t("ui.share.switch.settings")}>${options(settings, chosen)}</optgroup>`}
-        <optgroup label=${t("ui.share.switch.rules")}>${options(rules, chosen)}</optgroup>
+        ${state.algorithm ? nothing : group(t("ui.share.switch.settings"), settings)}
+        ${group(t("ui.share.switch.rules"), rules)}
       </select>
     </label>
     ${
       change &&
       html`<label><span>${t("ui.share.switch.label")}</span>
-        <input name="label" maxlength=${limits.title} .value=${live(typedText(change.label, lang, name))} @input=${relabel} />
-      </label>`
+        <input name="label" .value=${live(typedText(change.label, lang, name))} @input=${relabel} />
+      </label>
+      ${lengthError(typedText(change.label, lang), limits.title, t)}`
     }
   `;
 }
@@ -131,7 +147,7 @@ function chapters(
       draft.lastEdited = { side, until };
     };
     const remove = (): void => {
-      side.remove(until);
+      draft.remove(side, until);
       changed();
     };
     const startAfter = (): void => {
@@ -145,9 +161,10 @@ function chapters(
           ${options(pictures, show)}
         </select>
         ${rows.length > 1 ? bare(closeIcon, t("ui.share.stop.remove", number), remove) : nothing}
-        <textarea name="caption" rows="3" maxlength=${limits.caption} aria-label=${t("ui.share.caption", number)}
+        <textarea name="caption" rows="3" aria-label=${t("ui.share.caption", number)}
           placeholder=${side.cardText(row)} .value=${live(typedText(caption, lang, side.cardText(row)))}
           @input=${(event: Event) => edit(until, { caption: retyped(caption, typedIn(event), lang) })}></textarea>
+        ${lengthError(typedText(caption, lang), limits.caption, t)}
         <p class="row">
           ${chip({ label: t("ui.share.stop.link"), why: unpublished, press: () => copyLink({ index, isFlipped }) })}
           ${chip({ label: t("ui.share.stop.image"), why: unpublished, press: () => saveImage({ index, isFlipped }) })}

@@ -5,7 +5,7 @@ import { golden, goldens } from "../../run/goldens";
 import { chapterQuery, parseChapterLink } from "../../wire/story";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { offeredStops } from "../share/story-draft";
+import { offeredStops } from "../share/story-stops";
 import { glyphOf } from "../shared/glyph";
 import { pastOf, Reel } from "./reel";
 
@@ -14,7 +14,9 @@ const reels = goldens.map((name) => {
   assert.ok(first && "state" in first);
   const events = rest.flatMap((line) => ("event" in line && line.event.kind !== "unknown" ? [line.event] : []));
   const past = pastOf({ chapters: [], state: first.state, seq: (events[0]?.seq ?? 1) - 1, events });
-  const stops = offeredStops(past, past.last, translator(en, "en")).filter((at) => at > past.first);
+  const stops = offeredStops(past, past.last, translator(en, "en"))
+    .map(({ at }) => at)
+    .filter((at) => at > past.first);
   return new Reel(
     past,
     past.first,

@@ -1,0 +1,59 @@
+// The stops that a run offers to a story's author.
+
+import type { Past } from "../../run/past";
+import { chaptersOf } from "../../run/story/chapters";
+import type { Micros } from "../../wire/protocol";
+import { captionOf, captionText } from "../../words/caption";
+import type { Translator } from "../../words/i18n";
+import { glyphOf } from "../shared/glyph";
+
+export type Stop = {
+  /** Just after its turning point. It waits from then until `at` for messages to land. */
+  readonly earliest: Micros;
+  readonly at: Micros;
+  /** The same outcome of the same action has the same key in both of a story's recordings. */
+  readonly key: string;
+};
+
+/** A cluster may have idled for minutes since its last turning point, which would only fill the recording. */
+export const longestEnding: Micros = 3_000_000;
+
+/** By then, the messages that a turning point causes have left the disk and are in flight. */
+const lag: Micros = 5_000;
+
+/** Long enough for a request and its reply. */
+export const longestLag: Micros = 50_000;
+
+/** An action is a stop only if it leads to nothing, and the end only if it says something new. */
+export function offeredStops(past: Past, end: Micros, words: Translator): readonly Stop[] {
+  const chapters = chaptersOf(past);
+  const stops = chapters.flatMap(({ from, lines }, i) => {
+    const last = Math.min(end, (chapters[i + 1]?.from ?? Infinity) - 1);
+    const outcomes = lines.filter(({ isDeed }) => !isDeed).map(({ event, kind }) => ({ turn: event.at, kind }));
+    const all = outcomes.length > 0 ? outcomes : [{ turn: from, kind: "action" }];
+    const turns = all.filter(({ turn }) => turn <= last).sort((a, b) => a.turn - b.turn);
+    return turns.flatMap(({ turn, kind }, n): Stop[] => {
+      const next = turns[n + 1]?.turn ?? Infinity;
+      if (next <= turn + lag) return [];
+      const earliest = Math.min(turn + lag, last);
+      const at = settled(past, earliest, Math.min(turn + longestLag, next - 1, last), words);
+      return [{ earliest, at, key: `${from} ${kind} ${turns.slice(0, n).filter((one) => one.kind === kind).length}` }];
+    });
+  });
+  const last = stops.at(-1)?.at;
+  const ending = Math.min(end, (last ?? past.first) + longestEnding);
+  const headlineAt = (at: Micros): string => captionOf(past, at, at, words).headline;
+  if (last !== undefined && headlineAt(last) === headlineAt(ending)) return stops;
+  return [...stops, { earliest: ending, at: ending, key: "ending" }];
+}
+
+/** The first moment at which the messages have landed, unless the card has moved on by then. */
+function settled(past: Past, earliest: Micros, latest: Micros, words: Translator): Micros {
+  const textAt = (at: Micros): string => captionText(captionOf(past, past.first, at, words));
+  const isQuiet = (at: Micros): boolean => past.stateAt(at).messages.every((one) => glyphOf(one) === "heartbeat");
+  for (let at = earliest; at <= latest; at += lag) {
+    // A reply may still be waiting for the disk.
+    if (isQuiet(at) && isQuiet(Math.min(at + lag, latest))) return textAt(at) === textAt(earliest) ? at : earliest;
+  }
+  return earliest;
+}
