@@ -18,7 +18,7 @@ import { chip } from "../shared/button";
 import { View } from "../view";
 import { CardPoll } from "./card-poll";
 import { inReadersLanguage, resultChip } from "./results";
-import { ClassStory } from "./story";
+import { ClassStory, showsStory } from "./story";
 
 /** Where a browser keeps the name that was typed last: the next class is offered it. */
 const place = "class name";
@@ -103,6 +103,7 @@ export class ClassBar extends View {
         <span class="gap"></span>
         ${this.#asks(room, model)}
         <span class="gap"></span>
+        ${room.story && chip({ label: t("ui.class.story.stop"), look: "small", press: () => this.#story.stop() })}
         <button class="chip small" type="button" aria-pressed=${String(large)} @click=${() => this.#turn()}>${t("ui.class.large")}</button>
         <button class="chip small" type="button" @click=${() => this.#end()}>${t(this.#ending ? "ui.class.end.sure" : "ui.class.end")}</button>
       </div>
@@ -110,12 +111,13 @@ export class ClassBar extends View {
     `;
   }
 
-  #asks({ question, shown }: Teacher, model: Model): TemplateResult {
+  #asks({ question, shown, story }: Teacher, model: Model): TemplateResult {
     const { t } = model.words;
     if (question?.open === true) return html`<span class="hint">${t("ui.class.question.open")}</span>`;
     const why = shown === "teacher" ? undefined : t("ui.class.mineFirst");
     const ask = (label: string, press: () => void): TemplateResult => chip({ label, why, press: () => why === undefined && press() });
-    return html`${ask(t("ui.class.wins"), () => this.#ask())}${ask(t("ui.class.ask"), () => this.raise({ kind: "dialog", dialog: "class-ask" }))}`;
+    // "Who wins?" is about the cluster, which a story hides.
+    return html`${story ? nothing : ask(t("ui.class.wins"), () => this.#ask())}${ask(t("ui.class.ask"), () => this.raise({ kind: "dialog", dialog: "class-ask" }))}`;
   }
 
   /** The class sees the cluster's moment, and is asked about that which the teacher looks at. */
@@ -156,10 +158,10 @@ export class ClassBar extends View {
     const back = html`<a class="chip small primary" href=${address(`/class/${room.code}`)} @click=${() => this.#saveName()}>${t("ui.class.back")}</a>`;
     return html`
       <div class="strip">
-        ${moved ? nothing : html`<span class="where">${t("ui.class.code", { code: codeShown(room.code) })} · ${t(where(room, model.control))}</span>`}
+        ${moved ? nothing : html`<span class="where">${t("ui.class.code", { code: codeShown(room.code) })} · ${t(showsStory(model) ? "ui.class.story.following" : where(room, model.control))}</span>`}
         ${this.#name(room, model)}
         <span class="gap"></span>
-        ${model.control ? (moved ? nothing : back) : this.#ways(room, model)}
+        ${model.control ? (moved ? nothing : back) : room.story ? nothing : this.#ways(room, model)}
       </div>
       ${moved ? this.#moved(room, back, t) : nothing}
       ${this.#consent(room, model)} ${question === undefined ? nothing : this.#question(question, model)}

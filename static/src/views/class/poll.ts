@@ -34,6 +34,8 @@ export class Poll extends View {
     const { room, words: { t } } = model;
     const question = inReadersLanguage(separateQuestion(model), model);
     if (room?.role !== "teacher" || question?.counts === undefined || room.ended) return nothing;
+    // A story hides the page's poll, and has its own.
+    if (room.story !== undefined && this.closest(".class-story") === null) return nothing;
     return html`
       <section class="poll" aria-labelledby="poll-asked">
         <h2 id="poll-asked">${asked(question, t)}</h2>
@@ -63,9 +65,9 @@ export class Poll extends View {
     this.again();
   }
 
-  #open(question: Question, { followers }: Teacher, t: Model["words"]["t"]): TemplateResult {
-    // A lesson's cards decide when the clock runs.
-    const canPlay = question.translations === undefined;
+  #open(question: Question, { followers, story }: Teacher, t: Model["words"]["t"]): TemplateResult {
+    // A lesson's cards decide when the clock runs, and a story has its own clock.
+    const canPlay = question.translations === undefined && story === undefined;
     return html`
       <ul class="options">${question.options.map((option) => html`<li>${option}</li>`)}</ul>
       <p class="so-far" role="status">${t("ui.class.answered.of", { n: answered(question), of: Math.max(followers, answered(question)) })}</p>

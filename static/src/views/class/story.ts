@@ -1,18 +1,32 @@
-// A story that the teacher presents. It covers the page, and every student's player follows the teacher's.
+// A story that the teacher presents. It plays below the class's bar, and every student's player follows the teacher's.
 
 import { html, nothing, type TemplateResult } from "lit-html";
 import { keyed } from "lit-html/directives/keyed.js";
 
-import { codeShown } from "../../class/names";
 import { address } from "../../wire/address";
 import type { ClassCommand } from "../../wire/class";
 import { isObject } from "../../wire/json";
-import { pageLanguage, presentFragment } from "../../wire/story";
+import { pageLanguage, presentFragment, publish } from "../../wire/story";
 import type { Model } from "../model";
-import { chip } from "../shared/button";
+import { directionOf } from "../story/progress";
+import type { Poll } from "./poll";
 
 /** A teacher who drags the slider sends a place at most this often. */
 const paceMs = 200;
+
+/** A student who works on their own cluster isn't interrupted. */
+export function showsStory({ room, control }: Model): boolean {
+  return room?.story !== undefined && !room.ended && !(room.role === "student" && control);
+}
+
+/** Every student receives the story's name with each of the teacher's moves, so a link that holds a whole story is shortened. */
+async function shortened(story: string): Promise<string> {
+  if (!story.includes(".")) return story;
+  const file = await fetch(address(`/api/story?story=${story}`))
+    .then((response) => response.text())
+    .catch(() => "");
+  return (await publish(file, true)).story ?? story;
+}
 
 export class ClassStory {
   readonly #host: HTMLElement;
@@ -28,38 +42,39 @@ export class ClassStory {
     this.#host = host;
     this.#send = send;
     addEventListener("message", (event) => this.#heard(event));
+    addEventListener("keydown", (event) => this.#pressed(event), { capture: true });
   }
 
   get #frame(): HTMLIFrameElement | null {
     return this.#host.querySelector(".class-story iframe");
   }
 
-  view({ room, control, words: { t } }: Model): TemplateResult | typeof nothing {
-    // A student who works on their own cluster isn't interrupted.
-    if (room?.story === undefined || room.ended || (room.role === "student" && control)) return nothing;
-    const stop = (): void => {
-      this.#led = undefined;
-      if (room.role === "teacher") this.#send({ do: "present" });
-    };
-    const frame = html`<iframe title=${t("ui.share.story")}></iframe>`;
+  stop(): void {
+    this.#led = undefined;
+    this.#send({ do: "present" });
+  }
+
+  view(model: Model): TemplateResult | typeof nothing {
+    if (!showsStory(model)) return nothing;
+    const label = model.words.t("ui.share.story");
     return html`
-      <dialog class="class-story" aria-label=${t("ui.share.story")} @cancel=${stop}>
-        <p class="row">
-          <b>${t("ui.class.code", { code: codeShown(room.code) })}</b>
-          ${room.role === "teacher" ? chip({ label: t("ui.class.story.stop"), press: stop }) : t("ui.class.story.following")}
-        </p>
-        ${keyed(room.story.story, frame)}
-      </dialog>
+      <section class="class-story" aria-label=${label}>
+        ${keyed(model.room?.story?.story, html`<iframe title=${label}></iframe>`)}
+        <pg-poll></pg-poll>
+      </section>
     `;
   }
 
-  drawn({ room, status }: Model): void {
+  drawn(model: Model): void {
+    const { room, status } = model;
+    document.body.toggleAttribute("data-class-story", showsStory(model));
+    this.#host.querySelector<Poll>("pg-poll")?.draw(model);
     const isTeacher = room?.role === "teacher";
-    // Share starts a class, or moves it here, and names the story in the fragment.
+    // "Show to a class" leads here, and names the story in the fragment.
     if (isTeacher && status === "open" && location.hash.startsWith(presentFragment)) {
       const story = location.hash.slice(presentFragment.length);
       history.replaceState(history.state, "", location.pathname + location.search);
-      queueMicrotask(() => this.#send({ do: "present", story }));
+      void shortened(story).then((name) => this.#send({ do: "present", story: name }));
     }
     const frame = this.#frame;
     if (frame === null || room?.story === undefined) return;
@@ -71,9 +86,21 @@ export class ClassStory {
     const { theme = "auto" } = document.documentElement.dataset;
     const query = new URLSearchParams({ story, lang: pageLanguage(), theme });
     frame.contentWindow?.location.replace(address(`/embed?${query}#class=${room.role}&${place}`));
-    const dialog = frame.closest("dialog");
-    if (dialog?.open === false) dialog.showModal();
     if (isTeacher) frame.focus();
+  }
+
+  /** After a click on the bar, a remote still moves the story, and no shortcut reaches the hidden cluster. */
+  #pressed(event: KeyboardEvent): void {
+    const [frame, { key, shiftKey, target }] = [this.#frame, event];
+    if (frame === null || event.altKey || event.ctrlKey || event.metaKey || !(target instanceof Element)) return;
+    // The period is the curtain's key.
+    if (key === "." || target.closest("dialog, input, .site-menu")) return;
+    event.stopPropagation();
+    if (this.#led === undefined || directionOf(event) === undefined) return;
+    if (key === " " && target.closest("button")) return;
+    event.preventDefault();
+    frame.focus();
+    frame.contentWindow?.dispatchEvent(new KeyboardEvent("keydown", { key, shiftKey }));
   }
 
   #heard({ source, data }: MessageEvent<unknown>): void {
