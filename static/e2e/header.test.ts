@@ -78,7 +78,16 @@ for (const lang of ["en", "zh"]) {
 test("pages of text have their titles in the same place and size", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/tools`);
   const looks = new Map<string, string>();
-  const more = ["/review", "/experiments", "/practice/teaching", "/privacy", "/licences", "/open", "/story"];
+  const more = [
+    "/review",
+    "/experiments",
+    "/practice/teaching",
+    "/privacy",
+    "/licences",
+    "/open",
+    "/story",
+    "/assignments",
+  ];
   for (const path of [...pages.slice(1).filter((path) => !path.includes("#")), ...more]) {
     await page.goto(program.url + path);
     const look = await page.locator("h1:visible").evaluate((title) => {

@@ -50,6 +50,7 @@ const SENDING: Readonly<Record<string, number>> = {
   "static/src/views/share/embed-dialog.ts": 1, // a moment that is too long for an address
   "static/src/views/lesson/navigation.ts": 2, // another step or another lesson: alone, for a class, or as its student
   "static/src/views/share/share-dialog.ts": 1, // a short link
+  "static/src/views/share/shared-story.ts": 1, // the switches that change a story
   "static/src/wire/story.ts": 1, // a story's link
   "static/src/run/backup.ts": 1, // restoring a run (under a host name in restore.test.ts)
 };
@@ -95,7 +96,9 @@ test("a run of many ranges is replayed", async (stage) => {
 
 test("a story is edited and gets a new link", async (stage) => {
   const { page } = await named(stage, "/story?story=intro-terms");
-  await submit(page, "main form button");
+  await page.getByRole("button", { name: "Edit" }).click();
+  await page.locator("pg-share [name=title]").fill("Mine");
+  await page.locator('pg-share option[value="rule readConfirmed"]').waitFor({ state: "detached" });
   await page.locator("pg-share [data-copy=story]:enabled").waitFor();
   assert.ok((await page.inputValue("pg-share [name=story]")).startsWith(address(stage.program, "/story?story=1.")));
 });

@@ -72,7 +72,7 @@ test("a link opens a chapter, the switch shows the other ending, and both ending
   assert.match(printed.slice(4).join("|"), /: on\. .*has survived.*\|.*: off\. .*is lost/);
 });
 
-test("in a slide that has started, a remote goes through the chapters without a click", async (stage) => {
+test("in a slide that has started, a remote and Space go through the chapters without a click", async (stage) => {
   const { page } = await stage.visit(urlOf(stage, "/intro"), calm);
   const frame = page.locator("iframe").first();
   const story = await (await frame.elementHandle())?.contentFrame();
@@ -91,16 +91,19 @@ test("in a slide that has started, a remote goes through the chapters without a 
   await page.waitForFunction(
     () => "blurred" in document.body.dataset && document.activeElement?.localName === "iframe",
   );
-  for (let i = 0; i < 3; i++) await page.keyboard.press("PageDown");
+  for (const key of ["PageDown", "Space", "Shift+Space", "Space", "Space"]) await page.keyboard.press(key);
   assert.equal(await toNextChapter(story), false);
-  await page.keyboard.press("PageDown");
+  await page.keyboard.press("Space");
   await page.locator("body[data-turned]").waitFor();
 });
 
 test("a story shown to a class starts at its first chapter, and the teacher moves everyone", async (stage) => {
   const { page } = await stage.visit(urlOf(stage, "/story?story=intro-crash"), calm);
   await page.getByRole("button", { name: words("ui.storyPage.edit") }).click();
-  await page.getByRole("button", { name: words("ui.share.story.present") }).click();
+  await page
+    .locator("pg-share")
+    .getByRole("button", { name: words("ui.share.story.present") })
+    .click();
   const teacher = page.frameLocator(".class-story iframe");
   await teacher.locator(caption, { hasText: "smallest possible majority" }).waitFor();
 
@@ -111,6 +114,9 @@ test("a story shown to a class starts at its first chapter, and the teacher move
   const student = phone.frameLocator(".class-story iframe");
   await student.locator(caption, { hasText: "最小的多数派" }).waitFor();
   assert.equal(await student.locator(".next:visible").count(), 0);
+  await page.locator(".room .join").click();
+  await page.locator("pg-class-code .code").waitFor();
+  await page.keyboard.press("Escape");
   await page.keyboard.press("PageDown");
   await student.locator(caption, { hasText: "领导者崩溃了" }).waitFor();
   await teacher.getByRole("switch").click();
@@ -121,6 +127,45 @@ test("a story shown to a class starts at its first chapter, and the teacher move
   await teacher.locator(caption, { hasText: "everyone votes yes" }).waitFor();
   await page.getByRole("button", { name: words("ui.class.story.stop") }).click();
   await phone.locator(".class-story").waitFor({ state: "detached" });
+});
+
+test("Teach's figures can be downloaded, embedded and shown, and a question leaves the story in place", async (stage) => {
+  const { page } = await stage.visit(urlOf(stage, "/teaching"), calm);
+  assert.equal(await page.locator(".story-tile .art > svg").count(), 14);
+  const choose = async (title: string, choice: string): Promise<void> => {
+    await page.goto(urlOf(stage, "/teaching"));
+    await page.getByRole("group", { name: title }).getByText(choice).click();
+  };
+  const [saved] = await Promise.all([page.waitForEvent("download"), choose("A forgotten vote", "Download")]);
+  assert.match(saved.suggestedFilename(), /\.html$/);
+  await choose("A forgotten vote", "Embed");
+  assert.match(await page.locator("pg-embed textarea").inputValue(), /embed\?story=fail-durableVote"/);
+
+  const teacher = page.frameLocator(".class-story iframe");
+  await choose("A forgotten vote", "Show to a class");
+  await teacher.locator(caption).waitFor();
+  const code = (await page.locator(".room .join b").innerText()).replace("-", "");
+  const { page: phone } = await stage.visit(urlOf(stage, "/lessons"), {
+    ...calm,
+    viewport: { width: 390, height: 664 },
+  });
+  await phone.locator(".site-menu summary").click();
+  await phone.getByRole("link", { name: words("ui.class.join.menu") }).click();
+  await phone.getByLabel(words("ui.class.join.code")).fill(code);
+  await phone.keyboard.press("Enter");
+  await choose("A committed write survives", "Show to a class");
+  const opening = phone.frameLocator(".class-story iframe").locator(caption, { hasText: "smallest possible majority" });
+  await opening.waitFor();
+
+  await page.getByRole("button", { name: words("ui.class.ask") }).click();
+  for (const [i, text] of ["Is x = 1 safe?", "Yes", "No"].entries())
+    await page.locator(".asking input").nth(i).fill(text);
+  await page.keyboard.press("Enter");
+  await phone.getByRole("button", { name: "Yes" }).click();
+  await page.getByRole("button", { name: words("ui.class.close"), exact: true }).click();
+  await page.locator(".class-story .poll-bars").waitFor();
+  await opening.waitFor();
+  await noViolations(page, "with a story and a poll");
 });
 
 test("Share's editor can rebuild every figure of the essay", async (stage) => {
@@ -157,11 +202,10 @@ test("Share's editor can rebuild every figure of the essay", async (stage) => {
         if (show) click(() => side.edit(until, { show }));
       }
     };
-    draft.follow(
-      scenario,
-      pastOf(await recorded({ story: 2, chapters: [{ until: scenario.until }], scenario })),
-      english,
-    );
+    const past = pastOf(await recorded({ story: 2, chapters: [{ until: scenario.until }], scenario }));
+    draft.follow(scenario, past, english);
+    for (const { until } of draft.rows(draft.first).filter((row) => /split the votes/.test(draft.first.cardText(row))))
+      assert.deepEqual(past.stateAt(until).messages, [], "a split vote stops after its messages have landed");
     offered.push(...draft.rows(draft.first).map((row) => draft.first.cardText(row)));
     click(() => Object.assign(draft.choices, { title: typed(wanted.title) }));
     for (const part of wanted.hide ?? [])

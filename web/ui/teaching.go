@@ -66,18 +66,26 @@ func taughtIn(all []*lesson.Lesson, p *i18n.Printer) []taughtSection {
 	if len(own.Lessons) > 0 {
 		sections = append(sections, own)
 	}
+	// As on the Learn page, the course ends with its exam.
+	isFurther := func(l *lesson.Lesson) bool {
+		return l.Section == nil && l.Part != "" && !slices.Contains(coreParts, l.Part)
+	}
+	number := 0
 	for i, l := range all {
-		if i == 0 || l.Section != all[i-1].Section {
+		if i == 0 || l.Section != all[i-1].Section || isFurther(l) != isFurther(all[i-1]) {
 			var title string
 			if l.Section != nil {
 				title = l.Section.Text(p.Lang()).Title.Text
+			} else if isFurther(l) {
+				title = p.T("ui.map.further")
 			}
 			sections = append(sections, taughtSection{Title: title})
 		}
 		last := &sections[len(sections)-1]
 		t := taughtOf(l, p)
 		if l.Section == nil {
-			t.number = strconv.Itoa(len(last.Lessons)) + ". "
+			t.number = strconv.Itoa(number) + ". "
+			number++
 			if l.Part != "" && (i == 0 || l.Part != all[i-1].Part) {
 				t.part = mapPart{ID: l.Part}.title(p)
 			}

@@ -3,12 +3,14 @@ package essay
 
 import (
 	"embed"
-	"io/fs"
+	"regexp"
 	"strings"
 
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer/html"
+
+	"raftplayground/web/i18n"
 )
 
 // Path is where the essay is served.
@@ -16,6 +18,9 @@ const Path = "/intro"
 
 //go:embed *.md *.json
 var files embed.FS
+
+// figure matches an embedded story, and captures its name.
+var figure = regexp.MustCompile(`<iframe src="/embed\?story=([\w-]+).*</iframe>`)
 
 // HTML renders the essay in a language, for a playground that is served below base.
 func HTML(lang, base string) (string, error) {
@@ -26,14 +31,15 @@ func HTML(lang, base string) (string, error) {
 	var out strings.Builder
 	// The text is our own, and its embeds are raw HTML.
 	err = goldmark.New(goldmark.WithParserOptions(parser.WithAttribute()), goldmark.WithRendererOptions(html.WithUnsafe())).Convert(source, &out)
-	return strings.ReplaceAll(out.String(), `="/`, `="`+base+"/"), err
+	link := `<p class="reuse"><a href="/story?story=${1}">` + i18n.For(lang).T("ui.storyPage.reuse") + `</a></p>`
+	return strings.ReplaceAll(figure.ReplaceAllString(out.String(), "${0}"+link), `="/`, `="`+base+"/"), err
 }
 
-// Stories returns the names of the essay's stories.
-func Stories() []string {
-	names, _ := fs.Glob(files, "*.json") // the pattern is valid
-	for i, name := range names {
-		names[i] = strings.TrimSuffix(name, ".json")
+// Stories returns the names of the essay's stories, in the order of the text.
+func Stories() (names []string) {
+	source, _ := files.ReadFile(i18n.English + ".md") // it is embedded
+	for _, match := range figure.FindAllSubmatch(source, -1) {
+		names = append(names, string(match[1]))
 	}
 	return names
 }

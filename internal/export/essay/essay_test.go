@@ -2,6 +2,7 @@ package essay
 
 import (
 	"fmt"
+	"io/fs"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,13 +15,14 @@ import (
 )
 
 func TestBothLanguagesEmbedEveryStory(t *testing.T) {
+	stored, _ := fs.Glob(files, "*.json")
 	for _, lang := range []string{i18n.English, i18n.Chinese} {
 		text, err := HTML(lang, "/raft")
-		if n := strings.Count(text, "<iframe"); err != nil || n != len(Stories()) {
+		if n := strings.Count(text, "<iframe"); err != nil || n != len(stored) || n != len(Stories()) {
 			t.Fatalf("%s has %d figures (%v)", lang, n, err)
 		}
 		for _, name := range Stories() {
-			if !strings.Contains(text, `src="/raft/embed?story=`+name+"&amp;lang="+lang) {
+			if !strings.Contains(text, `src="/raft/embed?story=`+name+"&amp;lang="+lang) || !strings.Contains(text, `href="/raft/story?story=`+name+`"`) {
 				t.Errorf("%s lacks %s", lang, name)
 			}
 		}
@@ -81,7 +83,7 @@ func TestTheEssayTakesTenMinutesToRead(t *testing.T) {
 // The transcript puts each caption next to what the run did, so that neither changes without a look at the other.
 func TestCaptionsMatchTheirRuns(t *testing.T) {
 	var out strings.Builder
-	for _, name := range Stories() {
+	for _, name := range slices.Sorted(slices.Values(Stories())) {
 		for i, s := range recordings(t, name) {
 			transcribe(t, &out, name+strings.Repeat(" flipped", i), s)
 		}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 
+	"raftplayground/internal/counterexample"
 	"raftplayground/internal/export/essay"
 	"raftplayground/internal/export/story"
 	"raftplayground/lesson"
@@ -61,10 +62,14 @@ func after(name, id string) moment {
 	}
 }
 
-// inStory is the end of a chapter of the essay, counted from 1.
+// inStory is the end of a chapter of a built-in story, counted from 1.
 func inStory(name string, chapter int) moment {
 	return func() (sim.Scenario, error) {
-		s, err := story.ParseFile(essay.Story(name))
+		file := essay.Story(name)
+		if file == nil {
+			file = counterexample.Story(name)
+		}
+		s, err := story.ParseFile(file)
 		if err != nil {
 			return sim.Scenario{}, err
 		}

@@ -17,6 +17,16 @@ import (
 
 // Start starts a class in a new session, which is on the lesson that the form names, if any.
 func (h *Handlers) Start(w http.ResponseWriter, r *http.Request) error {
+	// A story needs no cluster of its own, so it is shown to the class that the teacher already has.
+	if r.URL.Query().Has("resume") {
+		existing, err := h.BackLinks.find(r, nil)
+		if err != nil {
+			return err
+		}
+		if existing != nil && existing.Teaches {
+			return h.deps.Site.Redirect(w, r, existing.Page)
+		}
+	}
 	request, err := sessions.ParseClusterForm(w, r)
 	if err != nil {
 		return err

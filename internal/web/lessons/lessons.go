@@ -12,6 +12,7 @@ import (
 	"raftplayground/internal/web/drawing"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/sessions"
+	"raftplayground/internal/web/stories"
 	"raftplayground/lesson"
 	"raftplayground/web/ui"
 )
@@ -90,7 +91,8 @@ func (h *Handlers) Teaching(w http.ResponseWriter, r *http.Request) error {
 	if h.Package != nil {
 		page = ui.TeachingPageWithScorm
 	}
-	return h.render(w, r, page(h.pageData(r, ""), h.Course.All()))
+	d := h.pageData(r, "")
+	return h.render(w, r, stories.WithFigures(d.Printer, page(d, h.Course.All())))
 }
 
 // Show shows a lesson's text and the forms that start it.

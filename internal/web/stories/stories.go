@@ -105,7 +105,7 @@ func (h *Handlers) Page(w http.ResponseWriter, r *http.Request) error {
 	}
 	d.Title, d.Unfolding = cmp.Or(s.Title.In(d.Printer), d.Printer.T("ui.share.story")), h.Site.LinkPreview(r)
 	w.Header().Set("X-Robots-Tag", "noindex")
-	return h.Site.Render(w, r, http.StatusOK, linkPage(d, "?story="+url.QueryEscape(refOf(r))))
+	return h.Site.Render(w, r, http.StatusOK, linkPage(d, refOf(r)))
 }
 
 // Essay shows "Raft in ten minutes".

@@ -7,5 +7,6 @@ import { Chapters } from "../views/story/chapters";
 
 customElements.define("pg-chapters", Chapters);
 
-// An author has come from a story's page to edit the story.
-if (location.hash.startsWith("#story=")) raise(document.body, { kind: "dialog", dialog: "share" });
+// An author has come from a story's page to edit or embed the story.
+if (location.hash.startsWith("#story="))
+  raise(document.body, { kind: "dialog", dialog: location.hash.endsWith("&embed") ? "embed" : "share" });

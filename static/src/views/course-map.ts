@@ -1,5 +1,6 @@
 // Adds this browser's progress to the course page that the server wrote.
 
+import { recall, remember } from "../browser/storage";
 import { stagesPassed } from "../lesson/build-progress";
 import {
   exam,
@@ -13,6 +14,9 @@ import {
 import { drawnStars, of, type Progress, starsOf } from "../lesson/progress";
 import { localHistory, passMark } from "../lesson/saved-practice";
 
+/** Set once the essay or the tour has sent the learner past the opening lesson. */
+const overviewKey = "pg-overview";
+
 type Row = Listed & { readonly link: HTMLAnchorElement };
 
 /** Marks each lesson's row, and points the main button at what the learner should do next. */
@@ -24,15 +28,17 @@ export function showProgress(inLessons: Progress): void {
   const done = stagesPassed();
   if (done > 0) tell(document.querySelector(".path .stages"), { done });
   const course = rows("#course a.lesson");
-  if (!course.some(({ name }) => name in progress)) return;
-  const next = nextLesson(progress, course);
+  const isStarted = course.some(({ name }) => name in progress);
+  if (!isStarted && !recall(overviewKey)) return;
+  const next = (isStarted ? nextLesson : lessonAfterOverview)(progress, course);
   for (const row of course) row.link.toggleAttribute("data-next", row === next);
   pointButton(next, course);
   showStanding(progress, next);
 }
 
-/** The URL of the first lesson that is new to someone who has finished the essay or the tour. */
+/** The URL of the first lesson that is new to someone who has finished the essay or the tour. The page then keeps offering it. */
 export function newLesson(progress: Progress): string | undefined {
+  remember(overviewKey, "seen");
   return lessonAfterOverview(progress, rows("#course .course a.lesson"))?.link.href;
 }
 
