@@ -29,7 +29,7 @@ func (c *canvas) key(items []keyItem, left, top, width float64) float64 {
 	for _, item := range items {
 		sample := cmp.Or(item.width, keySample)
 		needs := sample + 6 + max(0.92*textWidth(item.text, keySize), keySize*float64(letters(item.text))/2)
-		if x > left && x+needs > left+width {
+		if x > left && x+max(needs, sample+6+textWidth(item.text, keySize)) > left+width {
 			x, y = left, y+keyRowHeight
 		}
 		item.sample(c, x+sample/2, y)
