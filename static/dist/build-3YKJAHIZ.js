@@ -1,1 +1,0 @@
-import{m as a}from"./chunk-MZZLT4E6.js";import"./chunk-YONUHLZ5.js";import"./chunk-D5WKDNI5.js";import"./chunk-2A7MESI7.js";import"./chunk-ZKLZH6VW.js";import"./chunk-Q7UGYH4W.js";import"./chunk-4HM732TZ.js";import"./chunk-64AGBAMX.js";import"./chunk-UMV42QEB.js";export{a as open};

@@ -1,1 +1,0 @@
-import{F as b,I as c,J as d,K as e}from"./chunk-D5WKDNI5.js";import"./chunk-2A7MESI7.js";import"./chunk-ZKLZH6VW.js";import{I as a}from"./chunk-4HM732TZ.js";import"./chunk-64AGBAMX.js";import"./chunk-UMV42QEB.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};

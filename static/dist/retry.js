@@ -1,0 +1,1 @@
+var e=document.querySelector("form#retry"),[t]=performance.getEntriesByType("navigation");function o(){e.hasAttribute("method")?HTMLFormElement.prototype.submit.call(e):location.reload()}(t?.type!=="back_forward"||!e.hasAttribute("method"))&&(e.querySelector("p")?.removeAttribute("hidden"),setTimeout(o,Number(e.dataset.seconds)*1e3*(1+Math.random())));
