@@ -37,7 +37,7 @@ func (l *Lesson) checkRuns(folder string) Problems {
 	if l.Trace != nil {
 		return nil
 	}
-	c := &checker{fileReader: fileReader{name: path.Join(folder, "lesson.yaml")}}
+	c := &checker{fileReader: fileReader{name: path.Join(folder, "lesson.yaml")}, lesson: l}
 	var p *player
 	for _, s := range l.Steps {
 		if s.Start != nil {
@@ -71,6 +71,7 @@ func (l *Lesson) checkRuns(folder string) Problems {
 
 type checker struct {
 	fileReader
+	lesson *Lesson
 }
 
 // solution runs a step's solution and checks its results and the claims. If it returns nil, the following steps can't be checked.
@@ -142,7 +143,7 @@ func (c *checker) reportOnce(s *Step) func(error) {
 
 func (c *checker) claims(s *Step, at string, m moment) {
 	for _, claim := range s.Claims {
-		if claim.At != at {
+		if claim.At != at || c.pickAnswers(s, claim, m) {
 			continue
 		}
 		holds, err := claim.holds.eval(m)

@@ -98,6 +98,7 @@ func (c *cardChecker) sections(first *StepText) {
 }
 
 func (c *cardChecker) deck(d *Deck) {
+	c.picks(d)
 	prompts, used := make(map[string]int), make(map[string]bool)
 	for _, card := range slices.Concat(d.Cards, d.Solution) {
 		switch card.Kind {

@@ -24,6 +24,7 @@ type environment struct {
 	Committed func(index int) bool            `expr:"committed"`
 	Value     func(server, key string) string `expr:"value"`
 	Reached   func(goal string) bool          `expr:"reached"`
+	Pick      picked                          `expr:"pick"`
 	Now       int                             `expr:"now"`
 	Since     int                             `expr:"since"`
 
@@ -67,6 +68,7 @@ type moment struct {
 	began   raft.Micros // when the step began
 	event   *Event      // nil: none
 	reached func(goal string) bool
+	pick    picked
 }
 
 // evaluator evaluates expressions and reuses its memory. It is not safe for concurrent use.
@@ -128,7 +130,7 @@ func (e *evaluator) value(p *predicate, m moment) (any, error) {
 	if e.env.Event = m.event; m.event == nil {
 		e.env.Event = &noEvent
 	}
-	e.env.Servers = e.env.Servers[:0]
+	e.env.Pick, e.env.Servers = m.pick, e.env.Servers[:0]
 	if program.uses.servers {
 		for id := range ids(m.cluster) {
 			e.env.Servers = append(e.env.Servers, serverOf(m.cluster, id, program.uses))

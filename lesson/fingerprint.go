@@ -32,6 +32,11 @@ func (d stepHash) text(t *StepText) {
 		p := t.Parts[id]
 		fmt.Fprintf(d, "%s %q %q %q\n", id, p.Heading.HTML, p.Body, p.Missed)
 	}
+	for _, pick := range t.picks() {
+		for _, choice := range pick.Choices {
+			fmt.Fprintf(d, "%s %q %q\n", choice.Target, choice.Label, choice.Reason)
+		}
+	}
 	for _, id := range slices.Sorted(maps.Keys(t.sections)) {
 		for i, p := range t.sections[id].passages {
 			if p.framing.Heading != "" || p.framing.Hides != nil {

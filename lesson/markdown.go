@@ -49,6 +49,8 @@ func (n *annotation) Dump(source []byte, level int) {
 	ast.DumpHelper(n, source, level, map[string]string{"id": n.scheme + n.id}, nil)
 }
 
+func (n *annotation) namesClaim() bool { return n.scheme == claimScheme || n.scheme == pickScheme }
+
 // pointerKind returns the kind of object that the annotation points at, or "" if it is not a pointer.
 func (n *annotation) pointerKind() string {
 	kind := strings.TrimSuffix(n.scheme, ":")
@@ -76,7 +78,7 @@ func (annotations) Transform(document *ast.Document, _ text.Reader, _ parser.Con
 		}
 		scheme, id, found := strings.Cut(string(link.Destination), ":")
 		mark := &annotation{scheme: scheme + ":", id: id, label: string(link.Title)}
-		if !found || mark.scheme != claimScheme && mark.scheme != termScheme && mark.scheme != whyScheme && mark.scheme != figureScheme && mark.pointerKind() == "" {
+		if !found || !mark.namesClaim() && mark.scheme != termScheme && mark.scheme != whyScheme && mark.scheme != figureScheme && mark.pointerKind() == "" {
 			continue
 		}
 		for child := link.FirstChild(); child != nil; {
@@ -95,7 +97,7 @@ func (annotationRenderer) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 	r.Register(kindAnnotation, func(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
 		mark, ok := n.(*annotation)
 		switch {
-		case !ok || mark.scheme == claimScheme:
+		case !ok || mark.namesClaim():
 		case mark.scheme == termScheme && entering:
 			_, _ = w.WriteString(`<a class="term" href="/glossary#` + mark.id + `" data-term="` + mark.id + `">`)
 		case mark.scheme == termScheme:
@@ -181,9 +183,9 @@ func (t *textReader) mark(n *annotation) {
 		if !slices.Contains(whyQuestions.words, n.id) {
 			t.report(line, "%s%s: %s", n.scheme, n.id, whyQuestions.advice(n.id))
 		}
-	case !isID(n.id) && n.scheme == claimScheme:
+	case !isID(n.id) && n.namesClaim():
 		t.report(line, "%s%s: use only lowercase letters, digits and hyphens after %s", n.scheme, n.id, n.scheme)
-	case n.scheme == claimScheme:
+	case n.namesClaim():
 		t.found = append(t.found, mention{n.id, line})
 	case !isTerm(n.id) || t.term != nil && !t.term(n.id):
 		t.report(line, "%s%s: this term is not in the glossary", n.scheme, n.id)
@@ -227,7 +229,7 @@ func headingID(h *ast.Heading) string { return attribute(h, "id") }
 func (t *textReader) html(blocks []ast.Node) string {
 	var out bytes.Buffer
 	for _, n := range blocks {
-		if n.Kind() != ast.KindHeading { // Only the player shows the headings of cards.
+		if n.Kind() != ast.KindHeading && !isPickList(n) { // Only the player shows these.
 			t.render(&out, n)
 		}
 	}

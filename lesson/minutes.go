@@ -13,6 +13,7 @@ import (
 // Estimated seconds that a learner spends on each thing, besides reading. docs/reference/lesson-format.md lists them.
 const (
 	toLook     = 5   // at a card's picture
+	toPick     = 10  // a server or an entry
 	toPredict  = 20  // an answer
 	toDo       = 90  // a goal of a task, or an answer that is to be found in a trace
 	toFind     = 180 // a goal of a challenge
@@ -56,6 +57,9 @@ func (l *Lesson) stepSeconds(s *Step, d *Deck) (seconds float64) {
 		isMove := card.Kind == ActCard && (card.Joined || d.Solution != nil)
 		if !isMove && card.Kind != VerdictCard && card.Framing.Tone != proofTone {
 			seconds += toLook + toRead(card.HTML)
+			if pick := card.Pick(); pick != nil {
+				seconds += toPick + toRead(pick.HTML)
+			}
 		}
 	}
 	if len(s.Ask) > 0 {

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -31,6 +32,12 @@ func (l *Lesson) Outline(lang string) (string, error) {
 			}
 			if now = card.At; card.Title != "" {
 				card.Title = "[" + card.Title + "]"
+			}
+			if pick := card.Pick(); pick != nil {
+				line("pick", plainText(pick.HTML))
+				for _, choice := range pick.Choices {
+					line("", ">", cmp.Or(choice.Label, choice.Target)+":", cmp.Or(plainText(choice.Reason), "(right)"))
+				}
 			}
 			line(card.Kind, card.Title, plainText(card.HTML))
 			if card.Plot != "" {

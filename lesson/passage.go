@@ -17,6 +17,7 @@ type passage struct {
 	claims   []string
 	line     int
 	framing  Framing
+	pick     *Pick // asked before the text is shown
 }
 
 // A textSection is a heading with its passages.
@@ -69,13 +70,21 @@ func plainText(text string) string { return html.UnescapeString(markup.ReplaceAl
 func (t *textReader) section(p *part) *textSection {
 	s := &textSection{heading: t.words(p.heading), line: t.lineOf(p.heading)}
 	framing := t.framing(p.heading)
+	var pick *Pick
 	for _, block := range p.blocks {
 		if heading, ok := block.(*ast.Heading); ok {
 			framing = t.framing(heading)
 			continue
 		}
+		if pickClaim(block) != "" {
+			pick = t.pick(block)
+			continue
+		}
+		if isPickList(block) {
+			continue
+		}
 		for _, one := range t.passages(block) {
-			one.framing = framing
+			one.framing, one.pick, pick = framing, pick, nil
 			s.passages = append(s.passages, one)
 		}
 	}

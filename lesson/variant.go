@@ -108,6 +108,12 @@ func (l *Lesson) dependsOnTimes(withOpening bool) bool {
 			for _, section := range step.sections {
 				html = append(append(html, section.heading.HTML), htmlOf(section.passages)...)
 			}
+			for _, pick := range step.picks() {
+				html = append(html, pick.HTML)
+				for _, choice := range pick.Choices {
+					html = append(html, choice.Reason)
+				}
+			}
 			if withOpening {
 				html = append(html, htmlOf(text.opening)...)
 			}

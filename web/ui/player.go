@@ -75,6 +75,7 @@ type cardData struct {
 	Commands []map[string]json.RawMessage `json:"commands,omitempty"`
 	Joined   bool                         `json:"joined,omitempty"`
 	Plot     lesson.PlotState             `json:"plot,omitempty"`
+	Pick     *lesson.Pick                 `json:"pick,omitempty"`
 	Framing  framingData                  `json:"framing,omitzero"`
 }
 
@@ -201,7 +202,7 @@ func (base baseLinker) cards(cards []lesson.Card) ([]cardData, error) {
 	out := make([]cardData, len(cards))
 	for i, c := range cards {
 		out[i] = cardData{Kind: c.Kind, Title: c.Title, HTML: base.one(c.HTML), At: c.At, Goal: c.Goal, Rewind: (*positionData)(c.Rewind), Plot: c.Plot, Joined: c.Joined}
-		out[i].Framing = framingData(c.Framing)
+		out[i].Framing, out[i].Pick = framingData(c.Framing), base.pick(c.Pick())
 		for _, action := range c.Actions {
 			command, err := commandOf(action)
 			if err != nil {
@@ -211,6 +212,17 @@ func (base baseLinker) cards(cards []lesson.Card) ([]cardData, error) {
 		}
 	}
 	return out, nil
+}
+
+func (base baseLinker) pick(p *lesson.Pick) *lesson.Pick {
+	if p == nil {
+		return nil
+	}
+	out := &lesson.Pick{HTML: base.one(p.HTML), Brief: base.one(p.Brief), Choices: slices.Clone(p.Choices)}
+	for i, choice := range p.Choices {
+		out.Choices[i].Reason = base.one(choice.Reason)
+	}
+	return out
 }
 
 // commandOf returns an action as the page sends it: without a time, because a command takes effect at once.
@@ -235,6 +247,9 @@ func (d LessonData) firstCard(step string) (title, html string) {
 		return d.Steps[i].Title, ""
 	}
 	first := d.Player.Decks[step].Cards[0]
+	if first.Pick != nil {
+		return d.Steps[i].Title, first.Pick.HTML
+	}
 	return cmp.Or(first.Framing.Heading, d.Steps[i].Title), first.HTML
 }
 

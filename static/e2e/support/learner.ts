@@ -35,7 +35,8 @@ export class Learner {
         }
         const skips = player?.querySelector("[data-tool=skip]") !== null;
         const hasVotes = player?.querySelector(".poll-bars") !== null;
-        const id = `${player?.dataset["spot"]} ${kind} ${skips} ${hasVotes} ${player?.querySelector("h2")?.textContent?.trim()} ${player?.querySelector(".prose")?.textContent}`;
+        const tried = player?.querySelectorAll(".tried").length || "";
+        const id = `${player?.dataset["spot"]} ${kind} ${skips} ${hasVotes} ${player?.querySelector("h2")?.textContent?.trim()} ${player?.querySelector(".prose")?.textContent}${tried}`;
         if (player === null || id === previous) return "";
         // Unlike an object, a string can still be read if the page navigates right after showing the card.
         return JSON.stringify({ step: player.dataset["step"] ?? "", kind, tone, id });
@@ -138,6 +139,7 @@ export function pressObviousButton(kind: string): string {
   const special: Record<string, string> = {
     running: "[data-tool=skip]",
     predict: ".choice-button:enabled, .main", // A teacher in class makes no prediction.
+    pick: ".choice-button",
     task: "[data-tool=hint]",
     hint: ".further",
   };

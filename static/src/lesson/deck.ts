@@ -15,9 +15,17 @@ const framing = record({}, { heading: text, tone: oneOf("good", "bad", "proof"),
 /** A card's own heading, whether it is a good or bad outcome or part of a proof, and what the picture leaves out. */
 export type Framing = Of<typeof framing>;
 
+const choice = record({ target: text }, { label: text, reason: text });
+/** A server or an entry to pick. Only a wrong one has a reason. */
+export type PickChoice = Of<typeof choice>;
+
+const pick = record({ html: text, brief: text, choices: list(choice) });
+/** What a card asks before it shows its text. */
+export type PickQuestion = Of<typeof pick>;
+
 const card = record(
   { kind: oneOf("read", "predict", "act", "task", "verdict", "result"), html: text, at: number },
-  { title: text, goal: text, rewind: position, commands: list(command), joined: flag, framing },
+  { title: text, goal: text, rewind: position, commands: list(command), joined: flag, framing, pick },
 );
 export type Card = Of<typeof card>;
 

@@ -10,7 +10,15 @@ export function outlineOf(step: Step, deck: Deck, pointersIn: (html: string) => 
   const { extent, results, missed, hints } = deck;
   const { servers, base, last, entries } = extent ?? noExtent;
   const cards = [...allCards(deck), ...Object.values(missed)].map(({ html }) => html);
-  const texts = new Set([...cards, ...Object.values(results).flat(), ...hints]);
+  const questions = allCards(deck).flatMap(({ pick }) =>
+    pick
+      ? pick.html +
+        pick.choices
+          .map(({ target, reason = "" }) => `<span class="ref" data-ref="${target}"></span>${reason}`)
+          .join("")
+      : [],
+  );
+  const texts = new Set([...cards, ...questions, ...Object.values(results).flat(), ...hints]);
   const scenes = [...texts].map((html) => sceneOf(step, deck, pointersIn(html)));
   const pointers = scenes.flatMap((scene) => scene.pointers);
   const explainsLogs = scenes.some(({ logs }) => logs);

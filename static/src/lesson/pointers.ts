@@ -1,6 +1,6 @@
 // Reads the objects that a card points at from its HTML, and decides what the picture shows.
 
-import type { Deck } from "./deck";
+import type { Deck, PickChoice } from "./deck";
 import type { Choice } from "./figures";
 import type { Step } from "./lesson";
 import type { Pointer, Scene } from "./scene";
@@ -29,6 +29,17 @@ export function parsePointer(target: string, label?: string): Pointer | undefine
 export function copiesOf(target: string): readonly string[] {
   const [, servers, index] = /^entry:(.+)\/(\d+)$/.exec(target) ?? [];
   return servers?.split(",").map((server) => `entry:${server}/${index}`) ?? [target];
+}
+
+/** The choice at a place in the picture. Any place in a server's row stands for that server. */
+export function choiceAt(
+  choices: readonly PickChoice[],
+  server: string | undefined,
+  index: number,
+): PickChoice | undefined {
+  return [`entry:${server}/${index}`, `entry:${index}`, `server:${server}`].flatMap((place) =>
+    choices.filter(({ target }) => copiesOf(target).includes(place)),
+  )[0];
 }
 
 /** Each object once. If it is named twice, the mention with a label wins. */

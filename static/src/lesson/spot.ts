@@ -3,7 +3,7 @@
 export type Spot =
   /** A page of the lesson's opening. */
   | { readonly kind: "opening"; readonly n: number }
-  /** The deck's nth card, with so many of its buttons pressed. */
+  /** The deck's nth card, with so many of its buttons pressed. Answering its question counts as one. */
   | { readonly kind: "card"; readonly n: number; readonly pressed?: number }
   /** The clock is running toward the deck's nth card. */
   | { readonly kind: "running"; readonly n: number }

@@ -234,7 +234,7 @@ export abstract class PlayerBase extends View {
   #clicker(event: KeyboardEvent): void {
     if (parent !== window || !["PageDown", "PageUp"].includes(event.key) || focusTakesKey(event, false)) return;
     event.preventDefault();
-    const selector = event.key === "PageDown" ? ".main, [data-tool=skip]" : "[data-tool=back]";
+    const selector = event.key === "PageDown" ? ".main, [data-tool=skip], [data-kind=pick] .quiet" : "[data-tool=back]";
     this.querySelector<HTMLElement>(selector)?.click();
   }
 }

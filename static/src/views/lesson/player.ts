@@ -40,6 +40,7 @@ import type { Graded } from "./graded";
 import type { LessonContext } from "./lesson-faces";
 import { close, completeTitle, contentsFace, openingFace, reviewFace, summaryFace } from "./lesson-faces";
 import { openStep, siteLink } from "./navigation";
+import { Attempts, withoutFigure } from "./pick";
 import type { Current } from "./player-base";
 import { PlayerBase } from "./player-base";
 import { showPlot } from "./plot";
@@ -69,6 +70,8 @@ export class Player extends PlayerBase {
   /** The predictions made on this page, by step. A student who follows a class saves none. */
   readonly #picks = new Map(takeKept<[string, string][]>("picks"));
   readonly #keptLearner = takeKept<string>("learner");
+  /** By step, version and card. */
+  readonly #attempts = new Map<string, Attempts>();
   readonly #review = new Review();
   /** Set once its code has loaded, for a student who is graded on correctness. */
   #graded: Graded | undefined;
@@ -78,6 +81,8 @@ export class Player extends PlayerBase {
   override connectedCallback(): void {
     super.connectedCallback();
     document.addEventListener(intentEvent, (event) => this.#intercept(event), { capture: true });
+    for (const type of ["click", "keydown"])
+      document.addEventListener(type, (event) => this.#openQuestion?.answerWith(event), { capture: true });
     keep("picks", () => [...this.#picks]);
     keep("learner", () => (this.saver.isStored && !this.saver.isRemembered ? this.saver.code : undefined));
     keep("lesson", (): Kept => {
@@ -148,15 +153,16 @@ export class Player extends PlayerBase {
   }
 
   protected override drawn(model: Model): void {
-    super.drawn(model);
     const spot = this.#spot(model);
     const cards = this.#cards(model);
     const question = cards.findIndex(({ kind }) => kind === "predict");
     // The stage must not give away the answer while the question is open.
     document.body.toggleAttribute(
       "data-asks",
-      question >= 0 && (spot.kind === "opening" || (spot.kind === "card" && spot.n <= question)),
+      this.#openQuestion !== undefined ||
+        (question >= 0 && (spot.kind === "opening" || (spot.kind === "card" && spot.n <= question))),
     );
+    super.drawn(model);
     document.body.toggleAttribute("data-following", !model.control);
     document.body.toggleAttribute("data-exploring", spot.kind === "exploring");
     const deck = this.lesson?.player?.decks[model.course?.step ?? ""];
@@ -175,6 +181,7 @@ export class Player extends PlayerBase {
     const spot = this.model && this.#spot(this.model);
     if (this.model === undefined || spot?.kind !== "running") return undefined;
     const card = this.#cards(this.model)[spot.n];
+    if (card?.pick) return card.pick.html + withoutFigure;
     const results = this.lesson?.player?.decks[this.model.course?.step ?? ""]?.results;
     return (card?.kind === "verdict" ? results?.[card.goal ?? ""]?.join("") : card?.html) ?? "";
   }
@@ -191,6 +198,26 @@ export class Player extends PlayerBase {
 
   #spot({ control, course }: Model): Spot {
     return (control ? this.#playthrough?.spot : parseSpot(course?.card)) ?? { kind: "card", n: 0 };
+  }
+
+  /** Undefined unless the card at this spot has a question about the picture. */
+  #attemptsAt(spot: Spot): Attempts | undefined {
+    if (spot.kind !== "card" || this.model === undefined) return undefined;
+    const question = this.#cards(this.model)[spot.n]?.pick;
+    const key = `${this.model.course?.step} ${this.#version} ${spot.n}`;
+    if (question && !this.#attempts.has(key))
+      this.#attempts.set(key, new Attempts(question, () => (this.model?.control ? this.#changed() : this.again())));
+    return this.#attempts.get(key);
+  }
+
+  get #openQuestion(): Attempts | undefined {
+    return this.model && this.querySelector("[data-kind=pick]") ? this.#attemptsAt(this.#spot(this.model)) : undefined;
+  }
+
+  /** Students answer a question on their own screens until their teacher has answered it. */
+  #nameForViewers(spot: Spot): string {
+    const isAnswered = (this.#attemptsAt(spot)?.state ?? "open") !== "open";
+    return spotName(spot.kind === "card" && isAnswered ? { ...spot, pressed: 1 } : spot);
   }
 
   /** Starts a playthrough when the step changes, and saves what the learner has reached. */
@@ -299,7 +326,12 @@ export class Player extends PlayerBase {
               carryOut: (action) => this.carryOut(action),
             });
     const waits = step.graded?.question !== undefined && ["predict", "verdict"].includes(plain.kind);
-    const face = this.#graded?.face(plain, step, words, next) ?? (waits ? { kind: "read", title: step.title } : plain);
+    const attempts = this.#attemptsAt(spot);
+    const isOpen = attempts?.state === "open" && spot.kind === "card" && !spot.pressed;
+    const face =
+      attempts?.face(plain, isOpen, model) ??
+      this.#graded?.face(plain, step, words, next) ??
+      (waits ? { kind: "read", title: step.title } : plain);
     if (!control) return { ...face, main: undefined, quiet: undefined, tools: [] };
     // A teacher makes no predictions, so their own progress says nothing about the class.
     if (face.kind === "summary" && model.room?.role === "teacher")
@@ -513,7 +545,7 @@ export class Player extends PlayerBase {
   async #resync(): Promise<boolean> {
     const play = this.#playthrough;
     while (play !== undefined && play === this.#playthrough && this.model?.status !== "ended") {
-      const reply = await this.#request({ do: "card", card: spotName(play.spot) });
+      const reply = await this.#request({ do: "card", card: this.#nameForViewers(play.spot) });
       if (reply !== undefined) return play === this.#playthrough;
       await new Promise<void>((resume) => this.#waiting.push(resume));
     }
@@ -524,7 +556,7 @@ export class Player extends PlayerBase {
     const play = this.#playthrough;
     const { lesson } = this;
     if (play === undefined || lesson === undefined) return;
-    const card = spotName(play.spot);
+    const card = this.#nameForViewers(play.spot);
     if (card !== this.#announced && !play.isBusy) {
       if (this.#announced !== "" && this.cover?.kind === "hint") this.cover = undefined;
       this.#announced = card;
@@ -588,7 +620,8 @@ export class Player extends PlayerBase {
     const movesOn = command.do === "play" || (command.do === "step" && kind !== "task");
     if (!movesOn && !isSameCommand(command, play.nextCommand)) return;
     event.stopPropagation();
-    if (this.cover === undefined && kind !== "predict") this.#next();
+    if (kind === "pick") this.#openQuestion?.showAnswer();
+    else if (this.cover === undefined && kind !== "predict") this.#next();
   }
 }
 

@@ -1,0 +1,74 @@
+// A question that the learner answers by picking a server or an entry, in the picture or with a button. See lesson/pick.go.
+
+import { html, nothing } from "lit-html";
+
+import type { PickChoice, PickQuestion } from "../../lesson/deck";
+import { choiceAt } from "../../lesson/pointers";
+import type { Model } from "../model";
+import type { Face } from "./face";
+
+/** A question shows the cluster, even in a step that has a default figure. */
+export const withoutFigure = '<span data-figure="none" hidden></span>';
+
+/** The learner's attempts at one question. They aren't stored. */
+export class Attempts {
+  state: "open" | "right" | "shown" = "open";
+  readonly #wrong = new Set<PickChoice>();
+  #last: PickChoice | "other" | undefined;
+  readonly #question: PickQuestion;
+  readonly #changed: () => void;
+
+  constructor(question: PickQuestion, changed: () => void) {
+    this.#question = question;
+    this.#changed = changed;
+  }
+
+  showAnswer(): void {
+    this.state = "shown";
+    this.#changed();
+  }
+
+  /** Takes a click, Enter or Space on a server or in its row as an answer, instead of opening a menu. */
+  answerWith(event: Event): void {
+    if (event instanceof KeyboardEvent && !["Enter", " "].includes(event.key)) return;
+    const parts = ".lesson-stage :is([data-server], [data-empty], [data-row])";
+    const part = event.target instanceof Element ? event.target.closest<HTMLElement>(parts) : null;
+    if (part === null) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const { server, of, row, index, empty } = part.dataset;
+    this.#choose(choiceAt(this.#question.choices, server ?? of ?? row, Number(index ?? empty)));
+  }
+
+  /** The question while it is open, and then the card's `own` face as its feedback. */
+  face(own: Face, isOpen: boolean, { words: { t }, lesson }: Model): Face {
+    if (this.state === "right") return { ...own, lead: html`<p class="picked">✓ ${t("ui.player.right")}</p>` };
+    if (!isOpen) return own;
+    const { choices, brief, html: whole } = this.#question;
+    const wrong = this.#last === "other" ? undefined : this.#last;
+    const buttons = choices.map(
+      (choice) =>
+        choice.label &&
+        html`<button class="press ${this.#wrong.has(choice) ? "tried" : "choice-button"}" type="button"
+          lang=${lesson?.lang ?? nothing} @click=${() => this.#choose(choice)}>${choice.label}</button>`,
+    );
+    const prompt = t(choices[0]?.target.startsWith("entry") ? "ui.player.pick.entry" : "ui.player.pick.server");
+    const text = wrong ? `<p><span data-ref="${wrong.target}"></span>${wrong.reason}</p>${brief}` : whole;
+    return {
+      kind: "pick",
+      title: this.#last === "other" ? t("ui.player.pick.other") : prompt,
+      ...(wrong && { title: t("ui.player.wrong"), tone: "wrong" }),
+      hides: own.hides,
+      text: text + withoutFigure,
+      more: html`<div class="pair" role="group" aria-label=${t("ui.player.choices")}>${buttons}</div>`,
+      quiet: { label: t("ui.player.pick.show"), press: () => this.showAnswer() },
+    };
+  }
+
+  #choose(choice: PickChoice | undefined): void {
+    this.#last = choice ?? "other";
+    if (choice?.reason) this.#wrong.add(choice);
+    else if (choice) this.state = "right";
+    this.#changed();
+  }
+}
