@@ -5,6 +5,7 @@ steps:
   # The consistency check: AppendEntries names the entry before its own.
   - id: gap
     shows: [logs]
+    hides: [clients]
     start:
       seed: 8
       servers: 3
@@ -42,6 +43,7 @@ steps:
       after-four: {at: refused, if: 'event.prevLogIndex == 4 && event.prevLogTerm == 1'}
       from-two: {at: goes-back, if: 'event.nextIndex == 2 && event.matchIndex == 1'}
       three-entries: {at: same, if: 'event.index == 2 && event.entries == 3 && server("S3").lastIndex == 4'}
+      passes: {at: same, if: 'pick.index == event.index - 1'}
     solution:
       - {do: healAll}
       - {until: 'server("S3").lastIndex == 4', within: 1s}
@@ -147,6 +149,7 @@ steps:
   # Figure 7 of the paper: how far back? One refusal is enough.
   - id: far-back
     shows: [logs]
+    hides: [forgotten] # solid entries would show where the logs agree
     figures:
       change: {kind: storyboard, panels: step}
     start:
@@ -216,6 +219,7 @@ steps:
       after-ten: {at: refused, if: 'event.prevLogIndex == 10 && event.prevLogTerm == 6 && event.ownTerm == 3'}
       four: {at: found, if: 'event.nextIndex == 4'}
       eight: {at: repaired, if: 'event.index == 4 && event.entries == 8'}
+      agree: {at: repaired, if: 'pick.index == event.index - 1'}
     solution:
       - {do: restart, server: S3}
       - {until: 'reached("repaired")', within: 1s}
@@ -245,7 +249,6 @@ steps:
     hides: [messages]
     figures:
       story: {kind: storyboard, entry: 2, term: 1}
-      copies: {kind: tally, entry: 2, term: 1}
     start: &two-copies
       seed: 8
       servers: 5
@@ -352,6 +355,7 @@ steps:
       three-copies: {at: start, if: 'count(servers, .lastIndex == 2) == 3'}
       older: {at: tried, if: 'event.lastLogIndex == 1 && event.ownLastLogIndex == 2 && event.lastLogTerm == 1 && event.ownLastLogTerm == 1'}
       has-it: {at: still-there, if: 'event.server in ["S1", "S2", "S3"]'}
+      survivor: {at: tried, if: 'pick.server not in ["S1", "S2"] && count(servers, .id not in ["S1", "S2"] && .lastIndex <= server(pick.server).lastIndex) >= 3'}
     solution:
       - {do: timeout, server: S4}
       - {until: reached("caught-up"), within: 3s}
