@@ -5,7 +5,7 @@
 //                         watching the sources, and posts to the URL after each change (make dev).
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, resolve } from "node:path";
 import { type BuildContext, type BuildOptions, build, context, type OutputFile, type Plugin } from "esbuild";
 
 const common = {
@@ -23,18 +23,37 @@ const common = {
   write: false,
 } satisfies BuildOptions;
 
-/** Replaces the global fetch in the scripts of our pages, so that every request retries when the server is overloaded. */
-const inject = ["src/wire/fetch.ts"];
+/**
+ * Makes each file that calls fetch import ours, so that every request retries when the server is overloaded. esbuild's own
+ * `inject` would add a file to the first paint.
+ */
+const ownFetch: Plugin = {
+  name: "own-fetch",
+  setup({ onLoad }) {
+    const own = resolve("src/wire/fetch.ts");
+    onLoad({ filter: /\.ts$/ }, ({ path }) => {
+      const source = readFileSync(path, "utf8");
+      if (path === own || !/[^.#\w]fetch\(/.test(source)) return undefined;
+      return { contents: `${source}\nimport { fetch } from ${JSON.stringify(own)};`, loader: "ts" };
+    });
+  },
+};
 
 const bundles: BuildOptions[] = [
   // The main script is split into what the first paint needs (app.js), what follows it (deferred-*.js), what is loaded on demand
   // (the other files in src/bundles), and what these share (chunk-*.js). esbuild makes a chunk of each set of modules that the same
   // entry points reach. So each later entry point imports the earlier one as a whole, which avoids many small chunks.
-  { format: "esm", inject, splitting: true, chunkNames: "[name]-[hash]", entryPoints: { app: "src/main.ts" } },
+  {
+    format: "esm",
+    plugins: [ownFetch],
+    splitting: true,
+    chunkNames: "[name]-[hash]",
+    entryPoints: { app: "src/main.ts" },
+  },
   // Modules of single pages and features.
   {
     format: "esm",
-    inject,
+    plugins: [ownFetch],
     entryPoints: [
       "src/cluster.ts",
       "src/experiment.ts",
@@ -49,7 +68,7 @@ const bundles: BuildOptions[] = [
     ],
   },
   // Classic scripts that send requests.
-  { format: "iife", inject, entryPoints: ["src/assignment.ts", "src/recording-loader.ts"] },
+  { format: "iife", plugins: [ownFetch], entryPoints: ["src/assignment.ts", "src/recording-loader.ts"] },
   // Other classic scripts: those that block the first paint, workers, and code that runs outside our pages.
   {
     format: "iife",
@@ -193,7 +212,7 @@ async function watch(folder: string, all: readonly BuildOptions[], reloadUrl: st
         });
       },
     };
-    one.context = await context({ ...common, ...all[i], metafile: true, plugins: [track] });
+    one.context = await context({ ...common, ...all[i], metafile: true, plugins: [...(all[i]?.plugins ?? []), track] });
     await one.context.watch();
   }
 }
