@@ -1,8 +1,9 @@
 // The teacher's page: it grades a class's files in sandboxes, and shows a student's code and failing run.
 
 import { html, nothing, render } from "lit-html";
-
 import { saveBlob } from "../../browser/download";
+import { takeKept } from "../../browser/upgrade";
+import { handedOver, keepFiles } from "../../page/handover";
 import { button, card } from "../../views/card";
 import type { Translator } from "../../words/i18n";
 import { Editor } from "../editor";
@@ -59,6 +60,7 @@ export class Grading {
     task.addEventListener("keydown", (event) => event.stopPropagation());
     addEventListener("beforeunload", (event) => this.#isBusy && event.preventDefault());
     onDrop((files) => void this.#open(files));
+    if (takeKept("files")) void handedOver().then((files) => files && this.#open(files));
     watchTabs();
     this.#draw();
   }
@@ -69,6 +71,7 @@ export class Grading {
 
   async #open(files: readonly File[]): Promise<void> {
     const drop = ++this.#drops;
+    keepFiles(files);
     for (const sandbox of this.#running) sandbox.close();
     [this.#rows, this.#notice, this.#isBusy] = [[], undefined, true];
     this.#deselect();
