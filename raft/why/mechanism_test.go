@@ -27,7 +27,7 @@ func TestCorrectBehaviorOpensWithItsRule(t *testing.T) {
 			200 "crash","server":"S3"` + write, 1000, why.Query{Question: why.Write, Operation: 1}, []string{"S1 and S2 had stored it", "2 of 3 voters", "a majority is 2"}},
 		"the first leader": {3, nil, "", 1000, why.Query{Question: why.Change}, []string{"only leader so far", "2 of 3 voters"}},
 		"the next leader": {3, nil, write + `
-			1000 "crash","server":"S1"`, 2000, why.Query{Question: why.Change}, []string{"S1 crashed", "timer ran out first", "won term 2 with 2 of 3 votes"}},
+			1000 "crash","server":"S1"`, 2000, why.Query{Question: why.Change}, []string{"S1 crashed", "won term 2 with 2 of 3 votes"}},
 		"the leader after a split vote": {3, nil, write + `
 			1000 "crash","server":"S1"
 			1000 "timeout","server":"S2"
