@@ -21,7 +21,7 @@ function action(label: string, intent: Intent, more: Partial<Action> = {}): Acti
 function setupGroups(draft: Setup, inClass: boolean, { words: { t } }: Context): readonly Group[] {
   const choice = (label: string, change: Partial<Setup>, more: Partial<Action>): Action =>
     action(label, { kind: "draft", setup: { ...draft, ...change } }, more);
-  const sizes = [...new Set([3, 5, 7, 9, draft.servers])]
+  const sizes = [...new Set([2, 3, 4, 5, 6, 7, 8, 9, draft.servers])]
     .sort()
     .map((servers) => choice(String(servers), { servers }, { chosen: servers === draft.servers }));
   const algorithms = (["raft", "paxos", "both"] as const)
