@@ -1,12 +1,13 @@
 // Ends a story on the cause that the server found, and chooses the move that follows from it.
 
+import { isOpen } from "../run/reach";
 import { isExplained } from "../run/story/ending";
 import type { Remark } from "../run/story/ending-kinds";
 import { isExported } from "../wire/address";
 import type { Command, State } from "../wire/protocol";
 import type { Translator } from "../words/i18n";
 import { type Move, paragraph, type ToldStory } from "../words/story";
-import type { Answer } from "./questions/answer";
+import type { Answer, Cause } from "./questions/answer";
 import { rulesWithCounterexample, rulesWithStory } from "./rule-table";
 
 type Repair = { readonly command: Command; readonly label: string };
@@ -40,9 +41,10 @@ export function explained(story: ToldStory, answer: Answer | undefined, state: S
   const { cause, principle: rule } = answer?.summary ?? {};
   const told = story.facts.remarks.flatMap(({ kind }) => namedCauses[kind] ?? []);
   const { acted = Infinity } = story.facts;
-  const isNews = answer?.causes?.some(({ code, events = [] }, i) => {
+  const isNews = answer?.causes?.some((one, i) => {
+    const { code, events = [] } = one;
     const isLastClick = events.length > 0 && events.every(({ at }) => at >= acted);
-    return !isLastClick && (i > 0 || !told.includes(code));
+    return !isLastClick && !isInPicture(one, state) && (i > 0 || !told.includes(code));
   });
   const reason = paragraph([
     cause && isNews ? t("ui.story.cause", { cause }) : undefined,
@@ -53,6 +55,13 @@ export function explained(story: ToldStory, answer: Answer | undefined, state: S
   );
   const lines = [...story.lines, ...[why, fix].flatMap((line) => line ?? [])];
   return { ...story, lines, point: why && !isExplained(story.facts) ? why : story.point, move: aboutRule ?? repair };
+}
+
+/** The ring shows these faults for as long as they last. */
+function isInPicture({ code, server, servers = server ? [server] : [], links = [] }: Cause, state: State): boolean {
+  if (code === "cut") return state.cuts.length > 0 && links.every(([from, to]) => !isOpen(state, from, to));
+  const stopped = state.servers.flatMap((one) => (one.status === "up" ? [] : one.server));
+  return (code === "down" || code === "frozen") && servers.every((name) => stopped.includes(name));
 }
 
 function ruleMove({ broken, violations }: State, { t }: Translator): Move | undefined {

@@ -26,8 +26,8 @@ const answer = {
   moment: 0,
   paused: true,
   reach: [],
-  summary: { lead: "", cause: "S2 and S3 are down" },
-  causes: [{ code: "down" }],
+  summary: { lead: "", cause: "S1's disk is slow" },
+  causes: [{ code: "slowDisk" }],
   claims: [
     { kind: "cause", code: "down", text: "", obstacle: true, take: 1, remedies, deeds: ["Restart S3", "Restart S2"] },
   ],
@@ -53,7 +53,7 @@ function page(reply: object | undefined) {
 
 test("a surprise is asked about once, and ends on its cause and repair", async () => {
   const { asked, show } = page(answer);
-  assert.equal(await show(moment("crashed")), "This made a difference in replays: S2 and S3 are down. | Restart S3");
+  assert.equal(await show(moment("crashed")), "This made a difference in replays: S1's disk is slow. | Restart S3");
   assert.doesNotMatch(await show(moment("up")), /made a difference/);
   assert.match(await show({ ...moment("crashed"), shown: 5000 }), /^This made a difference/);
   assert.equal(asked.length, 1);
@@ -65,11 +65,20 @@ test("a cause that only repeats the last click is left out, but its repair stays
   const now = moment("crashed");
   const story = { ...now.story, facts: { ...now.story.facts, acted: 500 } };
   const citing = (...times: number[]) => {
-    const causes = [{ code: "down", events: times.map((at) => ({ seq: 1, at })) }];
+    const causes = [{ code: "slowDisk", events: times.map((at) => ({ seq: 1, at })) }];
     return page({ ...answer, causes }).show({ ...now, story });
   };
   assert.match(await citing(500, 500), /can work together\. \| Restart S3$/);
   assert.match(await citing(100, 500), /^This made a difference/);
+});
+
+test("a fault that the picture shows is left to Why?", async () => {
+  const now = moment("crashed", { cuts: [["S1", "S2"]] });
+  const blaming = (cause: object) => page({ ...answer, causes: [cause] }).show(now);
+  assert.doesNotMatch(await blaming({ code: "down", servers: ["S2", "S3"] }), /replays/);
+  assert.doesNotMatch(await blaming({ code: "cut", links: [["S1", "S2"]] }), /replays/);
+  assert.match(await blaming({ code: "down", servers: ["S1"] }), /replays/, "S1 has restarted");
+  assert.match(await blaming({ code: "cut", links: [["S1", "S3"]] }), /replays/, "that link has healed");
 });
 
 test("without an answer, the card keeps its own ending and move", async () => {

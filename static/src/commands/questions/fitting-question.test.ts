@@ -61,8 +61,8 @@ test("the card follows a write from the client to the commit", () => {
   const S1 = copying;
   assert.equal(card({ S1: leader }, { operations }), "A client sent x = 1 | write");
   assert.equal(card({ S1 }, { operations }), "S1 is copying x = 1 | write");
-  assert.equal(card({ S1 }, { operations }, commit), "x = 1 is committed | write");
-  assert.equal(card({ S1 }, { operations }, commit, reply), "x = 1 is committed | slow");
+  assert.equal(card({ S1 }, { operations }, commit), "x = 1 is committed | ");
+  assert.equal(card({ S1 }, { operations }, commit, reply), "x = 1 is committed | ");
   assert.equal(
     card({ S1 }, { operations }, commit, reply, { kind: "frozen", server: "S2" }),
     "S1 is still the leader | ",
@@ -97,7 +97,7 @@ test("a split vote is called one once no candidate can win", () => {
 
 test("a write to the old leader is stuck, overwritten and retried", () => {
   const servers = { S1: copying, S3: { ...leader, currentTerm: 2 } };
-  assert.equal(card(servers, { cuts }), "S3 replaced S1 as leader | timeout");
+  assert.equal(card(servers, { cuts }), "S3 replaced S1 as leader | ");
   assert.equal(card(servers, { cuts, operations }), "S1 can't commit x = 1 | write");
   const truncate = { kind: "truncate", server: "S1", fromIndex: 2 };
   assert.equal(card(servers, { operations }, truncate), "x = 1 was overwritten | write");

@@ -16,7 +16,11 @@ export function fittingQuestion(story: Story): Question | undefined {
     case "lost":
       if (story.isSurprise) return { ask: "violation" };
       break;
+    // The card already says all that an answer would.
     case "committed":
+    case "survivedCrash":
+    case "twoLeaders":
+      return undefined;
     case "slow":
       if (request?.outcome === "ok") return { ask: "slow", operation: request.id };
       break;
@@ -27,14 +31,11 @@ export function fittingQuestion(story: Story): Question | undefined {
     case "campaign":
     case "leaderless":
       return { ask: "leader" };
-    case "twoLeaders":
-      return { ask: "timeout", server };
     case "unstable":
       return { ask: "changes" };
     case "behind":
       return { ask: "behind", server };
     case "unseated":
-    case "survivedCrash":
       return { ask: "change" };
   }
   if (request) return askOperation(request);

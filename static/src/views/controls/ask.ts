@@ -15,8 +15,7 @@ export class Ask extends View {
     // Only the simulator can answer, so another program's run has no questions.
     const question = story && only === undefined ? fittingQuestion(story.facts) : undefined;
     if (question === undefined) return nothing;
-    const heading = question.ask === "timeout" ? { label: words.t("ui.ask.oldLeader", question) } : {};
-    const ask = (): void => this.raise({ kind: "dialog", dialog: "why", question, ...heading });
+    const ask = (): void => this.raise({ kind: "dialog", dialog: "why", question });
     return html`<button class="press plain" type="button" data-ask=${question.ask} @click=${ask}>${words.t("ui.whyNot")}</button>`;
   }
 }

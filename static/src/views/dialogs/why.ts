@@ -52,7 +52,6 @@ function momentOf({ travel, past, shown }: Model): string {
 export class WhyDialog extends Dialog {
   #read: Read = async () => undefined;
   #question: Question = { ask: "leader" };
-  #label: string | undefined;
   #answer: Answer | "asking" | "failed" = "asking";
   #asked = 0;
   /** The moment that the question was last asked about. */
@@ -81,9 +80,9 @@ export class WhyDialog extends Dialog {
     this.querySelector<HTMLElement>("header button")?.focus();
   }
 
-  protected override prepare({ question = { ask: "leader" }, label }: Wanted, read: Read): void {
+  protected override prepare({ question = { ask: "leader" } }: Wanted, read: Read): void {
     this.#read = read;
-    this.#turnTo(question, label);
+    this.#turnTo(question);
   }
 
   override draw(model: Model): void {
@@ -106,7 +105,7 @@ export class WhyDialog extends Dialog {
 
   protected override heading({ words }: Model): string {
     if (this.#replay?.status === "shown") return words.t("ui.whyNot.replay.title");
-    return this.#label ?? words.first([`ui.whyNot.${this.#question.ask}`, "ui.whyNot.title"], this.#question) ?? "";
+    return words.first([`ui.whyNot.${this.#question.ask}`, "ui.whyNot.title"], this.#question) ?? "";
   }
 
   protected override content(model: Model): TemplateResult {
@@ -263,8 +262,7 @@ export class WhyDialog extends Dialog {
     return html`<p class="row others">${others.map(({ label, question }) => chip({ label, look: "plain", press: () => this.#turnTo(question) }))}</p>`;
   }
 
-  #turnTo(question: Question, label?: string): void {
-    this.#label = label;
+  #turnTo(question: Question): void {
     this.#question = withSubject(question, this.model?.state.operations ?? [], this.model !== undefined && !isLed(this.model.state));
     this.#answer = "asking";
     this.#replay = undefined;
