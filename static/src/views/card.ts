@@ -2,6 +2,18 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
+// A double click acts once on every card: its first half may have put another button under the mouse.
+globalThis.document?.addEventListener(
+  "click",
+  (click) => {
+    const isSecond = click.detail > 0 && click.detail % 2 === 0 && (click as PointerEvent).pointerType !== "touch";
+    if (!isSecond || !(click.target as Element).closest(".press, .card button")) return;
+    click.preventDefault();
+    click.stopPropagation();
+  },
+  { capture: true },
+);
+
 const toneMarks = { right: "✓", wrong: "✕", missed: "!", done: "✓", bad: "!" };
 
 /** It adds an icon to a title, so that color is not the only difference. */
