@@ -24,7 +24,7 @@ after(async () => {
 
 test("Firefox draws a cluster whose servers can be read, and sees it elect a leader", async () => {
   await opened(program.url, async (page) => {
-    await (await page.waitForSelector('html[data-connection="open"] pg-next [data-step="timeout"]'))?.click();
+    await (await page.waitForSelector('html[data-connection="open"] pg-tour .main'))?.click();
     await page.waitForSelector(LEADER);
     readable(await page.evaluate(painted), 5);
   });

@@ -58,32 +58,8 @@ test("a new cluster waits for the first click, and its speed can be changed", as
   await v.page.getByRole("combobox", { name: words("ui.speed") }).selectOption("1");
   await v.stream.until("the new speed", () => v.stream.sent.find((command) => command.do === "speed"));
   const { now } = await v.leader();
-  await v.page.getByTestId("play").and(v.button("ui.play")).click(); // the tour waits after the election
   await v.passes(now + 500_000);
   assert.ok(!v.stream.events.some(({ kind }) => kind === "invoke"), "the page writes nothing by itself");
-});
-
-test("the tour waits at each stop, survives a reload, and lets the clock run again when it is left", async ({
-  visit,
-}) => {
-  const v = await visit(undefined, { ...phone, reducedMotion: "reduce" });
-  const next = v.page.locator("pg-next .main");
-  const waitsAt = async (text: string | RegExp): Promise<void> => {
-    await headline(v, text).waitFor();
-    await v.page.getByTestId("play").and(v.button("ui.play")).waitFor();
-  };
-  await v.stream.until("the page pauses", () => v.stream.sent.find((command) => command.do === "pause"));
-  await next.tap();
-  await waitsAt(/is the leader/);
-  assert.doesNotMatch((await v.page.locator("pg-narration").textContent()) ?? "", /You made/);
-  await v.page.reload();
-  await v.connection("open");
-  await next.getByText("Write x = 1").tap();
-  await next.getByText(words("ui.next.crashTwo")).tap(); // before the write is committed
-  await waitsAt(/is still the leader/);
-  assert.equal(await v.page.locator('pg-ring [data-status="crashed"]').count(), 2);
-  await take(v, "restart");
-  await v.page.getByTestId("play").and(v.button("ui.pause")).waitFor();
 });
 
 for (const [name, options, lang] of [

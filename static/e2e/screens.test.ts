@@ -32,7 +32,10 @@ async function misfits(page: Page, parts: readonly string[], frame?: Frame): Pro
 for (const lang of ["en", "zh"]) {
   test(`the playground and a lesson fit every screen (${lang})`, async ({ visit, program }) => {
     const { page } = await visit(`${program.url}/?lang=${lang}`, calm);
-    await page.locator(".moves .main").click();
+    await page.locator("pg-tour .main").click();
+    await page.locator("pg-tour .next").waitFor();
+    assert.deepEqual(await misfits(page, ["pg-tour .body", ".cluster-picture", "pg-tour .main", ".time"]), []);
+    await page.locator("pg-tour .leave").click();
     await page.locator(".moves .main[data-step=write]").waitFor();
     assert.deepEqual(await misfits(page, [".narration", ".cluster-picture", ".moves .main", ".time"]), []);
     await page.goto(`${program.url}/lessons/same-logs?lang=${lang}`);

@@ -180,7 +180,7 @@ test("the time bar marks an action, undoes it by name, and leads back to the ori
   await v.elect();
   await v.button("ui.next.more").click();
   await v.dialog.locator('[data-experiment="power"]:not([aria-disabled])').click();
-  await v.page.getByRole("button", { name: "Undo 8 actions" }).click();
-  await v.page.getByText("Undone: 8 actions, starting with “S1 crashed”.").waitFor();
+  await v.page.getByRole("button", { name: `Undo “${words("ui.try.power")}”` }).click();
+  await v.page.getByText(`Undone: ${words("ui.try.power")}.`).waitFor();
   await v.button("ui.undo.crash").waitFor();
 });

@@ -8,17 +8,18 @@ import (
 	"raftplayground/raft/sim"
 )
 
-// remote lets static/src/commands/menus/tour.test.ts drive a cluster. Each request starts a default cluster with a seed,
-// takes an action, or runs until a time. Each reply has the events since the last one.
+// remote lets static/src/commands/tour/tour.test.ts drive a cluster. Each request starts a default cluster with a seed,
+// takes an action, or runs until a time. Each reply has the events since the last one, and the state on request.
 func remote() {
 	in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
 	var c *sim.Cluster
 	var events []json.RawMessage
 	for in.More() {
 		var request struct {
-			Seed   *uint64
-			Action json.RawMessage
-			Until  raft.Micros
+			Seed     *uint64
+			Action   json.RawMessage
+			Until    raft.Micros
+			Keyframe bool
 		}
 		check(in.Decode(&request))
 		events = []json.RawMessage{}
@@ -30,7 +31,6 @@ func remote() {
 			var err error
 			c, err = sim.New(cfg, func(e *sim.Event) { events = append(events, e.AppendJSON(nil)) })
 			check(err)
-			reply["start"] = c.State()
 		case request.Action != nil:
 			a, err := sim.ParseAction(request.Action)
 			check(err)
@@ -38,6 +38,9 @@ func remote() {
 			check(c.Do(a))
 		default:
 			c.RunUntil(request.Until)
+		}
+		if request.Keyframe {
+			reply["state"] = c.State()
 		}
 		reply["events"] = events
 		check(out.Encode(reply))

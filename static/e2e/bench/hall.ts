@@ -62,7 +62,7 @@ async function visit(browser: Browser, url: string): Promise<number> {
   const page = await browser.newPage({ reducedMotion: "reduce" });
   await page.addInitScript(timeCommands);
   await page.goto(url);
-  for (const name of [/^Start the election/, /^Write x/, /^Crash (the leader|S\d)/]) {
+  for (const name of [/^Start the election/, /^Write x/, /^Crash the leader/]) {
     await page.getByRole("button", { name }).first().click();
     await sleep(1000);
   }

@@ -1,4 +1,4 @@
-// Records a first visit to the playground as a GIF for the README.
+// Records the tour's first three moves as a GIF for the README.
 
 import { execFileSync } from "node:child_process";
 import { mkdtemp, rm, stat, writeFile } from "node:fs/promises";
@@ -18,7 +18,7 @@ type Frame = { readonly png: Buffer; readonly delay: number };
 export async function recordPlayground(studio: Studio): Promise<void> {
   const page = await open(studio, studio.program.url, { viewport: { width: 1040, height: 660 } });
   const frames: Frame[] = [];
-  const rest = async (): Promise<void> => void frames.push({ png: await page.screenshot(), delay: 150 });
+  const rest = async (): Promise<void> => void frames.push({ png: await page.screenshot(), delay: 350 });
   const filmUntil = async (selector: string): Promise<void> => {
     for (let last = Date.now(); (await page.locator(selector).count()) === 0; last = Date.now()) {
       const [png] = await Promise.all([page.screenshot(), page.waitForTimeout(frameMs)]);
@@ -27,18 +27,12 @@ export async function recordPlayground(studio: Studio): Promise<void> {
   };
 
   await rest();
-  await page.locator(".moves button").click();
-  await filmUntil('[data-glyph="heartbeat"]');
-  await page.locator('[data-step="write"]').click();
-  await filmUntil('.log-table [data-server="S5"][data-type="write"][data-committed="true"]');
-  await page.locator("pg-ring .server.leader").click();
-  await page.getByRole("menu").waitFor();
-  await rest();
-  await page.getByRole("menuitem", { name: "Crash" }).click();
-  await filmUntil("pg-ring .server.crashed");
-  await filmUntil("pg-ring .server.leader.up");
-  await page.waitForTimeout(900);
-  await rest();
+  for (const title of ["is the leader", "is committed", "took over"]) {
+    await page.locator("pg-tour .main").click();
+    await filmUntil(`pg-tour h2:has-text("${title}")`);
+    await page.waitForTimeout(900);
+    await rest();
+  }
   await page.close();
   await writeGif(frames, `${studio.folder}/playground.gif`);
 }

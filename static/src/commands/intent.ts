@@ -21,8 +21,8 @@ export type Intent =
   | { readonly kind: "select"; readonly server: ServerName }
   /** Shows only what a server knows, or everything again. With `plain`, the ring leaves out the reason. */
   | { readonly kind: "viewpoint"; readonly server: ServerName | undefined; readonly plain?: boolean }
-  /** Several commands, of which each but the first is possible only after those before it. */
-  | { readonly kind: "sequence"; readonly commands: readonly [Command, ...Command[]] }
+  /** Several commands, of which each but the first is possible only after those before it. Undo calls them by `name`. */
+  | { readonly kind: "sequence"; readonly commands: readonly [Command, ...Command[]]; readonly name?: string }
   /** Opens the menu of what was clicked, beside it. */
   | { readonly kind: "menu"; readonly subject: Subject; readonly anchor: Element }
   /** Shows a message under way in full; none given, no more. */
@@ -51,8 +51,6 @@ export type Intent =
       /** The seq of the event that names the rule. */
       readonly event?: number;
       readonly question?: Question;
-      /** The words in which the question was asked, if they aren't its usual ones. */
-      readonly label?: string;
     }
   /** Moves the speed by notches of the slider. */
   | { readonly kind: "notch"; readonly by: number }
@@ -77,6 +75,8 @@ export type Intent =
   | { readonly kind: "teach" }
   /** To the choice of systems whose settings a new cluster can have. */
   | { readonly kind: "systems" }
+  /** Returns to where the visitor left the tour. */
+  | { readonly kind: "tour" }
   /** Opens the page with many Raft groups. */
   | { readonly kind: "ranges" }
   /** Changes the choices for a new cluster in the open menu. */

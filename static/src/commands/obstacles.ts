@@ -319,7 +319,7 @@ export function isTravel({ do: verb }: Command): boolean {
 }
 
 /** changesCluster tells whether a command acts on the cluster, as opposed to its clock. */
-function changesCluster(command: Command): boolean {
+export function changesCluster(command: Command): boolean {
   return !isTravel(command) && !["play", "pause", "step", "speed", "pace", "lesson", "run", "rewind", "card"].includes(command.do);
 }
 

@@ -18,6 +18,7 @@ import { travelOf } from "../run/branches";
 import { ShownClock } from "../run/clock";
 import type { Recorded } from "../run/past";
 import { Store } from "../run/store";
+import type { Tour } from "../views/controls/tour";
 import type { Undo } from "../views/controls/undo";
 import type { Model } from "../views/model";
 import { pager } from "../views/notices/narration";
@@ -80,6 +81,7 @@ export class App {
   readonly #scripts: LazyScripts;
   /** What tells the page around this one, once it is fetched; undefined if that fails. */
   #host: Promise<Host | undefined> | undefined;
+  readonly #tour = document.querySelector<Tour>("pg-tour");
   readonly #range = rangeIn(location.search);
   readonly #visibility = new Visibility({ shown: () => this.#shown(), longGone: () => this.#connection.close() });
 
@@ -316,6 +318,7 @@ export class App {
   // Intents.
 
   #act(asked: Intent): void {
+    if (this.#tour?.takes(asked)) return;
     const intent = document.querySelector<Element & Partial<Undo>>("pg-undo")?.amend?.(asked, this.#sender) ?? asked;
     if (isOfTheClock(intent)) this.#forms.release();
     switch (intent.kind) {
@@ -504,7 +507,8 @@ export class App {
     const panels = this.#panels.update();
     if (panels !== this.#openPanels) for (const panel of panels) void this.#open(this.#scripts.bring(panel));
     this.#openPanels = panels;
-    const model = this.#scripts.explained(this.#model(wall));
+    const plain = this.#model(wall);
+    const model = this.#scripts.explained(this.#tour?.extend(plain) ?? plain);
     const { manual, workload, broken, violations } = model.state;
     const isUnusual = manual === true || workload !== undefined || broken.length + violations.length > 0;
     if (isUnusual && !this.#wasUnusual) void this.#open(this.#scripts.bring("unusual"));

@@ -1,6 +1,7 @@
 // All that the first picture takes, and how it begins: the elements get their classes, the data in the document becomes the picture.
 
 import { NextSteps } from "../views/controls/next-steps";
+import { Tour } from "../views/controls/tour";
 import { Transport } from "../views/controls/transport";
 import { Narration } from "../views/notices/narration";
 import { NoticeBoard } from "../views/notices/notice";
@@ -15,6 +16,7 @@ export function start(load: Loaders, known?: unknown): void {
   customElements.define("pg-ring", Ring);
   customElements.define("pg-narration", Narration);
   customElements.define("pg-next", NextSteps);
+  customElements.define("pg-tour", Tour);
   customElements.define("pg-transport", Transport);
 
   const boot = readBoot(known ?? JSON.parse(document.getElementById("boot")?.textContent ?? "null"));

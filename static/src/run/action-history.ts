@@ -20,9 +20,13 @@ export class ActionHistory {
   #expected: readonly string[] = [];
   /** The actions that came from the same click as the action before them. */
   readonly #joined = new Set<string>();
+  /** The label of the last click, and those of earlier clicks by their actions. */
+  #name: string | undefined;
+  readonly #names = new Map<string, string | undefined>();
 
   /** expect notes that one click is sending these commands. */
-  expect(commands: readonly Command[]): void {
+  expect(commands: readonly Command[], name?: string): void {
+    this.#name = name;
     this.#expected = commands.map((command) => command.do).filter((verb) => !playback.includes(verb));
   }
 
@@ -55,13 +59,24 @@ export class ActionHistory {
     const done =
       shown === this.#present.until ? (this.#present.actions ?? []) : this.all.filter(({ at }) => at <= shown);
     let first = done.length - 1;
-    while (this.#joined.has(this.#key(first))) first--;
+    while (this.#isJoined(first)) first--;
     return done.slice(first);
+  }
+
+  /** The label of the button that sent these actions, if it had one. */
+  nameOf(deeds: readonly Deed[]): string | undefined {
+    return this.#names.get(JSON.stringify(deeds));
+  }
+
+  /** The tour spreads the timers along with a fault. */
+  #isJoined(index: number): boolean {
+    const [before, action] = [this.all[index - 1], this.all[index]];
+    return this.#joined.has(this.#key(index)) || (action?.do === "spread" && action.at === before?.at);
   }
 
   #clickFrom(first: number): readonly Deed[] {
     let end = first + 1;
-    while (this.#joined.has(this.#key(end))) end++;
+    while (this.#isJoined(end)) end++;
     return this.all.slice(first, end);
   }
 
@@ -72,6 +87,7 @@ export class ActionHistory {
       const first = end - verbs.length;
       if (verbs.some((verb, i) => this.all[first + i]?.do !== verb)) continue;
       for (let i = first + 1; i < end; i++) this.#joined.add(this.#key(i));
+      if (verbs.length > 1) this.#names.set(JSON.stringify(this.all.slice(first, end)), this.#name);
       this.#expected = [];
       return;
     }

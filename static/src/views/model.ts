@@ -29,6 +29,8 @@ export type Model = Context & {
   readonly hidden?: readonly Part[] | undefined;
   /** What the whole story needs room for. A lesson's outline is in its scene. */
   readonly outline?: Outline | undefined;
+  /** Whether the visitor is on the tour, or has left it and can return. */
+  readonly tour?: "on" | "left";
   /** What a jump goes to. */
   readonly landmark: Landmark;
   /** Why there is no line, as the code of a refusal, if that is known. */

@@ -34,6 +34,7 @@ import enSite from "../../../web/i18n/locales/en/site.json";
 import enStage from "../../../web/i18n/locales/en/stage.json";
 import enStory from "../../../web/i18n/locales/en/story.json";
 import enSystems from "../../../web/i18n/locales/en/systems.json";
+import enTour from "../../../web/i18n/locales/en/tour.json";
 import enTrace from "../../../web/i18n/locales/en/trace.json";
 import enWhy from "../../../web/i18n/locales/en/why.json";
 import enWhyPanel from "../../../web/i18n/locales/en/why-panel.json";
@@ -70,12 +71,13 @@ import zhSite from "../../../web/i18n/locales/zh/site.json";
 import zhStage from "../../../web/i18n/locales/zh/stage.json";
 import zhStory from "../../../web/i18n/locales/zh/story.json";
 import zhSystems from "../../../web/i18n/locales/zh/systems.json";
+import zhTour from "../../../web/i18n/locales/zh/tour.json";
 import zhTrace from "../../../web/i18n/locales/zh/trace.json";
 import zhWhy from "../../../web/i18n/locales/zh/why.json";
 import zhWhyPanel from "../../../web/i18n/locales/zh/why-panel.json";
 
-export const en = { ...enActs, ...enAttach, ...enBudget, ...enBuild, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enPractice, ...enPracticePuzzles, ...enPracticeRoleplay, ...enProgress, ...enRanges, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enStory, ...enSystems, ...enTrace, ...enWhy, ...enWhyPanel };
-export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhBuild, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhPractice, ...zhPracticePuzzles, ...zhPracticeRoleplay, ...zhProgress, ...zhRanges, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhStory, ...zhSystems, ...zhTrace, ...zhWhy, ...zhWhyPanel };
+export const en = { ...enActs, ...enAttach, ...enBudget, ...enBuild, ...enClass, ...enCluster, ...enCore, ...enErrors, ...enEvents, ...enExperimentPage, ...enGlossary, ...enJoin, ...enLessons, ...enMistakes, ...enNotices, ...enPage, ...enPlayer, ...enPractice, ...enPracticePuzzles, ...enPracticeRoleplay, ...enProgress, ...enRanges, ...enReasons, ...enRecord, ...enRepeat, ...enRules, ...enServerLogs, ...enShare, ...enSite, ...enStage, ...enStory, ...enSystems, ...enTour, ...enTrace, ...enWhy, ...enWhyPanel };
+export const zh = { ...zhActs, ...zhAttach, ...zhBudget, ...zhBuild, ...zhClass, ...zhCluster, ...zhCore, ...zhErrors, ...zhEvents, ...zhExperimentPage, ...zhGlossary, ...zhJoin, ...zhLessons, ...zhMistakes, ...zhNotices, ...zhPage, ...zhPlayer, ...zhPractice, ...zhPracticePuzzles, ...zhPracticeRoleplay, ...zhProgress, ...zhRanges, ...zhReasons, ...zhRecord, ...zhRepeat, ...zhRules, ...zhServerLogs, ...zhShare, ...zhSite, ...zhStage, ...zhStory, ...zhSystems, ...zhTour, ...zhTrace, ...zhWhy, ...zhWhyPanel };
 
 /** What stands in place of other texts, or beside them, where a cluster runs Multi-Paxos. */
 export const enPaxos = enPaxosOwn;

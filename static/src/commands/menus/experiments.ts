@@ -28,7 +28,8 @@ export function experiments(now: Context): readonly Action[] {
     const why = [first, ...rest.filter((command) => command.do !== "restart")]
       .map((one) => whyNot(one, now))
       .find(Boolean);
-    return { ...about, why, intent: { kind: "sequence", commands: [{ do: "pause" }, first, ...rest, { do: "play" }] } };
+    const commands = [{ do: "pause" }, first, ...rest, { do: "play" }] as const;
+    return { ...about, why, intent: { kind: "sequence", commands, name: about.label } };
   };
 
   // With the leader, this many followers are one short of a majority.
@@ -42,7 +43,8 @@ export function experiments(now: Context): readonly Action[] {
       state.algorithm === undefined && !state.options.preVote
         ? experiment("splitVote", (leader) => [...each("crash", [leader]), ...each("timeout", followers)])
         : experiment("race", (leader) => [...each("crash", [leader]), ...each("timeout", followers.slice(0, 2))]),
-      experiment("majority", () => [...each("crash", followers.slice(tooFew)), request(state)]),
+      // Retries would fill the table with copies of the one write.
+      experiment("majority", () => [...each("crash", followers.slice(tooFew)), { ...request(state), pinned: true }]),
       experiment("isolate", () => [{ do: "partition", groups }, request(state)]),
       experiment("freeze", (leader) => each("freeze", [leader])),
       experiment("power", () => [...each("crash", running), ...each("restart", running)]),

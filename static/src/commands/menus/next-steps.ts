@@ -93,7 +93,7 @@ export function cardMoves(now: Context, story: ToldStory | undefined, viewpoint?
     const { label, commands } = move;
     const [first] = commands;
     if (commands.length === 1 && first.do === "healAll") return { steps, best: "heal" };
-    place(2, { ...does(label, first, now), kind: "repair", intent: { kind: "sequence", commands } });
+    place(2, { ...does(label, first, now), kind: "repair", intent: { kind: "sequence", commands, name: label } });
     return { steps, best: "repair" };
   }
   const best = suggested(story?.facts ?? { seen: [] }, state);

@@ -73,7 +73,7 @@ export class Undo extends View {
   /** amend sees each intent before the page acts on it, and extends an undo to all the actions of one click. */
   amend(intent: Intent, sender: Sender): Intent {
     this.#sender = sender;
-    if (intent.kind === "sequence") this.#history.expect(intent.commands);
+    if (intent.kind === "sequence") this.#history.expect(intent.commands, intent.name);
     if (intent.kind !== "command" || intent.command.do !== "undo") return intent;
     const count = this.model ? this.#undoable(this.model).length : 1;
     return count > 1 ? { ...intent, command: { do: "undo", count } } : intent;
@@ -112,15 +112,15 @@ export class Undo extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const deeds = this.#undoable(model);
-    return [deeds.at(-1), deeds.length, model.status, model.control, model.travel.branch];
+    return [deeds.at(-1), deeds.length, model.status, model.control, model.travel.branch, model.tour];
   }
 
   protected override view(model: Model): TemplateResult {
     const { words } = model;
     const deeds = this.#undoable(model);
-    const what = nameOf(deeds, model);
-    const kind = deeds.length > 1 ? "several" : deeds[0]?.do;
-    const label = words.first([`ui.undo.${kind}`], { n: deeds.length }) ?? words.t("ui.undo.other");
+    const what = this.#nameOf(deeds, model);
+    const kind = this.#history.nameOf(deeds) ? "named" : deeds[0]?.do;
+    const label = words.first([`ui.undo.${kind}`], { what }) ?? words.t("ui.undo.other");
     const why = whyNot({ do: "undo" }, model) ?? (what ? undefined : words.t("ui.why.nothingDone"));
     const title = why ?? words.t("ui.undo.title", { what });
     return html`
@@ -130,9 +130,13 @@ export class Undo extends View {
     `;
   }
 
+  #nameOf(deeds: readonly Deed[], { words }: Model): string {
+    return this.#history.nameOf(deeds) ?? (deeds[0] ? deedName(deeds[0], words) : "");
+  }
+
   #wayBack(model: Model): TemplateResult {
     const { words } = model;
-    const what = nameOf(this.#history.undone, model);
+    const what = this.#nameOf(this.#history.undone, model);
     const press = (): void => {
       this.do({ do: "switch", branch: originalBranch });
       this.querySelector("button")?.focus(); // the pressed button is about to disappear
@@ -148,11 +152,6 @@ export class Undo extends View {
   }
 }
 
-function nameOf([first, ...rest]: readonly Deed[], { words }: Model): string {
-  const what = first ? deedName(first, words) : "";
-  return rest.length > 0 ? words.t("ui.undo.andMore", { what, n: rest.length + 1 }) : what;
-}
-
-function isBranched({ travel: { branch = originalBranch }, control }: Model): boolean {
-  return control && branch !== originalBranch;
+function isBranched({ travel: { branch = originalBranch }, control, tour }: Model): boolean {
+  return control && tour !== "on" && branch !== originalBranch;
 }

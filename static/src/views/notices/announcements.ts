@@ -25,6 +25,7 @@ export class Announcements extends View {
 
   override draw(model: Model): void {
     super.draw(model);
+    if (model.tour === "on") return; // its card announces itself
     const sentence = model.captioned ? model.narration : this.#news(model.story);
     if (sentence !== undefined) this.#announcer.offer(sentence, !model.playing || model.looking);
   }

@@ -87,7 +87,7 @@ export class Gestures extends View {
   }
 
   #isFreePlay(): boolean {
-    return this.model?.lesson === undefined && this.model?.room === undefined;
+    return this.model?.lesson === undefined && this.model?.room === undefined && this.model?.tour !== "on";
   }
 
   #can(command: Command): boolean {

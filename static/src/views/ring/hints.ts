@@ -18,7 +18,8 @@ export function nextHint(
   const fitting: readonly Gesture[] = sidesOf(names, cuts).length > 0 ? ["heal", "server"] : ["server", "split"];
   // Someone who pauses a cluster with messages in flight is probably after one of them.
   if (isPaused && messages.length > 0 && !tried.includes("message")) return "message";
-  return [...fitting, "message" as const].find((gesture) => !tried.includes(gesture));
+  // A playing cluster has another message soon.
+  return (isPaused ? fitting : [...fitting, "message" as const]).find((gesture) => !tried.includes(gesture));
 }
 
 export type Note = "clients" | "noop";

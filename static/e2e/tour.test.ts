@@ -1,0 +1,102 @@
+// The tour's card. src/commands/tour/tour.test.ts checks its captions against the run.
+
+import assert from "node:assert/strict";
+import type { Locator } from "playwright-core";
+import { noViolations } from "./support/axe";
+import { words } from "./support/catalogue";
+import { useOnce } from "./support/contexts";
+import { suite } from "./support/suite";
+import type { Visit } from "./support/visit";
+
+const test = suite({ quiet: true });
+
+const main = ({ page }: Visit): Locator => page.locator("pg-tour .main").first();
+
+/** Waits for a card, and for the answers to the commands that led there. */
+async function shows({ page }: Visit, move: number, kind = "stop"): Promise<void> {
+  await page.locator(`pg-tour:not([data-busy]) [data-kind="${kind}"] header`, { hasText: `${move} ` }).waitFor();
+}
+
+/** At the lowest speed, only a click reaches a stop. */
+async function slowDown(v: Visit): Promise<void> {
+  await v.loaded();
+  await v.stream.until("the page pauses", () => v.stream.sent.find((command) => command.do === "pause"));
+  await v.page.locator("select.pace").selectOption({ index: 1 }, { force: true });
+}
+
+async function advance(v: Visit, move: number): Promise<void> {
+  for (const kind of ["move", "stop"]) {
+    await v.page.keyboard.press("Enter");
+    await shows(v, move, kind);
+  }
+}
+
+for (const [width, height, lang] of [
+  [1280, 720, "en"],
+  [360, 640, "en"],
+  [360, 640, "zh"],
+] as const) {
+  test(`Enter walks the tour, and the button stays in place (${width}, ${lang})`, async ({ program, visit }) => {
+    const v = await visit(`${program.url}/?lang=${lang}`, { viewport: { width, height }, reducedMotion: "reduce" });
+    await slowDown(v);
+    const place = await v.page.locator("pg-tour .go").boundingBox();
+    for (let move = 1; move <= 9; move++) {
+      await advance(v, move);
+      assert.deepEqual(await v.page.locator("pg-tour .go").boundingBox(), place);
+      const hidden = await v.page.locator("pg-tour .body").evaluate((body) => body.scrollHeight - body.clientHeight);
+      assert.equal(hidden, 0, `stop ${move} fits`);
+      if (move === 6) await noViolations(v.page, "on the tour");
+    }
+    await v.page.getByText(words("ui.tour.wrong", {}, lang)).waitFor();
+    await v.page.locator('pg-tour a[href$="/lessons#new"]:focus').waitFor();
+    await v.page.reload();
+    await v.page.locator("pg-next .moves").waitFor();
+  });
+}
+
+test("the tour survives Play, a double click, a reload, Back and a detour", async ({ visit }) => {
+  const v = await visit();
+  await slowDown(v);
+  await v.page.getByTestId("play").and(v.button("ui.play")).click();
+  await shows(v, 1, "move");
+  await main(v).click();
+  await shows(v, 1);
+  await v.page.mouse.down({ clickCount: 2 });
+  await v.page.mouse.up({ clickCount: 2 });
+  await advance(v, 2);
+  await advance(v, 3);
+  await v.page.reload();
+  await v.connection("open");
+  await shows(v, 3);
+  await v.page.locator("pg-tour .previous").click();
+  await shows(v, 2);
+
+  await v.page.locator("pg-ring .server.leader").click();
+  await v.page.getByRole("menuitem", { name: "Crash" }).click();
+  await v.page.locator("pg-ring .server.crashed").waitFor();
+  await v.page.reload();
+  await v.connection("open");
+  await v.button("ui.tour.resume").click();
+  await shows(v, 2);
+  await advance(v, 3);
+
+  await v.button("ui.tour.explore").click();
+  await v.button("ui.undo.crash").waitFor();
+  await v.page.locator("[data-take-tour]").dispatchEvent("click");
+  await main(v).getByText(words("ui.tour.elect.button")).waitFor();
+});
+
+test("a tour that is left alone pauses, and goes on with the next click", async ({ visit }) => {
+  const v = await visit();
+  useOnce(v.context);
+  await slowDown(v);
+  await advance(v, 1);
+  await v.playing();
+  await v.page.evaluate(() => {
+    const now = performance.now.bind(performance);
+    performance.now = () => now() + 65_000;
+  });
+  await v.paused();
+  await advance(v, 2);
+  await v.playing();
+});

@@ -1,0 +1,40 @@
+// The words on the tour's card.
+
+import { leading } from "../../run/membership";
+import type { State } from "../../wire/protocol";
+import type { Translator } from "../../words/i18n";
+import { castOf, isAtStop, movesMade, script } from "./script";
+
+/** The visitor's prediction, and the old leader, which the state no longer shows once the network has healed. */
+export type Prediction = { readonly choice: number; readonly old: string };
+
+export type Caption = {
+  readonly title: string;
+  readonly verdict?: string;
+  readonly text: string;
+  /** The reason for the next move. */
+  readonly lead?: string | undefined;
+  /** One label, three for the prediction, or none at the end. */
+  readonly buttons: readonly string[];
+};
+
+const rightChoice = 1;
+
+export function captionOf(state: State, prediction: Prediction | undefined, { t, first }: Translator): Caption {
+  const made = movesMade(state);
+  const [last, next] = [script[made - 1]?.name, script[made]?.name];
+  const holes = { ...castOf(state), term: leading(state)?.currentTerm, ...(next ? {} : prediction) };
+  if (last && !isAtStop(state))
+    return { title: t(`ui.tour.${last}.during`), text: t(`ui.tour.${last}.watch`), buttons: [t("ui.tour.skip")] };
+  const title = t(last ? `ui.tour.${last}.title` : "ui.front.title", holes);
+  const text = t(last ? `ui.tour.${last}.text` : "ui.tour.welcome", holes);
+  if (next === undefined)
+    return {
+      title,
+      verdict: t(`ui.tour.${prediction?.choice === rightChoice ? "right" : "wrong"}`),
+      text,
+      buttons: [],
+    };
+  const buttons = next === "heal" ? ["x = 3", "x = 4", t("ui.tour.both")] : [t(`ui.tour.${next}.button`, holes)];
+  return { title, text, lead: first([`ui.tour.${next}.lead`], holes), buttons };
+}

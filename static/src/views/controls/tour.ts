@@ -1,0 +1,207 @@
+// pg-tour: the tour's card, which takes the place of the playground's own card until the visitor finishes or leaves.
+
+import { html, nothing, type TemplateResult } from "lit-html";
+
+import type { Intent } from "../../commands/intent";
+import { changesCluster } from "../../commands/obstacles";
+import { setupOf } from "../../commands/setup";
+import { captionOf } from "../../commands/tour/caption";
+import { type Bookmark, bookmarkOf, goBack, goForward, returnTo, type Session } from "../../commands/tour/moves";
+import { loadProgress, type Progress, saveProgress } from "../../commands/tour/progress";
+import { castOf, followsScript, isAtStop, movesMade, outline, script } from "../../commands/tour/script";
+import { address } from "../../wire/address";
+import type { State } from "../../wire/protocol";
+import { button, card } from "../card";
+import type { Model } from "../model";
+import { View } from "../view";
+
+/** A tour that is left alone for this long pauses. It waits a little longer for messages to land. */
+const [idleMs, landingMs] = [60_000, 3_000];
+
+export class Tour extends View {
+  #progress = loadProgress();
+  /** Undefined until the first model arrives. */
+  #isOn: boolean | undefined;
+  #activeAt = performance.now();
+  #pausedItself = false;
+  #wantsFocus = false;
+  /** The last moment that is known to follow the script. */
+  #checked: Bookmark = { branch: 1, at: 0, actions: 0 };
+  readonly #doors = document.querySelector(".doors")?.cloneNode(true);
+
+  connectedCallback(): void {
+    document.addEventListener("keydown", (event) => {
+      if (!this.#isOn || event.key !== "Enter" || event.target !== document.body) return;
+      event.preventDefault();
+      this.#main?.focus();
+      this.#main?.click();
+    });
+  }
+
+  /** Whether the commands of the last click are still on their way. */
+  get #isBusy(): boolean {
+    return this.hasAttribute("data-busy");
+  }
+
+  get #main(): HTMLElement | null {
+    return this.querySelector(".press.main");
+  }
+
+  /** Adds the tour's part to a model, before any view draws it. */
+  extend(model: Model): Model {
+    const { state, past, story, travel } = model;
+    const made = movesMade(state);
+    this.#isOn ??= this.#begins(model);
+    if (this.#isOn && !this.#isBusy && story && past.whole) {
+      // A script or another tab can act on the cluster too.
+      const skippedQuestion = made === script.length && !this.#progress.prediction;
+      if (skippedQuestion || !followsScript(story.facts.deeds, state)) this.#leave(this.#checked);
+      else this.#checked = bookmarkOf(state, travel.branch ?? 1);
+    }
+    if (this.#isOn) return { ...model, tour: "on", outline: made > 1 ? outline : undefined };
+    return this.#progress.bookmark ? { ...model, tour: "left" } : model;
+  }
+
+  #begins({ state, pace, travel }: Model): boolean {
+    const { seed, isOver } = this.#progress;
+    const isSameRun = seed === state.seed;
+    if (!isSameRun) this.#progress = { seed: state.seed ?? 0 };
+    // A script's cluster has a fixed speed, and a shared run has a future of its own.
+    const isNew = pace && movesMade(state) === 0 && (travel.end ?? 0) <= state.now;
+    return !isOver && hasDefaults(state) && (isSameRun || isNew);
+  }
+
+  /** Sees each intent before the page acts on it. Returns true if the tour has taken care of it. */
+  takes(intent: Intent): boolean {
+    const { model } = this;
+    this.#activeAt = performance.now();
+    if (intent.kind === "tour") this.#resume();
+    if (!this.#isOn || model === undefined) return false;
+    const commands = intent.kind === "command" ? [intent.command] : intent.kind === "sequence" ? intent.commands : [];
+    const verb = commands[0]?.do;
+    if (verb === "play") this.#pausedItself = false;
+    if (commands.some(changesCluster)) {
+      this.#explore(model);
+      return false;
+    }
+    if (verb === "undo") void this.#run(goBack);
+    else if (verb === "play" && movesMade(model.state) === 0) this.#forward(0);
+    else return false;
+    return true;
+  }
+
+  override draw(model: Model): void {
+    super.draw(model);
+    const wait = idleMs + (model.state.messages.length > 0 ? landingMs : 0);
+    if (!this.#isOn || !model.playing || model.status !== "open" || performance.now() < this.#activeAt + wait) return;
+    this.#pausedItself = true;
+    this.do({ do: "pause" });
+  }
+
+  protected override inputs({ tour, state, viewpoint }: Model): readonly unknown[] {
+    return tour === "on" ? [movesMade(state), isAtStop(state), viewpoint] : [tour];
+  }
+
+  protected override view(model: Model): TemplateResult | typeof nothing {
+    this.#wantsFocus ||= this.contains(document.activeElement);
+    if (model.tour !== "on") return nothing;
+    const { state, words } = model;
+    const { t } = words;
+    const made = movesMade(state);
+    const { title, verdict, text, lead, buttons } = captionOf(state, this.#progress.prediction, words);
+    const isEnd = buttons.length === 0;
+    const main = isEnd
+      ? html`<a class="press main" href=${address("/lessons#new")}>${t("ui.next.course.continue")}</a>`
+      : buttons.map((label, i) => button({ label, press: () => this.#forward(i) }, "main"));
+    const explore = (): void => {
+      this.#explore(this.model ?? model);
+      this.raise({ kind: "viewpoint", server: undefined });
+    };
+    return html`${card({
+      title,
+      kind: isAtStop(state) ? "stop" : "move",
+      label: t("ui.tour"),
+      header: html`<span class="steps" aria-hidden="true">${script.map((_, i) => html`<i class=${i < made ? "done" : ""}></i>`)}</span>
+        ${t(made > 0 ? "ui.tour.position" : "ui.tour.length", { i: made, all: script.length })}`,
+      body: html`<p>${verdict && html`<b>${verdict}</b> `}${text} ${this.#viewpointLink(model)}</p>${lead && html`<p class="next">${lead}</p>`}`,
+      footer: html`<div class="go">${main}</div>
+        ${made > 0 ? button({ label: t("ui.tour.back"), press: () => void this.#run(goBack) }, "plain previous") : nothing}
+        ${button({ label: t(isEnd ? "ui.tour.finish" : "ui.tour.explore"), press: explore }, "plain leave")}`,
+    })}${made === 0 ? this.#doors : nothing}`;
+  }
+
+  #viewpointLink({ state, viewpoint, words: { t } }: Model): unknown {
+    const { old: server } = castOf(state);
+    if (!server || script[movesMade(state) - 1]?.name !== "split") return nothing;
+    const press = (): void => this.raise({ kind: "viewpoint", server: viewpoint ? undefined : server });
+    return html`<button class="words" type="button" @click=${press}>${t(viewpoint ? "ui.viewpoint.leave" : "ui.viewpoint.enter", { server })}</button>`;
+  }
+
+  protected override drawn({ tour, state }: Model): void {
+    this.toggleAttribute("data-on", tour === "on");
+    if (tour === "on") this.#save({ isOver: isFinished(state) });
+    if (this.#wantsFocus && !this.contains(document.activeElement))
+      (this.#main ?? document.querySelector<HTMLElement>("pg-narration h2"))?.focus();
+    this.#wantsFocus = false;
+  }
+
+  #forward(choice: number): void {
+    const state = this.model?.state;
+    if (state === undefined || this.#isBusy) return;
+    if (movesMade(state) === script.length - 1) this.#save({ prediction: { choice, old: castOf(state).old } });
+    void this.#run((session) => goForward(state, session));
+  }
+
+  #explore({ state, travel }: Model): void {
+    this.#leave(isFinished(state) ? undefined : bookmarkOf(state, travel.branch ?? 1));
+    if (this.#pausedItself) queueMicrotask(() => this.do({ do: "play" }));
+  }
+
+  #leave(bookmark: Bookmark | undefined): void {
+    this.#isOn = false;
+    this.#save({ isOver: true, ...(bookmark && { bookmark }) });
+  }
+
+  #resume(): void {
+    const { bookmark, ...rest } = this.#progress;
+    if (bookmark === undefined) return;
+    void this.#run(async (session) => {
+      await returnTo(bookmark, session);
+      this.#progress = rest;
+      this.#isOn = this.#wantsFocus = true;
+      this.raise({ kind: "dismiss" });
+    });
+  }
+
+  #save(change: Progress): void {
+    this.#progress = { ...this.#progress, ...change };
+    saveProgress(this.#progress);
+  }
+
+  async #run(steps: (session: Session) => Promise<void>): Promise<void> {
+    if (this.#isBusy) return;
+    this.toggleAttribute("data-busy", true);
+    this.#pausedItself = false;
+    this.raise({ kind: "viewpoint", server: undefined });
+    this.raise({ kind: "go" });
+    const send: Session["send"] = (command) =>
+      new Promise((resolve, reject) => {
+        const done = (accepted?: boolean): void =>
+          accepted && this.model ? resolve(this.model.state) : reject(new Error(`${command.do} failed`));
+        this.raise({ kind: "request", command, done });
+      });
+    // The page has already said why a command failed, and the button can be pressed again.
+    await steps({ send }).catch(() => undefined);
+    this.removeAttribute("data-busy");
+  }
+}
+
+function isFinished(state: State): boolean {
+  return movesMade(state) === script.length && isAtStop(state);
+}
+
+function hasDefaults(state: State): boolean {
+  const { servers, algorithm, preset } = setupOf(state);
+  const { preVote, checkQuorum } = state.options;
+  return servers === 5 && algorithm === "raft" && !preset && !preVote && !checkQuorum && state.broken.length === 0;
+}
