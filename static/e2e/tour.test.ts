@@ -83,7 +83,7 @@ test("the tour survives Play, a double click, a reload, Back and a detour", asyn
   await v.button("ui.tour.explore").click();
   await v.button("ui.undo.crash").waitFor();
   await v.page.locator("[data-take-tour]").dispatchEvent("click");
-  await main(v).getByText(words("ui.tour.elect.button")).waitFor();
+  await main(v).getByText(words("ui.tour.button.elect")).waitFor();
 });
 
 test("a tour that is left alone pauses, and goes on with the next click", async ({ visit }) => {

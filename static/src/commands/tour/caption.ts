@@ -25,9 +25,9 @@ export function captionOf(state: State, prediction: Prediction | undefined, { t,
   const [last, next] = [script[made - 1]?.name, script[made]?.name];
   const holes = { ...castOf(state), term: leading(state)?.currentTerm, ...(next ? {} : prediction) };
   if (last && !isAtStop(state))
-    return { title: t(`ui.tour.${last}.during`), text: t(`ui.tour.${last}.watch`), buttons: [t("ui.tour.skip")] };
-  const title = t(last ? `ui.tour.${last}.title` : "ui.front.title", holes);
-  const text = t(last ? `ui.tour.${last}.text` : "ui.tour.welcome", holes);
+    return { title: t(`ui.tour.during.${last}`), text: t(`ui.tour.watch.${last}`), buttons: [t("ui.tour.skip")] };
+  const title = t(last ? `ui.tour.title.${last}` : "ui.front.title", holes);
+  const text = t(last ? `ui.tour.text.${last}` : "ui.tour.welcome", holes);
   if (next === undefined)
     return {
       title,
@@ -35,6 +35,6 @@ export function captionOf(state: State, prediction: Prediction | undefined, { t,
       text,
       buttons: [],
     };
-  const buttons = next === "heal" ? ["x = 3", "x = 4", t("ui.tour.both")] : [t(`ui.tour.${next}.button`, holes)];
-  return { title, text, lead: first([`ui.tour.${next}.lead`], holes), buttons };
+  const buttons = next === "heal" ? ["x = 3", "x = 4", t("ui.tour.both")] : [t(`ui.tour.button.${next}`, holes)];
+  return { title, text, lead: first([`ui.tour.lead.${next}`], holes), buttons };
 }

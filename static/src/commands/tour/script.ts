@@ -13,7 +13,7 @@ import type { Command, Server, State } from "../../wire/protocol";
 export type Cast = Readonly<Record<"leader" | "first" | "neighbor" | "old", string>>;
 
 export type Move = {
-  /** The move's texts are ui.tour.NAME.*. */
+  /** The move's texts are ui.tour.*.NAME. */
   readonly name: "elect" | "write" | "crash" | "majority" | "restart" | "split" | "minority" | "commit" | "heal";
   /** What the story calls the move. */
   readonly deed?: Deed;
