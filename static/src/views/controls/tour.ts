@@ -112,7 +112,7 @@ export class Tour extends View {
     const isEnd = buttons.length === 0;
     const main = isEnd
       ? html`<a class="press main" href=${address("/lessons#new")}>${t("ui.next.course.continue")}</a>`
-      : buttons.map((label, i) => button({ label, press: () => this.#forward(i) }, "main"));
+      : buttons.map((label, i) => button({ label, press: () => this.#forward(i) }, "main", isSingle));
     const explore = (): void => {
       this.#explore(this.model ?? model);
       this.raise({ kind: "viewpoint", server: undefined });
@@ -194,6 +194,11 @@ export class Tour extends View {
     await steps({ send }).catch(() => undefined);
     this.removeAttribute("data-busy");
   }
+}
+
+/** A double tap would skip a caption. */
+function isSingle({ detail }: PointerEvent): boolean {
+  return detail !== 2;
 }
 
 function isFinished(state: State): boolean {

@@ -20,6 +20,7 @@ test("a pause suggests the messages in flight, even before anything else was tri
   const busy = { ...led, messages: [{} as State["messages"][number]] };
   assert.equal(nextHint(busy, []), "server");
   assert.equal(nextHint(busy, [], true), "message");
+  assert.equal(nextHint({ ...busy, messages: [] }, ["server", "split"], true), undefined);
   assert.equal(nextHint(busy, ["message"], true), "server");
 });
 
