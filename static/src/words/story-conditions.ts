@@ -145,10 +145,10 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     return String(then?.servers.filter((one) => one.Up && !one.Frozen && lacks(one)).map(({ Name }) => Name));
   };
 
-  const roles: Verdicts<"wasLeader" | "wasCandidate" | "absent"> = {
+  const roles: Verdicts<"wasLeader" | "wasCandidate" | "follower"> = {
     wasLeader: () => chapter.some((then) => then.leader === claim.server),
     wasCandidate: () => runs(named(claim.server, before)),
-    absent: () =>
+    follower: () =>
       run.moments.filter((then) => then.seq < now.seq && named(claim.server, then)?.Up).at(-1)?.leader === claim.server,
   };
   const lines: Verdicts<LineKind> = {

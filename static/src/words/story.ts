@@ -21,6 +21,8 @@ export type ToldLine = {
   readonly event?: Event;
   /** A long story folds it away first. */
   readonly isMinor?: boolean;
+  /** It explains why a write is in the logs twice, or late, so it is never folded away. */
+  readonly isRetry?: boolean;
 };
 
 export type ToldStory = {
@@ -90,7 +92,7 @@ export function paragraph(sentences: readonly (string | undefined)[]): string {
   return sentences.filter(Boolean).join(" ").replaceAll("。 ", "。");
 }
 
-const minor: readonly LineKind[] = ["appended", "retry", "duplicate", "caughtUp", "absent", "futile"];
+const minor: readonly LineKind[] = ["appended", "duplicate", "caughtUp", "absent", "futile"];
 
 function tellLine(line: Line, words: Translator): ToldLine {
   const { kind, event, role } = line;
@@ -101,6 +103,7 @@ function tellLine(line: Line, words: Translator): ToldLine {
     ...parted(paragraph([text, role && phrase(role, words, `ui.story.${role.kind}`)])),
     event,
     isMinor: minor.includes(kind),
+    isRetry: kind === "retry",
   };
   if (kind.startsWith("overwritten") || kind === "stranded") return { ...told, look: "fault" };
   return { ...told, look: isRecovery(event) ? "recovery" : event.kind === "sent" ? "client" : tone(event) };

@@ -31,8 +31,8 @@ export function followDeeds(plot: Plot, step: Step): Plot {
 
 /** The leader or candidate that a fault hit, or the old leader that restarts. Other lines name the leader themselves, or aren't about its role. */
 function roleOf(plot: Plot, { kind, servers }: Claim<Deed>, { event, before }: Step): Line["role"] {
-  if (event.kind === "restarted" && plot.crashedAsLeader.includes(event.server))
-    return { kind: "absent", server: event.server };
+  if (event.kind === "restarted" && plot.crashedAsLeader.includes(event.server) && event.role !== "learner")
+    return { kind: "follower", server: event.server };
   const isFault = /^(crash|freeze|split|remove)$/.test(kind) || /^(disk|drift|link|wiped)$/.test(event.kind);
   if (!isFault) return undefined;
   const hit = servers ?? (event.kind === "link" ? [event.from, event.to] : "server" in event ? [event.server] : []);

@@ -42,7 +42,7 @@ const deciding: Partial<Record<Headline, readonly LineKind[]>> = {
   mismatch: ["mismatch", "expired"],
   reading: ["readBlocked"],
   unanswered: ["readBlocked"],
-  committed: ["retried", "inherited", "committed"],
+  committed: ["retried", "inherited", "retry", "committed"],
   overwrittenRetried: ["retried"],
   unseated: ["steppedDown"],
   unstable: ["steppedDown"],
@@ -71,7 +71,9 @@ export function withPoint(plot: Plot, ending: Ending): Pointed {
   const news = ending.remarks.filter(({ kind }) => !fillers.includes(kind));
   const yields: readonly Remark[] = headline.kind === "committed" ? ["down"] : surroundings;
   const remark = news.find(({ kind }) => !line || !yields.includes(kind));
-  const point = remark ?? line ?? ending.remarks[0] ?? plot.lines.at(-1);
+  const isRoutine = !ending.isSurprise && ["behind", "caughtUp", "stillLed"].includes(headline.kind);
+  const comeback = isRoutine ? plot.lines.find(({ role }) => role?.kind === "follower") : undefined;
+  const point = remark ?? comeback ?? line ?? ending.remarks[0] ?? plot.lines.at(-1);
   return { ...ending, point, remarks: ending.remarks.filter((one) => one === point || news.includes(one)) };
 }
 

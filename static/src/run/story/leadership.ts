@@ -60,7 +60,7 @@ function timeOut(plot: Plot, event: EventOf<"timerFired">, state: State): Plot {
     plot.leaderCrashed !== undefined &&
     !plot.lines.some(
       ({ kind, servers, role }) =>
-        (kind.startsWith("crash") || role?.kind === "absent") && servers?.includes(plot.won?.server ?? ""),
+        (kind.startsWith("crash") || role?.kind === "follower") && servers?.includes(plot.won?.server ?? ""),
     );
   return isUnexplained ? say(next, { kind: "absent", server: plot.won?.server, event }) : next;
 }

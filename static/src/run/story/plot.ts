@@ -31,7 +31,7 @@ export type Line = Claim<LineKind> & {
   readonly event: Event;
   readonly isDeed?: boolean;
   /** The role that made an action interesting. */
-  readonly role?: Claim<"wasLeader" | "wasCandidate" | "absent"> | undefined;
+  readonly role?: Claim<"wasLeader" | "wasCandidate" | "follower"> | undefined;
 };
 
 export type Position = Pick<Entry, "index" | "term">;

@@ -119,7 +119,9 @@ export function kept({ won, isUnsafe, lacked = [] }: Plot, request: Request, sta
 
 /** What ended a split vote (§5.2). */
 export function tiebreak(plot: Plot, { electionTimeout: [least, most] }: State, leader: Server): Said {
-  const { term = Infinity, event } = lineOf(plot, "splitVote") ?? {};
+  const { term = Infinity, event, servers = [] } = lineOf(plot, "splitVote") ?? {};
+  // A rival with an outdated log would have lost with any timeout.
+  if (lineOf(plot, "denied") || servers.some((rival) => plot.lacked?.includes(rival))) return undefined;
   const wasForced = plot.lines.some((line) => line.kind === "timeout" && line.event.seq > (event?.seq ?? 0));
   const isTrue = least < most && term < leader.currentTerm && plot.winners.length === 1 && !wasForced;
   return isTrue ? { kind: "tiebreak", leader: leader.server } : undefined;

@@ -177,8 +177,10 @@ function retry(plot: Plot, event: EventOf<"retry">): Plot {
   const request = plot.requests.find(({ id }) => id === event.id);
   if (request === undefined || request.committed || event.reason === "registered") return plot;
   const next = update(plot, request, { sentTo: event.peer, proof: undefined });
-  // Only the story of the request itself has room for its search for the leader.
-  if (request.invoked !== plot.acted || told(plot, "retry", "redirected", "readBlocked").includes(request)) return next;
+  // Only the story of the request itself, or of the crash that it was lost in, has room for its search for the leader.
+  const wasLost = event.reason === "timeout" && plot.lines.some(({ kind }) => kind === "crashLeader");
+  const isOwn = request.invoked === plot.acted || wasLost;
+  if (!isOwn || told(plot, "retry", "redirected", "readBlocked").includes(request)) return next;
   const kind = event.reason === "timeout" ? "retry" : "redirected";
   return say(next, { kind, server: request.sentTo, requests: [request], event });
 }

@@ -58,7 +58,8 @@ export class Narration extends View {
     const earlier = lines.filter((line) => line !== point);
     const later = pager()?.laterLines?.(model) ?? [];
     const major = earlier.filter((line) => earlier.length <= mostLines || !line.isMinor);
-    const shown = [earlier[0], ...major.slice(1 - mostLines)];
+    const retry = major.filter((line) => line.isRetry).slice(0, 1);
+    const shown = [earlier[0], ...[...major.filter((line) => line !== retry[0]), ...retry].slice(1 - mostLines)];
     const hidesLines = earlier.length > mostLines || later.length > 0;
     // Only the last text explains its terms, so that the story stays easy to read.
     const parts = point?.parts ?? (point ? [{ text: point.text }] : []);
