@@ -75,7 +75,7 @@ test("a wide message that is paused anywhere on its way is clear of the servers"
     const taken = servers.map((at) => circle(at, on.radius + 4));
     for (const from of names(5)) {
       for (let shown = 0; shown <= 100; shown += 10) {
-        const model = { state: state({ now: shown }), shown, words } as Model;
+        const model = { state: state({ now: shown }), shown, words, motion: true } as Model;
         const reply = { id: 1, type: "ClientReply", outcome: "notLeader", from, to: "C1", sent: 0, arrives: 100 };
         const [stack] = uncover(traffic(on, [reply], shown, true), on, taken, model);
         assert.ok(

@@ -14,6 +14,8 @@ export function boxOf({ at, front }: Pick<Stack, "at" | "front">, model: Model):
   return text === "" ? boxAround(at, 10, 10) : boxAround(at, widthFor(front, model) + 2, 27);
 }
 
+const allSteps = Array.from({ length: 21 }, (_, i) => i / 20);
+
 /** How far a message may step off its path if it's too wide for the room between two servers. */
 const sidesteps = [0, 14, -14, 28, -28, 42, -42];
 
@@ -35,7 +37,7 @@ export function settle(
     let best = { stack, cost: Infinity };
     // A message that gets lost must not be drawn past the point where it does.
     const end = limit ?? (front.dies === undefined ? 1 : 0.5);
-    const steps = Array.from({ length: 21 }, (_, i) => i / 20).filter((step) => step <= end);
+    const steps = allSteps.filter((step) => step <= end);
     const angle = (route.degrees * Math.PI) / 180;
     for (const aside of model.state.cuts.length === 0 || route.bend ? sidesteps : [0]) {
       if (Math.abs(aside) >= best.cost) break;
@@ -56,11 +58,25 @@ export function settle(
   });
 }
 
-/** The playground only moves the messages that are partly hidden, so that the others move with each step. A crowd stays as it is. */
+/**
+ * The playground keeps each message to the stretch of its path where it's in full view, so that it still moves with each step.
+ * Only one that is hidden there too settles elsewhere. A crowd stays as it is.
+ */
 export function uncover(stacks: readonly Stack[], on: Stage, taken: readonly Shape[], model: Model): readonly Stack[] {
   if (isCrowd(stacks, on)) return stacks;
-  const hidden = stacks.filter((stack) => taken.some((shape) => depth(boxOf(stack, model), shape) > 0));
-  const unmoved = stacks.filter((stack) => !hidden.includes(stack));
+  const isHidden = (box: Box): boolean => taken.some((shape) => depth(box, shape) > 0);
+  const inView = stacks.map((stack) => {
+    const route = routeOf(on, stack.front.from, stack.front.to);
+    if (route === undefined || stack.limit !== undefined || !model.motion) return stack;
+    const { width, height } = boxOf(stack, model);
+    const free = allSteps.filter((step) => !isHidden(boxAround(route.at(step), width, height)));
+    const [first = 0, last = 1] = [free[0], free.at(-1)];
+    return { ...stack, ...along(route, first + ((last - first) * stack.way) / route.length) };
+  });
+  // Messages that leave a server together would hide each other.
+  const isLeaving = ({ front }: Stack): boolean => model.motion && front.sent === model.state.now;
+  const hidden = inView.filter((stack) => isLeaving(stack) || isHidden(boxOf(stack, model)));
+  const unmoved = inView.filter((stack) => !hidden.includes(stack));
   const moved = settle(hidden, on, taken, model, unmoved);
-  return stacks.map((stack) => moved[hidden.indexOf(stack)] ?? stack);
+  return inView.map((stack) => moved[hidden.indexOf(stack)] ?? stack);
 }
