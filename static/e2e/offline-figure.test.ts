@@ -57,7 +57,7 @@ test("a reader goes through a figure in Chromium, and prints it @smoke", async (
     readable(await page.evaluate(painted), 5);
     assert.equal(await page.locator(".try").count(), 0, "there is no server for a live cluster");
     const captions: string[] = [];
-    do captions.push(await page.locator("#player [role=status]").innerText());
+    do captions.push((await page.locator("#player [data-current]").innerText()).trim());
     while (await toNextChapter(page));
     await page.waitForSelector(leader("S1"));
     assert.equal(captions.length, 5);

@@ -56,6 +56,8 @@ export class Picture {
     this.#outline = outlineOf(reels);
     this.#words = words;
     this.#hidden = hidden;
+    this.ring.toggleAttribute("inert", true);
+    this.table.isReadOnly = true;
   }
 
   draw(reel: Reel, place: Place, isMoving: boolean, selected: ServerName = ""): void {

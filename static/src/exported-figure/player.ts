@@ -3,7 +3,7 @@
 import { html, nothing, render, type TemplateResult } from "lit-html";
 import { live } from "lit-html/directives/live.js";
 
-import { button } from "../views/card";
+import { button, type Press } from "../views/card";
 import { pauseIcon, playIcon } from "../views/shared/icons";
 import { directionOf } from "../views/story/progress";
 import { type Place, pastOf, type Recording, Reel, type Tape } from "../views/story/reel";
@@ -34,6 +34,8 @@ export class Player {
   #isPlaying = false;
   /** Until the reader does something, the story plays only while it is in view. */
   #isUntouched = true;
+  /** A figure speaks only after a press, which in a class is the teacher's. */
+  #speaks = false;
   #isInView = false;
   #frame = 0;
   /** The URL of the reader's own cluster, while it replaces the story. */
@@ -66,6 +68,8 @@ export class Player {
     addEventListener("beforeprint", () => this.#drawStills());
     addEventListener("hashchange", () => this.#followLink());
     if (!this.#followLink()) this.#show({ index: 0, part: prefersCalm() ? 1 : 0 }, !prefersCalm());
+    this.#speaks = false; // opening a link to a chapter isn't a press
+    this.#render();
     const seen = (entries: IntersectionObserverEntry[]): void => {
       this.#isInView = (entries.at(-1)?.intersectionRatio ?? 0) >= 0.5;
       this.#show(this.#place, this.#isPlaying);
@@ -130,6 +134,7 @@ export class Player {
   /** Carries out the reader's wish. */
   #go(place: Place, plays: boolean): void {
     this.#isUntouched = false;
+    this.#speaks = true;
     this.#show(place, plays);
   }
 
@@ -256,16 +261,35 @@ export class Player {
     return html`
       ${this.#switch && this.#switchView(this.#switch.label, this.#switch.isOn !== this.#isFlipped)}
       <figure>
-        <div class="picture" role="img" aria-label=${description} @click=${this.#pointed} @pointermove=${this.#pointed}>
-          <div class="cluster-picture" inert>${this.#picture.ring}${this.#picture.table}</div>
+        <div class="picture" @click=${this.#pointed} @pointermove=${this.#pointed}>
+          <div role="img" aria-label=${description}></div>
+          <div class="cluster-picture">${this.#picture.ring}${this.#picture.table}</div>
         </div>
         <figcaption>
           ${this.#sides.flatMap((side) => side.captions).map((one) => captionView(one, one === caption))}
-          <span class="unseen" role="status">${this.#waits ? captionText(caption) : caption.action}</span>
         </figcaption>
       </figure>
       ${this.#controls()}
+      <p class="unseen" aria-live="polite" aria-atomic="true">${this.#speaks ? this.#announcement(caption) : nothing}</p>
     `;
+  }
+
+  /** Like a card, a chapter is announced once, with the next action. Its outcome waits until the picture shows it. */
+  #announcement(caption: Caption): string {
+    if (!this.#waits && (caption.headline || caption.detail)) return "";
+    const action = this.#nextAt({ ...this.#place, part: 1 }).label;
+    const { t } = this.#words;
+    const isObvious = action === t("ui.storyPage.next") || this.#role === "student";
+    return isObvious ? captionText(caption) : `${captionText(caption)} ${t("ui.announce.next", { action })}`;
+  }
+
+  #nextAt(place: Place): Press {
+    const { t } = this.#words;
+    const { reel } = this.#side;
+    if (place.index === reel.end.index && place.part === 1)
+      return { label: t("ui.storyPage.replay"), press: () => this.#start(0) };
+    const server = place.part === 1 || this.#loops ? reel.page(place).victim : undefined;
+    return { label: server ? t("ui.storyPage.crash", { server }) : t("ui.storyPage.next"), press: () => this.#move(1) };
   }
 
   #switchView(label: string, isOn: boolean): TemplateResult {
@@ -278,10 +302,6 @@ export class Player {
     const { index, part } = this.#place;
     const [{ live: url }, { theme }] = [document.body.dataset, document.documentElement.dataset];
     const isOver = index === reel.end.index && part === 1;
-    const server = this.#waits ? reel.page(this.#place).victim : undefined;
-    const next = isOver
-      ? { label: t("ui.storyPage.replay"), press: () => this.#start(0) }
-      : { label: server ? t("ui.storyPage.crash", { server }) : t("ui.storyPage.next"), press: () => this.#move(1) };
     const takeOver = (): void =>
       this.#setLive(`${url}&at=${reel.momentAt(this.#place)}&theme=${theme}${this.#isFlipped ? "&flipped=1" : ""}`);
     const [play, back] = [t(this.#isPlaying ? "ui.pause" : "ui.play"), t("ui.storyPage.back")];
@@ -297,12 +317,12 @@ export class Player {
         <button class="press toggle-play" type="button" aria-label=${play} title=${play} @click=${() => this.#togglePlay()}>${this.#isPlaying ? pauseIcon : playIcon}</button>
         ${url && this.#role === null ? button({ label: t("ui.storyPage.try"), press: takeOver }, "try") : nothing}
         <button class="press back" type="button" aria-label=${back} title=${back} aria-disabled=${index === 0 ? "true" : nothing} @click=${() => this.#move(-1)}>‹</button>
-        ${button(next, isOver ? "next" : "next main")}
+        ${button(this.#nextAt(this.#place), isOver ? "next" : "next main")}
       </div>
     `;
   }
 }
 
 function captionView({ action, headline, detail }: Caption, isCurrent: boolean): TemplateResult {
-  return html`<p aria-hidden="true" ?data-current=${isCurrent}>${action} <span class="outcome"><b>${headline}</b> ${detail}</span></p>`;
+  return html`<p ?data-current=${isCurrent}>${action} <span class="outcome"><b>${headline}</b> ${detail}</span></p>`;
 }

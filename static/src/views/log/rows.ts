@@ -148,7 +148,7 @@ export function valueFact(state: State, key: string, isLarge: boolean, { t }: Tr
       const { text, look } = values.get(server) ?? {};
       return text === undefined
         ? undefined
-        : html`<span class="applied-value" data-of=${server} data-look=${look} title=${text}>${text}</span>`;
+        : html`<span class="applied-value" translate="no" data-of=${server} data-look=${look} title=${text}>${text}</span>`;
     },
   };
 }

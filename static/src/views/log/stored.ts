@@ -22,6 +22,8 @@ const lowestTarget = { finger: 44, mouse: 24 };
 export class Stored extends TableView {
   /** Shows the table in place of the ring, where only one of them fits. A story's chapter can ask for that. */
   isMain = false;
+  /** In a story, the table has no menus. Nor can it be unfolded, so a folded one remains for screen readers. */
+  isReadOnly = false;
   #box: Size | undefined;
   /** The place and size that the table last had, and in which box. */
   #placed: { readonly key: string; readonly box: Size | undefined } | undefined;
@@ -100,6 +102,8 @@ export class Stored extends TableView {
     const isCramped = place === "beside" && box.width - width * zoom < 340 && box.height < 400;
     this.parentElement?.toggleAttribute("data-cramped", isCramped);
     this.parentElement?.toggleAttribute("data-lines", subject.marks.lines.length > 0);
+    if (this.isReadOnly && isFolded && !isAlone)
+      return html`<div class="unseen">${this.#table(subject, layout, zoom, focused)}</div>`;
     return html`${!isFolded || isAlone ? this.#table(subject, layout, zoom, focused) : nothing}${isFolded ? fold : nothing}`;
   }
 
@@ -116,7 +120,8 @@ export class Stored extends TableView {
     const sheet = sheetOf(subject, layout, focused);
     const { columns } = sheet;
     const isControl = fit.row >= (matchMedia("(pointer: coarse)").matches ? lowestTarget.finger : lowestTarget.mouse);
-    const controls = isControl && { onCell: this.onCell, grid: { cursor: this.cursorIn(model, columns) } };
+    const controls = isControl &&
+      !this.isReadOnly && { onCell: this.onCell, grid: { cursor: this.cursorIn(model, columns) } };
     const centerOf = (index: number): number | undefined => {
       const at = columns.findIndex((one) => one.index === index && !one.hides);
       return at < 0

@@ -95,7 +95,7 @@ export function logTable(table: LogTable): TemplateResult {
   };
   const inGrid = grid && report;
   const head = ({ index, head, look, width }: Partial<Column>): TemplateResult =>
-    html`<th scope="col" class=${look ?? nothing} width=${width ?? nothing} aria-colindex=${window && index ? index + 1 : nothing}>${head ?? index}</th>`;
+    html`<th scope="col" class=${look ?? nothing} width=${width ?? nothing} aria-hidden=${head === "" ? "true" : nothing} aria-colindex=${window && index ? index + 1 : nothing}>${head ?? index}</th>`;
   return html`
     <table class="log-table ${table.look}" role=${grid ? "grid" : nothing} aria-label=${table.label}
       aria-colcount=${window ? window.columns + 1 : nothing} @click=${report} @keydown=${inGrid} @focusin=${inGrid} @contextmenu=${inGrid}>
@@ -164,7 +164,7 @@ function drawRow(row: Row, { columns, extras = [], fills, window, grid }: LogTab
 
 /** The name at the start of a row looks like its server on the ring. */
 export function serverChip({ name, role, status = "up", stale }: ServerLook): TemplateResult {
-  return html`<b class="server-chip ${role ?? "learner"} ${status} ${stale ? "stale" : ""}">${name}</b>`;
+  return html`<b class="server-chip ${role ?? "learner"} ${status} ${stale ? "stale" : ""}" translate="no">${name}</b>`;
 }
 
 /** The classes that give an entry its look. */
@@ -178,6 +178,6 @@ export function entryBox(cell: Cell): TemplateResult {
   const { label, above, text = cell.term, pressed = false, press } = cell;
   const look = `log-entry ${entryLook(cell)} ${cell.look ?? ""}`;
   return press === undefined
-    ? html`<span class=${look} ?data-pressed=${pressed} role="img" aria-label=${label}><small>${above}</small> <b>${text}</b></span>`
-    : html`<button class=${look} type="button" ?data-pressed=${pressed} aria-pressed=${pressed} aria-label=${label} @click=${press}><small>${above}</small> <b>${text}</b></button>`;
+    ? html`<span class=${look} ?data-pressed=${pressed} role="img" aria-label=${label}><small>${above}</small> <b translate="no">${text}</b></span>`
+    : html`<button class=${look} type="button" ?data-pressed=${pressed} aria-pressed=${pressed} aria-label=${label} @click=${press}><small>${above}</small> <b translate="no">${text}</b></button>`;
 }

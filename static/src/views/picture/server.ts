@@ -49,7 +49,7 @@ export function serverShape(
       ${role === "leader" ? svg`<circle class="inner" r=${inner - 3.5} />` : nothing}
       ${status === "crashed" ? svg`<path class="cracks" transform="scale(${inner / 36})" d="M-24-24L24 24M24-24L-24 24" />` : nothing}
       ${server.around}
-      <text class="name" y=${detail === "" ? 6 : small ? -2.5 : -3}>${name}</text> <text class="term" y=${small ? 11 : 15}>${detail}</text>
+      <text class="name" translate="no" y=${detail === "" ? 6 : small ? -2.5 : -3}>${name}</text> <text class="term" y=${small ? 11 : 15}>${detail}</text>
     </g>`;
 }
 

@@ -109,7 +109,7 @@ export class Ring extends View {
     const servers = this.#standings.of(model, on);
     const heal = state.cuts.length > 0 && whyNot({ do: "healAll" }, model) === undefined ? this.#heal : undefined;
     // Between two events only timers and messages move, and they aren't in the template. A scene's notes follow them.
-    const rendered = [...this.#inputsBesidesTime(model), heal, ...servers];
+    const rendered = [...this.#inputsBesidesTime(model), heal, still && model.shown, ...servers];
     if (scene === undefined && on === this.#drawnOn && same(rendered, this.#rendered)) return noChange;
     this.#rendered = rendered;
     this.#annotator ??= staging.ring?.();
@@ -143,7 +143,7 @@ export class Ring extends View {
         ${state.waiting && svg`<g class="captions"><text class="caption" x=${box.x + box.width / 2} y=${box.y + box.height - 4}>${words.t("ui.ring.inLine", { n: state.waiting.length })}</text></g>`}
         <line class="pull" visibility="hidden" />
         <g class="servers ${phaseOf(state) === "waits" ? "" : "decided"} ${state.cuts.length > 0 ? "split" : ""}">
-          ${servers.map((one) => guard([one, one.server.server === model.selected, scene], () => drawServer(model, on, one)))}
+          ${servers.map((one) => guard([one, one.server.server === model.selected, scene, still && model.shown], () => drawServer(model, on, one)))}
         </g>
         <g class="server-labels" aria-hidden="true">${servers.map((one) => guard([one], () => one.label && serverLabel(one.server.server, one.label, one.at, on.radius)))}</g>
         <g class="badges" aria-hidden="true">${guard([staging.badges, ...servers], () => servers.map(({ server, condition, at }) => staging.badges?.(server.server, condition, at, on)))}</g>

@@ -25,7 +25,7 @@ export function drawServer(model: Model, on: Stage, standing: Standing): Templat
   const usual = describe(server, condition, words, "");
   const name =
     term === "" || usual.startsWith(`${server.server} ${term}`) ? usual : describe(server, condition, words, term);
-  const label = [name, ...(turn ? [turn[0]] : [])].join(words.t("ui.ring.comma"));
+  const label = [name, ...(turn ? [turn[0]] : []), ...timeLeft(server, model)].join(words.t("ui.ring.comma"));
   const look = {
     name: server.server,
     role: server.role,
@@ -44,6 +44,13 @@ export function drawServer(model: Model, on: Stage, standing: Standing): Templat
         : nothing,
   };
   return serverShape(look, { at, radius: on.radius, small }, opener({ kind: "server", server: server.server }));
+}
+
+/** What the timer's arc shows. While the clock runs, a screen reader would read the changing name again and again. */
+function timeLeft({ role, status, timers }: Server, { playing, looking, shown, hidden, words }: Model): string[] {
+  const timer = timers["election"];
+  if (!timer || role === "leader" || status !== "up" || (playing && !looking) || hidden?.includes("timers")) return [];
+  return [words.t("ui.ring.timeLeft", { left: Math.max(0, Math.ceil((timer.deadline - shown) / 1000)) * 1000 })];
 }
 
 /** Term 0 means that nothing has happened yet, so a newcomer's first picture has only names. */
