@@ -30,7 +30,7 @@ const SENDING: Readonly<Record<string, number>> = {
   "web/ui/assignment_entry.templ": 5, // an extension; merging; opening a run; a new link; renaming
   "static/src/assignment.ts": 1, // what the settings add up to (in grading.test.ts)
   "web/ui/class.templ": 4, // a class's code; a cluster that the class is to come to; a second class, for which it comes there or ends
-  "web/ui/error.templ": 1, // a link to a run that ended differently, opened anyhow
+  "web/ui/error.templ": 2, // a link to a run that ended differently, opened anyhow; retrying a form (without TLS in the Go tests only)
   "web/ui/lessons.templ": 1, // a lesson's Begin, and that of each step
   "web/ui/progress.templ": 4, // a personal code; continuing a lesson; its certificate; deleting the record
   "static/src/lesson/saved.ts": 1, // saving progress
