@@ -11,6 +11,8 @@ export type Style = {
   readonly isLarge: boolean;
   /** In a row that is high enough, a small entry has its term above its command too. */
   readonly isStacked?: boolean;
+  /** Configurations before this index are abbreviated, unless they matter. */
+  readonly briefBefore?: number;
   /**
    * Large entries show their term unless terms are `hidden`. Small ones show it in the columns that matter, or everywhere
    * if terms `decide` the outcome. With `all`, so do no-ops, and with `only`, entries show nothing else.
@@ -23,13 +25,15 @@ const widestSmall = 132;
 export type Content = Pick<Cell, "above" | "text" | "sliver">;
 
 /** A no-op is a sliver, unless it `matters`. */
-export function contentOf(entry: Entry, { isLarge, terms }: Style, matters: boolean, words: Translator): Content {
+export function contentOf(entry: Entry, style: Style, matters: boolean, words: Translator): Content {
+  const { isLarge, terms, briefBefore = 0 } = style;
   const { t } = words;
   // A follower that skips the consistency check fills a hole with no-ops of term 0.
   if (entry.type === "gap" || (entry.type === "noop" && entry.term === 0)) return { text: "", sliver: !matters };
   const short = t("ui.log.shortTerm", entry);
   if (terms === "only") return { text: short };
   if (entry.type === "noop" && terms !== "all" && !matters) return { text: "", sliver: true };
+  if (entry.type === "config" && entry.index < briefBefore && !matters) return { text: "…" };
   if (!isLarge) {
     const whole = entry.type === "config" ? configText(entry, words) : entryText(entry, words);
     // A compare-and-set that doesn't fit loses its condition, not its effect.

@@ -20,7 +20,9 @@ export function glide(ring: Element, table: Element, from: DOMRect, isBelow: boo
     margin: `${top - to.top}px ${to.right - right}px ${to.bottom - bottom}px ${left - to.left}px`,
   });
   ring.animate([frame(from), frame(to)], timing);
-  table.animate({ transform: [isBelow ? `translateY(${y}px)` : `translateX(${x}px)`, "none"] }, timing);
+  // On a busy page, a transform would run ahead of the ring and cover it.
+  const offset = isBelow ? { top: [`${y}px`, "0px"] } : { left: [`${x}px`, "0px"] };
+  table.animate({ position: ["relative", "relative"], ...offset }, timing);
   table.parentElement?.animate({ overflow: ["clip", "clip"] }, timing);
 }
 

@@ -129,12 +129,20 @@ export function optionsFor(
   const canShowPattern = variety > 1 && entries.every(({ type }) => type !== "config");
   // A lesson about a pattern of terms needs those more than the commands, as in the figures of the paper.
   const commands = canShowPattern && variety > 2 && terms === "all" ? [] : [narrow, { ...narrow, facts: needed }];
+  const plain = small("hidden", needed);
+  // Older configurations give way, so that the newer ones can be read.
+  const configs = new Set(entries.flatMap(({ type, index }) => (type === "config" ? index : [])));
+  const brief = [...configs]
+    .sort((a, b) => a - b)
+    .map((briefBefore) => ({ ...plain, style: { ...plain.style, briefBefore } }));
   return {
     roomy: [large, small(terms, all), ...(variety > 1 ? [small(terms, usual)] : [{ ...narrow, facts: all }])],
     narrow,
-    terse: [...commands, small("hidden", needed), small(canShowPattern ? "only" : "hidden", needed)].filter(
-      ({ style }) => style.terms !== "hidden" || commands.length > 0,
-    ),
+    terse: [
+      ...commands,
+      ...(commands.length > 0 ? [plain] : []),
+      ...(canShowPattern ? [small("only", needed)] : brief),
+    ],
   };
 }
 
