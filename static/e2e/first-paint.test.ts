@@ -58,28 +58,26 @@ for (const viewport of sizes) {
     const v = await stage.visit(session.url, { viewport });
     const { page } = v;
     await page.locator('[data-table="none"]').waitFor();
-    // The test moves the animations by itself, so it doesn't depend on the frame rate.
-    await page.evaluate(() => {
-      const { animate } = Element.prototype;
-      Element.prototype.animate = function (...args) {
-        const animation = animate.apply(this, args);
-        animation.pause();
-        return animation;
+    const places = await page.locator("pg-ring").evaluateHandle((ring) => {
+      const all: number[][][] = [];
+      const record = (): void => {
+        const boxes = [...ring.querySelectorAll(".servers .disc")].map((one) => one.getBoundingClientRect());
+        all.push(boxes.map(({ x, y }) => [x, y]));
       };
+      return new Promise<typeof all>((resolve) => {
+        new ResizeObserver(() => {
+          record();
+          resolve(all);
+        }).observe(ring);
+      });
     });
-    const at = async (ms: number): Promise<number[][]> => {
-      await page.evaluate(async (ms) => {
-        for (const one of document.getAnimations()) if (one.playState === "paused") one.currentTime = ms;
-        await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-      }, ms);
-      return discs(page, "pg-ring .servers .disc");
-    };
-    const before = await at(0);
     await session.act({ do: "write", key: "x", value: "1" });
     await page.locator(".stored").waitFor({ state: "attached" });
-    const [start, middle, end] = [await at(0), await at(150), await at(1000)];
-    assert.ok(shiftOf(before, start) <= 2, `the ring jumps by ${shiftOf(before, start)} px`);
-    assert.ok(shiftOf(start, middle) > 5 && shiftOf(middle, end) > 5);
+    await page.waitForFunction(() => document.querySelector("pg-ring")?.getAnimations().length === 0);
+    const [frames, end] = [await places.jsonValue(), await discs(page, "pg-ring .servers .disc")];
+    const step = Math.max(...frames.map((frame, i) => shiftOf(frame, frames[i - 1] ?? frame)));
+    const way = shiftOf(frames[0] ?? [], frames.at(-1) ?? []);
+    assert.ok(step < 0.7 * way, `the ring moves ${step} of ${way} px in one frame`);
 
     v.watch.expect(/Failed to load resource: net::ERR_FAILED/);
     await page.route("**/app.js", async (route) => route.abort());

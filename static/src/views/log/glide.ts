@@ -2,6 +2,9 @@
 
 const timing = { duration: 300, easing: "ease-in-out" } as const;
 
+/** A longer frame counts as this long, so that the ring glides on a slow device too. */
+const longestFrameMs = 60;
+
 /**
  * The ring is already in its new place. It goes back to the box that it came `from`, with margins that make up the
  * difference, so that nothing around it moves. It redraws itself for each size on the way, and the table follows its edge.
@@ -19,11 +22,25 @@ export function glide(ring: Element, table: Element, from: DOMRect, isBelow: boo
     height: `${height + hint}px`,
     margin: `${top - to.top}px ${to.right - right}px ${to.bottom - bottom}px ${left - to.left}px`,
   });
-  ring.animate([frame(from), frame(to)], timing);
   // On a busy page, a transform would run ahead of the ring and cover it.
   const offset = isBelow ? { top: [`${y}px`, "0px"] } : { left: [`${x}px`, "0px"] };
-  table.animate({ position: ["relative", "relative"], ...offset }, timing);
-  table.parentElement?.animate({ overflow: ["clip", "clip"] }, timing);
+  play([
+    ring.animate([frame(from), frame(to)], timing),
+    table.animate({ position: ["relative", "relative"], ...offset }, timing),
+    (table.parentElement ?? table).animate({ overflow: ["clip", "clip"] }, timing),
+  ]);
+}
+
+function play(animations: readonly Animation[], time = 0, since = performance.now()): void {
+  if (time >= timing.duration || animations.some(({ playState }) => playState === "finished")) {
+    for (const one of animations) one.finish();
+    return;
+  }
+  for (const one of animations) {
+    one.pause();
+    one.currentTime = time;
+  }
+  requestAnimationFrame(() => play(animations, time + Math.min(longestFrameMs, performance.now() - since)));
 }
 
 /** The ring's box without the line for its hint, which it only has in some places. */
@@ -32,5 +49,5 @@ export function drawingOf(ring: Element): DOMRect {
 }
 
 export function stopGlide(...parts: readonly (Element | null)[]): void {
-  for (const animation of parts.flatMap((part) => part?.getAnimations() ?? [])) animation.cancel();
+  for (const animation of parts.flatMap((part) => part?.getAnimations() ?? [])) animation.finish();
 }
