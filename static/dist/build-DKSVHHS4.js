@@ -1,1 +1,0 @@
-import{o as a}from"./chunk-I56JPLKH.js";import"./chunk-ILLZCDE4.js";import"./chunk-CHTACZRV.js";import"./chunk-VEDDXUS7.js";import"./chunk-FDVFGQMZ.js";import"./chunk-WA2OPGML.js";import"./chunk-F6ZDM5TF.js";import"./chunk-BVVJ6AW3.js";import"./chunk-2ZLG4TT4.js";import"./chunk-7GLM7VCO.js";export{a as open};

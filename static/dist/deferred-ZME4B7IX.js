@@ -1,1 +1,0 @@
-import{I as b,L as c,M as d,N as e}from"./chunk-CHTACZRV.js";import"./chunk-VEDDXUS7.js";import"./chunk-FDVFGQMZ.js";import{L as a}from"./chunk-F6ZDM5TF.js";import"./chunk-BVVJ6AW3.js";import"./chunk-2ZLG4TT4.js";import"./chunk-7GLM7VCO.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};
