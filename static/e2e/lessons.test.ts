@@ -31,7 +31,7 @@ test("a lesson continues at the card where it was left, in either language", asy
   await learner.playUntil(({ step, kind }) => step === "one" && kind === "result");
   const now = await learner.now();
   await page.goto(program.url);
-  await page.locator("pg-next button").first().waitFor({ state: "attached" });
+  await page.locator("pg-tour button").first().waitFor({ state: "attached" });
   await page.goto(`${program.url}/lessons/one-leader`);
   await learner.sees("result", "one");
   await page.locator("pg-language a").click();

@@ -100,3 +100,13 @@ test("a tour that is left alone pauses, and goes on with the next click", async 
   await advance(v, 2);
   await v.playing();
 });
+
+test("a script's action leads to free play too", async ({ visit }) => {
+  const v = await visit();
+  await slowDown(v);
+  await advance(v, 1);
+  await v.page.request.post(`${v.page.url()}/do`, { data: { do: "freeze", server: "S1" } });
+  await v.button("ui.tour.resume").click();
+  await shows(v, 1);
+  await v.server("S1", '[data-status="up"]').waitFor();
+});
