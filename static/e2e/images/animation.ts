@@ -7,10 +7,8 @@ import { join } from "node:path";
 import { open, type Studio } from "./studio";
 
 const maxBytes = 1_500_000;
-/** The shortest time between two frames, in milliseconds. With more frames, ImageMagick exceeds Debian's memory limit. */
-const frameMs = 200;
-/** The animation plays this many times as fast as the page. */
-const haste = 1.5;
+/** The cluster time between two frames, in µs. With more frames, ImageMagick exceeds Debian's memory limit. */
+const [busyStep, quietStep] = [2_000, 14_000];
 
 /** GIFs measure `delay` in hundredths of a second. */
 type Frame = { readonly png: Buffer; readonly delay: number };
@@ -19,16 +17,23 @@ export async function recordPlayground(studio: Studio): Promise<void> {
   const page = await open(studio, studio.program.url, { viewport: { width: 1040, height: 660 } });
   const frames: Frame[] = [];
   const rest = async (): Promise<void> => void frames.push({ png: await page.screenshot(), delay: 350 });
+  const send = (data: object): Promise<unknown> => page.request.post(`${page.url()}/do`, { data });
+  // Seeking from frame to frame gives the same animation on a slow machine.
   const filmUntil = async (selector: string): Promise<void> => {
-    for (let last = Date.now(); (await page.locator(selector).count()) === 0; last = Date.now()) {
-      const [png] = await Promise.all([page.screenshot(), page.waitForTimeout(frameMs)]);
-      frames.push({ png, delay: Math.round((Date.now() - last) / haste / 10) });
+    while ((await page.locator(selector).count()) === 0) {
+      frames.push({ png: await page.screenshot(), delay: 14 });
+      const { state } = await (await page.request.get(`${page.url()}/state`)).json();
+      await send({ do: "seek", at: state.now + (state.messages.length > 0 ? busyStep : quietStep) });
+      await page.waitForTimeout(250);
     }
   };
 
+  await page.locator('html[data-connection="open"]').waitFor();
+  await send({ do: "speed", x: 0.001 });
   await rest();
   for (const title of ["is the leader", "is committed", "took over"]) {
     await page.locator("pg-tour .main").click();
+    await page.locator('pg-tour:not([data-busy]) [data-kind="move"]').waitFor();
     await filmUntil(`pg-tour h2:has-text("${title}")`);
     await page.waitForTimeout(900);
     await rest();
@@ -51,5 +56,5 @@ async function writeGif(frames: readonly Frame[], file: string): Promise<void> {
     await rm(folder, { recursive: true });
   }
   const { size } = await stat(file);
-  if (size > maxBytes) throw new Error(`${file} has ${size} bytes, but the limit is ${maxBytes}; raise frameMs`);
+  if (size > maxBytes) throw new Error(`${file} has ${size} bytes, but the limit is ${maxBytes}; raise busyStep`);
 }
