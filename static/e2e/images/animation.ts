@@ -4,11 +4,12 @@ import { execFileSync } from "node:child_process";
 import { mkdtemp, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { State } from "../support/stream";
 import { open, type Studio } from "./studio";
 
 const maxBytes = 1_500_000;
 /** The cluster time between two frames, in µs. With more frames, ImageMagick exceeds Debian's memory limit. */
-const [busyStep, quietStep] = [2_000, 14_000];
+const [busyStep, quietStep] = [1_500, 10_000];
 
 /** GIFs measure `delay` in hundredths of a second. */
 type Frame = { readonly png: Buffer; readonly delay: number };
@@ -18,12 +19,14 @@ export async function recordPlayground(studio: Studio): Promise<void> {
   const frames: Frame[] = [];
   const rest = async (): Promise<void> => void frames.push({ png: await page.screenshot(), delay: 350 });
   const send = (data: object): Promise<unknown> => page.request.post(`${page.url()}/do`, { data });
+  const state = async (): Promise<State> => (await (await page.request.get(`${page.url()}/state`)).json()).state;
   // Seeking from frame to frame gives the same animation on a slow machine.
   const filmUntil = async (selector: string): Promise<void> => {
     while ((await page.locator(selector).count()) === 0) {
       frames.push({ png: await page.screenshot(), delay: 14 });
-      const { state } = await (await page.request.get(`${page.url()}/state`)).json();
-      await send({ do: "seek", at: state.now + (state.messages.length > 0 ? busyStep : quietStep) });
+      const { now, messages } = await state();
+      const isElection = (await page.locator('pg-ring [data-role="candidate"]').count()) > 0;
+      await send({ do: "seek", at: now + (isElection || messages.length > 0 ? busyStep : quietStep) });
       await page.waitForTimeout(250);
     }
   };
@@ -35,6 +38,7 @@ export async function recordPlayground(studio: Studio): Promise<void> {
     await page.locator("pg-tour .main").click();
     await page.locator('pg-tour:not([data-busy]) [data-kind="move"]').waitFor();
     await filmUntil(`pg-tour h2:has-text("${title}")`);
+    await send({ do: "seek", at: (await state()).now + 105_000 }); // every server has caught up
     await page.waitForTimeout(900);
     await rest();
   }
