@@ -97,7 +97,7 @@ export class ClassBar extends View {
     return html`
       <div class="strip">
         <button class="chip small join" type="button" title=${t("ui.class.code.show")} @click=${() => this.raise({ kind: "dialog", dialog: "class-code" })}>
-          <span class="unseen">${t("ui.class.code.show")} </span><b>${codeShown(room.code)}</b><span class="word" aria-hidden="true">${t("ui.class.code.big")}</span>
+          <span class="unseen">${t("ui.class.code.show")} </span><b>${codeShown(room.code)}</b><span class="word">${t("ui.class.code.big")}</span>
         </button>
         <button class="chip small" type="button" @click=${() => this.raise({ kind: "dialog", dialog: "class-roster" })}>${t("ui.class.followers", { n: room.followers })}</button>
         <span class="gap"></span>

@@ -9,7 +9,7 @@ import { isObject } from "../../wire/json";
 import { pageLanguage, presentFragment, publish } from "../../wire/story";
 import type { Model } from "../model";
 import { directionOf } from "../story/progress";
-import type { Poll } from "./poll";
+import type { View } from "../view";
 
 /** A teacher who drags the slider sends a place at most this often. */
 const paceMs = 200;
@@ -68,7 +68,7 @@ export class ClassStory {
   drawn(model: Model): void {
     const { room, status } = model;
     document.body.toggleAttribute("data-class-story", showsStory(model));
-    this.#host.querySelector<Poll>("pg-poll")?.draw(model);
+    this.#host.querySelector<View>("pg-poll")?.draw(model);
     const isTeacher = room?.role === "teacher";
     // "Show to a class" leads here, and names the story in the fragment.
     if (isTeacher && status === "open" && location.hash.startsWith(presentFragment)) {
