@@ -1,0 +1,61 @@
+// Keeps a page working after the browser has translated it.
+//
+// lit-html finds what it drew through comment nodes and their neighbors. Chrome's translator replaces text nodes with <font>
+// elements, and Firefox's merges an element's text nodes and drops its comments. So a translated element gets its own children
+// back at the moment lit-html reads one of its comments, which it does only to change something. The browser then translates the
+// new text, and all other text stays translated.
+
+/** What lit-html reads of a comment before it changes the document. */
+const links = ["nextSibling", "parentNode"] as const;
+
+const translated = new WeakSet<Node>();
+
+const isComment = (node: Node): boolean => node instanceof Comment;
+const isFont = (node: Node): boolean => node.nodeName === "FONT";
+
+export function surviveTranslation(): void {
+  new MutationObserver((records) => {
+    for (const { target, addedNodes, removedNodes } of records) {
+      if (!(target instanceof Element) || translated.has(target)) continue;
+      // lit-html removes comments too, but never an element's last one.
+      const lostComments = [...removedNodes].some(isComment) && ![...target.childNodes].some(isComment);
+      if (lostComments || [...addedNodes].some(isFont)) restoreOnUse(target, records);
+    }
+  }).observe(document, { subtree: true, childList: true, characterDataOldValue: true });
+}
+
+function restoreOnUse(parent: Element, records: readonly MutationRecord[]): void {
+  const children = childrenBefore(parent, records);
+  const comments = children.filter(isComment);
+  const restore = (): void => {
+    translated.delete(parent);
+    for (const comment of comments) for (const link of links) Reflect.deleteProperty(comment, link);
+    for (const node of [...parent.childNodes]) if (isFont(node) || node instanceof Text) node.remove();
+    // An element that is already in its place isn't moved, so it keeps the focus.
+    let next = parent.firstChild;
+    for (const node of children) {
+      if (node instanceof Text) node.data = records.find(({ target }) => target === node)?.oldValue ?? node.data;
+      if (node === next) next = node.nextSibling;
+      else parent.insertBefore(node, next);
+    }
+  };
+  for (const comment of comments) {
+    translated.add(parent);
+    for (const link of links) {
+      const get = (): Node | null => {
+        restore();
+        return comment[link];
+      };
+      Object.defineProperty(comment, link, { get, configurable: true });
+    }
+  }
+}
+
+function childrenBefore(parent: Element, records: readonly MutationRecord[]): Node[] {
+  const children: Node[] = [...parent.childNodes];
+  for (const change of records.filter(({ target }) => target === parent).reverse()) {
+    const at = change.previousSibling ? children.indexOf(change.previousSibling) + 1 : 0;
+    children.splice(at, change.addedNodes.length, ...change.removedNodes);
+  }
+  return children;
+}
