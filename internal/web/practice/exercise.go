@@ -45,6 +45,9 @@ type request struct {
 	Seen    []string        `json:"seen"`
 	Studied []practice.Idea `json:"studied"`
 	Missed  *miss           `json:"missed"`
+	// Lesson names the built-in lesson that the exercise closes. Easier is set after two misses in a row.
+	Lesson string `json:"lesson"`
+	Easier bool   `json:"easier"`
 	// Rung says how to ask an exercise of break-it. With After, Ladder lets the server choose the rung.
 	Rung   string  `json:"rung"`
 	Ladder *ladder `json:"ladder"`

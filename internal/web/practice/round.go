@@ -34,15 +34,19 @@ func (in request) fresh(ctx context.Context, p *i18n.Printer) (best *practice.Ex
 		return nil, err
 	}
 	var lowest []int
-	ids := in.candidates(m)
-	for _, id := range ids[:min(len(ids), maxGenerated)] {
+	for i, id := range in.candidates(m) {
+		// Only a generated exercise has a situation, so finding one that has been taught can take longer.
+		if i >= maxGenerated && lowest[0] == 0 || i >= 4*maxGenerated {
+			break
+		}
 		e, err := in.generate(ctx, in.orFirstPuzzle(id), p)
 		if err != nil {
 			return nil, err
 		}
-		cost := []int{recency(in.Seen, fingerprintOf(e)), count(repeats(e, in.last()))}
+		isUntaught := in.isUntaught(templateOf(e))
+		cost := []int{count(isUntaught), recency(in.Seen, fingerprintOf(e)), count(repeats(e, in.last()))}
 		if m != nil {
-			cost[1] = m.distanceTo(e)
+			cost[2] = m.distanceTo(e)
 		}
 		if best == nil || slices.Compare(cost, lowest) < 0 {
 			best, lowest = e, cost
@@ -143,11 +147,11 @@ func aimsAt(kind practice.Kind, id practice.ID, belief practice.Misconception) b
 }
 
 // plannedCost ranks an exercise by what is known without generating it. Earlier elements matter more. The first is set for an
-// idea that the learner doesn't know or a bug that the round has had, which are only asked if there is nothing else.
+// exercise that the learner isn't ready for or a bug that the round has had, which are only asked if there is nothing else.
 func (in request) plannedCost(id practice.ID, m *mistake) []int {
 	kind, _ := bank.KindOf(id) // can't fail: the request is valid
 	aim, template := kind.AimOf(id), plannedTemplate(kind, id)
-	unfit := count(!in.knows(aim.Idea, m)) + 2*count(in.isWornOut(template))
+	unfit := count(!in.knows(aim.Idea, m)) + 2*count(in.isWornOut(template)) + 4*count(in.isUntaught(template) || in.Easier && bugOf(id) != "")
 	distance, sameCase := max(id.Level-in.Level, in.Level-id.Level), 0
 	if kind.Case != nil {
 		sameCase = recency(in.After, template)

@@ -98,6 +98,9 @@ export type Fresh = ({ readonly kind: string } | { readonly idea: string }) & {
   readonly seen: readonly string[];
   /** The ideas whose lessons the learner has started. */
   readonly studied?: readonly string[];
+  /** The lesson that the exercise closes. */
+  readonly lesson?: string;
+  readonly easier?: true;
   readonly missed?: ExerciseID & { readonly answers: readonly unknown[] };
   readonly misconception?: string | undefined;
   readonly ladder?: Ladder;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { followUp, fresh } from "./follow-up";
+import { eased, followUp, fresh } from "./follow-up";
 
 const id = { kind: "be-voter-v3", level: 2, seed: 4 };
 const answers = [{ choice: "grant" }];
@@ -14,6 +14,14 @@ test("a miss replaces the planned idea or review, and caps the level", () => {
     const expected = { ...fresh({ idea: "elections" }, level === 1 ? 1 : 2, [wrong]), missed: { ...id, answers } };
     assert.deepEqual(next, { ...expected, seed: next.seed });
   }
+});
+
+test("two misses in a row lead to a different question at a lower level", () => {
+  const next = followUp(fresh({ idea: "reads" }, 3, []), wrong, [wrong]);
+  assert.equal(eased(next, [wrong]), next);
+  assert.equal(eased(next, [wrong, right, wrong]), next);
+  const expected = { ...fresh({ idea: "elections" }, 1, [wrong]), seed: next.seed, easier: true };
+  assert.deepEqual(eased(next, [wrong, wrong]), expected);
 });
 
 test("a worked example isn't asked later", () => {

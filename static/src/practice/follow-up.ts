@@ -39,3 +39,10 @@ export function followUp(planned: Wanted, last: Result | undefined, shown: reado
   const about = "kind" in planned ? { kind: familyOf(id.kind) } : { idea: last.idea };
   return { ...fresh(about, Math.min(planned.level, id.level), shown), missed: { ...id, answers } };
 }
+
+/** After two misses in a row, asks a different question, one level lower. */
+export function eased(wanted: Wanted, results: readonly Result[]): Wanted {
+  if (!("after" in wanted) || results.at(-2)?.right !== false) return wanted;
+  const { missed, ...rest } = wanted;
+  return missed ? { ...rest, level: Math.max(1, Math.min(rest.level, missed.level - 1)), easier: true } : wanted;
+}

@@ -40,6 +40,7 @@ export function startLessonEnd(element: HTMLElement, catalog: Catalog, words: Tr
     words,
     journal,
     next,
+    lesson: closing.lesson,
     length: closingLength(rules),
     label: () => html`<b>${t("ui.practice.ungraded")}</b>`,
     exit: () => press(t("ui.practice.skip"), leave, "plain skip-exercise"),

@@ -7,7 +7,7 @@ import type { Key, Translator } from "../words/i18n";
 import type { Exercise, Wanted } from "./api";
 import { fetchSolution } from "./api";
 import type { Result, Shown } from "./follow-up";
-import { followUp, fresh } from "./follow-up";
+import { eased, followUp, fresh } from "./follow-up";
 import type { Journal } from "./journal";
 import { attemptOf } from "./journal";
 import { teachesItself } from "./kinds";
@@ -20,6 +20,8 @@ import { isFinished, Sitting } from "./sitting";
 export type Plan = {
   readonly words: Translator;
   readonly journal: Journal;
+  /** The lesson that the round closes. */
+  readonly lesson?: string;
   /** The most exercises that the round can have. */
   readonly length: number;
   /** The exercise that follows the results, or undefined if the round is over. */
@@ -77,9 +79,14 @@ export class Round {
   open(planned = this.#plan.next(this.#results), answers: readonly unknown[] = [], takesFocus = true): void {
     const wanted =
       planned &&
-      climbing(this.#following(planned), this.#results[this.#results.length - 1], this.#plan.journal.history.attempts);
+      climbing(
+        eased(this.#following(planned), this.#results),
+        this.#results[this.#results.length - 1],
+        this.#plan.journal.history.attempts,
+      );
     this.#position = this.#results.length;
     this.#wanted = wanted;
+    if (wanted !== undefined && "easier" in wanted) this.#showsHint = true;
     if (wanted !== undefined) this.#sitting.open(wanted, answers, takesFocus);
     else {
       this.close();
@@ -143,7 +150,9 @@ export class Round {
   }
 
   #following(planned: Wanted): Wanted {
-    return followUp(planned, this.#results[this.#results.length - 1], this.#shown);
+    const { lesson } = this.#plan;
+    const wanted = followUp(planned, this.#results[this.#results.length - 1], this.#shown);
+    return lesson !== undefined && "after" in wanted ? { ...wanted, lesson } : wanted;
   }
 
   /** An exercise that the server refuses counts as a miss in the round, so that the round still ends, but isn't saved. */
