@@ -28,7 +28,7 @@ func TestGuidedStepFollowsItsSolution(t *testing.T) {
 	for step, want := range map[string]string{
 		"old-entry": "read read predict verdict result result",
 		"endings":   "read act result act act result result",
-		"without":   "read task",
+		"without":   "task",
 	} {
 		if d, err := l.Deck(l.Step(step), "zh"); err != nil || kindsOf(d.Cards) != want {
 			t.Errorf("step %s has the cards %q (%v), want %q", step, kindsOf(d.Cards), err, want)

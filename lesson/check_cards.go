@@ -150,6 +150,9 @@ func (c *cardChecker) visible(p passage, cluster *sim.Cluster) {
 	if (inLogs || entryMention.MatchString(plain)) && !slices.Contains(c.step.Shows, "logs") {
 		c.report(p.line, "this card names a log entry, but step %s doesn't show the logs; add shows: [logs]", c.step.ID)
 	}
+	if inLogs && hides("logs") {
+		c.report(p.line, "this card points to a log entry, but step %s hides logs", c.step.ID)
+	}
 	if termMention.MatchString(plain) && hides("terms") {
 		c.report(p.line, "this card names a term, but step %s hides terms", c.step.ID)
 	}

@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -73,16 +74,26 @@ func TestCheckWarnsOfWhatACardsFigureLacks(t *testing.T) {
 	}
 }
 
-// `lesson check` compares counts only with figures, so a card that reports a count from the run needs one.
-func TestBuiltInOutcomesDrawTheirCounts(t *testing.T) {
+// `lesson check` compares counts only with figures. This compares the other cards with the cluster that they show.
+func TestBuiltInOutcomesStateTrueCounts(t *testing.T) {
 	for _, l := range courseForTests(t) {
 		for _, s := range l.Steps {
 			if l.Trace != nil || s.RightAnswer() != nil {
 				continue
 			}
-			err := l.eachPause(s, "en", func(card Card, goal string, p passage, _ sim.Scenario, _ Position) {
-				if counts := countsIn(p.html); len(counts) > 0 && s.Figures.Of(p.html) == "" && slices.Contains([]CardKind{ResultCard, VerdictCard}, card.Kind) {
-					t.Errorf("%s, step %s: the card for %s says %s, but has no figure that shows it", l.Path(), s.ID, goal, listCounts(counts))
+			err := l.eachPause(s, "en", func(card Card, goal string, p passage, run sim.Scenario, _ Position) {
+				counts := countsIn(p.html)
+				if len(counts) == 0 || s.Figures.Of(p.html) != "" || card.Kind != ResultCard && card.Kind != VerdictCard {
+					return
+				}
+				cluster, err := run.Run(nil)
+				if err != nil {
+					t.Fatal(err)
+				}
+				for _, count := range counts {
+					if actual := countsFor(p, cluster); count.Of != cluster.Count() || !slices.Contains(actual, count.N) {
+						t.Errorf("%s, step %s: the card for %s says %s, but the cluster has %v", l.Path(), s.ID, goal, listCounts(counts), actual)
+					}
 				}
 			})
 			if err != nil {
@@ -90,4 +101,26 @@ func TestBuiltInOutcomesDrawTheirCounts(t *testing.T) {
 			}
 		}
 	}
+}
+
+// countsFor counts the copies of the entries that a card points to. If it points to none, it counts votes or copies of writes.
+func countsFor(p passage, c *sim.Cluster) (counts []int) {
+	pointed := slices.DeleteFunc(slices.Clone(p.pointers), func(p pointer) bool { return p.kind != "entry" })
+	copies := make(map[Entry]int)
+	for id := range ids(c) {
+		server := serverOf(c, id, names{log: true})
+		if len(pointed) == 0 && strings.Contains(p.html, "vote") {
+			if server.Role == "leader" { // It stopped counting at a majority.
+				server.Votes = c.Count()/2 + 1
+			}
+			counts = append(counts, server.Votes)
+			continue
+		}
+		for _, e := range server.Log {
+			if len(pointed) == 0 && e.Type == "write" || slices.ContainsFunc(pointed, func(p pointer) bool { return int(p.index) == e.Index }) {
+				copies[e]++
+			}
+		}
+	}
+	return slices.AppendSeq(counts, maps.Values(copies))
 }

@@ -100,3 +100,29 @@ func TestPickMistakesAreReported(t *testing.T) {
 		}
 	}
 }
+
+func TestCoreLessonsNeverShowFiveCardsWithoutADecision(t *testing.T) {
+	for _, l := range courseForTests(t) {
+		if !slices.Contains(CourseParts[:3], l.Part) {
+			continue
+		}
+		passive := len(l.Text("en").OpeningCards())
+		for _, s := range l.Steps {
+			deck, err := l.Deck(s, "en")
+			if err != nil {
+				t.Fatal(err)
+			}
+			for i, card := range slices.Concat(deck.Cards, deck.Solution) {
+				isOwnMove := card.Kind == ActCard && i >= len(deck.Cards)
+				if card.Kind == PredictCard || card.Kind == TaskCard || card.Pick() != nil {
+					passive = 0
+				} else if !card.Joined && !isOwnMove && card.Framing.Tone != proofTone {
+					passive++
+				}
+				if passive == 5 {
+					t.Errorf("%s, step %s: card %d is the fifth in a row", l.Name, s.ID, i)
+				}
+			}
+		}
+	}
+}

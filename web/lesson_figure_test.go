@@ -11,8 +11,9 @@ func TestASessionDrawsItsStepsFigures(t *testing.T) {
 	s := embedSite(t, Options{})
 	session := s.post("/lessons/election", url.Values{"step": {"online"}}).Header.Get("Location")
 	var drawings []struct{ Description string }
-	s.getJSON(session+"/lesson-figure?name=votes&to=400000", &drawings)
-	if n := len(drawings); n < 3 || !strings.Contains(drawings[0].Description, "0 of 5") || !strings.Contains(drawings[n-1].Description, "2 of 5") {
+	copying := s.post("/lessons/committing-old-entries", url.Values{"step": {"old-entry"}}).Header.Get("Location")
+	s.getJSON(copying+"/lesson-figure?name=story&from=288000&to=900000", &drawings)
+	if n := len(drawings); n < 3 || strings.Contains(drawings[0].Description, "4 of 5") || !strings.Contains(drawings[n-1].Description, "4 of 5") {
 		t.Errorf("the drawings up to a future moment are %v", drawings)
 	}
 	s.getJSON(session+"/lesson-figure?name=overlap&input=12-345&lang=zh", &drawings)
@@ -23,8 +24,8 @@ func TestASessionDrawsItsStepsFigures(t *testing.T) {
 		t.Errorf("a request for a step that the session has left got %v", drawings)
 	}
 	for _, path := range []string{
-		session + "/lesson-figure?name=missing", session + "/lesson-figure?name=votes&from=-1",
-		session + "/lesson-figure?name=votes&input=" + strings.Repeat("1", 201), "/s/" + s.create(`{}`).ID + "/lesson-figure?name=votes",
+		session + "/lesson-figure?name=missing", session + "/lesson-figure?name=overlap&from=-1",
+		session + "/lesson-figure?name=overlap&input=" + strings.Repeat("1", 201), "/s/" + s.create(`{}`).ID + "/lesson-figure?name=votes",
 	} {
 		if a := s.get(path); a.StatusCode != http.StatusBadRequest {
 			t.Errorf("%.80s: status %d", path, a.StatusCode)
@@ -54,9 +55,9 @@ func TestHandoutsPrintWhatTheirTextRefersTo(t *testing.T) {
 			}
 		}
 	}
-	worksheet, key, _ := strings.Cut(s.get("/lessons/election?print=answers").body, `class="answers"`)
-	if strings.Contains(worksheet, `data-kind="tally"`) || !strings.Contains(key, `data-kind="tally"`) || strings.Contains(key, "data-input") {
-		t.Error("the tally must be only in the answer key, and no figure may have buttons")
+	worksheet, key, _ := strings.Cut(s.get("/lessons/four-questions?print=answers").body, `class="answers"`)
+	if strings.Contains(worksheet, `data-kind="majorities"`) || !strings.Contains(key, `data-kind="majorities"`) || strings.Contains(key, "data-input") {
+		t.Error("the majorities must be only in the answer key, and no figure may have buttons")
 	}
 }
 

@@ -67,7 +67,7 @@ test("the lesson runs the clock, and pauses it at the event that the next card i
 
 test("Back undoes a card's moves, and a reload keeps the card", async (stage) => {
   const { v, learner } = await open(stage, "committing-old-entries", "endings");
-  const first = await learner.settled();
+  const first = await learner.playUntil("read");
   const crashed = async (): Promise<readonly string[]> =>
     (await v.keyframe()).state.servers.flatMap(({ server, status }) => (status === "crashed" ? [server] : []));
   await learner.next();
@@ -95,14 +95,14 @@ test("a bad result says so, and the left arrow returns to it from the next step"
   await learner.card.locator(".asked .roomy", { hasText: "will the servers agree on x?" }).waitFor();
   const result = await learner.playUntil("result");
   assert.equal(result.tone, "bad");
-  await learner.card.getByRole("heading", { name: "The copies now disagree" }).waitFor();
+  await learner.card.getByRole("heading", { name: "Split brain has no safe repair" }).waitFor();
   assert.equal(await v.page.locator("pg-ring .message").count(), 0, "the card hides messages");
 
   await learner.playUntil(({ step }) => step === "one");
   await v.press("ArrowLeft");
   await learner.sees("result", "drift");
   await v.press("ArrowLeft");
-  await learner.card.getByRole("heading", { name: "The copies now disagree" }).waitFor();
+  await learner.sees("verdict", "drift");
   await v.page.locator('.applied-value[data-of="S1"]', { hasText: /^1$/ }).waitFor();
 });
 
@@ -117,7 +117,7 @@ test("doing a card's move on the cluster counts, and any other move starts explo
   await v.server("S2", '[data-status="up"]').waitFor();
 
   await v.choose("S3", "ui.menu.timeout");
-  await learner.sees("result");
+  await learner.sees("pick");
 });
 
 test("a task is solved on the cluster itself, and the clock starts after the moves", async (stage) => {
@@ -168,7 +168,7 @@ test("a hasty learner can't run past a card or repeat a move", async (stage) => 
   await learner.card.locator(".main").evaluate((button: HTMLElement) => {
     for (let i = 0; i < 5; i++) button.click();
   });
-  await learner.sees("result");
+  await learner.sees("pick");
   assert.equal(v.stream.sent.filter((command) => command.do === "partition").length, 1);
 });
 
@@ -179,6 +179,7 @@ test("a whole lesson by the keyboard, without a page load, ends with its summary
   await v.page.evaluate(() => document.body.setAttribute("data-same-page", ""));
   const targets: Record<string, string> = {
     predict: ".choice-button",
+    pick: ".choice-button",
     running: "[data-tool=skip]",
     task: "[data-tool=hint]",
     hint: ".further",
@@ -266,6 +267,38 @@ test("someone who watches sees the learner's card, and saves no progress", async
   assert.equal(await viewer.card.locator(".prose").textContent(), await learner.card.locator(".prose").textContent());
   assert.equal(await viewer.card.locator("footer button").count(), 0);
   assert.equal(await other.page.evaluate(() => localStorage.getItem("pg-lessons")), null);
+});
+
+test("a question is answered in the picture, by touch or keyboard, and can be skipped", async (stage) => {
+  const { v, learner } = await open(stage, "same-logs", "far-back", phone);
+  await learner.sees("pick");
+  await v.cell("S3", 4).tap();
+  await learner.card.getByText("Both are no-ops").waitFor();
+  assert.equal(await v.page.locator("pg-stored [data-conflict]").count(), 0, "no mark gives the answer away");
+  await noViolations(v.page, "after a wrong pick");
+  await v.server("S2").press("Enter");
+  await learner.card.getByRole("heading", { name: words("ui.player.pick.other") }).waitFor();
+  await v.cell("S1", 3).tap();
+  await learner.card.locator(".picked").waitFor();
+
+  await v.page.reload();
+  await learner.sees("pick");
+  assert.equal((await learner.press(v.button("ui.player.pick.show"))).kind, "read");
+  assert.equal(await learner.card.locator(".picked").count(), 0);
+});
+
+test("someone who watches can try a question until the presenter answers it", async (stage) => {
+  const made = await fetch(`${stage.program.url}/api/sessions`, {
+    method: "POST",
+    body: JSON.stringify({ lesson: "who-may-lead", step: "new-enough" }),
+  });
+  const { url, viewUrl } = (await made.json()) as { readonly url: string; readonly viewUrl: string };
+  const own = await stage.visit(new URL(url, stage.program.url).href);
+  const viewer = new Learner((await stage.visit(new URL(viewUrl, stage.program.url).href, phone)).page);
+  assert.equal((await viewer.press(viewer.card.getByRole("button", { name: "S4" }))).tone, "wrong");
+  assert.equal((await new Learner(own.page).sees("pick")).tone, "");
+  await own.server("S3").press("Enter");
+  await viewer.card.getByText("Only S3 will refuse.").waitFor();
 });
 
 test("a challenge counts from zero and ends with a score, which the solution doesn't earn", async (stage) => {

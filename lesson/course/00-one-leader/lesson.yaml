@@ -5,7 +5,7 @@ steps:
   # The problem: leaders that don't wait for a majority let the copies drift apart.
   - id: drift
     shows: [values]
-    hides: [terms, heartbeats, timers, counts]
+    hides: [terms, heartbeats, timers, counts, logs]
     start: {engine: 2, seed: 405, servers: 3, config: {preVote: false, broken: commitMajority}, until: 400000}
     ask:
       - id: agree
@@ -21,6 +21,7 @@ steps:
     claims:
       healthy: {at: start, if: 'leaders() == ["S1"] && all(servers, .up && reaches("S1", .id))'}
       two-sides: {at: apart, if: 'leaders() == ["S1", "S2"] && cut("S1", "S2") && cut("S1", "S3")'}
+      promise: {at: apart, if: 'pick.server in leaders() && count(servers, value(.id, "x") == value(pick.server, "x")) < 2'}
     solution:
       - {do: partition, groups: [[S1], [S2, S3]]}
       - {wait: 400ms}
@@ -54,7 +55,6 @@ steps:
   # Somebody has to lead: the cluster chooses by itself.
   - id: one
     hides: [terms]
-    figures: {votes: {kind: tally}}
     start: {seed: 405, servers: 3, config: {preVote: false}}
     goals:
       - id: elected
@@ -120,6 +120,7 @@ steps:
     claims:
       both: {at: two-leaders, if: 'leaders() == ["S1", "S2"]'}
       different-terms: {at: two-leaders, if: 'server(leaders()[0]).term != server(leaders()[1]).term'}
+      newer: {at: two-leaders, if: 'pick.server == server("S3").votedFor && pick.server == leader()'}
     solution:
       - {do: partition, groups: [[S1], [S2, S3]]}
       - {until: 'len(leaders()) == 2', within: 3s}
@@ -137,7 +138,6 @@ steps:
   - id: powerless
     shows: [logs]
     hides: [heartbeats, timers, clients]
-    figures: {new: {kind: tally, entry: 3}, old: {kind: tally, entry: 2, of: S1}}
     start:
       seed: 405
       servers: 3
@@ -179,6 +179,7 @@ steps:
       no-majority: {at: old-writes, if: 'count(servers, reaches(event.server, .id)) == 1 && server(event.server).commitIndex == 1'}
       follows: {at: end, if: 'server("S1").role == "follower" && server("S1").term == server(leader()).term'}
       gone: {at: end, if: 'none(server("S1").log, .term == 1 && .type == "write")'}
+      erased: {at: end, if: 'server(pick.server).log[pick.index - 1].type != "write"'}
     solution:
       - {do: write, key: x, value: new, to: S2}
       - {until: 'reached("old-writes")', within: 1s}
@@ -233,7 +234,6 @@ steps:
     task: true
     offers: [crash, write]
     hides: [heartbeats]
-    figures: {votes: {kind: tally}}
     start: {engine: 2, seed: 405, servers: 5, config: {preVote: false}, until: 400000}
     goals:
       - id: two-down

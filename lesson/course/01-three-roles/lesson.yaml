@@ -33,7 +33,6 @@ steps:
   - id: candidate
     shows: [roles]
     hides: [heartbeats]
-    figures: {votes: {kind: tally}}
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 300000}
     goals:
       - id: campaigns
@@ -47,6 +46,7 @@ steps:
       s2-leads: {at: start, if: 'leader() == "S2"'}
       own-vote: {at: campaigns, if: 'server("S3").votedFor == "S3"'}
       asks: {at: campaigns, if: 'server("S3").term > server("S1").term || server("S3").term > server("S2").term'}
+      winner: {at: wins, if: 'pick.server in leaders()'}
     solution:
       - {do: timeout, server: S3}
       - {until: 'leader() == "S3"', within: 1s}
@@ -182,6 +182,7 @@ steps:
       s2-leads: {at: start, if: 'leader() == "S2"'}
       still-leads: {at: unheard, if: '"S2" in leaders()'}
       all-run: {at: end, if: 'all(servers, .up)'}
+      voter: {at: replaced, if: 'pick.server != "S3" && server(pick.server).votedFor == "S3" && reaches(pick.server, "S3")'}
     solution:
       - {do: cut, from: S2, to: S3}
       - {until: reached("replaced"), within: 3s}

@@ -65,8 +65,6 @@ steps:
 
   # How many votes are enough?
   - id: majority
-    figures:
-      votes: {kind: tally}
     start: {seed: 177, servers: 3, config: {preVote: false}, until: 152000}
     ask:
       - id: one
@@ -87,6 +85,7 @@ steps:
         if: event.reason == "won"
     claims:
       two-of-three: {at: won, if: 'event.votes == 2 && event.needed == 2'}
+      free: {at: given, if: 'server(pick.server).votedFor == ""'}
     solution:
       - {until: 'leader() == "S2"', within: 1s}
     nearMisses:
@@ -104,7 +103,6 @@ steps:
   - id: online
     hides: [timers]
     figures:
-      votes: {kind: tally}
       overlap: {kind: majorities}
     start:
       seed: 14
@@ -197,8 +195,6 @@ steps:
   - id: one-restart
     task: true
     offers: [crash]
-    figures:
-      votes: {kind: tally}
     start:
       engine: 2
       seed: 14

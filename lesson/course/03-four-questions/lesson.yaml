@@ -87,7 +87,6 @@ steps:
   # Question 3, first half: one vote a term.
   - id: once
     hides: [timers]
-    figures: {votes: {kind: tally}}
     start: {seed: 12, servers: 3, config: {preVote: false}, until: 238000}
     ask:
       - id: s1
@@ -247,6 +246,7 @@ steps:
       lower: {at: two, if: 'server("S1").role == "leader" && server("S1").term < event.term'}
       shared: {at: two, if: 'count(servers, .term == event.term && .votedFor == event.server) == 2'}
       in-step: {at: one, if: 'all(servers, .term == server(leader()).term)'}
+      yields: {at: two, if: 'pick.server in leaders() && server(pick.server).term < server("S3").term'}
     solution:
       - {do: partition, groups: [[S1], [S2, S3]]}
       - {until: reached("two"), within: 3s}

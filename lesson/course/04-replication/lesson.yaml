@@ -5,8 +5,6 @@ steps:
   # From a client's command to its answer. S3's line is slow, so that one can see who was needed.
   - id: command
     shows: [logs, values]
-    figures:
-      copies: {kind: tally, entry: 2}
     start:
       seed: 8
       servers: 3
@@ -45,6 +43,7 @@ steps:
       term-one: {at: written, if: 'server("S1").lastIndex == 2 && server("S1").lastTerm == 1'}
       not-yet: {at: copied, if: '!committed(2)'}
       two-of-three: {at: committed, if: 'event.on == 2 && event.needed == 2 && event.voters == 3'}
+      knows: {at: committed, if: 'server(pick.server).commitIndex >= 2'}
     solution:
       - {do: write, key: x, value: "1", to: S1}
       - {until: reached("answered"), within: 3s}
@@ -128,7 +127,6 @@ steps:
   - id: online
     shows: [logs]
     figures:
-      copies: {kind: tally, entry: 2}
       overlap: {kind: majorities, first: {entry: 2}, second: {label: votes}}
     start:
       seed: 8
@@ -270,6 +268,7 @@ steps:
       all-applied: {at: start, if: 'value("S1", "x") == "1" && value("S2", "x") == "1" && value("S3", "x") == "1"'}
       forgotten: {at: log-back, if: 'server(event.server).commitIndex == 0 && value(event.server, "x") == ""'}
       same-entry: {at: value-back, if: 'any(server(leader()).log, .index == 2 && .term == 1 && .value == "1")'}
+      proof: {at: value-back, if: 'server(leader()).log[pick.index - 1].term == server(leader()).term'}
     solution:
       - {do: crash, server: S1}
       - {do: crash, server: S2}
@@ -368,8 +367,6 @@ steps:
     task: true
     shows: [logs]
     offers: [crash, partition, write]
-    figures:
-      copies: {kind: tally, entry: 2}
     start:
       engine: 2
       seed: 8

@@ -67,8 +67,6 @@ steps:
   # Conflicting entries: the leader's log is the one that counts.
   - id: conflict
     shows: [logs]
-    figures:
-      change: {kind: storyboard, panels: step}
     start:
       seed: 8
       servers: 3
@@ -355,7 +353,6 @@ steps:
       three-copies: {at: start, if: 'count(servers, .lastIndex == 2) == 3'}
       older: {at: tried, if: 'event.lastLogIndex == 1 && event.ownLastLogIndex == 2 && event.lastLogTerm == 1 && event.ownLastLogTerm == 1'}
       has-it: {at: still-there, if: 'event.server in ["S1", "S2", "S3"]'}
-      survivor: {at: tried, if: 'pick.server not in ["S1", "S2"] && count(servers, .id not in ["S1", "S2"] && .lastIndex <= server(pick.server).lastIndex) >= 3'}
     solution:
       - {do: timeout, server: S4}
       - {until: reached("caught-up"), within: 3s}

@@ -6,7 +6,6 @@ steps:
   - id: longest
     shows: [logs]
     figures:
-      votes: {kind: tally, of: S1}
       story: {kind: storyboard}
     start:
       seed: 8
@@ -82,7 +81,6 @@ steps:
   - id: new-enough
     shows: [logs]
     figures:
-      votes: {kind: tally, of: S2}
       story: {kind: storyboard}
     start:
       seed: 8
@@ -122,6 +120,7 @@ steps:
       same-term: {at: s3-refuses, if: 'event.lastLogTerm == 3 && event.ownLastLogTerm == 3 && event.lastLogIndex == 3 && event.ownLastLogIndex == 4'}
       three: {at: elected, if: 'event.votes == 3 && event.needed == 3'}
       on-one: {at: start, if: 'count(servers, any(.log, .value == "9")) == 1'}
+      refuses: {at: newest-gone, if: 'server(pick.server).votedFor != "S2"'}
     solution:
       - {do: timeout, server: S2}
       - {until: reached("newest-gone"), within: 2s}

@@ -8,7 +8,6 @@ steps:
     hides: [messages, clients, counts]
     figures:
       story: &story {kind: storyboard, entry: 2, term: 2, from: 2}
-    figure: story
     start:
       engine: 2
       seed: 9
@@ -31,6 +30,7 @@ steps:
     claims:
       leads: {at: start, if: 'leader() == "S1" && server("S1").term == 2 && reaches("S1", "S2") && !reaches("S1", "S3")'}
       only-s5: {at: rival, if: 'count(servers, .lastTerm == 3) == 1 && server("S3").votedFor == "S5" && server("S4").votedFor == "S5"'}
+      next: {at: two-copies, if: 'count(servers, .id != "S1" && reaches(pick.server, .id) && .lastIndex <= server(pick.server).lastIndex) >= 3'}
     solution:
       - {do: write, key: x, value: "1", to: S1}
       - {until: reached("two-copies"), within: 1s}
@@ -55,8 +55,6 @@ steps:
     hides: [clients]
     figures:
       story: *story
-      old: {kind: tally, entry: 2, of: S1}
-      own: {kind: tally, entry: 3, of: S1}
     start: &figure8
       engine: 2
       seed: 9
@@ -105,6 +103,7 @@ steps:
       own-entry: {at: start, if: 'server("S1").lastIndex == 3 && server("S1").lastTerm == 4 && server("S2").lastIndex == 3 && server("S3").lastIndex == 2 && server("S4").lastIndex == 1'}
       still-not: {at: knows, if: '!committed(2) && server("S1").role == "leader"'}
       three: {at: together, if: 'event.on >= 3 && event.term == 4 && server("S1").commitIndex == 3 && value("S1", "x") == "1"'}
+      threat: {at: knows, if: 'none(server(pick.server).log, .value == "1") && count(servers, .id == pick.server || .lastTerm < server(pick.server).lastTerm || .lastTerm == server(pick.server).lastTerm && .lastIndex <= server(pick.server).lastIndex) >= 3'}
     solution:
       - {until: reached("knows"), within: 100ms}
       - {until: reached("together"), within: 200ms}
@@ -173,6 +172,8 @@ steps:
       s5-newer: {at: start, if: 'server("S5").lastTerm == 3 && server("S3").lastTerm == 2 && server("S4").lastIndex == 1 && !server("S5").up'}
       s5-leads: {at: overwritten, if: 'leader() == "S5" && event.peer == "S5" && event.peerTerm == 3'}
       newer-now: {at: kept, if: 'event.ownLastLogTerm > event.lastLogTerm'}
+      refuses: {at: overwritten, if: 'server(pick.server).votedFor != "S5"'}
+      decides: {at: kept, if: 'server("S3").log[pick.index - 1].term > server("S5").lastTerm'}
     solution:
       - {mark: moment}
       - {do: crash, server: S1}
@@ -208,7 +209,6 @@ steps:
     hides: [messages, clients]
     figures:
       any: {kind: majorities, first: {entry: 2, term: 1}, second: {label: votes}}
-      votes: {kind: tally, of: S5}
       overlap: {kind: majorities, first: {entry: 2, term: 1}, second: {votes: S3}}
     start:
       engine: 2
@@ -263,7 +263,6 @@ steps:
     hides: [messages, clients]
     figures:
       story: *story
-      copies: {kind: tally, entry: 2, of: S1}
     start: *figure8
     goals:
       - id: too-soon

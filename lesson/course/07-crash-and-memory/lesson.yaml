@@ -60,7 +60,6 @@ steps:
 
   # A vote is a promise, too.
   - id: vote
-    figures: {votes: {kind: tally}}
     hides: [timers]
     start:
       engine: 2
@@ -150,6 +149,7 @@ steps:
       two-copies: {at: start, if: 'committed(2) && count(servers, any(.log, .value == "1")) == 2 && !server("S3").up'}
       nothing-left: {at: blank, if: 'server("S2").term == 0 && server("S2").votedFor == "" && server("S2").lastIndex == 0'}
       s3-leads: {at: forgotten, if: 'event.server == "S3" && server("S2").votedFor == "S3"'}
+      without-disk: {at: blank, if: 'all(servers, .id == "S1" || .lastIndex <= server(pick.server).lastIndex)'}
     solution:
       - {do: wipe, server: S2}
       - {do: restart, server: S2}

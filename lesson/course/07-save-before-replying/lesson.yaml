@@ -5,7 +5,6 @@ steps:
   # An answer waits for the disk. S3 is down, so that S2's answer counts; S2's disk is slow, so that one sees the wait.
   - id: i-have-it
     shows: [logs]
-    figures: {saved: {kind: tally, entry: 2, disk: true}}
     hides: [heartbeats, timers]
     start: &two-left
       engine: 2
@@ -125,7 +124,6 @@ steps:
     shows: [logs]
     task: true
     offers: [write, crash, timeout]
-    figures: {saved: {kind: tally, entry: 2, disk: true}}
     hides: [heartbeats, timers]
     start: *two-left
     goals:
@@ -182,7 +180,6 @@ steps:
     task: true
     offers: [rules, write, crash]
     figures:
-      saved: {kind: tally, entry: 2, disk: true}
       overlap: {kind: majorities, first: {entry: 2, term: 1}, second: {winner: true}}
     hides: [heartbeats, timers]
     start:

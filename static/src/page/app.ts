@@ -27,6 +27,7 @@ import { Connection } from "../wire/connection";
 import type { Status } from "../wire/connection";
 import type { Command, Frame, Keyframe, Landmark, ServerName, State, Travel } from "../wire/protocol";
 import { askBy, openBy, systemTimers } from "../wire/socket";
+import { hiddenParts } from "./hidden-parts";
 import { translator } from "../words/i18n";
 import type { Translator } from "../words/i18n";
 import { isOwn, narrate, Narrator, weight, worthTelling } from "../words/narration";
@@ -560,6 +561,7 @@ export class App {
       lesson: this.#boot.lesson,
       course: this.#course,
       scene: this.#scene,
+      hidden: hiddenParts(this.#scene),
       stream: this.#boot.stream,
       room: this.#scripts.room,
       narration: this.#moment.sentence(justDone, this.#words, this.#speaksPlainly(state)),
