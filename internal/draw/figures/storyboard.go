@@ -208,7 +208,6 @@ func (b *board) drawLogs(x float64, p, next *panel, isNow bool) {
 		} else if !s.up {
 			b.hasCrashed = true
 			c.Rect(Box{x - 1.5, y + 0.5, inner + 3, b.row - 1}, 7, "wash muted")
-			c.Line(x, y+b.row-2, x+inner, y+2, "thin faint muted")
 		}
 		var terms []string
 		for index := b.first; index <= b.last; index++ {
@@ -222,6 +221,9 @@ func (b *board) drawLogs(x float64, p, next *panel, isNow bool) {
 				c.Entry(Box{box.X - 2, box.Y - 2, box.W + 4, box.H + 4}, 6, s.id, index)
 			}
 			terms = append(terms, fmt.Sprint(e.Term))
+		}
+		if !s.up { // Drawn last, because a full row of entries would cover it.
+			c.Line(x, y+b.row-2, x+inner, y+2, "thin muted")
 		}
 		if len(terms) > 0 {
 			c.Say(c.T("ui.draw.storyboard.log", "server", s.id.String(), "terms", strings.Join(terms, ", ")))
@@ -272,7 +274,7 @@ func (b *board) drawLegend(y float64) float64 {
 	if b.hasCrashed {
 		items = append(items, item{c.T("ui.draw.crashed"), func(at Box) {
 			c.Rect(at, 3, "wash muted")
-			c.Line(at.X, at.Y+at.H, at.X+at.W, at.Y, "thin faint muted")
+			c.Line(at.X, at.Y+at.H, at.X+at.W, at.Y, "thin muted")
 		}})
 	}
 	if b.hasNumbers {

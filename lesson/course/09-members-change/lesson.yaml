@@ -62,7 +62,6 @@ steps:
     hides: [heartbeats]
     figures:
       copies: {kind: tally, entry: 2, of: S1, count: replies}
-      votes: {kind: tally}
     start:
       engine: 2
       seed: 8

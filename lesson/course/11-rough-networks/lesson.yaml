@@ -107,7 +107,6 @@ steps:
     hides: [timers, counts]
     figures:
       client: {kind: history}
-      copies: {kind: tally, entry: 2}
       terms: {kind: timers, mark: outages, before: 50ms, span: 870ms}
     shows: [logs]
     start:

@@ -54,9 +54,8 @@ steps:
 
   # Four servers tolerate no more crashes than three.
   - id: how-many
-    hides: [messages, timers, counts]
+    hides: [messages, timers]
     figures:
-      copies: {kind: tally, entry: 2}
       sizes: {kind: tolerance, alone: true}
     shows: [terms]
     start: {engine: 2, seed: 8, servers: 4, until: 400000}

@@ -6,7 +6,6 @@ steps:
   - id: harm
     hides: [timers]
     figures:
-      copies: {kind: tally, entry: 2, disk: true}
       beats: {kind: timers, before: 50ms, span: 500ms}
     shows: [logs]
     start:

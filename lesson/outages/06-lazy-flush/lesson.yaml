@@ -5,7 +5,6 @@ steps:
   - id: harm
     hides: [heartbeats, timers]
     figures:
-      copies: {kind: tally, entry: 2, disk: true}
       gap: {kind: majorities, first: {entry: 2, term: 1}, second: {votes: S3}}
     shows: [logs]
     start:
@@ -71,8 +70,6 @@ steps:
   - id: prevented
     offers: [write, crash]
     hides: [heartbeats, timers]
-    figures:
-      copies: {kind: tally, entry: 2, disk: true}
     task: true
     shows: [logs]
     start:

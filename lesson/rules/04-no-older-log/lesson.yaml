@@ -37,8 +37,6 @@ steps:
     task: true
     shows: [logs]
     offers: [partition, timeout]
-    figures:
-      tally: {kind: tally, of: S3}
     start:
       engine: 2
       seed: 24

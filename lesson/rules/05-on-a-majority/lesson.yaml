@@ -5,7 +5,6 @@ steps:
   - id: without
     shows: [logs]
     figures:
-      tally: {kind: tally, entry: 2, of: S1}
       groups: {kind: majorities, first: {entry: 2, of: S1}, second: {votes: S3}}
     start: &start {engine: 2, seed: 24, servers: 3, config: {preVote: false, broken: commitMajority}, until: 400000}
     goals:
@@ -38,8 +37,6 @@ steps:
     task: true
     shows: [logs]
     offers: [partition, write]
-    figures:
-      tally: {kind: tally, entry: 2, of: S1}
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false}, until: 400000}
     goals:
       - id: alone

@@ -38,8 +38,6 @@ steps:
   - id: with
     task: true
     offers: [crash, timeout]
-    figures:
-      tally: {kind: tally}
     start:
       engine: 2
       seed: 24

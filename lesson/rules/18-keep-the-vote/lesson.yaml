@@ -73,8 +73,6 @@ steps:
   - id: with
     task: true
     offers: [freeze, timeout]
-    figures:
-      tally: {kind: tally, of: S2}
     start:
       engine: 2
       seed: 24

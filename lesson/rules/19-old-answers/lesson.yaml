@@ -7,7 +7,6 @@ steps:
     hides: [messages]
     shows: [logs]
     figures:
-      tally: {kind: tally, entry: 4, of: S1}
       groups: {kind: majorities, first: {entry: 4, of: S1}, second: {votes: S5}}
     start: &start
       engine: 2

@@ -5,8 +5,6 @@ steps:
   # S1 has two entries that nobody else has. A heartbeat shows that it matches S2 up to entry 1, and no further.
   - id: without
     shows: [logs]
-    figures:
-      tally: {kind: tally, entry: 3, of: S2}
     start: &start
       engine: 2
       seed: 24
@@ -77,8 +75,6 @@ steps:
     task: true
     shows: [logs]
     offers: [crash]
-    figures:
-      tally: {kind: tally, entry: 3, of: S2}
     start:
       engine: 2
       seed: 24

@@ -5,8 +5,6 @@ steps:
   # A message with both entries is on its way to S3. A snapshot taken now follows it, with the first entry only.
   - id: without
     shows: [logs]
-    figures:
-      tally: {kind: tally, entry: 2, of: S1}
     start: &start
       engine: 2
       seed: 24
