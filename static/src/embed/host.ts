@@ -29,6 +29,7 @@ export class Host {
     followTheme();
     // An exercise names its frame after what the run needs to show: see practice/watch.ts and css/embed.css.
     if (window.name.startsWith("raft-witness")) document.body.dataset["witness"] = window.name;
+    document.body.toggleAttribute("data-simplified", window.name.startsWith("raft-story "));
     parent.postMessage({ type: "raft.ready" }, "*");
   }
 

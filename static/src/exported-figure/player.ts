@@ -29,6 +29,8 @@ export class Player {
   readonly #picture: Picture;
   readonly #sides: readonly Side[];
   readonly #switch: Recording["switch"];
+  /** Tells the reader's own cluster what to keep hidden. */
+  readonly #frameName: string;
   #isFlipped = false;
   #place: Place = { index: 0, part: 0 };
   #isPlaying = false;
@@ -48,6 +50,7 @@ export class Player {
     const { boot, from, hide = [] } = recording;
     this.#words = translator(boot.messages, boot.htmlLang);
     this.#switch = recording.switch;
+    this.#frameName = ["raft-story", ...hide].join(" ");
     const stills = [...list.children];
     const sideOf = (tape: Tape): Side => this.#prepare(tape, from, stills.splice(0, tape.chapters.length));
     this.#sides = [sideOf(recording), ...(recording.switch ? [sideOf(recording.switch)] : [])];
@@ -80,9 +83,12 @@ export class Player {
   #prepare(tape: Tape, from: number, stills: readonly Element[]): Side {
     const reel = new Reel(pastOf(tape), from, tape.chapters);
     const captions = reel.pages.map(({ caption, opening, until }, i): Caption => {
-      const own = textIn(caption, pageLanguage());
-      if (own) return { action: own.replaceAll(" = ", "\u00a0=\u00a0"), headline: "", detail: "" };
-      return captionOf(reel.past, i === 0 ? from : opening + 1, until, this.#words);
+      const own = textIn(caption, pageLanguage())?.replaceAll(" = ", "\u00a0=\u00a0");
+      // Where the reader crashes the leader to see what happens, the written caption is the outcome.
+      const isOutcome = i > 0 && reel.pages[0]?.isIdle && reel.pages.slice(0, i).every(({ victim }) => victim);
+      if (own && !isOutcome) return { action: own, headline: "", detail: "" };
+      const generated = captionOf(reel.past, i === 0 ? from : opening + 1, until, this.#words);
+      return own ? { action: generated.action, headline: "", detail: own } : generated;
     });
     for (const [i, caption] of captions.entries()) {
       stills[i]?.querySelector("figcaption span")?.replaceChildren(captionText(caption));
@@ -207,11 +213,15 @@ export class Player {
   /** The ring is inert, so that a story has no menus. Only the server that the reader can crash responds. */
   readonly #pointed = (event: MouseEvent): void => {
     const victim = this.#waits ? this.#side.reel.page(this.#place).victim : undefined;
-    const box = this.#picture.ring.querySelector(`[data-server="${victim}"]`)?.getBoundingClientRect();
+    const leader = this.#picture.ring.querySelector(`[data-server="${victim}"]`);
+    const box = leader?.getBoundingClientRect();
     const { clientX: x, clientY: y } = event;
     const isOver = box !== undefined && box.left <= x && x <= box.right && box.top <= y && y <= box.bottom + 12;
     this.#box.toggleAttribute("data-aiming", isOver && event.type !== "click");
-    if (isOver && event.type === "click") this.#move(1);
+    if (event.type !== "click") return;
+    if (isOver) this.#move(1);
+    // A click anywhere else points out the server that does respond.
+    else leader?.animate({ opacity: [1, 0.3, 1] }, { duration: 500, iterations: 2 });
   };
 
   /** The server's stills are simpler, and lack the reasons. */
@@ -248,7 +258,7 @@ export class Player {
   #cluster(url: string): TemplateResult {
     const { t } = this.#words;
     return html`
-      <iframe name="raft-story" src=${url} title=${t("ui.storyPage.try")}></iframe>
+      <iframe name=${this.#frameName} src=${url} title=${t("ui.storyPage.try")}></iframe>
       ${button({ label: t("ui.storyPage.return"), press: () => this.#setLive(undefined) }, "try")}
     `;
   }
