@@ -39,6 +39,9 @@ const ownFetch: Plugin = {
   },
 };
 
+/** Every page runs a classic script before its modules, so this reaches all of our code. */
+const inject = ["src/browser/builtins.ts"];
+
 const bundles: BuildOptions[] = [
   // The main script is split into what the first paint needs (app.js), what follows it (deferred-*.js), what is loaded on demand
   // (the other files in src/bundles), and what these share (chunk-*.js). esbuild makes a chunk of each set of modules that the same
@@ -68,10 +71,11 @@ const bundles: BuildOptions[] = [
     ],
   },
   // Classic scripts that send requests.
-  { format: "iife", plugins: [ownFetch], entryPoints: ["src/assignment.ts", "src/recording-loader.ts"] },
+  { format: "iife", inject, plugins: [ownFetch], entryPoints: ["src/assignment.ts", "src/recording-loader.ts"] },
   // Other classic scripts: those that block the first paint, workers, and code that runs outside our pages.
   {
     format: "iife",
+    inject,
     entryPoints: {
       "build-roster": "src/build-roster.ts",
       "build-worker": "src/build-worker.ts",

@@ -1,6 +1,6 @@
 // What the page's script uses though the browsers of late 2021, whose types it is checked with, may lack it.
 
-// src/browser/polyfills.ts gives it to them.
+// src/browser/builtins.ts and polyfills.ts give it to them.
 
 interface ObjectConstructor {
   hasOwn(object: object, key: PropertyKey): boolean;

@@ -18,7 +18,8 @@ if (form instanceof HTMLFormElement && field instanceof HTMLTextAreaElement) {
   form.addEventListener("submit", () => {
     if (said instanceof HTMLElement) said.textContent = form.dataset["wait"] ?? "";
   });
-  if (field.value !== "" && !back) form.requestSubmit();
+  // Safari 15 has no requestSubmit.
+  if (field.value !== "" && !back) form.querySelector("button")?.click();
 }
 
 // The error page of a lost session runs this script too, because the browser may have a copy of the run.

@@ -50,7 +50,12 @@ function tooNew(sheet: string): Linter.LintMessage[] {
 }
 
 /** forget runs in a page before its scripts. */
-function forget(): void {
+export function forget(): void {
+  for (const list of [Array, String]) Reflect.deleteProperty(list.prototype, "at");
+  for (const name of ["findLast", "findLastIndex"]) Reflect.deleteProperty(Array.prototype, name);
+  Reflect.deleteProperty(Object, "hasOwn");
+  Reflect.deleteProperty(HTMLFormElement.prototype, "requestSubmit");
+  Reflect.deleteProperty(window, "structuredClone");
   for (const name of ["popover", "showPopover", "hidePopover", "togglePopover"]) Reflect.deleteProperty(HTMLElement.prototype, name);
   for (const name of ["open", "returnValue", "show", "showModal", "close", "requestClose"]) Reflect.deleteProperty(HTMLDialogElement.prototype, name);
   Reflect.deleteProperty(window, "HTMLDialogElement");
