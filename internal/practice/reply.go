@@ -52,5 +52,6 @@ func Messages(p *i18n.Printer) map[string]any {
 	all := p.MessagesOf("ui.practice.")
 	maps.Copy(all, p.MessagesOf("role."))
 	maps.Copy(all, p.MessagesOf("ui.log."))
+	maps.Copy(all, p.MessagesOf("ui.announce."))
 	return all
 }

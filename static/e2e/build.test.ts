@@ -32,7 +32,10 @@ test("a learner passes a stage, inspects a failure, and acts on their cluster @s
   await page.keyboard.type("server.res");
   await page.getByRole("option", { name: /resetElectionTimer/ }).waitFor();
   assert.match(await paste(page, ours(1)), /passes stage 1/);
-  await page.getByText(`${verdictOf(ours(1), 1).pass?.runs.toLocaleString("en")} random runs`).waitFor();
+  await page
+    .locator("main")
+    .getByText(`${verdictOf(ours(1), 1).pass?.runs.toLocaleString("en")} random runs`)
+    .waitFor();
   await page.keyboard.press("Escape");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
@@ -76,7 +79,10 @@ test("finishing shows the storm and the metrics, and the course page the progres
   await press(page, "build.drawer.api");
 
   assert.match(await paste(page, ours(10)), /passes stage 10/);
-  await page.getByText(/survived this storm: 8 crashes/).waitFor();
+  await page
+    .locator("main")
+    .getByText(/survived this storm: 8 crashes/)
+    .waitFor();
   await page.getByRole("row", { name: /repair a long log 131 ≤ 3/ }).waitFor();
   await noViolationsInBothThemes(page, "when finished");
   await press(page, "build.play.write");
@@ -151,7 +157,7 @@ test("work survives a second tab, our code and a download (a phone, in Chinese)"
   await page.getByRole("button", { name: /恢复.*（1 行）/ }).click();
   const [download] = await Promise.all([page.waitForEvent("download"), press(page, "build.file.download", "zh")]);
   assert.equal(await readFile(await download.path(), "utf8"), "// Raft Playground API 1\n// 第二");
-  await page.getByText("你下载的文件得分为 0/10").waitFor();
+  await page.locator("main").getByText("你下载的文件得分为 0/10").waitFor();
   await paste(page, "// 第三");
   await page.locator('input[type="file"]').setInputFiles(await download.path());
   await shows(page, "第二");

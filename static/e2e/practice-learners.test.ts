@@ -42,7 +42,7 @@ async function play(page: Page, move: string): Promise<void> {
 
 async function answer(page: Page, style: Style, rung: string, { moves = [] }: Answer): Promise<void> {
   if (style === "copies hints" && rung === "alone") await press(page, "Hint");
-  if (style === "copies hints" || rung === "help") await page.getByText("The plan:").waitFor();
+  if (style === "copies hints" || rung === "help") await page.locator("main").getByText("The plan:").waitFor();
   if (style === "gives up") {
     await press(page, "Give up");
     return press(page, "Show the solution");

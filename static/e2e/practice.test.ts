@@ -136,8 +136,8 @@ test("a beginner taps what the guide points at, and the puzzle ends by itself", 
 
   await button(page, "Why did that work?").tap();
   await page.getByRole("button", { name: /^1\. / }).tap();
-  await page.getByText("Step 1 goes the same way. The first difference is step 4.").waitFor();
-  await page.getByText("Original code · Step").waitFor();
+  await page.locator("main").getByText("Step 1 goes the same way. The first difference is step 4.").waitFor();
+  await page.locator("main").getByText("Original code · Step").waitFor();
   await showsGoalAndButtons(page);
 
   // The second puzzle has no guide, and works by keyboard.
@@ -164,7 +164,10 @@ test("a phone shows the goal with five servers, and plays a solution from the st
   await button(page, "Give up").tap();
   await button(page, "Show the solution").tap();
   assert.equal(await marked(page), "wrong");
-  await page.getByText(/^A solution · Step/).waitFor();
+  await page
+    .locator("main")
+    .getByText(/^A solution · Step/)
+    .waitFor();
   await page.locator(".story li").first().waitFor();
   const next = await button(page, "Next exercise").boundingBox();
   assert.ok(next !== null && next.y + next.height <= 640, "Next is off the screen");

@@ -98,7 +98,7 @@ test("the keyboard stops a range, and a screen reader can count its copies @smok
   await page.getByRole("button", { name: "Zone B" }).press("Enter");
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Enter");
-  await page.locator("[aria-live=polite]").getByText("Range a–z has stopped").waitFor();
+  await page.locator("#card-voice", { hasText: "Range a–z has stopped" }).waitFor();
   await page.getByRole("row", { name: "a–z unreachable unreachable follower 1 of 3 (stopped)" }).waitFor();
   await page.keyboard.press("Control+z");
   await says(page, "You crashed S2.");

@@ -165,7 +165,7 @@ test("practice shows the verdict first, and reloads at the next question", async
   await page.locator("[data-transient] .marking").waitFor();
   await press("Continue");
   await upgraded(page);
-  await page.getByText("Your server crashes and restarts").waitFor();
+  await page.locator("main").getByText("Your server crashes and restarts").waitFor();
 });
 
 test("Build keeps its code, and the debugger and the grader their files", async ({ front, open }) => {

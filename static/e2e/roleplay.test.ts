@@ -36,7 +36,7 @@ test("a follower that keeps a stale entry learns the rule and sees what breaks",
 
   await button(page, "See what breaks").tap();
   await page.locator('.cluster .server[data-server="S1"][aria-label*="you ·"]').waitFor();
-  await page.getByText("You accept S2's message and delete what you had at index 3.").waitFor();
+  await page.locator("main").getByText("You accept S2's message and delete what you had at index 3.").waitFor();
   await page.locator(".watching[data-damage] .server[data-mark=danger]").first().waitFor();
   assert.deepEqual(await illegibleText(page), []);
   await noViolations(page, "with the damage");
@@ -68,7 +68,7 @@ test("a proposer picks the value in the picture, and can't propose without one",
   await button(page, "Check").tap();
   assert.equal(await marked(page), "right");
   await button(page, "Continue").tap();
-  await page.getByText("Your server crashes and restarts").waitFor();
+  await page.locator("main").getByText("Your server crashes and restarts").waitFor();
 
   // Nothing comes of reusing a ballot in this run, so the learner's server repeats the mistake in a prepared one.
   const you = /S\d/.exec(await page.locator(".be-name").innerText())?.[0] ?? "";
@@ -78,5 +78,5 @@ test("a proposer picks the value in the picture, and can't propose without one",
   await button(page, "See what breaks").tap();
   await page.getByRole("heading", { name: "You got away with it here" }).waitFor();
   await button(page, "Show that run").tap();
-  await page.getByText(`${you} is a proposer with a slow disk.`).waitFor();
+  await page.locator("main").getByText(`${you} is a proposer with a slow disk.`).waitFor();
 });

@@ -47,7 +47,10 @@ for (const [width, height, lang] of [
       assert.equal(hidden, 0, `stop ${move} fits`);
       if (move === 6) await noViolations(v.page, "on the tour");
     }
-    await v.page.getByText(words("ui.tour.wrong", {}, lang)).waitFor();
+    await v.page
+      .locator("pg-tour")
+      .getByText(words("ui.tour.wrong", {}, lang))
+      .waitFor();
     await v.page.locator('pg-tour a[href$="/lessons#new"]:focus').waitFor();
     await v.page.reload();
     await v.page.locator("pg-next .moves").waitFor();

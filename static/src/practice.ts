@@ -16,6 +16,7 @@ import { showPapers } from "./practice/print";
 import type { Slide } from "./practice/slides";
 import { showSlides } from "./practice/slides";
 import { connectTeaching } from "./practice/teaching";
+import { voiceCards } from "./views/card-voice";
 import { translator } from "./words/i18n";
 
 /** Loads what a lesson's exercises need, and returns the function that starts them. */
@@ -41,6 +42,7 @@ function startPage(main: HTMLElement, catalog: Catalog & { readonly content?: un
   };
   pages[main.dataset["page"] ?? ""]?.();
   if (["drill", "exam", "graded"].includes(main.dataset["page"] ?? "")) {
+    voiceCards(words);
     reloadAfterUpgrade(import.meta.url);
   }
   // The page in the other language shows the same exercise.

@@ -9,6 +9,7 @@ import { type Boot, replay } from "./ranges/api";
 import { Page } from "./ranges/page";
 import { type Place, Player } from "./ranges/player";
 import { button, card } from "./views/card";
+import { voiceCards } from "./views/card-voice";
 import { translator } from "./words/i18n";
 
 const main = document.querySelector("main") as HTMLElement;
@@ -41,6 +42,7 @@ async function start(): Promise<void> {
   keep("ranges", () => player.place);
   if (kept !== undefined && asked !== "refused") player.resume(kept);
   else player.seek(at >= 0 ? at : (step?.pause ?? recording.end));
+  voiceCards(words);
 }
 
 showKept();

@@ -138,11 +138,13 @@ export class RunCard extends View {
       button({ label: step.label, press: () => this.carryOut(step), disabled: step.why !== undefined }),
     );
     return card({
+      // Without a title of its own, the card follows the run, which the announcer already narrates.
+      speaks: title !== undefined,
       title: prose(title ?? titleAt(this.#report.titles, model.shown) ?? model.story?.title),
       tone,
       body: html`${finale && finaleView(finale, model.words)}${texts.map((text) => html`<p>${prose(text)}</p>`)}
         ${warning && html`<p class="callout warning">${prose(warning)}</p>`}
-        <div class="columns">${storyLines(lines)}${call && this.#details(call, model.words)}</div>`,
+        <div class="columns" data-unspoken>${storyLines(lines)}${call && this.#details(call, model.words)}</div>`,
       footer: (actions.length > 0 || isPlay) && [
         moves,
         actions.map((one) => button(one, actions.length > 1 ? "" : "plain")),

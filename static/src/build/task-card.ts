@@ -55,6 +55,7 @@ export class TaskCard {
     element.replaceChildren();
     // The playground's shortcuts are single letters.
     for (const one of [element, this.#brief]) one.addEventListener("keydown", (event) => event.stopPropagation());
+    this.#brief.dataset["textOf"] = element.id;
     element.after(this.#brief);
     this.#wide.addEventListener("change", () => this.#task && this.draw(this.#task));
   }
@@ -86,16 +87,17 @@ export class TaskCard {
     const isBeside = this.#drawer === "task" && this.#wide.matches;
     const drawer =
       this.#drawer &&
-      html`<div class="drawer" data-name=${this.#drawer} role="group" aria-label=${t(`build.drawer.${this.#drawer}`)} tabindex="0">${this.#content(task)}</div>`;
+      html`<div class="drawer" data-name=${this.#drawer} ?data-unspoken=${this.#drawer === "api" || this.#drawer === "file"} role="group" aria-label=${t(`build.drawer.${this.#drawer}`)} tabindex="0">${this.#content(task)}</div>`;
     render(isBeside ? drawer : nothing, this.#brief);
     const view = card({
+      speaks: true,
       header: html`<nav aria-label=${t("build.stages")}>${stages.map(step)}</nav>`,
       title: this.#title(stage),
-      body: html`<div class="toggles">${drawers.map(toggle)}</div>
+      body: html`<div class="toggles" data-unspoken>${drawers.map(toggle)}</div>
         ${isBeside ? nothing : drawer}
         <div role="alert">${notice && html`<p class="callout ${notice.tone ? "" : "warning"}">${prose(notice.text)} ${notice.action && button(notice.action, "main")}</p>`}</div>
         ${this.#editor}`,
-      footer: html`<p role="status" data-tone=${status.tone ?? nothing}>${status.tone && toneMark(status.tone)}<span>${prose(status.text)}</span></p>
+      footer: html`<p role="status" aria-live="off" data-text-of=${this.#element.id} data-tone=${status.tone ?? nothing}>${status.tone && toneMark(status.tone)}<span>${prose(status.text)}</span></p>
         ${status.action && button(status.action, status.tone === "right" ? "main" : "")}`,
     });
     this.#element.dataset["drawer"] = this.#drawer ?? "";
@@ -135,7 +137,7 @@ export class TaskCard {
     const texts = Array.from({ length: Math.min(this.#hints, textHints) }, (_, i) =>
       this.#text(task.stage, `hint${i + 1}`),
     );
-    return html`<div aria-live="polite">${showsCode ? html`<p>${t("build.hint.ours")}</p>` : texts.map((text) => html`<p>${prose(text)}</p>`)}</div>
+    return html`<div>${showsCode ? html`<p>${t("build.hint.ours")}</p>` : texts.map((text) => html`<p>${prose(text)}</p>`)}</div>
       ${button(next)}${showsCode ? this.#changes(task.stage) : nothing}`;
   }
 
@@ -146,7 +148,7 @@ export class TaskCard {
     const shown = starts
       .map((start, i) => lines.slice(start, starts[i + 1]).filter(({ text }) => !text.startsWith("//")))
       .filter((part) => part.some(({ isNew }) => isNew));
-    return html`<pre>${shown.flat().map(({ text, isNew }) => (isNew ? html`<ins>${text}\n</ins>` : `${text}\n`))}</pre>`;
+    return html`<pre translate="no">${shown.flat().map(({ text, isNew }) => (isNew ? html`<ins>${text}\n</ins>` : `${text}\n`))}</pre>`;
   }
 
   #file(): TemplateResult {

@@ -115,8 +115,9 @@ export class Workshop {
     this.#stage = stage;
     const stubs = stubsFor(stage, this.#editor.code, this.#words);
     if (stubs) this.#editor.code += stubs;
-    this.#changed(0);
+    // Before the title changes, so that the new one is announced. Orca misses a focus change while the page is redrawn.
     document.querySelector<HTMLElement>("#task h2")?.focus();
+    this.#changed(0);
     this.#reveal(this.#editor.lineOf(stages[stage - 1]?.handler ?? ""), false);
   }
 

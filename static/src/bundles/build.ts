@@ -8,6 +8,7 @@ import { RunCard } from "../build/run-card";
 import { Workshop } from "../build/workshop";
 import type { Boot } from "../page/boot";
 import type { Loaders } from "../page/lazy-scripts";
+import { voiceCards } from "../views/card-voice";
 import { type Translator, translator } from "../words/i18n";
 
 /** Keys with this prefix replace the playground's own texts. */
@@ -21,7 +22,9 @@ export function open(begin: (more: Partial<Loaders>, boot: object) => void, Page
   for (const [key, text] of Object.entries(messages))
     if (key.startsWith(overrides)) messages[key.slice(overrides.length)] = text;
   customElements.define("pg-build-run", RunCard);
-  const { player } = new Page(document.querySelector("main") as HTMLElement, translator(messages, boot.htmlLang));
+  const words = translator(messages, boot.htmlLang);
+  voiceCards(words);
+  const { player } = new Page(document.querySelector("main") as HTMLElement, words);
   const keyframe = { kind: "keyframe", epoch: "start", seq: 0, playing: false, speed: 0.05, state: initialState(5) };
   begin({ line: player.line.open }, { ...boot, messages, only: gestures, keyframe });
 }

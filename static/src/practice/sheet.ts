@@ -63,7 +63,7 @@ export function framed(
   footer: unknown,
   tone?: Tone,
 ): TemplateResult {
-  return card({ header, title, tone, body, figure: figure ?? nothing, footer });
+  return card({ speaks: true, header, title, tone, body, figure: figure ?? nothing, footer });
 }
 
 function verdict(mark: Mark, isKey: boolean, { words: { t }, isPrinted, ungraded }: Turn): TemplateResult {

@@ -24,8 +24,10 @@ export type Card = {
   readonly tone?: Tone | undefined;
   /** Identifies the kind of card for style sheets. */
   readonly kind?: string;
-  /** Makes the card a region whose body screen readers announce when it changes. */
+  /** Makes the card a region. */
   readonly label?: string;
+  /** Whether card-voice.ts announces it and looks after its focus. A region does by default. */
+  readonly speaks?: boolean;
   readonly header?: unknown;
   readonly body?: unknown;
   /** A picture in which an answer starts. The keyboard reaches it before the footer's buttons. */
@@ -33,10 +35,20 @@ export type Card = {
   readonly footer?: unknown;
 };
 
-export function card({ title, tone, kind, label, header, body, figure, footer }: Card): TemplateResult {
-  return html`<section class="card" data-kind=${kind ?? nothing} data-tone=${tone ?? nothing} aria-label=${label ?? nothing}>
+export function card({
+  title,
+  tone,
+  kind,
+  label,
+  speaks = !!label,
+  header,
+  body,
+  figure,
+  footer,
+}: Card): TemplateResult {
+  return html`<section class="card" data-kind=${kind ?? nothing} data-tone=${tone ?? nothing} aria-label=${label ?? nothing} ?data-speaks=${speaks}>
     <header>${header}</header>
-    <div class="body" aria-live=${label ? "polite" : nothing}>${cardTitle(title, tone)}${body}</div>
+    <div class="body">${cardTitle(title, tone)}${body}</div>
     ${figure && html`<div class="figure">${figure}</div>`}
     <footer ?hidden=${!footer}>${footer}</footer>
   </section>`;

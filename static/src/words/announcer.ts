@@ -45,9 +45,13 @@ export class Announcer {
   /** pause ends the announcements until they are wanted again; what happened meanwhile is not made up for. */
   pause(paused: boolean): void {
     this.#paused = paused;
+    this.dropWaiting();
+    if (paused) this.#say("");
+  }
+
+  dropWaiting(): void {
     this.#next = undefined;
     this.#clock.cancel(this.#timer);
-    if (paused) this.#say("");
   }
 
   /** offer is told each sentence that the page shows. At rest it is said at once, or nearly. */

@@ -49,7 +49,6 @@ export abstract class PlayerBase extends View {
   /** How often the learner has switched to another picture on this card. */
   #switches = 0;
   #shownText = "";
-  #hadFocus = false;
   #formerNames: "unloaded" | "loading" | "loaded" = "unloaded";
   readonly #outline = last(outlineOf);
   readonly #exercises = new Exercises(() => this.again());
@@ -99,7 +98,6 @@ export abstract class PlayerBase extends View {
     this.#shownText = text;
     this.#face = face;
     this.#current = current;
-    this.#hadFocus = this.contains(document.activeElement);
     if (!this.#watching) {
       this.#watching = true;
       watchText(lesson, (edited) => this.update(edited));
@@ -121,12 +119,6 @@ export abstract class PlayerBase extends View {
     for (const name of this.querySelectorAll<HTMLElement>("[data-ref]")) {
       const pointer = parsePointer(copiesOf(name.dataset["ref"] ?? "")[0] ?? "");
       if (pointer !== undefined) name.style.setProperty("--ref", colorOf(pointer, model.state));
-    }
-    // The button that was just pressed may be gone. The next one takes its place, so Enter walks through a lesson.
-    if (this.#hadFocus && !this.contains(document.activeElement)) {
-      (this.querySelector<HTMLElement>(".main") ?? this.querySelector<HTMLElement>("h2"))?.focus({
-        preventScroll: true,
-      });
     }
     document.body.toggleAttribute("data-text-only", this.#face?.textOnly === true);
     this.#setStage(model);

@@ -209,7 +209,7 @@ function taskFace(card: Card, context: StepContext): Face {
   const score = scoreOf(context);
   return {
     kind: "task",
-    title: html`${t(control ? "ui.player.task" : "ui.player.theirs")}${score === undefined ? nothing : html`<span class="score">${score}</span>`}`,
+    title: html`${t(control ? "ui.player.task" : "ui.player.theirs")}${score === undefined ? nothing : html`<span class="score" data-unspoken>${score}</span>`}`,
     text: card.html,
     more: html`<div class="goals">${checklist(goals, words)}</div>${control ? actionRow(context, deck.offers) : nothing}`,
     ...(isRunning

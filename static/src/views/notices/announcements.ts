@@ -9,13 +9,19 @@ import { systemTimers } from "../../wire/socket";
 import { Announcer } from "../../words/announcer";
 import type { Sentence } from "../../words/narration";
 import type { ToldStory } from "../../words/story";
+import { voiceCards } from "../card-voice";
 import type { Model } from "../model";
 import { last, View } from "../view";
 
 const place = "announcements";
 
+/** Like the tour's card, these lesson cards say all that there is to say. */
+const lessonText = "body:not(.trace) pg-player .card:not([data-kind=running], [data-kind=task], [data-kind=exploring])";
+
 export class Announcements extends View {
   #text = "";
+  /** The last event that a card has covered. It would be old news when the clock runs again. */
+  #covered: number | undefined;
   readonly #news = last(news);
   readonly #announcer = new Announcer(
     { now: () => performance.now(), wake: (action, ms) => systemTimers.set(action, ms), cancel: (timer) => systemTimers.clear(timer) },
@@ -25,9 +31,16 @@ export class Announcements extends View {
 
   override draw(model: Model): void {
     super.draw(model);
-    if (model.tour === "on") return; // its card announces itself
+    voiceCards(model.words);
+    if (model.tour === "on" || (model.lesson && document.querySelector(lessonText))) {
+      this.#announcer.dropWaiting();
+      this.#covered = model.narration?.seq;
+      return;
+    }
     const sentence = model.captioned ? model.narration : this.#news(model.story);
-    if (sentence !== undefined) this.#announcer.offer(sentence, !model.playing || model.looking);
+    if (sentence === undefined || sentence.seq === this.#covered) return;
+    this.#covered = undefined;
+    this.#announcer.offer(sentence, !model.playing || model.looking);
   }
 
   protected override view({ words: { t } }: Model): TemplateResult {
@@ -48,7 +61,8 @@ export class Announcements extends View {
   }
 
   #say(text: string): void {
-    this.#text = text;
+    const action = text && document.querySelector("pg-next .main")?.textContent;
+    this.#text = action ? `${text} ${this.model?.words.t("ui.announce.next", { action })}` : text;
     this.again();
   }
 }

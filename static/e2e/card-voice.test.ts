@@ -1,0 +1,53 @@
+// What a screen reader is told about cards and pictures, and where the focus goes.
+
+import assert from "node:assert/strict";
+import type { Locator, Page } from "playwright-core";
+import { Learner } from "./support/learner";
+import { suite } from "./support/suite";
+
+const test = suite({ quiet: true });
+
+const said = (page: Page, hasText: string | RegExp): Locator => page.locator("#card-voice", { hasText });
+
+test("the tour announces a stop in order, and keeps the focus on its button @smoke", async ({ visit }) => {
+  const { page } = await visit();
+  await page.locator("pg-tour .main").press("Enter");
+  await said(page, /^S\d is the leader.+ Next: .+/).waitFor();
+  await said(page, `Next: ${await page.locator("pg-tour .main:focus").innerText()}`).waitFor();
+  assert.equal(await page.locator("pg-tour [aria-live]").count(), 0);
+});
+
+test("Enter alone goes through a question and its scene, and timers are in words", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/lessons/election`);
+  const learner = new Learner(page);
+  let card = await learner.settled();
+  await page.getByRole("button", { name: /^S1.+election timeout in \d+/ }).waitFor();
+  await learner.card.locator(".main").focus();
+  while (card.kind !== "verdict") {
+    if (card.kind === "predict" || card.kind === "pick") {
+      await said(page, "Choices:").waitFor();
+      await page.keyboard.press("Enter");
+      await learner.card.locator(".choice-button:focus").waitFor();
+    }
+    if (card.kind !== "running") await page.keyboard.press("Enter");
+    card = await learner.settled(card);
+  }
+  const title = await learner.card.locator("h2 > span:last-child").innerText();
+  const next = await learner.card.locator(".main:focus").innerText();
+  await said(page, new RegExp(`^${title}.+ Next: ${next}\\.$`)).waitFor();
+});
+
+test("a figure is silent until it is pressed, and its logs can be read", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/embed?story=intro-write`, { reducedMotion: "reduce" });
+  assert.equal(await page.locator("#player > [aria-live]").textContent(), "");
+  await page.locator("#player .next").press("Enter");
+  await page.locator("#player > [aria-live]", { hasText: /\w/ }).waitFor();
+  const entry = page.getByRole("cell", { name: /x\s*=\s*1/ }).first();
+  assert.equal(await entry.evaluate((cell) => cell.closest("[inert], [role=img]")), null);
+});
+
+test("Build announces a stage's task", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/build`);
+  await page.locator("#task nav button").nth(1).press("Enter");
+  await said(page, await page.locator(".drawer p").first().innerText()).waitFor();
+});

@@ -1,0 +1,160 @@
+// One rule for how cards speak and move the focus. It applies to each card that `speaks` (see card.ts).
+//
+// - Once a card has settled, its title, new text and next action are announced as one piece.
+// - If the focused control disappears, the main button takes the focus. Without one, the title holds the focus until there is one.
+// - Enter on a title or a verdict moves the focus to the next action, so one Enter too many never answers a question.
+
+import { announcement, type CardText } from "../words/card-announcement";
+import type { Translator } from "../words/i18n";
+
+/** One press can draw a card several times. A screen reader also drops what it is saying when the focus moves. */
+const settleMs = 250;
+
+const cards = ".card[data-speaks]";
+const busy = "[data-busy], [data-state=playing], [data-state=loading]";
+const enabled = ":not([aria-disabled=true], :disabled, .tried)";
+/** Controls are read when the focus reaches them, and live regions speak for themselves. */
+const unspoken =
+  "h2, .press, .words, .cm-editor, table, pre, [data-unspoken], [aria-hidden=true], [aria-live], [role=status], [role=alert]";
+
+const spoken = new WeakMap<Element, CardText>();
+let focused: { readonly control: Element; readonly card: Element } | undefined;
+/** The title that holds the focus for a main button to come. */
+let holder: Element | undefined;
+/** What the screen reader has read since the last announcement, because it got the focus. */
+let readOnFocus = "";
+
+/** Several bundles on one page can call this. The first one serves all cards. */
+export function voiceCards(words: Translator): void {
+  if (document.getElementById("card-voice")) return;
+  const region = Object.assign(document.createElement("p"), { id: "card-voice", className: "unseen" });
+  region.setAttribute("aria-live", "polite");
+  region.setAttribute("aria-atomic", "true");
+  region.style.top = "0";
+  document.body.append(region);
+
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let isPressed = false;
+  const speak = (): void => {
+    timer = undefined;
+    const heard = [readOnFocus];
+    const texts = [...document.querySelectorAll(cards)].map((card) => {
+      if (card.closest(busy) || !isShown(card)) return "";
+      const [before, now] = [spoken.get(card), read(card)];
+      spoken.set(card, now);
+      // The first card is read with its page, and a frame doesn't interrupt the page around it.
+      const text = isPressed || (before && parent === window) ? announcement(before, now, heard, words) : "";
+      heard.push(...now.paragraphs);
+      return text;
+    });
+    if (!texts.some(Boolean)) return;
+    readOnFocus = "";
+    region.textContent = texts.join(" ").trim();
+  };
+  const changed = (): void => {
+    keepFocus();
+    timer ??= setTimeout(speak, settleMs);
+  };
+  new MutationObserver((records) => records.some(changesCard) && changed()).observe(document.body, {
+    subtree: true,
+    childList: true,
+    characterData: true,
+    attributeFilter: ["class", "hidden", "aria-disabled", "data-busy", "data-state"],
+  });
+  const pressed = (): void => {
+    isPressed = true;
+  };
+  for (const type of ["click", "keydown"]) document.addEventListener(type, pressed, { capture: true });
+  document.addEventListener("keydown", walkOn);
+  document.addEventListener("focusin", () => {
+    noteFocus();
+    if (timer === undefined) return;
+    clearTimeout(timer);
+    timer = setTimeout(speak, settleMs);
+  });
+  noteFocus();
+  changed();
+}
+
+function changesCard({ target }: MutationRecord): boolean {
+  const element = target instanceof Element ? target : target.parentElement;
+  return element instanceof HTMLElement && (element.closest(cards) ?? element.querySelector(cards)) !== null;
+}
+
+function noteFocus(): void {
+  const control = document.activeElement;
+  const card = control?.closest(cards);
+  focused = control && card ? { control, card } : undefined;
+  if (control !== holder) holder = undefined;
+  readOnFocus = control?.matches("h2") ? textOf(control) : "";
+}
+
+function keepFocus(): void {
+  if (focused === undefined) return;
+  const { control } = focused;
+  const active = document.activeElement;
+  const isLost = !control.isConnected && active === document.body;
+  const isWaiting = active === control && (control === holder || control.matches(".quiet"));
+  if (!isLost && !isWaiting) return;
+  const card = focused.card.isConnected ? focused.card : [...document.querySelectorAll(cards)].find(isShown);
+  const main = card && first(card, ".main");
+  if (main) main.focus({ preventScroll: true });
+  else if (isLost) {
+    const title = card?.querySelector("h2") ?? undefined;
+    holder = title;
+    title?.focus({ preventScroll: true });
+  }
+}
+
+function walkOn(event: KeyboardEvent): void {
+  const { key, target } = event;
+  if (key !== "Enter" || !(target instanceof Element) || !target.matches("h2, .marking, .tried")) return;
+  const card = target.closest(cards);
+  // A scene has nothing to go on to until it ends.
+  if (!card || card.matches("[data-kind=running]")) return;
+  const controls = ":is(.body, .figure, footer) :is(.press, input, select), .figure :is(button, [role=button])";
+  const next = first(card, ".main") ?? first(card, controls);
+  if (next === undefined) return;
+  event.preventDefault();
+  next.focus();
+}
+
+function first(card: Element, selector: string): HTMLElement | undefined {
+  return [...card.querySelectorAll<HTMLElement>(selector)].find((one) => one.matches(enabled) && isShown(one));
+}
+
+function isShown(element: Element): boolean {
+  return element.getClientRects().length > 0;
+}
+
+function read(card: Element): CardText {
+  const labels = (selector: string): string[] =>
+    [...card.querySelectorAll(selector)].filter((one) => one.matches(enabled) && isShown(one)).map(textOf);
+  const mains = labels(".press.main");
+  // Some of a card's text can be outside its body.
+  const outside = document.querySelectorAll(`[data-text-of="${card.parentElement?.id}"]`);
+  const text = [card.querySelector(".body"), ...outside].map((part) => (part ? linesOf(part) : "")).join("\n");
+  return {
+    title: textOf(card.querySelector("h2") ?? card),
+    paragraphs: text.split("\n").map(tidy).filter(Boolean),
+    actions:
+      mains.length > 0 ? mains : labels(".choice-button, .body .actions .press, [data-kind=question] .moves .press"),
+  };
+}
+
+const tidy = (text: string): string => text.replace(/\s+/g, " ").trim();
+const textOf = (element: Element): string => tidy(linesOf(element));
+
+/** The text in an element, with a line for each paragraph or list item. */
+function linesOf(element: Element): string {
+  const parts = [...element.childNodes].map((node) => {
+    if (node instanceof Text) return node.data.replace(/\s+/g, " ");
+    if (!(node instanceof Element) || node.matches(unspoken)) return "";
+    const { display } = getComputedStyle(node);
+    if (display === "none") return "";
+    const text = node.matches("[role=img]") ? (node.getAttribute("aria-label") ?? "") : linesOf(node);
+    if (node.matches("p, li, div, h3")) return `\n${text}\n`;
+    return display.startsWith("inline") ? text : ` ${text} `;
+  });
+  return parts.join("");
+}
