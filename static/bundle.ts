@@ -72,6 +72,8 @@ const bundles: BuildOptions[] = [
   },
   // Classic scripts that send requests.
   { format: "iife", inject, plugins: [ownFetch], entryPoints: ["src/assignment.ts", "src/recording-loader.ts"] },
+  // This runs in other people's pages, whose built-in objects aren't ours to change.
+  { format: "iife", entryPoints: { embed: "src/embed/element.ts" } },
   // Other classic scripts: those that block the first paint, workers, and code that runs outside our pages.
   {
     format: "iife",
@@ -79,7 +81,6 @@ const bundles: BuildOptions[] = [
     entryPoints: {
       "build-roster": "src/build-roster.ts",
       "build-worker": "src/build-worker.ts",
-      embed: "src/embed/element.ts",
       "logs-check": "src/logs-check.ts",
       "logs-worker": "src/logs-worker.ts",
       recording: "src/recording.ts",
@@ -90,6 +91,7 @@ const bundles: BuildOptions[] = [
       theme: "src/theme.ts",
       "trace-check": "src/trace-check.ts",
       "trace-worker": "src/trace-worker.ts",
+      translation: "src/translation.ts",
     },
   },
   {

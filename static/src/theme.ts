@@ -6,7 +6,6 @@ import { narrow, showPanels, startingPanels } from "./browser/panels";
 import { restoreRing } from "./browser/ring-place";
 import { wireSiteMenu } from "./browser/site-menu";
 import { chosenTheme, showTheme } from "./browser/theme";
-import { surviveTranslation } from "./browser/translation";
 
 // A page in another one has the theme that it was embedded with.
 const embedded = document.documentElement.dataset["theme"] !== undefined;
@@ -18,4 +17,3 @@ document.documentElement.dataset["script"] = "";
 restoreRing();
 wireSiteMenu();
 useFont();
-surviveTranslation();

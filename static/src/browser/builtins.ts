@@ -1,4 +1,4 @@
-// The functions that Safari gained in 15.4. bundle.ts adds this file to every classic script and worker. One of those, theme.js,
+// The functions that Safari gained in 15.4. bundle.ts adds this file to our classic scripts and workers. One of those, theme.js,
 // runs before a page's modules.
 
 function at<T>(this: ArrayLike<T>, index: number): T | undefined {

@@ -9,7 +9,6 @@ import { systemTimers } from "../../wire/socket";
 import { Announcer } from "../../words/announcer";
 import type { Sentence } from "../../words/narration";
 import type { ToldStory } from "../../words/story";
-import { voiceCards } from "../card-voice";
 import type { Model } from "../model";
 import { last, View } from "../view";
 
@@ -20,6 +19,7 @@ const lessonText = "body:not(.trace) pg-player .card:not([data-kind=running], [d
 
 export class Announcements extends View {
   #text = "";
+  #voice: Promise<void> | undefined;
   /** The last event that a card has covered. It would be old news when the clock runs again. */
   #covered: number | undefined;
   readonly #news = last(news);
@@ -31,7 +31,9 @@ export class Announcements extends View {
 
   override draw(model: Model): void {
     super.draw(model);
-    voiceCards(model.words);
+    // Only the tour and lessons have cards that speak, so other visitors don't download that script.
+    if (model.tour === "on" || model.lesson)
+      this.#voice ??= import("../card-voice").then(({ voiceCards }) => voiceCards(model.words), () => undefined);
     if (model.tour === "on" || (model.lesson && document.querySelector(lessonText))) {
       this.#announcer.dropWaiting();
       this.#covered = model.narration?.seq;
