@@ -100,7 +100,7 @@ export type Fresh = ({ readonly kind: string } | { readonly idea: string }) & {
   readonly studied?: readonly string[];
   /** The lesson that the exercise closes. */
   readonly lesson?: string;
-  readonly easier?: true;
+  readonly easier?: boolean;
   readonly missed?: ExerciseID & { readonly answers: readonly unknown[] };
   readonly misconception?: string | undefined;
   readonly ladder?: Ladder;
