@@ -110,6 +110,12 @@ export function isAtStop(state: State): boolean {
   return script[movesMade(state) - 1]?.isReached(state) ?? true;
 }
 
+/** Whether a screen that fits only the ring or the table should show the table. */
+export function isAboutLogs(state: State): boolean {
+  const { name = "elect" } = script[movesMade(state) - 1] ?? {};
+  return name === "write" ? isAtStop(state) : !["elect", "crash", "split"].includes(name);
+}
+
 const scriptedDeeds = script.flatMap(({ deed }) => deed ?? []);
 
 export function followsScript(deeds: readonly Deed[], { operations }: State): boolean {

@@ -141,7 +141,7 @@ export class Tour extends View {
     this.toggleAttribute("data-on", tour === "on");
     if (tour === "on") this.#save({ isOver: isFinished(state) });
     if (this.#wantsFocus && !this.contains(document.activeElement))
-      (this.#main ?? document.querySelector<HTMLElement>("pg-narration h2"))?.focus();
+      queueMicrotask(() => (this.#main ?? document.querySelector<HTMLElement>("pg-narration h2"))?.focus());
     this.#wantsFocus = false;
   }
 

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import { rememberRing } from "../../browser/ring-place";
+import { isAboutLogs } from "../../commands/tour/script";
 import { isWritten } from "../../run/logs";
 import type { Model } from "../model";
 import { logTable } from "../picture/log";
@@ -66,7 +67,7 @@ export class Stored extends TableView {
   }
 
   protected override inputs(model: Model): readonly unknown[] {
-    return [this.isMain, document.documentElement.dataset["type"], ...super.inputs(model)];
+    return [this.isMain, model.tour, document.documentElement.dataset["type"], ...super.inputs(model)];
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
@@ -80,7 +81,8 @@ export class Stored extends TableView {
     const box = this.#box;
     if (box === undefined) return this.#place(model, "none");
 
-    const isMain = this.isMain || scene?.main === "logs";
+    const isMain = this.isMain || scene?.main === "logs" || (model.tour === "on" && isAboutLogs(model.state));
+    const card = model.tour === "on" ? isMain : scene;
     // An embed's link to the playground, as in embed.css.
     const corner = document.querySelector("a.whole") ? 24 : 0;
     let subject = subjectOf(model, false);
@@ -89,10 +91,10 @@ export class Stored extends TableView {
     const zoom = zoomsFor(box).find(fits) ?? 1;
     const layout = layOut(subject, zoomed(zoom), corner);
     const isFolded = layout.fit.place === "folded";
-    const isSwitched = this.#switched !== undefined && this.#switched.scene === scene;
+    const isSwitched = this.#switched !== undefined && this.#switched.scene === card;
     const isAlone = isFolded && isMain !== isSwitched;
     const flip = (): void => {
-      this.#switched = isSwitched ? undefined : { scene };
+      this.#switched = isSwitched ? undefined : { scene: card };
       this.again();
     };
     const fold = html`<button class="fold" type="button" @click=${flip}>${t(isAlone ? "ui.log.showRing" : "ui.log.showTable")}</button>`;

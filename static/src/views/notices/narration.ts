@@ -32,7 +32,7 @@ export class Narration extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const caption = this.#caption(model);
-    return [model.story, caption?.seq, caption?.text, this.#opening(model), model.marked, model.detailed, model.past.lineage, model.viewpoint];
+    return [model.story, caption?.seq, caption?.text, this.#opening(model), model.marked, model.detailed, model.past.lineage, model.viewpoint, model.tour];
   }
 
   #caption({ captioned, narration, toldFor, looking }: Model): Sentence | undefined {
@@ -46,7 +46,8 @@ export class Narration extends View {
     return t(this.#hasHeadline && state.servers.length > 1 ? "ui.story.first" : "ui.narration.start");
   }
 
-  protected override view(model: Model): TemplateResult {
+  protected override view(model: Model): TemplateResult | typeof nothing {
+    if (model.tour === "on") return nothing;
     const { state, story, words, sections, marked } = model;
     const { t } = words;
     const [caption, opening, lines] = [this.#caption(model), this.#opening(model), story?.lines ?? []];
