@@ -18,7 +18,8 @@ export type Caption = {
   readonly buttons: readonly string[];
 };
 
-const rightChoice = 1;
+/** It is neither under the pointer nor in focus, so a habitual click doesn't earn it. */
+const rightChoice = 2;
 
 export function captionOf(state: State, prediction: Prediction | undefined, { t, first }: Translator): Caption {
   const made = movesMade(state);
@@ -35,6 +36,6 @@ export function captionOf(state: State, prediction: Prediction | undefined, { t,
       text,
       buttons: [],
     };
-  const buttons = next === "heal" ? ["x = 3", "x = 4", t("ui.tour.both")] : [t(`ui.tour.button.${next}`, holes)];
+  const buttons = next === "heal" ? ["x = 3", t("ui.tour.both"), "x = 4"] : [t(`ui.tour.button.${next}`, holes)];
   return { title, text, lead: first([`ui.tour.lead.${next}`], holes), buttons };
 }

@@ -157,7 +157,7 @@ async function takeTour(run: Run, seed: number): Promise<void> {
   await run.wait(500_000);
   checkStop(run, made, prediction);
   assert.ok(run.isOnScript);
-  assert.equal(captionOf(run.state, prediction, words).verdict, prediction?.choice === 1 ? "Right." : "Not quite.");
+  assert.equal(captionOf(run.state, prediction, words).verdict, prediction?.choice === 2 ? "Right." : "Not quite.");
 }
 
 test("with 200 seeds, every caption is true and no election is repeated", async (t) => {
