@@ -154,10 +154,7 @@ export class Sitting {
     this.#element.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
     // On a phone, a verdict can push the buttons off the screen, and a new question or a run starts with its picture.
     const target = this.#element.querySelector(selector.endsWith("h2") ? selector.replace("h2", ".figure") : "footer");
-    if (parent !== window) return;
-    target?.scrollIntoView({ block: "nearest" });
-    // A puzzle has its picture below the question, which must stay in view.
-    if (selector === "h2") this.#element.querySelector("header")?.scrollIntoView({ block: "nearest" });
+    if (parent === window) target?.scrollIntoView({ block: "nearest" });
   }
 
   #view(): unknown {
