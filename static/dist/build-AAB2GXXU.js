@@ -1,1 +1,0 @@
-import{o as a}from"./chunk-FEUGQLJJ.js";import"./chunk-YONUHLZ5.js";import"./chunk-FCO5VO3U.js";import"./chunk-DVA3SGBM.js";import"./chunk-BPXOTFHD.js";import"./chunk-IYB5ZSFR.js";import"./chunk-4E7GRYRW.js";import"./chunk-6C65UCXH.js";import"./chunk-3P3P6A6W.js";import"./chunk-7GLM7VCO.js";export{a as open};

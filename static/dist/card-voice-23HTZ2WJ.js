@@ -1,0 +1,1 @@
+import{a}from"./chunk-436MYMYY.js";export{a as voiceCards};

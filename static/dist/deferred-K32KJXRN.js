@@ -1,1 +1,0 @@
-import{I as b,L as c,M as d,N as e}from"./chunk-FCO5VO3U.js";import"./chunk-DVA3SGBM.js";import"./chunk-BPXOTFHD.js";import{L as a}from"./chunk-4E7GRYRW.js";import"./chunk-6C65UCXH.js";import"./chunk-3P3P6A6W.js";import"./chunk-7GLM7VCO.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};
