@@ -51,6 +51,19 @@ for (const servers of [3, 5, 9]) {
   });
 }
 
+test("no server moves when the tour takes over on a phone", async ({ program, visit }) => {
+  const viewport = { width: 390, height: 664 };
+  const v = await visit(`${program.url}/privacy`, { viewport });
+  v.watch.expect(/Failed to load resource: net::ERR_FAILED/);
+  await v.page.route("**/app.js", async (route) => route.abort());
+  await v.page.goto(program.url);
+  const painted = await v.page.locator("#stage").boundingBox();
+  await v.page.unroute("**/app.js");
+  await v.page.reload();
+  await v.page.locator("pg-tour[data-on]").waitFor();
+  assert.deepEqual(await v.page.locator("#stage").boundingBox(), painted);
+});
+
 for (const viewport of sizes) {
   test(`the ring glides aside for the first write, and a reload leaves it there: ${viewport.width} wide`, async (stage) => {
     const { session } = await stage.program.still();

@@ -5,6 +5,7 @@ import { useFont } from "./browser/font";
 import { narrow, showPanels, startingPanels } from "./browser/panels";
 import { restoreRing } from "./browser/ring-place";
 import { wireSiteMenu } from "./browser/site-menu";
+import { recall } from "./browser/storage";
 import { chosenTheme, showTheme } from "./browser/theme";
 
 // A page in another one has the theme that it was embedded with.
@@ -14,6 +15,8 @@ const inLesson = document.querySelector("link[data-player]") !== null;
 if (!embedded) showTheme(chosenTheme());
 if (!embedded && !inLesson) showPanels(startingPanels()?.slice(matchMedia(narrow).matches ? -1 : 0) ?? []);
 document.documentElement.dataset["script"] = "";
+// The tour's card gets its room before its script arrives: see tour.css and commands/tour/progress.ts.
+document.documentElement.dataset["tourOver"] = /"isOver":(\w+)/.exec(recall("tour") ?? "")?.[1] ?? "";
 restoreRing();
 wireSiteMenu();
 useFont();

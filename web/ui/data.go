@@ -212,6 +212,7 @@ func sectionsOf(a sim.Algorithm) map[string]string {
 func (d PageData) picture() (picture, error) {
 	var frame struct {
 		State  picture `json:"state"`
+		Pace   bool    `json:"pace"`
 		Lesson struct {
 			Step string `json:"step"`
 		} `json:"lesson"`
@@ -219,6 +220,6 @@ func (d PageData) picture() (picture, error) {
 	if err := json.Unmarshal(d.Keyframe, &frame); err != nil {
 		return picture{}, fmt.Errorf("keyframe of the page: %w", err)
 	}
-	frame.State.lessonStep = frame.Lesson.Step
+	frame.State.lessonStep, frame.State.paced = frame.Lesson.Step, frame.Pace
 	return frame.State, nil
 }

@@ -19,6 +19,7 @@ type picture struct {
 	Algorithm sim.Algorithm `json:"algorithm"`
 
 	lessonStep string // the current step of the lesson; empty if the session has none
+	paced      bool   // the speed is Auto, as it is unless a script created the cluster
 }
 
 type server struct {
