@@ -6,15 +6,15 @@ import (
 )
 
 // taughtLater lists, for a lesson that teaches only part of an idea, the kinds, cases and situations that need a later lesson.
-var taughtLater = map[string][]string{
-	"three-roles": {"be-voter", "break-it", "safe-change", "role.oldLeader", "role.rival", "role.duplicate", "role.staleVote", "role.newerButBehind"},
-	"election":    {"vote.oldTerm", "role.oldLeader", "role.rival", "role.newerButBehind", "equal-timeouts", "skip-terms"},
-	"replication": {"append.", "learn.unverified", "progress.rejected", "progress.lateRejection", "commit.old"},
-	"same-logs":   {"commit.old"},
+var taughtLater = map[string]string{
+	"three-roles": "be-voter break-it safe-change role.oldLeader role.rival role.duplicate role.staleVote role.newerButBehind",
+	"election":    "vote.oldTerm role.oldLeader role.rival role.newerButBehind equal-timeouts skip-terms",
+	"replication": "append. learn.unverified progress.rejected progress.lateRejection commit.old",
+	"same-logs":   "commit.old",
 }
 
 // isUntaught reports whether a template needs a later lesson than the one that it would close.
 func (in request) isUntaught(template string) bool {
 	has := func(part string) bool { return strings.Contains("/"+template, "/"+part) }
-	return slices.ContainsFunc(taughtLater[in.Lesson], has)
+	return slices.ContainsFunc(strings.Fields(taughtLater[in.Lesson]), has)
 }
