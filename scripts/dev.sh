@@ -21,7 +21,7 @@ watch() {
   esbuild=$!
   static/.tests/templ generate -watch -include-version=false -log-level=warn -open-browser=false \
     -watch-pattern='\.(go|templ|json|yaml|md|txt)$' \
-    -ignore-pattern='_test\.go$|/testdata/|^\Q'"$root"'\E/(docs/|static/(src|e2e)/|[A-Z]+\.md$)' \
+    -ignore-pattern='_test\.go$|/testdata/|/notices/texts/|^\Q'"$root"'\E/(docs/|static/(src|e2e)/|[A-Z]+\.md$)' \
     -cmd="scripts/dev.sh serve" -proxy="http://$server" -proxyport="$PORT" &
   templ=$!
   wait "$templ"

@@ -108,7 +108,6 @@ export type Options = Of<typeof isOptions>;
 
 /** The options that one server has for itself; for the others it goes by the cluster's. */
 const ownOptions = record({}, { electionTimeout: pair(number), heartbeat: number, ...options, ...rareOptions });
-export type OwnOptions = Of<typeof ownOptions>;
 
 const role = oneOf("follower", "preCandidate", "candidate", "leader", "learner");
 export type Role = Of<typeof role>;

@@ -194,8 +194,6 @@ export class Menu extends View {
     box.style.left = box.style.top = "";
     if (isToolbar || !matchMedia(sheet).matches) {
       const target = (anchor.querySelector("[data-anchor]") ?? anchor).getBoundingClientRect();
-      const log = anchor.closest("svg")?.querySelector(`.log-tail[data-of="${anchor.getAttribute("data-server")}"]`);
-      if (log) target.height = Math.max(target.bottom, log.getBoundingClientRect().bottom) - target.top;
       const ring = anchor.closest("pg-ring")?.getBoundingClientRect();
       const size = { width: box.offsetWidth, height: box.offsetHeight };
       const { x, y } = (isToolbar || ring === undefined ? toolbarAt : menuAt)(size, target, ring, {
