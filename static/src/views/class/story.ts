@@ -33,6 +33,8 @@ export class ClassStory {
   readonly #send: (command: ClassCommand) => void;
   /** The story that this page presents, if it is the teacher's. */
   #led: string | undefined;
+  /** The story that is about to replace it. Until then, a report from the old story's player would bring that one back. */
+  #next: string | undefined;
   /** What each frame was last told. */
   readonly #opened = new WeakMap<Element, string>();
   #place = "";
@@ -50,7 +52,7 @@ export class ClassStory {
   }
 
   stop(): void {
-    this.#led = undefined;
+    this.#led = this.#next = undefined;
     this.#send({ do: "present" });
   }
 
@@ -74,11 +76,15 @@ export class ClassStory {
     if (isTeacher && status === "open" && location.hash.startsWith(presentFragment)) {
       const story = location.hash.slice(presentFragment.length);
       history.replaceState(history.state, "", location.pathname + location.search);
-      void shortened(story).then((name) => this.#send({ do: "present", story: name }));
+      void shortened(story).then((name) => {
+        this.#next = name;
+        this.#send({ do: "present", story: name });
+      });
     }
     const frame = this.#frame;
     if (frame === null || room?.story === undefined) return;
     const { story, place } = room.story;
+    if (story === this.#next) this.#next = undefined;
     // The teacher's player is the source of the place, so it only needs it after a reload.
     if (isTeacher ? this.#opened.has(frame) : this.#opened.get(frame) === place) return;
     this.#opened.set(frame, place);
@@ -112,7 +118,8 @@ export class ClassStory {
     this.#place = data["place"];
     this.#sending ??= setTimeout(() => {
       this.#sending = undefined;
-      if (this.#led) this.#send({ do: "present", story: this.#led, place: this.#place });
+      if (this.#led && (this.#next ?? this.#led) === this.#led)
+        this.#send({ do: "present", story: this.#led, place: this.#place });
     }, paceMs);
   }
 }
