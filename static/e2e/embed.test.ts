@@ -165,7 +165,7 @@ for (const [lang, theme, width] of [["en", "light", 640], ["zh", "dark", 360]] a
       await noViolations(v.page, "in an embed");
       const below = path.startsWith("/election") ? "pg-player .card" : ".time"; // a lesson runs the clock itself
       const [ring, controls] = await Promise.all(["pg-ring svg", below].map((what) => v.page.locator(what).first().boundingBox()));
-      assert.ok(ring && controls && ring.height > 120 && ring.y + ring.height <= controls.y + 1 && controls.y + controls.height <= 480, JSON.stringify([ring, controls]));
+      assert.ok(ring && controls && ring.height > 120 && (ring.y + ring.height <= controls.y + 1 || controls.x + controls.width <= ring.x) && Math.max(ring.y + ring.height, controls.y + controls.height) <= 480, JSON.stringify([ring, controls]));
       assert.ok(await v.page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
     }
   });
