@@ -1,1 +1,0 @@
-import{o as a}from"./chunk-3ZKDKREX.js";import"./chunk-YONUHLZ5.js";import"./chunk-IYB5ZSFR.js";import"./chunk-436MYMYY.js";import"./chunk-H3MFSKJP.js";import"./chunk-6ABAF3AS.js";import"./chunk-KKATNUB3.js";import"./chunk-INUVS4HM.js";import"./chunk-HUZQFCE6.js";import"./chunk-CTV3LNSD.js";import"./chunk-7GLM7VCO.js";export{a as open};

@@ -1,1 +1,0 @@
-import{I as b,L as c,M as d,N as e}from"./chunk-H3MFSKJP.js";import{L as a}from"./chunk-6ABAF3AS.js";import"./chunk-KKATNUB3.js";import"./chunk-INUVS4HM.js";import"./chunk-HUZQFCE6.js";import"./chunk-CTV3LNSD.js";import"./chunk-7GLM7VCO.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};

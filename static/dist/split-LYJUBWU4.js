@@ -1,1 +1,0 @@
-import"./chunk-IDKDARPY.js";import"./chunk-HUZQFCE6.js";import"./chunk-CTV3LNSD.js";
