@@ -35,7 +35,7 @@ func ownLessons(t *testing.T, extra map[string]string) fs.FS {
 
 var (
 	reference = regexp.MustCompile(`<[^>]* (?:href|src)="([^"]*)"[^>]*>`)
-	hidden    = regexp.MustCompile(`(?s)<(?:section|details|form)\b[^>]*needs-server.*?</(?:section|details|form)>|<(?:p|div|span|a)\b[^>]*needs-server.*?</(?:p|div|span|a)>`)
+	hidden    = regexp.MustCompile(`(?s)<(?:section|details|form)\b[^>]*needs-server.*?</(?:section|details|form)>|<(?:p|div|span|a|li)\b[^>]*needs-server.*?</(?:p|div|span|a)>`)
 )
 
 func TestWholeSite(t *testing.T) {
