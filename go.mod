@@ -17,6 +17,7 @@ require (
 
 require (
 	github.com/VictoriaMetrics/metricsql v0.87.6
+	github.com/andybalholm/brotli v1.3.0
 	github.com/boombuler/barcode v1.1.0
 	github.com/cli/browser v1.3.0
 	github.com/cockroachdb/datadriven v1.0.3

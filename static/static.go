@@ -97,7 +97,10 @@ func (a *asset) serve(w http.ResponseWriter, r *http.Request, name string) {
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Add("Vary", "Accept-Encoding")
 	body := a.plain
-	if acceptsGzip(r) {
+	if a.brotli != nil && accepts(r, "br") {
+		h.Set("Content-Encoding", "br")
+		body = a.brotli()
+	} else if accepts(r, "gzip") {
 		h.Set("Content-Encoding", "gzip")
 		body = a.gzipped()
 	}
@@ -105,11 +108,11 @@ func (a *asset) serve(w http.ResponseWriter, r *http.Request, name string) {
 	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(body))
 }
 
-func acceptsGzip(r *http.Request) bool {
+func accepts(r *http.Request, encoding string) bool {
 	for _, field := range r.Header.Values("Accept-Encoding") {
 		for coding := range strings.SplitSeq(field, ",") {
 			name, params, _ := strings.Cut(strings.TrimSpace(coding), ";")
-			if strings.EqualFold(strings.TrimSpace(name), "gzip") {
+			if strings.EqualFold(strings.TrimSpace(name), encoding) {
 				return !refused(params)
 			}
 		}
@@ -127,6 +130,7 @@ type asset struct {
 	mediaType string
 	plain     []byte
 	gzipped   func() []byte // compresses the file when it is first requested
+	brotli    func() []byte // likewise; it may be nil
 }
 
 // Manifest is what a program needs to link to the files without containing them.
@@ -191,7 +195,7 @@ func newAsset(name string, content []byte) (asset, error) {
 	if !ok {
 		return asset{}, fmt.Errorf("static: no media type for %s", name)
 	}
-	return asset{mediaType: mediaType, plain: content, gzipped: sync.OnceValue(func() []byte { return compress(content) })}, nil
+	return asset{mediaType: mediaType, plain: content, gzipped: sync.OnceValue(func() []byte { return compress(content) }), brotli: withBrotli(content)}, nil
 }
 
 func compress(content []byte) []byte {

@@ -14,6 +14,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/andybalholm/brotli"
 )
 
 // get asks for a file with an Accept-Encoding field.
@@ -76,11 +78,11 @@ func TestOnlyReading(t *testing.T) {
 }
 
 func TestCompressedForWhoeverTakesIt(t *testing.T) {
-	plain, err := io.ReadAll(get(t, URL("app.js"), "br;q=1, gzip;q=0").Body)
+	plain, err := io.ReadAll(get(t, URL("app.js"), "zstd;q=1, gzip;q=0").Body)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, accept := range []string{"gzip", "br, GZIP;q=0.5", "deflate,gzip ; q=1"} {
+	for _, accept := range []string{"gzip", "br;q=0, GZIP;q=0.5", "deflate,gzip ; q=1"} {
 		res := get(t, URL("app.js"), accept)
 		if got := res.Header.Get("Content-Encoding"); got != "gzip" {
 			t.Errorf("Accept-Encoding %q: Content-Encoding %q", accept, got)
@@ -95,7 +97,12 @@ func TestCompressedForWhoeverTakesIt(t *testing.T) {
 			t.Errorf("Accept-Encoding %q: other content (%v)", accept, err)
 		}
 	}
-	for _, accept := range []string{"", "br", "gzip;q=0", "gzip; q=0.0"} {
+	res := get(t, URL("app.js"), "gzip, deflate, br")
+	unpacked, err := io.ReadAll(brotli.NewReader(res.Body))
+	if got := res.Header.Get("Content-Encoding"); err != nil || got != "br" || !bytes.Equal(unpacked, plain) {
+		t.Errorf("with Brotli: Content-Encoding %q, %d bytes, %v", got, len(unpacked), err)
+	}
+	for _, accept := range []string{"", "zstd", "gzip;q=0", "gzip; q=0.0"} {
 		if got := get(t, URL("app.js"), accept).Header.Get("Content-Encoding"); got != "" {
 			t.Errorf("Accept-Encoding %q: Content-Encoding %q, want none", accept, got)
 		}
