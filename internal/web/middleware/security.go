@@ -29,7 +29,10 @@ func SecurityHeaders(ancestors, basePath string) Func {
 			h := w.Header()
 			h.Set("Content-Security-Policy", policy)
 			h.Set("Server", Product)
-			h.Set("Playground-Assets", static.Describe().Version) // lets an open page notice an upgrade
+			// This lets an open page notice an upgrade. The first call reads all the files, which a health check must not wait for.
+			if r.URL.Path != "/healthz" && r.URL.Path != "/readyz" {
+				h.Set("Playground-Assets", static.Describe().Version)
+			}
 			h.Set("Access-Control-Expose-Headers", "Retry-After, Playground-Assets")
 			h.Set("X-Content-Type-Options", "nosniff")
 			h.Set("Referrer-Policy", referrers)
