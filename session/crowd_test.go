@@ -166,3 +166,15 @@ func TestSlowViewersHoldABoundedNumberOfKeyframes(t *testing.T) {
 		t.Error("ten viewers hold a keyframe each")
 	})
 }
+
+func TestANewPageGetsItsEventsWhileEveryReplaySlotIsTaken(t *testing.T) {
+	limits := DefaultLimits()
+	limits.Replays = 0
+	inBubble(t, limits, func(t *testing.T, m *Manager) {
+		s, count := create(t, m, Request{Seed: ptr[uint64](7)}), uint64(0)
+		mustDo(t, s, `{"do":"seek","at":300000}`)
+		if err := s.Events(t.Context(), Present, 0, func([]byte) error { count++; return nil }); err != nil || count != keyframeOf(t, s).Seq {
+			t.Errorf("%d events, %v", count, err)
+		}
+	})
+}

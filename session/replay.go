@@ -49,12 +49,17 @@ func (s *Session) EventsUpTo(ctx context.Context, branch timeline.ID, after, lim
 // encodedEvent is the typical cost of replaying and encoding an event.
 const encodedEvent = budget.Event + 4
 
+// youngRun is how many events are replayed without a slot. A new page asks for them, and shouldn't wait behind long exports.
+const youngRun = 256
+
 func (s *Session) events(ctx context.Context, branch timeline.ID, after, limit uint64, yield func(event []byte) error) error {
 	var kept []chunk
+	var young bool
 	var run *timeline.Replay
 	err := s.live.read(ctx, func(a *actor) (err error) {
 		a.present()
 		if branch == Present {
+			young = a.seq() <= youngRun && a.bytes <= clusterBytes
 			var all bool
 			if kept, all = a.viewers.history.since(after, a.seq()); all {
 				return nil
@@ -71,6 +76,9 @@ func (s *Session) events(ctx context.Context, branch timeline.ID, after, limit u
 		count := min(run.Length(), cmp.Or(limit, math.MaxUint64))
 		if err := budget.From(ctx).Expect(budget.Units(count) * encodedEvent); err != nil {
 			return err
+		}
+		if young {
+			return run.Events(ctx, yield)
 		}
 		return s.replayEvents(ctx, run, yield)
 	}
