@@ -8,24 +8,26 @@ import (
 	"runtime/debug"
 	"strconv"
 	"strings"
+	"sync"
 )
 
 // availableMemory returns how many bytes the process may take: the least of GOMEMLIMIT, the limits of its control groups, and the memory of the
-// machine. It is 0 where that is not known.
-func availableMemory() int64 {
+// machine. It is 0 where that is not known. It is read once, before keepWithinMemory changes the limit.
+var availableMemory = sync.OnceValue(func() int64 {
 	least := memoryIn(os.DirFS("/"))
 	if limit := debug.SetMemoryLimit(-1); limit < math.MaxInt64 && (least == 0 || limit < least) {
 		return limit
 	}
 	return least
-}
+})
 
-// memoryShare is how much of the memory Go may take before it collects garbage more often. The rest is for what it does not count.
-const memoryShare = 0.9
+// memoryShare is how much of the memory Go may take before it collects garbage more often. That limit is soft, so the rest is
+// for what large requests allocate during a collection, and for what Go doesn't count, such as the buffers of sockets.
+const memoryShare = 0.75
 
-// keepWithinMemory makes the garbage collector respect a control group's limit, unless GOMEMLIMIT is set.
+// keepWithinMemory makes the garbage collector aim well below the available memory.
 func keepWithinMemory(memory int64) {
-	if os.Getenv("GOMEMLIMIT") == "" && memory > 0 {
+	if memory > 0 {
 		debug.SetMemoryLimit(int64(memoryShare * float64(memory)))
 	}
 }
