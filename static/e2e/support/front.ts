@@ -24,7 +24,7 @@ export class Front {
   }
 
   static async of(target: string): Promise<Front> {
-    const { headers } = await fetch(`${target}/healthz`, { method: "HEAD" });
+    const { headers } = await fetch(`${target}/privacy`, { method: "HEAD" });
     const front = new Front(target, headers.get("Playground-Assets") ?? "");
     await new Promise<void>((resolve) => front.#server.listen(0, "127.0.0.1", resolve));
     return front;
