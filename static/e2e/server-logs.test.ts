@@ -34,7 +34,8 @@ test("server logs from the command line, the file picker and a paste explain eac
   const report = page.locator("#server-logs");
   const expectStory = async (name: string, language: "en" | "zh" = "en"): Promise<void> => {
     const expected = stories[name]?.map((change) => change.split(" ")[2]) ?? [];
-    await page.locator(`html[lang^="${language}"] #server-logs h1`, { hasText: ` ${expected.length} ` }).waitFor();
+    const changes = expected.filter((cause) => cause !== "startup").length;
+    await page.locator(`html[lang^="${language}"] #server-logs h1`, { hasText: ` ${changes} ` }).waitFor();
     const causes = await report.locator("[data-cause]").evaluateAll((all) => all.map((one) => one.dataset["cause"]));
     assert.deepEqual(causes, expected);
   };
@@ -72,12 +73,22 @@ test("server logs from the command line, the file picker and a paste explain eac
   await page.getByRole("button", { name: words("ui.trace.logs.back", {}, "zh") }).click();
   await report.waitFor();
 
-  await page.evaluate((text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", text);
-    document.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
-  }, sample("etcd-json")[2] ?? "");
+  // A paste from another cluster replaces the report, and one from the same cluster adds to it.
+  const paste = (log = ""): Promise<void> =>
+    page.evaluate((text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", text);
+      document.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+    }, log);
+  const [first, second, third] = sample("etcd-json");
+  await paste(third);
   await report.locator('.missing[data-server="ab0e02a4f047cb63"][data-role="unknown"]').waitFor();
+  await report.getByText(words("ui.trace.logs.add", {}, "zh")).waitFor();
+  await paste(first);
+  await report.locator(".files", { hasText: words("ui.trace.logs.pasted", { n: "2" }, "zh") }).waitFor();
+  await paste(second);
+  await report.locator(".missing").waitFor({ state: "detached" });
+  await expectStory("etcd-json", "zh");
 
   // An ordinary trace replaces the report.
   await report.locator('input[type="file"]').setInputFiles("../examples/testdata/goraft/voteTwice.ndjson");

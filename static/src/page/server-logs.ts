@@ -6,10 +6,12 @@ import { Encoding } from "../trace/parse/encoding";
 import type { Summary } from "../trace/summary";
 import type { Actions, LogReport } from "../views/server-logs/report";
 import type { Messages } from "../words/i18n";
+import { translator } from "../words/i18n";
 
 /** The exports of src/server-logs.ts. */
 type Module = {
   readonly LogReport: typeof LogReport;
+  readonly isSameCluster: (a: Account, b: Account) => boolean;
   readonly readLogs: (worker: string, files: readonly File[]) => Promise<Account | undefined>;
 };
 
@@ -17,8 +19,11 @@ export class ServerLogs {
   readonly #host = document.querySelector("#server-logs") as HTMLElement;
   readonly #messages: Messages;
   readonly #actions: Actions;
+  #module: Module | undefined;
   #report: LogReport | undefined;
   #files: readonly File[] = [];
+  /** The files of the report. Logs are often pasted one server at a time, so more of their cluster are added to them. */
+  #reported: readonly File[] = [];
   /** What the open files show, if they are server logs. */
   account: Account | undefined;
 
@@ -34,8 +39,14 @@ export class ServerLogs {
     const heads = await Promise.all(files.map((file) => textOf(file.slice(0, sniffLength))));
     const account = heads.some(isOwnTrace) ? undefined : await this.#read(files);
     const trace = account === undefined ? await joined(files) : undefined;
+    const earlier = await unchanged(this.#reported);
     if (chosen !== this.#files) return undefined; // other files were opened meanwhile
+    if (account && this.account && earlier.length > 0 && this.#module?.isSameCluster(this.account, account)) {
+      this.#replace(this.#named([...earlier, ...chosen]));
+      return undefined;
+    }
     this.account = account;
+    this.#reported = chosen;
     if (account === undefined) return trace;
     this.#report?.show(account, namesOf(files));
     this.show();
@@ -57,20 +68,38 @@ export class ServerLogs {
     return { ...summary, verdict, found: [], untold: [] };
   }
 
+  #replace(files: readonly File[]): void {
+    this.#reported = [];
+    this.#actions.open(files);
+  }
+
+  /** named gives each paste a name, because evidence is cited by file and line. */
+  #named(files: readonly File[]): File[] {
+    const { t } = translator(this.#messages, document.documentElement.lang);
+    return files.map((file, i) => (file.name ? file : new File([file], t("ui.trace.logs.pasted", { n: i + 1 }))));
+  }
+
   async #read(files: readonly File[]): Promise<Account | undefined> {
     const { script = "", worker = "", styles = "" } = this.#host.dataset;
     if (document.getElementById("server-logs-styles") === null) {
       const link = { id: "server-logs-styles", rel: "stylesheet", href: styles };
       document.head.append(Object.assign(document.createElement("link"), link));
     }
-    const module = (await import(script)) as Module;
-    this.#report ??= new module.LogReport(this.#host, this.#messages, this.#actions);
-    return module.readLogs(worker, files);
+    this.#module = (await import(script)) as Module;
+    const actions: Actions = { ...this.#actions, open: (others) => this.#replace(others) };
+    this.#report ??= new this.#module.LogReport(this.#host, this.#messages, actions);
+    return this.#module.readLogs(worker, files);
   }
 }
 
 export function namesOf(files: readonly File[]): string {
   return files.map(({ name }) => name).join(", ");
+}
+
+/** A browser can't read a file that was saved again after it was chosen. */
+async function unchanged(files: readonly File[]): Promise<File[]> {
+  const reads = await Promise.allSettled(files.map((file) => file.slice(0, 2).arrayBuffer()));
+  return files.filter((_, i) => reads[i]?.status === "fulfilled");
 }
 
 /** Older browsers lack this class, so our DOM types do too. */

@@ -28,11 +28,14 @@ const colorCodes = /(?:\x1b|#033)\[[\d;]*[A-Za-z]/g;
 const syslogSource = /^ (\S+) ([\w./@-]+)(?:\[(\d+)\])?: /;
 /** The level in the text forms of etcd up to 3.4, hclog, Go's log package as etcd-io/raft uses it, and zap. */
 const levelMarker = /^\s*(?:([CEWNID]) \| |\[([A-Z]{3,5})\] +|([A-Z]{4,5}): |([a-zA-Z]{4,5})\t)/;
+/** gRPC puts the level before the timestamp, where other lines have the name of their host. */
+const leadingLevel = /\b(INFO|WARNING|ERROR): $/;
 const levels: Readonly<Record<string, string>> = {
   c: "fatal",
   e: "error",
   err: "error",
   w: "warn",
+  warning: "warn",
   n: "info",
   i: "info",
   d: "debug",
@@ -111,12 +114,14 @@ function readPrefix(text: string, parsed: Parsed): string {
     const syslog = stamps > 0 || (date !== null && date.index < 16) ? null : syslogDatePattern.exec(head);
     const match = syslog !== null && (date === null || syslog.index < date.index) ? syslog : date;
     if (match === null) break;
-    const before = rest.slice(0, match.index);
+    const lead = leadingLevel.exec(rest.slice(0, match.index));
+    const before = rest.slice(0, lead?.index ?? match.index);
     if (stamps > 0 && !/^\s*(?:std(?:out|err) [FP] )?\s*(?:raft ?)?$/.test(before)) break;
     if (before !== "" && stamps === 0) parsed.source ||= sourceOf(before);
     rest = rest.slice(match.index + match[0].length);
     parsed.outer ??= parsed.inner;
     parsed.inner = match === syslog ? syslogStamp(match) : dateStamp(match);
+    if (lead !== null) return withLevel(lead[0] + rest.trimStart(), lead, parsed);
     const marker = levelMarker.exec(rest);
     if (marker !== null) return withLevel(rest, marker, parsed);
     const source = syslogSource.exec(rest);

@@ -102,7 +102,9 @@ const library: readonly Rule[] = [
       const vote = /vote: (\w+)\] rejected MsgVote/.exec(message)?.[1] ?? "0";
       if (vote !== "0" && vote !== peer) return { kind: vote === self ? "rival" : "alreadyVoted", self, peer };
       const behind = Number(term) - Number(itsTerm) || Number(index) - Number(itsIndex);
-      return { kind: behind > 0 ? "staleLog" : "context", self, peer };
+      // An entry from the election's own term means that the election was over when the request arrived.
+      const isOver = term === /rejected MsgVote .* at term (\d+)/.exec(message)?.[1];
+      return { kind: behind > 0 && !isOver ? "staleLog" : "context", self, peer };
     },
   ),
   rule(" request to ", "ID POSITION sent \\w+ request to ID at", ([self, , , peer]) => ({

@@ -103,11 +103,16 @@ export class Importer {
       (next, i) => this.#changeOf(entries, quoted, elections[i - 1], next) ?? [],
     );
     const recognized = uncovered(entries, changes, quoted).concat(uncovered(ownerless, [], quoted));
+    const rankOf = ([name]: readonly [string, unknown]): number =>
+      servers.findIndex((server) => server.name === name) + 1 || servers.length + 1;
+    const byServer = (lines: readonly Entry[]): [string, Entry[]][] =>
+      groupBy(lines, ownerOf).sort((a, b) => rankOf(a) - rankOf(b));
     const warnings = [
-      ...groupBy(recognized, ownerOf).flatMap(([name, own]) => warningsOf(name, own)),
-      ...groupBy(entries.concat(ownerless), ownerOf).flatMap(([name, own]) => frequentWarnings(name, own)),
+      ...byServer(recognized).flatMap(([name, own]) => warningsOf(name, own)),
+      ...byServer(entries.concat(ownerless)).flatMap(([name, own]) => frequentWarnings(name, own)),
     ];
-    const excerpt: Phrase<Limit>[] = changes.some(isLeaderChange) ? [] : [{ code: "excerpt", fields: {} }];
+    const isWhole = changes.some((change) => isLeaderChange(change) || change.cause.code === "startup");
+    const excerpt: Phrase<Limit>[] = isWhole ? [] : [{ code: "excerpt", fields: {} }];
     return {
       system: cluster.system,
       id: cluster.id ?? null,

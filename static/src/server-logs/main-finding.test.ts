@@ -46,3 +46,50 @@ test("whole logs lead with their commonest failure, and an excerpt with its grav
   const { group, code } = read(warnings.filter((one) => /fdatasync|took too long/.test(one)).join("\n"))?.finding ?? {};
   assert.deepEqual([group, code], ["warning", "slowDisk"]);
 });
+
+const raft = (...lines: string[]): string =>
+  lines.map((line, i) => `raft2026/01/01 10:00:${10 + 5 * i} INFO: ${line}\n`).join("");
+
+test("the election after a start isn't counted as a leader change", () => {
+  assert.deepEqual(read(...sample("consul-text"))?.headline, { code: "changes", fields: { n: 4 } });
+  const calm = read(raft("newRaft a1 [peers: [a1], term: 1, commit: 0]", "a1 became leader at term 2"));
+  assert.equal(calm?.clusters[0]?.changes[0]?.cause.code, "startup");
+  assert.equal(calm?.headline.code, "noChanges");
+  assert.equal(limit(calm, "excerpt"), undefined);
+});
+
+test("logs that were filtered for elected leaders end in the same states as the whole logs", () => {
+  const last = (logs: string[]): unknown =>
+    new Set(read(...logs)?.clusters[0]?.servers.map(({ id, state, term }) => `${id} ${state} ${term}`));
+  for (const logs of [sample("etcd-text"), sample("etcd-json")]) {
+    const filtered = logs.map((log) => log.replace(/^(?!.*raft\.node: ).*\n/gm, ""));
+    assert.deepEqual(last(filtered), last(logs));
+  }
+});
+
+test("a vote request that arrives after its election doesn't show a log that is behind", () => {
+  const codes = (type: string, logTerm: number): unknown =>
+    read(
+      raft(
+        "a1 became follower at term 3",
+        `a1 [logterm: ${logTerm}, index: 9, vote: 0] rejected ${type} from b2 [logterm: 2, index: 8] at term 3`,
+      ),
+    )?.clusters[0]?.warnings.some(({ code }) => code === "staleLog");
+  assert.deepEqual([codes("MsgVote", 3), codes("MsgVote", 2), codes("MsgPreVote", 3)], [false, true, true]);
+});
+
+test("the level before gRPC's timestamp isn't a server's name", () => {
+  for (const [prefix, server] of [
+    ["", "a1"],
+    ["etcd-1  | ", "etcd-1"],
+  ]) {
+    const log = `${prefix}${raft("a1 became follower at term 3")}${prefix}WARNING: 2026/01/01 10:00:11 grpc: oops\n`;
+    const warning = read(log)?.clusters[0]?.warnings.find(({ code }) => code === "other");
+    assert.deepEqual([warning?.fields["server"], warning?.fields["text"]], [server, "grpc: oops"]);
+  }
+});
+
+test("warnings are in the order of their servers", () => {
+  const warnings = read(...sample("etcd-text").reverse())?.clusters[0]?.warnings ?? [];
+  assert.deepEqual([...new Set(warnings.map(({ fields }) => fields["server"]))], ["infra1", "infra2", "infra3"]);
+});

@@ -30,8 +30,9 @@ const lesser: readonly Warning[] = [
   "other",
 ];
 
+/** The first election after a start replaces no leader. */
 export const isLeaderChange = ({ from, to, cause }: Change): boolean =>
-  (from ?? to) !== null && cause.code !== "alreadyLeader";
+  (from ?? to) !== null && cause.code !== "alreadyLeader" && cause.code !== "startup";
 
 /** mainFinding returns null if nothing stands out. With several leader changes, it is the cause of one of them. */
 export function mainFinding(clusters: readonly ClusterAccount[], hasLeader: boolean): MainFinding | null {

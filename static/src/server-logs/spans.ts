@@ -50,7 +50,10 @@ export function spansOf(
     else if (fact.kind === "shutdown" || fact.kind === "crash") set(server, time, "stopped");
     else if (fact.kind === "unreachable" || fact.kind === "lostLeader" || fact.kind === "timeout")
       doubt(peer === server ? undefined : peer, time);
-    else if (fact.kind === "leader" && peer !== server && (stateOf(server) ?? "unknown") === "unknown") {
+    else if (fact.kind === "leader" && entry.family === "etcd" && stateOf(server) !== "stopped") {
+      // etcd's Raft prints this line in step with its role, so it is enough in a log that was filtered.
+      set(server, time, peer === server ? "leader" : "follower", fact.term);
+    } else if (fact.kind === "leader" && peer !== server && (stateOf(server) ?? "unknown") === "unknown") {
       set(server, time, "follower", fact.term);
     }
     if (entry.leader !== undefined && spans.get(entry.leader)?.length === 0) {

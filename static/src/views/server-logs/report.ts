@@ -107,6 +107,7 @@ export class LogReport {
       <section>
         <h2>${t("ui.trace.logs.cluster", { system })} ${id === null ? nothing : html`<code>${id}</code>`}</h2>
         <ul class="servers" aria-label=${t("ui.trace.logs.servers")}>${servers.map((one) => this.#server(one))}</ul>
+        ${servers.every(({ hasLog }) => hasLog) ? nothing : html`<p class="add">${t("ui.trace.logs.add")}</p>`}
         ${to > from ? [lanes(servers, [from, to + (to - from) / 50], this.#words), legend(this.#words)] : nothing}
         ${rivals.slice(0, changesPerPage).map(rival)}
         ${changes.length === 0 ? nothing : html`<h3>${t(changes.some((change) => change.from !== null) ? "ui.trace.logs.why" : "ui.trace.logs.elections")}</h3>`}
