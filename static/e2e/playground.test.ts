@@ -379,6 +379,36 @@ test("More actions offers six experiments that run, and then all actions", async
   assert.doesNotMatch(await v.dialog.innerText(), /emptyHeartbeats/);
 });
 
+test("a double click that opens or closes a dialog or a menu acts once", async ({ still }) => {
+  const v = await still();
+  const { page } = v;
+  await v.elect();
+  /** Returns whether the second click, which waits for the first one's result, reached the page. */
+  const clickTwice = async (target: Locator, result: () => Promise<void>): Promise<boolean> => {
+    await target.click();
+    await result();
+    const heard = await page.evaluateHandle(() => {
+      const clicks: Event[] = [];
+      document.body.addEventListener("click", (click) => clicks.push(click), { capture: true, once: true });
+      return clicks;
+    });
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    return heard.evaluate((clicks) => clicks.length > 0);
+  };
+  const rule = v.dialog.locator('[data-experiment="rule"]');
+  assert.equal(await clickTwice(v.button("ui.next.more"), () => rule.waitFor()), false, "on the backdrop");
+  assert.equal(await clickTwice(rule, () => v.dialog.locator(".rules").waitFor()), false, "in the next dialog");
+  assert.equal(await page.evaluate(() => String(getSelection())), "");
+  const search = v.dialog.getByRole("searchbox");
+  assert.equal(await clickTwice(search, () => search.fill("vote")), true, "within one dialog");
+  await v.dialog.getByRole("button", { name: words("ui.close") }).click();
+
+  await page.locator("pg-ring .server.leader").click();
+  const crash = page.getByRole("menuitem", { name: "Crash" });
+  assert.equal(await clickTwice(crash, () => crash.waitFor({ state: "hidden" })), false, "behind a menu");
+});
+
 test("the first card has three ways in, and the essay leads to the first lesson that is new", async ({
   program,
   visit,

@@ -3,6 +3,7 @@
 // closes them.
 
 import { html, nothing, type TemplateResult } from "lit-html";
+import "../../browser/double-click";
 import { clusterGroups } from "../../commands/menus/cluster-menu";
 import type { Action, Group } from "../../commands/menus/menus";
 import { quickActions } from "../../commands/menus/quick-actions";
