@@ -262,7 +262,7 @@ test("the class's code shows an address that phones can open, says which one, an
 test("a class at an address that only this machine can open is told so, and how to mend it", async (stage) => {
   const teacher = await taught(stage, stage.program.url);
   await teacher.page.locator(".room .join").click();
-  await teacher.dialog.getByText(words("ui.class.address.onlyLocal")).waitFor();
+  await teacher.dialog.getByText(words("ui.class.address.onlyLocal", { port: new URL(stage.program.url).port })).waitFor();
   assert.equal(await teacher.dialog.locator("img").count(), 0, "no picture that leads nowhere");
 });
 

@@ -39,7 +39,7 @@ export class CodeDialog extends Dialog {
     const known = typeof this.#ways === "string" ? undefined : this.#ways;
     const shown = known?.ways.find(({ url }) => url === this.#chosen) ?? known?.ways[0] ?? { url: room.url, kind: "" };
     // Why the only address there is leads no phone here, and what to do.
-    const hindered = known?.obstacle && words.first([`ui.class.address.${known.obstacle}`], { example: example() });
+    const hindered = known?.obstacle && words.first([`ui.class.address.${known.obstacle}`], { example: example(), port: location.port || "80" });
     return html`
       <div class="joining">
         ${hindered === undefined ? this.#sign(room.code, shown, t) : nothing}
