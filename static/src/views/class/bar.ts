@@ -83,7 +83,8 @@ export class ClassBar extends View {
     const { room } = model;
     this.cardPoll.follow(model);
     this.#story.drawn(model);
-    const stage = room?.question && stageOf(room.question);
+    // A story lets the bar grow, so the question may be out of sight when the story stops.
+    const stage = room?.question && `${stageOf(room.question)} ${showsStory(model)}`;
     if (stage !== this.#seen) this.querySelector(".question")?.scrollIntoView({ block: "nearest" });
     this.#seen = stage;
   }
@@ -207,11 +208,12 @@ export class ClassBar extends View {
     return strip(t("ui.class.wanted"), this.#does(t("ui.class.consent.yes"), { do: "agree", on: true }, "small primary"), this.#does(t("ui.class.consent.no"), refuse));
   }
 
-  #question(question: Question, { words: { t }, control, lesson }: Model): TemplateResult {
+  #question(question: Question, model: Model): TemplateResult {
+    const { words: { t }, control, lesson } = model;
     const own = question.answer;
     const stage = `${question.id} ${question.open}`;
-    // A phone has room for the question or for a lesson's card. The card stays, unless the teacher is waiting for an answer.
-    const startsFolded = lesson !== undefined && (question.open ? control && question.lesson !== undefined : matchMedia("(max-width: 699px)").matches);
+    // A phone has room for the question or for a lesson's card or a story. Those stay, unless the teacher is waiting for an answer.
+    const startsFolded = (lesson !== undefined || showsStory(model)) && (question.open ? control && question.lesson !== undefined : matchMedia("(max-width: 699px)").matches);
     const folded = startsFolded !== (this.#toggled === stage);
     const toggle = (): void => {
       this.#toggled = this.#toggled === stage ? undefined : stage;

@@ -73,7 +73,9 @@ export class ClassStory {
     this.#host.querySelector<View>("pg-poll")?.draw(model);
     const isTeacher = room?.role === "teacher";
     // "Show to a class" leads here, and names the story in the fragment.
-    if (isTeacher && status === "open" && location.hash.startsWith(presentFragment)) {
+    const isPresenting = isTeacher && location.hash.startsWith(presentFragment);
+    if (isPresenting) this.#host.toggleAttribute("data-awaits-story", true);
+    if (isPresenting && status === "open") {
       const story = location.hash.slice(presentFragment.length);
       history.replaceState(history.state, "", location.pathname + location.search);
       void shortened(story).then((name) => {
@@ -84,6 +86,7 @@ export class ClassStory {
     const frame = this.#frame;
     if (frame === null || room?.story === undefined) return;
     const { story, place } = room.story;
+    this.#host.removeAttribute("data-awaits-story");
     if (story === this.#next) this.#next = undefined;
     // The teacher's player is the source of the place, so it only needs it after a reload.
     if (isTeacher ? this.#opened.has(frame) : this.#opened.get(frame) === place) return;
