@@ -72,6 +72,12 @@ test("large text enlarges a story, and the question's buttons stay inside its bo
   assert.ok((await size()) > before, `from ${before} to ${await size()} px`);
   const [poll, row] = [await page.locator(".poll").boundingBox(), await page.locator(".poll .row").boundingBox()];
   assert.ok(poll && row && row.x > poll.x && row.y + row.height < poll.y + poll.height, JSON.stringify([poll, row]));
+  const lines = await page.locator(".poll-bars .right .option").evaluate((option) => {
+    const range = new Range();
+    range.selectNodeContents([...option.childNodes].find((node) => node.textContent === "It is overwritten") ?? option);
+    return range.getClientRects().length;
+  });
+  assert.equal(lines, 1, "a short answer isn't squeezed by its count");
 });
 
 test("on a phone, answering doesn't resize the story, and the results leave room for it", async (stage) => {
