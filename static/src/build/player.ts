@@ -87,6 +87,8 @@ export class Player {
       const moves = !matchMedia("(prefers-reduced-motion: reduce)").matches;
       const speed: Command = { do: "speed", x: (shownSteps * latency) / 1e6 / shownSeconds };
       const start = Math.max(0, run.end - shownSteps * latency);
+      // A notice about other code's run no longer applies.
+      if (this.shown && this.shown.source !== script.source) raise(document.body, { kind: "dismiss" });
       this.shown = { ...script, run };
       const after = action && Math.min(run.end, action.at + effectTime);
       if (!action && script.plan.isStorm && !run.problem && moves)

@@ -4,6 +4,9 @@ import test from "node:test";
 import { Store } from "../run/store";
 import { checkFrame } from "../wire/protocol";
 import type { Command, Frame } from "../wire/protocol";
+import { en } from "../words/catalogue";
+import { translator } from "../words/i18n";
+import { refusal } from "../words/refusal";
 import { sampleOf } from "./fixtures";
 import { Host } from "./host";
 import { Lines } from "./parse/lines";
@@ -94,6 +97,14 @@ test("a run is played slowly where something happens, however short that is, and
   }
   assert.equal(page.host.now, short.end);
   assert.ok(Math.min(...speeds) < 0.05 && Math.max(...speeds) > 0.2, `${Math.min(...speeds)} to ${Math.max(...speeds)}`);
+});
+
+test("a step past the last event is refused in the page's own words", () => {
+  const page = new Page(short);
+  page.host.open(short, short.end);
+  const frame = page.do({ do: "step" });
+  assert.ok(frame?.kind === "refused");
+  assert.equal(refusal(frame, translator(en, "en")), en["refusal.ended"]);
 });
 
 test("what has happened can't be changed", () => {

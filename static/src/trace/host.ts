@@ -21,6 +21,7 @@ const [near, passing] = [8, 0];
 export const tickMs = 50;
 
 const recorded = "the run has happened, and can't be changed";
+const ended = "the trace ends here";
 
 export type Answers = {
   /** What the page gets, as of one instant. */
@@ -110,7 +111,7 @@ export class Host {
     const { id, ...command } = JSON.parse(text) as Command & { readonly id: number };
     const refused = this.#do(command as Command, id);
     if (refused === "passed") return;
-    const why = refused === recorded ? { cause: "recorded" } : {};
+    const why = refused === recorded ? { cause: "recorded" } : refused === ended ? { cause: "ended" } : {};
     this.#send([refused === undefined ? { kind: "ack", id, seq: this.#seq } : { kind: "refused", id, code: "impossible", reason: refused, ...why }]);
   }
 
@@ -175,7 +176,7 @@ export class Host {
   #step(): string | undefined {
     this.#reach(this.#now + 1);
     const next = this.#past.event(this.#past.reached(this.#now) + 1);
-    if (next === undefined) return "the trace ends here";
+    if (next === undefined) return ended;
     this.#go(next.at);
     this.#send([this.#clock()]);
     return undefined;

@@ -9,6 +9,6 @@ export type Question = Readonly<Record<string, string | number>> & { readonly as
 
 /** askWhyNot asks why a command can't be given at the cluster's present moment; undefined if that is not up to the cluster. */
 export function askWhyNot(command: Command, { control, looking, status }: Pick<Context, "control" | "looking" | "status">): Question | undefined {
-  if (!control || looking || status !== "open" || isTravel(command)) return undefined;
+  if (!control || looking || status !== "open" || isTravel(command) || command.do === "step") return undefined;
   return { ask: "action", command: JSON.stringify(command) };
 }
