@@ -68,7 +68,7 @@ func TestBuildCheckListsEveryStudent(t *testing.T) {
 	}
 	r := playground(t, nil, "build", "check", "-format", "csv", file)
 	r.want(t, exitOK, "[6/6]")
-	for _, row := range []string{"/张伟/raft.js,0,", "/郑伟,,No code", "/Müller,,No code", "/Cy,,No code", "/學生甲,,", "/renamed,,"} {
+	for _, row := range []string{"/张伟/raft.js,,The file is empty", "/郑伟,,No code", "/Müller,,No code", "/Cy,,No code", "/學生甲,,", "/renamed,,"} {
 		if !strings.Contains(r.stdout, row) {
 			t.Errorf("no %q in %q", row, r.stdout)
 		}

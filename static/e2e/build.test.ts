@@ -236,6 +236,37 @@ test("a file that has crashed the teacher's tab twice gets no grade, and the oth
   ]);
 });
 
+test("new files replace a class's results only if the teacher agrees or has them", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/build/check`, still);
+  const choose = (...names: string[]): Promise<void> =>
+    page
+      .locator('input[type="file"]')
+      .setInputFiles(names.map((name) => ({ name, mimeType: "text/javascript", buffer: Buffer.from("@") })));
+  const graded = (hasText: RegExp): Promise<void> => page.locator('[data-state="done"] .grades', { hasText }).waitFor();
+  await choose("ann.js", "bo.js");
+  await graded(/ann.*bo/s);
+  await choose("cy.js");
+  await press(page, "build.class.keep");
+  await graded(/ann.*bo/s);
+  await choose("di.js", "ed.js");
+  await press(page, "build.class.replace");
+  await graded(/di\.js.*ed\.js/s);
+  await Promise.all([page.waitForEvent("download"), press(page, "build.class.csv")]);
+  await choose("flo.js");
+  await graded(/flo\.js/);
+});
+
+test("a notice about a run ends with the code that it was about", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/build`, still);
+  await verdict(page);
+  await page.getByRole("button", { name: "Step to the next event" }).click();
+  const notice = page.getByTestId("notice");
+  await notice.waitFor();
+  assert.equal((await notice.innerText()).trim(), words("refusal.ended"));
+  await paste(page, inHandler("server.currentTerm++;"));
+  await notice.waitFor({ state: "detached" });
+});
+
 test("a student's code reaches neither a server nor the teacher's stored data", async ({ program, visit }) => {
   let connections = 0;
   const server = createServer((_, response) => response.end()).on("connection", () => connections++);

@@ -49,6 +49,17 @@ for (const [body, code, line] of [
   });
 }
 
+test("an error in the top-level code blames no handler", () => {
+  for (const source of ["module.exports = {}", "setTimeout(1)", "server.id", "for (;;);", "Math.votes = 1"]) {
+    const problem = problemOf(`function onStart() {}\n${source}`);
+    assert.equal(problem?.line, 2);
+    for (const words of [translator(en, "en"), translator(zh, "zh")])
+      assert.doesNotMatch(headline(problem, words), /onStart|\{\w+\}/, source);
+  }
+  const problem = problemOf("function onStart() { module.exports = {} }");
+  assert.match((problem && headline(problem, translator(en, "en"))) ?? "", /onStart/);
+});
+
 test("a file that can't run is refused, at its line if it has one", () => {
   for (const [source, code, line] of [
     ["\n\nlet x = ;", "syntax", 3],

@@ -43,6 +43,8 @@ const layouts: Record<string, [path: string, rows: string, more?: Partial<Item>]
     ["ann_11_99_raft.js", ""],
     ["ann_LATE_11_502_r.js", "ann|11"],
     ["cy_13_text.html", "cy|13|noHandlers"],
+    ["di_14_505_raft", "di|14|noHandlers"],
+    ["ed_15_506_raft.js", "ed|15|blank", { text: "\n" }],
     ["LATE_anon_Qw9_503_a.zip/raft.js", "anon|Qw9"],
     ["anon_Zk2_504_r.pdf", "anon|Zk2|noHandlers"],
   ],

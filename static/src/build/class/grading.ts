@@ -1,6 +1,6 @@
 // The teacher's page: it grades a class's files in sandboxes, and shows a student's code and failing run.
 
-import { html, nothing, render } from "lit-html";
+import { html, nothing, render, type TemplateResult } from "lit-html";
 import { saveBlob } from "../../browser/download";
 import { takeKept } from "../../browser/upgrade";
 import { handedOver, keepFiles } from "../../page/handover";
@@ -34,6 +34,9 @@ export class Grading {
   #selected: Row | undefined;
   #notice: string | undefined;
   #isBusy = false;
+  #isSaved = false;
+  /** Files that wait for the teacher's consent to replace the table. */
+  #offered: readonly File[] | undefined;
   /** Counts the drops, so that a new one ends the work on the one before. */
   #drops = 0;
 
@@ -59,7 +62,7 @@ export class Grading {
     // The playground's shortcuts are single letters.
     task.addEventListener("keydown", (event) => event.stopPropagation());
     addEventListener("beforeunload", (event) => this.#isBusy && event.preventDefault());
-    onDrop((files) => void this.#open(files));
+    onDrop((files) => this.#offer(files));
     if (takeKept("files")) void handedOver().then((files) => files && this.#open(files));
     watchTabs();
     this.#draw();
@@ -69,11 +72,32 @@ export class Grading {
     return Object.fromEntries(Object.entries(limits).map(([name, n]) => [name, this.#words.number(n)]));
   }
 
+  /** A class takes minutes to grade, and some rows ask the teacher to extract a file, which is then natural to drop here. */
+  #offer(files: readonly File[]): void {
+    if (this.#isSaved || this.#rows.length < 2) return void this.#open(files);
+    this.#offered = files;
+    this.#draw();
+  }
+
+  #question(files: readonly File[]): TemplateResult {
+    const { t } = this.#words;
+    const answer = (replaces: boolean) => (): void => {
+      this.#offered = undefined;
+      this.#main.querySelector<HTMLElement>('input[type="file"]')?.focus();
+      if (replaces) void this.#open(files);
+      else this.#draw();
+    };
+    return html`<p class="callout warning">${t("build.class.unsaved")}
+      ${button({ label: t("build.class.keep"), press: answer(false) }, "main")}
+      ${button({ label: t("build.class.replace"), press: answer(true) })}</p>`;
+  }
+
   async #open(files: readonly File[]): Promise<void> {
     const drop = ++this.#drops;
     keepFiles(files);
     for (const sandbox of this.#running) sandbox.close();
     [this.#rows, this.#notice, this.#isBusy] = [[], undefined, true];
+    [this.#offered, this.#isSaved] = [undefined, false];
     this.#deselect();
     const found = await readClass(files).catch(() => []);
     if (drop !== this.#drops) return;
@@ -176,14 +200,17 @@ export class Grading {
     const done = students.filter((row) => !isPending(row)).length;
     const choose = ({ target }: Event): void => {
       const input = target as HTMLInputElement;
-      if (input.files?.length) void this.#open([...input.files]);
+      if (input.files?.length) this.#offer([...input.files]);
       input.value = "";
     };
-    const save = (): void => saveBlob(new Blob([csv(rows, this.#words)], { type: "text/csv" }), "grades.csv");
+    const save = (): void => {
+      saveBlob(new Blob([csv(rows, this.#words)], { type: "text/csv" }), "grades.csv");
+      this.#isSaved = true;
+    };
     const chooser = html`<label class="press ${rows.length > 0 ? "" : "main"}"><input class="unseen" type="file" multiple @change=${choose} />${t("build.class.choose")}</label>`;
     const view = card({
       title: t("build.class.title"),
-      body: html`<div role="alert">${this.#notice && html`<p class="callout warning">${this.#notice}</p>`}</div>
+      body: html`<div role="alert">${this.#offered ? this.#question(this.#offered) : this.#notice && html`<p class="callout warning">${this.#notice}</p>`}</div>
         ${
           rows.length > 0
             ? html`<progress ?hidden=${!this.#isBusy} max=${students.length || 1} value=${done} aria-label=${t("build.class.title")}></progress>

@@ -5,8 +5,8 @@ export type Person = { readonly name: string; readonly id: string };
 /** How a course platform marks a student's files. They all have the same key, and later attempts have higher numbers. */
 export type Mark = Person & { readonly key: string; readonly attempt: number; readonly isWeak?: boolean };
 
-export function markOf(label: string): Mark | undefined {
-  return moodle(label) ?? blackboard(label) ?? brightspace(label) ?? gradescope(label) ?? canvas(label);
+export function markOf(label: string, isFolder: boolean): Mark | undefined {
+  return moodle(label) ?? blackboard(label) ?? brightspace(label) ?? gradescope(label) ?? canvas(label, isFolder);
 }
 
 function moodle(label: string): Mark | undefined {
@@ -41,12 +41,15 @@ function gradescope(label: string): Mark | undefined {
 }
 
 /** Canvas numbers its uploads. The mark is weak, because people's own names for files can look the same. */
-function canvas(label: string): Mark | undefined {
-  const [, name, id = "", upload = 0] =
+function canvas(name: string, isFolder: boolean): Mark | undefined {
+  // Canvas makes no folders, so only an opened archive counts. A file needs no extension.
+  const label = isFolder ? name : `${name}.`;
+  const [, student, id = "", upload = 0] =
     /^(?:LATE_)?(anon)_([a-z\d]+)_(?:(\d+)_|text\.|link\.)/i.exec(label) ??
     /^([^_]*)_(?:LATE_)?(\d+)_(?:(\d+)_.*\.|text\.|link\.)/i.exec(label) ??
     [];
-  return name === undefined ? undefined : { key: `${name} ${id}`, name, id, attempt: Number(upload), isWeak: true };
+  if (student === undefined) return undefined;
+  return { key: `${student} ${id}`, name: student, id, attempt: Number(upload), isWeak: true };
 }
 
 /** Blackboard adds a receipt to each attempt, whose first line has the student's name. */

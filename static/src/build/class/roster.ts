@@ -49,7 +49,9 @@ export function rosterOf(items: readonly Item[]): Roster {
 
 const baseOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 
-function entryOf({ path, index, obstacle }: ClassFile): Entry {
+function entryOf({ path, index, kind, text, obstacle: known }: ClassFile): Entry {
+  // An empty file is more likely a failed upload than an attempt.
+  const obstacle = kind === "script" && !text?.trim() ? "blank" : known;
   return { name: "", id: "", path, index, obstacle, about: baseOf(path), files: [path], versions: [] };
 }
 

@@ -78,7 +78,8 @@ function treeOf(items: readonly Item[]): Part {
 function newPart(path: string, name: string, isFolder: boolean): Part {
   const label = name.slice(0, maxLabel);
   const stem = label.replace(isFolder ? /\.zip$/i : /(\.[cm]?js|\.tar)?\.\w+$/i, "");
-  return { path, label, stem, personal: personalPart(stem), isFolder, children: [], files: [], mark: markOf(label) };
+  const mark = markOf(label, isFolder);
+  return { path, label, stem, personal: personalPart(stem), isFolder, children: [], files: [], mark };
 }
 
 /** Names such as lab_1_2026001_ann.js would make a whole class one student. */

@@ -9,6 +9,8 @@ export type Problem = {
   readonly code: string;
   readonly fields: Fields;
   readonly line?: number;
+  /** Set if it came from the file's top-level code, before any handler ran. */
+  readonly isTopLevel?: boolean;
 };
 
 /**
@@ -33,10 +35,11 @@ export function fail(kind: Problem["kind"], code: string, fields: Fields = {}): 
 }
 
 /** The first of these catalog keys that exists is the headline. */
-export function headlineKeys({ kind, code, fields }: Problem): readonly string[] {
+export function headlineKeys({ kind, code, fields, isTopLevel }: Problem): readonly string[] {
   const key = `build.${kind}.${code}`;
-  // The judge may compare a server with its own past.
   return [
+    ...(isTopLevel ? [`${key}.topLevel`] : []),
+    // The judge may compare a server with its own past.
     fields["server"] === fields["other"] ? `${key}.self` : key,
     key,
     `build.rule.${code}`,

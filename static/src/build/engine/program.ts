@@ -36,6 +36,7 @@ export class Program {
   onCall: ((handler: Handler, work: number) => void) | undefined;
   #line = 0;
   #left = 0;
+  #isLoading = false;
 
   constructor(source: string) {
     if (source.length > limits.characters) fail("error", "tooLong", { n: limits.characters });
@@ -64,7 +65,12 @@ export class Program {
       const load = new Function(
         `"use strict"; const {${Object.keys(globals)}} = this; return (globalThis, console) => function () {${body}};`,
       ).call(globals);
-      this.load = () => load({}, { ...(globals["console"] as object) })();
+      this.load = () => {
+        this.#isLoading = true;
+        const instance = load({}, { ...(globals["console"] as object) })();
+        this.#isLoading = false;
+        return instance;
+      };
     } catch (error) {
       // The parser may know newer syntax than the browser.
       fail("error", "syntax", { message: String(error) });
@@ -88,8 +94,9 @@ export class Program {
       if (this.#left < 0) fail("error", "endless"); // the code may have caught the first one
       return result;
     } catch (thrown) {
-      throw failure({ ...this.#problemOf(thrown), line: this.#line });
+      throw failure({ ...this.#problemOf(thrown), line: this.#line, ...(this.#isLoading && { isTopLevel: true }) });
     } finally {
+      this.#isLoading = false;
       this.work += callCost + copied.values + block * Math.floor((allowed - this.#left) / block);
     }
   }
