@@ -72,6 +72,16 @@ test("a link opens a chapter, the switch shows the other ending, and both ending
   assert.match(printed.slice(4).join("|"), /: on\. .*has survived.*\|.*: off\. .*is lost/);
 });
 
+test("Try it yourself says nothing about rules that the story hasn't explained", async (stage) => {
+  for (const chapter of [2, 3]) {
+    const { page } = await stage.visit(urlOf(stage, `/embed?story=intro-copies#chapter=${chapter}`), calm);
+    await page.locator(".try").click();
+    const live = page.frameLocator("#player iframe");
+    await live.locator("pg-narration h2", { hasText: "S1" }).waitFor();
+    assert.doesNotMatch(await live.locator("body").innerText(), /rule|term|fail|violat/i);
+  }
+});
+
 test("in a slide that has started, a remote and Space go through the chapters without a click", async (stage) => {
   const { page } = await stage.visit(urlOf(stage, "/intro"), calm);
   const frame = page.locator("iframe").first();

@@ -58,7 +58,7 @@ func (r *ring) drawMessages() {
 	var pills occupied
 	var worded []func() // drawn over the dots
 	for _, m := range r.shownMessages() {
-		p := pill{glyphOf(m), clip(r.o.says(m), pillTextSize, widestPill, boldWidth)}
+		p := pill{glyphOf(m), clip(cmp.Or(r.checkOf(m), r.o.says(m)), pillTextSize, widestPill, boldWidth)}
 		route, parts := r.route(m), r.partsFor(m)
 		inside := func(at point) point {
 			return point{min(max(at.X, r.Box.X+p.width()/2), r.Box.X+r.Box.Width-p.width()/2), max(at.Y, r.Box.Y+pillHeight/2)}
@@ -177,6 +177,23 @@ var pillWords = map[string]string{
 	"ui.message.readOk":        "ui.label.ok",
 }
 
+// announcesLeader reports whether a message starts with a new leader's no-op, which isn't committed yet.
+func announcesLeader(m *raft.Message) bool {
+	return len(m.Entries) > 0 && m.Entries[0].Kind == raft.NoOp && m.Entries[0].Term != m.LogTerm && m.Entries[0].Index > m.Commit
+}
+
+// checkOf words a new leader's consistency check while a running server's log conflicts with the leader's. Otherwise it returns "".
+func (r *ring) checkOf(m *sim.Message) string {
+	servers := r.state.Servers
+	leader := slices.IndexFunc(servers, func(s sim.ServerState) bool { return s.Server == m.Raft.From })
+	if r.view.NoEntries || leader < 0 || !announcesLeader(&m.Raft) || !slices.ContainsFunc(servers, func(s sim.ServerState) bool {
+		return s.Status == sim.StatusUp && contradiction(&s, &servers[leader], 0, m.Raft.Index) != 0
+	}) {
+		return ""
+	}
+	return r.o.Words.T("ui.says.check", i18n.A("index", int64(m.Raft.Index)), i18n.A("term", int64(m.Raft.LogTerm)))
+}
+
 // says returns what the page writes on a message.
 func (o *Options) says(m *sim.Message) string {
 	t, word := o.Words.T, glyphOf(m).word
@@ -188,8 +205,7 @@ func (o *Options) says(m *sim.Message) string {
 	case pillWords[word] != "":
 		return t(pillWords[word])
 	case word == "ui.message.entries":
-		first := m.Raft.Entries[0]
-		if first.Kind == raft.NoOp && first.Term != m.Raft.LogTerm && first.Index > m.Raft.Commit {
+		if announcesLeader(&m.Raft) {
 			return t("ui.says.leads")
 		}
 		return o.entryText(&m.Raft.Entries[max(0, slices.IndexFunc(m.Raft.Entries, isWrite))])

@@ -90,3 +90,19 @@ func TestNoMessageIsDrawnBeyondTheCrack(t *testing.T) {
 		t.Errorf("only %d messages ran into a partition", checked)
 	}
 }
+
+func TestANewLeaderNamesItsCheckWhileLogsConflict(t *testing.T) {
+	run := partitioned(t, 1_337_000, `,{"at":1300000,"do":"crash","server":"S1"},{"at":1300000,"do":"healAll"},{"at":1300000,"do":"timeout","server":"S2"}`)
+	cluster, err := run.Run(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	state, o := cluster.State(), english()
+	for view, want := range map[View]string{{}: "#4 T3?", {NoEntries: true}: "I won"} {
+		s := newScene(&state, view, &o)
+		s.ring(wideRing)
+		if !slices.ContainsFunc(s.said, func(p pill) bool { return p.says == want }) {
+			t.Errorf("%+v: no message says %q: %v", view, want, s.said)
+		}
+	}
+}

@@ -10,6 +10,7 @@ import type { Opening } from "../commands/intent";
 import { entryGroups } from "../commands/menus/entry-menu";
 import { lateMenus } from "../commands/menus/late-menus";
 import { handOver, takeDrops } from "../page/handover";
+import { isNewcomer } from "../page/hidden-parts";
 import { keepDialog } from "../page/kept-dialog";
 import { listen } from "../page/page-intents";
 import { Chronicle } from "../run/story/chronicle";
@@ -32,9 +33,11 @@ import { Track } from "../views/spacetime/track";
 import { ViewSwitch } from "../views/table/view-switch";
 import type { View } from "../views/view";
 import type { Read } from "../wire/request";
+import type { Translator } from "../words/i18n";
+import { type Storyteller, storyteller as tellerOf } from "../words/story";
 
 export { readBy } from "../wire/request";
-export { storyteller } from "../words/story";
+export const storyteller = (words: Translator, hasPlot: boolean): Storyteller => tellerOf(words, hasPlot, isNewcomer());
 export const { backfill } = Chronicle;
 
 customElements.define("pg-ask", Ask);

@@ -41,6 +41,7 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
   const first = run.events[0]?.seq ?? 1;
   const past = new Past(run.start, first - 1);
   const live = storyteller(english, true);
+  const simple = storyteller(english, true, true);
   const told: ToldStory[] = [];
   let [state, began, acted] = [run.start, 0, -1];
   for (const [i, now] of run.moments.entries()) {
@@ -73,6 +74,11 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
     report(`headline ${headline.kind}`, verdicts(headline, facts).headlines[headline.kind](), where);
     for (const remark of remarks)
       report(`remark ${remark.kind}`, verdicts(remark, facts).remarks[remark.kind](), where);
+    const brief = simple(past, now.seq, state);
+    const { kind } = brief.facts.headline;
+    const isPlain = brief.lines.length === 0 && kind !== "ruleOff" && kind !== "violation";
+    const holds = isPlain && verdicts(brief.facts.headline, facts).headlines[kind]();
+    report("for a newcomer", holds, () => `${where()}, but then ${textOf(brief)}`);
     if (now.action) {
       // A page that has none of the history says less, but nothing false.
       const bare = storyteller(english, true)(new Past(state, now.seq), now.seq, state);

@@ -4,7 +4,7 @@ import type { Past } from "../run/past";
 import { isRecovery } from "../run/recovery";
 import { Chronicle, type Story } from "../run/story/chronicle";
 import { endingOf } from "../run/story/ending";
-import { type Change, type Claim, type Line, type LineKind, noPlot } from "../run/story/plot";
+import { type Change, type Claim, type Line, type LineKind, noPlot, type Plot } from "../run/story/plot";
 import type { Command, Event, Operation, State } from "../wire/protocol";
 import type { Args, Key, Translator } from "./i18n";
 import { contradicts, narrate, tone } from "./narration";
@@ -45,21 +45,28 @@ export type Move = { readonly label: string } & (
 /** Returns the story after an event. It stays the same object until its text changes. */
 export type Storyteller = (past: Past, seq: number, state: State) => ToldStory;
 
-/** Without `hasPlot`, there is only a headline about the state: lessons and traces have their own narrative. */
-export function storyteller(words: Translator, hasPlot: boolean): Storyteller {
+/**
+ * Without `hasPlot`, there is only a headline about the state: lessons and traces have their own narrative.
+ * A newcomer gets only the plot's headline, because its lines speak of terms, logs and rules.
+ */
+export function storyteller(words: Translator, hasPlot: boolean, isForNewcomer = false): Storyteller {
   let chronicle: Chronicle | undefined;
   let last: { seq: number; ending: string; told: ToldStory } | undefined;
   return (past, seq, state) => {
     if (!chronicle?.covers(past)) [chronicle, last] = [Chronicle.of(past), undefined];
     if (last?.seq === seq) return last.told;
-    const story = hasPlot
-      ? chronicle.storyAfter(seq, state)
-      : { ...noPlot, ...endingOf(noPlot, state), remarks: [], point: undefined, isSurprise: false };
+    const whole = hasPlot ? chronicle.storyAfter(seq, state) : undefined;
+    const story = whole && !isForNewcomer ? whole : headlineOnly(whole ?? noPlot, state, isForNewcomer);
     const ending = JSON.stringify([story.headline, story.remarks, story.isSurprise]);
     const same = last?.ending === ending && last.told.facts.lines === story.lines ? last.told : undefined;
     last = { seq, ending, told: same ?? tell(story, state, words) };
     return last.told;
   };
+}
+
+function headlineOnly(plot: Plot, state: State, isForNewcomer: boolean): Story {
+  const ending = endingOf(plot, state, isForNewcomer);
+  return { ...plot, ...ending, lines: noPlot.lines, remarks: [], point: undefined, isSurprise: false };
 }
 
 export function tell(facts: Story, state: State, words: Translator): ToldStory {

@@ -9,15 +9,15 @@ import { type Ending, end, type Headline, type Remark } from "./ending-kinds";
 import { type Claim, type Line, type LineKind, lineOf, type Plot } from "./plot";
 import { harm, rulesOff, unopposed } from "./safety";
 
-/** A violation comes first, then a rule that is off, and then the outcome. */
-export function endingOf(plot: Plot, state: State): Ending {
+/** A violation comes first, then a rule that is off, and then the outcome. A newcomer knows no rules or properties. */
+export function endingOf(plot: Plot, state: State, isForNewcomer = false): Ending {
   if (isUntouched(state) && plot.lines.length === 0) return end({ kind: "untouched" });
   const harmed = harm(plot, state);
-  if (harmed) return harmed;
+  if (harmed && !(isForNewcomer && harmed.headline.kind === "violation")) return harmed;
   const ending = outcome(plot, state);
   const off = rulesOff(state);
   // Without lines, as in a lesson, only the headline can say what is going on.
-  if (off.length === 0 || plot.lines.length === 0) return ending;
+  if (off.length === 0 || plot.lines.length === 0 || isForNewcomer) return ending;
   if (ending.isSurprise) return { ...ending, remarks: [...off, ...ending.remarks] };
   return end({ kind: "ruleOff" }, ...off, unopposed(plot, state));
 }

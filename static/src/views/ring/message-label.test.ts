@@ -3,6 +3,7 @@ import test from "node:test";
 
 import { server, state } from "../../run/fixtures";
 import type { Flight, Message, Server, State } from "../../wire/protocol";
+import type { Part } from "../../wire/story";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import { messageLabel, spoken } from "./message-label";
@@ -41,4 +42,26 @@ test("a leader says that it won only until its first entry is committed", () => 
   const says = (leaderCommit: number): string | undefined =>
     spoken({ id: 1, type: "AppendEntries", from: "S1", to: "S2", entries, leaderCommit }, { state: state(), words: translator(en, "en") });
   assert.deepEqual([0, 1].map(says), ["I won", "x=1"]);
+});
+
+const noop = (index: number, term: number) => ({ index, term, type: "noop" }) as const;
+
+test("a new leader's message names its consistency check while a running server's log conflicts", () => {
+  const message = { id: 1, type: "AppendEntries", from: "S1", to: "S2", entries: [noop(3, 4)], prevLogIndex: 2, prevLogTerm: 3 };
+  const says = (third: Partial<Server>, hidden: readonly Part[] = []): string | undefined => {
+    const servers = [server("S1", { log: [noop(1, 1), noop(2, 3), noop(3, 4)] }), server("S2"), server("S3", third)];
+    return spoken(message, { state: state({ servers }), words: translator(en, "en"), hidden });
+  };
+  const log = [noop(1, 1), noop(2, 1)];
+  assert.equal(says({ log }), "#2 T3?");
+  assert.equal(says({ log }, ["logs"]), "I won");
+  assert.equal(says({ log, status: "crashed" }), "I won");
+  assert.equal(says({ log: [noop(1, 1)] }), "I won");
+  assert.equal(says({ log: [noop(1, 1), noop(2, 3), noop(3, 3)] }), "I won");
+});
+
+test("a picture that hides no-ops doesn't name one on a message", () => {
+  const message = { id: 1, type: "AppendEntries", from: "S1", to: "S2", entries: [noop(1, 1)], leaderCommit: 1 };
+  const says = (hidden: readonly Part[]): string | undefined => spoken(message, { state: state(), words: translator(en, "en"), hidden });
+  assert.deepEqual([says([]), says(["noops"])], ["no-op", ""]);
 });

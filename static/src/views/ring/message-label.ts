@@ -1,6 +1,7 @@
 // What a message says, in few words, for a picture that stands still: its glyph tells the type already.
 
 import { entryAt } from "../../run/entries";
+import { contradiction } from "../../run/logs";
 import type { Past } from "../../run/past";
 import type { Flight, Message, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
@@ -11,7 +12,7 @@ import { type MessageLook, pillWidth } from "../picture/message";
 import { family, type Glyph, glyphOf, kindOf } from "../shared/glyph";
 
 /** spoken is what a message says in plain words, for somebody who knows none of their types; empty if it says nothing new, undefined if it comes too late to say anything. */
-export function spoken(message: Message, { state, words, past }: { readonly state: State; readonly words: Translator; readonly past?: Past }): string | undefined {
+export function spoken(message: Message, { state, words, past, hidden }: Pick<Model, "state" | "words" | "hidden"> & { readonly past?: Past }): string | undefined {
   const { t } = words;
   const { from, to, entries = [], matchIndex = 0 } = message;
   const [entry] = entries;
@@ -33,11 +34,16 @@ export function spoken(message: Message, { state, words, past }: { readonly stat
       return t("ui.label.refused");
     case "heartbeat":
       return "♥";
-    case "entries":
+    case "entries": {
       if (entry === undefined || repeats(message, state)) return "";
+      const { prevLogIndex: index = 0, prevLogTerm: term, leaderCommit = 0 } = message;
       // Once the leader's first entry is committed, its election is old news.
-      if (entry.index <= (message.leaderCommit ?? 0)) return entryText(entries.find(({ type }) => type !== "noop") ?? entry, words);
-      return entry.type === "noop" && entry.term !== message.prevLogTerm ? t("ui.says.leads") : entryText(entry, words);
+      const isOld = entry.index <= leaderCommit;
+      if (!isOld && entry.type === "noop" && entry.term !== term)
+        return !hidden?.includes("logs") && hasConflict(from, index, state) ? t("ui.says.check", { index, term }) : t("ui.says.leads");
+      const named = (isOld && entries.find(({ type }) => type !== "noop")) || entry;
+      return named.type === "noop" && hidden?.includes("noops") ? "" : entryText(named, words);
+    }
     case "appendOk": // a heartbeat is answered, too; only a leader can tell the difference
       return matchIndex > (state.servers.find(({ server }) => server === to)?.peers[from]?.matchIndex ?? Infinity) && !repeats(message, state) ? t("ui.says.saved") : "";
     case "snapshotOk":
@@ -47,6 +53,12 @@ export function spoken(message: Message, { state, words, past }: { readonly stat
     default:
       return messageLabel(message, words);
   }
+}
+
+/** While a running server's log conflicts with a new leader's, the consistency check matters more than who won. */
+function hasConflict(leader: string, upTo: number, { servers }: State): boolean {
+  const own = servers.find(({ server }) => server === leader);
+  return servers.some((one) => one.status === "up" && contradiction(one, own, 0, upTo) !== undefined);
 }
 
 /** A leader never stops sending a crashed server what it lacks. Only the first try, when the entry is new, says anything. */

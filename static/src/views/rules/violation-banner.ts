@@ -17,9 +17,10 @@ export class ViolationBanner extends View {
     return [state.violations, words, state.violations.length > 0 ? past.firstSeq : 0];
   }
 
-  protected override view({ state, words, past, sections }: Model): TemplateResult {
+  protected override view({ state, words, past, sections, hidden }: Model): TemplateResult {
     const last = latest(state.violations);
-    if (last === undefined) return html`<div role="alert"></div>`;
+    // The banner speaks of terms and entries. Without them, the card and the table show the damage.
+    if (last === undefined || hidden?.includes("terms")) return html`<div role="alert"></div>`;
     const both = contradiction(past, last.seq);
     return html`<div role="alert">${this.#banner(last, both, { state, words, past, sections })}</div>`;
   }
