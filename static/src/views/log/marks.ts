@@ -111,9 +111,9 @@ export function sceneMarks(own: Marks, scene: Scene, state: State, words: Transl
   const { t } = words;
   const entries = scene.pointers.filter((pointer) => pointer.kind === "entry");
   const servers = scene.pointers.filter((pointer) => pointer.kind === "server");
-  // A frame shows which entry a label is about, unless there are others. Copies of one entry share a label.
+  // A label is under the last row, so it has to say which row it is about. Copies of one entry share a label.
   const isAmbiguous = (one: (typeof entries)[number]): boolean =>
-    entries.length > 1 &&
+    (entries.length > 1 || !/S\d/.test(one.label ?? "")) &&
     !entries.some((other) => !other.label && other.index === one.index && termOf(other, state) === termOf(one, state));
   const textAt = ({ index, server }: Framed): string | undefined => {
     const [entry] = state.servers.flatMap((one) =>

@@ -213,3 +213,15 @@ test("a count names its write where the column also has another entry", () => {
   const requests = [{ id: 1, attempts: [{ index: 1, term: 1 }] }];
   assert.equal(table(modelOf(now, saying("stranded", { requests }))).at(-1), "x=1: 1 of 3, needs 2");
 });
+
+test("a label under the table names the server whose copy it is about", () => {
+  const now = cluster({ log: log("12") }, { log: log("12") }, { log: log("13") });
+  const lines = (...pointers: readonly object[]): string[] => {
+    const entries = pointers.map((pointer) => ({ kind: "entry", index: 2, ...pointer }));
+    const { marks } = subjectOf(modelOf(now, { scene: { ...scene, pointers: entries } }), false);
+    return marks.lines.map(({ text }) => text);
+  };
+  assert.deepEqual(lines({ server: "S1", label: "term 2" }), ["S1: term 2"]);
+  assert.deepEqual(lines({ server: "S1", label: "not on S3" }), ["not on S3"]);
+  assert.deepEqual(lines({ server: "S1", label: "2 of 3" }, { server: "S2" }), ["2 of 3"]);
+});
