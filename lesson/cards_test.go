@@ -27,7 +27,7 @@ func TestGuidedStepFollowsItsSolution(t *testing.T) {
 	}
 	for step, want := range map[string]string{
 		"old-entry": "read read predict verdict result result",
-		"endings":   "read act result act act result result",
+		"endings":   "read act result act act result",
 		"without":   "task",
 	} {
 		if d, err := l.Deck(l.Step(step), "zh"); err != nil || kindsOf(d.Cards) != want {

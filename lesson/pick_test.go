@@ -107,6 +107,7 @@ func TestCoreLessonsNeverShowFiveCardsWithoutADecision(t *testing.T) {
 			continue
 		}
 		passive := len(l.Text("en").OpeningCards())
+		cards, decisions := passive, 0
 		for _, s := range l.Steps {
 			deck, err := l.Deck(s, "en")
 			if err != nil {
@@ -115,14 +116,15 @@ func TestCoreLessonsNeverShowFiveCardsWithoutADecision(t *testing.T) {
 			for i, card := range slices.Concat(deck.Cards, deck.Solution) {
 				isOwnMove := card.Kind == ActCard && i >= len(deck.Cards)
 				if card.Kind == PredictCard || card.Kind == TaskCard || card.Pick() != nil {
-					passive = 0
+					passive, cards, decisions = 0, cards+1, decisions+1
 				} else if !card.Joined && !isOwnMove && card.Framing.Tone != proofTone {
-					passive++
+					passive, cards = passive+1, cards+1
 				}
 				if passive == 5 {
 					t.Errorf("%s, step %s: card %d is the fifth in a row", l.Name, s.ID, i)
 				}
 			}
 		}
+		t.Logf("%s: %d cards, %d decisions", l.Name, cards, decisions)
 	}
 }

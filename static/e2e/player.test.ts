@@ -108,7 +108,7 @@ test("a bad result says so, and the left arrow returns to it from the next step"
 
 test("doing a card's move on the cluster counts, and any other move starts exploring", async (stage) => {
   const { v, learner } = await open(stage, "three-roles", "candidate");
-  const before = await learner.playUntil("act");
+  const before = await learner.settled();
   await v.choose("S2", "ui.menu.crash");
   await learner.sees("exploring");
   await v.page.getByTestId("play").waitFor();
@@ -273,7 +273,7 @@ test("a question is answered in the picture, by touch or keyboard, and can be sk
   const { v, learner } = await open(stage, "same-logs", "far-back", phone);
   await learner.sees("pick");
   await v.cell("S3", 4).tap();
-  await learner.card.getByText("Both are no-ops").waitFor();
+  await learner.card.getByText("Entries match only if their terms do").waitFor();
   assert.equal(await v.page.locator("pg-stored [data-conflict]").count(), 0, "no mark gives the answer away");
   await noViolations(v.page, "after a wrong pick");
   await v.server("S2").press("Enter");

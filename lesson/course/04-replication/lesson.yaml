@@ -162,6 +162,7 @@ steps:
       two-run: {at: start, if: 'count(servers, .up) == 2 && leader() == "S1"'}
       nothing-applied: {at: waits, if: 'value("S1", "x") == "" && value("S2", "x") == ""'}
       three-of-five: {at: third, if: 'event.on == 3 && event.needed == 3 && event.voters == 5'}
+      retried: {at: third, if: 'server("S1").log[2].value == "1"'}
     solution:
       - {do: write, key: x, value: "1", to: S1}
       - {until: reached("waits"), within: 3s}

@@ -123,6 +123,7 @@ steps:
       not-committed: {at: start, if: 'server("S1").commitIndex == 0 && server("S2").commitIndex == 4 && leader() == "S2"'}
       third: {at: refused, if: 'event.prevLogIndex == 3 && event.prevLogTerm == 2 && event.ownTerm == 1'}
       two-to-three: {at: removed, if: 'event.fromIndex == 2 && event.lastIndex == 3 && event.ownTerm == 1 && event.peerTerm == 2'}
+      matches: {at: removed, if: 'pick.index == event.fromIndex - 1'}
       red: {at: same, if: 'value("S2", "x") == "red" && none(servers, any(.log, .value == "blue"))'}
     solution:
       - {do: healAll}
@@ -304,7 +305,6 @@ steps:
   - id: never
     shows: [logs]
     figures:
-      overlap: {kind: majorities, first: {entry: 2, term: 1}, second: {votes: S1}}
       story: {kind: storyboard, entry: 2, term: 1}
     start:
       seed: 8

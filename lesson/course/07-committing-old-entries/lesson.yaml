@@ -104,6 +104,7 @@ steps:
       still-not: {at: knows, if: '!committed(2) && server("S1").role == "leader"'}
       three: {at: together, if: 'event.on >= 3 && event.term == 4 && server("S1").commitIndex == 3 && value("S1", "x") == "1"'}
       threat: {at: knows, if: 'none(server(pick.server).log, .value == "1") && count(servers, .id == pick.server || .lastTerm < server(pick.server).lastTerm || .lastTerm == server(pick.server).lastTerm && .lastIndex <= server(pick.server).lastIndex) >= 3'}
+      counted: {at: together, if: 'server("S1").log[pick.index - 1].term == event.term'}
     solution:
       - {until: reached("knows"), within: 100ms}
       - {until: reached("together"), within: 200ms}
@@ -149,7 +150,6 @@ steps:
     hides: [messages, clients]
     figures:
       story: *story
-      overlap: {kind: majorities, first: {entry: 3, term: 4}, second: {label: votes}}
     figure: story
     start: *figure8
     goals:

@@ -233,6 +233,7 @@ steps:
     claims:
       leads: {at: start, if: 'leader() == "S1"'}
       only-one: {at: by-lease, if: 'len(leaders()) == 1'}
+      slow-clock: {at: start, if: 'pick.server == leader()'}
     solution:
       - {do: partition, groups: [[S1], [S2, S3]]}
       - {until: reached("elsewhere"), within: 3s}

@@ -104,7 +104,7 @@ test("a lesson keeps what its card points at and the end of each log, or else sh
   assert.deepEqual(table(modelOf(long, { scene: { ...scene, pointers } })), [
     "S1 … x=2 … [x=20] … x=39 x=40",
     "S2 … x=2 _ _ _ _ _",
-    "this one",
+    "S1: this one",
   ]);
   const outline = { ...noExtent, hasTable: true, isMain: true, explainsLogs: true, pointed: [], lines: 1 };
   const pattern = modelOf(cluster({ log: log("1114455") }), { scene: { ...scene, outline } });
