@@ -106,3 +106,22 @@ for (const browser of ["Chrome", "Firefox"] as const) {
     assert.equal(await page.locator("#player .next").innerText(), words("ui.storyPage.replay"));
   });
 }
+
+test("translating a page marks the names and values in its sentences, and leaves each in one piece", async ({
+  visit,
+}) => {
+  const { page } = await visit();
+  await page.locator("pg-tour .main").press("Enter");
+  const [title, main] = [page.locator("pg-tour h2"), page.locator("pg-tour .main")];
+  await title.getByText(/^S\d is the leader$/).waitFor();
+  assert.equal(await page.locator("font").count(), 0, "nothing changes without a translator");
+  const before = await main.innerText();
+  await page.evaluate(translateLike, "Firefox");
+  assert.match(await title.locator("[translate=no]").innerText(), /^S\d$/);
+  assert.equal(await main.innerText(), before.toUpperCase().replace("X", "x"));
+
+  // This text is new, so the imitation hasn't touched it. A comment would make Firefox translate it in pieces.
+  await main.press("Enter");
+  const sentence = title.locator("font", { hasText: /^x\s=\s1 is committed$/ });
+  assert.match(await sentence.innerHTML(), /^<font translate="no">x.+1<\/font> is committed$/);
+});

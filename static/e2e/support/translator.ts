@@ -4,7 +4,10 @@
 // - Firefox empties an element, and puts back only its elements and merged text nodes: `merge` in translations-document.sys.mjs.
 
 /** Runs in a page. */
-export function translateLike(browser: "Chrome" | "Firefox"): void {
+export async function translateLike(browser: "Chrome" | "Firefox"): Promise<void> {
+  // Both change the page's language at once, and its text when the translation arrives.
+  document.documentElement.lang = "de";
+  await new Promise((arrived) => setTimeout(arrived));
   const hasWords = (node: Node): node is Text => node instanceof Text && /[a-z]{2}/.test(node.data);
   for (const element of document.body.querySelectorAll("*")) {
     const children = [...element.childNodes];

@@ -4,9 +4,16 @@
 // elements, and Firefox's merges an element's text nodes and drops its comments. So a translated element gets its own children
 // back at the moment lit-html reads one of its comments, which it does only to change something. The browser then translates the
 // new text, and all other text stays translated.
+//
+// Both browsers change the page's language when they start. From then on, server names and values are marked as untranslatable.
 
 /** What lit-html reads of a comment before it changes the document. */
 const links = ["nextSibling", "parentNode"] as const;
+
+/** Such as "S2" and "x = 1". */
+const names = /\b(S\d+|[a-z]\s?=\s?\d+)\b/;
+/** Text that is already marked or translated, or that can't contain elements. */
+const unmarkable = "font, head, option, textarea, script, style, noscript";
 
 const translated = new WeakSet<Node>();
 
@@ -14,14 +21,39 @@ const isComment = (node: Node): boolean => node instanceof Comment;
 const isFont = (node: Node): boolean => node.nodeName === "FONT";
 
 export function surviveTranslation(): void {
-  new MutationObserver((records) => {
-    for (const { target, addedNodes, removedNodes } of records) {
-      if (!(target instanceof Element) || translated.has(target)) continue;
-      // lit-html removes comments too, but never an element's last one.
-      const lostComments = [...removedNodes].some(isComment) && ![...target.childNodes].some(isComment);
-      if (lostComments || [...addedNodes].some(isFont)) restoreOnUse(target, records);
-    }
-  }).observe(document, { subtree: true, childList: true, characterDataOldValue: true });
+  const root = document.documentElement;
+  const { lang } = root;
+  const observer = new MutationObserver((records) => {
+    watchReplaced(records);
+    if (root.lang === lang) return;
+    for (const { target } of records) markNames(target);
+    watchReplaced(observer.takeRecords());
+  });
+  observer.observe(root, { subtree: true, childList: true, characterDataOldValue: true, attributeFilter: ["lang"] });
+}
+
+function watchReplaced(records: readonly MutationRecord[]): void {
+  for (const { target, addedNodes, removedNodes } of records) {
+    if (!(target instanceof Element) || translated.has(target)) continue;
+    // lit-html removes comments too, but never an element's last one.
+    const lostComments = [...removedNodes].some(isComment) && ![...target.childNodes].some(isComment);
+    if (lostComments || [...addedNodes].some(isFont)) restoreOnUse(target, records);
+  }
+}
+
+/**
+ * Firefox translates each piece of text separately in an element that has comments, as lit-html's do. So the pieces go into one
+ * new element, which keeps the sentence whole. It is a <font>, which no style matches and which is undone like Chrome's.
+ */
+function markNames(node: Node): void {
+  if (node instanceof HTMLElement) for (const child of [...node.childNodes]) markNames(child);
+  const parent = node.parentElement;
+  if (!(node instanceof Text) || !parent?.translate || parent.closest(unmarkable) || !names.test(node.data)) return;
+  const font = (): HTMLElement => document.createElement("font");
+  const mark = (textContent: string): HTMLElement => Object.assign(font(), { textContent, translate: false });
+  const sentence = font();
+  sentence.append(...node.data.split(names).map((piece, i) => (i % 2 === 0 ? piece : mark(piece))));
+  node.replaceWith(sentence);
 }
 
 function restoreOnUse(parent: Element, records: readonly MutationRecord[]): void {
