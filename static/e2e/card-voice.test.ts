@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
+import { words } from "./support/catalogue";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 
@@ -15,6 +16,21 @@ test("the tour announces a stop in order, and keeps the focus on its button @smo
   await said(page, /^S\d is the leader.+ Next: .+/).waitFor();
   await said(page, `Next: ${await page.locator("pg-tour .main:focus").innerText()}`).waitFor();
   assert.equal(await page.locator("pg-tour [aria-live]").count(), 0);
+});
+
+test("a running clock is silent, and a key that changes nothing doesn't end the tour", async ({ visit }) => {
+  const { page } = await visit();
+  const [clock, slider] = [page.getByRole("timer"), page.locator("pg-track input")];
+  await slider.waitFor();
+  await page.locator("pg-tour .main").press("h");
+  await page.getByText(words("refusal.noCut")).waitFor();
+  await page.locator("pg-tour .main").press("Enter");
+  await said(page, /is the leader/).waitFor();
+  await slider.and(page.locator(`[aria-valuenow="0"][aria-valuetext="${words("ui.status.live")}"]`)).waitFor();
+  assert.equal(await clock.count(), 0);
+  await page.getByTestId("play").click();
+  await clock.waitFor();
+  await slider.and(page.locator('[aria-valuetext$="ms"]:not([aria-valuenow])')).waitFor();
 });
 
 test("Enter alone goes through a question and its scene, and timers are in words", async ({ program, visit }) => {
@@ -46,8 +62,9 @@ test("a figure is silent until it is pressed, and its logs can be read", async (
   assert.equal(await entry.evaluate((cell) => cell.closest("[inert], [role=img]")), null);
 });
 
-test("Build announces a stage's task", async ({ program, visit }) => {
+test("Build announces a stage's task, but not the title that has the focus", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/build`);
   await page.locator("#task nav button").nth(1).press("Enter");
   await said(page, await page.locator(".drawer p").first().innerText()).waitFor();
+  assert.equal(await said(page, await page.locator("#task h2:focus").innerText()).count(), 0);
 });

@@ -321,7 +321,7 @@ export class Player {
         <div class="slider">
           ${reel.pages.map((_, i) => html`<i .style=${`--played: ${i < index ? 100 : i > index ? 0 : 100 * part}%`}></i>`)}
           <input type="range" min="0" max=${reel.pages.length * steps} .value=${live(String(Math.round((index + part) * steps)))}
-            aria-label=${t("ui.storyPage.time")} aria-valuetext=${position}
+            aria-label=${t("ui.storyPage.time")} aria-valuenow=${this.#isPlaying ? index * steps : nothing} aria-valuetext=${position}
             @input=${({ target }: Event) => this.#scrub((target as HTMLInputElement).valueAsNumber)} />
         </div>
         <button class="press toggle-play" type="button" aria-label=${play} title=${play} @click=${() => this.#togglePlay()}>${this.#isPlaying ? pauseIcon : playIcon}</button>

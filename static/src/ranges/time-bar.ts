@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from "lit-html";
 import { live } from "lit-html/directives/live.js";
 
 import { backIcon, pauseIcon, playIcon, stepIcon, undoIcon } from "../views/shared/icons";
+import { clockReadout } from "../views/shared/moving-time";
 import type { Translator } from "../words/i18n";
 import type { Player } from "./player";
 
@@ -29,13 +30,13 @@ export function timeBar(player: Player, switches: TemplateResult, { t }: Transla
       ${round(stepIcon, t("ui.step"), () => player.step(1))}
     </div>
     <div class="readout">
-      <span class="clock" role="timer" aria-live="off" aria-label=${t("ui.clock")}>${clock}</span>
+      ${clockReadout(clock, playing, t("ui.clock"))}
       <span class="line">${t(loading ? "ranges.loading" : playing ? "ranges.playing" : still)}</span>
     </div>
     <pg-track>
       <span class="marks">${tape.run.actions.map((action) => html`<i class=${"key" in action || "from" in action ? "client" : "fault"} .style=${`left: ${percent(action.at)}`}></i>`)}</span>
       <input type="range" max=${tape.end} step="10000" .value=${live(String(now))} .style=${`--played: ${percent(now)}`}
-        aria-label=${t("ui.track")} aria-valuetext=${clock} @input=${(event: Event) => player.seek(chosen(event))} />
+        aria-label=${t("ui.track")} aria-valuenow=${playing ? 0 : nothing} aria-valuetext=${playing ? t("ranges.playing") : clock} @input=${(event: Event) => player.seek(chosen(event))} />
     </pg-track>
     <select class="pace" aria-label=${t("ui.speed")} @change=${setSpeed}>
       <option value="0">${t("ui.speed.auto")}</option>

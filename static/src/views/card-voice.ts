@@ -27,9 +27,8 @@ let readOnFocus = "";
 /** Several bundles on one page can call this. The first one serves all cards. */
 export function voiceCards(words: Translator): void {
   if (document.getElementById("card-voice")) return;
-  const region = Object.assign(document.createElement("p"), { id: "card-voice", className: "unseen" });
+  const region = Object.assign(document.createElement("div"), { id: "card-voice", className: "unseen" });
   region.setAttribute("aria-live", "polite");
-  region.setAttribute("aria-atomic", "true");
   region.style.top = "0";
   document.body.append(region);
 
@@ -49,7 +48,8 @@ export function voiceCards(words: Translator): void {
     });
     if (!texts.some(Boolean)) return;
     readOnFocus = "";
-    region.textContent = texts.join(" ").trim();
+    // With one element for all announcements, a screen reader that lags behind would read the latest one twice.
+    region.replaceChildren(Object.assign(document.createElement("p"), { textContent: texts.join(" ").trim() }));
   };
   const changed = (): void => {
     keepFocus();
@@ -86,7 +86,10 @@ function noteFocus(): void {
   const card = control?.closest(cards);
   focused = control && card ? { control, card } : undefined;
   if (control !== holder) holder = undefined;
-  readOnFocus = control?.matches("h2") ? textOf(control) : "";
+  // A screen reader learns of the focus after this task, which may still change the title.
+  queueMicrotask(() => {
+    readOnFocus = control?.matches("h2") ? textOf(control) : "";
+  });
 }
 
 function keepFocus(): void {

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import type { Intent } from "../../commands/intent";
-import { changesCluster } from "../../commands/obstacles";
+import { changesCluster, whyNot } from "../../commands/obstacles";
 import { setupOf } from "../../commands/setup";
 import { captionOf } from "../../commands/tour/caption";
 import { type Bookmark, bookmarkOf, goBack, goForward, returnTo, type Session } from "../../commands/tour/moves";
@@ -80,7 +80,8 @@ export class Tour extends View {
     const commands = intent.kind === "command" ? [intent.command] : intent.kind === "sequence" ? intent.commands : [];
     const verb = commands[0]?.do;
     if (verb === "play") this.#pausedItself = false;
-    if (commands.some(changesCluster)) {
+    // A refused command changes nothing. It can be a stray key, such as a screen reader's H for the next heading.
+    if (commands.some((command) => changesCluster(command) && !whyNot(command, { ...model, looking: false }))) {
       this.#explore(model);
       return false;
     }

@@ -7,6 +7,7 @@ import { speeds } from "../../commands/speed";
 import { grouped } from "../../words/i18n";
 import type { Model } from "../model";
 import { backIcon, pauseIcon, playIcon, stepIcon } from "../shared/icons";
+import { clockReadout } from "../shared/moving-time";
 import { View } from "../view";
 
 /** At this speed and below, tenths of a millisecond can be read. */
@@ -39,7 +40,7 @@ export class Transport extends View {
           aria-disabled=${disabled} @click=${() => this.do({ do: "step" })}>${stepIcon}</button>
       </div>
       <div class="readout">
-        <span class="clock" role="timer" aria-live="off" aria-label=${t("ui.clock")}>${clock(model)}</span>
+        ${clockReadout(clock(model), model.playing && !model.looking, t("ui.clock"))}
         <span class="line" data-testid="connection">${statusText(model)}</span>
       </div>
       ${this.#speedMenu(model, why !== undefined)}

@@ -37,6 +37,8 @@ export class Announcements extends View {
     if (model.tour === "on" || (model.lesson && document.querySelector(lessonText))) {
       this.#announcer.dropWaiting();
       this.#covered = model.narration?.seq;
+      // Someone who reads the page line by line would take the last announcement for a fact about this card.
+      if (this.#text !== "") this.#say("");
       return;
     }
     const sentence = model.captioned ? model.narration : this.#news(model.story);

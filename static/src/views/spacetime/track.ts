@@ -1,6 +1,6 @@
 // pg-track: the whole run as one line, with a mark for each election and each action. Dragging along it shows that moment.
 
-import { html } from "lit-html";
+import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import { latest } from "../../run/playhead";
@@ -24,20 +24,23 @@ export class Track extends View {
     this.again();
   }
 
-  protected override inputs({ shown, present, past, words, status, control }: Model): readonly unknown[] {
-    return [shown, present, past.lastSeq, past.lineage, words, status, control];
+  protected override inputs({ shown, present, past, words, status, control, playing, looking }: Model): readonly unknown[] {
+    return [shown, present, past.lastSeq, past.lineage, words, status, control, playing, looking];
   }
 
-  protected override view({ past, present, shown, words, only }: Model): TemplateResult {
+  protected override view({ past, present, shown, words, only, playing, looking }: Model): TemplateResult {
     const first = past.dropped ? past.first : 0;
     // A recording fills the line. A live run leaves room to go on, so that one sees time pass.
     const length = latest(past, present) - first;
     const last = first + (only?.length === 0 || document.body.id === "build" ? Math.ceil((length + 1) / 1000) * 1000 : Math.max(shortest, 1.25 * length));
     const part = (at: Micros): number => (at - first) / (last - first);
     this.#played = part(shown);
+    // Like the clock, the slider holds still for screen readers while time runs (see moving-time.ts).
+    const moves = playing && !looking;
     return html`
       ${this.#marks.on(past, part, this.#actions)}
-      <input type="range" min=${first} max=${last} step="1000" .value=${String(shown)} aria-label=${words.t("ui.track")} aria-valuetext=${words.ms(shown)}
+      <input type="range" min=${first} max=${last} step="1000" .value=${String(shown)} aria-label=${words.t("ui.track")}
+        aria-valuenow=${moves ? first : nothing} aria-valuetext=${moves ? words.t("ui.status.live") : words.ms(shown)}
         @input=${(event: Event) => this.#look(event, true)} @change=${(event: Event) => this.#look(event, false)} />
       <span class="dots" aria-hidden="true">${(["leader", "fault", "client"] as const).map((tone) => html`<span class=${tone}>${words.t(`ui.track.${tone}`)}</span>`)}</span>
     `;
