@@ -116,7 +116,7 @@ test("translating a page marks the names and values in its sentences, and leaves
   await title.getByText(/^S\d is the leader$/).waitFor();
   assert.equal(await page.locator("font").count(), 0, "nothing changes without a translator");
   const before = await main.innerText();
-  await page.evaluate(translateLike, "Firefox");
+  await page.evaluate(translateLike, "Firefox" as const);
   assert.match(await title.locator("[translate=no]").innerText(), /^S\d$/);
   assert.equal(await main.innerText(), before.toUpperCase().replace("X", "x"));
 

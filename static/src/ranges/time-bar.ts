@@ -4,7 +4,6 @@ import { html, nothing, type TemplateResult } from "lit-html";
 import { live } from "lit-html/directives/live.js";
 
 import { backIcon, pauseIcon, playIcon, stepIcon, undoIcon } from "../views/shared/icons";
-import { clockReadout } from "../views/shared/moving-time";
 import type { Translator } from "../words/i18n";
 import type { Player } from "./player";
 
@@ -30,7 +29,7 @@ export function timeBar(player: Player, switches: TemplateResult, { t }: Transla
       ${round(stepIcon, t("ui.step"), () => player.step(1))}
     </div>
     <div class="readout">
-      ${clockReadout(clock, playing, t("ui.clock"))}
+      <span class="clock" role="timer" aria-hidden=${playing} aria-label=${t("ui.clock")}>${clock}</span>
       <span class="line">${t(loading ? "ranges.loading" : playing ? "ranges.playing" : still)}</span>
     </div>
     <pg-track>

@@ -7,7 +7,6 @@ import { speeds } from "../../commands/speed";
 import { grouped } from "../../words/i18n";
 import type { Model } from "../model";
 import { backIcon, pauseIcon, playIcon, stepIcon } from "../shared/icons";
-import { clockReadout } from "../shared/moving-time";
 import { View } from "../view";
 
 /** At this speed and below, tenths of a millisecond can be read. */
@@ -30,6 +29,7 @@ export class Transport extends View {
     const label = t(model.playing ? "ui.pause" : "ui.play");
     const why = whyNot(toggle, model);
     const disabled = why === undefined ? nothing : "true";
+    // A running clock is hidden from screen readers. Its changes would flood them, and Orca then drops announcements.
     return html`
       <div class="buttons">
         <button class="round" type="button" data-testid="back" aria-label=${t("ui.back")} title="${t("ui.back")} (←)"
@@ -40,7 +40,7 @@ export class Transport extends View {
           aria-disabled=${disabled} @click=${() => this.do({ do: "step" })}>${stepIcon}</button>
       </div>
       <div class="readout">
-        ${clockReadout(clock(model), model.playing && !model.looking, t("ui.clock"))}
+        <span class="clock" role="timer" aria-hidden=${model.playing && !model.looking} aria-label=${t("ui.clock")}>${clock(model)}</span>
         <span class="line" data-testid="connection">${statusText(model)}</span>
       </div>
       ${this.#speedMenu(model, why !== undefined)}

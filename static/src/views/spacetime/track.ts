@@ -35,7 +35,7 @@ export class Track extends View {
     const last = first + (only?.length === 0 || document.body.id === "build" ? Math.ceil((length + 1) / 1000) * 1000 : Math.max(shortest, 1.25 * length));
     const part = (at: Micros): number => (at - first) / (last - first);
     this.#played = part(shown);
-    // Like the clock, the slider holds still for screen readers while time runs (see moving-time.ts).
+    // While time runs, screen readers get a constant value, or they would read a new one in every frame.
     const moves = playing && !looking;
     return html`
       ${this.#marks.on(past, part, this.#actions)}
