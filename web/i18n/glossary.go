@@ -18,7 +18,7 @@ type Term struct {
 
 // terms are ordered from basic to advanced.
 var terms = []string{
-	"term", "vote", "election", "majority", "quorum", "leader", "follower", "candidate",
+	"term", "vote", "election", "majority", "quorum", "leader", "follower", "candidate", "stepDown",
 	"electionTimer", "heartbeat", "splitVote", "preVote", "checkQuorum",
 	"log", "entry", "index", "noop", "commit", "commitIndex", "applied", "nextIndex", "matchIndex", "logMatching",
 	"stateMachine", "snapshot", "compaction", "session", "linearizable", "readIndex", "lease", "staleRead",

@@ -7,7 +7,7 @@ import (
 
 func TestBestMatchIsHighlighted(t *testing.T) {
 	texts := []string{
-		"Servers elect a leader.", "The leader raises commitIndex.", "A leader takes snapshots.", "PreVote helps the leader.", "每个任期最多有一个领导者。",
+		"Servers elect a leader.", "Four servers need three votes.", "The leader raises commitIndex.", "A leader takes snapshots.", "PreVote helps the leader.", "每个任期最多有一个领导者。",
 	}
 	var documents [][]Field
 	for _, text := range texts {
@@ -22,6 +22,7 @@ func TestBestMatchIsHighlighted(t *testing.T) {
 		"pre-vote":                             "[PreVote] helps the leader.",
 		"什么是领导者的任期":                            "每个[任期]最多有一个[领导者]。",
 		"期":                                    "每个任[期]最多有一个领导者。",
+		"a fourth server":                      "[Four] [servers] need three votes.",
 		"shots":                                "",
 		"期末领奖":                                 "",
 		"what is the \xff":                     "",

@@ -29,10 +29,18 @@ var fillers = regexp.MustCompile(`(?i)\b(can't|cannot|won't|\w+n['’]t|would|co
 	`为什么|为何|为啥|什么意思|有什么用|作用|区别|什么时候|是什么|什么是|有什么|什么|怎么办|怎么样|怎么|会怎样|怎样|如何|是不是|会不会|能不能|有没有|是否|可以|` +
 	`有哪些|哪些|哪里|多少|请问|[讲说]一下|一下|一个|一般|应该|到底|如果|[的了吗呢吧啊啥我是]`)
 
+// cardinals lets "a fourth server" find "four servers". "First" and "second" are rarely about a count.
+var cardinals = map[string]string{
+	"third": "three", "fourth": "four", "fifth": "five", "sixth": "six", "seventh": "seven", "eighth": "eight", "ninth": "nine",
+}
+
 // A stemmer caches stems, because stemming is most of the work of indexing.
 type stemmer map[string]string
 
 func (s stemmer) stem(lower string) string {
+	if number, ok := cardinals[lower]; ok {
+		lower = number
+	}
 	stem, ok := s[lower]
 	if !ok {
 		// Snowball keeps the e of "vote" but not that of "prevote", which must equal the phrase "pre-vote".

@@ -69,6 +69,16 @@ func TestSearchPutsAnExactTermFirst(t *testing.T) {
 	}
 }
 
+func TestSearchExplainsTheWordsOfExercises(t *testing.T) {
+	for question, want := range map[string]string{
+		"voteGranted": "vote", "RequestVoteReply": "vote", "AppendEntriesReply": "logMatching", "退位": "stepDown", "what does step down mean": "stepDown",
+	} {
+		if found := builtInIndex().search(question, chinese); len(found) == 0 || found[0].Term != want {
+			t.Errorf("%q doesn't find the term %s first", question, want)
+		}
+	}
+}
+
 func TestSearchHasTheSameDocumentsInBothLanguages(t *testing.T) {
 	x := builtInIndex()
 	if !slices.EqualFunc(x.documents[i18n.English], x.documents[i18n.Chinese], func(a, b document) bool { return nameOf(a.Found) == nameOf(b.Found) }) {
