@@ -57,6 +57,9 @@ test("a wrong answer gets its reason, a run that proves it, and a review on the 
 
   await button(page, "Watch it happen").tap();
   await page.frameLocator(".watching iframe").locator('html[data-connection="open"] pg-ring').waitFor();
+  // A proof starts in manual mode, whose choices would flash before it plays.
+  const choices = page.frameLocator(".watching iframe").locator("pg-manual");
+  assert.equal(await choices.evaluate((panel) => getComputedStyle(panel).display), "none");
   const run = await page.locator(".watching iframe").boundingBox();
   assert.ok(
     run !== null && run.width === 360 && run.height >= 400,
@@ -215,6 +218,12 @@ test("a lesson ends with exercises until two in a row are right", async ({ progr
   await button(page, "Finish").tap();
   assert.deepEqual(await exerciseOn(page), { kind: "who-can-win", level: 1, seed: 5 });
   for (const [i, isRight] of [true, false, true, true].entries()) {
+    if (i === 2) {
+      const id = await exerciseOn(page);
+      await page.reload();
+      assert.deepEqual(await exerciseOn(page), id);
+      await page.getByText("3 of 5").waitFor();
+    }
     const winners = (await solutionOf(program, await exerciseOn(page))) as readonly string[];
     const wrong = winners.length > 1 ? winners.slice(1) : ["S1", "S2"];
     for (const server of isRight ? winners : wrong) await page.getByLabel(`${server} could win`).check();
@@ -223,6 +232,9 @@ test("a lesson ends with exercises until two in a row are right", async ({ progr
     assert.equal(await marked(page), isRight ? "right" : "wrong");
     await button(page, i < 3 ? "Next exercise" : "Finish the lesson").tap();
   }
+  await learner.sees("summary");
+  await page.reload();
+  await button(page, "Do more exercises").waitFor();
   assert.equal((await learner.sees("summary")).tone, "done");
   assert.deepEqual(await learner.layoutProblems(), []);
 
@@ -233,6 +245,40 @@ test("a lesson ends with exercises until two in a row are right", async ({ progr
   await button(page, "Back to the summary").tap();
   await learner.sees("summary");
   assert.equal(await learner.card.getByText("Review").count(), 0);
+});
+
+test("a phone on its side shows a summary's next step, and a lost connection hides no server", async ({
+  program,
+  visit,
+}) => {
+  const v = await visit(`${program.url}/lessons/one-leader?step=survive`, phone);
+  v.watch.expect(/WebSocket connection to .* failed/, /net::ERR_/);
+  const { page } = v;
+  const learner = new Learner(page);
+  await learner.settled();
+  await page.context().setOffline(true);
+  const banner = await page.getByTestId("banner").boundingBox();
+  const ring = await page.locator("pg-ring").boundingBox();
+  assert.ok(banner && ring && banner.y + banner.height <= ring.y + 8, JSON.stringify({ banner, ring }));
+  await page.context().setOffline(false);
+  await v.connection("open");
+
+  await page.setViewportSize({ width: 844, height: 340 });
+  await learner.playUntil("summary");
+  assert.equal(await learner.card.locator(".body").evaluate((body) => body.scrollHeight - body.clientHeight), 0);
+});
+
+test("the next exercise doesn't keep the scroll position of the last one", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/practice/who-can-win`, { viewport: { width: 390, height: 800 } });
+  await exerciseOn(page);
+  await page.getByLabel("S1 could win").check();
+  await button(page, "Check").click();
+  await marked(page);
+  await page.evaluate(() => scrollTo(0, 30));
+  assert.equal(await page.evaluate(() => scrollY), 30);
+  await button(page, "Next exercise").click();
+  await exerciseOn(page);
+  assert.equal(await page.evaluate(() => scrollY), 0);
 });
 
 test("a round teaches again after two misses, survives a reload, and ends with a result", async ({
@@ -260,7 +306,7 @@ test("a round teaches again after two misses, survives a reload, and ends with a
       await page.locator(".example .callout", { hasText: "compare the last terms first" }).waitFor();
       await button(page, "Show the answer").tap();
       assert.match(
-        (await page.getByRole("link", { name: /^Reread/ }).getAttribute("href")) ?? "",
+        (await page.getByRole("link", { name: /^Lesson:/ }).getAttribute("href")) ?? "",
         /\/lessons\/.+\?step=/,
       );
     }
@@ -294,7 +340,7 @@ test("the exam hides its verdicts, survives a reload, and says what to revisit",
     await button(page, "Submit").dispatchEvent("click");
   }
   await page.getByRole("heading", { name: "0 of 16 right" }).waitFor();
-  assert.equal(await page.getByRole("link", { name: /^Reread/ }).count(), 3);
+  assert.equal(await page.getByRole("link", { name: /^Lesson:/ }).count(), 3);
   await page.locator(".questions button").first().click();
   assert.equal(await marked(page), "wrong");
   await button(page, "Results").click();

@@ -7,10 +7,11 @@ import type { Of } from "../wire/json";
 import { checked, flag, list, number, record, text } from "../wire/json";
 
 const historyKey = "pg-practice";
-/** The round and the exam that the learner is in the middle of. They stay in this browser. */
+/** The round, the exam and the closing exercises of a lesson that the learner is in the middle of. They stay in this browser. */
 export const openExerciseKey = "pg-exercise";
 export const openExamKey = "pg-exam";
-export const practiceKeys = [historyKey, openExerciseKey, openExamKey];
+export const openClosingKey = "pg-closing";
+export const practiceKeys = [historyKey, openExerciseKey, openExamKey, openClosingKey];
 
 const attemptsPerIdea = 30;
 const maxExams = 20;
@@ -68,6 +69,11 @@ function inOrder<T extends { readonly at: number }>(items: readonly T[], identit
 
 export function localHistory(): History {
   return checked(recall(historyKey), history) ?? noHistory;
+}
+
+/** Whether the learner left a lesson's closing exercises without finishing or skipping them. */
+export function isClosingOpen(lesson: string): boolean {
+  return checked(recall(openClosingKey), record({ page: text }))?.page === lesson;
 }
 
 /** Adds to what is stored instead of replacing it, because another tab may have added something too. */

@@ -2,29 +2,23 @@
 
 import { html, render } from "lit-html";
 
-import { recall, remember } from "../browser/storage";
+import { remember } from "../browser/storage";
 import { localProgress } from "../lesson/saved";
 import type { Attempt } from "../lesson/saved-practice";
 import { openExerciseKey } from "../lesson/saved-practice";
 import { address } from "../wire/address";
-import { checked, list, number, record, text } from "../wire/json";
 import type { Translator } from "../words/i18n";
 import type { Catalog, Exercise, Idea, Wanted } from "./api";
-import { answer, anyRole, belongsTo, exerciseID, levels } from "./api";
+import { anyRole, belongsTo, levels } from "./api";
+import { focusOn } from "./focus";
 import type { Result } from "./follow-up";
-import { fresh, result } from "./follow-up";
+import { fresh } from "./follow-up";
 import { Journal } from "./journal";
 import { ladderOf, unfinishedBug } from "./ladder";
+import { recallRound, rememberRound } from "./open-round";
 import { roundResult } from "./result";
 import { Round } from "./round";
-import { attemptsOf, attemptsOn, dayOf, dueReview, isMastered, levelAfter, nextIdea, roundLength } from "./schedule";
-import { isFinished } from "./sitting";
-
-/** Without an `id`, the round is between two exercises. `mastered` lists the ideas that were mastered when it began. */
-const unfinished = record(
-  { page: text, day: number, answers: list(answer) },
-  { id: exerciseID, results: list(result), mastered: list(text) },
-);
+import { attemptsOf, attemptsOn, dueReview, isMastered, levelAfter, nextIdea, roundLength } from "./schedule";
 
 function isStudied({ lessons }: Idea): boolean {
   const progress = localProgress();
@@ -52,8 +46,8 @@ export class Drill {
 
   start(): void {
     void this.#journal.sync();
-    const saved = checked(recall(openExerciseKey), unfinished);
-    if (saved?.page !== this.#page || saved.day !== dayOf(Date.now())) this.#round().open(this.#linked(), [], false);
+    const saved = recallRound(openExerciseKey, this.#page);
+    if (saved === undefined) this.#round().open(this.#linked(), [], false);
     else this.#round(saved.results, saved.mastered).open(saved.id, saved.answers, false);
   }
 
@@ -66,7 +60,7 @@ export class Drill {
       next: (results: readonly Result[]) => this.#next(results),
       label: (exercise: Exercise | undefined) => this.#label(exercise),
       changed: (results: readonly Result[], exercise: Exercise, answers: readonly unknown[]) =>
-        this.#remember(results, exercise, answers),
+        rememberRound(openExerciseKey, { page: this.#page, results, mastered }, exercise, answers),
       finishLabel: this.#words.t("ui.practice.result.open"),
       finish: (results: readonly Result[]) => this.#finish(results),
     };
@@ -131,12 +125,6 @@ export class Drill {
     return fresh({ idea: id }, fixed || levelAfter(attemptsOn(attempts, id), top), results);
   }
 
-  #remember(results: readonly Result[], exercise: Exercise, answers: readonly unknown[]): void {
-    const open = isFinished(exercise) ? { answers: [] } : { id: exercise.id, answers };
-    const saved = { page: this.#page, day: dayOf(Date.now()), results, mastered: this.#mastered, ...open };
-    remember(openExerciseKey, JSON.stringify(saved));
-  }
-
   #label(exercise: Exercise | undefined): unknown {
     const { t } = this.#words;
     const title = this.#catalog.ideas.find(({ id }) => id === exercise?.idea)?.title ?? t("ui.practice.title");
@@ -158,6 +146,6 @@ export class Drill {
       again: () => this.#round().open(),
     });
     render(view, this.#element);
-    this.#element.querySelector<HTMLElement>("h2")?.focus();
+    focusOn(this.#element, "h2");
   }
 }

@@ -2,7 +2,9 @@
 
 import { html, nothing } from "lit-html";
 
+import { remember } from "../browser/storage";
 import type { Closing } from "../lesson/closing-exercises";
+import { openClosingKey } from "../lesson/saved-practice";
 import type { Translator } from "../words/i18n";
 import type { Catalog, Wanted } from "./api";
 import { levels } from "./api";
@@ -11,7 +13,9 @@ import type { Result } from "./follow-up";
 import { fresh } from "./follow-up";
 import { Journal } from "./journal";
 import { isUnaided } from "./ladder";
+import { recallRound, rememberRound } from "./open-round";
 import { press } from "./press";
+import type { Plan } from "./round";
 import { Round } from "./round";
 import { attemptsOf, attemptsOn, levelAfter } from "./schedule";
 
@@ -19,6 +23,8 @@ export function startLessonEnd(element: HTMLElement, catalog: Catalog, words: Tr
   const { t } = words;
   const rules = closing.rules.filter(({ idea }) => idea === undefined || catalog.ideas.some(({ id }) => id === idea));
   const journal = new Journal(catalog.saves, closing.guest);
+  // Nothing of a guest stays in the browser.
+  const isRemembered = closing.guest === undefined;
   const rightsOf = (results: readonly Result[]): boolean[] => results.map(isUnaided);
 
   const next = (results: readonly Result[]): Wanted | undefined => {
@@ -33,10 +39,11 @@ export function startLessonEnd(element: HTMLElement, catalog: Catalog, words: Tr
     return fresh(kind === undefined ? { idea } : { kind }, level ?? adapted, results);
   };
   const leave = (): void => {
+    if (isRemembered) remember(openClosingKey, "");
     round.close();
     closing.leave();
   };
-  const round = new Round(element, {
+  const plan: Plan = {
     words,
     journal,
     next,
@@ -51,11 +58,14 @@ export function startLessonEnd(element: HTMLElement, catalog: Catalog, words: Tr
       const isPassed = streakOf(rights) >= Math.min(2, rights.length);
       return html`<p class="aside outcome">${t(isPassed ? "ui.practice.lesson.passed" : "ui.practice.lesson.ended", score)}</p>`;
     },
-    changed: (results) => {
+    changed: (results, exercise, answers) => {
+      if (isRemembered) rememberRound(openClosingKey, { page: closing.lesson, results }, exercise, answers);
       if (next(results) === undefined) void journal.add({ lessons: [closing.lesson] });
     },
     finishLabel: t("ui.practice.lesson.finish"),
     finish: leave,
-  });
-  round.open();
+  };
+  const saved = isRemembered ? recallRound(openClosingKey, closing.lesson) : undefined;
+  const round = new Round(element, plan, saved?.results);
+  round.open(saved?.id, saved?.answers);
 }

@@ -6,6 +6,7 @@ import { html, nothing, render } from "lit-html";
 import type { Key, Translator } from "../words/i18n";
 import type { Exercise, Wanted } from "./api";
 import { fetchSolution } from "./api";
+import { focusOn } from "./focus";
 import type { Result, Shown } from "./follow-up";
 import { eased, followUp, fresh } from "./follow-up";
 import type { Journal } from "./journal";
@@ -199,7 +200,7 @@ export class Round {
       },
     );
     render(html`<div class="sitting example" ?data-solved=${isSolved}>${view}</div>`, this.#element);
-    this.#element.querySelector<HTMLElement>(isSolved ? ".marking" : "h2")?.focus();
+    focusOn(this.#element, isSolved ? ".marking" : "h2");
   }
 
   get #rights(): readonly boolean[] {

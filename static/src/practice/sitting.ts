@@ -7,6 +7,7 @@ import { keyed } from "lit-html/directives/keyed.js";
 import type { Translator } from "../words/i18n";
 import type { Exercise, Mark, Wanted } from "./api";
 import { fetchExercise, Refused } from "./api";
+import { focusOn } from "./focus";
 import { teachesItself } from "./kinds";
 import { choice, press } from "./press";
 import { sheet } from "./sheet";
@@ -151,10 +152,7 @@ export class Sitting {
 
   #drawAndFocus(selector: string): void {
     this.draw();
-    this.#element.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
-    // On a phone, a verdict can push the buttons off the screen, and a new question or a run starts with its picture.
-    const target = this.#element.querySelector(selector.endsWith("h2") ? selector.replace("h2", ".figure") : "footer");
-    if (parent === window) target?.scrollIntoView({ block: "nearest" });
+    focusOn(this.#element, selector);
   }
 
   #view(): unknown {

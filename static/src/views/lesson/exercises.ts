@@ -1,13 +1,13 @@
 // Puts a lesson's exercises between its last card and its summary.
 
 import { openExercises } from "../../lesson/closing-exercises";
-import { localHistory } from "../../lesson/saved-practice";
+import { isClosingOpen, localHistory } from "../../lesson/saved-practice";
 import type { Face } from "./face";
 import type { LessonContext } from "./lesson-faces";
 
 export class Exercises {
   readonly #changed: () => void;
-  /** They open by themselves only when the learner arrives from a card, and not after a reload of the summary. */
+  /** They open by themselves when the learner arrives from a card or was in the middle of them, but not after a reload of the summary. */
   #state: "start" | "due" | "open" | "offered" = "start";
 
   constructor(changed: () => void) {
@@ -18,7 +18,11 @@ export class Exercises {
   around(face: Face, context: LessonContext): Face {
     const { lesson, words } = context;
     if (lesson.player?.exercises === undefined) return face;
-    if (this.#state === "start") this.#state = face.kind === "summary" ? "offered" : "due";
+    if (this.#state === "start") {
+      if (face.kind !== "summary") this.#state = "due";
+      else if (isClosingOpen(lesson.name)) this.#open(context);
+      else this.#state = "offered";
+    }
     if (face.kind !== "summary") return face;
     if (this.#state === "due" && !localHistory().lessons.includes(lesson.name)) this.#open(context);
     if (this.#state === "open")

@@ -31,7 +31,7 @@ export class NoticeBoard extends View {
     if (status !== "lost") return nothing;
     const why = words.first([`ui.banner.refused.${refusal}`], {});
     return html`
-      <p class="notice bad" data-testid="banner">
+      <p class="notice bad" data-testid="banner" ?data-offline=${why === undefined}>
         <span>${why === undefined ? t("ui.banner.lost") : t("ui.banner.refused", { why })}</span>
         <button class="chip small" type="button" @click=${() => this.raise({ kind: "reconnect" })}>${t("ui.banner.retry")}</button>
       </p>
