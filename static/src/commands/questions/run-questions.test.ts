@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import type { Event } from "../../wire/protocol";
-import { askOperation, questionOf } from "./run-questions";
+import { questionOf } from "./event-question";
+import { askOperation } from "./run-questions";
 
 test("refusals, removed entries and reads can be asked about", () => {
   const vote: Event = { seq: 5, at: 7, kind: "vote", server: "S1", for: "S2", term: 2, granted: false };

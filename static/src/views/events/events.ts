@@ -8,7 +8,7 @@ import { repeat } from "lit-html/directives/repeat.js";
 
 import { settled } from "../../browser/layout";
 import { reveal } from "../../browser/reveal";
-import { questionOf } from "../../commands/questions/run-questions";
+import { questionOf } from "../../commands/questions/event-question";
 import type { ServerName } from "../../wire/protocol";
 import { isRecovery } from "../../run/recovery";
 import type { Translator } from "../../words/i18n";

@@ -6,8 +6,8 @@ import { live } from "lit-html/directives/live.js";
 
 import { whyNot } from "../../commands/obstacles";
 import type { Command } from "../../wire/protocol";
-import { hasSwitch, rulesOf } from "../../words/rules";
-import type { Rule } from "../../words/rules";
+import { type Rule, rulesOf } from "../../words/rule-search";
+import { hasSwitch } from "../../words/rules";
 import { Dialog } from "../dialogs/dialog";
 import type { Model } from "../model";
 import { openRule } from "../notices/narration";

@@ -5,7 +5,8 @@ import { live } from "lit-html/directives/live.js";
 
 import type { Micros } from "../../wire/protocol";
 import { type ChapterLink, limits, pageLanguage, parts } from "../../wire/story";
-import { hasSwitch, rulesOf } from "../../words/rules";
+import { rulesOf } from "../../words/rule-search";
+import { hasSwitch } from "../../words/rules";
 import type { Model } from "../model";
 import { bare, chip } from "../shared/button";
 import { closeIcon } from "../shared/icons";
