@@ -2,6 +2,9 @@
 
 import type { Of } from "../wire/json";
 import { checked, list, number, record, text } from "../wire/json";
+import type { Deck } from "./deck";
+import { taskIndex } from "./deck";
+import { parseSpot } from "./spot";
 
 const place = record({ branch: number, at: number, actions: number });
 export type Place = Of<typeof place>;
@@ -16,12 +19,28 @@ export type Stop = Of<typeof stop>;
 
 const saved = record({ page: text, version: text, trail: list(stop) });
 
-/** `version` identifies the step and its text. A trail through another session or an edited step is useless. */
+/** `version` is the step's ID, a space and its fingerprint. A trail through another session or step is useless. */
 export function packTrail(page: string, version: string, trail: readonly Stop[]): string {
   return JSON.stringify({ page, version, trail });
 }
 
-export function unpackTrail(json: string | null, page: string, version: string): readonly Stop[] {
+/** If a guided step has been edited since, the trail ends before the first card that no longer has the same cluster state. */
+export function unpackTrail(json: string | null, page: string, version: string, deck: Deck): readonly Stop[] {
   const found = checked(json, saved);
-  return found?.page === page && found.version === version ? found.trail : [];
+  if (found?.page !== page) return [];
+  if (found.version === version) return found.trail;
+  // Without a trail, a task goes on from the learner's own moves, which a shortened trail would undo.
+  if (found.version.split(" ")[0] !== version.split(" ")[0] || taskIndex(deck) >= 0) return [];
+  const end = found.trail.findIndex((one) => !fits(one, deck));
+  return end < 0 ? found.trail : found.trail.slice(0, end);
+}
+
+function fits({ spot: name, place }: Stop, { start, cards }: Deck): boolean {
+  const spot = parseSpot(name);
+  if (spot?.kind !== "card") return spot?.kind === "opening" && place.at === start.at;
+  const card = cards[spot.n];
+  const actions = cards
+    .slice(0, spot.n)
+    .reduce((sum, { rewind, commands = [] }) => (rewind?.actions ?? sum) + commands.length, start.actions);
+  return card?.at === place.at && card.joined !== true && actions === place.actions;
 }

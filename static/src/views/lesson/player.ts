@@ -232,7 +232,8 @@ export class Player extends PlayerBase {
     const version = `${step.id} ${step.print}`;
     if (version !== this.#version) {
       const kept = takeKept<Kept>("lesson");
-      const stored = this.#version === "" ? unpackTrail(kept?.trail ?? recall(trailKey(lesson)), here(), version) : [];
+      const stored =
+        this.#version === "" ? unpackTrail(kept?.trail ?? recall(trailKey(lesson)), here(), version, deck) : [];
       if (this.#review.current?.step.id !== step.id) this.#review.stop();
       const isReview = this.#review.current !== undefined;
       const saved = isReview ? trailToQuestion(deck) : stored;
