@@ -98,6 +98,23 @@ func TestPaxosLogHasGaps(t *testing.T) {
 	}
 }
 
+// S3 misses a write, and then hears from the leader that its slot is chosen. Until the value arrives, S3 has no entry.
+func TestPaxosStateEndsWithAnEntry(t *testing.T) {
+	c := paxosCluster(t, func(cfg *sim.Config) { cfg.Seed, cfg.Servers = 405, 3 }, nil)
+	cut := sim.Action{At: 400_000, Do: "partition", Groups: [][]raft.NodeID{{1, 2}, {3}}}
+	for _, a := range []sim.Action{cut, write(400_000, "x", "1"), {At: 480_000, Do: "healAll"}} {
+		if err := c.Do(a); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for len(c.State().Servers[2].Log) == 0 && c.Now() < 2_000_000 {
+		c.RunUntil(c.Now() + 1000)
+	}
+	if log := c.State().Servers[2].Log; len(log) != 1 || log[0].Term == 0 {
+		t.Errorf("at %d, S3 has the log %+v", c.Now(), log)
+	}
+}
+
 // rough plays a run with faults of all kinds, and returns the actions that were possible.
 func rough(t *testing.T, c *sim.Cluster, seed uint64) (actions []sim.Action) {
 	t.Helper()

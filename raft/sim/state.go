@@ -166,7 +166,7 @@ func (s *server) state() ServerState {
 	state := ServerState{
 		Server: s.id, Status: StatusCrashed, Role: raft.Follower.String(),
 		CurrentTerm: s.disk.hard.CurrentTerm, VotedFor: s.disk.hard.VotedFor,
-		Snapshot: snapshotState(s.disk.snapshot), Log: LogState(s.disk.entries),
+		Snapshot: snapshotState(s.disk.snapshot), Log: logState(s.disk.entries),
 		Votes: []raft.NodeID{}, Peers: map[raft.NodeID]PeerState{}, Timers: s.timers(),
 		Disk:    DiskState{s.disk.hard.CurrentTerm, s.disk.hard.VotedFor, s.disk.lastIndex(), s.disk.write},
 		Rate:    s.clock.share(),
@@ -189,7 +189,7 @@ func (s *server) state() ServerState {
 	}
 	state.CurrentTerm, state.VotedFor, state.Leader = n.CurrentTerm, n.VotedFor, n.Leader
 	state.CommitIndex, state.LastApplied = n.CommitIndex, s.applied
-	state.Snapshot, state.Log = snapshotState(n.Snapshot), LogState(n.Log)
+	state.Snapshot, state.Log = snapshotState(n.Snapshot), logState(n.Log)
 	state.Votes = append(state.Votes, n.Granted...)
 	state.Transfer = n.Transfer
 	for _, p := range n.Peers {
@@ -200,6 +200,15 @@ func (s *server) state() ServerState {
 		state.Chosen = p.ahead()
 	}
 	return state
+}
+
+// logState ends a log at its last entry. A Multi-Paxos server also has a slot for a value that it has only asked about, but
+// no event reports that slot.
+func logState(log []raft.Entry) LogState {
+	for len(log) > 0 && isGap(&log[len(log)-1]) {
+		log = log[:len(log)-1]
+	}
+	return log
 }
 
 func snapshotState(s *raft.Snapshot) *SnapshotState {

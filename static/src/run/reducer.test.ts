@@ -27,6 +27,12 @@ test("an unknown event only passes the time", () => {
   assert.deepEqual(reduce(before, { seq: 1, at: 9, kind: "unknown" }), { ...before, now: 9 });
 });
 
+test("after a crash, a Multi-Paxos log doesn't end in a gap", () => {
+  const log: Entry[] = [entry(1, 1), { index: 2, term: 0, type: "gap" }, entry(3, 1)];
+  const crash = { seq: 1, at: 1, kind: "crashed", server: "S1", hardState: { currentTerm: 1 }, lastIndex: 2 } as const;
+  assert.deepEqual(reduce(state({ servers: [server("S1", { log })] }), crash).servers[0]?.log, [entry(1, 1)]);
+});
+
 test("a crash leaves what is on the disk, where that differs from memory", () => {
   const log = [entry(1, 1), entry(2, 1), entry(3, 2)];
   const before = state({

@@ -220,7 +220,7 @@ function rescheduled(flight: Flight, fate: Fate): Flight {
 }
 
 /** log with entries from index on; index is at most one past its end. */
-function spliced(log: readonly Entry[], index: number, entries: readonly Entry[]): readonly Entry[] {
+function spliced(log: readonly Entry[], index: number, entries: readonly Entry[]): Entry[] {
   return [...log.filter((e) => e.index < index), ...entries];
 }
 
@@ -257,6 +257,8 @@ function applied(server: Server, event: EventOf<"apply">): Server {
 function crashed(server: Server, event: EventOf<"crashed">): Server {
   const { votedFor, leader, transfer, snapshot, chosen = [], forgotten, ineffective, replaced, ...bare } = server;
   const known = { commitIndex: Math.max(server.commitIndex, forgotten?.commitIndex ?? 0), chosen: [...chosen, ...(forgotten?.chosen ?? [])] };
+  const log = spliced(server.log, event.fromIndex ?? event.lastIndex + 1, event.entries ?? []);
+  while (log.at(-1)?.type === "gap") log.pop(); // see logState in raft/sim/state.go
   return {
     ...forgottenBefore(bare, event.fromIndex ?? event.lastIndex + 1, known),
     ...event.hardState,
@@ -265,10 +267,7 @@ function crashed(server: Server, event: EventOf<"crashed">): Server {
     role: "follower",
     commitIndex: 0,
     lastApplied: 0,
-    log:
-      event.fromIndex === undefined
-        ? spliced(server.log, event.lastIndex + 1, [])
-        : spliced(server.log, event.fromIndex, event.entries ?? []),
+    log,
     votes: [],
     peers: {},
     timers: {},
