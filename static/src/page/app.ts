@@ -22,6 +22,7 @@ import type { Tour } from "../views/controls/tour";
 import type { Undo } from "../views/controls/undo";
 import type { Model } from "../views/model";
 import { pager } from "../views/notices/narration";
+import { staging } from "../views/stage/staging";
 import type { ClassCommand } from "../wire/class";
 import { Connection } from "../wire/connection";
 import type { Status } from "../wire/connection";
@@ -503,7 +504,7 @@ export class App {
 
   /** advance brings the shown time to the wall's; it gives what there is to draw. */
   #advance(wall: number): Model {
-    this.#store.advance(this.#clock.tick(wall));
+    this.#store.advance(this.#clock.tick(wall, staging.isGliding));
     this.#atRest = !this.#clock.playing;
     const panels = this.#panels.update();
     if (panels !== this.#openPanels) for (const panel of panels) void this.#open(this.#scripts.bring(panel));

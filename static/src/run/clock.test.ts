@@ -24,6 +24,19 @@ test("while playing, the picture settles a little behind the server", () => {
   assert.ok(Math.abs(behindMs - lagMs) < 10, `${behindMs} ms behind`);
 });
 
+test("after it has waited for a glide, it catches up without a jump", () => {
+  const clock = new ShownClock();
+  clock.set(true, speed, 0, 0);
+  let shown = play(clock, () => true, 1600).at(-1) ?? 0;
+  for (let wall = 1616; wall <= 4800; wall += 16) {
+    clock.hear(wall * perMs, wall);
+    const step = clock.tick(wall, wall < 1920) - shown;
+    assert.ok(wall < 1920 ? step === 0 : step > 0 && step <= 32 * perMs, `a step of ${step} at ${wall}`);
+    shown += step;
+  }
+  assert.ok(Math.abs(4800 - shown / perMs - lagMs) < 10);
+});
+
 test("it is smooth when the server speaks but once a second", () => {
   const clock = new ShownClock();
   clock.set(true, speed, 0, 0);

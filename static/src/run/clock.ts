@@ -75,11 +75,11 @@ export class ShownClock {
     this.#tickedAt = wall;
   }
 
-  /** tick moves on to the wall time given and returns the cluster time to show. It never goes back. */
-  tick(wall: number): Micros {
+  /** tick moves on to the wall time given and returns the cluster time to show. It never goes back. If it `waits`, it catches up later. */
+  tick(wall: number, waits?: boolean): Micros {
     const passed = Math.max(0, wall - this.#tickedAt);
     this.#tickedAt = wall;
-    if (this.#playing) this.#shown = this.#follow(passed, wall);
+    if (this.#playing && !waits) this.#shown = this.#follow(passed, wall);
     return this.#shown;
   }
 

@@ -1,5 +1,7 @@
 // Moves the ring smoothly when the table appears, grows or changes its place.
 
+import { staging } from "../stage/staging";
+
 const timing = { duration: 300, easing: "ease-in-out" } as const;
 
 /** A longer frame counts as this long, so that the ring glides on a slow device too. */
@@ -32,7 +34,8 @@ export function glide(ring: Element, table: Element, from: DOMRect, isBelow: boo
 }
 
 function play(animations: readonly Animation[], time = 0, since = performance.now()): void {
-  if (time >= timing.duration || animations.some(({ playState }) => playState === "finished")) {
+  staging.isGliding = time < timing.duration && animations.every(({ playState }) => playState !== "finished");
+  if (!staging.isGliding) {
     for (const one of animations) one.finish();
     return;
   }

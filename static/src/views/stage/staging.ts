@@ -58,6 +58,8 @@ export const staging: {
   ring?: () => Annotator;
   /** The scene of a page that has a stage but no lesson. */
   scene?: Scene;
+  /** While the ring makes room for the table, the picture's clock waits. */
+  isGliding?: boolean;
 } = {};
 
 export function sceneOf(model: Model): Scene | undefined {
