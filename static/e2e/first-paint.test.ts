@@ -99,3 +99,55 @@ for (const viewport of sizes) {
     assert.ok(shift <= 2, `a reload moves the ring by ${shift} px`);
   });
 }
+
+test("the first write's request waits until the ring has made room", async ({ program, visit }) => {
+  const { session } = await program.still();
+  await session.act({ do: "seek", at: 1_000_000 });
+  await session.act({ do: "speed", x: 0.005 });
+  const v = await visit(session.url);
+  await v.page.locator('[data-table="none"]').waitFor();
+  await v.play();
+  const times = await v.page.locator("pg-ring").evaluateHandle((ring) => {
+    const all: number[] = [];
+    const record = (): void => {
+      const isGliding = ring.getAnimations().length > 0;
+      if (isGliding) all.push((ring as unknown as { model: { shown: number } }).model.shown);
+      requestAnimationFrame(record);
+    };
+    record();
+    return all;
+  });
+  await session.act({ do: "write", key: "x", value: "1" });
+  await v.page.locator('.stored td[data-type="write"]').first().waitFor();
+  const during = await times.jsonValue();
+  assert.ok(during.length > 1);
+  assert.equal(new Set(during).size, 1, `time passes during the glide: ${during}`);
+});
+
+test("a reload leaves the servers of a partitioned cluster in their seats", async ({ program, visit }) => {
+  const { session } = await program.still();
+  await session.act({
+    do: "partition",
+    groups: [
+      ["S1", "S3"],
+      ["S2", "S4", "S5"],
+    ],
+  });
+  const { page, watch } = await visit(session.url);
+  await page.locator("pg-ring .crack").waitFor({ state: "attached" });
+  await page.addInitScript(() => {
+    new MutationObserver(() => {
+      if (document.querySelector("svg.ring") && !document.querySelector("pg-ring .crack")) document.title = "unseated";
+    }).observe(document, { childList: true, subtree: true });
+  });
+  await page.reload();
+  await page.locator('[data-table="none"]').waitFor();
+  assert.notEqual(await page.title(), "unseated");
+  const live = await discs(page, "pg-ring .servers .disc");
+
+  watch.expect(/Failed to load resource: net::ERR_FAILED/);
+  await page.route("**/app.js", async (route) => route.abort());
+  await page.reload();
+  const shift = shiftOf(live, await discs(page, ".first-paint circle:not(.rim)"));
+  assert.ok(shift <= 2, `a server moves by ${shift} px`);
+});

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"raftplayground/internal/draw/ringsvg"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -123,23 +124,8 @@ func isOpen(state *sim.State, from, to raft.NodeID) bool {
 }
 
 // sidesOf returns the indexes of the servers on each side of a complete partition, and nil if any message can still cross.
-func sidesOf(state *sim.State) (sides [][]int) {
-	sideOf := make([]int, len(state.Servers))
-	for i := range sideOf {
-		if sideOf[i] = slices.IndexFunc(sides, func(side []int) bool { return !isCut(state, side[0], i) }); sideOf[i] < 0 {
-			sideOf[i], sides = len(sides), append(sides, nil)
-		}
-		sides[sideOf[i]] = append(sides[sideOf[i]], i)
-		for j := range i {
-			if apart := sideOf[i] != sideOf[j]; isCut(state, i, j) != apart || isCut(state, j, i) != apart {
-				return nil
-			}
-		}
-	}
-	if len(sides) < 2 {
-		return nil
-	}
-	return sides
+func sidesOf(state *sim.State) [][]int {
+	return ringsvg.Sides(len(state.Servers), func(from, to int) bool { return isCut(state, from, to) })
 }
 
 // contradiction returns the first index in (after, upTo] at which two logs have entries of different terms, or 0.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftplayground/raft/sim"
+	"raftplayground/static"
 	"raftplayground/web/i18n"
 )
 
@@ -47,6 +48,23 @@ type entry struct {
 
 // maxShown is how many entries of a log are shown, counted from the end.
 const maxShown = 24
+
+// isCut takes the indexes of two servers.
+func (p picture) isCut(from, to int) bool {
+	return len(p.Cuts) > 0 && slices.Contains(p.Cuts, [2]string{p.Servers[from].Server, p.Servers[to].Server})
+}
+
+// partitionScript names the bundle of static/src/bundles/split.ts, if a link is cut.
+func (p picture) partitionScript() string {
+	if len(p.Cuts) > 0 {
+		for name := range static.Describe().Imports {
+			if strings.HasPrefix(name, "split-") {
+				return name
+			}
+		}
+	}
+	return ""
+}
 
 // cuts lists the cut links: "S1 – S2" in both directions, "S1 → S2" in one.
 func (p picture) cuts() string {

@@ -57,10 +57,10 @@ func (r Ring) Links(n int) []Link {
 	return links
 }
 
-// Idle returns the SVG elements for a cluster that hasn't started: its links, servers and their names. The centers of the
+// Idle returns the SVG elements for a cluster before its script runs: its open links, servers and their names. The centers of the
 // servers span the picture, and static/css/first-paint.css gives it the size and the colors of the live ring.
-func Idle(n int) string {
-	angles, _ := seats(n, nil)
+func Idle(n int, isCut func(from, to int) bool) string {
+	angles, _ := seats(n, Sides(n, isCut))
 	xs, ys := spread(angles, math.Cos, 1000), spread(angles, math.Sin, 1000)
 	at := func(i int, x, y string) string {
 		return fmt.Sprintf(`%s="%g%%" %s="%g%%"`, x, (500+xs[i])/10, y, (500+ys[i])/10)
@@ -68,7 +68,9 @@ func Idle(n int) string {
 	var links, servers strings.Builder
 	for i := range n {
 		for j := range i {
-			fmt.Fprintf(&links, `<line %s %s></line>`, at(j, "x1", "y1"), at(i, "x2", "y2"))
+			if !isCut(i, j) || !isCut(j, i) {
+				fmt.Fprintf(&links, `<line %s %s></line>`, at(j, "x1", "y1"), at(i, "x2", "y2"))
+			}
 		}
 		fmt.Fprintf(&servers, `<circle class="rim" %s r="1em"></circle><circle %[1]s r="1em"></circle><text %s dy="0.35em">S%d</text>`,
 			at(i, "cx", "cy"), at(i, "x", "y"), i+1)

@@ -6,6 +6,26 @@ import (
 	"strings"
 )
 
+// Sides returns the indexes of the servers on each side of a complete partition, and nil if any message can still cross.
+func Sides(n int, isCut func(from, to int) bool) (sides [][]int) {
+	sideOf := make([]int, n)
+	for i := range sideOf {
+		if sideOf[i] = slices.IndexFunc(sides, func(side []int) bool { return !isCut(side[0], i) }); sideOf[i] < 0 {
+			sideOf[i], sides = len(sides), append(sides, nil)
+		}
+		sides[sideOf[i]] = append(sides[sideOf[i]], i)
+		for j := range i {
+			if apart := sideOf[i] != sideOf[j]; isCut(i, j) != apart || isCut(j, i) != apart {
+				return nil
+			}
+		}
+	}
+	if len(sides) < 2 {
+		return nil
+	}
+	return sides
+}
+
 // seats returns each server's angle, and the servers in the order in which they sit. Each side of a partition sits together,
 // as close to its usual seats as it can: see static/src/views/ring/sides.ts.
 func seats(n int, sides [][]int) (angles []float64, order []int) {
