@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 
+	"raftplayground/internal/otheralgorithm"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -19,6 +20,8 @@ type Extent struct {
 	Entries sim.LogState `json:"entries"`
 	// Violates says whether a safety property is violated.
 	Violates bool `json:"violates,omitempty"`
+	// Other is the extent under the other algorithm, if the lesson shows both.
+	Other *Extent `json:"other,omitempty"`
 }
 
 // maxExtentEntries is more than the widest table can show.
@@ -37,6 +40,29 @@ func (x *Extent) addState(state sim.State) {
 		x.Servers, x.Last = max(x.Servers, i+1), max(x.Last, base)
 		x.addEntries(s.Log)
 	}
+}
+
+// addOther adds what the other algorithm stores after the same actions. Earlier copies of x don't change.
+func (x *Extent) addOther(cfg sim.Config, actions []sim.Action, until raft.Micros) {
+	cfg, ok := otheralgorithm.Config(cfg)
+	if !ok {
+		return
+	}
+	cluster, err := sim.New(cfg, nil)
+	if err != nil {
+		return
+	}
+	for _, action := range actions {
+		cluster.RunUntil(action.At)
+		otheralgorithm.Do(cluster, action)
+	}
+	cluster.RunUntil(until)
+	var other Extent
+	if x.Other != nil {
+		other = *x.Other
+	}
+	other.addState(cluster.State())
+	x.Other = &other
 }
 
 func (x *Extent) addEntries(entries []raft.Entry) {

@@ -57,6 +57,9 @@ func (l *Lesson) record(s *Step, keepClusters bool) (*script, error) {
 	}
 	here := func(b beat) beat {
 		extent.addState(p.cluster.State())
+		if l.Beside {
+			extent.addOther(p.cluster.Config(), p.actions, p.cluster.Now())
+		}
 		b.at, b.actions = p.cluster.Now(), len(p.actions)
 		if keepClusters {
 			b.cluster = p.cluster.Clone(nil)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/otheralgorithm"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -33,20 +34,11 @@ type sideBySide struct {
 // ErrNoBeside means that a run can't be repeated under the other algorithm, since it begins with logs on its disks.
 var ErrNoBeside = errors.New("this cluster started with logs that the other algorithm could not have produced")
 
-// here are actions on messages, which are others in the other run.
-var here = []string{sim.DoDeliver, sim.DoDrop, sim.DoDuplicate, sim.DoDelay}
-
 // besideOf returns the configuration of a run for the other algorithm.
 func besideOf(cfg sim.Config) (sim.Config, error) {
-	if cfg.Start != nil {
+	other, ok := otheralgorithm.Config(cfg)
+	if !ok {
 		return cfg, ErrNoBeside
-	}
-	other := sim.DefaultConfig()
-	other.Engine, other.Seed, other.Servers = max(cfg.Engine, 1), cfg.Seed, cfg.Servers
-	other.ElectionTimeout, other.Heartbeat, other.Network, other.DiskWrite, other.Sessions = cfg.ElectionTimeout, cfg.Heartbeat, cfg.Network, cfg.DiskWrite, cfg.Sessions
-	other.GroupCommit, other.GroupLimit, other.ClientTimeout, other.WaitForDisk = cfg.GroupCommit, cfg.GroupLimit, cfg.ClientTimeout, cfg.WaitForDisk
-	if cfg.Algorithm == sim.Raft {
-		other.Algorithm = sim.MultiPaxos
 	}
 	return other, nil
 }

@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/otheralgorithm"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/session/timeline"
@@ -89,7 +89,7 @@ func (o *otherRun) play(ctx context.Context, to timeline.Position, actionAt func
 		if err := o.runUntil(action.At); err != nil {
 			return err
 		}
-		if !slices.Contains(here, action.Do) && o.cluster.Do(action) == nil {
+		if otheralgorithm.Do(o.cluster, action) {
 			o.actions = append(o.actions, action)
 		} else {
 			o.skipped = append(o.skipped[max(0, len(o.skipped)+1-maxSkipped):], action)

@@ -1,9 +1,12 @@
 package ui
 
 import (
+	"bytes"
+	"cmp"
 	"slices"
 
 	"raftplayground/lesson"
+	"raftplayground/raft"
 )
 
 // GradedStep is the progress in a step of a student who is graded on correctness.
@@ -43,6 +46,7 @@ func (d *LessonData) Withhold(code string, steps map[string]GradedStep) {
 			continue
 		}
 		deck, hasDeck := d.Player.Decks[step.ID]
+		deck.Extent = withoutOutcome(deck.Extent)
 		if graded.Question != nil && !graded.Question.Revealed {
 			withholdAnswer(step, &deck)
 			d.Summary, d.Player.Summary = nil, []string{} // the takeaways usually repeat the answers
@@ -55,12 +59,26 @@ func (d *LessonData) Withhold(code string, steps map[string]GradedStep) {
 			graded.Solution = ""
 		case graded.Solution == SolutionOnRequest, graded.Solution == SolutionOff:
 			deck.OneBranch = !slices.ContainsFunc(deck.Solution, func(c cardData) bool { return c.Rewind != nil })
-			deck.Solution, deck.Extent = nil, nil
+			deck.Solution = nil
 		}
 		if step.Graded = &graded; hasDeck {
 			d.Player.Decks[step.ID] = deck
 		}
 	}
+}
+
+// withoutOutcome keeps what the table needs for one layout, but doesn't tell which entry replaces which, or whether safety
+// is violated. There is always room for a violation.
+func withoutOutcome(x *lesson.Extent) *lesson.Extent {
+	if x == nil {
+		return nil
+	}
+	kept := *x
+	kept.Violates, kept.Other, kept.Entries = true, withoutOutcome(x.Other), slices.Clone(x.Entries)
+	slices.SortFunc(kept.Entries, func(a, b raft.Entry) int {
+		return cmp.Or(cmp.Compare(a.Index, b.Index), cmp.Compare(a.Term, b.Term), bytes.Compare(a.Data, b.Data))
+	})
+	return &kept
 }
 
 // withoutLastHint drops the last of several hints, which often names the winning move.
@@ -82,5 +100,5 @@ func withholdAnswer(step *LessonStep, deck *deckData) {
 			deck.Cards[i].Goal = ""
 		}
 	}
-	step.takeaway, deck.Extent = nil, nil // the extent tells how the run ends
+	step.takeaway = nil
 }

@@ -12,6 +12,7 @@ import (
 	"raftplayground/internal/counterexample"
 	"raftplayground/internal/export/essay"
 	"raftplayground/internal/export/story"
+	"raftplayground/internal/otheralgorithm"
 	"raftplayground/lesson"
 	"raftplayground/raft/check"
 	"raftplayground/raft/sim"
@@ -25,7 +26,13 @@ type step struct {
 	Lang  string   `json:"lang"`
 	Deck  any      `json:"deck"`
 	// States has the cluster of each card, including those of the solution.
-	States []sim.State `json:"states"`
+	States []sim.State `json:"states,omitempty"`
+	// Graded is the deck of a student who hasn't seen the step's answer or solution yet.
+	Graded any `json:"gradedDeck,omitempty"`
+	// Others has the cluster of each card under the other algorithm, if the lesson shows both.
+	Others []sim.State `json:"others,omitempty"`
+	// Trace is the recorded run of a lesson that has one instead of States.
+	Trace string `json:"trace,omitempty"`
 }
 
 func main() {
@@ -38,29 +45,63 @@ func main() {
 func steps(lang string) (all []step) {
 	lessons, _ := lesson.BuiltIn(lesson.Options{}) // Package lesson tests for problems.
 	for _, l := range lessons {
-		if l.Trace != nil {
-			continue
+		playable := func() ui.LessonData {
+			return must(ui.PlayableListedLesson(l, lesson.ListingsOf(lessons), i18n.For(lang), ""))
 		}
-		page := must(ui.PlayableListedLesson(l, lesson.ListingsOf(lessons), i18n.For(lang), ""))
+		page, graded, withheld := playable(), playable(), map[string]ui.GradedStep{}
 		for _, s := range l.Steps {
-			all = append(all, step{l.Name + "/" + s.ID, s.Shows, lang, page.Player.Decks[s.ID], play(must(l.Opening(s)), must(l.Deck(s, lang)))})
+			if l.IsQuiz(s) {
+				withheld[s.ID] = ui.GradedStep{Question: &ui.GradedQuestion{}, Solution: ui.SolutionOnRequest}
+			} else if l.IsTask(s) {
+				withheld[s.ID] = ui.GradedStep{Solution: ui.SolutionOnRequest}
+			}
+		}
+		graded.Withhold("code", withheld)
+		for _, s := range l.Steps {
+			one := step{Name: l.Name + "/" + s.ID, Shows: s.Shows, Lang: lang, Deck: page.Player.Decks[s.ID]}
+			if l.Trace != nil {
+				one.Trace = string(l.Trace.Text)
+				all = append(all, one)
+				continue
+			}
+			if _, ok := withheld[s.ID]; ok {
+				one.Graded = graded.Player.Decks[s.ID]
+			}
+			for _, run := range runsOf(must(l.Opening(s)), must(l.Deck(s, lang))) {
+				cluster := must(run.Run(nil, check.All()))
+				one.States = append(one.States, cluster.State())
+				if cfg, ok := otheralgorithm.Config(cluster.Config()); ok && l.Beside {
+					one.Others = append(one.Others, stateUnder(cfg, run))
+				}
+			}
+			all = append(all, one)
 		}
 	}
 	return all
 }
 
-// play follows the cards as the player does.
-func play(run sim.Scenario, deck *lesson.Deck) (states []sim.State) {
+// runsOf follows the cards as the player does, and returns the run up to each.
+func runsOf(run sim.Scenario, deck *lesson.Deck) (runs []sim.Scenario) {
 	run.Hash = ""
 	for _, card := range slices.Concat(deck.Cards, deck.Solution) {
 		run.Until = card.At
-		states = append(states, must(run.Run(nil, check.All())).State())
+		runs = append(runs, run)
 		if card.Rewind != nil {
 			run.Actions = run.Actions[:card.Rewind.Actions]
 		}
 		run.Actions = slices.Concat(run.Actions, card.Actions)
 	}
-	return states
+	return runs
+}
+
+func stateUnder(cfg sim.Config, run sim.Scenario) sim.State {
+	cluster := must(sim.New(cfg, nil))
+	for _, action := range run.Actions {
+		cluster.RunUntil(action.At)
+		otheralgorithm.Do(cluster, action)
+	}
+	cluster.RunUntil(run.Until)
+	return cluster.State()
 }
 
 func stories() map[string]json.RawMessage {

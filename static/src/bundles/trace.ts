@@ -168,8 +168,8 @@ export function openLesson(guide: HTMLElement, begin: (more: Partial<Loaders>, b
       document.documentElement.dataset["trace"] = "open";
       begin({ line: line.open }, { ...boot, messages: ofTraces(boot.messages), properties: [], only: [], keyframe: JSON.parse(keyframe) as unknown });
     },
-    summary: ({ done, found }) => {
-      if (done) void customElements.whenDefined("pg-player").then(() => (guide as TracePlayer).tell((words, go) => listOf(firsts(found), words, go)));
+    summary: ({ done, found, extent }) => {
+      if (done) void customElements.whenDefined("pg-player").then(() => (guide as TracePlayer).tell((words, go) => listOf(firsts(found), words, go), extent));
     },
     nothing: fail,
   });

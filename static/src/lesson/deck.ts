@@ -53,6 +53,8 @@ const round = record({ reached: number, moves: number, wait: number });
 /** Part of an unaided task: after this many moves the clock runs, for `wait` µs or else until a goal. */
 export type Round = Of<typeof round>;
 
+const extent = { servers: number, base: number, last: number, entries: list(entry) };
+
 const deck = record(
   {
     start: position,
@@ -63,7 +65,7 @@ const deck = record(
   },
   {
     solution: list(card),
-    extent: record({ servers: number, base: number, last: number, entries: list(entry) }, { violates: flag }),
+    extent: record(extent, { violates: flag, other: record(extent) }),
     oneBranch: flag,
     rounds: list(round),
     patience: number,

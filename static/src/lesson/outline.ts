@@ -1,13 +1,19 @@
 // What the table needs room for on any card of a step.
 
-import { isWrite, noExtent, type Outline } from "../run/outline";
+import { type Extent, isWrite, noExtent, type Outline } from "../run/outline";
 import { allCards, type Deck } from "./deck";
 import type { Step } from "./lesson";
 import { sceneOf } from "./pointers";
 import type { Pointer } from "./scene";
 
-export function outlineOf(step: Step, deck: Deck, pointersIn: (html: string) => readonly Pointer[]): Outline {
-  const { extent, results, missed, hints } = deck;
+/** Only the page knows the `extent` of a recorded trace. */
+export function outlineOf(
+  step: Step,
+  deck: Deck,
+  pointersIn: (html: string) => readonly Pointer[],
+  extent: Extent | undefined = deck.extent,
+): Outline {
+  const { results, missed, hints } = deck;
   const { servers, base, last, entries } = extent ?? noExtent;
   const cards = [...allCards(deck), ...Object.values(missed)].map(({ html }) => html);
   const questions = allCards(deck).flatMap(({ pick }) =>
@@ -23,16 +29,14 @@ export function outlineOf(step: Step, deck: Deck, pointersIn: (html: string) => 
   const pointers = scenes.flatMap((scene) => scene.pointers);
   const explainsLogs = scenes.some(({ logs }) => logs);
   // A joint configuration has a tally for each of its halves. Otherwise, labels replace the count of copies.
-  const others = (entries.some(({ data }) => data?.votersOutgoing?.length) ? 2 : 0) + (extent?.violates ? 1 : 0);
+  const others = (entries.some(({ data }) => data?.votersOutgoing?.length) ? 2 : 0) + (deck.extent?.violates ? 1 : 0);
   const lines = (...kinds: readonly string[]): number =>
     others +
     Math.max(0, ...scenes.map((one) => one.pointers.filter(({ kind, label }) => label && kinds.includes(kind)).length));
   return {
+    ...(extent ?? noExtent),
     // A card may introduce a server that is yet to be added.
     servers: Math.max(servers, ...pointers.map((one) => (one.kind === "server" ? Number(one.server.slice(1)) : 0))),
-    base,
-    last,
-    entries,
     hasTable: extent ? last > 0 && (explainsLogs || base > 0 || entries.some(isWrite)) : explainsLogs,
     isMain: 2 * scenes.filter(({ main }) => main === "logs").length >= scenes.length,
     explainsLogs,

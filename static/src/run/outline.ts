@@ -10,7 +10,12 @@ export type Extent = {
   readonly last: number;
   /** Each distinct entry. Of a long run, only the first ones. */
   readonly entries: readonly Entry[];
+  /** The same under the other algorithm, if the page shows both. */
+  readonly other?: Extent | undefined;
 };
+
+/** More than the widest table can show. */
+export const mostEntries = 64;
 
 export const noExtent: Extent = { servers: 0, base: Infinity, last: 0, entries: [] };
 

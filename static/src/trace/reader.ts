@@ -56,6 +56,7 @@ export class Reader {
       unknown: recording?.unknown ?? [],
       ...{ end: recording?.end ?? 0, servers: recording?.servers ?? [], found: recording?.found ?? [], untold: recording?.untold ?? [], inferred: recording?.inferred ?? 0, events: recording?.seq ?? 0 },
       whole: (recording?.seq ?? 0) <= mostWhole,
+      extent: recording?.extent,
       leaders: recording === undefined ? [] : marksOf(recording),
     };
   }

@@ -1,6 +1,7 @@
 // A run of a trace, gone through once: what it comes to, and from where any part of it can be told again.
 
-import type { Event, Landmark, Micros, ServerName } from "../wire/protocol";
+import { type Extent, mostEntries } from "../run/outline";
+import type { Entry, Event, Landmark, Micros, ServerName } from "../wire/protocol";
 import { culpritsOf } from "./judge/blame";
 import { Judge } from "./judge/judge";
 import type { Gap } from "./judge/finding";
@@ -60,6 +61,8 @@ export class Recording {
   readonly #withdrawn: number;
   readonly #failure: string | undefined;
   readonly #falls = new Map<number, readonly Fall[]>();
+  readonly #entries = new Map<string, Entry>();
+  #lastIndex = 0;
   /** Every so many lines, what is known then. */
   readonly #moments: Telling[] = [];
 
@@ -97,6 +100,11 @@ export class Recording {
   /** The seq of the last event that is known. */
   get seq(): number {
     return this.#telling.seq;
+  }
+
+  /** What the servers have stored so far. */
+  get extent(): Extent {
+    return { servers: this.servers.length, base: 0, last: this.#lastIndex, entries: [...this.#entries.values()] };
   }
 
   /** What a message takes. */
@@ -211,6 +219,10 @@ export class Recording {
     const landmark = landmarkOf(event);
     if (landmark !== undefined) this.landmarks[landmark].push(event.at);
     if (event.kind === "role" && event.to === "leader") this.leaders.push(event.at);
+    for (const entry of event.kind === "append" ? event.entries : []) {
+      this.#lastIndex = Math.max(this.#lastIndex, entry.index);
+      if (this.#entries.size < mostEntries) this.#entries.set(JSON.stringify(entry), entry);
+    }
   }
 }
 

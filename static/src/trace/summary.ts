@@ -1,5 +1,6 @@
 // What the page is told of a trace beside its events.
 
+import type { Extent } from "../run/outline";
 import type { Micros, ServerName } from "../wire/protocol";
 import type { Gap } from "./judge/finding";
 import type { Found, Recording } from "./recording";
@@ -27,6 +28,8 @@ export type Summary = {
   readonly events: number;
   /** Whether the page has all of the run, rather than what lies around a moment. */
   readonly whole: boolean;
+  /** What the servers store at any time. */
+  readonly extent?: Extent | undefined;
   /** Instants to be marked on the line of the whole run. */
   readonly leaders: readonly Micros[];
 };

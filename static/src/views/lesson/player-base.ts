@@ -18,6 +18,7 @@ import type { Progress } from "../../lesson/progress";
 import type { Source } from "../../lesson/saver";
 import { Saver } from "../../lesson/saver";
 import type { Pointer, Scene } from "../../lesson/scene";
+import type { Extent, Outline } from "../../run/outline";
 import type { Press } from "../card";
 import type { Model } from "../model";
 import { colorOf } from "../stage/colors";
@@ -51,6 +52,9 @@ export abstract class PlayerBase extends View {
   #shownText = "";
   #formerNames: "unloaded" | "loading" | "loaded" = "unloaded";
   readonly #outline = last(outlineOf);
+  #outlined: Pick<Current, "step" | "deck"> | undefined;
+  /** What the servers store in a recorded trace, once that has been read. */
+  protected extent: Extent | undefined;
   readonly #exercises = new Exercises(() => this.again());
 
   connectedCallback(): void {
@@ -177,10 +181,16 @@ export abstract class PlayerBase extends View {
     const [shown, next = shown] = [0, 1].map((n) => pictures[(this.#switches + n) % pictures.length]);
     const pointers = upcoming === undefined ? own.pointers : [];
     return {
-      scene: { ...own, pointers, outline: this.#outline(step, deck, pointersIn), asks, isTask },
+      scene: { ...own, pointers, outline: this.#outlineOf(step, deck), asks, isTask },
       figure: shown === "figure" ? figure?.name : undefined,
       next: next === shown ? undefined : next,
     };
+  }
+
+  /** A graded step gets more text with its answer or solution, but keeps the layout that it began with. */
+  #outlineOf(step: Step, deck: Deck): Outline {
+    if (!step.graded || this.#outlined?.step.id !== step.id) this.#outlined = { step, deck };
+    return this.#outline(this.#outlined.step, this.#outlined.deck, pointersIn, this.extent);
   }
 
   #otherPicture(face: Face, current: Current, { t }: Model["words"]): Press | undefined {

@@ -8,6 +8,7 @@ import type { Lesson } from "../../lesson/lesson";
 import { of } from "../../lesson/progress";
 import type { Source } from "../../lesson/saver";
 import { isAt, traceStepOf } from "../../lesson/trace-steps";
+import type { Extent } from "../../run/outline";
 import type { Micros } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import { button } from "../card";
@@ -39,7 +40,8 @@ export class TracePlayer extends PlayerBase {
   #mistake: string | undefined;
   #findings: Findings | undefined;
 
-  tell(findings: Findings): void {
+  tell(findings: Findings, extent: Extent | undefined): void {
+    this.extent = extent;
     this.#findings = findings;
     this.again();
   }

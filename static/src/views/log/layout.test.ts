@@ -8,15 +8,19 @@ import { allCards, type Deck } from "../../lesson/deck";
 import type { Step } from "../../lesson/lesson";
 import { outlineOf as stepOutline } from "../../lesson/outline";
 import { distinct, sceneOf } from "../../lesson/pointers";
-import type { Pointer } from "../../lesson/scene";
+import type { Pointer, Scene } from "../../lesson/scene";
 import { baseOf, lastIndex } from "../../run/logs";
+import type { Extent, Outline } from "../../run/outline";
 import { Past } from "../../run/past";
+import { Lines } from "../../trace/parse/lines";
+import { type Part, partsOf } from "../../trace/parts";
 import type { State } from "../../wire/protocol";
 import { en, enPaxos, inPaxos, zh, zhPaxos } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import type { Model } from "../model";
 import type { Size } from "../ring/geometry";
 import { RingNotes } from "../stage/ring-notes";
+import { sceneBeside } from "../stage/scene-beside";
 import { staging } from "../stage/staging";
 import { outlineOf as storyOutline } from "../story/outline";
 import { pastOf, type Recording, Reel } from "../story/reel";
@@ -29,7 +33,15 @@ import { type Subject, subjectOf } from "./subject";
 
 staging.ring = () => new RingNotes();
 
-type KnownStep = Step & { name: string; lang: "en" | "zh"; deck: Deck; states: readonly State[] };
+type KnownStep = Omit<Step, "graded"> & {
+  name: string;
+  lang: "en" | "zh";
+  deck: Deck;
+  states?: readonly State[];
+  gradedDeck?: Deck;
+  others?: readonly State[];
+  trace?: string;
+};
 type Run = { readonly name: string; readonly moments: readonly Subject[] };
 
 const known: { steps: readonly KnownStep[]; stories: Record<string, Recording> } = JSON.parse(
@@ -51,17 +63,51 @@ function subject(state: State, more: Partial<Model>): Subject {
   );
 }
 
-function stepRun(step: KnownStep): Run {
-  const { name, lang, deck, states } = step;
-  const outline = stepOutline(step, deck, pointersIn);
-  const moments = allCards(deck).map(({ html, kind, goal = "", framing }, i) => {
-    const state = states[i] as State;
+function scenesOf(step: KnownStep, outline: Outline): readonly Scene[] {
+  const { deck } = step;
+  return allCards(deck).map(({ html, kind, goal = "", framing }) => {
     const hides = [...(deck.hides ?? []), ...(framing?.hides ?? [])];
     const pointers = pointersIn(html || (deck.results[goal]?.[0] ?? ""));
-    const scene = { ...sceneOf(step, { hides }, pointers), outline, asks: kind === "predict" };
-    return subject(state, { scene, words: (state.algorithm ? paxos : raft)[lang] });
+    return { ...sceneOf(step, { hides }, pointers), outline, asks: kind === "predict" };
   });
-  return { name: `${name} (${lang})`, moments };
+}
+
+function traceOf(text: string): { readonly extent: Extent; readonly states: readonly State[] } {
+  const lines = new Lines();
+  lines.add(text);
+  lines.end();
+  const { recording } = partsOf(lines)[0] as Part;
+  recording.advance(Infinity);
+  const telling = recording.from(0, 0);
+  const states = [telling.state()];
+  while (!telling.done) {
+    telling.tell(Math.ceil(recording.told / 8), recording.again);
+    states.push(telling.state());
+  }
+  return { extent: recording.extent, states };
+}
+
+/** A step, the same for a graded student, and the other algorithm's side of it. */
+function stepRuns(step: KnownStep): readonly Run[] {
+  const { name, lang, deck, states = [], gradedDeck, others, trace } = step;
+  const moment = (state: State, scene: Scene): Subject =>
+    subject(state, { scene, words: (state.algorithm ? paxos : raft)[lang] });
+  const run = (kind: string, scenes: readonly Scene[], of: readonly State[]): Run => ({
+    name: `${name}${kind} (${lang})`,
+    moments: scenes.map((scene, i) => moment(of[i] as State, scene)),
+  });
+  if (trace) {
+    const recorded = traceOf(trace);
+    const scenes = scenesOf(step, stepOutline(step, deck, pointersIn, recorded.extent));
+    const moments = scenes.flatMap((scene) => recorded.states.map((state) => moment(state, scene)));
+    return [{ name: `${name}, recorded (${lang})`, moments }];
+  }
+  const scenes = scenesOf(step, stepOutline(step, deck, pointersIn));
+  return [
+    run("", scenes, states),
+    ...(gradedDeck ? [run(", graded", scenesOf(step, stepOutline(step, gradedDeck, pointersIn)), states)] : []),
+    ...(others ? [run(", other algorithm", scenes.map(sceneBeside), others)] : []),
+  ];
 }
 
 function storyRun([name, recording]: [string, Recording]): Run {
@@ -80,13 +126,13 @@ function storyRun([name, recording]: [string, Recording]): Run {
   return { name, moments };
 }
 
-const runs = [...known.steps.map(stepRun), ...Object.entries(known.stories).map(storyRun)].filter(
+const runs = [...known.steps.flatMap(stepRuns), ...Object.entries(known.stories).map(storyRun)].filter(
   ({ moments }) => moments[0]?.outline?.hasTable,
 );
 
 /** The end of each run, as if a visitor had got there alone. */
 const freePlay = runs
-  .filter(({ name }) => !name.endsWith("(zh)"))
+  .filter(({ name }) => !name.endsWith("(zh)") && !name.includes(", graded"))
   .map(({ name, moments }) => {
     const { state, words } = (moments.at(-1) as Subject).model;
     return { name: `free play after ${name}`, moment: subject(state, { words }) };
@@ -109,6 +155,7 @@ function assertNone(faults: ReadonlyMap<string, string>): void {
 
 test("a step or a story has one layout, which fits, and folds neither a short log nor what the text points to", () => {
   assert.ok(runs.length > 200);
+  for (const kind of ["graded", "recorded", "other algorithm"]) assert.ok(runs.some(({ name }) => name.includes(kind)));
   const faults = new Map<string, string>();
   for (const [n, { name, moments }] of runs.entries()) {
     for (const box of sweep(n)) {
@@ -141,6 +188,16 @@ test("a step or a story has one layout, which fits, and folds neither a short lo
     }
   }
   assertNone(faults);
+});
+
+test("at 200% zoom, the stories about a crash and a partition show their commands next to the ring", () => {
+  for (const name of ["intro-crash", "intro-two-leaders"]) {
+    const { fit, style } = layOut(runs.find((run) => run.name === name)?.moments[0] as Subject, {
+      width: 444,
+      height: 224,
+    });
+    assert.deepEqual([name, fit.place, style.terms], [name, "beside", "quiet"]);
+  }
 });
 
 test("a larger box never shows fewer entries", () => {

@@ -49,12 +49,17 @@ export function layOut(subject: Subject, box: Size, corner = 0): Layout {
     return using({ ...narrow, facts: factsOf(subject, isLarge) }, fitIn(rooms[0], valuesWidth, isLarge));
   }
 
-  const whole = (options: readonly Option[], most: "widest" | "full", last: number): Layout | undefined => {
+  const whole = (
+    options: readonly Option[],
+    most: "widest" | "full",
+    last: number,
+    places = rooms,
+  ): Layout | undefined => {
     for (const option of options) {
       const { isLarge } = option.style;
       // Large entries take room from the ring only if the text is mostly about the logs.
       const grows = !isLarge || outline?.isMain;
-      for (const room of grows ? rooms : rooms.slice(0, 1)) {
+      for (const room of grows ? places : places.slice(0, 1)) {
         if (isLarge && (!room.isLarge || (room.place === "folded" && rooms.length > 1))) continue;
         const { style } = using(option, fitIn(room, room.width, isLarge));
         const extra = Math.max(0, frameOf(option) + contents.width(style, room[most], last) - room.width);
@@ -67,7 +72,9 @@ export function layOut(subject: Subject, box: Size, corner = 0): Layout {
   };
   const unfolded = (last: number): Layout => {
     const options = [...roomy, ...terse];
-    const found = whole(options, "full", last);
+    // A story shows a folded table only in chapters about the logs. Without those, a terse table is better than none.
+    const staysFolded = rooms.at(-1)?.place === "folded" && !outline?.isMain && !sceneOf(model) && !model.tour;
+    const found = (staysFolded && whole(options, "full", last, [rooms[0]])) || whole(options, "full", last);
     if (found) return found;
     // The widest entries end in an ellipsis.
     const [option = narrow, room] = [options.at(-1), largest(rooms, "full")];

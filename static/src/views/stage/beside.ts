@@ -5,12 +5,12 @@ import { html, nothing, type TemplateResult } from "lit-html";
 import { type Intent, intentEvent } from "../../commands/intent";
 import type { Scene } from "../../lesson/scene";
 import type { OtherRun } from "../../run/other-run";
-import { noExtent } from "../../run/outline";
 import type { State } from "../../wire/protocol";
 import { deedName } from "../../words/branch-name";
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { last, same, View } from "../view";
+import { sceneBeside } from "./scene-beside";
 import { sceneOf } from "./staging";
 
 export class Beside extends View {
@@ -18,11 +18,7 @@ export class Beside extends View {
   /** What identified the page's own session when the other run was requested. */
   #follows: readonly unknown[] = [];
   #state: State | undefined;
-  /** The card is about the page's own cluster, so its pointers and its entries stay there. */
-  readonly #scene = last(
-    (scene: Scene | undefined) =>
-      scene && { ...scene, pointers: [], outline: scene.outline && { ...scene.outline, ...noExtent, pointed: [] } },
-  );
+  readonly #scene = last((scene: Scene | undefined) => scene && sceneBeside(scene));
 
   /** show starts drawing a run, in the words of its algorithm. `stream` returns the path of the page's own stream. */
   show(run: OtherRun, words: Translator, stream: () => string): void {

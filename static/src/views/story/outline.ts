@@ -1,14 +1,11 @@
 // What the table needs room for at any moment of a story, in either position of its switch.
 
 import { baseOf, isWritten, lastIndex } from "../../run/logs";
-import type { Outline } from "../../run/outline";
+import { mostEntries, type Outline } from "../../run/outline";
 import { argumentAt } from "../../run/reason";
 import type { Entry } from "../../wire/protocol";
 import { headingsIn } from "../log/subject";
 import type { Reel } from "./reel";
-
-/** More than the widest table can show. */
-const mostEntries = 64;
 
 /** A longer recording is sampled, so that it opens as quickly as a short one. */
 const mostMoments = 400;

@@ -1,0 +1,29 @@
+// Package otheralgorithm defines how a run is repeated under the other consensus algorithm, for the pages that show Raft
+// and Multi-Paxos side by side.
+package otheralgorithm
+
+import (
+	"slices"
+
+	"raftplayground/raft/sim"
+)
+
+// onMessages are the actions that name a message, which the other run doesn't have.
+var onMessages = []string{sim.DoDeliver, sim.DoDrop, sim.DoDuplicate, sim.DoDelay}
+
+// Config returns the configuration of the other run. There is none if the run starts with logs on its disks.
+func Config(cfg sim.Config) (other sim.Config, ok bool) {
+	other = sim.DefaultConfig()
+	other.Engine, other.Seed, other.Servers = max(cfg.Engine, 1), cfg.Seed, cfg.Servers
+	other.ElectionTimeout, other.Heartbeat, other.Network, other.DiskWrite, other.Sessions = cfg.ElectionTimeout, cfg.Heartbeat, cfg.Network, cfg.DiskWrite, cfg.Sessions
+	other.GroupCommit, other.GroupLimit, other.ClientTimeout, other.WaitForDisk = cfg.GroupCommit, cfg.GroupLimit, cfg.ClientTimeout, cfg.WaitForDisk
+	if cfg.Algorithm == sim.Raft {
+		other.Algorithm = sim.MultiPaxos
+	}
+	return other, cfg.Start == nil
+}
+
+// Do carries out an action in the other run, and reports whether it was possible there.
+func Do(other *sim.Cluster, action sim.Action) bool {
+	return !slices.Contains(onMessages, action.Do) && other.Do(action) == nil
+}

@@ -1,0 +1,10 @@
+// The scene of the other algorithm's stage.
+
+import type { Scene } from "../../lesson/scene";
+import { noExtent } from "../../run/outline";
+
+/** The card is about the page's own cluster, so its pointers and its entries stay there. */
+export function sceneBeside(scene: Scene): Scene {
+  const { outline } = scene;
+  return { ...scene, pointers: [], outline: outline && { ...outline, ...(outline.other ?? noExtent), pointed: [] } };
+}
