@@ -29,6 +29,41 @@ async function misfits(page: Page, parts: readonly string[], frame?: Frame): Pro
   return found;
 }
 
+test("a wider window shows no fewer entries, and neither does the Logs panel", async ({ visit, program }) => {
+  const { session } = await program.still();
+  await session.act({ do: "seek", at: 1_000_000 });
+  for (let i = 1; i <= 24; i++) {
+    await session.act({ do: "write", key: "x", value: String(i % 10) });
+    await session.act({ do: "seek", at: 1_000_000 + i * 100_000 });
+  }
+  const { page } = await visit(session.url, calm);
+  const counts = async (panels: string): Promise<number[]> => {
+    await page.goto(`${session.url}?panels=${panels}`);
+    await page.locator("td[data-type]").first().waitFor();
+    const all: number[] = [];
+    for (const size of "390x664 700x768 1023x768 1024x768 1279x768 1280x768 1599x900 1600x900 1920x1080".split(" ")) {
+      const [width = 0, height = 0] = size.split("x").map(Number);
+      await page.setViewportSize({ width, height });
+      const count = await page.locator(".logs, .stored").evaluate(async (box) => {
+        for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+        const from = box.querySelector("tbody th")?.getBoundingClientRect().right ?? 0;
+        const cells = [...box.querySelectorAll("td[data-server=S1][data-type]")];
+        return cells.filter((one) => one.getBoundingClientRect().left >= from - 2).length;
+      });
+      all.push(count);
+    }
+    return all;
+  };
+  const [table, logs] = [await counts(""), await counts("logs")];
+  const grow = (all: readonly number[]): boolean => all.every((count, i) => count >= (all[i - 1] ?? 1));
+  assert.ok(grow(table) && grow(logs), `${table} and ${logs}`);
+  // In the first two sizes, the panel is as wide as the table, and has one more column for nextIndex.
+  assert.ok(
+    logs.every((count, i) => count >= (table[i] ?? 0) - (i < 2 ? 1 : 0)),
+    `${table} and ${logs}`,
+  );
+});
+
 for (const lang of ["en", "zh"]) {
   test(`the playground and a lesson fit every screen (${lang})`, async ({ visit, program }) => {
     const { page } = await visit(`${program.url}/?lang=${lang}`, calm);
@@ -48,6 +83,9 @@ for (const lang of ["en", "zh"]) {
       const { page } = await visit(`${program.url}${path}lang=${lang}`, calm);
       const frame = (await (await page.locator("iframe").last().elementHandle())?.contentFrame()) ?? assert.fail();
       assert.deepEqual(await misfits(page, ["h1", "[data-current]", "#player .picture", ".next"], frame), [], path);
+      if (path === "/intro?") continue;
+      await page.setViewportSize({ width: 640, height: 330 });
+      await frame.locator('[data-table="beside"] .stored').waitFor();
     }
   });
 
