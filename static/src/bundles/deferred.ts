@@ -10,7 +10,7 @@ import type { Opening } from "../commands/intent";
 import { entryGroups } from "../commands/menus/entry-menu";
 import { lateMenus } from "../commands/menus/late-menus";
 import { handOver, takeDrops } from "../page/handover";
-import { isNewcomer } from "../page/hidden-parts";
+import { hiddenParts } from "../page/hidden-parts";
 import { keepDialog } from "../page/kept-dialog";
 import { listen } from "../page/page-intents";
 import { Chronicle } from "../run/story/chronicle";
@@ -37,7 +37,9 @@ import type { Translator } from "../words/i18n";
 import { type Storyteller, storyteller as tellerOf } from "../words/story";
 
 export { readBy } from "../wire/request";
-export const storyteller = (words: Translator, hasPlot: boolean): Storyteller => tellerOf(words, hasPlot, isNewcomer());
+/** A story that hides terms comes before the words that the playground's card uses. */
+export const storyteller = (words: Translator, hasPlot: boolean): Storyteller =>
+  tellerOf(words, hasPlot, hiddenParts(undefined)?.includes("terms"));
 export const { backfill } = Chronicle;
 
 customElements.define("pg-ask", Ask);

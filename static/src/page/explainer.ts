@@ -5,6 +5,7 @@ import { explained } from "../commands/explanation";
 import { type Answer, parseAnswer, pathOf } from "../commands/questions/answer";
 import { fittingQuestion } from "../commands/questions/fitting-question";
 import type { Read } from "../wire/request";
+import type { Part } from "../wire/story";
 import type { ToldStory } from "../words/story";
 
 export type Surroundings = {
@@ -15,7 +16,7 @@ export type Surroundings = {
   readonly redraw: () => void;
 };
 
-type Moment = Context & { readonly story?: ToldStory | undefined };
+type Moment = Context & { readonly story?: ToldStory | undefined; readonly hidden?: readonly Part[] | undefined };
 
 export class Explainer {
   readonly #around: Surroundings;
@@ -34,6 +35,8 @@ export class Explainer {
     const { story, state, words, travel, control, status, only } = now;
     // Only the simulator can answer, and a class's viewers would all ask at once.
     if (story === undefined || only !== undefined || !control) return story;
+    // Causes and repairs name rules and terms, which this reader hasn't met.
+    if (now.hidden?.includes("terms")) return story;
     const { isSurprise, acted, lines } = story.facts;
     const question = isSurprise ? fittingQuestion(story.facts) : undefined;
     const key =

@@ -8,8 +8,3 @@ export function hiddenParts(scene: Scene | undefined): readonly Part[] | undefin
   if (scene?.hides?.includes("logs")) return ["logs"];
   return window.name.startsWith("raft-story ") ? (window.name.split(" ").slice(1) as Part[]) : undefined;
 }
-
-/** A story that hides terms comes before the words that the playground's card uses. */
-export function isNewcomer(): boolean {
-  return hiddenParts(undefined)?.includes("terms") === true;
-}

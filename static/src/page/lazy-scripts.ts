@@ -13,7 +13,6 @@ import type { Read, readBy } from "../wire/request";
 import type { storyteller } from "../words/story";
 import type { Boot } from "./boot";
 import type { Explainer } from "./explainer";
-import { isNewcomer } from "./hidden-parts";
 import type { RenderLoop } from "./render-loop";
 
 /** Loaders fetch the scripts that the first picture does without. */
@@ -143,7 +142,7 @@ export class LazyScripts {
 
   /** Ends the story on its cause. That script loads at the first surprise or broken rule, and the card works without it. */
   explained(model: Model): Model {
-    if (model.tour === "on" || isNewcomer()) return model;
+    if (model.tour === "on") return model;
     if (typeof this.#explainer === "object") return { ...model, story: this.#explainer.storyOf(model) };
     if (this.#explainer === undefined && model.hasStory && (model.story?.facts.isSurprise || model.state.broken.length > 0)) {
       this.#explainer = "requested";
