@@ -1,9 +1,8 @@
 // Raft's own words as several views show them.
 
 import { votesOf } from "../run/condition";
-import { linkState } from "../run/links";
 import type { Membership } from "../run/membership";
-import type { Entry, Role, Server, ServerName, State } from "../wire/protocol";
+import type { Entry, Role, Server, State } from "../wire/protocol";
 import type { Translator } from "./i18n";
 
 export function roleName(role: Role, { t }: Translator): string {
@@ -20,13 +19,6 @@ export function candidacy(server: Server, state: State, words: Translator): stri
   const count = votesOf(server, state);
   const role = roleName(server.role, words);
   return words.t(count.oldVoters === undefined ? "ui.ring.candidate" : "ui.ring.candidateJoint", { role, ...count });
-}
-
-/** linkText says which ways the link between two servers is cut. */
-export function linkText({ cuts }: Pick<State, "cuts">, a: ServerName, b: ServerName, { t }: Pick<Translator, "t">): string {
-  const state = linkState(cuts, a, b);
-  if (state === "open" || state === "both") return t(state === "open" ? "ui.links.open" : "ui.links.cutBoth");
-  return t("ui.links.cutFrom", state === "forth" ? { from: a, to: b } : { from: b, to: a });
 }
 
 /** entryLines is what an entry does, in few characters: x=3. A compare-and-set has its condition on a line before that. */

@@ -6,7 +6,7 @@ import type { TemplateResult } from "lit-html";
 
 import { linkState } from "../../run/links";
 import type { Command, ServerName } from "../../wire/protocol";
-import { linkText } from "../../words/labels";
+import { linkText } from "../../words/link-text";
 import type { Model } from "../model";
 import { Dialog } from "./dialog";
 

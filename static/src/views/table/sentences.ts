@@ -6,7 +6,7 @@ import { linkState } from "../../run/links";
 import { groups } from "../../run/partitions";
 import type { Flight, Link, Micros, Server, ServerName, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
-import { linkText } from "../../words/labels";
+import { linkText } from "../../words/link-text";
 
 /** split says who reaches whom, in one or two sentences. */
 export function split({ servers, cuts }: State, { t }: Pick<Translator, "t">): string {
