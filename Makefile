@@ -10,10 +10,10 @@ endif
 # Where scripts/need-tools.sh installs Node.js if the system's is too old.
 export PATH := $(or $(XDG_CACHE_HOME),$(or $(HOME),/tmp)/.cache)/raft-playground/node/bin:$(PATH)
 
-# Every step compiles with the same flags, so that each package is compiled once. No test needs DWARF debug information, which is
-# slow to generate. The race detector needs cgo.
-export CGO_ENABLED := 0
-export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
+# Most targets use Go's default flags, so that they reuse what `go run` has compiled. The whole suite compiles far more than that, so it
+# saves time by leaving out DWARF debug information and by sharing the release's packages. The race detector needs cgo.
+test-all test-rest: export CGO_ENABLED := 0
+test-all test-rest: export GOFLAGS := $(GOFLAGS) -trimpath -gcflags=all=-dwarf=false
 with-cgo := CGO_ENABLED=1
 # QuickJS is single-threaded C that was translated to Go. Instrumenting it for the race detector would slow it down many times over.
 race := -race '-gcflags=modernc.org/...=-race=false -dwarf=false'
@@ -48,19 +48,19 @@ dev: build-dev static/.tests/templ ## serve on http://localhost:8080, and reload
 	@PORT="$(PORT)" ARGS="$(ARGS)" exec scripts/dev.sh
 
 .PHONY: test
-test: ## Go and unit tests, linters, type checks, and one Chromium test per feature
+test: ## the short Go tests, unit tests, linters, type checks, and one Chromium test per feature
 	@scripts/need-tools.sh chromium
 	@$(side-by-side) vet-main node-modules check-format
 	@$(MAKE) --no-print-directory check-generated build
-	@$(side-by-side) $(GO_TESTS) test-smoke staticcheck-main test-unit check-types
+	@$(side-by-side) $(GO_TESTS) test-smoke test-unit check-types
 	$(call step,make test passed)
 
-# `make test` runs the Go tests without the race detector, which needs a C compiler. As a part of test-all, it leaves the tests that
-# need the detector to test-rest, so that none runs twice.
-GO_TESTS := test-go-basic
+# `make test` runs the Go tests with -short and without the race detector. As a part of test-all, it runs them in full, and leaves those
+# that need the detector to test-rest, so that none runs twice.
+GO_TESTS := test-quick
 
 .PHONY: test-all
-test-all: ## everything that CI runs: make test, the race detector, the modules in test/, all browser tests and the release
+test-all: ## everything that CI runs: make test with the long tests, staticcheck, the race detector, the modules in test/, all browser tests and the release
 	@scripts/need-tools.sh all
 	@$(MAKE) --no-print-directory test GO_TESTS=test-go-sequential; $(call elapsed,part 1 of 2 (test))
 	@$(MAKE) --no-print-directory test-rest; $(call elapsed,part 2 of 2 (test-rest))
@@ -84,7 +84,7 @@ side-by-side = $(MAKE) --no-print-directory --jobs=2 $(if $(filter output-sync,$
 # run next to steps that wait for no clock, and those get the lowest priority.
 .PHONY: test-background
 test-background:
-	@nice -n 19 $(side-by-side) staticcheck-modules test-etcd vet-modules check-cross
+	@nice -n 19 $(side-by-side) staticcheck test-etcd vet-modules check-cross
 
 .PHONY: check
 check: node-modules ## quick checks for daily work: fewer random seeds, and no browsers, race detector or integration tests
@@ -204,7 +204,7 @@ STATICCHECK := $(CURDIR)/static/.tests/staticcheck
 .PHONY: staticcheck staticcheck-program staticcheck-main staticcheck-modules
 staticcheck: staticcheck-main staticcheck-modules
 
-# go tool ignores the compiler flags, so it would compile the standard library again.
+# go tool ignores the compiler flags of test-all, so it would compile the standard library again.
 staticcheck-program:
 	go build -o "$(STATICCHECK)" honnef.co/go/tools/cmd/staticcheck
 
@@ -229,7 +229,7 @@ check-generated: node-modules ## regenerate; fail if that changes anything
 	$(call step,generated files are up to date)
 	scripts/check-generated.sh
 
-.PHONY: test-go test-go-sequential test-go-rest test-go-basic
+.PHONY: test-go test-go-sequential test-go-rest
 test-go: ## Go tests; those that start goroutines run under the race detector (PKG=./raft/...)
 	$(call step,Go tests)
 	@$(call go-tests,sequential rest)
@@ -242,10 +242,6 @@ test-go-rest:
 	$(call step,Go tests that need the race detector or other languages)
 	@$(call go-tests,rest)
 
-test-go-basic:
-	$(call step,Go tests)
-	$(seldom-collected) go test $(test-flags) $(PKG)
-
 # Runs the commands from racelist that belong to the given groups. Each command is in exactly one group.
 go-tests = export $(seldom-collected); $(with-integration) go run ./internal/tools/racelist $(PKG) | { set -f; failed=0; while read -r args; do \
 		case "$$args" in -race* | -tags=*) group=rest ;; *) group=sequential ;; esac; [[ "$(1)" == *$$group* ]] || continue; \
@@ -255,7 +251,7 @@ go-tests = export $(seldom-collected); $(with-integration) go run ./internal/too
 .PHONY: test-quick
 test-quick:
 	$(call step,Go tests)
-	go test $(test-flags) -short ./...
+	$(seldom-collected) go test $(test-flags) -short $(PKG)
 
 .PHONY: test-etcd
 test-etcd: ## compare our Raft core with etcd's

@@ -10,11 +10,9 @@ root=$(pwd -P)
 server=127.0.0.1:$((PORT + 1))
 
 watch() {
-  # The server runs in this folder. templ looks up a template's text by the path of its source file, which -trimpath makes
-  # relative to the module's name.
+  # templ leaves the templates' text here for the running server.
   TEMPL_DEV_MODE_ROOT=$(mktemp -d)
   export TEMPL_DEV_MODE_ROOT
-  ln -s "$root" "$TEMPL_DEV_MODE_ROOT/$(go list -m)"
 
   trap 'kill -INT ${templ:-} 2>/dev/null || true; kill ${esbuild:-} 2>/dev/null || true; wait; rm -r "$TEMPL_DEV_MODE_ROOT"' EXIT
   scripts/node.sh run bundle.ts dev "http://127.0.0.1:$PORT/_templ/reload/events" &
@@ -29,7 +27,6 @@ watch() {
 
 serve() {
   make --no-print-directory --silent dev-program
-  cd "$TEMPL_DEV_MODE_ROOT"
   echo "Raft Playground, with live reloading: http://localhost:$PORT/"
   # The server would print its own URL, which bypasses the proxy.
   # shellcheck disable=SC2086 # a list of options

@@ -237,6 +237,9 @@ func unreached(t *testing.T, router chi.Routes, reached map[string]int) []string
 
 //racelist:off
 func TestRandomRequestsStayWithinTheLimits(t *testing.T) {
+	if testing.Short() {
+		t.Skip("sends requests that use their whole budget")
+	}
 	defer debug.SetGCPercent(debug.SetGCPercent(100))
 	library, err := builtIn()
 	if err != nil {

@@ -26,6 +26,9 @@ func linkIn(t *testing.T, stdout string) (server, payload string) {
 }
 
 func TestHuntWritesARunThatDoesHarm(t *testing.T) {
+	if testing.Short() {
+		t.Skip("searches many runs")
+	}
 	for rule, falls := range map[string]string{
 		"commitMajority": "Leader Completeness", "refuseOldTermAppend": "Leader Append-Only", "exactlyOnce": "Linearizability",
 		"adoptHighest": "One value per slot", // of Multi-Paxos

@@ -64,6 +64,9 @@ type storedData struct {
 // assignments, progress and certificates must keep their grades, also when edited, and a course platform must still reach them.
 // Its stories and ranges links must replay to the same hashes, and its practice must keep its rungs.
 func TestDataFromOlderVersionsOpens(t *testing.T) {
+	if testing.Short() {
+		t.Skip("starts a server on the data of each older version")
+	}
 	if *recordWith != "" {
 		recordData(t, *recordWith, filepath.Join("testdata", "older", filepath.Base(*recordWith)))
 	}

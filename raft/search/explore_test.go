@@ -28,6 +28,9 @@ func TestExplore(t *testing.T) {
 // TestExploreFindsTheShortest breaks a rule and wants the violation of the table, in as many steps: within these
 // bounds there is none shorter.
 func TestExploreFindsTheShortest(t *testing.T) {
+	if testing.Short() {
+		t.Skip("searches exhaustively")
+	}
 	for _, c := range []struct {
 		rule   raft.Rule
 		bounds Bounds

@@ -21,6 +21,9 @@ type lag struct {
 
 // The messages that a server needs to catch up grow no faster than the data that it missed.
 func TestCatchingUpTakesLinearlyManyMessages(t *testing.T) {
+	if testing.Short() {
+		t.Skip("replicates thousands of entries for each seed")
+	}
 	const factor, seeds = 4, 8
 	for _, l := range []lag{
 		{name: "entries", config: `"maxBatch":2,"maxInFlight":16`, writes: 100},

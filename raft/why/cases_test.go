@@ -196,6 +196,9 @@ func text(v any) string {
 // Asks a question at each of the moments and compares the answers with stored ones. Then it applies the remedies, which must lead
 // to the expected change. Without them the change must not happen, unless the answer says so.
 func TestAnswers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("replays each moment many times")
+	}
 	var got bytes.Buffer
 	for _, m := range moments() {
 		m.play(t)

@@ -29,7 +29,12 @@ const seats = 300
 // In 35 steps, the hall starts ten times as many clusters as one address may have.
 //
 //racelist:off
-func TestLectureHall(t *testing.T) { synctest.Test(t, func(t *testing.T) { attend(t, 35) }) }
+func TestLectureHall(t *testing.T) {
+	if testing.Short() {
+		t.Skip("TestLectureHallHasNoRace takes the first steps")
+	}
+	synctest.Test(t, func(t *testing.T) { attend(t, 35) })
+}
 
 // The race detector makes this test about nine times slower, so it runs only five steps, which already exceed the per-address limit.
 func TestLectureHallHasNoRace(t *testing.T) { synctest.Test(t, func(t *testing.T) { attend(t, 5) }) }

@@ -47,6 +47,9 @@ func TestCorePassesEveryRule(t *testing.T) {
 //
 //racelist:off
 func TestCoreWithCheckQuorumFailsNoRule(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays the whole checklist again")
+	}
 	checked := checkRules(Rules(), playCore(t, raft.Options{PreVote: true, CheckQuorum: true}))
 	for _, rule := range checked {
 		if rule.Outcome == checklist.Failed {
@@ -74,6 +77,9 @@ func withNeeds(id string) (rules []checklist.Rule) {
 // Left out are the rules that the core can't break, those about what a lab doesn't have (snapshot chunks, duplicated
 // replies, pre-votes, membership, reads), and backtrack, whose broken form only resends entries.
 func TestEachBrokenRuleFailsItsScenario(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays a scenario for each rule")
+	}
 	matching := map[raft.Rule]string{
 		raft.RuleRefuseOldTermVote:   "reject-old-candidate",
 		raft.RuleVoteOncePerTerm:     "one-vote",

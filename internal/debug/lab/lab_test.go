@@ -145,6 +145,9 @@ func must(t *testing.T, action func() (*Result, error)) *Result {
 }
 
 func TestRemoveRestoresEveryByte(t *testing.T) {
+	if testing.Short() {
+		t.Skip("instruments a lab for each style of file")
+	}
 	styles := map[string]func(string) string{
 		"LF":   func(text string) string { return text },
 		"CRLF": func(text string) string { return strings.ReplaceAll(text, "\n", "\r\n") },

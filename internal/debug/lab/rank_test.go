@@ -108,6 +108,9 @@ func (campaignsOnce) GetState() (int, bool)                 { return 1, false }
 //
 //racelist:off
 func TestFailuresNameTheRuleThatWasViolated(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays the whole checklist for each quirk")
+	}
 	for quirk, want := range map[string]string{
 		"ignores short logs": "", "abdicates": "leader-stays", "resets an empty log": "restart-with-empty-log", "campaigns once": "retry-election",
 	} {

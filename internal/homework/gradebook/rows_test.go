@@ -166,6 +166,9 @@ func (w *heapWatcher) Err() error {
 }
 
 func TestRostersStayWithinTheBudget(t *testing.T) {
+	if testing.Short() {
+		t.Skip("reads the largest rosters")
+	}
 	// The peak includes garbage, so measure it with the default GOGC, as the server runs.
 	defer debug.SetGCPercent(debug.SetGCPercent(100))
 	for name, test := range costlyRosters(t) {

@@ -174,6 +174,9 @@ func count(b bool) int {
 
 // The checker is only worth something if it notices lies. Each kind of lie is told wherever it fits.
 func TestCheckerCatchesLies(t *testing.T) {
+	if testing.Short() {
+		t.Skip("searches many runs for each lie")
+	}
 	lies := map[string]func(s *scenario, a *why.Answer, c *why.Claim) bool{
 		"a prediction that is 1 µs early": func(_ *scenario, _ *why.Answer, c *why.Claim) bool {
 			c.At, c.In = c.At-1, c.In-1

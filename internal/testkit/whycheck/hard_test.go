@@ -17,6 +17,9 @@ const foundWith = 3
 // Each of these runs tempts an answer to name a needless cause, or to offer a replay that still has the outcome. They
 // are too rare for the random samples to cover.
 func TestHardRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("replays each hard run many times")
+	}
 	verify := func(t *testing.T, r *whycheck.Run, answer []byte) {
 		report, err := r.Check(answer)
 		if problems := slices.Concat(report.False, report.FailedAdvice); err != nil || len(problems) > 0 {

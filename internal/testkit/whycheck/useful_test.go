@@ -146,6 +146,9 @@ func (s score) String() string {
 // TestAnswersNameThePlantedCause reads each answer's causes, or else its first sentence after the result. It must name the
 // cause that was planted, and not the other fault. The checker also verifies every claim.
 func TestAnswersNameThePlantedCause(t *testing.T) {
+	if testing.Short() {
+		t.Skip("its scores need many runs")
+	}
 	scores, english := map[string]score{}, i18n.For(i18n.English)
 	var lengths []int
 	eachQuestion(sim.EngineVersion, *firstSeed, *trials, func(q question) {
