@@ -15,6 +15,9 @@ import (
 
 // A pass takes seconds, so static/e2e/build.test.ts has the only one, and compares it with the page.
 func TestBuildCheckReportsEachFile(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs code until it reaches each limit")
+	}
 	cases := map[string]struct{ code, stage, problem string }{
 		"syntax.js":    {"\nlet x = ;", "0", "Line 2: Syntax error"},
 		"utf16.js.txt": {"\xff\xfe/\x00/\x00", "0", "S1 timed out, but didn't become a candidate."},
