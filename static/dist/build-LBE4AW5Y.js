@@ -1,1 +1,0 @@
-import{o as a}from"./chunk-ONNPMZHT.js";import"./chunk-YONUHLZ5.js";import"./chunk-IYB5ZSFR.js";import"./chunk-436MYMYY.js";import"./chunk-THEC6DLT.js";import"./chunk-T5SK3SKM.js";import"./chunk-RBFN3QAF.js";import"./chunk-24KFXUHE.js";import"./chunk-ZI2XZFXI.js";import"./chunk-YHEWT7WW.js";import"./chunk-7GLM7VCO.js";export{a as open};

@@ -1,1 +1,0 @@
-import{a}from"./chunk-436MYMYY.js";export{a as voiceCards};

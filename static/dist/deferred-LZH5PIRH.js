@@ -1,1 +1,0 @@
-import{I as b,L as c,M as d,N as e}from"./chunk-THEC6DLT.js";import{L as a}from"./chunk-T5SK3SKM.js";import"./chunk-RBFN3QAF.js";import"./chunk-24KFXUHE.js";import"./chunk-ZI2XZFXI.js";import"./chunk-YHEWT7WW.js";import"./chunk-7GLM7VCO.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};
