@@ -7,9 +7,9 @@ import (
 
 // taughtLater lists, for a lesson that teaches only part of an idea, the kinds, cases and situations that need a later lesson.
 var taughtLater = map[string]string{
-	"three-roles": "be-voter break-it safe-change role.oldLeader role.rival role.duplicate role.staleVote role.newerButBehind",
-	"election":    "vote.oldTerm role.oldLeader role.rival role.newerButBehind equal-timeouts skip-terms",
-	"replication": "append. learn.unverified progress.rejected progress.lateRejection commit.old",
+	"three-roles": "be-voter break-it safe-change role.oldLeader role.rival role.duplicate role.staleVote role.newerCandidate role.newerButBehind",
+	"election":    "vote.oldTerm role.oldLeader role.rival role.newerCandidate role.newerButBehind equal-timeouts skip-terms",
+	"replication": "append. learn. progress.rejected progress.lateRejection commit.old",
 	"same-logs":   "commit.old",
 }
 
