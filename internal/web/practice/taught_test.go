@@ -1,15 +1,18 @@
 package practice
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"raftplayground/internal/practice"
 	"raftplayground/internal/practice/bank"
+	"raftplayground/internal/practice/roleplay"
 	"raftplayground/web/i18n"
 )
 
 func TestALessonEndsWithWhatItHasTaught(t *testing.T) {
+	named := map[string][]string{"replication": {"lastLogIndex"}, "same-logs": {"lastLogIndex", "prevLogIndex"}}
 	for name := range taughtLater {
 		for level := 1; level <= practice.Levels; level++ {
 			in := request{Idea: string(practice.IdeasOf(name)[0]), Lesson: name, Version: bank.Version, Level: level, Single: true}
@@ -22,10 +25,29 @@ func TestALessonEndsWithWhatItHasTaught(t *testing.T) {
 				if in.isUntaught(template) || name == "three-roles" && !strings.HasPrefix(template, "be-candidate/") {
 					t.Errorf("%s ends with %s", name, template)
 				}
+				if field := indexField(e); field != "" && !slices.Contains(named[name], field) {
+					t.Errorf("%s ends with %s, which shows %s", name, template, field)
+				}
 				in.After, in.Seen = append(in.After, template), append(in.Seen, fingerprintOf(e))
 			}
 		}
 	}
+}
+
+// indexField returns the name under which an exercise shows its message's log index, if it does.
+func indexField(e *practice.Exercise) string {
+	scene, ok := e.Turns[0].Question.Data.(*roleplay.Scene)
+	if !ok {
+		return ""
+	}
+	switch m := scene.Message; {
+	case m == nil:
+	case m.Type == "RequestVote" && m.Index > 0:
+		return "lastLogIndex"
+	case m.Type == "AppendEntries" && scene.Ask != "role":
+		return "prevLogIndex"
+	}
+	return ""
 }
 
 func TestAnEasierExerciseIsAPuzzleOnlyIfThereIsNothingElse(t *testing.T) {
