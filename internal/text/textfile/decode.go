@@ -84,7 +84,7 @@ func readsAsChinese(text []byte) bool {
 	han, common := 0, 0
 	for _, r := range string(text) {
 		switch {
-		case r < utf8.RuneSelf, strings.ContainsRune("，。、：；？！“”‘’（）《》【】—…·", r):
+		case r < utf8.RuneSelf, stdunicode.Is(stdunicode.Sm, r), strings.ContainsRune("，。、：；？！“”‘’（）《》【】—…·", r):
 		case !stdunicode.Is(stdunicode.Han, r):
 			return false
 		default:
