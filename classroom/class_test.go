@@ -99,6 +99,7 @@ func TestAThousandFollow(t *testing.T) {
 			}
 		}
 		const enough = 300
+		limitChecked := make(chan struct{})
 		for i := range followers {
 			seat, err := c.Follow(t.Context(), nil, "")
 			if err != nil {
@@ -110,6 +111,7 @@ func TestAThousandFollow(t *testing.T) {
 					t.Error(err)
 				}
 				if i%10 == 0 { // some reconnect as the same student
+					<-limitChecked // reconnecting frees a seat for a moment
 					token := seat.student.token
 					seat.Close()
 					again, err := c.Follow(t.Context(), nil, token)
@@ -127,6 +129,7 @@ func TestAThousandFollow(t *testing.T) {
 		if _, err := c.Follow(t.Context(), nil, ""); err == nil {
 			t.Error("one student more than the limit was accepted")
 		}
+		close(limitChecked)
 		readers.Go(func() {
 			ctx, cancel := context.WithCancel(t.Context())
 			defer cancel()

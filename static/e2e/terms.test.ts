@@ -44,7 +44,7 @@ test("a term explains itself at a tap, and goes at a tap elsewhere", async ({ st
   const box = await explained(v, "vote");
   const at = await box.boundingBox();
   assert.ok(at !== null && at.x >= 0 && at.x + at.width <= 390 && at.y >= 0 && at.y + at.height <= 844, JSON.stringify(at));
-  await v.page.locator("pg-narration h2").tap();
+  await v.page.locator("pg-narration h2").tap({ position: { x: 4, y: 8 } }); // the explanation can cover the rest of the title
   await box.waitFor({ state: "hidden" });
 });
 
