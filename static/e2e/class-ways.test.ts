@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { words } from "./support/catalogue";
-import { useOnce } from "./support/contexts";
 import { suite } from "./support/suite";
 import type { Playground } from "./support/playground";
 import type { Visit } from "./support/visit";
@@ -91,7 +90,6 @@ test("a student whose browser keeps nothing gets clusters of their own all the s
   const { follow } = await begun(program, "election");
   const ann = await visit();
   const { page, context } = ann;
-  useOnce(context);
   await context.addInitScript(() => {
     const refuse = (): never => {
       throw new DOMException("blocked", "SecurityError");

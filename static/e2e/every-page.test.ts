@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
-import { useOnce } from "./support/contexts";
 import { Learner } from "./support/learner";
 import { forget } from "./support/older";
 import { blankTexts } from "./support/pixels";
@@ -65,7 +64,6 @@ test("in forced colors, a lesson's verdict is painted, and a blank button is not
 
 test("every page starts without the functions that Safari 15.0 lacks", async ({ program, visit }) => {
   const { page, context } = await visit(`${program.url}/tools`);
-  useOnce(context);
   await context.addInitScript(forget);
   for (const [path, ready] of Object.entries(pages)) await open(page, program.url + path, ready);
 });

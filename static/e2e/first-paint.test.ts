@@ -137,12 +137,13 @@ test("a reload leaves the servers of a partitioned cluster in their seats", asyn
   await page.locator("pg-ring .crack").waitFor({ state: "attached" });
   await page.addInitScript(() => {
     new MutationObserver(() => {
-      if (document.querySelector("svg.ring") && !document.querySelector("pg-ring .crack")) document.title = "unseated";
+      const isUnseated = document.querySelector("svg.ring") && !document.querySelector("pg-ring .crack");
+      if (isUnseated) document.body.dataset["unseated"] = "";
     }).observe(document, { childList: true, subtree: true });
   });
   await page.reload();
   await page.locator('[data-table="none"]').waitFor();
-  assert.notEqual(await page.title(), "unseated");
+  assert.equal(await page.locator("[data-unseated]").count(), 0);
   const live = await discs(page, "pg-ring .servers .disc");
 
   watch.expect(/Failed to load resource: net::ERR_FAILED/);

@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { noViolations } from "./support/axe";
-import { useOnce } from "./support/contexts";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 
@@ -53,7 +52,6 @@ test("the learner predicts a curve, runs it, and asks Why? about one of its runs
 
 test("a handout prints once its charts are drawn", async ({ program, visit }) => {
   const v = await visit(`${program.url}/teaching?lang=en`);
-  useOnce(v.context);
   await v.page.addInitScript(() => {
     window.print = () => {
       const states = [...document.querySelectorAll<HTMLElement>("pg-experiment")].map(

@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
-import { useOnce } from "./support/contexts";
 import type { State } from "./support/stream";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
@@ -37,7 +36,6 @@ test("a new cluster waits for the first click, and its speed can be changed", as
   await v.paused();
   assert.ok((await v.keyframe()).state.servers.every(({ currentTerm }) => currentTerm === 0));
   // The click can come before the first frame does. The page then knows only what it was served with.
-  useOnce(v.context);
   await v.page.addInitScript(() => {
     const held: (() => void)[] = [];
     let isHeld = true;

@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
-import { useOnce } from "./support/contexts";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
@@ -91,7 +90,6 @@ test("the tour survives Play, a double click, a reload, Back and a detour", asyn
 
 test("a tour that is left alone pauses, and goes on with the next click", async ({ visit }) => {
   const v = await visit();
-  useOnce(v.context);
   await slowDown(v);
   await advance(v, 1);
   await v.playing();

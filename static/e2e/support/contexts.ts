@@ -11,9 +11,15 @@ const frame = Number(process.env["FRAME"] ?? 50);
 /** Contexts in which a test has changed what can't be changed back. */
 const changed = new WeakSet<BrowserContext>();
 
-/** useOnce has a context closed after its test. */
-export function useOnce(context: BrowserContext): void {
-  changed.add(context);
+/** Marks the context as changed when a test calls one of these methods. Their effect would outlive the test, and break a later one. */
+function watchCalls<T extends object>(context: BrowserContext, target: T, ...methods: (keyof T)[]): void {
+  for (const name of methods) {
+    const method = target[name] as (...args: unknown[]) => unknown;
+    Reflect.set(target, name, (...args: unknown[]) => {
+      changed.add(context);
+      return method.apply(target, args);
+    });
+  }
 }
 
 export class Contexts {
@@ -37,7 +43,11 @@ export class Contexts {
     context.setDefaultTimeout(PATIENCE);
     await context.addInitScript(drawsSeldom, frame);
     if (!this.#quiet) await context.addInitScript(opensPanels);
-    return context.newPage();
+    const page = await context.newPage();
+    watchCalls(context, context, "addInitScript", "setOffline");
+    watchCalls(context, context.clock, "install", "setFixedTime", "setSystemTime");
+    watchCalls(context, page, "addInitScript");
+    return page;
   }
 
   /** giveBack takes a page that is no longer used, for the next test with the same options; what can't be made as new is closed. */

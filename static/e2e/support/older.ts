@@ -6,11 +6,9 @@ import css from "@eslint/css";
 import { Linter } from "eslint";
 import type { BrowserContext } from "playwright-core";
 import { had, OLDEST } from "../../eslint.config.js";
-import { useOnce } from "./contexts";
 
 /** age has the pages that a context opens from now on see an older browser. */
 export async function age(context: BrowserContext): Promise<void> {
-  useOnce(context);
   await context.addInitScript(forget);
   await context.route(/\.css$/, async (route) => {
     const response = await route.fetch();
