@@ -48,19 +48,19 @@ dev: build-dev static/.tests/templ ## serve on http://localhost:8080, and reload
 	@PORT="$(PORT)" ARGS="$(ARGS)" exec scripts/dev.sh
 
 .PHONY: test
-test: ## the short Go tests, unit tests, linters, type checks, and one Chromium test per feature
+test: ## the short Go and TypeScript tests, gofmt, Biome, type checks, and one Chromium test per feature
 	@scripts/need-tools.sh chromium
-	@$(side-by-side) vet-main node-modules check-format
+	@$(side-by-side) node-modules check-format
 	@$(MAKE) --no-print-directory check-generated build
-	@$(side-by-side) $(GO_TESTS) test-smoke test-unit check-types
+	@$(side-by-side) $(GO_TESTS) test-smoke test-unit check-types SHORT=$(filter test-quick,$(GO_TESTS))
 	$(call step,make test passed)
 
-# `make test` runs the Go tests with -short and without the race detector. As a part of test-all, it runs them in full, and leaves those
-# that need the detector to test-rest, so that none runs twice.
+# `make test` runs the short Go and TypeScript tests, without the race detector. As a part of test-all, it runs both in full, and leaves
+# those that need the detector to test-rest, so that none runs twice.
 GO_TESTS := test-quick
 
 .PHONY: test-all
-test-all: ## everything that CI runs: make test with the long tests, staticcheck, the race detector, the modules in test/, all browser tests and the release
+test-all: ## everything that CI runs: make test with the long tests, vet, staticcheck, the race detector, the modules in test/, all browser tests and the release
 	@scripts/need-tools.sh all
 	@$(MAKE) --no-print-directory test GO_TESTS=test-go-sequential; $(call elapsed,part 1 of 2 (test))
 	@$(MAKE) --no-print-directory test-rest; $(call elapsed,part 2 of 2 (test-rest))
@@ -84,11 +84,11 @@ side-by-side = $(MAKE) --no-print-directory --jobs=2 $(if $(filter output-sync,$
 # run next to steps that wait for no clock, and those get the lowest priority.
 .PHONY: test-background
 test-background:
-	@nice -n 19 $(side-by-side) staticcheck test-etcd vet-modules check-cross
+	@nice -n 19 $(side-by-side) staticcheck vet test-etcd check-cross
 
 .PHONY: check
 check: node-modules ## quick checks for daily work: fewer random seeds, and no browsers, race detector or integration tests
-	@$(side-by-side) test-quick check-format vet check-types test-unit
+	@$(side-by-side) test-quick check-format vet check-types test-unit SHORT=1
 
 .PHONY: generate
 generate: node-modules ## regenerate the committed templ and esbuild output
@@ -268,9 +268,9 @@ test-nats: ## test multi-replica mode against real NATS servers
 		'-gcflags=github.com/nats-io/nats-server/...=-race=false -d=ssa/intrinsics/off -l -dwarf=false' ./...
 
 .PHONY: test-unit
-test-unit: node-modules ## TypeScript's unit tests (ONLY=reducer for one file)
+test-unit: node-modules ## TypeScript's unit tests (ONLY=reducer for one file, SHORT=1 for the short ones)
 	$(call step,TypeScript unit tests)
-	scripts/node.sh test src $(ONLY)
+	SHORT="$(SHORT)" scripts/node.sh test src $(ONLY)
 
 .PHONY: test-browser
 test-browser: setup build build-race ## test the page in Chromium, Firefox and WebKit against the real server (ONLY=network, SHARD=1/2)

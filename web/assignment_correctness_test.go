@@ -286,6 +286,9 @@ func (s student) solveAll(lessons quiz.Library) {
 //
 //racelist:off
 func TestGuessingEarnsLittleAndKnowingEarnsEverything(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	cryptotest.SetGlobalRandom(t, 1)
 	lessons := gradedLessons(t)
 	week := []string{"lesson", "election", "lesson", "replication", "lesson", "quorums"}

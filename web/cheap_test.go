@@ -195,6 +195,9 @@ var storedData = regexp.MustCompile(`\{(id|code|assignment|learner)\}|^/results/
 //
 //racelist:off
 func TestCheapRoutesAreCheapForTheirLargestInput(t *testing.T) {
+	if testing.Short() {
+		t.Skip("sends every route its largest input")
+	}
 	const maxAllocated = 200 << 20
 	log := slog.New(slog.DiscardHandler)
 	store, classes := records.InMemory(log), register.InMemory(log)

@@ -75,6 +75,9 @@ func corners(t testing.TB, e *Experiment) []Request {
 
 // The scenario goes through JSON and Scenario.Run, which verifies its hash, while a new gauge watches.
 func TestReplayReproducesEveryMeasurement(t *testing.T) {
+	if testing.Short() {
+		t.Skip("replays every experiment at its extreme settings")
+	}
 	for _, e := range setups() {
 		if e.database != nil {
 			continue // it has no gauge: see TestExactlyTheRangesWithoutAMajorityStop

@@ -9,7 +9,7 @@ import (
 func TestMain(m *testing.M) {
 	flag.Parse()
 	if testing.Short() {
-		*schedules /= 4
+		*schedules /= 8
 	}
 	m.Run()
 }

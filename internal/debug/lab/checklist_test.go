@@ -29,6 +29,9 @@ func playCore(t *testing.T, options raft.Options) func(checklist.Rule) checklist
 var likeALab = raft.Options{Broken: raft.RuleSet{}.With(raft.RuleNoOpAtTermStart)}
 
 func TestCorePassesEveryRule(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays every scenario twice")
+	}
 	for name, options := range map[string]raft.Options{
 		"like a lab": likeALab,
 		"no-ops, empty heartbeats, single entries and pre-votes": {EmptyHeartbeats: true, MaxEntriesPerAppend: 1, PreVote: true},

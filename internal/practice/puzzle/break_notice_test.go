@@ -163,6 +163,9 @@ var claims = map[string]func(g game, m []string) bool{
 }
 
 func TestProofOfNotices(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	checked := map[string]int{}
 	for i, e := range breakIts(t, *exercises/3) {
 		g := game{T: t, Sandbox: sandboxOf(e), moves: stray(t, e, 1+i%8)}

@@ -174,6 +174,9 @@ func strategies(kind string, q practice.Question) map[string]any {
 }
 
 func TestFixedStrategiesFailAtLeastHalf(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	for _, kind := range puzzle.Kinds() {
 		for level := 2; level <= practice.Levels; level++ {
 			right, all := map[string]int{}, sample(t, kind, level)
@@ -291,6 +294,9 @@ func everyAnswer(kind practice.Kind, turn practice.Turn) (all []any) {
 // In every exercise, the misconception that it aims at leads to a wrong answer, and the mark names it. break-it is left out: a
 // learner who thinks that the change is safe has no sequence to give.
 func TestEveryMisconceptionFails(t *testing.T) {
+	if testing.Short() {
+		t.Skip("marks every possible answer of many exercises")
+	}
 	for _, kind := range puzzle.Kinds() {
 		for level := 1; level <= practice.Levels && kind.Family() != "break-it"; level++ {
 			for _, e := range sample(t, kind, level) {
@@ -338,6 +344,9 @@ func TestMisconceptionsAreRecognized(t *testing.T) {
 // Someone who marks from a printed key accepts exactly what the server does. The keys of break-it and linearizable can't list
 // their answers, and say so.
 func TestKeysListEveryRightAnswer(t *testing.T) {
+	if testing.Short() {
+		t.Skip("marks every possible answer of many exercises")
+	}
 	for _, kind := range puzzle.Kinds() {
 		for level := 1; level <= practice.Levels && kind.Family() != "break-it" && kind.Name != "linearizable"; level++ {
 			for _, e := range sample(t, kind, level) {

@@ -124,6 +124,9 @@ func newest() []practice.Kind {
 
 // A graded slot draws from one idea, so each idea is counted on its own too.
 func TestFixedStrategiesFail(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a large sample")
+	}
 	strategies := map[string]strategy{
 		"first": choosing(), "last": lastAnswer, "nothing": changeNothing, "longest": longestLog, "majority": followMajority, "changed": saveWhatChanged,
 		"yes": choosing("grant", "report", "promise", "raise", "accept", "leader", "propose", "chosen"),

@@ -9,7 +9,7 @@ import (
 func TestMain(m *testing.M) {
 	flag.Parse()
 	if testing.Short() {
-		*answers /= 4
+		*answers /= 8
 	}
 	m.Run()
 }

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
 
+import { isShort } from "../short";
 import { en, zh } from "../words/catalogue";
 import { translator } from "../words/i18n";
 import { firstMisstep } from "./engine/causes/misstep";
@@ -289,7 +290,7 @@ test("the story tells overwriting from dropping, and shows the last useless exch
   assert.match(explain(startsTooHigh).lines.at(-2)?.text ?? "", /S2 got S1's heartbeat.*stored nothing new/);
 });
 
-test("nothing in a correct solution is taken for a cause", () => {
+test("nothing in a correct solution is taken for a cause", { skip: isShort }, () => {
   for (const file of readdirSync("src/build/testdata")) {
     const { code, stage } = JSON.parse(
       readFileSync(`src/build/testdata/${file}`, "utf8").trim().split("\n").at(-1) ?? "",

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
 
+import { isShort } from "../short";
 import { Program } from "./engine/program";
 import { phraseOf, playScenario, sizeOf } from "./engine/scenario";
 import { extrasOf, hasReached, scenariosOf, stages } from "./engine/stages";
@@ -192,7 +193,7 @@ test("running out of rounds is a warning while the leader makes progress, and a 
 // Language models wrote these from the page alone. Each line is one version, with the verdict that it should get.
 const folder = "src/build/testdata";
 for (const file of readdirSync(folder)) {
-  test(`every version of the solution ${file} keeps its verdict`, () => {
+  test(`every version of the solution ${file} keeps its verdict`, { skip: isShort }, () => {
     const lines = readFileSync(`${folder}/${file}`, "utf8").trim().split("\n");
     for (const [i, line] of lines.entries()) {
       const { stage, passes, code } = JSON.parse(line);

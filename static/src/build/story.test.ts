@@ -4,6 +4,7 @@ import test from "node:test";
 
 import enLab from "../../../web/i18n/locales/en/lab.json";
 import { reduce } from "../run/reducer";
+import { isShort } from "../short";
 import { type Command, checkFrame } from "../wire/protocol";
 import { en, zh } from "../words/catalogue";
 import { translator } from "../words/i18n";
@@ -42,7 +43,7 @@ function assertTrue(run: Replay): void {
   }
 }
 
-test("each failure replays as it was found, and its story is true", () => {
+test("each failure replays as it was found, and its story is true", { skip: isShort }, () => {
   const written = readdirSync("src/build/testdata")
     .flatMap((file) => readFileSync(`src/build/testdata/${file}`, "utf8").trim().split("\n"))
     .map((line) => JSON.parse(line));

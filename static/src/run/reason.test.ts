@@ -5,6 +5,7 @@ import { execFileSync } from "node:child_process";
 import test from "node:test";
 import { isDeepStrictEqual } from "node:util";
 
+import { isShort } from "../short";
 import type { Entry, Event, Message, Server, State } from "../wire/protocol";
 import { type Copies, copiesOf, pendingWrite } from "./copies";
 import { type Heard, knowledgeOf } from "./knowledge";
@@ -15,7 +16,7 @@ import { reduce } from "./reducer";
 
 type Run = { readonly seed: number; readonly start: State; readonly events: readonly Event[] };
 
-const { STORY_RUNS = "24", STORY_SEED = "0" } = process.env;
+const { STORY_RUNS = isShort ? "8" : "24", STORY_SEED = "0" } = process.env;
 const command = ["run", "../internal/testkit/storyfacts", "-runs", STORY_RUNS, "-seed", STORY_SEED];
 const runs: readonly Run[] = execFileSync("go", command, { encoding: "utf8", maxBuffer: Infinity })
   .trimEnd()

@@ -11,6 +11,7 @@ import { reach, workingLeader } from "../run/reach";
 import { reduce } from "../run/reducer";
 import { splitVote } from "../run/situation";
 import type { Line } from "../run/story/plot";
+import { isShort } from "../short";
 import { en, enPaxos, inPaxos, zh, zhPaxos } from "./catalogue";
 import { translator } from "./i18n";
 import { storyteller, type ToldStory, tell } from "./story";
@@ -145,7 +146,7 @@ function conditionOf(key: string): readonly string[] {
 }
 
 test("every statement of the card agrees with Go's facts, however the moment is reached", async (t) => {
-  const { STORY_RUNS = "60", STORY_SEED = "0" } = process.env;
+  const { STORY_RUNS = isShort ? "6" : "60", STORY_SEED = "0" } = process.env;
   const command = ["run", "../internal/testkit/storyfacts", "-runs", STORY_RUNS, "-seed", STORY_SEED];
   const go = spawn("go", command, { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { Uint8ArrayReader, Uint8ArrayWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
 
+import { isShort } from "../../short";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import { Random } from "../engine/random";
@@ -196,7 +197,7 @@ test("clutter doesn't count toward the limits, and archives open three levels de
   assert.deepEqual(await listing(archive), ["Ann.zip/r.zip/raft.js", "Ann.zip/r.zip/d.zip tooDeep", "Bo/"]);
 });
 
-test("an archive can't unpack more than it declares, or than the limits allow", async () => {
+test("an archive can't unpack more than it declares, or than the limits allow", { skip: isShort }, async () => {
   const liar = Buffer.from(await zipOf({ "a.js": " ".repeat(5e6) }));
   liar.writeUInt32LE(100, liar.lastIndexOf("PK\x01\x02") + 24);
   assert.deepEqual(await listing(liar), ["a.js damaged"]);

@@ -9,6 +9,7 @@ import test from "node:test";
 import { Past } from "../../run/past";
 import { reduce } from "../../run/reducer";
 import { Chronicle } from "../../run/story/chronicle";
+import { isShort } from "../../short";
 import type { Command, Event, EventOf, Kind, Micros, State } from "../../wire/protocol";
 import { acting } from "../context-fixture";
 import { captionOf, type Prediction } from "./caption";
@@ -160,7 +161,7 @@ async function takeTour(run: Run, seed: number): Promise<void> {
   assert.equal(captionOf(run.state, prediction, words).verdict, prediction?.choice === 2 ? "Right." : "Not quite.");
 }
 
-test("with 200 seeds, every caption is true and no election is repeated", async (t) => {
+test("with any seed, every caption is true and no election is repeated", async (t) => {
   const go = spawn("go", ["run", "../internal/testkit/storyfacts", "-remote"], { stdio: ["pipe", "pipe", "inherit"] });
   t.after(() => go.stdin.end());
   const replies = createInterface({ input: go.stdout })[Symbol.asyncIterator]();
@@ -168,7 +169,7 @@ test("with 200 seeds, every caption is true and no election is repeated", async 
     go.stdin.write(`${JSON.stringify(request)}\n`);
     return JSON.parse((await replies.next()).value);
   };
-  for (let [seed, tours] = [0, 0]; tours < 200; seed++) {
+  for (let [seed, tours] = [0, 0]; tours < (isShort ? 10 : 200); seed++) {
     const run = new Run(seed, ask);
     // A new cluster never gets a seed whose first election has two candidates: see session/opening.go.
     await run.rewind(350_000, 0);
