@@ -12,7 +12,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../static"
 
 main() {
-  local verb=$1 what=$2 name=${3:-*} sources=() file
+  local verb=$1 what=$2 name=${3:-*} sources=() file reporter=spec
   case $verb in
     test)
       while read -r file; do
@@ -22,8 +22,10 @@ main() {
       if ((${#sources[@]} > groups)); then group "${sources[@]}"; else bundle "$what" "${sources[@]}"; fi
       sources=()
       while read -r file; do sources+=("$file"); done < <(find "$out" -name '*.test.mjs' | sort)
+      # A short run lists only its failures.
+      [[ -z ${SHORT:-} ]] || reporter=dot
       # Node would leave a core free, which of two is half the machine. One more than there are fills the time in which tests wait.
-      exec node --enable-source-maps --test --test-concurrency="$(($(getconf _NPROCESSORS_ONLN) + 1))" --test-reporter=spec \
+      exec node --enable-source-maps --test --test-concurrency="$(($(getconf _NPROCESSORS_ONLN) + 1))" --test-reporter="$reporter" \
         ${SHARD:+--test-shard="$SHARD"} ${TESTS:+--test-name-pattern="$TESTS"} "${sources[@]}"
       ;;
     run)

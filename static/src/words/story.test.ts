@@ -145,8 +145,10 @@ function conditionOf(key: string): readonly string[] {
   return group ? [`${{ "story.now": "remark", story: "line" }[group] ?? group} ${name}`] : [];
 }
 
-test("every statement of the card agrees with Go's facts, however the moment is reached", async (t) => {
-  const { STORY_RUNS = isShort ? "6" : "60", STORY_SEED = "0" } = process.env;
+test("every statement of the card agrees with Go's facts, however the moment is reached", {
+  skip: isShort,
+}, async (t) => {
+  const { STORY_RUNS = "60", STORY_SEED = "0" } = process.env;
   const command = ["run", "../internal/testkit/storyfacts", "-runs", STORY_RUNS, "-seed", STORY_SEED];
   const go = spawn("go", command, { stdio: ["ignore", "pipe", "inherit"] });
   t.after(() => go.stdout.destroy());
