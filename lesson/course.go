@@ -1,7 +1,6 @@
 package lesson
 
 import (
-	"embed"
 	"io/fs"
 	"path"
 	"strings"
@@ -9,12 +8,9 @@ import (
 	"raftplayground/internal/process/ondemand"
 )
 
-// sections are the folders of the built-in lessons, in the order of the lessons' page. A new one is named here and below, and holds en.md and
+// sections are the folders of the built-in lessons, in the order of the lessons' page. A new one is named here and in embedded.go, and holds en.md and
 // zh.md with its title and what it is about.
 var sections = []string{"course", "outages", "challenges", "rules"}
-
-//go:embed course outages challenges rules
-var embedded embed.FS
 
 var builtIn = func() fs.FS {
 	if ondemand.Enabled {

@@ -26,7 +26,17 @@ watch() {
 }
 
 serve() {
-  make --no-print-directory --silent dev-program
+  # templ has stopped the previous server, so the page hangs until this one listens. It may start this function many times in a
+  # row while it first reads the files, and the marker keeps the message from repeating.
+  local marker=$TEMPL_DEV_MODE_ROOT/compiling
+  [[ -e $marker ]] || echo "Building and starting the server. The page waits until it is ready."
+  touch "$marker"
+  if ! make --no-print-directory --silent dev-program; then
+    rm "$marker"
+    echo "The server didn't compile. Fix the error above, and save the file to try again." >&2
+    exit 1
+  fi
+  rm "$marker"
   echo "Raft Playground, with live reloading: http://localhost:$PORT/"
   # The server would print its own URL, which bypasses the proxy.
   # shellcheck disable=SC2086 # a list of options

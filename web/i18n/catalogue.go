@@ -5,7 +5,6 @@ package i18n
 
 import (
 	"bytes"
-	"embed"
 	"encoding/json"
 	"fmt"
 	"io/fs"
@@ -20,9 +19,6 @@ import (
 )
 
 //go:generate go run ./corewords
-
-//go:embed locales
-var embedded embed.FS
 
 var locales = func() fs.FS {
 	if ondemand.Enabled {

@@ -1,0 +1,8 @@
+//go:build !dev || js
+
+package i18n
+
+import "embed"
+
+//go:embed locales
+var embedded embed.FS
