@@ -79,6 +79,23 @@ func TestSearchExplainsTheWordsOfExercises(t *testing.T) {
 	}
 }
 
+func TestSearchTakesAnotherServerAsAQuestionAboutClusterSize(t *testing.T) {
+	for question, want := range map[string]bool{
+		"fourth etcd node": true, "ninth node": true, "is a 5th Consul server worth it": true, "第九个节点": true,
+		"the fourth node lost its disk": false,
+	} {
+		found := builtInIndex().search(question, english)
+		top := found[:min(len(found), 3)]
+		if got := slices.ContainsFunc(top, func(f ui.Found) bool { return nameOf(f) == "limits#how-many" }); got != want {
+			t.Errorf("%q finds the step about cluster size: %v, want %v", question, got, want)
+		}
+	}
+	found := builtInIndex().search("ninth database node", english)
+	if !slices.ContainsFunc(found[:min(len(found), 3)], func(f ui.Found) bool { return f.Path == "/ranges" }) {
+		t.Error("a question about another database node doesn't find the page about sharding")
+	}
+}
+
 func TestSearchHasTheSameDocumentsInBothLanguages(t *testing.T) {
 	x := builtInIndex()
 	if !slices.EqualFunc(x.documents[i18n.English], x.documents[i18n.Chinese], func(a, b document) bool { return nameOf(a.Found) == nameOf(b.Found) }) {
