@@ -129,3 +129,11 @@ test("reconnecting clears the notice, and repeats only the latest unconfirmed an
   assert.deepEqual(sent.slice(4), [{ do: "answer", question: 1, option: 2 }]);
   assert.equal(said(sender), undefined);
 });
+
+test("a refused jump is explained in the page's language only", () => {
+  const { sender } = opened();
+  const id = sender.send({ do: "jump", to: "election" }) ?? 0;
+  sender.refused({ kind: "refused", id, code: "impossible", reason: "there is none" });
+  assert.match(said(sender) ?? "", /election/);
+  assert.equal(sender.notice?.detail, undefined);
+});

@@ -114,7 +114,8 @@ export class Sender {
     this.#confirm(id);
     const own = command !== undefined && code === "impossible" ? noSuchMoment(command, this.#words) : undefined;
     const refused = command === undefined || code !== "impossible" ? {} : { refused: command };
-    const detail = frame.cause === undefined || code === "badCommand" ? { detail: reason } : {}; // else the text says it all
+    // The reason is in English, so it is shown only if the translated text doesn't explain the refusal.
+    const detail = (own ?? frame.cause) === undefined || code === "badCommand" ? { detail: reason } : {};
     this.notify({ text: own ?? refusal(frame, this.#words), ...detail, ...refused });
   }
 
