@@ -15,7 +15,7 @@ test("any two logs of a cluster go together", () => {
   }
 });
 
-test("an excerpt goes with the logs of its own cluster only", () => {
+test("an excerpt without a cluster ID joins a report only if they have a server in common", () => {
   const [log] = alone("etcd-json") as [Account];
   const excerpt = (id: string): Account =>
     read(`2026-01-01 10:00:00 I | raft: ${id} became leader at term 3\n`) as Account;
