@@ -7,7 +7,7 @@ import { isRebuilt } from "./elections";
 import type { Entry } from "./fact";
 import { notesOf } from "./notes";
 import type { Scene } from "./scene";
-import { after, is, isCampaign, lookback, margin } from "./scene";
+import { after, is, isCampaign, lookback, margin, withoutOutdated } from "./scene";
 import type { Verdict } from "./symptoms";
 import { failedCampaign, seenFromOutside } from "./symptoms";
 import { clockText, durationText } from "./time";
@@ -39,8 +39,15 @@ function verdictOf(scene: Scene): Verdict {
   if (previous !== undefined && next !== undefined && isRebuilt(previous, next)) {
     return ["rebuilt", [previous.entry], { term: previous.term ?? 0 }];
   }
-  const logged = transfer(scene) ?? stall(scene) ?? resignation(scene) ?? unaware(scene);
-  return logged ?? seenFromOutside(scene) ?? failedCampaign(scene) ?? timeout(scene) ?? unexplained(scene);
+  const logged = transfer(scene) ?? stall(scene) ?? clusterShutdown(scene) ?? resignation(scene) ?? unaware(scene);
+  return (
+    logged ??
+    seenFromOutside(scene) ??
+    steppedDown(scene) ??
+    failedCampaign(scene) ??
+    timeout(scene) ??
+    unexplained(scene)
+  );
 }
 
 const timeOf = ({ stamp }: Entry, log: readonly Entry[], index: number): string => {
@@ -94,8 +101,29 @@ function stall({ own, start, exit, expired }: Scene): Verdict | undefined {
   return [code, [warning, expired, exit], { duration: durationText(warning.fact?.duration ?? 0) }];
 }
 
+/** clusterShutdown applies if every server that has a log was stopped along with the leader, so none could take over. */
+function clusterShutdown({ servers, old, own, exit, next }: Scene): Verdict | undefined {
+  if (exit?.fact?.kind !== "shutdown" || exit.index > (next?.entry.index ?? Infinity)) return undefined;
+  const others = servers.filter((server) => server !== old && server.entries.length > 0);
+  const stops = others.flatMap(({ entries }) => {
+    let i = after(entries, exit.index);
+    while ((entries[i]?.time ?? Infinity) < exit.time + margin) i++;
+    while ((entries[--i]?.time ?? -Infinity) > exit.time - lookback) {
+      const entry = entries[i] as Entry;
+      if (is("start", "shutdown")(entry)) return entry.fact?.kind === "shutdown" ? [entry] : [];
+    }
+    return [];
+  });
+  if (stops.length === 0 || stops.length < others.length) return undefined;
+  // etcd runs on while it tries to transfer leadership, and loses its majority. Quoting that keeps it out of the warnings.
+  const lost = own.find((entry) => entry.index > exit.index && is("quorumLost", "start")(entry));
+  const evidence = [exit, ...stops, lost?.fact?.kind === "quorumLost" ? lost : undefined];
+  return ["clusterShutdown", evidence, { servers: others.map(({ name }) => name) }];
+}
+
 /** resignation covers the cases in which the old leader's own log says why it is out of office. */
-function resignation({ own, exit, next, end, recent, campaign, expired, old }: Scene): Verdict | undefined {
+function resignation(scene: Scene): Verdict | undefined {
+  const { own, exit, next, end, recent, campaign, expired, old } = scene;
   const removal = recent.find((entry) => is("removed")(entry) && old !== undefined && entry.peer === old);
   if (removal !== undefined) return ["removed", [removal, exit]];
   if (exit?.fact === undefined) return undefined;
@@ -113,7 +141,8 @@ function resignation({ own, exit, next, end, recent, campaign, expired, old }: S
     // A running hashicorp/raft leader steps down before any follower times out. etcd checks less often.
     if (exit.time > end + (exit.family === "etcd" ? lookback : 0)) return undefined;
     const isRelated = (entry: Entry): boolean => entry.index < exit.index && entry.time > exit.time - lookback;
-    return ["quorumLost", [...own.filter(is("unreachable")).filter(isRelated).slice(-2), exit]];
+    const failures = withoutOutdated(own.filter(is("unreachable")).filter(isRelated), scene);
+    return ["quorumLost", [...failures.slice(-2), exit]];
   }
   if (exit.time > end + margin) return undefined;
   if (kind === "shutdown" || kind === "crash" || kind === "removed" || kind === "diskError") {
@@ -141,6 +170,14 @@ function unaware(scene: Scene): Verdict | undefined {
   const isNews = exit.fact?.via === "leader" || exit.time > next.entry.time + slackOf(next.entry) + 100;
   if (!isNews) return undefined;
   return ["unaware", [...lostConnections(scene), expired, exit], { time: timeOf(exit, own, exit.index) }];
+}
+
+/** steppedDown covers an etcd leader that left office before the next leader's term, in a log that was cut or filtered. */
+function steppedDown({ old, own, exit, next }: Scene): Verdict | undefined {
+  const line = own.find((entry) => is("lostLeader")(entry) && entry.peer === old);
+  if (line === undefined || (exit !== undefined && exit.index < line.index && !is("role")(exit))) return undefined;
+  const term = Number(/ at term (\d+)/.exec(line.parsed.message)?.[1]);
+  return term < (next?.term ?? Infinity) ? ["steppedDown", [line], { time: timeOf(line, own, line.index) }] : undefined;
 }
 
 function timeout(scene: Scene): Verdict | undefined {

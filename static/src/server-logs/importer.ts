@@ -100,7 +100,7 @@ export class Importer {
       server?.name ?? (parsed.source || this.#names[file] || "log");
     const quoted = new Set<Entry>();
     const changes = [...elections, undefined].flatMap(
-      (next, i) => this.#changeOf(entries, quoted, elections[i - 1], next) ?? [],
+      (next, i) => this.#changeOf(entries, servers, quoted, elections[i - 1], next) ?? [],
     );
     const recognized = uncovered(entries, changes, quoted).concat(uncovered(ownerless, [], quoted));
     const rankOf = ([name]: readonly [string, unknown]): number =>
@@ -139,10 +139,16 @@ export class Importer {
   }
 
   /** It adds the evidence to `quoted`. */
-  #changeOf(entries: readonly Entry[], quoted: Set<Entry>, previous?: Election, next?: Election): Change | undefined {
+  #changeOf(
+    entries: readonly Entry[],
+    servers: readonly Server[],
+    quoted: Set<Entry>,
+    previous?: Election,
+    next?: Election,
+  ): Change | undefined {
     // The line that reports the loss of the first leader belongs to the next change.
     if (previous === undefined && next?.earlier && next.term === undefined) return undefined;
-    const scene = sceneOf(entries, previous, next);
+    const scene = sceneOf(entries, servers, previous, next);
     if (scene === undefined) return undefined;
     const { cause, notes, evidence } = explain(scene);
     for (const entry of evidence) quoted.add(entry);

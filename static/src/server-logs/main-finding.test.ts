@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import type { Account } from "./account";
-import { read, sample } from "./samples";
+import { read, sample, story } from "./samples";
 
 const journal = (...lines: string[]): string => lines.map((line) => `Mar 04 10:20:30 host-a ${line}\n`).join("");
 const follower = "etcd[400]: aaaa000000000001 became follower at term 12";
@@ -92,4 +92,57 @@ test("the level before gRPC's timestamp isn't a server's name", () => {
 test("warnings are in the order of their servers", () => {
   const warnings = read(...sample("etcd-text").reverse())?.clusters[0]?.warnings ?? [];
   assert.deepEqual([...new Set(warnings.map(({ fields }) => fields["server"]))], ["infra1", "infra2", "infra3"]);
+});
+
+/** timed writes an etcd log. Each line starts with its second. */
+const timed = (...lines: string[]): string =>
+  lines.map((line) => `2026-01-01 10:00:${line.replace(" ", ".000 I | ")}\n`).join("");
+const stop = "received terminated signal, shutting down...";
+const follows = (id: string, ...lines: string[]): string => timed(`01 ${id} became follower at term 2`, ...lines);
+const leads = (...lines: string[]): string =>
+  timed("00 newRaft a1 [peers: [a1,b2,c3], term: 1, commit: 0]", "01 a1 became leader at term 2", ...lines);
+
+test("stopping the whole cluster is neither a leader change nor a lost majority", () => {
+  const leader = leads(`30 ${stop}`, "31 a1 stepped down to follower since quorum is not active");
+  const account = read(leader, follows("b2", `29 ${stop}`), follows("c3", `30 ${stop}`));
+  assert.equal(story(account).at(-1), "a1>? ? clusterShutdown");
+  assert.deepEqual([account?.headline.code, account?.finding?.code], ["noChanges", "clusterShutdown"]);
+  // The third server kept running, was back already, or had stopped long before.
+  for (const lines of [[], [`22 ${stop}`, "25 etcd Version: 3.4.16"], [`05 ${stop}`]]) {
+    assert.equal(story(read(leader, follows("b2", `29 ${stop}`), follows("c3", ...lines))).at(-1), "a1>? ? shutdown");
+  }
+});
+
+test("a failure is the main finding, although the logs end with a stop", () => {
+  const leader = leads(
+    "10 a1 stepped down to follower since quorum is not active",
+    "10 a1 became follower at term 2",
+    "12 a1 became leader at term 3",
+    `30 ${stop}`,
+  );
+  assert.equal(read(leader)?.finding?.code, "quorumLost");
+  const all = read(leader, follows("b2", `30 ${stop}`), follows("c3", `30 ${stop}`));
+  assert.deepEqual([all?.headline.fields["n"], all?.finding?.code], [1, "quorumLost"]);
+});
+
+test("a leader that stepped down isn't said to have gone unheard when a filter removed the reason", () => {
+  const logs = sample("etcd-text").map((log) => log.replace(/^(?!.*(?:leader|elect)).*\n/gm, ""));
+  const steppedDown = story(read(...logs)).filter((line) => line.endsWith("steppedDown"));
+  // In the whole logs, these are the changes with the causes quorumLost and higherTerm.
+  assert.deepEqual(
+    steppedDown.map((line) => line.split(" ")[1]),
+    ["7", "11", "16"],
+  );
+});
+
+test("failed connections to a server that has been back for a while aren't evidence", () => {
+  const leader = leads(
+    "21 health check for peer b2 could not connect: connection refused",
+    "30 a1 stepped down to follower since quorum is not active",
+  );
+  const isCited = (second: number): boolean | undefined =>
+    read(leader, follows("b2", `${second} etcd Version: 3.4.16`))
+      ?.clusters[0]?.changes.at(-1)
+      ?.evidence.some(({ text }) => text.includes("refused"));
+  assert.deepEqual([isCited(23), isCited(29)], [false, true]);
 });

@@ -4,7 +4,16 @@ import type { Cause, Change, ClusterAccount, MainFinding, Warning } from "./acco
 
 /** Causes that say nothing went wrong, or nothing at all. */
 const uneventful: readonly Cause[] = ["startup", "alreadyLeader", "unknown", "campaign"];
-const planned: readonly Cause[] = ["transfer", "likelyTransfer", "shutdownTransfer", "raftRestart", "removed"];
+const planned: readonly Cause[] = [
+  "transfer",
+  "likelyTransfer",
+  "shutdownTransfer",
+  "clusterShutdown",
+  "raftRestart",
+  "removed",
+];
+/** Someone asked for these, and logs often end with one. */
+const stops: readonly Cause[] = ["shutdown", "clusterShutdown"];
 
 /** Warnings that matter even in a cluster with a leader, the gravest first. */
 const grave: readonly Warning[] = ["crash", "diskError", "slowDisk", "quorumLost", "lateHeartbeat", "missedTick"];
@@ -30,9 +39,11 @@ const lesser: readonly Warning[] = [
   "other",
 ];
 
-/** The first election after a start replaces no leader. */
+/** The first election after a start replaces no leader, and neither does stopping the cluster for good. */
 export const isLeaderChange = ({ from, to, cause }: Change): boolean =>
-  (from ?? to) !== null && cause.code !== "alreadyLeader" && cause.code !== "startup";
+  (cause.code === "clusterShutdown" ? to : (from ?? to)) !== null &&
+  cause.code !== "alreadyLeader" &&
+  cause.code !== "startup";
 
 /** mainFinding returns null if nothing stands out. With several leader changes, it is the cause of one of them. */
 export function mainFinding(clusters: readonly ClusterAccount[], hasLeader: boolean): MainFinding | null {
@@ -58,11 +69,13 @@ export function mainFinding(clusters: readonly ClusterAccount[], hasLeader: bool
   );
 }
 
-/** commonest returns the latest instance of the most frequent cause. */
+const isStop = ({ cause }: Change): boolean => stops.includes(cause.code);
+
+/** commonest returns the latest instance of the most frequent cause. A stop loses a tie with any other cause. */
 function commonest(changes: readonly Change[]): MainFinding | null {
   const counts = new Map<string, number>();
   let best: MainFinding | null = null;
-  for (const { cause } of changes) {
+  for (const { cause } of [...changes.filter(isStop), ...changes.filter((change) => !isStop(change))]) {
     const count = (counts.get(cause.code) ?? 0) + 1;
     counts.set(cause.code, count);
     if (count >= (counts.get(best?.code ?? "") ?? 0)) best = { group: "cause", ...cause };

@@ -4,11 +4,13 @@ import type { Cause, Note, Phrase } from "./account";
 import { certaintyOf } from "./diagnoses";
 import type { Entry, Server } from "./fact";
 import type { Scene } from "./scene";
-import { is, isCampaign, margin } from "./scene";
+import { is, isCampaign, margin, withoutOutdated } from "./scene";
 import { firstOfEachPeer } from "./symptoms";
 import { durationText } from "./time";
 
 export function notesOf(scene: Scene, cause: Cause): { notes: Phrase<Note>[]; evidence: Entry[] } {
+  // Failed connections and campaigns are a result of stopping the cluster, and say nothing about why it stopped.
+  if (cause === "clusterShutdown") return { notes: [], evidence: [] };
   const { previous, next, old, recent, campaign, start } = scene;
   const notes: Phrase<Note>[] = [];
   const evidence: Entry[] = [];
@@ -39,7 +41,7 @@ export function notesOf(scene: Scene, cause: Cause): { notes: Phrase<Note>[]; ev
     note("hasLeader", { server: entry.server?.name ?? "", peer: entry.peer?.name ?? "" }, entry);
   }
   const isOther = ({ fact, peer }: Entry): boolean => fact?.failure !== undefined && peer !== old;
-  const unreached = isOpen || next === undefined ? firstOfEachPeer(recent.filter(isOther)) : [];
+  const unreached = isOpen || next === undefined ? firstOfEachPeer(withoutOutdated(recent.filter(isOther), scene)) : [];
   if (unreached.length > 0 && cause !== "noMajority") {
     note("unreached", { servers: namesOf(unreached.map(({ peer }) => peer)) }, ...unreached);
   }

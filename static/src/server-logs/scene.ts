@@ -10,6 +10,7 @@ export type Scene = {
   /** Undefined if the logs show no later leader. */
   readonly next: Election | undefined;
   readonly old: Server | undefined;
+  readonly servers: readonly Server[];
   /** The old leader's lines from its election until well after the change. */
   readonly own: readonly Entry[];
   /** The line with which the old leader's log shows it to be out of office. */
@@ -69,7 +70,12 @@ export function after(entries: readonly Entry[], index: number): number {
 }
 
 /** sceneOf returns undefined if there is no next leader and no sign that the previous one was lost. */
-export function sceneOf(all: readonly Entry[], previous?: Election, next?: Election): Scene | undefined {
+export function sceneOf(
+  all: readonly Entry[],
+  servers: readonly Server[],
+  previous?: Election,
+  next?: Election,
+): Scene | undefined {
   const old = previous?.leader;
   // A leader that is known only from the line that reports its loss was in office before that line.
   const isLoss = previous?.earlier === true && previous.term === undefined;
@@ -117,7 +123,13 @@ export function sceneOf(all: readonly Entry[], previous?: Election, next?: Elect
     if (isWarning(entry)) warnings.push(entry);
     if (isSymptom(entry)) symptoms.push(entry);
   }
-  return { previous, next, old, own, exit, recent, campaign, expired, warnings, symptoms, start, end };
+  return { previous, next, old, servers, own, exit, recent, campaign, expired, warnings, symptoms, start, end };
+}
+
+/** withoutOutdated drops the failed connections to a server that had started again well before the change. */
+export function withoutOutdated(failures: readonly Entry[], { recent, start }: Scene): Entry[] {
+  const starts = recent.filter(is("start")).filter(({ time }) => time < start.time - margin);
+  return failures.filter(({ peer, index }) => !starts.some((later) => later.server === peer && later.index > index));
 }
 
 /** campaignOf returns a server's lines since it last had a leader. A campaign that the leader survived is left out. */
