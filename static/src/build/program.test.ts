@@ -73,6 +73,31 @@ test("a file that can't run is refused, at its line if it has one", () => {
   }
 });
 
+test("a syntax error names a stray brace or punctuation mark only if that is the mistake", () => {
+  for (const [source, wanted] of [
+    ["function onStart() {\n}\n}", /has no opening brace/],
+    ["function onStart() {\nif (1) {\n} // end", /closing brace is missing/],
+    ["let role = “leader”;", /`“` isn't ASCII punctuation. Replace it with `"`/],
+    ["let term = 1；", /`；` isn't ASCII punctuation. Replace it with `;`/],
+    ["function onStart() { let x = }", /Unexpected token/],
+    ["function onStart(", /Unexpected token/],
+  ] as const) {
+    const problem = problemOf(source) ?? assert.fail(source);
+    assert.match(headline(problem, translator(en, "en")), wanted);
+    assert.doesNotMatch(headline(problem, translator(zh, "zh")), /\{\w+\}/);
+  }
+});
+
+test("a call says whether the file lacks its handler", () => {
+  const plan = { stage: 1, size: 3, seed: 1, moves: [], calms: false };
+  const actions = [{ at: 0, command: { do: "timeout", server: "S1" } }] as const;
+  for (const source of ["", "function onElectionTimeout() {}", "const onElectionTimeout = (_, {}) => 0;"]) {
+    const { run } = new Service().answer({ do: "replay", source, plan, actions });
+    const call = run?.steps.filter((step) => "handler" in step).find(({ handler }) => handler === "onElectionTimeout");
+    assert.equal(call?.isMissing, source === "");
+  }
+});
+
 test("requests that multiply are a flood", () => {
   const source = edited("const peer = reply.from;", "const peer = reply.from; onHeartbeatTimeout(server);");
   assert.equal(verdictOf(source).problem?.code, "flood");

@@ -171,7 +171,7 @@ export class RunCard extends View {
       items.length === 0 ? nothing : html`<dt>${title}</dt>${items.map((item) => html`<dd>${item}</dd>`)}`;
     const named = inputs.map((value, i) => `${handlers[handler][i]} = ${value}`);
     return html`<div class="call" role="group" aria-label=${t("build.call")} tabindex="0">
-      <button type="button" @click=${() => this.onPick(call, true)}>${prose(t("build.call.title", call))}</button>
+      <button type="button" @click=${() => this.onPick(call, true)}>${prose(call.isMissing ? t("build.call.missing", call) : t("build.call.title", call))}</button>
       <dl>
         ${group("console.log", logs)}
         ${group(t("build.call.effects"), effects.length > 0 ? effects : [t("build.call.nothing")])}

@@ -41,7 +41,7 @@ export function advice(problem: Problem, words: Translator, run?: Replay, plan?:
   const fitsRule =
     problem.kind !== "error" && (causes.length === 0 || (problem.kind === "rule" && !isLagging(problem)));
   const rule = isScripted && fitsRule ? requirement(plan?.scenario, words) : undefined;
-  const kind = problem.code === "exception" ? problem.fields["type"] : problem.code;
+  const kind = problem.code === "exception" ? problem.fields["type"] : (problem.fields["typo"] ?? problem.code);
   const hint = causes.length === 0 || kind === "ReferenceError" ? words.first([`build.advice.${kind}`], {}) : undefined;
   return [...texts, rule, hint].filter((text) => text !== undefined);
 }

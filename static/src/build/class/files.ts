@@ -33,14 +33,18 @@ const handler = new RegExp(`\\b(function|const|let|var)\\s+(${Object.keys(handle
 const codeStart = /^\s*(\/\/|\/\*|["']use strict|(function|const|let|var|class|export)\s)/;
 /** A receipt starts with a label, such as "Name:". */
 const labelStart = /^[^\n=;({:：]{1,40}[:：]/;
+/** A word processor or a browser saved the file in its own format, whatever the file's name says. */
+const documentStart = /^\s*(\{\\rtf|%PDF-|<(!doctype|html|\?xml)\b)/i;
 
 export function contentsOf({ path, text = "", obstacle, isNamed }: Item): Contents {
   if (path.endsWith(gradescopeMetadata)) return { kind: "other" };
   if (obstacle) return { kind: "closed", obstacle };
   const hasHeader = apiHeader.test(text);
   const hasHandlers = hasHeader || handler.test(text);
-  if (isNamed || /\.[cm]?js(\.txt)?$/i.test(path))
-    return text.includes("\0") ? { kind: "closed", obstacle: "notText" } : { kind: hasHandlers ? "code" : "script" };
+  const isScript = isNamed || /\.[cm]?js(\.txt)?$/i.test(path);
+  if (documentStart.test(text) ? isScript || hasHandlers : isScript && text.includes("\0"))
+    return { kind: "closed", obstacle: "notText" };
+  if (isScript) return { kind: hasHandlers ? "code" : "script" };
   if (/\.(rar|7z|tar|tgz|gz|bz2|xz|zst|zipx)$/i.test(path)) return { kind: "closed", obstacle: "notZip" };
   // Some platforms accept code only as .txt.
   if (!hasHandlers) return { kind: "other" };

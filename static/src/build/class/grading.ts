@@ -16,7 +16,7 @@ import { tableView, workView } from "./results";
 import { rosterOf } from "./roster";
 import { Strikes } from "./strikes";
 import { limits, readClass } from "./submissions";
-import { csv, isPending, problemOf, type Row } from "./table";
+import { csv, isPending, problemOf, progressOf, type Row } from "./table";
 
 /** The command's default limit for a file. */
 const timeoutMs = 10 * 60_000;
@@ -222,7 +222,7 @@ export class Grading {
         }`,
       footer:
         (this.#isBusy || rows.length > 0) &&
-        html`<p role="status">${rows.length > 0 ? t("build.class.progress", { done, n: students.length }) : t("build.class.reading")}</p>
+        html`<p role="status">${rows.length > 0 ? progressOf(students, this.#words) : t("build.class.reading")}</p>
         ${rows.length > 0 ? [chooser, button({ label: t("build.class.csv"), press: save, disabled: this.#isBusy }, "main")] : nothing}`,
     });
     document.body.dataset["state"] = this.#isBusy ? "checking" : "done";

@@ -5,7 +5,7 @@ import { html, nothing, type TemplateResult } from "lit-html";
 import type { Translator } from "../../words/i18n";
 import { stages } from "../engine/stages";
 import { prose } from "../reference";
-import { isPending, oneLine, problemOf, type Row } from "./table";
+import { isPending, oneLine, problemInStage, type Row } from "./table";
 
 /** The archive's name is the same in every row. */
 const shortPath = (path: string): string => oneLine(path.replace(/^[^/]*\.zip\//i, ""));
@@ -28,7 +28,7 @@ export function tableView(
   const hasIDs = students.some(({ id }) => id);
   const line = (row: Row): TemplateResult => {
     const { name, id, grade, versions } = row;
-    const [problem, path] = [problemOf(row, words), shortPath(row.path)];
+    const [problem, path] = [problemInStage(row, words), shortPath(row.path)];
     return html`<tr aria-current=${row === selected ? "true" : nothing} @click=${() => select(row)}>
       <th scope="row"><button type="button">${oneLine(name) || path}</button></th>
       ${hasIDs ? html`<td class="id">${oneLine(id)}</td>` : nothing}
@@ -46,8 +46,9 @@ export function tableView(
     </table></div>`;
 }
 
-export function workView({ path, files, code }: Row, editor: HTMLElement, { t }: Translator): TemplateResult {
+export function workView({ path, files, code, versions }: Row, editor: HTMLElement, { t }: Translator): TemplateResult {
   return html`<div class="work"><h3>${shortPath(path)}</h3>
+    ${versions.length > 0 && code !== undefined ? html`<div>${t("build.class.chosen")}</div>` : nothing}
     ${files.length > 1 || code === undefined ? pathList(t("build.class.handedIn", { n: files.length }), files, code === undefined) : nothing}
     ${code === undefined ? nothing : editor}</div>`;
 }

@@ -1,7 +1,7 @@
 // The rows of a class's results, before anything is graded.
 
 import { type Item, isAccessory } from "./files";
-import type { Person } from "./names";
+import { type Person, personOnReceipt } from "./names";
 import { type ClassFile, divide, type Owner } from "./students";
 
 export type Entry = Person & {
@@ -34,7 +34,7 @@ export function rosterOf(items: readonly Item[]): Roster {
     const all = owner.parts.flatMap(({ files }) => files);
     const candidates = candidatesOf(owner);
     const [best, ...others] = candidates;
-    const entry = best ? entryOf(best) : emptyEntry(owner, all);
+    const entry = best ? entryOf(best) : emptyEntry(owner);
     const [files, versions] = [all.map(({ path }) => path), others.map(({ path }) => path)];
     for (const { name, id } of owner.people) students.push({ ...entry, name, id, files, versions });
     for (const file of [...candidates, ...all.filter(({ isNamed }) => isNamed)]) checked.add(file);
@@ -55,9 +55,13 @@ function entryOf({ path, index, kind, text, obstacle: known }: ClassFile): Entry
   return { name: "", id: "", path, index, obstacle, about: baseOf(path), files: [path], versions: [] };
 }
 
-function emptyEntry({ parts, people }: Owner, files: readonly ClassFile[]): Entry {
+function emptyEntry({ parts, people }: Owner): Entry {
+  // The platform wrote the receipts, so they aren't what the student handed in.
+  const own = parts.filter(({ label, files }) => !personOnReceipt(label, files[0]?.text));
+  const files = own.flatMap((part) => part.files);
   const names = files.slice(0, 4).map(({ path }, i) => (i < 3 ? baseOf(path) : "…"));
-  const [path, obstacle] = [parts[0]?.path ?? people[0]?.name ?? "", files.length > 0 ? "noHandlers" : "noCode"];
+  const path = (own[0] ?? parts[0])?.path ?? people[0]?.name ?? "";
+  const obstacle = files.length > 0 ? "noHandlers" : "noCode";
   return { name: "", id: "", path, index: -1, obstacle, about: names.join(", "), files: [], versions: [] };
 }
 

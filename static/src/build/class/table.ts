@@ -27,6 +27,19 @@ export function problemOf({ obstacle, about, grade, failure }: Row, words: Trans
   return oneLine(line ? words.t("build.atLine", { line, text }) : text, 500);
 }
 
+/** Next to "Stage passed: 3", a problem without its stage reads as a fault in stage 3. */
+export function problemInStage(row: Row, words: Translator): string {
+  const [problem, passed] = [problemOf(row, words), row.grade?.passed];
+  return problem && passed ? words.t("build.class.fails", { next: passed + 1, problem }) : problem;
+}
+
+export function progressOf(students: readonly Row[], { t }: Translator): string {
+  const done = students.filter((row) => !isPending(row));
+  const ungraded = done.filter(({ grade }) => grade === undefined).length;
+  const counts = { done: done.length, n: students.length, ungraded };
+  return ungraded > 0 ? t("build.class.progress.ungraded", counts) : t("build.class.progress", counts);
+}
+
 /** See Line in internal/text/usertext. */
 export function oneLine(text: string, most = 1000): string {
   const plain = text

@@ -39,6 +39,7 @@ export function headlineKeys({ kind, code, fields, isTopLevel }: Problem): reado
   const key = `build.${kind}.${code}`;
   return [
     ...(isTopLevel ? [`${key}.topLevel`] : []),
+    ...(fields["typo"] ? [`${key}.${fields["typo"]}`] : []),
     // The judge may compare a server with its own past.
     fields["server"] === fields["other"] ? `${key}.self` : key,
     key,

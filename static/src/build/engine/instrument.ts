@@ -5,7 +5,7 @@ import { type AnyNode, parse } from "acorn";
 import { fullAncestor } from "acorn-walk";
 import MagicString from "magic-string";
 
-import { failure } from "./failure";
+import { type Fields, failure } from "./failure";
 
 /** The function that the rewritten code calls with a line number. It returns its second argument. */
 export const marker = "__line";
@@ -57,12 +57,34 @@ function isUnsupported(node: AnyNode): boolean {
 }
 
 /** Modules are strict, and reject a function that is declared twice, where a script would silently use the last one. */
+const options = { ecmaVersion: "latest", sourceType: "module", locations: true, allowHashBang: false } as const;
+
 export function parseStrictly(source: string): AnyNode {
   try {
-    return parse(source, { ecmaVersion: "latest", sourceType: "module", locations: true, allowHashBang: false });
+    return parse(source, options);
   } catch (error) {
-    const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
-    const fields = { message: message.replace(/ \(\d+:\d+\)$/, "") };
+    const { message, loc, pos } = error as Error & { readonly loc?: { readonly line: number }; readonly pos?: number };
+    const fields = { message: message.replace(/ \(\d+:\d+\)$/, ""), ...(pos !== undefined && typoAt(source, pos)) };
     throw failure({ kind: "error", code: "syntax", fields, line: loc?.line ?? 1 });
+  }
+}
+
+/** What word processors and Chinese input methods type, and what the code needs instead. */
+const [lookalikes, plain] = ["“”‘’，；：（）！。", `""'',;:()!.`];
+
+/** Names the common mistakes for which the parser only says "Unexpected". */
+function typoAt(source: string, position: number): Fields {
+  const [before, found] = [source.slice(0, position), source[position]];
+  if (found === undefined) return parses(`${before}\n}`) ? { typo: "missingBrace" } : {};
+  if (found === "}") return parses(before) ? { typo: "extraBrace" } : {};
+  const right = plain[lookalikes.indexOf(found)];
+  return right ? { typo: "lookalike", found, right } : {};
+}
+
+function parses(source: string): boolean {
+  try {
+    return Boolean(parse(source, options));
+  } catch {
+    return false;
   }
 }

@@ -44,6 +44,8 @@ export type Call = Output & {
   readonly state: string[];
   /** Changes that the picture doesn't show, but that often cause a failure later. */
   readonly bookkeeping: Partial<Record<"votedFor" | "nextIndex" | "matchIndex", string>>;
+  /** Whether the file doesn't define the handler. */
+  isMissing?: boolean;
   /** Whether it granted the vote or accepted the entries, if it replied. */
   agrees?: boolean | undefined;
   /** If it overwrote entries in the middle of its log, the first index after them. */
@@ -129,6 +131,7 @@ export class Recorder {
   end(server: Replica, input: unknown, request: Body | undefined): void {
     const call = this.#call as Call;
     this.#call = undefined;
+    call.isMissing = server.lacks(call.handler);
     const { sends, applies, reply, resetsTimer, saves } = server.effects;
     const fields = printed(server.memory, this.#before);
     this.#fields.set(server, fields);

@@ -131,6 +131,10 @@ export class Replica {
     return this.#disk;
   }
 
+  lacks(handler: Handler): boolean {
+    return this.#instance?.[handler] === false;
+  }
+
   call(handler: Handler, input: unknown, request: Body | undefined): void {
     this.effects = noEffects();
     const received = handler === "onAppendEntries" ? ((input as Body).entries?.length ?? 0) : 0;
