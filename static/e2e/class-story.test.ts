@@ -105,3 +105,51 @@ test("on a phone, answering doesn't resize the story, and the results leave room
   const [bar, hide] = [await page.locator("pg-class").boundingBox(), await page.locator(".room .fold").boundingBox()];
   assert.ok(bar && hide && hide.y + hide.height <= bar.y + bar.height, JSON.stringify([bar, hide]));
 });
+
+for (const viewport of [
+  { width: 844, height: 340 },
+  { width: 360, height: 560 },
+]) {
+  test(`at ${viewport.width}x${viewport.height}, the whole story stays on the screen during a question`, async (stage) => {
+    const { page: teacher } = await stage.visit(`${stage.program.url}/class`, projector);
+    const { page } = await stage.visit(await present(teacher, stage), { ...phone, viewport });
+    const assertFits = async (): Promise<void> => {
+      for (const part of [page.locator(".class-story iframe"), story(page).locator("#player .picture")]) {
+        const box = await part.boundingBox();
+        assert.ok(box && box.height >= 150 && box.y + box.height <= viewport.height, JSON.stringify(box));
+      }
+    };
+    await caption(page).waitFor();
+    await command(teacher, { do: "ask", question });
+    await page.getByRole("button", { name: "It is committed" }).tap();
+    await page.getByText(words("ui.class.chosen")).waitFor();
+    await assertFits();
+    const chosen = page.locator(".question [aria-pressed=true]");
+    assert.doesNotMatch(await chosen.evaluate((chip) => getComputedStyle(chip, "::before").content), /✓/);
+    await command(teacher, { do: "close" });
+    await page.getByText(words("ui.class.verdict.wrong")).waitFor();
+    await assertFits();
+    await press(teacher, "ui.class.story.stop");
+    await page.locator(".question .result").first().waitFor();
+  });
+}
+
+test("doing anything else cancels the first press on the button that ends the class", async (stage) => {
+  const { page } = await stage.visit(`${stage.program.url}/class`, projector);
+  await present(page, stage);
+  const confirm = page.getByRole("button", { name: words("ui.class.end.sure") });
+  for (const other of [
+    () => page.keyboard.press("Escape"),
+    () => story(page).locator("h1").click(),
+    () => press(page, "ui.class.story.stop"),
+  ]) {
+    await press(page, "ui.class.end");
+    await confirm.waitFor();
+    await other();
+    await confirm.waitFor({ state: "detached" });
+  }
+  await page.locator(".class-story").waitFor({ state: "detached" });
+  await press(page, "ui.class.end");
+  await page.keyboard.press("Enter");
+  await page.locator(".room strong", { hasText: words("ui.class.over") }).waitFor();
+});

@@ -58,6 +58,12 @@ export class ClassBar extends View {
   /** Whether ending the class was asked for once. */
   #ending = false;
 
+  constructor() {
+    super();
+    // A click in a story's frame only blurs the window.
+    for (const type of ["click", "keyup", "blur"]) addEventListener(type, (event) => this.#cancelEnd(event));
+  }
+
   protected override inputs({ room, words, control, status, course }: Model): readonly unknown[] {
     return [room, words, control, status, course?.step, course?.card];
   }
@@ -106,7 +112,7 @@ export class ClassBar extends View {
         <span class="gap"></span>
         ${room.story && chip({ label: t("ui.class.story.stop"), look: "small", press: () => this.#story.stop() })}
         <button class="chip small" type="button" aria-pressed=${String(large)} @click=${() => this.#turn()}>${t("ui.class.large")}</button>
-        <button class="chip small" type="button" @click=${() => this.#end()}>${t(this.#ending ? "ui.class.end.sure" : "ui.class.end")}</button>
+        <button class="chip small end-class" type="button" @click=${() => this.#end()}>${t(this.#ending ? "ui.class.end.sure" : "ui.class.end")}</button>
       </div>
       ${this.#elsewhere(room, model)}
     `;
@@ -143,6 +149,15 @@ export class ClassBar extends View {
   #end(): void {
     if (this.#ending) this.#send({ do: "dismiss" });
     this.#ending = !this.#ending;
+    this.again();
+  }
+
+  /** Anything but a second press means no. Otherwise one stray click would end the class much later. */
+  #cancelEnd(event: Event): void {
+    const isOnButton = event.target instanceof Element && event.target.matches(".end-class");
+    const isEscape = event instanceof KeyboardEvent && event.key === "Escape";
+    if (!this.#ending || (isOnButton && !isEscape)) return;
+    this.#ending = false;
     this.again();
   }
 
@@ -213,7 +228,8 @@ export class ClassBar extends View {
     const own = question.answer;
     const stage = `${question.id} ${question.open}`;
     // A phone has room for the question or for a lesson's card or a story. Those stay, unless the teacher is waiting for an answer.
-    const startsFolded = (lesson !== undefined || showsStory(model)) && (question.open ? control && question.lesson !== undefined : matchMedia("(max-width: 699px)").matches);
+    const isPhone = matchMedia("(max-width: 699px)").matches || (showsStory(model) && matchMedia("(max-height: 520px)").matches);
+    const startsFolded = (lesson !== undefined || showsStory(model)) && (question.open ? control && question.lesson !== undefined : isPhone);
     const folded = startsFolded !== (this.#toggled === stage);
     const toggle = (): void => {
       this.#toggled = this.#toggled === stage ? undefined : stage;
