@@ -97,7 +97,7 @@ test("a lesson that was changed or taken away meanwhile says so, and keeps what 
     const second = await Playground.start(...flags);
     const changed = await visit(second.url + pathname);
     const said = changed.page.locator("pg-player .changed");
-    await said.filter({ hasText: words("ui.player.changed", { steps: "One of three is down" }) }).waitFor();
+    await said.filter({ hasText: "The author has edited 1 step since you started." }).waitFor();
     assert.equal(await said.locator("a").count(), 0, "this page has the new text");
     await changed.page.locator('pg-player .card[data-kind="result"]').waitFor();
     await noViolations(changed.page, "on the page of a lesson that was changed");

@@ -4,8 +4,8 @@ import type { Course } from "./course";
 import type { Lesson, Step } from "./lesson";
 
 export type Changes = {
-  /** The titles of the steps that were edited or added. */
-  readonly steps: readonly string[];
+  /** How many steps were edited or added. Their titles would fill a phone's card. */
+  readonly edited: number;
   /** How many steps were removed. */
   readonly removed: number;
   /** Whether this page still shows the old text. */
@@ -17,7 +17,7 @@ export function changesOf({ steps }: Lesson, { changed = {} }: Course): Changes 
   if (now.length === 0) return undefined;
   const shown = (id: string): Step | undefined => steps.find((step) => step.id === id);
   return {
-    steps: now.flatMap(([id, print]) => (print === "" ? [] : [shown(id)?.title ?? id])),
+    edited: now.filter(([, print]) => print !== "").length,
     removed: now.filter(([, print]) => print === "").length,
     stale: now.some(([id, print]) => (shown(id)?.print ?? "") !== print),
   };

@@ -658,12 +658,12 @@ function gone({ title }: Lesson, { words: { t } }: Model): TemplateResult {
   });
 }
 
-function changeNotice(lesson: Lesson, course: Course, { words: { t, list } }: Model): TemplateResult | typeof nothing {
+function changeNotice(lesson: Lesson, course: Course, { words: { t } }: Model): TemplateResult | typeof nothing {
   if (course.gone === true) return html`<p class="aside changed">${t("ui.player.gone")}</p>`;
   const changes = changesOf(lesson, course);
   if (changes === undefined) return nothing;
   return html`<p class="aside changed">
-    ${changes.steps.length === 0 ? nothing : t("ui.player.changed", { steps: list(changes.steps) })}
+    ${changes.edited === 0 ? nothing : t("ui.player.changed", { n: changes.edited })}
     ${changes.removed === 0 ? nothing : t("ui.player.removed", { n: changes.removed })} ${t("ui.player.stillCounts")}
     ${changes.stale ? html`<a href="">${t("ui.player.reload")}</a>` : nothing}
   </p>`;
