@@ -139,6 +139,30 @@ test("a story shown to a class starts at its first chapter, and the teacher move
   await phone.locator(".class-story").waitFor({ state: "detached" });
 });
 
+test("closing a figure's Embed returns to Teach, unless the story was opened for editing", async (stage) => {
+  const { page } = await stage.visit(urlOf(stage, "/teaching"), { ...calm, viewport: { width: 1366, height: 650 } });
+  const embed = page.getByRole("group", { name: "A forgotten vote" }).getByText("Embed");
+  const tab = (name: string) => page.locator(`dialog[open] [data-act=${name}]`).click();
+  await embed.click();
+  await page.frameLocator("pg-embed iframe").locator(caption).waitFor();
+  const preview = await page.locator("pg-embed iframe").boundingBox();
+  const dialog = await page.locator("pg-embed dialog").boundingBox();
+  assert.ok(preview && dialog && preview.y + preview.height <= dialog.y + dialog.height, "the preview is cut off");
+  await tab("export");
+  await page.getByRole("button", { name: "PNG" }).waitFor();
+  await page.keyboard.press("Escape");
+  await page.waitForURL(/\/teaching$/);
+
+  await embed.click();
+  await tab("story");
+  await page.locator("pg-share [name=title]").waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator("pg-share form").waitFor({ state: "detached" });
+  await page.getByRole("button", { name: words("ui.share"), exact: true }).click();
+  await page.locator("pg-share [name=title]").waitFor();
+  assert.match(page.url(), /#story=fail-durableVote$/);
+});
+
 test("Teach's figures can be downloaded, embedded and shown, and a question leaves the story in place", async (stage) => {
   const { page } = await stage.visit(urlOf(stage, "/teaching"), calm);
   assert.equal(await page.locator(".story-tile .art > svg").count(), 14);

@@ -6,6 +6,7 @@ import "./deferred"; // all that is there already stays in its files: see static
 import type { Boot } from "../page/boot";
 import { EmbedDialog } from "../views/share/embed-dialog";
 import { ShareDialog } from "../views/share/share-dialog";
+import { returnOnClose } from "../views/share/way-back";
 
 /** define gives the dialogs their classes and their style; it tells whether that was new. */
 export function define(boot: Boot): boolean {
@@ -13,6 +14,7 @@ export function define(boot: Boot): boolean {
   if (customElements.get("pg-share") !== undefined) return false;
   customElements.define("pg-share", ShareDialog);
   customElements.define("pg-embed", EmbedDialog);
+  returnOnClose();
   const style = document.querySelector<HTMLElement>("pg-share")?.dataset["style"];
   if (style !== undefined) {
     const link = document.createElement("link");
