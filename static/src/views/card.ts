@@ -3,11 +3,14 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 // A double click acts once on every card: its first half may have put another button under the mouse.
+// So does a double tap on the playground's cards, where the next button can be "Crash" or skip a caption.
 globalThis.document?.addEventListener(
   "click",
   (click) => {
-    const isSecond = click.detail > 0 && click.detail % 2 === 0 && (click as PointerEvent).pointerType !== "touch";
-    if (!isSecond || !(click.target as Element).closest(".press, .card button")) return;
+    const isSecond = click.detail > 0 && click.detail % 2 === 0;
+    const buttons =
+      (click as PointerEvent).pointerType === "touch" ? "pg-tour .press, pg-next .press" : ".press, .card button";
+    if (!isSecond || !(click.target as Element).closest(buttons)) return;
     click.preventDefault();
     click.stopPropagation();
   },
