@@ -3,8 +3,8 @@
 
 import type { Panel } from "../browser/panels";
 import type { Opening } from "../commands/intent";
-import type { backfill } from "../run/backfill";
 import type { Past, Recorded } from "../run/past";
+import type { Chronicle } from "../run/story/chronicle";
 import type { Model } from "../views/model";
 import type { View } from "../views/view";
 import type { Room } from "../wire/class";
@@ -43,7 +43,7 @@ type Deferred = {
   readonly open: (views: readonly View[], asked: Opening, read: Read) => void;
   readonly explain: (views: readonly View[], language: string) => Promise<Model["marked"]>;
   readonly readBy: typeof readBy;
-  readonly backfill: typeof backfill;
+  readonly backfill: typeof Chronicle.backfill;
   readonly storyteller: typeof storyteller;
 };
 
@@ -133,7 +133,7 @@ export class LazyScripts {
     if (past.firstSeq === this.#backfilled) return;
     this.#backfilled = past.firstSeq;
     this.#fetch()
-      .then(({ backfill, readBy }) => backfill(past, readBy(this.#boot.stream)))
+      .then(({ backfill, readBy }) => backfill(past, readBy(this.#boot.stream), this.#boot.control))
       .then(
         (found) => found && this.#loop.wake(),
         () => (this.#backfilled = undefined), // whatever needs it next tries again

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import type { Event } from "../wire/protocol";
-import { backfill, eventsPerSlice } from "./backfill";
+import { backfill, eventsPerSlice, longestOwnRun } from "./backfill";
 import { server, state } from "./fixtures";
 import { eventsKept, Past } from "./past";
 import { reduce } from "./reducer";
@@ -71,6 +71,23 @@ test("nothing is asked for if nothing is missing, or more than is kept", async (
   const never = async (): Promise<string> => assert.fail("asked");
   assert.equal(await backfill(new Past(base, 0), never), false);
   assert.equal(await backfill(new Past({ ...base, now: 9 }, eventsKept + 1), never), false);
+  assert.equal(await backfill(new Past({ ...base, now: 9 }, longestOwnRun + 1), never, { isOwn: true }), false);
+});
+
+test("the owner of a run that is longer than a past gets its latest events and its whole story, once", async () => {
+  const length = eventsKept + 1000;
+  const long = Array.from({ length }, (_, i): Event => {
+    const when = { seq: i + 1, at: i + 1, server: "S2" };
+    return i === 0 ? { ...when, kind: "frozen" } : { ...when, server: "S1", kind: "term", from: i - 1, to: i };
+  });
+  const end = long.reduce(reduce, base);
+  const past = new Past(end, length);
+  assert.ok(await Chronicle.backfill(past, told({ ...whole, events: long.map((event) => JSON.stringify(event)).join("\n") }), true));
+  assert.ok(past.lastSeq - past.firstSeq + 1 >= eventsKept);
+  assert.deepEqual([past.whole, past.event(1)], [false, undefined]);
+  assert.equal(Chronicle.of(past).storyAfter(length, end).lines[0]?.event.kind, "frozen");
+  past.resume(past.stateAfter(length - 500), length - 500, false);
+  assert.equal(await backfill(past, async () => assert.fail("asked again after an undo"), { isOwn: true }), false);
 });
 
 test("a long run is read in slices, along with its story", async (t) => {

@@ -4,24 +4,35 @@ import { checked, number, record } from "../wire/json";
 import type { Of } from "../wire/json";
 import { isState, parseEvents } from "../wire/protocol";
 import type { Read } from "../wire/request";
-import { Past } from "./past";
+import { eventsKept, Past } from "./past";
 
 /** A long run is read this many events at a time, so that the page keeps drawing. */
 export const eventsPerSlice = 500;
 
-/** backfill puts the beginning of the run before a past that does not have it, unless the whole is more
- *  than a past keeps, or can't be had. It tells whether anything has changed. `onSlice` sees the beginning as it grows. */
-export async function backfill(past: Past, read: Read, onSlice?: (beginning: Past) => void): Promise<boolean> {
+/** The longest run that its owner's page reads from the start. A whole class of viewers would be too much for the server. */
+export const longestOwnRun = 4 * eventsKept;
+
+type Options = {
+  /** Sees the beginning as it grows. */
+  readonly onSlice?: (beginning: Past) => void;
+  readonly isOwn?: boolean;
+};
+
+/** backfill puts the earlier events of the run before a past that lacks them, as many as a past keeps, unless the run is too
+ *  long or can't be read. It reports whether anything has changed. */
+export async function backfill(past: Past, read: Read, options: Options = {}): Promise<boolean> {
   if (past.known !== undefined) {
     const told = parseEvents((await read(`events?after=${past.known}`)) ?? "") ?? [];
     const between = told.filter(({ seq }) => seq < past.firstSeq);
     if (past.bridge(between)) {
       // After two quick jumps, the part that was known may itself lack the beginning.
-      await backfill(past, read, onSlice);
+      await backfill(past, read, options);
       return true;
     }
   }
-  if (past.whole || past.tooLong) return false;
+  // A past that has dropped its oldest events would only drop them again, even after an undo has shortened it.
+  const hasRoom = past.lastSeq - past.firstSeq < eventsKept / 2;
+  if (past.whole || (past.tooLong && !(options.isOwn && hasRoom && past.lastSeq <= longestOwnRun))) return false;
   const start = await readStart(read);
   const missing = past.firstSeq - 1 - (start?.seq ?? Infinity);
   if (start === undefined || missing < 0) return false;
@@ -32,9 +43,9 @@ export async function backfill(past: Past, read: Read, onSlice?: (beginning: Pas
     if (past.firstSeq !== start.seq + missing + 1) return false; // the page has moved elsewhere meanwhile
     const events = parseEvents(lines.slice(i, i + eventsPerSlice).join("\n")) ?? [];
     beginning.extend(events.filter(({ seq }) => seq > start.seq && seq < past.firstSeq));
-    onSlice?.(beginning);
+    options.onSlice?.(beginning);
   }
-  return past.precede(beginning);
+  return past.precede(beginning, start.seq + 1);
 }
 
 const start = record({ seq: number, state: isState });

@@ -159,10 +159,10 @@ export class Past {
   }
 
   /** precede puts the beginning of the run before this past, if it leads to where this past begins. Otherwise it changes
-   *  nothing and returns false. */
-  precede(beginning: Past): boolean {
+   *  nothing and returns false. `begins` is the seq of the run's first event, which a long beginning has dropped. */
+  precede(beginning: Past, begins = beginning.firstSeq): boolean {
     if (!this.#joinTo(beginning.copy())) return false;
-    this.#begins = beginning.firstSeq;
+    this.#begins = begins;
     return true;
   }
 

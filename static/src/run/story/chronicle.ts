@@ -48,12 +48,13 @@ export class Chronicle {
   }
 
   /** Backfills a past and reads each slice as it arrives. Reading a long run at once would stall a frame. */
-  static async backfill(past: Past, read: Read): Promise<boolean> {
+  static async backfill(past: Past, read: Read, isOwn = false): Promise<boolean> {
     let chronicle: Chronicle | undefined;
-    const found = await backfill(past, read, (beginning) => {
+    const onSlice = (beginning: Past): void => {
       chronicle ??= new Chronicle(beginning);
       chronicle.#read(beginning.lastSeq);
-    });
+    };
+    const found = await backfill(past, read, { onSlice, isOwn });
     if (found && chronicle) {
       [chronicle.#past, chronicle.#lineage] = [past, past.lineage];
       prepared.set(past, chronicle);
