@@ -33,6 +33,17 @@ test("a running clock is silent, and a key that changes nothing doesn't end the 
   await slider.and(page.locator('[aria-valuetext$="ms"]:not([aria-valuenow])')).waitFor();
 });
 
+test("a key that ends the tour says so, and how to return", async ({ visit }) => {
+  const { page } = await visit();
+  await page.locator("pg-tour .main").press("Enter");
+  await said(page, /is the leader/).waitFor();
+  await page.keyboard.press("k");
+  const left = page.locator("[aria-live]", { hasText: words("ui.tour.left") });
+  await left.waitFor();
+  await page.getByRole("button", { name: words("ui.tour.resume") }).press("Enter");
+  await left.waitFor({ state: "detached" });
+});
+
 test("Enter alone goes through a question and its scene, and timers are in words", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/lessons/election`);
   const learner = new Learner(page);

@@ -17,8 +17,13 @@ const place = "announcements";
 /** Like the tour's card, these lesson cards say all that there is to say. */
 const lessonText = "body:not(.trace) pg-player .card:not([data-kind=running], [data-kind=task], [data-kind=exploring])";
 
+/** Leaving the tour moves the focus, and a screen reader drops what it is saying when that happens. */
+const focusMovesMs = 250;
+
 export class Announcements extends View {
   #text = "";
+  /** Has a live region of its own, because the news about the action that ended the tour would replace it. */
+  #tourText = "";
   #voice: Promise<void> | undefined;
   /** The last event that a card has covered. It would be old news when the clock runs again. */
   #covered: number | undefined;
@@ -30,7 +35,9 @@ export class Announcements extends View {
   );
 
   override draw(model: Model): void {
+    const wasOnTour = this.model?.tour === "on";
     super.draw(model);
+    if (wasOnTour !== (model.tour === "on")) setTimeout(() => this.#sayTourEnded(), focusMovesMs);
     // Only the tour and lessons have cards that speak, so other visitors don't download that script.
     if (model.tour === "on" || model.lesson)
       this.#voice ??= import("../card-voice").then(({ voiceCards }) => voiceCards(model.words), () => undefined);
@@ -52,6 +59,7 @@ export class Announcements extends View {
     const label = t("ui.announce.pause");
     return html`
       <p class="unseen" aria-live="polite" aria-atomic="true" data-testid="announced">${this.#text}</p>
+      <p class="unseen" aria-live="polite">${this.#tourText}</p>
       <button class="chip small" type="button" aria-pressed=${paused ? "true" : "false"} title=${t(paused ? "ui.announce.paused" : "ui.announce.what")}
         @click=${() => this.#turn()}>${label}</button>
     `;
@@ -61,6 +69,11 @@ export class Announcements extends View {
     const paused = !this.#announcer.paused;
     this.#announcer.pause(paused);
     remember(place, paused ? "paused" : "on");
+    this.again();
+  }
+
+  #sayTourEnded(): void {
+    this.#tourText = this.model?.tour === "left" ? this.model.words.t("ui.tour.left") : "";
     this.again();
   }
 
