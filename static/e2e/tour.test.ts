@@ -32,12 +32,15 @@ async function advance(v: Visit, move: number): Promise<void> {
 
 for (const [width, height, lang] of [
   [1280, 720, "en"],
-  [360, 640, "en"],
+  [360, 560, "en"],
   [360, 640, "zh"],
 ] as const) {
   test(`Enter walks the tour, and the button stays in place (${width}, ${lang})`, async ({ program, visit }) => {
     const v = await visit(`${program.url}/?lang=${lang}`, { viewport: { width, height }, reducedMotion: "reduce" });
     await slowDown(v);
+    assert.ok(
+      await v.page.locator("pg-tour .body").evaluate((body) => parseFloat(getComputedStyle(body).fontSize) >= 15),
+    );
     const place = await v.page.locator("pg-tour .go").boundingBox();
     for (let move = 1; move <= 9; move++) {
       await advance(v, move);
@@ -84,8 +87,30 @@ test("the tour survives Play, a double click, a reload, Back and a detour", asyn
 
   await v.button("ui.tour.explore").click();
   await v.button("ui.undo.crash").waitFor();
+  assert.equal(await v.button("ui.undo.original").count(), 0, "the tour's own branches aren't announced");
+  await v.button("ui.undo.crash").click();
+  await v.button("ui.undo.original").click();
+  await v.page.locator("pg-ring .server.crashed").waitFor();
+  await v.button("ui.undo.original").waitFor({ state: "detached" });
   await v.page.locator("[data-take-tour]").dispatchEvent("click");
   await main(v).getByText(words("ui.tour.button.elect")).waitFor();
+});
+
+test("a double tap acts once, on the tour and after it", async ({ visit }) => {
+  const v = await visit(undefined, { viewport: { width: 360, height: 560 }, hasTouch: true });
+  await slowDown(v);
+  /** Whether the second tap reaches a button. Real taps would count as a pair only if the machine is fast enough. */
+  const hears = (button: Locator): Promise<boolean> =>
+    button.evaluate((one) => {
+      let isHeard = false;
+      one.addEventListener("click", () => (isHeard = true), { once: true });
+      one.dispatchEvent(new PointerEvent("click", { bubbles: true, detail: 2, pointerType: "touch" }));
+      return isHeard;
+    });
+  await advance(v, 1);
+  assert.equal(await hears(main(v)), false);
+  await v.button("ui.tour.explore").tap();
+  assert.equal(await hears(v.page.locator('pg-next [data-step="crash"]')), false);
 });
 
 test("a tour that is left alone pauses, and goes on with the next click", async ({ visit }) => {

@@ -31,6 +31,8 @@ export type Model = Context & {
   readonly outline?: Outline | undefined;
   /** Whether the visitor is on the tour, or has left it and can return. */
   readonly tour?: "on" | "left";
+  /** The branch on which the tour was finished or left. */
+  readonly tourBranch?: number | undefined;
   /** What a jump goes to. */
   readonly landmark: Landmark;
   /** Why there is no line, as the code of a refusal, if that is known. */

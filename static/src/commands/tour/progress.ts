@@ -10,6 +10,8 @@ const isProgress = record(
     seed: number,
     /** The visitor has finished or left the tour. */
     isOver: flag,
+    /** The branch on which the tour was last shown. Each Back starts a new one. */
+    branch: number,
     bookmark: record({ branch: number, at: number, actions: number }),
     prediction: record({ choice: number, old: text }),
   },

@@ -59,7 +59,8 @@ export class Tour extends View {
       else this.#checked = bookmarkOf(state, travel.branch ?? 1);
     }
     if (this.#isOn) return { ...model, tour: "on", outline: made > 1 ? outline : undefined };
-    return this.#progress.bookmark ? { ...model, tour: "left" } : model;
+    const { bookmark, branch } = this.#progress;
+    return { ...model, tourBranch: branch, ...(bookmark && { tour: "left" }) };
   }
 
   #begins({ state, pace, travel }: Model): boolean {
@@ -99,8 +100,8 @@ export class Tour extends View {
     this.do({ do: "pause" });
   }
 
-  protected override inputs({ tour, state, viewpoint }: Model): readonly unknown[] {
-    return tour === "on" ? [movesMade(state), isAtStop(state), viewpoint] : [tour];
+  protected override inputs({ tour, state, viewpoint, travel }: Model): readonly unknown[] {
+    return tour === "on" ? [movesMade(state), isAtStop(state), viewpoint, travel.branch] : [tour];
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
@@ -113,7 +114,7 @@ export class Tour extends View {
     const isEnd = buttons.length === 0;
     const main = isEnd
       ? html`<a class="press main" href=${address("/lessons#new")}>${t("ui.next.course.continue")}</a>`
-      : buttons.map((label, i) => button({ label, press: () => this.#forward(i) }, "main", isSingle));
+      : buttons.map((label, i) => button({ label, press: () => this.#forward(i) }, "main"));
     const explore = (): void => {
       this.#explore(this.model ?? model);
       this.raise({ kind: "viewpoint", server: undefined });
@@ -138,10 +139,10 @@ export class Tour extends View {
     return html`<button class="words" type="button" @click=${press}>${t(viewpoint ? "ui.viewpoint.leave" : "ui.viewpoint.enter", { server })}</button>`;
   }
 
-  protected override drawn({ tour, state }: Model): void {
+  protected override drawn({ tour, state, travel }: Model): void {
     this.toggleAttribute("data-on", tour === "on");
     this.toggleAttribute("data-left", tour === "left");
-    if (tour === "on") this.#save({ isOver: isFinished(state) });
+    if (tour === "on") this.#save({ isOver: isFinished(state), branch: travel.branch ?? 1 });
     if (this.#wantsFocus && !this.contains(document.activeElement))
       queueMicrotask(() => (this.#main ?? document.querySelector<HTMLElement>("pg-narration h2"))?.focus());
     this.#wantsFocus = false;
@@ -196,11 +197,6 @@ export class Tour extends View {
     await steps({ send }).catch(() => undefined);
     this.removeAttribute("data-busy");
   }
-}
-
-/** A double tap would skip a caption. */
-function isSingle({ detail }: PointerEvent): boolean {
-  return detail !== 2;
 }
 
 function isFinished(state: State): boolean {

@@ -138,7 +138,7 @@ export class Undo extends View {
     const { words } = model;
     const what = this.#nameOf(this.#history.undone, model);
     const press = (): void => {
-      this.do({ do: "switch", branch: originalBranch });
+      this.do({ do: "switch", branch: homeBranch(model) });
       this.querySelector("button")?.focus(); // the pressed button is about to disappear
     };
     return html`
@@ -152,6 +152,11 @@ export class Undo extends View {
   }
 }
 
-function isBranched({ travel: { branch = originalBranch }, control, tour }: Model): boolean {
-  return control && tour !== "on" && branch !== originalBranch;
+/** The run that the visitor knows as the original. The tour's Back makes branches without saying so. */
+function homeBranch({ travel, tourBranch }: Model): number {
+  return travel.branches?.find(({ id }) => id === tourBranch)?.id ?? originalBranch;
+}
+
+function isBranched(model: Model): boolean {
+  return model.control && model.tour !== "on" && (model.travel.branch ?? originalBranch) !== homeBranch(model);
 }
