@@ -47,8 +47,14 @@ class Session {
   #at = 0;
   #until: number | undefined;
 
-  constructor(deck: Deck, frame: Partial<Frame> = {}, saved: readonly Stop[] = [], { at = 0, isDriven = false } = {}) {
+  constructor(
+    deck: Deck,
+    frame: Partial<Frame> = {},
+    saved: readonly Stop[] = [],
+    { at = 0, isDriven = false, crashed = [] as string[] } = {},
+  ) {
     this.#at = at;
+    this.#crashed = crashed;
     const host = {
       cluster: () => this.cluster,
       send: (command: Command) =>
@@ -276,6 +282,15 @@ test("a cluster that ran before the player started is rewound, unless the embedd
   assert.deepEqual([await resumed.press(), resumed.cluster.at], ["card/0/0", 0]);
   const driven = new Session(guided, {}, [], { at: 100, isDriven: true });
   assert.deepEqual([await driven.press(), driven.sent], ["exploring/0/0", []]);
+});
+
+test("an edited guided step undoes the moves of its old cards, and an edited task keeps the learner's own", async () => {
+  const open = (deck: Deck, isEdited: boolean): Session => new Session(deck, { isEdited }, [], { crashed: ["S2"] });
+  const edited = open(guided, true);
+  assert.deepEqual([await edited.press(), edited.cluster.actions], ["card/0/0", 0]);
+  assert.equal(await open(guided, false).press(), "exploring/0/0");
+  const own = open(task, true);
+  assert.deepEqual([await own.press(), own.cluster.actions], ["card/1/0", 1]);
 });
 
 test("a step that Back opens starts at its last card, or at its task", async () => {

@@ -32,6 +32,8 @@ export type Frame = {
   readonly startsAtEnd?: boolean;
   /** Whether the learner was exploring when the page reloaded after an upgrade. */
   readonly startsExploring?: boolean;
+  /** Whether the step has been edited since the session began, so that the trail may have lost some of its moves. */
+  readonly isEdited?: boolean;
 };
 
 type Run = {
@@ -240,9 +242,11 @@ export class Playthrough {
     this.#started = true;
     const cluster = this.#host.cluster();
     this.#resetRound();
+    const followedOldCards = this.#frame.isEdited === true && taskIndex(this.#deck) < 0;
     if (this.#frame.startsAtEnd === true) this.#perform(() => this.#fastForward());
     else if (this.#frame.startsExploring === true) this.#exploring = true;
-    else if (this.#trail.length === 1 && cluster.actions > this.#deck.start.actions) this.#takeOver();
+    else if (this.#trail.length === 1 && cluster.actions > this.#deck.start.actions && !followedOldCards)
+      this.#takeOver();
     else if (!this.#hasMovedInTask && (cluster.playing || !isAt(cluster, this.#expected))) {
       if (this.#host.isDriven()) this.#takeOver();
       else this.#return(this.#trail);

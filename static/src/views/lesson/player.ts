@@ -243,6 +243,7 @@ export class Player extends PlayerBase {
         isLastStep: index === lesson.steps.length - 1 && !isReview,
         startsAtEnd: this.#returnsTo === step.id,
         startsExploring: kept?.isExploring === true,
+        isEdited: course.changed?.[step.id] !== undefined,
       };
       const host = {
         cluster: () => this.#cluster(),
