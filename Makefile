@@ -188,7 +188,7 @@ vet: vet-main vet-modules
 vet-main:
 	$(call step,go vet)
 	$(with-integration) go vet ./...
-	go vet -tags=dev ./static
+	go vet -tags=dev ./static ./lesson ./web/i18n
 
 vet-modules:
 	$(call step,go vet in test/)
