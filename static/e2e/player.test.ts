@@ -301,6 +301,18 @@ test("someone who watches can try a question until the presenter answers it", as
   await viewer.card.getByText("Only S3 will refuse.").waitFor();
 });
 
+test("a screen reader hears a challenge's stars, each new term, and that the goal is reached", async (stage) => {
+  const { v, learner } = await open(stage, "term-four");
+  const heard = (hasText: string): Promise<void> => v.page.locator("[aria-live]", { hasText }).waitFor();
+  await learner.playUntil("task");
+  await learner.card.getByRole("heading", { name: words("ui.player.task"), exact: true }).waitFor();
+  await heard("Three stars: 3 moves.");
+  for (const news of ["an election for term 2", "an election for term 3", "Goal reached: Elect S3 in term 4."]) {
+    await learner.move("timeout", "Let S3 time out now");
+    await heard(news);
+  }
+});
+
 test("a challenge counts from zero and ends with a score, which the solution doesn't earn", async (stage) => {
   const { v, learner } = await open(stage, "two-leaders");
   await learner.playUntil("task");

@@ -57,6 +57,8 @@ export function stepFace(spot: Spot, context: StepContext): Face {
       return {
         kind: "result",
         ...resultHeading(goal.label, deck.framings?.[goal.id]?.[spot.n], model.state),
+        // The title may be a lesson in itself, and a screen reader gets neither its check mark nor the picture.
+        lead: spot.n === 0 ? html`<p class="unseen">${t("ui.announce.goal", { goal: goal.label })}</p>` : nothing,
         text,
         main,
       };
@@ -209,9 +211,11 @@ function taskFace(card: Card, context: StepContext): Face {
   const score = scoreOf(context);
   return {
     kind: "task",
-    title: html`${t(control ? "ui.player.task" : "ui.player.theirs")}${score === undefined ? nothing : html`<span class="score" data-unspoken>${score}</span>`}`,
+    title: html`${t(control ? "ui.player.task" : "ui.player.theirs")}${score === undefined ? nothing : html`<span class="score" aria-hidden="true">${score}</span>`}`,
     text: card.html,
-    more: html`<div class="goals">${checklist(goals, words)}</div>${control ? actionRow(context, deck.offers) : nothing}`,
+    more: html`<div class="goals">${checklist(goals, words)}</div>
+      ${score === undefined ? nothing : html`<p class="unseen"><span data-unspoken>${spent(context)}</span> ${starLimits(context)}</p>`}
+      ${control ? actionRow(context, deck.offers) : nothing}`,
     ...(isRunning
       ? {
           tools: [{ icon: "skip", label: t("ui.player.skipAhead"), press: skip }],
@@ -260,19 +264,21 @@ function scoreOf({ deck, cluster, model }: StepContext): string | undefined {
   return deck.maxTime && t("ui.player.time", { time, best: deck.maxTime[0] });
 }
 
+function spent({ deck, cluster, model }: StepContext): string {
+  return deck.maxActions === undefined
+    ? model.words.t("ui.player.took.time", { time: cluster.at - deck.start.at })
+    : model.words.t("ui.player.took.moves", { n: cluster.actions - deck.start.actions });
+}
+
+function starLimits({ deck, model }: StepContext): string {
+  const [n, two] = deck.maxActions ?? deck.maxTime ?? [];
+  return model.words.t(deck.maxActions === undefined ? "ui.player.limits.time" : "ui.player.limits.moves", { n, two });
+}
+
 function scoreFace(context: StepContext): Face {
-  const { deck, cluster, model, next, tryAgain, showsSolution, isLastStep } = context;
+  const { cluster, model, next, tryAgain, showsSolution, isLastStep } = context;
   const { t } = model.words;
   const stars = starsOf(cluster.here, true);
-  const [three, two] = deck.maxActions ?? deck.maxTime ?? [];
-  const limits = t(deck.maxActions === undefined ? "ui.player.limits.time" : "ui.player.limits.moves", {
-    n: three,
-    two,
-  });
-  const result =
-    deck.maxActions === undefined
-      ? t("ui.player.took.time", { time: cluster.at - deck.start.at })
-      : t("ui.player.took.moves", { n: cluster.actions - deck.start.actions });
   const again = { label: t(showsSolution ? "ui.player.tryYourself" : "ui.player.tryForThree"), press: tryAgain };
   const leave = { label: t(isLastStep ? "ui.player.finish" : "ui.player.nextStep"), press: next };
   return {
@@ -280,7 +286,7 @@ function scoreFace(context: StepContext): Face {
     ...(showsSolution ? { title: t("ui.player.shown") } : { tone: "done", title: t("ui.player.solved") }),
     more: html`
       ${showsSolution ? nothing : html`<p class="stars" role="img" aria-label=${t("ui.player.stars", { n: stars })}>${drawnStars(stars)}</p>`}
-      <p class="prose">${showsSolution ? t(model.lesson?.challenge === true ? "ui.player.shown.unsolved" : "ui.player.shown.what") : result} ${limits}</p>
+      <p class="prose">${showsSolution ? t(model.lesson?.challenge === true ? "ui.player.shown.unsolved" : "ui.player.shown.what") : spent(context)} ${starLimits(context)}</p>
       ${model.control && (showsSolution || stars < 3) ? button(showsSolution ? leave : again, showsSolution ? "further" : "") : nothing}
     `,
     main: showsSolution ? again : leave,
