@@ -14,7 +14,7 @@ test("a term of the narration explains itself to the pointer, and stays while it
   assert.match((await box.textContent()) ?? "", /选票/);
   await v.press("Escape");
   await box.waitFor({ state: "hidden" });
-  assert.equal(await v.page.locator("[aria-describedby=explained]").count(), 0);
+  assert.equal(await v.page.locator(".explained [aria-live]").textContent(), "");
 });
 
 test("a term explains itself to who comes by keys, and goes again with them", async ({ still }) => {
@@ -22,8 +22,11 @@ test("a term explains itself to who comes by keys, and goes again with them", as
   const seq = await v.seq();
   const [first, next] = [v.page.locator("pg-narration .explains").nth(0), v.page.locator("pg-narration .explains").nth(1)];
   await v.page.locator("pg-narration .explains[tabindex='0']").focus();
-  await explained(v, (await first.getAttribute("data-term")) ?? "");
-  assert.equal(await first.getAttribute("aria-describedby"), "explained");
+  const box = await explained(v, (await first.getAttribute("data-term")) ?? "");
+  const definition = await box.locator(".word + p").innerText();
+  await box.locator("[aria-live]", { hasText: definition }).waitFor();
+  assert.equal(await box.locator("> :not([aria-hidden])").textContent(), definition, "only the definition is spoken");
+  assert.equal(await first.getAttribute("aria-describedby"), null, "and only once");
   await v.press("ArrowRight");
   await explained(v, (await next.getAttribute("data-term")) ?? "");
   await v.press("Escape");
@@ -137,7 +140,7 @@ async function withTerms(v: Visit): Promise<Visit> {
 
 /** explained waits until a term is explained. */
 async function explained(v: Visit, id: string): Promise<ReturnType<Visit["page"]["locator"]>> {
-  await v.page.locator(`[data-term="${id}"][aria-describedby="explained"]`).first().waitFor();
+  await v.page.locator(`.explained[data-explains="${id}"]`).waitFor();
   const box = v.page.locator(".explained");
   await box.waitFor();
   return box;

@@ -18,9 +18,13 @@ const byKeys = CSS.supports("selector(:focus-visible)") ? ":focus-visible" : ":f
 /** The way from a term to its explanation may lead over neither, for as long as this. */
 const awayMs = 300;
 
+/** A screen reader must find a live region before it changes, and drops what it is saying when the focus moves. */
+const speakMs = 250;
+
 export class Terms extends View {
   #glossary: Glossary | undefined;
   #shown: Term | undefined;
+  #spoken: Term | undefined;
   #by: HTMLElement | undefined;
   #box: HTMLElement | undefined;
   #pointer = { x: NaN, y: NaN };
@@ -41,11 +45,13 @@ export class Terms extends View {
 
   protected override view(): TemplateResult {
     const term = this.#shown;
+    // The definition isn't the term's description: Orca would read that once for the focus, and again because it is new.
     return html`
-      <div class="explained" id="explained" role="tooltip" popover="manual">
+      <div class="explained" data-explains=${term?.id ?? nothing} popover="manual">
         ${term === undefined
           ? nothing
-          : html`<p class="word"><b>${term.word}</b>${term.other === term.word ? nothing : html` <span lang=${this.#glossary?.otherLang ?? nothing}>${term.other}</span>`}</p><p>${term.text}</p>`}
+          : html`<p class="word" aria-hidden="true"><b>${term.word}</b>${term.other === term.word ? nothing : html` <span lang=${this.#glossary?.otherLang ?? nothing}>${term.other}</span>`}</p><p aria-hidden="true">${term.text}</p>`}
+        <p class="unseen" aria-live="polite">${this.#spoken?.text}</p>
       </div>
     `;
   }
@@ -107,8 +113,12 @@ export class Terms extends View {
     // What is outside of an open dialog can't be pointed at.
     (by.closest("dialog") ?? this).append(box);
     box.showPopover();
-    by.setAttribute("aria-describedby", box.id);
     stand(box, by);
+    setTimeout(() => {
+      if (this.#by !== by) return;
+      this.#spoken = term;
+      this.again();
+    }, speakMs);
   }
 
   #hideSoon(): void {
@@ -119,10 +129,9 @@ export class Terms extends View {
   #hide(): void {
     clearTimeout(this.#away);
     if (this.#by === undefined) return;
-    this.#by.removeAttribute("aria-describedby");
     this.#box?.hidePopover();
     if (this.#box !== undefined) this.append(this.#box);
-    this.#shown = this.#by = undefined;
+    this.#shown = this.#spoken = this.#by = undefined;
     this.again();
   }
 }
