@@ -205,7 +205,8 @@ test("a message under way is dropped by a click, delivered by keys and put off b
     const second = await all.nth(1).getAttribute("data-message");
     const i = messages.findIndex(({ id }) => id === Number(second));
     const { type = "", from = "", to = "" } = messages[i] ?? {};
-    assert.equal(await all.nth(1).locator(".reach").getAttribute("aria-label"), words("ui.message.of", { i: String(i + 1), n, type, from, to }));
+    const name = words("ui.message.of", { i: String(i + 1), n, type, from, to });
+    assert.equal(await all.nth(1).locator(".reach").getAttribute("aria-label"), `${name}, ${words("ui.says.vote")}`);
     if (way === "mouse") {
       await all.nth(1).locator(".reach").click({ force: true });
       await v.item("ui.menu.drop").click();

@@ -158,7 +158,7 @@ function drawn(stack: Stack, pointed: boolean, label: Label | undefined, model: 
       ?data-selected=${ids.some((id) => id === model.selectedMessage)} @keydown=${menu} @contextmenu=${menu}>
       <line class="trail" visibility=${look === "plain" && text === undefined ? "hidden" : nothing} />
       <circle class="reach" data-anchor r=${text || model.lesson !== undefined ? messageReach : 13} role=${still ? "button" : nothing} aria-haspopup=${still ? "menu" : nothing}
-        aria-label=${still ? nameOf(stack, model) : nothing} tabindex=${place === undefined ? nothing : place === 0 ? 0 : -1} />
+        aria-label=${still ? nameOf(stack, model) + (text && text !== "♥" ? `, ${text}` : "") : nothing} tabindex=${place === undefined ? nothing : place === 0 ? 0 : -1} />
       <g class="sign" aria-hidden="true">
         ${text === undefined ? nothing : pill(shape)}
         ${pointed && (look !== "plain" || text) ? heading(shape, degrees) : nothing}
