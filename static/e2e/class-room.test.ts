@@ -210,3 +210,12 @@ test("a class starts from the playground, and opens no panels", async ({ program
   assert.equal(await page.locator("html").getAttribute("data-panel"), null);
   assert.equal(await page.locator("[data-teach]").count(), 0);
 });
+
+test("on a laptop, the teacher's card fits below the class's bar", async ({ program, visit }) => {
+  const { teach } = await taught(program, {});
+  const { page } = await visit(teach, { viewport: { width: 1366, height: 650 } });
+  await page.locator(".room .join").waitFor();
+  await page.getByRole("button", { name: "Start the election" }).click();
+  await page.getByRole("button", { name: "Crash the leader" }).waitFor();
+  assert.equal(await page.locator(".bench > .card").evaluate((card) => card.scrollHeight - card.clientHeight), 0);
+});
