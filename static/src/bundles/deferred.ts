@@ -9,7 +9,7 @@ import { reloadAfterUpgrade } from "../browser/upgrade";
 import type { Opening } from "../commands/intent";
 import { entryGroups } from "../commands/menus/entry-menu";
 import { lateMenus } from "../commands/menus/late-menus";
-import { handOver, takeDrops } from "../page/handover";
+import { handOver, takeDrops } from "../page/drops";
 import { hiddenParts } from "../page/hidden-parts";
 import { keepDialog } from "../page/kept-dialog";
 import { listen } from "../page/page-intents";

@@ -3,7 +3,8 @@
 import "./deferred"; // all that is there already stays in its files: see static/bundle.ts
 
 import { droppedFiles } from "../page/folders";
-import { handedOver, handOver, keepFiles, takeDrops } from "../page/handover";
+import { handOver, takeDrops } from "../page/drops";
+import { handedOver, keepFiles } from "../page/handover";
 import type { Loaders } from "../page/lazy-scripts";
 import { CompressedError, filesIn, namesOf, ServerLogs } from "../page/server-logs";
 import { TraceLine } from "../page/trace-line";

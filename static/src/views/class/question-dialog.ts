@@ -9,7 +9,8 @@ import type { Problem } from "../../class/question";
 import { keepQuestions, keptQuestions, withoutQuestion, withQuestion } from "../../class/saved-questions";
 import type { ClassCommand, Prepared, Written } from "../../wire/class";
 import type { Key } from "../../words/i18n";
-import { Dialog, entered } from "../dialogs/dialog";
+import { Dialog } from "../dialogs/dialog";
+import { entered } from "../dialogs/fields";
 import type { Model } from "../model";
 
 const problems: Readonly<Record<Problem, Key>> = {

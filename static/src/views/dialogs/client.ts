@@ -9,7 +9,8 @@ import { whyNot } from "../../commands/obstacles";
 import type { ServerName } from "../../wire/protocol";
 import { workloadText } from "../../words/workload";
 import type { Model } from "../model";
-import { Dialog, entered, numberField } from "./dialog";
+import { Dialog } from "./dialog";
+import { entered, numberField } from "./fields";
 import type { Wanted } from "./dialog";
 
 export class ClientDialog extends Dialog {

@@ -7,7 +7,8 @@ import type { TemplateResult } from "lit-html";
 import type { Way } from "../../commands/intent";
 import type { State } from "../../wire/protocol";
 import type { Model } from "../model";
-import { Dialog, entered, numberField } from "./dialog";
+import { Dialog } from "./dialog";
+import { entered, numberField } from "./fields";
 import type { Wanted } from "./dialog";
 
 /** The simulation's bounds, in ms. */

@@ -6,7 +6,8 @@ import type { TemplateResult } from "lit-html";
 import { configureCommand, leastMs, mostMs, numbers, settingsOf } from "../../commands/forms/options-form";
 import type { Options, ServerName } from "../../wire/protocol";
 import type { Model } from "../model";
-import { Dialog, numberField } from "./dialog";
+import { Dialog } from "./dialog";
+import { numberField } from "./fields";
 import type { Wanted } from "./dialog";
 
 type Flag = { [K in keyof Options]-?: Required<Options>[K] extends boolean ? K : never }[keyof Options];

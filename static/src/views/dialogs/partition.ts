@@ -4,7 +4,7 @@ import { html } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import { majority } from "../../run/membership";
-import { deciding } from "../../run/partitions";
+import { deciding } from "../../run/deciding";
 import type { ServerName, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";

@@ -37,6 +37,8 @@ export type Needs = {
   readonly isMain?: boolean | undefined;
   /** The height of whatever covers the top right corner. */
   readonly corner?: number;
+  /** How far a table below the ring may reach out of the box, under the playground's card. */
+  readonly overhang?: number;
   /** Rather than fold away, a table with few entries makes do with this width. */
   readonly narrowest?: number;
   /** The least that is left to the ring. */
@@ -52,9 +54,12 @@ const narrowestTable = 300;
 /** Only to become as wide as on a phone does the table make the ring narrower than on a phone. */
 const phone = { table: 400, ring: 300 };
 
+/** The least height that the box loses when the playground's card moves below it. */
+const cardBelow = 100;
+
 /** As in log-table.css and stored.css. */
 const line = 16;
-const cardPadding = 14;
+export const cardPadding = 14;
 const foldButton = 36;
 
 /** In a lower ring, the servers shrink. See `stage` in ring/geometry.ts. */
@@ -77,7 +82,7 @@ export function nameWidth(isLarge: boolean): number {
 
 /** The places that the table can have, best first. */
 export function roomsIn(box: Size, needs: Needs): readonly [Room, ...Room[]] {
-  const { rows, isMain, corner = 0, ring = smallestRing(rows) } = needs;
+  const { rows, isMain, corner = 0, overhang = 0, ring = smallestRing(rows) } = needs;
   const room = (place: Fit["place"], space: Size, usual: number, most: number, lines = needs.lines): Room => {
     const isCard = place !== "folded" && space.height >= 30 * rows + 124 + line * Math.max(1, lines);
     const padding = isCard ? 2 * cardPadding : 0;
@@ -109,8 +114,11 @@ export function roomsIn(box: Size, needs: Needs): readonly [Room, ...Room[]] {
 
   const share = (isMain ? 0.54 : 0.42) * box.height + 0.75 * line * (needs.lines - 1);
   const wanted = Math.max(least, isMain ? Math.min(share, box.height - fullRing) : share);
-  const bottom = { width: box.width - 8, height: Math.min(wanted, box.height - ring.height) };
-  if (bottom.height >= least) rooms.push(room("below", bottom, usual, Math.max(phone.table, 0.85 * box.height)));
+  // With the card below the ring, the box would be wider and lower. The table reaches as far as it would there.
+  const reach = Math.min(box.width + overhang - 8, 0.85 * (box.height - cardBelow));
+  const bottom = { width: Math.max(box.width - 8, reach), height: Math.min(wanted, box.height - ring.height) };
+  if (bottom.height >= least)
+    rooms.push(room("below", bottom, Math.min(usual, box.width - 8), Math.max(phone.table, 0.85 * box.height)));
 
   const [best, ...others] = rooms;
   if (best) return [best, ...others];

@@ -29,7 +29,7 @@ export function glide(ring: Element, table: Element, from: DOMRect, isBelow: boo
   play([
     ring.animate([frame(from), frame(to)], timing),
     table.animate({ position: ["relative", "relative"], ...offset }, timing),
-    (table.parentElement ?? table).animate({ overflow: ["clip", "clip"] }, timing),
+    (table.parentElement ?? table).animate({ [isBelow ? "overflowY" : "overflow"]: ["clip", "clip"] }, timing),
   ]);
 }
 

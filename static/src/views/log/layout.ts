@@ -11,7 +11,17 @@ import type { Style } from "./cells";
 import { capFor, widthOfAll } from "./columns";
 import { Contents, termsIn } from "./contents";
 import { factsOf } from "./facts";
-import { type Fit, fitIn, lowestStackedRow, nameWidth, type Room, roomsIn, shortLog, widestTable } from "./fit";
+import {
+  type Fit,
+  fitIn,
+  lowestStackedRow,
+  type Needs,
+  nameWidth,
+  type Room,
+  roomsIn,
+  shortLog,
+  widestTable,
+} from "./fit";
 import type { Fact } from "./rows";
 import { headingsIn, type Subject } from "./subject";
 
@@ -34,11 +44,13 @@ const growth = 120;
 /** One way to draw the table. */
 type Option = { readonly style: Style; readonly facts: readonly Fact[] };
 
-/** `corner` is the height of whatever covers the top right corner of the box. */
-export function layOut(subject: Subject, box: Size, corner = 0): Layout {
+/** What is around the box. */
+export type Edges = Pick<Needs, "corner" | "overhang">;
+
+export function layOut(subject: Subject, box: Size, edges?: Edges): Layout {
   const { model, outline } = subject;
   const contents = new Contents(subject);
-  const rooms = roomsFor(subject, box, corner);
+  const rooms = roomsFor(subject, box, edges);
   const { roomy, narrow, terse } = optionsFor(subject, contents);
   const using = ({ style, facts }: Option, fit: Fit, cap = Infinity): Layout => {
     const own = { ...style, isStacked: !style.isLarge && fit.row >= lowestStackedRow };
@@ -99,7 +111,7 @@ export function layOut(subject: Subject, box: Size, corner = 0): Layout {
 }
 
 /** The places that the table can have, whatever its entries are. */
-export function roomsFor(subject: Subject, box: Size, corner: number): readonly [Room, ...Room[]] {
+export function roomsFor(subject: Subject, box: Size, edges?: Edges): readonly [Room, ...Room[]] {
   const { model, marks, outline, rowCount } = subject;
   const width = Math.min(box.width - 20, widestTable);
   const under = marks.lines.reduce((sum, { text }) => sum + Math.ceil(boldWidth(text, 12) / width), 0);
@@ -108,7 +120,7 @@ export function roomsFor(subject: Subject, box: Size, corner: number): readonly 
   const rows = Math.max(rowCount, outline?.servers ?? 0);
   // Labels, hearsay and the headings of sides need more width than a count.
   const narrowest = sceneOf(model) || (model.viewpoint && !outline) ? 260 : lines > 1 || outline ? 185 : 130;
-  return roomsIn(box, { rows, lines, narrowest, linesAlone: outline?.linesAlone, isMain: outline?.isMain, corner });
+  return roomsIn(box, { rows, lines, narrowest, linesAlone: outline?.linesAlone, isMain: outline?.isMain, ...edges });
 }
 
 /**

@@ -4,6 +4,7 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import { settled } from "../../browser/layout";
+import { narrow } from "../../browser/panels";
 import { lastIndex } from "../../run/logs";
 import { ofHighestTerm } from "../../run/membership";
 import { termColour } from "../../words/labels";
@@ -20,6 +21,9 @@ import { linesUnder, TableView } from "./table-view";
 /** A long log widens the panel in steps of this many pixels. Its padding is as in playground.css. */
 const growth = 120;
 const padding = 32;
+
+/** The least width that the panel has for its table in the ring's column, and on a laptop. See logs.css. */
+const ownPlace = { narrow: 376, wide: 625 };
 
 /** Columns drawn beyond each edge of what is in sight. */
 const margin = 4;
@@ -108,8 +112,11 @@ export class Logs extends TableView {
     this.#sizes.observe(this);
     const box = this.querySelector(".logs");
     const end = box === null ? 0 : (this.#ruler?.end ?? 0);
-    const wanted = growth * Math.ceil(Math.min(this.#ruler?.needed ?? 0, widestTable) / growth) + padding;
-    this.closest<HTMLElement>(".bench")?.style.setProperty("--logs-width", `${wanted}px`);
+    const needed = box === null ? 0 : (this.#ruler?.needed ?? 0);
+    const wanted = growth * Math.ceil(Math.min(needed, widestTable) / growth) + padding;
+    const bench = this.closest<HTMLElement>(".bench");
+    bench?.style.setProperty("--logs-width", `${wanted}px`);
+    bench?.toggleAttribute("data-long-logs", needed > ownPlace[matchMedia(narrow).matches ? "narrow" : "wide"]);
     // The end of the logs comes into sight, if it was in sight before.
     if (box !== null && (end !== this.#end || Math.abs(this.#left(end) - this.#put) > 1) && this.#follows)
       settled(box, () => this.#scroll(box));

@@ -10,7 +10,7 @@ import { logTable } from "../picture/log";
 import type { Size } from "../ring/geometry";
 import { sceneOf } from "../stage/staging";
 import { widthOfAll } from "./columns";
-import { type Fit, nameWidth } from "./fit";
+import { cardPadding, type Fit, nameWidth } from "./fit";
 import { drawingOf, glide, stopGlide } from "./glide";
 import { type Layout, layOut, roomsFor } from "./layout";
 import { sheetOf } from "./sheet";
@@ -26,6 +26,7 @@ export class Stored extends TableView {
   /** In a story, the table has no menus. Nor can it be unfolded, so a folded one remains for screen readers. */
   isReadOnly = false;
   #box: Size | undefined;
+  #overhang = 0;
   /** The place and size that the table last had, and in which box. */
   #placed: { readonly key: string; readonly box: Size | undefined } | undefined;
   /** Where the ring was before the drawing that is in progress, if it should glide from there. */
@@ -87,9 +88,9 @@ export class Stored extends TableView {
     const corner = document.querySelector("a.whole") ? 24 : 0;
     let subject = subjectOf(model, false);
     const zoomed = (zoom: number): Size => ({ width: box.width / zoom, height: box.height / zoom });
-    const fits = (zoom: number): boolean => roomsFor(subject, zoomed(zoom), corner).at(-1)?.place !== "folded";
+    const fits = (zoom: number): boolean => roomsFor(subject, zoomed(zoom), { corner }).at(-1)?.place !== "folded";
     const zoom = zoomsFor(box).find(fits) ?? 1;
-    const layout = layOut(subject, zoomed(zoom), corner);
+    const layout = layOut(subject, zoomed(zoom), { corner, overhang: this.#overhang / zoom });
     const isFolded = layout.fit.place === "folded";
     const isSwitched = this.#switched !== undefined && this.#switched.scene === card;
     const isAlone = isFolded && isMain !== isSwitched;
@@ -99,8 +100,9 @@ export class Stored extends TableView {
     };
     const fold = html`<button class="fold" type="button" @click=${flip}>${t(isAlone ? "ui.log.showRing" : "ui.log.showTable")}</button>`;
     if (isAlone) subject = subjectOf(model, true);
-    const { place, width, height } = layout.fit;
-    this.#place(model, isAlone ? "alone" : place, { width: width * zoom, height: height * zoom });
+    const { place, width, height, isCard } = layout.fit;
+    const overhangs = (width + (isCard ? 2 * cardPadding : 0)) * zoom > box.width;
+    this.#place(model, isAlone ? "alone" : place, { width: width * zoom, height: height * zoom }, overhangs);
     const isCramped = place === "beside" && box.width - width * zoom < 340 && box.height < 400;
     this.parentElement?.toggleAttribute("data-cramped", isCramped);
     this.parentElement?.toggleAttribute("data-lines", subject.marks.lines.length > 0);
@@ -149,10 +151,11 @@ export class Stored extends TableView {
 
   #measure(): Size | undefined {
     const { clientWidth: width = 0, clientHeight: height = 0 } = this.parentElement ?? {};
+    this.#overhang = Number(getComputedStyle(this).getPropertyValue("--overhang"));
     return height > 0 ? { width, height } : undefined;
   }
 
-  #place({ motion }: Model, place: Fit["place"] | "alone" | "none", size?: Size): typeof nothing {
+  #place({ motion }: Model, place: Fit["place"] | "alone" | "none", size?: Size, overhangs = false): typeof nothing {
     const [before, key] = [this.#placed, size ? `${place} ${size.width} ${size.height}` : place];
     const { parentElement: parent, ring } = this;
     if (parent === null || (before?.key === key && before.box === this.#box)) return nothing;
@@ -163,7 +166,10 @@ export class Stored extends TableView {
     else stopGlide(ring, this);
     parent.dataset["table"] = place;
     parent.style.setProperty("--picture-height", `${this.#box?.height ?? 0}px`);
-    this.style.setProperty("--table-height", `${size?.height ?? 0}px`);
+    // The playground's card makes room for a table that reaches under it.
+    const frame = this.closest<HTMLElement>(".bench") ?? this;
+    frame.style.setProperty("--table-height", `${size?.height ?? 0}px`);
+    frame.toggleAttribute("data-overhang", overhangs);
     return nothing;
   }
 }

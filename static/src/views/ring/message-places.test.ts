@@ -7,9 +7,10 @@ import { translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { circle, depth } from "../stage/placement";
 import { boxOf, uncover } from "../stage/settle";
+import { crack } from "./crack";
 import { type Point, stage } from "./geometry";
 import { traffic } from "./message-stacks";
-import { crack, seats, sidesOf } from "./sides";
+import { seats, sidesOf } from "./sides";
 
 const sizes = [
   { width: 340, height: 260 },

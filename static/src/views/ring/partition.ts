@@ -7,8 +7,9 @@ import type { Translator } from "../../words/i18n";
 import type { PartitionDrawer } from "../stage/staging";
 import { last } from "../view";
 import { areas } from "./areas";
+import { crack } from "./crack";
 import type { Seats, Stage } from "./geometry";
-import { crack, seats, sidesOf } from "./sides";
+import { seats, sidesOf } from "./sides";
 
 /** How long servers take to move to new seats. */
 const moveMs = 500;

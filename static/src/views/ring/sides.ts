@@ -38,13 +38,6 @@ const turn = 2 * Math.PI;
 /** The extra space between two sides, in seats. More would crowd a side's labels on a phone. */
 const gap = 0.4;
 
-/** crack returns the path of a jagged line between the sides. */
-export function crack(on: Stage, sides: Sides): string {
-  return rays(on, sides)
-    .map(({ from, to }) => zigzag(from, to, 1.5 * on.radius))
-    .join("");
-}
-
 /** The part of a line at which it first meets the crack. It's Infinity if the line doesn't. */
 export function crossing(on: Stage, sides: Sides, { from, to }: Segment): number {
   const cross = (a: Point, b: Point, c: Point, d: Point): number =>
@@ -58,7 +51,7 @@ export function crossing(on: Stage, sides: Sides, { from, to }: Segment): number
 }
 
 /** The crack runs from one point through each gap between two sides. */
-function rays(on: Stage, sides: Sides): readonly Segment[] {
+export function rays(on: Stage, sides: Sides): readonly Segment[] {
   const ring = [...seats([...on.servers.keys()], sides).keys()];
   const gaps = ring.flatMap((name, i) => {
     const next = ring[(i + 1) % ring.length] ?? name;
@@ -72,15 +65,4 @@ function rays(on: Stage, sides: Sides): readonly Segment[] {
   const pull = ring.length > 5 ? 0.5 : 1;
   const center = { x: pull * mean("x"), y: pull * mean("y") };
   return gaps.map((gap) => ({ from: center, to: gap }));
-}
-
-function zigzag(from: Point, through: Point, beyond: number): string {
-  const length = Math.hypot(through.x - from.x, through.y - from.y) || 1;
-  const [x, y] = [(through.x - from.x) / length, (through.y - from.y) / length];
-  let path = `M${from.x} ${from.y}`;
-  for (let i = 1, way = 9; way < length + beyond; i++, way += 18) {
-    const side = (i % 2 ? 1 : -1) * (3 + (i % 3) * 2);
-    path += `L${from.x + x * way - y * side} ${from.y + y * way + x * side}`;
-  }
-  return path;
 }
