@@ -152,3 +152,26 @@ test("a reload leaves the servers of a partitioned cluster in their seats", asyn
   const shift = shiftOf(live, await discs(page, ".first-paint circle:not(.rim)"));
   assert.ok(shift <= 2, `a server moves by ${shift} px`);
 });
+
+test("on the first visit to a step with a table, the ring appears in its place", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/privacy`, { viewport: { width: 1280, height: 720 } });
+  await page.addInitScript(() => {
+    const places = new Set<string>();
+    const record = (): void => {
+      // However slow this machine is, the script isn't late.
+      for (const one of document.querySelector("pg-ring")?.getAnimations() ?? [])
+        if (one instanceof CSSAnimation) one.pause();
+      const box = document.querySelector("pg-ring")?.getBoundingClientRect();
+      if (box?.width) document.body.dataset["seen"] = [...places.add(`${box.x} ${box.width}`)].join();
+      requestAnimationFrame(record);
+    };
+    requestAnimationFrame(record);
+  });
+  for (const step of ["same-logs?step=far-back", "replication", "members-change"]) {
+    await page.goto(`${program.url}/lessons/${step}`);
+    await page.locator("[data-seen] .stored").waitFor({ state: "attached" });
+    await page.waitForFunction(() => document.querySelector("pg-ring")?.getAnimations().length === 0);
+    const places = await page.locator("body").getAttribute("data-seen");
+    assert.equal(places?.split(",").length, 1, `${step}: ${places}`);
+  }
+});

@@ -253,6 +253,26 @@ func (d LessonData) firstCard(step string) (title, html string) {
 	return cmp.Or(first.Framing.Heading, d.Steps[i].Title), first.HTML
 }
 
+// hasTable reports whether a step has the table from its first card on, as outlineOf in static/src/lesson/outline.ts decides.
+func (d LessonData) hasTable(step string) bool {
+	i := slices.IndexFunc(d.Steps, func(s LessonStep) bool { return s.ID == step })
+	if i < 0 || d.Player == nil {
+		return false
+	}
+	shows, deck := d.Steps[i].Shows, d.Player.Decks[step]
+	if slices.Contains(shows, "members") {
+		return true
+	}
+	x := deck.Extent
+	if x == nil || x.Last == 0 {
+		return false
+	}
+	isWrite := func(e raft.Entry) bool { return e.Kind != raft.NoOp }
+	pointsAtEntry := func(c cardData) bool { return strings.Contains(c.HTML, `data-ref="entry:`) }
+	return x.Base > 0 || slices.ContainsFunc(x.Entries, isWrite) || slices.Contains(shows, "logs") ||
+		slices.ContainsFunc(slices.Concat(deck.Cards, deck.Solution), pointsAtEntry)
+}
+
 // playerHeader describes the header of a lesson. A lesson has no workspace, so the switch to it is left out.
 func (d PageData) playerHeader() headerData {
 	return headerData{Section: inCourse, Class: d.classPage(), Live: true, Tools: shareButton(d.Printer)}
