@@ -24,6 +24,7 @@ type drawnMoment struct {
 	Lang    string    `json:"lang"`
 	Large   []string  `json:"large"`
 	Small   []string  `json:"small"`
+	Widths  []float64 `json:"widths"` // of the large table's columns, and then of the small one's
 	Labels  []string  `json:"labels"`
 	Clients []string  `json:"clients"`
 	State   sim.State `json:"state"`
@@ -83,12 +84,18 @@ func drawnAt(state sim.State, lang string) drawnMoment {
 		clear(s.Timers)
 		clear(s.Peers)
 	}
+	var widths []float64
 	table := func(row float64) []string {
 		s := inlineScene(&state, View{}, i18n.For(lang))
-		s.newTable(5000, 5000, row).draw(0, 0)
+		t := s.newTable(5000, 5000, row)
+		t.draw(0, 0)
+		for _, c := range t.columns {
+			widths = append(widths, c.width)
+		}
 		return marksIn(s.String())
 	}
 	m := drawnMoment{Lang: lang, Large: table(largeRow), Small: table(smallRow), Clients: []string{}, State: state}
+	m.Widths = widths
 	r := inlineScene(&state, View{}, i18n.For(lang)).newRing(wideRing)
 	for i := range state.Servers {
 		m.Labels = append(m.Labels, append(r.labelWordings(&state.Servers[i], clusterConf(&state)), "")[0])

@@ -2,6 +2,7 @@ package picture
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 
@@ -97,7 +98,7 @@ func (t *table) fitColumns(room float64) []column {
 
 // columnWidth returns 0 for a column that a story hasn't introduced.
 func (t *table) columnWidth(index raft.Index) float64 {
-	width, entries := max(markWidth, 7.6*float64(len(strconv.Itoa(int(index))))+2), t.extent.at(index)
+	width, entries := max(markWidth, 7.6*float64(len(strconv.Itoa(int(index))))+3), t.extent.at(index)
 	// A snapshot that spans several columns already has room for its text.
 	if index == t.extent.first && slices.ContainsFunc(t.extent.states[0].Servers, func(s sim.ServerState) bool { return snapshotIndex(&s) == index }) {
 		width = boldWidth(t.o.Words.T("ui.stage.snapshot"), 12) + 14
@@ -107,5 +108,6 @@ func (t *table) columnWidth(index raft.Index) float64 {
 	for _, e := range entries {
 		width = max(width, t.widthOf(t.contentOf(e)))
 	}
+	width = math.Ceil(width)
 	return min(width, cmp.Or(t.widestColumn, width))
 }

@@ -120,19 +120,23 @@ func ranges(ids []raft.NodeID) (text string) {
 	return strings.TrimSpace(text)
 }
 
-// widthOf returns the width of the column that an entry needs.
+// widthOf returns the width of the column that an entry needs. It follows static/src/views/log/cells.ts, because the
+// widths decide how much a snapshot can say.
 func (t *table) widthOf(c content) float64 {
 	switch {
 	case c.text == "":
 		return t.size(24, 16)
 	case t.terms == termsOnly:
-		return math.Ceil(boldWidth(c.text, t.size(15, 12))) + t.size(14, 9)
+		return math.Ceil(boldWidth(c.text, t.size(15, 12))) + t.size(12, 7)
 	case t.large:
 		return min(136, math.Ceil(max(44, boldWidth(c.above, 12), boldWidth(c.text, 15)))+18)
-	case t.isStacked() || c.above == "":
-		return min(132, math.Ceil(max(boldWidth(c.above, 12), boldWidth(c.text, 12)))+12)
 	}
-	return min(132, math.Ceil(boldWidth(c.above+" "+c.text, 12))+12)
+	// In the page's table, all digits are equally wide.
+	term, command := boldWidth(strings.ReplaceAll(c.above, "1", "0"), 12), boldWidth(strings.ReplaceAll(c.text, "1", "0"), 12)
+	if t.isStacked() || c.above == "" {
+		return min(132, math.Ceil(max(term, command))+9)
+	}
+	return min(132, math.Ceil(term+command+2)+9)
 }
 
 // drawEntry draws an entry in its cell. It is dashed until it is known to be committed, which survives printing in black and white.
@@ -169,6 +173,9 @@ func (t *table) drawEntry(s *sim.ServerState, e *raft.Entry, cell box) {
 // drawContent writes in the box of an entry. The command is struck through if it did nothing.
 func (t *table) drawContent(c content, b box, ink string, isVoid bool) {
 	at, room, size := center(b), b.Width-5, t.size(15, 12)
+	if t.terms == termsOnly { // these boxes have less padding
+		room += 2
+	}
 	command := func(at point, text string) {
 		if !isVoid {
 			t.snug(at, size, ink, true, text)
@@ -184,9 +191,9 @@ func (t *table) drawContent(c content, b box, ink string, isVoid bool) {
 		t.snug(point{at.X, at.Y - t.size(8.5, 6.5)}, 12, ink, false, clip(c.above, 12, room, boldWidth))
 		command(point{at.X, at.Y + t.size(7, 6)}, clip(c.text, size, room, boldWidth))
 	default:
-		before := boldWidth(c.above, 12) + 5
+		before := boldWidth(c.above, 12) + 2.5
 		text := clip(c.text, 12, room-before, boldWidth)
-		t.snug(point{at.X - boldWidth(text, 12)/2 - 2.5, at.Y}, 12, ink, false, c.above)
+		t.snug(point{at.X - boldWidth(text, 12)/2 - 1.25, at.Y}, 12, ink, false, c.above)
 		command(point{at.X + before/2, at.Y}, text)
 	}
 }

@@ -22,10 +22,11 @@ import { isStale, labelOf } from "../ring/standings";
 import { layOut, optionsFor } from "./layout";
 import type { Sheet } from "./rows";
 import { sheetOf } from "./sheet";
-import { subjectOf } from "./subject";
+import { type Subject, subjectOf } from "./subject";
 
 type Moment = Readonly<Record<"large" | "small" | "labels" | "clients", readonly string[]>> & {
   readonly lang: string;
+  readonly widths: readonly number[];
   readonly state: State;
 };
 
@@ -79,18 +80,22 @@ function rowMarks(row: Row, { columns }: Sheet): unknown[] {
   ];
 }
 
-/** The texts and marks of the page's table, in the order in which the server draws them. */
-function tableMarks(model: Model, isLarge: boolean): string[] {
-  const subject = subjectOf(model, false);
+function sheetFor(subject: Subject, isLarge: boolean): Sheet {
   const { fit, contents } = layOut(subject, { width: 1000, height: 700 });
   const option = optionsFor(subject, contents).roomy.find(({ style }) => style.isLarge === isLarge);
   assert.ok(option);
-  const sheet = sheetOf(subject, {
+  return sheetOf(subject, {
     ...option,
     fit,
     contents,
     widthAt: (index) => contents.widthAt(index, option.style),
   });
+}
+
+/** The texts and marks of the page's table, in the order in which the server draws them. */
+function tableMarks(model: Model, isLarge: boolean): string[] {
+  const subject = subjectOf(model, false);
+  const sheet = sheetFor(subject, isLarge);
   const linesAt = (at?: number): string[] =>
     subject.marks.lines.filter(({ index }) => index === at).map(({ text, look }) => colored(text, look));
   const all = [
@@ -120,6 +125,15 @@ test("an image's table has the same texts, counts and marks as the page's", () =
       return i < 0 ? [] : [`line ${line + 1}, ${size}: image ${drawn.slice(i, i + 2)}, page ${own.slice(i, i + 2)}`];
     }),
   );
+  assert.equal(differences.length, 0, differences.join("\n"));
+});
+
+test("an image's columns are as wide as the page's, so a snapshot has the same room for its text", () => {
+  const differences = moments.flatMap((moment, line) => {
+    const subject = subjectOf(modelOf(moment), false);
+    const own = [true, false].flatMap((isLarge) => sheetFor(subject, isLarge).columns.map(({ width }) => width));
+    return `${own}` === `${moment.widths}` ? [] : [`line ${line + 1}: image ${moment.widths}, page ${own}`];
+  });
   assert.equal(differences.length, 0, differences.join("\n"));
 });
 
