@@ -190,8 +190,8 @@ test("a step or a story has one layout, which fits, and folds neither a short lo
   assertNone(faults);
 });
 
-test("at 200% zoom, the stories about a crash and a partition show their commands next to the ring", () => {
-  for (const name of ["intro-crash", "intro-two-leaders"]) {
+test("at 200% zoom, the stories about a crash, a partition and a repair show their commands next to the ring", () => {
+  for (const name of ["intro-crash", "intro-two-leaders", "intro-repair"]) {
     const { fit, style } = layOut(runs.find((run) => run.name === name)?.moments[0] as Subject, {
       width: 444,
       height: 224,

@@ -84,9 +84,10 @@ export function layOut(subject: Subject, box: Size, edges?: Edges): Layout {
   };
   const unfolded = (last: number): Layout => {
     const options = [...roomy, ...terse];
-    // A story shows a folded table only in chapters about the logs. Without those, a terse table is better than none.
+    // A story shows a folded table only in chapters about the logs. Without those, the entries alone are better than no table.
     const staysFolded = rooms.at(-1)?.place === "folded" && !outline?.isMain && !sceneOf(model) && !model.tour;
-    const found = (staysFolded && whole(options, "full", last, [rooms[0]])) || whole(options, "full", last);
+    const bare = [...options, ...terse.map(({ style }) => ({ style, facts: [] }))];
+    const found = (staysFolded && whole(bare, "full", last, [rooms[0]])) || whole(options, "full", last);
     if (found) return found;
     // The widest entries end in an ellipsis.
     const [option = narrow, room] = [options.at(-1), largest(rooms, "full")];

@@ -145,7 +145,7 @@ export class Stored extends TableView {
     return html`
       <div class="stored" ?data-card=${fit.isCard} ?data-large=${fit.isLarge} data-reason=${subject.reason ?? nothing}
         .style=${`width: ${fit.width}px; --row: ${fit.row}px; zoom: ${zoom}`}>
-        ${table}${linesUnder(marks, fit.isLarge, centerOf)}
+        ${table}${linesUnder(sheet.facts[0] ? marks : { lines: marks.lines }, fit.isLarge, centerOf)}
       </div>`;
   }
 

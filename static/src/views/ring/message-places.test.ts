@@ -87,3 +87,28 @@ test("a wide message that is paused anywhere on its way is clear of the servers"
     }
   }
 });
+
+test("in a small partitioned ring, a paused vote is clear of the servers, and on its side of the crack", () => {
+  const all = names(5);
+  for (const few of [["S3", "S4"], ["S1", "S2"], ["S5"]]) {
+    const many = all.filter((name) => !few.includes(name));
+    const cuts = cutsBetween(all, [few, many]);
+    const sides = sidesOf(all, cuts);
+    const on = stage(all, [], { width: 240, height: 224 }, seats(all, sides));
+    const servers = [...on.servers.values()];
+    const taken = servers.map((at) => circle(at, on.radius + 4));
+    for (const [from, to] of sides.flatMap((side) => side.flatMap((a) => side.map((b) => [a, b] as const)))) {
+      for (let shown = 0; from !== to && shown <= 100; shown += 25) {
+        const model = { state: state({ now: shown, cuts }), shown, words, motion: true } as Model;
+        const vote = { id: 1, type: "RequestVoteReply", voteGranted: true, from, to, sent: 0, arrives: 100 };
+        const [stack = assert.fail()] = uncover(traffic(on, [vote], shown, true, cuts), on, taken, model);
+        const where = `${from} to ${to} at ${shown} in ${sides.join(" | ")}`;
+        assert.ok(
+          servers.every((at) => depth(boxOf(stack, model), circle(at, on.radius)) === 0),
+          where,
+        );
+        assert.ok(!crosses(on.servers.get(from) as Point, stack.at, crack(on, sides)), where);
+      }
+    }
+  }
+});

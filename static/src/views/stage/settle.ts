@@ -6,6 +6,7 @@ import { boxAround, kept } from "../ring/boxes";
 import { type Box, routeOf, type Stage } from "../ring/geometry";
 import { widthFor, wordFor } from "../ring/message-label";
 import { along, isCrowd, type Stack } from "../ring/message-stacks";
+import { crossing, sidesOf } from "../ring/sides";
 import { depth, type Shape } from "./placement";
 
 /** boxOf is the room that a message's pill or dot takes. */
@@ -27,7 +28,7 @@ export function settle(
   unmoved: readonly Stack[] = [],
 ): readonly Stack[] {
   const pills = unmoved.map((stack) => boxOf(stack, model));
-  const covered = (box: Box, shapes: readonly Shape[]): number => shapes.reduce((sum, one) => sum + depth(box, one), 0);
+  const covered = (box: Box): number => pills.reduce((sum, one) => sum + depth(box, one), 0);
   return stacks.map((stack) => {
     const { front, limit } = stack;
     const route = routeOf(on, front.from, front.to);
@@ -39,7 +40,9 @@ export function settle(
     const end = limit ?? (front.dies === undefined ? 1 : 0.5);
     const steps = allSteps.filter((step) => step <= end);
     const angle = (route.degrees * Math.PI) / 180;
-    for (const aside of model.state.cuts.length === 0 || route.bend ? sidesteps : [0]) {
+    // A message on a cut link keeps to it. Another one stays on its side of the crack.
+    const sides = route.bend ? [] : sidesOf([...on.servers.keys()], model.state.cuts);
+    for (const aside of limit === undefined ? sidesteps : [0]) {
       if (Math.abs(aside) >= best.cost) break;
       for (const other of [part, ...steps]) {
         const { at: spot, tail } = along(route, other);
@@ -49,8 +52,12 @@ export function settle(
         };
         const box = boxAround(at, width, height);
         if (aside !== 0 && (box.y < on.box.y || box.y + height > on.box.y + on.box.height)) continue;
-        const cost = 4 * covered(box, obstacles) + covered(box, pills) + 8 * Math.abs(other - part) + Math.abs(aside);
-        if (cost < best.cost) best = { stack: { ...stack, at, tail: aside === 0 ? tail : at }, cost };
+        // Touching two servers is better than going under one.
+        const under = obstacles.reduce((sum, one) => sum + (depth(box, one) + 2) ** 2 - 4, 0);
+        const cost = under + covered(box) + 8 * Math.abs(other - part) + Math.abs(aside);
+        if (cost >= best.cost || (aside !== 0 && sides[0] && crossing(on, sides, { from: spot, to: at }) < 1.5))
+          continue;
+        best = { stack: { ...stack, at, tail: aside === 0 ? tail : at }, cost };
       }
     }
     pills.push(boxOf(best.stack, model));
