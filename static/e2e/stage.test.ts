@@ -246,3 +246,16 @@ test("on a phone, the side-by-side page opens on two rings, with its heading and
   assert.ok(heading.y + heading.height <= move.y && move.y + move.height <= phone.height);
   assert.deepEqual(await stageProblems(page), []);
 });
+
+test("no line shows through an old leader's name in a step that hides the timers", async (stage) => {
+  const { page } = await openStep(stage, "one-leader/powerless", phone);
+  await show(page, {});
+  const name = page.locator("pg-ring .stale .name");
+  const clip = await boxOf(name);
+  const before = await page.screenshot({ clip });
+  // This is under the servers, as a client's line is.
+  await page.locator("pg-ring .links").evaluate((links) => {
+    links.insertAdjacentHTML("beforeend", '<path d="M-999 -999H999V999H-999z" fill="red" />');
+  });
+  assert.ok(before.equals(await page.screenshot({ clip })));
+});
