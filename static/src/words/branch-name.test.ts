@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { branchLength, branchName, deedName } from "./branch-name";
+import { branchLength, branchName } from "./branch-name";
+import { deedName } from "./deed-name";
 import { en } from "./catalogue";
 import { translator } from "./i18n";
 

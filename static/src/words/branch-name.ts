@@ -1,12 +1,8 @@
 // What a branch is called: by what was done first on it.
 
-import type { Branch, Deed } from "../wire/protocol";
+import type { Branch } from "../wire/protocol";
+import { deedName } from "./deed-name";
 import type { Translator } from "./i18n";
-
-/** deedName names what was done, without its time: "S1 crashed". */
-export function deedName(deed: Deed, words: Translator): string {
-  return words.first([`deed.${deed.do}`], deed) ?? deed.do;
-}
 
 /** branchName is "S1 crashed at 1200 ms"; of a branch on which nothing was done, that. */
 export function branchName({ first }: Branch, words: Translator): string {

@@ -12,7 +12,7 @@ import { backUp, extendBackup, ownSession, type Run } from "../../run/backup";
 import { here, isExported } from "../../wire/address";
 import type { Deed } from "../../wire/protocol";
 import { readBy } from "../../wire/request";
-import { deedName } from "../../words/branch-name";
+import { deedName } from "../../words/deed-name";
 import type { Model } from "../model";
 import { undoIcon } from "../shared/icons";
 import { Marks } from "../spacetime/marks";

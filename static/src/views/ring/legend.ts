@@ -2,9 +2,10 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
+import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { pill } from "../picture/message";
-import { type Glyph, glyphName } from "../shared/glyph";
+import type { Glyph } from "../shared/glyph";
 import { sceneOf } from "../stage/staging";
 import { View } from "../view";
 import { lookOf } from "./message-label";
@@ -40,4 +41,11 @@ export class Legend extends View {
   protected override drawn(): void {
     this.parentElement?.toggleAttribute("data-legend", this.querySelector("[open]") !== null);
   }
+}
+
+/** glyphName says in words what a glyph stands for. */
+function glyphName(glyph: Glyph, { t }: Translator): string {
+  // An answer before a vote looks, and is called, like one to it.
+  const name = glyph === "preVoteGranted" ? "voteGranted" : glyph === "preVoteRefused" ? "voteRefused" : glyph;
+  return name === "other" ? "" : t(`ui.message.${name}`);
 }

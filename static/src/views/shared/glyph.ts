@@ -2,7 +2,6 @@
 // hollow with a mark. Every picture of messages tells the same kinds apart.
 
 import type { Message } from "../../wire/protocol";
-import type { Translator } from "../../words/i18n";
 
 /** The part of the algorithm that a message belongs to: its colour. */
 export type Family = "vote" | "append" | "client";
@@ -108,11 +107,4 @@ export function kindOf(glyph: Glyph): "request" | "reply" | "refusal" {
 
 export function family(glyph: Glyph): Family {
   return looks[glyph].family;
-}
-
-/** glyphName says in words what a glyph stands for. */
-export function glyphName(glyph: Glyph, { t }: Translator): string {
-  // An answer before a vote looks, and is called, like one to it.
-  const name = glyph === "preVoteGranted" ? "voteGranted" : glyph === "preVoteRefused" ? "voteRefused" : glyph;
-  return name === "other" ? "" : t(`ui.message.${name}`);
 }

@@ -6,7 +6,7 @@ import { type Intent, intentEvent } from "../../commands/intent";
 import type { Scene } from "../../lesson/scene";
 import type { OtherRun } from "../../run/other-run";
 import type { State } from "../../wire/protocol";
-import { deedName } from "../../words/branch-name";
+import { deedName } from "../../words/deed-name";
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { last, same, View } from "../view";
