@@ -20,7 +20,8 @@ const (
 	impossible = "impossible"
 )
 
-// change is a case of safe-change. Its texts are "exercise.change.NAME.*", where {a} to {e} name the servers of its scene.
+// change is a case of safe-change. Its texts are "exercise.change.NAME.*", where {a} to {e} name the servers of its scene,
+// and a group such as {bc:list} names several in numerical order.
 type change struct {
 	name    string
 	levels  [2]int // the first and the last level that has the case
@@ -93,9 +94,6 @@ func (c change) turn(order []int, w words) practice.Turn {
 		order = append(order, len(order))
 	}
 	cast := scene{a: idOf(order[0]), b: idOf(order[1]), c: idOf(order[2]), d: idOf(order[3]), e: idOf(order[4])}
-	text := func(part string) string {
-		return w.text("change."+c.name+"."+part, "a", cast.a, "b", cast.b, "c", cast.c, "d", cast.d, "e", cast.e)
-	}
 	names := func(parts string) []string {
 		var ids []raft.NodeID
 		for _, part := range parts {
@@ -103,6 +101,11 @@ func (c change) turn(order []int, w words) practice.Turn {
 		}
 		return sortedNames(ids...)
 	}
+	args := []any{"a", cast.a, "b", cast.b, "c", cast.c, "d", cast.d, "e", cast.e}
+	for _, group := range []string{"ab", "ac", "ad", "bc", "de", "abc", "ade", "bde", "cde"} {
+		args = append(args, group, names(group))
+	}
+	text := func(part string) string { return w.text("change."+c.name+"."+part, args...) }
 	data := Change{Case: c.name, Algorithm: "raft", Servers: c.servers, Down: names(c.down), CutOff: names(c.cutOff)}
 	if c.leader != "" {
 		data.Leader = names(c.leader)[0]
