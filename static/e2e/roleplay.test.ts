@@ -42,6 +42,24 @@ test("a follower that keeps a stale entry learns the rule and sees what breaks",
   await noViolations(page, "with the damage");
 });
 
+for (const [width, height] of [
+  [360, 560],
+  [560, 360],
+] as const) {
+  test(`a ${width}×${height} screen shows the question, and then its Check button`, async ({ program, visit }) => {
+    const url = `${program.url}/practice/be-leader?level=3&seed=3&lang=zh`;
+    const { page } = await visit(url, { ...phone, viewport: { width, height } });
+    const isShown = async (selector: string): Promise<void> => {
+      const box = await page.locator(selector).boundingBox();
+      assert.ok(box !== null && box.y >= -1 && box.y + box.height <= height + 1, `${selector}: ${JSON.stringify(box)}`);
+    };
+    await isShown(".exercise .prompt");
+    for (const name of ["matchIndex", "nextIndex"])
+      await page.getByRole("radiogroup", { name }).getByRole("radio").first().tap();
+    await isShown(".exercise footer .main");
+  });
+}
+
 test("a leader moves matchIndex and nextIndex with the keyboard", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/practice/be-leader?level=3&seed=3&lang=zh`, phone);
   const picked = (name: string) => page.getByRole("radiogroup", { name }).getByRole("radio", { checked: true });

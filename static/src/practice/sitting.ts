@@ -7,7 +7,7 @@ import { keyed } from "lit-html/directives/keyed.js";
 import type { Translator } from "../words/i18n";
 import type { Exercise, Mark, Wanted } from "./api";
 import { fetchExercise, Refused } from "./api";
-import { focusOn } from "./focus";
+import { focusOn, reveal, revealQuestion } from "./focus";
 import { teachesItself } from "./kinds";
 import { choice, press } from "./press";
 import { sheet } from "./sheet";
@@ -38,6 +38,8 @@ export type Host = {
 export function isFinished({ turns, length }: Exercise): boolean {
   return turns[length - 1]?.mark !== undefined;
 }
+
+const enabledCheck = ".exercise footer .main:not([aria-disabled])";
 
 export class Sitting {
   readonly #element: HTMLElement;
@@ -147,7 +149,10 @@ export class Sitting {
     this.#draft = undefined;
     this.#isPassed = false;
     if (takesFocus) this.#drawAndFocus("h2");
-    else this.draw();
+    else {
+      this.draw();
+      revealQuestion(this.#element);
+    }
   }
 
   #drawAndFocus(selector: string): void {
@@ -189,7 +194,10 @@ export class Sitting {
           if (!isOpen()) return;
           this.#draft = draft;
           this.#isPassed = false;
+          const wasReady = this.#element.querySelector(enabledCheck) !== null;
           this.draw();
+          // Only once, so that the picture doesn't keep moving under a finger.
+          if (!wasReady) reveal(this.#element, enabledCheck, ":focus-visible");
         },
         ungraded: isUngraded
           ? {
