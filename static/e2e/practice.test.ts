@@ -260,6 +260,8 @@ test("a phone on its side shows a summary's next step, and a lost connection hid
   const banner = await page.getByTestId("banner").boundingBox();
   const ring = await page.locator("pg-ring").boundingBox();
   assert.ok(banner && ring && banner.y + banner.height <= ring.y + 8, JSON.stringify({ banner, ring }));
+  await learner.card.locator(".main").tap();
+  await learner.card.getByRole("button", { name: "Connecting…" }).waitFor();
   await page.context().setOffline(false);
   await v.connection("open");
 

@@ -341,9 +341,10 @@ export class Player extends PlayerBase {
     const replaying = play?.isRunning === true && face.kind !== "running" && face.kind !== "task";
     const skip: Tool = { icon: "skip", label: words.t("ui.player.skipAhead"), press: () => play?.skip() };
     const tools = [...this.#tools(face, current, model), ...(replaying ? [skip] : (face.tools ?? []))];
-    return replaying && face.main !== undefined
-      ? { ...face, tools, main: { ...face.main, disabled: true } }
-      : { ...face, tools };
+    const main = face.main && { ...face.main };
+    if (main && replaying) main.disabled = true;
+    if (main && model.status === "lost" && this.#waiting.length > 0) main.label = words.t("ui.player.reconnecting");
+    return { ...face, tools, main };
   }
 
   #tools(face: Face, { lesson, step, deck }: Current, { words: { t } }: Model): readonly Tool[] {
@@ -485,6 +486,7 @@ export class Player extends PlayerBase {
       const { spot } = this.dataset;
       if (this.#waiting.length === 0 && this.#playthrough?.isRunning === false)
         this.#waiting.push(() => spot === this.dataset["spot"] && this.#next());
+      this.again();
       return;
     }
     if (this.#playthrough?.spot.kind === "exploring" && step !== undefined) this.setPanels(step);
