@@ -48,6 +48,11 @@ for (const [width, height, lang] of [
       const hidden = await v.page.locator("pg-tour .body").evaluate((body) => body.scrollHeight - body.clientHeight);
       assert.equal(hidden, 0, `stop ${move} fits`);
       if (move === 6) await noViolations(v.page, "on the tour");
+      if (move === 8) {
+        // One Enter too many mustn't answer the question.
+        await v.page.locator("pg-tour h2:focus").press("Enter");
+        await v.page.locator("pg-tour .main:first-child:focus").waitFor();
+      }
     }
     await v.page
       .locator("pg-tour")

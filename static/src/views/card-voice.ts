@@ -2,6 +2,7 @@
 //
 // - Once a card has settled, its title, new text and next action are announced as one piece.
 // - If the focused control disappears, the main button takes the focus. Without one, the title holds the focus until there is one.
+// - If the focused button becomes one of several answers, the title takes the focus.
 // - Enter on a title or a verdict moves the focus to the next action, so one Enter too many never answers a question.
 
 import { announcement, type CardText } from "../words/card-announcement";
@@ -18,7 +19,7 @@ const unspoken =
   "h2, .press, .words, .cm-editor, table, pre, [data-unspoken], [aria-hidden=true], [aria-live], [role=status], [role=alert]";
 
 const spoken = new WeakMap<Element, CardText>();
-let focused: { readonly control: Element; readonly card: Element } | undefined;
+let focused: { readonly control: Element; readonly card: Element; readonly wasAnswer: boolean } | undefined;
 /** The title that holds the focus for a main button to come. */
 let holder: Element | undefined;
 /** What the screen reader has read since the last announcement, because it got the focus. */
@@ -84,7 +85,7 @@ function changesCard({ target }: MutationRecord): boolean {
 function noteFocus(): void {
   const control = document.activeElement;
   const card = control?.closest(cards);
-  focused = control && card ? { control, card } : undefined;
+  focused = control && card ? { control, card, wasAnswer: isAnswer(control) } : undefined;
   if (control !== holder) holder = undefined;
   // A screen reader learns of the focus after this task, which may still change the title.
   queueMicrotask(() => {
@@ -96,6 +97,13 @@ function keepFocus(): void {
   if (focused === undefined) return;
   const { control } = focused;
   const active = document.activeElement;
+  if (active === control) {
+    if (isAnswer(control) && !focused.wasAnswer) {
+      focused.card.querySelector("h2")?.focus({ preventScroll: true });
+      return;
+    }
+    focused = { ...focused, wasAnswer: isAnswer(control) };
+  }
   const isLost = !control.isConnected && active === document.body;
   const isWaiting = active === control && (control === holder || control.matches(".quiet"));
   if (!isLost && !isWaiting) return;
@@ -107,6 +115,10 @@ function keepFocus(): void {
     holder = title;
     title?.focus({ preventScroll: true });
   }
+}
+
+function isAnswer(control: Element): boolean {
+  return control.matches(".main") && control.nextElementSibling?.matches(".main") === true;
 }
 
 function walkOn(event: KeyboardEvent): void {
