@@ -322,7 +322,6 @@ export class Player extends PlayerBase {
               showsSolution: this.#playthrough?.showsSolution ?? false,
               pick: (choice) => this.#pick(current, choice),
               readProof: () => play?.readProof(),
-              skip: () => play?.skip(),
               tryAgain: () => play?.tryAgain(),
               keepGoing: () => play?.keepGoing(),
               carryOut: (action) => this.carryOut(action),
@@ -339,12 +338,10 @@ export class Player extends PlayerBase {
     if (face.kind === "summary" && model.room?.role === "teacher")
       Object.assign(face, { title: completeTitle(lesson, words), tone: "done" });
     const replaying = play?.isRunning === true && face.kind !== "running" && face.kind !== "task";
-    const skip: Tool = { icon: "skip", label: words.t("ui.player.skipAhead"), press: () => play?.skip() };
-    const tools = [...this.#tools(face, current, model), ...(replaying ? [skip] : (face.tools ?? []))];
     const main = face.main && { ...face.main };
     if (main && replaying) main.disabled = true;
     if (main && model.status === "lost" && this.#waiting.length > 0) main.label = words.t("ui.player.reconnecting");
-    return { ...face, tools, main };
+    return { ...face, tools: [...this.#tools(face, current, model), ...(face.tools ?? [])], main };
   }
 
   #tools(face: Face, { lesson, step, deck }: Current, { words: { t } }: Model): readonly Tool[] {
@@ -357,7 +354,9 @@ export class Player extends PlayerBase {
       press: () => (play?.canGoBack === true ? play.back() : this.#goBackTo(lesson, previous)),
     };
     if (face.kind === "exploring") return [];
-    if (play?.isRunning === true || face.kind === "summary" || face.kind === "opening") return [back];
+    if (play?.isRunning === true)
+      return [back, { icon: "skip", label: t("ui.player.skipAhead"), press: () => play.skip() }];
+    if (face.kind === "summary" || face.kind === "opening") return [back];
     const hint: Tool = { icon: "hint", label: t("ui.player.hint"), press: () => this.setCover({ kind: "hint", n: 0 }) };
     const replay: Tool = { icon: "replay", label: t("ui.player.replay"), press: () => play?.replay() };
     const hasHelp = deck.hints.length > 0 || deck.solution !== undefined || step.graded?.solution === "onRequest";

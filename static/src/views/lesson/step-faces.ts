@@ -34,7 +34,6 @@ export type StepContext = {
   readonly pick: (choice: string) => void;
   readonly next: () => void;
   readonly readProof: () => void;
-  readonly skip: () => void;
   readonly tryAgain: () => void;
   readonly keepGoing: () => void;
   readonly carryOut: (action: Pick<Action, "intent" | "why">) => void;
@@ -172,7 +171,7 @@ function verdictFace(answer: string, { step, deck, picked, model }: StepContext)
   return { ...face, tone: "wrong", title: t("ui.player.wrong") };
 }
 
-function runningFace(n: number, { step, deck, cluster, model, next, skip }: StepContext): Face {
+function runningFace(n: number, { step, deck, cluster, model, next }: StepContext): Face {
   const { t } = model.words;
   const goal = allCards(deck)
     .slice(n)
@@ -187,7 +186,6 @@ function runningFace(n: number, { step, deck, cluster, model, next, skip }: Step
           title: step.goals.find(({ id }) => id === goal)?.label ?? step.title,
           more: html`<p class="prose">${clock}</p>`,
         }),
-    tools: [{ icon: "skip", label: t("ui.player.skipAhead"), press: skip }],
     ...(cluster.playing
       ? { quiet: { label: t("ui.pause"), press: next } }
       : { main: { label: t("ui.player.resume"), press: next } }),
@@ -195,7 +193,7 @@ function runningFace(n: number, { step, deck, cluster, model, next, skip }: Step
 }
 
 function taskFace(card: Card, context: StepContext): Face {
-  const { step, deck, cluster, model, next, skip, isRunning } = context;
+  const { step, deck, cluster, model, next, isRunning } = context;
   const { words, control } = model;
   const { t } = words;
   const reached = goalsReached(step, deck, cluster);
@@ -216,14 +214,9 @@ function taskFace(card: Card, context: StepContext): Face {
     more: html`<div class="goals">${checklist(goals, words)}</div>
       ${score === undefined ? nothing : html`<p class="unseen"><span data-unspoken>${spent(context)}</span> ${starLimits(context)}</p>`}
       ${control ? actionRow(context, deck.offers) : nothing}`,
-    ...(isRunning
-      ? {
-          tools: [{ icon: "skip", label: t("ui.player.skipAhead"), press: skip }],
-          quiet: { label: t("ui.pause"), press: next },
-        }
-      : solved
-        ? { main: { label: t("ui.player.continue"), press: next } }
-        : { quiet: { label: t("ui.player.run"), press: next } }),
+    ...(solved && !isRunning
+      ? { main: { label: t("ui.player.continue"), press: next } }
+      : { quiet: { label: t(isRunning ? "ui.pause" : "ui.player.run"), press: next } }),
   };
 }
 
