@@ -6,9 +6,9 @@ import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { circle, depth } from "../stage/placement";
-import { boxOf, uncover } from "../stage/settle";
+import { boxOf, uncover, unsqueeze } from "../stage/settle";
 import { crack } from "./crack";
-import { type Point, stage } from "./geometry";
+import { type Point, routeOf, stage } from "./geometry";
 import { traffic } from "./message-stacks";
 import { seats, sidesOf } from "./sides";
 
@@ -88,7 +88,7 @@ test("a wide message that is paused anywhere on its way is clear of the servers"
   }
 });
 
-test("in a small partitioned ring, a paused vote is clear of the servers, and on its side of the crack", () => {
+test("in a small partitioned ring, a vote that stands still is clear of the servers, and on its side of the crack", () => {
   const all = names(5);
   for (const few of [["S3", "S4"], ["S1", "S2"], ["S5"]]) {
     const many = all.filter((name) => !few.includes(name));
@@ -101,13 +101,14 @@ test("in a small partitioned ring, a paused vote is clear of the servers, and on
       for (let shown = 0; from !== to && shown <= 100; shown += 25) {
         const model = { state: state({ now: shown, cuts }), shown, words, motion: true } as Model;
         const vote = { id: 1, type: "RequestVoteReply", voteGranted: true, from, to, sent: 0, arrives: 100 };
-        const [stack = assert.fail()] = uncover(traffic(on, [vote], shown, true, cuts), on, taken, model);
+        const moving = traffic(on, [vote], shown, true, cuts);
         const where = `${from} to ${to} at ${shown} in ${sides.join(" | ")}`;
-        assert.ok(
-          servers.every((at) => depth(boxOf(stack, model), circle(at, on.radius)) === 0),
-          where,
-        );
-        assert.ok(!crosses(on.servers.get(from) as Point, stack.at, crack(on, sides)), where);
+        const hardlyMoves = (routeOf(on, from, to)?.length ?? 0) < 16;
+        const running = hardlyMoves ? unsqueeze(moving, on, () => taken, model) : [];
+        for (const stack of [...uncover(moving, on, taken, model), ...running]) {
+          const isClear = servers.every((at) => depth(boxOf(stack, model), circle(at, on.radius)) === 0);
+          assert.ok(isClear && !crosses(on.servers.get(from) as Point, stack.at, crack(on, sides)), where);
+        }
       }
     }
   }

@@ -10,7 +10,7 @@ import { heading, pill, pillWidth } from "../picture/message";
 import { family, glyphOf } from "../shared/glyph";
 import type { Glyph } from "../shared/glyph";
 import { opener } from "../shared/menu-opener";
-import { uncover } from "../stage/settle";
+import { uncover, unsqueeze } from "../stage/settle";
 import type { MessageDrawer, Standing } from "../stage/staging";
 import { same } from "../view";
 import { messageReach } from "./geometry";
@@ -60,7 +60,7 @@ export class Flights implements MessageDrawer {
     const still = !model.playing || model.looking;
     const moving = settled ?? traffic(on, state.messages, shown, motion, state.cuts);
     const taken = still ? obstacles(on, servers) : [];
-    const stacks = still && !settled ? uncover(moving, on, taken, model) : moving;
+    const stacks = settled ?? (still ? uncover(moving, on, taken, model) : unsqueeze(moving, on, () => obstacles(on, servers), model));
     this.#look = !model.detailed || settled ? "plain" : "worded";
     const across = ({ front }: Stack): number => pillWidth(lookOf(glyphOf(front), wording(front, model, this.#look) ?? ""));
     const dots = still && !settled ? crowdedOut(stacks, on, across) : undefined;

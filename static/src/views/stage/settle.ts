@@ -20,6 +20,9 @@ const allSteps = Array.from({ length: 21 }, (_, i) => i / 20);
 /** How far a message may step off its path if it's too wide for the room between two servers. */
 const sidesteps = [0, 14, -14, 28, -28, 42, -42];
 
+/** On a shorter route, a message seems to stand still. */
+const shortestRoute = 16;
+
 export function settle(
   stacks: readonly Stack[],
   on: Stage,
@@ -86,4 +89,17 @@ export function uncover(stacks: readonly Stack[], on: Stage, taken: readonly Sha
   const unmoved = inView.filter((stack) => !hidden.includes(stack));
   const moved = settle(hidden, on, taken, model, unmoved);
   return inView.map((stack) => moved[hidden.indexOf(stack)] ?? stack);
+}
+
+/** Between close neighbors, a message hardly moves and is never in full view, so it settles while the clock runs too. */
+export function unsqueeze(
+  stacks: readonly Stack[],
+  on: Stage,
+  taken: () => readonly Shape[],
+  model: Model,
+): readonly Stack[] {
+  const tight = stacks.filter(({ front }) => (routeOf(on, front.from, front.to)?.length ?? 0) < shortestRoute);
+  if (tight.length === 0 || isCrowd(stacks, on)) return stacks;
+  const moved = settle(tight, on, taken(), model);
+  return stacks.map((stack) => moved[tight.indexOf(stack)] ?? stack);
 }
