@@ -1,4 +1,4 @@
-// Downloads a file with fetch. A plain download link gives the page no way to explain why the server refused.
+// Saves a file, and names the ways in which a download can end.
 
 export type Download = "saved" | "overBudget" | "failed";
 
@@ -17,17 +17,4 @@ export function saveBlob(blob: Blob, name: string): void {
 /** Classifies a response that is not OK. */
 export function failureOf(response: Response): Download {
   return response.status === overBudget ? "overBudget" : "failed";
-}
-
-/** Downloads a URL. Without a name, the file gets the one that the server suggests. */
-export async function download(url: string, name: string): Promise<Download> {
-  try {
-    const response = await fetch(url, { cache: "no-store" });
-    if (!response.ok) return failureOf(response);
-    const suggested = /filename="(.+)"/.exec(response.headers.get("Content-Disposition") ?? "")?.[1];
-    saveBlob(await response.blob(), name || (suggested ?? ""));
-    return "saved";
-  } catch {
-    return "failed";
-  }
 }

@@ -4,7 +4,8 @@ import test from "node:test";
 import { en, zh } from "./catalogue";
 import { translator } from "./i18n";
 import { rulesOf } from "./rule-search";
-import { brokenRules, hasSwitch } from "./rules";
+import { brokenRules } from "./broken-rules";
+import { hasSwitch } from "./rules";
 
 const sections = { preVote: "D §9.6", voteOncePerTerm: "§5.2", ofTheFuture: "§10", logUpToDate: "§5.2, §5.4.1", readApplied: "§8" };
 const words = translator(en, "en");

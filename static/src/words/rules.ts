@@ -4,28 +4,19 @@ import type { Translator } from "./i18n";
 
 /** The rules of Multi-Paxos, in the order of its phases. All others are Raft's. */
 export const paxosRules: readonly string[] = [
-  ...["promiseHigher", "reportAccepted", "acceptPromised", "ownBallots", "majorityPromises", "stalePromise", "adoptHighest"],
-  ...["majorityAccepts", "staleAccepted", "countOnce", "durablePromise", "durableAccept", "oneProposer", "fillGaps", "applyInOrder"],
+  "promiseHigher", "reportAccepted", "acceptPromised", "ownBallots", "majorityPromises", "stalePromise", "adoptHighest",
+  "majorityAccepts", "staleAccepted", "countOnce", "durablePromise", "durableAccept", "oneProposer", "fillGaps", "applyInOrder",
 ];
 
 /** These rules only explain why something happens. The simulation accepts a command to break one, and runs as before. */
 const alwaysFollowed: readonly string[] = [
-  ...["appendNew", "learnCommit", "applyCommitted", "electionTimeout", "startElection"],
-  ...["leaderSeen", "electionAgain", "heartbeat", "leaderAppends", "preVote"],
+  "appendNew", "learnCommit", "applyCommitted", "electionTimeout", "startElection",
+  "leaderSeen", "electionAgain", "heartbeat", "leaderAppends", "preVote",
 ];
 
 /** hasSwitch reports whether to offer turning a rule off or on. Any rule that is broken, as in a stored run, can be restored. */
 export function hasSwitch(rule: string, broken: readonly string[]): boolean {
   return !alwaysFollowed.includes(rule) || broken.includes(rule);
-}
-
-/** More broken rules are counted, not named: what says so stands on the stage, beside the ring. */
-const mostNamed = 2;
-
-/** brokenRules says which rules no server keeps. */
-export function brokenRules(broken: readonly string[], words: Translator): string {
-  if (broken.length > mostNamed) return words.t("ui.rules.standing.many", { n: broken.length });
-  return words.t("ui.rules.standing", { rules: broken.map((rule) => brokenClause(rule, words)).join(words.t("ui.ring.comma")) });
 }
 
 /** brokenClause says what servers do without a rule, such as "leases ignore clock drift". It also fits after "Make". */

@@ -4,7 +4,7 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
-import { brokenRules } from "../../words/rules";
+import { brokenRules } from "../../words/broken-rules";
 import { workloadSummary } from "../../words/workload";
 import type { Model } from "../model";
 import { View } from "../view";

@@ -5,7 +5,7 @@ import type { TemplateResult } from "lit-html";
 import { keyed } from "lit-html/directives/keyed.js";
 
 import { copy } from "../../browser/clipboard";
-import { download } from "../../browser/download";
+import { download } from "../../browser/download-url";
 import { save } from "../../browser/png";
 import { post } from "../../browser/post";
 import { address, here } from "../../wire/address";
