@@ -35,6 +35,12 @@ async function open(
   return { v, learner };
 }
 
+test("a step that opens with a prediction shows its own title", async (stage) => {
+  const { learner } = await open(stage, "election", "majority");
+  assert.equal((await learner.settled()).kind, "predict");
+  assert.equal(await learner.card.locator("h2").innerText(), "Counting votes");
+});
+
 test("the lesson runs the clock, and pauses it at the event that the next card is about @smoke", async (stage) => {
   const { v, learner } = await open(stage, "committing-old-entries", "old-entry");
   await learner.playUntil("predict");

@@ -98,7 +98,11 @@ function cardFace(n: number, context: StepContext): Face {
     case "predict":
       return {
         kind: "predict",
-        title: plotOf(card) === undefined && step.ask.some(({ right }) => right) ? step.title : t("ui.player.predict"),
+        // A step's first card says what the step is about.
+        title:
+          n === 0 || (plotOf(card) === undefined && step.ask.some(({ right }) => right))
+            ? step.title
+            : t("ui.player.predict"),
         text: card.html,
         more: choices(context),
       };
