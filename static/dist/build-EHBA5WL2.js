@@ -1,1 +1,0 @@
-import{o as a}from"./chunk-U35A2BS6.js";import"./chunk-YONUHLZ5.js";import"./chunk-IYB5ZSFR.js";import"./chunk-46LTO2MU.js";import"./chunk-EXB7J7EC.js";import"./chunk-6O4TUQ5O.js";import"./chunk-ZLSEN6NL.js";import"./chunk-CISLQJ65.js";import"./chunk-XGFY6REQ.js";import"./chunk-ZTPA3KN6.js";import"./chunk-7GLM7VCO.js";export{a as open};

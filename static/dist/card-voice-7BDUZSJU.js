@@ -1,1 +1,0 @@
-import{a}from"./chunk-46LTO2MU.js";export{a as voiceCards};

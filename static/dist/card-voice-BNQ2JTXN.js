@@ -1,0 +1,1 @@
+import{a}from"./chunk-WBKCQIM7.js";export{a as voiceCards};

@@ -1,1 +1,0 @@
-import{L as b,M as c,N as d,O as e}from"./chunk-EXB7J7EC.js";import{K as a}from"./chunk-6O4TUQ5O.js";import"./chunk-ZLSEN6NL.js";import"./chunk-CISLQJ65.js";import"./chunk-XGFY6REQ.js";import"./chunk-ZTPA3KN6.js";import"./chunk-7GLM7VCO.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};
