@@ -196,7 +196,7 @@ test("a commit of nothing but a leader's own entry says nothing to who sees only
 test("somebody new is told the usual plainly, and what a broken rule allows as it is", () => {
   const won = { seq: 5, at: 9000, kind: "role", server: "S1", from: "candidate", to: "leader", reason: "won", term: 1, voters: 5, needed: 3 } as const;
   const plainly = (votes: readonly string[]): string => narrate({ ...won, votes } as Event, english, undefined, true)?.text ?? "";
-  assert.match(plainly(["S1", "S2", "S3"]), /^S1 wins with 3 of 5 votes\./);
+  assert.match(plainly(["S1", "S2", "S3"]), /^S1 wins term 1 with 3 of 5 votes\./);
   assert.match(plainly(["S1", "S2"]), /another server could win this term too/);
 });
 
