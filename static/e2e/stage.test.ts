@@ -174,8 +174,9 @@ test("a client stays with its path after the reply and then fades, and the log t
   await v.page.locator('[data-client="C1"]').waitFor({ state: "hidden" });
   assert.equal(await v.page.locator(".client-path").getAttribute("d"), "");
 
-  for (let value = 2; value < 22; value++) await v.act({ do: "write", key: "x", value: String(value), to: server });
-  await v.runTo("a long log", ({ servers }) => servers.some(({ log }) => log.length >= 22));
+  for (let value = 2; value < 40; value++) await v.act({ do: "write", key: "x", value: String(value), to: server });
+  await v.act({ do: "seek", at: (await v.keyframe()).state.now + 1_000_000 });
+  await v.runTo("a long log", ({ servers }) => servers.some(({ log }) => log.length >= 40));
   await v.open("logs");
   await v.page.locator("pg-logs .logs[data-scrolled]").waitFor();
   const row = v.page.locator(`pg-logs [data-row="${server}"]`);
