@@ -52,7 +52,7 @@ test: ## the short Go and TypeScript tests, gofmt, Biome, type checks, and one C
 	@scripts/need-tools.sh chromium
 	@$(side-by-side) node-modules check-format
 	@$(MAKE) --no-print-directory check-generated build
-	$(call step,Running the tests. Each group prints its results when it ends)
+	@echo "Running the tests. Each group prints its results when it ends."
 	@$(side-by-side) $(GO_TESTS) test-smoke test-unit check-types SHORT=$(filter test-quick,$(GO_TESTS))
 	$(call step,make test passed)
 
