@@ -764,18 +764,28 @@ func TestWrongCodesDoNotBlockJoinedClass(t *testing.T) {
 	from := func(address, path string) int {
 		return c.get(path, "Accept", "text/html", "X-Forwarded-For", address).StatusCode
 	}
-	const school, stranger = "192.0.2.1", "192.0.2.2"
+	guesses := 0
+	guessIsRefused := func(address, route string) bool {
+		guesses++
+		code := []byte("222222")
+		for i, n := 0, guesses; n > 0; i, n = i+1, n/8 {
+			code[i] += byte(n % 8)
+		}
+		return from(address, route+string(code)) == http.StatusTooManyRequests
+	}
+	exhaust := func(address, route string) {
+		for n := 0; !guessIsRefused(address, route); n++ {
+			if n == 60 {
+				t.Fatalf("guesses at %s go on", route)
+			}
+		}
+	}
+	const school = "192.0.2.1"
 	if got := from(school, "/class/"+c.code); got != http.StatusOK {
 		t.Fatalf("%d", got)
 	}
-	for i := range 40 {
-		for _, address := range []string{school, stranger} {
-			from(address, fmt.Sprintf("/class?code=%06d", i+222222))
-		}
-	}
-	if got := from(school, "/class/222333"); got != http.StatusTooManyRequests {
-		t.Errorf("guesses go on: %d", got)
-	}
+	exhaust(school, "/class?code=")
+	exhaust(school, "/class/")
 	if got := from(school, "/class/"+c.code); got != http.StatusOK {
 		t.Errorf("who sits beside somebody who guesses: %d", got)
 	}
@@ -787,9 +797,17 @@ func TestWrongCodesDoNotBlockJoinedClass(t *testing.T) {
 	if got := from(school, "/class"); got != http.StatusOK {
 		t.Errorf("the page to type it in: %d", got)
 	}
+	strangers := 10
 	for _, path := range []string{"/class/" + c.code, "/class/" + c.code + "/qr.svg", "/class/" + c.code + "/state"} {
-		if got := from(stranger, path); got != http.StatusTooManyRequests {
-			t.Errorf("a guesser is told that %s is right: %d", path, got)
+		// An address regains a guess every two seconds. A right code doesn't use it up, so the limit held during the
+		// request only if the next guess is refused too.
+		for limitHeld := false; !limitHeld; strangers++ {
+			stranger := fmt.Sprintf("192.0.2.%d", strangers)
+			exhaust(stranger, "/class/")
+			got := from(stranger, path)
+			if limitHeld = guessIsRefused(stranger, "/class/"); limitHeld && got != http.StatusTooManyRequests {
+				t.Errorf("a guesser is told that %s is right: %d", path, got)
+			}
 		}
 	}
 	// Returning to a class that has ended does not count as a guess.
