@@ -67,9 +67,19 @@ for (const outage of outages) {
     const { code } = await post("/api/classes", { session });
     const [podium, seat] = [await Wire.to(stage.program.url), await Wire.to(stage.program.url)];
     try {
-      const teacher = await stage.visit(`${podium.url}/teach/${session}`);
-      const student = await stage.visit(`${seat.url}/class/${code}`);
-      for (const { watch } of [teacher, student]) watch.expect(...networkErrors);
+      const open = async (wire: Wire, path: string): Promise<Visit> => {
+        const v = await stage.visit(`${wire.url}/tools`);
+        v.watch.expect(...networkErrors);
+        // A figure's script loads with its card, and could meet the next outage. lesson-figure.test.ts covers that failure.
+        await v.page.route(/\/static\/.*\.(js|css)$/, async (route) => {
+          const url = stage.program.url + new URL(route.request().url()).pathname;
+          await route.fulfill({ response: await route.fetch({ url }) });
+        });
+        await v.page.goto(wire.url + path);
+        return v;
+      };
+      const teacher = await open(podium, `/teach/${session}`);
+      const student = await open(seat, `/class/${code}`);
       await play(teacher, podium, outage, ({ kind }) => kind === "predict");
       const choice = student.page.locator(".choice-button:enabled").nth(1);
       await choice.waitFor();
