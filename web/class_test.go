@@ -806,7 +806,7 @@ func TestWrongCodesDoNotBlockJoinedClass(t *testing.T) {
 			exhaust(stranger, "/class/")
 			got := from(stranger, path)
 			if limitHeld = guessIsRefused(stranger, "/class/"); limitHeld && got != http.StatusTooManyRequests {
-				t.Errorf("a guesser is told that %s is right: %d", path, got)
+				t.Errorf("%s revealed a valid code to a rate-limited address: status %d", path, got)
 			}
 		}
 	}
