@@ -22,7 +22,7 @@ const focusMovesMs = 250;
 
 export class Announcements extends View {
   #text = "";
-  /** Has a live region of its own, because the news about the action that ended the tour would replace it. */
+  /** Needs its own live region. Otherwise, the announcement of the action that ended the tour would replace it. */
   #tourText = "";
   #voice: Promise<void> | undefined;
   /** The last event that a card has covered. It would be old news when the clock runs again. */
