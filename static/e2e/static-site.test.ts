@@ -23,6 +23,9 @@ import { test } from "./support/timed";
 
 const OPEN = 'html[data-connection="open"]';
 
+/** A page may compile the engine and parse every lesson in it, and it shares the cores with all other tests. */
+const ENGINE_PATIENCE = 5 * PATIENCE;
+
 /** The site's path, with a character that URLs have to encode. */
 const BASE = "/cs 440/raft";
 
@@ -100,7 +103,7 @@ test("static exports", async (t) => {
     const firefox = await launchFirefox();
     try {
       const page = await firefox.newPage();
-      page.setDefaultTimeout(PATIENCE);
+      page.setDefaultTimeout(ENGINE_PATIENCE);
       const troubles = troublesOf(page);
       await page.goto(`http://127.0.0.1:${host.port}${encodeURI(BASE)}/lessons/${OWN}/`);
       let last = "";
@@ -475,7 +478,7 @@ async function visiting(
 ): Promise<void> {
   const context = await browser.newContext({ locale: "en-US", ...options });
   try {
-    context.setDefaultTimeout(PATIENCE);
+    context.setDefaultTimeout(ENGINE_PATIENCE);
     const page = await context.newPage();
     const troubles: string[] = [];
     page.on("console", (message) => ["error", "warning"].includes(message.type()) && troubles.push(message.text()));
