@@ -37,7 +37,8 @@ main() {
 }
 
 # So many processes share the files: each that starts costs what a few tests do, a browser and a program of its own included.
-groups=6
+# With fewer groups, the last one runs alone for long, while a core is idle.
+groups=9
 [[ ${SMOKE:-} != only ]] || groups=3
 
 # group FILE... deals the files out, as many measured seconds to each group, and bundles each group as one. Files whose suites ask
