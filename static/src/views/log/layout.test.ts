@@ -12,6 +12,7 @@ import type { Pointer, Scene } from "../../lesson/scene";
 import { baseOf, lastIndex } from "../../run/logs";
 import type { Extent, Outline } from "../../run/outline";
 import { Past } from "../../run/past";
+import { isShort } from "../../short";
 import { Lines } from "../../trace/parse/lines";
 import { type Part, partsOf } from "../../trace/parts";
 import type { State } from "../../wire/protocol";
@@ -142,7 +143,8 @@ const freePlay = runs
 function sweep(n: number): readonly Size[] {
   const widths = [312, 370, 500, 600, 800, 1200].map((width) => width + ((n * 37) % (width / 8)));
   const heights = [190, 270, 400, 640].map((height) => height + ((n * 53) % (height / 2.5)));
-  return widths.flatMap((width) => heights.map((height) => ({ width, height })));
+  const sizes = widths.flatMap((width) => heights.map((height) => ({ width, height })));
+  return isShort ? sizes.filter((_, i) => (i + n) % 7 === 0) : sizes;
 }
 
 function shownIn(moment: Subject, box: Size, layout = layOut(moment, box)): readonly number[] {
