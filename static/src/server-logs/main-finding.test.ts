@@ -113,6 +113,13 @@ test("stopping the whole cluster is neither a leader change nor a lost majority"
   }
 });
 
+test("a transfer is the cause only if etcd saw the next leader before it stopped", () => {
+  const asks = [`20 ${stop}`, "20 a1 [term 2] starts to transfer leadership to b2"];
+  const meets = (second: number): string => `${second} raft.node: a1 elected leader b2 at term 3`;
+  assert.equal(story(read(leads(...asks, meets(21)))).at(-1), "a1>b2 3 shutdownTransfer");
+  assert.equal(story(read(leads(...asks, "40 etcd Version: 3.4.16", meets(41)))).at(-1), "a1>b2 3 shutdown");
+});
+
 test("a failure is the main finding, although the logs end with a stop", () => {
   const leader = leads(
     "10 a1 stepped down to follower since quorum is not active",
