@@ -56,7 +56,7 @@ test("a wrong answer gets its reason, a run that proves it, and a review on the 
   await noViolationsInBothThemes(page, "with a verdict");
 
   await button(page, "Watch it happen").tap();
-  await page.frameLocator(".watching iframe").locator('html[data-connection="open"] pg-ring').waitFor();
+  await page.frameLocator(".watching iframe").locator('[data-connection="open"] [data-witness] pg-ring').waitFor();
   // A proof starts in manual mode, whose choices would flash before it plays.
   const choices = page.frameLocator(".watching iframe").locator("pg-manual");
   assert.equal(await choices.evaluate((panel) => getComputedStyle(panel).display), "none");
