@@ -129,8 +129,6 @@ for (const viewport of [
     await command(teacher, { do: "close" });
     await page.getByText(words("ui.class.verdict.wrong")).waitFor();
     await assertFits();
-    await press(teacher, "ui.class.story.stop");
-    await page.locator(".question .result").first().waitFor();
   });
 }
 

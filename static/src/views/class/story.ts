@@ -60,7 +60,8 @@ export class ClassStory {
     if (!showsStory(model)) return nothing;
     const label = model.words.t("ui.share.story");
     return html`
-      <section class="class-story" aria-label=${label}>
+      <section class="class-story" role="main" aria-label=${label}>
+        <h1 class="unseen">${label}</h1>
         ${keyed(model.room?.story?.story, html`<iframe title=${label}></iframe>`)}
         <pg-poll></pg-poll>
       </section>
