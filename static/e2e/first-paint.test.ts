@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 
-import type { Page } from "playwright-core";
+import type { Page, Route } from "playwright-core";
 
 import { suite } from "./support/suite";
 
@@ -153,25 +153,24 @@ test("a reload leaves the servers of a partitioned cluster in their seats", asyn
   assert.ok(shift <= 2, `a server moves by ${shift} px`);
 });
 
-test("on the first visit to a step with a table, the ring appears in its place", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/privacy`, { viewport: { width: 1280, height: 720 } });
-  await page.addInitScript(() => {
-    const places = new Set<string>();
-    const record = (): void => {
-      // However slow this machine is, the script isn't late.
-      for (const one of document.querySelector("pg-ring")?.getAnimations() ?? [])
-        if (one instanceof CSSAnimation) one.pause();
-      const box = document.querySelector("pg-ring")?.getBoundingClientRect();
-      if (box?.width) document.body.dataset["seen"] = [...places.add(`${box.x} ${box.width}`)].join();
-      requestAnimationFrame(record);
-    };
-    requestAnimationFrame(record);
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 390, height: 664 },
+]) {
+  test(`a step's ring is in its place before the table's script arrives: ${viewport.width} wide`, async (stage) => {
+    const { page } = await stage.visit(`${stage.program.url}/privacy`, { viewport, reducedMotion: "reduce" });
+    for (const lesson of ["one-leader", "replication", "same-logs"]) {
+      const { url } = await fetch(`${stage.program.url}/lessons/${lesson}`, { method: "POST" });
+      const held = new Promise<Route>((resolve) => void page.route("**/app.js", resolve, { times: 1 }));
+      await page.goto(url, { waitUntil: "commit" });
+      await page.locator(".first-paint circle").first().waitFor();
+      await page.waitForFunction(() => performance.getEntriesByName("first-contentful-paint").length > 0);
+      const painted = await discs(page, ".first-paint circle:not(.rim)");
+      await (await held).continue();
+      await page.locator(".stored").waitFor();
+      await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+      const shift = shiftOf(painted, await discs(page, "pg-ring .servers .disc"));
+      assert.ok(painted.length > 0 && shift <= 2, `${lesson}: a server moves by ${shift} px`);
+    }
   });
-  for (const step of ["same-logs?step=far-back", "replication", "members-change"]) {
-    await page.goto(`${program.url}/lessons/${step}`);
-    await page.locator("[data-seen] .stored").waitFor({ state: "attached" });
-    await page.waitForFunction(() => document.querySelector("pg-ring")?.getAnimations().length === 0);
-    const places = await page.locator("body").getAttribute("data-seen");
-    assert.equal(places?.split(",").length, 1, `${step}: ${places}`);
-  }
-});
+}

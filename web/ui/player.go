@@ -253,6 +253,17 @@ func (d LessonData) firstCard(step string) (title, html string) {
 	return cmp.Or(first.Framing.Heading, d.Steps[i].Title), first.HTML
 }
 
+// table returns what a step's table shows from its first card on: "logs", only "values", or "" if it has none.
+func (d LessonData) table(step string) string {
+	if !d.hasTable(step) {
+		return ""
+	}
+	if slices.Contains(d.Player.Decks[step].Hides, "logs") {
+		return "values"
+	}
+	return "logs"
+}
+
 // hasTable reports whether a step has the table from its first card on, as outlineOf in static/src/lesson/outline.ts decides.
 func (d LessonData) hasTable(step string) bool {
 	i := slices.IndexFunc(d.Steps, func(s LessonStep) bool { return s.ID == step })
