@@ -4,16 +4,16 @@ import { isLarge, showKept, showLarge } from "../browser/large-type";
 import { post } from "../browser/post";
 import { intentEvent, raise } from "../commands/intent";
 import type { Intent } from "../commands/intent";
+import { startClass } from "../commands/menus/page-actions";
 import { setupForm } from "../commands/setup";
 import { saveProgress } from "../commands/tour/progress";
 import { backupOf, restore } from "../run/backup";
 
 /** listen carries out what views ask for, and what was chosen before. */
 export function listen(): void {
-  const teach = (): void => post(`${location.pathname}/class`);
   const systems = document.querySelector<HTMLElement>(".bar [data-systems]");
   showKept();
-  document.querySelector("[data-teach]")?.addEventListener("click", teach);
+  document.querySelector("[data-teach]")?.addEventListener("click", startClass);
   document.querySelector("[data-take-tour]")?.addEventListener("click", () => {
     saveProgress({});
     raise(document, { kind: "newCluster", setup: { servers: 5, algorithm: "raft", preset: undefined } });
@@ -23,7 +23,7 @@ export function listen(): void {
     const intent = event.detail as Intent;
     const { kind } = intent;
     if (kind === "large") showLarge(!isLarge());
-    if (kind === "teach") teach();
+    if (kind === "teach") startClass();
     if (kind === "systems") systems?.click();
     if (kind === "ranges") document.querySelector<HTMLElement>(".bar [data-ranges]")?.click();
     if (kind === "newCluster") post(systems?.dataset["new"] ?? "", setupForm(intent.setup));

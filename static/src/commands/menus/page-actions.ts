@@ -1,5 +1,6 @@
 // The palette's actions for the page itself, such as large type and a class.
 
+import { post } from "../../browser/post";
 import { isExported } from "../../wire/address";
 import type { Translator } from "../../words/i18n";
 import type { Action } from "./menus";
@@ -20,4 +21,9 @@ function canBegin(path: string, control: boolean): boolean {
 /** canTeach tells whether a class can be made of what a page shows: a cluster of its visitor's own that is in none yet. */
 export function canTeach(path: string, control: boolean): boolean {
   return control && path.startsWith("/s/") && !isExported();
+}
+
+/** Leaves the page for a new class of its cluster. */
+export function startClass(): void {
+  post(`${location.pathname}/class`);
 }

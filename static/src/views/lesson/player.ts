@@ -7,7 +7,7 @@ import { recall, remember } from "../../browser/storage";
 import { keep, takeKept } from "../../browser/upgrade";
 import type { Intent } from "../../commands/intent";
 import { intentEvent } from "../../commands/intent";
-import { canTeach } from "../../commands/menus/page-actions";
+import { canTeach, startClass } from "../../commands/menus/page-actions";
 import { changesOf } from "../../lesson/changes";
 import { forgetCluster, keepCluster } from "../../lesson/clusters";
 import { allCards } from "../../lesson/deck";
@@ -382,10 +382,8 @@ export class Player extends PlayerBase {
         };
         // A teacher may ask for the certificate of any lesson, finished or not.
         const certificate = this.#certificateButton(context);
-        const teach = {
-          label: t("ui.player.teach"),
-          press: () => this.carryOut({ intent: { kind: "teach" }, why: undefined }),
-        };
+        // The script that handles the intent to teach may arrive after the player's.
+        const teach = { label: t("ui.player.teach"), press: startClass };
         return contentsFace(
           context,
           step,

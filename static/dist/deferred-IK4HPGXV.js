@@ -1,1 +1,0 @@
-import{I as b,J as c,K as d,L as e}from"./chunk-JCKYVOPB.js";import{J as a}from"./chunk-UEOJKINK.js";import"./chunk-NWF2WCWA.js";import"./chunk-R2W7WTFZ.js";import"./chunk-VPZQR23U.js";import"./chunk-YB4IZW7F.js";import"./chunk-7GLM7VCO.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};
