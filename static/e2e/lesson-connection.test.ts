@@ -1,9 +1,10 @@
 // A lesson continues after its connection stalls or drops.
 
 import assert from "node:assert/strict";
+import { words } from "./support/catalogue";
 import { Learner, pressObviousButton, type SeenCard } from "./support/learner";
 import { Wire } from "./support/proxy";
-import { suite } from "./support/suite";
+import { type Stage, suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
 const test = suite();
@@ -11,6 +12,30 @@ const test = suite();
 const networkErrors = [/WebSocket connection to .* failed/, /net::ERR_/];
 const outages = ["requests", "replies", "drop"] as const;
 type Outage = (typeof outages)[number];
+
+/** Opens a page through the wire. Scripts load as they are needed, so they bypass it: lesson-figure.test.ts covers their failure. */
+async function open({ program, visit }: Stage, wire: Wire, path: string): Promise<Visit> {
+  const v = await visit(`${wire.url}/tools`);
+  v.watch.expect(...networkErrors);
+  await v.page.route(/\/static\/.*\.(js|css)$/, async (route) => {
+    const url = program.url + new URL(route.request().url()).pathname;
+    await route.fulfill({ response: await route.fetch({ url }) });
+  });
+  await v.page.goto(wire.url + path);
+  return v;
+}
+
+/** Assigns a lesson, and returns the path of a student's page. */
+async function enroll({ program }: Stage): Promise<string> {
+  const post = (url: string, form: string): Promise<Response> =>
+    fetch(url, { method: "POST", body: new URLSearchParams(form) });
+  const results = await post(
+    `${program.url}/assignments`,
+    "title=Week+1&grading=correctness&lesson=two-leaders&exercises=0",
+  );
+  const link = /id="student-link"[^>]* value="([^"]*)"/.exec(await results.text())?.[1] ?? "";
+  return new URL((await post(link, "name=Ann&identifier=1")).url).pathname;
+}
 
 /** Does something during an outage. The events stand in for the timeouts after which the page gives up and reconnects. */
 async function during(outage: Outage, wire: Wire, v: Visit, act: () => Promise<unknown>): Promise<void> {
@@ -40,13 +65,12 @@ async function play(v: Visit, wire: Wire, outage: Outage | undefined, isLast: (c
 }
 
 for (const lesson of ["replication", "two-leaders"]) {
-  test(`${lesson} shows the same cards if the connection fails at each one`, async ({ program, visit }) => {
-    const wire = await Wire.to(program.url);
+  test(`${lesson} shows the same cards if the connection fails at each one`, async (stage) => {
+    const wire = await Wire.to(stage.program.url);
     try {
       let expected: string[] | undefined;
       for (const outage of [undefined, ...outages]) {
-        const v = await visit(`${wire.url}/lessons/${lesson}`);
-        v.watch.expect(...networkErrors);
+        const v = await open(stage, wire, `/lessons/${lesson}`);
         const first = await new Learner(v.page).settled();
         const seen = await play(v, wire, outage, ({ step, kind }) => step !== first.step || kind === "score");
         expected ??= seen;
@@ -67,19 +91,8 @@ for (const outage of outages) {
     const { code } = await post("/api/classes", { session });
     const [podium, seat] = [await Wire.to(stage.program.url), await Wire.to(stage.program.url)];
     try {
-      const open = async (wire: Wire, path: string): Promise<Visit> => {
-        const v = await stage.visit(`${wire.url}/tools`);
-        v.watch.expect(...networkErrors);
-        // A figure's script loads with its card, and could meet the next outage. lesson-figure.test.ts covers that failure.
-        await v.page.route(/\/static\/.*\.(js|css)$/, async (route) => {
-          const url = stage.program.url + new URL(route.request().url()).pathname;
-          await route.fulfill({ response: await route.fetch({ url }) });
-        });
-        await v.page.goto(wire.url + path);
-        return v;
-      };
-      const teacher = await open(podium, `/teach/${session}`);
-      const student = await open(seat, `/class/${code}`);
+      const teacher = await open(stage, podium, `/teach/${session}`);
+      const student = await open(stage, seat, `/class/${code}`);
       await play(teacher, podium, outage, ({ kind }) => kind === "predict");
       const choice = student.page.locator(".choice-button:enabled").nth(1);
       await choice.waitFor();
@@ -96,19 +109,11 @@ for (const outage of outages) {
     }
   });
 
-  test(`a homework task earns its points after an outage: ${outage}`, async ({ program, visit }) => {
-    const post = (url: string, form: string): Promise<Response> =>
-      fetch(url, { method: "POST", body: new URLSearchParams(form) });
-    const results = await post(
-      `${program.url}/assignments`,
-      "title=Week+1&grading=correctness&lesson=two-leaders&exercises=0",
-    );
-    const link = /id="student-link"[^>]* value="([^"]*)"/.exec(await results.text())?.[1] ?? "";
-    const own = new URL((await post(link, "name=Ann&identifier=1")).url).pathname;
-    const wire = await Wire.to(program.url);
+  test(`a homework task earns its points after an outage: ${outage}`, async (stage) => {
+    const own = await enroll(stage);
+    const wire = await Wire.to(stage.program.url);
     try {
-      const v = await visit(wire.url + own);
-      v.watch.expect(...networkErrors);
+      const v = await open(stage, wire, own);
       await v.page.locator("[data-lesson=two-leaders] :is(a, button)").click();
       const learner = new Learner(v.page);
       await play(v, wire, outage, ({ kind }) => kind === "task");
@@ -125,3 +130,12 @@ for (const outage of outages) {
     }
   });
 }
+
+test("homework says so if the script for grading doesn't load", async (stage) => {
+  const { page, watch } = await stage.visit(stage.program.url + (await enroll(stage)));
+  watch.expect(/Failed to load resource/);
+  await page.route("**/graded-*.js", (route) => route.abort());
+  await page.locator("[data-lesson=two-leaders] :is(a, button)").click();
+  await page.locator("pg-notice", { hasText: words("ui.dialog.notLoaded") }).waitFor();
+  await page.close();
+});

@@ -221,14 +221,16 @@ export class Player extends PlayerBase {
   }
 
   /** Starts a playthrough when the step changes, and saves what the learner has reached. */
-  #follow({ lesson, step, deck }: Current, course: Course, { control, status, room }: Model): void {
+  #follow({ lesson, step, deck }: Current, course: Course, model: Model): void {
+    const { control, status, room } = model;
     if (this.dataset["step"] !== step.id) {
       this.dataset["step"] = step.id;
       this.cover = undefined;
       this.setPanels(step);
     }
     if (!control) return;
-    if (lesson.gradedFor !== undefined && !this.#loadsGraded) void this.#loadGraded();
+    if (lesson.gradedFor !== undefined && !this.#loadsGraded)
+      this.#loadGraded().catch(() => this.reportLoadFailure(model));
     const version = `${step.id} ${step.print}`;
     if (version !== this.#version) {
       const kept = takeKept<Kept>("lesson");
