@@ -49,6 +49,7 @@ test("Enter alone goes through a question and its scene, and timers are in words
   const learner = new Learner(page);
   let card = await learner.settled();
   await page.getByRole("button", { name: /^S1.+election timeout in \d+/ }).waitFor();
+  await page.locator("#card-voice").waitFor({ state: "attached" });
   await learner.card.locator(".main").focus();
   while (card.kind !== "verdict") {
     if (card.kind === "predict" || card.kind === "pick") {

@@ -310,6 +310,7 @@ test("someone who watches can try a question until the presenter answers it", as
 test("a screen reader hears a challenge's stars, each new term, and that the goal is reached", async (stage) => {
   const { v, learner } = await open(stage, "term-four");
   const heard = (hasText: string): Promise<void> => v.page.locator("[aria-live]", { hasText }).waitFor();
+  await v.page.locator("#card-voice").waitFor({ state: "attached" });
   await learner.playUntil("task");
   await learner.card.getByRole("heading", { name: words("ui.player.task"), exact: true }).waitFor();
   await heard("Three stars: 3 moves.");

@@ -129,8 +129,10 @@ test("a restarted step still counts for the student's assignment, also in an emb
   const learner = (await submit(link, { name: "Ann", identifier: "7", confirmed: "7" })).url.replace(/.*\//, "");
   const own = (await submit(`${server.url}/lessons/${lesson}`, { learner })).url;
   for (const start of [own, `${server.url}/embed/${lesson}?begin=1&learner=${learner}`]) {
-    const { page } = await server.visit(start);
+    const v = await server.visit(start);
+    const { page } = v;
     await new Learner(page).settled();
+    await v.loaded();
     for (const comeBack of [() => byNotice(page, "ui.banner.restartStep"), () => page.reload(early)]) {
       const lost = page.url();
       await server.restart();
