@@ -37,7 +37,7 @@ main() {
 }
 
 # So many processes share the files: each that starts costs what a few tests do, a browser and a program of its own included.
-# With fewer groups, the last one runs alone for long, while a core is idle.
+# With fewer groups, the last one runs alone for many minutes while a core is idle.
 groups=9
 [[ ${SMOKE:-} != only ]] || groups=3
 

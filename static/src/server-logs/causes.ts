@@ -63,7 +63,7 @@ function transfer({ previous, next, own, exit, campaign, end, start }: Scene): V
   // etcd logs the start of an election after MsgTimeoutNow, too. A second one means that the transfer failed.
   const timeouts = lines.filter((entry) => is("timeout")(entry) && entry.index > (told?.index ?? -1));
   if (timeouts.length > (told === undefined ? 0 : 1)) return undefined;
-  // etcd stays up until its transfer succeeds or times out. If it only met the next leader after a restart, the transfer failed.
+  // etcd stays up until its transfer succeeds or times out. If it first saw the next leader after a restart, the transfer failed.
   const restart = own.filter((entry) => is("start")(entry) && entry.index < next.entry.index).at(-1);
   const asked = own.filter(
     (entry) =>

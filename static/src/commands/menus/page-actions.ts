@@ -23,7 +23,7 @@ export function canTeach(path: string, control: boolean): boolean {
   return control && path.startsWith("/s/") && !isExported();
 }
 
-/** Leaves the page for a new class of its cluster. */
+/** Starts a class with this page's cluster, and opens the teacher's page. */
 export function startClass(): void {
   post(`${location.pathname}/class`);
 }
