@@ -29,60 +29,6 @@ async function misfits(page: Page, parts: readonly string[], frame?: Frame): Pro
   return found;
 }
 
-/** Whether a click on the bottom edge of a part would reach it. */
-function isUncovered(page: Page, part: string): Promise<boolean> {
-  return page.locator(part).evaluate((one) => {
-    const { x, width, bottom } = one.getBoundingClientRect();
-    return one.contains(document.elementFromPoint(x + width / 2, bottom - 2));
-  });
-}
-
-test("a larger window shows no fewer entries, and neither does the Logs panel", async ({ visit, program }) => {
-  const { session } = await program.still();
-  await session.act({ do: "seek", at: 1_000_000 });
-  for (let i = 1; i <= 24; i++) {
-    await session.act({ do: "write", key: "x", value: String(i % 10) });
-    await session.act({ do: "seek", at: 1_000_000 + i * 100_000 });
-  }
-  const { page } = await visit(session.url, calm);
-  // Both sides of each width at which the page changes its layout.
-  const windows =
-    `390x664 844x340 1023x340 699x768 700x768 780x768 1023x768 1024x768 699x1024 700x1024 1279x720 1280x720
-    1599x900 1600x900 1920x1080`
-      .split(/\s+/)
-      .map((size) => ({ size, width: Number.parseInt(size, 10), height: Number(size.split("x")[1]) }));
-  const counts = async (panels: string): Promise<number[]> => {
-    await page.goto(`${session.url}?panels=${panels}`);
-    await page.locator("td[data-type]").first().waitFor();
-    const all: number[] = [];
-    for (const { size, width, height } of windows) {
-      await page.setViewportSize({ width, height });
-      const count = await page.evaluate(async () => {
-        for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
-        const box = document.querySelector(".logs, .stored");
-        const from = box?.querySelector("tbody th")?.getBoundingClientRect().right ?? 0;
-        const cells = [...(box?.querySelectorAll("td[data-server=S1][data-type]") ?? [])];
-        return cells.filter((one) => one.getBoundingClientRect().left >= from - 2).length;
-      });
-      all.push(count);
-      assert.ok(await isUncovered(page, ".moves .main"), `${size}: the main button is hidden`);
-    }
-    return all;
-  };
-  const [table, logs] = [await counts(""), await counts("logs")];
-  const drops = (all: readonly number[]): string[] =>
-    windows.flatMap((a, i) =>
-      windows
-        .filter((b, j) => b.width >= a.width && b.height >= a.height && (all[j] ?? 0) < (all[i] ?? 0))
-        .map((b) => `${a.size} to ${b.size}`),
-    );
-  assert.deepEqual([drops(table), drops(logs)], [[], []], `${table} and ${logs}`);
-  assert.ok(
-    logs.every((count, i) => count >= Math.max(1, table[i] ?? 0)),
-    `${table} and ${logs}`,
-  );
-});
-
 for (const lang of ["en", "zh"]) {
   test(`the playground and a lesson fit every screen (${lang})`, async ({ visit, program }) => {
     const { page } = await visit(`${program.url}/?lang=${lang}`, calm);

@@ -1,5 +1,6 @@
 // The table's script loads after the ring is drawn. So that a reload doesn't move the ring, the tab remembers how much room
-// was around it. See first-paint.css.
+// was around it. The Logs panel rearranges the whole page when it loads, so next to that panel, the tab remembers the ring's
+// place in the window instead. See first-paint.css.
 
 const storageKey = "ring-place";
 
@@ -7,10 +8,10 @@ function view(): string {
   return `${location.pathname} ${innerWidth} ${innerHeight};`;
 }
 
-export function rememberRing(ring: DOMRect, box: DOMRect): void {
+export function rememberRing(property: "--ring-room" | "--ring-place", ring: DOMRect, box: DOMRect): void {
   const room = [ring.top - box.top, box.right - ring.right, box.bottom - ring.bottom, ring.left - box.left];
   try {
-    sessionStorage.setItem(storageKey, ring.width > 0 ? `${view()}${room.join("px ")}px` : "");
+    sessionStorage.setItem(storageKey, ring.width > 0 ? `${view()}${property}:${room.join("px ")}px` : "");
   } catch {
     // Without storage, the ring glides to its place.
   }
@@ -18,8 +19,8 @@ export function rememberRing(ring: DOMRect, box: DOMRect): void {
 
 export function restoreRing(): void {
   try {
-    const room = sessionStorage.getItem(storageKey)?.split(view())[1];
-    if (room) document.documentElement.style.setProperty("--ring-room", room);
+    const declaration = sessionStorage.getItem(storageKey)?.split(view())[1];
+    if (declaration) document.documentElement.style.cssText += declaration;
   } catch {
     // As above.
   }

@@ -54,9 +54,6 @@ const narrowestTable = 300;
 /** Only to become as wide as on a phone does the table make the ring narrower than on a phone. */
 const phone = { table: 400, ring: 300 };
 
-/** The least height that the box loses when the playground's card moves below it. */
-const cardBelow = 100;
-
 /** As in log-table.css and stored.css. */
 const line = 16;
 export const cardPadding = 14;
@@ -114,8 +111,8 @@ export function roomsIn(box: Size, needs: Needs): readonly [Room, ...Room[]] {
 
   const share = (isMain ? 0.54 : 0.42) * box.height + 0.75 * line * (needs.lines - 1);
   const wanted = Math.max(least, isMain ? Math.min(share, box.height - fullRing) : share);
-  // With the card below the ring, the box would be wider and lower. The table reaches as far as it would there.
-  const reach = Math.min(box.width + overhang - 8, 0.85 * (box.height - cardBelow));
+  // With the card below the ring, the box would be wider. The table reaches as far as it would there.
+  const reach = Math.min(box.width + overhang - 8, 0.85 * box.height);
   const bottom = { width: Math.max(box.width - 8, reach), height: Math.min(wanted, box.height - ring.height) };
   if (bottom.height >= least)
     rooms.push(room("below", bottom, Math.min(usual, box.width - 8), Math.max(phone.table, 0.85 * box.height)));

@@ -10,8 +10,9 @@ const longestFrameMs = 60;
 /**
  * The ring is already in its new place. It goes back to the box that it came `from`, with margins that make up the
  * difference, so that nothing around it moves. It redraws itself for each size on the way, and the table follows its edge.
+ * The part of the table that is still outside of `box` is cut off.
  */
-export function glide(ring: Element, table: Element, from: DOMRect, isBelow: boolean): void {
+export function glide(ring: Element, table: Element, box: Element, from: DOMRect, isBelow: boolean): void {
   stopGlide(ring, table);
   const to = drawingOf(ring);
   const hint = ring.getBoundingClientRect().height - to.height;
@@ -29,7 +30,7 @@ export function glide(ring: Element, table: Element, from: DOMRect, isBelow: boo
   play([
     ring.animate([frame(from), frame(to)], timing),
     table.animate({ position: ["relative", "relative"], ...offset }, timing),
-    (table.parentElement ?? table).animate({ [isBelow ? "overflowY" : "overflow"]: ["clip", "clip"] }, timing),
+    box.animate({ [isBelow ? "overflowY" : "overflow"]: ["clip", "clip"] }, timing),
   ]);
 }
 

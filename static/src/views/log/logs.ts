@@ -4,26 +4,18 @@
 import { html, nothing, type TemplateResult } from "lit-html";
 
 import { settled } from "../../browser/layout";
-import { narrow } from "../../browser/panels";
 import { lastIndex } from "../../run/logs";
 import { ofHighestTerm } from "../../run/membership";
 import { termColour } from "../../words/labels";
 import type { Model } from "../model";
 import { logTable, type Row } from "../picture/log";
 import { markWidth } from "./columns";
-import { widestTable } from "./fit";
+import { PanelPlace } from "./panel-place";
 import { lookOf, type Sheet } from "./rows";
 import { Ruler } from "./ruler";
 import { markedConflicts } from "./sheet";
 import { subjectOf } from "./subject";
 import { linesUnder, TableView } from "./table-view";
-
-/** A long log widens the panel in steps of this many pixels. Its padding is as in playground.css. */
-const growth = 120;
-const padding = 32;
-
-/** The least width that the panel has for its table in the ring's column, and on a laptop. See logs.css. */
-const ownPlace = { narrow: 376, wide: 625 };
 
 /** Columns drawn beyond each edge of what is in sight. */
 const margin = 4;
@@ -41,6 +33,7 @@ export class Logs extends TableView {
   #follows = true;
   /** Where it was last scrolled to, for it to stay so. */
   #put = 0;
+  readonly #place = new PanelPlace(this);
   readonly #sizes = new ResizeObserver(([entry]) => {
     const box = this.querySelector<HTMLElement>(".logs");
     if (entry === undefined || box === null) return;
@@ -60,7 +53,7 @@ export class Logs extends TableView {
 
   protected override inputs(model: Model): readonly unknown[] {
     if (!model.panels.includes("logs")) return [];
-    return [model.selected, ...super.inputs(model), ...model.state.servers.map(({ peers }) => peers)];
+    return [model.selected, model.panels, ...super.inputs(model), ...model.state.servers.map(({ peers }) => peers)];
   }
 
   protected override view(whole: Model): TemplateResult | typeof nothing {
@@ -112,11 +105,7 @@ export class Logs extends TableView {
     this.#sizes.observe(this);
     const box = this.querySelector(".logs");
     const end = box === null ? 0 : (this.#ruler?.end ?? 0);
-    const needed = box === null ? 0 : (this.#ruler?.needed ?? 0);
-    const wanted = growth * Math.ceil(Math.min(needed, widestTable) / growth) + padding;
-    const bench = this.closest<HTMLElement>(".bench");
-    bench?.style.setProperty("--logs-width", `${wanted}px`);
-    bench?.toggleAttribute("data-long-logs", needed > ownPlace[matchMedia(narrow).matches ? "narrow" : "wide"]);
+    this.#place.update(model, box === null ? 0 : (this.#ruler?.needed ?? 0));
     // The end of the logs comes into sight, if it was in sight before.
     if (box !== null && (end !== this.#end || Math.abs(this.#left(end) - this.#put) > 1) && this.#follows)
       settled(box, () => this.#scroll(box));

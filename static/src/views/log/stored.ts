@@ -58,8 +58,11 @@ export class Stored extends TableView {
   readonly #leave = (): void => {
     const { ring, parentElement: parent } = this;
     stopGlide(ring);
-    if (ring && parent?.matches("#stage :not(pg-beside *)"))
-      rememberRing(drawingOf(ring), parent.getBoundingClientRect());
+    if (!ring || !parent?.matches("#stage :not(pg-beside *)")) return;
+    const { clientWidth, clientHeight } = document.documentElement;
+    if (parent.matches('[data-panel~="logs"] .bench *'))
+      rememberRing("--ring-place", drawingOf(ring), new DOMRect(0, 0, clientWidth, clientHeight));
+    else rememberRing("--ring-room", drawingOf(ring), parent.getBoundingClientRect());
   };
 
   /** The first write doesn't wait for the table's turn, so that the ring has made room before the entries travel. */
@@ -113,7 +116,8 @@ export class Stored extends TableView {
 
   protected override drawn(model: Model): void {
     super.drawn(model);
-    if (this.#from && this.ring) glide(this.ring, this, this.#from, this.parentElement?.dataset["table"] === "below");
+    const { parentElement: parent, ring } = this;
+    if (this.#from && ring && parent) glide(ring, this, parent, this.#from, parent.dataset["table"] === "below");
     this.#from = undefined;
   }
 
@@ -163,7 +167,7 @@ export class Stored extends TableView {
     // While the window is resized, the picture follows it at once. A story's first picture has nowhere to come from.
     const glides = motion && (before ? before.box === this.#box : !this.model?.outline);
     if (glides && ring) this.#from = drawingOf(ring);
-    else stopGlide(ring, this);
+    else if (size) stopGlide(ring, this);
     parent.dataset["table"] = place;
     parent.style.setProperty("--picture-height", `${this.#box?.height ?? 0}px`);
     // The playground's card makes room for a table that reaches under it.
