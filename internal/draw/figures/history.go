@@ -170,7 +170,8 @@ func (f *history) drawTitles(c *Canvas, axis orderAxis, ops []*operation, y floa
 	titles, colors, total := make([]string, len(ops)), make([]Style, len(ops)), 0.0
 	for i, op := range ops {
 		_, stale := f.operations.effect(op)
-		if titles[i], colors[i] = f.title(c, op, stale), "client"; stale {
+		// That a read is out of date is written below its bar. In the title, it would reach over the previous operation.
+		if titles[i], colors[i] = f.title(c, op, false), "client"; stale {
 			colors[i] = "danger"
 		}
 		total += TextWidth(titles[i], 15) * boldWidth
@@ -219,6 +220,8 @@ func (f *history) drawOperation(c *Canvas, axis orderAxis, op *operation, y floa
 	switch {
 	case stale:
 		drawCross(c, axis.x(at), y, "thick danger")
+		text := c.T("ui.draw.history.outOfDate")
+		c.Text(min(axis.x(at)+5, Width-TextWidth(text, small)*boldWidth), y+24, small, "start bold halo danger", text)
 		c.Say(c.T("ui.draw.history.says.stale", "key", shortened(op.Key), "value", shortened(f.operations.valueAt(op.Key, at))))
 	case at > 0:
 		if at > end { // A write can take effect after its client has given up.

@@ -151,3 +151,23 @@ func TestHistoryAgreesWithTheChecker(t *testing.T) {
 		t.Error("no run had a stale read")
 	}
 }
+
+// A long title would push the previous operation's title away from its bar.
+func TestHistoryMarksAStaleReadBelowItsBar(t *testing.T) {
+	f := &history{Key: "x", Last: 3}
+	m := observeRun(t, f, nil, `"seed": 1, "servers": 3, "until": 400000, "actions": [{"at": 0, "do": "timeout", "server": "S1"},
+		{"at": 100000, "do": "partition", "groups": [["S1", "S2"], ["S3"]]},
+		{"at": 110000, "do": "write", "key": "x", "value": "2", "to": "S1"},
+		{"at": 200000, "do": "read", "key": "x", "level": "stale", "to": "S1"},
+		{"at": 300000, "do": "read", "key": "x", "level": "stale", "to": "S3"}]`)
+	c := newCanvas(func(key string, _ map[string]any) string { return key }, true)
+	if err := f.Draw(c, m); err != nil {
+		t.Fatal(err)
+	}
+	if drawn := c.shapes.String(); strings.Count(drawn, "history.outOfDate") != 1 || strings.Contains(drawn, "history.outdated") {
+		t.Errorf("want one mark below the bar, and none in a title: %s", drawn)
+	}
+	if said := sayings(t, f, m); !strings.Contains(said, "history.outdated") {
+		t.Errorf("the description doesn't call the read out of date: %s", said)
+	}
+}
