@@ -113,7 +113,7 @@ const bundles: BuildOptions[] = [
       "css/large.css",
       "css/lesson-figure.css",
       "css/lessons.css",
-      "css/logs-place.css",
+      "css/logs.css",
       "css/older.css",
       "css/player.css",
       "css/practice.css",

@@ -244,6 +244,16 @@ test("of several messages at one place one is chosen first", async ({ still }) =
   assert.equal((await v.stream.event("the loss", (e) => e.kind === "lost"))["message"], Number(last));
 });
 
+test("in manual mode, messages are placed as in a pause, even while the clock plays", async ({ still }) => {
+  const v = await still();
+  const { server } = await v.elect();
+  await v.act({ do: "manual", on: true });
+  await v.act({ do: "beat", server });
+  await v.play();
+  await v.drawn();
+  assert.equal(await v.page.locator('pg-ring .message .reach[tabindex="0"]').count(), 1);
+});
+
 test("a click on a message that flies stops the cluster, and inspecting it marks it", async ({ still }) => {
   const v = await still();
   await v.elect();

@@ -137,3 +137,72 @@ for (const panels of ["logs", "state,logs"]) {
     assert.deepEqual(moved, [], `the ring ends at ${places.at(-1)}`);
   });
 }
+
+test("the Logs panel has every server in view under a partition, also on a phone", async ({ program, visit }) => {
+  const session = await written(program, 11);
+  await session.act({
+    do: "partition",
+    groups: [
+      ["S1", "S2"],
+      ["S3", "S4", "S5"],
+    ],
+  });
+  for (const [width, height] of [
+    [360, 560],
+    [390, 664],
+    [844, 340],
+    [1366, 650],
+  ] as const) {
+    const { page } = await visit(session.url, { viewport: { width, height } });
+    await page.locator("[data-table]").waitFor();
+    if (width < 1024) await page.locator(".tray").click();
+    await page.locator("[data-opens=logs]").click();
+    await page.waitForFunction(() => {
+      const names = [...document.querySelectorAll(".logs .server-chip")];
+      const isInView = (one: Element): boolean => {
+        const { x, width, bottom } = one.getBoundingClientRect();
+        return (
+          document
+            .elementFromPoint(x + width / 2, bottom - 2)
+            ?.closest("th")
+            ?.contains(one) === true
+        );
+      };
+      return names.length === 5 && names.every(isInView);
+    });
+  }
+});
+
+test("large text keeps the teacher's headline and main button in view", async ({ program, visit }) => {
+  const session = await written(program, 19);
+  const { url } = await fetch(`${session.url}/class`, { method: "POST" });
+  await session.act({
+    do: "partition",
+    groups: [
+      ["S1", "S2"],
+      ["S3", "S4", "S5"],
+    ],
+  });
+  await write(session, 20);
+  const teacher = await visit(url, { reducedMotion: "reduce" });
+  await teacher.button("ui.class.wins").click();
+  await teacher.button("ui.class.large").click();
+  await teacher.page.waitForFunction(() => getComputedStyle(document.documentElement).getPropertyValue("--card-zoom"));
+  for (const [width, height] of [
+    [1024, 768],
+    [1280, 720],
+    [1366, 650],
+    [1920, 1080],
+  ] as const) {
+    await teacher.page.setViewportSize({ width, height });
+    const covered = await teacher.page.evaluate(async () => {
+      for (let frame = 0; frame < 7; frame++) await new Promise(requestAnimationFrame);
+      return [".card h2", ".moves .main"].filter((part) => {
+        const one = document.querySelector(part);
+        const { x = 0, bottom = 0 } = one?.getBoundingClientRect() ?? {};
+        return !one?.contains(document.elementFromPoint(x + 20, bottom - 2));
+      });
+    });
+    assert.deepEqual(covered, [], `${width}x${height}`);
+  }
+});

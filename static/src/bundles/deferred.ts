@@ -76,6 +76,12 @@ export async function explain(views: readonly View[], language: string): Promise
   return marked;
 }
 
+// In a low window, the panels are below the fold.
+document.querySelector(".switches")?.addEventListener("click", ({ target }) => {
+  const name = (target as Element).closest<HTMLElement>("[data-opens]")?.dataset["opens"];
+  document.querySelector(`.panel[data-name="${name}"]`)?.scrollIntoView({ block: "nearest" });
+});
+
 listen();
 reloadAfterUpgrade(import.meta.url);
 keepDialog();

@@ -4,11 +4,10 @@ import "./deferred"; // keeps what is already loaded in its own files: see stati
 
 import { Logs } from "../views/log/logs";
 
-// The panel waits for its layout, so that it doesn't move once it is drawn. If that sheet fails, it stays in its column.
-const href = new URL("logs-place.css", import.meta.url).href;
-await new Promise((done) => {
-  const link = Object.assign(document.createElement("link"), { rel: "stylesheet", href, onload: done, onerror: done });
-  document.head.append(link);
+// The panel waits for its styles, so that it doesn't move once it is drawn.
+const href = new URL("logs.css", import.meta.url).href;
+await new Promise((onload, onerror) => {
+  document.body.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href, onload, onerror }));
 });
 
 customElements.define("pg-logs", Logs);

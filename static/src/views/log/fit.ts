@@ -62,9 +62,12 @@ const foldButton = 36;
 /** In a lower ring, the servers shrink. See `stage` in ring/geometry.ts. */
 const fullRing = 166;
 
-const lowestRow = 16;
+export const lowestRow = 16;
 export const lowestStackedRow = 32;
 const lowestLargeRow = 42;
+
+/** The lowest row that can be a control, in CSS pixels (WCAG 2.5.5 and 2.5.8). */
+export const lowestTarget = { finger: 44, mouse: 24 };
 
 /** The smallest ring whose servers and labels are clear of each other. */
 export function smallestRing(servers: number): Size {

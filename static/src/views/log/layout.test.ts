@@ -220,8 +220,10 @@ test("the Logs panel shows a whole log in the width that the table needs, apart 
   for (const [n, { name, moment }] of freePlay.entries()) {
     for (const box of moment.model.state.servers.some(baseOf) ? [] : sweep(n)) {
       const { fit, foldsTo } = layOut(moment, box);
-      const ruler = new Ruler(moment, fit.width);
-      if (!foldsTo && ruler.fixed + ruler.edge(ruler.end - 1) > fit.width) faults.set(name, JSON.stringify(fit));
+      for (const height of [120, 400]) {
+        const ruler = new Ruler(moment, { width: fit.width, height });
+        if (!foldsTo && ruler.fixed + ruler.edge(ruler.end - 1) > fit.width) faults.set(name, JSON.stringify(fit));
+      }
     }
   }
   assertNone(faults);

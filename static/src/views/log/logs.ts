@@ -10,6 +10,7 @@ import { termColour } from "../../words/labels";
 import type { Model } from "../model";
 import { logTable, type Row } from "../picture/log";
 import { markWidth } from "./columns";
+import { lowestTarget } from "./fit";
 import { PanelPlace } from "./panel-place";
 import { lookOf, type Sheet } from "./rows";
 import { Ruler } from "./ruler";
@@ -24,8 +25,11 @@ export class Logs extends TableView {
   /** How many columns are left out before those that are drawn, and how many are drawn. */
   #first = 0;
   #count = 24;
-  /** Width of the panel, in CSS pixels. */
+  /** The box that scrolls, its size in CSS pixels, and the height of its scroll bar. */
+  #box: HTMLElement | null = null;
   #width = 0;
+  #height = 0;
+  #bar = 0;
   #ruler: Ruler | undefined;
   /** The column that the logs ended with when they were last drawn. */
   #end = 0;
@@ -34,14 +38,8 @@ export class Logs extends TableView {
   /** Where it was last scrolled to, for it to stay so. */
   #put = 0;
   readonly #place = new PanelPlace(this);
-  readonly #sizes = new ResizeObserver(([entry]) => {
-    const box = this.querySelector<HTMLElement>(".logs");
-    if (entry === undefined || box === null) return;
-    this.#width = entry.contentRect.width;
-    this.again();
-    if (this.#follows) this.#scroll(box);
-    this.#look(box);
-  });
+  // Drawing can resize the box, and the observer would only hear of that in the next frame, with an error.
+  readonly #sizes = new ResizeObserver(() => requestAnimationFrame(() => this.#fit()));
 
   protected override get ring(): Element | null {
     return document.querySelector("pg-ring");
@@ -62,7 +60,7 @@ export class Logs extends TableView {
     const subject = subjectOf(whole, false);
     const { model, marks } = subject;
     const { words } = model;
-    const ruler = new Ruler(subject, this.#width);
+    const ruler = new Ruler(subject, { width: this.#width, height: this.#height });
     const { facts, style, matters, end } = ruler;
     this.#ruler = ruler;
     if (this.#follows) this.#aim(this.#left(end));
@@ -88,12 +86,14 @@ export class Logs extends TableView {
       columns: end,
     };
     const rows = subject.rows(sheet).map((row) => withProgress(row, model, end));
+    const look = style.isLarge ? "log" : `log small ${style.isStacked ? "stacked" : ""}`;
+    const controls = ruler.row >= lowestTarget.mouse && { onCell: this.onCell, grid: { cursor } };
     const corner = html`<span>${words.t("ui.log.corner")}</span>`;
     return html`
       <h2 id="logs-title">${words.t("ui.logs")}</h2>
-      <div class="logs" data-scrolls tabindex=${cursor === undefined ? 0 : -1} role="region" aria-labelledby="logs-title" @scroll=${this.#scrolled}
-        .style=${`--last: ${facts.at(-1)?.width ?? 0}px; --rows: ${rows.length}; --columns: ${this.#left(end) + Math.floor(this.#width)}px`}>
-        ${logTable({ label: words.t("ui.logs"), look: style.isLarge ? "log" : "log small stacked", corner, columns, fills: true, extras: facts, rows, window, onCell: this.onCell, grid: { cursor } })}
+      <div class="logs" data-scrolls tabindex=${controls && cursor ? -1 : 0} role="region" aria-labelledby="logs-title" @scroll=${this.#scrolled}
+        .style=${`--last: ${facts.at(-1)?.width ?? 0}px; --rows: ${rows.length}; --row: ${ruler.row}px; --frame: ${ruler.frame + this.#bar}px; --columns: ${this.#left(end) + this.#width - 1}px`}>
+        ${logTable({ label: words.t("ui.logs"), look, corner, columns, fills: true, extras: facts, rows, window, ...controls })}
       </div>
       ${linesUnder(marks, true, () => undefined)}
       ${key(model, sheet, rows)}
@@ -102,14 +102,28 @@ export class Logs extends TableView {
 
   protected override drawn(model: Model): void {
     super.drawn(model);
-    this.#sizes.observe(this);
-    const box = this.querySelector(".logs");
+    const box = this.querySelector<HTMLElement>(".logs");
     const end = box === null ? 0 : (this.#ruler?.end ?? 0);
     this.#place.update(model, box === null ? 0 : (this.#ruler?.needed ?? 0));
     // The end of the logs comes into sight, if it was in sight before.
     if (box !== null && (end !== this.#end || Math.abs(this.#left(end) - this.#put) > 1) && this.#follows)
       settled(box, () => this.#scroll(box));
     this.#end = end;
+    if (box === this.#box) return;
+    this.#box = box;
+    this.#sizes.disconnect();
+    if (box !== null) this.#sizes.observe(box);
+    this.#fit();
+  }
+
+  /** fit draws the logs for the size that their box has now. */
+  #fit(): void {
+    const box = this.#box;
+    if (box === null) return;
+    [this.#width, this.#height, this.#bar] = [box.clientWidth, box.clientHeight, box.offsetHeight - box.clientHeight];
+    this.again();
+    if (this.#follows) this.#scroll(box);
+    this.#look(box);
   }
 
   #scroll(box: Element): void {

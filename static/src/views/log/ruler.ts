@@ -1,16 +1,19 @@
-// Where the columns of the Logs panel are. No DOM: a subject and a width in, positions out.
+// Where the columns of the Logs panel are, and how high its rows are. No DOM: a subject and a size in, positions out.
 
 import { lastIndex } from "../../run/logs";
+import type { Size } from "../ring/geometry";
 import type { Style } from "./cells";
 import { widthOfAll } from "./columns";
 import { Contents } from "./contents";
 import { factsOf } from "./facts";
-import { nameWidth } from "./fit";
+import { lowestRow, lowestStackedRow, nameWidth } from "./fit";
 import { range } from "./layout";
 import type { Fact } from "./rows";
-import type { Subject } from "./subject";
+import { headingsIn, type Subject } from "./subject";
 
 const largeColumn = 56;
+
+const lowestLargeRow = 36;
 
 /** After this many columns, all have the same width, so that long logs cost no more than short ones. */
 const measured = 48;
@@ -26,25 +29,38 @@ export class Ruler {
   readonly end: number;
   /** How wide the panel must be to show all entries. */
   readonly needed: number;
+  /** The height of a row. In a low panel, entries become smaller before any server is out of view. */
+  readonly row: number;
+  /** The height that the panel asks for besides its rows. It doesn't depend on the height that the panel gets. */
+  readonly frame: number;
   readonly #edges: number[] = [0];
   readonly #later: number;
   readonly #endWidth: number;
 
-  constructor(subject: Subject, width: number) {
+  constructor(subject: Subject, { width, height }: Size) {
     const contents = new Contents(subject);
     const fixed = (isLarge: boolean): number => nameWidth(isLarge) + widthOfAll(factsOf(subject, isLarge));
     const end = Math.max(...subject.model.state.servers.map(lastIndex)) + 1;
-    const small: Style = { isLarge: false, isStacked: true, terms: "decide" };
-    const widths = (first: number, last: number): number[] => range(first, last).map((i) => contents.widthAt(i, small));
+    // The heights of the indexes and of the sides' headings are as in log-table.css.
+    const headings = headingsIn(subject.model.state);
+    const frame = (isLarge: boolean): number => (isLarge ? 34 + 21 * headings : 16 + 16 * headings);
+    const row = (isLarge: boolean): number => Math.floor((height - frame(isLarge)) / subject.rowCount);
+    const isWide = fixed(true) + end * largeColumn <= width;
+    const isLarge = isWide && row(true) >= lowestLargeRow;
+    const stacked: Style = { isLarge: false, isStacked: true, terms: "decide" };
+    const small: Style = row(false) >= lowestStackedRow ? stacked : { isLarge: false, terms: "quiet" };
+    const widths = (first: number, last: number, style = small): number[] =>
+      range(first, last).map((i) => contents.widthAt(i, style));
     const own = widths(1, Math.min(end, measured));
-    const isLarge = fixed(true) + end * largeColumn <= width;
+    this.row = Math.max(lowestRow, row(isLarge));
+    this.frame = frame(isWide);
     this.style = isLarge ? { isLarge, terms: "all" } : small;
     this.facts = factsOf(subject, isLarge);
     this.matters = contents.matters;
     this.fixed = fixed(isLarge);
     this.end = end;
     this.#endWidth = contents.widthAt(end, small);
-    this.needed = own.reduce((sum, one) => sum + one, fixed(false));
+    this.needed = widths(1, own.length, stacked).reduce((sum, one) => sum + one, fixed(false));
     this.#later = end > measured ? Math.min(largeColumn, Math.max(...widths(end - 16, end))) : largeColumn;
     for (const one of own) this.#edges.push((this.#edges.at(-1) ?? 0) + (isLarge ? largeColumn : one));
   }

@@ -10,15 +10,12 @@ import { logTable } from "../picture/log";
 import type { Size } from "../ring/geometry";
 import { sceneOf } from "../stage/staging";
 import { widthOfAll } from "./columns";
-import { cardPadding, type Fit, nameWidth } from "./fit";
+import { cardPadding, type Fit, lowestTarget, nameWidth } from "./fit";
 import { drawingOf, glide, stopGlide } from "./glide";
 import { type Layout, layOut, roomsFor } from "./layout";
 import { sheetOf } from "./sheet";
 import { type Subject, subjectOf } from "./subject";
 import { linesUnder, TableView } from "./table-view";
-
-/** The lowest row that can be a control, in CSS pixels (WCAG 2.5.5 and 2.5.8). */
-const lowestTarget = { finger: 44, mouse: 24 };
 
 export class Stored extends TableView {
   /** Shows the table in place of the ring, where only one of them fits. A story's chapter can ask for that. */
@@ -92,7 +89,7 @@ export class Stored extends TableView {
     let subject = subjectOf(model, false);
     const zoomed = (zoom: number): Size => ({ width: box.width / zoom, height: box.height / zoom });
     const fits = (zoom: number): boolean => roomsFor(subject, zoomed(zoom), { corner }).at(-1)?.place !== "folded";
-    const zoom = zoomsFor(box).find(fits) ?? 1;
+    const zoom = zoomsFor(box, this.#overhang).find(fits) ?? 1;
     const layout = layOut(subject, zoomed(zoom), { corner, overhang: this.#overhang / zoom });
     const isFolded = layout.fit.place === "folded";
     const isSwitched = this.#switched !== undefined && this.#switched.scene === card;
@@ -190,9 +187,9 @@ function isWanted(model: Model): boolean {
 }
 
 /** The table grows with the ring on a large screen, and with large text. It takes the first of these that fits. */
-function zoomsFor({ width, height }: Size): readonly number[] {
+function zoomsFor({ width, height }: Size, overhang: number): readonly number[] {
   if (!CSS.supports("zoom", "2")) return [];
-  if (document.documentElement.dataset["type"] !== undefined) return [1.4, 1.2].filter((zoom) => width / zoom >= 320);
+  if (document.documentElement.dataset["type"] !== undefined) return [1.4, 1.2].filter((zoom) => (width + overhang) / zoom >= 320);
   const zoom = Math.min(1.4, width / 1000, height / 700);
   return zoom > 1.15 ? [Math.floor(20 * zoom) / 20] : [];
 }

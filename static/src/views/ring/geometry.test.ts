@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import type { Flight } from "../../wire/protocol";
-import { arc, clientRadius, links, messageAt, place, progress, stage, timerLeft } from "./geometry";
+import { arc, clientRadius, links, messageAt, place, progress, routeOf, stage, timerLeft } from "./geometry";
 import type { Point } from "./geometry";
 
 const names = (n: number, letter: string): string[] => Array.from({ length: n }, (_, i) => `${letter}${i + 1}`);
@@ -96,6 +96,18 @@ test("a unit is at least a CSS pixel, so text keeps its size on a phone", () => 
       assert.ok(radius >= 22, "a server is a large enough target");
       const places = [...servers.values()];
       assert.ok(places.every((a, i) => places.slice(i + 1).every((b) => distance(a, b) > 2 * radius)));
+    }
+  }
+});
+
+test("no route has a length of zero, however small the box is", () => {
+  for (const width of [0, 20, 60, 90]) {
+    for (const height of [0, 20, 60, 400]) {
+      const on = stage(names(5, "S"), [], { width, height });
+      for (const to of names(5, "S").slice(1)) {
+        // A paused message's place is a share of its route's length.
+        assert.notEqual(routeOf(on, "S1", to)?.length, 0, `${width} by ${height}`);
+      }
     }
   }
 });

@@ -231,6 +231,8 @@ export function routeOf(on: Stage, from: string, to: string): Route | undefined 
 function findRoute(on: Stage, sender: string, receiver: string): Route | undefined {
   const [from, to] = [place(on, sender), place(on, receiver)];
   if (from === undefined || to === undefined) return undefined;
+  // While the layout changes, a box can be so small that two servers have the same place.
+  if (from.x === to.x && from.y === to.y) return undefined;
   const bend = bendOf(on, sender, receiver);
   // Between close neighbors, the full berth would make a message fly backward.
   const clear = Math.min(edge(on, sender), 0.45 * Math.hypot(to.x - from.x, to.y - from.y));

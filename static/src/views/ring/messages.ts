@@ -57,7 +57,8 @@ export class Flights implements MessageDrawer {
     }
     this.#held = group;
     const { state, shown, motion } = model;
-    const still = !model.playing || model.looking;
+    // In manual mode, messages wait for the visitor even while the clock plays.
+    const still = !model.playing || model.looking || state.manual === true;
     const moving = settled ?? traffic(on, state.messages, shown, motion, state.cuts);
     const taken = still ? obstacles(on, servers) : [];
     const stacks = settled ?? (still ? uncover(moving, on, taken, model) : unsqueeze(moving, on, () => obstacles(on, servers), model));

@@ -1,1 +1,0 @@
-import{o as a}from"./chunk-XZDMRSQ5.js";import"./chunk-YONUHLZ5.js";import"./chunk-PQOFNSKQ.js";import"./chunk-WBKCQIM7.js";import"./chunk-BVI5AVET.js";import"./chunk-2JUXEFJE.js";import"./chunk-NWF2WCWA.js";import"./chunk-R2W7WTFZ.js";import"./chunk-VPZQR23U.js";import"./chunk-YB4IZW7F.js";import"./chunk-7GLM7VCO.js";export{a as open};

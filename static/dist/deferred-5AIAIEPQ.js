@@ -1,1 +1,0 @@
-import{K as b,L as c,M as d,N as e}from"./chunk-BVI5AVET.js";import{K as a}from"./chunk-2JUXEFJE.js";import"./chunk-NWF2WCWA.js";import"./chunk-R2W7WTFZ.js";import"./chunk-VPZQR23U.js";import"./chunk-YB4IZW7F.js";import"./chunk-7GLM7VCO.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};
