@@ -232,7 +232,8 @@ test("the side-by-side page follows a look into the past, and says when only one
   assert.equal(await v.page.locator("iframe").count(), 0);
   await session.act({ do: "configure", preVote: true });
   await v.page.getByText(words("ui.stage.oneSide", { name: "Raft", what: words("deed.configure") })).waitFor();
-  await v.page.locator("pg-track input").press("Home");
+  // The slider reaches back to the start once the run's past has loaded.
+  await v.page.locator('pg-track input[min="0"]').press("Home");
   await leaders.first().waitFor({ state: "detached" });
   await v.page.getByText(words("ui.stage.bothSides")).waitFor();
 });
