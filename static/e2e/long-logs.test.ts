@@ -91,7 +91,7 @@ for (const [where, others] of [
   });
 }
 
-test("the ring glides when the Logs panel moves to a row of its own", async ({ program, visit }) => {
+test("the ring glides when the Logs panel moves to a separate row", async ({ program, visit }) => {
   const session = await written(program, 7);
   const { page } = await visit(`${session.url}?panels=state,logs`, { viewport: { width: 1280, height: 720 } });
   await page.locator(".bench:not([data-long-logs]) .logs td[data-type]").first().waitFor();

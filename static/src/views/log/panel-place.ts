@@ -1,4 +1,4 @@
-// The Logs panel's place in the playground. It grows with the logs, and then moves to a row of its own. See logs-place.css.
+// The Logs panel's place in the playground. It grows with the logs, and then moves to a separate row. See logs-place.css.
 
 import { narrow } from "../../browser/panels";
 import type { Model } from "../model";
