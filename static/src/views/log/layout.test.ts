@@ -30,7 +30,7 @@ import { nameWidth, smallestRing } from "./fit";
 import { layOut } from "./layout";
 import { Ruler } from "./ruler";
 import { sheetOf } from "./sheet";
-import { type Subject, subjectOf } from "./subject";
+import { headingsIn, type Subject, subjectOf } from "./subject";
 
 staging.ring = () => new RingNotes();
 
@@ -220,7 +220,8 @@ test("the Logs panel shows a whole log in the width that the table needs, apart 
   for (const [n, { name, moment }] of freePlay.entries()) {
     for (const box of moment.model.state.servers.some(baseOf) ? [] : sweep(n)) {
       const { fit, foldsTo } = layOut(moment, box);
-      for (const height of [120, 400]) {
+      // With rows as high as the table's, and with room to spare.
+      for (const height of [moment.rowCount * fit.row + 16 * (1 + headingsIn(moment.model.state)), 400]) {
         const ruler = new Ruler(moment, { width: fit.width, height });
         if (!foldsTo && ruler.fixed + ruler.edge(ruler.end - 1) > fit.width) faults.set(name, JSON.stringify(fit));
       }
