@@ -189,7 +189,8 @@ function isWanted(model: Model): boolean {
 /** The table grows with the ring on a large screen, and with large text. It takes the first of these that fits. */
 function zoomsFor({ width, height }: Size, overhang: number): readonly number[] {
   if (!CSS.supports("zoom", "2")) return [];
-  if (document.documentElement.dataset["type"] !== undefined) return [1.4, 1.2].filter((zoom) => (width + overhang) / zoom >= 320);
+  if (document.documentElement.dataset["type"] !== undefined)
+    return [1.4, 1.2].filter((zoom) => (width + overhang) / zoom >= 320);
   const zoom = Math.min(1.4, width / 1000, height / 700);
   return zoom > 1.15 ? [Math.floor(20 * zoom) / 20] : [];
 }
