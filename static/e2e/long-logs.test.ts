@@ -9,7 +9,7 @@ const test = suite({ quiet: true });
 
 /** Both sides of each width and height at which the page changes its layout. */
 const windows = `390x664 844x340 1023x340 699x768 700x768 780x768 1023x768 1024x768 1024x899 1024x900 699x1024 700x1024
-  1279x720 1280x720 1366x650 1599x900 1600x900 1799x900 1800x900 1920x1080`
+  1024x720 1279x720 1280x720 1366x650 1599x900 1600x900 1799x900 1800x900 1920x1080`
   .split(/\s+/)
   .map((size) => ({ size, width: Number.parseInt(size, 10), height: Number(size.split("x")[1]) }));
 
@@ -32,7 +32,7 @@ async function counts(page: Page, url: string): Promise<number[]> {
   const all: number[] = [];
   for (const { size, width, height } of windows) {
     await page.setViewportSize({ width, height });
-    const { count, covered } = await page.evaluate(async () => {
+    const { count, covered, isEndHidden } = await page.evaluate(async () => {
       for (let frame = 0; frame < 7; frame++) await new Promise(requestAnimationFrame);
       const box = document.querySelector(".logs, .stored");
       const from = box?.querySelector("tbody th")?.getBoundingClientRect().right ?? 0;
@@ -47,10 +47,12 @@ async function counts(page: Page, url: string): Promise<number[]> {
       };
       return {
         count: cells.filter((one) => one.getBoundingClientRect().left >= from - 2).length,
+        isEndHidden: (cells.at(-1)?.getBoundingClientRect().right ?? 0) > (box?.getBoundingClientRect().right ?? 0),
         covered: [...parts].filter(isCovered).map((one) => one.outerHTML.slice(0, 80)),
       };
     });
     assert.deepEqual(covered, [], `${size}, ${url}`);
+    assert.ok(!isEndHidden, `${size}, ${url}: the newest entry is out of view`);
     all.push(count);
   }
   return all;

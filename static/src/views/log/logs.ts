@@ -141,6 +141,8 @@ export class Logs extends TableView {
   readonly #scrolled = ({ currentTarget: box }: Event): void => {
     if (!(box instanceof Element)) return;
     box.toggleAttribute("data-scrolled", box.scrollLeft > 0);
+    // A resized box scrolls by itself, before it is measured again. That is no reason to stop following the logs.
+    if (box.clientWidth !== this.#width) return;
     // That it was scrolled here is told a frame later: the logs may have grown since.
     if (!this.#follows || Math.abs(box.scrollLeft - this.#put) >= 1) this.#look(box);
   };
