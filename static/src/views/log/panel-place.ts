@@ -12,7 +12,7 @@ const padding = 32;
 /** The least width that the panel can get for its table in a shared column, and with a laptop's window to itself. */
 const ownPlace = { shared: 368, alone: 625 };
 
-/** A lower window has no room for the ring, the timeline and the logs above each other. playground.css has the same height. */
+/** A shorter window has no room to stack the ring, the timeline and the logs. playground.css has the same breakpoint. */
 const high = "(min-height: 900px)";
 
 /** A trace's own log lines are below the ring, and need that height. See trace.css. */
