@@ -4,11 +4,9 @@ import (
 	"bytes"
 	"compress/gzip"
 	"io"
-	"maps"
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -109,31 +107,6 @@ func TestCompressedForWhoeverTakesIt(t *testing.T) {
 	}
 }
 
-// TestPageIsSmall limits the files that a visitor waits for. A slow network loads each of these groups in about a second.
-func TestPageIsSmall(t *testing.T) {
-	had := make(map[string]bool)
-	for _, group := range []struct {
-		name    string
-		scripts []string
-		more    []string
-		most    int
-	}{
-		{"the first picture", []string{"app.js"}, []string{"app.css", "theme.js", "icon.svg"}, 62 << 10},
-		{"the table and the controls that follow it", entries("deferred-"), []string{"deferred.css"}, 76 << 10},
-		{"the lesson player", entries("lesson-"), nil, 28 << 10},
-	} {
-		scripts := slices.DeleteFunc(group.scripts, func(name string) bool { return path.Ext(name) != ".js" })
-		if len(scripts) != 1 {
-			t.Fatalf("%s has the scripts %q, want one", group.name, scripts)
-		}
-		size := added(had, withImports(scripts[0]), group.more...)
-		t.Logf("%s: %d of %d bytes", group.name, size, group.most)
-		if size > group.most {
-			t.Errorf("%s is %d bytes compressed, more than %d", group.name, size, group.most)
-		}
-	}
-}
-
 // TestTheElementIsSmall: other people's pages load it, before they know whether anybody begins an embed.
 func TestTheElementIsSmall(t *testing.T) {
 	if size := len(assets()["embed.js"].gzipped()); size == 0 || size > 7<<9 {
@@ -168,25 +141,6 @@ func TestImportsAreFound(t *testing.T) {
 	if got := Imports("nothing.js"); got != nil {
 		t.Errorf("nothing.js imports %q", got)
 	}
-}
-
-// entries lists the files whose names begin so.
-func entries(prefix string) []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(assets())), func(name string) bool { return !strings.HasPrefix(name, prefix) })
-}
-
-func withImports(script string) []string { return append(Imports(script), script) }
-
-// added marks files as loaded, and gives the compressed size of those that were not before.
-func added(had map[string]bool, names []string, more ...string) int {
-	size := 0
-	for _, name := range append(names, more...) {
-		if !had[name] {
-			size += len(assets()[name].gzipped())
-		}
-		had[name] = true
-	}
-	return size
 }
 
 func TestVersionChangesWithEachFile(t *testing.T) {

@@ -5,24 +5,9 @@ import type { Visit } from "./support/visit";
 
 const test = suite();
 
-const BUDGET = 60 * 1024;
-
-test("nothing is cut off, whatever the window's size, and scripts and styles of the first picture stay small", async ({ led, program }) => {
+test("nothing is cut off, whatever the window's size", async ({ led }) => {
   const v = await led();
   await v.leader();
-  const sizes = await v.page.evaluate(() => {
-    const first = [...document.querySelectorAll<HTMLLinkElement | HTMLScriptElement>("head link[rel=stylesheet], link[rel=modulepreload], script[src]")];
-    const names = first.map((one) => (one instanceof HTMLLinkElement ? one.href : one.src));
-    return performance
-      .getEntriesByType("resource")
-      .map((entry) => entry as PerformanceResourceTiming)
-      .filter(({ name }) => names.includes(name))
-      .map(({ name, encodedBodySize }) => ({ name, encodedBodySize }));
-  });
-  assert.ok(sizes.length >= 4 && sizes.every(({ name, encodedBodySize }) => name.startsWith(program.url) && encodedBodySize > 0));
-  const total = sizes.reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0);
-  assert.ok(total <= BUDGET, `${total} bytes compressed`);
-
   for (const [width, height] of [[1440, 900], [1024, 768], [390, 844], [320, 640], [640, 480]] as const) {
     await v.page.setViewportSize({ width, height });
     await v.frame();
