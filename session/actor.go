@@ -106,7 +106,7 @@ func (a *actor) sendClock() {
 // showNewEpoch sends all viewers a keyframe in a new epoch, because the events they have seen don't lead to the present.
 func (a *actor) showNewEpoch() {
 	a.viewers.beginEpoch()
-	a.clock.pace.hold = hold{}
+	a.clock.pace.hold, a.clock.limit = hold{}, ""
 	a.savePosition()
 	a.viewers.broadcastKeyframe(a.keyframe)
 	a.sendClock()
@@ -118,14 +118,14 @@ func (a *actor) clockFrame() []byte { return clockFrame(a.playback(), a.now()) }
 func (a *actor) playback() playback {
 	c := &a.clock
 	if s := a.snapshot; s != nil {
-		return playback{a.name, c.playing, c.scale.speed, c.pace.on, s.Branch, s.From, s.End, s.Branches, s.RestartReason, s.Lesson}
+		return playback{a.name, c.playing, c.scale.speed, c.pace.on, c.limit, s.Branch, s.From, s.End, s.Branches, s.RestartReason, s.Lesson}
 	}
 	progress := a.progress.report()
 	if run := a.guidedRun(); run != nil {
 		progress.Until = run.until
 	}
 	return playback{
-		run: a.name, playing: c.playing, speed: c.scale.speed, pace: c.pace.on,
+		run: a.name, playing: c.playing, speed: c.scale.speed, pace: c.pace.on, limit: c.limit,
 		branch: a.timeline.Current(), from: a.timeline.Oldest(), end: a.timeline.End(), branches: a.timeline.Branches(),
 		restartReason: a.restartReason, lesson: progress,
 	}

@@ -15,13 +15,14 @@ const maxGap = 2 * clockEvery
 // clock is a session's playback clock: whether the cluster is playing, and how fast.
 type clock struct {
 	playing  bool
-	autoplay bool // there was no viewer and no clock command yet, so the first viewer starts the clock
+	autoplay bool   // there was no viewer and no clock command yet, so the first viewer starts the clock
+	limit    string // the refusal code of the limit that stopped the clock, until it starts or jumps
 	scale    timescale
 	pace     pacer
 	lastRead time.Time // when the cluster was last advanced by this clock
 }
 
-func (c *clock) start() { c.autoplay, c.playing = false, true }
+func (c *clock) start() { c.autoplay, c.playing, c.limit = false, true, "" }
 func (c *clock) stop()  { c.autoplay, c.playing = false, false }
 
 // restore undoes start and stop, for a command that is rolled back.

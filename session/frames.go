@@ -83,7 +83,8 @@ type playback struct {
 	run           string // the run's name
 	playing       bool
 	speed         float64
-	pace          bool // the speed follows what happens
+	pace          bool   // the speed follows what happens
+	limit         string // the refusal code of the limit that stopped the clock, if one did
 	branch        timeline.ID
 	from          raft.Micros // the oldest moment that can be reached
 	end           raft.Micros // the end of the branch
@@ -99,6 +100,9 @@ func (s *playback) append(b []byte) []byte {
 	b = strconv.AppendFloat(b, s.speed, 'f', -1, 64)
 	if s.pace {
 		b = append(b, `,"pace":true`...)
+	}
+	if s.limit != "" {
+		b = appendString(append(b, `,"limit":`...), s.limit)
 	}
 	b = append(b, `,"branch":`...)
 	b = appendInt(b, int64(s.branch))

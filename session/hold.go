@@ -33,6 +33,8 @@ const (
 type hold struct {
 	used turns
 	at   raft.Micros // of the latest turning point, if used isn't empty
+	// After a timeout command, the leader is expected to step down. Holding there would freeze the votes in midair.
+	electionRequested bool
 
 	term       raft.Term // the latest one with a candidate
 	candidates int       // in that term, until one of them wins
@@ -42,7 +44,7 @@ type hold struct {
 
 func (h *hold) observe(e *sim.Event) {
 	if e.Action != nil {
-		h.used = 0
+		h.used, h.electionRequested = 0, e.Action.Do == sim.DoTimeout
 	}
 	switch {
 	case clusterfacts.StartsElection(e):
@@ -52,7 +54,7 @@ func (h *hold) observe(e *sim.Event) {
 		h.candidates++
 	case clusterfacts.WinsElection(e):
 		h.candidates, h.leaderTerm = 0, e.Fact.Term
-	case e.Kind == sim.RoleChanged && e.Fact.FromRole == raft.Leader:
+	case e.Kind == sim.RoleChanged && e.Fact.FromRole == raft.Leader && !h.electionRequested:
 		h.turn(steppedDown, e.At)
 	case e.Kind == sim.Truncated:
 		h.turn(overwritten, e.At)

@@ -66,3 +66,20 @@ func TestHoldOnAWriteToAnOldLeader(t *testing.T) {
 		}
 	}
 }
+
+func TestHoldOnAStepDownUnlessTheElectionWasRequested(t *testing.T) {
+	for wantHold, action := range map[bool]sim.Action{
+		false: {At: 100_000, Do: "timeout", Server: 2},
+		true:  {At: 100_000, Do: "cut", From: 1, To: 2},
+	} {
+		run := sim.Scenario{Version: 1, Seed: 7, Servers: 5, Config: sim.DefaultConfig(), Until: 600_000,
+			Actions: []sim.Action{{Do: "timeout", Server: 1}, action}}
+		var h hold
+		if _, err := run.Run(h.observe); err != nil {
+			t.Fatal(err)
+		}
+		if held := h.used&steppedDown != 0; held != wantHold {
+			t.Errorf("after %s: held = %v, want %v", action.Do, held, wantHold)
+		}
+	}
+}

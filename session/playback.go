@@ -99,13 +99,24 @@ func (a *actor) advance() {
 		if a.stopAtViolation() || a.finishRun(false) {
 			return
 		}
-		if a.timeline.Full() || !a.manager.memory.mayGrow(a.bytes) {
+		if a.clock.limit = a.reachedLimit(); a.clock.limit != "" {
 			a.pause()
 			return
 		}
 	}
 	must(a.timeline.RunUntil(target))
 	a.finishRun(true)
+}
+
+// reachedLimit returns the refusal code of the limit that keeps the cluster from advancing, or "".
+func (a *actor) reachedLimit() string {
+	switch {
+	case a.timeline.Full():
+		return CodeTooLarge
+	case !a.manager.memory.mayGrow(a.bytes):
+		return string(LimitMemory)
+	}
+	return ""
 }
 
 func (a *actor) pause() {

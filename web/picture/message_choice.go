@@ -57,7 +57,8 @@ func rankOf(m *sim.Message) int {
 	return slices.Index([]family{asking, appending, voting}, g.family)
 }
 
-// isQuiet reports whether the page hides a message because it says nothing new: see said in static/src/views/ring/messages.ts.
+// isQuiet reports whether a message is routine, so that an image leaves it out: see wordFor in
+// static/src/views/ring/message-label.ts.
 func (r *ring) isQuiet(m *sim.Message, repeats bool) bool {
 	from, _ := m.From.Node()
 	id, isServer := m.To.Node()
@@ -72,8 +73,6 @@ func (r *ring) isQuiet(m *sim.Message, repeats bool) bool {
 		return to.Role == "leader"
 	case "ui.message.appendOk":
 		return repeats || to.Role != "leader" || !isWritten(r.state) || routine.Is(m, func(*raft.Message) raft.Index { return to.Peers[from].MatchIndex })
-	case "ui.message.appendRefused": // a log that is merely shorter gets the entries next
-		return m.Paxos == nil && m.Raft.Term <= to.CurrentTerm && !diverge(r.server(int(from)-1), to)
 	case "ui.message.entries":
 		if len(entries) == 0 { // Multi-Paxos
 			return false
@@ -83,10 +82,4 @@ func (r *ring) isQuiet(m *sim.Message, repeats bool) bool {
 		return repeats || has(to, last) || to.Status == sim.StatusCrashed && last.Index <= r.server(int(from)-1).CommitIndex
 	}
 	return false
-}
-
-// diverge reports whether two logs conflict. By the Log Matching Property (§5.3), their last shared index decides.
-func diverge(a, b *sim.ServerState) bool {
-	shared := min(lastIndex(a), lastIndex(b))
-	return contradiction(a, b, max(shared, 1)-1, shared) != 0
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftplayground/internal/text/jsonerr"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/raft/sim"
 	"raftplayground/raft/systems"
@@ -18,8 +19,23 @@ const MaxScenarioBytes = 512 << 10
 // BothAlgorithms is the form value that asks for Raft and Multi-Paxos side by side.
 const BothAlgorithms = "both"
 
-// ParseClusterForm parses the form for a new cluster, which may name a size, and an algorithm or a well-known system.
+// ParseClusterForm parses the form for a new cluster, which may name a size, and an algorithm or a well-known system. Its
+// field "config" overrides their settings, and has the same JSON as in a scenario.
 func ParseClusterForm(w http.ResponseWriter, r *http.Request) (session.Request, error) {
+	request, err := parseClusterChoice(w, r)
+	if err != nil || r.PostForm.Get("config") == "" {
+		return request, err
+	}
+	if request.Config == nil {
+		request.Config = new(sim.DefaultConfig())
+	}
+	if err := jsonerr.Decode([]byte(r.PostForm.Get("config")), request.Config); err != nil {
+		return request, fmt.Errorf("%w: config: %w", httpx.ErrBadRequest, err)
+	}
+	return request, nil
+}
+
+func parseClusterChoice(w http.ResponseWriter, r *http.Request) (session.Request, error) {
 	request := session.Request{Address: httpx.ClientIP(r), Pace: true}
 	if err := httpx.ParseForm(w, r); err != nil {
 		return request, err

@@ -109,6 +109,7 @@ export function suite(setting: Setting = {}): (name: string, body: (stage: Stage
       const still: Stage["still"] = async (options, shown) => {
         const opened = await open(await program.still(clusterOf(shown)), options, shown);
         await opened.paused();
+        await opened.keepPaused();
         return opened;
       };
       const led: Stage["led"] = async (options, shown) => open(await program.led(clusterOf(shown)), options, shown);

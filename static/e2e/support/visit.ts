@@ -73,6 +73,11 @@ export class Visit {
     await this.#session.act(command);
   }
 
+  /** Makes the test's pause count as the visitor's, as a host's does, so that an action on the page doesn't start the clock. */
+  async keepPaused(): Promise<void> {
+    await this.page.evaluate(() => document.dispatchEvent(new CustomEvent("pg-intent", { detail: { kind: "hostPaused" } })));
+  }
+
   /** keyframe asks the program, not the page, for the state of this moment. */
   async keyframe(): ReturnType<Session["keyframe"]> {
     return this.#session.keyframe();
@@ -83,6 +88,7 @@ export class Visit {
     const { state, seq } = await this.#session.runTo(what, (now, last) => (wanted(now) ? { state: now, seq: last } : undefined));
     await this.shows(seq);
     await this.paused();
+    await this.keepPaused();
     return state;
   }
 
@@ -90,6 +96,7 @@ export class Visit {
   async elect(aboveTerm = 0): Promise<Leader> {
     await this.shows(await this.#session.elect(aboveTerm));
     await this.paused();
+    await this.keepPaused();
     return this.leader(aboveTerm);
   }
 

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from "lit-html";
 
 import { type Action, does } from "../commands/action";
 import { type Intent, intentEvent } from "../commands/intent";
-import { nextSteps } from "../commands/menus/next-steps";
+import { nextSteps, restartStep } from "../commands/menus/next-steps";
 import { request } from "../commands/sequences";
 import { oldLeader } from "../run/reach";
 import { button, card, type Press, storyLines, type Tone } from "../views/card";
@@ -153,7 +153,8 @@ export class RunCard extends View {
   }
 
   #moves(model: Model): readonly Action[] {
-    const [steps, { t }] = [nextSteps(model), model.words];
+    const { t } = model.words;
+    const steps = nextSteps(model).map((step) => (step.kind === "timeout" && restartStep(model)) || step);
     if (!this.#report?.hasClients || steps[0]?.kind !== "write") return steps;
     const old = oldLeader(model.state)?.server;
     const { write, read } = clientCommands;

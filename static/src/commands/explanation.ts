@@ -1,25 +1,14 @@
-// Ends a story on the cause that the server found, and chooses the move that follows from it.
+// Adds the server's answer to a story: a setting that explains it, and the move that repairs it.
 
-import { isOpen } from "../run/reach";
 import { isExplained } from "../run/story/ending";
-import type { Remark } from "../run/story/ending-kinds";
 import { isExported } from "../wire/address";
 import type { Command, State } from "../wire/protocol";
 import type { Translator } from "../words/i18n";
-import { type Move, paragraph, type ToldStory } from "../words/story";
-import type { Answer, Cause } from "./questions/answer";
+import type { Move, ToldStory } from "../words/story";
+import type { Answer } from "./questions/answer";
 import { rulesWithCounterexample, rulesWithStory } from "./rule-table";
 
 type Repair = { readonly command: Command; readonly label: string };
-
-/** These remarks already name a cause. */
-const namedCauses: Partial<Record<Remark, string>> = {
-  raised: "cut",
-  deaf: "cut",
-  removed: "membership",
-  wasOff: "rule",
-  wiped: "wiped",
-};
 
 /** These facts compare settings, so they stay true while time plays on. The story's lines tell the others. */
 const lastingFacts = ["roundTrip", "heartbeat", "placement"];
@@ -38,30 +27,13 @@ export function explained(story: ToldStory, answer: Answer | undefined, state: S
     label: fits ? steps : t("ui.next.fix"),
     commands: [first.command, ...rest.map(({ command }) => command)],
   };
-  const { cause, principle: rule } = answer?.summary ?? {};
-  const told = story.facts.remarks.flatMap(({ kind }) => namedCauses[kind] ?? []);
-  const { acted = Infinity } = story.facts;
-  const isNews = answer?.causes?.some((one, i) => {
-    const { code, events = [] } = one;
-    const isLastClick = events.length > 0 && events.every(({ at }) => at >= acted);
-    return !isLastClick && !isInPicture(one, state) && (i > 0 || !told.includes(code));
-  });
-  const reason = paragraph([
-    cause && isNews ? t("ui.story.cause", { cause }) : undefined,
-    answer?.principle?.code === "principle" && lastingFacts.includes(answer.principle.reason ?? "") ? rule : undefined,
-  ]);
+  const isLasting = answer?.principle?.code === "principle" && lastingFacts.includes(answer.principle.reason ?? "");
+  const reason = isLasting ? answer.summary.principle : undefined;
   const [why, fix] = [reason, steps && !fits && t("ui.story.fix", { steps })].map((text) =>
     text ? { text, look: "now" } : undefined,
   );
   const lines = [...story.lines, ...[why, fix].flatMap((line) => line ?? [])];
   return { ...story, lines, point: why && !isExplained(story.facts) ? why : story.point, move: aboutRule ?? repair };
-}
-
-/** The ring shows these faults for as long as they last. */
-function isInPicture({ code, server, servers = server ? [server] : [], links = [] }: Cause, state: State): boolean {
-  if (code === "cut") return state.cuts.length > 0 && links.every(([from, to]) => !isOpen(state, from, to));
-  const stopped = state.servers.flatMap((one) => (one.status === "up" ? [] : one.server));
-  return (code === "down" || code === "frozen") && servers.every((name) => stopped.includes(name));
 }
 
 function ruleMove({ broken, violations }: State, { t }: Translator): Move | undefined {

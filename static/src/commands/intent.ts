@@ -52,6 +52,10 @@ export type Intent =
       readonly event?: number;
       readonly question?: Question;
     }
+  /** Moves the clock on the page's behalf, which never counts as the visitor's Pause or Play: see page/autoplay.ts. */
+  | { readonly kind: "autoplay"; readonly do: "play" | "stop" | "interrupt" | "resume" }
+  /** The page around an embed has paused or stepped the cluster. */
+  | { readonly kind: "hostPaused" }
   /** Moves the speed by notches of the slider. */
   | { readonly kind: "notch"; readonly by: number }
   /** Shows a moment of the past on this page alone; an event given is the one to tell. In passing, while a pointer goes
@@ -92,6 +96,10 @@ export const intentEvent = "pg-intent";
 /** raise asks for something in the name of an element. */
 export function raise(by: EventTarget | null, intent: Intent): void {
   by?.dispatchEvent(new CustomEvent<Intent>(intentEvent, { bubbles: true, detail: intent }));
+}
+
+export function commandsOf(intent: Intent): readonly Command[] {
+  return intent.kind === "command" ? [intent.command] : intent.kind === "sequence" ? intent.commands : [];
 }
 
 /** What opens something over the page. */

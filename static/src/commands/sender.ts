@@ -14,6 +14,8 @@ export type Notice = {
   readonly detail?: string;
   /** What could not be done: the server can be asked why. */
   readonly refused?: Command;
+  /** The cluster can't grow any further. */
+  readonly isLimit?: boolean;
 };
 
 export type Line = {
@@ -101,10 +103,13 @@ export class Sender {
     return [...this.#sent.values()].flatMap((command) => (command?.do === "speed" ? [command.x] : [])).at(-1);
   }
 
-  answered(id: number): void {
+  /** Returns the command that the server accepted, unless it was for the class. */
+  answered(id: number): Command | undefined {
+    const command = this.#sent.get(id);
     this.accepted = id;
     this.#confirm(id);
     if (this.#sent.delete(id) && id > this.#noticedAt) this.#notice = undefined;
+    return command;
   }
 
   refused(frame: Refused): void {
@@ -116,7 +121,8 @@ export class Sender {
     const refused = command === undefined || code !== "impossible" ? {} : { refused: command };
     // The reason is in English, so it is shown only if the translated text doesn't explain the refusal.
     const detail = (own ?? frame.cause) === undefined || code === "badCommand" ? { detail: reason } : {};
-    this.notify({ text: own ?? refusal(frame, this.#words), ...detail, ...refused });
+    const limit = code === "tooLarge" || code === "memory" ? { isLimit: true } : {};
+    this.notify({ text: own ?? refusal(frame, this.#words), ...detail, ...refused, ...limit });
   }
 
   /** A line that is gone answers nothing more: whoever waits for an answer is told. */

@@ -27,3 +27,12 @@ export function setupOf({ servers, algorithm, electionTimeout, heartbeat }: Stat
 export function setupForm({ servers, algorithm, preset }: Setup): Record<string, string> {
   return { servers: String(servers), ...(preset === undefined ? { algorithm } : { system: preset.id }) };
 }
+
+/** The fields of POST /new for a cluster with the size and the cluster-wide settings that this one has now. */
+export function sameSettingsForm(state: State): Record<string, string> {
+  const { servers, algorithm, options, network, electionTimeout, heartbeat, diskWrite, broken } = state;
+  const rules = algorithm ? { brokenPaxos: broken } : { broken };
+  const config = { algorithm, ...options, ...network, electionTimeout, heartbeat, diskWrite, ...rules };
+  const { preset } = setupOf(state);
+  return { servers: String(servers.length), ...(preset && { system: preset.id }), config: JSON.stringify(config) };
+}

@@ -29,6 +29,10 @@ export function readAsked(data: unknown): Asked | (Refused & { readonly id: numb
   return { id, command: text };
 }
 
+export function isPause({ command = "{}" }: Asked): boolean {
+  return ["pause", "step", "stepBack"].includes(JSON.parse(command).do);
+}
+
 /** answerTo makes of the server's answer what the host gets. */
 export function answerTo({ command }: Asked, answer: unknown): Answer {
   if (isObject(answer)) {

@@ -1,8 +1,9 @@
 // An embed's page towards the page around it: messages go out, one port comes in.
 
+import { raise } from "../commands/intent";
 import type { Recorded } from "../run/past";
 import { address } from "../wire/address";
-import { answerTo, heardAs, heightFor, lessonHeightFor, readAsked, refusedUnder } from "./host-messages";
+import { answerTo, heardAs, heightFor, isPause, lessonHeightFor, readAsked, refusedUnder } from "./host-messages";
 import type { Answer, Asked } from "./host-messages";
 import { followTheme } from "./page-theme";
 
@@ -97,6 +98,7 @@ export class Host {
     const answer = await fetch(address(`${this.#base}/${command === undefined ? "state" : "do"}`), request)
       .then((response): Promise<unknown> => response.json())
       .catch(() => undefined);
+    if (isPause(asked)) raise(document, { kind: "hostPaused" });
     return answerTo(asked, answer);
   }
 }

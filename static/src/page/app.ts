@@ -6,7 +6,6 @@ import { Visibility } from "../browser/visibility";
 import { intentEvent, raise } from "../commands/intent";
 import type { Dialog, Intent } from "../commands/intent";
 import { meaning } from "../commands/keys";
-import { isTravel } from "../commands/obstacles";
 import type { Standing } from "../commands/obstacles";
 import { Sender } from "../commands/sender";
 import { notchOf, speedAt } from "../commands/speed";
@@ -26,15 +25,15 @@ import { staging } from "../views/stage/staging";
 import type { ClassCommand } from "../wire/class";
 import { Connection } from "../wire/connection";
 import type { Status } from "../wire/connection";
-import type { Command, Frame, Keyframe, Landmark, ServerName, State, Travel } from "../wire/protocol";
+import type { Clock, Command, Frame, Keyframe, Landmark, Micros, ServerName, State, Travel } from "../wire/protocol";
 import { askBy, openBy, systemTimers } from "../wire/socket";
 import { hiddenParts } from "./hidden-parts";
 import { translator } from "../words/i18n";
 import type { Translator } from "../words/i18n";
 import { isOwn, narrate, Narrator, weight, worthTelling } from "../words/narration";
 import type { Storyteller } from "../words/story";
+import { Autoplay } from "./autoplay";
 import type { Boot } from "./boot";
-import { FormPause } from "./form-pause";
 import { shortcutsWanted, wireHelp } from "./help";
 import { LazyScripts } from "./lazy-scripts";
 import type { Host, Loaders } from "./lazy-scripts";
@@ -59,6 +58,7 @@ export class App {
   #atRest = false;
   #travel: Travel;
   #pace = false;
+  #limit: string | undefined;
   #wasUnusual = false;
   #course: Course | undefined;
   #scene: Scene | undefined;
@@ -76,7 +76,16 @@ export class App {
   #ask: ReturnType<typeof askBy>;
   readonly #sender: Sender;
   readonly #moment: ShownMoment;
-  readonly #forms = new FormPause({ playing: () => this.#clock.playing, pause: () => this.#stand(), play: () => this.#sender.can(play) && this.#sender.put(play) });
+  /** How many dialogs are waiting for their scripts. Keys pressed meanwhile are meant for them. */
+  #opening = 0;
+  readonly #autoplay = new Autoplay({
+    playing: () => this.#clock.playing,
+    pending: () => this.#sender.pending,
+    state: () => this.#store.state,
+    isDirected: () => this.#boot.lesson !== undefined || this.#load.line !== undefined || this.#scripts.room?.question?.open === true,
+    isCovered: () => this.#opening > 0 || document.querySelector("dialog[open]:not(.card *, pg-members *)") !== null,
+    send: (command) => this.#sender.can(command) && this.#sender.put(command),
+  });
   readonly #panels = new OpenPanels();
   #openPanels: readonly Panel[] = [];
   readonly #loop: RenderLoop;
@@ -138,7 +147,7 @@ export class App {
     document.addEventListener(intentEvent, (event) => {
       if (event instanceof CustomEvent) this.#act(event.detail as Intent);
     });
-    document.addEventListener("close", () => this.#forms.closed(document.querySelector("dialog[open]") !== null), { capture: true });
+    document.addEventListener("close", () => document.querySelector("dialog[open]") === null && this.#autoplay.resume(), { capture: true });
     document.addEventListener("pointerdown", () => (this.#pointed = true), { capture: true });
     document.addEventListener("keydown", (event) => this.#pressed(event));
     this.#stillness.addEventListener("change", () => this.#loop.wake());
@@ -190,8 +199,7 @@ export class App {
         this.#travel = travelOf(frame, this.#travel);
         this.#course = courseOf(frame, this.#course);
         this.#sayAgain(frame);
-        this.#pace = frame.pace === true;
-        this.#clock.set(frame.playing, frame.speed, frame.state.now, wall);
+        this.#setClock(frame, frame.state.now, wall);
         this.#clock.jump(frame.state.now, wall);
         this.#replace(frame);
         break;
@@ -203,15 +211,12 @@ export class App {
         this.#clock.hear(frame.now, wall, frame.speeds, frame.until);
         break;
       case "clock":
-        this.#pace = frame.pace === true;
         this.#travel = travelOf(frame, this.#travel);
         this.#course = courseOf(frame, this.#course);
-        this.#clock.set(frame.playing, frame.speed, frame.now, wall);
+        this.#setClock(frame, frame.now, wall);
         break;
       case "ack":
-        this.#sender.answered(frame.id);
-        this.#moment.answered(frame.id);
-        this.#settle(frame.id, true);
+        this.#accepted(frame.id, wall);
         break;
       case "refused":
         this.#moment.refused(frame.id);
@@ -233,6 +238,22 @@ export class App {
     if (!this.#clock.playing && this.#store.past.dropped) this.#backfill();
     if (!this.#visibility.visible) this.#skip(wall);
     this.#loop.wake();
+  }
+
+  #setClock({ playing, speed, pace, limit }: Clock | Keyframe, now: Micros, wall: number): void {
+    const starts = playing && !this.#clock.playing;
+    this.#pace = pace === true;
+    this.#limit = limit;
+    this.#clock.set(playing, speed, now, wall);
+    if (starts) this.#autoplay.started();
+  }
+
+  #accepted(id: number, wall: number): void {
+    const command = this.#sender.answered(id);
+    this.#moment.answered(id);
+    if (!this.#clock.playing) this.#skip(wall);
+    if (command !== undefined) this.#autoplay.accepted(command);
+    this.#settle(id, true);
   }
 
   /** sayAgain says once that what led here is lost. */
@@ -322,7 +343,7 @@ export class App {
   #act(asked: Intent): void {
     if (this.#tour?.takes(asked)) return;
     const intent = document.querySelector<Element & Partial<Undo>>("pg-undo")?.amend?.(asked, this.#sender) ?? asked;
-    if (isOfTheClock(intent)) this.#forms.release();
+    this.#autoplay.notice(intent);
     switch (intent.kind) {
       case "command":
         this.#moment.command(intent.command);
@@ -330,8 +351,11 @@ export class App {
       case "class":
         this.#sender.tell(intent.command);
         break;
+      case "autoplay":
+        this.#autoplay[intent.do]();
+        break;
       case "look":
-        this.#stand();
+        this.#autoplay.stop();
         this.#moment.look(intent.at, intent.seq);
         this.#loop.pass(intent.passing === true);
         break;
@@ -361,7 +385,7 @@ export class App {
         break;
       case "menu":
         if (intent.subject.kind === "server") this.#selected = intent.subject.server;
-        if (intent.subject.kind === "messages") this.#stand();
+        if (intent.subject.kind === "messages") this.#autoplay.stop();
         this.#loop.now();
         void this.#open(this.#scripts.open(intent));
         break;
@@ -426,12 +450,6 @@ export class App {
     this.#moment.tell(seq);
   }
 
-  /** Time waits for who reads: a message would be gone before anybody has seen its menu, and a form be about another moment. */
-  #stand(): void {
-    const command: Command = { do: "pause" };
-    if (this.#clock.playing && this.#sender.can(command)) this.#sender.put(command);
-  }
-
   #openDialog(wanted: Extract<Intent, { kind: "dialog" }>): void {
     if (wanted.dialog === "help") {
       document.querySelector<HTMLDialogElement>("#help")?.showModal();
@@ -443,8 +461,10 @@ export class App {
     // What is about a class is about no moment, and to play would close its question.
     if (wanted.dialog.startsWith("class-")) return;
     // A membership change has to commit before the next one can start, so the clock runs behind that dialog.
-    if (wanted.dialog === "members") this.#forms.closed(false);
-    else void this.#forms.during(opened);
+    if (wanted.dialog === "members") return this.#autoplay.resume();
+    this.#autoplay.interrupt();
+    this.#opening++;
+    void opened.then(() => this.#opening--);
   }
 
   /** open waits for what is fetched to be opened, and says if it can't be had. */
@@ -473,7 +493,7 @@ export class App {
 
   #pressed(event: KeyboardEvent): void {
     if (event.key === "Tab") this.#pointed = false;
-    if (event.defaultPrevented || event.repeat || this.#forms.isOpening || focusTakesKey(event, this.#pointed)) return;
+    if (event.defaultPrevented || event.repeat || this.#opening > 0 || focusTakesKey(event, this.#pointed)) return;
     const now = {
       playing: this.#clock.playing,
       selected: this.#selected,
@@ -545,6 +565,8 @@ export class App {
       travel: this.#travel,
       landmark: this.#landmark,
       playing: this.#clock.playing,
+      isWaiting: this.#autoplay.isWaiting,
+      limit: this.#limit,
       speed: this.#clock.speed,
       pace: this.#pace,
       status: this.#connection.status,
@@ -577,15 +599,6 @@ export class App {
       detailed: this.#isDetailed,
     };
   }
-}
-
-const play: Command = { do: "play" };
-
-/** isOfTheClock tells what is asked of the clock, or of the class that goes by it. */
-function isOfTheClock(intent: Intent): boolean {
-  const commands = intent.kind === "command" ? [intent.command] : intent.kind === "sequence" ? intent.commands : [];
-  const moves = commands.some((command) => isTravel(command) || ["play", "pause", "step", "lesson"].includes(command.do));
-  return moves || ["class", "request", "look", "go", "back", "jump", "contradiction"].includes(intent.kind);
 }
 
 /** What must be possible for a dialog to be of use. */

@@ -45,40 +45,20 @@ function page(reply: object | undefined) {
     explainer.storyOf(now);
     await setImmediate();
     const story = explainer.storyOf(now);
-    const { steps, best } = cardMoves(now, story);
-    return `${story?.lines.at(-1)?.text} | ${steps.find(({ kind }) => kind === best)?.label}`;
+    const { steps, suggestion, best } = cardMoves(now, story);
+    return `${story?.lines.at(-1)?.text} | ${[...steps, suggestion].find((move) => move?.kind === best)?.label}`;
   };
   return { asked, explainer, show };
 }
 
-test("a surprise is asked about once, and ends on its cause and repair", async () => {
+test("a surprise is asked about once, and gets its repair, but no sentence about replays", async () => {
   const { asked, show } = page(answer);
-  assert.equal(await show(moment("crashed")), "This made a difference in replays: S1's disk is slow. | Restart S3");
-  assert.doesNotMatch(await show(moment("up")), /made a difference/);
-  assert.match(await show({ ...moment("crashed"), shown: 5000 }), /^This made a difference/);
+  assert.match(await show(moment("crashed")), /can work together\. \| Restart S3$/);
+  assert.doesNotMatch(await show(moment("up")), /Restart/);
+  assert.match(await show({ ...moment("crashed"), shown: 5000 }), /Restart S3$/);
   assert.equal(asked.length, 1);
   await show({ ...moment("crashed"), travel: { branch: 9 } });
   assert.equal(asked.length, 2, "another branch has its own causes");
-});
-
-test("a cause that only repeats the last click is left out, but its repair stays", async () => {
-  const now = moment("crashed");
-  const story = { ...now.story, facts: { ...now.story.facts, acted: 500 } };
-  const citing = (...times: number[]) => {
-    const causes = [{ code: "slowDisk", events: times.map((at) => ({ seq: 1, at })) }];
-    return page({ ...answer, causes }).show({ ...now, story });
-  };
-  assert.match(await citing(500, 500), /can work together\. \| Restart S3$/);
-  assert.match(await citing(100, 500), /^This made a difference/);
-});
-
-test("a fault that the picture shows is left to Why?", async () => {
-  const now = moment("crashed", { cuts: [["S1", "S2"]] });
-  const blaming = (cause: object) => page({ ...answer, causes: [cause] }).show(now);
-  assert.doesNotMatch(await blaming({ code: "down", servers: ["S2", "S3"] }), /replays/);
-  assert.doesNotMatch(await blaming({ code: "cut", links: [["S1", "S2"]] }), /replays/);
-  assert.match(await blaming({ code: "down", servers: ["S1"] }), /replays/, "S1 has restarted");
-  assert.match(await blaming({ code: "cut", links: [["S1", "S3"]] }), /replays/, "that link has healed");
 });
 
 test("without an answer, the card keeps its own ending and move", async () => {

@@ -37,6 +37,10 @@ export type Model = Context & {
   readonly landmark: Landmark;
   /** Why there is no line, as the code of a refusal, if that is known. */
   readonly refusal: string | undefined;
+  /** Whether the visitor has acted on a paused cluster, and needs Play to see the effect. */
+  readonly isWaiting?: boolean;
+  /** The limit that stopped the clock, as the code of a refusal. */
+  readonly limit?: string | undefined;
   readonly speed: number;
   /** Whether the speed follows what happens. */
   readonly pace: boolean;

@@ -335,6 +335,8 @@ export type Keyframe = Travel & {
   readonly speed: number;
   /** Whether the speed follows what happens. */
   readonly pace?: boolean;
+  /** The limit that stopped the clock, as the code of a refusal. */
+  readonly limit?: string;
   readonly state: State;
 };
 export type Events = {
@@ -348,7 +350,7 @@ export type Events = {
   /** The instant up to which the events of a forecast are complete. */
   readonly until?: Micros;
 };
-export type Clock = Travel & { readonly kind: "clock"; readonly playing: boolean; readonly speed: number; readonly pace?: boolean; readonly now: Micros };
+export type Clock = Travel & { readonly kind: "clock"; readonly playing: boolean; readonly speed: number; readonly pace?: boolean; readonly limit?: string; readonly now: Micros };
 export type Ack = { readonly kind: "ack"; readonly id: number; readonly seq: number };
 /** Without an id it refuses something that was no command with one. */
 /** Of a command that the cluster refuses, `cause` names the reason, and the rest what that speaks of. */
@@ -360,9 +362,9 @@ export type Frame = Keyframe | Events | Clock | Ack | Refused | Told | { readonl
 /** Malformed says what is wrong with a frame, for the console. */
 export type Malformed = { readonly kind: "malformed"; readonly why: string };
 
-const isKeyframe = record({ epoch: text, seq: number, playing: flag, speed: number, state: isState }, { ...travel, run: text, pace: flag });
+const isKeyframe = record({ epoch: text, seq: number, playing: flag, speed: number, state: isState }, { ...travel, run: text, pace: flag, limit: text });
 const isEvents = record({ epoch: text, seq: number, now: number, events: list((_): _ is unknown => true) }, { speeds: list(pair(number)), until: number });
-const isClock = record({ playing: flag, speed: number, now: number }, { ...travel, pace: flag });
+const isClock = record({ playing: flag, speed: number, now: number }, { ...travel, pace: flag, limit: text });
 const isAck = record({ id: number, seq: number });
 const isRefused = record({ code: text, reason: text }, { id: number, cause: text, server: text, peer: text, count: number, key: text, client: text });
 

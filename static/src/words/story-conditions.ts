@@ -3,7 +3,7 @@
 
 import type { Headline, Remark } from "../run/story/ending-kinds";
 import type { Claim, LineKind } from "../run/story/plot";
-import type { Event, EventOf, Operation, State } from "../wire/protocol";
+import type { Event, EventOf, Message, Operation, State } from "../wire/protocol";
 
 type Tally = { Have: number; Of: number; Needed: number };
 type Server = Record<"Name" | "Role", string> &
@@ -50,7 +50,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     [Reach, Reach.Old].some((one) => one?.Have === claim.have && one?.Of === claim.all);
   const matches =
     (fields: object) =>
-    (event: Event): boolean =>
+    (event: object): boolean =>
       Object.entries(fields).every(([key, value]) => Reflect.get(event, key) === value);
   const happened = (fields: object): boolean => events.some(matches(fields));
   /** The events of a kind from `seq` until now. */
@@ -62,6 +62,8 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
   const ever = (holds: (then: Moment) => unknown): boolean =>
     run.moments.some((then) => then.seq <= now.seq && holds(then));
   const wonSince = (): EventOf<"role">[] => since(began, "role", { to: "leader" });
+  const wasTimedOut = (name: string | undefined): boolean =>
+    chapter.some(({ action }) => action?.do === "timeout" && action.server === name);
   const runs = ({ Role }: Server): boolean => /candidate/i.test(Role);
   const works = (): boolean => now.leader === claim.leader;
   const isOut = (): boolean => now.leader === undefined;
@@ -161,7 +163,27 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     timeout: didTo("timeout"),
     split: splits,
     heal: () => did("healAll"),
-    drop: () => did("drop"),
+    drop: () => {
+      const names: Record<string, object> = {
+        vote: { type: "RequestVoteReply", voteGranted: true },
+        acknowledgment: { type: "AppendEntriesReply", success: true },
+      };
+      const isNamed = (message: Message): boolean => {
+        if (claim.result === "refusal") return /Reply$/.test(message.type) && !message.voteGranted && !message.success;
+        if (message.type === "AppendEntries")
+          return claim.result === (message.entries?.length ? message.type : "heartbeat");
+        return matches(names[claim.result ?? ""] ?? { type: claim.result })(message);
+      };
+      const sent = [
+        ...since(0, "sent").map(({ message }) => message),
+        ...since(0, "duplicated").map(({ copy }) => copy),
+      ];
+      const dropped = since(0, "lost", { reason: "dropped" })
+        .filter((lost) => sent.some((message) => message.id === lost.message && isNamed(message)))
+        .slice(-(claim.times ?? 0));
+      const receivers = [...new Set(dropped.map(({ to }) => to))].sort();
+      return did("drop") && dropped.length === claim.times && String(receivers) === String(claim.servers);
+    },
     write: () => did("write", "cas", "delete") && sends(),
     writeOld: () => did("write", "cas") && sends() && server.Role === "leader" && server.Term < named(now.leader).Term,
     read: () => did("read") && sends(),
@@ -279,7 +301,25 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     unanswered: outcome("unknown"),
     stalled: isStalled,
     splitVote: () => isOut() && nobodyWins(),
-    campaign: () => isOut() && each((one) => runs(one) && one.Reach.Reached),
+    campaign: () => each((one) => runs(one) && (wasTimedOut(one.Name) || (isOut() && one.Reach.Reached))),
+    replaced: () =>
+      works() &&
+      wonSince().some((won) => won.server === claim.leader) &&
+      ousters().some((old) => old.server === claim.server),
+    defeated: () =>
+      wasTimedOut(claim.server) &&
+      !wonSince().some((won) => won.server === claim.server) &&
+      // It can only win by starting another election.
+      later.every(
+        (then) =>
+          named(claim.server, then).Role !== "leader" ||
+          run.events.some(
+            (one) =>
+              one.seq > began &&
+              one.seq <= then.seq &&
+              matches({ kind: "timerFired", timer: "election", reason: "expired", server: claim.server })(one),
+          ),
+      ),
     cutOff: () => isOut() && isCutOff(),
     leaderless: isOut,
     twoLeaders,

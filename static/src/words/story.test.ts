@@ -137,7 +137,7 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
 }
 
 /** These texts claim nothing about a run, or only frame the server's answer, which testkit/whycheck checks. */
-const labels = ["first", "viewpoint", "all", "go", "many", "on", "off", "cause", "fix"].map((name) => `line ${name}`);
+const labels = ["first", "viewpoint", "all", "go", "many", "on", "off", "fix"].map((name) => `line ${name}`);
 
 /** The name under which a text's condition is reported, if it is one of the card's. */
 function conditionOf(key: string): readonly string[] {

@@ -4,7 +4,8 @@ import type { Past } from "../run/past";
 import { isRecovery } from "../run/recovery";
 import { Chronicle, type Story } from "../run/story/chronicle";
 import { endingOf } from "../run/story/ending";
-import { type Change, type Claim, type Line, type LineKind, noPlot, type Plot } from "../run/story/plot";
+import { priorityOf } from "../run/story/folding";
+import { type Change, type Claim, type Line, noPlot, type Plot } from "../run/story/plot";
 import type { Command, Event, Operation, State } from "../wire/protocol";
 import type { Args, Key, Translator } from "./i18n";
 import { contradicts, narrate, tone } from "./narration";
@@ -19,10 +20,8 @@ export type ToldLine = {
   readonly parts?: readonly Part[];
   readonly look: string;
   readonly event?: Event;
-  /** A long story folds it away first. */
-  readonly isMinor?: boolean;
-  /** It explains why a write is in the logs twice, or late, so it is never folded away. */
-  readonly isRetry?: boolean;
+  /** A long story folds away the lines with the lowest priority first. */
+  readonly priority?: number;
 };
 
 export type ToldStory = {
@@ -74,7 +73,7 @@ export function tell(facts: Story, state: State, words: Translator): ToldStory {
   const about = headline.kind === "untouched" ? { ...headline, all: state.servers.length } : headline;
   const title = phrase(about, words, `ui.headline.${headline.kind}`, `ui.headline.${headline.kind}Plural`);
   const lines = [
-    ...facts.lines.map((line) => tellLine(line, words)),
+    ...facts.lines.map((line) => ({ ...tellLine(line, words), priority: priorityOf(line, facts.lines) })),
     ...remarks.map((remark) => ({ ...parted(phrase(remark, words, `ui.story.now.${remark.kind}`)), look: "now" })),
   ];
   const claims: readonly unknown[] = [...facts.lines, ...remarks];
@@ -99,8 +98,6 @@ export function paragraph(sentences: readonly (string | undefined)[]): string {
   return sentences.filter(Boolean).join(" ").replaceAll("。 ", "。");
 }
 
-const minor: readonly LineKind[] = ["appended", "duplicate", "caughtUp", "absent", "futile"];
-
 function tellLine(line: Line, words: Translator): ToldLine {
   const { kind, event, role } = line;
   if (event.kind === "violation") return { text: contradicts(event, words), event, look: "fault" };
@@ -109,8 +106,6 @@ function tellLine(line: Line, words: Translator): ToldLine {
   const told = {
     ...parted(paragraph([text, role && phrase(role, words, `ui.story.${role.kind}`)])),
     event,
-    isMinor: minor.includes(kind),
-    isRetry: kind === "retry",
   };
   if (kind.startsWith("overwritten") || kind === "stranded") return { ...told, look: "fault" };
   return { ...told, look: isRecovery(event) ? "recovery" : event.kind === "sent" ? "client" : tone(event) };
@@ -132,6 +127,10 @@ function holes(claim: Claim, words: Translator): Args {
     key: requests[0]?.key,
     what: texts.length > 3 ? t("ui.story.many", { what: texts[0], n: texts.length - 1 }) : list(texts),
     n: times ?? all,
+    messages:
+      claim.kind === "drop"
+        ? first([`ui.dropped.${result}`, "ui.dropped.other"], { n: times, type: result })
+        : undefined,
     result: result || "∅",
     took: took && Math.round(took / 1000) * 1000,
     without: rule && first([`rule.${rule}.without`], {}),

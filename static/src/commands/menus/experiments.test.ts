@@ -35,6 +35,6 @@ test("a split vote times out every follower at one moment, so that each votes fo
   assert.ok(intent?.kind === "sequence");
   assert.deepEqual(
     intent.commands.map((command) => Object.values(command).join(" ")),
-    ["pause", "crash S2", "timeout S1", "timeout S3", "timeout S4", "play"],
+    ["crash S2", "timeout S1", "timeout S3", "timeout S4"],
   );
 });

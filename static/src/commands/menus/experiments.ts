@@ -9,7 +9,7 @@ import { type Action, offered } from "./menus";
 
 type Name = "splitVote" | "race" | "majority" | "isolate" | "freeze" | "power";
 
-/** experiments gives actions that each set up a situation and start the clock. `what` asks what will happen. */
+/** experiments gives actions that each set up a situation. Their dialog has stopped the clock, so all commands share one instant. */
 export function experiments(now: Context): readonly Action[] {
   const { state, words } = now;
   const leader = leading(state);
@@ -28,8 +28,7 @@ export function experiments(now: Context): readonly Action[] {
     const why = [first, ...rest.filter((command) => command.do !== "restart")]
       .map((one) => whyNot(one, now))
       .find(Boolean);
-    const commands = [{ do: "pause" }, first, ...rest, { do: "play" }] as const;
-    return { ...about, why, intent: { kind: "sequence", commands, name: about.label } };
+    return { ...about, why, intent: { kind: "sequence", commands: [first, ...rest], name: about.label } };
   };
 
   // With the leader, this many followers are one short of a majority.

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { cutsBetween, server, state } from "../../run/fixtures";
-import type { LineKind } from "../../run/story/plot";
+import type { Line, LineKind } from "../../run/story/plot";
 import type { Server, State } from "../../wire/protocol";
 import { acting } from "../context-fixture";
-import { nextSteps, suggested } from "./next-steps";
+import { cardMoves, nextSteps, restartStep, suggested, thirdOnPhone } from "./next-steps";
 
 const names = ["S1", "S2", "S3", "S4", "S5"];
 const timer = (deadline: number): Partial<Server> => ({ timers: { election: { set: 0, deadline } } });
@@ -24,13 +24,14 @@ test("before the first election there is one button, which times out the server 
   assert.deepEqual(steps.map(({ intent }) => intent), [{ kind: "command", command: { do: "timeout", server: "S5" } }]);
 });
 
-test("afterward there are four moves, and each of them is possible", () => {
+test("afterward there are four moves, which keep their places", () => {
   const [leads, cuts] = [{ S2: { role: "leader" } } as const, cutsBetween(names, [["S1"], ["S2", "S3", "S4", "S5"]])];
   assert.equal(kinds({ S5: { role: "candidate" } }), "write crash timeout split");
   assert.equal(kinds(leads), "write crash timeout split");
-  assert.equal(kinds({ S1: { status: "crashed" } }), "write crash restart split");
-  assert.equal(kinds({ ...leads, S1: { status: "crashed" } }), "write crash restart split");
-  assert.equal(kinds({ ...leads, S1: { status: "frozen" } }, cuts), "write crash restart heal");
+  assert.equal(kinds({ S1: { status: "crashed" } }), "write crash timeout split");
+  assert.equal(kinds({ ...leads, S1: { status: "crashed" } }), "write crash timeout split");
+  assert.equal(kinds({ ...leads, S1: { status: "frozen" } }, cuts), "write crash timeout heal");
+  assert.equal(kinds(Object.fromEntries(names.map((name) => [name, { status: "crashed" }]))), "write (crash) (timeout) split");
 });
 
 test("the server to time out can reach a majority, and doesn't change with the timers", () => {
@@ -45,8 +46,8 @@ test("the server to time out can reach a majority, and doesn't change with the t
 test("the tour leads from a write through a crash and a partition to the course", () => {
   const next = (changes: Readonly<Record<string, Partial<Server>>>, cuts: State["cuts"], ...seen: readonly LineKind[]): string | undefined => {
     const now = acting({ state: state({ founders: names, servers: names.map((name) => server(name, changes[name])), cuts }) });
-    const best = suggested({ seen }, now.state);
-    return nextSteps(now).find(({ kind }) => kind === best)?.label ?? best;
+    const best = suggested({ seen, lines: seen.slice(-1).map((kind) => ({ kind }) as Line) }, now.state);
+    return [...nextSteps(now), restartStep(now)].find((step) => step && step.kind === best)?.label ?? best;
   };
   const [S1, S2, S3] = [{ status: "crashed" }, { role: "leader" }, { role: "leader", currentTerm: 2 }] as const;
   const cuts = cutsBetween(names, [["S2"], ["S1", "S3", "S4", "S5"]]);
@@ -56,6 +57,7 @@ test("the tour leads from a write through a crash and a partition to the course"
   assert.equal(next({ S1 }, [], "write", "crashLeader"), undefined, "the election comes first");
   const holding = { S1, S2: { ...S2, machine: { x: "1" } } };
   assert.equal(next(holding, [], "write", "crashLeader"), "read");
+  assert.equal(next(holding, [], "crashLeader", "write"), "Split the network", "a read that was passed over isn't suggested again");
   assert.equal(next(holding, [], "write", "crashLeader", "read"), "Split the network");
   assert.equal(next({ S1, S2, S5: S1 }, [], "write", "crashLeader"), "Restart S1", "a split would stall the cluster");
   assert.equal(next({ S1, S2 }, cuts, ...all), undefined);
@@ -74,8 +76,9 @@ test("a stalled cluster suggests the restart that helps, whatever has been tried
   const cuts = cutsBetween(names, [["S1", "S2"], ["S3", "S4", "S5"]]);
   const servers = names.map((name) => server(name, { currentTerm: 2, status: ["S1", "S4"].includes(name) ? "crashed" : "up" }));
   const now = acting({ state: state({ founders: names, servers, cuts }) });
-  assert.equal(suggested({ seen: ["write", "crash", "split", "restart"] }, now.state), "restart");
-  assert.equal(nextSteps(now).find(({ kind }) => kind === "restart")?.label, "Restart S4");
+  assert.equal(suggested({ seen: ["write", "crash", "split", "restart"], lines: [] }, now.state), "restart");
+  assert.equal(cardMoves(now, undefined).suggestion?.label, "Restart S4");
+  assert.equal(thirdOnPhone(cardMoves(now, undefined))?.label, "Restart S4");
 });
 
 test("a split leaves the other side a majority, even if a server is down", () => {

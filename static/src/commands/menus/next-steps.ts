@@ -17,21 +17,15 @@ export type Kind =
 
 export type Step = Action & { readonly kind: Kind };
 
-/** nextSteps returns the card's buttons. Before the first election there is one, which starts it. After that there are up to
- *  four: a write, two moves on servers, and one on the network. Each has a fixed place. The `basic` moves, which lessons use,
- *  include neither a restart nor a write to an old leader. */
+/** nextSteps returns the card's buttons. Before the first election there is one, which starts it. After that there are four, each
+ *  in a fixed place: write, crash, time out, and split or heal. The `basic` moves, which lessons use, never write to an old leader. */
 export function nextSteps(now: Context, basic = false): readonly Step[] {
   const { state } = now;
   const step = (kind: Kind, label: Key, command: Command): Step => ({
     kind,
     ...does(now.words.t(label, command), command, now),
   });
-  const on = (
-    kind: Kind,
-    label: Key,
-    verb: "timeout" | "crash" | "restart" | "thaw",
-    target?: Server,
-  ): readonly Step[] =>
+  const on = (kind: Kind, label: Key, verb: "timeout" | "crash", target?: Server): readonly Step[] =>
     target === undefined ? [] : offered([step(kind, label, { do: verb, server: target.server })], now);
 
   const [first] = byDeadline(state);
@@ -39,10 +33,6 @@ export function nextSteps(now: Context, basic = false): readonly Step[] {
 
   const leader = leading(state);
   const challenger = bestPlaced(state);
-  const down =
-    wayOut(state)?.revive ??
-    [...members(state), ...state.servers].find(({ status, former }) => status !== "up" && former === undefined);
-  const revive = down?.status === "frozen" ? "thaw" : "restart";
   const old = basic ? undefined : oldLeader(state);
   const write =
     old && !hasOpenWrite(old)
@@ -50,66 +40,79 @@ export function nextSteps(now: Context, basic = false): readonly Step[] {
       : step("write", "ui.next.write", request(state));
   const victim = leader ?? challenger ?? state.servers[0];
   const crash = on("crash", leader && !old ? "ui.next.crashLeader" : "ui.menu.crash", "crash", victim);
-  const restart = basic ? [] : on("restart", `ui.menu.${revive}`, revive, down);
-  const third = restart.length > 0 ? restart : on("timeout", "ui.next.timeout", "timeout", challenger);
+  const timeout = on("timeout", "ui.next.timeout", "timeout", challenger ?? (basic ? undefined : victim));
   const onNetwork =
     state.cuts.length > 0
       ? step("heal", "ui.next.heal", { do: "healAll" })
       : step("split", "ui.next.split", { do: "partition", groups: sides(leader, state) });
-  return offered([write, ...crash, ...third, onNetwork], now);
+  return offered([write, ...crash, ...timeout, onNetwork], now);
+}
+
+/** Brings back a server that is down, preferably one that restores the majority. */
+export function restartStep(now: Context): Step | undefined {
+  const { state, words } = now;
+  const down =
+    wayOut(state)?.revive ??
+    [...members(state), ...state.servers].find(({ status, former }) => status !== "up" && former === undefined);
+  if (down === undefined) return undefined;
+  const command = { do: down.status === "frozen" ? "thaw" : "restart", server: down.server } as const;
+  const step: Step = { kind: "restart", ...does(words.t(`ui.menu.${command.do}`, command), command, now) };
+  return offered([step], now)[0];
 }
 
 /** A move that opens another page. */
-export type Link = { readonly kind: "fail"; readonly label: string; readonly path: string };
+export type Link = { readonly kind: "fail" | "course"; readonly label: string; readonly path: string };
 
-export type Moves = { readonly steps: readonly (Step | Link)[]; readonly best: Kind | "fail" | "course" | undefined };
+export type Moves = {
+  readonly steps: readonly Step[];
+  /** A move that the situation calls for, and that isn't one of the steps. */
+  readonly suggestion: Step | Link | undefined;
+  /** The move to highlight. */
+  readonly best: Kind | Link["kind"] | undefined;
+};
 
-/** cardMoves adapts the usual moves to the story. A move that the story calls for takes the place of a usual one. */
 export function cardMoves(now: Context, story: ToldStory | undefined, viewpoint?: string): Moves {
-  const {
-    state,
-    words: { t },
-  } = now;
-  const steps: (Step | Link)[] = [...nextSteps(now)];
-  const place = (at: number, step: Step | Link): void => void steps.splice(at, 1, step);
-  const server = story && now.only === undefined ? oldLeader(state)?.server : undefined;
-  if (server !== undefined) {
-    const label = t(viewpoint ? "ui.viewpoint.leave" : "ui.viewpoint.enter", { server });
-    const intent = { kind: "viewpoint", server: viewpoint ? undefined : server } as const;
-    place(1, { kind: "viewpoint", label, verb: "viewpoint", intent, why: undefined });
-  }
-  const finish: Move = { label: t("ui.members.leaveJoint"), commands: [{ do: "leaveJoint" }] };
-  const move = story?.facts.headline.kind === "halfway" ? finish : story?.move;
-  if (move && "path" in move) {
-    place(2, { kind: "fail", ...move });
-    return { steps, best: "fail" };
-  }
-  if (move && "rule" in move) {
-    const intent = { kind: "dialog", dialog: "failure", rule: move.rule } as const;
-    place(2, { kind: "story", label: move.label, verb: "failure", intent, why: undefined });
-    return { steps, best: "story" };
-  }
-  if (move) {
-    const { label, commands } = move;
-    const [first] = commands;
-    if (commands.length === 1 && first.do === "healAll") return { steps, best: "heal" };
-    place(2, { ...does(label, first, now), kind: "repair", intent: { kind: "sequence", commands, name: label } });
-    return { steps, best: "repair" };
-  }
-  const best = suggested(story?.facts ?? { seen: [] }, state);
+  const steps = nextSteps(now);
+  const called = story && storyMove(story, now);
+  if (called && called.kind !== "heal") return { steps, suggestion: called, best: called.kind };
+  const next = called?.kind ?? suggested(story?.facts ?? { seen: [], lines: [] }, now.state);
   // Nothing new is suggested while something is wrong.
-  if (story?.facts.isSurprise && best !== "heal" && best !== "restart") return { steps, best: undefined };
-  if (best === "read") {
-    const read = { do: "read", key: "x", to: workingLeader(state)?.server ?? "" } as const;
-    place(0, { kind: "read", ...does(t("ui.next.read", read), read, now) });
-  }
-  return { steps, best };
+  const best = story?.facts.isSurprise && next !== "heal" && next !== "restart" ? undefined : next;
+  const suggestion = best === "read" ? readStep(now) : ((story && viewpointStep(now, viewpoint)) ?? restartStep(now));
+  return { steps, suggestion, best };
 }
 
-/** A phone's card has room for two moves: the first, and the suggested one or else the second. Its menu has them all. */
-export function isSpare(index: number, { steps, best }: Moves): boolean {
-  const suggestion = steps.findIndex(({ kind }) => kind === best);
-  return index > 0 && index !== Math.max(suggestion, 1);
+function storyMove({ facts, move: own }: ToldStory, now: Context): Step | Link | undefined {
+  const finish: Move = { label: now.words.t("ui.members.leaveJoint"), commands: [{ do: "leaveJoint" }] };
+  const move = facts.headline.kind === "halfway" ? finish : own;
+  if (move === undefined) return undefined;
+  if ("path" in move) return { kind: "fail", ...move };
+  const { label } = move;
+  if ("rule" in move) {
+    const intent = { kind: "dialog", dialog: "failure", rule: move.rule } as const;
+    return { kind: "story", label, verb: "failure", intent, why: undefined };
+  }
+  const { commands } = move;
+  const kind = commands.length === 1 && commands[0].do === "healAll" ? "heal" : "repair";
+  return { ...does(label, commands[0], now), kind, intent: { kind: "sequence", commands, name: label } };
+}
+
+function readStep(now: Context): Step {
+  const read = { do: "read", key: "x", to: workingLeader(now.state)?.server ?? "" } as const;
+  return { kind: "read", ...does(now.words.t("ui.next.read", read), read, now) };
+}
+
+function viewpointStep({ state, only, words }: Context, viewpoint: string | undefined): Step | undefined {
+  const server = only === undefined ? oldLeader(state)?.server : undefined;
+  if (server === undefined) return undefined;
+  const label = words.t(viewpoint ? "ui.viewpoint.leave" : "ui.viewpoint.enter", { server });
+  const intent = { kind: "viewpoint", server: viewpoint ? undefined : server } as const;
+  return { kind: "viewpoint", label, verb: "viewpoint", intent, why: undefined };
+}
+
+/** A phone's card has three places: the first two steps, and this move. Its menu has the others. */
+export function thirdOnPhone({ steps, suggestion, best }: Moves): Step | Link | undefined {
+  return steps.slice(2).find(({ kind }) => kind === best) ?? suggestion ?? steps[2];
 }
 
 function hasOpenWrite({ log, commitIndex }: Server): boolean {
@@ -118,7 +121,7 @@ function hasOpenWrite({ log, commitIndex }: Server): boolean {
 
 /** suggested is the way out of a stall, or else what the visitor hasn't tried yet: an election, a write, a crash, a read, a partition, a
  *  write to the old leader, the repair and the course. Nothing is suggested while the last move is still playing out. */
-export function suggested({ seen }: Pick<Plot, "seen">, state: State): Kind | "course" | undefined {
+export function suggested({ seen, lines }: Pick<Plot, "seen" | "lines">, state: State): Kind | "course" | undefined {
   if (isUntouched(state)) return "timeout";
   const isDown = state.servers.some(({ status }) => status !== "up");
   const isSplit = state.cuts.length > 0;
@@ -134,7 +137,8 @@ export function suggested({ seen }: Pick<Plot, "seen">, state: State): Kind | "c
   if (!did("write", "writeOld")) return "write";
   if (isSplit) return "heal";
   if (did("crashLeader") && did("split")) return "course";
-  if (did("crashLeader") && !did("read") && leader.machine["x"] !== undefined) return "read";
+  const hasJustCrashed = lines.some(({ kind }) => kind === "crashLeader");
+  if (hasJustCrashed && !did("read") && leader.machine["x"] !== undefined) return "read";
   // Both faults take the leader away, so the others must be a majority without it.
   const { have, all } = reach(state, leader);
   if (2 * (have - 1) <= all) return isDown ? "restart" : "course";

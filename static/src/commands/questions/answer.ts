@@ -35,7 +35,7 @@ const answer = record(
     code: text,
     moment: number,
     paused: flag,
-    summary: record({ lead: text }, { cause: text, principle: text, rule: text, advice: text, tested: text }),
+    summary: record({ lead: text }, { principle: text, rule: text, advice: text, tested: text }),
     claims: list(claim),
     reach: list(record({ server: text, text })),
   },

@@ -5,6 +5,7 @@ import type { Read } from "../../wire/request";
 import { backfill } from "../backfill";
 import type { Past } from "../past";
 import { reduce } from "../reducer";
+import { followCandidacy } from "./candidacy";
 import { followDeeds } from "./deeds";
 import { endingOf, type Pointed, withPoint } from "./ending";
 import { followLeadership } from "./leadership";
@@ -16,7 +17,15 @@ import { followSafety } from "./safety";
 
 export type Story = Plot & Pointed;
 
-const threads = [followDeeds, followLeadership, followReads, followRequests, followReplicas, followSafety];
+const threads = [
+  followDeeds,
+  followCandidacy,
+  followLeadership,
+  followReads,
+  followRequests,
+  followReplicas,
+  followSafety,
+];
 
 type Version = { readonly seq: number; readonly plot: Plot };
 

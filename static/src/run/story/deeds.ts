@@ -6,6 +6,7 @@ import { baseOf } from "../logs";
 import { inForce, isJoint, membership, ofCluster } from "../membership";
 import { oldLeader, workingLeader } from "../reach";
 import { byDeadline, isUntouched } from "../situation";
+import { dropOf, isSameDrop } from "./drops";
 import type { Deed } from "./line-kinds";
 import { type Change, type Claim, type Line, names, newChapter, type Plot, type Step, say, serverOf } from "./plot";
 
@@ -26,7 +27,11 @@ export function followDeeds(plot: Plot, step: Step): Plot {
   const role = isNamed ? undefined : roleOf(plot, deed, step);
   // A request doesn't change why elections fail.
   const deeds = [...plot.deeds, deed.kind].slice(0, deedsKept);
-  return say({ ...own, deeds, defeats: deed.requests ? own.defeats : {} }, { ...deed, event, isDeed: true, role });
+  const lines = own.lines.filter((line) => !isSameDrop(line, deed));
+  return say(
+    { ...own, lines, deeds, defeats: deed.requests ? own.defeats : {} },
+    { ...deed, event, isDeed: true, role },
+  );
 }
 
 /** The leader or candidate that a fault hit, or the old leader that restarts. Other lines name the leader themselves, or aren't about its role. */
@@ -84,7 +89,7 @@ function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undef
     case "network":
       return networkChange(event, before, after);
     case "lost":
-      return event.reason === "dropped" ? { kind: "drop", servers: [event.to] } : undefined;
+      return event.reason === "dropped" ? dropOf(plot, event, before) : undefined;
     case "sent": {
       const request = plot.requests.at(-1);
       if (!request?.isNew) return undefined;

@@ -44,8 +44,8 @@ export function unrest(plot: Plot, state: State, leader: Server | undefined): En
   const how = because && !knowsItLeft ? { kind: because, server, term, leader: unseated.leader } : undefined;
   const since = leader ? majority(state, leader) : waits;
   if (times > 1) return surprise(end({ kind: "unstable", times }, how ?? data, since));
-  const wasAsked = lineOf(plot, "timeout")?.servers?.includes(server);
-  return surprise(end({ kind: "unseated", server, leader: unseated.leader }, how ?? data, since), !wasAsked);
+  if (plot.lines.some(({ kind, servers }) => kind === "timeout" && servers?.includes(server))) return undefined;
+  return surprise(end({ kind: "unseated", server, leader: unseated.leader }, how ?? data, since));
 }
 
 export function outage(plot: Plot, state: State): Ending {

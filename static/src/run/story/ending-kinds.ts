@@ -32,6 +32,8 @@ export type Headline =
   | "cutOff"
   | "leaderless"
   | "twoLeaders"
+  | "replaced"
+  | "defeated"
   | "unseated"
   | "unstable"
   | "survivedCrash"

@@ -3,6 +3,7 @@
 import type { State } from "../../wire/protocol";
 import { workingLeader } from "../reach";
 import { isUntouched } from "../situation";
+import { candidacy, setback } from "./candidacy";
 import { lag, outage, routine, unrest } from "./ending-cluster";
 import { answer, commit, openRequest, overwrite } from "./ending-data";
 import { type Ending, end, type Headline, type Remark } from "./ending-kinds";
@@ -26,7 +27,11 @@ export function endingOf(plot: Plot, state: State, isForNewcomer = false): Endin
 function outcome(plot: Plot, state: State): Ending {
   const leader = workingLeader(state);
   const news =
-    overwrite(plot) ?? unrest(plot, state, leader) ?? openRequest(plot, state, leader) ?? answer(plot, state, leader);
+    overwrite(plot) ??
+    unrest(plot, state, leader) ??
+    candidacy(plot, state, leader) ??
+    openRequest(plot, state, leader) ??
+    answer(plot, state, leader);
   if (news) return news;
   if (leader === undefined) return outage(plot, state);
   return lag(plot, state, leader) ?? commit(plot, state, leader) ?? routine(plot, state, leader);
@@ -44,6 +49,7 @@ const deciding: Partial<Record<Headline, readonly LineKind[]>> = {
   unanswered: ["readBlocked"],
   committed: ["retried", "inherited", "retry", "committed"],
   overwrittenRetried: ["retried"],
+  replaced: ["won", "wonJoint"],
   unseated: ["steppedDown"],
   unstable: ["steppedDown"],
   noWinner: ["splitVote"],
@@ -67,13 +73,18 @@ export type Pointed = Ending & { readonly point: Claim<Remark> | Line | undefine
 /** Chooses the sentence that answers what the visitor was trying to find out. */
 export function withPoint(plot: Plot, ending: Ending): Pointed {
   const { headline } = ending;
-  const line = deciding[headline.kind]?.map((kind) => lineOf(plot, kind)).find(Boolean);
+  const line =
+    headline.kind === "defeated"
+      ? setback(plot, headline.server)
+      : deciding[headline.kind]?.map((kind) => lineOf(plot, kind)).find(Boolean);
   const news = ending.remarks.filter(({ kind }) => !fillers.includes(kind));
   const yields: readonly Remark[] = headline.kind === "committed" ? ["down"] : surroundings;
   const remark = news.find(({ kind }) => !line || !yields.includes(kind));
   const isRoutine = !ending.isSurprise && ["behind", "caughtUp", "stillLed"].includes(headline.kind);
   const comeback = isRoutine ? plot.lines.find(({ role }) => role?.kind === "follower") : undefined;
-  const point = remark ?? comeback ?? line ?? ending.remarks[0] ?? plot.lines.at(-1);
+  // While a candidate asks for votes, the old leader's step-down is a side effect.
+  const latest = plot.lines.filter(({ kind }) => kind !== "steppedDown" || plot.asking.length === 0).at(-1);
+  const point = remark ?? comeback ?? line ?? ending.remarks[0] ?? latest;
   return { ...ending, point, remarks: ending.remarks.filter((one) => one === point || news.includes(one)) };
 }
 

@@ -66,6 +66,8 @@ type Chapter = {
   /** The servers that have won an election in it. */
   readonly winners: readonly ServerName[];
   readonly unseated: Unseating | undefined;
+  /** The servers that the visitor timed out, while they are still in the election that this started. */
+  readonly asking: readonly ServerName[];
   /** The servers that came back from a minority without a higher term, thanks to PreVote. */
   readonly spared: readonly ServerName[];
   /** The committed writes that a forced recovery left behind. */
@@ -80,6 +82,7 @@ export const newChapter: Chapter = {
   lines: [],
   winners: [],
   unseated: undefined,
+  asking: [],
   spared: [],
   abandoned: [],
   replacedCrash: undefined,
@@ -149,7 +152,7 @@ export function lineOf({ lines }: Pick<Plot, "lines">, ...kinds: readonly LineKi
   return lines.filter(({ kind }) => kinds.includes(kind)).at(-1);
 }
 
-/** Only a flood of actions or writes gets this far. The first line and the latest ones stay. */
+/** Only a flood of actions or writes gets this far. The actions and the latest lines stay. */
 const maxLines = 12;
 
 /** Nothing follows from these lines, so one can move past later lines to include another server. */
@@ -170,7 +173,14 @@ export function say(plot: Plot, line: Line): Plot {
     }
   }
   const lines = [...plot.lines, line];
-  if (lines.length > maxLines) lines.splice(1, 1);
+  if (lines.length > maxLines)
+    lines.splice(
+      Math.max(
+        1,
+        lines.slice(0, maxLines / 2).findIndex(({ isDeed }) => !isDeed),
+      ),
+      1,
+    );
   return { ...plot, lines, seen: [...new Set([...plot.seen, line.kind])] };
 }
 

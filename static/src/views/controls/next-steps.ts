@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
-import { type Intent, intentEvent } from "../../commands/intent";
-import { cardMoves, isSpare, type Link, type Step } from "../../commands/menus/next-steps";
+import { intentEvent } from "../../commands/intent";
+import { cardMoves, type Link, type Moves, type Step, thirdOnPhone } from "../../commands/menus/next-steps";
 import { isUntouched } from "../../run/situation";
 import { address, here } from "../../wire/address";
 import { button } from "../card";
@@ -13,17 +13,11 @@ import { View } from "../view";
 export class NextSteps extends View {
   /** The page pauses at most once, and never after the visitor has acted. */
   #mayPause = true;
-  /** Whether the visitor stopped the clock, as opposed to an undo, a link or the page itself. */
-  #isHeld = false;
+  #hadFocus = false;
 
   connectedCallback(): void {
-    document.addEventListener(intentEvent, (event) => {
+    document.addEventListener(intentEvent, () => {
       this.#mayPause = false;
-      const intent = (event as CustomEvent<Intent>).detail;
-      if (event.target === this) return;
-      if (intent.kind === "back") this.#isHeld = true;
-      const commands = intent.kind === "command" ? [intent.command] : intent.kind === "sequence" ? intent.commands : [];
-      for (const { do: verb } of commands) if (["pause", "step", "play"].includes(verb)) this.#isHeld = verb !== "play";
     });
   }
 
@@ -32,7 +26,7 @@ export class NextSteps extends View {
     super.draw(model);
     if (!this.#mayPause || !model.playing || model.status !== "open") return;
     this.#mayPause = false;
-    if (waitsForStart(model)) this.do({ do: "pause" });
+    if (waitsForStart(model)) this.raise({ kind: "autoplay", do: "stop" });
   }
 
   protected override inputs({
@@ -52,17 +46,11 @@ export class NextSteps extends View {
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
+    this.#hadFocus = this.contains(document.activeElement);
     if (!model.control || model.tour === "on") return nothing;
     const { t } = model.words;
-    const moves = cardMoves(model, model.story, model.viewpoint);
-    const isOwn = isOwnPlayground(model);
-    const isFinale = moves.best === "course" && isOwn && model.story?.facts.lines[0]?.kind === "heal";
-    // The suggestions end with the course, which takes the place of splitting the network again.
-    const buttons = moves.steps.map((step, i) =>
-      isFinale && step.kind === "split"
-        ? this.#course(model)
-        : this.#step(step, step.kind === moves.best, isFinale ? i > 0 : isSpare(i, moves), model),
-    );
+    const moves = movesOf(model);
+    const buttons = [moves.suggestion, ...moves.steps].map((move) => move && this.#button(move, moves, model));
     const more = (): void => this.raise({ kind: "dialog", dialog: "experiments" });
     return html`
       <div class="moves" role="group" aria-label=${t("ui.next")}>${buttons}</div>
@@ -71,32 +59,36 @@ export class NextSteps extends View {
     `;
   }
 
-  #course({ words: { t } }: Model): TemplateResult {
-    return html`<a class="press main" href=${address("/lessons#new")}>${t("ui.next.course.continue")}</a>`;
+  protected override drawn(): void {
+    this.parentElement?.toggleAttribute("data-suggests", this.querySelector(".suggestion") !== null);
+    // A suggestion disappears once it has been taken.
+    if (this.#hadFocus && !this.contains(document.activeElement)) this.querySelector<HTMLElement>(".press")?.focus();
   }
 
-  #step(step: Step | Link, isBest: boolean, spare: boolean, { pending }: Model): TemplateResult {
-    // A new tab keeps the visitor's run.
-    if (step.kind === "fail")
-      return html`<a class="press main" data-step="fail" href=${address(step.path)} target="_blank" rel="nofollow">${step.label}</a>`;
-    const { kind, label, why, intent } = step;
+  #button(move: Step | Link, moves: Moves, { pending }: Model): TemplateResult {
+    const { kind, label } = move;
+    const look = `press ${kind === moves.best ? "main" : ""} ${move === moves.suggestion ? "suggestion" : ""}`;
+    if ("path" in move) {
+      // A new tab keeps the visitor's run.
+      const [target, rel] = kind === "fail" ? ["_blank", "nofollow"] : [nothing, nothing];
+      return html`<a class=${look} data-step=${kind} href=${address(move.path)} target=${target} rel=${rel}>${label}</a>`;
+    }
+    const { why, intent } = move;
+    const isSpare = ![...moves.steps.slice(0, 2), thirdOnPhone(moves)].includes(move);
     const isSent = intent.kind === "command" && pending.some((command) => command.do === intent.command.do);
-    return html`<button class="press ${isBest ? "main" : ""}" type="button" data-step=${kind} ?data-spare=${spare} ?data-sent=${isSent} title=${why ?? nothing}
-      aria-disabled=${why === undefined ? nothing : "true"} @click=${() => this.#take(step)}>${label}</button>`;
+    return html`<button class=${look} type="button" data-step=${kind} ?data-spare=${isSpare} ?data-sent=${isSent} title=${why ?? nothing}
+      aria-disabled=${why === undefined ? nothing : "true"} @click=${() => this.carryOut(move)}>${label}</button>`;
   }
+}
 
-  #take(step: Step): void {
-    const { model } = this;
-    const isAction = step.why === undefined && step.kind !== "viewpoint" && step.kind !== "story";
-    const resumes = isAction && model && this.#resumes(model);
-    this.carryOut(step);
-    if (resumes) this.do({ do: "play" });
-  }
-
-  /** Playing would close a class's open question. */
-  #resumes(model: Model): boolean {
-    return waitsForStart(model) || (!model.playing && !this.#isHeld && !model.room?.question?.open);
-  }
+/** The suggestions end with the course, except for a visitor who has just declined it at the end of the tour. */
+function movesOf(model: Model): Moves {
+  const { story, viewpoint, words, tour, tourBranch } = model;
+  const moves = cardMoves(model, story, viewpoint);
+  const hasFinishedTour = tourBranch !== undefined && tour === undefined;
+  const isFinale = moves.best === "course" && isOwnPlayground(model) && story?.facts.lines[0]?.kind === "heal";
+  if (!isFinale || hasFinishedTour) return moves;
+  return { ...moves, suggestion: { kind: "course", label: words.t("ui.next.course.continue"), path: "/lessons#new" } };
 }
 
 /** isOwnPlayground is false for an embed, a class, a trace and a lesson. */

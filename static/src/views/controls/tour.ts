@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
-import type { Intent } from "../../commands/intent";
+import { commandsOf, type Intent } from "../../commands/intent";
 import { changesCluster, whyNot } from "../../commands/obstacles";
 import { setupOf } from "../../commands/setup";
 import { captionOf } from "../../commands/tour/caption";
@@ -23,7 +23,6 @@ export class Tour extends View {
   /** Undefined until the first model arrives. */
   #isOn: boolean | undefined;
   #activeAt = performance.now();
-  #pausedItself = false;
   #wantsFocus = false;
   /** The last moment that is known to follow the script. */
   #checked: Bookmark = { branch: 1, at: 0, actions: 0 };
@@ -78,9 +77,8 @@ export class Tour extends View {
     this.#activeAt = performance.now();
     if (intent.kind === "tour") this.#resume();
     if (!this.#isOn || model === undefined) return false;
-    const commands = intent.kind === "command" ? [intent.command] : intent.kind === "sequence" ? intent.commands : [];
+    const commands = commandsOf(intent);
     const verb = commands[0]?.do;
-    if (verb === "play") this.#pausedItself = false;
     // A refused command changes nothing. It can be a stray key, such as a screen reader's H for the next heading.
     if (commands.some((command) => changesCluster(command) && !whyNot(command, { ...model, looking: false }))) {
       this.#explore(model);
@@ -96,8 +94,7 @@ export class Tour extends View {
     super.draw(model);
     const wait = idleMs + (model.state.messages.length > 0 ? landingMs : 0);
     if (!this.#isOn || !model.playing || model.status !== "open" || performance.now() < this.#activeAt + wait) return;
-    this.#pausedItself = true;
-    this.do({ do: "pause" });
+    this.raise({ kind: "autoplay", do: "stop" });
   }
 
   protected override inputs({ tour, state, viewpoint, travel }: Model): readonly unknown[] {
@@ -118,6 +115,7 @@ export class Tour extends View {
     const explore = (): void => {
       this.#explore(this.model ?? model);
       this.raise({ kind: "viewpoint", server: undefined });
+      this.raise({ kind: "autoplay", do: "play" });
     };
     return html`${card({
       title,
@@ -157,7 +155,6 @@ export class Tour extends View {
 
   #explore({ state, travel }: Model): void {
     this.#leave(isFinished(state) ? undefined : bookmarkOf(state, travel.branch ?? 1));
-    if (this.#pausedItself) queueMicrotask(() => this.do({ do: "play" }));
   }
 
   #leave(bookmark: Bookmark | undefined): void {
@@ -184,7 +181,6 @@ export class Tour extends View {
   async #run(steps: (session: Session) => Promise<void>): Promise<void> {
     if (this.#isBusy) return;
     this.toggleAttribute("data-busy", true);
-    this.#pausedItself = false;
     this.raise({ kind: "viewpoint", server: undefined });
     this.raise({ kind: "go" });
     const send: Session["send"] = (command) =>

@@ -29,9 +29,8 @@ export class ExperimentsDialog extends Dialog {
       ],
       model,
     );
-    const moves = cardMoves(model, model.story, model.viewpoint).steps.flatMap((step) =>
-      step.kind === "fail" ? [] : step,
-    );
+    const { steps, suggestion } = cardMoves(model, model.story, model.viewpoint);
+    const moves = suggestion && "intent" in suggestion ? [...steps, suggestion] : steps;
     return html`
       <div class="spare">
         ${moves.map(({ kind, label, why, intent }) => html`<button class="press" type="button" data-step=${kind} title=${why ?? nothing} aria-disabled=${why === undefined ? nothing : "true"} @click=${() => why === undefined && this.#take(intent)}>${label}</button>`)}

@@ -6,6 +6,7 @@ import type { TemplateResult } from "lit-html";
 
 import { raise } from "../../commands/intent";
 import { isUntouched } from "../../run/situation";
+import { unfolded } from "../../run/story/folding";
 import type { Translator } from "../../words/i18n";
 import type { Sentence } from "../../words/narration";
 import type { ToldLine } from "../../words/story";
@@ -17,9 +18,6 @@ import { View } from "../view";
 
 /** After this many ms of play, a lesson's caption says how things stand instead of what happened. */
 const captionMs = 4_500;
-
-/** Of a longer story, the card shows the action and the latest lines until it is unfolded. */
-const mostLines = 3;
 
 /** Back and Next, on the pages that have them. Their script loads later. */
 export const pager = (): Partial<Chapters> | null => document.querySelector<Chapters>("pg-chapters");
@@ -58,10 +56,8 @@ export class Narration extends View {
       viewpoint && story?.point ? { text: t("ui.story.viewpoint", { server: viewpoint }), look: "now" } : story?.point;
     const earlier = lines.filter((line) => line !== point);
     const later = pager()?.laterLines?.(model) ?? [];
-    const major = earlier.filter((line) => earlier.length <= mostLines || !line.isMinor);
-    const retry = major.filter((line) => line.isRetry).slice(0, 1);
-    const shown = [earlier[0], ...[...major.filter((line) => line !== retry[0]), ...retry].slice(1 - mostLines)];
-    const hidesLines = earlier.length > mostLines || later.length > 0;
+    const shown = unfolded(earlier);
+    const hidesLines = shown.length < earlier.length || later.length > 0;
     // Only the last text explains its terms, so that the story stays easy to read.
     const parts = point?.parts ?? (point ? [{ text: point.text }] : []);
     const texts = sentence ? [] : marked(parts.map(({ text }) => text));

@@ -5,6 +5,7 @@ import type { TemplateResult } from "lit-html";
 
 import { askWhyNot } from "../../commands/questions/question";
 import type { Question } from "../../commands/questions/question";
+import { startAgain } from "../controls/start-again";
 import type { Model } from "../model";
 import { bare } from "../shared/button";
 import { closeIcon } from "../shared/icons";
@@ -16,7 +17,7 @@ export class NoticeBoard extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const { status, refusal, notice, words, looking, control, travel, room } = model;
-    return [status, refusal, notice, words, looking, looking ? model.shown : 0, control, travel.branch, room?.ended];
+    return [model.limit, status, refusal, notice, words, looking, looking ? model.shown : 0, control, travel.branch, room?.ended];
   }
 
   protected override view(model: Model): TemplateResult {
@@ -53,13 +54,17 @@ export class NoticeBoard extends View {
   }
 
   #refusal(model: Model): TemplateResult | typeof nothing {
-    const { notice, words } = model;
+    const { notice, words, limit } = model;
+    if (limit !== undefined && (notice === undefined || notice.isLimit)) {
+      return html`<p class="notice bad limit" data-testid="limit"><span>${words.first([`ui.refused.${limit}`], {})}</span>${startAgain(model)}</p>`;
+    }
     if (notice === undefined) return nothing;
     const question = notice.refused && askWhyNot(notice.refused, model);
     return html`
-      <p class="notice" data-testid="notice">
+      <p class="notice ${notice.isLimit ? "limit" : ""}" data-testid="notice">
         <span>${notice.text}${notice.detail === undefined ? nothing : html` <span class="detail" lang="en">${notice.detail}</span>`}</span>
         ${question === undefined ? nothing : html`<button class="chip small" type="button" @click=${() => this.#ask(question)}>${words.t("ui.whyNot")}</button>`}
+        ${notice.isLimit ? startAgain(model) : nothing}
         ${bare(closeIcon, words.t("ui.close"), () => this.raise({ kind: "dismiss" }))}
       </p>
     `;

@@ -7,10 +7,11 @@ import { widthOf } from "../ring/boxes";
 import type { Family } from "../shared/glyph";
 
 export type MessageLook = {
-  /** A message without text is a dot. */
+  /** A message without text is a dot, or a small heart. */
   readonly text: string;
   readonly family: Family;
   readonly kind?: "request" | "reply" | "refusal" | undefined;
+  readonly isHeartbeat?: boolean;
 };
 
 /** As in ring.css. */
@@ -28,6 +29,8 @@ export function pill(message: MessageLook): TemplateResult {
     if (text === "") return svg`<path class="mark violation" d="M-4-4l8 8m0-8l-8 8" />`;
     return svg`<g class="refusal violation"><path class="hollow" d="M${-half} 0l7-12.5H${half - 7}l7 12.5-7 12.5H${7 - half}z" /><path class="mark" d="M${8 - half}-3l6 6m0-6l-6 6" /><text class="word answer" x="5" y="4.8">${text}</text></g>`;
   }
+  if (text === "" && message.isHeartbeat)
+    return svg`<path class="filled" d="M0 6-5 .9A3.4 3.4 0 1 1 0-3.6 3.4 3.4 0 1 1 5 .9z" />`;
   if (text === "") return svg`<circle class="filled" r="4" />`;
   const isReply = kind === "reply";
   return svg`<rect class=${isReply ? "hollow" : "filled"} x=${-half} y="-12.5" width=${2 * half} height="25" rx=${family === "client" ? 4 : 12.5} /><text class="word ${isReply ? "answer" : ""}" y="4.8">${text}</text>`;

@@ -12,6 +12,9 @@ export type Size = { readonly width: number; readonly height: number };
 /** Each server's angle on the ring, in radians. */
 export type Seats = ReadonlyMap<ServerName, number>;
 
+/** A client that takes a seat, and how bad each corner would be for it. A client that arrives again gives up its old seat. */
+export type Arrival = string | readonly [client: string, cost: (spot: Point, on: Stage) => number];
+
 export type Stage = {
   readonly box: Box;
   /** Radius of a server's outer ring, its timer. */
@@ -48,7 +51,7 @@ export const shortLabel = 68;
  * a phone, and the servers get smaller and move closer together instead. Large type is for a projector.
  * `corner` is how much of the top right corner is covered.
  */
-export function stage(servers: readonly ServerName[], clients: readonly string[], size: Size, seats?: Seats, large = false, corner: Size = { width: 0, height: 0 }): Stage {
+export function stage(servers: readonly ServerName[], clients: readonly Arrival[], size: Size, seats?: Seats, large = false, corner: Size = { width: 0, height: 0 }): Stage {
   const n = servers.length;
   const zoom = Math.max(1, Math.min(large ? 2 : 1.3, size.width / (large ? 440 : 560), size.height / (large ? 380 : 500)));
   const [width, height] = [size.width / zoom, size.height / zoom];
@@ -133,7 +136,7 @@ function spread(values: readonly number[], length: number): readonly number[] {
 }
 
 /** Each client takes the first free spot along the edge, corners first. */
-function seatClients(clients: readonly string[], on: Omit<Stage, "clients">, ring: Size): Stage {
+function seatClients(clients: readonly Arrival[], on: Omit<Stage, "clients">, ring: Size): Stage {
   const { box, radius, covered } = on;
   const servers = [...on.servers.values()];
   const [width, height] = [Math.min(box.width, ring.width + 230), Math.min(box.height, -2 * box.y, ring.height + 230)];
@@ -150,7 +153,11 @@ function seatClients(clients: readonly string[], on: Omit<Stage, "clients">, rin
     ...[20, 40].map((y) => ({ x: 0, y })),
   ].flatMap((spot) => [spot, { ...spot, x: -spot.x }]);
   const seated = new Map<string, Point>();
-  for (const name of clients) {
+  for (const arrival of clients) {
+    const [name, cost] = typeof arrival === "string" ? [arrival, () => 0] : arrival;
+    const soFar = { ...on, clients: seated };
+    const corners = spots.slice(0, 4).sort((a, b) => cost(a, soFar) - cost(b, soFar));
+    seated.delete(name);
     const clearance = (spot: Point): number =>
       Math.min(
         0,
@@ -160,10 +167,10 @@ function seatClients(clients: readonly string[], on: Omit<Stage, "clients">, rin
       );
     seated.set(
       name,
-      spots.reduce((best, spot) => (clearance(spot) > clearance(best) ? spot : best)),
+      [...corners, ...spots.slice(4)].reduce((best, spot) => (clearance(spot) > clearance(best) ? spot : best)),
     );
   }
-  return { ...on, clients: seated };
+  return { ...on, clients: new Map([...seated].sort(([a], [b]) => a.localeCompare(b))) };
 }
 
 /** place finds a server or a client on the stage. */

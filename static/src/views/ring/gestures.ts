@@ -6,9 +6,9 @@ import { html, nothing, type TemplateResult } from "lit-html";
 import { recall, remember } from "../../browser/storage";
 import { type Intent, intentEvent } from "../../commands/intent";
 import { whyNot } from "../../commands/obstacles";
-import { isUntouched } from "../../run/situation";
 import type { Command, State } from "../../wire/protocol";
 import type { Model } from "../model";
+import { playIcon } from "../shared/icons";
 import { View } from "../view";
 import { Pull } from "./drag";
 import { type Gesture, type Note, nextHint, noteOn } from "./hints";
@@ -34,8 +34,6 @@ function touchedBy(command: Command, { servers }: Pick<State, "servers">): reado
 export class Gestures extends View {
   #tried: readonly string[] = recall(place)?.split(" ") ?? [];
   #ring: Ring | undefined;
-  /** Whether the paused cluster was last given a command whose effect takes time. */
-  #waitsForPlay = false;
 
   connectedCallback(): void {
     const ring = this.parentElement;
@@ -51,19 +49,17 @@ export class Gestures extends View {
         this.raise({ kind: "dialog", dialog: "client" });
       }
     });
-    document.addEventListener(intentEvent, (event) => this.#notePause((event as CustomEvent<Intent>).detail));
     ring.addEventListener(intentEvent, (event) => this.#learn((event as CustomEvent<Intent>).detail));
   }
 
   protected override inputs(model: Model): readonly unknown[] {
-    if (model.playing) this.#waitsForPlay = false;
     return [this.#hint(model), model.pending, model.words];
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
     const hint = this.#hint(model);
     if (!hint) return nothing;
-    if (hint === "paused") return html`<p class="hint" data-hint=${hint}>${model.words.t("ui.gesture.paused")}</p>`;
+    if (hint === "paused") return this.#paused(model);
     if (hint === "clients" || hint === "noop")
       return html`<p class="hint" data-hint=${hint}>${model.words.t(`ui.ring.note.${hint}`)}</p>`;
     const isTouch = matchMedia("(pointer: coarse)").matches;
@@ -79,9 +75,9 @@ export class Gestures extends View {
   }
 
   #hint(model: Model): Gesture | Note | "paused" | undefined {
+    if (model.isWaiting) return "paused";
     const note = noteOn(model.state);
     if (!this.#isFreePlay() || !this.#can({ do: "partition", groups: [] })) return note;
-    if (this.#waitsForPlay) return "paused";
     const gesture = nextHint(model.state, this.#tried, !model.playing);
     return gesture === "heal" && note === "noop" ? gesture : (note ?? gesture);
   }
@@ -94,10 +90,13 @@ export class Gestures extends View {
     return this.model !== undefined && whyNot(command, this.model) === undefined;
   }
 
-  #notePause(intent: Intent): void {
-    if (intent.kind !== "command" || this.model?.playing !== false) return;
-    this.#waitsForPlay = ["write", "read", "timeout"].includes(intent.command.do) && !isUntouched(this.model.state);
-    this.again();
+  #paused({ words: { t } }: Model): TemplateResult {
+    const play = (): void => {
+      this.do({ do: "play" });
+      // The pressed button is about to disappear.
+      document.querySelector<HTMLElement>("pg-transport .big")?.focus({ preventScroll: true });
+    };
+    return html`<button class="chip small primary" type="button" data-hint="paused" @click=${play}>${t("ui.gesture.paused")} ${playIcon} ${t("ui.play")}</button>`;
   }
 
   #learn(intent: Intent): void {

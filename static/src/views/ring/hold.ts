@@ -18,7 +18,6 @@ export class Hold {
   #heldAt: Point | undefined;
   #dwell: ReturnType<typeof setTimeout> | undefined;
   #isMenuOpen = false;
-  #isOwnCommand = false;
 
   constructor(ring: HTMLElement, canPause: () => boolean) {
     this.#ring = ring;
@@ -40,21 +39,15 @@ export class Hold {
     } else if (message !== null) {
       this.#dwell ??= setTimeout(() => {
         this.#dwell = undefined;
-        if (message.matches(":hover") && this.#take()) this.#send("pause");
+        if (message.matches(":hover")) this.#take();
       }, dwellMs);
     }
   }
 
   #heard(intent: Intent): void {
-    if (this.#isOwnCommand) return;
-    if (intent.kind === "menu") {
-      // The page itself pauses for a message's menu.
-      if (intent.subject.kind === "messages") this.#take();
-      this.#isMenuOpen = true;
-    } else if (intent.kind !== "command" || !("message" in intent.command)) {
-      // Someone who inspects the message or uses the clock decides when to go on.
-      this.#heldAt = undefined;
-    }
+    if (intent.kind !== "menu") return;
+    if (intent.subject.kind === "messages") this.#take();
+    this.#isMenuOpen = true;
   }
 
   #toggled({ target }: Event): void {
@@ -64,21 +57,15 @@ export class Hold {
     this.#release();
   }
 
-  #take(): boolean {
-    if (this.#heldAt !== undefined || !this.#canPause()) return false;
+  #take(): void {
+    if (!this.#canPause()) return;
     this.#heldAt = this.#pointer;
-    return true;
+    raise(this.#ring, { kind: "autoplay", do: "interrupt" });
   }
 
   #release(): void {
     if (this.#heldAt === undefined || this.#isMenuOpen) return;
     this.#heldAt = undefined;
-    this.#send("play");
-  }
-
-  #send(verb: "pause" | "play"): void {
-    this.#isOwnCommand = true;
-    raise(this.#ring, { kind: "command", command: { do: verb } });
-    this.#isOwnCommand = false;
+    raise(this.#ring, { kind: "autoplay", do: "resume" });
   }
 }

@@ -6,7 +6,10 @@ import type { Flight, Message, Server, State } from "../../wire/protocol";
 import type { Part } from "../../wire/story";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { messageLabel, spoken } from "./message-label";
+import type { Model } from "../model";
+import { stage } from "./geometry";
+import { messageLabel, spoken, withNewsInFront, wordFor } from "./message-label";
+import { traffic } from "./message-stacks";
 
 const label = (type: string, more: Partial<Message> = {}): string =>
   messageLabel({ id: 1, type, from: "S1", to: "S2", ...more }, translator(en, "en"));
@@ -22,10 +25,28 @@ test("a message says what counts about it", () => {
   assert.equal(label("Gossip"), "Gossip");
 });
 
-test("in plain words, a vote for a candidate says yes; one for who leads already says nothing", () => {
-  const says = (role: Server["role"]): string | undefined => spoken({ id: 1, type: "RequestVoteReply", voteGranted: true, from: "S1", to: "S2" }, { state: state({ servers: [server("S1"), server("S2", { role })] }), words: translator(en, "en") });
-  assert.equal(says("candidate"), "yes");
-  assert.equal(says("leader"), undefined);
+const view = (now: Partial<State>, more = {}) => ({ state: state(now), words: translator(en, "en"), ...more }) as Model;
+const flight = (id: number, type: string, more = {}): Flight => ({ id, type, from: "S1", to: "S2", sent: 0, arrives: 10, ...more });
+
+test("a vote that comes too late loses its word, except in the detailed view", () => {
+  const says = (role: Server["role"], detailed = false) => wordFor(flight(1, "RequestVoteReply", { voteGranted: true }), view({ servers: [server("S1"), server("S2", { role })] }, { detailed }));
+  assert.deepEqual([says("candidate"), says("leader"), says("leader", true)], ["yes", "", "yes"]);
+});
+
+test("a refusal keeps its word, even if it is late, repeated or without a conflict", () => {
+  const servers = [server("S1"), server("S2", { role: "leader" })];
+  const paxos = { ballot: 1, granted: false, index: 1 };
+  for (const [type, more] of Object.entries({ RequestVoteReply: {}, PreVoteReply: {}, AppendEntriesReply: {}, Promise: paxos, Accepted: paxos })) {
+    const messages = [flight(1, type, more), flight(2, type, more)];
+    for (const message of messages) assert.notEqual(wordFor(message, view({ servers, messages })), "", type);
+  }
+});
+
+test("a routine message doesn't hide a refusal or a write in its stack", () => {
+  const on = stage(["S1", "S2"], [], { width: 600, height: 400 });
+  const fronts = (...messages: Flight[]) => traffic(on, messages, 5, true).map((stack) => withNewsInFront(stack, view({ messages, servers: [server("S1"), server("S2")] })).front.id);
+  assert.deepEqual(fronts(flight(1, "AppendEntriesReply", { success: true }), flight(2, "AppendEntriesReply")), [2]);
+  assert.deepEqual(fronts(flight(1, "AppendEntries"), flight(2, "AppendEntries", { entries: [{ index: 1, term: 1, type: "write", data: { key: "x", value: "1" } }] })), [2]);
 });
 
 test("a leader sends entries until they are answered: in plain words each says it once", () => {

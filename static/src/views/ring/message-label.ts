@@ -1,7 +1,7 @@
 // What a message says, in few words, for a picture that stands still: its glyph tells the type already.
 
 import { entryAt } from "../../run/entries";
-import { contradiction } from "../../run/logs";
+import { contradiction, isAskedToWrite, isWritten } from "../../run/logs";
 import type { Past } from "../../run/past";
 import type { Flight, Message, State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
@@ -10,15 +10,16 @@ import { asked } from "../../words/operation";
 import type { Model } from "../model";
 import { type MessageLook, pillWidth } from "../picture/message";
 import { family, type Glyph, glyphOf, kindOf } from "../shared/glyph";
+import type { Stack } from "./message-stacks";
 
-/** spoken is what a message says in plain words, for somebody who knows none of their types; empty if it says nothing new, undefined if it comes too late to say anything. */
-export function spoken(message: Message, { state, words, past, hidden }: Pick<Model, "state" | "words" | "hidden"> & { readonly past?: Past }): string | undefined {
+/** spoken is what a message says in plain words, for somebody who knows none of their types; empty if it says nothing new. */
+export function spoken(message: Message, { state, words, past, hidden }: Pick<Model, "state" | "words" | "hidden"> & { readonly past?: Past }): string {
   const { t } = words;
   const { from, to, entries = [], matchIndex = 0 } = message;
   const [entry] = entries;
   if (past !== undefined && isResentToCrashed(message, state, past)) return "";
   const proposal = proposalLabel(message, words);
-  if (proposal !== undefined) return comesLate(message, state) ? undefined : repeats(message, state) ? "" : proposal;
+  if (proposal !== undefined) return message.granted !== false && repeats(message, state) ? "" : proposal;
   switch (glyphOf(message)) {
     case "requestVote":
       return t("ui.says.vote");
@@ -26,7 +27,7 @@ export function spoken(message: Message, { state, words, past, hidden }: Pick<Mo
       return t("ui.says.preVote");
     case "voteGranted":
     case "preVoteGranted":
-      return state.servers.some(({ server, role }) => server === to && role === "leader") ? undefined : t("ui.says.yes");
+      return t("ui.says.yes");
     case "voteRefused":
     case "preVoteRefused":
       return t("ui.says.no");
@@ -79,11 +80,11 @@ function proposalLabel(message: Message, words: Pick<Translator, "t" | "first">)
   return words.first([`ui.asks.${granted === false ? "refused" : type}`], { ...message, index: entry?.index ?? message.index, text: entry && entryText(entry, words) });
 }
 
-/** comesLate tells whether a promise reaches a leader, which has enough, or an acceptance one that knows the value to be chosen. */
-function comesLate({ to, type, granted, index = 0 }: Message, { servers }: State): boolean {
+/** comesLate tells whether a vote or a promise reaches a leader, which has enough, or an acceptance one that knows the value to be chosen. */
+function comesLate({ to, type, granted, voteGranted, index = 0 }: Message, { servers }: State): boolean {
   const receiver = servers.find(({ server }) => server === to);
-  if (receiver === undefined || granted !== true) return false;
-  return type === "Promise" ? receiver.role === "leader" : index <= receiver.commitIndex || receiver.chosen?.includes(index) === true;
+  if (receiver === undefined || (granted ?? voteGranted) !== true) return false;
+  return type !== "Accepted" ? receiver.role === "leader" : index <= receiver.commitIndex || receiver.chosen?.includes(index) === true;
 }
 
 /** repeats tells whether what a message says has arrived, or is on its way before it: a leader sends entries with its heartbeats until they are answered. */
@@ -139,13 +140,33 @@ export function messageLabel(message: Message, words: Pick<Translator, "t" | "fi
   }
 }
 
-/** wordFor words every message, even a reply that comes too late to matter. It's empty for one that says nothing new. */
+/** The word on a message's mark. A routine message has none, and its mark is small. */
 export function wordFor(message: Message, model: Model): string {
-  return spoken(message, model) ?? (message.ballot === undefined ? model.words.t("ui.says.yes") : messageLabel(message, model.words));
+  // Lessons and the detailed view discuss single messages.
+  const isBrief = !model.detailed && model.lesson === undefined;
+  return isBrief && distracts(message, model.state) ? "" : spoken(message, model);
+}
+
+/** Whether a word would only draw the eye away from what matters more. */
+function distracts(message: Message, state: State): boolean {
+  const glyph = glyphOf(message);
+  if (glyph === "heartbeat") return isAskedToWrite(state);
+  // Before the first write, followers only acknowledge the leader's no-op.
+  return (glyph === "appendOk" && !isWritten(state)) || comesLate(message, state);
+}
+
+/** A stack looks like the message in it that matters most, so that a routine one never hides a write or a refusal. */
+export function withNewsInFront(stack: Stack, model: Model): Stack {
+  if (stack.messages.length === 1) return stack;
+  const front =
+    stack.messages.find((one) => kindOf(glyphOf(one)) === "refusal") ??
+    stack.messages.find((one) => glyphOf(one) !== "heartbeat" && wordFor(one, model) !== "") ??
+    stack.front;
+  return front === stack.front ? stack : { ...stack, front };
 }
 
 export function lookOf(glyph: Glyph, text: string): MessageLook {
-  return { text, family: family(glyph), kind: kindOf(glyph) };
+  return { text, family: family(glyph), kind: kindOf(glyph), isHeartbeat: glyph === "heartbeat" };
 }
 
 /** How wide a message is when it's worded. */

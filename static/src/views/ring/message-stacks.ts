@@ -7,9 +7,9 @@ import type { Drawn, Route, Stage } from "./geometry";
 import { crossing, sidesOf } from "./sides";
 
 export type Stack = Drawn & {
-  /** The one that is ahead of the others, and stands for them. */
+  /** The one that is drawn for all of them. */
   readonly front: Flight;
-  /** All of them, the front first. */
+  /** All of them, starting with the one that is ahead. */
   readonly messages: readonly Flight[];
   /** On a cut link, the part of the route beyond which it must not be drawn. */
   readonly limit?: number | undefined;

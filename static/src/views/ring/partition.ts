@@ -43,11 +43,14 @@ export class Partition implements PartitionDrawer {
       this.#frame = undefined;
       redraw();
     });
-    const between = [...to.servers].map(([name, at]) => {
-      const { x, y } = start.servers.get(name) ?? at;
-      return [name, { x: at.x + (x - at.x) * left ** 2, y: at.y + (y - at.y) * left ** 2 }] as const;
-    });
-    return { ...to, servers: new Map(between) };
+    const between = (who: "servers" | "clients"): Stage["servers"] =>
+      new Map(
+        [...to[who]].map(([name, at]) => {
+          const { x, y } = start[who].get(name) ?? at;
+          return [name, { x: at.x + (x - at.x) * left ** 2, y: at.y + (y - at.y) * left ** 2 }];
+        }),
+      );
+    return { ...to, servers: between("servers"), clients: between("clients") };
   }
 
   readonly draw = last((on: Stage, cuts: State["cuts"], { t }: Translator, heal: (() => void) | undefined) => {

@@ -6,7 +6,8 @@ import type { Flight, Message, State } from "../../wire/protocol";
 import { en, enPaxos, inPaxos, zh, zhPaxos } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import { glyphOf } from "../shared/glyph";
-import { messageLabel, spoken } from "./message-label";
+import type { Model } from "../model";
+import { messageLabel, spoken, wordFor } from "./message-label";
 
 const words = { en: translator(inPaxos(en, enPaxos), "en"), zh: translator(inPaxos(zh, zhPaxos), "zh-Hans") };
 const entries = [{ index: 4, term: 14, type: "write", data: { key: "x", value: "1" } }];
@@ -34,10 +35,10 @@ test("a message of Multi-Paxos says what it asks", () => {
 
 test("what comes too late says nothing: a promise to a leader, an acceptance of a chosen value", () => {
   const to = (changes: Partial<State["servers"][number]>): State => state({ algorithm: "paxos", servers: [server("S2"), server("S4", changes)] });
-  const says = (message: Message, changes: Partial<State["servers"][number]>): string | undefined => spoken(message, { state: to(changes), words: words.en });
-  assert.equal(says(sent("Promise", { granted: true }), { role: "leader" }), undefined);
+  const says = (message: Message, changes: Partial<State["servers"][number]>): string => wordFor(message, { state: to({ log: [{ index: 1, term: 1, type: "write" }], ...changes }), words: words.en } as Model);
+  assert.equal(says(sent("Promise", { granted: true }), { role: "leader" }), "");
   assert.equal(says(sent("Accepted", { granted: true }), { role: "leader", commitIndex: 3 }), "accepted");
-  assert.equal(says(sent("Accepted", { granted: true }), { role: "leader", commitIndex: 2, chosen: [4] }), undefined);
+  assert.equal(says(sent("Accepted", { granted: true }), { role: "leader", commitIndex: 2, chosen: [4] }), "");
 });
 
 test("acceptances for two slots are two answers", () => {

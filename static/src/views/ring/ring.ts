@@ -13,6 +13,7 @@ import { rove } from "../shared/roving-tabindex";
 import type { Annotations, Annotator, MessageDrawer, PartitionDrawer, Standing } from "../stage/staging";
 import { sceneOf, staging } from "../stage/staging";
 import { last, same, View } from "../view";
+import { arrivalsOf, type Contact, seatFor } from "./client-seats";
 import { clientPaths, clientsOf, drawClient, goneClients, ofClients } from "./clients";
 import { isSmall, type Seats, type Size, type Stage, stage } from "./geometry";
 import { drawLinks } from "./link";
@@ -38,9 +39,13 @@ export class Ring extends View {
   #flights: MessageDrawer | undefined;
   readonly #timers = new Timers();
   readonly #standings = new Standings();
-  readonly #stage = last((names: string, clients: string, seats: Seats | undefined, size: Size | undefined) =>
-    stage(names.split(" "), clients.split(" ").filter(Boolean), size ?? usualSize, seats, isLarge(), this.#corner),
+  readonly #stage = last(
+    (names: string, clients: string, cuts: State["cuts"], seats: Seats | undefined, size: Size | undefined) => {
+      const arrivals = (JSON.parse(clients) as Contact[]).map((contact) => seatFor(contact, cuts));
+      return stage(names.split(" "), arrivals, size ?? usualSize, seats, isLarge(), this.#corner);
+    },
   );
+  readonly #arrivals = last((state: State, past: Model["past"], _firstSeq: number) => arrivalsOf(state, past));
   /** The template keeps these elements until the servers change in number, or the kind of picture does. */
   readonly #parts = last((_servers: number, _isHidden: boolean) => ({
     group: this.querySelector(".messages"),
@@ -152,7 +157,7 @@ export class Ring extends View {
     `;
   }
 
-  #arrange({ state, motion }: Model): Stage {
+  #arrange({ state, motion, past, lesson }: Model): Stage {
     const names = state.servers.map(({ server }) => server).join(" ");
     this.#partition ??= staging.partition?.();
     const partition = this.#partition;
@@ -160,7 +165,15 @@ export class Ring extends View {
       this.#requested = state.cuts;
       this.raise({ kind: "fetch", element: "split" });
     }
-    const seated = this.#stage(names, clientsOf(state).join(" "), partition?.seats(names, state.cuts), this.#size);
+    // A lesson's step keeps one layout from start to finish.
+    const clients = lesson ? clientsOf(state) : this.#arrivals(state, past, past.firstSeq);
+    const seated = this.#stage(
+      names,
+      JSON.stringify(clients),
+      state.cuts,
+      partition?.seats(names, state.cuts),
+      this.#size,
+    );
     return partition?.glide(motion ? this.#drawnOn : undefined, seated, state.cuts, () => this.again()) ?? seated;
   }
 

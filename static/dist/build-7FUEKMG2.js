@@ -1,1 +1,0 @@
-import{o as a}from"./chunk-ICCLRR5Y.js";import"./chunk-YONUHLZ5.js";import"./chunk-PQOFNSKQ.js";import"./chunk-WBKCQIM7.js";import"./chunk-KSRRGFDW.js";import"./chunk-X3D66WGE.js";import"./chunk-ZOUUYMVW.js";import"./chunk-UJVRMHVE.js";import"./chunk-WXR4QUH3.js";import"./chunk-F7CK6PMF.js";import"./chunk-7GLM7VCO.js";export{a as open};

@@ -1,1 +1,0 @@
-import{O as b,P as c,Q as d,R as e}from"./chunk-KSRRGFDW.js";import{K as a}from"./chunk-X3D66WGE.js";import"./chunk-ZOUUYMVW.js";import"./chunk-UJVRMHVE.js";import"./chunk-WXR4QUH3.js";import"./chunk-F7CK6PMF.js";import"./chunk-7GLM7VCO.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};

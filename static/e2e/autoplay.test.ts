@@ -1,0 +1,100 @@
+// Whatever a visitor does to the cluster, they see it happen. src/page/autoplay.test.ts has the rule's details.
+
+import assert from "node:assert/strict";
+import { words } from "./support/catalogue";
+import { suite } from "./support/suite";
+import type { Visit } from "./support/visit";
+
+const test = suite({ quiet: true });
+
+const elected = { at: 0, do: "timeout", server: "S1" };
+const written = { at: 200_000, do: "write", key: "x", value: "1", to: "S1" };
+const run = (until: number, ...actions: object[]) => ({
+  scenario: { version: 1, seed: 7, servers: 5, actions, until },
+});
+const headline = (v: Visit, text: string) => v.page.locator("pg-narration h2", { hasText: text }).waitFor();
+
+test("a first visitor times out a server, writes and crashes it, without touching Play @smoke", async ({ visit }) => {
+  const v = await visit(undefined, { viewport: { width: 1280, height: 720 } });
+  await v.paused();
+  await v.choose("S3", "ui.menu.timeout");
+  await headline(v, "S3 is the leader");
+  const places = () =>
+    Promise.all(
+      ["write", "crash", "timeout", "split"].map((kind) => v.page.locator(`pg-next [data-step=${kind}]`).boundingBox()),
+    );
+  const before = await places();
+  await v.page.locator("pg-next [data-step=write]").click();
+  await headline(v, "is committed");
+  await v.choose("S3", "ui.menu.crash");
+  await headline(v, "survived the crash");
+  await v.page.locator("pg-next .suggestion").waitFor();
+  assert.deepEqual(await places(), before, "the four moves keep their places");
+});
+
+test("Explore on your own starts the first election", async ({ visit }) => {
+  const v = await visit();
+  await v.paused();
+  await v.button("ui.tour.explore").click();
+  await v.playing();
+});
+
+test("an action on the ring plays after a link, Undo, a rewind and a return, but waits after Pause", async ({
+  visit,
+  program,
+}) => {
+  const v = await visit((await program.create(run(400_000, elected, written))).session.url);
+  const arrivals = {
+    S2: async () => {},
+    S3: () => v.page.getByTestId("undo").click(),
+    S4: () => v.page.locator("pg-track input").click({ position: { x: 30, y: 8 } }),
+    // A suspended cluster comes back paused.
+    S5: () => v.act({ do: "pause" }).then(() => v.page.reload()),
+  };
+  for (const [server, arrive] of Object.entries(arrivals)) {
+    await arrive();
+    await v.page.getByTestId("connection").getByText(words("ui.status.paused")).waitFor();
+    await v.choose(server, "ui.menu.crash");
+    await v.playing();
+  }
+  await v.page.getByTestId("play").click();
+  await v.paused();
+  await v.choose("S5", "ui.menu.restart");
+  await v.button("ui.gesture.paused").click();
+  await v.playing();
+  assert.equal(await v.button("ui.gesture.paused").count(), 0);
+});
+
+test("every message has a mark, also while a write is unanswered", async ({ visit, program }) => {
+  const now = [{ do: "manual", on: true }, written, { do: "beat", server: "S1" }].map((one) => ({
+    ...one,
+    at: 400_000,
+  }));
+  const v = await visit((await program.create(run(400_000, elected, ...now))).session.url);
+  await v.page.locator("pg-ring [data-glyph=heartbeat]").first().waitFor();
+  const marked = await v.page
+    .locator("pg-ring .message:has(.sign > :is(.filled, .hollow))")
+    .evaluateAll((all) => all.flatMap(({ dataset }) => String(dataset["stack"] ?? dataset["message"]).split(" ")));
+  assert.equal(marked.length, (await v.keyframe()).state.messages.length);
+  assert.deepEqual(await v.page.locator("pg-ring .message .word").allTextContents(), ["x=1"]);
+});
+
+suite({ quiet: true, flags: ["-max-log-entries", "100"] })(
+  "a cluster that stops at a limit says so, and starts again with its settings",
+  async ({ led }) => {
+    const v = await led(undefined, { servers: 3 });
+    await v.act({ do: "configure", preVote: true });
+    await v.act({ do: "network", latency: 5_000 });
+    await v.act({ do: "workload", clients: 5 });
+    await v.act({ do: "speed", x: 10 });
+    await v.page.getByRole("alert").getByText(words("ui.refused.tooLarge")).waitFor();
+    await v.page.reload();
+    const settings = (state: object) => ["founders", "options", "network"].map((name) => Reflect.get(state, name));
+    const [url, old] = [v.page.url(), (await v.keyframe()).state];
+    await v.button("ui.banner.startAgain").click();
+    await v.page.waitForURL(({ href }) => href !== url);
+    const { state } = (await v.boot()).keyframe;
+    assert.deepEqual(settings(state), settings(old));
+    assert.ok(state.servers.every(({ currentTerm }) => currentTerm === 0));
+  },
+);

@@ -1,0 +1,134 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { commandsOf, type Intent } from "../commands/intent";
+import { setUpReplication } from "../commands/sequences";
+import { state } from "../run/fixtures";
+import type { Command, EventOf } from "../wire/protocol";
+import { Autoplay } from "./autoplay";
+
+const command = (what: Command): Intent => ({ kind: "command", command: what });
+const crash = command({ do: "crash", server: "S1" });
+const pause = command({ do: "pause" });
+const undo = command({ do: "undo" });
+
+/** A page whose server replies when the test says so. */
+function page(playing = false) {
+  const now = { playing, state: state(), isDirected: false, isCovered: false };
+  const pending: Command[] = [];
+  const autoplay = new Autoplay({
+    playing: () => now.playing,
+    pending: () => pending,
+    state: () => now.state,
+    isDirected: () => now.isDirected,
+    isCovered: () => now.isCovered,
+    send: (one) => pending.push(one),
+  });
+  const ask = (intent: Intent) => {
+    autoplay.notice(intent);
+    pending.push(...(intent.kind === "request" ? [intent.command] : commandsOf(intent)));
+  };
+  const reply = () => {
+    for (let next = pending[0]; next; next = pending[0]) {
+      if (["pause", "step", "undo"].includes(next.do)) now.playing = false;
+      if (next.do === "play" && !now.playing) {
+        now.playing = true;
+        autoplay.started();
+      }
+      pending.shift();
+      autoplay.accepted(next);
+    }
+  };
+  const after = (...intents: Intent[]) => {
+    for (const intent of intents) {
+      ask(intent);
+      reply();
+    }
+    reply();
+    return now.playing ? "plays" : autoplay.isWaiting ? "waits" : "stopped";
+  };
+  return { now, pending, autoplay, ask, after };
+}
+
+test("an action plays on arrival, after an undo, and after the page has stopped the clock", () => {
+  assert.equal(page().after(crash), "plays");
+  assert.equal(page(true).after(undo), "stopped");
+  assert.equal(page(true).after(undo, crash), "plays");
+  const { autoplay, after } = page(true);
+  autoplay.stop();
+  assert.equal(after(crash), "plays");
+});
+
+test("a pause or a step makes actions wait, until the clock plays again", () => {
+  const stops: Intent[] = [
+    pause,
+    command({ do: "step" }),
+    { kind: "back" },
+    { kind: "hostPaused" },
+    setUpReplication(state()),
+  ];
+  for (const stop of stops) {
+    const { after } = page();
+    assert.equal(after(stop, crash), "waits");
+    assert.equal(after(undo), "stopped");
+    assert.equal(after(crash, crash), "waits");
+    assert.equal(after({ kind: "request", command: { do: "play" }, done: () => {} }, undo, crash), "plays");
+  }
+});
+
+test("a refused action, a script's action and a change of speed don't start the clock", () => {
+  const { ask, pending, after } = page();
+  ask(crash);
+  pending.pop();
+  assert.equal(after(command({ do: "speed", x: 1 })), "stopped");
+  assert.equal(after({ kind: "request", command: { do: "healAll" }, done: () => {} }), "stopped");
+});
+
+test("a lesson, an open question and manual mode keep the clock, and a violation counts as a pause", () => {
+  const under = (changes: object) => {
+    const { now, after } = page();
+    Object.assign(now, changes);
+    return after(crash);
+  };
+  const violations = [{ at: 5 } as EventOf<"violation">];
+  assert.equal(under({ isDirected: true }), "stopped");
+  assert.equal(under({ state: state({ manual: true }) }), "stopped");
+  assert.equal(under({ state: state({ now: 5, violations }) }), "waits");
+  assert.equal(under({ state: state({ now: 6, violations }) }), "plays");
+});
+
+test("an interruption restores what it found, unless the visitor chose to stay", () => {
+  const interrupted = (playing: boolean, ...meanwhile: Intent[]) => {
+    const { autoplay, after } = page(playing);
+    autoplay.interrupt();
+    assert.equal(after(...meanwhile), "stopped");
+    autoplay.interrupt();
+    autoplay.resume();
+    return after;
+  };
+  assert.equal(interrupted(true)(), "plays");
+  assert.equal(interrupted(false)(), "stopped");
+  assert.equal(interrupted(true, pause)(), "stopped");
+  const inspected = interrupted(true, { kind: "selectMessage", message: 1 });
+  assert.equal(inspected(), "stopped");
+  assert.equal(inspected(crash), "plays");
+});
+
+test("an action in a dialog plays once the cluster can be seen", () => {
+  const { now, autoplay, after } = page();
+  now.isCovered = true;
+  assert.equal(after(crash), "stopped");
+  now.isCovered = false;
+  autoplay.resume();
+  assert.equal(after(), "plays");
+});
+
+test("on a slow connection, the visitor's last word counts", () => {
+  const hasty = page();
+  hasty.ask(crash);
+  assert.equal(hasty.after(undo), "stopped");
+  const { autoplay, after } = page(true);
+  autoplay.interrupt();
+  autoplay.resume();
+  assert.equal(after(pause, crash), "waits");
+});

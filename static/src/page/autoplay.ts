@@ -1,0 +1,106 @@
+// When the page starts the clock by itself. An action plays, unless the visitor paused or stepped.
+
+import { commandsOf, type Intent } from "../commands/intent";
+import { changesCluster, isTravel } from "../commands/obstacles";
+import type { Command, State } from "../wire/protocol";
+
+export type Surroundings = {
+  /** What the server last reported. */
+  readonly playing: () => boolean;
+  /** The commands that it hasn't replied to yet. */
+  readonly pending: () => readonly Command[];
+  readonly state: () => State;
+  /** Whether something else runs the clock, such as a lesson or a class's open question. */
+  readonly isDirected: () => boolean;
+  /** Whether a dialog hides the cluster. */
+  readonly isCovered: () => boolean;
+  readonly send: (command: Command) => void;
+};
+
+const pausing: readonly Command["do"][] = ["pause", "step", "stepBack"];
+
+/** These choose a moment to stay at, or hand the clock to a script. */
+const staying: readonly Intent["kind"][] = ["class", "request", "look", "go", "jump", "contradiction"];
+
+export class Autoplay {
+  readonly #page: Surroundings;
+  /** Whether the visitor stopped the clock, as opposed to an undo, a link or the page itself. */
+  #isPaused = false;
+  /** Whether the clock should play once nothing interrupts it. */
+  #isDue = false;
+  #action: "sent" | "waiting" | undefined;
+
+  constructor(page: Surroundings) {
+    this.#page = page;
+  }
+
+  /** Whether an action has been accepted, and needs Play to show its effect. */
+  get isWaiting(): boolean {
+    return this.#action === "waiting";
+  }
+
+  /** Sees each intent before the page carries it out. */
+  notice(intent: Intent): void {
+    if (intent.kind === "back" || intent.kind === "hostPaused") this.#stay(true);
+    else if (staying.includes(intent.kind)) this.#stay();
+    else if (intent.kind === "selectMessage" && intent.message !== undefined) this.#stay();
+    for (const command of commandsOf(intent)) {
+      if (changesCluster(command)) this.#action ??= "sent";
+      else if (command.do === "play" || pausing.includes(command.do)) this.#stay(command.do !== "play");
+      else if (isTravel(command) || command.do === "lesson") this.#stay();
+    }
+  }
+
+  /** Call this once the page's state includes the command's events. */
+  accepted(command: Command): void {
+    if (this.#action === "sent" && changesCluster(command)) this.play();
+  }
+
+  /** Applies the rule. */
+  play(): void {
+    const { manual, violations, now } = this.#page.state();
+    this.#action = undefined;
+    if (manual || this.#page.isDirected() || this.#willPlay) return;
+    // The server stops at a violation so that it can be studied, which counts as a pause.
+    this.#isDue = !this.#isPaused && !violations.some(({ at }) => at === now);
+    if (this.#isDue) this.resume();
+    else this.#action = "waiting";
+  }
+
+  /** The clock has started, which ends a pause no matter who started it. */
+  started(): void {
+    if (!this.#willPlay) return;
+    this.#isPaused = this.#isDue = false;
+    if (this.isWaiting) this.#action = undefined;
+  }
+
+  /** Stops the clock until the next action. */
+  stop(): void {
+    if (this.#willPlay) this.#page.send({ do: "pause" });
+  }
+
+  /** Stops the clock until `resume`, for a dialog or for a message that the visitor points at. */
+  interrupt(): void {
+    this.#isDue ||= this.#willPlay;
+    this.stop();
+  }
+
+  resume(): void {
+    if (!this.#isDue || this.#page.isCovered()) return;
+    this.#isDue = false;
+    this.#page.send({ do: "play" });
+  }
+
+  #stay(isPaused = this.#isPaused): void {
+    this.#isPaused = isPaused;
+    this.#isDue = false;
+    this.#action = undefined;
+  }
+
+  /** Whether the clock runs once the pending commands have arrived. */
+  get #willPlay(): boolean {
+    const verbs = this.#page.pending().map((command) => command.do);
+    const latest = verbs.filter((verb) => ["play", "undo", ...pausing].includes(verb)).at(-1);
+    return latest === undefined ? this.#page.playing() : latest === "play";
+  }
+}
