@@ -5,7 +5,7 @@
 //                         watching the sources, and posts to the URL after each change (make dev).
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { basename, join, resolve } from "node:path";
+import { basename, join } from "node:path";
 import { type BuildContext, type BuildOptions, build, context, type OutputFile, type Plugin } from "esbuild";
 
 const common = {
@@ -23,46 +23,29 @@ const common = {
   write: false,
 } satisfies BuildOptions;
 
-/**
- * Makes each file that calls fetch import ours, so that every request retries when the server is overloaded. esbuild's own
- * `inject` would add a file to the first paint.
- */
-const ownFetch: Plugin = {
-  name: "own-fetch",
-  setup({ onLoad }) {
-    const own = resolve("src/wire/fetch.ts");
-    onLoad({ filter: /\.ts$/ }, ({ path }) => {
-      const source = readFileSync(path, "utf8");
-      if (path === own || !/[^.#\w]fetch\(/.test(source)) return undefined;
-      return { contents: `${source}\nimport { fetch } from ${JSON.stringify(own)};`, loader: "ts" };
-    });
-  },
-};
-
 /** Every page runs a classic script before its modules, so this reaches all of our code. */
 const inject = ["src/browser/builtins.ts"];
 
 const bundles: BuildOptions[] = [
-  // The main script is split into what the first paint needs (app.js), what follows it (deferred-*.js), what is loaded on demand
-  // (the other files in src/bundles), and what these share (chunk-*.js). esbuild makes a chunk of each set of modules that the same
-  // entry points reach. So each later entry point imports the earlier one as a whole, which avoids many small chunks.
+  // The pages with a cluster share one chunk. esbuild makes a chunk of each set of modules that the same entry points reach,
+  // so all of them import all that is shared.
   {
     format: "esm",
-    plugins: [ownFetch],
     splitting: true,
     chunkNames: "[name]-[hash]",
-    entryPoints: { app: "src/main.ts" },
+    entryPoints: ["src/bundles/*.ts"],
   },
   // Modules of single pages and features.
   {
     format: "esm",
-    plugins: [ownFetch],
     entryPoints: [
+      "src/browser/polyfills.ts",
       "src/cluster.ts",
       "src/experiment.ts",
       "src/lessons.ts",
       "src/math.ts",
       "src/open.ts",
+      "src/poster.ts",
       "src/practice.ts",
       "src/ranges.ts",
       "src/retry.ts",
@@ -70,8 +53,6 @@ const bundles: BuildOptions[] = [
       "src/stories.ts",
     ],
   },
-  // Classic scripts that send requests.
-  { format: "iife", inject, plugins: [ownFetch], entryPoints: ["src/assignment.ts", "src/recording-loader.ts"] },
   // This runs in other people's pages, whose built-in objects aren't ours to change.
   { format: "iife", entryPoints: { embed: "src/embed/element.ts" } },
   // Other classic scripts: those that block the first paint, workers, and code that runs outside our pages.
@@ -79,6 +60,8 @@ const bundles: BuildOptions[] = [
     format: "iife",
     inject,
     entryPoints: {
+      assignment: "src/assignment.ts",
+      "recording-loader": "src/recording-loader.ts",
       "build-roster": "src/build-roster.ts",
       "build-worker": "src/build-worker.ts",
       "logs-check": "src/logs-check.ts",
@@ -91,43 +74,33 @@ const bundles: BuildOptions[] = [
       theme: "src/theme.ts",
       "trace-check": "src/trace-check.ts",
       "trace-worker": "src/trace-worker.ts",
-      translation: "src/translation.ts",
     },
   },
   {
     entryPoints: [
+      "css/pages/*.css",
       "css/app.css",
       "css/assignment.css",
       "css/beside.css",
-      "css/build.css",
       "css/certificate.css",
       "css/class.css",
       "css/cluster.css",
-      "css/deferred.css",
-      "css/embed.css",
       "css/example.css",
       "css/experiment.css",
       "css/experiment-pages.css",
       "css/font.css",
-      "css/footer.css",
       "css/large.css",
-      "css/lesson-figure.css",
       "css/lessons.css",
-      "css/logs.css",
       "css/older.css",
-      "css/player.css",
       "css/practice.css",
       "css/ranges.css",
       "css/recording.css",
-      "css/repeat.css",
       "css/scorm.css",
       "css/server-logs.css",
-      "css/share.css",
       "css/site.css",
       "css/stories.css",
       "css/systems.css",
       "css/teaching.css",
-      "css/trace.css",
     ],
   },
   // The examples on the trace page are real runs that the tests use too.
@@ -219,7 +192,7 @@ async function watch(folder: string, all: readonly BuildOptions[], reloadUrl: st
         });
       },
     };
-    one.context = await context({ ...common, ...all[i], metafile: true, plugins: [...(all[i]?.plugins ?? []), track] });
+    one.context = await context({ ...common, ...all[i], metafile: true, plugins: [track] });
     await one.context.watch();
   }
 }

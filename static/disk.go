@@ -44,7 +44,7 @@ func current() (map[string]asset, Manifest) {
 		return disk.assets, disk.manifest
 	}
 	// A read fails if the bundler deletes a file in the middle of it. The next call tries again.
-	if loaded, err := load(FS); err == nil {
+	if loaded, err := loadWithMessages(FS); err == nil {
 		disk.readAt, disk.assets, disk.manifest = now, loaded, manifestOf(loaded)
 	} else if disk.assets == nil {
 		panic(fmt.Errorf("a development build needs its bundles in %s; run make build-dev: %w", folder, err))

@@ -14,7 +14,7 @@ var FS embed.FS
 
 // assets returns the embedded files by name.
 var assets = sync.OnceValue(func() map[string]asset {
-	loaded, err := load(FS)
+	loaded, err := loadWithMessages(FS)
 	if err != nil {
 		panic(err) // The files are part of the binary: a build that lacks them can't be used.
 	}

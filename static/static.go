@@ -29,6 +29,9 @@ func URL(name string) string {
 	return Prefix + manifest().Version + "/" + name
 }
 
+// MessagesScript names the script with a language's messages. It is generated from the catalog, so it isn't in FS.
+func MessagesScript(lang string) string { return "messages-" + lang + ".js" }
+
 // Imports lists the scripts that a script needs before it runs, by name: a page can ask for them at once.
 func Imports(script string) []string {
 	var names []string

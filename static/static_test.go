@@ -28,11 +28,12 @@ func get(t *testing.T, path, accept string) *http.Response {
 
 func TestFilesAreServedForEver(t *testing.T) {
 	for name, mediaType := range map[string]string{
-		"app.js":       "text/javascript; charset=utf-8",
-		"theme.js":     "text/javascript; charset=utf-8",
-		"app.css":      "text/css; charset=utf-8",
-		"deferred.css": "text/css; charset=utf-8",
-		"icon.svg":     "image/svg+xml",
+		"app.js":         "text/javascript; charset=utf-8",
+		"theme.js":       "text/javascript; charset=utf-8",
+		"app.css":        "text/css; charset=utf-8",
+		"playground.css": "text/css; charset=utf-8",
+		"messages-zh.js": "text/javascript; charset=utf-8",
+		"icon.svg":       "image/svg+xml",
 	} {
 		res := get(t, URL(name), "")
 		body, err := io.ReadAll(res.Body)
@@ -128,8 +129,10 @@ func TestTheElementIsSmall(t *testing.T) {
 
 // TestImportsAreFound: the scripts that are named are there, and a script that has some names them.
 func TestImportsAreFound(t *testing.T) {
-	if first := Imports("app.js"); len(first) != 1 {
-		t.Errorf("the first picture is in %d files: does a script that comes later not import what comes before it?", len(first))
+	for _, name := range []string{"app.js", "panels.js", "share.js", "class.js"} {
+		if chunks := Imports(name); len(chunks) != 1 {
+			t.Errorf("%s imports %q, want one chunk; add what the others contain to src/page/shared.ts", name, chunks)
+		}
 	}
 	for name := range assets() {
 		for _, other := range Imports(name) {

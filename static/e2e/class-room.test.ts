@@ -220,10 +220,10 @@ test("on a laptop, the teacher's card fits below the class's bar", async ({ prog
   assert.equal(await page.locator(".bench > .card").evaluate((card) => card.scrollHeight - card.clientHeight), 0);
 });
 
-test("a class starts from a lesson before the menus' script has arrived", async ({ program, visit }) => {
+test("a class starts from a lesson before the panels' script has arrived", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/privacy`);
   const { url } = await fetch(`${program.url}/lessons/election`, { method: "POST" });
-  await page.route("**/deferred-*.js", () => undefined, { times: 1 });
+  await page.route("**/panels.js", () => undefined, { times: 1 });
   await page.goto(url, { waitUntil: "commit" });
   await page.locator("pg-player[data-spot] button.where").click();
   await page.getByRole("button", { name: words("ui.player.teach") }).click();

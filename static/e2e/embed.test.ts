@@ -161,7 +161,6 @@ for (const [lang, theme, width] of [["en", "light", 640], ["zh", "dark", 360]] a
       await noViolations(v.page, "before it is begun");
       await v.page.locator("a.begin").click();
       await v.connection("open");
-      await v.page.locator('link[href$="deferred.css"]').waitFor({ state: "attached" });
       await noViolations(v.page, "in an embed");
       const below = path.startsWith("/election") ? "pg-player .card" : ".time"; // a lesson runs the clock itself
       const [ring, controls] = await Promise.all(["pg-ring svg", below].map((what) => v.page.locator(what).first().boundingBox()));
@@ -290,9 +289,7 @@ test("the element out of view, as a module: it loads, begins, tells of goals and
   });
   assert.deepEqual(live, [3, "readOnly"]);
 
-  // The lesson's player loads only after the page has started the cluster, and must not undo that.
-  const played = v.page.locator("#lesson[data-played]").waitFor({ state: "attached" });
-  await v.page.route(/\/lesson-\w+\.js$/, (route) => played.then(() => route.continue()));
+  // The lesson's player must not undo what the page does to the cluster.
   await v.page.locator("#lesson").evaluate(async (element: RaftPlayground) => {
     await element.load({ lesson: "election", step: "first" });
     // What its question asks for comes true, too.
@@ -300,7 +297,6 @@ test("the element out of view, as a module: it loads, begins, tells of goals and
     await element.play();
     await element.do({ do: "speed", x: 1 });
     element.scrollIntoView();
-    element.toggleAttribute("data-played", true);
   });
   await v.page.frameLocator("#lesson iframe").locator("body[data-exploring]").waitFor();
   await v.page.locator("#lesson[data-reached]").waitFor();

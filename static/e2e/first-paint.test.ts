@@ -30,8 +30,7 @@ for (const servers of [3, 5, 9]) {
   test(`none of ${servers} servers moves when the script takes over`, async ({ program, visit }) => {
     const { session } = await program.still({ servers });
     const before = await visit(`${program.url}/privacy`);
-    before.watch.expect(/Failed to load resource: net::ERR_FAILED/);
-    await before.page.route("**/app.js", async (route) => route.abort());
+    await before.page.route("**/app.js", async (route) => route.fulfill({ contentType: "text/javascript" }));
     await before.page.goto(session.url);
     const after = await visit(session.url);
     await after.paused();
@@ -51,17 +50,22 @@ for (const servers of [3, 5, 9]) {
   });
 }
 
-test("no server moves when the tour takes over on a phone", async ({ program, visit }) => {
+test("the first paint has the tour's first card, and no server moves when the script takes over on a phone", async ({
+  program,
+  visit,
+}) => {
   const viewport = { width: 390, height: 664 };
   const v = await visit(`${program.url}/privacy`, { viewport });
-  v.watch.expect(/Failed to load resource: net::ERR_FAILED/);
-  await v.page.route("**/app.js", async (route) => route.abort());
+  await v.page.route("**/app.js", async (route) => route.fulfill({ contentType: "text/javascript" }));
   await v.page.goto(program.url);
   const painted = await v.page.locator("#stage").boundingBox();
+  const cardText = async () => (await v.page.locator("pg-tour").innerText()).replace(/\s+/g, " ");
+  const text = await cardText();
   await v.page.unroute("**/app.js");
   await v.page.reload();
   await v.page.locator("pg-tour[data-on]").waitFor();
   assert.deepEqual(await v.page.locator("#stage").boundingBox(), painted);
+  assert.equal(await cardText(), text);
 });
 
 for (const viewport of sizes) {
@@ -92,8 +96,7 @@ for (const viewport of sizes) {
     const way = shiftOf(frames[0] ?? [], frames.at(-1) ?? []);
     assert.ok(step < 0.7 * way, `the ring moves ${step} of ${way} px in one frame`);
 
-    v.watch.expect(/Failed to load resource: net::ERR_FAILED/);
-    await page.route("**/app.js", async (route) => route.abort());
+    await page.route("**/app.js", async (route) => route.fulfill({ contentType: "text/javascript" }));
     await page.reload();
     const shift = shiftOf(end, await discs(page, ".first-paint circle:not(.rim)"));
     assert.ok(shift <= 2, `a reload moves the ring by ${shift} px`);
@@ -133,7 +136,7 @@ test("a reload leaves the servers of a partitioned cluster in their seats", asyn
       ["S2", "S4", "S5"],
     ],
   });
-  const { page, watch } = await visit(session.url);
+  const { page } = await visit(session.url);
   await page.locator("pg-ring .crack").waitFor({ state: "attached" });
   await page.addInitScript(() => {
     new MutationObserver(() => {
@@ -146,8 +149,7 @@ test("a reload leaves the servers of a partitioned cluster in their seats", asyn
   assert.equal(await page.locator("[data-unseated]").count(), 0);
   const live = await discs(page, "pg-ring .servers .disc");
 
-  watch.expect(/Failed to load resource: net::ERR_FAILED/);
-  await page.route("**/app.js", async (route) => route.abort());
+  await page.route("**/app.js", async (route) => route.fulfill({ contentType: "text/javascript" }));
   await page.reload();
   const shift = shiftOf(live, await discs(page, ".first-paint circle:not(.rim)"));
   assert.ok(shift <= 2, `a server moves by ${shift} px`);
@@ -157,11 +159,11 @@ for (const viewport of [
   { width: 1280, height: 720 },
   { width: 390, height: 664 },
 ]) {
-  test(`a step's ring is in its place before the table's script arrives: ${viewport.width} wide`, async (stage) => {
+  test(`a step's ring is in its place before the script arrives: ${viewport.width} wide`, async (stage) => {
     const { page } = await stage.visit(`${stage.program.url}/privacy`, { viewport, reducedMotion: "reduce" });
     for (const lesson of ["one-leader", "replication", "same-logs"]) {
       const { url } = await fetch(`${stage.program.url}/lessons/${lesson}`, { method: "POST" });
-      const held = new Promise<Route>((resolve) => void page.route("**/app.js", resolve, { times: 1 }));
+      const held = new Promise<Route>((resolve) => void page.route("**/player.js", resolve, { times: 1 }));
       await page.goto(url, { waitUntil: "commit" });
       await page.locator(".first-paint circle").first().waitFor();
       await page.waitForFunction(() => performance.getEntriesByName("first-contentful-paint").length > 0);

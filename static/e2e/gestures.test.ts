@@ -46,6 +46,7 @@ test("the hints lead from a server's toolbar to a partition by dragging, and to 
   await v.page.mouse.down();
   await v.page.mouse.move(to.x, to.y, { steps: 3 });
   assert.equal(await v.page.locator("pg-ring [data-aimed]").count(), 2, "the drag shows which servers it will cut off");
+  await v.act({ do: "speed", x: 0.001 });
   await v.page.mouse.up();
   await v.page.locator('pg-ring [data-area="S4 S5"]').waitFor();
   assert.equal(await v.page.getByRole("menu").isVisible(), false);
@@ -55,8 +56,8 @@ test("the hints lead from a server's toolbar to a partition by dragging, and to 
   await v.link("S1", "S5", '[data-cut="open"]').waitFor();
   await v.page.locator("pg-gestures [data-hint]").waitFor({ state: "detached" });
 
-  // A real pause falls between two events.
-  await v.act({ do: "seek", at: (await v.keyframe()).state.now + 1 });
+  await v.page.getByTestId("play").click();
+  await v.paused();
   await v.server(leader).click();
   await v.page.getByRole("menuitem", { name: `Write x = 1 to ${leader}` }).click();
   await hints(v, "paused");

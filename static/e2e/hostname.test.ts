@@ -403,7 +403,6 @@ async function beginClass(page: Page): Promise<void> {
     await page.locator("pg-player[data-spot] button.where").click();
     return page.getByRole("button", { name: words("ui.player.teach") }).click();
   }
-  await page.waitForFunction(() => customElements.get("pg-menu") !== undefined);
   await submit(page, "[data-teach]");
 }
 

@@ -118,8 +118,7 @@ test("the picture's words can be read, and a candidate's keep within it, whateve
 test("the page doesn't jump when its script takes over", async ({ program, visit }) => {
   const { session } = await program.still();
   const without = await visit(`${program.url}/privacy`);
-  without.watch.expect(/Failed to load resource: net::ERR_FAILED/);
-  await without.page.route("**/app.js", async (route) => route.abort());
+  await without.page.route("**/app.js", async (route) => route.fulfill({ contentType: "text/javascript" }));
   await without.page.goto(session.url);
   assert.equal(await without.page.locator("pg-ring text:visible").count(), 5, "the ring is there before the script");
   const moving = await visit(session.url);

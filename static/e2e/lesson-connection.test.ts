@@ -1,7 +1,6 @@
 // A lesson continues after its connection stalls or drops.
 
 import assert from "node:assert/strict";
-import { words } from "./support/catalogue";
 import { Learner, pressObviousButton, type SeenCard } from "./support/learner";
 import { Wire } from "./support/proxy";
 import { type Stage, suite } from "./support/suite";
@@ -130,12 +129,3 @@ for (const outage of outages) {
     }
   });
 }
-
-test("homework says so if the script for grading doesn't load", async (stage) => {
-  const { page, watch } = await stage.visit(stage.program.url + (await enroll(stage)));
-  watch.expect(/Failed to load resource/);
-  await page.route("**/graded-*.js", (route) => route.abort());
-  await page.locator("[data-lesson=two-leaders] :is(a, button)").click();
-  await page.locator("pg-notice", { hasText: words("ui.dialog.notLoaded") }).waitFor();
-  await page.close();
-});

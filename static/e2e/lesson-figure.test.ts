@@ -78,27 +78,21 @@ test("no card marks the conflict that a task asks for, but exploring does", asyn
   await marks.waitFor();
 });
 
-for (const [script, lesson, step] of [
-  ["figure-element-*", "members-change", "two-at-once"],
-  ["plot-element-*", "tuning", "spread"],
-  ["experiment", "tuning", "spread"],
-] as const) {
-  test(`if ${script}.js doesn't load, the page says so and shows the cluster`, async ({ program, visit }) => {
-    const { page, watch } = await visit(`${program.url}/tools`, phone);
-    watch.expect(/Failed to load resource/);
-    await page.route(`**/${script}.js`, (route) => route.abort());
-    const made = await fetch(`${program.url}/lessons/${lesson}`, {
-      method: "POST",
-      body: new URLSearchParams({ step }),
-    });
-    await page.goto(made.url);
-    const learner = new Learner(page);
-    await learner.settled();
-    await learner.next();
-    await page.locator("pg-notice", { hasText: words("ui.dialog.notLoaded") }).waitFor();
-    await page.locator("pg-ring").waitFor();
+test("if an experiment's script doesn't load, the page says so and shows the cluster", async ({ program, visit }) => {
+  const { page, watch } = await visit(`${program.url}/tools`, phone);
+  watch.expect(/Failed to load resource/);
+  await page.route("**/experiment.js*", (route) => route.abort());
+  const made = await fetch(`${program.url}/lessons/tuning`, {
+    method: "POST",
+    body: new URLSearchParams({ step: "spread" }),
   });
-}
+  await page.goto(made.url);
+  const learner = new Learner(page);
+  await learner.settled();
+  await learner.next();
+  await page.locator("pg-notice", { hasText: words("ui.dialog.notLoaded") }).waitFor();
+  await page.locator("pg-ring").waitFor();
+});
 
 test("a student sees the teacher's figure in their own language", async ({ program, visit }) => {
   const post = async (path: string, body: object): Promise<Record<string, string>> =>

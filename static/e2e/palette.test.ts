@@ -46,19 +46,19 @@ test("a dialog can be opened again the moment it is closed", async ({ still }) =
   await v.dialog.getByRole("option").first().waitFor();
 });
 
-test("what is typed before the palette's script has come does nothing to the cluster", async ({ still }) => {
+test("what is typed before a dialog's script has come does nothing to the cluster", async ({ still }) => {
   const v = await still();
   let come = (): void => {};
   const wait = new Promise<void>((resolve) => (come = resolve));
-  await v.page.route("**/deferred-*.js", async (route) => {
+  await v.page.route("**/panels.js", async (route) => {
     await wait;
     await route.continue();
   });
-  await v.page.reload();
+  await v.page.reload({ waitUntil: "domcontentloaded" });
   await v.connection("open");
-  await v.press("Control+k", "k", "e");
+  await v.press("w", "k", "e");
   come();
-  await v.dialog.getByRole("option").first().waitFor();
+  await v.dialog.waitFor();
   assert.deepEqual(v.stream.sent.filter((command) => command.do !== "pause"), []);
 });
 

@@ -73,7 +73,9 @@ for (const [name, options, lang] of [
       headline(v, words(`ui.headline.${kind}`, holes, lang)).waitFor();
     const places = async (): Promise<string> => {
       await v.drawn();
-      const parts = await v.page.locator("#stage, pg-next :is(button, a):visible").all();
+      // A phone's third place is the suggestion's.
+      const moves = name === "phone" ? "[data-step=write], [data-step=crash], .more" : ".press:not(.suggestion)";
+      const parts = await v.page.locator(`#stage, pg-next :is(${moves})`).all();
       const boxes = await Promise.all(parts.map((part) => part.boundingBox()));
       assert.ok(boxes.every((box) => box !== null && box.height >= 44));
       return JSON.stringify(boxes);
@@ -148,19 +150,13 @@ test("the card's question is answered in the card, and Play returns to what is h
   assert.equal(await v.page.locator("pg-ring [data-cause]").count(), 0);
 });
 
-test("a panel loads when it is opened, and is remembered and shared", async ({ still, visit }) => {
+test("an open panel is remembered and shared", async ({ still, visit }) => {
   const v = await still();
-  const isLoaded = async (name: string): Promise<boolean> =>
-    v.page.evaluate((element) => customElements.get(element) !== undefined, name);
-  for (const element of ["pg-logs", "pg-spacetime", "pg-events", "pg-inspector", "pg-figure"]) {
-    assert.equal(await isLoaded(element), false, element);
-  }
   await v.elect();
   await v.open("timeline");
   await v.open("state");
   await v.open("events");
   await v.page.locator("pg-inspector", { hasText: "currentTerm" }).waitFor();
-  assert.equal(await isLoaded("pg-figure"), false);
   await v.page.locator('[data-closes="state"]').click();
   assert.match(v.page.url(), /\?panels=timeline,events$/);
   await v.page.goto(v.page.url().split("?")[0] ?? "");
@@ -203,7 +199,7 @@ test("on a phone a panel is a sheet that leaves the cluster and the moves in vie
   await v.page.locator("pg-narration .point").waitFor();
 });
 
-test("a phone has a short card with two moves and a menu, and one bar with a tray", async ({ still }) => {
+test("a phone has a short card with three moves and a menu, and one bar with a tray", async ({ still }) => {
   const v = await still(phone);
   await v.elect();
   await v.page.locator("pg-narration .point").waitFor();
@@ -214,7 +210,7 @@ test("a phone has a short card with two moves and a menu, and one bar with a tra
       card && bar && card.height <= 176 && bar.height <= 46 && bar.width === width,
       JSON.stringify([card, bar]),
     );
-    assert.equal(await v.page.locator("pg-next .press:visible").count(), 3);
+    assert.equal(await v.page.locator("pg-next .press:visible").count(), 4);
   }
   const speed = v.page.getByRole("combobox", { name: words("ui.speed") });
   assert.equal(await speed.isVisible(), false);
@@ -244,9 +240,9 @@ test("with every panel open, a large screen has room for the events and a server
   await noViolations(v.page, "with every panel");
 });
 
-test("a stall says what is missing, and the repair resumes the clock", async ({ still }) => {
-  const v = await still(phone);
-  await v.elect();
+test("a stall says what is missing, and the repair resumes the clock", async ({ led }) => {
+  const v = await led(phone);
+  await v.act({ do: "pause" });
   for (const server of ["S1", "S2", "S3"]) await v.act({ do: "crash", server });
   await v.page.locator("pg-narration .point", { hasText: "only 2 of 5 voters" }).waitFor();
   await step(v, "repair").and(v.page.locator(".main")).tap();
@@ -357,6 +353,7 @@ const outcomes = {
 test("More actions offers six experiments that run, and then all actions", async ({ still }) => {
   const v = await still();
   const { now } = await v.elect();
+  await v.page.reload(); // forgets the test's pause
   for (const [name, [kind, count]] of Object.entries(outcomes)) {
     await v.act({ do: "step" }); // so that going back to `now` undoes the experiment
     const known = v.stream.events.length;

@@ -53,7 +53,7 @@ test("the playground reloads after an upgrade, but not in the middle of a form",
   await v.connection("open");
   await v.press("ControlOrMeta+k");
   await v.dialog.locator("input").fill("crash");
-  await v.page.waitForFunction(() => customElements.get("pg-why") !== undefined); // the palette loads this script
+  await v.loaded();
   front.upgrade();
   assert.equal(await probe(v.page), 404);
   assert.equal(await v.dialog.locator("input").inputValue(), "crash");
@@ -181,7 +181,7 @@ test("Build keeps its code, and the debugger and the grader their files", async 
     .first()
     .setInputFiles({ name: "ann.js", mimeType: "text/javascript", buffer: Buffer.from("@") });
   await build.page.evaluate('import("/static/old/on-demand.js").catch(() => {})');
-  await trace.press("ControlOrMeta+k"); // the palette loads more scripts
+  await trace.page.evaluate('import("/static/old/on-demand.js").catch(() => {})');
   for (const { page } of [build, trace, grader]) await upgraded(page);
   await build.page.locator(".cm-content", { hasText: "// my work" }).waitFor();
   await trace.page.locator('[data-trace="open"] pg-trace', { hasText: "voteTwice.ndjson" }).waitFor();

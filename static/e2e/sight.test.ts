@@ -13,7 +13,6 @@ for (const colorScheme of ["light", "dark"] as const) {
   test(`with forced colours roles, choices, cuts and entries can still be told apart (${colorScheme})`, async ({ still }) => {
     const v = await still({ colorScheme, forcedColors: "active" });
     const { server } = await v.elect();
-    await v.page.locator('link[href$="deferred.css"]').waitFor({ state: "attached" });
     await v.act({ do: "cut", from: "S1", to: "S2", both: true });
     await v.act({ do: "write", key: "x", value: "1" });
     await v.runTo("an entry that not all know to be committed", ({ servers }) => servers.some(({ commitIndex }) => commitIndex > 0));

@@ -374,9 +374,6 @@ test("with a broken connection the page says that it can't know, and asks again"
   try {
     const v = await still({}, { through: wire });
     v.watch.expect(...BROKEN_LINE);
-    await v.press("Control+k");
-    await v.leave();
-    await v.page.waitForFunction(() => customElements.get("pg-why") !== undefined);
     wire.cut();
     await v.connection("lost");
     await v.press("Control+k");

@@ -3,6 +3,7 @@
 import { copy } from "./browser/clipboard";
 import { codeWithMoreWork, forgetLink, rememberLink, storedLinks } from "./lesson/enrollments";
 import { forgetSteps } from "./run/backup";
+import { fetch } from "./wire/fetch";
 
 function rememberLinks(): void {
   for (const { dataset } of document.querySelectorAll<HTMLElement>("[data-remember]")) {

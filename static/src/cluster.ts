@@ -4,6 +4,7 @@
 import { teller } from "./replicas/changes";
 import type { Replica, State } from "./replicas/state";
 import { type Messages, translator } from "./words/i18n";
+import { fetch } from "./wire/fetch";
 
 /** The pause between an answer and the next question. */
 const pauseMs = 1_000;

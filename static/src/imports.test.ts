@@ -1,5 +1,4 @@
-// How the files of this folder may import each other: never in a circle, and from a folder only what stands before it here. What
-// is fetched later is imported by main.ts alone, and given to the page.
+// How the files of this folder may import each other: never in a circle, and from a folder only what stands before it here.
 
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -27,7 +26,7 @@ const folders = [
   "page", // the page at work: it hears the server and the views, and draws
   "exported-figure", // plays the run that an exported figure holds, without a server
   "build", // Build your own Raft: the editor, and the simulator that checks a learner's code
-  "bundles", // what is fetched after the first picture, a file for each script
+  "bundles", // the scripts of the pages that show a cluster
   ".", // the scripts that pages load: see bundle.ts
 ];
 

@@ -3,12 +3,10 @@
 // pages can be read, and each lesson begins from there.
 
 import { recall } from "./browser/storage";
-import { clusterOf } from "./lesson/clusters";
-import { standingIn } from "./lesson/course-map";
 import { enrollments, refreshEnrollments } from "./lesson/enrollments";
+import { openLesson, openLinkedLessons } from "./lesson/opening";
 import { readProgress, told } from "./lesson/progress";
 import { localCode, syncAll } from "./lesson/saved";
-import { backupOf, ownSession } from "./run/backup";
 import { listAssignments, startInAssignment } from "./views/assignment-links";
 import { newLesson, showProgress } from "./views/course-map";
 import { printHandout } from "./views/handout";
@@ -24,38 +22,18 @@ function show(): void {
   listAssignments();
 }
 
-/** begin starts the lesson of this page for whoever has come to take it, and looks at it: not where somebody goes back, or a browser only
- *  loads it in advance. One that was begun goes on where it was left. */
+/** begin opens this page's lesson once someone looks at it, if the head's script has decided so. */
 function begin(): void {
-  const form = document.querySelector<HTMLFormElement>("form[data-begins]");
-  const [visit] = performance.getEntriesByType("navigation");
-  if (form === null || location.hash !== "" || (visit instanceof PerformanceNavigationTiming && visit.type === "back_forward")) return;
+  if (!document.documentElement.hasAttribute("data-opening")) return;
   if (document.visibilityState === "visible") {
     const { lesson = "", tasks = "" } = document.querySelector<HTMLElement>("main[data-lesson]")?.dataset ?? {};
-    const add = (name: string, value: string): void => form.append(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
-    // A link such as /lessons/election?step=majority opens that step, wherever the learner left off.
-    const linked = new URLSearchParams(location.search).get("step") ?? "";
-    const hasStep = (id: string): boolean => tasks.split(" ").some((task) => task.startsWith(`${id}:`));
-    const isLinked = hasStep(linked);
-    if (isLinked) add("step", linked);
-    // The server knows where a student continues an assignment.
-    if (startInAssignment(lesson) || isLinked) return form.submit();
-    const begun = clusterOf(lesson);
-    if (begun !== undefined) {
-      form.action = begun;
-      add("lesson", lesson);
-    }
-    // If the lesson's cluster is gone, a new one starts at the same step, or else at the first step that isn't done.
-    const { done, next } = standingIn(readProgress(recall("pg-lessons")), { name: lesson, tasks });
-    const left = backupOf(ownSession(begun ?? ""))?.step?.step;
-    if (left !== undefined && hasStep(left)) add("step", left);
-    else if (done > 0 && next !== undefined) add("step", next);
-    form.submit();
+    openLesson({ name: lesson, tasks }, new URLSearchParams(location.search).get("step") ?? "");
   } else document.addEventListener("visibilitychange", begin, { once: true });
 }
 
 show();
 linkToParagraphs();
+openLinkedLessons();
 // The learner may have made progress on another device.
 if (document.querySelector(".to-saved") !== null && localCode() !== undefined) void syncAll().then(show);
 const savedPage = document.querySelector<HTMLElement>("body.saved main");

@@ -3,15 +3,17 @@
 
 import { reloadAfterUpgrade } from "./browser/upgrade";
 import { followTheme } from "./embed/page-theme";
+import { fetch } from "./wire/fetch";
 
 const root = document.documentElement;
 const { player, source } = document.currentScript?.dataset ?? {};
 
 const showStills = (): void => root.removeAttribute("data-script");
 
-function run(script: Partial<HTMLScriptElement>, recording: Promise<unknown>): void {
+function run(script: Partial<HTMLScriptElement>, recording: Promise<unknown>, retries = 1): void {
+  const onerror = (): void => (retries > 0 ? run(script, recording, retries - 1) : showStills());
   recording.catch(showStills);
-  document.head.append(Object.assign(document.createElement("script"), script, { recording, onerror: showStills }));
+  document.head.append(Object.assign(document.createElement("script"), script, { recording, onerror }));
 }
 
 function downloadInView(src: string, url: string): void {
@@ -19,7 +21,9 @@ function downloadInView(src: string, url: string): void {
   const observer = new IntersectionObserver((entries) => {
     if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
     observer.disconnect();
-    const recording = fetch(url).then((response) => (response.ok ? response.json() : Promise.reject(response.status)));
+    const recording = fetch(url)
+      .catch(() => fetch(url))
+      .then((response) => (response.ok ? response.json() : Promise.reject(response.status)));
     run({ src }, recording);
     // If a deck opens at this slide, reveal.js announces it before the frame has loaded. This asks it to do so again.
     if (!root.hasAttribute("data-slide")) parent.postMessage('{"method":"startEmbeddedContent"}', "*");

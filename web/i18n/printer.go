@@ -63,6 +63,21 @@ func (p *Printer) MessagesWith(groups ...string) (json.RawMessage, error) {
 	}))
 }
 
+// ExtraMessages returns what a page needs besides the Messages of its language: these groups, and the texts of the printer's
+// algorithm.
+func (p *Printer) ExtraMessages(groups ...string) map[string]any {
+	usual := For(p.lang)
+	if p == usual && len(groups) == 0 {
+		return map[string]any{}
+	}
+	return p.texts.where(func(key string) bool {
+		if onlyAsked(key) {
+			return slices.ContainsFunc(groups, func(group string) bool { return strings.HasPrefix(key, group) })
+		}
+		return onlyInPaxos(key) || p.texts[key] != usual.texts[key]
+	})
+}
+
 // MessagesOf returns the entries of one group, such as "ui.cluster.", for a page that needs no others.
 func (p *Printer) MessagesOf(group string) map[string]any {
 	return p.texts.where(func(key string) bool { return strings.HasPrefix(key, group) })

@@ -23,8 +23,5 @@ func BuildPage(p *i18n.Printer) (templ.Component, error) { return buildOrCheck(p
 func BuildCheckPage(p *i18n.Printer) (templ.Component, error) { return buildOrCheck(p, true) }
 
 func buildOrCheck(p *i18n.Printer, forClass bool) (templ.Component, error) {
-	data := PageData{Printer: p, Control: true}.boot()
-	var err error
-	data.Messages, err = p.MessagesWith("build.", "lab.rule.")
-	return buildPage(p, data, forClass), err
+	return buildPage(p, PageData{Printer: p, Control: true}.boot("build.", "lab.rule."), forClass), nil
 }

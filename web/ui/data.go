@@ -54,9 +54,8 @@ type PageData struct {
 	// Keyframe is the session's current keyframe, as sent over the WebSocket.
 	Keyframe json.RawMessage
 
-	algorithm  sim.Algorithm   // that of the keyframe
-	otherTexts map[string]any  // those of the other algorithm, if the page shows both
-	messages   json.RawMessage // the script's texts, if it needs more than usual
+	algorithm  sim.Algorithm  // that of the keyframe
+	otherTexts map[string]any // those of the other algorithm, if the page shows both
 }
 
 // ofClass reports whether the page belongs to a class, for the teacher or for a student.
@@ -161,7 +160,7 @@ type boot struct {
 	Lang     string          `json:"lang"`
 	HTMLLang string          `json:"htmlLang"`
 	Version  string          `json:"version"`
-	Messages json.RawMessage `json:"messages"`
+	Messages map[string]any  `json:"messages"` // those that the cached script lacks
 	Keyframe json.RawMessage `json:"keyframe"`
 	// Sections maps the algorithm's rules to the sections of its paper, which are the same in every language.
 	Sections map[string]string `json:"sections"`
@@ -173,17 +172,15 @@ type boot struct {
 	Beside map[string]any `json:"beside,omitempty"`
 }
 
-func (d PageData) boot() boot {
-	if d.messages == nil {
-		d.messages = d.Printer.Messages()
-	}
+// boot includes the messages of these groups.
+func (d PageData) boot(groups ...string) boot {
 	return boot{
 		Stream:   d.Stream,
 		Control:  d.Control,
 		Lang:     d.Printer.Lang(),
 		HTMLLang: d.Printer.HTMLLang(),
 		Version:  d.Version,
-		Messages: d.messages,
+		Messages: d.Printer.ExtraMessages(groups...),
 		Keyframe: d.Keyframe,
 		Sections: sectionsOf(d.algorithm),
 
@@ -211,9 +208,12 @@ func sectionsOf(a sim.Algorithm) map[string]string {
 
 func (d PageData) picture() (picture, error) {
 	var frame struct {
-		State  picture `json:"state"`
-		Pace   bool    `json:"pace"`
-		Lesson struct {
+		State   picture `json:"state"`
+		Epoch   string  `json:"epoch"`
+		Seq     uint64  `json:"seq"`
+		Playing bool    `json:"playing"`
+		Pace    bool    `json:"pace"`
+		Lesson  struct {
 			Step string `json:"step"`
 		} `json:"lesson"`
 	}
@@ -221,5 +221,6 @@ func (d PageData) picture() (picture, error) {
 		return picture{}, fmt.Errorf("keyframe of the page: %w", err)
 	}
 	frame.State.lessonStep, frame.State.paced = frame.Lesson.Step, frame.Pace
+	frame.State.epoch, frame.State.seq, frame.State.playing = frame.Epoch, frame.Seq, frame.Playing
 	return frame.State, nil
 }

@@ -22,9 +22,6 @@ func Page(d PageData) templ.Component {
 		}
 		d.Printer, d.algorithm = d.Printer.Of(now.Algorithm), now.Algorithm
 		if d.Lesson != nil {
-			if d.messages, err = d.Printer.MessagesWith("ui.player.", "command."); err != nil {
-				return err
-			}
 			return playerPage(d, now).Render(ctx, w)
 		}
 		if d.Beside {

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"raftplayground/raft"
 	"raftplayground/raft/sim"
-	"raftplayground/static"
 	"raftplayground/web/i18n"
 )
 
@@ -17,8 +17,13 @@ type picture struct {
 	Cuts    [][2]string `json:"cuts"`
 	Broken  []string    `json:"broken"` // the rules that are turned off
 
-	Algorithm sim.Algorithm `json:"algorithm"`
+	Algorithm       sim.Algorithm                       `json:"algorithm"`
+	Options         struct{ PreVote, CheckQuorum bool } `json:"options"`
+	ElectionTimeout [2]raft.Micros                      `json:"electionTimeout"`
 
+	epoch      string
+	seq        uint64
+	playing    bool
 	lessonStep string // the current step of the lesson; empty if the session has none
 	paced      bool   // the speed is Auto, as it is unless a script created the cluster
 }
@@ -54,16 +59,9 @@ func (p picture) isCut(from, to int) bool {
 	return len(p.Cuts) > 0 && slices.Contains(p.Cuts, [2]string{p.Servers[from].Server, p.Servers[to].Server})
 }
 
-// partitionScript names the bundle of static/src/bundles/split.ts, if a link is cut.
-func (p picture) partitionScript() string {
-	if len(p.Cuts) > 0 {
-		for name := range static.Describe().Imports {
-			if strings.HasPrefix(name, "split-") {
-				return name
-			}
-		}
-	}
-	return ""
+// isUntouched reports whether there has been no election and no fault.
+func (p picture) isUntouched() bool {
+	return len(p.Cuts) == 0 && !slices.ContainsFunc(p.Servers, func(s server) bool { return s.CurrentTerm > 0 || s.Role != "follower" || s.Status != "up" })
 }
 
 // cuts lists the cut links: "S1 – S2" in both directions, "S1 → S2" in one.

@@ -35,7 +35,7 @@ func RecordingBoot(p *i18n.Printer, a sim.Algorithm) (json.RawMessage, error) {
 	if err != nil {
 		return nil, err
 	}
-	var texts map[string]json.RawMessage
+	var texts map[string]any
 	if err := json.Unmarshal(raw, &texts); err != nil {
 		return nil, err
 	}
@@ -44,13 +44,12 @@ func RecordingBoot(p *i18n.Printer, a sim.Algorithm) (json.RawMessage, error) {
 	for _, match := range labelGroup.FindAllString(script, -1) {
 		used[match] = true
 	}
-	maps.DeleteFunc(texts, func(key string, _ json.RawMessage) bool {
+	maps.DeleteFunc(texts, func(key string, _ any) bool {
 		return strings.HasPrefix(key, "ui.") && !used[labelGroup.FindString(key)]
 	})
-	if d.messages, err = json.Marshal(texts); err != nil {
-		return nil, err
-	}
-	return json.Marshal(d.boot())
+	data := d.boot()
+	data.Messages = texts
+	return json.Marshal(data)
 }
 
 var labelGroup = regexp.MustCompile(`ui\.\w+`)

@@ -21,21 +21,16 @@ type TraceData struct {
 
 // TracePage returns the page on which the visitor's browser shows what another implementation of Raft did.
 func TracePage(d TraceData) (templ.Component, error) {
-	data, err := d.boot(nil)
-	return tracePage(d, data), err
+	return tracePage(d, d.boot(nil)), nil
 }
 
 // TraceLessonPage returns the page of a lesson about a recorded run. way links to the visitor's class; nil: none.
 func TraceLessonPage(d TraceData, l LessonData, way *ClassWay) (templ.Component, error) {
-	data, err := d.boot(&l)
-	return traceLesson(d, l, way, data), err
+	return traceLesson(d, l, way, d.boot(&l)), nil
 }
 
-func (d TraceData) boot(l *LessonData) (boot, error) {
-	data := PageData{Printer: d.Printer, Version: d.Version, Control: true, Lesson: l}.boot()
-	var err error
-	data.Messages, err = d.Printer.MessagesWith("ui.player.", "ui.trace.", "trace.", "mistake.")
-	return data, err
+func (d TraceData) boot(l *LessonData) boot {
+	return PageData{Printer: d.Printer, Version: d.Version, Control: true, Lesson: l}.boot("ui.player.", "ui.trace.", "trace.", "mistake.")
 }
 
 // attributes tell the script what to open.

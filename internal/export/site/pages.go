@@ -63,7 +63,7 @@ var (
 	// absoluteMetadata is for link previews and search engines, which accept no relative URLs.
 	absoluteMetadata = regexp.MustCompile(`<(?:link|meta) [^>]*site\.invalid[^>]*>`)
 	// sessionParts connect a page to its session: the scripts, and the image for browsers without them.
-	sessionParts = regexp.MustCompile(`(?s)<script (?:id="boot"|type="module")[^>]*>.*?</script>|<img src="[^"]*/stage\.svg[^>]*>`)
+	sessionParts = regexp.MustCompile(`(?s)<script (?:id="boot"|type="module")[^>]*>.*?</script>|<meta name="stream"[^>]*>|<img src="[^"]*/stage\.svg[^>]*>`)
 )
 
 // standalone returns the page as a file that works under any path, and that runs the loader before any other script.

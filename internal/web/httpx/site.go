@@ -46,8 +46,15 @@ func (s *Site) BaseURL(r *http.Request) string {
 
 // Redirect sends the browser to one of the playground's paths. The target depends on the visitor, so the redirect is
 // never cached. It always returns nil, so that a Handler can end with it.
+//
+// A script can't read a redirect's target without downloading it, so it can ask for the Location header alone.
 func (s *Site) Redirect(w http.ResponseWriter, r *http.Request, path string) error {
 	w.Header().Set("Cache-Control", "no-store")
+	if r.Header.Get("Playground-Redirect") == "manual" {
+		w.Header().Set("Location", s.Path(path))
+		w.WriteHeader(http.StatusNoContent)
+		return nil
+	}
 	http.Redirect(w, r, s.Path(path), http.StatusSeeOther)
 	return nil
 }

@@ -9,6 +9,7 @@ import type { CDPSession, Page } from "playwright-core";
 import { launch } from "../support/chromium";
 import { Playground, type Session } from "../support/playground";
 import { timeBuild, timeClass } from "./build";
+import { timeDistantVisits } from "./distant";
 import { timeLesson } from "./lesson";
 import { openLongTrace } from "./trace";
 
@@ -62,39 +63,9 @@ async function lesson(): Promise<void> {
   console.log(`to the next step, ${steps.length} times, wall clock: ${spread(steps)}`);
 }
 
-/** first is a first visit on a line of 1.6 Mbit/s, 150 ms away: when its first picture is painted, when it moves, and what came over the line. */
 async function first(): Promise<void> {
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
-  const page = await context.newPage();
-  const line = await context.newCDPSession(page);
-  await line.send("Network.enable");
-  await line.send("Network.emulateNetworkConditions", { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 });
-  const came: { readonly at: number; readonly bytes: number }[] = [];
-  const begun = performance.now();
-  const note = (bytes: number): void => void came.push({ at: performance.now() - begun, bytes });
-  line.on("Network.responseReceived", ({ response }) => note(response.encodedDataLength));
-  line.on("Network.dataReceived", ({ encodedDataLength }) => note(encodedDataLength));
-  await page.goto(program.url, { waitUntil: "commit" });
-  const found = performance.now() - begun;
-  const painted = await page.evaluate(
-    async () =>
-      new Promise<number>((resolve) => {
-        new PerformanceObserver((list) => {
-          const paint = list.getEntriesByName("first-contentful-paint")[0];
-          if (paint !== undefined && document.querySelector("pg-ring circle") !== null) resolve(paint.startTime);
-        }).observe({ type: "paint", buffered: true });
-      }),
-  );
-  // The page's own clock starts with its navigation, as does ours but for the way through the driver.
-  await page.waitForFunction(() => {
-    const now = Number(document.querySelector<HTMLElement>("pg-transport")?.dataset["now"] ?? 0);
-    const from = ((window as unknown as { from?: number }).from ??= now);
-    return now > from && document.documentElement.dataset["connection"] === "open";
-  });
-  const moves = performance.now() - begun;
-  const until = (ms: number): string => `${(came.filter(({ at }) => at <= ms).reduce((sum, { bytes }) => sum + bytes, 0) / 1000).toFixed(0)} KB`;
-  console.log(`a first visit at 1.6 Mbit/s and 150 ms: answered after ${found.toFixed(0)} ms, a ring after ${painted.toFixed(0)} ms (${until(painted)}), moving after ${moves.toFixed(0)} ms (${until(moves)})`);
-  await context.close();
+  const quick = await launch({ compiles: true });
+  await timeDistantVisits(quick, program.url).finally(() => quick.close());
 }
 
 /** crowd is a busy moment: many messages, long logs, nine servers, played slowly enough to be watched. */

@@ -100,12 +100,12 @@ const SIGN = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 4 4"><path d=
 
 /** asPage makes of a session's page what the server writes for a class: see page.templ. */
 function asPage(page: string, session: string, path: string): string {
-  const files = /\/static\/\w+\//.exec(page)?.[0] ?? "";
   return page
     .replaceAll(`${session}/stream`, `${path}/stream`)
     .replace('<body class="', '<body class="class ')
+    .replace(/<meta name="stream"[^>]*>/, "")
     .replace("<head>", `<head><script src="${BETWEEN}"></script>`)
-    .replace("<main", `<link rel="stylesheet" href="${files}class.css"><pg-class></pg-class><main`);
+    .replace("<main", "<pg-class></pg-class><main");
 }
 
 /** between runs in the page before its script: what is said to the class does not go to the session, and what the class

@@ -14,7 +14,7 @@ export async function age(context: BrowserContext): Promise<void> {
     const response = await route.fetch();
     const sheet = await response.text();
     if (!read.has(sheet)) read.set(sheet, older(sheet));
-    const first = route.request().url().endsWith("/app.css") ? PLAIN : "";
+    const first = /\/(app|playground|player|trace|build)\.css$/.test(route.request().url()) ? PLAIN : "";
     await route.fulfill({ response, body: `${first}${read.get(sheet)}` });
   });
 }

@@ -100,12 +100,9 @@ export class Visit {
     return this.leader(aboveTerm);
   }
 
-  /** Waits for the scripts of the menus and of the open panels, which load after the first picture. */
+  /** Waits for the panels and dialogs, which load when the page is idle. */
   async loaded(): Promise<void> {
-    await this.page.waitForFunction(() => {
-      const missing = [...document.querySelectorAll(".panel > :not(:defined)")].some((part) => part.getClientRects().length > 0);
-      return customElements.get("pg-menu") !== undefined && !missing;
-    });
+    await this.page.waitForFunction(() => customElements.get("pg-logs") !== undefined);
   }
 
   /** open opens a panel, unless it is open. In a narrow window, it takes the place of the open one. */

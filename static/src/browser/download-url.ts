@@ -1,5 +1,6 @@
 // Downloads a file with fetch. A plain download link gives the page no way to explain why the server refused.
 
+import { fetch } from "../wire/fetch";
 import { type Download, failureOf, saveBlob } from "./download";
 
 /** Downloads a URL. Without a name, the file gets the one that the server suggests. */

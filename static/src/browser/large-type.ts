@@ -24,11 +24,11 @@ export function showKept(): void {
 
 /** The style lies beside the page's own. */
 function fetchStyle(): void {
-  const own = document.querySelector<HTMLLinkElement>('link[href$="/app.css"]');
+  const own = document.querySelector<HTMLLinkElement>('link[rel=stylesheet]');
   if (own === null || document.querySelector("#large") !== null) return;
   const link = document.createElement("link");
   link.id = "large";
   link.rel = "stylesheet";
-  link.href = own.href.replace(/app\.css$/, "large.css");
+  link.href = own.href.replace(/[^/]+$/, "large.css");
   document.head.append(link);
 }

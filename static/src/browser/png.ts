@@ -2,6 +2,7 @@
 
 import { failureOf, saveBlob } from "./download";
 import type { Download } from "./download";
+import { fetch } from "../wire/fetch";
 
 const scale = 2;
 

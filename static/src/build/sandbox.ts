@@ -2,6 +2,7 @@
 // storage, and its Content-Security-Policy, which the worker inherits, keeps it from the network. Neither needs a
 // response header, so this also holds on a static host. The frame's document is in web/ui/build.go.
 
+import { fetch } from "../wire/fetch";
 import type { Answer, Request } from "./engine/service";
 
 /** The worker normally reports every few hundredths of a second. Loops are stopped by counting, but built-ins can be slow. */

@@ -1,8 +1,8 @@
 // The page on which a teacher grades the files from Build your own Raft.
 
-import { Grading } from "../build/class/grading";
-import { open as openBuild } from "./build";
+import "../page/shared";
 
-export function open(begin: Parameters<typeof openBuild>[0]): void {
-  openBuild(begin, Grading);
-}
+import { Grading } from "../build/class/grading";
+import { openBuild } from "../build/page";
+
+await openBuild(Grading);

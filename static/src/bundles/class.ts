@@ -1,8 +1,8 @@
 // A page of a class: its bar, its question, the teacher's dialogs. A file of its own, fetched when a class is told of.
 
-import { here } from "../wire/address";
-import "./deferred"; // all that is there already stays in its files: see static/bundle.ts
+import "../page/shared";
 
+import { here } from "../wire/address";
 import { keepWithin } from "../class/course-links";
 import { keepWay, remember } from "../class/identity";
 import { ClassBar } from "../views/class/bar";

@@ -1,22 +1,24 @@
 // The page for traces: a file is chosen, dropped or pasted, read in a worker, and shown as any run.
 
-import "./deferred"; // all that is there already stays in its files: see static/bundle.ts
+import "../page/shared";
 
+import { pageData } from "../page/boot";
 import { droppedFiles } from "../page/folders";
 import { handOver, takeDrops } from "../page/drops";
 import { handedOver, keepFiles } from "../page/handover";
-import type { Loaders } from "../page/lazy-scripts";
+import { prepare, start } from "../page/start";
 import { CompressedError, filesIn, namesOf, ServerLogs } from "../page/server-logs";
 import { TraceLine } from "../page/trace-line";
 import { heard } from "../trace/source";
 import type { Source } from "../trace/source";
 import { firsts } from "../trace/verdict";
-import type { TracePlayer } from "../views/lesson/trace-player";
+import { TracePlayer } from "../views/lesson/trace-player";
 import { TraceBar } from "../views/trace/bar";
 import { listOf } from "../views/trace/found";
 import { TraceOutput } from "../views/trace/output";
 import { address } from "../wire/address";
 import type { Messages } from "../words/i18n";
+import { fetch } from "../wire/fetch";
 
 /** What a program that runs can be told: see attach/command.go. */
 const liveCommands = ["crash", "restart", "freeze", "thaw", "cut", "heal", "partition", "healAll", "network", "write", "cas", "read", "workload"];
@@ -24,11 +26,11 @@ const liveCommands = ["crash", "restart", "freeze", "thaw", "cut", "heal", "part
 /** What no trace shows: disks, and who belongs to the cluster. */
 const unseen = ["diskSurvives", "configurationSafety"];
 
-/** open makes the page ready for a trace; begin is called with what the page begins with, once there is one. */
-export function open(begin: (more: Partial<Loaders>, boot: object) => void): void {
+/** open makes the page ready for a trace. */
+function open(): void {
   const form = document.querySelector<HTMLFormElement>("#trace-open");
   const said = form?.querySelector<HTMLElement>('[role="status"]');
-  const boot = JSON.parse(document.getElementById("boot")?.textContent ?? "{}") as { readonly messages: Messages; readonly properties: readonly string[] };
+  const boot = pageData();
   if (form === null || said == null) return;
   const { worker = "", source, live } = form.dataset;
   customElements.define("pg-trace", TraceBar);
@@ -46,7 +48,7 @@ export function open(begin: (more: Partial<Loaders>, boot: object) => void): voi
     begin: (keyframe) => {
       begun = true;
       document.documentElement.dataset["trace"] = "open";
-      begin({ line: line.open }, { ...boot, messages: ofTraces(boot.messages), properties: boot.properties.filter((property) => !unseen.includes(property)), only: live === undefined ? [] : liveCommands, keyframe: JSON.parse(keyframe) as unknown });
+      start({ ...boot, messages: ofTraces(boot.messages), properties: boot.properties.filter((property) => !unseen.includes(property)), only: live === undefined ? [] : liveCommands, keyframe: JSON.parse(keyframe) as unknown }, line.open);
     },
     summary: (summary) => {
       bar.tell(logs.replayed(summary));
@@ -154,8 +156,9 @@ function ofTraces(messages: Messages): Messages {
 }
 
 /** openLesson opens the trace that a lesson is about. What is found in it goes to the guide, which tells it in the end. */
-export function openLesson(guide: HTMLElement, begin: (more: Partial<Loaders>, boot: object) => void): void {
-  const boot = JSON.parse(document.getElementById("boot")?.textContent ?? "{}") as { readonly messages: Messages };
+function openLesson(guide: TracePlayer): void {
+  customElements.define("pg-player", TracePlayer);
+  const boot = pageData();
   const { worker = "", source = "" } = guide.dataset;
   const fail = (): void => {
     const said = document.createElement("p");
@@ -167,10 +170,10 @@ export function openLesson(guide: HTMLElement, begin: (more: Partial<Loaders>, b
   const line = new TraceLine(worker, {
     begin: (keyframe) => {
       document.documentElement.dataset["trace"] = "open";
-      begin({ line: line.open }, { ...boot, messages: ofTraces(boot.messages), properties: [], only: [], keyframe: JSON.parse(keyframe) as unknown });
+      start({ ...boot, messages: ofTraces(boot.messages), properties: [], only: [], keyframe: JSON.parse(keyframe) as unknown }, line.open);
     },
     summary: ({ done, found, extent }) => {
-      if (done) void customElements.whenDefined("pg-player").then(() => (guide as TracePlayer).tell((words, go) => listOf(firsts(found), words, go), extent));
+      if (done) guide.tell((words, go) => listOf(firsts(found), words, go), extent);
     },
     nothing: fail,
   });
@@ -194,3 +197,8 @@ function socketTo(path: string): Source {
     close: () => socket?.close(),
   };
 }
+
+await prepare();
+const guide = document.querySelector<TracePlayer>("pg-player");
+if (guide === null) open();
+else openLesson(guide);

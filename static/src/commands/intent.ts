@@ -29,8 +29,6 @@ export type Intent =
   | { readonly kind: "selectMessage"; readonly message: number | undefined }
   /** Goes to where a safety property falls, and shows in the diagram the events that contradict each other. */
   | { readonly kind: "contradiction"; readonly violation: number }
-  /** Fetches an element that the page does without until it is asked for. */
-  | { readonly kind: "fetch"; readonly element: "table" | "split" }
   /** Opens or closes a panel. A server given is selected first. */
   | { readonly kind: "panel"; readonly panel: Panel; readonly close?: boolean; readonly server?: ServerName }
   /** Sends a command for the lesson player. `done` is called with the outcome once the page shows it, or without one if the connection is lost. */

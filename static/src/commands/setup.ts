@@ -31,7 +31,7 @@ export function setupForm({ servers, algorithm, preset }: Setup): Record<string,
 /** The fields of POST /new for a cluster with the size and the cluster-wide settings that this one has now. */
 export function sameSettingsForm(state: State): Record<string, string> {
   const { servers, algorithm, options, network, electionTimeout, heartbeat, diskWrite, broken } = state;
-  const rules = algorithm ? { brokenPaxos: broken } : { broken };
+  const rules = { [algorithm ? "brokenPaxos" : "broken"]: broken.join() };
   const config = { algorithm, ...options, ...network, electionTimeout, heartbeat, diskWrite, ...rules };
   const { preset } = setupOf(state);
   return { servers: String(servers.length), ...(preset && { system: preset.id }), config: JSON.stringify(config) };

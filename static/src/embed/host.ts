@@ -6,6 +6,7 @@ import { address } from "../wire/address";
 import { answerTo, heardAs, heightFor, isPause, lessonHeightFor, readAsked, refusedUnder } from "./host-messages";
 import type { Answer, Asked } from "./host-messages";
 import { followTheme } from "./page-theme";
+import { fetch } from "../wire/fetch";
 
 type Heard = { readonly event: string; readonly detail: Recorded };
 

@@ -1,6 +1,7 @@
 // The experiment API, as docs/reference/http.md describes it.
 
 import { address } from "../wire/address";
+import { fetch } from "../wire/fetch";
 import type { Messages } from "../words/i18n";
 
 export type Labeled = { readonly name: string; readonly label: string };

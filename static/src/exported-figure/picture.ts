@@ -3,10 +3,7 @@
 import type { Outline } from "../run/outline";
 import { Stored } from "../views/log/stored";
 import type { Model } from "../views/model";
-import "../views/ring/later";
-import { Partition } from "../views/ring/partition";
 import { Ring } from "../views/ring/ring";
-import { staging } from "../views/stage/staging";
 import { outlineOf } from "../views/story/outline";
 import type { Place, Reel } from "../views/story/reel";
 import type { ServerName } from "../wire/protocol";
@@ -15,10 +12,9 @@ import type { Translator } from "../words/i18n";
 
 customElements.define("pg-ring", Ring);
 customElements.define("pg-stored", Stored);
-staging.partition = () => new Partition();
 
 /** The parts of a model that are about a live session. */
-const withoutSession = {
+export const withoutSession = {
   looking: false,
   travel: {},
   status: "open",

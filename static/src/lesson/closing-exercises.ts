@@ -1,5 +1,6 @@
 // Opens the exercises at the end of a lesson. Their code loads only then, from practice.ts.
 
+import { loadScript } from "../browser/load-script";
 import type { ExerciseRule } from "./deck";
 
 export type Closing = {
@@ -24,8 +25,7 @@ export async function openExercises(closing: Closing): Promise<void> {
     closing.leave();
   };
   try {
-    const url = new URL("practice.js", import.meta.url).href;
-    const script = (await import(url)) as Script;
+    const script = await loadScript<Script>("practice.js");
     const [start] = await Promise.all([script.prepareLessonEnd(), loadStyles()]);
     document.querySelector("main")?.append(element);
     document.body.toggleAttribute("data-practicing", true);

@@ -3,6 +3,7 @@
 import { address, isExported } from "../wire/address";
 import { lesson } from "./lesson";
 import type { Lesson } from "./lesson";
+import { fetch } from "../wire/fetch";
 
 /** An author saves, and looks up. In ms. */
 const every = 1_000;

@@ -3,6 +3,7 @@
 
 import { recall, remember } from "../browser/storage";
 import { address } from "../wire/address";
+import { fetch } from "../wire/fetch";
 import type { Of } from "../wire/json";
 import { checked, flag, list, number, record, text } from "../wire/json";
 

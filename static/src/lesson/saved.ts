@@ -3,6 +3,7 @@
 import { recall, remember } from "../browser/storage";
 import { forgetSteps } from "../run/backup";
 import { address } from "../wire/address";
+import { fetch } from "../wire/fetch";
 import type { Of } from "../wire/json";
 import { checked, flag, list, map, oneOf, record, text } from "../wire/json";
 import type { KeptRun } from "./certificate-runs";

@@ -39,3 +39,8 @@ export type Scene = {
 export function repeats(label: string, text: string | undefined): boolean {
   return label.replace(/\s/g, "") === text?.replace(/\s/g, "");
 }
+
+/** Counts of votes and copies would answer the question that a card is asking. */
+export function hidesCounts(scene: Scene | undefined): boolean {
+  return scene?.asks === true || scene?.hides?.includes("counts") === true;
+}

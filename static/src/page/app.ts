@@ -4,11 +4,12 @@ import { focusTakesKey } from "../browser/focus";
 import type { Panel } from "../browser/panels";
 import { Visibility } from "../browser/visibility";
 import { intentEvent, raise } from "../commands/intent";
-import type { Dialog, Intent } from "../commands/intent";
+import type { Dialog, Intent, Opening } from "../commands/intent";
 import { meaning } from "../commands/keys";
 import type { Standing } from "../commands/obstacles";
 import { Sender } from "../commands/sender";
 import { notchOf, speedAt } from "../commands/speed";
+import { Host } from "../embed/host";
 import { keepCluster } from "../lesson/clusters";
 import { courseAfter, courseOf } from "../lesson/course";
 import type { Course } from "../lesson/course";
@@ -17,40 +18,51 @@ import { travelOf } from "../run/branches";
 import { ShownClock } from "../run/clock";
 import type { Recorded } from "../run/past";
 import { Store } from "../run/store";
+import { Chronicle } from "../run/story/chronicle";
+import type { Menu } from "../views/controls/menu";
 import type { Tour } from "../views/controls/tour";
 import type { Undo } from "../views/controls/undo";
+import { Dialog as DialogView } from "../views/dialogs/dialog";
+import { isGliding } from "../views/log/glide";
 import type { Model } from "../views/model";
 import { pager } from "../views/notices/narration";
-import { staging } from "../views/stage/staging";
 import type { ClassCommand } from "../wire/class";
 import { Connection } from "../wire/connection";
-import type { Status } from "../wire/connection";
+import type { Status, Surroundings } from "../wire/connection";
+import { takeEarlySocket } from "../wire/early-socket";
 import type { Clock, Command, Frame, Keyframe, Landmark, Micros, ServerName, State, Travel } from "../wire/protocol";
+import { readBy } from "../wire/request";
 import { askBy, openBy, systemTimers } from "../wire/socket";
 import { hiddenParts } from "./hidden-parts";
 import { translator } from "../words/i18n";
 import type { Translator } from "../words/i18n";
 import { isOwn, narrate, Narrator, weight, worthTelling } from "../words/narration";
-import type { Storyteller } from "../words/story";
+import { type Storyteller, storyteller } from "../words/story";
 import { Autoplay } from "./autoplay";
 import type { Boot } from "./boot";
+import { Explainer } from "./explainer";
+import { Extras } from "./extras";
+import { loadGlossary } from "./glossary";
 import { shortcutsWanted, wireHelp } from "./help";
-import { LazyScripts } from "./lazy-scripts";
-import type { Host, Loaders } from "./lazy-scripts";
 import { OpenPanels } from "./open-panels";
 import { linkBack, rangeIn, rangeMessages, rangeModel, withPlainBalances } from "./range";
 import { RenderLoop } from "./render-loop";
 import { ShownMoment } from "./shown-moment";
 
 export class App {
-  readonly #load: Loaders;
+  /** False for a run that is played in the browser, such as a trace. */
+  readonly #isSession: boolean;
   readonly #store: Store;
   readonly #clock = new ShownClock();
   readonly #connection: Connection;
   readonly #words: Translator;
   readonly #boot: Boot;
   readonly #narrator = new Narrator();
-  #storyteller: Storyteller | undefined;
+  readonly #storyteller: Storyteller;
+  readonly #explainer: Explainer;
+  #marked: Model["marked"] = (texts) => texts;
+  /** The first known event when the earlier ones were last requested. */
+  #backfilled: number | undefined;
   readonly #stillness = matchMedia("(prefers-reduced-motion: reduce)");
   #selected: ServerName;
   #viewpoint: Extract<Intent, { kind: "viewpoint" }> | undefined;
@@ -59,7 +71,6 @@ export class App {
   #travel: Travel;
   #pace = false;
   #limit: string | undefined;
-  #wasUnusual = false;
   #course: Course | undefined;
   #scene: Scene | undefined;
   /** What the lesson player waits for, by the id of its command. */
@@ -82,22 +93,22 @@ export class App {
     playing: () => this.#clock.playing,
     pending: () => this.#sender.pending,
     state: () => this.#store.state,
-    isDirected: () => this.#boot.lesson !== undefined || this.#load.line !== undefined || this.#scripts.room?.question?.open === true,
+    isDirected: () => this.#boot.lesson !== undefined || !this.#isSession || this.#extras.room?.question?.open === true,
     isCovered: () => this.#opening > 0 || document.querySelector("dialog[open]:not(.card *, pg-members *)") !== null,
     send: (command) => this.#sender.can(command) && this.#sender.put(command),
   });
   readonly #panels = new OpenPanels();
   #openPanels: readonly Panel[] = [];
   readonly #loop: RenderLoop;
-  readonly #scripts: LazyScripts;
-  /** What tells the page around this one, once it is fetched; undefined if that fails. */
-  #host: Promise<Host | undefined> | undefined;
+  readonly #extras: Extras;
+  /** The page around this one, if it is embedded. */
+  #host: Host | undefined;
   readonly #tour = document.querySelector<Tour>("pg-tour");
   readonly #range = rangeIn(location.search);
   readonly #visibility = new Visibility({ shown: () => this.#shown(), longGone: () => this.#connection.close() });
 
-  constructor(boot: Boot, load: Loaders) {
-    this.#load = load;
+  constructor(boot: Boot, local?: Surroundings["open"]) {
+    this.#isSession = local === undefined;
     this.#boot = boot;
     this.#ask = askBy(boot.stream);
     this.#words = this.#range
@@ -111,10 +122,10 @@ export class App {
     this.#pace = boot.keyframe.pace === true;
     this.#connection = new Connection(
       {
-        open: load.line ?? ((query) => openBy(boot.stream)(query)),
+        open: local ?? ((query) => takeEarlySocket() ?? openBy(boot.stream)(query)),
         ask: () => this.#ask(),
         timers: systemTimers,
-        remote: load.line === undefined,
+        remote: this.#isSession,
         random: Math.random,
       },
       {
@@ -128,14 +139,19 @@ export class App {
     this.#moment = new ShownMoment(() => ({ past: this.#store.past, present: this.#clock.shown }), this.#sender);
     this.#loop = new RenderLoop({
       visible: () => this.#visibility.visible,
-      flows: (wall) => this.#flows(wall),
+      flows: (wall) => this.#clock.moves(wall),
       waits: () => this.#narrator.waiting,
       model: (wall) => this.#advance(wall),
       ...(this.#range && { pictured: rangeModel }),
     });
-    this.#scripts = new LazyScripts(load, boot, this.#loop, ({ storyteller }) => {
-      this.#storyteller = storyteller(this.#words, this.#hasStory);
-      this.#backfill();
+    this.#extras = new Extras(this.#loop, () => this.#act({ kind: "why", text: this.#words.t("ui.dialog.notLoaded") }));
+    // A story that hides terms comes before the words that the playground's card uses.
+    this.#storyteller = storyteller(this.#words, this.#hasStory, hiddenParts(undefined)?.includes("terms"));
+    this.#explainer = new Explainer({
+      read: (name) => readBy(boot.stream)(name),
+      lang: boot.htmlLang.slice(0, 2),
+      settle: () => new Promise((done) => setTimeout(done, 300)),
+      redraw: () => this.#loop.wake(),
     });
     this.#sayAgain(boot.keyframe);
   }
@@ -162,16 +178,15 @@ export class App {
     for (const share of document.querySelectorAll("[data-dialog]")) {
       share.addEventListener("click", () => raise(share, { kind: "dialog", dialog: "share" }));
     }
-    void this.#scripts.guide();
     if (this.#boot.control) keepCluster(this.#boot.keyframe.lesson?.name);
-    if (parent !== window) {
-      this.#host = this.#load.embedded().then(
-        ({ Host }) => new Host(() => this.#boot.stream),
-        () => undefined,
-      );
-    }
-    this.#loop.now();
-    addEventListener("load", () => this.#backfill());
+    if (parent !== window) this.#host = new Host(() => this.#boot.stream);
+    this.#loop.gather();
+    this.#backfill();
+    void loadGlossary(this.#boot.htmlLang).then((marked) => {
+      this.#marked = marked;
+      this.#loop.wake();
+    });
+    this.#extras.prefetch();
     this.#begin();
   }
 
@@ -184,7 +199,10 @@ export class App {
   }
 
   #backfill(): void {
-    this.#scripts.backfill(this.#store.past);
+    const { past } = this.#store;
+    if (past.firstSeq === this.#backfilled) return;
+    this.#backfilled = past.firstSeq;
+    void Chronicle.backfill(past, readBy(this.#boot.stream), this.#boot.control).then((found) => found && this.#loop.wake());
   }
 
   // Frames.
@@ -224,11 +242,7 @@ export class App {
         this.#settle(frame.id, false);
         break;
       case "class":
-        // What could not be fetched for one frame is asked for again with the next.
-        this.#scripts.enter(frame.told).then(
-          () => this.#scripts.room?.ended === true && !this.#boot.control && this.#connection.end(),
-          () => undefined,
-        );
+        void this.#extras.hearClass(frame.told).then(() => this.#extras.room?.ended === true && !this.#boot.control && this.#connection.end());
         return;
       case "unknown":
         break;
@@ -272,7 +286,7 @@ export class App {
     this.#moment.replaced(moved, keyframe.state.now, this.#words, this.#speaksPlainly(keyframe.state));
     if (!moved) return;
     this.#narrator.clear();
-    this.#scripts.forget();
+    this.#backfilled = undefined;
     this.#backfill();
   }
 
@@ -289,7 +303,7 @@ export class App {
     const plainly = this.#speaksPlainly(this.#store.state);
     const told = worth.flatMap((event) => (plainly && isOwn(event, this.#store.past) ? [] : (narrate(event, this.#words, undefined, plainly) ?? [])));
     this.#narrator.tell(told, performance.now(), this.#atRest);
-    void this.#host?.then((host) => host?.tell(applied));
+    this.#host?.tell(applied);
     if (applied.length > 0) this.#moment.wentOn();
   }
 
@@ -342,7 +356,7 @@ export class App {
 
   #act(asked: Intent): void {
     if (this.#tour?.takes(asked)) return;
-    const intent = document.querySelector<Element & Partial<Undo>>("pg-undo")?.amend?.(asked, this.#sender) ?? asked;
+    const intent = document.querySelector<Undo>("pg-undo")?.amend(asked, this.#sender) ?? asked;
     this.#autoplay.notice(intent);
     switch (intent.kind) {
       case "command":
@@ -387,14 +401,11 @@ export class App {
         if (intent.subject.kind === "server") this.#selected = intent.subject.server;
         if (intent.subject.kind === "messages") this.#autoplay.stop();
         this.#loop.now();
-        void this.#open(this.#scripts.open(intent));
+        void this.#open(intent);
         break;
       case "selectMessage":
         this.#selectedMessage = intent.message;
         if (intent.message !== undefined) this.#panels.set("state", true);
-        break;
-      case "fetch":
-        void this.#open(this.#scripts.bring(intent.element));
         break;
       case "panel":
         if (intent.server !== undefined) this.#selected = intent.server;
@@ -457,7 +468,7 @@ export class App {
     }
     const needs = needed[wanted.dialog];
     if (needs !== undefined && !this.#sender.may(needs)) return;
-    const opened = this.#open(this.#scripts.open(wanted));
+    const opened = this.#open(wanted);
     // What is about a class is about no moment, and to play would close its question.
     if (wanted.dialog.startsWith("class-")) return;
     // A membership change has to commit before the next one can start, so the clock runs behind that dialog.
@@ -467,17 +478,15 @@ export class App {
     void opened.then(() => this.#opening--);
   }
 
-  /** open waits for what is fetched to be opened, and says if it can't be had. */
-  async #open(opening: Promise<void>): Promise<void> {
-    await opening.catch(() => {
-      this.#sender.notify({ text: this.#words.t("ui.dialog.notLoaded") });
-      this.#loop.wake();
-    });
+  async #open(wanted: Opening): Promise<void> {
+    await this.#extras.prepare(wanted.kind === "dialog" ? wanted.dialog : undefined);
+    if (wanted.kind === "menu") document.querySelector<Menu>("pg-menu")?.open(wanted.subject, wanted.anchor);
+    else this.#loop.find(`pg-${wanted.dialog}`, DialogView)?.open(wanted, readBy(this.#boot.stream));
   }
 
   /** A teacher whose page shows somebody else's run only watches meanwhile. */
   get #control(): boolean {
-    const { room } = this.#scripts;
+    const { room } = this.#extras;
     return this.#boot.control && (room?.role !== "teacher" || room.shown === "teacher");
   }
 
@@ -506,7 +515,7 @@ export class App {
     event.preventDefault();
     // Some browsers press the button in focus when Space comes up again.
     event.target?.addEventListener("keyup", (up) => up.preventDefault(), { once: true });
-    if (pager()?.press?.(event.key)) return;
+    if (pager()?.press(event.key)) return;
     raise(document.body, intent); // so that a lesson can take it first
   }
 
@@ -517,24 +526,15 @@ export class App {
     this.#loop.wake();
   }
 
-  /** flows tells whether time goes on by itself. */
-  #flows(wall: number): boolean {
-    return this.#clock.moves(wall);
-  }
-
   /** advance brings the shown time to the wall's; it gives what there is to draw. */
   #advance(wall: number): Model {
-    this.#store.advance(this.#clock.tick(wall, staging.isGliding));
+    this.#store.advance(this.#clock.tick(wall, isGliding));
     this.#atRest = !this.#clock.playing;
-    const panels = this.#panels.update();
-    if (panels !== this.#openPanels) for (const panel of panels) void this.#open(this.#scripts.bring(panel));
-    this.#openPanels = panels;
+    this.#openPanels = this.#panels.update();
     const plain = this.#model(wall);
-    const model = this.#scripts.explained(this.#tour?.extend(plain) ?? plain);
-    const { manual, workload, broken, violations } = model.state;
-    const isUnusual = manual === true || workload !== undefined || broken.length + violations.length > 0;
-    if (isUnusual && !this.#wasUnusual) void this.#open(this.#scripts.bring("unusual"));
-    this.#wasUnusual = isUnusual;
+    const toured = this.#tour?.extend(plain) ?? plain;
+    const model = toured.hasStory && toured.tour !== "on" ? { ...toured, story: this.#explainer.storyOf(toured) } : toured;
+    this.#extras.follow(model);
     const { dataset } = document.documentElement;
     document.documentElement.toggleAttribute("data-looking", model.looking);
     document.documentElement.toggleAttribute("data-terms", this.#scene?.terms ?? false);
@@ -580,15 +580,15 @@ export class App {
       sections: this.#boot.sections,
       properties: this.#boot.properties,
       paxosProperties: this.#boot.paxosProperties ?? [],
-      marked: this.#scripts.marked,
+      marked: this.#marked,
       lesson: this.#boot.lesson,
       course: this.#course,
       scene: this.#scene,
       hidden: hiddenParts(this.#scene),
       stream: this.#boot.stream,
-      room: this.#scripts.room,
+      room: this.#extras.room,
       narration: this.#moment.sentence(justDone, this.#words, this.#speaksPlainly(state)),
-      story: this.#storyteller?.(past, seq, state),
+      story: this.#storyteller(past, seq, state),
       captioned: !this.#hasStory || (isStill && this.#openPanels.some((panel) => panel !== "logs")),
       toldFor: this.#narrator.toldFor,
       notice: this.#sender.notice,

@@ -48,3 +48,12 @@ export function readBoot(value: unknown): Boot | undefined {
   const keyframe = checkFrame(value.keyframe);
   return keyframe.kind === "keyframe" ? { ...value, keyframe } : undefined;
 }
+
+/** The messages that all pages share come in a cached script: see static/messages.go. */
+declare const raftMessages: Messages;
+
+/** What the server wrote into the page, unchecked, with all of its messages. */
+export function pageData(): Boot {
+  const data = JSON.parse(document.getElementById("boot")?.textContent ?? "") as Boot;
+  return { ...data, messages: { ...raftMessages, ...data.messages } };
+}

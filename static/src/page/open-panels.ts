@@ -44,6 +44,8 @@ export class OpenPanels {
         raise(button, { kind: "panel", panel, close: this.#open.includes(panel) });
         const own = document.querySelector<HTMLElement>(`[data-opens="${panel}"]`);
         if (own) shownAs(own).focus();
+        // In a low window, the panels are below the fold.
+        document.querySelector(`.panel[data-name="${opens}"]`)?.scrollIntoView({ block: "nearest" });
       });
     }
     const [tray, settings] = [".tray", "[data-settings]"].map((one) => document.querySelector<HTMLElement>(one));

@@ -28,6 +28,12 @@ export function listen(): void {
     if (kind === "ranges") document.querySelector<HTMLElement>(".bar [data-ranges]")?.click();
     if (kind === "newCluster") post(systems?.dataset["new"] ?? "", setupForm(intent.setup));
   });
+}
+
+/** Opens what the page's URL asks for. */
+export function openLinked(): void {
+  // An author has come from a story's page to edit or embed the story.
+  if (location.hash.startsWith("#story=")) raise(document.body, { kind: "dialog", dialog: location.hash.endsWith("&embed") ? "embed" : "share" });
   askLinkedQuestion();
   restoreLostRun();
 }

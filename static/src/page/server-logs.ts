@@ -1,5 +1,6 @@
 // Sends files that aren't in our own trace format to the log importer, which is loaded on demand.
 
+import { loadScript } from "../browser/load-script";
 import type { Account } from "../server-logs/account";
 import { isOwnTrace, sniffLength } from "../server-logs/sniff";
 import { Encoding } from "../trace/parse/encoding";
@@ -80,12 +81,12 @@ export class ServerLogs {
   }
 
   async #read(files: readonly File[]): Promise<Account | undefined> {
-    const { script = "", worker = "", styles = "" } = this.#host.dataset;
+    const { worker = "", styles = "" } = this.#host.dataset;
     if (document.getElementById("server-logs-styles") === null) {
       const link = { id: "server-logs-styles", rel: "stylesheet", href: styles };
       document.head.append(Object.assign(document.createElement("link"), link));
     }
-    this.#module = (await import(script)) as Module;
+    this.#module = await loadScript<Module>("server-logs.js");
     const actions: Actions = { ...this.#actions, open: (others) => this.#replace(others) };
     this.#report ??= new this.#module.LogReport(this.#host, this.#messages, actions);
     return this.#module.readLogs(worker, files);

@@ -1,30 +1,75 @@
-// All that the first picture takes, and how it begins: the elements get their classes, the data in the document becomes the picture.
+// Starts a page that shows a cluster.
 
+import { loadScript } from "../browser/load-script";
+import { recover } from "../browser/loading";
+import type * as polyfills from "../browser/polyfills";
+import { reloadAfterUpgrade } from "../browser/upgrade";
+import { Ask } from "../views/controls/ask";
+import { Menu } from "../views/controls/menu";
 import { NextSteps } from "../views/controls/next-steps";
+import { Palette } from "../views/controls/palette";
+import { SetupLabel } from "../views/controls/setup-label";
 import { Tour } from "../views/controls/tour";
 import { Transport } from "../views/controls/transport";
+import { Undo } from "../views/controls/undo";
+import { Language } from "../views/header/language";
+import { Stored } from "../views/log/stored";
+import { Announcements } from "../views/notices/announcements";
 import { Narration } from "../views/notices/narration";
 import { NoticeBoard } from "../views/notices/notice";
+import { Gestures } from "../views/ring/gestures";
 import { Ring } from "../views/ring/ring";
+import { Terms } from "../views/shared/glossary-tooltip";
+import { Track } from "../views/spacetime/track";
+import { Chapters } from "../views/story/chapters";
+import { ViewSwitch } from "../views/table/view-switch";
+import type { Surroundings } from "../wire/connection";
 import { App } from "./app";
 import { readBoot } from "./boot";
-import type { Loaders } from "./lazy-scripts";
+import { handOver, takeDrops } from "./drops";
+import { keepDialog } from "./kept-dialog";
+import { listen, openLinked } from "./page-intents";
 
-/** start begins the page; load fetches what the first picture does without. Where the server has no run to show, boot is what the page knows. */
-export function start(load: Loaders, known?: unknown): void {
-  customElements.define("pg-notice", NoticeBoard);
-  customElements.define("pg-ring", Ring);
-  customElements.define("pg-narration", Narration);
-  customElements.define("pg-next", NextSteps);
-  customElements.define("pg-tour", Tour);
-  customElements.define("pg-transport", Transport);
+const elements = {
+  notice: NoticeBoard,
+  ring: Ring,
+  narration: Narration,
+  next: NextSteps,
+  tour: Tour,
+  transport: Transport,
+  ask: Ask,
+  announcer: Announcements,
+  language: Language,
+  terms: Terms,
+  views: ViewSwitch,
+  menu: Menu,
+  gestures: Gestures,
+  setup: SetupLabel,
+  stored: Stored,
+  track: Track,
+  undo: Undo,
+  palette: Palette,
+  chapters: Chapters,
+};
 
-  const boot = readBoot(known ?? JSON.parse(document.getElementById("boot")?.textContent ?? "null"));
-  if (boot === undefined) {
-    console.error("raft playground: the page's data is not of this script's version; reload the page");
-  } else {
-    new App(boot, load).start();
-    // The page may have been loaded while what it lacks was fetched: who waits for that would do so for ever.
-    if (document.readyState === "complete") dispatchEvent(new Event("load"));
-  }
+/** Sets up what works even before there is a run to show. */
+export async function prepare(): Promise<void> {
+  // Nothing else would notice that the head's script has failed.
+  if (!document.documentElement.hasAttribute("data-script")) recover();
+  // Browsers without popovers are those that lack anything else, too.
+  if (!("popover" in HTMLElement.prototype)) await loadScript<typeof polyfills>("polyfills.js").then(({ give }) => give(), () => recover());
+  for (const [name, element] of Object.entries(elements)) customElements.define(`pg-${name}`, element);
+  document.body.append(document.createElement("pg-palette"));
+  listen();
+  reloadAfterUpgrade(import.meta.url);
+  keepDialog();
+  if (document.getElementById("trace-open") === null && parent === window) takeDrops(({ files }) => void handOver([...files]));
+}
+
+/** `line` connects the page to a run that is no session of the server. */
+export function start(data: unknown, line?: Surroundings["open"]): void {
+  const boot = readBoot(data);
+  if (boot === undefined) throw new Error("raft playground: the page's data is not of this script's version; reload the page");
+  new App(boot, line).start();
+  openLinked();
 }

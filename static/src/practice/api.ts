@@ -1,6 +1,7 @@
 // The server's side of practice: it generates exercises and marks answers. docs/reference/http.md lists the routes.
 
 import { address } from "../wire/address";
+import { fetch } from "../wire/fetch";
 import type { Check, Of } from "../wire/json";
 import { flag, number, record, text } from "../wire/json";
 import type { Messages } from "../words/i18n";

@@ -1,6 +1,7 @@
 // The server's types, as in internal/ranges, and the request that replays a run.
 
 import { address } from "../wire/address";
+import { fetch } from "../wire/fetch";
 import type { Micros } from "../wire/protocol";
 import type { Messages } from "../words/i18n";
 

@@ -4,6 +4,7 @@
 import { post } from "../browser/post";
 import { recall, remember } from "../browser/storage";
 import { address, here, isExported } from "../wire/address";
+import { fetch } from "../wire/fetch";
 import { checked, list, number, type Of, record, text } from "../wire/json";
 
 const storageKey = "pg-backups";

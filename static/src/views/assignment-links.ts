@@ -3,12 +3,11 @@
 import { enrollmentFor, enrollments } from "../lesson/enrollments";
 import { address } from "../wire/address";
 
-/** Makes the forms that start a lesson start it in its assignment. Returns whether the lesson is assigned. */
-export function startInAssignment(lesson: string): boolean {
+/** Makes the forms that start a lesson start it in its assignment. */
+export function startInAssignment(lesson: string): void {
   const enrollment = enrollmentFor(lesson);
   const code = enrollment === undefined || enrollment.revoked ? "" : enrollment.code;
   for (const field of document.querySelectorAll<HTMLInputElement>("input[name=learner]")) field.value = code;
-  return code !== "";
 }
 
 /** Lists the student's assignments on the course map. */

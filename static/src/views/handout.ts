@@ -1,13 +1,13 @@
 // Prints a lesson's handout once its charts are drawn.
 
-import { loadExperiment } from "../browser/load-experiment";
+import { loadScript } from "../browser/load-script";
 
 export async function printHandout(): Promise<void> {
   const charts = [...document.querySelectorAll<HTMLElement>("pg-experiment")];
   if (charts.length > 0) {
     // A chart is a canvas, so it would keep the dark theme's colors on paper.
     document.documentElement.dataset["theme"] = "light";
-    await Promise.all([...charts.map(settled), loadExperiment()]);
+    await Promise.all([...charts.map(settled), loadScript("experiment.js")]);
   }
   print();
 }

@@ -64,7 +64,7 @@ export type Model = Context & {
   readonly stream?: string;
   /** The class that this page is of, once it is told; undefined if it is of none. */
   readonly room: Room | undefined;
-  /** What the visitor's last action led to. Its script loads after the first picture. */
+  /** What the visitor's last action led to. */
   readonly story?: ToldStory | undefined;
   /** Whether `narration` is shown. Next to a story, that's only while someone studies a still moment in a panel. */
   readonly captioned?: boolean;

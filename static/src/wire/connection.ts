@@ -6,6 +6,7 @@ import type { ClassCommand } from "./class";
 import { parseFrame } from "./protocol";
 import type { Command, Frame } from "./protocol";
 import type { Position } from "./protocol";
+import { query } from "./stream-query";
 
 /** `ended` is final: the server no longer has this session. */
 export type Status = "connecting" | "open" | "lost" | "ended";
@@ -258,10 +259,4 @@ export class Connection {
     this.#status = status;
     this.#handlers.status(status);
   }
-}
-
-/** query asks for long frames in chunks, each of which is a word, for events before they happen, and for what comes after a position. */
-function query(position: Position | undefined): string {
-  const after = position && `&${new URLSearchParams({ epoch: position.epoch, after: String(position.seq) })}`;
-  return `?chunks=1&ahead=1${after ?? ""}`;
 }

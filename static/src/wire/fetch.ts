@@ -1,4 +1,4 @@
-// The fetch of all our pages: static/bundle.ts injects it in place of the browser's. It retries requests that an overloaded
+// Our pages import this fetch in place of the browser's. It retries requests that an overloaded
 // server refuses, and reports which version answered (see browser/upgrade.ts).
 
 const maxRetries = 8;

@@ -6,8 +6,10 @@ import type { Answer, Socket, Timers } from "./connection";
 
 const subprotocol = "raft-playground.v1";
 
-/** Lets the server close this page's previous socket, in which a command may still be stuck. */
-const tab = crypto.getRandomValues(new Uint32Array(3)).join("-");
+/** Lets the server close this page's previous socket, in which a command may still be stuck. The head's script shares it. */
+function tab(): string {
+  return (document.documentElement.dataset["tab"] ??= crypto.getRandomValues(new Uint32Array(3)).join("-"));
+}
 
 export const systemTimers: Timers = {
   set: (action, ms) => setTimeout(action, ms),
@@ -19,7 +21,7 @@ export const systemTimers: Timers = {
 /** openBy opens sockets to a path of the page's own server. */
 export function openBy(path: string): (query: string) => Socket {
   return (query) => {
-    const url = new URL(address(path) + query.replace("?", `?tab=${tab}&`), location.href);
+    const url = new URL(address(path) + query.replace("?", `?tab=${tab()}&`), location.href);
     const known = path.startsWith("/class/") && classToken(path);
     if (known) url.searchParams.set("me", known);
     url.protocol = url.protocol === "https:" ? "wss:" : "ws:";

@@ -1,6 +1,7 @@
 // Story files, and the requests that turn them into links. See internal/export/story.
 
 import { address } from "./address";
+import { fetch } from "./fetch";
 import { checked, record, text } from "./json";
 import type { Micros } from "./protocol";
 

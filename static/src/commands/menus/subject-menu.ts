@@ -3,7 +3,8 @@
 import type { Past } from "../../run/past";
 import { roleName } from "../../words/labels";
 import type { Context } from "../context";
-import { lateMenus } from "./late-menus";
+import { entryGroups } from "./entry-menu";
+import { moveGroups } from "./moves";
 import { linkGroups, messageGroups, offered, stackGroups } from "./menus";
 import type { Group } from "./menus";
 import { named } from "../obstacles";
@@ -35,9 +36,9 @@ function all(subject: Subject, model: Context & { readonly past: Past }, anchor:
     case "link":
       return linkGroups(subject.a, subject.b, model);
     case "entry":
-      return lateMenus.entry?.(subject.server, subject.index, model) ?? [];
+      return entryGroups(subject.server, subject.index, model);
     case "move":
-      return lateMenus.move?.(subject.move, anchor, model) ?? [];
+      return moveGroups(subject.move, anchor, model);
     case "cluster":
       return [];
   }

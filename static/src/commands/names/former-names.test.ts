@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { before, test } from "node:test";
+import { test } from "node:test";
 
 import { server, state } from "../../run/fixtures";
 import { en, zh } from "../../words/catalogue";
@@ -7,9 +7,6 @@ import { translator } from "../../words/i18n";
 import { acting } from "../context-fixture";
 import published from "../testdata/published-control-names.json";
 import { actionNamed } from "./control-names";
-import { loadFormerRuleNames } from "./former-names";
-
-before(loadFormerRuleNames);
 
 function context(lang: "en" | "zh") {
   const catalog = { en, zh }[lang];

@@ -3,6 +3,7 @@
 import formerControls from "../../../../lesson/former_controls.json";
 import type { Key, Translator } from "../../words/i18n";
 import { brokenClause } from "../../words/rules";
+import formerRuleNames from "./former-rule-names.json";
 
 /** A catalog key, followed by the texts that it used to have in any language. */
 type Renamed = readonly [Key, ...string[]];
@@ -16,13 +17,6 @@ const patterns = controls.flatMap(([key, ...texts]) =>
 
 /** The labels that broke or restored a rule ended with the rule's name. */
 const ruleLabel = /^(?:(Break the rule: |打破规则：)|Restore the rule: |恢复规则：)(.+)$/;
-
-let formerRuleNames: Readonly<Record<string, readonly string[]>> = {};
-
-/** The rules' former names are many, and only a teacher's lesson can have them, so they load on demand. */
-export async function loadFormerRuleNames(): Promise<void> {
-  formerRuleNames = (await import("./former-rule-names.json")).default;
-}
 
 /** currentNames returns the labels that a former label may have today. */
 export function currentNames(name: string, words: Translator): readonly string[] {

@@ -20,9 +20,14 @@ const longestMove: Micros = 250_000;
 const mostTries = 20;
 
 /** Makes the next move, or skips to the stop if the visitor, who saw the state `seen`, isn't there yet. */
-export async function goForward(seen: State, { send }: Session): Promise<void> {
+export async function goForward(seen: State, { send }: Session, isRewound = false): Promise<void> {
   const made = movesMade(seen);
   const move = isAtStop(seen) ? script[made] : undefined;
+  // Most moves work at any moment, so they take one round trip. Their pause makes the picture catch up.
+  if (made > 0 && move && !move.isSafe && !isRewound) {
+    await Promise.all([{ do: "pause" } as const, ...move.actions(castOf(seen)), { do: "play" } as const].map(send));
+    return;
+  }
   // The picture is a little behind a playing cluster. Pausing reveals the exact state.
   let state = await send({ do: "pause" });
   const isReady = (): boolean => made > 0 && isAtStop(state) && (move?.isSafe?.(state) ?? true);

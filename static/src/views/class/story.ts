@@ -5,6 +5,7 @@ import { keyed } from "lit-html/directives/keyed.js";
 
 import { address } from "../../wire/address";
 import type { ClassCommand } from "../../wire/class";
+import { fetch } from "../../wire/fetch";
 import { isObject } from "../../wire/json";
 import { pageLanguage, presentFragment, publish } from "../../wire/story";
 import type { Model } from "../model";

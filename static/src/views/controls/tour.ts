@@ -18,6 +18,9 @@ import { View } from "../view";
 /** A tour that is left alone for this long pauses. It waits a little longer for messages to land. */
 const [idleMs, landingMs] = [60_000, 3_000];
 
+/** In µs of cluster time, at Auto speed. */
+const usualLag = 10_000;
+
 export class Tour extends View {
   #progress = loadProgress();
   /** Undefined until the first model arrives. */
@@ -147,10 +150,12 @@ export class Tour extends View {
   }
 
   #forward(choice: number): void {
-    const state = this.model?.state;
-    if (state === undefined || this.#isBusy) return;
+    if (this.model === undefined || this.#isBusy) return;
+    const { state, looking, travel, present } = this.model;
+    // A playing cluster is always a few milliseconds ahead of its picture.
+    const isRewound = looking || (travel.end ?? 0) > present + usualLag;
     if (movesMade(state) === script.length - 1) this.#save({ prediction: { choice, old: castOf(state).old } });
-    void this.#run((session) => goForward(state, session));
+    void this.#run((session) => goForward(state, session, isRewound));
   }
 
   #explore({ state, travel }: Model): void {

@@ -5,6 +5,7 @@ import { repeat } from "lit-html/directives/repeat.js";
 
 import { addPart, type Outcome, parseReport, percent, type Report, violations } from "../../run/outcomes";
 import { address } from "../../wire/address";
+import { fetch } from "../../wire/fetch";
 import { readBy } from "../../wire/request";
 import type { Key, Translator } from "../../words/i18n";
 import type { Model } from "../model";
@@ -15,7 +16,6 @@ const failures: Readonly<Record<number, Key>> = { 409: "ui.repeat.changed", 422:
 
 export class RepeatDialog extends Dialog {
   /** The path of the session's stream. */
-  static stream = "";
 
   protected override readonly called = "ui.repeat";
   #report: Report | undefined;
@@ -93,7 +93,7 @@ export class RepeatDialog extends Dialog {
     this.again();
 
     let status = 0;
-    const read = readBy(RepeatDialog.stream, async (path) => {
+    const read = readBy(this.model?.stream ?? "", async (path) => {
       const response = await fetch(address(path), { cache: "no-store", signal });
       status = response.status;
       return response;

@@ -11,6 +11,7 @@ import type { Saver } from "../../lesson/saver";
 import { address } from "../../wire/address";
 import type { LessonContext } from "./lesson-faces";
 import { siteLink } from "./navigation";
+import { fetch } from "../../wire/fetch";
 
 export class Certificate {
   readonly #changed: () => void;

@@ -1,6 +1,6 @@
 // Fetches a figure's drawings from the session and displays them. The server draws every figure: see internal/draw/figures.
 
-import type { fetchDrawings } from "../../lesson/figures";
+import { fetchDrawings } from "../../lesson/figures";
 import { covers, drawingAt, type Reel } from "../../lesson/reel";
 import type { Pointer } from "../../lesson/scene";
 import type { Model } from "../model";
@@ -9,7 +9,6 @@ import type { Model } from "../model";
 const lookAhead = 2_000_000;
 
 export class FigureStage {
-  readonly #fetchDrawings: typeof fetchDrawings;
   readonly #box = element("div", "figure-stage");
   readonly #picture = element("div", "drawing");
   readonly #status = element("p", "unseen");
@@ -28,18 +27,10 @@ export class FigureStage {
   /** Buttons that were pressed while a drawing was on its way. */
   readonly #queued: Element[] = [];
 
-  /** Importing `fetchDrawings` here would split the script of the first picture: see static/bundle.ts. */
-  constructor(fetch: typeof fetchDrawings) {
-    this.#fetchDrawings = fetch;
-    const style = element("link", "");
-    style.rel = "stylesheet";
-    style.href = new URL("lesson-figure.css", import.meta.url).href;
-    // Without its styles, a drawing is a few black shapes.
-    style.addEventListener("load", () => this.#box.prepend(this.#picture));
-    document.head.append(style);
+  constructor() {
     this.#status.setAttribute("role", "status");
     this.#retry.hidden = true;
-    this.#box.append(this.#retry, this.#status);
+    this.#box.append(this.#picture, this.#retry, this.#status);
     document.querySelector(".lesson-stage")?.before(this.#box);
     this.#picture.addEventListener("click", (event) => this.#press(event));
     this.#picture.addEventListener("keydown", (event) => ["Enter", " "].includes(event.key) && this.#press(event));
@@ -134,7 +125,7 @@ export class FigureStage {
       lang,
     });
     this.#fetching = true;
-    const answer = await this.#fetchDrawings(stream, query);
+    const answer = await fetchDrawings(stream, query);
     this.#fetching = false;
     if (answer !== undefined) this.#reel = { key, from, to, drawings: answer };
     else {

@@ -1,21 +1,18 @@
 // The lesson player for a student who is graded on correctness. The page gets an answer or a solution only after the
 // server has recorded the student's own answer, or their request.
 
-import type { html, nothing } from "lit-html";
+import { html, nothing } from "lit-html";
 
 import { SeenChoices } from "../../browser/seen";
-import type { Lesson, Step } from "../../lesson/lesson";
+import { lesson as isLesson, type Lesson, type Step } from "../../lesson/lesson";
+import { address } from "../../wire/address";
+import { fetch } from "../../wire/fetch";
+import { checked } from "../../wire/json";
 import type { Translator } from "../../words/i18n";
-import type { button, Press } from "../card";
+import { button, type Press } from "../card";
 import type { Face } from "./face";
 
-/** This module loads on demand, so it gets what it shares with the page from the player instead of importing it. */
 type Host = {
-  readonly html: typeof html;
-  readonly nothing: typeof nothing;
-  readonly button: typeof button;
-  readonly url: string;
-  readonly parse: (reply: string) => Lesson | undefined;
   readonly lesson: () => Lesson | undefined;
   /** Resolves to whether the server has all the goals that the student has reached. */
   readonly flush: () => Promise<boolean>;
@@ -39,7 +36,6 @@ export class Graded {
 
   /** Adapts the cards of a graded step. */
   face(face: Face, step: Step, { t }: Translator, next: () => void): Face {
-    const { html, nothing } = this.#host;
     const { question, solution } = step.graded ?? {};
     if (face.kind === "task" && solution === "seen")
       return { ...face, more: html`${face.more}<p class="aside">${t("ui.player.graded.seen")}</p>` };
@@ -84,7 +80,6 @@ export class Graded {
 
   /** The button that asks the server for a task's solution, and then calls `show`. */
   solutionButton(step: Step, { t }: Translator, isSolved: boolean, show: () => void): unknown {
-    const { html, button } = this.#host;
     const ask = async (): Promise<void> => {
       if ((await this.#send(step, { solution: true })) !== undefined) show();
     };
@@ -96,7 +91,6 @@ export class Graded {
   }
 
   #failure(t: Translator["t"]): unknown {
-    const { html, nothing } = this.#host;
     return this.#hasFailed ? html`<p class="aside unsaved" role="alert">${t("ui.player.graded.failed")}</p>` : nothing;
   }
 
@@ -106,11 +100,11 @@ export class Graded {
     this.#isBusy = true;
     const { name, gradedFor: code } = this.#host.lesson() ?? {};
     const body = JSON.stringify({ code, lesson: name, step: step.id, ...what });
-    const url = `${this.#host.url}?lang=${document.documentElement.lang.slice(0, 2)}`;
+    const url = `${address("/api/assignments/step")}?lang=${document.documentElement.lang.slice(0, 2)}`;
     const post = async (): Promise<Lesson | undefined> => {
       // A task that is solved but not yet saved would lose its point.
       if (!(await this.#host.flush())) return undefined;
-      return this.#host.parse(await (await fetch(url, { method: "POST", body })).text());
+      return checked(await (await fetch(url, { method: "POST", body })).text(), isLesson);
     };
     const lesson = await post().catch(() => undefined);
     this.#isBusy = false;

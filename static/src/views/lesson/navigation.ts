@@ -2,10 +2,11 @@
 
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
-
+import { post } from "../../browser/post";
 import { lessonIn, stepIn } from "../../lesson/embed-links";
 import { stepAt } from "../../lesson/step-links";
 import { address, here } from "../../wire/address";
+import { fetch } from "../../wire/fetch";
 
 /** An embedded lesson stays in its frame, and opens the rest of the site in a new tab. */
 const embedded = document.body.classList.contains("embed");
@@ -29,7 +30,7 @@ export function lessonLink(name: string, label: string, look = "", learner?: str
 /** Opens a lesson at a learner's next unfinished step. */
 export function continueAs(lesson: string, learner: string): void {
   if (embedded) leaveFor(stepIn(lesson, "", searchFor(learner)));
-  else submit(address(`/lessons/${lesson}`), { learner });
+  else post(address(`/lessons/${lesson}`), { learner });
 }
 
 export function assignmentPath(group: string, code: string): string {
@@ -69,12 +70,11 @@ export async function openStep(
   const url = address(embedded ? stepIn(lesson, step, searchFor(learner), reached) : stepAt(here(), lesson));
   const fields = { lesson, step, reached, learner: learner ?? "" };
   // A sandboxed frame has no origin, so it may not read the response.
-  const request =
-    origin === "null" ? undefined : fetch(url, embedded ? {} : { method: "POST", body: new URLSearchParams(fields) });
+  const form = embedded ? {} : { method: "POST", body: new URLSearchParams(fields) };
+  const request = origin === "null" ? undefined : fetch(url, { ...form, headers: { "Playground-Redirect": "manual" } });
   const response = await (canRetry ? request : request?.catch(() => undefined));
-  await response?.body?.cancel().catch(() => undefined);
   if (response?.ok === true) {
-    const target = new URL(response.url);
+    const target = new URL(response.headers.get("Location") ?? "", response.url);
     if (sameKindOfPage(target.pathname, address(here()))) {
       history.replaceState(history.state, "", target.pathname + location.search);
       const session = here().replace(/^\/embed(?=\/s\/)/, "");
@@ -83,20 +83,11 @@ export async function openStep(
     }
     location.replace(target);
   } else if (embedded) location.replace(url);
-  else submit(url, fields); // the server's error page says what went wrong
+  else post(url, fields); // the server's error page says what went wrong
   return undefined;
 }
 
 /** Whether two paths differ in nothing but their last part, the session's id. */
 function sameKindOfPage(a: string, b: string): boolean {
   return a.slice(0, a.lastIndexOf("/")) === b.slice(0, b.lastIndexOf("/"));
-}
-
-function submit(action: string, fields: Readonly<Record<string, string>>): void {
-  const form = Object.assign(document.createElement("form"), { method: "post", action, hidden: true });
-  for (const [name, value] of Object.entries(fields)) {
-    form.append(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
-  }
-  document.body.append(form);
-  form.submit();
 }

@@ -5,7 +5,6 @@ import type { nothing, TemplateResult } from "lit-html";
 import { focusTakesKey } from "../../browser/focus";
 import { panelTable } from "../../browser/panel-table";
 import { showPanels } from "../../browser/panels";
-import { loadFormerRuleNames } from "../../commands/names/former-names";
 import type { Deck } from "../../lesson/deck";
 import { figureOf } from "../../lesson/figures";
 import type { Lesson, Step } from "../../lesson/lesson";
@@ -50,7 +49,6 @@ export abstract class PlayerBase extends View {
   /** How often the learner has switched to another picture on this card. */
   #switches = 0;
   #shownText = "";
-  #formerNames: "unloaded" | "loading" | "loaded" = "unloaded";
   readonly #outline = last(outlineOf);
   #outlined: Pick<Current, "step" | "deck"> | undefined;
   /** What the servers store in a recorded trace, once that has been read. */
@@ -119,7 +117,7 @@ export abstract class PlayerBase extends View {
   }
 
   protected override drawn(model: Model): void {
-    this.#markControls(model);
+    markControls(this, model);
     for (const name of this.querySelectorAll<HTMLElement>("[data-ref]")) {
       const pointer = parsePointer(copiesOf(name.dataset["ref"] ?? "")[0] ?? "");
       if (pointer !== undefined) name.style.setProperty("--ref", colorOf(pointer, model.state));
@@ -206,24 +204,12 @@ export abstract class PlayerBase extends View {
   #setStage(model: Model): void {
     if (this.#face === undefined || this.#current === undefined) return;
     const { scene, figure } = this.#stageFor(this.#face, this.#current);
-    showFigure(figure, scene.pointers, model, () => this.reportLoadFailure(model));
+    showFigure(figure, scene.pointers, model);
     const stage = document.querySelector<HTMLElement>(".lesson-stage");
     if (JSON.stringify(scene) === JSON.stringify(this.#scene)) return;
     this.#scene = scene;
     stage?.setAttribute("data-hides", scene.hides?.join(" ") ?? "");
     this.raise({ kind: "scene", scene });
-  }
-
-  #markControls(model: Model): void {
-    if (this.lesson?.own !== true || this.#formerNames === "loaded") markControls(this, model);
-    else if (this.#formerNames === "unloaded") {
-      this.#formerNames = "loading";
-      const mark = (): void => {
-        this.#formerNames = "loaded";
-        this.again();
-      };
-      void loadFormerRuleNames().then(mark, mark);
-    }
   }
 
   /** Version 1 lessons name controls in bold, and those names can be pressed. */

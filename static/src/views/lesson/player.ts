@@ -13,7 +13,6 @@ import { forgetCluster, keepCluster } from "../../lesson/clusters";
 import { allCards } from "../../lesson/deck";
 import { deliver } from "../../lesson/delivery";
 import type { Lesson, Step } from "../../lesson/lesson";
-import { lesson as isLesson } from "../../lesson/lesson";
 import type { Cluster } from "../../lesson/playthrough";
 import { Playthrough } from "../../lesson/playthrough";
 import { plotOf } from "../../lesson/plots";
@@ -26,8 +25,7 @@ import { parseSpot, spotName } from "../../lesson/spot";
 import { isOfClass } from "../../lesson/step-links";
 import { packTrail, unpackTrail } from "../../lesson/trail";
 import { backUpStep } from "../../run/backup";
-import { address, here, isExported } from "../../wire/address";
-import { checked } from "../../wire/json";
+import { here, isExported } from "../../wire/address";
 import type { Command, Course } from "../../wire/protocol";
 import type { Press } from "../card";
 import { button, card } from "../card";
@@ -36,7 +34,7 @@ import type { Model } from "../model";
 import { Certificate } from "./certificate";
 import type { Face, Tool } from "./face";
 import { followFigure } from "./figure";
-import type { Graded } from "./graded";
+import { Graded } from "./graded";
 import type { LessonContext } from "./lesson-faces";
 import { close, completeTitle, contentsFace, openingFace, reviewFace, summaryFace } from "./lesson-faces";
 import { openStep, siteLink } from "./navigation";
@@ -73,9 +71,8 @@ export class Player extends PlayerBase {
   /** By step, version and card. */
   readonly #attempts = new Map<string, Attempts>();
   readonly #review = new Review();
-  /** Set once its code has loaded, for a student who is graded on correctness. */
+  /** For a student who is graded on correctness. */
   #graded: Graded | undefined;
-  #loadsGraded = false;
   readonly #certificate = new Certificate(() => this.again());
 
   override connectedCallback(): void {
@@ -229,8 +226,12 @@ export class Player extends PlayerBase {
       this.setPanels(step);
     }
     if (!control) return;
-    if (lesson.gradedFor !== undefined && !this.#loadsGraded)
-      this.#loadGraded().catch(() => this.reportLoadFailure(model));
+    if (lesson.gradedFor !== undefined)
+      this.#graded ??= new Graded({
+        lesson: () => this.lesson,
+        flush: () => this.saver.flush(),
+        changed: (shown) => this.update(shown),
+      });
     const version = `${step.id} ${step.print}`;
     if (version !== this.#version) {
       const kept = takeKept<Kept>("lesson");
@@ -280,21 +281,6 @@ export class Player extends PlayerBase {
     const summary = JSON.stringify(fields);
     if (summary !== this.#backedUp) backUpStep(here(), fields);
     this.#backedUp = summary;
-  }
-
-  async #loadGraded(): Promise<void> {
-    this.#loadsGraded = true;
-    this.#graded = new (await import("./graded")).Graded({
-      html,
-      nothing,
-      button,
-      url: address("/api/assignments/step"),
-      parse: (reply) => checked(reply, isLesson),
-      lesson: () => this.lesson,
-      flush: () => this.saver.flush(),
-      changed: (lesson) => this.update(lesson),
-    });
-    this.again();
   }
 
   #face(current: Current, model: Model): Face {
@@ -384,7 +370,6 @@ export class Player extends PlayerBase {
         };
         // A teacher may ask for the certificate of any lesson, finished or not.
         const certificate = this.#certificateButton(context);
-        // The script that handles the intent to teach may arrive after the player's.
         const teach = { label: t("ui.player.teach"), press: startClass };
         return contentsFace(
           context,

@@ -1,6 +1,6 @@
-// Puts a step's experiment on the stage. Only lessons with experiments load this module.
+// Puts a step's experiment on the stage.
 
-import { loadExperiment } from "../../browser/load-experiment";
+import { loadScript } from "../../browser/load-script";
 import type { Experiment, PlotState } from "../../lesson/plots";
 
 let shown: { readonly element: HTMLElement; readonly experiment: Experiment; readonly state: PlotState } | undefined;
@@ -24,5 +24,5 @@ export async function updateElement(experiment: Experiment | undefined, state: P
   element.toggleAttribute("paused", isOpen && before === undefined);
   if (shown === undefined) document.querySelector(".scene")?.append(element);
   shown = { element, experiment, state };
-  await loadExperiment();
+  await loadScript("experiment.js");
 }

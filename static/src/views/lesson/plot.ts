@@ -5,22 +5,19 @@ import { html, nothing } from "lit-html";
 
 import type { Card, Deck } from "../../lesson/deck";
 import { experimentOf, plotOf, sketchOf } from "../../lesson/plots";
+import { updateElement } from "./plot-element";
 
-let loaded: Promise<typeof import("./plot-element")> | undefined;
 let hasFailed = false;
 
 /** Shows the plot if the card has one and its scripts load, and otherwise the cluster. */
 export function showPlot(deck: Deck | undefined, card: Card | undefined, onFailure: () => void): void {
   const state = hasFailed ? undefined : plotOf(card);
   document.body.toggleAttribute("data-plot", state !== undefined);
-  if (state !== undefined) loaded ??= import("./plot-element");
-  loaded
-    ?.then(({ updateElement }) => updateElement(experimentOf(deck), state))
-    .catch(() => {
-      [loaded, hasFailed] = [undefined, true];
-      document.body.removeAttribute("data-plot");
-      onFailure();
-    });
+  updateElement(experimentOf(deck), state).catch(() => {
+    hasFailed = true;
+    document.body.removeAttribute("data-plot");
+    onFailure();
+  });
 }
 
 /** The button's label describes the curve, so screen readers skip the drawing. */

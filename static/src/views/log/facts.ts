@@ -4,7 +4,6 @@ import { inForce } from "../../run/membership";
 import type { Configuration, Server } from "../../wire/protocol";
 import { boldWidth } from "../ring/boxes";
 import { ranges } from "../stage/server-facts";
-import { sceneOf } from "../stage/staging";
 import { type Fact, tickFacts, valueFact } from "./rows";
 import type { Subject } from "./subject";
 import { keysOf, shownKey } from "./values";
@@ -18,7 +17,7 @@ export function factsOf(subject: Subject, isLarge: boolean): readonly Fact[] {
   const keys = writes.map(({ key = "" }) => key);
   const coming = { keys, values: writes.map(({ value = "" }) => value) };
   return [
-    ...(sceneOf(model)?.members ? [voterFact(subject)] : []),
+    ...(model.scene?.members ? [voterFact(subject)] : []),
     ...valueKeys(subject, keys).map((key) => valueFact(state, key, isLarge, words, coming)),
     ...(outline?.hasTicks && !marks.ticks ? [comingTicks] : tickFacts(marks, isLarge, words)),
   ];
@@ -26,7 +25,7 @@ export function factsOf(subject: Subject, isLarge: boolean): readonly Fact[] {
 
 function valueKeys({ model }: Subject, coming: readonly string[]): readonly string[] {
   const { state, viewpoint } = model;
-  const scene = sceneOf(model);
+  const { scene } = model;
   const written = viewpoint && state.servers[0]?.log.filter(({ data }) => data?.key).at(-1)?.data?.key;
   const key = written || (shownKey(state) ?? coming[0]);
   if (key === undefined || (scene?.members && !scene.values)) return [];

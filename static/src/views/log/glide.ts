@@ -1,8 +1,9 @@
 // Moves the ring smoothly when the table appears, grows or changes its place.
 
-import { staging } from "../stage/staging";
-
 const timing = { duration: 300, easing: "ease-in-out" } as const;
+
+/** While the ring makes room for the table, the picture's clock waits. */
+export let isGliding = false;
 
 /** A longer frame counts as this long, so that the ring glides on a slow device too. */
 const longestFrameMs = 60;
@@ -35,8 +36,8 @@ export function glide(ring: Element, table: Element, box: Element, from: DOMRect
 }
 
 function play(animations: readonly Animation[], time = 0, since = performance.now()): void {
-  staging.isGliding = time < timing.duration && animations.every(({ playState }) => playState !== "finished");
-  if (!staging.isGliding) {
+  isGliding = time < timing.duration && animations.every(({ playState }) => playState !== "finished");
+  if (!isGliding) {
     for (const one of animations) one.finish();
     return;
   }

@@ -20,9 +20,7 @@ import { en, enPaxos, inPaxos, zh, zhPaxos } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import type { Model } from "../model";
 import type { Size } from "../ring/geometry";
-import { RingNotes } from "../stage/ring-notes";
 import { sceneBeside } from "../stage/scene-beside";
-import { staging } from "../stage/staging";
 import { outlineOf as storyOutline } from "../story/outline";
 import { pastOf, type Recording, Reel } from "../story/reel";
 import { widthOfAll } from "./columns";
@@ -31,8 +29,6 @@ import { layOut } from "./layout";
 import { Ruler } from "./ruler";
 import { sheetOf } from "./sheet";
 import { headingsIn, type Subject, subjectOf } from "./subject";
-
-staging.ring = () => new RingNotes();
 
 type KnownStep = Omit<Step, "graded"> & {
   name: string;

@@ -6,7 +6,6 @@
 import { conflicts, lastIndex } from "../../run/logs";
 import { boldWidth } from "../ring/boxes";
 import type { Size } from "../ring/geometry";
-import { sceneOf } from "../stage/staging";
 import type { Style } from "./cells";
 import { capFor, widthOfAll } from "./columns";
 import { Contents, termsIn } from "./contents";
@@ -85,7 +84,7 @@ export function layOut(subject: Subject, box: Size, edges?: Edges): Layout {
   const unfolded = (last: number): Layout => {
     const options = [...roomy, ...terse];
     // A story shows a folded table only in chapters about the logs. Without those, the entries alone are better than no table.
-    const staysFolded = rooms.at(-1)?.place === "folded" && !outline?.isMain && !sceneOf(model) && !model.tour;
+    const staysFolded = rooms.at(-1)?.place === "folded" && !outline?.isMain && !model.scene && !model.tour;
     const bare = [...options, ...terse.map(({ style }) => ({ style, facts: [] }))];
     const found = (staysFolded && whole(bare, "full", last, [rooms[0]])) || whole(options, "full", last);
     if (found) return found;
@@ -117,10 +116,10 @@ export function roomsFor(subject: Subject, box: Size, edges?: Edges): readonly [
   const width = Math.min(box.width - 20, widestTable);
   const under = marks.lines.reduce((sum, { text }) => sum + Math.ceil(boldWidth(text, 12) / width), 0);
   // One line is always kept free, so that a count doesn't move the rows.
-  const lines = Math.max(outline?.lines ?? 0, Math.max(1, under) + (sceneOf(model) ? 0 : headingsIn(model.state)));
+  const lines = Math.max(outline?.lines ?? 0, Math.max(1, under) + (model.scene ? 0 : headingsIn(model.state)));
   const rows = Math.max(rowCount, outline?.servers ?? 0);
   // Labels, hearsay and the headings of sides need more width than a count.
-  const narrowest = sceneOf(model) || (model.viewpoint && !outline) ? 260 : lines > 1 || outline ? 185 : 130;
+  const narrowest = model.scene || (model.viewpoint && !outline) ? 260 : lines > 1 || outline ? 185 : 130;
   return roomsIn(box, { rows, lines, narrowest, linesAlone: outline?.linesAlone, isMain: outline?.isMain, ...edges });
 }
 
@@ -138,8 +137,8 @@ export function optionsFor(
   const variety = terms === "hidden" ? 0 : termsIn(entries);
   const all = factsOf(subject, false);
   // A lesson says when it discusses values. A card in free play or a story's caption may do so at any time.
-  const needed = sceneOf(model)?.values ? all : all.filter(({ look }) => /voters|tick/.test(look ?? ""));
-  const usual = outline && sceneOf(model) ? needed : all;
+  const needed = model.scene?.values ? all : all.filter(({ look }) => /voters|tick/.test(look ?? ""));
+  const usual = outline && model.scene ? needed : all;
   const small = (terms: Style["terms"], facts: readonly Fact[]): Option => ({
     style: { isLarge: false, terms },
     facts,
@@ -168,7 +167,7 @@ export function optionsFor(
 
 /** Which entries show their terms if there is room. `variety` is the number of different terms. */
 function termsOf({ model, marks, outline }: Subject, contents: Contents, variety: number): Style["terms"] {
-  if ((sceneOf(model)?.terms === false && !outline?.hasTerms) || model.hidden?.includes("terms")) return "hidden";
+  if ((model.scene?.terms === false && !outline?.hasTerms) || model.hidden?.includes("terms")) return "hidden";
   if (outline === undefined) return marks.needsTerms || conflicts(model.state).size > 0 ? "decide" : "quiet";
   if (outline.explainsLogs) return variety > 1 ? "all" : "decide";
   return outline.entries.some(({ index }) => contents.matters(index)) ? "decide" : "quiet";

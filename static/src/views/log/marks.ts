@@ -1,6 +1,6 @@
 // What the table marks, and the lines under it: a reason, or what a lesson's card points at.
 
-import { type Pointer, repeats, type Scene } from "../../lesson/scene";
+import { hidesCounts, type Pointer, repeats, type Scene } from "../../lesson/scene";
 import { entryAt } from "../../run/entries";
 import { majority } from "../../run/membership";
 import { reach } from "../../run/reach";
@@ -12,7 +12,6 @@ import { clipped } from "../ring/boxes";
 import { type Sides, sidesOf } from "../ring/sides";
 import { termOf } from "../stage/colors";
 import { tallies, violationOf } from "../stage/server-facts";
-import { hidesCounts } from "../stage/staging";
 import type { Reason } from "./topics";
 
 /** `look` is a class that gives a color. With an index, the line is centered under that column. */

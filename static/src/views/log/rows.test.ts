@@ -9,11 +9,7 @@ import { translator } from "../../words/i18n";
 import type { Model } from "../model";
 import type { Row } from "../picture/log";
 import { isStale } from "../ring/standings";
-import { RingNotes } from "../stage/ring-notes";
-import { staging } from "../stage/staging";
 import { rowOf, type Sheet } from "./rows";
-
-staging.ring = () => new RingNotes();
 
 const log: Entry[] = [1, 2, 3].map((index) => ({ index, term: 1, type: "write", data: { key: "x", value: "1" } }));
 const disk = { hardState: { currentTerm: 1 }, lastIndex: 3 };

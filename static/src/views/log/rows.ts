@@ -12,7 +12,6 @@ import type { Model } from "../model";
 import { type Cell, type Column, type Extra, type Row, serverChip } from "../picture/log";
 import { boldWidth, clipped } from "../ring/boxes";
 import { isStale } from "../ring/standings";
-import { sceneOf } from "../stage/staging";
 import { contentOf, type Style } from "./cells";
 import { type Marks, mostHeadings, sideHeading, sidesIn } from "./marks";
 import { valuesOf } from "./values";
@@ -37,7 +36,7 @@ export function rowsOf(model: Model, sheet: Sheet): readonly Row[] {
   const { state, words } = model;
   const sides = sidesIn(state);
   if (sides.length === 0) return state.servers.map((server) => rowOf(server, model, sheet));
-  const hasHeadings = sides.length <= mostHeadings && sceneOf(model) === undefined && model.hasStory === true;
+  const hasHeadings = sides.length <= mostHeadings && model.scene === undefined && model.hasStory === true;
   return sides.flatMap((side, i) => {
     const heading = hasHeadings ? sideHeading(side, sheet.countsSides, state, words) : undefined;
     const servers = state.servers.filter(({ server }) => side.includes(server));
@@ -80,7 +79,7 @@ export function rowOf(server: Server, model: Model, { columns, facts, style, mar
   return {
     server: name,
     look: `${status} ${role} ${marks.shaded?.includes(name) ? "shaded" : ""}`,
-    head: serverChip({ name, role, status, stale: !model.viewpoint && isStale(server, state, sceneOf(model)) }),
+    head: serverChip({ name, role, status, stale: !model.viewpoint && isStale(server, state, model.scene) }),
     tag: tagOf(server, model),
     snapshot: snapshotOf(server, columns, words),
     cell,
@@ -94,7 +93,7 @@ function isFramed({ index, term }: Entry, server: ServerName, { framed = [] }: M
 
 /** The Logs panel, a server's own view and the lessons about volatile state show that a crash erases the commit index. */
 function showsCommitIndex(model: Model): boolean {
-  return Boolean(model.viewpoint || model.panels?.includes("logs") || sceneOf(model)?.hides?.includes("forgotten"));
+  return Boolean(model.viewpoint || model.panels?.includes("logs") || model.scene?.hides?.includes("forgotten"));
 }
 
 /** Elsewhere, a dashed entry would look as if the crash had put it at risk. */

@@ -5,7 +5,6 @@ import { html } from "lit-html";
 import { baseOf, conflicts as conflictsOf, lastIndex } from "../../run/logs";
 import { isWrite } from "../../run/outline";
 import type { Model } from "../model";
-import { sceneOf } from "../stage/staging";
 import { type FittedColumn, fitColumns } from "./columns";
 import { type Layout, range } from "./layout";
 import { lookOf, type Sheet } from "./rows";
@@ -13,7 +12,7 @@ import type { Subject } from "./subject";
 
 /** During a question or a task, the learner has to find the conflicts by comparing terms. */
 export function markedConflicts(model: Model): Sheet["conflicts"] {
-  const scene = sceneOf(model);
+  const { scene } = model;
   return scene?.asks || scene?.isTask ? new Map() : conflictsOf(model.state);
 }
 
@@ -28,7 +27,7 @@ export function sheetOf(subject: Subject, layout: Layout, focused?: number): She
     .filter(({ width }) => width > 0)
     .map((one) => (one.hides ? { ...one, head: hidden } : { ...one, ...unnumbered, look: lookOf(one.index, marks) }));
   const { facts, contents } = layout;
-  const style: Sheet["style"] = sceneOf(model)?.terms === false ? { ...layout.style, terms: "hidden" } : layout.style;
+  const style: Sheet["style"] = model.scene?.terms === false ? { ...layout.style, terms: "hidden" } : layout.style;
   return { columns, facts, style, marks, countsSides, matters: contents.matters, conflicts: markedConflicts(model) };
 }
 
@@ -41,7 +40,7 @@ function columnsOf(subject: Subject, layout: Layout, focused: number | undefined
   // A card may point at the next entry. Other columns that are yet to come would give away what happens.
   const last = longest + (framed.includes(longest + 1) ? 1 : 0);
   if (foldsTo === undefined) return range(contents.first, last).map((index) => ({ index, width: widthAt(index) }));
-  const inLesson = sceneOf(model) !== undefined;
+  const inLesson = model.scene !== undefined;
   const wanted = [
     focused,
     ...framed,

@@ -8,7 +8,6 @@ import { isWritten } from "../../run/logs";
 import type { Model } from "../model";
 import { logTable } from "../picture/log";
 import type { Size } from "../ring/geometry";
-import { sceneOf } from "../stage/staging";
 import { widthOfAll } from "./columns";
 import { cardPadding, type Fit, lowestTarget, nameWidth } from "./fit";
 import { drawingOf, glide, stopGlide } from "./glide";
@@ -73,7 +72,7 @@ export class Stored extends TableView {
 
   protected override view(model: Model): TemplateResult | typeof nothing {
     const focused = this.focusedIndex();
-    const scene = sceneOf(model);
+    const { scene } = model;
     const { t } = model.words;
     // Until a lesson's player has loaded, any layout would be a guess.
     if (model.lesson && !scene && !this.#placed && this.closest(".lesson-stage")) return nothing;
@@ -177,7 +176,7 @@ export class Stored extends TableView {
 
 function isWanted(model: Model): boolean {
   const { state, panels, viewpoint } = model;
-  const scene = sceneOf(model);
+  const { scene } = model;
   const outline = scene?.outline ?? model.outline;
   // The Logs panel is this table, enlarged.
   if (panels.includes("logs")) return false;

@@ -7,7 +7,6 @@ import type { State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { type Row, serverChip } from "../picture/log";
-import { sceneOf } from "../stage/staging";
 import { hearsayRow } from "./hearsay";
 import { mostHeadings, reasonMarks, sceneMarks, sidesIn } from "./marks";
 import { rowOf, rowsOf, type Sheet } from "./rows";
@@ -24,7 +23,7 @@ export type Subject = Pick<Sheet, "marks" | "countsSides"> & {
 
 export function subjectOf(model: Model, alone: boolean): Subject {
   const { state, words } = model;
-  const scene = sceneOf(model);
+  const { scene } = model;
   const outline = scene?.outline ?? model.outline;
   const knowledge = model.viewpoint ? knowledgeOf(model.past, model.seq, state, model.viewpoint) : undefined;
   if (knowledge !== undefined) {

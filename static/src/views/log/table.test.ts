@@ -10,16 +10,12 @@ import type { Entry, Event, Server, State } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import type { Model } from "../model";
-import { RingNotes } from "../stage/ring-notes";
-import { staging } from "../stage/staging";
 import { widthOfAll } from "./columns";
 import { nameWidth, roomsIn, smallestRing } from "./fit";
 import { layOut } from "./layout";
 import { sheetOf } from "./sheet";
 import { subjectOf } from "./subject";
 import { shownKey, valuesOf } from "./values";
-
-staging.ring = () => new RingNotes();
 
 const words = translator(en, "en");
 const names = (n: number): string[] => Array.from({ length: n }, (_, i) => `S${i + 1}`);

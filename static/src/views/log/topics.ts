@@ -1,5 +1,6 @@
 // Which reason the table draws: the one that the card discusses.
 
+import { hidesCounts } from "../../lesson/scene";
 import { type Copies, copiesOf, pendingWrite } from "../../run/copies";
 import { briefly, type Overwritten, overwrittenSince } from "../../run/losses";
 import { argumentAt, type ComparedLogs, type Minority, minorityIn, type Overlap } from "../../run/reason";
@@ -8,7 +9,6 @@ import type { Headline, Remark } from "../../run/story/ending-kinds";
 import type { Claim, LineKind } from "../../run/story/plot";
 import type { State } from "../../wire/protocol";
 import type { Model } from "../model";
-import { hidesCounts, sceneOf } from "../stage/staging";
 
 export type Reason = Overwritten | Overlap | ComparedLogs | Copies | Minority;
 
@@ -43,7 +43,7 @@ export type Discussion = {
 
 export function discussionOf(model: Model): Discussion {
   const { state, past, seq, shown, story } = model;
-  const scene = sceneOf(model);
+  const { scene } = model;
   const pending = (): Copies | undefined => {
     const write = pendingWrite(state);
     return write && copiesOf(write, false, state);

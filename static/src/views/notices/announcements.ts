@@ -11,6 +11,7 @@ import type { Sentence } from "../../words/narration";
 import type { ToldStory } from "../../words/story";
 import type { Model } from "../model";
 import { last, View } from "../view";
+import { voiceCards } from "../card-voice";
 
 const place = "announcements";
 
@@ -24,7 +25,7 @@ export class Announcements extends View {
   #text = "";
   /** Needs its own live region. Otherwise, the announcement of the action that ended the tour would replace it. */
   #tourText = "";
-  #voice: Promise<void> | undefined;
+  #voicesCards = false;
   /** The last event that a card has covered. It would be old news when the clock runs again. */
   #covered: number | undefined;
   readonly #news = last(news);
@@ -38,9 +39,10 @@ export class Announcements extends View {
     const wasOnTour = this.model?.tour === "on";
     super.draw(model);
     if (wasOnTour !== (model.tour === "on")) setTimeout(() => this.#sayTourEnded(), focusMovesMs);
-    // Only the tour and lessons have cards that speak, so other visitors don't download that script.
-    if (model.tour === "on" || model.lesson)
-      this.#voice ??= import("../card-voice").then(({ voiceCards }) => voiceCards(model.words), () => undefined);
+    if (!this.#voicesCards && (model.tour === "on" || model.lesson)) {
+      this.#voicesCards = true;
+      voiceCards(model.words);
+    }
     if (model.tour === "on" || (model.lesson && document.querySelector(lessonText))) {
       this.#announcer.dropWaiting();
       this.#covered = model.narration?.seq;

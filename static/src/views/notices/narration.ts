@@ -19,8 +19,8 @@ import { View } from "../view";
 /** After this many ms of play, a lesson's caption says how things stand instead of what happened. */
 const captionMs = 4_500;
 
-/** Back and Next, on the pages that have them. Their script loads later. */
-export const pager = (): Partial<Chapters> | null => document.querySelector<Chapters>("pg-chapters");
+/** Back and Next, on the pages that have them. */
+export const pager = (): Chapters | null => document.querySelector<Chapters>("pg-chapters");
 
 export class Narration extends View {
   /** A lesson's card has its own heading. */
@@ -37,7 +37,6 @@ export class Narration extends View {
     return captioned && (this.#hasHeadline || looking || toldFor < captionMs) ? narration : undefined;
   }
 
-  /** The first screen can't wait for the story's script. */
   #opening({ state, story, words: { t } }: Model): string | undefined {
     if (!isUntouched(state) || story?.lines.length) return undefined;
     if (this.#isFront) return t("ui.front.what");
@@ -55,7 +54,7 @@ export class Narration extends View {
     const point: ToldLine | undefined =
       viewpoint && story?.point ? { text: t("ui.story.viewpoint", { server: viewpoint }), look: "now" } : story?.point;
     const earlier = lines.filter((line) => line !== point);
-    const later = pager()?.laterLines?.(model) ?? [];
+    const later = pager()?.laterLines(model) ?? [];
     const shown = unfolded(earlier);
     const hidesLines = shown.length < earlier.length || later.length > 0;
     // Only the last text explains its terms, so that the story stays easy to read.
@@ -79,7 +78,7 @@ export class Narration extends View {
   #line({ event }: ToldLine, text: unknown, words: Translator): TemplateResult {
     const press = ({ target }: Event): void => {
       const isReading = (target as Element).closest(".point") && !(target as Element).matches(".when");
-      if (event && !isReading && !pager()?.open?.(event.at)) this.raise({ kind: "look", at: event.at, seq: event.seq });
+      if (event && !isReading && !pager()?.open(event.at)) this.raise({ kind: "look", at: event.at, seq: event.seq });
     };
     const at = Math.floor((event?.at ?? 0) / 1000) * 1000;
     return html`<span @click=${press}>${text}${event && html`<button class="when" type="button" aria-label=${words.t("ui.story.go", { at })}></button>`}</span>`;

@@ -5,6 +5,7 @@ import type { TemplateResult } from "lit-html";
 
 import { askWhyNot } from "../../commands/questions/question";
 import type { Question } from "../../commands/questions/question";
+import { wayOut } from "../controls/restore";
 import { startAgain } from "../controls/start-again";
 import type { Model } from "../model";
 import { bare } from "../shared/button";
@@ -12,9 +13,6 @@ import { closeIcon } from "../shared/icons";
 import { View } from "../view";
 
 export class NoticeBoard extends View {
-  /** Draws the button that leads on from an ended cluster. It loads after the first picture. */
-  static wayOut: ((model: Model) => unknown) | undefined;
-
   protected override inputs(model: Model): readonly unknown[] {
     const { status, refusal, notice, words, looking, control, travel, room } = model;
     return [model.limit, status, refusal, notice, words, looking, looking ? model.shown : 0, control, travel.branch, room?.ended];
@@ -28,7 +26,7 @@ export class NoticeBoard extends View {
     const { status, refusal, words, room } = model;
     const { t } = words;
     if (status === "ended" && room?.ended === true) return nothing; // the class is over, which its bar says; the cluster is not
-    if (status === "ended") return html`<p class="notice bad" data-testid="banner"><span>${t("ui.banner.ended")}</span>${NoticeBoard.wayOut?.(model)}</p>`;
+    if (status === "ended") return html`<p class="notice bad" data-testid="banner"><span>${t("ui.banner.ended")}</span>${wayOut(model)}</p>`;
     if (status !== "lost") return nothing;
     const why = words.first([`ui.banner.refused.${refusal}`], {});
     return html`

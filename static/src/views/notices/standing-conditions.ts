@@ -10,6 +10,9 @@ import type { Model } from "../model";
 import { View } from "../view";
 
 export class StandingMarks extends View {
+  /** A page keeps its own title unless a rule is broken. */
+  #hasRetitled = false;
+
   protected override inputs(model: Model): readonly unknown[] {
     const { state, words, control, status, looking } = model;
     return [isChoosing(model), state.workload, state.broken, words, control, status, looking];
@@ -24,6 +27,8 @@ export class StandingMarks extends View {
     const marks = this.childElementCount;
     if (marks > 0) this.dataset["marks"] = String(marks);
     else delete this.dataset["marks"];
+    if (state.broken.length === 0 && !this.#hasRetitled) return;
+    this.#hasRetitled = true;
     const title = words.t("ui.title");
     document.title = state.broken.length === 0 ? title : words.t("ui.title.broken", { title, what: brokenRules(state.broken, words) });
   }

@@ -6,19 +6,18 @@ import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { pill } from "../picture/message";
 import type { Glyph } from "../shared/glyph";
-import { sceneOf } from "../stage/staging";
 import { View } from "../view";
 import { lookOf } from "./message-label";
 
 export class Legend extends View {
   protected override inputs(model: Model): readonly unknown[] {
-    return [model.detailed, sceneOf(model), model.state.algorithm, model.words];
+    return [model.detailed, model.scene, model.state.algorithm, model.words];
   }
 
   protected override view(model: Model): TemplateResult | typeof nothing {
     const { detailed, state, words } = model;
     // Other messages, and those of Multi-Paxos, are worded with their names.
-    if (!detailed || sceneOf(model) || state.algorithm !== undefined) return nothing;
+    if (!detailed || model.scene || state.algorithm !== undefined) return nothing;
     const { t } = words;
     const examples: readonly (readonly [Glyph, string])[] = [
       ["requestVote", t("ui.says.vote")],

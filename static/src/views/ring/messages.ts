@@ -10,7 +10,6 @@ import { family, glyphOf } from "../shared/glyph";
 import type { Glyph } from "../shared/glyph";
 import { opener } from "../shared/menu-opener";
 import { uncover, unsqueeze } from "../stage/settle";
-import type { MessageDrawer, Standing } from "../stage/staging";
 import { same } from "../view";
 import { messageReach } from "./geometry";
 import type { Stage } from "./geometry";
@@ -19,6 +18,7 @@ import { lookOf, widthFor, withNewsInFront, wordFor } from "./message-label";
 import { traffic } from "./message-stacks";
 import type { Stack } from "./message-stacks";
 import { obstacles } from "./obstacles";
+import type { Standing } from "./standing";
 
 /** The element of one stack, and what was last drawn into it. */
 type Flying = {
@@ -39,7 +39,7 @@ const mostSpare = 20;
 
 /** Flights draws into one element what flies. A crowd moves in each frame, and little else about it changes: so each stack
  *  has a place of its own, which is moved as a whole. */
-export class Flights implements MessageDrawer {
+export class Flights {
   readonly #flying = new Map<number, Flying>();
   /** Places of messages that have arrived, by what they look like: to fill one anew costs much less than to make one. */
   readonly #spare = new Map<Glyph, Flying[]>();
@@ -48,6 +48,7 @@ export class Flights implements MessageDrawer {
   #state: State | undefined;
   #inputs: readonly unknown[] = [];
 
+  /** A scene passes the places that it has `settled` on. */
   draw(group: Element, on: Stage, model: Model, servers: readonly Standing[], settled?: readonly Stack[]): void {
     if (group !== this.#held) {
       this.#flying.clear();

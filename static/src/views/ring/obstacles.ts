@@ -2,10 +2,10 @@
 
 import { labelWidth } from "../picture/server";
 import { circle, type Shape } from "../stage/placement";
-import type { Standing } from "../stage/staging";
 import { badgeBoxes } from "./badges";
 import { clientBoxes } from "./clients";
 import { labelBox, type Stage } from "./geometry";
+import type { Standing } from "./standing";
 
 export function obstacles(on: Stage, servers: readonly Standing[]): readonly Shape[] {
   const own = servers.flatMap(({ at, label, condition }) => [

@@ -1,10 +1,9 @@
-// Draws a network partition on the ring. It's loaded when the first link is cut.
+// Draws a network partition on the ring.
 
 import { nothing, svg, type TemplateResult } from "lit-html";
 
 import type { State } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
-import type { PartitionDrawer } from "../stage/staging";
 import { last } from "../view";
 import { areas } from "./areas";
 import { crack } from "./crack";
@@ -14,7 +13,7 @@ import { seats, sidesOf } from "./sides";
 /** How long servers take to move to new seats. */
 const moveMs = 500;
 
-export class Partition implements PartitionDrawer {
+export class Partition {
   readonly #sides = last((names: string, cuts: State["cuts"]) => sidesOf(names.split(" "), cuts));
   readonly #seats = last((names: string, cuts: State["cuts"]) => {
     const sides = this.#sides(names, cuts);
@@ -28,6 +27,7 @@ export class Partition implements PartitionDrawer {
   };
   #frame: number | undefined;
 
+  /** Names are separated by spaces. Without a complete partition, the servers keep their usual seats. */
   seats(names: string, cuts: State["cuts"]): Seats | undefined {
     return this.#seats(names, cuts);
   }

@@ -10,33 +10,35 @@ import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { serverLabel } from "../picture/server";
 import { rove } from "../shared/roving-tabindex";
-import type { Annotations, Annotator, MessageDrawer, PartitionDrawer, Standing } from "../stage/staging";
-import { sceneOf, staging } from "../stage/staging";
+import { type Annotations, RingNotes } from "../stage/ring-notes";
 import { last, same, View } from "../view";
+import { badges } from "./badges";
 import { arrivalsOf, type Contact, seatFor } from "./client-seats";
 import { clientPaths, clientsOf, drawClient, goneClients, ofClients } from "./clients";
 import { isSmall, type Seats, type Size, type Stage, stage } from "./geometry";
 import { drawLinks } from "./link";
+import { Flights } from "./messages";
+import { Partition } from "./partition";
 import { drawServer } from "./server";
+import type { Standing } from "./standing";
 import { phaseOf, Standings } from "./standings";
 import { Timers } from "./timers";
+import { drawViewpoint } from "./viewpoint";
 
 /** The size to assume until the element has been measured. */
 const usualSize: Size = { width: 720, height: 480 };
 
 export class Ring extends View {
   #size: Size | undefined;
-  #annotator: Annotator | undefined;
+  readonly #annotator = new RingNotes();
   #rendered: readonly unknown[] = [];
   #notes: Annotations | undefined;
-  #partition: PartitionDrawer | undefined;
-  /** The cuts for which the code that draws them was last requested. */
-  #requested: State["cuts"] | undefined;
+  readonly #partition = new Partition();
   #pressed: Element | undefined;
   #drawnOn: Stage | undefined;
   #servers: readonly Standing[] = [];
   #corner: Size | undefined;
-  #flights: MessageDrawer | undefined;
+  readonly #flights = new Flights();
   readonly #timers = new Timers();
   readonly #standings = new Standings();
   readonly #stage = last(
@@ -80,7 +82,6 @@ export class Ring extends View {
 
   #inputsBesidesTime(model: Model): readonly unknown[] {
     const { state, looking, selected, selectedMessage, words, motion, playing, detailed, control } = model;
-    const loaded = [staging.partition, staging.flights];
     return [
       state,
       looking,
@@ -91,23 +92,22 @@ export class Ring extends View {
       playing,
       detailed,
       control,
-      sceneOf(model),
+      model.scene,
       model.viewpoint,
       // After a reload, the past arrives later than the state.
       model.past.lineage,
-      ...loaded,
     ];
   }
 
   protected override view(model: Model): TemplateResult {
-    const inside = model.viewpoint && staging.viewpoint?.(model, this.#size ?? usualSize, isLarge());
+    const inside = model.viewpoint && drawViewpoint(model, this.#size ?? usualSize, isLarge());
     if (inside) this.#drawnOn = undefined;
     return html`${inside || this.#whole(model)}<pg-legend></pg-legend><pg-gestures></pg-gestures>`;
   }
 
   #whole(model: Model): TemplateResult | typeof noChange {
     const { state, words } = model;
-    const scene = sceneOf(model);
+    const { scene } = model;
     const on = this.#arrange(model);
     const { box } = on;
     const still = !model.playing || model.looking;
@@ -117,8 +117,7 @@ export class Ring extends View {
     const rendered = [...this.#inputsBesidesTime(model), heal, still && model.shown, ...servers];
     if (scene === undefined && on === this.#drawnOn && same(rendered, this.#rendered)) return noChange;
     this.#rendered = rendered;
-    this.#annotator ??= staging.ring?.();
-    const notes = scene && this.#annotator?.annotate(model, scene, on, servers);
+    const notes = scene && this.#annotator.annotate(model, scene, on, servers);
     this.#servers = servers;
     const talking = ofClients(state).map(({ id }) => id);
     const gone = goneClients(state, scene);
@@ -134,7 +133,7 @@ export class Ring extends View {
         @pointerdown=${this.#press}
         @click=${this.#clicked}
       >
-        ${this.#partition?.draw(on, state.cuts, words, heal)}
+        ${this.#partition.draw(on, state.cuts, words, heal)}
         <g class="links" role="group" aria-label=${words.t("ui.link.all")} @keydown=${rove}>
           ${guard([on, state.cuts, state.links, state.network, words], () => drawLinks(model, on))}
         </g>
@@ -151,7 +150,7 @@ export class Ring extends View {
           ${servers.map((one) => guard([one, one.server.server === model.selected, scene, still && model.shown], () => drawServer(model, on, one)))}
         </g>
         <g class="server-labels" aria-hidden="true">${servers.map((one) => guard([one], () => one.label && serverLabel(one.server.server, one.label, one.at, on.radius)))}</g>
-        <g class="badges" aria-hidden="true">${guard([staging.badges, ...servers], () => servers.map(({ server, condition, at }) => staging.badges?.(server.server, condition, at, on)))}</g>
+        <g class="badges" aria-hidden="true">${guard([...servers], () => servers.map(({ server, condition, at }) => badges(server.server, condition, at, on)))}</g>
         <g class="pointers" aria-hidden="true">${notes?.over}</g>
       </svg>
     `;
@@ -159,22 +158,17 @@ export class Ring extends View {
 
   #arrange({ state, motion, past, lesson }: Model): Stage {
     const names = state.servers.map(({ server }) => server).join(" ");
-    this.#partition ??= staging.partition?.();
     const partition = this.#partition;
-    if (partition === undefined && state.cuts.length > 0 && this.#requested !== state.cuts) {
-      this.#requested = state.cuts;
-      this.raise({ kind: "fetch", element: "split" });
-    }
     // A lesson's step keeps one layout from start to finish.
     const clients = lesson ? clientsOf(state) : this.#arrivals(state, past, past.firstSeq);
     const seated = this.#stage(
       names,
       JSON.stringify(clients),
       state.cuts,
-      partition?.seats(names, state.cuts),
+      partition.seats(names, state.cuts),
       this.#size,
     );
-    return partition?.glide(motion ? this.#drawnOn : undefined, seated, state.cuts, () => this.again()) ?? seated;
+    return partition.glide(motion ? this.#drawnOn : undefined, seated, state.cuts, () => this.again());
   }
 
   /** Timers and messages move in every frame, so they bypass the template. */
@@ -188,8 +182,7 @@ export class Ring extends View {
       const arc = arcs[i];
       if (arc !== undefined) this.#timers.draw(arc, server, on.radius - (isSmall(on) ? 1 : 0), model, now);
     });
-    this.#flights ??= staging.flights?.();
-    this.#flights?.draw(group, on, model, this.#servers, this.#notes?.messages);
+    this.#flights.draw(group, on, model, this.#servers, this.#notes?.messages);
   }
 
   readonly #heal = (): void => void this.do({ do: "healAll" });

@@ -1,7 +1,7 @@
 // What the ring shows of a server in a run: its term, its description for screen readers, and a candidate's votes.
 
 import { nothing, svg, type TemplateResult } from "lit-html";
-
+import { hidesCounts } from "../../lesson/scene";
 import { type Condition, type Electorate, electorate, isCandidate } from "../../run/condition";
 import type { Server, ServerName } from "../../wire/protocol";
 import type { Translator } from "../../words/i18n";
@@ -9,16 +9,16 @@ import { standingName } from "../../words/labels";
 import type { Model } from "../model";
 import { serverShape } from "../picture/server";
 import { opener } from "../shared/menu-opener";
-import { hidesCounts, type Standing, sceneOf } from "../stage/staging";
 import { widthOf } from "./boxes";
 import { told } from "./condition-words";
 import { isSmall, type Stage } from "./geometry";
+import type { Standing } from "./standing";
 
 export function drawServer(model: Model, on: Stage, standing: Standing): TemplateResult {
   const { server, at, condition, stale, turn } = standing;
   const { words } = model;
   const small = isSmall(on);
-  const scene = sceneOf(model);
+  const { scene } = model;
   const hasTerm = scene?.terms !== false && !model.hidden?.includes("terms");
   const term = !hasTerm ? "" : termOf(server.currentTerm, on.radius - (small ? 4.5 : 8), words);
   // For voice control, the name starts with the visible text.

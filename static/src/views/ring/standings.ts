@@ -1,15 +1,17 @@
 // What the ring says about each server. A server has at most one label: what just happened to it, or else its role.
 
 import type { Scene } from "../../lesson/scene";
+import { hidesCounts } from "../../lesson/scene";
 import { conditionOf, isCandidate, isElecting, isSaving, isWiped, votesOf } from "../../run/condition";
 import { leading, ofCluster } from "../../run/membership";
 import type { Server, ServerName, State } from "../../wire/protocol";
 import { candidacy, roleName } from "../../words/labels";
 import type { Model } from "../model";
 import { labelWidth, type ServerLabel } from "../picture/server";
-import { hidesCounts, type Standing, sceneOf, staging, type Wordings } from "../stage/staging";
 import { last, same } from "../view";
 import { labelRoom, type Stage } from "./geometry";
+import type { Standing, Wordings } from "./standing";
+import { turningPoints } from "./turning-points";
 
 /** Whether the servers wait for the next election, hold one, or have a leader. */
 export function phaseOf(state: State): "waits" | "elects" | "led" {
@@ -32,9 +34,9 @@ export class Standings {
   of(model: Model, on: Stage): readonly Standing[] {
     const { state, words } = model;
     const config = this.#config(state.servers, state.founders, state.broken);
-    const scene = sceneOf(model);
+    const { scene } = model;
     // A lesson's cards tell what happened, or ask for it.
-    const turns = scene ? undefined : staging.turningPoints?.(model);
+    const turns = scene ? undefined : turningPoints(model);
     return state.servers.map((server) => {
       const [stale, turn] = [isStale(server, state, scene), turns?.get(server.server)];
       const inputs = [on, server, config, words, state.diskWrite, state.broken, scene, stale, turn?.[0]];
@@ -91,7 +93,7 @@ function roleWordings({ server, condition, stale }: Omit<Standing, "label">, mod
 
 function candidateWordings(server: Server, model: Model): Wordings {
   const { state, words } = model;
-  const [role, count, scene] = [roleName(server.role, words), votesOf(server, state), sceneOf(model)];
+  const [role, count, scene] = [roleName(server.role, words), votesOf(server, state), model.scene];
   const isPreVote = server.role === "preCandidate";
   // A candidate's own vote counts once it is on its disk.
   if (server.votes.length === 0 || hidesCounts(scene) || namesRoles(model)) {
@@ -105,5 +107,5 @@ function candidateWordings(server: Server, model: Model): Wordings {
 }
 
 function namesRoles(model: Model): boolean {
-  return sceneOf(model)?.roles === true || model.hidden?.includes("votes") === true;
+  return model.scene?.roles === true || model.hidden?.includes("votes") === true;
 }

@@ -6,7 +6,7 @@ import { briefly, mostEvents } from "../../run/losses";
 import { splitVote } from "../../run/situation";
 import type { Micros, ServerName } from "../../wire/protocol";
 import type { Model } from "../model";
-import type { Wordings } from "../stage/staging";
+import type { Wordings } from "./standing";
 
 type StepDown = { readonly at: Micros; readonly server: ServerName };
 

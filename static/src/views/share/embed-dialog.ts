@@ -17,6 +17,8 @@ import { draft, loadRun, published } from "./shared-story";
 import { snippet, srcOf, stillOf, targets } from "./snippets";
 import type { Embedded, Target } from "./snippets";
 import { tabs } from "./tabs";
+import { fetch } from "../../wire/fetch";
+import { sessionUrl } from "../../wire/request";
 
 const whats = ["lesson", "story", "moment", "cluster", "live"] as const;
 
@@ -120,7 +122,7 @@ export class EmbedDialog extends Dialog {
     const asked = ++this.#asked;
     let link = parseLink(await this.#read(linkPath(momentOf(this.model))));
     if (link !== undefined && link.url === undefined) {
-      const answer = await fetch(`${EmbedDialog.base}/${linkPath(link.at)}`, { method: "POST" }).then((response) => (response.ok ? response.text() : undefined), () => undefined);
+      const answer = await fetch(`${sessionUrl(this.model?.stream)}/${linkPath(link.at)}`, { method: "POST" }).then((response) => (response.ok ? response.text() : undefined), () => undefined);
       link = parseLink(answer);
     }
     const story = this.model && (await loadRun(this.model, this.#read)) ? (await published(this.model.words)).story : undefined;
@@ -132,9 +134,6 @@ export class EmbedDialog extends Dialog {
     }
     this.again();
   }
-
-  /** Where the session is, without a slash at the end. */
-  static base = "";
 
   async #copy(t: Model["words"]["t"]): Promise<void> {
     const field = this.querySelector<HTMLTextAreaElement>("textarea");

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from "lit-html";
 
 import { type Download, failureOf, saveBlob } from "../../browser/download";
 import { save } from "../../browser/png";
+import { fetch } from "../../wire/fetch";
 import { pageLanguage } from "../../wire/story";
 import type { Translator } from "../../words/i18n";
 import { canEncodeWebm, encodeGif, encodeWebm } from "./film-encoders";

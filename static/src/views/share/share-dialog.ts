@@ -27,6 +27,8 @@ import { type Editor, storySection } from "./story-section";
 import { StretchLine } from "./stretch";
 import type { Stretch } from "./stretch";
 import { type Tab, tabs } from "./tabs";
+import { fetch } from "../../wire/fetch";
+import { sessionUrl } from "../../wire/request";
 
 /** What each file is called, and what it is for. */
 const fileTexts: Readonly<Record<File, readonly [Key, Key]>> = {
@@ -42,9 +44,6 @@ const typingMs = 600;
 
 export class ShareDialog extends Dialog {
   protected override readonly called = "ui.share";
-  /** Where the session is, without a slash at the end. */
-  static base = "";
-
   #read: Read = async () => undefined;
   #link: MomentLink | "asking" | "failed" = "asking";
   /** The moment that is shared, as long as the dialog is open. */
@@ -252,14 +251,14 @@ export class ShareDialog extends Dialog {
       </section>
       ${this.#pictures.view({
         t,
-        url: (picture) => (picture.picture === "film" ? film && film + filmQuery(picture) : pictureUrl(ShareDialog.base, picture, length, part)),
+        url: (picture) => (picture.picture === "film" ? film && film + filmQuery(picture) : pictureUrl(sessionUrl(this.model?.stream), picture, length, part)),
         pick: (...field) => this.pick(...field),
         download: (click) => void this.#download(click, t),
         redraw: () => this.again(),
       })}
       ${this.#step.view({
         words: model.words,
-        base: ShareDialog.base,
+        base: sessionUrl(this.model?.stream),
         lang: language(),
         range: part,
         read: this.#read,
@@ -269,7 +268,7 @@ export class ShareDialog extends Dialog {
       <section>
         <h3>${t("ui.share.files")}</h3>
         <ul class="files">
-          ${files.map((file) => html`<li><a href=${fileUrl(ShareDialog.base, file, part, this.#heartbeats)} download @click=${(e: MouseEvent) => void this.#download(e, t)}>${t(fileTexts[file][0])}</a> <span class="hint">${t(fileTexts[file][1])}</span></li>`)}
+          ${files.map((file) => html`<li><a href=${fileUrl(sessionUrl(this.model?.stream), file, part, this.#heartbeats)} download @click=${(e: MouseEvent) => void this.#download(e, t)}>${t(fileTexts[file][0])}</a> <span class="hint">${t(fileTexts[file][1])}</span></li>`)}
         </ul>
         <label><input type="checkbox" name="heartbeats" .checked=${this.#heartbeats} @change=${() => {
           this.#heartbeats = !this.#heartbeats;
@@ -347,7 +346,7 @@ export class ShareDialog extends Dialog {
 
   async #shorten(t: Model["words"]["t"]): Promise<void> {
     const asked = ++this.#asked;
-    const answer = await fetch(`${ShareDialog.base}/${linkPath(this.#at)}`, { method: "POST" }).then((response) => (response.ok ? response.text() : undefined), () => undefined);
+    const answer = await fetch(`${sessionUrl(this.model?.stream)}/${linkPath(this.#at)}`, { method: "POST" }).then((response) => (response.ok ? response.text() : undefined), () => undefined);
     if (asked !== this.#asked) return;
     const link = parseLink(answer);
     if (link === undefined) this.#done = t("ui.share.failed");

@@ -4,6 +4,7 @@ import { recall, remember } from "../../browser/storage";
 import { backfill } from "../../run/backfill";
 import { loadLaterChapters } from "../../run/story/chapters";
 import { address } from "../../wire/address";
+import { fetch } from "../../wire/fetch";
 import { checked, number, record } from "../../wire/json";
 import type { Read } from "../../wire/request";
 import { type Published, pageLanguage, publish, type StoryFile } from "../../wire/story";

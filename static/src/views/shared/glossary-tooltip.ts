@@ -8,6 +8,7 @@ import { address } from "../../wire/address";
 import { finder, readGlossary } from "../../words/glossary";
 import type { Glossary, Term } from "../../words/glossary";
 import { View } from "../view";
+import { fetch } from "../../wire/fetch";
 
 /** Space kept to the term and to the window's edge, in CSS pixels. */
 const gap = 6;

@@ -11,20 +11,24 @@ import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { last, same, View } from "../view";
 import { sceneBeside } from "./scene-beside";
-import { sceneOf } from "./staging";
 
 export class Beside extends View {
-  #source: { readonly run: OtherRun; readonly words: Translator; readonly stream: () => string } | undefined;
+  #source: { readonly run: OtherRun; readonly words: Translator } | undefined;
   /** What identified the page's own session when the other run was requested. */
   #follows: readonly unknown[] = [];
   #state: State | undefined;
   readonly #scene = last((scene: Scene | undefined) => scene && sceneBeside(scene));
 
-  /** show starts drawing a run, in the words of its algorithm. `stream` returns the path of the page's own stream. */
-  show(run: OtherRun, words: Translator, stream: () => string): void {
-    this.#source = { run, words, stream };
+  /** show starts drawing a run, in the words of its algorithm. */
+  show(run: OtherRun, words: Translator): void {
+    this.#source = { run, words };
     run.onChange = () => this.again();
     this.addEventListener(intentEvent, (event) => this.#refuseOwnMenus(event));
+  }
+
+  /** The path of the page's own stream. */
+  get stream(): string {
+    return this.model?.stream ?? "";
   }
 
   protected override inputs(model: Model): readonly unknown[] {
@@ -33,9 +37,9 @@ export class Beside extends View {
 
   protected override view(model: Model): TemplateResult | typeof nothing {
     const source = this.#source;
-    if (source === undefined || sceneOf(model) === undefined) return nothing;
+    if (source === undefined || model.scene === undefined) return nothing;
     // Each step of a lesson is a new session. A class keeps its stream, but then has a new past.
-    const follows = [source.stream(), model.room && model.past];
+    const follows = [model.stream, model.room && model.past];
     if (!same(follows, this.#follows)) source.run.open();
     this.#follows = follows;
     this.#state = source.run.stateAt(model.shown, model.looking);
@@ -57,7 +61,7 @@ export class Beside extends View {
   protected override drawn(model: Model): void {
     const [state, source] = [this.#state, this.#source];
     if (state === undefined || source === undefined) return;
-    const scene = this.#scene(sceneOf(model));
+    const scene = this.#scene(model.scene);
     const other = { ...model, state, words: source.words, scene, selectedMessage: undefined };
     for (const view of this.querySelectorAll("pg-ring, pg-stored")) if (view instanceof View) view.draw(other);
   }

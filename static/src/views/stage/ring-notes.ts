@@ -22,12 +22,12 @@ import {
 import { wordFor } from "../ring/message-label";
 import { type Stack, traffic } from "../ring/message-stacks";
 import { obstacles } from "../ring/obstacles";
+import type { Standing } from "../ring/standing";
 import { last } from "../view";
 import { centerOf, circle, depth, nearest, place, type Shape } from "./placement";
 import { violationOf } from "./server-facts";
 import { boxOf, settle } from "./settle";
 import { shownMessages } from "./shown-messages";
-import type { Annotations, Annotator, Standing } from "./staging";
 
 const textSize = 12;
 const labelSize = 13;
@@ -36,7 +36,15 @@ type Mark = Pointer & { readonly alarm?: boolean };
 
 type Captions = { readonly drawn: TemplateResult; readonly taken: readonly Shape[] };
 
-export class RingNotes implements Annotator {
+export type Annotations = {
+  /** The highlights that go under the messages. */
+  readonly under: unknown;
+  /** The labels that go over everything. */
+  readonly over: unknown;
+  readonly messages: readonly Stack[];
+};
+
+export class RingNotes {
   /** The card's pointers, and a mark on each server of a violation. One of those says what was violated. */
   readonly #marks = last((scene: Scene, violations: State["violations"], words: Translator): readonly Mark[] => {
     // A step that hides terms comes before the safety properties have names.

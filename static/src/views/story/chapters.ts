@@ -28,7 +28,7 @@ export class Chapters extends View {
 
   connectedCallback(): void {
     document.addEventListener(intentEvent, (event) => {
-      if (event.target === this || (event as CustomEvent).detail.kind === "fetch") return;
+      if (event.target === this) return;
       this.#playback.stop();
       this.#wanted = undefined;
       document.documentElement.removeAttribute("data-presenting");

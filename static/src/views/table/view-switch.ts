@@ -34,7 +34,6 @@ export class ViewSwitch extends View {
     if (ring === null || table === null || ring.hidden === this.#table) return;
     [ring.hidden, table.hidden] = [this.#table, !this.#table];
     ring.parentElement?.toggleAttribute("hidden", this.#table);
-    if (this.#table) this.raise({ kind: "fetch", element: "table" });
   }
 
   #turn(): void {

@@ -1,1 +1,0 @@
-import{o as a}from"./chunk-TK2REMZP.js";import"./chunk-YONUHLZ5.js";import"./chunk-PQOFNSKQ.js";import"./chunk-WBKCQIM7.js";import"./chunk-QZP7MIUR.js";import"./chunk-YN4SN6RR.js";import"./chunk-Q4F6TYAC.js";import"./chunk-ZUGMUH4Z.js";import"./chunk-TRNE6L43.js";import"./chunk-7GLM7VCO.js";export{a as open};

@@ -1,1 +1,0 @@
-import{a}from"./chunk-WBKCQIM7.js";export{a as voiceCards};

@@ -1,1 +1,0 @@
-import{I as i}from"./chunk-TRNE6L43.js";function p({cuts:n},r,o,{t:e}){let t=i(n,r,o);return t==="open"||t==="both"?e(t==="open"?"ui.links.open":"ui.links.cutBoth"):e("ui.links.cutFrom",t==="forth"?{from:r,to:o}:{from:o,to:r})}export{p as a};

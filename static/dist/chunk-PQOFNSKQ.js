@@ -1,1 +1,0 @@
-function r(o,t){let e=document.createElement("a");e.href=URL.createObjectURL(o),e.download=t,e.click(),setTimeout(()=>URL.revokeObjectURL(e.href),6e4)}function n(o){return o.status===422?"overBudget":"failed"}export{r as a,n as b};

@@ -1,1 +1,0 @@
-import{a as u}from"./chunk-TRNE6L43.js";function o(t,n,e,m,a,r="any",i=!1){return u`<label>${n}<input type="number" name=${t} ?autofocus=${i} required min=${m} max=${a} step=${r} value=${e} inputmode=${r==="any"?"decimal":"numeric"} /></label>`}function p(t,n){let e=t.get(n);return typeof e=="string"?e:""}export{o as a,p as b};

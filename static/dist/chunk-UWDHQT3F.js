@@ -1,1 +1,0 @@
-function l(e,i){let[o,t]=[e.getBoundingClientRect(),i.getBoundingClientRect()],n=Math.max(0,Math.min(t.height,(o.height-t.height)/2));t.top<o.top?e.scrollTop-=o.top-t.top+n:t.bottom>o.bottom&&(e.scrollTop+=Math.min(t.bottom-o.bottom+n,t.top-o.top))}export{l as a};

@@ -1,1 +1,0 @@
-function l({clients:r,rate:o},{t,number:a}){return t("ui.workload.standing",{n:r,rate:a(o)})}function d({clients:r,rate:o,reads:t,level:a,keys:i},{t:e,number:n}){return e("ui.client.working",{n:r,rate:n(o),reads:n(t*100),level:a,keys:i})}export{l as a,d as b};

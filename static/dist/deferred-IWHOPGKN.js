@@ -1,1 +1,0 @@
-import{N as b,O as c,P as d,Q as e}from"./chunk-QZP7MIUR.js";import{J as a}from"./chunk-YN4SN6RR.js";import"./chunk-Q4F6TYAC.js";import"./chunk-ZUGMUH4Z.js";import"./chunk-TRNE6L43.js";import"./chunk-7GLM7VCO.js";export{c as backfill,d as explain,e as open,a as readBy,b as storyteller};

@@ -1,0 +1,29 @@
+// Loads a script that a page doesn't need from the start.
+
+const retryAfterMs = [300, 1500];
+const loading = new Map<string, Promise<unknown>>();
+
+/** A browser remembers that a module has failed, so each retry needs a URL of its own. */
+let failures = 0;
+
+/** Imports a bundle by its file name, once. It rejects after two retries, and a later call tries again. */
+export function loadScript<Module>(name: string): Promise<Module> {
+  const module = loading.get(name) ?? importWithRetries(name);
+  loading.set(name, module);
+  return module as Promise<Module>;
+}
+
+async function importWithRetries(name: string): Promise<unknown> {
+  for (let retries = 0; ; retries++) {
+    try {
+      return await import(new URL(failures > 0 ? `${name}?retry=${failures}` : name, import.meta.url).href);
+    } catch (error) {
+      failures++;
+      if (retries === retryAfterMs.length) {
+        loading.delete(name);
+        throw error;
+      }
+      await new Promise((resume) => setTimeout(resume, retryAfterMs[retries]));
+    }
+  }
+}

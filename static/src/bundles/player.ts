@@ -1,0 +1,21 @@
+// A lesson's player, and Raft and Multi-Paxos side by side.
+
+import "../page/shared";
+
+import { raise } from "../commands/intent";
+import { openLinkedLessons } from "../lesson/opening";
+import { showBeside } from "../page/beside";
+import { pageData } from "../page/boot";
+import { prepare, start } from "../page/start";
+import { Player } from "../views/lesson/player";
+
+await prepare();
+const data = pageData();
+customElements.define("pg-player", Player);
+if (data.beside) showBeside(data);
+start(data);
+openLinkedLessons();
+if (data.lesson === undefined) {
+  const scene = { main: "ring", logs: false, terms: true, values: false, members: false, pointers: [] } as const;
+  raise(document, { kind: "scene", scene });
+}

@@ -1,0 +1,43 @@
+// Opens a lesson in its player, where this browser's learner left off.
+
+import { post } from "../browser/post";
+import { recall } from "../browser/storage";
+import { backupOf, ownSession } from "../run/backup";
+import { address, isExported } from "../wire/address";
+import { clusterOf } from "./clusters";
+import { type Listed, standingIn } from "./course-map";
+import { enrollmentFor, enrollments } from "./enrollments";
+import { readProgress, told } from "./progress";
+
+/** A link such as /lessons/election?step=majority names the step, wherever the learner left off. */
+export function openLesson({ name, tasks }: Listed, linked = ""): void {
+  const progress = readProgress(recall("pg-lessons"));
+  const enrollment = enrollmentFor(name);
+  const learner = enrollment?.revoked === false ? enrollment.code : "";
+  const [url, fields] = [address(`/lessons/${name}`), { lesson: name, learner, reached: told(progress, name) }];
+  const hasStep = (id: string): boolean => tasks.split(" ").some((task) => task.startsWith(`${id}:`));
+  if (hasStep(linked)) post(url, { ...fields, step: linked });
+  // The server knows where a student continues an assignment.
+  else if (learner) post(url, fields);
+  else {
+    // If the lesson's cluster is gone, a new one starts at the same step, or else at the first step that isn't done.
+    const begun = clusterOf(name);
+    const { done, next = "" } = standingIn(progress, { name, tasks });
+    const left = backupOf(ownSession(begun ?? ""))?.step?.step ?? "";
+    post(begun ?? url, { ...fields, step: hasStep(left) ? left : done > 0 ? next : "" });
+  }
+}
+
+/** Makes links to lessons skip the lesson's own page, unless that page knows better where to continue. */
+export function openLinkedLessons(): void {
+  addEventListener("click", (click) => {
+    const link = (click.target as Element).closest<HTMLAnchorElement>("a[href]:not([target])");
+    const name = link?.href.replace(location.origin + address("/lessons/"), "") ?? "";
+    const isPlain = !(click.defaultPrevented || click.ctrlKey || click.metaKey || click.shiftKey || click.altKey);
+    if (!isPlain || !/^[\w-]+$/.test(name) || isExported() || enrollments().length > 0) return;
+    const tasks = document.querySelector<HTMLElement>(`[data-lesson="${name}"]`)?.dataset["tasks"] ?? "";
+    if (tasks === "" && (clusterOf(name) || name in readProgress(recall("pg-lessons")))) return;
+    click.preventDefault();
+    openLesson({ name, tasks });
+  });
+}

@@ -1,0 +1,11 @@
+// The chunk that all scripts in src/bundles import. It includes whatever the later ones (panels, share and class) have in
+// common with another, so that each of those is a single file, which can be retried.
+
+import "lit-html/directives/keyed.js";
+import "lit-html/directives/live.js";
+import "../browser/download";
+import "../views/dialogs/fields";
+import "../views/share/links";
+import "../wire/story";
+import "../words/rule-search";
+import "./start";

@@ -1,0 +1,21 @@
+// The poster of an embedded recording: the ring and the table at one moment, without a session.
+
+import { withoutSession } from "./exported-figure/picture";
+import { pageData } from "./page/boot";
+import { Past } from "./run/past";
+import type { View } from "./views/view";
+import { translator } from "./words/i18n";
+import { storyteller } from "./words/story";
+
+const { keyframe, messages, htmlLang } = pageData();
+const { state, seq } = keyframe;
+const [past, words] = [new Past(state, seq), translator(messages, htmlLang)];
+const moment = { state, seq, past, shown: state.now, present: state.now, playing: false, motion: true, selected: "" };
+const model = {
+  ...withoutSession,
+  ...moment,
+  words,
+  hasStory: true,
+  story: storyteller(words, true)(past, seq, state),
+};
+for (const view of document.querySelectorAll<View>("pg-ring, pg-stored")) view.draw(model);
