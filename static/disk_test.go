@@ -18,7 +18,9 @@ func startPrint(t *testing.T, tags string) (save func(text string), ask func() (
 			t.Fatal(err)
 		}
 	}
-	dir := t.TempDir()
+	root := t.TempDir()
+	must(os.CopyFS(filepath.Join(root, "web/i18n/locales"), os.DirFS("../web/i18n/locales")))
+	dir := filepath.Join(root, "static/.tests")
 	program := filepath.Join(dir, "print.exe")
 	if out, err := exec.Command("go", "build", "-buildvcs=false", "-tags="+tags, "-o", program, "./testdata/print").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)

@@ -271,7 +271,7 @@ func TestLogsContainNoIDs(t *testing.T) {
 func TestAssets(t *testing.T) {
 	s := newDefaultSite(t)
 	page := s.get("/s/" + s.create("").ID).body
-	for _, name := range []string{"app.js", "app.css"} {
+	for _, name := range []string{"app.js", "playground.css", "messages-en.js"} {
 		before, _, ok := strings.Cut(page, "/"+name+`"`)
 		if !ok {
 			t.Errorf("the page has no %s", name)

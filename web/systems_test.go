@@ -8,6 +8,7 @@ import (
 
 	"raftplayground/raft"
 	"raftplayground/raft/systems"
+	"raftplayground/static"
 )
 
 // begun is the part of a scenario that says how its cluster began.
@@ -62,6 +63,9 @@ func TestNewClusterOfAnAlgorithm(t *testing.T) {
 			t.Fatalf("%s: %d", algorithm, made.StatusCode)
 		}
 		shown := s.get(made.Header.Get("Location"), "Accept", "text/html").body
+		if !strings.Contains(shown, `"ui.ring.term"`) { // the page has only the texts that differ from the cached ones
+			shown += s.get(static.URL(static.MessagesScript("en"))).body
+		}
 		if !strings.Contains(shown, `"ui.ring.term":"`+term+`"`) || strings.Contains(shown, `"fillGaps":"§3"`) != (algorithm == "paxos") {
 			t.Errorf("%s: the page has other words, or other rules", algorithm)
 		}

@@ -62,3 +62,10 @@ function importsOf(file: string): readonly string[] {
     return [`${wanted}.ts`, `${wanted}.d.ts`].filter((name) => existsSync(join("src", name)));
   });
 }
+
+test("pages use the fetch that retries when the server is overloaded", () => {
+  // These run in other people's pages, probe the server, or replace fetch.
+  const exempt = /\.test\.ts$|^site.|^embed.(element|fallback|still)|^wire.fetch/;
+  const callers = files.filter((file) => !exempt.test(file) && /[^.#\w]fetch\(/.test(readFileSync(join("src", file), "utf8")));
+  assert.deepEqual(callers.filter((file) => !imports.get(file)?.includes(join("wire", "fetch.ts"))), []);
+});

@@ -97,7 +97,7 @@ func TestPageLongLogs(t *testing.T) {
 func TestPageLanguages(t *testing.T) {
 	for lang, want := range map[string][]string{
 		i18n.English: {`<html lang="en">`, "Start a new cluster", `href="?lang=zh" hreflang="zh-Hans" lang="zh-Hans"`},
-		i18n.Chinese: {`<html lang="zh-Hans">`, "新集群", `href="?lang=en" hreflang="en" lang="en"`},
+		i18n.Chinese: {`<html lang="zh-Hans">`, "新建集群", "/messages-zh.js", `href="?lang=en" hreflang="en" lang="en"`},
 	} {
 		html := rendered(t, lang)
 		for _, part := range want {
@@ -131,7 +131,7 @@ func TestPageDataForScript(t *testing.T) {
 	if got.Stream != "/s/abc/stream" || !got.Control || got.Lang != "zh" || got.HTMLLang != "zh-Hans" || got.Version != "1.2.3" || got.Keyframe.Seq != 9 {
 		t.Errorf("boot data: %+v", got)
 	}
-	if len(got.Messages) == 0 || len(got.Sections) != len(raft.Rules()) {
+	if len(got.Messages) != 0 || len(got.Sections) != len(raft.Rules()) {
 		t.Errorf("%d messages, %d sections", len(got.Messages), len(got.Sections))
 	}
 	if !slices.Equal(got.Properties, check.Properties()) {

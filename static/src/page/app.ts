@@ -257,6 +257,8 @@ export class App {
   #setClock({ playing, speed, pace, limit }: Clock | Keyframe, now: Micros, wall: number): void {
     const starts = playing && !this.#clock.playing;
     this.#pace = pace === true;
+    const text = limit === this.#limit ? undefined : this.#words.first([`ui.refused.${limit}`], {});
+    if (text !== undefined) this.#sender.notify({ text, isLimit: true });
     this.#limit = limit;
     this.#clock.set(playing, speed, now, wall);
     if (starts) this.#autoplay.started();
@@ -566,7 +568,6 @@ export class App {
       landmark: this.#landmark,
       playing: this.#clock.playing,
       isWaiting: this.#autoplay.isWaiting,
-      limit: this.#limit,
       speed: this.#clock.speed,
       pace: this.#pace,
       status: this.#connection.status,

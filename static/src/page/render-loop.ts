@@ -41,10 +41,10 @@ export class RenderLoop {
 
   /** gather finds the views anew, when a script has brought some: those that stand in others are there once these are drawn. */
   gather(): void {
-    for (let known = -1; known !== this.#views.length; this.now()) {
-      known = this.#views.length;
+    do {
       this.#views = viewsOfPage();
-    }
+      this.now();
+    } while (viewsOfPage().length !== this.#views.length);
   }
 
   /** wake draws the next frame, and those after it for as long as something moves. */

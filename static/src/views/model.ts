@@ -39,8 +39,6 @@ export type Model = Context & {
   readonly refusal: string | undefined;
   /** Whether the visitor has acted on a paused cluster, and needs Play to see the effect. */
   readonly isWaiting?: boolean;
-  /** The limit that stopped the clock, as the code of a refusal. */
-  readonly limit?: string | undefined;
   readonly speed: number;
   /** Whether the speed follows what happens. */
   readonly pace: boolean;

@@ -1,7 +1,7 @@
 // The head's script opens the session's socket while the page's script is still downloading, and leaves it on the
 // <meta> element that asked for it.
 
-import { isExported } from "./address";
+import { address, isExported } from "./address";
 import type { Socket } from "./connection";
 import { openBy } from "./socket";
 import { query } from "./stream-query";
@@ -18,7 +18,7 @@ export function openEarly(): void {
   // The first viewer starts a cluster, so a tab that nobody has seen must wait.
   if (meta === null || isExported() || document.visibilityState !== "visible") return;
   const { epoch = "", seq, waits } = meta.dataset;
-  const socket = openBy(meta.content)(query({ epoch, seq: Number(seq) }));
+  const socket = openBy(meta.content.slice(address("").length))(query({ epoch, seq: Number(seq) }));
   const missed: (() => void)[] = [];
   const giveUp = (): void => {
     meta.takeSocket = undefined;

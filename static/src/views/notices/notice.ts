@@ -15,7 +15,7 @@ import { View } from "../view";
 export class NoticeBoard extends View {
   protected override inputs(model: Model): readonly unknown[] {
     const { status, refusal, notice, words, looking, control, travel, room } = model;
-    return [model.limit, status, refusal, notice, words, looking, looking ? model.shown : 0, control, travel.branch, room?.ended];
+    return [status, refusal, notice, words, looking, looking ? model.shown : 0, control, travel.branch, room?.ended];
   }
 
   protected override view(model: Model): TemplateResult {
@@ -52,10 +52,7 @@ export class NoticeBoard extends View {
   }
 
   #refusal(model: Model): TemplateResult | typeof nothing {
-    const { notice, words, limit } = model;
-    if (limit !== undefined && (notice === undefined || notice.isLimit)) {
-      return html`<p class="notice bad limit" data-testid="limit"><span>${words.first([`ui.refused.${limit}`], {})}</span>${startAgain(model)}</p>`;
-    }
+    const { notice, words } = model;
     if (notice === undefined) return nothing;
     const question = notice.refused && askWhyNot(notice.refused, model);
     return html`
