@@ -2,8 +2,10 @@
 # so it can run unprivileged with a read-only root file system. See docs/operating/deploying.md.
 
 # With buildx, the compiler runs natively and cross-compiles. The classic builder leaves BUILDPLATFORM, TARGETOS and TARGETARCH
-# empty, and reads "linux" as its own architecture. A default in an ARG line would also override the value from buildx.
-FROM --platform=${BUILDPLATFORM:-linux} docker.io/library/golang:1.26 AS build
+# empty, and reads "linux" as its own architecture. Buildah 1.28 rejects "linux", but it expands an ARG in --platform to nothing,
+# which it accepts. So the default must stay out of the FROM line.
+ARG COMPILER_PLATFORM=${BUILDPLATFORM:-linux}
+FROM --platform=$COMPILER_PLATFORM docker.io/library/golang:1.26 AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
