@@ -16,7 +16,6 @@ x-replica: &replica
     PLAYGROUND_CLUSTER: nats://nats1:4222,nats://nats2:4222,nats://nats3:4222
     # The proxy runs on the host, so its requests come from the gateway of the network defined below.
     PLAYGROUND_TRUSTED_PROXIES: 172.30.81.1
-    GOMEMLIMIT: 3600MiB # about 90% of the memory limit
   networks: [front, back]
   read_only: true
   cap_drop: [ALL]

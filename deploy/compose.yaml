@@ -16,7 +16,6 @@ services:
       PLAYGROUND_DATA: /data
       # The proxy runs on the host, so its requests come from the gateway of the network defined below.
       PLAYGROUND_TRUSTED_PROXIES: 172.30.80.1
-      GOMEMLIMIT: 3600MiB # about 90% of the memory limit
     volumes: ["data:/data"]
     networks: [front]
     read_only: true

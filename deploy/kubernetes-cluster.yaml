@@ -44,7 +44,6 @@ spec:
               value: nats://nats-0.nats:4222,nats://nats-1.nats:4222,nats://nats-2.nats:4222
             - { name: PLAYGROUND_DRAIN_DELAY, value: 5s } # time for the Service to stop routing requests to this pod
             - { name: PLAYGROUND_TRUSTED_PROXIES, value: 10.0.0.0/8 } # the ingress controller's network; must not include visitors
-            - { name: GOMEMLIMIT, value: 3600MiB } # about 90% of the memory limit
           resources:
             requests: { cpu: "1", memory: 1Gi }
             limits: { memory: 4Gi }

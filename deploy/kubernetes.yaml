@@ -36,7 +36,6 @@ spec:
             - { name: PLAYGROUND_BASE_PATH, value: /raft/ }
             - { name: PLAYGROUND_DATA, value: /data }
             - { name: PLAYGROUND_TRUSTED_PROXIES, value: 10.0.0.0/8 } # the ingress controller's network; must not include visitors
-            - { name: GOMEMLIMIT, value: 3600MiB } # about 90% of the memory limit
           volumeMounts: [{ name: data, mountPath: /data }]
           resources:
             requests: { cpu: "1", memory: 1Gi }

@@ -62,7 +62,8 @@ func TestDockerfileNeedsNoBuildKit(t *testing.T) {
 		t.Fatal(err)
 	}
 	for why, pattern := range map[string]string{
-		"the classic builder gets an empty platform": `FROM --platform=\$(\w+|\{\w+\})`,
+		"the classic builder gets an empty platform": `(FROM --platform|ARG \w+)=\$(BUILD\w+|\{BUILD\w+\})`,
+		"Buildah 1.28 needs an architecture":         `FROM --platform=\S*linux\}? `,
 		"the classic builder rejects it":             `RUN --|(COPY|ADD) .*--(chmod|link|parents|exclude)|(RUN|COPY) .*<<`,
 		"it overrides the platform from buildx":      `ARG (BUILD|TARGET)\w+=`,
 	} {
@@ -81,11 +82,11 @@ func checkSettings(t *testing.T, file string, settings map[string]string) {
 	}
 	for name := range settings {
 		isOption := slices.ContainsFunc(options(), func(o option) bool { return o.env() == name })
-		if !isOption && name != "GOMEMLIMIT" {
+		if !isOption {
 			t.Errorf("%s: there is no option %s", file, name)
 		}
 	}
-	for _, name := range []string{"PLAYGROUND_DATA", "PLAYGROUND_BASE_PATH", "PLAYGROUND_TRUSTED_PROXIES", "GOMEMLIMIT"} {
+	for _, name := range []string{"PLAYGROUND_DATA", "PLAYGROUND_BASE_PATH", "PLAYGROUND_TRUSTED_PROXIES"} {
 		if settings[name] == "" {
 			t.Errorf("%s has no %s", file, name)
 		}
