@@ -154,11 +154,20 @@ func (m *Meter) Run(run *sim.Scenario, observe func(*sim.Event), checkers ...sim
 // State is Cluster.State for a caller that draws or encodes the result. The cost grows with logs, messages in flight and
 // pending writes.
 func (m *Meter) State(c *sim.Cluster) (sim.State, error) {
+	state, err := m.StateWithoutHash(c)
+	if err == nil {
+		state.Hash = c.Hash()
+	}
+	return state, err
+}
+
+// StateWithoutHash is State for a caller that needs many states. The charge doesn't cover hashing each of them.
+func (m *Meter) StateWithoutHash(c *sim.Cluster) (sim.State, error) {
 	m.Spend(100*Units(len(c.InFlight())) + 2*Units(c.PendingWrites()) + Units(c.Backlog())/32)
 	if err := m.Err(); err != nil {
 		return sim.State{}, err
 	}
-	state := c.State()
+	state := c.StateWithoutHash()
 	for i := range state.Servers {
 		m.Spend(Units(len(state.Servers[i].Log) + 2*len(state.Servers[i].Machine)))
 	}

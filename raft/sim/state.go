@@ -143,8 +143,15 @@ func (f FlightState) MarshalJSON() ([]byte, error) {
 
 // State returns the current state.
 func (c *Cluster) State() State {
+	s := c.StateWithoutHash()
+	s.Hash = c.Hash()
+	return s
+}
+
+// StateWithoutHash is State with an empty Hash. With long logs, the hash takes far longer than all the rest.
+func (c *Cluster) StateWithoutHash() State {
 	s := State{
-		Now: c.now, Hash: c.Hash(), Algorithm: c.cfg.Algorithm, Seed: c.cfg.Seed,
+		Now: c.now, Algorithm: c.cfg.Algorithm, Seed: c.cfg.Seed,
 		ElectionTimeout: c.cfg.ElectionTimeout, Heartbeat: c.cfg.Heartbeat, Options: OptionsState{c.cfg}, Broken: append(c.cfg.Broken.Names(), c.cfg.BrokenPaxos.Names()...), Network: c.net.Network, DiskWrite: c.cfg.DiskWrite,
 		Founders: c.founders(), Servers: []ServerState{}, Messages: []FlightState{}, Cuts: c.cuts(), Links: append([]Link{}, c.net.links...), Manual: c.manual, Contact: c.contact,
 		Operations: append([]Operation{}, c.ops.recent...), Waiting: c.Waiting(), Violations: append([]json.RawMessage{}, c.violationEvents...),

@@ -20,7 +20,7 @@ type Chapter struct {
 // ChapterFilm is like FilmContext, but plays the given chapters and pauses after each. It needs at least one chapter.
 func ChapterFilm(ctx context.Context, run *sim.Scenario, from raft.Micros, chapters []Chapter, o Options) (string, error) {
 	meter := budget.From(ctx)
-	turns, err := turnsOf(meter, run, from)
+	turns, replay, err := turnsOf(meter, run, from)
 	if err != nil {
 		return "", err
 	}
@@ -30,7 +30,7 @@ func ChapterFilm(ctx context.Context, run *sim.Scenario, from raft.Micros, chapt
 		from, ends = c.Until+1, append(ends, c.Until)
 	}
 	o.Words = o.Words.Of(run.Config.Algorithm)
-	reel, err := film(meter, run, slices.Compact(times), chapters, o)
+	reel, err := film(meter, replay, run, slices.Compact(times), chapters, o)
 	if err != nil {
 		return "", err
 	}

@@ -18,6 +18,8 @@ const (
 	filmFrames  = 12 * filmSeconds
 	// MaxFilm is the size of a film in bytes: slides with larger pictures are slow to open. A film of many servers has fewer frames.
 	MaxFilm = 2 << 20
+	// maxDrawing is the work for all frames of a film. It is enough to draw every frame unless the logs are long.
+	maxDrawing = budget.Request * 3 / 10
 
 	// filmed is how much of a run can be followed in that time.
 	filmed raft.Micros = 900_000
@@ -34,12 +36,12 @@ func Film(run *sim.Scenario, from raft.Micros, o Options) (string, error) {
 // FilmContext is like Film. It also fails when ctx ends or the server's work budget in ctx is used up.
 func FilmContext(ctx context.Context, run *sim.Scenario, from raft.Micros, o Options) (string, error) {
 	meter := budget.From(ctx)
-	turns, err := turnsOf(meter, run, from)
+	turns, replay, err := turnsOf(meter, run, from)
 	if err != nil {
 		return "", err
 	}
 	o.Words = o.Words.Of(run.Config.Algorithm)
-	reel, err := film(meter, run, moments(turns, from, run.Until, filmFrames), nil, o)
+	reel, err := film(meter, replay, run, moments(turns, from, run.Until, filmFrames), nil, o)
 	if err != nil {
 		return "", err
 	}
@@ -119,7 +121,7 @@ func (r *reel) draw(captions []*caption, starts []float64, broken raft.RuleSet, 
 	warning := o.warning(r.cluster, broken)
 	height += footer(warning, width)
 
-	state := r.cluster.State()
+	state := r.cluster.StateWithoutHash()
 	body.foot(width, height, o.Words.T("ui.picture.aboutRange", i18n.A("seed", int64(state.Seed)),
 		i18n.A("from", int64(r.frames[0].at)), i18n.A("to", int64(state.Now))), warning)
 	return body.finish(width, height, o.Words.T("ui.share.film"), o.described(&state))
@@ -147,8 +149,9 @@ func (c *canvas) track(starts []float64, layer func(frame int) string) {
 	}
 }
 
-// turnsOf returns the times of a run's turns. It returns none if the range is short enough to show whole.
-func turnsOf(meter *budget.Meter, run *sim.Scenario, from raft.Micros) (turns []raft.Micros, err error) {
+// turnsOf returns the times of a run's turns, and what the replay cost. It returns neither if the range is short enough to show whole.
+func turnsOf(meter *budget.Meter, run *sim.Scenario, from raft.Micros) (turns []raft.Micros, cost budget.Units, err error) {
+	before := meter.Spent()
 	if run.Until-from > filmed {
 		_, err = meter.Run(run, func(e *sim.Event) {
 			if isTurn(e) {
@@ -156,7 +159,7 @@ func turnsOf(meter *budget.Meter, run *sim.Scenario, from raft.Micros) (turns []
 			}
 		})
 	}
-	return turns, err
+	return turns, meter.Spent() - before, err
 }
 
 // moments returns the times of the frames.
@@ -217,8 +220,9 @@ func isTurn(e *sim.Event) bool {
 	return false
 }
 
-// film replays a run and draws it at these times, each with the view of its chapter if there are any.
-func film(meter *budget.Meter, run *sim.Scenario, moments []raft.Micros, chapters []Chapter, o Options) (*reel, error) {
+// film replays a run and draws it at these times, each with the view of its chapter if there are any. It skips frames that
+// it can't afford, but never the last one of a chapter or of the film. replay is the expected cost without any frames, or 0.
+func film(meter *budget.Meter, replay budget.Units, run *sim.Scenario, moments []raft.Micros, chapters []Chapter, o Options) (*reel, error) {
 	r := &reel{legend: scene{canvas: &canvas{}, o: &o}}
 	var checkers []sim.Checker
 	if run.Until <= maxChecked {
@@ -233,8 +237,8 @@ func film(meter *budget.Meter, run *sim.Scenario, moments []raft.Micros, chapter
 		return nil, err
 	}
 	r.cluster = cluster
-	next := 0
-	for _, at := range moments {
+	next, began, drawing := 0, meter.Spent(), budget.Units(0)
+	for i, at := range moments {
 		for ; next < len(run.Actions) && run.Actions[next].At <= at; next++ {
 			if err := meter.Do(cluster, run.Actions[next]); err != nil {
 				return nil, err
@@ -243,15 +247,22 @@ func film(meter *budget.Meter, run *sim.Scenario, moments []raft.Micros, chapter
 		if err := meter.RunUntil(cluster, at); err != nil {
 			return nil, err
 		}
-		state, err := meter.State(cluster)
+		view, isEnd := View{}, i == len(moments)-1
+		if n := slices.IndexFunc(chapters, func(c Chapter) bool { return at <= c.Until }); n >= 0 {
+			view, isEnd = chapters[n].View, at == chapters[n].Until
+		}
+		before := meter.Spent()
+		toReplay := max(0, replay-(before-began-drawing))
+		allowed := min(maxDrawing, (meter.Left()-toReplay+drawing)/2)
+		if i > 0 && !isEnd && drawing > allowed*budget.Units(i)/budget.Units(len(moments)) {
+			continue
+		}
+		state, err := meter.StateWithoutHash(cluster)
 		if err != nil {
 			return nil, err
 		}
-		var view View
-		if i := slices.IndexFunc(chapters, func(c Chapter) bool { return at <= c.Until }); i >= 0 {
-			view = chapters[i].View
-		}
-		r.add(&state, view, &o)
+		meter.Spend(r.add(&state, view, &o))
+		drawing += meter.Spent() - before
 	}
 	return r, nil
 }
@@ -259,7 +270,8 @@ func film(meter *budget.Meter, run *sim.Scenario, moments []raft.Micros, chapter
 // maxChecked is the longest run whose film reports violations. Checking a longer one would use up a request's budget.
 const maxChecked raft.Micros = 120e6
 
-func (r *reel) add(state *sim.State, view View, o *Options) {
+// add draws a frame and returns its cost, which is about a unit for each byte.
+func (r *reel) add(state *sim.State, view View, o *Options) budget.Units {
 	s := newScene(state, view, o)
 	s.shown = r.legend.shown
 	s.ring(wideRing)
@@ -274,4 +286,5 @@ func (r *reel) add(state *sim.State, view View, o *Options) {
 		r.legend.said = s.said[i : i+1]
 	}
 	r.frames = append(r.frames, frame{state.Now, s.String()[:ring], s.String()[ring:]})
+	return budget.Units(s.Len())
 }

@@ -199,7 +199,7 @@ func (r *recorder) play(c Chapter) error {
 	if err := r.advance(c.Until); err != nil {
 		return err
 	}
-	state, err := r.meter.State(r.cluster)
+	state, err := r.meter.StateWithoutHash(r.cluster)
 	if err != nil {
 		return err
 	}
