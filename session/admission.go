@@ -52,20 +52,6 @@ func (m *Manager) Draining() bool {
 	return m.admission.draining
 }
 
-// Capacity reports whether a new session can be created now. If not, err is what Create would return: a *LimitError,
-// ErrNotKept or ErrDraining. In any case it returns the limits that are nearly reached.
-func (m *Manager) Capacity() (near []Shortage, err error) {
-	for _, s := range append(m.admission.usage(m.store.Count()), m.memory.shortage()) {
-		if s.IsNear() && s.Limit != LimitReplays { // replays are short, and requests wait for a free slot
-			near = append(near, s)
-		}
-	}
-	if err = m.admission.checkCapacity(); err == nil {
-		err = m.store.Check()
-	}
-	return near, err
-}
-
 // checkCapacity returns the error that a new visitor would get.
 func (ad *admission) checkCapacity() error {
 	ad.mu.Lock()

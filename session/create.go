@@ -37,7 +37,8 @@ type Request struct {
 
 // Create creates a session, paused before its first election until the first viewer subscribes. It returns a
 // *LimitError, ErrNotKept, ErrDraining, or an error that wraps ErrInvalid and says what is invalid.
-func (m *Manager) Create(r Request) (*Session, error) {
+func (m *Manager) Create(r Request) (_ *Session, err error) {
+	defer func() { m.noteArrival(err) }()
 	resume := r.yield()
 	m.overload.awaitTurn(m.ctx)
 	resume()

@@ -16,8 +16,8 @@ import (
 func longRun(t *testing.T) Request {
 	t.Helper()
 	var writes []string
-	for i := range 500 {
-		writes = append(writes, fmt.Sprintf(`{"at":%d,"do":"write","key":"k%d","value":"%064d"}`, 400_000+15_000*i, i, i))
+	for i := range 800 {
+		writes = append(writes, fmt.Sprintf(`{"at":%d,"do":"write","key":"k%d","value":"%064d"}`, 400_000+10_000*i, i, i))
 	}
 	run, err := sim.ParseScenario([]byte(`{"version":1,"seed":7,"servers":9,"until":8500000,"config":{"snapshotEvery":0},"actions":[` + strings.Join(writes, ",") + `]}`))
 	if err != nil {
@@ -67,6 +67,7 @@ func TestClustersAreSuspendedAndThenRefusedWhenMemoryIsShort(t *testing.T) {
 			t.Errorf("a request that had found the cluster gets %v", err)
 		}
 
+		viewers[1].Close() // resuming also needs room for the stored keyframe
 		<-time.After(justUsed)
 		resumed, err := m.Find(first.ID())
 		if err != nil || keyframeOf(t, resumed).State.Hash != want {
@@ -89,8 +90,7 @@ func TestLargeClustersStopGrowingBeforeOrdinaryOnesAreRefused(t *testing.T) {
 		mustDo(t, create(t, m, Request{}), `{"do":"crash","server":"S1"}`)
 
 		viewers[1].Close()
-		<-time.After(justUsed)
-		do(t, all[0], `{"do":"step"}`)
+		<-time.After(justUsed + reclaimEvery)
 		synctest.Wait()
 		mustDo(t, all[0], `{"do":"step"}`)
 	})
@@ -106,6 +106,8 @@ func TestAClusterThatWasSuspendedForMemoryIsNotDeletedForAnother(t *testing.T) {
 		if _, err := m.Create(Request{}); err == nil || awake(m, first) {
 			t.Errorf("got %v, want a refusal, and the first cluster suspended", err)
 		}
+		_, err := m.Capacity()
+		wantLimit(t, err, LimitJournals)
 		<-time.After(justUsed)
 		if _, err := m.Find(first.ID()); err != nil {
 			t.Error(err)

@@ -44,7 +44,7 @@ func (s *instance) start(a *actor) error {
 	}
 	err := s.own()
 	if err == nil {
-		err = s.manager.memory.admit(s.manager.ctx, s, a)
+		err = s.manager.memory.admit(s, a)
 	}
 	if err == nil {
 		err = s.manager.admission.register(s)
@@ -143,6 +143,7 @@ func (s *instance) runLocked(f func(*actor)) {
 		if a.lifetime.wake() {
 			a.timeline.Wake()
 		}
+		s.size.relieve(s.manager.memory, a) // so that spare checkpoints don't make the cluster count as large
 		f(a)
 		a.followBeside()
 		a.saveIfDue()

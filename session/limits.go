@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"raftplayground/internal/budget"
 	"raftplayground/session/persist"
 	"raftplayground/session/timeline"
 )
@@ -27,7 +28,7 @@ type Limits struct {
 	ScenarioEvents     int           // of a scenario that a user submits: it is replayed at once
 	PastBytes          int           // per session, approximately; above it the past gets coarser, then shorter
 
-	// Memory is how many bytes the whole process may use. It bounds all clusters, keyframes and responses together. Unlike in the
+	// Memory is how many bytes the whole process may use. It bounds all clusters, stores, caches and responses. Unlike in the
 	// other fields, 0 means unknown, and 2 GiB are assumed.
 	Memory int64
 }
@@ -62,21 +63,22 @@ func DefaultLimits() Limits {
 	}
 }
 
-// What a playing cluster with a viewer takes after ten minutes, and how many of them a processor can keep on time, with a good margin.
 const (
-	clusterBytes         = 200 << 10
+	// clusterBytes is about what an ordinary cluster takes after a day of classes, at thinnerSpacing.
+	clusterBytes = 160 << 10
+	// clustersPerProcessor is how many playing clusters a processor can keep on time, with a good margin.
 	clustersPerProcessor = 2500
 )
 
-// LimitsFor returns the limits for a server that may take so much memory, in bytes, and so many processors. Half of the memory is left
-// for clusters with a long past, and for everything else. Without a known memory they are DefaultLimits.
+// LimitsFor returns the limits for a server that may take so much memory, in bytes, and so many processors. Without a known memory
+// they are DefaultLimits.
 func LimitsFor(memory int64, processors int) Limits {
 	l := DefaultLimits()
 	if memory <= 0 {
 		return l
 	}
 	l.Memory = memory
-	l.Sessions = max(100, min(int(memory/2/clusterBytes), processors*clustersPerProcessor, 20_000))
+	l.Sessions = max(100, min(int(budget.Memory(memory).Clusters()/clusterBytes), processors*clustersPerProcessor, 20_000))
 	l.SessionsPerAddress, l.Viewers = l.Sessions/2, l.Sessions*5/2
 	return l
 }

@@ -22,6 +22,16 @@ func newLock() lock {
 // acquire takes the lock. It returns ErrEnded if the session has ended.
 func (l *lock) acquire(ctx context.Context) error { return l.take(ctx, l.held) }
 
+// tryAcquire takes the lock if it is free.
+func (l *lock) tryAcquire() bool {
+	select {
+	case l.held <- struct{}{}:
+		return true
+	default:
+		return false
+	}
+}
+
 func (l *lock) release() { <-l.held }
 
 // acquireLoaded is like acquire, but first waits until the stored run has been replayed.

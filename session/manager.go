@@ -7,7 +7,8 @@
 //   - lookup.go finds a session by its ID, and resumes it if it is suspended.
 //   - admission.go enforces the limits on sessions, viewers and replays.
 //   - eviction.go removes idle sessions from memory.
-//   - memory.go bounds the bytes of all sessions.
+//   - memory.go bounds the bytes of all sessions, and reclaim.go frees them.
+//   - capacity.go reports whether a newcomer gets a session.
 //   - overload.go detects that playing clusters are lagging.
 //
 // A Session is a handle to an instance (instance.go), which guards an actor (actor.go) with a lock (lock.go). The actor
@@ -27,6 +28,7 @@ import (
 	"fmt"
 	"log/slog"
 	"runtime"
+	"sync/atomic"
 
 	"raftplayground/internal/budget"
 	"raftplayground/internal/process/workerpool"
@@ -42,6 +44,7 @@ type Manager struct {
 	admission *admission
 	overload  *overloadDetector
 	memory    *clusterMemory
+	rejecting atomic.Bool  // the log says that a limit keeps newcomers out
 	keyframes budget.Quota // for the large ones that are being sent
 	loads     budget.Slots // for reading a journal, whose size isn't known before
 
@@ -80,7 +83,7 @@ func NewManager(limits Limits, log *slog.Logger) *Manager {
 	}
 	m.admission = newAdmission(limits, log, m.registry, m.overload)
 	memory := budget.Memory(limits.Memory)
-	m.memory = &clusterMemory{limit: memory.Clusters(), registry: m.registry, idleExpiry: limits.IdleExpiry, reclaiming: make(budget.Slots, 1)}
+	m.memory = newClusterMemory(ctx, memory.Clusters(), m.admission)
 	m.keyframes.Limit, m.loads = memory.Keyframes(), make(budget.Slots, max(2, memory.Handlers()))
 	m.store = persist.InMemory(ctx, m.storeOptions())
 	return m

@@ -2,7 +2,6 @@ package session
 
 import (
 	"context"
-	"errors"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -13,24 +12,45 @@ import (
 )
 
 const (
-	// largeCluster is far more than a lesson or ordinary play takes.
+	// largeCluster is far more than a lesson or ordinary play takes, once the checkpoints are thinned.
 	largeCluster = 1 << 20
 	// measureEvery is how many events a cluster can produce before it is measured again.
 	measureEvery = 512
-	// justUsed protects a cluster whose page is still loading, and has no viewer yet.
-	justUsed    = 5 * time.Second
-	retryMemory = 10 * time.Second
+	retryMemory  = 10 * time.Second
 )
 
-// clusterMemory bounds the bytes of all loaded clusters. As it fills up, clusters without viewers are suspended. If that isn't
-// enough, large clusters are refused at 6/8 of the limit and stop growing at 7/8, which leaves the rest to ordinary ones.
+// The events between two checkpoints when memory is short.
+const (
+	thinSpacing    = 1 << 16 // nobody notices the wait for a move
+	thinnerSpacing = 1 << 17
+	sparseSpacing  = 1 << 19 // noticeable, but better than refusing anybody
+)
+
+// clusterMemory bounds the bytes of all loaded clusters. It gives up what can be recomputed before it refuses anything, and
+// refuses large clusters early, which leaves the rest to ordinary ones.
 type clusterMemory struct {
-	limit      int64
-	used       atomic.Int64
-	registry   *registry
-	idleExpiry time.Duration
+	// What happens as used passes each mark.
+	tight    int64 // memory is reclaimed, and large clusters aren't loaded
+	noGrowth int64 // large clusters stop growing
+	critical int64 // checkpoints are thinned further, although moves get slow
+	limit    int64 // no cluster is loaded
+	overrun  int64 // clusters of more than clusterBytes stop growing
+
+	used      atomic.Int64
+	ctx       context.Context // canceled when the manager closes
+	admission *admission
+
+	watching   atomic.Bool  // watch is running
 	reclaiming budget.Slots // a single slot, because saving a large cluster takes memory too
-	early      sync.Map     // the names of clusters that were suspended here, and would otherwise still be loaded
+	caches     caches
+	early      sync.Map // the names of stored clusters that were suspended here, and would otherwise still be loaded
+}
+
+func newClusterMemory(ctx context.Context, limit int64, ad *admission) *clusterMemory {
+	return &clusterMemory{
+		tight: limit / 8 * 5, noGrowth: limit / 4 * 3, critical: limit / 16 * 15, limit: limit, overrun: limit / 8 * 9,
+		ctx: ctx, admission: ad, reclaiming: make(budget.Slots, 1),
+	}
 }
 
 func (cm *clusterMemory) limitError() error {
@@ -42,96 +62,89 @@ func (cm *clusterMemory) shortage() Shortage {
 	return Shortage{LimitMemory, int(cm.used.Load() >> 20), int(cm.limit >> 20)}
 }
 
+// check returns what admit would return for an ordinary cluster. It doesn't wait for memory to be reclaimed, which watch does
+// within reclaimEvery.
+func (cm *clusterMemory) check() error {
+	if cm.used.Load() > cm.ceiling(0) {
+		return cm.limitError()
+	}
+	return nil
+}
+
+// ceiling returns how much may be in use once a cluster of this size is loaded. An ordinary cluster's own size makes no
+// difference, so that check can answer for all of them.
+func (cm *clusterMemory) ceiling(own int64) int64 {
+	if own > largeCluster {
+		return max(cm.tight, own) // any stored cluster must open on an empty server
+	}
+	return cm.limit + own
+}
+
 // admit counts a cluster that is about to be loaded. Unless it fails, the caller must eventually call s.size.release.
-func (cm *clusterMemory) admit(ctx context.Context, s *instance, a *actor) error {
+func (cm *clusterMemory) admit(s *instance, a *actor) error {
 	if s.size.bytes.Load() > 0 {
 		return nil
 	}
 	s.size.measure(cm, a)
-	limit := cm.limit
-	if s.size.isLarge() {
-		if limit = limit / 8 * 6; budget.HeapNearlyFull() {
-			limit = min(limit, cm.used.Load()-s.size.bytes.Load()) // it has to replace another one
-		}
+	s.size.relieve(cm, a)
+	heapFull := s.size.isLarge() && budget.HeapNearlyFull()
+	if heapFull {
+		s.size.thin(cm, a, thinSpacing)
 	}
-	limit = max(limit, s.size.bytes.Load()) // any stored cluster must open on an empty server
-	if cm.used.Load() > limit && cm.reclaiming.AcquireWithin(ctx, time.Second) == nil {
-		cm.reclaim(limit)
+	ceiling := cm.ceiling(a.bytes)
+	if heapFull && s.size.isLarge() { // it has to replace another one
+		ceiling = min(ceiling, max(a.bytes, cm.used.Load()-a.bytes))
 	}
-	if cm.used.Load() > limit {
+	if cm.reclaim(ceiling); cm.used.Load() > ceiling {
 		s.size.release(cm)
 		return cm.limitError()
 	}
 	return nil
 }
 
-// reclaim suspends the largest clusters without viewers until the rest fit into limit. It releases the caller's slot.
-func (cm *clusterMemory) reclaim(limit int64) {
-	defer cm.reclaiming.Release()
-	for cm.used.Load() > limit {
-		var largest *instance
-		idleSince := time.Now().Add(-justUsed).UnixNano()
-		for s := range cm.registry.all {
-			idle := !s.activity.watched.Load() && s.activity.lastCall.Load() <= idleSince
-			if idle && (largest == nil || s.size.bytes.Load() > largest.size.bytes.Load()) {
-				largest = s
-			}
-		}
-		if largest == nil {
-			return
-		}
-		largest.run(func(a *actor) {
-			if a.viewers.empty() {
-				a.lifetime.end()
-				// A request that has already found the session should try again, and not conclude that it is gone.
-				largest.lock.endedBy = errors.Join(ErrEnded, cm.limitError())
-				name, mark := largest.name, time.Now()
-				cm.early.Store(name, mark)
-				time.AfterFunc(cm.idleExpiry, func() { cm.early.CompareAndDelete(name, mark) })
-			}
-		})
-	}
-}
-
-// reclaimSoon makes room in the background for clusters that have grown.
-func (cm *clusterMemory) reclaimSoon() {
-	if limit := cm.limit / 8 * 6; cm.used.Load() > limit {
-		select {
-		case cm.reclaiming <- struct{}{}:
-			go cm.reclaim(limit)
-		default:
-		}
-	}
-}
-
-// suspendedEarly reports whether a cluster's journal must not be deleted to make room for another one.
-func (cm *clusterMemory) suspendedEarly(name string) bool {
-	_, ok := cm.early.Load(name)
-	return ok
-}
-
 // mayGrow reports whether a loaded cluster of this size may simulate further. The limit on the number of clusters covers those
-// of the usual size.
+// of the usual size. When checkpoints are sparse, clusterBytes is more than twice that size.
 func (cm *clusterMemory) mayGrow(bytes int64) bool {
 	if bytes > largeCluster {
-		return cm.used.Load() <= max(bytes, cm.limit/8*7)
+		return cm.used.Load() <= max(bytes, cm.noGrowth)
 	}
-	return bytes <= clusterBytes || cm.used.Load() <= cm.limit
+	return bytes <= clusterBytes || cm.used.Load() <= cm.overrun
 }
 
 // refuseGrowth returns the refusal for a command that could make the cluster larger, if there is no room for that.
 func (a *actor) refuseGrowth(cmd *command) *sim.Refusal {
-	cm := a.manager.memory
-	if cmd.do == doPause || cmd.do == doSpeed || cmd.do == doPace || cm.mayGrow(a.bytes) {
+	if !a.extendsRun(cmd) {
 		return nil
 	}
-	cm.reclaimSoon()
-	return &sim.Refusal{Code: string(LimitMemory), Reason: "the server has too little memory for this large cluster now; try again later, or start a new cluster"}
+	bytes := a.bytes
+	if cmd.scout != nil { // one move can make a small cluster large
+		bytes = max(bytes, int64(cmd.scout.Memory()))
+	}
+	if a.manager.memory.mayGrow(bytes) {
+		return nil
+	}
+	return &sim.Refusal{Code: string(LimitMemory), Reason: "the server has too little memory for this large cluster to grow; you can still go back, or try again later"}
 }
 
-// clusterSize is one cluster's part of clusterMemory. Only bytes may be read without the session's lock.
+// extendsRun reports whether a command can add events or actions to what is recorded.
+func (a *actor) extendsRun(cmd *command) bool {
+	switch cmd.do {
+	case doPause, doSpeed, doPace, doCard, doStepBack, doUndo, doRewind, doSwitch:
+		return false
+	case doSeek, doBranch:
+		return cmd.at > a.timeline.End()
+	case doJump:
+		return !cmd.back
+	case doStep:
+		return !a.timeline.InPast()
+	}
+	return true
+}
+
+// clusterSize is one cluster's part of clusterMemory. Only bytes and spacing may be read without the session's lock.
 type clusterSize struct {
-	bytes atomic.Int64
+	bytes   atomic.Int64
+	spacing atomic.Uint64 // that the checkpoints were thinned to; 0 if there may be new ones
 
 	// The cluster when it was measured.
 	seq             uint64
@@ -145,7 +158,29 @@ func (z *clusterSize) isLarge() bool { return z.bytes.Load() > largeCluster }
 func (z *clusterSize) update(cm *clusterMemory, a *actor) {
 	if a.viewers.epoch != z.epoch || a.seq()-z.seq >= measureEvery || z.loading != (a.snapshot != nil) || z.beside != (a.sideBySide != nil) {
 		z.measure(cm, a)
-		cm.reclaimSoon()
+	}
+	z.relieve(cm, a)
+	cm.reclaimSoon()
+}
+
+// relieve thins the cluster's checkpoints as far as the server's memory requires.
+func (z *clusterSize) relieve(cm *clusterMemory, a *actor) {
+	if cm.used.Load() > cm.tight {
+		z.thin(cm, a, thinSpacing)
+	}
+	if cm.used.Load() > cm.critical {
+		z.thin(cm, a, thinnerSpacing)
+	}
+	if cm.used.Load() > cm.limit {
+		z.thin(cm, a, sparseSpacing)
+	}
+}
+
+func (z *clusterSize) thin(cm *clusterMemory, a *actor, spacing uint64) {
+	if a.snapshot == nil && z.spacing.Load() < spacing {
+		a.timeline.Thin(spacing)
+		z.measure(cm, a)
+		z.spacing.Store(spacing)
 	}
 }
 
@@ -160,6 +195,7 @@ func (z *clusterSize) measure(cm *clusterMemory, a *actor) {
 		a.sideBySide.run.cluster.Memory(&l)
 	}
 	z.seq, z.epoch, z.loading, z.beside = a.seq(), a.viewers.epoch, a.snapshot != nil, a.sideBySide != nil
+	z.spacing.Store(0)
 	a.bytes = int64(l.Bytes())
 	cm.used.Add(a.bytes - z.bytes.Swap(a.bytes))
 }

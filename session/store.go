@@ -34,19 +34,21 @@ func (m *Manager) storeOptions() persist.Options {
 		own = func(name string) (func(), error) { return m.owners.Own(m.ctx, name) }
 	}
 	return persist.Options{
-		Own:        own,
-		Log:        m.log,
-		Sessions:   m.limits.Journals,
-		KeepUnused: m.limits.KeepJournals,
-		Full:       m.admission.journalLimitError,
-		Pinned:     m.memory.suspendedEarly,
-		Grown:      func(stored int) { m.admission.warnOf(LimitJournals, stored, m.limits.Journals) },
+		Own:         own,
+		Log:         m.log,
+		Sessions:    m.limits.Journals,
+		KeepUnused:  m.limits.KeepJournals,
+		Full:        m.admission.journalLimitError,
+		Pinned:      m.memory.suspendedEarly,
+		CountPinned: m.memory.countSuspendedEarly,
+		Memory:      m.limits.Memory,
+		Grown:       func(stored int) { m.admission.warnOf(LimitJournals, stored, m.limits.Journals) },
 	}
 }
 
 // keep stores a new session, with the actions already taken in it.
 func (m *Manager) keep(r Request, s *Session, a *actor, o opening, done ...persist.Record) (err error) {
-	if err := m.memory.admit(m.ctx, s.live, a); err != nil {
+	if err := m.memory.admit(s.live, a); err != nil {
 		return err
 	}
 	defer func() {

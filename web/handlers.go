@@ -102,16 +102,17 @@ func newCoreHandlers(manager *session.Manager, hub *wsconn.Hub, o Options, log *
 	h.streams = &streams.Handlers{Hub: hub, Origins: o.Origins, Draining: manager.Draining, Hints: h.hints, Log: log}
 	h.lessons = &lessons.Handlers{Site: site, Course: h.course, Starter: h.starter, Drawing: drawLimit, Log: log}
 	h.links = &links.Handlers{Site: site, Sessions: manager, Store: o.Links, Limits: links.NewLimits(), Log: log}
-	h.stories = &stories.Handlers{Site: site, Sessions: manager, Links: o.Links, Save: h.links.Save, Drawing: drawLimit}
+	h.stories = &stories.Handlers{Site: site, Sessions: manager, Links: o.Links, Save: h.links.Save, Drawing: drawLimit, Memory: h.memory}
 	h.embeds = &embeds.Handlers{
 		Site: site, Course: h.course, Sessions: manager, Page: h.page, Links: o.Links, Drawing: drawLimit,
 		Classify: h.errors.Classify, Experiment: experiments.DescribeLink, Stories: h.stories,
 	}
-	h.experiments = experiments.New(site, manager, h.batch)
+	h.experiments = experiments.New(site, manager, h.batch, h.memory)
 	h.ranges = &ranges.Handlers{Site: site, Sessions: manager, Slots: manager.NewPool()}
 	h.practice = &practice.Handlers{Site: site, Course: h.course, Slots: manager.NewPool()}
 	h.exports = &exports.Handlers{Log: log}
-	h.repeats = &repeats.Handlers{Site: site, Batch: h.batch}
+	h.repeats = &repeats.Handlers{Site: site, Batch: h.batch, Memory: h.memory}
+	manager.OnLowMemory(h.stories.DropCache, h.experiments.DropCache, h.repeats.DropCache)
 	h.certificates = &certificates.Handlers{Site: site, Course: h.course, Slots: manager.NewPool(), Hints: h.hints}
 	h.traces = &traces.Handlers{Site: site}
 	if t := o.Trace; t != nil {
@@ -138,7 +139,7 @@ func (s *Server) addHostedHandlers() error {
 
 	store := o.Records
 	if store == nil {
-		store = records.InMemory(s.log)
+		store = records.InMemoryWithin(h.memory, s.log)
 	}
 	s.records = store
 	learners := learner.NewStore(store)

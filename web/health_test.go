@@ -54,3 +54,10 @@ func TestReadinessNamesTheLimitsOfEachClusterAndClass(t *testing.T) {
 		t.Error(a.body)
 	}
 }
+
+func TestTheRecordStoreTakesAShareOfTheMemory(t *testing.T) {
+	s := newSite(t, session.LimitsFor(256<<20, 1), Options{})
+	if _, limit := s.server.records.Usage(); limit != 32<<20 {
+		t.Errorf("the limit is %d bytes", limit)
+	}
+}

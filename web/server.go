@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"raftplayground/classroom"
+	"raftplayground/classroom/register"
 	"raftplayground/internal/homework/assignment"
 	"raftplayground/internal/store/records"
 	"raftplayground/internal/web/forward"
@@ -52,9 +53,10 @@ func New(manager *session.Manager, options Options, log *slog.Logger) (*Server, 
 		}, log)
 		s.school.Share(options.Replicas.Directory, manager.Bring)
 	}
-	if options.Register != nil {
-		s.school.KeepIn(options.Register)
+	if options.Register == nil {
+		options.Register = register.InMemoryWithin(manager.Limits().Memory, log)
 	}
+	s.school.KeepIn(options.Register)
 	s.handlers = newCoreHandlers(manager, s.hub, options, log)
 	if err := s.addHostedHandlers(); err != nil {
 		return nil, err

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"raftplayground/internal/budget"
 )
 
 // Room limits a register's size. When it is exceeded, the classes with the oldest changes are deleted.
@@ -24,10 +26,7 @@ const (
 	expiryInterval = time.Hour
 )
 
-var (
-	roomInMemory = Room{Classes: 2000, Bytes: 32 << 20}
-	roomOnDisk   = Room{Classes: 20_000, Bytes: 1 << 30}
-)
+var roomOnDisk = Room{Classes: 20_000, Bytes: 1 << 30}
 
 // Register stores classes. It is safe for concurrent use.
 type Register struct{ backend }
@@ -59,8 +58,12 @@ type entry struct {
 }
 
 // InMemory returns a register that is lost when the program ends.
-func InMemory(log *slog.Logger) *Register {
-	return &Register{begin(&local{keeps: KeptInMemory, room: roomInMemory, log: log, classes: map[string]*entry{}})}
+func InMemory(log *slog.Logger) *Register { return InMemoryWithin(0, log) }
+
+// InMemoryWithin is InMemory for a process that may use this many bytes in all, of which the register takes its share.
+func InMemoryWithin(memory int64, log *slog.Logger) *Register {
+	room := Room{Classes: 2000, Bytes: budget.Memory(memory).Classes()}
+	return &Register{begin(&local{keeps: KeptInMemory, room: room, log: log, classes: map[string]*entry{}})}
 }
 
 // Open opens or creates the register in a directory. keep is how long a class is stored after its last change, not counting time

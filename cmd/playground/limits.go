@@ -28,7 +28,7 @@ func limitOptions() []option {
 		{"class-followers", strconv.Itoa(classes.Followers), "maximum number of students per class", setLimit(func(c *config) *int { return &c.web.Classes.Followers })},
 		{"commands-per-second", strconv.Itoa(limits.CommandsPerSecond), "maximum number of commands per second per cluster", setLimit(func(c *config) *int { return &c.limits.CommandsPerSecond })},
 		{"idle-expiry", limits.IdleExpiry.String(), "suspend a cluster after this long without viewers or requests; it resumes on the next visit", setIdleExpiry},
-		{"data", "", "directory for storing assignments, grades, saved progress, clusters, links and classes across restarts; if unset, they stay in memory, with 64 to 128 MiB for suspended clusters", func(c *config, v string) error { c.data = v; return nil }},
+		{"data", "", "directory for storing assignments, grades, saved progress, clusters, links and classes across restarts; if unset, they stay in memory, where each has a share of the available memory", func(c *config, v string) error { c.data = v; return nil }},
 		{"max-kept", strconv.Itoa(limits.Journals), "maximum number of stored clusters, including suspended ones; the least recently used are deleted first", setLimit(func(c *config) *int { return &c.limits.Journals })},
 		{"keep", limits.KeepJournals.String(), "delete a stored cluster after it has been unused for this long; server downtime does not count", setKeep},
 	}

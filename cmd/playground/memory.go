@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+
+	"raftplayground/internal/budget"
 )
 
 // availableMemory returns how many bytes the process may take: the least of GOMEMLIMIT, the limits of its control groups, and the memory of the
@@ -21,14 +23,10 @@ var availableMemory = sync.OnceValue(func() int64 {
 	return least
 })
 
-// memoryShare is how much of the memory Go may take before it collects garbage more often. That limit is soft, so the rest is
-// for what large requests allocate during a collection, and for what Go doesn't count, such as the buffers of sockets.
-const memoryShare = 0.75
-
 // keepWithinMemory makes the garbage collector aim well below the available memory.
 func keepWithinMemory(memory int64) {
 	if memory > 0 {
-		debug.SetMemoryLimit(int64(memoryShare * float64(memory)))
+		debug.SetMemoryLimit(budget.Memory(memory).Heap())
 	}
 }
 

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"runtime/debug"
 	"testing"
 	"testing/fstest"
 )
@@ -36,5 +37,14 @@ func TestAvailableMemory(t *testing.T) {
 	}
 	if availableMemory() < 0 {
 		t.Error("less than nothing")
+	}
+}
+
+func TestTheCollectorLeavesAQuarterOfTheMemory(t *testing.T) {
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(-1))
+	for _, memory := range []int64{8 << 30, 0} { // an unknown size changes nothing
+		if keepWithinMemory(memory); debug.SetMemoryLimit(-1) != 6<<30 {
+			t.Errorf("with %d bytes, the limit is %d", memory, debug.SetMemoryLimit(-1))
+		}
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"raftplayground/classroom/register"
+	"raftplayground/internal/budget"
 	"raftplayground/internal/process/desktop"
 	"raftplayground/internal/process/listen"
 	"raftplayground/internal/store/disk"
@@ -120,7 +121,7 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 		measured = joined
 	}
 	if c.web.Records == nil {
-		c.web.Records = records.InMemory(log)
+		c.web.Records = records.InMemoryWithin(budget.Memory(c.limits.Memory), log)
 	}
 	c.web.Records.StartSweeping()
 	defer closeSoon(c.web.Records.Close)

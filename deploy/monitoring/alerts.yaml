@@ -23,8 +23,20 @@ groups:
           summary: The server is rejecting new clusters.
           action: >-
             Request /readyz to see the reason. If a limit was reached, raise it if you have enough memory, or add a server.
-            If the server is overloaded, give it more CPUs. If clusters can't be stored, free up space on the -data disk
-            or make it writable; with -cluster, check the NATS servers. Existing clusters keep working.
+            If the server is low on memory or overloaded, give it more memory or CPUs. If clusters can't be stored, free up space on
+            the -data disk or make it writable; with -cluster, check the NATS servers. Existing clusters keep working.
+
+      # These refusals depend on the visitor's address or link, so playground_newcomers_accepted can't show them.
+      - alert: PlaygroundTurnsSomeVisitorsAway
+        expr: rate(playground_requests_refused_total{reason=~"sessionsPerAddress|crowded|memory"}[2m]) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The server keeps refusing requests with the code {{ $labels.reason }}.
+          action: >-
+            For sessionsPerAddress, check -trusted-proxies, or raise -max-sessions-per-address. For crowded or memory, give the
+            server more CPUs or memory.
 
       - alert: PlaygroundLate
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(playground_lateness_seconds_bucket[5m]))) > 0.1

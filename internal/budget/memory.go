@@ -5,8 +5,8 @@ import (
 	"sync"
 )
 
-// Memory is how many bytes the whole process may use, or 0 if that is unknown. Its methods divide it. What they leave is for
-// running handlers, connections, caches and the garbage collector.
+// Memory is how many bytes the whole process may use, or 0 if that is unknown. Its methods divide it, and every store and cache
+// takes its size from one of them. What they leave is for running handlers, connections and the garbage collector.
 type Memory int64
 
 // assumedMemory applies on systems that don't report a limit.
@@ -19,8 +19,12 @@ func (m Memory) share(parts int64) int64 {
 	return int64(m) / parts
 }
 
+// Heap returns how much Go may take before it collects garbage more often. That limit is soft, so the rest is for what large
+// requests allocate during a collection, and for what Go doesn't count, such as the buffers of sockets.
+func (m Memory) Heap() int64 { return 3 * m.share(4) }
+
 // Clusters returns the bytes for the clusters that are loaded.
-func (m Memory) Clusters() int64 { return m.share(3) }
+func (m Memory) Clusters() int64 { return 2 * m.share(5) }
 
 // Keyframes returns the bytes for large keyframes that viewers are still receiving.
 func (m Memory) Keyframes() int64 { return m.share(10) }
@@ -30,6 +34,18 @@ func (m Memory) Bodies() int64 { return m.share(10) }
 
 // Links returns the bytes for short links on a server without storage.
 func (m Memory) Links() int64 { return m.share(16) }
+
+// Journals returns the bytes for the journals of clusters on a server without storage.
+func (m Memory) Journals() int64 { return m.share(16) }
+
+// Records returns the bytes for assignments and saved progress on a server without storage.
+func (m Memory) Records() int64 { return m.share(8) }
+
+// Classes returns the bytes for the records of classes on a server without storage.
+func (m Memory) Classes() int { return int(m.share(64)) }
+
+// Cache returns the bytes for each of the three caches: stories, experiments and repeated runs.
+func (m Memory) Cache() int { return int(m.share(96)) }
 
 // Handlers returns how many handlers there is room for. The costliest keep about 100 MB alive.
 func (m Memory) Handlers() int { return int(m.share(112 << 20)) }

@@ -171,8 +171,12 @@ func (m *Memory) Unused(ctx context.Context, long time.Duration) ([]Info, error)
 
 // Check implements Journal.
 func (m *Memory) Check(ctx context.Context) error {
-	_, err := m.List(ctx)
-	return err
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.closed && ctx.Err() == nil {
+		return ErrClosed
+	}
+	return ctx.Err()
 }
 
 // Remove implements Journal.

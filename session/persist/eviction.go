@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftplayground/internal/budget"
 	"raftplayground/session/journal"
 )
 
@@ -14,15 +15,26 @@ import (
 // others.
 
 const (
-	// memoryRoom limits the bytes of all journals if they are only kept in memory.
-	memoryRoom = 64 << 20
-	// memoryReserve is added for ordinary sessions if no journal can be replaced, so that large ones can't shut them out.
-	memoryReserve = memoryRoom
 	// greedyShare: an owner with more than 1/greedyShare of all journals replaces its own.
 	greedyShare = 4
 	// mostExamined limits how many journals are read at a time to find those without any command.
 	mostExamined = 10_000
 )
+
+// memoryRoom limits the bytes of all journals if they are only kept in memory. It is half of their share. Ordinary sessions get
+// the other half if no journal can be replaced, so that large ones can't shut them out.
+func (s *store) memoryRoom() int64 { return budget.Memory(s.options.Memory).Journals() / 2 }
+
+// hasRoom reports whether reserve would succeed for an ordinary session. It doesn't wait for storage.
+func (s *store) hasRoom() bool {
+	s.mu.Lock()
+	full, replaceable := s.fullAt(2*s.memoryRoom()), s.stored-len(s.used)
+	s.mu.Unlock()
+	if full && s.options.CountPinned != nil {
+		replaceable -= s.options.CountPinned()
+	}
+	return !full || replaceable > 0
+}
 
 // create creates a session's journal, replacing another one if needed.
 func (s *store) create(k *session) (journal.Token, error) {
@@ -44,7 +56,7 @@ func (s *store) create(k *session) (journal.Token, error) {
 
 // reserve reserves capacity for a journal.
 func (s *store) reserve(k *session) error {
-	for room := int64(memoryRoom); ; {
+	for room := s.memoryRoom(); ; {
 		s.mu.Lock()
 		if !s.fullAt(room) {
 			s.stored++
@@ -64,10 +76,10 @@ func (s *store) reserve(k *session) error {
 		if s.makeRoom(some) {
 			continue
 		}
-		if k.large || room > memoryRoom {
+		if k.large || room > s.memoryRoom() {
 			return s.options.Full()
 		}
-		room += memoryReserve
+		room *= 2
 	}
 }
 
@@ -113,7 +125,7 @@ func (s *store) makeRoom(n int) bool {
 	s.makingRoom.Lock()
 	defer s.makingRoom.Unlock()
 	s.mu.Lock()
-	full := s.fullAt(memoryRoom)
+	full := s.fullAt(s.memoryRoom())
 	s.mu.Unlock()
 	return !full || s.evict(n)
 }

@@ -15,7 +15,8 @@ import (
 // Without a data directory, suspended sessions are kept in memory, within a limit.
 func TestSuspendedSessionsInMemoryAreLimited(t *testing.T) {
 	o := options()
-	o.Sessions = 100_000
+	o.Sessions, o.Memory = 100_000, 256<<20
+	const memoryRoom = 8 << 20
 	s := InMemory(t.Context(), o).(*store)
 	defer s.Close()
 	first, err := s.Begin(Origin{Name: "first", Run: someConfig()})

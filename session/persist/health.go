@@ -30,10 +30,7 @@ const (
 
 // Check implements Store.
 func (s *store) Check() error {
-	s.mu.Lock()
-	room := !s.fullAt(memoryRoom+memoryReserve) || s.stored > len(s.used) // a suspended session can be replaced
-	s.mu.Unlock()
-	if !room {
+	if !s.hasRoom() {
 		return s.options.Full()
 	}
 	if running := s.refresh(); running != nil {

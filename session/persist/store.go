@@ -19,6 +19,7 @@ type Options struct {
 	Log        *slog.Logger
 	Sessions   int           // stored at the same time, including suspended ones
 	KeepUnused time.Duration // a session that was not used for this time is removed
+	Memory     int64         // bytes of the whole process, of which InMemory takes a share; 0 if unknown
 
 	// Full returns the error for a new session when all stored sessions are live. The caller can estimate when one of
 	// them ends.
@@ -27,6 +28,8 @@ type Options struct {
 	Grown func(stored int)
 	// Pinned reports whether a suspended session must not be replaced by a new one. It may be nil.
 	Pinned func(name string) bool
+	// CountPinned returns how many suspended sessions are Pinned. It may be nil.
+	CountPinned func() int
 	// Own keeps other processes from using a session until release is called. It fails if one does. nil: the journals
 	// belong to this process alone.
 	Own func(name string) (release func(), err error)

@@ -66,11 +66,12 @@ func cloned(checkers []sim.Checker) []sim.Checker {
 // back.
 type nearby struct {
 	checkpoint
-	branch *branch
+	branch  *branch
+	halfway bool // a move ran out of budget here, and can only finish by continuing from here
 }
 
-func (s *checkpointStore) keepNear(c *checkpoint, b *branch) {
-	s.near = &nearby{*c, b}
+func (s *checkpointStore) keepNear(c *checkpoint, b *branch, halfway bool) {
+	s.near = &nearby{*c, b, halfway}
 	c.cluster.Share(s.cur.cluster)
 }
 
@@ -194,21 +195,58 @@ func (s *checkpointStore) thinOut() bool {
 		return false
 	}
 	s.spacing *= 2
+	s.spread(s.spacing, nil)
+	s.kept = nearest(s.cur.path, s.cur.position()).seq
+	return true
+}
+
+// Thin frees memory by leaving one checkpoint in about this many events. Every moment stays reachable, but moves take longer.
+// Playing and moving add checkpoints as usual afterward.
+func (t *Timeline) Thin(spacing uint64) {
+	s := &t.store
+	if s.near != nil && !s.near.halfway {
+		s.near = nil
+	}
+	s.spread(spacing, s.peak())
+}
+
+// peak returns the largest checkpoint, if it is much larger than the present cluster. A move can return there at any time, so
+// its memory must not look free.
+func (s *checkpointStore) peak() (largest *checkpoint) {
+	most := 2 * bytesOf(s.cur.cluster)
+	for _, b := range s.tree.branches {
+		for _, c := range b.checkpoints {
+			if size := bytesOf(c.cluster); size > most {
+				largest, most = c, size
+			}
+		}
+	}
+	return largest
+}
+
+func bytesOf(c *sim.Cluster) int {
+	var l memory.Ledger
+	if c != nil {
+		c.Memory(&l)
+	}
+	return l.Bytes()
+}
+
+// spread drops the checkpoints that are less than spacing events after the previous one. except may be nil.
+func (s *checkpointStore) spread(spacing uint64, except *checkpoint) {
 	for _, b := range s.tree.branches {
 		var last uint64
 		if b.parent != nil {
 			last = nearest(b.parent.path(), b.parted).seq
 		}
 		b.checkpoints = slices.DeleteFunc(b.checkpoints, func(c *checkpoint) bool {
-			if c == s.root || c.seq-last >= s.spacing {
+			if c == s.root || c.seq-last >= spacing {
 				last = c.seq
 				return false
 			}
-			return true
+			return c != except
 		})
 	}
-	s.kept = nearest(s.cur.path, s.cur.position()).seq
-	return true
 }
 
 // dropOldest makes the next checkpoint the oldest moment that can be reached. It drops earlier ones that no branch

@@ -130,7 +130,7 @@ func (s *Scout) advance(ctx context.Context, done func() bool) error {
 	}
 	var failed error
 	err := s.stretch.run(ctx, func() bool {
-		if isNew {
+		if isNew && s.assistant != nil {
 			failed = s.judge()
 		}
 		if failed == nil {
@@ -153,7 +153,7 @@ func (s *Scout) advance(ctx context.Context, done func() bool) error {
 func (s *Scout) judge() error {
 	c := &s.cur
 	goals := func() []Goal { return append(goalsOn(c.path), s.goals...) }
-	for s.assistant != nil {
+	for {
 		found := s.assistant.Judge(c.cluster, goals, c.applied)
 		if len(found) == 0 {
 			break
@@ -192,6 +192,14 @@ func (s *Scout) Recorded() bool {
 
 // Reached returns the cluster time at which the scout has stopped.
 func (s *Scout) Reached() raft.Micros { return s.cur.doing.At }
+
+// Memory estimates the bytes of the cluster at the target. It is 0 until Run has arrived there.
+func (s *Scout) Memory() int {
+	if s.arrival == nil {
+		return 0
+	}
+	return bytesOf(s.arrival.cluster)
+}
 
 // Stale reports whether the timeline has changed so that the move must be planned again. The passing of time doesn't count.
 func (s *Scout) Stale(t *Timeline) bool { return s.timeline != t || s.version != t.player.version }
@@ -251,7 +259,7 @@ func (s *Scout) Adopt() {
 		}
 	}
 	if s.near != nil && s.near.at != (Position{}) {
-		t.store.keepNear(s.near, s.branch)
+		t.store.keepNear(s.near, s.branch, s.arrival == nil)
 	}
 	if reached := s.cur.position(); s.branch.end.Before(reached) {
 		s.branch.end = reached

@@ -80,6 +80,7 @@ func TestSwitchToLongStoredBranchMakesProgress(t *testing.T) {
 		scout := ScoutSwitch(line, 1)
 		err = scout.Run(budget.With(t.Context(), 60_000))
 		scout.Adopt()
+		line.Thin(1 << 20) // also when memory is short
 	}
 	if err != nil || tries < 2 {
 		t.Fatalf("%v after %d tries", err, tries)

@@ -38,6 +38,9 @@ func TestEveryMomentCanBeReachedAgain(t *testing.T) {
 			chance := random.Source(seed)
 			branches := []expected{{}}
 			for step := range 150 {
+				if step%7 == 6 && seed%3 == 0 {
+					tl.Thin(1024)
+				}
 				if step%2 == 1 {
 					tl.Rest()
 					tl.Wake()

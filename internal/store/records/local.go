@@ -14,15 +14,13 @@ import (
 	"sync"
 	"time"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/store/disk"
 	"raftplayground/internal/store/storeerr"
 )
 
-// Size limits, in bytes.
-const (
-	memoryLimit  = 128 << 20
-	durableLimit = 2 << 30
-)
+// durableLimit is the size limit of a store on disk or in NATS, in bytes.
+const durableLimit = 2 << 30
 
 // overhead is charged for each record, so that the size limit also bounds the number of files and index entries.
 const overhead = 4 << 10
@@ -53,9 +51,12 @@ type entry struct {
 	data     []byte // nil if it is in a file
 }
 
-// InMemory returns a store whose records are lost when the process ends.
-func InMemory(log *slog.Logger) *Store {
-	return newStore(&local{limit: memoryLimit, index: map[string]entry{}}, false, log)
+// InMemory is InMemoryWithin for a process whose memory is unknown.
+func InMemory(log *slog.Logger) *Store { return InMemoryWithin(0, log) }
+
+// InMemoryWithin returns a store that takes its share of the memory. Its records are lost when the process ends.
+func InMemoryWithin(memory budget.Memory, log *slog.Logger) *Store {
+	return newStore(&local{limit: min(memory.Records(), durableLimit), index: map[string]entry{}}, false, log)
 }
 
 // OpenDir opens or creates a store in a directory. The caller must ensure that no other process uses the directory.

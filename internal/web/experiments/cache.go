@@ -4,17 +4,18 @@ import (
 	"container/list"
 	"slices"
 	"sync"
+	"time"
 	"unsafe"
 
 	"raftplayground/internal/budget"
 	"raftplayground/internal/experiment"
 )
 
-// cacheBytes has room for a class of 300 in which everybody has finished an experiment with different settings.
-const cacheBytes = 32 << 20
-
 // entryBytes estimates the memory of an entry without points, including its key and its share of the map.
 const entryBytes = 512
+
+// betweenRequests protects the runs of a plot that is still filling in. If a crowd evicted each other's, no plot would finish.
+const betweenRequests = 10 * time.Second
 
 // cache holds the finished runs of recent requests. Results are deterministic, so entries never expire. When the cache is full,
 // it evicts the least recently used entries that no request has open.
@@ -35,6 +36,7 @@ type entry struct {
 	users   int
 	element *list.Element // in idle, if there are no users
 	bytes   int
+	needed  time.Time // until then, it isn't evicted
 
 	mu     sync.Mutex
 	points []experiment.Point
@@ -58,18 +60,38 @@ func (c *cache) open(key string) *entry {
 	return e
 }
 
-func (c *cache) close(e *entry) {
+// close releases an entry, which is complete if it has this many runs.
+func (c *cache) close(e *entry, runs int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	size := entryBytes + len(e.load())*int(unsafe.Sizeof(experiment.Point{}))
 	c.bytes, e.bytes = c.bytes+size-e.bytes, size
+	if e.needed = time.Now(); len(e.load()) < runs {
+		e.needed = e.needed.Add(betweenRequests)
+	}
 	if e.users--; e.users == 0 {
 		e.element = c.idle.PushFront(e)
 	}
-	for c.bytes > c.limit && c.idle.Len() > 0 {
-		oldest := c.idle.Remove(c.idle.Back()).(*entry)
-		delete(c.entries, oldest.key)
-		c.bytes -= oldest.bytes
+	c.shrink(c.limit)
+}
+
+// DropCache frees the results that no plot is waiting for.
+func (h *Handlers) DropCache() {
+	c := h.runner.cache
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.shrink(0)
+}
+
+// shrink evicts entries until the rest fit into limit. The caller holds mu.
+func (c *cache) shrink(limit int) {
+	for at := c.idle.Back(); at != nil && c.bytes > limit; {
+		e := at.Value.(*entry)
+		if at = at.Prev(); !time.Now().Before(e.needed) {
+			c.idle.Remove(e.element)
+			delete(c.entries, e.key)
+			c.bytes -= e.bytes
+		}
 	}
 }
 

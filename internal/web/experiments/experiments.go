@@ -27,8 +27,8 @@ type Handlers struct {
 }
 
 // New returns handlers that simulate in the batch's slots.
-func New(site *httpx.Site, creator sessions.Creator, batch *budget.Batch) *Handlers {
-	return &Handlers{site: site, sessions: creator, batch: batch, runner: newRunner(batch)}
+func New(site *httpx.Site, creator sessions.Creator, batch *budget.Batch, memory budget.Memory) *Handlers {
+	return &Handlers{site: site, sessions: creator, batch: batch, runner: newRunner(batch, memory)}
 }
 
 // List shows the questions that the experiments answer.

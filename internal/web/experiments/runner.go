@@ -27,15 +27,15 @@ type runner struct {
 	simulate func(r experiment.Request, ctx context.Context, first, count int) ([]experiment.Point, error)
 }
 
-func newRunner(batch *budget.Batch) *runner {
-	return &runner{batch: batch, cache: newCache(cacheBytes), simulate: experiment.Request.Range}
+func newRunner(batch *budget.Batch, memory budget.Memory) *runner {
+	return &runner{batch: batch, cache: newCache(memory.Cache()), simulate: experiment.Request.Range}
 }
 
 // advance returns a request's finished runs, which the caller must not modify. Unless the cache holds more than the client
 // has, it simulates some more first. If runs were evicted, the result can still be fewer than the client has.
 func (r *runner) advance(ctx context.Context, request experiment.Request, have int) ([]experiment.Point, error) {
 	e := r.cache.open(request.Key())
-	defer r.cache.close(e)
+	defer r.cache.close(e, request.Runs)
 	isEnough := func(points []experiment.Point) bool { return len(points) > have || len(points) == request.Runs }
 	if points := e.load(); isEnough(points) {
 		return points, nil

@@ -23,7 +23,7 @@ type fakeRunner struct {
 }
 
 func newFakeRunner() *fakeRunner {
-	f := &fakeRunner{runner: newRunner(budget.NewBatch(budget.NewCPU(1).NewPool()))}
+	f := &fakeRunner{runner: newRunner(budget.NewBatch(budget.NewCPU(1).NewPool()), 0)}
 	f.simulate = func(_ experiment.Request, ctx context.Context, first, _ int) ([]experiment.Point, error) {
 		f.mostRunning.Store(max(f.mostRunning.Load(), f.running.Add(1)))
 		defer f.running.Add(-1)
@@ -175,5 +175,22 @@ func TestCacheEvictsTheLeastRecentlyUsed(t *testing.T) {
 			}
 		}
 		t.Error("the runner never caught up with its client")
+	})
+}
+
+func TestAPlotFinishesWhenTheCacheHasNoRoom(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeRunner()
+		f.mustFinish(t, requestWithSeed(t, 1))
+		if (&Handlers{runner: f.runner}).DropCache(); f.cache.bytes != 0 {
+			t.Errorf("%d bytes are left after dropping the cache", f.cache.bytes)
+		}
+		f.cache.limit = 0
+		ctx, cancel := context.WithTimeout(t.Context(), 1000*runTime)
+		defer cancel()
+		if _, err := f.finish(ctx, requestWithSeed(t, 1)); err != nil {
+			t.Error(err)
+		}
+		f.wantSimulated(t, 1000)
 	})
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/testkit/fullheap"
 	"raftplayground/internal/web/problem"
 )
 
@@ -248,6 +249,15 @@ func TestCompression(t *testing.T) {
 		}
 		if text, err := io.ReadAll(unzipped); err != nil || string(text) != page {
 			h.Errorf("%d bytes, %v", len(text), err)
+		}
+	})
+}
+
+func TestOnlyTwoHandlersRunWhileTheHeapIsNearlyFull(t *testing.T) {
+	fullheap.Fill(t)
+	inHall(t, 1<<30, func(h *hall) {
+		if h.wantServed(maxWait, h.crowd(20, "/#/a?work=1s", 0)...); h.peak != 2 {
+			h.Errorf("%d handlers ran at once", h.peak)
 		}
 	})
 }

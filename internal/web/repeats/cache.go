@@ -2,9 +2,6 @@ package repeats
 
 import "sync"
 
-// cacheBytes holds about 200 typical results. They are shared when a class repeats the same run.
-const cacheBytes = 8 << 20
-
 type cacheKey struct {
 	digest  string
 	done    int
@@ -12,7 +9,8 @@ type cacheKey struct {
 	baseURL string
 }
 
-// cache stores responses, and deletes the oldest when it is full. The zero value is ready to use.
+// cache stores responses for a class that repeats the same run, and deletes the oldest when it is full.
+// The zero value is ready to use.
 type cache struct {
 	mu     sync.Mutex
 	bodies map[cacheKey][]byte
@@ -27,19 +25,27 @@ func (c *cache) get(key cacheKey) (body []byte, ok bool) {
 	return body, ok
 }
 
-func (c *cache) put(key cacheKey, body []byte) {
+func (c *cache) put(key cacheKey, body []byte, limit int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if _, ok := c.bodies[key]; ok || len(body) > cacheBytes/4 {
+	if _, ok := c.bodies[key]; ok || len(body) > limit/4 {
 		return
 	}
 	if c.bodies == nil {
 		c.bodies = map[cacheKey][]byte{}
 	}
 	c.bodies[key], c.order, c.bytes = body, append(c.order, key), c.bytes+len(body)
-	for c.bytes > cacheBytes {
+	for c.bytes > limit {
 		c.bytes -= len(c.bodies[c.order[0]])
 		delete(c.bodies, c.order[0])
 		c.order = c.order[1:]
 	}
+}
+
+// DropCache frees the cached responses.
+func (h *Handlers) DropCache() {
+	c := &h.cache
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.bodies, c.order, c.bytes = nil, nil, 0
 }

@@ -39,8 +39,9 @@ const (
 
 // Handlers serves repeated runs.
 type Handlers struct {
-	Site  *httpx.Site
-	Batch *budget.Batch
+	Site   *httpx.Site
+	Batch  *budget.Batch
+	Memory budget.Memory
 
 	cache cache
 }
@@ -84,7 +85,7 @@ func (h *Handlers) Repeat(w http.ResponseWriter, r *http.Request, s *session.Ses
 		if body, err = json.Marshal(part); err != nil {
 			return err
 		}
-		h.cache.put(key, body)
+		h.cache.put(key, body, h.Memory.Cache())
 	}
 	httpx.VaryByLanguage(w)
 	httpx.RawJSON(w, http.StatusOK, body)

@@ -11,9 +11,6 @@ import (
 	"raftplayground/web/i18n"
 )
 
-// cacheBytes holds several hundred stories of the usual size.
-const cacheBytes = 32 << 20
-
 // recorded is a story's recording or animation in one language, ready to send.
 type recorded struct {
 	story.Stills
@@ -36,7 +33,7 @@ func (c *cache) get(key string) *recorded {
 	return c.entries[key]
 }
 
-func (c *cache) put(key string, r *recorded) {
+func (c *cache) put(key string, r *recorded, limit int) {
 	r.size = len(key) + len(r.gzipped)
 	for _, still := range slices.Concat(r.Chapters, r.Flipped) {
 		r.size += len(still.Picture) + len(still.Caption)
@@ -51,13 +48,21 @@ func (c *cache) put(key string, r *recorded) {
 	}
 	c.size += r.size
 	for other, evicted := range c.entries {
-		if c.size <= cacheBytes {
+		if c.size <= limit {
 			break
 		}
 		c.size -= evicted.size
 		delete(c.entries, other)
 	}
 	c.entries[key] = r
+}
+
+// DropCache frees the cached recordings and animations.
+func (h *Handlers) DropCache() {
+	c := &h.cache
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.entries, c.size = nil, 0
 }
 
 // recorded replays a story, unless it is cached.
@@ -88,7 +93,7 @@ func (h *Handlers) cached(ctx context.Context, key, ref string, replay func(stor
 			return nil
 		}
 		if r, err = replay(s); err == nil {
-			h.cache.put(key, r)
+			h.cache.put(key, r, h.Memory.Cache())
 		}
 		return err
 	})

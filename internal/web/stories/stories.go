@@ -37,6 +37,7 @@ type Handlers struct {
 	// Save stores an encoded story and returns its name. It is nil if nobody else could open a stored link.
 	Save    func(r *http.Request, payload string) (string, error)
 	Drawing *drawing.Limiter
+	Memory  budget.Memory
 
 	cache cache
 }
