@@ -14,14 +14,14 @@ var compressing sync.Mutex
 
 // withBrotli returns a function that compresses a file when it is first requested. Browsers accept Brotli only over HTTPS and
 // from localhost.
-func withBrotli(content []byte) func() []byte {
+func withBrotli(read func() []byte) func() []byte {
 	return sync.OnceValue(func() []byte {
 		const level = 7 // of 11: higher levels would keep the first visitor waiting
 		compressing.Lock()
 		defer compressing.Unlock()
 		var compressed bytes.Buffer
 		z := brotli.NewWriterLevel(&compressed, level)
-		_, _ = z.Write(content) // writing to a buffer can't fail
+		_, _ = z.Write(read()) // writing to a buffer can't fail
 		_ = z.Close()
 		return compressed.Bytes()
 	})

@@ -1,4 +1,4 @@
 package static
 
 // withBrotli returns nil in the WebAssembly engine, whose responses cross no network.
-func withBrotli([]byte) func() []byte { return nil }
+func withBrotli(func() []byte) func() []byte { return nil }

@@ -62,4 +62,4 @@ func manifest() Manifest {
 	return m
 }
 
-func content(name string) []byte { return assets()[name].plain }
+func content(name string) []byte { return assets()[name].content() }

@@ -23,4 +23,4 @@ var assets = sync.OnceValue(func() map[string]asset {
 
 var manifest = sync.OnceValue(func() Manifest { return manifestOf(assets()) })
 
-func content(name string) []byte { return assets()[name].plain }
+func content(name string) []byte { return assets()[name].content() }

@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"crypto/sha256"
+	"embed"
 	"encoding/hex"
 	"fmt"
 	"io/fs"
@@ -99,13 +100,13 @@ func (a *asset) serve(w http.ResponseWriter, r *http.Request, name string) {
 	body := a.plain
 	if a.brotli != nil && accepts(r, "br") {
 		h.Set("Content-Encoding", "br")
-		body = a.brotli()
+		body = a.brotli
 	} else if accepts(r, "gzip") {
 		h.Set("Content-Encoding", "gzip")
-		body = a.gzipped()
+		body = a.gzipped
 	}
 	// No time of modification: an embedded file has none, and the path already tells versions apart.
-	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(body))
+	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(body()))
 }
 
 func accepts(r *http.Request, encoding string) bool {
@@ -128,9 +129,19 @@ func refused(params string) bool {
 
 type asset struct {
 	mediaType string
-	plain     []byte
+	sum       [sha256.Size]byte
+	imports   []string
+	plain     func() []byte
 	gzipped   func() []byte // compresses the file when it is first requested
 	brotli    func() []byte // likewise; it may be nil
+}
+
+// content is empty for the zero asset.
+func (a asset) content() []byte {
+	if a.plain == nil {
+		return nil
+	}
+	return a.plain()
 }
 
 // Manifest is what a program needs to link to the files without containing them.
@@ -147,11 +158,8 @@ func Describe() Manifest { return manifest() }
 func manifestOf(files map[string]asset) Manifest {
 	m := Manifest{Version: versionOf(files), Imports: make(map[string][]string)}
 	for name, a := range files {
-		if path.Ext(name) != ".js" {
-			continue
-		}
-		for _, found := range imported.FindAllSubmatch(a.plain, -1) {
-			m.Imports[name] = append(m.Imports[name], string(found[1]))
+		if a.imports != nil {
+			m.Imports[name] = a.imports
 		}
 	}
 	return m
@@ -160,8 +168,7 @@ func manifestOf(files map[string]asset) Manifest {
 func versionOf(files map[string]asset) string {
 	all := sha256.New()
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		sum := sha256.Sum256(files[name].plain)
-		fmt.Fprintf(all, "%s %x\n", name, sum)
+		fmt.Fprintf(all, "%s %x\n", name, files[name].sum)
 	}
 	return hex.EncodeToString(all.Sum(nil)[:6])
 }
@@ -180,7 +187,14 @@ func load(files fs.FS) (map[string]asset, error) {
 		if _, twice := loaded[base]; twice {
 			return fmt.Errorf("static: two files named %s", base)
 		}
-		a, err := newAsset(base, content)
+		read := func() []byte { return content }
+		if embedded, ok := files.(embed.FS); ok { // most files are never requested, and needn't be on the heap too
+			read = func() []byte {
+				content, _ := embedded.ReadFile(name) // it was read above, and can't change
+				return content
+			}
+		}
+		a, err := newAsset(base, content, read)
 		if err != nil {
 			return err
 		}
@@ -190,12 +204,21 @@ func load(files fs.FS) (map[string]asset, error) {
 	return loaded, err
 }
 
-func newAsset(name string, content []byte) (asset, error) {
+func newAsset(name string, content []byte, read func() []byte) (asset, error) {
 	mediaType, ok := mediaTypes[path.Ext(name)]
 	if !ok {
 		return asset{}, fmt.Errorf("static: no media type for %s", name)
 	}
-	return asset{mediaType: mediaType, plain: content, gzipped: sync.OnceValue(func() []byte { return compress(content) }), brotli: withBrotli(content)}, nil
+	a := asset{
+		mediaType: mediaType, sum: sha256.Sum256(content), plain: sync.OnceValue(read),
+		gzipped: sync.OnceValue(func() []byte { return compress(read()) }), brotli: withBrotli(read),
+	}
+	if path.Ext(name) == ".js" {
+		for _, found := range imported.FindAllSubmatch(content, -1) {
+			a.imports = append(a.imports, string(found[1]))
+		}
+	}
+	return a, nil
 }
 
 func compress(content []byte) []byte {

@@ -190,7 +190,10 @@ func added(had map[string]bool, names []string, more ...string) int {
 }
 
 func TestVersionChangesWithEachFile(t *testing.T) {
-	file := func(content string) asset { return asset{plain: []byte(content)} }
+	file := func(content string) asset {
+		a, _ := newAsset("a.js", []byte(content), nil)
+		return a
+	}
 	seen := make(map[string]bool)
 	for _, files := range []map[string]asset{
 		{"a": file("1"), "b": file("2")}, {"a": file("1"), "b": file("3")}, {"a": file("2"), "b": file("1")}, {"a": file("1"), "c": file("2")}, {"a": file("1")},
