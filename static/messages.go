@@ -17,7 +17,8 @@ func loadWithMessages(files fs.FS) (map[string]asset, error) {
 	}
 	for _, lang := range []string{i18n.English, i18n.Chinese} {
 		name := MessagesScript(lang)
-		if loaded[name], err = newAsset(name, fmt.Appendf(nil, "var raftMessages=%s", i18n.For(lang).Messages())); err != nil {
+		read := func() []byte { return fmt.Appendf(nil, "var raftMessages=%s", i18n.For(lang).Messages()) }
+		if loaded[name], err = newAsset(name, read(), read); err != nil {
 			return nil, err
 		}
 	}

@@ -1,1 +1,1 @@
-import{Rc as r,Yc as a,Zc as t}from"./chunk-NLALJPW7.js";await a();t(r());
+import{Rc as r,Yc as a,Zc as t}from"./chunk-QM3OQUDX.js";await a();t(r());
