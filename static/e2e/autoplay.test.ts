@@ -85,12 +85,13 @@ suite({ quiet: true, flags: ["-max-log-entries", "100"] })(
     const v = await led(undefined, { servers: 3 });
     await v.act({ do: "configure", preVote: true });
     await v.act({ do: "break", rule: "durableVote" });
-  await v.act({ do: "network", latency: 5_000 });
+    await v.act({ do: "network", latency: 5_000 });
     await v.act({ do: "workload", clients: 5, rate: 50 });
     await v.act({ do: "speed", x: 10 });
     await v.page.getByRole("alert").getByText(words("ui.refused.tooLarge")).waitFor();
     await v.page.reload();
-    const settings = (state: object) => ["founders", "options", "network", "broken"].map((name) => Reflect.get(state, name));
+    const settings = (state: object) =>
+      ["founders", "options", "network", "broken"].map((name) => Reflect.get(state, name));
     const [url, old] = [v.page.url(), (await v.keyframe()).state];
     await v.button("ui.banner.startAgain").click();
     await v.page.waitForURL(({ href }) => href !== url);

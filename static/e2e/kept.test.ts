@@ -55,7 +55,7 @@ test("a cluster whose journal is damaged is gone, and its page offers a new one"
     assert.ok(text.includes(words("error.damaged.title")));
     await noViolations(v.page, "on the page of a damaged cluster");
     await v.page.getByRole("link", { name: words("ui.error.home") }).click();
-    await v.playing();
+    await v.connection("open");
     await v.page.close();
   });
 });

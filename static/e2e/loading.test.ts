@@ -15,7 +15,12 @@ const pages = [
   { path: "/embed/election?begin=1", ready: `${live} pg-player .main`, requests: 18, kilobytes: 420 },
   { path: "/practice/be-proposer", ready: ".practice .card button", requests: 9, kilobytes: 165 },
   // Without its first script, a story shows all of its chapters as stills.
-  { path: "/embed?story=intro-crash", ready: "#player .main, html:not([data-script]) #still", requests: 9, kilobytes: 225 },
+  {
+    path: "/embed?story=intro-crash",
+    ready: "#player .main, html:not([data-script]) #still",
+    requests: 9,
+    kilobytes: 225,
+  },
   { path: "/embed", ready: "a.begin", requests: 7, kilobytes: 80 },
 ];
 
@@ -83,6 +88,12 @@ test("the socket opens before the script arrives, and the first election waits",
   await v.page.locator("pg-tour .main").click();
   await v.playing();
   assert.equal(sockets, 1);
+});
+
+test("a new cluster that plays by itself waits for the page's script", async ({ program }) => {
+  const opensEarly = async (url: string) => (await (await fetch(url)).text()).includes('<meta name="stream"');
+  assert.equal(await opensEarly(`${program.url}/embed?begin=1`), false);
+  assert.equal(await opensEarly((await program.led()).session.url), true);
 });
 
 test("a tab that nobody has seen opens no socket", async ({ program, visit }) => {

@@ -46,7 +46,7 @@ for (const lang of ["en", "zh"] as const satisfies readonly Lang[]) {
 
 test("switching the language keeps the cluster, and is remembered", async ({ program, visit }) => {
   const v = await visit();
-  await v.playing();
+  await v.connection("open");
   await v.press("1", "k");
   await v.server("S1", '[data-status="crashed"]').waitFor();
   const { pathname } = new URL(v.page.url());
@@ -85,6 +85,6 @@ test("a page that is not there says so, and leads back", async ({ program, visit
     assert.doesNotMatch(await v.page.locator("body").innerText(), RAW);
     await noViolations(v.page, path);
     await v.page.locator("main").getByRole("link").or(v.page.locator("main").getByRole("button")).first().click();
-    await v.playing();
+    await v.connection("open");
   }
 });

@@ -75,6 +75,7 @@ async function hashAt(page: Page): Promise<string | undefined> {
 
 async function crashS5(v: Visit): Promise<void> {
   await v.loaded();
+  await v.keepPaused();
   await v.press("5", "k");
   await v.button("ui.undo.crash").waitFor();
 }

@@ -148,7 +148,7 @@ test("Embed previews this run with the live ring, readable on a phone, and the p
   assert.ok(sizes.length >= 5 && sizes.every((size) => size >= 11.5), sizes.join());
   await preview.locator("a.begin").click();
   await preview.locator(`.stage ${crashed}`).waitFor();
-  assert.equal(await preview.locator(".moves button:visible").count(), 2);
+  assert.equal(await preview.locator(".moves button:visible").count(), 3);
 });
 
 test("a run is saved as a lesson step with the goal that was chosen, or the dialog says why it can't be", async ({ still }) => {

@@ -117,7 +117,7 @@ func sessionHead(d PageData, now picture) templ.Component {
 		}
 		ctx = templ.ClearChildren(ctx)
 		waits := d.isOwn() && now.paced && now.isUntouched() || d.Lesson != nil && d.Control && !now.playing
-		if !d.ofClass() && (waits || now.Now > 0) {
+		if !d.ofClass() && (waits || !now.isUntouched()) {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "<meta name=\"stream\" content=\"")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

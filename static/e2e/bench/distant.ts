@@ -58,7 +58,9 @@ export async function timeDistantVisits(browser: Browser, url: string): Promise<
     await page.addInitScript(noteMilestones, { ring: "pg-ring circle", button, usable });
     const begun = Date.now();
     await page.goto(proxy.url + path, { waitUntil: "commit" });
-    const reached = await page.waitForFunction<Record<string, number>>(() => Reflect.get(window, "reached")?.usable && Reflect.get(window, "reached"));
+    const reached = await page.waitForFunction<Record<string, number>>(
+      () => Reflect.get(window, "reached")?.usable && Reflect.get(window, "reached"),
+    );
     const times = Object.entries(await reached.jsonValue()).map(([name, at]) => `${name} ${at - begun} ms`);
     if (path !== "/") times.push(`next step ${await timeNextStep(page)} ms`);
     console.log(`${path}: ${times.join(", ")}`);
