@@ -88,7 +88,7 @@ func TestAlerts(t *testing.T) {
 	if err := decoder.Decode(&file); err != nil {
 		t.Fatal(err)
 	}
-	if len(file.Groups) != 1 || len(file.Groups[0].Rules) != 8 {
+	if len(file.Groups) != 1 || len(file.Groups[0].Rules) != 9 {
 		t.Fatalf("%+v", file)
 	}
 	manual := read(t, "../docs/operating/monitoring.md")
