@@ -110,6 +110,10 @@ bench-browser: setup build ## run the Chromium benchmarks: first load on a slow 
 bench-hall: setup build ## open large inputs with 300 readers each, on a server with 1 GiB (Linux only; ONLY=regexp)
 	$(in-chromium) ONLY="$(ONLY)" scripts/node.sh run e2e/bench/hall.ts
 
+.PHONY: bench-aged
+bench-aged: setup build ## fill each row of the sizing table with clusters that are a day of classes old (Linux only; ONLY=250)
+	PLAYGROUND_PROGRAM="$(PROGRAM)" ONLY="$(ONLY)" scripts/node.sh run e2e/bench/aged.ts
+
 .PHONY: image
 image: ## build the container image and check that it serves (IMAGE=name)
 	GOFLAGS= scripts/image.sh

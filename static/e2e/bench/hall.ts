@@ -3,7 +3,7 @@
 
 import { execFileSync } from "node:child_process";
 import { setMaxListeners } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { request } from "node:http";
 import type { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -11,16 +11,10 @@ import type { Browser } from "playwright-core";
 import { launch } from "../support/chromium";
 import { Playground } from "../support/playground";
 import { type Input, largeInputs } from "./hall-inputs";
+import { peakMegabytes, socketHeaders } from "./hall-server";
 
 const crowdMs = 8_000;
 const slowBytesPerMs = 40;
-const socketHeaders = {
-  Connection: "Upgrade",
-  Upgrade: "websocket",
-  "Sec-WebSocket-Version": "13",
-  "Sec-WebSocket-Key": "AAAAAAAAAAAAAAAAAAAAAA==",
-  "Sec-WebSocket-Protocol": "raft-playground.v1",
-};
 
 /** Resolves to the status, or to "waiting" if there is none when the signal ends the request. */
 function read(url: string, body: string | undefined, isSlow: boolean, signal: AbortSignal): Promise<string> {
@@ -90,7 +84,7 @@ async function crowd(server: Playground, browser: Browser, name: string, inputs:
   end.abort();
   const outcomes: Record<string, number> = {};
   for (const outcome of await readers) outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
-  const peak = Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${server.pid}/status`, "utf8"))?.[1]) >> 10;
+  const peak = peakMegabytes(server);
   console.log(`${name}: peak ${peak} MB, visitor's longest wait ${wait} ms, readers ${JSON.stringify(outcomes)}`);
 }
 
