@@ -53,7 +53,7 @@ func fill(t *testing.T, store *records.Store, free int64) {
 }
 
 func TestRecordStoreFillsUp(t *testing.T) {
-	store := records.InMemory(slog.New(slog.DiscardHandler))
+	store := records.InMemoryWithin(1<<30, slog.New(slog.DiscardHandler))
 	h := newHomework(t, Options{Records: store})
 	join := func(id string) answer { return h.submit(h.link, "name", "Ann", "identifier", id, "confirmed", id) }
 	h.redirect(h.uploadRoster("ID\n1\n2\n"))
