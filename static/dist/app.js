@@ -1,1 +1,1 @@
-import{Rc as r,Yc as a,Zc as t}from"./chunk-QM3OQUDX.js";await a();t(r());
+import{Rc as r,Yc as a,Zc as t}from"./chunk-QMRS3G7G.js";await a();t(r());

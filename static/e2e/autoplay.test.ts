@@ -65,7 +65,7 @@ test("an action on the ring plays after a link, Undo, a rewind and a return, but
   assert.equal(await v.button("ui.gesture.paused").count(), 0);
 });
 
-test("every message has a mark, also while a write is unanswered", async ({ visit, program }) => {
+test("every message has a mark, also while a write is unanswered, and can be inspected", async ({ visit, program }) => {
   const now = [{ do: "manual", on: true }, written, { do: "beat", server: "S1" }].map((one) => ({
     ...one,
     at: 400_000,
@@ -77,6 +77,10 @@ test("every message has a mark, also while a write is unanswered", async ({ visi
     .evaluateAll((all) => all.flatMap(({ dataset }) => String(dataset["stack"] ?? dataset["message"]).split(" ")));
   assert.equal(marked.length, (await v.keyframe()).state.messages.length);
   assert.deepEqual(await v.page.locator("pg-ring .message .word").allTextContents(), ["x=1"]);
+  await v.loaded();
+  await v.page.locator("pg-ring [data-glyph=clientRequest] .reach").click();
+  await v.page.getByRole("menuitem", { name: /^Inspect/ }).click();
+  await v.page.locator("pg-message", { hasText: "ClientRequest" }).waitFor();
 });
 
 suite({ quiet: true, flags: ["-max-log-entries", "100"] })(

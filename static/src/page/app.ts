@@ -180,7 +180,7 @@ export class App {
     }
     if (this.#boot.control) keepCluster(this.#boot.keyframe.lesson?.name);
     if (parent !== window) this.#host = new Host(() => this.#boot.stream);
-    this.#loop.gather();
+    this.#loop.now();
     this.#backfill();
     void loadGlossary(this.#boot.htmlLang).then((marked) => {
       this.#marked = marked;

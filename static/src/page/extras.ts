@@ -48,7 +48,7 @@ export class Extras {
     if (!classroom) return;
     const isFirst = this.room === undefined;
     this.room = classroom.told(this.room, frame);
-    if (isFirst) this.#loop.gather();
+    if (isFirst) this.#loop.now();
     this.#loop.wake();
   }
 
@@ -62,7 +62,7 @@ export class Extras {
     const module = await loadScript<Module>(name);
     if (!this.#loaded.has(name)) {
       this.#loaded.add(name);
-      this.#loop.gather();
+      this.#loop.now();
     }
     return module;
   }

@@ -22,7 +22,9 @@ const pictures = ["pg-ring", "pg-stored", "pg-logs", "pg-setup"];
 export class RenderLoop {
   readonly #picture: Picture;
   readonly #turns = new Turns<View>();
-  #views = viewsOfPage();
+  #views: readonly View[] = [];
+  /** View.created when the views were last looked up. */
+  #gatheredAt = 0;
   #frame: number | undefined;
   #passing = false;
 
@@ -30,21 +32,9 @@ export class RenderLoop {
     this.#picture = picture;
   }
 
-  get views(): readonly View[] {
-    return this.#views;
-  }
-
   find<V extends View>(name: string, type: abstract new () => V): V | undefined {
     const found = this.#views.find((view) => view.localName === name);
     return found instanceof type ? found : undefined;
-  }
-
-  /** gather finds the views anew, when a script has brought some: those that stand in others are there once these are drawn. */
-  gather(): void {
-    do {
-      this.#views = viewsOfPage();
-      this.now();
-    } while (viewsOfPage().length !== this.#views.length);
   }
 
   /** wake draws the next frame, and those after it for as long as something moves. */
@@ -72,6 +62,7 @@ export class RenderLoop {
   }
 
   #draw(wall: number, moving: boolean): void {
+    if (this.#gatheredAt !== View.created) [this.#views, this.#gatheredAt] = [viewsOfPage(), View.created];
     const model = this.#picture.model(wall);
     const pictured = this.#picture.pictured?.(model) ?? model;
     const reader = moving ? this.#turns.next(this.#views.filter(({ isRead }) => isRead), wall) : undefined;
@@ -80,6 +71,7 @@ export class RenderLoop {
       if (!moving || !view.isRead || view === reader) view.draw(own);
       else view.glide(own);
     }
+    if (this.#gatheredAt !== View.created) this.#draw(wall, false);
   }
 }
 

@@ -15,6 +15,9 @@ import { chip } from "./shared/button";
 import type { Button } from "./shared/button";
 
 export abstract class View extends HTMLElement {
+  /** How many views there have been. A view can draw others, such as a panel when it first opens. */
+  static created = 0;
+
   #drawn: readonly unknown[] | undefined;
   #model: Model | undefined;
 
@@ -26,6 +29,11 @@ export abstract class View extends HTMLElement {
 
   /** The panel that it belongs to. It isn't drawn while that panel is closed. */
   readonly panel: Panel | undefined = undefined;
+
+  constructor() {
+    super();
+    View.created++;
+  }
 
   /** draw shows a model, if what this view shows of it differs from what stands there, and this is shown at all. */
   draw(model: Model): void {
