@@ -3,7 +3,7 @@
 const retryAfterMs = [300, 1500];
 const loading = new Map<string, Promise<unknown>>();
 
-/** A browser remembers that a module has failed, so each retry needs a URL of its own. */
+/** A browser remembers that a module has failed, so each retry needs a different URL. */
 let failures = 0;
 
 /** Imports a bundle by its file name, once. It rejects after two retries, and a later call tries again. */

@@ -1,4 +1,4 @@
-// The parts of a session's page that have a script of their own: see src/bundles.
+// The parts of a session's page that load separately: see src/bundles.
 
 import { loadScript } from "../browser/load-script";
 import type { Dialog } from "../commands/intent";

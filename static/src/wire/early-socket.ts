@@ -8,7 +8,7 @@ import { query } from "./stream-query";
 
 type Holder = HTMLMetaElement & { takeSocket?: (() => Socket) | undefined };
 
-/** Frames pile up until the page takes them, so a page that takes longer opens a socket of its own. */
+/** Frames pile up until the page takes them, so a page that takes longer opens a new socket. */
 const patienceMs = 20_000;
 
 const holder = (): Holder | null => document.querySelector("meta[name=stream]");

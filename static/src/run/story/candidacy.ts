@@ -27,7 +27,7 @@ export function setback({ lines }: Plot, server = ""): Line | undefined {
 export function candidacy(plot: Plot, state: State, leader: Server | undefined): Ending | undefined {
   const timedOut = plot.lines.flatMap(({ kind, servers = [] }) => (kind === "timeout" ? servers : []));
   const [server] = timedOut;
-  // What happens to the visitor's data, a split vote and a lost majority have endings of their own.
+  // What happens to the visitor's data, a split vote and a lost majority have other endings.
   if (!server || lineOf(plot, "crashLeader", "write", "writeOld", "read", "splitVote") || wayOut(state))
     return undefined;
   if (leader && timedOut.includes(leader.server)) {
