@@ -1,1 +1,1 @@
-import{Rc as r,Yc as a,Zc as t}from"./chunk-QMRS3G7G.js";await a();t(r());
+import{Rc as r,Yc as a,Zc as t}from"./chunk-PD7MD4ZB.js";await a();t(r());

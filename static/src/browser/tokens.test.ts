@@ -3,7 +3,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
 
 test("style sheets take their font sizes and corner radii from the tokens", () => {
-  const declarations = readdirSync("css").flatMap((file) =>
+  const sheets = readdirSync("css", { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".css"));
+  const declarations = sheets.flatMap((file) =>
     [...readFileSync(`css/${file}`, "utf8").matchAll(/\s(font|font-size|border[a-z-]*-radius): ([^;]+);/g)].map(
       ([, property, value = ""]) => ({ file, property, value }),
     ),

@@ -87,6 +87,7 @@ test("two tabs that restore at the same time end up in one session, with their v
   let created = 0;
   t.mock.method(globalThis, "fetch", async (path: string) => ({
     ok: true,
+    headers: new Headers(),
     url: `http://host.test${path.replace(/a$/, () => `new${++created}`)}`,
   }));
   backUp(run);

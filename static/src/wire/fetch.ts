@@ -11,7 +11,7 @@ export async function fetch(url: string, init: RequestInit = {}): Promise<Respon
   for (let retries = 0; ; retries++) {
     const response = await globalThis.fetch(url, init);
     const { status, headers } = response;
-    dispatchEvent(new CustomEvent("pg-response", { detail: headers.get("Playground-Assets") }));
+    globalThis.dispatchEvent?.(new CustomEvent("pg-response", { detail: headers.get("Playground-Assets") }));
     const seconds = status === 503 ? Number(headers.get("Retry-After")) : 0;
     if (!(seconds > 0 && seconds <= longestWaitSeconds) || retries === maxRetries) return response;
     const body = await response.clone().text();
