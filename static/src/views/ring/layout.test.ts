@@ -92,7 +92,9 @@ test("a follower has no label, and every other label has a form that fits a crow
   const now = state({ servers: roles.map((one, i) => server(`S${i + 1}`, { log: [config], ...one })) });
   const labels = (words: Model["words"], width: number): (string | undefined)[] => {
     const on = stage(names(9), [], { width, height: width / 2 });
-    return new Standings().of({ state: now, past: new Past(now, 0), shown: 0, words } as Model, on).map(({ label }) => label?.text);
+    return new Standings()
+      .of({ state: now, past: new Past(now, 0), shown: 0, words } as Model, on)
+      .map(({ label }) => label?.text);
   };
   assert.deepEqual(labels(translator(en, "en"), 1400).slice(0, 4), ["leader", "old leader", "2 of 7 votes", undefined]);
   // The others already count S7, although it doesn't know that yet.
