@@ -60,7 +60,7 @@ func document(p *i18n.Printer, title string) templ.Component {
 	})
 }
 
-// headed is a page with a head of its own: more is what its kind of page adds to it.
+// headed renders a page with the default style sheet and appends more to its <head>.
 func headed(p *i18n.Printer, title, description, theme string, shown Unfolding, more templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
