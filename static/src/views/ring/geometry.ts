@@ -271,7 +271,9 @@ export function bendOf(on: Stage, a: string, b: string): Point | undefined {
   const room = on.box;
   const others = [...on.servers.values()].filter((one) => one !== server);
   let best = { via: at, clearance: -Infinity };
-  for (const bow of [0.25, -0.25, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8]) {
+  for (const bow of [0.25, 0.4, 0.6, 0.8, 0.18, 0.12, 0.06].flatMap((bow) => [bow, -bow])) {
+    // A flatter curve looks like a link, so it's only for getting through a narrow gap.
+    if (Math.abs(bow) < 0.25 && best.clearance > 6) break;
     const via = { x: at.x + bow * (client.y - server.y), y: at.y + bow * (server.x - client.x) };
     let clearance = on.radius;
     for (let part = 0.1; part < 0.95; part += 0.1) {

@@ -46,9 +46,14 @@ test("on a phone, servers keep apart and inside under every partition, and each 
 });
 
 test("a client's path passes behind no other server", () => {
-  for (const n of [3, 5]) {
-    const phone = stage(names(n), ["C1", "C2"], { width: 360, height: 300 });
-    for (const on of [phone, stage(names(n), ["C1", "C2"], { width: 860, height: 480 })]) {
+  const sizes = [
+    { width: 360, height: 300 },
+    { width: 400, height: 380 },
+    { width: 440, height: 480 },
+    { width: 860, height: 480 },
+  ];
+  for (const n of [3, 5, 7]) {
+    for (const on of sizes.map((size) => stage(names(n), ["C1", "C2", "C3", "C4"], size))) {
       for (const [client, from] of on.clients) {
         for (const [name, to] of on.servers) {
           const via = bendOf(on, client, name);
