@@ -142,7 +142,6 @@ export class Tour extends View {
 
   protected override drawn({ tour, state, travel }: Model): void {
     this.toggleAttribute("data-on", tour === "on");
-    this.toggleAttribute("data-left", tour === "left");
     if (tour === "on") this.#save({ isOver: isFinished(state), branch: travel.branch ?? 1 });
     if (this.#wantsFocus && !this.contains(document.activeElement))
       queueMicrotask(() => (this.#main ?? document.querySelector<HTMLElement>("pg-narration h2"))?.focus());

@@ -48,12 +48,16 @@ export class Undo extends View {
   /** Known from the first intent on. The model can be a few frames behind it, and a scenario can arrive meanwhile. */
   #sender: Sender | undefined;
   #copy: Run | undefined;
+  /** The branch that the visitor was on when each new one began. */
+  readonly #cameFrom = new Map<number | undefined, number | undefined>();
 
   connectedCallback(): void {
     document.addEventListener("visibilitychange", () => this.#save());
   }
 
   override draw(model: Model): void {
+    const [before, { branch }] = [this.model?.travel, model.travel];
+    if (before?.branches?.every(({ id }) => id !== branch)) this.#cameFrom.set(branch, before.branch);
     super.draw(model);
     const { accepted, travel, playing, past, status, control } = model;
     // The marks reveal what a script or another tab has done.
@@ -137,13 +141,15 @@ export class Undo extends View {
   #wayBack(model: Model): TemplateResult {
     const { words } = model;
     const what = this.#nameOf(this.#history.undone, model);
+    const home = homeBranch(model);
+    const branch = this.#cameFrom.get(model.travel.branch) ?? home;
     const press = (): void => {
-      this.do({ do: "switch", branch: homeBranch(model) });
+      this.do({ do: "switch", branch });
       this.querySelector("button")?.focus(); // the pressed button is about to disappear
     };
     return html`
       <span>${what ? words.t("ui.undo.done", { what }) : words.t("ui.undo.branched")}</span>
-      <button class="chip small plain" type="button" @click=${press}>${words.t("ui.undo.original")}</button>
+      <button class="chip small plain" type="button" @click=${press}>${words.t(branch === home ? "ui.undo.original" : "ui.undo.previous")}</button>
     `;
   }
 

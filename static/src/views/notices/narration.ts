@@ -19,6 +19,9 @@ import { View } from "../view";
 /** After this many ms of play, a lesson's caption says how things stand instead of what happened. */
 const captionMs = 4_500;
 
+/** The buttons in the last line reach this many pixels below it. */
+const overhang = 6;
+
 /** Back and Next, on the pages that have them. */
 export const pager = (): Chapters | null => document.querySelector<Chapters>("pg-chapters");
 
@@ -91,7 +94,21 @@ export class Narration extends View {
 
   /** The first card is short. After it, the card reserves room for a story, so that its buttons stay where they are. */
   protected override drawn({ state }: Model): void {
-    this.toggleAttribute("data-story", !isUntouched(state));
+    for (const one of [this, this.closest(".card")]) one?.toggleAttribute("data-story", !isUntouched(state));
+    // The card's buttons are drawn after its text.
+    queueMicrotask(() => this.#fit());
+  }
+
+  connectedCallback(): void {
+    new ResizeObserver(() => requestAnimationFrame(() => this.#fit())).observe(this);
+  }
+
+  #fit(): void {
+    if (!this.#hasHeadline) return;
+    const { scrollTop } = this;
+    this.removeAttribute("data-crowded");
+    this.toggleAttribute("data-crowded", this.scrollHeight > this.clientHeight + overhang);
+    this.scrollTop = scrollTop;
   }
 }
 

@@ -1,0 +1,59 @@
+// The playground's card and time bar when room is short.
+
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
+import { suite } from "./support/suite";
+
+const test = suite({ quiet: true });
+
+/** Waits until the bottom edge of each element is in view. */
+async function inView(page: Page, ...selectors: readonly string[]): Promise<void> {
+  await page.waitForFunction((all) => {
+    const isInView = (one: Element | null): boolean => {
+      const { x = 0, bottom = 0, width = 0 } = one?.getBoundingClientRect() ?? {};
+      return one?.contains(document.elementFromPoint(x + width / 2, bottom - 3)) === true;
+    };
+    return all.every((one) => isInView(document.querySelector(one)));
+  }, selectors);
+}
+
+test("a long story on a branch leaves the card's point and every button in view", async ({ program, visit }) => {
+  const v = await visit(`${program.url}/?seed=7`, { reducedMotion: "reduce" });
+  await v.button("ui.tour.explore").click();
+  await v.page.locator("pg-ring .server.leader").waitFor();
+  await v.page.locator("[data-step=write]").click();
+  await v.button("ui.undo.write").click();
+  await v.button("ui.undo.original").waitFor();
+  await v.page.locator("[data-step=split]").click();
+  await v.page.locator(".moves .suggestion").waitFor();
+  await v.page.locator(".story li").nth(1).waitFor({ state: "attached" });
+  for (const size of ["1366x650", "1280x551", "1280x720", "960x540", "844x340", "360x560"]) {
+    const [width = 0, height = 0] = size.split("x").map(Number);
+    await v.page.setViewportSize({ width, height });
+    // On a phone on its side, a long point scrolls.
+    await inView(v.page, height > 340 ? ".card .point" : ".card h2", ".card .more", ".to-tour", ".branched button");
+  }
+});
+
+test("the way back from a branch leads to the run that the visitor left", async ({ still }) => {
+  const v = await still();
+  for (const key of ["2", "3"]) {
+    await v.press(key, "k");
+    await v.button("ui.undo.crash").click();
+    await v.page.getByText(`Undone: S${key} crashed.`).waitFor();
+  }
+  await v.button("ui.undo.previous").click();
+  await v.server("S3", '[data-status="crashed"]').waitFor();
+  await v.button("ui.undo.original").click();
+  await v.server("S2", '[data-status="crashed"]').waitFor();
+});
+
+test("a low embed has its card next to the ring", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/embed?seed=7`, { viewport: { width: 824, height: 245 } });
+  await page.getByText("Start", { exact: true }).click();
+  await page.locator("[data-step=write]:not([aria-disabled])").click();
+  await page.locator(".fold, td[data-type]").first().waitFor();
+  await inView(page, ".card h2", ".card .more");
+  const { height = 0 } = (await page.locator("pg-ring").boundingBox()) ?? {};
+  assert.ok(height >= 160, `the ring is ${height} px high`);
+});
