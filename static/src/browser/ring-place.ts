@@ -1,4 +1,4 @@
-// The table's script loads after the ring is drawn. So that a reload doesn't move the ring, the tab remembers how much room
+// The server draws the ring without the table. So that a reload doesn't move the ring, the tab remembers how much room
 // was around it. The playground's arrangement and its Logs panel resize the ring's whole box, so there, the tab remembers
 // the ring's place in the window instead. See first-paint.css.
 

@@ -1,4 +1,4 @@
-// Something that a button, a menu or the palette offers. The card needs this for the first picture, and the menus come later.
+// Something that a button, a menu or the palette offers.
 
 import type { Command } from "../wire/protocol";
 import type { Context } from "./context";

@@ -1,4 +1,4 @@
-// A link's state in words. Only dialogs and tables need it, so the first picture doesn't load it.
+// A link's state in words.
 
 import { linkState } from "../run/links";
 import type { ServerName, State } from "../wire/protocol";
