@@ -66,6 +66,11 @@ func TestReferenceListsEveryRoute(t *testing.T) {
 	for name := range documented(t, "http.md", "classes.md", "assignments.md", "scenarios.md", "multi-paxos.md") {
 		routes[normalize(name)] = true
 	}
+	// This page says once that these routes also work below /embed.
+	embedded := strings.NewReplacer(" /a/", " /embed/a/", " /results/", " /embed/results/")
+	for name := range documented(t, "assignments.md") {
+		routes[normalize(embedded.Replace(name))] = true
+	}
 
 	router, err := newDefaultSite(t).server.routes()
 	if err != nil {
