@@ -41,13 +41,13 @@ export async function saveSymbols(studio: Studio): Promise<void> {
   await closeUp("client", "[data-client]", 110, 100);
 
   await session.act({ do: "cut", from: "S3", to: "S4", both: true });
-  await closeUp("cut", '[data-cut="both"] .cut', 150, 56);
+  await closeUp("cut", '[data-cut="both"] .cut', 100, 56);
   await session.act({ do: "healAll" });
   await session.act({ do: "cut", from: "S4", to: "S3" });
-  await closeUp("one-way", '[data-cut="back"] .cut', 150, 56);
+  await closeUp("one-way", '[data-cut="back"] .cut', 100, 56);
   await session.act({ do: "healAll" });
   await session.act({ do: "network", from: "S3", to: "S4", latency: 60_000 });
-  await closeUp("slow", ".sluggish .wire", 150, 56);
+  await closeUp("slow", ".sluggish .wire", 100, 56);
   await session.act({ do: "network", from: "S3", to: "S4" });
 
   await session.act({ do: "freeze", server: "S3" });
@@ -61,6 +61,7 @@ export async function saveSymbols(studio: Studio): Promise<void> {
 
   await session.act({ do: "partition", groups: [["S4"], ["S1", "S2", "S3", "S5"]] });
   await until(({ servers }) => servers.filter(({ role }) => role === "leader").length === 2);
+  await until(({ messages }) => messages.every(({ from, to }) => from !== "S4" && to !== "S4"));
   await closeUp("stale", ".stale .track");
   await closeUp("crack", ".crack");
   await page.close();

@@ -1,4 +1,4 @@
-// The playground's card and time bar when room is short.
+// What must stay in view when room is short.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
@@ -56,4 +56,9 @@ test("a low embed has its card next to the ring", async ({ program, visit }) => 
   await inView(page, ".card h2", ".card .more");
   const { height = 0 } = (await page.locator("pg-ring").boundingBox()) ?? {};
   assert.ok(height >= 160, `the ring is ${height} px high`);
+});
+
+test("Teach's main buttons are on a laptop's first screen", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/teaching`, { viewport: { width: 1366, height: 650 } });
+  await inView(page, ...[1, 2, 3].map((n) => `.job:nth-child(${n}) .main`));
 });
