@@ -288,7 +288,7 @@ export class App {
       this.#moment.now();
       this.#contradiction = this.#selectedMessage = undefined;
     }
-    this.#moment.replaced(moved, keyframe.state.now, this.#words, this.#speaksPlainly(keyframe.state));
+    this.#moment.replaced(moved, keyframe.seq, this.#words, this.#speaksPlainly(keyframe.state));
     if (!moved) return;
     this.#narrator.clear();
     this.#backfilled = undefined;

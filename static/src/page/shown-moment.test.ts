@@ -117,14 +117,14 @@ test("what was pointed at is told until the present goes on", () => {
 
 test("a run taken elsewhere tells what happened there", () => {
   const { looking: it } = looking();
-  it.replaced(true, 200, words);
+  it.replaced(true, 2, words);
   assert.equal(it.told, 2);
-  it.replaced(false, 100, words);
+  it.replaced(false, 1, words);
   assert.equal(it.told, 2);
-  it.replaced(true, 100, words);
+  it.replaced(true, 1, words);
   assert.equal(it.told, 1, "and again at the next place");
   it.tell(3);
-  it.replaced(true, 200, words);
+  it.replaced(true, 2, words);
   assert.equal(it.told, 3, "what was asked for stays");
 });
 

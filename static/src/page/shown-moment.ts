@@ -95,9 +95,9 @@ export class ShownMoment {
   }
 
   /** replaced is for a run that goes on from another moment: what is to be told of it, unless that was chosen. */
-  replaced(moved: boolean, at: Micros, words: Translator, plainly = false): void {
+  replaced(moved: boolean, seq: number, words: Translator, plainly = false): void {
     if (this.#seeking !== undefined) this.#arrive();
-    if (moved && this.#at === undefined && !this.#chosen) this.#told = toldAt(this.#known().past, at, words, plainly)?.seq;
+    if (moved && this.#at === undefined && !this.#chosen) this.#told = toldAt(this.#known().past, seq, words, plainly)?.seq;
   }
 
   /** wentOn is for events that the present went on by. */
@@ -111,7 +111,7 @@ export class ShownMoment {
     const { past, present } = this.#known();
     const told = this.#told === undefined ? undefined : past.event(this.#told);
     if (told !== undefined) return narrate(told, words, undefined, plainly) ?? justDone;
-    return (this.#at === undefined ? justDone : undefined) ?? toldAt(past, this.#at ?? present, words, plainly);
+    return (this.#at === undefined ? justDone : undefined) ?? toldAt(past, past.reached(this.#at ?? present), words, plainly);
   }
 
   #tell(seq: number | undefined): void {

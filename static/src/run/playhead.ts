@@ -21,6 +21,15 @@ export function after(past: Past, at: Micros): Micros | undefined {
   return past.event(past.reached(at) + 1)?.at;
 }
 
+/** Whether an event is the first of a step. A step is an instant, except in manual mode, where many choices share one. */
+export function beginsStep(past: Past, seq: number): boolean {
+  const event = past.event(seq);
+  if (event === undefined || past.event(seq - 1)?.at !== event.at) return true;
+  const isDrop = event.kind === "lost" && event.reason === "dropped";
+  const isChoice = isDrop || /^(delivered|queued|timerFired|invoke|crashed|restarted)$/.test(event.kind);
+  return isChoice && past.stateAfter(seq).manual === true;
+}
+
 /** within is an instant moved into what is known; undefined is the present. */
 export function within(past: Past, present: Micros, at: Micros): Micros | undefined {
   const end = latest(past, present);

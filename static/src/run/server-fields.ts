@@ -4,6 +4,7 @@ import type { Server, ServerName, State } from "../wire/protocol";
 import { inForce, isJoint, majority } from "./membership";
 import type { InForce } from "./membership";
 import type { Past } from "./past";
+import { beginsStep } from "./playhead";
 
 /** Known is all there is of a server, by name: texts that are equal when nothing has changed. */
 export type Known = ReadonlyMap<string, string>;
@@ -34,13 +35,13 @@ export function changed(before: Known, after: Known): ReadonlySet<string> {
 /** Moment is the state after what happened last, and the one before it. */
 export type Moment = { readonly seq: number; readonly before: State; readonly after: State };
 
-/** lastMoment is the event that is told, or if none is, all that happened at the instant of the last event up to seq;
+/** lastMoment is the event that is told, or if none is, all that happened in the step of the last event up to seq;
  *  undefined where nothing is known to have happened. */
 export function lastMoment(past: Past, upTo: number, told: number | undefined): Moment | undefined {
   const last = past.event(told ?? upTo);
   if (last === undefined) return undefined;
   let first = last.seq;
-  if (told === undefined) while (past.event(first - 1)?.at === last.at) first--;
+  if (told === undefined) while (!beginsStep(past, first)) first--;
   return { seq: last.seq, before: past.stateAfter(first - 1), after: past.stateAfter(last.seq) };
 }
 

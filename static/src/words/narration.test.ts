@@ -156,16 +156,16 @@ test("of two violations at a moment the one that names two events is told, as th
   const fall = { at: 9000, kind: "violation", property: "electionSafety", servers: ["S1"], detail: "" } as const;
   run.add({ seq: 1, ...fall, earlier: 1 }, state());
   run.add({ seq: 2, ...fall }, state());
-  assert.equal(toldAt(run, 9000, english)?.seq, 1);
+  assert.equal(toldAt(run, run.reached(9000), english)?.seq, 1);
 });
 
 test("of a moment the weightiest is told, or what was last before it", () => {
   const past = new Past(state(), 2);
   const set: Event = { seq: 5, at: 9500, kind: "timerSet", server: "S2", timer: "election", deadline: 200_000 };
   for (const event of [vote, delivered, set]) past.add(event, past.stateAfter(event.seq - 1));
-  assert.equal(toldAt(past, 9000, english)?.seq, 3);
-  assert.equal(toldAt(past, 20_000, english)?.seq, 3, "a timer that is set is nothing to tell");
-  assert.equal(toldAt(past, 8999, english), undefined);
+  assert.equal(toldAt(past, past.reached(9000), english)?.seq, 3);
+  assert.equal(toldAt(past, past.reached(20_000), english)?.seq, 3, "a timer that is set is nothing to tell");
+  assert.equal(toldAt(past, past.reached(8999), english), undefined);
 });
 
 test("a narrator that is taken elsewhere says nothing of where it was", () => {
@@ -184,7 +184,7 @@ test("a commit of nothing but a leader's own entry says nothing to who sees only
     const servers = [server("S1", { role: "leader", log, commitIndex: committed }), server("S2", { log, commitIndex: elsewhere })];
     const run = new Past(state({ servers }), 0);
     run.add({ seq: 1, at: 0, kind: "commit", reason: "counted", server: "S1", index, term: 1, voters: 5, needed: 3 } as unknown as Event, run.base);
-    return toldAt(run, 0, english, true)?.seq;
+    return toldAt(run, run.reached(0), english, true)?.seq;
   };
   assert.equal(told(0, 1), undefined);
   assert.equal(told(2, 3), undefined);

@@ -2,6 +2,7 @@
 
 import { baseOf } from "../run/logs";
 import type { Past, Recorded } from "../run/past";
+import { beginsStep } from "../run/playhead";
 import type { Event, EventOf, Micros, ServerName, Unknown } from "../wire/protocol";
 import type { Translator } from "./i18n";
 import { sentenceKeys } from "./sentence-keys";
@@ -62,14 +63,13 @@ export function isOwn(event: Recorded, past: Past): boolean {
   return server.log.slice(known - base, event.index - base).every(({ type }) => type === "noop");
 }
 
-/** toldAt is the sentence for a moment: of what happened then, the weightiest, or else what was told last
+/** toldAt is the sentence for the moment after the event `reached`: of what happened in that step, the weightiest, or else what was told last
  *  before. */
-export function toldAt(past: Past, at: Micros, translator: Translator, plainly = false): Sentence | undefined {
-  const reached = past.reached(at);
+export function toldAt(past: Past, reached: number, translator: Translator, plainly = false): Sentence | undefined {
   let best: Sentence | undefined;
   for (let seq = reached; seq > reached - lookedBack; seq--) {
     const event = past.event(seq);
-    if (event === undefined || (best !== undefined && event.at !== best.at)) break;
+    if (event === undefined || (best !== undefined && beginsStep(past, seq + 1))) break;
     if (plainly && isOwn(event, past)) continue;
     const sentence = narrate(event, translator, undefined, plainly);
     if (sentence === undefined || sentence.weight < (plainly ? worthTelling : 1)) continue;
@@ -184,9 +184,10 @@ export function weight(event: Event): number {
     case "delivered":
     case "queued":
       return 1;
+    case "progress":
+      return event.rule === "backtrack" ? 1 : 0;
     case "sent":
     case "persisted":
-    case "progress":
     case "timerSet":
     case "timerStopped":
     case "goal": // the lesson itself says it

@@ -38,8 +38,10 @@ export function candidacy(plot: Plot, state: State, leader: Server | undefined):
   const asking = state.servers.filter(
     (one) => plot.asking.includes(one.server) && isCandidate(one) && one.status === "up",
   );
-  // One refusal doesn't decide an election, but an outdated log does.
-  if (reason && (reason.kind === "denied" || asking.length === 0)) return end({ kind: "defeated", server });
+  // With an outdated log, the election is over once no voter is left to ask.
+  const isOpen = state.messages.some(({ from, type }) => from === server && type.endsWith("Vote"));
+  if (reason && ((reason.kind === "denied" && !isOpen) || asking.length === 0))
+    return end({ kind: "defeated", server });
   if (asking.length === 0 || plot.winners.length > 0) return undefined;
   return end({ kind: "campaign", servers: asking.map((one) => one.server) });
 }

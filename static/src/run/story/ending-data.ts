@@ -52,8 +52,12 @@ export function openRequest(plot: Plot, state: State, leader: Server | undefined
   const copies = holders(request, state);
   if (leader && copies.includes(leader) && !request.outcome)
     return stuck(end({ kind: "copying", leader: leader.server, requests }, firstWrite(plot, state)));
-  if (!request.outcome && request.attempts.length === 0 && blocks.length === 0)
-    return stuck(end({ kind: "requested", requests }));
+  if (!request.outcome && request.attempts.length === 0 && blocks.length === 0) {
+    // The election that a later action leads to is bigger news than a write that no leader has seen.
+    const deed = plot.lines.filter(({ isDeed }) => isDeed).at(-1);
+    const isOvertaken = deed && !deed.requests && (!leader || plot.winners.length > 0);
+    return isOvertaken ? undefined : stuck(end({ kind: "requested", requests }));
+  }
   const alone = copies.find((one) => one.role === "leader" && !reach(state, one).reached && needsMajority(state));
   const headline = { kind: alone ? "stranded" : "uncommitted", server: alone?.server, requests } as const;
   const context = leader ? (lineOf(plot, "writeOld") ? undefined : twoLeaders(state, leader)) : voters(plot, state);

@@ -83,7 +83,12 @@ export function withPoint(plot: Plot, ending: Ending): Pointed {
   const isRoutine = !ending.isSurprise && ["behind", "caughtUp", "stillLed"].includes(headline.kind);
   const comeback = isRoutine ? plot.lines.find(({ role }) => role?.kind === "follower") : undefined;
   // While a candidate asks for votes, the old leader's step-down is a side effect.
-  const latest = plot.lines.filter(({ kind }) => kind !== "steppedDown" || plot.asking.length === 0).at(-1);
+  const lines = plot.lines.filter(({ kind }) => kind !== "steppedDown" || plot.asking.length === 0);
+  // A line about one request doesn't explain a headline about another.
+  const [subject] = headline.requests ?? [];
+  const fits = ({ requests }: Line): boolean =>
+    !subject || !requests?.length || requests.some(({ id }) => id === subject.id);
+  const latest = lines.filter((one) => one.isDeed || fits(one)).at(-1) ?? lines.at(-1);
   const point = remark ?? comeback ?? line ?? ending.remarks[0] ?? latest;
   return { ...ending, point, remarks: ending.remarks.filter((one) => one === point || news.includes(one)) };
 }

@@ -46,8 +46,8 @@ function lessonLink(name: string | undefined, label: string): TemplateResult | t
 }
 
 /** momentOf identifies a moment of the run by its branch and its last event. */
-function momentOf({ travel, past, shown }: Model): string {
-  return `${travel.branch} ${past.reached(shown)}`;
+function momentOf({ travel, seq }: Model): string {
+  return `${travel.branch} ${seq}`;
 }
 
 export class WhyDialog extends Dialog {

@@ -129,7 +129,7 @@ export class Events extends View {
   }
 
   /** turn finds the page to show: the newest, unless a moment of the past is shown or was paged to. */
-  #turn({ past, looking, shown, told }: Model): void {
+  #turn({ past, looking, seq, told }: Model): void {
     if (this.#listing?.shows(past, this.#choice) !== true) {
       this.#listing = new Listing(past, this.#choice);
       this.#upTo = undefined;
@@ -139,8 +139,8 @@ export class Events extends View {
     this.#lineage = past.lineage;
     const listing = this.#listing;
     listing.update();
-    const behind = looking || shown < past.last;
-    const reached = told ?? past.reached(shown);
+    const behind = looking || seq < past.lastSeq;
+    const reached = told ?? seq;
     const current = behind || told !== undefined ? listing.seqs[listing.before(reached) - 1] : undefined;
     if (current === this.#current) return;
     this.#current = current;

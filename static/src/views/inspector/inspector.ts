@@ -35,9 +35,9 @@ export class Inspector extends View {
   readonly #lookUp = last((past: Past, _lineage: number, upTo: number, told: number | undefined) => lastMoment(past, upTo, told));
 
   override draw(model: Model): void {
-    const { past, shown, told, playing, looking } = model;
+    const { past, seq, told, playing, looking } = model;
     // While the cluster plays, marks would come and go faster than anyone can read.
-    this.#moment = playing && !looking ? undefined : this.#lookUp(past, past.lineage, past.reached(shown), told);
+    this.#moment = playing && !looking ? undefined : this.#lookUp(past, past.lineage, seq, told);
     super.draw(model);
   }
 

@@ -52,13 +52,12 @@ export class MessageFacts extends View {
   }
 
   /** lookUp asks the past, but not for every picture: only if something has happened since, or another is asked for. */
-  #lookUp({ past, shown, selectedMessage, state }: Model): void {
+  #lookUp({ past, seq: upTo, selectedMessage, state }: Model): void {
     if (selectedMessage === undefined) {
       this.#found = undefined;
       this.#foundFor = [];
       return;
     }
-    const upTo = past.reached(shown);
     const foundFor = [past.lineage, selectedMessage, state.messages, upTo];
     if (foundFor.every((part, i) => part === this.#foundFor[i])) return;
     if (!this.#gone(foundFor)) this.#found = find(selectedMessage, state, past, upTo);
@@ -76,10 +75,10 @@ export class MessageFacts extends View {
 function table({ message, sent, fate }: Found, shown: Micros, words: Translator): TemplateResult {
   return html`
     <dl class="facts">
-      ${row("id", message.id)} ${row("from", message.from)} ${row("to", message.to)}
       ${fields(message).map(([name, value]) => row(name, name === "ballot" || name === "promised" ? words.t("ui.log.number", { term: value }) : told(value, words)))}
       ${fate.kind === "unsent" ? nothing : row(words.t("ui.message.sent"), words.ms(sent))}
       ${row(...end(fate, shown, words))}
+      ${row("id", message.id)}
     </dl>
   `;
 }

@@ -7,7 +7,7 @@ import { circle, depth } from "../stage/placement";
 import { boxAround, widthOf } from "./boxes";
 import { type Box, isSmall, type Point, type Stage } from "./geometry";
 import { labelHeight, overlap, placed } from "./label-placement";
-import { messageLabel, widthFor } from "./message-label";
+import { messageLabel, widthFor, wordFor } from "./message-label";
 import { isCrowd, type Stack } from "./message-stacks";
 
 export type Label = { readonly text: string; readonly at: Point };
@@ -38,7 +38,7 @@ export function crowdedOut(
   return dots;
 }
 
-/** placeLabels leaves out the labels that don't fit. The selected server's messages choose first. */
+/** placeLabels leaves out the labels that don't fit or only repeat a word. The selected server's messages choose first. */
 export function placeLabels(
   stacks: readonly Stack[],
   on: Stage,
@@ -49,7 +49,8 @@ export function placeLabels(
   const { selected, words } = model;
   const across = (stack: Stack): number => (dots.has(stack) ? 25 : Math.max(25, widthFor(stack.front, model)));
   const texts = new Map(stacks.map((stack) => [stack, textOf(stack, words)]));
-  const wishes = stacks.map((stack) => ({
+  const labeled = stacks.filter((stack) => dots.has(stack) || texts.get(stack) !== wordFor(stack.front, model));
+  const wishes = labeled.map((stack) => ({
     of: stack,
     at: stack.at,
     width: widthOf(texts.get(stack) ?? "", labelSize),

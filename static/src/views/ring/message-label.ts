@@ -165,6 +165,11 @@ export function withNewsInFront(stack: Stack, model: Model): Stack {
   return front === stack.front ? stack : { ...stack, front };
 }
 
+/** A stack's badge multiplies its word only if all its messages are of that kind. */
+export function countOf({ front, messages }: Stack): string {
+  return messages.every((one) => glyphOf(one) === glyphOf(front)) ? `×${messages.length}` : `+${messages.length - 1}`;
+}
+
 export function lookOf(glyph: Glyph, text: string): MessageLook {
   return { text, family: family(glyph), kind: kindOf(glyph), isHeartbeat: glyph === "heartbeat" };
 }

@@ -9,6 +9,8 @@ import { circle, depth } from "../stage/placement";
 import { boxOf, uncover, unsqueeze } from "../stage/settle";
 import { crack } from "./crack";
 import { type Point, routeOf, stage } from "./geometry";
+import { placeLabels } from "./message-details";
+import { countOf } from "./message-label";
 import { traffic } from "./message-stacks";
 import { seats, sidesOf } from "./sides";
 
@@ -112,4 +114,29 @@ test("in a small partitioned ring, a vote that stands still is clear of the serv
       }
     }
   }
+});
+
+const wide = stage(names(5), [], { width: 700, height: 500 });
+const paused = { state: state({ now: 60 }), words, motion: true } as Model;
+const request = { id: 1, type: "RequestVote", term: 2, from: "S3", to: "S4", sent: 0, arrives: 100 };
+const rejection = { ...request, id: 2, type: "AppendEntriesReply", success: false };
+
+test("a paused rejection doesn't cover the vote request ahead of it", () => {
+  const taken = [...wide.servers.values()].map((at) => circle(at, wide.radius + 4));
+  for (const to of ["S1", "S2", "S4", "S5"]) {
+    const messages = [request, { ...rejection, sent: 20, arrives: 120 }].map((one) => ({ ...one, to }));
+    const [a, b] = uncover(traffic(wide, messages, 60, true), wide, taken, paused).map((one) => boxOf(one, paused));
+    assert.ok(a && b && depth(a, b) <= 6, to);
+  }
+});
+
+test("a stack counts only messages of one kind as multiples", () => {
+  assert.deepEqual(traffic(wide, [request, rejection], 60, true).map(countOf), ["+1"]);
+  assert.deepEqual(traffic(wide, [rejection, { ...rejection, id: 3 }], 60, true).map(countOf), ["×2"]);
+});
+
+test("a label doesn't repeat the word on its message", () => {
+  const stacks = traffic(wide, [rejection], 60, true);
+  assert.equal(placeLabels(stacks, wide, paused, [], new Set()).size, 0);
+  assert.equal(placeLabels(stacks, wide, paused, [], new Set(stacks)).size, 1, "a dot has no word");
 });

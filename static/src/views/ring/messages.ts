@@ -14,7 +14,7 @@ import { same } from "../view";
 import { messageReach } from "./geometry";
 import type { Stage } from "./geometry";
 import { crowdedOut, type Label, placeLabels } from "./message-details";
-import { lookOf, widthFor, withNewsInFront, wordFor } from "./message-label";
+import { countOf, lookOf, widthFor, withNewsInFront, wordFor } from "./message-label";
 import { traffic } from "./message-stacks";
 import type { Stack } from "./message-stacks";
 import { obstacles } from "./obstacles";
@@ -154,7 +154,7 @@ function drawn(stack: Stack, text: string, pointed: boolean, label: Label | unde
       <g class="sign" aria-hidden="true">
         ${pill(shape)}
         ${pointed ? heading(shape, degrees) : nothing}
-        ${n > 1 && (text || (still && model.control)) ? svg`<g class="count" transform="translate(${pillWidth(shape) / 2} -12)"><rect x="-10" y="-7" width="20" height="14" rx="7" /><text y="3.5">×${n}</text></g>` : nothing}
+        ${n > 1 && (text || (still && model.control)) ? svg`<g class="count" transform="translate(${pillWidth(shape) / 2} -12)"><rect x="-10" y="-7" width="20" height="14" rx="7" /><text y="3.5">${countOf(stack)}</text></g>` : nothing}
       </g>
       ${label === undefined ? nothing : svg`<text class="label" aria-hidden="true" x=${label.at.x - at.x} y=${label.at.y - at.y + 4}>${label.text}</text>`}
     </g>
@@ -162,7 +162,8 @@ function drawn(stack: Stack, text: string, pointed: boolean, label: Label | unde
 }
 
 function nameOf({ front, messages }: Stack, { state, words: { t } }: Model): string {
-  const { type, from, to } = front;
+  const { from, to } = front;
+  const type = [...new Set(messages.map((one) => one.type))].join(t("ui.separator"));
   if (messages.length > 1) return t("ui.message.several", { n: messages.length, type, from, to });
   return t("ui.message.of", { i: state.messages.indexOf(front) + 1, n: state.messages.length, type, from, to });
 }

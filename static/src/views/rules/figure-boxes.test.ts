@@ -6,7 +6,7 @@ import { Past } from "../../run/past";
 import type { Event, EventOf } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { narrate } from "../../words/narration";
+import { narrate, toldAt } from "../../words/narration";
 import { paxosRules } from "../../words/rules";
 import { boxes, firedAt, litAt, stateRules } from "./figure-boxes";
 
@@ -70,4 +70,22 @@ test("of what was decided in the moment of a sentence without a rule the weighti
   const timer: Event = { seq: 2, at: 30, kind: "timerSet", server: "S2", timer: "election", deadline: 190, rule: "randomTimeouts" };
   const past = run(own, timer, broken);
   assert.equal(firedAt(past, narrate(broken, words), 3, words)?.rule, "voteOncePerTerm");
+});
+
+test("in manual mode, each step of an instant has its own caption and rules, even if later steps are known", () => {
+  const delivered = { at: 10, kind: "delivered", message: 5, type: "RequestVote", from: "S1", to: "S2" } as const;
+  const events: readonly Event[] = [
+    { ...crashed, seq: 1, at: 10 },
+    { ...delivered, seq: 2 },
+    { ...vote, seq: 3 },
+    { ...delivered, seq: 4, type: "AppendEntriesReply" },
+    { seq: 5, at: 10, kind: "progress", server: "S2", peer: "S1", reason: "backtrack", rule: "backtrack", nextIndex: 2, matchIndex: 1, state: "probe" },
+  ];
+  const past = new Past(state({ manual: true }), 0);
+  past.extend(events);
+  const lit = (seq: number): string[] => [...litAt(past, firedAt(past, toldAt(past, seq, words), seq, words), seq, words).keys()];
+  assert.deepEqual([lit(3), lit(5)], [["voteOncePerTerm"], ["backtrack"]]);
+  assert.equal(toldAt(past, 3, words)?.seq, 3);
+  assert.match(toldAt(past, 5, words)?.text ?? "", /S2 backs up and resends from index 2/);
+  assert.equal(toldAt(run(...events), 5, words)?.seq, 1, "otherwise an instant is one step");
 });

@@ -2,6 +2,7 @@
 // add, and which of them decided what happened last.
 
 import type { Past, Recorded } from "../../run/past";
+import { beginsStep } from "../../run/playhead";
 import { firedIn } from "../../run/rule-firings";
 import type { Key, Translator } from "../../words/i18n";
 import { narrate } from "../../words/narration";
@@ -9,26 +10,26 @@ import type { Sentence } from "../../words/narration";
 
 export type Box = {
   readonly title: Key;
-  /** What its messages carry. */
-  readonly carries?: Key;
+  /** What its messages carry, and where it departs from the paper. */
+  readonly note?: Key;
   readonly rules: readonly string[];
 };
 
 /** The boxes of the figure behind that of the state. */
 export const boxes: readonly Box[] = [
-  { title: "ui.figure.requestVote", carries: "ui.figure.requestVote.carries", rules: ["refuseOldTermVote", "voteOncePerTerm", "logUpToDate"] },
+  { title: "ui.figure.requestVote", note: "ui.figure.requestVote.carries", rules: ["refuseOldTermVote", "voteOncePerTerm", "logUpToDate"] },
   {
     title: "ui.figure.appendEntries",
-    carries: "ui.figure.appendEntries.carries",
+    note: "ui.figure.appendEntries.carries",
     rules: ["refuseOldTermAppend", "prevLogMatches", "truncateOnConflict", "replaceConflict", "truncateTail", "appendNew", "learnCommit", "commitVerified", "ackVerified"],
   },
   { title: "ui.figure.all", rules: ["applyCommitted", "higherTerm", "keepVoteInTerm"] },
   { title: "ui.figure.followers", rules: ["heardLeader", "electionTimeout", "randomTimeouts"] },
   { title: "ui.figure.candidates", rules: ["startElection", "majorityWins", "staleVoteReply", "voteCountsOnce", "leaderSeen", "electionAgain"] },
-  { title: "ui.figure.leaders", rules: ["heartbeat", "leaderAppends", "backtrack", "staleAppendReply", "commitMajority", "commitOwnTerm", "noOpAtTermStart"] },
+  { title: "ui.figure.leaders", note: "ui.figure.leaders.note", rules: ["heartbeat", "leaderAppends", "backtrack", "staleAppendReply", "commitMajority", "commitOwnTerm", "noOpAtTermStart"] },
   {
     title: "ui.figure.snapshots",
-    carries: "ui.figure.snapshots.carries",
+    note: "ui.figure.snapshots.carries",
     rules: ["refuseOldSnapshot", "snapshotChunks", "snapshotDone", "snapshotKeepsSuffix", "snapshotReplacesLog", "snapshotRetry"],
   },
   { title: "ui.figure.preVote", rules: ["preVote", "preVoteChangesNothing", "preVoteWhileLed", "preVoteAdoptsTerm", "checkQuorum", "voteWhileLed"] },
@@ -93,14 +94,14 @@ export function litAt(past: Past, fired: Sentence | undefined, reached: number, 
   return lit;
 }
 
-/** momentOf are the events at the time of one, as far as they are reached: oldest first. */
-function momentOf(past: Past, { seq, at }: Sentence, reached: number): Recorded[] {
+/** momentOf are the events in the same step as one, as far as they are reached: oldest first. */
+function momentOf(past: Past, { seq }: Sentence, reached: number): Recorded[] {
   let first = seq;
-  while (past.event(first - 1)?.at === at) first--;
+  while (!beginsStep(past, first)) first--;
   const same: Recorded[] = [];
   for (let near = first; near <= Math.max(seq, reached); near++) {
     const event = past.event(near);
-    if (event?.at !== at) break;
+    if (event === undefined || (near > first && beginsStep(past, near))) break;
     same.push(event);
   }
   return same;

@@ -23,8 +23,7 @@ export class Figure extends View {
   #followed: number | undefined;
 
   protected override inputs(model: Model): readonly unknown[] {
-    const { past, narration, shown, words } = model;
-    const reached = past.reached(shown);
+    const { past, narration, seq: reached, words } = model;
     this.#fired = firedAt(past, narration, reached, words);
     this.#lit = litAt(past, this.#fired, reached, words);
     return [words, model.sections, model.state.broken, this.#fired?.seq, this.#lit.size, past.lineage, subject(model, this.#fired)];
@@ -68,12 +67,12 @@ export class Figure extends View {
     `;
   }
 
-  #box({ title, carries, rules }: Box, model: Model): TemplateResult {
+  #box({ title, note, rules }: Box, model: Model): TemplateResult {
     const { t } = model.words;
     return html`
       <section>
         <h3>${t(title)}</h3>
-        ${carries === undefined ? nothing : html`<p class="hint">${t(carries)}</p>`}
+        ${note === undefined ? nothing : html`<p class="hint">${t(note)}</p>`}
         <ul>${rules.map((rule) => this.#rule(rule, model))}</ul>
       </section>
     `;

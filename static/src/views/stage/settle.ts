@@ -3,7 +3,7 @@
 
 import type { Model } from "../model";
 import { boxAround, kept } from "../ring/boxes";
-import { type Box, routeOf, type Stage } from "../ring/geometry";
+import { type Box, isSmall, routeOf, type Stage } from "../ring/geometry";
 import { widthFor, wordFor } from "../ring/message-label";
 import { along, isCrowd, type Stack } from "../ring/message-stacks";
 import { crossing, sidesOf } from "../ring/sides";
@@ -22,6 +22,9 @@ const sidesteps = [0, 14, -14, 28, -28, 42, -42];
 
 /** On a shorter route, a message seems to stand still. */
 const shortestRoute = 16;
+
+/** Two pills can overlap this much without hiding a letter. */
+const pillPadding = 6;
 
 export function settle(
   stacks: readonly Stack[],
@@ -88,7 +91,15 @@ export function uncover(stacks: readonly Stack[], on: Stage, taken: readonly Sha
   const hidden = inView.filter((stack) => isLeaving(stack) || isHidden(boxOf(stack, model)));
   const unmoved = inView.filter((stack) => !hidden.includes(stack));
   const moved = settle(hidden, on, taken, model, unmoved);
-  return inView.map((stack) => moved[hidden.indexOf(stack)] ?? stack);
+  const all = inView.map((stack) => moved[hidden.indexOf(stack)] ?? stack);
+  // A word steps aside for another word. A small ring has no room for that: see crowdedOut.
+  const isWorded = ({ front }: Stack): boolean => wordFor(front, model) !== "";
+  for (const stack of isSmall(on) ? [] : all.filter(isWorded)) {
+    const others = all.filter((one) => one !== stack && isWorded(one)).map((one) => boxOf(one, model));
+    if (others.some((box) => depth(boxOf(stack, model), box) > pillPadding))
+      all.splice(all.indexOf(stack), 1, ...settle([stack], on, [...taken, ...others], model));
+  }
+  return all;
 }
 
 /** Between close neighbors, a message hardly moves and is never in full view, so it settles while the clock runs too. */
