@@ -62,9 +62,9 @@ const (
 
 // metrics are in the order of docs/operating/monitoring.md.
 var metrics = []metric{
-	{name: "playground_clusters", help: "Number of clusters by state. Playing and paused clusters have viewers, unwatched clusters are idle in memory, and resting clusters are suspended.", label: "state", kind: gauge,
+	{name: "playground_clusters", help: "Number of clusters by state. Playing and paused clusters have viewers, unwatched clusters are idle in memory, resting clusters are suspended, and resuming clusters are waiting for their replay.", label: "state", kind: gauge,
 		values: func(f *figures) map[string]float64 {
-			return map[string]float64{"playing": float64(f.Playing), "paused": float64(f.Paused), "unwatched": float64(f.Unwatched), "resting": float64(f.Resting)}
+			return map[string]float64{"playing": float64(f.Playing), "paused": float64(f.Paused), "unwatched": float64(f.Unwatched), "resting": float64(f.Resting), "resuming": float64(f.Resuming)}
 		}},
 	{name: "playground_viewers", help: "Number of open WebSocket streams.", kind: gauge, values: func(f *figures) map[string]float64 { return one(f.Viewers) }},
 	{name: "playground_commands_total", help: "Total number of commands executed.", kind: counter, values: func(f *figures) map[string]float64 { return one(f.Commands) }},

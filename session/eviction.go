@@ -32,6 +32,7 @@ func (a *actor) over() bool { return a.persistence.lost != nil || a.lifetime.ove
 type activity struct {
 	watched  atomic.Bool
 	playing  atomic.Bool
+	resuming atomic.Bool
 	viewers  atomic.Int32 // only those that count against the limit
 	stored   atomic.Bool  // the session has a journal, as it does from its first command on
 	lastCall atomic.Int64 // Unix time in nanoseconds
@@ -40,6 +41,7 @@ type activity struct {
 func (p *activity) update(a *actor) {
 	p.watched.Store(!a.viewers.empty())
 	p.playing.Store(a.running())
+	p.resuming.Store(a.snapshot != nil)
 	p.viewers.Store(int32(a.viewers.counted))
 	p.stored.Store(a.persistence.stored())
 	p.lastCall.Store(a.lifetime.lastCall.UnixNano())

@@ -9,6 +9,7 @@ import (
 // Figures tell an operator how a server is doing: its present load, and what has happened since it started.
 type Figures struct {
 	Playing, Paused, Unwatched int // clusters in memory: only those with viewers can play
+	Resuming                   int // clusters in memory whose stored run is still being replayed
 	Resting                    int // clusters that are stored and not in memory
 	Viewers                    int
 	Limits                     []Shortage // what is used of each limit; of a limit for each of many, by the one that uses most
@@ -62,6 +63,8 @@ func (m *Manager) Figures() Figures {
 			f.Resting--
 		}
 		switch {
+		case s.activity.resuming.Load():
+			f.Resuming++
 		case !s.activity.watched.Load():
 			f.Unwatched++
 		case s.activity.playing.Load():

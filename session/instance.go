@@ -16,6 +16,7 @@ type instance struct {
 	name     string // of its journal; neither ID can be derived from it
 	address  string // of the client that created or resumed it, for the limits; empty if a class resumed it
 	manager  *Manager
+	began    time.Time
 	activity activity
 	size     clusterSize
 	scouting budget.Slots // a single slot: see scout.go
@@ -28,7 +29,7 @@ type instance struct {
 }
 
 func newInstance(m *Manager, name, address string) *instance {
-	return &instance{name: name, address: address, manager: m, lock: newLock(), scouting: make(budget.Slots, 1)}
+	return &instance{name: name, address: address, manager: m, began: time.Now(), lock: newLock(), scouting: make(budget.Slots, 1)}
 }
 
 // LogValue keeps the IDs out of the logs.
@@ -41,6 +42,7 @@ func (s *instance) start(a *actor) error {
 	s.lock.held <- struct{}{}
 	if a.loading != nil {
 		s.lock.loaded, s.lock.first = make(chan struct{}), make(chan struct{}, 1)
+		s.lock.hurry = a.loading.hurry
 	}
 	err := s.own()
 	if err == nil {
@@ -198,9 +200,16 @@ func (s *instance) finishLoading() {
 	}
 	s.run(func(a *actor) {
 		if a.finishLoading(); a.persistence.lost == nil {
+			s.activity.update(a)
+			s.logResumed(a.seq(), a.timeline.Count())
 			close(s.lock.loaded)
 		}
 	})
+}
+
+// logResumed reports how long it took until a stored session could execute commands.
+func (s *instance) logResumed(events uint64, branches int) {
+	s.manager.log.Info("session resumed", "session", s, "events", events, "branches", branches, "took", time.Since(s.began))
 }
 
 // guard calls f and reports whether it returned normally. A panic in the simulation ends this session, not the process.

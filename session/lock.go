@@ -10,9 +10,10 @@ type lock struct {
 	ended   chan struct{} // closed when the session has ended
 	endedBy error         // an ErrEnded; only the holder may change it
 
-	// These two are nil unless the session was resumed from a snapshot.
+	// These are nil unless the session was resumed from a snapshot.
 	loaded chan struct{} // closed when the stored run has been replayed
 	first  chan struct{} // taken by the first command that waits for the replay, so that commands keep their order
+	hurry  func()        // starts the replay at once
 }
 
 func newLock() lock {
@@ -39,6 +40,7 @@ func (l *lock) acquireLoaded(ctx context.Context) error {
 	if l.loaded == nil {
 		return l.acquire(ctx)
 	}
+	l.hurry()
 	if err := l.take(ctx, l.first); err != nil {
 		return err
 	}

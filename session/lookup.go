@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"runtime/debug"
 	"sync"
-	"time"
 
 	"raftplayground/session/journal"
 )
@@ -67,7 +66,6 @@ func (m *Manager) resumeOnce(name, id, address string) (*instance, error) {
 
 // resume loads the stored session with this name, or recreates a visit from its ID.
 func (m *Manager) resume(name, id, address string) (_ *instance, err error) {
-	began := time.Now()
 	if err := m.admission.acquireSession(address); err != nil {
 		if errors.Is(err, ErrDraining) && !m.store.Durable() {
 			err = ErrUnknown // as it will be after the restart
@@ -95,11 +93,13 @@ func (m *Manager) resume(name, id, address string) (_ *instance, err error) {
 	if err != nil {
 		return nil, err
 	}
-	events, branches := a.seq(), len(a.playback().branches) // after start, the actor needs the lock
+	events, branches, replayed := a.seq(), len(a.playback().branches), a.loading == nil // after start, the actor needs the lock
 	if err := s.start(a); err != nil {
 		return nil, err
 	}
-	m.log.Info("session resumed", "session", s, "events", events, "branches", branches, "took", time.Since(began))
+	if replayed {
+		s.logResumed(events, branches)
+	}
 	return s, nil
 }
 

@@ -51,6 +51,7 @@ type Manager struct {
 	// Viewers use admission.replays instead of a pool, so that they can't hold up owners.
 	cpu      *budget.CPU
 	resuming *budget.Pool // for replaying a run to create or resume a session
+	backlog  budget.Slots // for long replays that no command is waiting for
 	scouting *budget.Pool // for commands that move far
 
 	ctx    context.Context // canceled when the manager closes
@@ -81,6 +82,7 @@ func NewManager(limits Limits, log *slog.Logger) *Manager {
 		visits:   newVisitKey(),
 		workers:  workerpool.New(),
 	}
+	m.backlog = make(budget.Slots, m.resuming.Size())
 	m.admission = newAdmission(limits, log, m.registry, m.overload)
 	memory := budget.Memory(limits.Memory)
 	m.memory = newClusterMemory(ctx, memory.Clusters(), m.admission)

@@ -9,6 +9,7 @@ import (
 	"raftplayground/internal/budget"
 	"raftplayground/raft/memory"
 	"raftplayground/raft/sim"
+	"raftplayground/session/timeline"
 )
 
 const (
@@ -165,14 +166,19 @@ func (z *clusterSize) update(cm *clusterMemory, a *actor) {
 
 // relieve thins the cluster's checkpoints as far as the server's memory requires.
 func (z *clusterSize) relieve(cm *clusterMemory, a *actor) {
+	cm.thinAsNeeded(func(spacing uint64) { z.thin(cm, a, spacing) })
+}
+
+// thinAsNeeded calls thin with wider and wider spacings while memory is short.
+func (cm *clusterMemory) thinAsNeeded(thin func(spacing uint64)) {
 	if cm.used.Load() > cm.tight {
-		z.thin(cm, a, thinSpacing)
+		thin(thinSpacing)
 	}
 	if cm.used.Load() > cm.critical {
-		z.thin(cm, a, thinnerSpacing)
+		thin(thinnerSpacing)
 	}
 	if cm.used.Load() > cm.limit {
-		z.thin(cm, a, sparseSpacing)
+		thin(sparseSpacing)
 	}
 }
 
@@ -202,3 +208,27 @@ func (z *clusterSize) measure(cm *clusterMemory, a *actor) {
 
 // release stops counting the cluster. It may be called repeatedly.
 func (z *clusterSize) release(cm *clusterMemory) { cm.used.Add(-z.bytes.Swap(0)) }
+
+// replaySize is the part of clusterMemory that a stored run takes while it is replayed, before a session owns it.
+type replaySize struct {
+	memory *clusterMemory
+	bytes  int
+	seq    uint64 // when it was measured
+}
+
+func (z *replaySize) update(t *timeline.Timeline) {
+	if t.Cluster().Seq() < z.seq+thinSpacing {
+		return
+	}
+	z.seq = t.Cluster().Seq()
+	z.set(t.Memory())
+	z.memory.thinAsNeeded(func(spacing uint64) {
+		t.Thin(spacing)
+		z.set(t.Memory())
+	})
+}
+
+func (z *replaySize) set(bytes int) {
+	z.memory.used.Add(int64(bytes - z.bytes))
+	z.bytes = bytes
+}

@@ -25,8 +25,14 @@ func (a *actor) tick() {
 	if a.viewers.empty() {
 		return
 	}
+	if a.snapshot != nil {
+		// A page that hears nothing after a command reconnects, which cancels the command.
+		a.clock.limit = limitResuming
+		a.sendClock()
+		return
+	}
 	a.present()
-	if a.snapshot == nil && a.forecaster.extend(a.timeline.Cluster(), a.predictable()) {
+	if a.forecaster.extend(a.timeline.Cluster(), a.predictable()) {
 		return
 	}
 	a.steer()
@@ -49,8 +55,11 @@ func (a *actor) cancelForecast() {
 	}
 }
 
-// nextTick returns when playback needs the timer next, or the zero time if the cluster isn't running.
+// nextTick returns when playback needs the timer next, or the zero time if it doesn't.
 func (a *actor) nextTick() time.Time {
+	if a.snapshot != nil && !a.viewers.empty() {
+		return a.viewers.lastSent.Add(clockEvery)
+	}
 	if !a.running() {
 		return time.Time{}
 	}

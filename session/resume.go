@@ -2,11 +2,22 @@ package session
 
 import (
 	"context"
+	"sync"
+	"time"
 
 	"raftplayground/lesson"
 	"raftplayground/raft/sim"
 	"raftplayground/session/persist"
 	"raftplayground/session/timeline"
+)
+
+const (
+	// limitResuming tells viewers that the clock and their commands are waiting for the replay.
+	limitResuming = "resuming"
+	// longReplay is how many events take about a tenth of a second to replay.
+	longReplay = 1 << 18
+	// longestTurn keeps an extreme run from holding up the backlog.
+	longestTurn = 10 * time.Second
 )
 
 // load builds the actor of a stored session. If the journal has a snapshot, the session shows it while the run is
@@ -26,7 +37,7 @@ func (m *Manager) load(name string) (*actor, error) {
 		a.snapshot = snapshot
 		a.clock.autoplay, a.clock.pace.on = snapshot.Fresh, snapshot.Pace
 		a.clock.setSpeed(storedSpeed(snapshot.Speed), snapshot.Now)
-		a.loading = m.replayInBackground(journal, a.observe)
+		a.loading = m.replayInBackground(journal, snapshot.Seq, a.observe)
 		return a, nil
 	}
 	run, err := m.replayStored(m.ctx, journal, a.observe)
@@ -51,8 +62,10 @@ func (m *Manager) replayStored(ctx context.Context, journal persist.Session, obs
 		return storedRun{}, err
 	}
 	defer release()
+	size := replaySize{memory: m.memory}
+	defer size.set(0)
 	run, err := journal.Replay(ctx, func(tree timeline.Tree) (*timeline.Timeline, error) {
-		return timeline.Rebuild(ctx, tree, m.limits.timeline(), observe, checkers()...)
+		return timeline.RebuildWithProgress(ctx, size.update, tree, m.limits.timeline(), observe, checkers()...)
 	})
 	r := storedRun{Run: run}
 	if run.Lesson != nil {
@@ -68,15 +81,23 @@ func (m *Manager) replayStored(ctx context.Context, journal persist.Session, obs
 type backgroundReplay struct {
 	done   chan struct{}
 	cancel context.CancelFunc
-	run    storedRun // the result, once done is closed
+	hurry  context.CancelFunc // skips the backlog
+	run    storedRun          // the result, once done is closed
 	err    error
 }
 
-func (m *Manager) replayInBackground(journal persist.Session, observe func(*sim.Event)) *backgroundReplay {
+func (m *Manager) replayInBackground(journal persist.Session, events uint64, observe func(*sim.Event)) *backgroundReplay {
 	ctx, cancel := context.WithCancel(m.ctx)
-	r := &backgroundReplay{done: make(chan struct{}), cancel: cancel}
+	queued, hurry := context.WithCancel(ctx)
+	r := &backgroundReplay{done: make(chan struct{}), cancel: cancel, hurry: hurry}
 	go func() {
 		defer close(r.done)
+		// After a restart, all pages return at once. If their runs shared the CPU, each would be as late as the last.
+		if events > longReplay && m.backlog.Acquire(queued) == nil {
+			release := sync.OnceFunc(m.backlog.Release)
+			defer release()
+			defer time.AfterFunc(longestTurn, release).Stop()
+		}
 		r.run, r.err = m.replayStored(ctx, journal, observe)
 	}()
 	return r
@@ -112,7 +133,7 @@ func (a *actor) finishLoading() {
 // adopt gives the actor its replayed run. If the run doesn't match the snapshot, viewers get it in a new epoch.
 func (a *actor) adopt(r storedRun) {
 	shown := a.snapshot
-	a.snapshot, a.loading = nil, nil
+	a.snapshot, a.loading, a.clock.limit = nil, nil, ""
 	a.timeline, a.restartReason = r.Timeline, r.RestartReason
 	if r.Lesson != nil {
 		a.startLesson(r.lesson, *r.Lesson)

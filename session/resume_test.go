@@ -239,3 +239,134 @@ func TestARunKeepsItsName(t *testing.T) {
 		}
 	})
 }
+
+func TestTheLastViewerCanLeaveDuringTheReplay(t *testing.T) {
+	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
+		s := create(t, m, Request{})
+		suspendAll(t, m)
+		release := holdReplays(m)
+		s = find(t, m, s.ID())
+		for _, readOnly := range []bool{false, true} {
+			sub, err := s.Subscribe(t.Context(), readOnly, &Position{Foretold: readOnly})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if _, err := s.SetCallbacks(t.Context(), Callbacks{}); err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(2 * clockEvery)
+			sub.Close()
+		}
+		release()
+		mustDo(t, s, `{"do":"step"}`)
+	})
+}
+
+func TestViewersAndOperatorsSeeTheWaitForAReplay(t *testing.T) {
+	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
+		var log lines
+		m.log = log.logger()
+		s := create(t, m, Request{})
+		mustDo(t, s, `{"do":"pause"}`)
+		suspendAll(t, m)
+		release := holdReplays(m)
+		sub := subscribe(t, find(t, m, s.ID()), nil)
+		defer sub.Close()
+		saysResuming := func(frame []byte) bool { return bytes.Contains(frame, []byte(`"limit":"resuming"`)) }
+		if saysResuming(nextOf(t, sub, "clock").raw) {
+			t.Error("even a short replay would show a notice")
+		}
+		for range 3 {
+			time.Sleep(clockEvery)
+			synctest.Wait()
+			if frame := poll(t, sub); !saysResuming(frame) {
+				t.Errorf("a second later, the viewer gets %q", frame)
+			}
+		}
+		if f := m.Figures(); f.Resuming != 1 || f.Paused != 0 || log.count("session resumed") != 0 {
+			t.Errorf("during the replay: %d resuming, %d paused\n%s", f.Resuming, f.Paused, log.String())
+		}
+		release()
+		synctest.Wait()
+		if saysResuming(nextOf(t, sub, "clock").raw) {
+			t.Error("the notice stays")
+		}
+		if f := m.Figures(); f.Resuming != 0 || f.Paused != 1 || log.count("took=3s") != 1 {
+			t.Errorf("after the replay: %d resuming, %d paused\n%s", f.Resuming, f.Paused, log.String())
+		}
+	})
+}
+
+func TestALessonIsNotMistakenForFreePlayDuringTheReplay(t *testing.T) {
+	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
+		m.Teach(lessonOf(t))
+		s, free := create(t, m, Request{Lesson: "first"}), create(t, m, Request{})
+		suspendAll(t, m)
+		release := holdReplays(m)
+		if l, err := find(t, m, free.ID()).Lesson(t.Context()); l != nil || err != nil {
+			t.Errorf("free play: %v, %v", l, err)
+		}
+		time.AfterFunc(time.Second, release)
+		if l, err := find(t, m, s.ID()).Lesson(t.Context()); l == nil {
+			t.Errorf("no lesson: %v", err)
+		}
+	})
+}
+
+func TestALongReplayQueuesUntilACommandNeedsItAndItsMemoryCounts(t *testing.T) {
+	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
+		long, short := create(t, m, Request{Seed: ptr[uint64](7)}), create(t, m, Request{})
+		for minute := 1; minute <= 15; minute++ {
+			seekMinute(t, long, minute)
+		}
+		want := keyframeOf(t, long).State.Hash
+		suspendAll(t, m)
+		for range cap(m.backlog) {
+			m.backlog <- struct{}{}
+		}
+		long = find(t, m, long.ID())
+		find(t, m, short.ID())
+		synctest.Wait()
+		if n := m.Figures().Resuming; n != 1 {
+			t.Fatalf("%d clusters are waiting, want only the long one", n)
+		}
+
+		// halfway returns the memory that the replay has taken when it first yields its slot.
+		halfway := func() int64 {
+			before := m.memory.used.Load()
+			var held []func()
+			for range m.resuming.Size() {
+				release, _ := m.resuming.Acquire(t.Context())
+				held = append(held, release)
+			}
+			var all sync.WaitGroup
+			all.Go(func() { mustDo(t, long, `{"do":"pause"}`) })
+			synctest.Wait()
+			var taken int64
+			all.Go(func() {
+				release, _ := m.resuming.Acquire(t.Context())
+				taken = m.memory.used.Load() - before
+				release()
+			})
+			synctest.Wait()
+			held[0]()
+			all.Wait()
+			for _, release := range held[1:] {
+				release()
+			}
+			if keyframeOf(t, long).State.Hash != want {
+				t.Error("the run has changed")
+			}
+			return taken
+		}
+		dense := halfway()
+		suspendAll(t, m)
+		if used := m.memory.used.Swap(m.memory.tight); used != 0 {
+			t.Errorf("%d bytes are still counted", used)
+		}
+		long = find(t, m, long.ID())
+		if thin := halfway(); thin <= 0 || thin > dense/2 {
+			t.Errorf("the replay takes %d bytes, and %d when memory is short", dense, thin)
+		}
+	})
+}

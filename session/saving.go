@@ -81,6 +81,9 @@ func (a *actor) resumePosition() persist.Mark {
 // savePosition stores the position and any new goals. Goals that can't be stored are retried with the next write. If
 // the server is killed before that, the replay finds them again.
 func (a *actor) savePosition() {
+	if a.snapshot != nil { // nothing has moved, and the replay is using the journal
+		return
+	}
 	if a.persistence.journal != nil && a.persistence.note(a.resumePosition(), a.progress.unsavedGoals()) {
 		a.progress.markSaved()
 	}

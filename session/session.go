@@ -109,14 +109,19 @@ func (s *Session) Keyframe(ctx context.Context) ([]byte, error) {
 }
 
 // Lesson returns the session's lesson, as loaded when the session was created or resumed. It is nil if the session has
-// none, if the lesson no longer exists, and while the run of a resumed session is being replayed.
+// none, or if the lesson no longer exists. Only a resumed session that has a lesson waits for its replay.
 func (s *Session) Lesson(ctx context.Context) (l *lesson.Lesson, err error) {
-	err = s.live.peek(ctx, func(a *actor) error {
+	var pending bool
+	get := func(a *actor) error {
+		pending = a.snapshot != nil && a.snapshot.Lesson != nil
 		if a.progress != nil {
 			l = a.progress.lesson
 		}
 		return nil
-	})
+	}
+	if err = s.live.peek(ctx, get); err == nil && pending {
+		err = s.live.read(ctx, get)
+	}
 	return l, err
 }
 

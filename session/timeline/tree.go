@@ -66,8 +66,16 @@ func (t *Timeline) Tree() (Tree, error) {
 // branch can't be simulated as recorded, and the error of ctx if that ends first. It charges its work to the
 // server's budget in ctx, if there is one.
 func Rebuild(ctx context.Context, tree Tree, limits Limits, observe func(*sim.Event), checkers ...sim.Checker) (*Timeline, error) {
+	return RebuildWithProgress(ctx, func(*Timeline) {}, tree, limits, observe, checkers...)
+}
+
+// RebuildWithProgress is like Rebuild, but calls progress after each instant. progress may read and Thin the timeline.
+func RebuildWithProgress(ctx context.Context, progress func(*Timeline), tree Tree, limits Limits, observe func(*sim.Event), checkers ...sim.Checker) (*Timeline, error) {
 	meter := budget.From(ctx)
-	return rebuild(meter, func(t *Timeline) error { return meter.Check(t.Cluster()) }, tree, limits, observe, checkers...)
+	return rebuild(meter, func(t *Timeline) error {
+		progress(t)
+		return meter.Check(t.Cluster())
+	}, tree, limits, observe, checkers...)
 }
 
 func rebuild(meter *budget.Meter, stop func(*Timeline) error, tree Tree, limits Limits, observe func(*sim.Event), checkers ...sim.Checker) (*Timeline, error) {

@@ -95,7 +95,7 @@ func TeacherOwned(find Finder) sessions.Finder {
 		}
 		s, own, err := c.Shown()
 		if err == nil && !own {
-			return nil, session.ErrEnded
+			return nil, session.ErrUnknown
 		}
 		return s, err
 	}

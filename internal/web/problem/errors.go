@@ -89,7 +89,9 @@ func fromSession(err error) *Problem {
 		return ClientLimit(limit)
 	case errors.As(err, &limit):
 		return limitProblem(http.StatusServiceUnavailable, limit)
-	case errors.Is(err, session.ErrUnknown), errors.Is(err, session.ErrEnded):
+	case errors.Is(err, session.ErrEnded): // it has only left memory, and the next request resumes it
+		return &Problem{Status: http.StatusServiceUnavailable, Code: "interrupted", RetryAfter: 5 * time.Second}
+	case errors.Is(err, session.ErrUnknown):
 		return &Problem{Status: http.StatusNotFound, Code: "noSession"}
 	case errors.As(err, &damaged) && damaged.Later:
 		return &Problem{Status: http.StatusUnprocessableEntity, Code: "laterRun"}

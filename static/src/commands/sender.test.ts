@@ -137,3 +137,16 @@ test("a refused jump is explained in the page's language only", () => {
   assert.match(said(sender) ?? "", /election/);
   assert.equal(sender.notice?.detail, undefined);
 });
+
+test("the notice about a replay ends with it, and doesn't suggest starting again", () => {
+  const { sender } = opened();
+  sender.stoppedBy("resuming");
+  assert.deepEqual(sender.notice, { text: en["ui.refused.resuming"], isLimit: false });
+  sender.stoppedBy(undefined);
+  assert.equal(said(sender), undefined);
+  sender.stoppedBy("memory");
+  assert.deepEqual(sender.notice, { text: en["ui.refused.memory"], isLimit: true });
+  sender.dismiss();
+  sender.stoppedBy("memory");
+  assert.equal(said(sender), undefined);
+});

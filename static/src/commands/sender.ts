@@ -39,6 +39,7 @@ export class Sender {
   #notice: Notice | undefined;
   /** The command sent last when the notice was put up: only what was sent later makes it out of date. */
   #noticedAt = 0;
+  #limit: string | undefined;
 
   constructor(line: Line, words: Translator) {
     this.#line = line;
@@ -63,6 +64,15 @@ export class Sender {
 
   dismiss(): void {
     this.#notice = undefined;
+  }
+
+  /** Says once why the server has stopped the clock. A replay ends by itself, and so does its notice. */
+  stoppedBy(limit: string | undefined): void {
+    if (limit === this.#limit) return;
+    this.#limit = limit;
+    if (this.#notice?.text === this.#words.t("ui.refused.resuming")) this.dismiss();
+    const text = this.#words.first([`ui.refused.${limit}`], {});
+    if (text !== undefined) this.notify({ text, isLimit: limit !== "resuming" });
   }
 
   /** can tells whether a command is possible now. */
