@@ -106,6 +106,7 @@ func (s *School) admit(teacher *session.Session, stored *register.Kept) (*Class,
 	}
 	s.byCode[code], s.byView[teacher.View()] = c, c
 	delete(s.ended, teacher.View())
+	delete(s.endedCodes, code)
 	s.log.Info("class opened", "session", teacher, "class", code[:2])
 	return c, nil
 }

@@ -45,7 +45,9 @@ func (s *School) removeEnded(c *Class) {
 	}
 	if len(s.ended) >= 10*s.limits.Classes {
 		clear(s.ended)
+		clear(s.endedCodes)
 	}
+	s.endedCodes[c.code] = true
 	for view, other := range s.byView {
 		if other == c {
 			s.ended[view] = last

@@ -35,6 +35,15 @@ func (s *School) Find(typed string) (*Class, error) {
 	return c, nil
 }
 
+// MayResume reports whether a class that Find doesn't know could be waiting for its teacher. Stored classes are encrypted, so
+// that holds for every code unless this process has seen its class end.
+func (s *School) MayResume(code string) bool {
+	read, ok := ReadCode(code)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return ok && read == code && !s.endedCodes[code]
+}
+
 // FindActive returns the class with this code if someone is connected or was recently, and nil otherwise. It never loads a stored
 // session.
 func (s *School) FindActive(typed string) *Class {

@@ -40,6 +40,7 @@ type School struct {
 	byCode       map[string]*Class
 	byView       map[string]*Class // by the view ID of every session that the teacher has used
 	ended        map[string]string // for ended classes: from those view IDs to the ID of the teacher's last session
+	endedCodes   map[string]bool   // the codes of those classes
 	unsaved      map[*Class]bool   // classes whose last write failed, including ended ones
 	limitWarning session.Warning
 }
@@ -49,6 +50,7 @@ func NewSchool(sessions Sessions, limits Limits, log *slog.Logger) *School {
 	return &School{
 		sessions: sessions, limits: limits, log: log, register: register.InMemory(log),
 		byCode: map[string]*Class{}, byView: map[string]*Class{}, ended: map[string]string{}, unsaved: map[*Class]bool{},
+		endedCodes: map[string]bool{},
 	}
 }
 

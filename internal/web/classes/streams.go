@@ -15,7 +15,7 @@ import (
 func (h *Handlers) TeacherStream(w http.ResponseWriter, r *http.Request) error {
 	c, err := h.Find.ByTeacher(r)
 	if err != nil {
-		return h.streamWithoutClass(w, r, err, h.Find.TeacherSession)
+		return h.streamWithoutClass(w, r, err, sessions.Load(h.Find.TeacherSession, h.deps.Streams.Control))
 	}
 	return h.deps.Streams.Upgrade(w, r, func() (wsconn.Stream, error) {
 		return c.Teach(r.Context(), streams.Position(r), h.joinURL(r, c))
@@ -41,7 +41,7 @@ func (h *Handlers) FollowStream(w http.ResponseWriter, r *http.Request) error {
 func (h *Handlers) PracticeStream(w http.ResponseWriter, r *http.Request) error {
 	c, err := h.Find.ByCode(r)
 	if err != nil {
-		return h.streamWithoutClass(w, r, err, h.Find.StudentSession)
+		return h.streamWithoutClass(w, r, err, sessions.Load(h.Find.StudentSession, h.streamUntilClassResumes))
 	}
 	return h.deps.Streams.Upgrade(w, r, func() (wsconn.Stream, error) {
 		s, err := h.Find.StudentSession(r)
@@ -53,14 +53,14 @@ func (h *Handlers) PracticeStream(w http.ResponseWriter, r *http.Request) error 
 }
 
 // streamWithoutClass falls back to a session's ordinary stream after looking up its class failed with err.
-func (h *Handlers) streamWithoutClass(w http.ResponseWriter, r *http.Request, err error, find sessions.Finder) error {
+func (h *Handlers) streamWithoutClass(w http.ResponseWriter, r *http.Request, err error, stream httpx.Handler) error {
 	if isTemporary(err) {
 		return err
 	}
 	if h.deps.Replicas != nil && h.deps.Replicas.Retry(w, r, err) {
 		return nil
 	}
-	return sessions.Load(find, h.deps.Streams.Control)(w, r)
+	return stream(w, r)
 }
 
 // IsMember reports whether the request's path belongs to a class in progress. It fails if that class would reject the

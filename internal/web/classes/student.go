@@ -46,6 +46,7 @@ func (h *Handlers) PracticePage(w http.ResponseWriter, r *http.Request, s *sessi
 	switch {
 	case isTemporary(err):
 		return err
+	case err != nil && h.deps.School.MayResume(httpx.PathParam(r, "code")): // the page's stream waits for the class
 	case err != nil:
 		return h.deps.Site.Redirect(w, r, "/s/"+s.ID())
 	case httpx.PathParam(r, "code") != c.Code():
