@@ -38,6 +38,32 @@ groups:
             For sessionsPerAddress, check -trusted-proxies, or raise -max-sessions-per-address. For crowded or memory, give the
             server more CPUs or memory.
 
+      # Large clusters stop growing before PlaygroundNearLimit fires. The series begins with the first refusal, which increase() misses.
+      - alert: PlaygroundRefusesCommands
+        expr: >-
+          increase(playground_commands_refused_total{reason="memory"}[15m]) > 0
+          or (playground_commands_refused_total{reason="memory"} unless playground_commands_refused_total offset 15m)
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: The server has refused commands for lack of memory.
+          action: >-
+            Large clusters stay paused until there is room. Give the server more memory, or lower -max-sessions.
+
+      # increase() can miss a panic between a restart and the first scrape.
+      - alert: PlaygroundPanics
+        expr: >-
+          increase(playground_cluster_panics_total[15m]) > 0
+          or (playground_cluster_panics_total > 0 and time() - process_start_time_seconds < 900)
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: A bug has stopped a cluster.
+          action: >-
+            Search the log for "session ended by a panic", and report the entry with its stack. The cluster resumes on the next visit.
+
       - alert: PlaygroundLate
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(playground_lateness_seconds_bucket[5m]))) > 0.1
         for: 5m
