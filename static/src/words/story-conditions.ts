@@ -233,7 +233,8 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
           writes((one) => one?.Holders.length, then),
       ),
     retried: () => fate("retried") && has(claim.leader),
-    overwritten: () => writes((one) => !one?.Index, before) && writes((one) => one.WasOverwritten),
+    overwritten: () =>
+      writes((one) => !one?.Index || one.Fate === "retried", before) && writes((one) => one.WasOverwritten),
     repaired: () => each(({ Name }) => happened({ kind: "truncate", server: Name })),
     duplicate: () => writes(({ Index }) => Index > 0) && happened({ kind: "apply", reason: "again" }),
     gaveUp: () => writes(({ GaveUp }) => GaveUp),

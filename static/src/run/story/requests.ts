@@ -160,8 +160,9 @@ function overwrite(plot: Plot, gone: readonly Entry[], event: Event & { server: 
     const { committed } = one;
     if (committed === undefined) return "overwritten";
     const isThatEntry = gone.some(({ index, term }) => index === committed.index && term === committed.term);
-    // Losing a spare attempt of a committed write is no news.
-    return isThatEntry ? "overwrittenCommitted" : undefined;
+    if (isThatEntry) return "overwrittenCommitted";
+    // If the first attempt was committed, losing a spare one is no news.
+    return one.fate === "retried" ? "overwritten" : undefined;
   };
   let next = plot;
   for (const one of lost)

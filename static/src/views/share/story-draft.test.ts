@@ -42,9 +42,15 @@ test("a chapter's caption is the card at its end, fits the limit, and doesn't bl
         assert.ok(from <= until);
         const caption = captionOf(past, from, until, words);
         const card = storyteller(words, true)(copy, past.reached(until), past.stateAt(until));
-        assert.equal(caption.headline.startsWith(card.title), card.facts.headline.kind !== "ruleOff");
+        const { headline, won } = card.facts;
+        if (caption.headline) assert.ok(caption.headline.startsWith(card.title) && headline.kind !== "ruleOff");
+        else if (!["ruleOff", "requested", "copying", "behind"].includes(headline.kind)) {
+          const before = storyteller(words, true)(copy, past.reached(from - 1), past.stateAt(from - 1));
+          assert.equal(card.title, before.title, "a new outcome keeps its headline");
+        }
+        if (won && won.at >= from) assert.ok(captionText(caption).includes(won.server), captionText(caption));
         assert.notEqual(captionText(caption), "");
-        assert.ok(caption.detail === "" || card.lines.some(({ text }) => text === caption.detail));
+        assert.equal(card.lines.reduce((rest, { text }) => rest.replace(text, ""), caption.detail).trim(), "");
         assert.ok(captionText(caption).length <= limits.caption);
         assert.doesNotMatch(captionText(caption), /\bYou |[{}]|undefined/);
       }

@@ -5,6 +5,7 @@ import { chaptersOf } from "../../run/story/chapters";
 import type { Micros } from "../../wire/protocol";
 import { captionOf, captionText } from "../../words/caption";
 import type { Translator } from "../../words/i18n";
+import { storyteller } from "../../words/story";
 import { glyphOf } from "../shared/glyph";
 
 export type Stop = {
@@ -42,7 +43,7 @@ export function offeredStops(past: Past, end: Micros, words: Translator): readon
   });
   const last = stops.at(-1)?.at;
   const ending = Math.min(end, (last ?? past.first) + longestEnding);
-  const headlineAt = (at: Micros): string => captionOf(past, at, at, words).headline;
+  const headlineAt = (at: Micros): string => storyteller(words, true)(past, past.reached(at), past.stateAt(at)).title;
   if (last !== undefined && headlineAt(last) === headlineAt(ending)) return stops;
   return [...stops, { earliest: ending, at: ending, key: "ending" }];
 }
