@@ -10,7 +10,7 @@ import { crossing, seats, sidesOf } from "./sides";
 
 const names = ["S1", "S2", "S3", "S4", "S5"];
 
-test("a client sits on its server's side of a partition, and a second client doesn't move it", () => {
+test("a client sits on its server's side of a partition, and neither a second client nor healing moves it", () => {
   for (const size of [
     { width: 520, height: 580 },
     { width: 860, height: 560 },
@@ -26,16 +26,11 @@ test("a client sits on its server's side of a partition, and a second client doe
           ["C1", old],
           ["C2", leader],
         ] as const;
-        const on = stage(
-          names,
-          arrivals.map((one) => seatFor(one, cuts)),
-          size,
-          seats(names, sides),
-        );
-        assert.deepEqual(
-          on.clients.get("C1"),
-          stage(names, [seatFor(arrivals[0], cuts)], size, seats(names, sides)).clients.get("C1"),
-        );
+        const wishes = arrivals.map((one) => seatFor([...one, cuts], names, (then) => stage(names, [], size, then)));
+        const on = stage(names, wishes, size, seats(names, sides));
+        const alone = stage(names, wishes.slice(0, 1), size, seats(names, sides));
+        assert.deepEqual(on.clients.get("C1"), alone.clients.get("C1"));
+        assert.deepEqual(stage(names, wishes, size).clients, on.clients);
         for (const [client, server] of arrivals) {
           const path = { from: on.servers.get(server) as Point, to: on.clients.get(client) as Point };
           assert.ok(crossing(on, sides, path) >= 1, `${client} to ${server}, with ${few} cut off, at ${size.width} px`);
@@ -65,7 +60,7 @@ test("a client takes a new seat only after it has faded", () => {
     };
   });
   assert.deepEqual(arrivalsOf(state({ operations }), past), [
-    ["C1", "S1"],
-    ["C1", "S3"],
+    ["C1", "S1", []],
+    ["C1", "S3", []],
   ]);
 });

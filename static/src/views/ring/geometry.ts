@@ -13,7 +13,7 @@ export type Size = { readonly width: number; readonly height: number };
 export type Seats = ReadonlyMap<ServerName, number>;
 
 /** A client that takes a seat, and how bad each corner would be for it. A client that arrives again gives up its old seat. */
-export type Arrival = string | readonly [client: string, cost: (spot: Point, on: Stage) => number];
+export type Arrival = string | readonly [client: string, cost: (spot: Point) => number];
 
 export type Stage = {
   readonly box: Box;
@@ -155,8 +155,7 @@ function seatClients(clients: readonly Arrival[], on: Omit<Stage, "clients">, ri
   const seated = new Map<string, Point>();
   for (const arrival of clients) {
     const [name, cost] = typeof arrival === "string" ? [arrival, () => 0] : arrival;
-    const soFar = { ...on, clients: seated };
-    const corners = spots.slice(0, 4).sort((a, b) => cost(a, soFar) - cost(b, soFar));
+    const corners = spots.slice(0, 4).sort((a, b) => cost(a) - cost(b));
     seated.delete(name);
     const clearance = (spot: Point): number =>
       Math.min(

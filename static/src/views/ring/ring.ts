@@ -41,12 +41,12 @@ export class Ring extends View {
   readonly #flights = new Flights();
   readonly #timers = new Timers();
   readonly #standings = new Standings();
-  readonly #stage = last(
-    (names: string, clients: string, cuts: State["cuts"], seats: Seats | undefined, size: Size | undefined) => {
-      const arrivals = (JSON.parse(clients) as Contact[]).map((contact) => seatFor(contact, cuts));
-      return stage(names.split(" "), arrivals, size ?? usualSize, seats, isLarge(), this.#corner);
-    },
-  );
+  readonly #stage = last((names: string, clients: string, seats: Seats | undefined, size: Size | undefined) => {
+    const [servers, room] = [names.split(" "), size ?? usualSize];
+    const layout = (then?: Seats): Stage => stage(servers, [], room, then, isLarge());
+    const arrivals = (JSON.parse(clients) as Contact[]).map((contact) => seatFor(contact, servers, layout));
+    return stage(servers, arrivals, room, seats, isLarge(), this.#corner);
+  });
   readonly #arrivals = last((state: State, past: Model["past"], _firstSeq: number) => arrivalsOf(state, past));
   /** The template keeps these elements until the servers change in number, or the kind of picture does. */
   readonly #parts = last((_servers: number, _isHidden: boolean) => ({
@@ -156,18 +156,12 @@ export class Ring extends View {
     `;
   }
 
-  #arrange({ state, motion, past, lesson }: Model): Stage {
+  #arrange({ state, motion, past, lesson, outline, tour }: Model): Stage {
     const names = state.servers.map(({ server }) => server).join(" ");
     const partition = this.#partition;
-    // A lesson's step keeps one layout from start to finish.
-    const clients = lesson ? clientsOf(state) : this.#arrivals(state, past, past.firstSeq);
-    const seated = this.#stage(
-      names,
-      JSON.stringify(clients),
-      state.cuts,
-      partition.seats(names, state.cuts),
-      this.#size,
-    );
+    // A lesson's step and a story keep one layout from start to finish. The tour's partition depends on its elections.
+    const clients = lesson || (outline && !tour) ? clientsOf(state) : this.#arrivals(state, past, past.firstSeq);
+    const seated = this.#stage(names, JSON.stringify(clients), partition.seats(names, state.cuts), this.#size);
     return partition.glide(motion ? this.#drawnOn : undefined, seated, state.cuts, () => this.again());
   }
 
