@@ -40,6 +40,7 @@ export class Player {
   #speaks = false;
   #isInView = false;
   #frame = 0;
+  #grabbedAt = 0;
   /** The URL of the reader's own cluster, while it replaces the story. */
   #live: string | undefined;
   /** In a class, the teacher's player reports its place, and the students' players follow. See views/class/story.ts. */
@@ -188,6 +189,12 @@ export class Player {
     this.#go({ index, part: value / steps - index }, false);
   }
 
+  /** Dragging the slider picks any moment. A tap picks a chapter, whose caption is complete only at its stop. */
+  readonly #tapped = ({ type, clientX }: MouseEvent): void => {
+    if (type === "pointerdown") this.#grabbedAt = clientX;
+    else if (Math.abs(clientX - this.#grabbedAt) < 4) this.#go({ ...this.#place, part: 1 }, false);
+  };
+
   #flip(): void {
     const { reel } = this.#side;
     this.#isFlipped = !this.#isFlipped;
@@ -322,6 +329,7 @@ export class Player {
           ${reel.pages.map((_, i) => html`<i .style=${`--played: ${i < index ? 100 : i > index ? 0 : 100 * part}%`}></i>`)}
           <input type="range" min="0" max=${reel.pages.length * steps} .value=${live(String(Math.round((index + part) * steps)))}
             aria-label=${t("ui.storyPage.time")} aria-valuenow=${this.#isPlaying ? index * steps : nothing} aria-valuetext=${position}
+            @pointerdown=${this.#tapped} @pointerup=${this.#tapped}
             @input=${({ target }: Event) => this.#scrub((target as HTMLInputElement).valueAsNumber)} />
         </div>
         <button class="press toggle-play" type="button" aria-label=${play} title=${play} @click=${() => this.#togglePlay()}>${this.#isPlaying ? pauseIcon : playIcon}</button>
