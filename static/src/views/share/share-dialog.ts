@@ -118,6 +118,7 @@ export class ShareDialog extends Dialog {
     const src = this.#previewed;
     return html`
       <section>
+        <p class="hint">${t("ui.share.story.use")}</p>
         ${this.#address("story", t("ui.share.story.link"), this.#story?.url ?? "", t)}
         <p class="row">
           <button class="chip small needs-server" type="button" ?disabled=${!this.#story?.story} @click=${() => this.#publish(0, true)}>${t("ui.share.shorten")}</button>
