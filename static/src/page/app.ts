@@ -71,7 +71,6 @@ export class App {
   #atRest = false;
   #travel: Travel;
   #pace = false;
-  #limit: string | undefined;
   #course: Course | undefined;
   #scene: Scene | undefined;
   /** What the lesson player waits for, by the id of its command. */
@@ -260,9 +259,7 @@ export class App {
   #setClock({ playing, speed, pace, limit }: Clock | Keyframe, now: Micros, wall: number): void {
     const starts = playing && !this.#clock.playing;
     this.#pace = pace === true;
-    const text = limit === this.#limit ? undefined : this.#words.first([`ui.refused.${limit}`], {});
-    if (text !== undefined) this.#sender.notify({ text, isLimit: true });
-    this.#limit = limit;
+    this.#sender.stoppedBy(limit);
     this.#clock.set(playing, speed, now, wall);
     if (starts) this.#autoplay.started();
   }
