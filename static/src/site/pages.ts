@@ -197,7 +197,7 @@ function pathOf(target: string): string {
 
 function needsEngine(page: string, query: URLSearchParams): boolean {
   if (/^(\/embed)?\/(story|servers)\//.test(page)) return false; // see wire/prerendered.ts
-  if (page.startsWith("/embed")) return ["begin", "story", "scenario"].some((name) => query.has(name));
+  if (page.startsWith("/embed")) return query.has("begin") || query.has("story");
   if (/^\/(experiments|practice|ranges)/.test(page)) return false; // the page's script reads the query
   const others = new URLSearchParams(query);
   for (const name of ["lang", "show"]) others.delete(name);
