@@ -16,7 +16,7 @@ import { disk } from "./parts";
 import { paxosMessage, paxosState } from "./paxos";
 import { raftMessage, raftState } from "./raft";
 import type { Answer, Detail, Message, Scene, State } from "./scene";
-import { columnsOf, isComplete, span, stateAfter, submitted } from "./scene";
+import { columnsOf, isComplete, span, submitted } from "./scene";
 
 const roles: Readonly<Record<State["role"], Server["role"]>> = {
   follower: "follower",
@@ -53,9 +53,8 @@ export function beTheServer(turn: Turn): Parts {
   const { question, mark, editable, words } = turn;
   const scene = question.data as Scene;
   const draft = (turn.draft as Answer | undefined) ?? {};
-  const right = mark?.detail as Detail | undefined;
-  const isWrong = right !== undefined && mark?.right === false && turn.draft !== undefined;
-  const detail = isWrong ? { ...right, after: stateAfter(scene, draft, right.after) } : right;
+  const detail = mark?.detail as Detail | undefined;
+  const isWrong = detail !== undefined && mark?.right === false && turn.draft !== undefined;
   const change = (part: Answer): void => turn.setDraft({ ...draft, ...part });
   const stage = {
     scene,
@@ -63,7 +62,6 @@ export function beTheServer(turn: Turn): Parts {
     draft,
     detail,
     isWrong,
-    played: isWrong ? draft : (right?.answer ?? draft),
     editable,
     isLarge: !turn.isPrinted && !matchMedia(smallScreen).matches,
     change,
@@ -114,6 +112,8 @@ function picture(stage: Stage): TemplateResult {
   const sender = names.indexOf(message?.from ?? "");
   const look = message === undefined ? "fault" : messageLook(message.type);
   const reply = detail && replies[stage.draft.choice ?? ""];
+  const isWrongReply = stage.draft.choice !== detail?.answer.choice;
+  const correction = stage.isWrong && ask === "role" ? html`<ins>${t("ui.practice.be.shouldBe")}</ins>` : nothing;
 
   const other = (name: string, i: number): TemplateResult => {
     const known = i === sender && message !== undefined ? senderOf(message) : { name };
@@ -123,7 +123,7 @@ function picture(stage: Stage): TemplateResult {
     const [x, y] = points[i] ?? [0, 0];
     return html`<li .style=${`left: ${x}%; top: ${y}%`} aria-hidden=${(replying ?? label) ? nothing : "true"}>
       ${serverIcon(serverLook(known, isPaxos, words), label)}<span class="unseen">${name} ${label?.text}</span>
-      ${replying && html`<b class="replying ${look}">${replying}</b>`}
+      ${replying && html`<b class="replying ${isWrongReply ? "wrong" : look}">${replying}</b>`}
     </li>`;
   };
   const wire = ([x, y]: Point, i: number): TemplateResult =>
@@ -142,7 +142,7 @@ function picture(stage: Stage): TemplateResult {
       <section class="be-event ${look}">${letter}</section>
     </div>
     <section class="be-you">
-      <p class="be-name"><b>${t("ui.practice.be.you", { you })}</b><span>${roleName(me, isPaxos, words)}</span></p>
+      <p class="be-name"><b>${t("ui.practice.be.you", { you })}</b>${correction}<span>${roleName(me, isPaxos, words)}</span></p>
       ${serverIcon({ ...serverLook(me, isPaxos, words), mark: "accent" })}
       <p class="be-facts">${own.beside}</p>
     </section>

@@ -16,10 +16,9 @@ export type Stage = {
   readonly columns: readonly number[];
   /** Empty on an unanswered printed page. */
   readonly draft: Answer;
+  /** The right outcome. The picture shows it after a wrong answer too, because the verdict describes it. */
   readonly detail: Detail | undefined;
   readonly isWrong: boolean;
-  /** What the picture acts out: the learner's answer, or the right one if they gave up. */
-  readonly played: Answer;
   readonly editable: boolean;
   /** Whether there is room for large entries. */
   readonly isLarge: boolean;

@@ -83,9 +83,7 @@ export function raftState(stage: Stage): Own {
       const after = detail?.after;
       if (state.role !== "candidate" || after?.role === "follower") return { beside: term, below };
       const votes =
-        after?.role === "leader" && !stage.isWrong
-          ? [...(state.votes ?? []), message?.from]
-          : (after?.votes ?? state.votes ?? []);
+        after?.role === "leader" ? [...(state.votes ?? []), message?.from] : (after?.votes ?? state.votes ?? []);
       return {
         beside: [term, tally(stage, t("ui.practice.be.votes"), votes.length)],
         notes: (server) => (votes.includes(server) ? `✓ ${t("ui.practice.be.voted")}` : undefined),
@@ -124,7 +122,7 @@ function deletableLog(stage: Stage): TemplateResult {
   const { scene, draft, detail, editable, words } = stage;
   const { t } = words;
   const { log: terms = [], commitIndex = 0 } = scene.state;
-  const deleted = stage.played.delete ?? [];
+  const deleted = (stage.isWrong ? draft : (detail?.answer ?? draft)).delete ?? [];
   const own = row(t("ui.practice.be.log"), terms, (index, term) => {
     const look = deleted.includes(index) ? { struck: true } : lookOf(stage, index, commitIndex);
     const press = (): void => stage.change({ delete: toggled(draft.delete, index) });
@@ -151,7 +149,7 @@ function committableLog(stage: Stage): TemplateResult {
   const { scene, draft, detail, words } = stage;
   const terms = (scene.handled ?? scene.state).log ?? [];
   const before = scene.state.commitIndex ?? 0;
-  const committed = detail === undefined ? (draft.commit ?? before) : stage.played.commit;
+  const committed = detail === undefined ? (draft.commit ?? before) : detail.answer.commit;
   // The leader knows that a follower has its entries up to matchIndex, but not what the follower knows about them.
   const copies = ((detail?.after ?? scene.state).peers ?? []).map(({ server, match }) => ({
     ...row(words.t("ui.practice.be.copies", { server, match }), terms.slice(0, match), (index, term) =>
@@ -168,8 +166,8 @@ function progress(stage: Stage): Own {
   const { server = "", match = 0, next = 0 } = peers?.find((peer) => peer.server === scene.message?.from) ?? {};
   return {
     beside: [
-      fact(`matchIndex[${server}]`, match, stage, detail === undefined ? match : (stage.played.match ?? 0)),
-      fact(`nextIndex[${server}]`, next, stage, detail && stage.played.next),
+      fact(`matchIndex[${server}]`, match, stage, detail === undefined ? match : (detail.answer.match ?? 0)),
+      fact(`nextIndex[${server}]`, next, stage, detail?.answer.next),
     ],
     below: html`${logs(stage, [log(stage, terms, commitIndex)])}
       ${pointer(stage, "match", 0, terms.length)}${pointer(stage, "next", 1, terms.length + 1)}`,

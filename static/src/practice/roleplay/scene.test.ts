@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import type { Message, Scene, State } from "./scene";
-import { columnsOf, isComplete, stateAfter, submitted, toggled } from "./scene";
+import type { Scene } from "./scene";
+import { columnsOf, isComplete, submitted, toggled } from "./scene";
 
 const peers = [
   { server: "S2", match: 0, next: 3 },
@@ -42,24 +42,4 @@ test("there is a column for every index that a message mentions or a learner can
     message: { type: "AppendEntries", from: "S1", index: 2, entries: [2, 2] },
   };
   assert.deepEqual(columnsOf(behind), [1, 2, 3, 4]);
-});
-
-test("a wrong answer changes the picture as the learner decided", () => {
-  const after = (ask: Scene["ask"], state: State, message: Partial<Message>, choice: string, right = state): State => {
-    const scene = { ask, you: "S1", servers: 5, state, message: { type: "", from: "S2", ...message } };
-    return stateAfter(scene, { choice }, right);
-  };
-  const voter: State = { role: "follower", currentTerm: 2, votedFor: "S3" };
-  assert.equal(after("vote", voter, { term: 2 }, "grant").votedFor, "S2");
-  const granted = { ...voter, currentTerm: 3, votedFor: "S2" };
-  assert.deepEqual(after("vote", voter, { term: 3 }, "refuse", granted), { role: "follower", currentTerm: 3 });
-
-  const candidate: State = { role: "candidate", currentTerm: 2, votes: ["S1"] };
-  const staleVote = { type: "RequestVoteReply", ok: true, term: 1 };
-  assert.deepEqual(after("role", candidate, staleVote, "leader"), { ...candidate, role: "leader" });
-
-  const acceptor: State = { role: "acceptor", promised: 23 };
-  const proposal = { ballot: 12, value: "b" };
-  assert.equal(after("prepare", acceptor, { ballot: 12 }, "promise").promised, 12);
-  assert.deepEqual(after("accept", acceptor, { ballot: 12, proposal }, "accept"), { ...acceptor, accepted: proposal });
 });

@@ -112,30 +112,3 @@ export function columnsOf({ ask, state, message, handled }: Scene): number[] {
   const first = (ask === "learn" || ask === "commit") && (state.commitIndex ?? 0) === 0 ? 0 : 1;
   return span(first, Math.max(length, reach, handled?.log?.length ?? 0, 1));
 }
-
-/** The learner's variables after a wrong answer. `right` has them after the right one. */
-export function stateAfter({ ask, state, message }: Scene, { choice }: Answer, right: State): State {
-  if (message === undefined) return right;
-  const { from, term = 0, ballot = 0, proposal } = message;
-  switch (ask) {
-    case "vote": {
-      const { votedFor: _, ...rest } = right;
-      const kept = right.currentTerm === state.currentTerm ? state.votedFor : undefined;
-      const votedFor = choice === "grant" ? from : kept;
-      return { ...rest, ...(votedFor && { votedFor }) };
-    }
-    case "role": {
-      if (choice === "follower") return { ...state, role: choice, currentTerm: Math.max(term, state.currentTerm ?? 0) };
-      const counts = message.type === "RequestVoteReply" && message.ok === true && term === state.currentTerm;
-      const votes = [...new Set([...(state.votes ?? []), ...(counts ? [from] : [])])];
-      return { ...state, role: choice === "leader" ? choice : "candidate", votes };
-    }
-    case "prepare":
-      return choice === "refuse" ? state : { ...state, promised: ballot };
-    case "accept":
-      if (choice === "refuse" || proposal === undefined) return state;
-      return { ...state, accepted: { ...proposal, ballot }, ...(choice === "raise" && { promised: ballot }) };
-    default:
-      return right;
-  }
-}
