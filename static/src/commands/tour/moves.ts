@@ -3,7 +3,7 @@
 import { workingLeader } from "../../run/reach";
 import { byDeadline } from "../../run/situation";
 import type { Command, Micros, State } from "../../wire/protocol";
-import { castOf, isAtStop, movesMade, script } from "./script";
+import { castOf, isAtStop, isClearForWrite, movesMade, script } from "./script";
 
 export type Session = {
   /** Resolves to the state after the command, and rejects if the command is refused or the connection is lost. */
@@ -23,14 +23,15 @@ const mostTries = 20;
 export async function goForward(seen: State, { send }: Session, isRewound = false): Promise<void> {
   const made = movesMade(seen);
   const move = isAtStop(seen) ? script[made] : undefined;
+  const isEarly = (state: State): boolean => move?.deed === "write" && !isClearForWrite(state);
   // Most moves work at any moment, so they take one round trip. Their pause makes the picture catch up.
-  if (made > 0 && move && !move.isSafe && !isRewound) {
+  if (made > 0 && move && !move.isSafe && !isEarly(seen) && !isRewound) {
     await Promise.all([{ do: "pause" } as const, ...move.actions(castOf(seen)), { do: "play" } as const].map(send));
     return;
   }
   // The picture is a little behind a playing cluster. Pausing reveals the exact state.
   let state = await send({ do: "pause" });
-  const isReady = (): boolean => made > 0 && isAtStop(state) && (move?.isSafe?.(state) ?? true);
+  const isReady = (): boolean => made > 0 && isAtStop(state) && !isEarly(state) && (move?.isSafe?.(state) ?? true);
   for (let tries = 0; movesMade(state) === made && !isReady() && tries < mostTries; tries++)
     state = await send({ do: "seek", at: move ? nextChance(state) : state.now + longestMove });
   // After a rewind with the slider, the recorded move may have come first.

@@ -4,7 +4,7 @@
 import { lastIndex } from "../../run/logs";
 import { leading } from "../../run/membership";
 import type { Outline } from "../../run/outline";
-import { oldLeader, workingLeader } from "../../run/reach";
+import { connected, oldLeader, workingLeader } from "../../run/reach";
 import { byDeadline, isUntouched } from "../../run/situation";
 import type { Deed } from "../../run/story/line-kinds";
 import type { Command, Server, State } from "../../wire/protocol";
@@ -50,6 +50,20 @@ function isSettled(state: State): boolean {
   const leader = workingLeader(state);
   if (leader === undefined || state.messages.some(({ from }) => from === leader.server)) return false;
   return state.servers.every(({ lastApplied }) => lastApplied === lastIndex(leader));
+}
+
+/**
+ * Followers reject a write that overtakes a new leader's no-op, and a heartbeat that overtakes a write. Replies to the
+ * no-op also look like replies to the write. No caption explains any of that.
+ */
+export function isClearForWrite(state: State): boolean {
+  const leader = workingLeader(state);
+  if (leader === undefined) return false;
+  const { latency, jitter } = state.network;
+  const untilHeartbeat = (leader.timers["heartbeat"]?.deadline ?? 0) - state.now;
+  if (untilHeartbeat >= latency && untilHeartbeat <= latency + 2 * jitter) return false;
+  const followers = state.servers.filter((one) => one !== leader && connected(state, leader, one));
+  return followers.every(({ server }) => leader.peers?.[server]?.matchIndex === lastIndex(leader));
 }
 
 export const script: readonly Move[] = [

@@ -7,6 +7,7 @@ import { createInterface } from "node:readline";
 import test from "node:test";
 
 import { Past } from "../../run/past";
+import { workingLeader } from "../../run/reach";
 import { reduce } from "../../run/reducer";
 import { Chronicle } from "../../run/story/chronicle";
 import { isShort } from "../../short";
@@ -92,6 +93,9 @@ function checkStop(run: Run, stop: number, prediction: Prediction | undefined): 
   assert.equal(new Set(winners).size, [0, 1, 1, 2, 2, 2, 3, 3, 3, 3][stop]);
   assert.ok(run.all("timerFired").every(({ reason }) => reason !== "forced"));
 
+  const replies = run.all("sent").filter(({ message }) => message.type === "AppendEntriesReply");
+  assert.ok(stop > 4 || replies.every(({ message }) => message.success), "nothing is rejected before the restart");
+
   const leaders = servers.flatMap(({ role, status, server }) => (role === "leader" && status === "up" ? server : []));
   assert.deepEqual(leaders, winners.slice(stop >= 6 && stop <= 8 ? -2 : -1).sort());
   const logs = servers.map(({ log }) => log.map(({ data }) => data?.value ?? "").join(""));
@@ -149,6 +153,17 @@ async function takeTour(run: Run, seed: number): Promise<void> {
     } else {
       if (made === script.length - 1) prediction = { choice: below(3), old: castOf(run.state).old };
       await goForward(run.state, run);
+      if (wasAtStop && script[made]?.deed === "write") {
+        // A "saved" for the no-op would seem to be about the write.
+        const { server: leader, log } = workingLeader(run.state) ?? assert.fail("no leader");
+        const last = log.at(-1)?.index;
+        const saved = run.all("progress").filter(({ server, matchIndex }) => server === leader && matchIndex === last);
+        assert.equal(
+          new Set(saved.map(({ peer }) => peer)).size,
+          { 1: 4, 3: 3, 7: 2 }[made],
+          "the no-op is saved first",
+        );
+      }
       if (wasAtStop) made++;
       assert.equal(isAtStop(run.state), !wasAtStop, "a click makes a move, or skips to its stop");
     }
