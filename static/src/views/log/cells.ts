@@ -38,6 +38,9 @@ export function contentOf(entry: Entry, style: Style, matters: boolean, words: T
   if (entry.type === "config" && entry.index < briefBefore && !matters) return { text: "…" };
   if (!isLarge) {
     const whole = entry.type === "config" ? configText(entry, words) : entryText(entry, words);
+    // Where room is short, a joint configuration takes a line for each half.
+    const [old, joined] = entry.type === "config" && style.isStacked && briefBefore > 0 ? whole.split(" + ") : [];
+    if (joined) return { above: old, text: `+ ${joined}` };
     // A compare-and-set that doesn't fit loses its condition, not its effect.
     const isTooLong = entry.type === "cas" && boldWidth(whole, 12) + 18 > widestSmall;
     const text = isTooLong ? (entryLines(entry, words).at(-1) ?? whole) : whole;

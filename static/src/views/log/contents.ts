@@ -78,5 +78,7 @@ export function termsIn(entries: readonly Entry[]): number {
 }
 
 function looksAlike(a: Entry, b: Entry): boolean {
-  return a.term === b.term && a.type === b.type && a.data?.key === b.data?.key && a.data?.value === b.data?.value;
+  if (a.term !== b.term || a.type !== b.type) return false;
+  if (a.type === "config") return JSON.stringify(a.data) === JSON.stringify(b.data);
+  return a.data?.key === b.data?.key && a.data?.value === b.data?.value;
 }

@@ -23,6 +23,7 @@ import type { Size } from "../ring/geometry";
 import { sceneBeside } from "../stage/scene-beside";
 import { outlineOf as storyOutline } from "../story/outline";
 import { pastOf, type Recording, Reel } from "../story/reel";
+import { contentOf, widthOf } from "./cells";
 import { widthOfAll } from "./columns";
 import { nameWidth, smallestRing } from "./fit";
 import { layOut } from "./layout";
@@ -182,6 +183,21 @@ test("a step or a story has one layout, which fits, and folds neither a short lo
     }
   }
   assertNone(faults);
+});
+
+test("a small phone shows a joint configuration whole, and one that the lesson's solution doesn't have", () => {
+  for (const [step, index, change] of [
+    ["joint", 4, {}],
+    ["shrink", 2, { voters: ["S1", "S2", "S3", "S5"] }],
+  ] as const) {
+    const run = runs.find(({ name }) => name.includes("members-change") && name.includes(step));
+    const { model } = run?.moments.at(-1) ?? assert.fail(step);
+    const state = structuredClone(model.state);
+    const entry = state.servers[0]?.log[index - 1] ?? assert.fail(step);
+    Object.assign(entry.data ?? {}, change);
+    const { style, widthAt, contents } = layOut(subject(state, { ...model, state }), { width: 360, height: 250 });
+    assert.ok(widthAt(index) >= widthOf(contentOf(entry, style, contents.matters(index), model.words), style), step);
+  }
 });
 
 test("at 200% zoom, the stories about a crash, a partition and a repair show their commands next to the ring", () => {
