@@ -2,15 +2,29 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
+/** How long a finger may still be on its way to Pause or Skip ahead after other buttons have replaced them. */
+const reactionMs = 500;
+let sceneEndedAt = -Infinity;
+
+if (globalThis.document)
+  new MutationObserver((changes) => {
+    // A scene is a lesson's `running` card, the tour's `move` card, or any card with the `skip` tool.
+    if (changes.some(({ oldValue }) => /^(running|move|skip)$/.test(oldValue ?? ""))) sceneEndedAt = performance.now();
+  }).observe(document, { subtree: true, attributeFilter: ["data-kind", "data-tool"], attributeOldValue: true });
+
 // A double click acts once on every card: its first half may have put another button under the mouse.
 // So does a double tap on the playground's cards, where the next button can be "Crash" or skip a caption.
 globalThis.document?.addEventListener(
   "click",
   (click) => {
     const isSecond = click.detail > 0 && click.detail % 2 === 0;
-    const buttons =
-      (click as PointerEvent).pointerType === "touch" ? "pg-tour .press, pg-next .press" : ".press, .card button";
-    if (!isSecond || !(click.target as Element).closest(buttons)) return;
+    const isTap = (click as PointerEvent).pointerType === "touch";
+    const isLate = isTap && click.timeStamp < sceneEndedAt + reactionMs;
+    const hits = (buttons: string): boolean => (click.target as Element).closest(buttons) !== null;
+    const isStray =
+      (isSecond && hits(isTap ? "pg-tour .press, pg-next .press" : ".press, .card button")) ||
+      (isLate && hits("pg-tour .main, pg-player footer"));
+    if (!isStray) return;
     click.preventDefault();
     click.stopPropagation();
   },

@@ -192,7 +192,7 @@ export class Menu extends View {
     const [box, anchor] = [this.#box(), this.#anchor];
     if (box === null || anchor === undefined) return;
     const isToolbar = box.classList.contains("quick");
-    box.style.left = box.style.top = "";
+    box.style.left = box.style.top = box.style.maxHeight = "";
     if (isToolbar || !matchMedia(sheet).matches) {
       const target = (anchor.querySelector("[data-anchor]") ?? anchor).getBoundingClientRect();
       const ring = anchor.closest("pg-ring")?.getBoundingClientRect();
@@ -203,6 +203,10 @@ export class Menu extends View {
       });
       box.style.left = `${x}px`;
       box.style.top = `${y}px`;
+    } else if (box.scrollHeight > box.clientHeight) {
+      // A phone has no scroll bar, so half a row shows that there are more.
+      const middles = this.#items().map((item) => item.offsetTop + item.offsetHeight / 2);
+      box.style.maxHeight = `${Math.max(...middles.filter((y) => y <= box.offsetHeight))}px`;
     }
   }
 
