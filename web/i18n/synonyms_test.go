@@ -7,7 +7,7 @@ import (
 
 func TestEachTermHasOneChineseName(t *testing.T) {
 	preferred := map[string]string{
-		"过期读": "陈旧读", "选举计时器": "选举定时器", "选举倒计时": "选举定时器", "拉票请求": "投票请求",
+		"过期读": "陈旧读", "计时器": "定时器", "选举倒计时": "选举定时器", "拉票请求": "投票请求",
 		"追随者": "跟随者", "候选者": "候选人", "领导人": "领导者", "日志项": "日志条目", "预选举": "预投票",
 	}
 	p := printers[Chinese]

@@ -96,11 +96,15 @@ func (h *Handlers) cardAt(place string, p *i18n.Printer) *card {
 	return &card{"/lessons/" + strings.Replace(place, "/", "?step=", 1), listings[i].Title(p.Lang())}
 }
 
-// hintFor says how to think about a question, without looking at its data.
+// hintFor says how to think about a question, without giving away its answer.
 func hintFor(e *practice.Exercise, turn practice.Turn, p *i18n.Printer) string {
 	kind, _ := bank.KindOf(e.ID) // can't fail: the exercise has been generated
 	if _, isVerdict := turn.Question.Data.(puzzle.Change); isVerdict {
 		return p.T("exercise.hint.idea." + string(e.Idea))
+	}
+	// The picture leaves out the logs if both are empty.
+	if s, ok := turn.Question.Data.(*roleplay.Scene); ok && s.Ask == roleplay.AskVote && len(s.State.Log) == 0 && s.Message.Index == 0 {
+		return p.T("exercise.hint.vote.noLogs")
 	}
 	return p.T("exercise.hint." + cmp.Or(decisionOf(turn), kind.Family()))
 }

@@ -40,6 +40,30 @@ func TestARoundNeverRepeatsATemplateAndAlwaysHasAHint(t *testing.T) {
 	}
 }
 
+func TestAVotersHintMentionsLogsOnlyIfTheQuestionHasThem(t *testing.T) {
+	p := i18n.For(i18n.English)
+	for idea, want := range map[string]bool{"elections": false, "up-to-date": true} {
+		votes := 0
+		for seed := range uint64(12) {
+			in := request{Idea: idea, Version: bank.Version, Level: 1, Seed: seed, Single: true}
+			e, err := in.fresh(t.Context(), p)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if decisionOf(e.Turns[0]) != "vote" {
+				continue
+			}
+			votes++
+			if hint := hintFor(e, e.Turns[0], p); strings.Contains(hint, " log ") != want {
+				t.Errorf("%v on %s has the hint %q", e.ID, idea, hint)
+			}
+		}
+		if votes == 0 {
+			t.Errorf("no question on %s asks for a vote", idea)
+		}
+	}
+}
+
 func TestAReviewAimsAtTheSameMisconception(t *testing.T) {
 	for seed := range uint64(5) {
 		in := request{Kind: "be-voter", Version: bank.Version, Level: 2, Seed: seed, Single: true, Misconception: "longer-log-wins"}

@@ -54,6 +54,9 @@ export class NoticeBoard extends View {
   #refusal(model: Model): TemplateResult | typeof nothing {
     const { notice, words } = model;
     if (notice === undefined) return nothing;
+    // The banner already shows this, but a screen reader needs an answer to the press.
+    if (model.status === "lost" && notice.text === words.t("ui.why.notConnected"))
+      return html`<p class="unseen" data-testid="notice">${notice.text}</p>`;
     const question = notice.refused && askWhyNot(notice.refused, model);
     return html`
       <p class="notice ${notice.isLimit ? "limit" : ""}" data-testid="notice">
