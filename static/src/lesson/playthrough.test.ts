@@ -295,7 +295,9 @@ test("an edited guided step undoes the moves of its old cards, and an edited tas
 
 test("a step that Back opens starts at its last card, or at its task", async () => {
   const session = new Session(guided, { startsAtEnd: true, openingPages: 1 });
+  assert.equal(session.play.isFastForwarding, true);
   assert.equal(await session.press(), "card/2/0");
+  assert.equal(session.play.isFastForwarding, false);
   assert.deepEqual([session.cluster.at, session.cluster.actions, session.play.canReplay], [300, 2, true]);
   assert.equal(await session.press("back"), "card/1/0");
   assert.deepEqual([session.cluster.at, session.cluster.actions], [0, 0]);

@@ -62,6 +62,7 @@ export class Playthrough {
   /** Whether a command is in flight. The cluster can't be judged until it is answered. */
   #busy = false;
   #started = false;
+  #isAtEnd = false;
   /** In a task: the goals and moves at the start of this round, and the timed waits since the last goal. */
   #round = { reached: 0, actions: 0, waits: 0 };
   /** In a task: whether the learner has done something that may start the clock. */
@@ -96,6 +97,11 @@ export class Playthrough {
 
   get isBusy(): boolean {
     return this.#busy || !this.#started;
+  }
+
+  /** Whether the cluster is on its way to the step's last card, through moments that shouldn't be shown. */
+  get isFastForwarding(): boolean {
+    return this.#frame.startsAtEnd === true && !this.#isAtEnd;
   }
 
   get isRunning(): boolean {
@@ -243,7 +249,13 @@ export class Playthrough {
     const cluster = this.#host.cluster();
     this.#resetRound();
     const followedOldCards = this.#frame.isEdited === true && taskIndex(this.#deck) < 0;
-    if (this.#frame.startsAtEnd === true) this.#perform(() => this.#fastForward());
+    if (this.#frame.startsAtEnd === true)
+      this.#perform(
+        () => this.#fastForward(),
+        () => {
+          this.#isAtEnd = true;
+        },
+      );
     else if (this.#frame.startsExploring === true) this.#exploring = true;
     else if (this.#trail.length === 1 && cluster.actions > this.#deck.start.actions && !followedOldCards)
       this.#takeOver();

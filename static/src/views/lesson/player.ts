@@ -160,6 +160,7 @@ export class Player extends PlayerBase {
         (question >= 0 && (spot.kind === "opening" || (spot.kind === "card" && spot.n <= question))),
     );
     super.drawn(model);
+    document.body.toggleAttribute("data-fast-forward", this.#playthrough?.isFastForwarding === true);
     document.body.toggleAttribute("data-following", !model.control);
     document.body.toggleAttribute("data-exploring", spot.kind === "exploring");
     const deck = this.lesson?.player?.decks[model.course?.step ?? ""];
@@ -323,10 +324,11 @@ export class Player extends PlayerBase {
     const waits = step.graded?.question !== undefined && ["predict", "verdict"].includes(plain.kind);
     const attempts = this.#attemptsAt(spot);
     const isOpen = attempts?.state === "open" && spot.kind === "card" && !spot.pressed;
-    const face =
-      attempts?.face(plain, isOpen, model) ??
-      this.#graded?.face(plain, step, words, next) ??
-      (waits ? { kind: "read", title: step.title } : plain);
+    const face: Face = play?.isFastForwarding
+      ? { kind: "read", title: step.title }
+      : (attempts?.face(plain, isOpen, model) ??
+        this.#graded?.face(plain, step, words, next) ??
+        (waits ? { kind: "read", title: step.title } : plain));
     if (!control) return { ...face, main: undefined, quiet: undefined, tools: [] };
     // A teacher makes no predictions, so their own progress says nothing about the class.
     if (face.kind === "summary" && model.room?.role === "teacher")
