@@ -16,8 +16,9 @@ type clusterState struct {
 	voters  []string    // the servers that can win an election
 	leader  raft.NodeID // the leader with the highest term
 	term    raft.Term   // that leader's term
-	step    string      // the current lesson step, if any
-	goals   []string    // that step's goals and answers that have come true by now
+	lesson  string
+	step    string   // the current lesson step, if any
+	goals   []string // that step's goals and answers that have come true by now
 }
 
 func readClusterState(ctx context.Context, of *session.Session) (*clusterState, error) {
@@ -36,6 +37,7 @@ func readClusterState(ctx context.Context, of *session.Session) (*clusterState, 
 			} `json:"servers"`
 		} `json:"state"`
 		Lesson struct {
+			Name string   `json:"name"`
 			Step string   `json:"step"`
 			Here []string `json:"here"`
 		} `json:"lesson"`
@@ -43,7 +45,7 @@ func readClusterState(ctx context.Context, of *session.Session) (*clusterState, 
 	if err := json.Unmarshal(raw, &frame); err != nil {
 		return nil, fmt.Errorf("decoding the cluster's state: %w", err)
 	}
-	state := &clusterState{session: of.ID(), now: frame.State.Now, step: frame.Lesson.Step, goals: frame.Lesson.Here}
+	state := &clusterState{session: of.ID(), now: frame.State.Now, lesson: frame.Lesson.Name, step: frame.Lesson.Step, goals: frame.Lesson.Here}
 	for _, s := range frame.State.Servers {
 		if s.Role != "learner" {
 			state.voters = append(state.voters, s.Server.String())

@@ -91,7 +91,11 @@ func TestRunMarksPrediction(t *testing.T) {
 
 func TestRunMarksEveryVoteOnAPrediction(t *testing.T) {
 	inLesson(t, func(t *testing.T, c *Class) {
-		mustDo(t, c, askPrediction, askPrediction, `{"do":"crash","server":"S1"}`, `{"do":"seek","at":2000000}`)
+		mustDo(t, c, askPrediction)
+		if err := c.MoveToNew(t.Context(), crashStep); err != nil { // The teacher pages back, and returns.
+			t.Fatal(err)
+		}
+		mustDo(t, c, askPrediction, `{"do":"crash","server":"S1"}`, `{"do":"seek","at":2000000}`)
 		if asked := c.record().Questions; len(asked) != 2 || asked[0].Right != 1 || asked[1].Right != 1 {
 			t.Errorf("the roster has %+v", asked)
 		}
@@ -116,10 +120,10 @@ func TestPredictionSurvivesRestart(t *testing.T) {
 		} else if len(f.Choices) != 3 || f.Choices[1] != "another" {
 			t.Errorf("the frame has the choices %v", f.Choices)
 		}
-		if restored.settle(c.teacherID(), outcome{step: "two", goal: "another"}) {
+		if restored.settle(c.teacherID(), outcome{lesson: crashStep.Lesson, step: "two", goal: "another"}) {
 			t.Error("a goal of another step answered the question")
 		}
-		if !restored.settle(c.teacherID(), outcome{step: "crash", goal: "another"}) || restored.current().right != 1 {
+		if !restored.settle(c.teacherID(), outcome{lesson: crashStep.Lesson, step: "crash", goal: "another"}) || restored.current().right != 1 {
 			t.Errorf("the restored question wasn't answered: %+v", restored.current())
 		}
 	})

@@ -104,33 +104,27 @@ func (qs *questions) leaveStep() {
 
 // An outcome is something that happened in the teacher's run and may answer a question: an election, or a lesson's goal.
 type outcome struct {
-	leader     raft.NodeID
-	step, goal string
+	leader             raft.NodeID
+	lesson, step, goal string
 }
 
-// settle marks the right answer and closes the current question if an outcome in the given session answers it. It reports whether
-// it did.
-func (qs *questions) settle(sessionID string, o outcome) bool {
-	q := qs.current()
-	if q == nil || !q.awaitsRun() || q.askedAt.session != sessionID {
-		return false
-	}
-	switch {
-	case q.kind == kindWins && o.leader != raft.None:
-		q.right = slices.Index(q.options, o.leader.String())
-	case q.prediction != nil && o.step == q.prediction.Step:
-		q.right = slices.Index(q.prediction.Answers, o.goal)
-	}
-	if q.right < 0 {
-		return false
-	}
-	q.open = false
-	for _, earlier := range qs.asked { // The class may have voted on a prediction more than once.
-		if p := earlier.prediction; p != nil && earlier.awaitsRun() && earlier.askedAt.session == sessionID && p.Step == o.step {
-			earlier.right = slices.Index(p.Answers, o.goal)
+// settle marks the right answer and closes each question that an outcome in the given session answers. It reports whether there was
+// one. The class may have voted on a prediction more than once, or on an earlier visit to the step, which had another session.
+func (qs *questions) settle(sessionID string, o outcome) (settled bool) {
+	for _, q := range qs.asked {
+		switch p := q.prediction; {
+		case !q.awaitsRun():
+			continue
+		case p != nil && p.Lesson == o.lesson && p.Step == o.step:
+			q.right = slices.Index(p.Answers, o.goal)
+		case q.kind == kindWins && q == qs.current() && q.askedAt.session == sessionID && o.leader != raft.None:
+			q.right = slices.Index(q.options, o.leader.String())
+		}
+		if q.right >= 0 {
+			q.open, settled = false, true
 		}
 	}
-	return true
+	return settled
 }
 
 // prepare saves a question for later.

@@ -76,7 +76,7 @@ func (c *Class) watchTeacher(ctx context.Context, teacher *session.Session) erro
 			case e.Kind == sim.RoleChanged && e.Fact.Role == raft.Leader:
 				c.onOutcome(id, outcome{leader: e.Server})
 			case e.Kind == sim.GoalFound:
-				c.onOutcome(id, outcome{step: e.Goal.Step, goal: e.Goal.Goal})
+				c.onOutcome(id, outcome{lesson: e.Goal.Lesson, step: e.Goal.Step, goal: e.Goal.Goal})
 			}
 		},
 		Played: func() {
@@ -119,7 +119,7 @@ func (c *Class) afterSessionCommand(ctx context.Context, cmd command) {
 			c.onOutcome(state.session, outcome{leader: state.leader})
 		}
 		for _, goal := range state.goals {
-			c.onOutcome(state.session, outcome{step: state.step, goal: goal})
+			c.onOutcome(state.session, outcome{lesson: state.lesson, step: state.step, goal: goal})
 		}
 	case state.step != "" && state.step == cmd.step: // The session accepted the move to another step.
 		c.mu.Lock()

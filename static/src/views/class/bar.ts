@@ -51,6 +51,8 @@ export class ClassBar extends View {
   #news: readonly News[] = [];
   /** Whether the name field stays open although the server has a name. */
   #renaming = false;
+  /** The lesson step that the student joined at, until they vote. */
+  #joinedAt: string | undefined;
   /** The name that was last sent. It counts until the next frame says what the server has. */
   #sentName: { readonly name: string; readonly room: Room } | undefined;
   /** How many of the class's moves the student has chosen to ignore. */
@@ -198,15 +200,17 @@ export class ClassBar extends View {
     return strip(t("ui.class.moved"), back, chip({ label: t("ui.class.moved.stay"), look: "small", press: stay }));
   }
 
-  /** Once it is told, the field leaves its room to the stage. */
-  #name({ name }: Student, { words: { t } }: Model): TemplateResult {
-    if (name !== "" && !this.#renaming) {
-      return html`<span class="name"><bdi>${name}</bdi><button class="chip small" type="button" @click=${() => this.#rename()}>${t("ui.class.name.change")}</button></span>`;
+  /** Once it is filled in or skipped, the field leaves its room to the stage. */
+  #name({ name }: Student, { words: { t }, course, control }: Model): TemplateResult {
+    this.#joinedAt ??= course?.step;
+    const isSkipped = !control && course !== undefined && course.step !== this.#joinedAt && !recall(place);
+    if ((name !== "" || isSkipped) && !this.#renaming) {
+      return html`<span class="name"><bdi>${name}</bdi><button class="chip small" type="button" @click=${() => this.#rename()}>${t(name === "" ? "ui.class.name" : "ui.class.name.change")}</button></span>`;
     }
     return html`
       <form class="name" @submit=${(event: SubmitEvent) => this.#named(event)}>
         <label><span>${t("ui.class.name")}</span>
-          <input name="name" type="text" maxlength=${longestName * 2} autocomplete="nickname" autocapitalize="words" spellcheck="false" @change=${() => this.#saveName()} .defaultValue=${name === "" ? nameOf(recall(place) ?? "") : name} /></label>
+          <input name="name" type="text" maxlength=${longestName * 2} autocomplete="nickname" autocapitalize="words" spellcheck="false" @input=${() => (this.#renaming = true)} @change=${() => this.#saveName()} .defaultValue=${name === "" ? nameOf(recall(place) ?? "") : name} /></label>
         <button class="chip small" type="submit">${t("ui.class.name.tell")}</button>
       </form>
     `;
@@ -262,6 +266,7 @@ export class ClassBar extends View {
   #sendWithName(command: ClassCommand): void {
     this.#saveName();
     this.#renaming = false;
+    this.#joinedAt = "";
     this.#send(command);
   }
 

@@ -14,26 +14,36 @@ function closed(id: number, step: string, counts = [2, 1]): Question {
 
 function teacher() {
   const sent: unknown[] = [];
-  const poll = new CardPoll((command) => sent.push(command));
-  const show = (step: string, card: number, question?: Question): Model => {
+  const poll = new CardPoll((command) => sent.push(command.do));
+  const show = (step: string, card: number | string, question?: Question): void => {
     const [room, course] = [
       { role: "teacher", question },
-      { step, card: `card/${card}/0` },
+      { step, card: typeof card === "number" ? `card/${card}/0` : card },
     ];
     const model = { lesson, room, course, control: true } as unknown as Model;
     poll.follow(model);
-    return model;
   };
-  return { sent, poll, show };
+  return { sent, show };
 }
 
-test("Back starts a second vote only until the teacher has moved on from the results", () => {
-  const { poll, show } = teacher();
-  const reopens = (model: Model) => poll.reopens(model.room?.question);
-  assert.equal(reopens(show("a", 0, closed(1, "a"))), true);
-  show("a", 1, closed(1, "a"));
-  assert.equal(reopens(show("a", 0, closed(1, "a"))), false);
-  assert.equal(reopens(show("a", 0, closed(2, "a"))), true);
+test("the teacher's own question ends when the lesson has moved past it", () => {
+  const wins: Question = { id: 1, kind: "wins", options: ["S1", "S2"], open: false };
+  const exploring = "exploring/0/0";
+  for (const [from, to, question, commands] of [
+    [exploring, 0, { ...wins, open: true }, ["close", "clear", "ask"]],
+    [exploring, 1, wins, ["clear"]],
+    [1, 2, wins, []],
+    ["running/2/0", 2, { ...wins, right: 0 }, []],
+    [1, 2, { ...wins, right: 0 }, ["clear"]],
+    [1, 2, { ...wins, kind: "text" }, ["clear"]],
+    [1, exploring, { ...wins, kind: "text" }, []],
+    [1, 0, { ...wins, kind: "text", open: true }, []],
+  ] as const) {
+    const { sent, show } = teacher();
+    show("a", from, question);
+    show("a", to, question);
+    assert.deepEqual(sent, commands, JSON.stringify([from, to, question]));
+  }
 });
 
 test("paging back to an earlier step asks its question again only if nobody voted", () => {

@@ -3,6 +3,7 @@
 
 import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
+import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 
 import { answered, bars, choicesOf, isOnQuestionCard, stepPoll } from "../../class/poll";
 import type { ClassCommand, Question, Teacher } from "../../wire/class";
@@ -15,10 +16,10 @@ const ask: ClassCommand = { do: "ask", question: { kind: "prediction" } };
 
 export class CardPoll {
   readonly #send: (command: ClassCommand) => void;
-  /** The step whose prediction card the teacher is on. */
-  #arrived: string | undefined;
-  /** For each step, the closed poll that the teacher has moved on from. Paging back through it starts no second vote. */
-  readonly #passed = new Map<string | undefined, Question>();
+  /** The step and card that the teacher is on. */
+  #at: Model["course"];
+  /** The votes of each step, for paging back. The server sends only the latest question. */
+  readonly #results = new Map<string, Question>();
 
   constructor(send: (command: ClassCommand) => void) {
     this.#send = send;
@@ -27,20 +28,23 @@ export class CardPoll {
   /** Opens the poll when the teacher reaches a prediction card, unless the class is answering a question of the teacher's own. */
   follow(model: Model): void {
     const { room, control, course } = model;
+    const [poll, from] = [this.#poll(model), this.#at];
     if (room?.role !== "teacher" || room.ended || !control) return;
-    const step = isOnQuestionCard(model) ? course?.step : undefined;
-    const isBusy = room.question?.open === true && room.question.lesson === undefined;
-    const [poll, earlier] = [stepPoll(model), this.#passed.get(step)];
-    if (step === undefined && poll?.open === false) this.#passed.set(poll.step, poll);
-    // A rehearsal without students doesn't use up the poll.
-    const isAsked = poll !== undefined || (earlier !== undefined && answered(earlier) > 0);
-    if (step !== undefined && step !== this.#arrived && !isAsked && !isBusy) this.#send(ask);
-    this.#arrived = step;
+    this.#at = course;
+    if (from?.step === course?.step && from?.card === course?.card) return;
+    const own = ownQuestion(room);
+    const isOver = own !== undefined && from?.step === course?.step && endsBetween(own, from?.card, course?.card);
+    if (isOver && own.open) this.#send({ do: "close" });
+    if (isOver) this.#send({ do: "clear" });
+    if (isOnQuestionCard(model) && poll === undefined && (isOver || !own?.open)) this.#send(ask);
   }
 
-  /** Whether the remote's Back key starts a second vote on a closed poll. */
-  reopens(poll: Question | undefined): boolean {
-    return poll !== undefined && poll.id !== this.#passed.get(poll.step)?.id;
+  #poll(model: Model): Question | undefined {
+    const latest = model.room?.question;
+    // A rehearsal without students doesn't use up the poll.
+    if (latest?.lesson !== undefined && !latest.open && answered(latest) > 0)
+      this.#results.set(`${latest.lesson} ${latest.step}`, latest);
+    return stepPoll(model) ?? this.#results.get(`${model.lesson?.name} ${model.course?.step}`);
   }
 
   /** Returns the card that `draw` makes, with the class's poll in place of one learner's prediction. */
@@ -48,8 +52,8 @@ export class CardPoll {
     const { model, step } = context;
     const { room, control } = model;
     if (room === undefined || room.ended) return draw(context);
-    const asked = inReadersLanguage(stepPoll(model), model);
-    const poll = asked && isOnQuestionCard(model) ? withoutRight(asked) : asked;
+    const asked = inReadersLanguage(this.#poll(model), model);
+    const poll = asked && marked(asked, context, draw(context).kind === "verdict");
     if (room.role === "teacher") return this.#teacher(draw({ ...context, picked: undefined }), poll, room, context);
     const ids = choicesOf(poll, step.ask);
     const pick = (choice: string): void => {
@@ -62,24 +66,32 @@ export class CardPoll {
     return student(draw({ ...context, pick, picked }), poll, model);
   }
 
-  #teacher(face: Face, poll: Question | undefined, { followers }: Teacher, { model, next }: StepContext): Face {
+  #teacher(face: Face, poll: Question | undefined, room: Teacher, { model, deck, next }: StepContext): Face {
     const { t } = model.words;
     const results = poll && html`<ol class="poll-bars">${bars(poll).map((bar) => barRow(bar, t))}</ol>`;
     if (face.kind === "verdict") {
       // The bars mark the answer, and a projector has no room to repeat it.
-      return poll !== undefined && answered(poll) > 0 ? { ...face, lead: undefined, more: results } : face;
+      const lead = html`<div class="asked brief" lang=${model.lesson?.lang ?? nothing}>${deck.question ? unsafeHTML(deck.question) : poll?.text}</div>`;
+      return poll !== undefined && answered(poll) > 0 ? { ...face, lead, more: results } : face;
     }
     if (face.kind !== "predict") return face;
     if (poll?.open === true) {
       const n = answered(poll);
-      const count = t("ui.class.answered.of", { n, of: Math.max(followers, n) });
+      const count = t("ui.class.answered.of", { n, of: Math.max(room.followers, n) });
       return {
         ...face,
         more: html`${choices(face, false)}<p class="so-far" role="status">${count}</p>`,
         main: { label: t("ui.class.showResults"), press: () => this.#send({ do: "close" }) },
       };
     }
-    const again = html`<button class="press ask-again" type="button" ?data-reopens=${this.reopens(poll)} @click=${() => this.#send(ask)}>
+    // The teacher's own question has delayed the poll, and the remote must not skip it.
+    if (poll === undefined && ownQuestion(room) !== undefined)
+      return {
+        ...face,
+        more: choices(face, false),
+        main: { label: t("ui.class.ask.title"), press: () => this.#send(ask) },
+      };
+    const again = html`<button class="press ask-again" type="button" @click=${() => this.#send(ask)}>
       ${t(poll === undefined ? "ui.class.ask.title" : "ui.class.askAgain")}</button>`;
     return {
       ...face,
@@ -89,9 +101,22 @@ export class CardPoll {
   }
 }
 
+function ownQuestion({ question }: Teacher): Question | undefined {
+  return question?.lesson === undefined ? question : undefined;
+}
+
+/** Whether turning from one card to another ends the teacher's own question. */
+function endsBetween({ kind, open, right }: Question, from: string | undefined, to: string | undefined): boolean {
+  if (from === undefined || from.startsWith("running") || to?.startsWith("exploring")) return false;
+  // The lesson's own run may still hold the election, but leaving Explore discards the cluster that the question is about.
+  return kind === "wins" ? right !== undefined || from.startsWith("exploring") : !open;
+}
+
 /** The verdict card reveals the answer. Until then, the class can discuss the question and vote again. */
-function withoutRight({ right: _, ...question }: Question): Question {
-  return question;
+function marked({ right, ...poll }: Question, { step, deck }: StepContext, isVerdict: boolean): Question {
+  // Votes from an earlier visit to the step may be older than the answer.
+  right ??= choicesOf(poll, step.ask).indexOf(deck.cards.find(({ kind }) => kind === "verdict")?.goal ?? "");
+  return right < 0 || !isVerdict ? poll : { ...poll, right };
 }
 
 function student(face: Face, poll: Question | undefined, { words: { t } }: Model): Face {

@@ -7,7 +7,7 @@ import type { Room, Teacher } from "../../wire/class";
 import { hindranceOf, isPast, situationOf, waits } from "./election-question";
 
 const answer = (code: string, ...obstacles: readonly string[]): Answer => ({
-  question: "leader", code, moment: 0, paused: true, summary: { lead: "" }, reach: [],
+  question: "leader", code, moment: 0, paused: true, summary: { lead: "In short." }, reach: [],
   claims: [
     { kind: "present", code: "noLeader", text: "Said." },
     ...obstacles.map((one) => ({ kind: one === "timer" ? "future" : "cause", code: one, text: `Because of ${one}.`, obstacle: true })),
@@ -18,8 +18,9 @@ const answer = (code: string, ...obstacles: readonly string[]): Answer => ({
 test("who wins waits for nothing but time, for a leader to go, or for help", () => {
   const led = stateWith({ servers: [server("S1", { role: "leader", currentTerm: 2 }), server("S2")] });
   assert.deepEqual(hindranceOf(answer("leads"), led), { leader: "S1" });
-  assert.deepEqual(hindranceOf(answer("hindered", "slow"), led), { text: "Said. Because of slow." });
-  for (const code of ["blocked", "newer", "unable", "nobody"]) assert.deepEqual(hindranceOf(answer(code), led), { text: "Said." });
+  assert.deepEqual(hindranceOf(answer("hindered", "slow"), led), { text: "In short." });
+  assert.deepEqual(hindranceOf(answer("unable", "stalls"), led), { text: "Because of stalls." });
+  for (const code of ["blocked", "newer", "unable", "nobody"]) assert.deepEqual(hindranceOf(answer(code), led), { text: "In short." });
   assert.equal(hindranceOf(answer("coming", "timer"), led), undefined);
   assert.deepEqual(hindranceOf(answer("coming", "manual", "timer"), led), { text: "Because of manual." });
   assert.notEqual(situationOf(led), situationOf(stateWith({ servers: [server("S1", { status: "crashed" }), server("S2")] })));

@@ -20,14 +20,13 @@ export function waits(room: Room | undefined): boolean {
 }
 
 /** hindranceOf reads the answer to why there is no leader; undefined if an election comes by itself. */
-export function hindranceOf({ code, claims }: Answer, state: State): Hindrance | undefined {
+export function hindranceOf({ code, claims, summary }: Answer, state: State): Hindrance | undefined {
   const leader = leading(state);
   if (code === "leads") return leader === undefined ? undefined : { leader: leader.server };
   const causes = claims.filter(({ kind, obstacle }) => kind === "cause" && obstacle === true).map((cause) => cause.text);
   if (code === "coming") return causes.length === 0 ? undefined : { text: causes.join(" ") };
-  // The steps that the answer has tested are one press away, so this leaves out the sentence that introduces them.
-  const told = claims.filter(({ kind, obstacle }) => obstacle !== true && kind !== "tested" && kind !== "cause");
-  return { text: [...told.map((claim) => claim.text), ...causes].join(" ") };
+  // The whole answer is one press away.
+  return { text: claims.find((claim) => claim.code === "stalls")?.text ?? summary.lead };
 }
 
 /** situationOf changes whenever the judgement may. */

@@ -36,11 +36,11 @@ export class Poll extends View {
     if (room?.role !== "teacher" || question?.counts === undefined || room.ended) return nothing;
     // A story hides the page's poll, and has its own.
     if (room.story !== undefined && this.closest(".class-story") === null) return nothing;
+    const hindered = waits(room) && this.#hindrance !== undefined ? this.#hindered(this.#hindrance, question, model) : nothing;
     return html`
       <section class="poll" aria-labelledby="poll-asked">
         <h2 id="poll-asked">${asked(question, t)}</h2>
-        ${question.open ? this.#open(question, room, t) : this.#closed(question, t)}
-        ${waits(room) && this.#hindrance !== undefined ? this.#hindered(this.#hindrance, question, model) : nothing}
+        ${question.open ? [this.#open(question, room, model), hindered] : [hindered, this.#closed(question, t)]}
       </section>
     `;
   }
@@ -65,16 +65,17 @@ export class Poll extends View {
     this.again();
   }
 
-  #open(question: Question, { followers, story }: Teacher, t: Model["words"]["t"]): TemplateResult {
+  #open(question: Question, { followers, story }: Teacher, { course, words: { t } }: Model): TemplateResult {
     // A lesson's cards decide when the clock runs, and a story has its own clock.
     const canPlay = question.translations === undefined && story === undefined;
+    const isExploring = course?.card?.startsWith("exploring") === true;
     return html`
       <ul class="options">${question.options.map((option) => html`<li>${option}</li>`)}</ul>
       <p class="so-far" role="status">${t("ui.class.answered.of", { n: answered(question), of: Math.max(followers, answered(question)) })}</p>
       <p class="hint">${t("ui.class.hidden")}</p>
       <p class="row">
-        ${canPlay ? html`<button class="chip primary" type="button" @click=${() => this.#closeAndPlay()}>${t("ui.class.closePlay")}</button>` : nothing}
-        <button class=${canPlay ? "chip" : "chip primary"} type="button" @click=${() => this.raise({ kind: "class", command: { do: "close" } })}>${t("ui.class.close")}</button>
+        ${canPlay ? html`<button class="chip primary" type="button" ?data-remote=${isExploring} @click=${() => this.#closeAndPlay()}>${t("ui.class.closePlay")}</button>` : nothing}
+        <button class=${canPlay ? "chip" : "chip primary"} type="button" ?data-remote=${canPlay} @click=${() => this.raise({ kind: "class", command: { do: "close" } })}>${t("ui.class.close")}</button>
       </p>
     `;
   }
@@ -87,17 +88,18 @@ export class Poll extends View {
 
   #closed(question: Question, t: Model["words"]["t"]): TemplateResult {
     return html`
-      <ol class="poll-bars">${bars(question).map((bar) => barRow(bar, t))}</ol>
+      <ol class="poll-bars" data-question=${question.kind}>${bars(question).map((bar) => barRow(bar, t))}</ol>
       <p class="hint">${t("ui.class.answered", { n: answered(question) })} ${t(outcome(question))}</p>
       <p class="row"><button class="chip small" type="button" @click=${() => this.raise({ kind: "class", command: { do: "clear" } })}>${t("ui.class.clear")}</button></p>
     `;
   }
 
   /** Who wins is never answered as things stand: what would change that is one press away. */
-  #hindered(hindrance: Hindrance, { open }: Question, model: Model): TemplateResult {
+  #hindered(hindrance: Hindrance, { open }: Question, model: Model): TemplateResult | typeof nothing {
     const { t } = model.words;
     const past = isPast(model) ? html` ${t("ui.class.wins.past")}` : nothing;
     if ("text" in hindrance) {
+      if (open) return nothing; // The class is still working it out.
       return html`
         <div class="hindered" role="status">
           <p>${hindrance.text}${past}</p>

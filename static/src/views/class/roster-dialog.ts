@@ -39,7 +39,7 @@ export class RosterDialog extends Dialog {
     if (room?.role !== "teacher") return html``;
     const { listed, found } = rosterOf(room.students, this.#sought);
     return html`
-      <p class="hint">${t("ui.class.students.seen")}</p>
+      <p class="hint">${t("ui.class.students.seen")} ${model.lesson === undefined ? nothing : t("ui.class.students.goals")}</p>
       <label class="seeking"><span>${t("ui.class.seek")}</span><input type="search" autocomplete="off" spellcheck="false" @input=${(event: Event) => this.#seek(event)} /></label>
       <ul class="roster">${listed.map((pupil) => this.#row(pupil, room, model))}</ul>
       <p class="hint" role="status">

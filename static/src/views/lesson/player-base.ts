@@ -222,13 +222,13 @@ export abstract class PlayerBase extends View {
   #clicker(event: KeyboardEvent): void {
     if (parent !== window || !["PageDown", "PageUp"].includes(event.key) || focusTakesKey(event, false)) return;
     event.preventDefault();
-    // Back from a poll's results is a second vote. One press too many must not take a class out of its lesson.
+    // One press too many must not take a class out of its lesson.
     const main = this.model?.room?.role === "teacher" && this.lesson?.next === undefined ? "button.main" : ".main";
-    const selectors =
-      event.key === "PageDown"
-        ? [`${main}, [data-tool=skip], [data-kind=pick] .quiet`]
-        : ["[data-reopens]", "[data-tool=back]"];
-    selectors.flatMap((selector) => this.querySelector<HTMLElement>(selector) ?? [])[0]?.click();
+    const isNext = event.key === "PageDown";
+    const selector = isNext ? `${main}, [data-tool=skip], [data-kind=pick] .quiet` : "[data-tool=back]";
+    // The teacher's own open question comes before the card.
+    const close = isNext ? document.querySelector<HTMLElement>("pg-poll [data-remote]") : null;
+    (close ?? this.querySelector<HTMLElement>(selector))?.click();
   }
 }
 
