@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { debugging } from "../src/browser/panels";
 import { noViolations, noViolationsInBothThemes } from "./support/axe";
 import { Wire } from "./support/proxy";
 import { suite } from "./support/suite";
@@ -7,7 +8,7 @@ const test = suite();
 
 for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
   test(`axe finds nothing at any moment (${colorScheme}, ${lang})`, async ({ still }) => {
-    const v = await still({ colorScheme, reducedMotion: "reduce" }, { lang });
+    const v = await still({ colorScheme, reducedMotion: "reduce" }, { lang, panels: debugging });
     await v.runTo("an election", ({ servers }) => servers.some(({ role }) => role === "candidate"));
     assert.equal(await v.page.locator('pg-ring [data-role="candidate"]').count(), 1);
     await noViolations(v.page, "in the middle of an election");
@@ -50,7 +51,7 @@ for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
 }
 
 test("axe finds nothing on a phone", async ({ still }) => {
-  const v = await still({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
+  const v = await still({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true }, { panels: ["logs"] });
   const { server } = await v.elect();
   await noViolationsInBothThemes(v.page, "on a phone");
   await v.server(server).tap();
@@ -73,7 +74,7 @@ test("axe finds nothing without a connection", async ({ program, still }) => {
 });
 
 test("the sentence of the moment is spoken, until announcements are paused", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["events"] });
   const { server } = await v.elect();
   const spoken = v.page.locator('[aria-live="polite"][data-testid="announced"]');
   const shown = v.page.locator("pg-narration .sentence");
@@ -95,7 +96,7 @@ test("the sentence of the moment is spoken, until announcements are paused", asy
 });
 
 test("everything can be reached by the keyboard, with the focus in sight", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: debugging });
   await v.elect();
   const reached = new Set<string>();
   for (let stop = 0; stop < 120; stop++) {

@@ -7,7 +7,7 @@ import { illegibleText } from "./support/legible";
 import type { Command, Playground, Session } from "./support/playground";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const phone = { viewport: { width: 360, height: 640 }, reducedMotion: "reduce" } as const;
 const others = ["S1", "S3", "S4", "S5"];

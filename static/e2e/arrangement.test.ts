@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import type { Playground, Session } from "./support/playground";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 async function write(session: Session, n: number): Promise<void> {
   await session.act({ do: "write", key: "x", value: String(n % 10) });

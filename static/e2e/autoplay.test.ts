@@ -5,7 +5,7 @@ import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const elected = { at: 0, do: "timeout", server: "S1" };
 const written = { at: 200_000, do: "write", key: "x", value: "1", to: "S1" };
@@ -83,7 +83,7 @@ test("every message has a mark, also while a write is unanswered, and can be ins
   await v.page.locator("pg-message", { hasText: "ClientRequest" }).waitFor();
 });
 
-suite({ quiet: true, flags: ["-max-log-entries", "100"] })(
+suite({ flags: ["-max-log-entries", "100"] })(
   "a cluster that stops at a limit says so, and starts again with its settings",
   async ({ led }) => {
     const v = await led(undefined, { servers: 3 });

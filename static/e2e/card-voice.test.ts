@@ -6,7 +6,7 @@ import { words } from "./support/catalogue";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const said = (page: Page, hasText: string | RegExp): Locator => page.locator("#card-voice", { hasText });
 

@@ -7,7 +7,7 @@ import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 import type { Playground } from "./support/playground";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
 

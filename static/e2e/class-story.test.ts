@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import { words } from "./support/catalogue";
 import { type Stage, suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const projector = { viewport: { width: 1024, height: 768 }, reducedMotion: "reduce" } as const;
 const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, reducedMotion: "reduce" } as const;

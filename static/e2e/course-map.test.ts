@@ -10,7 +10,7 @@ import { words } from "./support/catalogue";
 import { Playground } from "./support/playground";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const phone = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true };
 const rows = ".course > li > a";

@@ -41,7 +41,7 @@ const screens: readonly (readonly [string, Lang, BrowserContextOptions])[] = [
   ["on a desktop", "zh", desktop],
 ];
 
-const test = suite({ quiet: true });
+const test = suite();
 
 for (const [i, lesson] of liveLessons().entries()) {
   const chosen = screens.filter((_, turn) => isFullRun || turn === i % screens.length);

@@ -10,7 +10,7 @@ import { blankTexts } from "./support/pixels";
 import { suite } from "./support/suite";
 import { translateLike } from "./support/translator";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 /** Each page, and what shows that it has started. */
 const pages = {

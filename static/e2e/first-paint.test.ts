@@ -4,7 +4,7 @@ import type { Page, Route } from "playwright-core";
 
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const sizes = [
   { width: 1440, height: 900 },

@@ -4,7 +4,7 @@ import { illegibleText, screens } from "./support/legible";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 /** across returns the ends of a line that has S4 and S5 on one side. */
 async function across(v: Visit): Promise<{ x: number; y: number }[]> {

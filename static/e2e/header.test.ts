@@ -4,7 +4,7 @@ import { words } from "./support/catalogue";
 import { illegibleText } from "./support/legible";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const pages = [
   "/",

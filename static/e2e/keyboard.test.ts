@@ -61,10 +61,10 @@ for (const way of [picture, tables]) {
     assert.equal(leads, "S2");
     assert.match(await way.heard(v, "S2"), /leader/);
     assert.match(await way.heard(v, "S3"), /follower/);
-    assert.match(await told(v), /S2 wins term 1 with 3 of 5 votes/, "the narration is told");
+    assert.match(await told(v), /S2 became the leader for term 1, with 3 of 5 votes/, "the narration is told");
 
     await choose(v, way, "S2", "ui.menu.crash");
-    await v.page.locator('pg-inspector .badge.crashed').waitFor();
+    await v.shows((await v.keyframe()).seq);
     assert.match(await way.heard(v, "S2"), /crashed/);
   });
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { illegibleText, screens } from "./support/legible";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 test("the check finds small, clipped and covered text, and accepts text that can be scrolled to", async ({ visit }) => {
   const { page } = await visit("about:blank", screens.phone);

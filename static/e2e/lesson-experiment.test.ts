@@ -5,7 +5,7 @@ import { noViolations } from "./support/axe";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 test("the learner predicts a curve, runs it, and asks Why? about one of its runs", async ({ program, visit }) => {
   const v = await visit(`${program.url}/lessons/tuning?lang=en`, { viewport: { width: 360, height: 640 } });

@@ -8,7 +8,7 @@ import { Learner } from "./support/learner";
 import type { Stage } from "./support/suite";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const phone = { viewport: { width: 360, height: 640 }, hasTouch: true };
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 test("opening a lesson starts it, and one Back in the browser leaves it, even from a later step", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/lessons`);

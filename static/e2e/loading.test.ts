@@ -5,7 +5,7 @@ import type { Page, Request, Route } from "playwright-core";
 import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const live = "[data-connection=open]:has(pg-why:defined)";
 

@@ -10,7 +10,7 @@ import type { Command, Playground, Session } from "./support/playground";
 import type { State } from "./support/stream";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const { PICTURE_SEED = "1", PICTURE_MOMENTS = "8" } = process.env;
 

@@ -39,7 +39,7 @@ Any two groups of three overlap.
 mkdirSync(folder, { recursive: true });
 for (const [name, text] of Object.entries(files)) writeFileSync(`${folder}/${name}`, text);
 
-const test = suite({ quiet: true, flags: ["-lessons", folder] });
+const test = suite({ flags: ["-lessons", folder] });
 
 test("a teacher's lesson shows its image and formula, and marks its question", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/lessons/quorums`, { viewport: { width: 360, height: 640 } });

@@ -13,7 +13,7 @@ import type { Stage } from "./support/suite";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const phone = { viewport: { width: 360, height: 640 }, hasTouch: true };
 

@@ -8,7 +8,7 @@ import type { State } from "./support/stream";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const phone = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true };
 const step = ({ page }: Visit, kind: string): Locator => page.locator(`pg-next [data-step="${kind}"]`);

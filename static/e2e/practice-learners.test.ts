@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import { exerciseOn, marked } from "./support/exercises";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 type Answer = { readonly moves?: readonly string[] };
 type Style = "gives up" | "copies hints" | "solves";

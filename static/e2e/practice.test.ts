@@ -24,7 +24,7 @@ writeFileSync(
   ["# Voting", "Text.", "## Size {#size}", "How many?", "### One {#one}", "No.", "### Two {#two}", "Yes."].join("\n\n"),
 );
 
-const test = suite({ quiet: true, flags: ["-lessons", folder] });
+const test = suite({ flags: ["-lessons", folder] });
 
 const phone = { viewport: { width: 360, height: 640 }, hasTouch: true };
 

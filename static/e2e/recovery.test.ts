@@ -11,7 +11,7 @@ import { Learner } from "./support/learner";
 import { type Stage, suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
-const plainTest = suite({ quiet: true });
+const plainTest = suite();
 
 type Setup = Pick<Stage, "program"> & { readonly front: Front; readonly open: (url: string) => Promise<Visit> };
 

@@ -5,7 +5,7 @@ import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 async function openRepeat(v: Visit): Promise<void> {
   await v.page.keyboard.press("Control+K");

@@ -7,7 +7,7 @@ import { marked } from "./support/exercises";
 import { illegibleText } from "./support/legible";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const phone = { viewport: { width: 360, height: 640 }, hasTouch: true };
 

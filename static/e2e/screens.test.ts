@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import type { Frame, Page } from "playwright-core";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const calm = { reducedMotion: "reduce" } as const;
 

@@ -8,7 +8,7 @@ import { stageProblems } from "./support/stage";
 import { type Stage, suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const phone = { width: 360, height: 640 };
 const desktop = { width: 1440, height: 900 };

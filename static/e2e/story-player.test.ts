@@ -12,7 +12,7 @@ import { words } from "./support/catalogue";
 import { toNextChapter } from "./support/figure";
 import { type Stage, suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const calm = { reducedMotion: "reduce" } as const;
 const caption = "#player [data-current]";

@@ -8,7 +8,7 @@ import { illegibleText } from "./support/legible";
 import { type Stage, suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const calm = { reducedMotion: "reduce" } as const;
 const caption = "#player [data-current]";

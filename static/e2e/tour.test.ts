@@ -7,7 +7,7 @@ import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const main = ({ page }: Visit): Locator => page.locator("pg-tour .main").first();
 

@@ -6,7 +6,7 @@ import { words } from "./support/catalogue";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const phone = { viewport: { width: 360, height: 640 }, hasTouch: true };
 

@@ -27,12 +27,8 @@ export class Contexts {
   /** Pages of contexts that nobody uses now, by the options that the contexts were made with. */
   readonly #free = new Map<string, Page[]>();
 
-  /** Whether visitors start without panels, as people do. Most tests are about what the panels show. */
-  readonly #quiet: boolean;
-
-  constructor(browser: Browser, quiet = false) {
+  constructor(browser: Browser) {
     this.#browser = browser;
-    this.#quiet = quiet;
   }
 
   /** page gives an empty page whose context remembers nothing. */
@@ -42,7 +38,6 @@ export class Contexts {
     const context = await this.#browser.newContext({ viewport, locale: "en-GB", ...options });
     context.setDefaultTimeout(PATIENCE);
     await context.addInitScript(drawsSeldom, frame);
-    if (!this.#quiet) await context.addInitScript(opensPanels);
     const page = await context.newPage();
     watchCalls(context, context, "addInitScript", "setOffline");
     watchCalls(context, context.clock, "install", "setFixedTime", "setSystemTime");
@@ -93,15 +88,6 @@ function drawsSeldom(frame: number): void {
     return ids;
   };
   window.cancelAnimationFrame = (id) => void (asked.delete(id) || due.delete(id));
-}
-
-/** opensPanels opens the panels for debugging, unless the visitor has chosen others. It runs in the page, before its scripts. */
-function opensPanels(): void {
-  try {
-    if (localStorage.getItem("panels") === null) localStorage.setItem("panels", "timeline,events,state,logs");
-  } catch {
-    // A sandboxed frame may not store anything; what is embedded has its own look.
-  }
 }
 
 /** forgets has a page's site forget what it has stored, and tells whether it could. */

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { after } from "node:test";
 import type { Browser, BrowserContextOptions } from "playwright-core";
+import type { Panel } from "../../src/browser/panels";
 import { noViolationsAtTheEnd } from "./axe";
 import type { Lang } from "./catalogue";
 import { launch } from "./chromium";
@@ -24,6 +25,8 @@ const LONGEST = 10 * PATIENCE;
 /** Which cluster a page shows, and how it gets there. */
 export type Shown = Cluster & {
   readonly lang?: Lang;
+  /** The panels that the link opens. A new visitor has none, and a narrow window shows only the last one. */
+  readonly panels?: readonly Panel[];
   /** The link that only shows. */
   readonly readOnly?: boolean;
   /** The wire between the page and the program; act and runTo go past it. */
@@ -49,8 +52,6 @@ export type Setting = {
   readonly flags?: readonly string[];
   /** Whether the browser has to be a whole one: see launch. */
   readonly whole?: boolean;
-  /** Whether visitors start without panels: see Contexts. */
-  readonly quiet?: boolean;
   /** Whether several browsers meet in one cluster or class: then the program has the race detector, with which it takes five times as long. */
   readonly raced?: boolean;
 };
@@ -58,8 +59,8 @@ export type Setting = {
 /** The browsers that run, whole ones and others. */
 const browsers = new Map<boolean, Promise<Browser>>();
 
-/** Their contexts, by the kind of visitor. */
-const visitors = new Map<string, Promise<Contexts>>();
+/** Their contexts. */
+const visitors = new Map<boolean, Promise<Contexts>>();
 
 /** The programs that run, by their settings: a start costs as much as a test. */
 const programs = new Map<string, Promise<Playground>>();
@@ -71,8 +72,8 @@ after(async () => {
 });
 
 /** contextsOf launches a browser for the first tests that need one like it. */
-function contextsOf({ whole = false, quiet = false }: Setting): Promise<Contexts> {
-  return kept(visitors, JSON.stringify([whole, quiet]), async () => new Contexts(await kept(browsers, whole, () => launch({ whole })), quiet));
+function contextsOf({ whole = false }: Setting): Promise<Contexts> {
+  return kept(visitors, whole, async () => new Contexts(await kept(browsers, whole, () => launch({ whole }))));
 }
 
 /** programOf starts a program for the first tests that need one like it. */
@@ -99,9 +100,10 @@ export function suite(setting: Setting = {}): (name: string, body: (stage: Stage
         visits.push(opened);
         return opened;
       };
-      const open = async ({ session, viewUrl }: Made, options?: BrowserContextOptions, { lang, readOnly = false, through }: Shown = {}): Promise<Visit> => {
+      const open = async ({ session, viewUrl }: Made, options?: BrowserContextOptions, { lang, panels, readOnly = false, through }: Shown = {}): Promise<Visit> => {
         const { pathname } = new URL(readOnly ? viewUrl : session.url);
-        const opened = await visit(`${through?.url ?? new URL(program.url).origin}${pathname}${lang === undefined ? "" : `?lang=${lang}`}`, options);
+        const query = [lang && `lang=${lang}`, panels && `panels=${panels.join()}`].filter(Boolean).join("&");
+        const opened = await visit(`${through?.url ?? new URL(program.url).origin}${pathname}${query && `?${query}`}`, options);
         opened.drive(session);
         if (opened.scripted) await opened.loaded();
         return opened;
@@ -132,7 +134,7 @@ export function suite(setting: Setting = {}): (name: string, body: (stage: Stage
   };
 }
 
-function clusterOf({ lang: _lang, readOnly: _readOnly, through: _through, ...cluster }: Shown = {}): Cluster {
+function clusterOf({ lang: _lang, panels: _panels, readOnly: _readOnly, through: _through, ...cluster }: Shown = {}): Cluster {
   return cluster;
 }
 

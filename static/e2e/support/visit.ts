@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import type { BrowserContext, BrowserContextOptions, Locator, Page } from "playwright-core";
+import type { Panel } from "../../src/browser/panels";
 import { type Lang, words } from "./catalogue";
 import type { Contexts } from "./contexts";
 import { type Command, Session } from "./playground";
@@ -106,7 +107,7 @@ export class Visit {
   }
 
   /** open opens a panel, unless it is open. In a narrow window, it takes the place of the open one. */
-  async open(panel: "logs" | "timeline" | "events" | "state" | "rules"): Promise<void> {
+  async open(panel: Panel): Promise<void> {
     const button = this.page.locator(`[data-opens="${panel}"]`);
     await this.frame();
     if ((await button.getAttribute("aria-pressed")) !== "true") await (await this.inBar(`[data-opens="${panel}"]`)).click();
