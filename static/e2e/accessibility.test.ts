@@ -95,6 +95,39 @@ test("the sentence of the moment is spoken, until announcements are paused", asy
   await v.page.locator('[data-testid="announced"]:not(:empty)').waitFor({ state: "attached" });
 });
 
+test("an action is announced ahead of older news, and so is a clock that waits", async ({ still }) => {
+  const v = await still();
+  const { server } = await v.elect();
+  const spoken = (hasText: string): Promise<void> => v.page.locator("pg-announcer [aria-live]", { hasText }).waitFor();
+  await spoken(`${server} is the leader`);
+  await v.page.getByTestId("play").press("Enter");
+  await v.page.locator("[data-step=crash]").press("Enter");
+  await spoken("You crashed the leader");
+  await v.page.getByTestId("play").press("Enter");
+  await v.paused();
+  await v.page.locator("[data-step=write]").press("Enter");
+  await spoken("Paused");
+});
+
+test("marks have a contrast of 3:1, and so do links for those who ask for more", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/accessibility`, { viewport: { width: 320, height: 640 } });
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 320);
+  const marks = ["line", "edge", "accent", "follower", "candidate", "leader", "client", "danger", "ok", ...[1, 2, 3, 4, 5, 6].map((n) => `term-${n}`)];
+  for (const colorScheme of ["light", "dark"] as const) {
+    await page.emulateMedia({ colorScheme, contrast: "more" });
+    const faint = await page.evaluate((names) => {
+      const luminance = (name: string): number => {
+        document.head.style.color = `color-mix(in srgb-linear, var(--${name}) 100%, black)`;
+        const [r = NaN, g = NaN, b = NaN] = getComputedStyle(document.head).color.split(" ").slice(1).map(Number.parseFloat);
+        return 0.2126 * r + 0.7152 * g + 0.0722 * b;
+      };
+      const isClear = (a: number, b: number): boolean => Math.max(a, b) + 0.05 >= 3 * (Math.min(a, b) + 0.05);
+      return names.filter((name) => !["bg", "surface", "surface-2"].every((ground) => isClear(luminance(name), luminance(ground))));
+    }, marks);
+    assert.deepEqual(faint, [], colorScheme);
+  }
+});
+
 test("everything can be reached by the keyboard, with the focus in sight", async ({ still }) => {
   const v = await still({}, { panels: debugging });
   await v.elect();

@@ -10,6 +10,13 @@ const test = suite();
 
 const said = (page: Page, hasText: string | RegExp): Locator => page.locator("#card-voice", { hasText });
 
+async function focusInView(page: Page): Promise<void> {
+  await page.waitForFunction(() => {
+    const box = document.activeElement?.getBoundingClientRect();
+    return box !== undefined && box.top > -1 && box.bottom < innerHeight + 1;
+  });
+}
+
 test("the tour announces a stop in order, and keeps the focus on its button @smoke", async ({ visit }) => {
   const { page } = await visit();
   await page.locator("pg-tour .main").press("Enter");
@@ -44,8 +51,8 @@ test("a key that ends the tour says so, and how to return", async ({ visit }) =>
   await left.waitFor({ state: "detached" });
 });
 
-test("Enter alone goes through a question and its scene, and timers are in words", async ({ program, visit }) => {
-  const { page } = await visit(`${program.url}/lessons/election`);
+test("Enter alone goes through a question and its scene at 400% zoom, and timers are in words", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/lessons/election`, { viewport: { width: 320, height: 256 } });
   const learner = new Learner(page);
   let card = await learner.settled();
   await page.getByRole("button", { name: /^S1.+election timeout in \d+/ }).waitFor();
@@ -57,12 +64,41 @@ test("Enter alone goes through a question and its scene, and timers are in words
       await page.keyboard.press("Enter");
       await learner.card.locator(".choice-button:focus").waitFor();
     }
-    if (card.kind !== "running") await page.keyboard.press("Enter");
+    if (card.kind !== "running") {
+      await focusInView(page);
+      await page.keyboard.press("Enter");
+    }
     card = await learner.settled(card);
   }
   const title = await learner.card.locator("h2 > span:last-child").innerText();
   const next = await learner.card.locator(".main:focus").innerText();
   await said(page, new RegExp(`^${title}.+ Next: ${next}\\.$`)).waitFor();
+  await focusInView(page);
+
+  await learner.card.locator("[data-tool=replay]").press("Enter");
+  await learner.card.locator(".main:focus").waitFor();
+});
+
+test("arrow keys in a log or on an answer don't turn a lesson's card", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/lessons/who-may-lead?step=new-enough`);
+  const learner = new Learner(page);
+  const question = await learner.sees("pick");
+  await page.locator('[role=grid] [tabindex="0"]').first().focus();
+  for (const key of ["End", "ArrowRight", "Home", "ArrowLeft"]) {
+    await page.keyboard.press(key);
+    assert.deepEqual(await learner.settled(), question, key);
+  }
+  await learner.card.locator(".choice-button").first().press("ArrowRight");
+  assert.deepEqual(await learner.settled(), question);
+});
+
+test("a round of practice announces its position and the next question", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/practice/who-can-win?seed=3`);
+  await page.getByRole("checkbox").first().press("Space");
+  await page.locator(".exercise .main").press("Enter");
+  await page.locator(".marking").waitFor();
+  await page.getByRole("button", { name: words("ui.practice.next"), exact: true }).press("Enter");
+  await said(page, /· 2 of \d.+Select every server/).waitFor();
 });
 
 test("a figure is silent until it is pressed, and its logs can be read", async ({ program, visit }) => {

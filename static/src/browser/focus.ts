@@ -12,6 +12,10 @@ export function focusTakesKey(event: KeyboardEvent, pointed: boolean): boolean {
   if (target.matches("input[type=range]")) return key.startsWith("Arrow");
   // Where the page scrolls, these scroll it.
   if (key.startsWith("Page")) return document.documentElement.scrollHeight > innerHeight;
-  if (key.startsWith("Arrow")) return target.closest("[data-scrolls], [role=menu], [role=radiogroup]") !== null;
+  if (key.startsWith("Arrow")) {
+    // One press too many at a table's edge, or an attempt to reach the next answer, must not turn a lesson's card.
+    const isAnswer = !pointed && target.matches(".choice-button, .tried");
+    return isAnswer || target.closest("[data-scrolls], [role=grid], [role=menu], [role=radiogroup]") !== null;
+  }
   return key === " " && !pointed && target.matches("button, a, summary");
 }

@@ -47,7 +47,12 @@ export class Widget {
     this.#fit = new Runner(source, () => this.#redraw());
     this.#root.className = "experiment";
     host.append(this.#root);
+    document.addEventListener("keydown", this.#dismissTooltip);
   }
+
+  readonly #dismissTooltip = ({ key }: KeyboardEvent): void => {
+    if (key === "Escape") this.#point(undefined);
+  };
 
   configure(settings: Settings): void {
     const before = this.#settings;
@@ -71,6 +76,7 @@ export class Widget {
     this.#fit.reset();
     this.#plot?.destroy();
     this.#root.remove();
+    document.removeEventListener("keydown", this.#dismissTooltip);
   }
 
   get #experiment(): Definition["experiment"] {

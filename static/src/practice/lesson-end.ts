@@ -50,7 +50,7 @@ export function startLessonEnd(element: HTMLElement, catalog: Catalog, words: Tr
     lesson: closing.lesson,
     length: closingLength(rules),
     label: () => html`<b>${t("ui.practice.ungraded")}</b>`,
-    exit: () => press(t("ui.practice.skip"), leave, "plain skip-exercise"),
+    exit: () => press(t("ui.practice.skipAll"), leave, "plain skip-exercise"),
     closing: (results) => {
       const rights = rightsOf(results);
       if (rights.length === 0) return nothing;

@@ -221,7 +221,7 @@ export class Round {
       exercise !== undefined && !isFinished(exercise) && !this.#showsHint && !teachesItself(exercise.id);
     const rung = exercise?.bug && ` · ${t(rungNames[exercise.id.rung ?? ""] ?? "ui.practice.rung.alone")}`;
     return html`${steps(this.#rights, length, this.#position)}
-      <p class="where">${label(exercise)} · ${t("ui.practice.count", { i: this.#position + 1, n: length })}${rung}</p>
+      <p class="where" data-spoken>${label(exercise)} · ${t("ui.practice.count", { i: this.#position + 1, n: length })}${rung}</p>
       ${offersHint ? press(t("ui.practice.hint"), showHint, "plain") : nothing}${exit?.()}`;
   }
 }

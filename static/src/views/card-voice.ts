@@ -24,6 +24,7 @@ let focused: { readonly control: Element; readonly card: Element; readonly wasAn
 let holder: Element | undefined;
 /** What the screen reader has read since the last announcement, because it got the focus. */
 let readOnFocus = "";
+let usesKeys = false;
 
 /** Several bundles on one page can call this. The first one serves all cards. */
 export function voiceCards(words: Translator): void {
@@ -48,6 +49,7 @@ export function voiceCards(words: Translator): void {
       return text;
     });
     if (!texts.some(Boolean)) return;
+    revealFocus();
     readOnFocus = "";
     // With one element for all announcements, a screen reader that lags behind would read the latest one twice.
     region.replaceChildren(Object.assign(document.createElement("p"), { textContent: texts.join(" ").trim() }));
@@ -62,8 +64,10 @@ export function voiceCards(words: Translator): void {
     characterData: true,
     attributeFilter: ["class", "hidden", "aria-disabled", "data-busy", "data-state"],
   });
-  const pressed = (): void => {
+  const pressed = (event: Event): void => {
     isPressed = true;
+    // Only a pointer's click has a count.
+    if (event.isTrusted) usesKeys = (event as UIEvent).detail === 0;
   };
   for (const type of ["click", "keydown"]) document.addEventListener(type, pressed, { capture: true });
   document.addEventListener("keydown", walkOn);
@@ -117,6 +121,15 @@ function keepFocus(): void {
   }
 }
 
+/** In a low window, a new card can push the keyboard's focus out of view. An embed must not scroll the page around it. */
+function revealFocus(): void {
+  if (!usesKeys || parent !== window || focused?.control !== document.activeElement) return;
+  const { top, bottom } = focused.control.getBoundingClientRect();
+  if (top >= 0 && bottom <= innerHeight) return;
+  focused.card.scrollIntoView({ block: "start" });
+  focused.control.scrollIntoView({ block: "nearest" });
+}
+
 function isAnswer(control: Element): boolean {
   return control.matches(".main") && control.nextElementSibling?.matches(".main") === true;
 }
@@ -138,8 +151,9 @@ function first(card: Element, selector: string): HTMLElement | undefined {
   return [...card.querySelectorAll<HTMLElement>(selector)].find((one) => one.matches(enabled) && isShown(one));
 }
 
+/** An exercise's card has no box of its own, because its parts are laid out around the picture. */
 function isShown(element: Element): boolean {
-  return element.getClientRects().length > 0;
+  return [element, ...element.children].some((part) => part.getClientRects().length > 0);
 }
 
 function read(card: Element): CardText {
@@ -150,6 +164,7 @@ function read(card: Element): CardText {
   const outside = document.querySelectorAll(`[data-text-of="${card.parentElement?.id}"]`);
   const text = [card.querySelector(".body"), ...outside].map((part) => (part ? linesOf(part) : "")).join("\n");
   return {
+    position: labels("header [data-spoken]").join(),
     title: textOf(card.querySelector("h2") ?? card),
     paragraphs: text.split("\n").map(tidy).filter(Boolean),
     actions:

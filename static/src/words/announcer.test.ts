@@ -50,6 +50,17 @@ test("at rest a sentence is said at once, and cuts the last one short", () => {
   assert.deepEqual(said.slice(1), ["a step", "and another"]);
 });
 
+test("while the cluster plays, an explanation that was just heard is left out", () => {
+  const { announcer, said, pass } = heard();
+  const texts = ["Copying. It takes 1.5 ms.", "Committed. S1 has it. It takes 1.5 ms.", "复制中。先写日志。", "已提交。先写日志。"];
+  for (const [i, text] of texts.entries()) {
+    announcer.offer(sentence(i, text, 0), false);
+    pass(9_000);
+  }
+  announcer.offer(sentence(9, "已应用。先写日志。", 0), true);
+  assert.deepEqual(said, [texts[0], "Committed. S1 has it.", texts[2], "已提交。", "已应用。先写日志。"]);
+});
+
 test("the same sentence is said once", () => {
   const { announcer, said, pass } = heard();
   const one = sentence(1, "S1 leads", 8);

@@ -29,6 +29,7 @@ export class Announcer {
   #spoken = -Infinity;
   #until = -Infinity;
   #next: Sentence | undefined;
+  #atRest = false;
   #timer: unknown;
   #paused: boolean;
 
@@ -58,6 +59,7 @@ export class Announcer {
   offer(sentence: Sentence, atRest: boolean): void {
     if (this.#paused || isSame(sentence, this.#said) || (!atRest && isSame(sentence, this.#next))) return;
     const now = this.#clock.now();
+    this.#atRest = atRest;
     if (atRest) {
       this.#until = Math.min(this.#until, this.#spoken + restMs);
       this.#next = sentence;
@@ -73,11 +75,20 @@ export class Announcer {
     const next = this.#next;
     if (next === undefined) return;
     this.#next = undefined;
+    const text = this.#atRest ? next.text : withoutRepeats(next.text, this.#said?.text ?? "");
     this.#said = next;
     this.#spoken = this.#clock.now();
-    this.#until = this.#spoken + spokenMs(next.text) + pauseMs;
-    this.#say(next.text);
+    this.#until = this.#spoken + spokenMs(text) + pauseMs;
+    this.#say(text);
   }
+}
+
+/** A card keeps its explanation while its news changes. Saying it again would hold up the next announcement. */
+function withoutRepeats(text: string, before: string): string {
+  const sentences = (all: string): string[] => all.match(/.+?(?:\. |。 ?|$)/g) ?? [];
+  const heard = sentences(before).map((one) => one.trim());
+  const fresh = sentences(text).filter((one, i) => i === 0 || !heard.includes(one.trim()));
+  return fresh.join("").trim();
 }
 
 /** The page may make the sentence of a moment anew for each picture of it. */

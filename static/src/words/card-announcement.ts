@@ -3,6 +3,8 @@
 import type { Translator } from "./i18n";
 
 export type CardText = {
+  /** Where an exercise is in its round. Two exercises in a row can have the same text. */
+  readonly position?: string;
   readonly title: string;
   readonly paragraphs: readonly string[];
   /** The label of the main button, or those of the choices. */
@@ -16,8 +18,11 @@ export function announcement(
   heard: readonly string[],
   { t }: Translator,
 ): string {
-  const { title, paragraphs, actions } = now;
-  const added = paragraphs.filter((text) => !before?.paragraphs.includes(text));
+  const { position, title, paragraphs, actions } = now;
+  const added =
+    position && position !== before?.position
+      ? [position, ...paragraphs]
+      : paragraphs.filter((text) => !before?.paragraphs.includes(text));
   const isNewCard = title !== before?.title || (added.length > 0 && added.length === paragraphs.length);
   const texts = isNewCard && !heard.includes(title) ? [title, ...added] : added;
   const hasNewAction = actions.length === 1 && actions[0] !== before?.actions[0];

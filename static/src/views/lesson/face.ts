@@ -2,6 +2,7 @@
 
 import type { TemplateResult } from "lit-html";
 import { html, nothing, svg } from "lit-html";
+import { keyed } from "lit-html/directives/keyed.js";
 import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 
 import type { Lesson } from "../../lesson/lesson";
@@ -53,7 +54,9 @@ const icons = {
 export function lessonCard(face: Face, heading: Heading, { t }: Translator): TemplateResult {
   const { kind, title, tone, lead, text, more, tools = [], main, quiet } = face;
   const prose = text && html`<div class="prose" lang=${heading.lesson.lang ?? nothing}>${unsafeHTML(text)}</div>`;
-  const buttons = html`${tools.map(tool)} ${main && button(main, "main")} ${quiet && button(quiet, "quiet")}`;
+  // Without keys, Skip ahead would turn into Replay and keep the focus.
+  const toolButtons = tools.map((one) => keyed(one.icon, tool(one)));
+  const buttons = html`${toolButtons} ${main && button(main, "main")} ${quiet && button(quiet, "quiet")}`;
   return card({
     kind,
     title,

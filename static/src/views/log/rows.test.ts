@@ -37,6 +37,11 @@ function row(now: State, more: object = {}): Row {
 
 const solid = ({ cell }: Row): number[] => [1, 2, 3].filter((index) => cell(index)?.committed);
 
+test("a screen reader is told who is in a configuration", () => {
+  const entry: Entry = { index: 1, term: 1, type: "config", data: { voters: ["S1", "S2", "S3"], learners: ["S4"] } };
+  assert.match(row(after({ log: [entry] })).cell(1)?.label ?? "", /^Entry 1: voters S1–S3, learner S4, term 1/);
+});
+
 test("an entry stays solid through crashes, except where the commit index is the subject", () => {
   for (const events of [[crash], [crash, restart], [crash, restart, crash]]) {
     const now = after({ commitIndex: 2 }, ...events);

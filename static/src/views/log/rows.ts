@@ -12,6 +12,7 @@ import type { Model } from "../model";
 import { type Cell, type Column, type Extra, type Row, serverChip } from "../picture/log";
 import { boldWidth, clipped } from "../ring/boxes";
 import { isStale } from "../ring/standings";
+import { voterLines } from "../stage/server-facts";
 import { contentOf, type Style } from "./cells";
 import { type Marks, mostHeadings, sideHeading, sidesIn } from "./marks";
 import { valuesOf } from "./values";
@@ -59,7 +60,7 @@ export function rowOf(server: Server, model: Model, { columns, facts, style, mar
     const fate = index >= former ? "lost" : index >= (conflicts.get(name) ?? Infinity) ? "conflicts" : undefined;
     const isVoid = server.ineffective?.includes(index);
     const isUnsaved = index >= unsaved && type !== "gap";
-    const what = t(`ui.log.cell${progress}`, { server: name, index, term, text: entryText(entry, words) });
+    const what = t(`ui.log.cell${progress}`, { server: name, index, term, text: spokenText(entry, words) });
     const marked = isFramed(entry, name, marks);
     const content = contentOf(entry, style, matters(index), words);
     return {
@@ -168,4 +169,10 @@ export function tickFacts({ ticks }: Marks, isLarge: boolean, { t }: Translator)
 /** The table's own class for a column that a reason is about. */
 export function lookOf(index: number, { column }: Marks): string | undefined {
   return index === column?.index ? `band ${column.look}` : undefined;
+}
+
+/** Unlike a cell, speech always has room for a configuration's members. */
+function spokenText(entry: Entry, words: Translator): string {
+  if (entry.type !== "config" || !entry.data?.voters?.length) return entryText(entry, words);
+  return voterLines(entry.data, words).join(words.t("ui.ring.comma"));
 }

@@ -5,6 +5,8 @@ import { html } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
 import { recall, remember } from "../../browser/storage";
+import { changesCluster } from "../../commands/obstacles";
+import { commandsOf, type Intent, intentEvent } from "../../commands/intent";
 import { systemTimers } from "../../wire/socket";
 import { Announcer } from "../../words/announcer";
 import type { Sentence } from "../../words/narration";
@@ -28,12 +30,21 @@ export class Announcements extends View {
   #voicesCards = false;
   /** The last event that a card has covered. It would be old news when the clock runs again. */
   #covered: number | undefined;
+  /** The latest event when the visitor acted, until that action has been announced. */
+  #actedAfter: number | undefined;
   readonly #news = last(news);
   readonly #announcer = new Announcer(
     { now: () => performance.now(), wake: (action, ms) => systemTimers.set(action, ms), cancel: (timer) => systemTimers.clear(timer) },
     (text) => this.#say(text),
     recall(place) === "paused",
   );
+
+  connectedCallback(): void {
+    document.addEventListener(intentEvent, (event) => {
+      if (commandsOf((event as CustomEvent<Intent>).detail).some(changesCluster))
+        this.#actedAfter = this.#news(this.model?.story)?.seq ?? -1;
+    });
+  }
 
   override draw(model: Model): void {
     const wasOnTour = this.model?.tour === "on";
@@ -53,15 +64,23 @@ export class Announcements extends View {
     const sentence = model.captioned ? model.narration : this.#news(model.story);
     if (sentence === undefined || sentence.seq === this.#covered) return;
     this.#covered = undefined;
-    this.#announcer.offer(sentence, !model.playing || model.looking);
+    // The visitor's key has silenced the screen reader, so their own action doesn't wait for the previous announcement.
+    const isOwn = model.story?.facts.lines.some(({ isDeed, event }) => isDeed && event.seq > (this.#actedAfter ?? Infinity));
+    if (isOwn) this.#actedAfter = undefined;
+    this.#announcer.offer(sentence, isOwn || !model.playing || model.looking);
   }
 
-  protected override view({ words: { t } }: Model): TemplateResult {
+  protected override inputs({ isWaiting, words }: Model): readonly unknown[] {
+    return [isWaiting, words];
+  }
+
+  protected override view({ isWaiting, words: { t } }: Model): TemplateResult {
     const { paused } = this.#announcer;
     const label = t("ui.announce.pause");
     return html`
       <p class="unseen" aria-live="polite" aria-atomic="true" data-testid="announced">${this.#text}</p>
       <p class="unseen" aria-live="polite">${this.#tourText}</p>
+      <p class="unseen" aria-live="polite">${isWaiting && !paused ? t("ui.gesture.paused") : ""}</p>
       <button class="chip small" type="button" aria-pressed=${paused ? "true" : "false"} title=${t(paused ? "ui.announce.paused" : "ui.announce.what")}
         @click=${() => this.#turn()}>${label}</button>
     `;
