@@ -47,6 +47,7 @@ var cheapRoutes = []string{
 	"GET /search",
 	"GET /systems",
 	"GET /privacy",
+	"GET /accessibility",
 	"GET /licences",
 	"GET /example",
 	"GET /open",

@@ -79,6 +79,7 @@ func (h *handlers) coreRoutes(r router) {
 	r.Get("/systems", h.pages.Systems)
 	r.Get("/glossary", h.pages.Glossary)
 	r.With(anyOrigin).Get("/glossary.json", h.pages.GlossaryJSON)
+	r.Get("/accessibility", h.pages.Accessibility)
 	r.Get("/licences", h.pages.Licenses)
 
 	// Session API

@@ -85,7 +85,7 @@ func (s *Site) unknown(name string) error {
 
 // Whole returns the files of the whole playground.
 func (s *Site) Whole(ctx context.Context, b *bundle.Bundle) (Files, error) {
-	pages := []string{"/", "/lessons", "/review", "/tools", searchPath, "/teaching", "/glossary", "/systems", "/build", "/build/check", "/trace", "/open", "/embed", "/licences", "/story", essay.Path}
+	pages := []string{"/", "/lessons", "/review", "/tools", searchPath, "/teaching", "/accessibility", "/glossary", "/systems", "/build", "/build/check", "/trace", "/open", "/embed", "/licences", "/story", essay.Path}
 	pages = append(pages, practice.Paths()...)
 	pages = append(pages, "/ranges", "/embed/ranges/view", "/experiments")
 	for _, e := range experiment.All() {
