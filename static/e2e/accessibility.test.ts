@@ -106,7 +106,7 @@ test("an action is announced ahead of older news, and so is a clock that waits",
   await v.page.getByTestId("play").press("Enter");
   await v.paused();
   await v.page.locator("[data-step=write]").press("Enter");
-  await spoken("Paused");
+  await spoken("Next: Play");
 });
 
 test("marks have a contrast of 3:1, and so do links for those who ask for more", async ({ program, visit }) => {

@@ -51,7 +51,10 @@ test("a key that ends the tour says so, and how to return", async ({ visit }) =>
   await left.waitFor({ state: "detached" });
 });
 
-test("Enter alone goes through a question and its scene at 400% zoom, and timers are in words", async ({ program, visit }) => {
+test("Enter alone goes through a question and its scene at 400% zoom, and timers are in words", async ({
+  program,
+  visit,
+}) => {
   const { page } = await visit(`${program.url}/lessons/election`, { viewport: { width: 320, height: 256 } });
   const learner = new Learner(page);
   let card = await learner.settled();

@@ -61,6 +61,8 @@ export class Announcements extends View {
       if (this.#text !== "") this.#say("");
       return;
     }
+    // Only the reply to an action tells whether it has to wait for Play.
+    if (!model.playing && model.pending.some(changesCluster)) return;
     const sentence = model.captioned ? model.narration : this.#news(model.story);
     if (sentence === undefined || sentence.seq === this.#covered) return;
     this.#covered = undefined;
@@ -70,17 +72,12 @@ export class Announcements extends View {
     this.#announcer.offer(sentence, isOwn || !model.playing || model.looking);
   }
 
-  protected override inputs({ isWaiting, words }: Model): readonly unknown[] {
-    return [isWaiting, words];
-  }
-
-  protected override view({ isWaiting, words: { t } }: Model): TemplateResult {
+  protected override view({ words: { t } }: Model): TemplateResult {
     const { paused } = this.#announcer;
     const label = t("ui.announce.pause");
     return html`
       <p class="unseen" aria-live="polite" aria-atomic="true" data-testid="announced">${this.#text}</p>
       <p class="unseen" aria-live="polite">${this.#tourText}</p>
-      <p class="unseen" aria-live="polite">${isWaiting && !paused ? t("ui.gesture.paused") : ""}</p>
       <button class="chip small" type="button" aria-pressed=${paused ? "true" : "false"} title=${t(paused ? "ui.announce.paused" : "ui.announce.what")}
         @click=${() => this.#turn()}>${label}</button>
     `;
@@ -99,7 +96,7 @@ export class Announcements extends View {
   }
 
   #say(text: string): void {
-    const action = text && document.querySelector("pg-next .main")?.textContent;
+    const action = text && (this.model?.isWaiting ? this.model.words.t("ui.play") : document.querySelector("pg-next .main")?.textContent);
     this.#text = action ? `${text} ${this.model?.words.t("ui.announce.next", { action })}` : text;
     this.again();
   }

@@ -12,7 +12,10 @@ test("the ring's name has both leaders and the partition", () => {
   const old = server("S1", { role: "leader", currentTerm: 1 });
   assert.equal(summary(state({ servers: [old, server("S2")] }), words), "2 servers; S1 leads term 1");
   const servers = [old, server("S2"), server("S3", { role: "leader", currentTerm: 2 })];
-  const cuts = ["S2", "S3"].flatMap((other): [string, string][] => [["S1", other], [other, "S1"]]);
+  const cuts = ["S2", "S3"].flatMap((other): [string, string][] => [
+    ["S1", other],
+    [other, "S1"],
+  ]);
   assert.equal(
     summary(state({ servers, cuts }), words),
     "3 servers; S3 leads term 2; S1 term 1, leader; A partition cuts S1 off from the others.",
