@@ -108,7 +108,7 @@ for (const way of [picture, tables]) {
     await v.page.locator("dialog[open]").waitFor({ state: "detached" });
     await v.stream.answers();
     await steps(v, ({ operations }) => operations.find(({ value, returned }) => value === "42" && returned !== undefined));
-    assert.match(await told(v), /=42\b.*committed/, "the answer is told");
+    assert.match(await told(v), /=\s42 took \d+\sms to commit/, "the answer is told");
   });
 }
 
