@@ -275,7 +275,7 @@ test("a click on a message that flies stops the cluster, and inspecting it marks
 });
 
 test("an entry tells what it is and leads to its moments", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["logs"] });
   const { server } = await v.elect();
   await v.runTo("a committed entry", ({ servers }) => servers.every(({ commitIndex }) => commitIndex > 0));
   const commit = await v.stream.event("the commit", (e) => e.kind === "commit");

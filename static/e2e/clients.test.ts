@@ -66,7 +66,6 @@ test("that clients work by themselves stands beside the ring, where it is ended 
 test("a workload is started, changed and stopped, though it leaves the visitor no client", async ({ still }) => {
   const v = await still({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
   await v.elect();
-  await v.closeSheet();
   await v.fromMore("ui.client");
   const choose = async (doing: string): Promise<void> => v.dialog.getByRole("radio", { name: words(`ui.client.${doing}`), exact: true }).tap();
   await choose("workload");

@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
+import { debugging } from "../src/browser/panels";
 import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
 
 const test = suite();
 
 test("paused by a key, nothing moves and the page costs nothing; step by step it goes on, and the button does the same", async ({ led }) => {
-  const v = await led();
+  const v = await led({}, { panels: debugging });
   await v.leader();
   await v.pause();
   // What happened last may still wait to be told, for as long as the sentence before it is to be read; then there is rest.

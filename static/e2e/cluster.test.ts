@@ -91,7 +91,7 @@ test("leadership is handed over, and the voters are replaced through a joint con
 });
 
 test("a new cluster is forced from a survivor once its price is known, and the lost entries stay marked", async ({ still }) => {
-  const v = await still({}, { servers: 3 });
+  const v = await still({}, { servers: 3, panels: ["logs"] });
   const { server: leader } = await v.elect();
   const survivor = leader === "S1" ? "S2" : "S1";
   await v.runTo("a committed entry everywhere", ({ servers }) => servers.every(({ commitIndex }) => commitIndex === 1));
@@ -231,7 +231,6 @@ test("a rule is sought, broken, seen to be, and mended", async ({ still }) => {
 test("the menu and its dialogs open by touch, and fit a phone", async ({ still }) => {
   const v = await still({ viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true });
   await v.elect();
-  await v.closeSheet();
   await v.act({ do: "break", rule: "voteOncePerTerm" });
   await v.act({ do: "manual", on: true });
   await v.page.locator("pg-manual li").first().waitFor();

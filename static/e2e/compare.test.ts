@@ -23,7 +23,7 @@ async function parted(still: Stage["still"], options = {}, cluster = {}): Promis
 }
 
 test("two branches stand side by side from where they part, and what differs is told in words", async ({ still }) => {
-  const { v, server } = await parted(still);
+  const { v, server } = await parted(still, {}, { panels: ["timeline"] });
   await v.page.getByTestId("compare").click();
   await v.dialog.locator("canvas").nth(1).waitFor();
   const [left, right] = await Promise.all([0, 1].map((i) => v.dialog.locator("canvas").nth(i).boundingBox()));

@@ -41,7 +41,7 @@ test("a leader is elected by one click, crashed by another, and another is elect
 });
 
 test("the election is told in a sentence that names the rule", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["events"] });
   const { server, term } = await v.elect();
   const narration = v.page.locator("pg-narration");
   await narration.filter({ hasText: `${server}` }).filter({ hasText: "§" }).waitFor();
@@ -49,7 +49,7 @@ test("the election is told in a sentence that names the rule", async ({ still })
 });
 
 test("every kind of message flies as itself", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["state"] });
   const flies = async (type: string): Promise<void> => {
     const { messages } = await v.runTo(`a ${type} under way`, (state) => state.messages.some((message) => message.type === type));
     const shown = await v.page.locator(`pg-ring [data-message][data-type="${type}"]`).count();

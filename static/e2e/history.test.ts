@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
 import type { Frame, Locator, Page } from "playwright-core";
+import { debugging } from "../src/browser/panels";
 import { noViolationsInBothThemes } from "./support/axe";
 import { words } from "./support/catalogue";
 import { Wire } from "./support/proxy";
@@ -35,7 +36,7 @@ async function then(v: Visit): Promise<number> {
 }
 
 test("the playhead is dragged back, and the page shows what was then", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline"] });
   const { server, now } = await v.elect();
   const box = await playhead(v).boundingBox();
   const lanes = await v.page.locator("pg-spacetime .lanes").boundingBox();
@@ -59,7 +60,7 @@ test("the playhead is dragged back, and the page shows what was then", async ({ 
 });
 
 test("the playhead goes by keys from instant to instant", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline"] });
   const { server, now } = await v.elect();
   await playhead(v).focus();
   const times = [...new Set(v.stream.events.map(({ at }) => at))].filter((at) => at < now).reverse();
@@ -103,7 +104,7 @@ test("the playhead is dragged with a finger", async ({ still }) => {
 });
 
 test("a sign that is clicked is gone to, and told", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline"] });
   const { server } = await v.elect();
   await v.runTo("an entry on every server", ({ servers }) => servers.every(({ log }) => log.length > 0));
   const won = await v.stream.event("the election", (event) => event.kind === "role" && event["to"] === "leader");
@@ -127,7 +128,7 @@ test("a sign that is clicked is gone to, and told", async ({ still }) => {
 });
 
 test("the list is chosen from by kind and server, and leads to each moment", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["events"] });
   const { server } = await v.elect();
   const rows = v.page.locator("pg-events li");
   const messages = v.page.getByRole("button", { name: words("ui.group.messages") });
@@ -156,7 +157,7 @@ test("the list is chosen from by kind and server, and leads to each moment", asy
 });
 
 test("while looking back nothing is done to the cluster, and it says why", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline"] });
   const { server } = await v.elect();
   const before = await v.seq();
   await playhead(v).focus();
@@ -168,7 +169,7 @@ test("while looking back nothing is done to the cluster, and it says why", async
 test("without a connection the past can still be looked at", async ({ program, still }) => {
   const wire = await Wire.to(program.url);
   try {
-    const v = await still({}, { through: wire });
+    const v = await still({}, { through: wire, panels: ["timeline"] });
     v.watch.expect(/WebSocket connection to .* failed/, /Failed to load resource: net::ERR_/);
     const { server } = await v.elect();
     wire.cut();
@@ -188,7 +189,7 @@ test("without a connection the past can still be looked at", async ({ program, s
 });
 
 test("a page scrolled out of sight draws nothing", async ({ led }) => {
-  const v = await led();
+  const v = await led({}, { panels: debugging });
   await v.leader();
   // As an article does with what it embeds.
   await v.page.evaluate(() => {
@@ -208,7 +209,7 @@ test("a page scrolled out of sight draws nothing", async ({ led }) => {
 });
 
 test("a page that is loaded anew still has what happened before", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline", "events"] });
   const { now } = await v.elect();
   const won = await v.stream.event("the election", (event) => event.kind === "role" && event["to"] === "leader");
   await v.page.reload();
@@ -224,7 +225,7 @@ test("a page that is loaded anew still has what happened before", async ({ still
 });
 
 test("axe finds nothing while looking back", async ({ still }) => {
-  const v = await still({ reducedMotion: "reduce" });
+  const v = await still({ reducedMotion: "reduce" }, { panels: debugging });
   await v.elect();
   await playhead(v).focus();
   await v.press("PageDown");
@@ -273,7 +274,7 @@ async function atRest<T>(v: Visit, count: () => Promise<T>): Promise<T> {
 }
 
 test("a hidden tab asks for no frame and draws nothing, and goes on when it is shown", async ({ led }) => {
-  const v = await led();
+  const v = await led({}, { panels: debugging });
   await v.leader();
   const count = await counted(v.page);
   const show = async (hidden: boolean): Promise<void> => {
@@ -293,7 +294,7 @@ test("a hidden tab asks for no frame and draws nothing, and goes on when it is s
 
 test("an embed scrolled out of view asks for no frame and draws nothing, and goes on when it is scrolled to", async ({ led, program }) => {
   // What a test answers in the program's place seems to Chromium to come from elsewhere than this machine.
-  const v = await led({ permissions: ["local-network-access"] });
+  const v = await led({ permissions: ["local-network-access"] }, { panels: ["logs"] });
   await v.leader();
   const embedded = v.page.url();
   const host = `${program.url}/lesson`;
@@ -371,7 +372,7 @@ test("a run that began with full disks has its past too, and a page opened later
   const disk = { currentTerm: 3, log: [{ term: 3, type: "noop" }] };
   const actions = [{ at: 5_000, do: "crash", server: "S3" }];
   const { session } = await program.create({ scenario: { version: 1, servers: 3, start: { servers: [disk, disk, disk] }, actions, until: 6_000 } });
-  const v = await visit(session.url);
+  const v = await visit(`${session.url}?panels=timeline`);
   await v.page.locator('pg-spacetime [role="slider"][aria-valuemin="0"]').waitFor();
   await v.page.locator("pg-narration .sentence", { hasText: "S3 crashes." }).waitFor();
   await playhead(v).focus();
@@ -390,7 +391,7 @@ test("a history of 50,000 events is scrubbed, and shows what was at any moment",
   const events = told.trim().split("\n").slice(0, wanted).map((line) => JSON.parse(line) as Event);
   const end = events.at(-1)?.at ?? 0;
   await session.act({ do: "seek", at: end - 1 });
-  const v = await visit(session.url);
+  const v = await visit(`${session.url}?panels=timeline,state`);
   v.drive(session);
   await v.page.locator('pg-spacetime [role="slider"][aria-valuemin="0"]').waitFor();
   await v.page.getByRole("button", { name: words("ui.spacetime.fit") }).click();

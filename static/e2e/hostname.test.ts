@@ -288,7 +288,7 @@ test("a link to a moment, short and long, and one whose run ends differently her
   for (const link of [long, short]) {
     assert.equal(new URL(link).origin, address(program, ""), "a link leads to where the page is");
     const opened = await stage.visit(link);
-    await opened.page.waitForURL(/\/s\/[a-z2-7]{26}\?panels=/);
+    await opened.page.waitForURL(/\/s\/[a-z2-7]{26}$/);
     await opened.connection("open");
   }
 

@@ -10,7 +10,7 @@ const test = suite();
 const marked = (v: Visit): Locator => v.page.locator("pg-inspector [data-changed]");
 
 test("what a server knows is there: configuration, timers, disk, and how a leader sends to each follower", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["state"] });
   const { server } = await v.elect();
   await v.select(server);
   assert.ok((await v.fact(words("ui.inspector.config"))).startsWith("S1 S2 S3 S4 S5"));
@@ -23,7 +23,7 @@ test("what a server knows is there: configuration, timers, disk, and how a leade
 });
 
 test("what is not on disk yet is in flight", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["state"] });
   const [first] = await v.names();
   assert.ok(first !== undefined);
   await v.act({ do: "disk", server: first, write: 50_000 });
@@ -37,7 +37,7 @@ test("what is not on disk yet is in flight", async ({ still }) => {
 });
 
 test("a message is shown in full while it is under way, and after it has arrived", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["state"] });
   const { server } = await v.elect();
   await v.runTo("a message of its own", ({ messages }) => messages.some(({ from, type }) => from === server && type === "AppendEntries"));
   const drawn = v.page.locator('pg-ring [data-message][data-type="AppendEntries"]').first();
@@ -63,7 +63,7 @@ test("a message is shown in full while it is under way, and after it has arrived
 });
 
 test("what the last event has changed is marked, looking back as well, and by more than colour", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline", "events", "state"] });
   const { server } = await v.elect();
   await v.select(server);
   const vote = await v.stream.event("a candidate's own vote", (event) => event.kind === "vote" && event.server === server && event.reason === "self");
@@ -86,7 +86,7 @@ test("what the last event has changed is marked, looking back as well, and by mo
 
 for (const [lang, colorScheme] of [["en", "light"], ["zh", "dark"]] as const) {
   test(`axe finds nothing in a full inspector (${lang}, ${colorScheme})`, async ({ still }) => {
-    const v = await still({ colorScheme, reducedMotion: "reduce" }, { lang });
+    const v = await still({ colorScheme, reducedMotion: "reduce" }, { lang, panels: ["state"] });
     const { server } = await v.elect();
     await v.select(server);
     await v.runTo("a commit", ({ servers }) => servers.some(({ commitIndex }) => commitIndex > 0));

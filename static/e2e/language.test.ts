@@ -36,7 +36,7 @@ test("switching the language keeps the session, the moment looked at, the select
 });
 
 test("switching the language keeps a moment of the past that only this page looks at, and what is told of it", async ({ still }) => {
-  const v = await still({}, { readOnly: true });
+  const v = await still({}, { readOnly: true, panels: ["events"] });
   await v.elect();
   const present = await v.now();
   await v.press("ArrowLeft", "ArrowLeft", "ArrowLeft");
@@ -53,7 +53,7 @@ test("switching the language keeps a moment of the past that only this page look
 });
 
 test("the sentence of the moment is there in the other language too", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["events"] });
   const { server } = await v.elect();
   await v.page.locator("pg-narration .sentence").filter({ hasText: server }).waitFor();
   await v.page.getByRole("link", { name: "中文" }).click();

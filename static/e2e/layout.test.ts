@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { debugging } from "../src/browser/panels";
 import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
@@ -6,7 +7,7 @@ import type { Visit } from "./support/visit";
 const test = suite();
 
 test("nothing is cut off, whatever the window's size", async ({ led }) => {
-  const v = await led();
+  const v = await led({}, { panels: debugging });
   await v.leader();
   for (const [width, height] of [[1440, 900], [1024, 768], [390, 844], [320, 640], [640, 480]] as const) {
     await v.page.setViewportSize({ width, height });
@@ -26,7 +27,7 @@ test("nothing is cut off, whatever the window's size", async ({ led }) => {
 });
 
 test("where there is no keyboard nothing speaks of keys", async ({ still }) => {
-  const v = await still({ viewport: { width: 1024, height: 1366 }, hasTouch: true, isMobile: true });
+  const v = await still({ viewport: { width: 1024, height: 1366 }, hasTouch: true, isMobile: true }, { panels: debugging });
   const none = async (): Promise<void> => assert.equal(await v.page.locator("kbd:visible, .keys:visible, .keyboard:visible").count(), 0);
   await v.act({ do: "manual", on: true });
   await v.page.getByText(words("ui.manual.hint")).waitFor();
@@ -56,7 +57,7 @@ test("the page's name in the bar is whole or not there, nothing leaves the windo
 });
 
 test("a printed moment is a figure: time, ring, sentence and filled logs on one sheet, and nothing to press", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: debugging });
   await v.elect();
   await v.runTo("a committed entry", ({ servers }) => servers.some(({ commitIndex }) => commitIndex > 0));
   await v.act({ do: "write", key: "x", value: "1" });
@@ -76,7 +77,7 @@ test("a printed moment is a figure: time, ring, sentence and filled logs on one 
 
 for (const lang of ["en", "zh"] as const) {
   test(`a small frame shows the whole ring beneath two marks of what the cluster is under (${lang})`, async ({ still }) => {
-    const v = await still({ viewport: { width: 640, height: 480 } }, { lang });
+    const v = await still({ viewport: { width: 640, height: 480 } }, { lang, panels: ["logs"] });
     await v.act({ do: "break", rule: "logUpToDate" });
     await v.act({ do: "workload", clients: 3, rate: 5 });
     await v.elect();
@@ -86,7 +87,7 @@ for (const lang of ["en", "zh"] as const) {
 }
 
 test("the picture's words can be read, and a candidate's keep within it, whatever the window's size", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: debugging });
   await v.runTo("a candidate and messages", ({ servers, messages }) => messages.length > 3 && servers.some(({ role }) => role === "candidate"));
   const sizes = [[1024, 768], [640, 480], [390, 844]] as const;
   for (const [width, height] of sizes) {
@@ -117,11 +118,13 @@ test("the picture's words can be read, and a candidate's keep within it, whateve
 
 test("the page doesn't jump when its script takes over", async ({ program, visit }) => {
   const { session } = await program.still();
+  const url = `${session.url}?panels=${debugging.join()}`;
   const without = await visit(`${program.url}/privacy`);
   await without.page.route("**/app.js", async (route) => route.fulfill({ contentType: "text/javascript" }));
-  await without.page.goto(session.url);
+  await without.page.goto(url);
   assert.equal(await without.page.locator("pg-ring text:visible").count(), 5, "the ring is there before the script");
-  const moving = await visit(session.url);
+  const moving = await visit(url);
+  moving.drive(session);
   for (const moment of ["at first", "with a leader"]) {
     if (moment === "with a leader") {
       await moving.elect();

@@ -7,7 +7,7 @@ const test = suite({ flags: ["-max-past-bytes", "150000"] });
 
 test("what is given up of a long past is marked in the diagram", async ({ program, visit }) => {
   const { session } = await program.still();
-  const v = await visit(session.url);
+  const v = await visit(`${session.url}?panels=timeline`);
   v.drive(session);
   const limit = v.page.locator("pg-spacetime .limit");
   await v.paused();

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import type { Frame } from "playwright-core";
+import { debugging } from "../src/browser/panels";
 import { controls, inPlace } from "./support/controls";
 import { coursePage } from "./support/course-page";
 import { age } from "./support/older";
@@ -18,7 +19,7 @@ type Scene = { readonly v: Visit; readonly frame: Frame; readonly servers: numbe
 
 const scenes: Readonly<Record<string, (stage: Stage, theme: Theme) => Promise<Scene>>> = {
   "the page": async ({ still }, theme) => {
-    const v = await still(theme);
+    const v = await still(theme, { panels: debugging });
     return { v, frame: v.page.mainFrame(), servers: 5 };
   },
   "a lesson": async ({ program, visit }, theme) => {

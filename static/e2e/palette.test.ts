@@ -65,7 +65,6 @@ test("what is typed before a dialog's script has come does nothing to the cluste
 test("the palette opens by its button and a tap, and finds by the page's language and by English", async ({ still }) => {
   const v = await still({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }, { lang: "zh" });
   const crash = words("ui.menu.crash", { server: "S3" }, "zh");
-  await v.closeSheet();
   for (const typed of ["崩溃 s3", "crash s3"]) {
     await v.page.locator("pg-next .more").tap();
     await v.page.getByRole("button", { name: words("ui.try.all", {}, "zh") }).tap();

@@ -19,6 +19,7 @@ test("a cluster with Multi-Paxos is begun from the page, and chooses a value @sm
   assert.match((await v.server(server).getAttribute("aria-label")) ?? "", /ballot \d+\.\d/);
 
   // Its rules show the code that keeps them.
+  await v.open("events");
   await v.page.locator('pg-events [data-rule="majorityAccepts"]').first().click();
   const code = v.dialog.locator("figure").first();
   await code.locator("mark", { hasText: "n.permits(RuleMajorityAccepts" }).waitFor();
@@ -29,7 +30,7 @@ test("a later slot is chosen while an earlier one is open, and a gap is drawn as
   const write = (i: number): object => ({ at: 700_000 + 1_000 * i, do: "write", key: "xyz"[i % 3], value: String(i + 1) });
   const config = { algorithm: "paxos", latency: 10_000, jitter: 60_000 };
   const { session } = await program.create({ scenario: { version: 1, seed: 3, servers: 5, config, actions: [0, 1, 2, 3, 4, 5].map(write), until: 863_502 } });
-  const v = await visit(session.url);
+  const v = await visit(`${session.url}?panels=logs`);
   await v.cell("S4", 4, '[data-committed="true"]').waitFor();
   await v.cell("S4", 3, '[data-committed="false"]').waitFor();
   const gap = v.cell("S3", 4, '[data-type="gap"]');

@@ -20,7 +20,7 @@ test("votes are counted while a candidate collects them", async ({ still }) => {
 });
 
 test("a leader has an inner ring, and in its followers' rows nextIndex and matchIndex; its snapshot is a block for all that it stands for", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["logs"] });
   const { server } = await v.elect();
   for (const name of await v.names()) {
     const look = await v.server(name).evaluate((drawn) => {
@@ -178,7 +178,7 @@ for (const [servers, width, height] of [[5, 1440, 900], [9, 1440, 900], [9, 390,
 }
 
 test("what an old leader's log has beyond the others is marked, by a sign and in words", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["logs"] });
   const old = await v.elect();
   const others = (await v.names()).filter((name) => name !== old.server);
   await v.act({ do: "partition", groups: [[old.server], others] });
@@ -197,7 +197,7 @@ test("what an old leader's log has beyond the others is marked, by a sign and in
 });
 
 test("a long log keeps its place while it is read, follows its end when that is in sight, and keys lead through its entries", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["logs"] });
   const length = await grow(v);
   const box = v.page.locator("pg-logs .logs");
   const scrolled = async (): Promise<number> => box.evaluate((one) => Math.round(one.scrollLeft));

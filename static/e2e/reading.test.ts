@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { debugging } from "../src/browser/panels";
 import { type Lang, words } from "./support/catalogue";
 import { noViolations } from "./support/axe";
 import { suite } from "./support/suite";
@@ -23,7 +24,7 @@ for (const lang of ["en", "zh"] as const satisfies readonly Lang[]) {
   });
 
   test(`no key and no hole shows through (${lang})`, async ({ still }) => {
-    const v = await still({}, { lang });
+    const v = await still({}, { lang, panels: debugging });
     const { server, term } = await v.elect();
     await v.select(server);
     await v.press("k");

@@ -36,7 +36,7 @@ for (const [how, press] of [
   ["keyboard", async (button: Locator) => button.press("Enter")],
 ] as const) {
   test(`the sentence of the moment leads to its rule, and from there to where it fired, by ${how}`, async ({ still }) => {
-    const v = await still();
+    const v = await still({}, { panels: ["events"] });
     await v.elect();
     await told(v).filter({ hasText: words("rule.majorityWins.name") }).waitFor();
     await press(told(v));
@@ -85,7 +85,7 @@ for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
 }
 
 test("without an answer about its code a rule has the rest of its page", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["events"] });
   v.watch.expect(/Failed to load resource/);
   await v.page.route("**/code/*", async (route) => route.abort());
   await v.elect();
@@ -95,7 +95,7 @@ test("without an answer about its code a rule has the rest of its page", async (
 });
 
 test("a rule opened from an event shows the branch that decided it, and else all that keeps it", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["events"] });
   await v.elect();
   const row = v.page.locator("pg-events li").filter({ has: v.page.locator('[data-rule="logUpToDate"]') }).first();
   await row.locator("[data-rule]").click();

@@ -68,7 +68,7 @@ for (const [how, press] of [
   ["keyboard", async (button: Locator) => button.press("Enter")],
 ] as const) {
   test(`both events are shown in the diagram, by ${how}`, async ({ still }) => {
-    const [v, fell] = await twoLeaders(still, { viewport: { width: 1024, height: 768 } });
+    const [v, fell] = await twoLeaders(still, { viewport: { width: 1024, height: 768 } }, { panels: ["timeline"] });
     const before = await drawing(v);
     await v.open("rules");
     const property = v.page.locator('[data-property="electionSafety"][data-state="violated"]');

@@ -6,7 +6,7 @@ import type { Visit } from "./support/visit";
 const test = suite();
 
 test("a server that crashes keeps term, vote and log, and loses the rest", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["state", "logs"] });
   const { server, term } = await v.elect();
   await v.runTo("a committed entry", ({ servers }) => servers.some(({ commitIndex }) => commitIndex > 0));
   await v.cell(server, 1, '[data-committed="true"]').waitFor();
@@ -16,6 +16,7 @@ test("a server that crashes keeps term, vote and log, and loses the rest", async
 
   await v.press("k");
   await v.server(server, `[data-status="crashed"][data-role="follower"][data-term="${term}"]`).waitFor();
+  await v.page.locator("pg-inspector .badge.crashed").waitFor();
   assert.equal(await v.fact("currentTerm"), String(term));
   assert.equal(await v.fact("votedFor"), vote);
   await v.cell(server, 1, '[data-committed="false"]').waitFor();

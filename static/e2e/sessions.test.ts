@@ -88,7 +88,7 @@ test("a read-only page shows everything and changes nothing", async ({ still }) 
 test("clusters of one server and of nine are played with as well", async ({ program, visit }) => {
   for (const servers of [1, 9]) {
     const { session } = await program.create({ servers, seed: 3 });
-    const v = await visit(session.url);
+    const v = await visit(`${session.url}?panels=state`);
     await session.act({ do: "speed", x: 0.5 });
     await v.leader();
     assert.equal(await v.page.locator("pg-ring [data-server]").count(), servers);

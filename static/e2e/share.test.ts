@@ -9,7 +9,7 @@ import { suite } from "./support/suite";
 const test = suite({ flags: ["-base-path", "/raft/"] });
 
 test("a link to this moment opens as a cluster of one's own, a short one too, and one that is not whole says so (a phone, in Chinese) @smoke", async ({ still, visit, program }) => {
-  const v = await still({ viewport: { width: 390, height: 844 }, hasTouch: true }, { lang: "zh" });
+  const v = await still({ viewport: { width: 390, height: 844 }, hasTouch: true }, { lang: "zh", panels: ["logs"] });
   await v.act({ do: "seek", at: 400_000 });
   await v.act({ do: "crash", server: "S2" });
   await v.page.locator('pg-ring [data-server="S2"][data-status="crashed"]').waitFor();
@@ -60,7 +60,7 @@ test("a link to this moment opens as a cluster of one's own, a short one too, an
 });
 
 test("whoever may only watch shares pictures and files, and nothing that leads to control", async ({ still }) => {
-  const v = await still({ acceptDownloads: true }, { readOnly: true });
+  const v = await still({ acceptDownloads: true }, { readOnly: true, panels: ["timeline", "logs"] });
   await v.page.keyboard.press("ControlOrMeta+k");
   await v.page.keyboard.type("share");
   await v.page.keyboard.press("Enter");
@@ -72,7 +72,7 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
   const control = v.control.split("/").at(-1) ?? "none";
   assert.ok(control.length > 20);
   assert.ok(!(await dialog.innerHTML()).includes(control));
-  assert.match(await dialog.locator("input[name=live]").inputValue(), /\/v\/[a-z2-7]{26}\?panels=timeline,events,state,logs$/);
+  assert.match(await dialog.locator("input[name=live]").inputValue(), /\/v\/[a-z2-7]{26}\?panels=timeline,logs$/);
 
   await dialog.locator("[data-act=export]").click();
   assert.ok(!(await dialog.innerHTML()).includes(control));

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { debugging } from "../src/browser/panels";
 import { noViolations } from "./support/axe";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
@@ -11,7 +12,7 @@ const test = suite();
 
 for (const colorScheme of ["light", "dark"] as const) {
   test(`with forced colours roles, choices, cuts and entries can still be told apart (${colorScheme})`, async ({ still }) => {
-    const v = await still({ colorScheme, forcedColors: "active" });
+    const v = await still({ colorScheme, forcedColors: "active" }, { panels: debugging });
     const { server } = await v.elect();
     await v.act({ do: "cut", from: "S1", to: "S2", both: true });
     await v.act({ do: "write", key: "x", value: "1" });

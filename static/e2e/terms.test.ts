@@ -41,7 +41,6 @@ test("a term explains itself to who comes by keys, and goes again with them", as
 
 test("a term explains itself at a tap, and goes at a tap elsewhere", async ({ still }) => {
   const v = await still({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
-  await v.closeSheet();
   await withTerms(v);
   await v.page.locator('pg-narration [data-term="vote"]').tap();
   const box = await explained(v, "vote");
@@ -52,7 +51,7 @@ test("a term explains itself at a tap, and goes at a tap elsewhere", async ({ st
 });
 
 test("the inspector's and a dialog's terms explain themselves, and Escape closes the explanation first", async ({ still }) => {
-  const v = await withTerms(await still());
+  const v = await withTerms(await still({}, { panels: ["state"] }));
   await v.page.locator('pg-inspector [data-term="commitIndex"]').hover();
   await explained(v, "commitIndex");
   await v.page.mouse.move(5, 5);

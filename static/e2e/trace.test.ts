@@ -27,7 +27,7 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
 
 test("a trace dropped on a session's page opens at the first fall, and is sent to nobody @smoke", async ({ still }) => {
   const v = await still();
-  await v.page.locator("pg-events").waitFor({ state: "attached" });
+  await v.open("events"); // the trace must ignore this stored choice
   await v.page.locator("pg-menu").waitFor({ state: "attached" });
   const sent: string[] = [];
   v.page.on("request", (request) => request.method() !== "GET" && sent.push(request.url()));

@@ -18,7 +18,7 @@ async function moved(v: Visit, known: number): Promise<number> {
 }
 
 test("back by a key and by the button, instant by instant; what came after is still known", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline"] });
   const { server, now } = await v.elect();
   const times = [...new Set(v.stream.events.map(({ at }) => at))].filter((at) => at < now).reverse();
   for (const [i, step] of [() => v.press("ArrowLeft"), () => v.page.getByTestId("back").click(), () => v.press(",")].entries()) {
@@ -35,7 +35,7 @@ test("back by a key and by the button, instant by instant; what came after is st
 });
 
 test("what is done in the past makes a branch, and each branch is a way to it @smoke", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline"] });
   const { server } = await v.elect();
   assert.equal(await branches(v).count(), 0);
   await v.press("ArrowLeft", "ArrowLeft");
@@ -54,7 +54,7 @@ test("what is done in the past makes a branch, and each branch is a way to it @s
 });
 
 test("play, while looking back, goes on from there", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline"] });
   const { server } = await v.elect();
   await playhead(v).focus();
   await v.press("Home");
@@ -66,7 +66,7 @@ test("play, while looking back, goes on from there", async ({ still }) => {
 });
 
 test("jumps lead to elections, commits and faults, by buttons and by keys, and say when there is none", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline"] });
   const first = await v.elect();
   await v.act({ do: "write", key: "x", value: "1" });
   await v.runTo("a commit", ({ servers }) => servers.some(({ commitIndex }) => commitIndex >= 2));
@@ -102,7 +102,7 @@ test("jumps lead to elections, commits and faults, by buttons and by keys, and s
 });
 
 test("commands are undone one after the other, by key and by button, until nothing is left", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline"] });
   const { server } = await v.elect();
   const before = await v.keyframe();
   await v.act({ do: "cut", from: "S1", to: "S2", both: true });
@@ -136,7 +136,7 @@ test("commands are undone one after the other, by key and by button, until nothi
 });
 
 test("a branch starts where the page looks, is named by what is done first, and keeps its past when it is left", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline"] });
   const { server, now } = await v.elect();
   await playhead(v).focus();
   await v.press("ArrowLeft", "ArrowLeft");

@@ -32,7 +32,6 @@ async function asksForLeader(v: Visit): Promise<void> {
 test("on a phone, opening a panel closes the answer that would hide it", async ({ still }) => {
   const v = await still({ viewport: { width: 360, height: 640 }, hasTouch: true });
   await crashed(v, "S1");
-  await v.closeSheet();
   await asksForLeader(v);
   await v.dialog.locator(".cause").waitFor();
   await v.open("logs");
@@ -105,7 +104,7 @@ test("a server's menu says why it does not time out, and an entry's why it is no
 });
 
 test("a refused vote in the list of events says why", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["events"] });
   await v.act({ do: "timeout", server: "S1" });
   await v.act({ do: "timeout", server: "S2" });
   await v.runTo("a leader", ({ servers }) => servers.some(({ role }) => role === "leader"));
@@ -152,7 +151,7 @@ async function asksOf(v: Visit, { seq }: { readonly seq: number }): Promise<void
 }
 
 test("a snapshot's menu in the log says that its entries are not lost", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["logs"] });
   const { server } = await v.elect();
   await v.runTo("the first commit", ({ servers }) => servers.every(({ lastApplied }) => lastApplied >= 1));
   await v.act({ do: "snapshot", server });
@@ -171,7 +170,7 @@ test("a snapshot's menu in the log says that its entries are not lost", async ({
 });
 
 test("a write that waits says in the inspector who lacks its entry, and does what would bring it", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["events", "state"] });
   const { server } = await v.elect();
   await v.runTo("the first commit", ({ servers }) => servers.some(({ commitIndex }) => commitIndex >= 1));
   const others = (await v.names()).filter((name) => name !== server);
@@ -204,7 +203,7 @@ test("a write that waits says in the inspector who lacks its entry, and does wha
 });
 
 test("a step that is awaited can be taken right away", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["state"] });
   const { server } = await v.elect();
   await v.runTo("the first commit", ({ servers }) => servers.every(({ commitIndex }) => commitIndex >= 1));
   await v.act({ do: "write", key: "x", value: "1", to: server });
@@ -216,7 +215,7 @@ test("a step that is awaited can be taken right away", async ({ still }) => {
 });
 
 test("an empty cell asks why its server is behind, and a hung disk is found and fixed", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["logs"] });
   const { server } = await v.elect();
   const [slow = "", down = ""] = (await v.names()).filter((name) => name !== server);
   await v.runTo("the first commit", ({ servers }) => servers.every(({ commitIndex }) => commitIndex >= 1));
@@ -318,7 +317,7 @@ test("a slow write shows where the time went, marks its causes, and opens the ru
 });
 
 test("by keys, and in Chinese, what a client waits for", async ({ still }) => {
-  const v = await still({}, { lang: "zh" });
+  const v = await still({}, { lang: "zh", panels: ["state"] });
   await v.act({ do: "write", key: "x", value: "1" });
   await v.page.locator('.operations [data-outcome="pending"]').waitFor();
   await v.press("Control+k");
@@ -347,7 +346,7 @@ test("a client that waits is asked in its row of the tables, and in the menu of 
 });
 
 test("while looking back the question is about that moment, and nothing can be done there", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["timeline"] });
   await v.elect();
   await v.step();
   await crashed(v, "S1", "S2", "S3");

@@ -5,7 +5,7 @@ import { suite } from "./support/suite";
 const test = suite();
 
 test("a key is written, committed on all live servers, applied, and the result shown @smoke", async ({ led }) => {
-  const v = await led();
+  const v = await led({}, { panels: ["state", "logs"] });
   const leader = await v.leader();
   const names = await v.names();
   const down = names.find((name) => name !== leader.server) ?? "";
@@ -30,7 +30,7 @@ test("a key is written, committed on all live servers, applied, and the result s
 });
 
 test("a client that asks a follower is sent on to the leader", async ({ led }) => {
-  const v = await led();
+  const v = await led({}, { panels: ["state"] });
   const leader = await v.leader();
   const follower = (await v.names()).find((name) => name !== leader.server) ?? "";
   await v.choose(follower, "ui.menu.write");
@@ -47,7 +47,7 @@ test("a client that asks a follower is sent on to the leader", async ({ led }) =
 });
 
 test("an entry is dashed until it is committed", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["logs"] });
   const { server } = await v.elect();
   await v.runTo("a committed entry", ({ servers }) => servers.some(({ commitIndex }) => commitIndex > 0));
   await v.cell(server, 1, '[data-committed="true"]').waitFor();

@@ -34,9 +34,12 @@ export async function isNewPage(page: Page): Promise<boolean> {
   return areNew([`page: ${await nameOf(page)} ${folder}`]);
 }
 
-/** nameOf is what a page's looks depend on. */
+/** nameOf is what a page's looks depend on. In a narrow window, each panel has its own layout. In a wide one, it's one more part. */
 async function nameOf(page: Page): Promise<string> {
-  return page.evaluate(() => [document.documentElement.lang, document.documentElement.dataset["panel"], document.body.className, innerWidth < 700].join(" "));
+  return page.evaluate(() => {
+    const { lang, dataset } = document.documentElement;
+    return [lang, innerWidth < 1024 ? dataset["panel"] : "panel" in dataset, document.body.className, innerWidth < 700].join(" ");
+  });
 }
 
 /** areNew tells whether there are names among these that nobody has asked for yet. */
@@ -93,6 +96,7 @@ function look(): { readonly elements: readonly Element[]; readonly kinds: readon
       // Of what says something in words, that it does; of what has a state, which.
       if (/^aria-(label|labelledby|describedby|valuetext|valuenow|valuemin|valuemax|controls|owns|activedescendant)$/.test(name) || name === "title") return [name];
       if (name.startsWith("aria-")) return [`${name}=${value}`];
+      if (name === "data-panel" && innerWidth >= 1024) return []; // see nameOf
       if (name.startsWith("data-") && /^[a-z]+$/i.test(value)) return [`${name}=${value}`];
       return [];
     });
