@@ -199,6 +199,7 @@ test("who wins while a leader stands well: one press crashes it, and the questio
   // Where nobody can be elected the page says why, and what would help.
   for (const { server, status } of (await session.keyframe()).state.servers) if (status === "up") await session.act({ do: "crash", server });
   await teacher.button("ui.class.wins").click();
+  await teacher.button("ui.class.close").click();
   await hindered.getByRole("button", { name: words("ui.class.wins.help") }).click();
   await teacher.dialog.locator('.answer[data-code="blocked"]').waitFor();
   await teacher.dialog.getByRole("button", { name: words("ui.menu.restart", { server: "S1" }) }).first().click();

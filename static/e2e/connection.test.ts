@@ -114,6 +114,7 @@ test("what is done while the line is down says why it can't be, and nothing is l
     await v.select(server);
     await v.press("k");
     await v.page.getByTestId("notice").filter({ hasText: words("ui.why.notConnected") }).waitFor();
+    assert.equal(await v.page.locator("pg-notice .notice").count(), 1, "only the banner is drawn");
     wire.mend();
     await v.page.getByTestId("banner").getByRole("button", { name: words("ui.banner.retry") }).click();
     await v.connection("open");

@@ -53,7 +53,7 @@ test("a message is shown in full while it is under way, and after it has arrived
   const sent = (await v.keyframe()).state.messages.find((message) => message.id === id);
   assert.ok(sent !== undefined);
   await panel.getByRole("heading", { name: `AppendEntries ${sent.from} → ${sent.to}` }).waitFor();
-  const always = ["id", "from", "to", "term", "prevLogIndex", "prevLogTerm", "leaderCommit", "entries", words("ui.message.sent")];
+  const always = ["id", "term", "prevLogIndex", "prevLogTerm", "leaderCommit", "entries", words("ui.message.sent")];
   assert.deepEqual((await names()).toSorted(), [...always, words("ui.message.arrives")].toSorted());
   await v.runTo("its arrival", ({ messages }) => messages.every((message) => message.id !== id));
   await panel.locator("dt", { hasText: words("ui.message.arrived") }).waitFor();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 test("a poll survives a question on the side, and paging back and forth", async ({ program, visit }) => {
   const body = new URLSearchParams({ lesson: "one-lecture" });

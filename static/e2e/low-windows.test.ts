@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 /** Waits until the bottom edge of each element is in view. */
 async function inView(page: Page, ...selectors: readonly string[]): Promise<void> {

@@ -6,7 +6,7 @@ import { marked } from "./support/exercises";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 
-const test = suite({ quiet: true });
+const test = suite();
 
 const phone = { viewport: { width: 360, height: 560 }, hasTouch: true };
 

@@ -56,6 +56,39 @@ test("a figure waits at its start until it is in view, and a reader can pause an
   assert.deepEqual(await story.locator("#player .term").allTextContents(), ["", "", ""]);
 });
 
+test("a tap on the slider opens a chapter, whose caption tells its news, and clients keep their seats", async (stage) => {
+  const write = (at: number, to: string, value: string) => ({ at, do: "write", to, key: "x", value });
+  const actions = [
+    write(360_343, "S2", "1"),
+    { at: 451_554, do: "partition", groups: [["S2", "S3"]] },
+    write(592_416, "S2", "2"),
+    write(1_052_005, "S4", "3"),
+    { at: 1_249_972, do: "healAll" },
+  ];
+  const stops = [
+    [603_445, /set x to 2\.\s+S4 timed out/],
+    [615_890, /^S2 can't commit/],
+    [639_761, /^S4 became the leader/],
+    [1_075_184, /S4 is copying/],
+    [1_286_669, /restored\.\s+The client sent x.=.2 again/],
+    [1_322_411, /a retry succeeded.* overwrote .* on S2 and S3/],
+  ] as const;
+  const scenario = { version: 1, engine: 4, seed: 7592865982358194, servers: 5, actions, until: 1_322_411 };
+  const body = JSON.stringify({ story: 2, chapters: stops.map(([until]) => ({ until })), scenario });
+  const response = await fetch(urlOf(stage, "/api/story"), { method: "POST", body });
+  const { story } = (await response.json()) as { story: string };
+  const phone = { ...calm, hasTouch: true, viewport: { width: 390, height: 600 } };
+  const { page } = await stage.visit(urlOf(stage, `/embed?story=${story}`), phone);
+  const seats = new Set<string | null>();
+  for (const [i, [until, text]] of stops.entries()) {
+    await page.locator(".slider i").nth(i).tap({ force: true });
+    await page.locator(`#player[data-at="${until}"]`).waitFor();
+    assert.match((await page.locator(caption).innerText()).trim(), text);
+    seats.add(await page.locator('#player [data-client="C1"]').getAttribute("transform"));
+  }
+  assert.equal(seats.size, 1);
+});
+
 test("a link opens a chapter, the switch shows the other ending, and both endings are printed", async (stage) => {
   const { page: outer } = await stage.visit(urlOf(stage, "/story?story=intro-crash#chapter=4&flipped=1"), calm);
   await outer.frameLocator("iframe").locator(caption, { hasText: "its write is lost" }).waitFor();

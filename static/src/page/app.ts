@@ -93,7 +93,7 @@ export class App {
     playing: () => this.#clock.playing,
     pending: () => this.#sender.pending,
     state: () => this.#store.state,
-    isDirected: () => this.#boot.lesson !== undefined || !this.#isSession || this.#extras.room?.question?.open === true,
+    isDirected: () => (this.#boot.lesson !== undefined && !document.body.hasAttribute("data-exploring")) || !this.#isSession || this.#extras.room?.question?.open === true,
     isCovered: () => this.#opening > 0 || document.querySelector("dialog[open]:not(.card *, pg-members *)") !== null,
     send: (command) => this.#sender.can(command) && this.#sender.put(command),
   });
