@@ -187,6 +187,7 @@ test("a teacher merges two entries, replaces a lost link, extends the deadline a
 
   await teacher.reload();
   await follow(teacher, teacher.locator("tbody").getByRole("link"));
+  await field(teacher, "merge.confirm").check();
   await follow(teacher, button(teacher, "merge.do"));
   await student.reload();
   assert.equal(await student.locator("#grade").innerText(), "100%");

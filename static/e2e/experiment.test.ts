@@ -121,6 +121,8 @@ test("on a phone, the plot and sliders fit, and tapping a point opens its run", 
   let y = area.y;
   for (; (await page.locator(".run-tip").count()) === 0 && y < area.y + area.height; y += 10)
     await page.mouse.move(x, y);
+  await page.keyboard.press("Escape");
+  assert.equal(await page.locator(".run-tip").count(), 0);
   await page.mouse.move(0, 0);
   const request = page.context().waitForEvent("request", (one) => one.url().includes("/runs/"));
   const run = await opened(page, () => page.touchscreen.tap(x, y));

@@ -163,7 +163,7 @@ test("a phone shows the goal with five servers, and plays a solution from the st
   await showsGoalAndButtons(page);
   assert.deepEqual(await illegibleText(page), []);
   await page.reload();
-  await page.getByText("1 of 5 · With help").waitFor();
+  await page.locator(".practice").getByText("1 of 5 · With help").waitFor();
   await button(page, "Give up").tap();
   await button(page, "Show the solution").tap();
   assert.equal(await marked(page), "wrong");
@@ -222,12 +222,12 @@ test("a lesson ends with exercises until two in a row are right", async ({ progr
       const id = await exerciseOn(page);
       await page.reload();
       assert.deepEqual(await exerciseOn(page), id);
-      await page.getByText("3 of 5").waitFor();
+      await page.locator(".practice").getByText("3 of 5").waitFor();
     }
     const winners = (await solutionOf(program, await exerciseOn(page))) as readonly string[];
     const wrong = winners.length > 1 ? winners.slice(1) : ["S1", "S2"];
     for (const server of isRight ? winners : wrong) await page.getByLabel(`${server} could win`).check();
-    await page.getByText("Practice, not graded").waitFor();
+    await page.locator(".practice").getByText("Practice, not graded").waitFor();
     await button(page, "Check").tap();
     assert.equal(await marked(page), isRight ? "right" : "wrong");
     await button(page, i < 3 ? "Next exercise" : "Finish the lesson").tap();
@@ -324,7 +324,7 @@ test("the exam hides its verdicts, survives a reload, and says what to revisit",
   const { page } = await visit(`${program.url}/practice/exam`);
   await numberSeeds(page);
   const at = (n: number) => page.locator(".practice:not([data-busy])").getByText(`Exam · ${n} of 16`).waitFor();
-  await page.getByText("16 questions on parts 1 to 3").waitFor();
+  await page.locator(".practice").getByText("16 questions on parts 1 to 3").waitFor();
   await button(page, "Start the exam").click();
   const first = await exerciseOn(page);
   for (let n = 1; n <= 16; n++) {

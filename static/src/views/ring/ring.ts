@@ -4,9 +4,7 @@ import { html, noChange, nothing, svg, type TemplateResult } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
 
 import { whyNot } from "../../commands/obstacles";
-import { ofHighestTerm } from "../../run/membership";
 import type { State } from "../../wire/protocol";
-import type { Translator } from "../../words/i18n";
 import type { Model } from "../model";
 import { serverLabel } from "../picture/server";
 import { rove } from "../shared/roving-tabindex";
@@ -22,6 +20,7 @@ import { Partition } from "./partition";
 import { drawServer } from "./server";
 import type { Standing } from "./standing";
 import { phaseOf, Standings } from "./standings";
+import { summary } from "./summary";
 import { Timers } from "./timers";
 import { drawViewpoint } from "./viewpoint";
 
@@ -203,12 +202,4 @@ export class Ring extends View {
 
 function isLarge(): boolean {
   return document.documentElement.dataset["type"] !== undefined;
-}
-
-function summary(state: State, words: Translator): string {
-  const leader = ofHighestTerm(state.servers);
-  const n = state.servers.length;
-  return leader === undefined
-    ? words.t("ui.ring.summaryNoLeader", { n })
-    : words.t("ui.ring.summary", { n, leader: leader.server, term: leader.currentTerm });
 }
