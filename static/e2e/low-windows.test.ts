@@ -18,7 +18,11 @@ async function inView(page: Page, ...selectors: readonly string[]): Promise<void
 }
 
 test("a long story on a branch leaves the card's point and every button in view", async ({ program, visit }) => {
-  const v = await visit(`${program.url}/?seed=7`, { reducedMotion: "reduce" });
+  const v = await visit(`${program.url}/?seed=7`, { reducedMotion: "reduce", viewport: { width: 1280, height: 551 } });
+  const [door, bar] = await Promise.all(
+    ["pg-tour .doors a", ".time"].map((one) => v.page.locator(one).last().boundingBox()),
+  );
+  assert.ok(door && bar && door.y + door.height <= bar.y, "the tour's links end above the time bar");
   await v.button("ui.tour.explore").click();
   await v.page.locator("pg-ring .server.leader").waitFor();
   await v.page.locator("[data-step=write]").click();
@@ -33,6 +37,11 @@ test("a long story on a branch leaves the card's point and every button in view"
     // On a phone on its side, a long point scrolls.
     await inView(v.page, height > 340 ? ".card .point" : ".card h2", ".card .more", ".to-tour", ".branched button");
   }
+  await v.page.setViewportSize({ width: 1280, height: 551 });
+  await v.page.locator(".unfold").click();
+  await v.page.locator("[data-open][data-crowded]").waitFor();
+  await v.page.locator("[data-step=heal]").click();
+  await v.page.locator("pg-narration:not([data-open])").waitFor();
 });
 
 test("the way back from a branch leads to the run that the visitor left", async ({ still }) => {
@@ -61,4 +70,20 @@ test("a low embed has its card next to the ring", async ({ program, visit }) => 
 test("Teach's main buttons are on a laptop's first screen", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/teaching`, { viewport: { width: 1366, height: 650 } });
   await inView(page, ...[1, 2, 3].map((n) => `.job:nth-child(${n}) .main`));
+});
+
+test("manual mode leaves room for nextIndex, and for the terms in Logs", async ({ program, visit }) => {
+  const { session } = await program.still();
+  const sent = await session.runTo("an append", ({ messages }) => messages.find((one) => one.entries?.length));
+  const v = await visit(`${session.url}?panels=logs,state`, { viewport: { width: 1366, height: 650 } });
+  await v.connection("open");
+  await session.act({ do: "manual", on: true });
+  await v.page.locator("pg-manual li").first().waitFor();
+  const intent = { kind: "selectMessage", message: sent.id };
+  await v.page.evaluate((detail) => document.dispatchEvent(new CustomEvent("pg-intent", { detail })), intent);
+  await v.page.getByTestId("message").waitFor();
+  await v.page.locator("pg-inspector .choice").getByText(sent.from).click();
+  await inView(v.page, ".peers tr:last-child td");
+  assert.match(await v.page.locator(".logs td[data-type]").first().innerText(), /T1|term 1/);
+  assert.equal(await v.page.locator("pg-narration").getByText("Manual mode is on").count(), 1);
 });

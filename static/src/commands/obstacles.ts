@@ -298,7 +298,8 @@ export function works(client: string, { workload }: State): boolean {
 }
 
 /** noSuchMoment says why a move that the server refuses can't be made. */
-export function noSuchMoment(command: Command, { t }: Translator): string | undefined {
+export function noSuchMoment(command: Command, { t }: Translator, isManual = false): string | undefined {
+  if (command.do === "step" && isManual) return t("ui.why.choose");
   if (command.do === "undo") return t("ui.why.nothingDone");
   if (command.do !== "jump") return undefined;
   const what = t(landmarkNames[command.to]);

@@ -10,11 +10,11 @@ import { Sender } from "./sender";
 
 const play: Command = { do: "play" };
 
-function opened({ connected = true, control = true } = {}): { readonly sender: Sender; readonly sent: (Command | ClassCommand)[] } {
+function opened({ connected = true, control = true, manual = false } = {}): { readonly sender: Sender; readonly sent: (Command | ClassCommand)[] } {
   const sent: (Command | ClassCommand)[] = [];
   const line = {
     send: (command: Command | ClassCommand) => (connected ? sent.push(command) : undefined),
-    state: () => state(),
+    state: () => state({ manual }),
     standing: () => ({ connected, control, travels: true }),
   };
   return { sender: new Sender(line, translator(en, "en")), sent };
@@ -149,4 +149,12 @@ test("the notice about a replay ends with it, and doesn't suggest starting again
   sender.dismiss();
   sender.stoppedBy("memory");
   assert.equal(said(sender), undefined);
+});
+
+test("a step that has nothing to do in manual mode asks for a choice", () => {
+  const { sender } = opened({ manual: true });
+  const id = sender.send({ do: "step" }) ?? 0;
+  sender.refused({ kind: "refused", id, code: "impossible", reason: "no messages are in flight" });
+  assert.equal(said(sender), en["ui.why.choose"]);
+  assert.equal(sender.notice?.detail, undefined);
 });

@@ -127,7 +127,7 @@ export class Sender {
     const command = id === undefined ? undefined : this.#sent.get(id);
     if (id !== undefined) this.#sent.delete(id);
     this.#confirm(id);
-    const own = command !== undefined && code === "impossible" ? noSuchMoment(command, this.#words) : undefined;
+    const own = command !== undefined && code === "impossible" ? noSuchMoment(command, this.#words, this.#line.state().manual) : undefined;
     const refused = command === undefined || code !== "impossible" ? {} : { refused: command };
     // The reason is in English, so it is shown only if the translated text doesn't explain the refusal.
     const detail = (own ?? frame.cause) === undefined || code === "badCommand" ? { detail: reason } : {};

@@ -59,7 +59,8 @@ function isUnrelated(headline: Claim, line: Claim): boolean {
 }
 
 /** The card says "you", but the reader didn't do it. */
-function sentencesOf({ kind, event, servers = [] }: Line, past: Past, words: Translator): readonly string[] {
+function sentencesOf({ kind, event, servers = [], times = 1 }: Line, past: Past, words: Translator): readonly string[] {
+  if (kind === "drop" && times > 1) return [words.t("ui.chapters.dropped", { times, servers })];
   if ((kind === "timeout" || kind === "campaign") && servers.length > 0)
     return [words.t("ui.chapters.timedOut", { servers })];
   if (event.kind === "crashed") {

@@ -62,7 +62,7 @@ export class Inspector extends View {
             <button
               type="button"
               aria-pressed=${name === selected ? "true" : "false"}
-              @click=${() => this.raise({ kind: "select", server: name })}
+              @click=${() => this.#select(name)}
             >${name}</button>
           `,
         )}
@@ -70,6 +70,12 @@ export class Inspector extends View {
       ${server === undefined ? nothing : this.#server(server, model)}
       ${operations(state.operations, words)}
     `;
+  }
+
+  /** An inspected message can fill the panel, and would look like the server's state. */
+  #select(server: string): void {
+    this.raise({ kind: "selectMessage", message: undefined });
+    this.raise({ kind: "select", server });
   }
 
   #server(server: Server, model: Model): TemplateResult {

@@ -46,7 +46,11 @@ export class Ruler {
     const isWide = fixed(true) + end * largeColumn <= width;
     const isLarge = isWide && row(true) >= lowestLargeRow;
     const stacked: Style = { isLarge: false, isStacked: true, terms: "decide" };
-    const small: Style = row(false) >= lowestStackedRow ? stacked : { isLarge: false, terms: "quiet" };
+    const narrow: Style = row(false) >= lowestStackedRow ? stacked : { isLarge: false, terms: "quiet" };
+    // A panel that is only too low for large entries still has room for every term.
+    const termed: Style = { ...narrow, terms: "all" };
+    const room = width - fixed(false) - largeColumn;
+    const small = isWide && contents.width(termed, room) <= room ? termed : narrow;
     const widths = (first: number, last: number): number[] => range(first, last).map((i) => contents.widthAt(i, small));
     const own = widths(1, Math.min(end, measured));
     this.row = Math.max(lowestRow, row(isLarge));

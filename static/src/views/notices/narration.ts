@@ -4,7 +4,8 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
-import { raise } from "../../commands/intent";
+import { commandsOf, type Intent, intentEvent, raise } from "../../commands/intent";
+import { changesCluster } from "../../commands/obstacles";
 import { isUntouched } from "../../run/situation";
 import { unfolded } from "../../run/story/folding";
 import type { Translator } from "../../words/i18n";
@@ -52,7 +53,8 @@ export class Narration extends View {
     const { t } = words;
     const [caption, opening, lines] = [this.#caption(model), this.#opening(model), story?.lines ?? []];
     const title = opening && this.#isFront ? t("ui.front.title") : story?.title ?? (opening ? t("ui.headline.untouched", { n: state.servers.length }) : "…");
-    const sentence = caption?.text ?? opening ?? (this.#hasHeadline ? "" : title);
+    const isRepeat = caption !== undefined && caption.text === story?.point?.text;
+    const sentence = isRepeat ? "" : caption?.text ?? opening ?? (this.#hasHeadline ? "" : title);
     const { viewpoint } = model;
     const point: ToldLine | undefined =
       viewpoint && story?.point ? { text: t("ui.story.viewpoint", { server: viewpoint }), look: "now" } : story?.point;
@@ -101,6 +103,11 @@ export class Narration extends View {
 
   connectedCallback(): void {
     new ResizeObserver(() => requestAnimationFrame(() => this.#fit())).observe(this);
+    // An unfolded story that doesn't fit would hide the result of the next action.
+    document.addEventListener(intentEvent, (event) => {
+      const acts = commandsOf((event as CustomEvent<Intent>).detail).some(changesCluster);
+      if (acts && this.matches("[data-open][data-crowded]")) this.#unfold();
+    });
   }
 
   #fit(): void {
