@@ -13,7 +13,7 @@ const lowered = { selectors: ["nesting"], properties: ["appearance", "print-colo
 const spared = {
   // How things scroll, wrap and are selected; what the system chooses; the colour of a slider.
   properties: ["accent-color", "color-scheme", "forced-color-adjust", "overscroll-behavior", "overscroll-behavior-x", "resize", "scrollbar-width", "text-wrap", "zoom"],
-  mediaConditions: ["forced-colors"],
+  mediaConditions: ["prefers-contrast", "forced-colors"],
   // The paper size of a certificate.
   atRules: ["page"],
   // It stands after hidden.
