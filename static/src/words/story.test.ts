@@ -12,6 +12,7 @@ import { reduce } from "../run/reducer";
 import { splitVote } from "../run/situation";
 import type { Line } from "../run/story/plot";
 import { isShort } from "../short";
+import { captionOf } from "./caption";
 import { en, enPaxos, inPaxos, zh, zhPaxos } from "./catalogue";
 import { translator } from "./i18n";
 import { storyteller, type ToldStory, tell } from "./story";
@@ -101,6 +102,15 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
         ).lines[line.kind](),
         where,
       );
+      if (line.kind === "drop") {
+        const { action } = captionOf(past, 0, now.at, english);
+        const named = [...(line.servers ?? []), (line.times ?? 1) > 1 ? `${line.times} messages` : "is dropped"];
+        report(
+          "a caption counts the same drops",
+          named.every((one) => action.includes(one)),
+          () => `${where()}: ${action}`,
+        );
+      }
       const { role } = line;
       if (role && !earlier.some((one) => one.role === role))
         report(`line ${role.kind}`, verdicts(role, facts).roles[role.kind](), where);
