@@ -2,6 +2,7 @@
 
 import { nothing } from "lit-html";
 
+import { linkedPanels, withPanels } from "../../browser/panels";
 import { keep } from "../../browser/upgrade";
 import type { Model } from "../model";
 import { View } from "../view";
@@ -20,6 +21,7 @@ export class Language extends View {
 
   /** There is nothing to draw; but the moment may be one that is known only now. */
   override draw(model: Model): void {
+    if (model.panels !== this.#last?.panels) this.#linkPanels();
     this.#last = model;
     const carried = this.#carried;
     if (carried === undefined || !reachable(carried, model)) return;
@@ -29,6 +31,15 @@ export class Language extends View {
 
   protected override view(): typeof nothing {
     return nothing;
+  }
+
+  /** The panels that a link opened aren't stored, so the other language needs them in its URL too. */
+  #linkPanels(): void {
+    const [link, panels] = [this.querySelector("a"), linkedPanels()];
+    if (!link || !panels) return;
+    // The link stays relative, because an exported site resolves it against the session.
+    const { search } = new URL(withPanels(link.href, panels));
+    link.setAttribute("href", (link.getAttribute("href") ?? "").replace(/\?[^#]*/, search));
   }
 
   #carry(): void {
