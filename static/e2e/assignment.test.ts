@@ -93,6 +93,15 @@ async function createAssignment({ visit, program }: Stage, lessons: readonly str
   return page;
 }
 
+/** Creates an assignment without its form, and returns the URL of its results and the students' link. */
+async function assign({ program }: Stage, lessons: readonly string[]): Promise<{ results: string; link: string }> {
+  const body = new URLSearchParams([["title", "Week 1"], ...lessons.map((name) => ["lesson", name])]);
+  const reply = await fetch(`${program.url}/assignments`, { method: "POST", body });
+  const link = /id="student-link"[^>]* value="([^"]*)"/.exec(await reply.text())?.[1] ?? "";
+  const named = (url: string): string => url.replace("127.0.0.1", "class.test");
+  return { results: named(reply.url), link: named(link) };
+}
+
 async function download(page: Page, key: string): Promise<string> {
   const link = page.getByRole("link", { name: words(`ui.assignment.export.${key}`) });
   const [file] = await Promise.all([page.waitForEvent("download"), link.click()]);
@@ -228,8 +237,8 @@ test("a teacher merges two entries, replaces a lost link, extends the deadline a
 });
 
 test("the link back to the assignment waits until the student's work is saved", async (stage) => {
-  const teacher = await createAssignment(stage, ["one-vote"]);
-  const { page: student } = await stage.visit(await field(teacher, "link.students").inputValue(), phone);
+  const { link } = await assign(stage, ["one-vote"]);
+  const { page: student } = await stage.visit(link, phone);
   await join(student, "Ann", "s1");
   await follow(student, button(student, "start"));
   const learner = new Learner(student);
@@ -259,8 +268,7 @@ test("the link back to the assignment waits until the student's work is saved", 
 });
 
 test("an assigned lesson counts however the student gets there, and earlier work can be added", async (stage) => {
-  const teacher = await createAssignment(stage, ["one-vote", "two-leaders"]);
-  const link = await field(teacher, "link.students").inputValue();
+  const { results, link } = await assign(stage, ["one-vote", "two-leaders"]);
   const site = link.replace(/\/a\/.*/, "");
   const { page: student } = await stage.visit(`${site}/lessons/two-leaders`, phone);
   await new Learner(student).solveTwoLeaders();
@@ -282,6 +290,6 @@ test("an assigned lesson counts however the student gets there, and earlier work
   assert.notEqual(await student.locator("#grade").innerText(), "100%");
   await follow(student, student.locator("#found-work button"));
   assert.equal(await student.locator("#grade").innerText(), "100%");
-  await teacher.reload();
+  const { page: teacher } = await stage.visit(results, phone);
   await teacher.getByText(words("ui.assignment.status.adopted")).waitFor();
 });

@@ -2,8 +2,11 @@
 
 import assert from "node:assert/strict";
 import { after, before } from "node:test";
+import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "puppeteer-core";
 import { coursePage } from "./support/course-page";
+import { scratchPath } from "./support/exported";
+import { exportFigure, partitioned } from "./support/figure";
 import { launchFirefox, troublesOf } from "./support/firefox";
 import { Playground } from "./support/playground";
 import { painted, readable } from "./support/readable";
@@ -55,6 +58,24 @@ test("an embed in a page of another site starts in Firefox", async () => {
       readable(await frame.evaluate(painted), 3);
     }),
   );
+});
+
+test("a reader plays an exported figure in Firefox, offline", async (t) => {
+  const page = await browser.newPage();
+  t.after(() => page.close());
+  page.setDefaultTimeout(PATIENCE);
+  const troubles = troublesOf(page);
+  const requested: string[] = [];
+  page.on("request", (request) => /^(file|data):/.test(request.url()) || requested.push(request.url()));
+  await page.setOfflineMode(true);
+  await page.goto(pathToFileURL(exportFigure(scratchPath(), "whole", partitioned)).href);
+  await page.waitForSelector("#player pg-ring svg");
+  assert.equal(await page.evaluate(() => navigator.onLine), false);
+  readable(await page.evaluate(painted), 5);
+  await page.waitForSelector("#player:not([data-playing])");
+  await page.click("#player .next");
+  await page.waitForSelector("#player:not([data-playing]) .log-entry");
+  assert.deepEqual([...troubles, ...requested], []);
 });
 
 /** opened opens an address as a new visitor with nothing remembered, and fails if anything goes wrong on its page meanwhile. */

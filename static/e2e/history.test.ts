@@ -188,26 +188,6 @@ test("without a connection the past can still be looked at", async ({ program, s
   }
 });
 
-test("a page scrolled out of sight draws nothing", async ({ led }) => {
-  const v = await led({}, { panels: debugging });
-  await v.leader();
-  // As an article does with what it embeds.
-  await v.page.evaluate(() => {
-    document.body.style.translate = "0 5000px";
-    document.documentElement.dataset["asked"] = "0";
-    const real = window.requestAnimationFrame.bind(window);
-    window.requestAnimationFrame = (callback) => {
-      document.documentElement.dataset["asked"] = String(Number(document.documentElement.dataset["asked"]) + 1);
-      return real(callback);
-    };
-  });
-  const asked = async (): Promise<number> => Number(await v.page.locator("html").getAttribute("data-asked"));
-  await atRest(v, asked);
-  const shown = await v.seq();
-  await v.page.evaluate(() => (document.body.style.translate = ""));
-  await v.shows(shown + 20);
-});
-
 test("a page that is loaded anew still has what happened before", async ({ still }) => {
   const v = await still({}, { panels: ["timeline", "events"] });
   const { now } = await v.elect();
@@ -294,14 +274,14 @@ test("a hidden tab asks for no frame and draws nothing, and goes on when it is s
 
 test("an embed scrolled out of view asks for no frame and draws nothing, and goes on when it is scrolled to", async ({ led, program }) => {
   // What a test answers in the program's place seems to Chromium to come from elsewhere than this machine.
-  const v = await led({ permissions: ["local-network-access"] }, { panels: ["logs"] });
+  const v = await led({ permissions: ["local-network-access"] }, { panels: debugging });
   await v.leader();
   const embedded = v.page.url();
   const host = `${program.url}/lesson`;
   await v.context.route(host, (route) =>
     route.fulfill({
       contentType: "text/html",
-      body: `<!doctype html><html lang="en"><title>A lesson</title><main><h1>A lesson</h1><iframe src="${embedded}" title="A cluster" width="640" height="480"></iframe>${"<p>Much to read.</p>".repeat(200)}</main></html>`,
+      body: `<!doctype html><html lang="en"><title>A lesson</title><main><h1>A lesson</h1><iframe src="${embedded}" title="A cluster" width="1280" height="720"></iframe>${"<p>Much to read.</p>".repeat(200)}</main></html>`,
     }),
   );
   // Nobody may frame a page that is no embed; this is about what any page does in a frame.

@@ -25,6 +25,7 @@ test("switching the language keeps the session, the moment looked at, the select
   await v.page.locator("html[data-connection=open]").waitFor();
   await shows(v, moment);
   await v.server(server, "[data-selected]").waitFor();
+  await v.page.locator("pg-next", { hasText: words("ui.next.more", {}, "zh") }).waitFor();
   assert.equal(await v.page.locator("html").getAttribute("data-theme"), "light");
   assert.equal((await v.keyframe()).state.hash, hash, "the cluster has not moved");
 

@@ -9,13 +9,11 @@ import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { noViolations } from "./support/axe";
 import { launch } from "./support/chromium";
+import { newContext } from "./support/contexts";
 import { exportFigure, partitioned, toNextChapter } from "./support/figure";
-import { launchFirefox, troublesOf } from "./support/firefox";
 import { painted, readable } from "./support/readable";
-import { PATIENCE } from "./support/stream";
 import { test } from "./support/timed";
 
-const READY = "#player pg-ring svg";
 const leader = (server: string): string => `pg-ring [data-server="${server}"][data-role="leader"]`;
 
 const dir = mkdtempSync(join(tmpdir(), "figure-"));
@@ -35,10 +33,9 @@ after(async () => {
 
 /** Opens a figure offline, and fails if it logs an error or requests anything but itself. */
 async function opened(url: string, options: BrowserContextOptions, body: (page: Page) => Promise<void>): Promise<void> {
-  const context = await browser.newContext({ offline: true, viewport: { width: 800, height: 520 }, ...options });
+  const context = await newContext(browser, { offline: true, viewport: { width: 800, height: 520 }, ...options });
   try {
     const page = await context.newPage();
-    page.setDefaultTimeout(PATIENCE);
     const troubles: string[] = [];
     page.on("request", (request) => request.url() !== url && troubles.push(`request for ${request.url()}`));
     page.on("console", (message) => message.type() === "error" && troubles.push(message.text()));
@@ -88,28 +85,6 @@ test("without JavaScript a figure is pictures with captions", async () => {
     assert.equal(await page.locator("#still svg:first-child:visible").count(), 5);
     await page.locator("figcaption", { hasText: "A partition cuts S3 and S4 off" }).waitFor();
   });
-});
-
-test("a reader plays a figure in Firefox", async () => {
-  const firefox = await launchFirefox();
-  try {
-    const page = await firefox.newPage();
-    page.setDefaultTimeout(PATIENCE);
-    const troubles = troublesOf(page);
-    const requested: string[] = [];
-    page.on("request", (request) => /^(file|data):/.test(request.url()) || requested.push(request.url()));
-    await page.setOfflineMode(true);
-    await page.goto(whole);
-    await page.waitForSelector(READY);
-    assert.equal(await page.evaluate(() => navigator.onLine), false);
-    readable(await page.evaluate(painted), 5);
-    await page.waitForSelector("#player:not([data-playing])");
-    await page.click("#player .next");
-    await page.waitForSelector("#player:not([data-playing]) .log-entry");
-    assert.deepEqual([...troubles, ...requested], []);
-  } finally {
-    await firefox.close();
-  }
 });
 
 test("a long value is shortened to fit in its log entry", async () => {

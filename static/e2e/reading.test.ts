@@ -45,25 +45,6 @@ for (const lang of ["en", "zh"] as const satisfies readonly Lang[]) {
   });
 }
 
-test("switching the language keeps the cluster, and is remembered", async ({ program, visit }) => {
-  const v = await visit();
-  await v.connection("open");
-  await v.press("1", "k");
-  await v.server("S1", '[data-status="crashed"]').waitFor();
-  const { pathname } = new URL(v.page.url());
-
-  await v.page.locator('header a[hreflang="zh-Hans"]').click();
-  await v.page.locator('html[lang="zh-Hans"]').waitFor();
-  assert.equal(new URL(v.page.url()).pathname, pathname);
-  await v.server("S1", '[data-status="crashed"]').waitFor();
-  await v.page.locator("pg-next", { hasText: words("ui.next.more", {}, "zh") }).waitFor();
-  // A page that is left while it connects may complain.
-  await v.connection("open");
-
-  await v.page.goto(program.url);
-  await v.page.locator('html[lang="zh-Hans"]').waitFor();
-});
-
 test("the theme is chosen by a button, and remembered", async ({ visit }) => {
   const v = await visit(undefined, { colorScheme: "light" });
   const background = async (): Promise<string> => v.page.evaluate(() => getComputedStyle(document.body).backgroundColor);

@@ -119,7 +119,7 @@ test("a rule opened from an event shows the branch that decided it, and else all
 });
 
 test("what fired before the page's own past is listed too, and leads there", async ({ still }) => {
-  const v = await still();
+  const v = await still({}, { panels: ["events"] });
   await v.elect();
   const first = v.stream.events.find((event) => event["rule"] === "startElection") ?? assert.fail("somebody campaigned");
   // The page comes late, and does not get what was before.

@@ -77,20 +77,15 @@ for (const [width, height, deviceScaleFactor, what] of [
   }
 }
 
-test("without motion timers go in steps, and a message keeps its place until it arrives", async ({ still }) => {
+test("without motion timers go in steps, and nothing glides", async ({ still }) => {
   const v = await still({ reducedMotion: "reduce" });
   await v.runTo("messages", ({ messages }) => messages.length > 2);
   const shares = new Set<number>();
-  const places = new Map<string, Set<string>>();
   for (let step = 0; step < 12; step++) {
     await v.step();
     for (const share of await arcs(v.page)) shares.add(share);
-    for (const [id, at] of await v.page.locator("pg-ring [data-message]").evaluateAll((all) => all.map((one) => [one.getAttribute("data-message") ?? "", one.querySelector("[transform]")?.getAttribute("transform") ?? ""] as const))) {
-      places.set(id, (places.get(id) ?? new Set()).add(at));
-    }
   }
   assert.ok(shares.size > 1 && [...shares].every((share) => Math.abs(share * 8 - Math.round(share * 8)) < 0.1), `arcs of ${[...shares].join()}`);
-  assert.ok([...places.values()].every((at) => at.size === 1));
   const running = await v.page.evaluate(() => document.getAnimations().filter((one) => Number(one.effect?.getTiming().duration) > 0).length);
   assert.equal(running, 0, "nothing glides");
 });

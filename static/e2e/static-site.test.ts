@@ -10,6 +10,7 @@ import { noViolations } from "./support/axe";
 import { paste } from "./support/build";
 import { words } from "./support/catalogue";
 import { launch } from "./support/chromium";
+import { newContext } from "./support/contexts";
 import { coursePage } from "./support/course-page";
 import { coursePlatform, launchLesson, leaveLesson, resultOf } from "./support/course-platform";
 import { crawl } from "./support/crawl";
@@ -483,9 +484,8 @@ async function visiting(
   body: (page: Page) => Promise<void>,
   expected = /^$/,
 ): Promise<void> {
-  const context = await browser.newContext({ locale: "en-US", ...options });
+  const context = await newContext(browser, { locale: "en-US", ...options });
   try {
-    context.setDefaultTimeout(PATIENCE);
     const page = await context.newPage();
     const troubles: string[] = [];
     page.on("console", (message) => ["error", "warning"].includes(message.type()) && troubles.push(message.text()));

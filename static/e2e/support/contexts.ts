@@ -22,6 +22,14 @@ function watchCalls<T extends object>(context: BrowserContext, target: T, ...met
   }
 }
 
+/** Creates a context with the tests' timeout and frame rate. */
+export async function newContext(browser: Browser, options: BrowserContextOptions): Promise<BrowserContext> {
+  const context = await browser.newContext(options);
+  context.setDefaultTimeout(PATIENCE);
+  await context.addInitScript(drawsSeldom, frame);
+  return context;
+}
+
 export class Contexts {
   readonly #browser: Browser;
   /** Pages of contexts that nobody uses now, by the options that the contexts were made with. */
@@ -35,9 +43,7 @@ export class Contexts {
   async page(options: BrowserContextOptions = {}): Promise<Page> {
     const free = this.#free.get(JSON.stringify(options))?.pop();
     if (free !== undefined) return free;
-    const context = await this.#browser.newContext({ viewport, locale: "en-GB", ...options });
-    context.setDefaultTimeout(PATIENCE);
-    await context.addInitScript(drawsSeldom, frame);
+    const context = await newContext(this.#browser, { viewport, locale: "en-GB", ...options });
     const page = await context.newPage();
     watchCalls(context, context, "addInitScript", "setOffline");
     watchCalls(context, context.clock, "install", "setFixedTime", "setSystemTime");
