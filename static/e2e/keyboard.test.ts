@@ -157,3 +157,15 @@ async function apart(v: Visit): Promise<boolean> {
 async function told(v: Visit): Promise<string> {
   return (await treeOf(v.page)).map(({ name, text }) => `${name} ${text}`.replace(/ +/g, " ")).join("\n");
 }
+
+test("a step says that it has paused the clock, and servers then name their current timers", async ({ led }) => {
+  const v = await led();
+  await v.page.locator("pg-ring .server.leader").waitFor();
+  await v.press("ArrowRight");
+  await v.page.locator("pg-announcer").getByText(words("ui.gesture.paused"), { exact: true }).waitFor();
+  await v.paused();
+  const start = await v.now();
+  await v.runTo("the first timers' end", ({ now }) => now > start + 400_000);
+  await v.drawn();
+  assert.equal(await v.page.getByRole("button", { name: /election timeout in [1-9]/ }).count(), 4);
+});

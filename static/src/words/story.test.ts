@@ -102,7 +102,8 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
         ).lines[line.kind](),
         where,
       );
-      if (line.kind === "drop") {
+      // A caption is about the end of an instant.
+      if (line.kind === "drop" && run.moments[i + 1]?.at !== now.at) {
         const { action } = captionOf(past, 0, now.at, english);
         const named = [...(line.servers ?? []), (line.times ?? 1) > 1 ? `${line.times} messages` : "is dropped"];
         report(
@@ -130,6 +131,16 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
       ? /[{}]|ui\.|\b(terms?|votes?|commit\w*)\b|任期|提交/
       : /[{}\ufdd0-\ufdef]|ui\./;
     report("wording", !foreign.test(textOf(story) + textOf(tell(story.facts, state, chinese))), where);
+  }
+
+  // A page that is loaded between two actions has no history either, and goes on from there.
+  for (const [i, { seq, action }] of run.moments.entries()) {
+    if (!action || !run.moments[i + 1]?.action) continue;
+    const partial = new Past(past.stateAfter(seq), seq);
+    const last = run.moments.slice(i, i + 60).at(-1)?.seq ?? seq;
+    partial.extend(run.events.slice(seq + 1 - first, last + 1 - first));
+    const text = textOf(storyteller(english, true)(partial, last, past.stateAfter(last)));
+    report("wording without history", !/[{}]/.test(text), () => `${run.name}, from event ${seq}: ${text}`);
   }
 
   // A page that has loaded the whole run and then seeks backward shows the same cards.

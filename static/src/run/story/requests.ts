@@ -181,7 +181,8 @@ function retry(plot: Plot, event: EventOf<"retry">): Plot {
   // Only the story of the request itself, or of the crash that it was lost in, has room for its search for the leader.
   const wasLost = event.reason === "timeout" && plot.lines.some(({ kind }) => kind === "crashLeader");
   const isOwn = request.invoked === plot.acted || wasLost;
-  if (!isOwn || told(plot, "retry", "redirected", "readBlocked").includes(request)) return next;
+  // A page that was loaded after the request was sent may not know where it went.
+  if (!isOwn || !request.sentTo || told(plot, "retry", "redirected", "readBlocked").includes(request)) return next;
   const kind = event.reason === "timeout" ? "retry" : "redirected";
   return say(next, { kind, server: request.sentTo, requests: [request], event });
 }

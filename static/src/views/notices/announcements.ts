@@ -25,8 +25,8 @@ const focusMovesMs = 250;
 
 export class Announcements extends View {
   #text = "";
-  /** Needs its own live region. Otherwise, the announcement of the action that ended the tour would replace it. */
-  #tourText = "";
+  /** That the tour has ended or a step has paused the clock. It has its own live region, or the action's announcement would replace it. */
+  #sideEffect = "";
   #voicesCards = false;
   /** The last event that a card has covered. It would be old news when the clock runs again. */
   #covered: number | undefined;
@@ -41,8 +41,12 @@ export class Announcements extends View {
 
   connectedCallback(): void {
     document.addEventListener(intentEvent, (event) => {
-      if (commandsOf((event as CustomEvent<Intent>).detail).some(changesCluster))
-        this.#actedAfter = this.#news(this.model?.story)?.seq ?? -1;
+      const intent = (event as CustomEvent<Intent>).detail;
+      const commands = commandsOf(intent);
+      if (commands.some(changesCluster)) this.#actedAfter = this.#news(this.model?.story)?.seq ?? -1;
+      const steps = intent.kind === "back" || commands.some((command) => command.do === "step");
+      if (steps && this.model?.playing) this.#sayAlso(this.model.words.t("ui.gesture.paused"));
+      else if (commands.some((command) => command.do === "play")) this.#sayAlso("");
     });
   }
 
@@ -77,7 +81,7 @@ export class Announcements extends View {
     const label = t("ui.announce.pause");
     return html`
       <p class="unseen" aria-live="polite" aria-atomic="true" data-testid="announced">${this.#text}</p>
-      <p class="unseen" aria-live="polite">${this.#tourText}</p>
+      <p class="unseen" aria-live="polite">${this.#sideEffect}</p>
       <button class="chip small" type="button" aria-pressed=${paused ? "true" : "false"} title=${t(paused ? "ui.announce.paused" : "ui.announce.what")}
         @click=${() => this.#turn()}>${label}</button>
     `;
@@ -91,7 +95,11 @@ export class Announcements extends View {
   }
 
   #sayTourEnded(): void {
-    this.#tourText = this.model?.tour === "left" ? this.model.words.t("ui.tour.left") : "";
+    this.#sayAlso(this.model?.tour === "left" ? this.model.words.t("ui.tour.left") : "");
+  }
+
+  #sayAlso(text: string): void {
+    this.#sideEffect = text;
     this.again();
   }
 

@@ -146,7 +146,7 @@ export class Ring extends View {
         ${state.waiting && svg`<g class="captions"><text class="caption" x=${box.x + box.width / 2} y=${box.y + box.height - 4}>${words.t("ui.ring.inLine", { n: state.waiting.length })}</text></g>`}
         <line class="pull" visibility="hidden" />
         <g class="servers ${phaseOf(state) === "waits" ? "" : "decided"} ${state.cuts.length > 0 ? "split" : ""}">
-          ${servers.map((one) => guard([one, one.server.server === model.selected, scene, still && model.shown], () => drawServer(model, on, one)))}
+          ${servers.map((one) => guard([one, one.server.server === model.selected, scene, still && model.shown, still && state], () => drawServer(model, on, one)))}
         </g>
         <g class="server-labels" aria-hidden="true">${servers.map((one) => guard([one], () => one.label && serverLabel(one.server.server, one.label, one.at, on.radius)))}</g>
         <g class="badges" aria-hidden="true">${guard([...servers], () => servers.map(({ server, condition, at }) => badges(server.server, condition, at, on)))}</g>

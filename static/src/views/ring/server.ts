@@ -47,7 +47,9 @@ export function drawServer(model: Model, on: Stage, standing: Standing): Templat
 }
 
 /** What the timer's arc shows. While the clock runs, a screen reader would read the changing name again and again. */
-function timeLeft({ role, status, timers }: Server, { playing, looking, shown, hidden, words }: Model): string[] {
+function timeLeft(server: Server, { state, playing, looking, shown, hidden, words }: Model): string[] {
+  // A Standing is reused while the server looks the same, so its timers are out of date.
+  const { role, status, timers } = state.servers.find((one) => one.server === server.server) ?? server;
   const timer = timers["election"];
   if (!timer || role === "leader" || status !== "up" || (playing && !looking) || hidden?.includes("timers")) return [];
   return [words.t("ui.ring.timeLeft", { left: Math.max(0, Math.ceil((timer.deadline - shown) / 1000)) * 1000 })];

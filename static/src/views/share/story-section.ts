@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 import { live } from "lit-html/directives/live.js";
+import { ref } from "lit-html/directives/ref.js";
 
 import type { Micros } from "../../wire/protocol";
 import { type ChapterLink, limits, pageLanguage, parts } from "../../wire/story";
@@ -77,11 +78,20 @@ export function storySection(editor: Editor): TemplateResult {
   `;
 }
 
+const shownErrors = new WeakSet<Element>();
+
+/** The error is below its field, which can be at the edge of the dialog. */
+function showError(error?: Element): void {
+  if (error === undefined || shownErrors.has(error)) return;
+  shownErrors.add(error);
+  queueMicrotask(() => error.scrollIntoView({ block: "nearest" }));
+}
+
 /** The fields have no maxlength, which would silently cut off a pasted text. */
 function lengthError(text: string, limit: number, t: Model["words"]["t"]): TemplateResult | typeof nothing {
   const n = [...text].length;
   return n > limit
-    ? html`<p class="row callout error" role="alert">${t("ui.share.tooLong", { n, limit })}</p>`
+    ? html`<p class="row callout error" role="alert" ${ref(showError)}>${t("ui.share.tooLong", { n, limit })}</p>`
     : nothing;
 }
 
