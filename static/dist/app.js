@@ -1,1 +1,1 @@
-import{Xc as r,bd as a,cd as t}from"./chunk-4AATM34T.js";await a();t(r());
+import{Yc as r,cd as a,dd as t}from"./chunk-EKK65TAP.js";await a();t(r());
