@@ -70,6 +70,13 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
   await dialog.getByText(words("ui.share.stop.present")).click();
   assert.match(await dialog.getByLabel("Caption of chapter 2").inputValue(), /^S3 crashed/);
   await dialog.locator("[name=title]").fill("A <crash>");
+  await dialog.getByLabel("Caption of chapter 1").evaluate((field) => field.scrollIntoView({ block: "end" }));
+  await dialog.getByLabel("Caption of chapter 1").fill("long ".repeat(51));
+  const isErrorInView = await stops.getByRole("alert").evaluate((error) => {
+    const { x, y, width, height } = error.getBoundingClientRect();
+    return document.elementFromPoint(x + width / 2, y + height / 2) === error;
+  });
+  assert.ok(isErrorInView);
   await dialog.getByLabel("Caption of chapter 1").fill("My <b>own</b> words");
   await dialog.getByLabel("Picture of chapter 1").selectOption("logs");
   await v.page.reload();
