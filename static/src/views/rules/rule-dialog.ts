@@ -178,8 +178,8 @@ export class RuleDialog extends Dialog {
 }
 
 /** A newcomer who asks why something happened wants the reason, not something to break. */
-function isPlain({ detailed, lesson }: Model): boolean {
-  return !detailed && lesson === undefined;
+function isPlain({ detailed, lesson, panels }: Model): boolean {
+  return !detailed && lesson === undefined && !panels.includes("rules");
 }
 
 /** listing is a function with its lines numbered, and those of the rule lit. */
