@@ -13,7 +13,7 @@ import (
 	"testing"
 )
 
-// A pass takes seconds, so static/e2e/build.test.ts has the only one, and compares it with the page.
+// A pass takes seconds, so this test has none. static/e2e/build.test.ts compares one with the page.
 func TestBuildCheckReportsEachFile(t *testing.T) {
 	if testing.Short() {
 		t.Skip("runs code until it reaches each limit")
@@ -117,13 +117,17 @@ func TestBuildCheckCountsTheBestOfDifferentFiles(t *testing.T) {
 		for (const peer of server.peers) { server.send(peer, { type: "RequestVote", term: server.currentTerm, }); }
 	}`
 	file := filepath.Join(t.TempDir(), "c.zip")
-	archive := zipped(t, "ann_1_1_raft.js", ours, "ann_1_2_scratch.js", broken, "bo_2_3_raft.js", ours, "bo_2_4_raft-1.js", broken)
+	// An unknown grade outranks a zero as a pass does, and takes no time.
+	const unknown = "// Raft Playground API 99\nfunction onStart() {}"
+	archive := zipped(t, "ann_1_1_raft.js", ours, "ann_1_2_scratch.js", broken, "bo_2_3_raft.js", unknown, "bo_2_4_raft-1.js", broken,
+		"cy_3_5_raft.js", broken+"server", "cy_3_6_raft-1.js", broken)
 	if err := os.WriteFile(file, []byte(archive), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	r := playground(t, nil, "build", "check", "-students", "-format", "csv", file)
 	r.want(t, exitOK, "ann_1_1_raft.js: Matches our code for stage 1")
-	r.want(t, exitOK, "bo_2_3_raft.js, which belongs to bo. Stage passed: 1")
+	r.want(t, exitOK, "bo_2_3_raft.js, which belongs to bo.")
+	r.want(t, exitOK, "cy_3_5_raft.js, which belongs to cy. Stage passed: 0")
 	if !strings.Contains(r.stdout, "ann_1_1_raft.js,1,") || !strings.Contains(r.stdout, "bo_2_4_raft-1.js,0,") {
 		t.Errorf("stdout is %q", r.stdout)
 	}

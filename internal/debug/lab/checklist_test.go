@@ -29,20 +29,24 @@ func playCore(t *testing.T, options raft.Options) func(checklist.Rule) checklist
 var likeALab = raft.Options{Broken: raft.RuleSet{}.With(raft.RuleNoOpAtTermStart)}
 
 func TestCorePassesEveryRule(t *testing.T) {
+	wantEveryRulePassed(t, likeALab)
+}
+
+// TestCorePassesEveryRule plays the same scenarios under the race detector.
+//
+//racelist:off
+func TestCoreWithOtherOptionsPassesEveryRule(t *testing.T) {
+	wantEveryRulePassed(t, raft.Options{EmptyHeartbeats: true, MaxEntriesPerAppend: 1, PreVote: true})
+}
+
+func wantEveryRulePassed(t *testing.T, options raft.Options) {
 	if testing.Short() {
-		t.Skip("plays every scenario twice")
+		t.Skip("plays every scenario")
 	}
-	for name, options := range map[string]raft.Options{
-		"like a lab": likeALab,
-		"no-ops, empty heartbeats, single entries and pre-votes": {EmptyHeartbeats: true, MaxEntriesPerAppend: 1, PreVote: true},
-	} {
-		t.Run(name, func(t *testing.T) {
-			for _, rule := range checkRules(Rules(), playCore(t, options)) {
-				if rule.Outcome != checklist.Passed {
-					t.Errorf("%s: %s: %s", rule.ID, rule.Outcome, english.text(rule.Reason))
-				}
-			}
-		})
+	for _, rule := range checkRules(Rules(), playCore(t, options)) {
+		if rule.Outcome != checklist.Passed {
+			t.Errorf("%s: %s: %s", rule.ID, rule.Outcome, english.text(rule.Reason))
+		}
 	}
 }
 

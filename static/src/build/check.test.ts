@@ -191,14 +191,16 @@ test("running out of rounds is a warning while the leader makes progress, and a 
 });
 
 // Language models wrote these from the page alone. Each line is one version, with the verdict that it should get.
+// story.test.ts finds and replays the failure of each version that should fail.
 const folder = "src/build/testdata";
 for (const file of readdirSync(folder)) {
-  test(`every version of the solution ${file} keeps its verdict`, { skip: isShort }, () => {
+  test(`every correct version of the solution ${file} passes`, { skip: isShort }, () => {
     const lines = readFileSync(`${folder}/${file}`, "utf8").trim().split("\n");
     for (const [i, line] of lines.entries()) {
       const { stage, passes, code } = JSON.parse(line);
-      const { problem } = verdictOf(code, stage, passes && i < lines.length - 1 ? 0.01 : 1);
-      assert.equal(problem === undefined, passes, `line ${i + 1}: ${JSON.stringify(problem)}`);
+      if (!passes) continue;
+      const { problem } = verdictOf(code, stage, i < lines.length - 1 ? 0.01 : 1);
+      assert.equal(problem, undefined, `line ${i + 1}: ${JSON.stringify(problem)}`);
     }
   });
 }
