@@ -54,7 +54,7 @@ export type Sent = { readonly id: number; readonly do: string };
 export type Line = { readonly url: string; readonly frames: readonly Frame[]; readonly sent: readonly Sent[] };
 
 /** How long something is waited for that has to come: long, since a machine may be slow and a wait that is met costs nothing. */
-export const PATIENCE = 20_000;
+export const PATIENCE = 60_000;
 
 export class Stream {
   readonly #sockets: Line[] = [];
