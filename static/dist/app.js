@@ -1,1 +1,1 @@
-import{Yc as r,cd as a,dd as t}from"./chunk-EKK65TAP.js";await a();t(r());
+import{Wc as r,ad as a,bd as t}from"./chunk-NPXSZKPZ.js";await a();t(r());
