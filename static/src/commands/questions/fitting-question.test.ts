@@ -109,7 +109,7 @@ test("a write to the old leader is stuck, overwritten and retried", () => {
     card(servers, { operations }, truncate, ...retry),
     "x = 1 was overwritten, but a retry succeeded | write",
   );
-  // Once a write is committed, the loss of another attempt is no news.
+  // The table marks the overwritten entry even if the retry was committed first, so the card must explain it.
   assert.match(card(servers, { operations }, ...retry, truncate), /^x = 1 was overwritten, but a retry succeeded/);
 });
 
