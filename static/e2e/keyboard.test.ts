@@ -61,7 +61,7 @@ for (const way of [picture, tables]) {
     assert.equal(leads, "S2");
     assert.match(await way.heard(v, "S2"), /leader/);
     assert.match(await way.heard(v, "S3"), /follower/);
-    assert.match(await told(v), /S2 became the leader for term 1, with 3 of 5 votes/, "the narration is told");
+    assert.match(await told(v), /S2 became the leader for term 1, with 3 of 5 votes/, "the narration is announced");
 
     await choose(v, way, "S2", "ui.menu.crash");
     await v.shows((await v.keyframe()).seq);
@@ -108,7 +108,7 @@ for (const way of [picture, tables]) {
     await v.page.locator("dialog[open]").waitFor({ state: "detached" });
     await v.stream.answers();
     await steps(v, ({ operations }) => operations.find(({ value, returned }) => value === "42" && returned !== undefined));
-    assert.match(await told(v), /=\s42 took \d+\sms to commit/, "the answer is told");
+    assert.match(await told(v), /=\s42 took \d+\sms to commit/, "the answer is announced");
   });
 }
 

@@ -35,7 +35,7 @@ export function changed(before: Known, after: Known): ReadonlySet<string> {
 /** Moment is the state after what happened last, and the one before it. */
 export type Moment = { readonly seq: number; readonly before: State; readonly after: State };
 
-/** lastMoment is the event that is told, or if none is, all that happened in the step of the last event up to seq;
+/** lastMoment is the narrated event or, without one, everything that happened in the step of the last event up to seq;
  *  undefined where nothing is known to have happened. */
 export function lastMoment(past: Past, upTo: number, told: number | undefined): Moment | undefined {
   const last = past.event(told ?? upTo);

@@ -37,7 +37,7 @@ function row(now: State, more: object = {}): Row {
 
 const solid = ({ cell }: Row): number[] => [1, 2, 3].filter((index) => cell(index)?.committed);
 
-test("a screen reader is told who is in a configuration", () => {
+test("a configuration entry names its members for screen readers", () => {
   const entry: Entry = { index: 1, term: 1, type: "config", data: { voters: ["S1", "S2", "S3"], learners: ["S4"] } };
   assert.match(row(after({ log: [entry] })).cell(1)?.label ?? "", /^Entry 1: voters S1–S3, learner S4, term 1/);
 });
