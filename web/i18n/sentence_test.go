@@ -48,6 +48,13 @@ func TestEveryEventHasSentence(t *testing.T) {
 	sessionsRun(t, examine)
 	clear(seen)
 	faultyRun(t, examine)
+	clear(seen)
+	steady, err := sim.ParseScenario([]byte(`{"version":1,"seed":1,"servers":3,"until":1,"actions":[
+		{"at":0,"do":"network","jitter":0},{"at":0,"do":"network","from":"S1","to":"S3","latency":120000}]}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	play(t, steady, examine, func(raft.Rule) {})
 	for _, pattern := range []string{finds, ruleScenarios, goldenScenarios} {
 		for _, s := range scenarios(t, pattern) {
 			clear(seen)

@@ -205,3 +205,15 @@ test("for a newcomer, a vote that is given does not take the place of what the v
   assert.ok((narrate(vote, english, undefined, true)?.weight ?? NaN) < worthTelling);
   assert.ok((narrate({ ...vote, granted: false, reason: "alreadyVoted" } as Event, english, undefined, true)?.weight ?? NaN) >= worthTelling);
 });
+
+test("a latency without jitter is one number", () => {
+  const network = { seq: 1, at: 0, kind: "network", cuts: [], latency: 10_000, jitter: 0 };
+  const link = { ...network, reason: "link", from: "S1", to: "S3" };
+  for (const [event, ending] of [
+    [{ ...network, reason: "changed" }, /take 10\sms\.$/],
+    [{ ...link, links: [{ from: "S1", to: "S3", latency: 120_000 }] }, /take 120\sms\.$/],
+    [{ ...link, links: [{ from: "S1", to: "S3", jitter: 5000 }] }, /take 10\sms to 15\sms\.$/],
+  ] as const) {
+    assert.match(narrate(event as unknown as Event, english)?.text ?? "", ending);
+  }
+});

@@ -31,8 +31,9 @@ export function narrate(event: Event | Unknown, translator: Translator, asked?: 
   if (event.kind === "unknown") return undefined;
   const exact = asked === undefined ? [] : [`fired.${asked}.${event.kind}`, `fired.${asked}`];
   // A more exact text comes before a plain one: it may say the opposite, as where a rule is broken.
-  const usual = sentenceKeys(event).flatMap((key) => (plainly ? [`plain.${key}`, key] : [key]));
-  const text = translator.first([...exact, ...usual], holes(event, translator));
+  const fields = holes(event, translator);
+  const usual = sentenceKeys({ ...fields, ...event }).flatMap((key) => (plainly ? [`plain.${key}`, key] : [key]));
+  const text = translator.first([...exact, ...usual], fields);
   if (text === undefined) return undefined;
   const rule = asked ?? event.rule;
   return {
