@@ -105,7 +105,7 @@ type stepCache struct {
 // Parts are the parts of the page that a step can show: beside the stage the logs, a look inside a server, the diagram of space and
 // time, and the list of events; and in the picture the servers' terms, their applied values, who they think the voters are, and
 // the followers' role.
-var Parts = append(append([]string{"logs"}, panels.Parts()...), "terms", "values", "members", "roles")
+var Parts = append(append([]string{"logs"}, panels.Parts()...), "terms", "values", "members", "roles", "conflicts")
 
 // Goal is a condition on a run: a task, or an answer to a question. Of a trace, which has happened, answers are right or not, and a task is
 // to find a moment.

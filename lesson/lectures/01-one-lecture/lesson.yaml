@@ -123,7 +123,7 @@ steps:
 
   # The same run with one more election. S4 would never be refused, because it starts at the last entry that matches.
   - id: repair
-    shows: [logs]
+    shows: [logs, conflicts]
     hides: [timers, clients, counts]
     figures: {change: {kind: storyboard, panels: step}}
     start:

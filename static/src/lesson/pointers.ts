@@ -76,6 +76,7 @@ export function sceneOf({ shows }: Step, { hides = [] }: Pick<Deck, "hides">, po
     values: has("values"),
     members: has("members"),
     roles: has("roles"),
+    conflicts: has("conflicts"),
     hides,
     pointers,
   };

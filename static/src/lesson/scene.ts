@@ -26,6 +26,8 @@ export type Scene = {
   readonly members: boolean;
   /** Whether followers have a label too. */
   readonly roles?: boolean;
+  /** Whether old leaders and conflicting entries stay marked during a question or a task. */
+  readonly conflicts?: boolean;
   /** Whether a question is open, which the picture must not answer. */
   readonly asks?: boolean;
   /** Whether the step is a task, in which the learner has to find the right move. */

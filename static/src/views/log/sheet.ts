@@ -13,7 +13,7 @@ import type { Subject } from "./subject";
 /** During a question or a task, the learner has to find the conflicts by comparing terms. */
 export function markedConflicts(model: Model): Sheet["conflicts"] {
   const { scene } = model;
-  return scene?.asks || scene?.isTask ? new Map() : conflictsOf(model.state);
+  return (scene?.asks || scene?.isTask) && !scene.conflicts ? new Map() : conflictsOf(model.state);
 }
 
 /** The entry at the `focused` index stays in view, for keyboard users. */

@@ -91,6 +91,7 @@ test("a lesson's question or task shows the terms of a conflict, but doesn't mar
   };
   assert.deepEqual(marked({}), { conflict: true, above: "T1" });
   assert.deepEqual(marked({ asks: true }), { conflict: false, above: "T1" });
+  assert.deepEqual(marked({ asks: true, conflicts: true }), { conflict: true, above: "T1" });
   assert.deepEqual(marked({ isTask: true }), { conflict: false, above: "T1" });
 });
 

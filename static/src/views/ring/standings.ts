@@ -21,7 +21,8 @@ export function phaseOf(state: State): "waits" | "elects" | "led" {
 
 /** A lesson may ask which of two leaders is the old one. */
 export function isStale({ role, currentTerm, replaced }: Server, state: State, scene: Scene | undefined): boolean {
-  return role === "leader" && (replaced || currentTerm < (leading(state)?.currentTerm ?? 0)) && scene?.asks !== true;
+  if (scene?.asks && !scene.conflicts) return false;
+  return role === "leader" && (replaced || currentTerm < (leading(state)?.currentTerm ?? 0));
 }
 
 /** Standings returns the same object for a server as long as it looks the same, so the ring can skip drawing it. */
