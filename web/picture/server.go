@@ -79,7 +79,8 @@ func (r *ring) drawServer(s *sim.ServerState, at point) {
 		return
 	}
 	r.snug(point{at.X, at.Y - size/2}, size, ink, true, s.Server.String())
-	term := fitting(12, 2.05*inner, r.o.term(s.CurrentTerm), r.o.Words.T("ui.log.number", i18n.A("term", int64(s.CurrentTerm))))
+	number := i18n.A("term", int64(s.CurrentTerm))
+	term := fitting(12, 2.05*inner, r.o.term(s.CurrentTerm), r.o.Words.T("ui.log.shortTerm", number), r.o.Words.T("ui.log.number", number))
 	r.snug(point{at.X, at.Y + below}, 12, ink, false, term)
 }
 

@@ -58,8 +58,8 @@ function timeLeft(server: Server, { state, playing, looking, shown, hidden, word
 /** Term 0 means that nothing has happened yet, so a newcomer's first picture has only names. */
 export function termOf(term: number, radius: number, { t }: Translator): string {
   if (term === 0) return "";
-  const text = t("ui.ring.term", { term });
-  return widthOf(text, 10) > 1.8 * radius ? t("ui.log.number", { term }) : text;
+  const wordings = [t("ui.ring.term", { term }), t("ui.log.shortTerm", { term })];
+  return wordings.find((text) => widthOf(text, 10) <= 1.8 * radius) ?? t("ui.log.number", { term });
 }
 
 /** describe says what the picture shows of a server, for screen readers. */
