@@ -57,6 +57,28 @@ test("the way back from a branch leads to the run that the visitor left", async 
   await v.server("S2", '[data-status="crashed"]').waitFor();
 });
 
+test("Undo stays in place for a second click", async ({ still }) => {
+  for (const width of [1280, 800, 390]) {
+    const v = await still({ viewport: { width, height: 720 } });
+    await v.press("2", "k", "3", "k");
+    await v.server("S3", '[data-status="crashed"]').waitFor();
+    const undo = v.button("ui.undo.crash");
+    const before = await undo.boundingBox();
+    await undo.click();
+    await v.button("ui.undo.original").waitFor();
+    assert.deepEqual(await undo.boundingBox(), before);
+  }
+});
+
+test("manual mode with Logs leaves the ring its height on a small laptop", async ({ still }) => {
+  const v = await still({ viewport: { width: 1366, height: 650 } }, { panels: ["logs"] });
+  await v.elect();
+  await v.act({ do: "manual", on: true });
+  await v.page.locator("pg-manual .manual").waitFor();
+  const { height = 0 } = (await v.page.locator(".bench > .stage").boundingBox()) ?? {};
+  assert.ok(height >= 400, `the ring is ${height} px high`);
+});
+
 test("a low embed has its card next to the ring", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/embed?seed=7`, { viewport: { width: 824, height: 245 } });
   await page.getByText("Start", { exact: true }).click();

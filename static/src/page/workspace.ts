@@ -12,8 +12,8 @@ import { isChoosing, type Model } from "../views/model";
 import type { Size } from "../views/ring/geometry";
 import { same } from "../views/view";
 
-/** Manual mode's list changes with every step, so it gets room for this many choices and scrolls. */
-const manualChoices = 6;
+/** Manual mode's list changes with every step, so it gets room for this many choices and scrolls. More would squeeze the ring. */
+const manualChoices = 3;
 
 export class Workspace {
   /** Null in lessons and embeds, which use other layouts. */
