@@ -24,6 +24,7 @@ type questionFrame struct {
 	Step         string                          `json:"step,omitempty"`
 	Choices      []string                        `json:"choices,omitempty"` // the lesson's ID for each option
 	Translations map[string]register.Translation `json:"translations,omitempty"`
+	Interrupted  bool                            `json:"interrupted,omitempty"`
 }
 
 type studentFrame struct {
@@ -95,7 +96,7 @@ func (v view) question() *questionFrame {
 	f := &questionFrame{ID: q.id, Kind: q.kind, Text: q.text, Options: q.options, Open: q.open}
 	if q.prediction != nil {
 		f.Lesson, f.Step, f.Translations = q.prediction.Lesson, q.prediction.Step, q.prediction.Translations
-		f.Choices = q.prediction.Answers
+		f.Choices, f.Interrupted = q.prediction.Answers, q.interrupted
 	}
 	if !q.open {
 		f.Counts = q.counts()

@@ -91,13 +91,33 @@ func TestRunMarksPrediction(t *testing.T) {
 
 func TestRunMarksEveryVoteOnAPrediction(t *testing.T) {
 	inLesson(t, func(t *testing.T, c *Class) {
-		mustDo(t, c, askPrediction)
+		mustDo(t, c, askPrediction, `{"do":"close"}`)
 		if err := c.MoveToNew(t.Context(), crashStep); err != nil { // The teacher pages back, and returns.
 			t.Fatal(err)
 		}
 		mustDo(t, c, askPrediction, `{"do":"crash","server":"S1"}`, `{"do":"seek","at":2000000}`)
 		if asked := c.record().Questions; len(asked) != 2 || asked[0].Right != 1 || asked[1].Right != 1 {
 			t.Errorf("the roster has %+v", asked)
+		}
+	})
+}
+
+func TestInterruptedVoteContinues(t *testing.T) {
+	inLesson(t, func(t *testing.T, c *Class) {
+		mustDo(t, c, askPrediction)
+		c.mu.Lock()
+		refusal := c.questions.answer("a1", 1, 2)
+		c.mu.Unlock()
+		if err := c.MoveToNew(t.Context(), crashStep); err != nil || refusal != nil {
+			t.Fatal(err, refusal)
+		}
+		mustDo(t, c, askPrediction)
+		if asked := c.record().Questions; len(asked) != 1 || !asked[0].Open || asked[0].Answers["a1"] != 2 {
+			t.Errorf("after returning, the roster has %+v", asked)
+		}
+		mustDo(t, c, `{"do":"close"}`, askPrediction)
+		if asked := c.record().Questions; len(asked) != 2 || len(asked[1].Answers) != 0 {
+			t.Errorf("after asking again, the roster has %+v", asked)
 		}
 	})
 }

@@ -35,6 +35,8 @@ type question struct {
 	prepared int            // the ID of the prepared question it came from, or 0
 
 	prediction *register.Prediction // set if the question comes from a lesson; never modified
+	// interrupted means that the class left the prediction's step during the vote. It isn't stored.
+	interrupted bool
 }
 
 // awaitsRun reports whether the teacher's run decides the right answer, and hasn't done so yet.

@@ -2,6 +2,7 @@ package classroom
 
 import (
 	"maps"
+	"reflect"
 	"slices"
 
 	"raftplayground/classroom/register"
@@ -39,11 +40,17 @@ func (qs *questions) current() *question {
 	return qs.asked[len(qs.asked)-1]
 }
 
-// ask opens a question, which replaces the previous one.
+// ask opens a question, which replaces the previous one. An interrupted vote on the same prediction continues.
 func (qs *questions) ask(q *question) {
 	qs.close()
 	qs.lastID++
 	q.id, q.open, q.answers = qs.lastID, true, map[string]int{}
+	if i := slices.IndexFunc(qs.asked, func(old *question) bool {
+		return old.interrupted && reflect.DeepEqual(old.prediction, q.prediction)
+	}); i >= 0 {
+		maps.Copy(q.answers, qs.asked[i].answers)
+		qs.asked = slices.Delete(qs.asked, i, i+1)
+	}
 	qs.asked = append(qs.asked, q)
 	for _, p := range qs.prepared {
 		p.asked = p.asked || p.id == q.prepared

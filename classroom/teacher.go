@@ -51,7 +51,8 @@ func (c *Class) switchSession(ctx context.Context, to *session.Session) error {
 	c.school.addTeacherSession(c, to)
 	c.mu.Lock()
 	c.questions.hide()
-	if c.questions.close() {
+	if q := c.questions.current(); c.questions.close() {
+		q.interrupted = q.prediction != nil
 		c.conns.notifyAll()
 	}
 	c.teacher, c.shown, c.story = to.ID(), nil, nil

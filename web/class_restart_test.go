@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -35,7 +36,12 @@ func TestStudentWhoReturnsBeforeTheTeacherRejoinsTheClass(t *testing.T) {
 	if a := c.get(path, "Accept", "text/html"); a.StatusCode != http.StatusOK {
 		t.Errorf("a reload leaves the class: %d to %q", a.StatusCode, a.Header.Get("Location"))
 	}
+	path = c.ask(nil, http.MethodPost, "/class/"+c.code+"/new", "servers=3", "Content-Type", formType).Header.Get("Location")
+	if !strings.HasPrefix(path, "/class/"+c.code+"/s/") {
+		t.Fatalf("a new cluster leaves the class: %q", path)
+	}
 	early := c.watch(path + "/stream?me=" + student.Me)
+	early.nextOf("noClass")
 	early.send(`{"id":1,"do":"pause"}`)
 	early.nextOf("ack")
 

@@ -36,6 +36,9 @@ test("a poll survives a question on the side, and paging back and forth", async 
   await turn("PageDown");
   await student.page.locator(".choice-button").nth(1).click();
   await projector.card.locator(".so-far", { hasText: "1 of 1" }).waitFor();
+  for (const step of [3, 4]) await projector.openStep(step);
+  await turn("PageDown");
+  await projector.card.locator(".so-far", { hasText: "1 of 1" }).waitFor();
   await teacher.press("PageDown");
   const vote = projector.card.locator(".poll-bars li", { hasText: "1 vote" });
   await vote.waitFor();
@@ -51,4 +54,43 @@ test("a poll survives a question on the side, and paging back and forth", async 
   assert.equal((await new Learner(student.page).sees("verdict")).tone, "right");
   const csv = await (await fetch(`${teacher.page.url()}/students.csv`)).text();
   assert.equal(csv.match(/which logs/g)?.length, 1);
+});
+
+test("a student whose class isn't in session can continue the lesson", async ({ program, visit }) => {
+  // After a restart, the server knows no code until its teacher returns.
+  const body = new URLSearchParams({ lesson: "one-lecture", step: "repair" });
+  const { url } = await fetch(`${program.url}/class/K7M2QX/lesson`, { method: "POST", body });
+  const { page } = await visit(url, { viewport: { width: 360, height: 640 }, reducedMotion: "reduce" });
+  const student = new Learner(page);
+  await page.locator("pg-class", { hasText: "isn't in session" }).waitFor();
+  assert.equal((await student.next()).kind, "predict");
+  const choices = student.card.locator(".choice-button");
+  const widths = await choices.evaluateAll((all) => all.map((one) => one.clientWidth));
+  assert.deepEqual(widths, Array(4).fill(widths[0]), "no choice stands out");
+  await student.press(choices.first());
+  await student.openStep(1);
+  assert.match(page.url(), /class\/K7M2QX/);
+});
+
+test("a poll leaves the projector's buttons in view, and an old leader stays marked", async ({ program, visit }) => {
+  const body = new URLSearchParams({ lesson: "one-lecture" });
+  const { url } = await fetch(`${program.url}/teach`, { method: "POST", body });
+  const teacher = await visit(url, { viewport: { width: 1280, height: 720 } });
+  const projector = new Learner(teacher.page);
+  await projector.openStep(5);
+  await teacher.page.locator("pg-ring", { hasText: "old leader" }).waitFor();
+  await projector.use("explore");
+  await teacher.button("ui.class.wins").click();
+  await teacher.page.locator("pg-poll .hindered").waitFor();
+  const parts = teacher.page.locator("pg-poll, pg-player .card > .body");
+  const overflow = () => parts.evaluateAll((all) => all.map((one) => one.scrollHeight - one.clientHeight));
+  assert.deepEqual(await overflow(), [0, 0]);
+  await teacher.button("ui.class.close").click();
+  await teacher.page.locator(".poll-bars").waitFor();
+  assert.deepEqual(await overflow(), [0, 0]);
+  await teacher.button("ui.class.large").click();
+  const [votes, buttons] = await Promise.all(
+    [".poll-bars", ".poll .row"].map((one) => teacher.page.locator(one).boundingBox()),
+  );
+  assert.ok(votes && buttons && votes.y + votes.height <= buttons.y, "large text hides some votes");
 });

@@ -30,6 +30,7 @@ func (h *Handlers) streamUntilClassResumes(w http.ResponseWriter, r *http.Reques
 		if err != nil {
 			return nil, err
 		}
+		sub.SendLatest([]byte(`{"kind":"noClass"}`))
 		stream := &rejoiningStream{Subscriber: sub, closed: make(chan struct{})}
 		go stream.watch(func() bool {
 			return h.deps.School.FindActive(code) != nil || h.BackLinks.remoteOwner(classroom.OwnedBy(code)) != ""

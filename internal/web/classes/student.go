@@ -68,7 +68,7 @@ func (h *Handlers) PracticeCopy(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return h.redirectStudent(w, r, c, s)
+	return h.redirectStudent(w, r, c.Code(), s)
 }
 
 // PracticeNewCluster gives a student a new cluster.
@@ -92,14 +92,17 @@ func (h *Handlers) PracticeLesson(w http.ResponseWriter, r *http.Request) error 
 // startPractice creates a student's session. Once the class has ended, it starts an ordinary session instead.
 func (h *Handlers) startPractice(w http.ResponseWriter, r *http.Request, request session.Request) error {
 	c, err := h.Find.ByCode(r)
-	if hasEnded(err) {
+	code, token := httpx.PathParam(r, "code"), ""
+	switch {
+	case err == nil:
+		code, token = c.Code(), studentToken(r, c)
+	case !hasEnded(err):
+		return err
+	case !h.deps.School.MayResume(code):
 		return h.deps.Starter.Start(w, r, request)
 	}
-	if err != nil {
-		return err
-	}
 	var s *session.Session
-	if token := studentToken(r, c); token != "" {
+	if token != "" {
 		s, err = c.TryIn(r.Context(), token, request)
 	} else { // the session is assigned to the student who opens its page
 		s, err = h.deps.Sessions.Create(request)
@@ -107,11 +110,11 @@ func (h *Handlers) startPractice(w http.ResponseWriter, r *http.Request, request
 	if err != nil {
 		return err
 	}
-	return h.redirectStudent(w, r, c, s)
+	return h.redirectStudent(w, r, code, s)
 }
 
-func (h *Handlers) redirectStudent(w http.ResponseWriter, r *http.Request, c *classroom.Class, s *session.Session) error {
-	return h.deps.Site.Redirect(w, r, "/class/"+c.Code()+"/s/"+s.ID())
+func (h *Handlers) redirectStudent(w http.ResponseWriter, r *http.Request, code string, s *session.Session) error {
+	return h.deps.Site.Redirect(w, r, "/class/"+code+"/s/"+s.ID())
 }
 
 // studentToken returns the student's token from the form or the cookie, or "".

@@ -11,7 +11,7 @@ import { Curtain } from "../views/class/curtain";
 import { Poll } from "../views/class/poll";
 import { AskDialog } from "../views/class/question-dialog";
 import { RosterDialog } from "../views/class/roster-dialog";
-import { told as read } from "../wire/class";
+import { absent, told as read } from "../wire/class";
 import type { Room } from "../wire/class";
 
 customElements.define("pg-class", ClassBar);
@@ -31,6 +31,7 @@ keepWithin(() => room?.ended === false);
 /** told is the class after a frame; who this browser is in it is kept, for the next connection. */
 export function told(before: Room | undefined, frame: unknown): Room | undefined {
   const after = read(before, frame);
+  if (after === absent) return after; // The student needs their token to rejoin.
   room = after;
   const isNew = after?.role === "student" && after.me !== (before?.role === "student" ? before.me : undefined);
   if (after !== undefined && (isNew || before === undefined || after.ended !== before.ended)) keepWay(after, { path: here(), protocol: location.protocol });

@@ -47,7 +47,7 @@ export type Seen = {
 export function stepPoll(seen: Seen): Question | undefined {
   const question = seen.room?.question;
   const matches = question?.lesson !== undefined && question.lesson === seen.lesson?.name && question.step === seen.course?.step;
-  return matches ? question : undefined;
+  return matches && !question.interrupted ? question : undefined;
 }
 
 /** The lesson's ID for each option. A poll keeps its own order, because an upgrade may reorder the lesson's choices. */

@@ -7,7 +7,7 @@ import type { Of } from "./json";
 /** A question from a lesson comes in each of the lesson's languages. */
 const translations = map(record({ text, options: list(text) }));
 
-const question = record({ id: number, kind: oneOf("wins", "text"), options: list(text), open: flag }, { text, answer: number, counts: list(number), right: number, answered: number, lesson: text, step: text, choices: list(text), translations });
+const question = record({ id: number, kind: oneOf("wins", "text"), options: list(text), open: flag }, { text, answer: number, counts: list(number), right: number, answered: number, lesson: text, step: text, choices: list(text), translations, interrupted: flag });
 export type Question = Of<typeof question>;
 
 /** A story that the teacher presents, and their place in it. */
@@ -51,9 +51,13 @@ export type ClassCommand =
   | { readonly do: "present"; readonly story?: string; readonly place?: string }
   | { readonly do: "show"; readonly student?: string };
 
+/** Stands for a class that the server can't find, but whose teacher may still return. Until then, it behaves as if it had ended. */
+export const absent: Student = { role: "student", code: "", me: "", name: "", trying: true, shown: "teacher", wanted: false, agreed: false, ended: true };
+
 /** told is the class after a frame; as before, if that is none that this script understands. */
 export function told(before: Room | undefined, frame: unknown): Room | undefined {
   if (!isObject(frame)) return before;
+  if (frame["kind"] === "noClass") return before?.ended ? before : absent;
   if (student(frame) && sound(frame.question)) return frame;
   if (teacher(frame) && sound(frame.question)) return frame;
   return before;

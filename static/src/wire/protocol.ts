@@ -394,6 +394,7 @@ export function checkFrame(value: unknown): Frame | Malformed {
     case "refused":
       return isRefused(value) ? { ...value, kind: "refused" } : malformed("refused");
     case "class":
+    case "noClass":
       return { kind: "class", told: value };
     default:
       return { kind: "unknown" };

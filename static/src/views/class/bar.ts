@@ -11,6 +11,7 @@ import { news } from "../../class/news";
 import type { News } from "../../class/news";
 import { bars, separateQuestion } from "../../class/poll";
 import { address, here } from "../../wire/address";
+import { absent } from "../../wire/class";
 import type { ClassCommand, Question, Room, Student, Teacher } from "../../wire/class";
 import type { Key } from "../../words/i18n";
 import type { Model } from "../model";
@@ -73,7 +74,7 @@ export class ClassBar extends View {
   protected override view(model: Model): TemplateResult | typeof nothing {
     const { room } = model;
     if (room === undefined) return nothing;
-    const fresh = room === this.#before ? [] : news(this.#before, room);
+    const fresh = room === this.#before || room === absent ? [] : news(this.#before, room);
     if (fresh.length > 0) this.#news = fresh;
     this.#before = room;
     const { t } = model.words;
@@ -173,6 +174,7 @@ export class ClassBar extends View {
 
   #student(room: Student, model: Model): TemplateResult {
     const { t } = model.words;
+    if (room === absent) return html`<p class="strip" role="status">${t("ui.class.absent")}</p>`;
     if (room.ended) {
       return html`<p class="strip"><strong>${t("ui.class.over")}</strong> ${model.control ? html`<span>${t("ui.class.over.yours")}</span>` : after(room, t)}</p>`;
     }

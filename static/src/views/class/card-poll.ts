@@ -41,9 +41,10 @@ export class CardPoll {
 
   #poll(model: Model): Question | undefined {
     const latest = model.room?.question;
-    // A rehearsal without students doesn't use up the poll.
-    if (latest?.lesson !== undefined && !latest.open && answered(latest) > 0)
-      this.#results.set(`${latest.lesson} ${latest.step}`, latest);
+    const key = `${latest?.lesson} ${latest?.step}`;
+    // Neither an interrupted vote nor a rehearsal without students uses up the poll.
+    if (latest?.interrupted) this.#results.delete(key);
+    else if (latest?.lesson !== undefined && !latest.open && answered(latest) > 0) this.#results.set(key, latest);
     return stepPoll(model) ?? this.#results.get(`${model.lesson?.name} ${model.course?.step}`);
   }
 
