@@ -101,7 +101,9 @@ func newCoreHandlers(manager *session.Manager, hub *wsconn.Hub, o Options, log *
 	h.api = &api.Handlers{Site: site, Sessions: manager, Log: log}
 	h.streams = &streams.Handlers{Hub: hub, Origins: o.Origins, Draining: manager.Draining, Hints: h.hints, Log: log}
 	h.lessons = &lessons.Handlers{Site: site, Course: h.course, Starter: h.starter, Drawing: drawLimit, Log: log}
-	h.links = &links.Handlers{Site: site, Sessions: manager, Store: o.Links, Limits: links.NewLimits(), Log: log}
+	h.links = &links.Handlers{
+		Site: site, Sessions: manager, Store: o.Links, Limits: links.NewLimits(), Log: log, MaxEvents: manager.Limits().ScenarioEvents,
+	}
 	h.stories = &stories.Handlers{Site: site, Sessions: manager, Links: o.Links, Save: h.links.Save, Drawing: drawLimit, Memory: h.memory}
 	h.embeds = &embeds.Handlers{
 		Site: site, Course: h.course, Sessions: manager, Page: h.page, Links: o.Links, Drawing: drawLimit,

@@ -3,7 +3,7 @@ import { words } from "./support/catalogue";
 import { suite } from "./support/suite";
 
 // So little room for a cluster's past that 40 busy seconds don't fit.
-const test = suite({ flags: ["-max-past-bytes", "150000"] });
+const test = suite({ flags: ["-max-past-bytes", "150000", "-max-scenario-events", "1000"] });
 
 test("what is given up of a long past is marked in the diagram", async ({ program, visit }) => {
   const { session } = await program.still();
@@ -18,4 +18,16 @@ test("what is given up of a long past is marked in the diagram", async ({ progra
   await limit.filter({ hasText: words("ui.limit") }).waitFor();
   const [mark, lanes] = [await limit.boundingBox(), await v.page.locator("pg-spacetime .lanes").boundingBox()];
   assert.ok(mark !== null && lanes !== null && mark.width > 0 && mark.x >= lanes.x && mark.x + mark.width < lanes.x + lanes.width);
+});
+
+test("Share offers no link that has too many events to open", async ({ still }) => {
+  const v = await still();
+  await v.act({ do: "seek", at: 5_000_000 });
+  await v.button("ui.share").click();
+  await v.page.locator("pg-share [data-act=link]").click();
+  await v.page.getByText(words("ui.share.tooManyEvents")).waitFor();
+  assert.equal(await v.page.locator("[name=moment]").count(), 0);
+  await v.page.locator("pg-share [data-act=embed]").click();
+  await v.page.locator("pg-embed [value=live]").waitFor({ state: "attached" });
+  assert.equal(await v.page.locator("pg-embed [value=moment]").count(), 0);
 });

@@ -181,6 +181,10 @@ test("closing a figure's Embed returns to Teach, unless the story was opened for
   const preview = await page.locator("pg-embed iframe").boundingBox();
   const dialog = await page.locator("pg-embed dialog").boundingBox();
   assert.ok(preview && dialog && preview.y + preview.height <= dialog.y + dialog.height, "the preview is cut off");
+  const paging = page.frameLocator("pg-embed iframe").locator(".paging");
+  await paging.locator(".try").waitFor();
+  await page.locator("pg-embed [name=target]").selectOption("file");
+  await paging.filter({ hasNotText: words("ui.storyPage.try") }).waitFor();
   await tab("export");
   await page.getByRole("button", { name: "PNG" }).waitFor();
   await page.keyboard.press("Escape");

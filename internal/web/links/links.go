@@ -74,6 +74,8 @@ type Handlers struct {
 	Store    moment.Links
 	Limits   Limits
 	Log      *slog.Logger
+	// MaxEvents is the length of the longest run that Sessions opens.
+	MaxEvents int
 	// InlineOnly means that nobody else could open a stored link, so every link contains its run, however long.
 	InlineOnly bool
 	// CanShareView reports whether the client may have the session's read-only URL. If it is nil, every client may.
@@ -87,6 +89,8 @@ type Link struct {
 	Version int         `json:"version"`
 	Hash    string      `json:"hash"`
 	ViewURL string      `json:"viewUrl,omitempty"` // the live session, read-only; omitted if the client may not share it
+	// MaxEvents lets the page warn about a run that this server wouldn't open. Another server may have a higher limit.
+	MaxEvents int `json:"maxEvents"`
 }
 
 // Inline returns a link that contains the run up to the current time, or up to the time in the query.
@@ -148,7 +152,7 @@ func (h *Handlers) encode(r *http.Request, s *session.Session) (payload string, 
 	if err != nil {
 		return "", Link{}, err
 	}
-	link = Link{At: run.Until, Version: run.Version, Hash: run.Hash}
+	link = Link{At: run.Until, Version: run.Version, Hash: run.Hash, MaxEvents: h.MaxEvents}
 	if h.CanShareView == nil || h.CanShareView(r, s) {
 		link.ViewURL = h.Site.BaseURL(r) + "/v/" + s.View()
 	}

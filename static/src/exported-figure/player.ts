@@ -7,7 +7,7 @@ import { button, type Press } from "../views/card";
 import { pauseIcon, playIcon } from "../views/shared/icons";
 import { directionOf } from "../views/story/progress";
 import { type Place, pastOf, type Recording, Reel, type Tape } from "../views/story/reel";
-import { chapterQuery, pageLanguage, parseChapterLink, textIn } from "../wire/story";
+import { chapterQuery, filePreviewFragment, pageLanguage, parseChapterLink, textIn } from "../wire/story";
 import { type Caption, captionOf, captionText } from "../words/caption";
 import { type Translator, translator } from "../words/i18n";
 import { Picture } from "./picture";
@@ -333,7 +333,7 @@ export class Player {
             @input=${({ target }: Event) => this.#scrub((target as HTMLInputElement).valueAsNumber)} />
         </div>
         <button class="press toggle-play" type="button" aria-label=${play} title=${play} @click=${() => this.#togglePlay()}>${this.#isPlaying ? pauseIcon : playIcon}</button>
-        ${url && this.#role === null ? button({ label: t("ui.storyPage.try"), press: takeOver }, "try") : nothing}
+        ${url && this.#role === null && location.hash !== filePreviewFragment ? button({ label: t("ui.storyPage.try"), press: takeOver }, "try") : nothing}
         <button class="press back" type="button" aria-label=${back} title=${back} aria-disabled=${index === 0 ? "true" : nothing} @click=${() => this.#move(-1)}>‹</button>
         ${button(this.#nextAt(this.#place), isOver ? "next" : "next main")}
       </div>

@@ -76,3 +76,6 @@ export async function publish(file: string | Blob, short = false): Promise<Publi
     .catch(() => undefined);
   return checked(answer, record({}, { story: text, url: text, detail: text })) ?? {};
 }
+
+/** Makes a story look like its figure file, which has no server for "Try it yourself". */
+export const filePreviewFragment = "#file";

@@ -8,11 +8,11 @@ import { copy } from "../../browser/clipboard";
 import { download } from "../../browser/download-url";
 import { address, isExported } from "../../wire/address";
 import type { Read } from "../../wire/request";
-import { pageLanguage, textIn } from "../../wire/story";
+import { filePreviewFragment, pageLanguage, textIn } from "../../wire/story";
 import { Dialog } from "../dialogs/dialog";
 import type { Wanted } from "../dialogs/dialog";
 import type { Model } from "../model";
-import { linkPath, momentOf, parseLink } from "./links";
+import { canOpen, linkPath, momentOf, parseLink } from "./links";
 import type { MomentLink } from "./links";
 import { reachNote } from "./reach-note";
 import { draft, loadRun, published } from "./shared-story";
@@ -89,13 +89,14 @@ export class EmbedDialog extends Dialog {
     // Without a choice, show the preview in this page's language.
     const shown = { ...it, options: { lang: document.documentElement.lang.slice(0, 2), ...it.options } };
     if (this.#chosen.target === "markdown") return html`<img class="preview" src=${stillOf(shown)} alt=${title} />`;
-    return keyed(srcOf(shown), html`<iframe class="preview" src=${srcOf(shown)} title=${title} height=${it.height}></iframe>`);
+    const src = srcOf(shown) + (this.#chosen.target === "file" ? filePreviewFragment : "");
+    return keyed(src, html`<iframe class="preview" src=${src} title=${title} height=${it.height}></iframe>`);
   }
 
   #choices(model: Model): TemplateResult {
     const { t, first } = model.words;
     const { what: content, target } = this.#chosen;
-    const offered = whats.filter((what) => (what === "lesson" ? model.lesson !== undefined : what === "cluster" || (what === "story" ? this.#story : what === "live" ? this.#link?.viewUrl : this.#link) !== undefined));
+    const offered = whats.filter((what) => (what === "lesson" ? model.lesson !== undefined : what === "moment" ? canOpen(this.#link, model) : what === "cluster" || (what === "story" ? this.#story : this.#link?.viewUrl) !== undefined));
     const hint = first([`ui.embed.hint.${target}`], {});
     return html`
       ${target === "file" ? nothing : reachNote(location.origin, model.words, content === "story" ? this.#fileButton(model) : content === "live" ? null : "site")}
@@ -153,7 +154,7 @@ export class EmbedDialog extends Dialog {
     if (asked !== this.#asked) return;
     [this.#link, this.#story] = [link, story];
     if (story === undefined && this.#chosen.what === "story") {
-      this.#chosen = { ...this.#chosen, what: link === undefined ? "cluster" : "moment" };
+      this.#chosen = { ...this.#chosen, what: canOpen(link, this.model) ? "moment" : "cluster" };
       this.#done = this.model?.words.t("ui.share.story.failed") ?? "";
     }
     this.again();

@@ -7,13 +7,18 @@ import type { Stretch } from "./stretch";
 
 /** A link to a moment, as the server gives it; without an address it would be too long to stand in one. viewUrl is where the session
  *  itself can be watched; it is missing where that is not for this page to give away. */
-export type MomentLink = { readonly url?: string; readonly at: Micros; readonly hash: string; readonly viewUrl?: string };
+export type MomentLink = { readonly url?: string; readonly at: Micros; readonly hash: string; readonly viewUrl?: string; readonly maxEvents?: number };
 
-const link = record({ at: number, hash: text }, { url: text, viewUrl: text });
+const link = record({ at: number, hash: text }, { url: text, viewUrl: text, maxEvents: number });
 
 /** parseLink reads the server's answer; undefined if it is none. */
 export function parseLink(answer: string | undefined): MomentLink | undefined {
   return checked(answer, link);
+}
+
+/** Whether there is a link, and the run up to the moment shown is short enough for the server to open it. */
+export function canOpen(link: MomentLink | undefined, model: Pick<Model, "seq"> | undefined): boolean {
+  return link !== undefined && (model?.seq ?? 0) <= (link.maxEvents ?? Infinity);
 }
 
 /** momentOf is the moment that the page shows where the cluster does not stand at it: one of the past, or one of a clock that this page

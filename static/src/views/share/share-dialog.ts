@@ -18,7 +18,7 @@ import type { Wanted } from "../dialogs/dialog";
 import { withPanels } from "../../browser/panels";
 import type { Model } from "../model";
 import { place } from "../spacetime/marks";
-import { fileUrl, files, filmQuery, linkPath, momentOf, parseLink, pictureUrl } from "./links";
+import { canOpen, fileUrl, files, filmQuery, linkPath, momentOf, parseLink, pictureUrl } from "./links";
 import type { File, MomentLink } from "./links";
 import { PictureSection } from "./picture-section";
 import { reachNote } from "./reach-note";
@@ -301,11 +301,11 @@ export class ShareDialog extends Dialog {
 
   #moment({ words: { t }, status }: Model): TemplateResult {
     const link = this.#link;
-    const state = link === "asking" ? t("ui.share.asking") : link === "failed" ? t(status === "open" ? "ui.share.failed" : "ui.whyNot.lost") : undefined;
+    const state = link === "asking" ? t("ui.share.asking") : link === "failed" ? t(status === "open" ? "ui.share.failed" : "ui.whyNot.lost") : t("ui.share.tooManyEvents");
     return html`
       <section>
         <h3>${t("ui.share.moment")}</h3>
-        ${typeof link === "string"
+        ${typeof link === "string" || !canOpen(link, this.model)
           ? html`<p role="status">${state}</p>`
           : html`
               <p class="hint">${t(link.url === undefined ? "ui.share.long" : "ui.share.holds", { at: link.at })}</p>
