@@ -1,6 +1,7 @@
 // A lesson continues after its connection stalls or drops.
 
 import assert from "node:assert/strict";
+import type { Route } from "playwright-core";
 import { Learner, pressObviousButton, type SeenCard } from "./support/learner";
 import { Wire } from "./support/proxy";
 import { type Stage, suite } from "./support/suite";
@@ -129,3 +130,16 @@ for (const outage of outages) {
     }
   });
 }
+
+test("the main button says that it is waiting while a step is slow to open", async ({ program, visit }) => {
+  const { page } = await visit(`${program.url}/lessons/one-lecture`);
+  const learner = new Learner(page);
+  await learner.settled();
+  await learner.openStep(1);
+  const held = new Promise<Route>((resolve) => void page.route("**/lessons/one-lecture", resolve));
+  await learner.card.locator("[data-tool=back]").click();
+  const waits = learner.card.getByRole("button", { name: "Connecting…" });
+  await waits.waitFor();
+  await (await held).continue();
+  await waits.waitFor({ state: "detached" });
+});

@@ -49,6 +49,9 @@ import { stepFace } from "./step-faces";
 /** What survives an upgrade. It has the trail, because a sandboxed frame has no storage. */
 type Kept = { readonly trail: string; readonly isExploring: boolean };
 
+/** When another step takes this long to open, the button says that it is waiting. */
+const stallMs = 1000;
+
 export class Player extends PlayerBase {
   #playthrough: Playthrough | undefined;
   /** The step and text that the playthrough is for. */
@@ -61,6 +64,7 @@ export class Player extends PlayerBase {
   #backedUp = "";
   /** Whether the page is on its way to another step's cluster. */
   #leaving = false;
+  #isStalled = false;
   #algorithm: string | undefined;
   #reloading = false;
   /** The finished step that Back is opening. It opens at its last card. */
@@ -336,7 +340,8 @@ export class Player extends PlayerBase {
     const replaying = play?.isRunning === true && face.kind !== "running" && face.kind !== "task";
     const main = face.main && { ...face.main };
     if (main && replaying) main.disabled = true;
-    if (main && model.status === "lost" && this.#waiting.length > 0) main.label = words.t("ui.player.reconnecting");
+    const isWaiting = (this.#leaving && this.#isStalled) || (model.status === "lost" && this.#waiting.length > 0);
+    if (main && isWaiting) main.label = words.t("ui.player.reconnecting");
     return { ...face, tools: [...this.#tools(face, current, model), ...(face.tools ?? [])], main };
   }
 
@@ -575,6 +580,12 @@ export class Player extends PlayerBase {
     const { lesson } = this;
     if (step === undefined || lesson === undefined || this.#leaving) return;
     this.#leaving = true;
+    this.#isStalled = false;
+    const play = this.#playthrough;
+    setTimeout(() => {
+      this.#isStalled = play === this.#playthrough;
+      if (this.#isStalled) this.again();
+    }, stallMs);
     this.again();
     void this.#leaveFor(lesson.name, step);
   }
