@@ -109,6 +109,18 @@ test("an action is announced ahead of older news, and so is a clock that waits",
   await spoken("Next: Play");
 });
 
+test("a step is announced even if the card has nothing new", async ({ still }) => {
+  const v = await still();
+  await v.elect();
+  await v.act({ do: "seek", at: 1_000_000 });
+  const spoken = v.page.locator("pg-announcer [aria-live]").last();
+  for (const key of ["ArrowRight", "ArrowRight", "ArrowLeft"]) {
+    const before = await spoken.textContent();
+    await v.press(key);
+    await spoken.filter({ hasText: /S\d/, ...(before && { hasNotText: before }) }).waitFor();
+  }
+});
+
 test("marks have a contrast of 3:1, and so do links for those who ask for more", async ({ program, visit }) => {
   const { page } = await visit(`${program.url}/accessibility`, { viewport: { width: 320, height: 640 } });
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 320);

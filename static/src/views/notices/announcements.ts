@@ -25,13 +25,15 @@ const focusMovesMs = 250;
 
 export class Announcements extends View {
   #text = "";
-  /** That the tour has ended or a step has paused the clock. It has its own live region, or the action's announcement would replace it. */
+  /** That the tour has ended, or what a step did. It has its own live region, or the action's announcement would replace it. */
   #sideEffect = "";
   #voicesCards = false;
   /** The last event that a card has covered. It would be old news when the clock runs again. */
   #covered: number | undefined;
   /** The latest event when the visitor acted, until that action has been announced. */
   #actedAfter: number | undefined;
+  /** Where a step began, and the latest news at that point. */
+  #steppedFrom: { readonly seq: number; readonly news: string | undefined } | undefined;
   readonly #news = last(news);
   readonly #announcer = new Announcer(
     { now: () => performance.now(), wake: (action, ms) => systemTimers.set(action, ms), cancel: (timer) => systemTimers.clear(timer) },
@@ -45,6 +47,7 @@ export class Announcements extends View {
       const commands = commandsOf(intent);
       if (commands.some(changesCluster)) this.#actedAfter = this.#news(this.model?.story)?.seq ?? -1;
       const steps = intent.kind === "back" || commands.some((command) => command.do === "step");
+      this.#steppedFrom = steps && this.model?.playing === false ? { seq: this.model.seq, news: this.#news(this.model.story)?.text } : undefined;
       if (steps && this.model?.playing) this.#sayAlso(this.model.words.t("ui.gesture.paused"));
       else if (commands.some((command) => command.do === "play")) this.#sayAlso("");
     });
@@ -68,6 +71,7 @@ export class Announcements extends View {
     // Only the reply to an action tells whether it has to wait for Play.
     if (!model.playing && model.pending.some(changesCluster)) return;
     const sentence = model.captioned ? model.narration : this.#news(model.story);
+    if (!model.captioned) this.#sayStep(model, sentence);
     if (sentence === undefined || sentence.seq === this.#covered) return;
     this.#covered = undefined;
     // The visitor's key has silenced the screen reader, so their own action doesn't wait for the previous announcement.
@@ -92,6 +96,14 @@ export class Announcements extends View {
     this.#announcer.pause(paused);
     remember(place, paused ? "paused" : "on");
     this.again();
+  }
+
+  /** The card ignores routine events such as heartbeats, so without this, most steps would be silent. */
+  #sayStep({ seq, narration }: Model, news: Sentence | undefined): void {
+    const from = this.#steppedFrom;
+    if (from === undefined || seq === from.seq || this.#announcer.paused) return;
+    const text = news?.text === from.news ? (narration?.text ?? "") : "";
+    if (text !== this.#sideEffect) this.#sayAlso(text);
   }
 
   #sayTourEnded(): void {
