@@ -1,1 +1,1 @@
-import{Wc as r,ad as a,bd as t}from"./chunk-NPXSZKPZ.js";await a();t(r());
+import{Yc as r,cd as a,dd as t}from"./chunk-OBZ2JHXF.js";await a();t(r());
