@@ -101,6 +101,7 @@ func (h *Handlers) startPractice(w http.ResponseWriter, r *http.Request, request
 	case !h.deps.School.MayResume(code):
 		return h.deps.Starter.Start(w, r, request)
 	}
+	request.Context = r.Context()
 	var s *session.Session
 	if token != "" {
 		s, err = c.TryIn(r.Context(), token, request)
