@@ -34,6 +34,8 @@ export class Announcements extends View {
   #actedAfter: number | undefined;
   /** Where a step began, and the latest news at that point. */
   #steppedFrom: { readonly seq: number; readonly news: string | undefined } | undefined;
+  /** The text that the announcer last received. The card's own text is missing while the page loads the run's history. */
+  #offered: string | undefined;
   readonly #news = last(news);
   readonly #announcer = new Announcer(
     { now: () => performance.now(), wake: (action, ms) => systemTimers.set(action, ms), cancel: (timer) => systemTimers.clear(timer) },
@@ -47,7 +49,7 @@ export class Announcements extends View {
       const commands = commandsOf(intent);
       if (commands.some(changesCluster)) this.#actedAfter = this.#news(this.model?.story)?.seq ?? -1;
       const steps = intent.kind === "back" || commands.some((command) => command.do === "step");
-      this.#steppedFrom = steps && this.model?.playing === false ? { seq: this.model.seq, news: this.#news(this.model.story)?.text } : undefined;
+      this.#steppedFrom = steps && this.model?.playing === false ? { seq: this.model.seq, news: this.#offered } : undefined;
       if (steps && this.model?.playing) this.#sayAlso(this.model.words.t("ui.gesture.paused"));
       else if (commands.some((command) => command.do === "play")) this.#sayAlso("");
     });
@@ -77,6 +79,7 @@ export class Announcements extends View {
     // The visitor's key has silenced the screen reader, so their own action doesn't wait for the previous announcement.
     const isOwn = model.story?.facts.lines.some(({ isDeed, event }) => isDeed && event.seq > (this.#actedAfter ?? Infinity));
     if (isOwn) this.#actedAfter = undefined;
+    this.#offered = sentence.text;
     this.#announcer.offer(sentence, isOwn || !model.playing || model.looking);
   }
 
@@ -102,7 +105,7 @@ export class Announcements extends View {
   #sayStep({ seq, narration }: Model, news: Sentence | undefined): void {
     const from = this.#steppedFrom;
     if (from === undefined || seq === from.seq || this.#announcer.paused) return;
-    const text = news?.text === from.news ? (narration?.text ?? "") : "";
+    const text = news === undefined || news.text === from.news ? (narration?.text ?? "") : "";
     if (text !== this.#sideEffect) this.#sayAlso(text);
   }
 
