@@ -1,1 +1,1 @@
-import{Yc as r,cd as a,dd as t}from"./chunk-H5MWQ6MD.js";await a();t(r());
+import{Yc as r,cd as a,dd as t}from"./chunk-TAQSRTLQ.js";await a();t(r());

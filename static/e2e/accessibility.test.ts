@@ -119,6 +119,12 @@ test("a step is announced even if the card has nothing new", async ({ still }) =
     await v.press(key);
     await spoken.filter({ hasText: /S\d/, ...(before && { hasNotText: before }) }).waitFor();
   }
+  await v.act({ do: "play" });
+  await v.playing();
+  const last = await spoken.textContent();
+  await v.act({ do: "crash", server: "S1" });
+  await v.page.getByTestId("announced").filter({ hasText: "crashed" }).waitFor();
+  assert.equal(await spoken.textContent(), last, "steps are still announced after someone else starts the clock");
 });
 
 test("marks have a contrast of 3:1, and so do links for those who ask for more", async ({ program, visit }) => {

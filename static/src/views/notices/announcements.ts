@@ -25,7 +25,7 @@ const focusMovesMs = 250;
 
 export class Announcements extends View {
   #text = "";
-  /** That the tour has ended, or what a step did. It has its own live region, or the action's announcement would replace it. */
+  /** Announces the end of the tour, or the result of a step. It has its own live region, or the action's announcement would replace it. */
   #sideEffect = "";
   #voicesCards = false;
   /** The last event that a card has covered. It would be old news when the clock runs again. */
@@ -102,7 +102,8 @@ export class Announcements extends View {
   }
 
   /** The card ignores routine events such as heartbeats, so without this, most steps would be silent. */
-  #sayStep({ seq, narration }: Model, news: Sentence | undefined): void {
+  #sayStep({ seq, narration, playing }: Model, news: Sentence | undefined): void {
+    if (playing) this.#steppedFrom = undefined; // Another tab can start the clock too.
     const from = this.#steppedFrom;
     if (from === undefined || seq === from.seq || this.#announcer.paused) return;
     const text = news === undefined || news.text === from.news ? (narration?.text ?? "") : "";
