@@ -297,6 +297,10 @@ test-dev: PROGRAM = $(DEV_PROGRAM)
 test-dev: build-dev ## run browser tests against the development build, which a change to TypeScript or CSS doesn't recompile (ONLY=network)
 	$(in-browser) scripts/node.sh test e2e $(ONLY)
 
+.PHONY: sweep-actions
+sweep-actions: setup build ## try every kind of action of free play while playing, paused, rewound and in manual mode; CI tries a sample
+	$(in-chromium) SWEEP=all scripts/node.sh test e2e actions
+
 .PHONY: test-times
 test-times: ## measure how long each file of browser tests takes, so that the processes get equal shares
 	rm -f static/.tests/times

@@ -41,7 +41,7 @@ for (const [colorScheme, lang] of [["light", "en"], ["dark", "zh"]] as const) {
       await v.leave();
     }
 
-    for (const key of ["w", "p", "x", "n", "?", "Control+k"]) {
+    for (const key of ["w", "p", "x", "?", "Control+k"]) {
       await v.press(key);
       await v.dialog.waitFor();
       await noViolations(v.page, `with the dialog of ${key}`);

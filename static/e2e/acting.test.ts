@@ -116,10 +116,10 @@ test("a link is cut one way by keys, and gets values of its own", async ({ still
   await v.link("S1", "S3").press("Enter");
   await v.more();
   await v.item("ui.menu.linkNetwork", { from: "S3", to: "S1" }).press("Enter");
-  await v.dialog.getByLabel(words("ui.network.latency")).fill("70");
-  await v.dialog.getByLabel(words("ui.network.reorder")).fill("5");
+  await v.page.locator("[data-setting=latency] [type=text]").first().fill("70");
+  await v.page.locator("[data-setting=reorder] [type=text]").fill("5");
   await v.press("Enter");
-  const own = await v.stream.event("values of its own", (e) => e.kind === "network" && e.reason === "link");
+  const own = await v.stream.event("values of its own", (e) => e.kind === "network" && JSON.stringify(e["links"]).includes("reorder"));
   assert.deepEqual([own["from"], own["to"]], ["S3", "S1"]);
   assert.deepEqual((own["links"] as { latency: number; reorder: number }[]).map((l) => [l.latency, l.reorder]), [[70_000, 0.05]]);
   await v.drawn();

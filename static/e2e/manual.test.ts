@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { mkdtemp } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { promisify } from "node:util";
 import { noViolationsInBothThemes } from "./support/axe";
 import { words } from "./support/catalogue";
+import { coveredServers } from "./support/covered";
 import { suite } from "./support/suite";
 import type { Visit } from "./support/visit";
 
@@ -45,12 +50,32 @@ test("in manual mode what happens next is picked from a list, by clicks", async 
   assert.equal(await rows(v).count(), 0);
 });
 
+test("each choice shows its messages without Step or Play, also after Undo and in a log repair", async ({ still }) => {
+  const v = await still({}, { servers: 3 });
+  await v.act({ do: "manual", on: true });
+  const choose = async (text: RegExp): Promise<void> => {
+    await rows(v).filter({ hasText: text }).first().locator("[data-row]").click();
+    await v.drawn();
+  };
+  await choose(/S1's election timer/);
+  await rows(v, "[data-pick=deliver]").first().waitFor();
+  await v.page.getByTestId("undo").click();
+  await rows(v, "[data-pick=deliver]").first().waitFor({ state: "detached" });
+  // S1 wins term 1 and S3 wins term 2, so S3's no-op replaces S1's, and S1's log keeps its length.
+  for (const text of [/S1's election timer/, /S1 asks S2/, /S2 votes for S1/, /S1 asks S3/, /S3's election timer/, /S3 asks S2/, /S2 votes for S3/, /S3 asks S1/, /S3 sends S1/])
+    await choose(text);
+  await rows(v).filter({ hasText: /S1 tells S3 that its log matches/ }).waitFor();
+  assert.equal(await v.page.getByTestId("notice").count(), 0);
+  assert.ok(!v.stream.sent.some((command) => command.do === "play"));
+});
+
 test("the list is gone through, picked from and dropped from by keys", async ({ still }) => {
   const v = await still();
   await manual(v);
   await v.page.getByTestId("manual").getByRole("button", { name: words("ui.manual.pick") }).focus();
   await v.press("Enter");
   await v.page.waitForFunction(() => document.activeElement?.getAttribute("data-row") === "0");
+  await v.drawn();
   const at = await v.now();
   await v.press("ArrowDown", "ArrowDown", "ArrowUp");
   assert.equal(await focused(v), "1");
@@ -78,6 +103,22 @@ test("the list is picked from by touch, and a client that waits can be woken", a
   await v.stream.event("the delivery", (e) => e.kind === "delivered" && e["type"] === "ClientRequest");
   await rows(v, "[data-pick=wake]").locator("[data-row]").tap();
   await v.stream.event("the client asks on", (e) => e.kind === "retry");
+});
+
+test("a link to a counterexample opens on the logs and one banner, and a step back offers the choices", async ({ program, visit }) => {
+  const { stdout } = await promisify(execFile)(process.env["PLAYGROUND_PROGRAM"] ?? "", ["hunt", "-rule", "commitOwnTerm"], { cwd: await mkdtemp(`${tmpdir()}/hunt-`) });
+  const link = `${program.url}${/\/open#\S+/.exec(stdout)?.[0]}`;
+  for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 664 }]) {
+    const v = await visit(link, { viewport });
+    await v.page.getByTestId("violation").waitFor();
+    await v.cell("S3", 1).waitFor();
+    await v.page.locator(".card .point").waitFor();
+    assert.equal(await v.page.locator(".standing, .manual").count(), 0);
+    assert.deepEqual(await coveredServers(v.page), []);
+    await v.connection("open");
+    await v.press("ArrowLeft");
+    await rows(v).first().waitFor();
+  }
 });
 
 test("who only watches sees the list, and why nothing can be picked", async ({ still }) => {

@@ -32,7 +32,7 @@ for (const lang of ["en", "zh"] as const satisfies readonly Lang[]) {
     await v.elect(term);
     await v.act({ do: "write", key: "x", value: "3" });
     await v.runTo("the result", ({ operations }) => operations.some(({ returned }) => returned !== undefined));
-    for (const key of ["?", "w", "p", "x", "n", "Control+k"]) {
+    for (const key of ["?", "w", "p", "x", "Control+k"]) {
       await v.press(key);
       await v.dialog.waitFor();
       assert.doesNotMatch(await v.page.locator("body").innerText(), RAW);

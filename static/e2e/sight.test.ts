@@ -64,7 +64,7 @@ for (const [width, height, deviceScaleFactor, what] of [
       await v.open("state");
       await v.page.locator("pg-inspector .explains").first().waitFor({ state: "attached" });
       await fits(v.page, width, "at first");
-      for (const key of ["w", "p", "x", "n", "?", "Control+k"]) {
+      for (const key of ["w", "p", "x", "?", "Control+k"]) {
         await v.press(key);
         await v.dialog.waitFor();
         const box = await v.dialog.boundingBox();

@@ -88,6 +88,12 @@ test("the tour survives Play, a double click, a reload, Back and a detour", asyn
   await v.connection("open");
   await v.button("ui.tour.resume").click();
   await shows(v, 2);
+  await v.page.getByRole("status").getByText(words("ui.tour.kept")).waitFor();
+  await v.button("ui.tour.toKept").click();
+  await v.page.locator("pg-ring .server.crashed").waitFor();
+  await v.page.locator("[data-branched]").waitFor({ state: "detached" });
+  await v.button("ui.tour.resume").click();
+  await shows(v, 2);
   await advance(v, 3);
 
   await v.button("ui.tour.explore").click();

@@ -307,7 +307,7 @@ func page(d PageData, now picture) templ.Component {
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = panelSwitches(d.Printer).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = panelSwitches(d.Printer, true).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -269,7 +269,7 @@ func traceStage(p *i18n.Printer, live bool) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = panelSwitches(p).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = panelSwitches(p, false).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

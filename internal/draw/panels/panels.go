@@ -2,14 +2,13 @@
 // internal/tools/pagetables generates the script's and the style sheet's copies.
 package panels
 
-// Place is where a panel goes in a wide window. playground.css lays out each place.
+// Place is where a panel goes in a wide window. arrangement.css lays out each place.
 type Place string
 
 const (
-	Side      Place = "side"       // next to the cluster, as tall as its content
-	Column    Place = "column"     // next to the cluster, sharing the window's height
-	UnderCard Place = "under-card" // has room for one panel
-	Bottom    Place = "bottom"     // below the cluster; has room for one panel
+	Side   Place = "side"   // next to the cluster, as tall as its content
+	Column Place = "column" // in the inspector, under the table
+	Bottom Place = "bottom" // below the cluster; has room for one panel
 )
 
 // Panel describes one panel.
@@ -29,10 +28,14 @@ type Panel struct {
 var All = []Panel{
 	{Name: "logs", Elements: []string{"pg-logs"}, Place: Side, Action: "ui.next.logs"},
 	{Name: "timeline", Elements: []string{"pg-travel", "pg-spacetime"}, Place: Bottom, Action: "ui.next.diagram", Part: "diagram"},
-	{Name: "events", Elements: []string{"pg-events"}, Place: UnderCard, Action: "ui.next.events", Part: "events"},
+	{Name: "events", Elements: []string{"pg-events"}, Place: Column, Action: "ui.next.events", Part: "events"},
 	{Name: "state", Elements: []string{"pg-inspector"}, Place: Column, Action: "ui.next.state", Part: "inside"},
 	{Name: "rules", Elements: []string{"pg-safety", "pg-figure"}, Place: Column, Action: "ui.next.rules"},
+	Settings,
 }
+
+// Settings is the one panel that changes the cluster. Lessons have it too, and traces have no button for it.
+var Settings = Panel{Name: "settings", Elements: []string{"pg-settings"}, Place: Column, Action: "ui.next.settings"}
 
 // At returns the panels at the given places, in the order of the places.
 func At(places ...Place) (found []Panel) {
@@ -48,7 +51,7 @@ func At(places ...Place) (found []Panel) {
 
 // Parts returns the names by which lesson steps show panels.
 func Parts() (parts []string) {
-	for _, p := range At(Side, Column, Bottom, UnderCard) {
+	for _, p := range All {
 		if p.Part != "" {
 			parts = append(parts, p.Part)
 		}

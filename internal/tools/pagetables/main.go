@@ -121,14 +121,18 @@ func panelTable() string {
 	return text + "] as const"
 }
 
-// panelStyles shows the panels that the root element names. It does so before the first paint, when the script can't
-// reach the panels themselves yet.
+// panelStyles shows the panels that the root element names, unless they are behind a tab. It does so before the first
+// paint, when the script can't reach the panels themselves yet.
 func panelStyles() string {
-	var open []string
+	var open, behind []string
 	for _, p := range panels.All {
 		open = append(open, fmt.Sprintf("[data-panel~=%q] .bench [data-name=%[1]q]", p.Name))
 	}
-	return "/* " + notice + " */\n" + strings.Join(open, ",\n") + " {\n  display: flex;\n}\n"
+	for _, p := range panels.At(panels.Column) {
+		behind = append(behind, fmt.Sprintf("[data-behind~=%q] [data-name=%[1]q]", p.Name))
+	}
+	return "/* " + notice + " */\n" + strings.Join(open, ",\n") + " {\n  display: flex;\n}\n\n" +
+		strings.Join(behind, ",\n") + " {\n  visibility: hidden;\n}\n"
 }
 
 func presetTable() string {

@@ -106,11 +106,12 @@ export class Visit {
     await this.page.waitForFunction(() => customElements.get("pg-logs") !== undefined);
   }
 
-  /** open opens a panel, unless it is open. In a narrow window, it takes the place of the open one. */
+  /** open opens a panel, or brings its tab to the front. In a narrow window, it takes the place of the open one. */
   async open(panel: Panel): Promise<void> {
     const button = this.page.locator(`[data-opens="${panel}"]`);
     await this.frame();
-    if ((await button.getAttribute("aria-pressed")) !== "true") await (await this.inBar(`[data-opens="${panel}"]`)).click();
+    const isBehind = (await this.page.locator(`html[data-behind~="${panel}"]`).count()) > 0;
+    if ((await button.getAttribute("aria-pressed")) !== "true" || isBehind) await (await this.inBar(`[data-opens="${panel}"]`)).click();
     await this.loaded();
   }
 

@@ -4,7 +4,8 @@
 export const panelTable = [
   { name: "logs", place: "side", action: "ui.next.logs", part: "" },
   { name: "timeline", place: "bottom", action: "ui.next.diagram", part: "diagram" },
-  { name: "events", place: "under-card", action: "ui.next.events", part: "events" },
+  { name: "events", place: "column", action: "ui.next.events", part: "events" },
   { name: "state", place: "column", action: "ui.next.state", part: "inside" },
   { name: "rules", place: "column", action: "ui.next.rules", part: "" },
+  { name: "settings", place: "column", action: "ui.next.settings", part: "" },
 ] as const;

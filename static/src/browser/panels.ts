@@ -7,6 +7,9 @@ export const panels = panelTable.map(({ name }) => name);
 
 export type Panel = (typeof panels)[number];
 
+/** What can be open in the inspector: a panel, a class's question, or the choices of manual mode. */
+export type Inspected = Panel | "question" | "choices";
+
 /** The panels for debugging. A narrow window shows only the last one. */
 export const debugging: readonly Panel[] = ["timeline", "events", "state", "logs"];
 

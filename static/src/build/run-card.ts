@@ -89,7 +89,11 @@ export class RunCard extends View {
       this.#pick(state.messages.find(({ id }) => id === intent.message)?.sent ?? shown);
     } else if (intent.kind === "dialog" && intent.dialog === "client") {
       this.do({ ...request(state), ...(intent.server && { to: intent.server }) });
-    } else if (intent.kind === "dialog" ? !["links", "partition"].includes(intent.dialog) : intent.kind === "panel") {
+    } else if (
+      intent.kind === "dialog"
+        ? !["links", "partition"].includes(intent.dialog)
+        : ["panel", "settings"].includes(intent.kind)
+    ) {
       this.raise({ kind: "why", text: words.t("trace.refusal.attached") });
     } else return false;
     return true;

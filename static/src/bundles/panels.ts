@@ -2,14 +2,12 @@
 
 import "../page/shared";
 
+import { InspectorTabs } from "../views/arrangement/tabs";
 import { ManualList } from "../views/controls/manual-choices";
 import { TimeTravel } from "../views/controls/time-travel";
 import { ClientDialog } from "../views/dialogs/client";
 import { ExperimentsDialog } from "../views/dialogs/experiments";
 import { LinksDialog } from "../views/dialogs/links";
-import { MembersDialog } from "../views/dialogs/members";
-import { NetworkDialog } from "../views/dialogs/network";
-import { OptionsDialog } from "../views/dialogs/options";
 import { PartitionDialog } from "../views/dialogs/partition";
 import { RepeatDialog } from "../views/dialogs/repeat";
 import { WhyDialog } from "../views/dialogs/why";
@@ -25,6 +23,7 @@ import { RuleDialog } from "../views/rules/rule-dialog";
 import { RulesDialog } from "../views/rules/rules-dialog";
 import { Safety } from "../views/rules/safety";
 import { ViolationBanner } from "../views/rules/violation-banner";
+import { Settings } from "../views/settings/settings";
 import { Branches } from "../views/spacetime/branches";
 import { CompareDialog } from "../views/spacetime/comparison-dialog";
 import { Spacetime } from "../views/spacetime/diagram";
@@ -44,6 +43,8 @@ const panels = {
   figure: Figure,
   safety: Safety,
   table: Table,
+  settings: Settings,
+  tabs: InspectorTabs,
   manual: ManualList,
   standing: StandingMarks,
   violation: ViolationBanner,
@@ -55,9 +56,6 @@ const dialogs = {
   experiments: ExperimentsDialog,
   failure: FailureDialog,
   links: LinksDialog,
-  members: MembersDialog,
-  network: NetworkDialog,
-  options: OptionsDialog,
   partition: PartitionDialog,
   repeat: RepeatDialog,
   rule: RuleDialog,

@@ -31,8 +31,8 @@ export function does(label: string, command: Command, now: Context, more: Partia
   return { label, verb: words(command.do), intent: { kind: "command", command }, why: whyNot(command, now), ...more };
 }
 
-/** Dialogs about what only the playground's own clusters have; links with values of their own are such, too. */
-const ofOwnClusters: readonly Dialog[] = ["why", "members", "options", "rules", "compare", "repeat", "share", "embed"];
+/** Dialogs about what only the playground's own clusters have. */
+const ofOwnClusters: readonly Dialog[] = ["why", "rules", "compare", "repeat", "share", "embed"];
 
 /** offered leaves out what can never be done: to another program's run, or with Multi-Paxos. */
 export function offered<A extends Action>(all: readonly A[], { only, state, words: { t } }: Context): readonly A[] {
@@ -41,13 +41,16 @@ export function offered<A extends Action>(all: readonly A[], { only, state, word
       ? all
       : all.filter(
           ({ why, intent }) =>
-            why !== t("refusal.raftOnly") && !(intent.kind === "dialog" && intent.dialog === "members"),
+            why !== t("refusal.raftOnly") && !(intent.kind === "settings" && intent.tab === "members"),
         );
   if (only === undefined) return actions;
   const impossible = t(...never(only));
   return actions.filter(
-    ({ why, intent }) =>
-      why !== impossible && !(intent.kind === "dialog" && (ofOwnClusters.includes(intent.dialog) || "link" in intent)),
+    ({ why, intent, verb }) =>
+      why !== impossible &&
+      !(intent.kind === "dialog" && ofOwnClusters.includes(intent.dialog)) &&
+      // Of all settings, another program's run has only those of the whole network.
+      !(intent.kind === "settings" && verb !== "network"),
   );
 }
 

@@ -1,7 +1,7 @@
 // What a view asks the page to do. Views know nothing of the connection: they raise an intent, and
 // the page carries it out or says why it can't.
 
-import type { Panel } from "../browser/panels";
+import type { Inspected, Panel } from "../browser/panels";
 import type { Scene } from "../lesson/scene";
 import type { ClassCommand } from "../wire/class";
 import type { Command, Landmark, Micros, ServerName } from "../wire/protocol";
@@ -9,10 +9,15 @@ import type { Question } from "./questions/question";
 import type { Setup } from "./setup";
 import type { Subject } from "./subject";
 
-export type Dialog = "client" | "partition" | "network" | "links" | "members" | "options" | "rules" | "rule" | "compare" | "experiments" | "failure" | "palette" | "help" | "why" | "repeat" | "share" | "embed" | "class-code" | "class-roster" | "class-ask";
+export type Dialog = "client" | "partition" | "links" | "rules" | "rule" | "compare" | "experiments" | "failure" | "palette" | "help" | "why" | "repeat" | "share" | "embed" | "class-code" | "class-roster" | "class-ask";
 
 /** A directed link. */
 export type Way = { readonly from: ServerName; readonly to: ServerName };
+
+export type SettingsTab = "timing" | "options" | "members";
+
+/** Opens a tab of Settings: for the whole cluster, or for the server or link that is given. */
+export type SettingsWanted = { readonly kind: "settings"; readonly tab: SettingsTab; readonly server?: ServerName; readonly link?: Way };
 
 export type Intent =
   | { readonly kind: "command"; readonly command: Command }
@@ -31,18 +36,20 @@ export type Intent =
   | { readonly kind: "contradiction"; readonly violation: number }
   /** Opens or closes a panel. A server given is selected first. */
   | { readonly kind: "panel"; readonly panel: Panel; readonly close?: boolean; readonly server?: ServerName }
+  | SettingsWanted
+  /** Brings one of the inspector's tabs to the front. */
+  | { readonly kind: "front"; readonly inspected: Inspected }
   /** Sends a command for the lesson player. `done` is called with the outcome once the page shows it, or without one if the connection is lost. */
   | { readonly kind: "request"; readonly command: Command; readonly done: (accepted?: boolean) => void }
   /** Tells the stage what a lesson card is about. */
   | { readonly kind: "scene"; readonly scene: Scene }
   /** Connects the page to another session, such as the one for a lesson's next step. */
   | { readonly kind: "stream"; readonly stream: string }
-  /** Opens a dialog; a server given is selected first, a link, a rule or a question given is what it is about. */
+  /** Opens a dialog; a server given is selected first, a rule or a question given is what it is about. */
   | {
       readonly kind: "dialog";
       readonly dialog: Dialog;
       readonly server?: ServerName;
-      readonly link?: Way;
       readonly rule?: string;
       /** The part of Share to show. */
       readonly tab?: "story" | "link" | "export";

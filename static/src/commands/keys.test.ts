@@ -64,9 +64,9 @@ test("arrows step and step back, two keys change the speed", () => {
 test("every dialog has its key", () => {
   const opened = ["w", "p", "n", "x", "?"].map((key) => {
     const intent = press(key);
-    return intent?.kind === "dialog" ? intent.dialog : undefined;
+    return intent?.kind === "dialog" ? intent.dialog : intent?.kind;
   });
-  assert.deepEqual(opened, ["client", "partition", "network", "links", "help"]);
+  assert.deepEqual(opened, ["client", "partition", "settings", "links", "help"]);
 });
 
 test("the palette opens by Control or Command and K, also where single keys don't act", () => {

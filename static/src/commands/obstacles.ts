@@ -3,7 +3,7 @@
 
 import { linkState } from "../run/links";
 import { raftOnly } from "../wire/action-table";
-import type { Command, Landmark, Server, ServerName, State } from "../wire/protocol";
+import type { Command, Landmark, Micros, Server, ServerName, State } from "../wire/protocol";
 import type { Args, Key, Translator } from "../words/i18n";
 import type { Reason } from "../words/refusal";
 import type { Context } from "./context";
@@ -25,6 +25,14 @@ export type Standing = {
 const most = 9;
 /** As many operations as can wait for one of them. */
 const mostWaiting = 100;
+
+/** A disk hangs when a write takes an hour, the longest time that the simulation allows. */
+export const hangingWrite: Micros = 3_600_000_000;
+
+/** isOffered tells whether this kind of cluster has a command at all, whatever its state. */
+export function isOffered(command: Command, { state, only }: Pick<Context, "state" | "only">): boolean {
+  return !isNever(command, only) && !(state.algorithm !== undefined && isRafts(command));
+}
 
 /** obstacle says why a command is impossible now, in the page's language; undefined if it is not. */
 export function obstacle(command: Command, state: State, standing: Standing, { t }: Translator): string | undefined {

@@ -32,6 +32,7 @@ export class Sender {
   readonly #sent = new Map<number, Command | undefined>();
   /** The latest unanswered class command of each kind that is safe to send twice. */
   readonly #unconfirmed = new Map<string, { readonly id: number | undefined; readonly command: ClassCommand }>();
+  readonly #attempts = new Set<number | undefined>();
   #pending: readonly Command[] = [];
   #last = 0;
   /** The ID of the last command that the server accepted. */
@@ -95,6 +96,12 @@ export class Sender {
     return this.#put(this.#line.send(command), command);
   }
 
+  /** attempt sends a command of the page's own. If the server refuses it, the page says nothing. */
+  attempt(command: Command): void {
+    const id = this.put(command);
+    if (id !== undefined) this.#attempts.add(id);
+  }
+
   /** tell sends a command to the class, or says that there is no line to it. */
   tell(command: ClassCommand): void {
     const id = this.#put(this.#line.send(command), undefined);
@@ -117,6 +124,7 @@ export class Sender {
   answered(id: number): Command | undefined {
     const command = this.#sent.get(id);
     this.accepted = id;
+    this.#attempts.delete(id);
     this.#confirm(id);
     if (this.#sent.delete(id) && id > this.#noticedAt) this.#notice = undefined;
     return command;
@@ -127,6 +135,7 @@ export class Sender {
     const command = id === undefined ? undefined : this.#sent.get(id);
     if (id !== undefined) this.#sent.delete(id);
     this.#confirm(id);
+    if (this.#attempts.delete(id) && code === "impossible") return;
     const own = command !== undefined && code === "impossible" ? noSuchMoment(command, this.#words, this.#line.state().manual) : undefined;
     const refused = command === undefined || code !== "impossible" ? {} : { refused: command };
     // The reason is in English, so it is shown only if the translated text doesn't explain the refusal.

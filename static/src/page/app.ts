@@ -1,10 +1,10 @@
 // The page at work: frames and intents come in, and go to whom they concern.
 
 import { focusTakesKey } from "../browser/focus";
-import type { Panel } from "../browser/panels";
+import type { Inspected, Panel } from "../browser/panels";
 import { Visibility } from "../browser/visibility";
-import { intentEvent, raise } from "../commands/intent";
-import type { Dialog, Intent, Opening } from "../commands/intent";
+import { commandsOf, intentEvent, raise } from "../commands/intent";
+import type { Dialog, Intent, Opening, SettingsWanted } from "../commands/intent";
 import { meaning } from "../commands/keys";
 import type { Standing } from "../commands/obstacles";
 import { Sender } from "../commands/sender";
@@ -93,13 +93,18 @@ export class App {
     playing: () => this.#clock.playing,
     pending: () => this.#sender.pending,
     state: () => this.#store.state,
-    isDirected: () => (this.#boot.lesson !== undefined && !document.body.hasAttribute("data-exploring")) || !this.#isSession || this.#extras.room?.question?.open === true,
-    isCovered: () => this.#opening > 0 || document.querySelector("dialog[open]:not(.card *, pg-members *)") !== null,
+    isDirected: () => (this.#boot.lesson !== undefined && !document.body.hasAttribute("data-exploring")) || !this.#isSession,
+    isPolling: () => this.#extras.room?.question?.open === true,
+    isCovered: () => this.#opening > 0 || document.querySelector("dialog[open]:not(.card *)") !== null,
     send: (command) => this.#sender.can(command) && this.#sender.put(command),
+    attempt: (command) => this.#sender.attempt(command),
   });
   readonly #panels = new OpenPanels();
   readonly #workspace = new Workspace();
   #openPanels: readonly Panel[] = [];
+  #settings: SettingsWanted | undefined;
+  /** Whether the visitor has yet to do anything to the cluster or its clock on this page. */
+  #isArriving = true;
   readonly #loop: RenderLoop;
   readonly #extras: Extras;
   /** The page around this one, if it is embedded. */
@@ -360,6 +365,7 @@ export class App {
     if (this.#tour?.takes(asked)) return;
     const intent = document.querySelector<Undo>("pg-undo")?.amend(asked, this.#sender) ?? asked;
     this.#autoplay.notice(intent);
+    if (commandsOf(intent).length > 0 || intent.kind === "back") this.#isArriving = false;
     switch (intent.kind) {
       case "command":
         this.#moment.command(intent.command);
@@ -407,11 +413,23 @@ export class App {
         break;
       case "selectMessage":
         this.#selectedMessage = intent.message;
-        if (intent.message !== undefined) this.#panels.set("state", true);
+        if (intent.message !== undefined) this.#show("state");
         break;
       case "panel":
         if (intent.server !== undefined) this.#selected = intent.server;
-        this.#panels.set(intent.panel, intent.close !== true);
+        if (intent.close) this.#panels.set(intent.panel, false);
+        else this.#show(intent.panel);
+        if (intent.close && intent.panel === "settings") this.#settings = undefined;
+        this.#loop.now();
+        break;
+      case "settings":
+        if (this.#boot.only !== undefined && !this.#sender.may({ do: "network" })) break;
+        this.#settings = { ...intent };
+        this.#show("settings");
+        this.#loop.now();
+        break;
+      case "front":
+        this.#show(intent.inspected);
         this.#loop.now();
         break;
       case "request":
@@ -450,6 +468,11 @@ export class App {
     this.#loop.wake();
   }
 
+  #show(what: Inspected): void {
+    if (what !== "question" && what !== "choices") this.#panels.set(what, true);
+    this.#workspace.toFront(what);
+  }
+
   #contradict(seq: number): void {
     const violation = this.#store.state.violations.find((one) => one.seq === seq) ?? this.#store.past.event(seq);
     if (violation === undefined) return;
@@ -473,8 +496,6 @@ export class App {
     const opened = this.#open(wanted);
     // What is about a class is about no moment, and to play would close its question.
     if (wanted.dialog.startsWith("class-")) return;
-    // A membership change has to commit before the next one can start, so the clock runs behind that dialog.
-    if (wanted.dialog === "members") return this.#autoplay.resume();
     this.#autoplay.interrupt();
     this.#opening++;
     void opened.then(() => this.#opening--);
@@ -590,13 +611,15 @@ export class App {
       room: this.#extras.room,
       narration: this.#moment.sentence(justDone, this.#words, this.#speaksPlainly(state)),
       story: this.#storyteller(past, seq, state),
-      captioned: !this.#hasStory || (isStill && this.#openPanels.some((panel) => panel !== "logs")),
+      captioned: !this.#hasStory || (isStill && this.#openPanels.some((panel) => panel !== "logs" && panel !== "settings")),
       toldFor: this.#narrator.toldFor,
       notice: this.#sender.notice,
       motion: !this.#stillness.matches,
       pending: this.#sender.pending,
       accepted: this.#sender.accepted,
       panels: this.#openPanels,
+      settings: this.#settings,
+      isArriving: this.#isArriving,
       detailed: this.#isDetailed,
     };
   }
@@ -607,5 +630,4 @@ const needed: Readonly<Partial<Record<Dialog, Command>>> = {
   client: { do: "workload", clients: 1 }, // which is possible even if no client is left for a write
   links: { do: "partition", groups: [] }, // needs what a partition needs
   partition: { do: "partition", groups: [] },
-  network: { do: "network" },
 };

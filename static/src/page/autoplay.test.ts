@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { commandsOf, type Intent } from "../commands/intent";
+import { hangingWrite } from "../commands/obstacles";
 import { setUpReplication } from "../commands/sequences";
-import { state } from "../run/fixtures";
+import { server, state } from "../run/fixtures";
 import type { Command, EventOf } from "../wire/protocol";
 import { Autoplay } from "./autoplay";
 
@@ -14,15 +15,17 @@ const undo = command({ do: "undo" });
 
 /** A page whose server replies when the test says so. */
 function page(playing = false) {
-  const now = { playing, state: state(), isDirected: false, isCovered: false };
+  const now = { playing, state: state(), isDirected: false, isPolling: false, writes: 0, isCovered: false };
   const pending: Command[] = [];
   const autoplay = new Autoplay({
     playing: () => now.playing,
     pending: () => pending,
     state: () => now.state,
     isDirected: () => now.isDirected,
+    isPolling: () => now.isPolling,
     isCovered: () => now.isCovered,
     send: (one) => pending.push(one),
+    attempt: (one) => pending.push(one),
   });
   const ask = (intent: Intent) => {
     autoplay.notice(intent);
@@ -30,6 +33,13 @@ function page(playing = false) {
   };
   const reply = () => {
     for (let next = pending[0]; next; next = pending[0]) {
+      if (now.state.manual && next.do === "step") {
+        if (now.writes === 0) {
+          pending.shift(); // refused
+          continue;
+        }
+        now.writes--;
+      }
       if (["pause", "step", "undo"].includes(next.do)) now.playing = false;
       if (next.do === "play" && !now.playing) {
         now.playing = true;
@@ -92,9 +102,58 @@ test("a lesson, an open question and manual mode keep the clock, and a violation
   };
   const violations = [{ at: 5 } as EventOf<"violation">];
   assert.equal(under({ isDirected: true }), "stopped");
+  assert.equal(under({ isPolling: true }), "stopped");
   assert.equal(under({ state: state({ manual: true }) }), "stopped");
   assert.equal(under({ state: state({ now: 5, violations }) }), "waits");
   assert.equal(under({ state: state({ now: 6, violations }) }), "plays");
+});
+
+test("in manual mode, a choice finishes every disk write, however the clock was stopped", () => {
+  for (const [changes, ...before] of [
+    [{}],
+    [{}, pause],
+    [{}, undo],
+    [{}, { kind: "back" }],
+    [{ isPolling: true }],
+  ] as const) {
+    const { now, after } = page();
+    after(...before);
+    Object.assign(now, { state: state({ manual: true }), writes: 3 }, changes);
+    assert.equal(after(crash), "stopped");
+    assert.equal(now.writes, 0);
+  }
+});
+
+test("manual mode takes no step while the clock plays, after the visitor's own step, or after a rewind", () => {
+  const writesLeft = (playing: boolean, act: (one: ReturnType<typeof page>) => void) => {
+    const one = page(playing);
+    Object.assign(one.now, { state: state({ manual: true }), writes: 3 });
+    act(one);
+    return one.now.writes;
+  };
+  assert.equal(
+    writesLeft(true, ({ after }) => after(crash)),
+    3,
+  );
+  assert.equal(
+    writesLeft(false, ({ after }) => after(command({ do: "step" }))),
+    2,
+  );
+  const rewindDuringStep = ({ ask, pending, autoplay, after }: ReturnType<typeof page>) => {
+    ask(crash);
+    autoplay.accepted(pending.shift() as Command);
+    after(command({ do: "seek", at: 0 }));
+  };
+  assert.equal(writesLeft(false, rewindDuringStep), 2);
+});
+
+test("manual mode waits for the working disks, and leaves a hung disk hanging", () => {
+  const { now, ask, pending, autoplay } = page();
+  const disk = (write: number) => ({ disk: { currentTerm: 0, lastIndex: 0, write } });
+  now.state = state({ manual: true, now: 500, servers: [server("S1", disk(hangingWrite)), server("S2", disk(1000))] });
+  ask(crash);
+  autoplay.accepted(pending.shift() as Command);
+  assert.deepEqual(pending, [{ do: "seek", at: 2500 }]);
 });
 
 test("an interruption restores what it found, unless the visitor chose to stay", () => {

@@ -1,7 +1,7 @@
 // When the page starts the clock by itself. An action plays, unless the visitor paused or stepped.
 
 import { commandsOf, type Intent } from "../commands/intent";
-import { changesCluster, isTravel } from "../commands/obstacles";
+import { changesCluster, hangingWrite, isTravel } from "../commands/obstacles";
 import type { Command, State } from "../wire/protocol";
 
 export type Surroundings = {
@@ -10,11 +10,15 @@ export type Surroundings = {
   /** The commands that it hasn't replied to yet. */
   readonly pending: () => readonly Command[];
   readonly state: () => State;
-  /** Whether something else runs the clock, such as a lesson or a class's open question. */
+  /** Whether something else runs the clock, such as a lesson. */
   readonly isDirected: () => boolean;
+  /** Whether a class is answering a question, which playing would give away. */
+  readonly isPolling: () => boolean;
   /** Whether a dialog hides the cluster. */
   readonly isCovered: () => boolean;
   readonly send: (command: Command) => void;
+  /** Sends a command without telling the visitor if it turns out to be impossible. */
+  readonly attempt: (command: Command) => void;
 };
 
 const pausing: readonly Command["do"][] = ["pause", "step", "stepBack"];
@@ -29,6 +33,8 @@ export class Autoplay {
   /** Whether the clock should play once nothing interrupts it. */
   #isDue = false;
   #action: "sent" | "waiting" | undefined;
+  /** The step that is finishing a disk write in manual mode. */
+  #diskStep: Command | undefined;
 
   constructor(page: Surroundings) {
     this.#page = page;
@@ -54,13 +60,16 @@ export class Autoplay {
   /** Call this once the page's state includes the command's events. */
   accepted(command: Command): void {
     if (this.#action === "sent" && changesCluster(command)) this.play();
+    else if (command === this.#diskStep) this.#finishWrites();
   }
 
   /** Applies the rule. */
   play(): void {
     const { manual, violations, now } = this.#page.state();
     this.#action = undefined;
-    if (manual || this.#page.isDirected() || this.#willPlay) return;
+    if (this.#page.isDirected() || this.#willPlay) return;
+    if (manual) this.#finishWrites();
+    if (manual || this.#page.isPolling()) return;
     // The server stops at a violation so that it can be studied, which counts as a pause.
     this.#isDue = !this.#isPaused && !violations.some(({ at }) => at === now);
     if (this.#isDue) this.resume();
@@ -91,10 +100,28 @@ export class Autoplay {
     this.#page.send({ do: "play" });
   }
 
+  /**
+   * A server sends nothing before its state is on disk (Figure 2), and a write takes time. In manual mode nothing else
+   * happens by itself, so the page steps until the server refuses, and the clock stays paused.
+   */
+  #finishWrites(): void {
+    const { manual, servers, now } = this.#page.state();
+    const writes = servers.flatMap(({ status, disk }) => (status === "crashed" ? [] : disk.write));
+    const working = writes.filter((write) => write < hangingWrite);
+    this.#diskStep = undefined;
+    if (!manual || this.#willPlay) return;
+    // A step would also finish the write of a disk that the visitor has hung.
+    if (working.length < writes.length) this.#page.attempt({ do: "seek", at: now + 2 * Math.max(0, ...working) });
+    else {
+      this.#diskStep = { do: "step" };
+      this.#page.attempt(this.#diskStep);
+    }
+  }
+
   #stay(isPaused = this.#isPaused): void {
     this.#isPaused = isPaused;
     this.#isDue = false;
-    this.#action = undefined;
+    this.#action = this.#diskStep = undefined;
   }
 
   /** Whether the clock runs once the pending commands have arrived. */

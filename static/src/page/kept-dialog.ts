@@ -1,10 +1,18 @@
 // After an upgrade, opens the dialog again that was open, or whose script was gone.
 
 import { keep, takeKept } from "../browser/upgrade";
-import { type Intent, intentEvent, raise } from "../commands/intent";
+import { type Intent, intentEvent, raise, type SettingsTab } from "../commands/intent";
+import type { Wanted } from "../views/dialogs/dialog";
+
+/** A page of an older version can have these dialogs open. */
+const formerDialogs: Readonly<Record<string, SettingsTab>> = {
+  network: "timing",
+  options: "timing",
+  members: "members",
+};
 
 export function keepDialog(): void {
-  let asked: Extract<Intent, { kind: "dialog" }> | undefined;
+  let asked: Wanted | undefined;
   document.addEventListener(intentEvent, (event) => {
     const intent = (event as CustomEvent<Intent>).detail;
     if (intent.kind === "dialog") asked = intent;
@@ -15,13 +23,14 @@ export function keepDialog(): void {
     return isMissing || document.querySelector(`${name} dialog[open]`) !== null ? asked : undefined;
   });
 
-  const kept = takeKept<Intent>("dialog");
+  const kept = takeKept<Wanted>("dialog");
   if (kept === undefined) return;
   const waiting = setInterval(() => {
     // A class's dialogs exist only after its first frame.
     const isReady = document.querySelector("pg-class") === null || document.querySelector("pg-class .room") !== null;
     if (!isReady || document.documentElement.dataset["connection"] !== "open") return;
     clearInterval(waiting);
-    raise(document.body, kept);
+    const tab = formerDialogs[kept.dialog];
+    raise(document.body, tab ? { ...kept, kind: "settings", tab } : kept);
   }, 100);
 }

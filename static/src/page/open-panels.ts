@@ -41,7 +41,9 @@ export class OpenPanels {
       const [panel] = parsePanels(opens ?? closes);
       if (panel === undefined) continue;
       button.addEventListener("click", () => {
-        raise(button, { kind: "panel", panel, close: this.#open.includes(panel) });
+        // The button of a panel that is behind another tab shows that panel.
+        const isBehind = document.documentElement.matches(`[data-behind~="${panel}"]`);
+        raise(button, { kind: "panel", panel, close: this.#open.includes(panel) && !isBehind });
         const own = document.querySelector<HTMLElement>(`[data-opens="${panel}"]`);
         if (own) shownAs(own).focus();
         // In a low window, the panels are below the fold.
@@ -63,9 +65,11 @@ export class OpenPanels {
     return this.#open;
   }
 
+  /** The panel that was opened last comes last, so that a reload brings the same tab to the front. */
   set(panel: Panel, isOpen: boolean): void {
-    if (isOpen === this.#open.includes(panel)) return;
-    const others = this.#fitsOne ? [] : this.#open.filter((other) => other !== panel);
+    if (isOpen ? this.#open.at(-1) === panel : !this.#open.includes(panel)) return;
+    const others =
+      this.#fitsOne && !(this.#inLesson && panel === "settings") ? [] : this.#open.filter((other) => other !== panel);
     this.#chosen = isOpen ? [...others, panel] : others;
     showPanels(this.#chosen);
     if (this.#inLesson || this.#isCompact) return;

@@ -1,9 +1,10 @@
 // Keeps the playground's arrangement up to date with the window, the open panels and the cluster.
 
 import { isLarge } from "../browser/large-type";
-import { narrow } from "../browser/panels";
+import { type Inspected, narrow } from "../browser/panels";
 import { releaseRing } from "../browser/ring-place";
 import { type Arrangement, arrange, type Situation, type TableNeeds } from "../views/arrangement/arrange";
+import { inInspector } from "../views/arrangement/inspector-needs";
 import { showArrangement, usualSituation } from "../views/arrangement/show";
 import { drawingOf, glide, stopGlide } from "../views/log/glide";
 import { needsOf } from "../views/log/slot";
@@ -11,9 +12,6 @@ import { hasTable } from "../views/log/subject";
 import { isChoosing, type Model } from "../views/model";
 import type { Size } from "../views/ring/geometry";
 import { same } from "../views/view";
-
-/** Manual mode's list changes with every step, so it gets room for this many choices and scrolls. More would squeeze the ring. */
-const manualChoices = 3;
 
 export class Workspace {
   /** Null in lessons and embeds, which use other layouts. */
@@ -25,6 +23,13 @@ export class Workspace {
   #table: { readonly inputs: readonly unknown[]; readonly needs: TableNeeds } | undefined;
   #arrangement: Arrangement | undefined;
   #key: string | undefined;
+  /** What is open in the inspector, the most recent last. */
+  #inspected: readonly Inspected[] = [];
+  #question: number | undefined;
+
+  toFront(inspected: Inspected): void {
+    this.#inspected = [...this.#inspected.filter((one) => one !== inspected), inspected];
+  }
 
   /** Calls `changed` when something outside of the model needs a new arrangement. */
   watch(changed: () => void): void {
@@ -77,13 +82,19 @@ export class Workspace {
     const showsTable = panels.includes("logs") || (hasTable(model) && !this.#picture?.hidden);
     // Students answer in the class's bar.
     const question = room?.role === "teacher" && !room.ended ? room.question : undefined;
+    const open = [...inInspector(panels), ...(isChoosing(model) ? ["choices" as const] : [])];
+    if (question) open.push("question");
+    this.#inspected = [...new Set([...this.#inspected.filter((one) => open.includes(one)), ...open])];
+    if (question && question.id !== this.#question) this.toFront("question");
+    this.#question = question?.id;
     return {
       ...(this.#size ?? usualSituation(panels)),
       panels,
+      inspected: this.#inspected,
       servers: state.servers.length,
       clients: Math.max(1, new Set(state.operations.map(({ client }) => client)).size),
       table: showsTable ? this.#needs(model) : undefined,
-      choices: (question?.options.length ?? 0) + (isChoosing(model) ? manualChoices : 0),
+      answers: question?.options.length ?? 0,
       hasOutput: document.body.matches('[data-lines]:is([data-output="shown"], [data-output="wide"])'),
       isLargeText: isLarge(),
     };

@@ -3,6 +3,7 @@
 import type { Panel } from "../browser/panels";
 import type { Arrangement } from "./arrangement/arrange";
 import type { Context } from "../commands/context";
+import type { SettingsWanted } from "../commands/intent";
 import type { Notice } from "../commands/sender";
 import type { Lesson } from "../lesson/lesson";
 import type { Scene } from "../lesson/scene";
@@ -34,6 +35,8 @@ export type Model = Context & {
   readonly tour?: "on" | "left";
   /** The branch on which the tour was finished or left. */
   readonly tourBranch?: number | undefined;
+  /** The branch with the visitor's own run, after they have gone back to the tour. */
+  readonly keptBranch?: number | undefined;
   /** What a jump goes to. */
   readonly landmark: Landmark;
   /** Why there is no line, as the code of a refusal, if that is known. */
@@ -79,13 +82,27 @@ export type Model = Context & {
   readonly accepted?: number;
   /** The open panels. It is the same array until they change. */
   readonly panels: readonly Panel[];
+  /** What Settings was last asked to show. It is another object each time. */
+  readonly settings?: SettingsWanted | undefined;
+  /** Whether the visitor has yet to do anything to the cluster or its clock on this page. */
+  readonly isArriving?: boolean;
   /** Where the parts of the playground are, in a wide window. */
   readonly arrangement?: Arrangement | undefined;
   /** Whether sentences give terms and indexes, instead of the plain words for newcomers. */
   readonly detailed: boolean;
 };
 
-/** Whether manual mode waits for the visitor. It doesn't while a recorded run plays that has over a second left. */
-export function isChoosing({ state, hasStory, playing, speed, present, travel: { end = 0 } }: Model): boolean {
+/**
+ * Whether manual mode waits for the visitor. It doesn't while a recorded run plays that has over a second left. A
+ * counterexample is recorded in manual mode too, but someone who opens it has come for the violation.
+ */
+export function isChoosing(model: Model): boolean {
+  const { state, hasStory, playing, speed, present, travel: { end = 0 } } = model;
+  if (model.isArriving && showsViolation(model)) return false;
   return state.manual === true && !(hasStory && playing && end - present > speed * 1_000_000);
+}
+
+/** Whether the playground is at the moment of a violation. */
+export function showsViolation({ state, hasStory, hidden }: Model): boolean {
+  return hasStory === true && !hidden?.includes("terms") && state.violations.at(-1)?.at === state.now;
 }

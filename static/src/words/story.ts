@@ -10,6 +10,7 @@ import type { Command, Event, Operation, State } from "../wire/protocol";
 import type { Args, Key, Translator } from "./i18n";
 import { contradicts, narrate, tone } from "./narration";
 import { asked } from "./operation";
+import { settingName } from "./setting-name";
 
 /** A stretch of a sentence. With a `mark`, it has the color of the marks in the picture that it refers to. */
 export type Part = { readonly text: string; readonly mark?: string | undefined };
@@ -143,11 +144,9 @@ function holes(claim: Claim, words: Translator): Args {
 const shares = ["loss", "duplicate", "reorder"];
 const spans = ["latency", "jitter", "heartbeat"];
 
-/** A setting has the name of its field in the form, without the unit or the explanation that follows there. */
-function changeText([name, value]: Change, { t, first, ms, number }: Translator): string {
-  const field =
-    name === "electionTimeout" ? t("ui.mark.timeout") : first([`ui.network.${name}`, `ui.options.${name}`], {});
-  const label = (field ?? name).replace(/ ?[(（:：].*/, "") + t("ui.colon");
+function changeText([name, value]: Change, words: Translator): string {
+  const { t, ms, number } = words;
+  const label = settingName(name, words) + t("ui.colon");
   if (typeof value === "boolean") return label + t(value ? "ui.story.on" : "ui.story.off");
   if (typeof value !== "number") return label + [...new Set(value)].map(ms).join("–");
   return label + (shares.includes(name) ? `${number(value * 100)}%` : spans.includes(name) ? ms(value) : number(value));

@@ -1,12 +1,12 @@
-// The menu behind "Raft · 5 servers". It sets up a new cluster, or changes the settings of this one.
+// The menu behind "Raft · 5 servers". It sets up a new cluster, or turns manual mode on.
 
 import { type Action, does, offered } from "../action";
 import type { Context } from "../context";
 import type { Dialog, Intent } from "../intent";
-import { whyNot } from "../obstacles";
 import { presetTable } from "../preset-table";
 import type { Setup } from "../setup";
 import type { Group } from "./menus";
+import { networkSettings } from "./palette";
 
 /** `draft` is what has been chosen for the new cluster so far. A class can't watch two algorithms at once. */
 export function clusterGroups(draft: Setup, inClass: boolean, now: Context): readonly Group[] {
@@ -53,9 +53,8 @@ function settingActions(now: Context): readonly Action[] {
   const on = now.state.manual === true;
   return offered(
     [
-      action(t("ui.network"), opens("network"), { what: t("ui.network.purpose"), why: whyNot({ do: "network" }, now) }),
-      action(t("ui.members"), opens("members"), { what: t("ui.members.what") }),
-      action(t("ui.options"), opens("options"), { what: t("ui.options.what") }),
+      // The page of another program's run has no button for Settings.
+      ...(now.only === undefined ? [] : [networkSettings(now)]),
       does(t("ui.manual"), { do: "manual", on: !on }, now, { what: t("ui.manual.what"), on }),
       // A viewer's card has no "More actions".
       ...(now.control

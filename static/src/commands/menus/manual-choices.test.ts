@@ -7,7 +7,7 @@ import type { Flight, Operation } from "../../wire/protocol";
 import { en } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
 import { inBothLanguages } from "../../words/in-both-languages";
-import { choices, diskHint, told } from "./manual-choices";
+import { choices, told } from "./manual-choices";
 import { obstacle } from "../obstacles";
 
 test("the choices are those of the Go simulation", () => {
@@ -53,13 +53,6 @@ test("a sentence has the numbers that decide", () => {
   const words = translator(en, "en");
   const [vote] = rare;
   assert.equal(told({ do: "deliver", message: 1 }, state({ messages: [vote] }), words), "S1 asks S2 for a vote in term 3 (last entry: index 7, term 2)");
-});
-
-test("a pending disk write says how to go on", () => {
-  const words = translator(en, "en");
-  const servers = [server("S1", { currentTerm: 2 }), server("S2"), server("S3", { currentTerm: 2, status: "frozen" })];
-  assert.match(diskHint(state({ servers }), words) ?? "", /on S1\. Press Step/);
-  assert.equal(diskHint(state(), words), undefined);
 });
 
 const read: Operation = { id: 1, client: "C1", serial: 1, op: "read", key: "x", value: "", invoked: 0 };

@@ -1,6 +1,5 @@
 // What can be made to happen in manual mode: the same, in the same order, as Cluster.Choices lists for Go programs.
 
-import { inFlight } from "../../run/server-fields";
 import type { Flight, Message, Server, ServerName, State } from "../../wire/protocol";
 import type { Key, Translator } from "../../words/i18n";
 import { entryText } from "../../words/labels";
@@ -33,12 +32,6 @@ function ofServer({ server, status, role }: Server): readonly Choice[] {
 function waiting(state: State): readonly Choice[] {
   const clients = Array.from({ length: 9 }, (_, i) => `C${i + 1}`);
   return clients.filter((client) => isBusy(client, state) || works(client, state)).map((client) => ({ do: "wake", client }));
-}
-
-/** A disk write is no choice: it finishes only when time passes. */
-export function diskHint(state: State, { t }: Translator): string | undefined {
-  const servers = state.servers.filter((one) => one.status === "up" && inFlight(one)).map(({ server }) => server);
-  return servers.length > 0 ? t("ui.message.saving", { servers }) : undefined;
 }
 
 /** told says what would happen, with its numbers. */

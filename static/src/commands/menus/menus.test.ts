@@ -61,8 +61,8 @@ test("losing a disk is asked about first, and nothing else is", () => {
 
 test("a link is cut in each direction, and goes by the network's values again only if it has its own", () => {
   const own = { ...led, links: [{ from: "S2", to: "S1", loss: 1 }] };
-  assert.deepEqual(verbs(linkGroups("S1", "S2", acting())), ["cut", "cut", "cut", "heal", "dialog", "dialog"]);
-  assert.deepEqual(verbs(linkGroups("S1", "S2", acting({ state: own }))), ["cut", "cut", "cut", "heal", "dialog", "dialog", "network"]);
+  assert.deepEqual(verbs(linkGroups("S1", "S2", acting())), ["cut", "cut", "cut", "heal", "settings", "settings"]);
+  assert.deepEqual(verbs(linkGroups("S1", "S2", acting({ state: own }))), ["cut", "cut", "cut", "heal", "settings", "settings", "network"]);
 });
 
 test("a message that has arrived in the meantime can be nothing any more", () => {

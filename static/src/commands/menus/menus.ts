@@ -6,7 +6,7 @@ import { inForce, leading, membership } from "../../run/membership";
 import type { Micros, Operation, Server, ServerName } from "../../wire/protocol";
 import { type Action, does, offered } from "../action";
 import type { Context } from "../context";
-import { named, whyNot } from "../obstacles";
+import { hangingWrite, named, whyNot } from "../obstacles";
 import type { Question } from "../questions/question";
 import { askOperation } from "../questions/run-questions";
 
@@ -23,8 +23,6 @@ export type Group = {
 
 /** The disk's speeds and the clock's rates to choose from; a present one that is none of them is offered too. */
 const diskWrites: readonly Micros[] = [0, 1_000, 10_000, 100_000];
-/** A disk hangs when a write takes an hour, the longest time that the simulation allows. */
-const hangingWrite: Micros = 3_600_000_000;
 const clockRates: readonly number[] = [0.5, 0.9, 1, 1.1, 2];
 const delays: readonly Micros[] = [50_000, 200_000, 1_000_000];
 
@@ -131,7 +129,7 @@ function memberActions({ server: name }: Server, now: Context): readonly Action[
   const leader = leading(state);
   const role = leader === undefined ? "voter" : membership(inForce(leader, state), name);
   return [
-    does(t("ui.menu.options", on), { do: "configure", ...on, heartbeat: state.heartbeat }, now, { intent: { kind: "dialog", dialog: "options", server: name } }),
+    does(t("ui.menu.options", on), { do: "configure", ...on, heartbeat: state.heartbeat }, now, { intent: { kind: "settings", tab: "timing", server: name } }),
     does(t("ui.menu.transfer", on), { do: "transfer", to: name }, now, { verb: "transfer leadership" }),
     ...(role === "learner" ? [does(t("ui.menu.promote", on), { do: "promote", ...on }, now)] : []),
     ...(role === "voter" ? [does(t("ui.menu.demote", on), { do: "demote", ...on }, now)] : []),
@@ -190,7 +188,7 @@ export function linkGroups(a: ServerName, b: ServerName, now: Context): readonly
           label: t("ui.menu.linkNetwork", way),
           name: t("ui.network.ofLink", way),
           verb: "network latency loss",
-          intent: { kind: "dialog", dialog: "network", link: way } as const,
+          intent: { kind: "settings", tab: "timing", link: way } as const,
           why: whyNot({ do: "network", ...way, loss: 0 }, now),
         },
         ...(state.links.some(({ from, to }) => from === way.from && to === way.to)

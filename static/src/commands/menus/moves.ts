@@ -3,13 +3,13 @@
 import type { Move } from "../../lesson/deck";
 import type { Command } from "../../wire/protocol";
 import type { Context } from "../context";
-import type { Dialog } from "../intent";
+import type { Dialog, SettingsTab } from "../intent";
 import type { Action, Group } from "./menus";
 import { serverGroups, stackGroups } from "./menus";
 import { allActions } from "./palette";
 
-/** The commands and dialogs of each kind of move. */
-const moves: Readonly<Record<Move, readonly (Command["do"] | `${Dialog}…`)[]>> = {
+/** The commands, dialogs and settings of each kind of move. */
+const moves: Readonly<Record<Move, readonly (Command["do"] | `${Dialog | SettingsTab}…`)[]>> = {
   crash: ["crash", "restart"],
   timeout: ["timeout", "align"],
   freeze: ["freeze", "thaw"],
@@ -35,10 +35,12 @@ export function moveGroups(move: Move, anchor: Element | undefined, now: Context
     return anchor === undefined ? [] : stackGroups(ids, anchor, now);
   }
   const kinds: readonly string[] = moves[move];
-  const belongs = ({ intent }: Action): boolean =>
+  const belongs = ({ intent, verb }: Action): boolean =>
     intent.kind === "command"
       ? kinds.includes(intent.command.do)
-      : intent.kind === "dialog" && intent.server === undefined && kinds.includes(`${intent.dialog}…`);
+      : intent.kind === "settings"
+        ? kinds.includes(`${verb}…`)
+        : intent.kind === "dialog" && intent.server === undefined && kinds.includes(`${intent.dialog}…`);
   // An action on the leader is listed twice, and its later name says which server that is.
   const named = allActions(now).filter(belongs);
   const actions = named.filter((one, i) => !named.slice(i + 1).some((later) => isSame(later, one)));
@@ -58,7 +60,7 @@ export function moveGroups(move: Move, anchor: Element | undefined, now: Context
     ...action,
     label: action.name ?? action.label,
   }));
-  const opensDialog = ({ intent }: Action): number => Number(intent.kind === "dialog");
+  const opensDialog = ({ intent }: Action): number => Number(intent.kind !== "command");
   return [{ title: "", actions: listed.sort((a, b) => opensDialog(a) - opensDialog(b)) }];
 }
 

@@ -5,7 +5,7 @@ import { deeds } from "../../run/goldens";
 import type { Command } from "../../wire/protocol";
 import type { Context } from "../context";
 import { acting } from "../context-fixture";
-import type { Dialog } from "../intent";
+import type { Dialog, SettingsTab } from "../intent";
 import { linkGroups, messageGroups, serverGroups } from "./menus";
 import type { Action } from "./menus";
 import { allActions } from "./palette";
@@ -26,11 +26,11 @@ function place(command: Command, now: Context): readonly Action[] {
     case "partition":
       return dialog("partition", now);
     case "network":
-      return dialog("network", now);
+      return settings("timing", now);
     case "align":
-      return dialog("options", now);
+      return dialog("experiments", now);
     case "joint":
-      return dialog("members", now);
+      return settings("members", now);
     case "healAll":
     case "break":
     case "mend":
@@ -48,8 +48,12 @@ function dialog(wanted: Dialog, now: Context): readonly Action[] {
   return allActions(now).filter(({ intent }) => intent.kind === "dialog" && intent.dialog === wanted);
 }
 
+function settings(tab: SettingsTab, now: Context): readonly Action[] {
+  return allActions(now).filter(({ intent }) => intent.kind === "settings" && intent.tab === tab);
+}
+
 const has = (actions: readonly Action[], command: Command): boolean =>
-  actions.some(({ intent, why }) => why === undefined && (intent.kind === "dialog" || (intent.kind === "command" && JSON.stringify(sorted(intent.command)) === JSON.stringify(sorted(command)))));
+  actions.some(({ intent, why }) => why === undefined && (intent.kind === "dialog" || intent.kind === "settings" || (intent.kind === "command" && JSON.stringify(sorted(intent.command)) === JSON.stringify(sorted(command)))));
 
 const sorted = (command: Command): object => Object.fromEntries(Object.entries(command).sort(([a], [b]) => a.localeCompare(b)));
 
@@ -59,7 +63,7 @@ test("every task of the lessons can be done from the tables, and is found by nam
   for (const { lesson, step, command, state } of all) {
     const now = acting({ state });
     assert.ok(has(place(command, now), command), `${lesson}, ${step}: ${JSON.stringify(command)} has no place`);
-    const here = place(command, now).filter(({ intent }) => intent.kind === "dialog" || intent.kind === "command");
+    const here = place(command, now).filter(({ intent }) => ["dialog", "settings", "command"].includes(intent.kind));
     const named = allActions(now).map(({ intent }) => JSON.stringify(intent));
     assert.ok(here.some(({ intent }) => named.includes(JSON.stringify(intent))), `${lesson}, ${step}: the palette has no ${JSON.stringify(command)}`);
   }

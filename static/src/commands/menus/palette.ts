@@ -78,7 +78,7 @@ function clusterActions(now: Context): readonly Action[] {
       .map(({ id: branch }) => does(t("ui.act.switch", { branch }), { do: "switch", branch }, now, { verb: "switch branch" })),
     does(t("ui.act.request"), request(state), now, { key: "C", verb: "client request write" }),
     dialog("client", t("ui.client"), { do: "workload", clients: 1 }, "W"),
-    dialog("network", t("ui.network"), { do: "network" }, "N"),
+    networkSettings(now),
     dialog("partition", t("ui.partition"), { do: "partition", groups: [] }, "P", `partition ${t("ui.partition.title")} ${t("ui.next.split")}`),
     dialog("links", t("ui.links"), { do: "partition", groups: [] }, "X"),
     does(t("ui.healAll"), { do: "healAll" }, now, { key: "H", verb: `heal all ${t("ui.next.heal")}` }),
@@ -92,8 +92,8 @@ function clusterActions(now: Context): readonly Action[] {
       ? [does(t("ui.act.manualOff"), { do: "manual", on: false }, now, { verb: "manual off" })]
       : [does(t("ui.act.manualOn"), { do: "manual", on: true }, now, { verb: "manual on" })]),
     { label: t("ui.view.turn"), verb: "view table picture", intent: { kind: "view" }, why: undefined },
-    opens("members", t("ui.members")),
-    opens("options", t("ui.options")),
+    { label: t("ui.members"), verb: "members", intent: { kind: "settings", tab: "members" }, why: undefined },
+    { label: t("ui.options"), verb: "options", intent: { kind: "settings", tab: "timing" }, why: undefined },
     opens("rules", t("ui.rules")),
     ...experiments(now).filter(({ intent }) => intent.kind !== "dialog"),
     opens("experiments", t("ui.try")),
@@ -109,6 +109,11 @@ function clusterActions(now: Context): readonly Action[] {
     ...optionActions(now),
     { label: t("ui.help"), verb: "help keys", intent: { kind: "dialog", dialog: "help" }, why: undefined, key: "?" },
   ];
+}
+
+export function networkSettings(now: Context): Action {
+  const why = whyNot({ do: "network" }, now);
+  return { label: now.words.t("ui.network"), verb: "network", intent: { kind: "settings", tab: "timing" }, why, key: "N" };
 }
 
 /** What lessons ask for by name, and a server's own menu leaves to a dialog. */

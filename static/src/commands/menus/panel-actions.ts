@@ -5,8 +5,9 @@ import type { Panel } from "../../browser/panels";
 import type { Context } from "../context";
 import type { Action } from "./menus";
 
-export function panelActions(open: readonly Panel[], { words: { t } }: Context): readonly Action[] {
-  return panelTable.map(({ name: panel, action }) => {
+export function panelActions(open: readonly Panel[], { words: { t }, only }: Context): readonly Action[] {
+  const offered = panelTable.filter(({ name }) => name !== "settings" || only === undefined);
+  return offered.map(({ name: panel, action }) => {
     const close = open.includes(panel);
     return {
       label: close ? t("ui.panel.hide", { name: t(`ui.panel.${panel}`) }) : t(action),

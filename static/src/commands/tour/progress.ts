@@ -13,6 +13,8 @@ const isProgress = record(
     /** The branch on which the tour was last shown. Each Back starts a new one. */
     branch: number,
     bookmark: record({ branch: number, at: number, actions: number }),
+    /** The branch with the visitor's own run, while they are back on the tour. */
+    kept: number,
     prediction: record({ choice: number, old: text }),
   },
 );

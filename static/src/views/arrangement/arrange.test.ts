@@ -20,6 +20,7 @@ import { subjectOf } from "../log/subject";
 import type { Model } from "../model";
 import { heightOf } from "../spacetime/picture";
 import { type Arrangement, arrange, type Box, gap, type Situation } from "./arrange";
+import { inInspector } from "./inspector-needs";
 
 const words = translator(en, "en");
 
@@ -37,7 +38,16 @@ function cluster(size: number, log: readonly Entry[], open: readonly Panel[], mo
 function inWindow(width: number, height: number, model: Model): Situation {
   const { servers } = model.state;
   const table = servers[0]?.log.length || model.panels.includes("logs") ? needsOf(model) : undefined;
-  return { width, height: height - 108, panels: model.panels, servers: servers.length, clients: 1, table };
+  const { panels } = model;
+  return {
+    width,
+    height: height - 108,
+    panels,
+    inspected: inInspector(panels),
+    servers: servers.length,
+    clients: 1,
+    table,
+  };
 }
 
 function tableIn({ boxes, zoom }: Arrangement, model: Model) {
@@ -54,7 +64,8 @@ const sweep = Array.from({ length: 3000 }, () => {
   const model = cluster(between(1, 9), writes(between(0, between(0, 60))), open);
   const situation: Situation = {
     ...inWindow(between(1024, between(1100, 2560)), between(400, between(600, 1440)), model),
-    choices: between(0, 5) === 0 ? between(2, 9) : 0,
+    inspected: [...inInspector(open), ...(["question", "choices"] as const).filter(() => between(0, 7) === 0)],
+    answers: between(2, 9),
     hasOutput: between(0, 9) === 0,
     isLargeText: between(0, 7) === 0,
   };
@@ -64,7 +75,7 @@ const sweep = Array.from({ length: 3000 }, () => {
 test("everything that is open has a box inside the window, and no two boxes overlap", () => {
   for (const { situation, arrangement, about } of sweep) {
     const { boxes, card, margin, traits } = arrangement;
-    const inspects = situation.panels.some((one) => /state|rules|events/.test(one)) || situation.choices;
+    const inspects = situation.inspected.length > 0;
     const wanted = [situation.table, inspects, situation.panels.includes("timeline"), situation.hasOutput];
     assert.deepEqual([boxes.table, boxes.inspector, boxes.timeline, boxes.output].map(Boolean), wanted.map(Boolean));
     const all = Object.values(boxes);
@@ -81,11 +92,42 @@ test("everything that is open has a box inside the window, and no two boxes over
 test("the card and the ring get their room first, however long the logs are", () => {
   for (const { situation, arrangement, about } of sweep) {
     const { name, card, boxes } = arrangement;
-    assert.equal(card, arrange({ ...situation, table: undefined }).card, about);
-    assert.ok(card >= 280, about);
+    assert.ok(card >= 330, about);
     assert.ok(boxes.ring.width >= (situation.width >= 1200 ? 380 : situation.isLargeText ? 250 : 340), about);
     assert.ok(boxes.ring.height >= (name === "stacked" && boxes.inspector ? 184 : 250), about);
   }
+});
+
+test("nothing that opens moves the card", () => {
+  for (const { situation, arrangement, about } of sweep) {
+    const bare = arrange({ ...situation, panels: [], inspected: [], table: undefined, hasOutput: false });
+    assert.deepEqual([arrangement.margin, arrangement.card], [bare.margin, bare.card], about);
+  }
+});
+
+test("the inspector stacks its parts while each gets about 200 px, and otherwise has tabs", () => {
+  for (const { situation, arrangement, about } of sweep) {
+    const { inspected } = situation;
+    const { tabs, boxes } = arrangement;
+    const each = ((boxes.inspector?.height ?? 0) + gap) / inspected.length - gap;
+    if (tabs.length > 0) assert.deepEqual(tabs, inspected, about);
+    else assert.ok(inspected.length < 2 || each >= 190, about);
+  }
+  const tabsAt = (width: number, height: number, ...open: Panel[]) =>
+    arrange(inWindow(width, height, cluster(5, writes(3), open))).tabs;
+  assert.deepEqual(tabsAt(1280, 720, "state", "events"), []);
+  assert.deepEqual(tabsAt(1366, 650, "state", "events"), ["state", "events"]);
+  assert.deepEqual(tabsAt(1280, 720, "rules", "timeline", "state", "events"), ["rules", "state", "events"]);
+  assert.deepEqual(tabsAt(1920, 1080, "rules", "state", "events"), []);
+});
+
+test("choosing another tab moves nothing", () => {
+  for (const { situation, arrangement, about } of sweep)
+    assert.deepEqual(
+      arrange({ ...situation, inspected: [...situation.inspected].reverse() }).boxes,
+      arrangement.boxes,
+      about,
+    );
 });
 
 test("the table has a row for every server, shows the newest entry, and uses its width", () => {
@@ -101,7 +143,7 @@ test("the table has a row for every server, shows the newest entry, and uses its
   }
 });
 
-test("on a laptop, a panel opens under the table, and moves neither the card nor the ring", () => {
+test("on a laptop, panels open under the table, and move neither the card nor the ring", () => {
   for (let n = 0; n < 500; n++) {
     const before = inWindow(
       between(1200, 2560),
@@ -109,8 +151,9 @@ test("on a laptop, a panel opens under the table, and moves neither the card nor
       cluster(between(1, 5), writes(between(1, 40)), []),
     );
     const places = ({ margin, card, boxes }: Arrangement) => [margin, card, boxes.ring];
-    for (const panel of ["events", "state", "rules"] as const) {
-      const after = arrange({ ...before, panels: [panel] });
+    const all = ["events", "state", "rules", "settings"] as const;
+    for (const open of [...all.map((one) => [one]), all.slice(0, 2), all.slice(1), all]) {
+      const after = arrange({ ...before, panels: open, inspected: open });
       assert.deepEqual(places(after), places(arrange(before)), JSON.stringify(before));
       assert.equal(after.boxes.inspector?.x, after.boxes.table?.x);
       assert.ok((after.boxes.inspector?.height ?? 0) >= 240);
@@ -131,6 +174,79 @@ test("the table goes under the ring for a tall inspector, in a small window, and
 test("on a laptop, the timeline has room for its toolbars and all lanes", () => {
   const { boxes } = arrange(inWindow(1366, 650, cluster(5, writes(3), panels)));
   assert.ok((boxes.timeline?.height ?? 0) >= 78 + heightOf({ servers: [..."12345"], clients: ["C1"] }));
+});
+
+/** A situation to change one input of. */
+const laptop = inWindow(1280, 720, cluster(5, writes(3), []));
+const opened = (...open: Panel[]) => ({ panels: open, inspected: inInspector(open) });
+const boxOf = (part: keyof Arrangement["boxes"], change: Partial<Situation>) =>
+  arrange({ ...laptop, ...change }).boxes[part] as Box;
+
+test("a question gets room for all of its answers, even if that turns a panel into a tab", () => {
+  const asked = (answers: number) => ({ inspected: ["question" as const], answers });
+  assert.ok(boxOf("inspector", asked(9)).height >= 190 + 9 * 26);
+  assert.ok(boxOf("inspector", asked(2)).height < boxOf("inspector", asked(9)).height);
+  const tabs = (answers: number) => arrange({ ...laptop, inspected: ["state", "question"], answers }).tabs.length;
+  assert.deepEqual([tabs(2), tabs(5)], [0, 2]);
+});
+
+test("the style sheet learns whether a question and manual mode's choices are open", () => {
+  const traitsOf = (...inspected: Situation["inspected"]) => {
+    const { question, choices, tabs } = arrange({ ...laptop, inspected }).traits;
+    return [question, choices, tabs];
+  };
+  assert.deepEqual(traitsOf("question"), [true, false, false]);
+  assert.deepEqual(traitsOf("choices", "state", "events"), [false, true, true]);
+});
+
+test("State gets room for a row per server", () => {
+  const heightWith = (panel: Panel) => boxOf("inspector", { ...opened(panel), servers: 9 }).height;
+  assert.ok(heightWith("state") >= 140 + 9 * 19);
+  assert.ok(heightWith("rules") < heightWith("state"));
+});
+
+test("the timeline gets a lane for each server and client, and a share of a tall window", () => {
+  const heightWith = (change: Partial<Situation>) => boxOf("timeline", { ...opened("timeline"), ...change }).height;
+  assert.equal(heightWith({ clients: 3 }) - heightWith({}), 2 * 19);
+  assert.equal(heightWith({ servers: 6 }) - heightWith({}), 19);
+  assert.ok(heightWith({ height: 972 }) > 300);
+  assert.equal(heightWith({ height: 2000 }), 320);
+});
+
+test("the timeline keeps 500 px next to the inspector, however long the logs are", () => {
+  const table = { lines: 1, small: 900, large: 2000 };
+  assert.ok(boxOf("timeline", { ...opened("timeline", "state"), table }).width >= 500);
+});
+
+test("a trace's own lines get about half of the height", () => {
+  assert.ok(boxOf("output", { hasOutput: true }).height >= 0.45 * laptop.height);
+});
+
+test("large text widens the card, enlarges the table, and needs more room in the inspector", () => {
+  const [usual, large] = [false, true].map((isLargeText) => arrange({ ...laptop, isLargeText })) as [
+    Arrangement,
+    Arrangement,
+  ];
+  assert.ok(large.card >= usual.card + 50);
+  assert.ok(usual.zoom === 1 && large.zoom >= 1.3);
+  assert.deepEqual(arrange({ ...laptop, ...opened("state", "events"), isLargeText: true }).tabs, ["state", "events"]);
+});
+
+test("a large window enlarges the table", () => {
+  assert.ok(arrange({ ...laptop, width: 1920, height: 972 }).zoom >= 1.3);
+});
+
+test("Logs has its legend only where that takes nothing from the rows or the inspector", () => {
+  const hasLegend = (...open: Panel[]) => arrange({ ...laptop, ...opened(...open) }).traits.legend;
+  assert.deepEqual([hasLegend("logs"), hasLegend("logs", "state"), hasLegend()], [true, false, false]);
+});
+
+test("the table gets height for its lines, width for a long log, and tall rows if large entries fit", () => {
+  const table = { lines: 1, small: 200, large: 1000 };
+  const boxWith = (change: Partial<typeof table>) => boxOf("table", { table: { ...table, ...change } });
+  assert.equal(boxWith({ lines: 3 }).height - boxWith({}).height, 2 * 16);
+  assert.ok(boxWith({ small: 450 }).width >= 450 && boxWith({}).width < 450);
+  assert.ok(boxWith({ large: 300 }).height >= boxWith({}).height + 5 * 16);
 });
 
 test("the tour keeps one layout as its logs grow, and its entries are large at 1280 by 720", () => {

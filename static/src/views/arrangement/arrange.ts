@@ -1,9 +1,9 @@
 // How the card, the ring, the table and the open panels share a wide window. No DOM: a situation in, boxes out.
 // arrangement.css draws the result, and docs/reference/playground.md lists who gets room first.
 
-import { panelTable } from "../../browser/panel-table";
-import type { Panel } from "../../browser/panels";
+import type { Inspected, Panel } from "../../browser/panels";
 import { slotPadding, tableHeight } from "../log/heights";
+import { inspectorNeeds } from "./inspector-needs";
 
 /** What the table, or the Logs panel in its place, has to show. */
 export type TableNeeds = {
@@ -19,11 +19,13 @@ export type Situation = {
   readonly width: number;
   readonly height: number;
   readonly panels: readonly Panel[];
+  /** What is open in the inspector, the most recent last. */
+  readonly inspected: readonly Inspected[];
   readonly servers: number;
   readonly clients: number;
   readonly table?: TableNeeds | undefined;
-  /** The number of answers to a class's question, or of choices to show in manual mode. */
-  readonly choices?: number;
+  /** The number of answers to a class's question. */
+  readonly answers?: number;
   /** Whether a trace's own log lines are open. */
   readonly hasOutput?: boolean;
   readonly isLargeText?: boolean;
@@ -37,13 +39,15 @@ type Strip = "output" | "timeline";
 export type Arrangement = {
   /** With `columns`, the table is above the inspector. With `stacked`, it is under the ring, and the inspector is tall. */
   readonly name: "columns" | "stacked";
-  /** The margin on each side of the page, and the width of the card. */
+  /** The margin on each side of the page, and the width of the card. They don't depend on what is open. */
   readonly margin: number;
   readonly card: number;
   readonly boxes: { readonly ring: Box } & { readonly [part in Strip | "table" | "inspector"]?: Box };
   /** How much the table is enlarged. */
   readonly zoom: number;
-  readonly traits: Readonly<Record<"small-card" | "events-under-card" | "legend" | "scrolls", boolean>>;
+  /** The inspector's tabs, with the one in front last. There are none if everything fits. */
+  readonly tabs: readonly Inspected[];
+  readonly traits: Readonly<Record<"tabs" | "question" | "choices" | "legend" | "scrolls", boolean>>;
 };
 
 export const gap = 12;
@@ -51,70 +55,68 @@ export const gap = 12;
 /** The space above and below everything, as in playground.css. */
 const verticalMargins = 16;
 
-/** The ring gets its `least` height only where the inspector would be cut off otherwise. */
-const ringSize = { width: 380, least: 184, height: 250, roomy: 400 };
-const rowHeight = { least: 18, clickable: 24, withTerms: 36 };
+/** In a narrower window, a column for the table would leave the ring too little. */
+const tightWindow = 1200;
 
-/** A panel's title and a message's fields, or about four events. */
-const panelHeight = 240;
-const lowestPanel = 160;
-const narrowestStrip = 500;
+/** A `share` is a fraction of the width that is available. */
+const cardWidth = {
+  usual: { least: 330, share: 0.25, most: 360 },
+  large: { least: 380, share: 0.32, most: 520 },
+};
+const columnWidth = { least: 300, leastLarge: 340, share: 0.44, shareAlone: 0.35, most: 440 };
+
+/** The ring gets its `least` height only where the inspector would be cut off otherwise. */
+const ringSize = { width: 380, least: 184, height: 250, aboveTable: 290, roomy: 400 };
+
+/** A long log widens the table by whole steps, so that most writes don't move the ring. */
+const tableWidth = { least: 280, underRing: 480, step: 120, most: 600, mostAsLogs: 1000 };
+const rowHeight = { least: 18, clickable: 24, withTerms: 36, small: 40, large: 56, largeInCrowd: 46 };
+const crowd = 8;
 
 /** What the Logs panel adds to the table: its title and scroll bar, and its legend. */
 const logsFrame = { title: 46, legend: 46 };
 
-/** A long log widens the table in steps, so that most writes don't move the ring. */
-const growth = 120;
+/** The table grows with a space larger than `from`. If that doesn't fit, it tries `medium`. */
+const tableZoom = { from: { width: 1000, height: 700 }, medium: 1.2, most: 1.4 };
+
+/** As --card-zoom in large.css. */
+const largeTextZoom = 1.35;
+
+/** The table has taller rows only if the inspector still gets this many times what it needs. */
+const roomyInspector = 1.75;
+
+/** The timeline has toolbars and a lane for each server and client: see heightOf in spacetime/picture.ts. */
+const stripSize = { width: 500, least: 160 };
+const timelineHeight = { frame: 120, lane: 19, share: 0.32, most: 320 };
+const outputHeight = { least: 240, share: 0.48 };
 
 export function arrange(situation: Situation): Arrangement {
-  const { panels, table, isLargeText = false } = situation;
-  const isTight = situation.width < 1200;
-  const others = inspectorNeeds(situation);
-  const isUnderCard = panels.includes("events") && others > 0;
-  const inspector = (others || (panels.includes("events") ? panelHeight : 0)) * (isLargeText ? 1.35 : 1);
-  const strips = stripNeeds(situation);
+  const { table, isLargeText } = situation;
+  const margin = situation.width < tightWindow || isLargeText ? gap : 2 * gap;
+  const { least, share, most } = isLargeText ? cardWidth.large : cardWidth.usual;
+  const card = clamp(least, share * situation.width, most);
+  const room = roomOf(situation, situation.width - 2 * margin - card - gap);
+  const { width, visible, top, strips, scale } = room;
 
-  const isCardSmall = isUnderCard || (isTight && inspector > 0);
-  const margin = isTight || isUnderCard || isLargeText ? gap : 2 * gap;
-  const card = cardWidth(situation, isCardSmall);
-  const width = situation.width - 2 * margin - card - gap;
-  const visible = situation.height - verticalMargins;
-  const scale = isLargeText ? 1.4 : clamp(10, Math.min(width / 100, visible / 70), 14) / 10;
+  const isStacked = isTableUnderRing(situation, room);
+  const aboveInspector = table && !isStacked ? room.leastTable + gap : 0;
+  const height = Math.max(room.height, room.hasInspector ? aboveInspector + stripSize.least : 0);
+  const textZoom = isLargeText ? largeTextZoom : 1;
+  const inspector = inspectorNeeds(situation, (height - aboveInspector) / textZoom, gap);
+  const besideInspector = (times: number): number => height - times * textZoom * inspector.height - gap;
 
-  // Heights. The strips also run under the table, unless the inspector is there.
-  const leastTable = heightAt(situation, rowHeight.least);
-  const leastTop = Math.max(ringSize.height, inspector ? 0 : leastTable);
-  const leastSide = inspector ? leastTable + gap + lowestPanel : 0;
-  const least = Math.max(leastTop + strips.length * (gap + lowestPanel), isUnderCard ? 420 : 0);
-  const top = Math.max(leastTop, Math.max(visible, least) - sum(strips.map(([, one]) => one + gap)));
-  const aboveInspector = Math.max(visible, least) - inspector - gap;
-
-  // Widths. The table's column is the same with and without an inspector, so opening one doesn't move the ring.
-  const narrowest = isLargeText ? 340 : 300;
-  const widest = width - gap - (inspector && strips.length > 0 ? narrowestStrip : ringSize.width);
-  const usual = clamp(narrowest, 0.44 * width, Math.min(widest, 440 * scale));
-  const whole = scale * (Math.min(table?.small ?? 0, panels.includes("logs") ? 1000 : 600) + slotPadding.width);
-  const wanted = usual + growth * Math.ceil(Math.max(0, whole - usual) / growth);
-
-  const hasRoomBelow = (row: number): boolean => top - heightAt(situation, row, scale) >= ringSize.height + 40;
-  const isStacked =
-    table !== undefined &&
-    ((isTight && hasRoomBelow(rowHeight.clickable)) ||
-      (inspector > 0 && aboveInspector < leastTable && top - leastTable >= ringSize.least) ||
-      (!inspector && panels.join() === "logs" && whole > widest && hasRoomBelow(rowHeight.withTerms)));
-
-  const height = Math.max(visible, least, isStacked ? 0 : leastSide);
-  const side = isStacked ? (inspector ? clamp(narrowest, 0.35 * width, usual) : 0) : clamp(usual, wanted, widest);
-  const middle = inspector || (table && !isStacked) ? width - side - gap : width;
-  const across = isStacked ? clamp(0, Math.max(wanted, 480 * scale), middle) : side;
-  const size = isStacked
-    ? tableSize(situation, across, scale, top - ringSize.height * scale, top - ringSize.roomy * scale)
-    : inspector
-      ? tableSize(situation, across, scale, aboveInspector, aboveInspector - 0.75 * inspector)
-      : tableSize(situation, across, scale, top, top);
+  const side = isStacked ? room.inspectorAlone : room.column;
+  const middle = room.hasInspector || (table && !isStacked) ? width - side - gap : width;
+  const across = isStacked ? clamp(0, Math.max(room.wanted, tableWidth.underRing * scale), middle) : side;
+  const [allowed, spare] = isStacked
+    ? [top - ringSize.height * scale, top - ringSize.roomy * scale]
+    : room.hasInspector
+      ? [besideInspector(1), besideInspector(roomyInspector)]
+      : [top, top];
+  const size = tableSize(situation, across, scale, allowed, spare);
   const corner = isStacked
     ? { x: Math.floor((middle - across) / 2), y: top - size.height }
-    : { x: middle + gap, y: inspector ? 0 : Math.floor((top - size.height) / 2) };
+    : { x: middle + gap, y: room.hasInspector ? 0 : Math.floor((top - size.height) / 2) };
   const y = table && !isStacked ? size.height + gap : 0;
   return {
     name: isStacked ? "stacked" : "columns",
@@ -124,48 +126,96 @@ export function arrange(situation: Situation): Arrangement {
     boxes: {
       ring: { x: 0, y: 0, width: middle, height: isStacked ? corner.y : top },
       ...(table && { table: { ...corner, width: across, height: size.height } }),
-      ...(inspector > 0 && { inspector: { x: middle + gap, y, width: side, height: height - y } }),
-      ...stripBoxes(strips, { x: 0, y: top, width: inspector ? middle : width, height: height - top }),
+      ...(room.hasInspector && { inspector: { x: middle + gap, y, width: side, height: height - y } }),
+      ...stripBoxes(strips, { x: 0, y: top, width: room.hasInspector ? middle : width, height: height - top }),
     },
+    tabs: inspector.hasTabs ? situation.inspected : [],
     traits: {
-      "small-card": isCardSmall,
-      "events-under-card": isUnderCard,
+      tabs: inspector.hasTabs,
+      question: situation.inspected.includes("question"),
+      choices: situation.inspected.includes("choices"),
       legend: size.hasLegend,
       scrolls: height > visible,
     },
   };
 }
 
-function cardWidth({ width, isLargeText }: Situation, isSmall: boolean): number {
-  if (isLargeText) return clamp(isSmall ? 340 : 380, 0.32 * width, 520);
-  return isSmall ? clamp(280, 0.24 * width, 420) : clamp(330, 0.25 * width, 360);
+/** The space next to the card, and what its parts ask for before the table has a place. */
+type Room = {
+  readonly width: number;
+  /** The height in view, the height with what must scroll, and the height above the strips. */
+  readonly visible: number;
+  readonly height: number;
+  readonly top: number;
+  readonly strips: readonly (readonly [Strip, number])[];
+  readonly hasInspector: boolean;
+  readonly scale: number;
+  readonly leastTable: number;
+  /** The width that the table wants, and whether its column is too narrow for the whole log. */
+  readonly wanted: number;
+  readonly isLogCut: boolean;
+  /** The width of the column with the table, and without it. */
+  readonly column: number;
+  readonly inspectorAlone: number;
+};
+
+function roomOf(situation: Situation, width: number): Room {
+  const { panels, table, isLargeText } = situation;
+  const hasInspector = situation.inspected.length > 0;
+  const visible = situation.height - verticalMargins;
+  const growth = Math.min(width / tableZoom.from.width, visible / tableZoom.from.height);
+  const scale = isLargeText ? tableZoom.most : clamp(10, 10 * growth, 10 * tableZoom.most) / 10; // in tenths
+
+  // The strips also run under the table, unless the inspector is there.
+  const strips = stripNeeds(situation);
+  const leastTable = heightAt(situation, rowHeight.least);
+  const leastTop = Math.max(ringSize.height, hasInspector ? 0 : leastTable);
+  const height = Math.max(visible, leastTop + strips.length * (gap + stripSize.least));
+  const top = Math.max(leastTop, height - sum(strips.map(([, one]) => one + gap)));
+
+  // The table's column is the same with and without an inspector, so opening one doesn't move the ring.
+  const narrowest = isLargeText ? columnWidth.leastLarge : columnWidth.least;
+  const widest = width - gap - (hasInspector && strips.length > 0 ? stripSize.width : ringSize.width);
+  const usual = clamp(narrowest, columnWidth.share * width, Math.min(widest, columnWidth.most * scale));
+  const longest = panels.includes("logs") ? tableWidth.mostAsLogs : tableWidth.most;
+  const whole = scale * (Math.min(table?.small ?? 0, longest) + slotPadding.width);
+  const wanted = usual + tableWidth.step * Math.ceil(Math.max(0, whole - usual) / tableWidth.step);
+  return {
+    ...{ width, visible, height, top, strips, hasInspector, scale, leastTable, wanted },
+    isLogCut: whole > widest,
+    column: clamp(usual, wanted, widest),
+    inspectorAlone: clamp(narrowest, columnWidth.shareAlone * width, usual),
+  };
 }
 
-/** The height that the inspector needs for everything but Events. */
-function inspectorNeeds({ panels, servers, choices }: Situation): number {
-  const open = panelTable.filter(({ name, place }) => place === "column" && panels.includes(name));
-  // State begins with a leader's row for each of its peers.
-  const heights = open.map(({ name }) => Math.max(panelHeight, name === "state" ? 140 + 19 * servers : 0));
-  return sum(heights) + (choices ? 190 + 26 * choices : 0);
+function isTableUnderRing(situation: Situation, room: Room): boolean {
+  if (situation.table === undefined) return false;
+  const leavesRing = (row: number): boolean => room.top - heightAt(situation, row, room.scale) >= ringSize.aboveTable;
+  if (situation.width < tightWindow && leavesRing(rowHeight.clickable)) return true;
+  if (!room.hasInspector) return situation.panels.join() === "logs" && room.isLogCut && leavesRing(rowHeight.withTerms);
+  // More panels become tabs. The table makes way only if not even one of them would fit under it.
+  const lowest = inspectorNeeds(situation, 0, gap).height * (situation.isLargeText ? largeTextZoom : 1);
+  return room.leastTable + gap + lowest > room.height && room.top - room.leastTable >= ringSize.least;
 }
 
 function stripNeeds({ panels, height, servers, clients, hasOutput }: Situation): (readonly [Strip, number])[] {
-  // The timeline has a lane for each server and client: see heightOf in spacetime/picture.ts.
-  const lanes = clamp(120 + 19 * (servers + clients), 0.32 * height, 320);
+  const { frame, lane, share, most } = timelineHeight;
+  const timeline = clamp(frame + lane * (servers + clients), share * height, most);
+  const output = clamp(outputHeight.least, outputHeight.share * height, Infinity);
   return [
-    ...(hasOutput ? [["output", clamp(panelHeight, 0.48 * height, Infinity)] as const] : []),
-    ...(panels.includes("timeline") ? [["timeline", lanes] as const] : []),
+    ...(hasOutput ? [["output", output] as const] : []),
+    ...(panels.includes("timeline") ? [["timeline", timeline] as const] : []),
   ];
 }
 
 /** Each strip gets the lowest useful height, and a share of the rest according to its need. */
-function stripBoxes(strips: readonly (readonly [Strip, number])[], room: Box): { [part in Strip]?: Box } {
-  const spare = room.height - strips.length * (gap + lowestPanel);
+function stripBoxes(strips: Room["strips"], room: Box): { [part in Strip]?: Box } {
+  const spare = room.height - strips.length * (gap + stripSize.least);
   const needed = sum(strips.map(([, need]) => need));
   const boxes: { [part in Strip]?: Box } = {};
   let y = room.y + gap;
   for (const [name, need] of strips) {
-    const height = lowestPanel + Math.floor((spare * need) / needed);
+    const height = stripSize.least + Math.floor((spare * need) / needed);
     boxes[name] = { ...room, y, height };
     y += height + gap;
   }
@@ -182,13 +232,14 @@ function tableSize(
 ): { readonly height: number; readonly zoom: number; readonly hasLegend: boolean } {
   const { table, panels, servers, isLargeText } = situation;
   const fits = (zoom: number): boolean =>
-    width / zoom >= Math.min(280, (table?.small ?? 0) + slotPadding.width) &&
+    width / zoom >= Math.min(tableWidth.least, (table?.small ?? 0) + slotPadding.width) &&
     (isLargeText
       ? heightAt(situation, rowHeight.least, zoom) <= most
       : heightAt(situation, rowHeight.withTerms, zoom) <= spare);
-  const zoom = [scale, Math.min(scale, 1.2)].find(fits) ?? 1;
+  const zoom = [scale, Math.min(scale, tableZoom.medium)].find(fits) ?? 1;
   const isLarge = (table?.large ?? 0) + slotPadding.width <= width / zoom;
-  const best = heightAt(situation, isLarge ? (servers > 7 ? 46 : 56) : 40, zoom, isLarge);
+  const largeRow = servers >= crowd ? rowHeight.largeInCrowd : rowHeight.large;
+  const best = heightAt(situation, isLarge ? largeRow : rowHeight.small, zoom, isLarge);
   const withTerms = heightAt(situation, rowHeight.withTerms, zoom);
   const legend = panels.includes("logs") && withTerms + zoom * logsFrame.legend <= spare ? zoom * logsFrame.legend : 0;
   const height = clamp(heightAt(situation, rowHeight.least), clamp(withTerms, spare, best + legend), most);

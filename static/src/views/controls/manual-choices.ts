@@ -3,7 +3,7 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
-import { choices, diskHint, told } from "../../commands/menus/manual-choices";
+import { choices, told } from "../../commands/menus/manual-choices";
 import type { Choice } from "../../commands/menus/manual-choices";
 import { whyNot } from "../../commands/obstacles";
 import type { Key } from "../../words/i18n";
@@ -27,7 +27,7 @@ export class ManualList extends View {
   protected override inputs(model: Model): readonly unknown[] {
     const { state, words, control, status, looking } = model;
     if (!isChoosing(model)) return [false];
-    return [state.messages, state.servers, state.operations, state.workload, words, control, status, looking, model.playing, this.#at];
+    return [state.messages, state.servers, state.operations, state.workload, words, control, status, looking, this.#at];
   }
 
   protected override view(model: Model): TemplateResult {
@@ -42,8 +42,7 @@ export class ManualList extends View {
         <p class="hint">${all.length === 0 ? t("ui.manual.none") : html`${t("ui.manual.hint")} <span class="keyboard">${t("ui.manual.keys")}</span>`}</p>
         ${groups.map(([title, verbs]) => {
           const rows = all.flatMap((choice, i) => (verbs.includes(choice.do) ? [this.#row(choice, i, model)] : []));
-          const hint = verbs.includes("deliver") && !model.playing ? diskHint(state, words) : undefined;
-          return [rows.length === 0 ? nothing : html`<h3>${t(title)}</h3><ul>${rows}</ul>`, hint && html`<p class="hint">${hint}</p>`];
+          return rows.length === 0 ? nothing : html`<h3>${t(title)}</h3><ul>${rows}</ul>`;
         })}
       </section>
     `;

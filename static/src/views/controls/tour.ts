@@ -60,8 +60,9 @@ export class Tour extends View {
       if (skippedQuestion || !followsScript(story.facts.deeds, state)) this.#leave(this.#checked);
       else this.#checked = bookmarkOf(state, travel.branch ?? 1);
     }
-    if (this.#isOn) return { ...model, tour: "on", outline: made > 1 ? outline : undefined };
-    const { bookmark, branch } = this.#progress;
+    const { bookmark, branch, kept } = this.#progress;
+    const keptBranch = travel.branches?.find(({ id }) => id === kept)?.id;
+    if (this.#isOn) return { ...model, tour: "on", keptBranch, outline: made > 1 ? outline : undefined };
     return { ...model, tourBranch: branch, ...(bookmark && { tour: "left" }) };
   }
 
@@ -85,6 +86,12 @@ export class Tour extends View {
     // A refused command changes nothing. It can be a stray key, such as a screen reader's H for the next heading.
     if (commands.some((command) => changesCluster(command) && !whyNot(command, { ...model, looking: false }))) {
       this.#explore(model);
+      return false;
+    }
+    const [first] = commands;
+    if (first?.do === "switch" && first.branch === this.#progress.kept) {
+      this.#explore(model);
+      this.#save({ branch: first.branch });
       return false;
     }
     if (verb === "undo") void this.#run(goBack);
@@ -168,10 +175,13 @@ export class Tour extends View {
 
   #resume(): void {
     const { bookmark, ...rest } = this.#progress;
-    if (bookmark === undefined) return;
+    if (bookmark === undefined || this.model === undefined) return;
+    const { story, state, travel } = this.model;
+    const hasOwnRun =
+      !story || !followsScript(story.facts.deeds, state) || bookmarkOf(state, 0).actions !== bookmark.actions;
     void this.#run(async (session) => {
       await returnTo(bookmark, session);
-      this.#progress = rest;
+      this.#progress = { ...rest, ...(hasOwnRun && { kept: travel.branch ?? 1 }) };
       this.#isOn = this.#wantsFocus = true;
       this.raise({ kind: "dismiss" });
     });

@@ -116,7 +116,7 @@ export class Undo extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const deeds = this.#undoable(model);
-    return [deeds.at(-1), deeds.length, model.status, model.control, model.travel.branch, model.tour];
+    return [deeds.at(-1), deeds.length, model.status, model.control, model.travel.branch, model.tour, model.keptBranch];
   }
 
   protected override view(model: Model): TemplateResult {
@@ -142,14 +142,21 @@ export class Undo extends View {
     const { words } = model;
     const what = this.#nameOf(this.#history.undone, model);
     const home = homeBranch(model);
-    const branch = this.#cameFrom.get(model.travel.branch) ?? home;
+    const { keptBranch } = model;
+    const branch = keptBranch ?? this.#cameFrom.get(model.travel.branch) ?? home;
+    const [text, label] = keptBranch
+      ? [words.t("ui.tour.kept"), words.t("ui.tour.toKept")]
+      : [
+          what ? words.t("ui.undo.done", { what }) : words.t("ui.undo.branched"),
+          words.t(branch === home ? "ui.undo.original" : "ui.undo.previous"),
+        ];
     const press = (): void => {
       this.do({ do: "switch", branch });
       this.querySelector("button")?.focus(); // the pressed button is about to disappear
     };
     return html`
-      <span>${what ? words.t("ui.undo.done", { what }) : words.t("ui.undo.branched")}</span>
-      <button class="chip small plain" type="button" @click=${press}>${words.t(branch === home ? "ui.undo.original" : "ui.undo.previous")}</button>
+      <span>${text}</span>
+      <button class="chip small plain" type="button" @click=${press}>${label}</button>
     `;
   }
 
@@ -164,5 +171,6 @@ function homeBranch({ travel, tourBranch }: Model): number {
 }
 
 function isBranched(model: Model): boolean {
-  return model.control && model.tour !== "on" && (model.travel.branch ?? originalBranch) !== homeBranch(model);
+  if (model.tour === "on") return model.keptBranch !== undefined;
+  return model.control && (model.travel.branch ?? originalBranch) !== homeBranch(model);
 }

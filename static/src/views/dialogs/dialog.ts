@@ -6,7 +6,7 @@ import type { TemplateResult } from "lit-html";
 import type { Intent } from "../../commands/intent";
 import { whyNot } from "../../commands/obstacles";
 import type { Notice } from "../../commands/sender";
-import type { Command, ServerName } from "../../wire/protocol";
+import type { Command } from "../../wire/protocol";
 import type { Read } from "../../wire/request";
 import type { Key } from "../../words/i18n";
 import type { Model } from "../model";
@@ -106,19 +106,6 @@ export abstract class Dialog extends View {
     return html`
       <label><span>${label}</span>
         <select name=${name} @change=${changed}>${values.map((value) => html`<option value=${value} ?selected=${value === chosen}>${said(value)}</option>`)}</select></label>
-    `;
-  }
-
-  /** ticks are boxes by which some of the servers are chosen. */
-  protected ticks(label: string, { state }: Model, ticked: ReadonlySet<ServerName>, choose: (ticked: ReadonlySet<ServerName>) => void): TemplateResult {
-    const turn = (name: ServerName): void => {
-      choose(turned(ticked, name));
-      this.again();
-    };
-    return html`
-      <div class="ticks" role="group" aria-label=${label}>
-        ${state.servers.map(({ server }) => html`<label class="switch"><input type="checkbox" .checked=${ticked.has(server)} @change=${() => turn(server)} />${server}</label>`)}
-      </div>
     `;
   }
 

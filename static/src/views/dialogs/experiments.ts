@@ -5,12 +5,21 @@ import type { Intent, Dialog as Name } from "../../commands/intent";
 import { experiments } from "../../commands/menus/experiments";
 import { type Action, offered } from "../../commands/menus/menus";
 import { cardMoves } from "../../commands/menus/next-steps";
+import { isOffered } from "../../commands/obstacles";
+import type { Command, ServerName } from "../../wire/protocol";
 import type { Model } from "../model";
 import { chip } from "../shared/button";
+import { ticks } from "../shared/ticks";
 import { Dialog } from "./dialog";
 
 export class ExperimentsDialog extends Dialog {
   protected override readonly called = "ui.next.more";
+  /** The servers whose election timers Align makes expire together. */
+  #aligned: ReadonlySet<ServerName> = new Set();
+
+  protected override prepare(): void {
+    this.#aligned = new Set();
+  }
 
   protected override content(model: Model): TemplateResult {
     const { t } = model.words;
@@ -36,9 +45,33 @@ export class ExperimentsDialog extends Dialog {
         ${moves.map(({ kind, label, why, intent }) => html`<button class="press" type="button" data-step=${kind} title=${why ?? nothing} aria-disabled=${why === undefined ? nothing : "true"} @click=${() => why === undefined && this.#take(intent)}>${label}</button>`)}
       </div>
       <div class="experiments">${experiments(model).map((action) => this.#card(action))}</div>
+      ${isOffered({ do: "align" }, model) ? this.#timers(model) : nothing}
       <footer>
         ${others.map(({ label, what = "", intent }) => chip({ label, title: what, look: "", press: () => this.#take(intent) }))}
       </footer>
+    `;
+  }
+
+  #timers(model: Model): TemplateResult {
+    const { t } = model.words;
+    const names = model.state.servers.map(({ server }) => server);
+    const servers = names.filter((name) => this.#aligned.has(name));
+    const choose = (chosen: ReadonlySet<ServerName>): void => {
+      this.#aligned = chosen;
+      this.again();
+    };
+    const button = (label: string, command: Command): TemplateResult =>
+      this.act(label, command, model, { press: () => this.do(command) && this.close() });
+    return html`
+      <details class="timers">
+        <summary>${t("ui.options.timers")}</summary>
+        <p class="hint">${t("ui.options.align.hint")}</p>
+        ${ticks(t("ui.options.timers"), names, this.#aligned, choose)}
+        <div class="row">
+          ${button(t("ui.options.align"), servers.length === 0 ? { do: "align" } : { do: "align", servers })}
+          ${button(t("ui.options.spread"), { do: "spread" })}
+        </div>
+      </details>
     `;
   }
 

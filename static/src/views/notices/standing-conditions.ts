@@ -4,9 +4,10 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
+import { raise } from "../../commands/intent";
 import { brokenRules } from "../../words/broken-rules";
 import { workloadSummary } from "../../words/workload";
-import { isChoosing, type Model } from "../model";
+import { isChoosing, type Model, showsViolation } from "../model";
 import { View } from "../view";
 
 export class StandingMarks extends View {
@@ -15,10 +16,12 @@ export class StandingMarks extends View {
 
   protected override inputs(model: Model): readonly unknown[] {
     const { state, words, control, status, looking } = model;
-    return [isChoosing(model), state.workload, state.broken, words, control, status, looking];
+    return [isChoosing(model), showsViolation(model), state.workload, state.broken, words, control, status, looking];
   }
 
   protected override view(model: Model): TemplateResult {
+    // The violation has a banner of its own, and the card names the rule.
+    if (showsViolation(model)) return html``;
     return html`${this.#manual(model)}${this.#workload(model)}${this.#broken(model)}`;
   }
 
@@ -70,6 +73,7 @@ export class StandingMarks extends View {
 
 function toList(): void {
   const list = document.querySelector("pg-manual");
+  raise(list, { kind: "front", inspected: "choices" });
   const first = list?.querySelector<HTMLElement>("[data-row][tabindex='0']") ?? list?.querySelector<HTMLElement>("h2");
   first?.focus({ preventScroll: true });
   first?.scrollIntoView({ block: "center" });

@@ -1,0 +1,94 @@
+// Sweeps the actions of free play: each one responds, leaves the ring uncovered, and can be undone. The list is the
+// palette's, with a change of each setting. CI tries a seeded sample, and `make sweep-actions` one of every kind.
+
+import assert from "node:assert/strict";
+import { Random } from "../src/build/engine/random";
+import { acting } from "../src/commands/context-fixture";
+import { changeOf, numbersOf, type Quantity, quantities, setting, valuesOf } from "../src/commands/forms/settings";
+import { commandsOf, type Intent } from "../src/commands/intent";
+import { allActions } from "../src/commands/menus/palette";
+import { changesCluster } from "../src/commands/obstacles";
+import type { State } from "../src/wire/protocol";
+import { coveredServers } from "./support/covered";
+import { suite } from "./support/suite";
+import type { Visit } from "./support/visit";
+
+const test = suite();
+
+const sampleSize = process.env["SWEEP"] === "all" ? Infinity : 5;
+
+/** The possible actions that change the cluster, by kind. */
+function actionsIn(state: State): ReadonlyMap<string, readonly Intent[]> {
+  const kinds = new Map<string, Intent[]>();
+  const add = (kind: string, intent: Intent) => kinds.set(kind, [...(kinds.get(kind) ?? []), intent]);
+  const now = acting({ state, hasStory: true, sections: { voteOncePerTerm: "5.2" } });
+  for (const { verb, intent, why, chosen } of allActions(now))
+    if (why === undefined && !chosen && commandsOf(intent).some(changesCluster)) add(verb, intent);
+  for (const name of Object.keys(quantities) as Quantity[]) {
+    const change = changeOf(name, numbersOf(name, valuesOf({}, state)).map((one) => one + 20));
+    add(name, { kind: "command", command: setting(change, {}) });
+  }
+  return kinds;
+}
+
+/** What the card says and the picture shows, without what only moves with time. */
+function shown(v: Visit): Promise<string> {
+  return v.page.evaluate(() => {
+    const texts = [...document.querySelectorAll("pg-narration h2, pg-narration li, pg-narration .point, pg-standing")];
+    const marks = [...document.querySelectorAll<SVGElement>("pg-ring :is([data-server], [data-link], [data-message])")];
+    return JSON.stringify([texts.map((one) => one.textContent), marks.map((one) => ({ ...one.dataset }))]);
+  });
+}
+
+const modes: Readonly<Record<string, (v: Visit) => Promise<void>>> = {
+  // So slowly that only the action can change the picture.
+  playing: (v) => v.act({ do: "speed", x: 0.001 }).then(() => v.play()),
+  paused: async () => {},
+  rewound: async (v) => {
+    const { now } = (await v.keyframe()).state;
+    for (const at of [now + 500_000, now]) await v.act({ do: "seek", at });
+  },
+  "in manual mode": (v) => v.act({ do: "manual", on: true }),
+};
+
+for (const [mode, enter] of Object.entries(modes)) {
+  test(`each action responds, leaves the ring in view and can be undone: ${mode}`, async ({ still }) => {
+    const v = await still({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" }, { seed: 7, panels: ["settings"] });
+    await v.elect();
+    await v.act({ do: "write", key: "x", value: "1" });
+    await v.runTo("a heartbeat after the write", ({ servers, messages }) => messages.length > 2 && servers.every(({ lastApplied }) => lastApplied > 1));
+    const start = (await v.keyframe()).state.now;
+    const actions = async (): Promise<number> =>
+      ((await (await fetch(`${v.control.replace(/\?.*/, "")}/scenario`)).json()) as { actions: unknown[] }).actions.length;
+    const kept = await actions();
+    const random = new Random(mode.length);
+    const current = async () => actionsIn((await v.keyframe()).state as unknown as State);
+    await enter(v);
+    const kinds = [...(await current()).keys()].map((kind) => [random.between(0, 1e6), kind] as const);
+    assert.ok(kinds.length > 40, `only ${kinds.length} kinds of action`);
+    const faults: string[] = [];
+    for (const [, kind] of kinds.sort(([a], [b]) => a - b).slice(0, sampleSize)) {
+      await v.act({ do: "rewind", at: start, actions: kept });
+      await v.paused();
+      await enter(v);
+      await v.drawn();
+      const alike = (await current()).get(kind) ?? [];
+      const intent = alike[random.between(0, alike.length)];
+      assert.ok(intent, kind);
+      const [before, count] = [await shown(v), await actions()];
+      const holds = async (what: string, check: () => Promise<boolean>): Promise<void> => {
+        for (let frame = 0; frame < 300; frame++, await v.frame()) if (await check()) return;
+        faults.push(`${JSON.stringify(commandsOf(intent))}: ${what}`);
+      };
+      const fetched = v.page.waitForResponse(async (one) => one.url().endsWith("/scenario") && (await one.json()).actions?.length > count);
+      await v.page.evaluate((detail) => document.dispatchEvent(new CustomEvent("pg-intent", { detail })), intent);
+      await fetched;
+      await v.drawn();
+      await holds("nothing responds", async () => (await shown(v)) !== before);
+      await holds("the ring is covered", async () => (await coveredServers(v.page)).length === 0);
+      await v.page.getByTestId("undo").click();
+      await holds("Undo doesn't return", async () => (await actions()) === count);
+    }
+    assert.deepEqual(faults, []);
+  });
+}
