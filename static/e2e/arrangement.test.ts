@@ -57,6 +57,32 @@ test("a panel opens without moving the card or the ring, and its main content is
   assert.deepEqual(await hidden(page, "pg-message dd"), []);
 });
 
+test("panels that don't fit together become tabs, with the last one in front", async ({ program, visit }) => {
+  const session = await written(program, 3);
+  const v = await visit(session.url, { viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" });
+  const { page } = v;
+  await page.locator("td[data-type]").first().waitFor();
+  const places = () => Promise.all([".moves", "pg-ring > svg"].map((one) => page.locator(one).boundingBox()));
+  const before = await places();
+  const inFront = async (panel: string): Promise<void> => {
+    await page.locator(`pg-tabs [data-tab=${panel}][aria-selected=true]`).waitFor();
+    assert.deepEqual(await page.locator(".panel:visible").evaluateAll((all) => all.map((one) => one.getAttribute("data-name"))), [panel]);
+    assert.deepEqual(await hidden(page, "pg-tabs button", `[data-closes=${panel}]`), [], panel);
+    assert.deepEqual(await places(), before, panel);
+  };
+  for (const panel of ["state", "settings", "rules", "events"] as const) await v.open(panel);
+  await inFront("events");
+  await page.locator("pg-tabs [data-tab=events]").press("ArrowRight");
+  await inFront("state");
+  assert.deepEqual(await hidden(page, "pg-inspector .choice button"), []);
+  await page.locator("[data-opens=settings]").click();
+  await inFront("settings");
+  await page.reload();
+  await inFront("settings");
+  await v.closeSheet();
+  await inFront("state");
+});
+
 test("long logs leave the card, the ring and the other panels in view", async ({ program, visit }) => {
   const session = await written(program, 24);
   for (const panels of ["", "logs", "timeline,events,rules,state,logs"]) {
@@ -65,7 +91,11 @@ test("long logs leave the card, the ring and the other panels in view", async ({
     for (const size of "1280x551 960x540 768x1024 1024x768 1280x720 1920x1080".split(" ")) {
       const [width = 0, height = 0] = size.split("x").map(Number);
       await page.setViewportSize({ width, height });
-      const open = (panels.match(/\w+/g) ?? []).slice(width < 1024 ? -1 : 0).map((one) => `[data-closes=${one}]`);
+      await page.evaluate(() => new Promise(requestAnimationFrame).then(() => new Promise(requestAnimationFrame)));
+      const behind = (await page.locator("html").getAttribute("data-behind")) ?? "";
+      const open = (panels.match(/\w+/g) ?? [])
+        .slice(width < 1024 ? -1 : 0)
+        .map((one) => (behind.includes(one) ? `pg-tabs [data-tab=${one}]` : `[data-closes=${one}]`));
       const parts = [".card .point", ".moves .press", "pg-ring g.server", "td[data-index='25']", ...open];
       assert.deepEqual(await hidden(page, ...parts), [], `${size} with ${panels}`);
     }

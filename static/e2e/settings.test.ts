@@ -59,12 +59,15 @@ test("a slow network unseats the leader, a longer timeout elects one, and a new 
   assert.deepEqual(changes(v), [{ do: "network", latency: 300_000 }]);
   await v.page.locator(".bench > .card", { hasText: "Latency: 300" }).waitFor();
   await v.act({ do: "speed", x: 2 });
-  await v.page.locator(`pg-ring [data-role="candidate"][data-term="${term + 4}"]`).first().waitFor();
+  await v.page.waitForFunction((first) => {
+    const servers = [...document.querySelectorAll<SVGElement>("pg-ring [data-server]")].map(({ dataset }) => dataset);
+    return servers.every((one) => Number(one["term"]) > first + 3 && one["role"] !== "leader");
+  }, term);
 
   await drag(v, "electionTimeout", 22, 32);
   await shows(v, "electionTimeout", 1500, 3000);
   await v.act({ do: "speed", x: 10 });
-  await v.leader(term + 4);
+  await v.leader(term + 3);
   assert.deepEqual(changes(v).slice(1), [{ do: "configure", electionTimeout: [1_500_000, 3_000_000] }]);
 
   await openTab(v, "members");
@@ -187,14 +190,15 @@ test("on a phone, Settings is below the ring, works by touch and leaves the card
 test("a lesson's task has the settings of its move next to the ring", async ({ program, visit }) => {
   const v = await visit(`${program.url}/lessons/stay-in-office`, phone);
   const move = v.button("ui.player.offer.options");
-  const main = v.page.locator("pg-player:not([data-busy]) .press.main");
-  for (await main.waitFor(); !(await move.isVisible()); await main.waitFor()) await main.tap();
+  const main = v.page.locator("pg-player:not([data-busy]) .card:not([data-kind=task]) .press.main");
+  const either = move.or(main).first();
+  for (await either.waitFor(); !(await move.isVisible()); await either.waitFor()) await main.tap();
   await move.tap();
   await v.item("ui.options").tap();
   await fields(v, "electionTimeout").first().fill("5000");
   await v.press("Enter");
   await v.stream.event("the options", (e) => e.kind === "options");
-  assert.equal(await panel(v).locator("[data-tab=members]").count(), 0);
+  assert.equal(await panel(v).locator("[data-tab=members], [data-setting=latency]").count(), 0);
   assert.deepEqual(await coveredServers(v.page), []);
 });
 

@@ -46,11 +46,11 @@ export function offered<A extends Action>(all: readonly A[], { only, state, word
   if (only === undefined) return actions;
   const impossible = t(...never(only));
   return actions.filter(
-    ({ why, intent, verb }) =>
+    ({ why, intent }) =>
       why !== impossible &&
       !(intent.kind === "dialog" && ofOwnClusters.includes(intent.dialog)) &&
       // Of all settings, another program's run has only those of the whole network.
-      !(intent.kind === "settings" && verb !== "network"),
+      !(intent.kind === "settings" && !intent.isNetwork),
   );
 }
 

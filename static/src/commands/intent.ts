@@ -17,7 +17,14 @@ export type Way = { readonly from: ServerName; readonly to: ServerName };
 export type SettingsTab = "timing" | "options" | "members";
 
 /** Opens a tab of Settings: for the whole cluster, or for the server or link that is given. */
-export type SettingsWanted = { readonly kind: "settings"; readonly tab: SettingsTab; readonly server?: ServerName; readonly link?: Way };
+export type SettingsWanted = {
+  readonly kind: "settings";
+  readonly tab: SettingsTab;
+  readonly server?: ServerName;
+  readonly link?: Way;
+  /** Whether the network's settings were asked for, and not the servers'. Only a lesson's task separates them. */
+  readonly isNetwork?: boolean;
+};
 
 export type Intent =
   | { readonly kind: "command"; readonly command: Command }

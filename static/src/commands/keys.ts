@@ -78,7 +78,7 @@ export const bindings: readonly Binding[] = [
   { keys: ["x"], says: "ui.help.key.links", means: () => ({ kind: "dialog", dialog: "links" }) },
   { keys: ["p"], says: "ui.help.key.partition", means: () => ({ kind: "dialog", dialog: "partition" }) },
   { keys: ["h"], says: "ui.help.key.heal", means: () => command({ do: "healAll" }) },
-  { keys: ["n"], says: "ui.help.key.network", means: () => ({ kind: "settings", tab: "timing" }) },
+  { keys: ["n"], says: "ui.help.key.network", means: () => ({ kind: "settings", tab: "timing", isNetwork: true }) },
   { keys: ["?"], says: "ui.help.key.help", means: () => ({ kind: "dialog", dialog: "help" }) },
 ];
 

@@ -113,7 +113,8 @@ function clusterActions(now: Context): readonly Action[] {
 
 export function networkSettings(now: Context): Action {
   const why = whyNot({ do: "network" }, now);
-  return { label: now.words.t("ui.network"), verb: "network", intent: { kind: "settings", tab: "timing" }, why, key: "N" };
+  const intent: Intent = { kind: "settings", tab: "timing", isNetwork: true };
+  return { label: now.words.t("ui.network"), verb: "network", intent, why, key: "N" };
 }
 
 /** What lessons ask for by name, and a server's own menu leaves to a dialog. */

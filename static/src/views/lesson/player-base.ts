@@ -98,6 +98,9 @@ export abstract class PlayerBase extends View {
     const text = `${face.kind} ${step.id} ${face.text ?? ""}`;
     if (text !== this.#shownText) this.#switches = 0;
     this.#shownText = text;
+    // A result needs the stage's room for its picture.
+    if (face.kind !== this.#face?.kind && ["result", "verdict", "score"].includes(face.kind))
+      queueMicrotask(() => this.raise({ kind: "panel", panel: "settings", close: true }));
     this.#face = face;
     this.#current = current;
     if (!this.#watching) {

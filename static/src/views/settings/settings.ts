@@ -76,7 +76,7 @@ export class Settings extends View {
     const { state, words, status, control, looking, marked, settings } = model;
     const shown =
       this.#tab(model) === "members" ? state.servers : JSON.stringify([this.#settled(model), ownersIn(state)]);
-    return [shown, state.algorithm, words, status, control, looking, marked, settings, tabsOf(model).join()];
+    return [shown, state.algorithm, words, status, control, looking, marked, settings, model.scene?.isTask];
   }
 
   protected override view(model: Model): TemplateResult {
@@ -104,8 +104,10 @@ export class Settings extends View {
     const { words } = model;
     const scope = scopeOf(model);
     const form = this.#form(model);
+    const move = moveOf(model);
+    const [hidesNetwork, hidesServers] = [scope.server || (move && !move.isNetwork && !scope.link), scope.link || move?.isNetwork];
     const has = (name: keyof Values): boolean =>
-      !(isOfNetwork(name) ? scope.server : scope.link) && isOffered(setting({ [name]: 0 }, scope), model);
+      !(isOfNetwork(name) ? hidesNetwork : hidesServers) && isOffered(setting({ [name]: 0 }, scope), model);
     const all = <Name extends keyof Values>(draw: (name: Name, form: Form) => TemplateResult, ...names: Name[]) =>
       names.map((name) => (has(name) ? draw(name, form) : nothing));
     if (tab === "options")
@@ -142,8 +144,7 @@ export class Settings extends View {
   }
 
   #tab(model: Model): SettingsTab {
-    const tabs = tabsOf(model);
-    return tabs.find((tab) => tab === model.settings?.tab) ?? "timing";
+    return tabsOf(model).find((tab) => tab === model.settings?.tab) ?? "timing";
   }
 
   #settled(model: Model): Values {
@@ -219,13 +220,14 @@ function ownersIn({ servers, links }: State): readonly Omit<SettingsWanted, "kin
   ];
 }
 
-/** A lesson's task shows only the tabs of the move that the learner chose. */
+/** A lesson's task shows only the controls of the move that the learner chose. */
+function moveOf({ scene, settings }: Model): SettingsWanted | undefined {
+  return scene?.isTask ? settings : undefined;
+}
+
 function tabsOf(model: Model): readonly SettingsTab[] {
-  const { server, link } = scopeOf(model);
-  if (link || !isOffered({ do: "configure" }, model)) return ["timing"];
-  if (server) return ["timing", "options"];
-  const hasMembers = isOffered({ do: "leaveJoint" }, model);
-  if (model.scene?.isTask && model.settings)
-    return model.settings.tab === "members" ? ["members"] : ["timing", "options"];
-  return hasMembers ? ["timing", "options", "members"] : ["timing", "options"];
+  const [{ server, link }, move] = [scopeOf(model), moveOf(model)];
+  if (link || move?.isNetwork || !isOffered({ do: "configure" }, model)) return ["timing"];
+  if (move?.tab === "members") return ["members"];
+  return server || move || !isOffered({ do: "leaveJoint" }, model) ? ["timing", "options"] : ["timing", "options", "members"];
 }
