@@ -66,6 +66,7 @@ type command struct {
 	here   bool          // for doBranch: at the present moment
 	branch timeline.ID   // for doSwitch
 	count  int           // for doUndo
+	within *raft.Micros  // for doStep, if it is limited
 	step   string        // for doLesson
 	mark   timeline.Mark // for doJump
 	back   bool          // for doJump
@@ -109,8 +110,13 @@ func parseCommand(raw []byte) (command, *sim.Refusal) {
 		if err := json.Unmarshal(x, &cmd.speed); err != nil || cmd.speed < MinSpeed || cmd.speed > MaxSpeed {
 			return cmd, badCommand(`"x" must be a number from %v to %v, not %.40s`, MinSpeed, MaxSpeed, x)
 		}
-	case cmd.do == doPlay || cmd.do == doPause || cmd.do == doPace || cmd.do == doStep || cmd.do == doStepBack:
+	case cmd.do == doPlay || cmd.do == doPause || cmd.do == doPace || cmd.do == doStepBack:
 		return cmd, onlyFields(cmd.do, fields)
+	case cmd.do == doStep:
+		if within, ok := fields["within"]; ok && (json.Unmarshal(within, &cmd.within) != nil || cmd.within == nil || *cmd.within < 0) {
+			return cmd, badCommand(`"within" must be a non-negative simulated duration in µs, not %.40s`, within)
+		}
+		return cmd, onlyFields(cmd.do, fields, "within")
 	case cmd.do == doUndo:
 		cmd.count = 1
 		if count, ok := fields["count"]; ok && (json.Unmarshal(count, &cmd.count) != nil || cmd.count < 1) {

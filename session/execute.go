@@ -86,7 +86,7 @@ func (a *actor) dispatch(cmd command) *sim.Refusal {
 		a.announce()
 		return nil
 	case doStep:
-		return a.step()
+		return a.step(cmd.within)
 	case doStepBack, doUndo:
 		return a.moveAndPause(cmd.scout.Move)
 	case doSeek, doJump, doSwitch:
@@ -127,11 +127,18 @@ func (a *actor) play() *sim.Refusal {
 	return nil
 }
 
-func (a *actor) step() *sim.Refusal {
+func (a *actor) step(within *raft.Micros) *sim.Refusal {
 	if a.timeline.Full() {
 		return a.timeline.RefuseFull()
 	}
-	if err := a.timeline.Step(); err != nil {
+	advance := a.timeline.Step
+	if within != nil {
+		if next, ok := a.timeline.Next(); !ok || next-a.now() > *within {
+			return &sim.Refusal{Code: CodeImpossible, Reason: fmt.Sprintf("nothing is due within %d µs", *within)}
+		}
+		advance = a.timeline.Turn // Step would skip ahead if this instant turns out to have no events
+	}
+	if err := advance(); err != nil {
 		return asRefusal(err, CodeImpossible)
 	}
 	a.clock.stop()

@@ -228,6 +228,21 @@ func TestStepGoesToTheNextInstant(t *testing.T) {
 	})
 }
 
+func TestALimitedStepFinishesADiskWriteAndGoesNoFurther(t *testing.T) {
+	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
+		s := create(t, m, Request{})
+		mustDo(t, s, `{"do":"manual","on":true}`)
+		mustDo(t, s, `{"do":"timeout","server":"S1"}`)
+		wantRefusal(t, do(t, s, `{"do":"step","within":999}`), CodeImpossible)
+		mustDo(t, s, `{"do":"step","within":1000}`)
+		wantRefusal(t, do(t, s, `{"do":"step","within":1000}`), CodeImpossible)
+		wantRefusal(t, do(t, s, `{"do":"step","within":-1}`), CodeBadCommand)
+		if state := keyframeOf(t, s).State; state.Now != 1000 || len(state.Messages) != 4 {
+			t.Errorf("%d messages at %d µs, want the 4 vote requests at 1000", len(state.Messages), state.Now)
+		}
+	})
+}
+
 func TestStepIsRefusedWithoutAnyNextEvent(t *testing.T) {
 	inBubble(t, DefaultLimits(), func(t *testing.T, m *Manager) {
 		s := create(t, m, Request{Servers: 1})

@@ -75,7 +75,6 @@ test("the list is gone through, picked from and dropped from by keys", async ({ 
   await v.page.getByTestId("manual").getByRole("button", { name: words("ui.manual.pick") }).focus();
   await v.press("Enter");
   await v.page.waitForFunction(() => document.activeElement?.getAttribute("data-row") === "0");
-  await v.drawn();
   const at = await v.now();
   await v.press("ArrowDown", "ArrowDown", "ArrowUp");
   assert.equal(await focused(v), "1");

@@ -150,10 +150,10 @@ test("manual mode takes no step while the clock plays, after the visitor's own s
 test("manual mode waits for the working disks, and leaves a hung disk hanging", () => {
   const { now, ask, pending, autoplay } = page();
   const disk = (write: number) => ({ disk: { currentTerm: 0, lastIndex: 0, write } });
-  now.state = state({ manual: true, now: 500, servers: [server("S1", disk(hangingWrite)), server("S2", disk(1000))] });
+  now.state = state({ manual: true, servers: [server("S1", disk(hangingWrite)), server("S2", disk(1000))] });
   ask(crash);
   autoplay.accepted(pending.shift() as Command);
-  assert.deepEqual(pending, [{ do: "seek", at: 2500 }]);
+  assert.deepEqual(pending, [{ do: "step", within: 1000 }]);
 });
 
 test("an interruption restores what it found, unless the visitor chose to stay", () => {

@@ -105,17 +105,12 @@ export class Autoplay {
    * happens by itself, so the page steps until the server refuses, and the clock stays paused.
    */
   #finishWrites(): void {
-    const { manual, servers, now } = this.#page.state();
-    const writes = servers.flatMap(({ status, disk }) => (status === "crashed" ? [] : disk.write));
-    const working = writes.filter((write) => write < hangingWrite);
-    this.#diskStep = undefined;
+    const { manual, servers } = this.#page.state();
     if (!manual || this.#willPlay) return;
-    // A step would also finish the write of a disk that the visitor has hung.
-    if (working.length < writes.length) this.#page.attempt({ do: "seek", at: now + 2 * Math.max(0, ...working) });
-    else {
-      this.#diskStep = { do: "step" };
-      this.#page.attempt(this.#diskStep);
-    }
+    // A disk that the visitor has hung stays hung.
+    const within = Math.max(0, ...servers.map(({ disk }) => disk.write).filter((write) => write < hangingWrite));
+    this.#diskStep = { do: "step", within };
+    this.#page.attempt(this.#diskStep);
   }
 
   #stay(isPaused = this.#isPaused): void {

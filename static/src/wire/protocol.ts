@@ -434,7 +434,8 @@ function malformed(why: string): Malformed {
 // Commands.
 
 export type Command =
-  | { readonly do: "play" | "pause" | "pace" | "step" | "stepBack" }
+  | { readonly do: "play" | "pause" | "pace" | "stepBack" }
+  | { readonly do: "step"; readonly within?: Micros }
   | { readonly do: "undo"; readonly count?: number }
   | { readonly do: "seek"; readonly at: Micros }
   | { readonly do: "branch"; readonly at?: Micros }
