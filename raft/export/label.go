@@ -1,10 +1,12 @@
 package export
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
 
+	"raftplayground/internal/clusterfacts"
 	"raftplayground/paxos"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -94,7 +96,7 @@ func happening(e *sim.Event) string {
 		return fmt.Sprintf("configuration of index %d", e.Fact.Index)
 	case sim.TimerFired:
 		return fmt.Sprintf("%v timer fired", e.Fact.Timer)
-	case sim.Crashed, sim.Restarted, sim.Frozen, sim.Thawed, sim.Wiped, sim.Added:
+	case sim.Added:
 		return e.Kind.String()
 	case sim.Invoked:
 		return operationLabel(e.Operation)
@@ -102,10 +104,47 @@ func happening(e *sim.Event) string {
 		return strings.TrimSpace(fmt.Sprintf("%s: %s %s", operationLabel(e.Operation), e.Operation.Outcome, e.Operation.Result))
 	case sim.ViolationFound:
 		return violationLabel(e.Violation)
-	case sim.RuleSet:
-		return fmt.Sprintf("%s rule %s", e.Reason, ruleOf(e))
+	}
+	if clusterfacts.IsFaultOrRepair(e) {
+		return faultLabel(e)
 	}
 	return ""
+}
+
+// faultLabel describes a fault or its repair. One that has no details goes by the name of its kind.
+func faultLabel(e *sim.Event) string {
+	switch {
+	case e.Kind == sim.RuleSet:
+		return fmt.Sprintf("%s rule %s", e.Reason, ruleOf(e))
+	case e.Kind == sim.DiskChanged:
+		return "disk writes take " + millis(e.Write)
+	case e.Kind == sim.DriftChanged:
+		return fmt.Sprintf("clock rate %g", e.Rate)
+	case e.Kind == sim.LinkChanged && e.Both:
+		return fmt.Sprintf("link between %v and %v %s", e.From, e.To, e.Reason)
+	case e.Kind == sim.LinkChanged:
+		return fmt.Sprintf("link from %v to %v %s", e.From, e.To, e.Reason)
+	case e.Kind == sim.NetworkChanged:
+		return networkLabel(e)
+	case e.Message != nil:
+		return fmt.Sprintf("%v from %v to %v %s", e.Message.Type, e.Message.From, e.Message.To, cmp.Or(e.Reason, e.Kind.String()))
+	}
+	return e.Kind.String()
+}
+
+func networkLabel(e *sim.Event) string {
+	switch e.Reason {
+	case "healed":
+		return "network healed"
+	case "partition":
+		var groups []string
+		for _, group := range e.Network.Groups {
+			groups = append(groups, strings.Trim(fmt.Sprint(group), "[]"))
+		}
+		return "partition: " + strings.Join(groups, " / ")
+	}
+	what, n := choose(e.From == raft.None, "network", fmt.Sprintf("link from %v to %v", e.From, e.To)), e.Network.On(e.From, e.To)
+	return fmt.Sprintf("%s: latency %s, jitter %s, loss %g, duplication %g, reordering %g", what, millis(n.Latency), millis(n.Jitter), n.Loss, n.Duplicate, n.Reorder)
 }
 
 // inPaxos reports whether an event about a role, a rule or what is chosen is one of Multi-Paxos: there each of them has its rule.

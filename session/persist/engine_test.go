@@ -59,7 +59,32 @@ func replayEngineJournal(t *testing.T, engine sim.Engine) {
 	}
 	for _, verb := range sim.Verbs() {
 		if engine == sim.EngineVersion && !absent(verb) && !slices.ContainsFunc(h.tree.Branches[0].Actions, func(a sim.Action) bool { return a.Do == verb }) {
-			t.Errorf("the run has no %s: it would not show a change of it", verb)
+			t.Errorf("no recorded run has %s, so a change of it would go unnoticed; add a run to ownRuns", verb)
+		}
+	}
+}
+
+// ownRuns pins the commands that the newest engine's journal lacks, each with a small run and its hash. A new command
+// doesn't change any old run, so it goes here and needs no new engine.
+var ownRuns = map[string]struct{ scenario, hash string }{
+	"leaveJoint": {`{"version":1,"engine":4,"seed":1,"servers":3,"config":{"manualLeave":true},"until":1000000,"actions":[
+		{"at":0,"do":"timeout","server":"S1"},
+		{"at":200000,"do":"joint","servers":["S1","S2"]},
+		{"at":400000,"do":"leaveJoint"}]}`, "8fdcf9df52c66f03d02f0ea3e2be7d55"},
+}
+
+func TestCommandsWithTheirOwnRuns(t *testing.T) {
+	for verb, run := range ownRuns {
+		scenario, err := sim.ParseScenario([]byte(run.scenario))
+		if err != nil || !slices.ContainsFunc(scenario.Actions, func(a sim.Action) bool { return a.Do == verb }) {
+			t.Fatalf("the run for %s must be valid and have that command: %v", verb, err)
+		}
+		cluster, err := scenario.Run(nil)
+		if err != nil {
+			t.Fatalf("%s: %v", verb, err)
+		}
+		if hash := fmt.Sprint(cluster.Hash()); hash != run.hash {
+			t.Errorf("the run for %s ends with the hash %s, want %s", verb, hash, run.hash)
 		}
 	}
 }
@@ -201,10 +226,10 @@ func (p *randomUser) complete() bool {
 
 func leads(s sim.ServerState) bool { return s.Role == raft.Leader.String() }
 
-// absent reports whether the run lacks an action: leaveJoint is only possible if joint configurations are not left
-// automatically, and goal does not affect the cluster.
+// absent reports whether an engine's journal lacks an action. A goal does not affect the cluster.
 func absent(verb string) bool {
-	return verb == "leaveJoint" || verb == sim.DoGoal
+	_, hasOwnRun := ownRuns[verb]
+	return hasOwnRun || verb == sim.DoGoal
 }
 
 func (p *randomUser) server() raft.NodeID { return raft.NodeID(p.Between(1, int64(p.cluster.Count()))) }

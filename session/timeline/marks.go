@@ -14,7 +14,7 @@ type Mark int
 const (
 	Election  Mark = iota // a server becomes a candidate
 	Commit                // a leader finds an entry committed
-	Fault                 // a fault of a server, a link or a message, or a broken rule
+	Fault                 // any fault of a server, the network or a rule
 	Violation             // a safety property is violated
 
 	markKinds
@@ -37,20 +37,10 @@ func markOf(e *sim.Event) (m Mark, ok bool) {
 		return Election, clusterfacts.StartsElection(e)
 	case sim.Committed:
 		return Commit, e.Fact.Reason == raft.ReasonCounted
-	case sim.Crashed, sim.Frozen, sim.Wiped:
-		return Fault, true
-	case sim.LinkChanged:
-		return Fault, e.Reason == "cut"
-	case sim.NetworkChanged:
-		return Fault, e.Reason != "healed"
-	case sim.Lost:
-		return Fault, e.Reason == "dropped"
-	case sim.RuleSet:
-		return Fault, e.Reason == "broken"
 	case sim.ViolationFound:
 		return Violation, true
 	}
-	return 0, false
+	return Fault, clusterfacts.CategoryOf(e) == clusterfacts.Fault
 }
 
 // mark records the mark of an event that happens at p, if it has one.

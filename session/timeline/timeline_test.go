@@ -292,6 +292,23 @@ func TestTheObserverSeesPlayedEvents(t *testing.T) {
 	}
 }
 
+func TestJumpFindsAHungDiskButNoRepair(t *testing.T) {
+	tl := start(t, config(5, 3), timeline.Limits{Spacing: 64}, nil)
+	must(t, tl.RunUntil(500_000))
+	do(t, tl, sim.Action{Do: "disk", Server: 1, Write: new(raft.Micros(3_600_000_000))})
+	must(t, tl.RunUntil(600_000))
+	do(t, tl, crash(2))
+	must(t, tl.RunUntil(700_000))
+	do(t, tl, sim.Action{Do: "restart", Server: 2})
+	must(t, tl.RunUntil(800_000))
+	for _, want := range []raft.Micros{600_000, 500_000} {
+		must(t, tl.Jump(timeline.Fault, true))
+		if at := tl.Position().At; at != want {
+			t.Fatalf("jumped back to %d, want %d", at, want)
+		}
+	}
+}
+
 func TestJump(t *testing.T) {
 	cfg := config(5, 3)
 	tl := start(t, cfg, timeline.Limits{Spacing: 64}, nil)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/clusterfacts"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 )
@@ -27,7 +28,7 @@ type caption struct {
 
 // captionWeight orders events by how much a viewer would miss without their sentence. Events of weight 0 get none.
 func captionWeight(e *sim.Event) int {
-	if _, fault := serverFaults[e.Kind]; fault {
+	if clusterfacts.IsFaultOrRepair(e) && e.Message == nil {
 		return 7
 	}
 	switch e.Kind {
@@ -41,7 +42,7 @@ func captionWeight(e *sim.Event) int {
 			return 5
 		}
 		return 4
-	case sim.LinkChanged, sim.NetworkChanged, sim.RuleSet, sim.Added:
+	case sim.Added:
 		return 7
 	case sim.Truncated, sim.Installed:
 		return 5

@@ -122,8 +122,7 @@ func (r *Recorder) Held() int {
 
 func (r *Recorder) Observe(e *sim.Event) {
 	idle := r.routine.IsIdle(e) || e.Kind == sim.Sent && r.routine.Again(e.Message)
-	if m, ok := serverFaults[e.Kind]; ok {
-		m.at, m.lane, m.args = e.At, e.Server.String(), []i18n.Arg{i18n.A("server", e.Server.String())}
+	if m, ok := serverFault(e); ok {
 		r.marks = append(r.marks, m)
 	}
 	r.keepIfEffective(e)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftplayground/internal/clusterfacts"
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
 	"raftplayground/web/i18n"
@@ -255,35 +256,38 @@ func (d *diagram) letterOf(g glyph) string {
 
 // networkMark describes a change of the network.
 func networkMark(e *sim.Event) mark {
-	m := mark{kind: markNetwork, at: e.At, label: "ui.mark.network"}
+	m := mark{kind: markNetwork, at: e.At, label: "ui.mark.network", restores: isRepair(e)}
 	link := []i18n.Arg{i18n.A("from", e.From.String()), i18n.A("to", e.To.String())}
 	switch {
 	case e.Kind == sim.LinkChanged && e.Reason == "healed":
-		m.label, m.args, m.restores = "ui.picture.linkRestored", link, true
+		m.label, m.args = "ui.fault.linkRestored", link
 	case e.Kind == sim.LinkChanged && e.Both:
-		m.label, m.args = "ui.picture.linkCut", link
+		m.label, m.args = "ui.fault.linkCut", link
 	case e.Kind == sim.LinkChanged:
-		m.label, m.args = "ui.picture.linkCutOneWay", link
+		m.label, m.args = "ui.fault.linkCutOneWay", link
 	case e.Reason == "healed":
-		m.label, m.restores = "ui.picture.healed", true
+		m.label = "ui.fault.healed"
 	case e.Reason == "partition":
 		var groups []string
 		for _, group := range e.Network.Groups {
 			groups = append(groups, strings.Trim(fmt.Sprint(group), "[]"))
 		}
-		m.label, m.args = "ui.picture.partition", []i18n.Arg{i18n.A("groups", strings.Join(groups, " | "))}
+		m.label, m.args = "ui.fault.partition", []i18n.Arg{i18n.A("groups", strings.Join(groups, " | "))}
 	}
 	return m
 }
 
-// serverFaults are the labels of what can happen to a single server.
-var serverFaults = map[sim.Kind]mark{
-	sim.Crashed:      {kind: markCrash, label: "ui.picture.crashes"},
-	sim.Restarted:    {kind: markFault, label: "ui.picture.restarts", restores: true},
-	sim.Frozen:       {kind: markFault, label: "ui.picture.freezes"},
-	sim.Thawed:       {kind: markFault, label: "ui.picture.thaws", restores: true},
-	sim.Wiped:        {kind: markFault, label: "ui.picture.wiped"},
-	sim.Forced:       {kind: markFault, label: "ui.picture.forced"},
-	sim.DiskChanged:  {kind: markFault, label: "ui.picture.disk"},
-	sim.DriftChanged: {kind: markFault, label: "ui.picture.drift"},
+// serverFault returns the mark of a fault of a single server, or of its repair.
+func serverFault(e *sim.Event) (m mark, ok bool) {
+	if e.Server == raft.None || e.Message != nil || !clusterfacts.IsFaultOrRepair(e) {
+		return mark{}, false
+	}
+	m = mark{kind: markFault, at: e.At, lane: e.Server.String(), label: "ui.fault." + e.Kind.String(), restores: isRepair(e)}
+	m.args = []i18n.Arg{i18n.A("server", m.lane)}
+	if e.Kind == sim.Crashed {
+		m.kind = markCrash
+	}
+	return m, true
 }
+
+func isRepair(e *sim.Event) bool { return clusterfacts.CategoryOf(e) == clusterfacts.Repair }

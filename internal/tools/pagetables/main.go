@@ -11,6 +11,7 @@ import (
 	"reflect"
 	"strings"
 
+	"raftplayground/internal/clusterfacts"
 	"raftplayground/internal/counterexample"
 	"raftplayground/internal/draw/panels"
 	"raftplayground/raft"
@@ -35,6 +36,7 @@ func main() {
 func files() map[string]string {
 	return map[string]string{
 		"src/wire/action-table.ts":     script(actionType(), raftOnly()),
+		"src/wire/category-table.ts":   script(categoryTable()),
 		"src/browser/panel-table.ts":   script(panelTable()),
 		"src/commands/preset-table.ts": script(presetTable()),
 		"src/commands/rule-table.ts":   script(ruleList("rulesWithCounterexample", counterexample.Rules()), ruleList("rulesWithStory", counterexample.RulesWithStory())),
@@ -111,6 +113,18 @@ func raftOnly() string {
 func ruleList(name string, rules []string) string {
 	list, _ := json.Marshal(rules)
 	return "export const " + name + ": readonly string[] = " + string(list)
+}
+
+func categoryTable() string {
+	text := "export const categories: Readonly<Record<string, { usual: string; byReason?: Record<string, string> }>> = {\n"
+	for _, kind := range sim.Kinds() {
+		// The page only looks for faults and repairs.
+		if row := clusterfacts.Categories[kind]; row.ByReason != nil || row.Usual == clusterfacts.Fault || row.Usual == clusterfacts.Repair {
+			fields, _ := json.Marshal(row)
+			text += fmt.Sprintf("  %v: %s,\n", kind, fields)
+		}
+	}
+	return text + "}"
 }
 
 func panelTable() string {

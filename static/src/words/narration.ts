@@ -1,5 +1,6 @@
 // Turns events into sentences, and decides which event gets the one caption that the page has room for.
 
+import { isFaultOrRepair } from "../run/category";
 import { baseOf } from "../run/logs";
 import type { Past, Recorded } from "../run/past";
 import { beginsStep } from "../run/playhead";
@@ -200,17 +201,7 @@ export function tone(event: Event): Tone {
   switch (event.kind) {
     case "violation":
       return "violation";
-    case "crashed":
-    case "restarted":
-    case "frozen":
-    case "thawed":
     case "queued":
-    case "wiped":
-    case "forced":
-    case "disk":
-    case "drift":
-    case "link":
-    case "network":
     case "lost":
       return "fault";
     case "workload":
@@ -232,7 +223,7 @@ export function tone(event: Event): Tone {
     case "timerStopped":
       return "election";
     default:
-      return "replication";
+      return isFaultOrRepair(event) ? "fault" : "replication";
   }
 }
 

@@ -10,7 +10,7 @@ import { settled } from "../../browser/layout";
 import { reveal } from "../../browser/reveal";
 import { questionOf } from "../../commands/questions/event-question";
 import type { ServerName } from "../../wire/protocol";
-import { isRecovery } from "../../run/recovery";
+import { isRepair } from "../../run/category";
 import type { Translator } from "../../words/i18n";
 import { groups, initialChoice, Listing } from "../../words/listing";
 import type { Choice, Group } from "../../words/listing";
@@ -107,7 +107,7 @@ export class Events extends View {
     if (sentence === undefined) return nothing;
     const { at, tone, text, rule } = sentence;
     return html`
-      <li class=${isRecovery(past.event(seq)) ? `${tone} recovery` : tone} data-seq=${seq} ?data-ahead=${this.#current !== undefined && seq > this.#current}>
+      <li class=${isRepair(past.event(seq)) ? `${tone} recovery` : tone} data-seq=${seq} ?data-ahead=${this.#current !== undefined && seq > this.#current}>
         <button type="button" data-row aria-current=${seq === this.#current ? "true" : nothing} @click=${() => this.#go(seq, at)}>
           <span class="at">${words.ms(Math.floor(at / 1000) * 1000)}</span><span>${text}</span>
         </button>

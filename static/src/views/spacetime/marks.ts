@@ -3,6 +3,7 @@
 import { html } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
+import { isFaultOrRepair } from "../../run/category";
 import type { Past, Recorded } from "../../run/past";
 import type { Deed, Micros } from "../../wire/protocol";
 
@@ -50,27 +51,15 @@ function toneOf(event: Recorded): Mark["tone"] | undefined {
   switch (event.kind) {
     case "role":
       return event.to === "leader" ? "leader" : undefined;
-    case "crashed":
-    case "restarted":
-    case "link":
-    case "network":
-    case "frozen":
-    case "thawed":
-    case "wiped":
     case "added":
-    case "delayed":
-    case "disk":
-    case "drift":
     case "options":
-    case "ruleSet":
-      return "fault";
-    case "lost":
+      return "fault"; // any other action has the same mark
     case "timerFired":
-      return event.reason === "dropped" || event.reason === "forced" ? "fault" : undefined;
+      return event.reason === "forced" ? "fault" : undefined;
     case "invoke":
       return event.workload === true ? undefined : "client";
     default:
-      return undefined;
+      return isFaultOrRepair(event) ? "fault" : undefined;
   }
 }
 
