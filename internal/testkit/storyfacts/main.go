@@ -62,6 +62,8 @@ type run struct {
 	dice    random.Source
 	writes  []write
 	changed bool
+	// withheld has the links on which a message was dropped or delayed. The card tells what arrives there next.
+	withheld [][2]sim.Party
 }
 
 // A moment has the facts after an action, or after all events of an instant.
@@ -178,6 +180,13 @@ func (r *run) observe(e *sim.Event) {
 	routine := []sim.Kind{sim.TimerSet, sim.TimerFired, sim.Sent, sim.Delivered, sim.Lost, sim.Queued, sim.Progressed, sim.Persisted}
 	r.changed = r.changed || !slices.Contains(routine, e.Kind)
 	r.changed = r.changed || e.Kind == sim.TimerFired && e.Fact.Timer == raft.ElectionTimer
+	if m := e.Message; m != nil {
+		link := [2]sim.Party{m.From, m.To}
+		if clusterfacts.CategoryOf(e) == clusterfacts.Fault {
+			r.withheld = append(r.withheld, link)
+		}
+		r.changed = r.changed || e.Kind == sim.Lost && e.Reason == "loss" || e.Kind == sim.Delivered && slices.Contains(r.withheld, link)
+	}
 	if e.Kind == sim.Invoked {
 		r.writes = append(r.writes, write{Write: clusterfacts.FollowWrite(e.Operation)})
 	}

@@ -62,8 +62,13 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
   const ever = (holds: (then: Moment) => unknown): boolean =>
     run.moments.some((then) => then.seq <= now.seq && holds(then));
   const wonSince = (): EventOf<"role">[] => since(began, "role", { to: "leader" });
-  const wasTimedOut = (name: string | undefined): boolean =>
-    chapter.some(({ action }) => action?.do === "timeout" && action.server === name);
+  /** Timeouts that follow each other are one story. */
+  const wasTimedOut = (name: string | undefined): boolean => {
+    const earlier = run.moments.flatMap(({ seq, action }) => (seq <= began && action ? action : [])).reverse();
+    const others = earlier.findIndex((one) => one.do !== "timeout");
+    const actions = [...earlier.slice(0, others < 0 ? undefined : others), ...chapter.map(({ action }) => action)];
+    return actions.some((action) => action?.do === "timeout" && action.server === name);
+  };
   const runs = ({ Role }: Server): boolean => /candidate/i.test(Role);
   const works = (): boolean => now.leader === claim.leader;
   const isOut = (): boolean => now.leader === undefined;
@@ -147,6 +152,36 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     return String(then?.servers.filter((one) => one.Up && !one.Frozen && lacks(one)).map(({ Name }) => Name));
   };
 
+  const sent = (): Message[] => [
+    ...since(0, "sent").map(({ message }) => message),
+    ...since(0, "duplicated").map(({ copy }) => copy),
+  ];
+  const messageOf = ({ message }: { message: number }): Message | undefined => sent().find(({ id }) => id === message);
+  /** Whether a message is of the kind that the claim calls it. */
+  const isNamed = (message: Message | undefined): boolean => {
+    const names: Record<string, object> = {
+      vote: { type: "RequestVoteReply", voteGranted: true },
+      acknowledgment: { type: "AppendEntriesReply", success: true },
+    };
+    if (message === undefined) return false;
+    if (claim.result === "refusal") return /Reply$/.test(message.type) && !message.voteGranted && !message.success;
+    if (message.type === "AppendEntries")
+      return claim.result === (message.entries?.length ? message.type : "heartbeat");
+    return matches(names[claim.result ?? ""] ?? { type: claim.result })(message);
+  };
+  /** The messages that the visitor has dropped or delayed. */
+  const withheld = () => [...since(0, "lost", { reason: "dropped" }), ...since(0, "delayed")];
+  /** The messages of the claim's kind that have just arrived at a server, and the earlier ones that were withheld from it. */
+  const arrivals = (to: string) => {
+    const isOne = (one: { message: number; from: string; to: string }): boolean =>
+      one.from === claim.server && one.to === to && isNamed(messageOf(one));
+    return [since(before.seq, "delivered").filter(isOne), withheld().filter(isOne)] as const;
+  };
+  const isReplaced = (to: string): boolean => {
+    const [arrived, missing] = arrivals(to);
+    return arrived.some((one) => missing.some(({ message }) => message < one.message));
+  };
+
   const roles: Verdicts<"wasLeader" | "wasCandidate" | "follower"> = {
     wasLeader: () => chapter.some((then) => then.leader === claim.server),
     wasCandidate: () => runs(named(claim.server, before)),
@@ -158,28 +193,64 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
     crash: () => claim.servers?.length === 0 || didTo("crash")(),
     crashLeader: () => didTo("crash")() && (claim.servers?.length === 0 || before.leader === now.action?.server),
     restart: didTo("restart"),
+    restartEmpty: () =>
+      didTo("restart")() &&
+      each(
+        ({ Name, Last, Term }) =>
+          Last === 0 && Term === 0 && ever(({ action }) => action?.do === "wipe" && action.server === Name),
+      ),
+    outvoted: () =>
+      wins() &&
+      2 * (wonSince().at(-1)?.votes?.length ?? 0) > leader.Reach.Of &&
+      each(
+        ({ Name }) =>
+          Name !== claim.leader && since(0, "role", { server: Name, to: "candidate", term: claim.term }).length > 0,
+      ),
+    randomLoss: () => claim.times === since(began, "lost", { reason: "loss" }).length,
+    nextHeartbeat: () =>
+      each(
+        ({ Name }) => isReplaced(Name) && since(began, "timerFired", { server: Name, timer: "election" }).length === 0,
+      ),
+    replacedMessage: () => claim.servers?.every(isReplaced),
+    arrivedLate: () =>
+      claim.servers?.every((to) => {
+        const [arrived, missing] = arrivals(to);
+        return arrived.some((one) =>
+          missing.some(({ kind, message }) => kind === "delayed" && message === one.message),
+        );
+      }),
+    unneeded: () =>
+      leader.Role === "leader" &&
+      withheld().filter(
+        ({ message, from, to }) =>
+          [from, to].includes(claim.leader ?? "") && since(0, "delivered", { message }).length === 0,
+      ).length >= (claim.times ?? Infinity),
+    overtaken: () =>
+      each(({ Name }) =>
+        since(before.seq, "delivered", { to: Name }).some(
+          (beat) =>
+            !messageOf(beat)?.entries?.length &&
+            happened({ kind: "refused", server: Name }) &&
+            sent().some(
+              ({ id, from, to, entries }) =>
+                id < beat.message &&
+                from === beat.from &&
+                to === Name &&
+                entries?.length &&
+                [...since(0, "delivered", { message: id }), ...since(0, "lost", { message: id })].every(
+                  ({ seq }) => seq > beat.seq,
+                ),
+            ),
+        ),
+      ),
     freeze: didTo("freeze"),
     thaw: didTo("thaw"),
     timeout: didTo("timeout"),
     split: splits,
     heal: () => did("healAll"),
     drop: () => {
-      const names: Record<string, object> = {
-        vote: { type: "RequestVoteReply", voteGranted: true },
-        acknowledgment: { type: "AppendEntriesReply", success: true },
-      };
-      const isNamed = (message: Message): boolean => {
-        if (claim.result === "refusal") return /Reply$/.test(message.type) && !message.voteGranted && !message.success;
-        if (message.type === "AppendEntries")
-          return claim.result === (message.entries?.length ? message.type : "heartbeat");
-        return matches(names[claim.result ?? ""] ?? { type: claim.result })(message);
-      };
-      const sent = [
-        ...since(0, "sent").map(({ message }) => message),
-        ...since(0, "duplicated").map(({ copy }) => copy),
-      ];
       const dropped = since(0, "lost", { reason: "dropped" })
-        .filter((lost) => sent.some((message) => message.id === lost.message && isNamed(message)))
+        .filter((lost) => isNamed(messageOf(lost)))
         .slice(-(claim.times ?? 0));
       const receivers = [...new Set(dropped.map(({ to }) => to))].sort();
       return did("drop") && dropped.length === claim.times && String(receivers) === String(claim.servers);
@@ -357,6 +428,7 @@ export function verdicts(claim: Claim, { now, before, chapter, later, events, ru
       since(since(0, "role", { to: "leader" }).at(-1)?.seq ?? 0, "timerFired", { timer: "election" }).length >= 3,
     unseated: () =>
       claim.server !== claim.leader &&
+      claim.result === now.leader &&
       ousters().some(
         ({ server: name, term }) =>
           name === claim.leader &&

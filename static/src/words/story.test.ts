@@ -96,7 +96,7 @@ function check(run: Run, report: (kind: string, holds: unknown, where: () => str
         verdicts(
           addition(
             line,
-            earlier.filter((one) => !lines.includes(one) && one.event.at >= acted),
+            earlier.filter((one) => !lines.includes(one) && (one.isDeed || one.event.at >= acted)),
           ),
           facts,
         ).lines[line.kind](),

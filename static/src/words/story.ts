@@ -1,7 +1,7 @@
 // A story in the page's language.
 
+import { isRepair } from "../run/category";
 import type { Past } from "../run/past";
-import { isRecovery } from "../run/recovery";
 import { Chronicle, type Story } from "../run/story/chronicle";
 import { endingOf } from "../run/story/ending";
 import { priorityOf } from "../run/story/folding";
@@ -72,7 +72,9 @@ function headlineOnly(plot: Plot, state: State, isForNewcomer: boolean): Story {
 export function tell(facts: Story, state: State, words: Translator): ToldStory {
   const { headline, remarks } = facts;
   const about = headline.kind === "untouched" ? { ...headline, all: state.servers.length } : headline;
-  const title = phrase(about, words, `ui.headline.${headline.kind}`, `ui.headline.${headline.kind}Plural`);
+  // After a leader is unseated, the headline says who leads now.
+  const name = headline.kind === "unseated" && headline.result === undefined ? "leaderless" : headline.kind;
+  const title = phrase(about, words, `ui.headline.${name}`, `ui.headline.${name}Plural`);
   const lines = [
     ...facts.lines.map((line) => ({ ...tellLine(line, words), priority: priorityOf(line, facts.lines) })),
     ...remarks.map((remark) => ({ ...parted(phrase(remark, words, `ui.story.now.${remark.kind}`)), look: "now" })),
@@ -109,7 +111,7 @@ function tellLine(line: Line, words: Translator): ToldLine {
     event,
   };
   if (kind.startsWith("overwritten") || kind === "stranded") return { ...told, look: "fault" };
-  return { ...told, look: isRecovery(event) ? "recovery" : event.kind === "sent" ? "client" : tone(event) };
+  return { ...told, look: isRepair(event) ? "recovery" : event.kind === "sent" ? "client" : tone(event) };
 }
 
 /** Some texts have a second form, for several writes or several servers. */
@@ -132,6 +134,7 @@ function holes(claim: Claim, words: Translator): Args {
       claim.kind === "drop"
         ? first([`ui.dropped.${result}`, "ui.dropped.other"], { n: times, type: result })
         : undefined,
+    message: first([`ui.sent.${result}`, "ui.sent.other"], { type: result }),
     result: result || "∅",
     took: took && Math.round(took / 1000) * 1000,
     without: rule && first([`rule.${rule}.without`], {}),

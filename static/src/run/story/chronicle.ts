@@ -9,6 +9,7 @@ import { followCandidacy } from "./candidacy";
 import { followDeeds } from "./deeds";
 import { endingOf, type Pointed, withPoint } from "./ending";
 import { followLeadership } from "./leadership";
+import { followMessages } from "./messages";
 import { noPlot, type Plot } from "./plot";
 import { followReads } from "./reads";
 import { followReplicas } from "./replicas";
@@ -21,6 +22,7 @@ const threads = [
   followDeeds,
   followCandidacy,
   followLeadership,
+  followMessages,
   followReads,
   followRequests,
   followReplicas,

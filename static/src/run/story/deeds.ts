@@ -1,6 +1,7 @@
 // What the visitor did. Each action starts a new story, and actions at the same instant share one.
 
 import type { EventOf, State } from "../../wire/protocol";
+import { isFault, isFaultOrRepair } from "../category";
 import { isCandidate } from "../condition";
 import { baseOf } from "../logs";
 import { inForce, isJoint, membership, ofCluster } from "../membership";
@@ -8,7 +9,19 @@ import { oldLeader, workingLeader } from "../reach";
 import { byDeadline, isUntouched } from "../situation";
 import { dropOf, isSameDrop } from "./drops";
 import type { Deed } from "./line-kinds";
-import { type Change, type Claim, type Line, names, newChapter, type Plot, type Step, say, serverOf } from "./plot";
+import {
+  type Change,
+  type Claim,
+  type Line,
+  lineOf,
+  names,
+  newChapter,
+  type Plot,
+  type Request,
+  type Step,
+  say,
+  serverOf,
+} from "./plot";
 
 /** More actions than the tour has. */
 const deedsKept = 20;
@@ -28,18 +41,37 @@ export function followDeeds(plot: Plot, step: Step): Plot {
   // A request doesn't change why elections fail.
   const deeds = [...plot.deeds, deed.kind].slice(0, deedsKept);
   const lines = own.lines.filter((line) => !isSameDrop(line, deed));
-  return say(
-    { ...own, lines, deeds, defeats: deed.requests ? own.defeats : {} },
-    { ...deed, event, isDeed: true, role },
-  );
+  const next = { ...own, lines, deeds, defeats: deed.requests ? own.defeats : {} };
+  // Counted drops are still one story.
+  const missing = (deed.times ?? 0) > 1 ? plot.missing : own.missing;
+  const earlier = plot.acted === event.at ? undefined : continued(plot, deed);
+  if (earlier === undefined) return say({ ...next, missing }, { ...deed, event, isDeed: true, role });
+  const servers = [...new Set([...(earlier.servers ?? []), ...(deed.servers ?? [])])].sort();
+  const requests = deed.requests && [...(earlier.requests ?? []), ...deed.requests];
+  const both = requests ? { requests } : { servers };
+  return say({ ...next, asking: plot.asking }, { ...deed, ...both, event, isDeed: true, role });
+}
+
+/** The previous action, if this one is more of the same. A timeout or a write goes on only until it has an outcome. */
+function continued({ lines, winners, requests, acted }: Plot, deed: Claim<Deed>): Line | undefined {
+  const earlier = lines.filter(({ isDeed }) => isDeed).at(-1);
+  if (earlier?.kind !== deed.kind || earlier.server !== deed.server || earlier.event.at !== acted) return undefined;
+  const isOpen = ({ id }: Request): boolean => requests.some((one) => one.id === id && !one.committed && !one.outcome);
+  if (deed.requests) return earlier.requests?.every(isOpen) ? earlier : undefined;
+  if (deed.kind === "timeout")
+    return winners.length === 0 && !lineOf({ lines }, "denied", "stillLed", "futile", "splitVote")
+      ? earlier
+      : undefined;
+  return /^(crash|restart|restartEmpty|freeze|thaw)$/.test(deed.kind) ? earlier : undefined;
 }
 
 /** The leader or candidate that a fault hit, or the old leader that restarts. Other lines name the leader themselves, or aren't about its role. */
 function roleOf(plot: Plot, { kind, servers }: Claim<Deed>, { event, before }: Step): Line["role"] {
   if (event.kind === "restarted" && plot.crashedAsLeader.includes(event.server) && event.role !== "learner")
     return { kind: "follower", server: event.server };
-  const isFault = /^(crash|freeze|split|remove)$/.test(kind) || /^(disk|drift|link|wiped)$/.test(event.kind);
-  if (!isFault) return undefined;
+  if (!isFault(event) && kind !== "remove") return undefined;
+  // These actions name servers or links that they don't harm, and crashLeader has the role in its text.
+  if (/^(crashLeader|drop|settingsOf)$/.test(kind) || event.kind === "forced") return undefined;
   const hit = servers ?? (event.kind === "link" ? [event.from, event.to] : "server" in event ? [event.server] : []);
   const leader = workingLeader(before)?.server;
   if (leader && hit.includes(leader)) return { kind: "wasLeader", server: leader };
@@ -51,7 +83,8 @@ function withoutCrash(plot: Plot, server: string): Plot {
   const last = plot.lines.at(-1);
   if (last?.event.kind !== "crashed") return plot;
   const servers = last.servers?.filter((one) => one !== server) ?? [];
-  return { ...plot, lines: [...plot.lines.slice(0, -1), ...(servers.length > 0 ? [{ ...last, servers }] : [])] };
+  const role = last.role?.server === server ? undefined : last.role;
+  return { ...plot, lines: [...plot.lines.slice(0, -1), ...(servers.length > 0 ? [{ ...last, servers, role }] : [])] };
 }
 
 const asEvent = { kind: "event" } as const;
@@ -65,6 +98,8 @@ function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undef
       };
     case "restarted":
       if (plot.acted === event.at && plot.lines.at(-1)?.event.kind === "forced") return undefined;
+      if (plot.wiped?.includes(event.server) && event.lastIndex === 0 && event.hardState.currentTerm === 0)
+        return { kind: "restartEmpty", servers: [event.server] };
       return { kind: "restart", servers: [event.server] };
     case "frozen":
       return { kind: "freeze", servers: [event.server] };
@@ -128,18 +163,12 @@ function deedOf(plot: Plot, { event, before, after }: Step): Claim<Deed> | undef
       return settings(serverOf(before, event.server)?.options, event.options, event.server);
     case "manual": // Turning it off lets the same story play on.
       return after.manual ? asEvent : undefined;
-    case "wiped":
-    case "forced":
-    case "disk":
-    case "drift":
-    case "link":
-    case "ruleSet":
     case "workload":
     case "contact":
     case "waiting":
       return asEvent;
     default:
-      return undefined;
+      return isFaultOrRepair(event) ? asEvent : undefined;
   }
 }
 

@@ -4,7 +4,7 @@ import type { EventOf, Message, State } from "../../wire/protocol";
 import type { Claim, Line, Plot } from "./plot";
 
 /** What the card calls a message. One without a plain name goes by its type. */
-function nameOf({ type, voteGranted, success, entries = [] }: Message): string {
+export function nameOf({ type, voteGranted, success, entries = [] }: Message): string {
   if (type === "RequestVoteReply") return voteGranted ? "vote" : "refusal";
   if (type === "AppendEntriesReply") return success ? "acknowledgment" : "refusal";
   return type === "AppendEntries" && entries.length === 0 ? "heartbeat" : type;

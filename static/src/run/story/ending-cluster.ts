@@ -47,7 +47,9 @@ export function unrest(plot: Plot, state: State, leader: Server | undefined): En
   const since = leader ? majority(state, leader) : waits;
   if (times > 1) return surprise(end({ kind: "unstable", times }, how ?? data, since));
   if (plot.lines.some(({ kind, servers }) => kind === "timeout" && servers?.includes(server))) return undefined;
-  return surprise(end({ kind: "unseated", server, leader: unseated.leader }, how ?? data, since));
+  return surprise(
+    end({ kind: "unseated", server, leader: unseated.leader, result: leader?.server }, how ?? data, since),
+  );
 }
 
 export function outage(plot: Plot, state: State): Ending {
@@ -130,8 +132,9 @@ export function routine(plot: Plot, state: State, leader: Server): Ending {
 
 /** Why a fault or a setting hasn't led to an election. */
 function steady({ lines, acted = Infinity }: Plot, state: State): Claim<Remark> | undefined {
-  const isQuiet = lines.every(({ event }) =>
-    /^(network|link|options|serverOptions|disk|drift|thawed)$/.test(event.kind),
+  const isQuiet = lines.every(
+    ({ kind, event }) =>
+      kind === "randomLoss" || /^(network|link|options|serverOptions|disk|drift|thawed)$/.test(event.kind),
   );
   const allFollow = state.servers.length > 1 && !state.manual && !state.servers.some(isCandidate);
   return isQuiet && allFollow && state.now - acted > state.electionTimeout[1] ? { kind: "steady" } : undefined;

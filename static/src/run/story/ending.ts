@@ -47,7 +47,7 @@ const deciding: Partial<Record<Headline, readonly LineKind[]>> = {
   mismatch: ["mismatch", "expired"],
   reading: ["readBlocked"],
   unanswered: ["readBlocked"],
-  committed: ["retried", "inherited", "retry", "committed"],
+  committed: ["retried", "inherited", "committed"],
   overwrittenRetried: ["retried"],
   replaced: ["won", "wonJoint"],
   unseated: ["steppedDown"],

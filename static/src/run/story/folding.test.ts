@@ -14,10 +14,11 @@ function shown(story: string) {
     .join(" ");
 }
 
-test("a long story folds routine timeouts first, and never an action or a refused vote", () => {
+test("a long story folds routine timeouts first, and never an action, a refused vote or the latest winner", () => {
   assert.equal(shown("crashLeader! campaign won"), "crashLeader! campaign won");
   assert.equal(shown("split! won caughtUp futile"), "split! won caughtUp");
-  assert.equal(shown("restart! timeout! steppedDown denied campaign won caughtUp"), "restart! timeout! denied");
-  assert.equal(shown("crashLeader! restart! timeout! denied won"), "crashLeader! restart! timeout! denied");
-  assert.equal(shown("write! retry retry won committed"), "write! retry committed");
+  assert.equal(shown("restart! timeout! steppedDown denied campaign won caughtUp"), "restart! timeout! denied won");
+  assert.equal(shown("crashLeader! restart! timeout! denied won"), "crashLeader! restart! timeout! denied won");
+  assert.equal(shown("write! retry retry won committed"), "write! retry won");
+  assert.equal(shown("crashLeader! write! won wonAgain inherited"), "crashLeader! write! wonAgain inherited");
 });

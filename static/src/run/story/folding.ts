@@ -11,6 +11,8 @@ const priorities: Partial<Record<LineKind, number>> = {
   appended: minor,
   caughtUp: minor,
   duplicate: minor,
+  randomLoss: minor,
+  inherited: essential,
   denied: essential,
   stillLed: essential,
   // The first retry explains why a write is in the logs twice, or late.
@@ -20,13 +22,19 @@ const priorities: Partial<Record<LineKind, number>> = {
 export function priorityOf(line: Line, all: readonly Line[]): number {
   const { kind, isDeed } = line;
   if (kind === "retry" && line !== all.find((one) => one.kind === kind)) return minor;
+  if (kind.startsWith("won") && line === all.filter((one) => one.kind.startsWith("won")).at(-1)) return essential;
   return isDeed ? essential : (priorities[kind] ?? ordinary);
 }
 
 const usualLines = 3;
 
-/** The visitor's actions and the refused votes always stay. Of the other lines, the latest win a tie. */
+/** The most important lines first. The latest wins a tie. */
+export function ranked<T extends { readonly priority?: number }>(lines: readonly T[]): readonly T[] {
+  return [...lines].reverse().sort((a, b) => (b.priority ?? ordinary) - (a.priority ?? ordinary));
+}
+
+/** The visitor's actions, the refused votes and the latest winner always stay. */
 export function unfolded<T extends { readonly priority?: number }>(lines: readonly T[]): readonly T[] {
-  const ranked = [...lines].reverse().sort((a, b) => (b.priority ?? ordinary) - (a.priority ?? ordinary));
-  return lines.filter((line) => line.priority === essential || ranked.indexOf(line) < usualLines);
+  const best = ranked(lines).slice(0, usualLines);
+  return lines.filter((line) => line.priority === essential || best.includes(line));
 }

@@ -112,10 +112,18 @@ function win(plot: Plot, event: EventOf<"role">, state: State): Plot {
   const about = { leader: server, term, event };
   // Once the leadership keeps changing, one line counts the changes, and the first election's details no longer matter.
   if (hasWinner(plot) && term !== plot.won?.term)
-    return sayAgain(unsay(next, "denied", "splitVote", "futile"), { kind: "wonAgain", ...about });
+    return sayAgain(unsay(next, "denied", "outvoted", "splitVote", "futile"), { kind: "wonAgain", ...about });
   const first = { ...next, replacedCrash: plot.leaderCrashed };
   if (event.outgoing !== undefined) return say(first, { kind: "wonJoint", ...about });
-  return say(first, { kind: "won", have: event.votes?.length, all: event.voters, ...about });
+  const said = say(first, { kind: "won", have: event.votes?.length, all: event.voters, ...about });
+  // A rival with an outdated log has its own line.
+  const denied = lineOf(plot, "denied")?.servers ?? [];
+  const rivals = Object.keys(plot.ran).filter(
+    (name) => name !== server && plot.ran[name] === term && !denied.includes(name),
+  );
+  return rivals.length === 0 || plot.isUnsafe
+    ? said
+    : say(said, { kind: "outvoted", servers: rivals.sort(), ...about });
 }
 
 function campaign(plot: Plot, event: EventOf<"role">, state: State): Plot {

@@ -6,6 +6,7 @@ export type Deed =
   | "crash"
   | "crashLeader"
   | "restart"
+  | "restartEmpty"
   | "freeze"
   | "thaw"
   | "timeout"
@@ -27,6 +28,7 @@ export type LeadershipLine =
   | "absent"
   | "futile"
   | "denied"
+  | "outvoted"
   | "stillLed"
   | "aborted"
   | "splitVote"
@@ -58,5 +60,7 @@ export type RequestLine =
   | "mismatch";
 
 export type ReadLine = "readBlocked" | "readConfirmed" | "readLease" | "readLocal" | "stale";
+
+export type MessageLine = "randomLoss" | "nextHeartbeat" | "replacedMessage" | "arrivedLate" | "unneeded" | "overtaken";
 
 export type ReplicaLine = "gap" | "snapshot" | "caughtUp" | "members";

@@ -1,8 +1,8 @@
 // A plot is what the story remembers of a run: the lines since the visitor's last action, and what is still at stake.
 // It is immutable, so the plot of every moment can be kept.
 
-import type { Entry, Event, EventOf, Micros, Operation, Server, ServerName, State } from "../../wire/protocol";
-import type { Deed, LeadershipLine, ReadLine, ReplicaLine, RequestLine } from "./line-kinds";
+import type { Entry, Event, EventOf, Flight, Micros, Operation, Server, ServerName, State } from "../../wire/protocol";
+import type { Deed, LeadershipLine, MessageLine, ReadLine, ReplicaLine, RequestLine } from "./line-kinds";
 
 /** A statement as data, so that tests can check it. words/story.ts turns it into a sentence. */
 export type Claim<Kind extends string = string> = {
@@ -26,7 +26,7 @@ export type Claim<Kind extends string = string> = {
 /** A setting, by its name in commands, and its new value. */
 export type Change = readonly [name: string, value: boolean | number | readonly number[]];
 
-export type LineKind = Deed | LeadershipLine | RequestLine | ReadLine | ReplicaLine;
+export type LineKind = Deed | LeadershipLine | RequestLine | ReadLine | ReplicaLine | MessageLine;
 export type Line = Claim<LineKind> & {
   readonly event: Event;
   readonly isDeed?: boolean;
@@ -72,6 +72,11 @@ type Chapter = {
   readonly spared: readonly ServerName[];
   /** The committed writes that a forced recovery left behind. */
   readonly abandoned: readonly Request[];
+  /** The messages that the visitor dropped or delayed, until something makes up for them. */
+  readonly missing: readonly Flight[];
+  /** The IDs of those that were only delayed. */
+  readonly delayed: readonly number[];
+  readonly lostAtRandom: number;
   /** When the leader crashed that this chapter's first winner replaced. */
   readonly replacedCrash: Micros | undefined;
   /** The longest that a workload's request took, and how many got no result. */
@@ -85,6 +90,9 @@ export const newChapter: Chapter = {
   asking: [],
   spared: [],
   abandoned: [],
+  missing: [],
+  delayed: [],
+  lostAtRandom: 0,
   replacedCrash: undefined,
   load: { took: 0, failed: 0 },
 };
@@ -156,7 +164,7 @@ export function lineOf({ lines }: Pick<Plot, "lines">, ...kinds: readonly LineKi
 const maxLines = 12;
 
 /** Nothing follows from these lines, so one can move past later lines to include another server. */
-const movable = /^(overwritten|repaired|caughtUp|futile|denied)/;
+const movable = /^(overwritten|repaired|caughtUp|futile|denied|overtaken|nextHeartbeat|replacedMessage)/;
 
 /** Adds a line, or extends one that says the same about other servers or writes. The extended line is only true from
  *  now on, so it goes last. Actions at one instant keep the event that starts their story. */

@@ -7,7 +7,7 @@ import type { TemplateResult } from "lit-html";
 import { commandsOf, type Intent, intentEvent, raise } from "../../commands/intent";
 import { changesCluster } from "../../commands/obstacles";
 import { isUntouched } from "../../run/situation";
-import { unfolded } from "../../run/story/folding";
+import { ranked, unfolded } from "../../run/story/folding";
 import type { Translator } from "../../words/i18n";
 import type { Sentence } from "../../words/narration";
 import type { ToldLine } from "../../words/story";
@@ -31,6 +31,8 @@ export class Narration extends View {
   readonly #hasHeadline = this.closest(".card") !== null;
   /** A visitor's first card says what the site is. */
   readonly #isFront = this.closest(".front") !== null;
+  /** The places of the earlier lines, the most important first. */
+  #ranking: readonly number[] = [];
 
   protected override inputs(model: Model): readonly unknown[] {
     const caption = this.#caption(model);
@@ -61,6 +63,7 @@ export class Narration extends View {
     const earlier = lines.filter((line) => line !== point);
     const later = pager()?.laterLines(model) ?? [];
     const shown = unfolded(earlier);
+    this.#ranking = ranked(earlier).map((line) => earlier.indexOf(line));
     const hidesLines = shown.length < earlier.length || later.length > 0;
     // Only the last text explains its terms, so that the story stays easy to read.
     const parts = point?.parts ?? (point ? [{ text: point.text }] : []);
@@ -113,8 +116,22 @@ export class Narration extends View {
   #fit(): void {
     if (!this.#hasHeadline) return;
     const { scrollTop } = this;
-    this.removeAttribute("data-crowded");
-    this.toggleAttribute("data-crowded", this.scrollHeight > this.clientHeight + overhang);
+    const lines = [...this.querySelectorAll(".story > li:not(.later)")];
+    for (const line of lines) line.removeAttribute("data-fits");
+    for (const name of ["data-crowded", "data-filled"]) this.removeAttribute(name);
+    const height = this.clientHeight;
+    const isCrowded = this.scrollHeight > height + overhang;
+    const listsLines = !this.hasAttribute("data-open") && Boolean(lines[0]?.parentElement?.offsetHeight);
+    this.toggleAttribute("data-crowded", isCrowded);
+    this.toggleAttribute("data-filled", isCrowded && listsLines);
+    // Lines that were folded come back, the most important first, for as long as the card has room without growing.
+    for (const line of listsLines ? this.#ranking.flatMap((i) => lines[i] ?? []) : []) {
+      if (!isCrowded && !line.matches(".folded")) continue;
+      line.toggleAttribute("data-fits", true);
+      if (this.scrollHeight <= height + overhang && this.clientHeight === height) continue;
+      line.removeAttribute("data-fits");
+      break;
+    }
     this.scrollTop = scrollTop;
   }
 }
