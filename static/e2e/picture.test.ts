@@ -158,22 +158,19 @@ test("a partition stands as areas behind the servers, a single cut as none, and 
 for (const [servers, width, height] of [[5, 1440, 900], [9, 1440, 900], [9, 390, 844]] as const) {
   test(`labels of a still picture hide nothing: ${servers} servers, ${width} wide`, async ({ still }) => {
     const v = await still({ viewport: { width, height } }, { servers });
-    await v.open("state"); // messages have labels only next to State or Events
+    await v.open("state");
     await v.runTo("a crowd", ({ messages }) => messages.length > servers);
     // The ring above a phone's sheet has little room for the long labels of requests, so wait for replies too.
     if (width < 700) await v.runTo("replies", ({ messages }) => messages.filter(({ type }) => type === "RequestVoteReply").length > 4);
-    const labels = await boxes(v, "pg-ring .message .label");
+    const labels = await boxes(v, "pg-ring .message .word");
     assert.ok(labels.length >= 3, `${labels.length} labels`);
     assert.equal(await v.page.locator("pg-ring [data-message] .heading").count(), await v.page.locator("pg-ring [data-message]").count(), "each shows its direction");
-    const servers_ = await boxes(v, "pg-ring .server .track");
+    const tallies = await boxes(v, "pg-ring .server-label .caption, pg-ring .server .name");
     for (const [i, label] of labels.entries()) {
-      for (const other of [...servers_, ...labels.slice(i + 1)]) {
+      for (const other of [...tallies, ...labels.slice(i + 1)]) {
         assert.ok(!overlap(label, other), `${JSON.stringify(label)} lies on ${JSON.stringify(other)}`);
       }
     }
-    await v.act({ do: "speed", x: 0.001 });
-    await v.play();
-    await v.page.locator("pg-ring .message .label").first().waitFor({ state: "detached" });
   });
 }
 

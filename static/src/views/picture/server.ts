@@ -47,7 +47,6 @@ export function serverShape(
       <path class="timer" />
       <circle class="disc" r=${inner} />
       ${role === "leader" ? svg`<circle class="inner" r=${inner - 3.5} />` : nothing}
-      ${status === "crashed" ? svg`<path class="cracks" transform="scale(${inner / 36})" d="M-24-24L24 24M24-24L-24 24" />` : nothing}
       ${server.around}
       <text class="name" translate="no" y=${detail === "" ? 6 : small ? -2.5 : -3}>${name}</text> <text class="term" y=${small ? 11 : 15}>${detail}</text>
     </g>`;

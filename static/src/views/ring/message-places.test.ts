@@ -9,7 +9,6 @@ import { circle, depth } from "../stage/placement";
 import { boxOf, uncover, unsqueeze } from "../stage/settle";
 import { crack } from "./crack";
 import { type Point, routeOf, stage } from "./geometry";
-import { placeLabels } from "./message-details";
 import { countOf } from "./message-label";
 import { traffic } from "./message-stacks";
 import { seats, sidesOf } from "./sides";
@@ -133,10 +132,4 @@ test("a paused rejection doesn't cover the vote request ahead of it", () => {
 test("a stack counts only messages of one kind as multiples", () => {
   assert.deepEqual(traffic(wide, [request, rejection], 60, true).map(countOf), ["+1"]);
   assert.deepEqual(traffic(wide, [rejection, { ...rejection, id: 3 }], 60, true).map(countOf), ["×2"]);
-});
-
-test("a label doesn't repeat the word on its message", () => {
-  const stacks = traffic(wide, [rejection], 60, true);
-  assert.equal(placeLabels(stacks, wide, paused, [], new Set()).size, 0);
-  assert.equal(placeLabels(stacks, wide, paused, [], new Set(stacks)).size, 1, "a dot has no word");
 });

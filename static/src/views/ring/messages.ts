@@ -13,10 +13,10 @@ import { uncover, unsqueeze } from "../stage/settle";
 import { same } from "../view";
 import { messageReach } from "./geometry";
 import type { Stage } from "./geometry";
-import { crowdedOut, type Label, placeLabels } from "./message-details";
-import { countOf, lookOf, widthFor, withNewsInFront, wordFor } from "./message-label";
+import { countOf, lookOf, messageLabel, withNewsInFront, wordFor } from "./message-label";
 import { traffic } from "./message-stacks";
 import type { Stack } from "./message-stacks";
+import { MessageWords } from "./message-words";
 import { obstacles } from "./obstacles";
 import type { Standing } from "./standing";
 
@@ -43,6 +43,7 @@ export class Flights {
   readonly #flying = new Map<number, Flying>();
   /** Places of messages that have arrived, by what they look like: to fill one anew costs much less than to make one. */
   readonly #spare = new Map<Glyph, Flying[]>();
+  readonly #words = new MessageWords();
   #held: Element | undefined;
   #frame = 0;
   #state: State | undefined;
@@ -62,30 +63,32 @@ export class Flights {
     const taken = still ? obstacles(on, servers) : [];
     const stacks = settled ?? (still ? uncover(moving, on, taken, model) : unsqueeze(moving, on, () => obstacles(on, servers), model));
     const isDetailed = model.detailed && !settled;
-    const dots = still && !settled ? crowdedOut(stacks, on, ({ front }) => widthFor(front, model)) : undefined;
-    const labels = still && isDetailed ? placeLabels(stacks, on, model, taken, dots ?? new Set()) : undefined;
     const inputs = [isDetailed, still, motion, model.words, model.selectedMessage];
     // While the clock runs, most messages only move.
     const isStale = still || !same(inputs, this.#inputs);
     const isReworded = isStale || state !== this.#state;
+    // A lesson's card points at words, so its messages have settled where all of them fit.
+    const words = settled && still ? undefined : this.#words.choose(stacks, on.box, model, still ? taken : undefined, isReworded);
     const before = this.#flying.size;
     [this.#inputs, this.#state] = [inputs, state];
     this.#frame++;
+    let isRestacked = false;
     stacks.forEach((stack, i) => {
       const flying = this.#flying.get(stack.front.id) ?? this.#add(stack.front);
       const isOther = flying.stack === undefined || !same(flying.stack.messages, stack.messages);
-      const word = isReworded || isOther ? wordFor(stack.front, model) : flying.text;
-      const text = word && dots?.has(stack) ? "" : word;
+      const word = words?.get(stack);
+      const text = words ? (word?.text ?? "") : wordFor(stack.front, model);
       if (isStale || isOther || text !== flying.text) {
         const pointed = (still || !motion) && (isDetailed || text !== "");
-        render(drawn(stack, text, pointed, labels?.get(stack), model, still ? i : undefined), flying.place);
+        render(drawn(stack, text, pointed, model, still ? i : undefined), flying.place);
         flying.trail ??= flying.place.querySelector(".trail");
       }
-      move(flying, stack);
+      isRestacked ||= (text === "") !== (flying.text === "");
+      move(flying, word && word.x !== stack.at.x ? { ...stack, at: { ...stack.at, x: word.x } } : stack);
       flying.text = text;
       flying.frame = this.#frame;
     });
-    if (!isReworded && this.#flying.size === before && before === stacks.length) return;
+    if (!isReworded && !isRestacked && this.#flying.size === before && before === stacks.length) return;
     this.#flying.forEach((gone, id) => {
       if (gone.frame === this.#frame) return;
       gone.place.remove();
@@ -136,8 +139,8 @@ function move(flying: Flying, stack: Stack): void {
 
 /** A message, or several alike. With a place among all of them it can be reached by keys: only while the cluster
  *  stands still, or it would be gone before one is there. */
-function drawn(stack: Stack, text: string, pointed: boolean, label: Label | undefined, model: Model, place: number | undefined): TemplateResult {
-  const { front, messages, at, degrees } = stack;
+function drawn(stack: Stack, text: string, pointed: boolean, model: Model, place: number | undefined): TemplateResult {
+  const { front, messages, degrees } = stack;
   const glyph = glyphOf(front);
   const n = messages.length;
   const ids = messages.map(({ id }) => id);
@@ -148,6 +151,7 @@ function drawn(stack: Stack, text: string, pointed: boolean, label: Label | unde
     <g class="message ${family(glyph)}" data-message=${front.id} data-type=${front.type} data-glyph=${glyph}
       data-stack=${n > 1 ? ids.join(" ") : nothing}
       ?data-selected=${ids.some((id) => id === model.selectedMessage)} @keydown=${menu} @contextmenu=${menu}>
+      ${still ? svg`<title>${tooltip(front, model)}</title>` : nothing}
       <line class="trail" visibility=${text === "" ? "hidden" : nothing} />
       <circle class="reach" data-anchor r=${text || model.lesson !== undefined ? messageReach : 13} role=${still ? "button" : nothing} aria-haspopup=${still ? "menu" : nothing}
         aria-label=${still ? nameOf(stack, model) + (text && text !== "♥" ? `, ${text}` : "") : nothing} tabindex=${place === undefined ? nothing : place === 0 ? 0 : -1} />
@@ -156,9 +160,13 @@ function drawn(stack: Stack, text: string, pointed: boolean, label: Label | unde
         ${pointed ? heading(shape, degrees) : nothing}
         ${n > 1 && (text || (still && model.control)) ? svg`<g class="count" transform="translate(${pillWidth(shape) / 2} -12)"><rect x="-10" y="-7" width="20" height="14" rx="7" /><text y="3.5">${countOf(stack)}</text></g>` : nothing}
       </g>
-      ${label === undefined ? nothing : svg`<text class="label" aria-hidden="true" x=${label.at.x - at.x} y=${label.at.y - at.y + 4}>${label.text}</text>`}
     </g>
   `;
+}
+
+function tooltip(message: Message, { words }: Model): string {
+  const details = messageLabel(message, words);
+  return details.startsWith(message.type) ? details : `${message.type}${words.t("ui.colon")}${details}`;
 }
 
 function nameOf({ front, messages }: Stack, { state, words: { t } }: Model): string {

@@ -92,7 +92,7 @@ export function uncover(stacks: readonly Stack[], on: Stage, taken: readonly Sha
   const unmoved = inView.filter((stack) => !hidden.includes(stack));
   const moved = settle(hidden, on, taken, model, unmoved);
   const all = inView.map((stack) => moved[hidden.indexOf(stack)] ?? stack);
-  // A word steps aside for another word. A small ring has no room for that: see crowdedOut.
+  // A word steps aside for another word. A small ring has no room for that: see message-words.ts.
   const isWorded = ({ front }: Stack): boolean => wordFor(front, model) !== "";
   for (const stack of isSmall(on) ? [] : all.filter(isWorded)) {
     const others = all.filter((one) => one !== stack && isWorded(one)).map((one) => boxOf(one, model));
