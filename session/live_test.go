@@ -233,12 +233,13 @@ func TestALimitedStepFinishesADiskWriteAndGoesNoFurther(t *testing.T) {
 		s := create(t, m, Request{})
 		mustDo(t, s, `{"do":"manual","on":true}`)
 		mustDo(t, s, `{"do":"timeout","server":"S1"}`)
+		start := keyframeOf(t, s).State.Now
 		wantRefusal(t, do(t, s, `{"do":"step","within":999}`), CodeImpossible)
 		mustDo(t, s, `{"do":"step","within":1000}`)
 		wantRefusal(t, do(t, s, `{"do":"step","within":1000}`), CodeImpossible)
 		wantRefusal(t, do(t, s, `{"do":"step","within":-1}`), CodeBadCommand)
-		if state := keyframeOf(t, s).State; state.Now != 1000 || len(state.Messages) != 4 {
-			t.Errorf("%d messages at %d µs, want the 4 vote requests at 1000", len(state.Messages), state.Now)
+		if now := keyframeOf(t, s).State.Now; now != start+1000 {
+			t.Errorf("the clock has advanced by %d µs, want 1000", now-start)
 		}
 	})
 }

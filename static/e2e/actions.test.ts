@@ -25,7 +25,10 @@ function actionsIn(state: State): ReadonlyMap<string, readonly Intent[]> {
   for (const { verb, intent, why, chosen } of allActions(now))
     if (why === undefined && !chosen && commandsOf(intent).some(changesCluster)) add(verb, intent);
   for (const name of Object.keys(quantities) as Quantity[]) {
-    const change = changeOf(name, numbersOf(name, valuesOf({}, state)).map((one) => one + 20));
+    const change = changeOf(
+      name,
+      numbersOf(name, valuesOf({}, state)).map((one) => one + 20),
+    );
     add(name, { kind: "command", command: setting(change, {}) });
   }
   return kinds;
@@ -42,7 +45,7 @@ function shown(v: Visit): Promise<string> {
 
 const modes: Readonly<Record<string, (v: Visit) => Promise<void>>> = {
   // So slowly that only the action can change the picture.
-  playing: (v) => v.act({ do: "speed", x: 0.001 }).then(() => v.play()),
+  playing: (v) => v.act({ do: "speed", x: 0.001 }).then(() => v.act({ do: "play" })),
   paused: async () => {},
   rewound: async (v) => {
     const { now } = (await v.keyframe()).state;
@@ -53,13 +56,20 @@ const modes: Readonly<Record<string, (v: Visit) => Promise<void>>> = {
 
 for (const [mode, enter] of Object.entries(modes)) {
   test(`each action responds, leaves the ring in view and can be undone: ${mode}`, async ({ still }) => {
-    const v = await still({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" }, { seed: 7, panels: ["settings"] });
+    const v = await still(
+      { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" },
+      { seed: 7, panels: ["settings"] },
+    );
     await v.elect();
     await v.act({ do: "write", key: "x", value: "1" });
-    await v.runTo("a heartbeat after the write", ({ servers, messages }) => messages.length > 2 && servers.every(({ lastApplied }) => lastApplied > 1));
+    await v.runTo(
+      "a heartbeat after the write",
+      ({ servers, messages }) => messages.length > 2 && servers.every(({ lastApplied }) => lastApplied > 1),
+    );
     const start = (await v.keyframe()).state.now;
     const actions = async (): Promise<number> =>
-      ((await (await fetch(`${v.control.replace(/\?.*/, "")}/scenario`)).json()) as { actions: unknown[] }).actions.length;
+      ((await (await fetch(`${v.control.replace(/\?.*/, "")}/scenario`)).json()) as { actions: unknown[] }).actions
+        .length;
     const kept = await actions();
     const random = new Random(mode.length);
     const current = async () => actionsIn((await v.keyframe()).state as unknown as State);
@@ -69,8 +79,9 @@ for (const [mode, enter] of Object.entries(modes)) {
     const faults: string[] = [];
     for (const [, kind] of kinds.sort(([a], [b]) => a - b).slice(0, sampleSize)) {
       await v.act({ do: "rewind", at: start, actions: kept });
-      await v.paused();
       await enter(v);
+      const { seq } = await v.keyframe();
+      await v.page.locator(`html[data-seq="${seq}"]`).waitFor({ state: "attached" });
       await v.drawn();
       const alike = (await current()).get(kind) ?? [];
       const intent = alike[random.between(0, alike.length)];
@@ -80,7 +91,9 @@ for (const [mode, enter] of Object.entries(modes)) {
         for (let frame = 0; frame < 300; frame++, await v.frame()) if (await check()) return;
         faults.push(`${JSON.stringify(commandsOf(intent))}: ${what}`);
       };
-      const fetched = v.page.waitForResponse(async (one) => one.url().endsWith("/scenario") && (await one.json()).actions?.length > count);
+      const fetched = v.page.waitForResponse(
+        async (one) => one.url().endsWith("/scenario") && (await one.json()).actions?.length > count,
+      );
       await v.page.evaluate((detail) => document.dispatchEvent(new CustomEvent("pg-intent", { detail })), intent);
       await fetched;
       await v.drawn();

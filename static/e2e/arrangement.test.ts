@@ -66,7 +66,10 @@ test("panels that don't fit together become tabs, with the last one in front", a
   const before = await places();
   const inFront = async (panel: string): Promise<void> => {
     await page.locator(`pg-tabs [data-tab=${panel}][aria-selected=true]`).waitFor();
-    assert.deepEqual(await page.locator(".panel:visible").evaluateAll((all) => all.map((one) => one.getAttribute("data-name"))), [panel]);
+    assert.deepEqual(
+      await page.locator(".panel:visible").evaluateAll((all) => all.map((one) => one.getAttribute("data-name"))),
+      [panel],
+    );
     assert.deepEqual(await hidden(page, "pg-tabs button", `[data-closes=${panel}]`), [], panel);
     assert.deepEqual(await places(), before, panel);
   };

@@ -191,7 +191,7 @@ test("who wins while a leader stands well: one press crashes it, and the questio
   await session.act({ do: "crash", server: second });
   await teacher.button("ui.class.wins").click();
   await teacher.page.locator("pg-poll .so-far").waitFor();
-  await teacher.open("timeline");
+  await teacher.openTravel();
   await teacher.page.locator("pg-travel select").selectOption("commit");
   await teacher.press("PageDown");
   await ann.page.locator(".question .right").waitFor();

@@ -24,6 +24,7 @@ async function parted(still: Stage["still"], options = {}, cluster = {}): Promis
 
 test("two branches stand side by side from where they part, and what differs is told in words", async ({ still }) => {
   const { v, server } = await parted(still, {}, { panels: ["timeline"] });
+  await v.openTravel();
   await v.page.getByTestId("compare").click();
   await v.dialog.locator("canvas").nth(1).waitFor();
   const [left, right] = await Promise.all([0, 1].map((i) => v.dialog.locator("canvas").nth(i).boundingBox()));
@@ -47,7 +48,7 @@ test("two branches stand side by side from where they part, and what differs is 
 
 test("axe finds nothing in a comparison, and on a phone one stands below the other", async ({ still }) => {
   const { v } = await parted(still, { reducedMotion: "reduce", viewport: { width: 390, height: 844 } }, { lang: "zh" });
-  await v.open("timeline");
+  await v.openTravel();
   await v.page.getByTestId("compare").click();
   await v.dialog.locator("canvas").nth(1).waitFor();
   await noViolationsInBothThemes(v.page, "in a comparison");

@@ -54,7 +54,7 @@ const scenes: Readonly<Record<string, Scene>> = {
   nine: { servers: 9, play: stage },
   violation: { servers: 2, play: violation },
   branches: { play: branches },
-  compare: { play: branches, open: async (page) => page.getByTestId("compare").click() },
+  compare: { play: branches, open: async (page) => page.locator("[data-travel]").click().then(() => page.getByTestId("compare").click()) },
   looking: { play: branches, open: async (page) => page.keyboard.press("ArrowLeft") },
   ...Object.fromEntries(dialogs.map((dialog) => [`dialog-${dialog}`, { play: stage, open: async (page: Page) => asked(page, { kind: "dialog", dialog }) }])),
 };

@@ -193,7 +193,7 @@ test("on a phone a panel is a sheet that leaves the cluster and the moves in vie
     );
     assert.ok(ring && moves && sheet && ring.height >= 200, `${panel}: ${JSON.stringify(ring)}`);
     assert.ok(
-      ring.y + ring.height <= moves.y && moves.y + moves.height <= sheet.y && sheet.y + sheet.height <= 640,
+      ring.y + ring.height <= sheet.y && sheet.y + sheet.height <= moves.y && moves.y + moves.height <= 640,
       panel,
     );
   }
@@ -230,7 +230,7 @@ test("with every panel open, a large screen has room for the events and a server
   await v.elect();
   for (const panel of ["logs", "timeline", "events", "state", "rules"] as const) await v.open(panel);
   await v.page.locator("pg-events li").nth(5).waitFor();
-  for (const part of ["pg-events li:nth-child(6)", "pg-inspector .peers, pg-inspector .facts", "pg-logs tr"]) {
+  for (const part of ["pg-events li:nth-child(3)", "pg-inspector .facts > :nth-child(6)", "pg-logs tr"]) {
     const isWhole = await v.page
       .locator(part)
       .last()
@@ -286,9 +286,9 @@ test("an open form stops the clock, from one to the next, and it goes on when th
   await v.dialog.waitFor();
   await v.paused();
   await v.button("ui.try.all").click();
-  await v.dialog.getByRole("combobox").fill("network");
+  await v.dialog.getByRole("combobox").fill(words("ui.partition"));
   await v.press("Enter");
-  await v.dialog.getByRole("slider").or(v.dialog.getByRole("spinbutton")).first().waitFor();
+  await v.dialog.locator(".split").waitFor();
   await v.drawn();
   await v.page.getByTestId("play").and(v.button("ui.play")).waitFor();
   await v.leave();

@@ -32,7 +32,9 @@ function changes(v: Visit): readonly object[] {
 async function shows(v: Visit, name: string, ...numbers: readonly number[]): Promise<void> {
   await v.page.waitForFunction(
     ([name, wanted]) =>
-      [...document.querySelectorAll<HTMLInputElement>(`[data-setting=${name}] [type=text]`)].map(({ value }) => value).join() === wanted,
+      [...document.querySelectorAll<HTMLInputElement>(`[data-setting=${name}] [type=text]`)]
+        .map(({ value }) => value)
+        .join() === wanted,
     [name, numbers.join()],
   );
 }
@@ -42,14 +44,17 @@ async function drag(v: Visit, name: string, fromStop: number, toStop: number): P
   const box = await handles(v, name).first().boundingBox();
   assert.ok(box);
   const handle = 14;
-  const at = (stop: number) => [box.x + handle / 2 + ((box.width - handle) * stop) / 40, box.y + box.height / 2] as const;
+  const at = (stop: number) =>
+    [box.x + handle / 2 + ((box.width - handle) * stop) / 40, box.y + box.height / 2] as const;
   await v.page.mouse.move(...at(fromStop));
   await v.page.mouse.down();
   await v.page.mouse.move(...at(toStop), { steps: 6 });
   await v.page.mouse.up();
 }
 
-test("a slow network unseats the leader, a longer timeout elects one, and a new server catches up @smoke", async ({ led }) => {
+test("a slow network unseats the leader, a longer timeout elects one, and a new server catches up @smoke", async ({
+  led,
+}) => {
   const v = await led({ viewport: { width: 1280, height: 720 } });
   const { term } = await v.leader();
   await v.open("settings");
@@ -154,7 +159,10 @@ test("one server gets its own settings, and gives them up", async ({ still }) =>
   await toggle(v, "preVote").click();
   await panel(v).locator("[data-tab=options]").click();
   await toggle(v, "waitForDisk").click();
-  const own = await v.stream.event("its options", (e) => e.kind === "serverOptions" && "waitForDisk" in Object(e["options"]));
+  const own = await v.stream.event(
+    "its options",
+    (e) => e.kind === "serverOptions" && "waitForDisk" in Object(e["options"]),
+  );
   assert.deepEqual([own.server, own["options"]], ["S2", { preVote: true, waitForDisk: true }]);
   await v.drawn();
   await v.button("ui.settings.toAll").click();
@@ -165,7 +173,9 @@ test("one server gets its own settings, and gives them up", async ({ still }) =>
   await toggle(v, "preVote").and(v.page.locator("[aria-checked=false]")).waitFor();
 });
 
-test("on a phone, Settings is below the ring, works by touch and leaves the card's buttons in place", async ({ still }) => {
+test("on a phone, Settings is below the ring, works by touch and leaves the card's buttons in place", async ({
+  still,
+}) => {
   const v = await still({ ...phone, colorScheme: "dark", reducedMotion: "reduce" }, { lang: "zh" });
   await led(v);
   const moves = () => v.page.locator(".moves").boundingBox();
@@ -174,14 +184,24 @@ test("on a phone, Settings is below the ring, works by touch and leaves the card
   await handles(v, "loss").tap();
   await toggle(v, "preVote").tap();
   await v.stream.event("the options", (e) => e.kind === "options");
-  assert.deepEqual(changes(v), [{ do: "network", loss: 0.5 }, { do: "configure", preVote: true }]);
+  assert.deepEqual(changes(v), [
+    { do: "network", loss: 0.5 },
+    { do: "configure", preVote: true },
+  ]);
   assert.deepEqual(await moves(), before);
   await noViolations(v.page, "on a phone");
-  for (const [width, height] of [[390, 664], [320, 640], [844, 340], [1024, 768]] as const) {
+  for (const [width, height] of [
+    [390, 664],
+    [320, 640],
+    [844, 340],
+    [1024, 768],
+  ] as const) {
     await v.page.setViewportSize({ width, height });
     for (const tab of ["members", "options", "timing"]) {
       await panel(v).locator(`[data-tab=${tab}]`).tap();
-      const overflow = await panel(v).locator(".controls").evaluate((one) => one.scrollWidth - one.clientWidth);
+      const overflow = await panel(v)
+        .locator(".controls")
+        .evaluate((one) => one.scrollWidth - one.clientWidth);
       assert.deepEqual([overflow, await coveredServers(v.page)], [0, []], `${tab} at ${width}x${height}`);
     }
   }
@@ -209,7 +229,6 @@ async function led(v: Visit): Promise<string> {
   return server;
 }
 
-
 test("servers are added, promoted, and removed", async ({ still }) => {
   const v = await still({}, { servers: 3 });
   await led(v);
@@ -217,28 +236,39 @@ test("servers are added, promoted, and removed", async ({ still }) => {
   const row = (server: string, membership: string): ReturnType<Visit["page"]["locator"]> =>
     panel(v).locator(`[data-member="${server}"][data-membership="${membership}"]`);
   const act = async (server: string, key: string): Promise<void> =>
-    panel(v).getByRole("button", { name: words("ui.members.act", { server, what: words(key) }) }).click();
+    panel(v)
+      .getByRole("button", { name: words("ui.members.act", { server, what: words(key) }) })
+      .click();
 
   await act("S4", "ui.members.addLearner");
   await row("S4", "learner").waitFor();
   await row("S5", "new").waitFor();
 
-  const pending = panel(v).getByRole("button", { name: words("ui.members.act", { server: "S4", what: words("ui.members.promote") }) });
+  const pending = panel(v).getByRole("button", {
+    name: words("ui.members.act", { server: "S4", what: words("ui.members.promote") }),
+  });
   assert.equal(await pending.getAttribute("aria-disabled"), "true", "the change before it is not committed");
   await pending.click({ force: true });
-  await panel(v).getByRole("status").filter({ hasText: words("refusal.changing") }).waitFor();
+  await panel(v)
+    .getByRole("status")
+    .filter({ hasText: words("refusal.changing") })
+    .waitFor();
 
   await v.runTo("the learner's configuration to be committed", configured(2));
   await act("S4", "ui.members.promote");
   await row("S4", "voter").waitFor();
-  await panel(v).locator(".verdict", { hasText: words("ui.members.voters", { voters: "S1, S2, S3 and S4", needed: "3", n: "4" }) }).waitFor();
+  await panel(v)
+    .locator(".verdict", { hasText: words("ui.members.voters", { voters: "S1, S2, S3 and S4", needed: "3", n: "4" }) })
+    .waitFor();
 
   await v.runTo("the voter's configuration to be committed", configured(3));
   await act("S4", "ui.members.remove");
   await row("S4", "outside").waitFor();
 });
 
-test("leadership is handed over, and the voters are replaced through a joint configuration, by keys", async ({ still }) => {
+test("leadership is handed over, and the voters are replaced through a joint configuration, by keys", async ({
+  still,
+}) => {
   const v = await still({}, { servers: 3 });
   const leader = await led(v);
   await v.act({ do: "configure", manualLeave: true });
@@ -249,7 +279,9 @@ test("leadership is handed over, and the voters are replaced through a joint con
   const out = ["S1", "S2", "S3"].find((name) => name !== leader && name !== other) ?? "";
   await panel(v).getByRole("checkbox", { name: out }).focus();
   await v.press("Space");
-  await panel(v).getByRole("button", { name: words("ui.members.replace.do") }).focus();
+  await panel(v)
+    .getByRole("button", { name: words("ui.members.replace.do") })
+    .focus();
   await v.press("Enter");
   await panel(v).locator(`[data-member="${out}"][data-membership="leaving"]`).waitFor();
 
@@ -258,31 +290,48 @@ test("leadership is handed over, and the voters are replaced through a joint con
   await panel(v).locator(`[data-member="${out}"][data-membership="outside"]`).waitFor();
 
   await v.runTo("the new configuration to be committed", configured(3));
-  await panel(v).getByRole("button", { name: words("ui.members.act", { server: other, what: words("ui.members.transfer") }) }).focus();
+  await panel(v)
+    .getByRole("button", { name: words("ui.members.act", { server: other, what: words("ui.members.transfer") }) })
+    .focus();
   await v.press("Enter");
   const started = await v.stream.event("the transfer", (e) => e.kind === "transfer" && e.reason === "started");
   assert.equal(started["peer"], other);
 
   await v.drawn();
   await v.press("Enter");
-  await panel(v).getByRole("status").filter({ hasText: words("refusal.transferring", { server: leader, to: other }) }).waitFor();
+  await panel(v)
+    .getByRole("status")
+    .filter({ hasText: words("refusal.transferring", { server: leader, to: other }) })
+    .waitFor();
   assert.equal(v.stream.sent.filter((command) => command.do === "transfer").length, 1);
 });
 
-test("a new cluster is forced from a survivor once its price is known, and the lost entries stay marked", async ({ still }) => {
+test("a new cluster is forced from a survivor once its price is known, and the lost entries stay marked", async ({
+  still,
+}) => {
   const v = await still({}, { servers: 3, panels: ["logs"] });
   const { server: leader } = await v.elect();
   const survivor = leader === "S1" ? "S2" : "S1";
   await v.runTo("a committed entry everywhere", ({ servers }) => servers.every(({ commitIndex }) => commitIndex === 1));
   await v.act({ do: "partition", groups: [[survivor]] });
   await v.act({ do: "write", key: "x", value: "1", to: leader });
-  await v.runTo("a write that the survivor lacks", ({ servers }) => servers.some(({ commitIndex }) => commitIndex === 2));
+  await v.runTo("a write that the survivor lacks", ({ servers }) =>
+    servers.some(({ commitIndex }) => commitIndex === 2),
+  );
   await openTab(v, "members");
   await panel(v).getByRole("button", { name: survivor, exact: true }).click();
-  await panel(v).getByRole("status").filter({ hasText: words("ui.members.force.loses", { server: survivor, from: "2", to: "2" }) }).waitFor();
-  await panel(v).getByRole("button", { name: words("ui.members.force.do", { server: survivor }) }).click();
+  await panel(v)
+    .getByRole("status")
+    .filter({ hasText: words("ui.members.force.loses", { server: survivor, from: "2", to: "2" }) })
+    .waitFor();
+  await panel(v)
+    .getByRole("button", { name: words("ui.members.force.do", { server: survivor }) })
+    .click();
   assert.equal((await v.stream.event("the new cluster", (e) => e.kind === "forced"))["lost"], 1);
-  await v.page.locator(`pg-logs [data-server="${leader}"][data-index="2"][data-conflict]`).and(v.page.locator(`[title*="${words("ui.log.lost")}"]`)).waitFor();
+  await v.page
+    .locator(`pg-logs [data-server="${leader}"][data-index="2"][data-conflict]`)
+    .and(v.page.locator(`[title*="${words("ui.log.lost")}"]`))
+    .waitFor();
 });
 
 /** configured tells whether the leader has committed the configuration of an index. By the state, not by what the page
@@ -290,4 +339,3 @@ test("a new cluster is forced from a survivor once its price is known, and the l
 function configured(index: number): (state: State) => boolean {
   return ({ servers }) => servers.some(({ role, commitIndex }) => role === "leader" && commitIndex >= index);
 }
-

@@ -36,6 +36,7 @@ test("back by a key and by the button, instant by instant; what came after is st
 
 test("what is done in the past makes a branch, and each branch is a way to it @smoke", async ({ still }) => {
   const v = await still({}, { panels: ["timeline"] });
+  await v.openTravel();
   const { server } = await v.elect();
   assert.equal(await branches(v).count(), 0);
   await v.press("ArrowLeft", "ArrowLeft");
@@ -67,6 +68,7 @@ test("play, while looking back, goes on from there", async ({ still }) => {
 
 test("jumps lead to elections, commits and faults, by buttons and by keys, and say when there is none", async ({ still }) => {
   const v = await still({}, { panels: ["timeline"] });
+  await v.openTravel();
   const first = await v.elect();
   await v.act({ do: "write", key: "x", value: "1" });
   await v.runTo("a commit", ({ servers }) => servers.some(({ commitIndex }) => commitIndex >= 2));
@@ -103,6 +105,7 @@ test("jumps lead to elections, commits and faults, by buttons and by keys, and s
 
 test("commands are undone one after the other, by key and by button, until nothing is left", async ({ still }) => {
   const v = await still({}, { panels: ["timeline"] });
+  await v.openTravel();
   const { server } = await v.elect();
   const before = await v.keyframe();
   await v.act({ do: "cut", from: "S1", to: "S2", both: true });
@@ -137,6 +140,7 @@ test("commands are undone one after the other, by key and by button, until nothi
 
 test("a branch starts where the page looks, is named by what is done first, and keeps its past when it is left", async ({ still }) => {
   const v = await still({}, { panels: ["timeline"] });
+  await v.openTravel();
   const { server, now } = await v.elect();
   await playhead(v).focus();
   await v.press("ArrowLeft", "ArrowLeft");

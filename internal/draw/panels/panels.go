@@ -27,7 +27,7 @@ type Panel struct {
 // All has the panels in the order of their buttons.
 var All = []Panel{
 	{Name: "logs", Elements: []string{"pg-logs"}, Place: Side, Action: "ui.next.logs"},
-	{Name: "timeline", Elements: []string{"pg-travel", "pg-spacetime"}, Place: Bottom, Action: "ui.next.diagram", Part: "diagram"},
+	{Name: "timeline", Elements: []string{"pg-spacetime"}, Place: Bottom, Action: "ui.next.diagram", Part: "diagram"},
 	{Name: "events", Elements: []string{"pg-events"}, Place: Column, Action: "ui.next.events", Part: "events"},
 	{Name: "state", Elements: []string{"pg-inspector"}, Place: Column, Action: "ui.next.state", Part: "inside"},
 	{Name: "rules", Elements: []string{"pg-safety", "pg-figure"}, Place: Column, Action: "ui.next.rules"},

@@ -115,6 +115,13 @@ export class Visit {
     await this.loaded();
   }
 
+  /** Opens the timeline's jumps and branches. */
+  async openTravel(): Promise<void> {
+    await this.open("timeline");
+    const button = this.page.locator("[data-travel]");
+    if ((await button.getAttribute("aria-expanded")) !== "true") await button.click();
+  }
+
   /** closeSheet closes the one panel that a phone shows, which brings back the whole card. */
   async closeSheet(): Promise<void> {
     await this.page.locator("[data-closes]:visible").click();

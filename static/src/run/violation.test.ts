@@ -45,7 +45,7 @@ test("the events are ringed on their lanes, at their instants", () => {
   const both = contradiction(past, 4);
   assert.ok(both !== undefined);
   const chart = new Chart(state(), 0);
-  const drawn = picture(chart, initial, { width: 640, height: 200 }, "all", 200_000);
+  const drawn = picture(chart, initial, { width: 640, height: 200 }, "true", 200_000);
   const at = (instant: number): number => xOf(initial, drawn.left, drawn.width, instant);
   const [s1, s2] = drawn.lanes.map(({ y }) => y);
   assert.deepEqual(rings(both, drawn, initial), [
@@ -57,7 +57,7 @@ test("the events are ringed on their lanes, at their instants", () => {
 test("two that have one place stand side by side", () => {
   const both = contradiction(past, 4);
   assert.ok(both?.earlier !== undefined);
-  const drawn = picture(new Chart(state(), 0), initial, { width: 640, height: 200 }, "all", 200_000);
+  const drawn = picture(new Chart(state(), 0), initial, { width: 640, height: 200 }, "true", 200_000);
   const [first, second] = rings({ ...both, earlier: { ...both.later, seq: 1 } }, drawn, initial);
   assert.ok(first !== undefined && second !== undefined && second.x - first.x === 20);
 });

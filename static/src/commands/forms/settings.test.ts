@@ -66,6 +66,7 @@ test("every quantity shows the number that was typed, at both of its bounds", ()
 
 test("the lower handle moves a whole range, and the upper one sets its width", () => {
   assert.deepEqual(dragged("electionTimeout", [150, 300], 0, 1000), [1000, 2000]);
+  assert.deepEqual(dragged("electionTimeout", [150, 5000], 0, 2000), [2000, 5000]);
   assert.deepEqual(dragged("latency", [10, 20], 0, 200), [200, 210]);
   assert.deepEqual(dragged("electionTimeout", [150, 300], 1, 200), [150, 200]);
   assert.deepEqual(dragged("electionTimeout", [150, 300], 1, 20), [150, 150]);

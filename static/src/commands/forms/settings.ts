@@ -65,13 +65,15 @@ export function changeOf(name: Quantity, numbers: readonly number[]): Change {
 
 /**
  * The numbers after a handle has moved. The lower handle takes the upper one along, so that one gesture moves a range.
- * A timeout keeps its proportions, because a range that is narrow for its size splits votes (§5.2).
+ * A timeout keeps its proportions, because a range that is narrow for its size splits votes (§5.2). Twice the minimum
+ * is wide enough, so a wider range doesn't grow.
  */
 export function dragged(name: Quantity, numbers: readonly number[], handle: number, to: number): readonly number[] {
   const [low = 0, high] = numbers;
   if (high === undefined) return [to];
   if (handle === 1) return [low, Math.max(low, to)];
-  const carried = name === "latency" ? to + high - low : Number(((to * high) / low).toPrecision(3));
+  const carried =
+    name === "latency" ? to + high - low : Math.min(Number(((to * high) / low).toPrecision(3)), Math.max(high, 2 * to));
   return [to, tidy(Math.min(Math.max(to, carried), hourMs))];
 }
 

@@ -199,6 +199,12 @@ test("the style sheet learns whether a question and manual mode's choices are op
   assert.deepEqual(traitsOf("choices", "state", "events"), [false, true, true]);
 });
 
+test("Settings stays in place while servers are added", () => {
+  const places = [3, 5, 6, 7, 9].map((servers) => boxOf("inspector", { ...opened("settings"), servers }));
+  for (const place of places) assert.deepEqual(place, places[0]);
+  assert.ok((places[0]?.height ?? 0) >= 340);
+});
+
 test("State gets room for a row per server", () => {
   const heightWith = (panel: Panel) => boxOf("inspector", { ...opened(panel), servers: 9 }).height;
   assert.ok(heightWith("state") >= 140 + 9 * 19);

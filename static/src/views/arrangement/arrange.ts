@@ -85,6 +85,9 @@ const largeTextZoom = 1.35;
 /** The table has taller rows only if the inspector still gets this many times what it needs. */
 const roomyInspector = 1.75;
 
+/** The table's share of the height. */
+const aboveSettings = 0.39;
+
 /** The timeline has toolbars and a lane for each server and client: see heightOf in spacetime/picture.ts. */
 const stripSize = { width: 500, least: 160 };
 const timelineHeight = { frame: 120, lane: 19, share: 0.32, most: 320 };
@@ -113,7 +116,13 @@ export function arrange(situation: Situation): Arrangement {
     : room.hasInspector
       ? [besideInspector(1), besideInspector(roomyInspector)]
       : [top, top];
-  const size = tableSize(situation, across, scale, allowed, spare);
+  // Above Settings, the table keeps one height, so that a new server doesn't move the controls.
+  const fixed =
+    isStacked || !situation.inspected.includes("settings")
+      ? undefined
+      : clamp(room.leastTable, aboveSettings * height, allowed);
+  const fitted = tableSize(situation, across, scale, fixed ?? allowed, fixed ?? spare);
+  const size = { ...fitted, height: fixed ?? fitted.height };
   const corner = isStacked
     ? { x: Math.floor((middle - across) / 2), y: top - size.height }
     : { x: middle + gap, y: room.hasInspector ? 0 : Math.floor((top - size.height) / 2) };

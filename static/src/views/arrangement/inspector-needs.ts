@@ -8,6 +8,9 @@ type Contents = { readonly inspected: readonly Inspected[]; readonly servers: nu
 /** Alone, a panel has room for its title and a message's fields, or about four events. */
 const panelHeight = { alone: 240, stacked: 190 };
 
+/** The tabs take the title's row, so the controls that share that row move down. */
+const tabRow = 34;
+
 /** State begins with a leader's row for each of its peers. */
 const stateHeight = { frame: 140, server: 19 };
 const questionHeight = { frame: 190, answer: 26 };
@@ -36,5 +39,5 @@ export function inspectorNeeds(
     -gap,
   );
   const hasTabs = inspected.length > 1 && stack > room;
-  return { height: hasTabs ? alone : Math.max(alone, stack), hasTabs };
+  return { height: hasTabs ? alone + tabRow : Math.max(alone, stack), hasTabs };
 }

@@ -55,7 +55,6 @@ export class Inspector extends View {
     const { t } = words;
     const server = named(state, selected);
     return html`
-      <pg-message></pg-message>
       <div class="choice" role="group" aria-label=${t("ui.inspector.choose")}>
         ${state.servers.map(
           ({ server: name }) => html`
@@ -67,6 +66,7 @@ export class Inspector extends View {
           `,
         )}
       </div>
+      <pg-message></pg-message>
       ${server === undefined ? nothing : this.#server(server, model)}
       ${operations(state.operations, words)}
     `;

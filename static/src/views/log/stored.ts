@@ -193,7 +193,7 @@ export class Stored extends TableView {
 
 /** The Logs panel is this table, enlarged. */
 function isWanted(model: Model): boolean {
-  return hasTable(model) && !model.panels.includes("logs");
+  return (hasTable(model) || model.arrangement?.boxes.table !== undefined) && !model.panels.includes("logs");
 }
 
 /** The table grows with the ring on a large screen, and with large text. It takes the first of these that fits. */

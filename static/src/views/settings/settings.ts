@@ -105,7 +105,10 @@ export class Settings extends View {
     const scope = scopeOf(model);
     const form = this.#form(model);
     const move = moveOf(model);
-    const [hidesNetwork, hidesServers] = [scope.server || (move && !move.isNetwork && !scope.link), scope.link || move?.isNetwork];
+    const [hidesNetwork, hidesServers] = [
+      scope.server || (move && !move.isNetwork && !scope.link),
+      scope.link || move?.isNetwork,
+    ];
     const has = (name: keyof Values): boolean =>
       !(isOfNetwork(name) ? hidesNetwork : hidesServers) && isOffered(setting({ [name]: 0 }, scope), model);
     const all = <Name extends keyof Values>(draw: (name: Name, form: Form) => TemplateResult, ...names: Name[]) =>
@@ -229,5 +232,7 @@ function tabsOf(model: Model): readonly SettingsTab[] {
   const [{ server, link }, move] = [scopeOf(model), moveOf(model)];
   if (link || move?.isNetwork || !isOffered({ do: "configure" }, model)) return ["timing"];
   if (move?.tab === "members") return ["members"];
-  return server || move || !isOffered({ do: "leaveJoint" }, model) ? ["timing", "options"] : ["timing", "options", "members"];
+  return server || move || !isOffered({ do: "leaveJoint" }, model)
+    ? ["timing", "options"]
+    : ["timing", "options", "members"];
 }

@@ -2,13 +2,17 @@
 // instants, and below the clients' calls. Made from the events one by one, so that a run that goes on
 // never has to be laid out anew. No pixels here: times and names only.
 
+import { isFaultOrRepair } from "../../run/category";
 import type { Past, Recorded } from "../../run/past";
 import { Spans } from "../../run/spans";
 import type { Span } from "../../run/spans";
-import type { Event, EventOf, Message, Micros, Role, Server, ServerName, State } from "../../wire/protocol";
+import type { Entry, Event, EventOf, Message, Micros, Role, Server, ServerName, State } from "../../wire/protocol";
+import { asked } from "../../words/operation";
 import { weight } from "../../words/narration";
-import { entryCount, glyphOf } from "../shared/glyph";
+import { glyphOf, isReply } from "../shared/glyph";
 import type { Glyph } from "../shared/glyph";
+import { type Fan, Fans } from "./fans";
+import { Folds, hopOf } from "./folds";
 
 /** How many calls, and how many entries, are remembered to tell where a call takes effect. */
 const remembered = 1000;
@@ -16,7 +20,8 @@ const remembered = 1000;
 /** How a stretch of a server's lane looks. */
 export type Look = Role | "frozen" | "crashed";
 
-export type Bar = Span & { end: Micros; look: Look; term: number };
+/** A candidate's bar has its count. `isBallot` is set in Multi-Paxos, where no two candidates share a number. */
+export type Bar = Span & { end: Micros; look: Look; term: number; votes?: number; voters?: number | undefined; hasWon?: boolean; isBallot?: boolean };
 
 export type Arrow = Span & {
   end: Micros;
@@ -27,8 +32,8 @@ export type Arrow = Span & {
   readonly from: string;
   readonly to: string;
   readonly glyph: Glyph;
-  /** How many entries it carries. */
-  readonly count: number;
+  /** A heartbeat and its like have none. */
+  readonly fan: Fan | undefined;
   /** How much of its way it comes: 1 unless it is lost under way. */
   part: number;
   /** A held one waits until someone picks it. */
@@ -43,7 +48,15 @@ export const markKinds = [
 export type MarkKind = (typeof markKinds)[number];
 
 /** Mark is something that happens to a server, or to the whole cluster, at an instant. */
-export type Mark = Span & { readonly seq: number; readonly kind: MarkKind; readonly lane?: ServerName; readonly weight: number };
+export type Mark = Span & {
+  readonly seq: number;
+  readonly kind: MarkKind;
+  readonly lane?: ServerName;
+  readonly weight: number;
+  readonly event: Event;
+  /** The visitor's writes that were committed or overwritten there. */
+  writes?: readonly string[];
+};
 
 /** Call is a client's operation, from its invocation to its return. */
 export type Call = Span & {
@@ -55,6 +68,7 @@ export type Call = Span & {
   readonly text: string;
   readonly op: string;
   readonly stale: boolean;
+  readonly isWorkload: boolean;
   outcome: "pending" | "ok" | "unknown";
   /** Where it takes effect: all clients see the cluster as if every call happened at its point. */
   point?: Point;
@@ -72,7 +86,15 @@ export class Chart {
   readonly talk = new Spans<Arrow>();
   readonly marks = new Spans<Mark>();
   readonly calls = new Spans<Call>();
+  readonly folds: Folds;
+  /** How long a message takes with the latest settings. */
+  hop: Micros;
   #seq: number;
+  readonly #isPaxos: boolean;
+  readonly #fans = new Fans();
+  /** Each server's latest commit, and the writes in its log that it hasn't applied. */
+  readonly #commits = new Map<ServerName, Mark>();
+  readonly #unapplied = new Map<ServerName, readonly Entry[]>();
   readonly #flying = new Map<number, readonly [Arrow, Spans<Arrow>]>();
   /** What each pair of a follower and its leader has acknowledged: term and index. */
   readonly #acked = new Map<string, readonly [number, number]>();
@@ -84,8 +106,11 @@ export class Chart {
   readonly #bySerial = new Map<string, Call>();
 
   /** A chart that begins with a state, of which seq is the last event. */
-  constructor(base: State, seq: number) {
+  constructor(base: State, seq: number, hop = hopOf(base.network)) {
     this.#seq = seq;
+    this.#isPaxos = base.algorithm !== undefined;
+    this.hop = hopOf(base.network);
+    this.folds = new Folds(base.now, hop);
     for (const server of base.servers) {
       this.#join(server, base.now);
       for (const [peer, { matchIndex }] of Object.entries(server.peers)) this.#acked.set(`${peer} ${server.server}`, [server.currentTerm, matchIndex]);
@@ -110,12 +135,19 @@ export class Chart {
     const kind = markKind(event);
     if (kind === undefined) return;
     const lane = "server" in event ? { lane: event.server } : {};
-    this.marks.push({ start: event.at, end: event.at, seq: event.seq, kind, weight: weight(event), ...lane });
+    const mark: Mark = { start: event.at, end: event.at, seq: event.seq, kind, weight: weight(event), event, ...lane };
+    this.marks.push(mark);
+    if (event.kind === "truncate") this.#overwrite(event, mark);
+    // A commit is news once it turns out to include a write.
+    if (kind === "commit" && "server" in event) this.#commits.set(event.server ?? "", mark);
+    else if (kind === "timeout") this.folds.busy(event.at);
+    else if (kind !== "learned") this.folds.result(event.at);
   }
 
   /** drop forgets what ended before an instant. */
   drop(before: Micros): void {
     for (const spans of [this.beats, this.talk, this.marks, this.calls, ...this.bars.values()]) spans.drop(before);
+    this.folds.drop(before);
   }
 
   #change(event: Event): void {
@@ -125,12 +157,24 @@ export class Chart {
         else this.#turn(event.server, event.at, { look: "learner", term: 0 });
         break;
       case "role":
+        if (event.to === "leader") this.#count(event.server, { hasWon: true });
         this.#turn(event.server, event.at, { look: event.to });
+        if (event.to === "candidate") this.#count(event.server, { votes: 1, voters: event.voters, isBallot: this.#isPaxos });
+        break;
+      case "tally":
+        if (this.bars.get(event.server)?.last?.look === "candidate") this.#count(event.server, { votes: event.votes.length, voters: event.voters });
+        break;
+      case "network":
+        this.hop = hopOf(event);
+        break;
+      case "append":
+        this.#keep(event.server, (kept) => [...kept, ...event.entries.filter(({ data }) => this.#callOf(data)?.isWorkload === false)]);
         break;
       case "term":
         this.#turn(event.server, event.at, { term: event.to });
         break;
       case "crashed":
+        this.#keep(event.server, (kept) => kept.filter(({ index }) => index < (event.fromIndex ?? event.lastIndex + 1)));
         this.#turn(event.server, event.at, { look: "crashed", term: event.hardState.currentTerm });
         break;
       case "restarted":
@@ -147,6 +191,7 @@ export class Chart {
         this.#turn(event.server, event.at, { look: this.#frozen.get(event.server) ?? "follower" });
         break;
       case "wiped":
+        this.#unapplied.delete(event.server);
         this.#turn(event.server, event.at, { term: 0 });
         break;
       case "sent":
@@ -169,6 +214,7 @@ export class Chart {
         if (event.reason === "on") for (const id of this.#flying.keys()) this.#redirect(id, { at: event.at });
         break;
       case "apply":
+        this.#keep(event.server, (kept) => kept.filter(({ index }) => index > event.index));
         this.#takesEffect(event);
         break;
       case "invoke":
@@ -199,11 +245,15 @@ export class Chart {
       Object.assign(bar, change);
       return;
     }
-    const next = { ...bar, ...change, start: at };
+    const next = { look: bar.look, term: bar.term, ...change, start: at, end: Infinity };
     if (next.look === bar.look && next.term === bar.term) return;
     bar.end = at;
     bars.ended(bar);
     bars.push(next);
+  }
+
+  #count(server: ServerName, count: Partial<Bar>): void {
+    Object.assign(this.bars.get(server)?.last ?? {}, count);
   }
 
   // Messages.
@@ -211,7 +261,12 @@ export class Chart {
   #send(message: Message, { at, seq, arrives, dies }: Fate & { readonly seq: number }): void {
     const spans = this.#isBeat(message) ? this.beats : this.talk;
     const { id, from, to } = message;
-    const arrow: Arrow = { id, seq, from, to, start: at, ...course({ at, arrives, dies }), glyph: glyphOf(message), count: entryCount(message) };
+    const glyph = glyphOf(message);
+    const isHopeless = dies !== undefined || ["crashed", "frozen"].includes(this.bars.get(to)?.last?.look ?? "");
+    const fan = spans === this.beats || this.#fans.isRoutine(message, isHopeless) ? undefined : this.#fans.of(message, at, this.folds.hop);
+    const arrow: Arrow = { id, seq, from, to, start: at, ...course({ at, arrives, dies }), glyph, fan };
+    if (fan) this.folds.busy(at, arrow.end);
+    else if (!isReply(glyph)) this.folds.beat(at);
     spans.push(arrow);
     this.#flying.set(id, [arrow, spans]);
     this.#ofClient(message, at, seq);
@@ -241,6 +296,7 @@ export class Chart {
     const [arrow, spans] = this.#flying.get(id) ?? [];
     if (arrow === undefined || spans === undefined) return;
     this.#flying.delete(id);
+    if (arrow.fan) this.folds.busy(at);
     const way = arrow.end - arrow.start;
     const come = arrow.fate === "held" ? 0 : way <= 0 ? 1 : arrow.part * Math.min(1, (at - arrow.start) / way);
     const changed = arrow.end !== at;
@@ -250,10 +306,10 @@ export class Chart {
 
   // Clients.
 
-  #invoke({ id, client, serial, op, key, value, level, at, seq }: Invoked): void {
+  #invoke({ id, client, serial, op, key, value, level, workload, at, seq }: Invoked): void {
     if (!this.clients.includes(client)) this.clients.splice(0, Infinity, ...[...this.clients, client].sort());
-    const text = op === "read" ? `${key}?` : op === "delete" ? `${key}=∅` : `${key}=${value}`;
-    const call: Call = { id, seq, client, op, text, stale: level === "stale", start: at, end: Infinity, outcome: "pending" };
+    const text = asked({ op: op === "cas" ? "write" : op, key, value });
+    const call: Call = { id, seq, client, op, text, stale: level === "stale", isWorkload: workload === true, start: at, end: Infinity, outcome: "pending" };
     this.calls.push(call);
     this.#open.set(client, call);
     this.#bySerial.set(`${client} ${serial}`, call);
@@ -264,6 +320,7 @@ export class Chart {
     const call = this.#open.get(client);
     if (call === undefined) return;
     this.#open.delete(client);
+    this.folds.busy(at);
     const known = outcome === "ok" || outcome === "mismatch";
     Object.assign(call, { end: at, endSeq: seq, outcome: known ? "ok" : "unknown" });
     this.calls.ended(call);
@@ -278,25 +335,45 @@ export class Chart {
   }
 
   /** A command takes effect where it is first applied; a server that applies it later only follows. */
-  #takesEffect({ index, data, reason, at, seq }: EventOf<"apply">): void {
+  #takesEffect({ server, index, data, reason, at, seq }: EventOf<"apply">): void {
     if (this.#applied.has(index)) return;
     this.#applied.set(index, { at, seq });
     forget(this.#applied);
-    if (data?.client === undefined || reason === "again") return;
-    const call = this.#bySerial.get(`${data.client} ${data.serial ?? 0}`);
-    if (call !== undefined && call.op !== "read") call.point ??= { at, seq };
+    const call = reason === "again" ? undefined : this.#callOf(data);
+    if (call === undefined || call.op === "read" || call.point) return;
+    call.point = { at, seq };
+    const commit = this.#commits.get(server);
+    if (commit === undefined || call.isWorkload) return;
+    commit.writes = [...(commit.writes ?? []), call.text];
+    this.folds.result(at);
+  }
+
+  #callOf(data: Entry["data"]): Call | undefined {
+    return data?.client === undefined ? undefined : this.#bySerial.get(`${data.client} ${data.serial ?? 0}`);
+  }
+
+  #keep(server: ServerName, change: (entries: readonly Entry[]) => readonly Entry[]): void {
+    this.#unapplied.set(server, change(this.#unapplied.get(server) ?? []));
+  }
+
+  #overwrite({ server, fromIndex }: EventOf<"truncate">, mark: Mark): void {
+    const lost = (this.#unapplied.get(server) ?? []).filter(({ index }) => index >= fromIndex);
+    this.#keep(server, (kept) => kept.filter(({ index }) => index < fromIndex));
+    if (lost.length > 0) mark.writes = [...new Set(lost.flatMap(({ data }) => this.#callOf(data)?.text ?? []))];
   }
 }
 
 /** charted brings a chart up to date with a past, or makes one if there is none or what it shows is no
  *  longer true. */
-export function charted(chart: Charted | undefined, past: Past): Charted {
+export function charted(chart: Charted | undefined, past: Past, hop?: Micros): Charted {
   const known = chart !== undefined && chart.past === past && chart.lineage === past.lineage && chart.chart.seq >= past.firstSeq - 1;
-  const made = known ? chart : { past, lineage: past.lineage, chart: new Chart(past.base, past.firstSeq - 1) };
+  const made = known ? chart : { past, lineage: past.lineage, chart: new Chart(past.base, past.firstSeq - 1, hop) };
   for (let seq = made.chart.seq + 1; seq <= past.lastSeq; seq++) {
     const event = past.event(seq);
     if (event !== undefined) made.chart.add(event);
   }
+  // What counts as idle depends on the latency.
+  if (hop === undefined && made.chart.hop !== made.chart.folds.hop) return charted(undefined, past, made.chart.hop);
   if (past.dropped) made.chart.drop(past.first);
   return made;
 }
@@ -305,7 +382,7 @@ export type Charted = { readonly past: Past; readonly lineage: number; readonly 
 
 type Fate = { readonly at: Micros; readonly arrives?: Micros | undefined; readonly dies?: Micros | undefined };
 
-type Invoked = Pick<EventOf<"invoke">, "id" | "client" | "serial" | "op" | "key" | "value" | "at" | "seq"> & { readonly level?: string | undefined };
+type Invoked = Pick<EventOf<"invoke">, "id" | "client" | "serial" | "op" | "key" | "value" | "at" | "seq"> & { readonly level?: string | undefined; readonly workload?: boolean | undefined };
 
 function course({ arrives, dies }: Fate): Pick<Arrow, "end" | "part" | "fate"> {
   if (arrives !== undefined) return { end: arrives, part: 1, fate: "arrives" };
@@ -332,7 +409,7 @@ const marked: Readonly<Partial<Record<MarkKind, readonly Event["kind"][]>>> = {
   wipe: ["forced", "wiped"],
   violation: ["violation"],
   network: ["link", "network"],
-  setting: ["manual", "options", "serverOptions", "ruleSet", "added", "transfer", "disk", "workload", "contact"],
+  setting: ["manual", "options", "serverOptions", "added", "transfer", "workload", "contact"],
 };
 
 function markKind(event: Event): MarkKind | undefined {
@@ -350,6 +427,7 @@ function markKind(event: Event): MarkKind | undefined {
     case "config":
       return event.committed ? undefined : "config";
     default:
-      return markKinds.find((kind) => marked[kind]?.includes(event.kind));
+      // A fault without a symbol of its own looks like a setting, unless it shows on a message's arrow.
+      return markKinds.find((kind) => marked[kind]?.includes(event.kind)) ?? (isFaultOrRepair(event) && !("message" in event) ? "setting" : undefined);
   }
 }

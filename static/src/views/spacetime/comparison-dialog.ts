@@ -179,7 +179,7 @@ export class CompareDialog extends Dialog {
       const canvas = box.querySelector("canvas");
       const ctx = canvas === null || size.width === 0 ? null : penFor(canvas, size);
       if (ctx === null) continue;
-      paint(ctx, picture(chart, this.#scale, size, "context", found.compared[one].end), ink.palette, ink.fonts, labelsIn(this.model.words));
+      paint(ctx, picture(chart, this.#scale, size, "true", found.compared[one].end), ink.palette, ink.fonts, labelsIn(this.model.words));
       const x = xOf(this.#scale, gutter, size.width - gutter, found.compared.parts?.at ?? 0);
       if (x < gutter) continue;
       ctx.fillStyle = ink.palette.accent;

@@ -18,10 +18,10 @@ const apart = 20;
 const radius = 8.5;
 
 /** rings places the events; what is out of sight has its place beyond the edge. */
-export function rings({ earlier, later }: Contradiction, { lanes, left, width }: Picture, scale: Scale): readonly Ring[] {
+export function rings({ earlier, later }: Contradiction, { lanes, left, width, axis }: Picture, scale: Scale): readonly Ring[] {
   const points = earlier === undefined ? [later] : [earlier, later];
   const placed = points.map(({ at, lane }, i) => ({
-    x: xOf(scale, left, width, at),
+    x: xOf(scale, left, width, axis.position(at)),
     y: lanes.find(({ name }) => name === lane)?.y ?? head / 2,
     label: String(i + 1),
   }));

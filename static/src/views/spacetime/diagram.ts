@@ -21,17 +21,19 @@ import { inkOf, labelsIn, restyle } from "./canvas";
 import { charted } from "./chart";
 import type { Charted } from "./chart";
 import { rings } from "./contradiction";
+import { type Axis, trueScale } from "./folds";
 import type { Hit } from "./hit";
 import { meaningOf } from "./keys";
 import { Layers } from "./layers";
 import type { Fonts, Palette } from "./paint";
 import { foot, gutter, heightOf } from "./picture";
-import type { Filter, Size } from "./picture";
+import type { Size, Timing } from "./picture";
 import { Pointing } from "./pointing";
 import { initial, instantAt, moved, xOf } from "./scale";
 import type { Extent, Move, Scale } from "./scale";
 
-const filters: readonly Filter[] = ["focus", "context", "all"];
+/** With idle time folded, a message's flight is this wide until the visitor zooms. */
+const hopPx = 44;
 
 /** One press of a button shows this many times as much, or as little. */
 const zoomStep = 1.6;
@@ -40,7 +42,11 @@ export class Spacetime extends View {
   override readonly isPainted = true;
   override readonly isRead = true;
   #scale: Scale = initial;
-  #filter: Filter = "context";
+  /** What the visitor chose, and the kind of axis and the latency that the scale was set up for. */
+  #choice: Timing | undefined;
+  #scaledFor = "";
+  #axis: Axis = trueScale;
+  #showsTravel = false;
   #charted: Charted | undefined;
   readonly #layers = new Layers();
   /** What was painted: what all of it depends on, and what only adds to it as time goes by. */
@@ -63,14 +69,14 @@ export class Spacetime extends View {
     playhead: () => this.#playhead.value ,
     width: () => this.#box.width,
     painted: () => this.#layers,
-    instantAt: (x) => instantAt(this.#scale, gutter, this.#width, x),
+    instantAt: (x) => this.#axis.instant(instantAt(this.#scale, gutter, this.#width, x)),
     scrub: (at, beyond) => {
       this.#look(at, undefined, true);
-      if (beyond) this.#move({ kind: "reveal", at });
+      if (beyond) this.#move({ kind: "reveal", at: this.#axis.position(at) });
     },
     settle: () => this.raise({ kind: "go" }),
     pan: (share) => this.#move({ kind: "pan", share }),
-    zoom: (factor, about) => this.#zoom(factor, about),
+    zoom: (factor, about) => this.#zoom(factor, this.#axis.position(about)),
     visit: ({ at, seq }) => {
       this.#look(at, seq);
       this.raise({ kind: "go" });
@@ -131,7 +137,7 @@ export class Spacetime extends View {
     const { words, travel, playing, looking, control, status, past } = model;
     // While time goes by by itself, nobody wants to hear where it is.
     const spoken = playing && !looking ? 0 : model.shown;
-    return [words, this.#filter, this.#crowded, this.#scale.follows, (travel.from ?? 0) > 0, past.first, spoken, playing, looking, control, status];
+    return [words, this.#timing(model), this.#crowded, this.#scale.follows, (travel.from ?? 0) > 0, past.first, spoken, playing, looking, control, status];
   }
 
   protected override view(model: Model): TemplateResult {
@@ -139,14 +145,7 @@ export class Spacetime extends View {
     return html`
       <div class="strip">
         <h2>${t("ui.spacetime")}</h2>
-        <div class="beats" role="radiogroup" aria-label=${t("ui.spacetime.beats")}>
-          <span aria-hidden="true">${t("ui.spacetime.beats")}</span>
-          ${filters.map(
-            (filter) => html`
-              <label class="pick" ?data-chosen=${filter === this.#filter}><input type="radio" name="beats" value=${filter} .checked=${filter === this.#filter} @change=${() => this.#choose(filter)} />${t(`ui.spacetime.${filter}`)}</label>
-            `,
-          )}
-        </div>
+        <label class="switch"><input type="checkbox" .checked=${this.#timing(model) === "true"} @change=${() => this.#switchTiming()} />${t("ui.spacetime.trueScale")}</label>
         <span class="hint" role="status">${this.#crowded ? t("ui.spacetime.crowded") : nothing}</span>
         <div class="zoom">
           <button class="bare" type="button" popovertarget="spacetime-key" aria-label=${t("ui.spacetime.key")} title=${t("ui.spacetime.key")}>?</button>
@@ -155,6 +154,8 @@ export class Spacetime extends View {
           ${bare(fitIcon, t("ui.spacetime.fit"), () => this.#move({ kind: "fit" }))}
           <button class="bare" type="button" aria-pressed=${this.#scale.follows ? "true" : "false"} aria-label=${t("ui.spacetime.follow")} title=${t("ui.spacetime.follow")}
             @click=${() => this.#follow()}>${followIcon}</button>
+          <button class="bare" type="button" data-travel aria-expanded=${this.#showsTravel} aria-label=${t("ui.spacetime.travel")} title=${t("ui.spacetime.travel")}
+            @click=${() => this.#toggleTravel()}>•••</button>
         </div>
       </div>
       <div class="view">
@@ -176,7 +177,7 @@ export class Spacetime extends View {
             ${this.#slider(model)}
           </div>
         </div>
-        <pg-branches></pg-branches>
+        <div class="travel" data-scrolls ?hidden=${!this.#showsTravel}><pg-travel></pg-travel><pg-branches></pg-branches></div>
       </div>
     `;
   }
@@ -215,20 +216,23 @@ export class Spacetime extends View {
     const { past, present, shown, words, looking, playing } = model;
     this.#charted = charted(this.#charted, past);
     const { chart } = this.#charted;
+    const [known, timing] = [latest(past, present), this.#timing(model)];
+    const axis = timing === "true" ? trueScale : chart.folds.axis(known);
+    this.#axis = axis;
+    this.#setUpScale(timing === "true" ? undefined : chart.folds.hop, model);
     if (looking) this.#lookAt(model);
-    else this.#scale = moved(this.#caughtUp(model), { kind: "now", at: present }, extent(model));
+    else this.#scale = moved(this.#caughtUp(model), { kind: "now", at: axis.position(present) }, this.#extent(model));
     const both = model.contradiction === undefined ? undefined : contradiction(past, model.contradiction.violation);
     this.#showBoth(both, model);
-    const known = latest(past, present);
     const size = { width: this.#box.width, height: Math.max(this.#box.height, heightOf(chart)) };
     const [flows, palette] = [playing && !looking, this.#colours()];
-    const kept = [past, past.lineage, size.width, size.height, devicePixelRatio, this.#filter, palette, words, both?.violation, flows];
+    const kept = [past, past.lineage, size.width, size.height, devicePixelRatio, timing, chart, palette, words, both?.violation, flows];
     const grows = [past.lastSeq, past.firstSeq, this.#scale, known];
     const looksAlike = same(kept, this.#painted.kept);
     const stands = looksAlike && same(grows, this.#painted.grows);
-    if (!stands && (anew || !looksAlike || !this.#layers.slide(this.#scale, known, size))) {
+    if (!stands && (anew || !looksAlike || !this.#layers.slide(this.#scale, axis.position(known), size))) {
       this.#painted = { kept, grows };
-      const subject = { chart, size, filter: this.#filter, palette, fonts: this.#fonts, labels: labelsIn(words) };
+      const subject = { chart, size, timing, palette, fonts: this.#fonts, labels: labelsIn(words) };
       this.#layers.paint({ ...subject, rings: both && ((picture, scale) => rings(both, picture, scale)) }, this.#scale, known, flows);
       this.#sayCrowded(this.#layers.picture?.crowded === true);
     }
@@ -236,12 +240,31 @@ export class Spacetime extends View {
     this.#placeLimit(model.travel.from ?? 0, size.height);
   }
 
+  /** A lesson or a trace can be about timing, and a workload leaves no idle time. */
+  #timing({ hasStory, state }: Model): Timing {
+    return this.#choice ?? (hasStory && state.workload === undefined ? "folded" : "true");
+  }
+
+  /** Another axis or another latency starts over at the usual zoom, with the moment that is shown in view. */
+  #setUpScale(hop: Micros | undefined, model: Model): void {
+    const scaledFor = String(hop);
+    if (scaledFor === this.#scaledFor) return;
+    this.#scaledFor = scaledFor;
+    const span = hop === undefined ? initial.span : (hop * this.#width) / hopPx;
+    this.#scale = moved({ ...initial, span }, { kind: "now", at: this.#axis.position(model.shown) }, this.#extent(model));
+  }
+
+  #extent({ past, present }: Model): Extent {
+    return { first: this.#axis.position(past.first), last: this.#axis.position(latest(past, present)) };
+  }
+
   /** What contradicts each other comes into sight when it is asked for. */
   #showBoth(both: Contradiction | undefined, model: Model): void {
     if (model.contradiction === this.#contradiction) return;
     this.#contradiction = model.contradiction;
     if (both === undefined) return;
-    this.#scale = moved(this.#scale, { kind: "stretch", from: both.earlier?.at ?? both.later.at, to: both.later.at }, extent(model));
+    const { position } = this.#axis;
+    this.#scale = moved(this.#scale, { kind: "stretch", from: position(both.earlier?.at ?? both.later.at), to: position(both.later.at) }, this.#extent(model));
   }
 
   /** A moment that is looked at comes into sight, unless it is being dragged through what is in sight. */
@@ -249,7 +272,7 @@ export class Spacetime extends View {
     if (model.shown === this.#looked) return;
     this.#looked = model.shown;
     const resting = this.#scale.follows ? { ...this.#scale, follows: false } : this.#scale;
-    this.#scale = this.#pointing.scrubs ? resting : moved(resting, { kind: "reveal", at: model.shown }, extent(model));
+    this.#scale = this.#pointing.scrubs ? resting : moved(resting, { kind: "reveal", at: this.#axis.position(model.shown) }, this.#extent(model));
   }
 
   /** A playhead that goes out of sight takes the diagram along; one that was left behind does not. */
@@ -258,16 +281,16 @@ export class Spacetime extends View {
     const [scale, before] = [this.#scale, this.#present];
     this.#present = present;
     if (scale.follows || present === before) return scale;
-    const share = (at: Micros): number => (at - scale.start) / scale.span;
+    const share = (at: Micros): number => (this.#axis.position(at) - scale.start) / scale.span;
     if (share(before) < 0 || share(before) > 1) return scale;
     if (playing && share(present) > 0.82) return { ...scale, follows: true };
-    return playing ? scale : moved(scale, { kind: "reveal", at: present }, extent(model));
+    return playing ? scale : moved(scale, { kind: "reveal", at: this.#axis.position(present) }, this.#extent(model));
   }
 
   #place(shown: Micros, { height }: Size): void {
     const [playhead, ahead] = [this.#playhead.value, this.#ahead.value];
     if (playhead === undefined || ahead === undefined) return;
-    const x = xOf(this.#scale, gutter, this.#width, shown);
+    const x = xOf(this.#scale, gutter, this.#width, this.#axis.position(shown));
     const inSight = x >= gutter - 1 && x <= this.#box.width + 1;
     const place = `translateX(${Math.round(Math.max(gutter, Math.min(this.#box.width, x)) * 2) / 2}px)`;
     playhead.classList.toggle("outside", !inSight);
@@ -279,7 +302,7 @@ export class Spacetime extends View {
   #placeLimit(from: Micros, height: number): void {
     const limit = this.#limit.value;
     if (limit === undefined) return;
-    const width = `${Math.max(0, Math.min(this.#box.width, xOf(this.#scale, gutter, this.#width, from)) - gutter)}px`;
+    const width = `${Math.max(0, Math.min(this.#box.width, xOf(this.#scale, gutter, this.#width, this.#axis.position(from))) - gutter)}px`;
     restyle(limit, { width, height: `${height - foot}px` });
   }
 
@@ -303,23 +326,29 @@ export class Spacetime extends View {
     return Math.max(1, this.#box.width - gutter);
   }
 
-  #choose(filter: Filter): void {
-    this.#filter = filter;
+  #switchTiming(): void {
+    this.#choice = this.model && this.#timing(this.model) === "true" ? "folded" : "true";
+    this.again();
+  }
+
+  #toggleTravel(): void {
+    this.#showsTravel = !this.#showsTravel;
     this.again();
   }
 
   #move(move: Move): void {
     const { model } = this;
     if (model === undefined) return;
-    this.#scale = moved(this.#scale, move, extent(model));
+    this.#scale = moved(this.#scale, move, this.#extent(model));
     this.again();
   }
 
-  #zoom(factor: number, about?: Micros): void {
+  #zoom(factor: number, about?: number): void {
     const { model } = this;
     if (model === undefined) return;
     const { start, span } = this.#scale;
-    const middle = model.shown >= start && model.shown <= start + span ? model.shown : start + span / 2;
+    const shown = this.#axis.position(model.shown);
+    const middle = shown >= start && shown <= start + span ? shown : start + span / 2;
     this.#move({ kind: "zoom", factor, about: about ?? middle });
   }
 
@@ -328,7 +357,7 @@ export class Spacetime extends View {
     const { model } = this;
     if (model === undefined) return;
     const { travel, present } = model;
-    this.#move({ kind: "follow", at: present });
+    this.#move({ kind: "follow", at: this.#axis.position(present) });
     this.raise({ kind: "now" });
     const seek = { do: "seek", at: travel.end ?? 0 } as const;
     if (seek.at > present && !model.playing && whyNot(seek, model) === undefined) this.raise({ kind: "command", command: seek });
@@ -357,16 +386,11 @@ export class Spacetime extends View {
   #key(event: KeyboardEvent): void {
     const { model } = this;
     if (model === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
-    const { first, last } = extent(model);
-    const shown = Math.max(first, Math.min(this.#aimed ?? model.shown, last));
-    const meaning = meaningOf(event.key, model.past, shown, this.#scale.span);
+    const shown = Math.max(model.past.first, Math.min(this.#aimed ?? model.shown, latest(model.past, model.present)));
+    const meaning = meaningOf(event.key, model.past, shown, this.#scale.span, this.#axis);
     if (meaning === undefined) return;
     if (meaning.kind === "look") this.#look(meaning.at);
     else this.raise(meaning);
     event.preventDefault();
   }
-}
-
-function extent({ past, present }: Model): Extent {
-  return { first: past.first, last: latest(past, present) };
 }

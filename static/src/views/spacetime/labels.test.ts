@@ -4,10 +4,10 @@ import test from "node:test";
 import { state } from "../../run/fixtures";
 import type { Event } from "../../wire/protocol";
 import { Chart } from "./chart";
-import { letters, termLabels } from "./labels";
+import { termLabels } from "./labels";
 import type { TermLabel } from "./labels";
 import { picture } from "./picture";
-import type { DrawnArrow, Picture } from "./picture";
+import type { Picture } from "./picture";
 
 const words = { full: (term: number) => `term ${term}`, short: String, widthOf: (text: string) => 6 * text.length };
 const scale = { start: 0, span: 800_000, follows: false };
@@ -24,7 +24,7 @@ function elections(servers: number, height: number, ...at: readonly number[]): P
     for (const [n, server] of names.entries()) add({ kind: "term", at: (begin + 2 * n) * 1000, server, from: i, to: i + 1 });
     for (const server of names) add({ kind: "commit", at: (begin + 30) * 1000, server, index: 1, term: i + 1, reason: "learned" });
   }
-  return picture(chart, scale, { width: 840, height }, "all", 800_000);
+  return picture(chart, scale, { width: 840, height }, "true", 800_000);
 }
 
 const boxes = (labels: readonly TermLabel[]) => labels.map(({ text, x, y }) => ({ left: x, right: x + words.widthOf(text), top: y - 9, bottom: y }));
@@ -55,7 +55,7 @@ test("a server that learns of a term long after the others tells it itself, howe
   for (const [i, server] of ["S1", "S2"].entries()) chart.add({ seq: i + 1, at: 0, kind: "added", server });
   chart.add({ seq: 3, at: 100_000, kind: "term", server: "S1", from: 0, to: 1 });
   chart.add({ seq: 4, at: 400_000, kind: "term", server: "S2", from: 0, to: 1 });
-  const drawn = picture(chart, scale, { width: 840, height: 0 }, "all", 800_000);
+  const drawn = picture(chart, scale, { width: 840, height: 0 }, "true", 800_000);
   assert.deepEqual(termLabels(drawn, words).map(({ text, x }) => [text, x]), [["term 1", 143], ["term 1", 443]]);
 });
 
@@ -73,7 +73,7 @@ test("a label under a mark of the lane above moves right of it", () => {
   const drawn = elections(2, 0, 100);
   const [first, second] = drawn.bars.filter(({ newTerm, bar }) => newTerm && bar.term === 1);
   assert.ok(first !== undefined && second !== undefined);
-  const marks = [{ mark: { start: 0, end: 0, seq: 1, kind: "elected", weight: 1 } as const, x: second.x1 + 10, y: first.y }];
+  const marks = [{ mark: { start: 0, end: 0, seq: 1, kind: "elected", weight: 1, event: {} as Event } as const, x: second.x1 + 10, y: first.y }];
   assert.deepEqual(termLabels({ ...drawn, bars: [second], marks }, words).map(({ x }) => x - second.x1), [17.5]);
 });
 
@@ -83,7 +83,7 @@ test("a term that begins with a short role has room up to where the term ends", 
   chart.add({ seq: 2, at: 100_000, kind: "term", server: "S1", from: 0, to: 3 });
   chart.add({ seq: 3, at: 100_000, kind: "role", server: "S1", from: "follower", to: "candidate", term: 3 });
   chart.add({ seq: 4, at: 110_000, kind: "role", server: "S1", from: "candidate", to: "leader", term: 3 });
-  const { bars, lanes } = picture(chart, scale, { width: 840, height: 0 }, "all", 800_000);
+  const { bars, lanes } = picture(chart, scale, { width: 840, height: 0 }, "true", 800_000);
   assert.deepEqual(termLabels({ bars, lanes, marks: [] }, words).map(({ text }) => text), ["term 3"]);
 });
 
@@ -91,19 +91,4 @@ test("near the present a term that all have just learned of is told once, howeve
   const drawn = elections(9, 0, 100);
   const cut = { ...drawn, bars: drawn.bars.map((bar) => ({ ...bar, x2: Math.min(bar.x2, 170) })) };
   assert.equal(termLabels(cut, words).length, 1);
-});
-
-test("messages bear their letters between the lanes, none over another, a term or a mark; what has no place is left out", () => {
-  const drawn = elections(9, 0, 100);
-  const terms = termLabels(drawn, words);
-  const [first, last] = [drawn.lanes[0], drawn.lanes.at(-1)];
-  assert.ok(first !== undefined && last !== undefined);
-  const arrows = drawn.lanes.slice(0, -1).map(({ y }, i) => ({ arrow: { glyph: "requestVote", count: 0 }, x1: 140, y1: last.y, x2: 152 + i, y2: y, faint: false }) as unknown as DrawnArrow);
-  const placed = letters({ ...drawn, arrows }, terms, words.widthOf);
-  assert.ok(placed.length >= 4 && placed.length < arrows.length, String(placed.length));
-  const all = [...placed.map(({ text, x, y }) => ({ left: x - 3 * text.length, right: x + 3 * text.length, top: y - 5, bottom: y + 5 })), ...boxes(terms)];
-  for (const [i, a] of all.entries()) {
-    for (const b of all.slice(i + 1)) assert.ok(a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top, "two labels overlap");
-  }
-  for (const { y } of placed) assert.ok(drawn.lanes.every((lane) => Math.abs(lane.y - y) > 6), "a lane runs through a letter");
 });

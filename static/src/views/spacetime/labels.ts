@@ -1,8 +1,7 @@
-// Where the diagram tells terms, and the kinds of messages. Each stretch that begins a term would like to say so; where lanes lie close,
+// Where the diagram tells terms. Each stretch that begins a term would like to say so; where lanes lie close,
 // as with nine servers, that would be a column of equal words across the messages of an election: there one lane speaks for all.
 
-import { letterOf } from "../shared/glyph";
-import type { DrawnArrow, DrawnBar, DrawnMark, Picture } from "./picture";
+import type { DrawnBar, DrawnMark, Picture } from "./picture";
 
 export type TermLabel = { readonly text: string; readonly x: number; readonly y: number; readonly width: number };
 
@@ -74,39 +73,6 @@ function place({ term, x, y, end }: Told, words: TermWords, marks: readonly Draw
     }
   }
   return undefined;
-}
-
-/** What a message is, beside its arrow. */
-export type Letter = { readonly arrow: DrawnArrow; readonly text: string; readonly x: number; readonly y: number };
-
-/** So many messages can bear a letter each. */
-const mostLetters = 70;
-
-/** Half the height of a letter, with a little air. */
-const halfLetter = 5.5;
-
-/** letters finds a place for each message's letter that has one: where its arrow is between two lanes, best beyond the middle, where
- *  arrows that leave together have parted. None lies on another, on a term or under a mark; its arrow's colour and dashes tell as much. */
-export function letters({ arrows, marks, lanes }: Pick<Picture, "arrows" | "marks" | "lanes">, terms: readonly TermLabel[], widthOf: TermWords["widthOf"]): readonly Letter[] {
-  const clear = arrows.filter(({ faint }) => !faint);
-  if (clear.length > mostLetters) return [];
-  const gaps = lanes.slice(1).map(({ y }, i) => (y + (lanes[i]?.y ?? y)) / 2);
-  const placed: Box[] = terms.map(({ x, y, width }) => ({ left: x, right: x + width, top: y + above.base - above.top, bottom: y }));
-  return clear.flatMap((arrow) => {
-    const { x1, y1, x2, y2 } = arrow;
-    const letter = letterOf(arrow.arrow.glyph, arrow.arrow.count);
-    if (letter === "" || Math.hypot(x2 - x1, y2 - y1) < 30 || x2 - x1 < 8) return [];
-    const best = y1 + (y2 - y1) * 0.62;
-    const half = widthOf(letter) / 2 + 1;
-    for (const y of gaps.filter((gap) => gap > Math.min(y1, y2) && gap < Math.max(y1, y2)).sort((a, b) => Math.abs(a - best) - Math.abs(b - best))) {
-      const x = x1 + ((x2 - x1) * (y - y1)) / (y2 - y1);
-      const box = { left: x - half, right: x + half, top: y - halfLetter, bottom: y + halfLetter };
-      if (placed.some((other) => overlap(box, other)) || marks.some((mark) => hides(mark, box))) continue;
-      placed.push(box);
-      return [{ arrow, text: letter, x, y }];
-    }
-    return [];
-  });
 }
 
 function hides({ x, y }: DrawnMark, { left, right, top, bottom }: Box): boolean {

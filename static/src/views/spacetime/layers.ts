@@ -14,8 +14,8 @@ import type { Rings } from "./contradiction";
 import { glideOf, marginPx, snapped, widened } from "./glide";
 import { paintBars, paintGround, paintMarks, paintMessages } from "./paint";
 import type { Fonts, Labels, Palette } from "./paint";
-import { foot, gutter, picture } from "./picture";
-import type { Filter, Picture, Size } from "./picture";
+import { firstTick, foot, gutter, picture } from "./picture";
+import type { Picture, Size, Timing } from "./picture";
 import { xOf } from "./scale";
 import type { Scale } from "./scale";
 
@@ -23,7 +23,7 @@ import type { Scale } from "./scale";
 export type Subject = {
   readonly chart: Chart;
   readonly size: Size;
-  readonly filter: Filter;
+  readonly timing: Timing;
   readonly palette: Palette;
   readonly fonts: Fonts;
   readonly labels: Labels;
@@ -65,37 +65,40 @@ export class Layers {
 
   /** paint draws all anew, known up to an instant; flows if time is about to go on. */
   paint(subject: Subject, scale: Scale, known: Micros, flows: boolean): void {
-    const { chart, size, filter, palette, fonts, labels } = subject;
+    const { chart, size, timing, palette, fonts, labels } = subject;
     const margin = flows ? marginPx : 0;
     const from = flows ? snapped(scale, size.width - gutter, devicePixelRatio) : scale;
     const wide = { width: size.width + margin, height: size.height };
     const { scale: shown, beyond } = widened(from, size.width - gutter, margin);
-    const made = picture(chart, shown, wide, filter, known + beyond);
+    const made = picture(chart, shown, wide, timing, known, beyond);
     const [ground, messages, bars, marks] = [this.#ground, this.#messages, this.#bars, this.#marks].map(({ value }) => value);
     if (ground === undefined || messages === undefined || bars === undefined || marks === undefined) return;
     on(ground, size, (ctx) => paintGround(ctx, made, size.width, palette, fonts));
     on(messages, wide, (ctx) => paintMessages(ctx, made, palette, fonts, labels));
     on(bars, wide, (ctx) => paintBars(ctx, made, palette, fonts, labels));
     on(marks, wide, (ctx) => {
-      paintMarks(ctx, made, palette);
+      paintMarks(ctx, made, palette, fonts, labels);
       if (subject.rings !== undefined) paintRings(ctx, subject.rings(made, shown), gutter, palette, fonts);
     });
     [this.#picture, this.#scale, this.#margin] = [made, from, margin];
     this.#move(0);
-    this.until(scale, known, size);
+    this.until(scale, made.axis.position(known), size);
   }
 
-  /** slide moves what was painted to where a scale shows it; false if it has to be painted anew. */
+  /** slide moves what was painted to where a scale shows it, known up to a position; false if it has to be painted anew. */
   slide(scale: Scale, known: Micros, size: Size): boolean {
     if (this.#scale === undefined || this.#margin === 0) return false;
     const glide = glideOf(this.#scale, scale, size.width - gutter, devicePixelRatio);
     if (glide === undefined || glide > this.#margin) return false;
+    // A time that slides under the lanes' names would lose its first digits.
+    const { ticks = [], bands = [] } = this.#picture ?? {};
+    if (ticks.some(({ x }) => x >= firstTick && x - glide < firstTick) || bands.some(({ x1 }) => x1 >= gutter && x1 - glide < gutter - 10)) return false;
     this.#move(glide);
     this.until(scale, known, size);
     return true;
   }
 
-  /** until cuts the bars off at the last instant that is known. */
+  /** until cuts the bars off at the last position that is known. */
   until(scale: Scale, known: Micros, size: Size): void {
     const past = this.#past.value;
     if (past === undefined) return;

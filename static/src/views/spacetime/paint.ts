@@ -1,11 +1,15 @@
 // A picture onto a canvas. Each thing has a shape of its own beside its colour: a leader's bar is double,
 // a candidate's dashed, a crashed server's lane dotted; replies are dashed, what is lost ends in a cross.
 
-import { family, isReply } from "../shared/glyph";
+import type { Translator } from "../../words/i18n";
+import { family, isReply, kindOf } from "../shared/glyph";
 import type { Glyph } from "../shared/glyph";
 import type { Look, MarkKind } from "./chart";
-import { letters, termLabels } from "./labels";
+import { type Caption, captionsOf, familyColors } from "./captions";
+import { trueScale } from "./folds";
+import { termLabels } from "./labels";
 import type { TermLabel } from "./labels";
+import { captionFont, paintBands, paintBandTexts, paintCaptions } from "./paint-captions";
 import { foot, gutter } from "./picture";
 import type { DrawnArrow, DrawnBar, DrawnCall, DrawnMark, Picture } from "./picture";
 
@@ -13,7 +17,7 @@ import type { DrawnArrow, DrawnBar, DrawnCall, DrawnMark, Picture } from "./pict
 export type Palette = Readonly<Record<Colour, string>>;
 export type Colour = (typeof colours)[number];
 export const colours = [
-  ...(["text", "muted", "line", "edge", "surface", "accent", "on-colour"] as const),
+  ...(["text", "muted", "line", "edge", "surface", "surface-2", "accent", "on-colour"] as const),
   ...(["follower", "candidate", "leader", "client", "danger", "ok"] as const),
 ] as const;
 
@@ -26,6 +30,9 @@ export type Labels = {
   readonly number: (term: number) => string;
   /** "1 284 ms", for ticks `step` apart. */
   readonly time: (at: number, step: number) => string;
+  /** "187 ms" or "12 s" */
+  readonly duration: (length: number) => string;
+  readonly words: Translator;
 };
 
 /** paint draws a whole picture on one canvas. */
@@ -35,7 +42,7 @@ export function paint(ctx: CanvasRenderingContext2D, picture: Picture, palette: 
   paintGround(ctx, picture, width, palette, fonts);
   paintMessages(ctx, picture, palette, fonts, labels);
   paintBars(ctx, picture, palette, fonts, labels);
-  paintMarks(ctx, picture, palette);
+  paintMarks(ctx, picture, palette, fonts, labels);
 }
 
 /** paintGround draws what does not move with time: the lanes and their names. */
@@ -52,27 +59,31 @@ export function paintGround(ctx: CanvasRenderingContext2D, { lanes }: Picture, w
 
 /** paintMessages draws the times, what clients ask for, and the messages. */
 export function paintMessages(ctx: CanvasRenderingContext2D, picture: Picture, palette: Palette, fonts: Fonts, labels: Labels): void {
+  paintBands(ctx, picture, palette);
   paintTimes(ctx, picture, palette, fonts, labels);
   withinLanes(ctx, picture, () => {
-    for (const call of picture.calls) if (!isOpen(call)) paintCall(ctx, call, palette, fonts);
+    for (const call of picture.calls) if (!isOpen(call)) paintCall(ctx, call, picture, palette, fonts);
     paintArrows(ctx, picture.arrows, palette);
-    paintLetters(ctx, picture, palette, fonts, labels);
   });
 }
 
 /** paintBars draws what lasts up to the present: what the servers are, and what clients wait for. */
 export function paintBars(ctx: CanvasRenderingContext2D, picture: Picture, palette: Palette, fonts: Fonts, labels: Labels): void {
   withinLanes(ctx, picture, () => {
-    for (const call of picture.calls) if (isOpen(call)) paintCall(ctx, call, palette, fonts);
+    for (const call of picture.calls) if (isOpen(call)) paintCall(ctx, call, picture, palette, fonts);
     for (const bar of picture.bars) paintBar(ctx, bar, palette);
-    paintTerms(ctx, picture, palette, fonts, labels);
+    if (picture.axis === trueScale) paintTerms(ctx, picture, palette, fonts, labels);
   });
 }
 
-/** paintMarks draws what happens at an instant. */
-export function paintMarks(ctx: CanvasRenderingContext2D, picture: Picture, palette: Palette): void {
+/** paintMarks draws what happens at an instant, in words where there is room. */
+export function paintMarks(ctx: CanvasRenderingContext2D, picture: Picture, palette: Palette, fonts: Fonts, labels: Labels): void {
+  ctx.font = captionFont(fonts);
+  const captions = captionsOf(picture, { words: labels.words, widthOf: (text) => ctx.measureText(text).width });
+  paintBandTexts(ctx, picture, captions, palette, fonts, labels);
   withinLanes(ctx, picture, () => {
-    for (const mark of picture.marks) paintDrawnMark(ctx, mark, picture, palette);
+    for (const mark of picture.marks) paintDrawnMark(ctx, mark, captions, picture, palette);
+    paintCaptions(ctx, captions, palette, fonts);
   });
 }
 
@@ -90,12 +101,12 @@ function withinLanes(ctx: CanvasRenderingContext2D, { size }: Picture, draw: () 
   ctx.restore();
 }
 
-function paintTimes(ctx: CanvasRenderingContext2D, { ticks, step, size }: Picture, palette: Palette, fonts: Fonts, labels: Labels): void {
+function paintTimes(ctx: CanvasRenderingContext2D, { ticks, step, size, axis }: Picture, palette: Palette, fonts: Fonts, labels: Labels): void {
   ctx.strokeStyle = palette.line;
   ctx.lineWidth = 1;
   ctx.beginPath();
   for (const { x } of ticks) {
-    ctx.moveTo(Math.round(x) + 0.5, 6);
+    ctx.moveTo(Math.round(x) + 0.5, axis === trueScale ? 6 : size.height - foot - 5);
     ctx.lineTo(Math.round(x) + 0.5, size.height - foot);
   }
   ctx.stroke();
@@ -106,7 +117,7 @@ function paintTimes(ctx: CanvasRenderingContext2D, { ticks, step, size }: Pictur
     const label = labels.time(at, step);
     const half = ctx.measureText(label).width / 2;
     ctx.textAlign = "center";
-    if (x - half > gutter - 12) ctx.fillText(label, Math.min(x, size.width - half - 2), size.height - 5);
+    if (x - half > gutter - 12 && x + half < size.width) ctx.fillText(label, x, size.height - 5);
   }
 }
 
@@ -184,30 +195,7 @@ function paintArrows(ctx: CanvasRenderingContext2D, arrows: readonly DrawnArrow[
 }
 
 function colourOf(glyph: Glyph, palette: Palette): string {
-  switch (family(glyph)) {
-    case "vote":
-      return palette.candidate;
-    case "append":
-      return palette.leader;
-    case "client":
-      return palette.client;
-  }
-}
-
-function paintLetters(ctx: CanvasRenderingContext2D, picture: Picture, palette: Palette, fonts: Fonts, labels: Labels): void {
-  const terms = termsOf(ctx, picture, fonts, labels);
-  ctx.font = `700 10px ${fonts.sans}`;
-  const found = letters(picture, terms, (one) => ctx.measureText(one).width);
-  ctx.textAlign = "center";
-  ctx.textBaseline = "middle";
-  ctx.strokeStyle = palette.surface;
-  ctx.lineWidth = 3.5;
-  ctx.setLineDash([]);
-  for (const { arrow, text: letter, x, y } of found) {
-    ctx.strokeText(letter, x, y);
-    ctx.fillStyle = colourOf(arrow.arrow.glyph, palette);
-    ctx.fillText(letter, x, y);
-  }
+  return palette[kindOf(glyph) === "refusal" ? "danger" : familyColors[family(glyph)]];
 }
 
 function point(ctx: CanvasRenderingContext2D, x1: number, y1: number, x2: number, y2: number, colour: string): void {
@@ -225,7 +213,7 @@ function point(ctx: CanvasRenderingContext2D, x1: number, y1: number, x2: number
 
 // Clients.
 
-function paintCall(ctx: CanvasRenderingContext2D, { call, y, x1, x2, point: at }: DrawnCall, palette: Palette, fonts: Fonts): void {
+function paintCall(ctx: CanvasRenderingContext2D, { call, y, x1, x2, point: at }: DrawnCall, { axis }: Picture, palette: Palette, fonts: Fonts): void {
   line(ctx, x1, y, x2, y, palette.client, 3, "butt", call.outcome === "unknown" ? [3, 3] : []);
   line(ctx, x1, y - 5, x1, y + 5, palette.client, 2);
   if (call.outcome === "ok") line(ctx, x2, y - 5, x2, y + 5, palette.client, 2);
@@ -234,6 +222,7 @@ function paintCall(ctx: CanvasRenderingContext2D, { call, y, x1, x2, point: at }
     if (at > x2) line(ctx, x2, y, at, y, palette.client, 1, "butt", [2, 3]);
     paintPoint(ctx, at, y, palette);
   }
+  if (axis !== trueScale) return; // there is room for the words on its request
   ctx.font = `10.5px ${fonts.mono}`;
   const width = ctx.measureText(call.text).width;
   if (width + 6 < x2 - x1) text(ctx, call.text, x1 + 4 + width / 2, y - 8, ctx.font, palette.muted);
@@ -246,9 +235,10 @@ export function paintPoint(ctx: CanvasRenderingContext2D, x: number, y: number, 
 
 // Marks.
 
-function paintDrawnMark(ctx: CanvasRenderingContext2D, { mark, x, y }: DrawnMark, { size }: Picture, palette: Palette): void {
+function paintDrawnMark(ctx: CanvasRenderingContext2D, drawn: DrawnMark, captions: readonly Caption[], { size }: Picture, palette: Palette): void {
+  const { mark, x, y } = drawn;
   if (mark.lane === undefined) line(ctx, x, y, x, size.height - foot, mark.kind === "setting" ? palette.accent : palette.danger, 1, "butt", [3, 4]);
-  paintMark(ctx, mark.kind, x, y, palette);
+  if (!captions.some((one) => one.mark === drawn)) paintMark(ctx, mark.kind, x, y, palette);
 }
 
 /** paintMark draws a mark around a point, about 13 pixels across. */

@@ -6,7 +6,7 @@ import type { Event, Message } from "../../wire/protocol";
 import { Chart } from "./chart";
 import { fingerReach, hit, mouseReach } from "./hit";
 import { head, heightOf, picture } from "./picture";
-import type { Filter, Picture } from "./picture";
+import type { Picture, Timing } from "./picture";
 import type { Scale } from "./scale";
 
 const size = { width: 840, height: 200 };
@@ -29,7 +29,7 @@ function long(events: number): Chart {
 }
 
 test("only what is in sight is drawn, where its time is", () => {
-  const drawn = picture(long(50_000), scale(1_000_000, 400_000), size, "all", Infinity);
+  const drawn = picture(long(50_000), scale(1_000_000, 400_000), size, "true", Infinity);
   assert.deepEqual(drawn.arrows.map(({ arrow }) => arrow.start / 1000), [1050, 1100, 1150, 1200, 1250, 1300, 1350, 1400, 1000]);
   const first = drawn.arrows.find(({ arrow }) => arrow.start === 1_000_000);
   assert.deepEqual([first?.x1, first?.x2], [40, 60]);
@@ -37,19 +37,17 @@ test("only what is in sight is drawn, where its time is", () => {
   assert.deepEqual(drawn.marks.map(({ mark, x }) => [mark.kind, x]), [["timeout", 40]]);
 });
 
-test("heartbeats are left out, faint, or like the rest", () => {
-  const beats = (filter: Filter): readonly boolean[] =>
-    picture(long(1000), scale(0, 990_000), size, filter, Infinity).arrows.filter(({ arrow }) => arrow.glyph === "heartbeat").map(({ faint }) => faint);
-  assert.deepEqual(beats("focus"), []);
-  assert.deepEqual(new Set(beats("context")), new Set([true]));
-  assert.deepEqual(new Set(beats("all")), new Set([false]));
-  assert.equal(beats("context").length, beats("all").length);
+test("heartbeats are faint at the true scale, and otherwise left out", () => {
+  const beats = (timing: Timing): readonly boolean[] =>
+    picture(long(1000), scale(0, 990_000), size, timing, 9_000_000).arrows.filter(({ arrow }) => arrow.glyph === "heartbeat").map(({ faint }) => faint);
+  assert.deepEqual(beats("folded"), []);
+  assert.deepEqual(new Set(beats("true")), new Set([true]));
 });
 
 test("however long the run, a picture has a bounded number of things in it", () => {
   const chart = long(50_000);
-  for (const filter of ["focus", "context", "all"] as const) {
-    const drawn = picture(chart, scale(0, 1_300_000_000), size, filter, Infinity);
+  for (const [timing, span] of [["true", 1_300_000_000], ["folded", 55_000_000]] as const) {
+    const drawn = picture(chart, scale(0, span), size, timing, 1_300_000_000);
     assert.ok(drawn.arrows.length <= 1200 && drawn.arrows.length > 100, `${drawn.arrows.length} arrows`);
     assert.ok(drawn.marks.length <= 200 && drawn.marks.length > 20, `${drawn.marks.length} marks`);
     assert.ok(drawn.crowded, "and says that it leaves some out");
@@ -62,7 +60,7 @@ test("of marks that would hide each other, the weightier stays", () => {
   chart.add({ seq: 2, at: 1100, kind: "role", server: "S1", from: "candidate", to: "leader", term: 2 });
   chart.add({ seq: 3, at: 1200, kind: "commit", server: "S1", reason: "learned", index: 1, term: 2 });
   chart.add({ seq: 4, at: 1200, kind: "commit", server: "S2", reason: "learned", index: 1, term: 2 });
-  const { marks } = picture(chart, scale(0, 1_000_000), size, "all", Infinity);
+  const { marks } = picture(chart, scale(0, 1_000_000), size, "true", Infinity);
   assert.deepEqual(marks.map(({ mark }) => mark.seq), [2, 4]);
 });
 
@@ -70,7 +68,7 @@ test("a bar's term is told where it begins, in sight or at the left edge's right
   const chart = new Chart(state(), 0);
   chart.add({ seq: 1, at: 100_000, kind: "role", server: "S1", from: "follower", to: "candidate", term: 1 });
   chart.add({ seq: 2, at: 200_000, kind: "term", server: "S1", from: 1, to: 2 });
-  const drawn = picture(chart, scale(0, 800_000), size, "all", Infinity).bars.filter(({ bar }) => bar.term > 0 && bar.start > 0);
+  const drawn = picture(chart, scale(0, 800_000), size, "true", Infinity).bars.filter(({ bar }) => bar.term > 0 && bar.start > 0);
   assert.deepEqual(drawn.map(({ bar, x1, x2, newTerm }) => [bar.look, x1, x2, newTerm]), [
     ["candidate", 140, 240, false],
     ["candidate", 240, 840, true],
@@ -80,7 +78,7 @@ test("a bar's term is told where it begins, in sight or at the left edge's right
 test("a chart says how high it must be, and its lanes keep apart in less", () => {
   const chart = new Chart(state(), 0);
   chart.add({ seq: 1, at: 1, kind: "invoke", client: "C1", id: 1, serial: 1, op: "write", key: "x", value: "1" });
-  const { lanes } = picture(chart, scale(0, 1), { width: 300, height: 10 }, "all", Infinity);
+  const { lanes } = picture(chart, scale(0, 1), { width: 300, height: 10 }, "true", Infinity);
   assert.deepEqual(lanes.map(({ name, kind }) => [name, kind]), [["S1", "server"], ["S2", "server"], ["C1", "client"]]);
   for (const [i, lane] of lanes.entries()) {
     assert.ok(lane.y > head && lane.y < heightOf(chart));
@@ -100,7 +98,7 @@ function scene(): Picture {
   chart.add({ seq: 6, at: 601_000, kind: "sent", message: { id: 2, type: "ClientRequest", from: "C1", to: "S1", client: "C1", serial: 1 } });
   chart.add({ seq: 7, at: 650_000, kind: "apply", server: "S1", index: 1, term: 1, type: "write", data: { client: "C1", serial: 1 } });
   chart.add({ seq: 8, at: 700_000, kind: "return", client: "C1", id: 1, op: "write", key: "x", value: "1", reason: "ok" });
-  return picture(chart, scale(0, 800_000), size, "all", Infinity);
+  return picture(chart, scale(0, 800_000), size, "true", Infinity);
 }
 
 const y = (of: Picture, name: string): number => of.lanes.find((lane) => lane.name === name)?.y ?? NaN;

@@ -3,11 +3,12 @@
 
 import type { Micros } from "../../wire/protocol";
 import type { Arrow, Bar, Call, Chart, Mark } from "./chart";
+import { type Axis, type Fold, trueScale } from "./folds";
 import { ticks, xOf } from "./scale";
 import type { Scale } from "./scale";
 
-/** focus: no heartbeats; context: faint, without labels; all: like any message. */
-export type Filter = "focus" | "context" | "all";
+/** With a true scale, heartbeats are faint arrows. Otherwise they are left out, and idle time is folded. */
+export type Timing = "true" | "folded";
 
 export type Size = { readonly width: number; readonly height: number };
 
@@ -39,6 +40,11 @@ export type Picture = {
   readonly size: Size;
   readonly left: number;
   readonly width: number;
+  readonly axis: Axis;
+  /** How wide a message's flight is on average. */
+  readonly hop: number;
+  readonly servers: number;
+  readonly bands: readonly { readonly fold: Fold; readonly x1: number; readonly x2: number }[];
   readonly lanes: readonly Lane[];
   readonly bars: readonly DrawnBar[];
   readonly arrows: readonly DrawnArrow[];
@@ -74,23 +80,51 @@ export function heightOf({ servers, clients }: Pick<Chart, "servers" | "clients"
   return head + foot + closestLanes * (servers.length + clients.length);
 }
 
-/** picture draws what is known up to an instant: what still lasts ends there. */
-export function picture(chart: Chart, scale: Scale, size: Size, filter: Filter, known: Micros): Picture {
+/** The left half of a tick's label must be right of the lanes' names, or "700 ms" would read "0 ms". */
+export const firstTick = gutter + 24;
+
+/** Ticks are about this far apart, and a band's duration counts as one. */
+const tickDistance = 86;
+
+/** picture draws what is known up to an instant: what still lasts ends there, or so many µs of the scale `beyond`. */
+export function picture(chart: Chart, scale: Scale, size: Size, timing: Timing, known: Micros, beyond = 0): Picture {
   const left = gutter;
   const width = Math.max(1, size.width - gutter);
-  const x = (at: Micros): number => xOf(scale, left, width, at);
+  const folded = timing === "folded" ? chart.folds.axis(known) : undefined;
+  const axis = folded ?? trueScale;
+  const place = (position: number): number => xOf(scale, left, width, position);
+  const x = (at: Micros): number => place(axis.position(at));
   const lanes = lanesOf(chart, size.height);
   const y = new Map(lanes.map((lane) => [lane.name, lane.y]));
-  const end = scale.start + scale.span;
-  const { arrows, crowded } = arrowsOf(chart, scale.start, end, filter, x, y);
-  const { step, at } = ticks(scale, width, 86);
+  const [start, end] = [axis.instant(scale.start), axis.instant(scale.start + scale.span)];
+  const { arrows, crowded } = arrowsOf(chart, start, end, timing, x, y);
+  const folds = folded?.between(scale.start, scale.start + scale.span) ?? [];
+  const bands = folds.map((fold) => ({ fold, x1: place(fold.from), x2: place(fold.to) }));
+  const { step, at } = ticks(scale, width, tickDistance);
+  const last = Math.min(end, known + beyond);
   return {
-    ...{ size, left, width, lanes, arrows, crowded, step },
-    bars: barsOf(chart, scale.start, Math.min(end, known), x, y),
-    marks: marksOf(chart, scale.start, end, x, y),
-    calls: callsOf(chart, scale.start, Math.min(end, known), x, y),
-    ticks: at.map((instant) => ({ x: x(instant), at: instant })),
+    ...{ size, left, width, axis, bands, lanes, arrows, crowded, step },
+    hop: (chart.folds.hop * width) / scale.span,
+    servers: chart.servers.length,
+    bars: barsOf(chart, start, last, x, y),
+    marks: marksOf(chart, start, end, timing, x, y),
+    calls: callsOf(chart, start, last, x, y),
+    ticks: (folded ? burstTicks(bands, [start, Math.min(end, known)], step, x) : at.map((instant) => ({ x: x(instant), at: instant })))
+      .filter((tick) => tick.at === 0 || tick.x >= firstTick),
   };
+}
+
+/** The round instants in each burst that keep clear of the bands' durations and of each other. */
+function burstTicks(bands: Picture["bands"], [start, end]: readonly [Micros, Micros], step: Micros, x: X): Picture["ticks"] {
+  const edges = [start, ...bands.flatMap(({ fold }) => [fold.bandStart, fold.bandEnd]), end];
+  const clear = tickDistance / 2.4;
+  const found: { x: number; at: Micros }[] = [];
+  for (let i = 0; i < edges.length; i += 2) {
+    const [from = 0, to = 0] = edges.slice(i);
+    for (let at = Math.max(0, Math.ceil(from / step)) * step; at <= to; at += step)
+      if (bands.every(({ x1, x2 }) => x(at) < x1 - clear || x(at) > x2 + clear)) found.push({ x: x(at), at });
+  }
+  return found;
 }
 
 type X = (at: Micros) => number;
@@ -114,12 +148,12 @@ function barsOf(chart: Chart, start: Micros, end: Micros, x: X, y: Y): readonly 
   return drawn;
 }
 
-function arrowsOf(chart: Chart, start: Micros, end: Micros, filter: Filter, x: X, y: Y): Pick<Picture, "arrows" | "crowded"> {
+function arrowsOf(chart: Chart, start: Micros, end: Micros, timing: Timing, x: X, y: Y): Pick<Picture, "arrows" | "crowded"> {
   const found: Arrow[] = [];
-  chart.talk.visit(start, end, (arrow) => void found.push(arrow));
+  chart.talk.visit(start, end, (arrow) => void ((arrow.fan || timing === "true") && found.push(arrow)));
   const beats: Arrow[] = [];
   let crowded = found.length > mostArrows;
-  if (filter !== "focus" && !crowded) {
+  if (timing === "true" && !crowded) {
     const room = mostArrows - found.length;
     chart.beats.visit(start, end, (arrow) => {
       beats.push(arrow);
@@ -134,7 +168,7 @@ function arrowsOf(chart: Chart, start: Micros, end: Micros, filter: Filter, x: X
   };
   const shown = crowded && beats.length > 0 ? [] : beats;
   return {
-    arrows: [...shown.map((arrow) => draw(arrow, filter === "context")), ...thinned(found).map((arrow) => draw(arrow, false))],
+    arrows: [...shown.map((arrow) => draw(arrow, true)), ...thinned(found).map((arrow) => draw(arrow, false))],
     crowded,
   };
 }
@@ -145,17 +179,18 @@ function thinned(arrows: readonly Arrow[]): readonly Arrow[] {
   return every <= 1 ? arrows : arrows.filter((_, i) => i % every === 0);
 }
 
-function marksOf(chart: Chart, start: Micros, end: Micros, x: X, y: Y): readonly DrawnMark[] {
+function marksOf(chart: Chart, start: Micros, end: Micros, timing: Timing, x: X, y: Y): readonly DrawnMark[] {
   const drawn: DrawnMark[] = [];
   const last = new Map<string, number>();
   chart.marks.visit(start, end, (mark) => {
+    if (timing === "folded" && (mark.kind === "learned" || (mark.kind === "commit" && !mark.writes))) return;
     const lane = mark.lane ?? "";
     const here: DrawnMark = { mark, x: x(mark.start), y: y.get(lane) ?? head / 2 };
     const i = last.get(lane);
     const before = i === undefined ? undefined : drawn[i];
     if (i === undefined || before === undefined || here.x - before.x >= markReach) {
       last.set(lane, drawn.push(here) - 1);
-    } else if (mark.weight > before.mark.weight) {
+    } else if (mark.writes || (mark.weight > before.mark.weight && !before.mark.writes)) {
       drawn[i] = here;
     }
   });

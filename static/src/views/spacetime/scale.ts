@@ -1,5 +1,5 @@
 // Which stretch of time the diagram shows, and how it is moved: a pure reducer. No pixels but in the
-// conversions, which are told how many there are.
+// conversions, which are told how many there are. Its instants are positions on the axis: see folds.ts.
 
 import type { Micros } from "../../wire/protocol";
 
