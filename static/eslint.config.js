@@ -14,8 +14,8 @@ const spared = {
   // How things scroll, wrap and are selected; what the system chooses; the colour of a slider.
   properties: ["accent-color", "color-scheme", "forced-color-adjust", "overscroll-behavior", "overscroll-behavior-x", "resize", "scrollbar-width", "text-wrap", "zoom"],
   mediaConditions: ["prefers-contrast", "forced-colors"],
-  // The paper size of a certificate.
-  atRules: ["page"],
+  // The paper size of a certificate; rows of a panel that are rearranged to fit its size, and wrap otherwise.
+  atRules: ["page", "container"],
   // It stands after hidden.
   propertyValues: { overflow: ["clip"] },
   // older.css has something for them.

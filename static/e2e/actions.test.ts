@@ -94,7 +94,10 @@ for (const [mode, enter] of Object.entries(modes)) {
       const fetched = v.page.waitForResponse(
         async (one) => one.url().endsWith("/scenario") && (await one.json()).actions?.length > count,
       );
-      await v.page.evaluate((detail) => document.dispatchEvent(new CustomEvent("pg-intent", { detail })), intent);
+      await v.page.evaluate(
+        (detail) => document.dispatchEvent(new CustomEvent("pg-intent", { detail })),
+        intent as object,
+      );
       await fetched;
       await v.drawn();
       await holds("nothing responds", async () => (await shown(v)) !== before);
