@@ -59,7 +59,9 @@ export function captionsOf(picture: Picture, { words, widthOf }: Wording): reado
   const marks = [...picture.marks].sort((a, b) => Number(isSideEffect(a)) - Number(isSideEffect(b)));
   const results = marks.flatMap((mark) => {
     const result = resultOf(mark.mark, words);
-    return result ? { ...result, mark, isFilled: true } : [];
+    if (result === undefined) return [];
+    const text = mark.more ? words.t("ui.spacetime.andMore", { what: result.text, n: mark.more }) : result.text;
+    return { ...result, text, mark, isFilled: true };
   });
   for (const result of results.length > mostResults ? [] : results) {
     const { x, y } = result.mark;

@@ -148,6 +148,23 @@ test("competing candidates have their counts on the lanes, and no words on their
   );
 });
 
+test("a wipe isn't hidden by its crash, nor a second cut by the first", () => {
+  const { chart } = run("election.ndjson");
+  const hardState = { currentTerm: 0 };
+  const events = [
+    { kind: "link", at: 1000, from: "S1", to: "S2", both: true, reason: "cut" },
+    { kind: "link", at: 1000, from: "S1", to: "S3", both: true, reason: "cut" },
+    { kind: "crashed", at: 1000, server: "S2", hardState, lastIndex: 0 },
+    { kind: "wiped", at: 1000, server: "S2" },
+  ];
+  for (const [i, event] of events.entries()) chart.add({ ...event, seq: i + 1 } as Event);
+  const made = picture(chart, { start: 0, span: 200_000, follows: false }, { width: 800, height: 190 }, "folded", 2000);
+  assert.deepEqual(
+    captionsOf(made, wording).map(({ text }) => text),
+    ["link S1–S2 cut, and 1 more", "S2 loses its disk"],
+  );
+});
+
 test("positions stay when old folds are forgotten", () => {
   const folds = new Folds(0, 15_000);
   for (let at = 200_000; at <= 2_000_000; at += 200_000) folds.busy(at);

@@ -4,6 +4,9 @@ import { type Caption, captionHeight } from "./captions";
 import type { Fonts, Labels, Palette } from "./paint";
 import { foot, gutter, head, type Picture } from "./picture";
 
+/** How far a duration may reach past either side of its band. */
+const overhang = 14;
+
 export const captionFont = ({ sans }: Fonts): string => `600 12px ${sans}`;
 
 export function paintCaptions(
@@ -52,13 +55,18 @@ export function paintBandTexts(
   ctx.textBaseline = "middle";
   ctx.fillStyle = palette.muted;
   const underFirstLane = ((lanes[0]?.y ?? head) + (lanes[1]?.y ?? size.height)) / 2;
+  let taken = 0;
   for (const { fold, x1, x2 } of bands) {
+    if (x1 < gutter) continue;
+    const middle = (x1 + x2) / 2;
     const held = fold.beats > 0 ? `♥ ×${fold.beats}` : labels.words.t("ui.spacetime.silence");
-    const texts = [
-      [held, captions.some(({ left, right, y }) => y < head && left < x2 && x1 < right) ? underFirstLane : head / 2],
-      [labels.duration(fold.end - fold.start), size.height - foot / 2],
-    ] as const;
-    for (const [text, y] of texts)
-      if (x1 >= gutter && ctx.measureText(text).width <= x2 - x1 + 4) ctx.fillText(text, (x1 + x2) / 2, y);
+    const isCovered = captions.some(({ left, right, y }) => y < head && left < x2 && x1 < right);
+    if (ctx.measureText(held).width <= x2 - x1 + 4) ctx.fillText(held, middle, isCovered ? underFirstLane : head / 2);
+    // The plus sign tells a duration from the times of the axis, which keep clear of the bands.
+    const lasted = `+${labels.duration(fold.end - fold.start)}`;
+    const half = ctx.measureText(lasted).width / 2;
+    if (middle - half < taken || middle + half > size.width || 2 * half > x2 - x1 + 2 * overhang) continue;
+    ctx.fillText(lasted, middle, size.height - foot / 2);
+    taken = middle + half + 4;
   }
 }

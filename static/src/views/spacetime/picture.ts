@@ -26,7 +26,8 @@ export type DrawnArrow = {
 };
 
 /** A mark without a lane stands above them all. */
-export type DrawnMark = { readonly mark: Mark; readonly x: number; readonly y: number };
+/** `more` counts the changes of the network that are too close to this one for a mark of their own. */
+export type DrawnMark = { readonly mark: Mark; readonly x: number; readonly y: number; readonly more?: number };
 
 export type DrawnCall = {
   readonly call: Call;
@@ -117,7 +118,7 @@ export function picture(chart: Chart, scale: Scale, size: Size, timing: Timing, 
 /** The round instants in each burst that keep clear of the bands' durations and of each other. */
 function burstTicks(bands: Picture["bands"], [start, end]: readonly [Micros, Micros], step: Micros, x: X): Picture["ticks"] {
   const edges = [start, ...bands.flatMap(({ fold }) => [fold.bandStart, fold.bandEnd]), end];
-  const clear = tickDistance / 2.4;
+  const clear = tickDistance / 2;
   const found: { x: number; at: Micros }[] = [];
   for (let i = 0; i < edges.length; i += 2) {
     const [from = 0, to = 0] = edges.slice(i);
@@ -190,7 +191,9 @@ function marksOf(chart: Chart, start: Micros, end: Micros, timing: Timing, x: X,
     const before = i === undefined ? undefined : drawn[i];
     if (i === undefined || before === undefined || here.x - before.x >= markReach) {
       last.set(lane, drawn.push(here) - 1);
-    } else if (mark.writes || (mark.weight > before.mark.weight && !before.mark.writes)) {
+    } else if (mark.kind === "network" && before.mark.kind === "network") {
+      drawn[i] = { ...before, more: (before.more ?? 0) + 1 };
+    } else if (mark.writes || mark.kind === "wipe" || (mark.weight > before.mark.weight && !before.mark.writes)) {
       drawn[i] = here;
     }
   });
