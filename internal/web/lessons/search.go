@@ -2,6 +2,8 @@ package lessons
 
 import (
 	"cmp"
+	"maps"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,6 +20,10 @@ const (
 	maxResults    = 12
 	// shortlist is how many of the best documents are ranked again by their best paragraph.
 	shortlist = 40
+	// termRank is the lowest place for the glossary's entry on the only term in a question.
+	termRank = 3
+	// minRarity leaves out the terms that over half of the documents use, such as "leader". It is on the scale of Query.Coverage.
+	minRarity = math.Ln2
 )
 
 // Weights, compared with a word in a paragraph of the course. testdata/questions.txt measures their effect.
@@ -135,7 +141,12 @@ func (x *searchIndex) search(question string, p *i18n.Printer) (found []ui.Found
 	}
 	byScore := func(i, j int) int { return cmp.Compare(scores[j], scores[i]) }
 	slices.SortStableFunc(best, byScore)
-	best = best[:min(len(best), shortlist)]
+	term, place := -1, termRank
+	if terms := x.termsIn(question); len(terms) > 0 {
+		// A question with several terms is about how they relate, which a lesson answers better than a definition.
+		term, place = terms[0], termRank+min(len(terms)-1, 1)
+	}
+	best = promote(best, term, shortlist)[:min(len(best), shortlist)]
 	quotes := map[int]paragraph{}
 	for _, i := range best {
 		d, translation := documents[i], translations[i]
@@ -147,12 +158,33 @@ func (x *searchIndex) search(question string, p *i18n.Printer) (found []ui.Found
 		}
 	}
 	slices.SortStableFunc(best, byScore)
-	for _, i := range best[:min(len(best), maxResults)] {
+	for _, i := range promote(best, term, place)[:min(len(best), maxResults)] {
 		f := documents[i].Found
 		f.Text, f.Step, f.Matches = quotes[i].text, cmp.Or(quotes[i].anchor, f.Step), q.Terms()
 		found = append(found, f)
 	}
 	return found
+}
+
+// termsIn returns the glossary's documents for the terms in a question, the rarest first.
+func (x *searchIndex) termsIn(question string) []int {
+	rarity := map[int]float64{}
+	for _, key := range fulltext.KeysIn(question) {
+		if i, ok := x.named[key]; ok {
+			word := x.documents[i18n.English][i].Title
+			rarity[i] = x.text.Parse(word).Coverage(word)
+		}
+	}
+	maps.DeleteFunc(rarity, func(_ int, r float64) bool { return r < minRarity })
+	return slices.SortedFunc(maps.Keys(rarity), func(i, j int) int { return cmp.Or(cmp.Compare(rarity[j], rarity[i]), i-j) })
+}
+
+// promote moves a document up to a place, counted from 1, if it is ranked lower.
+func promote(ranked []int, document, place int) []int {
+	if i := slices.Index(ranked, document); i >= place {
+		return slices.Insert(slices.Delete(ranked, i, i+1), place-1, document)
+	}
+	return ranked
 }
 
 // bestParagraph returns the paragraph that has the most of the query, and its text in both languages.

@@ -69,6 +69,17 @@ func TestSearchPutsAnExactTermFirst(t *testing.T) {
 	}
 }
 
+func TestSearchOffersTheRarestTermInAQuestion(t *testing.T) {
+	for question, want := range map[string]string{
+		"When does a term begin and end in Raft?": "term", "任期什么时候开始，什么时候结束": "term", "can a leader with a lease still be wrong": "lease",
+	} {
+		found := builtInIndex().search(question, english)
+		if !slices.ContainsFunc(found[:min(len(found), termRank)], func(f ui.Found) bool { return f.Term == want }) {
+			t.Errorf("%q doesn't find the term %s", question, want)
+		}
+	}
+}
+
 func TestSearchExplainsTheWordsOfExercises(t *testing.T) {
 	for question, want := range map[string]string{
 		"voteGranted": "vote", "RequestVoteReply": "vote", "AppendEntriesReply": "logMatching", "退位": "stepDown", "what does step down mean": "stepDown",
