@@ -228,7 +228,9 @@ func guess(r *rand.Rand, kind string, q practice.Question) any {
 		}
 		return []map[string]any{{"linearizable": false}, {"linearizable": true, "points": points}}[r.IntN(2)]
 	case "safe-entries":
-		return r.IntN(1 + len(slices.MaxFunc(data.Logs, func(a, b []int) int { return len(a) - len(b) })))
+		if len(given) == 0 {
+			return r.IntN(1 + len(slices.MaxFunc(data.Logs, func(a, b []int) int { return len(a) - len(b) })))
+		}
 	}
 	return given
 }

@@ -7,7 +7,7 @@ import { noViolations, noViolationsInBothThemes } from "./support/axe";
 import { coursePage } from "./support/course-page";
 import { exerciseOn, marked, solutionOf } from "./support/exercises";
 import { Learner } from "./support/learner";
-import { illegibleText } from "./support/legible";
+import { illegibleText, screens } from "./support/legible";
 import { suite } from "./support/suite";
 
 const folder = ".tests/practice-lesson/voting";
@@ -112,6 +112,42 @@ test("a history is linearized with the keyboard and the mouse", async ({ program
   assert.equal(await marked(page), "right");
   assert.equal(await page.locator(".marking:focus").count(), 1);
 });
+
+// SEEDS=5 adds so many exercises of every level and kind, or of those in KINDS, to one in which a mark was once hidden.
+test("no mark that decides an exercise is hidden", async ({ program, visit }) => {
+  const seeds = Array.from({ length: Number(process.env["SEEDS"] ?? 0) }, (_, i) => i + 1);
+  const kinds = `who-can-win safe-entries possible-logs linearizable safe-change paxos-value break-it possible-reads
+    be-voter be-candidate be-follower be-leader be-restarted be-acceptor be-proposer`;
+  const swept = (process.env["KINDS"] ?? kinds)
+    .split(/\s+/)
+    .flatMap((kind) => [1, 2, 3].flatMap((n) => seeds.map((seed) => `${kind}?level=${n}&seed=${seed}&version=4`)));
+  const { page } = await visit(`${program.url}/practice`);
+  const problems: string[] = [];
+  for (const exercise of ["linearizable?level=2&seed=5", ...swept]) {
+    await page.goto(`${program.url}/practice/${exercise}`);
+    await page.locator(".practice:not([data-busy]) .exercise .figure").first().waitFor({ state: "attached" });
+    for (const { viewport } of Object.values(screens)) {
+      await page.setViewportSize(viewport);
+      // A phone clips the long labels away, and leaves them to screen readers.
+      await page.locator(".operation .label").evaluateAll((all) => {
+        for (const label of all) label.style.visibility = getComputedStyle(label).clipPath === "none" ? "" : "hidden";
+      });
+      const found = [...(await illegibleText(page, ".exercise")), ...(await page.evaluate(coveredCrosses))];
+      problems.push(...found.map((problem) => `${exercise} at ${viewport.width} px: ${problem}`));
+    }
+  }
+  assert.deepEqual(problems, []);
+});
+
+/** Runs in the page. A read's mark is a pseudo-element at the foot of its line, so it isn't among the page's text. */
+function coveredCrosses(): string[] {
+  return [...document.querySelectorAll('.drop[data-fits="false"]')].flatMap((drop) => {
+    drop.scrollIntoView({ block: "center" });
+    const { left, bottom } = drop.getBoundingClientRect();
+    const top = document.elementsFromPoint(left + 4, bottom - 10).find((one) => one.matches(".drop"));
+    return top?.matches('[data-fits="false"]') ? [] : ["a wrong read's mark is covered"];
+  });
+}
 
 async function showsGoalAndButtons(page: Page): Promise<void> {
   for (const part of ["h2", "pg-picture", ".actions"]) {

@@ -15,7 +15,7 @@ import (
 
 // Version is the newest version of the bank. A version fixes which kinds there are, and how exercises and exams are drawn from
 // them, so that a link with a seed keeps its meaning. Anything that names no version means version 1.
-const Version = 3
+const Version = 4
 
 // kinds lists every kind that was ever released. Within a family, the older ones come first.
 var kinds = slices.Concat(puzzle.Kinds(), roleplay.Kinds())

@@ -13,7 +13,7 @@ import (
 
 // Kinds returns the kinds of puzzles.
 func Kinds() []practice.Kind {
-	return []practice.Kind{whoCanWin, safeEntries, possibleLogs, linearizable, safeChange, paxosValue, breakIt, possibleReads, whoCanWin2, safeChange2, breakIt3, possibleReads3}
+	return []practice.Kind{whoCanWin, safeEntries, possibleLogs, linearizable, safeChange, paxosValue, breakIt, possibleReads, whoCanWin2, safeChange2, breakIt3, possibleReads3, safeEntries4}
 }
 
 // aims returns one aim for each of the misconceptions about an idea.

@@ -115,6 +115,9 @@ func strategies(kind string, q practice.Question) map[string]any {
 			})
 			all["whatever a majority has"] = servers(func(log []int) bool { return onMajority(data.Logs, log) == stored })
 		case "safe-entries":
+			if data.Asked != nil {
+				return map[string]any{"it can": puzzle.VerdictAnswer{Verdict: "can"}, "never": puzzle.VerdictAnswer{Verdict: "never"}}
+			}
 			all["longest log"], all["whatever a majority has"] = longest, stored
 			for index := range min(longest+1, 5) {
 				all[fmt.Sprint("index ", index)] = index
@@ -274,6 +277,9 @@ func everyAnswer(kind practice.Kind, turn practice.Turn) (all []any) {
 		case "who-can-win":
 			subsets(strategies("who-can-win", q)["every server"].([]string))
 		case "safe-entries":
+			if data.Asked != nil {
+				return slices.Collect(maps.Values(strategies("safe-entries", q)))
+			}
 			for index := range 1 + strategies("safe-entries", q)["longest log"].(int) {
 				all = append(all, index)
 			}

@@ -35,16 +35,23 @@ func futures(now logs) []future {
 }
 
 const (
-	// maxStates bounds the search in survives. Logs that need more aren't used for an exercise.
+	// maxStates bounds the search in everyLeader. Logs that need more aren't used for an exercise.
 	maxStates = 2000
 	// moveCost is the cost of trying one move in that search.
 	moveCost budget.Units = 3
 )
 
-// survives reports whether every future leader is proven to have a prefix. It searches all sequences of leaders, each of which
-// copies any part of its log to any followers. Entries that these leaders would add don't matter: a log that ends in one is
-// more up to date than its leader's was, so any candidate that it votes for could have won in that leader's place.
+// survives reports whether every future leader is proven to have a prefix.
 func survives(now logs, prefix log, meter *budget.Meter) bool {
+	isSettled := func(ls logs) bool { return len(ls.holders(prefix)) >= ls.majority() && !ls.threatens(prefix) }
+	return everyLeader(now, meter, func(l log) bool { return l.has(prefix) }, isSettled)
+}
+
+// everyLeader reports whether the log of every future leader is proven to meet a condition. isSettled says that this is certain
+// from some logs on. It searches all sequences of leaders, each of which copies any part of its log to any followers.
+// Entries that these leaders would add don't matter: a log that ends in one is more up to date than its leader's was, so any
+// candidate that it votes for could have won in that leader's place.
+func everyLeader(now logs, meter *budget.Meter, meets func(log) bool, isSettled func(logs) bool) bool {
 	type state struct {
 		logs   [maxServers]log // sorted, because it doesn't matter which server has which log
 		leader log
@@ -62,12 +69,12 @@ func survives(now logs, prefix log, meter *budget.Meter) bool {
 	for visit(start); len(queue) > 0 && len(seen) <= maxStates; queue = queue[1:] {
 		s := queue[0]
 		ls := logs(s.logs[:len(now)])
-		if len(ls.holders(prefix)) >= ls.majority() && !ls.threatens(prefix) {
+		if isSettled(ls) {
 			continue
 		}
 		for i, l := range ls {
 			if ls.canWin(l) {
-				if !l.has(prefix) {
+				if !meets(l) {
 					return false
 				}
 				visit(state{s.logs, l})

@@ -2,7 +2,7 @@
 //
 //	kind           question data  answer
 //	who-can-win    Logs           ["S1","S3"]
-//	safe-entries   Logs           2, or 0 if no entry is safe
+//	safe-entries   Logs           2, or 0 if no entry is safe; with Logs.Asked, VerdictAnswer
 //	possible-logs  Logs           LogsAnswer
 //	linearizable   History        HistoryAnswer
 //	safe-change    Change         ChangeAnswer
@@ -17,6 +17,13 @@ type Logs struct {
 	Logs [][]int `json:"logs"`
 	// Term is the highest term that any server has reached. Only possible-logs states it.
 	Term int `json:"term,omitempty"`
+	// Asked lists the copies of an entry, if safe-entries asks whether that entry can still be committed.
+	Asked []Entry `json:"asked,omitempty"`
+}
+
+// VerdictAnswer says whether an entry can still be committed: "can" or "never".
+type VerdictAnswer struct {
+	Verdict string `json:"verdict"`
 }
 
 // Entry is a position in a server's log.

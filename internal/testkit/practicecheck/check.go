@@ -18,8 +18,12 @@ type exercise struct {
 	Reason    string
 	Witnesses []witness
 
-	Logs [][]int
-	Term int
+	Logs  [][]int
+	Term  int
+	Asked []struct {
+		Server string
+		Index  int
+	}
 
 	Operations []operation
 

@@ -40,15 +40,16 @@ func printed(t *testing.T, kind string, seed uint64) (fields map[string]json.Raw
 // The checker must notice a wrong answer, missing witnesses, and the witnesses of another exercise.
 func TestRejectsTamperedExercises(t *testing.T) {
 	for kind, answers := range map[string][]string{
-		"who-can-win":    {`["S1"]`, `["S1","S2","S3","S4","S5"]`},
-		"safe-entries":   {`0`, `1`, `2`, `3`, `4`},
-		"possible-logs":  {`{"verdict":"possible"}`, `{"verdict":"termsInOrder","server":"S1","index":1}`},
-		"linearizable":   {`{"linearizable":false}`, `{"linearizable":true,"points":[3,6,9,12,15]}`},
-		"safe-change":    {`{"verdict":"harmless"}`, `{"verdict":"slow"}`, `{"verdict":"unsafe"}`, `{"verdict":"impossible"}`},
-		"break-it":       {`{"moves":["timeout S1"]}`, `{"moves":[]}`},
-		"break-it-v3":    {`{"moves":["heal"]}`, `{"moves":[]}`},
-		"possible-reads": {`["a"]`, `["ab","abc"]`, `[]`},
-		"paxos-value":    {`{"chosen":"none","propose":"A"}`, `{"chosen":"A","propose":"A"}`, `{"chosen":"none","propose":"B"}`},
+		"who-can-win":     {`["S1"]`, `["S1","S2","S3","S4","S5"]`},
+		"safe-entries":    {`0`, `1`, `2`, `3`, `4`},
+		"safe-entries-v4": {`{"verdict":"can"}`, `{"verdict":"never"}`},
+		"possible-logs":   {`{"verdict":"possible"}`, `{"verdict":"termsInOrder","server":"S1","index":1}`},
+		"linearizable":    {`{"linearizable":false}`, `{"linearizable":true,"points":[3,6,9,12,15]}`},
+		"safe-change":     {`{"verdict":"harmless"}`, `{"verdict":"slow"}`, `{"verdict":"unsafe"}`, `{"verdict":"impossible"}`},
+		"break-it":        {`{"moves":["timeout S1"]}`, `{"moves":[]}`},
+		"break-it-v3":     {`{"moves":["heal"]}`, `{"moves":[]}`},
+		"possible-reads":  {`["a"]`, `["ab","abc"]`, `[]`},
+		"paxos-value":     {`{"chosen":"none","propose":"A"}`, `{"chosen":"A","propose":"A"}`, `{"chosen":"none","propose":"B"}`},
 	} {
 		for seed := range uint64(6) {
 			original := printed(t, kind, seed)

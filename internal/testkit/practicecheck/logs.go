@@ -84,11 +84,21 @@ func commonLength(a, b []int) (n int) {
 }
 
 // LastSafeIndex returns the length of the prefix that every future leader has.
+func LastSafeIndex(logs [][]int) int {
+	leaders := futureLeaders(logs)
+	safe := len(leaders[0])
+	for _, log := range leaders {
+		safe = min(safe, commonLength(leaders[0], log))
+	}
+	return safe
+}
+
+// futureLeaders returns every log that a server can win an election with.
 //
 // It explores everything that leaders can do with the existing entries: any server that can win may bring any follower up to
 // any point of its log. Leaders add no entries here, because a log that ends in a new entry only votes for candidates that
 // could have won before.
-func LastSafeIndex(logs [][]int) int {
+func futureLeaders(logs [][]int) [][]int {
 	// Every log that can arise is a prefix of an original one. Number them, so that a state is a short array.
 	var prefixes [][]int
 	number := func(log []int) byte {
@@ -138,14 +148,42 @@ func LastSafeIndex(logs [][]int) int {
 			}
 		}
 	}
-	safe := len(leaders[0])
-	for _, log := range leaders {
-		safe = min(safe, commonLength(leaders[0], log))
+	return leaders
+}
+
+func checkCanCommit(e *exercise) error {
+	var answer struct{ Verdict string }
+	if err := json.Unmarshal(e.Answer, &answer); err != nil {
+		return err
 	}
-	return safe
+	server := func(name string) int {
+		for i := range e.Logs {
+			if serverName(i) == name {
+				return i
+			}
+		}
+		return 0
+	}
+	entry := e.Logs[server(e.Asked[0].Server)][:e.Asked[0].Index]
+	has := func(log []int) bool { return commonLength(log, entry) == len(entry) }
+	verdict, shows := "never", "loses"
+	if slices.ContainsFunc(futureLeaders(e.Logs), has) {
+		verdict, shows = "can", "wins"
+	}
+	w, err := e.showing(shows)
+	if err != nil {
+		return err
+	}
+	return errors.Join(w.startsFrom(e.Logs),
+		unless(answer.Verdict == verdict, "the answer is %q, want %q", answer.Verdict, verdict),
+		unless(2*len(e.Asked) < len(e.Logs), "the entry may be committed already"),
+		unless(has(e.Logs[server(w.Claim.Server)]) && (len(w.watched("elected")) == 1) == (verdict == "can"), "the witness doesn't show that a server with the entry %s", shows))
 }
 
 func checkSafeEntries(e *exercise) error {
+	if e.Asked != nil {
+		return checkCanCommit(e)
+	}
 	var answer int
 	if err := json.Unmarshal(e.Answer, &answer); err != nil {
 		return err

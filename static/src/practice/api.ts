@@ -10,7 +10,7 @@ import type { Story } from "./story";
 export const levels = 3;
 
 /** The newest version of the exercises. It is Version in internal/practice/bank. */
-export const bankVersion = 3;
+export const bankVersion = 4;
 
 /** An improved generator is a new kind, such as "be-voter-v2", that looks like the others of its family. */
 export function familyOf(kind: string): string {

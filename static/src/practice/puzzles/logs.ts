@@ -9,12 +9,17 @@ import type { Turn, View } from "../view";
 import type { Entry } from "./highlight";
 import { highlightOf } from "./highlight";
 
-type Logs = { readonly logs: readonly (readonly number[])[]; readonly term?: number };
+type Logs = {
+  readonly logs: readonly (readonly number[])[];
+  readonly term?: number;
+  readonly asked?: readonly Entry[];
+};
 
-/** The rows of a puzzle's logs, with the entries that the reason is about pointed out. */
+/** The rows of a puzzle's logs, with the entries that the question or its reason is about pointed out. */
 function rowsOf(turn: Turn, cell: (server: string, index: number, term: number) => Cell = () => ({})): LogRow[] {
-  const { entries = [] } = highlightOf(turn);
-  return (turn.question.data as Logs).logs.map((terms, i) => {
+  const { logs, asked = [] } = turn.question.data as Logs;
+  const { entries = asked } = highlightOf(turn);
+  return logs.map((terms, i) => {
     const server = serverName(i);
     return {
       server,
@@ -22,6 +27,7 @@ function rowsOf(turn: Turn, cell: (server: string, index: number, term: number) 
       cell: (index) => {
         const own = cell(server, index, terms[index - 1] ?? 0);
         if (!entries.some((entry) => (entry.server ?? server) === server && entry.index === index)) return own;
+        if (turn.mark === undefined) return { ...own, marked: true };
         const label = `${own.label ?? ""} ${turn.words.t("ui.practice.logs.pointed")}`;
         return { ...own, marked: true, label };
       },
@@ -57,7 +63,8 @@ export const whoCanWin: View = (turn) => {
 export const safeEntries: View = (turn) => {
   const { mark, editable, words, question } = turn;
   const { t } = words;
-  const { logs } = question.data as Logs;
+  const { logs, asked } = question.data as Logs;
+  if (asked !== undefined) return { figure: logGrid(rowsOf(turn), turn) };
   const picked = turn.draft as number | undefined;
   const safe = mark?.answer as number | undefined;
   // A safe entry is on a majority, so any other entry at its index is a leftover.
