@@ -61,6 +61,8 @@ type Deck struct {
 	// Rounds and Patience pace an unaided task.
 	Rounds   []Round
 	Patience raft.Micros
+	// Rules are the rules that a task's solution breaks. The task's menu offers them directly.
+	Rules []string
 	// Results has the cards for each goal and answer as HTML, and Missed has what is shown when a goal is out of reach.
 	Results map[string][]string
 	Missed  map[string]Card
@@ -136,6 +138,11 @@ func (l *Lesson) deck(s *Step, text *StepText, script *script) *Deck {
 		d.Cards = append(d.Cards, newCard(TaskCard, task, script.start))
 	}
 	d.Rounds, d.Patience = script.rounds(), script.patience()
+	for _, move := range script.moves() {
+		if move.Do == sim.DoBreak {
+			d.Rules = append(d.Rules, move.Rule)
+		}
+	}
 	if l.cards {
 		d.Solution = guidedCards(text, script)
 	}

@@ -78,6 +78,8 @@ type Step struct {
 	NearMisses []*NearMiss
 	// Formerly are earlier versions of the step that began with another cluster: runs made then still prove its goals.
 	Formerly []*Step
+	// formerGoals are earlier versions of the step whose goals had other conditions. They judge stored runs too.
+	formerGoals []*Step
 
 	// Fingerprint changes with the step's start, its goals or its texts.
 	Fingerprint string

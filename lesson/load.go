@@ -254,6 +254,7 @@ func (r *fileReader) lesson(root *yaml.Node, l *Lesson) (traceAt int) {
 func (r *fileReader) step(n *yaml.Node) *Step {
 	s := &Step{line: n.Line, hash: newStepHash(), cache: new(stepCache)}
 	var stars, figures, figure *yaml.Node
+	var formerGoals []*yaml.Node
 	for _, f := range r.fields(n, "step", "id", "start", "speed", "paused", "shows", "hides", "task", "offers", "figures", "figure", "experiment", "ask", "goals", "stars", "claims", "solution", "nearMisses", "formerly") {
 		switch f.name {
 		case "id":
@@ -284,7 +285,7 @@ func (r *fileReader) step(n *yaml.Node) *Step {
 			s.Ask = r.answers(f)
 		case "goals":
 			for _, item := range r.list(f.value, "goals") {
-				s.Goals = append(s.Goals, r.goal(item, "goal", "id", "on", "after", "if", "hidden", "missed", "pause"))
+				s.Goals = append(s.Goals, r.goal(item, "goal", goalFields...))
 			}
 		case "stars":
 			stars = f.value
@@ -300,7 +301,11 @@ func (r *fileReader) step(n *yaml.Node) *Step {
 			}
 		case "formerly":
 			for _, item := range r.list(f.value, "formerly") {
-				s.Formerly = append(s.Formerly, r.step(item))
+				if item.Kind == yaml.MappingNode && len(item.Content) == 2 && item.Content[0].Value == "goals" {
+					formerGoals = append(formerGoals, item.Content[1])
+				} else {
+					s.Formerly = append(s.Formerly, r.step(item))
+				}
 			}
 			continue // no change for who is in the midst of the step
 		}
@@ -321,15 +326,36 @@ func (r *fileReader) step(n *yaml.Node) *Step {
 	}
 	s.watched = append(append(s.watched, s.Ask...), s.Goals...)
 	r.references(s)
+	for _, goals := range formerGoals {
+		s.formerGoals = append(s.formerGoals, r.withGoals(s, goals))
+	}
 	for _, former := range s.Formerly {
 		if former.Start == nil || former.ID != s.ID {
 			r.report(former.line, "formerly: each item needs this step's id (%s) and the start that the step used to have", s.ID)
 		}
 		if former.Goals == nil { // they are the same
-			former.Goals, former.watched, former.Solution = s.Goals, s.Goals, s.Solution
+			former.Goals, former.watched, former.Solution, former.formerGoals = s.Goals, s.Goals, s.Solution, s.formerGoals
 		}
 	}
 	return s
+}
+
+var goalFields = []string{"id", "on", "after", "if", "hidden", "missed", "pause"}
+
+// withGoals returns a step that has the listed goals in place of those with the same ids.
+func (r *fileReader) withGoals(s *Step, list *yaml.Node) *Step {
+	former := &Step{ID: s.ID, Start: s.Start, Stars: s.Stars, Goals: slices.Clone(s.Goals)}
+	for _, item := range r.list(list, "formerly: goals") {
+		g := r.goal(item, "goal", goalFields...)
+		if i := slices.IndexFunc(former.Goals, func(now *Goal) bool { return now.ID == g.ID }); i >= 0 {
+			former.Goals[i] = g
+		} else {
+			former.Goals = slices.Insert(former.Goals, 0, g)
+		}
+	}
+	former.watched = former.Goals
+	r.references(former)
+	return former
 }
 
 // parts reads what a step shows beside the stage.

@@ -35,7 +35,7 @@ type Replayed struct {
 var ErrOtherStart = errors.New("the run does not start from this step's cluster")
 
 // Replay simulates a run and checks the step's goals from the moment began. The first done actions, and all actions before began,
-// belong to earlier steps. A run may also begin with a cluster that the step had formerly. Replay fails with an error that wraps ErrOtherStart
+// belong to earlier steps. A run may also begin with a cluster that the step had formerly, or meet a goal's former condition. Replay fails with an error that wraps ErrOtherStart
 // or sim.ErrHash, or that names an impossible action.
 func (l *Lesson) Replay(step *Step, began raft.Micros, done int, run sim.Scenario) (Replayed, error) {
 	return l.ReplayContext(context.Background(), step, began, done, run)
@@ -103,6 +103,11 @@ func replay(ctx context.Context, opening, step *Step, script *script, began raft
 					anchor = p.cluster.Now()
 				}
 			}
+			p.judgeAlso(step.formerGoals, func(f Result) {
+				if step.Goal(f.Goal) != nil {
+					note(f)
+				}
+			})
 			busy = began
 		}
 		if i == len(rest) {
@@ -134,11 +139,34 @@ func replay(ctx context.Context, opening, step *Step, script *script, began raft
 // note collects the goals.
 func (r *Replayed) note(p *player, step *Step) func(Result) {
 	return func(f Result) {
-		if !f.Missed {
-			r.Found = append(r.Found, f.Goal)
+		if f.Missed || slices.Contains(r.Found, f.Goal) {
+			return
 		}
-		if g := step.Goal(f.Goal); !f.Missed && !g.Hidden && !g.IsOption() {
+		r.Found = append(r.Found, f.Goal)
+		if step.isTask(f.Goal) {
 			r.Reached = append(r.Reached, Reached{f.Goal, p.cluster.Now()})
+		}
+	}
+}
+
+// judgeAlso watches the goals of other versions of the step, each with results of its own.
+func (p *player) judgeAlso(versions []*Step, found func(Result)) {
+	watches, results := make([]*Watch, len(versions)), make([]Results, len(versions))
+	for i, version := range versions {
+		watches[i] = version.Watch()
+	}
+	p.saw = func(e *sim.Event) {
+		for _, w := range watches {
+			w.See(e)
+		}
+	}
+	p.judged = func() {
+		for i, w := range watches {
+			results[i].Actions = len(p.actions)
+			all, _ := w.Judge(p.cluster, p.began, &results[i]) // a condition that fails counts as false
+			for _, f := range all {
+				found(f)
+			}
 		}
 	}
 }

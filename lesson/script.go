@@ -131,53 +131,26 @@ func (s *script) nextGoal(i int) *Goal {
 	return nil
 }
 
+// moves returns the solution's commands.
+func (s *script) moves() (all []sim.Action) {
+	for _, b := range s.beats {
+		if b.action != nil {
+			all = append(all, *b.action)
+		}
+	}
+	return all
+}
+
+func (s *script) rewinds() bool {
+	return slices.ContainsFunc(s.beats, func(b beat) bool { return b.rewind })
+}
+
 // before returns the beat that precedes beat i.
 func (s *script) before(i int) beat {
 	if i == 0 {
 		return s.start
 	}
 	return s.beats[i-1]
-}
-
-// A Round is part of an unaided task: the learner makes some moves, and then the clock runs. Rounds follow the rhythm of the
-// solution without revealing its commands.
-type Round struct {
-	// Reached is how many of the step's visible goals are reached when the round begins.
-	Reached int
-	// Moves is how many commands start the clock.
-	Moves int
-	// Wait is how long the clock runs before the next round. If it is 0, the clock runs until a goal is reached.
-	Wait raft.Micros
-}
-
-func (s *script) rounds() []Round {
-	all, reached := []Round{{}}, 0
-	for i, b := range s.beats {
-		last, gap := &all[len(all)-1], b.at-s.before(i).at
-		switch {
-		case b.action != nil && gap > 0:
-			last.Wait = gap
-			all = append(all, Round{Reached: reached, Moves: 1})
-		case b.action != nil:
-			last.Moves++
-		case b.goal != nil && !b.goal.option:
-			reached++
-			all = append(all, Round{Reached: reached})
-		}
-	}
-	return all
-}
-
-// minPatience leaves room for a few failed elections at the default timeouts.
-const minPatience raft.Micros = 2_000_000
-
-// patience is how long an unaided task runs without progress before the player says so: twice the solution's longest wait.
-func (s *script) patience() raft.Micros {
-	longest := raft.Micros(0)
-	for i, b := range s.beats {
-		longest = max(longest, b.at-s.before(i).at)
-	}
-	return max(minPatience, (2*longest+999)/1000*1000)
 }
 
 // hasGap reports whether the solution ever waits exactly this long between two beats.

@@ -66,6 +66,13 @@ type textReader struct {
 	brokenFormulas Problems
 	source         []byte
 	found          []mention // claims, in the order of the text
+	loneMisses     []loneMiss
+}
+
+// A loneMiss is a miss card that follows no heading of its goal. Only a hidden goal can have one.
+type loneMiss struct {
+	step, goal string
+	line       int
 }
 
 // mention is a claim in the text.
@@ -186,12 +193,11 @@ func (t *textReader) addPart(step *StepText, stepID string, p *part) {
 		return
 	}
 	if goal, missed := strings.CutSuffix(p.id, missedSuffix); missed {
-		of := step.Parts[goal]
-		if of == nil {
-			t.report(line, "step %s: %s must follow the heading of %s", stepID, p.id, goal)
-			return
+		if of := step.Parts[goal]; of != nil {
+			of.Missed = t.html(p.blocks)
+		} else {
+			t.loneMisses = append(t.loneMisses, loneMiss{stepID, goal, line})
 		}
-		of.Missed = t.html(p.blocks)
 		return
 	}
 	if step.Parts[p.id] != nil {
@@ -221,6 +227,12 @@ func (t *textReader) assignClaims(out *Text) {
 // compare checks that the text has exactly the parts that lesson.yaml names.
 func (t *textReader) compare(l *Lesson) {
 	text := l.texts[t.lang]
+	for _, m := range t.loneMisses {
+		isHidden := func(g *Goal) bool { return g.ID == m.goal && g.Hidden && g.Missable() }
+		if s := l.Step(m.step); s == nil || !slices.ContainsFunc(s.Goals, isHidden) {
+			t.report(m.line, "step %s: %s%s must follow the heading of %s", m.step, m.goal, missedSuffix, m.goal)
+		}
+	}
 	for _, s := range l.Steps {
 		step := text.Steps[s.ID]
 		if step == nil {

@@ -17,7 +17,7 @@ import (
 )
 
 const lessonUsage = `Usage: playground lesson new [-from LESSON] DIR
-       playground lesson check [DIR...]
+       playground lesson check [-routes] [-moves N] [-lang LANG] [DIR...]
        playground lesson cards [-lang LANG] DIR
        playground lesson verify [-format csv] [-lessons DIR] FILE...
 
@@ -27,6 +27,8 @@ Commands:
   check   Validate lessons by replaying their solutions, claims and near misses, and report each problem
           with its file and line. DIR is a lesson (lesson.yaml plus en.md or zh.md) or a directory of
           lessons. Without DIR, check the lesson in the current directory, or else the built-in lessons.
+          Each task is also played by other routes: all those of up to N moves (2 by default), and the
+          solution with one move changed. Use -routes to print each card with the routes that lead to it.
   cards   Print the cards of the lesson in DIR, in the order that a learner sees them.
   verify  Replay the runs in learners' certificates, report which goals each one reached, and flag
           certificates that contain the same run. FILE can also be a directory, or the ZIP archive of
@@ -60,11 +62,29 @@ func lessons(_ context.Context, args []string, _ environment, stdout, stderr io.
 	case rest[0] != "check":
 		return misused(stderr, "lesson: unknown command %q; use new, check, cards or verify", rest[0])
 	}
-	dirs, err := lessonFlags("lesson check", rest[1:], stderr)
-	if err != nil {
+	flags := flag.NewFlagSet("playground lesson check", flag.ContinueOnError)
+	flags.SetOutput(stderr)
+	flags.Usage = func() { fmt.Fprint(stderr, lessonUsage) }
+	var o routeOptions
+	flags.BoolVar(&o.print, "routes", false, "print each card of a task with the routes that lead to it")
+	flags.IntVar(&o.moves, "moves", 2, "length of the routes that are all played")
+	flags.StringVar(&o.lang, "lang", "en", "language of the cards")
+	if err := flags.Parse(rest[1:]); err != nil {
 		return parseFailed(err)
 	}
-	return checkDirs(dirs, stdout, stderr)
+	if o.moves < 0 || o.moves > maxRouteMoves {
+		return misused(stderr, "lesson check: -moves must be from 0 to %d", maxRouteMoves)
+	}
+	return checkDirs(flags.Args(), o, stdout, stderr)
+}
+
+const maxRouteMoves = 5
+
+// routeOptions says which routes `lesson check` plays, and whether it prints them.
+type routeOptions struct {
+	print bool
+	moves int
+	lang  string
 }
 
 // lessonFlags takes -h, and no other option: it gives the arguments.
@@ -126,13 +146,13 @@ func newLesson(args []string, stdout, stderr io.Writer) int {
 
 // checkDirs checks the lessons of each directory. All are looked for before the first is checked: a wrong name is not to be found
 // behind a long answer.
-func checkDirs(dirs []string, stdout, stderr io.Writer) int {
+func checkDirs(dirs []string, o routeOptions, stdout, stderr io.Writer) int {
 	if len(dirs) == 0 && oneLesson(".") != nil {
 		dirs = []string{"."}
 	}
 	if len(dirs) == 0 {
 		all, problems := lesson.BuiltIn(practice.LessonOptions())
-		return checkLessons(all, problems, nil, "", stdout)
+		return checkLessons(all, problems, nil, "", o, stdout)
 	}
 	checks := make([]func() int, len(dirs))
 	for i, dir := range dirs {
@@ -143,7 +163,7 @@ func checkDirs(dirs []string, stdout, stderr io.Writer) int {
 		}
 		checks[i] = func() int {
 			all, problems := lesson.LoadAll(files, practice.LessonOptions())
-			return checkLessons(all, problems, files, shown, stdout)
+			return checkLessons(all, problems, files, shown, o, stdout)
 		}
 	}
 	code := exitOK
@@ -204,7 +224,7 @@ func (o oneFolder) ReadDir(name string) ([]fs.DirEntry, error) {
 
 // checkLessons checks lessons that were read with these problems from a directory, which is called `shown` where problems are told. files is
 // nil for the lessons in the program.
-func checkLessons(all []*lesson.Lesson, problems lesson.Problems, files fs.FS, shown string, stdout io.Writer) int {
+func checkLessons(all []*lesson.Lesson, problems lesson.Problems, files fs.FS, shown string, o routeOptions, stdout io.Writer) int {
 	isBuiltIn := func(l *lesson.Lesson) bool { return files != nil && lesson.IsBuiltIn(files, l.Folder) }
 	var warnings lesson.Problems
 	for _, l := range all {
@@ -218,7 +238,11 @@ func checkLessons(all []*lesson.Lesson, problems lesson.Problems, files fs.FS, s
 		problems = append(problems, l.Check(l.Folder)...)
 		missing, incomplete := l.CheckControls(l.Folder, func(lang, key string) string { return i18n.For(lang).T(key) })
 		problems = append(problems, missing...)
-		for _, w := range append(l.Warnings(l.Folder), incomplete...) {
+		routes, faults := l.CheckRoutes(l.Folder, o.lang, o.moves)
+		if o.print {
+			fmt.Fprint(stdout, routes)
+		}
+		for _, w := range slices.Concat(l.Warnings(l.Folder), incomplete, faults) {
 			w.Reason = "warning: " + w.Reason
 			warnings = append(warnings, w)
 		}

@@ -28,7 +28,7 @@ func printCards(args []string, stdout, stderr io.Writer) int {
 	}
 	all, problems := lesson.LoadAll(files, practice.LessonOptions())
 	if problems != nil {
-		return checkLessons(nil, problems, files, shown, stdout)
+		return checkLessons(nil, problems, files, shown, routeOptions{}, stdout)
 	}
 	for _, l := range all {
 		outline, err := l.Outline(*lang)

@@ -13,13 +13,38 @@ import (
 
 const lessonsForTests = "../../lesson/testdata/lessons"
 
+//racelist:off
+func TestBuiltInLessonsHaveNoWarnings(t *testing.T) {
+	args := []string{"lesson", "check"}
+	if testing.Short() {
+		args = append(args, "-moves", "0")
+	}
+	r := playground(t, nil, args...)
+	if r.want(t, exitOK, ""); strings.Contains(r.stdout, "warning") {
+		t.Error(r.stdout)
+	}
+}
+
+func TestLessonCheckPrintsRoutes(t *testing.T) {
+	r := playground(t, nil, "lesson", "check", "-routes", "-lang", "zh", "../../lesson/rules/01-one-vote")
+	r.want(t, exitOK, "")
+	for _, want := range []string{"one-vote, step with: ", "S3", "> timeout S1, timeout S2 => ", "候选人"} {
+		if !strings.Contains(r.stdout, want) {
+			t.Errorf("output %q lacks %q", r.stdout, want)
+		}
+	}
+	playground(t, nil, "lesson", "check", "-moves", "9").want(t, exitUnusable, "-moves must be from 0 to 5")
+}
+
 func TestLessonsAreChecked(t *testing.T) {
-	playground(t, nil, "lesson", "check").want(t, exitOK, "") // the built-in ones
 	for _, dir := range []string{lessonsForTests, lessonsForTests + "/01-first"} {
 		r := playground(t, nil, "lesson", "check", dir)
 		r.want(t, exitOK, "")
-		if want := filepath.Join(lessonsForTests, "01-first") + ": 2 steps\n"; r.stdout != want {
-			t.Errorf("%s: output is %q, want %q", dir, r.stdout, want)
+		if want := filepath.Join(lessonsForTests, "01-first") + ": 2 steps\n"; !strings.HasSuffix(r.stdout, want) {
+			t.Errorf("%s: output is %q, want it to end in %q", dir, r.stdout, want)
+		}
+		if want := "lesson.yaml:3: warning: step elect: Run alone passes the task"; !strings.Contains(r.stdout, want) {
+			t.Errorf("%s: output %q lacks %q", dir, r.stdout, want)
 		}
 	}
 	r := playground(t, nil, "lesson", "check", "../../lesson/testdata/unproven", lessonsForTests)
@@ -133,9 +158,9 @@ func TestLessonSaysHowToUseIt(t *testing.T) {
 		code int
 		said []string
 	}{
-		{[]string{"-h"}, exitOK, []string{"playground lesson check [DIR...]", "Exit status:"}},
-		{[]string{"check", "-h"}, exitOK, []string{"playground lesson check [DIR...]", "Exit status:"}},
-		{[]string{"check", "-help", lessonsForTests}, exitOK, []string{"playground lesson check [DIR...]"}},
+		{[]string{"-h"}, exitOK, []string{"playground lesson check [-routes]", "Exit status:"}},
+		{[]string{"check", "-h"}, exitOK, []string{"playground lesson check [-routes]", "Exit status:"}},
+		{[]string{"check", "-help", lessonsForTests}, exitOK, []string{"playground lesson check [-routes]"}},
 		{nil, exitUnusable, []string{"lesson: specify a command: new, check, cards or verify", "Usage"}},
 		{[]string{"chekc", "x"}, exitUnusable, []string{`unknown command "chekc"; use new, check, cards or verify`, "Usage"}},
 		{[]string{"check", "-fast"}, exitUnusable, []string{"-fast", "Usage"}},

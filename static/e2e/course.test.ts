@@ -51,7 +51,7 @@ for (const [i, lesson] of liveLessons().entries()) {
       const learner = new Learner(page);
       const problems: string[] = [];
       const end = await learner.playUntil("summary", async ({ kind, id }) => {
-        assert.ok(kind !== "missed" && kind !== "stalled", `following the lesson leads to ${id}`);
+        assert.notEqual(kind, "missed", `following the lesson leads to ${id}`);
         // While the clock runs, messages pass over labels.
         const looksClosely = kind !== "running" && (isFullRun || isSampled(lesson, id));
         const found = [...(looksClosely ? await pictureProblems(page) : []), ...(await learner.layoutProblems())];

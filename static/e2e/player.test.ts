@@ -167,14 +167,18 @@ test("a goal that is out of reach is reported at once, and Try again restores th
   assert.equal(await v.page.locator('pg-ring [data-status="crashed"]').count(), 0);
 });
 
-test("a run that reaches nothing ends by itself, and the learner can go on from there", async (stage) => {
+test("a run that reaches nothing ends by itself, and the task says what is left", async (stage) => {
   const { v, learner } = await open(stage, "one-leader", "survive");
   await learner.playUntil("task");
+  await v.choose("S1", "ui.menu.crash");
+  await v.server("S1", '[data-status="crashed"]').waitFor();
   await v.button("ui.player.run").click();
-  await learner.sees("stalled");
-  const now = await learner.now();
-  assert.equal((await learner.press(v.button("ui.player.keepGoing"))).kind, "task");
-  assert.equal(await learner.now(), now);
+  await learner.card.getByText(words("ui.player.stillOpen")).waitFor();
+  await learner.card.locator('[data-goal="two-down"][data-state="now"]').waitFor();
+  await noViolations(v.page, "on a waiting task");
+  await v.button("ui.player.tryAgain").click();
+  await v.server("S1", '[data-status="up"]').waitFor();
+  await learner.card.locator(".still-open").waitFor({ state: "detached" });
 });
 
 test("a hasty learner can't run past a card or repeat a move", async (stage) => {

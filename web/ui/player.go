@@ -25,6 +25,7 @@ type deckData struct {
 	Hides      []string            `json:"hides,omitempty"`
 	Experiment *experimentData     `json:"experiment,omitempty"`
 	Offers     []string            `json:"offers,omitempty"`
+	Rules      []string            `json:"rules,omitempty"`
 	Question   string              `json:"question,omitempty"`
 	Figures    lesson.StepFigures  `json:"figures,omitzero"`
 	Extent     *lesson.Extent      `json:"extent,omitempty"`
@@ -169,7 +170,7 @@ func (base baseLinker) deck(s *lesson.Step, deck *lesson.Deck) (d deckData, err 
 		Start: positionData(deck.Start), Patience: deck.Patience, Hints: base.all(deck.Hints), Hides: s.Hides,
 		Results: make(map[string][]string), Missed: make(map[string]cardData), Experiment: (*experimentData)(s.Experiment),
 		Offers: s.Offers, Figures: s.Figures, Question: base.one(deck.Question), Framings: make(map[string][]framingData),
-		Extent: deck.Extent,
+		Extent: deck.Extent, Rules: deck.Rules,
 	}
 	if s.Stars != nil {
 		d.MaxActions, d.MaxTime = s.Stars.Actions, s.Stars.Time

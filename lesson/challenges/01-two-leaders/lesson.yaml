@@ -9,7 +9,7 @@ steps:
     goals:
       - id: both
         on: [role]
-        if: len(leaders()) == 2 && server(leaders()[0]).term != server(leaders()[1]).term
+        if: len(leaders()) == 2 && server(leaders()[0]).term != server(leaders()[1]).term && "S1" in leaders() && leader() != "S1"
     stars: {actions: [1, 2]}
     claims:
       leads: {at: start, if: 'leader() == "S1"'}
@@ -29,3 +29,8 @@ steps:
           - {do: cut, from: S1, to: S3, both: true}
           - {do: timeout, server: S2}
           - {wait: 1s}
+    formerly:
+      - goals:
+          - id: both
+            on: [role]
+            if: len(leaders()) == 2 && server(leaders()[0]).term != server(leaders()[1]).term

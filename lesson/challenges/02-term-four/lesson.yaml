@@ -11,7 +11,7 @@ steps:
       - id: elected
         on: [role, term]
         if: event.kind == "role" && event.server == "S3" && event.to == "leader" && event.term == 4
-        missed: all(servers, .term > 4) || leader() != "" && server(leader()).term >= 4
+        missed: server("S3").term > 4 || leader() != "" && server(leader()).term >= 4
     stars: {actions: [3, 5]}
     claims:
       leads: {at: start, if: 'leader() == "S1" && server("S1").term == 1'}

@@ -10,8 +10,9 @@ steps:
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false}, until: 400000}
     goals:
       - id: written
-        on: [append]
+        on: [append, term]
         if: event.reason == "leader" && event.type == "write" && event.term == 1
+        missed: server("S1").term > 1
       - id: lost
         on: [role, truncate, commit]
         after: [written]

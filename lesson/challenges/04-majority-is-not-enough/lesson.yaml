@@ -12,7 +12,7 @@ steps:
       - id: committed
         hidden: true
         on: [commit]
-        if: event.reason == "counted" && event.index >= 2 && !reached("counted")
+        if: event.reason == "counted" && any(server(event.server).log, .type == "write" && .index <= event.index) && !reached("counted")
       - id: counted
         on: [progress, commit]
         if: event.kind == "progress" && event.reason == "acked" && !reached("committed") && any(server(event.server).log, .index == event.matchIndex && .type == "write" && .term < server(event.server).term)

@@ -18,7 +18,7 @@ steps:
     goals:
       - id: stalled
         on: [retry]
-        if: event.reason == "timeout" && leader() != "" && count(servers, .up) == 2 && one(servers, .up && .id != leader() && reaches(leader(), .id) && !reaches(.id, leader()))
+        if: event.reason == "timeout" && leader() == "S1" && count(servers, .up) == 2 && one(servers, .up && .id != leader() && reaches(leader(), .id) && !reaches(.id, leader()))
     stars: {actions: [1, 2]}
     claims:
       leads: {at: start, if: 'leader() == "S1" && !server("S3").up && committed(2)'}
@@ -41,3 +41,8 @@ steps:
           - {do: heal, from: S1, to: S2}
           - {do: cut, from: S2, to: S1}
           - {wait: 2s}
+    formerly:
+      - goals:
+          - id: stalled
+            on: [retry]
+            if: event.reason == "timeout" && leader() != "" && count(servers, .up) == 2 && one(servers, .up && .id != leader() && reaches(leader(), .id) && !reaches(.id, leader()))

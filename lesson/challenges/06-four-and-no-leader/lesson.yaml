@@ -10,7 +10,7 @@ steps:
     goals:
       - id: in-vain
         on: [timerFired]
-        if: event.timer == "election" && leader() == "" && all(servers, .up && !.frozen && .term >= 4)
+        if: event.timer == "election" && leader() == "" && all(servers, .up && !.frozen && .term >= 4) && all(servers, let id = .id; count(servers, reaches(id, .id) && reaches(.id, id)) < 3)
     stars: {actions: [1, 3]}
     claims:
       leads: {at: start, if: 'leader() != "" && len(servers) == 4'}
@@ -35,3 +35,8 @@ steps:
           - {do: cut, from: S2, to: S3, both: true}
           - {do: cut, from: S2, to: S4, both: true}
           - {wait: 10s}
+    formerly:
+      - goals:
+          - id: in-vain
+            on: [timerFired]
+            if: event.timer == "election" && leader() == "" && all(servers, .up && !.frozen && .term >= 4)

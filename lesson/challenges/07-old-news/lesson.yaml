@@ -28,11 +28,11 @@ steps:
       - id: old
         on: [return]
         after: [asked]
-        if: event.op == "read" && event.key == "x" && event.result == "1" && value(leader(), "x") != "1"
+        if: event.op == "read" && event.key == "x" && event.result == "1"
     stars: {actions: [3, 4]}
     claims:
       one: {at: start, if: 'leader() == "S1" && all(servers, value(.id, "x") == "1")'}
-      differs: {at: old, if: 'value(leader(), "x") != event.result'}
+      differs: {at: old, if: 'any(servers, value(.id, "x") not in ["", event.result])'}
     solution:
       - {do: cut, from: S1, to: S3}
       - {do: write, key: x, value: "2", to: S1}

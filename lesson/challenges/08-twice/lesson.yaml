@@ -17,8 +17,9 @@ steps:
       until: 450000
     goals:
       - id: again
-        on: [apply]
+        on: [apply, ruleSet]
         if: event.type == "write" && event.server == leader() && event.reason != "again" && count(server(event.server).log, .type == "write" && .index < event.index && .value == event.value) > 0
+        missed: event.reason == "mended"
       - id: prevented
         on: [apply]
         after: [again]

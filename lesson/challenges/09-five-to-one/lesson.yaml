@@ -21,8 +21,9 @@ steps:
         on: [forced, wiped]
         if: "true"
       - id: alone
-        on: [commit]
-        if: leader() != "" && !reached("forced") && len(server(leader()).voters) == 1 && !server(leader()).joint && value(leader(), "x") == "1" && committed(server(leader()).lastIndex)
+        on: [commit, forced, wiped]
+        if: leader() != "" && !reached("forced") && len(server(leader()).voters) == 1 && !server(leader()).joint && value(leader(), "x") != "" && committed(server(leader()).lastIndex)
+        missed: event.kind != "commit"
       - id: works
         on: [commit]
         after: [alone]

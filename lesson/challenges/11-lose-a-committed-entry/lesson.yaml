@@ -22,13 +22,8 @@ steps:
         hidden: true
         on: [ruleSet, wiped, forced]
         if: "true"
-      - id: leader-gone
-        hidden: true
-        on: [crashed, network, link]
-        if: server("S1").up == false || none(servers, .id != "S1" && reaches("S1", .id))
       - id: deposed
         on: [role, ruleSet, wiped, forced]
-        after: [leader-gone]
         if: event.to == "leader" && event.server != "S1" && !reached("unfair") && any(server(event.server).log, .key == "x" && .value == "1")
         missed: reached("unfair")
       - id: dark

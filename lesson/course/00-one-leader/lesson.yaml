@@ -242,8 +242,7 @@ steps:
         missed: count(servers, .up) <= 3 && server("S1").up
       - id: new-leader
         on: [role, crashed]
-        after: [two-down]
-        if: event.kind == "role" && event.to == "leader" && count(servers, .up) == 3
+        if: leader() != "" && count(servers, .up) == 3 && !server("S1").up
         missed: count(servers, .up) < 3
       - id: written
         on: [return, crashed]
@@ -253,7 +252,7 @@ steps:
         pause: count(servers, .up && .lastApplied == 3) == 3
     claims:
       s1-leads: {at: start, if: 'leader() == "S1"'}
-      three-votes: {at: new-leader, if: event.votes == 3}
+      three-left: {at: new-leader, if: 'count(servers, .up) == 3'}
     solution:
       - {do: crash, server: S1}
       - {do: crash, server: S2}

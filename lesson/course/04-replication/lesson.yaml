@@ -387,7 +387,7 @@ steps:
         on: [retry, commit]
         if: >-
           event.kind == "retry" && event.reason == "timeout"
-          && count(servers, any(.log, .type == "write")) == 2 && !committed(2)
+          && count(servers, any(.log, .type == "write")) == 2
         missed: event.kind == "commit" && any(server(event.server).log, .type == "write" && .index <= event.index)
       - id: rescued
         on: [commit]

@@ -414,7 +414,7 @@ steps:
       - id: truncated
         on: [truncate, restarted]
         if: event.kind == "truncate" && event.server == "S4" && !server("S3").up && !server("S5").up
-        missed: event.kind == "restarted" && event.server != "S4"
+        missed: event.kind == "restarted" && event.server in ["S3", "S5"]
     claims:
       three-down: {at: start, if: 'leader() == "S1" && count(servers, .up) == 2 && server("S3").lastIndex == 3 && server("S4").lastIndex == 3'}
       third: {at: truncated, if: 'event.fromIndex == 3 && event.ownTerm == 1 && event.peerTerm == 2'}

@@ -270,9 +270,10 @@ steps:
         if: event.reason == "counted" && event.index == 2 && event.term == 2
         missed: event.index >= 3
       - id: violated
-        on: [violation]
+        on: [violation, commit]
         after: [too-soon]
         if: event.property == "leaderCompleteness"
+        missed: event.reason == "counted" && event.index >= 3 && any(server(event.server).log, .index == 2 && .term == 2)
       - id: contradiction
         on: [violation]
         after: [violated]

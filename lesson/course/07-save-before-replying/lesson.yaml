@@ -123,7 +123,7 @@ steps:
   - id: without
     shows: [logs]
     task: true
-    offers: [write, crash, timeout]
+    offers: [rules, write, crash, timeout]
     hides: [heartbeats, timers, forgotten]
     start: *two-left
     goals:

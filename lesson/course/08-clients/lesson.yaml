@@ -333,7 +333,7 @@ steps:
   - id: unblock
     figures:
       reach: {kind: reach}
-    offers: [crash]
+    offers: [crash, read]
     hides: [heartbeats, timers]
     task: true
     shows: [values]

@@ -261,22 +261,27 @@ steps:
         - {at: 400000, do: crash, server: S5}
       until: 450000
     goals:
+      - id: no-help
+        hidden: true
+        on: [restarted, added]
+        if: false
+        missed: event.kind == "added" || event.server in ["S4", "S5"]
       - id: first-change
         on: [commit, config, crashed]
-        if: event.reason == "counted" && event.voters <= 4 && count(servers, .up && .id in server(event.server).voters) >= 3
-        missed: event.kind != "commit" && count(servers, .up && .id in server(event.server).voters) < 3
+        if: event.reason == "counted" && event.voters <= 4
+        missed: &no-majority 'let voters = server(leader() != "" ? leader() : event.server).voters; event.kind in ["config", "crashed"] && 2 * count(servers, .up && .id in voters) <= len(voters)'
       - id: second-change
         on: [commit, config, crashed]
-        if: event.reason == "counted" && event.voters == 3 && server(event.server).voters == ["S1", "S2", "S3"]
-        missed: event.kind != "commit" && count(servers, .up && .id in server(event.server).voters) < 3
+        if: event.reason == "counted" && event.voters <= 3 && event.voters == len(server(event.server).voters) && 2 * count(servers, .up && .id != "S3" && .id in server(event.server).voters) > event.voters
+        missed: *no-majority
       - id: written
-        on: [return, crashed]
+        on: [return, config, crashed]
         after: [second-change]
         if: event.op == "write" && event.reason == "ok" && !server("S3").up
-        missed: count(servers, .up) < 2
+        missed: *no-majority
     claims:
       three-up: {at: start, if: 'leader() == "S1" && count(servers, .up) == 3 && len(server("S1").voters) == 5'}
-      two-needed: {at: second-change, if: 'event.needed == 2'}
+      two-needed: {at: second-change, if: 'event.needed <= 2'}
     solution:
       - {do: removeServer, server: S5}
       - {until: reached("first-change"), within: 1s}
@@ -299,3 +304,8 @@ steps:
           - {do: crash, server: S3}
           - {do: write, key: x, value: "1"}
           - {wait: 1s}
+    formerly:
+      - goals:
+          - id: second-change
+            on: [commit, config, crashed]
+            if: event.reason == "counted" && event.voters == 3 && server(event.server).voters == ["S1", "S2", "S3"]

@@ -66,33 +66,25 @@ steps:
   # The mistake of 2015: a new leader changes the members before it can know which change is under way.
   - id: mistake
     shows: [logs, members]
-    hides: [messages, forgotten]
+    hides: [messages, clients]
     figures:
       sides: {kind: majorities, first: {entry: 4, of: S2}, second: {votes: S1}}
     start:
       engine: 2
-      seed: 20
+      seed: 8
       servers: 4
       config: {preVote: false, broken: ownTermBeforeChange}
-      start: &disks
-        servers:
-          - &five
-            currentTerm: 1
-            votedFor: S1
-            crashed: true
-            log:
-              - &e1 {term: 1, type: noop}
-              - &e2 {term: 1, type: write, data: {client: C1, serial: 1, key: x, value: "1"}}
-              - {term: 1, type: config, data: {voters: [S1, S2, S3, S4, S5]}}
-          - &four {currentTerm: 1, votedFor: S1, log: [*e1, *e2]}
-          - *four
-          - *four
-          - *five
-      actions: &s2-leads
-        - {at: 1000, do: timeout, server: S2}
-        - {at: 40000, do: crash, server: S4}
-        - {at: 40000, do: partition, groups: [[S2, S3], [S1, S4, S5]]}
-      until: 120000
+      actions: &first-step
+        - {at: 1000, do: timeout, server: S1}
+        - {at: 100000, do: write, key: x, value: "1", to: S1}
+        - {at: 220000, do: addServer, server: S5}
+        - {at: 220000, do: partition, groups: [[S1, S5], [S2, S3, S4]]}
+        - {at: 274000, do: crash, server: S1}
+        - {at: 274000, do: crash, server: S5}
+        - {at: 274000, do: timeout, server: S2}
+        - {at: 303000, do: crash, server: S4}
+        - {at: 303000, do: partition, groups: [[S2, S3], [S1, S4, S5]]}
+      until: 340000
     ask:
       - id: five-voters
         on: [role]
@@ -119,7 +111,7 @@ steps:
         if: event.reason == "counted" && event.server in ["S1", "S5"] && "S2" in leaders()
     claims:
       only-two: {at: start, if: 'len(server("S1").voters) == 5 && len(server("S5").voters) == 5 && count(servers, len(.voters) == 4) == 3'}
-      two-of-four: {at: start, if: 'leader() == "S2" && count(servers, .up) == 2 && server("S3").up && server("S2").commitIndex == 0'}
+      two-of-four: {at: start, if: 'leader() == "S2" && count(servers, .up) == 2 && server("S3").up && !committed(3)'}
       on-both: {at: removed, if: 'server("S2").lastIndex == server("S3").lastIndex && len(server("S3").voters) == 3'}
       three-of-five: {at: two-leaders, if: 'event.server == "S1" && event.votes == 3 && event.needed == 3 && event.voters == 5'}
       lacks: {at: two-leaders, if: 'none(server(event.server).log, .term == 2)'}
@@ -155,22 +147,46 @@ steps:
           - {wait: 2s}
     formerly:
       - id: mistake
+        start:
+          engine: 2
+          seed: 20
+          servers: 4
+          config: {preVote: false, broken: ownTermBeforeChange}
+          start: &disks
+            servers:
+              - &five
+                currentTerm: 1
+                votedFor: S1
+                crashed: true
+                log:
+                  - &e1 {term: 1, type: noop}
+                  - &e2 {term: 1, type: write, data: {client: C1, serial: 1, key: x, value: "1"}}
+                  - {term: 1, type: config, data: {voters: [S1, S2, S3, S4, S5]}}
+              - &four {currentTerm: 1, votedFor: S1, log: [*e1, *e2]}
+              - *four
+              - *four
+              - *five
+          actions: &s2-leads
+            - {at: 1000, do: timeout, server: S2}
+            - {at: 40000, do: crash, server: S4}
+            - {at: 40000, do: partition, groups: [[S2, S3], [S1, S4, S5]]}
+          until: 120000
+      - id: mistake
         start: {engine: 2, seed: 8, servers: 4, config: {preVote: false, broken: ownTermBeforeChange}, start: *disks, actions: *s2-leads, until: 120000}
 
   # The same moment with the rule of 2015.
   - id: own-entry-first
     shows: [logs, members]
-    hides: [messages, forgotten]
+    hides: [messages, clients]
     figures:
       overlap: {kind: majorities, first: {entry: 3, of: S2}, second: {label: votes, of: S1}}
     start:
       engine: 2
-      seed: 20
+      seed: 8
       servers: 4
       config: {preVote: false}
-      start: *disks
-      actions: *s2-leads
-      until: 120000
+      actions: *first-step
+      until: 340000
     ask:
       - id: votes
         on: [vote]
@@ -192,7 +208,7 @@ steps:
         after: [removed]
         if: '!event.granted && event.reason == "logOlder" && event.server == "S4" && event.for in ["S1", "S5"]'
     claims:
-      on-two: {at: start, if: 'leader() == "S2" && count(servers, any(.log, .term == 2)) == 2 && any(server("S3").log, .term == 2) && !committed(1)'}
+      on-two: {at: start, if: 'leader() == "S2" && count(servers, any(.log, .term == 2)) == 2 && any(server("S3").log, .term == 2) && !committed(3)'}
       three-of-four: {at: own-entry, if: 'event.on >= 3 && event.needed == 3'}
       older: {at: refused, if: 'event.lastLogTerm < event.ownLastLogTerm || event.lastLogTerm == event.ownLastLogTerm && event.lastLogIndex < event.ownLastLogIndex'}
       enough: {at: refused, if: 'pick.index == find(server("S4").log, .term > event.lastLogTerm).index'}
@@ -224,36 +240,37 @@ steps:
     formerly:
       - id: own-entry-first
         start: {engine: 2, seed: 8, servers: 4, config: {preVote: false}, start: *disks, actions: *s2-leads, until: 120000}
+      - id: own-entry-first
+        start: {engine: 2, seed: 20, servers: 4, config: {preVote: false}, start: *disks, actions: *s2-leads, until: 120000}
 
   # The bug doesn't depend on which server is removed.
   - id: another-way
     task: true
     shows: [logs, members]
     offers: [members, crash]
-    hides: [messages, forgotten]
+    hides: [messages, clients]
     figures:
       sides: {kind: majorities, first: {entry: 4, of: S2}, second: {entry: 3, of: S1}}
     start:
       engine: 2
-      seed: 20
+      seed: 8
       servers: 4
       config: {preVote: false, broken: ownTermBeforeChange}
-      start: *disks
-      actions: *s2-leads
-      until: 120000
+      actions: *first-step
+      until: 340000
     goals:
       - id: unstuck
         on: [config]
-        if: event.server == "S2" && event.voters == 3 && committed(event.index) && server("S2").voters == ["S1", "S2", "S3"]
-        missed: event.server == "S2" && ("S1" not in server("S2").voters || "S4" in server("S2").voters)
+        if: event.server == "S2" && committed(event.index) && "S1" in server("S2").voters && server("S1").lastTerm == 1 && server("S4").lastTerm == 1
+        missed: event.server == "S2" && ("S1" not in server("S2").voters || server("S2").joint || 2 * count(servers, .id in server("S2").voters && !cut("S2", .id)) <= event.voters)
       - id: split
         on: [commit, append]
         after: [unstuck]
-        if: event.kind == "commit" && event.reason == "counted" && event.voters == 5 && "S2" in leaders()
+        if: event.kind == "commit" && event.reason == "counted" && event.server in ["S1", "S5"] && event.voters == 5 && "S2" in leaders()
         missed: event.kind == "append" && event.server in ["S1", "S4", "S5"] && server(event.server).lastTerm == 2
     claims:
-      stuck: {at: start, if: 'leader() == "S2" && count(servers, .up) == 2 && server("S2").commitIndex == 0'}
-      without-s4: {at: unstuck, if: 'server("S2").voters == ["S1", "S2", "S3"]'}
+      stuck: {at: start, if: 'leader() == "S2" && count(servers, .up) == 2 && !committed(3)'}
+      without-s4: {at: unstuck, if: 'server("S2").commitIndex > max(server("S1").lastIndex, server("S4").lastIndex)'}
     solution:
       - {do: removeServer, server: S4}
       - {until: reached("unstuck"), within: 1s}
@@ -273,3 +290,14 @@ steps:
           - {do: restart, server: S1}
           - {do: restart, server: S5}
           - {wait: 2s}
+    formerly:
+      - goals:
+          - id: unstuck
+            on: [config]
+            if: event.server == "S2" && event.voters == 3 && committed(event.index) && server("S2").voters == ["S1", "S2", "S3"]
+          - id: split
+            on: [commit, append]
+            after: [unstuck]
+            if: event.kind == "commit" && event.reason == "counted" && event.voters == 5 && "S2" in leaders()
+      - id: another-way
+        start: {engine: 2, seed: 20, servers: 4, config: {preVote: false, broken: ownTermBeforeChange}, start: *disks, actions: *s2-leads, until: 120000}

@@ -1,6 +1,6 @@
 version: 2
 part: beyond
-keywords: [validity, termination, total order broadcast, atomic broadcast, 全序广播, 2f+1, fault tolerance, etcd cluster size, Consul cluster size, even number, odd number, add a fourth server, 4 servers, six servers, 集群规模, 偶数, 奇数, Byzantine, 2PC, 拜占庭]
+keywords: [validity, termination, total order broadcast, atomic broadcast, 全序广播, 2f+1, fault tolerance, etcd cluster size, Consul cluster size, even number, odd number, add a fourth server, 4 servers, six servers, 8 servers, only half left, 集群规模, 偶数, 奇数, Byzantine, 2PC, 拜占庭]
 steps:
   # S1 is cut off with x = A in its log, and the others have decided x = B. The first client retries after the network heals.
   - id: meaning
@@ -229,7 +229,7 @@ steps:
     goals:
       - id: survives
         on: [commit, crashed]
-        if: event.kind == "commit" && event.reason == "counted" && !server("S1").up && count(servers, .up) == 3 && any(server(event.server).log, .type == "write" && .index <= event.index)
+        if: event.kind == "commit" && event.reason == "counted" && !server("S1").up && count(servers, .up) == 3 && any(server(event.server).log, .type == "write" && .index <= event.index && .term == event.term)
         missed: count(servers, .up) < 3
     claims:
       leads: {at: start, if: 'leader() == "S1"'}
@@ -253,3 +253,8 @@ steps:
           - {do: crash, server: S3}
           - {do: write, key: x, value: "1", to: S1}
           - {wait: 2s}
+    formerly:
+      - goals:
+          - id: survives
+            on: [commit, crashed]
+            if: event.kind == "commit" && event.reason == "counted" && !server("S1").up && count(servers, .up) == 3 && any(server(event.server).log, .type == "write" && .index <= event.index)

@@ -110,7 +110,7 @@ steps:
         if: event.reason == "timeout" && event.op == "read"
       - id: available
         on: [return]
-        if: event.level == "stale" && event.result == "1"
+        if: event.level == "stale" && event.result == "1" && event.peer == "S1"
     claims:
       apart: {at: start, if: 'value("S1", "x") == "1" && value("S3", "x") == "2" && cut("S1", "S3") && server("S1").role == "leader"'}
       outdated: {at: available, if: 'value("S3", "x") == "2"'}
@@ -128,3 +128,8 @@ steps:
         actions:
           - {do: read, key: x, level: stale, to: S3}
           - {wait: 1s}
+    formerly:
+      - goals:
+          - id: available
+            on: [return]
+            if: event.level == "stale" && event.result == "1"

@@ -300,8 +300,9 @@ steps:
     start: {engine: 2, seed: 8, servers: 3, config: {preVote: true, checkQuorum: true}, until: 400000}
     goals:
       - id: noted
-        on: [return]
-        if: event.reason == "ok" && event.op == "write"
+        on: [return, crashed]
+        if: event.reason == "ok" && event.op == "write" && server("S1").up
+        missed: '!server("S1").up'
       - id: outlives
         on: [role, crashed]
         after: [noted]
@@ -325,3 +326,8 @@ steps:
         actions:
           - {do: write, key: x, value: "1", to: S1}
           - {wait: 1s}
+    formerly:
+      - goals:
+          - id: noted
+            on: [return]
+            if: event.reason == "ok" && event.op == "write"

@@ -136,15 +136,19 @@ steps:
         on: [return]
         if: event.op == "write" && event.key == "x" && event.reason == "ok" && event.value != "1"
       - id: saw-new
-        on: [return, apply]
+        on: [return]
         after: [written]
         if: event.kind == "return" && event.op == "read" && event.key == "x" && event.reason == "ok" && event.result not in ["", "1"]
-        missed: &too-late 'all(servers, .lastApplied > 2 && value(.id, "x") != "1")'
+      - id: answered-old
+        hidden: true
+        on: [sent, apply]
+        after: [written]
+        if: reached("saw-new") && event.type == "ClientReply" && event.result == "1"
+        missed: all(servers, .lastApplied > 2 && value(.id, "x") != "1")
       - id: saw-old
-        on: [return, apply]
+        on: [return]
         after: [saw-new]
         if: event.kind == "return" && event.op == "read" && event.key == "x" && event.result == "1"
-        missed: *too-late
     claims:
       same: {at: start, if: 'all(servers, value(.id, "x") == "1")'}
     solution:

@@ -18,11 +18,11 @@ steps:
     goals:
       - id: deposed
         on: [role]
-        if: event.from == "leader" && event.reason == "higherTerm" && all(servers, .up)
+        if: 'event.from == "leader" && event.reason == "higherTerm" && all(servers, .up) && one([["S1", "S2"], ["S1", "S3"], ["S2", "S3"]], cut(#[0], #[1]) || cut(#[1], #[0]))'
       - id: again
         on: [role]
         after: [deposed]
-        if: event.from == "leader" && event.reason == "higherTerm" && all(servers, .up)
+        if: 'event.from == "leader" && event.reason == "higherTerm" && all(servers, .up) && one([["S1", "S2"], ["S1", "S3"], ["S2", "S3"]], cut(#[0], #[1]) || cut(#[1], #[0]))'
     claims:
       leads: {at: start, if: 'leader() == "S1" && all(servers, .up)'}
     solution:
@@ -40,6 +40,15 @@ steps:
           - {until: 'reached("deposed")', within: 5s}
           - {do: heal, from: S1, to: S3}
           - {wait: 100ms}
+    formerly:
+      - goals:
+          - id: deposed
+            on: [role]
+            if: event.from == "leader" && event.reason == "higherTerm" && all(servers, .up)
+          - id: again
+            on: [role]
+            after: [deposed]
+            if: event.from == "leader" && event.reason == "higherTerm" && all(servers, .up)
 
   # The same link, with PreVote.
   - id: prevented
@@ -51,12 +60,13 @@ steps:
     start: *one-link
     goals:
       - id: refused
-        on: [vote]
-        if: '!event.granted && event.reason == "led" && cut("S1", "S3")'
+        on: [vote, role]
+        if: event.reason == "led" && !event.granted && event.for == "S3" && cut("S1", "S3") && leader() == "S1"
+        missed: event.kind == "role" && event.to == "leader" && event.server != "S1"
       - id: stays
         on: [timerFired]
         after: [refused]
-        if: event.timer == "election" && leader() != "" && cut("S1", "S3") && all(servers, .term == server(leader()).term)
+        if: event.timer == "election" && leader() != "" && cut("S1", "S3") && all(servers, .term == server(leader()).term) && event.server == "S3"
     claims:
       leads: {at: start, if: 'leader() == "S1"'}
     solution:
@@ -73,3 +83,12 @@ steps:
           - {do: configure, preVote: true}
           - {do: cut, from: S1, to: S3, both: true}
           - {until: 'reached("refused")', within: 5s}
+    formerly:
+      - goals:
+          - id: refused
+            on: [vote]
+            if: '!event.granted && event.reason == "led" && cut("S1", "S3")'
+          - id: stays
+            on: [timerFired]
+            after: [refused]
+            if: event.timer == "election" && leader() != "" && cut("S1", "S3") && all(servers, .term == server(leader()).term)

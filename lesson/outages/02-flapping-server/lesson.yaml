@@ -54,7 +54,8 @@ steps:
     goals:
       - id: asked
         on: [role]
-        if: event.server == "S1" && event.to == "preCandidate" && cut("S1", "S2") && cut("S1", "S3")
+        if: event.server == "S1" && event.to == "preCandidate" && cut("S1", "S2") && cut("S1", "S3") && server("S1").term <= server("S2").term
+        missed: event.server == "S1" && event.to == "candidate" && cut("S1", "S2") && cut("S1", "S3")
       - id: quiet
         on: [follow]
         after: [asked]
@@ -79,3 +80,8 @@ steps:
           - {do: cut, from: S1, to: S2, both: true}
           - {do: cut, from: S1, to: S3, both: true}
           - {wait: 2s}
+    formerly:
+      - goals:
+          - id: asked
+            on: [role]
+            if: event.server == "S1" && event.to == "preCandidate" && cut("S1", "S2") && cut("S1", "S3")

@@ -55,11 +55,16 @@ steps:
     goals:
       - id: told
         on: [return]
-        if: event.reason == "ok" && event.op == "write" && "S2" in server("S1").learners && cut("S1", "S2")
+        if: event.reason == "ok" && event.op == "write" && "S2" in server("S1").learners && cut("S1", "S2") && server("S1").voters == ["S1"]
+      - id: caught-up
+        hidden: true
+        on: [config]
+        if: event.server == "S1" && "S2" in server("S1").voters && !committed(event.index) && reaches("S1", "S2") && reaches("S2", "S1") && server("S2").lastIndex >= event.index - 1
+        missed: event.server == "S1" && "S2" in server("S1").voters && !committed(event.index)
       - id: joined
         on: [commit]
-        after: [told]
-        if: event.reason == "counted" && event.voters == 2
+        after: [told, caught-up]
+        if: event.reason == "counted" && event.voters == 2 && "S2" in server("S1").voters
     claims:
       alone: {at: start, if: 'leader() == "S1" && len(server("S1").voters) == 1'}
       both: {at: joined, if: 'event.on == 2 && event.needed == 2'}
@@ -82,3 +87,12 @@ steps:
           - {until: 'reached("told")', within: 1s}
           - {do: promote, server: S2}
           - {wait: 1s}
+    formerly:
+      - goals:
+          - id: told
+            on: [return]
+            if: event.reason == "ok" && event.op == "write" && "S2" in server("S1").learners && cut("S1", "S2")
+          - id: joined
+            on: [commit]
+            after: [told]
+            if: event.reason == "counted" && event.voters == 2

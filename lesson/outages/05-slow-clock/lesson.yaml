@@ -58,9 +58,14 @@ steps:
       actions: *cut-off
       until: 4400000
     goals:
+      - id: asked
+        hidden: true
+        on: [delivered]
+        if: event.type == "ClientRequest" && event.level == "lease" && event.to == "S1" && server("S1").role == "leader"
       - id: current
-        on: [return]
-        if: event.op == "read" && event.level == "lease" && event.result == "2"
+        on: [return, role]
+        if: reached("asked") && event.op == "read" && event.level == "lease" && event.result == "2"
+        missed: '!reached("asked") && server("S1").role != "leader"'
     claims:
       two-leaders: {at: start, if: 'len(leaders()) == 2 && server("S1").role == "leader" && value("S1", "x") == "1" && value(leader(), "x") == "2"'}
     solution:
@@ -71,3 +76,8 @@ steps:
         actions:
           - {do: read, key: x, level: stale, to: S1}
           - {wait: 1s}
+    formerly:
+      - goals:
+          - id: current
+            on: [return]
+            if: event.op == "read" && event.level == "lease" && event.result == "2"

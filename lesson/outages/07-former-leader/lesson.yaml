@@ -6,7 +6,7 @@ steps:
   - id: harm
     task: true
     offers: [read]
-    hides: [messages, timers, clients]
+    hides: [heartbeats, timers]
     figures:
       history: {kind: history, last: 2}
     shows: [values]

@@ -33,7 +33,7 @@ steps:
       - id: holds
         on: [vote, follow]
         missed: leader() != "" && all(servers, .leader == leader())
-        if: 'event.kind == "vote" && !event.granted && event.server == "S3" && event.term == server("S3").term && event.votedFor != "" && event.votedFor != event.for'
+        if: 'event.kind == "vote" && !event.granted && event.server == "S3" && event.term == server("S3").term && event.votedFor in ["S1", "S2"] && event.votedFor != event.for'
     solution:
       - {do: timeout, server: S1}
       - {do: timeout, server: S2}
@@ -45,8 +45,8 @@ steps:
           - {do: timeout, server: S1}
           - {do: timeout, server: S2}
           - {wait: 1s}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -63,3 +63,7 @@ steps:
           - {do: timeout, server: S1}
           - {do: timeout, server: S2}
           - {until: 'reached("holds")', within: 1s}
+      - goals:
+          - id: holds
+            on: [vote, follow]
+            if: 'event.kind == "vote" && !event.granted && event.server == "S3" && event.term == server("S3").term && event.votedFor != "" && event.votedFor != event.for'

@@ -34,7 +34,7 @@ steps:
       - id: holds
         on: [timerFired]
         missed: len(leaders()) == 2
-        if: event.timer == "election" && len(leaders()) == 1 && !reaches(leader(), event.server) && server(event.server).role == "candidate" && server(event.server).term >= 2
+        if: event.timer == "election" && len(leaders()) == 1 && !reaches(leader(), event.server) && server(event.server).role == "candidate" && server(event.server).term >= 2 && count(servers, reaches(leader(), .id)) >= 3
     claims:
       one: {at: holds, if: 'len(leaders()) == 1'}
     solution:
@@ -45,8 +45,8 @@ steps:
         actions:
           - {do: timeout, server: S1}
           - {wait: 1s}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -64,3 +64,7 @@ steps:
           - {do: timeout, server: S1}
           - {do: timeout, server: S3}
           - {until: 'reached("holds")', within: 2s}
+      - goals:
+          - id: holds
+            on: [timerFired]
+            if: event.timer == "election" && len(leaders()) == 1 && !reaches(leader(), event.server) && server(event.server).role == "candidate" && server(event.server).term >= 2

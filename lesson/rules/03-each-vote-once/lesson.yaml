@@ -41,8 +41,13 @@ steps:
       actions: *setup
       until: 50000
     goals:
+      - id: started
+        hidden: true
+        on: [timerFired]
+        if: event.reason == "forced" && event.server in ["S1", "S2"]
       - id: holds
         on: [timerFired]
+        after: [started]
         missed: len(leaders()) == 2
         if: event.timer == "election" && len(leaders()) == 1 && !reaches(leader(), event.server) && server(event.server).role == "candidate" && server(event.server).term >= 2
     claims:
@@ -58,8 +63,8 @@ steps:
           - {do: timeout, server: S1}
           - {do: timeout, server: S3}
           - {wait: 2s}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -76,3 +81,7 @@ steps:
           - {do: timeout, server: S1}
           - {do: timeout, server: S3}
           - {until: 'reached("holds")', within: 2s}
+      - goals:
+          - id: holds
+            on: [timerFired]
+            if: event.timer == "election" && len(leaders()) == 1 && !reaches(leader(), event.server) && server(event.server).role == "candidate" && server(event.server).term >= 2

@@ -3,12 +3,12 @@ practices: same-logs
 keywords: [log conflict, overwrite, State Machine Safety, 状态机安全性]
 steps:
   - id: without
-    shows: [logs]
-    start: &start
+    shows: [logs, values]
+    start:
       engine: 2
       seed: 24
       servers: 3
-      config: {preVote: false, broken: replaceConflict}
+      config: {preVote: false, clientTimeout: 3s, broken: replaceConflict}
       actions: &setup
         - {at: 400000, do: partition, groups: [[S1], [S2, S3]]}
         - {at: 400000, do: write, key: x, value: "1", to: S1}
@@ -27,6 +27,9 @@ steps:
       - goal: falls # apart, nobody notices
         actions:
           - {wait: 1s}
+    formerly:
+      - id: without
+        start: &start {engine: 2, seed: 24, servers: 3, config: {preVote: false, broken: replaceConflict}, actions: *setup, until: 900000}
   - id: with
     task: true
     shows: [logs]
@@ -37,7 +40,7 @@ steps:
       engine: 2
       seed: 24
       servers: 3
-      config: {preVote: false}
+      config: {preVote: false, clientTimeout: 3s}
       actions: *setup
       until: 900000
     goals:
@@ -53,8 +56,8 @@ steps:
       - goal: holds # still apart
         actions:
           - {wait: 1s}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -69,3 +72,5 @@ steps:
           - {do: mend, rule: replaceConflict}
           - {do: healAll}
           - {until: 'reached("holds")', within: 1s}
+      - id: with
+        start: {engine: 2, seed: 24, servers: 3, config: {preVote: false}, actions: *setup, until: 900000}

@@ -52,7 +52,7 @@ steps:
         if: event.server == "S3" && event.votedFor == ""
       - id: holds
         on: [role, term]
-        if: reached("lost") && event.to == "leader" && len(leaders()) == 1
+        if: reached("lost") && event.to == "leader" && len(leaders()) == 1 && all(servers, .term <= 1)
         missed: any(servers, .term > 1)
     claims:
       saving: {at: start, if: 'server("S3").votedFor == "S1" && server("S1").role == "candidate"'}
@@ -65,8 +65,8 @@ steps:
       - goal: holds # without a crash nothing is forgotten
         actions:
           - {wait: 1s}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -90,3 +90,7 @@ steps:
           - {do: restart, server: S3}
           - {do: timeout, server: S2}
           - {until: 'reached("holds")', within: 1s}
+      - goals:
+          - id: holds
+            on: [role, term]
+            if: reached("lost") && event.to == "leader" && len(leaders()) == 1

@@ -53,7 +53,7 @@ steps:
       - id: holds
         on: [role, timerFired]
         after: [alone]
-        if: len(leaders()) == 2 && server("S1").role == "leader" && server("S1").commitIndex < server("S1").lastIndex && count(servers, any(.log, .type == "write")) >= 3
+        if: len(leaders()) == 2 && server("S1").role == "leader" && server("S1").commitIndex < server("S1").lastIndex && all(["S4", "S5"], server(#).lastIndex == server("S1").lastIndex && server(#).lastTerm == server("S1").lastTerm)
     claims:
       three: {at: start, if: 'leader() == "S1"'}
       copies: {at: holds, if: 'count(servers, any(.log, .type == "write")) >= 3'}
@@ -66,8 +66,8 @@ steps:
         actions:
           - {do: write, key: x, value: "1", to: S1}
           - {wait: 1s}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -88,3 +88,8 @@ steps:
           - {do: partition, groups: [[S1, S4, S5], [S2, S3]]}
           - {do: write, key: x, value: "1", to: S1}
           - {until: 'reached("holds")', within: 1s}
+      - goals:
+          - id: holds
+            on: [role, timerFired]
+            after: [alone]
+            if: len(leaders()) == 2 && server("S1").role == "leader" && server("S1").commitIndex < server("S1").lastIndex && count(servers, any(.log, .type == "write")) >= 3

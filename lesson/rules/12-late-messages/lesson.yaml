@@ -55,9 +55,9 @@ steps:
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false}, actions: *setup, until: 425000}
     goals:
       - id: holds
-        on: [delivered]
-        if: event.type == "AppendEntries" && event.to == "S2" && event.entries > 0 && event.prevLogIndex + event.entries < server("S2").lastIndex
-        missed: since > 220000 # the slow message has arrived
+        on: [delivered, lost]
+        if: event.kind == "delivered" && event.type == "AppendEntries" && event.to == "S2" && event.entries > 0 && event.prevLogIndex + event.entries < server("S2").lastIndex
+        missed: event.to == "S2" && event.entries > 0 && event.prevLogIndex == 1 && event.leaderCommit == 1
     solution:
       - {do: write, key: "y", value: "2", to: S1}
       - {until: 'reached("holds")', within: 1s}

@@ -45,10 +45,15 @@ steps:
       actions: *setup
       until: 100000
     goals:
+      - id: late
+        hidden: true
+        on: [delivered, lost]
+        if: event.kind == "delivered" && event.type == "RequestVoteReply" && event.from == "S3" && event.to == "S1" && event.term == 1 && server("S1").term > 1
+        missed: event.type == "RequestVoteReply" && event.from == "S3" && event.to == "S1" && event.term == 1
       - id: holds
-        on: [ignored, term]
+        on: [ignored]
+        after: [late]
         if: event.kind == "ignored" && event.rule == "staleVoteReply" && event.server == "S1"
-        missed: any(servers, .term > 4)
     solution:
       - {do: timeout, server: S1}
       - {until: 'reached("holds")', within: 2s}
@@ -56,8 +61,8 @@ steps:
       - goal: holds # the old vote is still on its way
         actions:
           - {wait: 80ms}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -74,3 +79,7 @@ steps:
           - {do: timeout, server: S2}
           - {do: timeout, server: S1}
           - {until: 'reached("holds")', within: 2s}
+      - goals:
+          - id: holds
+            on: [ignored, term]
+            if: event.kind == "ignored" && event.rule == "staleVoteReply" && event.server == "S1"

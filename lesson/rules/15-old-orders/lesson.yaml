@@ -41,8 +41,14 @@ steps:
       actions: *setup
       until: 400000
     goals:
+      - id: written
+        hidden: true
+        on: [append, role]
+        if: event.kind == "append" && event.server == "S1" && event.reason == "leader" && event.type == "write"
+        missed: server("S1").role != "leader"
       - id: holds
         on: [refused, ignored, timerFired]
+        after: [written]
         if: event.rule == "refuseOldTermAppend"
     solution:
       - {do: write, key: x, value: "1", to: S1}
@@ -51,8 +57,8 @@ steps:
       - goal: holds # the old order has not arrived yet
         actions:
           - {wait: 400ms}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -68,3 +74,7 @@ steps:
           - {do: mend, rule: refuseOldTermAppend}
           - {do: write, key: x, value: "1", to: S1}
           - {until: 'reached("holds")', within: 2s}
+      - goals:
+          - id: holds
+            on: [refused, ignored, timerFired]
+            if: event.rule == "refuseOldTermAppend"

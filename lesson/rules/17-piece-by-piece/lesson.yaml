@@ -3,7 +3,7 @@ practices: snapshots
 keywords: [InstallSnapshot, duplicate messages]
 steps:
   - id: without
-    shows: [logs]
+    shows: [logs, values]
     start: &start
       engine: 2
       seed: 24
@@ -30,7 +30,7 @@ steps:
           - {wait: 1s}
   - id: with
     task: true
-    shows: [logs]
+    shows: [logs, values]
     offers: [partition, link]
     start:
       engine: 2

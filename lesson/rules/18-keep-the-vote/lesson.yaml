@@ -83,7 +83,7 @@ steps:
     goals:
       - id: holds
         on: [vote, ruleSet]
-        if: event.server == "S3" && event.for == "S2" && event.votedFor == "S1" && !event.granted
+        if: event.server == "S3" && event.for == "S2" && event.votedFor == "S1" && !event.granted && event.reason == "alreadyVoted"
         missed: server("S3").votedFor != "S1"
     solution:
       - {do: thaw, server: S2}
@@ -94,8 +94,8 @@ steps:
           - {do: break, rule: keepVoteInTerm}
           - {do: thaw, server: S2}
           - {wait: 1s}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -111,3 +111,7 @@ steps:
           - {do: mend, rule: keepVoteInTerm}
           - {do: thaw, server: S2}
           - {until: 'reached("holds")', within: 1s}
+      - goals:
+          - id: holds
+            on: [vote, ruleSet]
+            if: event.server == "S3" && event.for == "S2" && event.votedFor == "S1" && !event.granted

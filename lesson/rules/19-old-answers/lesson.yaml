@@ -102,9 +102,19 @@ steps:
       actions: *setup
       until: 150000
     goals:
+      - id: written
+        hidden: true
+        on: [append]
+        if: event.server == "S1" && event.reason == "leader" && event.type == "write"
+      - id: in-time
+        hidden: true
+        on: [ignored]
+        if: event.rule == "staleAppendReply" && reached("written")
+        missed: event.rule == "staleAppendReply"
       - id: holds
         on: [ignored, timerFired]
-        if: event.rule == "staleAppendReply" && event.server == "S1"
+        after: [written]
+        if: event.rule == "staleAppendReply" && event.server == "S1" && leader() == "S1"
         missed: leader() != "S1"
     solution:
       - {do: write, key: x, value: "1", to: S1}
@@ -114,8 +124,8 @@ steps:
         actions:
           - {do: write, key: x, value: "1", to: S1}
           - {wait: 100ms}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -131,3 +141,7 @@ steps:
           - {do: mend, rule: staleAppendReply}
           - {do: write, key: x, value: "1", to: S1}
           - {until: 'reached("holds")', within: 1s}
+      - goals:
+          - id: holds
+            on: [ignored, timerFired]
+            if: event.rule == "staleAppendReply" && event.server == "S1"

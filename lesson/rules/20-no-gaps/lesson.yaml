@@ -77,7 +77,7 @@ steps:
       - id: holds
         on: [append]
         after: [asks]
-        if: event.server == "S3" && any(server("S3").log, .key == "x") && any(server("S3").log, .key == "y")
+        if: event.server == "S3" && count(server("S3").log, .type == "write") >= 2 && server("S3").log[1].value == "1"
     solution:
       - {do: write, key: "y", value: "2", to: S1}
       - {until: 'reached("holds")', within: 1s}

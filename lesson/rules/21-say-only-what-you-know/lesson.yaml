@@ -87,6 +87,7 @@ steps:
       - id: holds
         on: [commit]
         if: event.reason == "counted" && event.index >= 3 && any(server("S1").log, .key == "x")
+        missed: event.reason == "counted" && event.index >= 3 && any(server(event.server).log, .key == "x")
     solution:
       - {do: restart, server: S1}
       - {until: 'reached("holds")', within: 1s}

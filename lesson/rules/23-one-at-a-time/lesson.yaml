@@ -48,7 +48,6 @@ steps:
     shows: [logs, members]
     figures:
       tally: {kind: tally, entry: 5, of: S1}
-      story: {kind: storyboard, panels: step}
     goals:
       - id: told
         on: [return, role]

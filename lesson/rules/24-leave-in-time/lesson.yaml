@@ -75,15 +75,15 @@ steps:
     goals:
       - id: agreed
         on: [commit, timerFired]
-        if: event.server == "S1" && event.reason == "counted" && server("S1").joint && event.index >= 4
-        missed: leader() in ["S2", "S3"]
+        if: event.reason == "counted" && server(event.server).joint && event.index >= 4
+        missed: leader() in ["S2", "S3"] && !server(leader()).joint
       - id: holds
         on: [commit, timerFired]
         after: [agreed]
-        if: event.server == "S1" && event.reason == "counted" && !server("S1").joint && event.index == server("S1").lastIndex
+        if: event.reason == "counted" && !server(event.server).joint && event.index == server(event.server).lastIndex
     claims:
       all: {at: agreed, if: 'server("S2").joint || server("S3").joint'}
-      new: {at: holds, if: 'server("S1").voters == ["S1", "S4", "S5"]'}
+      new: {at: holds, if: 'server(event.server).voters == ["S1", "S4", "S5"]'}
     solution:
       - {do: healAll}
       - {until: 'reached("agreed")', within: 1s}

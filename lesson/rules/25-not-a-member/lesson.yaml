@@ -67,13 +67,14 @@ steps:
     goals:
       - id: waits
         on: [progress, timerFired]
-        if: event.kind == "progress" && event.server == "S1" && event.peer == "S2" && event.matchIndex >= 2 && server("S1").joint && server("S1").commitIndex < 2
+        if: event.kind == "progress" && event.server == "S1" && event.peer == "S2" && event.matchIndex == server("S1").lastIndex && server("S1").joint && server("S1").voters == ["S3"] && server("S3").lastIndex < event.matchIndex
+        missed: server("S3").voters == ["S3"]
       - id: holds
         on: [config]
         after: [waits]
         if: event.server == "S3" && server("S3").voters == ["S3"] && !server("S3").joint
     claims:
-      two: {at: waits, if: 'server("S1").lastIndex == server("S2").lastIndex && server("S3").lastIndex == 1'}
+      two: {at: waits, if: 'server("S1").lastIndex == server("S2").lastIndex && server("S3").lastIndex < server("S1").lastIndex'}
     solution:
       - {do: joint, servers: [S3]}
       - {until: 'reached("waits")', within: 1s}
@@ -87,8 +88,8 @@ steps:
         actions:
           - {do: joint, servers: [S3]}
           - {wait: 1s}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -109,3 +110,7 @@ steps:
           - {until: 'reached("waits")', within: 1s}
           - {do: healAll}
           - {until: 'reached("holds")', within: 3s}
+      - goals:
+          - id: waits
+            on: [progress, timerFired]
+            if: event.kind == "progress" && event.server == "S1" && event.peer == "S2" && event.matchIndex >= 2 && server("S1").joint && server("S1").commitIndex < 2

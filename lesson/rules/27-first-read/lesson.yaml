@@ -102,7 +102,7 @@ steps:
       - id: early
         hidden: true
         on: [delivered]
-        if: event.type == "ClientRequest" && event.op == "read" && event.to == "S2" && server("S2").commitIndex == 2
+        if: event.type == "ClientRequest" && event.op == "read" && event.to == "S2" && server("S2").commitIndex == 2 && event.level != "stale"
       - id: holds
         on: [return, timerFired]
         if: reached("early") && event.kind == "return" && event.op == "read" && event.result == "2"
@@ -114,8 +114,8 @@ steps:
       - goal: holds # nobody has asked
         actions:
           - {wait: 1s}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -136,3 +136,8 @@ steps:
           - {do: mend, rule: readOwnTermFirst}
           - {do: read, key: x}
           - {until: 'reached("holds")', within: 2s}
+      - goals:
+          - id: early
+            hidden: true
+            on: [delivered]
+            if: event.type == "ClientRequest" && event.op == "read" && event.to == "S2" && server("S2").commitIndex == 2

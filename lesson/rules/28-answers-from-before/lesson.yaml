@@ -90,9 +90,14 @@ steps:
       actions: *setup
       until: 1000000
     goals:
+      - id: asked
+        hidden: true
+        on: [delivered]
+        if: event.type == "ClientRequest" && event.op == "read" && event.level != "stale" && event.to == "S1"
       - id: holds
         on: [return]
-        if: event.op == "read" && event.level == "linearizable" && event.result == "2"
+        after: [asked]
+        if: event.op == "read" && event.level != "stale" && event.result == "2"
     claims:
       elsewhere: {at: holds, if: 'event.peer != "S1"'}
     solution:
@@ -103,8 +108,8 @@ steps:
         actions:
           - {do: read, key: x}
           - {wait: 250ms}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -119,3 +124,7 @@ steps:
           - {do: mend, rule: readRoundAfter}
           - {do: read, key: x}
           - {until: 'reached("holds")', within: 2s}
+      - goals:
+          - id: holds
+            on: [return]
+            if: event.op == "read" && event.level == "linearizable" && event.result == "2"

@@ -64,10 +64,10 @@ steps:
     goals:
       - id: holds
         on: [timerFired]
-        if: event.server == "S4" && event.timer == "election" && server("S4").role == "learner"
+        if: event.server == "S4" && event.timer == "election" && server("S4").role == "learner" && event.reason == "forced"
         missed: server("S4").role == "leader"
     claims:
-      leads: {at: holds, if: 'leader() == "S1"'}
+      leads: {at: holds, if: '"S4" not in leaders()'}
     solution:
       - {do: timeout, server: S4}
       - {until: 'reached("holds")', within: 1s}
@@ -75,8 +75,8 @@ steps:
       - goal: holds # its timer has not expired
         actions:
           - {wait: 20ms}
-    formerly: # started without the rule, and the learner restored it
-      - id: with
+    formerly:
+      - id: with # started without the rule, and the learner restored it
         start: *start
         goals:
           - id: mended
@@ -92,3 +92,7 @@ steps:
           - {do: mend, rule: onlyVotersCampaign}
           - {do: timeout, server: S4}
           - {until: 'reached("holds")', within: 1s}
+      - goals:
+          - id: holds
+            on: [timerFired]
+            if: event.server == "S4" && event.timer == "election" && server("S4").role == "learner"

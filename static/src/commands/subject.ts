@@ -12,6 +12,6 @@ export type Subject =
   /** The whole cluster. */
   | { readonly kind: "cluster" }
   /** A kind of move that a task offers. */
-  | { readonly kind: "move"; readonly move: Move }
+  | { readonly kind: "move"; readonly move: Move; readonly rules: readonly string[] }
   /** An entry of a server's log. */
   | { readonly kind: "entry"; readonly server: ServerName; readonly index: number };

@@ -71,6 +71,7 @@ const deck = record(
     patience: number,
     hides: list(text),
     offers: list(move),
+    rules: list(text),
     question: text,
     framings: map(list(framing)),
     maxActions: pair(number),

@@ -89,16 +89,7 @@ class Session {
 
   /** Calls the playthrough's methods in turn, and returns the spot after the last. */
   async press(
-    ...buttons: readonly (
-      | "next"
-      | "back"
-      | "skip"
-      | "replay"
-      | "explore"
-      | "showSolution"
-      | "keepGoing"
-      | "readProof"
-    )[]
+    ...buttons: readonly ("next" | "back" | "skip" | "replay" | "explore" | "showSolution" | "tryAgain" | "readProof")[]
   ): Promise<string> {
     await idle();
     for (const button of buttons) {
@@ -249,12 +240,16 @@ test("a missed goal is reported at once, and Try again restores the task", async
   assert.equal(session.cluster.actions, 0);
 });
 
-test("a run that reaches nothing stalls, and the learner can keep going from there", async () => {
+test("a run that reaches nothing leaves the task waiting, with the learner's moves", async () => {
   const session = new Session(task);
-  await session.press("next", "next");
-  assert.equal(await session.wait(), "stalled/0/0");
-  assert.equal(await session.press("keepGoing"), "card/1/0");
-  assert.deepEqual([session.cluster.at, session.cluster.playing], [2000, false]);
+  await session.press("next");
+  await session.move("S4");
+  await session.press("next");
+  assert.equal(await session.wait(), "card/1/0");
+  const { at, actions, playing } = session.cluster;
+  assert.deepEqual([at, actions, playing, session.play.hasRunOut], [2000, 1, false, true]);
+  await session.press("tryAgain");
+  assert.deepEqual([session.cluster.at, session.cluster.actions, session.play.hasRunOut], [0, 0, false]);
 });
 
 test("the solution starts over, and counts as watched until the learner is back at the task", async () => {

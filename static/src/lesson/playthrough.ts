@@ -67,6 +67,8 @@ export class Playthrough {
   #round = { reached: 0, actions: 0, waits: 0 };
   /** In a task: whether the learner has done something that may start the clock. */
   #armed = false;
+  /** In a task: when the clock last stopped without having reached anything. */
+  #ranOutAt: Micros | undefined;
 
   constructor(step: Step, deck: Deck, frame: Frame, host: Host, saved: readonly Stop[] = []) {
     this.#step = step;
@@ -106,6 +108,11 @@ export class Playthrough {
 
   get isRunning(): boolean {
     return this.#run !== undefined;
+  }
+
+  /** Whether the task's clock has run as far as it goes by itself, and hasn't run since. */
+  get hasRunOut(): boolean {
+    return this.#run === undefined && this.#host.cluster().at === this.#ranOutAt;
   }
 
   get canGoBack(): boolean {
@@ -156,7 +163,7 @@ export class Playthrough {
     else if (card?.kind === "task") this.#attempt(true);
     else if (spot.kind === "card") this.#goTo(indexAfter(this.#cards, spot.n));
     else if (spot.kind === "outcome") this.#afterOutcome(spot);
-    else if (spot.kind === "missed" || spot.kind === "stalled") this.tryAgain();
+    else if (spot.kind === "missed") this.tryAgain();
     else if (spot.kind === "score") this.#finish();
   }
 
@@ -191,11 +198,6 @@ export class Playthrough {
   /** Returns to the beginning of the task. */
   tryAgain(): void {
     this.#return(this.#upToTask);
-  }
-
-  /** Continues a task that has stalled, without undoing anything. */
-  keepGoing(): void {
-    if (this.spot.kind === "stalled") this.#resumeTask(false);
   }
 
   /** `deck` replaces the step's own if that came without its solution. */
@@ -355,9 +357,13 @@ export class Playthrough {
     this.#run = undefined;
     this.#armed = progressed;
     if (spot !== undefined) this.#push(spot, { from: run.from });
-    else if (ranOut && run.purpose === "attempt") this.#push({ kind: "stalled" }, { from: run.from });
     else {
-      if (ranOut) this.#round = { ...this.#round, actions: cluster.actions, waits: this.#round.waits + 1 };
+      if (ranOut) {
+        const waits = run.purpose === "wait" ? this.#round.waits + 1 : 0;
+        this.#round = { ...this.#round, actions: cluster.actions, waits };
+        this.#expected = placeOf(cluster);
+        this.#ranOutAt = cluster.at;
+      }
       this.#host.changed();
       this.#followTask();
     }
@@ -405,14 +411,11 @@ export class Playthrough {
     if (isGoal && n + 1 < (this.#deck.results[goal]?.length ?? 0)) this.#push({ kind: "outcome", goal, n: n + 1 });
     else if (following !== undefined) this.#push(following, { told });
     else if (isSolved(this.#step, this.#deck, cluster)) this.#finish();
-    else this.#resumeTask(true, told);
-  }
-
-  #resumeTask(armed: boolean, told = this.#stop.told): void {
-    this.#push({ kind: "card", n: taskIndex(this.#deck) }, { told });
-    if (!armed) this.#resetRound();
-    this.#armed = armed;
-    this.#followTask();
+    else {
+      this.#push({ kind: "card", n: taskIndex(this.#deck) }, { told });
+      this.#armed = true;
+      this.#followTask();
+    }
   }
 
   #resetRound(): void {

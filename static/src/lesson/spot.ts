@@ -10,8 +10,6 @@ export type Spot =
   /** In a task: a page about a goal or an answer that has just come true. */
   | { readonly kind: "outcome"; readonly n: number; readonly goal: string }
   | { readonly kind: "missed"; readonly goal: string }
-  /** In a task: the clock ran for a long time and reached no goal. */
-  | { readonly kind: "stalled" }
   | { readonly kind: "score" }
   | { readonly kind: "summary" }
   | { readonly kind: "exploring" };
@@ -36,7 +34,6 @@ export function parseSpot(name: string | undefined): Spot | undefined {
       return { kind, n, goal: detail };
     case "missed":
       return { kind, goal: detail };
-    case "stalled":
     case "score":
     case "summary":
     case "exploring":

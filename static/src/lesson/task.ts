@@ -39,7 +39,7 @@ export function news(step: Step, deck: Deck, goals: Goals, told: readonly string
   return missed === undefined || solved ? undefined : { kind: "missed", goal: missed };
 }
 
-/** The round after so many goals and so many timed waits since the last of them. */
+/** The round after so many goals and so many timed waits since the last of them. See lesson/pacing.go. */
 export function roundAt({ rounds = [] }: Deck, reached: number, waits: number): Round {
   return rounds.filter((round) => round.reached === reached)[waits] ?? { reached, moves: 1, wait: 0 };
 }

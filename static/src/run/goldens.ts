@@ -124,7 +124,7 @@ function stateOf(line: unknown): State {
 }
 
 /** find looks for a path of the repository from here upwards: the tests may run from any folder in it. */
-function find(path: string): string {
+export function find(path: string): string {
   let here = process.cwd();
   while (!existsSync(join(here, path))) {
     const up = dirname(here);

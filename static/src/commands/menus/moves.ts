@@ -24,10 +24,16 @@ const moves: Readonly<Record<Move, readonly (Command["do"] | `${Dialog | Setting
   disk: ["disk", "wipe"],
   clock: ["drift"],
   options: ["configure", "options…"],
-  rules: ["mend", "rules…"],
+  rules: ["break", "mend", "rules…"],
 };
 
-export function moveGroups(move: Move, anchor: Element | undefined, now: Context): readonly Group[] {
+/** `rules` are those that the task is about. Any other rule is broken in the dialog. */
+export function moveGroups(
+  move: Move,
+  anchor: Element | undefined,
+  now: Context,
+  rules: readonly string[] = [],
+): readonly Group[] {
   const { state, words } = now;
   if (move === "message") {
     const ids = state.messages.map(({ id }) => id);
@@ -37,7 +43,7 @@ export function moveGroups(move: Move, anchor: Element | undefined, now: Context
   const kinds: readonly string[] = moves[move];
   const belongs = ({ intent, verb }: Action): boolean =>
     intent.kind === "command"
-      ? kinds.includes(intent.command.do)
+      ? kinds.includes(intent.command.do) && (intent.command.do !== "break" || rules.includes(intent.command.rule))
       : intent.kind === "settings"
         ? kinds.includes(`${verb}…`)
         : intent.kind === "dialog" && intent.server === undefined && kinds.includes(`${intent.dialog}…`);

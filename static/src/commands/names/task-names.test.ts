@@ -141,3 +141,11 @@ test("a kind of move lists each possible target once", () => {
   assert.deepEqual(labels("partition"), ["Cut off S1", "Cut off S2", "Cut off S3", "Partition…"]);
   assert.equal(labels("read").length, 9);
 });
+
+test("a task's own rule is offered directly, under the name that its card uses", () => {
+  const [group] = moveGroups("rules", undefined, context("en", {}, 3), ["commitOwnTerm"]);
+  assert.deepEqual(
+    group?.actions.map(({ label }) => label),
+    ["Make leaders commit old entries by counting copies", "Break a rule…"],
+  );
+});

@@ -25,15 +25,13 @@ export function resultHeading(goal: string, framing: Framing | undefined, state?
   return framing?.heading === undefined ? { ...head, tone: state?.violations.length ? "bad" : "done" } : head;
 }
 
-/** A phone has room for only the sentence that asks the question. A wrong choice is recalled if a pick came after it. */
+/** A phone has room for only the sentence that asks the question. */
 export function answered(deck: Deck, answer: unknown, { lesson, words }: Model, wrong?: string): TemplateResult {
-  const [from, to] = ["predict", "verdict"].map((kind) => deck.cards.findIndex((card) => card.kind === kind));
-  const wasInterrupted = deck.cards.slice(from, to).some(({ pick }) => pick !== undefined);
   const whole = deck.cards.find(({ kind }) => kind === "predict")?.html ?? "";
   return html`<div class="asked" lang=${lesson?.lang ?? nothing}>
     <div class="roomy">${unsafeHTML(whole)}</div>
     <div class="cramped">${unsafeHTML(deck.question ?? whole)}</div>
-    ${wrong && wasInterrupted ? `${words.t("ui.player.youChose", { choice: wrong })} ·` : nothing}
+    ${wrong ? `${words.t("ui.player.youChose", { choice: wrong })} ·` : nothing}
     <b>${words.t("ui.player.answerIs", { choice: answer })}</b>
   </div>`;
 }

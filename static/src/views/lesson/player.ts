@@ -318,11 +318,11 @@ export class Player extends PlayerBase {
               picked: picked ?? (control ? of(this.progress, lesson.name, step.id).pick : undefined),
               isLastStep: step === lesson.steps[lesson.steps.length - 1],
               isRunning: play?.isRunning ?? false,
+              hasRunOut: play?.hasRunOut ?? false,
               showsSolution: this.#playthrough?.showsSolution ?? false,
               pick: (choice) => this.#pick(current, choice),
               readProof: () => play?.readProof(),
               tryAgain: () => play?.tryAgain(),
-              keepGoing: () => play?.keepGoing(),
               carryOut: (action) => this.carryOut(action),
             });
     const waits = step.graded?.question !== undefined && ["predict", "verdict"].includes(plain.kind);
@@ -364,8 +364,8 @@ export class Player extends PlayerBase {
     return [
       back,
       ...(play?.canReplay === true ? [replay] : []),
-      ...(["task", "missed", "stalled"].includes(face.kind) && hasHelp ? [hint] : []),
-      ...(["missed", "stalled"].includes(face.kind)
+      ...(["task", "missed"].includes(face.kind) && hasHelp ? [hint] : []),
+      ...(face.kind === "missed"
         ? []
         : [{ icon: "explore", label: t("ui.player.explore"), press: () => play?.explore() } as const]),
     ];

@@ -30,12 +30,12 @@ export type StepContext = {
   readonly picked: string | undefined;
   readonly isLastStep: boolean;
   readonly isRunning: boolean;
+  readonly hasRunOut: boolean;
   readonly showsSolution: boolean;
   readonly pick: (choice: string) => void;
   readonly next: () => void;
   readonly readProof: () => void;
   readonly tryAgain: () => void;
-  readonly keepGoing: () => void;
   readonly carryOut: (action: Pick<Action, "intent" | "why">) => void;
 };
 
@@ -67,11 +67,6 @@ export function stepFace(spot: Spot, context: StepContext): Face {
       const goal = (step.goals.find(({ id }) => id === spot.goal) ?? openGoal(context))?.label;
       const more = text === undefined ? html`<p class="prose">${t("ui.player.missed.why", { goal })}</p>` : nothing;
       return { kind: "missed", tone: "missed", title, text: text ?? "", more, main: tryAgain };
-    }
-    case "stalled": {
-      const more = html`<p class="prose">${t("ui.player.stalled.why", { goal: openGoal(context)?.label ?? step.title })}</p>
-        ${model.control ? button({ label: t("ui.player.keepGoing"), press: context.keepGoing }) : nothing}`;
-      return { kind: "stalled", tone: "missed", title: t("ui.player.stalled"), more, main: tryAgain };
     }
     case "score":
       return scoreFace(context);
@@ -216,6 +211,7 @@ function taskFace(card: Card, context: StepContext): Face {
     title: html`${t(control ? "ui.player.task" : "ui.player.theirs")}${score === undefined ? nothing : html`<span class="score" aria-hidden="true">${score}</span>`}`,
     text: card.html,
     more: html`<div class="goals">${checklist(goals, words)}</div>
+      ${context.hasRunOut && open !== undefined ? stillOpen(open.label, context) : nothing}
       ${score === undefined ? nothing : html`<p class="unseen"><span data-unspoken>${spent(context)}</span> ${starLimits(context)}</p>`}
       ${control ? actionRow(context, deck.offers) : nothing}`,
     ...(solved && !isRunning
@@ -224,19 +220,29 @@ function taskFace(card: Card, context: StepContext): Face {
   };
 }
 
+/** The checklist shows which goal is open, so only a screen reader needs its name. */
+function stillOpen(goal: string, { model, tryAgain }: StepContext): TemplateResult {
+  const { t } = model.words;
+  return html`<p class="still-open"><span class="unseen">${t("ui.player.stillOpen.goal", { goal })}</span>
+    ${t("ui.player.stillOpen")} ${button({ label: t("ui.player.tryAgain"), press: tryAgain }, "plain")}</p>`;
+}
+
 function openGoal({ step, deck, cluster }: StepContext): Step["goals"][number] | undefined {
   const reached = goalsReached(step, deck, cluster);
   return step.goals.find(({ id }) => !reached.includes(id));
 }
 
 /** The kinds of move that a task offers, or else the front page's suggestions, and the way to all other actions. */
-function actionRow({ model, carryOut }: StepContext, offers?: readonly Move[]): TemplateResult {
+function actionRow({ deck, model, carryOut }: StepContext, offers?: readonly Move[]): TemplateResult {
   const { t } = model.words;
   const all = { intent: { kind: "dialog", dialog: "palette" }, why: undefined } as const;
   const shortcuts = offers === undefined ? nextSteps(model, true) : [];
   const open = (move: Move, { currentTarget: anchor }: Event): void => {
     if (anchor instanceof Element)
-      carryOut({ intent: { kind: "menu", subject: { kind: "move", move }, anchor }, why: undefined });
+      carryOut({
+        intent: { kind: "menu", subject: { kind: "move", move, rules: deck.rules ?? [] }, anchor },
+        why: undefined,
+      });
   };
   return html`<div class="actions" role="group" aria-label=${t("ui.next")}>
     ${offers?.map(
