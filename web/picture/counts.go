@@ -113,6 +113,6 @@ func (t *table) countMinority() {
 		}
 	}
 	if len(best.have) > 0 {
-		t.minority, t.tooFew = best.have, t.spell("ui.log.minority", best)
+		t.minority, t.alarm = best.have, t.spell("ui.log.minority", best)
 	}
 }

@@ -274,5 +274,8 @@ func (t *table) described() string {
 		}
 		rows = append(rows, strings.Join(texts, "; "))
 	}
+	if t.overwrite.entry != nil {
+		rows = append(rows, t.alarm)
+	}
 	return strings.Join(rows, "\n")
 }

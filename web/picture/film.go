@@ -1,6 +1,7 @@
 package picture
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -243,11 +244,13 @@ func film(meter *budget.Meter, replay budget.Units, run *sim.Scenario, moments [
 	}
 	r.cluster = cluster
 	next, began, drawing := 0, meter.Spent(), budget.Units(0)
+	var previous, earlier *sim.State // of the last frame, and of the last one before the latest action
 	for i, at := range moments {
 		for ; next < len(run.Actions) && run.Actions[next].At <= at; next++ {
 			if err := meter.Do(cluster, run.Actions[next]); err != nil {
 				return nil, err
 			}
+			earlier = previous
 		}
 		if err := meter.RunUntil(cluster, at); err != nil {
 			return nil, err
@@ -266,6 +269,8 @@ func film(meter *budget.Meter, replay budget.Units, run *sim.Scenario, moments [
 		if err != nil {
 			return nil, err
 		}
+		previous, earlier = &state, cmp.Or(earlier, &state)
+		view.Earlier = earlier
 		meter.Spend(r.add(&state, view, &o))
 		drawing += meter.Spent() - before
 	}

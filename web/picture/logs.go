@@ -10,10 +10,15 @@ import (
 // Logs draws every server's log at one moment, as the table by itself. broken are the rules that are turned off at some time
 // of the run.
 func Logs(cluster *sim.Cluster, broken raft.RuleSet, o Options) string {
+	return View{}.StoredLogs(cluster, broken, o)
+}
+
+// StoredLogs is like the function Logs, but draws the given view.
+func (v View) StoredLogs(cluster *sim.Cluster, broken raft.RuleSet, o Options) string {
 	const widest, warningWidth = 1100, 600
 	state := cluster.State()
 	o = o.in(cluster)
-	s := newScene(&state, View{}, &o)
+	s := newScene(&state, v, &o)
 	t := s.logs(textWidth(o.about(cluster), 12), widest, largeRow) // at least as wide as the footer
 	t.draw(margin, margin)
 	width := t.width

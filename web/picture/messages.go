@@ -17,7 +17,7 @@ import (
 const (
 	pillTextSize = 13
 	pillHeight   = 25
-	widestPill   = 100
+	widestPill   = 112
 	// lane shifts a message to the right of its link, so that the two directions keep apart.
 	lane = 9
 	// berth is how far from a server a message appears and ends.

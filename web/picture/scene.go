@@ -25,6 +25,8 @@ type View struct {
 	Question bool
 	// Outline gives the tables of several moments one layout. It must include the moment that is drawn.
 	Outline *Outline
+	// Earlier is the state before the latest action, or nil. The table marks an entry that has been overwritten since.
+	Earlier *sim.State
 }
 
 // Sizes in pixels of the parts that go into a page. They fit a narrow phone without scaling.

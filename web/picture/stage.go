@@ -66,7 +66,7 @@ func (s *scene) wideTable(widest float64) *table {
 // crop removes the room for later entries, which a single moment doesn't need.
 func (t *table) crop() {
 	needed := max(valuesWidth, t.frameWidth()+widthOfAll(t.columns))
-	counts := []string{t.copies, t.tooFew}
+	counts := []string{t.copies, t.alarm}
 	for _, side := range t.sides[:t.headings()] {
 		text, _ := t.countSide(side)
 		counts = append(counts, text)

@@ -42,7 +42,8 @@ type table struct {
 	counted      raft.Index    // the pending write
 	copies       string        // what is said about it
 	minority     []raft.NodeID // the voters that are connected, but too few
-	tooFew       string        // what is said about them
+	overwrite    overwrite
+	alarm        string // what is said about the minority or the overwrite
 }
 
 // newTable lays out a table of some width. Long logs make it grow up to widest.
@@ -68,9 +69,11 @@ func (s *scene) newTable(width, widest, row float64) *table {
 	} else if t.extent.hasConflict {
 		t.terms = termsDecide
 	}
-	if write, leader := pendingWrite(s.state); write != nil && !s.view.NoCounts {
+	switch write, leader := pendingWrite(s.state); {
+	case t.markOverwrite() || s.view.NoCounts:
+	case write != nil:
 		t.countCopies(write, leader)
-	} else if s.sides == nil && !s.view.NoCounts { // the sides of a partition have their own counts
+	case s.sides == nil: // the sides of a partition have their own counts
 		t.countMinority()
 	}
 	t.layOut(widest)
@@ -145,7 +148,7 @@ func (t *table) draw(left, top float64) {
 		}
 		x += c.width
 	}
-	t.snug(point{left + t.width/2, bottom + t.lineHeight()/2}, t.size(13, 12), t.danger, true, clip(t.tooFew, t.size(13, 12), t.width-2, boldWidth))
+	t.snug(point{left + t.width/2, bottom + t.lineHeight()/2}, t.size(13, 12), t.danger, true, clip(t.alarm, t.size(13, 12), t.width-2, boldWidth))
 	if key := clip(t.key, 12, 60, boldWidth); key != "" {
 		lines := []string{key}
 		if t.large {
@@ -222,6 +225,7 @@ func (t *table) drawRow(i int, row box) {
 				sign = &point{cell.X + cell.Width - 3, cell.Y + 4}
 			}
 		}
+		t.frameOverwrite(s, c, cell)
 	}
 	if sign != nil {
 		t.conflict(sign.X, sign.Y)

@@ -128,6 +128,9 @@ func (r *recorder) draw() error {
 		}
 		view := r.story.View(r.Chapters[i])
 		view.Outline = outline
+		if i > 0 {
+			view.Earlier = r.states[i-1]
+		}
 		r.stills[i].Picture = view.Ring(state, r.words) + view.Table(state, r.words)
 		r.meter.Spend(min(r.meter.Left(), budget.Units(len(r.stills[i].Picture))))
 	}

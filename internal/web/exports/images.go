@@ -2,6 +2,7 @@ package exports
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 
@@ -17,12 +18,12 @@ import (
 
 // Stage returns an image of the servers at the current time, or at the time in the query.
 func (h *Handlers) Stage(w http.ResponseWriter, r *http.Request, s *session.Session) error {
-	return serveImage(w, r, s, "stage.svg", drawMoment(picture.Stage))
+	return serveImage(w, r, s, "stage.svg", drawMoment(picture.View.Stage))
 }
 
 // Logs returns an image of the servers' logs at the current time, or at the time in the query.
 func (h *Handlers) Logs(w http.ResponseWriter, r *http.Request, s *session.Session) error {
-	return serveImage(w, r, s, "logs.svg", drawMoment(picture.Logs))
+	return serveImage(w, r, s, "logs.svg", drawMoment(picture.View.StoredLogs))
 }
 
 // Timeline returns an image of part of the run as a timeline. By default it shows the end of the run.
@@ -87,25 +88,49 @@ func serveImage(w http.ResponseWriter, r *http.Request, s *session.Session, name
 }
 
 // drawMoment draws the cluster at the end of the subject.
-func drawMoment(draw func(*sim.Cluster, raft.RuleSet, picture.Options) string) drawFunc {
+func drawMoment(draw func(picture.View, *sim.Cluster, raft.RuleSet, picture.Options) string) drawFunc {
 	return func(r *http.Request, run subject, o picture.Options) (image string, err error) {
 		ctx := r.Context()
-		err = run.excerpt(ctx, timeline.Range{From: -1}, func(excerpt *timeline.Excerpt) error {
-			if _, err := excerpt.Replay(ctx, nil); err != nil {
-				return err
+		end, err := run.end(ctx)
+		if err != nil {
+			return "", err
+		}
+		var view picture.View
+		if actions := end.run.Actions; len(actions) > 0 && actions[len(actions)-1].At > 1 {
+			// An image that can afford only one replay goes without the mark of an overwritten entry.
+			if before, err := (subject{run.session, run.branch, actions[len(actions)-1].At - 1}).end(ctx); err == nil {
+				view.Earlier = &before.state
+			} else if !errors.Is(err, budget.ErrExceeded) {
+				return "", err
 			}
-			cluster, broken, err := finalState(ctx, excerpt)
-			if err != nil {
-				return err
-			}
-			if _, err := budget.From(ctx).State(cluster); err != nil {
-				return err
-			}
-			image = draw(cluster, broken, o)
+		}
+		err = run.session.InSlot(ctx, func() error {
+			image = draw(view, end.cluster, end.run.Breaks(), o)
 			return nil
 		})
 		return image, err
 	}
+}
+
+// ending is a subject's last moment, and the run that leads there.
+type ending struct {
+	cluster *sim.Cluster
+	state   sim.State
+	run     sim.Scenario
+}
+
+func (s subject) end(ctx context.Context) (e ending, err error) {
+	err = s.excerpt(ctx, timeline.Range{From: -1}, func(excerpt *timeline.Excerpt) (err error) {
+		if _, err = excerpt.Replay(ctx, nil); err != nil {
+			return err
+		}
+		e.run.Config = excerpt.StartConfig()
+		if e.cluster, e.run.Actions, err = excerpt.End(ctx); err == nil {
+			e.state, err = budget.From(ctx).State(e.cluster)
+		}
+		return err
+	})
+	return e, err
 }
 
 // finalState returns the cluster at the end of a replayed excerpt's run, and the rules that were ever turned off.

@@ -1,0 +1,90 @@
+package picture
+
+import (
+	"bytes"
+	"slices"
+
+	"raftplayground/raft"
+	"raftplayground/raft/sim"
+	"raftplayground/web/i18n"
+)
+
+// The mark of an overwritten entry. It follows static/src/run/losses.ts, but compares two states, because a picture has no events.
+
+// overwrite is an entry that some servers had, and that a leader has replaced (§5.3).
+type overwrite struct {
+	entry   *raft.Entry
+	servers []raft.NodeID
+}
+
+// overwriteSince finds the first write that has been overwritten between two states, or else a no-op. Its entry may be nil.
+func overwriteSince(earlier, now *sim.State) (found overwrite) {
+	for i := range min(len(earlier.Servers), len(now.Servers)) {
+		for _, e := range lostEntries(&earlier.Servers[i], &now.Servers[i], now.Algorithm) {
+			if found.entry == nil || isWrite(e) && !isWrite(*found.entry) {
+				found = overwrite{entry: &e}
+			}
+			if e.Index == found.entry.Index && isSameEntry(&e, found.entry, now.Algorithm) {
+				found.servers = append(found.servers, now.Servers[i].Server)
+			}
+		}
+	}
+	return found
+}
+
+// lostEntries leaves out what a crash or a wiped disk may have taken.
+func lostEntries(was, is *sim.ServerState, algorithm sim.Algorithm) (lost []raft.Entry) {
+	if is.Wiped {
+		return nil
+	}
+	for _, e := range was.Log[max(0, len(was.Log)-recent):] {
+		current := entryAt(is, e.Index)
+		isReplaced := current != nil && !isSameEntry(&e, current, algorithm)
+		// Raft also deletes all entries that follow a conflict.
+		isCut := current == nil && algorithm == sim.Raft && len(lost) > 0
+		if (isReplaced || isCut) && !isGap(&e) && !isUnsaved(was, &e) {
+			lost = append(lost, e)
+		}
+	}
+	return lost
+}
+
+// isSameEntry compares two entries at one index. Multi-Paxos accepts the same value again with a new ballot.
+func isSameEntry(a, b *raft.Entry, algorithm sim.Algorithm) bool {
+	if algorithm == sim.Raft {
+		return a.Term == b.Term
+	}
+	return a.Kind == b.Kind && bytes.Equal(a.Data, b.Data)
+}
+
+// markOverwrite reports whether there is an overwritten entry to mark. It takes the line of the counts.
+func (t *table) markOverwrite() bool {
+	if t.view.Earlier == nil || t.view.NoCounts || t.view.NoEntries {
+		return false
+	}
+	o := overwriteSince(t.view.Earlier, t.state)
+	// In a long log, the column may be folded by now.
+	if o.entry == nil || o.entry.Index+shortLog <= t.extent.last || t.view.NoNoOps && !isWrite(*o.entry) {
+		return false
+	}
+	key, names := "ui.log.overwritten", make([]string, len(o.servers))
+	if len(names) > 2 {
+		key = "ui.log.overwrittenOnMany"
+	}
+	for i, id := range o.servers {
+		names[i] = id.String()
+	}
+	what := clip(t.o.entryText(o.entry), 12, 90, boldWidth)
+	t.overwrite, t.alarm = o, t.o.Words.T(key, i18n.A("what", what), i18n.A("servers", names), i18n.A("have", len(names)))
+	if t.terms == termsQuiet {
+		t.terms = termsDecide
+	}
+	return true
+}
+
+// frameOverwrite frames a cell if its server had the overwritten entry there.
+func (t *table) frameOverwrite(s *sim.ServerState, c column, cell box) {
+	if o := t.overwrite; o.entry != nil && o.entry.Index == c.index && !c.hides && slices.Contains(o.servers, s.Server) {
+		t.outline(around(center(cell), cell.Width+2, cell.Height-t.size(2, 0)), 7, "", t.danger, 2, "")
+	}
+}
