@@ -20,13 +20,6 @@ import (
 
 //go:generate go run ./corewords
 
-var locales = func() fs.FS {
-	if ondemand.Enabled {
-		return ondemand.Open("catalogs")
-	}
-	return ondemand.Offer("catalogs", embedded, func(name string) string { return path.Base(path.Dir(name)) }) // by language
-}()
-
 // Languages, as used in ?lang= and in the names of the catalogues. English is the default.
 const (
 	English = "en"
@@ -107,14 +100,18 @@ type entries map[string]text
 
 // catalogue merges the files of a language. There is one for each part of the playground.
 func catalogue(lang string) (entries, error) {
+	if ondemand.Enabled {
+		packed, err := fs.ReadFile(ondemand.Open(lang), packedFile)
+		return unpack(packed), err
+	}
 	dir := path.Join("locales", lang)
-	files, err := fs.ReadDir(locales, dir)
+	files, err := fs.ReadDir(embedded, dir)
 	if err != nil {
 		return nil, err
 	}
 	all := entries{}
 	for _, file := range files {
-		raw, err := fs.ReadFile(locales, path.Join(dir, file.Name()))
+		raw, err := fs.ReadFile(embedded, path.Join(dir, file.Name()))
 		if err != nil {
 			return nil, err
 		}

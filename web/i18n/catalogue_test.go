@@ -51,13 +51,13 @@ func TestLanguagesHaveSameKeysAndPlaceholders(t *testing.T) {
 // In JSON a duplicate key silently overrides the earlier one.
 func TestKeysAreUnique(t *testing.T) {
 	for lang, p := range printers {
-		files, err := fs.Glob(locales, "locales/"+lang+"/*.json")
+		files, err := fs.Glob(embedded, "locales/"+lang+"/*.json")
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s: %d files: %v", lang, len(files), err)
 		}
 		seen := make(map[string]string)
 		for _, file := range files {
-			raw, err := fs.ReadFile(locales, file)
+			raw, err := fs.ReadFile(embedded, file)
 			if err != nil {
 				t.Fatal(err)
 			}

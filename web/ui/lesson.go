@@ -89,12 +89,16 @@ func LessonOf(l *lesson.Lesson, all []*lesson.Lesson, p *i18n.Printer, base stri
 
 // ListedLesson is LessonOf for a course that is loaded on demand. It loads only the lessons that this one links to.
 func ListedLesson(l *lesson.Lesson, all []lesson.Listing, p *i18n.Printer, base string) LessonData {
+	return timedLesson(l, all, p, base, l.Minutes())
+}
+
+func timedLesson(l *lesson.Lesson, all []lesson.Listing, p *i18n.Printer, base string, minutes int) LessonData {
 	text := l.Text(p.Lang())
 	html := baseLinker(base).one
 	d := LessonData{Name: l.Name, Own: l.IsOwn(), Lang: otherLang(l.Languages(), p.Lang()), Title: text.Title.Text, Description: text.Description.Text, Intro: html(text.Intro), Traced: l.Trace != nil}
 	d.Challenge = l.Section != nil && l.Section.Name == "challenges"
 	d.beside, d.formulas, d.lecture = l.Beside, l.HasFormulas, l.Section.IsLecture()
-	d.Part, d.Practices, d.Minutes = l.Part, l.Practices, l.Minutes()
+	d.Part, d.Practices, d.Minutes = l.Part, l.Practices, minutes
 	for _, takeaway := range text.Summary {
 		d.Summary = append(d.Summary, html(takeaway))
 	}

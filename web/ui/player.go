@@ -94,6 +94,9 @@ type playerData struct {
 	Exercises []lesson.Exercise `json:"exercises,omitempty"`
 	// Decks has the cards of each step, by its id.
 	Decks map[string]deckData `json:"decks"`
+
+	// exported takes the place of all other fields in the engine of an exported site.
+	exported *exportedPlayer
 }
 
 // PlayableLesson is LessonOf with the cards that the player needs.
@@ -106,6 +109,11 @@ func PlayableLesson(l *lesson.Lesson, all []*lesson.Lesson, p *i18n.Printer, bas
 // PlayableListedLesson is ListedLesson with the cards that the player needs. It simulates the steps' solutions the first
 // time it sees a lesson.
 func PlayableListedLesson(l *lesson.Lesson, all []lesson.Listing, p *i18n.Printer, base string) (LessonData, error) {
+	if exported := downloadPlayer(l.Name, p.Lang(), base); exported != nil {
+		d := timedLesson(l, all, p, base, exported.Minutes)
+		d.Player = &playerData{exported: exported}
+		return d, nil
+	}
 	d, text := ListedLesson(l, all, p, base), l.Text(p.Lang())
 	links := baseLinker(base)
 	d.Player = &playerData{
@@ -238,6 +246,9 @@ func commandOf(action sim.Action) (command map[string]json.RawMessage, err error
 
 // firstCard returns the heading and the HTML that the page shows until its script runs.
 func (d LessonData) firstCard(step string) (title, html string) {
+	if paint, ok := d.exportedPaint(step); ok {
+		return paint.Title, paint.HTML
+	}
 	i := slices.IndexFunc(d.Steps, func(s LessonStep) bool { return s.ID == step })
 	switch {
 	case i < 0 || d.Player == nil:
@@ -256,6 +267,9 @@ func (d LessonData) firstCard(step string) (title, html string) {
 
 // table returns what a step's table shows from its first card on: "logs", only "values", or "" if it has none.
 func (d LessonData) table(step string) string {
+	if paint, ok := d.exportedPaint(step); ok {
+		return paint.Table
+	}
 	if !d.hasTable(step) {
 		return ""
 	}

@@ -3,6 +3,7 @@ package lessonstep
 import (
 	"fmt"
 	"regexp"
+	"sync"
 
 	"raftplayground/raft"
 	"raftplayground/raft/sim"
@@ -105,11 +106,13 @@ func outcomeKey(op *sim.Operation, reason string) string {
 	return "ui.lessonStep.goal.reads"
 }
 
-var plainText = regexp.MustCompile(`^[\p{L}\p{N}][\p{L}\p{N}.:/-]{0,15}$`)
+var plainText = sync.OnceValue(func() *regexp.Regexp { // compiling it would slow down an exported site's start
+	return regexp.MustCompile(`^[\p{L}\p{N}][\p{L}\p{N}.:/-]{0,15}$`)
+})
 
 // plain returns a key or value if it is short and has no meaning in Markdown, and an ellipsis otherwise.
 func plain(text string) string {
-	if plainText.MatchString(text) {
+	if plainText().MatchString(text) {
 		return text
 	}
 	return "…"

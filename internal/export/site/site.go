@@ -24,6 +24,7 @@ import (
 	"raftplayground/lesson"
 	"raftplayground/static"
 	"raftplayground/web/i18n"
+	"raftplayground/web/ui"
 )
 
 // Site is the content of an export.
@@ -143,6 +144,8 @@ type config struct {
 	Lessons string          `json:"lessons,omitempty"`
 	// Archives are the paths of the files that the engine downloads on demand, by name.
 	Archives map[string]string `json:"archives"`
+	// Answers are the paths of the files that answer requests in the engine's place, by target.
+	Answers map[string]string `json:"answers"`
 }
 
 func (s *Site) files(ctx context.Context, b *bundle.Bundle, pages, resources []string) (Files, error) {
@@ -183,7 +186,17 @@ func (s *Site) files(ctx context.Context, b *bundle.Bundle, pages, resources []s
 	if err := addAssets(files); err != nil {
 		return nil, err
 	}
-	loader, err := s.addLoader(files, b, pages)
+	// Each term comes with its translation, for which the engine would need the other language's catalog.
+	answers := map[string]string{}
+	for _, lang := range []string{i18n.English, i18n.Chinese} {
+		target := "/glossary.json?lang=" + lang
+		glossary, err := get(ctx, e, target, lang)
+		if err != nil {
+			return nil, err
+		}
+		answers[target] = files.addHashed("glossary-"+lang, ".json", glossary)
+	}
+	loader, err := s.addLoader(files, b, pages, answers)
 	if err != nil {
 		return nil, err
 	}
@@ -204,7 +217,7 @@ func (s *Site) archivesOf(p page) []string {
 	for _, listed := range s.library.Listings() {
 		if p.path == "/lessons/"+listed.Name || p.path == "/embed/"+listed.Name {
 			section, _, _ := strings.Cut(listed.Load().Path(), "/")
-			archives = append(archives, section)
+			archives = append(archives, section, ui.PlayerArchive(listed.Name, p.lang))
 		}
 	}
 	return archives
@@ -214,10 +227,10 @@ func (s *Site) archivesOf(p page) []string {
 var onDemandArchives = sync.OnceValues(ondemand.Archives)
 
 // addLoader adds the engine and the script that starts it, and returns the script's path.
-func (s *Site) addLoader(files Files, b *bundle.Bundle, pages []string) (string, error) {
+func (s *Site) addLoader(files Files, b *bundle.Bundle, pages []string, answers map[string]string) (string, error) {
 	// Hosts disagree about compressing .wasm and about the headers for .gz, and some refuse unknown extensions. All serve .bin as is.
 	c := config{
-		Version: s.version, Assets: static.Describe(), Pages: pages, Bytes: len(b.Wasm),
+		Version: s.version, Assets: static.Describe(), Pages: pages, Bytes: len(b.Wasm), Answers: answers,
 		Engine: files.addHashed("engine", ".bin", b.Wasm), Runtime: files.addHashed("runtime", ".js", b.Runtime),
 	}
 	archives, err := onDemandArchives()
@@ -235,6 +248,9 @@ func (s *Site) addLoader(files Files, b *bundle.Bundle, pages []string) (string,
 		}
 		c.Archives[lessons.SearchArchive] = files.addHashed("archive-"+lessons.SearchArchive, ".bin", index)
 	}
+	if err := s.addPlayers(files, pages, c.Archives); err != nil {
+		return "", err
+	}
 	if s.own != nil {
 		packed, err := s.own.zip()
 		if err != nil {
@@ -247,6 +263,25 @@ func (s *Site) addLoader(files Files, b *bundle.Bundle, pages []string) (string,
 		return "", err
 	}
 	return files.addHashed("loader", ".js", fmt.Appendf(nil, "var raftSite=%s;\n%s", encoded, static.Text("site.js"))), nil
+}
+
+// addPlayers adds the cards of each lesson that has a page to the archives.
+func (s *Site) addPlayers(files Files, pages []string, archives map[string]string) error {
+	all := s.library.Listings()
+	for _, listed := range all {
+		if !slices.Contains(pages, "/lessons/"+listed.Name) {
+			continue
+		}
+		for _, lang := range []string{i18n.English, i18n.Chinese} {
+			cards, err := ui.ExportPlayer(listed.Load(), all, i18n.For(lang))
+			if err != nil {
+				return fmt.Errorf("lesson %s: %w", listed.Name, err)
+			}
+			name := ui.PlayerArchive(listed.Name, lang)
+			archives[name] = files.addHashed(name, ".bin", cards)
+		}
+	}
+	return nil
 }
 
 // addHashed adds a file whose name changes with its content, so that browsers can cache it forever. It returns the URL's path.

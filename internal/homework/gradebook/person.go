@@ -4,6 +4,7 @@ package gradebook
 import (
 	"regexp"
 	"strings"
+	"sync"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
@@ -51,12 +52,12 @@ func (p Person) Identifiers() (all []string) {
 
 var (
 	// The patterns start with a letter or a digit and have no separators, so that an identifier never needs escaping in a CSV file.
-	idPattern    = regexp.MustCompile(`^[\pL\pN][\pL\pM\pN._/-]*$`)
-	emailPattern = regexp.MustCompile(`^[\pL\pN_]([\pL\pM\pN._%+-]|'\pL)*@[\pL\pN][\pL\pM\pN-]*(\.[\pL\pM\pN-]+)+$`)
+	idPattern    = compileLater(`^[\pL\pN][\pL\pM\pN._/-]*$`)
+	emailPattern = compileLater(`^[\pL\pN_]([\pL\pM\pN._%+-]|'\pL)*@[\pL\pN][\pL\pM\pN-]*(\.[\pL\pM\pN-]+)+$`)
 )
 
 // IsEmail reports whether a clean identifier is an email address.
-func IsEmail(identifier string) bool { return emailPattern.MatchString(identifier) }
+func IsEmail(identifier string) bool { return emailPattern().MatchString(identifier) }
 
 // CleanIdentifier removes what keyboards and copying add to a student ID or an email address, such as spaces and full-width
 // digits. ok is false if the result is neither.
@@ -78,7 +79,7 @@ func CleanIdentifier(text string) (identifier string, ok bool) {
 	if strings.Contains(identifier, "@") {
 		identifier = strings.ToLower(identifier) // phones capitalize the first letter, and Moodle may compare exactly
 	}
-	return identifier, len([]rune(identifier)) <= MaxIdentifier && (idPattern.MatchString(identifier) || IsEmail(identifier))
+	return identifier, len([]rune(identifier)) <= MaxIdentifier && (idPattern().MatchString(identifier) || IsEmail(identifier))
 }
 
 // CleanName returns a name on one line.
@@ -93,4 +94,9 @@ func MatchKey(identifier string) string {
 		return "0" + strings.TrimLeft(identifier, "0")
 	}
 	return strings.ToLower(identifier)
+}
+
+// compileLater is for patterns with Unicode classes, which would slow down the start of an exported site's engine.
+func compileLater(pattern string) func() *regexp.Regexp {
+	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
 }

@@ -10,13 +10,21 @@ await exportWith("site", "-o", scratchPath("www"));
 const sizeOf = (path: string): number => statSync(scratchPath("www", path.replace(/\/$/, "/index.html"))).size;
 const host = await StaticHost.start(scratchPath("www"));
 const browser = await launch({ compiles: true });
-for (const path of ["/", "/lessons/one-leader/"]) {
+// Other work on the machine affects CPU time less than the clock.
+const system = await browser.newBrowserCDPSession();
+const cpuSeconds = async (): Promise<Map<number, number>> =>
+  new Map((await system.send("SystemInfo.getProcessInfo")).processInfo.map(({ id, cpuTime }) => [id, cpuTime]));
+async function cpuSince(before: Map<number, number>): Promise<string> {
+  const used = [...(await cpuSeconds())].reduce((sum, [id, seconds]) => sum + seconds - (before.get(id) ?? 0), 0);
+  return `${used.toFixed(1)} CPU seconds in all of the browser's processes`;
+}
+for (const path of ["/", "/lessons/election/"]) {
   const page = await browser.newPage({ locale: "en-US" });
   for (const visit of ["first visit", "reload"]) {
-    const start = host.requests.length;
+    const [start, before] = [host.requests.length, await cpuSeconds()];
     await (visit === "reload" ? page.reload() : page.goto(`http://127.0.0.1:${host.port}${path}`));
     await page.locator('html[data-connection="open"]').waitFor();
-    console.log(`${path}, ${visit}: ${Math.round(await page.evaluate(() => performance.now()))} ms`);
+    console.log(`${path}, ${visit}: ${Math.round(await page.evaluate(() => performance.now()))} ms, ${await cpuSince(before)}`);
     if (visit === "reload") continue;
     await page.waitForLoadState("networkidle");
     const files = new Set(host.requests.slice(start).filter((file) => !file.includes("/site/engine-")));
@@ -26,10 +34,6 @@ for (const path of ["/", "/lessons/one-leader/"]) {
   await page.close();
 }
 
-// Search is measured in CPU time, which other work on the machine affects less.
-const system = await browser.newBrowserCDPSession();
-const cpuSeconds = async (): Promise<Map<number, number>> =>
-  new Map((await system.send("SystemInfo.getProcessInfo")).processInfo.map(({ id, cpuTime }) => [id, cpuTime]));
 const page = await browser.newPage({ locale: "en-US" });
 await page.goto(`http://127.0.0.1:${host.port}/search/`);
 for (const question of ["quorum", "split vote"]) {
@@ -37,8 +41,7 @@ for (const question of ["quorum", "split vote"]) {
   await page.getByRole("searchbox").fill(question);
   await page.keyboard.press("Enter");
   await page.locator(".found h2", { hasText: question }).waitFor({ state: "attached" });
-  const used = [...(await cpuSeconds())].reduce((sum, [id, seconds]) => sum + seconds - (before.get(id) ?? 0), 0);
-  console.log(`search for ${question}: ${used.toFixed(1)} CPU seconds in all of the browser's processes`);
+  console.log(`search for ${question}: ${await cpuSince(before)}`);
 }
 await browser.close();
 host.stop();

@@ -1,16 +1,17 @@
 // Replaces fetch and WebSocket, so that the page's own script talks to the engine exactly as it talks to a server.
 
 import type { Engine } from "./engine";
-import type { StreamMessage } from "./protocol";
+import type { Config, StreamMessage } from "./protocol";
 import type { Site } from "./urls";
 import { targetOf } from "./urls";
 
-export function connectToEngine(site: Site, engine: Engine): void {
+export function connectToEngine(site: Site, engine: Engine, answers: Config["answers"]): void {
   const hostFetch = fetch.bind(window);
   window.fetch = async (input, init) => {
     const url = new URL(input instanceof Request ? input.url : String(input), location.href);
     const target = targetOf(site, url);
     if (target === undefined) return hostFetch(input, init);
+    if (target in answers) return hostFetch(site.base + answers[target], init);
     const request = new Request(input, init);
     const headers: Record<string, string> = {};
     request.headers.forEach((value, name) => {
@@ -43,6 +44,8 @@ export function connectToEngine(site: Site, engine: Engine): void {
         },
         () => void this.onclose?.(),
       );
+      // A borrowed engine outlives this page, and would keep its cluster running.
+      addEventListener("pagehide", () => this.close());
     }
 
     send(message: StreamMessage): void {

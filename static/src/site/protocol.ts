@@ -15,6 +15,8 @@ export type Config = {
   readonly lessons?: string;
   /** The built-in lessons, catalogs and other files that the engine downloads on demand: see internal/process/ondemand. */
   readonly archives: Readonly<Record<string, string>>;
+  /** The files that answer requests in the engine's place, by target. */
+  readonly answers: Readonly<Record<string, string>>;
 };
 
 /** `prefetch` names the archives that the page will need. */

@@ -7,7 +7,11 @@ import { Runs } from "./runs";
 declare function importScripts(url: string): void;
 declare const DecompressionStream: new (format: "gzip") => TransformStream<Uint8Array, Uint8Array>;
 /** Go's support file defines it. */
-declare const Go: new () => { importObject: WebAssembly.Imports; run(instance: WebAssembly.Instance): Promise<void> };
+declare const Go: new () => {
+  env: object;
+  importObject: WebAssembly.Imports;
+  run(instance: WebAssembly.Instance): Promise<void>;
+};
 
 type Engine = {
   request(head: string, body: Uint8Array, done: (head: string | null, body?: Uint8Array) => void): void;
@@ -111,6 +115,8 @@ async function run({ config, base, prefetch }: Start): Promise<void> {
   };
   Object.assign(globalThis, { raftHost });
   const go = new Go();
+  // The collector has no thread of its own here, so each cycle is a pause. The heap is only a few megabytes.
+  go.env = { GOGC: "400" };
   await go.run(await WebAssembly.instantiate(module, go.importObject));
   throw new Error("the engine has exited");
 }

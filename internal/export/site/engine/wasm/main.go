@@ -12,7 +12,6 @@ import (
 	"io/fs"
 	"log/slog"
 	"os"
-	"runtime/debug"
 	"syscall/js"
 
 	"raftplayground/internal/export/site/engine"
@@ -25,8 +24,6 @@ import (
 var host = js.Global().Get("raftHost")
 
 func main() {
-	// The collector has no thread of its own here, so each cycle is a pause. The heap is only a few megabytes.
-	debug.SetGCPercent(400)
 	e, err := start()
 	if err != nil {
 		host.Call("failed", err.Error())
