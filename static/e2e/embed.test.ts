@@ -1,7 +1,7 @@
 // Clusters in the pages of another site, as Chromium treats them: their cookies are blocked, plain and in a sandbox.
 
 import assert from "node:assert/strict";
-import type { Frame } from "playwright-core";
+import type { Frame, Page } from "playwright-core";
 import type { RaftPlayground } from "../src/embed/embed";
 import { noViolations } from "./support/axe";
 import { words } from "./support/catalogue";
@@ -123,6 +123,37 @@ for (const sandbox of [false, true]) {
     assert.equal(v.context.pages().length, 1, "it stays in its frame");
   });
 }
+
+test("an embedded lesson needs one Start, and resumes after a reload, in another tab, and when its session is gone", async (stage) => {
+  // The tests' browser gives another site's frames no storage, so this page is on the playground's own.
+  const notes = `${stage.program.url}/notes`;
+  const frames = ["", "&step=campaign"].map((step) => `<iframe src="${stage.program.url}/embed/election?lang=en${step}" title="A lesson" width="900" height="560"></iframe>`);
+  const v = await stage.visit(`${stage.program.url}/licences`);
+  await v.context.route(notes, (route) => route.fulfill({ contentType: "text/html", body: `<!doctype html><html lang="en"><title>Notes</title><main><h1>Notes</h1>${frames.join("")}</main>` }));
+  const lessonIn = async (page: Page): Promise<Frame> => (await (await page.locator("iframe").first().elementHandle())?.contentFrame()) ?? assert.fail("no frame");
+  await v.page.goto(notes);
+  const frame = await lessonIn(v.page);
+  await frame.locator("a.begin").click();
+  const learner = new Learner(frame);
+  const first = await learner.settled();
+  assert.notEqual(first.kind, "opening");
+  await learner.playUntil(({ step }) => step !== first.step);
+  const left = await learner.playUntil(({ kind }) => kind === "predict" || kind === "task" || kind === "act");
+
+  await v.page.reload();
+  assert.equal((await new Learner(await lessonIn(v.page)).settled()).id, left.id);
+  assert.equal(await v.page.frameLocator("iframe").last().locator("a.begin").innerText(), words("ui.embed.begin"), "the other embed has its own place");
+
+  v.watch.expect(/404/);
+  const later = await v.context.newPage();
+  await later.route("**/state", (route) => route.fulfill({ status: 404 }), { times: 1 });
+  await later.goto(notes);
+  const again = await lessonIn(later);
+  await again.getByRole("link", { name: words("ui.player.continue") }).click();
+  assert.equal((await new Learner(again).settled()).step, left.step);
+  assert.notEqual(again.url(), (await lessonIn(v.page)).url());
+  await later.close();
+});
 
 test("an embed holds nobody: one Back leaves its page, a clicker turns the slides, and it has their light or dark", async (stage) => {
   const script = `<style>.dark { background: #1b1b1d; color: white }</style><script src="${stage.program.url}/embed.js"></script>

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { cpSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Browser, BrowserContextOptions, Frame, Locator, Page } from "playwright-core";
+import type { Browser, BrowserContextOptions, Frame, Locator, Page, Route } from "playwright-core";
 import { ours } from "../src/build/fixtures";
 import { noViolations } from "./support/axe";
 import { paste } from "./support/build";
@@ -171,6 +171,8 @@ test("static exports", async (t) => {
         await other.goto(link);
         await other.locator(OPEN).waitFor();
         assert.equal((await stateOf(other)).hash, before.hash);
+        await other.goto(`${site}/embed/?scenario=${link.split("#")[1]}`);
+        await other.locator('pg-ring [data-server="S1"][data-status="crashed"]').waitFor();
       });
     }),
   );
@@ -249,6 +251,12 @@ test("static exports", async (t) => {
       await page.locator('pg-transport[data-now="1000000"]').waitFor();
       await page.getByRole("button", { name: words("ui.share"), exact: true }).click();
       const dialog = page.locator("pg-share dialog[open]");
+      let engines = 0;
+      page.on("worker", () => engines++);
+      await dialog.locator("[data-act=edit]").click();
+      await dialog.getByLabel("Caption of chapter 1").fill("My words");
+      await dialog.frameLocator("iframe").locator("#player [data-current]", { hasText: "My words" }).waitFor();
+      assert.equal(engines, 0, "the preview uses the page's engine");
       await dialog.locator("[data-act=export]").click();
       const figure = await download(dialog.getByRole("link", { name: words("ui.share.figure.download") }));
       for (const picture of ["stage", "logs", "spacetime", "film"]) {
@@ -302,7 +310,7 @@ test("static exports", async (t) => {
     }),
   );
 
-  await t.test("pages can be read before the engine arrives, and say so if it doesn't", () =>
+  await t.test("pages can be read before the engine arrives, say so if it doesn't, and keep a press", () =>
     visiting(
       browser,
       {},
@@ -322,73 +330,99 @@ test("static exports", async (t) => {
         await page.goto(`${site}/`);
         await page.locator("pg-ring svg").waitFor();
         await page.getByRole("progressbar", { name: words("ui.site.loading") }).waitFor();
+        await page.getByRole("button", { name: words("ui.tour.button.elect") }).click();
+        await page.getByRole("status").getByText(words("ui.site.pressed")).waitFor();
         interrupt();
         await page.getByRole("alert").getByText(words("ui.site.failed")).waitFor();
         await noViolations(page, "when the engine has failed");
         await page.context().unrouteAll();
         await page.getByRole("button", { name: words("ui.site.retry") }).click();
-        await page.locator(OPEN).waitFor();
+        await page.locator(`${OPEN} pg-tour .steps .done`).waitFor();
       },
       /the engine isn't running/,
     ),
   );
 
   await t.test("lessons, catalogs and source code are downloaded when they are needed", () =>
-    visiting(browser, {}, async (page) => {
-      const start = host.requests.length;
-      const downloads = (archive: string): number =>
-        host.requests.slice(start).filter((path) => path.includes(`/site/archive-${archive}-`)).length;
-      const ask = (path: string): Promise<string> =>
-        page.evaluate(async (to) => (await fetch(document.documentElement.dataset["base"] + to)).text(), path);
-      await page.goto(`${site}/`);
-      await page.locator(OPEN).waitFor();
-      assert.deepEqual(["index", "en", "course", "source"].map(downloads), [1, 1, 0, 0]);
-      assert.match(await ask("/code/logUpToDate?reason=first"), /"function":"requestVote".*"ran":true/);
-      assert.equal(downloads("source"), 1);
+    visiting(
+      browser,
+      {},
+      async (page) => {
+        const start = host.requests.length;
+        const downloads = (archive: string): number =>
+          host.requests.slice(start).filter((path) => path.includes(`/site/archive-${archive}-`)).length;
+        const ask = (path: string): Promise<string> =>
+          page.evaluate(async (to) => (await fetch(document.documentElement.dataset["base"] + to)).text(), path);
+        await page.goto(`${site}/`);
+        await page.locator(OPEN).waitFor();
+        assert.match(await ask("/glossary.json?lang=en"), /任期/);
+        assert.deepEqual(["index", "en", "zh", "course", "source"].map(downloads), [1, 1, 0, 0, 0]);
+        assert.match(await ask("/code/logUpToDate?reason=first"), /"function":"requestVote".*"ran":true/);
+        assert.equal(downloads("source"), 1);
 
-      // The browser decodes GB18030 for the engine. These bytes are "我们".
-      const state = await page.evaluate(async () => {
-        const { base } = document.documentElement.dataset;
-        const body = new Blob([
-          '{"scenario":{"version":1,"engine":2,"seed":7,"servers":1,"until":1000000,',
-          '"actions":[{"at":500000,"do":"write","key":"x","value":"',
-          new Uint8Array([206, 210, 195, 199]),
-          '"}]}}',
-        ]);
-        const { id } = (await (await fetch(`${base}/api/sessions`, { method: "POST", body })).json()) as { id: string };
-        return (await fetch(`${base}/s/${id}/state`)).text();
-      });
-      assert.match(state, /我们/);
+        // The browser decodes GB18030 for the engine. These bytes are "我们".
+        const state = await page.evaluate(async () => {
+          const { base } = document.documentElement.dataset;
+          const body = new Blob([
+            '{"scenario":{"version":1,"engine":2,"seed":7,"servers":1,"until":1000000,',
+            '"actions":[{"at":500000,"do":"write","key":"x","value":"',
+            new Uint8Array([206, 210, 195, 199]),
+            '"}]}}',
+          ]);
+          const { id } = (await (await fetch(`${base}/api/sessions`, { method: "POST", body })).json()) as {
+            id: string;
+          };
+          return (await fetch(`${base}/s/${id}/state`)).text();
+        });
+        assert.match(state, /我们/);
 
-      // Search needs its index but no lessons, and one engine answers every question.
-      let engines = 0;
-      page.on("worker", () => engines++);
-      await page.goto(`${site}/search/`);
-      for (const question of ["quorum", "split vote"]) {
-        await page.getByRole("searchbox").fill(question);
-        await page.keyboard.press("Enter");
-        await page.locator(".found h2", { hasText: question }).waitFor({ state: "attached" });
-      }
-      await page.goBack();
-      await page.locator('input[type=search][value="quorum"]').waitFor();
-      assert.deepEqual([engines, ...["search", "course", "rules"].map(downloads)], [1, 1, 0, 0]);
-      await page.locator('.found a[href*="/lessons/"][href*=":~:text="]').first().click();
-      await page.waitForURL(/\/lessons\/[\w-]+\/#\w/);
-      await page.locator(".step .explanation").first().waitFor();
+        // Search needs its index but no lessons, and one engine answers every question.
+        let engines = 0;
+        page.on("worker", () => engines++);
+        await page.goto(`${site}/search/`);
+        for (const question of ["quorum", "split vote"]) {
+          await page.getByRole("searchbox").fill(question);
+          await page.keyboard.press("Enter");
+          await page.locator(".found h2", { hasText: question }).waitFor({ state: "attached" });
+        }
+        await page.goBack();
+        await page.locator('input[type=search][value="quorum"]').waitFor();
+        assert.deepEqual([engines, ...["search", "course", "rules"].map(downloads)], [1, 1, 0, 0]);
+        await page.locator('.found a[href*="/lessons/"][href*=":~:text="]').first().click();
+        await page.waitForURL(/\/lessons\/[\w-]+\/#\w/);
+        await page.locator(".step .explanation").first().waitFor();
 
-      await page.context().route("**/archive-course-*", (route) => route.fulfill({ body: "cut off" }));
-      await page.goto(`${site}/lessons/election/`);
-      await page.getByRole("alert").getByText(words("ui.site.failed")).waitFor();
-      await page.context().unrouteAll();
-      await page.getByRole("button", { name: words("ui.site.retry") }).click();
-      await new Learner(page).settled();
-    }),
+        await page.context().route("**/archive-course-*", (route) => route.fulfill({ body: "cut off" }));
+        await page.goto(`${site}/lessons/election/`);
+        await page.getByRole("alert").getByText(words("ui.site.failed")).waitFor();
+        await page.context().unrouteAll();
+        await page.getByRole("button", { name: words("ui.site.retry") }).click();
+        await new Learner(page).settled();
+      },
+      /the engine isn't running/,
+    ),
   );
 
   await t.test("the URL of someone else's run starts the same lesson", () =>
     visiting(browser, {}, async (page) => {
       await page.goto(`${site}/lessons/${OWN}/?page=/s/${"a".repeat(26)}`);
       await new Learner(page).settled();
+    }),
+  );
+
+  await t.test("an embedded lesson starts with one press, and resumes when the page around it reloads", () =>
+    visiting(browser, {}, async (page) => {
+      const open = async (): Promise<Frame> => {
+        await page.goto(`${site}/licences/`);
+        await page.setContent(`<iframe src="${site}/embed/election/" width="900" height="600"></iframe>`);
+        return page.frames()[1] ?? assert.fail("no frame");
+      };
+      const frame = await open();
+      await frame.locator("a.begin").click();
+      const first = await new Learner(frame).settled();
+      assert.notEqual(first.kind, "opening");
+      const left = await new Learner(frame).playUntil(({ step }) => step !== first.step);
+      assert.equal((await new Learner(await open()).settled()).step, left.step);
     }),
   );
 
@@ -404,7 +438,15 @@ test("static exports", async (t) => {
         const frames = [0, 1].map((i) => page.frameLocator("raft-playground iframe").nth(i));
         for (const [i, frame] of frames.entries()) await frame.locator(`.poster [data-servers="${3 + i}"]`).waitFor();
         assert.equal(engineDownloads(host), downloads, "nothing is downloaded before Start");
+        const held = new Promise<Route>(
+          (resolve) => void page.context().route("**/engine-*.bin", resolve, { times: 1 }),
+        );
         await Promise.all(frames.map((frame) => frame.locator("a.begin").dispatchEvent("click")));
+        for (const [i, frame] of frames.entries()) {
+          await frame.getByRole("status").getByText(words("ui.site.pressed")).waitFor();
+          assert.ok(await frame.locator(`.poster [data-servers="${3 + i}"]`).isVisible(), "the picture stays");
+        }
+        await (await held).continue();
         for (const [i, frame] of frames.entries()) {
           await frame.locator(OPEN).waitFor();
           assert.equal(await frame.locator("pg-ring [data-server]").count(), 3 + i);

@@ -3,6 +3,8 @@ package ui
 import (
 	"cmp"
 
+	"github.com/a-h/templ"
+
 	"raftplayground/raft/sim"
 )
 
@@ -19,6 +21,14 @@ func (d StillData) target() string {
 		return "_blank"
 	}
 	return ""
+}
+
+// resumption tells static/src/embed/still.ts which lesson the link may resume, and its label for that.
+func (d StillData) resumption() templ.Attributes {
+	if d.Lesson == nil {
+		return nil
+	}
+	return templ.Attributes{"data-lesson": d.Lesson.Name, "data-resume": d.Printer.T("ui.player.continue")}
 }
 
 func (d StillData) servers() int { return cmp.Or(d.Servers, sim.DefaultConfig().Servers) }

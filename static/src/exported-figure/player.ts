@@ -7,6 +7,7 @@ import { button, type Press } from "../views/card";
 import { pauseIcon, playIcon } from "../views/shared/icons";
 import { directionOf } from "../views/story/progress";
 import { type Place, pastOf, type Recording, Reel, type Tape } from "../views/story/reel";
+import { isExported } from "../wire/address";
 import { chapterQuery, filePreviewFragment, pageLanguage, parseChapterLink, textIn } from "../wire/story";
 import { type Caption, captionOf, captionText } from "../words/caption";
 import { type Translator, translator } from "../words/i18n";
@@ -43,6 +44,8 @@ export class Player {
   #grabbedAt = 0;
   /** The URL of the reader's own cluster, while it replaces the story. */
   #live: string | undefined;
+  /** On an exported site, the story stays while that cluster's frame loads the engine. */
+  #isLiveLoading = false;
   /** In a class, the teacher's player reports its place, and the students' players follow. See views/class/story.ts. */
   readonly #role = new URLSearchParams(location.hash.slice(1)).get("class");
   #reported = "";
@@ -68,6 +71,11 @@ export class Player {
     // Otherwise, the presenter's next Space would press the control that they clicked.
     this.#box.addEventListener("click", ({ detail }) => {
       if (detail > 0 && this.#isPresented) setTimeout(() => this.#box.querySelector<HTMLElement>(":focus")?.blur());
+    });
+    addEventListener("message", ({ source, data }) => {
+      if (!this.#isLiveLoading || data?.type !== "raft.ready") return;
+      this.#isLiveLoading = source !== this.#box.querySelector("iframe")?.contentWindow;
+      this.#render();
     });
     addEventListener("beforeprint", () => this.#drawStills());
     addEventListener("hashchange", () => this.#followLink());
@@ -248,12 +256,14 @@ export class Player {
 
   #setLive(url: string | undefined): void {
     this.#live = url;
+    this.#isLiveLoading = url !== undefined && isExported();
     this.#go(this.#place, false);
     this.#box.querySelector<HTMLElement>(".try")?.focus();
   }
 
   #render(): void {
-    document.body.toggleAttribute("data-trying", this.#live !== undefined);
+    document.body.toggleAttribute("data-trying", this.#live !== undefined && !this.#isLiveLoading);
+    this.#box.toggleAttribute("data-loading-live", this.#isLiveLoading);
     this.#box.toggleAttribute("data-playing", this.#isPlaying);
     this.#box.toggleAttribute("data-midway", !this.#waits);
     // The editor reads these from its preview.

@@ -14,6 +14,7 @@ export class Engine {
     this.#setup = setup;
     this.#cookies = cookies;
     this.#status = status;
+    (window as Lender).raftEngines = { [setup.base]: this };
   }
 
   /** Sends a request and follows its redirects. Like fetch, it rejects only if there is no response at all. */
@@ -54,26 +55,55 @@ export class Engine {
     return port1;
   }
 
-  #start(): Promise<Worker> {
-    return new Promise((resolve, reject) => {
-      const fail = (why: Failure, reason: string): void => {
-        this.#status.fail(why);
-        reject(new TypeError(`the engine isn't running: ${reason}`));
-      };
-      const obstacle = findObstacle();
-      if (obstacle !== undefined) return fail(obstacle, obstacle);
-      this.#status.loading();
-      const { base, config } = this.#setup;
-      const worker = new Worker(`${base}/static/${config.assets.version}/site-worker.js`);
-      worker.onerror = ({ message }) => fail("failed", message);
-      worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
-        if (data.kind === "progress") this.#status.progress(data.share);
-        else if (data.kind === "failed") fail("failed", data.reason);
-        else resolve(worker);
-      };
-      worker.postMessage({ kind: "start", ...this.#setup } satisfies ToWorker);
-    });
+  /** The worker, once a request has started it. */
+  get worker(): Promise<Worker> | undefined {
+    return this.#worker;
   }
+
+  async #start(): Promise<Worker> {
+    const obstacle = findObstacle();
+    if (obstacle !== undefined) {
+      this.#status.fail(obstacle);
+      throw new TypeError(`the engine isn't running: ${obstacle}`);
+    }
+    this.#status.loading();
+    return borrowedWorker(this.#setup.base) ?? new Promise((resolve) => this.#launch(resolve));
+  }
+
+  /** Requests wait while the reader is offered to try again, so that a failed download loses no press. */
+  #launch(ready: (worker: Worker) => void): void {
+    const { base, config } = this.#setup;
+    const worker = new Worker(`${base}/static/${config.assets.version}/site-worker.js`);
+    let isReady = false;
+    const retry = (): void => {
+      worker.terminate();
+      this.#status.loading();
+      this.#launch(ready);
+    };
+    const fail = (reason: string): void => {
+      console.error(`the engine isn't running: ${reason}`);
+      this.#status.fail("failed", isReady ? undefined : retry);
+    };
+    worker.onerror = ({ message }) => fail(message);
+    worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+      if (data.kind === "progress") this.#status.progress(data.share);
+      else if (data.kind === "failed") fail(data.reason);
+      else {
+        isReady = true;
+        ready(worker);
+      }
+    };
+    worker.postMessage({ kind: "start", ...this.#setup } satisfies ToWorker);
+  }
+}
+
+type Lender = Window & { raftEngines?: Readonly<Record<string, Engine>> };
+
+/** A frame in one of the site's own pages, such as Share's preview, uses that page's engine. */
+function borrowedWorker(base: string, frame: Window = window): Promise<Worker> | undefined {
+  // A frame in another origin's page has no frameElement.
+  const around: Lender | null | undefined = frame.frameElement?.ownerDocument.defaultView;
+  return around ? (around.raftEngines?.[base]?.worker ?? borrowedWorker(base, around)) : undefined;
 }
 
 function findObstacle(): Failure | undefined {

@@ -6,6 +6,7 @@ import { Engine } from "./engine";
 import { connectToEngine } from "./network";
 import { Pages } from "./pages";
 import { adoptPlatformStorage } from "./platform-storage";
+import { Presses } from "./presses";
 import type { Config } from "./protocol";
 import { Status } from "./status";
 import { languageOf, siteAt, urlOf } from "./urls";
@@ -35,9 +36,10 @@ function start(texts: DOMStringMap): void {
   if (page.startsWith("/embed"))
     applyEmbedOptions(url.searchParams, page.startsWith("/embed/servers/") ? `${site.base}/embed` : "");
   const setup = { config: raftSite, base: site.base, prefetch: archives.split(" ") };
-  const engine = new Engine(setup, cookies, new Status(texts));
-  connectToEngine(site, engine);
-  new Pages(site, engine, page, inPlatform ? "scorm" : "site").open().catch(console.error);
+  const status = new Status(texts);
+  const engine = new Engine(setup, cookies, status);
+  connectToEngine(site, engine, raftSite.answers);
+  new Pages(site, engine, new Presses(status), page, inPlatform ? "scorm" : "site").open().catch(console.error);
 }
 
 /** Chromium resolves the icon's relative URL again when the history API changes the page's path. */

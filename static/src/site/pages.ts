@@ -1,9 +1,11 @@
 // Navigation without a server: links, forms and URLs that lead to pages which the engine renders.
 
+import { openEvent } from "../wire/address";
 import type { Engine } from "./engine";
+import type { Presses } from "./presses";
 import type { Reply } from "./protocol";
 import type { Site } from "./urls";
-import { hostedTarget, targetOf, urlOf, withoutHosted } from "./urls";
+import { hostedTarget, targetBehind, targetOf, urlOf, withoutHosted } from "./urls";
 
 const replaceState = history.replaceState.bind(history);
 const searchPath = "/search";
@@ -12,24 +14,26 @@ const acceptHTML = { accept: "text/html" };
 export class Pages {
   readonly #site: Site;
   readonly #engine: Engine;
+  readonly #presses: Presses;
   readonly #kind: string;
   readonly #style = document.querySelector<HTMLLinkElement>('link[href$="/site.css"]')?.href;
   /** The prerendered page in the address bar. */
   #host: string;
   /** The path that the server would have in the address bar. */
   #here: string;
-  /** Whether a page has been requested. Further forms are ignored until it arrives. */
-  #busy = false;
+  /** The request for the page that is on its way. A later one takes its place. */
+  #pending: string | undefined;
   #written = 0;
   /** The query of the search results on the page. */
   #searched = location.search;
   /** The targets of links that point to the host by now. */
   readonly #rewritten = new WeakMap<Element, { readonly original: string; readonly current: string }>();
 
-  constructor(site: Site, engine: Engine, page: string, kind: "site" | "scorm") {
+  constructor(site: Site, engine: Engine, presses: Presses, page: string, kind: "site" | "scorm") {
     this.#kind = kind;
     this.#site = site;
     this.#engine = engine;
+    this.#presses = presses;
     this.#host = this.#here = page;
     this.#describe();
     this.#listen();
@@ -50,10 +54,12 @@ export class Pages {
   async open(): Promise<void> {
     const url = new URL(location.href);
     const hosted = hostedTarget(url);
+    if (this.#here === "/") this.#presses.keep();
     if (hosted !== undefined) {
       // The front page's new cluster would suggest that the run is lost.
       document.documentElement.toggleAttribute("data-waiting", this.#here === "/");
       const reply = await this.#request("GET", hosted);
+      if (reply === undefined) return;
       // The run is from another browser, or has been deleted. The page behind it starts a new one.
       if ([404, 410].includes(reply.status)) location.replace(withoutHosted(url));
       else this.#show(reply, false, url.hash);
@@ -64,8 +70,18 @@ export class Pages {
       addEventListener("DOMContentLoaded", () => {
         document.querySelector("search input")?.setAttribute("value", url.searchParams.get("find") ?? "");
       });
-      this.#show(await this.#request("GET", this.#here + url.search), false, url.hash);
+      // Only the engine can draw a scenario. It starts paused, so it needs no still.
+      if (this.#here === "/embed" && url.searchParams.has("scenario")) url.searchParams.set("begin", "1");
+      await this.#go(this.#here + url.search + url.hash, false);
     }
+  }
+
+  /** Shows the engine's page for a target, or for a form that is posted to it. */
+  async #go(target: string, clicked: boolean, form?: URLSearchParams): Promise<void> {
+    // A browser sends no fragment, and carries it over a redirect.
+    const [path = target, hash] = target.split(/(?=#)/);
+    const reply = await this.#request(form ? "POST" : "GET", path, form);
+    if (reply !== undefined) this.#show(reply, clicked, hash);
   }
 
   /** Tells the page's script where it is: see wire/address.ts. */
@@ -82,6 +98,13 @@ export class Pages {
       const form = event.target;
       if (event.defaultPrevented || !(form instanceof HTMLFormElement)) return;
       if (this.#submit(form, event.submitter)) event.preventDefault();
+    });
+    addEventListener("click", ({ target }) => {
+      const start = target instanceof Element ? target.closest("a.begin:not([target])") : null;
+      if (start) this.#presses.acknowledge(start.firstElementChild);
+    });
+    addEventListener(openEvent, (event) => {
+      this.#go(targetBehind(this.#site, (event as CustomEvent<URL>).detail), false).catch(console.error);
     });
     // Any search starts the engine and loads the index, which can happen while the reader is still typing.
     if (this.#here === searchPath && this.#written === 0) {
@@ -125,10 +148,9 @@ export class Pages {
     if (submitter instanceof HTMLButtonElement && submitter.name !== "") fields.append(submitter.name, submitter.value);
     if (target === searchPath) this.#search(`?${fields}`, true);
     else if (form.method === "get") location.assign(urlOf(this.#site, `${pathOf(target)}?${fields}`));
-    else if (!this.#busy) {
-      // A browser sends no fragment, and carries it over a redirect.
-      const [path = target, hash] = target.split(/(?=#)/);
-      this.#request("POST", path, fields).then((reply) => this.#show(reply, submitter !== null, hash), console.error);
+    else {
+      this.#presses.acknowledge(submitter);
+      this.#go(target, submitter !== null, fields).catch(console.error);
     }
     return true;
   }
@@ -136,16 +158,20 @@ export class Pages {
   /** Stays in this window, because a new page would start a new engine. */
   #search(query: string, clicked: boolean): void {
     this.#searched = query;
-    this.#request("GET", searchPath + query).then((reply) => {
-      if (query === this.#searched) this.#show(reply, clicked);
-    }, console.error);
+    this.#go(searchPath + query, clicked).catch(console.error);
   }
 
-  #request(method: string, target: string, form?: URLSearchParams): Promise<Reply> {
-    this.#busy = true;
-    if (form === undefined) return this.#engine.request(method, target, acceptHTML);
-    const headers = { ...acceptHTML, "content-type": "application/x-www-form-urlencoded" };
-    return this.#engine.request(method, target, headers, new TextEncoder().encode(form.toString()));
+  /** Resolves to undefined if the same page is on its way already, or another one has been requested since. */
+  async #request(method: string, target: string, form?: URLSearchParams): Promise<Reply | undefined> {
+    const request = `${method} ${target} ${form}`;
+    if (request === this.#pending) return undefined;
+    this.#pending = request;
+    const headers = form ? { ...acceptHTML, "content-type": "application/x-www-form-urlencoded" } : acceptHTML;
+    const reply = await this.#engine.request(method, target, headers, new TextEncoder().encode(form?.toString()));
+    await fetchStyles(reply);
+    if (request !== this.#pending) return undefined;
+    this.#pending = undefined;
+    return reply;
   }
 
   /** `clicked` adds a history entry. A page that forwards by itself must not, or Back would lead forward again. */
@@ -184,11 +210,20 @@ export class Pages {
     }
     document.open(); // also removes all event listeners
     this.#listen();
-    this.#busy = false;
+    this.#presses.replay();
     document.write(`<!DOCTYPE html>${page.documentElement.outerHTML}`);
     document.close();
     if (location.hash === "") scrollTo(0, 0);
   }
+}
+
+/** A new document is blank until its style sheet has arrived, so the old one stays until then. */
+async function fetchStyles({ body }: Reply): Promise<void> {
+  const href = /<link rel="stylesheet" href="([^"]+)"/.exec(new TextDecoder().decode(body.subarray(0, 16_384)))?.[1];
+  if (href === undefined || [...document.styleSheets].some((sheet) => sheet.href?.endsWith(href))) return;
+  await fetch(href)
+    .then((response) => response.arrayBuffer())
+    .catch(() => undefined); // the new document tries again
 }
 
 function pathOf(target: string): string {
@@ -197,7 +232,7 @@ function pathOf(target: string): string {
 
 function needsEngine(page: string, query: URLSearchParams): boolean {
   if (/^(\/embed)?\/(story|servers)\//.test(page)) return false; // see wire/prerendered.ts
-  if (page.startsWith("/embed")) return query.has("begin") || query.has("story");
+  if (page.startsWith("/embed")) return ["begin", "story", "scenario"].some((name) => query.has(name));
   if (/^\/(experiments|practice|ranges)/.test(page)) return false; // the page's script reads the query
   const others = new URLSearchParams(query);
   for (const name of ["lang", "show"]) others.delete(name);

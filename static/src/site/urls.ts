@@ -37,6 +37,12 @@ export function targetOf(site: Site, url: URL): string | undefined {
   return isOurs && !isFile ? path + url.search + url.hash : undefined;
 }
 
+/** Returns the target of any of the site's URLs, also if it names a prerendered page's directory or file. */
+export function targetBehind(site: Site, url: URL): string {
+  const path = url.pathname.slice(site.base.length).replace(/\/(index(\.\w+)?\.html)?$/, "") || "/";
+  return path + url.search + url.hash;
+}
+
 /** Returns the URL that shows a target. `host` is the prerendered page to use if the target has none of its own. */
 export function urlOf(site: Site, target: string, host?: string): string {
   const { pathname, searchParams, hash } = new URL(target, "http://site.invalid");

@@ -15,3 +15,6 @@ export function here(): string {
 export function isExported(): boolean {
   return globalThis.document?.documentElement.dataset["site"] !== undefined;
 }
+
+/** Asks an exported site to show the URL in the event's detail. The present page stays until the engine has rendered that one. */
+export const openEvent = "pg-open";

@@ -4,6 +4,7 @@ import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 
+import { startedBy } from "../../lesson/embed-start";
 import { enrollments } from "../../lesson/enrollments";
 import type { Lesson, Step } from "../../lesson/lesson";
 import { isStepDone, predictionsOf } from "../../lesson/predictions";
@@ -13,7 +14,7 @@ import type { Saver } from "../../lesson/saver";
 import type { Translator } from "../../words/i18n";
 import type { Press } from "../card";
 import { button } from "../card";
-import type { Face } from "./face";
+import type { Face, Tool } from "./face";
 import { assignmentPath, frameLink, lessonLink, siteLink } from "./navigation";
 
 /** A card that is shown in place of the current one without moving the cluster. */
@@ -51,12 +52,23 @@ function codeButton({ saver, setCover }: LessonContext, label: string): Press | 
   return { label, press };
 }
 
+/** An embedded lesson may have forgotten its learner, so its first card offers to continue. */
+export function resumeTools(context: LessonContext): readonly Tool[] {
+  const mayResume = parent !== window && context.saver?.group === undefined;
+  const resume = mayResume ? codeButton(context, context.words.t("ui.player.saved.haveCode")) : undefined;
+  return resume === undefined ? [] : [{ ...resume, icon: "replay" }];
+}
+
+/** An embed's still has shown the title and the description, which are all that most openings have. */
+export function openingPages({ player }: Lesson): number {
+  const { opening = [] } = player ?? {};
+  const isOneParagraph = !/<\/p>\s*\S/.test(opening.join(""));
+  return startedBy && isOneParagraph ? 0 : opening.length;
+}
+
 export function openingFace(context: LessonContext, page: number, next: () => void): Face {
-  const { lesson, saver, words } = context;
+  const { lesson, words } = context;
   const { t } = words;
-  // An embedded lesson may have forgotten its learner, so it offers to continue from the start.
-  const mayResume = page === 0 && parent !== window && saver?.group === undefined;
-  const resume = mayResume ? codeButton(context, t("ui.player.saved.haveCode")) : undefined;
   const { opening = [], minutes = 0 } = lesson.player ?? {};
   const length = t("ui.player.length", { n: lesson.steps.length, minutes });
   return {
@@ -64,8 +76,8 @@ export function openingFace(context: LessonContext, page: number, next: () => vo
     title: lesson.title,
     text: opening[page] ?? "",
     more: page === 0 ? html`<p class="aside">${lesson.place} · ${length}</p>${countsNotice(context)}` : nothing,
-    main: { label: t(page + 1 < opening.length ? "ui.player.continue" : "ui.player.start"), press: next },
-    tools: resume === undefined ? [] : [{ ...resume, icon: "replay" }],
+    main: { label: t(startedBy || page + 1 < opening.length ? "ui.player.continue" : "ui.player.start"), press: next },
+    tools: page === 0 ? resumeTools(context) : [],
   };
 }
 

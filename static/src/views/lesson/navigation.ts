@@ -4,6 +4,7 @@ import type { TemplateResult } from "lit-html";
 import { html, nothing } from "lit-html";
 import { post } from "../../browser/post";
 import { lessonIn, stepIn } from "../../lesson/embed-links";
+import { startedBy } from "../../lesson/embed-start";
 import { stepAt } from "../../lesson/step-links";
 import { address, here } from "../../wire/address";
 import { fetch } from "../../wire/fetch";
@@ -29,7 +30,7 @@ export function lessonLink(name: string, label: string, look = "", learner?: str
 
 /** Opens a lesson at a learner's next unfinished step. */
 export function continueAs(lesson: string, learner: string): void {
-  if (embedded) leaveFor(stepIn(lesson, "", searchFor(learner)));
+  if (embedded) leaveFor(stepIn(lesson, "", searchFor(learner)) + startedBy);
   else post(address(`/lessons/${lesson}`), { learner });
 }
 
@@ -76,7 +77,7 @@ export async function openStep(
   if (response?.ok === true) {
     const target = new URL(response.headers.get("Location") ?? "", response.url);
     if (sameKindOfPage(target.pathname, address(here()))) {
-      history.replaceState(history.state, "", target.pathname + location.search);
+      history.replaceState(history.state, "", target.pathname + location.search + startedBy);
       const session = here().replace(/^\/embed(?=\/s\/)/, "");
       document.querySelector("a.whole")?.setAttribute("href", address(session));
       return `${session}/stream`;

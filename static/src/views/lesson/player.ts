@@ -12,6 +12,7 @@ import { changesOf } from "../../lesson/changes";
 import { forgetCluster, keepCluster } from "../../lesson/clusters";
 import { allCards } from "../../lesson/deck";
 import { deliver } from "../../lesson/delivery";
+import { keepPlace, startedBy } from "../../lesson/embed-start";
 import type { Lesson, Step } from "../../lesson/lesson";
 import type { Cluster } from "../../lesson/playthrough";
 import { Playthrough } from "../../lesson/playthrough";
@@ -36,7 +37,16 @@ import type { Face, Tool } from "./face";
 import { followFigure } from "./figure";
 import { Graded } from "./graded";
 import type { LessonContext } from "./lesson-faces";
-import { close, completeTitle, contentsFace, openingFace, reviewFace, summaryFace } from "./lesson-faces";
+import {
+  close,
+  completeTitle,
+  contentsFace,
+  openingFace,
+  openingPages,
+  resumeTools,
+  reviewFace,
+  summaryFace,
+} from "./lesson-faces";
 import { openStep, siteLink } from "./navigation";
 import { Attempts, predictWith, withoutFigure } from "./pick";
 import type { Current } from "./player-base";
@@ -253,7 +263,7 @@ export class Player extends PlayerBase {
       const saved = isReview ? trailToQuestion(deck) : stored;
       const index = lesson.steps.indexOf(step);
       const frame = {
-        openingPages: index === 0 ? (lesson.player?.opening.length ?? 0) : 0,
+        openingPages: index === 0 ? openingPages(lesson) : 0,
         isLastStep: index === lesson.steps.length - 1 && !isReview,
         startsAtEnd: this.#returnsTo === step.id,
         startsExploring: kept?.isExploring === true,
@@ -342,7 +352,9 @@ export class Player extends PlayerBase {
     if (main && replaying) main.disabled = true;
     const isWaiting = (this.#leaving && this.#isStalled) || (model.status === "lost" && this.#waiting.length > 0);
     if (main && isWaiting) main.label = words.t("ui.player.reconnecting");
-    return { ...face, tools: [...this.#tools(face, current, model), ...(face.tools ?? [])], main };
+    const isFirst = step === lesson.steps[0] && play?.canGoBack === false && openingPages(lesson) === 0;
+    const more = [...(face.tools ?? []), ...(isFirst ? resumeTools(context) : [])];
+    return { ...face, tools: [...this.#tools(face, current, model), ...more], main };
   }
 
   #tools(face: Face, { lesson, step, deck }: Current, { words: { t } }: Model): readonly Tool[] {
@@ -564,8 +576,11 @@ export class Player extends PlayerBase {
       remember(trailKey(lesson), packTrail(here(), this.#version, play.trail));
       // The next person at this browser mustn't land in another learner's session.
       const isOver = play.spot.kind === "summary" || this.#review.current !== undefined;
-      if (isOver || !this.saver.isRemembered) forgetCluster(lesson.name);
+      const forgets = isOver || !this.saver.isRemembered;
+      if (forgets) forgetCluster(lesson.name);
       else keepCluster(lesson.name);
+      const place = { path: here(), step: this.dataset["step"] ?? "", reached: told(this.progress, lesson.name) };
+      keepPlace(lesson.name, startedBy, forgets ? undefined : place);
       void this.#request({ do: "card", card });
     }
     this.again();
