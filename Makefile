@@ -301,6 +301,10 @@ test-dev: build-dev ## run browser tests against the development build, which a 
 sweep-actions: setup build ## try every kind of action of free play while playing, paused, rewound and in manual mode; CI tries a sample
 	$(in-chromium) SWEEP=all scripts/node.sh test e2e actions
 
+.PHONY: sweep-share
+sweep-share: node-modules build ## open the links that Share gives for every lesson step and figure; CI tries a sample
+	$(in-chromium) SWEEP=all scripts/node.sh test e2e share-sweep
+
 .PHONY: test-times
 test-times: ## measure how long each file of browser tests takes, so that the processes get equal shares
 	rm -f static/.tests/times

@@ -2,6 +2,7 @@ package web
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"net/url"
 	"strings"
@@ -118,5 +119,39 @@ func TestBadStories(t *testing.T) {
 	}
 	if a := s.get("/embed?servers=3&story=of-the-host-page"); a.StatusCode != http.StatusOK {
 		t.Errorf("an embed to which its site adds a parameter: status %d", a.StatusCode)
+	}
+}
+
+// S3 leads term 1, is cut off, and takes a write that the next leader's log replaces.
+const overwrittenRun = `{"version":1,"engine":2,"seed":7,"servers":5,"until":1500000,"actions":[
+	{"at":600000,"do":"partition","groups":[["S3"],["S1","S2","S4","S5"]]},
+	{"at":620000,"do":"write","key":"x","value":"2","to":"S3"},{"at":1200000,"do":"healAll"}%s]}`
+
+func TestImagesMarkAnOverwrittenEntryUntilTheNextAction(t *testing.T) {
+	s := newDefaultSite(t)
+	for more, want := range map[string]bool{"": true, `,{"at":1450000,"do":"crash","server":"S5"}`: false} {
+		run := fmt.Sprintf(overwrittenRun, more)
+		var made struct{ ID, Story string }
+		for path, body := range map[string]string{
+			"/api/sessions": `{"scenario":` + run + `}`,
+			"/api/story":    `{"story":2,"chapters":[{"until":1199999},{"until":1500000}],"scenario":` + run + `}`,
+		} {
+			if a := s.ask(nil, http.MethodPost, path, body); json.Unmarshal([]byte(a.body), &made) != nil || a.StatusCode >= 300 {
+				t.Fatalf("%s: %s", path, a.body)
+			}
+		}
+		for path, want := range map[string]bool{
+			"/s/" + made.ID + "/stage.svg":                         want,
+			"/s/" + made.ID + "/logs.svg":                          want,
+			"/s/" + made.ID + "/stage.svg?at=1199999":              false,
+			"/api/story/chapter.svg?chapter=1&story=" + made.Story: false,
+			"/api/story/chapter.svg?chapter=2&story=" + made.Story: want,
+			"/api/story/film.svg?story=" + made.Story:              true,
+			"/embed?story=" + made.Story:                           true,
+		} {
+			if a := s.get(path); a.StatusCode != http.StatusOK || strings.Contains(a.body, ">x=2 was overwritten on S3<") != want {
+				t.Errorf("%.40s after %q: status %d, want the mark: %t", path, more, a.StatusCode, want)
+			}
+		}
 	}
 }

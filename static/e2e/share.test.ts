@@ -119,6 +119,11 @@ test("whoever may only watch shares pictures and files, and nothing that leads t
   const embed = v.page.locator("pg-embed dialog[open]");
   const what = embed.locator("select[name=what]");
   await what.locator("option").nth(2).waitFor({ state: "attached" });
+  assert.match(await embed.locator("textarea").inputValue(), /^<iframe src="raft-figure.html"/, "students can't reach this server");
+  await what.selectOption("cluster");
+  await embed.locator("input[name=site]").fill("../raft/");
+  assert.match(await embed.locator("textarea").inputValue(), /^<iframe src="\.\.\/raft\/embed\/\?servers=5&amp;seed=7"/);
+  await embed.locator("select[name=target]").selectOption("html");
   const found: string[] = [];
   for (let i = 0; i < (await what.locator("option").count()); i++) {
     await what.selectOption({ index: i });

@@ -182,9 +182,9 @@ test("closing a figure's Embed returns to Teach, unless the story was opened for
   const dialog = await page.locator("pg-embed dialog").boundingBox();
   assert.ok(preview && dialog && preview.y + preview.height <= dialog.y + dialog.height, "the preview is cut off");
   const paging = page.frameLocator("pg-embed iframe").locator(".paging");
-  await paging.locator(".try").waitFor();
-  await page.locator("pg-embed [name=target]").selectOption("file");
   await paging.filter({ hasNotText: words("ui.storyPage.try") }).waitFor();
+  await page.locator("pg-embed [name=target]").selectOption("html");
+  await paging.locator(".try").waitFor();
   await tab("export");
   await page.getByRole("button", { name: "PNG" }).waitFor();
   await page.keyboard.press("Escape");
@@ -208,8 +208,9 @@ test("Teach's figures can be downloaded, embedded and shown, and a question leav
     await page.getByRole("group", { name: title }).getByText(choice).click();
   };
   const [saved] = await Promise.all([page.waitForEvent("download"), choose("A forgotten vote", "Download")]);
-  assert.match(saved.suggestedFilename(), /\.html$/);
+  assert.equal(saved.suggestedFilename(), "a-forgotten-vote.html");
   await choose("A forgotten vote", "Embed");
+  await page.locator("pg-embed [name=target]").selectOption("html");
   assert.match(await page.locator("pg-embed textarea").inputValue(), /embed\?story=fail-durableVote"/);
 
   const teacher = page.frameLocator(".class-story iframe");

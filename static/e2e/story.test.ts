@@ -59,7 +59,15 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
   await v.page.locator('[data-dialog="share"]:visible').first().click();
   const dialog = v.page.locator("pg-share");
   const stops = dialog.locator(".chapters:not([data-flipped]) li");
-  await stops.first().waitFor();
+  await dialog
+    .frameLocator("iframe")
+    .locator(caption, { hasText: /^S3 crashed/ })
+    .waitFor();
+  assert.equal(await stops.count(), 0, "the editor is one click further");
+  await dialog.locator("[data-act=edit]").click();
+  assert.equal(await stops.count(), 3, "the first election, the write and the crash");
+  await dialog.getByLabel(words("ui.share.stop.every")).check();
+  await stops.nth(4).waitFor();
   const times = await stops.evaluateAll((all) => all.map((one) => Number(one.dataset["until"])));
   await stops
     .nth(times.filter((at) => at < 400_000).length - 1)
@@ -81,6 +89,7 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
   await dialog.getByLabel("Picture of chapter 1").selectOption("logs");
   await v.page.reload();
   await v.page.locator('[data-dialog="share"]:visible').first().click();
+  await dialog.locator("[data-act=edit]").click();
   await dialog.locator("[name=switch]").selectOption("rule randomTimeouts");
   await dialog.locator(".chapters[data-flipped] li").first().waitFor();
   const image = stops.first().locator("button:not([aria-disabled])", { hasText: words("ui.share.stop.image") });
@@ -108,7 +117,32 @@ test("an author shares a rewound run, a reader takes it over, and the author edi
   assert.equal(await page.getByLabel("Caption of chapter 1").first().inputValue(), "My <b>own</b> words");
   assert.equal(await page.locator("[name=switch]").inputValue(), "rule randomTimeouts");
   await page.locator("pg-share [data-act=embed]").click();
-  assert.match(await page.locator("pg-embed textarea").inputValue(), /embed\?story=1\..* title="A &lt;crash&gt;"/);
+  assert.match(await page.locator("pg-embed textarea").inputValue(), /src="a-crash.html" title="A &lt;crash&gt;"/);
+});
+
+test("an edited figure is offered on the original's page, and its file opens for editing", async (stage) => {
+  const original = `${stage.program.url}/story?story=fail-durableVote`;
+  const { page } = await stage.visit(original, calm);
+  const edit = page.getByRole("button", { name: words("ui.storyPage.edit"), exact: true });
+  await edit.click();
+  await page.locator("pg-share [data-copy=story]:enabled").waitFor();
+  const title = "第七周: </script> votes";
+  await page.locator("pg-share [name=title]").fill(title);
+  const download = page.getByRole("link", { name: words("ui.share.figure.download") });
+  const [file] = await Promise.all([page.waitForEvent("download"), download.click()]);
+  assert.equal(file.suggestedFilename(), "第七周-script-votes.html");
+
+  await page.goto(original);
+  await page.getByRole("link", { name: title }).click();
+  await page.frameLocator("iframe").locator("h1", { hasText: title }).waitFor();
+
+  await page.goto(`${stage.program.url}/story`);
+  const field = page.locator("#story-file:not([inert])");
+  await field.setInputFiles({ name: "notes.html", mimeType: "text/html", buffer: Buffer.from("<p>Notes") });
+  await page.getByText(words("ui.storyPage.noStory")).waitFor();
+  await field.setInputFiles(await file.path());
+  await edit.click();
+  assert.equal(await page.locator("pg-share [name=title]").inputValue(), title);
 });
 
 test("a story file opens, and a faulty one says what to fix", async ({ visit, program }) => {

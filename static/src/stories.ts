@@ -1,6 +1,8 @@
 // The pages around the story player: a story's link, the form that opens a story file, and the essay.
 
+import { versionsOf } from "./class/figures";
 import { themeAround, themeMessage } from "./embed/page-theme";
+import { address } from "./wire/address";
 import { publish } from "./wire/story";
 
 function shareTheme(): void {
@@ -29,13 +31,37 @@ function openChapter(): void {
 openChapter();
 addEventListener("hashchange", openChapter);
 
+/** Editing a story makes a new one, which only this browser knows of. */
+function offerVersions(): void {
+  const note = document.querySelector<HTMLElement>(".told .edited");
+  if (note === null) return;
+  const links = versionsOf(note.dataset["story"] ?? "").map(({ story, title }) =>
+    Object.assign(document.createElement("a"), {
+      href: address(`/story?story=${encodeURIComponent(story)}`),
+      textContent: title || document.querySelector("h1")?.textContent,
+    }),
+  );
+  note.replaceChildren(note.firstChild ?? "", ...links);
+  note.hidden = links.length === 0;
+}
+
+offerVersions();
+addEventListener("pageshow", offerVersions);
+
+/** A figure file has its story in a script element, with every "<" escaped. Returns undefined for other HTML. */
+async function storyIn(file: File): Promise<Blob | string | undefined> {
+  if (!/^\s*</.test(await file.slice(0, 256).text())) return file;
+  return /<script id="story"[^>]*>([^<]*)</.exec(await file.text())?.[1];
+}
+
 const field = document.querySelector<HTMLInputElement>("#story-file");
 field?.addEventListener("change", async () => {
   const file = field.files?.[0];
   const ref = document.querySelector<HTMLInputElement>("main [name=story]");
   const alert = document.querySelector<HTMLElement>("main [role=alert]");
   if (!file || !ref || !alert) return;
-  const { story, detail = "" } = await publish(file);
+  const content = await storyIn(file);
+  const { story, detail = "" } = content ? await publish(content) : { detail: alert.dataset["noStory"] };
   field.value = ""; // so that the same file can be chosen again after a fix
   if (story === undefined) alert.textContent = `${alert.dataset["failed"]} ${detail}`;
   else {

@@ -23,6 +23,8 @@ type RecordingData struct {
 	Payload string
 	// Still is the HTML or SVG for browsers that can't run the script.
 	Still string
+	// Story is the story file, from which the figure can be edited again. It may be empty.
+	Story json.RawMessage
 }
 
 // RecordingPage returns an exported figure: a page that plays a recorded run and loads nothing else.

@@ -116,6 +116,12 @@ func recordingPage(d RecordingData) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
+		if d.Story != nil {
+			templ_7745c5c3_Err = templ.JSONScript("story", d.Story).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
 		templ_7745c5c3_Err = templ.Raw(`<script id="payload" type="text/plain">`+d.Payload+`</script><script>`+static.Text("recording-loader.js")+`</script>`).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err

@@ -4,6 +4,7 @@ package figure
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"encoding/base64"
@@ -11,6 +12,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"unicode"
 
 	"raftplayground/internal/budget"
 	"raftplayground/internal/export/story"
@@ -37,10 +39,28 @@ func HTML(ctx context.Context, s story.Story, words *i18n.Printer, theme string)
 	if err := stills.HTML().Render(ctx, &still); err != nil {
 		return nil, err
 	}
+	file, err := json.Marshal(s)
+	if err != nil {
+		return nil, err
+	}
 	var page bytes.Buffer
-	d := ui.RecordingData{Printer: words, Theme: theme, Title: stills.Title, Payload: packed, Still: still.String()}
+	d := ui.RecordingData{Printer: words, Theme: theme, Title: stills.Title, Payload: packed, Still: still.String(), Story: file}
 	err = ui.RecordingPage(d).Render(ctx, &page)
 	return page.Bytes(), err
+}
+
+// maxNameLetters keeps a name of Chinese characters within the 255 bytes that file systems allow.
+const maxNameLetters = 60
+
+// FileName names a story's figure after its title, with nothing that needs escaping in a relative URL or in a shell.
+func FileName(s story.Story, words *i18n.Printer) string {
+	title := strings.NewReplacer("'", "", "’", "").Replace(strings.ToLower(s.Title.In(words)))
+	name := []rune(strings.Join(strings.FieldsFunc(title, func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.N) }), "-"))
+	stem := cmp.Or(strings.TrimSuffix(string(name[:min(len(name), maxNameLetters)]), "-"), "raft-figure")
+	if stem == "index" { // it would replace the author's own page
+		stem = "raft-index"
+	}
+	return stem + ".html"
 }
 
 // payload is the compressed part of a figure. static/src/recording-loader.ts unpacks it.

@@ -3,6 +3,7 @@ package figure
 import (
 	"bytes"
 	"regexp"
+	"strings"
 	"testing"
 
 	"raftplayground/internal/export/story"
@@ -31,5 +32,21 @@ func TestTitleAndCaptionsStayText(t *testing.T) {
 func TestScriptNamesItsLabelGroups(t *testing.T) {
 	if found := regexp.MustCompile("`ui\\.\\w*\\$\\{").FindString(static.Text("recording.js")); found != "" {
 		t.Errorf("the script computes a group of labels (%s…), so a figure would lack them", found)
+	}
+}
+
+func TestAFigureIsNamedAfterItsTitle(t *testing.T) {
+	for title, want := range map[string]string{
+		"A stranded leader":      "a-stranded-leader.html",
+		` S1's "x = 2" ../ #?% `: "s1s-x-2.html",
+		"第 7 周：脑裂":               "第-7-周-脑裂.html",
+		"":                       "raft-figure.html",
+		"?!":                     "raft-figure.html",
+		"Index":                  "raft-index.html",
+		strings.Repeat("长", 80):  strings.Repeat("长", 60) + ".html",
+	} {
+		if got := FileName(story.Story{Title: story.Text{English: title}}, i18n.For(i18n.English)); got != want {
+			t.Errorf("%q: got %q, want %q", title, got, want)
+		}
 	}
 }

@@ -28,7 +28,7 @@ func ServeFigure(w http.ResponseWriter, r *http.Request, s story.Story, inSlot f
 	if err != nil {
 		return StoryError(err)
 	}
-	httpx.Download(w, r, "figure.html")
+	httpx.DownloadAs(w, r, figure.FileName(s, httpx.Printer(r)))
 	// The sandbox keeps the figure's inline script away from this site's cookies and storage.
 	w.Header().Set("Content-Security-Policy", ui.RecordingPolicy+"; sandbox allow-scripts; frame-ancestors 'none'")
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")

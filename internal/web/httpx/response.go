@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 )
 
 // JSON writes value as JSON.
@@ -43,10 +44,18 @@ func SVG(w http.ResponseWriter, image string) {
 func VaryByLanguage(w http.ResponseWriter) { w.Header().Set("Vary", "Accept-Language, Cookie") }
 
 // Download makes the browser save the response as a file if the query has download=1.
-func Download(w http.ResponseWriter, r *http.Request, name string) {
-	if r.URL.Query().Get("download") == "1" {
-		w.Header().Set("Content-Disposition", `attachment; filename="raft-`+name+`"`)
+func Download(w http.ResponseWriter, r *http.Request, name string) { DownloadAs(w, r, "raft-"+name) }
+
+// DownloadAs is like Download, but takes the file's whole name, which may be in any script.
+func DownloadAs(w http.ResponseWriter, r *http.Request, name string) {
+	if r.URL.Query().Get("download") != "1" {
+		return
 	}
+	parameter := `filename="` + name + `"`
+	if escaped := url.PathEscape(name); escaped != name {
+		parameter = "filename*=UTF-8''" + escaped
+	}
+	w.Header().Set("Content-Disposition", "attachment; "+parameter)
 }
 
 // RejectPrefetch responds to a prefetch of a URL that would create a session. The browser repeats the request if

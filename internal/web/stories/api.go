@@ -11,11 +11,13 @@ import (
 	"strings"
 
 	"raftplayground/internal/budget"
+	"raftplayground/internal/export/figure"
 	"raftplayground/internal/export/story"
 	"raftplayground/internal/text/linktext"
 	"raftplayground/internal/web/drawing"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/raft/check"
+	"raftplayground/raft/sim"
 	"raftplayground/web/picture"
 )
 
@@ -43,8 +45,8 @@ func (h *Handlers) Create(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	reply := map[string]string{"story": ref, "url": h.Site.BaseURL(r) + "/story?story=" + ref}
 	s, _ := story.ParseFile(raw) // PackFile has checked it
+	reply := map[string]string{"story": ref, "url": h.Site.BaseURL(r) + "/story?story=" + ref, "figure": figure.FileName(s, httpx.Printer(r))}
 	if warning := s.UnitWarning(httpx.Printer(r)); warning != "" {
 		reply["warning"] = warning
 	}
@@ -145,13 +147,11 @@ func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
 	}
 	var image string
 	err = h.inSlot(r.Context(), func() error {
-		meter := budget.From(r.Context())
-		cluster, err := meter.Run(&run, nil, check.All())
+		cluster, earlier, err := replay(budget.From(r.Context()), run)
 		if err == nil {
-			_, err = meter.State(cluster)
-		}
-		if err == nil {
-			image = s.View(s.Chapters[n-1]).Stage(cluster, run.Breaks(), o)
+			view := s.View(s.Chapters[n-1])
+			view.Earlier = earlier
+			image = view.Stage(cluster, run.Breaks(), o)
 		}
 		return err
 	})
@@ -160,6 +160,32 @@ func (h *Handlers) Image(w http.ResponseWriter, r *http.Request) error {
 	}
 	httpx.Download(w, r, fmt.Sprintf("chapter-%d.svg", n))
 	return (&recorded{gzipped: compress([]byte(image))}).serve(w, r, "image/svg+xml; charset=utf-8")
+}
+
+// replay returns the cluster at the end of a run, and the state for picture.View.Earlier.
+func replay(meter *budget.Meter, run sim.Scenario) (cluster *sim.Cluster, earlier *sim.State, err error) {
+	if cluster, err = meter.NewCluster(run.Begin(), nil, check.All()); err != nil {
+		return nil, nil, err
+	}
+	for _, a := range run.Actions {
+		if a.At > cluster.Now() && a.At == run.Actions[len(run.Actions)-1].At {
+			if err := meter.RunUntil(cluster, a.At-1); err != nil {
+				return nil, nil, err
+			}
+			state, err := meter.StateWithoutHash(cluster)
+			if err != nil {
+				return nil, nil, err
+			}
+			earlier = &state
+		}
+		if err := meter.Do(cluster, a); err != nil {
+			return nil, nil, err
+		}
+	}
+	if err = meter.RunUntil(cluster, run.Until); err == nil {
+		_, err = meter.State(cluster)
+	}
+	return cluster, earlier, err
 }
 
 // Animation returns the story as an animated image.

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { deleteVersion, neighbor, savedVersions, saveShortName, saveVersion } from "./figures";
+import { deleteVersion, neighbor, savedVersions, saveShortName, saveVersion, versionsOf } from "./figures";
 
 test("a class gets the latest version of each figure, and no edit replaces an unrelated one", () => {
   const stored = new Map<string, string>();
@@ -18,8 +18,12 @@ test("a class gets the latest version of each figure, and no edit replaces an un
   saveVersion("1.other", { draft: "sunday", story: "1.e", title: "" });
   assert.deepEqual(
     savedVersions().map(({ story }) => story),
-    ["1.d", "1.c"],
+    ["1.e", "1.d", "1.c"],
   );
+  const offered = (story: string) => versionsOf(story).map((one) => one.story);
+  assert.deepEqual(["intro-b", "1.b", "1.other", "1.e"].map(offered), [["1.d", "1.c"], ["1.c"], ["1.e"], []]);
+  for (let i = 0; i < 30; i++) saveVersion(`1.link${i}`, { draft: `day ${i}`, story: `1.edit${i}`, title: "" });
+  assert.deepEqual(["intro-b", "1.link9", "1.link10"].map(offered), [["1.d", "1.c"], [], ["1.edit10"]]);
   saveShortName("1.d", "short");
   assert.deepEqual(["intro-a", "short"].map(after), ["1.d", "fail-c"]);
   deleteVersion("friday");

@@ -4,9 +4,10 @@ import { recall, remember } from "../browser/storage";
 import { checked, list, type Of, record, text } from "../wire/json";
 
 const storageKey = "pg-figures";
+const maxOtherVersions = 20;
 
-/** `draft` is the key of the draft that last wrote the version, and `short` is the name under which a class sees it. */
-const version = record({ original: text, draft: text, story: text, title: text }, { short: text });
+/** `draft` is the key of the draft that last wrote the version, `opened` the story that it began with, and `short` the name under which a class sees it. */
+const version = record({ original: text, draft: text, story: text, title: text }, { short: text, opened: text });
 export type Version = Of<typeof version>;
 
 export type Figure = Pick<Version, "story" | "title"> & Partial<Version>;
@@ -24,9 +25,17 @@ function store(versions: readonly Version[]): void {
 export function saveVersion(opened: string, edit: Pick<Version, "draft" | "story" | "title">): void {
   const all = savedVersions();
   const earlier = all.find(({ draft }) => draft === edit.draft) ?? all.find(({ story }) => story === opened);
-  const original = earlier?.original ?? /^(intro|fail)-[\w-]+$/.exec(opened)?.[0];
-  if (original && earlier?.story !== edit.story)
-    store([{ original, ...edit }, ...all.filter((one) => one !== earlier)]);
+  const original = earlier?.original ?? opened;
+  if (original === "" || earlier?.story === edit.story) return;
+  const versions = [{ original, opened, ...edit }, ...all.filter((one) => one !== earlier)];
+  // The Teach page has a button that deletes a version of a ready-made figure. Others make way for newer ones.
+  const oldest = versions.filter((one) => !/^(intro|fail)-[\w-]+$/.test(one.original)).slice(maxOtherVersions);
+  store(versions.filter((one) => !oldest.includes(one)));
+}
+
+/** The versions that were made from a story, or from a version of it. */
+export function versionsOf(story: string): readonly Version[] {
+  return savedVersions().filter((one) => one.story !== story && (one.original === story || one.opened === story));
 }
 
 export function saveShortName(story: string, short: string): void {

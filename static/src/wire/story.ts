@@ -60,7 +60,13 @@ export function parseChapterLink(hash: string): ChapterLink | undefined {
 }
 
 /** The value of the "story" parameter, or the server's reason for refusing. It has neither if the request failed. */
-export type Published = { readonly story?: string; readonly url?: string; readonly detail?: string };
+export type Published = {
+  readonly story?: string;
+  readonly url?: string;
+  /** The name of its figure file. */
+  readonly figure?: string;
+  readonly detail?: string;
+};
 
 export function pageLanguage(): Language {
   return document.documentElement.lang.startsWith("zh") ? "zh" : "en";
@@ -71,10 +77,13 @@ export function textIn(given: Text | undefined, lang: Language): string {
 }
 
 export async function publish(file: string | Blob, short = false): Promise<Published> {
-  const answer = await fetch(address(`/api/story${short ? "?short" : ""}`), { method: "POST", body: file })
+  const answer = await fetch(address(`/api/story?lang=${pageLanguage()}${short ? "&short" : ""}`), {
+    method: "POST",
+    body: file,
+  })
     .then((response) => response.text())
     .catch(() => undefined);
-  return checked(answer, record({}, { story: text, url: text, detail: text })) ?? {};
+  return checked(answer, record({}, { story: text, url: text, figure: text, detail: text })) ?? {};
 }
 
 /** Makes a story look like its figure file, which has no server for "Try it yourself". */

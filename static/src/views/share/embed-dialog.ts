@@ -6,29 +6,35 @@ import { keyed } from "lit-html/directives/keyed.js";
 
 import { copy } from "../../browser/clipboard";
 import { download } from "../../browser/download-url";
+import { recall, remember } from "../../browser/storage";
 import { address, isExported } from "../../wire/address";
 import type { Read } from "../../wire/request";
-import { filePreviewFragment, pageLanguage, textIn } from "../../wire/story";
+import { filePreviewFragment, type Published, pageLanguage, textIn } from "../../wire/story";
 import { Dialog } from "../dialogs/dialog";
 import type { Wanted } from "../dialogs/dialog";
 import type { Model } from "../model";
 import { canOpen, linkPath, momentOf, parseLink } from "./links";
 import type { MomentLink } from "./links";
+import { reachWarning } from "./reach";
 import { reachNote } from "./reach-note";
 import { draft, loadRun, published } from "./shared-story";
-import { figureFile, snippet, srcOf, stillOf, targets } from "./snippets";
+import { snippet, srcOf, stillOf, targets } from "./snippets";
 import type { Embedded, Target } from "./snippets";
 import { tabs } from "./tabs";
 import { fetch } from "../../wire/fetch";
 import { sessionUrl } from "../../wire/request";
 
-const whats = ["lesson", "story", "moment", "cluster", "live"] as const;
+const whats = ["lesson", "step", "story", "moment", "cluster", "live"] as const;
+
+/** Where the author's exported site is, as seen from their page. */
+const siteKey = "pg-site-folder";
 
 const languages = { en: "English", zh: "中文" } as const;
 
 type Choices = {
   readonly what: (typeof whats)[number];
-  readonly target: Target;
+  /** Undefined until the author chooses one. */
+  readonly target?: Target;
   readonly controls: "all" | "play" | "none";
   readonly lang: "auto" | keyof typeof languages;
   readonly theme: "auto" | "light" | "dark";
@@ -38,8 +44,9 @@ export class EmbedDialog extends Dialog {
   protected override readonly called = "ui.share";
   #read: Read = async () => undefined;
   #link: MomentLink | undefined;
-  #story: string | undefined;
-  #chosen: Choices = { what: "cluster", target: "html", controls: "all", lang: "auto", theme: "auto" };
+  #story: Published | undefined;
+  #site = recall(siteKey) ?? "raft";
+  #chosen: Choices = { what: "cluster", controls: "all", lang: "auto", theme: "auto" };
   #done = "";
   /** Counts the requests for a link, because only the last one is about the moment shown. */
   #asked = 0;
@@ -54,10 +61,8 @@ export class EmbedDialog extends Dialog {
 
   protected override content(model: Model): TemplateResult {
     const isWaiting = this.#chosen.what === "story" && this.#story === undefined;
-    if (!isWaiting && !this.#targets(model).includes(this.#chosen.target)) this.#chosen = { ...this.#chosen, target: "html" };
-    if (hasOneLanguage(this.#chosen.target) && this.#chosen.lang === "auto") this.#chosen = { ...this.#chosen, lang: pageLanguage() };
     return html`
-      ${tabs("embed", model.words, (tab) => {
+      ${tabs("embed", model, (tab) => {
         this.close();
         if (tab !== "embed") this.raise({ kind: "dialog", dialog: "share", tab });
       })}
@@ -66,7 +71,33 @@ export class EmbedDialog extends Dialog {
   }
 
   #targets(model: Model): readonly Target[] {
-    return targets.filter((one) => (one === "file" ? this.#chosen.what === "story" : one !== "markdown" || stillOf(this.#embedded(model)) !== undefined));
+    const it = this.#embedded(model, "html");
+    const { what } = this.#chosen;
+    // Only a server has live views, and the runs behind short links.
+    const needsServer = what === "live" || /^[a-z2-7]{16}$/.test(it.options["story"] ?? it.options["scenario"] ?? "");
+    const isOffered = { html: true, element: true, markdown: stillOf(it) !== undefined, file: what === "story", site: !needsServer };
+    return targets.filter((one) => isOffered[one]);
+  }
+
+  /** Readers can't reach a private address, so what needs no server comes first there. */
+  #target(model: Model): Target {
+    const offered = this.#targets(model);
+    const wishes = [this.#chosen.target, ...(reachWarning(location.origin) ? (["file", "site"] as const) : [])];
+    return wishes.find((one) => one !== undefined && offered.includes(one)) ?? "html";
+  }
+
+  #language(target: Target): Choices["lang"] {
+    return hasOneLanguage(target) && this.#chosen.lang === "auto" ? pageLanguage() : this.#chosen.lang;
+  }
+
+  #siteField({ words: { t } }: Model): TemplateResult {
+    const typed = ({ target }: Event): void => {
+      this.#site = (target as HTMLInputElement).value;
+      remember(siteKey, this.#site);
+      this.#done = "";
+      this.again();
+    };
+    return html`<label><span>${t("ui.embed.site")}</span><input name="site" spellcheck="false" autocapitalize="off" .value=${this.#site} @input=${typed} /></label>`;
   }
 
   #fileButton({ words: { t } }: Model): TemplateResult {
@@ -75,9 +106,9 @@ export class EmbedDialog extends Dialog {
 
   /** Also switches to the code that embeds the file. */
   async #saveFile(t: Model["words"]["t"]): Promise<void> {
-    const { lang, theme } = this.#chosen;
-    const result = await download(address(`/api/story/figure.html?story=${this.#story}&lang=${lang === "auto" ? pageLanguage() : lang}&theme=${theme}`), figureFile);
-    if (result === "saved") this.#chosen = { ...this.#chosen, what: "story", target: "file" };
+    const { story, figure = "" } = this.#story ?? {};
+    const result = await download(address(`/api/story/figure.html?story=${story}&lang=${this.#language("file")}&theme=${this.#chosen.theme}`), figure);
+    if (result === "saved" && this.model && this.#target(this.model) !== "file") this.#chosen = { ...this.#chosen, target: "file" };
     this.#done = result === "saved" ? "" : t(result === "overBudget" ? "ui.share.overBudget" : "ui.share.notDownloaded");
     this.again();
     this.querySelector<HTMLElement>("[data-copy]")?.focus();
@@ -85,46 +116,55 @@ export class EmbedDialog extends Dialog {
 
   /** Each URL gets a new frame, because navigating a frame would add to the browser's history. */
   #preview(model: Model): unknown {
-    const [it, title] = [this.#embedded(model), model.words.t("ui.embed.preview")];
+    const target = this.#target(model);
+    const [it, title] = [this.#embedded(model, target), model.words.t("ui.embed.preview")];
     // Without a choice, show the preview in this page's language.
     const shown = { ...it, options: { lang: document.documentElement.lang.slice(0, 2), ...it.options } };
-    if (this.#chosen.target === "markdown") return html`<img class="preview" src=${stillOf(shown)} alt=${title} />`;
-    const src = srcOf(shown) + (this.#chosen.target === "file" ? filePreviewFragment : "");
+    if (target === "markdown") return html`<img class="preview" src=${stillOf(shown)} alt=${title} />`;
+    const src = srcOf(shown) + (target === "file" ? filePreviewFragment : "");
     return keyed(src, html`<iframe class="preview" src=${src} title=${title} height=${it.height}></iframe>`);
   }
 
   #choices(model: Model): TemplateResult {
     const { t, first } = model.words;
-    const { what: content, target } = this.#chosen;
-    const offered = whats.filter((what) => (what === "lesson" ? model.lesson !== undefined : what === "moment" ? canOpen(this.#link, model) : what === "cluster" || (what === "story" ? this.#story : this.#link?.viewUrl) !== undefined));
-    const hint = first([`ui.embed.hint.${target}`], {});
+    const [content, target] = [this.#chosen.what, this.#target(model)];
+    const { lesson, course } = model;
+    const isOffered = { lesson, step: lesson && course?.step !== lesson.steps[0]?.id, story: this.#story, moment: canOpen(this.#link, model), cluster: true, live: this.#link?.viewUrl };
+    const offered = whats.filter((what) => isOffered[what]);
+    const it = this.#embedded(model, target);
+    const code = snippet(target, target === "site" ? { ...it, origin: this.#site.trim().replace(/\/+$/, "") || "." } : it);
+    const hint = first([`ui.embed.hint.${target}`], { name: it.file ?? "" });
     return html`
-      ${target === "file" ? nothing : reachNote(location.origin, model.words, content === "story" ? this.#fileButton(model) : content === "live" ? null : "site")}
+      ${target === "file" || target === "site" ? nothing : reachNote(location.origin, model.words, content === "story" ? this.#fileButton(model) : content === "live" ? null : "site")}
       <div class="fields">
         ${this.#pick("what", t("ui.share.what"), offered, (one) => t(`ui.embed.what.${one}`))}
-        ${this.#pick("target", t("ui.embed.for"), this.#targets(model), (one) => t(`ui.embed.for.${one}`))}
-        ${this.#chosen.what === "story" ? nothing : this.#pick("controls", t("ui.embed.controls"), ["all", "play", "none"], (one) => t(`ui.embed.controls.${one}`))}
-        ${this.#pick("lang", t("ui.language"), hasOneLanguage(target) ? ["en", "zh"] : ["auto", "en", "zh"], (one) => (one === "auto" ? t("ui.embed.auto") : languages[one]))}
-        ${this.#pick("theme", t("ui.theme"), ["auto", "light", "dark"], (one) => t(one === "auto" ? "ui.embed.auto" : `ui.share.${one}`))}
+        ${this.#pick("target", t("ui.embed.for"), this.#targets(model), (one) => t(`ui.embed.for.${one}`), target)}
+        ${target === "site" ? this.#siteField(model) : nothing}
       </div>
       ${target === "file" ? this.#fileButton(model) : nothing}
-      <textarea class="snippet" name="snippet" readonly rows="3" spellcheck="false" aria-label=${t("ui.embed.snippet")} .value=${snippet(target, this.#embedded(model))}></textarea>
+      <textarea class="snippet" name="snippet" readonly rows="3" spellcheck="false" aria-label=${t("ui.embed.snippet")} .value=${code}></textarea>
       <button class="press main" type="button" data-copy="snippet" @click=${() => void this.#copy(t)}>${t("ui.embed.copy")}</button>
-      ${hint === undefined ? nothing : html`<p class="hint">${hint}</p>`}
       <p class="done" role="status">${this.#done}</p>
+      ${hint === undefined ? nothing : html`<p class="hint">${hint}</p>`}
+      <div class="fields">
+        ${this.#chosen.what === "story" ? nothing : this.#pick("controls", t("ui.embed.controls"), ["all", "play", "none"], (one) => t(`ui.embed.controls.${one}`))}
+        ${this.#pick("lang", t("ui.language"), hasOneLanguage(target) ? ["en", "zh"] : ["auto", "en", "zh"], (one) => (one === "auto" ? t("ui.embed.auto") : languages[one]), this.#language(target))}
+        ${this.#pick("theme", t("ui.theme"), ["auto", "light", "dark"], (one) => t(one === "auto" ? "ui.embed.auto" : `ui.share.${one}`))}
+      </div>
     `;
   }
 
-  #embedded({ state, lesson, course, words: { t } }: Model): Embedded {
-    const { what, target: _, ...chosen } = this.#chosen;
-    const look = Object.fromEntries(Object.entries(chosen).filter(([, value]) => value !== "all" && value !== "auto"));
+  #embedded({ state, lesson, course, words: { t } }: Model, target: Target): Embedded {
+    const { what, controls, theme } = this.#chosen;
+    const look = Object.fromEntries(Object.entries({ controls, lang: this.#language(target), theme }).filter(([, value]) => value !== "all" && value !== "auto"));
     const common = { origin: location.origin + address(""), height: 600, title: t("ui.title"), options: look };
     switch (what) {
       case "lesson":
-        return { ...common, path: `/embed/${lesson?.name ?? ""}`, title: lesson?.title ?? common.title, options: { ...(course === undefined ? {} : { step: course.step }), ...look } };
+      case "step":
+        return { ...common, path: `/embed/${lesson?.name ?? ""}`, title: lesson?.title ?? common.title, options: { ...(what === "step" && course && { step: course.step }), ...look } };
       case "story": {
         const { controls: _controls, ...rest } = look;
-        return { ...common, path: "/embed", title: textIn(draft.choices.title, pageLanguage()) || common.title, options: { story: this.#story ?? "", ...rest } };
+        return { ...common, path: "/embed", title: textIn(draft.choices.title, pageLanguage()) || common.title, file: this.#story?.figure, options: { story: this.#story?.story ?? "", ...rest } };
       }
       case "cluster":
         return { ...common, path: "/embed", options: { servers: String(state.founders.length), seed: String(state.seed), ...look } };
@@ -135,11 +175,12 @@ export class EmbedDialog extends Dialog {
     }
   }
 
-  #pick<K extends keyof Choices>(name: K, label: string, values: readonly Choices[K][], said: (value: Choices[K]) => string): TemplateResult {
-    return this.pick(name, label, values, this.#chosen[name], said, (value) => {
+  #pick<K extends keyof Choices>(name: K, label: string, values: readonly Required<Choices>[K][], said: (value: Required<Choices>[K]) => string, shown = this.#chosen[name] as Required<Choices>[K]): unknown {
+    // A select ignores its options' attributes once the user has picked one, so other options get a new select.
+    return keyed(values.join(), this.pick(name, label, values, shown, said, (value) => {
       this.#chosen = { ...this.#chosen, [name]: value };
       this.#done = "";
-    });
+    }));
   }
 
   /** A moment that is too long for an address is kept by the server. */
@@ -150,12 +191,14 @@ export class EmbedDialog extends Dialog {
       const answer = await fetch(`${sessionUrl(this.model?.stream)}/${linkPath(link.at)}`, { method: "POST" }).then((response) => (response.ok ? response.text() : undefined), () => undefined);
       link = parseLink(answer);
     }
-    const story = this.model && (await loadRun(this.model, this.#read)) ? (await published(this.model.words)).story : undefined;
+    const hasRun = this.model !== undefined && (await loadRun(this.model, this.#read));
+    const answer = this.model && hasRun && !draft.isEmpty ? await published(this.model.words) : undefined;
+    const story = answer?.story === undefined ? undefined : answer;
     if (asked !== this.#asked) return;
     [this.#link, this.#story] = [link, story];
     if (story === undefined && this.#chosen.what === "story") {
       this.#chosen = { ...this.#chosen, what: canOpen(link, this.model) ? "moment" : "cluster" };
-      this.#done = this.model?.words.t("ui.share.story.failed") ?? "";
+      if (!hasRun || answer) this.#done = this.model?.words.t("ui.share.story.failed") ?? "";
     }
     this.again();
   }

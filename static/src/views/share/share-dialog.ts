@@ -24,7 +24,7 @@ import { PictureSection } from "./picture-section";
 import { reachNote } from "./reach-note";
 import { draft, hasFlipped, loadRun, published, publishedWithCaptions, saveDraft, usefulSwitches } from "./shared-story";
 import { StepSection } from "./step-section";
-import { type Editor, storySection } from "./story-section";
+import { type Editor, storySection, titleField } from "./story-section";
 import { StretchLine } from "./stretch";
 import type { Stretch } from "./stretch";
 import { type Tab, tabs } from "./tabs";
@@ -61,6 +61,8 @@ export class ShareDialog extends Dialog {
   #done = "";
   #tab: Tab = "story";
   #hasRun = false;
+  /** Whether the chapter editor is open. */
+  #isEditing = false;
   /** The story's link, and the one for its animation. They are undefined while a newer one is on its way. */
   #story: Published | undefined;
   #captioned: Published | undefined;
@@ -68,8 +70,10 @@ export class ShareDialog extends Dialog {
   #previewed: string | undefined;
   #publishing: ReturnType<typeof setTimeout> | undefined;
 
-  protected override prepare({ tab = "story" }: Wanted, read: Read): void {
-    this.#tab = tab;
+  protected override prepare({ tab }: Wanted, read: Read): void {
+    this.#tab = tab ?? "story";
+    // A story's Edit button leads here. Someone who returns from Embed finds the editor as they left it.
+    if (tab === undefined) this.#isEditing = location.hash.startsWith("#story=");
     this.#read = read;
     this.#done = "";
     this.#at = momentOf(this.model);
@@ -93,17 +97,23 @@ export class ShareDialog extends Dialog {
   #publish(delay: number, short = false): void {
     clearTimeout(this.#publishing);
     this.#story = this.#captioned = undefined;
+    if (draft.isEmpty || (this.model?.lesson && this.#tab !== "export" && !this.#isEditing)) {
+      this.#publishing = undefined;
+      this.#story = {};
+      return this.again();
+    }
     const timer = setTimeout(async () => {
       const story = this.model ? await published(this.model.words, short) : {};
       const captioned = this.#tab === "export" ? await publishedWithCaptions() : undefined;
       if (timer !== this.#publishing) return;
       const { side = draft.first, until } = draft.lastEdited ?? {};
-      const index = Math.max(0, draft.rows(side).findIndex((row) => row.until === until));
+      // Outside the editor, the picture is the one that the author has just seen.
+      const index = this.#isEditing ? Math.max(0, draft.rows(side).findIndex((row) => row.until === until)) : draft.rows(side).length - 1;
       const chapter = chapterQuery({ index, isFlipped: side === draft.flipped });
       [this.#story, this.#captioned] = [story, captioned];
-      this.#previewed = story.story && address(`/embed?story=${story.story}&lang=${language()}&theme=${dark() ? "dark" : "light"}#${chapter}`);
+      this.#previewed = story.story && address(`/embed?story=${story.story}&${look()}#${chapter}`);
       this.again();
-      if (this.#tab !== "story" || story.story === undefined) return;
+      if (this.#tab !== "story" || !this.#isEditing || story.story === undefined) return;
       const switches = await usefulSwitches();
       if (timer === this.#publishing) this.#switches = switches;
       this.again();
@@ -112,26 +122,57 @@ export class ShareDialog extends Dialog {
     this.again();
   }
 
-  /** Each URL gets a new frame, because navigating a frame would add to the browser's history. */
-  #editor(model: Model): TemplateResult {
-    const { t } = model.words;
-    const src = this.#previewed;
-    return html`
-      <section>
-        <p class="hint">${t("ui.share.story.use")}</p>
+  /** What is shared, its picture and its link. Each URL gets a new frame, because navigating a frame would add to the browser's history. */
+  #overview(model: Model, origin: string): TemplateResult {
+    const { lesson, words } = model;
+    const { t } = words;
+    const editor = this.#editing(model);
+    const hasStory = this.#hasRun && !draft.isEmpty;
+    const toggle = (): void => {
+      this.#isEditing = !this.#isEditing;
+      this.#previewed = undefined;
+      this.#publish(0);
+      if (this.#isEditing) this.querySelector(".chapters li")?.scrollIntoView({ block: "nearest" });
+    };
+    let fields: TemplateResult;
+    let src: string | undefined;
+    if (lesson && !this.#isEditing) {
+      src = address(`/embed/${lesson.name}?${look()}`);
+      fields = html`${reachNote(origin, words, "site")}
+        ${this.#address("lesson", t("ui.share.lesson.link"), origin + address(`/lessons/${lesson.name}`), t)}
+        <p class="hint">${t("ui.share.lesson.use")}</p>`;
+    } else if (this.#hasRun && draft.isEmpty) {
+      fields = html`${reachNote(origin, words, "site")}<p>${t("ui.share.story.empty")}</p>${this.#moment(model)}`;
+    } else {
+      src = this.#previewed;
+      fields = html`${hasStory ? titleField(editor) : nothing}
+        ${reachNote(origin, words, this.#figureFile(t, "primary"))}
         ${this.#address("story", t("ui.share.story.link"), this.#story?.url ?? "", t)}
-        <p class="row">
-          <button class="chip small needs-server" type="button" ?disabled=${!this.#story?.story} @click=${() => this.#publish(0, true)}>${t("ui.share.shorten")}</button>
-          ${this.#storyFile("", t("ui.share.story.download"), t)}
-          <a class="chip small" href=${address("/story")} target="_blank">${t("ui.share.story.open")}</a>
-          ${model.room?.role === "teacher" || here().startsWith("/s/") ? html`<button class="chip small needs-server" type="button" ?disabled=${!this.#story?.story} @click=${() => void this.#present(model)}>${t("ui.share.story.present")}</button>` : nothing}
-        </p>
-        ${this.#storyProblem(t)}
-      </section>
+        <p class="hint">${t("ui.share.story.use")}</p>
+        ${this.#storyProblem(t)}`;
+    }
+    const label = lesson ? t("ui.share.story.ofLesson") : t("ui.share.story.edit", { n: draft.rows(draft.first).length });
+    return html`
       <div class="embedding">
-        ${this.#hasRun ? storySection(this.#editing(model)) : nothing}
-        ${src && keyed(src, html`<iframe class="preview" src=${src} title=${t("ui.embed.preview")} height="560"></iframe>`)}
+        <div class="overview">
+          ${fields}
+          ${hasStory ? html`<button class="chip small" type="button" data-act="edit" aria-expanded=${this.#isEditing} @click=${toggle}>${label}</button>` : nothing}
+          ${hasStory && this.#isEditing ? [storySection(editor), this.#storyTools(model)] : nothing}
+        </div>
+        ${src ? keyed(src, html`<iframe class="preview" src=${src} title=${t("ui.embed.preview")} height="560"></iframe>`) : this.#story === undefined ? html`<div class="preview"></div>` : nothing}
       </div>
+    `;
+  }
+
+  #storyTools(model: Model): TemplateResult {
+    const { t } = model.words;
+    return html`
+      <p class="row">
+        <button class="chip small needs-server" type="button" ?disabled=${!this.#story?.story} @click=${() => this.#publish(0, true)}>${t("ui.share.shorten")}</button>
+        ${this.#storyFile("", t("ui.share.story.download"), t)}
+        <a class="chip small" href=${address("/story")} target="_blank">${t("ui.share.story.open")}</a>
+        ${model.room?.role === "teacher" || here().startsWith("/s/") ? html`<button class="chip small needs-server" type="button" ?disabled=${!this.#story?.story} @click=${() => void this.#present(model)}>${t("ui.share.story.present")}</button>` : nothing}
+      </p>
     `;
   }
 
@@ -200,10 +241,14 @@ export class ShareDialog extends Dialog {
     return link?.story && address(`/api/story${path}?story=${link.story}&lang=${language()}`);
   }
 
-  #storyFile(path: string, label: string, t: Model["words"]["t"]): TemplateResult {
+  #figureFile(t: Model["words"]["t"], style = ""): TemplateResult {
+    return this.#storyFile("/figure.html", t("ui.share.figure.download"), t, this.#story?.figure, style);
+  }
+
+  #storyFile(path: string, label: string, t: Model["words"]["t"], name = "", style = ""): TemplateResult {
     const url = this.#storyUrl(path);
-    if (url === undefined) return html`<button class="chip small" type="button" disabled>${label}</button>`;
-    return html`<a class="chip small" href="${url}&download=1" download @click=${(e: MouseEvent) => void this.#download(e, t)}>${label}</a>`;
+    if (url === undefined) return html`<button class="chip small ${style}" type="button" disabled>${label}</button>`;
+    return html`<a class="chip small ${style}" href="${url}&download=1" download=${name} @click=${(e: MouseEvent) => void this.#download(e, t)}>${label}</a>`;
   }
 
   #storyProblem(t: Model["words"]["t"]): TemplateResult | typeof nothing {
@@ -216,9 +261,9 @@ export class ShareDialog extends Dialog {
     // The operator may have given the server a public URL, which its links then have.
     const url = (typeof this.#link === "string" ? undefined : (this.#link.url ?? this.#link.viewUrl)) ?? location.origin;
     return html`
-      ${tabs(this.#tab, model.words, (tab) => this.#choose(tab))}
-      ${this.#tab === "export" ? nothing : reachNote(url, model.words, this.#storyFile("/figure.html", t("ui.share.figure.download"), t))}
-      ${this.#tab === "story" ? this.#editor(model) : this.#tab === "link" ? [this.#moment(model), this.#live(model)] : this.#exports(model)}
+      ${tabs(this.#tab, model, (tab) => this.#choose(tab))}
+      ${this.#tab === "link" ? reachNote(url, model.words, model.lesson || draft.isEmpty ? "site" : this.#figureFile(t)) : nothing}
+      ${this.#tab === "story" ? this.#overview(model, new URL(url).origin) : this.#tab === "link" ? [this.#moment(model), this.#live(model)] : this.#exports(model)}
       <p class="done" role="status">${this.#done}</p>
     `;
   }
@@ -244,8 +289,7 @@ export class ShareDialog extends Dialog {
       <section>
         <h3>${t("ui.share.figure")}</h3>
         <p class="hint">${t("ui.share.figure.use")}</p>
-        <p class="row">${this.#storyFile("/figure.html", t("ui.share.figure.download"), t)}</p>
-        ${this.#storyProblem(t)}
+        ${this.#hasRun && draft.isEmpty ? html`<p>${t("ui.share.story.empty")}</p>` : html`<p class="row">${this.#figureFile(t)}</p>${this.#storyProblem(t)}`}
       </section>
       <section>
         <h3>${t("ui.share.part")}</h3>
@@ -387,6 +431,11 @@ export class ShareDialog extends Dialog {
 /** canSend tells whether the device has ways of its own to share, and this page may use them: a frame often may not. */
 function canSend(): boolean {
   return "share" in navigator && matchMedia("(pointer: coarse)").matches && (!("canShare" in navigator) || navigator.canShare({ url: location.origin }));
+}
+
+/** A preview looks like the page. */
+function look(): string {
+  return `lang=${language()}&theme=${dark() ? "dark" : "light"}`;
 }
 
 function dark(): boolean {

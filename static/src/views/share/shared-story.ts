@@ -150,7 +150,7 @@ export async function published(words: Translator, short = false): Promise<Publi
   }
   if (answer.story === undefined) latest = undefined;
   else if (!short && answer.url && original?.choices === JSON.stringify(draft.choices))
-    return { story: original.story, url: answer.url.replace(answer.story, original.story) };
+    return { ...answer, story: original.story, url: answer.url.replace(answer.story, original.story) };
   return answer;
 }
 

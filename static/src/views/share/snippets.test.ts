@@ -6,7 +6,7 @@ import { addressOf, options, wanted } from "../../embed/address";
 import { snippet, srcOf, stillOf, targets } from "./snippets";
 import type { Embedded } from "./snippets";
 
-const nasty: Embedded = { origin: "https://p.example", path: "/embed", options: { servers: "3", lang: "zh", scenario: "1.a-b_c" }, title: 'A "quoted" [title] <b> & \\ 领导者', height: 480 };
+const nasty: Embedded = { origin: "https://p.example", path: "/embed", options: { servers: "3", lang: "zh", scenario: "1.a-b_c" }, title: 'A "quoted" [title] <b> & \\ 领导者', height: 480, file: "a-figure.html" };
 const lesson: Embedded = { origin: "https://p.example", path: "/embed/election", options: { theme: "dark" }, title: "Election", height: 560 };
 
 const live: Embedded = { origin: "https://p.example", path: "/embed/v/abc234", options: { lang: "zh" }, title: "Live", height: 480 };
@@ -22,13 +22,17 @@ function read(text: string, name: string): Readonly<Record<string, string>> {
 test("an iframe has the address and the title, whatever is in them", () => {
   for (const target of ["html", "file"] as const) {
     const frame = read(snippet(target, nasty), "iframe");
-    assert.equal(frame["src"], target === "file" ? "raft-figure.html" : srcOf(nasty));
+    assert.equal(frame["src"], target === "file" ? "a-figure.html" : srcOf(nasty));
     assert.equal(frame["title"], nasty.title);
     assert.equal(frame["height"], "480");
     assert.equal("sandbox" in frame, target === "html");
     assert.equal("data-external" in frame, target === "html", "pandoc can inline only a figure file");
     assert.ok(!("style" in frame), "MDX rejects it");
   }
+});
+
+test("an exported site's iframe names a directory", () => {
+  assert.equal(read(snippet("site", { ...lesson, origin: "../raft" }), "iframe")["src"], "../raft/embed/election/?theme=dark");
 });
 
 test("the element has the options as attributes", () => {
@@ -73,9 +77,9 @@ test("an exported site has an image of each prerendered embed, and of nothing el
 
 test("the documentation shows what the dialog gives, and every option", () => {
   const text = ["guides/embedding.md", "reference/embeds.md"].map((page) => readFileSync(`../docs/${page}`, "utf8")).join("");
-  const shown: Embedded = { origin: "https://playground.example.org", path: "/embed", options: { servers: "5", seed: "7" }, title: "Raft Playground", height: 600 };
+  const shown: Embedded = { origin: "https://playground.example.org", path: "/embed", options: { servers: "5", seed: "7" }, title: "Raft Playground", height: 600, file: "raft-figure.html" };
   for (const target of targets) {
-    const whole = target === "element" ? { ...shown, path: "/embed/election", options: { lang: "zh" } } : shown;
+    const whole = target === "element" ? { ...shown, path: "/embed/election", options: { lang: "zh" } } : target === "site" ? { ...shown, origin: "raft" } : shown;
     assert.ok(text.includes(`\n${snippet(target, whole)}\n`), target);
   }
   for (const name of [...options, "view", "lesson", "title", "height", "sandbox"]) assert.ok(text.includes(`\n| \`${name}\` |`), name);

@@ -2,10 +2,8 @@
 
 import { exportedPages, prerendered } from "../../wire/prerendered";
 
-export const targets = ["html", "element", "markdown", "file"] as const;
+export const targets = ["html", "element", "markdown", "file", "site"] as const;
 export type Target = (typeof targets)[number];
-
-export const figureFile = "raft-figure.html";
 
 /** What is embedded: a path below the playground's address, its options, and how it is called. */
 export type Embedded = {
@@ -15,6 +13,8 @@ export type Embedded = {
   readonly options: Readonly<Record<string, string>>;
   readonly title: string;
   readonly height: number;
+  /** The name of a story's figure file. */
+  readonly file?: string | undefined;
 };
 
 /** srcOf is the embed's address. */
@@ -44,7 +44,9 @@ export function snippet(target: Target, it: Embedded): string {
     case "html":
       return `<iframe src="${html(src)}" ${frame} data-external="1" sandbox="${sandbox}"></iframe>`;
     case "file":
-      return `<iframe src="${figureFile}" ${frame}></iframe>`;
+      return `<iframe src="${html(it.file ?? "")}" ${frame}></iframe>`;
+    case "site": // A static host may lose the query when it redirects to a directory.
+      return `<iframe src="${html(srcOf({ ...it, path: `${it.path}/` }))}" ${frame} data-external="1"></iframe>`;
     case "element": // The link is the fallback content. If an editor removes the element, embed.js rebuilds it from the link.
       return `<script src="${html(it.origin)}/embed.js" async data-external="1"></script>\n<raft-playground${attributes(it)}><a class="raft-playground" href="${html(src)}">${html(it.title)}</a></raft-playground>`;
     case "markdown":
@@ -52,7 +54,7 @@ export function snippet(target: Target, it: Embedded): string {
   }
 }
 
-/** An exported site needs its origin to start its worker and to save runs. Authors point a server's code at one, too. */
+/** A lesson needs its origin to save the reader's place, and an exported site to start its worker. */
 const sandbox = "allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox";
 
 function attributes(it: Embedded): string {

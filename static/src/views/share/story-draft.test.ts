@@ -24,8 +24,9 @@ const pasts = goldens.map((name) => {
   return past;
 });
 
-function draftOf(past: Past): StoryDraft {
+function draftOf(past: Past, onlyResults = false): StoryDraft {
   const draft = new StoryDraft();
+  draft.choices.onlyResults = onlyResults;
   draft.follow({ until: past.last }, past, english);
   return draft;
 }
@@ -115,7 +116,7 @@ test("a story that is opened again is saved as it was, also if its chapters are 
     ["一", captionText(captionOf(long, start + 51, start + 90, english))],
   );
   draft.restore();
-  assert.ok(rowsOf(draft).length > 4, "the run's own stops can be chosen too");
+  assert.ok(rowsOf(draft).length > chapters.length, "the run's own stops can be chosen too");
 });
 
 test("every outcome on the card has a stop", () => {
@@ -132,6 +133,36 @@ test("every outcome on the card has a stop", () => {
     }
   }
   assert.ok(outcomes > 20);
+});
+
+test("a new story stops at the result of each action, and at the harm that it did on the way", () => {
+  let [suggested, all] = [0, 0];
+  for (const past of pasts) {
+    const draft = new StoryDraft();
+    draft.follow({ until: past.last }, past, english);
+    const [stops, every] = [draft, draftOf(past)].map((one) => rowsOf(one).map(({ until }) => until));
+    assert.ok(stops && every);
+    [suggested, all] = [suggested + stops.length, all + every.length];
+    const chapters = chaptersOf(past);
+    for (const [i, { from, lines }] of chapters.entries()) {
+      const within = (at: number): boolean => from <= at && at < (chapters[i + 1]?.from ?? Infinity);
+      const harm = lines.find(({ kind }) => /^(overwritten|violation|stale|appliedTwice|splitVote)/.test(kind));
+      const own: readonly number[] = stops.filter(within);
+      // The last chapter can also have the run's end.
+      assert.ok(own.length <= 1 + Number(harm !== undefined) + Number(i === chapters.length - 1), own.join());
+      assert.ok(own.length > 0 || !every.some(within), `the action at ${from}`);
+      if (harm?.kind === "overwritten") assert.ok(own.some((at) => Math.abs(at - harm.event.at) < 15_000 + longestLag));
+    }
+  }
+  assert.ok(suggested < all, `${suggested} of ${all}`);
+});
+
+test("a draft that an earlier version stored keeps every turning point", () => {
+  const draft = new StoryDraft();
+  const side = { own: {}, removed: [], settledUntil: -1 };
+  draft.choices = { hide: [], sides: [side, side] };
+  draft.follow({ until: long.last }, long, english);
+  assert.deepEqual(rowsOf(draft), rowsOf(draftOf(long)));
 });
 
 test("removed and added stops, and their captions, survive a reload", () => {

@@ -40,6 +40,8 @@ export type Choices = {
   title?: Text | undefined;
   from?: Micros | undefined;
   hide: readonly Part[];
+  /** Whether only the result of each action is offered as a stop. Drafts of earlier versions offer every turning point. */
+  onlyResults?: boolean;
   switch?: Omit<Switch, "chapters"> | undefined;
   sides: [first: Changes, flipped: Changes];
   /** The keys of the stops that were removed from either recording. */
@@ -59,15 +61,15 @@ const covers = ({ earliest, at }: Stop, time: Micros): boolean => earliest <= ti
 /** One recording of a draft. */
 export class DraftSide {
   readonly #changes: () => Changes;
-  readonly #removedKeys: () => readonly string[];
+  readonly #isWanted: (stop: Stop) => boolean;
   #offered: readonly Stop[] = [];
   #actions: readonly Micros[] = [];
   #end: Micros = 0;
   #cardText: (row: Row) => string = () => "";
 
-  constructor(changes: () => Changes, removedKeys: () => readonly string[]) {
+  constructor(changes: () => Changes, isWanted: (stop: Stop) => boolean) {
     this.#changes = changes;
-    this.#removedKeys = removedKeys;
+    this.#isWanted = isWanted;
   }
 
   /** `past` must reach `end`. */
@@ -88,7 +90,7 @@ export class DraftSide {
     const taken = [...removed, ...Object.keys(own).map(Number)];
     const offered = this.#offered
       .filter((stop) => stop.earliest > settledUntil && !taken.some((time) => covers(stop, time)))
-      .filter(({ key }) => !this.#removedKeys().includes(key))
+      .filter(this.#isWanted)
       .map(({ at }) => at);
     const all = [...new Set([...offered, ...Object.keys(own).map(Number)])]
       .filter((at) => at > (start ?? this.#actions[0] ?? 0) && at <= this.#end)
@@ -139,10 +141,11 @@ export class DraftSide {
 }
 
 export class StoryDraft {
-  choices: Choices = { hide: [], sides: [noChanges(), noChanges()] };
-  readonly #removedKeys = (): readonly string[] => this.choices.removedKeys ?? [];
-  readonly first = new DraftSide(() => this.choices.sides[0], this.#removedKeys);
-  readonly flipped = new DraftSide(() => this.choices.sides[1], this.#removedKeys);
+  choices: Choices = { hide: [], onlyResults: true, sides: [noChanges(), noChanges()] };
+  readonly #isWanted = ({ key, isResult }: Stop): boolean =>
+    (isResult || !this.choices.onlyResults) && !this.choices.removedKeys?.includes(key);
+  readonly first = new DraftSide(() => this.choices.sides[0], this.#isWanted);
+  readonly flipped = new DraftSide(() => this.choices.sides[1], this.#isWanted);
   /** The stop that the preview opens at. */
   lastEdited: { readonly side: DraftSide; readonly until: Micros } | undefined;
   #scenario: StoryFile["scenario"] = { until: 0 };
@@ -155,7 +158,7 @@ export class StoryDraft {
     });
     const { chapters: others = [], ...change } = given ?? {};
     const sides: Choices["sides"] = [changesOf(chapters, scenario.until), changesOf(others, Number.MAX_SAFE_INTEGER)];
-    this.choices = { title, from, hide, switch: given && change, sides };
+    this.choices = { title, from, hide, onlyResults: true, switch: given && change, sides };
   }
 
   /** `past` must reach the end of the scenario. */
@@ -164,6 +167,11 @@ export class StoryDraft {
     this.first.follow(past, scenario.until, words);
     // The author may have undone the part of the run in which the story started.
     if ((this.choices.from ?? -1) >= scenario.until) this.choices.from = undefined;
+  }
+
+  /** A run in which no time has passed has no story. */
+  get isEmpty(): boolean {
+    return this.#scenario.until === 0;
   }
 
   get from(): Micros {
@@ -187,7 +195,7 @@ export class StoryDraft {
     const [own, others] = [side, other].map((one) => twin && JSON.stringify(one.editOf(twin).caption));
     if (twin && (others === undefined || others === own)) other.remove(until);
     const key = side.keyOf(until);
-    if (key) this.choices.removedKeys = [...this.#removedKeys(), key];
+    if (key) this.choices.removedKeys = [...(this.choices.removedKeys ?? []), key];
     side.remove(until);
   }
 
@@ -195,7 +203,7 @@ export class StoryDraft {
     this.choices.from = stop + 1;
   }
 
-  /** Offers every turning point again, and keeps the author's own stops. */
+  /** Offers the removed stops again, and keeps the author's own stops. */
   restore(): void {
     this.choices.from = undefined;
     this.choices.removedKeys = [];

@@ -1,4 +1,4 @@
-// The Share dialog's first tab: the story's title, switch, stops and captions.
+// The story's fields in the Share dialog: its title, and the editor of its switch, stops and captions.
 
 import { html, nothing, type TemplateResult } from "lit-html";
 import { live } from "lit-html/directives/live.js";
@@ -34,12 +34,28 @@ type Option = readonly [value: string, label: string];
 
 const typedIn = ({ target }: Event): string => (target as HTMLInputElement).value;
 
+export function titleField({ draft: { choices }, model, changed }: Editor): TemplateResult {
+  const [{ t }, lang] = [model.words, pageLanguage()];
+  const retitle = (event: Event): void => {
+    choices.title = retyped(choices.title, typedIn(event), lang);
+    changed();
+  };
+  return html`
+    <label><span>${t("ui.share.title")}</span>
+      <input name="title" .value=${live(typedText(choices.title, lang))} @input=${retitle} />
+    </label>
+    ${lengthError(typedText(choices.title, lang), limits.title, t)}
+  `;
+}
+
 export function storySection(editor: Editor): TemplateResult {
   const { draft, model, changed } = editor;
   const { t } = model.words;
-  const [{ choices }, lang] = [draft, pageLanguage()];
-  const retitle = (event: Event): void => {
-    choices.title = retyped(choices.title, typedIn(event), lang);
+  const { choices } = draft;
+  const toggleStops = (): void => {
+    choices.onlyResults = !choices.onlyResults;
+    // A story that was opened again has chosen its stops, and would get no others.
+    if (!choices.onlyResults) for (const side of choices.sides) side.settledUntil = -1;
   };
   const hide = (part: (typeof parts)[number]): TemplateResult => {
     const toggle = (): void => {
@@ -60,12 +76,6 @@ export function storySection(editor: Editor): TemplateResult {
   };
   return html`
     <div class="story-editor" @input=${changed}>
-      <label><span>${t("ui.share.title")}</span>
-        <input name="title" .value=${live(typedText(choices.title, lang))} @input=${retitle} />
-      </label>
-      ${lengthError(typedText(choices.title, lang), limits.title, t)}
-      ${switchFields(editor)}
-      <div class="row" role="group" aria-label=${t("ui.share.hide")}><span>${t("ui.share.hide")}</span>${parts.map(hide)}</div>
       <p class="hint">${t("ui.share.captions", { limit: limits.caption })}</p>
       ${chapters(draft.first, editor)}
       <p class="row">
@@ -73,6 +83,9 @@ export function storySection(editor: Editor): TemplateResult {
         ${chip({ label: t("ui.share.stop.previewed"), press: () => add(editor.previewed()) })}
         ${chip({ label: t("ui.share.stop.restore"), press: restore })}
       </p>
+      <p><label><input type="checkbox" name="turns" .checked=${live(!choices.onlyResults)} @input=${toggleStops} /> ${t("ui.share.stop.every")}</label></p>
+      <div class="row" role="group" aria-label=${t("ui.share.hide")}><span>${t("ui.share.hide")}</span>${parts.map(hide)}</div>
+      ${switchFields(editor)}
       ${choices.switch && editor.hasFlipped ? html`<h3>${t("ui.share.switch.flipped")}</h3>${chapters(draft.flipped, editor)}` : nothing}
     </div>
   `;

@@ -14,7 +14,12 @@ export type Stop = {
   readonly at: Micros;
   /** The same outcome of the same action has the same key in both of a story's recordings. */
   readonly key: string;
+  /** Whether it shows what an action has led to, rather than a step on the way there. */
+  readonly isResult: boolean;
 };
+
+/** A later turning point of the same action would hide these. */
+const harms = /^(overwritten|violation|stale|appliedTwice|splitVote)/;
 
 /** A cluster may have idled for minutes since its last turning point, which would only fill the recording. */
 export const longestEnding: Micros = 3_000_000;
@@ -28,24 +33,28 @@ export const longestLag: Micros = 50_000;
 /** An action is a stop only if it leads to nothing, and the end only if it says something new. */
 export function offeredStops(past: Past, end: Micros, words: Translator): readonly Stop[] {
   const chapters = chaptersOf(past);
+  const headlineAt = (at: Micros): string => storyteller(words, true)(past, past.reached(at), past.stateAt(at)).title;
   const stops = chapters.flatMap(({ from, lines }, i) => {
     const last = Math.min(end, (chapters[i + 1]?.from ?? Infinity) - 1);
     const outcomes = lines.filter(({ isDeed }) => !isDeed).map(({ event, kind }) => ({ turn: event.at, kind }));
     const all = outcomes.length > 0 ? outcomes : [{ turn: from, kind: "action" }];
     const turns = all.filter(({ turn }) => turn <= last).sort((a, b) => a.turn - b.turn);
-    return turns.flatMap(({ turn, kind }, n): Stop[] => {
+    const own = turns.flatMap(({ turn, kind }, n): Omit<Stop, "isResult">[] => {
       const next = turns[n + 1]?.turn ?? Infinity;
       if (next <= turn + lag) return [];
       const earliest = Math.min(turn + lag, last);
       const at = settled(past, earliest, Math.min(turn + longestLag, next - 1, last), words);
       return [{ earliest, at, key: `${from} ${kind} ${turns.slice(0, n).filter((one) => one.kind === kind).length}` }];
     });
+    const harmedAt = turns.find(({ kind }) => harms.test(kind))?.turn ?? Infinity;
+    const [harm, final] = [own.find(({ at }) => at >= harmedAt), own.at(-1)];
+    const isNews = harm === undefined || (final !== undefined && headlineAt(final.at) !== headlineAt(harm.at));
+    return own.map((stop) => ({ ...stop, isResult: stop === harm || (stop === final && isNews) }));
   });
   const last = stops.at(-1)?.at;
   const ending = Math.min(end, (last ?? past.first) + longestEnding);
-  const headlineAt = (at: Micros): string => storyteller(words, true)(past, past.reached(at), past.stateAt(at)).title;
   if (last !== undefined && headlineAt(last) === headlineAt(ending)) return stops;
-  return [...stops, { earliest: ending, at: ending, key: "ending" }];
+  return [...stops, { earliest: ending, at: ending, key: "ending", isResult: true }];
 }
 
 /** The first moment at which the messages have landed, unless the card has moved on by then. */

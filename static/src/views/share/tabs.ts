@@ -2,14 +2,15 @@
 
 import { html, type TemplateResult } from "lit-html";
 
-import type { Translator } from "../../words/i18n";
+import type { Model } from "../model";
 import { noteTabChange } from "./way-back";
 
 const names = { story: "ui.share.story", link: "ui.share.link", embed: "ui.embed", export: "ui.share.export" } as const;
 
 export type Tab = keyof typeof names;
 
-export function tabs(current: Tab, { t }: Translator, choose: (tab: Tab) => void): TemplateResult {
+/** In a lesson, the first tab shares the lesson. */
+export function tabs(current: Tab, { words: { t }, lesson }: Model, choose: (tab: Tab) => void): TemplateResult {
   const press = (tab: Tab): void => {
     if (tab === current) return;
     noteTabChange(current, tab);
@@ -17,6 +18,6 @@ export function tabs(current: Tab, { t }: Translator, choose: (tab: Tab) => void
   };
   const button = (tab: Tab): TemplateResult =>
     html`<button class="press" type="button" data-act=${tab} aria-pressed=${tab === current} ?autofocus=${tab === current}
-      @click=${() => press(tab)}>${t(names[tab])}</button>`;
+      @click=${() => press(tab)}>${t(tab === "story" && lesson ? "ui.share.lesson" : names[tab])}</button>`;
   return html`<div class="share-tabs">${(["story", "link", "embed", "export"] as const).map(button)}</div>`;
 }
