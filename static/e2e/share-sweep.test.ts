@@ -28,8 +28,8 @@ function sample(all: readonly string[], size: number): readonly string[] {
 /** Every step on the course map, as the end of its URL. */
 async function stepsOf({ url }: Stage["program"]): Promise<readonly string[]> {
   const map = await (await fetch(`${url}/lessons`)).text();
-  const steps = [...map.matchAll(/data-lesson="([^"]+)"[^>]* data-tasks="([^"]+)"/g)].flatMap(([, lesson, tasks = ""]) =>
-    tasks.split(" ").map((task) => `${lesson}?step=${task.split(":")[0]}`),
+  const steps = [...map.matchAll(/data-lesson="([^"]+)"[^>]* data-tasks="([^"]+)"/g)].flatMap(
+    ([, lesson, tasks = ""]) => tasks.split(" ").map((task) => `${lesson}?step=${task.split(":")[0]}`),
   );
   assert.ok(steps.length > 100, `only ${steps.length} steps are listed`);
   return [...new Set(steps)];

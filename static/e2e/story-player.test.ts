@@ -208,7 +208,7 @@ test("Teach's figures can be downloaded, embedded and shown, and a question leav
     await page.getByRole("group", { name: title }).getByText(choice).click();
   };
   const [saved] = await Promise.all([page.waitForEvent("download"), choose("A forgotten vote", "Download")]);
-  assert.equal(saved.suggestedFilename(), "a-forgotten-vote.html");
+  assert.equal(saved.suggestedFilename(), "a-forgotten-vote-makes-two-leaders.html");
   await choose("A forgotten vote", "Embed");
   await page.locator("pg-embed [name=target]").selectOption("html");
   assert.match(await page.locator("pg-embed textarea").inputValue(), /embed\?story=fail-durableVote"/);

@@ -24,7 +24,9 @@ for (const path of ["/", "/lessons/election/"]) {
     const [start, before] = [host.requests.length, await cpuSeconds()];
     await (visit === "reload" ? page.reload() : page.goto(`http://127.0.0.1:${host.port}${path}`));
     await page.locator('html[data-connection="open"]').waitFor();
-    console.log(`${path}, ${visit}: ${Math.round(await page.evaluate(() => performance.now()))} ms, ${await cpuSince(before)}`);
+    console.log(
+      `${path}, ${visit}: ${Math.round(await page.evaluate(() => performance.now()))} ms, ${await cpuSince(before)}`,
+    );
     if (visit === "reload") continue;
     await page.waitForLoadState("networkidle");
     const files = new Set(host.requests.slice(start).filter((file) => !file.includes("/site/engine-")));

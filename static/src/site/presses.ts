@@ -36,9 +36,12 @@ export class Presses {
     if (label === undefined) return;
     this.#kept = undefined;
     // The page's menu is closed again by now.
-    const isOffered = (button: Element): boolean => button.getClientRects().length > 0 || button.matches(".site-menu *");
+    const isOffered = (button: Element): boolean =>
+      button.getClientRects().length > 0 || button.matches(".site-menu *");
     const press = (): void =>
-      [...document.querySelectorAll("button")].find((button) => labelOf(button) === label && isOffered(button))?.click();
+      [...document.querySelectorAll("button")]
+        .find((button) => labelOf(button) === label && isOffered(button))
+        ?.click();
     const observer = new MutationObserver(() => {
       if (document.documentElement.dataset["connection"] !== "open") return;
       observer.disconnect();

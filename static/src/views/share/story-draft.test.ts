@@ -11,7 +11,7 @@ import { translator } from "../../words/i18n";
 import { storyteller } from "../../words/story";
 import { legsOf, momentAfter } from "../story/playback";
 import { type Row, retyped, StoryDraft, typedText } from "./story-draft";
-import { longestLag } from "./story-stops";
+import { longestLag, setbackKinds } from "./story-stops";
 
 const english = translator(en, "en");
 
@@ -135,7 +135,7 @@ test("every outcome on the card has a stop", () => {
   assert.ok(outcomes > 20);
 });
 
-test("a new story stops at the result of each action, and at the harm that it did on the way", () => {
+test("a new story stops at the result of each action, and at its setbacks", () => {
   let [suggested, all] = [0, 0];
   for (const past of pasts) {
     const draft = new StoryDraft();
@@ -146,12 +146,13 @@ test("a new story stops at the result of each action, and at the harm that it di
     const chapters = chaptersOf(past);
     for (const [i, { from, lines }] of chapters.entries()) {
       const within = (at: number): boolean => from <= at && at < (chapters[i + 1]?.from ?? Infinity);
-      const harm = lines.find(({ kind }) => /^(overwritten|violation|stale|appliedTwice|splitVote)/.test(kind));
+      const setbacks = setbackKinds.flatMap((setback) => lines.find(({ kind }) => kind.startsWith(setback)) ?? []);
       const own: readonly number[] = stops.filter(within);
       // The last chapter can also have the run's end.
-      assert.ok(own.length <= 1 + Number(harm !== undefined) + Number(i === chapters.length - 1), own.join());
+      assert.ok(own.length <= 1 + setbacks.length + Number(i === chapters.length - 1), own.join());
       assert.ok(own.length > 0 || !every.some(within), `the action at ${from}`);
-      if (harm?.kind === "overwritten") assert.ok(own.some((at) => Math.abs(at - harm.event.at) < 15_000 + longestLag));
+      for (const { event } of setbacks.filter(({ kind }) => kind === "overwritten"))
+        assert.ok(own.some((at) => Math.abs(at - event.at) < 15_000 + longestLag));
     }
   }
   assert.ok(suggested < all, `${suggested} of ${all}`);

@@ -18,8 +18,8 @@ export type Stop = {
   readonly isResult: boolean;
 };
 
-/** A later turning point of the same action would hide these. */
-const harms = /^(overwritten|violation|stale|appliedTwice|splitVote)/;
+/** An action's last turning point would hide these, so the first of each kind is a result too. */
+export const setbackKinds = ["overwritten", "violation", "stale", "appliedTwice", "splitVote", "denied"];
 
 /** A cluster may have idled for minutes since its last turning point, which would only fill the recording. */
 export const longestEnding: Micros = 3_000_000;
@@ -46,10 +46,13 @@ export function offeredStops(past: Past, end: Micros, words: Translator): readon
       const at = settled(past, earliest, Math.min(turn + longestLag, next - 1, last), words);
       return [{ earliest, at, key: `${from} ${kind} ${turns.slice(0, n).filter((one) => one.kind === kind).length}` }];
     });
-    const harmedAt = turns.find(({ kind }) => harms.test(kind))?.turn ?? Infinity;
-    const [harm, final] = [own.find(({ at }) => at >= harmedAt), own.at(-1)];
-    const isNews = harm === undefined || (final !== undefined && headlineAt(final.at) !== headlineAt(harm.at));
-    return own.map((stop) => ({ ...stop, isResult: stop === harm || (stop === final && isNews) }));
+    const setbacks = setbackKinds.flatMap((setback) => {
+      const first = turns.find(({ kind }) => kind.startsWith(setback));
+      return (first && own.find(({ at }) => at >= first.turn)) ?? [];
+    });
+    const isNews = ({ at }: Pick<Stop, "at">): boolean =>
+      setbacks.every((one) => headlineAt(one.at) !== headlineAt(at));
+    return own.map((stop) => ({ ...stop, isResult: setbacks.includes(stop) || (stop === own.at(-1) && isNews(stop)) }));
   });
   const last = stops.at(-1)?.at;
   const ending = Math.min(end, (last ?? past.first) + longestEnding);
