@@ -24,7 +24,7 @@ type RecordingData struct {
 	// Still is the HTML or SVG for browsers that can't run the script.
 	Still string
 	// Story is the story file, from which the figure can be edited again. It may be empty.
-	Story json.RawMessage
+	Story string
 }
 
 // RecordingPage returns an exported figure: a page that plays a recorded run and loads nothing else.

@@ -44,7 +44,7 @@ func HTML(ctx context.Context, s story.Story, words *i18n.Printer, theme string)
 		return nil, err
 	}
 	var page bytes.Buffer
-	d := ui.RecordingData{Printer: words, Theme: theme, Title: stills.Title, Payload: packed, Still: still.String(), Story: file}
+	d := ui.RecordingData{Printer: words, Theme: theme, Title: stills.Title, Payload: packed, Still: still.String(), Story: string(file)}
 	err = ui.RecordingPage(d).Render(ctx, &page)
 	return page.Bytes(), err
 }

@@ -21,7 +21,7 @@ func TestTitleAndCaptionsStayText(t *testing.T) {
 	if err != nil || bytes.Contains(page, []byte("<img")) {
 		t.Fatalf("the figure has the author's markup (%v)", err)
 	}
-	for _, want := range []string{"&lt;img src=x&gt;", "&lt;img src=y&gt;"} {
+	for _, want := range []string{"&lt;img src=x&gt;", "&lt;img src=y&gt;", `<script id="story" type="application/json">{"story":1,`} {
 		if !bytes.Contains(page, []byte(want)) {
 			t.Errorf("the figure lacks %s", want)
 		}
