@@ -1,1 +1,1 @@
-import{Yc as r,cd as a,dd as t}from"./chunk-TAQSRTLQ.js";await a();t(r());
+import{dd as r,jd as a,kd as t}from"./chunk-RI2TE2VH.js";await a();t(r());
