@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+
+	"raftplayground/session/journal"
 )
 
 // Capacity reports whether a new session can be created now. If not, err is what Create would return: a *LimitError,
@@ -36,5 +38,16 @@ func (m *Manager) checkNewcomer() error {
 func (m *Manager) noteArrival(err error) {
 	if _, refused := errors.AsType[*LimitError](err); refused != m.rejecting.Load() {
 		_ = m.checkNewcomer() // the visitor already has an answer
+	}
+}
+
+// noteReturn counts a limit's refusal to resume a session. Pages keep retrying, so the log gets one entry a minute.
+func (m *Manager) noteReturn(name string, err error) {
+	if limit, ok := errors.AsType[*LimitError](err); ok {
+		total := m.counts.refusedResumes.Add(1)
+		m.refusingResumes.Do(func() {
+			m.log.Warn("a limit is reached; refusing to reopen a cluster",
+				"limit", string(limit.Limit), "session", journal.Short(name), "total", total, "cure", hints[limit.Limit])
+		})
 	}
 }

@@ -67,8 +67,6 @@ func TestClustersAreSuspendedAndThenRefusedWhenMemoryIsShort(t *testing.T) {
 			t.Errorf("a request that had found the cluster gets %v", err)
 		}
 
-		viewers[1].Close() // resuming also needs room for the stored keyframe
-		<-time.After(justUsed)
 		resumed, err := m.Find(first.ID())
 		if err != nil || keyframeOf(t, resumed).State.Hash != want {
 			t.Fatalf("the cluster didn't resume as it was: %v", err)

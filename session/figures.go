@@ -20,6 +20,8 @@ type Figures struct {
 	Streams  map[string]uint64 // streams begun, by one of the names below
 	Panics   uint64            // clusters that a fault of the simulation has ended
 	Lateness stats.Spread      // how long after its time a playing cluster was advanced
+
+	RefusedResumes uint64 // attempts to resume a cluster that a limit has refused
 }
 
 // How a viewer's stream can begin.
@@ -36,6 +38,8 @@ type counters struct {
 	refused  stats.Names
 	streams  stats.Names
 	panics   atomic.Uint64
+
+	refusedResumes atomic.Uint64
 }
 
 // reply counts the result of a command, and returns it.
@@ -54,7 +58,7 @@ func (m *Manager) Figures() Figures {
 	f := Figures{
 		Newcomers: full == nil,
 		Commands:  m.counts.commands.Load(), Refused: m.counts.refused.Read(), Streams: m.counts.streams.Read(),
-		Panics: m.counts.panics.Load(), Lateness: m.overload.lags.Read(),
+		Panics: m.counts.panics.Load(), Lateness: m.overload.lags.Read(), RefusedResumes: m.counts.refusedResumes.Load(),
 	}
 	f.Resting = m.store.Count()
 	f.Viewers, f.Limits = m.admission.viewerCount(), append(m.admission.usage(f.Resting), m.memory.shortage())

@@ -46,7 +46,11 @@ func (s *instance) start(a *actor) error {
 	}
 	err := s.own()
 	if err == nil {
-		err = s.manager.memory.admit(s, a)
+		c := creating
+		if a.persistence.stored() {
+			c = resuming
+		}
+		err = s.manager.memory.admit(s, a, c)
 	}
 	if err == nil {
 		err = s.manager.admission.register(s)

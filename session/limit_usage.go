@@ -35,6 +35,7 @@ var hints = map[Limit]string{
 	LimitViewersPerSession:  "raise -max-viewers-per-session, or share the cluster as a class, because students don't count toward this limit",
 	LimitReplays:            "raise -max-replays if you have spare CPUs; a request timed out waiting to replay a long history",
 	LimitMemory:             "give the server more memory, or add a server",
+	LimitBusy:               "give the server more CPUs, or add a server",
 	LimitJournals:           "no action is needed, because the least recently used clusters are deleted automatically; raise -max-kept to store more",
 }
 

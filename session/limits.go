@@ -64,7 +64,7 @@ func DefaultLimits() Limits {
 }
 
 const (
-	// clusterBytes is about what an ordinary cluster takes after a day of classes, at thinnerSpacing.
+	// clusterBytes is about what an ordinary cluster takes after a day of classes, with a checkpoint every 1<<17 events.
 	clusterBytes = 160 << 10
 	// clustersPerProcessor is how many playing clusters a processor can keep on time, with a good margin.
 	clustersPerProcessor = 2500

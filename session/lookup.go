@@ -51,6 +51,7 @@ func (m *Manager) resumeOnce(name, id, address string) (*instance, error) {
 			go func() {
 				defer m.registry.endLoad(name, load)
 				load.session, load.err = m.resume(name, id, address)
+				m.noteReturn(name, load.err)
 			}()
 		}
 		<-load.done

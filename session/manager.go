@@ -29,6 +29,9 @@ import (
 	"log/slog"
 	"runtime"
 	"sync/atomic"
+	"time"
+
+	"golang.org/x/time/rate"
 
 	"raftplayground/internal/budget"
 	"raftplayground/internal/process/workerpool"
@@ -44,9 +47,11 @@ type Manager struct {
 	admission *admission
 	overload  *overloadDetector
 	memory    *clusterMemory
-	rejecting atomic.Bool  // the log says that a limit keeps newcomers out
 	keyframes budget.Quota // for the large ones that are being sent
 	loads     budget.Slots // for reading a journal, whose size isn't known before
+
+	rejecting       atomic.Bool // the log says that a limit keeps newcomers out
+	refusingResumes rate.Sometimes
 
 	// Viewers use admission.replays instead of a pool, so that they can't hold up owners.
 	cpu      *budget.CPU
@@ -82,6 +87,7 @@ func NewManager(limits Limits, log *slog.Logger) *Manager {
 		visits:   newVisitKey(),
 		workers:  workerpool.New(),
 	}
+	m.refusingResumes.Interval = time.Minute
 	m.backlog = make(budget.Slots, m.resuming.Size())
 	m.admission = newAdmission(limits, log, m.registry, m.overload)
 	memory := budget.Memory(limits.Memory)

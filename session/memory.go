@@ -2,6 +2,7 @@ package session
 
 import (
 	"context"
+	"math"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -20,23 +21,39 @@ const (
 	retryMemory  = 10 * time.Second
 )
 
-// The events between two checkpoints when memory is short.
+// A claim is a reason for a cluster to take more memory.
+type claim int
+
 const (
-	thinSpacing    = 1 << 16 // nobody notices the wait for a move
-	thinnerSpacing = 1 << 17
-	sparseSpacing  = 1 << 19 // noticeable, but better than refusing anybody
+	creating claim = iota + 1
+	growing
+	resuming // a stored cluster
 )
 
-// clusterMemory bounds the bytes of all loaded clusters. It gives up what can be recomputed before it refuses anything, and
-// refuses large clusters early, which leaves the rest to ordinary ones.
-type clusterMemory struct {
-	// What happens as used passes each mark.
-	tight    int64 // memory is reclaimed, and large clusters aren't loaded
-	noGrowth int64 // large clusters stop growing
-	critical int64 // checkpoints are thinned further, although moves get slow
-	limit    int64 // no cluster is loaded
-	overrun  int64 // clusters of more than clusterBytes stop growing
+// A threshold says what is given up while the clusters take more than a part of their limit.
+type threshold struct {
+	sixteenths int64  // of the limit
+	spacing    uint64 // checkpoints are thinned to one in this many events
+	denies     claim
+	largerThan int64 // smaller clusters are exempt from denies
+}
 
+// thresholds give up what can be recomputed before they refuse anything. Large clusters are refused early, which leaves the rest
+// to ordinary ones. Stored clusters are refused last, well after growth has stopped, so that all that were loaded fit again after
+// a restart. docs/operating/request-limits.md repeats this table.
+var thresholds = []threshold{
+	{sixteenths: 10, spacing: 1 << 16, denies: creating, largerThan: largeCluster}, // reclaim also starts here
+	{sixteenths: 12, denies: growing, largerThan: largeCluster},
+	{sixteenths: 14, spacing: 1 << 17},
+	{sixteenths: 15, spacing: 1 << 19}, // moves get noticeably slow
+	{sixteenths: 16, denies: creating},
+	{sixteenths: 18, denies: growing, largerThan: clusterBytes}, // Limits.Sessions bounds the smaller ones
+	{sixteenths: 20, denies: resuming},
+}
+
+// clusterMemory bounds the bytes of all loaded clusters.
+type clusterMemory struct {
+	limit     int64
 	used      atomic.Int64
 	ctx       context.Context // canceled when the manager closes
 	admission *admission
@@ -48,11 +65,13 @@ type clusterMemory struct {
 }
 
 func newClusterMemory(ctx context.Context, limit int64, ad *admission) *clusterMemory {
-	return &clusterMemory{
-		tight: limit / 8 * 5, noGrowth: limit / 4 * 3, critical: limit / 16 * 15, limit: limit, overrun: limit / 8 * 9,
-		ctx: ctx, admission: ad, reclaiming: make(budget.Slots, 1),
-	}
+	return &clusterMemory{limit: limit, ctx: ctx, admission: ad, reclaiming: make(budget.Slots, 1)}
 }
+
+func (cm *clusterMemory) bytesAt(t threshold) int64 { return cm.limit / 16 * t.sixteenths }
+
+// tight returns the first threshold in bytes.
+func (cm *clusterMemory) tight() int64 { return cm.bytesAt(thresholds[0]) }
 
 func (cm *clusterMemory) limitError() error {
 	return &LimitError{LimitMemory, int(cm.limit >> 20), retryMemory}
@@ -66,33 +85,38 @@ func (cm *clusterMemory) shortage() Shortage {
 // check returns what admit would return for an ordinary cluster. It doesn't wait for memory to be reclaimed, which watch does
 // within reclaimEvery.
 func (cm *clusterMemory) check() error {
-	if cm.used.Load() > cm.ceiling(0) {
+	if cm.used.Load() > cm.ceiling(creating, 0) {
 		return cm.limitError()
 	}
 	return nil
 }
 
-// ceiling returns how much may be in use once a cluster of this size is loaded. An ordinary cluster's own size makes no
-// difference, so that check can answer for all of them.
-func (cm *clusterMemory) ceiling(own int64) int64 {
-	if own > largeCluster {
-		return max(cm.tight, own) // any stored cluster must open on an empty server
+// ceiling returns how much may be in use, including a cluster of this size, for its claim to be granted.
+func (cm *clusterMemory) ceiling(c claim, own int64) int64 {
+	for _, t := range thresholds {
+		switch {
+		case t.denies != c:
+		case t.largerThan == 0: // only the others count, so check can answer for every size
+			return cm.bytesAt(t) + own
+		case own > t.largerThan:
+			return max(cm.bytesAt(t), own) // any cluster fits on an empty server
+		}
 	}
-	return cm.limit + own
+	return math.MaxInt64
 }
 
 // admit counts a cluster that is about to be loaded. Unless it fails, the caller must eventually call s.size.release.
-func (cm *clusterMemory) admit(s *instance, a *actor) error {
+func (cm *clusterMemory) admit(s *instance, a *actor, c claim) error {
 	if s.size.bytes.Load() > 0 {
 		return nil
 	}
 	s.size.measure(cm, a)
 	s.size.relieve(cm, a)
-	heapFull := s.size.isLarge() && budget.HeapNearlyFull()
+	heapFull := c == creating && s.size.isLarge() && budget.HeapNearlyFull()
 	if heapFull {
-		s.size.thin(cm, a, thinSpacing)
+		s.size.thin(cm, a, thresholds[0].spacing)
 	}
-	ceiling := cm.ceiling(a.bytes)
+	ceiling := cm.ceiling(c, a.bytes)
 	if heapFull && s.size.isLarge() { // it has to replace another one
 		ceiling = min(ceiling, max(a.bytes, cm.used.Load()-a.bytes))
 	}
@@ -103,13 +127,9 @@ func (cm *clusterMemory) admit(s *instance, a *actor) error {
 	return nil
 }
 
-// mayGrow reports whether a loaded cluster of this size may simulate further. The limit on the number of clusters covers those
-// of the usual size. When checkpoints are sparse, clusterBytes is more than twice that size.
+// mayGrow reports whether a loaded cluster of this size may simulate further.
 func (cm *clusterMemory) mayGrow(bytes int64) bool {
-	if bytes > largeCluster {
-		return cm.used.Load() <= max(bytes, cm.noGrowth)
-	}
-	return bytes <= clusterBytes || cm.used.Load() <= cm.overrun
+	return cm.used.Load() <= cm.ceiling(growing, bytes)
 }
 
 // refuseGrowth returns the refusal for a command that could make the cluster larger, if there is no room for that.
@@ -166,19 +186,15 @@ func (z *clusterSize) update(cm *clusterMemory, a *actor) {
 
 // relieve thins the cluster's checkpoints as far as the server's memory requires.
 func (z *clusterSize) relieve(cm *clusterMemory, a *actor) {
-	cm.thinAsNeeded(func(spacing uint64) { z.thin(cm, a, spacing) })
+	cm.thinAsNeeded(func(t threshold) { z.thin(cm, a, t.spacing) })
 }
 
 // thinAsNeeded calls thin with wider and wider spacings while memory is short.
-func (cm *clusterMemory) thinAsNeeded(thin func(spacing uint64)) {
-	if cm.used.Load() > cm.tight {
-		thin(thinSpacing)
-	}
-	if cm.used.Load() > cm.critical {
-		thin(thinnerSpacing)
-	}
-	if cm.used.Load() > cm.limit {
-		thin(sparseSpacing)
+func (cm *clusterMemory) thinAsNeeded(thin func(threshold)) {
+	for _, t := range thresholds {
+		if t.spacing > 0 && cm.used.Load() > cm.bytesAt(t) {
+			thin(t)
+		}
 	}
 }
 
@@ -193,7 +209,7 @@ func (z *clusterSize) thin(cm *clusterMemory, a *actor, spacing uint64) {
 func (z *clusterSize) measure(cm *clusterMemory, a *actor) {
 	var l memory.Ledger
 	if a.snapshot != nil {
-		l.Add(3 * len(a.snapshot.State)) // with the run that is being replayed
+		l.Add(len(a.snapshot.State)) // replaySize counts the run that is being replayed
 	} else {
 		l.Add(a.timeline.Memory())
 	}
@@ -217,13 +233,13 @@ type replaySize struct {
 }
 
 func (z *replaySize) update(t *timeline.Timeline) {
-	if t.Cluster().Seq() < z.seq+thinSpacing {
+	if t.Cluster().Seq() < z.seq+thresholds[0].spacing {
 		return
 	}
 	z.seq = t.Cluster().Seq()
 	z.set(t.Memory())
-	z.memory.thinAsNeeded(func(spacing uint64) {
-		t.Thin(spacing)
+	z.memory.thinAsNeeded(func(passed threshold) {
+		t.Thin(passed.spacing)
 		z.set(t.Memory())
 	})
 }

@@ -47,7 +47,7 @@ func (d *overloadDetector) record(lag time.Duration) {
 	switch changed := d.count(lag); {
 	case !changed:
 	case d.overloaded():
-		d.log.Warn("clusters are lagging; rejecting new clusters until the server catches up", "cure", "give the server more CPUs, or add a server")
+		d.log.Warn("clusters are lagging; rejecting new clusters until the server catches up", "cure", hints[LimitBusy])
 	default:
 		d.log.Info("clusters are no longer lagging")
 	}

@@ -18,7 +18,7 @@ const (
 
 // reclaimSoon makes room in the background for clusters that have grown.
 func (cm *clusterMemory) reclaimSoon() {
-	if cm.used.Load() > cm.tight && cm.watching.CompareAndSwap(false, true) {
+	if cm.used.Load() > cm.tight() && cm.watching.CompareAndSwap(false, true) {
 		go cm.watch()
 	}
 }
@@ -27,10 +27,10 @@ func (cm *clusterMemory) reclaimSoon() {
 // another request.
 func (cm *clusterMemory) watch() {
 	for short := true; short; {
-		cm.reclaim(cm.tight)
+		cm.reclaim(cm.tight())
 		usage := cm.shortage()
 		cm.admission.warnOf(usage.Limit, usage.Used, usage.Max)
-		short = cm.used.Load() > cm.tight
+		short = cm.used.Load() > cm.tight()
 		select {
 		case <-cm.ctx.Done():
 			return
@@ -47,13 +47,12 @@ func (cm *clusterMemory) reclaim(target int64) {
 		return
 	}
 	defer cm.reclaiming.Release()
-	if cm.thinAll(target, thinSpacing); cm.used.Load() <= target {
+	if cm.thinAll(target, thresholds[0].spacing); cm.used.Load() <= target {
 		return
 	}
 	cm.caches.drop()
 	cm.largestFirst(target, isUnused, cm.suspend)
-	cm.thinAll(max(target, cm.critical), thinnerSpacing)
-	cm.thinAll(max(target, cm.critical), sparseSpacing)
+	cm.thinAsNeeded(func(t threshold) { cm.thinAll(max(target, cm.bytesAt(t)), t.spacing) })
 }
 
 func (cm *clusterMemory) thinAll(target int64, spacing uint64) {
@@ -87,7 +86,8 @@ func (cm *clusterMemory) largestFirst(target int64, eligible func(*instance) boo
 }
 
 func isUnused(s *instance) bool {
-	return !s.activity.watched.Load() && time.Since(time.Unix(0, s.activity.lastCall.Load())) >= justUsed
+	commandWaits := len(s.lock.first) > 0 // for the replay
+	return !s.activity.watched.Load() && !commandWaits && time.Since(time.Unix(0, s.activity.lastCall.Load())) >= justUsed
 }
 
 func (cm *clusterMemory) suspend(s *instance, a *actor) {

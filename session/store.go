@@ -48,7 +48,7 @@ func (m *Manager) storeOptions() persist.Options {
 
 // keep stores a new session, with the actions already taken in it.
 func (m *Manager) keep(r Request, s *Session, a *actor, o opening, done ...persist.Record) (err error) {
-	if err := m.memory.admit(s.live, a); err != nil {
+	if err := m.memory.admit(s.live, a, creating); err != nil {
 		return err
 	}
 	defer func() {

@@ -37,34 +37,53 @@ func memoryIn(root fs.FS) (least int64) {
 			least = bytes
 		}
 	}
-	for line := range strings.Lines(readOrEmpty(root, "proc/meminfo")) {
-		if fields := strings.Fields(line); len(fields) > 1 && fields[0] == "MemTotal:" {
-			take(parseMemoryLimit(fields[1]) << 10)
-		}
-	}
+	take(numberAfter("MemTotal:", readOrEmpty(root, "proc/meminfo")) << 10)
 	for line := range strings.Lines(readOrEmpty(root, "proc/self/cgroup")) {
 		parts := strings.SplitN(strings.TrimSpace(line), ":", 3)
 		if len(parts) < 3 {
 			continue
 		}
-		top, file := "", ""
+		var top string
+		var files []string
 		switch {
 		case parts[0] == "0" && parts[1] == "":
-			top, file = "sys/fs/cgroup", "memory.max"
+			top, files = "sys/fs/cgroup", []string{"memory.max", "memory.high"} // above memory.high, the kernel stalls the process
 		case parts[1] == "memory":
-			top, file = "sys/fs/cgroup/memory", "memory.limit_in_bytes"
+			top, files = "sys/fs/cgroup/memory", []string{"memory.limit_in_bytes"}
 		default:
 			continue
 		}
-		// Each group above has limits, too. In a container only the top may be visible.
+		// Each group above has limits, too. In a container only the top may be visible, and then version 1 reports the limit of
+		// the hidden groups, such as an ECS task's, in memory.stat.
 		for group := path.Join("/", parts[2]); ; group = path.Dir(group) {
-			take(parseMemoryLimit(readOrEmpty(root, path.Join(top, group, file))))
+			for _, file := range files {
+				take(parseMemoryLimit(readOrEmpty(root, path.Join(top, group, file))))
+			}
+			take(numberAfter("hierarchical_memory_limit", readOrEmpty(root, path.Join(top, group, "memory.stat"))))
 			if group == "/" {
 				break
 			}
 		}
 	}
 	return least
+}
+
+// numberAfter returns the number on the line that begins with a name, or 0.
+func numberAfter(name, text string) int64 {
+	for line := range strings.Lines(text) {
+		if fields := strings.Fields(line); len(fields) > 1 && fields[0] == name {
+			return parseMemoryLimit(fields[1])
+		}
+	}
+	return 0
+}
+
+// describeMemory is for the log.
+func describeMemory(memory int64) string {
+	if memory == 0 {
+		return "unknown; set GOMEMLIMIT"
+	}
+	return strconv.FormatInt(memory>>20, 10) + "MiB"
 }
 
 func readOrEmpty(root fs.FS, name string) string {

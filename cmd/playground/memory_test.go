@@ -20,6 +20,10 @@ func TestAvailableMemory(t *testing.T) {
 		"a container": {map[string]string{"proc/self/cgroup": "0::/\n", "sys/fs/cgroup/memory.max": "536870912\n"}, 512 * mib},
 		"version 1": {map[string]string{"proc/self/cgroup": "4:cpu,cpuacct:/\n3:memory:/docker/x\n",
 			"sys/fs/cgroup/memory/memory.limit_in_bytes": "268435456\n"}, 256 * mib},
+		"a soft limit": {map[string]string{"proc/self/cgroup": "0::/\n", "sys/fs/cgroup/memory.max": "max\n",
+			"sys/fs/cgroup/memory.high": "536870912\n"}, 512 * mib},
+		"an ECS task": {map[string]string{"proc/self/cgroup": "3:memory:/ecs/task/x\n", "sys/fs/cgroup/memory/memory.limit_in_bytes": "9223372036854771712\n",
+			"sys/fs/cgroup/memory/memory.stat": "cache 4096\nhierarchical_memory_limit 268435456\nhierarchical_memsw_limit 536870912\n"}, 256 * mib},
 		"version 1 without a limit": {map[string]string{"proc/self/cgroup": "3:memory:/\n",
 			"sys/fs/cgroup/memory/memory.limit_in_bytes": "9223372036854771712\n"}, 8192 * mib},
 	} {

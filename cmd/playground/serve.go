@@ -139,7 +139,8 @@ func serveAs(ctx context.Context, clicked bool, args []string, env environment, 
 		return exitFailed
 	}
 	defer closeOps()
-	log.Info("started", "version", c.web.Version, "address", listener.Addr().String(), metrics, slog.Group("settings", c.given...))
+	log.Info("started", "version", c.web.Version, "address", listener.Addr().String(), metrics,
+		"memory", describeMemory(c.limits.Memory), "maxSessions", c.limits.Sessions, slog.Group("settings", c.given...))
 	// In one piece: who reads the first line may read no further.
 	fmt.Fprint(stdout, greeting(c, clicked, log))
 	if opens {

@@ -233,7 +233,8 @@ func (f *Files) Quarantine(ctx context.Context, name string, token Token, reason
 			return err
 		}
 		delete(s.owned, name)
-		f.log.Error("journal quarantined", "session", Short(name), "reason", reason, "directory", f.quarantine())
+		f.log.Error("journal quarantined", "session", Short(name), "reason", reason, "directory", f.quarantine(),
+			"cure", "to get the cluster back, move its files out of that directory, and restore a backup")
 		return f.setAside(name)
 	})
 }

@@ -50,6 +50,14 @@ type shown struct {
 	State         []byte            `json:"state"` // packed JSON
 }
 
+// encodeKeyframe waits for a slot first. Building a keyframe takes several times the cluster's memory, and the clusters of a class
+// are all saved at about the same time.
+func (s *store) encodeKeyframe(at mark, c *sim.Cluster, seen View) []byte {
+	s.encoding <- struct{}{}
+	defer func() { <-s.encoding }()
+	return keyframeOf(at, c, seen).encode()
+}
+
 func keyframeOf(at mark, c *sim.Cluster, seen View) keyframe {
 	state := c.State()
 	text, err := state.AppendJSON(nil)

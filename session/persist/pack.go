@@ -16,6 +16,9 @@ const maxUnpacked = 128 << 20
 // because the logs of the servers are similar.
 const packWindow = 8 << 20
 
+// compressors is how many texts can be packed at a time.
+const compressors = 2
+
 // All sessions share one compressor and one decompressor, since their buffers have the size of the window.
 var (
 	packer     *zstd.Encoder
@@ -25,7 +28,7 @@ var (
 
 func newPacker() *zstd.Encoder {
 	e, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithWindowSize(packWindow),
-		zstd.WithEncoderConcurrency(2), zstd.WithLowerEncoderMem(true))
+		zstd.WithEncoderConcurrency(compressors), zstd.WithLowerEncoderMem(true))
 	must(err)
 	return e
 }

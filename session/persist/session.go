@@ -193,9 +193,9 @@ func (k *session) Save(at Mark, c *sim.Cluster, seen View) {
 	if !k.Stored() || m == k.saved {
 		return
 	}
-	state := keyframeOf(m, c, seen)
+	state := k.store.encodeKeyframe(m, c, seen)
 	k.savedAt = time.Now()
-	if err := k.store.journals.Keep(context.Background(), k.name, k.token, k.at, state.encode()); err == nil {
+	if err := k.store.journals.Keep(context.Background(), k.name, k.token, k.at, state); err == nil {
 		k.saved = m
 	} else if !Lost(err) {
 		k.warn("storing a session's state failed", err)

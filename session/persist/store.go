@@ -52,6 +52,7 @@ type store struct {
 	memory   *journal.Memory // the journals, if they end with the process; nil if they are durable
 	health   health
 	work     sync.WaitGroup
+	encoding chan struct{} // a token for each keyframe that is being built
 
 	mu       sync.Mutex
 	stored   int                      // number of journals, including those being created
@@ -87,7 +88,7 @@ func InMemory(ctx context.Context, o Options) Store {
 
 func newStore(ctx context.Context, journals journal.Journal, o Options) *store {
 	return &store{
-		options: o, ctx: ctx, journals: journals,
+		options: o, ctx: ctx, journals: journals, encoding: make(chan struct{}, compressors),
 		owners: make(map[string]string), perOwner: make(map[string]int),
 		used: make(map[string]*session), removing: make(map[string]chan struct{}),
 	}
