@@ -103,6 +103,10 @@ data:
     jetstream {
       store_dir: "/data"
 
+      # Leave a margin on a volume of 10 GiB, and raise this with the volume. By default NATS allows 75% of the space that is free
+      # when it starts, so the limit would shrink as the data grows.
+      max_file_store: 9GB
+
       # Sync each write to disk before acknowledging it. By default NATS syncs every two minutes, and then a power failure
       # of a single server can lose acknowledged writes: see "Durability" in docs/operating/scaling.md.
       sync_interval: always

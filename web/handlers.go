@@ -161,7 +161,7 @@ func (s *Server) addHostedHandlers() error {
 	}
 
 	h.cluster = &forward.Status{Site: h.site, Config: (*forward.Config)(o.Replicas), ClassPrefix: classroom.OwnedBy("")}
-	h.health = &health.Handlers{Capacity: s.manager.Capacity, Limits: s.limits}
+	h.health = &health.Handlers{Capacity: s.manager.Capacity, Limits: s.limits, Failures: s.records.Failures}
 
 	if s.forwarder == nil {
 		return nil

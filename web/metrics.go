@@ -7,6 +7,8 @@ type Figures struct {
 	Answers map[string]uint64  // responses other than streams, by status class, such as "2xx"
 	Refused map[string]uint64  // errors, by code
 	Limits  []session.Shortage // usage of the limits on classes and on the record store
+	// RecordFailures is the number of permanent failures in the record store.
+	RecordFailures int
 	// Grades counts the grades that aren't in a course platform's gradebook, by state. It is nil without LTI.
 	Grades map[string]uint64
 	// Replicas is nil without replicas.
@@ -30,6 +32,7 @@ func (s *Server) limits() []session.Shortage {
 // Figures returns the current metrics.
 func (s *Server) Figures() Figures {
 	f := Figures{Answers: s.handlers.responses.Read(), Refused: s.handlers.errors.Counts(), Limits: s.limits()}
+	f.RecordFailures, _ = s.records.Failures()
 	if s.countGrades != nil {
 		f.Grades = s.countGrades()
 	}

@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"syscall"
 	"time"
 
@@ -20,27 +21,28 @@ import (
 	"raftplayground/session/journal"
 )
 
-const dataUsage = `Usage: playground data import -data DIR -cluster URLS   copy a data directory into NATS
-       playground data export -data DIR -cluster URLS   copy NATS into a data directory, for example as a backup
+const dataUsage = `Usage: playground data backup  (-data DIR | -cluster URLS) FILE   write a .tar.gz archive, while the server keeps running
+       playground data restore (-data DIR | -cluster URLS) FILE   copy an archive back
+       playground data import -data DIR -cluster URLS             copy a data directory into NATS
+       playground data export -data DIR -cluster URLS             copy NATS into a data directory
 
 Copies all clusters, links, classes, learner records, assignments and LTI data, and keeps their URLs. It never changes the source
-or discards work at the destination, so you can run it again at any time. Stop the server that uses DIR first.
-Replicas can keep running.
+or discards work at the destination, so you can run it again at any time. Except for a backup, stop the server that uses DIR first.
+Replicas can keep running. If FILE is -, the archive goes to standard output, or comes from standard input.
 
 Options:
 `
 
 // dataOptions are the options of `playground data` and `playground lti`.
 type dataOptions struct {
-	export       bool
 	dir, cluster string
 	wait         time.Duration
 	rest         []string // the arguments after the options
 }
 
-// copyData copies between a data directory and NATS.
-func copyData(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) (exit int) {
-	o, err := parseDataOptions(args, env, stderr)
+// copyData copies between a data directory, NATS and an archive.
+func copyData(ctx context.Context, args []string, env environment, stdout, stderr io.Writer) int {
+	direction, o, err := parseDataOptions(args, env, stderr)
 	if err != nil {
 		if !errors.Is(err, flag.ErrHelp) {
 			fmt.Fprintf(stderr, "playground: %s\nRun `playground data -h` for help.\n", hideCredentials(err.Error()))
@@ -49,8 +51,19 @@ func copyData(ctx context.Context, args []string, env environment, stdout, stder
 	}
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	context.AfterFunc(ctx, stop) // a second signal ends a wait for standard input
 	log := slog.New(slog.NewTextHandler(stderr, nil))
+	switch direction {
+	case "backup":
+		return backUp(ctx, o, log, stdout, stderr)
+	case "restore":
+		return restore(ctx, o, log, stdout, stderr)
+	}
+	return copyBetween(ctx, o, direction == "export", log, stdout, stderr)
+}
 
+// copyBetween copies a data directory into NATS, or exports NATS to the directory.
+func copyBetween(ctx context.Context, o dataOptions, export bool, log *slog.Logger, stdout, stderr io.Writer) (exit int) {
 	defer keepOwner(o.dir, &exit, stderr)()
 	dir, code := openDirectory(o.dir, "Stop that server first, or use a copy of the directory", log, stderr)
 	if dir == nil {
@@ -62,11 +75,13 @@ func copyData(ctx context.Context, args []string, env environment, stdout, stder
 		return code
 	}
 	defer disconnect()
-
-	from, to := dir, cluster
-	if o.export {
-		from, to = cluster, dir
+	if export {
+		return copyAll(ctx, cluster, dir, log, stdout, stderr)
 	}
+	return copyAll(ctx, dir, cluster, log, stdout, stderr)
+}
+
+func copyAll(ctx context.Context, from, to *transfer.Store, log *slog.Logger, stdout, stderr io.Writer) int {
 	report, err := transfer.Copy(ctx, from, to, log)
 	printCounts(stdout, "clusters", report.Clusters)
 	printCounts(stdout, "links", report.Links)
@@ -76,7 +91,27 @@ func copyData(ctx context.Context, args []string, env environment, stdout, stder
 		fmt.Fprintf(stderr, "playground: %v\nThe copy is incomplete. Fix the cause and run the same command again.\n", err)
 		return exitFailed
 	}
+	if report == (transfer.Report{}) {
+		log.Warn("there was nothing to copy; check -data and -cluster")
+	}
 	return exitOK
+}
+
+// openStore opens the store that chooseStore has chosen, or reports why it can't and returns the exit code. done may change *exit.
+func openStore(ctx context.Context, o dataOptions, exit *int, log *slog.Logger, stderr io.Writer) (_ *transfer.Store, done func(), code int) {
+	if o.cluster != "" {
+		return openCluster(ctx, o, log, stderr)
+	}
+	handOver := keepOwner(o.dir, exit, stderr)
+	dir, code := openDirectory(o.dir, "Stop that server first", log, stderr)
+	if dir == nil {
+		handOver()
+		return nil, nil, code
+	}
+	return dir, func() {
+		dir.Close()
+		handOver()
+	}, exitOK
 }
 
 // keepOwner returns a function that gives the server's user the files that a command has written as root.
@@ -140,31 +175,61 @@ func parseStores(usage string, args []string, stderr io.Writer) (o dataOptions, 
 	return o, err
 }
 
-func parseDataOptions(args []string, env environment, stderr io.Writer) (o dataOptions, err error) {
-	direction := ""
-	if len(args) > 0 && (args[0] == "import" || args[0] == "export") {
+func parseDataOptions(args []string, env environment, stderr io.Writer) (direction string, o dataOptions, err error) {
+	if len(args) > 0 && slices.Contains([]string{"backup", "restore", "import", "export"}, args[0]) {
 		direction, args = args[0], args[1:]
 	}
 	o, err = parseStores(dataUsage, args, stderr)
-	o.export = direction == "export"
-	o.dir, o.cluster = cmp.Or(o.dir, env("PLAYGROUND_DATA")), cmp.Or(o.cluster, env("PLAYGROUND_CLUSTER"))
 	switch {
 	case err != nil:
-		return o, err
 	case direction == "":
-		return o, errors.New("specify a direction: `playground data import` (into NATS) or `playground data export` (out of NATS)")
+		err = errors.New("specify a direction: `playground data backup`, `restore`, `import` (into NATS) or `export` (out of NATS)")
+	case direction == "import" || direction == "export":
+		err = o.chooseBoth(env)
+	case len(o.rest) != 1:
+		err = fmt.Errorf("name one archive after the options, as in `playground data %s -data DIR backup.tar.gz`", direction)
+	default:
+		err = o.chooseStore(env)
+	}
+	if err == nil && (direction == "import" || direction == "backup" && o.cluster == "") {
+		err = checkUsed(o.dir)
+	}
+	return direction, o, err
+}
+
+// chooseBoth completes the options of a command that needs a data directory and NATS.
+func (o *dataOptions) chooseBoth(env environment) error {
+	o.dir, o.cluster = cmp.Or(o.dir, env("PLAYGROUND_DATA")), cmp.Or(o.cluster, env("PLAYGROUND_CLUSTER"))
+	switch {
 	case len(o.rest) > 0:
-		return o, fmt.Errorf("unexpected argument %q", o.rest[0])
+		return fmt.Errorf("unexpected argument %q", o.rest[0])
 	case o.dir == "" || o.cluster == "":
-		return o, errors.New("both -data and -cluster are required")
+		return errors.New("both -data and -cluster are required")
 	}
+	return o.checkCluster()
+}
+
+// chooseStore leaves either a data directory or NATS in the options.
+func (o *dataOptions) chooseStore(env environment) error {
+	if o.dir == "" && o.cluster == "" {
+		if o.cluster = env("PLAYGROUND_CLUSTER"); o.cluster == "" { // as for the server, a cluster takes precedence
+			o.dir = env("PLAYGROUND_DATA")
+		}
+	}
+	switch {
+	case (o.dir == "") == (o.cluster == ""):
+		return errors.New("specify either -data or -cluster, as for the server")
+	case o.cluster == "":
+		return nil
+	}
+	return o.checkCluster()
+}
+
+func (o *dataOptions) checkCluster() error {
 	if err := natsconn.CheckURLs(o.cluster); err != nil {
-		return o, fmt.Errorf("-cluster: %w", err)
+		return fmt.Errorf("-cluster: %w", err)
 	}
-	if o.export {
-		return o, nil
-	}
-	return o, checkUsed(o.dir)
+	return nil
 }
 
 // checkUsed catches a mistyped path. Opening it would create it, and the command would succeed with nothing.

@@ -236,6 +236,7 @@ func TestTheKubernetesManifests(t *testing.T) {
 		settings[in(one, "name").(string)] = in(one, "value").(string)
 	}
 	checkSettings(t, "kubernetes.yaml", settings)
+	helper := in(manifests(t, "kubernetes-data.yaml")["Pod"], "spec")
 	for _, c := range []struct {
 		what      string
 		got, want any
@@ -249,6 +250,10 @@ func TestTheKubernetesManifests(t *testing.T) {
 		{"root file system", in(container, "securityContext", "readOnlyRootFilesystem"), "true"},
 		{"path", in(kinds["Ingress"], "spec", "rules", "http", "paths", "path"), settings["PLAYGROUND_BASE_PATH"]},
 		{"claim", in(pod, "volumes", "persistentVolumeClaim", "claimName"), in(kinds["PersistentVolumeClaim"], "metadata", "name")},
+		{"claim of the pod for restores", in(helper, "volumes"), in(pod, "volumes")},
+		{"its mount", in(helper, "containers", "volumeMounts"), in(container, "volumeMounts")},
+		{"its user", in(helper, "securityContext"), in(pod, "securityContext")},
+		{"its image", in(helper, "containers", "image"), in(container, "image")},
 		{"labels", in(kinds["Service"], "spec", "selector", "app"), in(kinds["Deployment"], "spec", "template", "metadata", "labels", "app")},
 		{"liveness", in(container, "livenessProbe", "httpGet", "path"), "/healthz"},
 		{"readiness", in(container, "readinessProbe", "httpGet", "path"), "/readyz"},

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"raftplayground/internal/homework/lti"
-	"raftplayground/internal/store/natsconn"
 	"raftplayground/internal/store/records"
 )
 
@@ -20,7 +19,7 @@ const ltiUsage = `Usage: playground lti rotate-key (-data DIR | -cluster URLS)
 rotate-key replaces the key that signs messages to course platforms. Platforms fetch the new key by themselves, and a grade
 that they refuse until then is sent again.
 
-restored notes that you have restored a backup other than with "playground data import". Run it before you start the server.
+restored notes that you have restored a backup other than with "playground data". Run it before you start the server.
 If a platform doesn't let the playground read its gradebook, teachers then confirm each student's next grade.
 
 Stop the server that uses DIR first. Replicas can keep running.
@@ -54,24 +53,12 @@ func maintainLTI(ctx context.Context, args []string, env environment, stdout, st
 		return parseFailed(err)
 	}
 	log := slog.New(slog.NewTextHandler(stderr, nil))
-	var store *records.Store
-	if o.cluster != "" {
-		cluster, disconnect, code := openCluster(ctx, o, log, stderr)
-		if cluster == nil {
-			return code
-		}
-		defer disconnect()
-		store = cluster.Records
-	} else {
-		defer keepOwner(o.dir, &exit, stderr)()
-		dir, code := openDirectory(o.dir, "Stop that server first", log, stderr)
-		if dir == nil {
-			return code
-		}
-		defer dir.Close()
-		store = dir.Records
+	store, closeStore, code := openStore(ctx, o, &exit, log, stderr)
+	if store == nil {
+		return code
 	}
-	message, err := action(ctx, store)
+	defer closeStore()
+	message, err := action(ctx, store.Records)
 	if err != nil {
 		fmt.Fprintln(stderr, "playground:", err)
 		return exitFailed
@@ -85,23 +72,15 @@ func parseLTIOptions(args []string, env environment, stderr io.Writer) (action l
 		action, args = ltiActions[args[0]], args[1:]
 	}
 	o, err = parseStores(ltiUsage, args, stderr)
-	both := o.dir != "" && o.cluster != ""
-	if o.dir == "" && o.cluster == "" { // as for the server, a cluster takes precedence
-		o.dir, o.cluster = env("PLAYGROUND_DATA"), env("PLAYGROUND_CLUSTER")
-	}
 	switch {
 	case err != nil:
 	case action == nil:
 		err = errors.New("specify what to do: `playground lti rotate-key` or `playground lti restored`")
 	case len(o.rest) > 0:
 		err = fmt.Errorf("unexpected argument %q", o.rest[0])
-	case both, o.dir == "" && o.cluster == "":
-		err = errors.New("specify either -data or -cluster, as for the server")
-	case o.cluster == "":
-		err = checkUsed(o.dir)
 	default:
-		if err = natsconn.CheckURLs(o.cluster); err != nil {
-			err = fmt.Errorf("-cluster: %w", err)
+		if err = o.chooseStore(env); err == nil && o.cluster == "" {
+			err = checkUsed(o.dir)
 		}
 	}
 	return action, o, err

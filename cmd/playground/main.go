@@ -49,7 +49,7 @@ func commands() []command {
 		{"lesson", "create, check and preview lessons, or verify certificates", lessons},
 		{"practice", "print exercises with their answers", printExercises},
 		{"export", "write course material as files that need no server", exportFiles},
-		{"data", "copy assignments, grades, clusters and all other data from a directory into NATS, or back out as a backup", copyData},
+		{"data", "back up or restore assignments, grades, clusters and all other data, or move them into or out of NATS", copyData},
 		{"lti", "replace the key that signs messages to course platforms, or note that a backup was restored", maintainLTI},
 		{"healthcheck", "exit with status 0 if the server on this machine is healthy", healthcheck},
 		{"version", "print the version", printVersion},

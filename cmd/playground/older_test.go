@@ -55,6 +55,7 @@ type storedData struct {
 	Homework *storedHomework           `json:",omitempty"`
 	Course   *storedCourse             `json:",omitempty"`
 	Shared   *storedShared             `json:",omitempty"`
+	Polls    []storedPoll              `json:",omitempty"`
 	// Assignments has a student's page for each further assignment, by the path of its results.
 	Assignments map[string]string `json:",omitempty"`
 }
@@ -62,7 +63,8 @@ type storedData struct {
 // Each directory in testdata/older was written by the commit that it is named after. Its clusters, branches, lessons,
 // short links and classes must open at the same moment with the same hash, and the clusters must accept commands. Its
 // assignments, progress and certificates must keep their grades, also when edited, and a course platform must still reach them.
-// Its stories and ranges links must replay to the same hashes, and its practice must keep its rungs.
+// Its stories and ranges links must replay to the same hashes, and its practice must keep its rungs. Its open polls
+// must keep their votes, and accept more.
 func TestDataFromOlderVersionsOpens(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts a server on the data of each older version")
@@ -101,6 +103,9 @@ func TestDataFromOlderVersionsOpens(t *testing.T) {
 				c.checkEdits(want.Course.Results, want.Course.Student)
 			}
 			c.checkStoredData(want)
+			for _, poll := range want.Polls {
+				c.checkPoll(poll)
+			}
 			if want.Homework != nil {
 				c.checkHomework(*want.Homework)
 				c.checkEdits(want.Homework.Results, want.Homework.Unfinished)
@@ -169,7 +174,7 @@ func recordData(t *testing.T, program, fixture string) {
 		},
 		`{"lesson":"election"}`: {`{"do":"seek","at":2000000}`},
 	}
-	want := storedData{map[string]shown{}, map[string]map[string]any{}, map[string]string{}, map[string]shown{}, nil, nil, nil, nil}
+	want := storedData{map[string]shown{}, map[string]map[string]any{}, map[string]string{}, map[string]shown{}, nil, nil, nil, nil, nil}
 	for request, commands := range runs {
 		var created struct{ ID string }
 		older.ask(http.MethodPost, "/api/sessions", request, &created)
@@ -190,6 +195,10 @@ func recordData(t *testing.T, program, fixture string) {
 				want.Classes[page] = older.shown(page)
 			}
 		}
+	}
+	want.Polls = []storedPoll{
+		older.recordPoll(`{"seed":4}`, `{"kind":"text","text":"Who wins?","options":["S1","S2"]}`),
+		older.recordPoll(`{"lesson":"election","step":"quiet"}`, `{"kind":"prediction"}`),
 	}
 	want.Course = connected{older, platform}.recordCourse()
 	journals := filepath.Join(dir, "journals", "*.jsonl")

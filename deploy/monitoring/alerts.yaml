@@ -26,6 +26,17 @@ groups:
             If the server is low on memory or overloaded, give it more memory or CPUs. If clusters can't be stored, free up space on
             the -data disk or make it writable; with -cluster, check the NATS servers. Existing clusters keep working.
 
+      - alert: PlaygroundLocksPeopleOut
+        expr: rate(playground_resumes_refused_total[2m]) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: People can't reopen their clusters.
+          action: >-
+            Search the log for "refusing to reopen a cluster", which names the limit and what to do. The clusters are still stored,
+            and their pages keep retrying.
+
       # These refusals depend on the visitor's address or link, so playground_newcomers_accepted can't show them.
       - alert: PlaygroundTurnsSomeVisitorsAway
         expr: rate(playground_requests_refused_total{reason=~"sessionsPerAddress|crowded|memory"}[2m]) > 0
@@ -102,6 +113,32 @@ groups:
             Commands wait for the disk and are rejected if a write fails; commands that were already accepted are safe. Free up
             space, check the system log for disk errors, and keep -data on a dedicated local disk. With -cluster, check the NATS
             servers and their disks. The server recovers automatically.
+
+      # A series begins with its first failure, which increase() misses.
+      - alert: PlaygroundStorageNeedsRepair
+        expr: >-
+          playground_record_failures > 0
+          or increase(playground_requests_refused_total{reason=~"storageFailed|notKept|damaged"}[15m]) > 0
+          or (playground_requests_refused_total{reason=~"storageFailed|notKept|damaged"} unless playground_requests_refused_total offset 15m)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: Stored data is damaged, or the server can't read or write it.
+          action: >-
+            This won't pass by itself. Search the log for errors with a "cure", which says whether to restore a backup, fix
+            permissions, free up space or run the newer version again.
+
+      - alert: PlaygroundStorageUnavailable
+        expr: rate(playground_requests_refused_total{reason="storageUnavailable"}[2m]) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: Requests keep failing because the server can't reach its storage.
+          action: >-
+            Search the log for "request failed". Check that the -data volume is mounted and that the system log has no disk errors.
+            With -cluster, check the NATS servers.
 
       - alert: PlaygroundRecordStore
         expr: playground_limit_used{limit="recordsMB"} / playground_limit_max > 0.8

@@ -95,7 +95,7 @@ func TestDeployedServers(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
-		if !o.JetStream || !o.SyncAlways || o.HTTPPort != 8222 || o.StoreDir != "/data" || o.Cluster.Name != "playground" || o.Cluster.Port != 6222 || len(o.Routes) < 2 || o.ServerName == "" {
+		if !o.JetStream || !o.SyncAlways || o.JetStreamMaxStore != 9<<30 || o.HTTPPort != 8222 || o.StoreDir != "/data" || o.Cluster.Name != "playground" || o.Cluster.Port != 6222 || len(o.Routes) < 2 || o.ServerName == "" {
 			t.Errorf("%s: %v", name, args)
 		}
 	}

@@ -192,7 +192,7 @@ func decode(r records.Record, into any, version *int) error {
 	err := json.Unmarshal(r.Value, into)
 	switch {
 	case *version > formatVersion:
-		return fmt.Errorf("%w: record %s is from a newer version of the playground", storeerr.ErrUnavailable, r.Key)
+		return fmt.Errorf("record %s: %w", r.Key, storeerr.ErrNewer)
 	case err != nil:
 		return fmt.Errorf("record %s: %w: %w", r.Key, records.ErrDamaged, err)
 	}

@@ -72,7 +72,7 @@ func decode(r records.Record) (*stored, error) {
 		return nil, fmt.Errorf("record %s: %w: %w", r.Key, records.ErrDamaged, err)
 	}
 	if value.Version < formatVersion || value.Version > grantsVersion { // writing it back would drop what this version doesn't know
-		return nil, fmt.Errorf("%w: record %s was written by a newer version of the playground", storeerr.ErrUnavailable, r.Key)
+		return nil, fmt.Errorf("record %s: %w", r.Key, storeerr.ErrNewer)
 	}
 	value.ID, value.Changed = ID(strings.TrimPrefix(r.Key, keyPrefix)), r.Saved
 	value.followMoves()

@@ -113,7 +113,7 @@ func decode[T any](r records.Record) (T, error) {
 	err := json.Unmarshal(r.Value, &e)
 	switch {
 	case e.Version > formatVersion:
-		err = fmt.Errorf("%w: record %s is from a newer version of the playground", storeerr.ErrUnavailable, r.Key)
+		err = fmt.Errorf("record %s: %w", r.Key, storeerr.ErrNewer)
 	case err != nil:
 		err = fmt.Errorf("record %s: %w: %w", r.Key, records.ErrDamaged, err)
 	}

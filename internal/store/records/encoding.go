@@ -18,9 +18,6 @@ import (
 // The checksum is the CRC-32 of everything after it. Times are Unix nanoseconds, and 0 means none.
 const formatVersion = 1
 
-// errNewer makes a server keep its hands off a record during a rolling upgrade.
-var errNewer = fmt.Errorf("%w: the record was written by a newer version of the playground", storeerr.ErrUnavailable)
-
 func encode(r Record) []byte {
 	rest := append(fmt.Appendf(nil, "%d %d\n", toNanos(r.Saved), toNanos(r.Expires)), r.Value...)
 	return append(fmt.Appendf(nil, "%d %s ", formatVersion, checksum(rest)), rest...)
@@ -30,7 +27,7 @@ func decode(data []byte) (Record, error) {
 	field, data, _ := bytes.Cut(data, []byte(" "))
 	version, err := strconv.Atoi(string(field))
 	if err == nil && version > formatVersion {
-		return Record{}, errNewer
+		return Record{}, storeerr.ErrNewer // a server keeps its hands off it during a rolling upgrade
 	}
 	sum, rest, _ := bytes.Cut(data, []byte(" "))
 	if version != formatVersion || string(sum) != checksum(rest) {

@@ -42,7 +42,7 @@ var (
 	// ErrTooLarge means that a value exceeds MaxValue.
 	ErrTooLarge = errors.New("the record is too large")
 	// ErrDamaged means that a record exists but can't be decoded. It is a storeerr.ErrUnavailable.
-	ErrDamaged = fmt.Errorf("%w: the record is damaged", storeerr.ErrUnavailable)
+	ErrDamaged = storeerr.ErrDamaged
 )
 
 // A Record is a value with its key.
@@ -80,6 +80,7 @@ type Store struct {
 	durable bool
 	log     *slog.Logger
 	room    room
+	failed  failures
 
 	watcher atomic.Pointer[func(context.Context, Record)]
 
@@ -88,8 +89,9 @@ type Store struct {
 }
 
 func newStore(b backend, durable bool, log *slog.Logger) *Store {
-	s := &Store{backend: b, durable: durable, log: log, stop: func() {}}
+	s := &Store{backend: b, durable: durable, log: log, stop: func() {}, failed: failures{remedies: map[string]string{}}}
 	s.measure(context.Background())
+	s.recheck(context.Background())
 	return s
 }
 
@@ -101,11 +103,12 @@ var validKey = regexp.MustCompile(`^[a-z0-9_-]+(\.[a-z0-9_-]+)*$`)
 func isKey(key string) bool { return len(key) <= maxKey && validKey.MatchString(key) }
 
 // Get returns a record, or ErrNotFound. No record has an invalid key, so the key may come from a URL.
-func (s *Store) Get(ctx context.Context, key string) (Record, error) {
+func (s *Store) Get(ctx context.Context, key string) (_ Record, err error) {
 	if !isKey(key) {
 		return Record{}, ErrNotFound
 	}
 	defer budget.Yield(ctx)()
+	defer func() { s.note(key, err) }()
 	data, revision, err := s.backend.get(ctx, key)
 	if err != nil {
 		return Record{}, err
@@ -132,7 +135,9 @@ func (s *Store) put(ctx context.Context, r Record) error {
 		return fmt.Errorf("%w: it has %d bytes, but the limit is %d", ErrTooLarge, len(r.Value), MaxValue)
 	}
 	defer budget.Yield(ctx)()
-	return s.backend.put(ctx, r.Key, encode(r), r.Revision)
+	err := s.backend.put(ctx, r.Key, encode(r), r.Revision)
+	s.note(allWrites, err)
+	return err
 }
 
 // Update reads a record, lets change modify its Value and Expires, and writes it back. If there is no record, change
@@ -250,9 +255,7 @@ func (s *Store) Sweep(ctx context.Context, now time.Time) error {
 		switch {
 		case ctx.Err() != nil:
 			return ctx.Err()
-		case errors.Is(err, ErrDamaged):
-			s.log.Error("a stored record is damaged", "error", err)
-		case errors.Is(err, ErrNotFound), errors.Is(err, errNewer):
+		case errors.Is(err, ErrNotFound), errors.Is(err, ErrDamaged), errors.Is(err, storeerr.ErrNewer): // Get logs failures
 		case err != nil:
 			return err
 		case !r.Expires.IsZero() && r.Expires.Before(now):

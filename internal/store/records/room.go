@@ -101,12 +101,13 @@ func (s *Store) measure(ctx context.Context) float64 {
 	return fraction
 }
 
-// watchUsage keeps Usage current while records are deleted, or written by other replicas.
+// watchUsage keeps Usage and Failures current while records are deleted, repaired, or written by other replicas.
 func (s *Store) watchUsage(ctx context.Context) {
 	for {
 		select {
 		case <-time.After(time.Minute):
 			s.measure(ctx)
+			s.recheck(ctx)
 		case <-ctx.Done():
 			return
 		}

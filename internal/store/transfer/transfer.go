@@ -1,4 +1,4 @@
-// Package transfer copies clusters, links, classes and records between a data directory and NATS.
+// Package transfer copies clusters, links, classes and records between data directories and NATS, and packs a directory as a backup.
 //
 // Every record keeps its name, so every URL keeps working. A copy never changes the source and never discards work at
 // the destination, so it is safe to repeat, including after an interruption.

@@ -18,6 +18,8 @@ type Handlers struct {
 	Capacity func() ([]session.Shortage, error)
 	// Limits returns the usage of the other limits.
 	Limits func() []session.Shortage
+	// Failures returns the record store's permanent failures and their remedies.
+	Failures func() (n int, remedies []string)
 	// Isolated reports whether this replica has lost contact with the others. It is nil without replicas.
 	Isolated func() bool
 }
@@ -30,7 +32,7 @@ func (h *Handlers) Live(w http.ResponseWriter, _ *http.Request) error {
 
 // Ready reports whether the server accepts requests. A full server stays ready, because a load balancer would
 // otherwise cut off everyone who already has a cluster. With the query parameter "newcomers", a full server returns
-// 503. The body lists the limits that are reached or nearly reached, one per line.
+// 503. The body lists the remedies for storage failures, and the limits that are reached or nearly reached, one per line.
 func (h *Handlers) Ready(w http.ResponseWriter, r *http.Request) error {
 	near, err := h.Capacity()
 	if errors.Is(err, session.ErrDraining) {
@@ -44,6 +46,10 @@ func (h *Handlers) Ready(w http.ResponseWriter, r *http.Request) error {
 		return nil
 	}
 	status, text := http.StatusOK, "ready\n"
+	_, remedies := h.Failures()
+	if len(remedies) > 0 {
+		text = "ready, but the record store needs repair\n"
+	}
 	if err != nil {
 		p := problem.From(err)
 		p.SetRetryAfter(w)
@@ -51,6 +57,9 @@ func (h *Handlers) Ready(w http.ResponseWriter, r *http.Request) error {
 		if r.URL.Query().Has("newcomers") {
 			status = http.StatusServiceUnavailable
 		}
+	}
+	for _, remedy := range remedies {
+		text += "to repair the record store: " + remedy + "\n"
 	}
 	for _, l := range h.Limits() {
 		if l.IsNear() {

@@ -16,8 +16,10 @@ import (
 	"raftplayground/web/moment"
 )
 
-// codeUnavailable means that storage can't be reached.
-const codeUnavailable = "storageUnavailable"
+const (
+	codeUnavailable = "storageUnavailable" // storage can't be reached for now
+	codeFailed      = "storageFailed"      // only the operator can fix it
+)
 
 // RetryUnavailable is the Retry-After for storage that can't be reached.
 const RetryUnavailable = 5 * time.Second
@@ -31,6 +33,9 @@ type Mapper func(error) *Problem
 
 // From returns the problem for an error. Unknown errors result in status 500.
 func From(err error, mappers ...Mapper) *Problem {
+	if storeerr.Remedy(err) != "" {
+		return &Problem{Status: http.StatusServiceUnavailable, Code: codeFailed, RetryAfter: time.Hour} // too long for pages to retry
+	}
 	if errors.Is(err, storeerr.ErrUnavailable) { // takes precedence over anything that wraps it
 		return &Problem{Status: http.StatusServiceUnavailable, Code: codeUnavailable, RetryAfter: RetryUnavailable}
 	}

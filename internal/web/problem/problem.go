@@ -38,6 +38,8 @@ func (p *Problem) Error() string { return p.Title(i18n.For(i18n.English)) }
 // Temporary reports whether the requested resource may exist after all. Never treat such an error as "not found".
 func (p *Problem) Temporary() bool { return p.Status == http.StatusServiceUnavailable }
 
+func (p *Problem) isAboutStorage() bool { return p.Code == codeUnavailable || p.Code == codeFailed }
+
 // Title returns the one-line summary.
 func (p *Problem) Title(printer *i18n.Printer) string {
 	return printer.T("error."+p.Code+".title", p.args()...)
@@ -46,7 +48,7 @@ func (p *Problem) Title(printer *i18n.Printer) string {
 // Detail says what went wrong and what to do next.
 func (p *Problem) Detail(printer *i18n.Printer) string {
 	detail := printer.T("error."+p.Code+".detail", p.args()...)
-	if p.RetryAfter > 0 {
+	if p.RetryAfter > 0 && p.Code != codeFailed {
 		detail += printer.T("error.separator") + printer.T("error.retry", p.args()...)
 	}
 	return detail

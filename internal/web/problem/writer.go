@@ -11,6 +11,7 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"raftplayground/internal/process/stats"
+	"raftplayground/internal/store/storeerr"
 	"raftplayground/internal/web/httpx"
 	"raftplayground/session"
 	"raftplayground/web/i18n"
@@ -56,12 +57,17 @@ func (pw *Writer) Write(w http.ResponseWriter, r *http.Request, err error) {
 		p = From(session.ErrDraining)
 	case ended && pw.Site.Replicated: // the session continues on another replica
 		p = Moving()
+	case errors.Is(err, storeerr.ErrNewer) && pw.Site.Replicated: // the next attempt may reach a replica that is upgraded
+		p = From(storeerr.ErrUnavailable)
 	default:
 		p = pw.Classify(err)
 	}
-	if p.Status == http.StatusInternalServerError || p.Code == codeUnavailable && r.Context().Err() == nil {
-		pw.Log.Error("request failed",
-			"number", httpx.RequestID(r), "method", r.Method, "path", httpx.LogPath(r), "error", err)
+	if p.Status == http.StatusInternalServerError || p.isAboutStorage() && r.Context().Err() == nil {
+		details := []any{"number", httpx.RequestID(r), "method", r.Method, "path", httpx.LogPath(r), "error", err}
+		if p.Code == codeFailed {
+			details = append(details, "cure", storeerr.Remedy(err))
+		}
+		pw.Log.Error("request failed", details...)
 	}
 	pw.write(w, r, p)
 }
@@ -80,7 +86,7 @@ func (pw *Writer) write(w http.ResponseWriter, r *http.Request, p *Problem) {
 		return
 	}
 	var class *ui.ClassWay
-	if p.Code != codeUnavailable && !p.overloaded() { // looking up the class could wait for storage
+	if !p.isAboutStorage() && !p.overloaded() { // looking up the class could wait for storage
 		class = pw.ClassLink.For(r, nil)
 	}
 	printer := httpx.Printer(r)

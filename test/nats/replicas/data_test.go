@@ -4,6 +4,7 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -21,11 +22,16 @@ func serveDir(t *testing.T, dir string) *replica {
 // copyData runs `playground data` and checks that its report has each of the wanted texts.
 func copyData(t *testing.T, direction, dir, servers string, want ...string) {
 	t.Helper()
-	r := background(t, nil, "data", direction, "-data", dir, "-cluster", servers, "-wait", "1m")
+	runData(t, []string{direction, "-data", dir, "-cluster", servers, "-wait", "1m"}, want...)
+}
+
+func runData(t *testing.T, args []string, want ...string) {
+	t.Helper()
+	r := background(t, nil, append([]string{"data"}, args...)...)
 	<-r.done
 	for _, text := range want {
 		if !r.cmd.ProcessState.Success() || !strings.Contains(r.log.String(), text) {
-			t.Fatalf("data %s: %v, want %q", direction, r.cmd.ProcessState, text)
+			t.Fatalf("data %s: %v, want %q", args[0], r.cmd.ProcessState, text)
 		}
 	}
 }
@@ -98,10 +104,14 @@ func TestDataRoundTrip(t *testing.T) {
 	second := replica.openClass("second-student")
 	copyData(t, "import", dir, url, "clusters: 0 copied, 0 already there, 1 newer")
 	want = pages(replica)
-	copyData(t, "export", backup, url, "clusters: 2 copied", "links:    1 copied", "classes:  2 copied")
+	copyData(t, "export", t.TempDir(), url, "clusters: 2 copied", "links:    1 copied", "classes:  2 copied")
+	archive := filepath.Join(t.TempDir(), "backup.tar.gz")
+	runData(t, []string{"backup", "-cluster", url, "-wait", "1m", archive}, "Clusters: 2, links: 1, classes: 2")
+	runData(t, []string{"restore", "-cluster", url, "-wait", "1m", archive}, "links:    0 copied, 1 already")
+	runData(t, []string{"restore", "-data", backup, archive}, "clusters: 2 copied")
 	after := serveDir(t, backup)
 	if got := pages(after); !maps.Equal(got, want) || !strings.Contains(got["run"], "later") {
-		t.Errorf("after the export: %.300v\nwant %.300v", got, want)
+		t.Errorf("after the restore: %.300v\nwant %.300v", got, want)
 	}
 	if list := after.text("/teach/" + second + "/students.csv"); !strings.Contains(list, "second-student") {
 		t.Errorf("the class that started in NATS: %q", list)

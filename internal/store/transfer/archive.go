@@ -1,0 +1,146 @@
+package transfer
+
+import (
+	"archive/tar"
+	"compress/gzip"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// archived are the entries of a data directory that a backup has. The rest, such as the lock and lost+found, isn't data.
+var archived = []string{RecordsDir, ClassesDir, LinksDir, "journals", "quarantine", "served.json"}
+
+// ErrEmpty means that a backup has, or would have, nothing to restore.
+var ErrEmpty = errors.New("there are no clusters, classes, links or records")
+
+// Contents counts what a backup has.
+type Contents struct{ Clusters, Links, Classes, Records int }
+
+func (c *Contents) add(name string) {
+	switch dir, file := path.Split(name); {
+	case dir == "journals/" && path.Ext(file) == ".jsonl":
+		c.Clusters++
+	case dir == LinksDir+"/" && path.Ext(file) == "":
+		c.Links++
+	case dir == ClassesDir+"/" && path.Ext(file) == ".class":
+		c.Classes++
+	case dir == RecordsDir+"/" && strings.HasPrefix(file, "r-"):
+		c.Records++
+	}
+}
+
+// Pack writes a data directory as a .tar.gz archive. It only reads, so a server of any version may be using the directory: a server
+// appends to a file or replaces it atomically. After an error, the archive lacks its end, and Unpack rejects it.
+func Pack(ctx context.Context, dir fs.FS, w io.Writer) (c Contents, err error) {
+	compressed := gzip.NewWriter(w)
+	archive, packed := tar.NewWriter(compressed), map[string]bool{}
+	visit := func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() && !packed[name] {
+			if err = packFile(archive, dir, name); err == nil {
+				packed[name] = true
+				c.add(name)
+			}
+		}
+		if errors.Is(err, fs.ErrNotExist) { // deleted in the meantime, or never created by this version
+			err = nil
+		}
+		return errors.Join(err, ctx.Err())
+	}
+	// The second pass adds the files that appeared during the first, such as the work of a student whom a roster already lists.
+	for _, top := range slices.Concat(archived, archived) {
+		if err := fs.WalkDir(dir, top, visit); err != nil {
+			return c, err
+		}
+	}
+	if c == (Contents{}) {
+		return c, ErrEmpty
+	}
+	if err := archive.Close(); err != nil {
+		return c, err
+	}
+	return c, compressed.Close()
+}
+
+func packFile(archive *tar.Writer, dir fs.FS, name string) error {
+	file, err := dir.Open(name)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	info, err := file.Stat()
+	if err != nil {
+		return err
+	}
+	content, err := io.ReadAll(file) // its size may differ from info's by now
+	if err != nil {
+		return err
+	}
+	// The exact time says when a cluster or link was last used.
+	err = archive.WriteHeader(&tar.Header{Name: name, Size: int64(len(content)), Mode: 0o600, ModTime: info.ModTime(), Format: tar.FormatPAX})
+	if err == nil {
+		_, err = archive.Write(content)
+	}
+	return err
+}
+
+// Unpack extracts an archive from Pack into an empty directory. It fails unless the archive is complete and has something to restore.
+func Unpack(ctx context.Context, r io.Reader, dir string) error {
+	compressed, err := gzip.NewReader(r)
+	if err != nil {
+		return unreadable(err)
+	}
+	var c Contents
+	for archive := tar.NewReader(compressed); ctx.Err() == nil; {
+		header, err := archive.Next()
+		if errors.Is(err, io.EOF) {
+			if _, err := io.Copy(io.Discard, compressed); err != nil { // the checksum is at the end
+				return unreadable(err)
+			}
+			if c == (Contents{}) {
+				return fmt.Errorf("%w in the backup; use another one", ErrEmpty)
+			}
+			return nil
+		}
+		if err != nil {
+			return unreadable(err)
+		}
+		name := path.Clean(header.Name)
+		if header.Typeflag == tar.TypeDir || name == "lock" { // as in an archive from tar
+			continue
+		}
+		if top, _, _ := strings.Cut(name, "/"); header.Typeflag != tar.TypeReg || !filepath.IsLocal(name) || !slices.Contains(archived, top) {
+			return fmt.Errorf("the archive has the unexpected entry %q; use a file from `playground data backup` of this version or an older one", header.Name)
+		}
+		if err := unpackFile(archive, header, filepath.Join(dir, name)); err != nil {
+			return err
+		}
+		c.add(name)
+	}
+	return ctx.Err()
+}
+
+func unpackFile(archive *tar.Reader, header *tar.Header, file string) error {
+	content, err := io.ReadAll(archive)
+	if err != nil {
+		return unreadable(err)
+	}
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return err
+	}
+	if err := os.WriteFile(file, content, 0o600); err != nil {
+		return err
+	}
+	return os.Chtimes(file, header.ModTime, header.ModTime)
+}
+
+func unreadable(err error) error {
+	return fmt.Errorf("the backup is incomplete, damaged or not a .tar.gz file (%w); copy it again, or use another one", err)
+}
