@@ -111,7 +111,7 @@ bench-hall: setup build ## open large inputs with 300 readers each, on a server 
 	$(in-chromium) ONLY="$(ONLY)" scripts/node.sh run e2e/bench/hall.ts
 
 .PHONY: bench-aged
-bench-aged: setup build ## fill each row of the sizing table with clusters that are a day of classes old (Linux only; ONLY=250)
+bench-aged: setup build ## fill each row of the sizing table with clusters that are a day of classes old, and restart it (Linux only; ONLY=250)
 	PLAYGROUND_PROGRAM="$(PROGRAM)" ONLY="$(ONLY)" scripts/node.sh run e2e/bench/aged.ts
 
 .PHONY: image

@@ -47,7 +47,7 @@ var thresholds = []threshold{
 	{sixteenths: 14, spacing: 1 << 17},
 	{sixteenths: 15, spacing: 1 << 19}, // moves get noticeably slow
 	{sixteenths: 16, denies: creating},
-	{sixteenths: 18, denies: growing, largerThan: clusterBytes}, // Limits.Sessions bounds the smaller ones
+	{sixteenths: 17, denies: growing, largerThan: clusterBytes}, // Limits.Sessions bounds the smaller ones
 	{sixteenths: 20, denies: resuming},
 }
 

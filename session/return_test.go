@@ -44,12 +44,14 @@ func (withoutKeyframes) Keep(context.Context, string, journal.Token, journal.Pos
 func TestEverybodyReturnsToAFullServerAfterARestart(t *testing.T) {
 	for name, journals := range map[string]journal.Journal{"stopped": new(journal.Memory), "killed": withoutKeyframes{new(journal.Memory)}} {
 		t.Run(name, func(t *testing.T) {
-			limits := withMemory(8 << 20)
+			limits := withMemory(5 << 20)
 			var want map[string]string
+			var before int64
 			inBubbleWithJournal(t, journals, limits, func(t *testing.T, m *Manager) {
-				if want = fillWithWork(t, m, 8); m.Figures().Newcomers {
+				if want = fillWithWork(t, m, 6); m.Figures().Newcomers {
 					t.Fatal("the server isn't full")
 				}
+				before = m.memory.used.Load()
 			})
 			inBubbleWithJournal(t, journals, limits, func(t *testing.T, m *Manager) {
 				for id, hash := range want {
@@ -58,6 +60,10 @@ func TestEverybodyReturnsToAFullServerAfterARestart(t *testing.T) {
 					if mustDo(t, s, `{"do":"pause"}`); keyframeOf(t, s).State.Hash != hash {
 						t.Error("a cluster has changed")
 					}
+				}
+				time.Sleep(2 * reclaimEvery)
+				if after := m.memory.used.Load(); after > before+before/20 { // or the last of a larger class wouldn't fit
+					t.Errorf("the clusters took %d bytes, and now take %d", before, after)
 				}
 			})
 		})
@@ -72,16 +78,16 @@ func TestAStoredClusterResumesWheneverANewOneIsAdmitted(t *testing.T) {
 		m.log = log.logger()
 		stored := []string{create(t, m, longRun(t)).ID(), create(t, m, Request{}).ID()}
 		var refused, preferred uint64
-		for sixteenths := range int64(24) {
+		for _, passed := range thresholds {
 			for _, id := range stored {
 				suspendAll(t, m)
-				others := m.memory.limit / 16 * sixteenths
+				others := m.memory.bytesAt(passed) + 1
 				m.memory.used.Add(others)
 				_, newcomer := m.Capacity()
 				_, err := m.Find(id)
 				switch {
 				case err != nil && (newcomer == nil || !isOutOfMemory(err)):
-					t.Errorf("at %d/16, a newcomer gets %v, and a stored cluster %v", sixteenths, newcomer, err)
+					t.Errorf("above %d/16, a newcomer gets %v, and a stored cluster %v", passed.sixteenths, newcomer, err)
 				case err != nil:
 					refused++
 				case newcomer != nil:

@@ -16,7 +16,7 @@ const maxUnpacked = 128 << 20
 // because the logs of the servers are similar.
 const packWindow = 8 << 20
 
-// compressors is how many texts can be packed at a time.
+// compressors is how many texts can be packed at a time, if there are as many CPUs.
 const compressors = 2
 
 // All sessions share one compressor and one decompressor, since their buffers have the size of the window.
@@ -28,7 +28,7 @@ var (
 
 func newPacker() *zstd.Encoder {
 	e, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithWindowSize(packWindow),
-		zstd.WithEncoderConcurrency(compressors), zstd.WithLowerEncoderMem(true))
+		zstd.WithEncoderConcurrency(min(compressors, runtime.GOMAXPROCS(0))), zstd.WithLowerEncoderMem(true))
 	must(err)
 	return e
 }

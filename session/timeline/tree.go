@@ -109,6 +109,9 @@ func rebuild(meter *budget.Meter, stop func(*Timeline) error, tree Tree, limits 
 		}
 	}
 	t.player.meter, t.player.stop = nil, nil
+	// A long move also ends on a clone, whose Memory leaves out the spare capacity of the logs. Without this, a run would count for
+	// more after a restart than before.
+	t.player.cur.cluster = t.player.cur.cluster.Clone(t.player.saw)
 	t.store.from = max(t.store.from, min(tree.From, tree.Position.At))
 	t.player.observe = observe
 	return t, nil

@@ -1,8 +1,9 @@
 // Fills a server of each size in the manual's sizing table with watched clusters, and ages them by a day of classes.
-// Run by `make bench-aged`.
+// Then it fills the server to its default limits, restarts it, and lets every viewer return. Run by `make bench-aged`.
 
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { request } from "node:http";
+import { tmpdir } from "node:os";
 import type { Duplex } from "node:stream";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -14,7 +15,12 @@ const second = 1_000_000;
 const clusterMinutes = 20;
 const rewinds = 200;
 const playMs = 15_000;
-const opsAddress = "127.0.0.1:9190";
+const opsAddress = process.env["OPS_ADDR"] ?? "127.0.0.1:9190";
+const writes = { do: "workload", clients: 3, rate: 5 }; // the dialog's defaults
+const mostWriteMinutes = 20;
+/** A viewer that is still refused after this time counts as locked out. */
+const patienceMs = 15 * 60_000;
+const latecomers = 3;
 
 /** Every server crashes once, so the leader does too. */
 const tour = [
@@ -45,6 +51,24 @@ function drain(socket: Duplex, head: Buffer): void {
   });
 }
 
+/** Connects a viewer. Resolves to 0, or to the seconds after which a refused viewer should retry. */
+function watch(url: string): Promise<number> {
+  return new Promise((resolve, reject) =>
+    request(`${url}/stream?ahead=1`, { headers: socketHeaders, agent: false })
+      .on("upgrade", (_, socket, head) => {
+        drain(socket.unref(), head);
+        resolve(0);
+      })
+      .on("response", (response) => {
+        const seconds = Number(response.resume().headers["retry-after"]);
+        if (seconds > 0) resolve(seconds);
+        else reject(new Error(`a viewer got status ${response.statusCode}`));
+      })
+      .on("error", reject)
+      .end(),
+  );
+}
+
 class Hall {
   readonly clusters: string[] = [];
   readonly refused: Record<string, number> = {};
@@ -65,13 +89,7 @@ class Hall {
     if (id === undefined) return;
     const url = `${server.url}/s/${id}`;
     await this.post(`${url}/do`, { do: "pause" });
-    await new Promise((resolve, reject) =>
-      request(`${url}/stream?ahead=1`, { headers: socketHeaders, agent: false })
-        .on("upgrade", (_, socket, head) => resolve(drain(socket.unref(), head)))
-        .on("response", ({ statusCode }) => reject(new Error(`a viewer got status ${statusCode}`)))
-        .on("error", reject)
-        .end(),
-    );
+    if ((await watch(url)) > 0) throw new Error("a new viewer was refused");
     this.clusters.push(`${url}/do`);
   }
 
@@ -86,7 +104,6 @@ class Hall {
 
   async age(): Promise<void> {
     const minutes = Array.from({ length: clusterMinutes }, (_, i) => ({ do: "seek", at: (i + 1) * 60 * second }));
-    const writes = { do: "workload", clients: 3, rate: 5 }; // the dialog's defaults
     await this.send([...tour, ...minutes.splice(0, 1)]);
     await this.send([writes, ...minutes.slice(0, 1), { do: "workload", clients: 0 }], 10);
     while (minutes.length > 0) await this.send(minutes.splice(0, 5));
@@ -121,8 +138,13 @@ async function liveHeap(): Promise<number> {
   return metric("go_memstats_heap_alloc_bytes");
 }
 
-async function measure(server: Playground, count: number): Promise<object> {
-  const [hall, empty] = [new Hall(), await liveHeap()];
+async function clustersMB(): Promise<string> {
+  const both = await Promise.all(["used", "max"].map((of) => metric(`playground_limit_${of}{limit="memory"}`)));
+  return both.join(" of ");
+}
+
+async function age(server: Playground, hall: Hall, count: number): Promise<object> {
+  const empty = await liveHeap();
   for (let i = 0; i < count; i++) await hall.join(server);
   await hall.age();
   const agingCpuMsPerCluster = Math.round(cpuMs(server) / count);
@@ -133,11 +155,73 @@ async function measure(server: Playground, count: number): Promise<object> {
   const cores = Number(((cpuMs(server) - beforePlay) / playMs).toFixed(2));
   const playing = await metric('playground_clusters{state="playing"}');
   const newcomer = (await fetch(server.url)).status;
-  const [used, max] = await Promise.all(["used", "max"].map((of) => metric(`playground_limit_${of}{limit="memory"}`)));
+  const used = await clustersMB();
   const heapKiBPerCluster = Math.round(((await liveHeap()) - empty) / count / 1024);
   const times = await hall.rewind(server);
-  const memory = { heapKiBPerCluster, clustersMB: `${used} of ${max}`, peakMB: peakMegabytes(server) };
+  const memory = { heapKiBPerCluster, clustersMB: used, peakMB: peakMegabytes(server) };
   return { refused: hall.refused, playing, newcomer, ...memory, cores, agingCpuMsPerCluster, ...times };
+}
+
+/** Adds young clusters up to the default limit, and runs background writes in the old ones until they may not grow. */
+async function fill(server: Playground, old: Hall): Promise<[all: string[], figures: object]> {
+  const young = new Hall();
+  await old.send([{ do: "pause" }, { do: "seek", at: (clusterMinutes + 1) * 60 * second }, writes]);
+  const room = (await metric('playground_limit_max{limit="sessions"}')) - old.clusters.length;
+  for (let i = 0; i < room; i++) await young.join(server);
+  await young.send(tour);
+  const [before, last] = [old.refused["memory"] ?? 0, clusterMinutes + 1 + mostWriteMinutes];
+  for (let minute = clusterMinutes + 2; minute <= last && (old.refused["memory"] ?? 0) === before; minute++) {
+    await old.send([{ do: "seek", at: minute * 60 * second }]);
+  }
+  const all = [...old.clusters, ...young.clusters].map((url) => url.slice(server.url.length, -"/do".length));
+  return [all, { clusters: all.length, refusedYoung: young.refused, clustersMB: await clustersMB() }];
+}
+
+/** Stops a server, which saves all clusters at once. A busy one may run out of time for that, which loses nothing. */
+async function stop(server: Playground): Promise<{ peakMB: number; savedAll: boolean }> {
+  let peakMB = peakMegabytes(server);
+  const sampling = setInterval(() => {
+    peakMB = Math.max(peakMB, peakMegabytes(server));
+  }, 10);
+  const savedAll = await server.stop().then(
+    () => true,
+    () => false,
+  );
+  clearInterval(sampling);
+  return { peakMB, savedAll };
+}
+
+/** The viewers come back at once, and retry as they are told. The latecomers find all other clusters loaded. */
+async function comeBack(server: Playground, paths: readonly string[]): Promise<{ lockedOut: number }> {
+  const start = performance.now();
+  const elapsedSeconds = (): number => Math.round((performance.now() - start) / 1000);
+  let [retries, lockedOut] = [0, 0];
+  const reconnect = async (path: string): Promise<void> => {
+    for (const since = performance.now(); performance.now() - since < patienceMs; retries++) {
+      const seconds = await watch(server.url + path);
+      if (seconds === 0) return;
+      await sleep(seconds * 1000 * (1 + Math.random()));
+    }
+    lockedOut++;
+  };
+  const replays = async (): Promise<void> => {
+    while ((await metric('playground_clusters{state="resuming"}')) > 0) await sleep(250);
+  };
+  await Promise.all(paths.slice(latecomers).map(reconnect));
+  const shownSeconds = elapsedSeconds();
+  await replays();
+  await Promise.all(paths.slice(0, latecomers).map(reconnect));
+  await replays();
+  const figures = {
+    lockedOut,
+    retries,
+    shownSeconds,
+    lastClusterSeconds: elapsedSeconds(),
+    cpuSeconds: Math.round(cpuMs(server) / 1000),
+    loaded: await metric('playground_clusters{state="paused"}'),
+    clustersMB: await clustersMB(),
+  };
+  return figures;
 }
 
 const manual = readFileSync("../docs/operating/deploying.md", "utf8");
@@ -145,11 +229,24 @@ for (const [, clusters = "", cpus, size, unit] of manual.matchAll(/^\| ([\d,]+) 
   const count = clusters.replace(",", "");
   if (!new RegExp(process.env["ONLY"] ?? "").test(count)) continue;
   Object.assign(process.env, { GOMEMLIMIT: `${size}${unit}`, GOMAXPROCS: cpus });
-  const flags = `-log-level error -ops-addr ${opsAddress} -max-sessions-per-address 100000`;
-  const server = await Playground.start(...flags.split(" "));
+  const data = mkdtempSync(`${tmpdir()}/aged-`);
+  const flags = `-log-level error -ops-addr ${opsAddress} -max-sessions-per-address 100000`.split(" ");
+  const report = (phase: string, figures: object): void =>
+    console.log(`${clusters} clusters in ${size} ${unit}, ${phase}: ${JSON.stringify(figures)}`);
+  let server = await Playground.start(...flags, "-data", data);
   try {
-    console.log(`${clusters} clusters in ${size} ${unit}: ${JSON.stringify(await measure(server, Number(count)))}`);
+    const hall = new Hall();
+    report("aged", await age(server, hall, Number(count)));
+    const [paths, full] = await fill(server, hall);
+    const stopped = await stop(server);
+    report("full", { ...full, ...stopped });
+    server = await Playground.start(...flags, "-data", data);
+    const back = { ...(await comeBack(server, paths)), peakMB: peakMegabytes(server) };
+    report("restarted", back);
+    const limitMB = Number(size) * (unit === "GiB" ? 1024 : 1);
+    if (back.lockedOut > 0 || Math.max(stopped.peakMB, back.peakMB) >= limitMB) process.exitCode = 1;
   } finally {
-    await server.stop();
+    await stop(server).catch(() => {}); // it may have stopped already
+    rmSync(data, { recursive: true });
   }
 }
