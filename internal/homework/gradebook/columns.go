@@ -1,6 +1,8 @@
 package gradebook
 
 import (
+	"cmp"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -8,6 +10,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"raftplayground/internal/budget"
 	"raftplayground/internal/text/spreadsheet"
 )
 
@@ -187,6 +190,55 @@ func guessColumns(rows []spreadsheet.Row) columns {
 		delete(c, fullName)
 	}
 	return c
+}
+
+// complete adds the columns of what students may enter that the header, rows[0], has under unknown headings. It finds them by
+// their values, and returns their headings.
+func (c columns) complete(meter *budget.Meter, rows []spreadsheet.Row, entered Entered) (guessed []string, err error) {
+	header, rows := rows[0], rows[1:min(len(rows), maxGuessedRows)]
+	for _, f := range []field{studentID, email} {
+		if _, named := c[f]; named || f == studentID && !entered.ID || f == email && !entered.Email {
+			continue
+		}
+		var names []string
+		taken := slices.Collect(maps.Values(c))
+		for column, heading := range header.Cells {
+			if !slices.Contains(taken, column) && meter.Err() == nil && c.identifiesBy(meter, f, column, rows) {
+				c[f], names = column, append(names, heading)
+			}
+		}
+		if len(names) > 1 {
+			return nil, rowError(FaultAmbiguous, header, strings.Join(names, ", "))
+		}
+		guessed = append(guessed, names...)
+	}
+	return guessed, nil
+}
+
+// notAnID matches row numbers, scores and dates.
+var notAnID = regexp.MustCompile(`^(.{0,3}|\d+[.,]\d+%?|\d{1,4}[-/.]\d{1,2}[-/.]\d{1,4}\b.*)$`)
+
+// identifiesBy reports whether most students have a value of this kind in the column, and hardly any two have the same.
+func (c columns) identifiesBy(meter *budget.Meter, f field, column int, rows []spreadsheet.Row) bool {
+	students, having, values := map[string]bool{}, map[string]bool{}, map[string]bool{}
+	for _, row := range rows {
+		student := cmp.Or(c.cell(row, email), c.cell(row, studentID), c.cell(row, login), c.cell(row, canvasID))
+		cell := row.Cell(column)
+		if meter.Spend(1); student == "" || len(cell) > MaxIdentifier {
+			continue
+		}
+		if students[student] = true; kindOf(cell) != f {
+			continue
+		}
+		meter.Spend(budget.Units(20 + 5*len(cell)))
+		cell = unformatted(cell)
+		if exponent.MatchString(cell) { // rounded IDs look alike, and are rejected with the reason later
+			having[student], values[student] = true, true
+		} else if _, valid := CleanIdentifier(cell); valid && !notAnID.MatchString(cell) && !strings.Contains(cell, " ") {
+			having[student], values[cell] = true, true
+		}
+	}
+	return 2*len(having) > len(students) && 10*len(values) >= 9*len(having)
 }
 
 func kindOf(cell string) field {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -28,6 +29,9 @@ const (
 	FaultQuote      Fault = "quote"      // a quotation mark that isn't closed
 	FaultEmpty      Fault = "empty"      // no people
 	FaultColumns    Fault = "columns"    // no column of IDs or email addresses
+	FaultNoIDs      Fault = "noIDs"      // students must enter an ID, and the roster has none
+	FaultNoEmails   Fault = "noEmails"   // likewise for email addresses
+	FaultAmbiguous  Fault = "ambiguous"  // several columns with unknown headings could be what students enter
 	FaultMissing    Fault = "missing"    // a person without an identifier
 	FaultIdentifier Fault = "identifier" // a value that is neither an ID nor an email address
 	FaultRounded    Fault = "rounded"    // an ID that a spreadsheet has rounded
@@ -49,13 +53,16 @@ func rowError(fault Fault, row spreadsheet.Row, value string) error {
 	return &RosterError{fault, row.Number, usertext.Line(value, 60)}
 }
 
+// Entered says what students may enter to identify themselves.
+type Entered struct{ ID, Email bool }
+
 // ReadRoster reads a class list: a gradebook export from Moodle or Canvas, or any table with a column of student IDs or email
-// addresses. Every row but the header is either among the people or among the skipped rows. The work is charged to the budget
-// in ctx. An error is a *RosterError, unless ctx has ended.
-func ReadRoster(ctx context.Context, raw []byte) (people []Person, skipped []SkippedRow, err error) {
+// addresses. It must have something that students may enter. Every row but the header is either among the people or among the
+// skipped rows. The work is charged to the budget in ctx. An error is a *RosterError, unless ctx has ended.
+func ReadRoster(ctx context.Context, raw []byte, entered Entered) (people []Person, skipped []SkippedRow, err error) {
 	rows, err := spreadsheet.Read(ctx, raw, "姓名", "学号", "邮箱", "邮件")
 	if err == nil {
-		people, skipped, err = readPeople(budget.From(ctx), rows)
+		people, skipped, err = readPeople(budget.From(ctx), rows, entered)
 	}
 	var quote *spreadsheet.QuoteError
 	switch {
@@ -71,11 +78,11 @@ func ReadRoster(ctx context.Context, raw []byte) (people []Person, skipped []Ski
 	return people, skipped, err
 }
 
-func readPeople(meter *budget.Meter, rows []spreadsheet.Row) (people []Person, skipped []SkippedRow, err error) {
+func readPeople(meter *budget.Meter, rows []spreadsheet.Row, entered Entered) (people []Person, skipped []SkippedRow, err error) {
 	if len(rows) == 0 {
 		return nil, nil, &RosterError{Fault: FaultEmpty}
 	}
-	entries, err := classify(meter, rows)
+	entries, err := classify(meter, unfolded(rows), entered)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -101,8 +108,30 @@ func readPeople(meter *budget.Meter, rows []spreadsheet.Row) (people []Person, s
 		return nil, nil, &RosterError{Fault: FaultEmpty}
 	case len(people) > MaxRoster:
 		return nil, nil, &RosterError{Fault: FaultTooLarge}
+	case !entered.Email && !anyIdentifier(people, func(id string) bool { return !IsEmail(id) }):
+		return nil, nil, &RosterError{Fault: FaultNoIDs}
+	case !entered.ID && !anyIdentifier(people, IsEmail):
+		return nil, nil, &RosterError{Fault: FaultNoEmails}
 	}
 	return people, skipped, nil
+}
+
+func anyIdentifier(people []Person, matches func(string) bool) bool {
+	return slices.ContainsFunc(people, func(p Person) bool { return slices.ContainsFunc(p.Identifiers(), matches) })
+}
+
+// unfolded gives each address its own row if the file is one line of them, as copied from a mail program.
+func unfolded(rows []spreadsheet.Row) []spreadsheet.Row {
+	var all []spreadsheet.Row
+	for _, cell := range rows[0].Cells {
+		if kindOf(cell) == email {
+			all = append(all, spreadsheet.Row{Number: rows[0].Number, Cells: []string{cell}})
+		}
+	}
+	if len(rows) > 1 || len(all) < 2 {
+		return rows
+	}
+	return all
 }
 
 func (p Person) sameAs(other Person) bool {
@@ -161,15 +190,15 @@ var (
 	// misdecoded matches what letters of other code pages turn into when they are read as Windows-1252, such as £ for Ł.
 	misdecoded = regexp.MustCompile(`[£¥³¹¼½¾¿¯]\pL|\pL[£¥³¹¼½¾¿¯]`)
 	exponent   = regexp.MustCompile(`^(\d)(?:[.,](\d+))?[eE]\+(\d+)$`)
-	asText     = regexp.MustCompile(`^(?:="(.*)"|'(.*))$`)
+	asText     = regexp.MustCompile(`^(?:="(.*)"|'(.*)|#([\w.@-]+))$`)
 	decimals   = regexp.MustCompile(`^(\d+)[.,]00?$`)
 	thousands  = regexp.MustCompile(`^\d{1,3}([,']\d{3})+$`)
 	addressee  = regexp.MustCompile(`^[^<>]*<([^<>]+@[^<>]+)>$`)
 )
 
-// unformatted removes what spreadsheets and mail programs add to an identifier: ="007", '007, 1234.0, 1,234 and Ann <ann@a.edu>.
+// unformatted removes what other programs add to an identifier: ="007", '007, Brightspace's #007, 1234.0, 1,234 and Ann <ann@a.edu>.
 func unformatted(cell string) string {
-	cell = asText.ReplaceAllString(cell, "$1$2")
+	cell = asText.ReplaceAllString(cell, "$1$2$3")
 	cell = decimals.ReplaceAllString(cell, "$1")
 	if parts := exponent.FindStringSubmatch(cell); parts != nil {
 		if power, _ := strconv.Atoi(parts[3]); power == len(parts[2]) { // no digit is lost

@@ -15,6 +15,8 @@ import (
 	"golang.org/x/text/encoding/unicode"
 )
 
+var either = Entered{ID: true, Email: true}
+
 func encoded(t *testing.T, in encoding.Encoding, text string) string {
 	t.Helper()
 	raw, err := in.NewEncoder().String(text)
@@ -59,6 +61,10 @@ func TestReadRoster(t *testing.T) {
 		"full-width digits":       {with("007", "００７", "zoe@", "Zoe＠"), both},
 		"no header":               {with("Name,Student ID,Email\n", ""), both},
 		"unknown header":          {with("Name,Student ID,Email", "Naam,Nummer,Adres"), both},
+		"unknown ID heading":      {with("Student ID", "UID", "007", "0007"), []Person{{Name: zoe.Name, ID: "0007", Email: zoe.Email}, wang}},
+		"unknown email heading":   {with("Email", "Contact"), both},
+		"Brightspace":             {with("007", "#007", "2023", "#2023"), both},
+		"addresses on one line":   {"Zoë <zoe@example.edu>; Wang <wang@example.edu>", []Person{{Email: zoe.Email}, {Email: wang.Email}}},
 		"XLSX":                    {file(t, "roster.xlsx"), both},
 		"ODS":                     {file(t, "roster.ods"), both},
 		"Windows-1252":            {encoded(t, charmap.Windows1252, "Vorname;Nachname;Matrikelnummer;E-Mail\nZoë;Müller;007;zoe@example.edu"), both[:1]},
@@ -75,7 +81,7 @@ func TestReadRoster(t *testing.T) {
 			[]Person{{Name: "Müller, Zoë", ID: "007", Login: "zmuller", CanvasID: "51", Section: "CS 1"}},
 		},
 	} {
-		if got, _, err := ReadRoster(t.Context(), []byte(test.file)); err != nil || !slices.Equal(got, test.want) {
+		if got, _, err := ReadRoster(t.Context(), []byte(test.file), either); err != nil || !slices.Equal(got, test.want) {
 			t.Errorf("%s: got %+v, %v; want %+v", name, got, err, test.want)
 		}
 	}
@@ -108,8 +114,46 @@ func TestReadRosterRejects(t *testing.T) {
 		"too many":          {crowd.String(), RosterError{Fault: FaultTooLarge}},
 	} {
 		var got *RosterError
-		if people, _, err := ReadRoster(t.Context(), []byte(test.file)); !errors.As(err, &got) || *got != test.want {
+		if people, _, err := ReadRoster(t.Context(), []byte(test.file), either); !errors.As(err, &got) || *got != test.want {
 			t.Errorf("%s: got %d people, %v; want %v", name, len(people), err, &test.want)
+		}
+	}
+}
+
+func TestARosterNeverSilentlyLosesWhatStudentsEnter(t *testing.T) {
+	id, email := Entered{ID: true}, Entered{Email: true}
+	for _, test := range []struct {
+		entered    Entered
+		file, want string
+	}{
+		{id, "UIN,Name,Email\n260001,Ann,a@x.edu\n260002,Bo,b@x.edu\n", "260001 260002 guessed@1:UIN"},
+		{id, "Raft\nNo,Reg No,Email,Born,Score,Year\n1,26/CS/01,a@x.edu,2004-05-01,85.50,2026\n2,26/CS/02,b@x.edu,3/7/2005,91.25,2026\n",
+			"26/CS/01 26/CS/02 title@1:Raft guessed@2:Reg No"},
+		{id, "PID,Email\nA1001,a@x.edu\nPID,Email\nA1002,b@x.edu\nA1001,a@x.edu\n",
+			"A1001 A1002 guessed@1:PID header@3:PID · Email repeat@5:A1001 · a@x.edu"},
+		{id, "Username,UID\nalee,260001\nbli,260002\n", "260001 260002 guessed@1:UID"},
+		{id, "Username,Email\nalee,a@x.edu\n", "a@x.edu"},
+		{id, "UID,Email,Phone\n260001,a@x.edu,5550101\n260002,b@x.edu,5550102\n", "ambiguous:UID, Phone"},
+		{id, "UID,Email\n2.02301E+11,a@x.edu\n2.02301E+11,b@x.edu\n", "rounded:2.02301E+11"},
+		{id, "Name,ID number,Email\nAnn,,a@x.edu\n", "noIDs:"},
+		{id, "Handle,Email\nalee,a@x.edu\n", "noIDs:"},
+		{email, "ID,Advisor\n1001,t@x.edu\n1002,t@x.edu\n", "noEmails:"},
+		{email, "UID,Email,Phone\n260001,a@x.edu,5550101\n", "a@x.edu"},
+		{either, "No,Email,Points\n1,a@x.edu,100\n2,b@x.edu,98\n", "a@x.edu b@x.edu"},
+	} {
+		people, skipped, err := ReadRoster(t.Context(), []byte(test.file), test.entered)
+		var got []string
+		for _, p := range people {
+			got = append(got, p.Identifiers()[0])
+		}
+		for _, s := range skipped {
+			got = append(got, fmt.Sprintf("%s@%d:%s", s.Reason, s.Row, s.Text))
+		}
+		if refused, ok := errors.AsType[*RosterError](err); ok {
+			got = append(got, string(refused.Fault)+":"+refused.Value)
+		}
+		if strings.Join(got, " ") != test.want {
+			t.Errorf("%q:\n got %s\nwant %s", test.file, strings.Join(got, " "), test.want)
 		}
 	}
 }

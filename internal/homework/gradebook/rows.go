@@ -20,10 +20,12 @@ type Skip string
 const (
 	SkipTitle  Skip = "title"  // above the header
 	SkipHeader Skip = "header" // column headings
-	SkipTotal  Skip = "total"
-	SkipNote   Skip = "note"   // a comment, or a row without a name or an identifier
-	SkipCanvas Skip = "canvas" // Canvas's points and its test student
-	SkipRepeat Skip = "repeat" // the same student as in an earlier row
+	// SkipGuessed is a header with identifier columns that were found by their values. The row's text has their headings.
+	SkipGuessed Skip = "guessed"
+	SkipTotal   Skip = "total"
+	SkipNote    Skip = "note"   // a comment, or a row without a name or an identifier
+	SkipCanvas  Skip = "canvas" // Canvas's points and its test student
+	SkipRepeat  Skip = "repeat" // the same student as in an earlier row
 )
 
 // SkippedRow is a row that adds no student. Only the first maxSkippedTexts of a roster have their text.
@@ -54,10 +56,16 @@ func (e entry) skipped(withText bool) SkippedRow {
 
 // classify returns an entry for each row but the header. A row is judged by its identifier columns, so that no name or other
 // cell can make a student look like a header or a total.
-func classify(meter *budget.Meter, rows []spreadsheet.Row) (entries []entry, err error) {
+func classify(meter *budget.Meter, rows []spreadsheet.Row, entered Entered) (entries []entry, err error) {
 	c, header := findColumns(rows)
 	if !c.identify() {
 		return nil, &RosterError{Fault: FaultColumns}
+	}
+	var guessed []string
+	if header >= 0 && headerOf(rows[header]).identify() {
+		if guessed, err = c.complete(meter, rows[header:], entered); err != nil {
+			return nil, err
+		}
 	}
 	for i, row := range rows {
 		for _, column := range c {
@@ -66,15 +74,22 @@ func classify(meter *budget.Meter, rows []spreadsheet.Row) (entries []entry, err
 		e := entry{row: row}
 		e.person, err = c.person(row)
 		switch {
+		case i == header && guessed != nil:
+			e.skip, e.row.Cells = SkipGuessed, guessed
 		case i == header && headerOf(row).identify():
 			continue
 		case i == header:
 			e.skip = SkipHeader // a guess, which the teacher should see
 		case i < header:
 			e.skip = SkipTitle
+		case guessed != nil && slices.Equal(row.Cells, rows[header].Cells):
+			e.skip = SkipHeader
 		default:
 			if next := c.nextHeader(meter, row); next != nil {
 				c, e.skip = next, SkipHeader
+				if _, err := c.complete(meter, rows[i:], entered); err != nil {
+					return nil, err
+				}
 			} else {
 				e.skip = c.remark(row)
 			}

@@ -25,6 +25,9 @@ var rosterFaults = map[gradebook.Fault]string{
 	gradebook.FaultQuote:      "ui.assignment.roster.quote",
 	gradebook.FaultEmpty:      "ui.assignment.roster.empty",
 	gradebook.FaultColumns:    "ui.assignment.roster.columns",
+	gradebook.FaultNoIDs:      "ui.assignment.roster.noIDs",
+	gradebook.FaultNoEmails:   "ui.assignment.roster.noEmails",
+	gradebook.FaultAmbiguous:  "ui.assignment.roster.ambiguous",
 	gradebook.FaultMissing:    "ui.assignment.roster.missing",
 	gradebook.FaultIdentifier: "ui.assignment.roster.identifier",
 	gradebook.FaultRounded:    "ui.assignment.roster.rounded",
@@ -33,7 +36,7 @@ var rosterFaults = map[gradebook.Fault]string{
 
 // UploadRoster replaces or removes the roster. A file with an error changes nothing.
 func (h *Handlers) UploadRoster(w http.ResponseWriter, r *http.Request, a *assignment.Assignment) error {
-	roster, skipped, err := h.readRoster(w, r)
+	roster, skipped, err := h.readRoster(w, r, a.IdentifyBy)
 	if err == nil {
 		err = h.store.SetRoster(r.Context(), a.ID, roster, skipped...)
 	}
@@ -48,7 +51,7 @@ func (h *Handlers) UploadRoster(w http.ResponseWriter, r *http.Request, a *assig
 	return err
 }
 
-func (h *Handlers) readRoster(w http.ResponseWriter, r *http.Request) (assignment.Roster, []gradebook.SkippedRow, error) {
+func (h *Handlers) readRoster(w http.ResponseWriter, r *http.Request, by assignment.IdentifyBy) (assignment.Roster, []gradebook.SkippedRow, error) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxRosterUpload)
 	file, _, err := r.FormFile("roster")
 	if r.PostFormValue("remove") != "" {
@@ -64,5 +67,5 @@ func (h *Handlers) readRoster(w http.ResponseWriter, r *http.Request) (assignmen
 	}
 	ctx := budget.With(r.Context(), budget.Request)
 	defer budget.From(ctx).AcquireIfLong(h.parsing)()
-	return gradebook.ReadRoster(ctx, raw)
+	return gradebook.ReadRoster(ctx, raw, gradebook.Entered{ID: by != assignment.ByEmail, Email: by != assignment.ByID})
 }
