@@ -72,7 +72,7 @@ func reportBuilds(entries []buildcheck.Entry, files []*classFile, options buildO
 	p, exit, start := i18n.For(options.lang), exitOK, time.Now()
 	rows := [][]any{{"file", "last stage passed", "problem"}}
 	if options.byStudent {
-		rows[0] = []any{"name", "id", "file", "last stage passed", "problem", "not graded"}
+		rows[0] = []any{"name", "id", "file", "last stage passed", "problem", "not graded", "note"}
 	}
 	for i, entry := range entries {
 		works := worksOf(entry)
@@ -99,7 +99,7 @@ func reportBuilds(entries []buildcheck.Entry, files []*classFile, options buildO
 		row := []any{name, stage, problem}
 		if options.byStudent {
 			person, id := spreadsheet.Key(plainName(entry.Name)), spreadsheet.Key(plainName(entry.ID))
-			row = []any{person, id, name, stage, problem, plainName(strings.Join(others, "; "))}
+			row = []any{person, id, name, stage, problem, plainName(strings.Join(others, "; ")), plainName(noteOf(entry.Work, works, files, p))}
 			if entry.Name != "" {
 				name = fmt.Sprintf("%s (%s)", plainName(entry.Name+" "+entry.ID), name)
 			}

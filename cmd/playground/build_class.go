@@ -119,19 +119,37 @@ func worksOf(row buildcheck.Entry) []buildcheck.Work {
 
 // countedWork returns the graded file that sets a student's grade. See counted in static/src/build/class/table.ts.
 func countedWork(works []buildcheck.Work, files []*classFile) buildcheck.Work {
-	score := func(work buildcheck.Work) float64 {
-		if f := files[work.Index]; work.Obstacle == "" && f.err == nil && f.result.Obstacle == "" {
-			return float64(f.result.Passed)
-		}
-		return 0.5 // an unknown grade must not turn into another file's zero
-	}
 	best := works[0]
 	for _, work := range works[1:] {
-		if work.SetAside == "" && work.Obstacle == "" && score(work) > score(best) {
+		if work.SetAside == "" && work.Obstacle == "" && scoreOf(work, files) > scoreOf(best, files) {
 			best = work
 		}
 	}
 	return best
+}
+
+func scoreOf(work buildcheck.Work, files []*classFile) float64 {
+	if work.Obstacle == "" {
+		if f := files[work.Index]; f.err == nil && f.result.Obstacle == "" {
+			return float64(f.result.Passed)
+		}
+	}
+	return 0.5 // an unknown grade must not turn into another file's zero
+}
+
+// noteOf says what needs a second look: our own code, and another file that got further. See noteOf in
+// static/src/build/class/table.ts.
+func noteOf(counted buildcheck.Work, works []buildcheck.Work, files []*classFile, p *i18n.Printer) string {
+	var notes []string
+	if counted.OurStage > 0 {
+		notes = append(notes, p.T("build.class.ours", i18n.A("stage", counted.OurStage)))
+	}
+	for _, work := range works {
+		if stage := int(scoreOf(work, files)); stage > int(scoreOf(counted, files)) {
+			notes = append(notes, p.T("build.class.further", i18n.A("path", work.Path), i18n.A("stage", stage)))
+		}
+	}
+	return strings.Join(notes, "; ")
 }
 
 // reportOthers prints what a row has no column for, and returns the paths of the possible solutions that don't count.

@@ -96,7 +96,7 @@ func TestBuildCheckHasARowPerFileOrPerStudent(t *testing.T) {
 			`=bo_12_3_a.rar,,"'=bo_12_3_a.rar can't be opened`, "Cy,,No code", "index.html,,This file isn't assigned",
 		},
 		"-students": {
-			"\ufeffname,id,file,last stage passed,problem,not graded\r",
+			"\ufeffname,id,file,last stage passed,problem,not graded,note\r",
 			"ann,11,ann_11_2_a.zip/b.zip/raft.js,0,Line 1: Syntax error: Unexpected token,ann_11_1_raft.js",
 			"'=bo,12,=bo_12_3_a.rar,,", "Cy,,Cy,,No code", ",,index.html,,",
 		},

@@ -81,10 +81,14 @@ test("a resubmission replaces its earlier version, and the best of different fil
 test("the CSV follows the teacher's corrections", () => {
   const row = graded({ "x/raft.js": 5, "x/cy.js": 2 });
   const lines = (rows: readonly Row[]) => csv(rows, words).trim().split("\r\n").slice(1);
-  assert.deepEqual(lines([row]), ["x,,x/raft.js,5,,x/cy.js"]);
-  assert.deepEqual(lines([{ ...row, chosen: row.results[0] }]), ["x,,x/cy.js,2,,x/raft.js"]);
+  assert.deepEqual(lines([row]), ["x,,x/raft.js,5,,x/cy.js,"]);
+  assert.deepEqual(lines([{ ...row, chosen: row.results[0] }]), [
+    "x,,x/cy.js,2,,x/raft.js,Not counted: x/raft.js passed stage 5",
+  ]);
   const split = regrouped([row], row);
-  assert.deepEqual(lines(split), ["x/cy.js,,x/cy.js,2,,", "x/raft.js,,x/raft.js,5,,"]);
+  assert.deepEqual(lines(split), ["x/cy.js,,x/cy.js,2,,,", "x/raft.js,,x/raft.js,5,,,"]);
+  Object.assign(counted(row), { ourStage: 5 });
+  assert.deepEqual(lines([row]), ["x,,x/raft.js,5,,x/cy.js,Matches our code for stage 5"]);
   for (const part of split) assert.deepEqual(regrouped(split, part), [row]);
 });
 

@@ -104,8 +104,19 @@ export function oneLine(text: string, most = 1000): string {
   return [...plain.trim()].slice(0, most).join("").trim();
 }
 
+/** What needs a second look: our own code, and another file that got further. See noteOf in cmd/playground/build_class.go. */
+function noteOf(row: Row, { t }: Translator): string {
+  const graded = counted(row);
+  const { ourStage } = graded;
+  const notes = ourStage ? [t("build.class.ours", { stage: ourStage })] : [];
+  for (const { path, grade } of row.results)
+    if (grade?.passed !== undefined && grade.passed > (graded.grade?.passed ?? 0))
+      notes.push(t("build.class.further", { path, stage: grade.passed }));
+  return notes.join("; ");
+}
+
 export function csv(rows: readonly Row[], words: Translator): string {
-  const header = ["name", "id", "file", "last stage passed", "problem", "not graded"];
+  const header = ["name", "id", "file", "last stage passed", "problem", "not graded", "note"];
   const cells = rows.map((row) => {
     const result = counted(row);
     const others = row.results.filter((one) => one !== result).map(({ path }) => path);
@@ -116,6 +127,7 @@ export function csv(rows: readonly Row[], words: Translator): string {
       String(result.grade?.passed ?? ""),
       problemOf(result, words),
       others.join("; "),
+      noteOf(row, words),
     ];
   });
   const lines = [header, ...cells].map((row) => `${row.map(cell).join()}\r\n`);
