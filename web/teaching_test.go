@@ -34,10 +34,15 @@ func TestTheLectureIsReadyOnTheTeachPage(t *testing.T) {
 	if strings.Contains(s.get("/lessons").body, "one-lecture") {
 		t.Error("the lecture is on the learners' map")
 	}
-	for lang, want := range map[string][2]string{"en": {"Correct answer", "40 to 45"}, "zh": {"正确答案", "40 至 45"}} {
+	for lang, want := range map[string][3]string{
+		"en": {"Correct answer", "40 to 45", "The logs conflict → The higher term wins"}, "zh": {"正确答案", "40 至 45", "日志出现冲突 → 任期高者为准"},
+	} {
 		notes := s.get("/lessons/one-lecture?print=answers&lang=" + lang).body
 		if strings.Count(notes, want[0]) != 7 || !strings.Contains(notes, want[1]) || strings.Contains(notes, "teaching.one-lecture") {
 			t.Errorf("%s: the notes lack an answer, the minutes or a step's text", lang)
+		}
+		if n := strings.Count(notes, `<figure class="figure">`); n != 2*9 || !strings.Contains(notes, want[2]) {
+			t.Errorf("%s: the notes have %d pictures for 9 parts, or lack the headlines", lang, n)
 		}
 	}
 }

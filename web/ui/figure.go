@@ -15,34 +15,63 @@ import (
 
 // Figure is the cluster at the start of a step, as a lesson's text version draws it.
 type Figure struct {
+	step     *lesson.Step
 	view     pictures.View
 	logs     bool
 	replaced bool // the step's own figure or experiment takes the place of the cluster
 	drawn    func(*i18n.Printer) stepDrawings
 	state    *sim.State        // with only the messages that the figure shows
 	solved   func() *sim.State // simulates the step's solution on first use
+	// headlines returns the titles of the cards that the player shows, in a language.
+	headlines func(lang string) []string
 }
 
 // solvedLogs returns the cluster after the step's solution if its logs are worth showing, or else nil.
 func (f Figure) solvedLogs() *sim.State {
-	if f.solved == nil || f.replaced {
+	if f.solved == nil || f.replaced || f.solved() == nil {
 		return nil
 	}
-	return f.solved()
+	state := f.solved()
+	unchanged := slices.EqualFunc(state.Servers, f.state.Servers, func(a, b sim.ServerState) bool {
+		return a.CommitIndex == b.CommitIndex && reflect.DeepEqual(a.Log, b.Log)
+	})
+	if unchanged || !worthLogs(state, f.step) {
+		return nil
+	}
+	return state
 }
 
-func solvedLogsOf(l *lesson.Lesson, s *lesson.Step, before *sim.State) *sim.State {
+// firstAndLast returns the cluster before and after the step's solution, with the marks that a question would hide.
+func (f Figure) firstAndLast() []Figure {
+	f.view.Question = false
+	last := f
+	if last.state = f.solved(); last.state == nil {
+		return []Figure{f}
+	}
+	last.logs = worthLogs(last.state, f.step)
+	return []Figure{f, last}
+}
+
+func headlinesOf(l *lesson.Lesson, s *lesson.Step, lang string) (titles []string) {
+	deck, err := l.Deck(s, lang)
+	if err != nil {
+		return nil // `lesson check` reports solutions that fail
+	}
+	for _, card := range deck.Cards {
+		if title := card.Framing.Heading; title != "" {
+			titles = append(titles, title)
+		}
+	}
+	return slices.Compact(titles)
+}
+
+func solvedStateOf(l *lesson.Lesson, s *lesson.Step) *sim.State {
 	var cluster *sim.Cluster
 	if _, _, err := l.Show(s, func(c *sim.Cluster) { cluster = c }, func(*sim.Event) {}); err != nil {
 		return nil // `lesson check` reports solutions that fail
 	}
 	state := cluster.State()
-	unchanged := slices.EqualFunc(state.Servers, before.Servers, func(a, b sim.ServerState) bool {
-		return a.CommitIndex == b.CommitIndex && reflect.DeepEqual(a.Log, b.Log)
-	})
-	if unchanged || !worthLogs(&state, s) {
-		return nil
-	}
+	state.Messages, state.Operations = nil, nil
 	return &state
 }
 
@@ -65,7 +94,8 @@ func FiguresOf(l *lesson.Lesson) (map[string]Figure, error) {
 		figures[s.ID] = Figure{
 			view: pictures.View{Question: true, NoTerms: slices.Contains(s.Hides, "terms"), NoTimers: slices.Contains(s.Hides, "timers")},
 			logs: worthLogs(&state, s), replaced: s.Experiment != nil || slices.Contains(s.Figures.Alone, s.Figures.Default),
-			drawn: drawingsOf(l, s), state: &state, solved: sync.OnceValue(func() *sim.State { return solvedLogsOf(l, s, &state) }),
+			drawn: drawingsOf(l, s), state: &state, solved: sync.OnceValue(func() *sim.State { return solvedStateOf(l, s) }),
+			step: s, headlines: func(lang string) []string { return headlinesOf(l, s, lang) },
 		}
 	}
 	return figures, nil

@@ -183,15 +183,16 @@ steps:
       config: *basic
       start:
         servers:
-          - {currentTerm: 2, votedFor: S1, log: [&first {term: 1, type: noop}, &second {term: 2, type: noop}, {term: 2, type: write, data: {client: C1, serial: 1, key: x, value: "9"}}]}
-          - {currentTerm: 2, votedFor: S1, log: [*first, *second]}
-          - {currentTerm: 2, votedFor: S1, log: [*first, *second]}
+          - {currentTerm: 2, votedFor: S1, log: [&first {term: 1, type: noop}, &second {term: 2, type: noop}, &third {term: 2, type: write, data: {client: C1, serial: 1, key: x, value: "8"}}, {term: 2, type: write, data: {client: C1, serial: 2, key: x, value: "9"}}]}
+          - {currentTerm: 2, votedFor: S1, log: [*first, *second, *third]}
+          - {currentTerm: 2, votedFor: S1, log: [*first, *second, *third]}
           - currentTerm: 2
             log:
               - *first
               - {term: 1, type: write, data: {client: C2, serial: 1, key: x, value: "1"}}
               - {term: 1, type: write, data: {client: C2, serial: 2, key: x, value: "2"}}
               - {term: 1, type: write, data: {client: C2, serial: 3, key: x, value: "3"}}
+              - {term: 1, type: write, data: {client: C2, serial: 4, key: x, value: "4"}}
           - {currentTerm: 2, log: [*first]}
       until: 10ms
     ask:
@@ -201,17 +202,37 @@ steps:
       - {id: most, on: [role], if: event.reason == "won" && event.server == "S4"}
     goals:
       - {id: refused, on: [tally], if: 'server("S4").votes == 2', pause: since >= 35000}
-      - {id: elected, on: [role], if: event.reason == "won" && event.server == "S3"}
+      - {id: elected, on: [role], if: event.reason == "won" && event.server == "S3", pause: 'server("S3").commitIndex > 0'}
     claims:
       winners: {at: start, if: 'map(filter(servers, let c = #; count(servers, .lastTerm < c.lastTerm || .lastTerm == c.lastTerm && .lastIndex <= c.lastIndex) >= 3), .id) == ["S1", "S2", "S3"]'}
     solution:
       - {do: timeout, server: S4}
       - {until: since >= 35000, within: 1s}
       - {do: timeout, server: S3}
-      - {until: reached("elected"), within: 1s}
+      - {until: 'server("S3").commitIndex > 0', within: 1s}
     nearMisses:
       - {goal: refused, actions: [{do: timeout, server: S5}, {wait: 60ms}]}
       - {goal: elected, actions: [{do: timeout, server: S1}, {wait: 60ms}]}
+    formerly: # without x = 8
+      - id: restriction
+        start:
+          engine: 4
+          seed: 8
+          servers: 5
+          config: *basic
+          start:
+            servers:
+              - {currentTerm: 2, votedFor: S1, log: [*first, *second, {term: 2, type: write, data: {client: C1, serial: 1, key: x, value: "9"}}]}
+              - {currentTerm: 2, votedFor: S1, log: [*first, *second]}
+              - {currentTerm: 2, votedFor: S1, log: [*first, *second]}
+              - currentTerm: 2
+                log:
+                  - *first
+                  - {term: 1, type: write, data: {client: C2, serial: 1, key: x, value: "1"}}
+                  - {term: 1, type: write, data: {client: C2, serial: 2, key: x, value: "2"}}
+                  - {term: 1, type: write, data: {client: C2, serial: 3, key: x, value: "3"}}
+              - {currentTerm: 2, log: [*first]}
+          until: 10ms
 
   - id: inherited
     shows: [logs]
