@@ -19,7 +19,7 @@ func TestClassStartsFromTeachersPage(t *testing.T) {
 			t.Errorf("lesson %q: the class's state is %.200s", lesson, state)
 		}
 		second := s.post("/teach", nil, teachesCookie+"="+key)
-		if second.StatusCode != http.StatusOK || !strings.Contains(second.body, `action="`+page+`/here"`) {
+		if second.StatusCode != http.StatusOK || !strings.Contains(second.body, `action="`+teacherPath(key)+`/here"`) {
 			t.Errorf("a teacher who has a class isn't asked what to do with it: status %d", second.StatusCode)
 		}
 	}

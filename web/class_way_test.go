@@ -57,7 +57,7 @@ func TestClassFollowsTeacher(t *testing.T) {
 	}
 	for _, below := range []string{teaches, follows} {
 		for _, page := range []string{"/lessons", "/lessons/election", "/systems"} {
-			a := c.get(below+page, "Accept", "text/html")
+			a := c.get(below + page)
 			wantPage(t, a, http.StatusOK, "en")
 			wantWithin(t, a.body, below)
 			if link := a.Header.Get("Link"); link != "" || strings.Contains(a.body, c.url+below) {
@@ -115,7 +115,7 @@ func TestClassFollowsTeacher(t *testing.T) {
 	c.ask(nil, http.MethodPost, teaches+"/do", `{"do":"dismiss"}`)
 	for _, below := range []string{teaches, follows} {
 		for _, page := range []string{"/lessons", "/lessons/election", "/systems"} {
-			if a := c.get(below+page, "Accept", "text/html"); a.StatusCode != http.StatusSeeOther || a.Header.Get("Location") != page {
+			if a := c.get(below+page); a.StatusCode != http.StatusSeeOther || a.Header.Get("Location") != page {
 				t.Errorf("%s after the class: %d to %q", below+page, a.StatusCode, a.Header.Get("Location"))
 			}
 		}
@@ -133,7 +133,7 @@ func TestLinkBackToClass(t *testing.T) {
 	const way = `<aside class="class-way"` // the text alone is on every page, in the catalogue
 	elsewhere := c.create("")
 	ways := map[string]string{
-		teachesCookie + "=" + c.made.ID:             teaches,
+		teachesCookie + "=" + c.made.ID:             teacherPath(c.made.ID),
 		followsCookie + "=" + c.code + "." + is.Me:  follows,
 		followsCookie + "=" + c.code + ".x":         "",
 		followsCookie + "=" + c.code:                "",
@@ -205,8 +205,8 @@ func TestLinkBackToClassSurvivesRestart(t *testing.T) {
 
 	after := &class{site: persistentSite(t, dir, &journals)}
 	for id, want := range map[string]bool{made.ID: true, without.ID: false} {
-		page := after.get("/s/"+made.ID, "Cookie", teachesCookie+"="+id, "Accept", "text/html").body
-		for _, part := range []string{`<aside class="class-way"`, `action="/teach/` + id + `/here"`, code[:3] + "-" + code[3:]} {
+		page := after.get("/s/"+made.ID, "Cookie", teachesCookie+"="+id).body
+		for _, part := range []string{`<aside class="class-way"`, `action="` + teacherPath(id) + `/here"`, code[:3] + "-" + code[3:]} {
 			if strings.Contains(page, part) != want {
 				t.Errorf("of %s: %s is there: %v", id, part, !want)
 			}
@@ -224,7 +224,7 @@ func TestLinkBackToClassSurvivesRestart(t *testing.T) {
 	if r := after.waitRoom(f, "the teacher's", anyRoom); r.Code != code || len(r.Prepared) != 1 || r.Prepared[0].Text != "Why?" || r.Question != nil {
 		t.Errorf("%+v", r)
 	}
-	if page := after.get("/lessons", "Cookie", both).body; !strings.Contains(page, `href="`+teaches+`"`) {
+	if page := after.get("/lessons", "Cookie", both).body; !strings.Contains(page, `href="`+teacherPath(made.ID)+`"`) {
 		t.Error("a teacher who looks at another class has no way back to their own")
 	}
 }
@@ -238,7 +238,7 @@ func TestSecondClass(t *testing.T) {
 
 	asked := open(nil, teaches)
 	wantPage(t, asked, http.StatusOK, "en")
-	for _, way := range []string{`action="/teach/` + c.made.ID + `/here"`, `action="/s/` + other.ID + `/class"`, `name="instead"`} {
+	for _, way := range []string{`action="` + teacherPath(c.made.ID) + `/here"`, `action="/s/` + other.ID + `/class"`, `name="instead"`} {
 		if !strings.Contains(asked.body, way) {
 			t.Errorf("no %s in %s", way, asked.body)
 		}

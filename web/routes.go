@@ -45,6 +45,7 @@ func (h *handlers) newRouter(o Options, log *slog.Logger) (*chi.Mux, router, err
 		middleware.ClientIP(o.TrustedProxies),
 		middleware.SecurityHeaders(o.FrameAncestors, o.BasePath),
 		middleware.HeadAsGet,
+		middleware.HideTeacherKey(h.site, h.streams.Origins.Allow, h.errors.Write),
 	)
 	accessLog := middleware.AccessLog(log, &h.responses)
 	ws := httpx.Router{Mux: mux, OnError: h.errors.Write}

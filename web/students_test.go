@@ -138,7 +138,7 @@ func TestClassResultsSurviveRestart(t *testing.T) {
 	check(after.site, "after the end")
 
 	last := persistentSite(t, dir, &journals)
-	if a := last.get("/teach/"+c.made.ID, "Accept", "text/html"); a.StatusCode != http.StatusSeeOther || !strings.HasPrefix(a.Header.Get("Location"), "/s/") {
+	if a := last.get("/teach/" + c.made.ID); a.StatusCode != http.StatusSeeOther || !strings.HasPrefix(a.Header.Get("Location"), "/s/") {
 		t.Errorf("a class that is over begins again: %d", a.StatusCode)
 	}
 	check(last, "after the end and a restart")

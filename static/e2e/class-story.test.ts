@@ -32,7 +32,7 @@ async function present(page: Page, { program }: Stage): Promise<string> {
 }
 
 async function command(teacher: Page, body: object): Promise<void> {
-  assert.ok((await fetch(`${teacher.url()}/do`, { method: "POST", body: JSON.stringify(body) })).ok);
+  assert.ok((await teacher.request.post(`${teacher.url()}/do`, { data: body })).ok());
 }
 
 /** Runs in the page, and marks it if the cluster is visible in any frame. */

@@ -148,11 +148,12 @@ test("a restarted step still counts for the student's assignment, also in an emb
 });
 
 test("a student's restored run is theirs in the same class, and a teacher's starts a class", "disk", async (server) => {
-  const teacher = await server.visit((await submit(`${server.url}/teach`, {})).url);
-  await new Session(teacher.page.url()).act({ do: "pause" });
+  const { url: privateLink } = await submit(`${server.url}/teach`, {});
+  const teacher = await server.visit(privateLink);
+  await new Session(privateLink).act({ do: "pause" });
   await crashS5(teacher);
   const spared = await server.journals();
-  const body = JSON.stringify({ session: teacher.page.url().replace(/.*\//, "") });
+  const body = JSON.stringify({ session: privateLink.replace(/.*\//, "") });
   const { code } = (await (await fetch(`${server.url}/api/classes`, { method: "POST", body })).json()) as {
     code: string;
   };

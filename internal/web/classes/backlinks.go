@@ -55,7 +55,7 @@ func (b *BackLinks) taught(r *http.Request, controlled *session.Session) (*ui.Cl
 	if code == "" {
 		return nil, err
 	}
-	link := &ui.ClassWay{Page: "/teach/" + cookie.Value, Code: code, Teaches: true}
+	link := &ui.ClassWay{Page: httpx.TeacherPath(cookie.Value), Code: code, Teaches: true}
 	if controlled != nil && controlled.ID() != current && b.school.Follower(controlled) == nil {
 		link.Bring = controlled.ID()
 	}

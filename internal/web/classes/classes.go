@@ -1,5 +1,5 @@
 // Package classes serves live classes. The teacher's routes are under /teach/{id}, where the ID is that of the session
-// in which the class started. The students' routes are under /class/{code}.
+// in which the class started (see middleware.HideTeacherKey). The students' routes are under /class/{code}.
 package classes
 
 import (

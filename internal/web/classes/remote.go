@@ -72,7 +72,7 @@ func (b *BackLinks) taughtRemotely(r *http.Request, teacher, replica string, con
 	if code == "" {
 		return nil, err
 	}
-	link := &ui.ClassWay{Page: "/teach/" + teacher, Code: code, Teaches: true}
+	link := &ui.ClassWay{Page: httpx.TeacherPath(teacher), Code: code, Teaches: true}
 	if controlled != nil {
 		link.Bring = controlled.ID()
 	}

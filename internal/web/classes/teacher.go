@@ -4,8 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-
-	"github.com/go-chi/chi/v5"
+	"path"
 
 	"raftplayground/classroom"
 	"raftplayground/internal/web/forward"
@@ -181,6 +180,7 @@ func (h *Handlers) MoveToSession(w http.ResponseWriter, r *http.Request) error {
 	return h.redirectTeacher(w, r)
 }
 
+// redirectTeacher returns from a form to the teacher's page, by the class's name or its key as the form did.
 func (h *Handlers) redirectTeacher(w http.ResponseWriter, r *http.Request) error {
-	return h.deps.Site.Redirect(w, r, "/teach/"+chi.URLParam(r, "id"))
+	return h.deps.Site.Redirect(w, r, path.Dir(r.URL.Path))
 }

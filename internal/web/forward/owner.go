@@ -1,12 +1,14 @@
 package forward
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
 	"strings"
 	"time"
 
+	"raftplayground/internal/web/httpx"
 	"raftplayground/internal/web/sessions"
 	"raftplayground/replicas"
 	"raftplayground/session"
@@ -78,8 +80,10 @@ func (f *Forwarder) resourceName(r *http.Request) string {
 	}
 	if len(parts) > 1 {
 		switch parts[0] {
-		case "s", "teach":
+		case "s":
 			return sessionName(parts[1], session.OwnedByID)
+		case "teach":
+			return sessionName(cmp.Or(httpx.TeacherKey(r, parts[1]), parts[1]), session.OwnedByID)
 		case "v":
 			return sessionName(parts[1], session.OwnedByView)
 		case "class":

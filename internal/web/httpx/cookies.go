@@ -12,7 +12,8 @@ import (
 const (
 	// SessionCookie lets the home page find the browser's cluster again. It grants no access: the ID in the path does.
 	SessionCookie = "playground_session"
-	// TeachesCookie holds the key of the class that the browser teaches. It is set by static/src/class/identity.ts.
+	// TeachesCookie holds the key of the class that the browser teaches. static/src/class/identity.ts sets it for the
+	// whole site, and middleware.HideTeacherKey for each class's own path.
 	TeachesCookie = "playground_teaches"
 	// FollowsCookie holds a class code, a dot and the student's token. It is set by static/src/class/identity.ts.
 	FollowsCookie = "playground_follows"

@@ -24,6 +24,11 @@ func IsAPI(r *http.Request) bool {
 	return false
 }
 
+// IsPageLoad reports whether a browser is opening the URL, rather than a script or a program fetching it.
+func IsPageLoad(r *http.Request) bool {
+	return r.Method == http.MethodGet && strings.Contains(r.Header.Get("Accept"), "text/html")
+}
+
 // IsSessionPath reports whether a path grants access to a session or an assignment, and therefore must not be cached or indexed.
 func IsSessionPath(path string) bool {
 	for _, prefix := range []string{"/s/", "/v/", "/embed/s/", "/embed/v/", "/teach/", "/class/", "/progress/", "/a/", "/embed/a/", "/results/", "/embed/results/"} {

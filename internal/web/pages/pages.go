@@ -93,7 +93,7 @@ func (h *Handlers) startPlayground(w http.ResponseWriter, r *http.Request) error
 		return err
 	}
 	path := sessions.Path(r, s)
-	if lost := sessions.CurrentID(r); lost != "" && r.Method == http.MethodGet && strings.Contains(r.Header.Get("Accept"), "text/html") {
+	if lost := sessions.CurrentID(r); lost != "" && httpx.IsPageLoad(r) {
 		page, query, _ := strings.Cut(path, "?")
 		path = strings.TrimSuffix(page+"?lost="+lost+"&"+query, "&")
 	}
@@ -129,8 +129,12 @@ func (h *Handlers) Session(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	h.Site.RememberLanguage(w, r)
+	class := h.ClassLink.For(r, s)
+	if class != nil && class.Page == httpx.TeacherPath(s.ID()) && httpx.IsPageLoad(r) { // this URL would show the class's key
+		return h.Site.Redirect(w, r, class.Page)
+	}
 	return h.Page.Render(w, r, s, ui.PageData{
-		Stream: r.URL.Path + "/stream", Control: true, Class: h.ClassLink.For(r, s),
+		Stream: r.URL.Path + "/stream", Control: true, Class: class,
 		// This URL is secret, so the link preview describes the home page, which redirects here.
 		Unfolding: ui.Unfolding{Base: h.Site.BaseURL(r), Path: "/"},
 	})

@@ -31,6 +31,7 @@ const (
 	CodeHashMismatch = "scenarioHash"
 	CodeMoving       = "moving"
 	CodeNoClass      = "noClass"
+	CodeNotTeacher   = "notTeacher"
 )
 
 func (p *Problem) Error() string { return p.Title(i18n.For(i18n.English)) }

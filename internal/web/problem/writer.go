@@ -94,7 +94,7 @@ func (pw *Writer) write(w http.ResponseWriter, r *http.Request, p *Problem) {
 		RunFile: p.RunFile,
 		Class:   class,
 		Lost:    p.Code == "noSession" && r.Method == http.MethodGet,
-		Joins:   p.Code == CodeNoClass,
+		Joins:   p.Code == CodeNoClass || p.Code == CodeNotTeacher,
 		Code:    cmp.Or(r.URL.Query().Get("code"), httpx.PathParam(r, "code")),
 	}
 	if p.overloaded() && mayRepeat(r) {

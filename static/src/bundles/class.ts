@@ -2,7 +2,7 @@
 
 import "../page/shared";
 
-import { here } from "../wire/address";
+import { here, withKey } from "../wire/address";
 import { keepWithin } from "../class/course-links";
 import { keepWay, remember } from "../class/identity";
 import { ClassBar } from "../views/class/bar";
@@ -34,7 +34,7 @@ export function told(before: Room | undefined, frame: unknown): Room | undefined
   if (after === absent) return after; // The student needs their token to rejoin.
   room = after;
   const isNew = after?.role === "student" && after.me !== (before?.role === "student" ? before.me : undefined);
-  if (after !== undefined && (isNew || before === undefined || after.ended !== before.ended)) keepWay(after, { path: here(), protocol: location.protocol });
+  if (after !== undefined && (isNew || before === undefined || after.ended !== before.ended)) keepWay(after, { path: withKey(here()), protocol: location.protocol });
   if (isNew) remember([after.code, here().split("/")[2] ?? after.code], after.me);
   return after;
 }

@@ -3,7 +3,7 @@
 
 import { post } from "../browser/post";
 import { recall, remember } from "../browser/storage";
-import { address, here, isExported } from "../wire/address";
+import { address, here, isExported, withKey } from "../wire/address";
 import { fetch } from "../wire/fetch";
 import { checked, list, number, type Of, record, text } from "../wire/json";
 
@@ -45,7 +45,7 @@ function store(newest: Backup, replaced: readonly Backup[]): void {
 
 /** ownSession is the ID in the path of a page that controls a session: alone, in a class or in an embed. */
 export function ownSession(path = here()): string | undefined {
-  return /\/(?:s|teach)\/(\w+)(\/beside)?$/.exec(path)?.[1];
+  return /\/(?:s|teach)\/(\w+)(\/beside)?$/.exec(withKey(path))?.[1];
 }
 
 /** Returns the backup of a session, or of the session that has replaced it. */
@@ -105,5 +105,5 @@ export async function restore(lost: string, fields: Readonly<Record<string, stri
   }
   // The new session numbers its branches from the start, so its first copy must not be compared with this one.
   if (backup !== undefined && next !== id) store({ ...backup, id: next, branch: 0 }, [backup]);
-  location.replace(address(here().replace(ownSession() ?? lost, next)) + location.search);
+  location.replace(address(withKey(here()).replace(ownSession() ?? lost, next)) + location.search);
 }

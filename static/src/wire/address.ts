@@ -11,6 +11,14 @@ export function here(): string {
   return document.documentElement.dataset["here"] ?? location.pathname.replace(address(""), "");
 }
 
+/**
+ * withKey returns a path with the class's key in place of its name. The address bar of a teacher's page has only the name,
+ * and the key is in a cookie. The first cookie is the one for the page's own class: see HideTeacherKey in internal/web/middleware.
+ */
+export function withKey(path: string): string {
+  return path.replace(/(\/teach\/)(\w{6})\b/, (_, start, name) => start + (/playground_teaches=(\w+)/.exec(document.cookie)?.[1] ?? name));
+}
+
 /** Whether the page belongs to an exported site, which has no server. */
 export function isExported(): boolean {
   return globalThis.document?.documentElement.dataset["site"] !== undefined;

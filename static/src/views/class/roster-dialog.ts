@@ -4,9 +4,12 @@
 import { html, nothing } from "lit-html";
 import type { TemplateResult } from "lit-html";
 
+import { copy } from "../../browser/clipboard";
 import { mostListed, reachedBy, rosterOf } from "../../class/roster";
 import type { Reached } from "../../class/roster";
+import { address, here, withKey } from "../../wire/address";
 import type { Pupil, Teacher } from "../../wire/class";
+import type { Key } from "../../words/i18n";
 import { Dialog } from "../dialogs/dialog";
 import type { Model } from "../model";
 import { chip } from "../shared/button";
@@ -17,6 +20,7 @@ export class RosterDialog extends Dialog {
   #sought = "";
   /** Whose run was shown when this was drawn last. */
   #shown = "teacher";
+  #linkStatus: Key | undefined;
 
   protected override inputs(model: Model): readonly unknown[] {
     return [...super.inputs(model), model.room];
@@ -24,6 +28,7 @@ export class RosterDialog extends Dialog {
 
   protected override prepare(): void {
     this.#sought = "";
+    this.#linkStatus = undefined;
   }
 
   /** Once a student's run is on everybody's screen, the names leave it to that. */
@@ -45,17 +50,30 @@ export class RosterDialog extends Dialog {
       <p class="hint" role="status">
         ${t("ui.class.found", { n: found })} ${found > mostListed ? t("ui.class.more", { most: mostListed }) : nothing}
       </p>
-      <p>${studentsLink(t)}</p>
+      <p>${studentsLink(t)} ${chip({ label: t("ui.class.link"), look: "small", press: () => void this.#copyLink() })}</p>
+      <p class="hint" role="status">${this.#linkStatus && t(this.#linkStatus)}</p>
+      <input class="unseen private-link" readonly tabindex="-1" aria-label=${t("ui.class.link")} />
     `;
   }
 
+  /** The link must never appear on the projector, so the field for browsers without a clipboard is invisible. */
+  async #copyLink(): Promise<void> {
+    const field = this.querySelector<HTMLInputElement>(".private-link");
+    if (field === null) return;
+    // Another device can't reach this computer as localhost.
+    const base = this.model?.room?.role === "teacher" ? this.model.room.url : location.href;
+    field.value = new URL(address(withKey(here())), base).href;
+    this.#linkStatus = (await copy(field.value, field)) ? "ui.class.link.copied" : "ui.class.link.selected";
+    this.again();
+  }
+
   #row(pupil: Pupil, room: Teacher, { lesson, words: { t } }: Model): TemplateResult {
-    const { id, name, here, trying } = pupil;
+    const { id, name, trying } = pupil;
     const steps = reachedBy(pupil, lesson);
     return html`
       <li data-student=${id}>
         <bdi class="name">${name === "" ? t("ui.class.nameless") : name}</bdi>
-        <span class="state">${t(!here ? "ui.class.gone" : trying ? "ui.class.trying" : "ui.class.following")}</span>
+        <span class="state">${t(!pupil.here ? "ui.class.gone" : trying ? "ui.class.trying" : "ui.class.following")}</span>
         ${steps.length === 0 ? nothing : html`<span class="per-step">${steps.map((step) => dots(step, t))}</span>`}
         ${this.#show(pupil, room, t)}
       </li>

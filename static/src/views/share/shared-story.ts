@@ -4,7 +4,7 @@ import { recall, remember } from "../../browser/storage";
 import { saveShortName, saveVersion } from "../../class/figures";
 import { backfill } from "../../run/backfill";
 import { loadLaterChapters } from "../../run/story/chapters";
-import { address } from "../../wire/address";
+import { address, withKey } from "../../wire/address";
 import { fetch } from "../../wire/fetch";
 import { checked, number, record } from "../../wire/json";
 import type { Read } from "../../wire/request";
@@ -22,7 +22,7 @@ type SavedDraft = readonly [key: string, choices: Choices];
 
 let seed = "";
 /** A teacher's path stays the same from run to run. */
-const keyAt = (path: string): string => `pg-story ${path} ${seed}`;
+const keyAt = (path: string): string => `pg-story ${withKey(path)} ${seed}`;
 /** The story that was opened. It keeps its link until the author changes the draft or the run. */
 let original: { readonly story: string; readonly choices: string; readonly run: string } | undefined;
 /** The story that this page's URL named. */
