@@ -25,6 +25,7 @@ type Class struct {
 	shown     *student    // the student whose run everyone sees; nil for the teacher's run
 	story     *shownStory // nil unless the teacher presents one
 	ended     bool
+	unsaved   bool // the last write failed
 	roster    *roster
 	questions *questions
 	conns     *connections
@@ -40,7 +41,7 @@ func newClass(s *School, code, teacher string) *Class {
 	}
 	c.persister = &persister{
 		register: s.register, owners: s.owners, log: s.log, code: code,
-		snapshot: c.record, setUnsaved: func(unsaved bool) { s.setUnsaved(c, unsaved) },
+		snapshot: c.record, setUnsaved: c.setUnsaved,
 		name: register.NewName(), opened: time.Now(), sessions: []string{teacher},
 	}
 	c.conns = newConnections(&c.mu, c.view, c.persister.schedule)
@@ -141,7 +142,27 @@ func (c *Class) showTeacher() {
 
 // view returns the state that frames are built from. It is valid while the caller holds c.mu.
 func (c *Class) view() view {
-	return view{code: c.code, ended: c.ended, shown: c.shown, story: c.story, roster: c.roster, questions: c.questions}
+	return view{
+		code: c.code, ended: c.ended, unsaved: c.unsaved, shown: c.shown, story: c.story, roster: c.roster, questions: c.questions,
+	}
+}
+
+// setUnsaved records whether the last write failed, and tells the pages when that changes.
+func (c *Class) setUnsaved(unsaved bool) {
+	c.school.setUnsaved(c, unsaved)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.unsaved == unsaved {
+		return
+	}
+	c.unsaved = unsaved
+	for _, s := range c.roster.byID {
+		if s.unsaved {
+			s.unsaved = false
+			c.conns.notifyStudent(s)
+		}
+	}
+	c.conns.notifyTeacher()
 }
 
 // record returns a snapshot to store. It shares no mutable data with the class.

@@ -109,8 +109,25 @@ func (c *Class) execute(ctx context.Context, s *student, cmd command) *sim.Refus
 	default:
 		refusal = c.teacherCommand(ctx, cmd)
 	}
-	if refusal == nil && c.persister.commit() != nil {
-		return &sim.Refusal{Code: session.CodeCutOff, Reason: "the server can't save the class right now; try again in a moment"}
+	if refusal != nil {
+		return refusal
+	}
+	err := c.persister.commit()
+	if s != nil { // The student's page says "Saved" when it gets this frame.
+		c.mu.Lock()
+		s.unsaved = s.unsaved || err != nil && c.unsaved
+		c.conns.studentChanged(s)
+		c.mu.Unlock()
+	}
+	if err == nil {
+		return nil
+	}
+	refusal = &sim.Refusal{
+		Code: session.CodeNotSaved, Cause: "classUnsaved",
+		Reason: "the command took effect, but the server can't save the class right now; it keeps trying",
+	}
+	if c.school.owners != nil {
+		refusal.Code = session.CodeCutOff
 	}
 	return refusal
 }
@@ -154,7 +171,6 @@ func (c *Class) studentCommand(s *student, cmd command) *sim.Refusal {
 			}
 		}
 	}
-	c.conns.studentChanged(s)
 	return nil
 }
 

@@ -41,6 +41,7 @@ type studentFrame struct {
 	Question *questionFrame `json:"question,omitempty"`
 	Wanted   bool           `json:"wanted"`
 	Agreed   bool           `json:"agreed"`
+	Unsaved  bool           `json:"unsaved,omitempty"`
 	Ended    bool           `json:"ended"`
 }
 
@@ -55,6 +56,7 @@ type teacherFrame struct {
 	Story     *shownStory     `json:"story,omitempty"`
 	Question  *questionFrame  `json:"question,omitempty"`
 	Prepared  []preparedFrame `json:"prepared,omitempty"`
+	Unsaved   bool            `json:"unsaved,omitempty"`
 	Ended     bool            `json:"ended"`
 }
 
@@ -80,6 +82,7 @@ type rosterEntry struct {
 type view struct {
 	code      string
 	ended     bool
+	unsaved   bool
 	shown     *student
 	story     *shownStory
 	roster    *roster
@@ -95,7 +98,10 @@ func (v view) question() *questionFrame {
 	}
 	f := &questionFrame{ID: q.id, Kind: q.kind, Text: q.text, Options: q.options, Open: q.open}
 	if q.prediction != nil {
-		f.Lesson, f.Step, f.Translations = q.prediction.Lesson, q.prediction.Step, q.prediction.Translations
+		f.Translations = q.prediction.Translations
+	}
+	if q.isInLesson() {
+		f.Lesson, f.Step = q.prediction.Lesson, q.prediction.Step
 		f.Choices, f.Interrupted = q.prediction.Answers, q.interrupted
 	}
 	if !q.open {
@@ -111,7 +117,7 @@ func (v view) question() *questionFrame {
 func (v view) forStudent(s *student, shared *questionFrame, private bool) studentFrame {
 	f := studentFrame{
 		Kind: "class", Role: "student", Code: v.code, Me: s.token, Name: s.name, Trying: private, Mine: s.session,
-		Shown: "student", Story: v.story, Wanted: s.showRequested, Agreed: s.agreed, Ended: v.ended,
+		Shown: "student", Story: v.story, Wanted: s.showRequested, Agreed: s.agreed, Unsaved: s.unsaved, Ended: v.ended,
 	}
 	if private {
 		f.Missed = s.missedMoves
@@ -135,7 +141,7 @@ func (v view) forStudent(s *student, shared *questionFrame, private bool) studen
 func (v view) forTeacher(joinURL string) teacherFrame {
 	students := v.roster.sorted()
 	f := teacherFrame{
-		Kind: "class", Role: "teacher", Code: v.code, URL: joinURL, Followers: v.roster.countConnected(),
+		Kind: "class", Role: "teacher", Code: v.code, URL: joinURL, Unsaved: v.unsaved, Followers: v.roster.countConnected(),
 		Students: make([]rosterEntry, 0, len(students)), Shown: "teacher", Story: v.story, Question: v.question(), Ended: v.ended,
 	}
 	if v.shown != nil {

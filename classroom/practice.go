@@ -58,6 +58,7 @@ func (c *Class) startPractice(ctx context.Context, token string, newRequest func
 	}
 	c.conns.studentChanged(s)
 	c.mu.Unlock()
+	_ = c.persister.commit() // If this fails, the session is assigned again when the student opens its page.
 	if previous != "" {
 		if old, err := c.school.findSession(previous); err == nil {
 			_ = old.Leave(context.Background()) // If this fails, the session expires later.

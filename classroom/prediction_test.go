@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"log/slog"
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 
@@ -147,6 +148,56 @@ func TestPredictionSurvivesRestart(t *testing.T) {
 			t.Errorf("the restored question wasn't answered: %+v", restored.current())
 		}
 	})
+}
+
+func TestAStoredPredictionKeepsItsMeaningWhenTheLessonIsEdited(t *testing.T) {
+	for name, tc := range map[string]struct {
+		asStored func(p *register.Prediction, en *register.Translation)
+		isSame   bool
+	}{
+		"another order": {func(p *register.Prediction, _ *register.Translation) {
+			slices.Reverse(p.Answers)
+			for _, translation := range p.Translations {
+				slices.Reverse(translation.Options)
+			}
+		}, true},
+		"a new language":   {func(p *register.Prediction, _ *register.Translation) { delete(p.Translations, "zh") }, true},
+		"another question": {func(_ *register.Prediction, en *register.Translation) { en.Text = "What won't happen?" }, false},
+		"swapped labels":   {func(_ *register.Prediction, en *register.Translation) { slices.Reverse(en.Options) }, false},
+		"a renamed choice": {func(p *register.Prediction, _ *register.Translation) { p.Answers[0] = "old" }, false},
+		"a deleted step":   {func(p *register.Prediction, _ *register.Translation) { p.Step = "old" }, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inLesson(t, func(t *testing.T, c *Class) {
+				mustDo(t, c, askPrediction)
+				var stored register.Class
+				if err := json.Unmarshal(encode(c.record()), &stored); err != nil {
+					t.Fatal(err)
+				}
+				p := stored.Questions[0].Prediction
+				en := p.Translations["en"]
+				tc.asStored(p, &en)
+				p.Translations["en"] = en
+				c.mu.Lock()
+				c.questions = &questions{}
+				c.questions.restore(&stored)
+				c.mu.Unlock()
+				if _, err := c.school.Resume(t.Context(), c.teacherID()); err != nil {
+					t.Fatal(err)
+				}
+				mustDo(t, c, `{"do":"close"}`, `{"do":"crash","server":"S1"}`, `{"do":"seek","at":2000000}`)
+				c.mu.Lock()
+				defer c.mu.Unlock()
+				f := c.view().question()
+				if onCard, marked := f.Lesson != "", f.Right != nil; onCard != tc.isSame || marked != tc.isSame {
+					t.Errorf("on the lesson's card: %v; marked by today's run: %v", onCard, marked)
+				}
+				if !reflect.DeepEqual(f.Translations["en"], en) {
+					t.Errorf("the pages get %v, want the stored %v", f.Translations["en"], en)
+				}
+			})
+		})
+	}
 }
 
 func TestPredictionNeedsAStepWithAQuestion(t *testing.T) {

@@ -37,11 +37,16 @@ type question struct {
 	prediction *register.Prediction // set if the question comes from a lesson; never modified
 	// interrupted means that the class left the prediction's step during the vote. It isn't stored.
 	interrupted bool
+	// reworded means that the lesson no longer asks the prediction in these words. It isn't stored.
+	reworded bool
 }
+
+// isInLesson reports whether the question is a prediction that its lesson still asks. Any other question stands alone.
+func (q *question) isInLesson() bool { return q.prediction != nil && !q.reworded }
 
 // awaitsRun reports whether the teacher's run decides the right answer, and hasn't done so yet.
 func (q *question) awaitsRun() bool {
-	return (q.kind == kindWins || q.prediction != nil) && q.right < 0
+	return (q.kind == kindWins || q.isInLesson()) && q.right < 0
 }
 
 // questionRequest is a question as it appears in a teacher's command.

@@ -13,8 +13,11 @@ import (
 const (
 	// writeDelay is how long changes are batched before they are stored.
 	writeDelay = 2 * time.Second
-	// writeBackoff caps the time spent on storage: after a write, the next one waits this many times as long as the write took.
+	// writeBackoff caps the time spent on changes that nobody waits for: after a write, the next one waits this many times as
+	// long as the write took.
 	writeBackoff = 20
+	// failurePause keeps a hall of voters from flooding a failing disk and the log.
+	failurePause = 500 * time.Millisecond
 )
 
 var errNoLease = errors.New("this replica has no lease, so another one may own the class")
@@ -26,7 +29,7 @@ type persister struct {
 	log        *slog.Logger
 	code       string
 	snapshot   func() *register.Class // takes the class's lock
-	setUnsaved func(bool)             // takes the school's lock
+	setUnsaved func(bool)             // takes the school's lock, and then the class's
 	name       string                 // the class's key in the register
 	opened     time.Time
 
@@ -36,6 +39,7 @@ type persister struct {
 	sessions  []string    // the IDs of all sessions that the class has followed; each one can decrypt the record
 	timer     *time.Timer // non-nil while a change is waiting to be stored
 	backoff   time.Duration
+	restUntil time.Time     // commands don't start another write before then
 	next      *pendingWrite // non-nil if a command is waiting for the next write
 	abandoned bool          // another replica owns the class, so this one must not write
 }
@@ -97,10 +101,10 @@ func (p *persister) flush() {
 	}
 }
 
-// commit waits until all changes so far are stored, so that an accepted answer survives a failover. Concurrent callers share one
-// write. Without other replicas, it returns immediately.
+// commit waits until all changes so far are stored, so that an accepted answer survives a crash or a failover. Concurrent callers
+// share one write. If the register is only in memory, it returns immediately.
 func (p *persister) commit() error {
-	if p.owners == nil {
+	if p.owners == nil && !p.register.Durable() {
 		return nil
 	}
 	p.mu.Lock()
@@ -108,7 +112,7 @@ func (p *persister) commit() error {
 	if first {
 		p.next = &pendingWrite{done: make(chan struct{})}
 	}
-	pending, delay := p.next, min(p.backoff, writeDelay)
+	pending, delay := p.next, time.Until(p.restUntil)
 	p.mu.Unlock()
 	if first {
 		time.Sleep(delay)
@@ -141,22 +145,19 @@ func (p *persister) write() {
 	if !abandoned && (p.owners == nil || p.owners.InTouch()) {
 		err = p.register.Keep(p.name, record)
 	}
+	took := time.Since(start)
+	p.mu.Lock()
+	p.backoff, p.restUntil = writeBackoff*took, time.Now().Add(min(took, failurePause))
+	if err != nil {
+		p.backoff, p.restUntil = retryAfter, time.Now().Add(failurePause)
+	}
+	p.mu.Unlock()
+	p.setUnsaved(err != nil && !abandoned)
 	if pending != nil {
 		pending.err = err
 		close(pending.done)
 	}
-	p.setUnsaved(err != nil && !abandoned)
-	if abandoned {
-		return
-	}
-
-	p.mu.Lock()
-	p.backoff = writeBackoff * time.Since(start)
-	if err != nil {
-		p.backoff = retryAfter
-	}
-	p.mu.Unlock()
-	if err != nil {
+	if err != nil && !abandoned {
 		p.log.Warn("storing a class failed, will retry", "class", p.code[:2], "error", err)
 		p.schedule()
 	}

@@ -28,7 +28,7 @@ func (c *Class) present(cmd command) *sim.Refusal {
 		return badCommand(`"present" takes the "story" of a story's link, and a "place" such as "chapter=2"`)
 	default:
 		// Results are about what was shown before. A prediction's results stay, because they appear only on the lesson's card.
-		if q := c.questions.current(); q != nil && q.prediction == nil && (c.story == nil || c.story.Story != cmd.Story) {
+		if q := c.questions.current(); q != nil && !q.isInLesson() && (c.story == nil || c.story.Story != cmd.Story) {
 			c.questions.hide()
 		}
 		c.story = &shownStory{cmd.Story, cmd.Place}

@@ -37,6 +37,7 @@ type student struct {
 	goals   []register.Goal
 	reached map[string][]string // the same goals by step, as frames list them
 
+	unsaved       bool // a command of the student's has taken effect, but couldn't be stored
 	showRequested bool // the teacher has asked to show this student's run
 	agreed        bool // the student allows that
 	missedMoves   int  // how often the class has moved on since the student last followed it

@@ -63,13 +63,18 @@ func (c *Class) switchSession(ctx context.Context, to *session.Session) error {
 	c.conns.notifyTeacher()
 	c.mu.Unlock()
 	c.ownership.claimSession(ctx, to.ID())
-	return c.watchTeacher(ctx, to)
+	err := c.watchTeacher(ctx, to)
+	_ = c.persister.commit() // The class has moved either way, and a failure shows on the teacher's page.
+	return err
 }
 
 // watchTeacher sets callbacks on the teacher's session. Elections and lesson goals settle the questions about them, and starting
 // the clock closes any question. Events from sessions that the class has left are ignored.
 func (c *Class) watchTeacher(ctx context.Context, teacher *session.Session) error {
 	id := teacher.ID()
+	if err := c.detachReworded(ctx, teacher); err != nil {
+		return err
+	}
 	_, err := teacher.SetCallbacks(ctx, session.Callbacks{
 		// Goals are taken from events because Callbacks.Goal isn't called again when a rewound run replays them.
 		Event: func(e *sim.Event) {

@@ -20,7 +20,7 @@ import (
 // room is a decoded class frame, for a student or the teacher.
 type room struct {
 	Kind, Role, Code, Me, Name, Mine, Shown, URL string
-	Trying, Wanted, Agreed, Ended                bool
+	Trying, Wanted, Agreed, Ended, Unsaved       bool
 	Followers                                    int
 	Students                                     []struct {
 		ID, Name                     string
@@ -397,7 +397,7 @@ func TestCodeGuessingIsLimited(t *testing.T) {
 		t.Errorf("%d of 40 guesses were answered", wrong)
 	}
 	for _, id := range []string{c.code, c.made.View, strings.Repeat("a", session.IDLength)} {
-		wantPage(t, c.get("/teach/"+id, "Accept", "text/html"), http.StatusNotFound, "en")
+		wantPage(t, c.get("/teach/"+id), http.StatusNotFound, "en")
 	}
 }
 
@@ -733,7 +733,7 @@ func TestEndedClassStaysEnded(t *testing.T) {
 
 	for range 2 {
 		for from, to := range map[string]string{"/teach/" + c.made.ID: "/s/" + c.made.ID, path: "/s/" + own} {
-			if a := c.get(from, "Accept", "text/html"); a.StatusCode != http.StatusSeeOther || a.Header.Get("Location") != to {
+			if a := c.get(from); a.StatusCode != http.StatusSeeOther || a.Header.Get("Location") != to {
 				t.Errorf("%s: %d to %q", from, a.StatusCode, a.Header.Get("Location"))
 			}
 			v := c.watch(from + "/stream")

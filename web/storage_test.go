@@ -109,6 +109,29 @@ func TestUnreadableJournalIsNotMissing(t *testing.T) {
 	}
 }
 
+func TestAClassThatCannotBeSavedTellsTheStudentAndTheTeacher(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "classes")
+	c := &class{site: persistentSite(t, dir, new(journal.Memory))}
+	c.made = c.create("")
+	teacher := c.watch("/teach/" + c.made.ID + "/stream")
+	c.code = c.waitRoom(teacher, "the code", anyRoom).Code
+	student, _ := c.join()
+	teacher.send(`{"id":1,"do":"ask","question":{"kind":"wins"}}`)
+	teacher.nextOf("ack")
+
+	remount := unmount(t, dir)
+	student.send(`{"id":1,"do":"answer","question":1,"option":1}`)
+	if r := c.waitRoom(student, "the answer", func(r room) bool { return r.Question != nil && r.Question.Answer != nil }); !r.Unsaved {
+		t.Error("the student's page shows the answer as saved")
+	}
+	c.waitRoom(teacher, "the class is unsaved", func(r room) bool { return r.Unsaved })
+
+	remount()
+	teacher.send(`{"id":2,"do":"close"}`)
+	c.waitRoom(student, "the answer is saved", func(r room) bool { return !r.Unsaved && r.Question.Counts[1] == 1 })
+	c.waitRoom(teacher, "the class is saved", func(r room) bool { return !r.Unsaved })
+}
+
 func TestUnreadableClassIsNotMissing(t *testing.T) {
 	var journals journal.Memory
 	dir := filepath.Join(t.TempDir(), "classes")

@@ -89,4 +89,7 @@ type Moment struct {
 }
 
 // empty reports whether the class contains nothing worth storing.
-func (c *Class) empty() bool { return len(c.Students)+len(c.Questions)+len(c.Prepared) == 0 }
+// Without its record, a class restarts in its first session.
+func (c *Class) empty() bool {
+	return len(c.Students)+len(c.Questions)+len(c.Prepared) == 0 && len(c.Teacher) <= 1
+}

@@ -82,6 +82,12 @@ func Open(dir string, keep time.Duration, log *slog.Logger) (*Register, error) {
 	return &Register{begin(l)}, nil
 }
 
+// Durable reports whether the classes outlast the program.
+func (r *Register) Durable() bool {
+	l, isLocal := r.backend.(*local)
+	return !isLocal || l.files != nil
+}
+
 // NewName returns a random name for a new class.
 func NewName() string { return strings.ToLower(rand.Text()) }
 

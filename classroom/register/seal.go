@@ -37,7 +37,7 @@ func seal(c *Class) (s sealed, err error) {
 		return s, err
 	}
 	var packed bytes.Buffer
-	w := zlib.NewWriter(&packed)
+	w, _ := zlib.NewWriterLevel(&packed, zlib.BestSpeed) // students wait for this; only an invalid level fails
 	if _, err := w.Write(raw); err != nil {
 		return s, err
 	}

@@ -44,7 +44,7 @@ test("questions written at home are asked in the room with one press, and the ri
   await written.filter({ hasText: "Why a majority?" }).getByRole("button", { name: words("ui.class.ask.send") }).click();
   await room.page.locator("dialog[open]").waitFor({ state: "detached" });
   await ann.page.locator(".question button", { hasText: "It is faster" }).click();
-  await room.page.locator("pg-poll .so-far", { hasText: "1 of 1" }).waitFor();
+  await room.page.locator(".room .so-far", { hasText: "1 of 1" }).waitFor();
   for (const { stream } of [ann, room]) assert.ok(!JSON.stringify(stream.frames).includes('"right"'), "nobody is told before it is closed");
   await room.page.locator("pg-poll button").getByText(words("ui.class.close"), { exact: true }).click();
   for (const right of [ann.page.locator(".question .right"), room.page.locator("pg-poll li.right")]) await right.filter({ hasText: "Two of them overlap" }).waitFor();
@@ -78,9 +78,9 @@ test("a prediction card is the poll: students answer on it, and the teacher need
   await ann.page.locator(".name input").fill("Ann");
   await annsCard.card.locator(".choice-button").nth(1).tap();
   await bosCard.card.locator(".choice-button", { hasText: /\p{Script=Han}/u }).first().tap();
-  await projector.card.locator(".so-far", { hasText: "2 of 2" }).waitFor();
+  await teacher.page.locator(".room .so-far", { hasText: "2 of 2" }).waitFor();
   await teacher.page.reload();
-  await projector.card.locator(".so-far", { hasText: "2 of 2" }).waitFor();
+  await teacher.page.locator(".room .so-far", { hasText: "2 of 2" }).waitFor();
   assert.equal(await projector.card.locator(".choice-button:enabled").count(), 0);
 
   await teacher.press("PageDown");
@@ -190,7 +190,7 @@ test("who wins while a leader stands well: one press crashes it, and the questio
   await session.act({ do: "restart", server: first });
   await session.act({ do: "crash", server: second });
   await teacher.button("ui.class.wins").click();
-  await teacher.page.locator("pg-poll .so-far").waitFor();
+  await teacher.page.locator(".room .so-far").waitFor();
   await teacher.openTravel();
   await teacher.page.locator("pg-travel select").selectOption("commit");
   await teacher.press("PageDown");

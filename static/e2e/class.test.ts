@@ -94,7 +94,7 @@ test("a class: joined by code and by link, followed, tried out, shown with conse
   await teacher.button("ui.class.wins").click();
   await ann.page.locator(".question button", { hasText: "S1" }).tap();
   await bo.page.locator(".question button", { hasText: "S2" }).click();
-  await teacher.page.locator("pg-poll .so-far", { hasText: "2 of 2 have answered" }).waitFor();
+  await teacher.page.locator(".room .so-far", { hasText: "2 of 2 have answered" }).waitFor();
   assert.equal(await teacher.page.locator("pg-poll svg, pg-poll .count").count(), 0, "the hall doesn't see what was chosen");
   await teacher.page.locator("pg-poll button").getByText(words("ui.class.close"), { exact: true }).click();
   await ann.page.getByRole("button", { name: words("ui.class.unfold"), exact: true }).tap(); // a phone keeps the lesson's card
@@ -169,7 +169,7 @@ test("a teacher shows the code, sees who follows, asks, shows a student's run, a
   await teacher.button("ui.class.wins").click();
   assert.deepEqual(await said(), { do: "ask", question: { kind: "wins" } });
   await room.tell(page, { followers: 9, question: { ...WINS, counts: [1, 3, 0, 0, 0], answered: 4 } });
-  await page.locator("pg-poll .so-far", { hasText: "4 of 9 have answered" }).waitFor();
+  await page.locator(".room .so-far", { hasText: "4 of 9 have answered" }).waitFor();
   const bars = page.locator("pg-poll .part");
   assert.equal(await bars.count(), 0);
   await teacher.button("ui.class.closePlay").click();

@@ -97,7 +97,7 @@ for (const outage of outages) {
       const choice = student.page.locator(".choice-button:enabled").nth(1);
       await choice.waitFor();
       await during(outage, seat, student, () => choice.click());
-      await teacher.page.locator(".card .so-far", { hasText: "1 of 1" }).waitFor();
+      await teacher.page.locator(".room .so-far", { hasText: "1 of 1" }).waitFor();
       await new Learner(teacher.page).next();
       await play(teacher, podium, outage, ({ kind }) => kind === "verdict");
       assert.equal((await new Learner(student.page).sees("verdict")).tone, "right");

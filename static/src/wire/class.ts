@@ -16,7 +16,7 @@ const story = record({ story: text, place: text });
 /** Student is what the server tells one who follows: of nobody else. */
 const student = record(
   { role: oneOf("student"), code: text, me: text, name: text, trying: flag, shown: oneOf("teacher", "student", "you"), wanted: flag, agreed: flag, ended: flag },
-  { mine: text, story, question, missedMoves: number },
+  { mine: text, story, question, missedMoves: number, unsaved: flag },
 );
 export type Student = Of<typeof student>;
 
@@ -29,7 +29,7 @@ const prepared = record({ id: number, text, options: list(text), asked: flag });
 export type Prepared = Of<typeof prepared>;
 
 /** shown is the teacher's own cluster, "teacher", or the id of the pupil whose it is. */
-const teacher = record({ role: oneOf("teacher"), code: text, url: text, followers: number, students: list(pupil), shown: text, ended: flag }, { story, question, prepared: list(prepared) });
+const teacher = record({ role: oneOf("teacher"), code: text, url: text, followers: number, students: list(pupil), shown: text, ended: flag }, { story, question, prepared: list(prepared), unsaved: flag });
 export type Teacher = Of<typeof teacher>;
 
 export type Room = Student | Teacher;

@@ -9,7 +9,7 @@ import { recall, remember } from "../../browser/storage";
 import { codeShown, longestName, nameOf } from "../../class/names";
 import { news } from "../../class/news";
 import type { News } from "../../class/news";
-import { bars, separateQuestion } from "../../class/poll";
+import { answered, bars, separateQuestion } from "../../class/poll";
 import { address, here } from "../../wire/address";
 import { absent } from "../../wire/class";
 import type { ClassCommand, Question, Room, Student, Teacher } from "../../wire/class";
@@ -18,7 +18,7 @@ import type { Model } from "../model";
 import { chip } from "../shared/button";
 import { View } from "../view";
 import { CardPoll } from "./card-poll";
-import { inReadersLanguage, resultChip } from "./results";
+import { answerHint, inReadersLanguage, resultChip } from "./results";
 import { ClassStory, showsStory } from "./story";
 
 /** Where a browser keeps the name that was typed last: the next class is offered it. */
@@ -81,6 +81,7 @@ export class ClassBar extends View {
     return html`
       <section class="room" aria-label=${t("ui.class")} data-role=${room.role}>
         ${room.role === "teacher" ? this.#teacher(room, model) : this.#student(room, model)}
+        ${room.role === "teacher" && room.unsaved ? html`<p class="strip shown unsaved" role="alert">${t("ui.class.unsaved")} ${studentsLink(t)}</p>` : nothing}
         <p class="unseen" role="status">${this.#news.map((one) => `${t(said[one])} `)}</p>
       </section>
       ${this.#story.view(model)}
@@ -127,9 +128,12 @@ export class ClassBar extends View {
     `;
   }
 
-  #asks({ question, shown, story }: Teacher, model: Model): TemplateResult {
+  #asks({ question, followers, shown, story }: Teacher, model: Model): TemplateResult {
     const { t } = model.words;
-    if (question?.open === true) return html`<span class="hint">${t("ui.class.question.open")}</span>`;
+    if (question?.open === true) {
+      const n = answered(question);
+      return html`<b class="so-far" role="status">${t("ui.class.answered.of", { n, of: Math.max(followers, n) })}</b>`;
+    }
     const why = shown === "teacher" ? undefined : t("ui.class.mineFirst");
     const ask = (label: string, press: () => void): TemplateResult => chip({ label, why, press: () => why === undefined && press() });
     // "Who wins?" is about the cluster, which a story hides.
@@ -259,7 +263,7 @@ export class ClassBar extends View {
               (option, i) => html`<button class="chip" type="button" aria-pressed=${String(own === i)} @click=${() => this.#sendWithName({ do: "answer", question: question.id, option: i })}>${option}</button>`,
             )
           : bars(question).map((bar) => resultChip(bar, question, t))}
-        <span class="hint">${t(question.open ? (own === undefined ? "ui.class.choose" : "ui.class.chosen") : verdict(question))}</span>
+        <span class="hint">${t(question.open ? answerHint(question, model.room) : verdict(question))}</span>
         ${question.open && !(control && lesson !== undefined) ? nothing : fold}
       </fieldset>
     `;
@@ -347,8 +351,8 @@ export function asked({ kind, text }: Question, t: Model["words"]["t"]): string 
 }
 
 /** outcome says what became of a question that is closed. */
-export function outcome({ kind, right, translations }: Question): Key {
-  if (right === undefined) return translations === undefined ? "ui.class.closed" : "ui.class.watch";
+export function outcome({ kind, right, lesson }: Question): Key {
+  if (right === undefined) return lesson === undefined ? "ui.class.closed" : "ui.class.watch";
   return kind === "wins" ? "ui.class.known" : "ui.class.marked";
 }
 

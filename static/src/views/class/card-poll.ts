@@ -1,4 +1,4 @@
-// In a class, a lesson's prediction card is the poll. Students answer on the card, the teacher's card counts the answers, and the
+// In a class, a lesson's prediction card is the poll. Students answer on the card, the class's bar counts the answers, and the
 // verdict shows how the class voted. The player loads none of this outside a class.
 
 import type { TemplateResult } from "lit-html";
@@ -10,7 +10,7 @@ import type { ClassCommand, Question, Teacher } from "../../wire/class";
 import type { Face } from "../lesson/face";
 import type { StepContext } from "../lesson/step-faces";
 import type { Model } from "../model";
-import { barRow, inReadersLanguage, resultChip } from "./results";
+import { answerHint, barRow, inReadersLanguage, resultChip } from "./results";
 
 const ask: ClassCommand = { do: "ask", question: { kind: "prediction" } };
 
@@ -77,11 +77,9 @@ export class CardPoll {
     }
     if (face.kind !== "predict") return face;
     if (poll?.open === true) {
-      const n = answered(poll);
-      const count = t("ui.class.answered.of", { n, of: Math.max(room.followers, n) });
       return {
         ...face,
-        more: html`${choices(face, false)}<p class="so-far" role="status">${count}</p>`,
+        more: choices(face, false),
         main: { label: t("ui.class.showResults"), press: () => this.#send({ do: "close" }) },
       };
     }
@@ -120,13 +118,13 @@ function marked({ right, ...poll }: Question, { step, deck }: StepContext, isVer
   return right < 0 || !isVerdict ? poll : { ...poll, right };
 }
 
-function student(face: Face, poll: Question | undefined, { words: { t } }: Model): Face {
+function student(face: Face, poll: Question | undefined, { room, words: { t } }: Model): Face {
   if (face.kind !== "predict" && face.kind !== "verdict") return face;
   if (poll?.open === false && (face.kind === "predict" || answered(poll) > 0)) {
     return { ...face, more: html`<p class="results">${bars(poll).map((bar) => resultChip(bar, poll, t))}</p>` };
   }
   if (face.kind === "verdict") return face;
-  const hint = poll && t(poll.answer === undefined ? "ui.class.choose" : "ui.class.chosen");
+  const hint = poll && t(answerHint(poll, room));
   return { ...face, more: html`${choices(face, poll !== undefined)}<p class="aside">${hint}</p>` };
 }
 

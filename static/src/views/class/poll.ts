@@ -65,13 +65,12 @@ export class Poll extends View {
     this.again();
   }
 
-  #open(question: Question, { followers, story }: Teacher, { course, words: { t } }: Model): TemplateResult {
+  #open(question: Question, { story }: Teacher, { course, words: { t } }: Model): TemplateResult {
     // A lesson's cards decide when the clock runs, and a story has its own clock.
-    const canPlay = question.translations === undefined && story === undefined;
+    const canPlay = question.lesson === undefined && story === undefined;
     const isExploring = course?.card?.startsWith("exploring") === true;
     return html`
       <ul class="options">${question.options.map((option) => html`<li>${option}</li>`)}</ul>
-      <p class="so-far" role="status">${t("ui.class.answered.of", { n: answered(question), of: Math.max(followers, answered(question)) })}</p>
       <p class="hint">${t("ui.class.hidden")}</p>
       <p class="row">
         ${canPlay ? html`<button class="chip primary" type="button" ?data-remote=${isExploring} @click=${() => this.#closeAndPlay()}>${t("ui.class.closePlay")}</button>` : nothing}

@@ -5,12 +5,18 @@ import { html, nothing } from "lit-html";
 
 import type { Bar } from "../../class/poll";
 import { full, translated } from "../../class/poll";
-import type { Question } from "../../wire/class";
-import type { Translator } from "../../words/i18n";
+import type { Question, Room } from "../../wire/class";
+import type { Key, Translator } from "../../words/i18n";
 import type { Model } from "../model";
 
 export function inReadersLanguage(question: Question | undefined, { lesson }: Model): Question | undefined {
   return question && translated(question, [lesson?.lang, document.documentElement.lang]);
+}
+
+/** What a student reads below the choices of an open question. */
+export function answerHint({ answer }: Question, room: Room | undefined): Key {
+  if (answer === undefined) return "ui.class.choose";
+  return room?.unsaved ? "ui.class.chosen.unsaved" : "ui.class.chosen";
 }
 
 export function barRow({ option, count = 0, share, length, right }: Bar, t: Translator["t"]): TemplateResult {
