@@ -1,6 +1,7 @@
 // The built-in lecture, presented with a remote.
 
 import assert from "node:assert/strict";
+import { words } from "./support/catalogue";
 import { Learner } from "./support/learner";
 import { suite } from "./support/suite";
 
@@ -26,7 +27,7 @@ test("a poll survives a question on the side, and paging back and forth", async 
   await projector.card.locator("[data-step=crash]").click();
   await teacher.playing();
   await teacher.button("ui.class.wins").click();
-  await teacher.page.locator("pg-poll .so-far").waitFor();
+  await teacher.page.locator(".room .so-far").waitFor();
   await teacher.press("PageDown");
   await teacher.page.locator("pg-poll .hindered").waitFor();
   await teacher.playing();
@@ -35,10 +36,10 @@ test("a poll survives a question on the side, and paging back and forth", async 
 
   await turn("PageDown");
   await student.page.locator(".choice-button").nth(1).click();
-  await projector.card.locator(".so-far", { hasText: "1 of 1" }).waitFor();
+  await teacher.page.locator(".room .so-far", { hasText: "1 of 1" }).waitFor();
   for (const step of [3, 4]) await projector.openStep(step);
   await turn("PageDown");
-  await projector.card.locator(".so-far", { hasText: "1 of 1" }).waitFor();
+  await teacher.page.locator(".room .so-far", { hasText: "1 of 1" }).waitFor();
   await teacher.press("PageDown");
   const vote = projector.card.locator(".poll-bars li", { hasText: "1 vote" });
   await vote.waitFor();
@@ -52,7 +53,7 @@ test("a poll survives a question on the side, and paging back and forth", async 
   assert.match(await vote.innerText(), /correct/);
   assert.match(await projector.card.locator(".asked").innerText(), /which logs/);
   assert.equal((await new Learner(student.page).sees("verdict")).tone, "right");
-  const csv = await (await fetch(`${teacher.page.url()}/students.csv`)).text();
+  const csv = await (await fetch(`${url}/students.csv`)).text();
   assert.equal(csv.match(/which logs/g)?.length, 1);
 });
 
@@ -93,4 +94,59 @@ test("a poll leaves the projector's buttons in view, and an old leader stays mar
     [".poll-bars", ".poll .row"].map((one) => teacher.page.locator(one).boundingBox()),
   );
   assert.ok(votes && buttons && votes.y + votes.height <= buttons.y, "large text hides some votes");
+});
+
+test("the projector never shows the key, and the private link continues the class", async ({ program, visit }) => {
+  const teacher = await visit(`${program.url}/teaching`, { permissions: ["clipboard-read", "clipboard-write"] });
+  const { page } = teacher;
+  await page.locator("#start-class button").click();
+  await page.locator("dialog[open] .code").waitFor();
+  await teacher.press("PageDown");
+  await new Learner(page).openStep(2);
+  await page.locator(".room .join + .chip").click();
+  await teacher.button("ui.class.link").click();
+  await page.getByText(words("ui.class.link.copied")).waitFor();
+  const link = new URL(await page.evaluate(() => navigator.clipboard.readText())).pathname;
+  const key = link.replace("/teach/", "");
+  assert.equal(key.length, 26);
+  assert.ok(!`${page.url()} ${await page.content()}`.includes(key));
+
+  assert.equal((await fetch(`${page.url()}/students.csv`)).status, 404);
+  const laptop = await visit(program.url + link);
+  await new Learner(laptop.page).sees("read", "tie");
+  assert.equal(laptop.page.url(), page.url());
+});
+
+/** Runs in the page. Whether all text in some elements has at least a percentage of the window's height. */
+function isAtLeast([selector, percent]: readonly [string, number]): boolean {
+  const sizes = [...document.querySelectorAll(selector)]
+    .flatMap((root) => [root, ...root.querySelectorAll("*")])
+    .flatMap((one) => {
+      const hasText = [...one.childNodes].some((node) => node instanceof Text && node.data.trim() !== "");
+      if (!hasText || !one.checkVisibility() || one.closest(".unseen, title, desc")) return [];
+      const zoom = one instanceof SVGGraphicsElement ? (one.getScreenCTM()?.a ?? 0) : one.currentCSSZoom;
+      return (100 * zoom * Number.parseFloat(getComputedStyle(one).fontSize)) / innerHeight;
+    });
+  return sizes.length > 0 && Math.min(...sizes) > percent - 0.01;
+}
+
+test("large text is as large on the wall at every resolution, and the logs get the room", async ({
+  program,
+  visit,
+}) => {
+  const body = new URLSearchParams({ lesson: "one-lecture", step: "repair" });
+  const { url } = await fetch(`${program.url}/teach`, { method: "POST", body });
+  const teacher = await visit(url, { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
+  const { page } = teacher;
+  const projector = new Learner(page);
+  await teacher.button("ui.class.large").click();
+  await projector.next();
+  for (const height of [720, 1080, 2160]) {
+    await page.setViewportSize({ width: (height * 16) / 9, height });
+    const least = { "pg-player .card > .body, .room .so-far": 3, "pg-stored": 2.5, "pg-ring .server": 2.5 };
+    for (const wanted of Object.entries(least)) await page.waitForFunction(isAtLeast, wanted);
+    assert.deepEqual(await projector.layoutProblems(), [], `${height}p`);
+    const [ring, table] = await Promise.all(["pg-ring", ".stored"].map((one) => page.locator(one).boundingBox()));
+    assert.ok(ring && table && table.height > ring.height, `${height}p: the ring has more room than the logs`);
+  }
 });

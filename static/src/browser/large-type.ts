@@ -8,12 +8,33 @@ export function isLarge(): boolean {
   return document.documentElement.dataset["type"] === "large";
 }
 
+/**
+ * Large text is laid out for a window of 1280 by 720 pixels. This is how much larger the window is, so that a wall shows the
+ * same at every resolution. A laptop's window can be a little lower. large.css has this as `--screen`.
+ */
+export function screenScale(): number {
+  return Math.min(Math.max(1, innerWidth / 1280), Math.max(innerWidth < 1024 ? 1 : 0.85, innerHeight / 720));
+}
+
+/** The zoom at which the smallest text of the ring and the table is 2.5% of a screen's height, or 0 without large text. */
+export function pictureZoom(): number {
+  return isLarge() ? 1.5 * screenScale() : 0;
+}
+
+function showScale(): void {
+  document.documentElement.style.setProperty("--screen", String(screenScale()));
+}
+
 /** showLarge shows the page in large type, or no more, and remembers it. */
 export function showLarge(on: boolean): void {
   const { dataset } = document.documentElement;
   if (on) dataset["type"] = "large";
   else delete dataset["type"];
-  if (on) fetchStyle();
+  if (on) {
+    fetchStyle();
+    showScale();
+    addEventListener("resize", showScale);
+  }
   remember(place, on ? "large" : "");
 }
 

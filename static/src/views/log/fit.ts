@@ -59,7 +59,7 @@ const cardPadding = 14;
 const foldButton = 36;
 
 /** In a lower ring, the servers shrink. See `stage` in ring/geometry.ts. */
-const fullRing = 166;
+export const fullRing = 166;
 
 export const lowestRow = 16;
 export const lowestStackedRow = 32;

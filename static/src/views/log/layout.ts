@@ -13,6 +13,7 @@ import { factsOf } from "./facts";
 import {
   type Fit,
   fitIn,
+  fullRing,
   lowestStackedRow,
   type Needs,
   nameWidth,
@@ -107,6 +108,23 @@ export function layOut(subject: Subject, box: Size, edges?: Edges): Layout {
   if (isShortYet && !fits(shortEnd)) return unfolded(shortEnd);
   const widthAt = (index: number): number => contents.widthAt(index, narrow.style);
   return { ...narrow, fit: fitIn(room, room.widest, false), contents, widthAt, foldsTo };
+}
+
+/**
+ * For a projector: a table below the ring takes all the room that the ring can spare, if the run is about the logs. Returns how
+ * much larger the table gets, and its layout with columns that fill the width.
+ */
+export function enlarged(layout: Layout, { model, outline }: Subject, box: Size): { by: number; layout: Layout } {
+  const { fit, contents } = layout;
+  if (!outline?.isMain || fit.place !== "below" || fit.isCard || layout.foldsTo) return { by: 1, layout };
+  const entries = range(contents.first, contents.last).reduce((sum, index) => sum + layout.widthAt(index), 0);
+  const [frame, whole] = [frameOf(layout), box.width - 8];
+  const ring = fullRing + (model.hidden?.includes("clients") ? 0 : 40); // for the clients' captions
+  const by = Math.max(1, Math.min((box.height - ring) / fit.height, whole / (frame + entries), 1.5));
+  const width = Math.floor(whole / by);
+  const stretch = Math.max(1, Math.min((width - frame) / entries, 1.6));
+  const widthAt = (index: number): number => Math.floor(stretch * layout.widthAt(index));
+  return { by, layout: { ...layout, fit: { ...fit, width }, widthAt } };
 }
 
 /** The places that the table can have, whatever its entries are. */

@@ -3,6 +3,7 @@
 
 import { html, nothing, type TemplateResult } from "lit-html";
 
+import { pictureZoom } from "../../browser/large-type";
 import { rememberRing } from "../../browser/ring-place";
 import { isAboutLogs } from "../../commands/tour/script";
 import type { Arrangement } from "../arrangement/arrange";
@@ -12,7 +13,7 @@ import type { Size } from "../ring/geometry";
 import { widthOfAll } from "./columns";
 import { type Fit, lowestTarget, nameWidth } from "./fit";
 import { drawingOf, glide, stopGlide } from "./glide";
-import { type Layout, layOut, roomsFor } from "./layout";
+import { enlarged, type Layout, layOut, roomsFor } from "./layout";
 import { sheetOf } from "./sheet";
 import { fill } from "./slot";
 import { hasTable, type Subject, subjectOf } from "./subject";
@@ -98,8 +99,10 @@ export class Stored extends TableView {
     let subject = subjectOf(model, false);
     const zoomed = (zoom: number): Size => ({ width: box.width / zoom, height: box.height / zoom });
     const fits = (zoom: number): boolean => roomsFor(subject, zoomed(zoom), { corner }).at(-1)?.place !== "folded";
-    const zoom = zoomsFor(box).find(fits) ?? 1;
-    const layout = layOut(subject, zoomed(zoom), { corner });
+    const least = zoomsFor(box).find(fits) ?? 1;
+    const usual = layOut(subject, zoomed(least), { corner });
+    const { by, layout } = pictureZoom() ? enlarged(usual, subject, zoomed(least)) : { by: 1, layout: usual };
+    const zoom = least * by;
     const isFolded = layout.fit.place === "folded";
     const isSwitched = this.#switched !== undefined && this.#switched.scene === card;
     const isAlone = isFolded && isMain !== isSwitched;
@@ -199,7 +202,8 @@ function isWanted(model: Model): boolean {
 /** The table grows with the ring on a large screen, and with large text. It takes the first of these that fits. */
 function zoomsFor({ width, height }: Size): readonly number[] {
   if (!CSS.supports("zoom", "2")) return [];
-  if (document.documentElement.dataset["type"] !== undefined) return [1.4, 1.2].filter((zoom) => width / zoom >= 320);
+  const large = pictureZoom();
+  if (large) return [large, 0.8 * large].filter((zoom) => width / zoom >= 320);
   const zoom = Math.min(1.4, width / 1000, height / 700);
   return zoom > 1.15 ? [Math.floor(20 * zoom) / 20] : [];
 }

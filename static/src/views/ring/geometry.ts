@@ -1,5 +1,6 @@
 // Where things are on the stage, in the units of its view box. No DOM: numbers in, numbers out.
 
+import { smallestRing } from "../log/fit";
 import type { Flight, Micros, ServerName } from "../../wire/protocol";
 
 export type Point = { readonly x: number; readonly y: number };
@@ -48,12 +49,14 @@ export const shortLabel = 68;
 
 /**
  * stage lays out a ring for the space that there is. A unit is never smaller than a CSS pixel, so text keeps its size on
- * a phone, and the servers get smaller and move closer together instead. Large type is for a projector.
+ * a phone, and the servers get smaller and move closer together instead. For a projector, `large` is the least zoom that it wants.
  * `corner` is how much of the top right corner is covered.
  */
-export function stage(servers: readonly ServerName[], clients: readonly Arrival[], size: Size, seats?: Seats, large = false, corner: Size = { width: 0, height: 0 }): Stage {
+export function stage(servers: readonly ServerName[], clients: readonly Arrival[], size: Size, seats?: Seats, large = 0, corner: Size = { width: 0, height: 0 }): Stage {
   const n = servers.length;
-  const zoom = Math.max(1, Math.min(large ? 2 : 1.3, size.width / (large ? 440 : 560), size.height / (large ? 380 : 500)));
+  const within = (most: number, { width, height }: Size): number => Math.min(most, size.width / width, size.height / height);
+  const roomy = large ? within((4 * large) / 3, { width: 440, height: 380 }) : within(1.3, { width: 560, height: 500 });
+  const zoom = Math.max(1, roomy, within(large, smallestRing(n)));
   const [width, height] = [size.width / zoom, size.height / zoom];
   const share = n <= 5 ? 0.1 : n <= 7 ? 0.082 : 0.068;
   const least = height < 160 ? 20 : n <= 5 || (n <= 7 && height >= 230) ? 26 : height < 230 ? 20 : 22;

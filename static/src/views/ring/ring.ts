@@ -3,6 +3,7 @@
 import { html, noChange, nothing, svg, type TemplateResult } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
 
+import { pictureZoom } from "../../browser/large-type";
 import { whyNot } from "../../commands/obstacles";
 import type { State } from "../../wire/protocol";
 import type { Model } from "../model";
@@ -42,9 +43,9 @@ export class Ring extends View {
   readonly #standings = new Standings();
   readonly #stage = last((names: string, clients: string, seats: Seats | undefined, size: Size | undefined) => {
     const [servers, room] = [names.split(" "), size ?? usualSize];
-    const layout = (then?: Seats): Stage => stage(servers, [], room, then, isLarge());
+    const layout = (then?: Seats): Stage => stage(servers, [], room, then, pictureZoom());
     const arrivals = (JSON.parse(clients) as Contact[]).map((contact) => seatFor(contact, servers, layout));
-    return stage(servers, arrivals, room, seats, isLarge(), this.#corner);
+    return stage(servers, arrivals, room, seats, pictureZoom(), this.#corner);
   });
   readonly #arrivals = last((state: State, past: Model["past"], _firstSeq: number) => arrivalsOf(state, past));
   /** The template keeps these elements until the servers change in number, or the kind of picture does. */
@@ -99,7 +100,7 @@ export class Ring extends View {
   }
 
   protected override view(model: Model): TemplateResult {
-    const inside = model.viewpoint && drawViewpoint(model, this.#size ?? usualSize, isLarge());
+    const inside = model.viewpoint && drawViewpoint(model, this.#size ?? usualSize, pictureZoom());
     if (inside) this.#drawnOn = undefined;
     return html`${inside || this.#whole(model)}<pg-legend></pg-legend><pg-gestures></pg-gestures>`;
   }
@@ -198,8 +199,4 @@ export class Ring extends View {
       this.raise({ kind: "menu", subject: { kind: "messages", messages }, anchor: pressed });
     },
   };
-}
-
-function isLarge(): boolean {
-  return document.documentElement.dataset["type"] !== undefined;
 }

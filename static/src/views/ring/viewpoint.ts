@@ -18,16 +18,14 @@ import { drawServer, termOf } from "./server";
 import { labelOf } from "./standings";
 
 /** The servers keep their usual seats, because moving apart would give a partition away. */
-const seated = last((names: string, size: Size, isLarge: boolean) =>
-  stage(names.split(" "), [], size, undefined, isLarge),
-);
+const seated = last((names: string, size: Size, large: number) => stage(names.split(" "), [], size, undefined, large));
 
-export function drawViewpoint(model: Model, size: Size, isLarge: boolean): TemplateResult | undefined {
+export function drawViewpoint(model: Model, size: Size, large: number): TemplateResult | undefined {
   const { state, shown, words } = model;
   const knowledge = knowledgeOf(model.past, model.seq, state, model.viewpoint ?? "");
   if (knowledge === undefined) return undefined;
   const { self, heard, names } = knowledge;
-  const on = seated(names.join(" "), size, isLarge);
+  const on = seated(names.join(" "), size, large);
   const at = on.servers.get(self.server) ?? centerOf(on.box);
 
   const alone = { ...model, state: { ...state, servers: [self] } };
