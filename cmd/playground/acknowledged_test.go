@@ -11,6 +11,7 @@ import (
 	"path"
 	"strings"
 	"testing"
+	"time"
 
 	"golang.org/x/sys/unix"
 
@@ -40,12 +41,14 @@ func TestEverythingAcknowledgedIsStored(t *testing.T) {
 	for _, promises := range []func() []promise{s.clusterPromises, s.classPromises, s.progressPromises, s.assignmentPromises} {
 		for _, p := range promises() {
 			before := p.read()
-			s.fillDisk()
-			acknowledged := p.make()
-			if !acknowledged {
-				restart()
-				if acknowledged = p.make(); !acknowledged {
-					t.Fatalf("%s is refused on a working disk: %s", p.name, s.reply)
+			s.limitFiles(0)
+			if !p.make() {
+				s.limitFiles(unix.RLIM_INFINITY)
+				if p.read() != before { // a class goes on in memory
+					restart()
+				}
+				if !p.make() {
+					t.Fatalf("%s is refused on a working disk: %.600s", p.name, s.reply)
 				}
 			}
 			want := p.read()
@@ -64,9 +67,9 @@ type sweep struct {
 	reply, location string // of the last request
 }
 
-// fillDisk makes every write to a file fail until the server restarts.
-func (s *sweep) fillDisk() {
-	if err := unix.Prlimit(s.cmd.Process.Pid, unix.RLIMIT_FSIZE, &unix.Rlimit{}, nil); err != nil {
+// limitFiles limits the size of the server's files. With 0, every write fails, as on a full disk.
+func (s *sweep) limitFiles(size uint64) {
+	if err := unix.Prlimit(s.cmd.Process.Pid, unix.RLIMIT_FSIZE, &unix.Rlimit{Cur: size, Max: unix.RLIM_INFINITY}, nil); err != nil {
 		s.Fatal(err)
 	}
 }
@@ -253,7 +256,10 @@ func (s *sweep) assignmentPromises() []promise {
 	correct := func(id, path, fields string) func() bool {
 		return func() bool { return s.postForm(results+"/students/"+rowOf(id)+path, fields) }
 	}
-	const settings = "lesson=one-leader&date=2099-01-01&time=12:00&zone=0&title="
+	dueIn := func(days int) string {
+		return "time=12:00&zone=0&date=" + time.Now().AddDate(0, 0, days).Format(time.DateOnly)
+	}
+	settings := dueIn(7) + "&lesson=one-leader&title="
 	return []promise{
 		{"an assignment", func() bool {
 			defer func() { results = s.location }()
@@ -272,7 +278,7 @@ func (s *sweep) assignmentPromises() []promise {
 					s.postJSON(session+"/progress", "{}") && strings.Contains(s.reply, `"saved":true`)
 			}(s.location)
 		}, grades},
-		{"an extension", correct("1001", "/extension", "date=2099-02-03&time=12:00&zone=0"), grades},
+		{"an extension", correct("1001", "/extension", dueIn(14)), grades},
 		{"a corrected ID", correct("1001", "", "name=Student+1001&identifier=2001"), grades},
 		{"a new personal code", correct("1001", "/reissue", "confirmed=on"),
 			func() string { return fmt.Sprint(s.send(http.MethodGet, students["1001"], "", "")) }},
