@@ -38,6 +38,8 @@ export type Needs = {
   readonly isMain?: boolean | undefined;
   /** The height of whatever covers the top right corner. */
   readonly corner?: number;
+  /** On a projector, a main table goes below the ring if it can, because it can be enlarged there. */
+  readonly isProjected?: boolean;
   /** Rather than fold away, a table with few entries makes do with this width. */
   readonly narrowest?: number;
   /** The least that is left to the ring. */
@@ -116,7 +118,8 @@ export function roomsIn(box: Size, needs: Needs): readonly [Room, ...Room[]] {
   if (bottom.height >= least)
     rooms.push(room("below", bottom, Math.min(usual, box.width - 8), Math.max(phone.table, 0.85 * box.height)));
 
-  const [best, ...others] = rooms;
+  const isRoomy = bottom.height >= tableHeight(lowestStackedRow * rows, needs.lines, false);
+  const [best, ...others] = needs.isProjected && isMain && isRoomy ? rooms.slice(-1) : rooms;
   if (best) return [best, ...others];
   const alone = { width: box.width - foldButton - 8, height: box.height };
   const lines = Math.max(needs.lines, needs.linesAlone ?? 0);

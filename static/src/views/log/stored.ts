@@ -95,13 +95,13 @@ export class Stored extends TableView {
     const isMain = this.isMain || scene?.main === "logs" || (model.tour === "on" && isAboutLogs(model.state));
     const card = model.tour === "on" ? isMain : scene;
     // An embed's link to the playground, as in embed.css.
-    const corner = document.querySelector("a.whole") ? 24 : 0;
+    const edges = { corner: document.querySelector("a.whole") ? 24 : 0, isProjected: pictureZoom() > 0 };
     let subject = subjectOf(model, false);
     const zoomed = (zoom: number): Size => ({ width: box.width / zoom, height: box.height / zoom });
-    const fits = (zoom: number): boolean => roomsFor(subject, zoomed(zoom), { corner }).at(-1)?.place !== "folded";
+    const fits = (zoom: number): boolean => roomsFor(subject, zoomed(zoom), edges).at(-1)?.place !== "folded";
     const least = zoomsFor(box).find(fits) ?? 1;
-    const usual = layOut(subject, zoomed(least), { corner });
-    const { by, layout } = pictureZoom() ? enlarged(usual, subject, zoomed(least)) : { by: 1, layout: usual };
+    const usual = layOut(subject, zoomed(least), edges);
+    const { by, layout } = edges.isProjected ? enlarged(usual, subject, zoomed(least)) : { by: 1, layout: usual };
     const zoom = least * by;
     const isFolded = layout.fit.place === "folded";
     const isSwitched = this.#switched !== undefined && this.#switched.scene === card;
