@@ -119,7 +119,7 @@ export function enlarged(layout: Layout, { model, outline }: Subject, box: Size)
   if (!outline?.isMain || fit.place !== "below" || fit.isCard || layout.foldsTo) return { by: 1, layout };
   const entries = range(contents.first, contents.last).reduce((sum, index) => sum + layout.widthAt(index), 0);
   const [frame, whole] = [frameOf(layout), box.width - 8];
-  const ring = fullRing + (model.hidden?.includes("clients") ? 0 : 48); // for the clients' captions
+  const ring = fullRing + (model.scene?.hides?.includes("clients") ? 0 : 48); // for the clients' captions
   const by = Math.max(1, Math.min((box.height - ring) / fit.height, whole / (frame + entries), 1.5));
   const width = Math.floor(whole / by);
   const stretch = Math.max(1, Math.min((width - frame) / entries, 1.6));
