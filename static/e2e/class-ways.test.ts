@@ -37,8 +37,9 @@ async function toText({ page }: Visit): Promise<void> {
 }
 
 test("a new cluster, the lessons and every link of a lesson take the class along", async ({ program, visit }) => {
-  const { teach, follow } = await begun(program, "election");
-  const teacher = await visit(program.url + teach, { viewport: { width: 1280, height: 720 } });
+  const { teach: privateLink, follow } = await begun(program, "election");
+  const teacher = await visit(program.url + privateLink, { viewport: { width: 1280, height: 720 } });
+  const teach = new URL(teacher.page.url()).pathname;
   const ann = await visit(program.url + follow, { viewport: { width: 390, height: 844 }, hasTouch: true });
   await at(teacher, teach);
   const goes = async (how: () => Promise<void>): Promise<void> => {
@@ -46,7 +47,7 @@ test("a new cluster, the lessons and every link of a lesson take the class along
     await how();
     await at(teacher, teach);
     assert.notEqual(await epoch(program, follow), before, "the class sees another cluster");
-    assert.equal(await epoch(program, follow), await epoch(program, teach), "which is the teacher's");
+    assert.equal(await epoch(program, follow), await epoch(program, privateLink), "which is the teacher's");
     await at(ann, follow);
   };
   const { page } = teacher;

@@ -70,7 +70,9 @@ const CARD = "pg-player[data-spot]:not([data-busy])";
 const early = { waitUntil: "commit" } as const;
 
 async function hashAt(page: Page): Promise<string | undefined> {
-  return (await new Session(page.url()).keyframe()).state.hash;
+  // A teacher's URL works only with the browser's cookie.
+  const response = await page.request.get(`${page.url().replace(/[?#].*/, "")}/state`);
+  return ((await response.json()) as { state: { hash?: string } }).state.hash;
 }
 
 async function crashS5(v: Visit): Promise<void> {
