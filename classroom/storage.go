@@ -16,6 +16,8 @@ const (
 	// writeBackoff caps the time spent on changes that nobody waits for: after a write, the next one waits this many times as
 	// long as the write took.
 	writeBackoff = 20
+	// maxGather is the longest pause between two writes that commands wait for. It lets more of them share the next one.
+	maxGather = 20 * time.Millisecond
 	// failurePause keeps a hall of voters from flooding a failing disk and the log.
 	failurePause = 500 * time.Millisecond
 )
@@ -147,7 +149,7 @@ func (p *persister) write() {
 	}
 	took := time.Since(start)
 	p.mu.Lock()
-	p.backoff, p.restUntil = writeBackoff*took, time.Now().Add(min(took, failurePause))
+	p.backoff, p.restUntil = writeBackoff*took, time.Now().Add(min(took, maxGather))
 	if err != nil {
 		p.backoff, p.restUntil = retryAfter, time.Now().Add(failurePause)
 	}
