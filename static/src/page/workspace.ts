@@ -1,6 +1,6 @@
 // Keeps the playground's arrangement up to date with the window, the open panels and the cluster.
 
-import { isLarge } from "../browser/large-type";
+import { isLarge, screenScale } from "../browser/large-type";
 import { type Inspected, narrow } from "../browser/panels";
 import { releaseRing } from "../browser/ring-place";
 import { type Arrangement, arrange, type Situation, type TableNeeds } from "../views/arrangement/arrange";
@@ -99,6 +99,7 @@ export class Workspace {
       answers: question?.options.length ?? 0,
       hasOutput: document.body.matches('[data-lines]:is([data-output="shown"], [data-output="wide"])'),
       isLargeText: isLarge(),
+      screen: isLarge() ? Math.max(1, screenScale()) : 1,
     };
   }
 

@@ -98,6 +98,18 @@ test("the card and the ring get their room first, however long the logs are", ()
   }
 });
 
+test("large text gives a screen with twice the resolution the same picture", () => {
+  for (const { situation, arrangement, about } of sweep.filter(({ situation }) => situation.isLargeText)) {
+    const sharp = arrange({ ...situation, width: 2 * situation.width, height: 2 * situation.height, screen: 2 });
+    const sizes = ({ card, zoom, boxes }: Arrangement) => [card, zoom, ...Object.values(boxes).flatMap(Object.values)];
+    assert.deepEqual(
+      sizes(sharp),
+      sizes(arrangement).map((size, i) => (i === 1 ? 2 * size : Math.floor(2 * size))),
+      about,
+    );
+  }
+});
+
 test("nothing that opens moves the card", () => {
   for (const { situation, arrangement, about } of sweep) {
     const bare = arrange({ ...situation, panels: [], inspected: [], table: undefined, hasOutput: false });

@@ -29,6 +29,8 @@ export type Situation = {
   /** Whether a trace's own log lines are open. */
   readonly hasOutput?: boolean;
   readonly isLargeText?: boolean;
+  /** With large text, how much everything grows with the screen: see screenScale in browser/large-type.ts. */
+  readonly screen?: number;
 };
 
 /** The origin is the top left corner of the ring's box. */
@@ -77,9 +79,9 @@ const crowd = 8;
 const logsFrame = { title: 46, legend: 46 };
 
 /** The table grows with a space larger than `from`. If that doesn't fit, it tries `medium`. */
-const tableZoom = { from: { width: 1000, height: 700 }, medium: 1.2, most: 1.4 };
+const tableZoom = { from: { width: 1000, height: 700 }, medium: 1.2, most: 1.4, largeText: 1.5 };
 
-/** As --card-zoom in large.css. */
+/** As --card-zoom in large.css, before it grows with the screen. */
 const largeTextZoom = 1.35;
 
 /** The table has taller rows only if the inspector still gets this many times what it needs. */
@@ -93,7 +95,19 @@ const stripSize = { width: 500, least: 160 };
 const timelineHeight = { frame: 120, lane: 19, share: 0.32, most: 320 };
 const outputHeight = { least: 240, share: 0.48 };
 
-export function arrange(situation: Situation): Arrangement {
+export function arrange({ screen = 1, width, height, ...rest }: Situation): Arrangement {
+  const small = arrangeUnscaled({ ...rest, width: width / screen, height: height / screen });
+  if (screen === 1) return small;
+  const scaled = (length: number): number => Math.floor(screen * length);
+  const boxes = Object.entries(small.boxes).map(([part, box]) => [
+    part,
+    { x: scaled(box.x), y: scaled(box.y), width: scaled(box.width), height: scaled(box.height) },
+  ]);
+  const [margin, card] = [scaled(small.margin), scaled(small.card)];
+  return { ...small, margin, card, zoom: screen * small.zoom, boxes: Object.fromEntries(boxes) };
+}
+
+function arrangeUnscaled(situation: Situation): Arrangement {
   const { table, isLargeText } = situation;
   const margin = situation.width < tightWindow || isLargeText ? gap : 2 * gap;
   const { least, share, most } = isLargeText ? cardWidth.large : cardWidth.usual;
@@ -173,7 +187,7 @@ function roomOf(situation: Situation, width: number): Room {
   const hasInspector = situation.inspected.length > 0;
   const visible = situation.height - verticalMargins;
   const growth = Math.min(width / tableZoom.from.width, visible / tableZoom.from.height);
-  const scale = isLargeText ? tableZoom.most : clamp(10, 10 * growth, 10 * tableZoom.most) / 10; // in tenths
+  const scale = isLargeText ? tableZoom.largeText : clamp(10, 10 * growth, 10 * tableZoom.most) / 10; // in tenths
 
   // The strips also run under the table, unless the inspector is there.
   const strips = stripNeeds(situation);
