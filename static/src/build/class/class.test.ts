@@ -235,6 +235,6 @@ test("the CSV escapes formulas in every column that a student can fill", () => {
     const words = translator({ ...en, "build.check.notZip": "{about}" }, "en");
     const work = { path: text, about: text, index: 0, obstacle: "notZip" };
     const row = { name: text, id: text, files: [], results: [work, { ...work }] } as const;
-    assert.equal(csv([row], words).split("\r\n")[1], [cell, cell, cell, "", cell, cell].join());
+    assert.equal(csv([row], words).split("\r\n")[1], [cell, cell, cell, "", cell, cell, ""].join());
   }
 });

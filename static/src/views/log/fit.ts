@@ -1,6 +1,6 @@
 // Where the table can go in the box that it shares with the ring, and how large it can be there.
 
-import type { Size } from "../ring/geometry";
+import { type Size, smallestRing } from "../ring/geometry";
 import { tableHeight } from "./heights";
 
 export type Fit = {
@@ -69,12 +69,6 @@ export const lowestLargeRow = 42;
 
 /** The lowest row that can be a control, in CSS pixels (WCAG 2.5.5 and 2.5.8). */
 export const lowestTarget = { finger: 44, mouse: 24 };
-
-/** The smallest ring whose servers and labels are clear of each other. */
-export function smallestRing(servers: number): Size {
-  if (servers <= 3) return { width: 200, height: 112 };
-  return servers <= 5 ? { width: 240, height: 136 } : { width: 300, height: 162 };
-}
 
 /** The width of the column of names, as in log-table.css. */
 export function nameWidth(isLarge: boolean): number {

@@ -1,6 +1,5 @@
 // Where things are on the stage, in the units of its view box. No DOM: numbers in, numbers out.
 
-import { smallestRing } from "../log/fit";
 import type { Flight, Micros, ServerName } from "../../wire/protocol";
 
 export type Point = { readonly x: number; readonly y: number };
@@ -46,6 +45,12 @@ const berth = 22;
 
 /** Every label has a form that fits in this width. */
 export const shortLabel = 68;
+
+/** The smallest ring whose servers and labels are clear of each other. */
+export function smallestRing(servers: number): Size {
+  if (servers <= 3) return { width: 200, height: 112 };
+  return servers <= 5 ? { width: 240, height: 136 } : { width: 300, height: 162 };
+}
 
 /**
  * stage lays out a ring for the space that there is. A unit is never smaller than a CSS pixel, so text keeps its size on

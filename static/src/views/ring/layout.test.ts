@@ -6,13 +6,12 @@ import { Past } from "../../run/past";
 import type { Server } from "../../wire/protocol";
 import { en, zh } from "../../words/catalogue";
 import { translator } from "../../words/i18n";
-import { smallestRing } from "../log/fit";
 import type { Model } from "../model";
 import { type Cluster, share } from "../picture/ring-layout";
 import { labelWidth } from "../picture/server";
 import { circle, depth } from "../stage/placement";
 import { boxAround } from "./boxes";
-import { type Box, clientRadius, labelBox, type Stage, shortLabel, stage } from "./geometry";
+import { type Box, clientRadius, labelBox, type Stage, shortLabel, smallestRing, stage } from "./geometry";
 import { seats } from "./sides";
 import { Standings } from "./standings";
 
