@@ -115,7 +115,7 @@ func TestClassFollowsTeacher(t *testing.T) {
 	c.ask(nil, http.MethodPost, teaches+"/do", `{"do":"dismiss"}`)
 	for _, below := range []string{teaches, follows} {
 		for _, page := range []string{"/lessons", "/lessons/election", "/systems"} {
-			if a := c.get(below+page); a.StatusCode != http.StatusSeeOther || a.Header.Get("Location") != page {
+			if a := c.get(below + page); a.StatusCode != http.StatusSeeOther || a.Header.Get("Location") != page {
 				t.Errorf("%s after the class: %d to %q", below+page, a.StatusCode, a.Header.Get("Location"))
 			}
 		}
