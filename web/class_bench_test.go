@@ -116,6 +116,10 @@ func BenchmarkVote(b *testing.B) {
 		clients[i], _, err = wsconn.Dial(ctx, listening.URL+"/class/"+class.Code()+"/stream", nil)
 		must(err)
 		defer clients[i].Drop()
+		for range 3 { // keyframe, clock, class
+			_, err = clients[i].Next(ctx)
+			must(err)
+		}
 	}
 	var waits []time.Duration
 	for question := 1; b.Loop(); question++ {
