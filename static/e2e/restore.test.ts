@@ -70,7 +70,9 @@ const CARD = "pg-player[data-spot]:not([data-busy])";
 const early = { waitUntil: "commit" } as const;
 
 async function hashAt(page: Page): Promise<string | undefined> {
-  return (await new Session(page.url()).keyframe()).state.hash;
+  // A teacher's URL works only with the browser's cookie.
+  const response = await page.request.get(`${page.url().replace(/[?#].*/, "")}/state`);
+  return ((await response.json()) as { state: { hash?: string } }).state.hash;
 }
 
 async function crashS5(v: Visit): Promise<void> {
@@ -148,11 +150,12 @@ test("a restarted step still counts for the student's assignment, also in an emb
 });
 
 test("a student's restored run is theirs in the same class, and a teacher's starts a class", "disk", async (server) => {
-  const teacher = await server.visit((await submit(`${server.url}/teach`, {})).url);
-  await new Session(teacher.page.url()).act({ do: "pause" });
+  const { url: privateLink } = await submit(`${server.url}/teach`, {});
+  const teacher = await server.visit(privateLink);
+  await new Session(privateLink).act({ do: "pause" });
   await crashS5(teacher);
   const spared = await server.journals();
-  const body = JSON.stringify({ session: teacher.page.url().replace(/.*\//, "") });
+  const body = JSON.stringify({ session: privateLink.replace(/.*\//, "") });
   const { code } = (await (await fetch(`${server.url}/api/classes`, { method: "POST", body })).json()) as {
     code: string;
   };

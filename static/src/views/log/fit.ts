@@ -1,6 +1,6 @@
 // Where the table can go in the box that it shares with the ring, and how large it can be there.
 
-import type { Size } from "../ring/geometry";
+import { type Size, smallestRing } from "../ring/geometry";
 import { tableHeight } from "./heights";
 
 export type Fit = {
@@ -38,6 +38,8 @@ export type Needs = {
   readonly isMain?: boolean | undefined;
   /** The height of whatever covers the top right corner. */
   readonly corner?: number;
+  /** On a projector, a main table goes below the ring if it can, because it can be enlarged there. */
+  readonly isProjected?: boolean;
   /** Rather than fold away, a table with few entries makes do with this width. */
   readonly narrowest?: number;
   /** The least that is left to the ring. */
@@ -59,7 +61,7 @@ const cardPadding = 14;
 const foldButton = 36;
 
 /** In a lower ring, the servers shrink. See `stage` in ring/geometry.ts. */
-const fullRing = 166;
+export const fullRing = 166;
 
 export const lowestRow = 16;
 export const lowestStackedRow = 32;
@@ -67,12 +69,6 @@ export const lowestLargeRow = 42;
 
 /** The lowest row that can be a control, in CSS pixels (WCAG 2.5.5 and 2.5.8). */
 export const lowestTarget = { finger: 44, mouse: 24 };
-
-/** The smallest ring whose servers and labels are clear of each other. */
-export function smallestRing(servers: number): Size {
-  if (servers <= 3) return { width: 200, height: 112 };
-  return servers <= 5 ? { width: 240, height: 136 } : { width: 300, height: 162 };
-}
 
 /** The width of the column of names, as in log-table.css. */
 export function nameWidth(isLarge: boolean): number {
@@ -116,7 +112,8 @@ export function roomsIn(box: Size, needs: Needs): readonly [Room, ...Room[]] {
   if (bottom.height >= least)
     rooms.push(room("below", bottom, Math.min(usual, box.width - 8), Math.max(phone.table, 0.85 * box.height)));
 
-  const [best, ...others] = rooms;
+  const isRoomy = bottom.height >= tableHeight(lowestStackedRow * rows, needs.lines, false);
+  const [best, ...others] = needs.isProjected && isMain && isRoomy ? rooms.slice(-1) : rooms;
   if (best) return [best, ...others];
   const alone = { width: box.width - foldButton - 8, height: box.height };
   const lines = Math.max(needs.lines, needs.linesAlone ?? 0);

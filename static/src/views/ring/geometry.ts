@@ -46,14 +46,22 @@ const berth = 22;
 /** Every label has a form that fits in this width. */
 export const shortLabel = 68;
 
+/** The smallest ring whose servers and labels are clear of each other. */
+export function smallestRing(servers: number): Size {
+  if (servers <= 3) return { width: 200, height: 112 };
+  return servers <= 5 ? { width: 240, height: 136 } : { width: 300, height: 162 };
+}
+
 /**
  * stage lays out a ring for the space that there is. A unit is never smaller than a CSS pixel, so text keeps its size on
- * a phone, and the servers get smaller and move closer together instead. Large type is for a projector.
+ * a phone, and the servers get smaller and move closer together instead. For a projector, `large` is the least zoom that it wants.
  * `corner` is how much of the top right corner is covered.
  */
-export function stage(servers: readonly ServerName[], clients: readonly Arrival[], size: Size, seats?: Seats, large = false, corner: Size = { width: 0, height: 0 }): Stage {
+export function stage(servers: readonly ServerName[], clients: readonly Arrival[], size: Size, seats?: Seats, large = 0, corner: Size = { width: 0, height: 0 }): Stage {
   const n = servers.length;
-  const zoom = Math.max(1, Math.min(large ? 2 : 1.3, size.width / (large ? 440 : 560), size.height / (large ? 380 : 500)));
+  const within = (most: number, { width, height }: Size): number => Math.min(most, size.width / width, size.height / height);
+  const roomy = large ? within((4 * large) / 3, { width: 440, height: 380 }) : within(1.3, { width: 560, height: 500 });
+  const zoom = Math.max(1, roomy, within(large, smallestRing(n)));
   const [width, height] = [size.width / zoom, size.height / zoom];
   const share = n <= 5 ? 0.1 : n <= 7 ? 0.082 : 0.068;
   const least = height < 160 ? 20 : n <= 5 || (n <= 7 && height >= 230) ? 26 : height < 230 ? 20 : 22;
