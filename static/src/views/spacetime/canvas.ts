@@ -2,8 +2,8 @@
 
 import { grouped } from "../../words/i18n";
 import type { Translator } from "../../words/i18n";
-import { colours } from "./paint";
-import type { Fonts, Labels, Palette } from "./paint";
+import { colours } from "./palette";
+import type { Fonts, Labels, Palette } from "./palette";
 
 export type Ink = { readonly palette: Palette; readonly fonts: Fonts };
 

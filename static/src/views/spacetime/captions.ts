@@ -7,7 +7,7 @@ import { spoken } from "../ring/message-label";
 import { family, glyphOf, isReply, kindOf } from "../shared/glyph";
 import type { Mark } from "./chart";
 import type { Fan } from "./fans";
-import type { Colour } from "./paint";
+import type { Colour } from "./palette";
 import { type DrawnArrow, type DrawnBar, type DrawnMark, gutter, type Picture } from "./picture";
 
 /** A filled pill is a result on a lane, and a hollow one labels arrows. `mark` is the symbol that it replaces. */

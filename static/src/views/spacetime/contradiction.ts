@@ -2,7 +2,7 @@
 // happened, and joined.
 
 import type { Contradiction } from "../../run/violation";
-import type { Fonts, Palette } from "./paint";
+import type { Fonts, Palette } from "./palette";
 import { head } from "./picture";
 import type { Picture } from "./picture";
 import { xOf } from "./scale";

@@ -25,7 +25,7 @@ import { type Axis, trueScale } from "./folds";
 import type { Hit } from "./hit";
 import { meaningOf } from "./keys";
 import { Layers } from "./layers";
-import type { Fonts, Palette } from "./paint";
+import type { Fonts, Palette } from "./palette";
 import { foot, gutter, heightOf } from "./picture";
 import type { Size, Timing } from "./picture";
 import { Pointing } from "./pointing";

@@ -13,7 +13,7 @@ import { paintRings } from "./contradiction";
 import type { Rings } from "./contradiction";
 import { glideOf, marginPx, snapped, widened } from "./glide";
 import { paintBars, paintGround, paintMarks, paintMessages } from "./paint";
-import type { Fonts, Labels, Palette } from "./paint";
+import type { Fonts, Labels, Palette } from "./palette";
 import { firstTick, foot, gutter, picture } from "./picture";
 import type { Picture, Size, Timing } from "./picture";
 import { xOf } from "./scale";

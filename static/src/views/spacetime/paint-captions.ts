@@ -1,7 +1,7 @@
 // Paints the timeline's pills and its bands of folded time.
 
 import { type Caption, captionHeight } from "./captions";
-import type { Fonts, Labels, Palette } from "./paint";
+import type { Fonts, Labels, Palette } from "./palette";
 import { foot, gutter, head, type Picture } from "./picture";
 
 /** How far a duration may reach past either side of its band. */

@@ -1,7 +1,6 @@
 // A picture onto a canvas. Each thing has a shape of its own beside its colour: a leader's bar is double,
 // a candidate's dashed, a crashed server's lane dotted; replies are dashed, what is lost ends in a cross.
 
-import type { Translator } from "../../words/i18n";
 import { family, isReply, kindOf } from "../shared/glyph";
 import type { Glyph } from "../shared/glyph";
 import type { Look, MarkKind } from "./chart";
@@ -10,30 +9,9 @@ import { trueScale } from "./folds";
 import { termLabels } from "./labels";
 import type { TermLabel } from "./labels";
 import { captionFont, paintBands, paintBandTexts, paintCaptions } from "./paint-captions";
+import type { Fonts, Labels, Palette } from "./palette";
 import { foot, gutter } from "./picture";
 import type { DrawnArrow, DrawnBar, DrawnCall, DrawnMark, Picture } from "./picture";
-
-/** The colours of the style sheet, as a canvas takes them. */
-export type Palette = Readonly<Record<Colour, string>>;
-export type Colour = (typeof colours)[number];
-export const colours = [
-  ...(["text", "muted", "line", "edge", "surface", "surface-2", "accent", "on-colour"] as const),
-  ...(["follower", "candidate", "leader", "client", "danger", "ok"] as const),
-] as const;
-
-export type Fonts = { readonly sans: string; readonly mono: string };
-
-export type Labels = {
-  /** "term 3" */
-  readonly term: (term: number) => string;
-  /** "3" */
-  readonly number: (term: number) => string;
-  /** "1 284 ms", for ticks `step` apart. */
-  readonly time: (at: number, step: number) => string;
-  /** "187 ms" or "12 s" */
-  readonly duration: (length: number) => string;
-  readonly words: Translator;
-};
 
 /** paint draws a whole picture on one canvas. */
 export function paint(ctx: CanvasRenderingContext2D, picture: Picture, palette: Palette, fonts: Fonts, labels: Labels): void {
