@@ -1,1 +1,1 @@
-import{dd as r,jd as a,kd as t}from"./chunk-RI2TE2VH.js";await a();t(r());
+import{ed as r,kd as a,ld as t}from"./chunk-I7FDMXDK.js";await a();t(r());
