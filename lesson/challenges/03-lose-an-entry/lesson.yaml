@@ -10,9 +10,9 @@ steps:
     start: {engine: 2, seed: 24, servers: 3, config: {preVote: false}, until: 400000}
     goals:
       - id: written
-        on: [append, term]
+        on: [append, term, crashed]
         if: event.reason == "leader" && event.type == "write" && event.term == 1
-        missed: server("S1").term > 1
+        missed: server("S1").term > 1 || !server("S1").up
       - id: lost
         on: [role, truncate, commit]
         after: [written]

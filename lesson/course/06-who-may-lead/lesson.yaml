@@ -166,7 +166,7 @@ steps:
         if: event.kind == "truncate" && event.server == "S1" && event.fromIndex == 3 && server(leader()).term == 3
         missed: >-
           event.kind == "role" && (event.to == "leader" && event.server == "S1" || event.to == "candidate" && event.term > 3)
-          || event.kind == "vote" && event.for in ["S4", "S5"] && !event.granted
+          || event.kind == "vote" && event.for in ["S4", "S5"] && !event.granted && server("S2").role == "follower" && server("S3").role == "follower"
     claims:
       only-s1: {at: start, if: 'count(servers, any(.log, .value == "9")) == 1'}
       kept: {at: erased, if: 'server(leader()).log[1].term == 2 && server("S1").log[1].term == 2'}
