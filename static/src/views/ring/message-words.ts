@@ -49,6 +49,7 @@ export class MessageWords {
     else if (this.#known.size > 2 * model.state.messages.length) this.#forgetArrived(model);
     const wishing = stacks.flatMap((stack) => {
       const known = this.#known.get(stack.front.id);
+      if (known?.phase === "gone") return [];
       const wish = known && !isReworded ? known.wish : wishOf(stack.front, model, named?.has(stack) === true);
       // A message that was hidden in a stack has given way too.
       const phase = known?.phase === "shown" && known.call < call - 1 ? "gone" : (known?.phase ?? "waiting");

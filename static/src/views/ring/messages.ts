@@ -120,7 +120,8 @@ export class Flights {
     for (const { front } of stacks) {
       const place = this.#flying.get(front.id)?.place;
       if (place === undefined) continue;
-      if (place === next) next = next.nextElementSibling;
+      // Stepping over a message that belongs further on saves moving all that follow it.
+      if (place === next || place === next?.nextElementSibling) next = place.nextElementSibling;
       else group.insertBefore(place, next);
     }
   }
