@@ -123,7 +123,11 @@ test("every outcome on the card has a stop", () => {
   let outcomes = 0;
   for (const past of pasts) {
     const rows = rowsOf(draftOf(past));
-    for (const { kind, event, isDeed } of chaptersOf(past).flatMap(({ lines }) => lines)) {
+    // An outcome at the very instant of the next action is never on the card.
+    const shown = chaptersOf(past).flatMap(({ lines }, i, all) =>
+      lines.filter(({ event }) => event.at !== all[i + 1]?.from),
+    );
+    for (const { kind, event, isDeed } of shown) {
       if (isDeed || event.at <= (rows[0]?.from ?? 0) || rows.length === limits.chapters) continue;
       outcomes++;
       assert.ok(

@@ -56,7 +56,7 @@ test("every link is there once, with what is cut and what it has of its own", ()
   const all = cables(state({ servers: five, cuts: [["S2", "S1"]], links: [{ from: "S3", to: "S1", latency: 40_000, loss: 0.25 }] }), words);
   assert.equal(all.length, 10);
   assert.deepEqual(all[0], { a: "S1", b: "S2", state: "cut from S2 to S1", own: [] });
-  assert.deepEqual(all[1], { a: "S1", b: "S3", state: "connected", own: ["S3 → S1: Latency (ms) 40, Loss (%) 25"] });
+  assert.deepEqual(all[1], { a: "S1", b: "S3", state: "connected", own: ["S3 → S1: Latency (ms) 40, Lost messages (%) 25"] });
 });
 
 test("whatever happens in the golden runs can be told in both languages", () => {
