@@ -1,1 +1,1 @@
-import{ed as r,kd as a,ld as t}from"./chunk-I7FDMXDK.js";await a();t(r());
+import{fd as r,ld as a,md as t}from"./chunk-5K4EBZYZ.js";await a();t(r());

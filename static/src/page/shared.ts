@@ -5,6 +5,7 @@ import "lit-html/directives/keyed.js";
 import "lit-html/directives/live.js";
 import "lit-html/directives/ref.js";
 import "lit-html/directives/unsafe-html.js";
+import "../browser/clipboard";
 import "../browser/download";
 import "../class/figures";
 import "../views/dialogs/fields";
