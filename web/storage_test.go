@@ -18,6 +18,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
+	"raftplayground/internal/web/httpx"
 	"raftplayground/replicas"
 	"raftplayground/session"
 	"raftplayground/session/journal"
@@ -259,7 +260,7 @@ func TestRequestsThatOvertakeTheDirectory(t *testing.T) {
 		return id
 	}
 	second.table(teach())
-	if id := teach(); !strings.Contains(second.get("/lessons", "Cookie", teachesCookie+"="+id).body, "/teach/"+id) {
+	if id := teach(); !strings.Contains(second.get("/lessons", "Cookie", teachesCookie+"="+id).body, httpx.TeacherPath(id)) {
 		t.Error("the page has no link back to the class")
 	}
 }

@@ -409,7 +409,7 @@ test("a teacher prints variants with their keys, and embeds an exercise", async 
   assert.equal(await page.locator(".paper:not([data-key]) :is(.marking, :checked, .marked, .wins)").count(), 0);
   assert.equal(await page.locator(".paper[data-key] .marking").count(), 6);
   assert.equal(await page.locator(".marking-table tbody td").filter({ hasText: /\S/ }).count(), 6);
-  assert.equal(new URL(page.url()).searchParams.get("version"), "3");
+  assert.equal(new URL(page.url()).searchParams.get("version"), "4");
 
   const course = await coursePage(html, (url) => visit(url));
   course.watch.expect(new RegExp(`request to another host: (http|ws)://${new URL(program.url).host}`));
