@@ -142,9 +142,11 @@ export async function published(words: Translator, short = false): Promise<Publi
   const before = latest?.file === file ? latest.answer : undefined;
   if (short || latest?.file !== file) latest = { file, answer: publish(file, short) };
   const answer = await latest.answer;
+  // The author may have gone on editing while the server answered.
+  const isCurrent = file === JSON.stringify(draft.file());
   // A short link can expire, so the Teach page keeps the full one.
   if (answer.story && short) saveShortName((await before)?.story ?? "", answer.story);
-  else if (answer.story && isEdited && !before && latest?.file === file) {
+  else if (answer.story && isEdited && !before && isCurrent) {
     const title = textIn(draft.choices.title, pageLanguage());
     saveVersion(opened, { draft: keyAt(location.pathname), story: answer.story, title });
   }
