@@ -52,7 +52,7 @@ export class MessageWords {
       if (known?.phase === "gone") return [];
       const wish = known && !isReworded ? known.wish : wishOf(stack.front, model, named?.has(stack) === true);
       // A message that was hidden in a stack has given way too.
-      const phase = known?.phase === "shown" && known.call < call - 1 ? "gone" : (known?.phase ?? "waiting");
+      const phase: Phase = known?.phase === "shown" && known.call < call - 1 ? "gone" : (known?.phase ?? "waiting");
       const memory = { wish, phase, call };
       this.#known.set(stack.front.id, memory);
       return wish.texts.length === 0 || memory.phase === "gone" ? [] : { stack, memory };
