@@ -406,7 +406,11 @@ test("a teacher prints variants with their keys, and embeds an exercise", async 
   await button(page, "Show the exam").click();
   await button(page, "Print").waitFor();
   assert.equal(await page.locator(".paper:not([data-key]) .exercise").count(), 6);
-  assert.equal(await page.locator(".paper:not([data-key]) :is(.marking, :checked, .marked, .wins)").count(), 0);
+  assert.equal(await page.locator(".paper:not([data-key]) :is(.marking, :checked, .wins)").count(), 0);
+  // A student's copy points out only the entry that a question names.
+  const naming = page.locator(".paper:not([data-key]) .exercise", { hasText: "Can this entry still be committed?" });
+  assert.equal(await naming.locator(".marked").count(), 1);
+  assert.equal(await page.locator(".paper:not([data-key]) .marked").count(), 1);
   assert.equal(await page.locator(".paper[data-key] .marking").count(), 6);
   assert.equal(await page.locator(".marking-table tbody td").filter({ hasText: /\S/ }).count(), 6);
   assert.equal(new URL(page.url()).searchParams.get("version"), "4");
