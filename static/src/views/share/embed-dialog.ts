@@ -133,7 +133,9 @@ export class EmbedDialog extends Dialog {
     const offered = whats.filter((what) => isOffered[what]);
     const it = this.#embedded(model, target);
     const code = snippet(target, target === "site" ? { ...it, origin: this.#site.trim().replace(/\/+$/, "") || "." } : it);
-    const hint = first([`ui.embed.hint.${target}`], { name: it.file ?? "" });
+    // The field may hold a URL, whose last part is then the folder's name.
+    const folder = /([\w.-]+)\/*$/.exec(this.#site.trim())?.[1] ?? "raft";
+    const hint = first([`ui.embed.hint.${target}`], { name: it.file ?? "", folder });
     return html`
       ${target === "file" || target === "site" ? nothing : reachNote(location.origin, model.words, content === "story" ? this.#fileButton(model) : content === "live" ? null : "site")}
       <div class="fields">
