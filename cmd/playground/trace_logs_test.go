@@ -27,6 +27,8 @@ func TestTraceExplainsServerLogs(t *testing.T) {
 		"infra2: slow fdatasync took=3.016180948s",
 		"infra1 and infra3 voted for infra2.",
 		"What these logs can't show:",
+		"At the end of the logs:\n    The logs end with infra3 as the leader.\n    | ",
+		"\nThe logs end with infra3 as the leader. The logs show 6 leader changes.",
 	} {
 		if !strings.Contains(got.stdout, want) {
 			t.Errorf("the report lacks %q:\n%s", want, got.stdout)

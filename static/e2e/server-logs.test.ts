@@ -35,11 +35,14 @@ test("server logs from the command line, the file picker and a paste explain eac
   const expectStory = async (name: string, language: "en" | "zh" = "en"): Promise<void> => {
     const expected = stories[name]?.map((change) => change.split(" ")[2]) ?? [];
     const changes = expected.filter((cause) => cause !== "startup").length;
-    await page.locator(`html[lang^="${language}"] #server-logs h1`, { hasText: ` ${changes} ` }).waitFor();
+    await page.locator(`html[lang^="${language}"] #server-logs .history`, { hasText: ` ${changes} ` }).waitFor();
     const causes = await report.locator("[data-cause]").evaluateAll((all) => all.map((one) => one.dataset["cause"]));
     assert.deepEqual(causes, expected);
   };
   await expectStory("etcd-json");
+  assert.equal(await report.locator("h1").innerText(), words("ui.trace.logs.ending.leader", { server: "infra3" }));
+  await report.locator('[data-ending="leader"] summary').click();
+  await report.locator('[data-ending="leader"] .evidence li', { hasText: "infra3.log" }).waitFor();
   const slow = report.locator('[data-cause="slowDisk"]');
   await slow.locator(".evidence li", { hasText: /infra2\.log:\d+\s+slow fdatasync/ }).waitFor();
   await slow.getByRole("button", { name: words("ui.trace.logs.context") }).click();

@@ -138,8 +138,17 @@ type Cluster struct {
 	Limits  []Statement    `json:"limits"`
 	// Warnings sum up what the servers warned of anywhere in their logs.
 	Warnings []LogWarning `json:"warnings"`
+	// Ending says how things stand when the logs end: who leads, who is gone, and which alarms are raised.
+	Ending []LogEnding `json:"ending"`
 
 	names aliases
+}
+
+// LogEnding is one fact about the end of the logs.
+type LogEnding struct {
+	Statement
+	Advice   string    `json:"advice,omitempty"`
+	Evidence []LogLine `json:"evidence"`
 }
 
 // LogWarning is one kind of warning in one server's log.
@@ -164,6 +173,8 @@ type Server struct {
 	HasLog bool   `json:"hasLog"`
 	State  string `json:"state"`
 	Term   *int64 `json:"term"`
+	// LastTime is the time of its last line, or empty.
+	LastTime string `json:"lastTime"`
 }
 
 // LeaderChange is one change of leader. What the logs don't show is nil.
@@ -179,7 +190,7 @@ type LeaderChange struct {
 	Advice   string      `json:"advice,omitempty"`
 	Notes    []Statement `json:"notes"`
 	Evidence []LogLine   `json:"evidence"`
-	// Certainty says whether the cause was logged, is inferred or is open.
+	// Certainty is for programs only, so its message just repeats its code: logged, inferred or open.
 	Certainty Statement `json:"certainty"`
 	Example   *Example  `json:"example"`
 }
@@ -284,8 +295,17 @@ func (a *account) describe() *Report {
 		a.Next.describe("next", names)
 		a.Headline.Message += " " + a.Next.Message
 	}
+	var headline []string
 	for k, cluster := range a.Clusters {
 		a.Clusters[k].names = names
+		for i := range cluster.Ending {
+			fact := &cluster.Ending[i]
+			fact.describe("ending", names)
+			fact.Advice = fact.advice("check", names)
+			if a.Headline.Code != "twoLeaders" {
+				headline = append(headline, fact.Message)
+			}
+		}
 		for i := range cluster.Limits {
 			cluster.Limits[i].describe("limit", names)
 		}
@@ -300,7 +320,7 @@ func (a *account) describe() *Report {
 			change := &cluster.Changes[i]
 			change.Title.describe("title", names)
 			change.Cause.describe("cause", names)
-			change.Certainty.describe("certainty", names)
+			change.Certainty.Message = change.Certainty.Code
 			if change.Example != nil {
 				change.Example.describe("example", names)
 			}
@@ -310,8 +330,9 @@ func (a *account) describe() *Report {
 			}
 		}
 	}
+	headline = append(headline, a.Headline.Message)
 	return &Report{
-		Version: 1, Outcome: a.Outcome, ExitCode: exitCodes[a.Outcome], Headline: a.Headline.Message,
+		Version: 1, Outcome: a.Outcome, ExitCode: exitCodes[a.Outcome], Headline: strings.Join(headline, " "),
 		Tests: []Test{}, Clusters: a.Clusters,
 	}
 }
@@ -326,9 +347,16 @@ func (c Cluster) writeText(b *strings.Builder) {
 		server.ID, server.Name = c.names.title(server.ID), c.names.title(server.Name)
 		fmt.Fprintf(b, "    %s\n", server)
 	}
+	if len(c.Ending) > 0 {
+		fmt.Fprintf(b, "\n%s:\n", sentence(logKeys+"end", nil))
+	}
+	for _, fact := range c.Ending {
+		fmt.Fprintf(b, "    %s\n", strings.TrimSpace(fact.Message+" "+fact.Advice))
+		c.writeEvidence(b, fact.Evidence)
+	}
 	advised := map[string]bool{}
 	for _, change := range c.Changes {
-		fmt.Fprintf(b, "\n%s\n    %s\n    %s\n", change.heading(), change.Cause.Message, change.Certainty.Message)
+		fmt.Fprintf(b, "\n%s\n    %s\n", change.heading(), change.Cause.Message)
 		if change.Advice != "" && !advised[change.Advice] {
 			advised[change.Advice] = true
 			fmt.Fprintf(b, "    %s\n", change.Advice)
@@ -390,7 +418,11 @@ func (s Server) String() string {
 	if s.Term != nil {
 		state += fmt.Sprintf(", term %d", *s.Term)
 	}
-	return text + ". " + sentence(logKeys+"last", map[string]any{"state": state})
+	text += ". " + sentence(logKeys+"last", map[string]any{"state": state})
+	if s.LastTime != "" {
+		text += ". " + sentence(logKeys+"lastTime", map[string]any{"time": s.LastTime})
+	}
+	return text
 }
 
 func (c LeaderChange) heading() string {

@@ -19,12 +19,14 @@ export type Cause =
   | "shutdown"
   | "crash"
   | "restart"
+  | "clusterRestart"
   | "raftRestart"
   | "removed"
   | "diskError"
   | "slowDisk"
   | "stalled"
   | "quorumLost"
+  | "majorityStopped"
   | "higherTerm"
   | "steppedDown"
   | "unaware"
@@ -43,13 +45,19 @@ export type Cause =
   | "campaign"
   | "unknown";
 
-/** Certainty says whether a server logged the cause, the logs point to it, or they leave it open. */
+/** Certainty ranks causes: a server logged it, the logs point to it, or they leave it open. No sentence states it. */
 export type Certainty = "logged" | "inferred" | "open";
 
 /** Example is a link to a lesson in which the same thing happens. */
 export type Example = Phrase<string> & { readonly path: string };
 
+export type Ending =
+  "alarm" | "leader" | "noLeader" | "forced" | "crashed" | "silent" | "stopped" | "unreachable" | "removed";
+
 export type Warning =
+  | "alarm"
+  | "disarmed"
+  | "transferFailed"
   | "slowDisk"
   | "lateHeartbeat"
   | "slowApply"
@@ -81,6 +89,8 @@ export type Warning =
 
 export type Note =
   | "byClocks"
+  | "forced"
+  | "transferFailed"
   | "missingLog"
   | "missingLeader"
   | "unreached"
@@ -153,6 +163,8 @@ export type ServerAccount = {
   /** Its last known state. */
   readonly state: Span["state"];
   readonly term: number | null;
+  /** The time of its last line, or "". */
+  readonly lastTime: string;
   /** For the page only. */
   readonly spans: readonly Span[];
 };
@@ -173,6 +185,8 @@ export type ClusterAccount = {
   readonly system: string;
   readonly id: string | null;
   readonly servers: readonly ServerAccount[];
+  /** How things stand when the logs end. */
+  readonly ending: readonly (Phrase<Ending> & { readonly evidence: readonly Line[] })[];
   readonly changes: readonly Change[];
   /** Two servers that each logged winning the same term. */
   readonly rivals: readonly { readonly term: number; readonly evidence: readonly Line[] }[];

@@ -7,7 +7,7 @@ import { isRebuilt } from "./elections";
 import type { Entry } from "./fact";
 import { notesOf } from "./notes";
 import type { Scene } from "./scene";
-import { after, is, isCampaign, lookback, margin, withoutOutdated } from "./scene";
+import { after, is, isCampaign, lookback, margin, namesLeader, withoutOutdated } from "./scene";
 import type { Verdict } from "./symptoms";
 import { failedCampaign, seenFromOutside } from "./symptoms";
 import { clockText, durationText } from "./time";
@@ -63,17 +63,27 @@ function transfer({ previous, next, own, exit, campaign, end, start }: Scene): V
   // etcd logs the start of an election after MsgTimeoutNow, too. A second one means that the transfer failed.
   const timeouts = lines.filter((entry) => is("timeout")(entry) && entry.index > (told?.index ?? -1));
   if (timeouts.length > (told === undefined ? 0 : 1)) return undefined;
+  if (told !== undefined && lines.filter((entry) => isCampaign(entry) && entry.index > told.index).length > 1)
+    return undefined;
   // etcd stays up until its transfer succeeds or times out. If it first saw the next leader after a restart, the transfer failed.
   const restart = own.filter((entry) => is("start")(entry) && entry.index < next.entry.index).at(-1);
+  // A request that arrives after the leader gave up or stepped down hands nothing over.
+  const failure = own
+    .filter((entry) => is("transferFailed", "quorumLost")(entry) && entry.index < next.entry.index)
+    .at(-1);
+  const hasGap = next.entry.family === "etcd" && (next.term ?? 0) > (previous?.term ?? Infinity) + 1;
   const asked = own.filter(
     (entry) =>
       is("transfer")(entry) &&
+      !hasGap &&
+      entry.index > (failure?.index ?? -1) &&
       (entry.family !== "etcd" || entry.index > (restart?.index ?? -1)) &&
       (entry.peer ?? next.leader) === next.leader &&
       entry.time > (exit ?? start).time - lookback &&
       entry.time < (exit?.time ?? end) + margin,
   )[0];
   const stopping = exit?.fact?.kind === "shutdown" && exit.time < end + margin ? exit : undefined;
+  if (asked === undefined && failure !== undefined) return undefined;
   if (told !== undefined || asked !== undefined) {
     const from = told?.peer === undefined ? {} : { from: told.peer.name };
     return [stopping === undefined ? "transfer" : "shutdownTransfer", [stopping, asked, told], from];
@@ -83,7 +93,7 @@ function transfer({ previous, next, own, exit, campaign, end, start }: Scene): V
   const log = next.leader.entries;
   const before = candidacy && log[after(log, candidacy.index) - 2];
   const isComplete = lines.some(is("won")) && before !== undefined && !before.parsed.message.includes("timeout");
-  if (candidacy?.family !== "hashicorp" || !isComplete || exit?.fact?.kind === "quorumLost") return undefined;
+  if (candidacy?.family !== "hashicorp" || !isComplete) return undefined;
   // Only a leader can transfer leadership, and it needn't be the last one that the logs name.
   const isDirect = previous?.entry.fact?.kind === "leader" || (previous?.term ?? Number.NaN) + 1 === next.term;
   if (!isDirect) return ["likelyTransfer", [candidacy], { peer: next.leader.name, from: "" }];
@@ -127,7 +137,12 @@ function clusterShutdown({ servers, old, own, exit, next }: Scene): Verdict | un
 /** resignation covers the cases in which the old leader's own log says why it is out of office. */
 function resignation(scene: Scene): Verdict | undefined {
   const { own, exit, next, end, recent, campaign, expired, old } = scene;
-  const removal = recent.find((entry) => is("removed")(entry) && old !== undefined && entry.peer === old);
+  // A removal that follows a campaign came too late to cause it, and one that follows a start is replayed or forced.
+  const isFresh = ({ server, index }: Entry): boolean =>
+    !recent.some((one) => one.server === server && one.index < index && (isCampaign(one) || is("start")(one)));
+  const removal = recent.find(
+    (entry) => is("removed")(entry) && old !== undefined && entry.peer === old && isFresh(entry),
+  );
   if (removal !== undefined) return ["removed", [removal, exit]];
   if (exit?.fact === undefined) return undefined;
   const { kind, via, term } = exit.fact;
@@ -138,11 +153,26 @@ function resignation(scene: Scene): Verdict | undefined {
     const isQuiet = last === undefined || !wasRunning;
     // Vault also creates its Raft instance without restarting. A new process prints a banner first.
     const code = exit.parsed.message.includes("creating Raft") ? "raftRestart" : "restart";
-    return isQuiet ? [code, [lost, expired, exit], { time: timeOf(exit, own, exit.index) }] : undefined;
+    if (!isQuiet) return undefined;
+    const time = timeOf(exit, own, exit.index);
+    const starts = code === "restart" ? jointRestarts(scene, exit) : [];
+    if (starts.length > 0) return ["clusterRestart", [exit, ...starts], { time, servers: ownersOf(starts) }];
+    return [code, [lost, expired, exit], { time }];
   }
   if (kind === "quorumLost") {
     // A running hashicorp/raft leader steps down before any follower times out. etcd checks less often.
     if (exit.time > end + (exit.family === "etcd" ? lookback : 0)) return undefined;
+    const stops = scene.servers.flatMap(({ entries }) => {
+      const change = entries
+        .slice(0, after(entries, exit.index - 1))
+        .filter(is("start", "shutdown"))
+        .at(-1);
+      return change?.fact?.kind === "shutdown" ? [change] : [];
+    });
+    const isRecent = stops.some(({ time }) => time > exit.time - lookback);
+    if (isRecent && 2 * stops.length >= scene.servers.length) {
+      return ["majorityStopped", [...stops, exit], { servers: ownersOf(stops) }];
+    }
     const isRelated = (entry: Entry): boolean => entry.index < exit.index && entry.time > exit.time - lookback;
     const failures = withoutOutdated(own.filter(is("unreachable")).filter(isRelated), scene);
     return ["quorumLost", [...failures.slice(-2), exit]];
@@ -162,6 +192,28 @@ function resignation(scene: Scene): Verdict | undefined {
   const position = after(exit.peer.entries, exit.index);
   const campaigned = exit.peer.entries.slice(Math.max(0, position - 50), position).filter(isCampaign);
   return isCause ? ["higherTerm", [campaigned.at(-1), exit], { peer: exit.peer.name }] : undefined;
+}
+
+const ownersOf = (lines: readonly Entry[]): string[] => lines.map(({ server }) => server?.name ?? "");
+
+/** jointRestarts returns the starts of all other servers that have a log, if none of them outlived the leader. */
+function jointRestarts({ servers, old, previous, recent }: Scene, exit: Entry): Entry[] {
+  const others = servers.filter((server) => server !== old && server.entries.length > 0);
+  const starts = others.flatMap(({ entries }) => {
+    const later = entries.slice(after(entries, previous?.entry.index ?? -1));
+    const first = later.find((entry) => is("start", "shutdown", "timeout")(entry) || isCampaign(entry));
+    if (first?.fact?.kind !== "start" || Math.abs(first.time - exit.time) > lookback) return [];
+    const hasRejoined = recent.some(
+      (one) =>
+        one.server === first.server &&
+        one.index > first.index &&
+        one.index < exit.index &&
+        one.peer === old &&
+        namesLeader(one),
+    );
+    return hasRejoined ? [] : [first];
+  });
+  return starts.length === others.length ? starts : [];
 }
 
 const lostConnections = ({ recent, old }: Scene): Entry[] =>

@@ -1,4 +1,4 @@
-// How sure each cause is, and which lesson shows the same thing happening.
+// How each cause ranks, and which lesson shows the same thing happening.
 
 import type { Cause, Certainty, Example, Warning } from "./account";
 
@@ -28,12 +28,14 @@ const diagnoses: Readonly<Record<Cause, readonly [Certainty, (keyof typeof examp
   shutdown: ["logged", "crash"],
   crash: ["logged", "crash"],
   restart: ["inferred", "crash"],
+  clusterRestart: ["inferred", "noMajority"],
   raftRestart: ["logged", "crash"],
   removed: ["logged", "removal"],
   diskError: ["logged", "crash"],
   slowDisk: ["inferred", "disk"],
   stalled: ["inferred", "unheard"],
   quorumLost: ["logged", "quorum"],
+  majorityStopped: ["logged", "noMajority"],
   higherTerm: ["logged", "disruption"],
   steppedDown: ["open", "quorum"],
   unaware: ["inferred", "deposed"],

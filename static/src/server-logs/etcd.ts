@@ -145,6 +145,8 @@ const unreachable = ([peer]: readonly string[], message: string): Fact => ({
   failure: failureOf(message),
 });
 
+const connected = ([peer]: readonly string[]): Fact => ({ kind: "context", peer, connected: true });
+
 /** The server's own lines in the text format, which is the default up to etcd 3.4. */
 const text: readonly Rule[] = [
   rule("etcd Version: ", "", () => ({ kind: "start" })),
@@ -160,7 +162,16 @@ const text: readonly Rule[] = [
   rule(" on stream ", "failed to (?:dial|read|write) ID on stream", unreachable),
   rule(" on pipeline ", "failed to write ID on pipeline", unreachable),
   rule("lost the TCP streaming connection", "with peer ID", unreachable),
-  rule("health check for peer ", "peer ID could not connect", unreachable),
+  rule("health check for peer ", "peer ID could not connect", (...match) => ({
+    ...unreachable(...match),
+    probe: true,
+  })),
+  rule(" became active", "(?:peer|with) ID became active", connected),
+  rule("established a TCP streaming", "with peer ID", connected),
+  rule("forcing restart of member", "member ID in", ([self]) => ({ kind: "start", self, forced: true })),
+  rule("failed to transfer leadership", "ID failed", ([self]) => ({ kind: "transferFailed", self })),
+  rule(" raised by peer", "alarm (\\w+) raised", ([alarm]) => ({ kind: "alarm", alarm })),
+  rule("alarm disarmed", "alarm:(\\w+)", ([alarm]) => ({ kind: "disarmed", alarm })),
   rule("failed to reach the peerURL", "of member ID ", unreachable),
   rule("sync duration of ", "sync duration of (\\S+),", ([took]) => ({ kind: "slowDisk", duration: durationOf(took) })),
   rule("heartbeat on time (", "(?:timeout|exceeded) for ([\\w.µ]+)", ([late]) => ({
@@ -180,7 +191,12 @@ const text: readonly Rule[] = [
 
 const errorIn = (line: Parsed): string => (fieldOf(line, "error") === undefined ? "" : "error");
 
-function structured(phrase: string, kind: Kind, fields: { peer?: string; duration?: string } = {}): Rule {
+function structured(
+  phrase: string,
+  kind: Kind,
+  fields: { peer?: string; duration?: string; alarm?: string } = {},
+  flags: Pick<Fact, "probe" | "connected" | "forced"> = {},
+): Rule {
   const read = (line: Parsed): Fact | undefined => {
     if (line.fields === undefined) return undefined;
     const name = /Name:(\S+)/.exec(fieldOf(line, "local-member-attributes") ?? "")?.[1] ?? fieldOf(line, "name");
@@ -193,6 +209,8 @@ function structured(phrase: string, kind: Kind, fields: { peer?: string; duratio
       cluster: fieldOf(line, "cluster-id"),
       peer: fields.peer && fieldOf(line, fields.peer),
       duration: fields.duration === undefined ? undefined : durationOf(fieldOf(line, fields.duration)),
+      alarm: fields.alarm && /[A-Z]{2,}/.exec(fieldOf(line, fields.alarm) ?? "")?.[0],
+      ...flags,
     };
   };
   return [phrase, read];
@@ -208,7 +226,14 @@ const json: readonly Rule[] = [
   structured("leadership transfer starting", "transfer", { peer: "transferee-member-id" }),
   structured("peer became inactive", "unreachable", { peer: "peer-id" }),
   structured("lost TCP streaming connection", "unreachable", { peer: "remote-peer-id" }),
-  structured("prober detected unhealthy status", "unreachable", { peer: "remote-peer-id" }),
+  structured("prober detected unhealthy status", "unreachable", { peer: "remote-peer-id" }, { probe: true }),
+  structured("peer became active", "context", { peer: "peer-id" }, { connected: true }),
+  structured("established TCP streaming", "context", { peer: "remote-peer-id" }, { connected: true }),
+  structured("forcing restart member", "start", {}, { forced: true }),
+  structured("leadership transfer failed", "transferFailed"),
+  structured("alarm raised", "alarm", { alarm: "alarm" }),
+  structured("/health false due to an alarm", "alarm", { alarm: "alarm" }),
+  structured("alarm disarmed", "disarmed", { alarm: "alarm" }),
   structured("failed to reach the peer URL", "unreachable", { peer: "remote-member-id" }),
   structured("slow fdatasync", "slowDisk", { duration: "took" }),
   structured("leader failed to send out heartbeat", "lateHeartbeat", { duration: "exceeded-duration" }),

@@ -31,6 +31,7 @@ export type Kind =
   /** The leader hands over to `peer`, and the chosen server is asked to campaign. */
   | "transfer"
   | "timeoutNow"
+  | "transferFailed"
   /** The server votes for `peer`, or receives the vote of `peer`. */
   | "vote"
   | "voteReceived"
@@ -55,6 +56,9 @@ export type Kind =
   | "slowApply"
   | "diskError"
   | "clockDrift"
+  /** etcd raises or clears an alarm. It refuses writes in between. */
+  | "alarm"
+  | "disarmed"
   /** `peer` is removed from the cluster. Without a peer, the server itself is. */
   | "removed"
   /** The line only identifies servers, or is worth showing. */
@@ -94,6 +98,14 @@ export type Fact = {
   readonly via?: "leader" | "vote" | "reply";
   /** For `unreachable`. */
   readonly failure?: Failure | undefined;
+  /** For `unreachable`: whether the line is a periodic health check. */
+  readonly probe?: boolean;
+  /** Whether the line shows a working connection to `peer`. */
+  readonly connected?: boolean;
+  /** For `start`: whether the server drops all other members from its configuration. */
+  readonly forced?: boolean;
+  /** For `alarm` and `disarmed`: its name, such as NOSPACE. */
+  readonly alarm?: string | undefined;
   readonly duration?: number | undefined;
   readonly members?: readonly Member[];
   /** Whether `members` is the whole configuration. */

@@ -45,13 +45,14 @@ test("damaged logs give a complete report, or none", () => {
     const below = random(seed);
     const texts = (samples[seed % samples.length] ?? []).map((text) => damage(text, below));
     const account = read(...(below(3) === 0 ? [texts.join("\n")] : texts));
-    for (const { changes, limits, servers, warnings } of account?.clusters ?? []) {
+    for (const { ending, changes, limits, servers, warnings } of account?.clusters ?? []) {
       const phrases = [
         ...changes.flatMap(({ title, cause, notes }) => [
           ["title", title] as const,
           ["cause", cause] as const,
           ...notes.map((note) => ["note", note] as const),
         ]),
+        ...ending.map((fact) => ["ending", fact] as const),
         ...warnings.map((warning) => ["warning", warning] as const),
         ...limits.map((limit) => ["limit", limit] as const),
       ];

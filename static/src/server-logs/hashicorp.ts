@@ -107,7 +107,7 @@ export const hashicorpRules: readonly Rule[] = [
   ["no known peers", (line) => (line.message.includes("election") ? { kind: "noPeers" } : undefined)],
   ["stable configuration", (line) => (line.message.includes("election") ? { kind: "notVoter" } : undefined)],
   ["since we have a leader", leaderKnown],
-  ["pipelining replication", about("context", "peer")],
+  ["pipelining replication", (line) => ({ ...about("context", "peer")(line), connected: true })],
   ["added peer, starting", (line) => ({ kind: "context", peer: fieldOf(line, "peer") })],
   ["nitial configuration", (line) => ({ kind: "start", members: configurationOf(line), complete: true })],
   ["updating configuration", (line) => ({ kind: "context", members: configurationOf(line), complete: true })],

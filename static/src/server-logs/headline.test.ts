@@ -20,11 +20,11 @@ const timed = (...lines: string[]): Account | undefined =>
 
 const [english, chinese] = [translator(en, "en"), translator(zh, "zh")];
 
-/** top returns the headline, and which log to fetch. */
+/** top returns what happened in the logs, and which log to fetch. */
 function top(account: Account | undefined, words = english): string {
   assert.ok(account);
-  const { headline, say } = sentencesOf(account, words);
-  return `${headline} ${account.next ? say(`ui.trace.logs.next.${account.next.code}`, account.next.fields) : ""}`;
+  const { headline, history, say } = sentencesOf(account, words);
+  return `${history ?? headline} ${account.next ? say(`ui.trace.logs.next.${account.next.code}`, account.next.fields) : ""}`;
 }
 
 test("a headline quotes a real line whole, and calls an unknown server this server", () => {
@@ -103,7 +103,10 @@ test("no excerpt of a real log gets a placeholder in its headline", () => {
         const account = paste(...lines.slice(i, i + 1 + (i % 9)));
         if (account === undefined) continue;
         checked++;
-        for (const text of [top(account), top(account, chinese)]) {
+        for (const text of [english, chinese].flatMap((words) => [
+          top(account, words),
+          sentencesOf(account, words).headline ?? "",
+        ])) {
           const own = text.replace(/“.*”/, "“”").trim();
           assert.doesNotMatch(own, /^log\b|\b(?:on|from|of|what) log\b|[?{]| :\d| {2}|undefined/, text);
           assert.doesNotMatch(text, /…/);

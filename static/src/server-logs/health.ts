@@ -15,6 +15,8 @@ type Covered = "never" | "quoted" | "during";
 
 /** The warning that counts each kind of line, in the order of the report. */
 const counted: Readonly<Record<Exclude<Kind, "context" | "traffic">, readonly [Warning, Covered]>> = {
+  alarm: ["alarm", "never"],
+  disarmed: ["disarmed", "never"],
   noPeers: ["noPeers", "never"],
   notVoter: ["notVoter", "never"],
   diskError: ["diskError", "never"],
@@ -32,6 +34,7 @@ const counted: Readonly<Record<Exclude<Kind, "context" | "traffic">, readonly [W
   start: ["start", "quoted"],
   quorumLost: ["quorumLost", "quoted"],
   transfer: ["transfer", "quoted"],
+  transferFailed: ["transferFailed", "quoted"],
   lateMessage: ["lateMessage", "quoted"],
   alreadyVoted: ["alreadyVoted", "quoted"],
   rival: ["alreadyVoted", "quoted"],
@@ -56,7 +59,7 @@ const failures = { refused: "refused", closed: "lostConnection", timeout: "timed
 const needs = {
   servers: /^(?:refused|lostConnection|timedOut|staleLog|alreadyVoted|hasLeader|denied|lateMessage|clockDrift)$/,
   duration: /^(?:slowDisk|lateHeartbeat|slowApply|clockDrift)$/,
-  text: /^(?:other|unreached|crash)$/,
+  text: /^(?:other|unreached|crash|alarm|disarmed)$/,
 };
 
 /** How many lines are cited for one kind of warning. */

@@ -9,6 +9,7 @@ import { clustersOf } from "./clusters";
 import { certaintyOf, exampleOf, exampleOfWarning } from "./diagnoses";
 import type { Election } from "./elections";
 import { electionsOf, rivalsOf } from "./elections";
+import { endingOf } from "./ending";
 import { displayText } from "./entry";
 import type { Entry, Server, StateEvent } from "./fact";
 import { groupBy, uncovered, warningsOf } from "./health";
@@ -111,7 +112,8 @@ export class Importer {
     const shifts = alignClocks(servers);
     const entries = interleave(servers);
     const elections = electionsOf(entries, servers);
-    const spans = spansOf(entries, servers, elections);
+    const { statements, silent } = endingOf(entries, ownerless, servers, elections.at(-1));
+    const spans = spansOf(entries, servers, elections, silent);
     const quoted = new Set<Entry>();
     const changes = [...elections, undefined].flatMap(
       (next, i) => this.#changeOf(entries, servers, quoted, elections[i - 1], next) ?? [],
@@ -134,8 +136,11 @@ export class Importer {
         const own = spans.get(server) ?? [];
         const { state = "unknown", term = null } = own.at(-1) ?? {};
         const { id, name } = server;
-        return { id, name, hasLog: server.entries.length > 0, state, term, spans: withLines ? own : [] };
+        const stamp = server.entries.filter((entry) => entry.stamp).at(-1)?.stamp;
+        const lastTime = stamp === undefined ? "" : clockText(stamp);
+        return { id, name, hasLog: server.entries.length > 0, state, term, lastTime, spans: withLines ? own : [] };
       }),
+      ending: statements.map((one) => ({ ...one, evidence: one.evidence.map((entry) => this.#lineOf(entry)) })),
       changes,
       rivals: rivalsOf(elections).map((pair) => ({
         term: pair[0].term ?? 0,
@@ -212,7 +217,7 @@ function eventText({ name, role, term, message }: StateEvent): string {
 
 function isShown({ fact, parsed: { level } }: Entry): boolean {
   if (fact === undefined) return level === "warn" || level === "error";
-  return fact.kind !== "traffic";
+  return fact.kind !== "traffic" && !fact.connected;
 }
 
 function verdictOf(clusters: readonly ClusterAccount[]): Pick<Account, "outcome" | "headline"> {

@@ -1,4 +1,4 @@
-// Picks the statement of a report that its reader most needs, for the headline, and the log to fetch next.
+// Picks the event in the logs that their reader most needs to know of, and the log to fetch next.
 
 import type { Account, Cause, Change, ClusterAccount, MainFinding, Warning, WarningAccount } from "./account";
 import { severities } from "./severity";
@@ -37,6 +37,7 @@ const lesser: readonly Warning[] = [
   "slowApply",
   "removed",
   "shutdown",
+  "transferFailed",
   "transfer",
   "other",
 ];
@@ -45,7 +46,8 @@ const lesser: readonly Warning[] = [
 export function isLeaderChange({ from, to, cause: { code }, certainty }: Change): boolean {
   if (to !== null) return code !== "alreadyLeader" && code !== "startup";
   // Without a successor, only the leader's own log proves that it is out. A follower may just have lost touch.
-  const isOut = certainty.code === "logged" || code === "restart" || code === "steppedDown";
+  const isOut =
+    certainty.code === "logged" || code === "restart" || code === "clusterRestart" || code === "steppedDown";
   return from !== null && isOut && code !== "clusterShutdown";
 }
 
@@ -57,7 +59,9 @@ export function mainFinding(
   hasLeader: boolean,
 ): Pick<Account, "finding" | "next"> {
   const subject = subjectOf(clusters, hasLeader);
-  return { finding: findingOf(subject), next: nextLog(subject, clusters) };
+  const silent = clusters.flatMap(({ ending }) => ending).find(({ code }) => code === "silent");
+  const host = silent && ({ code: "host", fields: { server: silent.evidence[0]?.server ?? "" } } as const);
+  return { finding: findingOf(subject), next: host ?? nextLog(subject, clusters) };
 }
 
 function subjectOf(clusters: readonly ClusterAccount[], hasLeader: boolean): Subject {

@@ -22,6 +22,10 @@ export function notesOf(scene: Scene, cause: Cause): { notes: Phrase<Note>[]; ev
     ...new Set(servers.flatMap((server) => server?.name ?? [])),
   ];
 
+  const forced = recent.find(({ fact, server }) => fact?.forced && server === next?.leader);
+  if (forced !== undefined) note("forced", { server: forced.server?.name ?? "" }, forced);
+  const failed = scene.own.find((entry) => is("transferFailed")(entry) && entry.time >= start.time);
+  if (failed !== undefined && cause === "shutdown") note("transferFailed", { server: old?.name ?? "" }, failed);
   const heard = campaign.find((entry) => isCampaign(entry) && entry.fact?.duration !== undefined);
   if (heard !== undefined) {
     note("lastHeard", { server: heard.server?.name ?? "", duration: durationText(heard.fact?.duration ?? 0) });

@@ -45,7 +45,7 @@ const isTelling = ({ fact }: Entry): boolean =>
 
 export const isCampaign = ({ fact }: Entry): boolean => fact?.role === "candidate" || fact?.role === "preCandidate";
 
-const namesLeader = ({ fact, peer }: Entry): boolean =>
+export const namesLeader = ({ fact, peer }: Entry): boolean =>
   peer !== undefined && (fact?.kind === "leader" || fact?.role === "follower");
 
 const isEnd = is("start", "shutdown", "crash", "quorumLost", "higherTerm", "diskError");
@@ -53,7 +53,7 @@ const isWarning = is("slowDisk", "lateHeartbeat");
 const isAboutPeer = is("unreachable", "lateMessage");
 const isTimer = is("timeout");
 
-const isExit = (entry: Entry): boolean =>
+export const isExit = (entry: Entry): boolean =>
   isEnd(entry) ||
   (entry.fact?.kind === "removed" && (entry.peer ?? entry.server) === entry.server) ||
   (entry.fact?.role !== undefined && entry.fact.role !== "leader");

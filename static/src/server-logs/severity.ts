@@ -1,5 +1,6 @@
 // Ranks lines by how bad they are: by their level, and within a level by their words.
 
+import { displayText } from "./entry";
 import type { Entry } from "./fact";
 
 /** syslog drops the level of some programs, so their lines are judged by their words. */
@@ -16,7 +17,9 @@ export function severityOf({ fact, parsed: { level, message, fields } }: Entry):
   // systemd's report of an exit says less than the program's own last words.
   if (fact?.kind === "crash") return severities.fatal + Number(!message.includes("process exited"));
   const isKnown = fact !== undefined && fact.kind !== "context";
-  const words = lasting.test(text) ? severities.lasting : Number(isKnown || trouble.test(text));
+  const words = lasting.test(displayText({ message, fields }, Infinity))
+    ? severities.lasting
+    : Number(isKnown || trouble.test(text));
   if (/^(?:fatal|panic|crit)/.test(level)) return severities.fatal + words;
   return (level.startsWith("err") ? severities.error : severities.warning) + words;
 }

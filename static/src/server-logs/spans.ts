@@ -8,6 +8,7 @@ export function spansOf(
   entries: readonly Entry[],
   servers: readonly Server[],
   elections: readonly Election[],
+  silent: readonly Server[],
 ): ReadonlyMap<Server, readonly Span[]> {
   const spans = new Map<Server, Span[]>(servers.map((server) => [server, []]));
   const set = (server: Server | undefined, at: number, state: Span["state"], term?: number): void => {
@@ -19,12 +20,13 @@ export function spansOf(
   /** How many of each server's lines have been seen. */
   const seen = new Map<Server | undefined, number>();
   const nextLineOf = (server: Server): Entry | undefined => server.entries[seen.get(server) ?? 0];
-  /** A server that others have lost, and whose log ends or continues with a restart, may be down. */
+  /** A server that others have lost, and that went silent, has no log, or whose log continues with a restart, may be down. */
   const doubt = (server: Server | undefined, at: number): void => {
     if (server === undefined || stateOf(server) === "stopped") return;
     const next = nextLineOf(server);
     const restarts = server.entries.slice(seen.get(server) ?? 0, (seen.get(server) ?? 0) + 20).find(({ fact }) => fact);
-    if (next === undefined || restarts?.fact?.kind === "start") set(server, at, "unknown");
+    const isGone = next === undefined && (server.entries.length === 0 || silent.includes(server));
+    if (isGone || restarts?.fact?.kind === "start") set(server, at, "unknown");
   };
 
   const succeed = (old: Server | undefined, { leader, term, entry, earlier }: Election): void => {

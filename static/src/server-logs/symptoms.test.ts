@@ -5,7 +5,7 @@ import { readdirSync } from "node:fs";
 import test from "node:test";
 import { inBothLanguages } from "../words/in-both-languages";
 import type { Account, Change } from "./account";
-import { causes, certaintyOf, exampleOf } from "./diagnoses";
+import { causes, exampleOf } from "./diagnoses";
 import { Importer } from "./importer";
 import { read, story } from "./samples";
 
@@ -167,7 +167,7 @@ test("each cause has its sentences, and links to a lesson that exists", () => {
       example === null ? /^(?:alreadyLeader|rebuilt|unknown)$/.test(cause) : paths.includes(example.path),
       cause,
     );
-    const keys = [`cause.${cause}`, `certainty.${certaintyOf(cause)}`, ...(example ? [`example.${example.code}`] : [])];
+    const keys = [`cause.${cause}`, ...(example ? [`example.${example.code}`] : [])];
     for (const speak of inBothLanguages) {
       for (const key of keys) assert.ok(speak(undefined).first([`ui.trace.logs.${key}`], {}), key);
     }

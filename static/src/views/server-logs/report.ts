@@ -1,4 +1,4 @@
-// The report on server logs: each leader change with its cause and evidence, and what the logs can't show.
+// The report on server logs: how they end, each leader change with its evidence, and what the logs can't show.
 
 import type { TemplateResult } from "lit-html";
 import { html, nothing, render } from "lit-html";
@@ -55,7 +55,7 @@ export class LogReport {
   #draw(): void {
     if (this.#account === undefined) return;
     const { outcome, clusters, replay, next } = this.#account;
-    const { headline = "", say } = this.#text;
+    const { headline = "", history, say } = this.#text;
     const { t } = this.#words;
     const choose = ({ target }: Event): void => {
       const input = target as HTMLInputElement;
@@ -76,6 +76,7 @@ export class LogReport {
           <input class="unseen" type="file" multiple @change=${choose} />${t("ui.trace.logs.others")}
         </label>
       </div>
+      ${history === undefined ? nothing : html`<p class="history">${history}</p>`}
       ${next === null ? nothing : html`<p class="next-log">${say(`ui.trace.logs.next.${next.code}`, next.fields)}</p>`}
       ${this.#names === "" ? nothing : html`<p class="files">${this.#names}</p>`}
       ${clusters.map((cluster) => this.#cluster(cluster))}
@@ -88,7 +89,7 @@ export class LogReport {
   }
 
   #cluster(cluster: ClusterAccount): TemplateResult {
-    const { system, id, servers, changes, rivals, warnings, limits, lines } = cluster;
+    const { system, id, servers, ending, changes, rivals, warnings, limits, lines } = cluster;
     const { t } = this.#words;
     const { say } = this.#text;
     const [from = 0, to = 0] = [lines[0]?.at, lines.at(-1)?.at];
@@ -109,6 +110,14 @@ export class LogReport {
         </details>
       </li>
     `;
+    const fact = ({ code, fields, evidence }: ClusterAccount["ending"][number]): TemplateResult => html`
+      <li data-ending=${code}>
+        <details>
+          <summary>${say(`ui.trace.logs.ending.${code}`, fields)}</summary>
+          <div class="body">${paragraph(say(`ui.trace.logs.check.${code}`, fields))}${this.#evidence(evidence)}</div>
+        </details>
+      </li>
+    `;
     return html`
       <section>
         <h2>${t("ui.trace.logs.cluster", { system })} ${id === null ? nothing : html`<code>${id}</code>`}</h2>
@@ -116,6 +125,7 @@ export class LogReport {
         ${servers.every(({ hasLog }) => hasLog) ? nothing : html`<p class="add">${t("ui.trace.logs.add")}</p>`}
         ${to > from ? [lanes(this.#named(servers), [from, to + (to - from) / 50], this.#words), legend(this.#words)] : nothing}
         ${rivals.slice(0, changesPerPage).map(rival)}
+        ${ending.length === 0 ? nothing : html`<h3>${t("ui.trace.logs.end")}</h3><ul class="changes">${ending.map(fact)}</ul>`}
         ${changes.length === 0 ? nothing : html`<h3>${t(changes.some((change) => change.from !== null) ? "ui.trace.logs.why" : "ui.trace.logs.elections")}</h3>`}
         <ol class="changes">${changes.slice(0, this.#maxChanges).map((change) => this.#change(change, cluster))}</ol>
         ${hidden > 0 ? this.#button(t("ui.trace.logs.more", { n: hidden }), more) : nothing}
@@ -133,12 +143,13 @@ export class LogReport {
   }
 
   #server(server: ServerAccount): TemplateResult {
-    const { id, name, state, term, hasLog } = server;
+    const { id, name, state, term, hasLog, lastTime } = server;
     const { t } = this.#words;
     return html`
       <li data-server=${name} data-role=${state} data-term=${term ?? nothing} class=${hasLog ? "" : "missing"}>
         <b>${this.#text.name(name)}</b> ${id === name ? nothing : html`<code>${id}</code>`}
         <span>${t("ui.trace.logs.last", { state: stateText(server, this.#words) })}</span>
+        ${lastTime === "" ? nothing : html`<span>${t("ui.trace.logs.lastTime", { time: lastTime })}</span>`}
         ${hasLog ? nothing : html`<span>${t("ui.trace.logs.noLog")}</span>`}
       </li>
     `;
@@ -170,7 +181,7 @@ export class LogReport {
   }
 
   #details(change: Change, cluster: ClusterAccount): TemplateResult {
-    const { cause, certainty, example, notes, evidence, at } = change;
+    const { cause, example, notes, evidence, at } = change;
     const { t } = this.#words;
     const { say } = this.#text;
     const advice = say(`ui.trace.logs.advice.${cause.code}`, cause.fields);
@@ -178,7 +189,6 @@ export class LogReport {
     const padding = Math.max(1500, (to - from) / 5);
     return html`
       <div class="body">
-        <p data-certainty=${certainty.code}>${say(`ui.trace.logs.certainty.${certainty.code}`, certainty.fields)}</p>
         ${paragraph(advice)}
         ${notes.length === 0 ? nothing : html`<ul>${notes.map(({ code, fields }) => html`<li>${say(`ui.trace.logs.note.${code}`, fields)}</li>`)}</ul>`}
         ${this.#example(example)}

@@ -8,12 +8,18 @@ export type Sentences = {
   readonly say: (key: string, fields: Phrase<string>["fields"]) => string | undefined;
   /** A server's name where it stands alone. */
   readonly name: (label: string) => string;
+  /** How things stand at the end. If the logs don't show that, it is what happened in them. */
   readonly headline: string | undefined;
+  /** What happened in the logs, unless the headline says it. */
+  readonly history: string | undefined;
 };
 
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-export function sentencesOf({ aliases, headline, finding }: Account, { first, t }: Translator): Sentences {
+export function sentencesOf(
+  { aliases, headline, finding, outcome, clusters }: Account,
+  { first, t }: Translator,
+): Sentences {
   const words = new Map<unknown, string>(
     aliases.map(({ label, code, fields }) => [label, first([`ui.trace.logs.alias.${code}`], fields) ?? label]),
   );
@@ -41,9 +47,15 @@ export function sentencesOf({ aliases, headline, finding }: Account, { first, t 
       ? say(`ui.trace.logs.headline.${headline.code}`, headline.fields)
       : say(`ui.trace.logs.${finding.group}.${finding.code}`, finding.fields);
   const n = Number(headline.fields["n"]);
+  const history = finding !== null && n > 1 ? t("ui.trace.logs.headline.including", { n, text }) : text;
+  const ending = (outcome === "failed" ? [] : clusters.flatMap((cluster) => cluster.ending))
+    .map(({ code, fields }) => say(`ui.trace.logs.ending.${code}`, fields))
+    .join(" ")
+    .replace(/。 /g, "。");
   return {
     say,
     name: (label) => capitalized(words.get(label) ?? "") || label,
-    headline: finding !== null && n > 1 ? t("ui.trace.logs.headline.including", { n, text }) : text,
+    headline: ending || history,
+    history: ending === "" ? undefined : history,
   };
 }
