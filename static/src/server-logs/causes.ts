@@ -21,6 +21,9 @@ export type Explanation = {
 /** Shorter stalls don't outlast any usual election timeout. */
 const minStall = 500;
 
+/** A server logs fewer lines than this while it stops or starts. The limit keeps long logs fast. */
+const stopLines = 500;
+
 export function explain(scene: Scene): Explanation {
   const [code, lines, fields] = verdictOf(scene);
   const { notes, evidence } = notesOf(scene, code);
@@ -163,8 +166,9 @@ function resignation(scene: Scene): Verdict | undefined {
     // A running hashicorp/raft leader steps down before any follower times out. etcd checks less often.
     if (exit.time > end + (exit.family === "etcd" ? lookback : 0)) return undefined;
     const stops = scene.servers.flatMap(({ entries }) => {
+      const position = after(entries, exit.index - 1);
       const change = entries
-        .slice(0, after(entries, exit.index - 1))
+        .slice(Math.max(0, position - stopLines), position)
         .filter(is("start", "shutdown"))
         .at(-1);
       return change?.fact?.kind === "shutdown" ? [change] : [];
@@ -200,7 +204,7 @@ const ownersOf = (lines: readonly Entry[]): string[] => lines.map(({ server }) =
 function jointRestarts({ servers, old, previous, recent }: Scene, exit: Entry): Entry[] {
   const others = servers.filter((server) => server !== old && server.entries.length > 0);
   const starts = others.flatMap(({ entries }) => {
-    const later = entries.slice(after(entries, previous?.entry.index ?? -1));
+    const later = entries.slice(after(entries, previous?.entry.index ?? -1), after(entries, exit.index) + stopLines);
     const first = later.find((entry) => is("start", "shutdown", "timeout")(entry) || isCampaign(entry));
     if (first?.fact?.kind !== "start" || Math.abs(first.time - exit.time) > lookback) return [];
     const hasRejoined = recent.some(

@@ -52,12 +52,19 @@ test("one member's log shows whom it can't reach, and claims no more", () => {
   assert.deepEqual(codes(sample("etcd-two-killed")[2] ?? ""), ["noLeader", "unreachable"]);
 });
 
-test("Consul's logs, cut off while a killed leader is down, say that it went silent", () => {
-  const logs = sample("consul-text").map((log) => log.split("\n"));
-  const restart = read(...sample("consul-text"))?.clusters[0]?.changes[1]?.cause.fields["time"];
-  const isBefore = (line: string): boolean => (/\d\d:\d\d:[\d.]+/.exec(line)?.[0] ?? "~") < String(restart).slice(11);
-  const account = read(...logs.map((lines) => `${lines.filter(isBefore).join("\n")}\n`));
-  assert.equal(headline(account), "The logs end with consul1 as the leader. consul3 went silent.");
+/** until reads a sample up to a time of day. */
+function until(name: string, time: string): Account | undefined {
+  const isBefore = (line: string): boolean => (/\d\d:\d\d:\d\d/.exec(line)?.[0] ?? "~") <= time;
+  return read(...sample(name).map((log) => `${log.split("\n").filter(isBefore).join("\n")}\n`));
+}
+
+test("Consul's and Vault's logs, cut off during a failure, end in that failure", () => {
+  assert.equal(
+    headline(until("consul-text", "02:46:06")),
+    "The logs end with consul1 as the leader. consul3 went silent.",
+  );
+  // The thawed followers still name vault3, which has stepped down.
+  assert.doesNotMatch(headline(until("vault-text", "02:47:41")) ?? "", /as the leader/);
 });
 
 /** timed writes an etcd log. Each line starts with its second. */
@@ -86,7 +93,10 @@ test("a server that reconnects isn't silent, although a health check still repor
 test("a quiet follower isn't silent if only a server that is cut off can't reach it", () => {
   const lost = (id: string): string => `20 health check for peer ${id} could not connect: i/o timeout`;
   const logs = [leads(lost("c3")), follows("b2"), follows("c3", lost("b2"), "21 c3 became pre-candidate at term 2")];
-  assert.deepEqual(codes(...logs), ["leader", "unreachable"]);
+  assert.equal(
+    headline(read(...logs)),
+    "The logs end with a1 as the leader. c3 couldn't reach b2, and logged no later contact. a1 couldn't reach c3, and logged no later contact.",
+  );
 });
 
 test("a leader that steps down after both followers were stopped isn't blamed on the network", () => {

@@ -4,6 +4,7 @@ import type { Ending, Phrase } from "./account";
 import type { Election } from "./elections";
 import { textOf } from "./entry";
 import type { Entry, Server } from "./fact";
+import { groupBy } from "./health";
 import { is, isCampaign, isExit, lookback, margin, namesLeader } from "./scene";
 
 export type Statement = Phrase<Ending> & { readonly evidence: readonly Entry[] };
@@ -48,12 +49,18 @@ export function endingOf(
   if (forced !== undefined) {
     statements.push({ code: "forced", fields: { server: forced.server?.name ?? "" }, evidence: [forced] });
   }
-  for (const code of ["crashed", "silent", "stopped", "unreachable", "removed"] as const) {
+  for (const code of ["crashed", "silent", "stopped", "removed"] as const) {
     const absent = serversWith(code);
     if (absent.length === 0) continue;
     const evidence = absent.flatMap((server) => absences.get(server)?.evidence ?? []);
     const fields = { n: absent.length, servers: absent.map(({ name }) => name) };
     statements.push({ code, fields, evidence });
+  }
+  // In a partition nobody reaches everybody, so it matters who says so.
+  const failures = serversWith("unreachable").flatMap((server) => absences.get(server)?.evidence ?? []);
+  for (const [server, evidence] of groupBy(failures, (entry) => entry.server?.name ?? "")) {
+    const fields = { server, servers: evidence.map(({ peer }) => peer?.name ?? "") };
+    statements.push({ code: "unreachable", fields, evidence });
   }
   return { statements, silent: serversWith("silent") };
 }
@@ -73,8 +80,8 @@ function alarmsOf(entries: readonly Entry[]): Statement[] {
   return [...raised].map(([alarm, entry]) => ({ code: "alarm", fields: { alarm }, evidence: [entry] }));
 }
 
-/** View is the leader that a server knows of, or null if it has none, and the line that says so. */
-type View = { readonly leader: Server | null; readonly entry: Entry };
+/** View is the leader that a server knows of, null if it has none or undefined if it doesn't say, and the line that says so. */
+type View = { readonly leader: Server | null | undefined; readonly entry: Entry };
 
 function viewsOf(facts: readonly Entry[]): Map<Server, View> {
   const views = new Map<Server, View>();
@@ -83,7 +90,7 @@ function viewsOf(facts: readonly Entry[]): Map<Server, View> {
     if (server === undefined || fact === undefined || fact.kind === "context") continue;
     const before = views.get(server);
     const leads = before?.leader === server;
-    const see = (leader: Server | null): unknown => views.set(server, { leader, entry });
+    const see = (leader: View["leader"]): unknown => views.set(server, { leader, entry });
     if (fact.role === "leader") see(server);
     // Consul's news of a leader comes by gossip, and can be older than what the server's own Raft has logged.
     else if (fact.kind === "leader" && family === "hashicorp" && (leads || peer === server)) continue;
@@ -91,8 +98,8 @@ function viewsOf(facts: readonly Entry[]): Map<Server, View> {
     else if (entry.leader !== undefined) see(entry.leader);
     else if (isCampaign(entry) || isLoss(entry) || fact.kind === "quorumLost" || (leads && isExit(entry))) see(null);
     // Only etcd logs it when a follower finds a leader.
-    else if (family !== "etcd" && fact.role === "follower" && before && isCampaign(before.entry)) views.delete(server);
-    else if (fact.kind === "start" && before?.leader) views.delete(server);
+    else if (family !== "etcd" && fact.role === "follower" && before && isCampaign(before.entry)) see(undefined);
+    else if (fact.kind === "start" && before?.leader) see(undefined);
   }
   return views;
 }
@@ -139,6 +146,7 @@ function absencesOf(
     if (fact.kind === "start") {
       if (state !== "removed") absences.delete(server);
       failures.delete(server);
+      contacts.set(server, entry);
       if (fact.forced) forced.add(server);
     } else if (fact.kind === "shutdown" || fact.kind === "crash") {
       const code = fact.kind === "crash" ? "crashed" : "stopped";
